@@ -46,9 +46,13 @@ func openArchive(content []byte, depth int) (*archive, error) {
 		a.bytesLeft = min(a.bytesLeft, innerArchiveBytesMax)
 	}
 	for _, f := range r.File {
-		if name := strings.ReplaceAll(decodeBytes([]byte(f.Name)), `\`, "/"); !strings.HasSuffix(name, "/") {
-			a.files = append(a.files, File{Name: name, Size: int64(min(f.UncompressedSize64, FileBytesMax+1)), Read: func() ([]byte, error) { return a.unpack(f) }})
+		name := strings.ReplaceAll(decodeBytes([]byte(f.Name)), `\`, "/")
+		if strings.HasSuffix(name, "/") {
+			continue // a folder
 		}
+		size := int64(min(f.UncompressedSize64, FileBytesMax+1))
+		read := func() ([]byte, error) { return a.unpack(f) }
+		a.files = append(a.files, File{Name: name, Size: size, Read: read})
 	}
 	slices.SortStableFunc(a.files, func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
 	return a, nil
@@ -101,7 +105,8 @@ func (c *collector) addArchive(content []byte, depth int) error {
 		return say.Error("it is an archive in an archive in an archive; unpack it first")
 	}
 	for _, f := range a.files {
-		if f.Name = c.file.path + "/" + f.Name; len(c.entries) >= entriesMax {
+		f.Name = c.file.path + "/" + f.Name
+		if len(c.entries) >= entriesMax {
 			return say.Error("it has more than {limit} results, and those from {file} on were not read", entriesMax, say.Verbatim(f.Name))
 		}
 		c.entries = append(c.entries, collectAt(f, depth+1)...)
@@ -218,7 +223,8 @@ func worksheetRows(markup string, shared []string, textLeft *int) ([]sheetRow, e
 			if i, err := strconv.Atoi(value); err == nil && cell.attribute("t") == "s" && i >= 0 && i < len(shared) {
 				value = shared[i]
 			}
-			if *textLeft -= len(value); *textLeft < 0 {
+			*textLeft -= len(value)
+			if *textLeft < 0 {
 				return nil, errBomb
 			}
 			text.WriteString(value)

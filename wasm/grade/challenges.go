@@ -68,7 +68,7 @@ func (s *challenges) addScript(source, text string) error {
 		return err
 	case sub.result != nil:
 		return say.Error("it is a result, and its copy of the challenge may be altered; give your own file or link")
-	case slices.ContainsFunc(s.list, func(k *known) bool { return !k.ofCourse && k.SameAs(sub.Definition) && k.HasTitleOf(sub.Definition) }):
+	case s.hasOwnCopyOf(sub):
 		return nil
 	}
 	c, err := challenge.Parse(text)
@@ -80,7 +80,8 @@ func (s *challenges) addScript(source, text string) error {
 	if own < 0 {
 		own = len(s.list)
 	}
-	s.list = slices.Insert(s.list, own, &known{submission: sub, source: source, challenge: c, outcomes: map[string]*outcome{}})
+	k := &known{submission: sub, source: source, challenge: c, outcomes: map[string]*outcome{}}
+	s.list = slices.Insert(s.list, own, k)
 	return nil
 }
 
@@ -92,12 +93,20 @@ func (s *challenges) addCourse(scripts []string) {
 			panic("invariant: the course's challenges can be parsed: " + err.Error())
 		}
 		if !slices.ContainsFunc(s.list, func(k *known) bool { return !k.ofCourse && k.HasTitleOf(sub.Definition) }) {
-			s.list = append(s.list, &known{submission: sub, source: "the course", ofCourse: true, outcomes: map[string]*outcome{}})
+			k := &known{submission: sub, source: "the course", ofCourse: true, outcomes: map[string]*outcome{}}
+			s.list = append(s.list, k)
 		}
 	}
 }
 
 func (s *challenges) hasOwn() bool { return len(s.list) > 0 && !s.list[0].ofCourse }
+
+// hasOwnCopyOf reports whether the teacher has already given the same challenge, with the same title.
+func (s *challenges) hasOwnCopyOf(sub *submission) bool {
+	return slices.ContainsFunc(s.list, func(k *known) bool {
+		return !k.ofCourse && k.SameAs(sub.Definition) && k.HasTitleOf(sub.Definition)
+	})
+}
 
 // find returns the challenge of which a submission has a copy, or nil.
 func (s *challenges) find(sub *submission) (k *known, altered bool) {
@@ -135,7 +144,8 @@ func (s *challenges) label(k *known) string {
 func (s *challenges) describe() (list []table.Challenge) {
 	for _, k := range s.list {
 		if k.challenge != nil {
-			list = append(list, table.Challenge{Title: k.title, Code: k.Code(), Source: clean(k.source, sourceLengthMax)})
+			source := clean(k.source, sourceLengthMax)
+			list = append(list, table.Challenge{Title: k.title, Code: k.Code(), Source: source})
 		}
 	}
 	return list
@@ -166,7 +176,12 @@ func (s *challenges) offer(entries []entry) (list []table.Challenge) {
 		if s.hasRival(e.submission, entries) {
 			why = say.Text("A different challenge has the same title.")
 		}
-		list = append(list, table.Challenge{Title: e.submission.title, Source: clean(e.source, sourceLengthMax), Why: why, Script: e.submission.text})
+		list = append(list, table.Challenge{
+			Title:  e.submission.title,
+			Source: clean(e.source, sourceLengthMax),
+			Why:    why,
+			Script: e.submission.text,
+		})
 	}
 	return list
 }
@@ -182,8 +197,11 @@ func isOffered(e entry, offered []table.Challenge) bool {
 func firstChallenges(entries []entry) (list []entry) {
 	for _, loose := range []bool{true, false} {
 		for _, e := range entries {
-			if len(list) < offersMax && e.loose == loose && e.isChallenge() &&
-				!slices.ContainsFunc(list, func(other entry) bool { return other.submission.SameAs(e.submission.Definition) }) {
+			if len(list) >= offersMax || e.loose != loose || !e.isChallenge() {
+				continue
+			}
+			isSame := func(other entry) bool { return other.submission.SameAs(e.submission.Definition) }
+			if !slices.ContainsFunc(list, isSame) {
 				list = append(list, e)
 			}
 		}

@@ -46,11 +46,12 @@ func collect(f File) []entry { return collectAt(f, 0) }
 
 // collectAt is collect for a file inside depth archives.
 func collectAt(f File, depth int) []entry {
-	base := path.Base(f.Name)
-	if slices.Contains([]string{".DS_Store", "Thumbs.db", "desktop.ini"}, base) || strings.HasPrefix(base, "._") && strings.Contains(f.Name, "__MACOSX/") {
+	if isSystemFile(f.Name) {
 		return nil
 	}
-	c := &collector{file: entry{path: f.Name, source: f.Name, who: studentOfPath(f.Name), fileName: cmp.Or(strings.TrimSuffix(base, path.Ext(base)), base)}}
+	base := path.Base(f.Name)
+	stem := cmp.Or(strings.TrimSuffix(base, path.Ext(base)), base)
+	c := &collector{file: entry{path: f.Name, source: f.Name, who: studentOfPath(f.Name), fileName: stem}}
 	content, err := read(f)
 	c.bytesLeft = scriptBytesMax + unpackedFactor*len(content)
 	switch {
@@ -66,6 +67,13 @@ func collectAt(f File, depth int) []entry {
 		c.addProblem(c.file, "The file holds no result, and no link to one.")
 	}
 	return c.entries
+}
+
+// isSystemFile reports whether macOS or Windows has put a file into a folder or an archive.
+func isSystemFile(name string) bool {
+	base := path.Base(name)
+	isResourceFork := strings.HasPrefix(base, "._") && strings.Contains(name, "__MACOSX/")
+	return isResourceFork || slices.Contains([]string{".DS_Store", "Thumbs.db", "desktop.ini"}, base)
 }
 
 // studentOfPath returns the student's name from the path that Moodle gives a submission, or "".
@@ -182,7 +190,7 @@ func (c *collector) addScript(e entry, l unpacked) {
 		e.submission, err = parseSubmission(l.text)
 	}
 	if err != nil {
-		e.problem = say.Fill("Damaged: {reason}.", say.Edit(describe(err), func(text string) string { return strings.TrimSuffix(strings.TrimSuffix(text, "."), "。") }))
+		e.problem = say.Fill("Damaged: {reason}.", say.Edit(describe(err), withoutFullStop))
 	}
 	c.entries = append(c.entries, e)
 }

@@ -39,7 +39,8 @@ const formulaSigns = "=+-@＝＋－＠"
 func asText(cell string) string {
 	parts := strings.Split(cell, ";")
 	for i, part := range parts {
-		if strings.IndexAny(strings.TrimLeft(part, ` "`), formulaSigns) == 0 || len(parts) == 1 && looksLikeValue(part) {
+		isFormula := strings.IndexAny(strings.TrimLeft(part, ` "`), formulaSigns) == 0
+		if isFormula || len(parts) == 1 && looksLikeValue(part) {
 			parts[i] = "'" + part
 		}
 	}
@@ -52,7 +53,10 @@ var valueWords = strings.Fields("e t z am pm jan feb mar apr may jun jul aug sep
 
 func looksLikeValue(cell string) bool {
 	cell = strings.ToLower(cell)
+	if cell == "true" || cell == "false" || strings.HasPrefix(cell, "#") {
+		return true
+	}
 	letters := strings.FieldsFunc(cell, func(r rune) bool { return !unicode.IsLetter(r) })
-	return cell == "true" || cell == "false" || strings.HasPrefix(cell, "#") ||
-		strings.ContainsFunc(cell, unicode.IsDigit) && !slices.ContainsFunc(letters, func(word string) bool { return !slices.Contains(valueWords, word) })
+	hasOtherWord := slices.ContainsFunc(letters, func(word string) bool { return !slices.Contains(valueWords, word) })
+	return strings.ContainsFunc(cell, unicode.IsDigit) && !hasOtherWord
 }

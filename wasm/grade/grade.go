@@ -47,7 +47,8 @@ func Grade(in Input) (*table.Table, error) {
 	}
 	set.addCourse(in.Course)
 	var entries []entry
-	for _, f := range slices.SortedStableFunc(slices.Values(in.Results), func(a, b File) int { return cmp.Compare(a.Name, b.Name) }) {
+	byName := func(a, b File) int { return cmp.Compare(a.Name, b.Name) }
+	for _, f := range slices.SortedStableFunc(slices.Values(in.Results), byName) {
 		entries = append(entries, collect(f)...)
 	}
 	entries = slices.DeleteFunc(entries, set.isTeachersFile)
@@ -129,7 +130,8 @@ func (s *challenges) check(e entry) (table.Row, *outcome) {
 			otherName = say.Fill("The result names “{name}”.", say.Verbatim(clean(name, nameLengthMax)))
 		}
 	}
-	row.Who, row.Note = clean(cmp.Or(row.Who, e.fileName), nameLengthMax), say.Sentences(clean(note, noteLengthMax), ofCourse, otherName)
+	row.Who = clean(cmp.Or(row.Who, e.fileName), nameLengthMax)
+	row.Note = say.Sentences(clean(note, noteLengthMax), ofCourse, otherName)
 	return row, played
 }
 
@@ -163,7 +165,8 @@ func (k *known) play(moves []string) *outcome {
 	}
 	switch {
 	case errors.Is(err, challenge.ErrNotAllowed) && a.Verdict() == challenge.Open: // The error lists all possible moves.
-		o.note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, strconv.Quote(english.Clip(moves[a.Count], 60)), challenge.ErrNotAllowed.Error())
+		move := strconv.Quote(english.Clip(moves[a.Count], 60))
+		o.note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, move, challenge.ErrNotAllowed.Error())
 		return o
 	case err != nil:
 		// Translators: {problem} names a move and says what is wrong with it.
@@ -172,7 +175,8 @@ func (k *known) play(moves []string) *outcome {
 	}
 	if quiz := k.challenge.Quiz; quiz != nil {
 		o.solved, o.moves = a.Verdict() == challenge.Solved, max(a.Count-1, 0) // The first move only draws the messages.
-		if o.note = say.Fill("Got {right} of {rounds} right, and needed {needed}.", a.Right, quiz.Rounds, quiz.Right); a.Verdict() == challenge.Open {
+		o.note = say.Fill("Got {right} of {rounds} right, and needed {needed}.", a.Right, quiz.Rounds, quiz.Right)
+		if a.Verdict() == challenge.Open {
 			o.note = say.Sentences(say.Text("Unfinished."), o.note)
 		}
 		return o
@@ -189,7 +193,8 @@ func (k *known) play(moves []string) *outcome {
 			o.explanation = "as short as the best known"
 		}
 	case challenge.WrongReason:
-		if o.note = "Called it impossible, but it can be done."; k.challenge.IsImpossible() {
+		o.note = "Called it impossible, but it can be done."
+		if k.challenge.IsImpossible() {
 			o.note = "Called it impossible, but for a wrong reason."
 		}
 	case challenge.Broken:

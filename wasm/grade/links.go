@@ -61,9 +61,10 @@ func hasLink(text, word string) bool { return link.Index(link.JoinLines(text), w
 // withoutRepeats removes second copies of a result, and the shortened form in which programs show a link next to its address.
 func withoutRepeats(links []unpacked) (list []unpacked) {
 	for _, l := range links {
-		repeats := l.err == nil && slices.ContainsFunc(list, func(other unpacked) bool { return other.text == l.text })
-		shortens := l.err != nil && l.head != "" &&
-			slices.ContainsFunc(links, func(other unpacked) bool { return other.err == nil && strings.HasPrefix(other.head, l.head) })
+		isSame := func(other unpacked) bool { return other.text == l.text }
+		isFullForm := func(other unpacked) bool { return other.err == nil && strings.HasPrefix(other.head, l.head) }
+		repeats := l.err == nil && slices.ContainsFunc(list, isSame)
+		shortens := l.err != nil && l.head != "" && slices.ContainsFunc(links, isFullForm)
 		if !repeats && !shortens {
 			list = append(list, l)
 		}

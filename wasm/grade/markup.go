@@ -18,7 +18,9 @@ type tag struct {
 func isMarkup(text string) bool {
 	if strings.HasPrefix(strings.TrimSpace(text), "<") {
 		for t := range tags(text) {
-			return t.name != "" && !strings.ContainsAny(t.name, "#@/") && !strings.Contains(t.attributes, "#"+resultWord) || t.name == "a"
+			// Plain texts put links and mail addresses into angle brackets, too.
+			isAddress := strings.ContainsAny(t.name, "#@/") || strings.Contains(t.attributes, "#"+resultWord)
+			return t.name == "a" || t.name != "" && !isAddress
 		}
 	}
 	return false
@@ -35,7 +37,8 @@ func tags(markup string) iter.Seq[tag] {
 			}
 			t.name = strings.ToLower(strings.TrimSuffix(t.name, "/"))
 			if prefix, name, has := strings.Cut(t.name, ":"); has {
-				if t.name = name; strings.HasPrefix(prefix, "/") {
+				t.name = name
+				if strings.HasPrefix(prefix, "/") {
 					t.name = "/" + name
 				}
 			}
@@ -67,7 +70,8 @@ func (t tag) number(name string, otherwise int) int {
 // content returns the text after a tag, and before it the tag's attributes if they have a link.
 func (t tag) content() string {
 	text := html.UnescapeString(t.text)
-	if attributes := html.UnescapeString(t.attributes); hasLink(attributes, resultWord) || hasLink(attributes, lessonWord) {
+	attributes := html.UnescapeString(t.attributes)
+	if hasLink(attributes, resultWord) || hasLink(attributes, lessonWord) {
 		return " " + attributes + " " + text
 	}
 	if t.name == "p" || t.name == "br" {

@@ -32,7 +32,8 @@ type sheetBuilder struct {
 
 // set puts a text into a cell. Rows must come in order. It reports whether there was room.
 func (b *sheetBuilder) set(row, column int, text string) bool {
-	if text = strings.TrimSpace(text); text == "" {
+	text = strings.TrimSpace(text)
+	if text == "" {
 		return b.cells <= cellsMax
 	}
 	if len(b.rows) == 0 || b.rows[len(b.rows)-1].number != row {
@@ -40,7 +41,8 @@ func (b *sheetBuilder) set(row, column int, text string) bool {
 	}
 	r := &b.rows[len(b.rows)-1]
 	missing := max(column+1-len(r.cells), 0)
-	if b.cells += max(missing, 1); b.cells > cellsMax {
+	b.cells += max(missing, 1)
+	if b.cells > cellsMax {
 		return false
 	}
 	r.cells = append(r.cells, make([]string, missing)...)
@@ -117,7 +119,8 @@ func splitRows(text string, separator byte) (rows []sheetRow, score int, err err
 			if end < 0 {
 				end = len(text)
 			}
-			if cell, rest = text[:end], text[end:]; strings.Contains(cell, `"`) {
+			cell, rest = text[:end], text[end:]
+			if strings.Contains(cell, `"`) {
 				strays++
 			}
 		}
@@ -135,7 +138,8 @@ func splitRows(text string, separator byte) (rows []sheetRow, score int, err err
 		if rest == "" {
 			return b.rows, score - min(strays, len(b.rows)), nil
 		}
-		if text, row, column = rest[1:], row+1, 0; rest[0] == '\r' {
+		text, row, column = rest[1:], row+1, 0
+		if rest[0] == '\r' {
 			text = strings.TrimPrefix(text, "\n")
 		}
 	}
@@ -150,10 +154,12 @@ func cutQuoted(text string, separator byte) (cell, rest string, found bool) {
 		if i < 0 {
 			break
 		}
-		if at += i; strings.HasPrefix(text[at:], `""`) {
+		at += i
+		if strings.HasPrefix(text[at:], `""`) {
 			continue
 		}
-		if rest = strings.TrimLeft(text[at+1:], " "); rest == "" || rest[0] == separator || rest[0] == '\r' || rest[0] == '\n' {
+		rest = strings.TrimLeft(text[at+1:], " ")
+		if rest == "" || rest[0] == separator || rest[0] == '\r' || rest[0] == '\n' {
 			return strings.ReplaceAll(text[:at], `""`, `"`), rest, true
 		}
 		break

@@ -37,7 +37,8 @@ func decode(content []byte) (string, error) {
 	if !isUTF16 {
 		text = decodeBytes(content)
 	}
-	if text = strings.TrimRight(text, "\x00\x1a"); strings.Contains(text, "\x00") && !hasLink(text, resultWord) {
+	text = strings.TrimRight(text, "\x00\x1a")
+	if strings.Contains(text, "\x00") && !hasLink(text, resultWord) {
 		return "", say.Error("it is no text, spreadsheet or zip archive")
 	}
 	return strings.TrimLeft(text, "\ufeff"), nil
@@ -52,7 +53,8 @@ func decodeBytes(content []byte) string {
 	for len(content) > 0 {
 		r, size := utf8.DecodeRune(content)
 		if r == utf8.RuneError && size == 1 {
-			if r = rune(content[0]); r < 0xa0 {
+			r = rune(content[0])
+			if r < 0xa0 {
 				r = windows1252[r-0x80]
 			}
 		}
@@ -77,5 +79,11 @@ func clean(text string, lengthMax int) string {
 
 // words returns the runs of letters and digits at the start of a text, in lower case.
 func words(text string) []string {
-	return strings.FieldsFunc(strings.ToLower(text[:min(len(text), 1000)]), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return strings.FieldsFunc(strings.ToLower(text[:min(len(text), 1000)]), separates)
+}
+
+// withoutFullStop removes the full stop at the end of an English or a Chinese sentence.
+func withoutFullStop(text string) string {
+	return strings.TrimSuffix(strings.TrimSuffix(text, "."), "。")
 }

@@ -33,7 +33,10 @@ func gradeFiles(challenges, dropped []grade.File, progress func(float64)) ([]byt
 func translate(t *table.Table) {
 	for i := range t.Rows {
 		r := &t.Rows[i]
-		r.Differences, r.Identical, r.Note, r.Source = say.Shown(r.Differences), say.Shown(r.Identical), say.Shown(r.Note), say.Shown(r.Source)
+		r.Differences = say.Shown(r.Differences)
+		r.Identical = say.Shown(r.Identical)
+		r.Note = say.Shown(r.Note)
+		r.Source = say.Shown(r.Source)
 	}
 	for i := range t.Offered {
 		t.Offered[i].Source = say.Shown(t.Offered[i].Source)

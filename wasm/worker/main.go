@@ -106,10 +106,11 @@ func filesToGrade(files js.Value) []grade.File {
 	list := make([]grade.File, files.Length())
 	for i := range list {
 		file := files.Index(i)
-		list[i] = grade.File{Name: file.Get("name").String(), Size: int64(file.Get("size").Float()), Read: func() (content []byte, err error) {
+		read := func() (content []byte, err error) {
 			defer catchReadError(&err)
 			return bytesFromJS(readBlob(file)), nil
-		}}
+		}
+		list[i] = grade.File{Name: file.Get("name").String(), Size: int64(file.Get("size").Float()), Read: read}
 	}
 	return list
 }
@@ -131,7 +132,8 @@ func logSources(files js.Value) (sources []logs.Source) {
 		}
 		seen[id] = true
 		all.total += 2 * id.bytes // core/logs reads each log twice
-		sources = append(sources, logs.Source{Name: id.name, Open: func() (io.Reader, error) { return &fileReader{file: file, progress: all}, nil }})
+		open := func() (io.Reader, error) { return &fileReader{file: file, progress: all}, nil }
+		sources = append(sources, logs.Source{Name: id.name, Open: open})
 	}
 	return sources
 }
