@@ -31,7 +31,8 @@ func (t *tab) update(u mirror.Update) (answer, error) {
 	}
 	h, v := t.run.History, u.View
 	t.panel.Show(panel.View{View: v, History: h, Behind: u.Behind})
-	if t.event = 0; u.Behind == 0 && v.Event != history.Start {
+	t.event = 0
+	if u.Behind == 0 && v.Event != history.Start {
 		t.event = h.Depth(v.Event)
 	}
 	if u.Command.Name != "" {

@@ -105,8 +105,9 @@ func returnedTo(part *probe.Site, line *Line) *Condition {
 	if !isCall || !strings.HasSuffix(part.Text(), ")") || !strings.HasSuffix("."+callee, "."+call.Function.ShortName()) {
 		return nil
 	}
-	if end := call.last(); end != nil && len(end.Conditions) == 1 && end.Site.Text() == "return "+end.Conditions[0].Site.Text() {
-		return &end.Conditions[0]
+	end := call.last()
+	if end == nil || len(end.Conditions) != 1 || end.Site.Text() != "return "+end.Conditions[0].Site.Text() {
+		return nil
 	}
-	return nil
+	return &end.Conditions[0]
 }

@@ -38,7 +38,7 @@ type Follower struct {
 
 // Use sets the branch: the one that ends with this event. The Follower may move in the history.
 func (f *Follower) Use(h *history.History, end history.EventID) {
-	if h == f.history && len(f.line) == h.Depth(end) && f.eventAt(len(f.line)) == end && f.fingerprint == h.Fingerprint(end) {
+	if f.uses(h, end) {
 		return
 	}
 	if h != f.history {
@@ -49,9 +49,22 @@ func (f *Follower) Use(h *history.History, end history.EventID) {
 	for i := len(f.line) - 1; i >= 0; i-- {
 		f.line[i], end = end, h.Parent(end)
 	}
-	if f.base != nil && (f.base.Events() > len(f.line) || h.Fingerprint(f.eventAt(f.base.Events())) != f.baseFingerprint) {
+	if f.base != nil && !f.isBaseOnBranch() {
 		f.base = nil
 	}
+}
+
+// uses reports whether the branch is already the one that ends with this event.
+func (f *Follower) uses(h *history.History, end history.EventID) bool {
+	if h != f.history || len(f.line) != h.Depth(end) {
+		return false
+	}
+	return f.eventAt(len(f.line)) == end && f.fingerprint == h.Fingerprint(end)
+}
+
+func (f *Follower) isBaseOnBranch() bool {
+	depth := f.base.Events()
+	return depth <= len(f.line) && f.history.Fingerprint(f.eventAt(depth)) == f.baseFingerprint
 }
 
 // Contains reports whether an event is on the branch.
@@ -94,7 +107,8 @@ func (f *Follower) Journey(e *replay.Event, index, limit int) *Journey {
 		}
 		j := pick(s)
 		if j == nil {
-			return &Journey{From: m.From, To: m.To, Stops: []Stop{{Kind: UnknownEarlier, Message: -1}, {Kind: UnknownLater, Message: -1}}}
+			unknown := []Stop{{Kind: UnknownEarlier, Message: -1}, {Kind: UnknownLater, Message: -1}}
+			return &Journey{From: m.From, To: m.To, Stops: unknown}
 		}
 		if j.Stops[0].Kind != UnknownEarlier || from == 1 || window == 0 || window >= limit {
 			f.finish(j, s, c, limit)

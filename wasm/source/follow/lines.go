@@ -69,7 +69,9 @@ func handler(c *calls.Call) (line *calls.Line, isCase bool) {
 		return nil, false
 	}
 	for _, child := range c.Children() {
-		if name := child.Function.Name; name == functionStep && c.Function.Name == functionDriverStep || slices.Contains(functionsOfRoles, name) {
+		name := child.Function.Name
+		isStepOfRaft := name == functionStep && c.Function.Name == functionDriverStep
+		if isStepOfRaft || slices.Contains(functionsOfRoles, name) {
 			return handler(child)
 		}
 	}
@@ -85,7 +87,8 @@ func handler(c *calls.Call) (line *calls.Line, isCase bool) {
 // arrival returns the stop at which a call of RawNode.Step or raft.Step dealt with its message.
 func (p places) arrival(s Stop, step *calls.Call) Stop {
 	line, isCase := handler(step)
-	if s.Kind = Handled; line != nil && !isCase {
+	s.Kind = Handled
+	if line != nil && !isCase {
 		s.Kind = Ignored
 	}
 	return p.at(s, line)

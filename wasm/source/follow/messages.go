@@ -42,7 +42,8 @@ func MessageAt(messages []Message, line *calls.Line) int {
 	if line == nil {
 		return 0
 	}
-	candidates := slices.DeleteFunc(slices.Clone(line.Calls), func(c *calls.Call) bool { return c.Function.Name != functionSend })
+	sendsNothing := func(c *calls.Call) bool { return c.Function.Name != functionSend }
+	candidates := slices.DeleteFunc(slices.Clone(line.Calls), sendsNothing)
 	for c := line.In; c != nil; c = c.Parent() {
 		candidates = append(candidates, c)
 	}

@@ -29,7 +29,8 @@ func (f *Follower) addNetworkStops(j *Journey, depth, copies int) {
 		case core.KindRelease:
 			stop.Kind = Released
 		default:
-			if stop.Kind = Handled; mark.Lost {
+			stop.Kind = Handled
+			if mark.Lost {
 				stop.Kind = Lost
 			}
 			if !stop.Copy {

@@ -75,7 +75,10 @@ func (s *sender) noteCreated(h happening) {
 			} else if line := findLine(c, tokensQueueAfterWrite, nil); line != nil {
 				s.add(m, QueuedAfterWrite, line)
 			}
-		case (name == functionAppendResponse || name == functionApplyResponse) && c.Parent().Function.Name != functionAccept:
+		case name == functionAppendResponse || name == functionApplyResponse:
+			if c.Parent().Function.Name == functionAccept {
+				break
+			}
 			for _, m := range messagesIn(c.Results) {
 				s.begin(m, Prepared, c.Caller)
 			}
@@ -84,7 +87,8 @@ func (s *sender) noteCreated(h happening) {
 }
 
 func (s *sender) noteReady(h happening, rd raft.Ready) {
-	collect, attach := findCall(h.calls, functionCollect), findLine(findCall(h.calls, functionAppendRequest), tokensAttach, nil)
+	collect := findCall(h.calls, functionCollect)
+	attach := findLine(findCall(h.calls, functionAppendRequest), tokensAttach, nil)
 	for _, m := range rd.Messages {
 		for _, response := range m.GetResponses() {
 			switch {

@@ -169,12 +169,13 @@ func (r *Ready) checkThreads(handedOut, latest core.Effects, n *core.Node) {
 		if op.Apply {
 			part, queue = &r.Apply, applies
 		}
+		losesIt := func(fx core.Effect) bool { return fx.(core.OperationLost).Operation.ID == op.ID }
 		switch i := slices.IndexFunc(queue, func(pending *core.Operation) bool { return pending.ID == op.ID }); {
 		case i == 0 && queue[0].Due != core.Never:
 			*part = Next
 		case i >= 0:
 			*part = Waiting
-		case slices.ContainsFunc(latest.Of(core.KindOperationLost), func(fx core.Effect) bool { return fx.(core.OperationLost).Operation.ID == op.ID }):
+		case slices.ContainsFunc(latest.Of(core.KindOperationLost), losesIt):
 			*part = Failed
 		}
 	}

@@ -61,8 +61,11 @@ func (s search) resolve() (*probe.Site, error) {
 		list := matches(f, tokens, s.isPart && i == len(steps)-1)
 		if at != nil {
 			list = slices.DeleteFunc(list, func(m *probe.Site) bool { return m.ID <= at.ID })
-		} else if equal := slices.DeleteFunc(slices.Clone(list), func(m *probe.Site) bool { return m.Text() != tokens }); len(equal) == 1 {
-			list = equal
+		} else {
+			differs := func(m *probe.Site) bool { return m.Text() != tokens }
+			if equal := slices.DeleteFunc(slices.Clone(list), differs); len(equal) == 1 {
+				list = equal
+			}
 		}
 		if len(list) == 0 || at == nil && len(list) > 1 {
 			return nil, fmt.Errorf("%q has %d matches", tokens, len(list))
@@ -78,7 +81,8 @@ func matches(f *probe.Site, tokens string, parts bool) (list []*probe.Site) {
 		if s.Declaration() != f {
 			break
 		}
-		if wanted := parts && s.Kind == probe.Condition || !parts && s.Kind.IsLine(); !wanted || !strings.Contains(s.Text(), tokens) {
+		hasWantedKind := parts && s.Kind == probe.Condition || !parts && s.Kind.IsLine()
+		if !hasWantedKind || !strings.Contains(s.Text(), tokens) {
 			continue
 		}
 		if n := len(list); n > 0 && s.To <= list[n-1].To {

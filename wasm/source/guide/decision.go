@@ -34,7 +34,8 @@ func Decision(e *replay.Event) *calls.Line {
 	}
 	// The message had no notable outcome. What is left is the case for its type, or the switch that has no such case.
 	for _, line := range slices.Backward(lines) {
-		if dispatchers[line.In.Function.Name] && (line.Site.Kind == probe.Case || strings.HasPrefix(line.Site.Text(), "switch")) {
+		isCaseOrSwitch := line.Site.Kind == probe.Case || strings.HasPrefix(line.Site.Text(), "switch")
+		if isCaseOrSwitch && dispatchers[line.In.Function.Name] {
 			return line
 		}
 	}
@@ -78,7 +79,9 @@ func causeOfPanic(lines []*calls.Line) *calls.Line {
 	if line == nil {
 		return nil
 	}
-	if own := line.In.Lines; len(own) > 1 && len(own[len(own)-2].Conditions) > 0 && strings.Contains(strings.ToLower(line.Site.Text()), "panic") {
+	own := line.In.Lines
+	followsCondition := len(own) > 1 && len(own[len(own)-2].Conditions) > 0
+	if followsCondition && strings.Contains(strings.ToLower(line.Site.Text()), "panic") {
 		return own[len(own)-2]
 	}
 	return line
@@ -107,8 +110,9 @@ func (s sign) line() *probe.Site {
 // lastIn returns the index of the last line that shows the sign, or -1.
 func (s sign) lastIn(lines []*calls.Line) int {
 	site := s.site()
+	shows := func(c calls.Condition) bool { return c.Site == site && c.Holds == s.holds }
 	for i, line := range slices.Backward(lines) {
-		if line.Site == site || slices.ContainsFunc(line.Conditions, func(c calls.Condition) bool { return c.Site == site && c.Holds == s.holds }) {
+		if line.Site == site || slices.ContainsFunc(line.Conditions, shows) {
 			return i
 		}
 	}

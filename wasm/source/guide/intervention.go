@@ -35,7 +35,7 @@ func Interventions(e *replay.Event) []Intervention {
 	}
 	for _, id := range nodes {
 		if node, err := e.After.Node(id); err == nil {
-			n.dormant(node)
+			n.addUnusedDefects(node)
 			n.timeout(node)
 		}
 	}
@@ -93,7 +93,9 @@ var misled = map[core.Break]anchor{
 }
 
 func interventionAnchors() []anchor {
-	list := []anchor{drawsTimeout, comparesTimeout, stepsMessage, loadsCommit, getsSnapshot, checksReadMode, takesCommit}
+	list := []anchor{
+		drawsTimeout, comparesTimeout, stepsMessage, loadsCommit, getsSnapshot, checksReadMode, takesCommit,
+	}
 	for _, s := range switches {
 		list = append(list, s.at)
 	}
@@ -180,10 +182,13 @@ func (n *notes) panicked(fx core.NodePanicked) {
 	n.list = append(n.list, note)
 }
 
-// dormant notes the switches and bugs of a node that have not acted in this event.
-func (n *notes) dormant(node *core.Node) {
+// addUnusedDefects notes the switches and bugs of a node that have not acted in this event.
+func (n *notes) addUnusedDefects(node *core.Node) {
 	for _, rule := range node.Options().Without.List() {
-		acted := slices.ContainsFunc(n.event.Effects, func(fx core.Effect) bool { ignored, is := fx.(core.RuleIgnored); return is && ignored.Rule == rule })
+		acted := slices.ContainsFunc(n.event.Effects, func(fx core.Effect) bool {
+			ignored, is := fx.(core.RuleIgnored)
+			return is && ignored.Rule == rule
+		})
 		switch at := switches[rule].at; {
 		case rule == core.RuleReadMajority && !node.Options().LeaseReads && n.ran(checksReadMode):
 			n.add(checksReadMode, say.Fill("“{rule}” is switched off on {node}. Glassraft has set the leader to lease-based reads from outside.", rule.Title(), node.ID()))
@@ -195,7 +200,10 @@ func (n *notes) dormant(node *core.Node) {
 		}
 	}
 	for _, bug := range node.Options().Breaks.List() {
-		acted := slices.ContainsFunc(n.event.Effects, func(fx core.Effect) bool { broken, is := fx.(core.ContractBroken); return is && broken.Break == bug })
+		acted := slices.ContainsFunc(n.event.Effects, func(fx core.Effect) bool {
+			broken, is := fx.(core.ContractBroken)
+			return is && broken.Break == bug
+		})
 		if !acted {
 			n.add("", say.Fill("The driver of {node} has the deliberate bug {bug}, which doesn’t act in this event.", node.ID(), say.Verbatim(bug.String())))
 		}

@@ -32,9 +32,9 @@ var summaries = map[string]func(*calls.Call) say.Text{
 	"raft.Step": func(c *calls.Call) say.Text { return c.Arguments[0].Text },
 	"raft.send": sent,
 
-	"raft.becomeFollower":  newTerm,
-	"raft.becomeCandidate": newTerm,
-	"raft.becomeLeader":    newTerm,
+	"raft.becomeFollower":  describeNewTerm,
+	"raft.becomeCandidate": describeNewTerm,
+	"raft.becomeLeader":    describeNewTerm,
 	"raft.poll": func(c *calls.Call) say.Text {
 		// Translators: The votes that a candidate has counted.
 		return say.Fill("{yes} for, {no} against", c.Results[0].Text, c.Results[1].Text)
@@ -138,7 +138,7 @@ func sent(c *calls.Call) say.Text {
 	}
 }
 
-func newTerm(c *calls.Call) say.Text {
+func describeNewTerm(c *calls.Call) say.Text {
 	for _, child := range c.Children() {
 		if child.Function.Name == "raft.reset" {
 			return say.Fill("term {term}", child.Arguments[0].Text)

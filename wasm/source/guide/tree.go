@@ -63,9 +63,12 @@ func (f folder) add(rows []*Row, list []*calls.Call) []*Row {
 
 // didTheSame reports whether two calls ran the same lines and look the same in the tree. Their values may differ.
 func didTheSame(a, b *Row) bool {
-	return a.Call.Function == b.Call.Function && a.Call.Node == b.Call.Node && a.Summary == b.Summary &&
-		slices.EqualFunc(a.Call.Lines, b.Call.Lines, func(a, b *calls.Line) bool { return a.Site == b.Site }) &&
-		slices.EqualFunc(a.Children, b.Children, func(a, b *Row) bool { return a.Repeats == b.Repeats && didTheSame(a, b) })
+	if a.Call.Function != b.Call.Function || a.Call.Node != b.Call.Node || a.Summary != b.Summary {
+		return false
+	}
+	sameLine := func(a, b *calls.Line) bool { return a.Site == b.Site }
+	sameRow := func(a, b *Row) bool { return a.Repeats == b.Repeats && didTheSame(a, b) }
+	return slices.EqualFunc(a.Call.Lines, b.Call.Lines, sameLine) && slices.EqualFunc(a.Children, b.Children, sameRow)
 }
 
 // isAside reports whether a call only looks something up, for the driver or for a line of the library's log.
@@ -85,17 +88,21 @@ const replaysChanges = "Restore"
 // mainCalls are the functions that are not small helpers, apart from those that the driver calls.
 var mainCalls = set(`
 	newRaft raft.loadState raft.Step stepLeader stepCandidate stepFollower raft.send
-	raft.tickElection raft.tickHeartbeat raft.hup raft.campaign raft.poll raftLog.isUpToDate ProgressTracker.QuorumActive
-	raft.becomeFollower raft.becomePreCandidate raft.becomeCandidate raft.becomeLeader raft.resetRandomizedElectionTimeout
+	raft.tickElection raft.tickHeartbeat raft.hup raft.campaign raft.poll
+	raftLog.isUpToDate ProgressTracker.QuorumActive
+	raft.becomeFollower raft.becomePreCandidate raft.becomeCandidate raft.becomeLeader
+	raft.resetRandomizedElectionTimeout
 	raft.appendEntry raft.bcastAppend raft.maybeSendAppend raft.bcastHeartbeat raft.sendTimeoutNow
-	raft.handleAppendEntries raft.handleHeartbeat raftLog.maybeAppend raftLog.matchTerm raftLog.findConflict raftLog.findConflictByTerm
-	raftLog.append unstable.truncateAndAppend
+	raft.handleAppendEntries raft.handleHeartbeat raftLog.maybeAppend raftLog.matchTerm
+	raftLog.findConflict raftLog.findConflictByTerm raftLog.append unstable.truncateAndAppend
 	Progress.MaybeUpdate Progress.MaybeDecrTo Progress.BecomeProbe Progress.BecomeReplicate Progress.BecomeSnapshot
 	raft.maybeCommit ProgressTracker.Committed raftLog.maybeCommit raftLog.commitTo
 	raft.maybeSendSnapshot raft.handleSnapshot raft.restore raftLog.restore raft.appliedSnap
-	raft.committedEntryInCurrentTerm sendMsgReadIndexResponse readOnly.addRequest readOnly.maybeAdvance raft.responseToReadIndexReq
+	raft.committedEntryInCurrentTerm sendMsgReadIndexResponse
+	readOnly.addRequest readOnly.maybeAdvance raft.responseToReadIndexReq
 	raft.applyConfChange raft.switchToConfig Changer.Simple Changer.EnterJoint Changer.LeaveJoint Restore
-	RawNode.readyWithoutAccept RawNode.acceptReady MustSync newStorageAppendMsg newStorageApplyMsg unstable.stableTo raftLog.appliedTo
+	RawNode.readyWithoutAccept RawNode.acceptReady MustSync newStorageAppendMsg newStorageApplyMsg
+	unstable.stableTo raftLog.appliedTo
 `)
 
 func set(names string) map[string]bool {
@@ -125,10 +132,11 @@ func nameOf(f *probe.Site) string {
 			}
 		}
 	}
+	isCalledByDrivers := strings.HasPrefix(f.Name, "RawNode.") && token.IsExported(f.ShortName())
 	switch {
 	case f.Name == replaysChanges:
 		return "confchange." + f.Name
-	case f.Parent == nil && (namesakes[f.ShortName()] > 1 || strings.HasPrefix(f.Name, "RawNode.") && token.IsExported(f.ShortName())):
+	case f.Parent == nil && (namesakes[f.ShortName()] > 1 || isCalledByDrivers):
 		return f.Name
 	}
 	return f.ShortName()

@@ -157,8 +157,10 @@ func (m *Model) drawEntries(g *shape.Group, parent string, list []entry) {
 			// Another list is shown from its top.
 			g.AddText(group, group+".title", "p", e.group, "aria-hidden", "true", "data-in-view", when(i == 0 && chosen < 0, name+m.browse.query))
 		}
-		option := g.Add(group, group+"."+e.key, "div", "id", idPrefix+strconv.Itoa(i), "role", "option", "aria-selected", strconv.FormatBool(i == chosen),
-			"data-source", commandEntry, "data-arg", e.key, "data-in-view", when(i == chosen, e.key), "data-testid", "source-entry")
+		isChosen := i == chosen
+		option := g.Add(group, group+"."+e.key, "div", "id", idPrefix+strconv.Itoa(i),
+			"role", "option", "aria-selected", strconv.FormatBool(isChosen),
+			"data-source", commandEntry, "data-arg", e.key, "data-in-view", when(isChosen, e.key), "data-testid", "source-entry")
 		g.AddText(option, option+".title", either(e.isCode, "code", "span"), e.title, "class", "title")
 		if e.place != "" {
 			g.AddText(option, option+".place", "span", e.place, "class", "place", "translate", when(e.at.site != nil || e.at.row > 0, "no"))

@@ -43,7 +43,14 @@ func positionOf(site *probe.Site) position { return position{file: site.File, si
 
 func questionEntries() (list []entry) {
 	for i, l := range guide.Landmarks() {
-		list = append(list, entry{key: fmt.Sprint("question", i), group: l.Topic, title: l.Question, place: l.Line.Place(), keywords: withShown(l.Topic) + " " + withShown(l.Answer), at: positionOf(l.Line)})
+		list = append(list, entry{
+			key:      fmt.Sprint("question", i),
+			group:    l.Topic,
+			title:    l.Question,
+			place:    l.Line.Place(),
+			keywords: withShown(l.Topic) + " " + withShown(l.Answer),
+			at:       positionOf(l.Line),
+		})
 	}
 	return list
 }
@@ -53,7 +60,14 @@ func ruleEntries() (list []entry) {
 	for _, section := range reference.Sections() {
 		for _, it := range section.Items {
 			if line := guide.LineOf(it.ID); line != nil {
-				list = append(list, entry{key: it.ID, group: section.Title, title: it.Title, place: line.Place(), keywords: withShown(it.Text) + " " + it.Lesson, at: positionOf(line)})
+				list = append(list, entry{
+					key:      it.ID,
+					group:    section.Title,
+					title:    it.Title,
+					place:    line.Place(),
+					keywords: withShown(it.Text) + " " + it.Lesson,
+					at:       positionOf(line),
+				})
 			}
 		}
 	}
@@ -92,7 +106,8 @@ func (m *Model) functionEntries() (list []entry) {
 }
 
 func functionEntry(function *probe.Site, group say.Text, place string) entry {
-	return entry{key: fmt.Sprint("function", function.ID), group: group, title: function.Name, isCode: true, place: place, at: positionOf(function)}
+	key := fmt.Sprint("function", function.ID)
+	return entry{key: key, group: group, title: function.Name, isCode: true, place: place, at: positionOf(function)}
 }
 
 // mainFiles are the files that a reader needs, in the order in which to read them.
@@ -131,6 +146,10 @@ func indexOfMainFile(file *probe.File) int {
 // filesInOrder returns the library's files, the main ones first.
 func filesInOrder() []*probe.File {
 	return slices.SortedFunc(slices.Values(probe.Library().Files), func(a, b *probe.File) int {
-		return cmp.Or(indexOfMainFile(a)-indexOfMainFile(b), cmp.Compare(path.Dir(a.Name), path.Dir(b.Name)), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(
+			indexOfMainFile(a)-indexOfMainFile(b),
+			cmp.Compare(path.Dir(a.Name), path.Dir(b.Name)),
+			cmp.Compare(a.Name, b.Name),
+		)
 	})
 }

@@ -40,7 +40,9 @@ func (r *runsState) playPart() {
 
 // withIndexing makes a request ask for the next part of the index, if the panel shows something that needs it.
 func (m *Model) withIndexing(r Request) Request {
-	if needed := m.browsing || m.at.site != nil && m.at.call == nil; needed && r.Again == "" && m.browse.runs.complete() == nil {
+	showsLineWithoutCall := m.at.site != nil && m.at.call == nil
+	needsIndex := m.browsing || showsLineWithoutCall
+	if needsIndex && r.Again == "" && m.browse.runs.complete() == nil {
 		r.Again = commandIndex
 	}
 	return r
@@ -195,7 +197,8 @@ func drawResults(g *shape.Group, card string, index *reach.Index, line *probe.Si
 			help, found := say.Text(""), false
 			if index != nil {
 				var hit reach.Hit
-				if hit, found = index.FindResult(part, holds); found {
+				hit, found = index.FindResult(part, holds)
+				if found {
 					help = describeHit(hit)
 				} else {
 					help = "No known run has this result."

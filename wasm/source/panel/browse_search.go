@@ -128,7 +128,8 @@ var synonyms = map[string]string{"reject": "refus", "rejection": "refus", "refus
 
 // stems returns the words of a text without their endings, and without fillers.
 func stems(text string) (list []string) {
-	for word := range strings.FieldsFuncSeq(inPairs(strings.ToLower(text)), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	for word := range strings.FieldsFuncSeq(inPairs(strings.ToLower(text)), separates) {
 		if slices.Contains(fillers, word) {
 			continue
 		}
@@ -152,7 +153,8 @@ func matchingFunctions(words []string) []entry {
 				continue
 			}
 			e := functionEntry(site, "Functions", site.Place())
-			if name := strings.Join(words, ""); strings.EqualFold(site.ShortName(), name) || strings.EqualFold(site.Name, name) {
+			name := strings.Join(words, "")
+			if strings.EqualFold(site.ShortName(), name) || strings.EqualFold(site.Name, name) {
 				exact = append(exact, e)
 			} else {
 				others = append(others, e)
@@ -172,7 +174,8 @@ func matchingLines(words []string) (list []matchingLine) {
 	for _, file := range filesInOrder() {
 		number := 0
 		for text := range strings.Lines(file.Text) {
-			if number++; containsAll(text, words) {
+			number++
+			if containsAll(text, words) {
 				list = append(list, matchingLine{file, number, text})
 			}
 		}
@@ -183,7 +186,9 @@ func matchingLines(words []string) (list []matchingLine) {
 func lineEntries(lines []matchingLine) (list []entry) {
 	for _, l := range lines {
 		place := fmt.Sprint(l.file.Name, ":", l.number)
-		list = append(list, entry{key: place, group: "Lines", title: strings.Join(strings.Fields(l.text), " "), isCode: true, place: place, at: positionOfLine(l.file, l.number)})
+		code := strings.Join(strings.Fields(l.text), " ")
+		at := positionOfLine(l.file, l.number)
+		list = append(list, entry{key: place, group: "Lines", title: code, isCode: true, place: place, at: at})
 	}
 	return list
 }

@@ -70,7 +70,8 @@ var ownCommands = commands{
 	}),
 	commandLicence: local(func(m *Model, _ string) { m.showsLicence = !m.showsLicence }),
 	commandBrowse: local(func(m *Model, _ string) {
-		if m.browsing = !m.browsing; m.browsing {
+		m.browsing = !m.browsing
+		if m.browsing {
 			m.moveTo(position{file: m.at.file, site: m.at.site})
 		} else {
 			m.goToDecision()

@@ -142,7 +142,9 @@ func (m *Model) announcement() string {
 	if !m.announced || m.at.site == nil {
 		return ""
 	}
-	return m.at.site.Place() + ", " + m.at.site.Declaration().Name + ": " + m.listing.text(m.at.file).lines[m.at.site.Line-1]
+	site := m.at.site
+	code := m.listing.text(m.at.file).lines[site.Line-1]
+	return site.Place() + ", " + site.Declaration().Name + ": " + code
 }
 
 // addButton adds a button for a command; pairs are further attributes. The class source-link makes it look like a link.

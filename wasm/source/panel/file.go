@@ -88,7 +88,8 @@ func (m *Model) drawRows(rows []listedRow) shape.Scene {
 		}
 		switch {
 		case r.first <= m.at.row && m.at.row <= r.last:
-			scene = append(scene, r.plain.WithAnimated([]shape.Attr{{Name: "aria-current", Value: "step"}, {Name: "data-in-view", Value: strconv.Itoa(m.moves)}}))
+			current := []shape.Attr{{Name: "aria-current", Value: "step"}, {Name: "data-in-view", Value: strconv.Itoa(m.moves)}}
+			scene = append(scene, r.plain.WithAnimated(current))
 		case r.site == nil:
 			scene = append(scene, r.plain)
 		default:
@@ -108,7 +109,8 @@ func (m *Model) drawRows(rows []listedRow) shape.Scene {
 // drawInterventionsAt draws the routine notes of a row, or the others.
 func (m *Model) drawInterventionsAt(r *row, routine bool) (scene shape.Scene) {
 	for i, in := range m.interventions {
-		if in.IsRoutine == routine && in.Line != nil && in.Line.File == m.at.file && r.last == lastLine(in.Line) && !m.browsing {
+		isAtRow := in.Line != nil && in.Line.File == m.at.file && r.last == lastLine(in.Line)
+		if isAtRow && in.IsRoutine == routine && !m.browsing {
 			note := &shape.Group{}
 			note.AddText(r.block(), fmt.Sprint(r.plain.Key(), ".intervention.", i), "p", in.Text, "class", "source-notice", "data-testid", "source-intervention")
 			scene = append(scene, note)
@@ -178,7 +180,8 @@ func (m *Model) markRow(r listedRow, of run) *shape.Group {
 func (m *Model) drawValues(g *shape.Group, site *probe.Site, of run) {
 	key, count := g.Key()+"v", 0
 	add := func(tag, class string, text say.Text) {
-		if count++; count == 1 {
+		count++
+		if count == 1 {
 			g.Add(g.Key(), key, "span", "class", "values")
 		}
 		g.AddText(key, key+strconv.Itoa(count), tag, text, "class", class)
@@ -197,7 +200,9 @@ func (m *Model) drawValues(g *shape.Group, site *probe.Site, of run) {
 	for _, v := range values {
 		add("code", "", v.Site.Name+" = "+v.Text)
 	}
-	if results := valuesText(c.Results); results != "" && site.Kind == probe.Return && line == c.Lines[len(c.Lines)-1] && site.Text() != "return "+results {
+	results := valuesText(c.Results)
+	endsCall := results != "" && site.Kind == probe.Return && line == c.Lines[len(c.Lines)-1]
+	if endsCall && site.Text() != "return "+results {
 		add("code", "", "→ "+results)
 	}
 	if of.count > 1 {

@@ -12,7 +12,8 @@ import (
 var linkCommands = commands{
 	mirror.CommandRule: local(func(m *Model, rule string) {
 		if site := guide.LineOf(rule); site != nil {
-			if m.browsing = false; !m.goToRunOfRule(rule) {
+			m.browsing = false
+			if !m.goToRunOfRule(rule) {
 				m.goToSite(site)
 			}
 			m.listing.focus()

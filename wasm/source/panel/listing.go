@@ -138,7 +138,8 @@ func (m *Model) foldRows(list []listedRow) (out []listedRow) {
 // isListed reports whether the listing shows a line.
 func (m *Model) isListed(site *probe.Site, listed []listedRow) bool {
 	end := lastLine(site)
-	return site.File == m.at.file && slices.ContainsFunc(listed, func(r listedRow) bool { return r.last == end && r.folded == 0 })
+	showsEnd := func(r listedRow) bool { return r.last == end && r.folded == 0 }
+	return site.File == m.at.file && slices.ContainsFunc(listed, showsEnd)
 }
 
 // run is the run of a line that the listing shows.
@@ -156,7 +157,8 @@ func (m *Model) nearestRuns() map[*probe.Site]run {
 	runs, isPast := map[*probe.Site]run{}, true
 	for _, line := range m.at.call.Lines {
 		r := runs[line.Site]
-		if r.count++; isPast || r.line == nil {
+		r.count++
+		if isPast || r.line == nil {
 			r.line, r.round = line, r.count
 		}
 		runs[line.Site], isPast = r, isPast && line != m.at.line

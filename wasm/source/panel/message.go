@@ -72,7 +72,8 @@ var messageCommands = commands{
 // follower returns the follower, on a branch with the event that is shown, and the fingerprint at the end of that branch.
 func (m *Model) follower() (*follow.Follower, core.Fingerprint) {
 	f, h, end := &m.message.follower, m.view.History, m.view.End
-	if f.Use(h, end); !f.Contains(m.event.ID) {
+	f.Use(h, end)
+	if !f.Contains(m.event.ID) {
 		end = m.event.ID
 		f.Use(h, end)
 	}
@@ -102,7 +103,8 @@ func (s *messageState) enter(e *replay.Event, end core.Fingerprint) {
 	isSameEvent, isSameBranch := s.event == e, s.end == end
 	s.event, s.end, s.messages, s.explained, s.showsAll = e, end, follow.Messages(e), -1, false
 	if s.isPinned && isSameBranch {
-		if i := slices.IndexFunc(s.journey.Stops, func(stop follow.Stop) bool { return stop.Event == e.ID && !stop.Copy }); i >= 0 {
+		isHere := func(stop follow.Stop) bool { return stop.Event == e.ID && !stop.Copy }
+		if i := slices.IndexFunc(s.journey.Stops, isHere); i >= 0 {
 			s.chosen = s.journey.Stops[i].Message
 			return
 		}
@@ -129,11 +131,16 @@ func (m *Model) goToMessage() {
 	}
 }
 
+// hasStop reports whether there is a journey that has a stop with this index.
+func (s *messageState) hasStop(i int) bool {
+	return s.journey != nil && 0 <= i && i < len(s.journey.Stops)
+}
+
 // goToStop goes to the line of a stop. It asks the page for the stop's event or, if the page can't move, shows that event alone.
 func (m *Model) goToStop(index string) Request {
 	s := m.currentMessages()
 	i, err := strconv.Atoi(index)
-	if s == nil || s.journey == nil || err != nil || i < 0 || i >= len(s.journey.Stops) || s.journey.Stops[i].Event == history.Start {
+	if s == nil || err != nil || !s.hasStop(i) || s.journey.Stops[i].Event == history.Start {
 		return Request{}
 	}
 	s.isPinned = true
@@ -144,7 +151,7 @@ func (m *Model) goToStop(index string) Request {
 		m.showEvent(replay.Record(h, stop.Event, fingerprint))
 	}
 	m.await(fingerprint, func() {
-		if s := m.currentMessages(); s.journey != nil && i < len(s.journey.Stops) && s.journey.Stops[i].Event == stop.Event {
+		if s := m.currentMessages(); s.hasStop(i) && s.journey.Stops[i].Event == stop.Event {
 			s.explained = i
 		}
 		if line := stop.Line(m.event); line != nil {
@@ -243,7 +250,9 @@ func drawPill(g *shape.Group, parent, key string, message *raftpb.Message) {
 		g.AddText(parent, key, "span", "emptied", "class", "source-pill response t0")
 		return
 	}
-	class := "source-pill " + termClass(message.GetTerm()) + when(raft.IsResponseMsg(message.GetType()), " response") + when(message.GetType() == raftpb.MsgSnap, " snapshot")
+	class := "source-pill " + termClass(message.GetTerm())
+	class += when(raft.IsResponseMsg(message.GetType()), " response")
+	class += when(message.GetType() == raftpb.MsgSnap, " snapshot")
 	g.AddText(parent, key, "span", view.BriefOf(message), "class", class)
 	setCodeTitle(g, message.GetType().String())
 }

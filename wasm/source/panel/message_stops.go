@@ -18,12 +18,14 @@ func (m *Model) drawStops(g *shape.Group, bar string) {
 	explanation := ""
 	for i, stop := range s.journey.Stops {
 		title, about := describeStop(s.journey, stop)
-		class := when(stop.Event == m.event.ID, "here") + when(stop.Event == history.Start, "open") + when(isLoss(stop.Kind), " bad")
+		isOpen := stop.Event == history.Start
+		class := when(stop.Event == m.event.ID, "here") + when(isOpen, "open") + when(isLoss(stop.Kind), " bad")
 		item := g.Add(list, fmt.Sprint(list, ".", i), "li", "class", class)
-		if stop.Event == history.Start {
+		if isOpen {
 			box := g.Add(item, item+".open", "div", "class", "source-stop", "title", about)
 			g.AddText(box, box+".title", "span", title)
-			if isUnknown := stop.Kind == follow.UnknownEarlier || stop.Kind == follow.UnknownLater; isUnknown && s.limit < follow.Far && s.chosen >= 0 {
+			isUnknown := stop.Kind == follow.UnknownEarlier || stop.Kind == follow.UnknownLater
+			if isUnknown && s.limit < follow.Far && s.chosen >= 0 {
 				addButton(g, box, box+".further", "Look further", commandFurther, "", "class", "source-link")
 			} else {
 				// Translators: Below the last stop on a message's way, such as "In flight".

@@ -75,7 +75,8 @@ func (m *Model) Show(v View) {
 		m.fingerprint = v.Fingerprint
 		m.showEvent(replay.Record(v.History, v.Event, v.Fingerprint))
 		a := m.awaited
-		if m.awaited = (awaited{}); a.then != nil && m.event != nil && a.fingerprint == v.Fingerprint {
+		m.awaited = (awaited{})
+		if a.then != nil && m.event != nil && a.fingerprint == v.Fingerprint {
 			a.then()
 		}
 	}

@@ -32,15 +32,17 @@ type picture struct {
 
 func (p picture) draw(section string) {
 	r := p.ready
-	if r.Async && slices.ContainsFunc(r.Raft.Messages, func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgVote }) {
+	isVoteRequest := func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgVote }
+	if r.Async && slices.ContainsFunc(r.Raft.Messages, isVoteRequest) {
 		note := p.Add(section, section+".vote", "p", "class", "source-ready-note", "data-testid", "source-ready-vote")
 		p.AddText(note, note+".text", "span", "A driver should hold a vote request until the log is on disk. This one sends it at once.")
 		p.AddText(note, note+".lesson", "button", "Lesson", "type", "button", "class", "source-link", "title", "Open the lesson on what can go wrong",
 			"data-act", string(action.OpenLesson), "data-arg", "vote-for-a-lost-log")
 	}
 	list := p.Add(section, section+".parts", "ul", "class", "source-parts"+when(r.Async, " async"))
+	appendRequest := p.requestFor(raft.LocalAppendThread)
 	// Translators: In the tab Source, the first part of a Ready: write to disk.
-	p.drawWrite(p.addPart(list, "write", either(r.Async, say.ShownAs("to disk", "Write"), "1 Write"), r.Write, p.requestFor(raft.LocalAppendThread)))
+	p.drawWrite(p.addPart(list, "write", either(r.Async, say.ShownAs("to disk", "Write"), "1 Write"), r.Write, appendRequest))
 	p.drawSend(p.addPart(list, "send", either(r.Async, "Send", "2 Send"), r.Send, nil))
 	p.drawApply(p.addPart(list, "apply", either(r.Async, "Apply", "3 Apply"), r.Apply, p.requestFor(raft.LocalApplyThread)))
 	if !r.Async {
@@ -55,7 +57,8 @@ var progressLooks = [...]struct {
 	word  say.Text
 }{
 	// Translators: In the tab Source, how far the driver has come with a part of a Ready.
-	follow.Empty: {"empty", ""}, follow.Done: {"done", "done"}, follow.Next: {"due", "next"}, follow.Waiting: {"waiting", "waits"}, follow.Failed: {"failed", "failed"},
+	follow.Empty: {"empty", ""}, follow.Done: {"done", "done"}, follow.Next: {"due", "next"},
+	follow.Waiting: {"waiting", "waits"}, follow.Failed: {"failed", "failed"},
 }
 
 // addPart adds the box of a part. request is the message that asks a thread for it, or nil.
@@ -111,7 +114,9 @@ func (p picture) drawWrite(part string) {
 		setCodeTitle(p.Group, "MustSync: false")
 	}
 	p.drawResponses(part, request)
-	if breaks := p.node.Options().Breaks; len(request.GetResponses()) > 0 && (breaks.Has(core.BreakAcknowledgedBeforeWrite) || breaks.Has(core.BreakResponsesOutOfOrder)) {
+	breaks := p.node.Options().Breaks
+	mayRespondEarly := breaks.Has(core.BreakAcknowledgedBeforeWrite) || breaks.Has(core.BreakResponsesOutOfOrder)
+	if mayRespondEarly && len(request.GetResponses()) > 0 {
 		p.AddText(part, part+".bug", "p", "this buggy driver may not wait for the write", "class", "bad")
 	}
 }
@@ -127,7 +132,9 @@ func (p picture) lookOfWritten(e *raftpb.Entry) string {
 	if p.ready.Write != follow.Done {
 		return "unsaved"
 	}
-	if term, err := p.node.Disk().Term(e.GetIndex()); err != nil || term != e.GetTerm() || core.Index(e.GetIndex()) > p.node.State().Commit {
+	term, err := p.node.Disk().Term(e.GetIndex())
+	isOnDisk := err == nil && term == e.GetTerm()
+	if !isOnDisk || core.Index(e.GetIndex()) > p.node.State().Commit {
 		return "uncommitted"
 	}
 	return "committed"
@@ -203,7 +210,11 @@ func (p picture) drawMessages(part string, messages []*raftpb.Message, word say.
 			p.AddText(item, item+".word", "span", word, "class", "note")
 		}
 		drawPill(p.Group, item, item+".pill", first)
-		p.AddText(item, item+".to", "span", either(n == 1, destination(p.ready.Node, core.NodeID(first.GetTo())), say.Fill("to {receivers}", say.Commas(peers))))
+		to := destination(p.ready.Node, core.NodeID(first.GetTo()))
+		if n != 1 {
+			to = say.Fill("to {receivers}", say.Commas(peers))
+		}
+		p.AddText(item, item+".to", "span", to)
 		messages = messages[n:]
 	}
 }
@@ -233,7 +244,8 @@ func (p picture) drawEntries(part string, entries []*raftpb.Entry, look func(*ra
 			content = clipWords(e.Text, aboutMax)
 		}
 		about := say.Fill("index {index}, term {term}: {content}", e.ID.Index, e.ID.Term, content)
-		box := p.Add(list, fmt.Sprint(list, ".", i), "span", "class", "source-entry "+look(raw)+" "+termClass(raw.GetTerm()), "role", "img", "aria-label", about, "title", about)
+		class := "source-entry " + look(raw) + " " + termClass(raw.GetTerm())
+		box := p.Add(list, fmt.Sprint(list, ".", i), "span", "class", class, "role", "img", "aria-label", about, "title", about)
 		p.AddText(box, box+".term", "b", strconv.FormatUint(raw.GetTerm(), 10))
 		if words := e.Words(); e.Kind == view.KindConfiguration {
 			p.AddText(box, box+".change", "span", clipWords(words, 2*wordsMax))

@@ -147,7 +147,9 @@ func (m *Model) neighbour(direction int) position {
 		from = m.at.site.Line
 	}
 	for _, s := range m.at.file.Sites {
-		if distance := (s.Line - from) * direction; s.Kind.IsLine() && distance > 0 && (best == nil || distance < (best.Line-from)*direction) {
+		distance := (s.Line - from) * direction
+		isNearer := best == nil || distance < (best.Line-from)*direction
+		if s.Kind.IsLine() && distance > 0 && isNearer {
 			best = s
 		}
 	}

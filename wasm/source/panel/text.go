@@ -36,7 +36,8 @@ func newFileText(file *probe.File) *fileText {
 		indent := len(line) - len(strings.TrimLeft(line, "\t"))
 		text := strings.TrimRight(line[indent:], "\n")
 		t.lines = append(t.lines, text)
-		t.add(&row{first: len(t.lines), last: len(t.lines), indent: indent, pieces: pieces(text, classes[offset+indent:])})
+		number := len(t.lines)
+		t.add(&row{first: number, last: number, indent: indent, pieces: pieces(text, classes[offset+indent:])})
 		offset += len(line)
 	}
 	return t
@@ -52,16 +53,20 @@ func (t *fileText) add(r *row) {
 		const lineMin = 50
 		before := t.rows[n-1]
 		words, isQuoted := strings.CutPrefix(words, "> ") // A quotation keeps only its first mark.
-		isAlike := before.isProse && before.indent == r.indent && isQuoted == strings.HasPrefix(before.pieces[0].text, "// > ")
+		isAlike := before.isProse && before.indent == r.indent && isQuoted == before.isQuotation()
 		if isAlike && len(t.lines[r.first-2])+4*r.indent >= lineMin {
 			before.last = r.last
-			isHyphenated := strings.HasSuffix(before.pieces[0].text, "-") && !strings.HasSuffix(before.pieces[0].text, " -")
+			start := before.pieces[0].text
+			isHyphenated := strings.HasSuffix(start, "-") && !strings.HasSuffix(start, " -")
 			before.pieces[0].text += when(!isHyphenated, " ") + words
 			return
 		}
 	}
 	t.rows = append(t.rows, r)
 }
+
+// isQuotation reports whether a row of prose quotes something.
+func (r *row) isQuotation() bool { return strings.HasPrefix(r.pieces[0].text, "// > ") }
 
 // startsItem reports whether a comment's line begins with the bullet or the number of a list.
 func startsItem(words string) bool {

@@ -86,17 +86,20 @@ func (t *treeState) call(name string) *calls.Call {
 func (t *treeState) items(selected *calls.Call) (list []*treeItem, index int) {
 	extra := map[*calls.Call]*guide.Row{} // by parent
 	for c := selected; c != nil && !t.hasRow(c); c = c.Parent() {
-		extra[c.Parent()] = &guide.Row{Call: c, Name: c.Function.Name, Summary: valuesText(c.Results), IsCode: true, Repeats: 1}
+		summary := valuesText(c.Results)
+		extra[c.Parent()] = &guide.Row{Call: c, Name: c.Function.Name, Summary: summary, IsCode: true, Repeats: 1}
 	}
 	var add func(parent *treeItem, of *calls.Call, rows []*guide.Row, level int)
 	add = func(parent *treeItem, of *calls.Call, rows []*guide.Row, level int) {
 		if row := extra[of]; row != nil {
-			at, _ := slices.BinarySearchFunc(rows, t.order[row.Call], func(r *guide.Row, order int) int { return t.order[r.Call] - order })
+			byOrder := func(r *guide.Row, order int) int { return t.order[r.Call] - order }
+			at, _ := slices.BinarySearchFunc(rows, t.order[row.Call], byOrder)
 			rows = slices.Insert(slices.Clone(rows), at, row)
 		}
 		for i, row := range rows {
 			it := &treeItem{row, parent, level, i + 1, len(rows), len(row.Children) > 0 || extra[row.Call] != nil}
-			if list = append(list, it); t.open[row.Call] {
+			list = append(list, it)
+			if t.open[row.Call] {
 				add(it, row.Call, row.Children, level+1)
 			}
 		}
@@ -127,7 +130,8 @@ func (m *Model) toggleCall(name string) {
 }
 
 func (m *Model) toggleSmall() {
-	if m.tree.small = !m.tree.small; m.event != nil {
+	m.tree.small = !m.tree.small
+	if m.event != nil {
 		m.tree.fold(m.event)
 		m.moves++
 	}
@@ -215,7 +219,9 @@ const indentMax = 12
 
 func (m *Model) drawTreeItem(g *shape.Group, tree string, it *treeItem, namesNode bool) {
 	name, isSelected := m.tree.name(it.Call), it.Call == m.at.call
-	row := g.Add(tree, fmt.Sprint(Root, ".call.", m.tree.order[it.Call]), "div", "id", m.rowID(it.Call), "class", fmt.Sprint("in", min(it.level-1, indentMax)), "role", "treeitem",
+	key := fmt.Sprint(Root, ".call.", m.tree.order[it.Call])
+	indent := fmt.Sprint("in", min(it.level-1, indentMax))
+	row := g.Add(tree, key, "div", "id", m.rowID(it.Call), "class", indent, "role", "treeitem",
 		"aria-level", strconv.Itoa(it.level), "aria-posinset", strconv.Itoa(it.place), "aria-setsize", strconv.Itoa(it.size),
 		"aria-expanded", when(it.hasChildren, fmt.Sprint(m.tree.open[it.Call])), "aria-selected", fmt.Sprint(isSelected),
 		"data-source", commandCall, "data-arg", name, "data-in-view", when(isSelected, strconv.Itoa(m.moves)))

@@ -29,10 +29,11 @@ func (x *Index) Why(site *probe.Site) Reason {
 	}
 	function, text := site.Declaration(), site.Text()
 	_, called := x.Find(function)
+	panics := strings.HasPrefix(text, "panic(") || strings.Contains(text, ".Panic(") || strings.Contains(text, ".Panicf(")
 	switch {
 	case !called:
 		return NotCalled
-	case site.Kind == probe.Statement && (strings.HasPrefix(text, "panic(") || strings.Contains(text, ".Panic(") || strings.Contains(text, ".Panicf(")):
+	case site.Kind == probe.Statement && panics:
 		return Panics
 	case site.Kind == probe.Return && function.Name == "Config.validate":
 		return ValidConfig
@@ -60,7 +61,8 @@ func Unused(site *probe.Site) Reason {
 // Above returns the nearest line above a line of the same function that a known run reaches, or nil if there is none.
 func (x *Index) Above(line *probe.Site) (above *probe.Site) {
 	for _, site := range line.File.Sites {
-		if _, found := x.Find(site); found && site.Kind.IsLine() && site.Line < line.Line && site.Declaration() == line.Declaration() {
+		isAbove := site.Kind.IsLine() && site.Line < line.Line && site.Declaration() == line.Declaration()
+		if _, found := x.Find(site); found && isAbove {
 			above = site
 		}
 	}
