@@ -40,7 +40,12 @@ const (
 
 // MeasureHistory measures on five nodes; the histories also have three active clients.
 func MeasureHistory() HistoryResult {
-	t := HistoryResult{Events: seekHistoryEvents, LongEvents: longHistoryEvents, IdleSpeed: measureIdleSpeed(false), IdleSpeedAsync: measureIdleSpeed(true)}
+	t := HistoryResult{
+		Events:         seekHistoryEvents,
+		LongEvents:     longHistoryEvents,
+		IdleSpeed:      measureIdleSpeed(false),
+		IdleSpeedAsync: measureIdleSpeed(true),
+	}
 	h := buildHistory(seekHistoryEvents)
 	times := make([]float64, seekCount)
 	for i := range times {

@@ -24,7 +24,12 @@ type Report struct {
 }
 
 func MeasureAll() Report {
-	return Report{Workloads: slices.Concat(measureWorkloads(3), measureWorkloads(5)), History: MeasureHistory(), Conditions: MeasureConditions(), States: CountStates()}
+	return Report{
+		Workloads:  slices.Concat(measureWorkloads(3), measureWorkloads(5)),
+		History:    MeasureHistory(),
+		Conditions: MeasureConditions(),
+		States:     CountStates(),
+	}
 }
 
 // repetitions is how many times each workload is measured. The results are medians.

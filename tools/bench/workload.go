@@ -107,9 +107,10 @@ func (e *engineWorkload) runBatch() batchCounts {
 // compact doesn't count its events, because the bare loop has no events for compaction.
 func (e *engineWorkload) compact() {
 	for _, n := range e.cluster.Nodes() {
-		for _, event := range []core.Event{core.TakeSnapshot{Node: n.ID()}, core.Compact{Node: n.ID(), Index: n.Applied()}} {
-			e.doUncounted(event)
-		}
+		snapshot := core.TakeSnapshot{Node: n.ID()}
+		compact := core.Compact{Node: n.ID(), Index: n.Applied()}
+		e.doUncounted(snapshot)
+		e.doUncounted(compact)
 	}
 }
 
@@ -140,7 +141,8 @@ func newBareWorkload(nodes int, clone, apply bool) *bareWorkload {
 	options := core.Defaults().Options
 	for _, id := range voters {
 		disk := raft.NewMemoryStorage()
-		must(disk.ApplySnapshot(&raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: &raftpb.ConfState{Voters: voters}}}))
+		membership := &raftpb.ConfState{Voters: voters}
+		must(disk.ApplySnapshot(&raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: membership}}))
 		n, err := raft.NewRawNode(&raft.Config{
 			ID: id, Storage: disk, Logger: quietLogger{&raft.DefaultLogger{Logger: log.Default()}},
 			ElectionTick: options.ElectionTick, HeartbeatTick: options.HeartbeatTick,

@@ -163,7 +163,8 @@ func takeScreenshot(browser context.Context, url string, s scenario, v viewport)
 	if v.mobile {
 		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	}
-	if err := chromedp.Do(tab, chromedp.EmulateViewport(v.width, v.height, options...), chromedp.Navigate(url)); err != nil {
+	resize := chromedp.EmulateViewport(v.width, v.height, options...)
+	if err := chromedp.Do(tab, resize, chromedp.Navigate(url)); err != nil {
 		return nil, err
 	}
 	open, err := openLogsScript(tab, s.logs)
@@ -189,5 +190,7 @@ func openLogsScript(ctx context.Context, folder string) (string, error) {
 		return "", err
 	}
 	drop, err := browser.DropScript(filepath.Join(root, "core", "logs", "testdata", folder, "*.gz"))
-	return drop + `; while (!document.querySelector('[data-testid="report"], [data-testid="error"]')) await new Promise(requestAnimationFrame);`, err
+	return drop + `;
+		const outcome = '[data-testid="report"], [data-testid="error"]';
+		while (!document.querySelector(outcome)) await new Promise(requestAnimationFrame);`, err
 }

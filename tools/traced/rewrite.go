@@ -255,7 +255,8 @@ func (r *rewriter) cases(function int, body *ast.BlockStmt, areConditions bool) 
 func (r *rewriter) site(kind probe.Kind, parent int, from, to token.Pos, name string) int {
 	start, end := r.position(from), r.position(to)
 	r.table.Sites = append(r.table.Sites, &probe.Site{
-		Kind: kind, From: start.Offset, To: end.Offset, Line: start.Line, EndLine: end.Line, Name: name, FileIndex: len(r.table.Files), ParentID: parent,
+		Kind: kind, Name: name, ParentID: parent, FileIndex: len(r.table.Files),
+		From: start.Offset, To: end.Offset, Line: start.Line, EndLine: end.Line,
 	})
 	return len(r.table.Sites) - 1
 }

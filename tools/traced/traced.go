@@ -41,7 +41,8 @@ func Write(ctx context.Context, root, dir string) (flags []string, err error) {
 		return nil, fmt.Errorf("traced copy of etcd/raft: %w", err)
 	}
 	c := &libraryCopy{root: root, dir: dir, module: list[0].Module, overlay: map[string]string{}}
-	c.table = probe.Table{Version: c.module.Version, Licence: c.read(filepath.Join(c.module.Dir, "LICENSE")), Sites: make([]*probe.Site, 1)}
+	licence := c.read(filepath.Join(c.module.Dir, "LICENSE"))
+	c.table = probe.Table{Version: c.module.Version, Licence: licence, Sites: make([]*probe.Site, 1)}
 	c.present("go.mod", filepath.Join(c.module.Dir, "go.mod"))
 	for _, pkg := range list {
 		c.addPackage(pkg)
@@ -61,10 +62,9 @@ func Write(ctx context.Context, root, dir string) (flags []string, err error) {
 
 // load returns the library's packages with their types, sorted by path.
 func load(ctx context.Context, root string) ([]*packages.Package, error) {
-	config := &packages.Config{
-		Context: ctx, Dir: root, Env: append(os.Environ(), "GOWORK=off"),
-		Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedModule,
-	}
+	const names = packages.NeedName | packages.NeedFiles | packages.NeedModule
+	const code = packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo
+	config := &packages.Config{Context: ctx, Dir: root, Env: append(os.Environ(), "GOWORK=off"), Mode: names | code}
 	list, err := packages.Load(config, raftModule, raftModule+"/confchange", raftModule+"/quorum", raftModule+"/raftpb", raftModule+"/tracker")
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), err)

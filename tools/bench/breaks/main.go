@@ -141,7 +141,9 @@ func search(ctx context.Context, out io.Writer, name string, world find.World, c
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "%-28v%6d%9.1f%9d%11d%10d%14d\n", name, result.Runs, time.Since(start).Seconds(), witness.Before, len(witness.Events), len(shrunk.Commands), played)
+	seconds := time.Since(start).Seconds()
+	fmt.Fprintf(out, "%-28v%6d%9.1f%9d%11d%10d%14d\n",
+		name, result.Runs, seconds, witness.Before, len(witness.Events), len(shrunk.Commands), played)
 	if most := max(len(witness.Events), played); most > eventsMax {
 		return fmt.Errorf("shrunk only to %d events (goal: at most %d)", most, eventsMax)
 	}

@@ -55,7 +55,8 @@ func (h hunter) hunt(ctx context.Context, b bug) (o outcome, err error) {
 		return o, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	if o, err = h.search(ctx, b, filepath.Join(folder, "results.ndjson")); err != nil || o.verdict != found {
+	o, err = h.search(ctx, b, filepath.Join(folder, "results.ndjson"))
+	if err != nil || o.verdict != found {
 		return o, err
 	}
 	return h.check(ctx, o, filepath.Join(folder, "script.txt"))

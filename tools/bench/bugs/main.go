@@ -67,7 +67,8 @@ func run(ctx context.Context, h hunter, pattern, keep string, out io.Writer) err
 		if err != nil {
 			return fmt.Errorf("%s: %w", b.id(), err)
 		}
-		fmt.Fprintf(out, row, b.id(), o.runs, fmt.Sprintf("%.1f", o.spent.Seconds()), strings.Count(o.script, "\n"), describe(o))
+		seconds := fmt.Sprintf("%.1f", o.spent.Seconds())
+		fmt.Fprintf(out, row, b.id(), o.runs, seconds, strings.Count(o.script, "\n"), describe(o))
 		outcomes = append(outcomes, o)
 	}
 	fmt.Fprintln(out)

@@ -71,7 +71,8 @@ func readSource(library fs.FS, name string) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &source{text: string(text), syntax: syntax, file: files.File(syntax.Pos()), variants: map[token.Pos][]variant{}}, nil
+	file := files.File(syntax.Pos())
+	return &source{text: string(text), syntax: syntax, file: file, variants: map[token.Pos][]variant{}}, nil
 }
 
 // add gives a function the variant for a bug.
@@ -106,7 +107,11 @@ func (s *source) function(name string) (*ast.FuncDecl, error) {
 		if !is || f.Body == nil {
 			continue
 		}
-		if f.Name.Name == name || f.Recv != nil && strings.TrimPrefix(s.textOf(f.Recv.List[0].Type), "*")+"."+f.Name.Name == name {
+		fullName := f.Name.Name
+		if f.Recv != nil {
+			fullName = strings.TrimPrefix(s.textOf(f.Recv.List[0].Type), "*") + "." + f.Name.Name
+		}
+		if name == f.Name.Name || name == fullName {
 			found = append(found, f)
 		}
 	}
@@ -144,8 +149,9 @@ func (e edit) apply(code string) (string, error) {
 		return "", fmt.Errorf("%q has no tokens", e.find)
 	}
 	var matches [][]lexeme
+	sameText := func(a, b lexeme) bool { return a.text == b.text }
 	for i := 0; i+len(want) <= len(have); i++ {
-		if here := have[i : i+len(want)]; slices.EqualFunc(here, want, func(a, b lexeme) bool { return a.text == b.text }) {
+		if here := have[i : i+len(want)]; slices.EqualFunc(here, want, sameText) {
 			matches = append(matches, here)
 		}
 	}

@@ -62,11 +62,14 @@ func drawPicture(curves []Curve, firstColour int, creditSuffix string) string {
 	for i, c := range curves {
 		base := rowHeight*i + curveHeight + 2
 		middle := base - curveHeight/2
-		// The path consists of the left edge, the curve and a mark for the median. The area between
-		// edge and curve is filled.
-		line(" svg:path||class|curve t%d|d|M%d %dv%d%sM%d %dv8", (firstColour+i-1)%8+1, plotLeft, base-curveHeight, curveHeight, curvePath(c, x), x.position(c.Median()), middle-4)
+		colour := (firstColour+i-1)%8 + 1
+		medianX := x.position(c.Median())
+		// The area between the left edge and the curve is filled.
+		leftEdge := fmt.Sprintf("M%d %dv%d", plotLeft, base-curveHeight, curveHeight)
+		medianMark := fmt.Sprintf("M%d %dv8", medianX, middle-4)
+		line(" svg:path||class|curve t%d|d|%s", colour, leftEdge+curvePath(c, x)+medianMark)
 		line(" svg:text|%s|y|%d|class|name", c.Range, middle+4)
-		line(" svg:text|%d|x|%d|y|%d", c.Median(), x.position(c.Median())+4, base-1)
+		line(" svg:text|%d|x|%d|y|%d", c.Median(), medianX+4, base-1)
 	}
 	line("p|%s|class|source", pictureCaption)
 	line("p|"+pictureCredit+"|class|source", PictureTrials, creditSuffix)

@@ -46,7 +46,8 @@ func newExperiment(s TimeoutRange, o Options, number uint64) (*experiment, error
 		return nil, err
 	}
 	x := &experiment{timeouts: s, options: o, random: draws, cluster: c}
-	if err := x.do(core.AddNodes{Count: nodes, Voters: []core.NodeID{1, 2, 3, 4, 5}}, core.Campaign{Node: 1}); err != nil {
+	start := core.AddNodes{Count: nodes, Voters: []core.NodeID{1, 2, 3, 4, 5}}
+	if err := x.do(start, core.Campaign{Node: 1}); err != nil {
 		return nil, err
 	}
 	return x, x.settle()

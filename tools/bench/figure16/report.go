@@ -65,9 +65,12 @@ func printTimeoutRanges(ctx context.Context, w io.Writer, o Options) ([][]Trial,
 		results = append(results, trials)
 		sum := Summarize(Downtimes(trials))
 		fair := slices.DeleteFunc(slices.Clone(trials), isHopeless)
-		fmt.Fprintf(tw, "%v\t%d\t%s\t%s\t%s\t%s\t%s\t%.0f%%\t%.0f%%\t%s\t%s\t\n", s, len(trials),
-			formatMillis(sum.Min, o), formatMillis(sum.Median, o), formatMillis(sum.Mean, o), formatMillis(sum.P95, o), formatMillis(sum.Max, o),
-			100*Fraction(trials, tookSeveralTerms), 100*Fraction(trials, isHopeless), formatMillis(Summarize(Downtimes(fair)).Median, o), s.Published)
+		fairMedian := Summarize(Downtimes(fair)).Median
+		fmt.Fprintf(tw, "%v\t%d\t", s, len(trials))
+		printMillis(tw, o, sum.Min, sum.Median, sum.Mean, sum.P95, sum.Max)
+		fmt.Fprintf(tw, "%.0f%%\t%.0f%%\t", 100*Fraction(trials, tookSeveralTerms), 100*Fraction(trials, isHopeless))
+		printMillis(tw, o, fairMedian)
+		fmt.Fprintf(tw, "%s\t\n", s.Published)
 	}
 	return results, tw.Flush()
 }
@@ -95,8 +98,9 @@ func printVariants(ctx context.Context, w io.Writer, o Options, results [][]Tria
 				}
 			}
 			sum := Summarize(Downtimes(trials))
-			fmt.Fprintf(tw, "%s\t%v\t%s\t%s\t%s\t%s\t%.0f%%\t%s\t\n", v.name, s,
-				formatMillis(sum.Min, o), formatMillis(sum.Median, o), formatMillis(sum.Mean, o), formatMillis(sum.Max, o), 100*Fraction(trials, tookSeveralTerms), s.Published)
+			fmt.Fprintf(tw, "%s\t%v\t", v.name, s)
+			printMillis(tw, o, sum.Min, sum.Median, sum.Mean, sum.Max)
+			fmt.Fprintf(tw, "%.0f%%\t%s\t\n", 100*Fraction(trials, tookSeveralTerms), s.Published)
 		}
 	}
 	return tw.Flush()
@@ -112,4 +116,11 @@ func formatMillis(t core.Time, o Options) string {
 		return fmt.Sprintf(">%d", o.DowntimeMax/core.Millisecond)
 	}
 	return fmt.Sprintf("%.0f", float64(t)/float64(core.Millisecond))
+}
+
+// printMillis prints each time as a cell of a table.
+func printMillis(w io.Writer, o Options, times ...core.Time) {
+	for _, t := range times {
+		fmt.Fprint(w, formatMillis(t, o), "\t")
+	}
 }

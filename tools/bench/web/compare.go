@@ -38,7 +38,9 @@ func printComparison(out io.Writer, turns []timingPair) {
 	for i, f := range turns[0][0] {
 		var before, now, ratios []float64
 		for _, t := range turns {
-			before, now, ratios = append(before, t[0][i].Ms), append(now, t[1][i].Ms), append(ratios, t[1][i].Ms/t[0][i].Ms)
+			before = append(before, t[0][i].Ms)
+			now = append(now, t[1][i].Ms)
+			ratios = append(ratios, t[1][i].Ms/t[0][i].Ms)
 		}
 		fmt.Fprintf(out, "  %-50s %8.1f %8.1f  %.2f (%.2f to %.2f)\n",
 			f.Name, median(before), median(now), median(ratios), slices.Min(ratios), slices.Max(ratios))

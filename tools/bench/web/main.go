@@ -145,12 +145,15 @@ func prepareTab(tab context.Context) error {
 	if err := chromedp.Do(tab); err != nil { // starts the browser
 		return err
 	}
-	if _, err := chromedp.Call(tab, network.SetCacheDisabled, network.SetCacheDisabledParams{CacheDisabled: true}); err != nil {
+	noCache := network.SetCacheDisabledParams{CacheDisabled: true}
+	if _, err := chromedp.Call(tab, network.SetCacheDisabled, noCache); err != nil {
 		return err
 	}
-	if _, err := chromedp.Call(tab, performance.Enable, performance.EnableParams{TimeDomain: performance.EnableTimeDomainThreadTicks}); err != nil {
+	threadTime := performance.EnableParams{TimeDomain: performance.EnableTimeDomainThreadTicks}
+	if _, err := chromedp.Call(tab, performance.Enable, threadTime); err != nil {
 		return err
 	}
-	_, err := chromedp.Call(tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: instrumentationJS})
+	instrumentation := page.AddScriptToEvaluateOnNewDocumentParams{Source: instrumentationJS}
+	_, err := chromedp.Call(tab, page.AddScriptToEvaluateOnNewDocument, instrumentation)
 	return err
 }

@@ -19,7 +19,8 @@ import (
 
 // loadPackages returns the packages that match the patterns.
 func loadPackages(buildFlags []string, patterns ...string) ([]*packages.Package, error) {
-	config := packages.Config{Fset: token.NewFileSet(), Mode: packages.NeedName | packages.NeedTypes, BuildFlags: buildFlags}
+	const mode = packages.NeedName | packages.NeedTypes
+	config := packages.Config{Fset: token.NewFileSet(), Mode: mode, BuildFlags: buildFlags}
 	pkgs, err := packages.Load(&config, patterns...)
 	if err != nil {
 		return nil, err

@@ -105,7 +105,8 @@ func (l *challengeLint) checkStart() bool {
 			"show the player where Raft would stop them: end the start earlier, and leave that step to the player")
 	}
 	for _, n := range h.Cluster().Nodes() {
-		if n.HasReady() && !slices.ContainsFunc(a.Moves(h), func(m challenge.Move) bool { return m.Text == core.Ready{Node: n.ID()}.String() }) {
+		processesReady := func(m challenge.Move) bool { return m.Text == core.Ready{Node: n.ID()}.String() }
+		if n.HasReady() && !slices.ContainsFunc(a.Moves(h), processesReady) {
 			l.fault(l.lineOf("challenge"), "the start ends before %v has written and sent its work, so the player sees none of it until "+
 				"the first move: add process-ready %d or stabilize", n.ID(), uint64(n.ID()))
 		}

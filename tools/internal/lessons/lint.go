@@ -94,7 +94,8 @@ func findPrematureAnswers(file *script.File) []int {
 		asked.Commands = append(asked.Commands, c)
 		for _, a := range rightAnswerChecks(c.Action) {
 			if not, err := script.ParseCondition("not (" + a.(script.Expect).Condition.String() + ")"); err == nil {
-				asked.Commands = append(asked.Commands, script.Command{Line: c.Line, Action: script.Expect{Condition: not}})
+				notYet := script.Command{Line: c.Line, Action: script.Expect{Condition: not}}
+				asked.Commands = append(asked.Commands, notYet)
 			}
 		}
 	}
@@ -202,7 +203,8 @@ func (s step) lint() []string {
 		return uncheckedClaims(removeMeasuredValues(text, s.before), s.supportingCommands())
 	}
 	ask := s.text.(script.Ask)
-	list := uncheckedClaims(removeMeasuredValues(placeholderPattern.ReplaceAllString(ask.Question, "…"), s.after), slices.Concat(s.before, s.after))
+	question := placeholderPattern.ReplaceAllString(ask.Question, "…")
+	list := uncheckedClaims(removeMeasuredValues(question, s.after), slices.Concat(s.before, s.after))
 	right := 0
 	shown := showsFigure(s.after)
 	for _, c := range ask.Choices {

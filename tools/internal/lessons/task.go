@@ -34,7 +34,8 @@ func lintTask(file *script.File) []string {
 		if !isOfTask(c.Action) {
 			continue
 		}
-		if slices.ContainsFunc(file.Commands[i:], func(later script.Command) bool { return script.Speaks(later.Action) }) {
+		speaks := func(later script.Command) bool { return script.Speaks(later.Action) }
+		if slices.ContainsFunc(file.Commands[i:], speaks) {
 			fault(c.Line, "a task belongs below the lesson's last text")
 			return list
 		}

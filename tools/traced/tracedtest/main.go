@@ -64,7 +64,8 @@ func runTraced(ctx context.Context) (err error) {
 	}
 	program := filepath.Join(dir, "traced.test.exe") // Windows needs the suffix.
 	// The tests have been vetted already, and vet can't work in a folder that exists only in an overlay.
-	if _, err := gocommand.Output(ctx, root, nil, slices.Concat([]string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-o", program}, flags, []string{pkg})...); err != nil {
+	compile := slices.Concat([]string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-o", program}, flags, []string{pkg})
+	if _, err := gocommand.Output(ctx, root, nil, compile...); err != nil {
 		return err
 	}
 	self, err := os.Executable()
