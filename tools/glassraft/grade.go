@@ -35,13 +35,18 @@ var gradeSubcommand = cli.Subcommand{
 }
 
 // gradeDetails is printed below the flags in the help of grade.
-const gradeDetails = `RESULT is a result's file or link, a text or web page with such links, a spreadsheet with them in any column (CSV, .xlsx or .ods), or a folder or zip archive with any of these. The name - stands for standard input.
+const gradeDetails = `
+RESULT is a result's file or link, a text or web page with such links, a spreadsheet with them in any column (CSV,
+.xlsx or .ods), or a folder or zip archive with any of these. The name - stands for standard input.
 
-Only the challenges that -challenge gives count, and those of the course; if it names some of the course, only these. A challenge among the results never counts. The moves are played again on your copy, and a result for an altered challenge is not counted. Whatever can't be read gets a row that says why.
+Only the challenges that -challenge gives count, and those of the course; if it names some of the course, only
+these. A challenge among the results never counts. The moves are played again on your copy, and a result for an
+altered challenge is not counted. Whatever can't be read gets a row that says why.
 
 ` + table.Caution + `
 
-The exit status is 0 if there is a table, whatever its rows say, and 2 if a challenge or a name on the command line can't be used.
+The exit status is 0 if there is a table, whatever its rows say, and 2 if a challenge or a name on the command line
+can't be used.
 `
 
 func prepareGrade(flags *flag.FlagSet) cli.RunFunc {

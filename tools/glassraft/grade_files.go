@@ -85,7 +85,8 @@ func (g *gradeFiles) addResults(name string, index int) error {
 	info, err := os.Stat(name)
 	switch {
 	case name == cli.StdinArgument:
-		g.Results = append(g.Results, grade.File{Name: "standard input", Read: func() ([]byte, error) { return readForGrading(os.Stdin) }})
+		read := func() ([]byte, error) { return readForGrading(os.Stdin) }
+		g.Results = append(g.Results, grade.File{Name: "standard input", Read: read})
 	case err != nil && (strings.Contains(name, "#result") || strings.HasPrefix(name, "result1.") && len(name) > 40):
 		g.Results = append(g.Results, grade.Text(fmt.Sprint("link ", index+1), name))
 	case err != nil:
@@ -149,8 +150,10 @@ func (g *gradeFiles) addChallenges(name string) error {
 	}
 	var names []string
 	for _, c := range web.Challenges() {
-		if names = append(names, c.Name); c.Name == wanted {
-			g.Challenges, g.hasCourse = append(g.Challenges, grade.Text("the course", c.Text)), true
+		names = append(names, c.Name)
+		if c.Name == wanted {
+			g.Challenges = append(g.Challenges, grade.Text("the course", c.Text))
+			g.hasCourse = true
 			return nil
 		}
 	}

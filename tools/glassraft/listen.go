@@ -31,7 +31,8 @@ func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) 
 	}
 	var config net.ListenConfig
 	listener, err := config.Listen(ctx, "tcp", address)
-	if first, notNumber := strconv.Atoi(port); isAddrInUse(err) && !chosen && notNumber == nil {
+	first, notNumber := strconv.Atoi(port)
+	if isAddrInUse(err) && !chosen && notNumber == nil {
 		for near := first + 1; isAddrInUse(err) && near <= first+fallbackPorts; near++ {
 			listener, err = config.Listen(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(near)))
 		}

@@ -29,7 +29,11 @@ var logsSubcommand = cli.Subcommand{
 }
 
 // logsDetails is printed below the flags in the help of logs.
-const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text or JSON, from the journal, kubectl, Docker or containerd, or an export of Loki, Elasticsearch, CloudWatch or Google Cloud, also packed with gzip or bzip2, or a zip archive, tar archive or folder with such files, also in folders below it. Give the logs of as many members as you have, in any order. The name - stands for standard input.
+const logsDetails = `
+FILE is the log of a member of etcd 2.2 or later, as text or JSON, from the journal, kubectl, Docker or containerd,
+or an export of Loki, Elasticsearch, CloudWatch or Google Cloud, also packed with gzip or bzip2, or a zip archive,
+tar archive or folder with such files, also in folders below it. Give the logs of as many members as you have, in
+any order. The name - stands for standard input.
 
 The report names the lines that prove each sentence. Nothing leaves this machine.
 `
@@ -56,7 +60,11 @@ func prepareLogs(flags *flag.FlagSet) cli.RunFunc {
 		}
 		reader := logs.NewReader()
 		for _, s := range found.sources {
-			if err := cli.RunInterruptibly(ctx, s.Name, func() error { reader.ReadAll([]logs.Source{s}); return nil }); err != nil {
+			read := func() error {
+				reader.ReadAll([]logs.Source{s})
+				return nil
+			}
+			if err := cli.RunInterruptibly(ctx, s.Name, read); err != nil {
 				return err
 			}
 		}
@@ -101,7 +109,8 @@ type logCollector struct {
 // add adds a file, or all logs in a folder.
 func (f *logCollector) add(name string) error {
 	if name == cli.StdinArgument {
-		f.sources = append(f.sources, logs.Source{Name: "standard input", Open: func() (io.Reader, error) { return io.NopCloser(os.Stdin), nil }})
+		open := func() (io.Reader, error) { return io.NopCloser(os.Stdin), nil }
+		f.sources = append(f.sources, logs.Source{Name: "standard input", Open: open})
 		return nil
 	}
 	info, err := os.Stat(name)

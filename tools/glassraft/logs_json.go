@@ -85,12 +85,16 @@ func newJSONReport(r *logs.Report) jsonReport {
 		Leaders:          jsonList(r.Leaders, newJSONSentence),
 		Harmless:         jsonList(r.Harmless, newJSONSentence),
 		Unknown:          jsonList(r.Unknown, newJSONSentence),
-		Members:          jsonList(r.Roster, func(m logs.Member) jsonMember { return jsonMember{Name: m.Name, ID: m.ID, HasLog: m.HasLog} }),
+		Members:          jsonList(r.Roster, newJSONMember),
 	}
 	if len(r.Summary) > 0 {
 		out.Verdict = r.Summary[0].Text
 	}
 	return out
+}
+
+func newJSONMember(m logs.Member) jsonMember {
+	return jsonMember{Name: m.Name, ID: m.ID, HasLog: m.HasLog}
 }
 
 func newJSONSentence(c logs.Claim) jsonSentence {

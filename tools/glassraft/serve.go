@@ -87,7 +87,12 @@ func (s serveCommand) serve(ctx context.Context, stdout, stderr io.Writer) error
 
 // serveUntilCancelled answers requests until ctx is cancelled.
 func serveUntilCancelled(ctx context.Context, listener net.Listener, handler http.Handler) error {
-	server := &http.Server{Handler: handler, ReadTimeout: readTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
+	server := &http.Server{
+		Handler:      handler,
+		ReadTimeout:  readTimeout,
+		WriteTimeout: writeTimeout,
+		IdleTimeout:  idleTimeout,
+	}
 	stopped := make(chan error, 1)
 	go func() {
 		<-ctx.Done()

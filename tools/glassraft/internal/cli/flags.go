@@ -17,7 +17,8 @@ func parseFlags(flags *flag.FlagSet, args []string) (others []string, err error)
 		if next == "--" {
 			return append(others, args[1:]...), nil
 		}
-		if next == StdinArgument || !strings.HasPrefix(next, "-") || len(others) > 0 && FileExists(next) {
+		looksLikeFlag := next != StdinArgument && strings.HasPrefix(next, "-")
+		if !looksLikeFlag || len(others) > 0 && FileExists(next) {
 			others, args = append(others, next), args[1:]
 			continue
 		}

@@ -38,7 +38,9 @@ func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagS
 		fmt.Fprintf(&b, "  -%s\n      %s\n", strings.TrimSpace(f.Name+" "+value), usage)
 	}
 	if s.Details != "" {
-		b.WriteString("\n" + s.Details)
+		for paragraph := range strings.SplitSeq(strings.TrimSpace(s.Details), "\n\n") {
+			fmt.Fprintf(&b, "\n%s\n", strings.ReplaceAll(paragraph, "\n", " "))
+		}
 	}
 	fmt.Fprint(w, WrapText(b.String()))
 }

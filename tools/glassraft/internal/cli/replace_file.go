@@ -35,7 +35,8 @@ func ReplaceFile(name, text string) (err error) {
 		}
 	}()
 	_, err = next.WriteString(text)
-	if err = errors.Join(err, next.Chmod(info.Mode().Perm()), next.Sync(), next.Close()); err != nil {
+	err = errors.Join(err, next.Chmod(info.Mode().Perm()), next.Sync(), next.Close())
+	if err != nil {
 		return err
 	}
 	return os.Rename(next.Name(), name)

@@ -15,7 +15,7 @@ type Subcommand struct {
 	Summary   string // a one-line description for the help, without a full stop
 	Examples  []Example
 	FlagOrder []string // the flags that the help lists first; the others follow in alphabetical order
-	Details   string   // printed below the flags in the subcommand's help; may be empty
+	Details   string   // paragraphs that the subcommand's help wraps and prints below the flags; may be empty
 	// RunsUntilSignal is true if a signal is the normal way to end the subcommand.
 	RunsUntilSignal bool
 	// Prepare declares the flags and returns the function to call once they are parsed.

@@ -34,7 +34,8 @@ func (f *findCommand) solve(ctx context.Context, name string) error {
 		return err
 	}
 	bar := cli.NewProgressLine(name, f.stderr)
-	found, err := find.Solve(ctx, c, find.ChallengeBounds{Moves: f.exhaustive.depth, Workers: f.search.Workers}, func(s find.ChallengeSearch) {
+	bounds := find.ChallengeBounds{Moves: f.exhaustive.depth, Workers: f.search.Workers}
+	found, err := find.Solve(ctx, c, bounds, func(s find.ChallengeSearch) {
 		bar.Update("%s, %s", english.Count(s.Depth, "move"), english.Count(s.States, "state"))
 	})
 	bar.Clear()

@@ -1,27 +1,19 @@
 package findcmd
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"math"
 	"os"
-	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"glassraft/core"
 	"glassraft/core/find"
-	"glassraft/core/history"
-	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
-	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/english"
 )
 
@@ -46,15 +38,22 @@ var Subcommand = cli.Subcommand{
 }
 
 // findDetails is printed below the flags in the help of find.
-const findDetails = `CONDITION is one that expect and run until take; play -language conditions lists what it can be about. The run that find prints is a script for play and for the page, with the condition at its end. With several conditions, find looks for a run for each.
+const findDetails = `
+CONDITION is one that expect and run until take; play -language conditions lists what it can be about. The run that
+find prints is a script for play and for the page, with the condition at its end. With several conditions, find
+looks for a run for each.
 
-With -challenge, find takes no condition. It tries every sequence of the challenge's moves, and prints a shortest solution, or says how far it got and whether that was everything.
+With -challenge, find takes no condition. It tries every sequence of the challenge's moves, and prints a shortest
+solution, or says how far it got and whether that was everything.
 
-Each run draws its own nodes and options, except for those that you set. If a condition never held, find says how deep the runs went.
+Each run draws its own nodes and options, except for those that you set. If a condition never held, find says how
+deep the runs went.
 
-The runs are numbered, and each is always the same, whatever the number of cores, machines and interruptions. If a check was off or undecided in some runs, a note says so.
+The runs are numbered, and each is always the same, whatever the number of cores, machines and interruptions. If a
+check was off or undecided in some runs, a note says so.
 
-Exit status: like a test, and unlike grep, find fails if it finds something. 0 if no run was found, 1 if one was found, 2 if the command line or a file cannot be understood or the search failed, 130 after an interrupt.
+Exit status: like a test, and unlike grep, find fails if it finds something. 0 if no run was found, 1 if one was
+found, 2 if the command line or a file cannot be understood or the search failed, 130 after an interrupt.
 `
 
 // Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
@@ -105,50 +104,53 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	merge := flags.Bool("merge", false, "merge saved results, which are the arguments; run nothing")
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
-		if *merge {
-			others := false
-			flags.Visit(func(set *flag.Flag) { others = others || set.Name != "merge" && set.Name != "page" })
-			if others {
-				return cli.UsageError("-merge takes files, and no flag other than -page")
-			}
+		switch {
+		case *merge && hasOtherFlags(flags, "merge", "page"):
+			return cli.UsageError("-merge takes files, and no flag other than -page")
+		case *merge:
 			return f.merge(args)
+		case *challenge == "":
+			return f.searchFor(ctx, args, flags)
+		case len(args) > 0 || hasOtherFlags(flags, "challenge", "depth", "config", "cores"):
+			return cli.UsageError("-challenge takes no condition, and no flag other than -depth, -config and -cores")
 		}
-		if *challenge != "" {
-			others := len(args) > 0
-			flags.Visit(func(set *flag.Flag) {
-				others = others || !slices.Contains([]string{"challenge", "depth", "config", "cores"}, set.Name)
-			})
-			if others {
-				return cli.UsageError("-challenge takes no condition, and no flag other than -depth, -config and -cores")
-			}
-			return f.solve(ctx, *challenge)
+		return f.solve(ctx, *challenge)
+	}
+}
+
+// hasOtherFlags reports whether the command line sets a flag that is not one of these.
+func hasOtherFlags(flags *flag.FlagSet, allowed ...string) (has bool) {
+	flags.Visit(func(set *flag.Flag) { has = has || !slices.Contains(allowed, set.Name) })
+	return has
+}
+
+// searchFor does the random or the exhaustive search for some conditions.
+func (f *findCommand) searchFor(ctx context.Context, args []string, flags *flag.FlagSet) error {
+	if len(args) == 0 {
+		return cli.UsageError("no condition: want one like 'leaders = 2'")
+	}
+	for _, text := range args {
+		c, err := script.ParseCondition(text)
+		if err != nil {
+			return cli.UsageError("%q: %v", text, err)
 		}
-		if len(args) == 0 {
-			return cli.UsageError("no condition: want one like 'leaders = 2'")
-		}
-		for _, text := range args {
-			c, err := script.ParseCondition(text)
-			if err != nil {
-				return cli.UsageError("%q: %v", text, err)
-			}
-			f.conditions = append(f.conditions, c)
-		}
-		flags.Visit(f.fixSetting)
-		if err := f.prepareWorld(ctx); err != nil {
-			return err
-		}
-		f.warnAboutConditions()
-		flags.Visit(f.warnIfUnused)
-		do := f.find
-		if f.exhaustive.depth > 0 {
-			do = f.explore
-		}
-		err := do(ctx)
-		if err != nil && !errors.Is(err, cli.ErrReported) && !errors.Is(err, cli.ErrInterrupted) {
-			err = cli.UsageError("%v", err) // Exit with status 2, because status 1 is reserved for a run that was found.
-		}
+		f.conditions = append(f.conditions, c)
+	}
+	flags.Visit(f.fixSetting)
+	if err := f.prepareWorld(ctx); err != nil {
 		return err
 	}
+	f.warnAboutConditions()
+	flags.Visit(f.warnIfUnused)
+	do := f.find
+	if f.exhaustive.depth > 0 {
+		do = f.explore
+	}
+	err := do(ctx)
+	if err != nil && !errors.Is(err, cli.ErrReported) && !errors.Is(err, cli.ErrInterrupted) {
+		err = cli.UsageError("%v", err) // Exit with status 2, because status 1 is reserved for a run that was found.
+	}
+	return err
 }
 
 // warnAboutConditions warns about conditions that are probably mistakes, so that the user doesn't wait for a pointless search.
@@ -158,7 +160,8 @@ func (f *findCommand) warnAboutConditions() {
 			fmt.Fprintf(f.stderr, "note: %s\n", text)
 		}
 		nodes, text := f.world.Nodes, english.Count(f.world.Nodes, "node")
-		if f.world.Vary && f.from == "" && f.exhaustive.depth == 0 && !slices.Contains(f.world.Fixed, "nodes") {
+		runsVary := f.world.Vary && f.from == "" && f.exhaustive.depth == 0
+		if runsVary && !slices.Contains(f.world.Fixed, "nodes") {
 			nodes, text = 5, "3 to 5 nodes"
 		}
 		if node := c.LastNode(); int(node) > nodes {
@@ -177,149 +180,6 @@ func (f *findCommand) warnIfUnused(set *flag.Flag) {
 	}
 }
 
-// fixSetting keeps the search from varying what a flag sets, even to its default.
-func (f *findCommand) fixSetting(set *flag.Flag) {
-	switch set.Name {
-	case "nodes", "clients", "events", "weather", "surprises":
-		f.world.Fixed = append(f.world.Fixed, set.Name)
-	case "config":
-		for _, each := range strings.Fields(f.config) {
-			name, _, _ := strings.Cut(each, "=")
-			f.world.Fixed = append(f.world.Fixed, name)
-		}
-	}
-}
-
-// plainWorld returns the world with only the settings that release 2 had, and so with the same runs.
-// It keeps the steering of -known-faults, which then makes it another search.
-func plainWorld(w find.World) find.World {
-	w.Config.CheckSteps = false
-	return find.World{
-		Config: w.Config, Begin: w.Begin, Nodes: w.Nodes, Clients: w.Clients, Client: w.Client,
-		Weather: w.Weather, Surprises: w.Surprises, CompactAfter: w.CompactAfter, Events: w.Events, Requests: w.Requests,
-		SeekKnownFaults: w.SeekKnownFaults,
-	}
-}
-
-func (f *findCommand) setWeather(text string) error {
-	f.world.Weather = nil
-	for name := range strings.SplitSeq(text, ",") {
-		h, err := schedule.ParseHostility(name)
-		if err != nil {
-			return err
-		}
-		f.world.Weather = append(f.world.Weather, h)
-	}
-	return nil
-}
-
-func (f *findCommand) setSurprises(text string) error {
-	f.world.Surprises = nil
-	for each := range strings.SplitSeq(text, ",") {
-		oneIn, err := strconv.ParseUint(each, 10, 32)
-		if err != nil {
-			return fmt.Errorf("%q (legal: whole numbers up to %d, with commas between them)", each, uint32(math.MaxUint32))
-		}
-		f.world.Surprises = append(f.world.Surprises, oneIn)
-	}
-	return nil
-}
-
-// prepareWorld applies -from and -config, in whatever order they were given, and checks the numbers.
-func (f *findCommand) prepareWorld(ctx context.Context) error {
-	if f.from != "" {
-		if err := f.continueFrom(ctx, f.from); err != nil {
-			return err
-		}
-	}
-	if f.config != "" {
-		config, err := withSettings(f.world.Config, f.config)
-		if err != nil {
-			return cli.UsageError("-config %q: %v", f.config, err)
-		}
-		f.world.Config = config
-	}
-	if f.knownFaults {
-		f.world.SkipKnownFaults, f.world.SeekKnownFaults = false, true
-	}
-	if f.plain {
-		asked := f.world.Config.CheckSteps && slices.Contains(f.world.Fixed, "check-steps")
-		f.world = plainWorld(f.world)
-		f.world.Config.CheckSteps = asked
-	}
-	if err := f.world.Validate(); err != nil {
-		return cli.UsageError("%v", err)
-	}
-	small := f.exhaustive.world
-	for _, number := range []struct {
-		flag            string
-		value, min, max int64
-	}{
-		{"runs", int64(f.search.Runs), 1, runsMax},
-		{"cores", int64(f.search.Workers), 0, coresMax},
-		{"depth", int64(f.exhaustive.depth), 0, history.EventsMax},
-		{"campaigns", int64(small.Campaigns), 0, history.EventsMax},
-		{"proposals", int64(small.Proposals), 0, history.EventsMax},
-		{"crashes", int64(small.Crashes), 0, history.EventsMax},
-	} {
-		if number.value < number.min || number.value > number.max {
-			return cli.UsageError("-%s %d (legal: %d to %d)", number.flag, number.value, number.min, number.max)
-		}
-	}
-	switch {
-	case f.exhaustive.depth > 0 && (f.search.Shards > 1 || f.saveFile != "" || f.resume):
-		return cli.UsageError("-depth can't be combined with -shard, -save or -resume, which are for random runs")
-	case f.from == "" || f.config == "":
-		return nil
-	}
-	if err := f.world.Play(1, func(*find.Run) bool { return false }); err != nil {
-		return cli.UsageError("%s does something else with -config %q: %v", f.from, f.config, err)
-	}
-	return nil
-}
-
-// continueFrom makes all runs start from the end of a script or a saved run.
-func (f *findCommand) continueFrom(ctx context.Context, name string) error {
-	file, err := scriptfile.Read(ctx, name, f.stdin, f.stderr)
-	if err != nil {
-		return err
-	}
-	runner, err := script.NewRunner(file)
-	if err != nil {
-		return cli.UsageError("%s: %v", name, err)
-	}
-	runner.Mute()
-	runner.Watch(func(int) error { return ctx.Err() })
-	result := runner.Run()
-	if runner.Stopped() != nil {
-		return fmt.Errorf("%s: %w", name, cli.ErrInterrupted)
-	}
-	if len(result.Differences) > 0 {
-		return cli.UsageError("%s: %v", name, result.Differences[0])
-	}
-	f.world = f.world.After(runner.History())
-	return nil
-}
-
-// withSettings returns config with the name=value pairs in settings applied.
-func withSettings(config core.Config, settings string) (core.Config, error) {
-	replaced := map[string]bool{}
-	for _, each := range strings.Fields(settings) {
-		name, _, _ := strings.Cut(each, "=")
-		replaced[name] = true
-	}
-	for _, each := range strings.Fields(config.String()) {
-		if name, _, _ := strings.Cut(each, "="); !replaced[name] {
-			settings += " " + each
-		}
-	}
-	file, err := script.Parse("glassraft 1\nconfig " + settings + "\n")
-	if err != nil {
-		return config, errors.Unwrap(err)
-	}
-	return file.Config, nil
-}
-
 func (f *findCommand) setShard(text string) error {
 	i, n, found := strings.Cut(text, "/")
 	shard, err1 := strconv.ParseUint(i, 10, 31)
@@ -332,77 +192,4 @@ func (f *findCommand) setShard(text string) error {
 	}
 	f.search.Shard, f.search.Shards = int(shard), int(shards)
 	return nil
-}
-
-// find searches, and prints a script for each condition that a run met.
-func (f *findCommand) find(ctx context.Context) error {
-	// The live heap is tiny, so with the default GOGC the garbage collector would run almost constantly.
-	const gcPercent = 800
-	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
-	for _, c := range f.conditions {
-		f.search.Goals = append(f.search.Goals, find.When(c))
-	}
-	bar := cli.NewProgressLine("find", f.stderr)
-	checkpoints, err := f.newCheckpointer()
-	if err != nil {
-		return err
-	}
-	f.search.World = f.world
-	checkpoints.warn = func(err error) {
-		bar.Clear()
-		fmt.Fprintf(f.stderr, "note: the results are not saved: %v\n", err)
-	}
-	if err := checkpoints.save(); err != nil {
-		return err // Fail early if the file is not writable.
-	}
-	start := time.Now()
-	before := checkpoints.results.Seconds
-	seconds := func() float64 { return before + time.Since(start).Seconds() }
-	f.search.Progress = func(r find.Result) {
-		bar.Update("run %d of %d", r.Done, f.search.Runs)
-		checkpoints.update(r, seconds())
-	}
-	result, err := f.search.Run(ctx, checkpoints.results.progress())
-	if err != nil {
-		bar.Clear()
-		return err
-	}
-	checkpoints.results.setProgress(result, seconds())
-	return f.finish(ctx, checkpoints, bar)
-}
-
-// finish shrinks, prints and saves the runs that were found, also after an interrupt.
-func (f *findCommand) finish(ctx context.Context, k *checkpointer, bar *cli.ProgressLine) error {
-	k.results.Finished = ctx.Err() == nil
-	k.saveOrWarn() // Save before shrinking, which can take a long time.
-	err := f.shrink(ctx, k.results.Found, bar)
-	bar.Clear()
-	reportErr := f.report(k.results)
-	if err = errors.Join(err, k.save()); ctx.Err() != nil {
-		return errors.Join(cli.ErrInterrupted, err)
-	}
-	return cmp.Or(err, reportErr)
-}
-
-// shrink minimises each run in list and sets its Script. If ctx is cancelled, it keeps the shortest version so far.
-func (f *findCommand) shrink(ctx context.Context, list []foundRun, bar *cli.ProgressLine) (err error) {
-	if ctx.Err() != nil { // After an interrupt, still shrink for a short time.
-		after, stop := context.WithTimeout(context.WithoutCancel(ctx), cli.CleanupTimeout)
-		defer stop()
-		ctx = after
-	}
-	for i, each := range list {
-		if each.Seed == 0 {
-			continue
-		}
-		w, failed := f.world.ShrinkContext(ctx, find.When(f.conditions[i]), each.toFound(), func(events int) {
-			bar.Update("run %d, shrunk from %d events to %d", each.Seed, each.Events, min(events, each.Events))
-		})
-		if failed != nil {
-			err = errors.Join(err, fmt.Errorf("run %d: %w", each.Seed, failed))
-			continue
-		}
-		list[i].Script = w.ScriptContext(ctx, f.conditions[i])
-	}
-	return err
 }

@@ -123,8 +123,9 @@ func readResults(name string) ([]shardResults, error) {
 
 // isConsistent reports whether the counters are consistent with each other. The checksum alone only detects accidental damage.
 func (r shardResults) isConsistent() bool {
-	return 0 <= r.Shard && r.Shard < r.Shards && r.Shards <= shardsMax && len(r.Found) == len(r.Conditions) &&
-		0 <= r.Runs && r.Runs <= r.Done && r.Events >= 0
+	validShard := 0 <= r.Shard && r.Shard < r.Shards && r.Shards <= shardsMax
+	validCounts := 0 <= r.Runs && r.Runs <= r.Done && r.Events >= 0
+	return validShard && validCounts && len(r.Found) == len(r.Conditions)
 }
 
 // checkpointer saves the results of a running search periodically, so that it can be resumed.
@@ -171,8 +172,9 @@ func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 
 // isSameSearch reports whether both are results of the same search, though perhaps of other shards.
 func (r shardResults) isSameSearch(other shardResults) bool {
-	return r.World == other.World && r.Total == other.Total && r.Shortest == other.Shortest && r.Shards == other.Shards &&
-		slices.Equal(r.Conditions, other.Conditions)
+	sameRuns := r.World == other.World && r.Total == other.Total && r.Shards == other.Shards
+	sameGoals := r.Shortest == other.Shortest && slices.Equal(r.Conditions, other.Conditions)
+	return sameRuns && sameGoals
 }
 
 // update records a new state of the search. It saves it every few seconds.

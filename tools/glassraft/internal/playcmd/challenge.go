@@ -18,9 +18,6 @@ import (
 	"glassraft/wasm/english"
 )
 
-// lintStatesMax limits the search with which -lesson checks a challenge, so that it takes a few seconds at most.
-const lintStatesMax = 3000
-
 // resultCaution follows the verdict on a result, which anybody can make say "Solved". It takes the file's name.
 const resultCaution = "This was checked only against the copy of the challenge inside the result, which the player can alter.\n" +
 	"To check it against yours, run: glassraft grade -challenge YOUR-FILE %s\n"
@@ -42,7 +39,7 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	if err != nil {
 		return false, err
 	}
-	if !p.story && !p.source.wanted && p.format == nil {
+	if p.printsCommands() {
 		printTask(p.stdout, c)
 	}
 	moves, stated := movesToPlay(c)
@@ -69,7 +66,7 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 	fails = fails || stated && a.Verdict() != challenge.Solved
 	switch {
 	case p.format != nil:
-		return fails, cli.RunInterruptibly(ctx, name, func() error { return p.format.write(p.stdout, h.Config(), h.Events()) })
+		return fails, p.export(ctx, name, h)
 	case p.source.wanted:
 		return fails, p.printSource(ctx, name, h)
 	case p.story:

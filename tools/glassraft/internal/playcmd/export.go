@@ -14,6 +14,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/export"
+	"glassraft/core/history"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site"
@@ -33,6 +34,11 @@ var exportFormats = []exportFormat{
 	{name: "shiviz", summary: "a log with vector clocks for ShiViz", write: export.ShiViz},
 	{name: "tla", summary: "a trace to check against etcd/raft's TLA+ specification", write: export.TLA, needsBuildTag: true},
 	{name: "history", summary: "an HTML page in which Porcupine shows what the clients saw", write: export.Porcupine},
+}
+
+// export prints a run in the chosen format.
+func (p playCommand) export(ctx context.Context, name string, h *history.History) error {
+	return cli.RunInterruptibly(ctx, name, func() error { return p.format.write(p.stdout, h.Config(), h.Events()) })
 }
 
 // tlaBuildTag is etcd/raft's build tag that enables its state tracing.

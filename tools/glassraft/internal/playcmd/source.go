@@ -116,7 +116,8 @@ func (p playCommand) printSource(ctx context.Context, name string, h *history.Hi
 			continue
 		}
 		heading := fmt.Sprintf("Event %d: %v\n%s", number, h.Event(id), cli.WrapText("  "+sentence+"\n"))
-		request.Events = append(request.Events, terminal.Event{ID: id, Fingerprint: h.Fingerprint(id), Heading: heading})
+		event := terminal.Event{ID: id, Fingerprint: h.Fingerprint(id), Heading: heading}
+		request.Events = append(request.Events, event)
 	}
 	if p.source.text == listEvents {
 		return nil

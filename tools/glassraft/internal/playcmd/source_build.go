@@ -50,7 +50,8 @@ func (p playCommand) runSourceProgram(ctx context.Context, name string, request 
 	var problem bytes.Buffer
 	cmd := exec.CommandContext(ctx, program)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(input), p.stdout, &problem
-	if err = cmd.Run(); err != nil && problem.Len() > 0 {
+	err = cmd.Run()
+	if err != nil && problem.Len() > 0 {
 		return fmt.Errorf("-source: %s", bytes.TrimSpace(problem.Bytes()))
 	}
 	return err
@@ -76,7 +77,8 @@ func explainMissingTools(missing error, flags, name string) error {
 	} else if name == cli.StdinArgument {
 		open = "drop the script on the page"
 	} else if absolute, err := filepath.Abs(name); err == nil {
-		if name = absolute; strings.Contains(name, " ") {
+		name = absolute
+		if strings.Contains(name, " ") {
 			name = `"` + name + `"`
 		}
 	}

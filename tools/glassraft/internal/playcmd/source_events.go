@@ -42,7 +42,8 @@ func parseEventChoice(text string) (choice eventChoice, err error) {
 
 // parseEventNumber returns 0 if the text is invalid.
 func parseEventNumber(text string) int {
-	if text = strings.TrimSpace(text); text == "last" {
+	text = strings.TrimSpace(text)
+	if text == "last" {
 		return lastEvent
 	}
 	n, err := strconv.ParseUint(text, 10, 30)

@@ -1,0 +1,81 @@
+package findcmd
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core/find"
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+// merge reports the results of several shards as those of one search.
+func (f *findCommand) merge(files []string) error {
+	if len(files) == 0 {
+		return cli.UsageError("-merge: no file: want those that -save has written")
+	}
+	shards := map[int]shardResults{}
+	var first shardResults
+	for _, name := range files {
+		list, err := readResults(name)
+		if err != nil {
+			return cli.UsageError("%v", err)
+		}
+		for _, r := range list {
+			if len(shards) == 0 {
+				first = r
+			}
+			if !r.isSameSearch(first) {
+				return cli.UsageError("%s holds the results of another search than %s%s", name, files[0], plainAdvice(r, first))
+			}
+			if r.Done >= shards[r.Shard].Done {
+				shards[r.Shard] = r
+			}
+		}
+	}
+	return f.report(f.combineShards(first, shards))
+}
+
+// plainAdvice returns advice for two shards of which only one has varied runs, and otherwise "".
+func plainAdvice(a, b shardResults) string {
+	if strings.Contains(a.World, " vary=") == strings.Contains(b.World, " vary=") {
+		return ""
+	}
+	return "; only one of them varies its runs (to complete a search of release 2, do the other shards with -plain)"
+}
+
+// combineShards returns the combined results of all shards. It warns about shards that are missing or unfinished.
+func (f *findCommand) combineShards(first shardResults, shards map[int]shardResults) shardResults {
+	total := first
+	total.Runs, total.Events, total.Seconds, total.Finished = 0, 0, 0, true
+	total.Coverage, total.Found = map[string]int{}, make([]foundRun, len(first.Conditions))
+	var missing []string
+	for shard := range first.Shards {
+		r, is := shards[shard]
+		if !is {
+			missing = append(missing, fmt.Sprintf("%d/%d", shard, first.Shards))
+			total.Finished = false
+			continue
+		}
+		if !r.Finished {
+			total.Finished = false
+			fmt.Fprintf(f.stderr, "note: shard %d/%d has done its runs only up to %d of %d\n", shard, r.Shards, r.Done, r.Total)
+		}
+		total.Runs += r.Runs
+		total.Events += r.Events
+		total.Seconds = max(total.Seconds, r.Seconds) // the shards ran at the same time
+		find.Coverage(total.Coverage).Add(r.Coverage)
+		for i, each := range r.Found {
+			if each.toFound().Better(total.Found[i].toFound(), r.Shortest) {
+				total.Found[i] = each
+			}
+		}
+	}
+	const namedMax = 20
+	if more := len(missing) - namedMax; more > 0 {
+		missing = append(missing[:namedMax], fmt.Sprintf("and %d more", more))
+	}
+	if len(missing) > 0 {
+		fmt.Fprintf(f.stderr, "note: no results of shards %s\n", strings.Join(missing, ", "))
+	}
+	return total
+}

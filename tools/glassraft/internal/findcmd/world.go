@@ -1,0 +1,163 @@
+package findcmd
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/find"
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
+)
+
+// prepareWorld applies -from and -config, in whatever order they were given, and checks the numbers.
+func (f *findCommand) prepareWorld(ctx context.Context) error {
+	if f.from != "" {
+		if err := f.continueFrom(ctx, f.from); err != nil {
+			return err
+		}
+	}
+	if f.config != "" {
+		config, err := withSettings(f.world.Config, f.config)
+		if err != nil {
+			return cli.UsageError("-config %q: %v", f.config, err)
+		}
+		f.world.Config = config
+	}
+	if f.knownFaults {
+		f.world.SkipKnownFaults, f.world.SeekKnownFaults = false, true
+	}
+	if f.plain {
+		asked := f.world.Config.CheckSteps && slices.Contains(f.world.Fixed, "check-steps")
+		f.world = plainWorld(f.world)
+		f.world.Config.CheckSteps = asked
+	}
+	if err := f.world.Validate(); err != nil {
+		return cli.UsageError("%v", err)
+	}
+	small := f.exhaustive.world
+	for _, number := range []struct {
+		flag            string
+		value, min, max int64
+	}{
+		{"runs", int64(f.search.Runs), 1, runsMax},
+		{"cores", int64(f.search.Workers), 0, coresMax},
+		{"depth", int64(f.exhaustive.depth), 0, history.EventsMax},
+		{"campaigns", int64(small.Campaigns), 0, history.EventsMax},
+		{"proposals", int64(small.Proposals), 0, history.EventsMax},
+		{"crashes", int64(small.Crashes), 0, history.EventsMax},
+	} {
+		if number.value < number.min || number.value > number.max {
+			return cli.UsageError("-%s %d (legal: %d to %d)", number.flag, number.value, number.min, number.max)
+		}
+	}
+	switch {
+	case f.exhaustive.depth > 0 && (f.search.Shards > 1 || f.saveFile != "" || f.resume):
+		return cli.UsageError("-depth can't be combined with -shard, -save or -resume, which are for random runs")
+	case f.from == "" || f.config == "":
+		return nil
+	}
+	if err := f.world.Play(1, func(*find.Run) bool { return false }); err != nil {
+		return cli.UsageError("%s does something else with -config %q: %v", f.from, f.config, err)
+	}
+	return nil
+}
+
+// continueFrom makes all runs start from the end of a script or a saved run.
+func (f *findCommand) continueFrom(ctx context.Context, name string) error {
+	file, err := scriptfile.Read(ctx, name, f.stdin, f.stderr)
+	if err != nil {
+		return err
+	}
+	runner, err := script.NewRunner(file)
+	if err != nil {
+		return cli.UsageError("%s: %v", name, err)
+	}
+	runner.Mute()
+	runner.Watch(func(int) error { return ctx.Err() })
+	result := runner.Run()
+	if runner.Stopped() != nil {
+		return fmt.Errorf("%s: %w", name, cli.ErrInterrupted)
+	}
+	if len(result.Differences) > 0 {
+		return cli.UsageError("%s: %v", name, result.Differences[0])
+	}
+	f.world = f.world.After(runner.History())
+	return nil
+}
+
+// withSettings returns config with the name=value pairs in settings applied.
+func withSettings(config core.Config, settings string) (core.Config, error) {
+	replaced := map[string]bool{}
+	for _, each := range strings.Fields(settings) {
+		name, _, _ := strings.Cut(each, "=")
+		replaced[name] = true
+	}
+	for _, each := range strings.Fields(config.String()) {
+		if name, _, _ := strings.Cut(each, "="); !replaced[name] {
+			settings += " " + each
+		}
+	}
+	file, err := script.Parse("glassraft 1\nconfig " + settings + "\n")
+	if err != nil {
+		return config, errors.Unwrap(err)
+	}
+	return file.Config, nil
+}
+
+// fixSetting keeps the search from varying what a flag sets, even to its default.
+func (f *findCommand) fixSetting(set *flag.Flag) {
+	switch set.Name {
+	case "nodes", "clients", "events", "weather", "surprises":
+		f.world.Fixed = append(f.world.Fixed, set.Name)
+	case "config":
+		for _, each := range strings.Fields(f.config) {
+			name, _, _ := strings.Cut(each, "=")
+			f.world.Fixed = append(f.world.Fixed, name)
+		}
+	}
+}
+
+// plainWorld returns the world with only the settings that release 2 had, and so with the same runs.
+// It keeps the steering of -known-faults, which then makes it another search.
+func plainWorld(w find.World) find.World {
+	w.Config.CheckSteps = false
+	return find.World{
+		Config: w.Config, Begin: w.Begin, Nodes: w.Nodes, Clients: w.Clients, Client: w.Client,
+		Weather: w.Weather, Surprises: w.Surprises, CompactAfter: w.CompactAfter,
+		Events: w.Events, Requests: w.Requests, SeekKnownFaults: w.SeekKnownFaults,
+	}
+}
+
+func (f *findCommand) setWeather(text string) error {
+	f.world.Weather = nil
+	for name := range strings.SplitSeq(text, ",") {
+		h, err := schedule.ParseHostility(name)
+		if err != nil {
+			return err
+		}
+		f.world.Weather = append(f.world.Weather, h)
+	}
+	return nil
+}
+
+func (f *findCommand) setSurprises(text string) error {
+	f.world.Surprises = nil
+	for each := range strings.SplitSeq(text, ",") {
+		oneIn, err := strconv.ParseUint(each, 10, 32)
+		if err != nil {
+			return fmt.Errorf("%q (legal: whole numbers up to %d, with commas between them)", each, uint32(math.MaxUint32))
+		}
+		f.world.Surprises = append(f.world.Surprises, oneIn)
+	}
+	return nil
+}

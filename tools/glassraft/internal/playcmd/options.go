@@ -1,0 +1,137 @@
+package playcmd
+
+import (
+	"context"
+	"flag"
+	"io"
+	"os"
+
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+// Subcommand is glassraft play.
+var Subcommand = cli.Subcommand{
+	Name:      "play",
+	Arguments: "FILE...",
+	Summary:   "run scripts and print what each command did; - reads standard input",
+	Examples: []cli.Example{
+		{Command: "play -why split-vote", Description: "play a lesson of the course, and explain each event"},
+		{Command: "play my-script.txt", Description: "print a script with its outputs, and check those that it states"},
+		{Command: "play -story two-leaders", Description: "list what mattered in a run, and why"},
+		{Command: "play -source 12 first-election", Description: "print the calls of etcd/raft in an event, and the line that decided"},
+		{Command: "play -read my-lesson.txt", Description: "read a lesson with its values filled in"},
+		{Command: "play -lesson my-challenge.txt", Description: "check a challenge before you share it"},
+		{Command: "play -language crash", Description: "look up a verb of the script language"},
+	},
+	FlagOrder: []string{"why", "read", "rewrite", "language", "lesson", "words"},
+	Details:   playDetails,
+	Prepare:   preparePlay,
+}
+
+// playDetails is printed below the flags in the help of play.
+var playDetails = `
+FILE is a script, the name of a lesson or a challenge of the course, or a run that was saved on the page (.graft),
+whose open branch is played to the end.
+
+For a challenge, play makes the moves of its result or else of its solution, and prints the goals that they reach
+and the verdict. If they leave it open, it lists the possible moves.
+
+With -why, a line that starts with # explains each event below its output. These lines are not compared. In a file
+that you play, they would count as outputs; -rewrite removes them.
+
+-source numbers events from 1, as the page does. It builds a traced copy of etcd/raft, so it needs Go and must run
+in Glassraft's source tree; -source list doesn't. The page's tab Source shows the same without either.
+
+If a script has no condition about safety, violations at its end are noted on standard error. A command may print up
+to 8 MiB, and a script up to 64 MiB.
+
+The TLA+ specification can only follow runs in which every node that is named was added, each membership change adds
+or removes one node, and no node starts as a learner, uses prevote, gets a message twice or a snapshot sent by hand,
+or restarts.` + tlaDetails() + `
+
+Exit status: 0 if the scripts do what they say, 1 if they don't or if something failed, 2 if a script or the command
+line cannot be understood (then nothing was run), 130 after an interrupt (then nothing more is printed or
+rewritten).
+`
+
+func preparePlay(flags *flag.FlagSet) cli.RunFunc {
+	p := playCommand{stdin: os.Stdin}
+	language := flags.Bool("language", false, "print the reference of the script language, or only the topics that the arguments name: a verb, a word of a condition, a break, config, or a section such as conditions")
+	flags.BoolVar(&p.words, "words", false, "print the texts of a lesson or a challenge as a form for translators to fill in; run nothing")
+	flags.BoolVar(&p.lesson, "lesson", false, "check lessons and challenges against their own runs and list the mistakes instead of printing them")
+	flags.BoolVar(&p.why, "why", false, "explain each event below its output, in the same words as the page")
+	flags.BoolVar(&p.textsOnly, "read", false, "print only the texts and questions, with their values filled in; with -why, also the explanations")
+	flags.BoolVar(&p.story, "story", false, "instead of the script, print the story of the run: faults, elections, the fate of each request and so on, with their causes")
+	flags.BoolVar(&p.rewrite, "rewrite", false, "write the actual outputs into the files instead of printing them")
+	p.source.define(flags)
+	chosen := make([]*bool, len(exportFormats))
+	for i, form := range exportFormats {
+		chosen[i] = flags.Bool(form.name, false, "instead of the script, print the run as "+form.summary)
+	}
+	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+		if *language && flags.NFlag() > 1 {
+			return cli.UsageError("-language takes no other flags")
+		}
+		if *language {
+			return printLanguage(stdout, args)
+		}
+		if err := p.source.check(flags, args); err != nil {
+			return err
+		}
+		p.stdout, p.stderr = stdout, stderr
+		for i, wanted := range chosen {
+			switch {
+			case *wanted && p.format != nil:
+				return cli.UsageError("-%s and -%s cannot be combined", p.format.name, exportFormats[i].name)
+			case *wanted:
+				p.format = &exportFormats[i]
+			}
+		}
+		return p.play(ctx, args)
+	}
+}
+
+// playCommand holds the flags and streams of the play subcommand.
+type playCommand struct {
+	stdin          io.Reader
+	stdout, stderr io.Writer
+	why, rewrite   bool
+	textsOnly      bool // print only a lesson's texts and questions (-read)
+	words, lesson  bool
+	story          bool
+	source         sourceOptions
+	format         *exportFormat     // the export format to print; nil prints the scripts with their outputs
+	originals      map[string]string // content of each file when it was read, by name
+}
+
+// checkFlags returns a usage error if the flags don't go together, or not with this many files.
+func (p playCommand) checkFlags(files []string) error {
+	exportsOrRewrites := p.format != nil || p.rewrite
+	readsLesson := p.words || p.lesson || p.textsOnly
+	switch {
+	case len(files) == 0:
+		return cli.UsageError("no file: want one or more scripts, or - for standard input")
+	case p.story && (exportsOrRewrites || p.why || readsLesson):
+		return cli.UsageError("-story takes no other flags")
+	case p.format != nil && p.rewrite:
+		return cli.UsageError("-rewrite and -%s cannot be combined", p.format.name)
+	case p.words && (exportsOrRewrites || p.why || len(files) > 1):
+		return cli.UsageError("-words takes one lesson and no other flags")
+	case p.lesson && (exportsOrRewrites || p.why || p.words):
+		return cli.UsageError("-lesson takes lessons and no other flags")
+	case p.textsOnly && (exportsOrRewrites || p.words || p.lesson):
+		return cli.UsageError("-read can only be combined with -why")
+	case p.why && p.rewrite:
+		return cli.UsageError("-why and -rewrite cannot be combined: files hold outputs, not explanations")
+	case p.why && p.format != nil:
+		return cli.UsageError("-why and -%s cannot be combined", p.format.name)
+	case p.format != nil && len(files) > 1:
+		return cli.UsageError("-%s takes one script", p.format.name)
+	}
+	return nil
+}
+
+// printsCommands reports whether no flag asks for another view of the run: its story, its calls or an export.
+func (p playCommand) printsCommands() bool {
+	return !p.story && !p.source.wanted && p.format == nil
+}
