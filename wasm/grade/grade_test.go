@@ -1,6 +1,9 @@
 package grade_test
 
 import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"strings"
@@ -228,6 +231,25 @@ func TestHostileFilesAreRefused(t *testing.T) {
 	}})
 	require.NoError(t, err)
 	require.Equal(t, []string{"The file can't be read: it is larger than 32 MiB.", "The file can't be read: permission denied."}, lines(got, "note"))
+}
+
+// A link that is refused for its size has been unpacked up to the limit, and that work must count, too.
+func TestOversizedLinksCountTowardsTheLimitOfTheirFile(t *testing.T) {
+	t.Parallel()
+	packed := bytes.NewBuffer(make([]byte, 4)) // the place of the checksum
+	w, err := flate.NewWriter(packed, flate.BestCompression)
+	require.NoError(t, err)
+	_, err = w.Write(bytes.Repeat([]byte("a"), 70_000))
+	require.NoError(t, errors.Join(err, w.Close()))
+	encoded := base64.RawURLEncoding.EncodeToString(packed.Bytes())
+	row := fmt.Sprintf("A,#result1.%d.%s\n", len(encoded), encoded)
+
+	notes := lines(graded(t, "a.csv", "name,link\n"+strings.Repeat(row, 5)), "note")
+	const (
+		oversized = "Damaged: this link cannot be opened: its result is longer than a link can hold."
+		notRead   = "Damaged: the links in this file unpack to far more than results do."
+	)
+	require.Equal(t, []string{oversized, oversized, oversized, notRead, notRead}, notes)
 }
 
 func TestNamesStayText(t *testing.T) {

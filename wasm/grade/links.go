@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -49,7 +50,8 @@ func unpack(fragment, word string) (l unpacked) {
 	} else {
 		l.text, _, l.err = link.UnwrapLesson(fragment)
 	}
-	if l.cost = len(l.text); l.err != nil && strings.Contains(l.err.Error(), "longer than a link") {
+	l.cost = len(l.text)
+	if errors.Is(l.err, link.ErrContentTooLong) {
 		l.cost = unpackedBytesMax
 	}
 	l.head, _, _ = strings.Cut(link.Leading(fragment), "...")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
 	"io"
 	"strings"
@@ -18,6 +19,9 @@ const (
 	scriptBytesMax = 64 << 10
 	checksumBytes  = 4
 )
+
+// ErrContentTooLong means that a link unpacks to more than a lesson or a result may have. It wraps ErrBroken, and has its text.
+var ErrContentTooLong = fmt.Errorf("%w", ErrBroken)
 
 // packScript compresses the text of a lesson or result, and encodes it after its checksum. It
 // returns tooLong if the text does not fit into a link.
@@ -49,7 +53,7 @@ func unpackScript(text string, kind say.Text) (string, error) {
 	content, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed[checksumBytes:])), scriptBytesMax+1))
 	switch {
 	case len(content) > scriptBytesMax:
-		return "", say.Error("{failure}: its {content} is longer than a link can hold", ErrBroken, kind)
+		return "", say.Error("{failure}: its {content} is longer than a link can hold", ErrContentTooLong, kind)
 	case err != nil, crc32.ChecksumIEEE(content) != binary.BigEndian.Uint32(packed), !utf8.Valid(content):
 		return "", errDamaged()
 	}
