@@ -96,7 +96,7 @@ func (r *Run) play(events int) *history.History {
 // waitsForViolation reports whether a command needs a checker to know when it ends.
 func waitsForViolation(c script.Command) bool {
 	until, is := c.Action.(script.RunUntil)
-	return is && (strings.Contains(until.String(), "safe") || strings.Contains(until.String(), "violated"))
+	return is && until.Condition.AboutSafety()
 }
 
 func (r *Run) parse() *script.File {
