@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/script"
 )
@@ -47,15 +48,22 @@ func anyCommandMentions(word string, commands []script.Action) bool {
 	return slices.ContainsFunc(commands, func(a script.Action) bool {
 		condition := requiredCondition(a)
 		if !condition.Stated() {
-			return !strings.HasPrefix(a.String(), "add-nodes") && has(a.String(), number) // add-nodes 3 says nothing about S3.
+			return !addsNodes(a) && has(a.String(), number) // add-nodes 3 says nothing about S3.
 		}
 		return slices.ContainsFunc(condition.Required(), func(r script.Required) bool {
 			_, log, _ := strings.Cut(r.Comparison, ".log = ")
 			index, err := strconv.Atoi(word)
-			return has(r.Comparison, word) || number != word && strings.Contains(r.Comparison, "every.") ||
-				err == nil && 0 < index && index <= len(strings.Fields(log))
+			isIndexOfLog := err == nil && 0 < index && index <= len(strings.Fields(log))
+			isOneOfAllNodes := number != word && strings.Contains(r.Comparison, "every.")
+			return has(r.Comparison, word) || isOneOfAllNodes || isIndexOfLog
 		})
 	})
+}
+
+func addsNodes(a script.Action) bool {
+	do, _ := a.(script.Do)
+	_, is := do.Event.(core.AddNodes)
+	return is
 }
 
 // requiredCondition returns the condition that a command requires, or the zero Condition if it requires none.
