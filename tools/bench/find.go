@@ -2,11 +2,13 @@ package bench
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"sync"
@@ -75,17 +77,27 @@ func (f FindBenchmark) runSearch(ctx context.Context, cores, shards int) (total 
 
 // runShard runs one shard of a search, and returns the number of its events.
 func (f FindBenchmark) runShard(ctx context.Context, cores int, shard string) (events int, err error) {
-	cmd := exec.CommandContext(ctx, f.Program, "find", "-runs", strconv.Itoa(f.Runs), "-shard", shard, "not safe")
+	folder, err := os.MkdirTemp("", "glassraft-bench-")
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
+	file := filepath.Join(folder, "results.ndjson")
+	cmd := exec.CommandContext(ctx, f.Program, "find", "-runs", strconv.Itoa(f.Runs), "-shard", shard, "-save", file, "not safe")
 	// GOMAXPROCS rather than -cores, which would not limit the garbage collector.
 	cmd.Env = append(os.Environ(), "GOMAXPROCS="+strconv.Itoa(cores))
-	said, err := cmd.CombinedOutput()
-	if err == nil {
-		_, err = fmt.Sscanf(string(said), "%d runs with %d events", new(int), &events)
-	}
-	if err != nil {
+	if said, err := cmd.CombinedOutput(); err != nil {
 		return 0, fmt.Errorf("%v: %w\n%s", cmd, err, said)
 	}
-	return events, nil
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return 0, err
+	}
+	var saved struct{ Events int }
+	if err := json.Unmarshal(text, &saved); err != nil {
+		return 0, fmt.Errorf("the saved results: %w", err)
+	}
+	return saved.Events, nil
 }
 
 // PrintFind prints the speed of the searches, next to the goal.

@@ -12,7 +12,7 @@ import (
 	"glassraft/tools/bench"
 )
 
-// The measurement reads what the command prints, so this test fails if they no longer fit.
+// The measurement reads what the command saves, so this test fails if they no longer fit.
 func TestFindCountsTheEventsOfTheRealCommand(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the command")
