@@ -13,7 +13,7 @@ import (
 )
 
 // The measurement reads what the command saves, so this test fails if they no longer fit.
-func TestFindCountsTheEventsOfTheRealCommand(t *testing.T) {
+func TestSlowFindCountsTheEventsOfTheRealCommand(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the command")
 	}

@@ -56,7 +56,7 @@ func TestRunWithoutWork(t *testing.T) {
 }
 
 // build reuses the files that serve has compressed.
-func TestServeAndBuild(t *testing.T) {
+func TestSlowServeAndBuild(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the site")
 	}

@@ -268,10 +268,10 @@ func TestPrint(t *testing.T) {
 	require.Contains(t, first.String(), "no leader lasts")
 }
 
-// TestPicturesAreMeasured repeats the measurements in the page's figures (Raft paper §9.3, Figure
+// TestSlowPicturesAreMeasured repeats the measurements in the page's figures (Raft paper §9.3, Figure
 // 16). If it fails, run go run ./tools/glassraft bench -pictures, which measures and draws all
 // figures again, and check what the lesson random-timeouts says about them.
-func TestPicturesAreMeasured(t *testing.T) {
+func TestSlowPicturesAreMeasured(t *testing.T) {
 	if testing.Short() {
 		t.Skip("simulates 3,700 elections")
 	}
@@ -281,6 +281,10 @@ func TestPicturesAreMeasured(t *testing.T) {
 	var text strings.Builder
 	require.NoError(t, figure16.Remeasure(t.Context(), &text, figure16.Defaults()))
 	require.Equal(t, string(want), text.String())
+}
+
+func TestPicturesShowTheMeasurements(t *testing.T) {
+	t.Parallel()
 	curves := figure16.MeasuredCurves()
 	require.Len(t, curves, len(figure16.TimeoutRanges()))
 	for i, s := range figure16.TimeoutRanges() {

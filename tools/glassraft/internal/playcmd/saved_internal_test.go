@@ -41,7 +41,7 @@ func TestPlayOpensSavedRuns(t *testing.T) {
 }
 
 // A saved run may be longer than a script that somebody writes.
-func TestPlayOpensLongSavedRuns(t *testing.T) {
+func TestSlowPlayOpensLongSavedRuns(t *testing.T) {
 	if testing.Short() {
 		t.Skip("plays a run of several megabytes")
 	}
