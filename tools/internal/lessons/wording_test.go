@@ -28,6 +28,14 @@ var avoided = []struct{ pattern, example, instead string }{
 	{`\b(behavior|color|neighbor|favor|honor|center|defense|acknowledgment|canceled|labeled|gray)`, "its behavior", "British spelling"},
 }
 
+// avoidedPatterns has the compiled pattern for each row of avoided.
+var avoidedPatterns = func() (list []*regexp.Regexp) {
+	for _, a := range avoided {
+		list = append(list, regexp.MustCompile(`(?i)`+a.pattern))
+	}
+	return list
+}()
+
 // allowed matches what looks like an avoided word but isn't one: values, quotations from the library, and the
 // answers of the quiz.
 var allowed = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|We won't answer them|If an answer surprises you`)
@@ -40,8 +48,8 @@ func wordsToAvoid(t *testing.T, text string) []string {
 	var list []string
 	for _, c := range file.Commands {
 		said := allowed.ReplaceAllString(strings.Join(strings.Fields(textOf(c.Action)), " "), "…")
-		for _, a := range avoided {
-			for _, words := range regexp.MustCompile(`(?i)`+a.pattern).FindAllString(said, -1) {
+		for i, a := range avoided {
+			for _, words := range avoidedPatterns[i].FindAllString(said, -1) {
 				list = append(list, fmt.Sprintf("line %d: %q (write: %s)", c.Line, words, a.instead))
 			}
 		}
