@@ -61,15 +61,31 @@ func Lint(text string) []string {
 		}
 	}
 	steps, head := splitSteps(file)
-	for _, verb := range []string{"title", "level", "see", "section"} {
-		if !slices.ContainsFunc(head, func(a script.Action) bool { return strings.HasPrefix(a.String(), verb+" ") }) {
-			fault(1, "no %s before the first step", verb)
+	for _, required := range requiredHead {
+		if !slices.ContainsFunc(head, required.is) {
+			fault(1, "no %s before the first step", required.verb)
 		}
 	}
 	if len(steps) < stepsMin || len(steps) > stepsMax {
 		fault(1, "%d steps (legal: %d to %d)", len(steps), stepsMin, stepsMax)
 	}
 	return slices.Concat(list, LintWithoutRunning(file), lintWhys(file), lintTask(file))
+}
+
+// requiredHead lists the commands that a lesson must have before its first step.
+var requiredHead = []struct {
+	verb string
+	is   func(script.Action) bool
+}{
+	{"title", isAction[script.Title]},
+	{"level", isAction[script.Grade]},
+	{"see", isAction[script.See]},
+	{"section", isAction[script.Section]},
+}
+
+func isAction[T script.Action](a script.Action) bool {
+	_, is := a.(T)
+	return is
 }
 
 // LintWithoutRunning returns the problems that Lint finds without running the lesson: claims that nothing
