@@ -8,15 +8,19 @@ type scenario struct {
 	logs   string // a folder in core/logs/testdata whose logs are opened before the script runs; may be empty
 }
 
-// clickJS defines click, which clicks an element, and soon, which waits until the click
+// clickJS defines click, which clicks an element, press, which presses a key, and soon, which waits until either
 // has taken effect.
-const clickJS = `const click = (id) => document.querySelector('[data-testid="' + id + '"]').dispatchEvent(new MouseEvent("click", { bubbles: true }));
+const clickJS = `
+const element = (id) => document.querySelector('[data-testid="' + id + '"]');
+const click = (id) => element(id).dispatchEvent(new MouseEvent("click", { bubbles: true }));
+const press = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true }));
 const soon = () => new Promise((done) => setTimeout(done, 500));
 `
 
 // clusterJS defines until, which steps until a condition on the frame is true, and leader,
 // which returns the leader of the newest term. It also loads a cluster of five nodes.
-const clusterJS = clickJS + `const until = (test) => { for (let i = 0; i < 3000 && !test(glassraft.frame()); i++) glassraft.step(1); };
+const clusterJS = clickJS + `
+const until = (test) => { for (let i = 0; i < 3000 && !test(glassraft.frame()); i++) glassraft.step(1); };
 const leader = (f) => f.nodes.filter((n) => n.role === "leader").sort((a, b) => b.term - a.term)[0];
 glassraft.pause();
 glassraft.load("glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n");
@@ -24,7 +28,8 @@ glassraft.load("glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n");
 
 var scenarios = []scenario{
 	{name: "start", script: `glassraft.play();`}, // play ends the introduction.
-	{name: "election", script: clusterJS + `until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},
+	{name: "election", script: clusterJS + `
+		until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},
 	{name: "replication", script: clusterJS + `
 		until(leader);
 		for (const [k, v] of [["x", 3], ["y", 1], ["x", 4], ["z", 7]]) {
@@ -58,29 +63,55 @@ var scenarios = []scenario{
 		].join("\n"));`},
 	{name: "rule-off", script: `
 		glassraft.load("glassraft 1\nconfig without=majority-vote\nadd-nodes 5 voters=(1,2,3,4,5)\npartition 1,2 | 3,4,5\ncampaign 1\ncampaign 3\nstabilize\n");`},
-	{name: "intro", script: clickJS + `glassraft.pause(); click("tour"); await new Promise((done) => setTimeout(done, 16_000));`},
+	{name: "intro", script: clickJS + `
+		glassraft.pause();
+		click("tour");
+		await new Promise((done) => setTimeout(done, 16_000));`},
 	{name: "report", logs: "slow-disk"},
 	{name: "report-no-start", logs: "troubles/wal-damaged-3.4"},
 	{name: "report-moment", logs: "leader-killed", script: clickJS + `click("passage"); await soon(); click("logs-closer");`},
 	{name: "lesson", link: "lesson.one-copy.6"},
 	{name: "question", link: "lesson.two-leaders.4"},
-	{name: "wrong-answer", link: "lesson.one-copy.2", script: clickJS + `await soon(); click("lesson-choice"); await soon(); click("lesson-next"); await soon();`},
+	{name: "wrong-answer", link: "lesson.one-copy.2", script: clickJS + `
+		await soon();
+		click("lesson-choice");
+		await soon();
+		click("lesson-next");
+		await soon();`},
 	{name: "task", link: "lesson.log-repair.999"},
 	{name: "figure", link: "lesson.random-timeouts.10"},
 	{name: "history", link: "lesson.histories.5"},
 	{name: "figure-2", link: "lesson.a-write.6", script: clickJS + `await soon(); click("look.figure-2");`},
 	{name: "figure-bottom", link: "lesson.random-timeouts.14"},
-	{name: "script", link: "lesson.one-copy.1", script: clickJS + `await soon(); click("look.script"); await soon(); click("script-next"); await soon(); click("script-next");`},
+	{name: "script", link: "lesson.one-copy.1", script: clickJS + `
+		await soon();
+		click("look.script");
+		await soon();
+		click("script-next");
+		await soon();
+		click("script-next");`},
 	{name: "menu", script: clusterJS + `until(leader); glassraft.step(40); click("node.2"); click("menu.Cluster");`},
-	{name: "form", script: clusterJS + `until(leader); glassraft.step(40); click("menu.Cluster"); await soon(); click("menu.Network.partition");`},
-	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));`},
-	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
-	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `await soon(); await soon(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{name: "form", script: clusterJS + `
+		until(leader);
+		glassraft.step(40);
+		click("menu.Cluster");
+		await soon();
+		click("menu.Network.partition");`},
+	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); press({ key: "k", ctrlKey: true });`},
+	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); press({ key: "P", shiftKey: true });`},
+	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `
+		await soon();
+		await soon();
+		press({ key: "P", shiftKey: true });`},
 	{name: "challenge", link: "challenge.just-enough-votes", script: clickJS + `
 		await soon();
 		for (const move of ["campaign 1", "deliver 1>2", "deliver 2>1"]) glassraft.do(move);
 		click("message");`},
-	{name: "challenge-impossible", link: "challenge.ghost-write", script: clickJS + `await soon(); click("impossible"); await soon(); click("challenge-reason");`},
+	{name: "challenge-impossible", link: "challenge.ghost-write", script: clickJS + `
+		await soon();
+		click("impossible");
+		await soon();
+		click("challenge-reason");`},
 	{name: "challenge-solved", link: "challenge.two-timer", script: clickJS + `
 		await soon();
 		for (const move of ["campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3"]) glassraft.do(move);`},
@@ -91,13 +122,20 @@ var scenarios = []scenario{
 	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("challenges"); await soon(); click("challenge-new");`},
 	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},
 	{name: "grades", script: clickJS + `glassraft.pause();
-		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();
-		for (const [name, text] of Object.entries({ homework, a: homework + "result Student A\n  campaign 1\n", b: homework + "result Student B\n", c: "#result1.90.cut" })) dataTransfer.items.add(new File([text], name + ".txt"));
+		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n";
+		const files = {
+			homework,
+			a: homework + "result Student A\n  campaign 1\n",
+			b: homework + "result Student B\n",
+			c: "#result1.90.cut",
+		};
+		const dataTransfer = new DataTransfer();
+		for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name + ".txt"));
 		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
 		while (!document.querySelector(".grades")) await soon();
 		click("grade-against-0");
 		while (!document.querySelector(".grades .passed")) await soon();`},
-	{name: "help", script: clickJS + `glassraft.pause(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "?", bubbles: true }));`},
+	{name: "help", script: clickJS + `glassraft.pause(); press({ key: "?" });`},
 	{name: "share", script: clusterJS + `until(leader); click("share");`},
 	{name: "conflict", script: clusterJS + `
 		until(leader);
