@@ -13,7 +13,8 @@
 // memory and the JavaScript values that it holds. On a busy machine, compare the
 // processor times, which count only the work of the page's main thread.
 //
-// Read measure.go for what is measured (JavaScript that runs in the page), main.go for
-// how, compare.go for comparisons with another commit, and cputime.go for the processor
-// times. For a profile, use the browser's developer tools.
+// Read measure.go for what is measured (JavaScript that runs in the page), scripts.go
+// for the functions that it uses, main.go for how, compare.go for comparisons with another
+// commit, and cputime.go for the processor times. For a profile, use the browser's
+// developer tools.
 package main

@@ -1,0 +1,192 @@
+package main
+
+// instrumentationJS runs in the page before its own scripts. It gets access to the program's
+// memory and to the JavaScript values that the program holds, without changing them,
+// and records long tasks.
+const instrumentationJS = `
+globalThis.watched = { tasks: [] };
+let toolchains;
+Object.defineProperty(globalThis, "Go", {
+	configurable: true,
+	get: () => toolchains,
+	set: (Go) => {
+		toolchains = class extends Go {
+			run(instance) {
+				watched.go = this;
+				watched.memory = instance.exports.mem;
+				return super.run(instance);
+			}
+		};
+	},
+});
+new PerformanceObserver((list) => {
+	for (const task of list.getEntries()) watched.tasks.push(task.duration);
+}).observe({ type: "longtask", buffered: true });
+`
+
+// helpersJS holds functions for all measurements. A picture counts as shown when the frame
+// that contains the change has been laid out.
+const helpersJS = `
+const frame = () => new Promise((done) => requestAnimationFrame(done));
+const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
+const nextTask = () =>
+	new Promise((done) => {
+		const c = new MessageChannel();
+		c.port1.onmessage = done;
+		c.port2.postMessage(0);
+	});
+const shown = async () => {
+	await frame();
+	await nextTask();
+};
+const at = (list, part) => [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * part))];
+// figure records a time for comparisons, and returns it as text.
+const figures = [];
+const figure = (name, ms, digits = 0) => {
+	figures.push({ name, ms });
+	return ms.toFixed(digits);
+};
+const spread = (name, list) => {
+	const median = figure(name + ", median", at(list, 0.5), 1);
+	const high = figure(name + ", 95th percentile", at(list, 0.95), 1);
+	return "median " + median + ", 95th percentile " + high + ", most " + Math.max(...list).toFixed(1) + " ms";
+};
+const describeTimes = (name, list) => name + ": " + spread(name, list);
+// painted calls act and returns how many ms pass until the next picture is drawn.
+const painted = async (act) => {
+	await frame();
+	await sleep(3);
+	const began = performance.now();
+	act();
+	await shown();
+	return performance.now() - began;
+};
+const key = (name) =>
+	document.body.dispatchEvent(new KeyboardEvent("keydown", { key: name, bubbles: true, cancelable: true }));
+const busy = (nodes) => {
+	const voters = Array.from({ length: nodes }, (_, i) => i + 1).join(",");
+	return [
+		"glassraft 1",
+		"config seed=3 async-storage-writes=true",
+		"add-nodes " + nodes + " voters=(" + voters + ")",
+		"run until leader != none within 5s log-level=none",
+		"run for 100ms log-level=none\n",
+	].join("\n");
+};
+// frames waits for the given time and returns the ms between pictures.
+const frames = async (ms) => {
+	const gaps = [];
+	let last = await frame();
+	const end = last + ms;
+	while (last < end) {
+		const now = await frame();
+		gaps.push(now - last);
+		last = now;
+	}
+	return gaps;
+};
+const describeFrames = (name, gaps) => {
+	const rate = (1000 * gaps.length) / gaps.reduce((a, b) => a + b, 0);
+	const over = (ms) => gaps.filter((gap) => gap > ms).length;
+	return [
+		name + ": " + spread("between pictures", gaps) + " between pictures",
+		rate.toFixed(0) + " pictures a second",
+		over(17) + " of " + gaps.length + " over 17 ms",
+		over(50) + " over 50 ms",
+	].join(", ");
+};
+const longTasks = () => {
+	const tasks = watched.tasks.splice(0);
+	const longest = tasks.length ? ", the longest " + Math.max(...tasks).toFixed(0) + " ms" : "";
+	return tasks.length + " long tasks" + longest;
+};
+const setSpeed = async (to) => {
+	const control = document.querySelector('[data-testid="speed"]');
+	control.value = String(to);
+	control.dispatchEvent(new Event("change", { bubbles: true }));
+	await frame();
+};
+const scrubTo = (scrub, event) => {
+	scrub.value = String(event);
+	scrub.dispatchEvent(new Event("input", { bubbles: true }));
+};
+const megabytes = () => watched.memory.buffer.byteLength / 1e6;
+// held counts the JavaScript values that Go holds, and the functions among them.
+const held = () => {
+	const values = watched.go._values.filter((v, id) => watched.go._goRefCounts[id] > 0);
+	const functions = values.filter((v) => typeof v === "function");
+	return values.length + " values held by Go, " + functions.length + " of them functions";
+};
+// until steps to the given event, for at most the given ms. It pauses between steps so that the page can draw.
+const until = async (events, ms) => {
+	const began = performance.now();
+	while (glassraft.frame().total < events && performance.now() - began < ms) {
+		glassraft.step(Math.min(500, events - glassraft.frame().total));
+		await frame();
+	}
+	return performance.now() - began;
+};
+`
+
+// startupJS reports when the first picture appears, which is part of index.html, and when
+// the program has drawn its own.
+const startupJS = `
+await glassraft.ready;
+await shown();
+const after = performance.now();
+const [page] = performance.getEntriesByType("navigation");
+const wire = performance.getEntriesByType("resource").reduce((sum, r) => sum + r.transferSize, page.transferSize);
+const [first] = performance.getEntriesByName("first-contentful-paint");
+return [
+	"after " + figure("anything is painted, even a progress bar", first.startTime) + " ms",
+	"that of the program after " + figure("the program has drawn its picture", after) + " ms",
+	wire + " bytes over the wire",
+	megabytes().toFixed(1) + " MB of memory",
+	longTasks(),
+].join(", ");
+`
+
+// sourceJS holds functions for the tab Source, whose data-event is the event that it shows.
+const sourceJS = `
+const tab = document.querySelector('[data-testid="source-tab"]');
+// follows calls act, and returns how many ms pass until a picture has the tab at the page's event.
+const follows = async (act) => {
+	const began = performance.now();
+	await new Promise((done) => {
+		const observer = new MutationObserver(() => {
+			if (tab.dataset.event === event) done(observer.disconnect());
+		});
+		observer.observe(tab, { attributeFilter: ["data-event"] });
+		act();
+		const event = String(glassraft.frame().event);
+	});
+	await shown();
+	return performance.now() - began;
+};
+const openSource = async (gaps = []) => {
+	let took;
+	follows(() => key("v")).then((ms) => {
+		took = ms;
+	});
+	while (took === undefined) gaps.push(...(await frames(100)));
+	return took;
+};
+// followSteps goes back, forwards over the same events, and on to new ones.
+const followSteps = async (count) => {
+	const lines = [];
+	for (const [name, arrow] of [
+		["a step back", "ArrowLeft"],
+		["a step forwards", "ArrowRight"],
+		["a step to a new event", "ArrowRight"],
+	]) {
+		const times = [];
+		for (let i = 0; i < count; i++) {
+			await frame();
+			await sleep(3);
+			times.push(await follows(() => key(arrow)));
+		}
+		lines.push(describeTimes(name, times));
+	}
+	return lines.join("\n");
+};
+`
