@@ -114,8 +114,10 @@ func (s serveCommand) handler(ctx context.Context, stderr io.Writer) (http.Handl
 	if embeddedSite != nil && s.dir == "" {
 		return embeddedSite.Handler()
 	}
+	quality := defaultQuality()
 	if embeddedSite == nil {
-		fmt.Fprintln(stderr, "Building the page; the first time can take a minute.")
+		fmt.Fprintln(stderr, "Building the page; the first time can take a few minutes.")
+		quality = site.BrotliQuick // Whoever serves from the sources waits for the build, not for the download.
 	}
 	if s.dir == "" {
 		root, err := site.Root(ctx)
@@ -124,7 +126,7 @@ func (s serveCommand) handler(ctx context.Context, stderr io.Writer) (http.Handl
 		}
 		s.dir = filepath.Join(root, filepath.FromSlash(serveFolder))
 	}
-	if _, err := writeSite(ctx, s.dir, defaultQuality()); err != nil {
+	if _, err := writeSite(ctx, s.dir, quality); err != nil {
 		return nil, err
 	}
 	return serve.Handler(s.dir)

@@ -38,7 +38,7 @@ func TestSlowInstalledFromAClone(t *testing.T) {
 	program := filepath.Join(bin, "glassraft")
 	require.Contains(t, said, "Installed "+program+"\n")
 	require.Empty(t, in(t, clone, os.Environ(), "git", "status", "--porcelain"), "the installation changes the sources")
-	built := filepath.Join(clone, ".build", "site")
+	built := filepath.Join(clone, ".build", "packed-site")
 
 	dir := t.TempDir()
 	glassraft := func(args ...string) string { return in(t, dir, []string{}, program, args...) }

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	// BrotliQuick is the quality for tests. It also selects gzip's fastest level.
+	// BrotliQuick is the quality for tests and for serving from the sources. It also selects gzip's fastest level.
 	BrotliQuick = dist.BrotliQuick
-	// BrotliDefault is the quality for everyday builds, which compresses the whole site in a few seconds.
+	// BrotliDefault is the quality for the installed program and for hosting, which compresses the whole site in a few seconds.
 	BrotliDefault = 6
 	// BrotliMax is the highest quality. It takes minutes, and the files are a tenth smaller.
 	BrotliMax = dist.BrotliMax
@@ -40,7 +40,7 @@ func ReadReport(dir string) (Report, error) { return dist.ReadReport(dir) }
 //
 // If ctx is cancelled, Build returns promptly, with dir either unchanged or complete.
 func Build(ctx context.Context, dir string, options Options) (Report, error) {
-	builder, err := dist.NewBuilder(ctx, dir, options.Brotli) // This checks dir first, because compiling can take a minute.
+	builder, err := dist.NewBuilder(ctx, dir, options.Brotli) // This checks dir first, because compiling can take minutes.
 	if err != nil {
 		return Report{}, err
 	}
@@ -53,7 +53,7 @@ func Build(ctx context.Context, dir string, options Options) (Report, error) {
 // Single writes the page with everything in it into one HTML file, which works without a server. It returns the size of the
 // file in bytes. It replaces only a file that an earlier build wrote.
 func Single(ctx context.Context, file, root string) (size int, err error) {
-	if err := single.CheckTarget(file); err != nil { // Check this first: compiling can take a minute.
+	if err := single.CheckTarget(file); err != nil { // Check this first: compiling can take minutes.
 		return 0, err
 	}
 	builder := dist.NewMemoryBuilder(BrotliQuick + 1) // Only the gzip variants are used. This is the lowest brotli quality that selects gzip's best level.

@@ -184,10 +184,9 @@ func (r *runner) prepare(cmd *exec.Cmd) {
 	cmd.Env = append(cmd.Environ(), "PATH="+r.programs+string(filepath.ListSeparator)+os.Getenv("PATH"), "GOBIN="+filepath.Join(r.tree, "bin"))
 }
 
-// serve starts the server on a free port, and stops it once it has printed the address of the page. It builds into the folder
-// that docs/hosting.md names for build, which is then quick.
+// serve starts the server on a free port, and stops it once it has printed the address of the page.
 func (r *runner) serve(args []string) error {
-	args = append(args, "-addr", "127.0.0.1:0", "-dir", "dist")
+	args = append(args, "-addr", "127.0.0.1:0")
 	cmd := exec.CommandContext(r.t.Context(), filepath.Join(r.programs, "glassraft"), args...)
 	r.prepare(cmd)
 	out, err := cmd.StdoutPipe()
