@@ -46,13 +46,19 @@ func TestOnlyTheSourceTabHasTheTracedCopy(t *testing.T) {
 	}
 }
 
-// Releases use the highest quality.
+// Releases use the highest quality, which takes minutes. Lower qualities give larger files, so the first one that stays below the
+// limit settles the question.
 func TestSlowPageStartsSmall(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
-	size := startSize(t, b, site.BrotliMax)
-	t.Attr("start", fmt.Sprintf("%d bytes with brotli", size))
-	require.Less(t, size, startSizeMax)
+	for quality := site.BrotliMax - 2; quality <= site.BrotliMax; quality++ {
+		size := startSize(t, b, quality)
+		t.Attr("start", fmt.Sprintf("%d bytes with brotli %d", size, quality))
+		if size < startSizeMax {
+			return
+		}
+	}
+	t.Errorf("the page loads %d bytes or more when it opens", startSizeMax)
 }
 
 // startSize compresses the files that the page loads when it opens, and returns their total size.
@@ -178,7 +184,7 @@ func TestBuildReportsWhatItWrote(t *testing.T) {
 	require.IsIncreasing(t, names)
 }
 
-func TestBuildTwiceGivesTheSameBytes(t *testing.T) {
+func TestSlowBuildTwiceGivesTheSameBytes(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
 	root, err := site.Root(t.Context())

@@ -14,25 +14,23 @@ import (
 	"glassraft/tools/traced"
 )
 
-// A browser must download the whole program before the page works, so its size matters as much as its speed.
+// inlinedPackages are the packages that are compiled with inlining. The Makefile has the same list.
 //
-// Inlining makes code faster but larger, and with it the tables that map instructions to source lines. So it is off except
-// where it pays. Without inlining in the raft library, 100,000 events would take up to half as long again, and the compressed program
-// would be only 19 kB smaller. Inlining in our own packages would add 300 kB and bring no measurable gain. For each package,
-// the last pattern that matches counts. The Makefile reads these flags, too.
-//
-// Without inlining, a loop over an iterator is a function of its own, and a generic function is compiled for each type of element.
-// So the page's code splits short texts with strings.Split, not SplitSeq, and avoids large generic functions such as slices.Insert.
-//
-// The compiler also gives many calls of append and make a second path, which keeps a slice of up to 32 bytes on the stack. A
-// threshold of 0 saves 50 kB of code, for a few per cent more allocations.
-var compilerFlags = []string{
-	"-gcflags=all=-l -d=variablemakethreshold=0",
-	"-gcflags=runtime=-d=variablemakethreshold=0", "-gcflags=internal/runtime/...=-d=variablemakethreshold=0",
-	"-gcflags=slices=-d=variablemakethreshold=0", "-gcflags=maps=-d=variablemakethreshold=0",
-	"-gcflags=internal/abi=", "-gcflags=internal/goarch=", "-gcflags=sync/atomic=", "-gcflags=cmp=", "-gcflags=iter=",
-	"-gcflags=go.etcd.io/raft/...=-d=variablemakethreshold=0",
-	"-gcflags=go.etcd.io/raft/v3/confchange=-l -d=variablemakethreshold=0",
+// Inlining makes code faster but larger, and a browser must download the whole program before the page works. Without inlining in
+// the raft library, 100,000 events would take up to half as long again. Inlining in our own packages would add 300 kB and bring
+// no measurable gain.
+var inlinedPackages = []string{
+	"runtime", "internal/runtime/...", "internal/abi", "internal/goarch", "sync/atomic", "cmp", "iter", "maps", "slices",
+	"go.etcd.io/raft/...",
+}
+
+// buildFlags returns the flags of go build that all programs have in common.
+func buildFlags() []string {
+	flags := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-gcflags=all=-l"}
+	for _, pattern := range inlinedPackages {
+		flags = append(flags, "-gcflags="+pattern+"=") // For each package, the last pattern that matches counts.
+	}
+	return flags
 }
 
 // program is a Go program that is compiled for the browser.
@@ -79,7 +77,6 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 
-	args := slices.Concat([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="}, compilerFlags)
 	for _, p := range programs {
 		out := filepath.Join(work, p.name)
 		var library []string
@@ -88,7 +85,8 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 				return nil, fmt.Errorf("site: %w", err)
 			}
 		}
-		if _, err := goCommand(ctx, root, slices.Concat(args, library, []string{"-tags=" + p.tags, "-o", out, p.folder})...); err != nil {
+		args := slices.Concat([]string{"build", "-tags=" + p.tags, "-o", out}, buildFlags(), library, []string{p.folder})
+		if _, err := goCommand(ctx, root, args...); err != nil {
 			return nil, err
 		}
 		text, err := os.ReadFile(out)
