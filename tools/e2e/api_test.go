@@ -131,7 +131,7 @@ func TestAPI(t *testing.T) {
 }
 
 // If a callback throws, the error goes to the console.
-func TestThrowingCallbackDoesNotStopTheProgram(t *testing.T) {
+func TestSlowThrowingCallbackDoesNotStopTheProgram(t *testing.T) {
 	t.Parallel()
 	tab := open(t, nil)
 	tab.WaitReady(t)
@@ -142,7 +142,7 @@ func TestThrowingCallbackDoesNotStopTheProgram(t *testing.T) {
 	require.True(t, e2e.Evaluate[bool](t, tab, `document.querySelector('[data-testid="failure"]').hidden`))
 }
 
-func TestCallThatThrowsDoesNotEvenPause(t *testing.T) {
+func TestSlowCallThatThrowsDoesNotEvenPause(t *testing.T) {
 	t.Parallel()
 	tab := open(t, nil)
 	tab.WaitReady(t)

@@ -38,7 +38,7 @@ func TestReloadBringsTheRunBack(t *testing.T) {
 }
 
 // A crashing tab gets no chance to save, so the run must already be saved.
-func TestCrashedTabHasTheRunAgain(t *testing.T) {
+func TestSlowCrashedTabHasTheRunAgain(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, func(p *page) {
 		p.Preload(p.t, `for (const name of ["pagehide", "visibilitychange"]) addEventListener(name, (e) => e.stopImmediatePropagation(), true);`)
@@ -115,7 +115,7 @@ func (p *page) answerLocks() {
 	p.waitForLayout()
 }
 
-func TestLateLocksHideNoRun(t *testing.T) {
+func TestSlowLateLocksHideNoRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes)
@@ -145,7 +145,7 @@ func TestLateLocksHideNoRun(t *testing.T) {
 	require.Equal(t, 2, evaluate[int](p, autosavedRuns))
 }
 
-func TestNewWindowIsOfferedTheRun(t *testing.T) {
+func TestSlowNewWindowIsOfferedTheRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes)
@@ -176,7 +176,7 @@ func TestNewWindowIsOfferedTheRun(t *testing.T) {
 	p.WaitReady(t)
 }
 
-func TestFullStorageIsReportedOnce(t *testing.T) {
+func TestSlowFullStorageIsReportedOnce(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	evaluate[any](p, `(() => {
@@ -243,7 +243,7 @@ func TestSlowForbiddenStorageIsReportedOnce(t *testing.T) {
 	}
 }
 
-func TestSettingsOutliveTheRun(t *testing.T) {
+func TestSlowSettingsOutliveTheRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.menu("contrast")

@@ -21,7 +21,7 @@ const (
 
 // Whatever fails, the page stays readable and says in one sentence what happened and what to do. Once the cause is
 // gone, the Reload button brings the page back.
-func TestBootFailuresAreExplained(t *testing.T) {
+func TestSlowBootFailuresAreExplained(t *testing.T) {
 	t.Parallel()
 	harness, err := startOnce()
 	require.NoError(t, err)
@@ -143,13 +143,13 @@ func TestBootFailuresAreExplained(t *testing.T) {
 }
 
 // preload.js only makes the start faster.
-func TestPageStartsWithoutItsPreloader(t *testing.T) {
+func TestSlowPageStartsWithoutItsPreloader(t *testing.T) {
 	t.Parallel()
 	open(t, e2e.Overrides{"/preload.js": http.NotFound}).WaitReady(t)
 }
 
 // Without boot.js, no script can notice the failure, so after a while the style sheet shows what to do.
-func TestPageWithoutItsLoader(t *testing.T) {
+func TestSlowPageWithoutItsLoader(t *testing.T) {
 	t.Parallel()
 	tab := open(t, e2e.Overrides{"/boot.js": http.NotFound})
 	const visible = `.checkVisibility({ visibilityProperty: true })`
@@ -184,7 +184,7 @@ func openEndablePage(t *testing.T) *page {
 }
 
 // If the program ends while the page is in use, the last picture stays, and the page offers the saved run.
-func TestPageKeepsTheRunWhenTheProgramEnds(t *testing.T) {
+func TestSlowPageKeepsTheRunWhenTheProgramEnds(t *testing.T) {
 	t.Parallel()
 	const (
 		older = `localStorage.setItem("glassraft.run.a", JSON.stringify({ saved: btoa("older"), written: 1 }));`
@@ -235,7 +235,7 @@ func TestPageOffersTheRunWhenItDoesNotLoad(t *testing.T) {
 }
 
 // Opened with a double click, index.html says that it needs a web server.
-func TestAPageWithoutAServer(t *testing.T) {
+func TestSlowAPageWithoutAServer(t *testing.T) {
 	t.Parallel()
 	harness, err := startOnce()
 	require.NoError(t, err)

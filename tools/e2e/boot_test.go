@@ -10,7 +10,7 @@ import (
 	"glassraft/tools/e2e"
 )
 
-func TestPageBecomesReady(t *testing.T) {
+func TestSlowPageBecomesReady(t *testing.T) {
 	t.Parallel()
 	tab := open(t, nil)
 	tab.WaitReady(t)
@@ -22,7 +22,7 @@ func TestPageBecomesReady(t *testing.T) {
 }
 
 // The server holds boot.js back until the program has been requested.
-func TestProgramIsRequestedOnceAndBeforeTheOtherScriptsRun(t *testing.T) {
+func TestSlowProgramIsRequestedOnceAndBeforeTheOtherScriptsRun(t *testing.T) {
 	t.Parallel()
 	harness, err := startOnce()
 	require.NoError(t, err)
@@ -48,7 +48,7 @@ func TestProgramIsRequestedOnceAndBeforeTheOtherScriptsRun(t *testing.T) {
 }
 
 // Browsers need the manifest to install the page, but it must not delay the start.
-func TestManifestIsLinkedOnceThePageRuns(t *testing.T) {
+func TestSlowManifestIsLinkedOnceThePageRuns(t *testing.T) {
 	t.Parallel()
 	const link = `document.querySelector("link[rel=manifest]")`
 	require.True(t, e2e.Evaluate[bool](t, openPatchable(t), link+" === null"))
@@ -59,7 +59,7 @@ func TestManifestIsLinkedOnceThePageRuns(t *testing.T) {
 
 // In an iframe on another page, embed.html shows the stage, the logs, the explanation and the playback buttons, and
 // nothing else.
-func TestEmbedInAFrame(t *testing.T) {
+func TestSlowEmbedInAFrame(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
 	tab := h.harness.NewTabAt(t, h.url+blogPost)

@@ -14,30 +14,11 @@ import (
 // lessonStepsMax caps the loops that go through a lesson.
 const lessonStepsMax = 60
 
-// The first lesson of each chapter gets the walk of TestSlowEveryLesson.
-func TestFirstLessonOfEachChapter(t *testing.T) {
-	t.Parallel()
-	walkLessons(t, true)
-}
-
 // Every lesson of the course plays from its first step to its last and back.
 func TestSlowEveryLesson(t *testing.T) {
 	t.Parallel()
-	walkLessons(t, false)
-}
-
-// walkLessons walks through the lessons that start a chapter, or through all others.
-func walkLessons(t *testing.T, first bool) {
 	const lessonsPerPage = 12 // Several pages share the work.
-	var lessons []web.Lesson
-	chapter := ""
-	for _, lesson := range web.Lessons() {
-		if first == (lesson.Chapter != chapter) {
-			lessons = append(lessons, lesson)
-		}
-		chapter = lesson.Chapter
-	}
-	for group := range slices.Chunk(lessons, lessonsPerPage) {
+	for group := range slices.Chunk(web.Lessons(), lessonsPerPage) {
 		t.Run("from "+group[0].Name, func(t *testing.T) {
 			t.Parallel()
 			p := openPage(t)
@@ -115,16 +96,11 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	require.Equal(p.t, first, p.frame().Event)
 }
 
-func TestFirstLessonsByKeyboardOnAPhone(t *testing.T) {
-	t.Parallel()
-	require.Positive(t, learnByKeyboardOnAPhone(t, web.Lessons()[:2]))
-}
-
 func TestSlowFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 	t.Parallel()
 	end := slices.IndexFunc(web.Lessons(), func(l web.Lesson) bool { return l.Chapter == "Safety" })
 	require.Equal(t, 13, end)
-	require.Greater(t, learnByKeyboardOnAPhone(t, web.Lessons()[2:end]), 20)
+	require.Greater(t, learnByKeyboardOnAPhone(t, web.Lessons()[:end]), 20)
 }
 
 // learnByKeyboardOnAPhone goes through consecutive lessons with nothing but a keyboard, and returns the number of questions.
@@ -206,7 +182,7 @@ func (p *page) requireInView(element string) {
 	require.Empty(p.t, problem)
 }
 
-func TestBackLeadsFromAChallengeToItsList(t *testing.T) {
+func TestSlowBackLeadsFromAChallengeToItsList(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.press("challenges")

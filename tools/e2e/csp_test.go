@@ -18,7 +18,7 @@ const violations = `
 	globalThis.violations = [];
 	addEventListener("securitypolicyviolation", (event) => violations.push(event.effectiveDirective));`
 
-func TestPolicyIsNeverViolated(t *testing.T) {
+func TestSlowPolicyIsNeverViolated(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, func(p *page) { p.Preload(t, violations) })
 	p.call("step(60)")
@@ -78,7 +78,7 @@ func TestPolicyRefuses(t *testing.T) {
 }
 
 // The page's only policy for trusted types accepts the page's own workers, and nothing else.
-func TestPolicyKnowsTheWorkers(t *testing.T) {
+func TestSlowPolicyKnowsTheWorkers(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	require.Equal(t, "offline.js", evaluate[string](p, `String(glassraftHost.workerURL("offline"))`))
@@ -89,7 +89,7 @@ func TestPolicyKnowsTheWorkers(t *testing.T) {
 }
 
 // The policy also blocks inline code in the HTML that the server sends.
-func TestPolicyRefusesWhatIsWrittenInline(t *testing.T) {
+func TestSlowPolicyRefusesWhatIsWrittenInline(t *testing.T) {
 	t.Parallel()
 	harness, err := startOnce()
 	require.NoError(t, err)

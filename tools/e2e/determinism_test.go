@@ -72,19 +72,13 @@ func TestBrowserAndNativeRunsAreTheSame(t *testing.T) {
 	}
 }
 
-// Random runs with faults have the same trace in the page as natively.
-func TestAnyRunIsTheSameInTheBrowser(t *testing.T) {
-	t.Parallel()
-	compareRandomRuns(t, 0, quickRuns, map[core.EventKind]int{})
-}
-
-// These runs are enough to contain every kind of event.
+// Random runs with faults have the same trace in the page as natively. They are enough to contain every kind of event.
 func TestSlowManyRunsAreTheSameInTheBrowser(t *testing.T) {
 	t.Parallel()
-	const runs, perTab = 2000, 380
+	const runs, perTab = 2000, 400
 	var tabs []map[core.EventKind]int
 	t.Run("runs", func(t *testing.T) {
-		for first := uint64(quickRuns); first < runs; first += perTab {
+		for first := uint64(0); first < runs; first += perTab {
 			kinds := map[core.EventKind]int{}
 			tabs = append(tabs, kinds)
 			// Each tab has its own time limit.
@@ -102,9 +96,6 @@ func TestSlowManyRunsAreTheSameInTheBrowser(t *testing.T) {
 		}
 	}
 }
-
-// quickRuns is the number of random runs that make test compares.
-const quickRuns = 100
 
 // compareRandomRuns compares the runs of count seeds, and counts their events by kind.
 func compareRandomRuns(t *testing.T, first, count uint64, kinds map[core.EventKind]int) {

@@ -11,7 +11,7 @@ import (
 	"glassraft/core"
 )
 
-func TestNewClusterWithOptions(t *testing.T) {
+func TestSlowNewClusterWithOptions(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, row := range []struct {
@@ -93,7 +93,7 @@ func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	}
 }
 
-func TestPalette(t *testing.T) {
+func TestSlowPalette(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -158,7 +158,7 @@ func TestPalette(t *testing.T) {
 	p.key(kb.Escape)
 }
 
-func TestDialogContents(t *testing.T) {
+func TestSlowDialogContents(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 
@@ -220,7 +220,7 @@ func TestSlowWeather(t *testing.T) {
 	require.Greater(t, p.frame().Now, 20*core.Millisecond)
 }
 
-func TestLongDialogsOpenAtTheTop(t *testing.T) {
+func TestSlowLongDialogsOpenAtTheTop(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 480))
 	for _, id := range []string{"safety", "help"} {

@@ -14,7 +14,7 @@ import (
 const pendingWrites = "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n" +
 	"propose 1 set x 5\npropose 1 set y 6\nprocess-ready 1\n"
 
-func TestDisks(t *testing.T) {
+func TestSlowDisks(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 

@@ -5,14 +5,20 @@
 // for them, never for a fixed time. One site and one browser serve all tests; each test opens its own tab, with storage of
 // its own.
 //
-// Loading the page costs a processor second and a click a few hundredths, so small tests share a page as subtests. Tests
-// named TestSlow... go through every lesson, window size or row of a table; make test leaves them to make test-slow.
+// Loading the page costs a processor second and a click a few hundredths, so small tests share a page as subtests. There are
+// three kinds of test:
+//
+//   - Those in module_*_test.go and patch_test.go run one JavaScript module and start no program.
+//   - A journey uses one feature as a user would. Together, the journeys execute every module of web/src.
+//   - All other tests are named TestSlow...: special cases, failures, and every lesson, window size or row of a table.
+//
+// make test runs the first two kinds in Chromium, and make test-journeys in Firefox and WebKit. A new feature gets one journey.
 //
 // Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the
 // differences, and unsupported_test.go lists what a browser can't do.
 //
 // Read harness.go (the site and the browser), tab.go (what a test does with them) and page_test.go (how the running page is
-// driven), then any test, such as stepping_test.go.
+// driven), then any test, such as acceptance_test.go.
 //
 //	p := openPage(t)
 //	require.Equal(t, "Glassraft", evaluate[string](p, "document.title"))

@@ -36,7 +36,7 @@ func TestSlowConditionsCompleteInTheEditor(t *testing.T) {
 	}
 }
 
-func TestReloadBringsTheEditorBack(t *testing.T) {
+func TestSlowReloadBringsTheEditorBack(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	input := newScriptInput(p)

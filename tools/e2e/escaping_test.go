@@ -54,7 +54,7 @@ func TestSlowHostileTextStaysText(t *testing.T) {
 	require.Empty(t, evaluate[[]string](p, "alarms"))
 }
 
-func TestHostileTextIsSeenAsItIs(t *testing.T) {
+func TestSlowHostileTextIsSeenAsItIs(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes+"propose 1 set x <b>bold</b>\n")
@@ -62,7 +62,7 @@ func TestHostileTextIsSeenAsItIs(t *testing.T) {
 	require.Zero(t, evaluate[int](p, `[...document.querySelectorAll("[data-testid=why] *")].filter((e) => e.textContent === "bold").length`))
 }
 
-func TestPageContactsNoOtherHost(t *testing.T) {
+func TestSlowPageContactsNoOtherHost(t *testing.T) {
 	t.Parallel()
 	var requests func() []string
 	p := openPage(t, func(p *page) { requests = p.WatchRequests(t) })

@@ -163,7 +163,7 @@ func TestSlowExportThatFails(t *testing.T) {
 	}
 }
 
-func TestExportAfterAFailure(t *testing.T) {
+func TestSlowExportAfterAFailure(t *testing.T) {
 	t.Parallel()
 	harness, err := startOnce()
 	require.NoError(t, err)
@@ -190,7 +190,7 @@ func TestExportAfterAFailure(t *testing.T) {
 }
 
 // Each format that a run can be saved in gives a valid file.
-func TestExports(t *testing.T) {
+func TestSlowExports(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster+"add-clients 2 operations=3\nrun for 1s log-level=none\n")

@@ -37,7 +37,7 @@ func TestResultsAreDroppedAndGraded(t *testing.T) {
 	waitForStatus("2 solved, 0 not solved, 0 not counted")
 }
 
-func TestAZipAmongLogsIsNotGraded(t *testing.T) {
+func TestSlowAZipAmongLogsIsNotGraded(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	evaluate[any](p, `(() => {

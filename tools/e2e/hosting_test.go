@@ -140,7 +140,7 @@ func TestSlowUpstreamScriptsOnAPlainHost(t *testing.T) {
 
 // However a host sends the module, the page decompresses it if necessary, falls back to the uncompressed file, and
 // shows the right number of bytes.
-func TestPageTakesTheModuleFromAnyHost(t *testing.T) {
+func TestSlowPageTakesTheModuleFromAnyHost(t *testing.T) {
 	t.Parallel()
 	const (
 		gzipped  = "gzipped"  // The page counts the compressed bytes as they arrive.

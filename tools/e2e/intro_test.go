@@ -123,7 +123,7 @@ func TestSlowStartButtons(t *testing.T) {
 }
 
 // Free play suggests what to try, and the intro can be watched again.
-func TestFreePlayGivesHintsAndReplaysTheIntro(t *testing.T) {
+func TestSlowFreePlayGivesHintsAndReplaysTheIntro(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)

@@ -11,7 +11,7 @@ import (
 	"glassraft/core"
 )
 
-func TestTabReachesEverything(t *testing.T) {
+func TestSlowTabReachesEverything(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", threeNodes+"campaign 1\nprocess-ready 1\n")
@@ -43,7 +43,7 @@ func TestTabReachesEverything(t *testing.T) {
 	require.Less(t, order["request"], order["play"])
 }
 
-func TestKeysDoEverything(t *testing.T) {
+func TestSlowKeysDoEverything(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
@@ -112,7 +112,7 @@ func TestKeysDoEverything(t *testing.T) {
 	require.Equal(t, usual, speed())
 }
 
-func TestFocusedElementsGetTheirKeys(t *testing.T) {
+func TestSlowFocusedElementsGetTheirKeys(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 
@@ -209,7 +209,7 @@ func TestFocusedElementsGetTheirKeys(t *testing.T) {
 }
 
 // A finger that drags a node causes no click, so the next click, by a key, counts.
-func TestKeysWorkAfterADrag(t *testing.T) {
+func TestSlowKeysWorkAfterADrag(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.waitForDraw(func() {

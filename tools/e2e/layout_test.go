@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestDesktopLayout(t *testing.T) {
+func TestSlowDesktopLayout(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 

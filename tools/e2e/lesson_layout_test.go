@@ -9,7 +9,7 @@ import (
 )
 
 // Figure 7 fits on the screen, next to the lesson that builds it.
-func TestFigureSevenIsOnTheScreen(t *testing.T) {
+func TestSlowFigureSevenIsOnTheScreen(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}, {1920, 1080}} {

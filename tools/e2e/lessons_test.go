@@ -42,7 +42,7 @@ func (p *page) lessonEnds() bool {
 }
 
 // A click on the page's name leads from a lesson to the start page, which offers a way back to the same step.
-func TestHomeLeadsBackToTheLesson(t *testing.T) {
+func TestSlowHomeLeadsBackToTheLesson(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion)
 	p.press("home")
@@ -125,7 +125,7 @@ func linkedPage(t *testing.T, lesson web.Lesson, step int) *page {
 }
 
 // Continue plays the events of a step. The old text stays until the playback ends, and a second press ends it at once.
-func TestContinuePlaysTheStep(t *testing.T) {
+func TestSlowContinuePlaysTheStep(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, viewport(1280, 720), frameClock(20))
 	evaluate[any](p, `location.hash = "lesson.first-election.2"`)
@@ -146,7 +146,7 @@ func TestContinuePlaysTheStep(t *testing.T) {
 }
 
 // The answer to a question appears nowhere before it has happened, neither in Why nor on the timeline.
-func TestTheAnswerIsHiddenUntilItHappens(t *testing.T) {
+func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900), frameClock(40))
 	p.waitText("lesson-question", "Who will win?")
@@ -172,7 +172,7 @@ func TestTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 
 // A link opens a step of a lesson in a fresh page, and Share creates such a link. After a reload, the list of lessons
 // still shows how far the learner got.
-func TestLessonProgressIsSavedAndLinked(t *testing.T) {
+func TestSlowLessonProgressIsSavedAndLinked(t *testing.T) {
 	t.Parallel()
 	lesson := web.Lessons()[1]
 	p := linkedPage(t, lesson, 4)
@@ -227,7 +227,7 @@ func TestSlowReloadInTheMiddleOfALesson(t *testing.T) {
 	require.Equal(t, said, p.text("lesson"))
 }
 
-func TestALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
+func TestSlowALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.menu("lesson-new")

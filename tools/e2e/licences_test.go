@@ -8,7 +8,7 @@ import (
 
 const raftsLicence = `(?m)^==== go\.etcd\.io/raft/v3 v\S+: LICENSE ====$`
 
-func TestLicencesOpenFromTheMenu(t *testing.T) {
+func TestSlowLicencesOpenFromTheMenu(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	evaluate[any](p, `void (globalThis.open = (address) => { globalThis.opened = address; return null; })`)
@@ -16,7 +16,7 @@ func TestLicencesOpenFromTheMenu(t *testing.T) {
 	require.Regexp(t, raftsLicence, evaluate[string](p, `fetch(opened).then((answer) => answer.text())`))
 }
 
-func TestSingleFileOffersItsLicences(t *testing.T) {
+func TestSlowSingleFileOffersItsLicences(t *testing.T) {
 	t.Parallel()
 	p := openSingle(t, "#lesson.first-election.3", nil)
 	p.waitText("lesson-step", "step 3 of ")

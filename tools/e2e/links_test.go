@@ -52,7 +52,7 @@ func TestLinkOpensInAFreshBrowser(t *testing.T) {
 	require.Contains(t, q.text("banner-text"), "Your run is back")
 }
 
-func TestLinkDoesNotDestroyTheRun(t *testing.T) {
+func TestSlowLinkDoesNotDestroyTheRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes)
@@ -70,7 +70,7 @@ func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	require.Equal(t, was, p.position())
 }
 
-func TestLinkIsCopiedOnlyWhereItSaysSo(t *testing.T) {
+func TestSlowLinkIsCopiedOnlyWhereItSaysSo(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, clipboard)
 	p.call("step(20)")

@@ -28,7 +28,7 @@ type cells struct {
 	Cut           []string
 }
 
-func TestLogsPan(t *testing.T) {
+func TestSlowLogsPan(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -52,7 +52,7 @@ func TestLogsPan(t *testing.T) {
 	require.True(t, strings.Contains(p.attribute("log-pan", "aria-valuetext"), "of 202"))
 }
 
-func TestManyKeysPushNoLogOutOfSight(t *testing.T) {
+func TestSlowManyKeysPushNoLogOutOfSight(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	text := "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize\n"

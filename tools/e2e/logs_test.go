@@ -90,7 +90,7 @@ func TestSlowLogsOfAnotherIncidentAreAdded(t *testing.T) {
 }
 
 // Logs that are dropped while others are still being read belong to the same report.
-func TestLogsAreDroppedOneAfterTheOther(t *testing.T) {
+func TestSlowLogsAreDroppedOneAfterTheOther(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, member := range []string{"etcd-1", "etcd-2", "etcd-3"} {
@@ -102,7 +102,7 @@ func TestLogsAreDroppedOneAfterTheOther(t *testing.T) {
 }
 
 // The script of an election opens as a lesson, and the page offers a way back to the report.
-func TestElectionOfLogsIsPlayedAgain(t *testing.T) {
+func TestSlowElectionOfLogsIsPlayedAgain(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.dropLogs("cut-off-no-prevote-3.6/*.gz")
@@ -116,7 +116,7 @@ func TestElectionOfLogsIsPlayedAgain(t *testing.T) {
 }
 
 // For other files, the page says in one sentence what is wrong, and keeps working.
-func TestLogsWithoutRaft(t *testing.T) {
+func TestSlowLogsWithoutRaft(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.paste("10:15:00 nginx: started\n10:15:01 nginx: stopped\n")

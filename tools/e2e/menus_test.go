@@ -138,7 +138,7 @@ func (row menuCase) test(p *page) {
 }
 
 // Each menu opens and closes with the keyboard. A click elsewhere closes it, too.
-func TestMenusOpenAndClose(t *testing.T) {
+func TestSlowMenusOpenAndClose(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -174,7 +174,7 @@ func TestMenusOpenAndClose(t *testing.T) {
 	require.Zero(t, p.count("menu-list"))
 }
 
-func TestMenusAreGrouped(t *testing.T) {
+func TestSlowMenusAreGrouped(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
 	p.press("menu.Run")

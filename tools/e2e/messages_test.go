@@ -25,7 +25,7 @@ func messageShape(v view.Message) string {
 	return fmt.Sprintf(`[data-act="select-message"][data-arg="%s"] .hit`, v.Name)
 }
 
-func TestMessagesOfTheStageCanBeSelectedAndChanged(t *testing.T) {
+func TestSlowMessagesOfTheStageCanBeSelectedAndChanged(t *testing.T) {
 	t.Parallel()
 	p := openElection(t)
 	for _, row := range []struct {
@@ -49,7 +49,7 @@ func TestMessagesOfTheStageCanBeSelectedAndChanged(t *testing.T) {
 	}
 }
 
-func TestStageWithNothingThere(t *testing.T) {
+func TestSlowStageWithNothingThere(t *testing.T) {
 	t.Parallel()
 	p := openElection(t)
 	before := p.frameText()
@@ -59,7 +59,7 @@ func TestStageWithNothingThere(t *testing.T) {
 }
 
 // On the stage, a heartbeat has no label until it gets the focus.
-func TestFocusShowsWhatAMessageSays(t *testing.T) {
+func TestSlowFocusShowsWhatAMessageSays(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", threeNodes+"campaign 1\nstabilize log-level=none\ntick-heartbeat 1\nprocess-ready 1\n")
@@ -87,7 +87,7 @@ func (p *page) message(id string) (view.Message, bool) {
 	return view.Message{}, false
 }
 
-func TestMessagesInFlight(t *testing.T) {
+func TestSlowMessagesInFlight(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 

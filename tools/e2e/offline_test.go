@@ -145,7 +145,7 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 
 // A new build is downloaded in the background. The old one stays in use until the user presses Reload, and each open
 // page gets its files from the build that it came from.
-func TestNewBuildIsOffered(t *testing.T) {
+func TestSlowNewBuildIsOffered(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	p := s.openCached(t)
@@ -210,7 +210,7 @@ func TestSlowStaleWorkerMixesNoBuilds(t *testing.T) {
 
 // Users can turn offline use on and off on the page. If there is no room for the files, the page says so and keeps
 // working.
-func TestOfflineIsSwitchedOnThePage(t *testing.T) {
+func TestSlowOfflineIsSwitchedOnThePage(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	p := s.open(t, "")
@@ -242,7 +242,7 @@ func TestOfflineIsSwitchedOnThePage(t *testing.T) {
 }
 
 // If a reload would lose the run, the page says so first.
-func TestNewBuildWarnsBeforeLosingTheRun(t *testing.T) {
+func TestSlowNewBuildWarnsBeforeLosingTheRun(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	p := s.openCached(t)

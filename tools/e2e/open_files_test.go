@@ -50,7 +50,7 @@ func TestUpstreamScriptIsChosen(t *testing.T) {
 	}
 }
 
-func TestUpstreamScriptIsDropped(t *testing.T) {
+func TestSlowUpstreamScriptIsDropped(t *testing.T) {
 	t.Parallel()
 	path := upstreamScript(t, "campaign.txt")
 	text, err := os.ReadFile(path)
@@ -68,7 +68,7 @@ func TestUpstreamScriptIsDropped(t *testing.T) {
 	require.Len(t, p.frame().Nodes, 3)
 }
 
-func TestUpstreamScriptIsPasted(t *testing.T) {
+func TestSlowUpstreamScriptIsPasted(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile(upstreamScript(t, "prevote.txt"))
 	require.NoError(t, err)
@@ -78,7 +78,7 @@ func TestUpstreamScriptIsPasted(t *testing.T) {
 	p.requirePlays(string(text))
 }
 
-func TestAPastedScriptMayQuoteALog(t *testing.T) {
+func TestSlowAPastedScriptMayQuoteALog(t *testing.T) {
 	t.Parallel()
 	const text = `# From the lecture at 10:15:30
 # {"level":"info","logger":"raft","msg":"1 became leader at term 2"}
@@ -118,7 +118,7 @@ func (p *page) dropZip(pattern string) {
 	evaluate[any](p, script)
 }
 
-func TestTheWorkerLooksIntoArchives(t *testing.T) {
+func TestSlowTheWorkerLooksIntoArchives(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.dropZip("../../core/logs/testdata/leader-killed/*.gz")
@@ -128,7 +128,7 @@ func TestTheWorkerLooksIntoArchives(t *testing.T) {
 }
 
 // Pasted text that is not a run gets an error in one sentence, and the current run stays.
-func TestNonsenseIsPasted(t *testing.T) {
+func TestSlowNonsenseIsPasted(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -138,7 +138,7 @@ func TestNonsenseIsPasted(t *testing.T) {
 	require.Equal(t, before, p.traceHash())
 }
 
-func TestADraggedFileHasAPlaceToDrop(t *testing.T) {
+func TestSlowADraggedFileHasAPlaceToDrop(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	drag := func(event, item string) bool {

@@ -122,7 +122,7 @@ func TestPhoneTabs(t *testing.T) {
 }
 
 // Everything that opens on a phone is large enough for a finger.
-func TestPhoneControlsAreLargeEnoughToTap(t *testing.T) {
+func TestSlowPhoneControlsAreLargeEnoughToTap(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
 	for _, row := range []struct{ name, open, close string }{

@@ -105,7 +105,7 @@ func TestPicturesArePlain(t *testing.T) {
 
 // A handout is made for paper. It is light whatever the page looks like, and includes the logs, which a phone shows in
 // another tab.
-func TestHandout(t *testing.T) {
+func TestSlowHandout(t *testing.T) {
 	t.Parallel()
 	for name, size := range map[string][2]int64{"desk": {1440, 900}, "phone": {390, 844}} {
 		t.Run(name, func(t *testing.T) {
@@ -156,7 +156,7 @@ func TestHandout(t *testing.T) {
 	}
 }
 
-func TestPictureThatCannotBeMade(t *testing.T) {
+func TestSlowPictureThatCannotBeMade(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, e2e.Overrides{"/boot.js": bootWith(t, `glassraftHost.savePicture = () => Promise.reject(new Error("out of memory"));`)}, "")
 	p.callText("load", threeNodes)
@@ -165,7 +165,7 @@ func TestPictureThatCannotBeMade(t *testing.T) {
 }
 
 // Messages are as large in the picture as on the page, where they shrink if there are many nodes.
-func TestPictureKeepsTheSizeOfMessages(t *testing.T) {
+func TestSlowPictureKeepsTheSizeOfMessages(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	var widths []float64

@@ -11,7 +11,7 @@ import (
 	"glassraft/core/view"
 )
 
-func TestPagePlaysFromTheStart(t *testing.T) {
+func TestSlowPagePlaysFromTheStart(t *testing.T) {
 	t.Parallel()
 	p := startPage(t)
 	require.True(t, p.frame().Playing)
@@ -20,7 +20,7 @@ func TestPagePlaysFromTheStart(t *testing.T) {
 	p.WaitUntil(t, "glassraft.frame().event > 5")
 }
 
-func TestReducedMotionStartsPaused(t *testing.T) {
+func TestSlowReducedMotionStartsPaused(t *testing.T) {
 	t.Parallel()
 	p := startPage(t, reducedMotion)
 	require.False(t, p.frame().Playing)
@@ -48,7 +48,7 @@ func TestPlayMovesTimeAndPauseStopsIt(t *testing.T) {
 	require.Equal(t, time, p.text("time"))
 }
 
-func TestPlayedRunEqualsSteppedRun(t *testing.T) {
+func TestSlowPlayedRunEqualsSteppedRun(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
@@ -105,7 +105,7 @@ func TestSlowHeartbeatsGoByFaster(t *testing.T) {
 }
 
 // After a click on a button, Space plays the run. It does not press the button again.
-func TestSpacePlaysAfterAClick(t *testing.T) {
+func TestSlowSpacePlaysAfterAClick(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.press("next")
@@ -114,7 +114,7 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 }
 
 // Crashing a node does not stop playback.
-func TestTimeGoesOnAfterACrash(t *testing.T) {
+func TestSlowTimeGoesOnAfterACrash(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)
@@ -171,7 +171,7 @@ const distinctTimesAfterNext = `new Promise((resolve) => {
 	requestAnimationFrame(() => requestAnimationFrame(look));
 })`
 
-func TestReducedMotionAnimatesNoStep(t *testing.T) {
+func TestSlowReducedMotionAnimatesNoStep(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -182,7 +182,7 @@ func TestReducedMotionAnimatesNoStep(t *testing.T) {
 	require.Zero(t, animations)
 }
 
-func TestStepsAreAnimatedUnlessSwitchedOff(t *testing.T) {
+func TestSlowStepsAreAnimatedUnlessSwitchedOff(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, frameClock(20))
 	p.callText("load", ledCluster)

@@ -114,7 +114,7 @@ const fakeTimers = `{
 }`
 
 // The program takes longer to arrive than the player waits for a silent frame, so the frame must keep saying that it loads.
-func TestPlayerWaitsForASlowConnection(t *testing.T) {
+func TestSlowPlayerWaitsForASlowConnection(t *testing.T) {
 	t.Parallel()
 	held := make(chan struct{})
 	release := sync.OnceFunc(func() { close(held) })
@@ -146,7 +146,7 @@ func TestPlayerWaitsForASlowConnection(t *testing.T) {
 	require.Equal(t, []string{"ready 1"}, evaluate[[]string](p, "heard"))
 }
 
-func TestPlayerGivesUpOnASilentFrame(t *testing.T) {
+func TestSlowPlayerGivesUpOnASilentFrame(t *testing.T) {
 	t.Parallel()
 	p := newHostPage(t, nil, `<script type="module" src="glassraft-player/player.js"></script>
 		<glassraft-player src="glassraft-player/site/notes.html"></glassraft-player>`+eventRecorder)
@@ -191,7 +191,7 @@ func TestPlayerInAPageOfItsOwn(t *testing.T) {
 }
 
 // A click into the player gives it the keyboard. Escape gives the keyboard back to the surrounding page.
-func TestPlayerGivesTheKeysBack(t *testing.T) {
+func TestSlowPlayerGivesTheKeysBack(t *testing.T) {
 	t.Parallel()
 	p := openHostPage(t, `<script type="module" src="glassraft-player/player.js"></script>
 		<glassraft-player lesson="first-election"></glassraft-player>`+eventRecorder+`<script>const keys = []; addEventListener("keydown", ({ key }) => keys.push(key));</script>`)
@@ -209,7 +209,7 @@ func TestPlayerGivesTheKeysBack(t *testing.T) {
 	require.Equal(t, []string{"a", "b"}, evaluate[[]string](p, "keys"))
 }
 
-func TestEmbeddedPageObeysOnlyItsParent(t *testing.T) {
+func TestSlowEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 	t.Parallel()
 	p := openHostPage(t, `<iframe id="player" src="glassraft-player/site/embed.html#lesson.first-election.1" width="800" height="600"></iframe>
 		<iframe id="other" srcdoc="<script>send = (to, message) => to.postMessage(message, '*')</script>"></iframe>
@@ -240,7 +240,7 @@ func TestEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 	require.NotContains(t, evaluate[string](p, "JSON.stringify(heard)"), "Secret")
 }
 
-func TestPlayerReportsASolvedChallenge(t *testing.T) {
+func TestSlowPlayerReportsASolvedChallenge(t *testing.T) {
 	t.Parallel()
 	first := web.Challenges()[0]
 	c, err := challenge.Parse(first.Text)

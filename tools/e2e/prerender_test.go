@@ -17,7 +17,7 @@ const stagePositions = `[...document.querySelectorAll(".tagline, .places button,
 	.map((element) => { const { x, y, width } = element.getBoundingClientRect(); return [element.textContent, x, y, width].map((v) => Math.round(v) || v).join(" "); })`
 
 // The page shows its first picture before the program has loaded. When the program takes over, nothing moves.
-func TestPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
+func TestSlowPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
 	t.Parallel()
 	for name, set := range map[string]func(*page){"wide": viewport(1440, 900), "narrow": viewport(390, 844)} {
 		t.Run(name, func(t *testing.T) {

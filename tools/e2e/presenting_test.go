@@ -87,14 +87,14 @@ func TestSlowAPresentedQuestionOnAPhoneCoversNothing(t *testing.T) {
 	require.LessOrEqual(t, p.box(".log").at(0, 1).Y, p.box(".question").Y)
 }
 
-func TestPresentedLessonHighlightsTheNodeThatItMentions(t *testing.T) {
+func TestSlowPresentedLessonHighlightsTheNodeThatItMentions(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "figure-7.2")
 	require.Contains(t, p.text("lesson-say"), "This is follower")
 	require.Equal(t, []string{"S7"}, p.texts(".node .name.named"))
 }
 
-func TestLettersChooseTheAnswersOfAPresentation(t *testing.T) {
+func TestSlowLettersChooseTheAnswersOfAPresentation(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "figure-8-overwritten.9")
 	events := p.frame().Total
@@ -128,7 +128,7 @@ func TestSlowPresentedStageHasNoSmallText(t *testing.T) {
 }
 
 // A presenter's clicker and the keys for slides go through a lesson.
-func TestTheKeysOfSlidesGoThroughALesson(t *testing.T) {
+func TestSlowTheKeysOfSlidesGoThroughALesson(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "first-election.1", 1280, 720)
 	p.blur()

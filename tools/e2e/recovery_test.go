@@ -57,7 +57,7 @@ func TestPageRecoversFromAFailedPatch(t *testing.T) {
 }
 
 // If the browser's clock throws, the program and the run continue.
-func TestPageRecoversFromAPanic(t *testing.T) {
+func TestSlowPageRecoversFromAPanic(t *testing.T) {
 	t.Parallel()
 	p := openFaulty(t)
 	p.callText("load", threeNodes)

@@ -22,7 +22,7 @@ func TestSlowPageSaysThatAWriteDisappears(t *testing.T) {
 }
 
 // A panel shows the result of each request.
-func TestRequestsOfClients(t *testing.T) {
+func TestSlowRequestsOfClients(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)
@@ -34,7 +34,7 @@ func TestRequestsOfClients(t *testing.T) {
 	p.waitText("requests", "set x 1to S1✓ ok")
 }
 
-func TestARefusedRequestIsExplainedOnceAndMovesNothing(t *testing.T) {
+func TestSlowARefusedRequestIsExplainedOnceAndMovesNothing(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
 	p.callText("load", ledCluster)

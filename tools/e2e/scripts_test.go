@@ -50,7 +50,7 @@ func TestUpstreamScriptsInTheBrowser(t *testing.T) {
 
 // glassraft.check runs a script without changing the page's run, and says where the output differs. glassraft.do
 // accepts commands that cause many events, and glassraft.script returns the run.
-func TestScriptsOfThePage(t *testing.T) {
+func TestSlowScriptsOfThePage(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	before := evaluate[string](p, "glassraft.traceHash()")
@@ -86,7 +86,7 @@ func TestScriptsOfThePage(t *testing.T) {
 }
 
 // etcd/raft's own scripts come from the site.
-func TestAScriptOfTheSite(t *testing.T) {
+func TestSlowAScriptOfTheSite(t *testing.T) {
 	t.Parallel()
 	const script = "log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\nok\n\nstabilize\n----\nok\n"
 	answer := func(text string) http.HandlerFunc {
@@ -110,7 +110,7 @@ func TestAScriptOfTheSite(t *testing.T) {
 	p.waitText("script-place", "command 3 of 4")
 }
 
-func TestAListOfScriptsThatIsNotThere(t *testing.T) {
+func TestSlowAListOfScriptsThatIsNotThere(t *testing.T) {
 	t.Parallel()
 	p := &page{open(t, e2e.Overrides{"/scripts/index.json": http.NotFound}), t} // not openPage, because the browser logs the 404 as an error
 	p.WaitReady(t)
@@ -148,7 +148,7 @@ func TestAScriptIsWritten(t *testing.T) {
 }
 
 // In a long script, the current line is in view, and the page itself does not scroll.
-func TestTheCurrentLineIsInSight(t *testing.T) {
+func TestSlowTheCurrentLineIsInSight(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	var script strings.Builder
@@ -175,7 +175,7 @@ func TestTheCurrentLineIsInSight(t *testing.T) {
 }
 
 // After a script has been loaded, the big Play button plays it.
-func TestPlayDoesTheScript(t *testing.T) {
+func TestSlowPlayDoesTheScript(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, viewport(1440, 900), frameClock(50))
 	newScriptInput(p)

@@ -67,7 +67,7 @@ func waitForValue(t *testing.T, tab *e2e.Tab, promise, want string) {
 	})()`)
 }
 
-func TestDamagedDownloadIsNeverCached(t *testing.T) {
+func TestSlowDamagedDownloadIsNeverCached(t *testing.T) {
 	t.Parallel()
 	requireBrokenDownloadIsDiscarded(t, func(w http.ResponseWriter, r *http.Request, files http.Handler) {
 		text := answer(w, r, files)
@@ -116,7 +116,7 @@ func requireBrokenDownloadIsDiscarded(t *testing.T, spoil responder) {
 }
 
 // If files are missing or damaged in the browser, they are loaded from the network again.
-func TestDamagedCacheIsRepaired(t *testing.T) {
+func TestSlowDamagedCacheIsRepaired(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	tab := s.openBare(t, asBuilt)
@@ -144,7 +144,7 @@ func TestDamagedCacheIsRepaired(t *testing.T) {
 
 // Users can turn the service worker off in the address, and if a site no longer has one, it ends for everyone.
 // Otherwise visitors would get the old page forever.
-func TestServiceWorkerUnregisters(t *testing.T) {
+func TestSlowServiceWorkerUnregisters(t *testing.T) {
 	t.Parallel()
 	for name, leave := range map[string]func(s *changingHost, tab *e2e.Tab){
 		"when the page says so": func(_ *changingHost, tab *e2e.Tab) {

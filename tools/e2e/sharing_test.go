@@ -37,7 +37,7 @@ func (p *page) shareLesson() string {
 	return fragment
 }
 
-func TestTeacherSharesALesson(t *testing.T) {
+func TestSlowTeacherSharesALesson(t *testing.T) {
 	t.Parallel()
 	const title = "Who leads <b>here</b>?"
 	p := openPage(t, clipboard)

@@ -55,7 +55,7 @@ func openSingle(t *testing.T, behind string, change func(text string) string) *p
 }
 
 // The single file works like the page, and contacts no server.
-func TestSingleFile(t *testing.T) {
+func TestSlowSingleFile(t *testing.T) {
 	t.Parallel()
 	p := openSingle(t, "#lesson.first-election.3", nil)
 	asked := p.WatchRequests(t)
@@ -98,7 +98,7 @@ func TestSingleFile(t *testing.T) {
 }
 
 // A page opened from a file can't load the files of workers, so it contains them.
-func TestSingleFileStartsWorkers(t *testing.T) {
+func TestSlowSingleFileStartsWorkers(t *testing.T) {
 	t.Parallel()
 	p := openSingle(t, "", func(text string) string {
 		text = strings.Replace(text, ` data-task="`, ` data-task="worker/echo.js" data-unused="`, 1)
@@ -113,7 +113,7 @@ func TestSingleFileStartsWorkers(t *testing.T) {
 }
 
 // In the single file, too, only the page's own scripts run.
-func TestSingleFileKeepsItsPolicy(t *testing.T) {
+func TestSlowSingleFileKeepsItsPolicy(t *testing.T) {
 	t.Parallel()
 	p := openSingle(t, "", func(text string) string {
 		return strings.Replace(text, "</body>", `<script>globalThis.ran = true;</script></body>`, 1)

@@ -44,7 +44,7 @@ func TestSlowSourceLeadsFromAQuestionToARun(t *testing.T) {
 	require.Equal(t, own, p.traceHash())
 }
 
-func TestSourceShowsTheChosenAnswerOnAPhone(t *testing.T) {
+func TestSlowSourceShowsTheChosenAnswerOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	p.callText("load", votesInFlight)

@@ -35,7 +35,7 @@ func TestLineAcrossTheStageDivides(t *testing.T) {
 	require.False(t, p.exists("walls"))
 }
 
-func TestNodeIsDragged(t *testing.T) {
+func TestSlowNodeIsDragged(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)
@@ -76,7 +76,7 @@ func TestSlowTwentyFiveNodes(t *testing.T) {
 	require.Equal(t, 25, evaluate[int](p, `document.querySelectorAll('[data-root="logs.body"] > tr').length`))
 }
 
-func TestStage(t *testing.T) {
+func TestSlowStage(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 

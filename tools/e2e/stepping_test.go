@@ -53,7 +53,7 @@ func TestSlowStepSizes(t *testing.T) {
 	}
 }
 
-func TestSteppingKeys(t *testing.T) {
+func TestSlowSteppingKeys(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 
@@ -150,7 +150,7 @@ func TestSlowRunUntilAndRunFor(t *testing.T) {
 }
 
 // Screen readers speak the sentence for an event while the user steps, but not while the run plays.
-func TestWhyIsSpokenStepByStep(t *testing.T) {
+func TestSlowWhyIsSpokenStepByStep(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
@@ -167,7 +167,7 @@ func TestWhyIsSpokenStepByStep(t *testing.T) {
 }
 
 // Below the sentence, Why lists old and new values. Further down, raft's own log lines are folded away.
-func TestWhyTellsWhatChanged(t *testing.T) {
+func TestSlowWhyTellsWhatChanged(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes)

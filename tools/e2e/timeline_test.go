@@ -40,7 +40,7 @@ func (p *page) eventAfter(before int) int {
 	return p.frame().Event
 }
 
-func TestDragGoesThroughTime(t *testing.T) {
+func TestSlowDragGoesThroughTime(t *testing.T) {
 	t.Parallel()
 	p := openRun(t)
 	lanes, end, hash := p.lanes(), p.frame().Event, p.traceHash()
@@ -66,7 +66,7 @@ func TestDragGoesThroughTime(t *testing.T) {
 	require.Equal(t, hash, p.traceHash())
 }
 
-func TestClickOnTheTimeline(t *testing.T) {
+func TestSlowClickOnTheTimeline(t *testing.T) {
 	t.Parallel()
 	p := openRun(t)
 	end := p.frame().Event
@@ -179,7 +179,7 @@ func (p *page) frameAfter(before int) frame {
 	return p.frame()
 }
 
-func TestTimelineIsZoomedAndFiltered(t *testing.T) {
+func TestSlowTimelineIsZoomedAndFiltered(t *testing.T) {
 	t.Parallel()
 	p := openRun(t)
 	arrows := func() int {
@@ -232,7 +232,7 @@ func TestTimelineIsZoomedAndFiltered(t *testing.T) {
 }
 
 // Going back and doing something else starts a branch. The old branch is kept, and the user can switch between the two.
-func TestBranchingAndSwitchingBranches(t *testing.T) {
+func TestSlowBranchingAndSwitchingBranches(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)

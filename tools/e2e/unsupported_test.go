@@ -14,10 +14,10 @@ const noQuota = "its protocol can't limit the room for the files of one site"
 
 // unsupportedTests lists the tests that a browser can't run, with what its protocol lacks.
 var unsupportedTests = map[browser.Name]map[string]string{
-	browser.Firefox: {"TestOfflineIsSwitchedOnThePage": noQuota},
+	browser.Firefox: {"TestSlowOfflineIsSwitchedOnThePage": noQuota},
 	browser.WebKit: {
-		"TestOfflineIsSwitchedOnThePage": noQuota,
-		"TestSingleFileKeepsItsPolicy":   "it runs nothing before the scripts of a file, so nothing records what the page refuses at its start",
+		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
+		"TestSlowSingleFileKeepsItsPolicy":   "it runs nothing before the scripts of a file, so nothing records what the page refuses at its start",
 	},
 }
 
