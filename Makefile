@@ -3,26 +3,53 @@ SHELL = bash
 .SHELLFLAGS = -euo pipefail -c
 .DEFAULT_GOAL := help
 
-# The go command must not edit go.mod, and need not ask Git for the version. .ci/run sets BUILD_FLAGS.
-export GOFLAGS = -mod=readonly -buildvcs=false $(BUILD_FLAGS)
+# The go command must not edit go.mod, and need not ask Git for the version. The other settings save about a third of the time
+# for compiling: no debugger reads the programs, the compiler makes much garbage and keeps little, and tools/pack and the tests
+# that work in a copy of the sources find most packages already compiled.
+export GOFLAGS = -mod=readonly -buildvcs=false -trimpath -gcflags=all=-dwarf=false -ldflags=-w
+export CGO_ENABLED = 0
+export GOGC = 400
+# Measurements run with Go's default.
+bench bench-web find-breaks find-bugs figure16 test-etcd: GOGC = 100
 
-# These packages are also compiled for the browser, so make check checks them for both platforms.
-BROWSER_PACKAGES = ./wasm/... ./core/... ./memstore ./fsm ./web
-# make cover reports how much of these packages the tests cover.
-ENGINE_PACKAGES = ./memstore,./fsm,./core/...
 # The seed of the random tests, so that make test does the same each time. With SEED=0 every run differs, as in make fuzz.
 SEED = 1
 # How long each fuzz test runs.
 FUZZTIME = 30s
 # make fuzz does this many times as many random runs as make test.
 RUNS = 10
+# The browsers of make test-browsers.
+BROWSERS = chromium firefox webkit
+
+# These packages are also compiled for the browser, so make check checks them for both platforms.
+BROWSER_PACKAGES = ./wasm/... ./core/... ./memstore ./fsm ./web
+# make cover reports how much of these packages the tests cover.
+ENGINE_PACKAGES = ./memstore,./fsm,./core/...
+
+# The tests in tools/internal/makefile compare the following lists with the sources. The packages that take longest come first.
+#
+# The tests of these packages start a browser or another program. Go's test cache can't know what that reads.
+UNCACHED_PACKAGES = ./tools/e2e ./tools/glassraft/... ./tools/site ./wasm/source ./wasm ./tools/bench ./tools/bench/bugs \
+	./tools/bench/web ./tools/internal/api ./tools/internal/browser/... ./tools/internal/docs ./tools/internal/gocommand \
+	./tools/internal/imports ./tools/internal/licences ./tools/pack ./tools/traced ./tools/translations
+# These have tests whose names start with TestSlow.
+SLOW_PACKAGES = ./tools/e2e ./tools/pack ./tools/internal/docs ./tools/site ./tools/glassraft/... ./tools/internal/lessons \
+	./tools/translations ./wasm/source ./wasm/mirror ./core/history ./core/find ./core/check ./core/challenge ./core/export \
+	./core/logs
+# These have goroutines, channels or locks outside their tests.
+CONCURRENT_PACKAGES = ./core/find/... ./core ./tools/glassraft/... ./docs/driver ./memstore ./tools/bench \
+	./tools/internal/browser/driver ./tools/site/internal/dist
+# The build tags that name no platform, and the packages that have them.
+TAGS = a11y,etcd,lighthouse,npm,slides,with_tla
+TAGGED_PACKAGES = ./core ./core/export ./core/logs/internal/etcdtest ./core/logs/internal/fact ./tools/e2e/... ./tools/pack
+# The site is compiled with inlining only in these.
+INLINED_PACKAGES = runtime internal/runtime/... internal/abi internal/goarch sync/atomic cmp iter maps slices go.etcd.io/raft/...
+
+# vet and Staticcheck check the browser's packages with the site's settings, so that they find them already compiled.
+FOR_BROWSER = GOOS=js GOARCH=wasm GOWASM=, GOFLAGS="$(GOFLAGS) -gcflags=all=-l $(INLINED_PACKAGES:%=-gcflags=%=)"
 
 # npm writes this file at the end of an installation. web/package.json lists only tools that check the page.
 NPM_INSTALLED = web/node_modules/.package-lock.json
-
-# vet and Staticcheck compile packages only to read their types. For the browser, they use the site's settings, so that the
-# build of the site finds the packages compiled.
-BROWSER = GOOS=js GOARCH=wasm GOWASM=, GOFLAGS="$(GOFLAGS) -trimpath $(shell grep -o -e '-gcflags=[^"]*' tools/site/compile.go | sed "s/.*/'&'/")"
 COVERAGE = .build/coverage.out
 # The output of a target's tests, as text and as JSON events.
 PRINTED = .build/$@.txt
@@ -30,25 +57,16 @@ EVENTS = .build/$@.json
 # The site that all tests share: see tools/site/sitetest.
 SITE = .build/test-site
 
+GOTESTSUM = RAPID_SEED=$(SEED) GLASSRAFT_SITE="$(CURDIR)/$(SITE)" .build/gotestsum --format-hide-empty-pkg --jsonfile $(EVENTS)
 # go test would repeat a part of the go vet in make check.
-GO_TEST = RAPID_SEED=$(SEED) GLASSRAFT_SITE="$(CURDIR)/$(SITE)" \
-	.build/gotestsum --format-hide-empty-pkg --jsonfile $(EVENTS) -- -count=1 -vet=off -timeout 40m
-# The browser tests take longest, so they start first.
-ALL_PACKAGES = ./tools/e2e ./...
+TEST_FLAGS = -vet=off -timeout 50m
+GO_TEST = $(GOTESTSUM) -- $(TEST_FLAGS) -count=1
 # Prints the tests' measurements (testing.T.Attr), and then the number of tests.
 PRINT_SUMMARY = sed -n 's/.*"=== ATTR  \(.*\)\\n".*/\1/p' $(EVENTS); tail -n 1 $(PRINTED)
 
-GREP_GO = grep -rE --include='*.go' --exclude-dir=node_modules --exclude-dir=testdata --exclude-dir='.?*'
-# $(call packages_with,PATTERN) is a command that lists the packages with a line that matches the pattern. Flags for grep may precede it.
-packages_with = $(GREP_GO) -l $(1) . | sed 's|/[^/]*$$||' | sort -u
-# A line that imports locks, starts a goroutine or makes a channel.
-CONCURRENT = '^(import|[[:space:]]) *"(sync|sync/atomic|golang.org/x/sync/.*)"$$|^[[:space:]]+go [[:alnum:]_.]+\(|make\(chan '
-# A command that lists the build tags in the sources, except those that name a platform.
-LIST_TAGS = $(GREP_GO) -h '^//go:build ' . | cut -d ' ' -f 2- | grep -oE '[[:alnum:]_.]+' | sort -u \
-	| grep -vxF "$$(echo unix; go tool dist list | tr / '\n')"
-
-.PHONY: help run install package test test-slow test-race test-a11y test-slides test-browsers test-lighthouse test-etcd test-all cover \
-	gotestsum test-setup build check check-js check-workflows bench bench-web find-breaks find-bugs screenshots figure16 golden fuzz translations
+.PHONY: help run install package gotestsum test-setup install-browsers test test-slow test-race test-a11y test-slides test-journeys \
+	test-browsers test-lighthouse test-etcd test-all cover build check check-js check-workflows bench bench-web find-breaks find-bugs \
+	screenshots figure16 golden fuzz translations
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -71,21 +89,27 @@ test-setup: gotestsum
 	@go run ./tools/internal/browser/ensure & \
 	go run ./tools/glassraft build -brotli 1 -o $(SITE) >/dev/null; wait $$!
 
-test: check test-setup ## run make check and then the main tests, including those in Chromium
-	@$(GO_TEST) -skip '^TestSlow' $(ALL_PACKAGES) | tee $(PRINTED)
+install-browsers:
+	@go run ./tools/internal/browser/ensure $(BROWSERS)
+
+# Go's test cache doesn't see the seed, so only the usual one may use it.
+MAIN_TESTS = go test -json $(TEST_FLAGS) -skip ^TestSlow $(if $(filter 1,$(SEED)),,-count=1)
+# Both groups of packages run under one gotestsum, which counts all tests. The second group also runs if the first fails.
+test: test-setup ## run the main tests: the engine, the page's model, every lesson and challenge, and each feature in Chromium
+	@cached=$$(go list -e ./... | grep -vxF "$$(go list -e $(UNCACHED_PACKAGES))" | xargs); \
+	$(GOTESTSUM) --raw-command -- bash -c \
+		"$(MAIN_TESTS) $$cached; status=\$$?; $(MAIN_TESTS) -count=1 $(UNCACHED_PACKAGES) && exit \$$status" | tee $(PRINTED)
 	@$(PRINT_SUMMARY)
 
-# The packages of tools take longest, so the order is reversed.
 test-slow: test-setup ## run the tests that make test leaves out: those whose names start with TestSlow
-	@$(GO_TEST) -run '^TestSlow' ./tools/e2e $$($(call packages_with,'^func TestSlow') | sort -r) | tee $(PRINTED)
+	@$(GO_TEST) -run '^TestSlow' $(SLOW_PACKAGES) | tee $(PRINTED)
 	@$(PRINT_SUMMARY)
 
-# -short skips the tests of the browser drivers, and those of the command's signals and parallel processes.
+# The race detector needs cgo. -short skips the tests of the browser drivers, and those of the command's signals and parallel processes.
 test-race: test-setup ## run the race detector on every package that has goroutines or locks outside its tests
-	@packages=$$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $$($(call packages_with,--exclude='*_test.go' $(CONCURRENT)))); \
-	$(GO_TEST) -race -short $$packages
-	@$(GO_TEST) -race ./tools/internal/browser/...
-	@$(GO_TEST) -race -run 'Signal|Interrupted|RealCommand' ./tools/glassraft ./tools/bench
+	@CGO_ENABLED=1 $(GO_TEST) -race -short $(CONCURRENT_PACKAGES)
+	@CGO_ENABLED=1 $(GO_TEST) -race ./tools/internal/browser/driver
+	@CGO_ENABLED=1 $(GO_TEST) -race -run 'Signal|Interrupted|RealCommand' ./tools/glassraft/... ./tools/bench
 
 test-a11y: $(NPM_INSTALLED) test-setup ## check the page against WCAG 2.2 AA with axe-core, which npm installs
 	@$(GO_TEST) -tags a11y ./tools/e2e/a11y
@@ -96,15 +120,19 @@ test-slides: $(NPM_INSTALLED) test-setup ## test the player in reveal.js, which 
 		$(GO_TEST) -tags slides -run TestPlayerInSlides ./tools/e2e -args -browser=$$browser; \
 	done
 
-# Firefox gives keys only to the window in front, so its tests run one after the other.
-BROWSERS = chromium firefox webkit
-test-browsers: test-setup ## test the page, the installed program and the packages in Chromium, Firefox and WebKit
-	@go run ./tools/internal/browser/ensure $(BROWSERS)
-	@failed=; for browser in $(BROWSERS); do \
+# $(call test_in,BROWSERS,ARGUMENTS) runs tests in each browser. Firefox gives keys only to the window in front, so its tests run
+# one after the other.
+test_in = failed=; for browser in $(1); do \
 		echo "In $$browser:"; \
 		if test $$browser = firefox; then parallel=-parallel=1; else parallel=; fi; \
-		$(GO_TEST) -timeout 3h $$parallel ./tools/internal/browser/driver ./tools/e2e ./tools/pack -args -browser=$$browser || failed+=" $$browser"; \
+		$(GO_TEST) $$parallel $(2) -args -browser=$$browser || failed+=" $$browser"; \
 	done; test -z "$$failed" || { echo "failed in$$failed" >&2; exit 1; }
+
+test-journeys: test-setup install-browsers ## run the browser tests of make test in Firefox and WebKit
+	@$(call test_in,$(filter-out chromium,$(BROWSERS)),-skip '^TestSlow' ./tools/e2e)
+
+test-browsers: test-setup install-browsers ## test the page, the installed program and the packages in Chromium, Firefox and WebKit
+	@$(call test_in,$(BROWSERS),-timeout 3h ./tools/internal/browser/driver ./tools/e2e ./tools/pack)
 
 test-lighthouse: test-setup ## require 100 points from Lighthouse, which npm installs, for accessibility and best practices
 	@$(GO_TEST) -tags lighthouse ./tools/e2e/a11y
@@ -118,7 +146,7 @@ test-etcd: gotestsum ## bring about faults in real etcd on 127.0.0.1 and check t
 
 # make test and make test-slow have already run the browser tests in Chromium.
 test-all: BROWSERS = firefox webkit
-test-all: test test-slow test-race check-js check-workflows test-a11y test-lighthouse test-slides test-browsers test-etcd ## run every check and every test
+test-all: test check test-slow test-race check-js check-workflows test-a11y test-lighthouse test-slides test-browsers test-etcd ## run every check and every test
 
 cover: gotestsum ## print how much of the engine its own tests cover, and write .build/coverage.out
 	@$(GO_TEST) -coverpkg=$(ENGINE_PACKAGES) -coverprofile=$(COVERAGE) ./memstore ./fsm ./core/...
@@ -134,13 +162,12 @@ check: ## check formatting, go.mod, vet and staticcheck with every build tag, th
 	@unformatted=$$(find . -name node_modules -prune -o -name '*.go' -exec gofmt -l {} +); test -z "$$unformatted" || { echo "not formatted:"; echo "$$unformatted"; exit 1; } >&2
 	@go mod tidy -diff
 	@go vet ./...
-	@$(BROWSER) go vet $(BROWSER_PACKAGES)
+	@$(FOR_BROWSER) go vet $(BROWSER_PACKAGES)
 	@go build -o .build/staticcheck honnef.co/go/tools/cmd/staticcheck
 	@.build/staticcheck ./...
-	@$(BROWSER) .build/staticcheck $(BROWSER_PACKAGES)
-	@tags=$$($(LIST_TAGS) | paste -s -d , -); packages=$$($(call packages_with,"^//go:build .*\b($${tags//,/|})\b")); \
-	go vet -tags $$tags $$packages; \
-	.build/staticcheck -tags $$tags $$packages
+	@$(FOR_BROWSER) .build/staticcheck $(BROWSER_PACKAGES)
+	@go vet -tags $(TAGS) $(TAGGED_PACKAGES)
+	@.build/staticcheck -tags $(TAGS) $(TAGGED_PACKAGES)
 	@go test -count=1 -vet=off ./tools/internal/imports ./tools/internal/translation
 	@go run ./tools/internal/api
 

@@ -1,4 +1,4 @@
-# Runs the tests that take too long for every change: Firefox, WebKit, reveal.js, Lighthouse and real etcd.
+# Runs the tests that take too long for every change: all tests in Firefox and WebKit, reveal.js, Lighthouse and real etcd.
 name: Browsers
 
 on:

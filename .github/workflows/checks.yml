@@ -1,4 +1,4 @@
-# Runs the targets of .ci/run and the race detector, in parallel jobs.
+# Runs the targets of .ci/run in parallel jobs.
 name: Checks
 
 on:
@@ -24,6 +24,7 @@ jobs:
       matrix:
         targets:
           - test
+          - check
           - test-slow
           - test-race
           - check-js test-a11y check-workflows
@@ -44,3 +45,22 @@ jobs:
       - name: Install the font that the layout tests are measured with
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-dejavu-core
       - run: make ${{ matrix.targets }}
+
+  journeys:
+    name: make test-journeys
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    # The browsers come from Debian's packages. Ubuntu has no firefox-esr.
+    container:
+      image: buildpack-deps:bookworm
+      options: --init --shm-size=2g # Browsers leave child processes behind, and need more than 64 MB of shared memory.
+    env:
+      HOME: /root # Firefox refuses to run as root if another user owns the home folder.
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+      - run: make install-browsers test-journeys

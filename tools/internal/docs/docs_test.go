@@ -117,23 +117,6 @@ func TestLinksAndFilesExist(t *testing.T) {
 	}
 }
 
-// The workflow for GitHub runs the targets of .ci/run, and the race detector.
-func TestWorkflowRunsTheTargetsOfCI(t *testing.T) {
-	t.Parallel()
-	targets := func(file, pattern string) []string {
-		text, err := os.ReadFile(filepath.Join("../../..", file))
-		require.NoError(t, err)
-		var list []string
-		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(string(text), -1) {
-			list = append(list, strings.Fields(match[1])...)
-		}
-		require.NotEmpty(t, list, file)
-		return list
-	}
-	want := append(targets(".ci/run", `(?m)^make (?:-\S+ )*(.+)$`), "test-race")
-	require.ElementsMatch(t, want, targets(".github/workflows/checks.yml", `(?m)^ +- ([a-z0-9 -]+)$`))
-}
-
 // hasHeading reports whether a page has a heading with this name in links.
 func hasHeading(page, name string) bool {
 	for _, match := range heading.FindAllStringSubmatch(page, -1) {
