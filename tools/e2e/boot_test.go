@@ -51,7 +51,7 @@ func TestSlowProgramIsRequestedOnceAndBeforeTheOtherScriptsRun(t *testing.T) {
 func TestSlowManifestIsLinkedOnceThePageRuns(t *testing.T) {
 	t.Parallel()
 	const link = `document.querySelector("link[rel=manifest]")`
-	require.True(t, e2e.Evaluate[bool](t, openPatchable(t), link+" === null"))
+	require.True(t, e2e.Evaluate[bool](t, openWithoutProgram(t), link+" === null"))
 	tab := open(t, nil)
 	tab.WaitUntil(t, link+" !== null")
 	require.Equal(t, "Glassraft", e2e.Evaluate[string](t, tab, "fetch("+link+".href).then((file) => file.json()).then((manifest) => manifest.name)"))

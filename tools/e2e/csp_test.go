@@ -58,7 +58,7 @@ func TestPolicyRefuses(t *testing.T) {
 	}
 	harness, err := startOnce()
 	require.NoError(t, err)
-	tab := harness.NewTab(t, unstarted(t))
+	tab := harness.NewTab(t, withoutProgram(t))
 	tab.Preload(t, violations+"globalThis.ran = false;")
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

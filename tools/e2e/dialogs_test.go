@@ -18,7 +18,7 @@ func TestSlowNewClusterWithOptions(t *testing.T) {
 		name   string
 		fields []field
 		config string // in the script
-		so     func(f frame) bool
+		holds  func(f frame) bool
 	}{
 		{"seven nodes", []field{{"nodes", "7"}}, "", func(f frame) bool { return len(f.Nodes) == 7 }},
 		{"learners", []field{{"nodes", "3"}, {"learners", "2"}}, "", func(f frame) bool { return f.Nodes[3].Standing == "learner" && f.Nodes[4].Standing == "learner" }},
@@ -40,7 +40,7 @@ func TestSlowNewClusterWithOptions(t *testing.T) {
 			require.False(t, p.exists("dialog"))
 			f := p.frame()
 			require.Equal(t, 1, f.Event)
-			require.True(t, row.so == nil || row.so(f))
+			require.True(t, row.holds == nil || row.holds(f))
 			require.Contains(t, evaluate[string](p, "glassraft.script()"), row.config)
 			p.stepUntil(hasLeader)
 		})

@@ -31,8 +31,8 @@ func applied(index core.Index, nodes ...core.NodeID) func(frame) bool {
 	}
 }
 
-func node(id core.NodeID, so func(view.Node) bool) func(frame) bool {
-	return func(f frame) bool { return int(id) <= len(f.Nodes) && so(f.Nodes[id-1]) }
+func node(id core.NodeID, holds func(view.Node) bool) func(frame) bool {
+	return func(f frame) bool { return int(id) <= len(f.Nodes) && holds(f.Nodes[id-1]) }
 }
 
 func membership(want view.Membership) func(frame) bool {

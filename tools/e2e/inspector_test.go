@@ -13,8 +13,8 @@ func TestInspector(t *testing.T) {
 	p := openPage(t)
 	p.callText("load", ledCluster+"add-clients 1 operations=3\npropose 1 set y 2\nprocess-ready 1\n")
 	for _, row := range []struct {
-		name, select_ string
-		wants         []string
+		name, selector string
+		wants          []string
 	}{
 		{"a leader", testID("node.1") + " .body", []string{"S1: leader in term 1", "vote", "on disk", "configuration", "What it knows about the others", "Replicate", "match", "waiting"}},
 		{"a follower", testID("node.2") + " .body", []string{"S2: follower in term 1", "leaderS1", "snapshotnone", "x"}},
@@ -24,7 +24,7 @@ func TestInspector(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
-			p.click(row.select_)
+			p.click(row.selector)
 			if !p.visible(testID("inspector")) { // A node leaves the story in view.
 				p.press("tab.inspector")
 			}

@@ -78,14 +78,14 @@ func open(t *testing.T, overrides e2e.Overrides) *e2e.Tab {
 	return harness.Open(t, overrides)
 }
 
-// openPatchable opens a page that starts no program, for tests of patch.js alone.
-func openPatchable(t *testing.T) *e2e.Tab {
+// openWithoutProgram opens a page that starts no program, for tests of patch.js alone.
+func openWithoutProgram(t *testing.T) *e2e.Tab {
 	t.Helper()
-	return open(t, unstarted(t))
+	return open(t, withoutProgram(t))
 }
 
-// unstarted returns overrides with which the page's scripts run, but wait for the program forever.
-func unstarted(t *testing.T) e2e.Overrides {
+// withoutProgram returns overrides with which the page's scripts run, but wait for the program forever.
+func withoutProgram(t *testing.T) e2e.Overrides {
 	t.Helper()
 	return e2e.Overrides{"/preload.js": javascript("globalThis.glassraftPreload = new Promise(() => {});")}
 }

@@ -53,10 +53,10 @@ func newChangingHost(t *testing.T) *changingHost {
 func (s *changingHost) setResponder(h responder) { s.answers.Store(h) }
 
 // open opens the page in a new browser that does not keep it for offline use.
-func (s *changingHost) open(t *testing.T, behind string) *page {
+func (s *changingHost) open(t *testing.T, suffix string) *page {
 	t.Helper()
 	p := &page{s.harness.NewTabAt(t, s.url), t}
-	p.Navigate(t, p.URL+behind)
+	p.Navigate(t, p.URL+suffix)
 	p.WaitReady(t)
 	p.call("pause()")
 	return p

@@ -38,7 +38,7 @@ type page struct {
 // startPageAt opens the page with a suffix on its address, from a site with some responses replaced, in a tab that the
 // given functions prepare. It waits until the page is ready. When the test ends, the page must still be running,
 // without any errors.
-func startPageAt(t testing.TB, overrides e2e.Overrides, behind string, before ...func(*page)) *page {
+func startPageAt(t testing.TB, overrides e2e.Overrides, suffix string, before ...func(*page)) *page {
 	t.Helper()
 	harness, err := startOnce()
 	require.NoError(t, err)
@@ -46,7 +46,7 @@ func startPageAt(t testing.TB, overrides e2e.Overrides, behind string, before ..
 	for _, set := range before {
 		set(p)
 	}
-	p.Navigate(t, p.URL+behind)
+	p.Navigate(t, p.URL+suffix)
 	t.Cleanup(p.requireHealthy)
 	p.WaitReady(t)
 	return p

@@ -52,7 +52,7 @@ func TestPatchApplies(t *testing.T) {
 			[]operation{create("k", "why", "p"), create("l", "k", "b"), {"r", "k"}, create("l", "why", "b")}, "<b></b>",
 		},
 	}
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			require.Equal(t, test.want, apply(t, tab, test.operations...))
@@ -92,7 +92,7 @@ func TestPatchRefuses(t *testing.T) {
 		{"removing a region", operation{"r", "why"}, `"why" is a region of the page and stays where it is`},
 		{"moving a region", operation{"m", "why", "outer", nil}, `"why" is a region of the page and stays where it is`},
 	}
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	before := apply(t, tab, operation{"c", "outer", "why", "div", nil}, operation{"c", "inner", "outer", "p", nil})
 	require.Equal(t, "<div><p></p></div>", before)
 	for _, test := range tests {
@@ -108,7 +108,7 @@ func TestPatchRefuses(t *testing.T) {
 // If one operation fails, the others still apply.
 func TestPatchAppliesTheRest(t *testing.T) {
 	t.Parallel()
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	refusal := apply(t, tab,
 		operation{"c", "k", "why", "p", nil}, operation{"c", "k", "why", "b", nil}, operation{"t", "missing", ""}, operation{"t", "k", "x"})
 	require.Equal(t, `patch: operation 1 ["c","k","why","b",null]: key "k" is taken`, refusal)
@@ -118,7 +118,7 @@ func TestPatchAppliesTheRest(t *testing.T) {
 // After it has been emptied, the page is as in index.html, and can be filled again.
 func TestPatchEmptiesThePage(t *testing.T) {
 	t.Parallel()
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	apply(t, tab, operation{"a", "why", "title", "x"}, operation{"d", "why", "title"}) // The first patch removes the opening picture.
 	e2e.Evaluate[any](t, tab, "void (globalThis.before = document.body.cloneNode(true))")
 	fill := []operation{
@@ -140,7 +140,7 @@ func TestPatchEmptiesThePage(t *testing.T) {
 
 func TestPatchCreatesShapesInTheirNamespace(t *testing.T) {
 	t.Parallel()
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	apply(t, tab, operation{"c", "k", "why", "svg:circle", nil})
 	require.Equal(t, "http://www.w3.org/2000/svg",
 		e2e.Evaluate[string](t, tab, `document.querySelector('[data-root="why"]').firstChild.namespaceURI`))
@@ -148,7 +148,7 @@ func TestPatchCreatesShapesInTheirNamespace(t *testing.T) {
 
 func TestPatchSetsAValueOnlyIfItDiffers(t *testing.T) {
 	t.Parallel()
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	const input = `document.querySelector('[data-root="why"] input')`
 	apply(t, tab, operation{"c", "k", "why", "input", nil}, operation{"v", "k", "abc"})
 	require.Equal(t, "abc", e2e.Evaluate[string](t, tab, input+".value"))
@@ -159,7 +159,7 @@ func TestPatchSetsAValueOnlyIfItDiffers(t *testing.T) {
 
 func TestPatchScrollsAnElementIntoView(t *testing.T) {
 	t.Parallel()
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	apply(t, tab, operation{"c", "list", "why", "div", nil}, operation{"a", "list", "class", "scroll"})
 	rows := []string{"first", "second", "third", "fourth"}
 	for _, row := range rows {
@@ -180,7 +180,7 @@ func TestPatchScrollsAnElementIntoView(t *testing.T) {
 
 func TestPatchCountsFrames(t *testing.T) {
 	t.Parallel()
-	tab := openPatchable(t)
+	tab := openWithoutProgram(t)
 	require.Zero(t, e2e.Evaluate[int](t, tab, "glassraftHost.frames"))
 	apply(t, tab)
 	apply(t, tab, operation{"t", "why", "x"})

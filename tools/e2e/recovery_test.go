@@ -10,8 +10,8 @@ import (
 
 const sentenceFault = "Something went wrong inside Glassraft, but your run and your script are safe."
 
-// openFaulty opens the page for a test that causes errors.
-func openFaulty(t *testing.T) *page {
+// openPageThatMayFail opens the page for a test that causes errors.
+func openPageThatMayFail(t *testing.T) *page {
 	t.Helper()
 	p := &page{open(t, nil), t}
 	p.Resize(t, 1440, 900, false) // In a small window, the banner would change the picture by taking its room.
@@ -20,8 +20,8 @@ func openFaulty(t *testing.T) *page {
 	return p
 }
 
-// tearNext makes the next patch fail after a few operations.
-const tearNext = `(() => {
+// failNextPatch makes the next patch fail after a few operations.
+const failNextPatch = `(() => {
 	const apply = glassraftHost.applyPatch;
 	glassraftHost.applyPatch = (text) => {
 		glassraftHost.applyPatch = apply;
@@ -34,14 +34,14 @@ const tearNext = `(() => {
 // sentence.
 func TestPageRecoversFromAFailedPatch(t *testing.T) {
 	t.Parallel()
-	p := openFaulty(t)
+	p := openPageThatMayFail(t)
 	input := newScriptInput(p)
 	p.waitForDraw(func() { p.keys("add-nodes 3") })
 	picture := `document.querySelector("main").innerText`
 	was := evaluate[string](p, picture)
 	value := evaluate[string](p, query(input)+".value")
 
-	evaluate[any](p, tearNext)
+	evaluate[any](p, failNextPatch)
 	p.keys("x")
 	p.waitText("banner-text", sentenceFault)
 	p.keys("y")
@@ -59,7 +59,7 @@ func TestPageRecoversFromAFailedPatch(t *testing.T) {
 // If the browser's clock throws, the program and the run continue.
 func TestSlowPageRecoversFromAPanic(t *testing.T) {
 	t.Parallel()
-	p := openFaulty(t)
+	p := openPageThatMayFail(t)
 	p.callText("load", threeNodes)
 	was := p.position()
 	p.press("menu.Run")

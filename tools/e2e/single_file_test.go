@@ -34,7 +34,7 @@ var singlePage = sync.OnceValues(func() (string, error) {
 })
 
 // openSingle opens the single file with a suffix on its address. If change is not nil, it modifies the file first.
-func openSingle(t *testing.T, behind string, change func(text string) string) *page {
+func openSingle(t *testing.T, suffix string, change func(text string) string) *page {
 	t.Helper()
 	file, err := singlePage()
 	require.NoError(t, err)
@@ -46,7 +46,7 @@ func openSingle(t *testing.T, behind string, change func(text string) string) *p
 	}
 	p := &page{started.NewTabAt(t, "file://"+filepath.ToSlash(file)), t}
 	p.Preload(t, violations)
-	p.Navigate(t, p.URL+behind)
+	p.Navigate(t, p.URL+suffix)
 	p.WaitReady(t)
 	if !evaluate[bool](p, `"violations" in globalThis`) { // WebKit's driver runs nothing before the scripts of a file.
 		evaluate[any](p, "(() => {"+violations+"})()")

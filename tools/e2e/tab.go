@@ -123,7 +123,8 @@ func (tab *Tab) SendMouseEvent(t testing.TB, event input.DispatchMouseEventParam
 // Click clicks at a point, whatever is there.
 func (tab *Tab) Click(t testing.TB, x, y float64) {
 	t.Helper()
-	event := input.DispatchMouseEventParams{Type: chromedp.MousePressed, X: x, Y: y, Button: input.MouseButtonLeft, ClickCount: 1}
+	event := input.DispatchMouseEventParams{X: x, Y: y, Button: input.MouseButtonLeft, ClickCount: 1}
+	event.Type = chromedp.MousePressed
 	tab.SendMouseEvent(t, event)
 	event.Type = chromedp.MouseReleased
 	tab.SendMouseEvent(t, event)

@@ -23,16 +23,16 @@ var browserName = flag.String("browser", string(browser.Chromium), "the browser 
 // startBrowser starts the browser until the test ends. If it is missing, the test fails; it is never skipped.
 func startBrowser(t *testing.T) *e2e.Harness {
 	t.Helper()
-	stage, err := e2e.StartBrowser(context.Background(), browser.Name(*browserName))
+	harness, err := e2e.StartBrowser(context.Background(), browser.Name(*browserName))
 	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, stage.Close()) })
-	return stage
+	t.Cleanup(func() { require.NoError(t, harness.Close()) })
+	return harness
 }
 
 // requirePageWorks opens the page at an address and expects its cluster to elect a leader, without any errors.
-func requirePageWorks(t *testing.T, stage *e2e.Harness, url string) {
+func requirePageWorks(t *testing.T, harness *e2e.Harness, url string) {
 	t.Helper()
-	tab := stage.NewTabAt(t, url)
+	tab := harness.NewTabAt(t, url)
 	failures := tab.WatchFailures(t)
 	tab.Navigate(t, tab.URL)
 	tab.WaitReady(t)
@@ -46,7 +46,7 @@ func requirePageWorks(t *testing.T, stage *e2e.Harness, url string) {
 
 // requirePlayerWorks unpacks the package for npm next to a page with the element, as docs/hosting.md says, and expects the lesson
 // in it to elect a leader, without any errors.
-func requirePlayerWorks(t *testing.T, stage *e2e.Harness, archive string) {
+func requirePlayerWorks(t *testing.T, harness *e2e.Harness, archive string) {
 	t.Helper()
 	dir := t.TempDir()
 	unpack(t, archive, dir)
@@ -62,7 +62,7 @@ func requirePlayerWorks(t *testing.T, stage *e2e.Harness, archive string) {
 		</script>`), 0o600))
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
 	t.Cleanup(server.Close)
-	tab := stage.NewTabAt(t, server.URL)
+	tab := harness.NewTabAt(t, server.URL)
 	failures := tab.WatchFailures(t)
 	tab.EmulateMedia(t, "prefers-reduced-motion", "reduce") // so that the lesson plays no playbacks
 	tab.Navigate(t, tab.URL)

@@ -50,10 +50,10 @@ func TestSlowInstalledFromAClone(t *testing.T) {
 	require.Contains(t, glassraft("play", "-tla", "script.txt"), `"event":{"name":"BecomeLeader"`)
 	glassraft("build", "-o", "dist")
 	requireSameFiles(t, built, filepath.Join(dir, "dist"))
-	stage := startBrowser(t)
+	harness := startBrowser(t)
 	t.Run("bench", func(t *testing.T) { testBench(t, program) })
-	t.Run("serve", func(t *testing.T) { testServe(t, stage, program, built) })
-	t.Run("package", func(t *testing.T) { testPackage(t, stage, clone) })
+	t.Run("serve", func(t *testing.T) { testServe(t, harness, program, built) })
+	t.Run("package", func(t *testing.T) { testPackage(t, harness, clone) })
 }
 
 // cloned returns a clone of a repository that holds the present sources, except for files that Git ignores.
@@ -121,7 +121,7 @@ func testBench(t *testing.T, program string) {
 
 // testServe starts the server and expects it to serve the built page and to open the user's browser. That is a script here, which
 // writes the address to a file.
-func testServe(t *testing.T, stage *e2e.Harness, program, built string) {
+func testServe(t *testing.T, harness *e2e.Harness, program, built string) {
 	dir, path := t.TempDir(), t.TempDir()
 	opened := filepath.Join(dir, "opened")
 	require.NoError(t, exec.Command("mkfifo", opened).Run()) // so that reading waits for the script
@@ -147,7 +147,7 @@ func testServe(t *testing.T, stage *e2e.Harness, program, built string) {
 		require.NoError(t, errors.Join(err, response.Body.Close()))
 		require.True(t, string(want) == string(got), name)
 	}
-	requirePageWorks(t, stage, url)
+	requirePageWorks(t, harness, url)
 	stop()
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
@@ -173,7 +173,7 @@ func serve(t *testing.T, dir string, env []string, program string, flags ...stri
 }
 
 // testPackage packs for this machine only, since every other platform would have to be compiled completely.
-func testPackage(t *testing.T, stage *e2e.Harness, clone string) {
+func testPackage(t *testing.T, harness *e2e.Harness, clone string) {
 	dir := t.TempDir()
 	in(t, clone, os.Environ(), "go", "run", "./tools/pack", "-o", dir, "-platforms", runtime.GOOS+"/"+runtime.GOARCH)
 	packages, err := filepath.Glob(filepath.Join(dir, "glassraft-v0.0.0-*-"+runtime.GOOS+"-"+runtime.GOARCH+".tar.gz"))
@@ -193,13 +193,13 @@ func testPackage(t *testing.T, stage *e2e.Harness, clone string) {
 		require.Empty(t, librariesOf(t, program), "the program would not start in an empty container")
 	}
 	url, stop := serve(t, unpacked, []string{}, program)
-	requirePageWorks(t, stage, url)
+	requirePageWorks(t, harness, url)
 	stop()
 
 	players, err := filepath.Glob(filepath.Join(dir, "glassraft-player-*.tgz"))
 	require.NoError(t, err)
 	require.Len(t, players, 1)
-	requirePlayerWorks(t, stage, players[0])
+	requirePlayerWorks(t, harness, players[0])
 }
 
 func unpack(t *testing.T, archive, dir string) {

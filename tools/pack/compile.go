@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -43,11 +42,15 @@ func newCompiler(ctx context.Context, root, page, work string) (*compiler, error
 	if err := serve.WriteArchive(&text, os.DirFS(page)); err != nil {
 		return nil, err
 	}
-	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(root, filepath.FromSlash(embeddedArchive)): archive}})
+	if err := os.WriteFile(archive, text.Bytes(), 0o644); err != nil {
+		return nil, err
+	}
+	placeholder := filepath.Join(root, filepath.FromSlash(embeddedArchive))
+	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{placeholder: archive}})
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(os.WriteFile(archive, text.Bytes(), 0o644), os.WriteFile(overlay, replace, 0o644)); err != nil {
+	if err := os.WriteFile(overlay, replace, 0o644); err != nil {
 		return nil, err
 	}
 	c := &compiler{root: root, siteDir: page, work: work}

@@ -59,7 +59,12 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, err
 	}
-	assets := append(scripts, licences, dist.Fixed(dist.PlayerName, player), dist.Fixed(web.LessonsIndex, lessons), dist.Fixed(web.ChallengesIndex, challenges))
+	assets := append(scripts,
+		licences,
+		dist.Fixed(dist.PlayerName, player),
+		dist.Fixed(web.LessonsIndex, lessons),
+		dist.Fixed(web.ChallengesIndex, challenges),
+	)
 	assets = append(assets, translations...)
 	for i, text := range compiled {
 		assets = append(assets, dist.Hashed(programs[i].name, text))

@@ -18,14 +18,14 @@ import (
 // for all of them, 50 kB when compressed. wasm/elements.go looks up elements without it.
 const elementTypes = "wrapHTMLElement"
 
-// careless matches the calls of the binding that usually lead to that function.
-var careless = regexp.MustCompile(`\.((?:QuerySelector|GetElement|GetElements|CreateElement|Wrap\w*Element)\w*|Closest|Target|RelatedTarget|ActiveElement|ParentElement|FirstElementChild|LastElementChild|NextElementSibling|PreviousElementSibling|Body|DocumentElement|Labels|Form)\(`)
+// elementLookup matches the calls of the binding that usually lead to that function.
+var elementLookup = regexp.MustCompile(`\.((?:QuerySelector|GetElement|GetElements|CreateElement|Wrap\w*Element)\w*|Closest|Target|RelatedTarget|ActiveElement|ParentElement|FirstElementChild|LastElementChild|NextElementSibling|PreviousElementSibling|Body|DocumentElement|Labels|Form)\(`)
 
-// culprits lists the calls in a file that may have brought that function into the program.
-func culprits(name, text string) []string {
+// elementLookups lists the calls in a file that may have brought that function into the program.
+func elementLookups(name, text string) []string {
 	var found []string
 	for i, line := range strings.Split(text, "\n") {
-		for _, call := range careless.FindAllStringSubmatch(line, -1) {
+		for _, call := range elementLookup.FindAllStringSubmatch(line, -1) {
 			found = append(found, fmt.Sprintf("%s:%d: %s", name, i+1, call[1]))
 		}
 	}
@@ -48,13 +48,13 @@ func TestProgramHoldsNoElementTypes(t *testing.T) {
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
-		list = append(list, culprits(filepath.Base(file), string(text))...)
+		list = append(list, elementLookups(filepath.Base(file), string(text))...)
 	}
 	require.Fail(t, elementTypes+" is in the program: use find and closest of wasm/elements.go", "one of these calls brings it in:\n%s", strings.Join(list, "\n"))
 }
 
-func TestCulpritsAreNamed(t *testing.T) {
+func TestElementLookupsAreFound(t *testing.T) {
 	t.Parallel()
 	const text = "func f(p *page) {\n\tp.document.QuerySelector(\"main\")\n\tp.find(\"main\").Closest(\"a\")\n\tp.document.NodeType()\n}\n"
-	require.Equal(t, []string{"main.go:2: QuerySelector", "main.go:3: Closest"}, culprits("main.go", text))
+	require.Equal(t, []string{"main.go:2: QuerySelector", "main.go:3: Closest"}, elementLookups("main.go", text))
 }

@@ -47,7 +47,8 @@ func bundle(entryPoint string, wasmExec []byte, constants map[string]string) ([]
 		Plugins:          []api.Plugin{{Name: "web", Setup: sources.register}},
 	})
 	var errs []error
-	for _, text := range api.FormatMessages(slices.Concat(result.Errors, result.Warnings), api.FormatMessagesOptions{}) {
+	messages := slices.Concat(result.Errors, result.Warnings)
+	for _, text := range api.FormatMessages(messages, api.FormatMessagesOptions{}) {
 		errs = append(errs, errors.New(text))
 	}
 	if err := errors.Join(errs...); err != nil {
@@ -92,7 +93,8 @@ func playerModule() ([]byte, error) {
 		return nil, fmt.Errorf("site: %w", err)
 	}
 	source = bytes.Replace(source, []byte(`"site/embed.html"`), []byte(`"embed.html"`), 1)
-	result := api.Transform(string(source), api.TransformOptions{Target: api.ES2022, Charset: api.CharsetUTF8, MinifyWhitespace: true})
+	options := api.TransformOptions{Target: api.ES2022, Charset: api.CharsetUTF8, MinifyWhitespace: true}
+	result := api.Transform(string(source), options)
 	if len(result.Errors) > 0 {
 		return nil, fmt.Errorf("site: player.js: %s", result.Errors[0].Text)
 	}

@@ -63,7 +63,10 @@ func buildDocPages(root string, assets Report) (pages []dist.Asset, err error) {
 // render converts Markdown to HTML and puts it into the template.
 func (p docPage) render(template, text []byte) ([]byte, error) {
 	var html bytes.Buffer
-	markdown := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+	markdown := goldmark.New(
+		goldmark.WithExtensions(extension.Table),
+		goldmark.WithParserOptions(parser.WithAutoHeadingID()),
+	)
 	if err := markdown.Convert(htmlComment.ReplaceAll(text, nil), &html); err != nil {
 		return nil, err
 	}

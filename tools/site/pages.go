@@ -62,7 +62,12 @@ func buildPages(root string, assets Report) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, err
 	}
-	return append(docs, dist.Fixed(dist.IndexName, index), dist.Fixed(dist.EmbedName, embed), dist.Fixed(dist.NotesName, notes), manifestAsset), nil
+	return append(docs,
+		dist.Fixed(dist.IndexName, index),
+		dist.Fixed(dist.EmbedName, embed),
+		dist.Fixed(dist.NotesName, notes),
+		manifestAsset,
+	), nil
 }
 
 // fillIndex fills in the names of the files that a page refers to, and the programs' sizes, which are 0 in the source.
@@ -86,8 +91,9 @@ func fillIndex(page []byte, assets Report) ([]byte, error) {
 func fillLanguages(page []byte, assets Report) ([]byte, error) {
 	var list []string
 	for _, asset := range assets.Files {
-		rest, begins := strings.CutPrefix(asset.Source, translationPrefix)
-		if language, ends := strings.CutSuffix(rest, translationSuffix); begins && ends {
+		rest, hasPrefix := strings.CutPrefix(asset.Source, translationPrefix)
+		language, hasSuffix := strings.CutSuffix(rest, translationSuffix)
+		if hasPrefix && hasSuffix {
 			list = append(list, language, asset.Name)
 		}
 	}

@@ -93,12 +93,15 @@ func (t sceneTree) attributes(key string, wanted func(name string) bool) string 
 // innerHTML returns the children of an element as HTML. It leaves out the attributes for interaction, since nothing reacts yet.
 func (t sceneTree) innerHTML(key string) string {
 	isVisual := func(name string) bool {
-		return name != "role" && name != "tabindex" && name != "title" && !strings.HasPrefix(name, "data-") && !strings.HasPrefix(name, "aria-")
+		isForInput := name == "tabindex" || strings.HasPrefix(name, "data-")
+		isDescription := name == "role" || name == "title" || strings.HasPrefix(name, "aria-")
+		return !isForInput && !isDescription
 	}
 	text := ""
 	for _, e := range t.children[key] {
 		tag := strings.TrimPrefix(e.Tag, "svg:")
-		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + html.EscapeString(e.Text) + t.innerHTML(e.Key) + "</" + tag + ">"
+		content := html.EscapeString(e.Text) + t.innerHTML(e.Key)
+		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + content + "</" + tag + ">"
 	}
 	return text
 }

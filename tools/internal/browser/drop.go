@@ -8,10 +8,20 @@ import (
 	"strings"
 )
 
+// These are the parts of the expression that DropScript returns.
+const (
+	dropStart = `(() => { const dataTransfer = new DataTransfer();`
+	dropFile  = `dataTransfer.items.add(new File([Uint8Array.from(atob(%q), (letter) => letter.charCodeAt(0))], %q));`
+	dropEnd   = `
+		const drop = new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true });
+		document.body.dispatchEvent(drop);
+	})()`
+)
+
 // DropScript returns a JavaScript expression that drops the files that match some patterns on the page, all at once.
 func DropScript(patterns ...string) (string, error) {
 	var script strings.Builder
-	script.WriteString(`(() => { const dataTransfer = new DataTransfer();`)
+	script.WriteString(dropStart)
 	for _, pattern := range patterns {
 		names, _ := filepath.Glob(pattern) // A malformed pattern matches nothing.
 		if len(names) == 0 {
@@ -22,10 +32,9 @@ func DropScript(patterns ...string) (string, error) {
 			if err != nil {
 				return "", err
 			}
-			fmt.Fprintf(&script, `dataTransfer.items.add(new File([Uint8Array.from(atob(%q), (letter) => letter.charCodeAt(0))], %q));`,
-				base64.StdEncoding.EncodeToString(content), filepath.Base(name))
+			fmt.Fprintf(&script, dropFile, base64.StdEncoding.EncodeToString(content), filepath.Base(name))
 		}
 	}
-	script.WriteString(`document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true })); })()`)
+	script.WriteString(dropEnd)
 	return script.String(), nil
 }

@@ -34,11 +34,11 @@ func WriteArchive(w io.Writer, site fs.FS) error {
 	}
 	archive := zip.NewWriter(w)
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		method := zip.Store
-		switch _, compressed := files[name+dist.GzipSuffix]; {
-		case compressed:
+		if _, isCompressed := files[name+dist.GzipSuffix]; isCompressed {
 			continue
-		case name == dist.ReportName:
+		}
+		method := zip.Store
+		if name == dist.ReportName {
 			method = zip.Deflate
 		}
 		file, err := archive.CreateHeader(&zip.FileHeader{Name: name, Method: method})
@@ -107,7 +107,10 @@ func (a *Archive) Write(ctx context.Context, dir string, quality int) (dist.Repo
 	for _, file := range append(hashed, fixed...) { // The pages come last, since they refer to the other files.
 		if quality == a.report.Brotli {
 			builder.AddCompressed(file, contents)
-		} else if err := builder.Add(ctx, dist.Asset{Source: file.Source, Name: file.Name, Data: contents[file.Name]}); err != nil {
+			continue
+		}
+		asset := dist.Asset{Source: file.Source, Name: file.Name, Data: contents[file.Name]}
+		if err := builder.Add(ctx, asset); err != nil {
 			return dist.Report{}, err
 		}
 	}

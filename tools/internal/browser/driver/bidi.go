@@ -37,7 +37,12 @@ func dialBiDi(ctx context.Context, url string) (*bidi, error) {
 		return nil, err
 	}
 	socket.SetReadLimit(-1) // Traces and pictures are large.
-	b := &bidi{socket: socket, pending: make(map[int]chan bidiMessage), listeners: make(map[string]func(bidiMessage)), closed: make(chan struct{})}
+	b := &bidi{
+		socket:    socket,
+		pending:   make(map[int]chan bidiMessage),
+		listeners: make(map[string]func(bidiMessage)),
+		closed:    make(chan struct{}),
+	}
 	go b.readLoop()
 	return b, nil
 }
@@ -100,8 +105,9 @@ func bidiCall[R any](ctx context.Context, b *bidi, method string, params any) (r
 		defer b.mu.Unlock()
 		delete(b.pending, id)
 	}()
+	command := map[string]any{"id": id, "method": method, "params": params}
 	// A write that is cut off would end the connection, which all tabs share.
-	if err := wsjson.Write(context.WithoutCancel(ctx), b.socket, map[string]any{"id": id, "method": method, "params": params}); err != nil {
+	if err := wsjson.Write(context.WithoutCancel(ctx), b.socket, command); err != nil {
 		return result, fmt.Errorf("%s: %w", method, err)
 	}
 	select {

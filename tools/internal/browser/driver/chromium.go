@@ -107,17 +107,18 @@ func openChromiumTab(parent context.Context, options ...chromedp.ContextOption) 
 		}
 	}()
 	tab.close = func() { closeTab(); <-listening }
-	if err := tab.inspectLess(); err != nil {
+	if err := tab.disableInspection(); err != nil {
 		tab.close()
 		return nil, err
 	}
 	return tab, nil
 }
 
-// inspectLess switches off what chromedp asks of every tab and no test reads: copies of all responses, of the document and
+// disableInspection switches off what chromedp asks of every tab and no test reads: copies of all responses, of the document and
 // of its style sheets. The events about requests still arrive.
-func (tab *ChromiumTab) inspectLess() error {
-	_, errNetwork := chromedp.Call(tab.Context, network.Enable, network.EnableParams{MaxTotalBufferSize: new(int64), MaxResourceBufferSize: new(int64)})
+func (tab *ChromiumTab) disableInspection() error {
+	noBuffers := network.EnableParams{MaxTotalBufferSize: new(int64), MaxResourceBufferSize: new(int64)}
+	_, errNetwork := chromedp.Call(tab.Context, network.Enable, noBuffers)
 	_, errCSS := chromedp.Call(tab.Context, css.Disable, cdp.Empty{})
 	_, errDOM := chromedp.Call(tab.Context, dom.Disable, cdp.Empty{})
 	return errors.Join(errNetwork, errCSS, errDOM)
@@ -146,7 +147,8 @@ func (tab *ChromiumTab) Evaluate(expression string) ([]byte, error) {
 }
 
 func (tab *ChromiumTab) Preload(script string) error {
-	_, err := chromedp.Call(tab.Context, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+	params := page.AddScriptToEvaluateOnNewDocumentParams{Source: script}
+	_, err := chromedp.Call(tab.Context, page.AddScriptToEvaluateOnNewDocument, params)
 	return err
 }
 
@@ -174,12 +176,14 @@ func (tab *ChromiumTab) Resize(width, height int64, phone bool) error {
 func (tab *ChromiumTab) Media(feature, value string) error {
 	tab.media = slices.DeleteFunc(tab.media, func(f *emulation.MediaFeature) bool { return f.Name == feature })
 	tab.media = append(tab.media, &emulation.MediaFeature{Name: feature, Value: value})
-	_, err := chromedp.Call(tab.Context, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: tab.media})
+	params := emulation.SetEmulatedMediaParams{Features: tab.media}
+	_, err := chromedp.Call(tab.Context, emulation.SetEmulatedMedia, params)
 	return err
 }
 
 func (tab *ChromiumTab) UserAgent(name string) error {
-	_, err := chromedp.Call(tab.Context, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: name})
+	params := emulation.SetUserAgentOverrideParams{UserAgent: name}
+	_, err := chromedp.Call(tab.Context, emulation.SetUserAgentOverride, params)
 	return err
 }
 
@@ -190,7 +194,8 @@ func (tab *ChromiumTab) Download(do func()) (file File, err error) {
 	}
 	defer os.RemoveAll(dir)
 	eventsEnabled := true
-	begun, ended := chromedp.Events(tab.Context, cdpbrowser.DownloadWillBegin), chromedp.Events(tab.Context, cdpbrowser.DownloadProgress)
+	begun := chromedp.Events(tab.Context, cdpbrowser.DownloadWillBegin)
+	ended := chromedp.Events(tab.Context, cdpbrowser.DownloadProgress)
 	if _, err := chromedp.Call(tab.Context, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{
 		Behavior:         cdpbrowser.SetDownloadBehaviorBehaviorAllowAndName,
 		BrowserContextID: chromedp.FromContext(tab.Context).BrowserContextID,
@@ -220,7 +225,8 @@ func (tab *ChromiumTab) Download(do func()) (file File, err error) {
 }
 
 func (tab *ChromiumTab) ChooseFile(path string, do func()) error {
-	_, err := chromedp.Call(tab.Context, page.SetInterceptFileChooserDialog, page.SetInterceptFileChooserDialogParams{Enabled: true})
+	params := page.SetInterceptFileChooserDialogParams{Enabled: true}
+	_, err := chromedp.Call(tab.Context, page.SetInterceptFileChooserDialog, params)
 	if err != nil {
 		return err
 	}
@@ -230,7 +236,8 @@ func (tab *ChromiumTab) ChooseFile(path string, do func()) error {
 		if err != nil {
 			return err
 		}
-		_, err = chromedp.Call(tab.Context, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, BackendNodeID: event.BackendNodeID})
+		files := dom.SetFileInputFilesParams{Files: []string{path}, BackendNodeID: event.BackendNodeID}
+		_, err = chromedp.Call(tab.Context, dom.SetFileInputFiles, files)
 		return err
 	}
 	return tab.Context.Err()

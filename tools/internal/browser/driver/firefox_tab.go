@@ -29,11 +29,13 @@ type firefoxTab struct {
 }
 
 func (b *firefox) open(ctx context.Context, user string) (*firefoxTab, error) {
-	created, err := bidiCall[struct{ Context string }](ctx, b.bidi, "browsingContext.create", map[string]any{"type": "window", "userContext": user})
+	params := map[string]any{"type": "window", "userContext": user}
+	created, err := bidiCall[struct{ Context string }](ctx, b.bidi, "browsingContext.create", params)
 	if err != nil {
 		return nil, err
 	}
-	tab := &firefoxTab{browser: b, ctx: ctx, context: created.Context, user: user, awaited: make(map[string]chan bidiMessage)}
+	tab := &firefoxTab{browser: b, ctx: ctx, context: created.Context, user: user}
+	tab.awaited = make(map[string]chan bidiMessage)
 	b.bidi.listen(tab.context, tab.handleEvent)
 	return tab, nil
 }
@@ -91,7 +93,8 @@ func (tab *firefoxTab) handleEvent(event bidiMessage) {
 	defer tab.mu.Unlock()
 	switch event.Method {
 	case "log.entryAdded":
-		tab.messages = append(tab.messages, Message{params.Level == "error", params.Level + ": " + params.Text + params.StackTrace.location()})
+		text := params.Level + ": " + params.Text + params.StackTrace.location()
+		tab.messages = append(tab.messages, Message{IsError: params.Level == "error", Text: text})
 	case "network.beforeRequestSent":
 		tab.requests.recordRequest(params.Request.Request, params.Request.URL)
 	case "network.responseCompleted":

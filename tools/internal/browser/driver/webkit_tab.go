@@ -49,7 +49,9 @@ type webkitTab struct {
 
 func openWebKitTab(ctx context.Context, s *webkitInstance) (*webkitTab, error) {
 	window, err := webdriverCall[struct{ Handle string }](ctx, http.MethodPost, s.session+"/window/new", map[string]string{"type": "window"})
-	return &webkitTab{instance: s, ctx: ctx, window: window.Handle, preload: recordConsole, media: make(map[string]string)}, err
+	tab := &webkitTab{instance: s, ctx: ctx, window: window.Handle, preload: recordConsole}
+	tab.media = make(map[string]string)
+	return tab, err
 }
 
 func (tab *webkitTab) NewSibling() (Tab, error) { return openWebKitTab(tab.ctx, tab.instance) }

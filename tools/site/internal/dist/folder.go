@@ -164,7 +164,8 @@ func (f *folder) readReport() error {
 	if err != nil {
 		return err
 	}
-	if string(again) != string(text) || slices.ContainsFunc(report.Files, func(f File) bool { return !hasValidName(f) }) {
+	hasInvalidName := slices.ContainsFunc(report.Files, func(f File) bool { return !hasValidName(f) })
+	if string(again) != string(text) || hasInvalidName {
 		return ForeignFileError(path)
 	}
 	f.last = report

@@ -28,7 +28,10 @@ const (
 var DocPageNames = []string{"teaching.html", "lessons.html", "scripts.html", "language.html", "differences.html", "challenges.html", "library-faults.html"}
 
 // FixedNames lists all files without a hash in their names. Every site has them.
-var FixedNames = append([]string{IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, PlayerName, web.LessonsIndex, web.ChallengesIndex, web.ScriptsIndex}, DocPageNames...)
+var FixedNames = append([]string{
+	IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, PlayerName,
+	web.LessonsIndex, web.ChallengesIndex, web.ScriptsIndex,
+}, DocPageNames...)
 
 // These files get a hash in their names; the constants are the names without it.
 const (
@@ -77,5 +80,6 @@ func hasValidName(f File) bool {
 	case len(f.SHA256) != hex.EncodedLen(sha256.Size):
 		return false
 	}
-	return f.Name == nameWithHash(f.Source, f.SHA256) && f.Name == path.Clean(f.Name) && filepath.IsLocal(filepath.FromSlash(f.Name))
+	isInFolder := f.Name == path.Clean(f.Name) && filepath.IsLocal(filepath.FromSlash(f.Name))
+	return isInFolder && f.Name == nameWithHash(f.Source, f.SHA256)
 }

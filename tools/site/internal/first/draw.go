@@ -13,7 +13,8 @@ func Draw(narrow bool) ([]scene.Element, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := model.Update(app.Start{Window: browser.Window{Narrow: narrow, Clock: func() int64 { return 0 }}, Visit: navigation.Visit{First: true}}); err != nil {
+	window := browser.Window{Narrow: narrow, Clock: func() int64 { return 0 }}
+	if err := model.Update(app.Start{Window: window, Visit: navigation.Visit{First: true}}); err != nil {
 		return nil, err
 	}
 	var painter scene.Painter

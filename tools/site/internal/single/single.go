@@ -116,7 +116,8 @@ func (in *inliner) inlineElement(tag, attributes string, text []byte) string {
 
 // checkInlinable records an error if a text would end its element early.
 func (in *inliner) checkInlinable(tag string, text []byte) {
-	if lower := bytes.ToLower(text); bytes.Contains(lower, []byte("</"+tag)) || bytes.Contains(lower, []byte("<!--")) {
+	lower := bytes.ToLower(text)
+	if bytes.Contains(lower, []byte("</"+tag)) || bytes.Contains(lower, []byte("<!--")) {
 		in.err = errors.Join(in.err, fmt.Errorf("a %s contains </%s or <!--, which HTML takes for its end", tag, tag))
 	}
 }
@@ -158,4 +159,7 @@ func (in *inliner) dataElements(report dist.Report) string {
 }
 
 // excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.
-var excluded = append([]string{dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css", dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png"}, dist.DocPageNames...)
+var excluded = append([]string{
+	dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css",
+	dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png",
+}, dist.DocPageNames...)
