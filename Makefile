@@ -95,10 +95,12 @@ install-browsers:
 # Go's test cache doesn't see the seed, so only the usual one may use it.
 MAIN_TESTS = go test -json $(TEST_FLAGS) -skip ^TestSlow $(if $(filter 1,$(SEED)),,-count=1)
 # Both groups of packages run under one gotestsum, which counts all tests. The second group also runs if the first fails.
+# The import rules belong to make check.
 test: test-setup ## run the main tests: the engine, the page's model, every lesson and challenge, and each feature in Chromium
 	@cached=$$(go list -e ./... | grep -vxF "$$(go list -e $(UNCACHED_PACKAGES))" | xargs); \
-	$(GOTESTSUM) --raw-command -- bash -c \
-		"$(MAIN_TESTS) $$cached; status=\$$?; $(MAIN_TESTS) -count=1 $(UNCACHED_PACKAGES) && exit \$$status" | tee $(PRINTED)
+	uncached="$(filter-out ./tools/internal/imports,$(UNCACHED_PACKAGES))"; \
+	both="$(MAIN_TESTS) $$cached; status=\$$?; $(MAIN_TESTS) -count=1 $$uncached && exit \$$status"; \
+	$(GOTESTSUM) --raw-command -- bash -c "$$both" | tee $(PRINTED)
 	@$(PRINT_SUMMARY)
 
 test-slow: test-setup ## run the tests that make test leaves out: those whose names start with TestSlow

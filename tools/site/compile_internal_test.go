@@ -9,7 +9,7 @@ import (
 )
 
 // A package's build ID changes if anything that goes into the package changes.
-func TestStoredGoEnvChangesNoProgram(t *testing.T) {
+func TestSlowStoredGoEnvChangesNoProgram(t *testing.T) {
 	if testing.Short() {
 		t.Skip("compiles a package")
 	}

@@ -19,7 +19,8 @@ import (
 // handles does not count.
 const recordConsole = `{
 	const messages = [];
-	Object.defineProperty(globalThis, "recordedConsole", { value: () => messages.splice(0).filter(({ event }) => !event?.defaultPrevented) });
+	const take = () => messages.splice(0).filter(({ event }) => !event?.defaultPrevented);
+	Object.defineProperty(globalThis, "recordedConsole", { value: take });
 	addEventListener("error", (event) => {
 		const { message } = event;
 		if (message && !message.startsWith("ResizeObserver loop")) { // This is not an error: the rest follows in the next frame.
@@ -120,7 +121,10 @@ func (tab *webkitTab) Evaluate(expression string) ([]byte, error) {
 		"args": []any{},
 		"script": `const done = arguments[0];
 			(async () => (` + expression + `
-			))().then((value) => done({ json: JSON.stringify(value) ?? null }), (error) => done({ error: String(error) }));`,
+			))().then(
+				(value) => done({ json: JSON.stringify(value) ?? null }),
+				(error) => done({ error: String(error) }),
+			);`,
 	})
 	if err == nil && value.Error != nil {
 		err = errors.New(*value.Error)
@@ -164,7 +168,8 @@ func (tab *webkitTab) Mouse(event input.DispatchMouseEventParams) error {
 func (tab *webkitTab) wheelWithKeys(event input.DispatchMouseEventParams) error {
 	held := kb.Modifier(event.Modifiers)
 	_, err := tab.Evaluate(fmt.Sprintf(`void document.elementFromPoint(%[1]v, %[2]v).dispatchEvent(new WheelEvent("wheel", {
-		clientX: %[1]v, clientY: %[2]v, deltaX: %v, deltaY: %v, ctrlKey: %v, shiftKey: %v, bubbles: true, cancelable: true, composed: true,
+		clientX: %[1]v, clientY: %[2]v, deltaX: %v, deltaY: %v, ctrlKey: %v, shiftKey: %v,
+		bubbles: true, cancelable: true, composed: true,
 	}))`, event.X, event.Y, event.DeltaX, event.DeltaY, held&kb.ModifierCtrl != 0, held&kb.ModifierShift != 0))
 	return err
 }
