@@ -56,13 +56,6 @@ func TestEveryOptionIsDescribed(t *testing.T) {
 	}
 }
 
-// Other tests require a description for each verb and subject, so equal numbers mean that there is no other.
-func TestNoDescriptionIsLeftOver(t *testing.T) {
-	t.Parallel()
-	require.Len(t, verbDocs(), len(verbs))
-	require.Len(t, subjectDocs(), len(subjects))
-}
-
 // Writing an option with its documented default is the same as omitting it.
 func TestDocumentedDefaultsChangeNothing(t *testing.T) {
 	t.Parallel()

@@ -8,9 +8,6 @@ import (
 	"glassraft/core/schedule"
 )
 
-// The tables in the files reference_*.go are functions, not variables, so that the linker leaves their texts out of the page's
-// program, which never shows them.
-
 // optionDoc describes an option, or another argument that has a name.
 type optionDoc struct {
 	name string

@@ -7,8 +7,8 @@ import (
 	"glassraft/core"
 )
 
-// Verb defines one kind of command, which is identified by its first word. The parser, its errors
-// and completion use one table of verbs, and reference_verbs.go adds their meanings and examples.
+// Verb defines one kind of command, which is identified by its first word. The parser, its errors,
+// completion and the reference use one table of verbs.
 type Verb struct {
 	Name    string
 	Usage   string // the arguments after the name
@@ -31,6 +31,14 @@ type Verb struct {
 	event func(*args) core.Event
 	parse func(*args) Action
 }
+
+// These commands set up the cluster for the verbs' examples.
+const (
+	setupThreeNodes = "add-nodes 3 voters=(1,2,3)\n"
+	setupVoting     = setupThreeNodes + "campaign 1\nprocess-ready 1\n"
+	setupElected    = setupThreeNodes + "campaign 1\nstabilize\n"
+	setupAsyncWrite = "config async-storage-writes=true\n" + setupElected + "propose 1 set x 5\nprocess-ready 1\n"
+)
 
 // Group classifies verbs by their purpose.
 type Group uint8
@@ -90,16 +98,8 @@ func (m continuation) accepts(line string) bool {
 
 // Verbs returns every verb: first those of events, in the order of core.EventKinds, then
 // the others.
-func Verbs() []Verb {
-	list, docs := slices.Clone(verbs), verbDocs()
-	for i := range list {
-		v, doc := &list[i], docs[list[i].Name]
-		v.Meaning, v.Before, v.Example = doc.meaning, doc.before, doc.example
-	}
-	return list
-}
+func Verbs() []Verb { return slices.Clone(verbs) }
 
-// verbs is the parser's table. Meaning, Before and Example are empty here; Verbs fills them in from verbDocs.
 var verbs = slices.Concat(completeEventVerbs(eventVerbs), commandVerbs, challengeVerbs, quizVerbs)
 
 // verbGroup returns the group of a command's verb.

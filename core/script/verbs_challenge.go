@@ -83,61 +83,89 @@ func (a Moves) String() string {
 var challengeVerbs = []Verb{
 	{
 		Name: "challenge", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
-		Usage: "TASK",
-		parse: func(a *args) Action { return Challenge{a.paragraph("task")} },
+		Usage:   "TASK",
+		Meaning: "Makes the script a challenge, and states its task in one sentence. The script's events are the start of the challenge.",
+		Example: "challenge Make S1 the leader.",
+		parse:   func(a *args) Action { return Challenge{a.paragraph("task")} },
 	},
 	{
 		Name: "reach", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInGoalCondition,
-		Usage: "TEXT | CONDITION",
-		parse: func(a *args) Action { return parseGoal(a, false) },
+		Usage:   "TEXT | CONDITION",
+		Meaning: "Sets a goal for the player. Goals must be reached in their order, and each counts as soon as it has held after any event.",
+		Example: "reach S1 wins | leader = S1",
+		parse:   func(a *args) Action { return parseGoal(a, false) },
 	},
 	{
 		Name: "keep", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInGoalCondition,
-		Usage: "TEXT | CONDITION",
-		parse: func(a *args) Action { return parseGoal(a, true) },
+		Usage:   "TEXT | CONDITION",
+		Meaning: "Sets a goal that must hold after every event until the other goals are reached.",
+		Example: "keep S3 never wins | leader != S3",
+		parse:   func(a *args) Action { return parseGoal(a, true) },
 	},
 	{
 		Name: "allow", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
-		Usage: "[once | N times] COMMAND, then optionally a line: as LABEL",
-		parse: parseAllow,
+		Usage:   "[once | N times] COMMAND, then optionally a line: as LABEL",
+		Meaning: "Allows a move in a challenge. The command's node can be any, leader or a list like (1,2). Its message can be any, or types like MsgVote and links like 1>2 or any>3.",
+		Example: "allow 2 times crash any",
+		parse:   parseAllow,
 	},
 	{
 		Name: "budget", Group: GroupTeaching,
-		Usage: "MOVES",
-		parse: func(a *args) Action { return Budget{a.count("moves")} },
+		Usage:   "MOVES",
+		Meaning: "Limits the number of moves in a challenge.",
+		Example: "budget 12",
+		parse:   func(a *args) Action { return Budget{a.count("moves")} },
 	},
 	{
 		Name: "hint", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
-		Usage: "TEXT",
-		parse: func(a *args) Action { return Hint{a.paragraph("text")} },
+		Usage:   "TEXT",
+		Meaning: "Adds a hint to a challenge. The player sees the hints one at a time, so each should give away more than the last.",
+		Example: "hint How many votes does S1 need?",
+		parse:   func(a *args) Action { return Hint{a.paragraph("text")} },
 	},
 	{
 		Name: "impossible", Group: GroupTeaching, continuation: continuationIndented,
-		Usage: "followed by one line for each reason: - WRONG or + RIGHT, and optionally a line: why TEXT",
-		parse: parseImpossible,
+		Usage:   "followed by one line for each reason: - WRONG or + RIGHT, and optionally a line: why TEXT",
+		Meaning: "Lists the reasons that continue “This is impossible because”. If one is right, the challenge can't be done, and choosing that reason solves it.",
+		Example: "impossible\n  - S1 is too slow.\n    why Time stands still here.\n  + a term has only one leader.",
+		parse:   parseImpossible,
 	},
 	{
 		Name: "teaches", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
-		Usage: "TEXT",
-		parse: func(a *args) Action { return Teaches{a.paragraph("text")} },
+		Usage:   "TEXT",
+		Meaning: "Says what a challenge teaches. The player sees it after solving the challenge.",
+		Example: "teaches A majority is enough.",
+		parse:   func(a *args) Action { return Teaches{a.paragraph("text")} },
 	},
-	movesVerb("solution", ""),
-	movesVerb("shortcut", "[TEXT] "),
-	movesVerb("result", "[NAME] "),
+	{
+		Name: "solution", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		Usage:   "followed by one line for each move",
+		Meaning: "Lists the best known moves for a challenge. A move is a command, but names a message by its link: 1>2 is the oldest message from S1 to S2, and 1>2:2 the second oldest.",
+		Example: "solution\n  campaign 1\n  deliver 1>2",
+		parse:   parseMoves,
+	},
+	{
+		Name: "shortcut", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		Usage:   "[TEXT] followed by one line for each move",
+		Meaning: "Lists moves that must not solve a challenge, such as the obvious attempt.",
+		Example: "shortcut S1 only campaigns\n  campaign 1\n  deliver 1>2",
+		parse:   parseMoves,
+	},
+	{
+		Name: "result", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		Usage:   "[NAME] followed by one line for each move",
+		Meaning: "Lists a player's moves. The page writes this when a player hands in a challenge.",
+		Example: "result Kim\n  campaign 1\n  deliver 1>2",
+		parse:   parseMoves,
+	},
 }
 
-func movesVerb(name, usage string) Verb {
-	return Verb{
-		Name: name, Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
-		Usage: usage + "followed by one line for each move",
-		parse: func(a *args) Action {
-			moves := Moves{Verb: name, Lines: a.continuationLines()}
-			if a.text != "" {
-				moves.Name = a.oneLine("name")
-			}
-			return moves
-		},
+func parseMoves(a *args) Action {
+	moves := Moves{Verb: a.verb.Name, Lines: a.continuationLines()}
+	if a.text != "" {
+		moves.Name = a.oneLine("name")
 	}
+	return moves
 }
 
 // paragraph reads the free text and its continuation lines as one line.

@@ -24,8 +24,10 @@ func (a BeANode) String() string {
 
 var quizVerbs = []Verb{{
 	Name: "be-a-node", Group: GroupTeaching, named: []string{"rounds", "right"}, words: quizTopics,
-	Usage: "TOPIC... [rounds=N] [right=N]",
-	parse: parseBeANode,
+	Usage:   "TOPIC... [rounds=N] [right=N]",
+	Meaning: "Makes a challenge a quiz, in place of a start, goals and moves. In each round (8 by default) the player gets a message from a seeded run, and says what its receiver does. The topics are votes, appends and commits. By default, every round must be right.",
+	Example: "be-a-node votes appends rounds=8 right=7",
+	parse:   parseBeANode,
 }}
 
 func parseBeANode(a *args) Action {

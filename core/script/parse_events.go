@@ -1,0 +1,104 @@
+package script
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+)
+
+// This file parses the arguments of those events that need more than a row in eventVerbs.
+
+func parseCrash(a *args) core.Event {
+	e := core.Crash{Node: a.node("node"), Keep: a.optionalInt("keep", 0)}
+	if text, ok := a.take("how"); ok {
+		e.How = parseWith(a, "how", text, core.ParseCrashKind)
+	}
+	return e
+}
+
+func parseCompact(a *args) core.Event {
+	e := core.Compact{Node: a.node("node")}
+	text := a.word("index")
+	if _, err := strconv.ParseUint(text, 10, 64); err != nil && a.interaction {
+		a.refuse(err.Error())
+	}
+	e.Index = core.Index(a.parseNumber("index", text))
+	return e
+}
+
+func parseLink(a *args) core.Event {
+	e := core.SetLink{Link: core.BaseConfig().Link}
+	if a.has("from") {
+		e.From, e.To = a.node("from"), a.node("to")
+	}
+	a.setOptions(core.LinkOptionNames(), e.Link.SetOption)
+	return e
+}
+
+func parseAddNodes(a *args) core.Event {
+	e := core.AddNodes{
+		Count:    a.count("count"),
+		Voters:   a.nodes("voters"),
+		Learners: a.nodes("learners"),
+	}
+	if text, ok := a.take("index"); ok {
+		e.Index = core.Index(a.parseNumber("index", text))
+	}
+	e.Content, _ = a.take("content")
+	options := a.defaultOptions()
+	if a.setOptions(core.OptionNames(), options.SetOption) > 0 {
+		e.Options = &options
+	}
+	if a.interaction {
+		a.validateUpstreamAddNodes(e)
+	}
+	return e
+}
+
+func parseConfChange(a *args) core.Event {
+	e := core.ProposeConfChange{Node: a.node("node")}
+	e.Change.V1 = a.flag("v1")
+	if text, ok := a.take("transition"); ok {
+		e.Change.Transition = parseWith(a, "transition", text, core.ParseTransition)
+	}
+	e.Change.Node.Addr, _ = a.take("addr")
+	e.Change.Changes = strings.Join(strings.Fields(a.optionalRest("changes")+" "+strings.Join(a.continuation, " ")), " ")
+	if _, err := e.Change.Raft(); err != nil {
+		a.fail("changes", err)
+	}
+	return e
+}
+
+// parseProcessReady accepts several nodes as an abbreviation for several commands.
+func parseProcessReady(a *args) Action {
+	ids := a.restNodes(1)
+	switch len(ids) {
+	case 0:
+		return Answer{Command: core.KindReady.String()}
+	case 1:
+		return Do{core.Ready{Node: ids[0]}}
+	}
+	return ProcessReady{ids}
+}
+
+// parseProcessThread is like parseProcessReady, for the next operation of a thread. With one node, it also accepts the
+// word now.
+func parseProcessThread(a *args, kind core.EventKind) Action {
+	apply := kind == core.KindApplyThread
+	now := a.takeNow()
+	ids := a.restNodes(1)
+	switch {
+	case len(ids) != 1 && now:
+		a.fail(wordNow, fmt.Errorf("unexpected %q (several nodes always do it now)", wordNow))
+		return nil
+	case len(ids) == 0:
+		return Answer{Command: kind.String()}
+	case len(ids) > 1:
+		return ProcessThread{Nodes: ids, Apply: apply}
+	case apply:
+		return Do{core.ApplyThread{Node: ids[0], Now: now}}
+	}
+	return Do{core.AppendThread{Node: ids[0], Now: now}}
+}
