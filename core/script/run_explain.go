@@ -1,12 +1,20 @@
 package script
 
-import "strings"
+import (
+	"fmt"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/view"
+)
 
 // Explain makes the runner explain each following event in the same words as the page, in a line that
 // starts with "# " after the event's output. In commands with many events, events that only let time pass
 // are not explained, and all heartbeats are summarised in one line. Outcome.Explained and Result.Text
-// include these lines, but they are ignored when outputs are compared with the expected ones. The
-// WebAssembly build produces no explanations; see run_explain_js.go.
+// include these lines, but they are ignored when outputs are compared with the expected ones.
 func (r *Runner) Explain() {
 	if !r.explains() {
 		r.printer.explained, r.heartbeatSentences = &strings.Builder{}, map[string]bool{}
@@ -20,4 +28,108 @@ func (p *printer) writeExplained(text string) {
 	if p.explained != nil {
 		p.explained.WriteString(text)
 	}
+}
+
+// explainedBytesMax limits the explanations of one script. Outputs have a separate limit, so that a
+// script behaves the same with and without explanations.
+const explainedBytesMax = runOutputBytesMax
+
+// prepareExplanation captures the cluster before an event, and returns a function that explains the
+// event once it is done.
+func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
+	if !r.explains() || r.explainedBytes > explainedBytesMax {
+		return func(core.Event, core.Effects) {}
+	}
+	before := view.CaptureAfter(r.frames.latest, r.cluster())
+	return func(e core.Event, effects core.Effects) {
+		r.frames.latest = view.CaptureAfter(before, r.cluster())
+		if core.Silent(e, effects) && !r.singleEvent {
+			return
+		}
+		beat, routine := false, false
+		if r.printer.brief {
+			beat, routine = r.classifyHeartbeat(e, effects, before)
+		}
+		if routine {
+			r.heartbeats++
+			return
+		}
+		sentence := view.Explain(e, effects, before, r.frames.latest).Sentence
+		if beat && r.heartbeatSentences[sentence] {
+			r.heartbeats++
+			return
+		}
+		if beat {
+			r.heartbeatSentences[sentence] = true
+		}
+		if r.printer.brief { // nothing else in a run's output shows the time of an event
+			sentence = fmt.Sprintf("%v: %s", r.frames.latest.Now, sentence)
+		}
+		if r.explainedBytes += len(sentence); r.explainedBytes > explainedBytesMax {
+			sentence = "The events from here on are not explained: there are too many."
+		}
+		r.addExplanation(sentence)
+	}
+}
+
+// Most events of a run are heartbeats and their responses, so a command with many events summarises
+// them in one line. A heartbeat that is lost, is late or confirms reads is explained, but each sentence
+// appears only once.
+
+// classifyHeartbeat reports whether an event only concerns a heartbeat or its response, and whether it
+// is a routine one.
+func (r *Runner) classifyHeartbeat(e core.Event, effects core.Effects, before *view.Frame) (is, routine bool) {
+	mark := r.history.Mark(r.history.At())
+	if mark.Milestones != 0 {
+		return false, false
+	}
+	routine = true
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.TimerFired, core.ReadyTaken:
+		case core.MessageSent:
+			if !isHeartbeatType(fx.Message.Raft.GetType()) {
+				return false, false
+			}
+			routine = routine && len(fx.Message.Raft.GetContext()) == 0 // a heartbeat with a context confirms reads
+		case core.MessageLost:
+			if !isHeartbeatType(fx.Message.Raft.GetType()) {
+				return false, false
+			}
+			routine = false
+		default:
+			return false, false
+		}
+	}
+	switch e := e.(type) {
+	case core.Deliver:
+		m, _ := before.Message(e.Msg)
+		is = isHeartbeatType(mark.MsgType)
+		routine = routine && m.Term == mark.Term && m.Response == (mark.Role == core.Leader) && m.LastRead == 0
+	case core.Tick:
+		is = mark.Role == core.Leader
+	case core.Ready:
+		is = true
+	}
+	return is, is && routine
+}
+
+func isHeartbeatType(t raftpb.MessageType) bool {
+	return t == raftpb.MsgHeartbeat || t == raftpb.MsgHeartbeatResp
+}
+
+// summariseHeartbeats adds a line with the number of heartbeat events that the current command didn't
+// explain.
+func (r *Runner) summariseHeartbeats() {
+	if r.heartbeats > 0 {
+		r.addExplanation("Heartbeats and their responses: " + english.Count(r.heartbeats, "event"))
+	}
+	r.heartbeats = 0
+	clear(r.heartbeatSentences)
+}
+
+// addExplanation adds an explanation to the outcome of the current command.
+func (r *Runner) addExplanation(sentence string) {
+	r.printer.writeExplained("# " + sentence + "\n")
+	r.explanations = append(r.explanations, sentence+"\n")
 }
