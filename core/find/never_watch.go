@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/condition"
 	"glassraft/core/script"
 )
 
@@ -28,7 +28,7 @@ func (w *watchedCondition) goal() Goal {
 
 // checkPossible returns an error if the condition can hold in no cluster.
 func (w *watchedCondition) checkPossible() error {
-	if hooks.NeverHolds(w.condition) {
+	if condition.Condition(w.condition).NeverHolds() {
 		return fmt.Errorf("%v: nothing would be tested: %s", w.condition, strings.Join(w.condition.Fixed(), "; "))
 	}
 	return nil

@@ -2,6 +2,7 @@ package find
 
 import (
 	"glassraft/core/check"
+	"glassraft/core/internal/condition"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/script"
 	"glassraft/core/view"
@@ -9,7 +10,7 @@ import (
 
 // When returns the goal that a condition holds.
 func When(c script.Condition) Goal {
-	q := &query{reads: hooks.PartsReadBy(c), aboutSafety: c.AboutSafety(), aboutPanics: c.Mentions("panic")}
+	q := &query{reads: condition.Condition(c).Reads(), aboutSafety: c.AboutSafety(), aboutPanics: c.Mentions("panic")}
 	return func(r *Run) bool {
 		// JudgeOften is cheap, but may miss the newest answers. Judge checks all of them, but only if
 		// the condition seems to hold.

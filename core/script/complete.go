@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/condition"
+	"glassraft/core/internal/syntax"
 )
 
 // Complete returns the possible completions of the last word of a line, in the order of Verbs or Subjects.
@@ -17,7 +19,7 @@ func Complete(line string) (from int, words []string) {
 		return from, filterByPrefix(typed, append([]string{versionVerb, configVerb}, verbNames()...))
 	}
 	if slices.ContainsFunc(verbs, func(v Verb) bool { return v.condition != nil && v.condition(line[:from]) }) {
-		return from, filterByPrefix(typed, conditionWords(typed))
+		return from, filterByPrefix(typed, condition.Completions(typed))
 	}
 	name, _, _ := strings.Cut(before, " ")
 	i := slices.IndexFunc(verbs, func(v Verb) bool { return v.Name == name })
@@ -30,6 +32,10 @@ func Complete(line string) (from int, words []string) {
 	return from, filterByPrefix(typed, append(withEqualsSign(verbs[i].named), verbs[i].words...))
 }
 
+// Nearest returns the legal name closest to a misspelled one, or false if none is close. It ignores
+// case.
+func Nearest(name string, legal []string) (string, bool) { return syntax.Nearest(name, legal) }
+
 // withEqualsSign appends an equals sign to each name.
 func withEqualsSign(names []string) []string {
 	out := make([]string, len(names))
@@ -37,25 +43,6 @@ func withEqualsSign(names []string) []string {
 		out[i] = name + "="
 	}
 	return out
-}
-
-// conditionWords returns the subjects that can complete a word in a condition. Subjects of a node are
-// offered only if typed has a node prefix such as "S1.", which they then keep.
-func conditionWords(typed string) []string {
-	node, _, dotted := strings.Cut(typed, ".")
-	var words []string
-	for _, s := range subjects {
-		switch {
-		case !s.perNode:
-			words = append(words, s.word)
-		case dotted:
-			words = append(words, node+"."+s.word)
-		}
-	}
-	if !dotted {
-		words = append(words, "every.", "any.", "leader.")
-	}
-	return words
 }
 
 // filterByPrefix returns the words that start with the typed text, without

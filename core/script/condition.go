@@ -1,13 +1,9 @@
 package script
 
 import (
-	"fmt"
-	"slices"
-	"strings"
-
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/condition"
 	"glassraft/core/view"
 )
 
@@ -15,10 +11,10 @@ import (
 const (
 	// ConditionBytesMax is the maximum length of a condition in bytes, both as written and as String
 	// formats it.
-	ConditionBytesMax = 1000
+	ConditionBytesMax = condition.BytesMax
 	// ConditionNestingMax limits how deeply parentheses and "not" can be nested, which bounds the parser's
 	// recursion.
-	ConditionNestingMax = 20
+	ConditionNestingMax = condition.NestingMax
 )
 
 // Condition is a statement about a cluster that holds or doesn't hold at a given
@@ -54,91 +50,36 @@ const (
 // != 3 and not S1.applied = 3 differ while S1 is down: the first is false and the
 // second true. In contrast, none is an ordinary value, for example for a node that has
 // not voted or a key without a value.
-type Condition struct{ root expression }
+type Condition condition.Condition
+
+func (c Condition) internal() condition.Condition { return condition.Condition(c) }
+
+// ParseCondition parses a condition. Its errors name the column (in characters,
+// from 1), the offending word and what is legal there.
+func ParseCondition(text string) (Condition, error) {
+	c, err := condition.Parse(text)
+	return Condition(c), err
+}
 
 // Stated reports whether the condition is set, that is, whether it differs from the zero Condition.
-func (c Condition) Stated() bool { return c.root.parts != nil || c.root.comparison.left.subject != nil }
+func (c Condition) Stated() bool { return c.internal().Stated() }
 
-// Required is a comparison that must hold, or must not hold, for a condition to hold.
-type Required struct {
-	Comparison string // the comparison as Condition.String formats it, such as "S1.term = 2"
-	Denied     bool   // the comparison is negated, so it must not hold
-}
+// String returns the condition as one line with single spaces and no unnecessary
+// parentheses. ParseCondition parses it back.
+func (c Condition) String() string { return c.internal().String() }
 
-// Required returns the comparisons that are necessary for the condition to hold, from left to right. It
-// omits the operands of an "or" and of a negated "and", because none of them is necessary by itself.
-func (c Condition) Required() []Required {
-	if !c.Stated() {
-		return nil
+// MarshalText returns the text of String, so that a condition can be saved, for example with encoding/json.
+func (c Condition) MarshalText() ([]byte, error) { return []byte(c.String()), nil }
+
+// UnmarshalText is the inverse of MarshalText. An empty text is the zero Condition. After an error, the condition is
+// unchanged.
+func (c *Condition) UnmarshalText(text []byte) error {
+	parsed, err := ParseCondition(string(text))
+	if err != nil && len(text) > 0 {
+		return err
 	}
-	return c.root.required(false)
-}
-
-func (e expression) required(negated bool) []Required {
-	switch {
-	case e.connective == connectiveNone:
-		return []Required{{e.comparison.String(), negated}}
-	case e.connective == connectiveNot:
-		return e.parts[0].required(!negated)
-	case e.connective == connectiveAnd && !negated:
-		var list []Required
-		for _, part := range e.parts {
-			list = append(list, part.required(false)...)
-		}
-		return list
-	}
+	*c = parsed
 	return nil
-}
-
-// LastNode returns the highest node that the condition names, such as S4 in "S4.up and
-// leader = S2". It returns 0 if the condition names none.
-func (c Condition) LastNode() core.NodeID { return c.root.lastNode() }
-
-func (e expression) lastNode() (last core.NodeID) {
-	for _, part := range e.parts {
-		last = max(last, part.lastNode())
-	}
-	left, right := e.comparison.left, e.comparison.right
-	if left.subject != nil && left.subject.kind == nodeKind && right.subject == nil {
-		last = max(last, core.NodeID(right.value.number))
-	}
-	for _, side := range []operand{left, right} {
-		last = max(last, side.selector.node)
-		if side.subject != nil && side.subject.argument == nodeArgument {
-			last = max(last, core.NodeID(side.argument.number))
-		}
-	}
-	return last
-}
-
-// Mentions reports whether the condition uses one of these subjects, named without node or argument: "term", "in-flight".
-func (c Condition) Mentions(subjects ...string) bool { return c.root.mentions(subjects) }
-
-func (e expression) mentions(words []string) bool {
-	for _, o := range []operand{e.comparison.left, e.comparison.right} {
-		if o.subject != nil && slices.Contains(words, o.subject.word) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.mentions(words) })
-}
-
-func init() {
-	hooks.PartsReadBy = func(c any) hooks.Parts { return c.(Condition).root.reads() }
-	hooks.NeverHolds = func(c any) bool { return c.(Condition).root.isAlways(false) }
-}
-
-// reads returns the parts of a frame that the expression depends on.
-func (e expression) reads() (parts hooks.Parts) {
-	for _, o := range []operand{e.comparison.left, e.comparison.right} {
-		if o.subject != nil {
-			parts |= o.subject.parts
-		}
-	}
-	for _, part := range e.parts {
-		parts |= part.reads()
-	}
-	return parts
 }
 
 // Situation is the cluster state against which a condition is evaluated.
@@ -158,169 +99,74 @@ type Situation struct {
 	cluster *core.Cluster // if set, value(KEY) reads this cluster's state machines instead of the frame
 }
 
-// connective is the logical operator of an expression. The constants are in ascending order of precedence,
-// except for connectiveNone, which expression.format also uses to mean "no enclosing operator".
-type connective uint8
-
-const (
-	connectiveNone connective = iota // the expression is a single comparison
-	connectiveOr
-	connectiveAnd
-	connectiveNot // the expression negates its only part
-)
-
-// expression is a condition or a part of one.
-type expression struct {
-	connective connective
-	parts      []expression
-	comparison comparison
+func (s Situation) internal() condition.Situation {
+	return condition.Situation{
+		Frame:        s.Frame,
+		Look:         s.Look,
+		Violations:   s.Violations,
+		Linearizable: s.Linearizable,
+		Past:         s.Past,
+		Cluster:      s.cluster,
+	}
 }
 
-// comparison compares a subject with a value or another subject. A subject without an
-// operator is compared with true.
-type comparison struct {
-	left, right operand
-	operator    string
+// Holds reports whether the condition is true in a situation.
+func (c Condition) Holds(s Situation) bool { return c.internal().Holds(s.internal()) }
+
+// Explain returns one line that says why the condition holds or doesn't: the
+// comparisons that decide it, with the actual values. "S1.term is 3, not 2" explains
+// both why S1.term != 2 holds and why S1.term = 2 doesn't.
+func (c Condition) Explain(s Situation) string { return c.internal().Explain(s.internal()) }
+
+// Required is a comparison that must hold, or must not hold, for a condition to hold.
+type Required struct {
+	Comparison string // the comparison as Condition.String formats it, such as "S1.term = 2"
+	Denied     bool   // the comparison is negated, so it must not hold
 }
 
-// operand is one side of a comparison: a subject, or a value if subject is nil.
-type operand struct {
-	subject  *subject
-	selector nodeSelector
-	argument argument
-	value    value
+// Required returns the comparisons that are necessary for the condition to hold, from left to right. It
+// omits the operands of an "or" and of a negated "and", because none of them is necessary by itself.
+func (c Condition) Required() []Required {
+	var list []Required
+	for _, r := range c.internal().Required() {
+		list = append(list, Required(r))
+	}
+	return list
 }
 
-// nodeSelector selects the nodes that a subject belongs to.
-type nodeSelector struct {
-	kind selectorKind
-	node core.NodeID // the selected node if kind is oneNode
+// LastNode returns the highest node that the condition names, such as S4 in "S4.up and
+// leader = S2". It returns 0 if the condition names none.
+func (c Condition) LastNode() core.NodeID { return c.internal().LastNode() }
+
+// Mentions reports whether the condition uses one of these subjects, named without node or argument: "term", "in-flight".
+func (c Condition) Mentions(subjects ...string) bool { return c.internal().Mentions(subjects...) }
+
+// AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
+func (c Condition) AboutSafety() bool { return c.internal().AboutSafety() }
+
+// AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
+// counts violations of any kind.
+func (c Condition) AboutSteps() bool { return c.internal().AboutSteps() }
+
+// Fixed returns a warning for each comparison whose result is constant, or nearly so, with the reason:
+// "safe = safe can never fail: both sides are the same". S1.term >= 0 is not one of them: a comparison
+// with a missing value is false, so it fails if there is no S1.
+func (c Condition) Fixed() []string { return c.internal().Fixed() }
+
+// Subject describes a variable of conditions, such as S1.term or leader.
+type Subject struct {
+	Name    string // the subject's syntax, with placeholders in capitals: NODE.match(NODE)
+	Meaning string // a short description
+	Values  string // the possible values: "a whole number"
+	Example string // a valid condition
 }
 
-type selectorKind uint8
-
-const (
-	noNode selectorKind = iota // the subject belongs to the whole cluster
-	oneNode
-	everyNode
-	anyNode
-	leaderNode
-)
-
-var selectorWords = [...]string{everyNode: "every", anyNode: "any", leaderNode: "leader"}
-
-func (s nodeSelector) String() string {
-	if s.kind == oneNode {
-		return s.node.String()
+// Subjects returns all subjects of conditions: first those of a node, then those of
+// the cluster.
+func Subjects() []Subject {
+	var list []Subject
+	for _, s := range condition.Subjects() {
+		list = append(list, Subject(s))
 	}
-	return selectorWords[s.kind]
-}
-
-func parseSelector(word string) (nodeSelector, bool) {
-	if i := slices.Index(selectorWords[:], word); i >= int(everyNode) {
-		return nodeSelector{kind: selectorKind(i)}, true
-	}
-	id, known := parseNode(word)
-	return nodeSelector{kind: oneNode, node: id}, known
-}
-
-// parseNode parses a node name like S1. It accepts only nodes that can exist.
-func parseNode(word string) (core.NodeID, bool) {
-	for id := core.NodeID(1); id <= core.NodesMax; id++ {
-		if id.String() == word {
-			return id, true
-		}
-	}
-	return 0, false
-}
-
-// legalNodeNames describes the valid node names, for errors.
-func legalNodeNames() []string { return []string{fmt.Sprintf("S1 to S%d", core.NodesMax)} }
-
-// String returns the condition as one line with single spaces and no unnecessary
-// parentheses. ParseCondition parses it back.
-func (c Condition) String() string { return c.root.format(connectiveNone) }
-
-// MarshalText returns the text of String, so that a condition can be saved, for example with encoding/json.
-func (c Condition) MarshalText() ([]byte, error) { return []byte(c.String()), nil }
-
-// UnmarshalText is the inverse of MarshalText. An empty text is the zero Condition. After an error, the condition is
-// unchanged.
-func (c *Condition) UnmarshalText(text []byte) error {
-	parsed, err := ParseCondition(string(text))
-	if err != nil && len(text) > 0 {
-		return err
-	}
-	*c = parsed
-	return nil
-}
-
-// format returns the text of an expression, in parentheses if the enclosing operator outer binds more
-// tightly.
-func (e expression) format(outer connective) string {
-	var text string
-	switch e.connective {
-	case connectiveNone:
-		return e.comparison.String()
-	case connectiveNot:
-		return "not " + e.parts[0].format(connectiveNot)
-	case connectiveOr:
-		text = e.joinParts(" or ")
-	case connectiveAnd:
-		text = e.joinParts(" and ")
-	}
-	if outer > e.connective {
-		return "(" + text + ")"
-	}
-	return text
-}
-
-func (e expression) joinParts(word string) string {
-	texts := make([]string, len(e.parts))
-	for i, part := range e.parts {
-		texts[i] = part.format(e.connective)
-	}
-	return strings.Join(texts, word)
-}
-
-func (c comparison) String() string {
-	if c.left.subject == nil {
-		return ""
-	}
-	if c.isBareBool() {
-		return c.left.String()
-	}
-	right := c.right.String()
-	if c.right.subject == nil {
-		right = c.left.subject.kind.format(c.right.value)
-	}
-	return c.left.String() + " " + c.operator + " " + right
-}
-
-// isBareBool reports whether the comparison is "subject = true", which is written without the operator.
-func (c comparison) isBareBool() bool {
-	return c.left.subject.kind == boolKind && c.operator == "=" && c.right.subject == nil && c.right.value.number == 1
-}
-
-// String returns the subject as it is written: "every.match(S2)".
-func (o operand) String() string {
-	if o.subject == nil {
-		return ""
-	}
-	if o.selector.kind == noNode {
-		return o.qualifiedName("")
-	}
-	return o.qualifiedName(o.selector.String())
-}
-
-// qualifiedName returns the subject with a node as its prefix, or without a prefix if node is empty.
-func (o operand) qualifiedName(node string) string {
-	text := o.subject.word
-	if node != "" {
-		text = node + "." + text
-	}
-	if o.subject.argument == noArgument {
-		return text
-	}
-	return text + "(" + o.argument.text + ")"
+	return list
 }

@@ -2,8 +2,19 @@
 // keep, and the code that executes it. It is a superset of the language of etcd/raft's
 // own interaction scripts, which run here unchanged (see InteractionConfig).
 //
-// Those scripts behave here as they do in etcd/raft's own tests ("there"), with these
-// exceptions:
+// Start with these names:
+//
+//   - [Parse] reads a script into a [File], and [Run] runs it. A [Runner] does so one command at a time.
+//   - [Format] writes a run as a script.
+//   - [ParseCondition] reads a [Condition] such as "leader = S2 and safe", which searches take, too.
+//   - [Save] and [Load] keep a history with all its branches.
+//
+// Most other names are the types of single commands; see [Action].
+//
+// # The scripts of etcd/raft
+//
+// The interaction scripts behave here as they do in etcd/raft's own tests ("there"), with
+// these exceptions:
 //
 //   - There are limits: a cluster has at most 25 nodes, a command lists at most 100 nodes,
 //     requests and outputs have a maximum length, and stabilize gives up after 20,000
@@ -23,20 +34,23 @@
 //   - Commands, node names (S1) and options of add-nodes that only exist here also work in
 //     etcd/raft's scripts.
 //
+// # The source
+//
 // The package makes no decisions about a cluster: a command is one or more events, and
 // the engine determines what they do. Commands that consist of many events do them one
 // by one. So a history contains only events, and doesn't depend on what a command means.
 //
-// Start with file.go, whose first comment describes the format, action.go (the commands), verbs.go
+// First read file.go, whose first comment describes the format, action.go (the commands), verbs.go
 // (the table of verbs) and runner.go, which executes the commands one at a time. The other files
 // have a prefix for their part:
 //
+//   - verbs_: the rows of the table of verbs.
 //   - parse_: from text to commands, with suggestions in errors.
-//   - run_: compound commands, outputs and explanations.
-//   - condition_: the language of conditions. Its grammar is in condition.go.
+//   - run_: compound commands, expectations, results and explanations.
 //   - lesson_: steps, questions, placeholders and translations.
 //   - saved_: the separate format of saved histories, which docs/formats.md describes.
-//   - reference: the reference of the language, which is also docs/language.md, and the texts that only it shows.
+//   - reference: the reference of the language, which is also docs/language.md.
 //
-// The example shows how to parse and run a script.
+// condition.go has the grammar of conditions, which core/internal/condition parses and evaluates. internal/transcript
+// prints and compares outputs, and internal/textfile decodes files.
 package script

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/script/internal/textfile"
+	"glassraft/core/script/internal/transcript"
 )
 
 // A file consists of commands. Empty lines are ignored. Lines that start with #
@@ -35,7 +37,7 @@ type File struct {
 	Closing     string // the comment after the last command, in the form of Command.Comment
 
 	lines    []string // the script's lines, each with its original line ending
-	encoding encoding
+	encoding textfile.Encoding
 }
 
 // Command is one command of a script.
@@ -51,7 +53,7 @@ type Command struct {
 }
 
 // Text returns the script's text with Unix newlines.
-func (f *File) Text() string { return withUnixNewlines(f.lines) }
+func (f *File) Text() string { return textfile.WithUnixNewlines(f.lines) }
 
 // Span returns the position of the i-th command in Text as line numbers from 0:
 // its first line, the line after its last one, and the line after its expected
@@ -142,7 +144,7 @@ func (f *File) WithOutputs(outputs []string) string {
 	for i, c := range f.Commands {
 		copyTo(c.end)
 		output := outputs[i]
-		if c.Expected != nil && sameOutput(output, *c.Expected) {
+		if c.Expected != nil && transcript.Same(output, *c.Expected) {
 			copyTo(c.outputEnd)
 			continue
 		}
@@ -150,10 +152,10 @@ func (f *File) WithOutputs(outputs []string) string {
 		if output == "" {
 			continue
 		}
-		_, newline := cutLineEnd(f.lines[0])
+		_, newline := textfile.CutLineEnd(f.lines[0])
 		newline = cmp.Or(newline, "\n")
 		last := f.lines[c.end-1]
-		if _, end := cutLineEnd(last); end == "" {
+		if _, end := textfile.CutLineEnd(last); end == "" {
 			b.WriteString(newline)
 		}
 		if strings.HasSuffix(strings.TrimSpace(last), `\`) {
@@ -174,5 +176,6 @@ func (f *File) WithOutputs(outputs []string) string {
 }
 
 func hasEmptyLine(text string) bool {
-	return slices.ContainsFunc(strings.Split(strings.TrimSuffix(text, "\n"), "\n"), func(line string) bool { return strings.TrimSpace(line) == "" })
+	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	return slices.ContainsFunc(lines, func(line string) bool { return strings.TrimSpace(line) == "" })
 }

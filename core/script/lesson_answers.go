@@ -1,6 +1,10 @@
 package script
 
-import "fmt"
+import (
+	"fmt"
+
+	"glassraft/core/internal/syntax"
+)
 
 // checkQuestion checks the answers to a question at the end of its step: before the next text
 // or question, or at the end of the script.
@@ -24,13 +28,14 @@ func (r *Runner) checkAnswers(line int, ask Ask) error {
 	// The error is reported for the last command of the step, so it names the
 	// question's line.
 	wrong := func(format string, a ...any) error {
-		return fmt.Errorf("%w: the question in line %d, %q: %s", ErrExpectation, line, clipForError(ask.Question), fmt.Sprintf(format, a...))
+		return fmt.Errorf("%w: the question in line %d, %q: %s", ErrExpectation, line, syntax.Clip(ask.Question), fmt.Sprintf(format, a...))
 	}
 	for _, c := range ask.Choices {
 		if !c.So.Stated() {
 			continue
 		}
-		switch s := r.situation(); {
+		s := r.situation()
+		switch {
 		case c.Right && !c.So.Holds(s):
 			return wrong("the right answer %q: %s", c.Text, c.So.Explain(s))
 		case !c.Right && c.So.Holds(s):

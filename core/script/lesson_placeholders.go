@@ -3,6 +3,7 @@ package script
 import (
 	"strings"
 
+	"glassraft/core/internal/condition"
 	"glassraft/core/say"
 )
 
@@ -16,54 +17,22 @@ func (r *Runner) withValues(text string) string {
 	if !strings.Contains(text, "{") {
 		return text
 	}
-	s := r.situation()
+	s := r.situation().internal()
 	return say.Replace(text, func(name string) (string, bool) {
-		if o, is := parsePlaceholder(name); is {
-			return o.formatValue(s)
+		if p, is := condition.ParsePlaceholder(name); is {
+			return p.Value(s)
 		}
 		return "", false
 	})
 }
 
-// parsePlaceholder parses the text between braces: a subject that has a single value.
-func parsePlaceholder(text string) (operand, bool) {
-	tokens, err := tokenise(text)
-	if err != nil {
-		return operand{}, false
-	}
-	p := conditionParser{text: text, tokens: tokens}
-	o, err := p.parseSubject()
-	return o, err == nil && o.selector.kind != anyNode && p.peek().kind == endToken
-}
-
-// formatValue returns a subject's value as text. It returns false if the value is missing or differs
-// between the nodes.
-func (o operand) formatValue(s Situation) (text string, found bool) {
-	first := true
-	result := o.evalForSelectedNodes(&s, false, func(p scope) result {
-		v := o.subject.read(p)
-		if v.missing != "" {
-			return result{}
-		}
-		was := text
-		text = o.subject.kind.format(v)
-		if o.subject.kind == textKind && !v.none {
-			text = v.word // show the text without quotes
-		}
-		same := first || text == was
-		first = false
-		return result{holds: same}
-	})
-	return text, result.holds
-}
-
 // Named returns the subjects of a text's placeholders, such as {S1.term}, as conditions write them.
 func Named(text string) []string {
 	var named []string
-	for _, part := range strings.Split(text, "{") {
+	for part := range strings.SplitSeq(text, "{") {
 		if inside, _, closed := strings.Cut(part, "}"); closed {
-			if o, is := parsePlaceholder(inside); is {
-				named = append(named, o.String())
+			if p, is := condition.ParsePlaceholder(inside); is {
+				named = append(named, p.String())
 			}
 		}
 	}

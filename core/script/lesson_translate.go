@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"glassraft/core/script/internal/textfile"
 )
 
 // The translation of a lesson is in a separate file next to it. That file lists all texts of the lesson in
@@ -35,7 +37,7 @@ func Translate(lesson *File, words string) (map[string]string, error) {
 	texts := sourceTexts(lesson)
 	translations, translatedAt := map[string]string{}, map[string]int{}
 	var open *sourceText // the text whose translation comes next
-	for i, line := range strings.Split(strings.TrimPrefix(words, byteOrderMark), "\n") {
+	for i, line := range strings.Split(strings.TrimPrefix(words, textfile.ByteOrderMark), "\n") {
 		n := i + 1
 		line = strings.TrimSpace(line)
 		translated, is := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))
@@ -55,7 +57,8 @@ func Translate(lesson *File, words string) (map[string]string, error) {
 		case translated == "":
 			return nil, fmt.Errorf("line %d: nothing stands for %q", n, open)
 		case !slices.Equal(nodesAndNumbers(open.text), nodesAndNumbers(translated)):
-			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q", n, nodesAndNumbers(open.text), open.text, nodesAndNumbers(translated), translated)
+			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q",
+				n, nodesAndNumbers(open.text), open.text, nodesAndNumbers(translated), translated)
 		case translatedAt[open.text] > 0 && translations[open.text] != translated:
 			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, open.text, translated, translations[open.text], translatedAt[open.text])
 		default:

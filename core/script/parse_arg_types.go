@@ -8,13 +8,16 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
 )
+
+const wordLeader = "leader"
 
 // node reads a node argument, which may be written 1, S1, s1 or leader.
 func (a *args) node(argument string) core.NodeID { return a.parseNode(argument, a.word(argument)) }
 
 func (a *args) parseNode(argument, text string) core.NodeID {
-	if text == selectorWords[leaderNode] && !a.interaction && !a.literal {
+	if text == wordLeader && !a.interaction && !a.literal {
 		a.ofLeader = true
 		return cmp.Or(a.leader, core.NodesMax)
 	}
@@ -95,7 +98,7 @@ func (a *args) setOption(name, value string, set func(name, value string) error)
 			a.refuse(fmt.Sprintf("invalid read-only option %q", value))
 		}
 	}
-	a.fail(name, withSuggestion(err, name, value, enumerations[name]))
+	a.fail(name, syntax.WithSuggestion(err, name, value, enumerations[name]))
 }
 
 func (a *args) namedTime(name string) core.Time {

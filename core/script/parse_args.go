@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
 )
 
 // args reads the arguments of one command. It records only the first error, so callers can read all
@@ -80,7 +81,7 @@ func unknownArgumentError(verb Verb, name, word string) error {
 	if len(verb.named) == 0 {
 		return fmt.Errorf("unexpected %q", word)
 	}
-	return fmt.Errorf("unknown argument %s", describeUnknown(name, verb.named))
+	return fmt.Errorf("unknown argument %s", syntax.DescribeUnknown(name, verb.named))
 }
 
 // firstWord splits a line after its first word.
@@ -176,7 +177,7 @@ func (a *args) word(argument string) string {
 func (a *args) oneOf(argument string, legal []string) string {
 	name := a.word(argument)
 	if a.err == nil && !slices.Contains(legal, name) {
-		a.fail(argument, fmt.Errorf("%s %s", argument, describeUnknown(name, legal)))
+		a.fail(argument, fmt.Errorf("%s %s", argument, syntax.DescribeUnknown(name, legal)))
 	}
 	return name
 }
@@ -294,7 +295,7 @@ func (a *args) level(text string) Level {
 	case i < 0 && a.interaction:
 		a.refuse(fmt.Sprintf("log levels must be either of %v", levelNames))
 	case i < 0:
-		a.fail(wordLevel, fmt.Errorf("log level %s", describeUnknown(strings.ToUpper(text), levelNames[:])))
+		a.fail(wordLevel, fmt.Errorf("log level %s", syntax.DescribeUnknown(strings.ToUpper(text), levelNames[:])))
 	}
 	return Level(max(i, 0))
 }
@@ -307,7 +308,7 @@ func (a *args) condition(text string) Condition {
 func parseWith[T any](a *args, argument, text string, parse func(string) (T, error)) T {
 	value, err := parse(text)
 	if err != nil {
-		a.fail(argument, withSuggestion(err, argument, text, enumerations[argument]))
+		a.fail(argument, syntax.WithSuggestion(err, argument, text, enumerations[argument]))
 	}
 	return value
 }
@@ -316,9 +317,9 @@ func (a *args) time(argument, text string) core.Time {
 	if !a.ok() {
 		return 0
 	}
-	t, ok := parseTime(text)
+	t, ok := syntax.ParseTime(text)
 	if !ok || t == 0 {
-		a.fail(argument, fmt.Errorf("%s %q (legal: %s, more than nothing)", argument, clipForError(text), legalTimeDescription))
+		a.fail(argument, fmt.Errorf("%s %q (legal: %s, more than nothing)", argument, syntax.Clip(text), syntax.LegalTimes))
 	}
 	return t
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"glassraft/core/internal/syntax"
 )
 
 const (
@@ -24,7 +26,7 @@ func isInAnswerCondition(before string) bool {
 func parseAsk(a *args) Action {
 	ask := Ask{Question: a.oneLine("question")}
 	if strings.Contains(ask.Question, answerSeparator) {
-		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", clipForError(ask.Question)))
+		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", syntax.Clip(ask.Question)))
 	}
 	ask.Choices = parseChoices(a)
 	right := 0
@@ -54,7 +56,7 @@ func parseChoices(a *args) []Choice {
 			choices[last].Why = text
 			continue
 		case !isAnswer:
-			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", clipForError(line)))
+			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", syntax.Clip(line)))
 		case text == "":
 			a.fail("answer", fmt.Errorf("answer without words"))
 		}
@@ -67,7 +69,7 @@ func parseChoices(a *args) []Choice {
 			choice.Text = strings.TrimSpace(words)
 		}
 		if slices.ContainsFunc(choices, func(other Choice) bool { return other.Text == choice.Text }) {
-			a.fail("answer", fmt.Errorf("answer %q twice", clipForError(choice.Text)))
+			a.fail("answer", fmt.Errorf("answer %q twice", syntax.Clip(choice.Text)))
 		}
 		choices = append(choices, choice)
 	}

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
 )
 
 // LineBytesMax is the maximum length of a line. It leaves room for a command with a request of the maximum
@@ -28,7 +29,7 @@ func (p parser) parseText(text string) (Action, error) {
 	}
 	for _, line := range lines[1:] {
 		if !verb.continuation.accepts(line) {
-			return nil, fmt.Errorf("%s: unexpected line %q", verb.Name, clipForError(line))
+			return nil, fmt.Errorf("%s: unexpected line %q", verb.Name, syntax.Clip(line))
 		}
 	}
 	return p.parseCommand(verb, lines[0], lines[1:])
@@ -69,7 +70,7 @@ func ParseLine(line string) (core.Event, error) {
 	if do, ok := action.(Do); ok {
 		return do.Event, nil
 	}
-	return nil, fmt.Errorf("%q is not one event", clipForError(line))
+	return nil, fmt.Errorf("%q is not one event", syntax.Clip(line))
 }
 
 // parser holds the settings that affect how commands are parsed.
@@ -94,9 +95,9 @@ func lookUpVerb(line string) (Verb, error) {
 	case name == configVerb || name == versionVerb:
 		return Verb{}, fmt.Errorf("%q stands in a file only, before the first command", name)
 	case name == "-" || name == "+" || name == "*" || unicode.ToLower(first) != first:
-		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", clipForError(name))
+		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", syntax.Clip(name))
 	}
-	return Verb{}, fmt.Errorf("unknown verb %s", describeUnknown(name, append(verbNames(), configVerb, versionVerb)))
+	return Verb{}, fmt.Errorf("unknown verb %s", syntax.DescribeUnknown(name, append(verbNames(), configVerb, versionVerb)))
 }
 
 // parseCommand parses a line that starts with a verb, and its continuation lines.

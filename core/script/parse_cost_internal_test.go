@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script/internal/textfile"
 )
 
 // Parsing must take linear time for scripts of any shape. Allocated bytes and the number of lines read stand
@@ -45,7 +47,7 @@ func TestParsingCostIsLinear(t *testing.T) {
 				text := firstLine + shape.before + strings.Repeat(shape.repeated, count) + shape.after
 				var before, after runtime.MemStats
 				runtime.ReadMemStats(&before)
-				p := newFileParser(text, encoding{})
+				p := newFileParser(text, textfile.Encoding{})
 				_ = p.parseLines() // Errors must be cheap, too.
 				runtime.ReadMemStats(&after)
 				return after.TotalAlloc - before.TotalAlloc, p.lineReads

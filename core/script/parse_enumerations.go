@@ -2,6 +2,7 @@ package script
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
 	"glassraft/core/schedule"
 )
 
@@ -12,21 +13,13 @@ const readOnlyOption = "read-only"
 
 // enumerations maps the name of an argument to its legal values.
 var enumerations = map[string][]string{
-	"how":          stringsOf(core.CrashLost, core.CrashClean, core.CrashTorn),
-	"transition":   stringsOf(core.TransitionAuto, core.TransitionImplicit, core.TransitionExplicit),
-	"machine":      stringsOf(core.MachineKV, core.MachineAppender),
+	"how":          syntax.Names(core.CrashLost, core.CrashClean, core.CrashTorn),
+	"transition":   syntax.Names(core.TransitionAuto, core.TransitionImplicit, core.TransitionExplicit),
+	"machine":      syntax.Names(core.MachineKV, core.MachineAppender),
 	readOnlyOption: {"safe", "lease-based"},
-	"break":        stringsOf(core.AllBreaks()...),
-	"without":      stringsOf(core.AllRules()...),
+	"break":        syntax.Names(core.AllBreaks()...),
+	"without":      syntax.Names(core.AllRules()...),
 }
 
 // hostilities are the names of all values of schedule.Hostility.
-var hostilities = stringsOf(schedule.Calm, schedule.Lossy, schedule.Rough, schedule.Cruel)
-
-func stringsOf[T interface{ String() string }](list ...T) []string {
-	texts := make([]string, len(list))
-	for i, v := range list {
-		texts[i] = v.String()
-	}
-	return texts
-}
+var hostilities = syntax.Names(schedule.Calm, schedule.Lossy, schedule.Rough, schedule.Cruel)

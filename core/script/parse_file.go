@@ -5,9 +5,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
+	"glassraft/core/script/internal/textfile"
 )
+
+// ErrBinary is returned for data that is not text.
+var ErrBinary = errors.New("binary data, not text")
 
 // Parse parses a script: the content of a file in UTF-8 or UTF-16. An error about a
 // line is a LineError. If it is about an argument of a command, it also wraps a
@@ -36,6 +42,32 @@ func parse(content string) (*File, error) {
 	return p.file, nil
 }
 
+// decode returns the text of a file, and its encoding.
+func decode(content string) (string, textfile.Encoding, error) {
+	text, encoding, isText := textfile.Decode(content)
+	if !isText {
+		return "", encoding, ErrBinary
+	}
+	return text, encoding, checkUTF8(text)
+}
+
+// checkUTF8 returns an error about the first byte that is not UTF-8. Such bytes usually come from a legacy
+// code page, such as Windows-1252.
+func checkUTF8(text string) error {
+	if utf8.ValidString(text) {
+		return nil
+	}
+	for i, line := range textfile.SplitLines(text) {
+		for at, r := range line {
+			if r == utf8.RuneError && !strings.HasPrefix(line[at:], string(r)) {
+				column := syntax.Column(line, at)
+				return LineError{i + 1, fmt.Errorf("column %d: byte 0x%x is not UTF-8 (save the file as UTF-8)", column, line[at])}
+			}
+		}
+	}
+	panic("invariant: invalid UTF-8 has an invalid byte")
+}
+
 const (
 	version     = "1"
 	versionVerb = "glassraft"
@@ -54,8 +86,8 @@ func IsInteraction(content string) bool {
 	if err != nil {
 		return false
 	}
-	for _, line := range splitLines(text) {
-		verb, _ := firstWord(normaliseSpaces(line))
+	for _, line := range textfile.SplitLines(text) {
+		verb, _ := firstWord(textfile.NormaliseSpaces(line))
 		if verb != "" && !strings.HasPrefix(verb, "#") {
 			return verb != versionVerb
 		}
@@ -75,11 +107,12 @@ type fileParser struct {
 	lineReads  int             // counts the calls of the method line, so that a test can check that parsing takes linear time
 }
 
-func newFileParser(text string, as encoding) *fileParser {
-	p := &fileParser{file: &File{Config: InteractionConfig(), Interaction: true, lines: splitLines(text), encoding: as}}
+func newFileParser(text string, as textfile.Encoding) *fileParser {
+	file := &File{Config: InteractionConfig(), Interaction: true, lines: textfile.SplitLines(text), encoding: as}
+	p := &fileParser{file: file}
 	for _, line := range p.file.lines {
-		line, _ = cutLineEnd(line)
-		p.lines = append(p.lines, normaliseSpaces(line))
+		line, _ = textfile.CutLineEnd(line)
+		p.lines = append(p.lines, textfile.NormaliseSpaces(line))
 	}
 	return p
 }
@@ -198,7 +231,13 @@ func (p *fileParser) readBody(v Verb) []string {
 		end = p.inputEnd()
 	}
 	var more []string
-	for ; p.at < end || p.at < len(p.lines) && end == 0 && v.continuation.accepts(p.lines[p.at]); p.at++ {
+	belongs := func(i int) bool {
+		if end > 0 {
+			return i < end
+		}
+		return i < len(p.lines) && v.continuation.accepts(p.lines[i])
+	}
+	for ; belongs(p.at); p.at++ {
 		more = append(more, p.line(p.at))
 	}
 	return more
@@ -277,10 +316,10 @@ func (p *fileParser) parseConfig(rest string) error {
 // setConfig sets one option of a configuration by its name in scripts.
 func setConfig(c *core.Config, name, value string) error {
 	if legal := core.ConfigNames(); !slices.Contains(legal, name) {
-		return fmt.Errorf("unknown option %s", describeUnknown(name, legal))
+		return fmt.Errorf("unknown option %s", syntax.DescribeUnknown(name, legal))
 	}
 	if err := c.SetOption(name, value); err != nil {
-		return withSuggestion(err, name, value, enumerations[name])
+		return syntax.WithSuggestion(err, name, value, enumerations[name])
 	}
 	return nil
 }

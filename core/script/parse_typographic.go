@@ -5,41 +5,23 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+
+	"glassraft/core/internal/syntax"
 )
-
-// Word processors, web pages and phones replace quotes, dashes and lower-case letters while people type
-// or copy. Texts for the reader may contain such characters, but commands may not.
-
-// lookalikes lists the typographic variants of some ASCII characters.
-var lookalikes = map[rune]string{'"': "“”„‟«»", '\'': "‘’‚‛", '-': "‐‑‒–—―−"}
-
-// toASCII returns the ASCII character for a typographic or full-width one, and any other character
-// unchanged.
-func toASCII(r rune) rune {
-	if r >= '！' && r <= '～' {
-		return r - '！' + '!'
-	}
-	for plain, like := range lookalikes {
-		if strings.ContainsRune(like, r) {
-			return plain
-		}
-	}
-	return r
-}
 
 // diagnoseTypography improves the error err of the statement at line start, if the statement would be
 // valid with ASCII characters or a lower-case verb. Otherwise it returns err.
 func (p *fileParser) diagnoseTypography(start int, err error) error {
 	var plain []string
 	for i := start; p.line(i) != ""; i++ {
-		plain = append(plain, strings.Map(toASCII, p.lines[i]))
+		plain = append(plain, strings.Map(syntax.ToASCII, p.lines[i]))
 	}
 	if end, valid := p.tryStatement(plain); valid || strings.Trim(plain[0], "- ") == "" {
 		for i, line := range p.lines[start : start+end] {
 			column := 0
 			for _, c := range line {
 				column++
-				if ascii := toASCII(c); ascii != c {
+				if ascii := syntax.ToASCII(c); ascii != c {
 					return LineError{start + i + 1, fmt.Errorf("column %d: %c (U+%04X) must be a plain %c", column, c, c, ascii)}
 				}
 			}
@@ -50,7 +32,9 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 	}
 	verb, _ := firstWord(plain[0])
 	lower := strings.ToLower(verb)
-	if _, known := verbIndex[lower]; lower == verb || !known && lower != configVerb && lower != versionVerb {
+	_, isVerb := verbIndex[lower]
+	startsStatement := isVerb || lower == configVerb || lower == versionVerb
+	if lower == verb || !startsStatement {
 		return err
 	}
 	plain[0] = strings.Replace(plain[0], verb, lower, 1)

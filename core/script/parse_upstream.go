@@ -11,6 +11,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
+	"glassraft/core/script/internal/transcript"
 )
 
 // This file imitates how etcd/raft's own driver of interaction scripts (package rafttest) handles invalid
@@ -60,13 +62,13 @@ func (p *fileParser) parseSubtest(words []string) error {
 	case len(words) == 0 || len(words) > 2 || len(words) == 2 && words[0] != "end":
 		return fmt.Errorf("%s: legal are %[1]s NAME and %[1]s end [NAME]", subtestVerb)
 	case words[0] != "end" && outer != "" && !strings.HasPrefix(words[0], outer+"/"):
-		return fmt.Errorf("%s %q in the subtest %s (legal: %[3]s/NAME)", subtestVerb, clipForError(words[0]), outer)
+		return fmt.Errorf("%s %q in the subtest %s (legal: %[3]s/NAME)", subtestVerb, syntax.Clip(words[0]), outer)
 	case words[0] != "end":
 		p.subtests = append(p.subtests, subtest{words[0], p.at})
 	case outer == "":
 		return fmt.Errorf("%s end: no subtest has begun", subtestVerb)
 	case len(words) == 2 && words[1] != outer:
-		return fmt.Errorf("%s end %q (legal: %s)", subtestVerb, clipForError(words[1]), outer)
+		return fmt.Errorf("%s end %q (legal: %s)", subtestVerb, syntax.Clip(words[1]), outer)
 	default:
 		p.subtests = p.subtests[:len(p.subtests)-1]
 	}
@@ -88,7 +90,7 @@ func (f *File) CheckVersion() error {
 		}
 		// A mismatched output may just be a mistake in one of etcd/raft's scripts, so it counts only if the
 		// script also uses Glassraft's own verbs.
-		if c.Expected == nil || ours && !sameOutput(*c.Expected, a.Text+"\n") {
+		if c.Expected == nil || ours && !transcript.Same(*c.Expected, a.Text+"\n") {
 			verb, _ := firstWord(a.Command)
 			return LineError{c.Line, fmt.Errorf("%w: without it, this is one of etcd/raft's own scripts, in which %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
 		}

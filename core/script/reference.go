@@ -86,5 +86,6 @@ func (v Verb) writeReference(b *strings.Builder) {
 // sharedOptions returns the names of the verb's options that its Usage does not list. They are described in
 // optionTables instead.
 func (v Verb) sharedOptions() []string {
-	return slices.DeleteFunc(slices.Clone(v.named), func(name string) bool { return strings.Contains(v.Usage, name+"=") })
+	isInUsage := func(name string) bool { return strings.Contains(v.Usage, name+"=") }
+	return slices.DeleteFunc(slices.Clone(v.named), isInUsage)
 }

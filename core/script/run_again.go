@@ -47,6 +47,6 @@ func (r *Runner) replayWithoutBreaks() error {
 	if skipped > 0 {
 		text += fmt.Sprintf(" %d of them could not happen in this run, and were passed over.", skipped)
 	}
-	r.printer.write(text + "\n")
+	r.printer.Write(text + "\n")
 	return nil
 }

@@ -37,7 +37,7 @@ func (r *Runner) deliverMsgs(a DeliverMsgs) error {
 		}
 	}
 	if delivered == 0 {
-		r.printer.printf(noMessages)
+		r.printer.Printf(noMessages)
 	}
 	return nil
 }
@@ -102,13 +102,19 @@ func (r *Runner) stabilize(a Stabilize) error {
 	}
 }
 
+// setLevel sets the log level. The levels of scripts have the same order as the library's.
+func (r *Runner) setLevel(l Level) {
+	r.level = l
+	r.printer.Level, r.printer.Quiet = core.LogLevel(l), l == LevelNone
+}
+
 // overrideLevel changes the log level, unless l is nil, and returns a function that restores it.
 func (r *Runner) overrideLevel(l *Level) (restore func()) {
-	before := r.printer.level
+	before := r.level
 	if l != nil {
-		r.printer.level = *l
+		r.setLevel(*l)
 	}
-	return func() { r.printer.level = before }
+	return func() { r.setLevel(before) }
 }
 
 // nodesOrAll returns the given nodes, or all nodes if the list is empty.
@@ -129,26 +135,36 @@ func (r *Runner) nodesOrAll(ids []core.NodeID) ([]core.NodeID, error) {
 
 func (r *Runner) stabilizeRound(nodes []core.NodeID) error {
 	node := func(id core.NodeID) *core.Node { return r.cluster().Nodes()[id-1] }
+	hasReady := func(id core.NodeID) bool { return node(id).HasReady() }
+	hasMessages := func(id core.NodeID) bool { return !node(id).Frozen() && len(r.messagesTo(id, notHeld)) > 0 }
+	receive := func(id core.NodeID) error { return r.deliverOrDrop(r.messagesTo(id, notHeld), false) }
+	hasWrite := func(id core.NodeID) bool {
+		write, _ := node(id).NextOperations()
+		return write != nil
+	}
+	hasApply := func(id core.NodeID) bool {
+		_, apply := node(id).NextOperations()
+		return apply != nil
+	}
 	phases := []struct {
 		heading string
 		hasWork func(core.NodeID) bool
 		do      func(core.NodeID) error
 		all     bool // repeat the phase while the node has work, instead of doing it once
 	}{
-		{"handling Ready", func(id core.NodeID) bool { return node(id).HasReady() }, r.processReady, false},
-		{"receiving messages", func(id core.NodeID) bool { return !node(id).Frozen() && len(r.messagesTo(id, notHeld)) > 0 },
-			func(id core.NodeID) error { return r.deliverOrDrop(r.messagesTo(id, notHeld), false) }, false},
-		{"processing append thread", func(id core.NodeID) bool { write, _ := node(id).NextOperations(); return write != nil }, r.appendThread, true},
-		{"processing apply thread", func(id core.NodeID) bool { _, apply := node(id).NextOperations(); return apply != nil }, r.applyThread, true},
+		{"handling Ready", hasReady, r.processReady, false},
+		{"receiving messages", hasMessages, receive, false},
+		{"processing append thread", hasWrite, r.appendThread, true},
+		{"processing apply thread", hasApply, r.applyThread, true},
 	}
 	for _, phase := range phases {
 		for _, id := range nodes {
 			if !phase.hasWork(id) {
 				continue
 			}
-			r.printer.printf("> %d %s\n", uint64(id), phase.heading)
+			r.printer.Printf("> %d %s\n", uint64(id), phase.heading)
 			for again := true; again; again = phase.all && phase.hasWork(id) {
-				if err := r.printer.indented(func() error { return phase.do(id) }); err != nil {
+				if err := r.printer.Indented(func() error { return phase.do(id) }); err != nil {
 					return err
 				}
 			}
@@ -211,15 +227,15 @@ func (r *Runner) hasEventDueBy(end core.Time) bool {
 // events. If there were no events and run has set *already, it prints that the condition already held
 // instead.
 func (r *Runner) runWithBriefOutput(already *bool, run func(do func(core.Event) error) error) error {
-	r.printer.brief = true
-	defer func() { r.printer.brief = false }()
+	r.printer.Brief = true
+	defer func() { r.printer.Brief = false }()
 	start, from := r.history.Depth(r.history.At()), r.cluster().Now()
 	err := run(r.doEvent)
 	r.summariseHeartbeats()
 	if done := r.history.Depth(r.history.At()) - start; done > 0 || !*already {
-		r.printer.printf("%s\n", say.Fill("{count} events, {from} to {to}", done, from, r.cluster().Now())) // The page shows this line.
+		r.printer.Printf("%s\n", say.Fill("{count} events, {from} to {to}", done, from, r.cluster().Now())) // The page shows this line.
 	} else {
-		r.printer.printf("%s\n", say.Text("no events: it holds already")) // Translators: “It” is the condition of “Run until”.
+		r.printer.Printf("%s\n", say.Text("no events: it holds already")) // Translators: “It” is the condition of “Run until”.
 	}
 	return err
 }

@@ -3,6 +3,8 @@ package script
 import (
 	"fmt"
 	"strings"
+
+	"glassraft/core/script/internal/transcript"
 )
 
 // differenceLinesMax is the maximum number of expected lines, and of actual lines, that Diff shows.
@@ -46,10 +48,10 @@ func (d Difference) Diff() string {
 
 func (d Difference) changedLines() string {
 	want, got := strings.SplitAfter(d.expected, "\n"), strings.SplitAfter(d.Output, "\n")
-	for len(want) > 0 && len(got) > 0 && sameOutput(want[0], got[0]) {
+	for len(want) > 0 && len(got) > 0 && transcript.Same(want[0], got[0]) {
 		want, got = want[1:], got[1:]
 	}
-	for len(want) > 0 && len(got) > 0 && sameOutput(want[len(want)-1], got[len(got)-1]) {
+	for len(want) > 0 && len(got) > 0 && transcript.Same(want[len(want)-1], got[len(got)-1]) {
 		want, got = want[:len(want)-1], got[:len(got)-1]
 	}
 	var b strings.Builder

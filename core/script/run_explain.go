@@ -2,7 +2,6 @@ package script
 
 import (
 	"fmt"
-	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -16,17 +15,9 @@ import (
 // are not explained, and all heartbeats are summarised in one line. Outcome.Explained and Result.Text
 // include these lines, but they are ignored when outputs are compared with the expected ones.
 func (r *Runner) Explain() {
-	if !r.explains() {
-		r.printer.explained, r.heartbeatSentences = &strings.Builder{}, map[string]bool{}
-	}
-}
-
-func (r *Runner) explains() bool { return r.printer.explained != nil }
-
-// writeExplained adds text only to the output that includes explanations.
-func (p *printer) writeExplained(text string) {
-	if p.explained != nil {
-		p.explained.WriteString(text)
+	if !r.printer.Explains() {
+		r.printer.Explain()
+		r.heartbeatSentences = map[string]bool{}
 	}
 }
 
@@ -37,7 +28,7 @@ const explainedBytesMax = runOutputBytesMax
 // prepareExplanation captures the cluster before an event, and returns a function that explains the
 // event once it is done.
 func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
-	if !r.explains() || r.explainedBytes > explainedBytesMax {
+	if !r.printer.Explains() || r.explainedBytes > explainedBytesMax {
 		return func(core.Event, core.Effects) {}
 	}
 	before := view.CaptureAfter(r.frames.latest, r.cluster())
@@ -47,7 +38,7 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 			return
 		}
 		beat, routine := false, false
-		if r.printer.brief {
+		if r.printer.Brief {
 			beat, routine = r.classifyHeartbeat(e, effects, before)
 		}
 		if routine {
@@ -62,10 +53,11 @@ func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 		if beat {
 			r.heartbeatSentences[sentence] = true
 		}
-		if r.printer.brief { // nothing else in a run's output shows the time of an event
+		if r.printer.Brief { // nothing else in a run's output shows the time of an event
 			sentence = fmt.Sprintf("%v: %s", r.frames.latest.Now, sentence)
 		}
-		if r.explainedBytes += len(sentence); r.explainedBytes > explainedBytesMax {
+		r.explainedBytes += len(sentence)
+		if r.explainedBytes > explainedBytesMax {
 			sentence = "The events from here on are not explained: there are too many."
 		}
 		r.addExplanation(sentence)
@@ -130,6 +122,6 @@ func (r *Runner) summariseHeartbeats() {
 
 // addExplanation adds an explanation to the outcome of the current command.
 func (r *Runner) addExplanation(sentence string) {
-	r.printer.writeExplained("# " + sentence + "\n")
+	r.printer.WriteExplained("# " + sentence + "\n")
 	r.explanations = append(r.explanations, sentence+"\n")
 }

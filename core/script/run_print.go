@@ -26,14 +26,14 @@ func (r *Runner) showLog(id core.NodeID) error {
 		return err
 	}
 	if last < first {
-		r.printer.printf("log is empty: first index=%d, last index=%d", first, last)
+		r.printer.Printf("log is empty: first index=%d, last index=%d", first, last)
 		return nil
 	}
 	entries, err := n.Disk().Entries(first, last+1, ^uint64(0))
 	if err != nil {
 		return err
 	}
-	r.printer.printf("%s", raft.DescribeEntries(entries, nil))
+	r.printer.Printf("%s", raft.DescribeEntries(entries, nil))
 	return nil
 }
 
@@ -46,7 +46,7 @@ func (r *Runner) showStatus(id core.NodeID) error {
 	progress := n.RaftStatus().Progress
 	for _, id := range slices.Sorted(maps.Keys(progress)) {
 		p := progress[id]
-		r.printer.printf("%d: %s\n", id, p.String())
+		r.printer.Printf("%d: %s\n", id, p.String())
 	}
 	return nil
 }
@@ -54,7 +54,7 @@ func (r *Runner) showStatus(id core.NodeID) error {
 func (r *Runner) showStates() {
 	for _, n := range r.cluster().Nodes() {
 		if !n.Up() {
-			r.printer.printf("%d: down\n", uint64(n.ID()))
+			r.printer.Printf("%d: down\n", uint64(n.ID()))
 			continue
 		}
 		status := n.RaftStatus()
@@ -62,6 +62,6 @@ func (r *Runner) showStates() {
 		if _, votes := status.Config.Voters.IDs()[uint64(n.ID())]; votes {
 			standing = "(Voter)"
 		}
-		r.printer.printf("%d: %s %s Term:%d Lead:%d\n", uint64(n.ID()), status.RaftState, standing, status.GetTerm(), status.Lead)
+		r.printer.Printf("%d: %s %s Term:%d Lead:%d\n", uint64(n.ID()), status.RaftState, standing, status.GetTerm(), status.Lead)
 	}
 }

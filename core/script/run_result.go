@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"glassraft/core/internal/stack"
+	"glassraft/core/script/internal/textfile"
 )
 
 // Result holds the outputs of a whole script, and how they differ from the expected ones.
@@ -55,7 +56,7 @@ func (r *Runner) Run() Result {
 			}
 			result.Differences = append(result.Differences, d)
 		}
-		if r.explains() {
+		if r.printer.Explains() {
 			o.Output = o.Explained
 		}
 		outputs = append(outputs, o.Output)
@@ -63,7 +64,7 @@ func (r *Runner) Run() Result {
 	for len(outputs) < len(r.file.Commands) {
 		outputs = append(outputs, "") // the watch function stopped the script before this command
 	}
-	result.Text = withUnixNewlines(splitLines(r.file.withQuotedControls().WithOutputs(outputs)))
-	result.Content = r.file.encoding.encode(r.file.WithOutputs(outputs))
+	result.Text = textfile.WithUnixNewlines(textfile.SplitLines(r.file.withQuotedControls().WithOutputs(outputs)))
+	result.Content = r.file.encoding.Encode(r.file.WithOutputs(outputs))
 	return result
 }

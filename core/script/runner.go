@@ -11,6 +11,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/schedule"
+	"glassraft/core/script/internal/transcript"
 )
 
 // Runner executes the commands of a script, one at a time. All their changes are
@@ -19,7 +20,8 @@ type Runner struct {
 	file               *File
 	next               int // the index of the next command
 	history            *history.History
-	printer            printer
+	printer            transcript.Printer
+	level              Level // see setLevel
 	weather            schedule.Options
 	muted              bool   // events are not printed; see Mute
 	said               string // the current command's Outcome.Said
@@ -79,7 +81,7 @@ func NewRunner(f *File) (*Runner, error) {
 // NewRunnerIn returns a runner that continues a history from its current position. It ignores the
 // script's own configuration.
 func NewRunnerIn(h *history.History, f *File) *Runner {
-	return &Runner{file: f, history: h, frames: &frameCache{}, printer: printer{text: &strings.Builder{}, interaction: f.Interaction, bytesLeft: OutputBytesMax}}
+	return &Runner{file: f, history: h, frames: &frameCache{}, printer: transcript.NewPrinter(f.Interaction)}
 }
 
 // Mute stops printing events, which is faster. Only errors are then compared with the expected outputs.
@@ -130,14 +132,15 @@ func (r *Runner) Step() (Outcome, bool) {
 	r.printed += len(o.Output)
 	o.Command = command
 	if command.Expected != nil {
-		o.Differs = !outputMatches(*command.Expected, o.Output, sameOutput)
+		o.Differs = !transcript.Matches(*command.Expected, o.Output, transcript.Same)
 		if r.muted { // A muted runner prints only the error, which comes last in the output.
-			o.Differs = o.Err != nil && !outputMatches(*command.Expected, o.Output, endsWithOutput)
+			o.Differs = o.Err != nil && !transcript.Matches(*command.Expected, o.Output, transcript.EndsWith)
 		}
 	}
 	// An expected output can declare that a command fails, but a failed expectation always counts as a
 	// difference.
-	if _, is := command.Action.(Expect); errors.Is(o.Err, ErrExpectation) && (is || !r.file.Interaction) {
+	_, isExpect := command.Action.(Expect)
+	if errors.Is(o.Err, ErrExpectation) && (isExpect || !r.file.Interaction) {
 		o.Differs = true
 	}
 	if err := r.checkQuestion(); err != nil && o.Err == nil {
@@ -161,15 +164,14 @@ func (r *Runner) Do(action Action) Outcome { return r.execute(OutputBytesMax, ac
 
 // execute executes a command that may print at most limit bytes.
 func (r *Runner) execute(limit int, action Action) Outcome {
-	r.printer.text.Reset() // Discard any output left over from a command that panicked.
-	r.printer.bytesLeft, r.printer.full = min(limit, OutputBytesMax), false
+	r.printer.Start(min(limit, OutputBytesMax))
 	before := r.events
 	r.said, r.whys, r.explanations = "", "", nil
 	err := r.dispatch(action)
-	if err == nil && r.printer.full {
+	if err == nil && r.printer.Full() {
 		err = r.outputLimitError()
 	}
-	text, withExplanations := r.printer.take()
+	text, withExplanations := r.printer.Take()
 	o := Outcome{
 		Output: r.output(action, text, err),
 		Err:    err,
@@ -180,7 +182,7 @@ func (r *Runner) execute(limit int, action Action) Outcome {
 		Explanations: strings.Join(r.explanations, ""),
 	}
 	switch {
-	case !r.explains():
+	case !r.printer.Explains():
 	case text == "" && err == nil: // the output is "ok" or empty
 		o.Explained = o.Output + withExplanations
 	default:
@@ -201,7 +203,7 @@ func (e upstreamOutput) Error() string { return e.cause.Error() }
 // output returns the full output of a command: the printed text and the error.
 func (r *Runner) output(action Action, text string, err error) string {
 	switch {
-	case errors.As(err, new(upstreamOutput)), err != nil && r.printer.interaction:
+	case errors.As(err, new(upstreamOutput)), err != nil && r.printer.Interaction:
 		text += err.Error()
 	case err != nil:
 		if text != "" {
@@ -223,14 +225,14 @@ func (r *Runner) isSilent(action Action) bool {
 	case GroupTeaching:
 		return true
 	case GroupSetting:
-		return !r.printer.interaction
+		return !r.printer.Interaction
 	}
-	return r.printer.quiet() && !r.printer.interaction
+	return r.printer.Quiet && !r.printer.Interaction
 }
 
 func (r *Runner) dispatch(action Action) error {
 	// Commands that only print do so at any log level, except in etcd/raft's scripts.
-	if r.printer.quiet() && !r.printer.interaction && verbGroup(action) == GroupLook {
+	if r.printer.Quiet && !r.printer.Interaction && verbGroup(action) == GroupLook {
 		defer r.overrideLevel(new(LevelError))()
 	}
 	r.singleEvent = isEvent(action)
@@ -238,7 +240,7 @@ func (r *Runner) dispatch(action Action) error {
 	case Do:
 		return r.doEventCommand(a.Event)
 	case OfLeader:
-		n, leads := r.situation().frame().Leader()
+		n, leads := r.situation().Look().Leader()
 		if !leads {
 			return errors.New("no node leads")
 		}
@@ -261,7 +263,7 @@ func (r *Runner) dispatch(action Action) error {
 	case TickTimeout:
 		return r.tickTimeout(a)
 	case SetLevel:
-		r.printer.level = a.Level
+		r.setLevel(a.Level)
 		return nil
 	case ShowLog:
 		return r.showLog(a.Node)
@@ -296,7 +298,7 @@ func (r *Runner) dispatch(action Action) error {
 		if a.Refused {
 			return upstreamOutput{errors.New(a.Text)}
 		}
-		r.printer.printf("%s", a.Text)
+		r.printer.Printf("%s", a.Text)
 	}
 	return nil // the remaining commands, such as Title and Breakpoint, do nothing when they run
 }
@@ -313,9 +315,9 @@ func isEvent(action Action) bool {
 
 // doEvent does one event and prints it.
 func (r *Runner) doEvent(e core.Event) error {
-	var around eventText
+	var around transcript.EventText
 	if !r.muted {
-		around = describeEvent(r.cluster(), e)
+		around = transcript.DescribeEvent(r.cluster(), e)
 	}
 	explain := r.prepareExplanation()
 	effects, err := r.history.Do(e)
@@ -324,13 +326,13 @@ func (r *Runner) doEvent(e core.Event) error {
 	}
 	r.events++
 	if !r.muted {
-		r.printer.printEvent(e, effects, around)
+		r.printer.PrintEvent(e, effects, around)
 	}
 	explain(e, effects)
 	if err := r.callWatch(); err != nil {
 		return err
 	}
-	if r.printer.full {
+	if r.printer.Full() {
 		return r.outputLimitError()
 	}
 	return nil
@@ -355,7 +357,7 @@ func (r *Runner) doEventCommand(e core.Event) error {
 	case core.Compact:
 		err := r.doEvent(e)
 		switch {
-		case r.printer.interaction && errors.Is(err, core.ErrNothingNew):
+		case r.printer.Interaction && errors.Is(err, core.ErrNothingNew):
 			return upstreamOutput{raft.ErrCompacted}
 		case err != nil:
 			return err
@@ -365,7 +367,7 @@ func (r *Runner) doEventCommand(e core.Event) error {
 		if err := r.doEvent(e); err != nil {
 			return err
 		}
-		if r.history.Effects().First(core.KindRequestDropped) != nil && r.printer.interaction {
+		if r.history.Effects().First(core.KindRequestDropped) != nil && r.printer.Interaction {
 			return upstreamOutput{raft.ErrProposalDropped}
 		}
 		return nil
@@ -376,8 +378,8 @@ func (r *Runner) doEventCommand(e core.Event) error {
 // forEachNode calls do for each node, and prints the output indented below a line that names the node.
 func (r *Runner) forEachNode(nodes []core.NodeID, heading string, do func(core.NodeID) error) error {
 	for _, id := range nodes {
-		r.printer.printf("> %d %s\n", uint64(id), heading)
-		if err := r.printer.indented(func() error { return do(id) }); err != nil {
+		r.printer.Printf("> %d %s\n", uint64(id), heading)
+		if err := r.printer.Indented(func() error { return do(id) }); err != nil {
 			return err
 		}
 	}
@@ -401,7 +403,7 @@ func (r *Runner) applyThread(id core.NodeID) error {
 func (r *Runner) doOrPrint(e core.Event, errNoWork error, text string) error {
 	err := r.doEvent(e)
 	if errors.Is(err, errNoWork) {
-		r.printer.printf("%s", text)
+		r.printer.Printf("%s", text)
 		return nil
 	}
 	return err

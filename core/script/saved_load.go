@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/internal/syntax"
 )
 
 // These limit the work of loading a file, so that a small malicious one can't keep a computer busy for
@@ -159,14 +160,14 @@ func (l *loader) loadHeader(line string) error {
 	if engine, is := strings.CutPrefix(line, engineKeyword+" "); is && l.lineNumber == 1 {
 		n, err := strconv.Atoi(engine)
 		if err != nil || n < 1 {
-			return fmt.Errorf("engine %q (legal: a whole number from 1)", clipForError(engine))
+			return fmt.Errorf("engine %q (legal: a whole number from 1)", syntax.Clip(engine))
 		}
 		l.engine, l.hasFingerprints = n, true
 		return nil
 	}
 	options, isConfig := strings.CutPrefix(line, configVerb+" ")
 	if !isConfig {
-		return fmt.Errorf("%q (legal: %s ...)", clipForError(line), configVerb)
+		return fmt.Errorf("%q (legal: %s ...)", syntax.Clip(line), configVerb)
 	}
 	r := fileParser{file: &File{Config: core.BaseConfig()}}
 	err := r.parseConfig(options)
@@ -210,7 +211,7 @@ func (l *loader) loadEvent(line string) error {
 		return err
 	}
 	if l.h.Len() == size {
-		return fmt.Errorf("%q was done here before", clipForError(line))
+		return fmt.Errorf("%q was done here before", syntax.Clip(line))
 	}
 	l.events = append(l.events, savedEvent{id: l.h.At()})
 	return nil
@@ -267,7 +268,7 @@ func (l *loader) seek(place string) error {
 	id, err := strconv.Atoi(place)
 	switch {
 	case err != nil:
-		return fmt.Errorf("place %q (legal: a whole number)", clipForError(place))
+		return fmt.Errorf("place %q (legal: a whole number)", syntax.Clip(place))
 	case l.afterSeek:
 		return fmt.Errorf("place %d after another place (legal: an event)", id)
 	case id < 0 || id >= len(l.events):

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"glassraft/core/internal/syntax"
 )
 
 // These commands describe a challenge. They do nothing when a script runs; package challenge gives them their meaning.
@@ -70,7 +72,8 @@ func (a Allow) String() string {
 	case a.Times > 1:
 		s += strconv.Itoa(a.Times) + " times "
 	}
-	if s += a.Pattern; a.Label != "" {
+	s += a.Pattern
+	if a.Label != "" {
 		s += "\n  " + labelPrefix + a.Label
 	}
 	return s
@@ -89,18 +92,20 @@ var challengeVerbs = []Verb{
 		parse:   func(a *args) Action { return Challenge{a.paragraph("task")} },
 	},
 	{
-		Name: "reach", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInGoalCondition,
-		Usage:   "TEXT | CONDITION",
-		Meaning: "Sets a goal for the player. Goals must be reached in their order, and each counts as soon as it has held after any event.",
-		Example: "reach S1 wins | leader = S1",
-		parse:   func(a *args) Action { return parseGoal(a, false) },
+		Name: "reach", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		condition: isInGoalCondition,
+		Usage:     "TEXT | CONDITION",
+		Meaning:   "Sets a goal for the player. Goals must be reached in their order, and each counts as soon as it has held after any event.",
+		Example:   "reach S1 wins | leader = S1",
+		parse:     func(a *args) Action { return parseGoal(a, false) },
 	},
 	{
-		Name: "keep", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInGoalCondition,
-		Usage:   "TEXT | CONDITION",
-		Meaning: "Sets a goal that must hold after every event until the other goals are reached.",
-		Example: "keep S3 never wins | leader != S3",
-		parse:   func(a *args) Action { return parseGoal(a, true) },
+		Name: "keep", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		condition: isInGoalCondition,
+		Usage:     "TEXT | CONDITION",
+		Meaning:   "Sets a goal that must hold after every event until the other goals are reached.",
+		Example:   "keep S3 never wins | leader != S3",
+		parse:     func(a *args) Action { return parseGoal(a, true) },
 	},
 	{
 		Name: "allow", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
@@ -197,13 +202,15 @@ func parseAllow(a *args) Action {
 	} else if first == "once" {
 		allow.Times, allow.Pattern = 1, rest
 	}
-	if verb, _ := firstWord(allow.Pattern); verb == "" || verb == "once" || strings.Contains(allow.Pattern, " times ") && verb[0] <= '9' {
+	verb, _ := firstWord(allow.Pattern)
+	hasSecondLimit := verb == "once" || strings.Contains(allow.Pattern, " times ") && verb[0] <= '9'
+	if verb == "" || hasSecondLimit {
 		a.fail("command", fmt.Errorf("command is missing"))
 	}
 	for _, line := range a.continuationLines() {
 		label, is := strings.CutPrefix(line, labelPrefix)
 		if !is || allow.Label != "" {
-			a.fail("label", fmt.Errorf("unexpected line %q (legal: one line with as and a label)", clipForError(line)))
+			a.fail("label", fmt.Errorf("unexpected line %q (legal: one line with as and a label)", syntax.Clip(line)))
 		}
 		allow.Label = label
 	}

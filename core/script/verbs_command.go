@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
 	"glassraft/core/schedule"
 )
 
@@ -162,11 +163,12 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Figure{a.oneOf("figure", Figures)} },
 	},
 	{
-		Name: "ask", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInAnswerCondition,
-		Usage:   "QUESTION, then one line for each answer: - WRONG or + RIGHT, and optionally | CONDITION and a line: why TEXT",
-		Meaning: "Asks the reader a question with a choice of answers. An answer's condition is checked before the next text or question: it must hold for a right answer, and must not hold for a wrong one. A line with why explains the answer above it to a reader who chooses it.",
-		Example: "ask Does S1 lead?\n  - yes | leader = S1\n    why No node has timed out yet.\n  + no, nobody asked for votes | leader != S1",
-		parse:   parseAsk,
+		Name: "ask", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		condition: isInAnswerCondition,
+		Usage:     "QUESTION, then one line for each answer: - WRONG or + RIGHT, and optionally | CONDITION and a line: why TEXT",
+		Meaning:   "Asks the reader a question with a choice of answers. An answer's condition is checked before the next text or question: it must hold for a right answer, and must not hold for a wrong one. A line with why explains the answer above it to a reader who chooses it.",
+		Example:   "ask Does S1 lead?\n  - yes | leader = S1\n    why No node has timed out yet.\n  + no, nobody asked for votes | leader != S1",
+		parse:     parseAsk,
 	},
 	{
 		Name: "expect", Group: GroupTeaching, text: textAfterVerb, condition: startsWith("expect"),
@@ -213,7 +215,7 @@ func parseDeliverMsgs(a *args) Action {
 	if text, ok := a.take("type"); ok {
 		t, known := raftpb.MessageType_value[text]
 		if !known {
-			a.fail("type", fmt.Errorf("message type %s", describeUnknown(text, messageTypes)))
+			a.fail("type", fmt.Errorf("message type %s", syntax.DescribeUnknown(text, syntax.MessageTypes)))
 		}
 		d.Type = raftpb.MessageType(t).Enum()
 	}
@@ -265,37 +267,37 @@ func (a *args) splitRunArguments() {
 	how, text := firstWord(a.rest("for or until"))
 	name, known := map[string]string{"for": "time", "until": "condition"}[how]
 	if !known {
-		a.fail("", fmt.Errorf("%s", describeUnknown(how, []string{"for", "until"})))
+		a.fail("", fmt.Errorf("%s", syntax.DescribeUnknown(how, []string{"for", "until"})))
 		return
 	}
 	a.named, a.literal = map[string][]string{}, true
-	tokens, err := tokenise(text)
+	tokens, err := syntax.Tokenise(text)
 	if err != nil {
 		a.named[name] = []string{text} // parsing the condition will report the error
 		return
 	}
-	tokens = tokens[:len(tokens)-1] // drop the endToken
-	is := func(fromEnd int, kind tokenKind, text string) bool {
+	tokens = tokens[:len(tokens)-1] // drop the token that marks the end
+	is := func(fromEnd int, kind syntax.TokenKind, text string) bool {
 		i := len(tokens) - fromEnd
-		return i >= 0 && tokens[i].kind == kind && (text == "" || tokens[i].text == text)
+		return i >= 0 && tokens[i].Kind == kind && (text == "" || tokens[i].Text == text)
 	}
 	cut := func(name string, count int) {
 		if a.named[name] != nil {
 			a.fail(name, fmt.Errorf("argument %q given twice", name))
 		}
-		a.named[name] = []string{tokens[len(tokens)-1].text}
+		a.named[name] = []string{tokens[len(tokens)-1].Text}
 		tokens = tokens[:len(tokens)-count]
 	}
 	for {
 		switch {
-		case is(2, wordToken, wordWithin) && is(1, wordToken, ""):
+		case is(2, syntax.Word, wordWithin) && is(1, syntax.Word, ""):
 			cut(wordWithin, 2)
-		case is(3, wordToken, wordLevel) && is(2, operatorToken, "=") && is(1, wordToken, ""):
+		case is(3, syntax.Word, wordLevel) && is(2, syntax.Operator, "=") && is(1, syntax.Word, ""):
 			cut(wordLevel, 3)
 		default:
 			end := 0
 			if n := len(tokens); n > 0 {
-				end = tokens[n-1].end
+				end = tokens[n-1].End
 			}
 			a.named[name] = []string{strings.TrimSpace(text[:end])}
 			return
@@ -307,7 +309,7 @@ func parseHostility(a *args) Action {
 	name := a.word("hostility")
 	h, err := schedule.ParseHostility(name)
 	if err != nil {
-		a.fail("hostility", withSuggestion(err, "hostility", name, hostilities))
+		a.fail("hostility", syntax.WithSuggestion(err, "hostility", name, hostilities))
 	}
 	w := SetWeather{Hostility: h}
 	if text, ok := a.take("for"); ok {

@@ -39,10 +39,12 @@ func parseBeANode(a *args) Action {
 		}
 		quiz.Topics = append(quiz.Topics, topic)
 	}
-	if quiz.Rounds = a.optionalInt("rounds", 8); quiz.Rounds < 1 || quiz.Rounds > quizRoundsMax {
+	quiz.Rounds = a.optionalInt("rounds", 8)
+	if quiz.Rounds < 1 || quiz.Rounds > quizRoundsMax {
 		a.fail("rounds", fmt.Errorf("rounds %d (legal: 1 to %d)", quiz.Rounds, quizRoundsMax))
 	}
-	if quiz.Right = a.optionalInt("right", quiz.Rounds); quiz.Right < 1 || quiz.Right > quiz.Rounds {
+	quiz.Right = a.optionalInt("right", quiz.Rounds)
+	if quiz.Right < 1 || quiz.Right > quiz.Rounds {
 		a.fail("right", fmt.Errorf("right %d (legal: 1 to %d, the number of rounds)", quiz.Right, quiz.Rounds))
 	}
 	return quiz

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/syntax"
 )
 
 // Note is a warning for the author of a script.
@@ -40,7 +41,8 @@ func (f *File) Notes() []Note {
 		}
 		if do, is := action.(Do); is && !f.Interaction {
 			p, _ := do.Event.(core.Propose)
-			if at := strings.IndexAny(p.Request, lookalikes['"']); at >= 0 && !strings.Contains(p.Request, `"`) {
+			at := strings.IndexAny(p.Request, syntax.TypographicQuotes)
+			if at >= 0 && !strings.Contains(p.Request, `"`) {
 				quote, _ := utf8.DecodeRuneInString(p.Request[at:])
 				notes = append(notes, Note{f.Commands[i].Line, fmt.Sprintf("%c (U+%04X) is a part of the request (a quote is a plain \")", quote, quote)})
 			}
@@ -107,20 +109,4 @@ func (r *Runner) Unasked() []check.Violation {
 		return s.Violations
 	}
 	return slices.Concat(s.Violations, s.Linearizable().Violations)
-}
-
-// AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
-func (c Condition) AboutSafety() bool { return c.Mentions("safe", "violated") }
-
-// AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
-// counts violations of any kind.
-func (c Condition) AboutSteps() bool { return c.Mentions("safe") || c.root.countsWrongSteps() }
-
-func (e expression) countsWrongSteps() bool {
-	for _, o := range []operand{e.comparison.left, e.comparison.right} {
-		if o.subject != nil && o.subject.word == "violated" && (o.subject.argument == noArgument || check.Property(o.argument.number).IsStepRule()) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(e.parts, expression.countsWrongSteps)
 }

@@ -15,9 +15,6 @@ const (
 	PartLinks                        // Frame.Links
 )
 
-// PartsReadBy returns the parts that a script.Condition depends on. Package script sets it.
-var PartsReadBy func(condition any) Parts
-
 // RefreshFrame updates some parts of a *view.Frame in place, from a *core.Cluster. Package view sets it.
 //
 // It always updates Event and Now, and each node's ID, Up, DownReason, Paused, Stuck, Role, Term, Vote,

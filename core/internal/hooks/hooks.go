@@ -15,10 +15,6 @@ func Unsent(node any) (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadSt
 // UnsavedSnapshot returns a snapshot that the raft of a *core.Node does not know to be on disk, or nil.
 func UnsavedSnapshot(node any) *raftpb.Snapshot { return raftstate.AccessorOf(node).UnstableSnapshot() }
 
-// NeverHolds reports whether a script.Condition is false in every cluster because of its constant comparisons. Package
-// script sets it.
-var NeverHolds func(condition any) bool
-
 // Package check sets these. checker is a *check.Checker.
 var (
 	// Report records a check.Violation that the caller has found with a check of its own. Violations then lists it. If its

@@ -1,4 +1,4 @@
-package script
+package condition
 
 import (
 	"errors"
@@ -8,81 +8,81 @@ import (
 	"strings"
 
 	"glassraft/core/check"
+	"glassraft/core/internal/syntax"
 )
 
-// ParseCondition parses a condition. Its errors name the column (in characters,
+// Parse parses a condition. Its errors name the column (in characters,
 // from 1), the offending word and what is legal there.
-func ParseCondition(text string) (Condition, error) {
-	if len(text) > ConditionBytesMax {
-		return Condition{}, fmt.Errorf("condition of %d bytes (legal: up to %d)", len(text), ConditionBytesMax)
+func Parse(text string) (Condition, error) {
+	if len(text) > BytesMax {
+		return Condition{}, fmt.Errorf("condition of %d bytes (legal: up to %d)", len(text), BytesMax)
 	}
-	tokens, err := tokenise(text)
+	tokens, err := syntax.Tokenise(text)
 	if err != nil {
 		return Condition{}, err
 	}
-	p := conditionParser{text: text, tokens: tokens}
-	if p.peek().kind == endToken {
+	p := parser{text: text, tokens: tokens}
+	if p.peek().Kind == syntax.End {
 		return Condition{}, errors.New("condition is missing (legal: one like S1.role = leader)")
 	}
 	root, err := p.parseOr()
 	if err != nil {
 		return Condition{}, err
 	}
-	if t := p.peek(); t.kind != endToken {
-		return Condition{}, p.errorAt(t, "unexpected %q (legal: and, or)", clipForError(t.text))
+	if t := p.peek(); t.Kind != syntax.End {
+		return Condition{}, p.errorAt(t, "unexpected %q (legal: and, or)", syntax.Clip(t.Text))
 	}
 	c := Condition{root}
 	// String may add spaces and quotes, so check its length, too.
-	if n := len(c.String()); n > ConditionBytesMax {
-		return Condition{}, fmt.Errorf("condition of %d bytes when it is written out (legal: up to %d)", n, ConditionBytesMax)
+	if n := len(c.String()); n > BytesMax {
+		return Condition{}, fmt.Errorf("condition of %d bytes when it is written out (legal: up to %d)", n, BytesMax)
 	}
 	return c, nil
 }
 
-// conditionParser is a recursive-descent parser: it has a method for each rule
+// parser is a recursive-descent parser: it has a method for each rule
 // of the grammar.
-type conditionParser struct {
+type parser struct {
 	text   string
-	tokens []token
+	tokens []syntax.Token
 	at     int // the index of the next token
 	depth  int // the current nesting depth of parentheses and "not"
 }
 
-func (p *conditionParser) peek() token { return p.tokens[p.at] }
+func (p *parser) peek() syntax.Token { return p.tokens[p.at] }
 
 // take returns the next token and advances, but never past the end.
-func (p *conditionParser) take() token {
+func (p *parser) take() syntax.Token {
 	t := p.tokens[p.at]
-	if t.kind != endToken {
+	if t.Kind != syntax.End {
 		p.at++
 	}
 	return t
 }
 
-func (p *conditionParser) takeIf(kind tokenKind, text string) bool {
-	t := p.peek()
-	if t.kind != kind || t.text != text {
+func (p *parser) takeIf(kind syntax.TokenKind, text string) bool {
+	if !p.peek().Is(kind, text) {
 		return false
 	}
 	p.at++
 	return true
 }
 
-func (p *conditionParser) errorAt(t token, format string, a ...any) error {
-	return fmt.Errorf("column %d: %s", columnAt(p.text, t.start), fmt.Sprintf(format, a...))
+func (p *parser) errorAt(t syntax.Token, format string, a ...any) error {
+	return fmt.Errorf("column %d: %s", syntax.Column(p.text, t.Start), fmt.Sprintf(format, a...))
 }
 
-func (p *conditionParser) parseOr() (expression, error) {
+func (p *parser) parseOr() (expression, error) {
 	return p.parseChain("or", connectiveOr, p.parseAnd)
 }
 
-func (p *conditionParser) parseAnd() (expression, error) {
+func (p *parser) parseAnd() (expression, error) {
 	return p.parseChain("and", connectiveAnd, p.parseUnary)
 }
 
 // parseChain parses parts separated by "and" or "or". It flattens nested expressions with the same
 // operator.
-func (p *conditionParser) parseChain(word string, by connective, part func() (expression, error)) (expression, error) {
+func (p *parser) parseChain(word string, by connective, part func() (expression, error)) (expression, error) {
 	var parts []expression
 	for {
 		e, err := part()
@@ -94,7 +94,7 @@ func (p *conditionParser) parseChain(word string, by connective, part func() (ex
 		} else {
 			parts = append(parts, e)
 		}
-		if !p.takeIf(wordToken, word) {
+		if !p.takeIf(syntax.Word, word) {
 			break
 		}
 	}
@@ -104,17 +104,17 @@ func (p *conditionParser) parseChain(word string, by connective, part func() (ex
 	return expression{connective: by, parts: parts}, nil
 }
 
-func (p *conditionParser) parseUnary() (expression, error) {
+func (p *parser) parseUnary() (expression, error) {
 	open := p.peek()
-	negated := p.takeIf(wordToken, "not")
-	if !negated && !p.takeIf(bracketToken, "(") {
+	negated := p.takeIf(syntax.Word, "not")
+	if !negated && !p.takeIf(syntax.Bracket, "(") {
 		c, err := p.parseComparison()
 		return expression{comparison: c}, err
 	}
 	p.depth++
 	defer func() { p.depth-- }()
-	if p.depth > ConditionNestingMax {
-		return expression{}, p.errorAt(open, "%q is too deep within others (legal: up to %d)", open.text, ConditionNestingMax)
+	if p.depth > NestingMax {
+		return expression{}, p.errorAt(open, "%q is too deep within others (legal: up to %d)", open.Text, NestingMax)
 	}
 	if negated {
 		e, err := p.parseUnary()
@@ -125,33 +125,33 @@ func (p *conditionParser) parseUnary() (expression, error) {
 		return expression{}, err
 	}
 	switch t := p.take(); {
-	case t.kind == endToken:
-		return expression{}, p.errorAt(t, `")" is missing, for the "(" in column %d`, columnAt(p.text, open.start))
-	case t.kind != bracketToken || t.text != ")":
-		return expression{}, p.errorAt(t, "unexpected %q (legal: and, or, a closing parenthesis)", clipForError(t.text))
+	case t.Kind == syntax.End:
+		return expression{}, p.errorAt(t, `")" is missing, for the "(" in column %d`, syntax.Column(p.text, open.Start))
+	case !t.Is(syntax.Bracket, ")"):
+		return expression{}, p.errorAt(t, "unexpected %q (legal: and, or, a closing parenthesis)", syntax.Clip(t.Text))
 	}
 	return e, nil
 }
 
-func (p *conditionParser) parseComparison() (comparison, error) {
+func (p *parser) parseComparison() (comparison, error) {
 	left, err := p.parseSubject()
 	if err != nil {
 		return comparison{}, err
 	}
 	operators := left.subject.kind.operators()
 	t := p.peek()
-	isOperator := t.kind == operatorToken || t.kind == wordToken && t.text == "is"
+	isOperator := t.Kind == syntax.Operator || t.Is(syntax.Word, "is")
 	switch {
 	case isOperator:
 		p.take()
 	case left.subject.kind == boolKind:
 		return comparison{left, operand{value: boolValue(true)}, "="}, nil
-	case t.kind == wordToken && !slices.Contains(keywords, t.text):
-		return comparison{}, p.errorAt(t, "unknown operator %s", describeUnknown(t.text, operators))
+	case t.Kind == syntax.Word && !slices.Contains(keywords, t.Text):
+		return comparison{}, p.errorAt(t, "unknown operator %s", syntax.DescribeUnknown(t.Text, operators))
 	default:
 		return comparison{}, p.errorAt(t, "operator after %v is missing (legal: %s)", left, strings.Join(operators, ", "))
 	}
-	operator := t.text
+	operator := t.Text
 	if operator == "is" {
 		operator = "="
 	}
@@ -159,34 +159,35 @@ func (p *conditionParser) parseComparison() (comparison, error) {
 		if slices.Contains(orderOperators, operator) {
 			return comparison{}, p.errorAt(t, "%v has no order, so no %q (legal: %s)", left, operator, strings.Join(operators, ", "))
 		}
-		return comparison{}, p.errorAt(t, "unknown operator %s", describeUnknown(operator, operators))
+		return comparison{}, p.errorAt(t, "unknown operator %s", syntax.DescribeUnknown(operator, operators))
 	}
 	right, err := p.parseRightSide(left)
 	return comparison{left, right, operator}, err
 }
 
 // parseSubject parses a subject and its argument.
-func (p *conditionParser) parseSubject() (operand, error) {
+func (p *parser) parseSubject() (operand, error) {
 	t := p.take()
-	if t.kind != wordToken || slices.Contains(keywords, t.text) {
+	if t.Kind != syntax.Word || slices.Contains(keywords, t.Text) {
 		return operand{}, p.errorAt(t, "subject is missing (legal: one like S1.term, leader or safe)")
 	}
-	o, word := operand{}, t.text
-	if node, field, dotted := strings.Cut(t.text, "."); dotted {
+	o, word := operand{}, t.Text
+	if node, field, dotted := strings.Cut(t.Text, "."); dotted {
 		var known bool
 		if o.selector, known = parseSelector(node); !known {
-			return operand{}, p.errorAt(t, "unknown node %s", describeUnknown(node, append(legalNodeNames(), selectorWords[everyNode:]...)))
+			legal := append(legalNodeNames(), selectorWords[everyNode:]...)
+			return operand{}, p.errorAt(t, "unknown node %s", syntax.DescribeUnknown(node, legal))
 		}
 		word = field
 	}
 	ofNode := o.selector.kind != noNode
 	plain, with := lookUpSubject(word, ofNode, false), lookUpSubject(word, ofNode, true)
-	called := p.peek().kind == bracketToken && p.peek().text == "("
+	called := p.peek().Is(syntax.Bracket, "(")
 	switch {
 	case plain == nil && with == nil:
 		return operand{}, p.unknownSubject(t, word, ofNode)
 	case called && with == nil:
-		return operand{}, p.errorAt(p.peek(), "%s has nothing in parentheses behind it", clipForError(t.text))
+		return operand{}, p.errorAt(p.peek(), "%s has nothing in parentheses behind it", syntax.Clip(t.Text))
 	case called:
 		p.take()
 		o.subject = with
@@ -194,7 +195,7 @@ func (p *conditionParser) parseSubject() (operand, error) {
 		o.argument, err = p.parseArgument(with)
 		return o, err
 	case plain == nil:
-		return operand{}, p.errorAt(t, "%s needs more in parentheses (legal: %s)", clipForError(t.text), with.name())
+		return operand{}, p.errorAt(t, "%s needs more in parentheses (legal: %s)", syntax.Clip(t.Text), with.name())
 	}
 	o.subject = plain
 	return o, nil
@@ -210,7 +211,7 @@ var fieldsMeant = map[string]string{
 	"alive": "up", "running": "up", "crashed": `up, with "not" in front`, "down": `up, with "not" in front`,
 }
 
-func (p *conditionParser) unknownSubject(t token, word string, ofNode bool) error {
+func (p *parser) unknownSubject(t syntax.Token, word string, ofNode bool) error {
 	_, node := parseSelector(word)
 	meant := fieldsMeant[strings.ToLower(strings.ReplaceAll(strings.ReplaceAll(word, "-", ""), "_", ""))]
 	switch {
@@ -219,54 +220,54 @@ func (p *conditionParser) unknownSubject(t token, word string, ofNode bool) erro
 	case ofNode && len(word) == 1:
 		return p.errorAt(t, "unknown field %q (did you mean value(%s)?)", word, word)
 	case ofNode:
-		return p.errorAt(t, "unknown field %s", describeUnknown(word, subjectNames(true)))
+		return p.errorAt(t, "unknown field %s", syntax.DescribeUnknown(word, subjectNames(true)))
 	case node:
 		return p.errorAt(t, "%s says nothing alone (legal: a field of it, like %s.term)", word, word)
 	case slices.Contains(subjectNames(true), word):
 		return p.errorAt(t, "%q is a field of a node (legal: S1.%s, every.%s, any.%s, leader.%s)", word, word, word, word, word)
 	}
-	return p.errorAt(t, "unknown subject %s", describeUnknown(word, subjectNames(false)))
+	return p.errorAt(t, "unknown subject %s", syntax.DescribeUnknown(word, subjectNames(false)))
 }
 
 // parseArgument parses the rest of "(argument)": words, or one quoted text.
-func (p *conditionParser) parseArgument(s *subject) (argument, error) {
+func (p *parser) parseArgument(s *subject) (argument, error) {
 	first := p.peek()
 	var words []string
-	for p.peek().kind == wordToken {
-		words = append(words, p.take().text)
+	for p.peek().Kind == syntax.Word {
+		words = append(words, p.take().Text)
 	}
-	if first.kind == quotedToken {
-		words = []string{p.take().text}
+	if first.Kind == syntax.Quoted {
+		words = []string{p.take().Text}
 	}
 	if words == nil {
 		return argument{}, p.errorAt(first, "%s of %s is missing", placeholders[s.argument], s.name())
 	}
-	if end := p.take(); end.kind != bracketToken || end.text != ")" {
-		if end.kind == endToken {
+	if end := p.take(); !end.Is(syntax.Bracket, ")") {
+		if end.Kind == syntax.End {
 			return argument{}, p.errorAt(end, `")" is missing behind %s`, s.word)
 		}
-		return argument{}, p.errorAt(end, "unexpected %q (legal: a closing parenthesis)", clipForError(end.text))
+		return argument{}, p.errorAt(end, "unexpected %q (legal: a closing parenthesis)", syntax.Clip(end.Text))
 	}
 	word := strings.Join(words, " ")
 	switch s.argument {
 	case nodeArgument:
 		id, known := parseNode(word)
 		if !known {
-			return argument{}, p.errorAt(first, "unknown node %s", describeUnknown(word, legalNodeNames()))
+			return argument{}, p.errorAt(first, "unknown node %s", syntax.DescribeUnknown(word, legalNodeNames()))
 		}
 		return argument{text: id.String(), number: uint64(id)}, nil
 	case typeArgument:
-		name, known := lookUpFold(word, messageTypes)
+		name, known := lookUpFold(word, syntax.MessageTypes)
 		if !known {
-			return argument{}, p.errorAt(first, "unknown type of messages %s", describeUnknown(word, messageTypes))
+			return argument{}, p.errorAt(first, "unknown type of messages %s", syntax.DescribeUnknown(word, syntax.MessageTypes))
 		}
 		return argument{text: name, word: name}, nil
 	case propertyArgument:
 		all := append(append(check.Properties(), check.Determinism, check.SnapshotRestore), check.StepRules()...)
-		names := stringsOf(all...)
+		names := syntax.Names(all...)
 		name, known := lookUpFold(word, names)
 		if !known {
-			return argument{}, p.errorAt(first, "unknown property %s", describeUnknown(word, stringsOf(check.Properties()...)))
+			return argument{}, p.errorAt(first, "unknown property %s", syntax.DescribeUnknown(word, syntax.Names(check.Properties()...)))
 		}
 		return argument{text: name, number: uint64(all[slices.Index(names, name)])}, nil
 	}
@@ -274,9 +275,9 @@ func (p *conditionParser) parseArgument(s *subject) (argument, error) {
 }
 
 // parseRightSide parses the right side of a comparison.
-func (p *conditionParser) parseRightSide(left operand) (operand, error) {
+func (p *parser) parseRightSide(left operand) (operand, error) {
 	t, s := p.peek(), left.subject
-	if t.kind == wordToken && startsSubject(t.text, s.kind) {
+	if t.Kind == syntax.Word && startsSubject(t.Text, s.kind) {
 		right, err := p.parseSubject()
 		if err != nil {
 			return operand{}, err
@@ -286,21 +287,22 @@ func (p *conditionParser) parseRightSide(left operand) (operand, error) {
 		}
 		return right, nil
 	}
-	missing := t.kind == endToken || t.kind == operatorToken || t.kind == wordToken && slices.Contains(keywords, t.text)
-	if missing || t.kind == bracketToken && t.text != "[" {
+	isKeyword := t.Kind == syntax.Word && slices.Contains(keywords, t.Text)
+	missing := t.Kind == syntax.End || t.Kind == syntax.Operator || isKeyword
+	if missing || t.Kind == syntax.Bracket && t.Text != "[" {
 		return operand{}, p.errorAt(t, "value of %v is missing (legal: %s)", left, s.legalValues())
 	}
-	if t.text == "[" && t.kind == bracketToken {
+	if t.Is(syntax.Bracket, "[") {
 		v, err := p.parseList(left)
 		return operand{value: v}, err
 	}
 	p.take()
 	v, known := s.parseValue(t)
 	if !known && s.kind == nameKind {
-		return operand{}, p.errorAt(t, "%v cannot be %s", left, describeUnknown(t.text, s.names))
+		return operand{}, p.errorAt(t, "%v cannot be %s", left, syntax.DescribeUnknown(t.Text, s.names))
 	}
 	if !known {
-		return operand{}, p.errorAt(t, "%v cannot be %q (legal: %s)", left, clipForError(t.text), s.legalValues())
+		return operand{}, p.errorAt(t, "%v cannot be %q (legal: %s)", left, syntax.Clip(t.Text), s.legalValues())
 	}
 	return operand{value: v}, nil
 }
@@ -318,7 +320,7 @@ func startsSubject(word string, k valueKind) bool {
 }
 
 // parseList parses numbers in brackets.
-func (p *conditionParser) parseList(left operand) (value, error) {
+func (p *parser) parseList(left operand) (value, error) {
 	open := p.take()
 	if left.subject.kind != listKind {
 		return value{}, p.errorAt(open, "%v cannot be a list (legal: %s)", left, left.subject.legalValues())
@@ -326,15 +328,15 @@ func (p *conditionParser) parseList(left operand) (value, error) {
 	var v value
 	for {
 		t := p.take()
-		if t.kind == bracketToken && t.text == "]" {
+		if t.Is(syntax.Bracket, "]") {
 			return v, nil
 		}
-		n, err := strconv.ParseUint(t.text, 10, 64)
-		if t.kind == endToken {
-			return value{}, p.errorAt(t, `"]" is missing, for the "[" in column %d`, columnAt(p.text, open.start))
+		n, err := strconv.ParseUint(t.Text, 10, 64)
+		if t.Kind == syntax.End {
+			return value{}, p.errorAt(t, `"]" is missing, for the "[" in column %d`, syntax.Column(p.text, open.Start))
 		}
-		if t.kind != wordToken || err != nil {
-			return value{}, p.errorAt(t, "unexpected %q (legal: whole numbers with spaces between, like [1 1 2])", clipForError(t.text))
+		if t.Kind != syntax.Word || err != nil {
+			return value{}, p.errorAt(t, "unexpected %q (legal: whole numbers with spaces between, like [1 1 2])", syntax.Clip(t.Text))
 		}
 		v.list = append(v.list, n)
 	}

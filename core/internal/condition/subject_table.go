@@ -1,120 +1,13 @@
-package script
+package condition
 
 import (
-	"slices"
-	"strings"
-
-	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/view"
 )
 
-// Subject describes a variable of conditions, such as S1.term or leader.
-type Subject struct {
-	Name    string // the subject's syntax, with placeholders in capitals: NODE.match(NODE)
-	Meaning string // a short description
-	Values  string // the possible values: "a whole number"
-	Example string // a valid condition
-}
-
-// Subjects returns all subjects of conditions: first those of a node, then those of
-// the cluster.
-func Subjects() []Subject {
-	list := make([]Subject, len(subjects))
-	for i, s := range subjects {
-		list[i] = Subject{Name: s.name(), Meaning: s.meaning, Values: s.legalValues(), Example: s.example}
-	}
-	return list
-}
-
-// subject defines one variable of conditions. It is a row of the table subjects, which the parser, the
-// evaluator and the reference share.
-type subject struct {
-	word             string
-	perNode          bool // the subject takes a node prefix, as in S1.term
-	argument         argumentKind
-	kind             valueKind
-	names            []string    // the possible values, for nameKind
-	includesDown     bool        // every and any include nodes that are down
-	matchesSubstring bool        // the operator = also matches a substring of the value
-	parts            hooks.Parts // the parts of the frame that read needs
-	meaning, example string      // as in Subject
-	read             func(scope) value
-}
-
-// scope is the situation, node and argument for which a subject is evaluated.
-type scope struct {
-	*Situation
-	node     *view.Node // nil for subjects of the cluster
-	argument argument
-}
-
-// argument is the argument of a subject, in parentheses.
-type argument struct {
-	text   string // the argument as Condition.String formats it
-	word   string // the value of a key, request or message type argument
-	number uint64 // the value of a node or property argument
-}
-
-type argumentKind uint8
-
-const (
-	noArgument argumentKind = iota
-	nodeArgument
-	keyArgument
-	typeArgument
-	propertyArgument
-	requestArgument
-)
-
-// placeholders are the names of the argument kinds in the reference and in errors.
-var placeholders = [...]string{nodeArgument: "NODE", keyArgument: "KEY", typeArgument: "TYPE", propertyArgument: "PROPERTY", requestArgument: "REQUEST"}
-
-func (s *subject) name() string {
-	text := s.word
-	if s.perNode {
-		text = "NODE." + text
-	}
-	if s.argument != noArgument {
-		text += "(" + placeholders[s.argument] + ")"
-	}
-	return text
-}
-
-func (s *subject) legalValues() string {
-	if s.kind == nameKind {
-		return strings.Join(s.names, ", ")
-	}
-	return legalValuesByKind[s.kind]
-}
-
-// These are the words that subjects of nameKind are compared with.
-var (
-	roles     = []string{core.Follower.String(), core.PreCandidate.String(), core.Candidate.String(), core.Leader.String(), "down"}
-	outcomes  = []string{core.Pending.String(), core.Answered.String(), core.Refused.String(), inDoubt, wordNone}
-	standings = []string{view.StandingVoter, view.StandingLearner, view.StandingOutside}
-	// The states of a follower's progress, without the library's prefix "State".
-	progressStates = []string{"probe", "replicate", "snapshot"}
-)
-
-// inDoubt is core.InDoubt as one word.
-const inDoubt = "in-doubt"
-
-// messageTypes are the types of messages between nodes.
-var messageTypes = func() []string {
-	var names []string
-	for i := range len(raftpb.MessageType_name) {
-		if t := raftpb.MessageType(i); !raft.IsLocalMsg(t) {
-			names = append(names, t.String())
-		}
-	}
-	return names
-}()
-
+// subjects lists the subjects of a node, and then those of the cluster.
 var subjects = []subject{
 	{
 		word: "role", perNode: true, kind: nameKind, names: roles,
@@ -180,9 +73,7 @@ var subjects = []subject{
 		word: "copies", perNode: true, argument: requestArgument, kind: numberKind, parts: hooks.PartLog,
 		meaning: "The number of entries in the node's log that hold this request, written as in `propose`. Compacted entries don't count.",
 		example: `leader.copies("set x 5") = 0`,
-		read: func(p scope) value {
-			return countMatching(p.node.Log.Entries, func(e *view.Entry) bool { return e.Kind == view.KindRequest && e.Text == p.argument.word })
-		},
+		read:    scope.copies,
 	},
 	{
 		word: "snapshot", perNode: true, kind: numberKind, parts: hooks.PartLog,
@@ -248,7 +139,7 @@ var subjects = []subject{
 		word: "votes", perNode: true, kind: numberKind, parts: hooks.PartRole,
 		meaning: "The number of votes that the node was granted so far. It has a value only while the node campaigns.",
 		example: "S1.votes >= 2",
-		read:    func(p scope) value { return p.votes() },
+		read:    scope.votes,
 	},
 	{
 		word: "standing", perNode: true, kind: nameKind, names: standings, parts: hooks.PartMembership,
@@ -290,7 +181,7 @@ var subjects = []subject{
 		word: "progress", perNode: true, argument: nodeArgument, kind: nameKind, names: progressStates, parts: hooks.PartRole,
 		meaning: "How this node, as leader, sends its log to the other node.",
 		example: "S1.progress(S3) = snapshot",
-		read:    progressField(func(p view.Progress) value { return value{word: strings.ToLower(strings.TrimPrefix(p.State, "State"))} }),
+		read:    progressField(progressState),
 	},
 	{
 		word: "inflight", perNode: true, argument: nodeArgument, kind: numberKind, parts: hooks.PartRole,
@@ -308,20 +199,20 @@ var subjects = []subject{
 		word: "outcome", perNode: true, kind: nameKind, names: outcomes, parts: hooks.PartRequests,
 		meaning: "How the last request to the node ended, as far as the node can know; none if there was no request.",
 		example: "S1.outcome != refused",
-		read:    func(p scope) value { return p.outcome() },
+		read:    scope.outcome,
 	},
 	{
 		word: "answer", perNode: true, kind: textKind, parts: hooks.PartRequests,
 		meaning: "The answer to the last request to the node: ok, or the value read; none if it was not answered.",
 		example: "S1.answer = ok",
-		read:    func(p scope) value { return p.answer() },
+		read:    scope.answer,
 	},
 
 	{
 		word: "leader", kind: nodeKind,
 		meaning: "The node that leads the highest term.",
 		example: "leader = none",
-		read:    func(p scope) value { return p.leader() },
+		read:    scope.leader,
 	},
 	{
 		word: "leaders", kind: numberKind,
@@ -373,7 +264,9 @@ var subjects = []subject{
 		word: "cut", kind: numberKind, parts: hooks.PartLinks,
 		meaning: "The number of cut links. The two directions between two nodes count separately.",
 		example: "cut = 0",
-		read:    func(p scope) value { return countMatching(p.frame().Links, func(l *view.Link) bool { return l.Cut }) },
+		read: func(p scope) value {
+			return countMatching(p.frame().Links, func(l *view.Link) bool { return l.Cut })
+		},
 	},
 	{
 		word: "up", kind: numberKind,
@@ -385,7 +278,7 @@ var subjects = []subject{
 		word: "waiting", kind: numberKind, parts: hooks.PartRequests,
 		meaning: "The number of requests that have no result yet, at all nodes together.",
 		example: "waiting = 0",
-		read:    func(p scope) value { return p.waiting() },
+		read:    scope.waiting,
 	},
 	{
 		word: "applied-in-doubt", kind: numberKind,
@@ -409,7 +302,7 @@ var subjects = []subject{
 		word: "safe", kind: boolKind,
 		meaning: "No property has been violated so far. Linearizability counts as kept if checking it would take too long, or if the state machine is not the key-value store.",
 		example: "not safe",
-		read:    func(p scope) value { return p.safe() },
+		read:    scope.safe,
 	},
 	{
 		word: "violated", kind: numberKind,
@@ -421,28 +314,6 @@ var subjects = []subject{
 		word: "violated", argument: propertyArgument, kind: numberKind,
 		meaning: "The number of violations of one property, or of one rule for single steps (check-steps). For Linearizability, the number of keys with an impossible answer.",
 		example: "violated(Election Safety) = 0",
-		read:    func(p scope) value { return p.violations() },
+		read:    scope.violations,
 	},
-}
-
-// lookUpSubject returns the matching row of subjects, or nil.
-func lookUpSubject(word string, ofNode, withArgument bool) *subject {
-	i := slices.IndexFunc(subjects, func(s subject) bool {
-		return s.word == word && s.perNode == ofNode && (s.argument != noArgument) == withArgument
-	})
-	if i < 0 {
-		return nil
-	}
-	return &subjects[i]
-}
-
-// subjectNames returns the names of the subjects of a node or of the cluster, without duplicates.
-func subjectNames(ofNode bool) []string {
-	var words []string
-	for _, s := range subjects {
-		if s.perNode == ofNode {
-			words = append(words, s.word)
-		}
-	}
-	return slices.Compact(words)
 }

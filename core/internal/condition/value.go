@@ -1,4 +1,4 @@
-package script
+package condition
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/internal/syntax"
 	"glassraft/core/view"
 )
 
@@ -96,7 +97,7 @@ var legalValuesByKind = [...]string{
 	nameKind:   "a name",
 	listKind:   "a list like [1 1 2]",
 	textKind:   `a word, text like "5 apples", none`,
-	timeKind:   legalTimeDescription,
+	timeKind:   syntax.LegalTimes,
 }
 
 var (
@@ -165,35 +166,35 @@ func (k valueKind) abbreviate(v value) string {
 		end := fmt.Sprint(v.items()[more:])
 		return fmt.Sprintf("[… %s (%d in all)", end[1:], v.length())
 	case k == textKind && !v.none:
-		return quoteIfNeeded(clipForError(v.word))
+		return quoteIfNeeded(syntax.Clip(v.word))
 	}
 	return k.format(v)
 }
 
 // parseValue parses a value that is one token. It returns false if the subject
 // cannot have this value.
-func (s *subject) parseValue(t token) (value, bool) {
-	if t.kind == quotedToken {
-		return value{word: t.text}, s.kind == textKind
+func (s *subject) parseValue(t syntax.Token) (value, bool) {
+	if t.Kind == syntax.Quoted {
+		return value{word: t.Text}, s.kind == textKind
 	}
 	switch s.kind {
 	case numberKind:
-		n, err := strconv.ParseUint(t.text, 10, 64)
+		n, err := strconv.ParseUint(t.Text, 10, 64)
 		return numberValue(n), err == nil
 	case nodeKind:
-		id, known := parseNode(t.text)
-		return numberValue(id), known || t.text == wordNone
+		id, known := parseNode(t.Text)
+		return numberValue(id), known || t.Text == wordNone
 	case boolKind:
-		return boolValue(t.text == "true"), t.text == "true" || t.text == "false"
+		return boolValue(t.Text == "true"), t.Text == "true" || t.Text == "false"
 	case nameKind:
-		return value{word: t.text}, slices.Contains(s.names, t.text)
+		return value{word: t.Text}, slices.Contains(s.names, t.Text)
 	case textKind:
-		if t.text == wordNone {
+		if t.Text == wordNone {
 			return value{none: true}, true
 		}
-		return value{word: t.text}, true
+		return value{word: t.Text}, true
 	case timeKind:
-		at, ok := parseTime(t.text)
+		at, ok := syntax.ParseTime(t.Text)
 		return numberValue(at), ok
 	}
 	return value{}, false

@@ -1,4 +1,4 @@
-package script
+package condition
 
 import (
 	"fmt"
@@ -23,6 +23,9 @@ func (e expression) constantWarnings(negated bool) []string {
 	}
 	return list
 }
+
+// NeverHolds reports whether the condition is false in every cluster because of its constant comparisons.
+func (c Condition) NeverHolds() bool { return c.root.isAlways(false) }
 
 // isAlways reports whether the constant comparisons alone give the expression this result.
 func (e expression) isAlways(result bool) bool {
@@ -96,23 +99,26 @@ func (o operand) isQuantified() bool {
 // constantIfDefined returns the result of a comparison that is the same in every cluster in which its
 // subjects have values. If the result depends on the cluster, why is empty.
 func (c comparison) constantIfDefined() (holds bool, why string) {
-	left, quantified := c.left, c.left.isQuantified()
+	left, right, quantified := c.left, c.right, c.left.isQuantified()
+	sameSides := right.subject == left.subject && right.selector == left.selector && right.argument == left.argument
+	isOrdered := left.subject.kind == numberKind || left.subject.kind == timeKind
+	asksIfNegative := right.value.number == 0 && (c.operator == ">=" || c.operator == "<")
 	equal := c.operator == "=" || c.operator == "<=" || c.operator == ">="
 	switch {
-	case c.right.subject == left.subject && c.right.selector == left.selector && c.right.argument == left.argument && !quantified:
+	case sameSides && !quantified:
 		return equal, "both sides are the same"
-	case c.right.subject != nil:
+	case right.subject != nil:
 		return false, ""
 	case quantified && left.subject.word == "up":
-		up := c.right.value.number == 1
+		up := right.value.number == 1
 		return up == equal, fmt.Sprintf("%v means the nodes that are up (up = 3 counts them)", left.selector)
-	case quantified && left.subject.word == "role" && c.right.value.word == "down":
+	case quantified && left.subject.word == "role" && right.value.word == "down":
 		return !equal, fmt.Sprintf("%v means the nodes that are up (up = 3 counts them)", left.selector)
 	case left.selector.kind == leaderNode && left.subject.word == "up":
-		return (c.right.value.number == 1) == equal, "a node that leads is up"
+		return (right.value.number == 1) == equal, "a node that leads is up"
 	case left.selector.kind == leaderNode && left.subject.word == "role":
-		return (c.right.value.word == core.Leader.String()) == equal, "it is about the node that leads"
-	case (left.subject.kind == numberKind || left.subject.kind == timeKind) && c.right.value.number == 0 && (c.operator == ">=" || c.operator == "<"):
+		return (right.value.word == core.Leader.String()) == equal, "it is about the node that leads"
+	case isOrdered && asksIfNegative:
 		return equal, "nothing is less than 0"
 	}
 	return false, ""

@@ -1,4 +1,4 @@
-package script
+package syntax
 
 import (
 	"fmt"
@@ -7,17 +7,17 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// describeUnknown quotes an unknown name and adds a suggestion or, if no legal name is close, the list
+// DescribeUnknown quotes an unknown name and adds a suggestion or, if no legal name is close, the list
 // of legal names.
-func describeUnknown(name string, legal []string) string {
+func DescribeUnknown(name string, legal []string) string {
 	if best, found := Nearest(name, legal); found {
 		return fmt.Sprintf("%q (did you mean %s?)", name, best)
 	}
-	return fmt.Sprintf("%q (legal: %s)", clipForError(name), strings.Join(legal, ", "))
+	return fmt.Sprintf("%q (legal: %s)", Clip(name), strings.Join(legal, ", "))
 }
 
-// withSuggestion replaces an error about a word with a suggestion if a legal word is close.
-func withSuggestion(err error, argument, word string, legal []string) error {
+// WithSuggestion replaces an error about a word with a suggestion if a legal word is close.
+func WithSuggestion(err error, argument, word string, legal []string) error {
 	if best, found := Nearest(word, legal); found {
 		return fmt.Errorf("%s %q (did you mean %s?)", argument, word, best)
 	}
@@ -37,8 +37,8 @@ func Nearest(name string, legal []string) (string, bool) {
 	return best, best != ""
 }
 
-// clipForError shortens user input so that it can be quoted in an error message.
-func clipForError(word string) string {
+// Clip shortens user input so that it can be quoted in an error message.
+func Clip(word string) string {
 	const lettersMax = 40
 	return english.ClipAfter(word, lettersMax)
 }

@@ -1,17 +1,37 @@
-package script
+package transcript
 
-import "strings"
+import (
+	"strings"
 
-// Scripts contain expected outputs, so an output must never be reworded. Those in this file differ
+	"glassraft/core/script/internal/textfile"
+)
+
+// Scripts contain expected outputs, so an output must never be reworded. Those in rewordings differ
 // between release 1 (123a927) and release 2 (ee4381f), and a script may expect either wording.
 
-// outputMatches reports whether an expected output matches the actual one, either as it is, escaped, or in
+// Matches reports whether an expected output matches the actual one, either as it is, escaped, or in
 // the wording of release 1. same is the comparison function.
-func outputMatches(stated, output string, same func(stated, output string) bool) bool {
+func Matches(stated, output string, same func(stated, output string) bool) bool {
 	if !strings.Contains(output, undecidedPrefix) {
 		stated = withoutUndecided(stated) // A script may state that a check was abandoned which is now completed.
 	}
-	return same(stated, output) || same(stated, Escaped(output)) || same(stated, toRelease1Wording(output))
+	return same(stated, output) || same(stated, Escape(output)) || same(stated, toRelease1Wording(output))
+}
+
+// Same reports whether two outputs are equal, ignoring white space at the ends of lines.
+func Same(a, b string) bool { return a == b || trimLineEnds(a) == trimLineEnds(b) }
+
+// EndsWith reports whether b is a suffix of a, ignoring white space at the ends of lines.
+func EndsWith(a, b string) bool {
+	return strings.HasSuffix(trimLineEnds(a), trimLineEnds(b))
+}
+
+func trimLineEnds(output string) string {
+	var b strings.Builder
+	for line := range strings.Lines(output) {
+		b.WriteString(strings.TrimRight(textfile.NormaliseSpaces(line), " \t\n") + "\n")
+	}
+	return b.String()
 }
 
 // undecidedPrefix begins the line about a linearizability check that was abandoned.
@@ -43,7 +63,9 @@ func toRelease1Wording(output string) string {
 	var lines []string
 	for line := range strings.Lines(output) {
 		// Release 1 refused such a read without asking raft, so raft logged nothing.
-		if last := len(lines) - 1; last >= 0 && strings.Contains(line, droppedReadOutput) && strings.HasSuffix(lines[last], "; dropping index reading msg\n") {
+		last := len(lines) - 1
+		followsRaftsLine := last >= 0 && strings.HasSuffix(lines[last], "; dropping index reading msg\n")
+		if followsRaftsLine && strings.Contains(line, droppedReadOutput) {
 			lines = lines[:last]
 		}
 		if rest, is := strings.CutPrefix(line, "error: too many events: "); is {

@@ -1,4 +1,4 @@
-package script
+package syntax
 
 import (
 	"strconv"
@@ -14,12 +14,12 @@ var timeUnits = []struct {
 	places int
 }{{"us", 0}, {"ms", 3}, {"s", 6}}
 
-// legalTimeDescription describes what parseTime accepts, for errors.
-const legalTimeDescription = "a time like 500ms, 1.5s or 250us"
+// LegalTimes describes what ParseTime accepts, for errors.
+const LegalTimes = "a time like 500ms, 1.5s or 250us"
 
-// parseTime parses a decimal number with a unit. The result must be a whole
+// ParseTime parses a decimal number with a unit. The result must be a whole
 // number of microseconds. It accepts everything that core.Time.String returns.
-func parseTime(text string) (core.Time, bool) {
+func ParseTime(text string) (core.Time, bool) {
 	for _, unit := range timeUnits {
 		digits, found := strings.CutSuffix(text, unit.name)
 		if !found {

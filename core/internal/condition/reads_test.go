@@ -1,4 +1,4 @@
-package script_test
+package condition_test
 
 import (
 	"testing"
@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/internal/condition"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/schedule"
-	"glassraft/core/script"
 	"glassraft/core/view"
 )
 
@@ -17,13 +17,13 @@ func TestConditionsReadOnlyTheirParts(t *testing.T) {
 	t.Parallel()
 	texts := []string{`any.copies("append y a") > 0`, "any.votes > 0", "any.match(S2) > 0", "any.next(S2) > 0", "any.inflight(S2) > 0",
 		"any.progress(S2) = probe", "any.transferee = none", "any.joint", "any.standing = voter", "any.snapshot > 0"}
-	for _, s := range script.Subjects() {
+	for _, s := range condition.Subjects() {
 		texts = append(texts, s.Example)
 	}
-	conditions, frames := make([]script.Condition, len(texts)), make([]view.Frame, len(texts))
+	conditions, frames := make([]condition.Condition, len(texts)), make([]view.Frame, len(texts))
 	for i, text := range texts {
 		var err error
-		conditions[i], err = script.ParseCondition(text)
+		conditions[i], err = condition.Parse(text)
 		require.NoError(t, err)
 	}
 	config := core.Defaults()
@@ -34,11 +34,11 @@ func TestConditionsReadOnlyTheirParts(t *testing.T) {
 	for event := range uint64(600) {
 		_, err := c.Do(next)
 		require.NoError(t, err)
-		whole := script.Situation{Frame: view.Capture(c)}
-		for i, condition := range conditions {
-			hooks.RefreshFrame(&frames[i], c, hooks.PartsReadBy(condition))
-			if want, got := condition.Explain(whole), condition.Explain(script.Situation{Frame: &frames[i]}); got != want {
-				t.Fatalf("%v after %v: %s, want %s", condition, next, got, want)
+		whole := condition.Situation{Frame: view.Capture(c)}
+		for i, each := range conditions {
+			hooks.RefreshFrame(&frames[i], c, each.Reads())
+			if want, got := each.Explain(whole), each.Explain(condition.Situation{Frame: &frames[i]}); got != want {
+				t.Fatalf("%v after %v: %s, want %s", each, next, got, want)
 			}
 		}
 		next, _ = schedule.Chaos(c, event, 8)

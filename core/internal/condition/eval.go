@@ -1,16 +1,24 @@
-package script
+package condition
 
 import (
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/view"
-	"glassraft/fsm"
 )
+
+// Situation is the state against which a condition is evaluated. script.Situation documents the fields.
+type Situation struct {
+	Frame        *view.Frame
+	Look         func() *view.Frame
+	Violations   []check.Violation
+	Linearizable func() check.Verdict
+	Past         *check.Checker
+	Cluster      *core.Cluster // if set, value(KEY) reads this cluster's state machines instead of the frame
+}
 
 // Holds reports whether the condition is true in a situation.
 func (c Condition) Holds(s Situation) bool { return c.root.eval(&s, false).holds }
@@ -73,7 +81,8 @@ func combineResults(all bool, n int, explain bool, evalPart func(int) result) re
 func (e *expression) eval(s *Situation, explain bool) result {
 	switch e.connective {
 	case connectiveOr, connectiveAnd:
-		return combineResults(e.connective == connectiveAnd, len(e.parts), explain, func(i int) result { return e.parts[i].eval(s, explain) })
+		evalPart := func(i int) result { return e.parts[i].eval(s, explain) }
+		return combineResults(e.connective == connectiveAnd, len(e.parts), explain, evalPart)
 	case connectiveNot:
 		o := e.parts[0].eval(s, explain)
 		return result{!o.holds, o.reasons}
@@ -90,7 +99,9 @@ func (c *comparison) eval(s *Situation, explain bool) result {
 		return result{false, []string{"there is no condition"}}
 	}
 	o := c.left.evalForSelectedNodes(s, explain, func(left scope) result {
-		return c.right.evalForSelectedNodes(s, explain, func(right scope) result { return c.evalAt(left, right, explain) })
+		return c.right.evalForSelectedNodes(s, explain, func(right scope) result {
+			return c.evalAt(left, right, explain)
+		})
 	})
 	if more := len(o.reasons) - reasonsMax; more > 0 {
 		o.reasons = append(o.reasons[:reasonsMax:reasonsMax], fmt.Sprintf("and %d more", more))
@@ -222,152 +233,4 @@ func (o operand) nameAt(p scope) string {
 		return o.qualifiedName("")
 	}
 	return o.qualifiedName(p.node.ID.String())
-}
-
-// ifUp returns v if the node is up, and a missing value otherwise: a node that is down has lost its
-// volatile state.
-func (s scope) ifUp(v value) value {
-	if !s.node.Up {
-		return value{missing: s.node.ID.String() + " is down"}
-	}
-	return v
-}
-
-func (s scope) votes() value {
-	if s.node.Campaign == nil {
-		return value{missing: s.node.ID.String() + " does not campaign"}
-	}
-	return numberValue(len(s.node.Campaign.Granted))
-}
-
-func (s scope) outcome() value {
-	if s.node.Asked == nil {
-		return value{word: wordNone}
-	}
-	return value{word: strings.ReplaceAll(s.node.Asked.Outcome, " ", "-")} // "in doubt" becomes "in-doubt"
-}
-
-func (s scope) answer() value {
-	if s.node.Asked == nil || s.node.Asked.Outcome != core.Answered.String() {
-		return value{none: true}
-	}
-	return value{word: s.node.Asked.Answer}
-}
-
-func (s scope) valueOfKey() value {
-	if s.cluster != nil {
-		return machineValue(s.cluster, s.node.ID, s.argument.word)
-	}
-	for _, pair := range s.node.Values {
-		if pair.Key == s.argument.word {
-			return value{word: pair.Value}
-		}
-	}
-	return value{none: true}
-}
-
-// machineValue returns the value of a key in a node's state machine. Like a frame, it supports any machine
-// that has an All method like that of fsm.KV.
-func machineValue(c *core.Cluster, id core.NodeID, key string) value {
-	n, err := c.Node(id)
-	if err != nil {
-		return value{none: true}
-	}
-	switch machine := n.Machine().(type) {
-	case *fsm.KV:
-		word, found := machine.Get(key)
-		return value{word: word, none: !found}
-	case interface {
-		All() iter.Seq2[string, string]
-	}:
-		for each, word := range machine.All() {
-			if each == key {
-				return value{word: word}
-			}
-		}
-	}
-	return value{none: true}
-}
-
-// progressField returns a subject's read function for one field of the leader's view.Progress. The
-// subject's argument selects the follower.
-func progressField(of func(view.Progress) value) func(scope) value {
-	return func(p scope) value {
-		for _, known := range p.node.Progress {
-			if known.Node == core.NodeID(p.argument.number) {
-				return of(known)
-			}
-		}
-		if p.node.Role != core.Leader.String() {
-			return value{missing: p.node.ID.String() + " does not lead"}
-		}
-		return value{missing: fmt.Sprintf("%v sends nothing to %s", p.node.ID, p.argument.text)}
-	}
-}
-
-func (s scope) leader() value {
-	n, found := s.frame().Leader()
-	if !found {
-		return value{}
-	}
-	return numberValue(n.ID)
-}
-
-func (s scope) highest(of func(*view.Node) uint64) value {
-	var highest uint64
-	for i := range s.frame().Nodes {
-		highest = max(highest, of(&s.frame().Nodes[i]))
-	}
-	return numberValue(highest)
-}
-
-// countMatching counts the items that match a predicate.
-func countMatching[T any](list []T, matches func(*T) bool) value {
-	count := 0
-	for i := range list {
-		if matches(&list[i]) {
-			count++
-		}
-	}
-	return numberValue(count)
-}
-
-func (s scope) waiting() value {
-	count := 0
-	for _, n := range s.frame().Nodes {
-		count += len(n.Waiting)
-	}
-	return numberValue(count)
-}
-
-// counter returns one of the checker's counters.
-func (s scope) counter(of func(*check.Checker) int) value {
-	if s.Past == nil {
-		return numberValue(0)
-	}
-	return numberValue(of(s.Past))
-}
-
-// safe evaluates the subject "safe". It runs the expensive linearizability check only if no other property
-// is violated.
-func (s scope) safe() value {
-	return boolValue(len(s.Violations) == 0 && len(s.linearizability().Violations) == 0)
-}
-
-func (s scope) linearizability() check.Verdict {
-	if s.Linearizable == nil {
-		return check.Verdict{}
-	}
-	return s.Linearizable()
-}
-
-func (s scope) violations() value {
-	list, wanted := s.Violations, check.Property(s.argument.number)
-	if wanted == check.Linearizability {
-		list = append(slices.Clip(list), s.linearizability().Violations...)
-	}
-	return countMatching(list, func(v *check.Violation) bool {
-		// People have kept tests that ask for a wrong Restore by the name Exactly Once.
-		return v.Property == wanted || v.Property == check.SnapshotRestore && wanted == check.ExactlyOnce
-	})
 }

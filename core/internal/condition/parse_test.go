@@ -1,4 +1,4 @@
-package script_test
+package condition_test
 
 import (
 	"testing"
@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
-	"glassraft/core/script"
+	"glassraft/core/internal/condition"
 )
 
 func TestConditionErrorsNameTheWrongToken(t *testing.T) {
@@ -22,7 +22,7 @@ func TestConditionErrorsNameTheWrongToken(t *testing.T) {
 		`S1.log = [1 "]"`:   `unexpected "]"`,
 		`S1.log = ["1"]`:    `unexpected "1"`,
 	} {
-		_, err := script.ParseCondition(text)
+		_, err := condition.Parse(text)
 		require.ErrorContains(t, err, want, text)
 	}
 }

@@ -1,4 +1,4 @@
-package script
+package transcript
 
 import (
 	"strings"
@@ -11,21 +11,21 @@ import (
 
 func TestPrinterStopsAtTheFirstTextThatDoesNotFit(t *testing.T) {
 	for limit, want := range map[int]string{1: "", 2: "a\n", 8: "a\n", 9: "a\n  bcde\n", 10: "a\n  bcde\nf"} {
-		p := printer{text: &strings.Builder{}, bytesLeft: limit}
-		p.write("a\n")
-		require.NoError(t, p.indented(func() error { p.write("bcde\n"); return nil }))
-		p.write("f")
-		text, _ := p.take()
+		p := Printer{text: &strings.Builder{}, bytesLeft: limit}
+		p.Write("a\n")
+		require.NoError(t, p.Indented(func() error { p.Write("bcde\n"); return nil }))
+		p.Write("f")
+		text, _ := p.Take()
 		require.Equal(t, want, text, "within %d bytes", limit)
 		require.Equal(t, limit < 10, p.full)
 	}
 }
 
 func TestPrinterIndentsTheExplainedTextToo(t *testing.T) {
-	p := printer{text: &strings.Builder{}, explained: &strings.Builder{}, bytesLeft: 100}
-	p.write("a\n")
-	require.NoError(t, p.indented(func() error { p.write("b\n"); p.writeExplained("# why\n"); return nil }))
-	text, explained := p.take()
+	p := Printer{text: &strings.Builder{}, explained: &strings.Builder{}, bytesLeft: 100}
+	p.Write("a\n")
+	require.NoError(t, p.Indented(func() error { p.Write("b\n"); p.WriteExplained("# why\n"); return nil }))
+	text, explained := p.Take()
 	require.Equal(t, "a\n  b\n", text)
 	require.Equal(t, "a\n  b\n  # why\n", explained)
 }

@@ -1,4 +1,4 @@
-package script_test
+package condition_test
 
 import (
 	"testing"
@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
-	"glassraft/core/script"
+	"glassraft/core/internal/condition"
 )
 
 func TestConditionsThatCheckNothing(t *testing.T) {
@@ -33,11 +33,11 @@ func TestConditionsThatCheckNothing(t *testing.T) {
 			c := parseCondition(t, row.text)
 			require.Equal(t, []string{c.String() + " " + row.claim + ": " + row.why}, c.Fixed())
 			require.Equal(t, row.claim != hold, c.Holds(quarrel()))
-			require.Equal(t, row.claim == fail, c.Holds(script.Situation{}), "without any node")
+			require.Equal(t, row.claim == fail, c.Holds(condition.Situation{}), "without any node")
 		})
 	}
 	require.Len(t, parseCondition(t, "S1.up and (leader.up = false or not any.up)").Fixed(), 2)
-	require.Empty(t, script.Condition{}.Fixed())
+	require.Empty(t, condition.Condition{}.Fixed())
 	for _, text := range []string{
 		"S1.up", "every.panic = none", "every.log = every.log", "every.role = leader", "S1.commit > 0", "S1.commit <= 0",
 		"S1.match(S2) = S1.match(S3)", "up = 0", "leader = S1", "safe", "S1.role = down", "violated(Linearizability) = 0",
@@ -55,7 +55,7 @@ func TestConditionsThatCheckWhetherThereIsAValue(t *testing.T) {
 	} {
 		c := parseCondition(t, text)
 		require.Empty(t, c.Fixed(), text)
-		require.False(t, c.Holds(script.Situation{}), text)
+		require.False(t, c.Holds(condition.Situation{}), text)
 	}
 }
 
@@ -92,5 +92,20 @@ func TestWarningsNeedTheSameSubjectOrTheNumberZero(t *testing.T) {
 		"any.value(x) = down": 0, "leader.term = 3": 0, "violated >= 1": 0, "S1.term < 1": 0,
 	} {
 		require.Len(t, parseCondition(t, text).Fixed(), warnings, text)
+	}
+}
+
+func TestNeverHoldsCombinesConstantComparisons(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		"safe":                          false,
+		"violated < 0":                  true,
+		"violated < 0 and safe":         true,
+		"violated < 0 or safe":          false,
+		"not violated < 0":              false,
+		"not (violated >= 0 or S1.up)":  true,
+		"not (violated >= 0 and S1.up)": false,
+	} {
+		require.Equal(t, want, parseCondition(t, text).NeverHolds(), text)
 	}
 }

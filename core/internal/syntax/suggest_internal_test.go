@@ -1,4 +1,4 @@
-package script
+package syntax
 
 import (
 	"testing"

@@ -1,0 +1,110 @@
+package condition
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/internal/hooks"
+)
+
+// This file answers questions about a condition without evaluating it.
+
+// Required is a comparison that must hold, or must not hold, for a condition to hold.
+type Required struct {
+	Comparison string // the comparison as Condition.String formats it, such as "S1.term = 2"
+	Denied     bool   // the comparison is negated, so it must not hold
+}
+
+// Required returns the comparisons that are necessary for the condition to hold, from left to right. It
+// omits the operands of an "or" and of a negated "and", because none of them is necessary by itself.
+func (c Condition) Required() []Required {
+	if !c.Stated() {
+		return nil
+	}
+	return c.root.required(false)
+}
+
+func (e expression) required(negated bool) []Required {
+	switch {
+	case e.connective == connectiveNone:
+		return []Required{{e.comparison.String(), negated}}
+	case e.connective == connectiveNot:
+		return e.parts[0].required(!negated)
+	case e.connective == connectiveAnd && !negated:
+		var list []Required
+		for _, part := range e.parts {
+			list = append(list, part.required(false)...)
+		}
+		return list
+	}
+	return nil
+}
+
+// LastNode returns the highest node that the condition names, such as S4 in "S4.up and
+// leader = S2". It returns 0 if the condition names none.
+func (c Condition) LastNode() core.NodeID { return c.root.lastNode() }
+
+func (e expression) lastNode() (last core.NodeID) {
+	for _, part := range e.parts {
+		last = max(last, part.lastNode())
+	}
+	left, right := e.comparison.left, e.comparison.right
+	if left.subject != nil && left.subject.kind == nodeKind && right.subject == nil {
+		last = max(last, core.NodeID(right.value.number))
+	}
+	for _, side := range []operand{left, right} {
+		last = max(last, side.selector.node)
+		if side.subject != nil && side.subject.argument == nodeArgument {
+			last = max(last, core.NodeID(side.argument.number))
+		}
+	}
+	return last
+}
+
+// Mentions reports whether the condition uses one of these subjects, named without node or argument: "term", "in-flight".
+func (c Condition) Mentions(subjects ...string) bool { return c.root.mentions(subjects) }
+
+func (e expression) mentions(words []string) bool {
+	for _, o := range []operand{e.comparison.left, e.comparison.right} {
+		if o.subject != nil && slices.Contains(words, o.subject.word) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.mentions(words) })
+}
+
+// Reads returns the parts of a frame that the condition depends on.
+func (c Condition) Reads() hooks.Parts { return c.root.reads() }
+
+// reads returns the parts of a frame that the expression depends on.
+func (e expression) reads() (parts hooks.Parts) {
+	for _, o := range []operand{e.comparison.left, e.comparison.right} {
+		if o.subject != nil {
+			parts |= o.subject.parts
+		}
+	}
+	for _, part := range e.parts {
+		parts |= part.reads()
+	}
+	return parts
+}
+
+// AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
+func (c Condition) AboutSafety() bool { return c.Mentions("safe", "violated") }
+
+// AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
+// counts violations of any kind.
+func (c Condition) AboutSteps() bool { return c.Mentions("safe") || c.root.countsWrongSteps() }
+
+func (e expression) countsWrongSteps() bool {
+	for _, o := range []operand{e.comparison.left, e.comparison.right} {
+		if o.subject == nil || o.subject.word != "violated" {
+			continue
+		}
+		if o.subject.argument == noArgument || check.Property(o.argument.number).IsStepRule() {
+			return true
+		}
+	}
+	return slices.ContainsFunc(e.parts, expression.countsWrongSteps)
+}
