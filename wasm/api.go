@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/lesson"
 )
 
 // registerAPI adds the methods of the public API to globalThis.glassraft, which boot.js has created. A call that fails

@@ -7,7 +7,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/lesson"
 )
 
 // notesWindow is the connection to the window with the speaker's notes.

@@ -11,10 +11,10 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	screen "glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/course"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/share"
+	screen "glassraft/wasm/challenge"
+	"glassraft/wasm/course"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/share"
 )
 
 // send sends a message and reads the page, which shows the error if there is one.

@@ -8,7 +8,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )

@@ -18,8 +18,8 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/panels"
 )
 
 // fakeBrowser is a fake browser with one storage and several tabs.

@@ -12,12 +12,12 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
-	game "glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	game "glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 	"glassraft/web"
 )
 

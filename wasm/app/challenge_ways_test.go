@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // filled returns a page whose logs have a given number of entries.

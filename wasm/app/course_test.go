@@ -15,11 +15,11 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/course"
+	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

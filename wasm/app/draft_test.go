@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // draftOf returns the draft in the storage after the model's requests. was is the draft before them.

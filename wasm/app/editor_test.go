@@ -12,9 +12,9 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/app/editor"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/panels"
 	"glassraft/web"
 )
 

@@ -7,10 +7,10 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/lesson/editor"
 )
 
 // showError passes the error of a refused message to the part that shows it.

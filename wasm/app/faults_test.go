@@ -10,9 +10,9 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // campaigns returns when each follower starts its next election. It runs until count of

@@ -7,7 +7,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/editor"
+	"glassraft/wasm/lesson/editor"
 	"glassraft/web"
 )
 

@@ -15,9 +15,9 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 	"glassraft/web"
 )
 

@@ -9,10 +9,10 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/navigation"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // firstVisit returns the page of a visitor who has never been here.

@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

@@ -10,8 +10,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/panels"
 	"glassraft/web"
 )
 

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 func TestTheLibraryListsTheSitesScripts(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/share"
 )
 
 // linked returns a page with some events, and the fragment of its link.

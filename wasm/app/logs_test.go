@@ -17,10 +17,10 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/logview"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/logview"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // answer returns what wasm/worker sends for the logs in some folders.

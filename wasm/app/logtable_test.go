@@ -10,8 +10,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // Entries that only snapshots cover take one column, wherever they are in the log.

@@ -8,10 +8,10 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/search"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/course"
+	"glassraft/wasm/stage"
 )
 
 // Msg is something that happened on the page. All implementations are in this file, and each needs a case in kindOf.

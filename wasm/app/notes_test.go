@@ -8,7 +8,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/lesson"
 	"glassraft/web"
 )
 

@@ -15,8 +15,8 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/panels"
 )
 
 // election is a script with texts, settings and events in turn.

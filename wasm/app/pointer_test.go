@@ -12,8 +12,8 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 func send(t require.TestingT, m *app.Model, msg app.Msg) { require.NoError(t, m.Update(msg)) }

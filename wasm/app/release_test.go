@@ -14,8 +14,8 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/course"
 	"glassraft/web"
 )
 

@@ -12,12 +12,12 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	game "glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/navigation"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/source"
+	game "glassraft/wasm/challenge"
 	"glassraft/wasm/mirror"
+	"glassraft/wasm/panels"
 )
 
 // toldToSource returns the commands for the tab Source since the last call.

@@ -7,7 +7,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 func TestSteppingThroughTheStory(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/timeline"
 )
 
 // A branch is described by a user's action on it, or by an election, but not by a message

@@ -9,14 +9,14 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/search"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/challenge"
+	"glassraft/wasm/course"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // Update applies a message to the model, completely or not at all. It returns the error of a refused action, and the

@@ -14,9 +14,9 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/stage"
 	"glassraft/web"
 )
 

@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/course"
 )
 
 func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {

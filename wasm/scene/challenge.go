@@ -8,7 +8,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
+	game "glassraft/wasm/challenge"
 )
 
 // drawChallenge draws what surrounds the stage in a challenge: the task, the panel with the goals, and the moves so far.

@@ -9,9 +9,9 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/course"
-	"glassraft/wasm/app/share"
+	game "glassraft/wasm/challenge"
+	"glassraft/wasm/course"
+	"glassraft/wasm/share"
 )
 
 // drawSolved draws what the challenge teaches, and the links to what follows it.

@@ -11,9 +11,9 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	game "glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // Time stands still in a challenge, so a message's place can't say when it arrives. Each message is parked at a place of its own,

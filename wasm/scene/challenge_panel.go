@@ -12,8 +12,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/panels"
+	game "glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
 )
 
 // drawChallengePanel draws the panel beside the stage: the goals, and below them whatever the player can read or do next.

@@ -10,9 +10,9 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	game "glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // A popover is the box beside a node or a message of a challenge, with its moves and its details.

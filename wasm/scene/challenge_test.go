@@ -12,13 +12,13 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 	"glassraft/web"
 )
 
 func twoLeaders(t *testing.T) *app.Model {
-	text, err := os.ReadFile("../app/challenge/testdata/two-leaders.txt")
+	text, err := os.ReadFile("../challenge/testdata/two-leaders.txt")
 	require.NoError(t, err)
 	m := page(t, 3)
 	require.NoError(t, m.Load(string(text)))

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/stage"
 )
 
 // clientRequest is a request as the client on the stage shows it.

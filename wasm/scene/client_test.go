@@ -8,8 +8,8 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 func TestTheClientShowsItsLastThreeRequests(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/course"
 )
 
 // drawCoursePage draws the course: the one-hour path, the chapters, some challenges, the user's own lessons, and the ways to

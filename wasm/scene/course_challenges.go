@@ -6,7 +6,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/course"
+	"glassraft/wasm/course"
 )
 
 const challengesAbout say.Text = "You make the moves. Some can’t be done, and you say why."

@@ -9,7 +9,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/course"
+	"glassraft/wasm/course"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )

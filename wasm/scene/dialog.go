@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/share"
 )
 
 // drawDialog draws the open dialog, if there is one.

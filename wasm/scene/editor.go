@@ -9,7 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/editor"
+	"glassraft/wasm/lesson/editor"
 )
 
 // drawEditor shows the script as text that the user can change, next to the line numbers.

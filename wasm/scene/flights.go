@@ -11,7 +11,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/stage"
 )
 
 // flight is a message on the stage, with the way that it takes.

@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/grades"
+	"glassraft/wasm/challenge/grades"
 	"glassraft/wasm/grade/table"
 )
 

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/app/logview"
+	"glassraft/wasm/logview"
 )
 
 // drawInspector shows the details of the selected message, node, log index or client.

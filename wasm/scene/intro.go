@@ -5,7 +5,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/intro"
+	"glassraft/wasm/lesson/intro"
 )
 
 // introState returns the value of data-minute for the style sheet: "turn" while the intro waits for the user, "yes"

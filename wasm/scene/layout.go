@@ -6,7 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/stage"
 )
 
 type point struct{ x, y float64 }

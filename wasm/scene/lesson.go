@@ -9,8 +9,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/intro"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/lesson/player"
 )
 
 // drawLesson draws the open lesson: its text or question, its parts and its figure.

@@ -2,7 +2,7 @@ package scene
 
 import (
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/player"
 )
 
 // branchItemsMax is the number of the story's items that fit in the place of a lesson's text.

@@ -1,7 +1,7 @@
 package scene
 
 import (
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/player"
 )
 
 // A lesson's text has the same room in every step, so a long one gets a class for smaller type: "long", "longer" or

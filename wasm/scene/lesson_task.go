@@ -5,7 +5,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/player"
 )
 
 // drawTask draws the goals of a lesson's task, and below them a hint or what to do next. Each state has a mark and words as well

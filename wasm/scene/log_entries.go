@@ -9,7 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // logCell is an entry in the table of logs, or a strip that begins with that entry.

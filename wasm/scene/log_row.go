@@ -8,7 +8,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // logRow holds everything that a node's row of the table of logs shows.

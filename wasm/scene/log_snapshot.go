@@ -6,7 +6,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // letterWidth is the width that a letter takes in the table of logs, in pixels. It is enough for wide fonts.

@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // tray is a node's state machine in the table of logs: its values, and a frame around the entries that it has applied.

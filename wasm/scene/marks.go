@@ -8,9 +8,9 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/intro"
-	"glassraft/wasm/app/mention"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/lesson/player"
 )
 
 // marks holds what the sentence on the page names, which the picture marks.

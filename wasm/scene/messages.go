@@ -10,7 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/stage"
 )
 
 // drawMessages draws the messages in flight, and their arrows. Each message has both a pill and a dot, and its attribute

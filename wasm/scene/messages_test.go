@@ -8,8 +8,8 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 // shownMessages returns the words of each message that is a pill, and "·" for each dot.

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/stage"
 )
 
 // drawNetwork draws the network's disc, and whatever is unusual about it. A link that simply works is not drawn.

@@ -11,8 +11,8 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 func TestAWallSaysWhichSideHasAMajority(t *testing.T) {

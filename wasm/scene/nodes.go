@@ -12,9 +12,9 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/stage"
+	game "glassraft/wasm/challenge"
 	"glassraft/wasm/english"
+	"glassraft/wasm/stage"
 )
 
 // A node is drawn with a radius of stage.RadiusMax, and then scaled.

@@ -5,7 +5,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // phoneLogRowsMax is the number of log rows that a phone shows next to a lesson; the user scrolls to the rest.

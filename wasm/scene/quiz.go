@@ -9,7 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
+	game "glassraft/wasm/challenge"
 )
 
 // drawQuiz draws a challenge in which the player is a node, apart from its task: a case and its questions, or the score.

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/app/challenge"
+	game "glassraft/wasm/challenge"
 	"glassraft/wasm/scene"
 )
 

@@ -9,9 +9,9 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/reference"
 	"glassraft/wasm/app/source"
+	"glassraft/wasm/panels"
 )
 
 // drawReference draws the tab Figure 2: the rules that the current event used, and then the whole reference.

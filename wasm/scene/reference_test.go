@@ -7,8 +7,8 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 )
 

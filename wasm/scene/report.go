@@ -8,8 +8,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/logview"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/logview"
+	"glassraft/wasm/panels"
 )
 
 // showsReport reports whether the report about a real cluster fills the page. The other tabs look closer at one moment of its logs.

@@ -7,8 +7,8 @@ import (
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/english"
+	"glassraft/wasm/stage"
 )
 
 // The sizes in the report's chart, in CSS pixels.

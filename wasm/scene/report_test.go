@@ -14,8 +14,8 @@ import (
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 // withLogs returns a page with the logs in a folder.

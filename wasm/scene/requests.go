@@ -6,7 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // drawRequests lists the requests in the inspector, newest first, with their outcomes and the reasons.

@@ -8,7 +8,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 )
 

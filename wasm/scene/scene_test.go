@@ -15,10 +15,10 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/dispatch"
-	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

@@ -10,8 +10,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/editor"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 )
 

@@ -8,8 +8,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/panels"
 )
 
 // Only about scriptWindowLines lines of a long script are drawn. This window moves in multiples of scriptWindowStep, so

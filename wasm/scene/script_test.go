@@ -13,8 +13,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/share"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

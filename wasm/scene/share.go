@@ -7,7 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/share"
+	"glassraft/wasm/share"
 )
 
 // safeLinkLengthMax is the length above which some chat programs cut links off.

@@ -2,7 +2,7 @@ package scene
 
 import (
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // shownParts says which optional parts of the picture are drawn.

@@ -10,8 +10,8 @@ import (
 	"glassraft/core/story"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // The panel draws a window of the story around the current item. The window moves in steps, so that most rows stay.

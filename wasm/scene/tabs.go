@@ -6,7 +6,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
+	"glassraft/wasm/panels"
 )
 
 // tabNames lists the tabs and their labels in display order. On a phone the lesson, the logs and the timeline are

@@ -12,11 +12,11 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
-	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/english"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 )
 
 // defaultTimelineSize is the size of the timeline until the page reports the real one.

@@ -7,7 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/timeline"
 )
 
 // cutsY is the y coordinate of the line above the lanes that shows network faults.

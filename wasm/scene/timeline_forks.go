@@ -10,8 +10,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/english"
+	"glassraft/wasm/timeline"
 )
 
 // interval is a horizontal range on the timeline, in CSS pixels.

@@ -8,8 +8,8 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 // aside is another branch of a run: the event after which it begins, and its first command.

@@ -12,7 +12,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/timeline"
 )
 
 // milestoneStyles holds the class, the tooltip and the shape of each milestone's marker, most important first.

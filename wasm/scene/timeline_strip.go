@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
-	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 )
 
 // StripMargin is the room at each end of the strip, for half a number, in CSS pixels.

@@ -8,9 +8,9 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 // A node that lost an election has a mark with the term of that election.

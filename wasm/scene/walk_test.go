@@ -14,8 +14,8 @@ import (
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
 )
 
 // The properties share each random walk and each drawing from scratch, which are the expensive parts.

@@ -16,8 +16,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
-	"glassraft/wasm/app/share"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/share"
 )
 
 // TestWalkthroughs uses each part of the page, and prints what every step changes in it: + for a new element, - for a

@@ -11,8 +11,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/mirror"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/panel"

@@ -9,7 +9,7 @@ import (
 	"glassraft/web"
 )
 
-// gradeFiles grades what was dropped on the page, and encodes the table for wasm/app/grades.
+// gradeFiles grades what was dropped on the page, and encodes the table for wasm/challenge/grades.
 func gradeFiles(challenges, dropped []grade.File, progress func(float64)) ([]byte, error) {
 	in := grade.Input{Challenges: challenges, Results: dropped, Each: func(count int, play func(int)) {
 		for i := range count {

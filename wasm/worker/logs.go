@@ -5,7 +5,7 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// explainLogs analyses the logs of real clusters, and encodes the result for wasm/app/logview.
+// explainLogs analyses the logs of real clusters, and encodes the result for wasm/logview.
 func explainLogs(sources []logs.Source) ([]byte, error) {
 	accounts, err := logs.Accounts(sources)
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/internal/apptest"
 )
 
 func TestEachToggleChangesOneSetting(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/apptest"
 )
 
 func started(t *testing.T) (*apptest.Page, *autosave.Model) {

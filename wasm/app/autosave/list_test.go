@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/internal/apptest"
 )
 
 // stored returns a saved run whose value has exactly the given size.

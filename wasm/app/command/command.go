@@ -5,9 +5,9 @@ import (
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 // Model provides the actions that change the cluster, and holds the client request that the user types below the stage.

@@ -11,9 +11,9 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/internal/apptest"
-	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/stage"
+	"glassraft/wasm/internal/apptest"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 )
 
 func commands(t *testing.T) (*apptest.Page, *command.Model) {

@@ -13,8 +13,8 @@ import (
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/stage"
 )
 
 func (m *Model) networkActions() []action.Action {

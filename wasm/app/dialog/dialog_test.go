@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/internal/apptest"
 )
 
 var form = action.Action{

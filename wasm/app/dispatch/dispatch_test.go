@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/dispatch"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/apptest"
 )
 
 // table returns a dispatcher with a few actions, and the arguments with which Next has run.

@@ -4,10 +4,10 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/challenge"
+	"glassraft/wasm/course"
 )
 
 // chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends. The browser's

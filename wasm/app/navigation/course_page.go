@@ -5,8 +5,8 @@ import (
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/course"
 )
 
 // coursePage is the session's mode while the course page covers the run. It embeds the covered mode, so the run is still saved

@@ -5,16 +5,16 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/intro"
-	"glassraft/wasm/app/lesson"
 	"glassraft/wasm/app/notice"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/challenge"
+	"glassraft/wasm/course"
+	"glassraft/wasm/lesson"
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/panels"
 )
 
 // Model opens runs.

@@ -9,10 +9,10 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/course"
 	"glassraft/wasm/english"
 )
 

@@ -5,9 +5,9 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
-	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/course"
 )
 
 func openButton(label say.Text, id string) notice.Button {

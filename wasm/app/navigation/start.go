@@ -2,7 +2,7 @@ package navigation
 
 import (
 	"glassraft/wasm/app/autosave"
-	"glassraft/wasm/app/course"
+	"glassraft/wasm/course"
 )
 
 // Visit describes how the user came to the page, and what the browser has stored.

@@ -3,9 +3,9 @@ package navigation
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/mirror"
+	"glassraft/wasm/panels"
 )
 
 // WayActions returns the actions that lead to the course page, to challenges and to free play, and those of the course page.

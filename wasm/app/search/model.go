@@ -14,8 +14,8 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/timeline"
 )
 
 // Model is the search on the page.

@@ -13,11 +13,11 @@ import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/search"
-	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/internal/apptest"
+	"glassraft/wasm/timeline"
 )
 
 func searching(t *testing.T) (*apptest.Page, *timeline.Model, *search.Model) {

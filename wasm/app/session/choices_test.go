@@ -7,8 +7,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/apptest"
 )
 
 func flag(name string, set bool) string {

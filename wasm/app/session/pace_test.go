@@ -9,8 +9,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/apptest"
 )
 
 func TestSpeedsHaveNamesAndLimits(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/internal/apptest"
 )
 
 func TestAPendingRequestSaysWhatItWaitsFor(t *testing.T) {

@@ -13,9 +13,9 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/apptest"
 )
 
 func TestACommandBecomesAnExplainedFrame(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/course"
-	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/settings"
+	"glassraft/wasm/course"
+	"glassraft/wasm/internal/apptest"
 )
 
 func TestChoicesComeBackAtTheNextVisit(t *testing.T) {

@@ -7,10 +7,10 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/challenge"
-	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/challenge"
 	"glassraft/wasm/mirror"
+	"glassraft/wasm/panels"
 )
 
 // The argument of action.ShowSourceAt is one of these commands of wasm/source/panel, and then the command's own argument.

@@ -1,0 +1,122 @@
+package challenge
+
+import (
+	"cmp"
+
+	"glassraft/core/challenge"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/panels"
+)
+
+// Actions returns the actions of the challenge's screen. Mode.Key has their keys.
+func (m *Model) Actions() []action.Action {
+	isOwn := func() bool { return m.IsOpen() && m.Mode().IsOwn() }
+	isUnsolved := func() bool { return isOwn() && m.Attempt().Verdict() != challenge.Solved }
+	isSolved := func() bool { return m.IsOpen() && m.Attempt().Verdict() == challenge.Solved }
+	hasMoved := func() bool { return m.IsOpen() && m.Mode().Shown().Count > 0 }
+	canHandIn := func() bool { return m.IsOpen() && m.Mode().Result == nil }
+	return []action.Action{
+		{ID: action.MakeMove, Help: "Make this move", Enabled: isUnsolved, Do: m.playFrom},
+		{
+			ID: action.UndoMove, Label: "Undo", Help: "Go back one move (Left or Z)", Enabled: hasMoved,
+			Do: func(string) error { return m.goTo(m.Mode().Shown().Count - 1) },
+		},
+		{
+			ID: action.RedoMove, Label: "Redo", Help: "Go forward one move (Right or Y)",
+			Enabled: func() bool { return m.IsOpen() && m.Mode().Shown().Count < len(m.Mode().Steps())-1 },
+			Do:      func(string) error { return m.goTo(m.Mode().Shown().Count + 1) },
+		},
+		{
+			ID: action.RestartChallenge, Label: "Start again", Help: "Go back to the start of the challenge (Home)", Enabled: hasMoved,
+			Do: func(string) error { return m.goTo(0) },
+		},
+		{ID: action.GoToMove, Help: "Go to this move", Enabled: m.IsOpen, Do: action.IntArg(m.goTo)},
+		{
+			ID: action.ShowHint, Label: "Hint", Help: "Show the next hint (H)",
+			Enabled: func() bool { return isUnsolved() && m.Mode().Hints < len(m.Mode().Challenge.Hints) },
+			Do: action.Simple(func() {
+				s := m.Mode()
+				s.Hints, s.Claiming = s.Hints+1, false
+				s.focus(FocusHints, panels.Selection{})
+				m.save()
+			}),
+		},
+		{
+			ID: action.ToggleMoveList, Label: "All moves", Help: "List every move that is possible now (M)", Enabled: isUnsolved,
+			Do: action.Simple(func() {
+				s := m.Mode()
+				s.focus(FocusListButton, panels.Selection{})
+				if s.Listing, s.Claiming = !s.Listing, false; s.Listing && len(s.Moves) > 0 {
+					s.Focus.Place = FocusList
+				}
+			}),
+		},
+		{
+			ID: action.ToggleReasons, Label: "This is impossible because …", Help: "Say why the goals can’t be reached (I)", Enabled: isUnsolved,
+			Do: action.Simple(m.toggleReasons),
+		},
+		{ID: action.ChooseReason, Help: "Choose this reason", Enabled: isUnsolved, Do: action.IntArg(m.chooseReason)},
+		{
+			ID: action.CheckReason, Label: "Check my answer", Help: "Find out whether this reason is right",
+			Enabled: func() bool { return isUnsolved() && m.Mode().Claiming && m.Mode().Reason >= 0 },
+			Do:      action.NoArg(m.checkReason),
+		},
+		{
+			ID: action.WatchSolution, Label: "Watch the best solution", Help: "Step through the best known moves; yours are kept",
+			Enabled: func() bool { return isSolved() && m.Best() > 0 },
+			Do:      action.NoArg(m.watchSolution),
+		},
+		{
+			ID: action.ReplayWithRules, Label: "Replay with the rule on", Help: "Play the same moves in a correct Raft, and see where it stops them",
+			Enabled: func() bool { return isSolved() && m.Attempt().Mistake > 0 },
+			Do:      action.NoArg(m.replayWithRules),
+		},
+		{
+			ID: action.EndReplay, Label: "End the replay", Help: "Go back to the moves that solved the challenge",
+			Enabled: func() bool { return m.IsOpen() && m.Mode().Replay.Kind != NoReplay },
+			Do:      action.NoArg(m.endReplay),
+		},
+		{
+			ID: action.CopyResult, Label: "Copy your result", Help: "Copy a link to your moves",
+			Enabled: func() bool { return canHandIn() && m.ResultLink() != "" },
+			Do:      action.Simple(m.copyResult),
+		},
+		{
+			ID: action.HandIn, Label: "Hand in as homework", Help: "Get your moves as a link or a file, solved or not",
+			Enabled: func() bool { return canHandIn() && m.Mode().IsOwn() },
+			Do: action.Simple(func() {
+				s := m.Mode()
+				if s.HandingIn, s.Claiming = !s.HandingIn, false; s.HandingIn {
+					s.focus(FocusName, panels.Selection{})
+				}
+			}),
+		},
+		{
+			ID: action.NextMessage, Label: "Next message", Help: "Open the moves of the next message (N)", Enabled: isUnsolved,
+			Do: action.Simple(m.chooseNextMessage),
+		},
+		{
+			ID: action.SaveResult, Label: "Save your result", Help: "Save your moves as a file that this page can open", Enabled: canHandIn,
+			Do: action.Simple(func() { m.saveFile(cmp.Or(m.Player, "result"), m.Attempt().Result(m.Player)) }),
+		},
+		{
+			ID: action.SaveChallenge, Label: "Save the challenge", Help: "Save the challenge as a file that this page can open", Enabled: m.IsOpen,
+			Do: action.Simple(func() { m.saveFile("", m.SharedText()) }),
+		},
+		{
+			ID: action.SaveFullChallenge, Label: "Save your full copy", Help: "Save the challenge with its solution and comments, to edit it later",
+			Enabled: m.HasPrivateText,
+			Do:      action.Simple(func() { m.saveFile("full", m.Source().Text) }),
+		},
+		{
+			ID: action.TryChallenge, Label: "Try it yourself", Help: "Play the challenge of this result",
+			Enabled: func() bool { return m.IsOpen() && m.Mode().Result != nil },
+			Do:      action.NoArg(m.tryResultsChallenge),
+		},
+		{
+			ID: action.ResumeChallenge, Label: "Back to the challenge", Help: "Go on with the last challenge where you left it",
+			Enabled: func() bool { return !m.IsOpen() && len(m.left) > 0 },
+			Do:      func(string) error { return m.Resume(m.left[0]) },
+		},
+	}
+}

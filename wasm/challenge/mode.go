@@ -1,0 +1,219 @@
+package challenge
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/challenge"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/panels"
+)
+
+// Mode is the session's mode while a challenge is open. Only this package changes its fields, and it replaces slices instead of
+// modifying them, so that a rollback works.
+type Mode struct {
+	session.FreePlay
+
+	Challenge *challenge.Challenge
+	Topics    mention.Topics // what its texts and goals are about
+	Follows   bool           // it was opened from another challenge
+
+	Replay  Replay           // what is shown instead of the player's moves
+	Moves   []challenge.Move // the moves that the player can make now
+	Summary Summary          // what the last move did
+	Before  *view.Frame      // the cluster before the last move if the page has just come from there; otherwise nil
+
+	Pointed  panels.Selection // the node or message under the pointer or with the focus
+	hovers   bool             // it is the pointer that is on Pointed
+	Focus    Focus
+	Hints    int  // how many hints the player has asked for
+	Listing  bool // the list of all moves is open
+	Claiming bool // the reasons why it is impossible are open
+	Reason   int  // the index of the chosen reason; -1 if there is none
+	Refuted  bool // the chosen reason was checked, and is wrong
+
+	Quiz Quiz // only if the player is a node
+
+	SawRules bool // the player has watched the replay with every rule on
+
+	HandingIn bool    // the fields of the player's result are open
+	Result    *Result // what is known about somebody's result; nil if the moves are the player's own
+	Copied    string  // what became of the last request to copy the player's result
+
+	challenges *Model
+	source     Source
+	own        line // the player's moves, or those of the result
+	replayed   line
+	waitedMs   float64               // how long a replay has shown its current move
+	saved      *session.SavedAttempt // see Bookmark
+	version    int                   // changes with saved
+}
+
+// Focus says where the keyboard's focus goes next. The page moves it whenever Count changes.
+type Focus struct {
+	Place FocusPlace
+	Piece panels.Selection // for FocusPiece and FocusMoves
+	Count int
+}
+
+// FocusPlace is a part of the screen that can get the focus.
+type FocusPlace uint8
+
+const (
+	FocusNowhere    FocusPlace = iota
+	FocusPiece                 // a node or a message
+	FocusMoves                 // the first move beside a node or a message
+	FocusList                  // the first move in the list of all moves
+	FocusPanel                 // the first move that concerns the whole cluster
+	FocusVerdict               // the heading that says that the challenge is solved
+	FocusOutcome               // the main button after a failure, or in a replay
+	FocusReasons               // the first reason why it is impossible
+	FocusHints                 // the hints, which are only scrolled into view
+	FocusListButton            // the button that opens the list of all moves
+	FocusTask                  // the heading, in a quiz
+	FocusName                  // the field for the player's name
+	FocusClaim                 // the button that opens the reasons
+)
+
+func (s *Mode) focus(place FocusPlace, piece panels.Selection) {
+	s.Focus = Focus{place, piece, s.Focus.Count + 1}
+}
+
+// line is a sequence of moves in the session's history, and a position in it. The moves after that position can be redone.
+type line struct {
+	steps []Step // the start, and then each move
+	at    int
+}
+
+// Step is an attempt, and its place in the session's history.
+type Step struct {
+	*challenge.Attempt
+	event history.EventID
+}
+
+// newLine returns the line that leads to an attempt, at its end. The history must be at the attempt's last event.
+func newLine(h *history.History, last *challenge.Attempt) line {
+	l, events := line{make([]Step, last.Count+1), last.Count}, h.Line()
+	for a := last; a != nil; a = a.Before {
+		if l.steps[a.Count] = (Step{a, history.Start}); a.Events > 0 {
+			l.steps[a.Count].event = events[a.Events-1]
+		}
+	}
+	return l
+}
+
+func (l *line) attempt() *challenge.Attempt { return l.steps[l.at].Attempt }
+
+// shown returns the line that the page shows.
+func (s *Mode) shown() *line {
+	if s.Replay.Kind != NoReplay {
+		return &s.replayed
+	}
+	return &s.own
+}
+
+// Shown returns the attempt that the page shows.
+func (s *Mode) Shown() *challenge.Attempt { return s.shown().attempt() }
+
+// Steps returns the start and all moves that the page shows, including those that were undone or are yet to be replayed.
+func (s *Mode) Steps() []Step { return s.shown().steps }
+
+// IsOwn reports whether the page shows the player's own moves.
+func (s *Mode) IsOwn() bool { return s.Replay.Kind == NoReplay && s.Result == nil }
+
+// Claimed returns the reason that the last shown move gives for calling the challenge impossible, or nil.
+func (s *Mode) Claimed() *script.Choice {
+	for i := range s.Challenge.Reasons {
+		if s.Shown().Last.Text == challenge.Claim(i) {
+			return &s.Challenge.Reasons[i]
+		}
+	}
+	return nil
+}
+
+// Name implements session.Mode.
+func (*Mode) Name() session.ModeName { return session.ModeChallenge }
+
+// Savepoint implements session.Mode.
+func (s *Mode) Savepoint() func() {
+	saved := *s
+	return func() { *s = saved }
+}
+
+// Bookmark returns the attempt, so that it is saved with the run.
+func (s *Mode) Bookmark() session.Bookmark {
+	return session.Bookmark{Step: s.version, Title: cmp.Or(s.Challenge.Title, s.Challenge.Task), Attempt: s.saved}
+}
+
+var errLocked = say.Error("only the challenge’s own moves can change this cluster: choose Play to do what you like with it")
+
+// Lock implements session.Mode.
+func (*Mode) Lock() error { return errLocked }
+
+// lockedActions are the actions on the run that have neither commands nor a place of their own on the page.
+var lockedActions = []action.ID{
+	action.PreviousMilestone, action.NextMilestone, action.Repeat, action.Slower, action.Faster, action.SetSpeed, action.SetStepSize,
+	action.CycleStepSize, action.ChoiceUp, action.ChoiceDown, action.ChooseEvent, action.Find, action.FindShortest, action.FixDriver,
+	action.Propose, action.StoryPrevious, action.StoryNext, action.GoToEvent, action.GoToBranch, action.ToggleTallPanel,
+	action.OpenSpeakerNotes, action.TimelineLanes, action.TimelineNode, action.TimelineSVG, action.TimelinePNG,
+}
+
+// Offers leaves out the actions that change the cluster or move through time, and those of panels that a challenge doesn't show.
+func (s *Mode) Offers(a *action.Action) bool {
+	if s.Challenge.Quiz != nil && slices.Contains(notInQuiz, a.ID) {
+		return false
+	}
+	return a.ID == action.SelectMessage || a.Commands == nil && (a.Where == "" || a.Where == action.WhereBar) &&
+		!slices.Contains(lockedActions, a.ID) && action.MenuOf(a.ID) != action.ClusterMenu
+}
+
+// Key maps the keys that step through a run to the moves.
+func (s *Mode) Key(key string) (action.Invocation, bool) {
+	var id action.ID
+	switch key {
+	case "ArrowLeft", "PageUp", "z", "Ctrl+z":
+		id = action.UndoMove
+	case "ArrowRight", "PageDown", "y", "Ctrl+y":
+		id = action.RedoMove
+	case "Home":
+		id = action.RestartChallenge
+	case "h":
+		id = action.ShowHint
+	case "i":
+		id = action.ToggleReasons
+	case "m":
+		id = action.ToggleMoveList
+	case "n":
+		id = action.NextMessage
+	case " ", "ArrowUp", "ArrowDown": // They scroll.
+	default:
+		return action.Invocation{}, false
+	}
+	if s.Challenge.Quiz != nil {
+		return s.quizKey(id), true
+	}
+	return action.Invocation{ID: id}, true
+}
+
+// Intercept shows the moves of a node or message instead of the inspector, and closes the challenge for free play.
+func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
+	m := s.challenges
+	switch a.ID {
+	case action.SelectNode, action.SelectMessage:
+		return true, m.pressPiece(m.parsePiece(arg))
+	case action.Deselect:
+		m.escape()
+	case action.GoToFreePlay, action.BrowseSource:
+		if m.IsQuiz() {
+			return false, m.LeaveForRun()
+		}
+		m.Close()
+	}
+	return false, nil
+}

@@ -1,0 +1,137 @@
+package challenge
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"glassraft/core/challenge"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/english"
+	"glassraft/wasm/panels"
+)
+
+// OpenText opens a script if it is a challenge or a result, and reports whether it is one.
+func (m *Model) OpenText(text string) (is bool, err error) {
+	if f, err := script.Parse(text); err != nil || !challenge.Is(f) {
+		return false, nil
+	}
+	return true, m.Open(Source{Text: text})
+}
+
+// Open replaces the run with a challenge, where the player left it. A result opens with its moves played and checked again.
+func (m *Model) Open(source Source) error {
+	m.Remember()
+	saved := slices.Clone(m.left)
+	for _, run := range m.autosave.Runs() {
+		if !run.Untouched {
+			saved = append(saved, run.Attempt)
+		}
+	}
+	fresh := &session.SavedAttempt{Name: source.Name, Text: source.Text}
+	for _, s := range saved {
+		if s != nil && s.HasChallengeOf(fresh) {
+			again := *s
+			again.Name, again.Text = cmp.Or(source.Name, s.Name), source.Text
+			return m.Resume(&again)
+		}
+	}
+	return m.Resume(fresh)
+}
+
+// Resume replaces the run with a saved attempt. It leaves out the moves from the first one that is not possible, and says so.
+func (m *Model) Resume(saved *session.SavedAttempt) error {
+	text := cmp.Or(m.course.Challenge(saved.Name).Text, saved.Text) // The course's copy may have been corrected since.
+	c, err := challenge.Parse(text)
+	if err != nil {
+		return err
+	}
+	h, err := history.New(c.Config(), session.NewChecker)
+	if err != nil {
+		return err
+	}
+	a, err := c.Start(h)
+	if err != nil {
+		return err
+	}
+	s := &Mode{
+		Challenge: c, Topics: topicsOf(c), Follows: m.IsOpen(), Hints: min(max(saved.Hints, 0), len(c.Hints)), Reason: -1,
+		challenges: m, source: Source{text, saved.Name},
+	}
+	if c.Result == nil {
+		a, _ = a.PlayAll(h, saved.Moves)
+		s.own = newLine(h, a)
+		s.own.at = min(max(saved.At, 0), a.Count)
+	} else {
+		s.Result = &Result{Player: c.Result.Name}
+		if a, err = a.PlayAll(h, c.Result.Lines); err != nil {
+			reason := say.Edit(errors.Unwrap(err).Error(), func(text string) string { return english.Clip(text, 300) })
+			s.Result.Problem = say.Fill("Move {move} can’t be played, so the replay stops there: {reason}.", a.Count+1, reason)
+		}
+		s.own = newLine(h, a)
+	}
+	if err := m.session.Start(script.NewRunnerIn(h, &script.File{})); err != nil {
+		return err
+	}
+	m.session.SetMode(s)
+	m.Player = cmp.Or(m.Player, saved.Player)
+	m.dialogs.Close()
+	m.lessons.CloseEditor()
+	m.panels.ShowDefaultTab()
+	if s.Result == nil && a.Count < len(saved.Moves) {
+		m.notices.Show(say.Fill("Your saved move {move} is not possible here, so your attempt ends before it.", a.Count+1))
+	}
+	m.autosave.SetTitle(s.Bookmark().Title)
+	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
+	m.CompareResult()
+	if c.Quiz != nil {
+		if s.own.at = a.Count; a.Count == 0 && s.IsOwn() {
+			return m.drawMessages()
+		}
+	}
+	return m.show(s.own.at)
+}
+
+// save brings the mode's bookmark up to date.
+func (m *Model) save() {
+	s := m.Mode()
+	s.version++
+	s.saved = &session.SavedAttempt{
+		Name: s.source.Name, Text: s.source.Text, Moves: s.own.steps[len(s.own.steps)-1].Texts(), At: s.own.at, Hints: s.Hints, Player: m.Player,
+	}
+	given := 0
+	if s.Challenge.Quiz != nil {
+		given = 1 // The page makes the first move, which draws the cases.
+	}
+	s.saved.Untouched = s.Result != nil || s.source.Name != "" && len(s.saved.Moves) <= given && s.Hints == 0
+}
+
+// Remember notes the current attempt, if there is one, so that Open can return to it. Call it before another run replaces this one.
+func (m *Model) Remember() {
+	if saved := m.session.Mode().Bookmark().Attempt; saved != nil {
+		others := slices.DeleteFunc(slices.Clone(m.left), saved.HasChallengeOf)
+		m.left = append([]*session.SavedAttempt{saved}, others...)
+	}
+}
+
+// Close returns to free play with the cluster as it is. The attempt stays saved, and a banner leads back to it.
+func (m *Model) Close() {
+	m.Remember()
+	m.session.Pause()
+	m.autosave.EndRun()
+	m.session.SetMode(&session.FreePlay{})
+	m.autosave.StartUntouchedRun()
+	m.panels.Restore(m.panels.Tab, panels.Selection{})
+	m.offerReturn()
+}
+
+func (m *Model) offerReturn() {
+	m.notices.Show("You have left the challenge. Your moves are kept.", notice.NewButton("Back to it", action.ResumeChallenge, ""))
+	// Free play explains the last event, and has room for a client. The history has been at this place, so the seek can't fail.
+	_ = m.session.Seek(m.session.History().At())
+}

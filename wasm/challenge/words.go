@@ -1,0 +1,265 @@
+package challenge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/panels"
+)
+
+// Summary is what a move did, in plain words.
+type Summary struct {
+	Earlier  []string // what happened before the event of Sentence, as the story tells it
+	Sentence string   // the explanation of the event that matters most
+	News     []string // what came of it
+}
+
+// newsMax limits the items of the story that are told about one move. The last ones are the outcome.
+const newsMax = 3
+
+// summarise explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
+// only carry it out. One that concerns the whole cluster is told by its keyEvent. An ignored rule matters more than both.
+func (m *Model) summarise() error {
+	s, h := m.Mode(), m.session.History()
+	a := s.Shown()
+	if s.Summary = (Summary{}); a.Before == nil || a.Events == a.Before.Events {
+		return nil
+	}
+	events, key := h.Line(), a.Before.Events+1
+	if PieceOf(a.Last) == (panels.Selection{}) {
+		key += m.keyEvent(events[a.Before.Events:a.Events])
+	}
+	if n := cmp.Or(s.Replay.stopEvent, a.Mistake); n > a.Before.Events && n <= a.Events {
+		key = n
+	}
+	var doomed []string // writes that the story calls lost, although a log still shows them
+	story := h.Story(events[a.Events-1])
+	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-newsMax); i < story.Len(); i++ {
+		item := story.Item(i)
+		text := say.Fill("{text}.", item.Text)
+		switch {
+		case item.Lost != "":
+			doomed = append(doomed, item.Lost)
+		case strings.HasPrefix(item.Text, check.MonotonicTerm.String()) && strings.Contains(item.Cause, "vote"): // The sentence tells of the vote.
+		case item.Event < key:
+			s.Summary.Earlier = append(s.Summary.Earlier, text)
+		case item.Event > key || item.Deed == "": // The sentence tells what the player did.
+			s.Summary.News = append(s.Summary.News, text)
+		}
+	}
+	if len(doomed) > 0 {
+		s.Summary.News = append(s.Summary.News, say.Fill("{writes} can never be committed.", say.List(doomed)))
+	}
+	if err := m.session.ExplainEarlier(events[key-1]); err != nil {
+		return err
+	}
+	n, ok := m.session.Frame.Node(h.Mark(events[key-1]).Node)
+	s.Summary.Sentence = m.session.Explanation.AsMove(ok && n.Up && !hasUnsavedEntry(n))
+	return nil
+}
+
+// How much an event tells about the move that it is part of.
+const (
+	tellsNothing = iota
+	tellsArrival
+	tellsVote
+	tellsRefusal
+	tellsTurningPoint
+)
+
+// keyEvent returns the index of the event that tells most about the last move: its last turning point, or else its first refused
+// vote, its first vote, or its first event that is not a lost message.
+func (m *Model) keyEvent(events []history.EventID) (key int) {
+	most := tellsNothing
+	for i, event := range events {
+		mark, tells := m.session.History().Mark(event), tellsNothing
+		switch kind := mark.MsgType.String(); {
+		case mark.Lost:
+		case mark.Milestones.Has(history.ElectionLost) && strings.HasSuffix(kind, "VoteResp"): // The refusals say why.
+			tells = tellsVote
+		case mark.IsTurningPoint():
+			tells = tellsTurningPoint
+		case mark.Kind == core.KindDeliver && strings.HasSuffix(kind, "Vote"):
+			tells = tellsVote
+			if voter, ok := m.session.Frame.Node(mark.To); ok && kind == "MsgVote" && voter.Vote != mark.From() {
+				tells = tellsRefusal
+			}
+		case mark.Kind == core.KindDeliver || i == 0:
+			tells = tellsArrival
+		}
+		if tells > most || tells == tellsTurningPoint {
+			key, most = i, tells
+		}
+	}
+	return key
+}
+
+func hasUnsavedEntry(n *view.Node) bool {
+	entries := n.Log.Entries
+	return len(entries) > 0 && !entries[len(entries)-1].OnDisk
+}
+
+// topicsOf returns what a challenge's task, hints, goals and moves are about.
+func topicsOf(c *challenge.Challenge) mention.Topics {
+	texts := append([]string{c.Task}, c.Hints...)
+	for _, g := range c.Goals {
+		parts := strings.FieldsFunc(g.Condition.String(), func(r rune) bool { return strings.ContainsRune(".-(", r) })
+		texts = append(texts, g.Text, strings.Join(parts, " "))
+	}
+	t := mention.TopicsOf("the " + strings.Join(texts, "\n"))
+	for _, allow := range c.Allowed {
+		verb := verbOf(allow.Pattern)
+		t.Clients = t.Clients || verb == "propose" || verb == "read"
+		t.Logs = t.Logs || strings.HasPrefix(verb, "propose") || verb == "compact" || verb == "snapshot"
+	}
+	return t
+}
+
+func verbOf(pattern string) string {
+	verb, _, _ := strings.Cut(pattern, " ")
+	return verb
+}
+
+// nodeVerbs says what the usual moves do to a node.
+var nodeVerbs = [][2]string{
+	// Translators: each is one of the {moves} in "Pick a node to {moves}."
+	{"campaign", say.Text("time it out")}, {"crash", say.Text("crash it")}, {"restart", say.Text("restart it")}, {"propose", say.Text("send it a write")}, {"read", say.Text("read from it")},
+	// Translators: each is one of the {moves} in "Pick a node to {moves}."
+	{"pause", say.Text("pause it")}, {"tick-heartbeat", say.Text("let it send heartbeats")},
+}
+
+// The verbs of the moves that concern a message, which Instruction shows as words.
+//
+// Translators: each is one of the {verbs} in "Pick a message to {verbs} it."
+var _ = [...]say.Text{"deliver", "drop", "duplicate"}
+
+// Together explains why a message has no move that delivers it alone.
+const Together say.Text = "Here, messages travel together."
+
+// Instruction returns a few sentences about the moves that are possible now.
+func (s *Mode) Instruction() string {
+	var ofMessages, ofNodes []string
+	text, more, together := say.Text("Time stands still."), false, false
+	for _, allow := range s.Challenge.Allowed {
+		if verbOf(allow.Pattern) == "run" {
+			text = say.Text("Time passes only when you let it.")
+		}
+	}
+	for _, move := range s.Moves {
+		verb := verbOf(move.Text)
+		i := slices.IndexFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verb })
+		switch {
+		case move.Message != core.MsgID{}:
+			if !slices.Contains(ofMessages, verb) {
+				ofMessages = append(ofMessages, verb)
+			}
+		case move.Node == 0:
+			together = together || verb == "stabilize" && s.DeliversTogether()
+		case i < 0:
+			more = true
+		case !slices.Contains(ofNodes, nodeVerbs[i][1]):
+			ofNodes = append(ofNodes, nodeVerbs[i][1])
+		}
+	}
+	if together {
+		text = say.Sentences(text, Together)
+	}
+	switch {
+	case len(ofMessages) > 1 && ofMessages[0] == "deliver": // A click delivers at once; see pressPiece.
+		text = say.Sentences(text, say.Fill("Pick a message to deliver it, or point at it to {verbs} it.", say.Alternatives(ofMessages[1:])))
+	case len(ofMessages) > 0:
+		text = say.Sentences(text, say.Fill("Pick a message to {verbs} it.", say.Alternatives(ofMessages)))
+	}
+	switch {
+	case more || len(ofNodes) > 3:
+		text = say.Sentences(text, say.Text("Pick a node to see its moves."))
+	case len(ofNodes) > 0:
+		text = say.Sentences(text, say.Fill("Pick a node to {moves}.", say.Alternatives(ofNodes)))
+	}
+	return text
+}
+
+// Best returns the number of moves in the best known solution, or 0 if there is none or it is kept back. The number tells that
+// the challenge is possible, so the player sees it only after solving the challenge or taking its last hint.
+func (m *Model) Best() int {
+	s := m.Mode()
+	c := s.Challenge
+	_, solvedBefore := m.course.SolvedIn(s.source.Name)
+	solved := solvedBefore || s.own.steps[len(s.own.steps)-1].Verdict() == challenge.Solved
+	if c.IsImpossible() || !solved && s.Hints < max(len(c.Hints), 1) {
+		return 0
+	}
+	return len(c.Solution)
+}
+
+// Translators: a line about a node or a message, followed by its commit index.
+const withCommit say.Text = "{details}, commit {index}"
+
+// Details returns a few short lines about a node or a message: what the picture has no room for.
+func (m *Model) Details(piece panels.Selection) []string {
+	if n, ok := m.session.Frame.Node(piece.Node); ok {
+		line := say.Text("no vote in this term")
+		if n.Vote != 0 {
+			line = say.Fill("voted for {candidate}", n.Vote)
+		}
+		if m.Mode().Topics.Logs {
+			line = say.Fill(withCommit, line, n.Commit)
+		}
+		return []string{line}
+	}
+	for _, message := range m.session.History().Cluster().InFlight() {
+		if message.ID == piece.Message {
+			return describeMessage(message)
+		}
+	}
+	return nil
+}
+
+// entriesListedMax limits the entries of a message whose terms are listed.
+const entriesListedMax = 6
+
+func describeMessage(message *core.Message) []string {
+	r := message.Raft
+	lines := []string{say.Fill("{sender} to {receiver}", message.From(), message.To())}
+	if r.GetTerm() > 0 {
+		lines[0] = say.Fill("{details}, term {term}", lines[0], r.GetTerm())
+	}
+	place := say.Fill("index {index}, term {term}", r.GetIndex(), r.GetLogTerm())
+	switch r.GetType().String() {
+	case "MsgVote", "MsgPreVote":
+		if r.GetIndex() == 0 {
+			return append(lines, say.Text("its log is empty"))
+		}
+		return append(lines, say.Fill("last entry: {entry}", place))
+	case "MsgHeartbeat":
+		lines[0] = say.Fill(withCommit, lines[0], r.GetCommit())
+	case "MsgApp":
+		lines[0] = say.Fill(withCommit, lines[0], r.GetCommit())
+		entries := r.GetEntries()
+		terms := make([]string, min(len(entries), entriesListedMax))
+		for i := range terms {
+			terms[i] = fmt.Sprint(entries[i].GetTerm())
+		}
+		if len(entries) > len(terms) {
+			terms = append(terms, "…")
+		}
+		carried := say.Text("no entries")
+		switch {
+		case len(entries) == 1:
+			carried = say.Fill("entry {index}, of term {term}", r.GetIndex()+1, terms[0])
+		case len(entries) > 1:
+			carried = say.Fill("{count} entries, of terms {terms}", len(entries), say.Commas(terms))
+		}
+		return append(lines, say.Fill("previous: {entry}", place), carried)
+	}
+	return lines
+}

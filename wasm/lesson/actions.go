@@ -1,0 +1,127 @@
+package lesson
+
+import (
+	"slices"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/panels"
+)
+
+// Actions returns the actions that open and play lessons and scripts.
+func (m *Model) Actions() []action.Action { return slices.Concat(m.lessonActions(), m.scriptActions()) }
+
+func (m *Model) lessonActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.OpenFirstLesson, Label: "Start lesson 1", Help: "Open the first lesson",
+			Do: func(string) error { return m.Open("") },
+		},
+		{
+			ID: action.ListScripts, Label: "Scripts", MenuTestID: "Run", Help: "etcd/raft's own scripts, your own file, or a new one",
+			Do: action.Simple(m.listScripts),
+		},
+		{
+			ID: action.OpenLesson, Help: "Open this lesson",
+			Do: m.Open,
+		},
+		{
+			ID: action.OpenScript, Help: "Open this script",
+			Do: m.fetchScript,
+		},
+		{
+			ID: action.LessonNext, Label: "Continue", Key: "l", Help: "Go to the next step, and play the events on the way; Space, Right and Page Down do the same",
+			Enabled: func() bool { return m.HasLesson() && m.Player().Cursor() < m.Player().Len() },
+			Do:      action.NoArg(m.pressNext),
+		},
+		{
+			ID: action.LessonBack, Label: "Back one step", Key: "L", AltKey: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
+			Enabled: func() bool { return m.Player().HasPreviousStep() || m.Player().PreviousLesson != "" },
+			Do:      action.NoArg(m.back),
+		},
+		{
+			ID: action.LessonGoTo, Help: "Go to this part of the lesson",
+			Enabled: m.HasLesson,
+			Do:      action.IntArg(m.goToStep),
+		},
+		{
+			ID: action.LessonAnswer, Help: "Choose this answer",
+			Enabled: m.HasLesson,
+			Do:      action.IntArg(m.Answer),
+		},
+		{
+			ID: action.LessonExplore, Label: "Try it yourself", Help: "Try anything you like. The lesson will wait for you here",
+			Enabled: m.HasLesson,
+			Do:      action.Simple(func() { m.panels.Open(panels.TabNext) }),
+		},
+		{
+			ID: action.LessonHint, Label: "Hint for the task", Help: "Show a hint for the task at the end of the lesson, or hide it",
+			Enabled: func() bool { return m.Player().HasHints() },
+			Do:      action.Simple(func() { m.Player().NextHint() }),
+		},
+		{
+			ID: action.LeaveLesson, Label: "Leave the lesson", Help: "Close the lesson and keep the run. The course remembers your step",
+			Enabled: m.HasLesson,
+			Do:      action.Simple(m.Close),
+		},
+		{
+			ID: action.OpenNextLesson, Label: "Next lesson", Help: "Open the next lesson",
+			Enabled: func() bool { return m.Player().NextTitle != "" },
+			Do:      action.NoArg(m.openNext),
+		},
+	}
+}
+
+func (m *Model) scriptActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ScriptNext, Label: "One command", Key: "Shift+ArrowDown", Help: "Run the next command of the script",
+			Enabled: func() bool { return m.IsOpen() && m.Player().Cursor() < m.Player().Len() }, Repeatable: true,
+			Do: action.NoArg(m.nextCommand),
+		},
+		{
+			ID: action.ScriptBack, Label: "Previous command", Key: "Shift+ArrowUp", Help: "Undo the last command of the script",
+			Enabled: func() bool { return m.IsOpen() && (m.Player().Cursor() > 0 || m.Player().AwayFromCursor()) }, Repeatable: true,
+			Do: func(string) error { return m.GoToCommand(m.Player().PreviousCursor()) },
+		},
+		{
+			ID: action.ScriptGoTo, Help: "Run to this line of the script, or go back to it",
+			Enabled: m.IsOpen,
+			Do:      action.IntArg(func(line int) error { return m.GoToCommand(m.Player().CursorAfterLine(line)) }),
+		},
+		{
+			ID: action.ScriptRunToEnd, Label: "Run the script to its end", Help: "Run all remaining commands",
+			Enabled: func() bool { return m.IsOpen() && m.Player().Cursor() < m.Player().Len() },
+			Do:      func(string) error { return m.GoToCommand(m.Player().Len()) },
+		},
+		{
+			ID: action.ScriptRestart, Label: "Back to the script's beginning", Help: "Go back to where you opened the script; your changes stay on their own branch",
+			Enabled: m.IsOpen,
+			Do:      func(string) error { return m.GoToCommand(m.Player().InitialCursor()) },
+		},
+		{
+			ID: action.ReturnToScript, Label: "Return to the script", Help: "Go back to where you left the script; your own branch stays",
+			Enabled: func() bool { return m.Player().LeftScript() },
+			Do:      action.NoArg(m.returnToScript),
+		},
+		{
+			ID: action.ScrollScript, Help: "Scroll the script",
+			Enabled: m.IsOpen,
+			Do:      action.IntArg(func(line int) error { m.Player().ScrollTo(line); return nil }),
+		},
+		{
+			ID: action.EditScript, Label: "Edit the script", Help: "Edit the script; it plays from the start when you load it",
+			Enabled: func() bool { return m.IsOpen() && !m.editor.Open },
+			Do:      func(string) error { return m.editor.Edit(m.Player().Text()) },
+		},
+		{
+			ID: action.LoadDraft, Label: "Load the edited script", Help: "Play the edited script from the start",
+			Enabled: func() bool { return m.editor.Open },
+			Do:      action.NoArg(m.openDraft),
+		},
+		{
+			ID: action.CloseScript, Label: "Close the script", Help: "Close the script; the run stays",
+			Enabled: m.IsOpen,
+			Do:      action.Simple(m.Close),
+		},
+	}
+}

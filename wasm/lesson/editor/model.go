@@ -1,0 +1,150 @@
+package editor
+
+import (
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/panels"
+	"glassraft/web"
+)
+
+// Model is the editor on the page.
+type Model struct {
+	Buffer
+
+	saved browser.SaveDraft // the draft as last written to the storage
+
+	session *session.Model
+	panels  *panels.Model
+	window  *browser.Window
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(session *session.Model, panels *panels.Model, window *browser.Window) Model {
+	return Model{session: session, panels: panels, window: window}
+}
+
+// Field is the name of the editor's text field.
+const Field = "script"
+
+// Edit opens a text. It returns an error if the text is too long to edit.
+func (m *Model) Edit(text string) error {
+	b, err := Open(text)
+	if err == nil {
+		m.show(b)
+	}
+	return err
+}
+
+// Resume opens a text that is the user's own work, with the caret at its end.
+func (m *Model) Resume(text string) { m.show(Reopen(text)) }
+
+// Keep closes the editor, and keeps a text for ResumeDraft, even if the user has not changed it.
+func (m *Model) Keep(text string) { m.Buffer = Buffer{Text: text, Changed: true} }
+
+// Close closes the editor, but keeps a text that the user has changed.
+func (m *Model) Close() { m.Buffer = m.AfterClose() }
+
+// Input applies the user's edit, if the editor is open.
+func (m *Model) Input(text string, caret int) {
+	if m.Open {
+		m.Type(text, caret)
+	}
+}
+
+// SaveDraft saves the text if it has changed.
+func (m *Model) SaveDraft() {
+	if draft := (browser.SaveDraft{Text: m.Text, Closed: m.HasHiddenDraft()}); m.window.Started() && draft != m.saved {
+		m.saved = draft
+		m.window.Send(draft)
+	}
+}
+
+// RestoreDraft brings back a saved text, even if it is not a script. If background is true, it doesn't switch to the editor's tab.
+func (m *Model) RestoreDraft(draft browser.SaveDraft, background bool) {
+	if draft.Text == "" {
+		return
+	}
+	m.Buffer = Reopen(draft.Text)
+	switch {
+	case draft.Closed:
+		m.Close()
+	case !background:
+		m.show(m.Buffer)
+	}
+}
+
+// show pauses the run and shows a text.
+func (m *Model) show(b Buffer) {
+	m.session.Pause()
+	m.Buffer = b
+	m.panels.Open(panels.TabScript)
+}
+
+// newScript opens a script with this run's configuration and no commands.
+func (m *Model) newScript() {
+	m.show(OpenAtEnd(script.Format(m.session.History().Config(), nil) + "\n"))
+}
+
+func (m *Model) complete(word string) error {
+	if !m.Complete(word) {
+		return action.ErrGone
+	}
+	return nil
+}
+
+// Actions returns the editor's actions.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.DiscardDraft, Label: "Discard the edited script", Help: "Close the editor and discard its text",
+			Enabled: func() bool { return m.Open },
+			Do:      action.Simple(func() { m.Buffer = Buffer{} }),
+		},
+		{
+			ID: action.ResumeDraft, Label: "Back to your text", MenuTestID: "Run", Help: "Show the text again that you last wrote in the editor",
+			Enabled: func() bool { return m.HasHiddenDraft() },
+			Do:      action.Simple(func() { m.Resume(m.Text) }),
+		},
+		{
+			ID: action.CompleteWord, Help: "Insert this word",
+			Enabled: func() bool { return m.Open },
+			Do:      m.complete,
+		},
+		{
+			ID: action.NewScript, Label: "New script", MenuTestID: "Run", Help: "Start an empty script with this run's configuration",
+			Enabled:  func() bool { return !m.Open },
+			Do:       action.Simple(m.newScript),
+			NeedsRun: true,
+		},
+		{
+			ID: action.NewLesson, Label: "New lesson", MenuTestID: "Run", Help: "Start your own lesson from a template",
+			Enabled:  func() bool { return !m.Open },
+			Do:       func(string) error { return m.Edit(web.Template) },
+			NeedsRun: true,
+		},
+		{
+			ID: action.NewChallenge, Label: "New challenge", MenuTestID: "Run", Help: "Start your own challenge from a template",
+			Enabled:  func() bool { return !m.Open },
+			Do:       func(string) error { return m.Edit(web.ChallengeTemplate) },
+			NeedsRun: true,
+		},
+		{
+			ID: action.OpenLessonGuide, Label: "How to write lessons", MenuTestID: "Run", Help: "A page about the texts, questions and commands of a lesson",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "lessons"}) }),
+		},
+		{
+			ID: action.OpenChallengeGuide, Label: "How to write challenges", MenuTestID: "Run", Help: "A page about the goals, moves and hints of a challenge",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "challenges"}) }),
+		},
+		{
+			ID: action.RunToScript, Label: "Turn the run into a script", MenuTestID: "Run", Help: "Turn the events up to here into a script that you can edit",
+			Enabled:  func() bool { return !m.Open },
+			Do:       func(string) error { return m.Edit(m.session.CheckedScript()) },
+			NeedsRun: true,
+		},
+	}
+}

@@ -1,0 +1,144 @@
+package lesson
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/lesson/playback"
+	"glassraft/wasm/lesson/player"
+)
+
+// Mode is the session's mode while a script or a lesson is open. Other modes can embed it.
+type Mode struct {
+	session.FreePlay
+
+	// AfterStep, if it is not nil, is called when a playback has ended or the reader has answered a question.
+	AfterStep func() error
+
+	lessons *Model
+	player  player.Model
+
+	playback        playback.Model
+	afterPlayback   player.Model // the state that player gets when the playback ends
+	continueScript  bool         // when the playback ends, continue with the script's next command
+	playbackEndedMs int64        // when the last playback ended by itself, in real time
+}
+
+func (s *Mode) scriptMode() *Mode { return s }
+
+// Name returns ModeLesson if the script has texts or questions, and otherwise ModeScript.
+func (s *Mode) Name() session.ModeName {
+	if s.player.HasLesson() {
+		return session.ModeLesson
+	}
+	return session.ModeScript
+}
+
+// Savepoint implements session.Mode.
+func (s *Mode) Savepoint() func() {
+	saved := *s
+	return func() { *s = saved }
+}
+
+// Key maps the usual slideshow keys to the lesson's actions. In a presentation, letters answer the question.
+func (s *Mode) Key(key string) (action.Invocation, bool) {
+	if choice, is := s.answerKey(key); is {
+		return action.Invocation{ID: action.LessonAnswer, Arg: strconv.Itoa(choice)}, true
+	}
+	id := s.lessons.SlideAction(key)
+	return action.Invocation{ID: id}, id != ""
+}
+
+// answerKey returns the answer that a letter stands for. Only a presentation shows these letters.
+func (s *Mode) answerKey(key string) (choice int, is bool) {
+	letter := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
+	if !s.lessons.appearance.Presenting || !s.player.HasLesson() || s.player.LeftScript() || s.PlayingBack() || len(letter) != 1 {
+		return 0, false
+	}
+	choice = int(letter[0]) - 'a'
+	return choice, choice >= 0 && choice < len(s.player.Slide().Choices)
+}
+
+// Intercept makes action.Play play the rest of a script and action.Next step through it, and action.First show a lesson's first text.
+func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
+	p, run := &s.player, s.lessons.session
+	paused := !run.Playing && !s.PlayingBack()
+	scriptContinuesHere := !p.HasLesson() && !p.AwayFromCursor() && p.Cursor() < p.Len()
+	switch {
+	case a.ID == action.Play && paused && scriptContinuesHere:
+		return true, s.lessons.playScript()
+	case a.ID == action.Next && paused && scriptContinuesHere && run.Frame.Event == run.Total():
+		return false, s.lessons.runAhead()
+	case a.ID == action.First && slices.Contains(run.History().Line(), s.FirstEvent()):
+		p.Rewind()
+	}
+	return false, nil
+}
+
+// Animate continues the playback, if there is one.
+func (s *Mode) Animate(elapsedMs float64) (bool, error) {
+	if !s.PlayingBack() {
+		return false, nil
+	}
+	return true, s.lessons.continuePlayback(elapsedMs)
+}
+
+// Moved makes the player follow the history, unless a playback has moved it.
+func (s *Mode) Moved() {
+	if !s.MovedByPlayback() {
+		s.cancelPlayback() // The user has moved elsewhere, which ends any playback.
+		s.player.SyncWithHistory()
+		if s.player.TrackGoals(); s.player.Task().Done() {
+			s.lessons.course.RecordTask(s.player.Lesson)
+		}
+	}
+}
+
+// MovedByPlayback reports whether the history is at the event that a playback shows.
+func (s *Mode) MovedByPlayback() bool {
+	return s.PlayingBack() && s.playback.Event() == s.player.History().At()
+}
+
+// HasLesson implements session.Mode.
+func (s *Mode) HasLesson() bool { return s.player.HasLesson() }
+
+// PlayingBack implements session.Mode.
+func (s *Mode) PlayingBack() bool { return s.playback.Active() }
+
+func (s *Mode) cancelPlayback() {
+	s.playback, s.afterPlayback, s.continueScript, s.playbackEndedMs = playback.Model{}, player.Model{}, false, 0
+}
+
+// Weather returns the script's weather at the current place.
+func (s *Mode) Weather() schedule.Options { return s.player.Weather() }
+
+// FirstEvent returns the place of a lesson's first text: the events before it are only set-up.
+func (s *Mode) FirstEvent() history.EventID {
+	if !s.player.HasLesson() {
+		return history.Start
+	}
+	return s.player.InitialEvent()
+}
+
+// Bookmark implements session.Mode.
+func (s *Mode) Bookmark() session.Bookmark {
+	p := &s.player
+	b := session.Bookmark{Step: p.Step(), Link: linkTo(p, p.Step())}
+	if b.Link != "" {
+		b.Title, b.OwnEvents = p.Title(), p.History().Len() > s.latestPlayer().Events()
+	}
+	return b
+}
+
+// latestPlayer returns the player's most advanced state. During a playback, that is ahead of the text that the page shows.
+func (s *Mode) latestPlayer() *player.Model {
+	if s.PlayingBack() {
+		return &s.afterPlayback
+	}
+	return &s.player
+}

@@ -1,0 +1,342 @@
+package player
+
+import (
+	"maps"
+	"sort"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/web"
+)
+
+// Slide is what a lesson shows its reader at one of its steps. A step is a text or a question, with the
+// results of the commands before it.
+type Slide struct {
+	Title, Grade string
+	Section      string // the title of the current section; "" before the first
+	References   []string
+	Step, Steps  int // the current step, from 1; 0 before the first
+
+	Paragraphs []string // the text; empty for a question
+	Exercise   string   // the exercise in the lesson's last text, or ""; see Model.Exercise
+	Task       Task     // the exercise's goals and hints; the zero value if it has no goals
+	Question   string
+	Choices    []Choice
+	Answered   bool
+	// Revealed means that the events after the question have happened, so the right answer may be shown.
+	Revealed bool
+	// Prediction is the answer to the previous step's question; nil if that step was not a question.
+	Prediction *Prediction
+	Figure     string // the picture next to the text, in the format of web.Figure; "" if there is none
+	// Focus changes whenever the user reaches a question with a key: the page then focuses its first answer.
+	// It is 0 after a click, which leaves the focus where it is.
+	Focus int
+
+	// Errors are the step's failed expectations and commands: mistakes in the lesson or in Glassraft.
+	Errors     []string
+	Sections   []Section
+	Finished   bool   // all commands were run
+	LeftScript bool   // the user has left the script: see Model.LeftScript
+	Next       string // the title of the next lesson; "" if there is none
+}
+
+// Choice is an answer to a question.
+type Choice struct {
+	Text          string
+	Why           string // the answer's explanation, or ""; don't display it until Slide.Revealed
+	Right, Chosen bool   // correct, and picked by the reader; don't display Right until Slide.Revealed
+}
+
+// Prediction holds a reader's answer to a question, and the right answer.
+type Prediction struct {
+	Chosen, Right string // Chosen is "" if the reader did not answer
+	Correct       bool   // the chosen answer is right
+	Why           string // the explanation of the chosen answer, or ""
+}
+
+// Section is a section of a lesson.
+type Section struct {
+	Title   string
+	Step    int // the number of the section's first step
+	Current bool
+}
+
+// HasLesson reports whether the script is a lesson: it has a text or a question.
+func (p *Model) HasLesson() bool { return len(p.steps) > 0 }
+
+// Step returns the number of the current step; 0 before the first.
+func (p *Model) Step() int { return sort.SearchInts(p.steps, p.cursor) }
+
+// Steps returns the number of steps in the lesson.
+func (p *Model) Steps() int { return len(p.steps) }
+
+// StepNames returns the steps' names in links.
+func (p *Model) StepNames() []string { return p.names }
+
+// CursorAtStep returns the cursor position for a step: after its text, and after the commands directly below it that only
+// describe it, such as expect and see.
+func (p *Model) CursorAtStep(step int) int {
+	if step <= 0 {
+		return 0
+	}
+	commands := p.file.Commands
+	n := p.steps[step-1] + 1
+	for ; n < len(commands); n++ {
+		switch commands[n].Action.(type) {
+		case script.Expect, script.See, script.Reach, script.Hint, script.Moves:
+			continue
+		}
+		break
+	}
+	return n
+}
+
+// Topics returns what the lesson talks about, in any of its steps.
+func (p *Model) Topics() mention.Topics { return p.topics }
+
+// topicsOf returns the topics of a script's texts. A lesson is about clients only if its run has some.
+func topicsOf(f *script.File) mention.Topics {
+	var texts strings.Builder
+	requests := false
+	for _, c := range f.Commands {
+		switch a := c.Action.(type) {
+		case script.Say:
+			texts.WriteString(a.Text + "\n")
+		case script.Ask:
+			texts.WriteString(a.Question + "\n")
+			for _, choice := range a.Choices {
+				texts.WriteString(choice.Text + "\n")
+			}
+		default:
+			verb, _, _ := strings.Cut(a.String(), " ")
+			requests = requests || verb == "propose" || verb == "read" || verb == "add-clients"
+		}
+	}
+	topics := mention.TopicsOf(texts.String())
+	topics.Clients = topics.Clients && requests
+	return topics
+}
+
+// Slide returns what the lesson shows at the current place.
+func (p *Model) Slide() Slide {
+	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.cursor == p.Len() && !p.left, LeftScript: p.left}
+	begin := p.CursorAtStep(l.Step - 1) // index of the step's first command
+	section := -1
+	var whole []string // references for the whole lesson, which come before its first text
+	for i, c := range p.file.Commands {
+		switch a := c.Action.(type) {
+		case script.Grade:
+			l.Grade = a.Name
+		case script.See:
+			switch {
+			case i < p.steps[0]:
+				whole = append(whole, a.Text)
+			case i >= begin && i < p.cursor:
+				l.References = append(l.References, a.Text)
+				if strings.HasPrefix(a.Text, web.ListingSource) {
+					l.Figure = p.Listing
+				}
+			}
+		case script.Figure:
+			if i >= begin && i < p.cursor {
+				l.Figure = web.Figure(a.Name)
+			}
+		case script.Section:
+			step := sort.SearchInts(p.steps, i) + 1
+			if step > len(p.steps) {
+				continue // the section is empty
+			}
+			l.Sections = append(l.Sections, Section{Title: a.Text, Step: step})
+			if step <= max(l.Step, 1) {
+				section = len(l.Sections) - 1
+			}
+		}
+	}
+	if len(l.References) == 0 {
+		l.References = whole
+	}
+	if section >= 0 {
+		l.Sections[section].Current = true
+		l.Section = l.Sections[section].Title
+	}
+	for i := begin; i < p.cursor; i++ {
+		if o := p.results[i].outcome; o.Differs && o.Err != nil {
+			l.Errors = append(l.Errors, say.Fill("line {line}: {error}", o.Command.Line, o.Err.Error()))
+		}
+	}
+	if l.Step > 0 {
+		p.fillText(&l, p.steps[l.Step-1])
+	}
+	if l.Step > 1 {
+		l.Prediction = p.prediction(p.steps[l.Step-2])
+	}
+	l.Next, l.Exercise, l.Task = p.NextTitle, p.Exercise(), p.Task()
+	return l
+}
+
+// fillText fills in a command's text or question.
+func (p *Model) fillText(l *Slide, command int) {
+	switch a := p.file.Commands[command].Action.(type) {
+	case script.Say:
+		l.Paragraphs = script.Say{Text: p.results[command].outcome.Said}.Paragraphs()
+	case script.Ask:
+		l.Question = p.results[command].outcome.Said
+		chosen, answered := p.answers[command]
+		l.Answered, l.Revealed = answered, p.answerRevealed(l.Step)
+		for i, c := range a.Choices {
+			l.Choices = append(l.Choices, Choice{c.Text, p.why(command, i), c.Right, answered && i == chosen})
+		}
+	}
+}
+
+// why returns the explanation of an answer to a command's question, with the values from when it was asked.
+func (p *Model) why(command, choice int) string {
+	return strings.Split(p.results[command].outcome.Whys, "\n")[choice]
+}
+
+// answerRevealed reports whether the events after a step have happened at least once.
+func (p *Model) answerRevealed(step int) bool {
+	if step < len(p.steps) {
+		return len(p.results) >= p.steps[step]
+	}
+	return len(p.results) == p.Len()
+}
+
+// prediction returns the answer to a command's question, or nil if the command is not a question.
+func (p *Model) prediction(command int) *Prediction {
+	ask, is := p.file.Commands[command].Action.(script.Ask)
+	if !is {
+		return nil
+	}
+	f := Prediction{Right: rightAnswer(ask)}
+	if chosen, answered := p.answers[command]; answered {
+		f.Chosen, f.Correct, f.Why = ask.Choices[chosen].Text, ask.Choices[chosen].Right, p.why(command, chosen)
+	}
+	return &f
+}
+
+// Answer picks an answer to the current question. The answer can be changed until the right one is revealed.
+// It returns false if the answer does not exist.
+func (p *Model) Answer(choice int) bool {
+	step := p.Step()
+	if step == 0 {
+		return false
+	}
+	command := p.steps[step-1]
+	ask, is := p.file.Commands[command].Action.(script.Ask)
+	if !is || choice < 0 || choice >= len(ask.Choices) {
+		return false
+	}
+	if _, answered := p.answers[command]; !answered || !p.answerRevealed(step) {
+		answers := maps.Clone(p.answers) // Copy on write: copies of the player share the old map.
+		if answers == nil {
+			answers = map[int]int{}
+		}
+		answers[command] = choice
+		p.answers = answers
+		p.version++
+	}
+	return true
+}
+
+// CursorAtNextStep returns the cursor position for the next text or question, or for the end of the script.
+func (p *Model) CursorAtNextStep() int {
+	if step := p.Step(); step < len(p.steps) {
+		return p.CursorAtStep(step + 1)
+	}
+	return p.Len()
+}
+
+// CursorAtPreviousStep returns the cursor position for going back one step: to where the current text first
+// appeared or, if the history is there already, to the previous text.
+func (p *Model) CursorAtPreviousStep() int {
+	step := p.Step()
+	if p.AwayFromCursor() || p.cursor > p.CursorAtStep(step) {
+		return p.CursorAtStep(step)
+	}
+	return p.CursorAtStep(step - 1)
+}
+
+// HasPreviousStep reports whether CursorAtPreviousStep leads anywhere.
+func (p *Model) HasPreviousStep() bool {
+	step := p.Step()
+	return step > 1 || step == 1 && (p.AwayFromCursor() || p.cursor > p.CursorAtStep(1))
+}
+
+// FocusQuestion records that the user came to the current step with a key: see Slide.Focus.
+func (p *Model) FocusQuestion() {
+	if l := p.Slide(); l.Question != "" && !l.Answered {
+		p.version++
+		p.focus = p.version
+	}
+}
+
+// Preview describes the next step of a lesson, for the speaker's notes.
+type Preview struct {
+	Text     string // the next text or question; "" if there is none
+	Right    string // the right answer, if Text is a question
+	Comments string // the script's comments on the commands up to that text or question
+}
+
+// Preview describes the next step, whose text is in the reader's language. Placeholders whose values are not known yet appear as "…".
+func (p *Model) Preview() Preview {
+	var a Preview
+	for i, c := range p.file.Commands[p.cursor:] {
+		for _, line := range strings.Split(c.Comment, "\n") {
+			if text := strings.TrimSpace(strings.TrimLeft(line, "#")); text != "" {
+				a.Comments = strings.TrimSpace(a.Comments + " " + text)
+			}
+		}
+		known := p.cursor+i < len(p.results)
+		said := func(text string) string {
+			if known {
+				return p.results[p.cursor+i].outcome.Said
+			}
+			return text
+		}
+		switch c := c.Action.(type) {
+		case script.Say:
+			a.Text = ShownLines(script.Say{Text: said(c.Text)}.Paragraphs())
+		case script.Ask:
+			a.Text, a.Right = say.Shown(said(c.Question)), rightAnswer(c)
+		default:
+			continue
+		}
+		if !known {
+			a.Text = maskValues(a.Text)
+		}
+		break
+	}
+	return a
+}
+
+// ShownLines returns texts in the reader's language, each on a line of its own.
+func ShownLines(texts []string) string {
+	lines := make([]string, len(texts))
+	for i, text := range texts {
+		lines[i] = say.Shown(text)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// maskValues replaces everything in braces with "…".
+func maskValues(text string) string {
+	before, rest, open := strings.Cut(text, "{")
+	_, after, closed := strings.Cut(rest, "}")
+	if !open || !closed {
+		return text
+	}
+	return before + "…" + maskValues(after)
+}
+
+// rightAnswer returns the right answer to a question.
+func rightAnswer(ask script.Ask) string {
+	for _, c := range ask.Choices {
+		if c.Right {
+			return c.Text
+		}
+	}
+	return ""
+}

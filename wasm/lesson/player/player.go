@@ -1,0 +1,372 @@
+package player
+
+import (
+	"slices"
+	"sort"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/lesson/mention"
+)
+
+// Model plays a script. The zero value has no script.
+//
+// The script runs once, from its beginning. The current command follows from the history's current
+// place. Several commands can end at the same place, because texts and settings cause no events. The
+// player then remembers which of them was passed last, for as long as the history stays there. If
+// the user moves along the timeline, all commands that end at or before the new place are passed.
+type Model struct {
+	Name           string // the file's name; "" if it has none
+	Lesson         string // the lesson's name in the course; "" if it is not in the course
+	NextTitle      string // the title of the next lesson; "" if there is none
+	Listing        string // see web.Lesson.Listing; "" if the lesson is not in the course
+	PreviousLesson string // the name of the lesson from which the user went on to this one; "" if they opened it themselves
+	Description    string // the script's description in the list of scripts; "" if it has none
+	// Link is a link to a lesson outside the course. It is the zero value if the lesson is too long for a link.
+	Link link.Lesson
+
+	file   *script.File
+	runner script.Runner
+	parts  []Part
+	steps  []int    // the indexes of the lesson's texts and questions among the commands
+	names  []string // the steps' names in links
+	topics mention.Topics
+
+	results []commandResult
+	// events are the events of the commands that were run, in the script's order. They are on two
+	// branches if a command replays the run (script.Again). The map order gives each event's position in events, from 1.
+	events     []history.EventID
+	order      map[history.EventID]int
+	cursor     int  // the number of commands before the player's position
+	left       bool // the user is on a branch that is not part of the script
+	inExercise bool // the lesson's final exercise is shown; see Exercise
+	task       taskState
+
+	// Cached by SyncWithHistory: the history's current place, its depth, and its nearest ancestor that belongs to the script.
+	place  history.EventID
+	depth  int
+	branch history.EventID
+
+	answers    map[int]int // the chosen answers, by the index of the question's command
+	focus      int         // changes when a question's first answer should get the focus; see Slide.Focus
+	scrollLine int         // the line that the user scrolled to; 0 for the current one
+	version    int         // incremented whenever the player may look different
+}
+
+// eventsMax limits the events of one call of RunTo to about ten seconds in a browser. A single
+// command has a limit of its own (script.ErrCap).
+const eventsMax = 20_000
+
+// workMax limits the work of one call of RunTo, in events and ticks (history.Work), to about five
+// seconds in a browser. Without it, a few lines in a link could block the page for an hour.
+const workMax = 5_000_000
+
+// ErrLimit means that RunTo stopped on the way because it reached eventsMax or workMax.
+var ErrLimit = say.Error("so many events are enough for one step")
+
+// commandResult records the result of running one command.
+type commandResult struct {
+	end     history.EventID  // the place in the history where the command ended
+	events  int              // the number of the script's events up to that place
+	outcome script.Outcome   // the command's output and error
+	weather schedule.Options // the fault injection settings in effect after the command
+}
+
+// New prepares a script to be played in a history of its own. Its errors are those of script.Parse
+// and core.NewCluster.
+func New(name, text string) (Model, error) {
+	f, err := script.Parse(text)
+	if err != nil {
+		return Model{}, err
+	}
+	r, err := script.NewRunner(f)
+	if err != nil {
+		return Model{}, err
+	}
+	p := Model{Name: name, file: f, runner: *r, parts: splitIntoParts(f), names: f.StepNames(), order: map[history.EventID]int{}}
+	for i, c := range f.Commands {
+		if script.Speaks(c.Action) {
+			p.steps = append(p.steps, i)
+		}
+	}
+	if p.HasLesson() {
+		p.topics, p.task = topicsOf(f), newTaskState(f.Commands[p.steps[len(p.steps)-1]:])
+	}
+	return p, nil
+}
+
+// IsOpen reports whether there is a script.
+func (p *Model) IsOpen() bool { return p.file != nil }
+
+// ID returns a comparable value that is different for each opened script.
+func (p *Model) ID() any { return p.file }
+
+// History returns the history in which the script runs.
+func (p *Model) History() *history.History { return p.runner.History() }
+
+// Text returns the script's text.
+func (p *Model) Text() string { return p.file.Text() }
+
+// Cursor returns the number of commands before the player's position. The last of them is the current one.
+func (p *Model) Cursor() int { return p.cursor }
+
+// Len returns the number of commands in the script.
+func (p *Model) Len() int { return len(p.file.Commands) }
+
+// Upcoming returns the action of the next command, or nil at the end.
+func (p *Model) Upcoming() script.Action {
+	if p.cursor == p.Len() {
+		return nil
+	}
+	return p.file.Commands[p.cursor].Action
+}
+
+// CommandsRun returns the number of commands that were run so far, even if the user has gone back since.
+func (p *Model) CommandsRun() int { return len(p.results) }
+
+// LeftScript reports whether the user has left the script: the current place is on a branch that begins
+// after the current command, or within the next one.
+func (p *Model) LeftScript() bool { return p.left }
+
+// EventsBeforeLeaving returns the number of events on the current branch before the user left the script.
+func (p *Model) EventsBeforeLeaving() int { return p.History().Depth(p.branch) }
+
+// Version changes whenever the player may look different.
+func (p *Model) Version() int { return p.version }
+
+// Title returns the script's title, or else the name of its file. It returns "" if it has neither.
+func (p *Model) Title() string {
+	for _, c := range p.file.Commands {
+		if t, is := c.Action.(script.Title); is {
+			return t.Text
+		}
+	}
+	return p.Name
+}
+
+// ScrollLine returns the number of the line to scroll to: the one that the user scrolled to, or else
+// that of the current command.
+func (p *Model) ScrollLine() int {
+	switch {
+	case p.scrollLine > 0:
+		return p.scrollLine
+	case p.cursor > 0:
+		return p.file.Commands[p.cursor-1].Line
+	}
+	return 1
+}
+
+// Scrolled reports whether the user has scrolled away from the current command.
+func (p *Model) Scrolled() bool { return p.scrollLine > 0 }
+
+// endEvent returns the place where the first n commands ended.
+func (p *Model) endEvent(n int) history.EventID {
+	if n == 0 {
+		return history.Start
+	}
+	return p.results[n-1].end
+}
+
+// CursorEvent returns the place where the current command ended.
+func (p *Model) CursorEvent() history.EventID { return p.endEvent(p.cursor) }
+
+// AwayFromCursor reports whether the history is not at CursorEvent. Either the user has left the script (see LeftScript), or has
+// only moved back or forth in time.
+func (p *Model) AwayFromCursor() bool { return p.place != p.endEvent(p.cursor) }
+
+// RunTo moves the player to the place after the first n commands. It runs those that were not run
+// before, starting where the script stopped, and calls afterEvent after each event. It can leave the
+// history at another place than CursorEvent. It returns ErrLimit if it stopped on the way.
+func (p *Model) RunTo(n int, afterEvent func()) error {
+	n = min(max(n, 0), p.Len())
+	var stopped error
+	if n > len(p.results) {
+		if err := p.History().Seek(p.endEvent(len(p.results))); err != nil {
+			return err
+		}
+		p.runner.Watch(func(int) error { afterEvent(); return nil })
+		defer p.runner.Watch(nil)
+		events, work := 0, p.History().Work()
+		for len(p.results) < n && stopped == nil {
+			o := p.step()
+			if events += o.Events; events > eventsMax || p.History().Work()-work > workMax {
+				stopped = say.Error("{failure}: line {line} is the last that was done", ErrLimit, o.Command.Line)
+			}
+		}
+		n = len(p.results)
+	}
+	p.cursor, p.scrollLine, p.focus = n, 0, 0
+	p.inExercise = p.HasLesson() && p.Step() == p.Steps()
+	p.task.hintsShown = 0
+	p.version++
+	return stopped
+}
+
+// step runs the next command. The history must be where the last one ended.
+func (p *Model) step() script.Outcome {
+	h := p.History()
+	if h.At() != p.endEvent(len(p.results)) {
+		panic("invariant: a script goes on where it stopped")
+	}
+	o, _ := p.runner.Step()
+	end := p.adoptEvents()
+	p.results = append(p.results, commandResult{end, len(p.events), o, p.runner.Weather()})
+	p.version++
+	return o
+}
+
+// ExtendCommand adds the events since the last command to that command, so that the script continues after
+// them. The current command must be the last that was run.
+func (p *Model) ExtendCommand() {
+	before := p.results[: p.cursor-1 : p.cursor-1] // Cap the slice, so that append doesn't overwrite a result that copies of the player share.
+	last := p.results[p.cursor-1]
+	last.end = p.adoptEvents()
+	last.events = len(p.events)
+	p.results = append(before, last)
+}
+
+// adoptEvents adds the events on the way to the current place to those of the script, and returns that place.
+func (p *Model) adoptEvents() history.EventID {
+	h := p.History()
+	end, known := h.At(), len(p.events)
+	for id := end; id != history.Start && p.eventNumber(id) == 0; id = h.Parent(id) {
+		p.events = append(p.events, id)
+	}
+	slices.Reverse(p.events[known:])
+	for i, id := range p.events[known:] {
+		p.order[id] = known + i + 1
+	}
+	return end
+}
+
+// eventNumber returns the position of an event among those of the script, from 1, or 0 if it is not one
+// of them. It ignores entries of order for events that were undone (history.Try).
+func (p *Model) eventNumber(id history.EventID) int {
+	if n := p.order[id]; n > 0 && n <= len(p.events) && p.events[n-1] == id {
+		return n
+	}
+	return 0
+}
+
+// SyncWithHistory updates the player after the history has moved.
+func (p *Model) SyncWithHistory() {
+	h := p.History()
+	place := h.At()
+	p.branch = p.lastScriptEvent(h, place)
+	p.place, p.depth = place, h.Depth(place)
+	at := p.cursor
+	// If the user is on an unrelated branch, the script stays where they left it.
+	if low, high := p.commandRange(p.eventNumber(p.branch)); (at < low || at > high) && (p.branch != history.Start || place == history.Start) {
+		at = high
+	}
+	if left := p.branch != place; at != p.cursor || left != p.left {
+		p.cursor, p.left, p.scrollLine, p.focus = at, left, 0, 0
+		p.version++
+	}
+}
+
+// lastScriptEvent returns the nearest ancestor of place, or place itself, that belongs to the script.
+func (p *Model) lastScriptEvent(h *history.History, place history.EventID) history.EventID {
+	last := p.place
+	for id := place; ; id = h.Parent(id) {
+		switch {
+		case id == history.Start, p.eventNumber(id) > 0:
+			return id
+		// SyncWithHistory has cached the answer for this place. Compare the depth too, because the ID of an event that
+		// history.Try undid can be reused.
+		case id == last && h.Depth(id) == p.depth:
+			return p.branch
+		}
+	}
+}
+
+// commandRange returns the range of cursor positions that are possible after the given number of the script's events. There can
+// be several, because some commands cause no events.
+func (p *Model) commandRange(events int) (low, high int) {
+	high = sort.Search(len(p.results), func(i int) bool { return p.results[i].events > events })
+	reached := 0
+	if high > 0 {
+		reached = p.results[high-1].events
+	}
+	switch {
+	case reached < events: // within a command
+		return high, high
+	case reached == 0:
+		return 0, high
+	}
+	return 1 + sort.Search(high, func(i int) bool { return p.results[i].events >= reached }), high
+}
+
+// Weather returns the script's fault injection settings at the current place.
+func (p *Model) Weather() schedule.Options {
+	if p.cursor == 0 {
+		return schedule.Options{}
+	}
+	return p.results[p.cursor-1].weather
+}
+
+// Events returns the number of events that the commands have caused so far.
+func (p *Model) Events() int { return len(p.events) }
+
+// Err returns the current command's error: why it failed, or how its result differs from the script.
+// It returns nil if there is none.
+func (p *Model) Err() error {
+	if p.cursor == 0 || !p.results[p.cursor-1].outcome.Differs {
+		return nil
+	}
+	return p.results[p.cursor-1].outcome.Err
+}
+
+// InitialCursor returns the cursor position at which the script opens. A lesson opens at its
+// first text, and any other script once its first nodes are there.
+func (p *Model) InitialCursor() int {
+	if p.HasLesson() {
+		return p.CursorAtStep(1)
+	}
+	for i, c := range p.file.Commands {
+		if do, ok := c.Action.(script.Do); ok && do.Event.Kind() == core.KindAddNodes {
+			return i + 1
+		}
+		if !script.Eventless(c.Action) {
+			return i
+		}
+	}
+	return p.Len()
+}
+
+// InitialEvent returns the place where the commands of InitialCursor ended, or the last of them that were run.
+func (p *Model) InitialEvent() history.EventID {
+	return p.endEvent(min(p.InitialCursor(), len(p.results)))
+}
+
+// Rewind moves the cursor to the lesson's first text. Seeking alone is not enough, because later texts may be at the same event.
+// The caller moves the history to InitialEvent. Unlike RunTo, Rewind keeps the Exercise.
+func (p *Model) Rewind() {
+	p.cursor = min(p.InitialCursor(), len(p.results))
+	p.version++
+}
+
+// PreviousCursor returns the cursor position for going back one step: to the end of the current
+// command or, if the history is there already, to the command before it.
+func (p *Model) PreviousCursor() int {
+	if p.AwayFromCursor() {
+		return p.cursor
+	}
+	return p.cursor - 1
+}
+
+// CursorAfterLine returns the number of commands that begin at or before a line.
+func (p *Model) CursorAfterLine(line int) int {
+	commands := p.file.Commands
+	return sort.Search(len(commands), func(i int) bool { return commands[i].Line > line })
+}
+
+// ScrollTo scrolls to a line of the script.
+func (p *Model) ScrollTo(line int) {
+	p.scrollLine = max(line, 1)
+	p.version++
+}

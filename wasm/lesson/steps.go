@@ -1,0 +1,191 @@
+package lesson
+
+import (
+	"errors"
+	"strings"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/panels"
+)
+
+// GoToCommand brings the player and the session to the place after the first n commands. If the player stops on the way,
+// the commands before that stay done.
+func (m *Model) GoToCommand(n int) error {
+	frames, err := m.advance(n)
+	return m.showPlayer(frames, err)
+}
+
+// advance moves the player and the history past the first n commands, without updating what the session shows. It returns
+// player.ErrLimit if the player stopped on the way.
+func (m *Model) advance(n int) (*session.FrameTracker, error) {
+	m.session.Pause()
+	m.CancelPlayback()
+	frames := m.session.TrackFrames()
+	return frames, m.Player().RunTo(n, frames.Capture)
+}
+
+// showPlayer shows the place that the player has reached, given the results of advance.
+func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
+	if stopped != nil && !errors.Is(stopped, player.ErrLimit) {
+		return stopped
+	}
+	began := m.session.Clock
+	if err := m.session.SeekTracked(frames, m.Player().CursorEvent()); err != nil {
+		return err
+	}
+	m.session.GlideFrom(began)
+	return transaction.NoRollback(stopped)
+}
+
+// runAhead runs the script up to the next command that has events, and stays where it is. The user can then step through
+// these events.
+func (m *Model) runAhead() error {
+	p, from := m.Player(), m.session.History().At()
+	for p.Cursor() < p.Len() && p.CursorEvent() == from {
+		if err := m.GoToCommand(p.Cursor() + 1); err != nil {
+			return err
+		}
+	}
+	return m.session.Seek(from)
+}
+
+// nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.
+func (m *Model) nextCommand() error {
+	if err := m.GoToCommand(m.Player().Cursor() + 1); err != nil {
+		return err
+	}
+	return transaction.NoRollback(m.Player().Err())
+}
+
+// Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way. During
+// that playback, it skips to its end.
+func (m *Model) Next() error {
+	m.closePanel()
+	if m.Playback().Active() {
+		return m.finishPlayback()
+	}
+	m.session.Pause()
+	return m.playTo(m.Player().CursorAtNextStep(), false)
+}
+
+// pressNext handles the Continue button. It ignores a press just after a playback has ended: the user meant to cut the playback
+// short, and would skip a text that the user has not read.
+func (m *Model) pressNext() error {
+	const lateMs = 400
+	if ended := m.Mode().playbackEndedMs; ended > 0 && m.window.Now()-ended < lateMs {
+		return nil
+	}
+	return m.Next()
+}
+
+// back goes back to where the current text first appeared, or to the previous text if the page
+// is there already. From the first text, it returns to the lesson from which the user went on to this one.
+func (m *Model) back() error {
+	m.closePanel()
+	if m.Playback().Active() {
+		return m.GoToCommand(m.Player().Cursor())
+	}
+	if !m.Player().HasPreviousStep() {
+		if err := m.Open(m.Player().PreviousLesson); err != nil {
+			return err
+		}
+		return m.GoToCommand(m.Player().Len())
+	}
+	return m.GoToCommand(m.Player().CursorAtPreviousStep())
+}
+
+func (m *Model) goToStep(step int) error {
+	if step < 1 || step > m.Player().Steps() {
+		return action.ErrGone
+	}
+	return m.GoToCommand(m.Player().CursorAtStep(step))
+}
+
+// Answer picks an answer to the current question.
+func (m *Model) Answer(choice int) error {
+	if m.Playback().Active() || !m.Player().Answer(choice) {
+		return action.ErrGone
+	}
+	p := m.Player()
+	m.course.RecordAnswer(p.Lesson, p.StepNames()[p.Step()-1])
+	return m.afterStep()
+}
+
+func (m *Model) afterStep() error {
+	if hook := m.Mode().AfterStep; hook != nil {
+		return hook()
+	}
+	return nil
+}
+
+// returnToScript goes back to where the user left the script.
+func (m *Model) returnToScript() error {
+	n := m.Player().Cursor()
+	if m.Player().Exercise() != "" {
+		n = m.Player().CommandsRun() // The user went back only for the exercise.
+	}
+	err := m.GoToCommand(n)
+	if m.panels.Tab == panels.TabNext && m.Player().HasLesson() {
+		m.panels.Open(panels.TabLesson)
+	}
+	return err
+}
+
+// ForwardAction returns the action that continues the lesson: it goes to the next text, back to the
+// lesson if the user has left it and not done its task, to the challenge in which the lesson ends, or to the next lesson.
+func (m *Model) ForwardAction() action.ID {
+	switch l := m.Player().Slide(); {
+	case l.Task.Done() && l.Next != "":
+		return action.OpenNextLesson
+	case l.LeftScript:
+		return action.ReturnToScript
+	case l.Finished && m.endsInChallenge():
+		return action.OpenChallenge
+	case l.Finished && l.Next != "":
+		return action.OpenNextLesson
+	}
+	return action.LessonNext
+}
+
+// Challenge returns the name of the challenge in which the open lesson ends, or "" if there is none.
+func (m *Model) Challenge() string { return m.course.Lesson(m.Player().Lesson).Challenge }
+
+// endsInChallenge reports whether the lesson's challenge comes next. A presentation skips it, as does a reader who has solved it.
+func (m *Model) endsInChallenge() bool {
+	_, solved := m.course.SolvedIn(m.Challenge())
+	return m.Challenge() != "" && !solved && !m.appearance.Presenting
+}
+
+// SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through
+// the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning.
+func (m *Model) SlideAction(key string) action.ID {
+	if !m.Player().HasLesson() {
+		return ""
+	}
+	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
+	switch {
+	case key == "PageDown", onTrack && (key == " " || key == "ArrowRight"):
+		return m.ForwardAction()
+	case key == "PageUp", onTrack && key == "ArrowLeft":
+		return action.LessonBack
+	}
+	return ""
+}
+
+// FocusQuestion is called after a key has triggered an action. If the key L has led to a question, the first answer gets the
+// focus. The slideshow keys leave the focus alone, so that Space does not answer by accident.
+func (m *Model) FocusQuestion(key string, id action.ID) {
+	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
+		m.Mode().latestPlayer().FocusQuestion()
+	}
+}
+
+// closePanel makes room for the next text. Figure 2 and the source stay open, because they are meant to be read beside the steps.
+func (m *Model) closePanel() {
+	if m.panels.Tab != panels.TabReference && m.panels.Tab != panels.TabSource {
+		m.panels.Open(panels.TabLesson)
+	}
+}

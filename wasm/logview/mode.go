@@ -1,0 +1,50 @@
+package logview
+
+import (
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/timeline"
+)
+
+// Mode is the session's mode while logs are open. It saves the state of the run's view, which the logs cover, so that closing
+// them restores it.
+type Mode struct {
+	session.FreePlay
+
+	reports *Reports
+	session *session.Model
+
+	coveredMode      session.Mode
+	coveredTimeline  timeline.View
+	coveredSelection panels.Selection
+	coveredTab       string
+}
+
+// Name implements session.Mode.
+func (*Mode) Name() session.ModeName { return session.ModeLogs }
+
+// Savepoint saves the covered mode, which can change once the logs are closed. The fields of Mode never change.
+func (l *Mode) Savepoint() func() { return l.coveredMode.Savepoint() }
+
+// Intercept refuses the actions that need a simulated cluster. At the end of the logs, where a report opens, Play goes back to
+// the trouble first or, if there was none, to the start.
+func (l *Mode) Intercept(a *action.Action, _ string) (bool, error) {
+	if a.Commands != nil || a.NeedsRun {
+		return true, session.ErrRecorded
+	}
+	if total := l.reports.Total(); a.ID == action.Play && !l.session.Playing && l.session.Frame.Event == total {
+		from := l.reports.FirstIncident()
+		if from == total {
+			from = 0
+		}
+		return false, l.session.SeekIndex(from)
+	}
+	return false, nil
+}
+
+// Bookmark returns the bookmark of the run behind the logs, because autosave keeps saving that run.
+func (l *Mode) Bookmark() session.Bookmark { return l.coveredMode.Bookmark() }
+
+// Recording returns the chosen cluster.
+func (l *Mode) Recording() session.Recording { return l.reports }

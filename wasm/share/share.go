@@ -1,0 +1,222 @@
+package share
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/lesson"
+)
+
+// Model shares the session's run. The open dialog holds its state.
+type Model struct {
+	// ChallengeLink returns the fragment of a link to the open challenge, or "". It is called only while one is open.
+	ChallengeLink func() string
+	// OpenDraft, unless it is nil, opens the challenge in the editor if there is one, so that the dialog shares that.
+	OpenDraft func() error
+
+	session  *session.Model
+	lessons  *lesson.Model
+	autosave *autosave.Model
+	dialogs  *dialog.Model
+	window   *browser.Window
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(
+	session *session.Model, lessons *lesson.Model, autosave *autosave.Model, dialogs *dialog.Model, window *browser.Window,
+) Model {
+	return Model{
+		session: session, lessons: lessons, autosave: autosave, dialogs: dialogs, window: window,
+	}
+}
+
+// The keys of the share dialog's Values.
+const (
+	ValueLink      = "link"      // a link to the run; "" if the run is too long for a link
+	ValueLesson    = "lesson"    // a link to the lesson's current step; "" if there is no lesson or it is too long for a link
+	ValueStart     = "start"     // a link to the lesson's first step; "" if ValueLesson leads there or has no link
+	ValueChallenge = "challenge" // a link to the open challenge; "" if there is none or it is too long for a link
+	ValueEmbed     = "embed"     // the HTML of an iframe that shows the link's target in another page; "" if there is none
+	ValueCopied    = "copied"    // which of these values is on the clipboard; "no" if the browser refused; "" before its answer
+	ValueQRCode    = "code"      // the link as a QR code, in the format of app.QRCodeDrawn; "" if it is not drawn yet
+	ValueWay       = "way"       // the expanded sharing option: one of the Way constants, or "" for none
+)
+
+// The sharing options besides a link, as values of ValueWay.
+const (
+	WayEmbed   = "embed"   // an iframe for another page
+	WayQRCode  = "code"    // a QR code that fills the page
+	WayHandout = "handout" // a picture for paper or slides
+)
+
+// QRCodeLengthMax is the length of the longest link that gets a QR code. Its code has 105 modules on each
+// side. If it is projected one metre high in a classroom, a phone can read it from five metres away.
+const QRCodeLengthMax = 1_000
+
+// SharesLesson reports whether to share the lesson rather than the run: there is a lesson, and the user has
+// not left it for a run of their own.
+func (m *Model) SharesLesson() bool {
+	return m.lessons.Player().HasLesson() && !m.lessons.Player().LeftScript()
+}
+
+// Links returns the dialog's keys that hold links, beginning with the one that the user most likely wants. Authors
+// share a lesson of their own from its start: they have just played it to the end, where it shows the answers.
+func (m *Model) Links() []string {
+	switch {
+	case m.session.InMode(session.ModeChallenge):
+		return []string{ValueChallenge}
+	case !m.SharesLesson():
+		return []string{ValueLink, ValueLesson}
+	case m.lessons.Player().Step() <= 1:
+		return []string{ValueLesson, ValueLink}
+	case m.lessons.Player().Lesson == "":
+		return []string{ValueStart, ValueLesson, ValueLink}
+	}
+	return []string{ValueLesson, ValueStart, ValueLink}
+}
+
+// preferredLink returns the dialog's key for the link that the user most likely wants.
+func (m *Model) preferredLink() string { return m.Links()[0] }
+
+// embedCode returns the HTML that shows a link's target in another page. It returns "" if other pages cannot
+// load this one.
+func embedCode(address string) string {
+	page, fragment, _ := strings.Cut(address, "#")
+	page, query, hasQuery := strings.Cut(page, "?")
+	if !strings.HasPrefix(page, "http") {
+		return ""
+	}
+	if hasQuery {
+		query = "?" + query
+	}
+	folder := page[:strings.LastIndexByte(page, '/')+1]
+	source := strings.ReplaceAll(strings.ReplaceAll(folder+"embed.html"+query+"#"+fragment, "&", "&amp;"), `"`, "&quot;")
+	return `<iframe src="` + source + `" title="Glassraft" width="100%" height="640" style="border: 0" loading="lazy"></iframe>`
+}
+
+// Fragment returns the fragment of a link to the run. It returns link.ErrRunTooLong if the run is too long.
+func (m *Model) Fragment() (string, error) { return link.Wrap(script.SaveShort(m.session.History())) }
+
+// open opens the dialog and copies the link.
+func (m *Model) open() error {
+	if m.OpenDraft != nil {
+		if err := m.OpenDraft(); err != nil {
+			return err
+		}
+	}
+	fragment, err := m.Fragment()
+	if err != nil && !errors.Is(err, link.ErrRunTooLong) {
+		return err
+	}
+	m.dialogs.Open(dialog.Share)
+	if step := m.lessons.Link(); step != "" {
+		m.dialogs.Input(ValueLesson, m.window.Link(step))
+		if m.lessons.Player().Step() > 1 {
+			m.dialogs.Input(ValueStart, m.window.Link(m.lessons.LinkTo(1)))
+		}
+	}
+	if err == nil {
+		m.dialogs.Input(ValueLink, m.window.Link(fragment))
+	}
+	name := m.preferredLink()
+	if name == ValueChallenge { // It is not copied, because the player may have come for the link to their result.
+		if fragment := m.ChallengeLink(); fragment != "" {
+			m.dialogs.Input(name, m.window.Link(fragment))
+			m.dialogs.Input(ValueEmbed, embedCode(m.value(name)))
+		}
+		return nil
+	}
+	if m.value(name) == "" {
+		return nil // the dialog offers a file instead
+	}
+	m.dialogs.Input(ValueEmbed, embedCode(m.value(name)))
+	m.window.Send(browser.SelectText{TestID: "share-" + name})
+	return m.copyLink(name)
+}
+
+// value returns a value of the dialog, or "" if it is not open.
+func (m *Model) value(name string) string {
+	if !m.dialogs.Shows(dialog.Share) {
+		return ""
+	}
+	return m.dialogs.Current.Values[name]
+}
+
+// copyLink copies the dialog's value with the given key to the clipboard. An empty key means ValueLink.
+func (m *Model) copyLink(name string) error {
+	text := m.value(cmp.Or(name, ValueLink))
+	if text == "" {
+		return action.ErrGone
+	}
+	m.dialogs.Input(ValueCopied, "")
+	m.window.Send(browser.Copy{Text: text})
+	return nil
+}
+
+// OnCopied shows in the dialog whether one of its texts was copied to the clipboard.
+func (m *Model) OnCopied(text string, done bool) {
+	if !m.dialogs.Shows(dialog.Share) {
+		return
+	}
+	for _, name := range []string{ValueLink, ValueLesson, ValueStart, ValueChallenge, ValueEmbed} {
+		switch {
+		case m.value(name) != text:
+		case done:
+			m.dialogs.Input(ValueCopied, name)
+		default:
+			m.dialogs.Input(ValueCopied, "no")
+		}
+	}
+}
+
+// toggleWay expands or collapses one of the dialog's sharing options.
+func (m *Model) toggleWay(way string) error {
+	if !m.dialogs.Shows(dialog.Share) {
+		return action.ErrGone
+	}
+	if m.value(ValueWay) == way {
+		way = ""
+	}
+	m.dialogs.Input(ValueWay, way)
+	if address := m.value(m.preferredLink()); way == WayQRCode && m.value(ValueQRCode) == "" && len(address) <= QRCodeLengthMax {
+		m.window.Send(browser.DrawQRCode{Text: address})
+	}
+	return nil
+}
+
+// ShowQRCode shows the QR code of a text, or the error that prevented it, if the text is still the dialog's link.
+func (m *Model) ShowQRCode(text, code, failure string) {
+	if !m.dialogs.Shows(dialog.Share) || m.value(m.preferredLink()) != text {
+		return
+	}
+	m.dialogs.Input(ValueQRCode, code)
+	if failure != "" {
+		m.dialogs.ShowMessage(failure)
+	}
+}
+
+// LinkActions returns the actions of the dialog.
+func (m *Model) LinkActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.Share, Label: "Share", Where: action.WhereBar, Key: "s", Help: "Copy a link to this lesson, or to this event of the run",
+			Do: action.NoArg(m.open), NeedsRun: true,
+		},
+		{
+			ID: action.ShareAs, Help: "Share it this way",
+			Do: m.toggleWay,
+		},
+		{
+			ID: action.CopyLink, Help: "Copy this link",
+			Do: m.copyLink,
+		},
+	}
+}
