@@ -44,7 +44,6 @@ func cases(node ast.Node) []ast.Expr {
 func TestEveryMessageAndRequestHasACase(t *testing.T) {
 	t.Parallel()
 	require.Subset(t, names(t, "update.go", cases), names(t, "messages.go", receivers))
-	require.Subset(t, names(t, "messages.go", cases), names(t, "messages.go", receivers))
 	handled := names(t, "../requests.go", cases)
 	for _, request := range names(t, "browser/request.go", receivers) {
 		require.Contains(t, handled, "browser."+request)

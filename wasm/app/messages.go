@@ -1,8 +1,6 @@
 package app
 
 import (
-	"fmt"
-
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/wasm/app/action"
@@ -14,8 +12,8 @@ import (
 	"glassraft/wasm/stage"
 )
 
-// Msg is something that happened on the page. All implementations are in this file, and each needs a case in kindOf.
-type Msg interface{ isMsg() }
+// Msg is something that happened on the page. All implementations are in this file, and each needs a case in route.
+type Msg interface{ kind() msgKind }
 
 // msgKind classifies a message. It selects the bookkeeping that Update does in addition to handling the message.
 type msgKind uint8
@@ -180,70 +178,55 @@ type (
 	}
 )
 
-// kindOf classifies a message. It is not a method, because the page would then download two functions for each type.
-func kindOf(msg Msg) msgKind {
-	switch msg := msg.(type) {
-	case Act, Key, Submit, EditorInput, FileOpened, OpenLink, Scrub, ScrubAt,
-		ScrubStrip, ZoomTimeline, PanTimeline, SourceSeek, SourceRun, RunFetched:
+func (Act) kind() msgKind          { return userAction }
+func (Key) kind() msgKind          { return userAction }
+func (Submit) kind() msgKind       { return userAction }
+func (EditorInput) kind() msgKind  { return userAction }
+func (FileOpened) kind() msgKind   { return userAction }
+func (OpenLink) kind() msgKind     { return userAction }
+func (Scrub) kind() msgKind        { return userAction }
+func (ScrubAt) kind() msgKind      { return userAction }
+func (ScrubStrip) kind() msgKind   { return userAction }
+func (ZoomTimeline) kind() msgKind { return userAction }
+func (PanTimeline) kind() msgKind  { return userAction }
+func (SourceSeek) kind() msgKind   { return userAction }
+func (SourceRun) kind() msgKind    { return userAction }
+func (RunFetched) kind() msgKind   { return userAction }
+
+func (Input) kind() msgKind          { return userInput }
+func (ScrollLogTable) kind() msgKind { return userInput }
+func (EditorCaret) kind() msgKind    { return userInput }
+func (MoveNode) kind() msgKind       { return userInput }
+func (ZoomAt) kind() msgKind         { return userInput }
+func (PointAt) kind() msgKind        { return userInput }
+func (PanStage) kind() msgKind       { return userInput }
+func (QRCodeDrawn) kind() msgKind    { return userInput }
+
+func (Start) kind() msgKind        { return browserAction }
+func (Failed) kind() msgKind       { return browserAction }
+func (FileFetched) kind() msgKind  { return browserAction }
+func (SearchResult) kind() msgKind { return browserAction }
+func (Graded) kind() msgKind       { return browserAction }
+func (LogsRead) kind() msgKind     { return browserAction }
+
+func (RestoreDraft) kind() msgKind   { return browserInput }
+func (Resize) kind() msgKind         { return browserInput }
+func (DrawFailed) kind() msgKind     { return browserInput }
+func (Copied) kind() msgKind         { return browserInput }
+func (RunClaimed) kind() msgKind     { return browserInput }
+func (SearchProgress) kind() msgKind { return browserInput }
+func (Grading) kind() msgKind        { return browserInput }
+func (Unpacking) kind() msgKind      { return browserInput }
+func (ReadingLogs) kind() msgKind    { return browserInput }
+
+func (Animate) kind() msgKind    { return background }
+func (SaveNow) kind() msgKind    { return background }
+func (RunStored) kind() msgKind  { return background }
+func (RunsListed) kind() msgKind { return background }
+
+func (msg DrawLine) kind() msgKind {
+	if msg.Done {
 		return userAction
-	case Input, ScrollLogTable, EditorCaret, MoveNode, ZoomAt, PointAt, PanStage, QRCodeDrawn:
-		return userInput
-	case Start, Failed, FileFetched, SearchResult, Graded, LogsRead:
-		return browserAction
-	case RestoreDraft, Resize, DrawFailed, Copied, RunClaimed, SearchProgress, Grading, Unpacking, ReadingLogs:
-		return browserInput
-	case Animate, SaveNow, RunStored, RunsListed:
-		return background
-	case DrawLine:
-		if msg.Done {
-			return userAction
-		}
-		return userInput
 	}
-	panic(fmt.Sprintf("invariant: the message %T has no kind", msg))
+	return userInput
 }
-
-// isMsg marks the types that implement Msg. It is never called, so the linker leaves it out.
-
-func (Act) isMsg()            {}
-func (Key) isMsg()            {}
-func (Submit) isMsg()         {}
-func (EditorInput) isMsg()    {}
-func (FileOpened) isMsg()     {}
-func (OpenLink) isMsg()       {}
-func (Scrub) isMsg()          {}
-func (ScrubAt) isMsg()        {}
-func (ScrubStrip) isMsg()     {}
-func (ZoomTimeline) isMsg()   {}
-func (PanTimeline) isMsg()    {}
-func (SourceSeek) isMsg()     {}
-func (SourceRun) isMsg()      {}
-func (RunFetched) isMsg()     {}
-func (Input) isMsg()          {}
-func (ScrollLogTable) isMsg() {}
-func (EditorCaret) isMsg()    {}
-func (MoveNode) isMsg()       {}
-func (ZoomAt) isMsg()         {}
-func (PointAt) isMsg()        {}
-func (PanStage) isMsg()       {}
-func (QRCodeDrawn) isMsg()    {}
-func (Start) isMsg()          {}
-func (Failed) isMsg()         {}
-func (FileFetched) isMsg()    {}
-func (SearchResult) isMsg()   {}
-func (Graded) isMsg()         {}
-func (LogsRead) isMsg()       {}
-func (RestoreDraft) isMsg()   {}
-func (Resize) isMsg()         {}
-func (DrawFailed) isMsg()     {}
-func (Copied) isMsg()         {}
-func (RunClaimed) isMsg()     {}
-func (SearchProgress) isMsg() {}
-func (Grading) isMsg()        {}
-func (Unpacking) isMsg()      {}
-func (ReadingLogs) isMsg()    {}
-func (Animate) isMsg()        {}
-func (SaveNow) isMsg()        {}
-func (RunStored) isMsg()      {}
-func (RunsListed) isMsg()     {}
-func (DrawLine) isMsg()       {}

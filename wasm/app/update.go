@@ -32,7 +32,7 @@ func (m *Model) Update(msg Msg) error {
 	case Act:
 		m.Dispatcher.CloseMenu(msg.ID) // outside the transaction, so that the menu also closes if the action fails
 	}
-	kind := kindOf(msg)
+	kind := msg.kind()
 	m.revision++
 	if kind != background {
 		m.updates++
