@@ -144,8 +144,7 @@ func (m *Model) runStarted() {
 func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
 	m.Timeline.FollowCursor()
-	open := m.Challenges.Mode()
-	m.Stage.LeaveRoomForClient(open == nil || open.Topics.Clients)
+	m.Stage.LeaveRoomForClient(!m.Session.Traits().NoClient)
 	m.Stage.Show(m.Session.Frame, m.Session.Effects())
 	m.Panels.PruneSelection()
 	m.Panels.TrackLogs()
@@ -164,10 +163,8 @@ func (m *Model) beforeLogs() error {
 
 // showRun closes the logs and the editor, which both take the place of the run.
 func (m *Model) showRun() error {
-	if m.LogView.IsOpen() {
-		if err := m.LogView.Close(); err != nil {
-			return err
-		}
+	if err := m.LogView.Close(); err != nil {
+		return err
 	}
 	if m.Editor.Open {
 		m.Lessons.CloseEditor()

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -62,10 +63,7 @@ func (m *Model) Update(msg Msg) error {
 
 // openName returns the name of the course's lesson or challenge that is open, or "".
 func (m *Model) openName() string {
-	if m.Challenges.IsOpen() {
-		return m.Challenges.Source().Name
-	}
-	return m.Lessons.Player().Lesson
+	return cmp.Or(m.Challenges.Source().Name, m.Lessons.Player().Lesson)
 }
 
 // Atomically runs do completely or not at all, so that a refused action changes nothing, and a bug in Glassraft costs the
@@ -151,8 +149,8 @@ func (m *Model) route(msg Msg) error {
 	case PointAt:
 		m.Challenges.Point(msg.Name, msg.Hovers)
 	case DrawLine:
-		if m.Challenges.IsOpen() {
-			return nil // Walls are moves there, if the challenge has any.
+		if m.Session.Mode().Lock() != nil {
+			return nil // Only the mode may cut links.
 		}
 		return m.Commands.DrawLine(msg.From, msg.To, msg.Done)
 
@@ -274,8 +272,8 @@ func (m *Model) animate(msg Animate) error {
 
 // updatePreview shows the step of the lesson that the user is writing, or else the run.
 func (m *Model) updatePreview() {
-	if m.Challenges.IsOpen() && m.Editor.Open && m.Panels.Tab == panels.TabScript { // A challenge's screen has no room for the editor.
-		m.Challenges.Close()
+	if m.Editor.Open && m.Panels.Tab == panels.TabScript {
+		m.Author.MakeRoomForEditor()
 	}
 	if m.Preview.IsStale() && !m.Navigation.ShowsCourse() {
 		_ = m.Atomically(m.Preview.Update) // The editor shows what is wrong with its text.

@@ -140,6 +140,18 @@ func (s *Mode) Claimed() *script.Choice {
 // Name implements session.Mode.
 func (*Mode) Name() session.ModeName { return session.ModeChallenge }
 
+// Traits implements session.Mode.
+func (s *Mode) Traits() session.Traits {
+	return session.Traits{
+		NoClient:        !s.Topics.Clients,
+		PiecesHaveMoves: true,
+		AboutEntries:    true,
+		NoSource:        s.Challenge.Quiz != nil, // It would give the answers away.
+		InSetup:         s.shown().at == 0,
+		OwnLink:         true,
+	}
+}
+
 // Savepoint implements session.Mode.
 func (s *Mode) Savepoint() func() {
 	saved := *s

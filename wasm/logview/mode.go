@@ -24,6 +24,11 @@ type Mode struct {
 // Name implements session.Mode.
 func (*Mode) Name() session.ModeName { return session.ModeLogs }
 
+// Traits implements session.Mode.
+func (*Mode) Traits() session.Traits {
+	return session.Traits{LongTimes: true, HomeTab: panels.TabReport, NoSource: true, NoPreview: true}
+}
+
 // Savepoint saves the covered mode, which can change once the logs are closed. The fields of Mode never change.
 func (l *Mode) Savepoint() func() { return l.coveredMode.Savepoint() }
 

@@ -115,8 +115,11 @@ func (m *Model) chooseCluster(cluster int) error {
 	return m.showCluster()
 }
 
-// Close closes the logs, and shows the run that they covered.
+// Close closes the logs, if they are open, and shows the run that they covered.
 func (m *Model) Close() error {
+	if !m.IsOpen() {
+		return nil
+	}
 	m.session.Pause()
 	m.UncoverRun()
 	return m.session.Seek(m.session.History().At())

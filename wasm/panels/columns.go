@@ -1,9 +1,6 @@
 package panels
 
-import (
-	"glassraft/core"
-	"glassraft/wasm/app/session"
-)
+import "glassraft/core"
 
 // LogScrollField is the name of the slider that scrolls the logs.
 const LogScrollField = "pan-logs"
@@ -76,11 +73,11 @@ func (m *Model) LogColumns(trays bool) Columns {
 	// Short logs get room for a few more entries, so that the columns don't change with each one. A lesson or challenge
 	// is about single entries, so it keeps their writes, and squeezes them harder before it scrolls.
 	reserved, widest, narrowest := 5, largeWidthMax, 32
-	lesson := m.session.Mode().HasLesson() || m.session.InMode(session.ModeChallenge)
-	if lesson {
+	aboutEntries := m.session.Traits().AboutEntries
+	if aboutEntries {
 		reserved = 4
 	}
-	if lesson || c.Cramped {
+	if aboutEntries || c.Cramped {
 		narrowest = 26
 	}
 	if !trays {
@@ -92,16 +89,16 @@ func (m *Model) LogColumns(trays bool) Columns {
 
 	table := NewLogTable(m.session.Frame)
 	fitted := c.fit(table, region, reserved, widest, narrowest)
-	if lesson && trays && fitted.Width == narrowest {
+	if aboutEntries && trays && fitted.Width == narrowest {
 		fitted = c.cramp().fit(table, region, reserved, widest, narrowest)
 	}
-	if lesson && fitted.Count < table.Count { // The whole log matters more than the values.
+	if aboutEntries && fitted.Count < table.Count { // The whole log matters more than the values.
 		c.StateWidth = 0
 		if bare := c.fit(table, region, reserved, widest, narrowest); bare.Count >= table.Count {
 			fitted = bare
 		}
 	}
-	if fitted.Size == EntriesLarge && fitted.Width < largeWidthMin && !lesson {
+	if fitted.Size == EntriesLarge && fitted.Width < largeWidthMin && !aboutEntries {
 		fitted.Size = EntriesSmall
 	}
 	return fitted

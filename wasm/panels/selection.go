@@ -1,12 +1,12 @@
 package panels
 
 import (
+	"cmp"
 	"strconv"
 
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/session"
 )
 
 // Selection is the node, message, entry or client that the user has selected.
@@ -40,15 +40,7 @@ func (m *Model) Select(s Selection) {
 }
 
 // coveredTab returns the tab that opens when the inspector closes.
-func (m *Model) coveredTab() string {
-	switch {
-	case m.covered != "":
-		return m.covered
-	case m.session.InMode(session.ModeLogs):
-		return TabReport
-	}
-	return TabStory
-}
+func (m *Model) coveredTab() string { return cmp.Or(m.covered, m.session.Traits().HomeTab, TabStory) }
 
 // toggle selects s, or clears the selection if s is already selected.
 func (m *Model) toggle(s Selection) {

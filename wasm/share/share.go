@@ -71,7 +71,7 @@ func (m *Model) SharesLesson() bool {
 // share a lesson of their own from its start: they have just played it to the end, where it shows the answers.
 func (m *Model) Links() []string {
 	switch {
-	case m.session.InMode(session.ModeChallenge):
+	case m.session.Traits().OwnLink:
 		return []string{ValueChallenge}
 	case !m.SharesLesson():
 		return []string{ValueLink, ValueLesson}

@@ -76,8 +76,8 @@ func (m *Model) goTo(at float64) error {
 
 func (m *Model) toggleAxis() {
 	m.ToggleAxis()
-	if m.session.InMode(session.ModeLogs) && !m.ByEvent {
-		m.ShowAll() // Real logs cover much more time than the default span.
+	if m.session.Traits().LongTimes && !m.ByEvent {
+		m.ShowAll()
 	}
 	m.FollowCursor()
 }

@@ -165,7 +165,7 @@ func (m *Model) isDirty() bool { return m.CanSave() && !m.needsRoom && m.saved !
 // DueIn returns the real time until Flush should be called, in milliseconds. It returns false if there is nothing to
 // save. That includes the introduction, which the user can replay.
 func (m *Model) DueIn() (ms int64, dirty bool) {
-	if m.session.InMode(session.ModeIntro) || !m.isDirty() {
+	if m.session.Traits().Unsaved || !m.isDirty() {
 		return 0, false
 	}
 	interval := max(intervalMinMs, int64(float64(m.writeTookMs)/timeShareMax))

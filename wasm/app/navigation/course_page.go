@@ -20,6 +20,11 @@ type coursePage struct {
 // Name implements session.Mode.
 func (*coursePage) Name() session.ModeName { return session.ModeCourse }
 
+// Traits implements session.Mode.
+func (p *coursePage) Traits() session.Traits {
+	return session.Traits{AboutEntries: p.HasLesson(), NoSource: true}
+}
+
 // Key leaves the keys of the run to the browser, which scrolls the page with some of them.
 func (p *coursePage) Key(key string) (action.Invocation, bool) {
 	m := p.navigation

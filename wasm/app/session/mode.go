@@ -13,9 +13,11 @@ import (
 // and the introduction cannot run without its lesson.
 //
 // To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass a
-// pointer to SetMode. Starting another run always returns to free play.
+// pointer to SetMode. If it looks different, give it a ui.Look. Starting another run always returns to free play.
 type Mode interface {
 	Name() ModeName
+	// Traits returns how the parts that all modes share behave in this one.
+	Traits() Traits
 
 	// Savepoint returns a function that restores the mode's current state, for a rollback. A mode with state of its own
 	// must override it.
@@ -47,6 +49,23 @@ type Mode interface {
 	Bookmark() Bookmark
 	// Recording returns what the page shows instead of the run, or nil.
 	Recording() Recording
+}
+
+// Traits adapt the parts that all modes share to one mode, so that those parts need not know the modes. The zero value is that of
+// free play. What a mode shows is in its ui.Look.
+type Traits struct {
+	NoClient        bool   // the stage leaves no room for the client
+	PiecesHaveMoves bool   // a press on a node or a message opens its moves, and one on the empty stage closes them
+	AboutEntries    bool   // single entries matter, so the logs keep their writes in view for as long as they can
+	LongTimes       bool   // the events cover far more time than the timeline shows by default
+	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
+
+	NoSource  bool // the tab Source is not available
+	NoPreview bool // the editor's preview must not take the place of the mode
+	InSetup   bool // the current event only prepares what the mode is about, so nothing explains it
+
+	OwnLink bool // the mode is shared with a link of its own, and not with that of the run
+	Unsaved bool // the run is not saved
 }
 
 // ModeName identifies a Mode.
@@ -105,11 +124,11 @@ type Recording interface {
 // ErrRecorded is returned for an action that needs a simulated cluster while a Recording is shown.
 var ErrRecorded = say.Error("these are the logs of a real cluster, and nothing can be changed in them: press “Try it in a simulation” in the report, or close the logs")
 
-// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults. With value receivers, the page
-// would download each inherited method twice.
+// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults.
 type FreePlay struct{}
 
 func (*FreePlay) Name() ModeName                                 { return ModeFreePlay }
+func (*FreePlay) Traits() Traits                                 { return Traits{} }
 func (*FreePlay) Savepoint() func()                              { return func() {} }
 func (*FreePlay) Key(string) (action.Invocation, bool)           { return action.Invocation{}, false }
 func (*FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
@@ -126,6 +145,9 @@ func (*FreePlay) Recording() Recording                           { return nil }
 
 // Mode returns the current mode.
 func (m *Model) Mode() Mode { return m.mode }
+
+// Traits returns the traits of the current mode.
+func (m *Model) Traits() Traits { return m.mode.Traits() }
 
 // InMode reports whether the page is in a mode.
 func (m *Model) InMode(name ModeName) bool { return m.mode.Name() == name }

@@ -37,15 +37,8 @@ func New(session *session.Model, panels *panels.Model, challenges *challenge.Mod
 // IsOpen reports whether the page shows the tab.
 func (m *Model) IsOpen() bool { return m.panels.Tab == panels.TabSource && m.isAvailable() }
 
-// isAvailable reports whether the page has a run and room for the tab. In a quiz, the tab would give the answers away.
-func (m *Model) isAvailable() bool {
-	switch m.session.Mode().Name() {
-	case session.ModeFreePlay, session.ModeLesson, session.ModeScript, session.ModeChallenge:
-		return !m.appearance.Presenting && !m.challenges.IsQuiz()
-	default:
-		return false
-	}
-}
+// isAvailable reports whether the page has a run and room for the tab.
+func (m *Model) isAvailable() bool { return !m.appearance.Presenting && !m.session.Traits().NoSource }
 
 // Event returns the number of the event whose rules and lines are marked, or 0 if there is none. After a step of a lesson or a
 // move of a challenge, that is the event that the page explains.
@@ -53,7 +46,7 @@ func (m *Model) Event() int {
 	switch s := m.session; {
 	case s.Playing: // Marks would only flicker.
 		return 0
-	case m.challenges.IsOpen() && m.challenges.Mode().Shown().Count == 0: // The event belongs to the setup.
+	case s.Traits().InSetup:
 		return 0
 	case s.EarlierStep != nil && s.ExplainedEvent <= s.Frame.Event:
 		return s.ExplainedEvent

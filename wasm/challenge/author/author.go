@@ -39,6 +39,13 @@ func (m Model) hasNewSolution() bool {
 	return m.PlaysDraft() && a.Verdict() == challenge.Solved && a.Count > 0 && a.Challenge.Quiz == nil && !slices.Equal(a.Texts(), a.Challenge.Solution)
 }
 
+// MakeRoomForEditor closes the challenge, if one is open, because its screen has no room for the editor.
+func (m Model) MakeRoomForEditor() {
+	if m.challenges.IsOpen() {
+		m.challenges.Close()
+	}
+}
+
 // edit closes the challenge, and opens a text in the editor.
 func (m Model) edit(text string) {
 	m.challenges.Close()

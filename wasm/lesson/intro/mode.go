@@ -17,6 +17,11 @@ type Mode struct {
 // Name implements session.Mode.
 func (*Mode) Name() session.ModeName { return session.ModeIntro }
 
+// Traits implements session.Mode.
+func (*Mode) Traits() session.Traits {
+	return session.Traits{AboutEntries: true, NoSource: true, NoPreview: true, Unsaved: true}
+}
+
 // Key switches off the usual shortcuts, except for the one that opens a file.
 func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {

@@ -30,7 +30,9 @@ func (m *Model) IsOpen() bool { return m.session.InMode(session.ModePreview) }
 // wanted returns the script that leads to the step at the caret, or "" if the page should show the run. A dialog
 // that has got the run back keeps it.
 func (m *Model) wanted() string {
-	if !m.editor.Open || m.panels.Tab != panels.TabScript || m.dialogs.IsOpen() && !m.IsOpen() || m.session.InMode(session.ModeLogs) || m.session.InMode(session.ModeIntro) {
+	isWriting := m.editor.Open && m.panels.Tab == panels.TabScript
+	dialogHasRun := m.dialogs.IsOpen() && !m.IsOpen()
+	if !isWriting || dialogHasRun || m.session.Traits().NoPreview {
 		return ""
 	}
 	return m.editor.Setup
@@ -99,6 +101,7 @@ type mode struct {
 }
 
 func (*mode) Name() session.ModeName         { return session.ModePreview }
+func (*mode) Traits() session.Traits         { return session.Traits{NoSource: true} }
 func (p *mode) Savepoint() func()            { return p.covered.Savepoint() }
 func (p *mode) Bookmark() session.Bookmark   { return p.covered.Bookmark() }
 func (p *mode) Recording() session.Recording { return p }
