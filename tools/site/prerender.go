@@ -9,6 +9,7 @@ import (
 	"glassraft/tools/site/internal/first"
 	"glassraft/tools/site/internal/textedit"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 // New visitors see the introduction. The build renders its first frame into index.html, using the
@@ -57,12 +58,12 @@ func prerender(index []byte) ([]byte, error) {
 
 // sceneTree finds the elements of a scene by key and by parent.
 type sceneTree struct {
-	byKey    map[string]scene.Element
-	children map[string][]scene.Element
+	byKey    map[string]shape.Element
+	children map[string][]shape.Element
 }
 
-func newSceneTree(elements []scene.Element) sceneTree {
-	t := sceneTree{map[string]scene.Element{}, map[string][]scene.Element{}}
+func newSceneTree(elements []shape.Element) sceneTree {
+	t := sceneTree{map[string]shape.Element{}, map[string][]shape.Element{}}
 	for _, e := range elements {
 		t.byKey[e.Key] = e
 		t.children[e.Parent] = append(t.children[e.Parent], e)
@@ -72,7 +73,7 @@ func newSceneTree(elements []scene.Element) sceneTree {
 
 func (t sceneTree) attribute(key, name string) string {
 	attrs := t.byKey[key].Attrs
-	i := slices.IndexFunc(attrs, func(a scene.Attr) bool { return a.Name == name })
+	i := slices.IndexFunc(attrs, func(a shape.Attr) bool { return a.Name == name })
 	if i < 0 {
 		return ""
 	}

@@ -8,25 +8,23 @@ import (
 	"glassraft/wasm/shape"
 )
 
-// builder collects the groups of one picture, and the elements of the group that is being drawn. Every draw function of this
-// package writes to a builder.
+// builder collects the groups of one picture after the other, and the elements of the group that is being drawn. Every draw
+// function writes to a builder. The zero value is ready to use.
 //
 // A group is cached under its key together with a stamp: a comparable value that holds everything the group is drawn from.
 // As long as the stamp is equal, the cached group is reused and its draw function is not called.
 type builder struct {
-	scene   Scene  // the groups so far
-	current *Group // the group that is being drawn
+	Look Look // what the current mode shows
 
-	cache           map[string]*Group // the groups of the last picture, by key
-	previous        Scene             // the groups that the current part had in the last picture
-	onlyTimeChanged bool              // the model is the same as in the last picture, except for its clock
-	stamp           stampBuffer       // scratch space in which callers of addGroupWithTextStamp write their stamp
+	onlyTimeChanged bool        // the model is the same as in the last picture, except for its clock
+	previous        shape.Scene // the groups that the current part had in the last picture
+	stamp           stampBuffer // scratch space in which callers of addGroupWithTextStamp write their stamp
 
-	// The parts that draw the stage share these. Painter keeps them for as long as only the time changes.
-	layout  layout
-	marks   marks
-	flights []flight // the messages on the stage, in the order of their groups
-	parked  []parked // the messages on the stage of a challenge
+	picture // the groups so far
+	last    picture
+	current *shape.Group            // the group that is being drawn
+	cache   map[string]*shape.Group // the groups of the last picture, by key
+	shared  []any                   // see Shared
 }
 
 // addGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.
@@ -35,7 +33,7 @@ func (b *builder) addGroup(key string, stamp any, draw func()) {
 }
 
 // addAnimatedGroup is addGroup with attributes that may change without a redraw.
-func (b *builder) addAnimatedGroup(key string, stamp any, animated []Attr, draw func()) {
+func (b *builder) addAnimatedGroup(key string, stamp any, animated []shape.Attr, draw func()) {
 	if old := b.cache[key]; old != nil && stamp != nil && old.Stamp == stamp {
 		b.reuse(old.WithAnimated(animated))
 		return
@@ -55,15 +53,18 @@ func (b *builder) addGroupWithTextStamp(key string, draw func()) {
 	b.drawGroup(key, string(b.stamp), nil, draw)
 }
 
+// Cached returns the group that had a key in the last picture, or nil.
+func (b *builder) Cached(key string) *shape.Group { return b.cache[key] }
+
 // reuse adds groups of an earlier picture.
-func (b *builder) reuse(groups ...*Group) { b.scene = append(b.scene, groups...) }
+func (b *builder) reuse(groups ...*shape.Group) { b.scene = append(b.scene, groups...) }
 
 // drawGroup adds a new group, which draw fills. The first element must have the group's key.
-func (b *builder) drawGroup(key string, stamp any, animated []Attr, draw func()) {
-	b.current = &Group{Animated: animated, Stamp: stamp}
+func (b *builder) drawGroup(key string, stamp any, animated []shape.Attr, draw func()) {
+	b.current = &shape.Group{Animated: animated, Stamp: stamp}
 	old := b.cache[key]
 	if old != nil {
-		b.current.Elements = make([]Element, 0, len(old.Elements)*9/8) // Leave room for a few more elements.
+		b.current.Elements = make([]shape.Element, 0, len(old.Elements)*9/8) // Leave room for a few more elements.
 	}
 	draw()
 	if len(b.current.Elements) == 0 || b.current.Key() != key {
@@ -74,14 +75,14 @@ func (b *builder) drawGroup(key string, stamp any, animated []Attr, draw func())
 	}
 	b.scene = append(b.scene, b.current)
 	if b.onlyTimeChanged {
-		b.cache[key] = b.current // Painter.Draw rebuilds the cache only when the model has changed.
+		b.cache[key] = b.current // EndPicture rebuilds the cache only when the model has changed.
 	}
 	b.current = nil
 }
 
 // setRoot sets attributes of a root. An empty value removes the attribute.
 func (b *builder) setRoot(key string, pairs ...string) {
-	b.current = &Group{IsRoot: true}
+	b.current = &shape.Group{IsRoot: true}
 	b.add("", key, "", pairs...)
 	b.scene = append(b.scene, b.current)
 	b.current = nil
@@ -105,7 +106,8 @@ func (b *builder) control(parent, key, tag, value string, pairs ...string) strin
 	return key
 }
 
-func (b *builder) lastElement() *Element { return &b.current.Elements[len(b.current.Elements)-1] }
+// lastElement returns the element that was added last.
+func (b *builder) lastElement() *shape.Element { return &b.current.Elements[len(b.current.Elements)-1] }
 
 // stampBuffer encodes a stamp as text. It is reused, so that an unchanged group costs no allocation.
 type stampBuffer []byte

@@ -11,7 +11,7 @@ import (
 )
 
 // drawActionButton draws an action's button inside the current group. If label is empty, the action's label is used.
-func drawActionButton(b *builder, parent string, m *app.Model, id action.ID, label say.Text) {
+func (b *builder) drawActionButton(parent string, m *app.Model, id action.ID, label say.Text) {
 	a, _ := m.Dispatcher.ByID(id)
 	if label == "" {
 		label = shortLabels[id]
@@ -36,7 +36,7 @@ func isEnabled(m *app.Model, id action.ID) bool {
 }
 
 // drawToolButton draws an action's button as a group of its own, directly in a root. In the toolbar, it has an icon.
-func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
+func (b *builder) drawToolButton(root string, m *app.Model, a action.Action) {
 	label, icon := a.Label, ""
 	if root == RootToolbar || root == RootStripFirst || root == RootStripLast {
 		icon = icons[string(a.ID)]
@@ -94,18 +94,8 @@ func accessibleName(a action.Action, label, icon string) string {
 	return ""
 }
 
-// drawPlayButton draws a text button that plays or pauses the run.
-func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
-	a, _ := m.Dispatcher.ByID(action.Play)
-	label := a.Label
-	if m.Session.Playing {
-		label = say.Text("Pause")
-	}
-	b.text(parent, "lesson.play", "button", label, "type", "button", "data-act", string(a.ID), "data-testid", testID, "title", actionTitle(a))
-}
-
 // drawSelect draws a drop-down list whose options are the arguments of an action.
-func drawSelect(b *builder, root string, act action.ID, label say.Text, options []action.Option, value string) {
+func (b *builder) drawSelect(root string, act action.ID, label say.Text, options []action.Option, value string) {
 	id := string(act)
 	key := "choice." + id
 	b.addGroup(key, [2]string{id, value}, func() {
@@ -140,4 +130,17 @@ func keyName(key string) string {
 		return "Shift + " + key
 	}
 	return strings.ReplaceAll(strings.ReplaceAll(key, "Arrow", ""), "+", " + ")
+}
+
+// SVG paths in a 16 by 16 view box, for drawLineIcon.
+const (
+	iconArrow   = "M2 8h12 M9 3l5 5-5 5"
+	iconChevron = "M6 3l5 5-5 5"
+	iconCheck   = "M3 8.5 6.5 12 13 4.5"
+)
+
+// drawLineIcon draws an unfilled icon as the next child of an element.
+func (b *builder) drawLineIcon(parent, path string) {
+	icon := b.add(parent, parent+".icon", "svg:svg", "viewBox", "0 0 16 16", "class", "line-icon", "aria-hidden", "true")
+	b.add(icon, icon+".path", "svg:path", "d", path)
 }

@@ -1,7 +1,7 @@
 package scene
 
 import (
-	"math"
+	"fmt"
 	"strconv"
 
 	"glassraft/core/challenge"
@@ -9,19 +9,19 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
 )
 
 // drawChallenge draws what surrounds the stage in a challenge: the task, the panel with the goals, and the moves so far.
 func drawChallenge(b *builder, m *app.Model) {
-	if s := m.Challenges.Mode(); s != nil {
-		drawChallengeTask(b, m, s)
-		if s.Challenge.Quiz != nil {
-			drawQuiz(b, m, s)
-			return
-		}
-		drawChallengePanel(b, m, s)
-		drawMoveList(b, m, s)
+	s := m.Challenges.Mode()
+	drawChallengeTask(b, m, s)
+	if s.Challenge.Quiz != nil {
+		drawQuiz(b, m, s)
+		return
 	}
+	drawChallengePanel(b, m, s)
+	drawMoveList(b, m, s)
 }
 
 // drawChallengeTask draws the challenge's number, chapter and task.
@@ -58,7 +58,7 @@ func drawChallengeTask(b *builder, m *app.Model, s *game.Mode) {
 			drawReferenceToggle(b, m, head)
 		}
 		if m.Appearance.Presenting {
-			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
+			b.drawActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
 		} else {
 			b.text(head, key+".all", "button", "All challenges", "type", "button", "data-act", string(action.Challenges), "data-testid", "challenge-all")
 		}
@@ -100,7 +100,7 @@ func drawMoveList(b *builder, m *app.Model, s *game.Mode) {
 		row := b.add(RootMoveList, "move-list.buttons", "div", "class", "buttons")
 		drawIconButton(b, row, m, action.UndoMove, either(s.IsOwn(), "Undo", "Back"), iconUndo)
 		drawIconButton(b, row, m, action.RedoMove, either(s.IsOwn(), "Redo", "Next"), iconRedo)
-		drawActionButton(b, row, m, action.RestartChallenge, when(!s.IsOwn(), "To the start"))
+		b.drawActionButton(row, m, action.RestartChallenge, when(!s.IsOwn(), "To the start"))
 	})
 }
 
@@ -109,7 +109,7 @@ func drawIconButton(b *builder, parent string, m *app.Model, id action.ID, label
 	a, _ := m.Dispatcher.ByID(id)
 	key := b.add(parent, parent+"."+string(id), "button", "type", "button", "data-act", string(id), "data-testid", string(id),
 		"title", a.Help, "aria-disabled", when(!a.Enabled(), "true"))
-	drawLineIcon(b, key, icon)
+	b.drawLineIcon(key, icon)
 	b.text(key, key+".label", "span", label)
 }
 
@@ -127,41 +127,43 @@ func focusAt(s *game.Mode, place game.FocusPlace) string {
 	return when(s.Focus.Place == place, strconv.Itoa(s.Focus.Count))
 }
 
-// drawChallengeKeys adds the keys of game.Mode to the help's list.
-func drawChallengeKeys(b *builder, list string) {
+// drawChallengeKeys adds the keys of game.Mode to the help's list, and then those of the actions that are possible.
+func drawChallengeKeys(b *builder, m *app.Model, list string) {
 	for _, row := range []struct {
 		key  string
 		does say.Text
 	}{
-		// Translators: Left and Right are the arrow keys.
-		{"Tab", "Go to the next node or message"}, {"n", "Open the moves of the next message"}, {"Enter", "Open its moves, and make one"}, {say.Text("Left or z"), "Undo"}, {say.Text("Right or y"), "Redo"},
-		{"Home", "Start again"}, {"m", "List all moves"}, {"h", "Show the next hint"}, {"i", "Say why it is impossible"},
+		{"Tab", "Go to the next node or message"},
+		{"n", "Open the moves of the next message"},
+		{"Enter", "Open its moves, and make one"},
+		{say.Text("Left or z"), "Undo"},  // Translators: Left and Right are the arrow keys.
+		{say.Text("Right or y"), "Redo"}, // Translators: Left and Right are the arrow keys.
+		{"Home", "Start again"},
+		{"m", "List all moves"},
+		{"h", "Show the next hint"},
+		{"i", "Say why it is impossible"},
 	} {
 		b.text(list, "help.challenge."+row.key, "dt", row.key)
 		b.text(list, "help.challenge."+row.key+".text", "dd", row.does)
+	}
+	for _, a := range m.Dispatcher.All() {
+		if a.Enabled() {
+			b.drawActionKey(list, a)
+		}
 	}
 }
 
 // hasWon reports whether the page shows the player's own moves at the point where they solve the challenge.
 func hasWon(s *game.Mode) bool { return s.IsOwn() && s.Shown().Verdict() == challenge.Solved }
 
-// drawCelebration draws sparks that fly from each running node, and a ring that stays around it.
-func drawCelebration(b *builder, m *app.Model) {
-	const sparks = 16
-	b.addGroup("celebration", nil, func() {
-		b.add(RootOverlay, "celebration", "svg:g", "class", "celebration", "aria-hidden", "true", "data-testid", "challenge-celebration")
-		for i, at := range b.layout.Nodes {
-			if !m.Session.Frame.Nodes[i].Up {
-				continue
-			}
-			key, radius := "celebration."+strconv.Itoa(i), b.layout.Radius+6
-			b.add("celebration", key, "svg:g", "transform", moveTo(at))
-			b.add(key, key+".ring", "svg:circle", "r", formatCoord(radius), "class", "halo")
-			for j := range sparks {
-				y, x := math.Sincos(2 * math.Pi * float64(j) / sparks)
-				reach := radius * (1 + 0.2*float64(j%2))
-				b.add(key, key+"."+strconv.Itoa(j), "svg:circle", "cx", formatCoord(x*reach), "cy", formatCoord(y*reach), "r", "3", "class", "spark "+termClass(uint64(j+1)))
-			}
-		}
-	})
+// drawReferenceToggle draws the buttons that open and close Figure 2 and the source in a challenge, which has no row of tabs.
+func drawReferenceToggle(b *builder, m *app.Model, parent string) {
+	isOpen := m.Panels.Tab == panels.TabReference
+	b.text(parent, parent+".reference", "button", "Figure 2", "type", "button", "class", "of-figure-2", "title", "The state and the rules of Raft",
+		"data-act", string(action.ShowTab), "data-arg", either(isOpen, panels.TabStory, panels.TabReference),
+		"data-testid", "challenge-reference", "aria-expanded", fmt.Sprint(isOpen))
+	if a, _ := m.Dispatcher.ByID(action.ToggleSource); a.Enabled() {
+		b.text(parent, parent+".source", "button", a.Label, "type", "button", "class", "of-source", "title", actionTitle(a),
+			"data-act", string(a.ID), "data-testid", "challenge-source", "aria-expanded", fmt.Sprint(m.Source.IsOpen()))
+	}
 }

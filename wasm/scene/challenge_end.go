@@ -11,7 +11,6 @@ import (
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
 	"glassraft/wasm/course"
-	"glassraft/wasm/share"
 )
 
 // drawSolved draws what the challenge teaches, and the links to what follows it.
@@ -44,10 +43,10 @@ func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
 	}
 	links := b.add(parent, "challenge.links", "div", "class", "buttons links")
 	if isEnabled(m, action.WatchSolution) && !slices.Equal(a.Texts(), c.Solution) {
-		drawActionButton(b, links, m, action.WatchSolution, "")
+		b.drawActionButton(links, m, action.WatchSolution, "")
 	}
 	if s.SawRules && isEnabled(m, action.ReplayWithRules) {
-		drawActionButton(b, links, m, action.ReplayWithRules, replayLabel(m))
+		b.drawActionButton(links, m, action.ReplayWithRules, replayLabel(m))
 	}
 	b.text(links, "challenge.free", "button", "Go on in free play", "type", "button", "data-act", string(action.GoToFreePlay), "data-testid", "challenge-free")
 }
@@ -107,7 +106,7 @@ func drawReplay(b *builder, parent string, m *app.Model, s *game.Mode) {
 	default:
 		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(last), "See how it ends", "replay-next")
 	}
-	drawActionButton(b, row, m, action.EndReplay, back)
+	b.drawActionButton(row, m, action.EndReplay, back)
 }
 
 // drawOwnResult draws the fields with which the player hands in the attempt.
@@ -129,7 +128,7 @@ func drawOwnResult(b *builder, parent, key string, m *app.Model) {
 	b.control(name, key+".name", "input", m.Challenges.Player, "type", "text", "data-input", game.PlayerField, "data-enter", string(main),
 		"data-focus", when(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)), "autofocus", when(sharesResult(m) && m.Dialogs.IsOpen(), "autofocus"),
 		"autocomplete", "name", "maxlength", "100", "data-testid", "result-name")
-	drawActionButton(b, row, m, action.SaveResult, "Save as a file")
+	b.drawActionButton(row, m, action.SaveResult, "Save as a file")
 	note := say.Text("It is too long for a link. Hand it in as a file.")
 	if address != "" {
 		row = b.add(key, key+".where", "div", "class", "pair")
@@ -185,32 +184,8 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	} else if last > 0 && c.Quiz == nil {
 		drawMainButton(b, row, m, s, action.RestartChallenge, "", "Step through the moves", "replay-next")
 	}
-	drawActionButton(b, row, m, action.TryChallenge, "")
+	b.drawActionButton(row, m, action.TryChallenge, "")
 	if isEnabled(m, action.ReplayWithRules) {
-		drawActionButton(b, row, m, action.ReplayWithRules, replayLabel(m))
-	}
-}
-
-// sharesResult reports whether the dialog Share puts the player's result first: once there is a move, unless the player is the author.
-func sharesResult(m *app.Model) bool {
-	return isEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0 && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
-}
-
-// drawChallengeShareHeader begins the dialog Share in a challenge.
-func drawChallengeShareHeader(b *builder, m *app.Model) {
-	switch {
-	case sharesResult(m):
-		drawDialogHeader(b, "Hand in your result", "")
-		drawOwnResult(b, "card", "card.result", m)
-		b.text("card", "card.challenge", "h3", "Or share the challenge, without your moves", "class", "instead")
-	case m.Dialogs.Current.Values[share.ValueChallenge] == "":
-		drawDialogHeader(b, "Too long for a link", "Send this as a file. People can drop it on this page to open it.")
-	case m.Challenges.Mode().Result != nil:
-		drawDialogHeader(b, "A link to this result", "")
-	case m.Challenges.HasPrivateText():
-		drawDialogHeader(b, "A link to this challenge", "The link and the file for players leave out your solution, shortcuts and comments. "+
-			"They contain the hints, and the right reason if it is impossible. Either is enough to grade the results.")
-	default:
-		drawDialogHeader(b, "A link to this challenge", "It opens at the start, without your moves.")
+		b.drawActionButton(row, m, action.ReplayWithRules, replayLabel(m))
 	}
 }

@@ -38,7 +38,7 @@ const (
 )
 
 // parkMessages finds a place for each message of a frame.
-func (l *layout) parkMessages(f *view.Frame) (list []parked) {
+func parkMessages(l *layout, f *view.Frame) (list []parked) {
 	messages := f.Messages[:min(len(f.Messages), game.MessagesMax)]
 	for i := range messages {
 		v := &messages[i]
@@ -62,14 +62,14 @@ func (l *layout) parkMessages(f *view.Frame) (list []parked) {
 		mayBePill := len(messages)-i <= parkedPillsMax
 		fits := func(words string, detours int) bool {
 			p.pill = l.newPill(words, v.Snapshot)
-			return l.park(&p, list, wanted, opposite, touchSize, 2) || l.park(&p, list, wanted, opposite, pointerSize, detours)
+			return park(l, &p, list, wanted, opposite, touchSize, 2) || park(l, &p, list, wanted, opposite, pointerSize, detours)
 		}
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
 		namesReceiver := len(f.Nodes) > 3 && !p.isFaded // Arrows cross, so they don't tell it.
 		if !(mayBePill && (namesReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))) {
 			p.isDot = true
-			_ = l.park(&p, list, wanted, opposite, 24, 14) || l.park(&p, nil, wanted, opposite, 24, 14)
+			_ = park(l, &p, list, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
 		}
 		list = append(list, p)
 	}
@@ -78,7 +78,7 @@ func (l *layout) parkMessages(f *view.Frame) (list []parked) {
 
 // park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets
 // the given height. It leaves the lane by at most detours steps, and keeps to the right if there is opposite traffic.
-func (l *layout) park(p *parked, taken []parked, wanted float64, opposite bool, height float64, detours int) (found bool) {
+func park(l *layout, p *parked, taken []parked, wanted float64, opposite bool, height float64, detours int) (found bool) {
 	const sideStep, stops = 16, 12
 	start, along, length := l.lane(p.message.From, p.message.To, 0)
 	shape, width := p.pill, max(p.pill.width+4, height)
@@ -109,7 +109,7 @@ func (l *layout) park(p *parked, taken []parked, wanted float64, opposite bool, 
 }
 
 // arrow returns the path of an arrow from a message's sender through its place to its receiver.
-func (l *layout) arrow(p *parked) string {
+func arrow(l *layout, p *parked) string {
 	start, along, length := l.lane(p.message.From, p.message.To, 0)
 	end := start.Plus(along, length)
 	tail, tip := start.Plus(start.Direction(p.at), l.Radius+6), end.Plus(end.Direction(p.at), l.Radius+7)
@@ -125,9 +125,9 @@ func (l *layout) arrow(p *parked) string {
 
 // drawParkedMessages draws the messages of a challenge. One that the last move took away stays for the style sheet, which lets it fly
 // to its receiver or fade, and a new one flies in from its sender.
-func drawParkedMessages(b *builder, m *app.Model, s *game.Mode) {
+func drawParkedMessages(page *builder, m *app.Model) {
+	b, s := boardOf(page, m), m.Challenges.Mode()
 	l := &b.layout
-	b.parked = l.parkMessages(m.Session.Frame)
 	isLit := func(p *parked) bool {
 		return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID
 	}
@@ -135,13 +135,13 @@ func drawParkedMessages(b *builder, m *app.Model, s *game.Mode) {
 		b.add(RootMessages, "arrows", "svg:g")
 		for i := range b.parked {
 			p := &b.parked[i]
-			b.add("arrows", "arrow."+p.message.Name, "svg:path", "d", l.arrow(p),
+			b.add("arrows", "arrow."+p.message.Name, "svg:path", "d", arrow(l, p),
 				"class", "wire "+termClass(p.message.Term)+when(isLit(p), " lit")+when(p.isFaded && !isLit(p), " faint")+when(l.isCut(p.message.From, p.message.To), " dotted"))
 		}
 	})
 	list := b.parked
 	if s.Before != nil && !m.Appearance.ReducedMotion && len(s.Before.Nodes) <= len(l.Nodes) {
-		list = l.parkMessages(s.Before)
+		list = parkMessages(l, s.Before)
 		for i := range list {
 			if j := slices.IndexFunc(b.parked, func(p parked) bool { return p.message.ID == list[i].message.ID }); j >= 0 {
 				list[i] = b.parked[j]
@@ -158,7 +158,7 @@ func drawParkedMessages(b *builder, m *app.Model, s *game.Mode) {
 	}
 }
 
-func drawParkedMessage(b *builder, m *app.Model, s *game.Mode, p *parked) {
+func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 	v, piece := p.message, panels.Selection{Message: p.message.ID}
 	key, from, at := "parked."+v.Name, b.layout.nodePosition(v.From), p.at
 	_, isHere := m.Session.Frame.Message(v.ID)
@@ -183,7 +183,7 @@ func drawParkedMessage(b *builder, m *app.Model, s *game.Mode, p *parked) {
 				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)), "data-focus", when(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
 		}
 		shape := b.add(key, key+".shape", "svg:g", pairs...)
-		drawRoundedBox(b, shape, key+".target", "target", stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top), 8)
-		drawMessageShapes(b, shape, messageState{pill: p.pill, snapshot: v.Snapshot, selected: isChosen || s.Pointed == piece})
+		b.drawRoundedBox(shape, key+".target", "target", stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top), 8)
+		drawPlainMessage(b.canvas, shape, p.pill, v.Snapshot, isChosen || s.Pointed == piece)
 	})
 }

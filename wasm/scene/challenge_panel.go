@@ -85,7 +85,7 @@ func drawVerdict(b *builder, parent string, s *game.Mode) {
 func drawTick(b *builder, parent, key, state string) {
 	b.add(parent, key, "span", "class", strings.TrimSpace("tick "+state))
 	if state != "" {
-		drawLineIcon(b, key, either(state == "lost", iconCross, iconCheck))
+		b.drawLineIcon(key, either(state == "lost", iconCross, iconCheck))
 	}
 }
 
@@ -244,7 +244,7 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 	}
 	row := b.add(parent, "challenge.help", "div", "class", "buttons help")
 	if len(s.Challenge.Hints) > 0 {
-		drawActionButton(b, row, m, action.ShowHint, when(s.Hints > 0 && s.Hints < len(s.Challenge.Hints), "Next hint"))
+		b.drawActionButton(row, m, action.ShowHint, when(s.Hints > 0 && s.Hints < len(s.Challenge.Hints), "Next hint"))
 	}
 	a, _ := m.Dispatcher.ByID(action.ToggleReasons)
 	claim := b.add(row, "challenge.claim", "button", "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "data-focus", focusAt(s, game.FocusClaim))
@@ -315,7 +315,7 @@ func drawReasons(b *builder, parent string, m *app.Model, s *game.Mode) {
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."))
 	}
 	row := b.add(parent, "challenge.check", "div", "class", "buttons check", "data-in-view", either(s.Refuted, "refuted", "open"))
-	drawActionButton(b, row, m, action.CheckReason, "")
-	drawActionButton(b, row, m, action.ToggleReasons, "Keep trying")
+	b.drawActionButton(row, m, action.CheckReason, "")
+	b.drawActionButton(row, m, action.ToggleReasons, "Keep trying")
 	b.text(parent, "challenge.every", "p", "Every challenge offers this answer, and only some are impossible.", "class", "how")
 }

@@ -30,14 +30,14 @@ const (
 )
 
 // drawPopovers draws the popover of the chosen node or message, and that of the one that is pointed at.
-func drawPopovers(b *builder, m *app.Model, s *game.Mode) {
+func drawPopovers(b *board, m *app.Model, s *game.Mode) {
 	drawPopover(b, m, s, m.Panels.Selection)
 	if s.Pointed != m.Panels.Selection {
 		drawPopover(b, m, s, s.Pointed)
 	}
 }
 
-func drawPopover(b *builder, m *app.Model, s *game.Mode, piece panels.Selection) {
+func drawPopover(b *board, m *app.Model, s *game.Mode, piece panels.Selection) {
 	l := &b.layout
 	var owner stage.Box
 	var name, title string
@@ -82,7 +82,7 @@ func drawPopover(b *builder, m *app.Model, s *game.Mode, piece panels.Selection)
 	// The popover stays open while the pointer is on any way to it. This area lies below all nodes and messages, so they take over.
 	b.addGroup(key+".reach", nil, func() {
 		b.add(RootLinks, key+".reach", "svg:g", "data-point", name)
-		drawRoundedBox(b, key+".reach", key+".reach.box", "target", stage.Box{
+		b.drawRoundedBox(key+".reach", key+".reach.box", "target", stage.Box{
 			Left: min(box.Left, owner.Left) - popoverGap, Top: min(box.Top, owner.Top) - popoverGap,
 			Right: max(box.Right, owner.Right) + popoverGap, Bottom: max(box.Bottom, owner.Bottom) + popoverGap,
 		}, 0)
@@ -93,7 +93,7 @@ func drawPopover(b *builder, m *app.Model, s *game.Mode, piece panels.Selection)
 		foot := stage.Pixel{X: min(max(tip.X, box.Left), box.Right), Y: min(max(tip.Y, box.Top), box.Bottom)}
 		across := foot.Direction(tip).Right()
 		b.add(key, key+".bridge", "svg:path", "d", pathThrough(foot.Plus(across, -60), tip.Plus(across, -24), tip.Plus(across, 24), foot.Plus(across, 60)), "class", "bridge")
-		drawRoundedBox(b, key, key+".box", "frame", box, 12)
+		b.drawRoundedBox(key, key+".box", "frame", box, 12)
 		base := foot.Plus(foot.Direction(tip), -1)
 		b.add(key, key+".beak", "svg:path", "d", pathThrough(base.Plus(across, -7), foot.Plus(foot.Direction(tip), 6), base.Plus(across, 7)), "class", "frame")
 		for i, move := range moves {
@@ -176,12 +176,12 @@ func placePopover(owner stage.Box, size, room stage.Size, obstacles []stage.Box)
 	return best, tip
 }
 
-func drawPopoverButton(b *builder, parent string, move challenge.Move, at stage.Pixel, size stage.Size, focus string) {
+func drawPopoverButton(b *board, parent string, move challenge.Move, at stage.Pixel, size stage.Size, focus string) {
 	icon, shift := moveIcon(move), 0.0
 	key := b.add(parent, parent+"."+move.Text, "svg:g", "class", "move"+when(icon == iconArrow, " primary"), "transform", moveTo(at), "role", "button", "tabindex", "0",
 		"data-act", string(action.MakeMove), "data-arg", move.Text, "data-testid", "challenge-move", "data-focus", focus)
-	drawRoundedBox(b, key, key+".target", "target", stage.BoxAround(stage.Pixel{}, size.Width+popoverPadding, size.Height+popoverPadding), 0)
-	drawRoundedBox(b, key, key+".face", "face", stage.BoxAround(stage.Pixel{}, size.Width, size.Height), 8)
+	b.drawRoundedBox(key, key+".target", "target", stage.BoxAround(stage.Pixel{}, size.Width+popoverPadding, size.Height+popoverPadding), 0)
+	b.drawRoundedBox(key, key+".face", "face", stage.BoxAround(stage.Pixel{}, size.Width, size.Height), 8)
 	if icon != "" {
 		shift = 10
 		b.add(key, key+".icon", "svg:path", "d", icon, "transform", moveTo(stage.Pixel{X: 10 - size.Width/2, Y: -8}), "class", "sign")

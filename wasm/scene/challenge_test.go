@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 	"glassraft/web"
 )
@@ -57,12 +58,12 @@ func TestAChallengesScreensAreWellFormed(t *testing.T) {
 }
 
 // withAttr returns the elements that have an attribute with a value; "" stands for any value.
-func withAttr(s scene.Scene, name, value string) []scene.Element {
-	return slices.DeleteFunc(s.All(), func(e scene.Element) bool { return attr(e, name) == "" || value != "" && attr(e, name) != value })
+func withAttr(s shape.Scene, name, value string) []shape.Element {
+	return slices.DeleteFunc(s.All(), func(e shape.Element) bool { return attr(e, name) == "" || value != "" && attr(e, name) != value })
 }
 
 // messageTargets returns the box in which each message of a challenge can be clicked.
-func messageTargets(t *testing.T, s scene.Scene) (boxes []stage.Box) {
+func messageTargets(t *testing.T, s shape.Scene) (boxes []stage.Box) {
 	for _, e := range withAttr(s, "data-testid", "message") {
 		sender, _ := find(s, e.Parent)
 		target, _ := find(s, e.Parent+".target")

@@ -33,14 +33,13 @@ type clientState struct {
 // requestLengthMax is how many letters of a request the client shows.
 const requestLengthMax = 7
 
-// drawClient draws the client with its latest requests. It stands for the user and for all simulated clients. In the
-// introduction, it appears with its first request.
-func drawClient(b *builder, m *app.Model) {
+// drawClient draws the client with its latest requests. It stands for the user and for all simulated clients.
+func drawClient(b *canvas, m *app.Model) {
 	l := &b.layout
 	if !l.showsClient {
 		return
 	}
-	s := clientState{plan: l.Plan, name: say.Text(either(len(m.Session.Frame.Clients) > 1, "Clients", "Client")), isButton: !m.Intro.IsOpen(), selected: m.Panels.Selection.Requests}
+	s := clientState{plan: l.Plan, name: say.Text(either(len(m.Session.Frame.Clients) > 1, "Clients", "Client")), isButton: !b.Look.Stage.PlainClient, selected: m.Panels.Selection.Requests}
 	for _, o := range slices.Backward(m.Session.Checks().LatestRequests(min(l.Client.Rows, len(s.requests)))) {
 		label := requestText(o.Request, o.Read)
 		if !o.Read {
@@ -49,7 +48,7 @@ func drawClient(b *builder, m *app.Model) {
 		s.requests[s.count] = clientRequest{clip(label, requestLengthMax), o.Outcome, o.Answer.String(), o.Node, o.Reason}
 		s.count++
 	}
-	if s.count == 0 && m.Intro.IsOpen() {
+	if s.count == 0 && b.Look.Stage.PlainClient {
 		return
 	}
 	drawWaitingLines(b, s)
@@ -61,7 +60,7 @@ func drawClient(b *builder, m *app.Model) {
 		}
 		b.add(RootOverlay, "client", "svg:g", pairs...)
 		size := place.HeadHeight / 26
-		drawRoundedBox(b, "client", "client.hit", "hit", stage.Box{Left: -5, Top: -2, Right: 90 * size, Bottom: max(place.HeadHeight+2, 22)}, 6)
+		b.drawRoundedBox("client", "client.hit", "hit", stage.Box{Left: -5, Top: -2, Right: 90 * size, Bottom: max(place.HeadHeight+2, 22)}, 6)
 		b.add("client", "client.figure", "svg:path", "d", "M11 0a6 6 0 1 0 .1 0zM0 25a11 11 0 0 1 22 0z", "transform", moveTo(stage.Pixel{Y: 1})+scaleBy(size*0.92), "class", "person")
 		b.text("client", "client.name", "svg:text", spaced(s.name), "x", formatCoord(30*size), "y", formatCoord(19*size+1), "class", "name")
 		letters := 3
@@ -102,7 +101,7 @@ func (r clientRequest) words() (class string, long, short say.Text) {
 }
 
 // drawClientRequest draws a request, the sign of its outcome and the outcome in words. The longest request has this many letters.
-func drawClientRequest(b *builder, place stage.ClientPlace, row int, r clientRequest, letters int) {
+func drawClientRequest(b *canvas, place stage.ClientPlace, row int, r clientRequest, letters int) {
 	size := 13.0
 	if place.Compact {
 		size = 12
@@ -117,7 +116,7 @@ func drawClientRequest(b *builder, place stage.ClientPlace, row int, r clientReq
 	}
 	b.add("client", key, "svg:g", "class", "asked "+class, "data-testid", key)
 	b.text(key, key+".title", "svg:title", spaced(say.Fill("{name}: {value}", say.Verbatim(r.label), commas(long, r.reason))))
-	drawRoundedBox(b, key, key+".box", "box", box, 7)
+	b.drawRoundedBox(key, key+".box", "box", box, 7)
 	baseline := formatCoord(middle + size*0.35)
 	b.text(key, key+".request", "svg:text", r.label+" ", "x", formatCoord(size*0.7), "y", baseline, "font-size", formatCoord(size), "class", "what")
 	b.add(key, key+".sign", "svg:path", "d", outcomeSigns[r.outcome], "transform", moveTo(stage.Pixel{X: signX, Y: middle - size/2})+scaleBy(size/14), "class", "sign")
@@ -125,7 +124,7 @@ func drawClientRequest(b *builder, place stage.ClientPlace, row int, r clientReq
 }
 
 // drawWaitingLines draws a dotted line to each node that the client waits for, from its newest request to that node.
-func drawWaitingLines(b *builder, s clientState) {
+func drawWaitingLines(b *canvas, s clientState) {
 	l := &b.layout
 	var d string
 	var nodes []core.NodeID

@@ -39,7 +39,7 @@ func drawContextBar(b *builder, m *app.Model) {
 		// Snapshot and Compact keep their places: each enables the other, and a second click must not discard the log.
 		staysInPlace := (a.ID == action.Snapshot || a.ID == action.Compact) && isEnabled(m, action.Crash)
 		if a.Where != "" && a.Where == where && (a.Enabled() || staysInPlace) {
-			drawToolButton(b, RootContext, m, a)
+			b.drawToolButton(RootContext, m, a)
 		}
 	}
 	if where == action.WhereNode && !isEnabled(m, action.Propose) {
@@ -69,5 +69,5 @@ func drawRequestField(b *builder, m *app.Model) {
 			b.text("request", "request.error", "span", say.Fill("Write it like this: x=5, get x or del x. {problem}", problem), "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
 		}
 	})
-	drawToolButton(b, RootContext, m, propose)
+	b.drawToolButton(RootContext, m, propose)
 }

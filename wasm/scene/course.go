@@ -12,12 +12,21 @@ import (
 	"glassraft/wasm/course"
 )
 
+// courseLook returns what the course page shows. It covers the whole run.
+func courseLook(m *app.Model) Look {
+	look := UsualLook(m)
+	look.Parts, look.Screen = PartMenus, drawCoursePage
+	look.Page = map[string]string{"data-course": "yes"}
+	look.Header.Way = action.ListLessons
+	if m.Navigation.ShowsChallenges() {
+		look.Header.Way = action.Challenges
+	}
+	return look
+}
+
 // drawCoursePage draws the course: the one-hour path, the chapters, some challenges, the user's own lessons, and the ways to
 // scripts. Its other view lists all challenges.
 func drawCoursePage(b *builder, m *app.Model) {
-	if !m.Navigation.ShowsCourse() {
-		return
-	}
 	if m.Navigation.ShowsChallenges() {
 		b.addGroup("challenges.page", nil, func() { drawChallengesPage(b, m) })
 		return
@@ -64,7 +73,7 @@ func drawCourseHead(b *builder, m *app.Model, page string, path course.Path) {
 		}
 		button := addLessonButton(b, head, "course.next", path.Next, "course-next", "class", "primary")
 		b.text(button, button+".label", "span", label)
-		drawLineIcon(b, button, iconArrow)
+		b.drawLineIcon(button, iconArrow)
 	}
 }
 
@@ -152,7 +161,7 @@ func drawLessonMark(b *builder, parent string, l course.Item, number string) {
 	class := "lesson-mark" + when(l.Done, " done") + when(l.Started() && !l.Done, " started") + when(l.Read && !l.Done, " read")
 	mark := b.add(parent, parent+".mark", "span", "class", class, "aria-hidden", when(l.Done || number == "", "true"))
 	if l.Done {
-		drawLineIcon(b, mark, iconCheck)
+		b.drawLineIcon(mark, iconCheck)
 	} else if number != "" {
 		b.text(mark, mark+".number", "span", number)
 	}
@@ -171,11 +180,11 @@ func drawContents(b *builder, m *app.Model, page string) {
 	}
 	b.text(bar, "course.count", "p", count, "role", "status", "data-testid", "course-count")
 	if !m.Appearance.Presenting {
-		drawActionButton(b, bar, m, action.BrowseSource, "")
+		b.drawActionButton(bar, m, action.BrowseSource, "")
 	}
 	if isEnabled(m, action.OpenTeachingGuide) { // The single file has no guide.
-		drawActionButton(b, bar, m, action.OpenDifferences, "")
-		drawActionButton(b, bar, m, action.OpenTeachingGuide, "")
+		b.drawActionButton(bar, m, action.OpenDifferences, "")
+		b.drawActionButton(bar, m, action.OpenTeachingGuide, "")
 	}
 	b.control(bar, "course.query", "input", m.Course.Query, "type", "text", "role", "searchbox", "data-input", course.QueryField, "data-testid", course.QueryField,
 		"data-focus", when(m.Course.QueryClears > 0, strconv.Itoa(m.Course.QueryClears)),
@@ -204,7 +213,7 @@ func drawChapter(b *builder, parent string, number int, c course.Chapter) {
 	key := b.add(parent, fmt.Sprintf("course.chapter.%d", number), "h3")
 	button := b.add(key, key+".button", "button", "type", "button", "aria-expanded", strconv.FormatBool(c.Open), "data-in-view", when(c.JustOpened, "yes"),
 		"data-act", string(action.ToggleChapter), "data-arg", c.Title, "data-testid", fmt.Sprintf("chapter.%d", number))
-	drawLineIcon(b, button, iconChevron)
+	b.drawLineIcon(button, iconChevron)
 	title := b.add(button, key+".title", "span", "class", "name")
 	b.text(title, title+".number", "span", fmt.Sprintf("%d. ", number))
 	b.text(title, title+".text", "span", c.Title)

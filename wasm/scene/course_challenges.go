@@ -87,7 +87,7 @@ func drawChallengesHead(b *builder, m *app.Model, page string, all []course.Chal
 		if !c.Solved {
 			button := addChallengeButton(b, head, c, "challenges-next", "primary")
 			b.text(button, button+".label", "span", say.Fill(either(solved > 0, "Continue: {title}", "Start: {title}"), c.Title))
-			drawLineIcon(b, button, iconArrow)
+			b.drawLineIcon(button, iconArrow)
 			return
 		}
 	}

@@ -12,59 +12,54 @@ import (
 	"glassraft/wasm/share"
 )
 
+// dialogs has the function that draws each kind of dialog, except forms. A mode may bring its own.
+var dialogs = map[dialog.Kind]DrawFunc{
+	dialog.Help:      drawHelpDialog,
+	dialog.Safety:    drawSafetyDialog,
+	dialog.Palette:   drawPalette,
+	dialog.Share:     drawShareDialog,
+	dialog.Scripts:   drawScriptsDialog,
+	dialog.SavedRuns: drawSavedRunsDialog,
+	dialog.Grades:    drawGradesDialog,
+	dialog.Logs:      drawOpenLogsDialog,
+}
+
 // drawDialog draws the open dialog, if there is one.
 func drawDialog(b *builder, m *app.Model) {
 	d := m.Dialogs.Current
-	b.setRoot(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == dialog.Palette, "palette")+when(m.Grades.IsOpen(), "grading")+when(d != nil && d.Kind == dialog.Share && d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code"))
 	if d == nil {
+		b.setRoot(RootDialog)
 		return
 	}
-	switch d.Kind {
-	case dialog.Help:
-		drawHelpDialog(b, m)
-	case dialog.Safety:
-		drawSafetyDialog(b, m)
-	case dialog.Palette:
-		drawPalette(b, m)
-	case dialog.Share:
-		drawShareDialog(b, m)
-	case dialog.Scripts:
-		drawScriptsDialog(b, m)
-	case dialog.SavedRuns:
-		drawSavedRunsDialog(b, m)
-	case dialog.Grades:
-		drawGradesDialog(b, m)
-	case dialog.Logs:
-		drawOpenLogsDialog(b, m)
+	b.setRoot(RootDialog, "data-open", "yes", "class", dialogClass(d))
+	switch own, usual := b.Look.Dialogs[d.Kind], dialogs[d.Kind]; {
+	case own != nil:
+		own(b, m)
+	case usual != nil:
+		usual(b, m)
 	default:
 		drawFormDialog(b, m)
 	}
 }
 
-// drawDialogHeader begins a dialog with its title and, optionally, a description.
-func drawDialogHeader(b *builder, title, text say.Text) {
-	b.add(RootForm, "card", "div", "class", "card", "data-testid", "dialog")
-	b.text("card", "card.title", "h2", title, "id", "dialog-title")
-	if text != "" {
-		b.text("card", "card.text", "p", text, "class", "about")
+// dialogClass returns the class of a dialog that has a size of its own, or "".
+func dialogClass(d *dialog.Dialog) string {
+	switch d.Kind {
+	case dialog.Palette:
+		return "palette"
+	case dialog.Grades:
+		return "grading"
+	case dialog.Share:
+		return when(d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code")
 	}
-}
-
-// drawDialogFooter draws a dialog's buttons: Close if submit is "", otherwise Cancel and a submit button with that
-// label.
-func drawDialogFooter(b *builder, submit say.Text) {
-	row := b.add("card", "card.ends", "div", "class", "ends")
-	b.text(row, "card.close", "button", either(submit == "", "Close", "Cancel"), "type", "button", "data-act", string(action.CloseDialog), "data-testid", "dialog-close")
-	if submit != "" {
-		b.text(row, "card.submit", "button", submit, "type", "submit", "class", "primary", "data-testid", "dialog-submit")
-	}
+	return ""
 }
 
 // drawFormDialog draws the form that asks for the arguments of an action.
 func drawFormDialog(b *builder, m *app.Model) {
 	d := m.Dialogs.Current
 	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, trimEllipsis(d.Action.Label), d.Action.Help)
+		b.drawDialogHeader(trimEllipsis(d.Action.Label), d.Action.Help)
 		for _, f := range d.Action.Fields {
 			drawField(b, m, f)
 		}
@@ -74,7 +69,7 @@ func drawFormDialog(b *builder, m *app.Model) {
 		if d.Action.Commands != nil {
 			b.text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
-		drawDialogFooter(b, trimEllipsis(d.Action.Label))
+		b.drawDialogFooter(trimEllipsis(d.Action.Label))
 		if a, is := m.Dispatcher.ByID(d.Action.Alternative); is {
 			b.text("card.ends", "card.instead", "button", trimEllipsis(a.Label), "type", "button", "title", a.Help,
 				"data-act", string(a.ID), "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")
@@ -130,26 +125,23 @@ func trimEllipsis(label string) string {
 // drawHelpDialog draws the legend of the stage and the keyboard shortcuts.
 func drawHelpDialog(b *builder, m *app.Model) {
 	b.addGroup("card", "help"+string(m.Session.Mode().Name()), func() {
-		drawDialogHeader(b, "The picture", "")
+		b.drawDialogHeader("The picture", "")
 		for i, text := range stageLegend {
 			b.text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
 		}
 		// Translators: the keys of the keyboard.
 		b.text("card", "help.keys.title", "h3", "Keys")
 		keys := b.add("card", "help.keys", "dl", "class", "keys")
-		if m.Challenges.IsOpen() {
-			drawChallengeKeys(b, keys)
-		}
-		for _, a := range m.Dispatcher.All() {
-			if a.Key == "" || m.Challenges.IsOpen() && !a.Enabled() {
-				continue
+		if b.Look.HelpKeys != nil {
+			b.Look.HelpKeys(b, m, keys)
+		} else {
+			for _, a := range m.Dispatcher.All() {
+				b.drawActionKey(keys, a)
 			}
-			b.text(keys, "help."+string(a.ID), "dt", keyName(a.Key), "translate", "no")
-			b.text(keys, "help."+string(a.ID)+".text", "dd", a.Help)
 		}
 		b.text(keys, "help.digits", "dt", "1 to 9")
 		b.text(keys, "help.digits.text", "dd", "Select a node")
-		drawDialogFooter(b, "")
+		b.drawDialogFooter("")
 	})
 }
 
@@ -164,7 +156,7 @@ var stageLegend = []say.Text{
 // drawSafetyDialog lists the checked properties, what each one means, and where it is violated.
 func drawSafetyDialog(b *builder, m *app.Model) {
 	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, "What is checked", "")
+		b.drawDialogHeader("What is checked", "")
 		b.text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
 		if m.Session.History().Config().CheckSteps {
 			b.text("card", "safety.steps", "p", "This run also checks each step of a node against Raft's rules. A rule is listed only if a step breaks it.", "class", "about")
@@ -195,7 +187,7 @@ func drawSafetyDialog(b *builder, m *app.Model) {
 			b.text(dd, dd+".broken", "span", " "+spaced(say.Fill("Broken at event {event}: {reason}", v.Event, v.Reason)), "class", "error", "data-testid", "safety-broken")
 			b.text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", string(action.GoToEvent), "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
 		}
-		drawDialogFooter(b, "")
+		b.drawDialogFooter("")
 	})
 }
 

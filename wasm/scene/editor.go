@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"glassraft/core/say"
-	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/lesson/editor"
 )
@@ -52,59 +51,6 @@ func editorStamp(e *editor.Model) editorState {
 	return editorState{e.Text, e.Error, strings.Join(e.Completions, " "), fmt.Sprint(e.Preview), e.ErrorLine, e.CaretTarget, e.Line()}
 }
 
-// drawPreview shows what the reader of a lesson will see at the caret's position, in place of the headline. While the text has
-// an error, it shows the last valid preview.
-func drawPreview(b *builder, m *app.Model) {
-	if e := &m.Editor; m.Preview.IsOpen() {
-		b.addGroup("script.preview", editorStamp(e), func() { drawPreviewText(b, e.Preview, e.Error != "") })
-	}
-}
-
-func drawPreviewText(b *builder, v editor.Preview, invalid bool) {
-	b.add(RootHeadline, "script.preview", "div", "class", "preview", "role", "group", "aria-label", "What the reader sees", "data-testid", "script-preview")
-	head := say.Text(either(v.IsChallenge, "What the player sees at the start", "What the reader sees"))
-	if invalid {
-		head = either(v.IsChallenge, "What the player saw before", "What the reader saw before")
-	}
-	b.text("script.preview", "script.preview.head", "h3", head)
-	for i, text := range v.Paragraphs {
-		b.text("script.preview", fmt.Sprintf("script.preview.%d", i), "p", text)
-	}
-	if drawPreviewGoals(b, v); v.IsChallenge {
-		return
-	}
-	if strings.Contains(v.Question+strings.Join(v.Paragraphs, ""), "{") {
-		b.text("script.preview", "script.preview.values", "p", "The reader sees the run's own values in place of the braces.", "class", "hint")
-	}
-	drawFigure(b, "script.preview", "script.preview.figure", v.Figure)
-	if v.Question == "" {
-		return
-	}
-	b.text("script.preview", "script.preview.question", "p", v.Question, "class", "question")
-	list := b.add("script.preview", "script.preview.choices", "ul")
-	for i, c := range v.Choices {
-		key := fmt.Sprintf("%s.%d", list, i)
-		b.text(list, key, "li", say.Shown(c.Text)+when(c.Right, " ✓"))
-		if c.Why != "" {
-			b.text(list, key+".why", "li", c.Why, "class", "because")
-		}
-	}
-}
-
-// drawPreviewGoals draws the goals of a challenge or a task, and whether a challenge's solution works.
-func drawPreviewGoals(b *builder, v editor.Preview) {
-	if len(v.Goals) == 0 {
-		return
-	}
-	list := b.add("script.preview", "script.preview.goals", "ul", "class", "preview-goals", "aria-label", "Goals")
-	for i, text := range v.Goals {
-		b.text(list, fmt.Sprintf("%s.%d", list, i), "li", text)
-	}
-	if v.IsChallenge {
-		b.text("script.preview", "script.preview.check", "p", v.Check, "class", "hint"+when(v.CheckFailed, " failed"), "role", "status", "data-testid", "challenge-check")
-	}
-}
-
 // drawLineNumbers draws the line numbers. It marks the line with the error, and keeps the caret's line in view after each change.
 func drawLineNumbers(b *builder, parent string, e *editor.Model) {
 	from, lines := 1, e.Lines()
@@ -143,21 +89,4 @@ func lineNumbersText(from, to int) string {
 		text.WriteString(strconv.Itoa(n))
 	}
 	return text.String()
-}
-
-// drawAuthorBar offers the next steps to somebody who plays the challenge from their editor.
-func drawAuthorBar(b *builder, m *app.Model) {
-	if !m.Author.PlaysDraft() {
-		return
-	}
-	solved := isEnabled(m, action.KeepSolution)
-	b.addGroup("author", solved, func() {
-		bar := b.add(RootNotice, "author", "p", "class", "banner", "data-testid", "author-bar")
-		b.text(bar, "author.text", "span", either(solved, "Your challenge can be solved.", "You are playing your own challenge, as your students will."))
-		if solved {
-			drawActionButton(b, bar, m, action.KeepSolution, "")
-		}
-		b.text(bar, "author.edit", "button", "Back to your text", "type", "button", "data-act", string(action.EditChallenge), "data-testid", "author-edit")
-		b.text(bar, "author.share", "button", "Share it", "type", "button", "data-act", string(action.Share), "data-testid", "author-share")
-	})
 }

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -14,9 +13,6 @@ import (
 // drawHeadline explains the current event at the top of the page. In a lesson, the lesson's text takes that place, and
 // the explanation is in a panel.
 func drawHeadline(b *builder, m *app.Model) {
-	if m.Lessons.HasLesson() {
-		return
-	}
 	title := ""
 	if m.Lessons.IsOpen() {
 		title = m.Lessons.Player().Title()
@@ -27,16 +23,12 @@ func drawHeadline(b *builder, m *app.Model) {
 		if title != "" {
 			b.text(head, "headline.run", "strong", title, "data-testid", "run")
 		}
-		if m.LogView.IsOpen() {
-			b.text(head, "headline.event", "strong", cmp.Or(m.LogView.Clock(m.Session.ExplainedEvent), "Before the logs"))
-		} else {
-			b.text(head, "headline.event", "strong", say.Fill(either(m.Session.ExplainedEvent == m.Session.Frame.Event, "Event {event}", "Event {event}, the latest change"), m.Session.ExplainedEvent))
-		}
+		b.text(head, "headline.event", "strong", momentName(b, m))
 		if m.Session.Explanation.Source != "" {
 			b.text(head, "headline.source", "span", m.Session.Explanation.Source)
 		}
 		if m.Appearance.Presenting {
-			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
+			b.drawActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
 		}
 		letters := explanationLength(m)
 		body := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > headlineLengthLong, " long")+when(letters > headlineLengthBroad, " broad"))
@@ -51,6 +43,18 @@ func drawHeadline(b *builder, m *app.Model) {
 			b.text(buttons, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", "present-next", "title", actionTitle(a))
 		}
 	})
+}
+
+// momentName names the event that the headline explains.
+func momentName(b *builder, m *app.Model) say.Text {
+	switch event := m.Session.ExplainedEvent; {
+	case b.Look.Panels.Moment != nil:
+		return b.Look.Panels.Moment()
+	case event == m.Session.Frame.Event:
+		return say.Fill("Event {event}", event)
+	default:
+		return say.Fill("Event {event}, the latest change", event)
+	}
 }
 
 // A headline with more letters than headlineLengthLong gets smaller type. Above headlineLengthBroad it also gets longer
@@ -75,10 +79,10 @@ func drawExplanation(b *builder, m *app.Model, parent string) {
 		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", say.Fill("{property} is violated: {reason}", v.Property, v.Reason), "class", "error", "data-testid", "violation")
 	}
 	sentence, names := m.Session.Explanation.Sentence, ""
-	if parent != "why.text" && marksExplanation(m) { // Next to the Why panel, the picture marks what the lesson's text names.
+	if parent != "why.text" && !m.Session.Playing { // Next to the Why panel, the picture marks what the lesson's text names.
 		names = namesIn(m, sentence)
 	}
-	b.text(parent, parent+".sentence", "p", sentence, "class", "sentence", "data-names", names, "translate", when(m.LogView.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
+	b.text(parent, parent+".sentence", "p", sentence, "class", "sentence", "data-names", names, "translate", when(b.Look.Panels.Untranslated, "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
 }
 
 // drawWhyPanel draws the details of the current event: the changes, raft's log lines and the way to the Ready.
@@ -101,7 +105,7 @@ func drawWhyPanel(b *builder, m *app.Model) {
 		if m.Session.Explanation.Raw != "" {
 			lines = append([]string{m.Session.Explanation.Raw}, lines...)
 		}
-		drawCollapsible(b, "why.raw", either(m.LogView.IsOpen(), "The line in the log", "What raft says"), strings.Join(lines, "\n"), "raft-lines")
+		drawCollapsible(b, "why.raw", b.Look.Panels.RawTitle, strings.Join(lines, "\n"), "raft-lines")
 	}
 	if m.Session.Explanation.Ready != "" {
 		b.addGroup("why.ready", true, func() {

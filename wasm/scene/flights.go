@@ -80,7 +80,7 @@ const (
 )
 
 // planFlights returns the messages on the stage, from the bottom to the top: heartbeats, the others by age, and snapshots.
-func planFlights(b *builder, m *app.Model) []flight {
+func planFlights(b *canvas, m *app.Model) []flight {
 	l, f := &b.layout, m.Session.Frame
 	var flights []flight
 	// While the clock is animated towards the last step, the messages that the step delivered or lost are still in flight.
@@ -102,7 +102,7 @@ func planFlights(b *builder, m *app.Model) []flight {
 	var answers [core.NodesMax + 1]int // by receiver
 	named := 0
 	for _, fl := range flights {
-		if b.marks.hasMessage(fl.message) {
+		if b.Look.Marks.hasMessage(fl.message) {
 			named++
 		}
 		if fl.message.Response && !isHeartbeat(fl.message) {
@@ -113,7 +113,7 @@ func planFlights(b *builder, m *app.Model) []flight {
 	for i := len(flights) - 1; i >= 0; i-- {
 		fl := &flights[i]
 		v := fl.message
-		fl.pill, fl.rank = l.newPill(v.Brief, v.Snapshot), rankOf(b, m, v, v == current || named <= 2 && b.marks.hasMessage(v))
+		fl.pill, fl.rank = l.newPill(v.Brief, v.Snapshot), rankOf(b, m, v, v == current || named <= 2 && b.Look.Marks.hasMessage(v))
 		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) && l.planPill(fl, answers[v.To] > 2) {
 			pills++
 			continue
@@ -158,7 +158,7 @@ func (l *layout) currentMessage(m *app.Model, flights []flight) (current *view.M
 
 // rankOf returns how much a message deserves a pill. Among several nodes, only the current messages get one, and a
 // message that will run into a wall gets one only if the sentence is about it.
-func rankOf(b *builder, m *app.Model, v *view.Message, isCurrent bool) pillRank {
+func rankOf(b *canvas, m *app.Model, v *view.Message, isCurrent bool) pillRank {
 	nodes := len(b.layout.Nodes)
 	switch {
 	case m.Panels.Selection.Message == v.ID:
@@ -167,7 +167,7 @@ func rankOf(b *builder, m *app.Model, v *view.Message, isCurrent bool) pillRank 
 		return rankSnapshot
 	case nodes >= stage.ManyNodes || nodes >= stage.SeveralNodes && !isCurrent || isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID):
 		return rankDot
-	case b.marks.hasMessage(v):
+	case b.Look.Marks.hasMessage(v):
 		return rankNamed
 	case b.layout.isCut(v.From, v.To):
 		return rankDot

@@ -16,27 +16,27 @@ func drawToolbar(b *builder, m *app.Model) {
 	for _, a := range m.Dispatcher.All() {
 		switch {
 		case a.ID == action.First:
-			drawToolButton(b, RootStripFirst, m, a)
+			b.drawToolButton(RootStripFirst, m, a)
 		case a.ID == action.Last:
-			drawToolButton(b, RootStripLast, m, a)
+			b.drawToolButton(RootStripLast, m, a)
 		case a.ID == action.TimelineLanes:
-			drawToolButton(b, RootLanesButton, m, a)
+			b.drawToolButton(RootLanesButton, m, a)
 		case a.Where == action.WhereToolbar:
-			drawToolButton(b, RootToolbar, m, a)
+			b.drawToolButton(RootToolbar, m, a)
 		}
 	}
-	drawSelect(b, RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+	b.drawSelect(RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
 }
 
-// drawClock draws the simulated time or, for the logs of a real cluster, the time of day.
+// drawClock draws the simulated time, or the mode's own.
 func drawClock(b *builder, m *app.Model) {
 	type stamp struct {
 		at, unit string
 		fast     bool
 	}
 	s := stamp{formatCoord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
-	if m.LogView.IsOpen() {
-		s.at, s.unit = m.LogView.TimeOfDay(m.Session.Frame.Event), ""
+	if own := b.Look.Timeline.Clock; own != nil {
+		s.at, s.unit = own(), ""
 	}
 	b.addGroup("clock.time", s, func() {
 		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.fast, " hastens"), "title", when(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))

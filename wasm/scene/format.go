@@ -2,8 +2,6 @@ package scene
 
 import (
 	"fmt"
-	"math"
-	"strconv"
 
 	"glassraft/core"
 	"glassraft/wasm/app"
@@ -23,30 +21,6 @@ func either(condition bool, yes, no string) string {
 		return yes
 	}
 	return no
-}
-
-// formatCoord formats a coordinate with one decimal, which is finer than any screen.
-func formatCoord(f float64) string {
-	var room [24]byte
-	return string(appendCoord(room[:0], f))
-}
-
-// appendCoord avoids strconv's float formatting, because a picture needs hundreds of numbers.
-func appendCoord(out []byte, f float64) []byte {
-	tenths := int64(math.Round(f * 10))
-	if tenths < 0 {
-		out = append(out, '-')
-		tenths = -tenths
-	}
-	out = strconv.AppendInt(out, tenths/10, 10)
-	return append(out, '.', byte('0'+tenths%10))
-}
-
-func translate(p point) string {
-	var room [48]byte
-	out := appendCoord(append(room[:0], "translate("...), p.x)
-	out = appendCoord(append(out, ','), p.y)
-	return string(append(out, ')'))
 }
 
 // termClass returns the class for a term's colour. The term's number is always

@@ -12,6 +12,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
@@ -37,8 +38,8 @@ func sized(t require.TestingT, nodes int, size stage.Size) *app.Model {
 }
 
 // elements returns a scene's elements by key.
-func elements(s scene.Scene) map[string]scene.Element {
-	byKey := map[string]scene.Element{}
+func elements(s shape.Scene) map[string]shape.Element {
+	byKey := map[string]shape.Element{}
 	for _, e := range s.All() {
 		byKey[e.Key] = e
 	}
@@ -50,7 +51,7 @@ type circle struct{ x, y, r float64 }
 func (c circle) apart(o circle) float64 { return math.Hypot(c.x-o.x, c.y-o.y) - c.r - o.r }
 
 // ground returns the circle that a node covers together with the ring that marks it as selected.
-func ground(t require.TestingT, s map[string]scene.Element, id core.NodeID) circle {
+func ground(t require.TestingT, s map[string]shape.Element, id core.NodeID) circle {
 	g, ok := s[fmt.Sprintf("node.%d", id)]
 	require.True(t, ok)
 	x, y := place(t, g)

@@ -24,7 +24,7 @@ func drawGradesDialog(b *builder, m *app.Model) {
 	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
 	link := m.Dialogs.Current.Values[grades.LinkField]
 	b.addGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error, m.Dialogs.Current}, func() {
-		drawDialogHeader(b, "Grade results", when(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
+		b.drawDialogHeader("Grade results", when(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
 			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. Nothing leaves this browser."))
 		ways := b.add("card", "grades.ways", "div", "class", "beside")
 		drawGradesButton(b, ways, action.ChooseToGrade, "", "Choose results …", "")
@@ -52,7 +52,7 @@ func drawGradesDialog(b *builder, m *app.Model) {
 			drawGradeRows(b, t.Rows)
 		}
 		b.text("card", "grades.caution", "p", table.Caution, "class", "hint")
-		drawDialogFooter(b, "")
+		b.drawDialogFooter("")
 		if t != nil || g.Busy {
 			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
 		}

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/challenge/grades"
 	"glassraft/wasm/grade/table"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 func TestGradesLeadToResultsAndBack(t *testing.T) {
@@ -81,7 +82,7 @@ func (p gradesPage) show(graded table.Table) {
 	require.NoError(p.t, p.Update(app.Graded{Answer: answer}))
 }
 
-func (p gradesPage) has(testID string) []scene.Element {
+func (p gradesPage) has(testID string) []shape.Element {
 	return withAttr(scene.Draw(p.Model), "data-testid", testID)
 }
 

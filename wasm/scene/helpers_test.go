@@ -10,7 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/web"
 )
 
@@ -44,7 +44,7 @@ func hasMessages(n int) func(*view.Frame) bool {
 }
 
 // attr returns an attribute of an element, or "" if the element does not have it.
-func attr(e scene.Element, name string) string {
+func attr(e shape.Element, name string) string {
 	for _, a := range e.Attrs {
 		if a.Name == name {
 			return a.Value
@@ -54,13 +54,13 @@ func attr(e scene.Element, name string) string {
 }
 
 // find returns the element with the key, and reports whether it exists.
-func find(s scene.Scene, key string) (scene.Element, bool) {
+func find(s shape.Scene, key string) (shape.Element, bool) {
 	for _, g := range s {
-		if i := slices.IndexFunc(g.Elements, func(e scene.Element) bool { return e.Key == key }); i >= 0 {
-			return scene.Scene{g}.All()[i], true
+		if i := slices.IndexFunc(g.Elements, func(e shape.Element) bool { return e.Key == key }); i >= 0 {
+			return shape.Scene{g}.All()[i], true
 		}
 	}
-	return scene.Element{}, false
+	return shape.Element{}, false
 }
 
 // number parses a coordinate.
@@ -71,7 +71,7 @@ func number(t require.TestingT, text string) float64 {
 }
 
 // place returns an element's position on the stage.
-func place(t require.TestingT, e scene.Element) (x, y float64) {
+func place(t require.TestingT, e shape.Element) (x, y float64) {
 	inner, ok := strings.CutPrefix(attr(e, "transform"), "translate(")
 	require.True(t, ok, e.Key)
 	inner, _, _ = strings.Cut(inner, ")")
@@ -81,7 +81,7 @@ func place(t require.TestingT, e scene.Element) (x, y float64) {
 }
 
 // scaleOf returns the factor by which an element is scaled.
-func scaleOf(t require.TestingT, e scene.Element) float64 {
+func scaleOf(t require.TestingT, e shape.Element) float64 {
 	_, rest, ok := strings.Cut(attr(e, "transform"), "scale(")
 	if !ok {
 		return 1

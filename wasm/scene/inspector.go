@@ -10,7 +10,6 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/logview"
 )
 
 // drawInspector shows the details of the selected message, node, log index or client.
@@ -88,8 +87,8 @@ func dueText(due core.Time) say.Text {
 }
 
 func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
-	if n.Unknown != nil {
-		drawMemberDetails(b, m, n)
+	if own := b.Look.Panels.NodeDetails; own != nil {
+		own(b, m, n)
 		return
 	}
 	title := say.Fill("{node}: {role} in term {term}", n.Name, n.Role, n.Term)
@@ -151,17 +150,6 @@ func requestWords(kind, text string) string {
 		return view.ChangeWords(text)
 	}
 	return requestText(text, kind == view.KindRead)
-}
-
-// drawMemberDetails shows what the logs of a real cluster say about one of its members.
-func drawMemberDetails(b *builder, m *app.Model, n *view.Node) {
-	b.text("inspect", "inspect.title", "h3", say.Shown(labelled(either(n.Up, n.Name, say.Fill("{node} is down", say.Verbatim(n.Name))), n.DownReason)), "data-testid", "inspector-title", "translate", "no")
-	list := b.add("inspect", "member", "dl", "class", "facts")
-	for _, fact := range logview.Facts(m.Session.Frame, n) {
-		b.text(list, "member."+fact.Name, "dt", fact.Name)
-		b.text(list, "member."+fact.Name+".value", "dd", fact.Value, "translate", "no")
-	}
-	b.text("inspect", "member.hint", "p", "? means that the logs do not show it.", "class", "hint")
 }
 
 // drawDiskCopies lists the copies of the node's disk.
@@ -402,4 +390,29 @@ func drawClientDetails(b *builder, m *app.Model, c *view.Client) {
 		}
 		b.text(row, key+".outcome", "td", text)
 	}
+}
+
+// drawLinkDetails lists, in the inspector, the links from a node that are cut or have their own settings.
+func drawLinkDetails(b *builder, m *app.Model, n *view.Node) {
+	var facts []string
+	for _, link := range m.Session.Frame.Links {
+		if link.From == n.ID {
+			facts = append(facts, say.Fill("to {node}", nodeName(m, link.To)), either(link.Cut, say.Text("cut"), link.Text))
+		}
+	}
+	if len(facts) > 0 {
+		drawInspectorHeading(b, "own-links", "Its links")
+		drawFacts(b, "own-links", facts...)
+	}
+}
+
+// rulesOffText says what a node does without each rule that it lacks.
+func rulesOffText(n *view.Node) string {
+	var texts []string
+	for _, r := range core.AllRules() {
+		if n.Lacks(r) {
+			texts = append(texts, say.Fill("{name}: {value}", say.Verbatim(r.String()), r.Without()))
+		}
+	}
+	return semicolons(texts...)
 }

@@ -1,20 +1,26 @@
 package scene
 
 import (
+	"slices"
+
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/lesson/mention"
 )
 
-// introState returns the value of data-minute for the style sheet: "turn" while the intro waits for the user, "yes"
-// during the rest of it, and otherwise "".
-func introState(m *app.Model) string {
-	if turn := m.Intro.Turn(); turn == intro.TurnCrash || turn == intro.TurnPredict {
-		return "turn"
-	}
-	return when(m.Intro.IsOpen(), "yes")
+// introLook returns what the introduction shows: only its text and the stage, so that the page also starts faster.
+func introLook(m *app.Model) Look {
+	look := lessonLook(m)
+	look.Parts, look.Topics = PartStage|PartRulesOff, mention.Topics{Clients: true}
+	waitsForUser := m.Intro.Turn() == intro.TurnCrash || m.Intro.Turn() == intro.TurnPredict
+	look.Page["data-minute"] = either(waitsForUser, "turn", "yes")
+	look.Page["data-wide"] = ""
+	look.Header = HeaderLook{WaysAsCards: true}
+	look.Stage = StageLook{Node: storedValue, NoWrites: true, PlainClient: true}
+	return look
 }
 
 // drawIntroControls draws the name of the intro's current part, and the buttons that pause and skip the intro.
@@ -28,7 +34,7 @@ func drawIntroControls(b *builder, m *app.Model, head string) {
 	if m.Intro.AdvancesAutomatically() || m.Intro.Turn() == intro.TurnCrash && !m.Appearance.ReducedMotion {
 		drawPlayButton(b, m, head, "minute-play")
 	}
-	drawActionButton(b, head, m, action.LeaveIntro, "Skip")
+	b.drawActionButton(head, m, action.LeaveIntro, "Skip")
 }
 
 // drawIntroButtons draws the buttons that continue from the current step of the intro.
@@ -44,7 +50,7 @@ func drawIntroButtons(b *builder, m *app.Model) {
 		primary(action.LessonNext, "Crash S1")
 	case intro.TurnLeave:
 		primary(action.OpenFirstLesson, "Start lesson 1")
-		drawActionButton(b, row, m, action.LeaveIntro, "")
+		b.drawActionButton(row, m, action.LeaveIntro, "")
 	case intro.TurnAuto:
 		if m.Appearance.ReducedMotion {
 			primary(action.LessonNext, "Continue")
@@ -52,16 +58,12 @@ func drawIntroButtons(b *builder, m *app.Model) {
 	}
 }
 
-// storedValue returns the last value in a node's log, and whether the node knows that it is committed. The intro has no log table
-// and shows this value instead; outside the intro, it returns "".
-func storedValue(m *app.Model, n *view.Node) (text string, committed bool) {
-	if !m.Intro.IsOpen() {
-		return "", false
-	}
-	for i := len(n.Log.Entries) - 1; i >= 0; i-- {
-		if e := &n.Log.Entries[i]; e.Kind == view.KindRequest {
-			return e.Label, n.Commit >= e.ID.Index
+// storedValue returns the last value in a node's log, which the introduction shows because it has no table of logs.
+func storedValue(n *view.Node) NodeExtras {
+	for _, e := range slices.Backward(n.Log.Entries) {
+		if e.Kind == view.KindRequest {
+			return NodeExtras{Value: e.Label, Committed: n.Commit >= e.ID.Index}
 		}
 	}
-	return "", false
+	return NodeExtras{}
 }

@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 	"glassraft/web"
 )
@@ -39,7 +40,7 @@ func (a rect) over(b rect) bool {
 
 // rectOf estimates the rectangle that an element's words cover; x and y are the
 // position of its parent.
-func rectOf(t *testing.T, e scene.Element, x, y float64, letter float64) rect {
+func rectOf(t *testing.T, e shape.Element, x, y float64, letter float64) rect {
 	t.Helper()
 	wide := letter * float64(utf8.RuneCountInString(strings.TrimSpace(e.Text)))
 	if at := attr(e, "x"); at != "" {
@@ -58,7 +59,7 @@ func rectOf(t *testing.T, e scene.Element, x, y float64, letter float64) rect {
 
 // moved returns the position of an element's parent, adding up the translations of all
 // its ancestors.
-func moved(t *testing.T, s map[string]scene.Element, e scene.Element) (x, y float64) {
+func moved(t *testing.T, s map[string]shape.Element, e shape.Element) (x, y float64) {
 	t.Helper()
 	for around := s[e.Parent]; attr(around, "transform") != ""; around = s[around.Parent] {
 		at := strings.TrimSuffix(strings.TrimPrefix(attr(around, "transform"), "translate("), ")")
@@ -86,9 +87,9 @@ func (a label) gap(b label) float64 {
 
 // labelsOf returns the labels in a scene: nodes, pills, the captions of walls, and the client with its requests. It
 // also checks that the words of each are inside it.
-func labelsOf(t require.TestingT, s scene.Scene) (labels []label) {
+func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	// wordsWidth estimates the width of a text in a wide typeface.
-	wordsWidth := func(e scene.Element, size float64) float64 {
+	wordsWidth := func(e shape.Element, size float64) float64 {
 		return 0.58 * size * float64(utf8.RuneCountInString(strings.TrimSpace(e.Text)))
 	}
 	for _, g := range s {
@@ -96,7 +97,7 @@ func labelsOf(t require.TestingT, s scene.Scene) (labels []label) {
 		if !strings.HasPrefix(key, "node.") && !strings.HasPrefix(key, "msg.") && key != "walls" && key != "client" {
 			continue
 		}
-		all := scene.Scene{g}.All()
+		all := shape.Scene{g}.All()
 		if attr(all[0], "data-form") == "dot" {
 			continue
 		}

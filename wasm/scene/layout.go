@@ -1,15 +1,22 @@
 package scene
 
 import (
-	"math"
-	"strconv"
-
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
 )
 
-type point struct{ x, y float64 }
+// canvas is the builder of the parts that draw the stage, with what they share.
+type canvas struct {
+	*builder
+	layout  layout
+	flights []flight // the messages on the stage, in the order of their groups
+}
+
+// canvasOf returns the canvas of the current picture.
+func canvasOf(b *builder, m *app.Model) *canvas {
+	return Shared(b, func() *canvas { return &canvas{builder: b, layout: newLayout(m, b.Look.Topics.Clients)} })
+}
 
 // layout holds what all parts of the stage are drawn from.
 type layout struct {
@@ -18,8 +25,8 @@ type layout struct {
 	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
 }
 
-func newLayout(m *app.Model) layout {
-	l := layout{Plan: m.Stage.Plan(), showsClient: partsToShow(m).client && m.Stage.Plan().Client.Rows > 0}
+func newLayout(m *app.Model, withClient bool) layout {
+	l := layout{Plan: m.Stage.Plan(), showsClient: withClient && m.Stage.Plan().Client.Rows > 0}
 	for _, link := range m.Session.Frame.Links {
 		if link.Cut {
 			l.cut[link.From] |= 1 << link.To
@@ -36,30 +43,3 @@ func (l *layout) isCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) !
 
 // nodeScale returns the size of the nodes as a fraction of their full size.
 func (l *layout) nodeScale() float64 { return l.Radius / stage.RadiusMax }
-
-// moveTo returns the transform that moves a shape to a position.
-func moveTo(p stage.Pixel) string { return translate(point{p.X, p.Y}) }
-
-// scaleBy returns a transform to append to another one.
-func scaleBy(factor float64) string { return " scale(" + strconv.FormatFloat(factor, 'f', 3, 64) + ")" }
-
-// turnTo returns a transform to append to another one. It turns the x axis into a direction.
-func turnTo(direction stage.Pixel) string {
-	return " rotate(" + formatCoord(math.Atan2(direction.Y, direction.X)*180/math.Pi) + ")"
-}
-
-// pathThrough returns the path data of straight lines through the positions.
-func pathThrough(positions ...stage.Pixel) string {
-	var d []byte
-	for i, p := range positions {
-		d = appendCoord(append(d, "ML"[min(i, 1)]), p.X)
-		d = appendCoord(append(d, ' '), p.Y)
-	}
-	return string(d)
-}
-
-// drawRoundedBox draws a rectangle with round corners.
-func drawRoundedBox(b *builder, parent, key, class string, box stage.Box, corner float64) {
-	b.add(parent, key, "svg:rect", "x", formatCoord(box.Left), "y", formatCoord(box.Top), "width", formatCoord(box.Right-box.Left),
-		"height", formatCoord(box.Bottom-box.Top), "rx", formatCoord(corner), "class", class)
-}

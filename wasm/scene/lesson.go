@@ -16,9 +16,6 @@ import (
 // drawLesson draws the open lesson: its text or question, its parts and its figure.
 func drawLesson(b *builder, m *app.Model) {
 	p := m.Lessons.Player()
-	if !m.Lessons.HasLesson() {
-		return
-	}
 	type stamp struct {
 		script   any
 		version  int
@@ -75,10 +72,10 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Slide) {
 		}
 	}
 	if m.Appearance.Presenting {
-		drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
+		b.drawActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
 	} else {
-		drawActionButton(b, head, m, action.LessonExplore, "")
-		drawActionButton(b, head, m, action.LeaveLesson, "")
+		b.drawActionButton(head, m, action.LessonExplore, "")
+		b.drawActionButton(head, m, action.LeaveLesson, "")
 	}
 }
 
@@ -248,4 +245,14 @@ func drawLessonContents(b *builder, l player.Slide) {
 		b.text(see, see+".label", "span", spaced("see"))
 		b.text(see, see+".text", "span", text)
 	}
+}
+
+// drawPlayButton draws a text button that plays or pauses the run.
+func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
+	a, _ := m.Dispatcher.ByID(action.Play)
+	label := a.Label
+	if m.Session.Playing {
+		label = say.Text("Pause")
+	}
+	b.text(parent, "lesson.play", "button", label, "type", "button", "data-act", string(a.ID), "data-testid", testID, "title", actionTitle(a))
 }

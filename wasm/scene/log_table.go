@@ -45,20 +45,20 @@ func spanClass(span int) string { return "n" + strconv.Itoa(span) }
 // drawLogTable draws a table with a row for each node and a column for each visible index.
 // Consecutive indexes that exist only in snapshots share a column.
 func drawLogTable(b *builder, m *app.Model) {
-	shown, frame := partsToShow(m), m.Session.Frame
-	if !shown.logs {
+	shown, frame := b.Look.Topics, m.Session.Frame
+	if !shown.Logs {
 		b.setRoot(RootLogs, "class", "log absent")
 		return
 	}
 	table := panels.NewLogTable(frame)
-	l := &logLayout{Columns: m.Panels.LogColumns(shown.trays), trays: shown.trays, selected: m.Panels.Selection.Index}
+	l := &logLayout{Columns: m.Panels.LogColumns(shown.StateMachines), trays: shown.StateMachines, selected: m.Panels.Selection.Index}
 	l.leader, _ = frame.Leader()
 	first, last := visibleColumns(m, table, l.Count)
 	for number := first; number <= last; number++ {
 		l.visible = append(l.visible, table.Column(number))
 	}
 	// An empty place gets a column only if the sentence names it.
-	for end := last; end > max(table.Count, first) && !b.marks.hasColumn(table.Column(end).First); end-- {
+	for end := last; end > max(table.Count, first) && !b.Look.Marks.hasColumn(table.Column(end).First); end-- {
 		l.visible = l.visible[:len(l.visible)-1]
 	}
 
@@ -78,7 +78,7 @@ func drawLogTable(b *builder, m *app.Model) {
 	row := logRow{cells: make([]logCell, 0, len(l.visible))}
 	for i := range frame.Nodes {
 		n := &frame.Nodes[i]
-		row.fill(b.marks, m, l, n)
+		row.fill(b.Look.Marks, m, l, n)
 		if i > 0 && groupOf[n.ID] != groupOf[n.ID-1] {
 			row.cutOffFrom = frame.Nodes[i-1].Name
 		}
@@ -105,7 +105,7 @@ func drawIndexes(b *builder, l *logLayout) {
 	b.stamp.addBools(l.trays, l.Cramped)
 	for _, c := range l.visible {
 		b.stamp.addNumbers(uint64(c.First), uint64(c.Last))
-		b.stamp.addBools(b.marks.hasColumn(c.Last))
+		b.stamp.addBools(b.Look.Marks.hasColumn(c.Last))
 	}
 	b.addGroupWithTextStamp("log.indexes", func() {
 		row := b.add(RootLogHead, "log.indexes", "tr")
@@ -127,7 +127,7 @@ func drawIndexes(b *builder, l *logLayout) {
 // drawIndex draws the head of a column. With spelled, it says "index 3" if there is room.
 func drawIndex(b *builder, l *logLayout, c panels.Column, spelled bool) {
 	const digitWidth = 7
-	key, marked := fmt.Sprintf("log.index.%d", c.Last), b.marks.hasColumn(c.Last)
+	key, marked := fmt.Sprintf("log.index.%d", c.Last), b.Look.Marks.hasColumn(c.Last)
 	number, about := fmt.Sprint(c.Last), say.Fill("index {index} on every node", c.Last)
 	room := l.Span(c) * l.Width
 	switch {

@@ -22,11 +22,11 @@ var logCommands = []struct {
 // drawOpenLogsDialog explains how to open the logs of a real cluster.
 func drawOpenLogsDialog(b *builder, m *app.Model) {
 	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, "What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
+		b.drawDialogHeader("What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
 		row := b.add("card", "logs.ways", "div", "class", "beside")
-		drawActionButton(b, row, m, action.OpenFile, "Choose the logs …")
+		b.drawActionButton(row, m, action.OpenFile, "Choose the logs …")
 		if a, _ := m.Dispatcher.ByID(action.ReopenLogs); a.Enabled() {
-			drawActionButton(b, row, m, a.ID, "")
+			b.drawActionButton(row, m, a.ID, "")
 		}
 		b.text("card", "logs.how", "h3", "How to get them, from a few minutes before the trouble")
 		for i, w := range logCommands {
@@ -34,6 +34,6 @@ func drawOpenLogsDialog(b *builder, m *app.Model) {
 			b.text("card", key, "p", w.where, "class", "hint")
 			b.text("card", key+".command", "code", w.command, "class", "line")
 		}
-		drawDialogFooter(b, "")
+		b.drawDialogFooter("")
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
 	"glassraft/web"
 )
@@ -24,12 +25,12 @@ func pageWithLesson(t *testing.T, link string) *app.Model {
 
 // describeMarks lists the marked nodes, entries and messages.
 func describeMarks(m *app.Model) string {
-	k := newMarks(m)
+	k := lookOf(m).Marks
 	var list []string
-	for _, id := range k.nodes {
+	for _, id := range k.Nodes {
 		list = append(list, id.String())
 	}
-	for _, e := range k.entries {
+	for _, e := range k.Entries {
 		list = append(list, when(e.Node != 0, e.Node.String())+fmt.Sprintf("#%d", e.Index))
 	}
 	for i := range m.Session.Frame.Messages {
@@ -67,8 +68,8 @@ func TestAnExplanationIsMarkedWhileTheRunIsPaused(t *testing.T) {
 	m := pageWithLesson(t, "a-write.9")
 	require.NoError(t, m.Do("crash 3"))
 	require.Contains(t, m.Session.Explanation.Sentence, "S3 crashes")
-	require.True(t, newMarks(m).hasNode(3))
-	require.False(t, newMarks(m).hasNode(2), "only the lesson's text names S2")
+	require.True(t, lookOf(m).Marks.hasNode(3))
+	require.False(t, lookOf(m).Marks.hasNode(2), "only the lesson's text names S2")
 	require.NoError(t, m.Update(app.Act{ID: action.Play}))
 	require.Empty(t, describeMarks(m))
 }
@@ -80,21 +81,21 @@ func TestNamesHaveTheirClasses(t *testing.T) {
 
 func TestALessonShowsOnlyThePartsThatItTalksAbout(t *testing.T) {
 	t.Parallel()
-	all := shownParts{logs: true, trays: true, client: true}
-	for name, want := range map[string]shownParts{
-		"first-election": {}, "leader-crash": {}, "figure-8-overwritten": {logs: true}, "a-write": all,
+	all := mention.Topics{Logs: true, StateMachines: true, Clients: true}
+	for name, want := range map[string]mention.Topics{
+		"first-election": {}, "leader-crash": {}, "figure-8-overwritten": {Logs: true}, "a-write": all,
 	} {
 		m := pageWithLesson(t, name+".1")
 		for range 3 {
-			require.Equal(t, want, partsToShow(m), name)
+			require.Equal(t, want, lookOf(m).Topics, name)
 			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 		}
 		require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabLogs}))
-		require.Equal(t, all, partsToShow(m), "a panel is open")
+		require.Equal(t, all, lookOf(m).Topics, "a panel is open")
 		require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
 		require.NoError(t, m.Do("crash 3"))
-		require.Equal(t, all, partsToShow(m), "the reader has left the path")
+		require.Equal(t, all, lookOf(m).Topics, "the reader has left the path")
 		require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
-		require.Equal(t, want, partsToShow(m), name)
+		require.Equal(t, want, lookOf(m).Topics, name)
 	}
 }

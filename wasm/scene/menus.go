@@ -31,7 +31,7 @@ func drawMenus(b *builder, m *app.Model) {
 	}
 	for _, a := range m.Dispatcher.All() {
 		if a.Where == action.WhereBar {
-			drawToolButton(b, RootMenus, m, a)
+			b.drawToolButton(RootMenus, m, a)
 		}
 	}
 }

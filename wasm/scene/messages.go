@@ -10,16 +10,18 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
 // drawMessages draws the messages in flight, and their arrows. Each message has both a pill and a dot, and its attribute
 // data-form says which one is shown, so that time can pass without a redraw.
-func drawMessages(b *builder, m *app.Model) {
-	if s := m.Challenges.Mode(); s != nil {
-		drawParkedMessages(b, m, s)
+func drawMessages(page *builder, m *app.Model) {
+	if own := page.Look.Stage.Messages; own != nil {
+		own(page, m)
 		return
 	}
+	b := canvasOf(page, m)
 	if !b.onlyTimeChanged {
 		b.flights = planFlights(b, m)
 		drawArrows(b, m)
@@ -32,7 +34,7 @@ func drawMessages(b *builder, m *app.Model) {
 		if slices.Contains(pills, i) {
 			form = "pill"
 		}
-		animated := []Attr{{Name: "transform", Value: moveTo(fl.position(m))}, {Name: "data-form", Value: form}}
+		animated := []shape.Attr{{Name: "transform", Value: moveTo(fl.position(m))}, {Name: "data-form", Value: form}}
 		if b.onlyTimeChanged {
 			b.reuse(b.previous[len(b.previous)-len(b.flights)+i].WithAnimated(animated))
 		} else {
@@ -43,7 +45,7 @@ func drawMessages(b *builder, m *app.Model) {
 
 // drawArrows draws an arrow for each direction in which a message flies. If a wall is in the way, it is a dotted line
 // that ends there.
-func drawArrows(b *builder, m *app.Model) {
+func drawArrows(b *canvas, m *app.Model) {
 	l := &b.layout
 	if len(l.Nodes) >= stage.ManyNodes || len(b.flights) == 0 {
 		return
@@ -69,7 +71,7 @@ func drawArrows(b *builder, m *app.Model) {
 				paths.forClass(class).WriteString(pathThrough(tail, tip) + pathThrough(back.Plus(along.Right(), -5), tip, back.Plus(along.Right(), 5)))
 			}
 		}
-		drawPaths(b, b.add(RootMessages, "arrows", "svg:g"), "arrows.", paths)
+		b.drawPaths(b.add(RootMessages, "arrows", "svg:g"), "arrows.", paths)
 	})
 }
 
@@ -84,11 +86,11 @@ type messageState struct {
 	faint, small, arriving bool
 }
 
-func drawMessage(b *builder, m *app.Model, fl *flight, animated []Attr) {
+func drawMessage(b *canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 	v := fl.message
 	s := messageState{
 		from: v.From, to: v.To, term: v.Term, label: v.Description(), raw: v.Raw, pill: fl.pill, response: v.Response, snapshot: v.Snapshot,
-		held: v.Held, selected: m.Panels.Selection.Message == v.ID && !fl.arriving, named: b.marks.hasMessage(v),
+		held: v.Held, selected: m.Panels.Selection.Message == v.ID && !fl.arriving, named: b.Look.Marks.hasMessage(v),
 		faint: m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot, small: len(b.layout.Nodes) >= stage.ManyNodes, arriving: fl.arriving,
 	}
 	key := "msg." + v.Name
@@ -109,25 +111,30 @@ func drawMessage(b *builder, m *app.Model, fl *flight, animated []Attr) {
 	})
 }
 
+// drawPlainMessage draws the shapes of a message that a mode has placed itself.
+func drawPlainMessage(b *canvas, key string, p pill, isSnapshot, isSelected bool) {
+	drawMessageShapes(b, key, messageState{pill: p, snapshot: isSnapshot, selected: isSelected})
+}
+
 // drawMessageShapes draws a message's dot and its pill. The dot of a snapshot is a small slab.
-func drawMessageShapes(b *builder, key string, s messageState) {
+func drawMessageShapes(b *canvas, key string, s messageState) {
 	b.add(key, key+".hit", "svg:circle", "r", "12", "class", "hit")
 	if s.snapshot {
-		drawRoundedBox(b, key, key+".dot", "outer bead", stage.BoxAround(stage.Pixel{}, 20, 15), 3)
+		b.drawRoundedBox(key, key+".dot", "outer bead", stage.BoxAround(stage.Pixel{}, 20, 15), 3)
 	} else {
 		b.add(key, key+".dot", "svg:circle", "r", cmp.Or(when(s.small, "3.5"), "5"), "class", "outer bead")
 	}
 	p := s.pill
 	if s.selected || s.held {
-		drawRoundedBox(b, key, key+".ring", "ring", stage.BoxAround(stage.Pixel{}, p.width+8, p.height+8), p.corner+4)
+		b.drawRoundedBox(key, key+".ring", "ring", stage.BoxAround(stage.Pixel{}, p.width+8, p.height+8), p.corner+4)
 	}
-	drawRoundedBox(b, key, key+".pill", "outer pill", stage.BoxAround(stage.Pixel{}, p.width, p.height), p.corner)
+	b.drawRoundedBox(key, key+".pill", "outer pill", stage.BoxAround(stage.Pixel{}, p.width, p.height), p.corner)
 	b.text(key, key+".label", "svg:text", p.words, "y", formatCoord(p.typeSize/3), "font-size", formatCoord(p.typeSize), "class", "label")
 }
 
 // drawLosses draws a cross where a message was lost: before a wall, before a crashed node, or wherever it was dropped. The
 // cross stays for as long as its event is shown, and then fades.
-func drawLosses(b *builder, m *app.Model) {
+func drawLosses(b *canvas, m *app.Model) {
 	l := &b.layout
 	if isPlayingFast(m) {
 		return

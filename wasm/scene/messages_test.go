@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
@@ -80,7 +81,7 @@ func TestALostMessageLeavesACross(t *testing.T) {
 		s := elements(scene.Draw(m))
 		require.Equal(t, "lost", attr(s["lost."+v.Name], "class"), line)
 		middle := (ground(t, s, 1).y + ground(t, s, 2).y) / 2
-		for _, e := range []scene.Element{last, s["lost."+v.Name]} {
+		for _, e := range []shape.Element{last, s["lost."+v.Name]} {
 			_, y := place(t, e)
 			require.Equal(t, isBeforeWall, y < middle-stage.WallWidth/2, "%s: %s", line, e.Key)
 		}

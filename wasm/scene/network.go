@@ -13,7 +13,7 @@ import (
 )
 
 // drawNetwork draws the network's disc, and whatever is unusual about it. A link that simply works is not drawn.
-func drawNetwork(b *builder, m *app.Model) {
+func drawNetwork(b *canvas, m *app.Model) {
 	l := &b.layout
 	b.addGroup("net", l.Plan, func() {
 		b.add(RootLinks, "net", "svg:circle", "cx", formatCoord(l.Centre.X), "cy", formatCoord(l.Centre.Y), "r", formatCoord(l.Orbit), "class", "net")
@@ -43,14 +43,14 @@ func drawNetwork(b *builder, m *app.Model) {
 }
 
 // drawWall draws two courses of bricks. The style sheet's dashes are the bricks; the second course begins with half of one.
-func drawWall(b *builder, parent, key, class string, wall stage.Segment) {
+func drawWall(b *canvas, parent, key, class string, wall stage.Segment) {
 	scale := b.layout.WallScale
 	length := formatCoord(wall.From.Distance(wall.To) / scale)
 	b.add(parent, key, "svg:g", "transform", moveTo(wall.From)+turnTo(wall.From.Direction(wall.To))+scaleBy(scale))
 	b.add(key, key+".bricks", "svg:path", "d", "M0 -4H"+length+"M0 4h9M11 4H"+length, "class", class)
 }
 
-func drawGroupCaption(b *builder, key string, c stage.Caption) {
+func drawGroupCaption(b *canvas, key string, c stage.Caption) {
 	b.add("walls", key, "svg:g", "class", "group-size"+when(c.Majority, " majority"), "transform", moveTo(stage.Pixel{X: (c.Left + c.Right) / 2, Y: c.Top}))
 	// Translators: the size of a group of nodes; "a majority" follows on the next line.
 	majority := spaced(say.Count(c.Nodes, "{n} node:", "{n} nodes:"))
@@ -61,7 +61,7 @@ func drawGroupCaption(b *builder, key string, c stage.Caption) {
 }
 
 // drawPlannedWall draws the line with which the user is about to divide the network.
-func drawPlannedWall(b *builder, m *app.Model) {
+func drawPlannedWall(b *canvas, m *app.Model) {
 	if line, size := m.Stage.Line, b.layout.Size; line != nil {
 		at := func(p stage.Point) stage.Pixel { return stage.Pixel{X: p.X * size.Width, Y: p.Y * size.Height} }
 		b.addGroup("cutting", nil, func() {
@@ -72,7 +72,7 @@ func drawPlannedWall(b *builder, m *app.Model) {
 
 // drawLinks draws the links that are cut or have their own settings, except those that cross a wall between groups. They
 // are one group, because there may be hundreds, and they rarely change.
-func drawLinks(b *builder, m *app.Model, grow bool) {
+func drawLinks(b *canvas, m *app.Model, grow bool) {
 	l, f := &b.layout, m.Session.Frame
 	b.stamp.reset()
 	b.stamp.addNumbers(math.Float64bits(l.Radius))
@@ -103,7 +103,7 @@ const cutLength = 64
 // drawLink draws a piece of wall across a link that is cut. If only one direction is cut, the wall stands on that
 // direction's side, and an arrow runs into it. A link with its own latency is a thin line, which is broken if the link also
 // loses, duplicates or reorders messages.
-func drawLink(b *builder, f *view.Frame, from, to *view.Node, grow bool) {
+func drawLink(b *canvas, f *view.Frame, from, to *view.Node, grow bool) {
 	there, _ := f.Link(core.LinkID{From: from.ID, To: to.ID})
 	back, _ := f.Link(core.LinkID{From: to.ID, To: from.ID})
 	if !there.Cut && !back.Cut && there.Text == "" && back.Text == "" {
@@ -134,18 +134,4 @@ func drawLink(b *builder, f *view.Frame, from, to *view.Node, grow bool) {
 		return
 	}
 	drawWall(b, key, key+".wall", "wall"+when(grow, " growing"), wall)
-}
-
-// drawLinkDetails lists, in the inspector, the links from a node that are cut or have their own settings.
-func drawLinkDetails(b *builder, m *app.Model, n *view.Node) {
-	var facts []string
-	for _, link := range m.Session.Frame.Links {
-		if link.From == n.ID {
-			facts = append(facts, say.Fill("to {node}", nodeName(m, link.To)), either(link.Cut, say.Text("cut"), link.Text))
-		}
-	}
-	if len(facts) > 0 {
-		drawInspectorHeading(b, "own-links", "Its links")
-		drawFacts(b, "own-links", facts...)
-	}
 }

@@ -12,8 +12,8 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	game "glassraft/wasm/challenge"
 	"glassraft/wasm/english"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
@@ -49,9 +49,10 @@ func (l *layout) nodeDetail() nodeDetail {
 }
 
 // drawNodes draws the nodes and their timers.
-func drawNodes(b *builder, m *app.Model) {
+func drawNodes(page *builder, m *app.Model) {
+	b := canvasOf(page, m)
 	nodes := m.Session.Frame.Nodes
-	hasTimers := len(nodes) < stage.ManyNodes && !m.Challenges.IsOpen()
+	hasTimers := len(nodes) < stage.ManyNodes && !b.Look.Stage.NoTimers
 	if b.onlyTimeChanged && !hasTimers {
 		b.reuse(b.previous...)
 		return
@@ -62,7 +63,7 @@ func drawNodes(b *builder, m *app.Model) {
 	}
 	for i := range nodes {
 		n := &nodes[i]
-		if old := b.cache[nodeKey(n.ID)]; b.onlyTimeChanged && old != nil {
+		if old := b.Cached(nodeKey(n.ID)); b.onlyTimeChanged && old != nil {
 			b.reuse(old)
 		} else {
 			drawNode(b, m, n, newestTerm)
@@ -86,22 +87,22 @@ type nodeState struct {
 	unseen           string    // what only screen readers are told
 	votes, needed    int
 	selected, named  bool
-	value            string // the last value in the node's log, which the introduction shows in place of the term
-	committed        bool   // the value is committed
-	point, focus     string // in a challenge: the values of data-point and data-focus
+	NodeExtras
 }
 
 // nodeNameLengthMax is how many letters of a name fit into a node.
 const nodeNameLengthMax = 9
 
-func newNodeState(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
+func newNodeState(b *canvas, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
 	l := &b.layout
 	s := nodeState{
 		at: l.nodePosition(n.ID), scale: l.nodeScale(), detail: l.nodeDetail(),
 		name: english.ClipStart(n.Name, nodeNameLengthMax), role: n.Role, term: termText(strconv.FormatUint(uint64(n.Term), 10)),
-		selected: m.Panels.Selection.Node == n.ID, named: b.marks.hasNode(n.ID),
+		selected: m.Panels.Selection.Node == n.ID, named: b.Look.Marks.hasNode(n.ID),
 	}
-	s.value, s.committed = storedValue(m, n)
+	if extras := b.Look.Stage.Node; extras != nil {
+		s.NodeExtras = extras(n)
+	}
 	role := n.Role
 	if u := n.Unknown; u != nil {
 		if u.Role {
@@ -111,18 +112,14 @@ func newNodeState(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) 
 			s.term = termText("?")
 		}
 	}
-	conditions := conditionsOf(n, !m.Session.Playing && !m.Intro.IsOpen())
+	conditions := conditionsOf(n, !m.Session.Playing && !b.Look.Stage.NoWrites)
 	if len(conditions) > 0 {
 		s.condition = conditions[0]
 	}
 	s.votes, s.needed = countVotes(n)
 	s.unseen = describeUnseen(n, conditions)
 	s.class = "node " + role + " " + termClass(n.Term) + when(s.detail == detailNumber, " small") + when(s.detail == detailNumber && n.Term < newestTerm, " behind") +
-		when(s.selected, " selected") + when(n.Paused || n.Stuck, " paused")
-	if c := m.Challenges.Mode(); c != nil {
-		s.point, s.focus = strconv.FormatUint(uint64(n.ID), 10), when(c.Focus.Piece.Node == n.ID, focusAt(c, game.FocusPiece))
-		s.class += when(c.IsHighlighted(n.ID), " playable")
-	}
+		when(s.selected, " selected") + when(n.Paused || n.Stuck, " paused") + s.Class
 	return s
 }
 
@@ -144,7 +141,7 @@ func countVotes(n *view.Node) (votes, needed int) {
 	return min(votes, c.Needed-1), c.Needed
 }
 
-func drawNode(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) {
+func drawNode(b *canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 	key, s := nodeKey(n.ID), newNodeState(b, m, n, newestTerm)
 	b.addGroup(key, s, func() {
 		lines := s.lines(n.ID)
@@ -152,7 +149,7 @@ func drawNode(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.add(RootNodes, key, "svg:g", "class", s.class, "transform", moveTo(s.at)+scaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
-			"data-drag", "node", "data-point", s.point, "data-focus", s.focus, "data-testid", key)
+			"data-drag", "node", "data-point", s.Point, "data-focus", s.Focus, "data-testid", key)
 		if s.detail == detailNumber {
 			b.text(key, key+".title", "svg:title", label)
 		}
@@ -160,7 +157,7 @@ func drawNode(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.add(key, key+".body", "svg:circle", "r", nodeRadius, "class", "body")
 		for _, line := range lines {
 			if line.part == "value" {
-				drawRoundedBox(b, key, key+".entry", "stored"+when(s.committed, " committed"), stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17), 5)
+				b.drawRoundedBox(key, key+".entry", "stored"+when(s.Committed, " committed"), stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17), 5)
 			}
 			// The space keeps the words apart when the text is read without its layout.
 			b.text(key, key+"."+line.part, "svg:text", spaced(line.text), "y", formatCoord(line.y), "font-size", formatCoord(line.size),
@@ -199,8 +196,8 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 	default:
 		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, 14}, {"note", note, 15, 14}, {"term", s.term, 31, 14}}
 	}
-	if last := &lines[len(lines)-1]; s.value != "" {
-		*last = nodeLine{"value", s.value, last.y + 1, 13}
+	if last := &lines[len(lines)-1]; s.Value != "" {
+		*last = nodeLine{"value", s.Value, last.y + 1, 13}
 	}
 	for i := range lines {
 		line := &lines[i]
@@ -241,7 +238,7 @@ func (s *nodeState) accessibleName(lines []nodeLine) string {
 
 // drawVotes draws a dot for each vote that a candidate needs, filled if it has the vote. A small node has no room for
 // dots, so the votes fill its edge.
-func drawVotes(b *builder, key string, s nodeState) {
+func drawVotes(b *canvas, key string, s nodeState) {
 	if s.needed > 0 && s.detail == detailNumber {
 		b.add(key, key+".votes", "svg:circle", "r", nodeRadius, "pathLength", strconv.Itoa(s.needed), "stroke-dasharray", strconv.Itoa(s.votes)+" "+strconv.Itoa(s.needed),
 			"transform", "rotate(-90)", "class", "votes")
@@ -255,7 +252,7 @@ func drawVotes(b *builder, key string, s nodeState) {
 }
 
 // drawTimer draws the rest of a node's election timeout on its edge, clockwise from the top. The arc is a dash that gets shorter.
-func drawTimer(b *builder, m *app.Model, n *view.Node, longest core.Time) {
+func drawTimer(b *canvas, m *app.Model, n *view.Node, longest core.Time) {
 	left := timerLeft(n, m.Session.Clock, longest)
 	if left <= 0 {
 		return
@@ -267,7 +264,7 @@ func drawTimer(b *builder, m *app.Model, n *view.Node, longest core.Time) {
 		term  core.Term
 	}
 	s := stamp{b.layout.nodePosition(n.ID), b.layout.nodeScale(), n.Term}
-	dash := []Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
+	dash := []shape.Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
 	b.addAnimatedGroup(key, s, dash, func() {
 		b.add(RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+termClass(n.Term),
 			"transform", moveTo(s.at)+scaleBy(s.scale)+" rotate(-90)", "data-testid", key)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 // ledBy1 returns the script of a cluster in which S1 leads, and x is 1.
@@ -20,7 +21,7 @@ func ledBy1(nodes int) string {
 }
 
 // wordsIn returns the visible words of a group on the stage.
-func wordsIn(s scene.Scene, key string) string {
+func wordsIn(s shape.Scene, key string) string {
 	var words []string
 	for _, g := range s {
 		for _, e := range g.Elements {

@@ -17,7 +17,7 @@ import (
 
 // follow applies the patch between two scenes to a tree, and requires that the tree
 // then shows the second scene.
-func follow(t require.TestingT, d *tree, before, after scene.Scene) {
+func follow(t require.TestingT, d *tree, before, after shape.Scene) {
 	require.NoError(t, d.apply(shape.Patch(before, after)))
 	require.Equal(t, shownOf(after), d.shown())
 	count := len(rootKeys)
@@ -35,8 +35,8 @@ func follow(t require.TestingT, d *tree, before, after scene.Scene) {
 var late = []string{"next.list", "inspect"}
 
 // without returns the scene without the groups that have these keys.
-func without(s scene.Scene, keys []string) scene.Scene {
-	return slices.DeleteFunc(slices.Clone(s), func(g *scene.Group) bool { return slices.Contains(keys, g.Key()) })
+func without(s shape.Scene, keys []string) shape.Scene {
+	return slices.DeleteFunc(slices.Clone(s), func(g *shape.Group) bool { return slices.Contains(keys, g.Key()) })
 }
 
 // During playback, the groups in late are out of date for at most one beat.
@@ -60,7 +60,7 @@ func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 			a, _ := group(now, key)
 			b, _ := group(anew, key)
 			stood[key] += pictureMs
-			if fmt.Sprint(scene.Scene{a}.All()) == fmt.Sprint(scene.Scene{b}.All()) {
+			if fmt.Sprint(shape.Scene{a}.All()) == fmt.Sprint(shape.Scene{b}.All()) {
 				stood[key] = 0
 			}
 			require.LessOrEqual(t, stood[key], beatMs+pictureMs+0.0, key)
@@ -70,7 +70,7 @@ func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 	require.Equal(t, scene.Draw(m).All(), painter.Draw(m).All(), "after a pause, everything must be up to date")
 }
 
-func group(s scene.Scene, key string) (*scene.Group, bool) {
+func group(s shape.Scene, key string) (*shape.Group, bool) {
 	for _, g := range s {
 		if g.Key() == key {
 			return g, true
@@ -81,7 +81,7 @@ func group(s scene.Scene, key string) (*scene.Group, bool) {
 
 // requireSame compares two pictures element by element, so that a failure names the
 // first difference.
-func requireSame(t require.TestingT, want, got []scene.Element) {
+func requireSame(t require.TestingT, want, got []shape.Element) {
 	for i := range min(len(want), len(got)) {
 		a, b := want[i], got[i]
 		if a.Key != b.Key || a.Parent != b.Parent || a.Tag != b.Tag || a.Text != b.Text || a.Value != b.Value || a.HasValue != b.HasValue ||
@@ -97,7 +97,7 @@ func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 	l := listsOfPatch(t)
 	rapid.Check(t, func(t *rapid.T) {
 		d := newTree(l)
-		var drawn scene.Scene
+		var drawn shape.Scene
 		parents := rapid.SliceOfN(rapid.IntRange(-3, 11), 12, 12).Draw(t, "parents")
 		for range rapid.IntRange(1, 6).Draw(t, "scenes") {
 			now := anyScene(t, parents, drawn)
@@ -110,7 +110,7 @@ func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 // anyScene draws some of the elements in any order. Element i is inside element
 // parents[i] if that is an earlier one, otherwise in a root. Each element in a root
 // has a group, and some groups are shared with the other scene.
-func anyScene(t *rapid.T, parents []int, other scene.Scene) scene.Scene {
+func anyScene(t *rapid.T, parents []int, other shape.Scene) shape.Scene {
 	present := rapid.SliceOfN(rapid.Bool(), len(parents), len(parents)).Draw(t, "present")
 	order := rapid.Permutation(intsBelow(len(parents))).Draw(t, "order")
 	roots := []string{scene.RootWhy, scene.RootNext}
@@ -123,21 +123,21 @@ func anyScene(t *rapid.T, parents []int, other scene.Scene) scene.Scene {
 		}
 		children[key] = append(children[key], i)
 	}
-	var s scene.Scene
-	attrs := func() (list []scene.Attr) {
+	var s shape.Scene
+	attrs := func() (list []shape.Attr) {
 		for _, name := range []string{"class", "title"} {
 			if v := rapid.SampledFrom([]string{"", "a", "b"}).Draw(t, name); v != "" {
-				list = append(list, scene.Attr{Name: name, Value: v})
+				list = append(list, shape.Attr{Name: name, Value: v})
 			}
 		}
 		return list
 	}
-	var list func(g *scene.Group, i int, parent string)
-	list = func(g *scene.Group, i int, parent string) {
+	var list func(g *shape.Group, i int, parent string)
+	list = func(g *shape.Group, i int, parent string) {
 		if !present[i] || (parents[i] >= 0 && parents[i] < i && !present[parents[i]]) {
 			return
 		}
-		e := scene.Element{Key: fmt.Sprint(i), Parent: parent, Tag: "div", Attrs: attrs()}
+		e := shape.Element{Key: fmt.Sprint(i), Parent: parent, Tag: "div", Attrs: attrs()}
 		inside := slices.ContainsFunc(children[e.Key], func(c int) bool { return present[c] })
 		if !inside {
 			e.Text = rapid.SampledFrom([]string{"", "one", "two"}).Draw(t, "text")
@@ -151,18 +151,18 @@ func anyScene(t *rapid.T, parents []int, other scene.Scene) scene.Scene {
 	for _, i := range children[""] {
 		if old, had := group(other, fmt.Sprint(i)); had && rapid.Bool().Draw(t, "keep") {
 			if rapid.Bool().Draw(t, "moves") {
-				old = &scene.Group{Elements: old.Elements, Animated: []scene.Attr{{Name: "transform", Value: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "transform")}}}
+				old = &shape.Group{Elements: old.Elements, Animated: []shape.Attr{{Name: "transform", Value: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "transform")}}}
 			}
 			s = append(s, old)
 			continue
 		}
-		g := &scene.Group{}
+		g := &shape.Group{}
 		list(g, i, rapid.SampledFrom(roots).Draw(t, "root"))
 		if len(g.Elements) > 0 {
 			s = append(s, g)
 		}
 	}
-	return append(s, &scene.Group{IsRoot: true, Elements: []scene.Element{{Key: scene.RootStage, Attrs: attrs()}}})
+	return append(s, &shape.Group{IsRoot: true, Elements: []shape.Element{{Key: scene.RootStage, Attrs: attrs()}}})
 }
 
 func intsBelow(n int) []int {
@@ -175,26 +175,26 @@ func intsBelow(n int) []int {
 
 func TestPatchSaysOnlyWhatChanged(t *testing.T) {
 	t.Parallel()
-	box := func(key string, attrs ...scene.Attr) scene.Element {
-		return scene.Element{Key: key, Parent: scene.RootWhy, Tag: "p", Attrs: attrs}
+	box := func(key string, attrs ...shape.Attr) shape.Element {
+		return shape.Element{Key: key, Parent: scene.RootWhy, Tag: "p", Attrs: attrs}
 	}
-	text := func(e scene.Element, text string) scene.Element { e.Text = text; return e }
-	value := func(e scene.Element, value string) scene.Element { e.Value, e.HasValue = value, true; return e }
+	text := func(e shape.Element, text string) shape.Element { e.Text = text; return e }
+	value := func(e shape.Element, value string) shape.Element { e.Value, e.HasValue = value, true; return e }
 	for _, row := range []struct {
 		name          string
-		before, after scene.Scene
+		before, after shape.Scene
 		want          string
 	}{
 		{"nothing at all", nil, nil, `[]`},
-		{"a new element", nil, scenes(text(box("k", scene.Attr{Name: "class", Value: "c"}), "x")), `[["c","k","why","p",null,"x","class","c"]]`},
+		{"a new element", nil, scenes(text(box("k", shape.Attr{Name: "class", Value: "c"}), "x")), `[["c","k","why","p",null,"x","class","c"]]`},
 		{"an element less", scenes(box("k")), nil, `[["r","k"]]`},
 		{"other text", scenes(text(box("k"), "x")), scenes(text(box("k"), "<b>")), `[["t","k","<b>"]]`},
 		{"no text", scenes(text(box("k"), "x")), scenes(box("k")), `[["t","k",""]]`},
-		{"another attribute", scenes(box("k", scene.Attr{Name: "class", Value: "a"})), scenes(box("k", scene.Attr{Name: "title", Value: "b"})), `[["a","k","title","b"],["d","k","class"]]`},
-		{"another value of an attribute", scenes(box("k", scene.Attr{Name: "class", Value: "a"})), scenes(box("k", scene.Attr{Name: "class", Value: "b"})), `[["a","k","class","b"]]`},
+		{"another attribute", scenes(box("k", shape.Attr{Name: "class", Value: "a"})), scenes(box("k", shape.Attr{Name: "title", Value: "b"})), `[["a","k","title","b"],["d","k","class"]]`},
+		{"another value of an attribute", scenes(box("k", shape.Attr{Name: "class", Value: "a"})), scenes(box("k", shape.Attr{Name: "class", Value: "b"})), `[["a","k","class","b"]]`},
 		{"an empty value of a control", nil, scenes(value(box("k"), "")), `[["c","k","why","p",null,""],["v","k",""]]`},
 		{"another value of a control", scenes(value(box("k"), "1")), scenes(value(box("k"), "2")), `[["v","k","2"]]`},
-		{"text in place of elements", scene.Scene{{Elements: []scene.Element{box("k"), {Key: "l", Parent: "k", Tag: "b"}}}}, scenes(text(box("k"), "x")), `[["r","l"],["t","k","x"]]`},
+		{"text in place of elements", shape.Scene{{Elements: []shape.Element{box("k"), {Key: "l", Parent: "k", Tag: "b"}}}}, scenes(text(box("k"), "x")), `[["r","l"],["t","k","x"]]`},
 		{"the last one first", scenes(box("k"), box("l"), box("m")), scenes(box("m"), box("k"), box("l")), `[["m","m","why","k"]]`},
 		{"the first one last", scenes(box("k"), box("l"), box("m")), scenes(box("l"), box("m"), box("k")), `[["m","k","why",null]]`},
 		{"one between two", scenes(box("k"), box("l")), scenes(box("k"), box("m"), box("l")), `[["c","m","why","p","l",""]]`},
@@ -206,10 +206,10 @@ func TestPatchSaysOnlyWhatChanged(t *testing.T) {
 	}
 }
 
-func scenes(elements ...scene.Element) scene.Scene {
-	var s scene.Scene
+func scenes(elements ...shape.Element) shape.Scene {
+	var s shape.Scene
 	for _, e := range elements {
-		s = append(s, &scene.Group{Elements: []scene.Element{e}})
+		s = append(s, &shape.Group{Elements: []shape.Element{e}})
 	}
 	return s
 }
@@ -218,7 +218,7 @@ func TestTextIsWrittenAsJSON(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		text := string(rapid.SliceOfN(rapid.Byte(), 1, 30).Draw(t, "text"))
-		s := scenes(scene.Element{Key: "k", Parent: scene.RootWhy, Tag: "p", Text: text})
+		s := scenes(shape.Element{Key: "k", Parent: scene.RootWhy, Tag: "p", Text: text})
 		var operations [][]any
 		require.NoError(t, json.Unmarshal(shape.Patch(nil, s), &operations))
 		require.Equal(t, string([]rune(text)), operations[0][5], "invalid UTF-8 must become U+FFFD")

@@ -26,7 +26,7 @@ func (all *pathSet) forClass(class string) *strings.Builder {
 }
 
 // drawPaths draws the paths. Their keys begin with prefix.
-func drawPaths(b *builder, parent, prefix string, all pathSet) {
+func (b *builder) drawPaths(parent, prefix string, all pathSet) {
 	for i, p := range all {
 		b.add(parent, prefix+strconv.Itoa(i), "svg:path", "d", p.d.String(), "class", p.class)
 	}

@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
+	"glassraft/wasm/shape"
 )
 
 // drawQuiz draws a challenge in which the player is a node, apart from its task: a case and its questions, or the score.
@@ -65,16 +66,16 @@ func drawQuizRound(b *builder, parent string, m *app.Model, s *game.Mode, c *cha
 	if answers != nil {
 		isLast := s.Quiz.Round == len(s.Answered()) && (s.Result != nil || s.Shown().Case == nil)
 		drawMainButton(b, row, m, s, action.QuizNext, "", when(isLast, "See the score"), "")
-		drawActionButton(b, b.add(row, "quiz.links", "span", "class", "links"), m, action.QuizRun, "")
+		b.drawActionButton(b.add(row, "quiz.links", "span", "class", "links"), m, action.QuizRun, "")
 		return
 	}
 	drawMainButton(b, row, m, s, action.QuizAsk, "", "", "")
 	if !isEnabled(m, action.QuizAsk) {
 		button := b.lastElement()
-		button.Attrs = append(button.Attrs, Attr{Name: "aria-disabled", Value: "true"})
+		button.Attrs = append(button.Attrs, shape.Attr{Name: "aria-disabled", Value: "true"})
 	}
 	if len(s.Challenge.Hints) > 0 {
-		drawActionButton(b, row, m, action.ShowHint, when(s.Hints > 0, "Another hint"))
+		b.drawActionButton(row, m, action.ShowHint, when(s.Hints > 0, "Another hint"))
 	}
 	hints := b.add(parent, "quiz.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", focusAt(s, game.FocusHints))
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
@@ -170,7 +171,7 @@ func drawQuizScore(b *builder, parent string, m *app.Model, s *game.Mode) {
 	nextLinks, more := m.Course.NextLinks(m.Challenges.Source().Name), say.Text(either(quiz.Rounds == 8, "Eight more", say.Fill("{rounds} more", quiz.Rounds)))
 	if solved && len(nextLinks) > 0 {
 		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
-		drawActionButton(b, row, m, action.QuizAgain, more)
+		b.drawActionButton(row, m, action.QuizAgain, more)
 	} else {
 		drawMainButton(b, row, m, s, action.QuizAgain, "", more, "")
 	}

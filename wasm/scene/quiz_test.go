@@ -11,13 +11,14 @@ import (
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 func TestAQuizFromItsFirstMessageToItsResult(t *testing.T) {
 	t.Parallel()
 	m, l := page(t, 3), listsOfPatch(t)
 	require.NoError(t, m.Load("glassraft 1\nchallenge Be a node.\nbe-a-node votes appends commits rounds=12 right=11\nhint Compare the terms.\n"))
-	var s scene.Scene
+	var s shape.Scene
 	do := func(id action.ID, arg string) {
 		t.Helper()
 		require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}), id)

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -16,7 +15,7 @@ import (
 
 // drawReference draws the tab Figure 2: the rules that the current event used, and then the whole reference.
 func drawReference(b *builder, m *app.Model) {
-	if m.Panels.Tab != panels.TabReference || m.LogView.IsOpen() {
+	if m.Panels.Tab != panels.TabReference {
 		return
 	}
 	b.addGroup("reference.all", m.Stamp(true), func() {
@@ -45,7 +44,7 @@ func drawReference(b *builder, m *app.Model) {
 			}
 		}
 		if isEnabled(m, action.OpenDifferences) { // The single file has no such page.
-			drawActionButton(b, all, m, action.OpenDifferences, "Where the paper, the library and etcd differ")
+			b.drawActionButton(all, m, action.OpenDifferences, "Where the paper, the library and etcd differ")
 		}
 	})
 }
@@ -60,18 +59,6 @@ func markedStep(m *app.Model) (step reference.Step, event int) {
 		return *s.EarlierStep, event
 	default:
 		return reference.StepOf(h.Event(h.At()), s.Effects(), s.Before, s.Frame), event
-	}
-}
-
-// drawReferenceToggle draws the buttons that open and close Figure 2 and the source in a challenge, which has no row of tabs.
-func drawReferenceToggle(b *builder, m *app.Model, parent string) {
-	isOpen := m.Panels.Tab == panels.TabReference
-	b.text(parent, parent+".reference", "button", "Figure 2", "type", "button", "class", "of-figure-2", "title", "The state and the rules of Raft",
-		"data-act", string(action.ShowTab), "data-arg", either(isOpen, panels.TabStory, panels.TabReference),
-		"data-testid", "challenge-reference", "aria-expanded", fmt.Sprint(isOpen))
-	if a, _ := m.Dispatcher.ByID(action.ToggleSource); a.Enabled() {
-		b.text(parent, parent+".source", "button", a.Label, "type", "button", "class", "of-source", "title", actionTitle(a),
-			"data-act", string(a.ID), "data-testid", "challenge-source", "aria-expanded", fmt.Sprint(m.Source.IsOpen()))
 	}
 }
 
@@ -107,8 +94,8 @@ func drawUsedRules(b *builder, m *app.Model, parent string, sections []reference
 	}
 	node, _ := m.Session.Frame.Node(step.Node)
 	title := say.Fill("The rules for {node} in event {event}", node.Name, event)
-	if m.Challenges.IsOpen() { // A challenge shows no numbers of events.
-		title = say.Fill("The rules for {node} in this move", node.Name)
+	if own := b.Look.Panels.RulesTitle; own != nil {
+		title = own(node.Name)
 	}
 	b.text(box, box+".title", "h3", title)
 	list := b.add(box, box+".list", "ul")

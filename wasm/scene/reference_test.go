@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/challenge"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 // The tab Figure 2 shows the event's node and message, marks its rules, and follows the selection. Closed, it draws nothing.
@@ -17,13 +18,13 @@ func TestTheReference(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\nconfig without=one-vote\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\ndeliver-msgs 2\n")
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
-	element := func(key string) scene.Element {
+	element := func(key string) shape.Element {
 		for _, e := range scene.Draw(m).All() {
 			if e.Key == key {
 				return e
 			}
 		}
-		return scene.Element{}
+		return shape.Element{}
 	}
 	require.Empty(t, element("reference.all"))
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))

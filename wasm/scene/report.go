@@ -12,24 +12,8 @@ import (
 	"glassraft/wasm/panels"
 )
 
-// showsReport reports whether the report about a real cluster fills the page. The other tabs look closer at one moment of its logs.
-func showsReport(m *app.Model) bool {
-	return m.LogView.IsOpen() && m.Panels.Tab == panels.TabReport && !m.Appearance.Presenting && !m.Navigation.ShowsCourse()
-}
-
-// reportState returns the value of data-report: "picture" or "text" for a report with or without the cluster's picture.
-func reportState(m *app.Model) string {
-	if !showsReport(m) {
-		return ""
-	}
-	return either(m.LogView.HasPicture(), "picture", "text")
-}
-
 // drawReport draws the report: the verdict, what to do now, and the evidence.
 func drawReport(b *builder, m *app.Model) {
-	if !showsReport(m) {
-		return
-	}
 	stamp := [4]uint64{uint64(m.Session.Generation), uint64(m.LogView.Cluster()), uint64(m.LogView.Passage), m.LogView.Opened}
 	report, top := m.LogView.Report(), 0 // top is the number of passages above the evidence
 	for i, p := range report {
@@ -69,9 +53,9 @@ func drawReportBar(b *builder, m *app.Model) {
 		}
 	}
 	buttons := b.add(bar, "report.buttons", "div", "class", "copies")
-	drawActionButton(b, buttons, m, action.CopyReport, "")
-	drawActionButton(b, buttons, m, action.CopyAnonymousReport, "")
-	drawActionButton(b, buttons, m, action.CloseLogs, "Close")
+	b.drawActionButton(buttons, m, action.CopyReport, "")
+	b.drawActionButton(buttons, m, action.CopyAnonymousReport, "")
+	b.drawActionButton(buttons, m, action.CloseLogs, "Close")
 }
 
 // verdictLengthLong is the number of bytes above which a verdict gets smaller type.

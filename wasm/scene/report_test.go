@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
@@ -43,7 +44,7 @@ func openLogs(t *testing.T, m *app.Model, pattern string) {
 }
 
 // textsOf returns the texts of the elements with a data-testid.
-func textsOf(s scene.Scene, id string) (texts []string) {
+func textsOf(s shape.Scene, id string) (texts []string) {
 	for _, e := range s.All() {
 		if attr(e, "data-testid") == id {
 			texts = append(texts, e.Text)
@@ -188,7 +189,7 @@ func withAccount(t *testing.T, accounts ...*recording.Account) *app.Model {
 }
 
 // textsWithClass returns the texts of the elements with a tag whose class contains a word.
-func textsWithClass(s scene.Scene, tag, word string) (texts []string) {
+func textsWithClass(s shape.Scene, tag, word string) (texts []string) {
 	for _, e := range s.All() {
 		if e.Tag == tag && strings.Contains(attr(e, "class"), word) && (strings.HasPrefix(e.Key, "report.") || strings.HasPrefix(e.Key, "chart.")) {
 			texts = append(texts, e.Text)

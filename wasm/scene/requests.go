@@ -11,7 +11,7 @@ import (
 
 // drawRequests lists the requests in the inspector, newest first, with their outcomes and the reasons.
 func drawRequests(b *builder, m *app.Model) {
-	if m.Panels.Tab != panels.TabInspector || m.LogView.IsOpen() {
+	if m.Panels.Tab != panels.TabInspector || !b.Look.Parts.Has(PartRequests) {
 		return
 	}
 	drawInspectorHeading(b, "requests", "Requests")

@@ -8,10 +8,10 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// drawRulesOff says which rules of Raft are switched off, and offers to replay the run with them. A challenge says so itself.
+// drawRulesOff says which rules of Raft are switched off, and offers to replay the run with them.
 func drawRulesOff(b *builder, m *app.Model) {
 	rules := m.Session.RulesOff().List()
-	if rules == nil || m.Challenges.IsOpen() {
+	if rules == nil || !b.Look.Parts.Has(PartRulesOff) {
 		return
 	}
 	titles := make([]string, len(rules))
@@ -29,7 +29,7 @@ func drawRulesOff(b *builder, m *app.Model) {
 		b.text(notice, "cluster.rules.off", "span", spaced(heading))
 		b.text(notice, "cluster.rules.titles", "strong", text)
 		if hasButton {
-			drawActionButton(b, notice, m, action.FixDriver, replay)
+			b.drawActionButton(notice, m, action.FixDriver, replay)
 		}
 	})
 }
@@ -43,15 +43,4 @@ func nodesLacking(f *view.Frame, r core.Rule) string {
 		}
 	}
 	return when(len(names) < len(f.Nodes), say.Commas(names))
-}
-
-// rulesOffText says what a node does without each rule that it lacks.
-func rulesOffText(n *view.Node) string {
-	var texts []string
-	for _, r := range core.AllRules() {
-		if n.Lacks(r) {
-			texts = append(texts, say.Fill("{name}: {value}", say.Verbatim(r.String()), r.Without()))
-		}
-	}
-	return semicolons(texts...)
 }

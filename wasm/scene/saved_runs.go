@@ -18,7 +18,7 @@ func drawSavedRunsDialog(b *builder, m *app.Model) {
 		if m.Window.Safari {
 			about = say.Sentences(about, say.Text("Safari deletes them after a week without a visit, so save the ones you need as files."))
 		}
-		drawDialogHeader(b, "Saved runs", about)
+		b.drawDialogHeader("Saved runs", about)
 		if len(list) > 0 {
 			b.add("card", "kept", "ul", "class", "kept")
 		}
@@ -28,7 +28,7 @@ func drawSavedRunsDialog(b *builder, m *app.Model) {
 		if m.Notices.Error != "" {
 			b.text("card", "card.error", "p", m.Notices.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
-		drawDialogFooter(b, "")
+		b.drawDialogFooter("")
 	})
 }
 

@@ -1,15 +1,5 @@
 package scene
 
-import "glassraft/wasm/shape"
-
-// Nearly every function of this package uses these types.
-type (
-	Scene   = shape.Scene
-	Group   = shape.Group
-	Element = shape.Element
-	Attr    = shape.Attr
-)
-
 // The roots are the elements of index.html that scenes fill in, named by their data-root attribute.
 const (
 	RootPage           = "page" // the body; only its attributes are set

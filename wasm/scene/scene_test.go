@@ -18,6 +18,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
 	"glassraft/web"
 )
@@ -34,10 +35,10 @@ func TestRootsStandInTheDocument(t *testing.T) {
 }
 
 // wellFormed checks what patch.js and Patch rely on.
-func wellFormed(t require.TestingT, l lists, s scene.Scene) {
-	known := map[string]*scene.Element{}
+func wellFormed(t require.TestingT, l lists, s shape.Scene) {
+	known := map[string]*shape.Element{}
 	for _, key := range rootKeys {
-		known[key] = &scene.Element{Key: key}
+		known[key] = &shape.Element{Key: key}
 	}
 	all := s.All()
 	for i := range all {
@@ -79,7 +80,7 @@ var knownActions = sync.OnceValue(func() map[action.ID]bool {
 })
 
 // controlsMeanSomething checks everything that users can press or fill in.
-func controlsMeanSomething(t require.TestingT, s scene.Scene) {
+func controlsMeanSomething(t require.TestingT, s shape.Scene) {
 	testids, ids := map[string]bool{}, map[string]bool{"dialog-title": true}
 	all := s.All()
 	for _, e := range all {
@@ -129,7 +130,7 @@ func controlsMeanSomething(t require.TestingT, s scene.Scene) {
 }
 
 // labelsSaySomething checks that every element that needs text has some.
-func labelsSaySomething(t require.TestingT, s scene.Scene) {
+func labelsSaySomething(t require.TestingT, s shape.Scene) {
 	full := map[string]bool{}
 	for _, e := range s.All() {
 		full[e.Parent] = true
@@ -142,7 +143,7 @@ func labelsSaySomething(t require.TestingT, s scene.Scene) {
 }
 
 // nameOf returns the accessible name of a control.
-func nameOf(s scene.Scene, e scene.Element) string {
+func nameOf(s shape.Scene, e shape.Element) string {
 	if label := attr(e, "aria-label"); label != "" {
 		return label
 	}
@@ -159,7 +160,7 @@ func nameOf(s scene.Scene, e scene.Element) string {
 }
 
 // textIn returns the text of an element and of everything inside it.
-func textIn(s scene.Scene, key string) string {
+func textIn(s shape.Scene, key string) string {
 	inside := map[string]bool{key: true} // parents come before their children
 	text := ""
 	for _, g := range s {
@@ -174,7 +175,7 @@ func textIn(s scene.Scene, key string) string {
 }
 
 // wordless reports whether an element may be without text.
-func wordless(e scene.Element) bool {
+func wordless(e shape.Element) bool {
 	switch e.Tag {
 	case "svg:text", "svg:title":
 		return false

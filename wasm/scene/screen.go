@@ -14,7 +14,7 @@ import (
 type Screen struct {
 	apply   func(patch []byte) error
 	painter Painter
-	shown   Scene // the scene that is on the page
+	shown   shape.Scene // the scene that is on the page
 	failing []DrawError
 }
 
@@ -79,15 +79,9 @@ func (s *Screen) drawAndApply(m *app.Model) (errs []DrawError) {
 
 // Painter draws successive scenes, and reuses the groups that have not changed. The zero value is ready to use.
 type Painter struct {
+	builder  builder
 	model    *app.Model
 	revision int // the model's revision in the last picture
-
-	cache      map[string]*Group // the groups of the last picture, by key
-	scene      Scene             // the last picture
-	partStarts []int             // the index in scene at which each part begins, and the end of the last one
-	layout     layout
-	marks      marks
-	flights    []flight // the messages that the last picture shows
 
 	// If recoverPanics is set, a part whose draw function panics keeps its last picture. Otherwise Draw panics.
 	recoverPanics bool
@@ -95,53 +89,33 @@ type Painter struct {
 }
 
 // Draw draws the whole page. It reuses what has not changed since the last picture.
-func (p *Painter) Draw(m *app.Model) Scene {
-	b := &builder{
-		cache: p.cache, onlyTimeChanged: p.model == m && p.revision == m.Revision(),
-		scene: make(Scene, 0, len(p.scene)+16), layout: p.layout, marks: p.marks, flights: p.flights,
-	}
-	if !b.onlyTimeChanged {
-		b.layout, b.marks, b.flights = newLayout(m), newMarks(m), nil
-	}
-	if p.partStarts == nil {
-		p.partStarts = make([]int, len(parts)+1)
+func (p *Painter) Draw(m *app.Model) shape.Scene {
+	b := &p.builder
+	if p.model == m && p.revision == m.Revision() {
+		b.BeginLaterPicture()
+	} else {
+		b.BeginPicture(lookOf(m))
 	}
 	for i, part := range parts {
-		b.previous = p.scene[min(p.partStarts[i], len(p.scene)):min(p.partStarts[i+1], len(p.scene))]
-		p.partStarts[i] = len(b.scene)
+		b.BeginPart()
 		switch {
-		case b.onlyTimeChanged && !part.flags.has(animated):
-			b.reuse(b.previous...)
-		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(), part.flags.has(hiddenInPreview) && m.Preview.IsOpen(): // Draw nothing for this part.
-		case !part.flags.has(inChallenge|onCoursePage) && m.Challenges.IsOpen():
-		case !part.flags.has(onCoursePage) && m.Navigation.ShowsCourse():
-		default:
+		case b.onlyTimeChanged && !part.animated:
+			b.KeepPart()
+		case b.Look.Parts.Has(part.needs):
 			p.drawPart(b, i, m)
 		}
 	}
-	if !shape.SameGroups(p.scene, b.scene) { // Otherwise the keys are known to be unique.
-		shape.DeduplicateGroupKeys(b.scene)
-	}
-	p.partStarts[len(parts)] = len(b.scene)
-	p.model, p.revision, p.scene, p.layout, p.flights = m, m.Revision(), b.scene, b.layout, b.flights
-	p.marks = b.marks
-	if !b.onlyTimeChanged {
-		p.cache = make(map[string]*Group, len(b.scene))
-		for _, g := range b.scene {
-			p.cache[g.Key()] = g
-		}
-	}
-	return b.scene
+	p.model, p.revision = m, m.Revision()
+	return b.EndPicture()
 }
 
 // drawPart draws one part of the page. If that panics and recoverPanics is set, the part keeps its last picture.
 func (p *Painter) drawPart(b *builder, i int, m *app.Model) {
 	if p.recoverPanics {
-		began := len(b.scene)
 		defer func() {
 			p.panics[i] = transaction.Recovered(recover())
 			if p.panics[i] != nil {
-				b.current, b.scene = nil, append(b.scene[:began], b.previous...)
+				b.KeepPart()
 			}
 		}()
 	}
@@ -160,64 +134,4 @@ func (p *Painter) drawErrors() []DrawError {
 }
 
 // Draw draws the whole page from scratch.
-func Draw(m *app.Model) Scene { return (&Painter{}).Draw(m) }
-
-// parts lists the parts of the page with their draw functions, in the order of a Scene.
-var parts = [...]struct {
-	name  string
-	flags partFlags
-	draw  func(*builder, *app.Model)
-}{
-	{"page", onCoursePage, setPageAttributes},
-	{"navigation", onCoursePage, drawNavigation},
-	{"safety", hiddenInIntro | inChallenge, drawSafetyBadge},
-	{"toolbar", hiddenInIntro, drawToolbar},
-	{"clock", animated | hiddenInIntro, drawClock},
-	{"event counter", hiddenInIntro, drawEventCounter},
-	{"menus", hiddenInIntro | onCoursePage, drawMenus},
-	{"inert", onCoursePage, setMainInert},
-	{"banner", onCoursePage, drawBanner},
-	{"author", inChallenge, drawAuthorBar},
-	{"notice", onCoursePage, drawNotice},
-	{"searching", onCoursePage, drawSearchProgress},
-	{"error", onCoursePage, drawErrorToast},
-	{"course", onCoursePage, drawCoursePage},
-	{"preview", 0, drawPreview},
-	{"headline", hiddenInPreview, drawHeadline},
-	{"challenge", inChallenge, drawChallenge},
-	{"stage", inChallenge, drawStage},
-	{"nodes", animated | inChallenge, drawNodes},
-	{"messages", animated | inChallenge, drawMessages},
-	{"overlay", inChallenge, drawStageOverlay},
-	{"context", hiddenInIntro, drawContextBar},
-	{"logs", hiddenInIntro | inChallenge, drawLogTable},
-	{"why", hiddenInIntro, drawWhyPanel},
-	{"tabs", hiddenInIntro, drawTabs},
-	{"story", hiddenInIntro, drawStory},
-	{"next", animated | hiddenInIntro, drawNextEvents},
-	{"inspector", animated | hiddenInIntro, drawInspector},
-	{"reference", animated | hiddenInIntro | inChallenge, drawReference},
-	{"report", hiddenInIntro, drawReport},
-	{"lesson", 0, drawLesson},
-	{"script", hiddenInIntro, drawScriptPanel},
-	{"strip", animated | hiddenInIntro, drawStrip},
-	{"timeline tools", hiddenInIntro, drawTimelineTools},
-	{"timeline", animated | hiddenInIntro | hiddenInPreview, drawTimeline},
-	{PartDialog, onCoursePage, drawDialog},
-}
-
-// PartDialog is the name of the part that draws the open dialog.
-const PartDialog = "dialog"
-
-// partFlags control when a part of the page is drawn.
-type partFlags uint8
-
-const (
-	animated        partFlags = 1 << iota // drawn in every picture; other parts only when the model's Revision has changed
-	hiddenInIntro                         // not drawn during the intro, which hides it; the page starts faster that way
-	onCoursePage                          // also drawn while the course page covers the run; other parts are not
-	hiddenInPreview                       // not drawn while the page shows a step of the lesson that is being written
-	inChallenge                           // also drawn in a challenge, like those with onCoursePage; other parts are not
-)
-
-func (f partFlags) has(flag partFlags) bool { return f&flag != 0 }
+func Draw(m *app.Model) shape.Scene { return (&Painter{}).Draw(m) }

@@ -73,7 +73,7 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 		b.add(RootScript, "script.bar", "div", "class", "bar")
 		row := b.add("script.bar", "script.bar.buttons", "div", "class", "buttons", "role", "group", "aria-label", "Script")
 		for _, id := range ids {
-			drawActionButton(b, row, m, id, "")
+			b.drawActionButton(row, m, id, "")
 		}
 		if s.place == "" {
 			return
@@ -88,7 +88,7 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 		if p.LeftScript() {
 			note := b.add("script.bar", "script.left", "p", "class", "left")
 			b.text(note, "script.left.text", "span", "You left the script here.")
-			drawActionButton(b, note, m, action.ReturnToScript, "Back to it")
+			b.drawActionButton(note, m, action.ReturnToScript, "Back to it")
 		}
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
 	"glassraft/web"
 )
@@ -28,8 +29,8 @@ func playing(t require.TestingT, text string) *app.Model {
 }
 
 // drawn returns the elements whose keys have the prefix.
-func drawn(s scene.Scene, prefix string) []scene.Element {
-	var list []scene.Element
+func drawn(s shape.Scene, prefix string) []shape.Element {
+	var list []shape.Element
 	for _, e := range s.All() {
 		if strings.HasPrefix(e.Key, prefix) {
 			list = append(list, e)
@@ -155,7 +156,7 @@ func TestALongScriptIsAWindow(t *testing.T) {
 		lines := drawn(painter.Draw(m), "script.line.")
 		require.LessOrEqual(t, len(lines), 3*301)
 		require.GreaterOrEqual(t, len(lines), 3*100)
-		require.True(t, slices.ContainsFunc(lines, func(e scene.Element) bool { return e.Key == fmt.Sprintf("script.line.%d", line) }))
+		require.True(t, slices.ContainsFunc(lines, func(e shape.Element) bool { return e.Key == fmt.Sprintf("script.line.%d", line) }))
 	}
 	before := painter.Draw(m)
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptBack}))

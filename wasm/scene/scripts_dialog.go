@@ -11,10 +11,10 @@ import (
 // drawScriptsDialog lists etcd/raft's own scripts, with buttons to open a file or write a new script.
 func drawScriptsDialog(b *builder, m *app.Model) {
 	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, "Scripts", "A script is a run as text: commands, and what you expect of them.")
+		b.drawDialogHeader("Scripts", "A script is a run as text: commands, and what you expect of them.")
 		row := b.add("card", "library.own", "div", "class", "beside")
 		for _, id := range []action.ID{action.OpenFile, action.NewScript, action.RunToScript} {
-			drawActionButton(b, row, m, id, "")
+			b.drawActionButton(row, m, id, "")
 		}
 		b.text("card", "library.upstream", "h3", "etcd/raft’s own scripts")
 		b.text("card", "library.upstream.about", "p", "The library’s own interaction tests. They run here unchanged, and the page checks every output against the expected one.", "class", "hint")
@@ -39,7 +39,7 @@ func drawScriptsDialog(b *builder, m *app.Model) {
 				b.text(key, key+".about", "span", about, "class", "about")
 			}
 		}
-		drawDialogFooter(b, "")
+		b.drawDialogFooter("")
 	})
 }
 

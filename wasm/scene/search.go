@@ -31,6 +31,6 @@ func drawSearchProgress(b *builder, m *app.Model) {
 			b.text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
 		}
 		b.add("searching", "searching.part", "progress", "value", fraction, "aria-label", "Runs done")
-		drawActionButton(b, "searching", m, action.CancelSearch, "")
+		b.drawActionButton("searching", m, action.CancelSearch, "")
 	})
 }

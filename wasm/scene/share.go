@@ -21,51 +21,54 @@ func drawShareDialog(b *builder, m *app.Model) {
 	first := m.Share.Links()[0]
 	b.addGroup("card", nil, func() {
 		switch {
-		case m.Challenges.IsOpen():
-			drawChallengeShareHeader(b, m)
 		case values[first] == "" && isLesson:
-			drawDialogHeader(b, "Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
+			b.drawDialogHeader("Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
 		case values[first] == "":
-			drawDialogHeader(b, "Too long for a link", "This run is too long for a link. Send it as a file: people can drop it on this page and see the same.")
+			b.drawDialogHeader("Too long for a link", "This run is too long for a link. Send it as a file: people can drop it on this page and see the same.")
 		case isLesson && m.Lessons.Player().Lesson == "":
-			drawDialogHeader(b, "A link to this lesson", "It contains your whole lesson.")
+			b.drawDialogHeader("A link to this lesson", "It contains your whole lesson.")
 		case isLesson:
-			drawDialogHeader(b, "A link to this lesson", "")
+			b.drawDialogHeader("A link to this lesson", "")
 		default:
-			drawDialogHeader(b, "A link to this moment", "It contains the whole run and opens at the event that you see now.")
+			b.drawDialogHeader("A link to this moment", "It contains the whole run and opens at the event that you see now.")
 		}
-		switch {
-		case m.Window.IsFile():
-			drawShareHint(b, "share.file", "This page is a file on your computer, so its links open only here. To share this, send it as a file.")
-		case m.Window.IsLocal():
-			drawShareHint(b, "share.file", "This page runs on your computer, so its links open only here. To share this, put the page on the web or send a file.")
-		}
-		if m.Editor.Open {
-			drawShareHint(b, "share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
-		}
-		for _, which := range m.Share.Links() {
-			drawCopyField(b, values, which, linkCaption(m, which), which == first && !sharesResult(m))
-		}
-		if m.Challenges.IsOpen() {
-			b.text("card", "share.challenge.code", "p", say.Fill("The challenge’s code is {code}. The table of grades shows it too.", m.Challenges.Attempt().Challenge.Code()),
-				"class", "hint", "title", challengeCodeHelp, "data-testid", "share-challenge-code")
-		}
-		var state say.Text
-		if copied := values[share.ValueCopied]; copied == "no" {
-			state = "Your browser blocked copying. Select the link and copy it yourself."
-		} else if copied != "" {
-			state = say.Fill("Copied: {what}", copyLabels[copied])
-		}
-		b.text("card", "share.state", "p", state, "class", "hint", "role", "status", "data-testid", "share-state")
-		drawShareOptions(b, m, len(values[first]))
-		if problem := m.Dialogs.Current.Error + m.Notices.Error; problem != "" {
-			b.text("card", "card.error", "p", problem, "class", "error", "role", "alert", "data-testid", "dialog-error")
-		}
-		if isEnabled(m, action.SaveResult) && !m.Author.PlaysDraft() && !sharesResult(m) {
-			drawOwnResult(b, "card", "card.result", m)
-		}
+		drawShareLinks(b, m, true)
+		drawShareWays(b, m)
 		drawShareFooter(b, m, values[first])
 	})
+}
+
+// drawShareLinks draws the fields with the links. If isMain is true, the first one gets the focus and the main button.
+func drawShareLinks(b *builder, m *app.Model, isMain bool) {
+	values, first := m.Dialogs.Current.Values, m.Share.Links()[0]
+	switch {
+	case m.Window.IsFile():
+		drawShareHint(b, "share.file", "This page is a file on your computer, so its links open only here. To share this, send it as a file.")
+	case m.Window.IsLocal():
+		drawShareHint(b, "share.file", "This page runs on your computer, so its links open only here. To share this, put the page on the web or send a file.")
+	}
+	if m.Editor.Open {
+		drawShareHint(b, "share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
+	}
+	for _, which := range m.Share.Links() {
+		drawCopyField(b, values, which, linkCaption(m, which), which == first && isMain)
+	}
+}
+
+// drawShareWays draws what follows the links: whether one was copied, the other ways to share, and the last error.
+func drawShareWays(b *builder, m *app.Model) {
+	values, first := m.Dialogs.Current.Values, m.Share.Links()[0]
+	var state say.Text
+	if copied := values[share.ValueCopied]; copied == "no" {
+		state = "Your browser blocked copying. Select the link and copy it yourself."
+	} else if copied != "" {
+		state = say.Fill("Copied: {what}", copyLabels[copied])
+	}
+	b.text("card", "share.state", "p", state, "class", "hint", "role", "status", "data-testid", "share-state")
+	drawShareOptions(b, m, len(values[first]))
+	if problem := m.Dialogs.Current.Error + m.Notices.Error; problem != "" {
+		b.text("card", "card.error", "p", problem, "class", "error", "role", "alert", "data-testid", "dialog-error")
+	}
 }
 
 // linkCaption returns the caption above a link, or "" if the dialog's title is enough.
@@ -147,8 +150,8 @@ func drawShareOptions(b *builder, m *app.Model, linkLength int) {
 	case share.WayHandout:
 		drawShareHint(b, "share.handout", "One picture of the nodes, the logs and the sentence, for paper or slides:")
 		row := b.add("card", "share.handout.row", "div", "class", "beside")
-		drawActionButton(b, row, m, action.HandoutSVG, "Save as SVG")
-		drawActionButton(b, row, m, action.HandoutPNG, "Save as PNG")
+		b.drawActionButton(row, m, action.HandoutSVG, "Save as SVG")
+		b.drawActionButton(row, m, action.HandoutPNG, "Save as PNG")
 	}
 }
 
@@ -174,15 +177,10 @@ func drawQRCode(b *builder, code string, linkLength int) {
 // drawShareFooter draws the dialog's last row of buttons. It offers a file if there is no link, or if the link may not
 // work for others.
 func drawShareFooter(b *builder, m *app.Model, link string) {
-	drawDialogFooter(b, "")
+	b.drawDialogFooter("")
 	switch {
-	case m.Challenges.HasPrivateText():
-		drawActionButton(b, "card.ends", m, action.SaveFullChallenge, "")
-		drawActionButton(b, "card.ends", m, action.SaveChallenge, "Save for players")
-	case m.Challenges.IsOpen():
-		drawActionButton(b, "card.ends", m, action.SaveChallenge, when(m.Challenges.Mode().Result != nil, "Save as a file"))
 	case m.Share.SharesLesson():
-		drawActionButton(b, "card.ends", m, action.SaveLesson, "")
+		b.drawActionButton("card.ends", m, action.SaveLesson, "")
 	case link == "" || len(link) > safeLinkLengthMax || m.Window.IsLocal():
 		drawShareButton(b, "card.ends", action.SaveRun, "", "Save as a file", "", when(link == "", "primary"), "", "share-save")
 	}

@@ -9,8 +9,9 @@ import (
 )
 
 // drawStage draws what lies below the nodes: the network with its walls. It also draws the summary of the cluster.
-func drawStage(b *builder, m *app.Model) {
-	b.setRoot(RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", when(isStageSmooth(m), "yes"))
+func drawStage(page *builder, m *app.Model) {
+	b := canvasOf(page, m)
+	b.setRoot(RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", when(isStageSmooth(b, m), "yes"))
 	if summary := clusterSummary(m.Session.Frame, m.Stage.CountCuts()); summary != "" {
 		b.addGroup("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
@@ -20,10 +21,10 @@ func drawStage(b *builder, m *app.Model) {
 		b.addGroup("cluster.breaks", breaks, func() {
 			broken := b.add(RootCluster, "cluster.breaks", "span", "class", "error")
 			b.text(broken, "cluster.breaks.names", "strong", spaced(say.Fill("driver broken on purpose: {breaks}", breaks)), "data-testid", "cluster-breaks")
-			drawActionButton(b, broken, m, action.FixDriver, "Fix it")
+			b.drawActionButton(broken, m, action.FixDriver, "Fix it")
 		})
 	}
-	drawRulesOff(b, m)
+	drawRulesOff(page, m)
 	drawNetwork(b, m)
 }
 
@@ -31,9 +32,9 @@ func drawStage(b *builder, m *app.Model) {
 const fastSpeed = 250
 
 // isStageSmooth reports whether changes on the stage are animated.
-func isStageSmooth(m *app.Model) bool {
-	if s := m.Challenges.Mode(); s != nil {
-		return s.Before != nil
+func isStageSmooth(b *canvas, m *app.Model) bool {
+	if own := b.Look.Stage.IsSmooth; own != nil {
+		return own()
 	}
 	return m.Stage.IsSmooth() && !isPlayingFast(m)
 }
@@ -43,15 +44,12 @@ func isPlayingFast(m *app.Model) bool {
 }
 
 // drawStageOverlay draws the top layer of the stage: lost messages, the client, and the wall that the user is drawing.
-func drawStageOverlay(b *builder, m *app.Model) {
-	if s := m.Challenges.Mode(); s != nil {
-		drawClient(b, m)
-		if hasWon(s) {
-			drawCelebration(b, m)
-		}
-		drawPopovers(b, m, s)
+func drawStageOverlay(page *builder, m *app.Model) {
+	if own := page.Look.Stage.Overlay; own != nil {
+		own(page, m)
 		return
 	}
+	b := canvasOf(page, m)
 	drawLosses(b, m)
 	drawClient(b, m)
 	drawPlannedWall(b, m)

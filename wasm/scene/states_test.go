@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 // These tests put a cluster into a state with a script, and check how the page shows that state.
@@ -31,7 +32,7 @@ func afterScript(t *testing.T, script string, actions ...app.Act) *app.Model {
 }
 
 // requireTestID returns the first element with a data-testid, and all the text in it.
-func requireTestID(t *testing.T, m *app.Model, id string) (scene.Element, string) {
+func requireTestID(t *testing.T, m *app.Model, id string) (shape.Element, string) {
 	t.Helper()
 	s := scene.Draw(m)
 	for _, e := range s.All() {
@@ -40,7 +41,7 @@ func requireTestID(t *testing.T, m *app.Model, id string) (scene.Element, string
 		}
 	}
 	require.FailNow(t, "the page has no such element", id)
-	return scene.Element{}, ""
+	return shape.Element{}, ""
 }
 
 // The accessible name and the class of a node on the stage match its state.

@@ -53,7 +53,7 @@ func storyPosition(m *app.Model) (happened, current int) {
 
 // drawStory draws the story of the branch as a list. A click on an item goes to its event, and so do Up and Down.
 func drawStory(b *builder, m *app.Model) {
-	if m.Panels.Tab == panels.TabLesson || m.LogView.IsOpen() {
+	if m.Panels.Tab == panels.TabLesson {
 		b.setRoot(RootStory)
 		return
 	}

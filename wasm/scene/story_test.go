@@ -10,11 +10,12 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
 // withTestID returns the elements that have a data-testid.
-func withTestID(s scene.Scene, id string) (list []scene.Element) {
+func withTestID(s shape.Scene, id string) (list []shape.Element) {
 	for _, e := range s.All() {
 		if attr(e, "data-testid") == id {
 			list = append(list, e)

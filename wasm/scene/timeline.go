@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/english"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
 )
@@ -59,7 +60,7 @@ func (a axis) laneHeight() float64 {
 // drawTimeline draws the lanes, if they are open: a lane for each node, messages as slanted lines, terms as bands, and markers
 // for milestones and for the forks of other branches.
 func drawTimeline(b *builder, m *app.Model) {
-	if !hasLanesBelow(m) && m.Panels.Tab != panels.TabTimeline {
+	if !b.Look.Timeline.LanesBelow && m.Panels.Tab != panels.TabTimeline {
 		return
 	}
 	a := newAxis(m)
@@ -78,21 +79,16 @@ func drawTimeline(b *builder, m *app.Model) {
 	}
 }
 
-// hasLanesBelow reports whether the lanes are open below the footer. In a lesson and on a phone, they are a tab instead.
-func hasLanesBelow(m *app.Model) bool {
-	return m.LogView.IsOpen() || m.Timeline.LanesOpen && !m.Lessons.HasLesson()
-}
-
 // drawTimelineTools draws the row above the lanes.
 func drawTimelineTools(b *builder, m *app.Model) {
 	sizes := session.StepOptions()
 	for i := range sizes {
 		sizes[i].Label = say.Fill("step: {size}", sizes[i].Label)
 	}
-	drawSelect(b, RootTimelineTools, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
+	b.drawSelect(RootTimelineTools, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
 	for _, act := range m.Dispatcher.All() {
 		if act.Where == action.WhereTimeline {
-			drawToolButton(b, RootTimelineTools, m, act)
+			b.drawToolButton(RootTimelineTools, m, act)
 		}
 	}
 }
@@ -118,7 +114,7 @@ func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
 	stamp := pieceState{m.Session.Generation, p.First, p.Last, p.Thinning, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // Make local.x relative to the beginning of the piece.
-	b.addAnimatedGroup(key, stamp, []Attr{{Name: "transform", Value: "translate(" + formatCoord(a.x(origin)) + ",0)"}}, func() {
+	b.addAnimatedGroup(key, stamp, []shape.Attr{{Name: "transform", Value: "translate(" + formatCoord(a.x(origin)) + ",0)"}}, func() {
 		b.add(RootTracks, key, "svg:g")
 		drawTermBands(b, key, local, p)
 		if !m.Timeline.MilestonesOnly {
@@ -139,7 +135,7 @@ func drawTermBands(b *builder, key string, a axis, p timeline.Piece) {
 		class := "band " + termClass(l.Term) + when(l.Leader, " leads") + when(!l.Up, " gone")
 		writeBox(all.forClass(class), a.x(l.From), top, a.x(l.To), top+h)
 	}
-	drawPaths(b, key, key+".band.", all)
+	b.drawPaths(key, key+".band.", all)
 }
 
 // drawMessageArrows draws a line for each message, from when it was sent to when it arrived. A
@@ -166,7 +162,7 @@ func drawMessageArrows(b *builder, m *app.Model, key string, a axis, p timeline.
 		writeLine(all.forClass(class), x1, y1, x2, y2)
 		writeDot(all.forClass("dot "+termClass(e.MsgTerm)), x2, y2)
 	}
-	drawPaths(b, key, key+".path.", all)
+	b.drawPaths(key, key+".path.", all)
 }
 
 // drawLaneNames draws the lanes and the names to their left. The names cover anything that has scrolled past the left
@@ -209,7 +205,7 @@ func drawCursor(b *builder, m *app.Model, a axis) {
 		future bool
 	}
 	future := m.Session.Frame.Event < m.Session.Total()
-	b.addAnimatedGroup("cursor", stamp{a.size, future}, []Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
+	b.addAnimatedGroup("cursor", stamp{a.size, future}, []shape.Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
 		b.add(RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
 		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", formatCoord(a.size.Width), "height", formatCoord(a.size.Height-laneMarginBottom), "class", "future")
 		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", formatCoord(a.size.Height-laneMarginBottom+6), "class", "now")

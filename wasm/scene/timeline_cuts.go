@@ -7,6 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
 )
 
@@ -36,7 +37,7 @@ func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
 		if _, heals := c.Event.(core.Heal); heals || c.Healed {
 			class, shape = "heal", "M-7-4H7V4H-7Z"
 		}
-		drawEventMarker(b, key, key+".cut."+strconv.Itoa(c.Index), point{a.x(c.At), cutsY}, class, "", cutText(c), c.Index, shape)
+		drawEventMarker(b, key, key+".cut."+strconv.Itoa(c.Index), stage.Pixel{X: a.x(c.At), Y: cutsY}, class, "", cutText(c), c.Index, shape)
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/english"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
 )
 
@@ -59,7 +61,7 @@ func drawForks(b *builder, a axis, pieces []timeline.Piece, occupied []interval)
 		b.stamp.addBools(marker.nameOnLeft)
 		b.stamp.addText(marker.name)
 	}
-	b.addAnimatedGroup("forks", string(b.stamp), []Attr{{Name: "transform", Value: translate(point{origin, a.size.Height - laneMarginBottom + 6})}}, func() {
+	b.addAnimatedGroup("forks", string(b.stamp), []shape.Attr{{Name: "transform", Value: moveTo(stage.Pixel{X: origin, Y: a.size.Height - laneMarginBottom + 6})}}, func() {
 		b.add(RootTracks, "forks", "svg:g")
 		for i := range markers {
 			drawForkMarker(b, &markers[i])
@@ -115,7 +117,7 @@ func layOutForkMarkers(a axis, list []timeline.Fork, occupied []interval) []fork
 func drawForkMarker(b *builder, marker *forkMarker) {
 	key := fmt.Sprintf("fork.%d", marker.To)
 	tooltip := forkTooltip(&marker.Fork)
-	drawTimelineButton(b, "forks", key, translate(point{marker.x, 0}), "fork", "fork", tooltip, action.GoToBranch, strconv.Itoa(int(marker.To)))
+	drawTimelineButton(b, "forks", key, moveTo(stage.Pixel{X: marker.x}), "fork", "fork", tooltip, action.GoToBranch, strconv.Itoa(int(marker.To)))
 	b.text(key, key+".title", "svg:title", tooltip)
 	left, width := -4.0, forkMarkerWidth+forkLetterWidth*float64(shownLength(marker.name))
 	x, anchor := forkMarkerWidth-4.0, ""

@@ -12,6 +12,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
 )
 
@@ -68,7 +70,7 @@ func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Pie
 			break
 		}
 	}
-	drawPaths(b, key, key+".plain.", plain)
+	b.drawPaths(key, key+".plain.", plain)
 }
 
 // thinnedMarkersMax limits the markers that are buttons in a thinned piece, which is about as wide as that many markers.
@@ -117,7 +119,7 @@ func drawMilestone(b *builder, m *app.Model, key string, a axis, e *timeline.Pie
 		return
 	}
 	mark := fmt.Sprintf("%s.mark.%d.%d", key, e.Index, id)
-	drawEventMarker(b, key, mark, point{a.x(e.At), a.y(id)}, class, " "+termClass(e.Term), text, e.Index, shape)
+	drawEventMarker(b, key, mark, stage.Pixel{X: a.x(e.At), Y: a.y(id)}, class, " "+termClass(e.Term), text, e.Index, shape)
 	crowded := m.Timeline.Thinning() > 1 // RecentLeaders does not look back far enough for so many events.
 	if class == "lead" && !crowded {
 		led := m.Timeline.RecentLeaders(e.Index, markerTextWidth/a.scale)
@@ -131,9 +133,9 @@ func drawMilestone(b *builder, m *app.Model, key string, a axis, e *timeline.Pie
 }
 
 // drawEventMarker draws a marker on the timeline. A click on it goes to its event.
-func drawEventMarker(b *builder, key, mark string, at point, class, extraClass, text string, index int, shape string) {
+func drawEventMarker(b *builder, key, mark string, at stage.Pixel, class, extraClass, text string, index int, shape string) {
 	event := strconv.Itoa(index)
-	drawTimelineButton(b, key, mark, translate(at), "mark "+class+extraClass, "mark."+class, say.Fill("{what}: go to event {event}", text, event), action.GoToEvent, event)
+	drawTimelineButton(b, key, mark, moveTo(at), "mark "+class+extraClass, "mark."+class, say.Fill("{what}: go to event {event}", text, event), action.GoToEvent, event)
 	b.text(mark, mark+".title", "svg:title", withDetail(text, say.Fill("event {event}", event)))
 	b.add(mark, mark+".shape", "svg:path", "d", shape)
 }
@@ -161,7 +163,7 @@ func drawViolationMarkers(b *builder, m *app.Model, a axis) (occupied []interval
 		if labels[i] != "" {
 			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(labelLength(labels[i]))})
 		}
-		b.addAnimatedGroup(key, stamp{a.size.Height, labels[i], v.Reason, v.Property.String(), v.Event}, []Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
+		b.addAnimatedGroup(key, stamp{a.size.Height, labels[i], v.Reason, v.Property.String(), v.Event}, []shape.Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
 			drawTimelineButton(b, RootTracks, key, "", "", "mark.broken", say.Fill("{property} is violated: go to event {event}", v.Property, event), action.GoToEvent, event)
 			b.text(key, key+".title", "svg:title", say.Fill("{property} is violated: {reason}", v.Property, v.Reason))

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/stage"
 )
 
 // The sizes of the story's numbers on the strip, in CSS pixels.
@@ -83,7 +84,7 @@ func drawStripNumbers(b *builder, m *app.Model, a stripAxis) {
 	s := m.Session.Story()
 	happened, current := storyPosition(m)
 	b.addGroup("strip.numbers", stamp{a, s, current}, func() {
-		b.add(RootStrip, "strip.numbers", "svg:g", "aria-hidden", "true", "transform", translate(point{0, a.line()}))
+		b.add(RootStrip, "strip.numbers", "svg:g", "aria-hidden", "true", "transform", moveTo(stage.Pixel{Y: a.line()}))
 		x := func(i int) float64 { return a.x(m.Timeline.Position(s.Story.Item(i).Event)) }
 		numbers := layOutNumbers(s.Len(), happened, a.size.Width, x)
 		if len(numbers) < s.Len() {
@@ -99,7 +100,7 @@ func drawStripNumbers(b *builder, m *app.Model, a stripAxis) {
 			item, number := s.Item(n.number-1), strconv.Itoa(n.number)
 			key := "strip.number." + number
 			b.add("strip.numbers", key, "svg:g", "class", "number"+storyPlaceClasses[placeOf(&item, current)]+when(item.Broken, " bad"),
-				"transform", translate(point{n.x, 0}), "data-snap", strconv.Itoa(item.Event), "data-testid", "strip.number")
+				"transform", moveTo(stage.Pixel{X: n.x}), "data-snap", strconv.Itoa(item.Event), "data-testid", "strip.number")
 			b.text(key, key+".title", "svg:title", item.Text)
 			b.add(key, key+".ring", "svg:rect", "x", formatCoord(-n.halfWidth()), "y", "-10", "width", formatCoord(2*n.halfWidth()), "height", "20", "rx", "10")
 			b.text(key, key+".text", "svg:text", number, "y", "4")

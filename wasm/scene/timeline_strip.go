@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
 )
@@ -75,7 +76,7 @@ func drawStrip(b *builder, m *app.Model) {
 	})
 	drawStripViolations(b, m, a)
 	drawStripForks(b, a, m.Timeline.Forks())
-	b.addAnimatedGroup("strip.cursor", a.size, []Attr{{Name: "transform", Value: translate(point{a.x(m.Timeline.Cursor()), 0})}}, func() {
+	b.addAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: moveTo(stage.Pixel{X: a.x(m.Timeline.Cursor())})}}, func() {
 		b.add(RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+formatCoord(a.line()+6), "data-testid", "strip-cursor")
 	})
 	drawStripNumbers(b, m, a)
@@ -133,7 +134,7 @@ func drawStripLeaders(b *builder, a stripAxis, leaders []story.Span, end float64
 			b.text(key, key+".label", "svg:text", labels[n], "class", "leads", "x", formatCoord(r.from+barPadding), "y", formatCoord(y+height/2+4))
 		}
 	}
-	drawPaths(b, "strip.spans", "strip.leaders.", narrow)
+	b.drawPaths("strip.spans", "strip.leaders.", narrow)
 }
 
 // drawStripWalls draws two courses of bricks on the line while any link is cut.
@@ -184,7 +185,7 @@ func drawStripForks(b *builder, a stripAxis, forks []timeline.Fork) {
 		}
 		free = x + stripForkWidth
 		key := "strip.fork." + strconv.Itoa(int(f.To))
-		b.addAnimatedGroup(key, forkTooltip(f), []Attr{{Name: "transform", Value: translate(point{x, a.line()})}}, func() {
+		b.addAnimatedGroup(key, forkTooltip(f), []shape.Attr{{Name: "transform", Value: moveTo(stage.Pixel{X: x, Y: a.line()})}}, func() {
 			drawTimelineButton(b, RootStrip, key, "", "fork", "strip.fork", forkTooltip(f), action.GoToBranch, strconv.Itoa(int(f.To)))
 			b.text(key, key+".title", "svg:title", forkTooltip(f))
 			b.add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")

@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
@@ -50,7 +51,7 @@ func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
 				}
 				words++
 				x, y := moved(t, s, e)
-				e.Attrs = append(e.Attrs, scene.Attr{Name: "text-anchor", Value: "start"})
+				e.Attrs = append(e.Attrs, shape.Attr{Name: "text-anchor", Value: "start"})
 				r := rectOf(t, e, x, y, 6.4)
 				for _, o := range shown {
 					require.False(t, r.over(o), "%s: %s %q lies on %s", link, r.name, e.Text, o.name)

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/web"
 )
 
@@ -298,10 +299,10 @@ func (e *element) inside() []shown {
 }
 
 // shownOf returns what every root should contain according to a scene.
-func shownOf(s scene.Scene) map[string]shown {
+func shownOf(s shape.Scene) map[string]shown {
 	elements := s.All()
-	children := map[string][]scene.Element{}
-	roots := map[string]scene.Element{}
+	children := map[string][]shape.Element{}
+	roots := map[string]shape.Element{}
 	for _, e := range elements {
 		if e.Parent == "" {
 			roots[e.Key] = e
@@ -309,7 +310,7 @@ func shownOf(s scene.Scene) map[string]shown {
 		}
 		children[e.Parent] = append(children[e.Parent], e)
 	}
-	attrs := func(e scene.Element) map[string]string {
+	attrs := func(e shape.Element) map[string]string {
 		all := map[string]string{}
 		for _, a := range e.Attrs {
 			all[a.Name] = a.Value

@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 )
 
@@ -26,8 +27,8 @@ func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
 		t := withoutHelper{rt}
 		dom := newTree(l)
 		var painter scene.Painter
-		var painted scene.Scene
-		var static []scene.Element
+		var painted shape.Scene
+		var static []shape.Element
 		revision := -1
 		anyPage(rt, func(m *app.Model) {
 			fresh := scene.Draw(m)
@@ -62,7 +63,7 @@ func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
 type withoutHelper struct{ require.TestingT }
 
 // movesWithTime reports whether an element may change while the model's Revision stays the same.
-func movesWithTime(e scene.Element) bool {
+func movesWithTime(e shape.Element) bool {
 	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "piece.", "cursor", "broken.", "fork", "strip."}, func(prefix string) bool {
 		return strings.HasPrefix(e.Key, prefix)
 	})

@@ -17,6 +17,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
 )
 
@@ -39,7 +40,7 @@ func TestWalkthroughs(t *testing.T) {
 		m := page(t, 3)
 		var painter scene.Painter
 		var watched []datadriven.CmdArg
-		var before []scene.Element
+		var before []shape.Element
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			if d.Cmd == "watch" {
 				watched, before = d.CmdArgs, nil
@@ -109,19 +110,19 @@ func doStep(t *testing.T, m *app.Model, d *datadriven.TestData) {
 func unindent(text string) string { return strings.ReplaceAll("\n"+text, "\n|", "\n")[1:] + "\n" }
 
 // elementsIn returns the elements with the given keys, and everything inside them.
-func elementsIn(s scene.Scene, keys []datadriven.CmdArg) []scene.Element {
+func elementsIn(s shape.Scene, keys []datadriven.CmdArg) []shape.Element {
 	inside := map[string]bool{}
 	for _, arg := range keys {
 		inside[arg.Key] = true
 	}
-	return slices.DeleteFunc(s.All(), func(e scene.Element) bool {
+	return slices.DeleteFunc(s.All(), func(e shape.Element) bool {
 		inside[e.Key] = inside[e.Key] || inside[e.Parent]
 		return !inside[e.Key]
 	})
 }
 
-func describeChanges(before, after []scene.Element) string {
-	old, kept := map[string]scene.Element{}, map[string]bool{}
+func describeChanges(before, after []shape.Element) string {
+	old, kept := map[string]shape.Element{}, map[string]bool{}
 	for _, e := range before {
 		old[e.Key] = e
 	}
@@ -155,7 +156,7 @@ func describeChanges(before, after []scene.Element) string {
 	return b.String()
 }
 
-func properties(e scene.Element) map[string]string {
+func properties(e shape.Element) map[string]string {
 	all := map[string]string{".tag": e.Tag, ".text": e.Text, ".value": e.Value}
 	for _, a := range e.Attrs {
 		all[a.Name] = a.Value

@@ -5,10 +5,11 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
 )
 
 // Draw returns the first frame of the introduction in a narrow or a wide window.
-func Draw(narrow bool) ([]scene.Element, error) {
+func Draw(narrow bool) ([]shape.Element, error) {
 	model, err := app.New(app.DefaultCluster())
 	if err != nil {
 		return nil, err

@@ -1,0 +1,57 @@
+package scene
+
+import (
+	"math"
+	"strconv"
+
+	"glassraft/wasm/stage"
+)
+
+// formatCoord formats a coordinate with one decimal, which is finer than any screen.
+func formatCoord(f float64) string {
+	var room [24]byte
+	return string(appendCoord(room[:0], f))
+}
+
+// appendCoord avoids strconv's float formatting, because a picture needs hundreds of numbers.
+func appendCoord(out []byte, f float64) []byte {
+	tenths := int64(math.Round(f * 10))
+	if tenths < 0 {
+		out = append(out, '-')
+		tenths = -tenths
+	}
+	out = strconv.AppendInt(out, tenths/10, 10)
+	return append(out, '.', byte('0'+tenths%10))
+}
+
+// moveTo returns the transform that moves a shape to a position.
+func moveTo(p stage.Pixel) string {
+	var room [48]byte
+	out := appendCoord(append(room[:0], "translate("...), p.X)
+	out = appendCoord(append(out, ','), p.Y)
+	return string(append(out, ')'))
+}
+
+// scaleBy returns a transform to append to another one.
+func scaleBy(factor float64) string { return " scale(" + strconv.FormatFloat(factor, 'f', 3, 64) + ")" }
+
+// turnTo returns a transform to append to another one. It turns the x axis into a direction.
+func turnTo(direction stage.Pixel) string {
+	return " rotate(" + formatCoord(math.Atan2(direction.Y, direction.X)*180/math.Pi) + ")"
+}
+
+// pathThrough returns the path data of straight lines through the positions.
+func pathThrough(positions ...stage.Pixel) string {
+	var d []byte
+	for i, p := range positions {
+		d = appendCoord(append(d, "ML"[min(i, 1)]), p.X)
+		d = appendCoord(append(d, ' '), p.Y)
+	}
+	return string(d)
+}
+
+// drawRoundedBox draws a rectangle with round corners.
+func (b *builder) drawRoundedBox(parent, key, class string, box stage.Box, corner float64) {
+	b.add(parent, key, "svg:rect", "x", formatCoord(box.Left), "y", formatCoord(box.Top), "width", formatCoord(box.Right-box.Left),
+		"height", formatCoord(box.Bottom-box.Top), "rx", formatCoord(corner), "class", class)
+}
