@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/mirror"
-	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 )
 
 // runBrowserRequests carries out the requests that the model has queued for the browser.
@@ -57,8 +57,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.OpenNotes:
 		p.window.Open("notes.html"+p.window.Location().Search(), "glassraft-notes", "width=560,height=720") // The address may name the language.
 	case browser.SavePicture:
-		if e.Root == scene.RootTimeline && p.timeline.GetBoundingClientRect().Width() == 0 {
-			e.Root = scene.RootStrip // The lanes are closed.
+		if e.Root == ui.RootTimeline && p.timeline.GetBoundingClientRect().Width() == 0 {
+			e.Root = ui.RootStrip // The lanes are closed.
 		}
 		p.whenSettled(host.Call("savePicture", e.Root, e.Name, e.PNG), func(answer js.Value, done bool) {
 			if !done {

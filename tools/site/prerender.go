@@ -8,8 +8,8 @@ import (
 
 	"glassraft/tools/site/internal/first"
 	"glassraft/tools/site/internal/textedit"
-	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
 )
 
 // New visitors see the introduction. The build renders its first frame into index.html, using the
@@ -29,15 +29,15 @@ func prerender(index []byte) ([]byte, error) {
 			return nil, err
 		}
 		tree := newSceneTree(elements)
-		if tree.attribute(scene.RootStage, "class") != "stage" {
+		if tree.attribute(ui.RootStage, "class") != "stage" {
 			return nil, fmt.Errorf("the stage has another class than stage, which its first picture in index.html would lack")
 		}
-		stages[i] = `<svg class="` + class + `" width="100%" height="100%" viewBox="` + tree.attribute(scene.RootStage, "viewBox") + `"` + prerenderedAttribute + `>` +
-			tree.innerHTML(scene.RootLinks) + tree.innerHTML(scene.RootNodes) + `</svg>`
+		stages[i] = `<svg class="` + class + `" width="100%" height="100%" viewBox="` + tree.attribute(ui.RootStage, "viewBox") + `"` + prerenderedAttribute + `>` +
+			tree.innerHTML(ui.RootLinks) + tree.innerHTML(ui.RootNodes) + `</svg>`
 		if i == 0 {
-			lesson = strings.Replace(tree.innerHTML(scene.RootLesson), ">", prerenderedAttribute+">", 1)
+			lesson = strings.Replace(tree.innerHTML(ui.RootLesson), ">", prerenderedAttribute+">", 1)
 			ways = tree.waysHTML()
-			page = tree.attributes(scene.RootPage, func(name string) bool {
+			page = tree.attributes(ui.RootPage, func(name string) bool {
 				return strings.HasPrefix(name, "data-") && name != "data-tab" && name != "data-rows"
 			})
 		}
@@ -111,7 +111,7 @@ func (t sceneTree) innerHTML(key string) string {
 // program.
 func (t sceneTree) waysHTML() string {
 	text := ""
-	for _, e := range t.children[scene.RootNavigation] {
+	for _, e := range t.children[ui.RootNavigation] {
 		text += `<button type="button" data-early="` + t.attribute(e.Key, "data-act") + `">` + t.innerHTML(e.Key) + `</button>`
 	}
 	return text

@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 func TestTheClientShowsItsLastThreeRequests(t *testing.T) {
@@ -25,7 +26,7 @@ func TestTheClientShowsItsLastThreeRequests(t *testing.T) {
 	require.NoError(t, m.Do("stabilize"))
 	require.NotContains(t, elements(scene.Draw(m)), "client.lines")
 
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: stage.Size{Width: 372, Height: 286}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 372, Height: 286}}))
 	require.Equal(t, "Client / y=2 / in doubt / z=3 / ok from S2", wordsIn(scene.Draw(m), "client"), "a phone has room for two")
 }
 
@@ -33,5 +34,5 @@ func TestTheClientOpensTheReasons(t *testing.T) {
 	t.Parallel()
 	m := afterScript(t, ledBy1(3)+"propose 1 set y 2\ncrash 1\n", app.Act{ID: action.SelectNode, Arg: "2"}, app.Act{ID: action.SelectClient})
 	require.NoError(t, m.Forward(1))
-	require.Contains(t, textIn(scene.Draw(m), scene.RootInspector), "the node crashed")
+	require.Contains(t, textIn(scene.Draw(m), ui.RootInspector), "the node crashed")
 }

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/course"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 	"glassraft/web"
 )
 
@@ -23,7 +24,7 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 		for _, act := range append(acts, app.Act{ID: action.ListLessons}) {
 			require.NoError(t, m.Update(act))
 		}
-		return outline(m, scene.RootCourse)
+		return outline(m, ui.RootCourse)
 	}
 	text := after()
 	require.Contains(t, text, "span: Start: "+first.Title+"\n")
@@ -72,7 +73,7 @@ func TestTheHeaderMarksTheCurrentWay(t *testing.T) {
 	m.Course.Lessons = web.Lessons()
 	current := func() (ids string) {
 		for _, e := range scene.Draw(m).All() {
-			if e.Parent == scene.RootNavigation && attr(e, "aria-current") != "" {
+			if e.Parent == ui.RootNavigation && attr(e, "aria-current") != "" {
 				ids += attr(e, "data-act")
 			}
 		}
@@ -104,7 +105,7 @@ func TestTheListOfChallengesGivesNothingAway(t *testing.T) {
 	}
 	list := func() string {
 		require.NoError(t, m.Update(app.Act{ID: action.Challenges}))
-		return outline(m, scene.RootCourse)
+		return outline(m, ui.RootCourse)
 	}
 	card := func(name string) string { return outline(m, "challenges.chapter.a.list."+name+".button") }
 	require.Contains(t, list(), "span: Best after “The first election”\n")
@@ -133,7 +134,7 @@ func TestAnAuthorSeesTheNextStep(t *testing.T) {
 		return ids
 	}
 	require.Empty(t, offers(action.NewChallenge, ""))
-	require.Contains(t, outline(m, scene.RootHeadline), "li: S2 wins\n")
+	require.Contains(t, outline(m, ui.RootHeadline), "li: S2 wins\n")
 	require.Equal(t, []action.ID{"", action.EditChallenge, action.Share}, offers(action.LoadDraft, ""))
 	offers(action.MakeMove, "campaign 2")
 	offers(action.MakeMove, "deliver 2>3")

@@ -9,29 +9,34 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
+	challengedraw "glassraft/wasm/challenge/draw"
+	coursedraw "glassraft/wasm/course/draw"
+	logviewdraw "glassraft/wasm/logview/draw"
 	"glassraft/wasm/share"
+	sharedraw "glassraft/wasm/share/draw"
+	"glassraft/wasm/ui"
 )
 
 // dialogs has the function that draws each kind of dialog, except forms. A mode may bring its own.
-var dialogs = map[dialog.Kind]DrawFunc{
+var dialogs = map[dialog.Kind]ui.DrawFunc{
 	dialog.Help:      drawHelpDialog,
 	dialog.Safety:    drawSafetyDialog,
 	dialog.Palette:   drawPalette,
-	dialog.Share:     drawShareDialog,
-	dialog.Scripts:   drawScriptsDialog,
+	dialog.Share:     sharedraw.Dialog,
+	dialog.Scripts:   coursedraw.ScriptsDialog,
 	dialog.SavedRuns: drawSavedRunsDialog,
-	dialog.Grades:    drawGradesDialog,
-	dialog.Logs:      drawOpenLogsDialog,
+	dialog.Grades:    challengedraw.GradesDialog,
+	dialog.Logs:      logviewdraw.OpenDialog,
 }
 
 // drawDialog draws the open dialog, if there is one.
-func drawDialog(b *builder, m *app.Model) {
+func drawDialog(b *ui.Builder, m *app.Model) {
 	d := m.Dialogs.Current
 	if d == nil {
-		b.setRoot(RootDialog)
+		b.SetRoot(ui.RootDialog)
 		return
 	}
-	b.setRoot(RootDialog, "data-open", "yes", "class", dialogClass(d))
+	b.SetRoot(ui.RootDialog, "data-open", "yes", "class", dialogClass(d))
 	switch own, usual := b.Look.Dialogs[d.Kind], dialogs[d.Kind]; {
 	case own != nil:
 		own(b, m)
@@ -50,35 +55,35 @@ func dialogClass(d *dialog.Dialog) string {
 	case dialog.Grades:
 		return "grading"
 	case dialog.Share:
-		return when(d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code")
+		return ui.When(d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code")
 	}
 	return ""
 }
 
 // drawFormDialog draws the form that asks for the arguments of an action.
-func drawFormDialog(b *builder, m *app.Model) {
+func drawFormDialog(b *ui.Builder, m *app.Model) {
 	d := m.Dialogs.Current
-	b.addGroup("card", nil, func() {
-		b.drawDialogHeader(trimEllipsis(d.Action.Label), d.Action.Help)
+	b.AddGroup("card", nil, func() {
+		b.DialogHeader(trimEllipsis(d.Action.Label), d.Action.Help)
 		for _, f := range d.Action.Fields {
 			drawField(b, m, f)
 		}
 		if d.Error != "" && d.Field == "" {
-			b.text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
+			b.Text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
 		if d.Action.Commands != nil {
-			b.text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
+			b.Text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
-		b.drawDialogFooter(trimEllipsis(d.Action.Label))
+		b.DialogFooter(trimEllipsis(d.Action.Label))
 		if a, is := m.Dispatcher.ByID(d.Action.Alternative); is {
-			b.text("card.ends", "card.instead", "button", trimEllipsis(a.Label), "type", "button", "title", a.Help,
+			b.Text("card.ends", "card.instead", "button", trimEllipsis(a.Label), "type", "button", "title", a.Help,
 				"data-act", string(a.ID), "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")
 		}
 	})
 }
 
 // drawField draws a field of a form with its label, and its hint or error.
-func drawField(b *builder, m *app.Model, f action.Field) {
+func drawField(b *ui.Builder, m *app.Model, f action.Field) {
 	d := m.Dialogs.Current
 	key := "field." + cmp.Or(f.TestID, f.Name)
 	value := d.Values[f.Name]
@@ -89,31 +94,31 @@ func drawField(b *builder, m *app.Model, f action.Field) {
 	} else if f.Hint != "" {
 		describedBy = key + "-hint"
 	}
-	row := b.add("card", key, "label", "class", "row"+when(f.Kind == action.CheckboxField, " check"))
-	common := []string{"data-input", f.Name, "data-testid", key, "aria-describedby", describedBy, "aria-invalid", when(invalid, "true"), "autocomplete", "off", "spellcheck", "false"}
+	row := b.Add("card", key, "label", "class", "row"+ui.When(f.Kind == action.CheckboxField, " check"))
+	common := []string{"data-input", f.Name, "data-testid", key, "aria-describedby", describedBy, "aria-invalid", ui.When(invalid, "true"), "autocomplete", "off", "spellcheck", "false"}
 	input := key + ".input"
 	if f.Kind != action.CheckboxField {
-		b.text(row, key+".label", "span", f.Label, "class", "name")
+		b.Text(row, key+".label", "span", f.Label, "class", "name")
 	}
 	switch f.Kind {
 	case action.SelectField:
-		b.control(row, input, "select", value, common...)
+		b.Control(row, input, "select", value, common...)
 		for _, o := range f.Options() {
-			b.text(input, input+"."+o.Value, "option", o.Label, "value", o.Value)
+			b.Text(input, input+"."+o.Value, "option", o.Label, "value", o.Value)
 		}
 	case action.CheckboxField:
-		b.control(row, input, "input", value, append(common, "type", "checkbox")...)
-		b.text(row, key+".label", "span", f.Label)
+		b.Control(row, input, "input", value, append(common, "type", "checkbox")...)
+		b.Text(row, key+".label", "span", f.Label)
 	case action.NumberField:
-		b.control(row, input, "input", value, append(common, "type", "text", "inputmode", "numeric")...)
+		b.Control(row, input, "input", value, append(common, "type", "text", "inputmode", "numeric")...)
 	default:
-		b.control(row, input, "input", value, append(common, "type", "text")...)
+		b.Control(row, input, "input", value, append(common, "type", "text")...)
 	}
 	switch {
 	case invalid:
-		b.text("card", key+".error", "p", d.Error, "id", key+"-error", "class", "error", "role", "alert", "data-testid", "dialog-error")
+		b.Text("card", key+".error", "p", d.Error, "id", key+"-error", "class", "error", "role", "alert", "data-testid", "dialog-error")
 	case f.Hint != "":
-		b.text("card", key+".hint", "p", f.Hint, "id", key+"-hint", "class", "hint")
+		b.Text("card", key+".hint", "p", f.Hint, "id", key+"-hint", "class", "hint")
 	}
 }
 
@@ -123,25 +128,25 @@ func trimEllipsis(label string) string {
 }
 
 // drawHelpDialog draws the legend of the stage and the keyboard shortcuts.
-func drawHelpDialog(b *builder, m *app.Model) {
-	b.addGroup("card", "help"+string(m.Session.Mode().Name()), func() {
-		b.drawDialogHeader("The picture", "")
+func drawHelpDialog(b *ui.Builder, m *app.Model) {
+	b.AddGroup("card", "help"+string(m.Session.Mode().Name()), func() {
+		b.DialogHeader("The picture", "")
 		for i, text := range stageLegend {
-			b.text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
+			b.Text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
 		}
 		// Translators: the keys of the keyboard.
-		b.text("card", "help.keys.title", "h3", "Keys")
-		keys := b.add("card", "help.keys", "dl", "class", "keys")
+		b.Text("card", "help.keys.title", "h3", "Keys")
+		keys := b.Add("card", "help.keys", "dl", "class", "keys")
 		if b.Look.HelpKeys != nil {
 			b.Look.HelpKeys(b, m, keys)
 		} else {
 			for _, a := range m.Dispatcher.All() {
-				b.drawActionKey(keys, a)
+				b.ActionKey(keys, a)
 			}
 		}
-		b.text(keys, "help.digits", "dt", "1 to 9")
-		b.text(keys, "help.digits.text", "dd", "Select a node")
-		b.drawDialogFooter("")
+		b.Text(keys, "help.digits", "dt", "1 to 9")
+		b.Text(keys, "help.digits.text", "dd", "Select a node")
+		b.DialogFooter("")
 	})
 }
 
@@ -154,14 +159,14 @@ var stageLegend = []say.Text{
 }
 
 // drawSafetyDialog lists the checked properties, what each one means, and where it is violated.
-func drawSafetyDialog(b *builder, m *app.Model) {
-	b.addGroup("card", nil, func() {
-		b.drawDialogHeader("What is checked", "")
-		b.text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
+func drawSafetyDialog(b *ui.Builder, m *app.Model) {
+	b.AddGroup("card", nil, func() {
+		b.DialogHeader("What is checked", "")
+		b.Text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
 		if m.Session.History().Config().CheckSteps {
-			b.text("card", "safety.steps", "p", "This run also checks each step of a node against Raft's rules. A rule is listed only if a step breaks it.", "class", "about")
+			b.Text("card", "safety.steps", "p", "This run also checks each step of a node against Raft's rules. A rule is listed only if a step breaks it.", "class", "about")
 		}
-		list := b.add("card", "safety.list", "dl", "class", "safety")
+		list := b.Add("card", "safety.list", "dl", "class", "safety")
 		for _, p := range append(m.Session.Checks().BrokenStepRules(), m.Session.Checks().Properties()...) {
 			name := p.String()
 			v, bad := m.Session.Checks().FirstViolation(p)
@@ -172,54 +177,54 @@ func drawSafetyDialog(b *builder, m *app.Model) {
 			case m.Session.Checks().Undecided(p), m.Session.Checks().Unchecked(p):
 				mark = "? "
 			}
-			b.text(list, "safety."+name, "dt", mark+say.Shown(name), "class", when(bad, "error"))
-			dd := b.add(list, "safety."+name+".about", "dd")
-			b.text(dd, dd+".text", "span", p.Meaning())
+			b.Text(list, "safety."+name, "dt", mark+say.Shown(name), "class", ui.When(bad, "error"))
+			dd := b.Add(list, "safety."+name+".about", "dd")
+			b.Text(dd, dd+".text", "span", p.Meaning())
 			if m.Session.Checks().Undecided(p) {
-				b.text(dd, dd+".undecided", "span", " "+say.Shown(say.Text("Undecided: the requests could have happened in too many orders to try them all.")), "data-testid", "safety-undecided")
+				b.Text(dd, dd+".undecided", "span", " "+say.Shown(say.Text("Undecided: the requests could have happened in too many orders to try them all.")), "data-testid", "safety-undecided")
 			}
 			if m.Session.Checks().Unchecked(p) {
-				b.text(dd, dd+".unchecked", "span", " "+say.Shown(say.Text("Not checked: the state machine is not the key-value store, so the correct replies are unknown.")))
+				b.Text(dd, dd+".unchecked", "span", " "+say.Shown(say.Text("Not checked: the state machine is not the key-value store, so the correct replies are unknown.")))
 			}
 			if !bad {
 				continue
 			}
-			b.text(dd, dd+".broken", "span", " "+spaced(say.Fill("Broken at event {event}: {reason}", v.Event, v.Reason)), "class", "error", "data-testid", "safety-broken")
-			b.text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", string(action.GoToEvent), "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
+			b.Text(dd, dd+".broken", "span", " "+ui.Spaced(say.Fill("Broken at event {event}: {reason}", v.Event, v.Reason)), "class", "error", "data-testid", "safety-broken")
+			b.Text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", string(action.GoToEvent), "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
 		}
-		b.drawDialogFooter("")
+		b.DialogFooter("")
 	})
 }
 
 // drawPalette draws the command palette, which finds actions by name and accepts commands.
-func drawPalette(b *builder, m *app.Model) {
-	b.addGroup("card", nil, func() {
+func drawPalette(b *ui.Builder, m *app.Model) {
+	b.AddGroup("card", nil, func() {
 		d := m.Dialogs.Current
-		b.add(RootForm, "card", "div", "class", "card", "data-testid", "palette")
-		b.text("card", "card.title", "h2", "Find an action", "id", "dialog-title", "class", "aside")
+		b.Add(ui.RootForm, "card", "div", "class", "card", "data-testid", "palette")
+		b.Text("card", "card.title", "h2", "Find an action", "id", "dialog-title", "class", "aside")
 		list := m.Dispatcher.Matches()
-		b.control("card", "palette.query", "input", d.Values[dialog.QueryField], "type", "text", "data-input", dialog.QueryField,
+		b.Control("card", "palette.query", "input", d.Values[dialog.QueryField], "type", "text", "data-input", dialog.QueryField,
 			"data-testid", "palette-query", "role", "combobox", "aria-expanded", "true", "aria-controls", "palette-list", "aria-label", "Find an action, or type a command",
-			"aria-activedescendant", when(len(list) > 0, fmt.Sprintf("palette-%d", d.Cursor)),
+			"aria-activedescendant", ui.When(len(list) > 0, fmt.Sprintf("palette-%d", d.Cursor)),
 			"placeholder", "Find an action, or type a command: crash 1", "autocomplete", "off", "spellcheck", "false")
-		b.add("card", "palette.list", "div", "role", "listbox", "id", "palette-list", "aria-label", "Actions")
+		b.Add("card", "palette.list", "div", "role", "listbox", "id", "palette-list", "aria-label", "Actions")
 		for i, offer := range list {
 			key := fmt.Sprintf("palette.%d", i)
-			b.add("palette.list", key, "div", "role", "option", "id", fmt.Sprintf("palette-%d", i), "aria-selected", fmt.Sprint(i == d.Cursor),
-				"class", "match"+when(i == d.Cursor, " chosen"), "data-act", string(action.PickMatch), "data-arg", fmt.Sprint(i), "data-testid", "match")
+			b.Add("palette.list", key, "div", "role", "option", "id", fmt.Sprintf("palette-%d", i), "aria-selected", fmt.Sprint(i == d.Cursor),
+				"class", "match"+ui.When(i == d.Cursor, " chosen"), "data-act", string(action.PickMatch), "data-arg", fmt.Sprint(i), "data-testid", "match")
 			if offer.Command != nil {
-				b.text(key, key+".label", "code", offer.Command.String())
-				b.text(key, key+".help", "span", "run this command", "class", "what")
+				b.Text(key, key+".label", "code", offer.Command.String())
+				b.Text(key, key+".help", "span", "run this command", "class", "what")
 				continue
 			}
-			b.text(key, key+".label", "span", offer.Action.Label)
-			b.text(key, key+".help", "span", offer.Action.Help, "class", "what")
+			b.Text(key, key+".label", "span", offer.Action.Label)
+			b.Text(key, key+".help", "span", offer.Action.Help, "class", "what")
 			if offer.Action.Key != "" {
-				b.text(key, key+".key", "kbd", keyName(offer.Action.Key))
+				b.Text(key, key+".key", "kbd", ui.KeyName(offer.Action.Key))
 			}
 		}
 		if d.Error != "" {
-			b.text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
+			b.Text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
 	})
 }

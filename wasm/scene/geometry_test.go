@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // sizes are stage sizes from a small phone to a wide screen.
@@ -33,7 +34,7 @@ func sizesToTest() []stage.Size {
 // sized returns a page whose stage has the given size.
 func sized(t require.TestingT, nodes int, size stage.Size) *app.Model {
 	m := page(t, nodes)
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: size}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: size}))
 	return m
 }
 
@@ -208,7 +209,7 @@ func TestOnlyNodesThatWaitForALeaderHaveATimer(t *testing.T) {
 func TestZoomIsAPartOfTheStage(t *testing.T) {
 	t.Parallel()
 	m := sized(t, 3, stage.Size{Width: 800, Height: 400})
-	box := func() string { return attr(elements(scene.Draw(m))[scene.RootStage], "viewBox") }
+	box := func() string { return attr(elements(scene.Draw(m))[ui.RootStage], "viewBox") }
 	require.Equal(t, "0.0 0.0 800.0 400.0", box())
 	require.NoError(t, m.Update(app.ZoomAt{At: stage.Point{X: 0.5, Y: 0.5}, Factor: 2}))
 	require.Equal(t, "200.0 100.0 400.0 200.0", box())

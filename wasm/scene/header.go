@@ -6,6 +6,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/ui"
 )
 
 // ways are the ways into the page. The introduction shows them as cards, and all other screens as the header's navigation.
@@ -20,35 +21,35 @@ var ways = []struct {
 }
 
 // drawNavigation draws the ways into the page.
-func drawNavigation(b *builder, m *app.Model) {
+func drawNavigation(b *ui.Builder, m *app.Model) {
 	current, asCards := b.Look.Header.Way, b.Look.Header.WaysAsCards
 	for _, way := range ways {
 		id := string(way.action)
 		key := "place." + id
-		b.addGroup(key, [2]any{current, asCards}, func() {
+		b.AddGroup(key, [2]any{current, asCards}, func() {
 			a, _ := m.Dispatcher.ByID(way.action)
-			b.add(RootNavigation, key, "button", "type", "button", "data-act", id, "data-testid", id,
-				"title", when(!asCards, actionTitle(a)), "aria-current", when(way.action == current, "true"))
+			b.Add(ui.RootNavigation, key, "button", "type", "button", "data-act", id, "data-testid", id,
+				"title", ui.When(!asCards, ui.ActionTitle(a)), "aria-current", ui.When(way.action == current, "true"))
 			name := way.name
 			if way.action == action.GoToFreePlay {
 				name = say.ShownAs("free play", "Play")
 			}
-			b.text(key, key+".name", "span", name, "class", "name")
+			b.Text(key, key+".name", "span", name, "class", "name")
 			if asCards {
-				b.drawLineIcon(key, iconArrow)
-				b.text(key, key+".about", "span", way.about, "class", "about")
+				b.LineIcon(key, ui.IconArrow)
+				b.Text(key, key+".about", "span", way.about, "class", "about")
 			}
 		})
 	}
 }
 
 // drawSafetyBadge draws the badge that says whether Raft's safety properties hold.
-func drawSafetyBadge(b *builder, m *app.Model) {
+func drawSafetyBadge(b *ui.Builder, m *app.Model) {
 	checks, named := m.Session.Checks(), b.Look.Header.Violated
 	violations := len(checks.Violations())
 	undecided := slices.ContainsFunc(checks.Properties(), checks.Undecided)
 	unchecked := slices.ContainsFunc(checks.Properties(), checks.Unchecked)
-	b.addGroup("safety.badge", [4]any{violations, undecided, unchecked, named}, func() {
+	b.AddGroup("safety.badge", [4]any{violations, undecided, unchecked, named}, func() {
 		text := say.Fill("{count} properties hold", len(checks.Properties()))
 		switch {
 		case named != "":
@@ -60,9 +61,9 @@ func drawSafetyBadge(b *builder, m *app.Model) {
 		case unchecked:
 			text = say.Fill("{count} properties hold, 1 not checked", len(checks.Properties())-1)
 		}
-		b.add(RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+when(violations > 0, " bad"),
+		b.Add(ui.RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+ui.When(violations > 0, " bad"),
 			"data-act", string(action.ShowSafety), "data-testid", "safety", "title", "What is checked")
-		b.text("safety.badge", "safety.badge.mark", "span", either(violations > 0, "✗", "✓"), "aria-hidden", "true")
-		b.text("safety.badge", "safety.badge.text", "span", text)
+		b.Text("safety.badge", "safety.badge.mark", "span", ui.Either(violations > 0, "✗", "✓"), "aria-hidden", "true")
+		b.Text("safety.badge", "safety.badge.text", "span", text)
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 	"glassraft/web"
 )
 
@@ -23,7 +24,7 @@ import (
 func lessonAt(t *testing.T, link string, size stage.Size) *app.Model {
 	t.Helper()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: size}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: size}))
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + link}))
 	return m
 }
@@ -161,7 +162,7 @@ func TestNoLabelCoversAnotherInLessons(t *testing.T) {
 		var painter scene.Painter
 		for step := 1; ; step++ {
 			for _, size := range labelSizes {
-				require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: size}))
+				require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: size}))
 				requireLabelsApart(withoutHelper{t}, m, &painter, fmt.Sprintf("%s, step %d", lesson.Name, step), counts)
 			}
 			if m.Lessons.Player().Slide().Finished {
@@ -198,7 +199,7 @@ func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
 			if turn%2 == 0 {
 				size = labelSizes[random.IntN(len(labelSizes))]
 			}
-			require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: size}))
+			require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: size}))
 			for _, later := range []core.Time{0, 3, 6, 10} { // The messages move on.
 				m.Session.Clock = m.Session.Frame.Now + later*core.Millisecond
 				requireLabelsApart(withoutHelper{t}, m, &painter, fmt.Sprintf("run %d, turn %d", run, turn), counts)

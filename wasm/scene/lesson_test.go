@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 )
 
 // Next to the lesson's text, the user can play what they have done themselves. A phone has no other Play there.
@@ -67,7 +68,7 @@ func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
 		text := m.Lessons.Player().Slide().Paragraphs[0]
 		answer := map[bool]string{false: "Skipped. The answer:", true: "✓ Correct answer:"}[presenting]
 		require.Contains(t, words(m, "lesson."), answer)
-		require.Equal(t, presenting, strings.Contains(outline(m, scene.RootLesson), "p: .right"), "a skipped question is not green")
+		require.Equal(t, presenting, strings.Contains(outline(m, ui.RootLesson), "p: .right"), "a skipped question is not green")
 		require.NoError(t, m.Do("crash 2"))
 		said := words(m, "lesson.")
 		require.NotContains(t, said, text)
@@ -152,7 +153,7 @@ p: One node.
 div: .moves 
 button: aria-disabled=true Back
 button: Continue
-`, outline(m, scene.RootLesson))
+`, outline(m, ui.RootLesson))
 	require.Equal(t, `div: .contents 
 p: A <i>quiz: basic
 button: data-arg=1 aria-current=true First
@@ -160,28 +161,28 @@ button: data-arg=2 Second
 p: .source 
 span: see 
 span: the paper
-`, outline(m, scene.RootLessonContents))
+`, outline(m, ui.RootLessonContents))
 
 	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
-	text := outline(m, scene.RootLesson)
+	text := outline(m, ui.RootLesson)
 	require.Contains(t, text, "p: Who leads?\n")
 	require.Contains(t, text, "button: data-arg=0 aria-pressed=true S2\n")
 	require.Contains(t, text, "button: data-arg=1 aria-pressed=false S1\n")
 	require.Contains(t, text, "p: Continue to find out.\n", "the right answer has not happened yet")
 	require.NotContains(t, text, "✓")
 	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Contains(t, outline(m, scene.RootLesson), "p: Continue to find out.\n", "the playback is still playing")
+	require.Contains(t, outline(m, ui.RootLesson), "p: Continue to find out.\n", "the playback is still playing")
 	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Contains(t, outline(m, scene.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
+	require.Contains(t, outline(m, ui.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
 	require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
-	text = outline(m, scene.RootLesson)
+	text = outline(m, ui.RootLesson)
 	require.Contains(t, text, "button: data-arg=0 aria-pressed=true aria-disabled=true ✗ S2\n")
 	require.Contains(t, text, "button: data-arg=1 aria-pressed=false aria-disabled=true ✓ S1\n")
 	require.Contains(t, text, "p: Not quite. The correct answer is marked ✓.\n")
 
 	require.NoError(t, m.Do("crash 1"))
-	require.Contains(t, outline(m, scene.RootLesson), "button: Back to it\n")
+	require.Contains(t, outline(m, ui.RootLesson), "button: Back to it\n")
 	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Contains(t, outline(m, scene.RootLesson), "span: finished")
+	require.Contains(t, outline(m, ui.RootLesson), "span: finished")
 }

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // The slab covers all discarded entries, even if the node's snapshot covers fewer.
@@ -42,7 +43,7 @@ func TestLogsShowTheNewestColumns(t *testing.T) {
 		require.NoError(t, m.Do(fmt.Sprintf("propose 1 set x %d", i)))
 	}
 	until(t, m, func(f *view.Frame) bool { return f.Nodes[0].Applied == 31 })
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 480}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootLogs, Size: stage.Size{Width: 480}}))
 	shown := func() (list []string) {
 		for _, e := range scene.Draw(m).All() {
 			if e.Parent == "log.indexes" && strings.HasPrefix(e.Key, "log.index.") {
@@ -58,9 +59,9 @@ func TestLogsShowTheNewestColumns(t *testing.T) {
 	require.Contains(t, s, "log.pan")
 	require.NoError(t, m.Update(app.ScrollLogTable{By: -10}))
 	require.Equal(t, strings.Fields("12 13 14 15 16 17 18 19 20 21"), shown())
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 356}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootLogs, Size: stage.Size{Width: 356}}))
 	require.Len(t, shown(), 9, "on a phone, the state machine must leave room for nine columns")
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 100}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootLogs, Size: stage.Size{Width: 100}}))
 	require.Len(t, shown(), 3, "three columns are the minimum")
 }
 
@@ -121,7 +122,7 @@ func TestRowsOfTheLogs(t *testing.T) {
 }
 
 func isMoving(m *app.Model) bool {
-	return strings.Contains(attr(elements(scene.Draw(m))[scene.RootLogs], "class"), "moving")
+	return strings.Contains(attr(elements(scene.Draw(m))[ui.RootLogs], "class"), "moving")
 }
 
 func TestOnlyStepsMoveTheLogs(t *testing.T) {

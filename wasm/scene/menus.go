@@ -9,10 +9,11 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/ui"
 )
 
 // drawMenus draws the menus, the open one with its actions, and the buttons next to them.
-func drawMenus(b *builder, m *app.Model) {
+func drawMenus(b *ui.Builder, m *app.Model) {
 	for _, menu := range append(slices.Clip(action.Menus), phoneMenu) {
 		open := m.Dialogs.Menu == menu.Name
 		key := "menu." + menu.Name
@@ -20,9 +21,9 @@ func drawMenus(b *builder, m *app.Model) {
 		if !open {
 			stamp = menu.Name
 		}
-		b.addGroup(key, stamp, func() {
-			b.add(RootMenus, key, "div", "class", "menu of-"+menu.Name+when(open, " open"))
-			b.text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain", "aria-expanded", fmt.Sprint(open),
+		b.AddGroup(key, stamp, func() {
+			b.Add(ui.RootMenus, key, "div", "class", "menu of-"+menu.Name+ui.When(open, " open"))
+			b.Text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain", "aria-expanded", fmt.Sprint(open),
 				"aria-haspopup", "true", "data-act", string(action.ToggleMenu), "data-arg", menu.Name, "data-testid", "menu."+menu.Name)
 			if open {
 				drawOpenMenu(b, m, key, menu)
@@ -31,7 +32,7 @@ func drawMenus(b *builder, m *app.Model) {
 	}
 	for _, a := range m.Dispatcher.All() {
 		if a.Where == action.WhereBar {
-			b.drawToolButton(RootMenus, m, a)
+			b.ToolButton(ui.RootMenus, m, a)
 		}
 	}
 }
@@ -46,21 +47,21 @@ var phoneMenu = func() action.Menu {
 }()
 
 // drawOpenMenu draws the columns and items of an open menu.
-func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
-	list := b.add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
+func drawOpenMenu(b *ui.Builder, m *app.Model, key string, menu action.Menu) {
+	list := b.Add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
 	changesCluster := menu.Name == action.ClusterMenu || menu.Name == phoneMenu.Name
 	n, selected := m.Panels.SelectedNode()
 	switch {
 	case changesCluster && selected:
-		b.text(list, key+".about", "p", say.Fill("For {node}, which is selected", n.Name), "class", "about")
+		b.Text(list, key+".about", "p", say.Fill("For {node}, which is selected", n.Name), "class", "about")
 	case changesCluster:
-		b.text(list, key+".about", "p", "Select a node to see what you can do to it", "class", "about")
+		b.Text(list, key+".about", "p", "Select a node to see what you can do to it", "class", "about")
 	}
 	isLeftOut := func(item action.MenuItem) bool {
-		return action.MenuOf(item.ID) == action.ClusterMenu && !(isEnabled(m, item.ID) && action.FitsSelection(item.ID, selected))
+		return action.MenuOf(item.ID) == action.ClusterMenu && !(ui.IsEnabled(m, item.ID) && action.FitsSelection(item.ID, selected))
 	}
 	for i, groups := range menu.Columns {
-		column := b.add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
+		column := b.Add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
 		for _, group := range groups {
 			var items []action.MenuItem
 			for _, item := range group.Items {
@@ -72,21 +73,21 @@ func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
 				continue
 			}
 			name := key + ".group." + group.Name
-			b.add(column, name, "div", "role", "group", "aria-label", group.Name)
+			b.Add(column, name, "div", "role", "group", "aria-label", group.Name)
 			if group.Name != "" {
-				b.text(name, name+".name", "h3", group.Name, "aria-hidden", "true")
+				b.Text(name, name+".name", "h3", group.Name, "aria-hidden", "true")
 			}
 			for _, item := range items {
 				drawMenuItem(b, m, name, menu.Name, item)
 			}
 		}
 		if menu.Name == action.ClusterMenu && i == len(menu.Columns)-1 {
-			drawMenuItem(b, m, b.add(column, key+".more", "div"), menu.Name, action.MenuItem{ID: action.OpenPalette, Label: say.Text("All other actions …")})
+			drawMenuItem(b, m, b.Add(column, key+".more", "div"), menu.Name, action.MenuItem{ID: action.OpenPalette, Label: say.Text("All other actions …")})
 		}
 	}
 }
 
-func drawMenuItem(b *builder, m *app.Model, group, menu string, item action.MenuItem) {
+func drawMenuItem(b *ui.Builder, m *app.Model, group, menu string, item action.MenuItem) {
 	a, _ := m.Dispatcher.ByID(item.ID)
 	key := "menu." + menu + "." + string(a.ID)
 	label, on := a.Label, ""
@@ -99,10 +100,10 @@ func drawMenuItem(b *builder, m *app.Model, group, menu string, item action.Menu
 	if a.NeedsForm("") && !strings.HasSuffix(label, "…") {
 		label = say.Shown(label) + " …"
 	}
-	b.add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.MenuTestID, menu)+"."+string(a.ID), "title", a.Help,
-		"aria-disabled", when(!a.Enabled(), "true"), "aria-pressed", on)
-	b.text(key, key+".label", "span", label)
+	b.Add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.MenuTestID, menu)+"."+string(a.ID), "title", a.Help,
+		"aria-disabled", ui.When(!a.Enabled(), "true"), "aria-pressed", on)
+	b.Text(key, key+".label", "span", label)
 	if a.Key != "" {
-		b.text(key, key+".key", "kbd", keyName(a.Key))
+		b.Text(key, key+".key", "kbd", ui.KeyName(a.Key))
 	}
 }

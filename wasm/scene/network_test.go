@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 func TestAWallSaysWhichSideHasAMajority(t *testing.T) {
@@ -49,7 +50,7 @@ func TestOnlyUnusualLinksAreDrawn(t *testing.T) {
 	const paced = threeNodes + "link 1 3 latency-min-us=5000 latency-max-us=5000\n"
 	s := scene.Draw(afterScript(t, paced, app.Act{ID: action.SelectNode, Arg: "1"}))
 	require.Equal(t, "S1 to S3: takes 5 ms; back: as usual", elements(s)["link.1.3.title"].Text)
-	require.Contains(t, textIn(s, scene.RootInspector), "to S3takes 5 ms")
+	require.Contains(t, textIn(s, ui.RootInspector), "to S3takes 5 ms")
 	require.NotContains(t, elements(s), "link.1.2")
 
 	for line, class := range map[string]string{
@@ -68,11 +69,11 @@ func TestOnlyAStepIsAnimated(t *testing.T) {
 	m := afterScript(t, ledBy1(5))
 	look := func() [2]string {
 		s := elements(scene.Draw(m))
-		return [2]string{attr(s[scene.RootStage], "data-smooth"), attr(s["wall.0.bricks"], "class")}
+		return [2]string{attr(s[ui.RootStage], "data-smooth"), attr(s["wall.0.bricks"], "class")}
 	}
 	require.NoError(t, m.Do("partition 1,3 | 2,4,5"))
 	require.Equal(t, [2]string{"yes", "wall growing"}, look())
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: stage.Size{Width: 600, Height: 400}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 600, Height: 400}}))
 	require.Empty(t, look()[0])
 	end := m.Session.Frame.Event
 	require.NoError(t, m.Seek(1))

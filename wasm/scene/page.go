@@ -8,26 +8,27 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/ui"
 )
 
 // phoneLogRowsMax is the number of log rows that a phone shows next to a lesson; the user scrolls to the rest.
 const phoneLogRowsMax = 7
 
 // setPageAttributes sets the attributes of the body that tell the style sheet the theme and which panels are shown.
-func setPageAttributes(b *builder, m *app.Model) {
+func setPageAttributes(b *ui.Builder, m *app.Model) {
 	attributes := map[string]string{
 		"data-theme":    m.Appearance.Theme,
-		"data-contrast": when(m.Appearance.HighContrast, "high"),
-		"data-motion":   when(m.Appearance.ReducedMotion, "none"),
-		"data-present":  when(m.Appearance.Presenting, "yes"),
-		"data-act":      when(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
+		"data-contrast": ui.When(m.Appearance.HighContrast, "high"),
+		"data-motion":   ui.When(m.Appearance.ReducedMotion, "none"),
+		"data-present":  ui.When(m.Appearance.Presenting, "yes"),
+		"data-act":      ui.When(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
 		"data-tab":      m.Panels.Tab,
-		"data-writing":  when(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
-		"data-tall":     when(isPanelTall(m), "yes"),
-		"data-wide":     when(!b.Look.Topics.Logs, "yes"),
-		"data-code":     when(m.Source.IsOpen(), "yes"),
-		"data-new":      when(m.Navigation.OffersIntro(), "yes"),
-		"data-lanes":    when(b.Look.Timeline.LanesBelow, "yes"),
+		"data-writing":  ui.When(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
+		"data-tall":     ui.When(isPanelTall(m), "yes"),
+		"data-wide":     ui.When(!b.Look.Topics.Logs, "yes"),
+		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
+		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
+		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
 		"data-rows":     strconv.Itoa(min(len(m.Session.Frame.Nodes), phoneLogRowsMax)),
 	}
 	maps.Copy(attributes, b.Look.Page)
@@ -35,7 +36,7 @@ func setPageAttributes(b *builder, m *app.Model) {
 	for _, name := range slices.Sorted(maps.Keys(attributes)) {
 		pairs = append(pairs, name, attributes[name])
 	}
-	b.setRoot(RootPage, pairs...)
+	b.SetRoot(ui.RootPage, pairs...)
 }
 
 // isPanelTall reports whether the panel below the logs also takes their space: on the user's request, or to show a
@@ -50,6 +51,6 @@ func isPanelTall(m *app.Model) bool {
 }
 
 // setMainInert makes the page behind an open menu ignore input.
-func setMainInert(b *builder, m *app.Model) {
-	b.setRoot(RootMain, "inert", when(m.Dialogs.Menu != "", "inert"))
+func setMainInert(b *ui.Builder, m *app.Model) {
+	b.SetRoot(ui.RootMain, "inert", ui.When(m.Dialogs.Menu != "", "inert"))
 }

@@ -4,22 +4,30 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	challengedraw "glassraft/wasm/challenge/draw"
+	coursedraw "glassraft/wasm/course/draw"
+	lessondraw "glassraft/wasm/lesson/draw"
+	logviewdraw "glassraft/wasm/logview/draw"
+	panelsdraw "glassraft/wasm/panels/draw"
+	stagedraw "glassraft/wasm/stage/draw"
+	timelinedraw "glassraft/wasm/timeline/draw"
+	"glassraft/wasm/ui"
 )
 
 // looks has the function that says what each mode shows.
-var looks = map[session.ModeName]func(*app.Model) Look{
+var looks = map[session.ModeName]func(*app.Model) ui.Look{
 	session.ModeFreePlay:  freePlayLook,
-	session.ModeScript:    UsualLook,
-	session.ModeLesson:    lessonLook,
-	session.ModeIntro:     introLook,
-	session.ModePreview:   previewLook,
-	session.ModeChallenge: challengeLook,
-	session.ModeCourse:    courseLook,
-	session.ModeLogs:      logsLook,
+	session.ModeScript:    ui.UsualLook,
+	session.ModeLesson:    lessondraw.Look,
+	session.ModeIntro:     lessondraw.IntroLook,
+	session.ModePreview:   lessondraw.PreviewLook,
+	session.ModeChallenge: challengedraw.Look,
+	session.ModeCourse:    coursedraw.Look,
+	session.ModeLogs:      logviewdraw.Look,
 }
 
 // lookOf returns what the current mode shows.
-func lookOf(m *app.Model) Look {
+func lookOf(m *app.Model) ui.Look {
 	name := m.Session.Mode().Name()
 	look, ok := looks[name]
 	if !ok {
@@ -28,8 +36,8 @@ func lookOf(m *app.Model) Look {
 	return look(m)
 }
 
-func freePlayLook(m *app.Model) Look {
-	look := UsualLook(m)
+func freePlayLook(m *app.Model) ui.Look {
+	look := ui.UsualLook(m)
 	look.Header.Way = action.GoToFreePlay
 	return look
 }
@@ -37,54 +45,54 @@ func freePlayLook(m *app.Model) Look {
 // parts lists the parts of the page, in the order of a scene.
 var parts = [...]struct {
 	name     string
-	draw     DrawFunc
-	needs    Parts // it is drawn only if the mode's look has these
-	animated bool  // it is drawn in every picture; other parts only when the model's Revision has changed
+	draw     ui.DrawFunc
+	needs    ui.Parts // it is drawn only if the mode's look has these
+	animated bool     // it is drawn in every picture; other parts only when the model's Revision has changed
 }{
 	{name: "page", draw: setPageAttributes},
 	{name: "navigation", draw: drawNavigation},
-	{name: "safety", draw: drawSafetyBadge, needs: PartSafety},
-	{name: "toolbar", draw: drawToolbar, needs: PartFooter},
-	{name: "clock", draw: drawClock, needs: PartFooter, animated: true},
-	{name: "event counter", draw: drawEventCounter, needs: PartFooter},
-	{name: "menus", draw: drawMenus, needs: PartMenus},
+	{name: "safety", draw: drawSafetyBadge, needs: ui.PartSafety},
+	{name: "toolbar", draw: timelinedraw.Toolbar, needs: ui.PartFooter},
+	{name: "clock", draw: timelinedraw.Clock, needs: ui.PartFooter, animated: true},
+	{name: "event counter", draw: timelinedraw.EventCounter, needs: ui.PartFooter},
+	{name: "menus", draw: drawMenus, needs: ui.PartMenus},
 	{name: "inert", draw: setMainInert},
 	{name: "banner", draw: drawBanner},
 	{name: "mode's bar", draw: drawModeBar},
 	{name: "notice", draw: drawNotice},
 	{name: "searching", draw: drawSearchProgress},
 	{name: "error", draw: drawErrorToast},
-	{name: "headline", draw: drawHeadline, needs: PartHeadline},
-	{name: "stage", draw: drawStage, needs: PartStage},
-	{name: "nodes", draw: drawNodes, needs: PartStage, animated: true},
-	{name: "messages", draw: drawMessages, needs: PartStage, animated: true},
-	{name: "overlay", draw: drawStageOverlay, needs: PartStage},
-	{name: "context", draw: drawContextBar, needs: PartContextBar},
-	{name: "logs", draw: drawLogTable, needs: PartLogs},
-	{name: "why", draw: drawWhyPanel, needs: PartPanels},
-	{name: "tabs", draw: drawTabs, needs: PartPanels},
-	{name: "story", draw: drawStory, needs: PartStory},
-	{name: "next", draw: drawNextEvents, needs: PartPanels, animated: true},
-	{name: "inspector", draw: drawInspector, needs: PartPanels, animated: true},
-	{name: "reference", draw: drawReference, needs: PartReference, animated: true},
+	{name: "headline", draw: panelsdraw.Headline, needs: ui.PartHeadline},
+	{name: "stage", draw: stagedraw.Ground, needs: ui.PartStage},
+	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true},
+	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},
+	{name: "overlay", draw: stagedraw.Overlay, needs: ui.PartStage},
+	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},
+	{name: "logs", draw: panelsdraw.LogTable, needs: ui.PartLogs},
+	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels},
+	{name: "tabs", draw: panelsdraw.Tabs, needs: ui.PartPanels},
+	{name: "story", draw: panelsdraw.Story, needs: ui.PartStory},
+	{name: "next", draw: panelsdraw.NextEvents, needs: ui.PartPanels, animated: true},
+	{name: "inspector", draw: panelsdraw.Inspector, needs: ui.PartPanels, animated: true},
+	{name: "reference", draw: panelsdraw.Reference, needs: ui.PartReference, animated: true},
 	{name: "mode's screen", draw: drawModeScreen},
-	{name: "script", draw: drawScriptPanel, needs: PartPanels},
-	{name: "strip", draw: drawStrip, needs: PartFooter, animated: true},
-	{name: "timeline tools", draw: drawTimelineTools, needs: PartFooter},
-	{name: "timeline", draw: drawTimeline, needs: PartLanes, animated: true},
+	{name: "script", draw: lessondraw.ScriptPanel, needs: ui.PartPanels},
+	{name: "strip", draw: timelinedraw.Strip, needs: ui.PartFooter, animated: true},
+	{name: "timeline tools", draw: timelinedraw.Tools, needs: ui.PartFooter},
+	{name: "timeline", draw: timelinedraw.Lanes, needs: ui.PartLanes, animated: true},
 	{name: PartDialog, draw: drawDialog},
 }
 
 // PartDialog is the name of the part that draws the open dialog.
 const PartDialog = "dialog"
 
-func drawModeBar(b *builder, m *app.Model) {
+func drawModeBar(b *ui.Builder, m *app.Model) {
 	if b.Look.Bar != nil {
 		b.Look.Bar(b, m)
 	}
 }
 
-func drawModeScreen(b *builder, m *app.Model) {
+func drawModeScreen(b *ui.Builder, m *app.Model) {
 	if b.Look.Screen != nil {
 		b.Look.Screen(b, m)
 	}

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
 )
 
 // follow applies the patch between two scenes to a tree, and requires that the tree
@@ -113,7 +114,7 @@ func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 func anyScene(t *rapid.T, parents []int, other shape.Scene) shape.Scene {
 	present := rapid.SliceOfN(rapid.Bool(), len(parents), len(parents)).Draw(t, "present")
 	order := rapid.Permutation(intsBelow(len(parents))).Draw(t, "order")
-	roots := []string{scene.RootWhy, scene.RootNext}
+	roots := []string{ui.RootWhy, ui.RootNext}
 	children := map[string][]int{}
 	for _, i := range order {
 		key := ""
@@ -162,7 +163,7 @@ func anyScene(t *rapid.T, parents []int, other shape.Scene) shape.Scene {
 			s = append(s, g)
 		}
 	}
-	return append(s, &shape.Group{IsRoot: true, Elements: []shape.Element{{Key: scene.RootStage, Attrs: attrs()}}})
+	return append(s, &shape.Group{IsRoot: true, Elements: []shape.Element{{Key: ui.RootStage, Attrs: attrs()}}})
 }
 
 func intsBelow(n int) []int {
@@ -176,7 +177,7 @@ func intsBelow(n int) []int {
 func TestPatchSaysOnlyWhatChanged(t *testing.T) {
 	t.Parallel()
 	box := func(key string, attrs ...shape.Attr) shape.Element {
-		return shape.Element{Key: key, Parent: scene.RootWhy, Tag: "p", Attrs: attrs}
+		return shape.Element{Key: key, Parent: ui.RootWhy, Tag: "p", Attrs: attrs}
 	}
 	text := func(e shape.Element, text string) shape.Element { e.Text = text; return e }
 	value := func(e shape.Element, value string) shape.Element { e.Value, e.HasValue = value, true; return e }
@@ -218,7 +219,7 @@ func TestTextIsWrittenAsJSON(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		text := string(rapid.SliceOfN(rapid.Byte(), 1, 30).Draw(t, "text"))
-		s := scenes(shape.Element{Key: "k", Parent: scene.RootWhy, Tag: "p", Text: text})
+		s := scenes(shape.Element{Key: "k", Parent: ui.RootWhy, Tag: "p", Text: text})
 		var operations [][]any
 		require.NoError(t, json.Unmarshal(shape.Patch(nil, s), &operations))
 		require.Equal(t, string([]rune(text)), operations[0][5], "invalid UTF-8 must become U+FFFD")

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
 )
 
 // The tab Figure 2 shows the event's node and message, marks its rules, and follows the selection. Closed, it draws nothing.
@@ -49,7 +50,7 @@ func TestTheReferenceInAChallenge(t *testing.T) {
 	text := "glassraft 1\nchallenge Elect S1.\nadd-nodes 3 voters=(1,2,3)\nreach S1 leads | leader = S1\nallow campaign any\nresult Ada\n  campaign 1\n"
 	require.NoError(t, m.Challenges.Open(challenge.Source{Text: text}))
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))
-	require.Contains(t, textIn(scene.Draw(m), scene.RootReference), "The rules for S1 in this moveStart an election")
+	require.Contains(t, textIn(scene.Draw(m), ui.RootReference), "The rules for S1 in this moveStart an election")
 }
 
 func TestTheReferenceStaysOpenInALesson(t *testing.T) {
@@ -58,5 +59,5 @@ func TestTheReferenceStaysOpenInALesson(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))
 	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	require.Equal(t, 2, m.Lessons.Player().Step())
-	require.NotEmpty(t, textIn(scene.Draw(m), scene.RootReference))
+	require.NotEmpty(t, textIn(scene.Draw(m), ui.RootReference))
 }

@@ -17,6 +17,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // withLogs returns a page with the logs in a folder.
@@ -158,7 +159,7 @@ func TestReportWithoutMembers(t *testing.T) {
 	require.NoError(t, err)
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
-	body, _ := find(scene.Draw(m), scene.RootPage)
+	body, _ := find(scene.Draw(m), ui.RootPage)
 	require.Equal(t, "text", attr(body, "data-report"), "no picture")
 	_, hasChart := find(scene.Draw(m), "chart.shapes")
 	require.False(t, hasChart)
@@ -242,7 +243,7 @@ func TestChartLabelsGiveWayInANarrowWindow(t *testing.T) {
 		{Kind: recording.Tick, Row: 1, From: 60, To: 60, Labels: []string{"10:00:01"}},
 	}}})
 	for width, want := range map[float64][]string{1200: {"a", "leads term 2", "10:00:00", "10:00:01"}, 340: {"a", "term 2", "10:00:00"}} {
-		require.NoError(t, m.Update(app.Resize{Root: scene.RootChart, Size: stage.Size{Width: width}}))
+		require.NoError(t, m.Update(app.Resize{Root: ui.RootChart, Size: stage.Size{Width: width}}))
 		require.Equal(t, want, textsWithClass(scene.Draw(m), "svg:text", ""), width)
 	}
 }

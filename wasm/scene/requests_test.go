@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
-	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 )
 
 // The panel lists every request with its outcome. That includes a write that a leader
@@ -18,7 +18,7 @@ func TestRequestsAndWhatBecameOfThem(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabInspector}))
-	require.Contains(t, outline(m, scene.RootInspector), "No client has asked for anything yet.")
+	require.Contains(t, outline(m, ui.RootInspector), "No client has asked for anything yet.")
 	require.NoError(t, m.Session.Load(`glassraft 1
 add-nodes 5 voters=(1,2,3,4,5)
 propose 2 get x

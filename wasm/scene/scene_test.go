@@ -20,6 +20,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
+	"glassraft/wasm/ui"
 	"glassraft/web"
 )
 
@@ -283,7 +284,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 			key := map[action.Where]string{
 				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
 			}[a.Where]
-			if root, atEnd := map[action.ID]string{action.First: scene.RootStripFirst, action.Last: scene.RootStripLast}[a.ID]; atEnd {
+			if root, atEnd := map[action.ID]string{action.First: ui.RootStripFirst, action.Last: ui.RootStripLast}[a.ID]; atEnd {
 				key = "button." + root + "."
 			}
 			e, ok := find(s, key+string(a.ID))

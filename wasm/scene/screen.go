@@ -7,6 +7,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
 )
 
 // Screen keeps the page up to date with a model, and survives errors. A part that cannot be drawn stays as it was, and
@@ -79,7 +80,7 @@ func (s *Screen) drawAndApply(m *app.Model) (errs []DrawError) {
 
 // Painter draws successive scenes, and reuses the groups that have not changed. The zero value is ready to use.
 type Painter struct {
-	builder  builder
+	builder  ui.Builder
 	model    *app.Model
 	revision int // the model's revision in the last picture
 
@@ -99,7 +100,7 @@ func (p *Painter) Draw(m *app.Model) shape.Scene {
 	for i, part := range parts {
 		b.BeginPart()
 		switch {
-		case b.onlyTimeChanged && !part.animated:
+		case b.OnlyTimeChanged && !part.animated:
 			b.KeepPart()
 		case b.Look.Parts.Has(part.needs):
 			p.drawPart(b, i, m)
@@ -110,7 +111,7 @@ func (p *Painter) Draw(m *app.Model) shape.Scene {
 }
 
 // drawPart draws one part of the page. If that panics and recoverPanics is set, the part keeps its last picture.
-func (p *Painter) drawPart(b *builder, i int, m *app.Model) {
+func (p *Painter) drawPart(b *ui.Builder, i int, m *app.Model) {
 	if p.recoverPanics {
 		defer func() {
 			p.panics[i] = transaction.Recovered(recover())

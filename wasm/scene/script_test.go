@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
+	"glassraft/wasm/ui"
 	"glassraft/web"
 )
 
@@ -104,14 +105,14 @@ button: data-arg=8 8
 div: .line command 
 button: data-arg=9 9
 code: restart 1
-`, outline(m, scene.RootScript))
+`, outline(m, ui.RootScript))
 }
 
 func TestADifferenceIsShownBesideItsCommand(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\nadd-nodes 1 voters=(1)\n----\nINFO 2\n\ncrash 2\nraft-state\n")
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
-	text := outline(m, scene.RootScript)
+	text := outline(m, ui.RootScript)
 	require.Contains(t, text, "code: − INFO 2\n")
 	require.Contains(t, text, "code: + INFO 1 switched to configuration voters=(1)\n")
 	require.Contains(t, text, "p: crash 2: no such node")
@@ -119,7 +120,7 @@ func TestADifferenceIsShownBesideItsCommand(t *testing.T) {
 	require.Contains(t, text, "summary: output, 1 line\n")
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptGoTo, Arg: "2"}))
 	require.NoError(t, m.Do("campaign 1"))
-	require.Contains(t, outline(m, scene.RootScript), "You left the script here.")
+	require.Contains(t, outline(m, ui.RootScript), "You left the script here.")
 }
 
 // The user sees a wrong output next to its command, also if most of its lines are right. Meanwhile, the panel has the room of
@@ -130,13 +131,13 @@ func TestADifferenceHasRoom(t *testing.T) {
 		strings.ReplaceAll("1: StateCandidate (Voter) Term:1 Lead:0\n2*3*4*5*6*7: StateLeader (Voter) Term:0 Lead:0\n8*9*", "*", ": StateFollower (Voter) Term:0 Lead:0\n")+"\ntick 1\n")
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
 	differs := func() string {
-		page, _ := find(scene.Draw(m), scene.RootPage)
+		page, _ := find(scene.Draw(m), ui.RootPage)
 		return attr(page, "data-tall")
 	}
 	require.Empty(t, differs(), "the last command is in view")
 	require.NoError(t, m.Update(app.Act{ID: action.ScrollScript, Arg: "4"}))
 	require.Equal(t, "yes", differs())
-	require.Contains(t, outline(m, scene.RootScript), "code:   … 4 lines as expected\ncode:   5: StateFollower (Voter) Term:0 Lead:0\ncode:   6: StateFollower (Voter) Term:0 Lead:0\n"+
+	require.Contains(t, outline(m, ui.RootScript), "code:   … 4 lines as expected\ncode:   5: StateFollower (Voter) Term:0 Lead:0\ncode:   6: StateFollower (Voter) Term:0 Lead:0\n"+
 		"code: − 7: StateLeader (Voter) Term:0 Lead:0\ncode: + 7: StateFollower (Voter) Term:0 Lead:0\ncode:   8: StateFollower (Voter) Term:0 Lead:0\ncode:   9: StateFollower (Voter) Term:0 Lead:0\n")
 }
 
@@ -181,7 +182,7 @@ func TestTheEditorMarksTheLine(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.EditScript}))
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\nheart\nhea"
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
-	s := outline(m, scene.RootScript)
+	s := outline(m, ui.RootScript)
 	require.Contains(t, s, "pre: 1⏎2\npre: ✗ 3\npre: 4\n")
 	require.Contains(t, s, "p: line 3: unknown verb")
 	require.Contains(t, s, "button: data-arg=heal heal\n")

@@ -7,10 +7,11 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/search"
+	"glassraft/wasm/ui"
 )
 
 // drawSearchProgress draws the progress of a running search, and a button that cancels it.
-func drawSearchProgress(b *builder, m *app.Model) {
+func drawSearchProgress(b *ui.Builder, m *app.Model) {
 	s := &m.Search
 	text, fraction := "", "" // Without a fraction, the progress bar is indeterminate.
 	switch s.Phase {
@@ -23,14 +24,14 @@ func drawSearchProgress(b *builder, m *app.Model) {
 	case search.Simplifying:
 		text = say.Text("Leaving out everything that is not necessary for this event …")
 	}
-	b.addGroup("searching", [2]string{text, fraction}, func() {
-		b.add(RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
-		b.text("searching", "searching.text", "span", text)
+	b.AddGroup("searching", [2]string{text, fraction}, func() {
+		b.Add(ui.RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
+		b.Text("searching", "searching.text", "span", text)
 		if s.Phase == search.Searching { // Hide the count from screen readers, which would read out each new number.
 			done := say.Fill("{count} of {total} runs", fmt.Sprintf("%.0f", s.Fraction()*search.RunsMax), search.RunsMax)
-			b.text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
+			b.Text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
 		}
-		b.add("searching", "searching.part", "progress", "value", fraction, "aria-label", "Runs done")
-		b.drawActionButton("searching", m, action.CancelSearch, "")
+		b.Add("searching", "searching.part", "progress", "value", fraction, "aria-label", "Runs done")
+		b.ActionButton("searching", m, action.CancelSearch, "")
 	})
 }

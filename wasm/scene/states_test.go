@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
 )
 
 // These tests put a cluster into a state with a script, and check how the page shows that state.
@@ -111,7 +112,7 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := afterScript(t, row.script, app.Act{ID: action.SelectNode, Arg: "1"})
-			inspector := func() string { return textIn(scene.Draw(m), scene.RootInspector) }
+			inspector := func() string { return textIn(scene.Draw(m), ui.RootInspector) }
 			require.Contains(t, inspector(), row.want)
 			require.NoError(t, m.Do(row.release))
 			require.NoError(t, m.Do("run for 300ms"))

@@ -12,6 +12,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // withTestID returns the elements that have a data-testid.
@@ -28,14 +29,14 @@ func withTestID(s shape.Scene, id string) (list []shape.Element) {
 func TestALongStoryIsDrawnInWindows(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootStory, Size: stage.Size{Width: 600, Height: 200}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootStory, Size: stage.Size{Width: 600, Height: 200}}))
 	for i := 0; m.Session.Story().Len() < 200; i++ {
 		require.Less(t, i, 1000)
 		node := strconv.Itoa(i%3 + 1)
 		require.NoError(t, m.Do("crash "+node))
 		require.NoError(t, m.Do("restart "+node))
 	}
-	for _, button := range []string{scene.RootStoryEarlier, scene.RootStoryLater} {
+	for _, button := range []string{ui.RootStoryEarlier, ui.RootStoryLater} {
 		seen := map[string]bool{}
 		for more := true; more; {
 			s := scene.Draw(m)
@@ -48,7 +49,7 @@ func TestALongStoryIsDrawnInWindows(t *testing.T) {
 					inView += attr(row, "id") + " " + attr(row, "aria-selected")
 				}
 			}
-			list, _ := find(s, scene.RootStory)
+			list, _ := find(s, ui.RootStory)
 			require.Equal(t, attr(list, "aria-activedescendant")+" true", inView)
 			found := withTestID(s, button)
 			if more = len(found) > 0; more {

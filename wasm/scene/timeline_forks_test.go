@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // aside is another branch of a run: the event after which it begins, and its first command.
@@ -22,7 +23,7 @@ type aside struct {
 func branching(t *testing.T, width float64, others ...aside) *app.Model {
 	t.Helper()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootTimeline, Size: stage.Size{Width: width, Height: 120}}))
+	require.NoError(t, m.Update(app.Resize{Root: ui.RootTimeline, Size: stage.Size{Width: width, Height: 120}}))
 	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+strings.Repeat("pause 3\nresume 3\n", 50)))
 	for _, other := range others {
 		require.NoError(t, m.Seek(other.at))

@@ -12,6 +12,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // A node that lost an election has a mark with the term of that election.
@@ -118,10 +119,10 @@ func TestAllDrawsTheBeginningOfALongRunAndSaysWhatIsLeftOut(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Do("run for 8s log-level=none"))
-	require.Empty(t, outline(m, scene.RootTracks), "closed lanes cost nothing")
+	require.Empty(t, outline(m, ui.RootTracks), "closed lanes cost nothing")
 	require.NoError(t, m.Update(app.Act{ID: action.TimelineLanes}))
-	require.Empty(t, outline(m, scene.RootTimelineNote))
+	require.Empty(t, outline(m, ui.RootTimelineNote))
 	require.NoError(t, m.Update(app.Act{ID: action.TimelineShowAll}))
-	require.Contains(t, outline(m, scene.RootTracks), " wins term 1 (event ")
-	require.Equal(t, "span: About 1 message in 2 is drawn. Zoom in to see all.\n", outline(m, scene.RootTimelineNote))
+	require.Contains(t, outline(m, ui.RootTracks), " wins term 1 (event ")
+	require.Equal(t, "span: About 1 message in 2 is drawn. Zoom in to see all.\n", outline(m, ui.RootTimelineNote))
 }

@@ -11,20 +11,20 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
 	"glassraft/web"
 )
 
 // rootKeys are the elements of index.html that scenes fill in.
 var rootKeys = []string{
-	scene.RootPage, scene.RootMain, scene.RootNavigation, scene.RootSafety, scene.RootMenus, scene.RootNotice, scene.RootError,
-	scene.RootCourse, scene.RootHeadline, scene.RootFigure, scene.RootLessonContents, scene.RootToolbar, scene.RootClock, scene.RootLessonTabs, scene.RootCluster,
-	scene.RootStage, scene.RootLinks, scene.RootNodes, scene.RootMessages, scene.RootOverlay, scene.RootContext,
-	scene.RootLogs, scene.RootLogHead, scene.RootLogBody, scene.RootLogPan, scene.RootWhy, scene.RootTabs, scene.RootNext, scene.RootInspector, scene.RootReference,
-	scene.RootScript, scene.RootLesson, scene.RootReport, scene.RootCloser, scene.RootChart, scene.RootIncidents, scene.RootTimeline, scene.RootLanes, scene.RootTracks, scene.RootCursor, scene.RootScrub,
-	scene.RootStory, scene.RootStoryEarlier, scene.RootStoryLater, scene.RootStrip, scene.RootStripFirst, scene.RootStripLast, scene.RootLanesButton,
-	scene.RootTimelineNote, scene.RootTimelineTools, scene.RootDialog, scene.RootForm, scene.RootTask, scene.RootChallengePanel, scene.RootQuiz, scene.RootMoveList,
+	ui.RootPage, ui.RootMain, ui.RootNavigation, ui.RootSafety, ui.RootMenus, ui.RootNotice, ui.RootError,
+	ui.RootCourse, ui.RootHeadline, ui.RootFigure, ui.RootLessonContents, ui.RootToolbar, ui.RootClock, ui.RootLessonTabs, ui.RootCluster,
+	ui.RootStage, ui.RootLinks, ui.RootNodes, ui.RootMessages, ui.RootOverlay, ui.RootContext,
+	ui.RootLogs, ui.RootLogHead, ui.RootLogBody, ui.RootLogPan, ui.RootWhy, ui.RootTabs, ui.RootNext, ui.RootInspector, ui.RootReference,
+	ui.RootScript, ui.RootLesson, ui.RootReport, ui.RootCloser, ui.RootChart, ui.RootIncidents, ui.RootTimeline, ui.RootLanes, ui.RootTracks, ui.RootCursor, ui.RootScrub,
+	ui.RootStory, ui.RootStoryEarlier, ui.RootStoryLater, ui.RootStrip, ui.RootStripFirst, ui.RootStripLast, ui.RootLanesButton,
+	ui.RootTimelineNote, ui.RootTimelineTools, ui.RootDialog, ui.RootForm, ui.RootTask, ui.RootChallengePanel, ui.RootQuiz, ui.RootMoveList,
 }
 
 // lists are the names that patch.js allows and refuses, read from its source.

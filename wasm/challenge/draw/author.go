@@ -1,0 +1,24 @@
+package draw
+
+import (
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/ui"
+)
+
+// drawAuthorBar offers the next steps to somebody who plays the challenge from their editor.
+func drawAuthorBar(b *ui.Builder, m *app.Model) {
+	if !m.Author.PlaysDraft() {
+		return
+	}
+	solved := ui.IsEnabled(m, action.KeepSolution)
+	b.AddGroup("author", solved, func() {
+		bar := b.Add(ui.RootNotice, "author", "p", "class", "banner", "data-testid", "author-bar")
+		b.Text(bar, "author.text", "span", ui.Either(solved, "Your challenge can be solved.", "You are playing your own challenge, as your students will."))
+		if solved {
+			b.ActionButton(bar, m, action.KeepSolution, "")
+		}
+		b.Text(bar, "author.edit", "button", "Back to your text", "type", "button", "data-act", string(action.EditChallenge), "data-testid", "author-edit")
+		b.Text(bar, "author.share", "button", "Share it", "type", "button", "data-act", string(action.Share), "data-testid", "author-share")
+	})
+}

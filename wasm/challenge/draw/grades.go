@@ -1,0 +1,127 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/challenge/grades"
+	"glassraft/wasm/grade/table"
+	"glassraft/wasm/ui"
+)
+
+// gradeRowsMax is how many rows the dialog shows. Each has eight elements, so many more would make the page slow.
+const gradeRowsMax = 2000
+
+// challengeCodeHelp explains a challenge's code wherever it is shown.
+const challengeCodeHelp say.Text = "Copies of a challenge have the same code unless their start, goals, moves, budget or right reason differ"
+
+// GradesDialog draws the table of graded results, the challenges that it is based on, and the ways to add files.
+func GradesDialog(b *ui.Builder, m *app.Model) {
+	g := &m.Grades
+	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
+	link := m.Dialogs.Current.Values[grades.LinkField]
+	b.AddGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error, m.Dialogs.Current}, func() {
+		b.DialogHeader("Grade results", ui.When(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
+			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. Nothing leaves this browser."))
+		ways := b.Add("card", "grades.ways", "div", "class", "beside")
+		drawGradesButton(b, ways, action.ChooseToGrade, "", "Choose results …", "")
+		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseFolder, "Choose a folder …", "")
+		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseChallenges, "Choose your challenge …", ui.When(hasRows && t.Unknown > 0, "primary"))
+		if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
+			for i, c := range g.Own {
+				drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code), "own")
+			}
+		}
+		row := b.Add("card", "grades.link", "div", "class", "beside")
+		b.Control(row, "grades.link.field", "input", link, "type", "text", "class", "link", "data-input", grades.LinkField, "data-enter", string(action.GradeAgainstLink),
+			"aria-label", "Link to your challenge", "placeholder", "Link to your challenge", "data-testid", "grades-link")
+		drawGradesButton(b, row, action.GradeAgainstLink, "", "Use this link", "")
+		status := ""
+		if t != nil {
+			drawGradedChallenges(b, t)
+			status = ui.Either(hasRows, t.Summary(), say.Text("No results yet"))
+		}
+		if failure := ui.Either(g.Error != "", g.Error, m.Notices.Error); failure != "" {
+			b.Text("card", "card.error", "p", failure, "class", "error", "role", "alert", "data-testid", "dialog-error")
+		}
+		b.Text("card", "grades.status", "p", ui.Either(g.Busy, say.Fill("Grading … {percent} %", g.Percent), status), "class", "tally", "role", "status", "data-testid", "grades-status")
+		if hasRows {
+			drawGradeRows(b, t.Rows)
+		}
+		b.Text("card", "grades.caution", "p", table.Caution, "class", "hint")
+		b.DialogFooter("")
+		if t != nil || g.Busy {
+			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
+		}
+		if hasRows {
+			drawGradesButton(b, "card.ends", action.SaveGrades, "", "Save as CSV", "primary")
+		}
+	})
+}
+
+func drawGradesButton(b *ui.Builder, parent string, id action.ID, arg string, label say.Text, class string) {
+	name := string(id) + ui.When(arg != "", "-"+arg)
+	b.Text(parent, name, "button", label, "type", "button", "class", class, "data-act", string(id), "data-arg", arg, "data-testid", name)
+}
+
+// drawGradedChallenges lists the challenges that were used, and asks about those that were not.
+func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
+	list := b.Add("card", "grades.against", "ul", "class", "against", "aria-label", "Challenges")
+	for i, c := range t.Challenges {
+		key := b.Add(list, "grades.used."+strconv.Itoa(i), "li", "data-testid", "grades-challenge")
+		b.Text(key, key+".title", "strong", say.Fill("Checked against “{title}”", c.Title))
+		b.Text(key, key+".source", "span", say.Fill("from {source}", c.Source))
+		b.Text(key, key+".code", "code", say.Shown(say.Fill("code {code}", c.Code)), "title", challengeCodeHelp)
+	}
+	for i, c := range t.Offered {
+		key := b.Add(list, "grades.offered."+strconv.Itoa(i), "li", "class", "asks", "data-testid", "grades-offered")
+		b.Text(key, key+".text", "span", say.Fill("“{title}” in {source} was not used. {reason}", c.Title, c.Source, c.Why))
+		drawGradesButton(b, key, action.GradeAgainst, strconv.Itoa(i), "This file is mine: use it", "")
+	}
+	if t.Unknown > 0 && len(t.Offered) == 0 {
+		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose your file of it, or give its link above.", "The challenge of {n} results is missing. Choose your file of it, or give its link above."),
+			"class", "asks", "data-testid", "grades-missing")
+	}
+}
+
+func drawGradeRows(b *ui.Builder, rows []table.Row) {
+	b.Add("card", "grades", "div", "class", "grades", "role", "region", "aria-label", "Results", "tabindex", "0")
+	b.Add("grades", "grades.table", "table")
+	b.Add(b.Add("grades.table", "grades.head", "thead"), "grades.headings", "tr")
+	for _, heading := range table.Headings {
+		b.Text("grades.headings", "grades.heading."+heading, "th", heading, "scope", "col")
+	}
+	b.Add("grades.table", "grades.body", "tbody")
+	for i := range min(len(rows), gradeRowsMax) {
+		row, number := &rows[i], strconv.Itoa(i)
+		key := b.Add("grades.body", "grades."+number, "tr", "class", ui.When(row.Solved, "passed")+ui.When(!row.Checked && !row.Unknown, "refused"), "data-testid", "grades-row")
+		cells := row.Cells()
+		b.Text(key, key+".who", "th", ui.When(row.Script == "", row.Who), "scope", "row", "translate", "no")
+		if row.Script != "" {
+			drawGradesButton(b, key+".who", action.OpenGraded, number, "", "")
+			b.LastElement().Text = row.Who // A name is not translated.
+		}
+		for column, text := range cells[1:] {
+			b.Text(key, key+"."+strconv.Itoa(column), "td", text)
+		}
+	}
+	if len(rows) > gradeRowsMax {
+		b.Text("card", "grades.more", "p", say.Count(len(rows)-gradeRowsMax, "The CSV has {n} more row.", "The CSV has {n} more rows."), "class", "hint")
+	}
+}
+
+// drawWaysToGrades draws the buttons that lead from an opened result to the table that it came from.
+func drawWaysToGrades(b *ui.Builder, parent string, m *app.Model) {
+	if m.Grades.Table == nil {
+		return
+	}
+	row := b.Add(parent, "grades.back", "div", "class", "buttons")
+	b.Text(row, "grades.back.table", "button", "Back to the table", "type", "button", "data-act", string(action.GradeResults), "data-testid", "grades-back")
+	if next := m.Grades.Next; next > 0 {
+		b.Text(row, "grades.back.next", "button", "Next result", "type", "button", "data-act", string(action.OpenGraded), "data-arg", strconv.Itoa(next), "data-testid", "grades-next")
+	}
+}

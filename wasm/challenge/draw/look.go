@@ -1,0 +1,44 @@
+package draw
+
+import (
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/ui"
+)
+
+// Look returns what a challenge shows: the stage and the logs, surrounded by its own parts.
+func Look(m *app.Model) ui.Look {
+	s, look := m.Challenges.Mode(), ui.UsualLook(m)
+	look.Parts = ui.PartMenus | ui.PartSafety | ui.PartStage | ui.PartLogs | ui.PartReference
+	look.Topics, look.Marks = s.Topics, ui.Marks{}
+	look.Page = map[string]string{"data-challenge": ui.Either(s.Challenge.Quiz != nil, "quiz", "yes")}
+	look.Screen, look.Bar, look.HelpKeys = drawChallenge, drawAuthorBar, drawChallengeKeys
+	look.Dialogs = map[dialog.Kind]ui.DrawFunc{dialog.Share: drawChallengeShareDialog}
+	look.Header = ui.HeaderLook{Way: action.Challenges, Violated: describeViolations(m)}
+	look.Stage = ui.StageLook{
+		Messages: drawParkedMessages,
+		Overlay:  drawChallengeOverlay,
+		IsSmooth: func() bool { return s.Before != nil },
+		Node:     func(n *view.Node) ui.NodeExtras { return nodeExtras(s, n.ID) },
+		NoTimers: true, // Time stands still.
+	}
+	look.Panels.RulesTitle = func(node string) say.Text { return say.Fill("The rules for {node} in this move", node) }
+	return look
+}
+
+// describeViolations names what is violated, because that is the point of a challenge. It returns "" if nothing is.
+func describeViolations(m *app.Model) say.Text {
+	names, voter := violatedNames(m), doubleVoter(m)
+	switch {
+	case len(names) == 1:
+		return say.Fill("{property} violated", names[0])
+	case len(names) > 1:
+		return say.Fill("{property} violated, and {count} more", names[0], len(names)-1)
+	case voter != 0:
+		return say.Fill("{node} voted twice in a term", voter)
+	}
+	return ""
+}

@@ -1,0 +1,191 @@
+package draw
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/challenge"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
+	stagedraw "glassraft/wasm/stage/draw"
+	"glassraft/wasm/ui"
+)
+
+// Time stands still in a challenge, so a message's place can't say when it arrives. Each message is parked at a place of its own,
+// on an arrow of its own if it has to leave its link's lane. The oldest of a link is the nearest to the receiver.
+
+// parked is a message on the stage of a challenge.
+type parked struct {
+	message *view.Message
+	pill    stagedraw.Pill
+	isDot   bool
+	isFaded bool // its receiver is down
+	at      stage.Pixel
+	target  stage.Box // where a click or a tap reaches it; it overlaps no other, unless the stage is full
+	aside   float64   // its distance from the lane
+}
+
+const (
+	// touchSize and pointerSize are the heights of a target that suits a finger, and of the smallest one.
+	touchSize, pointerSize = 44, 28
+	// parkedPillsMax limits the messages that show their words. The older ones are dots.
+	parkedPillsMax = 18
+)
+
+// parkMessages finds a place for each message of a frame.
+func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
+	messages := f.Messages[:min(len(f.Messages), game.MessagesMax)]
+	for i := range messages {
+		v := &messages[i]
+		if !l.IsOnStage(v) || v.From == v.To {
+			continue
+		}
+		ahead, behind, opposite := 0.0, 0.0, false
+		for j := range messages {
+			switch other := &messages[j]; {
+			case other.From == v.To && other.To == v.From:
+				opposite = true
+			case other.From != v.From || other.To != v.To:
+			case j < i:
+				ahead++
+			case j > i:
+				behind++
+			}
+		}
+		p := parked{message: v, pill: l.NewPill(v.Brief, v.Snapshot)}
+		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
+		mayBePill := len(messages)-i <= parkedPillsMax
+		fits := func(words string, detours int) bool {
+			p.pill = l.NewPill(words, v.Snapshot)
+			return park(l, &p, list, wanted, opposite, touchSize, 2) || park(l, &p, list, wanted, opposite, pointerSize, detours)
+		}
+		to, ok := f.Node(v.To)
+		p.isFaded = ok && !to.Up
+		namesReceiver := len(f.Nodes) > 3 && !p.isFaded // Arrows cross, so they don't tell it.
+		if !(mayBePill && (namesReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))) {
+			p.isDot = true
+			_ = park(l, &p, list, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
+		}
+		list = append(list, p)
+	}
+	return list
+}
+
+// park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets
+// the given height. It leaves the lane by at most detours steps, and keeps to the right if there is opposite traffic.
+func park(l *stagedraw.Layout, p *parked, taken []parked, wanted float64, opposite bool, height float64, detours int) (found bool) {
+	const sideStep, stops = 16, 12
+	start, along, length := l.Lane(p.message.From, p.message.To, 0)
+	shape, width := p.pill, max(p.pill.Width+4, height)
+	if p.isDot {
+		shape, width = stagedraw.Pill{Width: 16, Height: 16, Corner: 8}, height
+	}
+	p.at, p.aside = start.Plus(along, length/2), 0
+	p.target = stage.BoxAround(p.at, width, height)
+	least := math.Inf(1)
+	for side := -detours; side <= detours; side++ {
+		aside := float64(side) * sideStep
+		detour := math.Abs(aside)
+		if opposite {
+			detour = math.Abs(aside-sideStep) + max(-aside, 0)*2
+		}
+		for stop := 1.0; stop < stops; stop++ {
+			open := length - 2*l.Radius
+			cost := detour*1.5 + math.Abs(stop/stops-wanted)*open
+			at := start.Plus(along, l.Radius+open*stop/stops).Plus(along.Right(), aside)
+			box := stage.BoxAround(at, width, height)
+			if cost < least && l.HasRoom(stagedraw.Pill{Width: shape.Width + 10, Height: shape.Height + 10, Corner: shape.Corner + 5}, at) &&
+				!slices.ContainsFunc(taken, func(other parked) bool { return other.target.Overlaps(box) }) {
+				least, found, p.at, p.target, p.aside = cost, true, at, box, aside
+			}
+		}
+	}
+	return found
+}
+
+// arrow returns the path of an arrow from a message's sender through its place to its receiver.
+func arrow(l *stagedraw.Layout, p *parked) string {
+	start, along, length := l.Lane(p.message.From, p.message.To, 0)
+	end := start.Plus(along, length)
+	tail, tip := start.Plus(start.Direction(p.at), l.Radius+6), end.Plus(end.Direction(p.at), l.Radius+7)
+	bend := min(tail.Distance(p.at), tip.Distance(p.at)) / 2
+	before, after := p.at.Plus(along, -bend), p.at.Plus(along, bend)
+	heading := after.Direction(tip)
+	back := tip.Plus(heading, -8)
+	curve := func(control, to stage.Pixel) string {
+		return "Q" + ui.PathThrough(control)[1:] + " " + ui.PathThrough(to)[1:]
+	}
+	return ui.PathThrough(tail) + curve(before, p.at) + curve(after, tip) + ui.PathThrough(back.Plus(heading.Right(), -5), tip, back.Plus(heading.Right(), 5))
+}
+
+// drawParkedMessages draws the messages of a challenge. One that the last move took away stays for the style sheet, which lets it fly
+// to its receiver or fade, and a new one flies in from its sender.
+func drawParkedMessages(page *ui.Builder, m *app.Model) {
+	b, s := boardOf(page, m), m.Challenges.Mode()
+	l := &b.Layout
+	isLit := func(p *parked) bool {
+		return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID
+	}
+	b.AddGroup("arrows", nil, func() {
+		b.Add(ui.RootMessages, "arrows", "svg:g")
+		for i := range b.parked {
+			p := &b.parked[i]
+			b.Add("arrows", "arrow."+p.message.Name, "svg:path", "d", arrow(l, p),
+				"class", "wire "+ui.TermClass(p.message.Term)+ui.When(isLit(p), " lit")+ui.When(p.isFaded && !isLit(p), " faint")+ui.When(l.IsCut(p.message.From, p.message.To), " dotted"))
+		}
+	})
+	list := b.parked
+	if s.Before != nil && !m.Appearance.ReducedMotion && len(s.Before.Nodes) <= len(l.Nodes) {
+		list = parkMessages(l, s.Before)
+		for i := range list {
+			if j := slices.IndexFunc(b.parked, func(p parked) bool { return p.message.ID == list[i].message.ID }); j >= 0 {
+				list[i] = b.parked[j]
+			}
+		}
+		for _, p := range b.parked {
+			if _, old := s.Before.Message(p.message.ID); !old {
+				list = append(list, p)
+			}
+		}
+	}
+	for i := range list {
+		drawParkedMessage(b, m, s, &list[i])
+	}
+}
+
+func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
+	v, piece := p.message, panels.Selection{Message: p.message.ID}
+	key, from, at := "parked."+v.Name, b.Layout.NodePosition(v.From), p.at
+	_, isHere := m.Session.Frame.Message(v.ID)
+	isNew := false
+	if s.Before != nil {
+		_, old := s.Before.Message(v.ID)
+		isNew = !old
+	}
+	if !isHere && !strings.HasPrefix(s.Shown().Last.Text, "drop") {
+		at = b.Layout.NodePosition(v.To)
+	}
+	isChosen := m.Panels.Selection == piece
+	b.AddGroup(key, nil, func() {
+		b.Add(ui.RootMessages, key, "svg:g", "transform", ui.MoveTo(from), "aria-hidden", ui.When(!isHere, "true"))
+		pairs := []string{"transform", ui.MoveTo(at.Plus(from, -1)), "data-form", ui.Either(p.isDot && !isChosen, "dot", "pill"),
+			"class", "message parked " + ui.TermClass(v.Term) + ui.When(v.Snapshot, " snapshot") + ui.When(v.Response, " response") +
+				ui.When(isChosen || s.Pointed == piece, " selected") + ui.When(p.isFaded, " faded") + ui.When(isNew, " sent") + ui.When(!isHere, " arriving")}
+		if isHere {
+			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(isChosen),
+				"aria-label", ui.Labelled(p.pill.Words, ui.Semicolons(v.Description(), ui.Semicolons(m.Challenges.Details(piece)...))),
+				"data-act", string(action.SelectMessage), "data-arg", v.Name, "data-point", v.Name, "data-testid", "message",
+				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)), "data-focus", ui.When(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
+		}
+		shape := b.Add(key, key+".shape", "svg:g", pairs...)
+		b.RoundedBox(shape, key+".target", "target", stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top), 8)
+		stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isChosen || s.Pointed == piece)
+	})
+}

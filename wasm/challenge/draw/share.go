@@ -1,0 +1,55 @@
+package draw
+
+import (
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/share"
+	sharedraw "glassraft/wasm/share/draw"
+	"glassraft/wasm/ui"
+)
+
+// drawChallengeShareDialog draws the dialog Share in a challenge, with the player's result before or after the challenge's link.
+func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
+	b.AddGroup("card", nil, func() {
+		drawChallengeShareHeader(b, m)
+		sharedraw.Links(b, m, !sharesResult(m))
+		code := say.Fill("The challenge’s code is {code}. The table of grades shows it too.", m.Challenges.Attempt().Challenge.Code())
+		b.Text("card", "share.challenge.code", "p", code, "class", "hint", "title", challengeCodeHelp, "data-testid", "share-challenge-code")
+		sharedraw.Ways(b, m)
+		if ui.IsEnabled(m, action.SaveResult) && !m.Author.PlaysDraft() && !sharesResult(m) {
+			drawOwnResult(b, "card", "card.result", m)
+		}
+		b.DialogFooter("")
+		if m.Challenges.HasPrivateText() {
+			b.ActionButton("card.ends", m, action.SaveFullChallenge, "")
+			b.ActionButton("card.ends", m, action.SaveChallenge, "Save for players")
+			return
+		}
+		b.ActionButton("card.ends", m, action.SaveChallenge, ui.When(m.Challenges.Mode().Result != nil, "Save as a file"))
+	})
+}
+
+// sharesResult reports whether the dialog Share puts the player's result first: once there is a move, unless the player is the author.
+func sharesResult(m *app.Model) bool {
+	return ui.IsEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0 && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
+}
+
+// drawChallengeShareHeader begins the dialog Share in a challenge.
+func drawChallengeShareHeader(b *ui.Builder, m *app.Model) {
+	switch {
+	case sharesResult(m):
+		b.DialogHeader("Hand in your result", "")
+		drawOwnResult(b, "card", "card.result", m)
+		b.Text("card", "card.challenge", "h3", "Or share the challenge, without your moves", "class", "instead")
+	case m.Dialogs.Current.Values[share.ValueChallenge] == "":
+		b.DialogHeader("Too long for a link", "Send this as a file. People can drop it on this page to open it.")
+	case m.Challenges.Mode().Result != nil:
+		b.DialogHeader("A link to this result", "")
+	case m.Challenges.HasPrivateText():
+		b.DialogHeader("A link to this challenge", "The link and the file for players leave out your solution, shortcuts and comments. "+
+			"They contain the hints, and the right reason if it is impossible. Either is enough to grade the results.")
+	default:
+		b.DialogHeader("A link to this challenge", "It opens at the start, without your moves.")
+	}
+}

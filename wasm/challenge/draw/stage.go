@@ -1,0 +1,66 @@
+package draw
+
+import (
+	"math"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	game "glassraft/wasm/challenge"
+	stagedraw "glassraft/wasm/stage/draw"
+	"glassraft/wasm/ui"
+)
+
+// board is the canvas of the stage in a challenge.
+type board struct {
+	*stagedraw.Canvas
+	parked []parked // the messages on the stage
+}
+
+// boardOf returns the board of the current picture.
+func boardOf(b *ui.Builder, m *app.Model) *board {
+	return ui.Shared(b, func() *board {
+		c := stagedraw.CanvasOf(b, m)
+		return &board{c, parkMessages(&c.Layout, m.Session.Frame)}
+	})
+}
+
+// nodeExtras lets a node show its moves, and take the focus.
+func nodeExtras(s *game.Mode, id core.NodeID) ui.NodeExtras {
+	return ui.NodeExtras{
+		Class: ui.When(s.IsHighlighted(id), " playable"),
+		Point: strconv.FormatUint(uint64(id), 10),
+		Focus: ui.When(s.Focus.Piece.Node == id, focusAt(s, game.FocusPiece)),
+	}
+}
+
+// drawChallengeOverlay draws the top layer of the stage: the client, the celebration and the popovers.
+func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
+	b, s := boardOf(page, m), m.Challenges.Mode()
+	stagedraw.Client(b.Canvas, m)
+	if hasWon(s) {
+		drawCelebration(b, m)
+	}
+	drawPopovers(b, m, s)
+}
+
+// drawCelebration draws sparks that fly from each running node, and a ring that stays around it.
+func drawCelebration(b *board, m *app.Model) {
+	const sparks = 16
+	b.AddGroup("celebration", nil, func() {
+		b.Add(ui.RootOverlay, "celebration", "svg:g", "class", "celebration", "aria-hidden", "true", "data-testid", "challenge-celebration")
+		for i, at := range b.Layout.Nodes {
+			if !m.Session.Frame.Nodes[i].Up {
+				continue
+			}
+			key, radius := "celebration."+strconv.Itoa(i), b.Layout.Radius+6
+			b.Add("celebration", key, "svg:g", "transform", ui.MoveTo(at))
+			b.Add(key, key+".ring", "svg:circle", "r", ui.Coord(radius), "class", "halo")
+			for j := range sparks {
+				y, x := math.Sincos(2 * math.Pi * float64(j) / sparks)
+				reach := radius * (1 + 0.2*float64(j%2))
+				b.Add(key, key+"."+strconv.Itoa(j), "svg:circle", "cx", ui.Coord(x*reach), "cy", ui.Coord(y*reach), "r", "3", "class", "spark "+ui.TermClass(uint64(j+1)))
+			}
+		}
+	})
+}

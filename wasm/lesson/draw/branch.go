@@ -1,0 +1,32 @@
+package draw
+
+import (
+	"glassraft/wasm/app"
+	"glassraft/wasm/lesson/player"
+	panelsdraw "glassraft/wasm/panels/draw"
+	"glassraft/wasm/ui"
+)
+
+// branchItemsMax is the number of the story's items that fit in the place of a lesson's text.
+const branchItemsMax = 3
+
+// drawOwnBranch takes the place of the lesson's text once the reader has left its path, because that text is about another
+// run. It shows the exercise if there is one, the explanation of the current event, and the story since the reader left.
+// The goals of a task take the place of the story.
+func drawOwnBranch(b *ui.Builder, m *app.Model, l player.Slide) {
+	letters := panelsdraw.ExplanationLength(m) + ui.ShownLength(l.Exercise)
+	hasGoals := l.Task.Goals != nil
+	body := b.Add("lesson.text", "lesson.own", "div", "class", "said own"+ui.When(letters > panelsdraw.HeadlineLengthLong || hasGoals, " long"))
+	if l.Exercise != "" {
+		b.Text(body, "lesson.task", "p", l.Exercise, "class", "task", "data-testid", "lesson-say")
+	}
+	drawTask(b, body, l.Task)
+	if taskNote(l.Task) == "" {
+		panelsdraw.Explanation(b, m, body)
+	}
+
+	happened, _ := panelsdraw.StoryPosition(m)
+	if own := happened - m.Session.Story().CountUpTo(m.Lessons.Player().EventsBeforeLeaving()); own > 0 && !hasGoals {
+		panelsdraw.StoryTail(b, m, body, min(own, branchItemsMax))
+	}
+}

@@ -1,0 +1,70 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/ui"
+)
+
+// IntroLook returns what the introduction shows: only its text and the stage, so that the page also starts faster.
+func IntroLook(m *app.Model) ui.Look {
+	look := Look(m)
+	look.Parts, look.Topics = ui.PartStage|ui.PartRulesOff, mention.Topics{Clients: true}
+	waitsForUser := m.Intro.Turn() == intro.TurnCrash || m.Intro.Turn() == intro.TurnPredict
+	look.Page["data-minute"] = ui.Either(waitsForUser, "turn", "yes")
+	look.Page["data-wide"] = ""
+	look.Header = ui.HeaderLook{WaysAsCards: true}
+	look.Stage = ui.StageLook{Node: storedValue, NoWrites: true, PlainClient: true}
+	return look
+}
+
+// drawIntroControls draws the name of the intro's current part, and the buttons that pause and skip the intro.
+func drawIntroControls(b *ui.Builder, m *app.Model, head string) {
+	if section := m.Lessons.Player().Slide().Section; section != "" {
+		b.Text(head, "lesson.section", "span", section, "class", "part")
+	}
+	if m.Intro.Turn() == intro.TurnLeave {
+		return
+	}
+	if m.Intro.AdvancesAutomatically() || m.Intro.Turn() == intro.TurnCrash && !m.Appearance.ReducedMotion {
+		drawPlayButton(b, m, head, "minute-play")
+	}
+	b.ActionButton(head, m, action.LeaveIntro, "Skip")
+}
+
+// drawIntroButtons draws the buttons that continue from the current step of the intro.
+func drawIntroButtons(b *ui.Builder, m *app.Model) {
+	row := "lesson.moves"
+	primary := func(id action.ID, label say.Text) {
+		b.Add("lesson.text", row, "div", "class", "moves", "role", "group", "aria-label", "What comes next")
+		a, _ := m.Dispatcher.ByID(id)
+		b.Text(row, "lesson.moves."+string(id), "button", label, "type", "button", "class", "primary", "data-act", string(id), "data-testid", string(id), "title", a.Help)
+	}
+	switch m.Intro.Turn() {
+	case intro.TurnCrash:
+		primary(action.LessonNext, "Crash S1")
+	case intro.TurnLeave:
+		primary(action.OpenFirstLesson, "Start lesson 1")
+		b.ActionButton(row, m, action.LeaveIntro, "")
+	case intro.TurnAuto:
+		if m.Appearance.ReducedMotion {
+			primary(action.LessonNext, "Continue")
+		}
+	}
+}
+
+// storedValue returns the last value in a node's log, which the introduction shows because it has no table of logs.
+func storedValue(n *view.Node) ui.NodeExtras {
+	for _, e := range slices.Backward(n.Log.Entries) {
+		if e.Kind == view.KindRequest {
+			return ui.NodeExtras{Value: e.Label, Committed: n.Commit >= e.ID.Index}
+		}
+	}
+	return ui.NodeExtras{}
+}

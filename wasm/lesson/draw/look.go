@@ -1,0 +1,76 @@
+package draw
+
+import (
+	"strings"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/ui"
+)
+
+// lessonTabs are the tabs in a lesson. Only a phone shows those of the lesson and the logs, which otherwise have places of their own.
+var lessonTabs = []ui.Tab{
+	{ID: panels.TabLesson, Label: "Lesson"},
+	{ID: panels.TabParts, Label: "Parts"},
+	{ID: panels.TabStory, Label: "Story"},
+	{ID: panels.TabLogs, Label: "Logs"},
+	{ID: panels.TabNext, Label: "Coming up"},
+	{ID: panels.TabInspector, Label: "Inspector"},
+	{ID: panels.TabWhy, Label: "Why"},
+	{ID: panels.TabReference, Label: "Figure 2"},
+	{ID: panels.TabSource, Label: "Source"},
+	{ID: panels.TabScript, Label: "Script"},
+	{ID: panels.TabTimeline, Label: "Messages"},
+}
+
+// Look returns what a lesson shows. Its text takes the place of the headline.
+//
+// The picture has only the parts that the lesson talks about. They are the same in all its steps, so that nothing moves. A reader
+// who leaves the lesson's path, or opens a panel to look closer, gets all parts.
+func Look(m *app.Model) ui.Look {
+	p, look := m.Lessons.Player(), ui.UsualLook(m)
+	look.Parts &^= ui.PartHeadline | ui.PartTallButton
+	look.Page = map[string]string{"data-lesson": "yes"}
+	look.Screen = drawLesson
+	look.Header.Way = action.ListLessons
+	look.Panels.Tabs = lessonTabs
+	look.Timeline.LanesBelow = false
+	if p.LeftScript() {
+		return look
+	}
+	look.Marks = ui.Marks(findInSlide(m, p.Slide()))
+	if !looksCloser(m) {
+		look.Topics = p.Topics()
+	}
+	return look
+}
+
+// findInSlide returns what a lesson's text or question names. The intro's question is answered by clicking a node, so there
+// it returns the answers.
+func findInSlide(m *app.Model, l player.Slide) mention.Found {
+	text, kind := strings.Join(shownParagraphs(l), "\n"), mention.Statement
+	switch {
+	case m.Intro.IsOpen() && m.Intro.Turn() == intro.TurnPredict:
+		text, kind = "", mention.Question
+		for _, c := range l.Choices {
+			text += c.Text + " "
+		}
+	case l.Question != "" && !showsOnlyExercise(l):
+		text, kind = l.Question, mention.Question
+	}
+	found := mention.Find(text, kind, m.Session.Frame)
+	if m.Lessons.Playback().Active() || m.Lessons.Player().AwayFromCursor() {
+		return mention.Found{Nodes: found.Nodes} // The entries and messages of another moment are not those that the text means.
+	}
+	return found
+}
+
+// looksCloser reports whether a panel is open next to a lesson.
+func looksCloser(m *app.Model) bool {
+	tab := m.Panels.Tab
+	return tab == panels.TabLogs || tab != panels.TabLesson && tab != panels.TabTimeline && !m.Appearance.Presenting
+}

@@ -1,0 +1,44 @@
+package draw
+
+import (
+	"cmp"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/ui"
+)
+
+// logsTabs are the tabs while logs are open.
+var logsTabs = []ui.Tab{
+	{ID: panels.TabReport, Label: "Report"},
+	{ID: panels.TabInspector, Label: "Inspector"},
+	{ID: panels.TabWhy, Label: "What changed"},
+	{ID: panels.TabTimeline, Label: "Timeline"}, // Logs show few messages.
+}
+
+// Look returns what the logs of a real cluster show. The report fills the page, and the other tabs look closer at one moment.
+func Look(m *app.Model) ui.Look {
+	look := ui.UsualLook(m)
+	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartTallButton
+	look.Topics.Clients = false
+	look.Page = map[string]string{"data-logs": "yes"}
+	look.Header.Way = action.OpenLogs
+	look.Panels = ui.PanelsLook{
+		Tabs:         logsTabs,
+		Moment:       func() say.Text { return cmp.Or(m.LogView.Clock(m.Session.ExplainedEvent), "Before the logs") },
+		Untranslated: true,
+		RawTitle:     "The line in the log",
+		NodeDetails:  drawMemberDetails,
+	}
+	look.Timeline = ui.TimelineLook{
+		LanesBelow: true,
+		Clock:      func() string { return m.LogView.TimeOfDay(m.Session.Frame.Event) },
+	}
+	if m.Panels.Tab == panels.TabReport && !m.Appearance.Presenting {
+		look.Screen = drawReport
+		look.Page["data-report"] = ui.Either(m.LogView.HasPicture(), "picture", "text")
+	}
+	return look
+}

@@ -1,0 +1,74 @@
+package draw
+
+import (
+	"fmt"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/ui"
+)
+
+// ContextBar draws the bar below the stage: the request field, Heal, and the actions for the selected node or message.
+func ContextBar(b *ui.Builder, m *app.Model) {
+	where, about := action.Where(""), ""
+	if v, ok := m.Panels.SelectedMessage(); ok {
+		where, about = action.WhereMessage, fmt.Sprintf("%v → %v", v.From, v.To)
+	} else if n, ok := m.Panels.SelectedNode(); ok {
+		where, about = action.WhereNode, n.Name
+	}
+	// In a lesson, the script makes the requests, until the reader selects something or goes their own way.
+	b.SetRoot(ui.RootContext, "class", "context"+ui.When(m.Lessons.HasLesson() && about == "" && !m.Lessons.Player().LeftScript(), " unused"))
+	drawRequestField(b, m)
+	if heal, _ := m.Dispatcher.ByID(action.Heal); heal.Enabled() {
+		label := say.Text(ui.Either(about == "", "Heal the network", heal.Label)) // The actions for the selection need the room.
+		b.AddGroup("context.heal", label, func() {
+			b.Text(ui.RootContext, "context.heal", "button", label, "type", "button", "data-act", string(heal.ID), "data-testid", "cluster-heal", "title", ui.ActionTitle(heal))
+		})
+	}
+	if about != "" {
+		b.AddGroup("context.about", about, func() {
+			b.Text(ui.RootContext, "context.about", "strong", about, "class", "about")
+		})
+	} else if !m.Lessons.IsOpen() {
+		b.AddGroup("context.hint", true, func() {
+			b.Text(ui.RootContext, "context.hint", "p", "Click a node, or draw a wall.", "class", "hint")
+		})
+	}
+	for _, a := range m.Dispatcher.All() {
+		// Snapshot and Compact keep their places: each enables the other, and a second click must not discard the log.
+		staysInPlace := (a.ID == action.Snapshot || a.ID == action.Compact) && ui.IsEnabled(m, action.Crash)
+		if a.Where != "" && a.Where == where && (a.Enabled() || staysInPlace) {
+			b.ToolButton(ui.RootContext, m, a)
+		}
+	}
+	if where == action.WhereNode && !ui.IsEnabled(m, action.Propose) {
+		b.AddGroup("context.down", about, func() {
+			b.Text(ui.RootContext, "context.down", "p", say.Fill("{node} is down, and there is no leader yet.", about), "class", "hint", "data-testid", "nobody-to-ask")
+		})
+	}
+}
+
+// drawRequestField draws the text field for a client request, and the Propose button.
+func drawRequestField(b *ui.Builder, m *app.Model) {
+	propose, _ := m.Dispatcher.ByID(action.Propose)
+	to := say.Text("the leader")
+	if id, ok := m.Commands.Recipient(); ok {
+		to = ui.NodeName(m, id)
+		// Translators: a button; {verb} is its label without a recipient.
+		propose.Label = say.Fill("{verb} to {node}", propose.Label, to)
+	}
+	problem := m.Commands.RequestError
+	b.AddGroup("request", [3]string{to, m.Commands.Request, problem}, func() {
+		b.Add(ui.RootContext, "request", "label", "class", "field")
+		b.Text("request", "request.name", "span", say.Fill("Request to {node}", to), "class", "aside")
+		b.Control("request", "request.input", "input", m.Commands.Request,
+			"type", "text", "data-input", command.RequestField, "data-enter", string(action.Propose), "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
+			"aria-invalid", ui.When(problem != "", "true"), "aria-describedby", ui.When(problem != "", "request-error"))
+		if problem != "" {
+			b.Text("request", "request.error", "span", say.Fill("Write it like this: x=5, get x or del x. {problem}", problem), "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
+		}
+	})
+	b.ToolButton(ui.RootContext, m, propose)
+}

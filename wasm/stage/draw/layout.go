@@ -1,0 +1,46 @@
+package draw
+
+import (
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
+)
+
+// Canvas is the builder of the parts that draw the stage, with what they share.
+type Canvas struct {
+	*ui.Builder
+	Layout  Layout
+	flights []flight // the messages on the stage, in the order of their groups
+}
+
+// CanvasOf returns the canvas of the current picture.
+func CanvasOf(b *ui.Builder, m *app.Model) *Canvas {
+	return ui.Shared(b, func() *Canvas { return &Canvas{Builder: b, Layout: newLayout(m, b.Look.Topics.Clients)} })
+}
+
+// Layout holds what all parts of the stage are drawn from.
+type Layout struct {
+	*stage.Plan
+	showsClient bool
+	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
+}
+
+func newLayout(m *app.Model, withClient bool) Layout {
+	l := Layout{Plan: m.Stage.Plan(), showsClient: withClient && m.Stage.Plan().Client.Rows > 0}
+	for _, link := range m.Session.Frame.Links {
+		if link.Cut {
+			l.cut[link.From] |= 1 << link.To
+		}
+	}
+	return l
+}
+
+func (l *Layout) NodePosition(id core.NodeID) stage.Pixel { return l.Nodes[id-1] }
+
+func (l *Layout) hasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(l.Nodes) }
+
+func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) != 0 }
+
+// nodeScale returns the size of the nodes as a fraction of their full size.
+func (l *Layout) nodeScale() float64 { return l.Radius / stage.RadiusMax }

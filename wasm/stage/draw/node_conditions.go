@@ -1,0 +1,80 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/ui"
+)
+
+// condition is something unusual about a node.
+type condition struct {
+	word say.Text // what the node shows; "" if it shows nothing
+	sign string   // the path that a node shows if it has no room for words
+	text say.Text // for screen readers
+}
+
+// The signs of conditions. They stand below the number of a node.
+const (
+	signPaused  = "M-7 14v20M7 14v20"
+	signDisk    = "M-16 17h32v15h-32z"
+	signClock   = "M0 13a12 12 0 1 0 .1 0M0 19v7h5"
+	signLearner = "M-6 14v19h14"
+	signOutside = "M-14 24h28m-9 -9l9 9l-9 9"
+	signJoint   = "M-7 14a10 10 0 1 0 .1 0M7 14a10 10 0 1 0 .1 0"
+)
+
+// conditionsOf returns what is unusual about a node, the most important first. Writes to the disk are over too quickly to
+// be read while the run plays, so they get a word only if withWrites is true.
+func conditionsOf(n *view.Node, withWrites bool) (list []condition) {
+	if !n.Up {
+		if n.DownReason != "" {
+			list = append(list, condition{"failed", "", "failed: see the inspector"})
+		}
+		return list
+	}
+	add := func(holds bool, word say.Text, sign string, text say.Text) {
+		if holds {
+			list = append(list, condition{word, sign, text})
+		}
+	}
+	add(n.Paused, "frozen", signPaused, "frozen")
+	add(n.Stuck, "stuck", signPaused, "stuck")
+	add(n.DiskHangs, "disk hangs", signDisk, "disk hangs")
+	add(n.Standing == view.StandingLearner, "learner", signLearner, "learner")
+	add(n.Standing == view.StandingOutside, "outside", signOutside, "outside")
+	add(len(n.Membership.Outgoing) > 0, "joint", signJoint, "joint configuration")
+	if n.ClockSpeed != 0 {
+		add(true, say.Fill("clock {speed}", n.ClockSpeed), signClock, say.Fill("clock at {speed}", n.ClockSpeed))
+	}
+	if n.DiskSpeed != 0 {
+		add(true, say.Fill("disk {speed}", n.DiskText()), signDisk, say.Fill("disk at {speed}", n.DiskText()))
+	}
+	var word say.Text
+	switch { // The logs show entries that are not on disk, but nothing else shows this.
+	case !withWrites:
+	case n.Vote != 0 && (n.Saved.Vote != n.Vote || n.Saved.Term != n.Term):
+		word = "saving vote"
+	case n.Saved.Term != n.Term:
+		word = "saving term"
+	}
+	add(slices.ContainsFunc(n.Pending, func(op view.Operation) bool { return op.Thread == view.ThreadAppend }), word, "", "writing")
+	return list
+}
+
+// describeUnseen returns the end of a node's accessible name: its votes or its commit index, and its conditions.
+func describeUnseen(n *view.Node, conditions []condition) (text string) {
+	switch c := n.Campaign; {
+	case c != nil:
+		votes, needed := countVotes(n)
+		text = say.Fill("{votes} of {needed} votes", votes, needed)
+	case n.Up && n.Unknown == nil: // Logs do not say what is committed.
+		text = say.Fill("commit {index}", strconv.FormatUint(uint64(n.Commit), 10))
+	}
+	for _, c := range conditions {
+		text = ui.Commas(text, c.text)
+	}
+	return text
+}

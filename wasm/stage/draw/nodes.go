@@ -1,0 +1,292 @@
+package draw
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/english"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
+)
+
+// A node is drawn with a radius of stage.RadiusMax, and then scaled.
+const (
+	nodeRadius       = "48"
+	nodeMarkerRadius = "53.5" // the ring around a node that is selected or has the focus
+)
+
+// nodeDetail says how much of a node fits into its disc.
+type nodeDetail uint8
+
+const (
+	detailFull   nodeDetail = iota // name, role and term
+	detailTerm                     // name and term
+	detailNumber                   // only a number
+)
+
+// The smallest radii at which a node's role, and its term, can be read.
+const (
+	radiusForRole = 38
+	radiusForTerm = 20
+)
+
+func (l *Layout) nodeDetail() nodeDetail {
+	switch {
+	case len(l.Nodes) >= stage.ManyNodes || l.Radius < radiusForTerm:
+		return detailNumber
+	case len(l.Nodes) >= stage.SeveralNodes || l.Radius < radiusForRole:
+		return detailTerm
+	}
+	return detailFull
+}
+
+// Nodes draws the nodes and their timers.
+func Nodes(page *ui.Builder, m *app.Model) {
+	b := CanvasOf(page, m)
+	nodes := m.Session.Frame.Nodes
+	hasTimers := len(nodes) < stage.ManyNodes && !b.Look.Stage.NoTimers
+	if b.OnlyTimeChanged && !hasTimers {
+		b.Reuse(b.Previous...)
+		return
+	}
+	longest, newestTerm := longestTimeout(m.Session.Frame), core.Term(0)
+	for i := range nodes {
+		newestTerm = max(newestTerm, nodes[i].Term)
+	}
+	for i := range nodes {
+		n := &nodes[i]
+		if old := b.Cached(nodeKey(n.ID)); b.OnlyTimeChanged && old != nil {
+			b.Reuse(old)
+		} else {
+			drawNode(b, m, n, newestTerm)
+		}
+		if hasTimers {
+			drawTimer(b, m, n, longest)
+		}
+	}
+}
+
+func nodeKey(id core.NodeID) string { return "node." + strconv.FormatUint(uint64(id), 10) }
+
+// nodeState holds everything that the stage shows of a node. It is the stamp of the node's group.
+type nodeState struct {
+	at               stage.Pixel
+	scale            float64
+	detail           nodeDetail
+	name, role, term string
+	class            string
+	condition        condition // the most important of the node's conditions
+	unseen           string    // what only screen readers are told
+	votes, needed    int
+	selected, named  bool
+	ui.NodeExtras
+}
+
+// nodeNameLengthMax is how many letters of a name fit into a node.
+const nodeNameLengthMax = 9
+
+func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
+	l := &b.Layout
+	s := nodeState{
+		at: l.NodePosition(n.ID), scale: l.nodeScale(), detail: l.nodeDetail(),
+		name: english.ClipStart(n.Name, nodeNameLengthMax), role: n.Role, term: ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
+		selected: m.Panels.Selection.Node == n.ID, named: b.Look.Marks.HasNode(n.ID),
+	}
+	if extras := b.Look.Stage.Node; extras != nil {
+		s.NodeExtras = extras(n)
+	}
+	role := n.Role
+	if u := n.Unknown; u != nil {
+		if u.Role {
+			s.role, role = "?", "unknown"
+		}
+		if u.Term {
+			s.term = ui.TermText("?")
+		}
+	}
+	conditions := conditionsOf(n, !m.Session.Playing && !b.Look.Stage.NoWrites)
+	if len(conditions) > 0 {
+		s.condition = conditions[0]
+	}
+	s.votes, s.needed = countVotes(n)
+	s.unseen = describeUnseen(n, conditions)
+	s.class = "node " + role + " " + ui.TermClass(n.Term) + ui.When(s.detail == detailNumber, " small") + ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
+		ui.When(s.selected, " selected") + ui.When(n.Paused || n.Stuck, " paused") + s.Class
+	return s
+}
+
+// countVotes returns how many votes a candidate has and how many it needs. A joint election also needs a majority of the
+// outgoing voters, so its last vote is missing for as long as it lasts.
+func countVotes(n *view.Node) (votes, needed int) {
+	c := n.Campaign
+	if c == nil {
+		return 0, 0
+	}
+	if len(n.Membership.Outgoing) == 0 {
+		return min(len(c.Granted), c.Needed), c.Needed
+	}
+	for _, id := range c.Granted {
+		if slices.Contains(n.Membership.Voters, id) {
+			votes++
+		}
+	}
+	return min(votes, c.Needed-1), c.Needed
+}
+
+func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
+	key, s := nodeKey(n.ID), newNodeState(b, m, n, newestTerm)
+	b.AddGroup(key, s, func() {
+		lines := s.lines(n.ID)
+		label := s.accessibleName(lines)
+		b.Add(ui.RootNodes, key, "svg:g", "class", s.class, "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale),
+			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
+			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
+			"data-drag", "node", "data-point", s.Point, "data-focus", s.Focus, "data-testid", key)
+		if s.detail == detailNumber {
+			b.Text(key, key+".title", "svg:title", label)
+		}
+		b.Add(key, key+".ground", "svg:circle", "r", nodeMarkerRadius, "class", "ground")
+		b.Add(key, key+".body", "svg:circle", "r", nodeRadius, "class", "body")
+		for _, line := range lines {
+			if line.part == "value" {
+				b.RoundedBox(key, key+".entry", "stored"+ui.When(s.Committed, " committed"), stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17), 5)
+			}
+			// The space keeps the words apart when the text is read without its layout.
+			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),
+				"class", line.part+ui.When(line.part == "name" && s.named, " named"))
+		}
+		if s.detail == detailNumber && s.condition.sign != "" {
+			b.Add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
+		}
+		drawVotes(b, key, s)
+	})
+}
+
+// nodeLine is a line of text in a node.
+type nodeLine struct {
+	part, text string
+	y, size    float64 // the baseline, and the size of the type
+}
+
+// lines returns the text in a node, from top to bottom.
+func (s *nodeState) lines(id core.NodeID) []nodeLine {
+	note, isCandidate := s.condition.word, s.needed > 0
+	var lines []nodeLine
+	switch {
+	case s.detail == detailNumber:
+		number := nodeLine{"name", cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), 15, 42}
+		if s.condition.sign != "" {
+			number.y, number.size = 4, 38
+		}
+		return []nodeLine{number}
+	case s.detail == detailTerm && note == "":
+		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 19}}
+	case note == "":
+		lines = []nodeLine{{"name", s.name, -10, 25}, {"role", s.role, 9, 14}, {"term", s.term, 27, 15}}
+	case s.detail == detailTerm || isCandidate: // The dots or the fill still show the role.
+		lines = []nodeLine{{"name", s.name, -11, 25}, {"note", note, 8, 16}, {"term", s.term, 27, 16}}
+	default:
+		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, 14}, {"note", note, 15, 14}, {"term", s.term, 31, 14}}
+	}
+	if last := &lines[len(lines)-1]; s.Value != "" {
+		*last = nodeLine{"value", s.Value, last.y + 1, 13}
+	}
+	for i := range lines {
+		line := &lines[i]
+		if isCandidate {
+			line.y -= float64(min(3*len(lines)-3, 6)) // room for the votes
+		}
+		line.size = min(line.size, line.largestSize())
+	}
+	return lines
+}
+
+// largestSize returns the largest size of type at which a line stays inside the node.
+func (line nodeLine) largestSize() float64 {
+	const letterWidth, capitalHeight, innerRadius = 0.59, 0.6, stage.RadiusMax - 3
+	farthest := max(line.y, capitalHeight*line.size-line.y)
+	return 2 * math.Sqrt(innerRadius*innerRadius-farthest*farthest) / (letterWidth * float64(ui.ShownLength(line.text)))
+}
+
+// accessibleName returns the visible text of a node in reading order, and then whatever the node has no room for.
+func (s *nodeState) accessibleName(lines []nodeLine) string {
+	words := make([]string, 0, 8)
+	if s.detail == detailNumber {
+		words = append(words, say.Text("node"))
+	}
+	for _, line := range lines {
+		words = append(words, line.text)
+	}
+	for _, word := range []string{s.role, s.term} {
+		if !slices.Contains(words, word) {
+			words = append(words, word)
+		}
+	}
+	for i, word := range words {
+		words[i] = say.Shown(word)
+	}
+	return ui.Commas(strings.Join(words, " "), s.unseen)
+}
+
+// drawVotes draws a dot for each vote that a candidate needs, filled if it has the vote. A small node has no room for
+// dots, so the votes fill its edge.
+func drawVotes(b *Canvas, key string, s nodeState) {
+	if s.needed > 0 && s.detail == detailNumber {
+		b.Add(key, key+".votes", "svg:circle", "r", nodeRadius, "pathLength", strconv.Itoa(s.needed), "stroke-dasharray", strconv.Itoa(s.votes)+" "+strconv.Itoa(s.needed),
+			"transform", "rotate(-90)", "class", "votes")
+		return
+	}
+	pitch := min(13, 56/float64(s.needed))
+	for i := range s.needed {
+		b.Add(key, key+".vote."+strconv.Itoa(i), "svg:circle", "cx", ui.Coord((float64(i)-float64(s.needed-1)/2)*pitch), "cy", "32", "r", "4.2",
+			"class", "vote"+ui.When(i < s.votes, " granted"))
+	}
+}
+
+// drawTimer draws the rest of a node's election timeout on its edge, clockwise from the top. The arc is a dash that gets shorter.
+func drawTimer(b *Canvas, m *app.Model, n *view.Node, longest core.Time) {
+	left := timerLeft(n, m.Session.Clock, longest)
+	if left <= 0 {
+		return
+	}
+	key := "timer." + strconv.FormatUint(uint64(n.ID), 10)
+	type stamp struct {
+		at    stage.Pixel
+		scale float64
+		term  core.Term
+	}
+	s := stamp{b.Layout.NodePosition(n.ID), b.Layout.nodeScale(), n.Term}
+	dash := []shape.Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
+	b.AddAnimatedGroup(key, s, dash, func() {
+		b.Add(ui.RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+ui.TermClass(n.Term),
+			"transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale)+" rotate(-90)", "data-testid", key)
+	})
+}
+
+// longestTimeout returns the longest of the running election timeouts.
+func longestTimeout(f *view.Frame) (longest core.Time) {
+	for i := range f.Nodes {
+		if timer := f.Nodes[i].Timer; timer != nil && timer.Election {
+			longest = max(longest, timer.Total)
+		}
+	}
+	return longest
+}
+
+// timerLeft returns the remaining fraction of a node's election timeout; 0 for a leader. All timeouts have the same scale,
+// so that the shortest arc runs out first.
+func timerLeft(n *view.Node, at, longest core.Time) float64 {
+	if n.Timer == nil || n.Timer.Total <= 0 || !n.Timer.Election || n.Role == core.Leader.String() {
+		return 0
+	}
+	return min(max(float64(n.Timer.Due-at)/float64(longest), 0), 1)
+}

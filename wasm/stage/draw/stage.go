@@ -1,0 +1,88 @@
+package draw
+
+import (
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/ui"
+)
+
+// Ground draws what lies below the nodes: the network with its walls. It also draws the summary of the cluster.
+func Ground(page *ui.Builder, m *app.Model) {
+	b := CanvasOf(page, m)
+	b.SetRoot(ui.RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", ui.When(isStageSmooth(b, m), "yes"))
+	if summary := clusterSummary(m.Session.Frame, m.Stage.CountCuts()); summary != "" {
+		b.AddGroup("cluster.summary", summary, func() {
+			b.Text(ui.RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
+		})
+	}
+	if breaks := say.Commas(m.Commands.DriverBreaks()); breaks != "" {
+		b.AddGroup("cluster.breaks", breaks, func() {
+			broken := b.Add(ui.RootCluster, "cluster.breaks", "span", "class", "error")
+			b.Text(broken, "cluster.breaks.names", "strong", ui.Spaced(say.Fill("driver broken on purpose: {breaks}", breaks)), "data-testid", "cluster-breaks")
+			b.ActionButton(broken, m, action.FixDriver, "Fix it")
+		})
+	}
+	drawRulesOff(page, m)
+	drawNetwork(b, m)
+}
+
+// fastSpeed is the speed from which changes follow each other too quickly to be animated, in virtual milliseconds per second.
+const fastSpeed = 250
+
+// isStageSmooth reports whether changes on the stage are animated.
+func isStageSmooth(b *Canvas, m *app.Model) bool {
+	if own := b.Look.Stage.IsSmooth; own != nil {
+		return own()
+	}
+	return m.Stage.IsSmooth() && !isPlayingFast(m)
+}
+
+func isPlayingFast(m *app.Model) bool {
+	return m.Session.Playing && !m.Lessons.Playback().Active() && session.Speeds[m.Session.Speed] >= fastSpeed
+}
+
+// Overlay draws the top layer of the stage: lost messages, the client, and the wall that the user is drawing.
+func Overlay(page *ui.Builder, m *app.Model) {
+	if own := page.Look.Stage.Overlay; own != nil {
+		own(page, m)
+		return
+	}
+	b := CanvasOf(page, m)
+	drawLosses(b, m)
+	Client(b, m)
+	drawPlannedWall(b, m)
+}
+
+// viewBox returns the visible part of the stage: all of it, or the part that the user has zoomed to.
+func viewBox(m *app.Model) string {
+	zoom, size := m.Stage.Zoom, m.Stage.Size()
+	z := max(zoom.Factor, 1)
+	return ui.Coord(zoom.X*size.Width) + " " + ui.Coord(zoom.Y*size.Height) + " " + ui.Coord(size.Width/z) + " " + ui.Coord(size.Height/z)
+}
+
+// clusterSummary describes the cluster's membership, and how many links are cut.
+func clusterSummary(f *view.Frame, cuts int) string {
+	leader, ok := f.Leader()
+	if !ok {
+		for i := range f.Nodes {
+			if f.Nodes[i].Up {
+				leader, ok = &f.Nodes[i], true
+				break
+			}
+		}
+	}
+	if !ok {
+		return ""
+	}
+	text := leader.Membership.Text()
+	if n := len(leader.Membership.Voters); len(leader.Membership.Outgoing) == 0 && len(leader.Membership.Learners) == 0 {
+		text = say.Count(n, "{n} voter", "{n} voters")
+	}
+	if cuts > 0 {
+		text = ui.Dotted(text, say.Count(cuts, "{n} link cut", "{n} links cut"))
+	}
+	return text
+}

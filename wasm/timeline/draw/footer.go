@@ -1,0 +1,56 @@
+package draw
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/ui"
+)
+
+// Toolbar draws the buttons of the footer and the speed. The buttons for the first and the last event stand at the ends
+// of the strip.
+func Toolbar(b *ui.Builder, m *app.Model) {
+	for _, a := range m.Dispatcher.All() {
+		switch {
+		case a.ID == action.First:
+			b.ToolButton(ui.RootStripFirst, m, a)
+		case a.ID == action.Last:
+			b.ToolButton(ui.RootStripLast, m, a)
+		case a.ID == action.TimelineLanes:
+			b.ToolButton(ui.RootLanesButton, m, a)
+		case a.Where == action.WhereToolbar:
+			b.ToolButton(ui.RootToolbar, m, a)
+		}
+	}
+	b.Select(ui.RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+}
+
+// Clock draws the simulated time, or the mode's own.
+func Clock(b *ui.Builder, m *app.Model) {
+	type stamp struct {
+		at, unit string
+		fast     bool
+	}
+	s := stamp{ui.Coord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
+	if own := b.Look.Timeline.Clock; own != nil {
+		s.at, s.unit = own(), ""
+	}
+	b.AddGroup("clock.time", s, func() {
+		b.Add(ui.RootClock, "clock.time", "span", "class", "time"+ui.When(s.fast, " hastens"), "title", ui.When(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
+		b.Text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
+		b.Text("clock.time", "clock.unit", "span", s.unit)
+		b.Text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", ui.When(!s.fast, "true"))
+	})
+}
+
+// EventCounter draws the position in the run: "event 3 of 12".
+func EventCounter(b *ui.Builder, m *app.Model) {
+	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
+	b.AddGroup("clock.event", place, func() {
+		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "data-testid", "event")
+	})
+}

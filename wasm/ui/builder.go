@@ -1,0 +1,132 @@
+package ui
+
+import (
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/shape"
+)
+
+// Builder collects the groups of one picture after the other, and the elements of the group that is being drawn. Every draw
+// function writes to a builder. The zero value is ready to use.
+//
+// A group is cached under its key together with a stamp: a comparable value that holds everything the group is drawn from.
+// As long as the stamp is equal, the cached group is reused and its draw function is not called.
+type Builder struct {
+	Look Look // what the current mode shows
+
+	OnlyTimeChanged bool        // the model is the same as in the last picture, except for its clock
+	Previous        shape.Scene // the groups that the current part had in the last picture
+	Stamp           StampBuffer // scratch space in which callers of AddGroupWithTextStamp write their stamp
+
+	picture // the groups so far
+	last    picture
+	current *shape.Group            // the group that is being drawn
+	cache   map[string]*shape.Group // the groups of the last picture, by key
+	shared  []any                   // see Shared
+}
+
+// AddGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.
+func (b *Builder) AddGroup(key string, stamp any, draw func()) {
+	b.AddAnimatedGroup(key, stamp, nil, draw)
+}
+
+// AddAnimatedGroup is AddGroup with attributes that may change without a redraw.
+func (b *Builder) AddAnimatedGroup(key string, stamp any, animated []shape.Attr, draw func()) {
+	if old := b.cache[key]; old != nil && stamp != nil && old.Stamp == stamp {
+		b.Reuse(old.WithAnimated(animated))
+		return
+	}
+	b.drawGroup(key, stamp, animated, draw)
+}
+
+// AddGroupWithTextStamp is AddGroup for groups that are drawn from lists, which Go cannot compare. The caller first writes
+// the stamp to b.stamp.
+func (b *Builder) AddGroupWithTextStamp(key string, draw func()) {
+	if old := b.cache[key]; old != nil {
+		if was, ok := old.Stamp.(string); ok && was == string(b.Stamp) {
+			b.Reuse(old)
+			return
+		}
+	}
+	b.drawGroup(key, string(b.Stamp), nil, draw)
+}
+
+// Cached returns the group that had a key in the last picture, or nil.
+func (b *Builder) Cached(key string) *shape.Group { return b.cache[key] }
+
+// Reuse adds groups of an earlier picture.
+func (b *Builder) Reuse(groups ...*shape.Group) { b.scene = append(b.scene, groups...) }
+
+// drawGroup adds a new group, which draw fills. The first element must have the group's key.
+func (b *Builder) drawGroup(key string, stamp any, animated []shape.Attr, draw func()) {
+	b.current = &shape.Group{Animated: animated, Stamp: stamp}
+	old := b.cache[key]
+	if old != nil {
+		b.current.Elements = make([]shape.Element, 0, len(old.Elements)*9/8) // Leave room for a few more elements.
+	}
+	draw()
+	if len(b.current.Elements) == 0 || b.current.Key() != key {
+		panic("invariant: group " + key + " begins with its own element")
+	}
+	if old == nil || !shape.SameElements(old.Elements, b.current.Elements) { // Otherwise the keys are known to be unique.
+		shape.DeduplicateKeys(b.current.Elements)
+	}
+	b.scene = append(b.scene, b.current)
+	if b.OnlyTimeChanged {
+		b.cache[key] = b.current // EndPicture rebuilds the cache only when the model has changed.
+	}
+	b.current = nil
+}
+
+// SetRoot sets attributes of a root. An empty value removes the attribute.
+func (b *Builder) SetRoot(key string, pairs ...string) {
+	b.current = &shape.Group{IsRoot: true}
+	b.Add("", key, "", pairs...)
+	b.scene = append(b.scene, b.current)
+	b.current = nil
+}
+
+// Add adds an element to the current group; pairs are attribute names and values.
+// It skips empty values, so callers can write conditions inline.
+func (b *Builder) Add(parent, key, tag string, pairs ...string) string {
+	return b.current.Add(parent, key, tag, pairs...)
+}
+
+// Text adds an element that contains only text.
+func (b *Builder) Text(parent, key, tag string, text say.Text, pairs ...string) string {
+	return b.current.AddText(parent, key, tag, text, pairs...)
+}
+
+// Control adds a form control with a value.
+func (b *Builder) Control(parent, key, tag, value string, pairs ...string) string {
+	b.Add(parent, key, tag, pairs...)
+	b.LastElement().Value, b.LastElement().HasValue = value, true
+	return key
+}
+
+// LastElement returns the element that was added last.
+func (b *Builder) LastElement() *shape.Element { return &b.current.Elements[len(b.current.Elements)-1] }
+
+// StampBuffer encodes a stamp as text. It is reused, so that an unchanged group costs no allocation.
+type StampBuffer []byte
+
+func (s *StampBuffer) Reset() { *s = (*s)[:0] }
+
+func (s *StampBuffer) AddText(texts ...string) {
+	for _, text := range texts {
+		*s = append(*s, text...)
+	}
+}
+
+func (s *StampBuffer) AddNumbers(numbers ...uint64) {
+	for _, n := range numbers {
+		*s = append(strconv.AppendUint(*s, n, 36), ' ')
+	}
+}
+
+func (s *StampBuffer) AddBools(flags ...bool) {
+	for _, on := range flags {
+		*s = append(append(*s, When(on, "+")...), '.')
+	}
+}

@@ -1,0 +1,136 @@
+package ui
+
+import (
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/panels"
+)
+
+// DrawFunc draws a part of the page.
+type DrawFunc func(*Builder, *app.Model)
+
+// Look is what a mode shows. Each mode starts from UsualLook and changes what differs, so that shared drawing code reads the
+// builder's Look, and need not ask which mode is open. The fields that are functions are nil for the usual behaviour.
+type Look struct {
+	Parts  Parts             // the shared parts that are drawn
+	Topics mention.Topics    // which of the logs, their state machines and the client are drawn
+	Marks  Marks             // what the picture marks
+	Page   map[string]string // attributes of the body, which add to the usual ones or replace them
+
+	Screen   DrawFunc                                    // draws the mode's own parts
+	Bar      DrawFunc                                    // draws the mode's own bar among the notices
+	Dialogs  map[dialog.Kind]DrawFunc                    // draw dialogs in place of the usual ones
+	HelpKeys func(b *Builder, m *app.Model, list string) // draws the keys that the help lists
+
+	Header   HeaderLook
+	Stage    StageLook
+	Panels   PanelsLook
+	Timeline TimelineLook
+}
+
+// Parts is a set of the parts of the page that modes share. The navigation, notices and dialogs are always drawn.
+type Parts uint16
+
+const (
+	PartMenus      Parts = 1 << iota
+	PartSafety           // the badge in the header
+	PartHeadline         // the explanation of the current event, above the stage
+	PartStage            // the network, the nodes and the messages
+	PartRulesOff         // the stage's note about rules that are switched off
+	PartContextBar       // the bar below the stage
+	PartLogs             // the table of the nodes' logs
+	PartPanels           // the tabs, and those of their panels that have no Part of their own
+	PartStory            // the panel Story
+	PartReference        // the panel Figure 2
+	PartRequests         // the inspector's list of requests
+	PartTallButton       // the button that gives the panels the room of the logs
+	PartFooter           // the buttons, the clock and the strip
+	PartLanes            // the timeline with a lane for each node
+
+	allParts = 1<<iota - 1
+)
+
+// Has reports whether all of the given parts are in the set.
+func (p Parts) Has(parts Parts) bool { return p&parts == parts }
+
+// HeaderLook is what a mode shows in the header.
+type HeaderLook struct {
+	Way         action.ID // the way into the page that is marked as the current one; "" if none is
+	WaysAsCards bool
+	Violated    say.Text // the text of the safety badge, if it is not empty
+}
+
+// StageLook is what a mode shows on the stage.
+type StageLook struct {
+	Messages DrawFunc    // draws the messages, in place of those in flight
+	Overlay  DrawFunc    // draws the top layer, in place of the usual one
+	IsSmooth func() bool // reports whether changes are animated
+	Node     func(*view.Node) NodeExtras
+
+	NoTimers    bool
+	NoWrites    bool // nodes don't say that they are saving their term or vote
+	PlainClient bool // the client is not a button, and appears with its first request
+}
+
+// NodeExtras are a mode's additions to a node on the stage.
+type NodeExtras struct {
+	Value        string // is shown in place of the term
+	Committed    bool   // Value is committed
+	Class        string // begins with a space
+	Point, Focus string // the values of data-point and data-focus
+}
+
+// PanelsLook is what a mode shows in the headline and the panels.
+type PanelsLook struct {
+	Tabs []Tab
+
+	Moment       func() say.Text // names the event that the headline explains
+	Untranslated bool            // the explanation stays in English
+	RawTitle     say.Text        // the title of the raw text behind the explanation
+
+	RulesTitle  func(node string) say.Text                   // heads the rules that a node has just used
+	NodeDetails func(b *Builder, m *app.Model, n *view.Node) // draws a node in the inspector
+}
+
+// Tab is a tab of the panels.
+type Tab struct {
+	ID    string // such as panels.TabStory
+	Label say.Text
+}
+
+// TimelineLook is what a mode shows of the timeline.
+type TimelineLook struct {
+	LanesBelow bool          // the lanes are open below the footer; otherwise they are a tab
+	Clock      func() string // returns the time in place of the simulated one
+}
+
+// usualTabs are the tabs of free play. Only a phone shows those of the logs and the timeline, which otherwise have places of their own.
+var usualTabs = []Tab{
+	{panels.TabStory, "Story"},
+	{panels.TabLogs, "Logs"},
+	{panels.TabNext, "Coming up"},
+	{panels.TabInspector, "Inspector"},
+	{panels.TabWhy, "What changed"},
+	{panels.TabReference, "Figure 2"},
+	{panels.TabSource, "Source"},
+	{panels.TabScript, "Script"},
+	{panels.TabTimeline, "Messages"},
+}
+
+// UsualLook returns the look of a run that the user controls, with every shared part.
+func UsualLook(m *app.Model) Look {
+	look := Look{
+		Parts:    allParts,
+		Topics:   mention.Topics{Logs: true, StateMachines: true, Clients: true},
+		Panels:   PanelsLook{Tabs: usualTabs, RawTitle: "What raft says"},
+		Timeline: TimelineLook{LanesBelow: m.Timeline.LanesOpen},
+	}
+	if !m.Session.Playing { // Otherwise the marks would only flicker.
+		look.Marks = Marks(mention.Find(m.Session.Explanation.Sentence, mention.Explanation, m.Session.Frame))
+	}
+	return look
+}

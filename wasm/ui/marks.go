@@ -1,0 +1,43 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/lesson/mention"
+)
+
+// Marks holds what the sentence on the page names, which the picture marks.
+type Marks mention.Found
+
+// HasNode reports whether the sentence names a node.
+func (k Marks) HasNode(id core.NodeID) bool { return slices.Contains(k.Nodes, id) }
+
+// HasEntry reports whether the sentence names an entry of this node alone.
+func (k Marks) HasEntry(id core.NodeID, index core.Index) bool {
+	return slices.Contains(k.Entries, mention.Entry{Node: id, Index: index})
+}
+
+// HasColumn reports whether the sentence names an index of all logs.
+func (k Marks) HasColumn(index core.Index) bool { return k.HasEntry(0, index) }
+
+// HasMessage reports whether the sentence names a message.
+func (k Marks) HasMessage(v *view.Message) bool { return slices.Contains(k.Messages, v.ID) }
+
+// NamesIn returns the value of data-names for a sentence: its nodes and terms, each with a class. The sentence stays one
+// text, so that it is translated as a whole, and patch.js wraps the names afterwards.
+func NamesIn(m *app.Model, sentence string) string {
+	nodes, terms := mention.Names(sentence, m.Session.Frame)
+	names := make([]string, 0, len(nodes)+len(terms))
+	for _, id := range nodes {
+		names = append(names, id.String()+"=who")
+	}
+	for _, term := range terms {
+		names = append(names, say.Shown(TermText(term))+"="+TermClass(term))
+	}
+	return strings.Join(names, ",")
+}

@@ -1,0 +1,57 @@
+package ui
+
+import (
+	"math"
+	"strconv"
+
+	"glassraft/wasm/stage"
+)
+
+// Coord formats a coordinate with one decimal, which is finer than any screen.
+func Coord(f float64) string {
+	var room [24]byte
+	return string(appendCoord(room[:0], f))
+}
+
+// appendCoord avoids strconv's float formatting, because a picture needs hundreds of numbers.
+func appendCoord(out []byte, f float64) []byte {
+	tenths := int64(math.Round(f * 10))
+	if tenths < 0 {
+		out = append(out, '-')
+		tenths = -tenths
+	}
+	out = strconv.AppendInt(out, tenths/10, 10)
+	return append(out, '.', byte('0'+tenths%10))
+}
+
+// MoveTo returns the transform that moves a shape to a position.
+func MoveTo(p stage.Pixel) string {
+	var room [48]byte
+	out := appendCoord(append(room[:0], "translate("...), p.X)
+	out = appendCoord(append(out, ','), p.Y)
+	return string(append(out, ')'))
+}
+
+// ScaleBy returns a transform to append to another one.
+func ScaleBy(factor float64) string { return " scale(" + strconv.FormatFloat(factor, 'f', 3, 64) + ")" }
+
+// TurnTo returns a transform to append to another one. It turns the x axis into a direction.
+func TurnTo(direction stage.Pixel) string {
+	return " rotate(" + Coord(math.Atan2(direction.Y, direction.X)*180/math.Pi) + ")"
+}
+
+// PathThrough returns the path data of straight lines through the positions.
+func PathThrough(positions ...stage.Pixel) string {
+	var d []byte
+	for i, p := range positions {
+		d = appendCoord(append(d, "ML"[min(i, 1)]), p.X)
+		d = appendCoord(append(d, ' '), p.Y)
+	}
+	return string(d)
+}
+
+// RoundedBox draws a rectangle with round corners.
+func (b *Builder) RoundedBox(parent, key, class string, box stage.Box, corner float64) {
+	b.Add(parent, key, "svg:rect", "x", Coord(box.Left), "y", Coord(box.Top), "width", Coord(box.Right-box.Left),
+		"height", Coord(box.Bottom-box.Top), "rx", Coord(corner), "class", class)
+}

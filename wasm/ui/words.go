@@ -1,0 +1,79 @@
+package ui
+
+import (
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/wasm/english"
+)
+
+// The functions that join texts leave out the empty ones, together with their punctuation.
+
+func Commas(items ...say.Text) string { return say.Commas(items) }
+
+func Semicolons(items ...string) string { return say.Join("{items}; {item}", items...) }
+
+func Dotted(first, second say.Text) string { return say.Join("{first} · {second}", first, second) }
+
+func Labelled(name, value say.Text) string { return say.Join("{name}: {value}", name, value) }
+
+func WithDetail(what, detail say.Text) string { return say.Join("{what} ({detail})", what, detail) }
+
+func WithFullStop(text string) string { return say.Fill("{text}.", text) }
+
+func TermText(term any) string { return say.Fill("term {term}", term) }
+
+func AndMore(count int) string { return say.Count(count, "and {n} more", "and {n} more") }
+
+// Spaced returns a text as it is shown, with the space that separates it from the next element. A full-width colon or
+// full stop has that space built in.
+func Spaced(text say.Text) string {
+	text = say.Shown(text)
+	return text + When(!strings.HasSuffix(text, "：") && !strings.HasSuffix(text, "。"), " ")
+}
+
+// RequestText describes a client's request. A read names only its key.
+func RequestText(request string, isRead bool) string {
+	if isRead {
+		// Translators: a client's request to read a key.
+		return say.Shown(say.Fill("read {key}", say.Verbatim(request)))
+	}
+	return request
+}
+
+// FirstSentence splits a text as it is shown after its first sentence, if that is short enough to be set in bold.
+func FirstSentence(text string) (first, rest string) {
+	text = say.Shown(text)
+	for _, end := range []string{"。", ". "} {
+		if first, rest, found := strings.Cut(text, end); found && LetterCount(first) <= 70 {
+			return first + strings.TrimSpace(end), rest
+		}
+	}
+	return "", text
+}
+
+// IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width sign.
+func IsWide(r rune) bool { return r >= 0x2e80 && r <= 0xd7a3 || r >= 0xff00 && r <= 0xff60 }
+
+// LetterCount returns the width of a text in Latin letters. A wide character counts as 1.9 of them.
+func LetterCount(text string) int {
+	tenths := 0
+	for _, r := range text {
+		if tenths += 10; IsWide(r) {
+			tenths += 9
+		}
+	}
+	return (tenths + 9) / 10
+}
+
+// ShownLength returns the width of a text in the reader's language, in Latin letters.
+func ShownLength(text say.Text) int { return LetterCount(say.Shown(text)) }
+
+// Clip shortens a text to the width of limit Latin letters, but keeps its first character. It does not translate.
+func Clip(text string, limit int) string {
+	clipped := english.Clip(text, limit)
+	for characters := limit - 1; characters >= 2 && LetterCount(clipped) > limit; characters-- {
+		clipped = english.Clip(text, characters)
+	}
+	return clipped
+}
