@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
+	"glassraft/wasm/internal/pagetest"
 )
 
 func TestNewRefusesABadCluster(t *testing.T) {
@@ -43,17 +44,17 @@ func TestTheFirstClusterElectsAPlainLeader(t *testing.T) {
 	slices.Sort(due)
 	require.Len(t, due, 5)
 	require.Greater(t, due[1], due[0]+20*core.Millisecond)
-	until(t, m, hasLeader)
-	require.Equal(t, core.Term(1), leader(t, m).Term)
+	pagetest.Until(t, m, pagetest.HasLeader)
+	require.Equal(t, core.Term(1), pagetest.Leader(t, m).Term)
 	require.Less(t, m.Session.Frame.Now, due[1])
 }
 
 func TestLoadReplacesTheRunAndGoesToItsEnd(t *testing.T) {
 	t.Parallel()
-	m, _ := led(t, 5)
-	click(t, m, action.SelectNode, "5")
-	press(t, m, action.Play)
-	require.NoError(t, m.Session.Load("glassraft 1\nconfig seed=3 checkquorum=true\n"+three+"campaign 2\n# a remark\nprocess-ready 2\n"))
+	m, _ := pagetest.Led(t, 5)
+	pagetest.Click(t, m, action.SelectNode, "5")
+	pagetest.Press(t, m, action.Play)
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig seed=3 checkquorum=true\n"+pagetest.Three+"campaign 2\n# a remark\nprocess-ready 2\n"))
 	require.Len(t, m.Session.Frame.Nodes, 3)
 	require.Equal(t, 3, m.Session.Frame.Event)
 	require.Equal(t, 3, m.Session.Total())
@@ -69,10 +70,10 @@ func TestBadScriptsChangeNothing(t *testing.T) {
 	t.Parallel()
 	const theirs = "add-nodes 3 voters=(1,2,3) index=2\n"
 	for _, row := range []struct{ name, text, want string }{
-		{"an unknown verb", three + "camapign 1\n", `script:2: unknown verb "camapign" (did you mean campaign?)`},
-		{"a word too many", "glassraft 1\n" + three + "\ncampaign 1 2\n", `script:4: campaign: unexpected "2" (usage: campaign NODE)`},
+		{"an unknown verb", pagetest.Three + "camapign 1\n", `script:2: unknown verb "camapign" (did you mean campaign?)`},
+		{"a word too many", "glassraft 1\n" + pagetest.Three + "\ncampaign 1 2\n", `script:4: campaign: unexpected "2" (usage: campaign NODE)`},
 		{"another version", "glassraft 2\n", `script:1: version "2"`},
-		{"a bad configuration", "config heartbeat-tick=0\n" + three, "script:1: config: "},
+		{"a bad configuration", "config heartbeat-tick=0\n" + pagetest.Three, "script:1: config: "},
 		{"an event that cannot be", theirs + "deliver 1.7\n", "script:2: deliver 1.7: no such message in flight"},
 		{"a node that is not there", theirs + "crash 4\n", "script:2: crash 4: no such node: S4 (legal: S1 to S3) (" + script.WithoutVersion + ")"},
 		{"a first event that cannot be", "tick 1\n", "script:1: tick 1 count=1: no such node"},
@@ -80,20 +81,20 @@ func TestBadScriptsChangeNothing(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			m, _ := led(t, 3)
-			press(t, m, action.Play)
-			before := seen(m)
+			m, _ := pagetest.Led(t, 3)
+			pagetest.Press(t, m, action.Play)
+			before := pagetest.Seen(m)
 			require.ErrorContains(t, m.Session.Load(row.text), row.want)
-			require.Equal(t, before, seen(m))
+			require.Equal(t, before, pagetest.Seen(m))
 		})
 	}
 }
 
 func TestDoDoesALine(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Do("campaign 3"))
-	require.Equal(t, "campaign 3", lastLine(m))
+	require.Equal(t, "campaign 3", pagetest.LastLine(m))
 	require.Equal(t, core.Candidate.String(), m.Session.Frame.Nodes[2].Role)
 	require.Contains(t, m.Session.Explanation.Sentence, "S3")
 	for _, row := range []struct{ line, want string }{
@@ -106,65 +107,65 @@ func TestDoDoesALine(t *testing.T) {
 		{"restart 1", "S1"},
 		{"propose 1", "propose: request is missing (usage: propose NODE REQUEST)"},
 	} {
-		before := seen(m)
+		before := pagetest.Seen(m)
 		require.ErrorContains(t, m.Do(row.line), row.want, "%q", row.line)
-		require.Equal(t, before, seen(m), "%q", row.line)
+		require.Equal(t, before, pagetest.Seen(m), "%q", row.line)
 	}
 }
 
 func TestStepAndBackAreNextAndBack(t *testing.T) {
 	t.Parallel()
-	m, byHand := page(t, 5), page(t, 5)
+	m, byHand := pagetest.Page(t, 5), pagetest.Page(t, 5)
 	require.NoError(t, m.Forward(40))
 	for range 40 {
-		press(t, byHand, action.Next)
+		pagetest.Press(t, byHand, action.Next)
 	}
-	require.Equal(t, seen(byHand), seen(m))
+	require.Equal(t, pagetest.Seen(byHand), pagetest.Seen(m))
 	require.NoError(t, m.Back(15))
 	for range 15 {
-		press(t, byHand, action.Back)
+		pagetest.Press(t, byHand, action.Back)
 	}
-	require.Equal(t, seen(byHand), seen(m))
+	require.Equal(t, pagetest.Seen(byHand), pagetest.Seen(m))
 	require.NoError(t, m.Forward(0))
 	require.NoError(t, m.Back(0))
-	require.Equal(t, seen(byHand), seen(m))
+	require.Equal(t, pagetest.Seen(byHand), pagetest.Seen(m))
 	require.NoError(t, m.Back(1000))
 	require.Zero(t, m.Session.Frame.Event, "back stops at the start")
 }
 
 func TestStepsHaveABound(t *testing.T) {
 	t.Parallel()
-	m, _ := led(t, 3)
-	press(t, m, action.Play)
-	before := seen(m)
+	m, _ := pagetest.Led(t, 3)
+	pagetest.Press(t, m, action.Play)
+	before := pagetest.Seen(m)
 	for _, n := range []int{-1, app.StepsMax + 1} {
 		require.ErrorContains(t, m.Forward(n), "(legal: 0 to 100000)")
 		require.ErrorContains(t, m.Back(n), "(legal: 0 to 100000)")
-		require.Equal(t, before, seen(m))
+		require.Equal(t, before, pagetest.Seen(m))
 	}
 }
 
 func TestSeekHasARange(t *testing.T) {
 	t.Parallel()
-	m, _ := led(t, 3)
-	before := seen(m)
+	m, _ := pagetest.Led(t, 3)
+	before := pagetest.Seen(m)
 	for _, index := range []int{-1, m.Session.Total() + 1, 1 << 40} {
 		require.ErrorContains(t, m.Seek(index), "(legal: 0 to ")
-		require.Equal(t, before, seen(m))
+		require.Equal(t, before, pagetest.Seen(m))
 	}
 	for _, index := range []int{0, 1, m.Session.Total()} {
 		require.NoError(t, m.Seek(index))
 		require.Equal(t, index, m.Session.Frame.Event)
 	}
-	require.Equal(t, before, seen(m))
+	require.Equal(t, before, pagetest.Seen(m))
 }
 
 func TestFrameJSONHoldsTheFrameAndWhereItStands(t *testing.T) {
 	t.Parallel()
-	m, _ := led(t, 3)
-	press(t, m, action.Back)
-	press(t, m, action.Play)
-	frame := frameOf(t, m)
+	m, _ := pagetest.Led(t, 3)
+	pagetest.Press(t, m, action.Back)
+	pagetest.Press(t, m, action.Play)
+	frame := pagetest.FrameOf(t, m)
 	require.ElementsMatch(t, []string{"event", "now", "nodes", "messages", "total", "sentence", "playing", "violations"}, keysOf(frame))
 	require.InEpsilon(t, float64(m.Session.Frame.Event), frame["event"], 0)
 	require.InEpsilon(t, float64(m.Session.Frame.Now), frame["now"], 0)
@@ -184,7 +185,7 @@ func TestFrameJSONHoldsTheFrameAndWhereItStands(t *testing.T) {
 	require.Equal(t, "S1", node["name"])
 
 	require.NoError(t, m.Session.Load(""))
-	frame = frameOf(t, m)
+	frame = pagetest.FrameOf(t, m)
 	require.Equal(t, []any{}, frame["nodes"], "a list, never null")
 	require.Equal(t, []any{}, frame["messages"], "a list, never null")
 }
@@ -199,7 +200,7 @@ func keysOf(object map[string]any) []string {
 
 func TestTraceIsTheNativeTrace(t *testing.T) {
 	t.Parallel()
-	m, _ := led(t, 5)
+	m, _ := pagetest.Led(t, 5)
 	file, err := script.Parse(m.Session.Script())
 	require.NoError(t, err)
 	trace := history.TraceOf(file.Config, file.Events())
@@ -215,16 +216,16 @@ func TestScriptOfARunIsTheRun(t *testing.T) {
 	for _, head := range []string{
 		"", "config seed=77 prevote=true checkquorum=true\n", "config latency-min-us=1000 latency-max-us=90000\n",
 	} {
-		m := page(t, 3)
-		require.NoError(t, m.Session.Load("glassraft 1\n"+head+three))
-		until(t, m, hasLeader)
+		m := pagetest.Page(t, 3)
+		require.NoError(t, m.Session.Load("glassraft 1\n"+head+pagetest.Three))
+		pagetest.Until(t, m, pagetest.HasLeader)
 		require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: `set x "<b> é` + "\t"}))
 		_ = m.Update(app.Act{ID: action.Propose}) // the engine may refuse it
-		click(t, m, action.SelectNode, "1")
-		press(t, m, action.Crash)
+		pagetest.Click(t, m, action.SelectNode, "1")
+		pagetest.Press(t, m, action.Crash)
 		require.NoError(t, m.Forward(30))
 
-		again := page(t, 5)
+		again := pagetest.Page(t, 5)
 		require.NoError(t, again.Session.Load(m.Session.Script()))
 		require.Equal(t, m.TraceHash(), again.TraceHash())
 		require.Equal(t, m.Session.Script(), again.Session.Script())
@@ -235,7 +236,7 @@ func TestScriptOfARunIsTheRun(t *testing.T) {
 
 func TestFramesStayAsTheyAre(t *testing.T) {
 	t.Parallel()
-	m, _ := led(t, 3)
+	m, _ := pagetest.Led(t, 3)
 	kept := m.Session.Frame
 	before, err := json.Marshal(kept)
 	require.NoError(t, err)
@@ -256,7 +257,7 @@ func TestCheckScriptListsTheDifferences(t *testing.T) {
 
 func TestAStepOfTheAPIPausesAndDoesNotGlide(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	m.Appearance.ReducedMotion = false
 	m.Session.Play()
 	require.NoError(t, m.Forward(1))

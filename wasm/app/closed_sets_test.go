@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/internal/pagetest"
 )
 
 // names returns the names that the predicate picks from the syntax of a file.
@@ -59,7 +61,7 @@ func TestEveryActionIDHasOneActionThatRunsInOneWay(t *testing.T) {
 		return nil
 	})
 	var registered []string
-	for _, a := range page(t, 1).Dispatcher.All() {
+	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
 		registered = append(registered, string(a.ID))
 		require.ElementsMatch(t, []bool{true, false, false}, []bool{a.Commands != nil, a.Do != nil, a.Submit != nil}, a.ID)
 	}

@@ -7,13 +7,14 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
 )
 
 // Load returns an error if an expectation does not hold, or if a command fails and the script
 // does not state exactly that error. Other outputs may be stale.
 func TestLoadRefusesWhatDoesNotHold(t *testing.T) {
 	t.Parallel()
-	const head = "glassraft 1\n" + three
+	const head = "glassraft 1\n" + pagetest.Three
 	for _, row := range []struct{ name, text, want string }{
 		{"an expectation", head + "expect S1.role = leader\n", "script:3: expectation does not hold: S1.role is follower, not leader"},
 		{"an expectation with an output", head + "expect S1.role = leader\n----\nok\n", "script:3: expectation does not hold: S1.role is follower, not leader"},
@@ -23,11 +24,11 @@ func TestLoadRefusesWhatDoesNotHold(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			m := page(t, 3)
+			m := pagetest.Page(t, 3)
 			require.ErrorContains(t, m.Session.Load(row.text), row.want)
 		})
 	}
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Session.Load(head+"restart 2\n----\nerror: restart 2: node is up: S2\n\ncampaign 1\n----\nstale\n"), "a stale output is no error")
 	require.Equal(t, 2, m.Session.Total())
 }
@@ -35,13 +36,13 @@ func TestLoadRefusesWhatDoesNotHold(t *testing.T) {
 // A command that fails leaves nothing behind, not even a branch.
 func TestCommandsAreDoneAsAWholeOrNotAtAll(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Do("run until leader != none"))
-	before := seen(m)
+	before := pagetest.Seen(m)
 	total := m.Session.Total()
 	_, err := m.Command("run until term = 99 within 1s")
 	require.ErrorContains(t, err, "expectation does not hold within 1000ms: ")
-	require.Equal(t, before, seen(m))
+	require.Equal(t, before, pagetest.Seen(m))
 	require.NoError(t, m.Forward(1))
 	require.Equal(t, total+1, m.Session.Total())
 }
@@ -49,8 +50,8 @@ func TestCommandsAreDoneAsAWholeOrNotAtAll(t *testing.T) {
 // Command returns what a command prints.
 func TestCommandsGiveWhatTheyPrint(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	require.NoError(t, m.Session.Load("glassraft 1\n"+three+"campaign 1\nstabilize\n"))
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Session.Load("glassraft 1\n"+pagetest.Three+"campaign 1\nstabilize\n"))
 	output, err := m.Command("raft-state")
 	require.NoError(t, err)
 	require.Equal(t, "1: StateLeader (Voter) Term:1 Lead:1\n2: StateFollower (Voter) Term:1 Lead:1\n3: StateFollower (Voter) Term:1 Lead:1\n", output)
@@ -65,11 +66,11 @@ func TestCommandsGiveWhatTheyPrint(t *testing.T) {
 // The page shows the library's log elsewhere, so a notice has only the last line of the output.
 func TestRunUntilNoticesOnlyTheNumberOfEvents(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	press(t, m, action.RunUntil)
+	m := pagetest.Page(t, 3)
+	pagetest.Press(t, m, action.RunUntil)
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Regexp(t, `^\d+ events, 0ms to [0-9.]+ms$`, m.Notices.Output)
-	output, err := page(t, 3).Command("run until leader != none")
+	output, err := pagetest.Page(t, 3).Command("run until leader != none")
 	require.NoError(t, err)
 	require.Contains(t, output, "INFO 2 became candidate", "programs get all of it")
 }

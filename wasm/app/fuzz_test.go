@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
 
@@ -28,15 +29,15 @@ func requireNoPanic(t *testing.T, err error) {
 
 // FuzzOpened opens any file that somebody could drop on the page, and goes through it.
 func FuzzOpened(f *testing.F) {
-	m := usual(f)
+	m := pagetest.Animated(f)
 	require.NoError(f, m.Forward(10))
 	f.Add(m.Autosave.Bytes())
-	f.Add([]byte(quiz))
+	f.Add([]byte(pagetest.QuizLesson))
 	f.Add([]byte(web.Template))
 	f.Add([]byte("\xff\xfec\x00r\x00a\x00s\x00h\x00 \x001\x00"))
 	f.Add([]byte("add-nodes 3 voters=(1,2,3) index=2\ncampaign 1\nstabilize\n----\nok\n"))
 	f.Fuzz(func(t *testing.T, content []byte) {
-		m := usual(t)
+		m := pagetest.Animated(t)
 		hash := m.TraceHash()
 		if err := m.Update(app.FileOpened{Name: "<b>a file</b>", Content: content}); err != nil {
 			requireNoPanic(t, err)
@@ -65,7 +66,7 @@ func FuzzBegin(f *testing.F) {
 	f.Fuzz(func(t *testing.T, run, settings, draft string) {
 		m, err := app.New(core.Defaults(), 3)
 		require.NoError(t, err)
-		m.Course.Lessons = slices.Clone(courseLessons)
+		m.Course.Lessons = slices.Clone(pagetest.CourseLessons)
 		requireNoPanic(t, m.Update(app.Start{
 			Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
 			Visit:  navigation.Visit{Run: "old-1", Settings: settings, SavedRuns: []autosave.Entry{{ID: "old-1", Value: run}}},

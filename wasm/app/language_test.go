@@ -8,6 +8,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
 
@@ -28,15 +29,15 @@ func TestSearchesFindTheShownTextAndTheEnglish(t *testing.T) {
 		}
 	}
 	useCatalogue(t, say.Catalogue{"Align the timers": "Uhren angleichen", lesson.Title: "Zweite Lektion", lesson.Goal: "Ziel", paragraph: "Absatz"})
-	m := opening(t, "", "course")
+	m := pagetest.StartedWith(t, "", "course")
 	for _, query := range []string{"zweite", "absatz", lesson.Title} {
 		m.Course.SetQuery(query)
 		require.Equal(t, lesson.Name, m.Course.Matches()[0].Name, query)
 	}
-	m = page(t, 3)
-	press(t, m, action.OpenPalette)
+	m = pagetest.Page(t, 3)
+	pagetest.Press(t, m, action.OpenPalette)
 	for _, query := range []string{"uhren", "align"} {
-		typed(t, m, query)
+		pagetest.TypeQuery(t, m, query)
 		require.Equal(t, action.AlignTimers, m.Dispatcher.Matches()[0].Action.ID, query)
 	}
 }
@@ -44,9 +45,9 @@ func TestSearchesFindTheShownTextAndTheEnglish(t *testing.T) {
 func TestALessonsTranslationsHoldWhileItIsOpen(t *testing.T) {
 	name := web.Lessons()[0].Name
 	useCatalogue(t, say.Catalogue{name + say.Separator + "Yes": "Ja"})
-	m := opening(t, "", "")
-	act(t, m, action.OpenLesson, name)
+	m := pagetest.StartedWith(t, "", "")
+	pagetest.Act(t, m, action.OpenLesson, name)
 	require.Equal(t, "Ja", say.Shown("Yes"))
-	act(t, m, action.LeaveLesson, "")
+	pagetest.Act(t, m, action.LeaveLesson, "")
 	require.Equal(t, "Yes", say.Shown("Yes"))
 }

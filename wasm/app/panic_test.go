@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/internal/pagetest"
 )
 
 // survive requires that do panics and that the page reports the fault.
@@ -31,8 +32,8 @@ func requireFault(t *testing.T, m *app.Model, err error) {
 // A panic undoes the action, wherever it happens, and the next action works.
 func TestModelSurvivesAPanic(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	until(t, m, hasLeader)
+	m := pagetest.Page(t, 3)
+	pagetest.Until(t, m, pagetest.HasLeader)
 	require.NoError(t, m.Back(2))
 	type seen struct {
 		trace        string
@@ -64,7 +65,7 @@ func TestModelSurvivesAPanic(t *testing.T) {
 // An open dialog shows the message itself, and keeps what the user has typed.
 func TestFaultOfADialog(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	broken := action.Field{Name: "x", Kind: action.SelectField, Options: func() []action.Option { panic("a fault") }}
 	m.Dialogs.Current = &dialog.Dialog{Action: action.Action{ID: "x", Fields: []action.Field{broken}}, Values: action.Values{"x": "typed"}}
 	requireFault(t, m, m.Update(app.Submit{}))
@@ -77,22 +78,22 @@ func TestFaultOfADialog(t *testing.T) {
 // A script continues with the command before the fault.
 func TestScriptSurvivesAPanic(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	text := []byte("glassraft 1\n" + three + "campaign 1\nstabilize\npropose 1 set x 5\nstabilize\nexpect every.value(x) = 5\n")
+	m := pagetest.Page(t, 3)
+	text := []byte("glassraft 1\n" + pagetest.Three + "campaign 1\nstabilize\npropose 1 set x 5\nstabilize\nexpect every.value(x) = 5\n")
 	require.NoError(t, m.Update(app.FileOpened{Name: "x.txt", Content: text}))
-	press(t, m, action.ScriptNext)
-	press(t, m, action.ScriptNext)
+	pagetest.Press(t, m, action.ScriptNext)
+	pagetest.Press(t, m, action.ScriptNext)
 	p := m.Lessons.Player()
 	at, done, trace := p.Cursor(), p.CommandsRun(), m.Trace()
 	survive(t, m, func() error {
-		press(t, m, action.ScriptNext)
-		press(t, m, action.ScriptNext)
+		pagetest.Press(t, m, action.ScriptNext)
+		pagetest.Press(t, m, action.ScriptNext)
 		panic("a fault")
 	})
 	require.Equal(t, trace, m.Trace())
 	require.Equal(t, at, p.Cursor())
 	require.Equal(t, done, p.CommandsRun())
-	press(t, m, action.ScriptRunToEnd)
+	pagetest.Press(t, m, action.ScriptRunToEnd)
 	require.Equal(t, p.Len(), p.Cursor())
 	require.Empty(t, p.DifferingLines())
 	require.False(t, p.LeftScript())
@@ -101,14 +102,14 @@ func TestScriptSurvivesAPanic(t *testing.T) {
 // The editor keeps the text that the user sees, even if the model could not process it.
 func TestEditorSurvivesAPanic(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	press(t, m, action.NewScript)
+	m := pagetest.Page(t, 3)
+	pagetest.Press(t, m, action.NewScript)
 	survive(t, m, func() error {
 		require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\ncam", Caret: 15}))
 		panic("a fault")
 	})
 	require.Equal(t, "glassraft 1\ncam", m.Editor.Text)
 	require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\ncampa", Caret: 17}))
-	click(t, m, action.CompleteWord, "campaign")
+	pagetest.Click(t, m, action.CompleteWord, "campaign")
 	require.Equal(t, "glassraft 1\ncampaign ", m.Editor.Text)
 }

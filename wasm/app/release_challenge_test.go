@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/settings"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
 
@@ -26,7 +27,7 @@ func TestAttemptsOfRelease3AreRestored(t *testing.T) {
 		"kept-result.json":        {"", 7, 91, challenge.Solved},
 	} {
 		x := reopened(t, "release3/"+name)
-		require.NoError(t, challengesArrive(t, x.Model), name)
+		require.NoError(t, pagetest.ChallengesArrive(t, x.Model), name)
 		require.Empty(t, x.Notices.Banner.Text, name)
 		require.Equal(t, want.challenge, x.Challenges.Source().Name, name)
 		require.Equal(t, want.moves, x.Challenges.Attempt().Count, name)
@@ -39,9 +40,9 @@ func TestAttemptsOfRelease3AreRestored(t *testing.T) {
 func TestResultLinksOfRelease3OpenAsGenuine(t *testing.T) {
 	t.Parallel()
 	course := web.Challenges()
-	for _, line := range sample(strings.Split(strings.TrimSpace(frozen(t, "../../grade/testdata/release3/links.txt")), "\n")) {
+	for _, line := range pagetest.Sample(strings.Split(strings.TrimSpace(frozen(t, "../../grade/testdata/release3/links.txt")), "\n")) {
 		name, fragment, _ := strings.Cut(line, " ")
-		m := page(t, 3)
+		m := pagetest.Page(t, 3)
 		m.Course.Challenges = course
 		require.NoError(t, m.Update(app.OpenLink{Fragment: fragment}), name)
 		result := m.Challenges.Mode().Result
@@ -53,13 +54,13 @@ func TestResultLinksOfRelease3OpenAsGenuine(t *testing.T) {
 
 func TestProgressOfRelease3Applies(t *testing.T) {
 	t.Parallel()
-	b := newBrowser()
-	b.settings = frozen(t, "release3/settings.json")
+	b := pagetest.NewBrowser()
+	b.Settings = frozen(t, "release3/settings.json")
 	stored := map[string]string{settings.ProgressKey: frozen(t, "release3/progress.txt")}
-	x := b.open(t, "", "", func(s *app.Start) {
+	x := b.Open(t, "", "", func(s *app.Start) {
 		s.Window.Stored = func(key string) string { return stored[key] }
 	})
-	require.NoError(t, challengesArrive(t, x.Model))
+	require.NoError(t, pagetest.ChallengesArrive(t, x.Model))
 
 	totals := x.Course.Totals()
 	require.Equal(t, 3, totals.Challenges)
@@ -80,38 +81,38 @@ func TestAnAttemptOutlivesACorrectionOfItsChallenge(t *testing.T) {
 	for i := range course {
 		course[i].Text = strings.Replace(course[i].Text, "title The last act", correction, 1)
 	}
-	arrival := app.FileFetched{Path: web.ChallengesIndex, Content: asJSON(t, course)}
+	arrival := app.FileFetched{Path: web.ChallengesIndex, Content: pagetest.AsJSON(t, course)}
 	oldText := reopened(t, "release3/kept-attempt.json").Challenges.Source().Text
 
 	for name, visit := range map[string]struct {
 		run, fragment string
-		then          func(*tab)
+		then          func(*pagetest.Tab)
 	}{
-		"after a reload": {"old-1", "", func(*tab) {}},
-		"from a link":    {"", "challenge.last-act", func(*tab) {}},
-		"from the list":  {"", "", func(x *tab) { x.do(arrival); x.act(action.OpenChallenge, "last-act") }},
-		"as a saved run": {"", "", func(x *tab) { x.do(arrival); x.act(action.OpenSavedRun, "old-1") }},
-		"from a file with the old text": {"", "", func(x *tab) {
-			x.do(arrival)
-			x.do(app.FileOpened{Name: "last-act.txt", Content: []byte(oldText)})
+		"after a reload": {"old-1", "", func(*pagetest.Tab) {}},
+		"from a link":    {"", "challenge.last-act", func(*pagetest.Tab) {}},
+		"from the list":  {"", "", func(x *pagetest.Tab) { x.Send(arrival); x.Act(action.OpenChallenge, "last-act") }},
+		"as a saved run": {"", "", func(x *pagetest.Tab) { x.Send(arrival); x.Act(action.OpenSavedRun, "old-1") }},
+		"from a file with the old text": {"", "", func(x *pagetest.Tab) {
+			x.Send(arrival)
+			x.Send(app.FileOpened{Name: "last-act.txt", Content: []byte(oldText)})
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			b := newBrowser()
-			b.runs["old-1"] = frozen(t, "release3/kept-attempt.json")
-			b.challenges = &arrival
-			x := b.open(t, visit.run, visit.fragment)
+			b := pagetest.NewBrowser()
+			b.Runs["old-1"] = frozen(t, "release3/kept-attempt.json")
+			b.Challenges = &arrival
+			x := b.Open(t, visit.run, visit.fragment)
 			visit.then(x)
 
 			require.Contains(t, x.Challenges.Source().Text, correction)
 			require.Equal(t, []string{"deliver 1>2", "campaign 2", "deliver 2>3"}, x.Challenges.Attempt().Texts())
 			require.Equal(t, 1, x.Challenges.Mode().Hints)
 			require.Equal(t, "Student A", x.Challenges.Player)
-			x.act(action.RedoMove)
-			x.pass(3000)
-			require.Len(t, b.runs, 1, "one run is kept for each challenge")
-			require.Equal(t, 4, x.again().Challenges.Attempt().Count)
+			x.Act(action.RedoMove)
+			x.Pass(3000)
+			require.Len(t, b.Runs, 1, "one run is kept for each challenge")
+			require.Equal(t, 4, x.Again().Challenges.Attempt().Count)
 		})
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
 
@@ -27,10 +28,10 @@ func frozen(t *testing.T, name string) string {
 }
 
 // reopened opens a tab on a run that an earlier release kept.
-func reopened(t *testing.T, name string) *tab {
-	b := newBrowser()
-	b.runs["old-1"] = frozen(t, name)
-	return b.open(t, "old-1", "")
+func reopened(t *testing.T, name string) *pagetest.Tab {
+	b := pagetest.NewBrowser()
+	b.Runs["old-1"] = frozen(t, name)
+	return b.Open(t, "old-1", "")
 }
 
 func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
@@ -55,16 +56,16 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 			require.Equal(t, want.x, x.Session.Frame.Nodes[0].Values[0].Value, name)
 		}
 	}
-	require.Contains(t, buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Banner), "open-lesson")
+	require.Contains(t, pagetest.Buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Banner), "open-lesson")
 	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Lessons.Player().Text())
 }
 
 func TestSettingsOfEachReleaseApply(t *testing.T) {
 	t.Parallel()
-	with := func(name string) *tab {
-		b := newBrowser()
-		b.settings = frozen(t, name)
-		return b.open(t, "", "")
+	with := func(name string) *pagetest.Tab {
+		b := pagetest.NewBrowser()
+		b.Settings = frozen(t, name)
+		return b.Open(t, "", "")
 	}
 	require.Equal(t, "light", with("release1/settings.json").Appearance.Theme)
 
@@ -80,9 +81,9 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 	require.True(t, finished.Done)
 
 	x.Course.Lessons = web.Lessons()
-	x.act(action.OpenLesson, "one-copy")
-	x.act(action.ScriptRunToEnd)
-	finished, _ = x.again().Course.ProgressIn("one-copy")
+	x.Act(action.OpenLesson, "one-copy")
+	x.Act(action.ScriptRunToEnd)
+	finished, _ = x.Again().Course.ProgressIn("one-copy")
 	require.True(t, finished.Done, "it stays finished, although release 2 did not store the answers")
 }
 
@@ -96,7 +97,7 @@ func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 		for line := range strings.Lines(string(links)) {
 			row := strings.Fields(line)
 			if name, events, fragment := row[0], row[1], row[len(row)-1]; !strings.HasPrefix(name, "fault-") {
-				m := usual(t)
+				m := pagetest.Animated(t)
 				require.NoError(t, m.Navigation.LoadFragment(fragment), name)
 				h, err := script.Load(m.Autosave.Bytes(), nil)
 				require.NoError(t, err, name)
@@ -108,7 +109,7 @@ func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 
 func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
 	t.Parallel()
-	x := newBrowser().open(t, "", strings.TrimSpace(frozen(t, "release2/lesson-link.txt")))
+	x := pagetest.NewBrowser().Open(t, "", strings.TrimSpace(frozen(t, "release2/lesson-link.txt")))
 	require.Empty(t, x.Notices.Banner.Text)
 	require.Equal(t, frozen(t, "release2/lesson.txt"), x.Lessons.Player().Text())
 	require.Equal(t, 2, x.Lessons.Player().Step())
@@ -150,15 +151,15 @@ func TestSavedRunThatDiffersIsNotOverwritten(t *testing.T) {
 	value, err := json.Marshal(run)
 	require.NoError(t, err)
 
-	b := newBrowser()
-	b.runs["old-1"] = string(value)
-	x := b.open(t, "old-1", "")
+	b := pagetest.NewBrowser()
+	b.Runs["old-1"] = string(value)
+	x := b.Open(t, "old-1", "")
 	require.Contains(t, x.Notices.Banner.Text, "This run opens only up to event 2.")
 	require.NoError(t, x.Do("tick 1"))
-	x.close()
-	require.Equal(t, string(value), b.runs["old-1"])
-	require.Len(t, b.runs, 2)
-	require.Contains(t, b.open(t, x.run, "").Notices.Banner.Text, "Your run is back")
+	x.Close()
+	require.Equal(t, string(value), b.Runs["old-1"])
+	require.Len(t, b.Runs, 2)
+	require.Contains(t, b.Open(t, x.Run, "").Notices.Banner.Text, "Your run is back")
 }
 
 // If this release behaves differently from a saved run, the page says up to which event it opens.
@@ -170,11 +171,11 @@ func TestFileThatDiffersSaysHowFarItOpens(t *testing.T) {
 	} {
 		saved, err := os.ReadFile("../../core/script/testdata/" + name)
 		require.NoError(t, err)
-		m := usual(t)
+		m := pagetest.Animated(t)
 		require.NoError(t, m.Navigation.OpenFile(name, saved))
 		require.Equal(t, want, m.Notices.Banner.Text)
 	}
 	saved, err := os.ReadFile("../../core/script/testdata/differs-first.run")
 	require.NoError(t, err)
-	require.EqualError(t, usual(t).Navigation.OpenFile("differs-first.run", saved), "from its first event on, this release of Glassraft behaves differently")
+	require.EqualError(t, pagetest.Animated(t).Navigation.OpenFile("differs-first.run", saved), "from its first event on, this release of Glassraft behaves differently")
 }

@@ -9,16 +9,17 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
 )
 
 // A stamp changes whenever the page may look different, and stays the same while only the clock moves.
 func TestStampTellsOfChanges(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	for _, slow := range []bool{false, true} {
 		stamp := m.Stamp(slow)
 		require.Equal(t, stamp, m.Stamp(slow))
-		press(t, m, action.Next)
+		pagetest.Press(t, m, action.Next)
 		require.NotEqual(t, stamp, m.Stamp(slow))
 	}
 	// Other weather changes the list of next events, even though nothing has happened yet.
@@ -29,19 +30,19 @@ func TestStampTellsOfChanges(t *testing.T) {
 
 func TestAThrottledStampChangesRarelyWhileItPlays(t *testing.T) {
 	t.Parallel()
-	m := page(t, 5)
+	m := pagetest.Page(t, 5)
 	m.Session.Speed = len(session.Speeds) - 2
-	press(t, m, action.Play)
+	pagetest.Press(t, m, action.Play)
 	const pictures = 300
 	quick, slow := map[any]bool{}, map[any]bool{}
 	for range pictures {
-		animate(t, m, pictureMs)
+		pagetest.Animate(t, m, pagetest.PictureMs)
 		quick[m.Stamp(false)], slow[m.Stamp(true)] = true, true
 	}
 	require.Greater(t, len(quick), 100)
-	require.InDelta(t, pictures*pictureMs/150, len(slow), 2)
+	require.InDelta(t, pictures*pagetest.PictureMs/150, len(slow), 2)
 	stamp := m.Stamp(true)
-	click(t, m, action.SelectNode, "1")
+	pagetest.Click(t, m, action.SelectNode, "1")
 	require.NotEqual(t, stamp, m.Stamp(true), "the user sees the effect of an action at once")
 }
 
@@ -49,9 +50,9 @@ func TestAThrottledStampChangesRarelyWhileItPlays(t *testing.T) {
 func TestRevisionTellsOfEveryChange(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		m := recorded(t)
+		m := pagetest.RandomRun(t)
 		m.Appearance.ReducedMotion = false
-		last, revision := seen(m), m.Revision()
+		last, revision := pagetest.Seen(m), m.Revision()
 		for range rapid.IntRange(5, 12).Draw(t, "steps") {
 			switch rapid.SampledFrom([]string{"act", "picture", "picture", "picture", "line", "api"}).Draw(t, "kind") {
 			case "act":
@@ -63,7 +64,7 @@ func TestRevisionTellsOfEveryChange(t *testing.T) {
 			case "api":
 				_ = m.Back(rapid.IntRange(0, 3).Draw(t, "back"))
 			}
-			now := seen(m)
+			now := pagetest.Seen(m)
 			if m.Revision() == revision {
 				last.Pace.Clock = now.Pace.Clock
 				require.Equal(t, last, now)

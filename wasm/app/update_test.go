@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/stage"
 	"glassraft/web"
@@ -34,11 +35,11 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 		{false, false, false}: {app.SaveNow{}, app.RunStored{}, app.RunsListed{}, app.Animate{}, app.Key{Key: "F13"}},
 	} {
 		for _, msg := range messages {
-			m := page(t, 1)
+			m := pagetest.Page(t, 1)
 			m.Session.Play()
 			m.Notices.Error = "earlier"
 			stamp := m.Stamp(true)
-			send(t, m, msg)
+			pagetest.Send(t, m, msg)
 			require.Equal(t, want, effects{!m.Navigation.OffersIntro(), m.Notices.Error == "", m.Stamp(true) != stamp}, "%#v", msg)
 		}
 	}
@@ -46,17 +47,17 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 
 func TestGesturesReachTheTimeline(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	send(t, m, app.ZoomTimeline{Fraction: 0.25, Factor: 4})
-	send(t, m, app.PanTimeline{By: 0.5})
+	m := pagetest.Page(t, 3)
+	pagetest.Send(t, m, app.ZoomTimeline{Fraction: 0.25, Factor: 4})
+	pagetest.Send(t, m, app.PanTimeline{By: 0.5})
 	require.Equal(t, []float64{75_000, 60_000}, []float64{m.Timeline.Start, m.Timeline.Span})
-	send(t, m, app.Scrub{Index: 1})
+	pagetest.Send(t, m, app.Scrub{Index: 1})
 	require.Zero(t, m.Timeline.Start, "going to an event brings the cursor back")
 }
 
 func TestErrorsAppearWhereTheyBelong(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	for _, msg := range []app.Act{{ID: action.PickMatch, Arg: "99"}, {ID: action.Find, Arg: "nonsense"}} {
 		m.Dialogs.Open(dialog.Palette)
 		require.Error(t, m.Update(msg))
@@ -70,9 +71,9 @@ func TestErrorsAppearWhereTheyBelong(t *testing.T) {
 	require.Equal(t, 2, m.Editor.ErrorLine)
 
 	m.Dialogs.Menu, m.Notices.Output = "Run", "earlier"
-	send(t, m, app.DrawFailed{})
+	pagetest.Send(t, m, app.DrawFailed{})
 	require.Empty(t, m.Dialogs.Menu, "it would cover the banner")
-	press(t, m, action.DismissBanner)
+	pagetest.Press(t, m, action.DismissBanner)
 	require.Zero(t, m.Notices)
 }
 
@@ -83,7 +84,7 @@ func (failingMode) Animate(float64) (bool, error) { return true, errors.New("it 
 
 func TestAnErrorWhilePlayingPauses(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	m.Session.SetMode(&failingMode{})
 	m.Session.Play()
 	require.True(t, m.Moving())
@@ -99,11 +100,11 @@ func TestOtherRunsAndLogsEndSearchesAndPlaybacks(t *testing.T) {
 	t.Parallel()
 	logs := app.LogsRead{Answer: recording.Encode([]*recording.Account{{Recording: &recording.Recording{}}})}
 	for _, msg := range []app.Msg{app.Act{ID: action.NewClusterOf5}, logs} {
-		m := opened(t, "glassraft 1\n"+three+"say One.\ncampaign 1\nsay Two.\n")
+		m := pagetest.Opened(t, "glassraft 1\n"+pagetest.Three+"say One.\ncampaign 1\nsay Two.\n")
 		m.Appearance.ReducedMotion = false
-		press(t, m, action.FindShortest)
-		press(t, m, action.LessonNext)
-		send(t, m, msg)
+		pagetest.Press(t, m, action.FindShortest)
+		pagetest.Press(t, m, action.LessonNext)
+		pagetest.Send(t, m, msg)
 		require.False(t, m.Search.Running())
 		m.LogView.UncoverRun()
 		require.False(t, m.Lessons.Playback().Active())
@@ -112,7 +113,7 @@ func TestOtherRunsAndLogsEndSearchesAndPlaybacks(t *testing.T) {
 
 func TestARollbackLeavesNoTraceInTheSavedRun(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	m.Autosave.Bytes()
 	require.Error(t, m.Atomically(func() error {
 		require.NoError(t, m.Do("crash 1"))
@@ -125,23 +126,23 @@ func TestARollbackLeavesNoTraceInTheSavedRun(t *testing.T) {
 
 func TestAPlaybackThatEndsSavesTheProgress(t *testing.T) {
 	t.Parallel()
-	m := begun(t)
-	m.Course.Lessons = []web.Lesson{{Name: "a", Text: "glassraft 1\n" + three + "say One.\ncampaign 1\nsay Two.\n"}}
+	m := pagetest.Started(t)
+	m.Course.Lessons = []web.Lesson{{Name: "a", Text: "glassraft 1\n" + pagetest.Three + "say One.\ncampaign 1\nsay Two.\n"}}
 	m.Appearance.ReducedMotion = false
-	click(t, m, action.OpenLesson, "a")
-	require.Contains(t, settingsOf(m), "a:1/2")
-	press(t, m, action.LessonNext)
+	pagetest.Click(t, m, action.OpenLesson, "a")
+	require.Contains(t, pagetest.SettingsOf(m), "a:1/2")
+	pagetest.Press(t, m, action.LessonNext)
 	for m.Session.Playing {
-		animate(t, m, 100)
+		pagetest.Animate(t, m, 100)
 	}
-	require.Contains(t, settingsOf(m), "a:2/2*")
+	require.Contains(t, pagetest.SettingsOf(m), "a:2/2*")
 }
 
 func TestANewRunEndsTheOldOneAndItsOffer(t *testing.T) {
 	t.Parallel()
-	m := begun(t)
+	m := pagetest.Started(t)
 	require.NoError(t, m.Session.Execute(script.Do{Event: core.Crash{Node: 1}}))
-	send(t, m, app.SaveNow{})
+	pagetest.Send(t, m, app.SaveNow{})
 	require.NoError(t, m.Session.Execute(script.Do{Event: core.Crash{Node: 2}}))
 	old := m.Autosave.ID()
 	m.Window.TakeRequests()
@@ -153,7 +154,7 @@ func TestANewRunEndsTheOldOneAndItsOffer(t *testing.T) {
 
 func TestTextIsRedrawnSoonWhilePlayingAndAtOnceOtherwise(t *testing.T) {
 	t.Parallel()
-	m := page(t, 1)
+	m := pagetest.Page(t, 1)
 	stamp := m.Stamp(true)
 	require.NoError(t, m.Do("log-level none"))
 	require.NotEqual(t, stamp, m.Stamp(true))
@@ -166,29 +167,29 @@ func TestTextIsRedrawnSoonWhilePlayingAndAtOnceOtherwise(t *testing.T) {
 	m.Session.Play()
 	require.NotEqual(t, revision+2, m.Revision())
 	stamp = m.Stamp(true)
-	animate(t, m, 149)
+	pagetest.Animate(t, m, 149)
 	require.Equal(t, stamp, m.Stamp(true))
-	animate(t, m, 1)
+	pagetest.Animate(t, m, 1)
 	require.NotEqual(t, stamp, m.Stamp(true))
 }
 
 func TestAnOutputLastsUntilTheNextActionOrEscape(t *testing.T) {
 	t.Parallel()
-	m := page(t, 1)
+	m := pagetest.Page(t, 1)
 	for _, msg := range []app.Msg{app.Act{ID: action.Faster}, app.Key{Key: "Escape"}} {
 		m.Notices.Output = "earlier"
-		send(t, m, msg)
+		pagetest.Send(t, m, msg)
 		require.Empty(t, m.Notices.Output)
 	}
 	m.Editor.Buffer = editor.Reopen("mine")
-	send(t, m, app.Submit{})
+	pagetest.Send(t, m, app.Submit{})
 	require.Empty(t, m.Window.TakeRequests(), "nothing is saved before the page has started")
 }
 
 func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
 	t.Parallel()
 	var repeatable, needRun []string
-	for _, a := range page(t, 1).Dispatcher.All() {
+	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
 		if a.Repeatable && a.Fields == nil {
 			repeatable = append(repeatable, string(a.ID))
 		}
@@ -196,6 +197,6 @@ func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
 			needRun = append(needRun, string(a.ID))
 		}
 	}
-	require.Equal(t, words("back next last-happening next-happening propose script-next script-back"), repeatable)
-	require.Equal(t, words("find way share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take"), needRun)
+	require.Equal(t, pagetest.Words("back next last-happening next-happening propose script-next script-back"), repeatable)
+	require.Equal(t, pagetest.Words("find way share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take"), needRun)
 }

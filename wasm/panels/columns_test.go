@@ -32,7 +32,8 @@ func span(first, last core.Index) panels.Column { return panels.Column{First: fi
 
 type lessonMode struct{ session.FreePlay }
 
-func (lessonMode) HasLesson() bool { return true }
+func (lessonMode) HasLesson() bool        { return true }
+func (lessonMode) Traits() session.Traits { return session.Traits{AboutEntries: true} }
 
 func TestIndexesThatNoLogHoldsShareAColumn(t *testing.T) {
 	t.Parallel()

@@ -8,14 +8,16 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 )
 
 // crowded returns a page with nine nodes and at least the given number of messages in flight.
 func crowded(t require.TestingT, messages int) *app.Model {
-	m := page(t, 9)
-	until(t, m, hasLeader)
+	m := pagetest.Page(t, 9)
+	scenetest.Until(t, m, pagetest.HasLeader)
 	require.NoError(t, m.Do("run for 50ms"))
 	n, _ := m.Session.Frame.Leader()
 	for i := 0; len(m.Session.Frame.Messages) < messages; i++ {
@@ -47,9 +49,9 @@ func BenchmarkDraw(b *testing.B) {
 		page func() *app.Model
 	}{
 		{"clock moves, 5 nodes", func() *app.Model {
-			m := page(b, 5)
-			until(b, m, hasLeader)
-			until(b, m, hasMessages(4))
+			m := pagetest.Page(b, 5)
+			scenetest.Until(b, m, pagetest.HasLeader)
+			scenetest.Until(b, m, pagetest.HasMessages(4))
 			return m
 		}},
 		{"clock moves, 9 nodes, 200 messages", func() *app.Model { return crowded(b, 200) }},
@@ -61,8 +63,8 @@ func BenchmarkDraw(b *testing.B) {
 		})
 	}
 	b.Run("an event, 5 nodes", func(b *testing.B) {
-		m := page(b, 5)
-		until(b, m, hasLeader)
+		m := pagetest.Page(b, 5)
+		scenetest.Until(b, m, pagetest.HasLeader)
 		require.NoError(b, m.Do("run for 200ms"))
 		at := m.Session.Frame.Event
 		frames := make([]app.Model, 2) // two moments in turn, so that only drawing is measured

@@ -14,6 +14,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 )
@@ -33,7 +35,7 @@ import (
 func TestGoldens(t *testing.T) {
 	t.Parallel()
 	datadriven.Walk(t, filepath.Join("testdata", "scenes"), func(t *testing.T, path string) {
-		m := page(t, 3)
+		m := pagetest.Page(t, 3)
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			return direct(t, m, d)
 		})
@@ -42,10 +44,14 @@ func TestGoldens(t *testing.T) {
 
 // conditions are the arguments of until.
 var conditions = map[string]func(*view.Frame) bool{
-	"vote":     anyNode(func(n view.Node) bool { return n.Campaign != nil && len(n.Campaign.Granted) > 1 }),
-	"leader":   hasLeader,
-	"entry":    func(f *view.Frame) bool { return anyMessage(f, func(v view.Message) bool { return v.Entries > 0 }) },
-	"snapshot": func(f *view.Frame) bool { return anyMessage(f, func(v view.Message) bool { return v.Snapshot }) },
+	"vote":   anyNode(func(n view.Node) bool { return n.Campaign != nil && len(n.Campaign.Granted) > 1 }),
+	"leader": pagetest.HasLeader,
+	"entry": func(f *view.Frame) bool {
+		return scenetest.AnyMessage(f, func(v view.Message) bool { return v.Entries > 0 })
+	},
+	"snapshot": func(f *view.Frame) bool {
+		return scenetest.AnyMessage(f, func(v view.Message) bool { return v.Snapshot })
+	},
 	"successor": func(f *view.Frame) bool {
 		n, ok := f.Leader()
 		return ok && n.Term > 1
@@ -62,15 +68,6 @@ func anyNode(holds func(view.Node) bool) func(*view.Frame) bool {
 		}
 		return false
 	}
-}
-
-func anyMessage(f *view.Frame, holds func(view.Message) bool) bool {
-	for _, v := range f.Messages {
-		if holds(v) {
-			return true
-		}
-	}
-	return false
 }
 
 func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
@@ -90,7 +87,7 @@ func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
 	case "until":
 		holds, ok := conditions[d.CmdArgs[0].Key]
 		require.True(t, ok, "%s: unknown condition", d.Pos)
-		until(t, m, holds)
+		scenetest.Until(t, m, holds)
 	case "act":
 		act := app.Act{ID: action.ID(d.CmdArgs[0].Key)}
 		d.MaybeScanArgs(t, "arg", &act.Arg)
@@ -143,7 +140,7 @@ func show(s shape.Scene, keys []datadriven.CmdArg) string {
 		}
 	}
 	for _, arg := range keys {
-		if e, ok := find(s, arg.Key); ok {
+		if e, ok := scenetest.Find(s, arg.Key); ok {
 			list(e, 0)
 			continue
 		}

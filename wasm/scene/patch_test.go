@@ -11,6 +11,8 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
@@ -21,7 +23,7 @@ import (
 func follow(t require.TestingT, d *tree, before, after shape.Scene) {
 	require.NoError(t, d.apply(shape.Patch(before, after)))
 	require.Equal(t, shownOf(after), d.shown())
-	count := len(rootKeys)
+	count := len(scenetest.RootKeys)
 	for _, e := range after.All() {
 		if e.Parent != "" {
 			count++
@@ -44,7 +46,7 @@ func without(s shape.Scene, keys []string) shape.Scene {
 func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 	t.Parallel()
 	const beatMs = 150
-	m := page(t, 5)
+	m := pagetest.Page(t, 5)
 	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
 	require.NoError(t, m.Update(app.Act{ID: action.Play}))
 	var painter scene.Painter
@@ -80,22 +82,9 @@ func group(s shape.Scene, key string) (*shape.Group, bool) {
 	return nil, false
 }
 
-// requireSame compares two pictures element by element, so that a failure names the
-// first difference.
-func requireSame(t require.TestingT, want, got []shape.Element) {
-	for i := range min(len(want), len(got)) {
-		a, b := want[i], got[i]
-		if a.Key != b.Key || a.Parent != b.Parent || a.Tag != b.Tag || a.Text != b.Text || a.Value != b.Value || a.HasValue != b.HasValue ||
-			!slices.Equal(a.Attrs, b.Attrs) { // require.Equal alone would take most of the time of the property test.
-			require.Equal(t, a, b)
-		}
-	}
-	require.Len(t, got, len(want))
-}
-
 func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 	t.Parallel()
-	l := listsOfPatch(t)
+	l := scenetest.ListsOfPatch(t)
 	rapid.Check(t, func(t *rapid.T) {
 		d := newTree(l)
 		var drawn shape.Scene
@@ -229,7 +218,7 @@ func TestTextIsWrittenAsJSON(t *testing.T) {
 // Values come last, because a select accepts a value only once its options exist.
 func TestValuesComeLast(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Update(app.Act{ID: action.NewCluster}))
 	var operations [][]any
 	require.NoError(t, json.Unmarshal(shape.Patch(nil, scene.Draw(m)), &operations))
@@ -246,8 +235,8 @@ func TestValuesComeLast(t *testing.T) {
 
 func TestPictureOfTheSameMomentIsTheSame(t *testing.T) {
 	t.Parallel()
-	m := page(t, 5)
-	until(t, m, hasLeader)
+	m := pagetest.Page(t, 5)
+	scenetest.Until(t, m, pagetest.HasLeader)
 	require.Equal(t, "[]", string(shape.Patch(scene.Draw(m), scene.Draw(m))))
 	require.NoError(t, m.Forward(1))
 	require.NoError(t, m.Back(1))

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 )
 
@@ -18,8 +19,8 @@ func TestTheSafetyDialogListsABrokenStepRule(t *testing.T) {
 	m, err := app.New(config, 3)
 	require.NoError(t, err)
 	require.NoError(t, m.Update(app.Act{ID: action.ShowSafety}))
-	require.Contains(t, textIn(scene.Draw(m), "card"), "also checks each step")
-	require.NotContains(t, textIn(scene.Draw(m), "card"), "Majority Vote")
+	require.Contains(t, scenetest.TextIn(scene.Draw(m), "card"), "also checks each step")
+	require.NotContains(t, scenetest.TextIn(scene.Draw(m), "card"), "Majority Vote")
 
 	// The library breaks no rule, so the checker is shown an effect that never happened.
 	m, err = app.New(config, 3)
@@ -28,7 +29,7 @@ func TestTheSafetyDialogListsABrokenStepRule(t *testing.T) {
 	h.Observer().Observe(h.Cluster(), core.Campaign{Node: 1}, core.Effects{core.StateChanged{Node: 1, After: core.State{Role: core.Leader}}})
 	require.NoError(t, m.Update(app.Act{ID: action.ShowSafety}))
 	s := scene.Draw(m)
-	require.Contains(t, textIn(s, "safety.badge"), "1 violated")
-	require.Contains(t, textIn(s, "safety.list"), "✗ Majority Vote")
-	require.Contains(t, textIn(s, "safety.list"), "S1 becomes leader of term 0, though it was a follower in term 0.")
+	require.Contains(t, scenetest.TextIn(s, "safety.badge"), "1 violated")
+	require.Contains(t, scenetest.TextIn(s, "safety.list"), "✗ Majority Vote")
+	require.Contains(t, scenetest.TextIn(s, "safety.list"), "S1 becomes leader of term 0, though it was a follower in term 0.")
 }

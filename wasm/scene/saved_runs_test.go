@@ -11,6 +11,8 @@ import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 )
 
@@ -19,24 +21,24 @@ func TestASavedRunIsOfferedAndListed(t *testing.T) {
 	const hourMs = 3_600_000
 	value, err := json.Marshal(autosave.Record{Version: 1, Written: hourMs, Event: 3, Total: 8})
 	require.NoError(t, err)
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Update(app.Start{
 		Window: browser.Window{TabID: "tab", Clock: func() int64 { return 3 * hourMs }},
 		Visit:  navigation.Visit{SavedRuns: []autosave.Entry{{ID: "old-1", Value: string(value)}}},
 	}))
 	require.NoError(t, m.Update(app.RunsListed{Entries: []autosave.Entry{{ID: "old-1", Value: string(value)}}}))
-	button, ok := find(scene.Draw(m), "banner.0")
+	button, ok := scenetest.Find(scene.Draw(m), "banner.0")
 	require.True(t, ok)
-	require.Equal(t, string(action.OpenSavedRun), attr(button, "data-act"))
-	require.Equal(t, "old-1", attr(button, "data-arg"))
+	require.Equal(t, string(action.OpenSavedRun), scenetest.Attr(button, "data-act"))
+	require.Equal(t, "old-1", scenetest.Attr(button, "data-arg"))
 
 	require.NoError(t, m.Update(app.Act{ID: action.ListSavedRuns}))
-	about, ok := find(scene.Draw(m), "kept.old-1.about")
+	about, ok := scenetest.Find(scene.Draw(m), "kept.old-1.about")
 	require.True(t, ok)
 	require.Equal(t, "event 3 of 8, 2 hours ago", about.Text)
-	require.Equal(t, []string{"Open"}, textsOf(scene.Draw(m), "open-kept"))
+	require.Equal(t, []string{"Open"}, scenetest.TextsOf(scene.Draw(m), "open-kept"))
 
 	require.NoError(t, m.Update(app.RunsListed{Entries: []autosave.Entry{{ID: "old-1", Value: string(value), Open: true}}}))
-	require.Equal(t, []string{"Open a copy"}, textsOf(scene.Draw(m), "open-kept"))
-	require.Empty(t, textsOf(scene.Draw(m), "forget-kept"))
+	require.Equal(t, []string{"Open a copy"}, scenetest.TextsOf(scene.Draw(m), "open-kept"))
+	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "forget-kept"))
 }

@@ -4,9 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
-	"unicode"
 
 	"github.com/stretchr/testify/require"
 
@@ -16,9 +14,10 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
 	"glassraft/wasm/ui"
 	"glassraft/web"
@@ -32,171 +31,7 @@ func TestRootsStandInTheDocument(t *testing.T) {
 	for _, m := range regexp.MustCompile(`data-root="([^"]*)"`).FindAllStringSubmatch(string(index), -1) {
 		roots = append(roots, m[1])
 	}
-	require.ElementsMatch(t, append([]string{"source"}, rootKeys...), roots, "wasm/source/panel draws the first")
-}
-
-// wellFormed checks what patch.js and Patch rely on.
-func wellFormed(t require.TestingT, l lists, s shape.Scene) {
-	known := map[string]*shape.Element{}
-	for _, key := range rootKeys {
-		known[key] = &shape.Element{Key: key}
-	}
-	all := s.All()
-	for i := range all {
-		e := &all[i]
-		if e.Parent == "" {
-			require.Contains(t, rootKeys, e.Key)
-			continue
-		}
-		require.Nil(t, known[e.Key], "there are two elements with the key %s", e.Key)
-		require.NotNil(t, known[e.Parent], "%s comes before its parent", e.Key)
-		require.Empty(t, known[e.Parent].Text, "the parent of %s also has text", e.Key)
-		require.True(t, l.tags[e.Tag], "patch.js refuses <%s>", e.Tag)
-		names := map[string]bool{}
-		for _, a := range e.Attrs {
-			require.True(t, l.allowsAttribute(a.Name), "patch.js refuses %s=", a.Name)
-			require.False(t, names[a.Name], "%s has %s= twice", e.Key, a.Name)
-			require.NotEmpty(t, a.Value, "%s of %s", a.Name, e.Key)
-			names[a.Name] = true
-		}
-		known[e.Key] = e
-	}
-}
-
-// repeated are the data-testids that several elements may share.
-var repeated = []string{"quiz-source", "source-at", "story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
-	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
-	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
-
-var knownActions = sync.OnceValue(func() map[action.ID]bool {
-	m, err := app.New(core.Defaults(), 1)
-	if err != nil {
-		panic(err)
-	}
-	known := map[action.ID]bool{}
-	for _, a := range m.Dispatcher.All() {
-		known[a.ID] = true
-	}
-	return known
-})
-
-// controlsMeanSomething checks everything that users can press or fill in.
-func controlsMeanSomething(t require.TestingT, s shape.Scene) {
-	testids, ids := map[string]bool{}, map[string]bool{"dialog-title": true}
-	all := s.All()
-	for _, e := range all {
-		if id := attr(e, "id"); id != "" {
-			require.True(t, !ids[id] || id == "dialog-title", "there are two elements with the id %q", id)
-			ids[id] = true
-		}
-	}
-	for _, e := range all {
-		if id := attr(e, "data-testid"); id != "" && !slices.Contains(repeated, id) && !strings.HasPrefix(id, "mark.") {
-			require.False(t, testids[id], "there are two elements with the data-testid %q", id)
-			testids[id] = true
-		}
-		for _, name := range []string{"aria-describedby", "aria-activedescendant"} {
-			if id := attr(e, name); id != "" {
-				require.True(t, ids[id], "%s of %s names %q, which is not there", name, e.Key, id)
-			}
-		}
-		role := attr(e, "role")
-		presses := e.Tag == "button" || role == "button" || role == "option" || e.Tag == "td"
-		for _, name := range []string{"data-act", "data-change"} {
-			if act := attr(e, name); act != "" {
-				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
-				require.True(t, presses || e.Tag == "select", "%s can only be pressed with the mouse", e.Key)
-			}
-		}
-		submits := attr(e, "type") == "submit"
-		switch {
-		case e.Tag == "button":
-			require.True(t, submits || attr(e, "type") == "button", e.Key)
-			require.True(t, submits || attr(e, "data-act") != "", e.Key)
-		case role == "button":
-			require.Equal(t, "0", attr(e, "tabindex"), "%s is out of reach of the keyboard", e.Key)
-		case role == "option":
-			require.NotEmpty(t, attr(e, "aria-selected"), e.Key)
-		case role == "listbox":
-			require.True(t, attr(e, "tabindex") == "0" || e.Key == "palette.list", "%s is out of reach of the keyboard", e.Key)
-		}
-		fills := e.Tag == "input" || e.Tag == "select"
-		if fills {
-			require.True(t, attr(e, "data-input") != "" || attr(e, "data-change") != "" || attr(e, "readonly") != "", "%s fills in no field", e.Key)
-		}
-		if presses && e.Tag != "td" || fills {
-			require.True(t, strings.ContainsFunc(nameOf(s, e), unicode.IsLetter) || attr(e, "data-act") == "select-entry", "%s has no name for screen readers", e.Key)
-		}
-	}
-}
-
-// labelsSaySomething checks that every element that needs text has some.
-func labelsSaySomething(t require.TestingT, s shape.Scene) {
-	full := map[string]bool{}
-	for _, e := range s.All() {
-		full[e.Parent] = true
-	}
-	for _, e := range s.All() {
-		if !full[e.Key] && !wordless(e) {
-			require.NotEmpty(t, strings.TrimSpace(e.Text), "%s <%s>", e.Key, e.Tag)
-		}
-	}
-}
-
-// nameOf returns the accessible name of a control.
-func nameOf(s shape.Scene, e shape.Element) string {
-	if label := attr(e, "aria-label"); label != "" {
-		return label
-	}
-	if e.Tag == "button" && e.Text != "" { // An element with text has no children.
-		return e.Text
-	}
-	of := e.Key
-	if e.Tag == "input" || e.Tag == "select" {
-		if around, ok := find(s, e.Parent); ok && around.Tag == "label" {
-			of = around.Key
-		}
-	}
-	return textIn(s, of)
-}
-
-// textIn returns the text of an element and of everything inside it.
-func textIn(s shape.Scene, key string) string {
-	inside := map[string]bool{key: true} // parents come before their children
-	text := ""
-	for _, g := range s {
-		for _, e := range g.Elements {
-			if inside[e.Key] || inside[e.Parent] {
-				inside[e.Key] = true
-				text += e.Text
-			}
-		}
-	}
-	return text
-}
-
-// wordless reports whether an element may be without text.
-func wordless(e shape.Element) bool {
-	switch e.Tag {
-	case "svg:text", "svg:title":
-		return false
-	case "input", "textarea", "tbody", "select", "progress":
-		return true
-	case "td":
-		return attr(e, "class") == "none" || attr(e, "class") == ""
-	case "span":
-		shape, _, _ := strings.Cut(attr(e, "class"), " ")
-		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick"}, shape)
-	case "div", "dl": // an empty list
-		return attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || attr(e, "class") == "facts" ||
-			strings.HasPrefix(e.Key, "quiz.picture.") || // a shape in an image that has a label
-			attr(e, "class") == "outcome" // a live region of a challenge
-	case "p":
-		return e.Key == "share.state" || e.Key == "quiz.status" // a live region, which is empty at first
-	case "dd", "code", "dt":
-		return strings.HasPrefix(e.Key, "machine.")
-	}
-	return strings.HasPrefix(e.Tag, "svg:") || e.Parent == ""
+	require.ElementsMatch(t, append([]string{"source"}, scenetest.RootKeys...), roots, "wasm/source/panel draws the first")
 }
 
 // Every action with a label has a button or a menu item wherever it applies,
@@ -206,34 +41,34 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	reached := map[action.ID]bool{}
 	look := func(m *app.Model) {
 		for _, e := range scene.Draw(m).All() {
-			reached[action.ID(attr(e, "data-up"))], reached[action.ID(attr(e, "data-down"))] = true, true
-			id := action.ID(attr(e, "data-act") + attr(e, "data-change"))
+			reached[action.ID(scenetest.Attr(e, "data-up"))], reached[action.ID(scenetest.Attr(e, "data-down"))] = true, true
+			id := action.ID(scenetest.Attr(e, "data-act") + scenetest.Attr(e, "data-change"))
 			a, ok := m.Dispatcher.ByID(id)
 			if !ok {
 				continue
 			}
 			reached[id] = true
 			if strings.HasPrefix(e.Key, "button.") || strings.HasPrefix(e.Key, "menu."+action.MenuOf(id)+"."+string(id)) {
-				require.Equal(t, !a.Enabled(), attr(e, "aria-disabled") == "true", e.Key)
-				require.Contains(t, attr(e, "title"), a.Help)
+				require.Equal(t, !a.Enabled(), scenetest.Attr(e, "aria-disabled") == "true", e.Key)
+				require.Contains(t, scenetest.Attr(e, "title"), a.Help)
 			}
 		}
 	}
-	m := page(t, 3)
-	look(page(t, 3)) // where the tour begins
+	m := pagetest.Page(t, 3)
+	look(pagetest.Page(t, 3)) // where the tour begins
 	require.NoError(t, m.Update(app.Act{ID: action.TimelineLanes}))
 	require.NoError(t, m.Do("add-clients 1"))
-	until(t, m, hasLeader)
-	until(t, m, hasMessages(2))
+	scenetest.Until(t, m, pagetest.HasLeader)
+	scenetest.Until(t, m, pagetest.HasMessages(2))
 	for _, menu := range action.Menus {
 		require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: menu.Name}))
 		look(m)
 		for _, a := range m.Dispatcher.All() {
 			if action.MenuOf(a.ID) == menu.Name && menu.Name != action.ClusterMenu { // menus_test.go has that menu.
-				e, ok := find(scene.Draw(m), "menu."+menu.Name+"."+string(a.ID))
+				e, ok := scenetest.Find(scene.Draw(m), "menu."+menu.Name+"."+string(a.ID))
 				require.True(t, ok, "%s is not in its menu", a.ID)
 				if a.MenuTestID != "" {
-					require.Equal(t, "menu."+a.MenuTestID+"."+string(a.ID), attr(e, "data-testid"))
+					require.Equal(t, "menu."+a.MenuTestID+"."+string(a.ID), scenetest.Attr(e, "data-testid"))
 				}
 			}
 		}
@@ -261,7 +96,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}
-	visitChallengeScreens(t, look)
+	scenetest.VisitChallengeScreens(t, look)
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
 	elsewhere := []action.ID{
@@ -287,12 +122,12 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 			if root, atEnd := map[action.ID]string{action.First: ui.RootStripFirst, action.Last: ui.RootStripLast}[a.ID]; atEnd {
 				key = "button." + root + "."
 			}
-			e, ok := find(s, key+string(a.ID))
+			e, ok := scenetest.Find(s, key+string(a.ID))
 			require.True(t, ok, a.ID)
-			require.Equal(t, string(a.ID), attr(e, "data-testid"))
+			require.Equal(t, string(a.ID), scenetest.Attr(e, "data-testid"))
 		}
 		if a.Key != "" {
-			e, ok := find(s, "help."+string(a.ID)+".text")
+			e, ok := scenetest.Find(s, "help."+string(a.ID)+".text")
 			require.True(t, ok, a.ID)
 			require.Equal(t, a.Help, e.Text)
 		}
@@ -302,19 +137,19 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 func TestHostileTextStaysText(t *testing.T) {
 	t.Parallel()
 	const hostile = `set x <img src=x onerror=alert(1)>`
-	m := page(t, 3)
-	until(t, m, hasLeader)
+	m := pagetest.Page(t, 3)
+	scenetest.Until(t, m, pagetest.HasLeader)
 	n, _ := m.Session.Frame.Leader()
 	require.NoError(t, m.Do(core.Propose{Node: n.ID, Request: hostile}.String()))
 	proposed := scene.Draw(m).All()
 	require.NoError(t, m.Forward(1))
-	l := listsOfPatch(t)
+	l := scenetest.ListsOfPatch(t)
 	found := 0
 	for _, e := range slices.Concat(proposed, scene.Draw(m).All()) {
 		if strings.Contains(e.Text, "<img") {
 			found++
 		}
-		require.True(t, e.Parent == "" || l.tags[e.Tag])
+		require.True(t, e.Parent == "" || l.Tags[e.Tag])
 	}
 	require.Positive(t, found)
 }
@@ -322,30 +157,30 @@ func TestHostileTextStaysText(t *testing.T) {
 // What users write may look like the key of another element.
 func TestKeysStayApartWhateverIsWritten(t *testing.T) {
 	t.Parallel()
-	l := listsOfPatch(t)
-	m := page(t, 3)
+	l := scenetest.ListsOfPatch(t)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
 	names := []string{"a", "a.value", "a.was", "a.now", "a.what", "a.who", "a.wait", "none"}
 	for _, name := range names { // branches that all begin at this event
 		require.NoError(t, m.Do("propose 1 set x "+name))
 		require.NoError(t, m.Back(1))
 	}
-	wellFormed(t, l, scene.Draw(m))
+	scenetest.WellFormed(t, l, scene.Draw(m))
 	for _, name := range names {
 		require.NoError(t, m.Do("propose 1 set "+name+" 1"))
 	}
 	require.NoError(t, m.Do("stabilize log-level=none"))
 	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
 	require.Len(t, m.Session.Frame.Nodes[0].Values, len(names))
-	wellFormed(t, l, scene.Draw(m))
+	scenetest.WellFormed(t, l, scene.Draw(m))
 }
 
 // A change that is not on a node says itself what it is about.
 func TestChangeThatIsOnNoNode(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Do("link loss=5%"))
-	e, ok := find(scene.Draw(m), "why.change.0")
+	e, ok := scenetest.Find(scene.Draw(m), "why.change.0")
 	require.True(t, ok)
 	require.Equal(t, "every link", e.Text)
 }
@@ -353,8 +188,8 @@ func TestChangeThatIsOnNoNode(t *testing.T) {
 // A script can do more than the page has controls for.
 func TestPageOfARunWithOperationsClientsAndFaults(t *testing.T) {
 	t.Parallel()
-	l := listsOfPatch(t)
-	m := page(t, 3)
+	l := scenetest.ListsOfPatch(t)
+	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true durable-machine=true\nadd-nodes 3 voters=(1,2,3)\nadd-clients 2\nlink loss=5%\ncut 1 2\n"))
 	groups := map[string]bool{}
 	for i := range 300 {
@@ -370,7 +205,7 @@ func TestPageOfARunWithOperationsClientsAndFaults(t *testing.T) {
 			groups[c.Group] = true
 		}
 		if i%10 == 0 {
-			wellFormed(t, l, scene.Draw(m))
+			scenetest.WellFormed(t, l, scene.Draw(m))
 		}
 	}
 	require.Equal(t, map[string]bool{"S1": true, "S2": true, "S3": true, session.GroupClients: true}, groups)

@@ -10,6 +10,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
@@ -24,7 +26,7 @@ type screened struct {
 }
 
 func newScreened(t *testing.T) *screened {
-	s := &screened{tree: newTree(listsOfPatch(t))}
+	s := &screened{tree: newTree(scenetest.ListsOfPatch(t))}
 	s.Screen = scene.NewScreen(func(patch []byte) error {
 		if s.tear == 0 {
 			return s.tree.apply(patch)
@@ -56,7 +58,7 @@ func undrawable() *dialog.Dialog {
 // parts keep changing.
 func TestFaultCostsOnePartOfThePicture(t *testing.T) {
 	t.Parallel()
-	m, s := page(t, 3), newScreened(t)
+	m, s := pagetest.Page(t, 3), newScreened(t)
 	require.Empty(t, s.Show(m))
 	s.requireShows(t, m)
 
@@ -92,7 +94,7 @@ func (s *screened) text(t *testing.T, key string) string {
 // If nothing can be drawn, the last picture stays.
 func TestFaultInTheWholePictureLeavesTheLast(t *testing.T) {
 	t.Parallel()
-	m, s := page(t, 3), newScreened(t)
+	m, s := pagetest.Page(t, 3), newScreened(t)
 	require.Empty(t, s.Show(m))
 	was, frame := s.tree.shown(), m.Session.Frame
 	m.Session.Frame = nil
@@ -109,7 +111,7 @@ func TestFaultInTheWholePictureLeavesTheLast(t *testing.T) {
 // page is filled again at once.
 func TestPageIsFilledAgainAfterATornPatch(t *testing.T) {
 	t.Parallel()
-	m, s := page(t, 3), newScreened(t)
+	m, s := pagetest.Page(t, 3), newScreened(t)
 	require.Empty(t, s.Show(m))
 	for tear := 1; tear < 20; tear++ {
 		require.NoError(t, m.Forward(5))
@@ -127,7 +129,7 @@ var errTorn = errors.New("torn")
 // Siblings with the same key are all shown.
 func TestSiblingsWithTheSameKey(t *testing.T) {
 	t.Parallel()
-	m, s := page(t, 3), newScreened(t)
+	m, s := pagetest.Page(t, 3), newScreened(t)
 	m.Panels.Tab = panels.TabScript
 	for _, words := range [][]string{{"a", "b"}, {"a", "b", "a", "a"}, {"a", "a", "b"}, {"b"}, {"a", "a"}, nil} {
 		m.Editor.Buffer = editor.Buffer{Open: true, Text: "expect ", Completions: words}

@@ -7,66 +7,34 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
 )
-
-// These tests put a cluster into a state with a script, and check how the page shows that state.
-
-const (
-	threeNodes    = "glassraft 1\nconfig seed=1\nadd-nodes 3 voters=(1,2,3)\n"
-	ledCluster    = threeNodes + "campaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"
-	votesInFlight = "glassraft 1\nconfig seed=1\nadd-nodes 4 voters=(1,2,3,4)\ncampaign 1\nprocess-ready 1\n"
-)
-
-// afterScript returns a page at the end of a script, after the given actions.
-func afterScript(t *testing.T, script string, actions ...app.Act) *app.Model {
-	t.Helper()
-	m := page(t, 3)
-	require.NoError(t, m.Session.Load(script))
-	for _, a := range actions {
-		require.NoError(t, m.Update(a))
-	}
-	return m
-}
-
-// requireTestID returns the first element with a data-testid, and all the text in it.
-func requireTestID(t *testing.T, m *app.Model, id string) (shape.Element, string) {
-	t.Helper()
-	s := scene.Draw(m)
-	for _, e := range s.All() {
-		if attr(e, "data-testid") == id {
-			return e, textIn(s, e.Key)
-		}
-	}
-	require.FailNow(t, "the page has no such element", id)
-	return shape.Element{}, ""
-}
 
 // The accessible name and the class of a node on the stage match its state.
 func TestStageShowsTheStateOfEachNode(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct{ name, script, id, want string }{
-		{"role and term", ledCluster, "node.1", "leader"},
-		{"commit", ledCluster, "node.2", "commit 2"},
-		{"votes of a candidate", votesInFlight, "node.1", "1 of 3 votes"},
-		{"a crash", ledCluster + "crash 3\n", "node.3", "down"},
-		{"a pause", ledCluster + "pause 3\n", "node.3", "frozen"},
+		{"role and term", scenetest.LedCluster, "node.1", "leader"},
+		{"commit", scenetest.LedCluster, "node.2", "commit 2"},
+		{"votes of a candidate", scenetest.VotesInFlight, "node.1", "1 of 3 votes"},
+		{"a crash", scenetest.LedCluster + "crash 3\n", "node.3", "down"},
+		{"a pause", scenetest.LedCluster + "pause 3\n", "node.3", "frozen"},
 		{"a learner", "glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\n", "node.3", "learner"},
-		{"a joint configuration", ledCluster + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n", "node.1", "joint configuration"},
-		{"a wrong clock", ledCluster + "clock 2 50%\n", "node.2", "clock at 50%"},
-		{"a slow disk", ledCluster + "disk 2 10%\n", "node.2", "disk at 10%"},
-		{"a hanging disk", ledCluster + "disk 2 hang\n", "node.2", "disk hangs"},
-		{"a node that is not a member", ledCluster + "add-nodes 1\n", "node.4", "outside"},
+		{"a joint configuration", scenetest.LedCluster + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n", "node.1", "joint configuration"},
+		{"a wrong clock", scenetest.LedCluster + "clock 2 50%\n", "node.2", "clock at 50%"},
+		{"a slow disk", scenetest.LedCluster + "disk 2 10%\n", "node.2", "disk at 10%"},
+		{"a hanging disk", scenetest.LedCluster + "disk 2 hang\n", "node.2", "disk hangs"},
+		{"a node that is not a member", scenetest.LedCluster + "add-nodes 1\n", "node.4", "outside"},
 		{"a write that waits", "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n", "node.1", "writing"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			m := afterScript(t, row.script)
-			node, _ := requireTestID(t, m, row.id)
-			require.Contains(t, attr(node, "aria-label"), row.want)
-			require.Contains(t, attr(node, "class"), m.Session.Frame.Nodes[row.id[5]-'1'].Role)
+			m := scenetest.AfterScript(t, row.script)
+			node, _ := scenetest.RequireTestID(t, m, row.id)
+			require.Contains(t, scenetest.Attr(node, "aria-label"), row.want)
+			require.Contains(t, scenetest.Attr(node, "class"), m.Session.Frame.Nodes[row.id[5]-'1'].Role)
 		})
 	}
 }
@@ -75,19 +43,19 @@ func TestStageShowsTheStateOfEachNode(t *testing.T) {
 func TestTimelineHasAMarkForEachMilestone(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct{ mark, script string }{
-		{"mark.lead", ledCluster},
-		{"mark.crash", ledCluster + "crash 2\n"},
-		{"mark.restart", ledCluster + "crash 2\nrestart 2\n"},
-		{"mark.snap", ledCluster + "snapshot 1\n"},
-		{"mark.conf", ledCluster + "propose-conf-change 1 r3\nstabilize log-level=none\n"},
-		{"mark.cut", ledCluster + "cut 1 2\n"},
-		{"mark.heal", ledCluster + "partition 3\nheal\n"},
-		{"mark.split", threeNodes + "crash 3\ncampaign 1\ncampaign 2\nrun for 600ms log-level=none\n"},
-		{"mark.clash", ledCluster + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
+		{"mark.lead", scenetest.LedCluster},
+		{"mark.crash", scenetest.LedCluster + "crash 2\n"},
+		{"mark.restart", scenetest.LedCluster + "crash 2\nrestart 2\n"},
+		{"mark.snap", scenetest.LedCluster + "snapshot 1\n"},
+		{"mark.conf", scenetest.LedCluster + "propose-conf-change 1 r3\nstabilize log-level=none\n"},
+		{"mark.cut", scenetest.LedCluster + "cut 1 2\n"},
+		{"mark.heal", scenetest.LedCluster + "partition 3\nheal\n"},
+		{"mark.split", scenetest.ThreeNodes + "crash 3\ncampaign 1\ncampaign 2\nrun for 600ms log-level=none\n"},
+		{"mark.clash", scenetest.LedCluster + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
 	} {
 		t.Run(row.mark, func(t *testing.T) {
-			require.Empty(t, textsOf(scene.Draw(afterScript(t, threeNodes, app.Act{ID: action.TimelineLanes})), row.mark))
-			requireTestID(t, afterScript(t, row.script, app.Act{ID: action.TimelineLanes}, app.Act{ID: action.TimelineShowAll}), row.mark)
+			require.Empty(t, scenetest.TextsOf(scene.Draw(scenetest.AfterScript(t, scenetest.ThreeNodes, app.Act{ID: action.TimelineLanes})), row.mark))
+			scenetest.RequireTestID(t, scenetest.AfterScript(t, row.script, app.Act{ID: action.TimelineLanes}, app.Act{ID: action.TimelineShowAll}), row.mark)
 		})
 	}
 }
@@ -98,7 +66,7 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct{ script, want, release string }{
 		"nobody answers": {
-			threeNodes + "crash 3\ncampaign 1\nstabilize log-level=none\n",
+			scenetest.ThreeNodes + "crash 3\ncampaign 1\nstabilize log-level=none\n",
 			"S3Probe, nothing more is sent until it responds to the last message, or to a heartbeat", "restart 3",
 		},
 		"too much is under way": {
@@ -106,13 +74,13 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 			"S3Replicate, nothing more is sent until one of 1 messages is acknowledged", "run for 1ms",
 		},
 		"a snapshot": {
-			ledCluster + "crash 3\npropose 1 set x 2\nstabilize log-level=none\nsnapshot 1\ncompact 1 3\nrestart 3\nrun until in-flight(MsgSnap) = 1 log-level=none\n",
+			scenetest.LedCluster + "crash 3\npropose 1 set x 2\nstabilize log-level=none\nsnapshot 1\ncompact 1 3\nrestart 3\nrun until in-flight(MsgSnap) = 1 log-level=none\n",
 			"S3Snapshot, nothing more is sent until the snapshot has arrived or failed", "run for 1ms",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := afterScript(t, row.script, app.Act{ID: action.SelectNode, Arg: "1"})
-			inspector := func() string { return textIn(scene.Draw(m), ui.RootInspector) }
+			m := scenetest.AfterScript(t, row.script, app.Act{ID: action.SelectNode, Arg: "1"})
+			inspector := func() string { return scenetest.TextIn(scene.Draw(m), ui.RootInspector) }
 			require.Contains(t, inspector(), row.want)
 			require.NoError(t, m.Do(row.release))
 			require.NoError(t, m.Do("run for 300ms"))
@@ -124,34 +92,34 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 
 func TestRequestToACrashedNodeIsInDoubt(t *testing.T) {
 	t.Parallel()
-	m := afterScript(t, ledCluster+"propose 1 set y 1\ncrash 1\n", app.Act{ID: action.ShowTab, Arg: panels.TabInspector})
-	_, text := requireTestID(t, m, "requests")
+	m := scenetest.AfterScript(t, scenetest.LedCluster+"propose 1 set y 1\ncrash 1\n", app.Act{ID: action.ShowTab, Arg: panels.TabInspector})
+	_, text := scenetest.RequireTestID(t, m, "requests")
 	require.Contains(t, text, "set y 1to S1? in doubtthe node crashed")
 }
 
 func TestSnapshotTakesOneColumn(t *testing.T) {
 	t.Parallel()
-	m := afterScript(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 set x 1\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\n")
-	cell, _ := requireTestID(t, m, "log.1.snapshot")
-	require.Equal(t, "1", attr(cell, "colspan"))
+	m := scenetest.AfterScript(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 set x 1\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\n")
+	cell, _ := scenetest.RequireTestID(t, m, "log.1.snapshot")
+	require.Equal(t, "1", scenetest.Attr(cell, "colspan"))
 }
 
 // Only time is paused, and only the button for the next event is called Next.
 func TestLabelsAreUnambiguous(t *testing.T) {
 	t.Parallel()
-	m := afterScript(t, threeNodes, app.Act{ID: action.SelectNode, Arg: "2"})
+	m := scenetest.AfterScript(t, scenetest.ThreeNodes, app.Act{ID: action.SelectNode, Arg: "2"})
 	for id, want := range map[string]string{"pause": "Freeze", "tab.next": "Coming up"} {
-		_, text := requireTestID(t, m, id)
+		_, text := scenetest.RequireTestID(t, m, id)
 		require.Equal(t, want, text)
 	}
 }
 
 func TestLocalReadOfAMissingKey(t *testing.T) {
 	t.Parallel()
-	m := afterScript(t, ledCluster, app.Act{ID: action.ReadLocal})
+	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.ReadLocal})
 	for _, msg := range []app.Msg{app.Input{Field: "node", Text: "3"}, app.Input{Field: "key", Text: "y"}, app.Submit{}} {
 		require.NoError(t, m.Update(msg))
 	}
-	_, text := requireTestID(t, m, "notice")
+	_, text := scenetest.RequireTestID(t, m, "notice")
 	require.Contains(t, text, "S3 has nothing for y")
 }

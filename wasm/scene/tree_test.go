@@ -4,83 +4,16 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
-	"github.com/stretchr/testify/require"
-
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/ui"
-	"glassraft/web"
 )
-
-// rootKeys are the elements of index.html that scenes fill in.
-var rootKeys = []string{
-	ui.RootPage, ui.RootMain, ui.RootNavigation, ui.RootSafety, ui.RootMenus, ui.RootNotice, ui.RootError,
-	ui.RootCourse, ui.RootHeadline, ui.RootFigure, ui.RootLessonContents, ui.RootToolbar, ui.RootClock, ui.RootLessonTabs, ui.RootCluster,
-	ui.RootStage, ui.RootLinks, ui.RootNodes, ui.RootMessages, ui.RootOverlay, ui.RootContext,
-	ui.RootLogs, ui.RootLogHead, ui.RootLogBody, ui.RootLogPan, ui.RootWhy, ui.RootTabs, ui.RootNext, ui.RootInspector, ui.RootReference,
-	ui.RootScript, ui.RootLesson, ui.RootReport, ui.RootCloser, ui.RootChart, ui.RootIncidents, ui.RootTimeline, ui.RootLanes, ui.RootTracks, ui.RootCursor, ui.RootScrub,
-	ui.RootStory, ui.RootStoryEarlier, ui.RootStoryLater, ui.RootStrip, ui.RootStripFirst, ui.RootStripLast, ui.RootLanesButton,
-	ui.RootTimelineNote, ui.RootTimelineTools, ui.RootDialog, ui.RootForm, ui.RootTask, ui.RootChallengePanel, ui.RootQuiz, ui.RootMoveList,
-}
-
-// lists are the names that patch.js allows and refuses, read from its source.
-type lists struct {
-	tags              map[string]bool
-	attributesRefused map[string]bool
-	attributeName     *regexp.Regexp
-}
-
-func listsOfPatch(t require.TestingT) lists {
-	text := scriptOfPatches(t)
-	section := func(from, to string) string {
-		_, rest, ok := strings.Cut(text, from)
-		require.True(t, ok, "patch.js has no %q", from)
-		inner, _, ok := strings.Cut(rest, to)
-		require.True(t, ok, "patch.js has no %q behind %q", to, from)
-		return inner
-	}
-	words := func(quoted string) map[string]bool {
-		found := map[string]bool{}
-		for _, m := range regexp.MustCompile(`"([^"]*)"`).FindAllStringSubmatch(quoted, -1) {
-			for word := range strings.FieldsSeq(m[1]) {
-				found[word] = true
-			}
-		}
-		return found
-	}
-	l := lists{
-		tags:              words(section("const tags = new Set((", ").split")),
-		attributesRefused: words(section("const attributesRefused = new Set([", "]);")),
-		attributeName:     regexp.MustCompile("(?i)" + section("const attributeName = /", "/i;")),
-	}
-	require.Greater(t, len(l.tags), 20)
-	require.Greater(t, len(l.attributesRefused), 4)
-	return l
-}
-
-// scriptOfPatches returns the source of the script that applies patches.
-func scriptOfPatches(t require.TestingT) string {
-	for _, name := range []string{"patch.js", "boot.js"} {
-		if text, err := web.Files.ReadFile("src/" + name); err == nil && strings.Contains(string(text), "const tags = new Set(") {
-			return string(text)
-		}
-	}
-	require.Fail(t, "no script applies patches")
-	return ""
-}
-
-func (l lists) allowsAttribute(name string) bool {
-	lower := strings.ToLower(name)
-	return l.attributeName.MatchString(lower) && !strings.HasPrefix(lower, "on") && !l.attributesRefused[lower]
-}
 
 // tree is the page as patch.js keeps it, with the same rules.
 type tree struct {
-	lists
+	scenetest.Lists
 	held map[string]*element
 }
 
@@ -94,9 +27,9 @@ type element struct {
 	value    string // of a control
 }
 
-func newTree(l lists) *tree {
-	d := &tree{lists: l, held: map[string]*element{}}
-	for _, key := range rootKeys {
+func newTree(l scenetest.Lists) *tree {
+	d := &tree{Lists: l, held: map[string]*element{}}
+	for _, key := range scenetest.RootKeys {
 		d.held[key] = &element{key: key, root: true, attrs: map[string]string{}}
 	}
 	return d
@@ -138,7 +71,7 @@ func (d *tree) operation(words []any) error {
 		operands[i] = text
 	}
 	if name == "e" {
-		*d = *newTree(d.lists)
+		*d = *newTree(d.Lists)
 		return nil
 	}
 	if name == "c" {
@@ -159,7 +92,7 @@ func (d *tree) operation(words []any) error {
 	}
 	switch name {
 	case "a":
-		if !d.allowsAttribute(operands[1]) {
+		if !d.AllowsAttribute(operands[1]) {
 			return fmt.Errorf("attribute %q is not allowed", operands[1])
 		}
 		e.attrs[operands[1]] = operands[2]
@@ -185,7 +118,7 @@ func (d *tree) create(key, parent, tag, before string) error {
 	if d.held[key] != nil {
 		return fmt.Errorf("key %q is taken", key)
 	}
-	if !d.tags[tag] {
+	if !d.Tags[tag] {
 		return fmt.Errorf("tag %q is not allowed", tag)
 	}
 	e := &element{key: key, tag: tag, attrs: map[string]string{}}
@@ -283,7 +216,7 @@ type shown struct {
 // shown returns every root with everything inside it.
 func (d *tree) shown() map[string]shown {
 	all := map[string]shown{}
-	for _, key := range rootKeys {
+	for _, key := range scenetest.RootKeys {
 		e := d.held[key]
 		all[key] = shown{Key: key, Attrs: maps.Clone(e.attrs), Children: e.inside()}
 	}
@@ -326,7 +259,7 @@ func shownOf(s shape.Scene) map[string]shown {
 		return list
 	}
 	all := map[string]shown{}
-	for _, key := range rootKeys {
+	for _, key := range scenetest.RootKeys {
 		all[key] = shown{Key: key, Attrs: attrs(roots[key]), Children: inside(key)}
 	}
 	return all

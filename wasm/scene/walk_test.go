@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"glassraft/wasm/app"
@@ -14,6 +13,8 @@ import (
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
@@ -22,9 +23,9 @@ import (
 // The properties share each random walk and each drawing from scratch, which are the expensive parts.
 func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
 	t.Parallel()
-	l := listsOfPatch(t)
+	l := scenetest.ListsOfPatch(t)
 	rapid.Check(t, func(rt *rapid.T) {
-		t := withoutHelper{rt}
+		t := scenetest.WithoutHelper{TestingT: rt}
 		dom := newTree(l)
 		var painter scene.Painter
 		var painted shape.Scene
@@ -34,16 +35,16 @@ func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
 			fresh := scene.Draw(m)
 
 			// Every scene is well formed.
-			wellFormed(t, l, fresh)
-			controlsMeanSomething(t, fresh)
-			labelsSaySomething(t, fresh)
+			scenetest.WellFormed(t, l, fresh)
+			scenetest.ControlsMeanSomething(t, fresh)
+			scenetest.LabelsSaySomething(t, fresh)
 
 			// A painter, which reuses groups, draws the same scene, and its patches lead there.
 			next := painter.Draw(m)
 			if m.Session.Playing {
-				requireSame(t, without(fresh, late).All(), without(next, late).All())
+				scenetest.RequireSame(t, without(fresh, late).All(), without(next, late).All())
 			} else {
-				requireSame(t, fresh.All(), next.All())
+				scenetest.RequireSame(t, fresh.All(), next.All())
 			}
 			follow(t, dom, painted, next)
 			painted = next
@@ -51,16 +52,12 @@ func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
 			// The model's Revision changes whenever anything but the time does.
 			now := slices.DeleteFunc(fresh.All(), movesWithTime)
 			if m.Revision() == revision {
-				requireSame(t, static, now)
+				scenetest.RequireSame(t, static, now)
 			}
 			static, revision = now, m.Revision()
 		})
 	})
 }
-
-// withoutHelper hides a test's Helper method. Otherwise testify calls it for each of millions of assertions, and
-// each call walks the stack.
-type withoutHelper struct{ require.TestingT }
 
 // movesWithTime reports whether an element may change while the model's Revision stays the same.
 func movesWithTime(e shape.Element) bool {
@@ -200,7 +197,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 
 // anyPage walks to any state of the page, and calls look after each step.
 func anyPage(t *rapid.T, look func(*app.Model)) {
-	m := page(t, rapid.IntRange(1, 7).Draw(t, "nodes"))
+	m := pagetest.Page(t, rapid.IntRange(1, 7).Draw(t, "nodes"))
 	look(m)
 	for range rapid.IntRange(5, 15).Draw(t, "steps") {
 		walk(t, m, func() { look(m) })

@@ -16,6 +16,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/share"
@@ -37,7 +39,7 @@ import (
 func TestWalkthroughs(t *testing.T) {
 	t.Parallel()
 	datadriven.Walk(t, filepath.Join("testdata", "walkthroughs"), func(t *testing.T, path string) {
-		m := page(t, 3)
+		m := pagetest.Page(t, 3)
 		var painter scene.Painter
 		var watched []datadriven.CmdArg
 		var before []shape.Element
@@ -48,9 +50,9 @@ func TestWalkthroughs(t *testing.T) {
 				doStep(t, m, d)
 			}
 			fresh := scene.Draw(m)
-			requireSame(withoutHelper{t}, without(fresh, late).All(), without(painter.Draw(m), late).All())
+			scenetest.RequireSame(scenetest.WithoutHelper{TestingT: t}, without(fresh, late).All(), without(painter.Draw(m), late).All())
 			if !m.Session.Playing {
-				requireSame(withoutHelper{t}, fresh.All(), painter.Draw(m).All())
+				scenetest.RequireSame(scenetest.WithoutHelper{TestingT: t}, fresh.All(), painter.Draw(m).All())
 			}
 			after := elementsIn(fresh, watched)
 			changes := describeChanges(before, after)
@@ -100,7 +102,7 @@ func doStep(t *testing.T, m *app.Model, d *datadriven.TestData) {
 	case "qr-code":
 		require.NoError(t, m.Update(app.QRCodeDrawn{Text: m.Dialogs.Current.Values[share.ValueLink], Code: "0 0 9 9|M1 2h3"}), d.Pos)
 	case "logs":
-		openLogs(t, m, d.CmdArgs[0].Key)
+		scenetest.OpenLogs(t, m, d.CmdArgs[0].Key)
 	default:
 		require.NotContains(t, direct(t, m, d), "error: ", d.Pos)
 	}

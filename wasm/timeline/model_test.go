@@ -124,9 +124,10 @@ func TestGoingElsewherePausesAndClearsTheWay(t *testing.T) {
 	}
 }
 
+// logsMode has the trait of the logs' mode that matters to the timeline.
 type logsMode struct{ session.FreePlay }
 
-func (logsMode) Name() session.ModeName { return session.ModeLogs }
+func (logsMode) Traits() session.Traits { return session.Traits{LongTimes: true} }
 
 func TestOnlyTheTimeAxisOfLogsShowsEverything(t *testing.T) {
 	t.Parallel()
@@ -135,7 +136,7 @@ func TestOnlyTheTimeAxisOfLogsShowsEverything(t *testing.T) {
 		page.Session.SetMode(mode)
 		for range 2 {
 			require.NoError(t, page.Do(t, m.Actions(), action.TimelineAxis, ""))
-			require.Equal(t, mode.Name() == session.ModeLogs && !m.ByEvent, m.Span > m.Cursor())
+			require.Equal(t, mode.Traits().LongTimes && !m.ByEvent, m.Span > m.Cursor())
 		}
 	}
 }

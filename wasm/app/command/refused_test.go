@@ -1,0 +1,130 @@
+package command_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/internal/pagetest"
+)
+
+// The error for a request in the field below the stage appears there, and stays until the user types.
+func TestRequestIsRefusedBesideItsField(t *testing.T) {
+	t.Parallel()
+	m, _ := pagetest.Led(t, 3)
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "bogus nonsense"}))
+	require.Error(t, m.Update(app.Act{ID: action.Propose}))
+	require.Contains(t, m.Commands.RequestError, "bogus")
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "set x 2"}))
+	require.Empty(t, m.Commands.RequestError)
+	require.NoError(t, m.Update(app.Act{ID: action.Propose}))
+	require.Empty(t, m.Commands.RequestError)
+}
+
+// A file that is not a script changes nothing, and the error says what it is instead.
+func TestFilesThatAreNoScripts(t *testing.T) {
+	t.Parallel()
+	const neither = "it is neither a script nor a run that was saved here"
+	for name, row := range map[string]struct{ content, want string }{
+		"an empty file": {"", "it is empty"},
+		"a blank one":   {" \n\t\n", "it is empty"},
+		"a picture":     {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", neither},
+		"Latin-1":       {"glassraft 1\n# caf\xe9", "script:2: column 6: byte 0xe9 is not UTF-8 (save the file as UTF-8)"},
+		"no first line": {"add-nodes 3 voters=(1,2,3)\n", "script:1: the first line, glassraft 1, is missing: without it, this is one of etcd/raft's own scripts, in which add-nodes does nothing (index must be specified as > 1 due to bootstrap)"},
+		"a long dash":   {"glassraft 1\nadd–nodes 3\n", "script:2: column 4: – (U+2013) must be a plain -"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := pagetest.Page(t, 3)
+			before := pagetest.Seen(m)
+			err := m.Update(app.FileOpened{Name: "it", Content: []byte(row.content)})
+			require.EqualError(t, err, row.want)
+			before.Error = err.Error()
+			require.Equal(t, before, pagetest.Seen(m))
+		})
+	}
+}
+
+// submitted fills in and submits the dialog of an action.
+func submitted(t *testing.T, m *app.Model, action action.ID, fields map[string]string) error {
+	t.Helper()
+	pagetest.Press(t, m, action)
+	for field, text := range fields {
+		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
+	}
+	return m.Update(app.Submit{})
+}
+
+func TestLinksAreCutOneWayOrBoth(t *testing.T) {
+	t.Parallel()
+	for ways, want := range map[string]int{"one": 1, "both": 2} {
+		m := pagetest.Leading(t)
+		require.NoError(t, submitted(t, m, "cut", map[string]string{"from": "1", "to": "3", "ways": ways}))
+		require.Len(t, m.Session.Frame.Links, want)
+		m = pagetest.Leading(t)
+		require.NoError(t, submitted(t, m, "link", map[string]string{"from": "1", "to": "3", "ways": ways, "loss": "5%"}))
+		require.Len(t, m.Session.Frame.Links, want)
+	}
+	m := pagetest.Leading(t)
+	before := m.Session.Script()
+	require.Error(t, submitted(t, m, "link", map[string]string{"from": "1", "to": "1", "ways": "both"}))
+	require.Equal(t, before, m.Session.Script(), "all or nothing")
+}
+
+// Values in fields need no quotes, and cannot add other arguments to the command.
+func TestFieldsHoldAnyText(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		action action.ID
+		fields map[string]string
+		want   string
+	}{
+		{"read", map[string]string{"key": "x log-level=none"}, "read 1 x log-level=none"},
+		{"read", map[string]string{"key": `"x`}, `read 1 "\"x"`},
+		{"propose-key", map[string]string{"key": "first name", "value": `Ann "A" Lee`}, `propose 1 "set \"first name\" \"Ann \\\"A\\\" Lee\""`},
+		{"propose-key", map[string]string{"value": ""}, `propose 1 "set x \"\""`},
+		{"clock", map[string]string{"speed": " 200% "}, "clock 1 200%"},
+	} {
+		m := pagetest.Leading(t)
+		require.NoError(t, submitted(t, m, row.action, row.fields))
+		require.Equal(t, row.want, pagetest.LastLine(m))
+	}
+	m := pagetest.Leading(t)
+	require.Error(t, submitted(t, m, "clock", map[string]string{"speed": "50% x"}))
+	require.NotContains(t, m.Dialogs.Current.Error, "usage")
+}
+
+// Actions without fields do the commands that they print.
+func TestActionsDoWhatTheyPrint(t *testing.T) {
+	t.Parallel()
+	done := map[string]bool{}
+	for _, row := range pagetest.Moments {
+		for _, a := range row.Arrange(t).Dispatcher.All() {
+			if a.Commands == nil || len(a.Fields) > 0 || !a.Enabled() {
+				continue
+			}
+			m := row.Arrange(t)
+			commands, err := a.Commands(nil)
+			require.NoError(t, err)
+			before, lines := m.Session.Script(), ""
+			for _, c := range commands {
+				lines += c.String() + "\n"
+			}
+			if err := m.Update(app.Act{ID: a.ID}); err != nil {
+				require.Equal(t, before, m.Session.Script(), a.ID)
+				continue
+			}
+			if a.ID == "mend" {
+				continue // its events depend on the run
+			}
+			require.Equal(t, before+lines, m.Session.Script(), "%s: %s", row.Name, a.ID)
+			done[string(a.ID)] = true
+		}
+	}
+	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
+		require.True(t, a.Commands == nil || len(a.Fields) > 0 || done[string(a.ID)] || a.ID == "mend", a.ID)
+	}
+}

@@ -1,0 +1,88 @@
+package navigation_test
+
+import (
+	"cmp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+)
+
+// After closing the tab in the middle of a lesson, the start page leads back to the same step.
+func TestNewWindowIsOfferedTheLesson(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	x := b.Open(t, "", "lesson.first-election.1", func(b *app.Start) { b.Visit.ReducedMotion = true })
+	for range 8 {
+		x.Act(action.LessonNext)
+	}
+	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
+	x.Close()
+	y := b.Open(t, "", "")
+	require.Equal(t, "You were in “The first election”, step 9 of 14.", y.Notices.Banner.Text)
+	require.Equal(t, "Continue", y.Notices.Banner.Buttons[0].Label)
+	y.Act(y.Notices.Banner.Buttons[0].Act.ID, y.Notices.Banner.Buttons[0].Act.Arg)
+	require.Equal(t, 9, y.Lessons.Player().Slide().Step)
+	require.Empty(t, y.Notices.Banner)
+	y.Same(hash, event, total)
+}
+
+// The page's name leads to the start page, and from there back.
+func TestHomeLosesNothing(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		link string
+		do   func(x *pagetest.Tab)
+		want string
+	}{
+		"a lesson": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.LessonNext) }, "You were in “The first election”, step 4 of 14."},
+		"a branch": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.Crash, "1") }, "You were in “The first election”, step 3 of 14."},
+		"a run":    {"", func(x *pagetest.Tab) { require.NoError(t, x.Forward(30)) }, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			x := pagetest.NewBrowser().Open(t, "", row.link, func(b *app.Start) { b.Visit.ReducedMotion = true })
+			row.do(x)
+			hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
+			x.Act(action.GoHome)
+			require.True(t, x.Navigation.OffersIntro())
+			require.False(t, x.Lessons.IsOpen())
+			require.Equal(t, 1, x.Session.Frame.Event)
+			require.Equal(t, cmp.Or(row.want, "A run of "+pagetest.EventCount(total)+" from just now is kept."), x.Notices.Banner.Text)
+			back := x.Notices.Banner.Buttons[0].Act
+			x.Act(back.ID, back.Arg)
+			x.Same(hash, event, total)
+		})
+	}
+	x := pagetest.NewBrowser().Open(t, "", "")
+	x.Act(action.GoHome)
+	require.Empty(t, x.Notices.Banner, "there is nothing to go back to")
+}
+
+// If the browser saves nothing, the page's name does not end the run.
+func TestHomeNeedsTheStorage(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	b.Denied = true
+	x := b.Open(t, "", "")
+	require.NoError(t, x.Forward(30))
+	x.Send(app.SaveNow{})
+	event := x.Session.Frame.Event
+	x.Act(action.GoHome)
+	require.Equal(t, event, x.Session.Frame.Event)
+}
+
+// When the user leaves a lesson, its run stays, and the course remembers the step.
+func TestLeavingALessonKeepsTheRun(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "lesson.first-election.5")
+	hash, event, total, step := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Slide().Step
+	x.Act(action.LeaveLesson)
+	require.False(t, x.Lessons.IsOpen())
+	x.Same(hash, event, total)
+	x.Act(action.OpenLesson, "first-election")
+	require.Equal(t, step, x.Lessons.Player().Slide().Step)
+}

@@ -1,0 +1,139 @@
+package draw_test
+
+import (
+	"encoding/json"
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/challenge/grades"
+	"glassraft/wasm/grade/table"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
+)
+
+func TestGradesLeadToResultsAndBack(t *testing.T) {
+	t.Parallel()
+	result, err := os.ReadFile("../../grade/testdata/version1/result.txt")
+	require.NoError(t, err)
+	answer, err := json.Marshal(table.Answer{CSV: "who\n", Table: table.Table{
+		Offered: []table.Challenge{{Title: "Mine", Source: "r/mine.txt", Script: "text"}},
+		Rows:    []table.Row{{Who: "<b>A", Checked: true, Solved: true, Moves: 6, Script: string(result)}, {Who: "B", Note: "Damaged."}},
+	}})
+	require.NoError(t, err)
+	m := pagetest.Page(t, 3)
+	text := func(key string) string { e, _ := scenetest.Find(scene.Draw(m), key); return e.Text }
+	click := func(key string) []browser.Request {
+		e, ok := scenetest.Find(scene.Draw(m), key)
+		require.True(t, ok, key)
+		m.Window.TakeRequests()
+		require.NoError(t, m.Update(app.Act{ID: action.ID(scenetest.Attr(e, "data-act")), Arg: scenetest.Attr(e, "data-arg")}))
+		return m.Window.TakeRequests()
+	}
+
+	require.NoError(t, m.Update(app.Grading{}))
+	require.NoError(t, m.Update(app.Grading{Fraction: 0.5}))
+	require.Equal(t, "Grading … 50 %", text("grades.status"))
+	require.Contains(t, text("grades.caution"), "homework, not exams")
+	require.NoError(t, m.Update(app.Graded{Answer: answer}))
+	require.Equal(t, "1 solved, 0 not solved, 1 not counted", text("grades.status"))
+	require.Equal(t, []string{"<b>A", "B"}, []string{text("grade-open-0"), text("grades.1.who")}, "only a result that can be read is a button")
+	require.Contains(t, click("grade-choose-challenges"), browser.ChooseFile{Kind: browser.ChooseChallenges})
+	require.Contains(t, click("grade-against-0"), browser.GradeAgainst{Name: "r/mine.txt", Script: "text"})
+	require.Contains(t, click("grade-save"), browser.Download{Name: "grades.csv", Type: "text/csv", Bytes: []byte("who\n")})
+
+	require.NoError(t, m.Update(app.Graded{Error: "It is no challenge."}))
+	require.Equal(t, "It is no challenge.", text("card.error"))
+	click("grade-open-0")
+	require.False(t, m.Dialogs.IsOpen())
+	require.Equal(t, 6, m.Challenges.Attempt().Count)
+
+	require.NoError(t, m.Update(app.Act{ID: action.GradeResults}))
+	require.Equal(t, "<b>A", text("grade-open-0"))
+	require.Contains(t, click("grade-clear"), browser.ForgetResults{})
+	_, hasTable := scenetest.Find(scene.Draw(m), "grades.table")
+	require.False(t, hasTable)
+}
+
+// gradesPage is a page with the sample challenge and result of package grade.
+type gradesPage struct {
+	*app.Model
+	t                 *testing.T
+	challenge, result string
+}
+
+func newGradesPage(t *testing.T) gradesPage {
+	read := func(name string) string {
+		content, err := os.ReadFile("../../grade/testdata/version1/" + name)
+		require.NoError(t, err)
+		return string(content)
+	}
+	return gradesPage{pagetest.Page(t, 3), t, read("challenge.txt"), read("result.txt")}
+}
+
+func (p gradesPage) show(graded table.Table) {
+	answer, err := json.Marshal(table.Answer{Table: graded})
+	require.NoError(p.t, err)
+	require.NoError(p.t, p.Update(app.Grading{}))
+	require.NoError(p.t, p.Update(app.Graded{Answer: answer}))
+}
+
+func (p gradesPage) has(testID string) []shape.Element {
+	return scenetest.WithAttr(scene.Draw(p.Model), "data-testid", testID)
+}
+
+func (p gradesPage) click(testID string) []browser.Request {
+	found := p.has(testID)
+	require.Len(p.t, found, 1, testID)
+	p.Window.TakeRequests()
+	require.NoError(p.t, p.Update(app.Act{ID: action.ID(scenetest.Attr(found[0], "data-act")), Arg: scenetest.Attr(found[0], "data-arg")}))
+	return p.Window.TakeRequests()
+}
+
+func TestAnOpenedResultKeepsTheTablesVerdict(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	p.show(table.Table{Rows: []table.Row{
+		{Who: "A", Checked: true, Solved: true, Script: p.result}, {Who: "B"},
+		{Who: "C", Differences: "its goals", Script: p.result}, {Who: "D", Unknown: true, Script: p.result},
+	}})
+	for _, step := range []struct{ button, heading, class, trust string }{
+		{"grade-open-0", "Solved", "won", "tip"},
+		{"grades-next", "Doesn’t count", "lost", "box bad"},
+		{"grades-next", "Solves the challenge that came with it", "", "fault"},
+	} {
+		p.click(step.button)
+		verdict := p.has("challenge-verdict")[0]
+		heading, _ := scenetest.Find(scene.Draw(p.Model), verdict.Key+".text")
+		require.Equal(t, []string{step.heading, step.class, step.trust}, []string{heading.Text, scenetest.Attr(verdict, "class"), scenetest.Attr(p.has("result-trust")[0], "class")})
+	}
+	require.Empty(t, p.has("grades-next"))
+	p.click("grades-back")
+	require.Len(t, p.has("grades-row"), 4)
+	require.Empty(t, p.has("grade-own-0"), "a result's copy is not the teacher's challenge")
+}
+
+func TestGradingOffersTheTeachersOwnChallenge(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	require.NoError(t, p.Load(p.challenge))
+	code := p.Challenges.Attempt().Challenge.Code()
+	p.show(table.Table{Unknown: 1, Rows: []table.Row{{Who: "A", Unknown: true}}})
+	require.Contains(t, p.has("grade-own-0")[0].Text, "Use “Homework: a quiet election”")
+	require.Empty(t, p.has("grade-own-1"))
+	require.Contains(t, p.click("grade-own-0"), browser.GradeAgainst{Name: "this browser", Script: p.challenge})
+
+	p.click("grade-link")
+	require.Len(t, p.has("dialog-error"), 1, "the field is empty")
+	require.NoError(t, p.Update(app.Input{Field: grades.LinkField, Text: " #lesson1.x "}))
+	require.Contains(t, p.click("grade-link"), browser.GradeAgainst{Name: "your link", Script: "#lesson1.x"})
+
+	p.show(table.Table{Challenges: []table.Challenge{{Code: code}}, Unknown: 1, Rows: []table.Row{{Unknown: true}}})
+	require.Empty(t, p.has("grade-own-0"), "it counts already")
+}

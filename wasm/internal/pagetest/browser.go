@@ -1,0 +1,243 @@
+package pagetest
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/panels"
+)
+
+// Browser is a fake browser with one storage and several tabs.
+type Browser struct {
+	NowMs    int64
+	Runs     map[string]string // by ID
+	Settings string
+	locks    map[string]*Tab // the tab that works on each run
+	Room     int             // in bytes; 0 for no limit
+	Denied   bool
+	tabs     int
+	Writes   int
+	WriteMs  int64 // how long a write takes
+
+	Challenges *app.FileFetched // the list that a tab loads before it starts, if it needs it; may be nil
+
+	SlowLocks bool // requests about locks wait for Tab.AnswerLocks
+}
+
+// Tab is a page in that browser.
+type Tab struct {
+	*app.Model
+
+	t        testing.TB
+	Browser  *Browser
+	Run      string // the run's ID in sessionStorage
+	Fragment string // the fragment of the page's address
+	Clip     []browser.Copy
+	delayed  []browser.Request // see Browser.SlowLocks
+}
+
+// NewBrowser returns a browser with empty storage and no tabs.
+func NewBrowser() *Browser {
+	return &Browser{NowMs: 1_000_000, Runs: map[string]string{}, locks: map[string]*Tab{}}
+}
+
+// Open opens a tab. run is the ID in its sessionStorage.
+func (b *Browser) Open(t testing.TB, run, fragment string, change ...func(*app.Start)) *Tab {
+	t.Helper()
+	m, err := app.New(core.Defaults(), 3)
+	require.NoError(t, err)
+	m.Course.Lessons = slices.Clone(CourseLessons)
+	b.tabs++
+	x := &Tab{Model: m, t: t, Browser: b, Run: run, Fragment: fragment}
+	stored := b.StoredRuns(x)
+	for i := range stored {
+		stored[i].Open = false // The page reads the runs without waiting for the locks.
+	}
+	begin := app.Start{
+		Window: browser.Window{Address: "https://example.org/", TabID: strings.Repeat("t", b.tabs), Clock: func() int64 { return b.NowMs }},
+		Visit:  navigation.Visit{Fragment: fragment, Run: run, SavedRuns: stored, Settings: b.Settings},
+	}
+	for _, c := range change {
+		c(&begin)
+	}
+	if b.Challenges != nil && begin.Visit.NeedsChallenges() {
+		require.NoError(t, m.Update(*b.Challenges))
+	}
+	_ = m.Update(begin)
+	x.RunRequests()
+	return x
+}
+
+// Again reloads the tab.
+func (x *Tab) Again() *Tab {
+	x.t.Helper()
+	x.Close()
+	return x.Browser.Open(x.t, x.Run, x.Fragment)
+}
+
+// Close closes the tab, as the user does.
+func (x *Tab) Close() {
+	x.Send(app.SaveNow{})
+	x.Crash()
+}
+
+// Crash ends the tab without saving.
+func (x *Tab) Crash() {
+	maps.DeleteFunc(x.Browser.locks, func(_ string, owner *Tab) bool { return owner == x })
+}
+
+// StoredRuns lists the saved runs as the tab x sees them.
+func (b *Browser) StoredRuns(x *Tab) []autosave.Entry {
+	var list []autosave.Entry
+	for _, id := range slices.Sorted(maps.Keys(b.Runs)) {
+		list = append(list, autosave.Entry{ID: id, Value: b.Runs[id], Open: b.locks[id] != nil && b.locks[id] != x})
+	}
+	return list
+}
+
+// Send sends a message to the page and runs its requests.
+func (x *Tab) Send(msg app.Msg) {
+	x.t.Helper()
+	_ = x.Update(msg)
+	x.RunRequests()
+}
+
+// Act does an action, which must not be refused.
+func (x *Tab) Act(id action.ID, arg ...string) {
+	x.t.Helper()
+	x.Send(app.Act{ID: id, Arg: strings.Join(arg, "")})
+	require.Empty(x.t, x.Notices.Error, id)
+}
+
+// RunRequests does what the page has asked of the browser.
+func (x *Tab) RunRequests() {
+	b := x.Browser
+	for _, e := range x.Window.TakeRequests() {
+		switch e.(type) {
+		case browser.ListRuns, browser.ClaimRun:
+			if b.SlowLocks {
+				x.delayed = append(x.delayed, e)
+				continue
+			}
+		}
+		switch e := e.(type) {
+		case browser.StoreRun:
+			problem := autosave.ProblemNone
+			size := len(e.Value)
+			for id, v := range b.Runs {
+				if id != e.ID {
+					size += len(v)
+				}
+			}
+			b.NowMs += b.WriteMs
+			switch {
+			case b.Denied:
+				problem = autosave.ProblemDenied
+			case b.Room > 0 && size > b.Room:
+				problem = autosave.ProblemFull
+			default:
+				require.Same(x.t, x, b.locks[e.ID], "%s is written without its lock", e.ID)
+				b.Runs[e.ID] = e.Value
+				b.Writes++
+			}
+			x.Send(app.RunStored{ID: e.ID, Problem: problem})
+		case browser.LockRun:
+			require.True(x.t, b.locks[e.ID] == nil || b.locks[e.ID] == x, "another tab holds the lock of %s", e.ID)
+			maps.DeleteFunc(b.locks, func(_ string, owner *Tab) bool { return owner == x })
+			b.locks[e.ID], x.Run = x, e.ID
+		case browser.DeleteRun:
+			require.True(x.t, b.locks[e.ID] == nil || b.locks[e.ID] == x, "%s is open in another tab", e.ID)
+			delete(b.Runs, e.ID)
+		case browser.ListRuns:
+			x.Send(app.RunsListed{Entries: b.StoredRuns(x)})
+		case browser.FetchRun:
+			own := b.locks[e.ID] == nil || b.locks[e.ID] == x
+			x.Send(app.RunFetched{Entry: autosave.Entry{ID: e.ID, Value: b.Runs[e.ID]}, Locked: own})
+		case browser.ClaimRun:
+			x.Send(app.RunClaimed{Entry: autosave.Entry{ID: e.ID, Value: b.Runs[e.ID]}, Locked: b.locks[e.ID] == nil})
+		case browser.SaveSettings:
+			b.Settings = e.Value
+		case browser.DropFragment:
+			x.Fragment = ""
+		case browser.Copy:
+			x.Clip = append(x.Clip, e)
+		}
+	}
+}
+
+// Pass lets time pass, and saves the run when that is due.
+func (x *Tab) Pass(ms int64) {
+	x.t.Helper()
+	end := x.Browser.NowMs + ms
+	for x.Browser.NowMs < end {
+		in, due := x.Autosave.DueIn()
+		if !due || x.Browser.NowMs+in > end {
+			x.Browser.NowMs = end
+			return
+		}
+		x.Browser.NowMs += max(in, 1)
+		x.Send(app.SaveNow{})
+	}
+}
+
+// Same requires that the tab shows a given run at a given event.
+func (x *Tab) Same(hash string, event, total int) {
+	x.t.Helper()
+	require.Equal(x.t, hash, x.TraceHash())
+	require.Equal(x.t, event, x.Session.Frame.Event)
+	require.Equal(x.t, total, x.Session.Total())
+}
+
+// Buttons returns the actions of a banner's buttons.
+func Buttons(b notice.Banner) (ids []string) {
+	for _, button := range b.Buttons {
+		ids = append(ids, string(button.Act.ID))
+	}
+	return ids
+}
+
+// EventCount returns a number of events as the page words it.
+func EventCount(events int) string { return strconv.Itoa(events) + " events" }
+
+// AnswerLocks answers the requests that slow locks have held back.
+func (x *Tab) AnswerLocks() {
+	x.Browser.SlowLocks = false
+	for _, request := range x.delayed {
+		x.Window.Send(request)
+	}
+	x.delayed = nil
+	x.RunRequests()
+}
+
+// Work does some events and saves the run.
+func (x *Tab) Work(events int) {
+	x.t.Helper()
+	require.NoError(x.t, x.Forward(events))
+	x.Send(app.SaveNow{})
+}
+
+// WithoutMotion turns animation off.
+func WithoutMotion(b *app.Start) { b.Visit.ReducedMotion = true }
+
+// Written opens a lesson from the editor, as its author does.
+func Written(t *testing.T, text string) *Tab {
+	t.Helper()
+	x := NewBrowser().Open(t, "", "", WithoutMotion)
+	x.Act(action.NewLesson)
+	x.Send(app.EditorInput{Text: text})
+	x.Act(action.LoadDraft)
+	require.Equal(t, panels.TabLesson, x.Panels.Tab)
+	return x
+}

@@ -1,0 +1,20 @@
+package pagetest
+
+import (
+	"os"
+	"path/filepath"
+
+	"github.com/stretchr/testify/require"
+)
+
+// Path returns the path of a file or a pattern that is relative to the root of the repository.
+func Path(t require.TestingT, name string) string {
+	for folder := "."; ; folder = filepath.Join(folder, "..") {
+		if _, err := os.Stat(filepath.Join(folder, "go.mod")); err == nil {
+			return filepath.Join(folder, name)
+		}
+		absolute, err := filepath.Abs(folder)
+		require.NoError(t, err)
+		require.NotEqual(t, filepath.Dir(absolute), absolute, "the test runs outside the repository")
+	}
+}

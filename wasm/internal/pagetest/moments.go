@@ -1,0 +1,155 @@
+package pagetest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+)
+
+// withNode and the others are actions that are usually possible in a certain situation.
+var (
+	withNode   = Words("clock disk timeout copy-disk")
+	withUp     = Words("propose-key read read-local campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
+	withTwo    = Words("partition cut link")
+	withLeader = Words("propose transfer forget-leader add-node add-learner demote remove change-members isolate")
+	moving     = Words("slower faster next next-happening choose")
+	inRun      = Words("back last-happening find way")
+	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun)
+)
+
+// Words splits a list of action IDs.
+func Words(text string) []string { return strings.Fields(text) }
+
+func without(list []string, gone ...string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(id string) bool { return slices.Contains(gone, id) })
+}
+
+// Moments are states of the page, with the actions that are possible there in addition to always.
+var Moments = []struct {
+	Name    string
+	Arrange func(testing.TB) *app.Model
+	Enabled []string
+}{
+	{"before the first event", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Seek(0))
+		return m
+	}, slices.Concat(moving, Words("end"))},
+	{"no nodes at all", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Session.Load(""))
+		return m
+	}, Words("slower faster")},
+	{"the first event", func(t testing.TB) *app.Model { return Page(t, 3) }, cluster},
+	{"messages in flight", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		Until(t, m, HasMessages(2))
+		return m
+	}, slices.Concat(cluster, Words("start again select-message"))},
+	{"in the past", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Forward(2))
+		require.NoError(t, m.Seek(2))
+		return m
+	}, slices.Concat(cluster, Words("start end"))},
+	{"a node selected without a leader", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		Click(t, m, action.SelectNode, "2")
+		return m
+	}, slices.Concat(cluster, Words("propose isolate"))},
+	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("start snapshot"))},
+	{"a node selected that has applied something", func(t testing.TB) *app.Model {
+		m := Leading(t)
+		Click(t, m, action.SelectNode, "3")
+		return m
+	}, slices.Concat(cluster, withLeader, Words("start snapshot"))},
+	{"a node selected that is down", func(t testing.TB) *app.Model {
+		m := Leading(t)
+		Click(t, m, action.SelectNode, "1")
+		Press(t, m, action.Crash)
+		return m
+	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("start again restart restart-all upgrade force-new-cluster wipe isolate"))},
+	{"a message selected", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		Until(t, m, HasMessages(2))
+		Press(t, m, action.SelectMessage)
+		return m
+	}, slices.Concat(cluster, Words("start again deliver hold drop duplicate select-message"))},
+	{"a thread’s answer selected", func(t testing.TB) *app.Model {
+		config := core.Defaults()
+		config.Options.AsyncStorageWrites, config.Options.QueueResponses = true, true
+		m, err := app.New(config, 3)
+		require.NoError(t, err)
+		local := func(v view.Message) bool { return v.Local }
+		Until(t, m, func(f *view.Frame) bool { return slices.ContainsFunc(f.Messages, local) })
+		Click(t, m, action.SelectMessage, m.Session.Frame.Messages[slices.IndexFunc(m.Session.Frame.Messages, local)].Name)
+		return m
+	}, slices.Concat(cluster, Words("start again deliver select-message"))},
+	{"the slowest", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		for m.Session.Speed > 0 {
+			Press(t, m, action.Slower)
+		}
+		return m
+	}, without(cluster, "slower")},
+	{"the fastest", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		for m.Session.Speed < len(session.Speeds)-1 {
+			Press(t, m, action.Faster)
+		}
+		return m
+	}, without(cluster, "faster")},
+	{"everybody is down", func(t testing.TB) *app.Model {
+		m := Page(t, 1)
+		require.NoError(t, m.Do("crash 1"))
+		return m
+	}, slices.Concat(withNode, inRun, Words("start slower faster restart restart-all upgrade force-new-cluster wipe choose"))},
+	{"links cut", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Do("cut 1 2"))
+		return m
+	}, slices.Concat(cluster, Words("start heal"))},
+	{"a node that stands still is selected", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Do("pause 2"))
+		Click(t, m, action.SelectNode, "2")
+		return m
+	}, slices.Concat(without(cluster, "pause"), Words("start propose isolate resume"))},
+	{"a node whose disk hangs is selected", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Do("disk 2 hang"))
+		Click(t, m, action.SelectNode, "2")
+		return m
+	}, slices.Concat(without(cluster, "disk-hang"), Words("start propose isolate disk-work"))},
+	{"a message that is held is selected", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		Until(t, m, HasMessages(2))
+		Press(t, m, action.SelectMessage)
+		Press(t, m, action.HoldMessage)
+		return m
+	}, slices.Concat(cluster, Words("start again deliver release drop duplicate select-message"))},
+	{"a learner is selected", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
+		Click(t, m, action.SelectNode, "3")
+		return m
+	}, slices.Concat(without(cluster, "propose-key"), without(withLeader, "demote"), Words("propose-key start snapshot promote"))},
+	{"a joint configuration", func(t testing.TB) *app.Model {
+		m := Page(t, 3)
+		require.NoError(t, m.Session.Load("glassraft 1\n"+Three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
+		return m
+	}, slices.Concat(cluster, withLeader, Words("start snapshot leave-joint"))},
+	{"a cluster of one", func(t testing.TB) *app.Model {
+		m := Page(t, 1)
+		Until(t, m, HasLeader)
+		return m
+	}, slices.Concat(withNode, withUp, moving, inRun, without(withLeader, "isolate", "transfer", "forget-leader"), Words("start again"))},
+}

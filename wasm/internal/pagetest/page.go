@@ -1,0 +1,167 @@
+package pagetest
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/session"
+	"glassraft/web"
+)
+
+// StepsMax limits every loop that steps until a condition holds.
+const StepsMax = 5_000
+
+// Three is the line of a script that starts a cluster of three nodes.
+const Three = "add-nodes 3 voters=(1,2,3)\n"
+
+// CourseLessons is parsed only once.
+var CourseLessons = web.Lessons()
+
+// Sample returns all rows, or with -short every sixth.
+func Sample[T any](rows []T) []T {
+	if !testing.Short() {
+		return rows
+	}
+	var some []T
+	for chunk := range slices.Chunk(rows, 6) {
+		some = append(some, chunk[0])
+	}
+	return some
+}
+
+// Page returns a page with a new cluster, without animation.
+func Page(t require.TestingT, nodes int) *app.Model {
+	m, err := app.New(core.Defaults(), nodes)
+	require.NoError(t, err)
+	m.Course.Lessons = slices.Clone(CourseLessons)
+	m.Appearance.ReducedMotion = true
+	return m
+}
+
+// Press clicks a button. The button must be enabled.
+func Press(t require.TestingT, m *app.Model, id action.ID) {
+	require.Contains(t, Enabled(m), id)
+	require.NoError(t, m.Update(app.Act{ID: id}))
+}
+
+// Click clicks something with an argument.
+func Click(t require.TestingT, m *app.Model, id action.ID, arg string) {
+	require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
+}
+
+// Enabled returns the actions that are possible.
+func Enabled(m *app.Model) []action.ID {
+	var ids []action.ID
+	for _, a := range m.Dispatcher.All() {
+		if a.Enabled() {
+			ids = append(ids, a.ID)
+		}
+	}
+	return ids
+}
+
+// Until presses Next until the predicate holds.
+func Until(t require.TestingT, m *app.Model, holds func(*view.Frame) bool) {
+	for range StepsMax {
+		if holds(m.Session.Frame) {
+			return
+		}
+		Press(t, m, action.Next)
+	}
+	require.Fail(t, "the condition did not become true", "within %d events", StepsMax)
+}
+
+// HasLeader reports whether a node leads.
+func HasLeader(f *view.Frame) bool {
+	_, ok := f.Leader()
+	return ok
+}
+
+// HasMessages returns a predicate that holds when at least n messages are in flight.
+func HasMessages(n int) func(*view.Frame) bool {
+	return func(f *view.Frame) bool { return len(f.Messages) >= n }
+}
+
+// Led returns a page with a leader, and the leader.
+func Led(t require.TestingT, nodes int) (*app.Model, *view.Node) {
+	m := Page(t, nodes)
+	Until(t, m, HasLeader)
+	return m, Leader(t, m)
+}
+
+// Leader returns the leader. The test fails if there is none.
+func Leader(t require.TestingT, m *app.Model) *view.Node {
+	n, ok := m.Session.Frame.Leader()
+	require.True(t, ok, "there is no leader")
+	return n
+}
+
+// FrameOf decodes the frame of the API.
+func FrameOf(t testing.TB, m *app.Model) map[string]any {
+	t.Helper()
+	text, err := m.FrameJSON()
+	require.NoError(t, err)
+	var frame map[string]any
+	require.NoError(t, json.Unmarshal(text, &frame))
+	return frame
+}
+
+// Act does an action, which must be possible.
+func Act(t require.TestingT, m *app.Model, id action.ID, arg string) {
+	a, ok := m.Dispatcher.ByID(id)
+	require.True(t, ok, id)
+	require.True(t, a.Enabled(), id)
+	require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
+}
+
+// Send sends a message, which must not be refused.
+func Send(t require.TestingT, m *app.Model, msg app.Msg) { require.NoError(t, m.Update(msg)) }
+
+// TypeQuery types a text into the palette.
+func TypeQuery(t require.TestingT, m *app.Model, text string) {
+	require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: text}))
+}
+
+// PictureMs is about the time between two pictures on a usual screen.
+const PictureMs = 16
+
+// Animate lets some real time pass.
+func Animate(t require.TestingT, m *app.Model, elapsedMs float64) {
+	require.NoError(t, m.Update(app.Animate{ElapsedMs: elapsedMs}))
+}
+
+// LastLine returns the current event in the script language.
+func LastLine(m *app.Model) string {
+	lines := strings.Split(strings.TrimSpace(m.Session.Script()), "\n")
+	return lines[len(lines)-1]
+}
+
+// MarkedChoice returns the choice that would happen by itself.
+func MarkedChoice(m *app.Model) (session.Choice, bool) {
+	i := slices.IndexFunc(m.Session.Choices(), func(c session.Choice) bool { return c.Auto })
+	if i < 0 {
+		return session.Choice{}, false
+	}
+	return m.Session.Choices()[i], true
+}
+
+// SettingsOf returns the settings that the page saved last.
+func SettingsOf(m *app.Model) string {
+	last := ""
+	for _, e := range m.Window.TakeRequests() {
+		if k, is := e.(browser.SaveSettings); is {
+			last = k.Value
+		}
+	}
+	return last
+}

@@ -1,0 +1,57 @@
+package pagetest
+
+import (
+	"fmt"
+	"maps"
+
+	"glassraft/core"
+	"glassraft/core/schedule"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
+)
+
+// VisibleState is all that the user can see of a page, for tests in which nothing may change.
+type VisibleState struct {
+	Frame, Before *view.Frame
+	Why           view.Explanation
+	WhyAt         int
+	Pace          session.Pace
+	Choices       []session.Choice
+	Cursor        int
+	Weather       schedule.Options
+	Total         int
+	Trace         string
+
+	Tab, Menu, Request string
+	Selection          panels.Selection
+	LastIndex          core.Index
+	Sizes              map[string]stage.Size
+	Appearance         string
+	Stage              stage.Plan
+	Zoom               stage.Zoom
+	Line               *[2]stage.Point
+	Error, Output      string
+	Dialog             dialog.Dialog
+}
+
+func Seen(m *app.Model) VisibleState {
+	s, p, a := &m.Session, &m.Panels, &m.Appearance
+	v := VisibleState{
+		Frame: s.Frame, Before: s.Before, Why: s.Explanation, WhyAt: s.ExplainedEvent,
+		Pace:    session.Pace{Playing: s.Playing, Speed: s.Speed, Step: s.Step, Clock: s.Clock},
+		Choices: s.Choices(), Cursor: s.Cursor(), Weather: s.Weather(), Total: s.Total(), Trace: m.Trace(),
+		Tab: p.Tab, Menu: m.Dialogs.Menu, Request: m.Commands.Request, Selection: p.Selection, LastIndex: p.LastIndex, Sizes: p.Sizes,
+		Appearance: fmt.Sprint(a.Theme, a.HighContrast, a.ReducedMotion, a.Presenting, a.BlackScreen, a.TallPanel),
+		Stage:      *m.Stage.Plan(), Zoom: m.Stage.Zoom, Line: m.Stage.Line, Error: m.Notices.Error, Output: m.Notices.Output,
+	}
+	if d := m.Dialogs.Current; d != nil {
+		v.Dialog = *d
+		v.Dialog.Action, v.Dialog.Values = action.Action{ID: d.Action.ID}, maps.Clone(d.Values)
+	}
+	return v
+}

@@ -1,0 +1,193 @@
+package scenetest
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
+)
+
+// RequireSame compares two pictures element by element, so that a failure names the
+// first difference.
+func RequireSame(t require.TestingT, want, got []shape.Element) {
+	for i := range min(len(want), len(got)) {
+		a, b := want[i], got[i]
+		if a.Key != b.Key || a.Parent != b.Parent || a.Tag != b.Tag || a.Text != b.Text || a.Value != b.Value || a.HasValue != b.HasValue ||
+			!slices.Equal(a.Attrs, b.Attrs) { // require.Equal alone would take most of the time of the property test.
+			require.Equal(t, a, b)
+		}
+	}
+	require.Len(t, got, len(want))
+}
+
+// RootKeys are the elements of index.html that scenes fill in.
+var RootKeys = []string{
+	ui.RootPage, ui.RootMain, ui.RootNavigation, ui.RootSafety, ui.RootMenus, ui.RootNotice, ui.RootError,
+	ui.RootCourse, ui.RootHeadline, ui.RootFigure, ui.RootLessonContents, ui.RootToolbar, ui.RootClock, ui.RootLessonTabs, ui.RootCluster,
+	ui.RootStage, ui.RootLinks, ui.RootNodes, ui.RootMessages, ui.RootOverlay, ui.RootContext,
+	ui.RootLogs, ui.RootLogHead, ui.RootLogBody, ui.RootLogPan, ui.RootWhy, ui.RootTabs, ui.RootNext, ui.RootInspector, ui.RootReference,
+	ui.RootScript, ui.RootLesson, ui.RootReport, ui.RootCloser, ui.RootChart, ui.RootIncidents, ui.RootTimeline, ui.RootLanes, ui.RootTracks, ui.RootCursor, ui.RootScrub,
+	ui.RootStory, ui.RootStoryEarlier, ui.RootStoryLater, ui.RootStrip, ui.RootStripFirst, ui.RootStripLast, ui.RootLanesButton,
+	ui.RootTimelineNote, ui.RootTimelineTools, ui.RootDialog, ui.RootForm, ui.RootTask, ui.RootChallengePanel, ui.RootQuiz, ui.RootMoveList,
+}
+
+// WellFormed checks what patch.js and Patch rely on.
+func WellFormed(t require.TestingT, l Lists, s shape.Scene) {
+	known := map[string]*shape.Element{}
+	for _, key := range RootKeys {
+		known[key] = &shape.Element{Key: key}
+	}
+	all := s.All()
+	for i := range all {
+		e := &all[i]
+		if e.Parent == "" {
+			require.Contains(t, RootKeys, e.Key)
+			continue
+		}
+		require.Nil(t, known[e.Key], "there are two elements with the key %s", e.Key)
+		require.NotNil(t, known[e.Parent], "%s comes before its parent", e.Key)
+		require.Empty(t, known[e.Parent].Text, "the parent of %s also has text", e.Key)
+		require.True(t, l.Tags[e.Tag], "patch.js refuses <%s>", e.Tag)
+		names := map[string]bool{}
+		for _, a := range e.Attrs {
+			require.True(t, l.AllowsAttribute(a.Name), "patch.js refuses %s=", a.Name)
+			require.False(t, names[a.Name], "%s has %s= twice", e.Key, a.Name)
+			require.NotEmpty(t, a.Value, "%s of %s", a.Name, e.Key)
+			names[a.Name] = true
+		}
+		known[e.Key] = e
+	}
+}
+
+// repeated are the data-testids that several elements may share.
+var repeated = []string{"quiz-source", "source-at", "story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
+	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
+	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
+
+var knownActions = sync.OnceValue(func() map[action.ID]bool {
+	m, err := app.New(core.Defaults(), 1)
+	if err != nil {
+		panic(err)
+	}
+	known := map[action.ID]bool{}
+	for _, a := range m.Dispatcher.All() {
+		known[a.ID] = true
+	}
+	return known
+})
+
+// ControlsMeanSomething checks everything that users can press or fill in.
+func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
+	testids, ids := map[string]bool{}, map[string]bool{"dialog-title": true}
+	all := s.All()
+	for _, e := range all {
+		if id := Attr(e, "id"); id != "" {
+			require.True(t, !ids[id] || id == "dialog-title", "there are two elements with the id %q", id)
+			ids[id] = true
+		}
+	}
+	for _, e := range all {
+		if id := Attr(e, "data-testid"); id != "" && !slices.Contains(repeated, id) && !strings.HasPrefix(id, "mark.") {
+			require.False(t, testids[id], "there are two elements with the data-testid %q", id)
+			testids[id] = true
+		}
+		for _, name := range []string{"aria-describedby", "aria-activedescendant"} {
+			if id := Attr(e, name); id != "" {
+				require.True(t, ids[id], "%s of %s names %q, which is not there", name, e.Key, id)
+			}
+		}
+		role := Attr(e, "role")
+		presses := e.Tag == "button" || role == "button" || role == "option" || e.Tag == "td"
+		for _, name := range []string{"data-act", "data-change"} {
+			if act := Attr(e, name); act != "" {
+				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
+				require.True(t, presses || e.Tag == "select", "%s can only be pressed with the mouse", e.Key)
+			}
+		}
+		submits := Attr(e, "type") == "submit"
+		switch {
+		case e.Tag == "button":
+			require.True(t, submits || Attr(e, "type") == "button", e.Key)
+			require.True(t, submits || Attr(e, "data-act") != "", e.Key)
+		case role == "button":
+			require.Equal(t, "0", Attr(e, "tabindex"), "%s is out of reach of the keyboard", e.Key)
+		case role == "option":
+			require.NotEmpty(t, Attr(e, "aria-selected"), e.Key)
+		case role == "listbox":
+			require.True(t, Attr(e, "tabindex") == "0" || e.Key == "palette.list", "%s is out of reach of the keyboard", e.Key)
+		}
+		fills := e.Tag == "input" || e.Tag == "select"
+		if fills {
+			require.True(t, Attr(e, "data-input") != "" || Attr(e, "data-change") != "" || Attr(e, "readonly") != "", "%s fills in no field", e.Key)
+		}
+		if presses && e.Tag != "td" || fills {
+			require.True(t, strings.ContainsFunc(nameOf(s, e), unicode.IsLetter) || Attr(e, "data-act") == "select-entry", "%s has no name for screen readers", e.Key)
+		}
+	}
+}
+
+// nameOf returns the accessible name of a control.
+func nameOf(s shape.Scene, e shape.Element) string {
+	if label := Attr(e, "aria-label"); label != "" {
+		return label
+	}
+	if e.Tag == "button" && e.Text != "" { // An element with text has no children.
+		return e.Text
+	}
+	of := e.Key
+	if e.Tag == "input" || e.Tag == "select" {
+		if around, ok := Find(s, e.Parent); ok && around.Tag == "label" {
+			of = around.Key
+		}
+	}
+	return TextIn(s, of)
+}
+
+// LabelsSaySomething checks that every element that needs text has some.
+func LabelsSaySomething(t require.TestingT, s shape.Scene) {
+	full := map[string]bool{}
+	for _, e := range s.All() {
+		full[e.Parent] = true
+	}
+	for _, e := range s.All() {
+		if !full[e.Key] && !wordless(e) {
+			require.NotEmpty(t, strings.TrimSpace(e.Text), "%s <%s>", e.Key, e.Tag)
+		}
+	}
+}
+
+// wordless reports whether an element may be without text.
+func wordless(e shape.Element) bool {
+	switch e.Tag {
+	case "svg:text", "svg:title":
+		return false
+	case "input", "textarea", "tbody", "select", "progress":
+		return true
+	case "td":
+		return Attr(e, "class") == "none" || Attr(e, "class") == ""
+	case "span":
+		shape, _, _ := strings.Cut(Attr(e, "class"), " ")
+		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick"}, shape)
+	case "div", "dl": // an empty list
+		return Attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || Attr(e, "class") == "facts" ||
+			strings.HasPrefix(e.Key, "quiz.picture.") || // a shape in an image that has a label
+			Attr(e, "class") == "outcome" // a live region of a challenge
+	case "p":
+		return e.Key == "share.state" || e.Key == "quiz.status" // a live region, which is empty at first
+	case "dd", "code", "dt":
+		return strings.HasPrefix(e.Key, "machine.")
+	}
+	return strings.HasPrefix(e.Tag, "svg:") || e.Parent == ""
+}
+
+// WithoutHelper hides a test's Helper method. Otherwise testify calls it for each of millions of assertions, and
+// each call walks the stack.
+type WithoutHelper struct{ require.TestingT }

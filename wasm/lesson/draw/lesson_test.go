@@ -1,0 +1,190 @@
+package draw_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+)
+
+// Next to the lesson's text, the user can play what they have done themselves. A phone has no other Play there.
+func TestABranchOfOnesOwnCanBePlayedNextToTheLesson(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.first-election.3"}))
+	_, found := scenetest.Find(scene.Draw(m), "lesson.play")
+	require.False(t, found, "Continue plays the lesson")
+	require.NoError(t, m.Update(app.Act{ID: action.Crash, Arg: "1"}))
+	for _, label := range []string{"Play", "Pause"} {
+		button, _ := scenetest.Find(scene.Draw(m), "lesson.play")
+		require.Equal(t, label, button.Text)
+		require.Equal(t, "lesson.moves", button.Parent)
+		require.NoError(t, m.Update(app.Act{ID: action.ID(scenetest.Attr(button, "data-act"))}))
+	}
+	require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
+	_, found = scenetest.Find(scene.Draw(m), "lesson.moves.lesson-back")
+	require.True(t, found)
+}
+
+// A lesson has a way out next to its title.
+func TestALessonCanBeLeft(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.first-election.3"}))
+	button, _ := scenetest.Find(scene.Draw(m), "lesson.head.lesson-leave")
+	require.Equal(t, "Leave the lesson", button.Text)
+	require.NoError(t, m.Update(app.Act{ID: action.ID(scenetest.Attr(button, "data-act"))}))
+	_, found := scenetest.Find(scene.Draw(m), "lesson.text")
+	require.False(t, found)
+}
+
+// If the user tries something during a question, the page explains the result in place of the question.
+func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.leader-crash.2"}))
+	require.NotEmpty(t, m.Lessons.Player().Slide().Question)
+	require.NoError(t, m.Do("crash 2"))
+	said := scenetest.Words(m, "lesson.")
+	require.Contains(t, said, m.Session.Explanation.Sentence)
+	require.Contains(t, said, "You left the lesson here")
+	require.NotContains(t, said, m.Lessons.Player().Slide().Question)
+	require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
+	require.Contains(t, scenetest.Words(m, "lesson."), m.Lessons.Player().Slide().Question)
+}
+
+// A lesson's text and the previous answer are about the lesson's run, so they would be wrong on the reader's branch.
+func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
+	t.Parallel()
+	for _, presenting := range []bool{false, true} {
+		m := pagetest.Page(t, 3)
+		require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.a-write.9"}))
+		m.Appearance.Presenting = presenting
+		text := m.Lessons.Player().Slide().Paragraphs[0]
+		answer := map[bool]string{false: "Skipped. The answer:", true: "✓ Correct answer:"}[presenting]
+		require.Contains(t, scenetest.Words(m, "lesson."), answer)
+		require.Equal(t, presenting, strings.Contains(scenetest.Outline(m, ui.RootLesson), "p: .right"), "a skipped question is not green")
+		require.NoError(t, m.Do("crash 2"))
+		said := scenetest.Words(m, "lesson.")
+		require.NotContains(t, said, text)
+		require.NotContains(t, said, answer)
+		require.Contains(t, said, "Back to it")
+		require.Contains(t, scenetest.Words(m, "lesson.own.story"), "crashed S2")
+		require.NotContains(t, scenetest.Words(m, "lesson.own.story"), "term 1", "that happened before the reader left")
+		require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
+		require.Contains(t, scenetest.Words(m, "lesson."), text)
+	}
+}
+
+func TestAnExerciseStaysNextToTheStory(t *testing.T) {
+	t.Parallel()
+	m := scenetest.WithScript(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay That's the whole journey.\n  Try it yourself: propose a write.\n")
+	require.NoError(t, m.Do("crash 2"))
+	said := scenetest.Words(m, "lesson.")
+	require.Contains(t, said, "Try it yourself: propose a write")
+	require.Contains(t, said, "crashed S2")
+	require.NotContains(t, said, "the whole journey")
+}
+
+func TestATaskShowsItsGoals(t *testing.T) {
+	t.Parallel()
+	m := scenetest.WithScript(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay The end.\n  Try it yourself: crash S2.\n"+
+		"reach S2 is down | not S2.up\nkeep S3 is up | S3.up\nhint Click it.\n")
+	states := func() (list []string) {
+		for _, parent := range []string{"lesson.said", "lesson.own"} {
+			for _, goal := range []string{"0", "1"} {
+				if mark, found := scenetest.Find(scene.Draw(m), parent+".goals.list."+goal+".mark"); found {
+					list = append(list, scenetest.Attr(mark, "aria-label")+mark.Text)
+				}
+			}
+		}
+		return list
+	}
+	require.Equal(t, []string{"Not yet:", "All the time:"}, states())
+	require.NotContains(t, scenetest.Words(m, "lesson."), "Click it.")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonHint}))
+	require.Contains(t, scenetest.Words(m, "lesson."), "Click it.")
+
+	require.NoError(t, m.Do("crash 3"))
+	require.Equal(t, []string{"Not yet:", "Failed:✗"}, states())
+	require.Contains(t, scenetest.Words(m, "lesson."), "try another way")
+	require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
+	require.NotContains(t, scenetest.Words(m, "lesson."), "Done!")
+	require.NoError(t, m.Do("crash 2"))
+	require.Equal(t, []string{"Reached:✓", "Reached:✓"}, states())
+	require.Contains(t, scenetest.Words(m, "lesson."), "Done!")
+}
+
+// The explanation of an answer would give the right one away, so it waits for the verdict.
+func TestAWrongAnswerIsExplainedWithTheVerdict(t *testing.T) {
+	t.Parallel()
+	m := scenetest.WithScript(t, "glassraft 1\nadd-nodes 1 voters=(1)\nask Who leads?\n  - S2\n    why There is no S2.\n  - nobody\n    why Be patient.\n  + S1\n"+
+		"run until leader = S1\nsay S1.\n")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
+	require.Contains(t, m.Lessons.Notes().Notes, "Be patient.")
+	for _, id := range []action.ID{action.LessonNext, action.LessonNext} {
+		require.NotContains(t, scenetest.Words(m, "lesson."), "There is no S2.")
+		require.NoError(t, m.Update(app.Act{ID: id}))
+	}
+	require.Contains(t, scenetest.Words(m, "lesson."), "There is no S2.")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
+	require.Contains(t, scenetest.Words(m, "lesson."), "There is no S2.")
+	require.NotContains(t, scenetest.Words(m, "lesson."), "Be patient.")
+}
+
+func TestTheLessonPanel(t *testing.T) {
+	t.Parallel()
+	m := scenetest.WithScript(t, "glassraft 1\ntitle A <i>quiz\nlevel basic\nsee the paper\nsection First\nadd-nodes 1 voters=(1)\nsay One node.\n"+
+		"section Second\nask Who leads?\n  - S2\n  + S1\nrun until leader = S1\nsay S1.\n")
+	require.Equal(t, `div: .words 
+div: .head 
+h2: A <i>quiz
+span: First
+span: step 1 of 3
+button: Try it yourself
+button: Leave the lesson
+div: .said 
+p: One node.
+div: .moves 
+button: aria-disabled=true Back
+button: Continue
+`, scenetest.Outline(m, ui.RootLesson))
+	require.Equal(t, `div: .contents 
+p: A <i>quiz: basic
+button: data-arg=1 aria-current=true First
+button: data-arg=2 Second
+p: .source 
+span: see 
+span: the paper
+`, scenetest.Outline(m, ui.RootLessonContents))
+
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
+	text := scenetest.Outline(m, ui.RootLesson)
+	require.Contains(t, text, "p: Who leads?\n")
+	require.Contains(t, text, "button: data-arg=0 aria-pressed=true S2\n")
+	require.Contains(t, text, "button: data-arg=1 aria-pressed=false S1\n")
+	require.Contains(t, text, "p: Continue to find out.\n", "the right answer has not happened yet")
+	require.NotContains(t, text, "✓")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "p: Continue to find out.\n", "the playback is still playing")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
+	text = scenetest.Outline(m, ui.RootLesson)
+	require.Contains(t, text, "button: data-arg=0 aria-pressed=true aria-disabled=true ✗ S2\n")
+	require.Contains(t, text, "button: data-arg=1 aria-pressed=false aria-disabled=true ✓ S1\n")
+	require.Contains(t, text, "p: Not quite. The correct answer is marked ✓.\n")
+
+	require.NoError(t, m.Do("crash 1"))
+	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "button: Back to it\n")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "span: finished")
+}

@@ -1,0 +1,182 @@
+package editor_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/panels"
+	"glassraft/web"
+)
+
+func TestTheEditorTakesAllOrNothing(t *testing.T) {
+	t.Parallel()
+	m, err := app.New(core.Defaults(), 3)
+	require.NoError(t, err)
+	m.Course.Lessons = slices.Clone(pagetest.CourseLessons)
+	trace := m.Trace()
+	pagetest.Act(t, m, action.NewScript, "")
+	require.Contains(t, m.Editor.Text, "glassraft 1\nconfig")
+	require.Empty(t, m.Editor.Error)
+	text := "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncamp"
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
+	require.Contains(t, m.Editor.Error, `unknown verb "camp"`)
+	require.Equal(t, 3, m.Editor.ErrorLine)
+	require.Equal(t, []string{"campaign"}, m.Editor.Completions)
+	require.Error(t, m.Update(app.Act{ID: action.LoadDraft}))
+	require.Equal(t, trace, m.Trace())
+	require.False(t, m.Lessons.IsOpen())
+	require.True(t, m.Editor.Open)
+
+	pagetest.Act(t, m, action.CompleteWord, "campaign")
+	require.Equal(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign ", m.Editor.Text)
+	require.Error(t, m.Update(app.Act{ID: action.CompleteWord, Arg: "campaign"})) // the caret is after another word
+	text = m.Editor.Text + "1\n"
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
+	require.Empty(t, m.Editor.Error)
+	pagetest.Act(t, m, action.LoadDraft, "")
+	require.False(t, m.Editor.Open)
+	require.Equal(t, 2, m.Lessons.Player().Len())
+	require.Equal(t, 1, m.Session.Frame.Event)
+
+	pagetest.Act(t, m, action.EditScript, "")
+	require.Equal(t, text, m.Editor.Text)
+	pagetest.Act(t, m, action.DiscardDraft, "")
+	pagetest.Act(t, m, action.ScriptRunToEnd, "")
+	pagetest.Act(t, m, action.RunToScript, "")
+	f, err := script.Parse(m.Editor.Text)
+	require.NoError(t, err)
+	require.Len(t, f.Commands, 3)
+	require.IsType(t, script.Expect{}, f.Commands[2].Action, "it checks something")
+}
+
+func TestCompletionStandsAtTheCaret(t *testing.T) {
+	t.Parallel()
+	m, err := app.New(core.Defaults(), 3)
+	require.NoError(t, err)
+	m.Course.Lessons = slices.Clone(pagetest.CourseLessons)
+	pagetest.Act(t, m, action.NewScript, "")
+	for text, words := range map[string][]string{
+		"glassraft 1\nsay 🙂é\nheart|\n":   nil,
+		"glassraft 1\nsay 🙂é\nhea|\ntick": {"heal"},
+		"glassraft 1\nhe|al":              nil, // inside a word
+		"# hea|":                          nil, // in a comment
+		"glassraft 1\nlog-level WA| ":     {"WARN"},
+	} {
+		before, after, _ := strings.Cut(text, "|")
+		units := 0
+		for _, r := range before {
+			units++
+			if r > 0xffff {
+				units++
+			}
+		}
+		require.NoError(t, m.Update(app.EditorInput{Text: before + after, Caret: units}))
+		require.Equal(t, words, m.Editor.Completions, text)
+	}
+	require.NoError(t, m.Update(app.EditorInput{Text: "x", Caret: 99})) // a caret outside the text
+}
+
+// The preview next to the editor shows the text at the caret.
+func TestPreviewFollowsTheCaret(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	pagetest.Press(t, m, action.NewLesson)
+	text := m.Editor.Text
+	require.Equal(t, web.Template, text)
+	require.Equal(t, panels.TabScript, m.Panels.Tab)
+	at := func(part string) editor.Preview {
+		caret := strings.Index(text, part)
+		require.GreaterOrEqual(t, caret, 0)
+		require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: caret + len(part)}))
+		return m.Editor.Preview
+	}
+	first := editor.Preview{Paragraphs: []string{"Three nodes have started, and none of them leads.", "Say here what to look at."}}
+	require.Equal(t, first, at("glassraft 1"), "before the first text, the preview shows that text")
+	require.Equal(t, first, at("say Three"))
+	require.Equal(t, first, at("expect leader = none"))
+	question := at("+ become")
+	require.Equal(t, "S1 has the shortest timeout. What will it do?", question.Question)
+	require.Len(t, question.Choices, 3)
+	require.Equal(t, "become a candidate", question.Choices[1].Text)
+	require.True(t, question.Choices[1].Right)
+	require.Equal(t, question, at("run until S1.role"))
+	broken := strings.Replace(text, "run until S1.role", "rum until S1.role", 1)
+	require.NoError(t, m.Update(app.EditorInput{Text: broken, Caret: 0}))
+	require.NotEmpty(t, m.Editor.Error)
+	require.Equal(t, question, m.Editor.Preview, "an invalid script leaves the last preview")
+	require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\nadd-nodes 1\n", Caret: 3}))
+	require.Equal(t, editor.Preview{}, m.Editor.Preview)
+}
+
+// The template plays without changes.
+func TestTemplatePlays(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	pagetest.Press(t, m, action.NewLesson)
+	require.Empty(t, m.Editor.Error)
+	require.NoError(t, m.Update(app.Act{ID: action.LoadDraft}))
+	for m.Lessons.Player().Cursor() < m.Lessons.Player().Len() {
+		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+		require.Empty(t, m.Lessons.Player().Slide().Errors)
+	}
+	require.Equal(t, 4, m.Lessons.Player().Slide().Steps)
+}
+
+func TestTheStepAtTheCaretIsShownInsteadOfTheRun(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\npropose 1 set x 1\nsay Old.\n")
+	trace := m.Trace()
+	moveTo := func(words string) {
+		require.NoError(t, m.Update(app.EditorCaret{Caret: strings.Index(m.Editor.Text, words) + 5}))
+	}
+	requireRun := func() {
+		t.Helper()
+		require.Equal(t, session.ModeLesson, m.Session.Mode().Name())
+		require.Len(t, m.Session.Frame.Nodes, 5)
+		require.Equal(t, trace, m.Trace())
+	}
+	pagetest.Press(t, m, action.NewLesson)
+	require.Len(t, m.Session.Frame.Nodes, 3)
+	require.Empty(t, m.Session.Checks().Requests())
+	for words, role := range map[string]string{"say Three nodes": "follower", "say S1 asks first": "candidate", "say S1 is the leader": "leader"} {
+		moveTo(words)
+		require.Equal(t, role, m.Session.Frame.Nodes[0].Role, words)
+	}
+	require.ErrorContains(t, m.Update(app.Act{ID: action.PowerCut}), "press Load")
+
+	pagetest.Press(t, m, action.Share) // It is about the run.
+	requireRun()
+	pagetest.Press(t, m, action.CloseDialog)
+	require.True(t, m.Preview.IsOpen())
+	pagetest.Click(t, m, action.ShowTab, panels.TabInspector)
+	requireRun()
+	pagetest.Click(t, m, action.ShowTab, panels.TabScript)
+	pagetest.Press(t, m, action.DiscardDraft)
+	requireRun()
+
+	pagetest.Press(t, m, action.NewLesson)
+	pagetest.Press(t, m, action.LoadDraft)
+	require.Equal(t, "My lesson", m.Lessons.Player().Title())
+}
+
+func TestARefusedRequestIsForgottenWithTheNextAction(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\n")
+	pagetest.Click(t, m, action.SelectNode, "1")
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "hello"}))
+	require.Error(t, m.Update(app.Act{ID: action.Propose}))
+	require.NotEmpty(t, m.Commands.RequestError)
+	pagetest.Press(t, m, action.Campaign)
+	require.Empty(t, m.Commands.RequestError)
+}

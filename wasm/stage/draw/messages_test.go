@@ -1,0 +1,104 @@
+package draw_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
+)
+
+// shownMessages returns the words of each message that is a pill, and "·" for each dot.
+func shownMessages(m *app.Model) string {
+	var shown []string
+	s := scene.Draw(m)
+	for _, e := range s.All() {
+		switch scenetest.Attr(e, "data-form") {
+		case "pill":
+			shown = append(shown, scenetest.WordsIn(s, e.Key))
+		case "dot":
+			shown = append(shown, "·")
+		}
+	}
+	return strings.Join(shown, ", ")
+}
+
+func TestAMessageIsAPillOrADot(t *testing.T) {
+	t.Parallel()
+	const (
+		write    = "propose 1 set x 5\nprocess-ready 1\n"
+		answers  = write + "deliver-msgs 2 3\nprocess-ready 2 3\n"
+		snapshot = "crash 2\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nrestart 2\nrun until in-flight(MsgSnap) = 1\n"
+	)
+	for _, row := range []struct {
+		name        string
+		nodes       int
+		lines, want string
+	}{
+		{"votes", 5, "campaign 1\nstabilize\ncampaign 2\nprocess-ready 2\n", "vote?, vote?, vote?, vote?"},
+		{"answers", 3, answers, "have index 3, have index 3"},
+		{"many answers are shorter", 5, write + "deliver-msgs 2 3 4 5\nprocess-ready 2 3 4 5\n", "have 3, have 3, have 3, have 3"},
+		{"heartbeats", 3, "tick-heartbeat 1\nprocess-ready 1\n", "·, ·"},
+		{"the older of two that touch", 2, write + "propose 1 set x 6\nprocess-ready 1\nclock 2 50%\n", "·, x=6"},
+		{"only the current one among several nodes", 6, write, "x=5"},
+		{"none among many nodes", 10, write, strings.Repeat("·, ", 8) + "·"},
+		{"a snapshot between close neighbours", 25, snapshot, "snapshot"},
+	} {
+		got := shownMessages(scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines))
+		if !strings.Contains(row.want, ",") {
+			got = strings.Trim(got, "·, ")
+		}
+		require.Equal(t, row.want, got, row.name)
+	}
+}
+
+func TestASelectedMessageShowsItsWords(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(10)+"tick-heartbeat 1\nprocess-ready 1\n", app.Act{ID: action.SelectMessage})
+	require.Equal(t, "heartbeat", strings.Trim(shownMessages(m), "·, "))
+}
+
+func TestArrowsExistOnlyWhileMessagesFly(t *testing.T) {
+	t.Parallel()
+	for script, want := range map[string]bool{ledBy1(3): false, ledBy1(9) + "campaign 2\nprocess-ready 2\n": true, ledBy1(10) + "campaign 2\nprocess-ready 2\n": false} {
+		_, ok := scenetest.Find(scene.Draw(scenetest.AfterScript(t, script)), "arrows")
+		require.Equal(t, want, ok, script)
+	}
+}
+
+func TestALostMessageLeavesACross(t *testing.T) {
+	t.Parallel()
+	for line, isBeforeWall := range map[string]bool{"partition 1 | 2": true, "cut 1 2": true, "crash 2": false} {
+		m := scenetest.AfterScript(t, ledBy1(2)+line+"\npropose 1 set x 5\nprocess-ready 1\n")
+		v := m.Session.Frame.Messages[0]
+		last, _ := scenetest.Find(scene.Draw(atTime(m, v.Due)), "msg."+v.Name)
+		require.NoError(t, m.Do("deliver "+v.Name))
+		s := scenetest.Elements(scene.Draw(m))
+		require.Equal(t, "lost", scenetest.Attr(s["lost."+v.Name], "class"), line)
+		middle := (ground(t, s, 1).y + ground(t, s, 2).y) / 2
+		for _, e := range []shape.Element{last, s["lost."+v.Name]} {
+			_, y := scenetest.Place(t, e)
+			require.Equal(t, isBeforeWall, y < middle-stage.WallWidth/2, "%s: %s", line, e.Key)
+		}
+
+		require.NoError(t, m.Do("clock 1 50%"))
+		require.Equal(t, "lost fading", scenetest.Attr(scenetest.Elements(scene.Draw(m))["lost."+v.Name], "class"), line)
+		require.NoError(t, m.Seek(m.Session.Frame.Event-2))
+		require.NotContains(t, scenetest.Elements(scene.Draw(m)), "lost."+v.Name, line)
+	}
+}
+
+func TestAPillPutsAMembershipChangeIntoWords(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster+"propose-conf-change 1 r3\nprocess-ready 1\n")
+	pill, text := scenetest.RequireTestID(t, m, "message")
+	require.Contains(t, scenetest.Attr(pill, "aria-label"), "remove S3")
+	require.NotContains(t, scenetest.Attr(pill, "aria-label"), "r3")
+	require.Contains(t, text, "remove S3")
+}

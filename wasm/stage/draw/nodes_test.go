@@ -1,0 +1,90 @@
+package draw_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+)
+
+// ledBy1 returns the script of a cluster in which S1 leads, and x is 1.
+func ledBy1(nodes int) string {
+	voters := "1"
+	for id := 2; id <= nodes; id++ {
+		voters += fmt.Sprintf(",%d", id)
+	}
+	return fmt.Sprintf("glassraft 1\nconfig seed=1\nadd-nodes %d voters=(%s)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\n", nodes, voters)
+}
+
+func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		nodes             int
+		line, words, name string
+	}{
+		{5, "", "S2 / follower / term 1", "S2 follower term 1, commit 2"},
+		{5, "pause 2", "S2 / follower / frozen / term 1", "S2 follower frozen term 1, commit 2, frozen"},
+		{5, "crash 2", "S2 / down / term 1", "S2 down term 1"},
+		{5, "clock 2 50%\ncampaign 2", "S2 / clock 50% / term 2", "S2 clock 50% term 2 candidate, 0 of 3 votes, clock at 50%"},
+		{7, "", "S2 / term 1", "S2 term 1 follower, commit 2"},
+		{7, "disk 2 10%", "S2 / disk 10% / term 1", "S2 disk 10% term 1 follower, commit 2, disk at 10%"},
+		{10, "pause 2\nclock 2 50%", "2", "node 2 follower term 1, commit 2, frozen, clock at 50%"},
+	} {
+		s := scene.Draw(scenetest.AfterScript(t, ledBy1(row.nodes)+row.line+"\n"))
+		node, _ := scenetest.Find(s, "node.2")
+		require.Equal(t, row.words, scenetest.WordsIn(s, "node.2"))
+		require.Equal(t, row.name, scenetest.Attr(node, "aria-label"))
+		_, hasSign := scenetest.Find(s, "node.2.sign")
+		require.Equal(t, row.nodes == 10, hasSign, "a sign stands in for the word")
+	}
+}
+
+func TestAVoteFillsADot(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(5)+"campaign 2\nprocess-ready 2\n")
+	dots := func() (filled string) {
+		for _, e := range scene.Draw(m).All() {
+			if strings.HasPrefix(e.Key, "node.2.vote.") {
+				filled += map[string]string{"vote": "○", "vote granted": "●"}[scenetest.Attr(e, "class")]
+			}
+		}
+		return filled
+	}
+	vote := func(id int) {
+		for _, line := range []string{fmt.Sprint("deliver-msgs ", id), fmt.Sprint("process-ready ", id), "deliver-msgs 2"} {
+			require.NoError(t, m.Do(line))
+		}
+	}
+	require.Equal(t, "●○○", dots())
+	vote(3)
+	require.Equal(t, "●●○", dots())
+	vote(4)
+	require.Empty(t, dots(), "it leads")
+}
+
+func TestSmallNodesShowVotesAndOldTermsOnTheirEdge(t *testing.T) {
+	t.Parallel()
+	s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(11)+"campaign 2\nprocess-ready 2\n")))
+	require.Equal(t, "1 6", scenetest.Attr(s["node.2.votes"], "stroke-dasharray"))
+	require.NotContains(t, scenetest.Attr(s["node.2"], "class"), "behind")
+	require.Contains(t, scenetest.Attr(s["node.3"], "class"), "behind")
+}
+
+func TestANodeSaysThatItsVoteIsNotOnDisk(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, "glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n")
+	require.Equal(t, "S1 / saving vote / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
+	require.NoError(t, m.Do("process-append-thread 1"))
+	require.Equal(t, "S1 / candidate / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
+}
+
+func TestTheNodesOfASentenceAreUnderlined(t *testing.T) {
+	t.Parallel()
+	s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(3)+"pause 2\n")))
+	require.Equal(t, "name named", scenetest.Attr(s["node.2.name"], "class"))
+	require.Equal(t, "name", scenetest.Attr(s["node.3.name"], "class"))
+}
