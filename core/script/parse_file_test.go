@@ -251,3 +251,22 @@ func TestOnlyTheFirstCommandTellsAnInteractionScript(t *testing.T) {
 		require.Equal(t, want, script.IsInteraction(text), text)
 	}
 }
+
+func TestOnlyMembershipChangesContinueAProposal(t *testing.T) {
+	t.Parallel()
+	const proposal = "glassraft 1\npropose-conf-change 1\n"
+	f, err := script.Parse(proposal + "v4 l5\nr1 u2\n")
+	require.NoError(t, err)
+	require.Len(t, f.Commands, 1)
+	require.Equal(t, "v4 l5 r1 u2", f.Events()[0].(core.ProposeConfChange).Change.Changes)
+
+	for line, want := range map[string]string{
+		"v":                     "script:3: unknown verb",
+		"v4x":                   "script:3: unknown verb",
+		"v4 x5":                 "script:3: unknown verb",
+		"v99999999999999999999": "script:2: propose-conf-change: ",
+	} {
+		_, err := script.Parse(proposal + line + "\n")
+		require.ErrorContains(t, err, want, line)
+	}
+}

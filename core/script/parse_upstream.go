@@ -8,9 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/internal/syntax"
 	"glassraft/core/script/internal/transcript"
 )
@@ -133,14 +132,14 @@ func (a *args) parseUpstreamChange() core.Event {
 			a.setUpstreamChangeOption(&e.Change, word.name, value)
 		}
 	}
-	changes, err := raftpb.ConfChangesFromString(strings.TrimSpace(strings.Join(a.continuation, "\n")))
+	changes, err := membership.Parse(strings.TrimSpace(strings.Join(a.continuation, "\n")))
 	switch {
 	case err != nil:
 		a.refuse(err.Error())
 	case e.Change.V1 && (len(changes) > 1 || e.Change.Transition != core.TransitionAuto):
 		a.refuse("v1 conf change can only have one operation and no transition")
 	}
-	e.Change.Changes = raftpb.ConfChangesToString(changes)
+	e.Change.Changes = membership.Format(changes...)
 	if _, err := e.Change.Raft(); err != nil {
 		a.fail("changes", err)
 	}

@@ -1,10 +1,13 @@
 package script
 
 import (
+	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 )
 
 // Verb defines one kind of command, which is identified by its first word. The parser, its errors,
@@ -79,7 +82,8 @@ func startsWith(words ...string) func(before string) bool {
 
 // isConfChangeWord reports whether a word is one configuration change, such as v4.
 func isConfChangeWord(word string) bool {
-	return word != "" && strings.Contains("vlru", word[:1]) && len(word) > 1 && strings.Trim(word[1:], "0123456789") == ""
+	_, err := membership.Parse(word)
+	return err == nil || errors.Is(err, strconv.ErrRange) // The command reports a number that is too large.
 }
 
 // accepts reports whether a line belongs to the command above it.
