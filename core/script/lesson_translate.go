@@ -118,8 +118,7 @@ func sourceTexts(lesson *File) []sourceText {
 				add("as", a.Label)
 			}
 		case Reach:
-			kind, _ := firstWord(a.String())
-			add(kind, a.Text)
+			add(a.verb(), a.Text)
 		case Hint:
 			add("hint", a.Text)
 		}

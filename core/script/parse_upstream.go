@@ -84,7 +84,7 @@ func (f *File) CheckVersion() error {
 	ours := f.hasGlassraftVerbs()
 	for _, c := range f.Commands {
 		a, is := c.Action.(Answer)
-		if !is || !a.Refused || a.Text == "ok" {
+		if !is || !a.Refused || a.Text == outputOK {
 			continue
 		}
 		// A mismatched output may just be a mistake in one of etcd/raft's scripts, so it counts only if the
@@ -168,7 +168,7 @@ func (a *args) validateUpstreamAddNodes(e core.AddNodes) {
 	bootstrap := len(e.Voters)+len(e.Learners) > 0 || e.Content != "" || e.Index > 0
 	switch {
 	case e.Count == 0:
-		a.refuse("ok")
+		a.refuse(outputOK)
 	case bootstrap && e.Index <= 1:
 		a.refuse("index must be specified as > 1 due to bootstrap")
 	}

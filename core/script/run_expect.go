@@ -73,7 +73,7 @@ func (r *Runner) explainFailure(c Condition) string {
 // abandoned.
 func (r *Runner) printUndecided() {
 	if r.undecided != nil {
-		r.printer.Write(fmt.Sprintf("undecided: %v\n", r.undecided))
+		r.printer.PrintUndecided(r.undecided)
 	}
 }
 

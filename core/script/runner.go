@@ -200,6 +200,9 @@ type upstreamOutput struct{ cause error }
 
 func (e upstreamOutput) Error() string { return e.cause.Error() }
 
+// outputOK is the output of a command that has nothing else to print, as in etcd/raft's scripts.
+const outputOK = "ok"
+
 // output returns the full output of a command: the printed text and the error.
 func (r *Runner) output(action Action, text string, err error) string {
 	switch {
@@ -214,7 +217,7 @@ func (r *Runner) output(action Action, text string, err error) string {
 	case r.isSilent(action):
 		return ""
 	default:
-		text = "ok"
+		text = outputOK
 	}
 	return strings.TrimSuffix(text, "\n") + "\n"
 }

@@ -57,11 +57,14 @@ func (a Teaches) String() string   { return "teaches " + a.Text }
 func (a Impossible) String() string { return "impossible" + formatChoices(a.Reasons) }
 
 func (a Reach) String() string {
-	verb := "reach "
+	return a.verb() + " " + a.Text + answerSeparator + a.Condition.String()
+}
+
+func (a Reach) verb() string {
 	if a.Keep {
-		verb = "keep "
+		return "keep"
 	}
-	return verb + a.Text + answerSeparator + a.Condition.String()
+	return "reach"
 }
 
 func (a Allow) String() string {

@@ -37,6 +37,9 @@ func trimLineEnds(output string) string {
 // undecidedPrefix begins the line about a linearizability check that was abandoned.
 const undecidedPrefix = "undecided: "
 
+// PrintUndecided prints why a linearizability check was abandoned, at every log level.
+func (p *Printer) PrintUndecided(reason error) { p.Write(undecidedPrefix + reason.Error() + "\n") }
+
 // withoutUndecided returns an output without the lines about abandoned checks.
 func withoutUndecided(output string) string {
 	var kept strings.Builder
