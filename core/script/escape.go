@@ -22,7 +22,8 @@ func (f *File) withQuotedControls() *File {
 	quoted.lines = slices.Clone(f.lines)
 	for _, c := range f.Commands {
 		lines := quoted.lines[c.Line-1 : c.end]
-		if text := textfile.WithUnixNewlines(lines); !f.Interaction && Escaped(text) != text {
+		text := textfile.WithUnixNewlines(lines)
+		if !f.Interaction && Escaped(text) != text {
 			clear(lines)
 			lines[0] = c.Action.String()
 			lines[len(lines)-1] += "\n"

@@ -91,8 +91,11 @@ func (a *args) setOption(name, value string, set func(name, value string) error)
 		return
 	}
 	if a.interaction {
-		if flag, notBool := strconv.ParseBool(value); notBool == nil && set(name, strconv.FormatBool(flag)) == nil {
-			return
+		// etcd/raft's driver accepts other spellings of true and false, such as 1 and T.
+		if flag, parseErr := strconv.ParseBool(value); parseErr == nil {
+			if set(name, strconv.FormatBool(flag)) == nil {
+				return
+			}
 		}
 		if name == readOnlyOption {
 			a.refuse(fmt.Sprintf("invalid read-only option %q", value))

@@ -98,7 +98,9 @@ func splitWords(text string) []string {
 	var words []string
 	depth, quoted, start := 0, false, 0
 	for i := 0; i <= len(text); i++ {
-		if i == len(text) || (text[i] == ' ' || text[i] == '\t') && depth == 0 && !quoted {
+		isEnclosed := depth > 0 || quoted
+		isSpace := i < len(text) && (text[i] == ' ' || text[i] == '\t')
+		if i == len(text) || isSpace && !isEnclosed {
 			if start < i {
 				words = append(words, text[start:i])
 			}

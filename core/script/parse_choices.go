@@ -18,10 +18,17 @@ const (
 // isInAnswerCondition reports whether the given start of a line is an answer of an ask command, up to and
 // including the " | " that precedes its condition.
 func isInAnswerCondition(before string) bool {
-	words, _, is := strings.Cut(before, answerSeparator)
+	words, _, hasSeparator := strings.Cut(before, answerSeparator)
+	if !hasSeparator {
+		return false
+	}
+	isIndented := strings.TrimSpace(before[:1]) == ""
 	mark, text, _ := strings.Cut(strings.TrimSpace(words), " ")
-	return is && strings.TrimSpace(before[:1]) == "" && (mark == "-" || mark == "+") && text != ""
+	return isIndented && isAnswerMark(mark) && text != ""
 }
+
+// isAnswerMark reports whether a word starts a wrong answer or a right one.
+func isAnswerMark(word string) bool { return word == "-" || word == "+" }
 
 func parseAsk(a *args) Action {
 	ask := Ask{Question: a.oneLine("question")}
@@ -47,7 +54,7 @@ func parseChoices(a *args) []Choice {
 	var choices []Choice
 	for _, line := range a.continuationLines() {
 		mark, text, _ := strings.Cut(line, " ")
-		isAnswer, last := mark == "-" || mark == "+", len(choices)-1
+		isAnswer, last := isAnswerMark(mark), len(choices)-1
 		switch {
 		case !isAnswer && last >= 0 && choices[last].Why != "":
 			choices[last].Why += " " + line

@@ -87,14 +87,16 @@ func lookUpVerb(line string) (Verb, error) {
 		return Verb{}, err
 	}
 	name, _ := firstWord(line)
-	first, _ := utf8.DecodeRuneInString(name) // Verbs are lower case, so a capital letter suggests stray prose.
+	first, _ := utf8.DecodeRuneInString(name)
+	// Verbs are lower case, so a capital letter suggests stray prose.
+	looksLikeProse := isAnswerMark(name) || name == "*" || unicode.ToLower(first) != first
 	i, known := verbIndex[name]
 	switch {
 	case known:
 		return verbs[i], nil
 	case name == configVerb || name == versionVerb:
 		return Verb{}, fmt.Errorf("%q stands in a file only, before the first command", name)
-	case name == "-" || name == "+" || name == "*" || unicode.ToLower(first) != first:
+	case looksLikeProse:
 		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", syntax.Clip(name))
 	}
 	return Verb{}, fmt.Errorf("unknown verb %s", syntax.DescribeUnknown(name, append(verbNames(), configVerb, versionVerb)))

@@ -16,7 +16,9 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 	for i := start; p.line(i) != ""; i++ {
 		plain = append(plain, strings.Map(syntax.ToASCII, p.lines[i]))
 	}
-	if end, valid := p.tryStatement(plain); valid || strings.Trim(plain[0], "- ") == "" {
+	end, valid := p.tryStatement(plain)
+	isSeparator := strings.Trim(plain[0], "- ") == ""
+	if valid || isSeparator {
 		for i, line := range p.lines[start : start+end] {
 			column := 0
 			for _, c := range line {

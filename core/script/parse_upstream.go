@@ -57,8 +57,9 @@ func (p *fileParser) parseSubtest(words []string) error {
 	if len(p.subtests) > 0 {
 		outer = p.subtests[len(p.subtests)-1].name
 	}
+	isWellFormed := len(words) == 1 || len(words) == 2 && words[0] == "end"
 	switch {
-	case len(words) == 0 || len(words) > 2 || len(words) == 2 && words[0] != "end":
+	case !isWellFormed:
 		return fmt.Errorf("%s: legal are %[1]s NAME and %[1]s end [NAME]", subtestVerb)
 	case words[0] != "end" && outer != "" && !strings.HasPrefix(words[0], outer+"/"):
 		return fmt.Errorf("%s %q in the subtest %s (legal: %[3]s/NAME)", subtestVerb, syntax.Clip(words[0]), outer)

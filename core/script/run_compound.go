@@ -88,7 +88,8 @@ func (r *Runner) stabilize(a Stabilize) error {
 	if err != nil {
 		return err
 	}
-	for start := r.history.Depth(r.history.At()); ; {
+	start := r.history.Depth(r.history.At())
+	for {
 		before := r.history.Depth(r.history.At())
 		if before-start > stabilizeEventsMax {
 			return fmt.Errorf("%w: %d (legal: up to %d in one command)", ErrCap, before-start, stabilizeEventsMax)
@@ -232,7 +233,8 @@ func (r *Runner) runWithBriefOutput(already *bool, run func(do func(core.Event) 
 	start, from := r.history.Depth(r.history.At()), r.cluster().Now()
 	err := run(r.doEvent)
 	r.summariseHeartbeats()
-	if done := r.history.Depth(r.history.At()) - start; done > 0 || !*already {
+	done := r.history.Depth(r.history.At()) - start
+	if done > 0 || !*already {
 		r.printer.Printf("%s\n", say.Fill("{count} events, {from} to {to}", done, from, r.cluster().Now())) // The page shows this line.
 	} else {
 		r.printer.Printf("%s\n", say.Text("no events: it holds already")) // Translators: “It” is the condition of “Run until”.

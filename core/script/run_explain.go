@@ -97,7 +97,8 @@ func (r *Runner) classifyHeartbeat(e core.Event, effects core.Effects, before *v
 	case core.Deliver:
 		m, _ := before.Message(e.Msg)
 		is = isHeartbeatType(mark.MsgType)
-		routine = routine && m.Term == mark.Term && m.Response == (mark.Role == core.Leader) && m.LastRead == 0
+		isCurrent := m.Term == mark.Term && m.Response == (mark.Role == core.Leader)
+		routine = routine && isCurrent && m.LastRead == 0
 	case core.Tick:
 		is = mark.Role == core.Leader
 	case core.Ready:

@@ -111,7 +111,8 @@ func unpack(saved []byte) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	if got := fmt.Sprintf("%08x", crc32.ChecksumIEEE(body)); uint64(len(body)) != length || got != sum {
+	got := fmt.Sprintf("%08x", crc32.ChecksumIEEE(body))
+	if uint64(len(body)) != length || got != sum {
 		return "", fmt.Errorf("%w: %d bytes with crc32=%s (the first line says %d bytes with crc32=%s)", ErrDamaged, len(body), got, length, sum)
 	}
 	return string(body), nil

@@ -236,7 +236,8 @@ func (l *loader) replay(e core.Event) error {
 		if err != nil {
 			return err
 		}
-		if why = core.Corrected(l.engine, effects); why != "" {
+		why = core.Corrected(l.engine, effects)
+		if why != "" {
 			return fmt.Errorf("%v: %s", e, why)
 		}
 		return nil

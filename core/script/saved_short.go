@@ -196,7 +196,8 @@ func decodeShort(short []byte) (string, error) {
 		default:
 			return "", fmt.Errorf("%w: a line of kind %d", ErrDamaged, kind)
 		}
-		if used < 0 || used == 0 && (kind == lineTick || kind == lineDeliver) {
+		needsNumber := kind == lineTick || kind == lineDeliver
+		if needsNumber && used <= 0 {
 			return "", fmt.Errorf("%w: a line without its number", ErrDamaged)
 		}
 		short = short[used:]

@@ -20,6 +20,31 @@ type Note struct {
 // Notes returns warnings about constant conditions (see Condition.Fixed), a break or a switch that can have no
 // effect, duplicate step names, typographic quotes in a request, and a missing version line.
 func (f *File) Notes() []Note {
+	notes := f.headNotes()
+	names, step := f.StepNames(), 0
+	named := map[string]bool{} // the names of the steps so far
+	for _, command := range f.Commands {
+		texts := f.eventWarnings(command.Action)
+		for _, c := range command.conditions() {
+			texts = append(texts, c.Fixed()...)
+		}
+		if Speaks(command.Action) {
+			name := names[step]
+			if named[name] {
+				texts = append(texts, fmt.Sprintf("another step is called %q, too: links lead to the first one", name))
+			}
+			named[name] = true
+			step++
+		}
+		for _, text := range texts {
+			notes = append(notes, Note{command.Line, text})
+		}
+	}
+	return notes
+}
+
+// headNotes returns the warnings about the config line and the version line.
+func (f *File) headNotes() []Note {
 	var notes []Note
 	if text := f.Config.Options.IdleBreak(); text != "" {
 		line := 0
@@ -32,40 +57,30 @@ func (f *File) Notes() []Note {
 	if f.Interaction && f.hasGlassraftVerbs() && !slices.ContainsFunc(f.Commands, stated) {
 		notes = append(notes, Note{1, WithoutVersion})
 	}
-	names, step := f.StepNames(), 0
-	named := map[string]bool{} // the names of the steps so far
-	for i := range f.Commands {
-		action := f.Commands[i].Action
-		if a, is := action.(OfLeader); is {
-			action, _ = parser{leader: 1}.parseText(a.Command) // which node leads doesn't matter for the warnings
+	return notes
+}
+
+// eventWarnings returns the warnings about a command that is a single event.
+func (f *File) eventWarnings(action Action) []string {
+	if a, is := action.(OfLeader); is {
+		action, _ = parser{leader: 1}.parseText(a.Command) // which node leads doesn't matter for the warnings
+	}
+	do, _ := action.(Do)
+	switch e := do.Event.(type) {
+	case core.Propose:
+		at := strings.IndexAny(e.Request, syntax.TypographicQuotes)
+		hasOnlyTypographicQuotes := at >= 0 && !strings.Contains(e.Request, `"`)
+		if hasOnlyTypographicQuotes && !f.Interaction {
+			quote, _ := utf8.DecodeRuneInString(e.Request[at:])
+			return []string{fmt.Sprintf("%c (U+%04X) is a part of the request (a quote is a plain \")", quote, quote)}
 		}
-		if do, is := action.(Do); is && !f.Interaction {
-			p, _ := do.Event.(core.Propose)
-			at := strings.IndexAny(p.Request, syntax.TypographicQuotes)
-			if at >= 0 && !strings.Contains(p.Request, `"`) {
-				quote, _ := utf8.DecodeRuneInString(p.Request[at:])
-				notes = append(notes, Note{f.Commands[i].Line, fmt.Sprintf("%c (U+%04X) is a part of the request (a quote is a plain \")", quote, quote)})
-			}
-		}
-		if do, is := action.(Do); is && f.Config.Options.Without != 0 {
-			if add, _ := do.Event.(core.AddNodes); add.Options != nil && add.Options.Without == 0 {
-				notes = append(notes, Note{f.Commands[i].Line, "these nodes have every rule: with options of their own, they ignore without= in the config line"})
-			}
-		}
-		for _, c := range f.Commands[i].conditions() {
-			for _, text := range c.Fixed() {
-				notes = append(notes, Note{f.Commands[i].Line, text})
-			}
-		}
-		if Speaks(f.Commands[i].Action) {
-			if named[names[step]] {
-				notes = append(notes, Note{f.Commands[i].Line, fmt.Sprintf("another step is called %q, too: links lead to the first one", names[step])})
-			}
-			named[names[step]] = true
-			step++
+	case core.AddNodes:
+		hasEveryRule := e.Options != nil && e.Options.Without == 0
+		if hasEveryRule && f.Config.Options.Without != 0 {
+			return []string{"these nodes have every rule: with options of their own, they ignore without= in the config line"}
 		}
 	}
-	return notes
+	return nil
 }
 
 // States reports whether the script has an assertion: an expected output or a condition.

@@ -193,7 +193,8 @@ func (c *comparison) applyOperator(a, b value) bool {
 // valuesMatch reports whether a subject's value equals another value. If the subject matches
 // substrings, it is enough that it contains the other.
 func (c *comparison) valuesMatch(a, b value) bool {
-	if c.left.subject.matchesSubstring && c.right.subject == nil && !a.none && !b.none {
+	areTexts := !a.none && !b.none
+	if c.left.subject.matchesSubstring && c.right.subject == nil && areTexts {
 		return strings.Contains(a.word, b.word)
 	}
 	return a.equal(b)

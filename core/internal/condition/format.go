@@ -50,7 +50,8 @@ func (c comparison) String() string {
 
 // isBareBool reports whether the comparison is "subject = true", which is written without the operator.
 func (c comparison) isBareBool() bool {
-	return c.left.subject.kind == boolKind && c.operator == "=" && c.right.subject == nil && c.right.value.number == 1
+	isTrue := c.right.subject == nil && c.right.value.number == 1
+	return c.left.subject.kind == boolKind && c.operator == "=" && isTrue
 }
 
 // String returns the subject as it is written: "every.match(S2)".

@@ -161,7 +161,8 @@ const listItemsShownMax = core.NodesMax
 // abbreviate formats a value for an explanation. It shows only the end of a long list, because that is
 // where logs differ.
 func (k valueKind) abbreviate(v value) string {
-	switch more := v.length() - listItemsShownMax; {
+	more := v.length() - listItemsShownMax
+	switch {
 	case more > 0:
 		end := fmt.Sprint(v.items()[more:])
 		return fmt.Sprintf("[… %s (%d in all)", end[1:], v.length())

@@ -62,7 +62,8 @@ func editDistance(a, b string) int {
 				cost = 0
 			}
 			row[j] = min(rowAbove[j]+1, row[j-1]+1, rowAbove[j-1]+cost)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
+			isTransposed := i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1]
+			if isTransposed {
 				row[j] = min(row[j], twoRowsUp[j-2]+1)
 			}
 		}

@@ -98,7 +98,8 @@ func (p *Printer) Indented(print func() error) error {
 	inner, innerExplained := p.Take()
 	p.text, p.explained = outer, withExplanations
 	inner = indent(inner)
-	if spaces := 2 * strings.Count(inner, "\n"); inner != "" && (p.full || p.fits(spaces)) {
+	spaces := 2 * strings.Count(inner, "\n")
+	if inner != "" && (p.full || p.fits(spaces)) {
 		p.bytesLeft -= spaces
 		outer.WriteString(inner)
 	}
