@@ -11,9 +11,14 @@ import (
 	"glassraft/core/script"
 )
 
-// The work for a condition must not grow with the logs or with the number of keys. Allocated bytes
-// stand in for time. They are counted for the whole process, so this test is not parallel.
-func TestConditionsCostTheSameInLongRuns(t *testing.T) {
+func TestConditionsCostTheSameInLongRuns(t *testing.T) { requireLinearCost(t, 20) }
+
+func TestSlowConditionsCostTheSameInVeryLongRuns(t *testing.T) { requireLinearCost(t, 100) }
+
+// requireLinearCost compares scripts of some rounds with scripts that are ten times as long. The work for a condition
+// must not grow with the logs or with the number of keys. Allocated bytes stand in for time. They are counted for the
+// whole process, so the test must not be parallel.
+func requireLinearCost(t *testing.T, rounds int) {
 	const (
 		safe    = "\nstabilize 1 2\ndeliver-msgs 3\nexpect safe\n" // S3 is cut off, and takes no Ready
 		read    = "read 2 x" + safe
@@ -38,7 +43,7 @@ func TestConditionsCostTheSameInLongRuns(t *testing.T) {
 				}
 				return bytesAllocatedBy(t, text.String())
 			}
-			require.Less(t, allocated(1000)/allocated(100), 12.0)
+			require.Less(t, allocated(10*rounds)/allocated(rounds), 12.0)
 		})
 	}
 }

@@ -2,6 +2,7 @@ package script_test
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,32 +11,51 @@ import (
 	"glassraft/core/script"
 )
 
-// The output of a command, and of a script, must be limited.
 func TestOutputsHaveAnEnd(t *testing.T) {
-	if testing.Short() {
-		t.Skip("prints about 100 MB")
-	}
 	t.Parallel()
+	requireLimitedOutputs(t, 16)
+}
+
+// This test prints about 100 MB.
+func TestSlowOutputsEndAtTheRealLimits(t *testing.T) {
+	t.Parallel()
+	requireLimitedOutputs(t, 1)
+}
+
+// requireLimitedOutputs checks that the output of a command, and of a script, is limited. The limits and the sizes of
+// requests are divided by divisor.
+func requireLimitedOutputs(t *testing.T, divisor int) {
+	requestBytes, commandBytes, scriptBytes := 60_000/divisor, 8<<20/divisor, 64<<20/divisor
+	run := func(t *testing.T, text string) script.Result {
+		f, err := script.Parse(text)
+		require.NoError(t, err)
+		r, err := script.NewRunner(f)
+		require.NoError(t, err)
+		r.DivideOutputLimits(divisor)
+		return r.Run()
+	}
 	const lively = "log-level none\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nlog-level debug\n"
-	propose := "propose 1 set x " + strings.Repeat("y", 60_000) + "\n"
+	propose := "propose 1 set x " + strings.Repeat("y", requestBytes) + "\n"
 	t.Run("a command", func(t *testing.T) {
 		t.Parallel()
 		result := run(t, "glassraft 1\n"+lively+strings.Repeat(propose, 60)+"stabilize\nexpect time = 0ms\n")
 		require.Len(t, result.Differences, 1)
 		require.ErrorIs(t, result.Differences[0].Err, script.ErrOutput)
-		require.Contains(t, result.Text, "\nerror: too much output: more than 8388608 bytes in one command or 67108864 in one script")
-		require.Less(t, len(result.Text), 60*61_000+script.OutputBytesMax+10_000)
+		want := fmt.Sprintf("\nerror: too much output: more than %d bytes in one command or %d in one script",
+			commandBytes, scriptBytes)
+		require.Contains(t, result.Text, want)
+		require.Less(t, len(result.Text), 60*requestBytes+commandBytes+70_000/divisor)
 	})
 	t.Run("a Ready that nobody could read", func(t *testing.T) {
 		t.Parallel()
-		result := run(t, strings.Replace(lively, "(1,2,3)", "(1,2,3) index=2", 1)+strings.Repeat("propose 1 "+strings.Repeat("y", 60_000)+"\n", 60)+"process-ready 1\n")
+		result := run(t, strings.Replace(lively, "(1,2,3)", "(1,2,3) index=2", 1)+strings.Repeat("propose 1 "+strings.Repeat("y", requestBytes)+"\n", 60)+"process-ready 1\n")
 		require.Len(t, result.Differences, 1)
 		require.ErrorIs(t, result.Differences[0].Err, script.ErrOutput)
 		require.Contains(t, result.Text, "process-ready 1\n----\ntoo much output: ")
 	})
 	t.Run("a command that only looks", func(t *testing.T) {
 		t.Parallel()
-		request := "propose 1 \"set x " + strings.Repeat("\x01", 60_000) + "\"\n" // each is printed as four characters
+		request := "propose 1 \"set x " + strings.Repeat("\x01", requestBytes) + "\"\n" // each is printed as four characters
 		result := run(t, "glassraft 1\n"+lively+"log-level none\n"+strings.Repeat(request+"stabilize\n", 40)+"raft-log 1\n")
 		require.Len(t, result.Differences, 1)
 		require.ErrorIs(t, result.Differences[0].Err, script.ErrOutput)
@@ -48,8 +68,8 @@ func TestOutputsHaveAnEnd(t *testing.T) {
 		for _, d := range result.Differences {
 			require.ErrorIs(t, d.Err, script.ErrOutput)
 		}
-		require.Less(t, len(result.Text), 70<<20)
-		require.Greater(t, len(result.Text), 60<<20)
+		require.Less(t, len(result.Text), 70<<20/divisor)
+		require.Greater(t, len(result.Text), 60<<20/divisor)
 	})
 }
 

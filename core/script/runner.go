@@ -29,6 +29,8 @@ type Runner struct {
 	events             int    // the number of events done
 	watch              func(events int) error
 	stopped            error // the error with which watch ended the script
+	commandBytesMax    int   // OutputBytesMax, or less in tests
+	scriptBytesMax     int   // runOutputBytesMax, or less in tests
 	printed            int   // the number of bytes that Step has printed
 	frames             *frameCache
 	explainedBytes     int             // the size of the explanations so far; see Explain
@@ -81,7 +83,14 @@ func NewRunner(f *File) (*Runner, error) {
 // NewRunnerIn returns a runner that continues a history from its current position. It ignores the
 // script's own configuration.
 func NewRunnerIn(h *history.History, f *File) *Runner {
-	return &Runner{file: f, history: h, frames: &frameCache{}, printer: transcript.NewPrinter(f.Interaction)}
+	return &Runner{
+		file:            f,
+		history:         h,
+		frames:          &frameCache{},
+		printer:         transcript.NewPrinter(f.Interaction),
+		commandBytesMax: OutputBytesMax,
+		scriptBytesMax:  runOutputBytesMax,
+	}
 }
 
 // Mute stops printing events, which is faster. Only errors are then compared with the expected outputs.
@@ -128,7 +137,7 @@ func (r *Runner) Step() (Outcome, bool) {
 		return Outcome{}, false
 	}
 	r.next++
-	o := r.execute(runOutputBytesMax-r.printed, command.Action)
+	o := r.execute(r.scriptBytesMax-r.printed, command.Action)
 	r.printed += len(o.Output)
 	o.Command = command
 	if command.Expected != nil {
@@ -160,11 +169,11 @@ const (
 var ErrOutput = errors.New("too much output")
 
 // Do executes a command that isn't part of the script.
-func (r *Runner) Do(action Action) Outcome { return r.execute(OutputBytesMax, action) }
+func (r *Runner) Do(action Action) Outcome { return r.execute(r.commandBytesMax, action) }
 
 // execute executes a command that may print at most limit bytes.
 func (r *Runner) execute(limit int, action Action) Outcome {
-	r.printer.Start(min(limit, OutputBytesMax))
+	r.printer.Start(min(limit, r.commandBytesMax))
 	before := r.events
 	r.said, r.whys, r.explanations = "", "", nil
 	err := r.dispatch(action)
@@ -342,7 +351,8 @@ func (r *Runner) doEvent(e core.Event) error {
 }
 
 func (r *Runner) outputLimitError() error {
-	return fmt.Errorf("%w: more than %d bytes in one command or %d in one script (log-level WARN or NONE prints less)", ErrOutput, OutputBytesMax, runOutputBytesMax)
+	return fmt.Errorf("%w: more than %d bytes in one command or %d in one script (log-level WARN or NONE prints less)",
+		ErrOutput, r.commandBytesMax, r.scriptBytesMax)
 }
 
 func (r *Runner) cluster() *core.Cluster { return r.history.Cluster() }

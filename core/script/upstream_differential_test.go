@@ -336,18 +336,21 @@ func against(t *testing.T, seed uint64, commands int) map[string]int {
 	return p.met
 }
 
-const (
-	againstScripts  = 400
-	againstCommands = 80
-)
+const againstCommands = 80
 
-// Random scripts must print the same here as in etcd/raft's own test driver.
 func TestRandomScriptsAgainstRafttest(t *testing.T) {
 	t.Parallel()
-	scripts := uint64(againstScripts)
-	if testing.Short() {
-		scripts /= 10
-	}
+	compareRandomScripts(t, 60)
+}
+
+func TestSlowManyRandomScriptsAgainstRafttest(t *testing.T) {
+	t.Parallel()
+	compareRandomScripts(t, 400)
+}
+
+// compareRandomScripts checks that random scripts print the same here as in etcd/raft's own test driver, and that they use
+// every verb of that driver.
+func compareRandomScripts(t *testing.T, scripts uint64) {
 	met := map[string]int{}
 	for seed := uint64(1); seed <= scripts; seed++ {
 		for name, n := range against(t, seed, againstCommands) {
