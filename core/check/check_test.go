@@ -127,6 +127,7 @@ func requireRows(t *testing.T, rows []row) {
 			var want []check.Violation
 			if row.reason != "" {
 				want = []check.Violation{{Property: row.property, Event: row.event, Nodes: row.nodes, Reason: row.reason}}
+				want[0].Vote = voteChanges[row.name]
 			}
 			require.Equal(t, want, observed(t, row.events...).Violations())
 		})

@@ -109,6 +109,13 @@ func TestMonotonicCommit(t *testing.T) {
 	})
 }
 
+// voteChanges has Violation.Vote for the rows below, by their names.
+var voteChanges = map[string]check.VoteChange{
+	"a vote in memory":        check.VoteChangedInMemory,
+	"a vote on disk":          check.VoteChangedOnDisk,
+	"a vote across a restart": check.VoteChangedOnDisk,
+}
+
 func TestMonotonicTerm(t *testing.T) {
 	t.Parallel()
 	requireRows(t, []row{

@@ -1,6 +1,9 @@
 package check
 
-import "glassraft/core"
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+)
 
 // This file checks Monotonic Commit and Monotonic Term: a node's commit index and term
 // never go back, and it never changes its vote in a term. In memory this is true from a
@@ -13,7 +16,7 @@ func (c *Checker) checkMonotonic(n *nodeModel, before, after *core.State) {
 	case after.Term < before.Term:
 		c.reportViolation(MonotonicTerm, []core.NodeID{n.id}, "{node} goes back from term {before} to term {after}.", n.id, before.Term, after.Term)
 	case after.Term == before.Term && before.Vote != 0 && after.Vote != before.Vote:
-		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
+		c.reportVoteChange(n.id, VoteChangedInMemory,
 			"{node} votes for {candidate} in term {term}, in which it voted for {other}.", n.id, after.Vote, after.Term, before.Vote)
 	}
 	if after.Commit < before.Commit {
@@ -33,7 +36,7 @@ func (c *Checker) onHardStateSaved(fx *core.HardStateSaved) {
 		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
 			"{node} saves term {after} over term {before}.", n.id, after.Vote.Term, before.Vote.Term)
 	case after.Vote.Term == before.Vote.Term && before.Vote.Node != 0 && after.Vote.Node != before.Vote.Node:
-		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
+		c.reportVoteChange(n.id, VoteChangedOnDisk,
 			"{node} saves a vote for {candidate} in term {term} over its vote for {other}.", n.id, after.Vote.Node, after.Vote.Term, before.Vote.Node)
 	}
 	if after.Commit < before.Commit {
@@ -49,11 +52,20 @@ func (c *Checker) checkRestartState(n *nodeModel, state core.State) {
 		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
 			"{node} restarts in term {term}, though it saved term {saved}.", n.id, state.Term, saved.Term)
 	case state.Term == saved.Term && saved.Node != 0 && state.Vote != saved.Node:
-		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
+		c.reportVoteChange(n.id, VoteChangedOnDisk,
 			"{node} restarts with a vote for {candidate} in term {term}, though it saved one for {other}.", n.id, state.Vote, state.Term, saved.Node)
 	}
 	if state.Commit < n.saved.Commit {
 		c.reportViolation(MonotonicCommit, []core.NodeID{n.id},
 			"{node} restarts with commit index {index}, though it saved {saved}.", n.id, state.Commit, n.saved.Commit)
+	}
+}
+
+// reportVoteChange reports that a node's vote has changed within a term.
+func (c *Checker) reportVoteChange(id core.NodeID, where VoteChange, reason say.Text, values ...any) {
+	next := len(c.violations)
+	c.reportViolation(MonotonicTerm, []core.NodeID{id}, reason, values...)
+	if next < len(c.violations) { // The list may be full.
+		c.violations[next].Vote = where
 	}
 }

@@ -80,7 +80,18 @@ type Violation struct {
 	Nodes    []core.NodeID
 	Reason   string // what happened, as a sentence
 	Stack    string // the stack trace if a state machine panicked; otherwise ""
+	// Vote says where a node's vote changed within a term, if that is the violation.
+	Vote VoteChange
 }
+
+// VoteChange says where a node's vote changed within a term, which violates MonotonicTerm.
+type VoteChange uint8
+
+const (
+	VoteUnchanged       VoteChange = iota // the violation is of another kind
+	VoteChangedInMemory                   // the node voted twice
+	VoteChangedOnDisk                     // it saved another vote, or restarted with another one than it had saved
+)
 
 // violationsMax limits the violations that are kept, because a broken cluster
 // can go on breaking guarantees forever.

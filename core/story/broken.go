@@ -29,7 +29,12 @@ func (n *Narrator) tellViolations(all []check.Violation) {
 }
 
 func violationItem(v check.Violation) Item {
-	return Item{Broken: true, Text: say.Fill("{property} was violated", v.Property), Cause: say.Edit(v.Reason, asClause)}
+	return Item{
+		Text:        say.Fill("{property} was violated", v.Property),
+		Cause:       say.Edit(v.Reason, asClause),
+		Broken:      true,
+		VoteChanged: v.Vote != check.VoteUnchanged,
+	}
 }
 
 // asClause returns a sentence on one line, without its full stop.

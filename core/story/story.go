@@ -35,6 +35,8 @@ type Item struct {
 	Term core.Term // the term that Text names as "term 2"; otherwise 0
 	// Broken reports that the item tells of a broken guarantee, a driver's bug, an ignored rule or a panic.
 	Broken bool
+	// VoteChanged reports that the broken guarantee is that of one vote in each term; see check.VoteChange.
+	VoteChanged bool
 }
 
 // Span is a period in which a node acted as leader, or in which links were cut.

@@ -67,6 +67,15 @@ func BriefOf(m *raftpb.Message) say.Text {
 	return firstThatFits(messageLabel(m, false))
 }
 
+// ShortBrief returns a shorter form of Brief, for where there is little room. For most messages, that is Brief itself.
+func (m Message) ShortBrief() say.Text {
+	if !m.hasIndex {
+		return m.Brief
+	}
+	// Translators: A message in flight, in at most 12 letters.
+	return firstThatFits(say.Fill("have {index}", m.Index), "have it")
+}
+
 // firstThatFits returns the first text that is short enough for Message.Brief, or else the beginning of the last one.
 func firstThatFits(texts ...say.Text) string {
 	for _, text := range texts {

@@ -23,6 +23,26 @@ func (e Entry) Words() string {
 	return e.Label
 }
 
+// ChangeSign returns a membership change in two or three characters, and the number of its operations. The sign is "+S6", "−S2",
+// or "±" for several operations. It is "" for an update, for leaving a joint configuration, and for other kinds of entries.
+func (e Entry) ChangeSign() (sign string, operations int) {
+	if e.Kind != KindConfiguration {
+		return "", 0
+	}
+	list := operationsOf(e.Label)
+	switch {
+	case len(list) == 0:
+		return "", 0
+	case len(list) > 1:
+		return "±", len(list)
+	case list[0].Kind == membership.Remove:
+		return "−" + list[0].Node.String(), 1
+	case list[0].Kind == membership.Update:
+		return "", 1
+	}
+	return "+" + list[0].Node.String(), 1
+}
+
 // Description returns Label, with a membership change in words: append “add S6”.
 func (m Message) Description() string { return cmp.Or(m.description, m.Label) }
 
@@ -57,18 +77,27 @@ var changeTemplates = [...]say.Text{
 // or a request first: "v2" may also be a key.
 func ChangeWords(text string) string {
 	var phrases []string
+	for _, op := range operationsOf(text) {
+		phrases = append(phrases, say.Fill(changeTemplates[op.Kind], op.Node))
+	}
+	if len(phrases) == 0 {
+		return text
+	}
+	return say.Commas(phrases)
+}
+
+// operationsOf returns the operations in the text of a membership change, or nil if the text is something else.
+func operationsOf(text string) []membership.Operation {
+	var all []membership.Operation
 	for _, word := range strings.Fields(text) {
 		if strings.HasPrefix(word, "v1=") || strings.HasPrefix(word, "transition=") {
 			continue
 		}
 		operations, err := membership.Parse(word)
 		if err != nil {
-			return text
+			return nil
 		}
-		phrases = append(phrases, say.Fill(changeTemplates[operations[0].Kind], operations[0].Node))
+		all = append(all, operations[0])
 	}
-	if len(phrases) == 0 {
-		return text
-	}
-	return say.Commas(phrases)
+	return all
 }

@@ -37,6 +37,27 @@ func TestEntriesReadAsWords(t *testing.T) {
 	}
 }
 
+func TestMembershipChangesHaveSigns(t *testing.T) {
+	t.Parallel()
+	for label, want := range map[string]struct {
+		sign       string
+		operations int
+	}{
+		"v6":                        {"+S6", 1},
+		"l4 v1=true":                {"+S4", 1},
+		"r2":                        {"−S2", 1},
+		"u3":                        {"", 1},
+		"v4 r2 transition=explicit": {"±", 2},
+		"leave":                     {"", 0},
+	} {
+		sign, operations := view.Entry{Kind: view.KindConfiguration, Label: label}.ChangeSign()
+		require.Equal(t, want.sign, sign, label)
+		require.Equal(t, want.operations, operations, label)
+	}
+	sign, _ := view.Entry{Kind: view.KindRequest, Label: "v6"}.ChangeSign()
+	require.Empty(t, sign)
+}
+
 func TestWritesAndMessagesDescribeAMembershipChange(t *testing.T) {
 	t.Parallel()
 	s := led(t, 3, "async-storage-writes=true")

@@ -17,6 +17,13 @@ type Change struct {
 	What   say.Text    `json:"what"` // the name of the value, such as "commit"
 	Before string      `json:"before"`
 	After  string      `json:"after"`
+	// VerbatimBefore and VerbatimAfter report that the value is the user's own text, which must not be translated.
+	VerbatimBefore bool `json:"-"`
+	VerbatimAfter  bool `json:"-"`
+}
+
+func newChange(node core.NodeID, what say.Text, before, after string) Change {
+	return Change{Node: node, What: what, Before: before, After: after}
 }
 
 // Diff returns the changes between two frames: of each node that is in both, then
@@ -31,7 +38,7 @@ func Diff(before, after *Frame) []Change {
 		}
 		add := func(name say.Text, a, b string) {
 			if a != b {
-				changes = append(changes, Change{now.ID, name, a, b})
+				changes = append(changes, newChange(now.ID, name, a, b))
 			}
 		}
 		// addValues formats its arguments only if they differ, which is rare between two frames.
@@ -157,11 +164,11 @@ func networkChanges(before, after *Frame) []Change {
 		}
 		next = at + 1
 		if was := &before.Messages[at]; was.Held != m.Held {
-			changes = append(changes, Change{m.From, say.Fill("message {id} held", m.Name), yesOrNo(was.Held), yesOrNo(m.Held)}) // Translators: Names a value that an event changed.
+			changes = append(changes, newChange(m.From, say.Fill("message {id} held", m.Name), yesOrNo(was.Held), yesOrNo(m.Held))) // Translators: Names a value that an event changed.
 		}
 	}
 	if a, b := linkStatusText(Link{Text: before.UsualLink}), linkStatusText(Link{Text: after.UsualLink}); a != b {
-		changes = append(changes, Change{0, "every link", a, b}) // Translators: Names a value that an event changed.
+		changes = append(changes, newChange(0, "every link", a, b)) // Translators: Names a value that an event changed.
 	}
 	if slices.Equal(before.Links, after.Links) {
 		return changes
@@ -175,7 +182,7 @@ func networkChanges(before, after *Frame) []Change {
 		was, _ := before.Link(core.LinkID{From: l.From, To: l.To})
 		now, _ := after.Link(core.LinkID{From: l.From, To: l.To})
 		if a, b := linkStatusText(was), linkStatusText(now); a != b {
-			changes = append(changes, Change{l.From, say.Fill("link to {receiver}", l.To), a, b}) // Translators: Names a value that an event changed.
+			changes = append(changes, newChange(l.From, say.Fill("link to {receiver}", l.To), a, b)) // Translators: Names a value that an event changed.
 		}
 	}
 	return changes
@@ -204,7 +211,7 @@ func clientChanges(before, after *Frame) []Change {
 			continue
 		}
 		if a, b := was.statusText(), now.statusText(); a != b {
-			changes = append(changes, Change{0, now.Name, a, b})
+			changes = append(changes, newChange(0, now.Name, a, b))
 		}
 	}
 	return changes
@@ -251,11 +258,11 @@ func progressChanges(was, now *Node) []Change {
 		}
 		old := was.Progress[i]
 		if old.Match != p.Match {
-			changes = append(changes, Change{now.ID, say.Fill("match for {node}", p.Node), fmt.Sprint(old.Match), fmt.Sprint(p.Match)}) // Translators: Names a value that an event changed.
+			changes = append(changes, newChange(now.ID, say.Fill("match for {node}", p.Node), fmt.Sprint(old.Match), fmt.Sprint(p.Match))) // Translators: Names a value that an event changed.
 		}
 		if old.State != p.State {
 			from, to := strings.TrimPrefix(old.State, "State"), strings.TrimPrefix(p.State, "State")
-			changes = append(changes, Change{now.ID, say.Fill("progress of {node}", p.Node), from, to}) // Translators: Names a value that an event changed.
+			changes = append(changes, newChange(now.ID, say.Fill("progress of {node}", p.Node), from, to)) // Translators: Names a value that an event changed.
 		}
 	}
 	return changes
@@ -278,14 +285,18 @@ func valueChanges(was, now *Node) []Change {
 	for _, key := range slices.Compact(keys) {
 		const absent say.Text = "absent" // Translators: In place of the value of a key that doesn't exist.
 		a, b := absent, absent
-		if value, ok := before[key]; ok {
-			a = value
+		oldValue, existed := before[key]
+		if existed {
+			a = oldValue
 		}
-		if value, ok := after[key]; ok {
-			b = value
+		newValue, exists := after[key]
+		if exists {
+			b = newValue
 		}
 		if a != b {
-			changes = append(changes, Change{now.ID, say.Fill("key {key}", userText(key)), clipUserText(a), clipUserText(b)})
+			c := newChange(now.ID, say.Fill("key {key}", userText(key)), clipUserText(a), clipUserText(b))
+			c.VerbatimBefore, c.VerbatimAfter = existed, exists
+			changes = append(changes, c)
 		}
 	}
 	return changes

@@ -56,15 +56,15 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 		}},
 		{"an entry applied", alone, []string{"propose 1 set x 5", "process-ready 1", "process-ready 1"}, []view.Change{
 			{Node: 1, What: "applied", Before: "1", After: "2"},
-			{Node: 1, What: "key x", Before: "absent", After: "5"},
+			{Node: 1, What: "key x", Before: "absent", After: "5", VerbatimAfter: true},
 		}},
 		{"a value that changes", alone, []string{"propose 1 set x 5", "settle", "propose 1 set x 6", "process-ready 1", "process-ready 1"}, []view.Change{
 			{Node: 1, What: "applied", Before: "2", After: "3"},
-			{Node: 1, What: "key x", Before: "5", After: "6"},
+			{Node: 1, What: "key x", Before: "5", After: "6", VerbatimBefore: true, VerbatimAfter: true},
 		}},
 		{"a value that goes", alone, []string{"propose 1 set x 5", "settle", "propose 1 delete x", "process-ready 1", "process-ready 1"}, []view.Change{
 			{Node: 1, What: "applied", Before: "2", After: "3"},
-			{Node: 1, What: "key x", Before: "5", After: "absent"},
+			{Node: 1, What: "key x", Before: "5", After: "absent", VerbatimBefore: true},
 		}},
 		{"a snapshot", alone, []string{"snapshot 1"}, []view.Change{
 			{Node: 1, What: "snapshot", Before: "0/0", After: "1/1"},
@@ -100,7 +100,7 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 		{"an apply done", async, []string{"propose 1 set x 5", "process-ready 1", "process-append-thread 1", "arrive MsgApp 1 2", "process-ready 2", "process-append-thread 2", "arrive MsgAppResp 2 1", "process-ready 1", "process-apply-thread 1"}, []view.Change{
 			{Node: 1, What: "queued applies", Before: "1", After: "0"},
 			{Node: 1, What: "applied", Before: "1", After: "2"},
-			{Node: 1, What: "key x", Before: "absent", After: "5"},
+			{Node: 1, What: "key x", Before: "absent", After: "5", VerbatimAfter: true},
 		}},
 		{"a pause", three, []string{"pause 2"}, []view.Change{{Node: 2, What: "frozen", Before: "no", After: "yes"}}},
 		{"a clock", three, []string{"clock 2 50%"}, []view.Change{{Node: 2, What: "clock", Before: "100%", After: "50%"}}},

@@ -311,6 +311,7 @@ type Message struct {
 	description string         // replaces Label in Description, if it is not empty
 	identity    *core.Identity // identifies the core.Message, so that the next frame can reuse this value
 	requestID   string         // the Request.ID that a MsgReadIndexResp answers
+	hasIndex    bool           // true for a MsgAppResp that accepts entries up to Index
 	handOver    bool           // true for the vote request of a candidate that a leader has ordered to campaign
 }
 

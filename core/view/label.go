@@ -133,6 +133,7 @@ func captureMessage(m *core.Message) Message {
 		Local:    m.Local(),
 		Raw:      m.Describe(),
 		identity: m.Identity(),
+		hasIndex: r.GetType() == raftpb.MsgAppResp && !r.GetReject() && r.Index != nil,
 	}
 	if isOneChange(r.GetEntries()) {
 		v.description = messageLabel(r, true)

@@ -135,6 +135,16 @@ func TestLabelsOfMessages(t *testing.T) {
 	}
 }
 
+func TestOnlyAnAcknowledgementHasAShorterBrief(t *testing.T) {
+	t.Parallel()
+	s := led(t, 3, "")
+	for _, line := range []string{"propose 1 set x 5", "process-ready 1", "arrive MsgApp 1 2", "process-ready 2"} {
+		s.line(line)
+	}
+	require.Equal(t, "have 2", firstMessage(t, s, "MsgAppResp").ShortBrief())
+	require.Equal(t, "x=5", firstMessage(t, s, "MsgApp").ShortBrief())
+}
+
 func TestLabelsOfOperations(t *testing.T) {
 	t.Parallel()
 	tests := []struct {

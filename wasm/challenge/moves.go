@@ -2,7 +2,6 @@ package challenge
 
 import (
 	"slices"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/challenge"
@@ -170,15 +169,16 @@ func (m *Model) show(count int) error {
 	return m.summarise()
 }
 
-// fitPartitions leaves out the partition that is in place, and says of one that would repair links that it replaces that one.
+// fitPartitions leaves out the partition that is in place, and adds "instead" to each one that would repair links.
 func fitPartitions(moves []challenge.Move, c *core.Cluster) (fitted []challenge.Move) {
 	for _, move := range moves {
-		if verbOf(move.Text) == "partition" {
-			cuts, repairs := partitionEffects(move.Text, c)
+		do, _ := move.Action().(script.Do)
+		if partition, is := do.Event.(core.Partition); is {
+			cuts, repairs := partitionEffects(partition, c)
 			if !cuts && !repairs {
 				continue
 			}
-			if repairs && strings.HasPrefix(move.Words, "Cut off") {
+			if repairs {
 				// Translators: {move} cuts off some nodes, and takes the place of the present partition.
 				move.Words = say.Fill("{move} instead", move.Words)
 				move.Label = move.Words
@@ -189,11 +189,8 @@ func fitPartitions(moves []challenge.Move, c *core.Cluster) (fitted []challenge.
 	return fitted
 }
 
-// partitionEffects reports whether a partition command would cut any link, and whether it would repair any.
-func partitionEffects(command string, c *core.Cluster) (cuts, repairs bool) {
-	parsed, _ := script.ParseCommand(command) // It is the text of a possible move.
-	do, _ := parsed.(script.Do)
-	partition, _ := do.Event.(core.Partition)
+// partitionEffects reports whether a partition would cut any link, and whether it would repair any.
+func partitionEffects(partition core.Partition, c *core.Cluster) (cuts, repairs bool) {
 	var side [core.NodesMax + 1]int // 0 for the nodes that are in no group
 	for i, group := range partition.Groups {
 		for _, id := range group {

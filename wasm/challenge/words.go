@@ -6,9 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/challenge"
-	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
@@ -49,7 +50,7 @@ func (m *Model) summarise() error {
 		switch {
 		case item.Lost != "":
 			doomed = append(doomed, item.Lost)
-		case strings.HasPrefix(item.Text, check.MonotonicTerm.String()) && strings.Contains(item.Cause, "vote"): // The sentence tells of the vote.
+		case item.VoteChanged: // The sentence tells of the vote.
 		case item.Event < key:
 			s.Summary.Earlier = append(s.Summary.Earlier, text)
 		case item.Event > key || item.Deed == "": // The sentence tells what the player did.
@@ -82,15 +83,18 @@ func (m *Model) keyEvent(events []history.EventID) (key int) {
 	most := tellsNothing
 	for i, event := range events {
 		mark, tells := m.session.History().Mark(event), tellsNothing
-		switch kind := mark.MsgType.String(); {
+		isRequest := mark.MsgType == raftpb.MsgVote || mark.MsgType == raftpb.MsgPreVote
+		isResponse := mark.MsgType == raftpb.MsgVoteResp || mark.MsgType == raftpb.MsgPreVoteResp
+		switch {
 		case mark.Lost:
-		case mark.Milestones.Has(history.ElectionLost) && strings.HasSuffix(kind, "VoteResp"): // The refusals say why.
+		case mark.Milestones.Has(history.ElectionLost) && isResponse: // The refusals say why.
 			tells = tellsVote
 		case mark.IsTurningPoint():
 			tells = tellsTurningPoint
-		case mark.Kind == core.KindDeliver && strings.HasSuffix(kind, "Vote"):
+		case mark.Kind == core.KindDeliver && isRequest:
 			tells = tellsVote
-			if voter, ok := m.session.Frame.Node(mark.To); ok && kind == "MsgVote" && voter.Vote != mark.From() {
+			voter, ok := m.session.Frame.Node(mark.To)
+			if ok && mark.MsgType == raftpb.MsgVote && voter.Vote != mark.From() {
 				tells = tellsRefusal
 			}
 		case mark.Kind == core.KindDeliver || i == 0:

@@ -9,8 +9,8 @@ import (
 	"glassraft/core/view"
 )
 
-// text has a paragraph for each Section. Its first line is the title and the summary, and each other line is an Item. The
-// fields are separated by |.
+// text has a paragraph for each Section. Its first line is the title, the summary and, if the section is a node's state, the word
+// "state". Each other line is an Item. The fields are separated by |.
 //
 //go:embed figure2.txt
 var text string
@@ -18,6 +18,7 @@ var text string
 // Section is one box of the reference.
 type Section struct {
 	Title, Summary string
+	IsState        bool // the items are the variables of one node
 	Items          []Item
 }
 
@@ -36,8 +37,8 @@ func Sections() []Section {
 	var list []Section
 	for _, paragraph := range strings.Split(strings.TrimSpace(text), "\n\n") {
 		lines := strings.Split(paragraph, "\n")
-		var s Section
-		s.Title, s.Summary, _ = strings.Cut(lines[0], "|")
+		head := strings.Split(lines[0], "|")
+		s := Section{Title: head[0], Summary: head[1], IsState: slices.Contains(head[2:], "state")}
 		for _, line := range lines[1:] {
 			f := strings.Split(line, "|")
 			s.Items = append(s.Items, Item{f[0], f[1], f[2], strings.Fields(f[3]), f[4], f[5]})

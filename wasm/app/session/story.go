@@ -78,8 +78,13 @@ func (m *Model) ItemSoFar(s Story, i int) story.Item {
 	return s.attribute(item)
 }
 
+// IsOwn reports whether the user caused an item of the story.
+func (s Story) IsOwn(item story.Item) bool {
+	return item.Deed != "" && s.own.covers(item.Event, item.LastEvent)
+}
+
 func (s Story) attribute(item story.Item) story.Item {
-	if item.Deed != "" && s.own.covers(item.Event, item.LastEvent) {
+	if s.IsOwn(item) {
 		// Translators: {deed} is what the user did, such as "crash S1".
 		item.Text = say.Fill("You {deed}", item.Deed)
 	}

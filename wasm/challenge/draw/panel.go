@@ -152,7 +152,7 @@ func violatedNames(m *app.Model) (names []string) {
 // doubleVoter returns the first node that has voted twice in a term, or 0.
 func doubleVoter(m *app.Model) core.NodeID {
 	for _, v := range m.Session.Checks().Violations() {
-		if v.Property == check.MonotonicTerm && strings.Contains(v.Reason, " votes for ") {
+		if v.Vote == check.VoteChangedInMemory {
 			return v.Nodes[0]
 		}
 	}

@@ -2,7 +2,8 @@ package playback
 
 import (
 	"slices"
-	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/history"
@@ -123,7 +124,7 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 func isNetworkDelivery(m history.Mark) bool { return m.Kind == core.KindDeliver && m.From() != m.To }
 
 func isHeartbeat(m history.Mark) bool {
-	return strings.HasPrefix(m.MsgType.String(), "MsgHeartbeat")
+	return m.MsgType == raftpb.MsgHeartbeat || m.MsgType == raftpb.MsgHeartbeatResp
 }
 
 // schedule sets when each keyframe begins.

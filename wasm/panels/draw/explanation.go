@@ -133,16 +133,16 @@ func drawChanges(b *ui.Builder, m *app.Model) {
 	dl := b.Add("why.text", "why.changes", "dl", "class", "changes")
 	for i, c := range changes[:min(len(changes), shownMax)] {
 		key := fmt.Sprintf("why.change.%d", i)
-		what, isValue := c.What, strings.HasPrefix(c.What, "key ") // The values of keys are the user's own.
+		what := c.What
 		if c.Node != 0 {
 			// Translators: names something of a node that has changed, as in "S1 term".
 			what = say.Fill("{node} {field}", ui.NodeName(m, c.Node), c.What)
 		}
 		b.Text(dl, key, "dt", what)
 		dd := b.Add(dl, key+".values", "dd")
-		b.Text(dd, key+".was", "span", c.Before, "class", "was", "translate", ui.When(isValue && c.Before != "absent", "no"))
+		b.Text(dd, key+".was", "span", c.Before, "class", "was", "translate", ui.When(c.VerbatimBefore, "no"))
 		b.Text(dd, key+".arrow", "span", " → ", "class", "arrow")
-		b.Text(dd, key+".now", "span", c.After, "class", "now", "translate", ui.When(isValue && c.After != "absent", "no"))
+		b.Text(dd, key+".now", "span", c.After, "class", "now", "translate", ui.When(c.VerbatimAfter, "no"))
 	}
 	if more := len(changes) - shownMax; more > 0 {
 		b.Text("why.text", "why.more", "p", say.Count(more, "and {n} more changes", "and {n} more changes"), "class", "source")

@@ -108,10 +108,10 @@ func fitWrite(e view.Entry, width int) (text string, wraps bool) {
 	if width < tightBelow {
 		letters = max((width-8)/(letterWidth-1), 3)
 	}
-	text = e.Words()
 	if e.Kind == view.KindConfiguration {
-		return fitChange(text, letters)
+		return fitChange(e, letters)
 	}
+	text = e.Words()
 	fits := func(s string) bool { return ui.LetterCount(s) <= letters }
 	if i := strings.IndexAny(text, "=+"); i > 0 && !fits(text) { // The value tells writes apart better than the key does.
 		for _, end := range []string{text[i:], text[i+1:]} {
@@ -125,18 +125,13 @@ func fitWrite(e view.Entry, width int) (text string, wraps bool) {
 
 // fitChange fits the words of a membership change into one or two lines of a column. Their font is narrower than that of
 // a write, for which the column has room for the given number of letters.
-func fitChange(words string, letters int) (text string, wraps bool) {
-	changes := strings.Count(words, ",") + 1
+func fitChange(e view.Entry, letters int) (text string, wraps bool) {
+	words := e.Words()
+	sign, changes := e.ChangeSign()
 	switch {
+	case letters < len("remove") && sign != "":
+		return sign, false
 	case letters < len("remove"):
-		switch verb, node, _ := strings.Cut(words, " "); {
-		case changes > 1:
-			return "±", false
-		case verb == "remove":
-			return "−" + node, false
-		case verb == "add" || verb == "learner":
-			return "+" + node, false
-		}
 		return ui.Clip(say.Shown(words), letters), false
 	case ui.ShownLength(words) <= letters+1:
 		return words, false

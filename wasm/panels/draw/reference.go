@@ -2,7 +2,6 @@ package draw
 
 import (
 	"slices"
-	"strings"
 
 	"glassraft/core/say"
 	"glassraft/core/view"
@@ -29,7 +28,7 @@ func Reference(b *ui.Builder, m *app.Model) {
 		for _, s := range sections {
 			box := b.Add(boxes, "reference."+s.Items[0].ID+".box", "div")
 			title := s.Title
-			if strings.HasSuffix(title, " state") && node.ID != 0 {
+			if s.IsState && node.ID != 0 {
 				title = ui.Labelled(title, node.Name)
 			}
 			b.Text(box, box+".title", "h3", title)

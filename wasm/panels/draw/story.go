@@ -10,6 +10,7 @@ import (
 	"glassraft/core/story"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
@@ -77,8 +78,8 @@ func Story(b *ui.Builder, m *app.Model) {
 		drawStoryMore(b, ui.RootStoryEarlier, say.Count(from, "{n} earlier item", "{n} earlier items"), s.Item(from-1).Event)
 	}
 	for i := from; i < to; i++ {
-		item := m.Session.ItemSoFar(s, i)
-		row := storyRow{item: item, number: i + 1, place: StoryPlaceOf(&item, current), byEvent: m.Timeline.ByEvent}
+		row := newStoryRow(m, s, i, current)
+		event := row.item.Event
 		row.selected = row.number == happened
 		if row.number == max(happened, 1) {
 			row.frame = m.Panels.Sizes[ui.RootStory]
@@ -86,8 +87,8 @@ func Story(b *ui.Builder, m *app.Model) {
 		key := "story." + strconv.Itoa(row.number)
 		b.AddGroup(key, row, func() {
 			b.Add(ui.RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
-				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(item.Event, row.frame)),
-				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(item.Event), "data-testid", "story-item")
+				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(event, row.frame)),
+				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(event), "data-testid", "story-item")
 			row.drawCells(b, key)
 		})
 	}
@@ -113,8 +114,7 @@ func StoryTail(b *ui.Builder, m *app.Model, parent string, count int) bool {
 	}
 	list := b.Add(parent, parent+".story", "ul", "class", "story tail", "data-testid", "story-tail")
 	for i := max(happened-count, 0); i < happened; i++ {
-		item := m.Session.ItemSoFar(m.Session.Story(), i)
-		row := storyRow{item: item, number: i + 1, place: StoryPlaceOf(&item, current), byEvent: m.Timeline.ByEvent}
+		row := newStoryRow(m, m.Session.Story(), i, current)
 		row.drawCells(b, b.Add(list, list+"."+strconv.Itoa(row.number), "li", "class", row.class()))
 	}
 	return true
@@ -127,8 +127,21 @@ type storyRow struct {
 	place    storyPlace
 	byEvent  bool // hardly any time passes in the run, so the row names its event instead
 	selected bool
+	own      bool // the user caused the item
 	// If frame is not zero, the row scrolls into view, and again whenever the panel changes its size.
 	frame stage.Size
+}
+
+// newStoryRow returns the row of the item with index i. current is as in StoryPlaceOf.
+func newStoryRow(m *app.Model, s session.Story, i, current int) storyRow {
+	item := m.Session.ItemSoFar(s, i)
+	return storyRow{
+		item:    item,
+		number:  i + 1,
+		place:   StoryPlaceOf(&item, current),
+		byEvent: m.Timeline.ByEvent,
+		own:     s.IsOwn(item),
+	}
 }
 
 func (r *storyRow) class() string {
@@ -138,7 +151,7 @@ func (r *storyRow) class() string {
 // drawCells draws the number, text, cause and time of a row.
 func (r *storyRow) drawCells(b *ui.Builder, key string) {
 	b.Text(key, key+".number", "span", strconv.Itoa(r.number), "class", "n")
-	drawStoryText(b, b.Add(key, key+".text", "span", "class", "text"), &r.item)
+	drawStoryText(b, b.Add(key, key+".text", "span", "class", "text"), &r.item, r.own)
 	if r.item.Cause != "" {
 		b.Text(key, key+".cause", "span", r.item.Cause, "class", "cause")
 	}
@@ -157,9 +170,9 @@ func (r *storyRow) moment() string {
 }
 
 // drawStoryText draws the text of an item, with the user in bold and the term in its colour.
-func drawStoryText(b *ui.Builder, key string, item *story.Item) {
+func drawStoryText(b *ui.Builder, key string, item *story.Item, own bool) {
 	rest, you := say.Shown(item.Text), say.Shown(say.Text("You"))
-	if item.Deed != "" && item.Text == "You "+item.Deed && strings.HasPrefix(rest, you) {
+	if own && strings.HasPrefix(rest, you) { // A translation may put the subject elsewhere.
 		b.Text(key, key+".you", "b", you)
 		rest = rest[len(you):]
 	}

@@ -221,8 +221,8 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 func (l *Layout) planPill(fl *flight, isCrowded bool) bool {
 	v := fl.message
 	pills := []Pill{fl.pill}
-	if index, ok := strings.CutPrefix(v.Brief, "have index "); ok && v.Response {
-		pills = append(pills, l.NewPill(say.Fill("have {index}", index), false))
+	if short := v.ShortBrief(); short != v.Brief {
+		pills = append(pills, l.NewPill(short, false))
 		if isCrowded {
 			pills = pills[1:]
 		}

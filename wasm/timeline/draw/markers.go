@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
@@ -99,7 +100,6 @@ func milestoneNodes(e *timeline.PieceEvent) []core.NodeID {
 	return ids
 }
 
-// milestoneText fills the node and, if the format has one, the term into the tooltip of a milestone.
 // milestoneText fills in a template that names the node, the term, or both in this order.
 func milestoneText(format say.Text, node string, term core.Term) string {
 	if !strings.Contains(format, "{node}") {
@@ -180,6 +180,7 @@ func drawViolationMarkers(b *ui.Builder, m *app.Model, a axis) (occupied []inter
 func violationLabels(m *app.Model, a axis) []string {
 	labels := make([]string, violationMarkersMax)
 	first, end := 0, math.Inf(-1)
+	var named []check.Property // in labels[first]
 	for i, v := range m.Session.Checks().Violations() {
 		if i == violationMarkersMax {
 			break
@@ -188,12 +189,14 @@ func violationLabels(m *app.Model, a axis) []string {
 		switch {
 		case x >= end:
 			labels[i], first, end = name, i, x+10
-		case strings.Contains(labels[first], name):
+			named = nil
+		case slices.Contains(named, v.Property):
 			continue
 		default:
 			name = " · " + name
 			labels[first] += name
 		}
+		named = append(named, v.Property)
 		end += markerLetterWidth * float64(labelLength(name))
 	}
 	return labels
