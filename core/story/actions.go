@@ -10,6 +10,14 @@ import (
 	"glassraft/core/say"
 )
 
+// actionWriter tells what was done to the cluster: faults, repairs and commands.
+type actionWriter struct {
+	*writer
+	actions   *actionState
+	elections *electionState   // An action ends a series of elections, and a crash says whether the node led.
+	members   *core.Membership // the latest configuration that any node has applied
+}
+
 // actionState tracks a burst: consecutive actions at one time. Like actions of a burst share an item, as in "S1 and S2
 // crashed".
 type actionState struct {
@@ -22,7 +30,6 @@ type actionState struct {
 
 // burstItem is the item of one verb in the current burst.
 type burstItem struct {
-	_ incomparable
 	fold
 	cause string
 }
@@ -61,84 +68,84 @@ var verbTexts = []struct{ one, several, deed say.Text }{
 }
 
 // tellAction tells the current event if it is a fault, a repair or a command, and reports whether it is one.
-func (n *Narrator) tellAction() bool {
-	switch e := n.event.(type) {
+func (w *actionWriter) tellAction() bool {
+	switch e := w.event.(type) {
 	case core.Tick, core.Wait, core.Deliver, core.Ready, core.AppendThread, core.ApplyThread, core.ClientAct:
 		return false
 	case core.Propose, core.Read, core.TakeSnapshot, core.Compact, core.SendSnapshot:
 		return false // the story tells what comes of them
 	case core.Drop, core.Duplicate, core.Hold, core.Release:
-		n.tellMessageAction()
+		w.tellMessageAction()
 		return false
 	case core.ReportUnreachable:
 		// Translators: {report} in "{node} was told that {report}".
-		n.tellReport(e.Node, say.Fill("{node} is unreachable", e.Peer))
+		w.tellReport(e.Node, say.Fill("{node} is unreachable", e.Peer))
 		return false
 	case core.ReportSnapshot:
 		// Translators: {report} in "{node} was told that {report}".
-		n.tellReport(e.Node, say.Fill(pick(e.Delivered, "its snapshot for {node} arrived", "its snapshot for {node} was lost"), e.Peer))
+		w.tellReport(e.Node, say.Fill(pick(e.Delivered, "its snapshot for {node} arrived", "its snapshot for {node} was lost"), e.Peer))
 		return false
 	}
-	a := &n.actions
-	if a.event != n.cluster.Events()-1 || a.time != n.cluster.Now() {
+	a := w.actions
+	if a.event != w.cluster.Events()-1 || a.time != w.cluster.Now() {
 		a.items, a.links.burst = [verbCount]burstItem{}, linkBurst{}
 	}
-	a.event, a.time = n.cluster.Events(), n.cluster.Now()
-	n.closeFolds()
-	n.elections.wins = 0
-	if !n.tellNodeAction() {
-		n.tellClusterAction()
+	a.event, a.time = w.cluster.Events(), w.cluster.Now()
+	w.closeFolds()
+	w.elections.wins = 0
+	if !w.tellNodeAction() {
+		w.tellClusterAction()
 	}
 	return true
 }
 
 // tellNodeAction tells the current event if it has a verb, and reports whether it has.
-func (n *Narrator) tellNodeAction() bool {
-	switch e := n.event.(type) {
+func (w *actionWriter) tellNodeAction() bool {
+	switch e := w.event.(type) {
 	case core.Crash:
-		if n.had(core.KindNodeCrashed) {
-			n.tellVerb(verbCrash, e.Node, n.crashDetail(e))
+		if w.had(core.KindNodeCrashed) {
+			w.tellVerb(verbCrash, e.Node, w.crashDetail(e))
 		}
 	case core.Restart:
-		n.tellVerb(verbRestart, e.Node, pick(n.had(core.KindOptionsChanged), "with other options", ""))
+		w.tellVerb(verbRestart, e.Node, pick(w.had(core.KindOptionsChanged), "with other options", ""))
 	case core.Pause:
-		if n.node(e.Node).Paused() {
-			n.tellVerb(verbPause, e.Node, "")
+		if w.node(e.Node).Paused() {
+			w.tellVerb(verbPause, e.Node, "")
 		}
 	case core.Resume:
-		n.tellVerb(verbResume, e.Node, "")
+		w.tellVerb(verbResume, e.Node, "")
 	case core.WipeDisk:
-		n.tellVerb(verbWipe, e.Node, "the log, the term and the vote are gone")
+		w.tellVerb(verbWipe, e.Node, "the log, the term and the vote are gone")
 	case core.SetDisk:
-		if set, ok := n.effects.First(core.KindDiskSet).(core.DiskSet); ok {
-			n.tellDiskSet(set)
+		if set, ok := w.effects.First(core.KindDiskSet).(core.DiskSet); ok {
+			w.tellDiskSet(set)
 		}
 	case core.SetClock:
-		if n.had(core.KindClockSet) {
-			n.tellVerb(verbClockSpeed, e.Node, speedText(e.Speed))
+		if w.had(core.KindClockSet) {
+			w.tellVerb(verbClockSpeed, e.Node, speedText(e.Speed))
 		}
 	case core.SetTimeout:
 		// Translators: follows "{node}’s election timeout was set".
-		n.tellVerb(verbTimeout, e.Node, say.Count(e.Ticks, "to {n} tick", "to {n} ticks"))
+		w.tellVerb(verbTimeout, e.Node, say.Count(e.Ticks, "to {n} tick", "to {n} ticks"))
 	case core.Campaign:
-		n.tellVerb(verbCampaign, e.Node, "")
+		w.tellVerb(verbCampaign, e.Node, "")
 	case core.ForgetLeader:
-		n.tellVerb(verbForget, e.Node, "")
+		w.tellVerb(verbForget, e.Node, "")
 	default:
 		return false
 	}
 	return true
 }
 
-func (n *Narrator) tellDiskSet(fx core.DiskSet) {
+func (w *actionWriter) tellDiskSet(fx core.DiskSet) {
 	switch {
 	case fx.After == core.Hangs:
-		n.tellVerb(verbHang, fx.Node, "")
+		w.tellVerb(verbHang, fx.Node, "")
 	case fx.Before == core.Hangs:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tellOn(fx.Node, "{node}’s disk works again", "repaired {node}’s disk", "")
+		w.tellOn(fx.Node, "{node}’s disk works again", "repaired {node}’s disk", "")
 	case !fx.NoEffect:
-		n.tellVerb(verbDiskSpeed, fx.Node, speedText(fx.After))
+		w.tellVerb(verbDiskSpeed, fx.Node, speedText(fx.After))
 	}
 }
 
@@ -147,17 +154,17 @@ func speedText(speed core.Permille) string {
 	return pick(speed == 1000, "back to normal", say.Fill("to {speed}", speed))
 }
 
-func (n *Narrator) crashDetail(e core.Crash) say.Text {
+func (w *actionWriter) crashDetail(e core.Crash) say.Text {
 	lostWrite := func(fx core.Effect) bool {
 		lost, ok := fx.(core.OperationLost)
 		return ok && !lost.Operation.Apply
 	}
-	switch leader := n.elections.nodes[e.Node]; {
+	switch leader := w.elections.nodes[e.Node]; {
 	case e.How == core.CrashTorn:
 		return "in the middle of a disk write"
 	case leader.role == core.Leader:
 		return say.Fill("it was the leader of term {term}", leader.term)
-	case slices.ContainsFunc(n.effects, lostWrite):
+	case slices.ContainsFunc(w.effects, lostWrite):
 		return "before it finished a disk write"
 	}
 	return ""
@@ -165,13 +172,13 @@ func (n *Narrator) crashDetail(e core.Crash) say.Text {
 
 // tellVerb tells an action on a node. It joins the burst's item for the verb, unless that would put it before another
 // action on the same node.
-func (n *Narrator) tellVerb(v verb, id core.NodeID, cause say.Text) {
-	a := &n.actions
+func (w *actionWriter) tellVerb(v verb, id core.NodeID, cause say.Text) {
+	a := w.actions
 	b := &a.items[v]
 	again := v == verbCampaign && b.nodes == nodeset.Of(id) && a.lastItem[id] == b.item+1
 	hasActedSince := a.lastItem[id] > b.item
 	hasRepetitions := b.count > b.nodes.Len()
-	isClosed := b.nodes == 0 || n.story.Len()-b.item > foldReach
+	isClosed := b.nodes == 0 || w.story.Len()-b.item > foldReach
 	if isClosed || !again && (hasActedSince || hasRepetitions) {
 		*b = burstItem{fold: fold{item: -1}, cause: cause}
 	}
@@ -187,95 +194,95 @@ func (n *Narrator) tellVerb(v verb, id core.NodeID, cause say.Text) {
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
 		item.Deed = say.Fill("told {node} to campaign {count} times", id, b.count)
 	}
-	n.retell(&b.fold, item)
+	w.retell(&b.fold, item)
 	a.lastItem[id] = b.item + 1
 }
 
 // tellOn tells an action on a node that has an item to itself. The first name in text and deed stands for the node.
-func (n *Narrator) tellOn(id core.NodeID, text, deed, cause say.Text, values ...any) {
+func (w *actionWriter) tellOn(id core.NodeID, text, deed, cause say.Text, values ...any) {
 	values = append([]any{id}, values...)
-	n.tell(Item{Text: say.Fill(text, values...), Deed: say.Fill(deed, values...), Cause: cause})
-	n.actions.lastItem[id] = n.story.Len()
+	w.tell(Item{Text: say.Fill(text, values...), Deed: say.Fill(deed, values...), Cause: cause})
+	w.actions.lastItem[id] = w.story.Len()
 }
 
-func (n *Narrator) tellClusterAction() {
-	switch e := n.event.(type) {
+func (w *actionWriter) tellClusterAction() {
+	switch e := w.event.(type) {
 	case core.AddNodes:
-		n.tellNodesAdded()
+		w.tellNodesAdded()
 	case core.PowerCut:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tell(Item{Text: "The power failed", Deed: "cut the power", Cause: "every node is down"})
-		n.actions.items = [verbCount]burstItem{}
+		w.tell(Item{Text: "The power failed", Deed: "cut the power", Cause: "every node is down"})
+		w.actions.items = [verbCount]burstItem{}
 	case core.Cut, core.Partition, core.Heal:
-		n.tellLinksChanged()
+		w.tellLinksChanged()
 	case core.SetLink:
-		n.tellLinkSet(e)
+		w.tellLinkSet(e)
 	case core.TransferLeader:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tellOn(e.Node, "{node} was asked to make {successor} the leader", "asked {node} to make {successor} the leader", "", e.To)
+		w.tellOn(e.Node, "{node} was asked to make {successor} the leader", "asked {node} to make {successor} the leader", "", e.To)
 	case core.ProposeConfChange:
-		change := changeWords(e.Change, n.node(e.Node).Membership())
+		change := changeWords(e.Change, w.node(e.Node).Membership())
 		// Translators: {change} is, for example, "add S4". The second text is {deed} in "You {deed}".
-		n.tell(Item{Text: say.Fill("{node} was asked to {change}", e.Node, change), Deed: say.Fill("asked {node} to {change}", e.Node, change)})
+		w.tell(Item{Text: say.Fill("{node} was asked to {change}", e.Node, change), Deed: say.Fill("asked {node} to {change}", e.Node, change)})
 	case core.Mend:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
 		item := Item{Text: "The drivers’ bugs were fixed", Deed: "fixed the drivers’ bugs"}
-		if n.cluster.Config().Options.Without != 0 {
+		if w.cluster.Config().Options.Without != 0 {
 			// Translators: the text that begins with a verb is {deed} in "You {deed}".
 			item = Item{Text: "Every rule was switched on", Deed: "switched every rule on"}
 		}
-		n.tell(item)
+		w.tell(item)
 	case core.AddClients:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tell(Item{Text: say.Count(e.Count, "{n} client started", "{n} clients started"), Deed: say.Count(e.Count, "started {n} client", "started {n} clients")})
+		w.tell(Item{Text: say.Count(e.Count, "{n} client started", "{n} clients started"), Deed: say.Count(e.Count, "started {n} client", "started {n} clients")})
 	case core.CopyDisk:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tellOn(e.Node, "{node}’s disk was backed up", "backed up {node}’s disk", "")
+		w.tellOn(e.Node, "{node}’s disk was backed up", "backed up {node}’s disk", "")
 	case core.RestoreDisk:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tellOn(e.Node, "{node}’s disk was restored", "restored {node}’s disk", "it holds only what the backup holds")
+		w.tellOn(e.Node, "{node}’s disk was restored", "restored {node}’s disk", "it holds only what the backup holds")
 	case core.ForceNewCluster:
 		cause := say.Text("it is the only voter")
-		if forced, ok := n.effects.First(core.KindClusterForced).(core.ClusterForced); ok && forced.Discarded > 0 {
+		if forced, ok := w.effects.First(core.KindClusterForced).(core.ClusterForced); ok && forced.Discarded > 0 {
 			cause = say.Count(forced.Discarded, "it is the only voter, and discards {n} entry", "it is the only voter, and discards {n} entries")
 		}
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		n.tellOn(e.Node, "{node} was forced into a new cluster", "forced {node} into a new cluster", cause)
+		w.tellOn(e.Node, "{node} was forced into a new cluster", "forced {node} into a new cluster", cause)
 	}
 }
 
 // tellNodesAdded tells of new nodes, except for those with which the run begins.
-func (n *Narrator) tellNodesAdded() {
+func (w *actionWriter) tellNodesAdded() {
 	var added nodeset.Set
 	members := false
-	for _, fx := range n.effects {
+	for _, fx := range w.effects {
 		if fx, ok := fx.(core.NodeAdded); ok {
 			added = added.With(fx.Node)
-			n.actions.lastItem[fx.Node] = n.story.Len()
-			isKnown := membership.IsMember(fx.Membership, fx.Node) || membership.IsMember(n.membership.latest, fx.Node)
+			w.actions.lastItem[fx.Node] = w.story.Len()
+			isKnown := membership.IsMember(fx.Membership, fx.Node) || membership.IsMember(*w.members, fx.Node)
 			members = members || isKnown
 		}
 	}
-	if n.cluster.Now() == 0 && (n.story.Len() == 0 || added.Has(1)) {
+	if w.cluster.Now() == 0 && (w.story.Len() == 0 || added.Has(1)) {
 		return
 	}
 	cause := pick(members, "", fillFor(added, "it is not a member yet", "they are not members yet"))
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
-	n.tell(Item{Text: say.Fill("{nodes} started", listOf(added)), Deed: say.Fill("started {nodes}", listOf(added)), Cause: cause})
+	w.tell(Item{Text: say.Fill("{nodes} started", listOf(added)), Deed: say.Fill("started {nodes}", listOf(added)), Cause: cause})
 }
 
-func (n *Narrator) tellReport(id core.NodeID, what string) {
-	f := n.repeat(foldKey{subject: "report", detail: what}, id)
+func (w *actionWriter) tellReport(id core.NodeID, what string) {
+	f := w.repeat(foldKey{subject: "report", detail: what}, id)
 	text := fillFor(f.nodes, "{node} was told that {report}", "{nodes} were told that {report}", what)
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
-	n.retell(f, Item{Text: text, Deed: say.Fill("told {nodes} that {report}", listOf(f.nodes), what)})
+	w.retell(f, Item{Text: text, Deed: say.Fill("told {nodes} that {report}", listOf(f.nodes), what)})
 }
 
 // tellMessageAction tells that a message was dropped, duplicated, held or released.
-func (n *Narrator) tellMessageAction() {
+func (w *actionWriter) tellMessageAction() {
 	var m *core.Message
 	var one, several, deed say.Text
-	switch fx := n.effects[0].(type) {
+	switch fx := w.effects[0].(type) {
 	case core.MessageLost:
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
 		m, one, several, deed = fx.Message, "A message was dropped", "{count} messages were dropped", "dropped {messages}"
@@ -291,19 +298,19 @@ func (n *Narrator) tellMessageAction() {
 	default:
 		return
 	}
-	f := n.repeat(foldKey{subject: "message", detail: deed}, m.To())
+	f := w.repeat(foldKey{subject: "message", detail: deed}, m.To())
 	if f.count == 1 {
 		// Translators: the sender and the receiver of a message.
 		cause := say.Fill("from {sender} to {receiver}", m.From(), m.To())
-		n.retell(f, Item{Text: one, Deed: say.Fill(deed, say.Text("a message")), Cause: cause})
+		w.retell(f, Item{Text: one, Deed: say.Fill(deed, say.Text("a message")), Cause: cause})
 		return
 	}
 	// Translators: the receivers of several messages.
 	cause := pick(f.nodes == 0, "", say.Fill("to {receivers}", listOf(f.nodes)))
-	n.retell(f, Item{Text: say.Fill(several, f.count), Deed: say.Fill(deed, say.Count(f.count, "{n} message", "{n} messages")), Cause: cause})
+	w.retell(f, Item{Text: say.Fill(several, f.count), Deed: say.Fill(deed, say.Count(f.count, "{n} message", "{n} messages")), Cause: cause})
 }
 
-func (n *Narrator) tellLinkSet(e core.SetLink) {
+func (w *actionWriter) tellLinkSet(e core.SetLink) {
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
 	item := Item{Text: "Every link changed", Deed: "changed every link"}
 	if e.From != 0 {
@@ -320,7 +327,7 @@ func (n *Narrator) tellLinkSet(e core.SetLink) {
 		}
 		item.Cause = say.Fill(pick(e.Link.LongTail, "no losses; a message takes {time} ms or more", "no losses; a message takes {time} ms"), time)
 	}
-	n.tell(item)
+	w.tell(item)
 }
 
 // millis returns a time as a number of milliseconds, without the unit.

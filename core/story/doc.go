@@ -13,5 +13,5 @@
 // It states only what it has seen, and leaves a cause empty rather than guess. It does not know who caused an event, so
 // its texts are neutral; see Item.Deed. It does not explain single events: core/view does that.
 //
-// Read story.go (the result) and narrator.go (the fold) first. Each other file tells one subject.
+// Read story.go (the result), narrator.go (the way of an event) and writer.go (how items are added) first. Each other file tells one subject.
 package story

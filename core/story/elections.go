@@ -22,7 +22,6 @@ type electionState struct {
 
 // contender is what the story knows about a node's role.
 type contender struct {
-	_    incomparable
 	role core.Role
 	term core.Term
 	span int // for a leader: the index of its span

@@ -32,14 +32,14 @@ type foldKey struct {
 const foldReach = 16
 
 // repeat counts an occurrence on a node, which may be 0, and returns its fold. The result is valid until the next call.
-func (n *Narrator) repeat(key foldKey, node core.NodeID) *fold {
-	i := slices.IndexFunc(n.folds, func(f fold) bool { return f.key == key })
+func (w *writer) repeat(key foldKey, node core.NodeID) *fold {
+	i := slices.IndexFunc(w.folds, func(f fold) bool { return f.key == key })
 	if i < 0 {
-		i = len(n.folds)
-		n.folds = append(n.folds, fold{key: key, item: -1})
+		i = len(w.folds)
+		w.folds = append(w.folds, fold{key: key, item: -1})
 	}
-	f := &n.folds[i]
-	if f.item >= 0 && n.story.Len()-f.item > foldReach {
+	f := &w.folds[i]
+	if f.item >= 0 && w.story.Len()-f.item > foldReach {
 		*f = fold{key: key, item: -1}
 	}
 	f.count++
@@ -48,17 +48,17 @@ func (n *Narrator) repeat(key foldKey, node core.NodeID) *fold {
 }
 
 // retell adds the item of a fold, or replaces it.
-func (n *Narrator) retell(f *fold, item Item) {
+func (w *writer) retell(f *fold, item Item) {
 	if f.item < 0 {
-		f.item = n.story.Len()
-		n.tell(item)
+		f.item = w.story.Len()
+		w.tell(item)
 		return
 	}
-	old := n.story.Item(f.item)
+	old := w.story.Item(f.item)
 	item.Event, item.Time = old.Event, old.Time
-	item.LastEvent, item.LastTime = n.cluster.Events(), n.cluster.Now()
-	n.story.items = n.story.items.splice(f.item, 1, item)
+	item.LastEvent, item.LastTime = w.cluster.Events(), w.cluster.Now()
+	w.story.items = w.story.items.splice(f.item, 1, item)
 }
 
 // closeFolds marks a turning point.
-func (n *Narrator) closeFolds() { n.folds, n.recheck = n.folds[:0], true }
+func (w *writer) closeFolds() { w.folds, w.recheck = w.folds[:0], true }

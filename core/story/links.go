@@ -61,11 +61,11 @@ func (l *linkState) groups(nodes int) string {
 }
 
 // tellLinksChanged tells a Cut, a Partition or a Heal.
-func (n *Narrator) tellLinksChanged() {
-	l := &n.actions.links
+func (w *actionWriter) tellLinksChanged() {
+	l := &w.actions.links
 	wasCut := l.anyCut()
 	var changed []core.LinkID
-	for _, fx := range n.effects {
+	for _, fx := range w.effects {
 		switch fx := fx.(type) {
 		case core.LinksCut:
 			for _, id := range fx.Links {
@@ -84,12 +84,12 @@ func (n *Narrator) tellLinksChanged() {
 	}
 	switch {
 	case !wasCut:
-		n.story.cuts = n.beginSpan(n.story.cuts, Span{})
+		w.story.cuts = w.beginSpan(w.story.cuts, Span{})
 	case !l.anyCut():
-		n.story.cuts = n.endSpan(n.story.cuts, n.story.cuts.len()-1)
+		w.story.cuts = w.endSpan(w.story.cuts, w.story.cuts.len()-1)
 	}
-	b, kind := &l.burst, n.event.Kind()
-	if b.count == 0 || b.kind != kind || kind == core.KindPartition || b.item != n.story.Len()-1 {
+	b, kind := &l.burst, w.event.Kind()
+	if b.count == 0 || b.kind != kind || kind == core.KindPartition || b.item != w.story.Len()-1 {
 		*b = linkBurst{fold: fold{item: -1}, kind: kind, first: changed[0]}
 	}
 	b.count++
@@ -97,7 +97,7 @@ func (n *Narrator) tellLinksChanged() {
 	for _, id := range changed {
 		b.nodes = b.nodes.With(id.From).With(id.To)
 	}
-	n.retell(&b.fold, l.describe(len(n.cluster.Nodes())))
+	w.retell(&b.fold, l.describe(len(w.cluster.Nodes())))
 }
 
 // describe returns the item for the burst.

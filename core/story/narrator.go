@@ -13,27 +13,16 @@ import (
 
 // Narrator folds the events of a run into a Story. The zero value is ready for a new run.
 type Narrator struct {
-	story Story
+	writer
 
-	// These are set only during Observe.
-	cluster *core.Cluster
-	event   core.Event
-	effects core.Effects
-
-	folds      []fold
 	actions    actionState
 	elections  electionState
 	requests   requestState
 	membership membershipState
 	broken     brokenState
 
-	// recheck reports that a fault, a repair, an election or a membership change may have changed what is stuck.
-	recheck bool
-	halt    string // the text that said that no node reaches a majority, while that is so
+	halt string // the text that said that no node reaches a majority, while that is so
 }
-
-// incomparable is a field for large structs that are never compared. It saves the page their equality functions.
-type incomparable [0]func()
 
 // Story returns the story up to the last observed event.
 func (n *Narrator) Story() Story { return n.story }
@@ -51,7 +40,13 @@ func (n *Narrator) Clone() *Narrator {
 func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, checker *check.Checker) {
 	n.cluster, n.event, n.effects = c, e, effects
 	n.elections.split = n.elections.votes.Observe(c, effects)
-	acted := n.tellAction()
+	actions := actionWriter{
+		writer:    &n.writer,
+		actions:   &n.actions,
+		elections: &n.elections,
+		members:   &n.membership.latest,
+	}
+	acted := actions.tellAction()
 	n.followNewRequest()
 	for _, fx := range effects {
 		n.observeEffect(fx)
@@ -140,35 +135,4 @@ func (n *Narrator) onMessageSent(m *core.Message) {
 	case raftpb.MsgReadIndex, raftpb.MsgReadIndexResp:
 		n.onReadMessageSent(m)
 	}
-}
-
-// node returns a node, or nil if it does not exist: a configuration may name any id.
-func (n *Narrator) node(id core.NodeID) *core.Node {
-	if nodes := n.cluster.Nodes(); id >= 1 && id <= core.NodeID(len(nodes)) {
-		return nodes[id-1]
-	}
-	return nil
-}
-
-// had reports whether the current event has an effect of a kind.
-func (n *Narrator) had(kind core.EffectKind) bool { return n.effects.First(kind) != nil }
-
-// tell adds an item for the current event.
-func (n *Narrator) tell(item Item) {
-	item.Event, item.Time = n.cluster.Events(), n.cluster.Now()
-	item.LastEvent, item.LastTime = item.Event, item.Time
-	n.story.items = n.story.items.append(&item)
-}
-
-// beginSpan returns the spans with one more, which begins at the current event.
-func (n *Narrator) beginSpan(spans *list[Span], s Span) *list[Span] {
-	s.FromEvent, s.From = n.cluster.Events(), n.cluster.Now()
-	return spans.append(&s)
-}
-
-// endSpan returns the spans with the one at index i ended by the current event.
-func (n *Narrator) endSpan(spans *list[Span], i int) *list[Span] {
-	s := spans.at(i)
-	s.ToEvent, s.To = n.cluster.Events(), n.cluster.Now()
-	return spans.splice(i, 1, s)
 }

@@ -40,7 +40,6 @@ const (
 
 // request is a write, a read or a membership change.
 type request struct {
-	_    incomparable
 	id   core.HandleID // its Node is the node that was asked
 	kind core.EventKind
 	text string // the proposal, the key of a read, or the operations of a change
@@ -73,7 +72,6 @@ type mishap struct {
 
 // committedWrite is a write that a node has applied.
 type committedWrite struct {
-	_          incomparable
 	id         core.HandleID
 	entry      core.LogID
 	text, name string
