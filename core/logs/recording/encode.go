@@ -153,8 +153,9 @@ func (r *Recording) isValid() bool {
 		}
 	}
 	for i, q := range r.Requests {
-		if !exists(q.From) || !exists(q.To) || q.Sent < 0 || q.Sent >= len(r.Moments) || q.Arrived < 0 || q.Arrived > len(r.Moments) ||
-			i > 0 && q.Sent < r.Requests[i-1].Sent {
+		hasMoments := q.Sent >= 0 && q.Sent < len(r.Moments) && q.Arrived >= 0 && q.Arrived <= len(r.Moments)
+		isInOrder := i == 0 || q.Sent >= r.Requests[i-1].Sent
+		if !exists(q.From) || !exists(q.To) || !hasMoments || !isInOrder {
 			return false
 		}
 	}

@@ -142,9 +142,16 @@ func nodeIDs(set history.NodeSet) []core.NodeID {
 
 func (r *Recording) message(i int, request Request) view.Message {
 	m := view.Message{
-		ID:   core.MsgID{From: request.From, Seq: uint32(i + 1)},
-		From: request.From, To: request.To, Type: "MsgVote", Label: fmt.Sprintf("vote for me in term %d?", request.Term), Term: request.Term, Index: request.Last,
-		Brief: "vote?", Sent: r.Moments[request.Sent].At, Due: r.Moments[len(r.Moments)-1].At,
+		ID:    core.MsgID{From: request.From, Seq: uint32(i + 1)},
+		From:  request.From,
+		To:    request.To,
+		Type:  "MsgVote",
+		Label: fmt.Sprintf("vote for me in term %d?", request.Term),
+		Brief: "vote?",
+		Term:  request.Term,
+		Index: request.Last,
+		Sent:  r.Moments[request.Sent].At,
+		Due:   r.Moments[len(r.Moments)-1].At,
 	}
 	if request.Pre {
 		m.Type, m.Term, m.Brief = "MsgPreVote", request.Term+1, "pre-vote?"

@@ -134,4 +134,6 @@ const (
 )
 
 // Rows is the table. The first row that fits a line counts, so the more specific rows come first.
-var Rows = slices.Concat(hostRows, dataRows, memberRows, settingRows, certificateRows, peerRows, loadRows, clientRows, symptomRows)
+var Rows = slices.Concat(
+	hostRows, dataRows, memberRows, settingRows, certificateRows, peerRows, loadRows, clientRows, symptomRows,
+)

@@ -16,10 +16,12 @@ const (
 )
 
 var (
-	secondaryPatterns   = compileEach(secondaryMessages, func(a secondaryMessage) row { return row{kind: a.kind, text: a.message} })
+	secondaryPatterns   = compileEach(secondaryMessages, secondaryRow)
 	routinePatterns     = compileEach(routineMessages, routineRow)
 	routineRaftPatterns = compileEach(routineRaftMessages, routineRow)
 )
+
+func secondaryRow(m secondaryMessage) row { return row{kind: m.kind, text: m.message} }
 
 func routineRow(text string) row { return row{kind: Routine, text: text} }
 
@@ -95,8 +97,13 @@ func isDisconnect(cause []byte) bool {
 // matchSecondary fills in f if the record is a secondary message.
 func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 	base := *f
-	if r.Level == 0 && len(cause) == 0 && (matchAny(routinePatterns, r.Message, f, base) || isRaft(r.Message) && matchAny(routineRaftPatterns, r.Message, f, base)) {
-		return
+	if r.Level == 0 && len(cause) == 0 {
+		if matchAny(routinePatterns, r.Message, f, base) {
+			return
+		}
+		if isRaft(r.Message) && matchAny(routineRaftPatterns, r.Message, f, base) {
+			return
+		}
 	}
 	for i := range secondaryMessages {
 		if !secondaryPatterns[i].matchesPrefix(r.Message) {
@@ -117,7 +124,8 @@ func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 // readCommonFields reads the fields that mean the same in all records: the writer, the peer, their clusters and the duration.
 func (f *Fact) readCommonFields(fields record.Fields) {
 	for name, value := range fields.All {
-		if s := fieldSlots[string(name)]; s == slotSelf || s == slotPeer || s == slotTook || s == slotClusterID || s == slotPeerClusterID {
+		switch s := fieldSlots[string(name)]; s {
+		case slotSelf, slotPeer, slotTook, slotClusterID, slotPeerClusterID:
 			f.setSlot(s, value)
 		}
 	}

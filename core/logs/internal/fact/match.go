@@ -2,6 +2,7 @@ package fact
 
 import (
 	"bytes"
+	"slices"
 
 	"glassraft/core/logs/internal/record"
 )
@@ -47,7 +48,7 @@ func Match(r *record.Record, f *Fact) bool {
 			return true
 		}
 		// The line may have been wrapped when it was copied from a terminal or a chat.
-		if len(r.More) > 0 && matchAny(raftPatterns, append(r.Message[:len(r.Message):len(r.Message)], r.More...), f, base) {
+		if len(r.More) > 0 && matchAny(raftPatterns, slices.Concat(r.Message, r.More), f, base) {
 			return true
 		}
 	}

@@ -24,7 +24,12 @@ var signs = func() (index [1 << 10][]sign) {
 	for i := range cause.Rows {
 		for _, m := range cause.Rows[i].Messages {
 			at := hashStart([]byte(m.Phrase))
-			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != "" || strings.Contains(m.Phrase, "etcd"), slices.Contains(cause.Ambiguous, m.Phrase)})
+			index[at] = append(index[at], sign{
+				pattern: compile(row{text: m.Phrase + "<*>"}),
+				row:     i,
+				ofEtcd:  m.Releases != "" || strings.Contains(m.Phrase, "etcd"),
+				common:  slices.Contains(cause.Ambiguous, m.Phrase),
+			})
 		}
 	}
 	return index
@@ -81,11 +86,18 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 					continue
 				}
 				row, found := &cause.Rows[s.row], Fact{}
-				if verdict == Harmless && !row.Info || !s.match(text[at:], &found) || len(row.With) > 0 && !has(row.With) || has(row.Unless) {
+				needsTrouble := verdict == Harmless && !row.Info
+				if needsTrouble || !s.match(text[at:], &found) {
+					continue
+				}
+				lacksContext := len(row.With) > 0 && !has(row.With)
+				if lacksContext || has(row.Unless) {
 					continue
 				}
 				if s.ofEtcd || at == 0 && r.Level == 0 || r.FromEtcd() {
-					best, slots, f.Mention = s, found, r.Stray && r.Level == 0 && f.Kind == None && !r.FromEtcd() && isProse(text, at)
+					best, slots = s, found
+					isUnknownLine := r.Stray && r.Level == 0 && f.Kind == None && !r.FromEtcd()
+					f.Mention = isUnknownLine && isProse(text, at)
 				}
 			}
 		}

@@ -60,8 +60,10 @@ func (m memberReader) Read(p []byte) (int, error) {
 		return 0, err
 	}
 	n, err := m.from.Read(p)
-	if m.walker.bytes += int64(n); m.isText {
-		m.walker.lines += bytes.Count(p[:n], []byte("\n")) + bytes.Count(p[:n], []byte("\r")) - bytes.Count(p[:n], []byte("\r\n"))
+	m.walker.bytes += int64(n)
+	if m.isText {
+		count := func(ending string) int { return bytes.Count(p[:n], []byte(ending)) }
+		m.walker.lines += count("\n") + count("\r") - count("\r\n")
 	}
 	return n, err
 }

@@ -138,8 +138,10 @@ func (rec *Record) parseReordered(b []byte, outer *envelope) (at timestamp, inne
 		line := bytes.TrimRight(rec.Message, "\r\n ")
 		f, _ := locate(line)
 		// A shipper's own level may only say that the line came from stderr.
-		if isRecord := rec.caller != nil || p.rank == 2 && (rec.Level != 0 || severity != 0) && !isOtherComponent(line); !isRecord ||
-			f != formatNone && f != formatBare {
+		hasLevel := rec.Level != 0 || severity != 0
+		isRecord := rec.caller != nil || p.rank == 2 && hasLevel && !isOtherComponent(line)
+		wrapsRecord := f != formatNone && f != formatBare
+		if !isRecord || wrapsRecord {
 			return timestamp{}, line[:len(line):len(line)]
 		}
 	}
@@ -150,6 +152,8 @@ func (rec *Record) parseReordered(b []byte, outer *envelope) (at timestamp, inne
 		rec.Level = parseLevel((&Record{object: b}).field(`"severity"`))
 	}
 	rec.detectProgram(outer)
-	rec.Foreign = rec.Program == Etcd && rec.caller == nil && rec.field(`"time"`) != nil && p.rank == rankOwnMessage && at == (timestamp{}) // as logrus and slog write it
+	// Logrus and slog write "msg" and "time", but neither "caller" nor "ts".
+	lacksEtcdFields := rec.caller == nil && at == (timestamp{})
+	rec.Foreign = rec.Program == Etcd && lacksEtcdFields && p.rank == rankOwnMessage && rec.field(`"time"`) != nil
 	return at, nil
 }

@@ -63,5 +63,6 @@ func MayBeLog(head []byte) bool {
 	if formOf(head) != nil || bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
 		return true
 	}
-	return !bytes.ContainsFunc(head, func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != escape })
+	isControl := func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != escape }
+	return !bytes.ContainsFunc(head, isControl)
 }

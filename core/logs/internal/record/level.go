@@ -75,7 +75,8 @@ func findLevel(text []byte) (level byte, rest []byte) {
 			if len(word) == len("I1218") && bytes.IndexByte([]byte("IWEF"), word[0]) >= 0 { // klog's header: the level's letter, then the month and the day
 				if _, _, n := parseClock(rest[end+1:]); n > 0 {
 					rest = rest[end+1+n:]
-					if source, message, is := bytes.Cut(rest, []byte("] ")); is && len(source) < 80 && contains(source, ".go:") {
+					source, message, found := bytes.Cut(rest, []byte("] "))
+					if found && len(source) < 80 && contains(source, ".go:") {
 						rest = message
 					}
 					return word[0], rest

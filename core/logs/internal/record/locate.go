@@ -114,7 +114,9 @@ func formatAt(b []byte, first bool) format {
 		if level, _, _ := cutConsoleHeader(b[n:]); level != 0 {
 			return formatConsole
 		}
-		if word, _ := cutWord(b[n:]); b[4] == '/' && bytes.HasSuffix(word, []byte(":")) && (isTextLogPackage(word[:len(word)-1]) || slices.Contains(oldPackages, string(word))) {
+		word, _ := cutWord(b[n:])
+		name, hasColon := bytes.CutSuffix(word, []byte(":"))
+		if b[4] == '/' && hasColon && (isTextLogPackage(name) || slices.Contains(oldPackages, string(word))) {
 			return formatGoLog
 		}
 	}

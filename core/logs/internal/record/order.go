@@ -75,7 +75,8 @@ func (it *item) appendPrefix(b []byte) []byte {
 	}
 	year, month, day, clock := (it.at.at - it.at.zone).Civil()
 	b = appendDigits(b, Time(year), 1000)
-	for i, part := range [...]Time{Time(month), Time(day), clock / Hour, clock % Hour / Minute, clock % Minute / Second} {
+	parts := [...]Time{Time(month), Time(day), clock / Hour, clock % Hour / Minute, clock % Minute / Second}
+	for i, part := range parts {
 		b = appendDigits(append(b, "--T::"[i]), part, 10)
 	}
 	if !it.at.coarse {

@@ -12,16 +12,20 @@ var etcdMarkers = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/",
 // name.
 var etcdCallers = func() map[string]bool {
 	all := map[string]bool{}
-	for _, name := range strings.Fields(`etcdserver etcdmain etcdhttp rafthttp v3rpc embed mvcc wal snap membership traceutil v3compactor v3alarm
-		v2store v2http v2auth v2discovery v3discovery v3client v3election v3lock grpcproxy tcpproxy cindex clientv3 etcdutl leasehttp
-		api/capability.go apply/apply.go apply/backend.go apply/uber_applier.go apply/quota.go apply/apply_auth.go auth/store.go auth/jwt.go
-		auth/simple_token.go auth/range_perm_cache.go backend/backend.go backend/batch_tx.go backend/config_linux.go backend/verify.go
-		buckets/bucket.go fileutil/purge.go fileutil/fileutil.go flags/flag.go lease/lessor.go netutil/netutil.go
-		osutil/interrupt_unix.go raft/raft.go raft/node.go raft/log.go raft/log_unstable.go read/read.go schema/migration.go schema/schema.go
-		schema/membership.go schema/cindex.go schema/alarm.go schema/auth.go schema/auth_roles.go schema/auth_users.go schema/confstate.go
-		schema/actions.go storage/backend.go storage/quota.go storage/storage.go storage/util.go storage/hooks.go transport/listener.go
-		transport/listener_tls.go txn/util.go txn/txn.go txn/range.go verify/verify.go version/monitor.go version/manager.go version/downgrade.go
-		zapgrpc/zapgrpc.go flags/ignored.go schedule/schedule.go v2stats`) {
+	const names = `
+		etcdserver etcdmain etcdhttp rafthttp v3rpc embed mvcc wal snap membership traceutil v3compactor v3alarm
+		v2store v2http v2auth v2discovery v3discovery v3client v3election v3lock grpcproxy tcpproxy cindex clientv3
+		etcdutl leasehttp api/capability.go apply/apply.go apply/backend.go apply/uber_applier.go apply/quota.go
+		apply/apply_auth.go auth/store.go auth/jwt.go auth/simple_token.go auth/range_perm_cache.go
+		backend/backend.go backend/batch_tx.go backend/config_linux.go backend/verify.go buckets/bucket.go
+		fileutil/purge.go fileutil/fileutil.go flags/flag.go lease/lessor.go netutil/netutil.go
+		osutil/interrupt_unix.go raft/raft.go raft/node.go raft/log.go raft/log_unstable.go read/read.go
+		schema/migration.go schema/schema.go schema/membership.go schema/cindex.go schema/alarm.go schema/auth.go
+		schema/auth_roles.go schema/auth_users.go schema/confstate.go schema/actions.go storage/backend.go
+		storage/quota.go storage/storage.go storage/util.go storage/hooks.go transport/listener.go
+		transport/listener_tls.go txn/util.go txn/txn.go txn/range.go verify/verify.go version/monitor.go
+		version/manager.go version/downgrade.go zapgrpc/zapgrpc.go flags/ignored.go schedule/schedule.go v2stats`
+	for _, name := range strings.Fields(names) {
 		all[name] = true
 	}
 	return all
@@ -32,8 +36,14 @@ func (rec *Record) FromEtcd() bool {
 	if rec.Foreign {
 		return false
 	}
-	if rec.etcdFormat || hasPrefix(rec.Message, `rejected connection from "`) && contains(rec.Message, `, ServerName "`) ||
-		rec.Program.HasOwnServer() || rec.Program == PD && contains(rec.text, "remote-peer-id", "etcd", "[PD:", "pd-server", `["run server failed"]`) || isEtcdCaller(rec.caller) || rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/") {
+	switch {
+	case rec.etcdFormat, rec.Program.HasOwnServer(), isEtcdCaller(rec.caller):
+		return true
+	case hasPrefix(rec.Message, `rejected connection from "`) && contains(rec.Message, `, ServerName "`):
+		return true
+	case rec.Program == PD && contains(rec.text, "remote-peer-id", "etcd", "[PD:", "pd-server", `["run server failed"]`):
+		return true
+	case rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/"):
 		return true
 	}
 	return (rec.Level != 0 || rec.JSON) && (contains(rec.text, etcdMarkers...) || looksLikeRaft(rec.Message))

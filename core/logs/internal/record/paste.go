@@ -27,8 +27,8 @@ func (r *Reader) findRecord(l, open *line) bool {
 	r.paste.joined = r.paste.joined[:0]
 	joining := open != nil && open.isIncomplete()
 	for count := 0; r.nextLine(l); {
-		if joining && (l.format == formatBare && !isJournalLine(l.text) || l.format == formatJSONTail || l.isFieldValue(open)) {
-			l.format = formatNone // the line continues a broken record, and only looks like a new one
+		if joining && l.looksLikeRestOf(open) {
+			l.format = formatNone
 		}
 		if l.format != formatNone {
 			return true
@@ -36,8 +36,10 @@ func (r *Reader) findRecord(l, open *line) bool {
 		if open != nil && len(l.text) > 0 && count < wrappedLinesMax {
 			count++
 			program, message := r.splitStray(l.text, open)
-			if joining = joining && len(program) == 0 && !isCrash(message) && !isOtherComponent(message); joining {
-				r.paste.joined = append(r.paste.joined, joinedLine{l.number, len(open.text), len(open.text) + len(message)})
+			joining = joining && len(program) == 0 && !isCrash(message) && !isOtherComponent(message)
+			if joining {
+				end := len(open.text)
+				r.paste.joined = append(r.paste.joined, joinedLine{l.number, end, end + len(message)})
 				open.text = append(open.text, message...)
 				joining = open.isIncomplete()
 				continue
@@ -100,6 +102,12 @@ func (r *Reader) nextLine(l *line) bool {
 	return true
 }
 
+// looksLikeRestOf reports whether a line continues a broken record, and only looks like a new one.
+func (l *line) looksLikeRestOf(open *line) bool {
+	isBare := l.format == formatBare && !isJournalLine(l.text)
+	return isBare || l.format == formatJSONTail || l.isFieldValue(open)
+}
+
 // withoutQuoting removes the marks of Markdown and e-mail around a line.
 func withoutQuoting(text []byte) []byte {
 	rest := text
@@ -109,8 +117,10 @@ func withoutQuoting(text []byte) []byte {
 		}
 		rest = bytes.TrimPrefix(bytes.TrimPrefix(bytes.TrimPrefix(rest, []byte("&gt;")), []byte(">")), []byte(" "))
 	}
-	if len(rest) > 0 && (rest[0] == '`' || rest[len(rest)-1] == '`' && (bytes.Count(rest, []byte("`"))%2 == 1 || bytes.HasSuffix(rest, []byte("}`")))) {
-		if rest = bytes.Trim(rest, "`"); hasPrefix(text, "```") && !bytes.ContainsAny(rest, " \t{") { // a fence, perhaps with a language
+	if hasCodeMarks(rest) {
+		rest = bytes.Trim(rest, "`")
+		isFence := hasPrefix(text, "```") && !bytes.ContainsAny(rest, " \t{") // perhaps with a language
+		if isFence {
 			rest = nil
 		}
 	}
@@ -150,7 +160,10 @@ func recordEnd(text []byte, f format, start int) int {
 		if bytes.HasSuffix(text[:from], []byte("raft")) && formatAt(text[from-len("raft"):], false) == formatRaft {
 			return from - len("raft")
 		}
-		if bare := withoutPrefix(next); formatAt(next, false) != formatNone || isJournalLine(next) || len(bare) > 0 && formatAt(bare, false) != formatNone {
+		if formatAt(next, false) != formatNone || isJournalLine(next) {
+			return from
+		}
+		if bare := withoutPrefix(next); len(bare) > 0 && formatAt(bare, false) != formatNone {
 			return from
 		}
 	}
@@ -181,9 +194,20 @@ func jsonEnd(b []byte, f format) int {
 	}
 }
 
+// hasCodeMarks reports whether a line begins with a backquote, or ends with one that is not part of its message.
+func hasCodeMarks(text []byte) bool {
+	if !bytes.HasSuffix(text, []byte("`")) {
+		return hasPrefix(text, "`")
+	}
+	isUnpaired := bytes.Count(text, []byte("`"))%2 == 1
+	return hasPrefix(text, "`") || isUnpaired || bytes.HasSuffix(text, []byte("}`"))
+}
+
 // isIncomplete reports whether a record with fields continues on the next line.
 func (l *line) isIncomplete() bool {
-	if l.format != formatJSON && l.format != formatJSONTail && (l.format != formatConsole || consoleFieldsStart(l.text) < 0) {
+	isJSON := l.format == formatJSON || l.format == formatJSONTail
+	hasFields := isJSON || l.format == formatConsole && consoleFieldsStart(l.text) >= 0
+	if !hasFields {
 		return false
 	}
 	text := bytes.TrimRight(l.text, " \t")
@@ -242,11 +266,15 @@ func (p *paste) restoreSpaces(l *line) {
 		part, rest := l.text[from:at], l.text[at:next.to+added]
 		n := measure(part)
 		word, _ := cutWord(rest)
-		short := n[0] < p.widths[0] && n[1] < p.widths[1] && n[0] != p.width && n[0]+len(word) >= p.widths[0] && (from > 0 || l.start == 0 || p.atWords)
+		isNarrow := n[0] < p.widths[0] && n[1] < p.widths[1] && n[0] != p.width
+		wordOverflows := n[0]+len(word) >= p.widths[0]
+		brokeEarly := isNarrow && wordOverflows && (from > 0 || l.start == 0 || p.atWords)
+		brokeAtWord := brokeEarly || p.atWords && bytes.IndexByte(part, ' ') >= 0
 		isText := func(c byte) bool {
 			return isAlphanumeric(c) || c == '(' || c == ')' || c == '[' || c == ']' || c == ':' || c == ','
 		}
-		if (short || p.atWords && bytes.IndexByte(part, ' ') >= 0) && len(part) > 0 && len(rest) > 0 && isText(part[len(part)-1]) && isText(rest[0]) {
+		isInText := len(part) > 0 && len(rest) > 0 && isText(part[len(part)-1]) && isText(rest[0])
+		if brokeAtWord && isInText {
 			p.atWords = p.atWords || n[0]+1 < p.widths[0] && l.start == 0
 			l.text = append(l.text, 0)
 			copy(l.text[at+1:], l.text[at:])
@@ -266,8 +294,10 @@ var escapes = [...][2]string{
 
 // isEscaped reports whether unescape would change a text.
 func isEscaped(text []byte) bool {
-	return bytes.IndexByte(text, '&') >= 0 && contains(text, "&quot;", "&#", "&gt;", "&lt;", "&amp;", "&nbsp;") ||
-		bytes.IndexByte(text, 0xe2) >= 0 && contains(text, "“", "”") || bytes.IndexByte(text, 0xa0) >= 0 && contains(text, "\u00a0") || hasBackslashedRecord(text)
+	hasEntities := bytes.IndexByte(text, '&') >= 0 && contains(text, "&quot;", "&#", "&gt;", "&lt;", "&amp;", "&nbsp;")
+	hasCurlyQuotes := bytes.IndexByte(text, 0xe2) >= 0 && contains(text, "“", "”")
+	hasHardSpaces := bytes.IndexByte(text, 0xa0) >= 0 && contains(text, "\u00a0")
+	return hasEntities || hasCurlyQuotes || hasHardSpaces || hasBackslashedRecord(text)
 }
 
 // hasBackslashedRecord reports whether a text has a JSON record that was copied out of a string, with its backslashes.

@@ -59,7 +59,8 @@ func parseBracketHeader(b []byte) header {
 	if !contains(caller, ".go:") {
 		return header{}
 	}
-	return header{program: PD, at: at, level: parseLevel(bytes.Trim(level, "[]")), caller: bytes.Trim(caller, "[]"), rest: skipBlanks(rest)}
+	level, caller = bytes.Trim(level, "[]"), bytes.Trim(caller, "[]")
+	return header{program: PD, at: at, level: parseLevel(level), caller: caller, rest: skipBlanks(rest)}
 }
 
 // parseLogrusHeader parses Docker's `time="2025-03-04T09:15:00.1Z" level=info `. Many programs write that, so the line must also
@@ -112,7 +113,8 @@ func parseGoLogHeader(at timestamp, b []byte) header {
 		return header{}
 	}
 	level, rest := cutWord(rest)
-	h := header{program: OldDgraph, at: at, level: parseLevel(bytes.Trim(level, "[]:")), caller: caller, rest: skipBlanks(rest)}
+	h := header{program: OldDgraph, at: at, caller: caller, rest: skipBlanks(rest)}
+	h.level = parseLevel(bytes.Trim(level, "[]:"))
 	if hasPrefix(level, "[") {
 		h.program, h.rest = PD, withoutPackage(h.rest)
 		if n := len(h.rest); n > 1 && h.rest[0] == '[' && h.rest[n-1] == ']' {
@@ -162,7 +164,8 @@ func parseCockroachHeader(b []byte) header {
 	}
 	h := header{program: Cockroach, level: b[0]}
 	zone, length := parseZone(b[8+n:])
-	h.at = timestamp{at: Date(2000+date/10000, time.Month(date/100%100), date%100, clock), coarse: coarse, zone: zone, zoned: true}
+	at := Date(2000+date/10000, time.Month(date/100%100), date%100, clock)
+	h.at = timestamp{at: at, coarse: coarse, zone: zone, zoned: true}
 	rest := b[8+n+length:]
 	for words := 0; words < 3 && !contains(h.caller, ".go:"); words++ { // The zone's seconds and the goroutine may come first.
 		h.caller, rest = cutWord(rest)

@@ -56,8 +56,12 @@ func (r *Reader) splitStray(text []byte, open *line) (program, message []byte) {
 	rest := text
 	for range prefixWordsMax { // The previous record may be another writer's.
 		word, after := cutWord(rest)
-		if rest = skipBlanks(after); isCrash(rest) || isCrash(withoutPrefix(rest)) {
-			if first, _ := cutWord(text); r.writers[string(shortWriterName(first))] != "" || contains(first, "etcd") || bytes.HasSuffix(word, []byte(":")) && isDigit(word[0]) {
+		rest = skipBlanks(after)
+		if isCrash(rest) || isCrash(withoutPrefix(rest)) {
+			first, _ := cutWord(text)
+			namesWriter := r.writers[string(shortWriterName(first))] != "" || contains(first, "etcd")
+			followsNumber := bytes.HasSuffix(word, []byte(":")) && isDigit(word[0])
+			if namesWriter || followsNumber {
 				return nil, withoutPrefix(rest)
 			}
 		}
@@ -107,8 +111,12 @@ func isStatusLine(text []byte) bool {
 // in a field.
 func isZapFrame(text []byte) bool {
 	word, rest := cutWord(text)
-	return len(rest) == 0 && bytes.IndexByte(word, '.') > 0 && (contains(word, "/") || hasPrefix(word, "main.") || hasPrefix(word, "runtime.")) &&
-		word[len(word)-1] != ')' || len(rest) == 0 && contains(word, ".go:", ".s:")
+	if len(rest) > 0 {
+		return false
+	}
+	hasPackage := contains(word, "/") || hasPrefix(word, "main.") || hasPrefix(word, "runtime.")
+	isFunction := hasPackage && bytes.IndexByte(word, '.') > 0 && word[len(word)-1] != ')'
+	return isFunction || contains(word, ".go:", ".s:")
 }
 
 // splitJournalLine splits a line of the journal or syslog: "Dec 18 16:06:55 host1 etcd[811]: message".

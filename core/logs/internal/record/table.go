@@ -30,7 +30,8 @@ func parseHeader(text []byte) *table {
 			f := newField(nil, bytes.TrimSpace(name))
 			t.columns = append(t.columns, f)
 			hasMessage = hasMessage || f.role == roleMessage
-			named = named && len(name) <= columnNameBytesMax && bytes.Count(name, []byte(" ")) <= 3 && bytes.Count(name, []byte(":")) < 2
+			isShort := len(name) <= columnNameBytesMax && bytes.Count(name, []byte(" ")) <= 3
+			named = named && isShort && bytes.Count(name, []byte(":")) < 2
 		}
 		if hasMessage && named && (len(t.cells) > 1 || separator == '\t' && len(t.columns[0].parent) == 0) {
 			return t
@@ -93,7 +94,10 @@ func (s *splitter) readRow(it *item) bool {
 	}
 	if last := len(t.columns) - 1; t.columns[last].role == roleMessage && !bytes.HasPrefix(s.text, []byte(`"`)) {
 		// A script may have written the last cell without quotes, although it has separators.
-		if cells := bytes.SplitN(s.text, []byte{t.separator}, last+1); len(cells) > last && !bytes.Contains(s.text[:min(len(s.text), len(s.text)-len(cells[last])+1)], []byte(`"`)) {
+		cells := bytes.SplitN(s.text, []byte{t.separator}, last+1)
+		lastCellStart := len(s.text) - len(cells[len(cells)-1])
+		upToLastCell := s.text[:min(len(s.text), lastCellStart+1)]
+		if len(cells) > last && !bytes.Contains(upToLastCell, []byte(`"`)) {
 			t.cells = cells
 			return s.fillFromCells(it)
 		}
