@@ -5,6 +5,8 @@
 // whom, which processes and disks failed. It draws nothing, and it never guesses silently:
 // each Claim names the lines that prove it, or says that it is a guess.
 //
+// Start with [NewReader]. Give each file to [Reader.Read], and [Reader.Explain] returns a [Report] for each cluster.
+//
 // The work has three stages, and each has a prefix for its files:
 //
 //   - read: read.go turns files into facts. The others find out which member and process wrote each

@@ -1,5 +1,5 @@
-// Package recording holds the timeline that the logs of a real cluster show, in the form in which the
-// page shows a simulated run: view.Frame and history.Mark.
+// Package recording exists for the page; programs that read logs don't need it. It holds the timeline that the logs
+// of a real cluster show, in the form in which the page shows a simulated run: view.Frame and history.Mark.
 //
 // It doesn't read logs; package logs does, and makes a Recording of them. This package is separate and
 // small, because the page needs it in its main program.
