@@ -1,5 +1,7 @@
 package imports
 
+import "slices"
+
 const (
 	module   = "glassraft"
 	wildcard = "..." // At the end of a path: that package and all below it. Alone: every package.
@@ -9,6 +11,7 @@ const (
 	proto      = "google.golang.org/protobuf/proto" // Clone and Size work on raft's messages.
 	porcupine  = "github.com/anishathalye/porcupine"
 	testify    = "github.com/stretchr/testify/require"
+	rapid      = "pgregory.net/rapid"
 	browserAPI = "syscall/js"
 	domBinding = "honnef.co/go/js/dom/v2"
 )
@@ -37,75 +40,163 @@ var raftPackages = []string{raft + "/...", proto}
 // everywhere is what every package in core, wasm and web may import, besides what its row names.
 const everywhere = "core/say"
 
+// clusterHelpers are the small packages that describe a cluster's nodes, for every package that builds on core.
+var clusterHelpers = []string{"core", "core/internal/english", "core/internal/membership", "core/internal/nodeset"}
+
+// features are the folders of the page that have a feature's state, and its drawing in the folder draw.
+var features = []string{
+	"wasm/stage/...", "wasm/timeline/...", "wasm/panels/...", "wasm/share/...",
+	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...",
+}
+
+// forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
+var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/mirror", "wasm/grade/table")
+
+// forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
+var forSharedDrawing = []string{
+	"core", "core/check", "core/view", "core/history", "core/story",
+	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/timeline/...", "wasm/panels/...",
+}
+
+// forModeDrawing is what the drawing of a mode may import.
+var forModeDrawing = with(with(forSharedDrawing, features...), "core/challenge", "core/logs/recording", "wasm/grade/table")
+
+func with(list []string, more ...string) []string { return slices.Concat(list, more) }
+
 // rules has one row for each package or group of packages.
-var rules = []rule{
+var rules = slices.Concat(engineRules, pageRules, []rule{
+	{packages: "docs/driver", inside: []string{"memstore", "fsm"}, outside: []string{raft, raftpb, proto}}, // Readers copy it without the engine.
+	{packages: "tools/...", inside: []string{wildcard}, outside: []string{wildcard}},
+})
+
+var engineRules = []rule{
 	{packages: "memstore", outside: []string{raft, raftpb, proto}, pure: true, locks: true},
 	{packages: "fsm", pure: true},
 	{packages: "core/say", pure: true},
 	{packages: "core/internal/english", pure: true},
-	{packages: "core/internal/upstream", outside: []string{testify}}, // only for tests
 	{packages: "core/internal/splitmix", pure: true},
-	{packages: "core/internal/raftstate", inside: []string{"memstore", "core/internal/splitmix"}, outside: raftPackages, pure: true, unsafe: true},
-	{packages: "core/internal/hooks", outside: raftPackages, pure: true},
 	{packages: "core/internal/stack", pure: true, stacks: true},
-	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english", "core/internal/hooks", "core/internal/splitmix", "core/internal/raftstate", "core/internal/stack"}, outside: raftPackages, pure: true},
-	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
-	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/hooks", "core/internal/votes"}, outside: append([]string{porcupine}, raftPackages...), pure: true},
-	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
-	{packages: "core/story", inside: []string{"fsm", "core", "core/check", "core/internal/english", "core/internal/votes"}, outside: raftPackages, pure: true},
-	{packages: "core/history", inside: []string{"fsm", "core", "core/check", "core/story", "core/internal/votes"}, outside: raftPackages, pure: true},
-	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule", "core/script"}, outside: []string{testify}}, // only for tests
-	{packages: "core/paper", pure: true}, // only tests
 	{
-		packages: "core/view",
-		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/internal/english", "core/internal/hooks"},
+		packages: "core/internal/raftstate",
+		inside:   []string{"memstore", "core/internal/splitmix"},
+		outside:  raftPackages,
+		pure:     true,
+		unsafe:   true,
+	},
+	{packages: "core/internal/hooks", inside: []string{"core/internal/raftstate"}, outside: raftPackages, pure: true},
+	{
+		packages: "core",
+		inside:   []string{"memstore", "fsm", "core/internal/english", "core/internal/splitmix", "core/internal/raftstate", "core/internal/stack"},
 		outside:  raftPackages,
 		pure:     true,
 	},
+	{packages: "core/internal/nodeset", inside: []string{"core"}, pure: true},
+	{packages: "core/internal/membership", inside: []string{"core", "core/internal/nodeset"}, outside: []string{raftpb}, pure: true},
+	{packages: "core/internal/votes", inside: clusterHelpers, pure: true},
+	{packages: "core/internal/syntax", inside: clusterHelpers, outside: raftPackages, pure: true},
 	{
-		packages: "core/script",
-		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view", "core/internal/english", "core/internal/hooks", "core/internal/stack"},
+		packages: "core/check",
+		inside:   with(clusterHelpers, "fsm", "core/internal/hooks", "core/internal/votes"),
+		outside:  with(raftPackages, porcupine),
+		pure:     true,
+	},
+	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
+	{packages: "core/story", inside: with(clusterHelpers, "fsm", "core/check", "core/internal/votes"), outside: raftPackages, pure: true},
+	{
+		packages: "core/history",
+		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/internal/votes"),
 		outside:  raftPackages,
 		pure:     true,
+	},
+	{packages: "core/view", inside: with(clusterHelpers, "memstore", "fsm", "core/internal/hooks"), outside: raftPackages, pure: true},
+	{
+		packages: "core/internal/condition",
+		inside:   with(clusterHelpers, "fsm", "core/check", "core/view", "core/internal/hooks", "core/internal/syntax"),
+		pure:     true,
+	},
+	{
+		packages: "core/script/...",
+		inside: with(clusterHelpers, "core/check", "core/schedule", "core/history", "core/view", "core/script/...",
+			"core/internal/condition", "core/internal/stack", "core/internal/syntax"),
+		outside: raftPackages,
+		pure:    true,
 	},
 	{
 		packages: "core/challenge",
-		inside:   []string{"core", "core/check", "core/schedule", "core/history", "core/view", "core/script", "core/internal/english"},
+		inside:   with(clusterHelpers, "core/check", "core/schedule", "core/history", "core/view", "core/script"),
 		outside:  raftPackages,
 		pure:     true,
 	},
 	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
 	{packages: "core/logs/internal/etcdtest"}, // only for tests
-	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/internal/english", "core/logs/..."}, pure: true},
+	{packages: "core/logs/...", inside: with(clusterHelpers, "core/history", "core/view", "core/logs/..."), pure: true},
+	{packages: "core/find/internal/...", inside: []string{"fsm", "core/..."}, outside: with(raftPackages, porcupine), pure: true},
 	{
 		packages:   "core/find",
 		inside:     []string{"fsm", "core/..."},
-		outside:    append([]string{porcupine}, raftPackages...),
+		outside:    with(raftPackages, porcupine),
 		pure:       true,
 		locks:      true,
 		goroutines: true,
 		stacks:     true, // It imports runtime to know the number of cores.
 	},
-	{
-		// porcupine draws the clients' history here and not in core/check, because core/check is compiled into the page and
-		// the drawing embeds an HTML page with its own script.
-		packages: "core/export",
-		inside:   []string{"core/..."},
-		outside:  append([]string{porcupine}, raftPackages...),
-		pure:     true,
-	},
-	{packages: "docs/driver", inside: []string{"memstore", "fsm"}, outside: []string{raft, raftpb, proto}}, // Readers copy it without the engine.
+	// porcupine draws the clients' history here and not in core/check, because core/check is compiled into the page and
+	// the drawing embeds an HTML page with its own script.
+	{packages: "core/export", inside: []string{"core/..."}, outside: with(raftPackages, porcupine), pure: true},
+
+	// These are only for tests.
+	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule", "core/script"}, outside: []string{testify}},
+	{packages: "core/internal/sample", outside: []string{rapid}},
+	{packages: "core/internal/upstream", outside: []string{testify}},
+	{packages: "core/paper", pure: true},
+}
+
+var pageRules = []rule{
 	{packages: "web"},
-	{packages: "wasm/app", inside: []string{"core/...", "web", "wasm/english", "wasm/mirror", "wasm/app/..."}},
-	{packages: "wasm/app/internal/apptest", inside: []string{"core/...", "wasm/app/..."}, outside: []string{testify}},
-	// The parts cannot import wasm/app, which imports all of them.
-	{packages: "wasm/app/grades", inside: []string{"core/challenge", "core/script", "wasm/app/...", "wasm/grade/table"}},
-	{packages: "wasm/app/...", inside: []string{"fsm", "core/...", "web", "wasm/english", "wasm/mirror", "wasm/app/..."}},
-	{packages: "wasm/scene", inside: []string{"core", "core/check", "core/view", "core/challenge", "core/history", "core/story", "core/logs/recording", "wasm/english", "wasm/shape", "wasm/grade/table", "wasm/app/..."}, outside: []string{raft + "/raftpb"}}, // From the packages of core it needs only types.
 	{packages: "wasm/english", pure: true},
 	{packages: "wasm/shape", pure: true},
 	{packages: "wasm/catalogue", pure: true},
 	{packages: "wasm/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
+	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
+	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
+
+	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/lesson/mention")},
+	{packages: "wasm/stage/draw", inside: forSharedDrawing},
+	{packages: "wasm/timeline/draw", inside: forSharedDrawing},
+	{packages: "wasm/panels/draw", inside: forSharedDrawing},
+	{packages: "wasm/share/draw", inside: with(forSharedDrawing, "wasm/share")},
+	{packages: "wasm/course/draw", inside: forModeDrawing},
+	{packages: "wasm/lesson/draw", inside: forModeDrawing},
+	{packages: "wasm/challenge/draw", inside: forModeDrawing, outside: []string{raftpb}},
+	{packages: "wasm/logview/draw", inside: forModeDrawing},
+	{packages: "wasm/scene", inside: with(forSharedDrawing, features...)},
+
+	{packages: "wasm/app/...", inside: forState},
+	{packages: "wasm/stage", inside: forState},
+	{packages: "wasm/timeline", inside: forState},
+	{packages: "wasm/panels", inside: forState},
+	{packages: "wasm/share", inside: forState},
+	{packages: "wasm/course", inside: forState},
+	{packages: "wasm/lesson/...", inside: forState},
+	{packages: "wasm/challenge/...", inside: forState},
+	{packages: "wasm/logview", inside: forState},
+	{packages: "wasm", inside: []string{"memstore", "fsm", "core/...", "web", "wasm/..."}, outside: []string{raft + "/...", domBinding}, browser: true},
+
+	// The worker is a second program.
+	{packages: "wasm/grade/table", pure: true},
+	{
+		packages: "wasm/grade",
+		inside:   []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/table"},
+		pure:     true,
+	},
+	{
+		packages: "wasm/worker",
+		inside:   []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/..."},
+		outside:  []string{"rsc.io/qr"},
+		browser:  true,
+	},
+
+	// The tab Source is a third program.
 	{packages: "wasm/source/probe", outside: []string{raftpb}, pure: true}, // The traced copy of the library imports it.
 	{packages: "wasm/source", inside: []string{"core/...", "wasm/catalogue", "wasm/mirror", "wasm/shape", "wasm/source/..."}, browser: true},
 	{
@@ -114,17 +205,6 @@ var rules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
-	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
-	{packages: "wasm/grade/table", pure: true},
-	{packages: "wasm/grade", inside: []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/table"}, pure: true},
-	{packages: "wasm/worker", inside: []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/..."}, outside: []string{"rsc.io/qr"}, browser: true},
-	{
-		packages: "wasm",
-		inside:   []string{"memstore", "fsm", "core/...", "web", "wasm/..."},
-		outside:  []string{raft + "/...", domBinding},
-		browser:  true,
-	},
-	{packages: "tools/...", inside: []string{wildcard}, outside: []string{wildcard}},
 }
 
 // forbidden lists the standard packages that pure packages may not import, and why.
