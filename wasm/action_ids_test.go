@@ -11,7 +11,7 @@ import (
 )
 
 // An untyped string converts to action.ID silently, so the compiler would accept a misspelt ID.
-func TestActionIDsAreNeverStringLiterals(t *testing.T) {
+func TestSlowActionIDsAreNeverStringLiterals(t *testing.T) {
 	if testing.Short() {
 		t.Skip("type-checks the whole browser program")
 	}

@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dispatch"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/web"
 )
 
@@ -31,26 +32,31 @@ func printed(m *Model) []string {
 	return strings.Split(caches.ReplaceAllString(text, ""), "} ")
 }
 
+func TestWhatIsRefusedChangesNothing(t *testing.T) {
+	apptest.CheckSome(t, 8, whatIsRefusedChangesNothing)
+}
+
+func TestSlowWhatIsRefusedChangesNothing(t *testing.T) {
+	apptest.CheckAll(t, whatIsRefusedChangesNothing)
+}
+
 // A refused action changes nothing in the model, even if it is refused at the end. That
 // includes the lesson, the open dialog, the editor, the saved runs and the run.
-func TestWhatIsRefusedChangesNothing(t *testing.T) {
-	t.Parallel()
-	late, lessons := errors.New("refused at last"), web.Lessons()
-	rapid.Check(t, func(t *rapid.T) {
-		m, err := New(core.Defaults(), 3)
-		require.NoError(t, err)
-		m.Course.Lessons = lessons
-		require.NoError(t, m.Update(Start{Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }}}))
-		lesson := rapid.IntRange(0, len(m.Course.Lessons)-1).Draw(t, "lesson")
-		require.NoError(t, m.Update(Act{"open-lesson", m.Course.Lessons[lesson].Name}))
-		for range 12 {
-			msg := someMessage(m).Draw(t, "message")
-			was := printed(m)
-			require.ErrorIs(t, m.Atomically(func() error { _ = m.route(msg); return late }), late)
-			require.Equal(t, was, printed(m))
-			_ = m.Update(msg)
-		}
-	})
+func whatIsRefusedChangesNothing(t *rapid.T) {
+	late := errors.New("refused at last")
+	m, err := New(core.Defaults(), 3)
+	require.NoError(t, err)
+	m.Course.Lessons = web.Lessons()
+	require.NoError(t, m.Update(Start{Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }}}))
+	lesson := rapid.IntRange(0, len(m.Course.Lessons)-1).Draw(t, "lesson")
+	require.NoError(t, m.Update(Act{"open-lesson", m.Course.Lessons[lesson].Name}))
+	for range 12 {
+		msg := someMessage(m).Draw(t, "message")
+		was := printed(m)
+		require.ErrorIs(t, m.Atomically(func() error { _ = m.route(msg); return late }), late)
+		require.Equal(t, was, printed(m))
+		_ = m.Update(msg)
+	}
 }
 
 // someMessage returns a random message of the user, which is often refused.

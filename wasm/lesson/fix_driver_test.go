@@ -14,6 +14,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
@@ -145,10 +146,17 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 	require.Equal(t, len(core.AllBreaks()), found)
 }
 
+func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
+	apptest.CheckSome(t, 2, anyWayThroughALessonThatDoesAllAgain(t))
+}
+
+func TestSlowAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
+	apptest.CheckAll(t, anyWayThroughALessonThatDoesAllAgain(t))
+}
+
 // Wherever the user goes in such a lesson, returning to a command leads to the place
 // where it ended, and the end of the lesson is always the same.
-func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
-	t.Parallel()
+func anyWayThroughALessonThatDoesAllAgain(t *testing.T) func(*rapid.T) {
 	texts := map[string][]string{} // by the lesson's text: the run after each command
 	var names []string
 	for _, lesson := range web.Lessons() {
@@ -166,7 +174,7 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 		texts[lesson.Text] = runs
 		names = append(names, lesson.Text)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	return func(t *rapid.T) {
 		text := rapid.SampledFrom(names).Draw(t, "lesson")
 		m := pagetest.Opened(t, text)
 		p := m.Lessons.Player()
@@ -195,5 +203,5 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 		require.Equal(t, texts[text][p.Len()], m.Trace())
 		require.Empty(t, p.DifferingLines())
 		require.Empty(t, m.Session.Checks().Violations())
-	})
+	}
 }

@@ -18,6 +18,8 @@ import (
 type Model struct {
 	// OpenChallenge opens a script if it is a challenge, and reports whether it is one. Such a script never reaches the player.
 	OpenChallenge func(text string) (is bool, err error)
+	// Limits apply to each script that is opened.
+	Limits player.Limits
 
 	emptyMode Mode // the empty mode that Mode returns while no script is open; never modified
 
@@ -38,8 +40,18 @@ func New(
 	dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
 ) Model {
 	return Model{
-		session: session, course: course, editor: editor, autosave: autosave, panels: panels, dialogs: dialogs, notices: notices,
-		appearance: appearance, window: window, OpenChallenge: func(string) (bool, error) { return false, nil },
+		OpenChallenge: func(string) (bool, error) { return false, nil },
+		Limits:        player.DefaultLimits(),
+
+		session:    session,
+		course:     course,
+		editor:     editor,
+		autosave:   autosave,
+		panels:     panels,
+		dialogs:    dialogs,
+		notices:    notices,
+		appearance: appearance,
+		window:     window,
 	}
 }
 

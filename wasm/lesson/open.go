@@ -44,6 +44,7 @@ func (m *Model) Start(p player.Model) error {
 		return err
 	}
 	m.CloseEditor()
+	p.Limits = m.Limits
 	m.session.SetMode(&Mode{lessons: m, player: p})
 	say.Within(p.Lesson) // Its texts are filled in from here on.
 	m.panels.Open(panels.TabScript)

@@ -15,6 +15,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
@@ -272,16 +273,23 @@ func TestPartsAreTheWholeText(t *testing.T) {
 	}
 }
 
+func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
+	apptest.CheckSome(t, 2, anyWayThroughAScriptLeadsToTheSameEnd(t))
+}
+
+func TestSlowAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
+	apptest.CheckAll(t, anyWayThroughAScriptLeadsToTheSameEnd(t))
+}
+
 // Wherever the user goes, the player is consistent, and at its end the script has the same run as when
 // it runs by itself.
-func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
-	t.Parallel()
+func anyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) func(*rapid.T) {
 	var scripts []string
 	var natives []native
 	for _, text := range []string{election, playScript(t, "play_split_vote"), playScript(t, "play_add_a_node"), playScript(t, "play_unknown_fate")} {
 		scripts, natives = append(scripts, text), append(natives, natively(t, text))
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	return func(t *rapid.T) {
 		which := rapid.IntRange(0, len(scripts)-1).Draw(t, "script")
 		m := pagetest.Opened(t, scripts[which])
 		m.Appearance.ReducedMotion = rapid.Bool().Draw(t, "still")
@@ -296,7 +304,7 @@ func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
 		require.False(t, p.LeftScript())
 		require.Equal(t, natives[which].trace, m.Trace())
 		require.Equal(t, natives[which].differing, p.DifferingLines())
-	})
+	}
 }
 
 // walkScript does a random action that is possible while a script is open.

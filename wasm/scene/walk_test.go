@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
@@ -20,11 +21,18 @@ import (
 	"glassraft/wasm/stage"
 )
 
-// The properties share each random walk and each drawing from scratch, which are the expensive parts.
 func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
-	t.Parallel()
+	apptest.CheckSome(t, 4, propertiesOfScenesOnRandomWalks(t))
+}
+
+func TestSlowPropertiesOfScenesOnRandomWalks(t *testing.T) {
+	apptest.CheckAll(t, propertiesOfScenesOnRandomWalks(t))
+}
+
+// The properties share each random walk and each drawing from scratch, which are the expensive parts.
+func propertiesOfScenesOnRandomWalks(t *testing.T) func(*rapid.T) {
 	l := scenetest.ListsOfPatch(t)
-	rapid.Check(t, func(rt *rapid.T) {
+	return func(rt *rapid.T) {
 		t := scenetest.WithoutHelper{TestingT: rt}
 		dom := newTree(l)
 		var painter scene.Painter
@@ -56,7 +64,7 @@ func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
 			}
 			static, revision = now, m.Revision()
 		})
-	})
+	}
 }
 
 // movesWithTime reports whether an element may change while the model's Revision stays the same.

@@ -11,7 +11,9 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/share"
 	"glassraft/web"
@@ -141,12 +143,30 @@ func TestHostileLinksToLessonsAreRefused(t *testing.T) {
 	}
 }
 
-// A link that was made to block the page stops after a few seconds.
 func TestLinkToALessonForEverStops(t *testing.T) {
 	t.Parallel()
-	m := pagetest.Animated(t)
-	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1 count=1000000\n", 1_000) + "say At last.\n"
-	require.ErrorContains(t, m.Update(app.OpenLink{Fragment: lessonLink(t, text, 1)}), "so many events are enough for one step")
+	for name, limits := range map[string]player.Limits{
+		"too much work":   {Events: 1_000, Work: 5_000},
+		"too many events": {Events: 5, Work: 1_000_000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := pagetest.Animated(t)
+			m.Lessons.Limits = limits
+			requireLessonStops(t, m, "tick 1 count=1000\n")
+		})
+	}
+}
+
+func TestSlowLinkToALessonForEverStopsAtTheRealLimits(t *testing.T) {
+	apptest.Slow(t)
+	requireLessonStops(t, pagetest.Animated(t), "tick 1 count=1000000\n")
+}
+
+// requireLessonStops opens a lesson that repeats a line a thousand times, and requires that it stops within the first few.
+func requireLessonStops(t *testing.T, m *app.Model, line string) {
+	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat(line, 1_000) + "say At last.\n"
+	err := m.Update(app.OpenLink{Fragment: lessonLink(t, text, 1)})
+	require.ErrorContains(t, err, "so many events are enough for one step")
 	require.Less(t, m.Lessons.Player().Cursor(), 20)
 }
 

@@ -17,6 +17,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/share"
 )
@@ -128,8 +129,7 @@ func TestHostileLinksAreRefused(t *testing.T) {
 		{"a script as an event", scriptLink(begin + "<script>alert(1)</script>\n"), "it was damaged on its way"},
 		{"oversize", "run1.200000." + strings.Repeat("A", 200_000), "it has 200012 characters (legal: up to 100000)"},
 		{"an encoding without end", "run1.4." + strings.Repeat("%25", 20_000), "it has been cut short"},
-		{"a bomb", scriptLink(strings.Repeat("\n", 30<<20)), "its run would take too long to do again"},
-		{"a run for ever", scriptLink(begin + strings.Repeat("tick 1 count=1000000\n", 400)), "its run would take too long to do again"},
+		{"a bomb", scriptLink(strings.Repeat("\n", 1<<20)), "its run would take too long to do again"},
 		{"too many nodes", scriptLink("config seed=1\nadd-nodes 1000000\n"), "it was damaged on its way"},
 		{"no cluster", scriptLink("config seed=1 election-tick=-1\n"), "it was damaged on its way"},
 	} {
@@ -145,6 +145,16 @@ func TestHostileLinksAreRefused(t *testing.T) {
 			require.Equal(t, hash, m.TraceHash())
 		})
 	}
+}
+
+func TestSlowLinkToARunForEverIsRefused(t *testing.T) {
+	apptest.Slow(t)
+	m := pagetest.Animated(t)
+	hash := m.TraceHash()
+	text := "config seed=1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1 count=1000000\n", 400)
+	require.ErrorIs(t, m.Update(app.OpenLink{Fragment: scriptLink(text)}), link.ErrBroken)
+	require.Contains(t, m.Notices.Banner.Text, "its run would take too long to do again")
+	require.Equal(t, hash, m.TraceHash())
 }
 
 func TestSharingSaysWhetherItCopied(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 )
 
@@ -34,43 +35,48 @@ func TestNextLeavesOutWhatNobodySees(t *testing.T) {
 }
 
 func TestBackIsExact(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		config := core.Defaults()
-		config.Seed = rapid.Uint64().Draw(t, "seed")
-		m, err := app.New(config, rapid.IntRange(1, 5).Draw(t, "nodes"))
-		require.NoError(t, err)
-		m.Appearance.ReducedMotion = true
-		type place struct {
-			frame *view.Frame
-			trace string
-			backs int // how many times Back must be pressed to return to the place before
+	apptest.CheckSome(t, 4, backIsExact)
+}
+
+func TestSlowBackIsExact(t *testing.T) {
+	apptest.CheckAll(t, backIsExact)
+}
+
+func backIsExact(t *rapid.T) {
+	config := core.Defaults()
+	config.Seed = rapid.Uint64().Draw(t, "seed")
+	m, err := app.New(config, rapid.IntRange(1, 5).Draw(t, "nodes"))
+	require.NoError(t, err)
+	m.Appearance.ReducedMotion = true
+	type place struct {
+		frame *view.Frame
+		trace string
+		backs int // how many times Back must be pressed to return to the place before
+	}
+	places := []place{{m.Session.Frame, m.TraceHash(), 0}}
+	for range rapid.IntRange(5, 40).Draw(t, "steps") {
+		backs := walk(t, m)
+		places = append(places, place{m.Session.Frame, m.TraceHash(), backs})
+	}
+	for i := len(places) - 2; i >= 0; i-- {
+		for range places[i+1].backs {
+			pagetest.Press(t, m, action.Back)
 		}
-		places := []place{{m.Session.Frame, m.TraceHash(), 0}}
-		for range rapid.IntRange(5, 40).Draw(t, "steps") {
-			backs := walk(t, m)
-			places = append(places, place{m.Session.Frame, m.TraceHash(), backs})
-		}
-		for i := len(places) - 2; i >= 0; i-- {
-			for range places[i+1].backs {
-				pagetest.Press(t, m, action.Back)
-			}
-			require.Equal(t, places[i].frame, m.Session.Frame)
-			require.Equal(t, places[i].trace, m.TraceHash())
-			require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
-		}
-		last := places[len(places)-1]
-		for m.Session.Frame.Event < last.frame.Event {
-			pagetest.Press(t, m, action.Next)
-		}
-		require.Equal(t, last.frame, m.Session.Frame)
-		require.Equal(t, last.trace, m.TraceHash())
-		pagetest.Click(t, m, action.First, "")
-		require.Equal(t, 1, m.Session.Frame.Event)
-		pagetest.Click(t, m, action.Last, "")
-		require.Equal(t, last.frame, m.Session.Frame)
-		require.Equal(t, last.trace, m.TraceHash())
-	})
+		require.Equal(t, places[i].frame, m.Session.Frame)
+		require.Equal(t, places[i].trace, m.TraceHash())
+		require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
+	}
+	last := places[len(places)-1]
+	for m.Session.Frame.Event < last.frame.Event {
+		pagetest.Press(t, m, action.Next)
+	}
+	require.Equal(t, last.frame, m.Session.Frame)
+	require.Equal(t, last.trace, m.TraceHash())
+	pagetest.Click(t, m, action.First, "")
+	require.Equal(t, 1, m.Session.Frame.Event)
+	pagetest.Click(t, m, action.Last, "")
+	require.Equal(t, last.frame, m.Session.Frame)
+	require.Equal(t, last.trace, m.TraceHash())
 }
 
 // walk does a random action, and returns how many times Back must be pressed to undo it.

@@ -29,6 +29,8 @@ type Model struct {
 	// Link is a link to a lesson outside the course. It is the zero value if the lesson is too long for a link.
 	Link link.Lesson
 
+	Limits Limits
+
 	file   *script.File
 	runner script.Runner
 	parts  []Part
@@ -57,15 +59,17 @@ type Model struct {
 	version    int         // incremented whenever the player may look different
 }
 
-// eventsMax limits the events of one call of RunTo to about ten seconds in a browser. A single
+// Limits say how much one call of RunTo may do. Without them, a few lines in a link could block the page for an hour. A single
 // command has a limit of its own (script.ErrCap).
-const eventsMax = 20_000
+type Limits struct {
+	Events int
+	Work   int // in events and ticks; see history.Work
+}
 
-// workMax limits the work of one call of RunTo, in events and ticks (history.Work), to about five
-// seconds in a browser. Without it, a few lines in a link could block the page for an hour.
-const workMax = 5_000_000
+// DefaultLimits returns the limits of a new player. A browser reaches either of them within about ten seconds.
+func DefaultLimits() Limits { return Limits{Events: 20_000, Work: 5_000_000} }
 
-// ErrLimit means that RunTo stopped on the way because it reached eventsMax or workMax.
+// ErrLimit means that RunTo stopped on the way because it reached one of its Limits.
 var ErrLimit = say.Error("so many events are enough for one step")
 
 // commandResult records the result of running one command.
@@ -87,7 +91,15 @@ func New(name, text string) (Model, error) {
 	if err != nil {
 		return Model{}, err
 	}
-	p := Model{Name: name, file: f, runner: *r, parts: splitIntoParts(f), names: f.StepNames(), order: map[history.EventID]int{}}
+	p := Model{
+		Name:   name,
+		Limits: DefaultLimits(),
+		file:   f,
+		runner: *r,
+		parts:  splitIntoParts(f),
+		names:  f.StepNames(),
+		order:  map[history.EventID]int{},
+	}
 	for i, c := range f.Commands {
 		if script.Speaks(c.Action) {
 			p.steps = append(p.steps, i)
@@ -193,7 +205,8 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 		events, work := 0, p.History().Work()
 		for len(p.results) < n && stopped == nil {
 			o := p.step()
-			if events += o.Events; events > eventsMax || p.History().Work()-work > workMax {
+			events += o.Events
+			if events > p.Limits.Events || p.History().Work()-work > p.Limits.Work {
 				stopped = say.Error("{failure}: line {line} is the last that was done", ErrLimit, o.Command.Line)
 			}
 		}
