@@ -12,7 +12,12 @@ import (
 // runWorkerTask runs a task in wasm/worker, through worker-client.js. onProgress is a function that receives the task's
 // progress, or undefined. signal is an optional AbortSignal that cancels the task. done gets the result, or an error
 // message that is not "".
-func (p *page) runWorkerTask(kind string, input, onProgress any, done func(result js.Value, errText string), signal ...any) {
+func (p *page) runWorkerTask(
+	kind string,
+	input, onProgress any,
+	done func(result js.Value, errText string),
+	signal ...any,
+) {
 	p.whenSettled(host.Call("runTask", append([]any{kind, input, onProgress}, signal...)...), func(result js.Value, ok bool) {
 		if !ok {
 			done(js.Undefined(), result.Get("message").String())

@@ -123,8 +123,16 @@ func parseChallenges(text string, files, lessons fs.FS) (list []Challenge, first
 			}
 			script := string(content)
 			list = append(list, Challenge{
-				Name: name, Number: len(list) + 1, Chapter: chapter, After: after, Text: script, Kind: challengeKind(script), Best: countBestMoves(script),
-				Title: headerValue(script, "title"), Task: headerValue(script, "challenge"), Level: headerValue(script, "level"),
+				Name:    name,
+				Number:  len(list) + 1,
+				Chapter: chapter,
+				After:   after,
+				Text:    script,
+				Kind:    challengeKind(script),
+				Best:    countBestMoves(script),
+				Title:   headerValue(script, "title"),
+				Task:    headerValue(script, "challenge"),
+				Level:   headerValue(script, "level"),
 			})
 		default:
 			fail("want chapter TITLE or challenge NAME [after=LESSON], not %q", strings.TrimSpace(line))

@@ -81,7 +81,11 @@ func New(config core.Config, nodes int) (*Model, error) {
 	window, notices, look, dialogs, run := &m.Window, &m.Notices, &m.Appearance, &m.Dialogs, &m.Session
 	m.Appearance = appearance.New(window)
 	m.Dialogs = dialog.New(window)
-	m.Session = session.New(notices, look, session.Hooks{RunEnding: m.runEnding, RunStarted: m.runStarted, FrameChanged: m.frameChanged})
+	m.Session = session.New(notices, look, session.Hooks{
+		RunEnding:    m.runEnding,
+		RunStarted:   m.runStarted,
+		FrameChanged: m.frameChanged,
+	})
 	m.Dispatcher = dispatch.New(run, dialogs, look)
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
 	m.Panels = panels.New(run, dialogs, notices, look, window)
@@ -100,19 +104,56 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Share.ChallengeLink = m.Challenges.Link
 	m.Share.OpenDraft = m.Author.OpenDraft
-	m.Navigation = navigation.New(run, &m.Lessons, &m.Challenges, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
-	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
+	m.Navigation = navigation.New(
+		run,
+		&m.Lessons,
+		&m.Challenges,
+		&m.Intro,
+		&m.Course,
+		&m.Autosave,
+		&m.Settings,
+		&m.Panels,
+		dialogs,
+		notices,
+		window,
+		m.Atomically,
+		m.showRun,
+	)
+	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{
+		BeforeOpen: m.beforeLogs,
+		OpenScript: m.Lessons.OpenScript,
+	})
 	m.Grades = grades.New(dialogs, window, &m.Challenges, &m.Editor, m.Navigation.OpenFile)
 	m.Source = source.New(run, &m.Panels, &m.Challenges, look, window)
 
 	m.Dispatcher.Register(slices.Concat(
-		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
+		run.StepActions(),
+		m.Dispatcher.Actions(),
+		run.PaceActions(),
+		m.Search.Actions(),
+		run.ChoiceActions(),
 		m.Commands.Actions(),
-		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
-		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Challenges.QuizActions(),
-		m.Editor.Actions(), m.Author.Actions(),
-		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
-		m.Timeline.Actions(), m.LogView.Actions(), m.Grades.Actions(), m.Source.Actions(),
+		m.Navigation.NewClusterActions(),
+		m.Share.LinkActions(),
+		m.Navigation.OpenActions(),
+		m.Share.FileActions(),
+		m.Autosave.Actions(),
+		m.Intro.Actions(),
+		m.Navigation.WayActions(),
+		m.Lessons.Actions(),
+		m.Challenges.Actions(),
+		m.Challenges.QuizActions(),
+		m.Editor.Actions(),
+		m.Author.Actions(),
+		look.Actions(),
+		m.Stage.Actions(),
+		dialogs.Actions(),
+		m.Panels.Actions(),
+		notices.Actions(),
+		m.Timeline.Actions(),
+		m.LogView.Actions(),
+		m.Grades.Actions(),
+		m.Source.Actions(),
 	)...)
 	if err := m.Navigation.SetHome(config, nodes); err != nil {
 		return nil, err

@@ -37,8 +37,15 @@ func New(
 	dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
 ) Model {
 	return Model{
-		session: session, course: course, lessons: lessons, autosave: autosave, panels: panels, dialogs: dialogs, notices: notices,
-		appearance: appearance, window: window,
+		session:    session,
+		course:     course,
+		lessons:    lessons,
+		autosave:   autosave,
+		panels:     panels,
+		dialogs:    dialogs,
+		notices:    notices,
+		appearance: appearance,
+		window:     window,
 	}
 }
 

@@ -170,10 +170,31 @@ func (*Mode) Lock() error { return errLocked }
 
 // lockedActions are the actions on the run that have neither commands nor a place of their own on the page.
 var lockedActions = []action.ID{
-	action.PreviousMilestone, action.NextMilestone, action.Repeat, action.Slower, action.Faster, action.SetSpeed, action.SetStepSize,
-	action.CycleStepSize, action.ChoiceUp, action.ChoiceDown, action.ChooseEvent, action.Find, action.FindShortest, action.FixDriver,
-	action.Propose, action.StoryPrevious, action.StoryNext, action.GoToEvent, action.GoToBranch, action.ToggleTallPanel,
-	action.OpenSpeakerNotes, action.TimelineLanes, action.TimelineNode, action.TimelineSVG, action.TimelinePNG,
+	action.PreviousMilestone,
+	action.NextMilestone,
+	action.Repeat,
+	action.Slower,
+	action.Faster,
+	action.SetSpeed,
+	action.SetStepSize,
+	action.CycleStepSize,
+	action.ChoiceUp,
+	action.ChoiceDown,
+	action.ChooseEvent,
+	action.Find,
+	action.FindShortest,
+	action.FixDriver,
+	action.Propose,
+	action.StoryPrevious,
+	action.StoryNext,
+	action.GoToEvent,
+	action.GoToBranch,
+	action.ToggleTallPanel,
+	action.OpenSpeakerNotes,
+	action.TimelineLanes,
+	action.TimelineNode,
+	action.TimelineSVG,
+	action.TimelinePNG,
 }
 
 // Offers leaves out the actions that change the cluster or move through time, and those of panels that a challenge doesn't show.

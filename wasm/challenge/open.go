@@ -60,8 +60,13 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 		return err
 	}
 	s := &Mode{
-		Challenge: c, Topics: topicsOf(c), Follows: m.IsOpen(), Hints: min(max(saved.Hints, 0), len(c.Hints)), Reason: -1,
-		challenges: m, source: Source{text, saved.Name},
+		Challenge:  c,
+		Topics:     topicsOf(c),
+		Follows:    m.IsOpen(),
+		Hints:      min(max(saved.Hints, 0), len(c.Hints)),
+		Reason:     -1,
+		challenges: m,
+		source:     Source{text, saved.Name},
 	}
 	if c.Result == nil {
 		a, _ = a.PlayAll(h, saved.Moves)
@@ -102,7 +107,12 @@ func (m *Model) save() {
 	s := m.Mode()
 	s.version++
 	s.saved = &session.SavedAttempt{
-		Name: s.source.Name, Text: s.source.Text, Moves: s.own.steps[len(s.own.steps)-1].Texts(), At: s.own.at, Hints: s.Hints, Player: m.Player,
+		Name:   s.source.Name,
+		Text:   s.source.Text,
+		Moves:  s.own.steps[len(s.own.steps)-1].Texts(),
+		At:     s.own.at,
+		Hints:  s.Hints,
+		Player: m.Player,
 	}
 	given := 0
 	if s.Challenge.Quiz != nil {

@@ -176,8 +176,11 @@ func (m *Model) QuizActions() []action.Action {
 			Do: func(string) error { return m.showRound(m.Mode().Quiz.Round + 1) },
 		},
 		{
-			ID: action.QuizBack, Label: "Previous message", Help: "Look at the previous message again (Left)",
-			Enabled: func() bool { return m.IsQuiz() && previous() > 0 }, Do: func(string) error { return m.showRound(previous()) },
+			ID:      action.QuizBack,
+			Label:   "Previous message",
+			Help:    "Look at the previous message again (Left)",
+			Enabled: func() bool { return m.IsQuiz() && previous() > 0 },
+			Do:      func(string) error { return m.showRound(previous()) },
 		},
 		{ID: action.QuizRound, Help: "Look at this message", Enabled: m.IsQuiz, Do: action.IntArg(m.showRound)},
 		{

@@ -81,7 +81,12 @@ func (m *Model) Chapters() []Chapter {
 	open := m.shownChapter()
 	for _, l := range m.items() {
 		if len(chapters) == 0 || chapters[len(chapters)-1].Title != l.Chapter {
-			chapters = append(chapters, Chapter{Title: l.Chapter, Topics: l.Topics, Open: l.Chapter == open, JustOpened: l.Chapter == open && m.justToggled})
+			chapters = append(chapters, Chapter{
+				Title:      l.Chapter,
+				Topics:     l.Topics,
+				Open:       l.Chapter == open,
+				JustOpened: l.Chapter == open && m.justToggled,
+			})
 		}
 		c := &chapters[len(chapters)-1]
 		c.Lessons = append(c.Lessons, l)

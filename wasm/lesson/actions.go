@@ -79,9 +79,13 @@ func (m *Model) scriptActions() []action.Action {
 			Do: action.NoArg(m.nextCommand),
 		},
 		{
-			ID: action.ScriptBack, Label: "Previous command", Key: "Shift+ArrowUp", Help: "Undo the last command of the script",
-			Enabled: func() bool { return m.IsOpen() && (m.Player().Cursor() > 0 || m.Player().AwayFromCursor()) }, Repeatable: true,
-			Do: func(string) error { return m.GoToCommand(m.Player().PreviousCursor()) },
+			ID:         action.ScriptBack,
+			Label:      "Previous command",
+			Key:        "Shift+ArrowUp",
+			Help:       "Undo the last command of the script",
+			Enabled:    func() bool { return m.IsOpen() && (m.Player().Cursor() > 0 || m.Player().AwayFromCursor()) },
+			Repeatable: true,
+			Do:         func(string) error { return m.GoToCommand(m.Player().PreviousCursor()) },
 		},
 		{
 			ID: action.ScriptGoTo, Help: "Run to this line of the script, or go back to it",

@@ -113,5 +113,11 @@ func (m *Model) Position() Position {
 	if !p.HasLesson() {
 		return Position{Name: m.course.PendingName()}
 	}
-	return Position{Name: p.Lesson, Title: p.Title(), Step: p.Step(), Steps: p.Steps(), Ended: p.Cursor() == p.Len() && !p.LeftScript()}
+	return Position{
+		Name:  p.Lesson,
+		Title: p.Title(),
+		Step:  p.Step(),
+		Steps: p.Steps(),
+		Ended: p.Cursor() == p.Len() && !p.LeftScript(),
+	}
 }

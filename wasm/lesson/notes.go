@@ -17,7 +17,10 @@ type Notes struct {
 // readers do not see them.
 func (m *Model) Notes() Notes {
 	if !m.Player().HasLesson() {
-		return Notes{Where: say.Shown(say.Fill("event {event} of {total}", m.session.Frame.Event, m.session.Total())), Now: say.Shown(m.session.Explanation.Sentence)}
+		return Notes{
+			Where: say.Shown(say.Fill("event {event} of {total}", m.session.Frame.Event, m.session.Total())),
+			Now:   say.Shown(m.session.Explanation.Sentence),
+		}
 	}
 	l := m.Player().Slide()
 	n := Notes{Where: say.Shown(say.Fill("{lesson}: step {step} of {steps}", l.Title, l.Step, l.Steps))}

@@ -63,7 +63,12 @@ func Changes(before, after *view.Frame) []view.Change {
 		was := Facts(before, &before.Nodes[i])
 		for j, now := range Facts(after, &after.Nodes[i]) {
 			if now.Value != was[j].Value {
-				changes = append(changes, view.Change{Node: after.Nodes[i].ID, What: now.Name, Before: was[j].Value, After: now.Value})
+				changes = append(changes, view.Change{
+					Node:   after.Nodes[i].ID,
+					What:   now.Name,
+					Before: was[j].Value,
+					After:  now.Value,
+				})
 			}
 		}
 	}

@@ -39,10 +39,23 @@ type Hooks struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, panels *panels.Model, timeline *timeline.Model, dialogs *dialog.Model, notices *notice.Model,
-	window *browser.Window, hooks Hooks,
+	session *session.Model,
+	panels *panels.Model,
+	timeline *timeline.Model,
+	dialogs *dialog.Model,
+	notices *notice.Model,
+	window *browser.Window,
+	hooks Hooks,
 ) Model {
-	return Model{session: session, panels: panels, timeline: timeline, dialogs: dialogs, notices: notices, window: window, hooks: hooks}
+	return Model{
+		session:  session,
+		panels:   panels,
+		timeline: timeline,
+		dialogs:  dialogs,
+		notices:  notices,
+		window:   window,
+		hooks:    hooks,
+	}
 }
 
 // IsOpen reports whether the page shows the logs and not the run.
@@ -94,8 +107,12 @@ func (m *Model) showCluster() error {
 		}
 		m.session.Pause()
 		mode = &Mode{
-			reports: &m.Reports, session: m.session,
-			coveredMode: m.session.Mode(), coveredTimeline: m.timeline.View, coveredSelection: m.panels.Selection, coveredTab: m.panels.Tab,
+			reports:          &m.Reports,
+			session:          m.session,
+			coveredMode:      m.session.Mode(),
+			coveredTimeline:  m.timeline.View,
+			coveredSelection: m.panels.Selection,
+			coveredTab:       m.panels.Tab,
 		}
 	}
 	m.session.SetMode(mode)

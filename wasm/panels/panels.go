@@ -52,7 +52,11 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
+	session *session.Model,
+	dialogs *dialog.Model,
+	notices *notice.Model,
+	appearance *appearance.Model,
+	window *browser.Window,
 ) Model {
 	return Model{
 		Tab: TabStory, session: session, dialogs: dialogs, notices: notices, appearance: appearance, window: window,

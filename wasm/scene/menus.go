@@ -39,7 +39,14 @@ func drawMenus(b *ui.Builder, m *app.Model) {
 
 // phoneMenu combines all menus and the buttons next to them. It is the only menu on a phone.
 var phoneMenu = func() action.Menu {
-	all := action.Menu{Name: say.Text("Menu"), Columns: [][]action.MenuGroup{{{Items: []action.MenuItem{{ID: action.OpenLogs}, {ID: action.Share}, {ID: action.ShowHelp, Label: say.Text("Keys, and what the picture means")}}}}}}
+	all := action.Menu{
+		Name: say.Text("Menu"),
+		Columns: [][]action.MenuGroup{{{Items: []action.MenuItem{
+			{ID: action.OpenLogs},
+			{ID: action.Share},
+			{ID: action.ShowHelp, Label: say.Text("Keys, and what the picture means")},
+		}}}},
+	}
 	for _, menu := range action.Menus {
 		all.Columns = append(all.Columns, menu.Columns...)
 	}
@@ -82,7 +89,10 @@ func drawOpenMenu(b *ui.Builder, m *app.Model, key string, menu action.Menu) {
 			}
 		}
 		if menu.Name == action.ClusterMenu && i == len(menu.Columns)-1 {
-			drawMenuItem(b, m, b.Add(column, key+".more", "div"), menu.Name, action.MenuItem{ID: action.OpenPalette, Label: say.Text("All other actions …")})
+			drawMenuItem(b, m, b.Add(column, key+".more", "div"), menu.Name, action.MenuItem{
+				ID:    action.OpenPalette,
+				Label: say.Text("All other actions …"),
+			})
 		}
 	}
 }

@@ -19,7 +19,10 @@ func drawBanner(b *ui.Builder, m *app.Model) {
 	b.AddGroup("banner", fmt.Sprint(m.Notices.Banner), func() {
 		b.Add(ui.RootNotice, "banner", "p", "class", "banner", "data-testid", "banner")
 		b.Text("banner", "banner.text", "span", m.Notices.Banner.Text, "data-testid", "banner-text")
-		buttons := append(slices.Clip(m.Notices.Banner.Buttons), notice.Button{Label: say.Text("Close"), Act: action.Invocation{ID: action.DismissBanner}})
+		buttons := append(slices.Clip(m.Notices.Banner.Buttons), notice.Button{
+			Label: say.Text("Close"),
+			Act:   action.Invocation{ID: action.DismissBanner},
+		})
 		for i, button := range buttons {
 			b.Text("banner", fmt.Sprintf("banner.%d", i), "button", button.Label, "type", "button",
 				"data-act", string(button.Act.ID), "data-arg", button.Act.Arg, "data-testid", "banner-"+string(button.Act.ID))

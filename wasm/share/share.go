@@ -31,7 +31,11 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, lessons *lesson.Model, autosave *autosave.Model, dialogs *dialog.Model, window *browser.Window,
+	session *session.Model,
+	lessons *lesson.Model,
+	autosave *autosave.Model,
+	dialogs *dialog.Model,
+	window *browser.Window,
 ) Model {
 	return Model{
 		session: session, lessons: lessons, autosave: autosave, dialogs: dialogs, window: window,

@@ -42,8 +42,14 @@ func (p *Plan) Divides(a, b core.NodeID) bool { return p.division.groupOf[a] != 
 // newPlan seats the nodes, and builds the walls between them. Nodes don't change seats if the user has arranged some.
 func newPlan(r ring, d division, moved map[core.NodeID]Point) *Plan {
 	p := &Plan{
-		Size: r.size, Nodes: make([]Pixel, r.count), Radius: r.radius, Centre: r.centre, Orbit: r.orbit, Client: r.client,
-		WallScale: min(max(r.radius/RadiusMax, 0.4), 1), division: d,
+		Size:      r.size,
+		Nodes:     make([]Pixel, r.count),
+		Radius:    r.radius,
+		Centre:    r.centre,
+		Orbit:     r.orbit,
+		Client:    r.client,
+		WallScale: min(max(r.radius/RadiusMax, 0.4), 1),
+		division:  d,
 	}
 	seating := division{}.seating(r.count)
 	if len(moved) == 0 {

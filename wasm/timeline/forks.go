@@ -49,7 +49,12 @@ func (t *View) Forks() []Fork {
 		for _, child := range t.run.Children(c.tip) {
 			if child != line[c.length] {
 				// Clip makes append copy the list, which a saved View may share.
-				c.list = append(slices.Clip(c.list), Fork{At: t.Position(c.length), Index: c.length, To: child, Branch: t.branch(child)})
+				c.list = append(slices.Clip(c.list), Fork{
+					At:     t.Position(c.length),
+					Index:  c.length,
+					To:     child,
+					Branch: t.branch(child),
+				})
 			}
 		}
 		c.tip = line[c.length]

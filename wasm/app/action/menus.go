@@ -41,11 +41,32 @@ var Menus = []Menu{
 		{
 			{"Clients", []MenuItem{{ID: ProposeValue}, {ID: Read}, {ID: ReadLocal}, {ID: AddClients}}},
 			{"Leader", []MenuItem{{ID: Campaign}, {ID: TransferLeadership}}},
-			{"Members", []MenuItem{{ID: AddVoter}, {ID: AddLearner}, {ID: Promote}, {ID: Demote}, {ID: RemoveNode}, {ID: LeaveJoint}}},
+			{
+				"Members",
+				[]MenuItem{
+					{ID: AddVoter},
+					{ID: AddLearner},
+					{ID: Promote},
+					{ID: Demote},
+					{ID: RemoveNode},
+					{ID: LeaveJoint},
+				},
+			},
 			{"Network", []MenuItem{{ID: Partition}, {ID: Isolate}, {ID: CutLink}, {ID: Heal}, {ID: SetWeather}}},
 		},
 		{
-			{"Stop and start", []MenuItem{{ID: Crash}, {ID: CrashTorn}, {ID: PowerCut}, {ID: Restart}, {ID: RestartAll}, {ID: FreezeNode}, {ID: UnfreezeNode}}},
+			{
+				"Stop and start",
+				[]MenuItem{
+					{ID: Crash},
+					{ID: CrashTorn},
+					{ID: PowerCut},
+					{ID: Restart},
+					{ID: RestartAll},
+					{ID: FreezeNode},
+					{ID: UnfreezeNode},
+				},
+			},
 			{"Disk", []MenuItem{{ID: Snapshot}, {ID: Compact}, {ID: HangDisk}, {ID: ResumeDisk}, {ID: WipeDisk}}},
 			{"Clock", []MenuItem{{ID: SetClockSpeed}, {ID: SetElectionTimeout}, {ID: AlignTimers}}},
 		},
@@ -64,7 +85,16 @@ var Menus = []Menu{
 			{"Write", []MenuItem{{ID: NewScript}, {ID: NewLesson}, {ID: NewChallenge}, {ID: EditChallenge}, {ID: OpenLessonGuide}, {ID: OpenChallengeGuide}, {ID: RunToScript}, {ID: ResumeDraft}}},
 		},
 		{
-			{"Save for other tools", []MenuItem{{SaveScript, "Script"}, {ExportTrace, "Trace (lines of JSON)"}, {ExportShiViz, "ShiViz"}, {ExportTLA, "TLA+ trace"}, {ExportHistory, "Clients' history"}}},
+			{
+				"Save for other tools",
+				[]MenuItem{
+					{SaveScript, "Script"},
+					{ExportTrace, "Trace (lines of JSON)"},
+					{ExportShiViz, "ShiViz"},
+					{ExportTLA, "TLA+ trace"},
+					{ExportHistory, "Clients' history"},
+				},
+			},
 			{"Picture", []MenuItem{{StageSVG, "Stage (SVG)"}, {StagePNG, "Stage (PNG)"}, {TimelineSVG, "Timeline (SVG)"}, {TimelinePNG, "Timeline (PNG)"}}},
 		},
 	}},

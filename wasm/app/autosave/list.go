@@ -69,8 +69,16 @@ func (m *Model) setEntries(entries []Entry) {
 			continue
 		}
 		m.list = append(m.list, Summary{
-			ID: e.ID, Title: record.Title, Written: record.Written, Event: record.Event, Total: record.Total,
-			Lesson: record.Lesson, Attempt: record.Attempt, Untouched: record.Untouched, Open: e.Open && !m.isCurrent(e.ID), size: len(e.Value),
+			ID:        e.ID,
+			Title:     record.Title,
+			Written:   record.Written,
+			Event:     record.Event,
+			Total:     record.Total,
+			Lesson:    record.Lesson,
+			Attempt:   record.Attempt,
+			Untouched: record.Untouched,
+			Open:      e.Open && !m.isCurrent(e.ID),
+			size:      len(e.Value),
 		})
 	}
 	sort.SliceStable(m.list, func(i, j int) bool { return m.list[i].Written > m.list[j].Written })

@@ -35,15 +35,24 @@ func (m *Model) clientActions() []action.Action {
 		},
 		{
 			ID: action.Read, Label: "Read a key …", MenuTestID: "Client", Help: "Read a key from the cluster; the reply is never out of date (ReadIndex)",
-			Enabled:  m.hasNodeUp,
-			Fields:   []action.Field{m.recipientField(), {Name: "key", Label: "Key", Default: action.Fixed("x"), Required: true}},
+			Enabled: m.hasNodeUp,
+			Fields: []action.Field{
+				m.recipientField(),
+				{Name: "key", Label: "Key", Default: action.Fixed("x"), Required: true},
+			},
 			Commands: action.Command("read"),
 		},
 		{
 			ID: action.ReadLocal, Label: "Look at a node's own value …", MenuTestID: "Client", Help: "Read a node's own copy without asking anybody; it may be out of date",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
-				{Name: "node", Label: "Node", Kind: action.SelectField, Options: func() []action.Option { return m.nodeOptions(isUp) }, Default: m.leaderValue},
+				{
+					Name:    "node",
+					Label:   "Node",
+					Kind:    action.SelectField,
+					Options: func() []action.Option { return m.nodeOptions(isUp) },
+					Default: m.leaderValue,
+				},
 				{Name: "key", Label: "Key", Default: action.Fixed("x"), Required: true},
 			},
 			Submit: func(v action.Values) error { return m.readLocal(v["node"], v["key"]) },

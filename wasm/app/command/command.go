@@ -40,5 +40,12 @@ func (m *Model) ClearRequestError() { m.RequestError = "" }
 
 // Actions returns the actions that change the cluster.
 func (m *Model) Actions() []action.Action {
-	return slices.Concat(m.clientActions(), m.nodeActions(), m.operatorActions(), m.memberActions(), m.networkActions(), m.messageActions())
+	return slices.Concat(
+		m.clientActions(),
+		m.nodeActions(),
+		m.operatorActions(),
+		m.memberActions(),
+		m.networkActions(),
+		m.messageActions(),
+	)
 }

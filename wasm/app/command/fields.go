@@ -22,7 +22,11 @@ func (m *Model) hasNodeUp() bool { return len(m.nodeOptions(isUp)) > 0 }
 
 // nodeAction fills in the remaining fields of an action that applies to one node: the selected node, or one that the user
 // chooses in a form.
-func (m *Model) nodeAction(a action.Action, applies nodeFilter, commands func(action.Values) ([]script.Action, error)) action.Action {
+func (m *Model) nodeAction(
+	a action.Action,
+	applies nodeFilter,
+	commands func(action.Values) ([]script.Action, error),
+) action.Action {
 	a.MenuTestID, a.Repeatable = "Node", true
 	a.Enabled = func() bool {
 		if n, selected := m.panels.SelectedNode(); selected {
@@ -59,7 +63,10 @@ func (m *Model) nodeOptions(applies nodeFilter) []action.Option {
 	var options []action.Option
 	for i := range m.session.Frame.Nodes {
 		if n := &m.session.Frame.Nodes[i]; applies(n) {
-			options = append(options, action.Option{Value: fmt.Sprint(uint64(n.ID)), Label: say.Fill("{node}, {role}", n.Name, n.Role)})
+			options = append(options, action.Option{
+				Value: fmt.Sprint(uint64(n.ID)),
+				Label: say.Fill("{node}, {role}", n.Name, n.Role),
+			})
 		}
 	}
 	return options

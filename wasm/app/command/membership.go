@@ -24,8 +24,16 @@ func (m *Model) memberActions() []action.Action {
 			Enabled:  func() bool { return m.leaderID() != 0 && len(m.session.Frame.Nodes) < core.NodesMax },
 			Commands: m.addNodeCommands("l"),
 		},
-		m.memberAction(action.Action{ID: action.Promote, Label: "Make it a voter", Help: "Ask the leader to make this node a voter"}, "v", func(n *view.Node) bool { return n.Standing != view.StandingVoter }),
-		m.memberAction(action.Action{ID: action.Demote, Label: "Make it a learner", Help: "Ask the leader to make this node a learner"}, "l", func(n *view.Node) bool { return n.Standing != view.StandingLearner }),
+		m.memberAction(
+			action.Action{ID: action.Promote, Label: "Make it a voter", Help: "Ask the leader to make this node a voter"},
+			"v",
+			func(n *view.Node) bool { return n.Standing != view.StandingVoter },
+		),
+		m.memberAction(
+			action.Action{ID: action.Demote, Label: "Make it a learner", Help: "Ask the leader to make this node a learner"},
+			"l",
+			func(n *view.Node) bool { return n.Standing != view.StandingLearner },
+		),
 		m.memberAction(action.Action{ID: action.RemoveNode, Label: "Remove it", Help: "Ask the leader to remove this node from the cluster"}, "r", m.isMemberForLeader),
 		{
 			ID: action.ChangeMembers, Label: "Change several …", MenuTestID: "Members", Help: "Change several members at once, through a joint configuration",
@@ -34,7 +42,12 @@ func (m *Model) memberActions() []action.Action {
 				// Translators: the field for the node that is asked to make the change.
 				{Name: "node", Label: "Ask", Kind: action.SelectField, Options: func() []action.Option { return m.nodeOptions(isUp) }, Default: m.leaderValue},
 				{Name: "changes", Label: "Changes", Required: true, Default: action.Fixed("r1 v4"), Hint: "v adds a voter, l a learner, r removes: r1 v4"},
-				{Name: "transition", Label: "The joint configuration", Kind: action.SelectField, Options: action.FixedOptions("auto", say.Text("only if it is needed, and ends by itself"), "implicit", say.Text("ends by itself"), "explicit", say.Text("stays until somebody asks to leave it"))},
+				{
+					Name:    "transition",
+					Label:   "The joint configuration",
+					Kind:    action.SelectField,
+					Options: action.FixedOptions("auto", say.Text("only if it is needed, and ends by itself"), "implicit", say.Text("ends by itself"), "explicit", say.Text("stays until somebody asks to leave it")),
+				},
 			},
 			Commands: action.Command("propose-conf-change"),
 		},

@@ -70,7 +70,18 @@ func (m *Model) networkActions() []action.Action {
 		{
 			ID: action.SetWeather, Label: "Weather …", MenuTestID: "Network", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
 			Fields: []action.Field{
-				{Name: "hostility", TestID: "level", Label: "Weather", Kind: action.SelectField, Options: action.FixedOptions("calm", say.Text("calm: nothing"), "lossy", say.Text("lossy: lost, duplicated and late messages"), "rough", say.Text("rough: also crashes and cut links"), "cruel", say.Text("cruel: also torn writes, frozen nodes, wrong clocks and power cuts"))},
+				{
+					Name:   "hostility",
+					TestID: "level",
+					Label:  "Weather",
+					Kind:   action.SelectField,
+					Options: action.FixedOptions(
+						"calm", say.Text("calm: nothing"),
+						"lossy", say.Text("lossy: lost, duplicated and late messages"),
+						"rough", say.Text("rough: also crashes and cut links"),
+						"cruel", say.Text("cruel: also torn writes, frozen nodes, wrong clocks and power cuts"),
+					),
+				},
 				// Translators: the field for how long the faults last.
 				{Name: "for", Label: "For", Default: action.Fixed("5s"), Hint: "Virtual time. Then all faults stop and everything is repaired"},
 				{Name: "seed", Label: "Seed", Kind: action.NumberField, Default: action.Fixed("1")},
@@ -154,7 +165,12 @@ func (m *Model) toField() action.Field {
 	}
 }
 
-var directionField = action.Field{Name: "ways", Label: "Which way", Kind: action.SelectField, Options: action.FixedOptions("one", say.Text("only this way"), "both", say.Text("both ways"))}
+var directionField = action.Field{
+	Name:    "ways",
+	Label:   "Which way",
+	Kind:    action.SelectField,
+	Options: action.FixedOptions("one", say.Text("only this way"), "both", say.Text("both ways")),
+}
 
 // linkCommands returns a Commands function that runs a command on a link, and also on the
 // opposite link if the user chose both ways.

@@ -11,7 +11,11 @@ import (
 
 func (m *Model) nodeActions() []action.Action {
 	return []action.Action{
-		m.nodeAction(action.Action{ID: action.Campaign, Label: "Campaign", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"}, isUp, action.Command("campaign")),
+		m.nodeAction(
+			action.Action{ID: action.Campaign, Label: "Campaign", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"},
+			isUp,
+			action.Command("campaign"),
+		),
 		m.nodeAction(action.Action{ID: action.TransferLeadership, Label: "Make it leader", Help: "Ask the leader to hand over to this node"}, func(n *view.Node) bool {
 			leader, ok := m.session.Frame.Leader()
 			return ok && leader.ID != n.ID
@@ -21,12 +25,20 @@ func (m *Model) nodeActions() []action.Action {
 		m.nodeAction(action.Action{ID: action.ForgetLeader, Label: "Forget the leader", Help: "Make the follower forget its leader"}, func(n *view.Node) bool {
 			return n.Up && n.Leader != 0 && n.Leader != n.ID
 		}, action.Command("forget-leader")),
-		m.nodeAction(action.Action{ID: action.Crash, Label: "Crash", Key: "x", Where: action.WhereNode, Help: "Crash the node now; writes that are not on disk yet are lost"}, isUp, action.Command("crash")),
+		m.nodeAction(
+			action.Action{ID: action.Crash, Label: "Crash", Key: "x", Where: action.WhereNode, Help: "Crash the node now; writes that are not on disk yet are lost"},
+			isUp,
+			action.Command("crash"),
+		),
 		m.nodeAction(action.Action{ID: action.CrashClean, Label: "Crash, writes done", Help: "Crash the node once its pending writes are on disk"}, isUp,
 			action.Command("crash", "how", "clean")),
 		m.nodeAction(action.Action{ID: action.CrashTorn, Label: "Crash, tearing a write", Help: "Crash the node halfway through a write, so that only the first record survives"}, isUp,
 			action.Command("crash", "how", "torn", "keep", "1")),
-		m.nodeAction(action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"}, isDown, action.Command("restart")),
+		m.nodeAction(
+			action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"},
+			isDown,
+			action.Command("restart"),
+		),
 		{
 			ID: action.RestartAll, Label: "Restart all nodes", MenuTestID: "Node", Help: "Restart every node that is down",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
@@ -46,34 +58,50 @@ func (m *Model) nodeActions() []action.Action {
 			Commands: action.Command("power-cut"),
 		},
 		m.nodeAction(action.Action{ID: action.WipeDisk, Label: "Wipe the disk", Help: "Give the node an empty disk but keep its id. This breaks Raft's promises"}, isDown, action.Command("wipe-disk")),
-		m.nodeAction(action.Action{ID: action.FreezeNode, Label: "Freeze", Where: action.WhereNode, Help: "Stop the node's clock, disk and messages while the others run on (in a script: pause)"}, func(n *view.Node) bool {
-			return n.Up && !n.Paused
-		}, action.Command("pause")),
-		m.nodeAction(action.Action{ID: action.UnfreezeNode, Label: "Unfreeze", Where: action.WhereNode, Help: "Let the node run again (in a script: resume)"}, func(n *view.Node) bool {
-			return n.Paused
-		}, action.Command("resume")),
+		m.nodeAction(
+			action.Action{ID: action.FreezeNode, Label: "Freeze", Where: action.WhereNode, Help: "Stop the node's clock, disk and messages while the others run on (in a script: pause)"},
+			func(n *view.Node) bool {
+				return n.Up && !n.Paused
+			},
+			action.Command("pause"),
+		),
+		m.nodeAction(
+			action.Action{ID: action.UnfreezeNode, Label: "Unfreeze", Where: action.WhereNode, Help: "Let the node run again (in a script: resume)"},
+			func(n *view.Node) bool {
+				return n.Paused
+			},
+			action.Command("resume"),
+		),
 		m.nodeAction(action.Action{ID: action.HangDisk, Label: "Hang the disk", Help: "Stop the disk from writing until you let it work again"}, func(n *view.Node) bool {
 			return n.Up && !n.DiskHangs
 		}, action.Command("disk", "speed", "hang")),
 		m.nodeAction(action.Action{ID: action.ResumeDisk, Label: "Let the disk work again", Help: "Let the disk write again at its usual speed"}, func(n *view.Node) bool {
 			return n.DiskHangs
 		}, action.Command("disk", "speed", "100%")),
-		m.nodeAction(action.Action{ID: action.Snapshot, Label: "Snapshot", Where: action.WhereNode, Help: "Save a snapshot of the node's state machine to its disk"}, func(n *view.Node) bool {
-			return n.Up && n.Applied > n.Log.Snapshot.ID.Index
-		}, action.Command("snapshot")),
-		m.nodeAction(action.Action{ID: action.Compact, Label: "Compact", Where: action.WhereNode, Help: "Discard the log that the node's snapshot covers; take a snapshot first"}, func(n *view.Node) bool {
-			return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
-		}, func(v action.Values) ([]script.Action, error) {
-			id, err := action.ParseNode(v["node"])
-			if err != nil {
-				return nil, err
-			}
-			var covered core.Index // 0 if the node does not exist any more
-			if n, ok := m.session.Frame.Node(id); ok {
-				covered = n.Log.Snapshot.ID.Index
-			}
-			return action.Events(core.Compact{Node: id, Index: covered})
-		}),
+		m.nodeAction(
+			action.Action{ID: action.Snapshot, Label: "Snapshot", Where: action.WhereNode, Help: "Save a snapshot of the node's state machine to its disk"},
+			func(n *view.Node) bool {
+				return n.Up && n.Applied > n.Log.Snapshot.ID.Index
+			},
+			action.Command("snapshot"),
+		),
+		m.nodeAction(
+			action.Action{ID: action.Compact, Label: "Compact", Where: action.WhereNode, Help: "Discard the log that the node's snapshot covers; take a snapshot first"},
+			func(n *view.Node) bool {
+				return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
+			},
+			func(v action.Values) ([]script.Action, error) {
+				id, err := action.ParseNode(v["node"])
+				if err != nil {
+					return nil, err
+				}
+				var covered core.Index // 0 if the node does not exist any more
+				if n, ok := m.session.Frame.Node(id); ok {
+					covered = n.Log.Snapshot.ID.Index
+				}
+				return action.Events(core.Compact{Node: id, Index: covered})
+			},
+		),
 		{
 			ID: action.SetClockSpeed, Label: "Clock speed …", MenuTestID: "Node", Help: "Set how fast the node's clock runs",
 			Enabled:  m.hasNode,
@@ -88,8 +116,11 @@ func (m *Model) nodeActions() []action.Action {
 		},
 		{
 			ID: action.SetElectionTimeout, Label: "Election timeout …", MenuTestID: "Node", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
-			Enabled:  m.hasNode,
-			Fields:   []action.Field{m.anyNodeField(), {Name: "timeout", TestID: "ticks", Label: "Ticks", Kind: action.NumberField, Default: m.timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"}},
+			Enabled: m.hasNode,
+			Fields: []action.Field{
+				m.anyNodeField(),
+				{Name: "timeout", TestID: "ticks", Label: "Ticks", Kind: action.NumberField, Default: m.timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"},
+			},
 			Commands: action.Command("set-randomized-election-timeout"),
 		},
 		{

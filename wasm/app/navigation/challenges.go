@@ -54,7 +54,10 @@ func (m *Model) openPendingChallenge() error {
 func (m *Model) ChallengePlaces() []dispatch.Match {
 	places := make([]dispatch.Match, len(m.course.Challenges))
 	for i, c := range m.course.Challenges {
-		places[i] = dispatch.Match{Action: action.Action{ID: action.OpenChallenge, Label: say.Fill("Challenge: {title}", c.Title), Help: c.Task}, Arg: c.Name}
+		places[i] = dispatch.Match{
+			Action: action.Action{ID: action.OpenChallenge, Label: say.Fill("Challenge: {title}", c.Title), Help: c.Task},
+			Arg:    c.Name,
+		}
 	}
 	return places
 }

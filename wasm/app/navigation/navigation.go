@@ -43,13 +43,34 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, lessons *lesson.Model, challenges *challenge.Model, intro *intro.Model, course *course.Model,
-	autosave *autosave.Model, settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model,
-	window *browser.Window, atomically transaction.Runner, showRun func() error,
+	session *session.Model,
+	lessons *lesson.Model,
+	challenges *challenge.Model,
+	intro *intro.Model,
+	course *course.Model,
+	autosave *autosave.Model,
+	settings *settings.Model,
+	panels *panels.Model,
+	dialogs *dialog.Model,
+	notices *notice.Model,
+	window *browser.Window,
+	atomically transaction.Runner,
+	showRun func() error,
 ) Model {
 	return Model{
-		session: session, lessons: lessons, challenges: challenges, intro: intro, course: course, autosave: autosave, settings: settings,
-		panels: panels, dialogs: dialogs, notices: notices, window: window, atomically: atomically, showRun: showRun,
+		session:    session,
+		lessons:    lessons,
+		challenges: challenges,
+		intro:      intro,
+		course:     course,
+		autosave:   autosave,
+		settings:   settings,
+		panels:     panels,
+		dialogs:    dialogs,
+		notices:    notices,
+		window:     window,
+		atomically: atomically,
+		showRun:    showRun,
 	}
 }
 
@@ -100,7 +121,13 @@ func (m *Model) startOver() error {
 // goHome shows the start page. The current run stays saved, and a banner leads back to it.
 func (m *Model) goHome() error {
 	bookmark := m.session.Mode().Bookmark()
-	left := autosave.Summary{ID: m.autosave.SaveIfTouched(), Title: bookmark.Title, Lesson: bookmark.Link, Total: m.session.Total(), Written: m.window.Now()}
+	left := autosave.Summary{
+		ID:      m.autosave.SaveIfTouched(),
+		Title:   bookmark.Title,
+		Lesson:  bookmark.Link,
+		Total:   m.session.Total(),
+		Written: m.window.Now(),
+	}
 	left.Attempt = bookmark.Attempt
 	if err := m.startOver(); err != nil {
 		return err

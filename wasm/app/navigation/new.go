@@ -18,7 +18,13 @@ func (m *Model) newClusterFields() []action.Field {
 	return []action.Field{
 		{Name: "nodes", Label: "Voters", Kind: action.NumberField, Default: action.Fixed("5"), Hint: say.Fill("1 to {most}", core.NodesMax)},
 		{Name: "learners", Label: "Learners", Kind: action.NumberField, Default: action.Fixed("0")},
-		{Name: "seed", Label: "Seed", Kind: action.NumberField, Default: func() string { return fmt.Sprint(m.session.History().Config().Seed) }, Hint: "A different number gives a different run"},
+		{
+			Name:    "seed",
+			Label:   "Seed",
+			Kind:    action.NumberField,
+			Default: func() string { return fmt.Sprint(m.session.History().Config().Seed) },
+			Hint:    "A different number gives a different run",
+		},
 		m.optionCheckbox("async-storage-writes", "Asynchronous storage writes", func(c core.Config) bool { return c.Options.AsyncStorageWrites }),
 		m.optionCheckbox("prevote", "PreVote", func(c core.Config) bool { return c.Options.PreVote }),
 		m.optionCheckbox("checkquorum", "CheckQuorum", func(c core.Config) bool { return c.Options.CheckQuorum }),

@@ -32,7 +32,11 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, autosave *autosave.Model, timeline *timeline.Model, dialogs *dialog.Model, notices *notice.Model,
+	session *session.Model,
+	autosave *autosave.Model,
+	timeline *timeline.Model,
+	dialogs *dialog.Model,
+	notices *notice.Model,
 	window *browser.Window,
 ) Model {
 	return Model{

@@ -98,7 +98,14 @@ func (m *Model) PaceActions() []action.Action {
 		},
 		{
 			ID: action.RunFor, Label: "Run for …", MenuTestID: "Run", Help: "Let the run play for some virtual time",
-			Fields:   []action.Field{{Name: "time", TestID: "span", Label: "Virtual time", Required: true, Default: action.Fixed("100ms"), Hint: "Such as 20ms or 1.5s"}},
+			Fields: []action.Field{{
+				Name:     "time",
+				TestID:   "span",
+				Label:    "Virtual time",
+				Required: true,
+				Default:  action.Fixed("100ms"),
+				Hint:     "Such as 20ms or 1.5s",
+			}},
 			Commands: action.Command("run"),
 		},
 	}

@@ -87,7 +87,13 @@ func (m *Model) listChoices() []Choice {
 			list[i].Done = true
 			continue
 		}
-		list = append(list, Choice{Event: m.history.Event(id), Group: GroupBefore, Description: text, Auto: text == auto, Done: true})
+		list = append(list, Choice{
+			Event:       m.history.Event(id),
+			Group:       GroupBefore,
+			Description: text,
+			Auto:        text == auto,
+			Done:        true,
+		})
 	}
 	return list
 }

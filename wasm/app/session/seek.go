@@ -86,7 +86,13 @@ const trackedFramesMax = 500
 
 // TrackFrames returns a tracker for the events after the current place.
 func (m *Model) TrackFrames() *FrameTracker {
-	return &FrameTracker{history: m.history, at: m.history.At(), before: m.Before, frame: m.Frame, remaining: trackedFramesMax}
+	return &FrameTracker{
+		history:   m.history,
+		at:        m.history.At(),
+		before:    m.Before,
+		frame:     m.Frame,
+		remaining: trackedFramesMax,
+	}
 }
 
 // Capture captures the frame at the history's current place.

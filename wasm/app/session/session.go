@@ -57,7 +57,13 @@ type Hooks struct {
 
 // New returns a session without a run. The caller must start one with NewCluster or Start.
 func New(notices *notice.Model, appearance *appearance.Model, hooks Hooks) Model {
-	return Model{Pace: Pace{Speed: defaultSpeed}, mode: &FreePlay{}, notices: notices, appearance: appearance, hooks: hooks}
+	return Model{
+		Pace:       Pace{Speed: defaultSpeed},
+		mode:       &FreePlay{},
+		notices:    notices,
+		appearance: appearance,
+		hooks:      hooks,
+	}
 }
 
 // Voters returns the event that starts a cluster of n voters.

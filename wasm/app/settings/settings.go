@@ -139,8 +139,12 @@ func (m *Model) MarkDirty() { m.saved = storedSettings{} }
 
 func (m *Model) current() storedSettings {
 	s := storedSettings{
-		Version: version, Theme: m.appearance.Theme, Contrast: m.appearance.HighContrast,
-		Speed: session.Speeds[m.session.Speed], Step: session.StepSizes[m.session.Step].ID, Lessons: m.course.EncodeProgress(),
+		Version:  version,
+		Theme:    m.appearance.Theme,
+		Contrast: m.appearance.HighContrast,
+		Speed:    session.Speeds[m.session.Speed],
+		Step:     session.StepSizes[m.session.Step].ID,
+		Lessons:  m.course.EncodeProgress(),
 	}
 	switch {
 	case m.appearance.ReducedMotion == m.systemReducedMotion:

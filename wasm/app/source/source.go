@@ -30,7 +30,13 @@ type Model struct {
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model, panels *panels.Model, challenges *challenge.Model, appearance *appearance.Model, window *browser.Window) Model {
+func New(
+	session *session.Model,
+	panels *panels.Model,
+	challenges *challenge.Model,
+	appearance *appearance.Model,
+	window *browser.Window,
+) Model {
 	return Model{session, panels, challenges, appearance, window}
 }
 

@@ -58,7 +58,12 @@ func drawNextLinks(b *ui.Builder, row string, m *app.Model, s *game.Mode, links 
 		if i == 0 && isMain {
 			drawMainButton(b, row, m, s, next.ID, next.Arg, next.Label, "challenge-onward")
 		} else {
-			b.Text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label, "type", "button", "data-act", string(next.ID), "data-arg", next.Arg, "title", next.Title, "data-testid", "challenge-onward")
+			b.Text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label,
+				"type", "button",
+				"data-act", string(next.ID),
+				"data-arg", next.Arg,
+				"title", next.Title,
+				"data-testid", "challenge-onward")
 		}
 	}
 }
@@ -117,7 +122,11 @@ func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
 	if address == "" {
 		main = action.SaveResult
 	}
-	b.Add(parent, key, "div", "class", "handing", "data-in-view", ui.When(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)), "role", "group", "aria-label", "Your result")
+	b.Add(parent, key, "div",
+		"class", "handing",
+		"data-in-view", ui.When(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)),
+		"role", "group",
+		"aria-label", "Your result")
 	title := say.Text("Your result")
 	if a.Verdict() != challenge.Solved {
 		title = ui.Either(a.Challenge.Quiz != nil, "Your result, not solved", say.Count(a.Count, "Your result so far: {n} move, not solved", "Your result so far: {n} moves, not solved"))
@@ -126,9 +135,15 @@ func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
 	row := b.Add(key, key+".who", "div", "class", "pair")
 	name := b.Add(row, key+".label", "label")
 	b.Text(name, key+".caption", "span", "Your name")
-	b.Control(name, key+".name", "input", m.Challenges.Player, "type", "text", "data-input", game.PlayerField, "data-enter", string(main),
-		"data-focus", ui.When(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)), "autofocus", ui.When(sharesResult(m) && m.Dialogs.IsOpen(), "autofocus"),
-		"autocomplete", "name", "maxlength", "100", "data-testid", "result-name")
+	b.Control(name, key+".name", "input", m.Challenges.Player,
+		"type", "text",
+		"data-input", game.PlayerField,
+		"data-enter", string(main),
+		"data-focus", ui.When(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)),
+		"autofocus", ui.When(sharesResult(m) && m.Dialogs.IsOpen(), "autofocus"),
+		"autocomplete", "name",
+		"maxlength", "100",
+		"data-testid", "result-name")
 	b.ActionButton(row, m, action.SaveResult, "Save as a file")
 	note := say.Text("It is too long for a link. Hand it in as a file.")
 	if address != "" {

@@ -80,7 +80,15 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 
 // park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets
 // the given height. It leaves the lane by at most detours steps, and keeps to the right if there is opposite traffic.
-func park(l *stagedraw.Layout, p *parked, taken []parked, wanted float64, opposite bool, height float64, detours int) (found bool) {
+func park(
+	l *stagedraw.Layout,
+	p *parked,
+	taken []parked,
+	wanted float64,
+	opposite bool,
+	height float64,
+	detours int,
+) (found bool) {
 	const sideStep, stops = 16, 12
 	start, along, length := l.Lane(p.message.From, p.message.To, 0)
 	shape, width := p.pill, max(p.pill.Width+4, height)
@@ -101,7 +109,11 @@ func park(l *stagedraw.Layout, p *parked, taken []parked, wanted float64, opposi
 			cost := detour*1.5 + math.Abs(stop/stops-wanted)*open
 			at := start.Plus(along, l.Radius+open*stop/stops).Plus(along.Right(), aside)
 			box := stage.BoxAround(at, width, height)
-			if cost < least && l.HasRoom(stagedraw.Pill{Width: shape.Width + 10, Height: shape.Height + 10, Corner: shape.Corner + 5}, at) &&
+			if cost < least && l.HasRoom(stagedraw.Pill{
+				Width:  shape.Width + 10,
+				Height: shape.Height + 10,
+				Corner: shape.Corner + 5,
+			}, at) &&
 				!slices.ContainsFunc(taken, func(other parked) bool { return other.target.Overlaps(box) }) {
 				least, found, p.at, p.target, p.aside = cost, true, at, box, aside
 			}
@@ -137,7 +149,8 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 		b.Add(ui.RootMessages, "arrows", "svg:g")
 		for i := range b.parked {
 			p := &b.parked[i]
-			b.Add("arrows", "arrow."+p.message.Name, "svg:path", "d", arrow(l, p),
+			b.Add("arrows", "arrow."+p.message.Name, "svg:path",
+				"d", arrow(l, p),
 				"class", "wire "+ui.TermClass(p.message.Term)+ui.When(isLit(p), " lit")+ui.When(p.isFaded && !isLit(p), " faint")+ui.When(l.IsCut(p.message.From, p.message.To), " dotted"))
 		}
 	})
@@ -179,10 +192,17 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 			"class", "message parked " + ui.TermClass(v.Term) + ui.When(v.Snapshot, " snapshot") + ui.When(v.Response, " response") +
 				ui.When(isChosen || s.Pointed == piece, " selected") + ui.When(p.isFaded, " faded") + ui.When(isNew, " sent") + ui.When(!isHere, " arriving")}
 		if isHere {
-			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(isChosen),
+			pairs = append(pairs,
+				"role", "button",
+				"tabindex", "0",
+				"aria-pressed", strconv.FormatBool(isChosen),
 				"aria-label", ui.Labelled(p.pill.Words, ui.Semicolons(v.Description(), ui.Semicolons(m.Challenges.Details(piece)...))),
-				"data-act", string(action.SelectMessage), "data-arg", v.Name, "data-point", v.Name, "data-testid", "message",
-				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)), "data-focus", ui.When(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
+				"data-act", string(action.SelectMessage),
+				"data-arg", v.Name,
+				"data-point", v.Name,
+				"data-testid", "message",
+				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)),
+				"data-focus", ui.When(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
 		}
 		shape := b.Add(key, key+".shape", "svg:g", pairs...)
 		b.RoundedBox(shape, key+".target", "target", stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top), 8)

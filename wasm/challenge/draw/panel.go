@@ -184,7 +184,8 @@ func drawMeter(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if hasWon(s) { // On a phone, this stands in for the heading, which would push the stage down.
 		b.Text(row, "challenge.won", "strong", "✓ Solved", "class", "won", "aria-hidden", "true")
 	}
-	b.Text(row, "challenge.count", "strong", ui.Spaced(ui.Either(budget > 0, say.Count(budget, "{made} of {n} move", "{made} of {n} moves", count), say.Count(count, "{n} move", "{n} moves"))), "data-testid", "challenge-count")
+	b.Text(row, "challenge.count", "strong", ui.Spaced(ui.Either(budget > 0, say.Count(budget, "{made} of {n} move", "{made} of {n} moves", count), say.Count(count, "{n} move", "{n} moves"))),
+		"data-testid", "challenge-count")
 	end := float64(cmp.Or(budget, max(count+1, best+best/4+1, 5)))
 	percent := func(n int) string { return ui.Coord(min(float64(n)/end, 1)*100) + "%" }
 	bar := b.Add(row, "challenge.bar", "svg:svg", "aria-hidden", "true")
@@ -277,15 +278,26 @@ func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 }
 
 // drawMoveButtons draws moves as buttons with their whole words. The first one can get the focus.
-func drawMoveButtons(b *ui.Builder, m *app.Model, parent, key, class string, name say.Text, moves []challenge.Move, focus string) {
+func drawMoveButtons(
+	b *ui.Builder,
+	m *app.Model,
+	parent, key, class string,
+	name say.Text,
+	moves []challenge.Move,
+	focus string,
+) {
 	b.Add(parent, key, "div", "class", class, "role", "group", "aria-label", name)
 	for i, move := range moves {
 		words := move.Words
 		if v, ok := m.Session.Frame.Message(move.Message); ok {
 			words = ui.WithDetail(words, ui.Commas(v.Brief, ui.When(v.Term > 0, ui.TermText(v.Term))))
 		}
-		b.Text(key, key+"."+strconv.Itoa(i), "button", withUsesLeft(words, move), "type", "button", "data-act", string(action.MakeMove), "data-arg", move.Text,
-			"data-testid", "challenge-move", "data-focus", ui.When(i == 0, focus))
+		b.Text(key, key+"."+strconv.Itoa(i), "button", withUsesLeft(words, move),
+			"type", "button",
+			"data-act", string(action.MakeMove),
+			"data-arg", move.Text,
+			"data-testid", "challenge-move",
+			"data-focus", ui.When(i == 0, focus))
 	}
 }
 
@@ -295,7 +307,16 @@ func withUsesLeft(label string, move challenge.Move) string {
 }
 
 // drawMainButton draws the button that gets the focus when an attempt has ended or a replay begins.
-func drawMainButton(b *ui.Builder, parent string, m *app.Model, s *game.Mode, id action.ID, arg string, label say.Text, testID string) {
+func drawMainButton(
+	b *ui.Builder,
+	parent string,
+	m *app.Model,
+	s *game.Mode,
+	id action.ID,
+	arg string,
+	label say.Text,
+	testID string,
+) {
 	a, _ := m.Dispatcher.ByID(id)
 	b.Text(parent, "challenge.main", "button", cmp.Or(label, a.Label), "type", "button", "class", "primary", "data-act", string(id), "data-arg", arg,
 		"data-testid", cmp.Or(testID, string(id)), "title", a.Help, "data-focus", focusAt(s, game.FocusOutcome))

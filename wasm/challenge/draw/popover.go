@@ -93,17 +93,27 @@ func drawPopover(b *board, m *app.Model, s *game.Mode, piece panels.Selection) {
 		// In the gap, the bridge also keeps other nodes and messages from taking over.
 		foot := stage.Pixel{X: min(max(tip.X, box.Left), box.Right), Y: min(max(tip.Y, box.Top), box.Bottom)}
 		across := foot.Direction(tip).Right()
-		b.Add(key, key+".bridge", "svg:path", "d", ui.PathThrough(foot.Plus(across, -60), tip.Plus(across, -24), tip.Plus(across, 24), foot.Plus(across, 60)), "class", "bridge")
+		b.Add(key, key+".bridge", "svg:path",
+			"d", ui.PathThrough(foot.Plus(across, -60), tip.Plus(across, -24), tip.Plus(across, 24), foot.Plus(across, 60)),
+			"class", "bridge")
 		b.RoundedBox(key, key+".box", "frame", box, 12)
 		base := foot.Plus(foot.Direction(tip), -1)
-		b.Add(key, key+".beak", "svg:path", "d", ui.PathThrough(base.Plus(across, -7), foot.Plus(foot.Direction(tip), 6), base.Plus(across, 7)), "class", "frame")
+		b.Add(key, key+".beak", "svg:path",
+			"d", ui.PathThrough(base.Plus(across, -7), foot.Plus(foot.Direction(tip), 6), base.Plus(across, 7)),
+			"class", "frame")
 		for i, move := range moves {
 			at := stage.Pixel{X: box.Left + size.Width/2 + (buttons[i].Left+buttons[i].Right)/2, Y: box.Top + (buttons[i].Top+buttons[i].Bottom)/2}
 			focus := ui.When(i == 0 && s.Focus.Piece == piece && m.Panels.Selection == piece, focusAt(s, game.FocusMoves))
-			drawPopoverButton(b, key, move, at, stage.Size{Width: buttons[i].Right - buttons[i].Left, Height: height}, focus)
+			drawPopoverButton(b, key, move, at, stage.Size{
+				Width:  buttons[i].Right - buttons[i].Left,
+				Height: height,
+			}, focus)
 		}
 		for i, line := range details {
-			b.Text(key, key+".line."+strconv.Itoa(i), "svg:text", line, "x", ui.Coord(box.Left+size.Width/2), "y", ui.Coord(box.Top+top+float64(i)*popoverLineHeight+11), "class", "detail")
+			b.Text(key, key+".line."+strconv.Itoa(i), "svg:text", line,
+				"x", ui.Coord(box.Left+size.Width/2),
+				"y", ui.Coord(box.Top+top+float64(i)*popoverLineHeight+11),
+				"class", "detail")
 		}
 	})
 }
@@ -179,8 +189,15 @@ func placePopover(owner stage.Box, size, room stage.Size, obstacles []stage.Box)
 
 func drawPopoverButton(b *board, parent string, move challenge.Move, at stage.Pixel, size stage.Size, focus string) {
 	icon, shift := moveIcon(move), 0.0
-	key := b.Add(parent, parent+"."+move.Text, "svg:g", "class", "move"+ui.When(icon == ui.IconArrow, " primary"), "transform", ui.MoveTo(at), "role", "button", "tabindex", "0",
-		"data-act", string(action.MakeMove), "data-arg", move.Text, "data-testid", "challenge-move", "data-focus", focus)
+	key := b.Add(parent, parent+"."+move.Text, "svg:g",
+		"class", "move"+ui.When(icon == ui.IconArrow, " primary"),
+		"transform", ui.MoveTo(at),
+		"role", "button",
+		"tabindex", "0",
+		"data-act", string(action.MakeMove),
+		"data-arg", move.Text,
+		"data-testid", "challenge-move",
+		"data-focus", focus)
 	b.RoundedBox(key, key+".target", "target", stage.BoxAround(stage.Pixel{}, size.Width+popoverPadding, size.Height+popoverPadding), 0)
 	b.RoundedBox(key, key+".face", "face", stage.BoxAround(stage.Pixel{}, size.Width, size.Height), 8)
 	if icon != "" {

@@ -27,7 +27,12 @@ const quizPictureKey = "quiz.picture"
 
 func drawQuizPicture(b *ui.Builder, parent string, c *challenge.Case, marked bool) {
 	m := c.Message
-	p := &quizPicture{Builder: b, Case: c, marked: marked, columns: max(4, len(c.Before.Log), int(m.GetIndex())+len(m.GetEntries()))}
+	p := &quizPicture{
+		Builder: b,
+		Case:    c,
+		marked:  marked,
+		columns: max(4, len(c.Before.Log), int(m.GetIndex())+len(m.GetEntries())),
+	}
 	b.Add(parent, quizPictureKey, "div", "class", "quiz-picture", "role", "img", "data-testid", "quiz-picture",
 		"aria-label", say.Sentences(c.Situation, ui.When(marked, c.Outcome)))
 	_, slots := p.row("indexes", "")

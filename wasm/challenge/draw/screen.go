@@ -94,7 +94,8 @@ func drawMoveList(b *ui.Builder, m *app.Model, s *game.Mode) {
 				"data-act", string(action.GoToMove), "data-arg", n, "data-testid", "challenge-step",
 				"aria-current", ui.When(step.Count == at, "step"), "data-in-view", ui.When(step.Count == max(at, 1), "yes"))
 			b.Text(key, key+".n", "span", n, "class", "n")
-			b.Text(key, key+".words", "span", " "+say.Shown(step.Last.Words), "class", ui.Either(step.Count > at-3 && step.Count <= at+1, "words", "aside"))
+			b.Text(key, key+".words", "span", " "+say.Shown(step.Last.Words),
+				"class", ui.Either(step.Count > at-3 && step.Count <= at+1, "words", "aside"))
 		}
 	})
 	b.AddGroup("move-list.buttons", nil, func() {

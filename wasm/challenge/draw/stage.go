@@ -59,7 +59,11 @@ func drawCelebration(b *board, m *app.Model) {
 			for j := range sparks {
 				y, x := math.Sincos(2 * math.Pi * float64(j) / sparks)
 				reach := radius * (1 + 0.2*float64(j%2))
-				b.Add(key, key+"."+strconv.Itoa(j), "svg:circle", "cx", ui.Coord(x*reach), "cy", ui.Coord(y*reach), "r", "3", "class", "spark "+ui.TermClass(uint64(j+1)))
+				b.Add(key, key+"."+strconv.Itoa(j), "svg:circle",
+					"cx", ui.Coord(x*reach),
+					"cy", ui.Coord(y*reach),
+					"r", "3",
+					"class", "spark "+ui.TermClass(uint64(j+1)))
 			}
 		}
 	})

@@ -41,7 +41,13 @@ const LinkField = "challenge-link"
 const ownMax = 3
 
 // New returns a Model that opens a result with openFile.
-func New(dialogs *dialog.Model, window *browser.Window, challenges *game.Model, editor *editor.Model, openFile func(name string, content []byte) error) Model {
+func New(
+	dialogs *dialog.Model,
+	window *browser.Window,
+	challenges *game.Model,
+	editor *editor.Model,
+	openFile func(name string, content []byte) error,
+) Model {
 	return Model{dialogs: dialogs, window: window, challenges: challenges, editor: editor, openFile: openFile}
 }
 

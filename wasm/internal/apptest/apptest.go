@@ -38,7 +38,11 @@ func New(t testing.TB) *Page {
 	p.Appearance = new(appearance.New(p.Window))
 	p.Appearance.ReducedMotion = true
 	p.Dialogs = new(dialog.New(p.Window))
-	p.Session = new(session.New(p.Notices, p.Appearance, session.Hooks{RunEnding: func() {}, RunStarted: func() {}, FrameChanged: func() {}}))
+	p.Session = new(session.New(p.Notices, p.Appearance, session.Hooks{
+		RunEnding:    func() {},
+		RunStarted:   func() {},
+		FrameChanged: func() {},
+	}))
 	p.Panels = new(panels.New(p.Session, p.Dialogs, p.Notices, p.Appearance, p.Window))
 	require.NoError(t, p.Session.NewCluster(core.Defaults(), session.Voters(3)))
 	return p

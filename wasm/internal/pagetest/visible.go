@@ -42,12 +42,28 @@ type VisibleState struct {
 func Seen(m *app.Model) VisibleState {
 	s, p, a := &m.Session, &m.Panels, &m.Appearance
 	v := VisibleState{
-		Frame: s.Frame, Before: s.Before, Why: s.Explanation, WhyAt: s.ExplainedEvent,
-		Pace:    session.Pace{Playing: s.Playing, Speed: s.Speed, Step: s.Step, Clock: s.Clock},
-		Choices: s.Choices(), Cursor: s.Cursor(), Weather: s.Weather(), Total: s.Total(), Trace: m.Trace(),
-		Tab: p.Tab, Menu: m.Dialogs.Menu, Request: m.Commands.Request, Selection: p.Selection, LastIndex: p.LastIndex, Sizes: p.Sizes,
+		Frame:      s.Frame,
+		Before:     s.Before,
+		Why:        s.Explanation,
+		WhyAt:      s.ExplainedEvent,
+		Pace:       session.Pace{Playing: s.Playing, Speed: s.Speed, Step: s.Step, Clock: s.Clock},
+		Choices:    s.Choices(),
+		Cursor:     s.Cursor(),
+		Weather:    s.Weather(),
+		Total:      s.Total(),
+		Trace:      m.Trace(),
+		Tab:        p.Tab,
+		Menu:       m.Dialogs.Menu,
+		Request:    m.Commands.Request,
+		Selection:  p.Selection,
+		LastIndex:  p.LastIndex,
+		Sizes:      p.Sizes,
 		Appearance: fmt.Sprint(a.Theme, a.HighContrast, a.ReducedMotion, a.Presenting, a.BlackScreen, a.TallPanel),
-		Stage:      *m.Stage.Plan(), Zoom: m.Stage.Zoom, Line: m.Stage.Line, Error: m.Notices.Error, Output: m.Notices.Output,
+		Stage:      *m.Stage.Plan(),
+		Zoom:       m.Stage.Zoom,
+		Line:       m.Stage.Line,
+		Error:      m.Notices.Error,
+		Output:     m.Notices.Output,
 	}
 	if d := m.Dialogs.Current; d != nil {
 		v.Dialog = *d

@@ -49,7 +49,15 @@ type editorState struct {
 }
 
 func editorStamp(e *editor.Model) editorState {
-	return editorState{e.Text, e.Error, strings.Join(e.Completions, " "), fmt.Sprint(e.Preview), e.ErrorLine, e.CaretTarget, e.Line()}
+	return editorState{
+		e.Text,
+		e.Error,
+		strings.Join(e.Completions, " "),
+		fmt.Sprint(e.Preview),
+		e.ErrorLine,
+		e.CaretTarget,
+		e.Line(),
+	}
 }
 
 // drawLineNumbers draws the line numbers. It marks the line with the error, and keeps the caret's line in view after each change.

@@ -30,7 +30,19 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		early    bool
 		branch   any // the model's stamp while the user is on their own branch; otherwise nil
 	}
-	now := stamp{p.ID(), p.Version(), ui.IsEnabled(m, action.LessonNext), ui.IsEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), len(m.Session.Frame.Nodes), p.Task().TooEarly, nil}
+	now := stamp{
+		p.ID(),
+		p.Version(),
+		ui.IsEnabled(m, action.LessonNext),
+		ui.IsEnabled(m, action.LessonBack),
+		m.Appearance.Presenting,
+		m.Intro.Turn(),
+		(m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing,
+		m.Lessons.Playback().Active(),
+		len(m.Session.Frame.Nodes),
+		p.Task().TooEarly,
+		nil,
+	}
 	if p.LeftScript() {
 		now.branch = m.Stamp(false)
 	}
@@ -94,8 +106,14 @@ func drawLessonButtons(b *ui.Builder, m *app.Model) {
 	}
 	for _, id := range slices.Concat(ids, otherWayOn(m, next), []action.ID{next}) {
 		a, _ := m.Dispatcher.ByID(id)
-		b.Text(row, "lesson.moves."+string(id), "button", lessonLabels[id], "type", "button", "class", ui.When(id == next, "primary"), "data-act", string(id), "data-testid", strings.Replace(string(id), string(action.ScriptRestart), "lesson-restart", 1),
-			"title", ui.ActionTitle(a), "aria-disabled", ui.When(!a.Enabled(), "true"), "aria-keyshortcuts", a.Key)
+		b.Text(row, "lesson.moves."+string(id), "button", lessonLabels[id],
+			"type", "button",
+			"class", ui.When(id == next, "primary"),
+			"data-act", string(id),
+			"data-testid", strings.Replace(string(id), string(action.ScriptRestart), "lesson-restart", 1),
+			"title", ui.ActionTitle(a),
+			"aria-disabled", ui.When(!a.Enabled(), "true"),
+			"aria-keyshortcuts", a.Key)
 	}
 }
 
@@ -126,12 +144,18 @@ func drawLessonText(b *ui.Builder, m *app.Model, l player.Slide) {
 	if m.Appearance.Presenting {
 		size = presentedSizeClass(l)
 	}
-	body := b.Add("lesson.text", "lesson.said", "div", "class", "said"+size+ui.When(l.Question != "", " asks")+ui.When(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
+	body := b.Add("lesson.text", "lesson.said", "div",
+		"class", "said"+size+ui.When(l.Question != "", " asks")+ui.When(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"),
+		"aria-live", "polite",
+		"data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Prediction; f != nil {
 		drawPreviousAnswer(b, m, body, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
-		b.Text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", ui.When(text == l.Exercise, "task"), "data-names", ui.NamesIn(m, text), "data-testid", "lesson-say")
+		b.Text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text,
+			"class", ui.When(text == l.Exercise, "task"),
+			"data-names", ui.NamesIn(m, text),
+			"data-testid", "lesson-say")
 	}
 	drawTask(b, body, l.Task)
 	if l.Question != "" {
@@ -161,7 +185,9 @@ func shownParagraphs(l player.Slide) []string {
 
 // drawPreviousAnswer shows the user's answer to the previous question, the correct one, and the explanation of the user's.
 func drawPreviousAnswer(b *ui.Builder, m *app.Model, parent string, step int, f player.Prediction) {
-	key := b.Add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+ui.When(f.Correct, " right")+ui.When(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
+	key := b.Add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div",
+		"class", "foretold"+ui.When(f.Correct, " right")+ui.When(f.Chosen != "" && !f.Correct, " wrong"),
+		"data-testid", "lesson-foretold")
 	line := func(name, class string, label say.Text, text string) {
 		p := b.Add(key, key+"."+name, "p", "class", class)
 		b.Text(p, p+".label", "span", ui.Spaced(label))
@@ -220,9 +246,16 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 		case revealed && c.Chosen:
 			mark, class = "✗ ", "wrong"
 		}
-		b.Text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+say.Shown(c.Text), "type", "button", "class", class, "data-act", string(action.LessonAnswer), "data-arg", strconv.Itoa(i),
-			"data-testid", "lesson-choice", "data-focus", ui.When(i == 0 && l.Focus > 0 && !l.Answered, strconv.Itoa(l.Focus)),
-			"data-in-view", ui.When(revealed && c.Right, "right"), "aria-pressed", ui.When(l.Answered, fmt.Sprint(c.Chosen)), "aria-disabled", ui.When(revealed, "true"))
+		b.Text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+say.Shown(c.Text),
+			"type", "button",
+			"class", class,
+			"data-act", string(action.LessonAnswer),
+			"data-arg", strconv.Itoa(i),
+			"data-testid", "lesson-choice",
+			"data-focus", ui.When(i == 0 && l.Focus > 0 && !l.Answered, strconv.Itoa(l.Focus)),
+			"data-in-view", ui.When(revealed && c.Right, "right"),
+			"aria-pressed", ui.When(l.Answered, fmt.Sprint(c.Chosen)),
+			"aria-disabled", ui.When(revealed, "true"))
 	}
 	if l.Answered && (revealed || !m.Appearance.Presenting) { // A presenter does not need to be told how to continue.
 		b.Text(parent, fmt.Sprintf("lesson.verdict.%d", l.Step), "p", verdict, "class", "verdict", "data-testid", "lesson-verdict")

@@ -55,7 +55,14 @@ func drawScriptToolbar(b *ui.Builder, m *app.Model, p *player.Model) {
 			ids = append(ids, guide)
 		}
 	case p.IsOpen():
-		ids = []action.ID{action.ScriptBack, action.ScriptNext, action.ScriptRunToEnd, action.ScriptRestart, action.EditScript, action.CloseScript}
+		ids = []action.ID{
+			action.ScriptBack,
+			action.ScriptNext,
+			action.ScriptRunToEnd,
+			action.ScriptRestart,
+			action.EditScript,
+			action.CloseScript,
+		}
 	}
 	type stamp struct {
 		ids, enabled, place string

@@ -107,7 +107,11 @@ func (p *Model) findGaps(run *history.History) (gaps []gap) {
 		case !isNetworkDelivery(m):
 			continue
 		default:
-			trip := flight{sent: max(m.SentDepth-began, 0), arrived: i, unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats}
+			trip := flight{
+				sent:        max(m.SentDepth-began, 0),
+				arrived:     i,
+				unimportant: seen[class] || isHeartbeat(m) && !onlyHeartbeats,
+			}
 			p.flights[m.Message] = trip
 			if trip.unimportant {
 				continue

@@ -121,7 +121,14 @@ func topicsOf(f *script.File) mention.Topics {
 
 // Slide returns what the lesson shows at the current place.
 func (p *Model) Slide() Slide {
-	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.cursor == p.Len() && !p.left, LeftScript: p.left}
+	l := Slide{
+		Title:      p.Title(),
+		Focus:      p.focus,
+		Step:       p.Step(),
+		Steps:      len(p.steps),
+		Finished:   p.cursor == p.Len() && !p.left,
+		LeftScript: p.left,
+	}
 	begin := p.CursorAtStep(l.Step - 1) // index of the step's first command
 	section := -1
 	var whole []string // references for the whole lesson, which come before its first text

@@ -72,7 +72,11 @@ func (p *Model) Task() Task {
 	if !p.hasTask() {
 		return Task{}
 	}
-	t := Task{Goals: p.task.goals, HintsLeft: len(p.task.hints) - p.task.hintsShown, TooEarly: p.branch != p.endEvent(p.Len())}
+	t := Task{
+		Goals:     p.task.goals,
+		HintsLeft: len(p.task.hints) - p.task.hintsShown,
+		TooEarly:  p.branch != p.endEvent(p.Len()),
+	}
 	if p.task.hintsShown > 0 {
 		t.Hint = p.task.hints[p.task.hintsShown-1]
 	}

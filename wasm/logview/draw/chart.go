@@ -80,7 +80,9 @@ func drawChart(b *ui.Builder, m *app.Model) {
 		shapes, labels := b.Add("chart.shapes", "chart.marks", "svg:g"), b.Add("chart.shapes", "chart.labels", "svg:g")
 		for i, name := range c.Rows {
 			key, y := "chart.row."+strconv.Itoa(i), c.y(i)
-			b.Add(rows, key, "svg:path", "d", ui.PathThrough(stage.Pixel{X: c.left, Y: y}, stage.Pixel{X: c.right, Y: y}), "class", "rule")
+			b.Add(rows, key, "svg:path",
+				"d", ui.PathThrough(stage.Pixel{X: c.left, Y: y}, stage.Pixel{X: c.right, Y: y}),
+				"class", "rule")
 			if c.narrow {
 				y -= 21
 				c.labels = append(c.labels, stage.Box{Top: y - 6, Right: textWidth(name) * 1.1, Bottom: y + 6})
@@ -89,14 +91,23 @@ func drawChart(b *ui.Builder, m *app.Model) {
 		}
 		for i := range c.Shapes {
 			s, key := &c.Shapes[i], "chart."+strconv.Itoa(i)
-			box := stage.Box{Left: c.x(s.From), Top: c.y(s.Row) - 10, Right: max(c.x(s.To), c.x(s.From)+chartShapeWidthMin), Bottom: c.y(s.Row) + 10}
+			box := stage.Box{
+				Left:   c.x(s.From),
+				Top:    c.y(s.Row) - 10,
+				Right:  max(c.x(s.To), c.x(s.From)+chartShapeWidthMin),
+				Bottom: c.y(s.Row) + 10,
+			}
 			c.drawLabel(b, labels, key+".label", s, box)
 			if s.Kind == recording.NoLeader {
 				box.Top, box.Bottom = c.y(0)-12, axis-12
 			}
 			if s.Kind != recording.Tick {
-				b.Add(ui.Either(s.Kind == recording.NoLeader, gaps, shapes), key, "svg:path", "d", shapePath(s.Kind, box), "class", shapeClasses[s.Kind]+" "+ui.TermClass(s.Term),
-					"fill", ui.When(s.Kind == recording.SlowWrite, "url(#hatch)"), "data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(m.LogView.EventAt(s.From)))
+				b.Add(ui.Either(s.Kind == recording.NoLeader, gaps, shapes), key, "svg:path",
+					"d", shapePath(s.Kind, box),
+					"class", shapeClasses[s.Kind]+" "+ui.TermClass(s.Term),
+					"fill", ui.When(s.Kind == recording.SlowWrite, "url(#hatch)"),
+					"data-act", string(action.GoToEvent),
+					"data-arg", strconv.Itoa(m.LogView.EventAt(s.From)))
 				b.Text(key, key+".title", "svg:title", s.Title)
 			}
 		}
@@ -156,7 +167,10 @@ next:
 		if s.Kind > recording.Absence || s.Kind == recording.NoLeader {
 			x += width / 2
 		}
-		b.Text(parent, key, "svg:text", label, "x", ui.Coord(x), "y", ui.Coord(y+4.5), "class", shapeClasses[s.Kind]+" "+ui.TermClass(s.Term))
+		b.Text(parent, key, "svg:text", label,
+			"x", ui.Coord(x),
+			"y", ui.Coord(y+4.5),
+			"class", shapeClasses[s.Kind]+" "+ui.TermClass(s.Term))
 		return
 	}
 }

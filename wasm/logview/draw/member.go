@@ -10,7 +10,9 @@ import (
 
 // drawMemberDetails shows what the logs of a real cluster say about one of its members.
 func drawMemberDetails(b *ui.Builder, m *app.Model, n *view.Node) {
-	b.Text("inspect", "inspect.title", "h3", say.Shown(ui.Labelled(ui.Either(n.Up, n.Name, say.Fill("{node} is down", say.Verbatim(n.Name))), n.DownReason)), "data-testid", "inspector-title", "translate", "no")
+	b.Text("inspect", "inspect.title", "h3", say.Shown(ui.Labelled(ui.Either(n.Up, n.Name, say.Fill("{node} is down", say.Verbatim(n.Name))), n.DownReason)),
+		"data-testid", "inspector-title",
+		"translate", "no")
 	list := b.Add("inspect", "member", "dl", "class", "facts")
 	for _, fact := range logview.Facts(m.Session.Frame, n) {
 		b.Text(list, "member."+fact.Name, "dt", fact.Name)

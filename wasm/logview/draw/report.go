@@ -15,7 +15,12 @@ import (
 
 // drawReport draws the report: the verdict, what to do now, and the evidence.
 func drawReport(b *ui.Builder, m *app.Model) {
-	stamp := [4]uint64{uint64(m.Session.Generation), uint64(m.LogView.Cluster()), uint64(m.LogView.Passage), m.LogView.Opened}
+	stamp := [4]uint64{
+		uint64(m.Session.Generation),
+		uint64(m.LogView.Cluster()),
+		uint64(m.LogView.Passage),
+		m.LogView.Opened,
+	}
 	report, top := m.LogView.Report(), 0 // top is the number of passages above the evidence
 	for i, p := range report {
 		if p.Kind == recording.Summary || p.Kind == recording.Step {
@@ -154,7 +159,12 @@ func drawIncident(b *ui.Builder, passages recording.Report, number int, opened b
 		lines += len(passages[i].Lines)
 	}
 	row := b.Add("report.rest", key+".row", "div", "class", "incident"+ui.When(p.When == "", " timeless"))
-	b.Add(row, key, "button", "type", "button", "aria-expanded", strconv.FormatBool(opened), "data-act", string(action.ShowEvidence), "data-arg", strconv.Itoa(number), "data-testid", "incident")
+	b.Add(row, key, "button",
+		"type", "button",
+		"aria-expanded", strconv.FormatBool(opened),
+		"data-act", string(action.ShowEvidence),
+		"data-arg", strconv.Itoa(number),
+		"data-testid", "incident")
 	b.Text(key, key+".when", "span", p.When+" ", "class", "clock-time")
 	drawTextWithCode(b, key, key+".title", "span", p.Title, "class", "what")
 	drawPassageLinks(b, row, number, p)
@@ -187,7 +197,12 @@ func drawSentence(b *ui.Builder, m *app.Model, parent string, number int, class 
 func drawPassageLinks(b *ui.Builder, parent string, number int, p recording.Passage) {
 	link := func(target string, label say.Text, id action.ID, suffix string) {
 		if arg := strconv.Itoa(number) + suffix; target != "" {
-			b.Text(parent, passageKey(p, number)+"."+string(id)+suffix, "button", label, "type", "button", "class", "more", "data-act", string(id), "data-arg", arg, "data-testid", string(id))
+			b.Text(parent, passageKey(p, number)+"."+string(id)+suffix, "button", label,
+				"type", "button",
+				"class", "more",
+				"data-act", string(id),
+				"data-arg", arg,
+				"data-testid", string(id))
 		}
 	}
 	link(p.Link, "etcd’s documentation", action.ReadMore, "")

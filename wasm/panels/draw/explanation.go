@@ -32,7 +32,8 @@ func Headline(b *ui.Builder, m *app.Model) {
 			b.ActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
 		}
 		letters := ExplanationLength(m)
-		body := b.Add("headline.text", "headline.said", "div", "class", "said"+ui.When(letters > HeadlineLengthLong, " long")+ui.When(letters > headlineLengthBroad, " broad"))
+		body := b.Add("headline.text", "headline.said", "div",
+			"class", "said"+ui.When(letters > HeadlineLengthLong, " long")+ui.When(letters > headlineLengthBroad, " broad"))
 		Explanation(b, m, body)
 		if m.Navigation.OffersIntro() {
 			buttons := b.Add("headline.text", "headline.moves", "div", "class", "moves")
@@ -83,7 +84,12 @@ func Explanation(b *ui.Builder, m *app.Model, parent string) {
 	if parent != "why.text" && !m.Session.Playing { // Next to the Why panel, the picture marks what the lesson's text names.
 		names = ui.NamesIn(m, sentence)
 	}
-	b.Text(parent, parent+".sentence", "p", sentence, "class", "sentence", "data-names", names, "translate", ui.When(b.Look.Panels.Untranslated, "no"), "data-testid", "why", "aria-live", ui.When(!m.Session.Playing, "polite"))
+	b.Text(parent, parent+".sentence", "p", sentence,
+		"class", "sentence",
+		"data-names", names,
+		"translate", ui.When(b.Look.Panels.Untranslated, "no"),
+		"data-testid", "why",
+		"aria-live", ui.When(!m.Session.Playing, "polite"))
 }
 
 // WhyPanel draws the details of the current event: the changes, raft's log lines and the way to the Ready.

@@ -336,7 +336,11 @@ func drawClientList(b *ui.Builder, m *app.Model) {
 		c := &m.Session.Frame.Clients[i]
 		key := "client." + c.Name
 		b.Add(list, key, "li")
-		b.Text(key, key+".button", "button", ui.Labelled(c.Name, clientText(c)), "type", "button", "data-act", string(action.SelectClient), "data-arg", c.Name, "data-testid", key)
+		b.Text(key, key+".button", "button", ui.Labelled(c.Name, clientText(c)),
+			"type", "button",
+			"data-act", string(action.SelectClient),
+			"data-arg", c.Name,
+			"data-testid", key)
 	}
 }
 

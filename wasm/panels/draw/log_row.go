@@ -30,15 +30,24 @@ type logRow struct {
 // fill sets the row to that of a node. It reuses the array of cells.
 func (r *logRow) fill(k ui.Marks, m *app.Model, l *logLayout, n *view.Node) {
 	changes := m.Panels.LogMotion.Row(n.ID)
-	*r = logRow{node: n, named: k.HasNode(n.ID), compacted: l.columnsUpTo(n.Log.Compacted.Index), cells: r.cells[:0], loss: changes.Loss}
+	*r = logRow{
+		node:      n,
+		named:     k.HasNode(n.ID),
+		compacted: l.columnsUpTo(n.Log.Compacted.Index),
+		cells:     r.cells[:0],
+		loss:      changes.Loss,
+	}
 	for _, column := range l.visible[r.compacted:] {
 		e, ok := n.Log.At(column.First)
 		if !ok {
 			break
 		}
 		c := logCell{Entry: e, columns: 1, look: look{
-			state: entryState(n, e), covered: e.ID.Index <= n.Log.Snapshot.ID.Index, conflicts: conflictsWithLeader(n, e, l.leader),
-			selected: e.ID.Index == l.selected, named: k.HasEntry(n.ID, e.ID.Index),
+			state:     entryState(n, e),
+			covered:   e.ID.Index <= n.Log.Snapshot.ID.Index,
+			conflicts: conflictsWithLeader(n, e, l.leader),
+			selected:  e.ID.Index == l.selected,
+			named:     k.HasEntry(n.ID, e.ID.Index),
 		}}
 		if c.covered {
 			r.covered++
@@ -98,7 +107,9 @@ func (r *logRow) draw(b *ui.Builder, l *logLayout) {
 	r.writeStamp(&b.Stamp, l)
 	b.AddGroupWithTextStamp(key, func() {
 		leads := n.Role == "leader"
-		b.Add(ui.RootLogBody, key, "tr", "class", strings.TrimSpace(ui.When(!n.Up, "down")+ui.When(leads, "leads")+ui.When(r.cutOffFrom != "", " walled")), "data-testid", key)
+		b.Add(ui.RootLogBody, key, "tr",
+			"class", strings.TrimSpace(ui.When(!n.Up, "down")+ui.When(leads, "leads")+ui.When(r.cutOffFrom != "", " walled")),
+			"data-testid", key)
 		head := b.Add(key, key+".node", "th", "scope", "row", "class", ui.When(leads, ui.TermClass(n.Term)))
 		b.Text(head, key+".name", "strong", n.Name, "class", ui.When(r.named, "named"))
 		if role := r.role(); role != "" {

@@ -52,7 +52,11 @@ func LogTable(b *ui.Builder, m *app.Model) {
 		return
 	}
 	table := panels.NewLogTable(frame)
-	l := &logLayout{Columns: m.Panels.LogColumns(shown.StateMachines), trays: shown.StateMachines, selected: m.Panels.Selection.Index}
+	l := &logLayout{
+		Columns:  m.Panels.LogColumns(shown.StateMachines),
+		trays:    shown.StateMachines,
+		selected: m.Panels.Selection.Index,
+	}
 	l.leader, _ = frame.Leader()
 	first, last := visibleColumns(m, table, l.Count)
 	for number := first; number <= last; number++ {
@@ -89,9 +93,10 @@ func LogTable(b *ui.Builder, m *app.Model) {
 		conflicts = conflicts || slices.ContainsFunc(row.cells, func(c logCell) bool { return c.conflicts })
 		snapshots = snapshots || row.compacted > 0 || row.covered > 0
 	}
-	b.SetRoot(ui.RootLogs, "class", "log "+string(l.Size)+ui.When(l.Width < tightBelow, " tight")+ui.When(l.Cramped, " cramped")+ui.When(l.trays, " trays")+ui.When(l.StateWidth == 0, " stateless")+
-		ui.When(first > 1, " scrolled")+ui.When(m.Panels.LogMotion.Animated && m.Panels.LastIndex == 0, " moving")+ui.When(table.Count == 0, " blank")+
-		ui.When(unsaved, " has-unsaved")+ui.When(conflicts, " has-conflict")+ui.When(snapshots, " has-snapshot"),
+	b.SetRoot(ui.RootLogs,
+		"class", "log "+string(l.Size)+ui.When(l.Width < tightBelow, " tight")+ui.When(l.Cramped, " cramped")+ui.When(l.trays, " trays")+ui.When(l.StateWidth == 0, " stateless")+
+			ui.When(first > 1, " scrolled")+ui.When(m.Panels.LogMotion.Animated && m.Panels.LastIndex == 0, " moving")+ui.When(table.Count == 0, " blank")+
+			ui.When(unsaved, " has-unsaved")+ui.When(conflicts, " has-conflict")+ui.When(snapshots, " has-snapshot"),
 		"data-column", strconv.Itoa(l.Width))
 	drawLogScrollbar(b, table, first, last)
 }
@@ -140,8 +145,10 @@ func drawIndex(b *ui.Builder, l *logLayout, c panels.Column, spelled bool) {
 	case len(number)*digitWidth >= room && c.Last%2 == 1:
 		number = "" // Its neighbours need the room.
 	}
-	head := b.Add("log.indexes", key, "th", "scope", "col",
-		"class", "index "+spanClass(l.Span(c))+ui.When(marked, " named")+ui.When(c.First <= l.selected && l.selected <= c.Last, " selected"), "data-index", number)
+	head := b.Add("log.indexes", key, "th",
+		"scope", "col",
+		"class", "index "+spanClass(l.Span(c))+ui.When(marked, " named")+ui.When(c.First <= l.selected && l.selected <= c.Last, " selected"),
+		"data-index", number)
 	if marked {
 		b.Add(head, key+".band", "span", "class", "band")
 	}
@@ -176,7 +183,8 @@ func drawTermRuns(b *ui.Builder, l *logLayout, frame *view.Frame) {
 		b.Add(row, "log.terms.corner", "td", "colspan", ui.When(l.trays, "2"))
 		for i, run := range runs {
 			b.Text(row, "log.terms."+strconv.Itoa(i), "td", ui.When(run.Term > 0, ui.Either(run.Count*l.Width >= roomForWord, ui.TermText(run.Term), fmt.Sprint(run.Term))),
-				"class", ui.When(run.Term > 0, ui.TermClass(run.Term)), "colspan", strconv.Itoa(run.Count))
+				"class", ui.When(run.Term > 0, ui.TermClass(run.Term)),
+				"colspan", strconv.Itoa(run.Count))
 		}
 	})
 }

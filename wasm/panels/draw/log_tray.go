@@ -118,7 +118,9 @@ func (t *tray) draw(b *ui.Builder, row string) {
 	}
 	for i, v := range t.values {
 		// A changed value is a new element, so that its animation starts again.
-		b.Text(list, key+"."+strconv.Itoa(i)+"."+strconv.Itoa(v.freshAt), "span", v.text, "class", "pair"+ui.When(v.freshAt > 0, " fresh"), "translate", "no")
+		b.Text(list, key+"."+strconv.Itoa(i)+"."+strconv.Itoa(v.freshAt), "span", v.text,
+			"class", "pair"+ui.When(v.freshAt > 0, " fresh"),
+			"translate", "no")
 	}
 	if t.more > 0 {
 		b.Text(list, key+".more", "span", "+"+strconv.Itoa(t.more), "class", "nothing")

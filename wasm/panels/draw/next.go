@@ -40,7 +40,8 @@ func NextEvents(b *ui.Builder, m *app.Model) {
 			if c.Participants != "" {
 				b.Text(key, "who."+key, "span", c.Participants, "class", "who")
 			}
-			b.Text(key, "what."+key, "span", ui.Dotted(c.Description, ui.When(c.Done && c.Group != session.GroupBefore, "happened here before")), "class", "what")
+			b.Text(key, "what."+key, "span", ui.Dotted(c.Description, ui.When(c.Done && c.Group != session.GroupBefore, "happened here before")),
+				"class", "what")
 			if !c.Fault {
 				b.Text(key, "wait."+key, "span", waitText(c.Wait), "class", "wait")
 			}

@@ -86,7 +86,14 @@ func referenceSubjects(m *app.Model, step reference.Step) (*view.Node, *view.Mes
 }
 
 // drawUsedRules repeats the rules of the current event at the top, because the panel shows only a few lines at a time.
-func drawUsedRules(b *ui.Builder, m *app.Model, parent string, sections []reference.Section, step reference.Step, event int) {
+func drawUsedRules(
+	b *ui.Builder,
+	m *app.Model,
+	parent string,
+	sections []reference.Section,
+	step reference.Step,
+	event int,
+) {
 	box := b.Add(parent, "reference.event", "div", "class", "event", "data-testid", "rules-used")
 	if len(step.Rules) == 0 {
 		b.Text(box, box+".title", "h3", ui.Either(m.Session.Playing, "Pause the run to see which rules each event uses.", "No rule is marked for this event."))

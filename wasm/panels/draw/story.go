@@ -176,7 +176,8 @@ func drawStoryText(b *ui.Builder, key string, item *story.Item, own bool) {
 		b.Text(key, key+".you", "b", you)
 		rest = rest[len(you):]
 	}
-	b.Text(key, key+".rest", "span", rest, "data-names", ui.When(item.Term > 0, say.Shown(ui.TermText(item.Term))+"=term "+ui.TermClass(item.Term)))
+	b.Text(key, key+".rest", "span", rest,
+		"data-names", ui.When(item.Term > 0, say.Shown(ui.TermText(item.Term))+"=term "+ui.TermClass(item.Term)))
 }
 
 // storyTime formats the times of an item: "190 ms", "190–240 ms", or "12.35 s" late in a run.

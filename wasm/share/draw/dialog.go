@@ -124,7 +124,14 @@ func drawCopyField(b *ui.Builder, values action.Values, which string, caption sa
 
 // drawShareButton draws a button of the share dialog. name is its aria-label and expanded its aria-expanded; both may
 // be "".
-func drawShareButton(b *ui.Builder, row string, act action.ID, arg string, label, name say.Text, class, expanded, id string) {
+func drawShareButton(
+	b *ui.Builder,
+	row string,
+	act action.ID,
+	arg string,
+	label, name say.Text,
+	class, expanded, id string,
+) {
 	b.Text(row, row+"."+id, "button", label, "type", "button", "data-act", string(act), "data-arg", arg, "aria-label", name, "class", class, "aria-expanded", expanded, "data-testid", id)
 }
 

@@ -40,13 +40,24 @@ func Client(b *Canvas, m *app.Model) {
 	if !l.showsClient {
 		return
 	}
-	s := clientState{plan: l.Plan, name: say.Text(ui.Either(len(m.Session.Frame.Clients) > 1, "Clients", "Client")), isButton: !b.Look.Stage.PlainClient, selected: m.Panels.Selection.Requests}
+	s := clientState{
+		plan:     l.Plan,
+		name:     say.Text(ui.Either(len(m.Session.Frame.Clients) > 1, "Clients", "Client")),
+		isButton: !b.Look.Stage.PlainClient,
+		selected: m.Panels.Selection.Requests,
+	}
 	for _, o := range slices.Backward(m.Session.Checks().LatestRequests(min(l.Client.Rows, len(s.requests)))) {
 		label := ui.RequestText(o.Request, o.Read)
 		if !o.Read {
 			label = view.RequestLabel(o.Request)
 		}
-		s.requests[s.count] = clientRequest{ui.Clip(label, requestLengthMax), o.Outcome, o.Answer.String(), o.Node, o.Reason}
+		s.requests[s.count] = clientRequest{
+			ui.Clip(label, requestLengthMax),
+			o.Outcome,
+			o.Answer.String(),
+			o.Node,
+			o.Reason,
+		}
 		s.count++
 	}
 	if s.count == 0 && b.Look.Stage.PlainClient {
@@ -55,7 +66,14 @@ func Client(b *Canvas, m *app.Model) {
 	drawWaitingLines(b, s)
 	b.AddGroup("client", s, func() {
 		place := l.Client
-		pairs := []string{"class", "client" + ui.When(place.Compact, " compact") + ui.When(s.selected, " selected"), "transform", ui.MoveTo(stage.Pixel{X: place.Left, Y: place.Top}), "data-testid", "client"}
+		pairs := []string{
+			"class",
+			"client" + ui.When(place.Compact, " compact") + ui.When(s.selected, " selected"),
+			"transform",
+			ui.MoveTo(stage.Pixel{X: place.Left, Y: place.Top}),
+			"data-testid",
+			"client",
+		}
 		if s.isButton {
 			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected), "data-act", string(action.SelectClient))
 		}
@@ -120,7 +138,10 @@ func drawClientRequest(b *Canvas, place stage.ClientPlace, row int, r clientRequ
 	b.RoundedBox(key, key+".box", "box", box, 7)
 	baseline := ui.Coord(middle + size*0.35)
 	b.Text(key, key+".request", "svg:text", r.label+" ", "x", ui.Coord(size*0.7), "y", baseline, "font-size", ui.Coord(size), "class", "what")
-	b.Add(key, key+".sign", "svg:path", "d", outcomeSigns[r.outcome], "transform", ui.MoveTo(stage.Pixel{X: signX, Y: middle - size/2})+ui.ScaleBy(size/14), "class", "sign")
+	b.Add(key, key+".sign", "svg:path",
+		"d", outcomeSigns[r.outcome],
+		"transform", ui.MoveTo(stage.Pixel{X: signX, Y: middle - size/2})+ui.ScaleBy(size/14),
+		"class", "sign")
 	b.Text(key, key+".outcome", "svg:text", words+" ", "x", ui.Coord(signX+size+6), "y", baseline, "font-size", ui.Coord(size))
 }
 

@@ -19,7 +19,8 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 		where, about = action.WhereNode, n.Name
 	}
 	// In a lesson, the script makes the requests, until the reader selects something or goes their own way.
-	b.SetRoot(ui.RootContext, "class", "context"+ui.When(m.Lessons.HasLesson() && about == "" && !m.Lessons.Player().LeftScript(), " unused"))
+	b.SetRoot(ui.RootContext,
+		"class", "context"+ui.When(m.Lessons.HasLesson() && about == "" && !m.Lessons.Player().LeftScript(), " unused"))
 	drawRequestField(b, m)
 	if heal, _ := m.Dispatcher.ByID(action.Heal); heal.Enabled() {
 		label := say.Text(ui.Either(about == "", "Heal the network", heal.Label)) // The actions for the selection need the room.

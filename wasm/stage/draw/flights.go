@@ -280,7 +280,11 @@ func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segmen
 		first = max(first, min(l.fanFraction()*length, last))
 	}
 	way := stage.Segment{From: start.Plus(along, first), To: start.Plus(along, last)}
-	return way, !slices.ContainsFunc([]float64{0.25, 0.5, 0.75}, func(part float64) bool { return !isFree(first + (last-first)*part) })
+	return way, !slices.ContainsFunc([]float64{
+		0.25,
+		0.5,
+		0.75,
+	}, func(part float64) bool { return !isFree(first + (last-first)*part) })
 }
 
 // position returns where a message is. During a lesson's playback, a message may arrive before it is due.

@@ -90,9 +90,20 @@ type messageState struct {
 func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 	v := fl.message
 	s := messageState{
-		from: v.From, to: v.To, term: v.Term, label: v.Description(), raw: v.Raw, pill: fl.pill, response: v.Response, snapshot: v.Snapshot,
-		held: v.Held, selected: m.Panels.Selection.Message == v.ID && !fl.arriving, named: b.Look.Marks.HasMessage(v),
-		faint: m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot, small: len(b.Layout.Nodes) >= stage.ManyNodes, arriving: fl.arriving,
+		from:     v.From,
+		to:       v.To,
+		term:     v.Term,
+		label:    v.Description(),
+		raw:      v.Raw,
+		pill:     fl.pill,
+		response: v.Response,
+		snapshot: v.Snapshot,
+		held:     v.Held,
+		selected: m.Panels.Selection.Message == v.ID && !fl.arriving,
+		named:    b.Look.Marks.HasMessage(v),
+		faint:    m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot,
+		small:    len(b.Layout.Nodes) >= stage.ManyNodes,
+		arriving: fl.arriving,
 	}
 	key := "msg." + v.Name
 	b.AddAnimatedGroup(key, s, animated, func() {

@@ -120,7 +120,10 @@ func drawLink(b *Canvas, f *view.Frame, from, to *view.Node, grow bool) {
 	}
 	p, q, scale := b.Layout.NodePosition(from.ID), b.Layout.NodePosition(to.ID), b.Layout.WallScale
 	middle, along := p.Towards(q, 0.5), p.Direction(q)
-	wall := stage.Segment{From: middle.Plus(along.Right(), -cutLength/2*scale), To: middle.Plus(along.Right(), cutLength/2*scale)}
+	wall := stage.Segment{
+		From: middle.Plus(along.Right(), -cutLength/2*scale),
+		To:   middle.Plus(along.Right(), cutLength/2*scale),
+	}
 	switch {
 	case there.Cut && back.Cut:
 		begin("link cut", say.Fill("{node} and {other} cannot reach one another", from.Name, to.Name))

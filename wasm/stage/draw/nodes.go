@@ -97,9 +97,14 @@ const nodeNameLengthMax = 9
 func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
 	l := &b.Layout
 	s := nodeState{
-		at: l.NodePosition(n.ID), scale: l.nodeScale(), detail: l.nodeDetail(),
-		name: english.ClipStart(n.Name, nodeNameLengthMax), role: n.Role, term: ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
-		selected: m.Panels.Selection.Node == n.ID, named: b.Look.Marks.HasNode(n.ID),
+		at:       l.NodePosition(n.ID),
+		scale:    l.nodeScale(),
+		detail:   l.nodeDetail(),
+		name:     english.ClipStart(n.Name, nodeNameLengthMax),
+		role:     n.Role,
+		term:     ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
+		selected: m.Panels.Selection.Node == n.ID,
+		named:    b.Look.Marks.HasNode(n.ID),
 	}
 	if extras := b.Look.Stage.Node; extras != nil {
 		s.NodeExtras = extras(n)
@@ -241,8 +246,12 @@ func (s *nodeState) accessibleName(lines []nodeLine) string {
 // dots, so the votes fill its edge.
 func drawVotes(b *Canvas, key string, s nodeState) {
 	if s.needed > 0 && s.detail == detailNumber {
-		b.Add(key, key+".votes", "svg:circle", "r", nodeRadius, "pathLength", strconv.Itoa(s.needed), "stroke-dasharray", strconv.Itoa(s.votes)+" "+strconv.Itoa(s.needed),
-			"transform", "rotate(-90)", "class", "votes")
+		b.Add(key, key+".votes", "svg:circle",
+			"r", nodeRadius,
+			"pathLength", strconv.Itoa(s.needed),
+			"stroke-dasharray", strconv.Itoa(s.votes)+" "+strconv.Itoa(s.needed),
+			"transform", "rotate(-90)",
+			"class", "votes")
 		return
 	}
 	pitch := min(13, 56/float64(s.needed))

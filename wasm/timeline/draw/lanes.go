@@ -46,7 +46,12 @@ func newAxis(m *app.Model) axis {
 	if !ok || size.Width < 100 || size.Height < 40 {
 		size = defaultTimelineSize
 	}
-	return axis{size, m.Timeline.Start, (size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.VisibleSpan(), len(m.Session.Frame.Nodes)}
+	return axis{
+		size,
+		m.Timeline.Start,
+		(size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.VisibleSpan(),
+		len(m.Session.Frame.Nodes),
+	}
 }
 
 func (a axis) x(at float64) float64 { return LaneMarginLeft + (at-a.start)*a.scale }
@@ -113,7 +118,19 @@ type pieceState struct {
 func drawTimelinePiece(b *ui.Builder, m *app.Model, a axis, p timeline.Piece) {
 	origin := m.Timeline.Position(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
-	stamp := pieceState{m.Session.Generation, p.First, p.Last, p.Thinning, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
+	stamp := pieceState{
+		m.Session.Generation,
+		p.First,
+		p.Last,
+		p.Thinning,
+		p.Tip,
+		a.size,
+		a.scale,
+		a.nodes,
+		m.Timeline.ByEvent,
+		m.Timeline.MilestonesOnly,
+		m.Timeline.Node,
+	}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // Make local.x relative to the beginning of the piece.
 	b.AddAnimatedGroup(key, stamp, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(a.x(origin)) + ",0)"}}, func() {
@@ -179,7 +196,12 @@ func drawLaneNames(b *ui.Builder, m *app.Model, a axis) {
 	b.AddGroup("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Generation}, func() {
 		b.Add(ui.RootLanes, "lanes", "svg:g")
 		for id := core.NodeID(1); int(id) <= a.nodes; id++ {
-			b.Add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", ui.Coord(LaneMarginLeft), "x2", ui.Coord(a.size.Width), "y1", ui.Coord(a.y(id)), "y2", ui.Coord(a.y(id)), "class", "lane")
+			b.Add("lanes", fmt.Sprintf("lane.%d", id), "svg:line",
+				"x1", ui.Coord(LaneMarginLeft),
+				"x2", ui.Coord(a.size.Width),
+				"y1", ui.Coord(a.y(id)),
+				"y2", ui.Coord(a.y(id)),
+				"class", "lane")
 		}
 		b.Add("lanes", "lanes.ground", "svg:rect", "x", "0", "y", "0", "width", ui.Coord(LaneMarginLeft-4), "height", ui.Coord(a.size.Height), "class", "ground")
 		const nameHeight = 10.5
@@ -190,9 +212,16 @@ func drawLaneNames(b *ui.Builder, m *app.Model, a axis) {
 			if long {
 				x = "1"
 			}
-			b.Text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", english.ClipStart(name, 7), "x", x, "y", ui.Coord(a.y(id)+4),
-				"class", "name"+ui.When(long, " long")+ui.When(only, " only"), "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(only),
-				"aria-label", say.Fill("Show only {node}’s events", say.Verbatim(name)), "data-act", string(action.TimelineNode), "data-arg", strconv.FormatUint(uint64(id), 10),
+			b.Text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", english.ClipStart(name, 7),
+				"x", x,
+				"y", ui.Coord(a.y(id)+4),
+				"class", "name"+ui.When(long, " long")+ui.When(only, " only"),
+				"role", "button",
+				"tabindex", "0",
+				"aria-pressed", strconv.FormatBool(only),
+				"aria-label", say.Fill("Show only {node}’s events", say.Verbatim(name)),
+				"data-act", string(action.TimelineNode),
+				"data-arg", strconv.FormatUint(uint64(id), 10),
 				"data-testid", fmt.Sprintf("lane.%d", id))
 		}
 	})
@@ -209,7 +238,13 @@ func drawCursor(b *ui.Builder, m *app.Model, a axis) {
 	future := m.Session.Frame.Event < m.Session.Total()
 	b.AddAnimatedGroup("cursor", stamp{a.size, future}, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
 		b.Add(ui.RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
-		b.Add("cursor", "cursor.future", "svg:rect", "visibility", ui.When(!future, "hidden"), "x", "0", "y", "0", "width", ui.Coord(a.size.Width), "height", ui.Coord(a.size.Height-laneMarginBottom), "class", "future")
+		b.Add("cursor", "cursor.future", "svg:rect",
+			"visibility", ui.When(!future, "hidden"),
+			"x", "0",
+			"y", "0",
+			"width", ui.Coord(a.size.Width),
+			"height", ui.Coord(a.size.Height-laneMarginBottom),
+			"class", "future")
 		b.Add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", ui.Coord(a.size.Height-laneMarginBottom+6), "class", "now")
 		b.Add("cursor", "cursor.knob", "svg:circle", "r", "4.5", "cx", "0", "cy", "5", "class", "knob")
 	})

@@ -115,7 +115,15 @@ const (
 	markerLetterWidth = 7
 )
 
-func drawMilestone(b *ui.Builder, m *app.Model, key string, a axis, e *timeline.PieceEvent, id core.NodeID, class, text, shape string) {
+func drawMilestone(
+	b *ui.Builder,
+	m *app.Model,
+	key string,
+	a axis,
+	e *timeline.PieceEvent,
+	id core.NodeID,
+	class, text, shape string,
+) {
 	if int(id) > a.nodes {
 		return
 	}
@@ -134,7 +142,14 @@ func drawMilestone(b *ui.Builder, m *app.Model, key string, a axis, e *timeline.
 }
 
 // drawEventMarker draws a marker on the timeline. A click on it goes to its event.
-func drawEventMarker(b *ui.Builder, key, mark string, at stage.Pixel, class, extraClass, text string, index int, shape string) {
+func drawEventMarker(
+	b *ui.Builder,
+	key, mark string,
+	at stage.Pixel,
+	class, extraClass, text string,
+	index int,
+	shape string,
+) {
 	event := strconv.Itoa(index)
 	drawTimelineButton(b, key, mark, ui.MoveTo(at), "mark "+class+extraClass, "mark."+class, say.Fill("{what}: go to event {event}", text, event), action.GoToEvent, event)
 	b.Text(mark, mark+".title", "svg:title", ui.WithDetail(text, say.Fill("event {event}", event)))
@@ -164,7 +179,13 @@ func drawViolationMarkers(b *ui.Builder, m *app.Model, a axis) (occupied []inter
 		if labels[i] != "" {
 			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(labelLength(labels[i]))})
 		}
-		b.AddAnimatedGroup(key, stamp{a.size.Height, labels[i], v.Reason, v.Property.String(), v.Event}, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
+		b.AddAnimatedGroup(key, stamp{
+			a.size.Height,
+			labels[i],
+			v.Reason,
+			v.Property.String(),
+			v.Event,
+		}, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
 			drawTimelineButton(b, ui.RootTracks, key, "", "", "mark.broken", say.Fill("{property} is violated: go to event {event}", v.Property, event), action.GoToEvent, event)
 			b.Text(key, key+".title", "svg:title", say.Fill("{property} is violated: {reason}", v.Property, v.Reason))

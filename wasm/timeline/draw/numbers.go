@@ -101,8 +101,11 @@ func drawStripNumbers(b *ui.Builder, m *app.Model, a stripAxis) {
 		for _, n := range numbers {
 			item, number := s.Item(n.number-1), strconv.Itoa(n.number)
 			key := "strip.number." + number
-			b.Add("strip.numbers", key, "svg:g", "class", "number"+panelsdraw.StoryPlaceClasses[panelsdraw.StoryPlaceOf(&item, current)]+ui.When(item.Broken, " bad"),
-				"transform", ui.MoveTo(stage.Pixel{X: n.x}), "data-snap", strconv.Itoa(item.Event), "data-testid", "strip.number")
+			b.Add("strip.numbers", key, "svg:g",
+				"class", "number"+panelsdraw.StoryPlaceClasses[panelsdraw.StoryPlaceOf(&item, current)]+ui.When(item.Broken, " bad"),
+				"transform", ui.MoveTo(stage.Pixel{X: n.x}),
+				"data-snap", strconv.Itoa(item.Event),
+				"data-testid", "strip.number")
 			b.Text(key, key+".title", "svg:title", item.Text)
 			b.Add(key, key+".ring", "svg:rect", "x", ui.Coord(-n.halfWidth()), "y", "-10", "width", ui.Coord(2*n.halfWidth()), "height", "20", "rx", "10")
 			b.Text(key, key+".text", "svg:text", number, "y", "4")

@@ -126,7 +126,13 @@ func drawStripLeaders(b *ui.Builder, a stripAxis, leaders []story.Span, end floa
 		key, title := "strip.leader."+strconv.Itoa(l.FromEvent), say.Fill("{node} leads term {term}", l.Node, l.Term)
 		b.Add("strip.spans", key, "svg:g", "class", ui.TermClass(l.Term), "data-testid", "strip.leader")
 		b.Text(key, key+".title", "svg:title", title)
-		b.Add(key, key+".bar", "svg:rect", "class", "bar", "x", ui.Coord(r.from), "y", ui.Coord(y), "width", ui.Coord(r.to-r.from), "height", ui.Coord(height), "rx", "4")
+		b.Add(key, key+".bar", "svg:rect",
+			"class", "bar",
+			"x", ui.Coord(r.from),
+			"y", ui.Coord(y),
+			"width", ui.Coord(r.to-r.from),
+			"height", ui.Coord(height),
+			"rx", "4")
 		labels := []string{title, ui.Dotted(l.Node.String(), ui.TermText(l.Term)), l.Node.String()}
 		fits := func(label string) bool {
 			return barLetterWidth*float64(ui.ShownLength(label))+2*barPadding <= r.to-r.from
