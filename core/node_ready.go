@@ -291,12 +291,18 @@ func (n *Node) Compact(index Index) error {
 	if err != nil {
 		return err
 	}
+	last, err := n.store.LastIndex()
+	if err != nil {
+		return err
+	}
 	covered, applied := n.recoverableIndex(), n.raftApplied()
 	switch {
 	case index > applied && index <= covered:
 		return argumentRefusal("index", ErrOutOfRange, "compact {node} to {index} (the library knows that entries up to {applied} are applied)", n.id, index, applied)
 	case index > covered:
 		return argumentRefusal("index", ErrOutOfRange, "compact {node} to {index} (its snapshot covers up to {covered})", n.id, index, covered)
+	case uint64(index) > last: // A buggy driver can lose entries that it has applied.
+		return argumentRefusal("index", ErrOutOfRange, "compact {node} to {index} (its log ends at {last})", n.id, index, last)
 	case uint64(index) < first:
 		return argumentRefusal("index", ErrNothingNew, "the log of {node} starts at {index}", n.id, first)
 	}

@@ -63,3 +63,17 @@ func checkBrokenDriversInHostileWeather(t *testing.T, run func(*testing.T, func(
 		})
 	}
 }
+
+// In this run, a node loses entries that it has applied, and is then told to compact them.
+func TestCompactingEntriesThatABrokenDriverLostIsRefused(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Config = core.Defaults()
+	w.Config.Seed = 0x155771e
+	o := &w.Config.Options
+	o.Breaks = core.BreaksOf(core.BreakAcknowledgedBeforeWrite)
+	o.AsyncStorageWrites, o.DurableMachine, o.QueueResponses = true, true, false
+	o.PreVote, o.CheckQuorum, o.FreshSnapshots, o.StepDownOnRemoval = true, false, true, true
+	o.MaxSizePerMsg, o.MaxInflightBytes, o.MaxUncommittedEntriesSize = 40, 80, 400
+	require.NoError(t, w.Play(w.Config.Seed, func(*find.Run) bool { return true }))
+}
