@@ -90,7 +90,7 @@ func Of(f *script.File) (*Challenge, error) {
 		return c, nil
 	}
 	switch {
-	case len(c.Goals) == 0:
+	case !slices.ContainsFunc(c.Goals, func(goal script.Reach) bool { return !goal.Keep }):
 		return nil, errors.New("the challenge has no goal (legal: one or more lines like reach S1 wins | leader = S1)")
 	case len(c.Allowed) == 0:
 		return nil, errors.New("the challenge allows no move (legal: one or more lines like allow deliver any)")
