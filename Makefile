@@ -35,7 +35,8 @@ UNCACHED_PACKAGES = ./tools/e2e ./tools/glassraft/... ./tools/site ./wasm/source
 # These have tests whose names start with TestSlow.
 SLOW_PACKAGES = ./tools/e2e ./tools/pack ./tools/internal/docs ./tools/site ./tools/glassraft/... ./tools/internal/lessons \
 	./tools/translations ./wasm/source ./wasm/mirror ./core/history ./core/find ./core/check ./core/challenge ./core/export \
-	./core/logs ./wasm ./wasm/app ./wasm/app/session ./wasm/lesson ./wasm/scene ./wasm/share ./wasm/stage/draw
+	./core/logs ./core/schedule ./core/script ./core/view ./tools/bench ./tools/bench/figure16 ./wasm ./wasm/app \
+	./wasm/app/session ./wasm/lesson ./wasm/scene ./wasm/share
 # These have goroutines, channels or locks outside their tests.
 CONCURRENT_PACKAGES = ./core/find/... ./core ./tools/glassraft/... ./docs/driver ./memstore ./tools/bench \
 	./tools/internal/browser/driver ./tools/site/internal/dist
