@@ -5,9 +5,11 @@
 // It decides nothing: wasm/app decides what is selected and which actions are possible. It also sets no
 // styles: an element only has a class, and the files in web/src/styles set colours, type sizes and spacing.
 //
-// Read screen.go first: it leads from the model to the patch, and lists the parts of the page. Each part is a
-// function, such as drawNodes, in a file that is named after it. Then read scene.go (elements and groups),
-// builder.go (how parts add them, and when they are reused) and package shape (elements and patches).
+// It draws only the header, the menus, the notices and the general dialogs itself. Each feature draws its own parts, in
+// wasm/FEATURE/draw.
+//
+// Read screen.go first: it leads from the model to the patch. parts.go lists the parts of the page, and the look of each mode.
+// Then read package ui (how parts add elements, and when those are reused) and package shape (elements and patches).
 //
 // The data- attributes of an element say what it is for. Package wasm (events.go and its neighbours) reads those in
 // the first part of this table, patch.js the second, the styles the next two, and the tests the last. Some
@@ -24,7 +26,7 @@
 //	data-drag      "node": the element can be dragged; data-arg is the node
 //	data-point     in a challenge: the node or message whose moves are shown while the element has the pointer or the focus (app.PointAt)
 //
-//	data-root      of a region of index.html: its key; see the Root constants
+//	data-root      of a region of index.html: its key; see the Root constants of package ui
 //	data-open      of the dialog: it is shown
 //	data-in-view   when this value changes, the element is scrolled into view inside its scrolling frame
 //	data-reveal    when this value changes, the page and every frame around the element scroll as far as needed to show it

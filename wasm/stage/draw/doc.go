@@ -1,0 +1,5 @@
+// Package draw draws the stage: the nodes, the network, the messages on their way, the client, and the bar below them.
+// Package stage decides where the nodes sit. A mode changes what is drawn through ui.StageLook.
+//
+// Read stage.go first, then nodes.go and messages.go. flights.go works out where each message is.
+package draw
