@@ -38,8 +38,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		return // sliders and selects have keys of their own
 	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
 		return // the browser turns these into clicks
-	case isHorizontalArrow(name) && overflowsHorizontally(target) && target.HasAttribute("data-root") && target.GetAttribute("data-root") != "source":
-		return // the arrow keys scroll an overflowing region, except the tab Source, which has the focus while the user steps
+	case isHorizontalArrow(name) && scrollsWithArrows(target):
+		return // the browser scrolls the region
 	case name == "ArrowUp" && target.HasAttribute("data-up"):
 		msg = app.Act{ID: action.ID(target.GetAttribute("data-up"))}
 	case name == "ArrowDown" && target.HasAttribute("data-down"):
@@ -62,7 +62,8 @@ func keyName(e *dom.KeyboardEvent) string {
 	case e.AltKey(), e.Get("isComposing").Truthy(): // Leave input method keys alone, such as the Enter that confirms a Japanese word.
 		return ""
 	case e.CtrlKey() || e.MetaKey():
-		switch name = strings.ToLower(name); {
+		name = strings.ToLower(name)
+		switch {
 		case name == "z" && e.ShiftKey():
 			return "Ctrl+y"
 		case name == "k", name == "y", name == "z":
@@ -92,3 +93,9 @@ func overflowsHorizontally(e *element) bool {
 }
 
 func isHorizontalArrow(key string) bool { return key == "ArrowLeft" || key == "ArrowRight" }
+
+// scrollsWithArrows reports whether the left and right arrow keys scroll an element. They scroll any
+// overflowing region except the tab Source, which has the focus while the user steps.
+func scrollsWithArrows(e *element) bool {
+	return overflowsHorizontally(e) && e.HasAttribute("data-root") && e.GetAttribute("data-root") != "source"
+}

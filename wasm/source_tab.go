@@ -21,8 +21,10 @@ type sourceTab struct {
 // showSource brings the tab Source up to date, if it is open.
 func (p *page) showSource() {
 	s, wasOpen := &p.source, p.source.isOpen
-	if s.isOpen = p.model.Source.IsOpen(); !s.isOpen {
-		if s.sender.Command = (mirror.Command{}); !s.sender.Has(p.model.Session.History()) {
+	s.isOpen = p.model.Source.IsOpen()
+	if !s.isOpen {
+		s.sender.Command = mirror.Command{}
+		if !s.sender.Has(p.model.Session.History()) {
 			s.sender.Reset() // Let go of a run that has ended.
 		}
 		return

@@ -45,7 +45,9 @@ func (p *page) start() {
 	}
 	visit.SavedRuns = readSavedRuns(nil)
 	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
-	visit.First = visit.Settings == "" && window.Read(settings.ProgressKey) == "" && len(visit.SavedRuns) == 0 && draft.Text == "" && js.Global().Get("top").Equal(js.Global())
+	hasNoSettings := visit.Settings == "" && window.Read(settings.ProgressKey) == ""
+	hasNoWork := len(visit.SavedRuns) == 0 && draft.Text == ""
+	visit.First = hasNoSettings && hasNoWork && js.Global().Get("top").Equal(js.Global())
 	if visit.NeedsLessons() {
 		p.awaitList(web.LessonsIndex)
 	}

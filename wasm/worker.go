@@ -79,7 +79,8 @@ func (p *page) grade(kind string, files js.Value) {
 		}
 	})
 	p.whenSettled(host.Call("gradeFiles", kind, files, onProgress), func(answer js.Value, ok bool) {
-		switch onProgress.Release(); {
+		onProgress.Release()
+		switch {
 		case !ok:
 			p.update(app.Graded{Error: answer.Get("message").String()})
 		case answer.Truthy():

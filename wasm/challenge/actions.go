@@ -46,7 +46,9 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() {
 				s := m.Mode()
 				s.focus(FocusListButton, panels.Selection{})
-				if s.Listing, s.Claiming = !s.Listing, false; s.Listing && len(s.Moves) > 0 {
+				s.Listing = !s.Listing
+				s.Claiming = false
+				if s.Listing && len(s.Moves) > 0 {
 					s.Focus.Place = FocusList
 				}
 			}),
@@ -86,7 +88,9 @@ func (m *Model) Actions() []action.Action {
 			Enabled: func() bool { return canHandIn() && m.Mode().IsOwn() },
 			Do: action.Simple(func() {
 				s := m.Mode()
-				if s.HandingIn, s.Claiming = !s.HandingIn, false; s.HandingIn {
+				s.HandingIn = !s.HandingIn
+				s.Claiming = false
+				if s.HandingIn {
 					s.focus(FocusName, panels.Selection{})
 				}
 			}),

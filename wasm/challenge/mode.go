@@ -101,7 +101,8 @@ type Step struct {
 func newLine(h *history.History, last *challenge.Attempt) line {
 	l, events := line{make([]Step, last.Count+1), last.Count}, h.Line()
 	for a := last; a != nil; a = a.Before {
-		if l.steps[a.Count] = (Step{a, history.Start}); a.Events > 0 {
+		l.steps[a.Count] = Step{a, history.Start}
+		if a.Events > 0 {
 			l.steps[a.Count].event = events[a.Events-1]
 		}
 	}

@@ -89,7 +89,10 @@ func (m *Model) playableMessages(isDown bool) (pieces []panels.Selection) {
 	f := m.session.Frame
 	for _, v := range f.Messages[:min(len(f.Messages), MessagesMax)] {
 		piece := panels.Selection{Message: v.ID}
-		if to, ok := f.Node(v.To); ok && to.Up != isDown && !v.Local && v.From != v.To && len(m.Mode().MovesAt(piece)) > 0 {
+		if v.Local || v.From == v.To {
+			continue
+		}
+		if to, ok := f.Node(v.To); ok && to.Up != isDown && len(m.Mode().MovesAt(piece)) > 0 {
 			pieces = append(pieces, piece)
 		}
 	}
@@ -131,7 +134,8 @@ func (s *Mode) MovesAt(piece panels.Selection) []challenge.Move {
 	if piece.Message == (core.MsgID{}) || !s.DeliversTogether() {
 		return moves
 	}
-	return append(slices.DeleteFunc(s.MovesOf(panels.Selection{}), func(move challenge.Move) bool { return verbOf(move.Text) != "stabilize" }), moves...)
+	isOtherVerb := func(move challenge.Move) bool { return verbOf(move.Text) != "stabilize" }
+	return append(slices.DeleteFunc(s.MovesOf(panels.Selection{}), isOtherVerb), moves...)
 }
 
 // DeliversTogether reports whether the challenge has no move that delivers a single message.
@@ -267,7 +271,8 @@ func (m *Model) pressPiece(piece panels.Selection) error {
 // choosePiece keeps the moves of a node or message open, or closes them again.
 func (m *Model) choosePiece(piece panels.Selection) {
 	s := m.Mode()
-	if s.Pointed = (panels.Selection{}); piece == m.panels.Selection {
+	s.Pointed = panels.Selection{}
+	if piece == m.panels.Selection {
 		piece = panels.Selection{}
 	} else if len(s.MovesAt(piece)) > 0 {
 		s.focus(FocusMoves, piece)
@@ -292,7 +297,8 @@ func (m *Model) escape() {
 func (m *Model) toggleReasons() {
 	s := m.Mode()
 	s.Claiming, s.Reason, s.Refuted = !s.Claiming, -1, false
-	if s.focus(FocusClaim, panels.Selection{}); s.Claiming {
+	s.focus(FocusClaim, panels.Selection{})
+	if s.Claiming {
 		s.Focus.Place = FocusReasons
 	}
 }
@@ -309,7 +315,8 @@ func (m *Model) chooseReason(index int) error {
 // checkReason solves the challenge if the chosen reason is right. A wrong one is not a move.
 func (m *Model) checkReason() error {
 	s := m.Mode()
-	if s.Refuted = !s.Challenge.Reasons[s.Reason].Right; s.Refuted {
+	s.Refuted = !s.Challenge.Reasons[s.Reason].Right
+	if s.Refuted {
 		return nil
 	}
 	return m.playFrom(challenge.Claim(s.Reason))

@@ -95,7 +95,8 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
 	m.CompareResult()
 	if c.Quiz != nil {
-		if s.own.at = a.Count; a.Count == 0 && s.IsOwn() {
+		s.own.at = a.Count
+		if a.Count == 0 && s.IsOwn() {
 			return m.drawMessages()
 		}
 	}

@@ -64,7 +64,8 @@ func (m *Model) chosenAnswers() (answers []int) {
 	}
 	s := m.Mode()
 	for _, chosen := range s.Quiz.Chosen[:len(s.Shown().Case.Questions)] {
-		if answers = append(answers, chosen-1); chosen == 0 {
+		answers = append(answers, chosen-1)
+		if chosen == 0 {
 			return nil
 		}
 	}
@@ -104,7 +105,8 @@ func (m *Model) askLibrary() error {
 // showRound shows the marks of a round. After the last one that is answered comes the next case, or the score.
 func (m *Model) showRound(round int) error {
 	s := m.Mode()
-	if s.Quiz.Round = round; round < 1 || round > len(s.Answered()) {
+	s.Quiz.Round = round
+	if round < 1 || round > len(s.Answered()) {
 		s.Quiz.Round = 0
 	}
 	s.focus(FocusTask, panels.Selection{})

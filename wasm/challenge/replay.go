@@ -96,7 +96,8 @@ func (s *Mode) Animate(elapsedMs float64) (bool, error) {
 		m.session.Pause()
 		return true, nil
 	}
-	if s.waitedMs += elapsedMs; s.waitedMs < moveMs {
+	s.waitedMs += elapsedMs
+	if s.waitedMs < moveMs {
 		return true, nil
 	}
 	return true, m.show(s.replayed.at + 1)

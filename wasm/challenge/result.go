@@ -89,7 +89,8 @@ func (m *Model) tryResultsChallenge() error {
 
 // SetPlayer sets the name that the player gives in a result.
 func (m *Model) SetPlayer(name string) {
-	if m.Player = name; m.IsOpen() {
+	m.Player = name
+	if m.IsOpen() {
 		m.Mode().Copied = ""
 		m.save()
 	}

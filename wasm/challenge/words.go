@@ -32,7 +32,8 @@ const newsMax = 3
 func (m *Model) summarise() error {
 	s, h := m.Mode(), m.session.History()
 	a := s.Shown()
-	if s.Summary = (Summary{}); a.Before == nil || a.Events == a.Before.Events {
+	s.Summary = Summary{}
+	if a.Before == nil || a.Events == a.Before.Events {
 		return nil
 	}
 	events, key := h.Line(), a.Before.Events+1

@@ -100,7 +100,8 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 		case script.Say:
 			step++
 		case script.Ask:
-			if step++; !m.hasAchieved(lesson + answeredInfix + names[step-1]) {
+			step++
+			if !m.hasAchieved(lesson + answeredInfix + names[step-1]) {
 				steps = append(steps, step)
 			}
 		}

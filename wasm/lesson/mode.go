@@ -60,7 +60,8 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 // answerKey returns the answer that a letter stands for. Only a presentation shows these letters.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
 	letter := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
-	if !s.lessons.appearance.Presenting || !s.player.HasLesson() || s.player.LeftScript() || s.PlayingBack() || len(letter) != 1 {
+	onSlide := s.player.HasLesson() && !s.player.LeftScript() && !s.PlayingBack()
+	if !s.lessons.appearance.Presenting || !onSlide || len(letter) != 1 {
 		return 0, false
 	}
 	choice = int(letter[0]) - 'a'
@@ -96,7 +97,8 @@ func (s *Mode) Moved() {
 	if !s.MovedByPlayback() {
 		s.cancelPlayback() // The user has moved elsewhere, which ends any playback.
 		s.player.SyncWithHistory()
-		if s.player.TrackGoals(); s.player.Task().Done() {
+		s.player.TrackGoals()
+		if s.player.Task().Done() {
 			s.lessons.course.RecordTask(s.player.Lesson)
 		}
 	}

@@ -178,7 +178,8 @@ func (m *Model) SlideAction(key string) action.ID {
 // FocusQuestion is called after a key has triggered an action. If the key L has led to a question, the first answer gets the
 // focus. The slideshow keys leave the focus alone, so that Space does not answer by accident.
 func (m *Model) FocusQuestion(key string, id action.ID) {
-	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
+	isStep := id == action.LessonNext || id == action.LessonBack
+	if m.HasLesson() && isStep && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
 		m.Mode().latestPlayer().FocusQuestion()
 	}
 }

@@ -165,7 +165,8 @@ func (m *Model) toggleEvidence(text string) error {
 	case err != nil:
 		return err
 	case m.Report()[n-1].Kind == recording.Incident:
-		if m.Opened ^= m.incidentBit(n); !m.IsOpened(n) {
+		m.Opened ^= m.incidentBit(n)
+		if !m.IsOpened(n) {
 			return nil
 		}
 	case m.Passage == n:

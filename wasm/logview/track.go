@@ -41,7 +41,10 @@ func (t *Track) Event(history.EventID) core.Event { return nil }
 func (t *Track) Mark(id history.EventID) history.Mark {
 	mark := t.recording.Moments[id-1].Mark
 	if q := t.arrived[int(id-1)]; q != nil {
-		mark.Kind, mark.Message.From, mark.To, mark.MsgTerm, mark.SentDepth = core.KindDeliver, q.From, q.To, q.Term, q.Sent+1
+		mark.Kind = core.KindDeliver
+		mark.Message.From, mark.To = q.From, q.To
+		mark.MsgTerm = q.Term
+		mark.SentDepth = q.Sent + 1
 	}
 	return mark
 }

@@ -56,7 +56,9 @@ func (m *Model) TrackLogs() {
 	}
 	watched := run.Mode().PlayingBack()
 	fast := run.Playing && !watched && session.Speeds[run.Speed] >= fastSpeed
-	l.Animated = !m.appearance.ReducedMotion && !fast && shown != nil && shown.Event < now.Event && (watched || sameLogs(shown, run.Before))
+	canAnimate := !m.appearance.ReducedMotion && !fast
+	movedOn := shown != nil && shown.Event < now.Event
+	l.Animated = canAnimate && movedOn && (watched || sameLogs(shown, run.Before))
 	if !l.Animated {
 		shown = run.Before
 	}

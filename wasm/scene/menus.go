@@ -65,7 +65,10 @@ func drawOpenMenu(b *ui.Builder, m *app.Model, key string, menu action.Menu) {
 		b.Text(list, key+".about", "p", "Select a node to see what you can do to it", "class", "about")
 	}
 	isLeftOut := func(item action.MenuItem) bool {
-		return action.MenuOf(item.ID) == action.ClusterMenu && !(ui.IsEnabled(m, item.ID) && action.FitsSelection(item.ID, selected))
+		if action.MenuOf(item.ID) != action.ClusterMenu {
+			return false
+		}
+		return !ui.IsEnabled(m, item.ID) || !action.FitsSelection(item.ID, selected)
 	}
 	for i, groups := range menu.Columns {
 		column := b.Add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")

@@ -190,7 +190,8 @@ func (m *Model) toggleWay(way string) error {
 		way = ""
 	}
 	m.dialogs.Input(ValueWay, way)
-	if address := m.value(m.preferredLink()); way == WayQRCode && m.value(ValueQRCode) == "" && len(address) <= QRCodeLengthMax {
+	address := m.value(m.preferredLink())
+	if way == WayQRCode && m.value(ValueQRCode) == "" && len(address) <= QRCodeLengthMax {
 		m.window.Send(browser.DrawQRCode{Text: address})
 	}
 	return nil

@@ -88,7 +88,10 @@ func (s Segment) clip(normal Pixel, limit float64) Segment {
 
 // clipTo returns the part of the segment inside a box.
 func (s Segment) clipTo(b Box) Segment {
-	return s.clip(Pixel{X: -1}, -b.Left).clip(Pixel{Y: -1}, -b.Top).clip(Pixel{X: 1}, b.Right).clip(Pixel{Y: 1}, b.Bottom)
+	return s.clip(Pixel{X: -1}, -b.Left).
+		clip(Pixel{Y: -1}, -b.Top).
+		clip(Pixel{X: 1}, b.Right).
+		clip(Pixel{Y: 1}, b.Bottom)
 }
 
 func (s Segment) length() float64 { return s.From.Distance(s.To) }

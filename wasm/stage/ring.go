@@ -111,7 +111,9 @@ func (r ring) fits() bool {
 // centres returns the centre of a ring in the middle of the stage, and of one in its lower right corner.
 func (r ring) centres() (middle, corner Pixel) {
 	side, above, below := r.extent()
-	return Pixel{r.size.Width / 2, (r.size.Height + above - below) / 2}, Pixel{r.size.Width - side, r.size.Height - below}
+	middle = Pixel{r.size.Width / 2, (r.size.Height + above - below) / 2}
+	corner = Pixel{r.size.Width - side, r.size.Height - below}
+	return middle, corner
 }
 
 // beside returns the ring as close to the middle as the client allows, or false if they don't both fit. The ring moves

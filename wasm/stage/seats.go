@@ -53,7 +53,11 @@ func isMajority(f *view.Frame, group []core.NodeID) bool {
 		}
 		return 2*count > len(voters)
 	}
-	return newest != nil && holdsMost(newest.Membership.Voters) && (len(newest.Membership.Outgoing) == 0 || holdsMost(newest.Membership.Outgoing))
+	if newest == nil {
+		return false
+	}
+	outgoing := newest.Membership.Outgoing
+	return holdsMost(newest.Membership.Voters) && (len(outgoing) == 0 || holdsMost(outgoing))
 }
 
 func canWrite(n *view.Node) bool { return n.Up && !n.Paused && !n.DiskHangs }

@@ -70,7 +70,8 @@ func newPlan(r ring, d division, moved map[core.NodeID]Point) *Plan {
 		walls = func() []Segment { return p.wallsOnRing(r, seating) }
 	}
 	for _, wall := range walls() {
-		if wall = p.trim(wall); wall.length() > 1 {
+		wall = p.trim(wall)
+		if wall.length() > 1 {
 			p.Walls = append(p.Walls, wall)
 		}
 	}
@@ -102,7 +103,8 @@ func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
 		between := func(seat int) Pixel { return r.position(seat-1).Towards(r.position(seat), 0.5) }
 		middle := between(borders[0]).Towards(between(borders[1]), 0.5)
 		across := r.direction(float64(borders[0]+borders[1]-1) / 2)
-		if clearance := math.Abs(r.position(borders[0]).Plus(middle, -1).Dot(across)); clearance >= r.radius+(WallWidth/2-1)*p.WallScale {
+		clearance := math.Abs(r.position(borders[0]).Plus(middle, -1).Dot(across))
+		if clearance >= r.radius+(WallWidth/2-1)*p.WallScale {
 			offCentre := middle.Distance(r.centre)
 			half := math.Sqrt(outside*outside - offCentre*offCentre)
 			return []Segment{{middle.Plus(across.Right(), -half), middle.Plus(across.Right(), half)}}
@@ -183,7 +185,8 @@ func (p *Plan) findCaptionPlace(group int, ends []Pixel, width, height float64) 
 		for distance := 24.0; distance <= 80; distance += 8 {
 			for i := range around.count {
 				at := end.Plus(around.direction(float64(i)), distance)
-				if box := BoxAround(at, width, height); at.Distance(p.Centre) > p.Orbit && p.hasRoomForCaption(box) && p.isOnSideOf(group, at, box) {
+				box := BoxAround(at, width, height)
+				if at.Distance(p.Centre) > p.Orbit && p.hasRoomForCaption(box) && p.isOnSideOf(group, at, box) {
 					return at, true
 				}
 			}
@@ -216,10 +219,13 @@ func (p *Plan) hasRoomForCaption(b Box) bool {
 
 // TouchesWall reports whether a box touches a wall between groups.
 func (p *Plan) TouchesWall(b Box) bool {
-	return slices.ContainsFunc(p.Walls, func(wall Segment) bool { return wall.clipTo(b.grown(WallWidth*p.WallScale/2)).length() > 0 })
+	grown := b.grown(WallWidth * p.WallScale / 2)
+	return slices.ContainsFunc(p.Walls, func(wall Segment) bool { return wall.clipTo(grown).length() > 0 })
 }
 
 // IsFree reports whether a box is on the stage, and covers neither a caption nor, if it is shown, the client.
 func (p *Plan) IsFree(b Box, withClient bool) bool {
-	return b.Inside(p.Size) && !(withClient && b.Overlaps(p.Client.Box)) && !slices.ContainsFunc(p.Captions, func(c Caption) bool { return b.Overlaps(c.Box) })
+	overlaps := func(c Caption) bool { return b.Overlaps(c.Box) }
+	coversClient := withClient && b.Overlaps(p.Client.Box)
+	return b.Inside(p.Size) && !coversClient && !slices.ContainsFunc(p.Captions, overlaps)
 }

@@ -42,7 +42,8 @@ func (t *View) Forks() []Fork {
 	if others == 0 || len(line) == 0 {
 		return nil
 	}
-	if c.length == 0 || c.length > len(line) || line[c.length-1] != c.tip || c.others != others || c.byEvent != t.ByEvent {
+	isOnLine := c.length > 0 && c.length <= len(line) && line[c.length-1] == c.tip
+	if !isOnLine || c.others != others || c.byEvent != t.ByEvent {
 		*c = forkCache{others: others, byEvent: t.ByEvent}
 	}
 	for ; c.length < len(line); c.length++ {
@@ -81,7 +82,8 @@ func (t *View) branch(to history.EventID) Branch {
 		if t.run.Silent(id) {
 			continue
 		}
-		if first = id; isNotable(t.run.Mark(id)) {
+		first = id
+		if isNotable(t.run.Mark(id)) {
 			telling = id
 		}
 	}
@@ -95,7 +97,8 @@ func (t *View) branch(to history.EventID) Branch {
 // isNotable reports whether an event is more than the engine's routine work.
 func isNotable(m history.Mark) bool {
 	switch m.Kind {
-	case core.KindTick, core.KindDeliver, core.KindReady, core.KindAppendThread, core.KindApplyThread, core.KindClientAct, core.KindWait:
+	case core.KindTick, core.KindDeliver, core.KindReady,
+		core.KindAppendThread, core.KindApplyThread, core.KindClientAct, core.KindWait:
 		return m.Milestones.Has(history.RoleChanged) && m.Role != core.Follower
 	}
 	return true

@@ -133,7 +133,8 @@ func (t *View) newPiece(first, last, thinning int, lanes []lane) Piece {
 	for index := first; index <= last; index++ {
 		id := t.line()[index-1]
 		mark, at := t.run.Mark(id), t.Position(index)
-		if sampled := isSampled(index, thinning); !t.run.Silent(id) && (sampled || mark.Milestones&^routineMilestones != 0) {
+		sampled := isSampled(index, thinning)
+		if !t.run.Silent(id) && (sampled || mark.Milestones&^routineMilestones != 0) {
 			e := PieceEvent{Mark: mark, At: at, SentAt: at, Index: index, Thinned: !sampled}
 			if mark.SentDepth > 0 {
 				e.SentAt = t.Position(min(mark.SentDepth, index))
@@ -191,7 +192,8 @@ func applyToLanes(lanes []lane, e core.Event, mark history.Mark, changed func(n 
 		if id == 0 || int(id) > len(lanes) {
 			return
 		}
-		if is.cut = lanes[id-1].cut; lanes[id-1] == is {
+		is.cut = lanes[id-1].cut
+		if lanes[id-1] == is {
 			return
 		}
 		changed(int(id)-1, lanes[id-1])

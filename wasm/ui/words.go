@@ -59,7 +59,8 @@ func IsWide(r rune) bool { return r >= 0x2e80 && r <= 0xd7a3 || r >= 0xff00 && r
 func LetterCount(text string) int {
 	tenths := 0
 	for _, r := range text {
-		if tenths += 10; IsWide(r) {
+		tenths += 10
+		if IsWide(r) {
 			tenths += 9
 		}
 	}

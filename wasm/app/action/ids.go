@@ -288,7 +288,7 @@ const (
 // Grading.
 const (
 	GradeResults     ID = "grade"
-	ChooseToGrade    ID = "grade-choose"
+	ChooseGradeFiles ID = "grade-choose"
 	GradeAgainst     ID = "grade-against"
 	GradeAgainstOwn  ID = "grade-own"
 	GradeAgainstLink ID = "grade-link"

@@ -82,7 +82,19 @@ var Menus = []Menu{
 		{
 			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}, {ID: GradeResults}}},
 			// Translators: a group in a menu, for writing scripts, lessons and challenges.
-			{"Write", []MenuItem{{ID: NewScript}, {ID: NewLesson}, {ID: NewChallenge}, {ID: EditChallenge}, {ID: OpenLessonGuide}, {ID: OpenChallengeGuide}, {ID: RunToScript}, {ID: ResumeDraft}}},
+			{
+				"Write",
+				[]MenuItem{
+					{ID: NewScript},
+					{ID: NewLesson},
+					{ID: NewChallenge},
+					{ID: EditChallenge},
+					{ID: OpenLessonGuide},
+					{ID: OpenChallengeGuide},
+					{ID: RunToScript},
+					{ID: ResumeDraft},
+				},
+			},
 		},
 		{
 			{
@@ -102,7 +114,16 @@ var Menus = []Menu{
 	{"View", [][]MenuGroup{
 		{
 			// Translators: a group in a menu, for teaching in a classroom.
-			{"For a room", []MenuItem{{ID: TogglePresenting}, {ID: OpenSpeakerNotes}, {ID: OpenTeachingGuide}, {ID: OpenDifferences}, {ID: OpenOfflineSettings}}},
+			{
+				"For a room",
+				[]MenuItem{
+					{ID: TogglePresenting},
+					{ID: OpenSpeakerNotes},
+					{ID: OpenTeachingGuide},
+					{ID: OpenDifferences},
+					{ID: OpenOfflineSettings},
+				},
+			},
 			{"Appearance", []MenuItem{{ID: ToggleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
 		},
 		{

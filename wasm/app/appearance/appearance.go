@@ -101,7 +101,7 @@ func (m *Model) switchTheme() {
 	}
 }
 
-// StopPresenting leaves the view for a projector.
+// StopPresenting turns presentation mode off.
 func (m *Model) StopPresenting() { m.Presenting = false }
 
 // EndBlackScreen shows the page again.

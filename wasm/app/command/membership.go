@@ -39,8 +39,14 @@ func (m *Model) memberActions() []action.Action {
 			ID: action.ChangeMembers, Label: "Change several …", MenuTestID: "Members", Help: "Change several members at once, through a joint configuration",
 			Enabled: func() bool { return m.leaderID() != 0 },
 			Fields: []action.Field{
-				// Translators: the field for the node that is asked to make the change.
-				{Name: "node", Label: "Ask", Kind: action.SelectField, Options: func() []action.Option { return m.nodeOptions(isUp) }, Default: m.leaderValue},
+				{
+					Name: "node",
+					// Translators: the field for the node that is asked to make the change.
+					Label:   "Ask",
+					Kind:    action.SelectField,
+					Options: func() []action.Option { return m.nodeOptions(isUp) },
+					Default: m.leaderValue,
+				},
 				{Name: "changes", Label: "Changes", Required: true, Default: action.Fixed("r1 v4"), Hint: "v adds a voter, l a learner, r removes: r1 v4"},
 				{
 					Name:    "transition",

@@ -101,7 +101,8 @@ func (m *Model) networkActions() []action.Action {
 // already stay cut, although core.Partition repairs those within a group.
 func (m *Model) partitionEvents(sides [2][]core.NodeID) []core.Event {
 	cut := func(from, to core.NodeID) bool {
-		return slices.ContainsFunc(m.session.Frame.Links, func(l view.Link) bool { return l.From == from && l.To == to && l.Cut })
+		isCut := func(l view.Link) bool { return l.From == from && l.To == to && l.Cut }
+		return slices.ContainsFunc(m.session.Frame.Links, isCut)
 	}
 	var cuts []core.Event
 	for _, a := range sides[0] {

@@ -40,7 +40,10 @@ func (m *Model) Matches() []Match {
 	for _, inName := range []bool{true, false} {
 		for _, offer := range offers {
 			name := searchable(offer.Action.Label)
-			if len(list) < matchesMax && containsAll(name, words) == inName && (inName || containsAll(name+" "+searchable(offer.Action.Help), words)) {
+			if len(list) >= matchesMax || containsAll(name, words) != inName {
+				continue
+			}
+			if inName || containsAll(name+" "+searchable(offer.Action.Help), words) {
 				list = append(list, offer)
 			}
 		}

@@ -49,8 +49,9 @@ func unpackScript(text string, kind say.Text) (string, error) {
 	if len(packed) < checksumBytes {
 		return "", errDamaged()
 	}
+	inflated := flate.NewReader(bytes.NewReader(packed[checksumBytes:]))
 	// One byte more than the limit is enough to detect a text that is too long.
-	content, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed[checksumBytes:])), scriptBytesMax+1))
+	content, err := io.ReadAll(io.LimitReader(inflated, scriptBytesMax+1))
 	switch {
 	case len(content) > scriptBytesMax:
 		return "", say.Error("{failure}: its {content} is longer than a link can hold", ErrContentTooLong, kind)

@@ -44,7 +44,7 @@ var courseActions = []action.ID{
 	action.ListLessons, action.ToggleChapter, action.ClearLessonQuery, action.OpenLesson, action.OpenFirstLesson,
 	action.Challenges, action.OpenChallenge,
 	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
-	action.GradeResults, action.ChooseToGrade, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
+	action.GradeResults, action.ChooseGradeFiles, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
 	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
 	action.ToggleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,

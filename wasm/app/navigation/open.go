@@ -48,7 +48,8 @@ func (m *Model) OpenExample(saved []byte) error {
 		return err
 	}
 	m.autosave.MarkExample()
-	if m.ownRun = previous; previous != "" {
+	m.ownRun = previous
+	if previous != "" {
 		m.notices.Show("This run reaches the line that you chose. Your earlier run is saved.", openButton("Open that one", previous))
 	}
 	return nil

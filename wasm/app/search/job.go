@@ -115,7 +115,8 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 			s.done = run
 		}
 		m.setShard(msg.Worker, s)
-		if work = m.advance(); work == nil && m.exhausted() {
+		work = m.advance()
+		if work == nil && m.exhausted() {
 			err = say.Error("{condition}: none of {runs} runs that continue from here gets there", m.Condition, RunsMax)
 			if m.unchecked > 0 {
 				err = say.Error("{failure}; but in {runs} of them, {reason}", err, m.unchecked, m.reason)

@@ -217,7 +217,10 @@ func (m *Model) showFrames(before, after *view.Frame) {
 func (m *Model) isWorthExplaining() bool {
 	h, at := m.history, m.history.At()
 	mark := h.Mark(at)
-	return mark.IsTurningPoint() || !mark.Milestones.Has(history.LogOverwritten) && h.Story(at).Len() > h.Story(h.Parent(at)).Len()
+	if mark.IsTurningPoint() {
+		return true
+	}
+	return !mark.Milestones.Has(history.LogOverwritten) && h.Story(at).Len() > h.Story(h.Parent(at)).Len()
 }
 
 // explain explains the current event.

@@ -36,7 +36,10 @@ func (m Model) canEdit() bool {
 // hasNewSolution reports whether the user has solved their own text with other moves than its solution. A quiz has no solution.
 func (m Model) hasNewSolution() bool {
 	a := m.challenges.Attempt()
-	return m.PlaysDraft() && a.Verdict() == challenge.Solved && a.Count > 0 && a.Challenge.Quiz == nil && !slices.Equal(a.Texts(), a.Challenge.Solution)
+	if !m.PlaysDraft() || a.Verdict() != challenge.Solved {
+		return false
+	}
+	return a.Count > 0 && a.Challenge.Quiz == nil && !slices.Equal(a.Texts(), a.Challenge.Solution)
 }
 
 // MakeRoomForEditor closes the challenge, if one is open, because its screen has no room for the editor.
@@ -78,7 +81,10 @@ func (m Model) Actions() []action.Action {
 		{
 			ID: action.KeepSolution, Label: "Keep these moves as the solution", Help: "Put your moves into the text of the challenge, as its solution",
 			Enabled: m.hasNewSolution,
-			Do:      action.Simple(func() { m.edit(editor.WithSolution(m.editor.Text, m.challenges.Attempt().Texts())) }),
+			Do: action.Simple(func() {
+				moves := m.challenges.Attempt().Texts()
+				m.edit(editor.WithSolution(m.editor.Text, moves))
+			}),
 		},
 	}
 }

@@ -28,12 +28,14 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 		b.DialogHeader("Grade results", ui.When(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
 			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. Nothing leaves this browser."))
 		ways := b.Add("card", "grades.ways", "div", "class", "beside")
-		drawGradesButton(b, ways, action.ChooseToGrade, "", "Choose results …", "")
-		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseFolder, "Choose a folder …", "")
-		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseChallenges, "Choose your challenge …", ui.When(hasRows && t.Unknown > 0, "primary"))
+		drawGradesButton(b, ways, action.ChooseGradeFiles, "", "Choose results …", "")
+		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseFolder, "Choose a folder …", "")
+		class := ui.When(hasRows && t.Unknown > 0, "primary")
+		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseChallenges, "Choose your challenge …", class)
 		if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
 			for i, c := range g.Own {
-				drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code), "own")
+				label := say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code)
+				drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), label, "own")
 			}
 		}
 		row := b.Add("card", "grades.link", "div", "class", "beside")

@@ -64,7 +64,8 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 		mayBePill := len(messages)-i <= parkedPillsMax
 		fits := func(words string, detours int) bool {
 			p.pill = l.NewPill(words, v.Snapshot)
-			return park(l, &p, list, wanted, opposite, touchSize, 2) || park(l, &p, list, wanted, opposite, pointerSize, detours)
+			return park(l, &p, list, wanted, opposite, touchSize, 2) ||
+				park(l, &p, list, wanted, opposite, pointerSize, detours)
 		}
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
@@ -134,7 +135,8 @@ func arrow(l *stagedraw.Layout, p *parked) string {
 	curve := func(control, to stage.Pixel) string {
 		return "Q" + ui.PathThrough(control)[1:] + " " + ui.PathThrough(to)[1:]
 	}
-	return ui.PathThrough(tail) + curve(before, p.at) + curve(after, tip) + ui.PathThrough(back.Plus(heading.Right(), -5), tip, back.Plus(heading.Right(), 5))
+	head := ui.PathThrough(back.Plus(heading.Right(), -5), tip, back.Plus(heading.Right(), 5))
+	return ui.PathThrough(tail) + curve(before, p.at) + curve(after, tip) + head
 }
 
 // drawParkedMessages draws the messages of a challenge. One that the last move took away stays for the style sheet, which lets it fly
@@ -149,16 +151,21 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 		b.Add(ui.RootMessages, "arrows", "svg:g")
 		for i := range b.parked {
 			p := &b.parked[i]
+			class := "wire " + ui.TermClass(p.message.Term) +
+				ui.When(isLit(p), " lit") +
+				ui.When(p.isFaded && !isLit(p), " faint") +
+				ui.When(l.IsCut(p.message.From, p.message.To), " dotted")
 			b.Add("arrows", "arrow."+p.message.Name, "svg:path",
 				"d", arrow(l, p),
-				"class", "wire "+ui.TermClass(p.message.Term)+ui.When(isLit(p), " lit")+ui.When(p.isFaded && !isLit(p), " faint")+ui.When(l.IsCut(p.message.From, p.message.To), " dotted"))
+				"class", class)
 		}
 	})
 	list := b.parked
 	if s.Before != nil && !m.Appearance.ReducedMotion && len(s.Before.Nodes) <= len(l.Nodes) {
 		list = parkMessages(l, s.Before)
 		for i := range list {
-			if j := slices.IndexFunc(b.parked, func(p parked) bool { return p.message.ID == list[i].message.ID }); j >= 0 {
+			isSame := func(p parked) bool { return p.message.ID == list[i].message.ID }
+			if j := slices.IndexFunc(b.parked, isSame); j >= 0 {
 				list[i] = b.parked[j]
 			}
 		}
@@ -188,15 +195,25 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 	isChosen := m.Panels.Selection == piece
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootMessages, key, "svg:g", "transform", ui.MoveTo(from), "aria-hidden", ui.When(!isHere, "true"))
-		pairs := []string{"transform", ui.MoveTo(at.Plus(from, -1)), "data-form", ui.Either(p.isDot && !isChosen, "dot", "pill"),
-			"class", "message parked " + ui.TermClass(v.Term) + ui.When(v.Snapshot, " snapshot") + ui.When(v.Response, " response") +
-				ui.When(isChosen || s.Pointed == piece, " selected") + ui.When(p.isFaded, " faded") + ui.When(isNew, " sent") + ui.When(!isHere, " arriving")}
+		class := "message parked " + ui.TermClass(v.Term) +
+			ui.When(v.Snapshot, " snapshot") +
+			ui.When(v.Response, " response") +
+			ui.When(isChosen || s.Pointed == piece, " selected") +
+			ui.When(p.isFaded, " faded") +
+			ui.When(isNew, " sent") +
+			ui.When(!isHere, " arriving")
+		pairs := []string{
+			"transform", ui.MoveTo(at.Plus(from, -1)),
+			"data-form", ui.Either(p.isDot && !isChosen, "dot", "pill"),
+			"class", class,
+		}
 		if isHere {
+			description := ui.Semicolons(v.Description(), ui.Semicolons(m.Challenges.Details(piece)...))
 			pairs = append(pairs,
 				"role", "button",
 				"tabindex", "0",
 				"aria-pressed", strconv.FormatBool(isChosen),
-				"aria-label", ui.Labelled(p.pill.Words, ui.Semicolons(v.Description(), ui.Semicolons(m.Challenges.Details(piece)...))),
+				"aria-label", ui.Labelled(p.pill.Words, description),
 				"data-act", string(action.SelectMessage),
 				"data-arg", v.Name,
 				"data-point", v.Name,
@@ -205,7 +222,8 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 				"data-focus", ui.When(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
 		}
 		shape := b.Add(key, key+".shape", "svg:g", pairs...)
-		b.RoundedBox(shape, key+".target", "target", stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top), 8)
+		target := stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top)
+		b.RoundedBox(shape, key+".target", "target", target, 8)
 		stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isChosen || s.Pointed == piece)
 	})
 }

@@ -142,7 +142,8 @@ func violatedNames(m *app.Model) (names []string) {
 		if p == check.MonotonicTerm && doubleVoter(m) != 0 {
 			continue
 		}
-		if slices.ContainsFunc(m.Session.Checks().Violations(), func(v check.Violation) bool { return v.Property == p }) {
+		violates := func(v check.Violation) bool { return v.Property == p }
+		if slices.ContainsFunc(m.Session.Checks().Violations(), violates) {
 			names = append(names, p.String())
 		}
 	}
@@ -257,7 +258,8 @@ func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	a, _ = m.Dispatcher.ByID(action.ToggleMoveList)
 	b.Text(more, "challenge.list-button", "button", say.Fill("All possible moves ({count})", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
 		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusListButton))
-	if nextLinks := m.Course.NextLinks(m.Challenges.Source().Name); len(nextLinks) > 0 && nextLinks[0].ID == action.OpenLesson {
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	if len(nextLinks) > 0 && nextLinks[0].ID == action.OpenLesson {
 		b.Text(more, "challenge.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(nextLinks[0].ID), "data-arg", nextLinks[0].Arg, "data-testid", "challenge-skip")
 	}
 	if s.Shown().Count > 0 {

@@ -46,13 +46,15 @@ func drawPopover(b *board, m *app.Model, s *game.Mode, piece panels.Selection) {
 	for i, at := range l.Nodes {
 		obstacles = append(obstacles, stage.BoxAround(at, 1.8*l.Radius, 1.8*l.Radius))
 		if piece.Node == core.NodeID(i+1) {
-			owner, name, title = stage.BoxAround(at, 2.12*l.Radius, 2.12*l.Radius), strconv.Itoa(i+1), piece.Node.String()
+			owner = stage.BoxAround(at, 2.12*l.Radius, 2.12*l.Radius)
+			name, title = strconv.Itoa(i+1), piece.Node.String()
 		}
 	}
 	for _, p := range b.parked {
 		obstacles = append(obstacles, stage.BoxAround(p.at, p.pill.Width, p.pill.Height))
 		if piece.Message == p.message.ID {
-			owner, name, title = stage.BoxAround(p.at, p.pill.Width+8, p.pill.Height+8), p.message.Name, p.message.Description()
+			owner = stage.BoxAround(p.at, p.pill.Width+8, p.pill.Height+8)
+			name, title = p.message.Name, p.message.Description()
 		}
 	}
 	if name == "" {
@@ -93,8 +95,14 @@ func drawPopover(b *board, m *app.Model, s *game.Mode, piece panels.Selection) {
 		// In the gap, the bridge also keeps other nodes and messages from taking over.
 		foot := stage.Pixel{X: min(max(tip.X, box.Left), box.Right), Y: min(max(tip.Y, box.Top), box.Bottom)}
 		across := foot.Direction(tip).Right()
+		bridge := ui.PathThrough(
+			foot.Plus(across, -60),
+			tip.Plus(across, -24),
+			tip.Plus(across, 24),
+			foot.Plus(across, 60),
+		)
 		b.Add(key, key+".bridge", "svg:path",
-			"d", ui.PathThrough(foot.Plus(across, -60), tip.Plus(across, -24), tip.Plus(across, 24), foot.Plus(across, 60)),
+			"d", bridge,
 			"class", "bridge")
 		b.RoundedBox(key, key+".box", "frame", box, 12)
 		base := foot.Plus(foot.Direction(tip), -1)
@@ -102,8 +110,12 @@ func drawPopover(b *board, m *app.Model, s *game.Mode, piece panels.Selection) {
 			"d", ui.PathThrough(base.Plus(across, -7), foot.Plus(foot.Direction(tip), 6), base.Plus(across, 7)),
 			"class", "frame")
 		for i, move := range moves {
-			at := stage.Pixel{X: box.Left + size.Width/2 + (buttons[i].Left+buttons[i].Right)/2, Y: box.Top + (buttons[i].Top+buttons[i].Bottom)/2}
-			focus := ui.When(i == 0 && s.Focus.Piece == piece && m.Panels.Selection == piece, focusAt(s, game.FocusMoves))
+			at := stage.Pixel{
+				X: box.Left + size.Width/2 + (buttons[i].Left+buttons[i].Right)/2,
+				Y: box.Top + (buttons[i].Top+buttons[i].Bottom)/2,
+			}
+			takesFocus := i == 0 && s.Focus.Piece == piece && m.Panels.Selection == piece
+			focus := ui.When(takesFocus, focusAt(s, game.FocusMoves))
 			drawPopoverButton(b, key, move, at, stage.Size{
 				Width:  buttons[i].Right - buttons[i].Left,
 				Height: height,
@@ -171,7 +183,10 @@ func placePopover(owner stage.Box, size, room stage.Size, obstacles []stage.Box)
 	for i, side := range []stage.Pixel{{Y: 1}, {Y: -1}, {X: 1}, {X: -1}} {
 		edge := stage.Pixel{X: centre.X + side.X*(owner.Right-centre.X), Y: centre.Y + side.Y*(owner.Bottom-centre.Y)}
 		for _, slide := range []float64{0, -1, 1} { // It may also slide along that side, as far as its beak allows.
-			at := stage.Pixel{X: edge.X + side.X*(popoverGap+size.Width/2) + side.Y*slide*(size.Width/2-24), Y: edge.Y + side.Y*(popoverGap+size.Height/2) + side.X*slide*max(size.Height/2-24, 0)}
+			at := stage.Pixel{
+				X: edge.X + side.X*(popoverGap+size.Width/2) + side.Y*slide*(size.Width/2-24),
+				Y: edge.Y + side.Y*(popoverGap+size.Height/2) + side.X*slide*max(size.Height/2-24, 0),
+			}
 			at.X = max(min(at.X, room.Width-size.Width/2-2), size.Width/2+2)
 			at.Y = max(min(at.Y, room.Height-size.Height/2-2), size.Height/2+2)
 			box := stage.BoxAround(at, size.Width, size.Height)
@@ -198,7 +213,8 @@ func drawPopoverButton(b *board, parent string, move challenge.Move, at stage.Pi
 		"data-arg", move.Text,
 		"data-testid", "challenge-move",
 		"data-focus", focus)
-	b.RoundedBox(key, key+".target", "target", stage.BoxAround(stage.Pixel{}, size.Width+popoverPadding, size.Height+popoverPadding), 0)
+	target := stage.BoxAround(stage.Pixel{}, size.Width+popoverPadding, size.Height+popoverPadding)
+	b.RoundedBox(key, key+".target", "target", target, 0)
 	b.RoundedBox(key, key+".face", "face", stage.BoxAround(stage.Pixel{}, size.Width, size.Height), 8)
 	if icon != "" {
 		shift = 10

@@ -169,7 +169,8 @@ func drawQuizScore(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		return
 	}
 	row := b.Add(body, "quiz.onward", "div", "class", "buttons")
-	nextLinks, more := m.Course.NextLinks(m.Challenges.Source().Name), say.Text(ui.Either(quiz.Rounds == 8, "Eight more", say.Fill("{rounds} more", quiz.Rounds)))
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	more := say.Text(ui.Either(quiz.Rounds == 8, "Eight more", say.Fill("{rounds} more", quiz.Rounds)))
 	if solved && len(nextLinks) > 0 {
 		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
 		b.ActionButton(row, m, action.QuizAgain, more)

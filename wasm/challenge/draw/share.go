@@ -32,7 +32,8 @@ func drawChallengeShareDialog(b *ui.Builder, m *app.Model) {
 
 // sharesResult reports whether the dialog Share puts the player's result first: once there is a move, unless the player is the author.
 func sharesResult(m *app.Model) bool {
-	return ui.IsEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0 && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
+	hasResult := ui.IsEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0
+	return hasResult && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
 }
 
 // drawChallengeShareHeader begins the dialog Share in a challenge.

@@ -65,7 +65,8 @@ func (m *Model) ShowProgress(fraction float64) {
 
 // Show shows the worker's table, or why there is no new one.
 func (m *Model) Show(answer []byte, failure string) error {
-	if m.Busy, m.Error = false, failure; failure != "" {
+	m.Busy, m.Error = false, failure
+	if failure != "" {
 		return nil
 	}
 	m.Table, m.Next = &table.Answer{}, 0
@@ -82,7 +83,8 @@ func (m *Model) open() {
 // findOwn brings Own up to date.
 func (m *Model) findOwn() {
 	var used []table.Challenge
-	if m.Own = nil; m.hasTable() {
+	m.Own = nil
+	if m.hasTable() {
 		used = m.Table.Challenges
 	}
 	for _, text := range append([]string{m.editor.Text}, m.challenges.OwnTexts()...) {
@@ -96,7 +98,8 @@ func (m *Model) findOwn() {
 		if slices.ContainsFunc(used, isSame) || slices.ContainsFunc(m.Own, isSame) {
 			continue
 		}
-		if m.Own = append(m.Own, own); len(m.Own) == ownMax {
+		m.Own = append(m.Own, own)
+		if len(m.Own) == ownMax {
 			return
 		}
 	}
@@ -169,7 +172,7 @@ func (m *Model) clear() {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{ID: action.GradeResults, Label: "Grade results …", Help: "Check the results of challenges that your students have handed in as homework", Do: action.Simple(m.open)},
-		{ID: action.ChooseToGrade, Help: "Choose from your computer", Enabled: m.IsOpen, Do: m.choose},
+		{ID: action.ChooseGradeFiles, Help: "Choose from your computer", Enabled: m.IsOpen, Do: m.choose},
 		{ID: action.GradeAgainst, Help: "Grade the results against this challenge", Enabled: m.hasTable, Do: action.IntArg(m.useOffered)},
 		{ID: action.GradeAgainstOwn, Help: "Grade the results against this challenge", Enabled: m.IsOpen, Do: action.IntArg(m.useOwn)},
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},

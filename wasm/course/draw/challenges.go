@@ -41,7 +41,9 @@ func drawChallengesPage(b *ui.Builder, m *app.Model) {
 			}
 		}
 		section := b.Add(page, "challenges.chapter."+all[0].Name, "div")
-		drawCourseHeading(b, section, all[0].Chapter, ui.Either(solved > 0, say.Fill("{count} of {total} solved", solved, count), say.Count(count, "{n} challenge", "{n} challenges")))
+		total := say.Count(count, "{n} challenge", "{n} challenges")
+		progress := ui.Either(solved > 0, say.Fill("{count} of {total} solved", solved, count), total)
+		drawCourseHeading(b, section, all[0].Chapter, progress)
 		list := b.Add(section, section+".list", "ul", "class", "challenge-cards")
 		for _, c := range all[:count] {
 			drawChallengeCard(b, m, list, c)

@@ -141,7 +141,9 @@ func drawTotals(b *ui.Builder, m *app.Model, page string) {
 		return
 	}
 	list := b.Add(page, "course.totals", "ul", "class", "course-totals", "aria-label", "Your progress", "data-testid", "course-totals")
-	solved := say.Join("{items} and {last}", ui.When(t.Challenges > 0, say.Count(t.Challenges, "{n} challenge", "{n} challenges")), ui.When(t.Tasks > 0, say.Count(t.Tasks, "{n} task", "{n} tasks")))
+	challenges := ui.When(t.Challenges > 0, say.Count(t.Challenges, "{n} challenge", "{n} challenges"))
+	tasks := ui.When(t.Tasks > 0, say.Count(t.Tasks, "{n} task", "{n} tasks"))
+	solved := say.Join("{items} and {last}", challenges, tasks)
 	for i, row := range [][2]say.Text{
 		// Translators: a past participle, followed by the number of lessons that the reader has read.
 		{"Read", ui.When(t.Read > 0, say.Count(t.Read, "{n} lesson", "{n} lessons"))},

@@ -90,7 +90,8 @@ var Moments = []struct {
 		require.NoError(t, err)
 		local := func(v view.Message) bool { return v.Local }
 		Until(t, m, func(f *view.Frame) bool { return slices.ContainsFunc(f.Messages, local) })
-		Click(t, m, action.SelectMessage, m.Session.Frame.Messages[slices.IndexFunc(m.Session.Frame.Messages, local)].Name)
+		messages := m.Session.Frame.Messages
+		Click(t, m, action.SelectMessage, messages[slices.IndexFunc(messages, local)].Name)
 		return m
 	}, slices.Concat(cluster, Words("start again deliver select-message"))},
 	{"the slowest", func(t testing.TB) *app.Model {

@@ -45,7 +45,10 @@ func Drawn(s shape.Scene, prefix string) []shape.Element {
 
 // WithAttr returns the elements that have an attribute with a value; "" stands for any value.
 func WithAttr(s shape.Scene, name, value string) []shape.Element {
-	return slices.DeleteFunc(s.All(), func(e shape.Element) bool { return Attr(e, name) == "" || value != "" && Attr(e, name) != value })
+	return slices.DeleteFunc(s.All(), func(e shape.Element) bool {
+		got := Attr(e, name)
+		return got == "" || value != "" && got != value
+	})
 }
 
 // Attr returns an attribute of an element, or "" if the element does not have it.

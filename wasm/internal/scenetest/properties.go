@@ -20,8 +20,10 @@ import (
 func RequireSame(t require.TestingT, want, got []shape.Element) {
 	for i := range min(len(want), len(got)) {
 		a, b := want[i], got[i]
-		if a.Key != b.Key || a.Parent != b.Parent || a.Tag != b.Tag || a.Text != b.Text || a.Value != b.Value || a.HasValue != b.HasValue ||
-			!slices.Equal(a.Attrs, b.Attrs) { // require.Equal alone would take most of the time of the property test.
+		samePlace := a.Key == b.Key && a.Parent == b.Parent && a.Tag == b.Tag
+		sameContent := a.Text == b.Text && a.Value == b.Value && a.HasValue == b.HasValue
+		// require.Equal alone would take most of the time of the property test.
+		if !samePlace || !sameContent || !slices.Equal(a.Attrs, b.Attrs) {
 			require.Equal(t, a, b)
 		}
 	}

@@ -50,13 +50,13 @@ type editorState struct {
 
 func editorStamp(e *editor.Model) editorState {
 	return editorState{
-		e.Text,
-		e.Error,
-		strings.Join(e.Completions, " "),
-		fmt.Sprint(e.Preview),
-		e.ErrorLine,
-		e.CaretTarget,
-		e.Line(),
+		text:    e.Text,
+		err:     e.Error,
+		words:   strings.Join(e.Completions, " "),
+		preview: fmt.Sprint(e.Preview),
+		line:    e.ErrorLine,
+		caret:   e.CaretTarget,
+		at:      e.Line(),
 	}
 }
 

@@ -31,17 +31,16 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		branch   any // the model's stamp while the user is on their own branch; otherwise nil
 	}
 	now := stamp{
-		p.ID(),
-		p.Version(),
-		ui.IsEnabled(m, action.LessonNext),
-		ui.IsEnabled(m, action.LessonBack),
-		m.Appearance.Presenting,
-		m.Intro.Turn(),
-		(m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing,
-		m.Lessons.Playback().Active(),
-		len(m.Session.Frame.Nodes),
-		p.Task().TooEarly,
-		nil,
+		script:   p.ID(),
+		version:  p.Version(),
+		next:     ui.IsEnabled(m, action.LessonNext),
+		back:     ui.IsEnabled(m, action.LessonBack),
+		present:  m.Appearance.Presenting,
+		turn:     m.Intro.Turn(),
+		playing:  (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing,
+		playback: m.Lessons.Playback().Active(),
+		nodes:    len(m.Session.Frame.Nodes),
+		early:    p.Task().TooEarly,
 	}
 	if p.LeftScript() {
 		now.branch = m.Stamp(false)
@@ -144,8 +143,9 @@ func drawLessonText(b *ui.Builder, m *app.Model, l player.Slide) {
 	if m.Appearance.Presenting {
 		size = presentedSizeClass(l)
 	}
+	isPast := m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback()
 	body := b.Add("lesson.text", "lesson.said", "div",
-		"class", "said"+size+ui.When(l.Question != "", " asks")+ui.When(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"),
+		"class", "said"+size+ui.When(l.Question != "", " asks")+ui.When(isPast, " past"),
 		"aria-live", "polite",
 		"data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Prediction; f != nil {

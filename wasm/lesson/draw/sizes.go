@@ -29,7 +29,9 @@ func sizeClass(l player.Slide) string {
 		longAbove, longerAbove = 100, 190
 	}
 	longQuestion := ui.ShownLength(l.Question) > 72
-	return ui.When(letters > longAbove || longQuestion, " long") + ui.When(letters > longerAbove || longQuestion && l.Prediction != nil, " longer")
+	isLong := letters > longAbove || longQuestion
+	isLonger := letters > longerAbove || longQuestion && l.Prediction != nil
+	return ui.When(isLong, " long") + ui.When(isLonger, " longer")
 }
 
 // extraLines returns the lines of small type that a step needs if it explains an answer or has goals, and otherwise 0.

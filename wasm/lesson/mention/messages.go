@@ -28,7 +28,8 @@ func (w words) messages(kind Kind, f *view.Frame) []core.MsgID {
 				switch {
 				case v.Type != messageType, v.Reject && !strings.HasPrefix(s[i], "Msg"):
 				case kind == Explanation && v.Sent != f.Now && !v.Held:
-				case sender != 0 && v.From != sender, !connects(v, nodes, all) && !(toAll && slices.Contains(nodes, v.From)):
+				case sender != 0 && v.From != sender:
+				case !connects(v, nodes, all) && !(toAll && slices.Contains(nodes, v.From)):
 				default:
 					found = add(found, v.ID)
 				}

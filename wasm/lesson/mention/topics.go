@@ -21,7 +21,9 @@ func TopicsOf(text string) Topics {
 	for i := range w {
 		writes = writes || w.is(i, "write") && w.is(i-1, "a", "the", "this")
 		isKey := w.is(i, "x", "y", "z")
-		t.StateMachines = t.StateMachines || w.is(i, "state") && w.is(i+1, "machine", "machines") || isKey && (w.is(i-1, "is") || w.is(i+1, "is", "be"))
+		namesMachine := w.is(i, "state") && w.is(i+1, "machine", "machines")
+		namesValue := isKey && (w.is(i-1, "is") || w.is(i+1, "is", "be"))
+		t.StateMachines = t.StateMachines || namesMachine || namesValue
 	}
 	t.Logs = t.StateMachines || writes ||
 		w.has("log", "logs", "append", "entry", "entries", "index", "indexes", "commit", "commits", "committed", "snapshot", "snapshots")

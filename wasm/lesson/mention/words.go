@@ -58,7 +58,8 @@ func (w words) at(i int) string {
 // is reports whether the i-th word is one of some words, in upper or lower case.
 func (w words) is(i int, oneOf ...string) bool {
 	word := w.at(i)
-	return slices.ContainsFunc(oneOf, func(other string) bool { return len(word) == len(other) && strings.EqualFold(word, other) })
+	matches := func(other string) bool { return len(word) == len(other) && strings.EqualFold(word, other) }
+	return slices.ContainsFunc(oneOf, matches)
 }
 
 // has reports whether any word is one of some words.

@@ -273,7 +273,9 @@ func (p *Model) SyncWithHistory() {
 	p.place, p.depth = place, h.Depth(place)
 	at := p.cursor
 	// If the user is on an unrelated branch, the script stays where they left it.
-	if low, high := p.commandRange(p.eventNumber(p.branch)); (at < low || at > high) && (p.branch != history.Start || place == history.Start) {
+	low, high := p.commandRange(p.eventNumber(p.branch))
+	isOutside := at < low || at > high
+	if isOutside && (p.branch != history.Start || place == history.Start) {
 		at = high
 	}
 	if left := p.branch != place; at != p.cursor || left != p.left {

@@ -34,7 +34,8 @@ func newChartLayout(m *app.Model) *chartLayout {
 	if c.right == 0 {
 		c.right = chartWidthDefault
 	}
-	if c.narrow = c.right < chartWidthNarrow; !c.narrow {
+	c.narrow = c.right < chartWidthNarrow
+	if !c.narrow {
 		c.pitch = 40
 		for _, name := range c.Rows {
 			c.left = max(c.left, min(textWidth(name)*1.25+16, chartNameWidthMax))
@@ -149,7 +150,8 @@ next:
 		x := max(min((shape.Left+shape.Right-width)/2, c.right+6-width), 0)
 		switch {
 		case s.Kind == recording.Leadership || s.Kind == recording.Absence:
-			if x = shape.Left + 8; x+width+2 > shape.Right {
+			x = shape.Left + 8
+			if x+width+2 > shape.Right {
 				continue
 			}
 		case s.Kind == recording.NoLeader:

@@ -10,7 +10,8 @@ import (
 
 // drawMemberDetails shows what the logs of a real cluster say about one of its members.
 func drawMemberDetails(b *ui.Builder, m *app.Model, n *view.Node) {
-	b.Text("inspect", "inspect.title", "h3", say.Shown(ui.Labelled(ui.Either(n.Up, n.Name, say.Fill("{node} is down", say.Verbatim(n.Name))), n.DownReason)),
+	title := ui.Either(n.Up, n.Name, say.Fill("{node} is down", say.Verbatim(n.Name)))
+	b.Text("inspect", "inspect.title", "h3", say.Shown(ui.Labelled(title, n.DownReason)),
 		"data-testid", "inspector-title",
 		"translate", "no")
 	list := b.Add("inspect", "member", "dl", "class", "facts")

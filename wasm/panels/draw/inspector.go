@@ -252,7 +252,13 @@ func drawProgressTable(b *ui.Builder, n *view.Node) {
 		key := fmt.Sprintf("progress.%d", p.Node)
 		row := b.Add(body, key, "tr")
 		b.Text(row, key+".node", "th", p.Node.String(), "scope", "row")
-		b.Text(row, key+".state", "td", ui.Commas(strings.TrimPrefix(p.State, "State"), pausedText(p), ui.When(p.Learner, "learner"), ui.When(p.Pending > 0, say.Fill("snapshot {index}", p.Pending))))
+		state := ui.Commas(
+			strings.TrimPrefix(p.State, "State"),
+			pausedText(p),
+			ui.When(p.Learner, "learner"),
+			ui.When(p.Pending > 0, say.Fill("snapshot {index}", p.Pending)),
+		)
+		b.Text(row, key+".state", "td", state)
 		b.Text(row, key+".match", "td", fmt.Sprint(p.Match))
 		b.Text(row, key+".next", "td", fmt.Sprint(p.Next))
 		b.Text(row, key+".inflight", "td", fmt.Sprint(p.Inflight))

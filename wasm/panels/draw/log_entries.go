@@ -63,7 +63,12 @@ func drawLogCell(b *ui.Builder, l *logLayout, row string, c *logCell, firstOfTer
 	if c.columns > 1 {
 		about = say.Fill("entries {first} to {last}, term {term}", c.ID.Index, int(c.ID.Index)+c.columns-1, c.ID.Term)
 	}
-	about = ui.Dotted(about, ui.Commas(c.state, ui.When(!c.OnDisk, "not on disk yet"), ui.When(c.covered, "in the snapshot"), ui.When(c.conflicts, "conflicts with the leader")))
+	about = ui.Dotted(about, ui.Commas(
+		c.state,
+		ui.When(!c.OnDisk, "not on disk yet"),
+		ui.When(c.covered, "in the snapshot"),
+		ui.When(c.conflicts, "conflicts with the leader"),
+	))
 	class := "entry " + c.state + ui.When(!c.OnDisk, " unsaved") + ui.When(c.covered, " covered") + ui.When(c.conflicts, " conflict") +
 		ui.When(c.named, " named") + ui.When(c.selected, " selected")
 	b.Add(row, key, "td", "class", class, "colspan", ui.When(c.columns > 1, strconv.Itoa(c.columns)),

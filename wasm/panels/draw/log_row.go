@@ -83,8 +83,9 @@ func (r *logRow) writeStamp(s *ui.StampBuffer, l *logLayout) {
 	s.Reset()
 	s.AddText(string(l.Size), n.Name, r.role(), r.cutOffFrom, r.contents)
 	s.AddBools(r.named, l.trays)
-	s.AddNumbers(uint64(l.Width), uint64(l.NameWidth), uint64(l.StateWidth), uint64(l.Count), uint64(r.compacted), uint64(r.loss.Event),
-		uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term), uint64(n.Log.Last().Index))
+	s.AddNumbers(uint64(l.Width), uint64(l.NameWidth), uint64(l.StateWidth), uint64(l.Count))
+	s.AddNumbers(uint64(r.compacted), uint64(r.loss.Event), uint64(n.Log.Compacted.Index))
+	s.AddNumbers(uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term), uint64(n.Log.Last().Index))
 	if n.Role == "leader" {
 		s.AddNumbers(uint64(n.Term))
 	}

@@ -93,11 +93,18 @@ func LogTable(b *ui.Builder, m *app.Model) {
 		conflicts = conflicts || slices.ContainsFunc(row.cells, func(c logCell) bool { return c.conflicts })
 		snapshots = snapshots || row.compacted > 0 || row.covered > 0
 	}
-	b.SetRoot(ui.RootLogs,
-		"class", "log "+string(l.Size)+ui.When(l.Width < tightBelow, " tight")+ui.When(l.Cramped, " cramped")+ui.When(l.trays, " trays")+ui.When(l.StateWidth == 0, " stateless")+
-			ui.When(first > 1, " scrolled")+ui.When(m.Panels.LogMotion.Animated && m.Panels.LastIndex == 0, " moving")+ui.When(table.Count == 0, " blank")+
-			ui.When(unsaved, " has-unsaved")+ui.When(conflicts, " has-conflict")+ui.When(snapshots, " has-snapshot"),
-		"data-column", strconv.Itoa(l.Width))
+	class := "log " + string(l.Size) +
+		ui.When(l.Width < tightBelow, " tight") +
+		ui.When(l.Cramped, " cramped") +
+		ui.When(l.trays, " trays") +
+		ui.When(l.StateWidth == 0, " stateless") +
+		ui.When(first > 1, " scrolled") +
+		ui.When(m.Panels.LogMotion.Animated && m.Panels.LastIndex == 0, " moving") +
+		ui.When(table.Count == 0, " blank") +
+		ui.When(unsaved, " has-unsaved") +
+		ui.When(conflicts, " has-conflict") +
+		ui.When(snapshots, " has-snapshot")
+	b.SetRoot(ui.RootLogs, "class", class, "data-column", strconv.Itoa(l.Width))
 	drawLogScrollbar(b, table, first, last)
 }
 
@@ -182,7 +189,8 @@ func drawTermRuns(b *ui.Builder, l *logLayout, frame *view.Frame) {
 		row := b.Add(ui.RootLogHead, "log.terms", "tr", "class", "terms")
 		b.Add(row, "log.terms.corner", "td", "colspan", ui.When(l.trays, "2"))
 		for i, run := range runs {
-			b.Text(row, "log.terms."+strconv.Itoa(i), "td", ui.When(run.Term > 0, ui.Either(run.Count*l.Width >= roomForWord, ui.TermText(run.Term), fmt.Sprint(run.Term))),
+			term := ui.Either(run.Count*l.Width >= roomForWord, ui.TermText(run.Term), fmt.Sprint(run.Term))
+			b.Text(row, "log.terms."+strconv.Itoa(i), "td", ui.When(run.Term > 0, term),
 				"class", ui.When(run.Term > 0, ui.TermClass(run.Term)),
 				"colspan", strconv.Itoa(run.Count))
 		}

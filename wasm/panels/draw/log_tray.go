@@ -50,7 +50,8 @@ func newTray(l *logLayout, n *view.Node, apply panels.Change) tray {
 	// Begin with the first value, unless that leaves no room for the one that has just changed.
 	t.fillValues(n, 0, apply, letters, lines)
 	if apply.Before != nil {
-		if fresh := slices.IndexFunc(n.Values, func(p view.Pair) bool { return !hasValue(apply.Before, p) }); fresh >= len(t.values) {
+		isNew := func(p view.Pair) bool { return !hasValue(apply.Before, p) }
+		if fresh := slices.IndexFunc(n.Values, isNew); fresh >= len(t.values) {
 			t.fillValues(n, fresh, apply, letters, lines)
 		}
 	}
@@ -71,7 +72,8 @@ func (t *tray) fillValues(n *view.Node, from int, apply panels.Change, letters, 
 			v.text = ui.Clip(v.text, room)
 		}
 		length := ui.LetterCount(v.text)
-		if key, value, _ := strings.Cut(v.text, "="); length > letters && ui.LetterCount(key) < letters && ui.LetterCount(value) <= room-letters {
+		key, value, _ := strings.Cut(v.text, "=")
+		if length > letters && ui.LetterCount(key) < letters && ui.LetterCount(value) <= room-letters {
 			v.text, length = key+"=\n"+value, letters+ui.LetterCount(value) // It needs two lines, so break it where it reads best.
 		}
 		if column := used % letters; column > 0 && column+1+length > letters {
@@ -79,7 +81,8 @@ func (t *tray) fillValues(n *view.Node, from int, apply panels.Change, letters, 
 		} else if column > 0 {
 			used++
 		}
-		if used += length; used > room {
+		used += length
+		if used > room {
 			break
 		}
 		if apply.Before != nil && !hasValue(apply.Before, p) {

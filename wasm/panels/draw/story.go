@@ -47,7 +47,8 @@ func StoryPlaceOf(item *story.Item, current int) storyPlace {
 // StoryPosition returns the number of items that have happened, and the event of the latest one, or 0.
 func StoryPosition(m *app.Model) (happened, current int) {
 	s := m.Session.Story()
-	if happened = s.CountUpTo(m.Session.Frame.Event); happened > 0 {
+	happened = s.CountUpTo(m.Session.Frame.Event)
+	if happened > 0 {
 		current = s.Item(happened - 1).Event
 	}
 	return happened, current

@@ -115,7 +115,8 @@ func drawCopyField(b *ui.Builder, values action.Values, which string, caption sa
 		id = "share"
 	}
 	label := say.ShownAs("to copy", "Copy")
-	drawShareButton(b, row, action.CopyLink, which, label, ui.Labelled(label, copyLabels[which]), ui.When(first, "primary"), "", id+"-copy")
+	fullLabel := ui.Labelled(label, copyLabels[which])
+	drawShareButton(b, row, action.CopyLink, which, label, fullLabel, ui.When(first, "primary"), "", id+"-copy")
 	if first && len(text) > safeLinkLengthMax {
 		b.Text("card", "share.long", "p", say.Fill("This link has {length} characters. Some chat programs break links of more than {limit} characters when people click them. Ask people to paste the link into the address bar, or send a file.", len(text), safeLinkLengthMax),
 			"class", "hint", "data-testid", "share-long")

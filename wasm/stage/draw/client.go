@@ -52,11 +52,11 @@ func Client(b *Canvas, m *app.Model) {
 			label = view.RequestLabel(o.Request)
 		}
 		s.requests[s.count] = clientRequest{
-			ui.Clip(label, requestLengthMax),
-			o.Outcome,
-			o.Answer.String(),
-			o.Node,
-			o.Reason,
+			label:   ui.Clip(label, requestLengthMax),
+			outcome: o.Outcome,
+			answer:  o.Answer.String(),
+			node:    o.Node,
+			reason:  o.Reason,
 		}
 		s.count++
 	}

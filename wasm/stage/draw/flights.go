@@ -98,7 +98,9 @@ func planFlights(b *Canvas, m *app.Model) []flight {
 			flights = append(flights, flight{message: v})
 		}
 	}
-	sort.SliceStable(flights, func(i, j int) bool { return messageLayer(flights[i].message) < messageLayer(flights[j].message) })
+	sort.SliceStable(flights, func(i, j int) bool {
+		return messageLayer(flights[i].message) < messageLayer(flights[j].message)
+	})
 
 	var answers [core.NodesMax + 1]int // by receiver
 	named := 0
@@ -114,7 +116,9 @@ func planFlights(b *Canvas, m *app.Model) []flight {
 	for i := len(flights) - 1; i >= 0; i-- {
 		fl := &flights[i]
 		v := fl.message
-		fl.pill, fl.rank = l.NewPill(v.Brief, v.Snapshot), rankOf(b, m, v, v == current || named <= 2 && b.Look.Marks.HasMessage(v))
+		isCurrent := v == current || named <= 2 && b.Look.Marks.HasMessage(v)
+		fl.pill = l.NewPill(v.Brief, v.Snapshot)
+		fl.rank = rankOf(b, m, v, isCurrent)
 		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) && l.planPill(fl, answers[v.To] > 2) {
 			pills++
 			continue
@@ -150,7 +154,9 @@ func (l *Layout) currentMessage(m *app.Model, flights []flight) (current *view.M
 		return nil
 	}
 	for _, fl := range flights {
-		if v := fl.message; !fl.arriving && !v.Held && !l.IsCut(v.From, v.To) && !isHeartbeat(v) && (current == nil || v.Due < current.Due) {
+		v := fl.message
+		isTravelling := !fl.arriving && !v.Held && !l.IsCut(v.From, v.To)
+		if isTravelling && !isHeartbeat(v) && (current == nil || v.Due < current.Due) {
 			current = v
 		}
 	}
@@ -161,12 +167,13 @@ func (l *Layout) currentMessage(m *app.Model, flights []flight) (current *view.M
 // message that will run into a wall gets one only if the sentence is about it.
 func rankOf(b *Canvas, m *app.Model, v *view.Message, isCurrent bool) pillRank {
 	nodes := len(b.Layout.Nodes)
+	isCrowded := nodes >= stage.ManyNodes || nodes >= stage.SeveralNodes && !isCurrent
 	switch {
 	case m.Panels.Selection.Message == v.ID:
 		return rankSelected
 	case v.Snapshot:
 		return rankSnapshot
-	case nodes >= stage.ManyNodes || nodes >= stage.SeveralNodes && !isCurrent || isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID):
+	case isCrowded || isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID):
 		return rankDot
 	case b.Look.Marks.HasMessage(v):
 		return rankNamed
@@ -216,8 +223,8 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 	return stage.Segment{From: start.Plus(along, min(first, last)), To: start.Plus(along, last)}
 }
 
-// planPill finds a way on which a message has room for its words, and reports whether there is one. If need be, it
-// shortens the words, or leaves the lane: a little for any message, and further for the important ones.
+// planPill looks for a path along which a message's label fits, and reports whether it found one. If necessary, it
+// shortens the label or moves it off its lane: a little for any message, and further for the important ones.
 func (l *Layout) planPill(fl *flight, isCrowded bool) bool {
 	v := fl.message
 	pills := []Pill{fl.pill}

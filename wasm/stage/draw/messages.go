@@ -60,7 +60,8 @@ func drawArrows(b *Canvas, m *app.Model) {
 				continue
 			}
 			drawn[v.From][v.To] = true
-			class := "wire " + ui.TermClass(v.Term) + ui.When(v.Snapshot, " heavy") + ui.When(isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID), " faint")
+			isFaint := isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID)
+			class := "wire " + ui.TermClass(v.Term) + ui.When(v.Snapshot, " heavy") + ui.When(isFaint, " faint")
 			start, along, length := l.Lane(v.From, v.To, 0)
 			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
 			switch {
@@ -69,7 +70,8 @@ func drawArrows(b *Canvas, m *app.Model) {
 				paths.ForClass(class + " dotted").WriteString(ui.PathThrough(tail, l.wayOfDot(v.From, v.To, 0).To))
 			default:
 				back := tip.Plus(along, -8)
-				paths.ForClass(class).WriteString(ui.PathThrough(tail, tip) + ui.PathThrough(back.Plus(along.Right(), -5), tip, back.Plus(along.Right(), 5)))
+				head := ui.PathThrough(back.Plus(along.Right(), -5), tip, back.Plus(along.Right(), 5))
+				paths.ForClass(class).WriteString(ui.PathThrough(tail, tip) + head)
 			}
 		}
 		b.Paths(b.Add(ui.RootMessages, "arrows", "svg:g"), "arrows.", paths)
@@ -111,8 +113,15 @@ func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 		// Translators: the name of a message for screen readers, to which "says …" and "held" (it does not arrive by itself) may be added.
 		words := ui.Commas(say.Fill("message from {sender} to {receiver}: {description}", s.from, s.to, s.label),
 			ui.When(!strings.HasSuffix(" "+s.label, " "+s.pill.Words), say.Fill("says “{label}”", s.pill.Words)), ui.When(s.held, "held"))
-		pairs := []string{"class", "message " + ui.TermClass(s.term) + ui.When(s.snapshot, " snapshot") + ui.When(s.response, " response") +
-			ui.When(s.selected, " selected") + ui.When(s.held, " held") + ui.When(s.faint, " faint") + ui.When(s.named, " named") + ui.When(s.arriving, " arriving")}
+		class := "message " + ui.TermClass(s.term) +
+			ui.When(s.snapshot, " snapshot") +
+			ui.When(s.response, " response") +
+			ui.When(s.selected, " selected") +
+			ui.When(s.held, " held") +
+			ui.When(s.faint, " faint") +
+			ui.When(s.named, " named") +
+			ui.When(s.arriving, " arriving")
+		pairs := []string{"class", class}
 		if !s.arriving {
 			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 				"aria-label", words, "data-act", string(action.SelectMessage), "data-arg", v.Name, "data-testid", "message")

@@ -133,7 +133,10 @@ func drawLink(b *Canvas, f *view.Frame, from, to *view.Node, grow bool) {
 		b.Add(key, key+".arrow", "svg:path", "d", "M-32 24h21m-7 -5l7 5l-7 5", "transform", ui.MoveTo(middle)+ui.TurnTo(along)+ui.ScaleBy(scale), "class", "blocked")
 	default:
 		onlyPaced := (there.Text == "" || there.Latency != "") && (back.Text == "" || back.Latency != "")
-		begin("link "+ui.When(onlyPaced, "paced")+ui.When(!onlyPaced, "lossy"), say.Fill("{node} to {other}: {there}; back: {back}", from.Name, to.Name, cmp.Or(there.Text, say.Text("as usual")), cmp.Or(back.Text, say.Text("as usual"))))
+		thereText := cmp.Or(there.Text, say.Text("as usual"))
+		backText := cmp.Or(back.Text, say.Text("as usual"))
+		label := say.Fill("{node} to {other}: {there}; back: {back}", from.Name, to.Name, thereText, backText)
+		begin("link "+ui.When(onlyPaced, "paced")+ui.When(!onlyPaced, "lossy"), label)
 		b.Add(key, key+".line", "svg:path", "d", ui.PathThrough(p, q), "class", "line")
 		return
 	}

@@ -60,7 +60,8 @@ func conditionsOf(n *view.Node, withWrites bool) (list []condition) {
 	case n.Saved.Term != n.Term:
 		word = "saving term"
 	}
-	add(slices.ContainsFunc(n.Pending, func(op view.Operation) bool { return op.Thread == view.ThreadAppend }), word, "", "writing")
+	isAppend := func(op view.Operation) bool { return op.Thread == view.ThreadAppend }
+	add(slices.ContainsFunc(n.Pending, isAppend), word, "", "writing")
 	return list
 }
 

@@ -124,8 +124,12 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 	}
 	s.votes, s.needed = countVotes(n)
 	s.unseen = describeUnseen(n, conditions)
-	s.class = "node " + role + " " + ui.TermClass(n.Term) + ui.When(s.detail == detailNumber, " small") + ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
-		ui.When(s.selected, " selected") + ui.When(n.Paused || n.Stuck, " paused") + s.Class
+	s.class = "node " + role + " " + ui.TermClass(n.Term) +
+		ui.When(s.detail == detailNumber, " small") +
+		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
+		ui.When(s.selected, " selected") +
+		ui.When(n.Paused || n.Stuck, " paused") +
+		s.Class
 	return s
 }
 
@@ -163,7 +167,8 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.Add(key, key+".body", "svg:circle", "r", nodeRadius, "class", "body")
 		for _, line := range lines {
 			if line.part == "value" {
-				b.RoundedBox(key, key+".entry", "stored"+ui.When(s.Committed, " committed"), stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17), 5)
+				box := stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17)
+				b.RoundedBox(key, key+".entry", "stored"+ui.When(s.Committed, " committed"), box, 5)
 			}
 			// The space keeps the words apart when the text is read without its layout.
 			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),

@@ -60,7 +60,8 @@ func Overlay(page *ui.Builder, m *app.Model) {
 func viewBox(m *app.Model) string {
 	zoom, size := m.Stage.Zoom, m.Stage.Size()
 	z := max(zoom.Factor, 1)
-	return ui.Coord(zoom.X*size.Width) + " " + ui.Coord(zoom.Y*size.Height) + " " + ui.Coord(size.Width/z) + " " + ui.Coord(size.Height/z)
+	corner := ui.Coord(zoom.X*size.Width) + " " + ui.Coord(zoom.Y*size.Height)
+	return corner + " " + ui.Coord(size.Width/z) + " " + ui.Coord(size.Height/z)
 }
 
 // clusterSummary describes the cluster's membership, and how many links are cut.
@@ -78,8 +79,8 @@ func clusterSummary(f *view.Frame, cuts int) string {
 		return ""
 	}
 	text := leader.Membership.Text()
-	if n := len(leader.Membership.Voters); len(leader.Membership.Outgoing) == 0 && len(leader.Membership.Learners) == 0 {
-		text = say.Count(n, "{n} voter", "{n} voters")
+	if len(leader.Membership.Outgoing) == 0 && len(leader.Membership.Learners) == 0 {
+		text = say.Count(len(leader.Membership.Voters), "{n} voter", "{n} voters")
 	}
 	if cuts > 0 {
 		text = ui.Dotted(text, say.Count(cuts, "{n} link cut", "{n} links cut"))

@@ -38,7 +38,8 @@ func drawCuts(b *ui.Builder, key string, a axis, p timeline.Piece) {
 		if _, heals := c.Event.(core.Heal); heals || c.Healed {
 			class, shape = "heal", "M-7-4H7V4H-7Z"
 		}
-		drawEventMarker(b, key, key+".cut."+strconv.Itoa(c.Index), stage.Pixel{X: a.x(c.At), Y: cutsY}, class, "", cutText(c), c.Index, shape)
+		at := stage.Pixel{X: a.x(c.At), Y: cutsY}
+		drawEventMarker(b, key, key+".cut."+strconv.Itoa(c.Index), at, class, "", cutText(c), c.Index, shape)
 	}
 }
 

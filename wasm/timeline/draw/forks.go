@@ -62,7 +62,8 @@ func drawForks(b *ui.Builder, a axis, pieces []timeline.Piece, occupied []interv
 		b.Stamp.AddBools(marker.nameOnLeft)
 		b.Stamp.AddText(marker.name)
 	}
-	b.AddAnimatedGroup("forks", string(b.Stamp), []shape.Attr{{Name: "transform", Value: ui.MoveTo(stage.Pixel{X: origin, Y: a.size.Height - laneMarginBottom + 6})}}, func() {
+	transform := ui.MoveTo(stage.Pixel{X: origin, Y: a.size.Height - laneMarginBottom + 6})
+	b.AddAnimatedGroup("forks", string(b.Stamp), []shape.Attr{{Name: "transform", Value: transform}}, func() {
 		b.Add(ui.RootTracks, "forks", "svg:g")
 		for i := range markers {
 			drawForkMarker(b, &markers[i])
@@ -118,7 +119,9 @@ func layOutForkMarkers(a axis, list []timeline.Fork, occupied []interval) []fork
 func drawForkMarker(b *ui.Builder, marker *forkMarker) {
 	key := fmt.Sprintf("fork.%d", marker.To)
 	tooltip := forkTooltip(&marker.Fork)
-	drawTimelineButton(b, "forks", key, ui.MoveTo(stage.Pixel{X: marker.x}), "fork", "fork", tooltip, action.GoToBranch, strconv.Itoa(int(marker.To)))
+	transform := ui.MoveTo(stage.Pixel{X: marker.x})
+	branch := strconv.Itoa(int(marker.To))
+	drawTimelineButton(b, "forks", key, transform, "fork", "fork", tooltip, action.GoToBranch, branch)
 	b.Text(key, key+".title", "svg:title", tooltip)
 	left, width := -4.0, forkMarkerWidth+forkLetterWidth*float64(ui.ShownLength(marker.name))
 	x, anchor := forkMarkerWidth-4.0, ""

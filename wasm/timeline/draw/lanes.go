@@ -47,10 +47,10 @@ func newAxis(m *app.Model) axis {
 		size = defaultTimelineSize
 	}
 	return axis{
-		size,
-		m.Timeline.Start,
-		(size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.VisibleSpan(),
-		len(m.Session.Frame.Nodes),
+		size:  size,
+		start: m.Timeline.Start,
+		scale: (size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.VisibleSpan(),
+		nodes: len(m.Session.Frame.Nodes),
 	}
 }
 
@@ -119,17 +119,17 @@ func drawTimelinePiece(b *ui.Builder, m *app.Model, a axis, p timeline.Piece) {
 	origin := m.Timeline.Position(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
 	stamp := pieceState{
-		m.Session.Generation,
-		p.First,
-		p.Last,
-		p.Thinning,
-		p.Tip,
-		a.size,
-		a.scale,
-		a.nodes,
-		m.Timeline.ByEvent,
-		m.Timeline.MilestonesOnly,
-		m.Timeline.Node,
+		generation:     m.Session.Generation,
+		first:          p.First,
+		last:           p.Last,
+		thinning:       p.Thinning,
+		tip:            p.Tip,
+		size:           a.size,
+		scale:          a.scale,
+		nodes:          a.nodes,
+		byEvent:        m.Timeline.ByEvent,
+		milestonesOnly: m.Timeline.MilestonesOnly,
+		node:           m.Timeline.Node,
 	}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // Make local.x relative to the beginning of the piece.
@@ -165,7 +165,9 @@ func drawMessageArrows(b *ui.Builder, m *app.Model, key string, a axis, p timeli
 	for i := range p.Events {
 		e := &p.Events[i]
 		from, to := e.From(), e.To
-		if e.Kind != core.KindDeliver && e.Kind != core.KindDrop || from == 0 || int(from) > a.nodes || to == 0 || int(to) > a.nodes || from == to {
+		isMessage := e.Kind == core.KindDeliver || e.Kind == core.KindDrop
+		hasLane := func(id core.NodeID) bool { return id != 0 && int(id) <= a.nodes }
+		if !isMessage || !hasLane(from) || !hasLane(to) || from == to {
 			continue
 		}
 		if e.Thinned || only != 0 && only != from && only != to {

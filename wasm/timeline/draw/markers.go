@@ -46,7 +46,8 @@ func drawMilestones(b *ui.Builder, m *app.Model, key string, a axis, p timeline.
 	markers, lastCommit := 0, math.Inf(-1)
 	for i := range p.Events {
 		e := &p.Events[i]
-		if x, y := a.x(e.At), a.size.Height-laneMarginBottom; e.Milestones.Has(history.CommitAdvancedInCluster) && x >= lastCommit+1 {
+		x, y := a.x(e.At), a.size.Height-laneMarginBottom
+		if e.Milestones.Has(history.CommitAdvancedInCluster) && x >= lastCommit+1 {
 			ui.WriteLine(plain.ForClass("commit"), x, y, x, y+5)
 			lastCommit = x
 		}
@@ -63,11 +64,13 @@ func drawMilestones(b *ui.Builder, m *app.Model, key string, a axis, p timeline.
 				if m.Timeline.Node != 0 && m.Timeline.Node != id {
 					continue
 				}
-				if markers++; p.Thinning > 1 && markers > thinnedMarkersMax {
+				markers++
+				if p.Thinning > 1 && markers > thinnedMarkersMax {
 					writePlainMarker(&plain, w.class, e.Term, a.x(e.At), a.y(id))
 					continue
 				}
-				drawMilestone(b, m, key, a, e, id, w.class, milestoneText(w.format, ui.NodeName(m, id), e.Term), w.shape)
+				text := milestoneText(w.format, ui.NodeName(m, id), e.Term)
+				drawMilestone(b, m, key, a, e, id, w.class, text, w.shape)
 			}
 			break
 		}
@@ -128,7 +131,8 @@ func drawMilestone(
 		return
 	}
 	mark := fmt.Sprintf("%s.mark.%d.%d", key, e.Index, id)
-	drawEventMarker(b, key, mark, stage.Pixel{X: a.x(e.At), Y: a.y(id)}, class, " "+ui.TermClass(e.Term), text, e.Index, shape)
+	at := stage.Pixel{X: a.x(e.At), Y: a.y(id)}
+	drawEventMarker(b, key, mark, at, class, " "+ui.TermClass(e.Term), text, e.Index, shape)
 	crowded := m.Timeline.Thinning() > 1 // RecentLeaders does not look back far enough for so many events.
 	if class == "lead" && !crowded {
 		led := m.Timeline.RecentLeaders(e.Index, markerTextWidth/a.scale)
@@ -151,7 +155,8 @@ func drawEventMarker(
 	shape string,
 ) {
 	event := strconv.Itoa(index)
-	drawTimelineButton(b, key, mark, ui.MoveTo(at), "mark "+class+extraClass, "mark."+class, say.Fill("{what}: go to event {event}", text, event), action.GoToEvent, event)
+	label := say.Fill("{what}: go to event {event}", text, event)
+	drawTimelineButton(b, key, mark, ui.MoveTo(at), "mark "+class+extraClass, "mark."+class, label, action.GoToEvent, event)
 	b.Text(mark, mark+".title", "svg:title", ui.WithDetail(text, say.Fill("event {event}", event)))
 	b.Add(mark, mark+".shape", "svg:path", "d", shape)
 }
@@ -180,14 +185,15 @@ func drawViolationMarkers(b *ui.Builder, m *app.Model, a axis) (occupied []inter
 			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(labelLength(labels[i]))})
 		}
 		b.AddAnimatedGroup(key, stamp{
-			a.size.Height,
-			labels[i],
-			v.Reason,
-			v.Property.String(),
-			v.Event,
+			height:   a.size.Height,
+			label:    labels[i],
+			reason:   v.Reason,
+			property: v.Property.String(),
+			event:    v.Event,
 		}, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
-			drawTimelineButton(b, ui.RootTracks, key, "", "", "mark.broken", say.Fill("{property} is violated: go to event {event}", v.Property, event), action.GoToEvent, event)
+			label := say.Fill("{property} is violated: go to event {event}", v.Property, event)
+			drawTimelineButton(b, ui.RootTracks, key, "", "", "mark.broken", label, action.GoToEvent, event)
 			b.Text(key, key+".title", "svg:title", say.Fill("{property} is violated: {reason}", v.Property, v.Reason))
 			b.Add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", ui.Coord(a.size.Height-laneMarginBottom), "class", "broken")
 			b.Text(key, key+".text", "svg:text", labels[i], "x", "5", "y", ui.Coord(a.size.Height-5), "class", "broken-text")

@@ -77,7 +77,8 @@ func Strip(b *ui.Builder, m *app.Model) {
 	})
 	drawStripViolations(b, m, a)
 	drawStripForks(b, a, m.Timeline.Forks())
-	b.AddAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: ui.MoveTo(stage.Pixel{X: a.x(m.Timeline.Cursor())})}}, func() {
+	transform := ui.MoveTo(stage.Pixel{X: a.x(m.Timeline.Cursor())})
+	b.AddAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: transform}}, func() {
 		b.Add(ui.RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+ui.Coord(a.line()+6), "data-testid", "strip-cursor")
 	})
 	drawStripNumbers(b, m, a)
@@ -192,9 +193,12 @@ func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
 		}
 		free = x + stripForkWidth
 		key := "strip.fork." + strconv.Itoa(int(f.To))
-		b.AddAnimatedGroup(key, forkTooltip(f), []shape.Attr{{Name: "transform", Value: ui.MoveTo(stage.Pixel{X: x, Y: a.line()})}}, func() {
-			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", forkTooltip(f), action.GoToBranch, strconv.Itoa(int(f.To)))
-			b.Text(key, key+".title", "svg:title", forkTooltip(f))
+		transform := ui.MoveTo(stage.Pixel{X: x, Y: a.line()})
+		tooltip := forkTooltip(f)
+		b.AddAnimatedGroup(key, tooltip, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+			branch := strconv.Itoa(int(f.To))
+			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
+			b.Text(key, key+".title", "svg:title", tooltip)
 			b.Add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
 			b.Add(key, key+".line", "svg:path", "d", "M0 0V9Q0 16 7 16H13M10 13l3 3-3 3")
 		})
