@@ -81,8 +81,8 @@ var Menus = []Menu{
 		},
 		{
 			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}, {ID: GradeResults}}},
-			// Translators: a group in a menu, for writing scripts, lessons and challenges.
 			{
+				// Translators: a group in a menu, for writing scripts, lessons and challenges.
 				"Write",
 				[]MenuItem{
 					{ID: NewScript},
@@ -113,8 +113,8 @@ var Menus = []Menu{
 	// Translators: the name of a menu; a noun.
 	{"View", [][]MenuGroup{
 		{
-			// Translators: a group in a menu, for teaching in a classroom.
 			{
+				// Translators: a group in a menu, for teaching in a classroom.
 				"For a room",
 				[]MenuItem{
 					{ID: TogglePresenting},
