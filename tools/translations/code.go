@@ -152,7 +152,7 @@ func (f *goFile) callee(e ast.Node) (pkg, name string) {
 func (f *goFile) choices(e ast.Expr) (list []ast.Expr) {
 	e = ast.Unparen(e)
 	switch _, name := f.callee(e); name {
-	case "when", "either", "Choose", "Or":
+	case "When", "Either", "when", "either", "Choose", "Or":
 		args := e.(*ast.CallExpr).Args
 		if name != "Or" {
 			args = args[1:]

@@ -177,8 +177,8 @@ var pageRules = []rule{
 	{packages: "wasm/panels", inside: forState},
 	{packages: "wasm/share", inside: forState},
 	{packages: "wasm/course", inside: forState},
-	{packages: "wasm/lesson/...", inside: forState},
-	{packages: "wasm/challenge/...", inside: forState},
+	{packages: "wasm/lesson/...", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/challenge/...", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/logview", inside: forState},
 	{packages: "wasm", inside: []string{"memstore", "fsm", "core/...", "web", "wasm/..."}, outside: []string{raft + "/...", domBinding}, browser: true},
 
