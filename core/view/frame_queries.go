@@ -43,6 +43,18 @@ func (n *Node) isVoter(id core.NodeID) bool {
 // has reports whether a node belongs to the configuration.
 func (m Membership) has(id core.NodeID) bool { return membership.IsMember(core.Membership(m), id) }
 
+// IsQuorum reports whether the voters that count are a majority: of both lists, if the configuration is joint.
+func (m Membership) IsQuorum(counts func(voter core.NodeID) bool) bool {
+	voters := membership.VotersOf(core.Membership(m))
+	var counted nodeset.Set
+	for id := range voters.All().All() {
+		if counts(id) {
+			counted = counted.With(id)
+		}
+	}
+	return voters.IsQuorum(counted)
+}
+
 // awaitsSnapshot reports whether raft has accepted a leader's snapshot that is not
 // on disk yet. Until then, Log shows what the disk holds.
 func (n *Node) awaitsSnapshot() bool { return n.Up && n.Commit > n.Log.Last().Index }

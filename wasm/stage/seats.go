@@ -1,8 +1,8 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
-	"sort"
 
 	"glassraft/core"
 	"glassraft/core/view"
@@ -44,20 +44,9 @@ func isMajority(f *view.Frame, group []core.NodeID) bool {
 			newest = n
 		}
 	}
-	holdsMost := func(voters []core.NodeID) bool {
-		count := 0
-		for _, id := range voters {
-			if slices.Contains(group, id) && canWrite(&f.Nodes[id-1]) {
-				count++
-			}
-		}
-		return 2*count > len(voters)
-	}
-	if newest == nil {
-		return false
-	}
-	outgoing := newest.Membership.Outgoing
-	return holdsMost(newest.Membership.Voters) && (len(outgoing) == 0 || holdsMost(outgoing))
+	return newest != nil && newest.Membership.IsQuorum(func(id core.NodeID) bool {
+		return slices.Contains(group, id) && canWrite(&f.Nodes[id-1])
+	})
 }
 
 func canWrite(n *view.Node) bool { return n.Up && !n.Paused && !n.DiskHangs }
@@ -81,7 +70,7 @@ func (d division) seating(count int) []core.NodeID {
 	if len(d.borders(order)) <= d.groups {
 		return order
 	}
-	sort.SliceStable(order, func(i, j int) bool { return d.groupOf[order[i]] < d.groupOf[order[j]] })
+	slices.SortStableFunc(order, func(a, b core.NodeID) int { return cmp.Compare(d.groupOf[a], d.groupOf[b]) })
 	best, mostKept := order, -1
 	for turn := range order {
 		turned, kept := slices.Concat(order[turn:], order[:turn]), 0

@@ -50,14 +50,12 @@ func requestStatus(f *view.Frame, o check.Operation) say.Text {
 	return say.Fill("not in {node}'s log yet", n.Name)
 }
 
-// reachesMajority reports whether most voters are up and can exchange messages with a node.
+// reachesMajority reports whether a majority of the voters is up and can exchange messages with a node.
 func reachesMajority(f *view.Frame, n *view.Node) bool {
-	reached := 0
-	for _, id := range n.Membership.Voters {
-		cut := func(l view.Link) bool { return l.Cut && (l.From == n.ID && l.To == id || l.From == id && l.To == n.ID) }
-		if voter, exists := f.Node(id); exists && voter.Up && !slices.ContainsFunc(f.Links, cut) {
-			reached++
-		}
-	}
-	return 2*reached > len(n.Membership.Voters)
+	return n.Membership.IsQuorum(func(id core.NodeID) bool {
+		voter, exists := f.Node(id)
+		out, _ := f.Link(core.LinkID{From: n.ID, To: id})
+		back, _ := f.Link(core.LinkID{From: id, To: n.ID})
+		return exists && voter.Up && !out.Cut && !back.Cut
+	})
 }

@@ -11,6 +11,7 @@ import (
 func TestAPendingRequestSaysWhatItWaitsFor(t *testing.T) {
 	t.Parallel()
 	const write, lonely, waiting = "propose 1 set x 1\n", "S1 can't reach a majority", "in S1's log, but not committed yet"
+	const joint = "propose-conf-change 1 r3 r4 transition=explicit\nstabilize\n"
 	for name, row := range map[string]struct{ script, want string }{
 		"in the leader's log":           {write, waiting},
 		"at a follower":                 {"propose 2 set x 1", "not in S2's log yet"},
@@ -20,6 +21,8 @@ func TestAPendingRequestSaysWhatItWaitsFor(t *testing.T) {
 		"a read":                        {"read 1 x", "S1 must first make sure that it is up to date"},
 		"one follower is lost":          {"crash 2\n" + write, waiting},
 		"half of the voters":            {"crash 2\ncrash 3\n" + write, lonely},
+		"half of the old voters":        {joint + "crash 3\ncrash 4\n" + write, lonely},
+		"one of the old voters":         {joint + "crash 3\n" + write, waiting},
 		"cut in either direction":       {"cut 1 2\ncut 3 1\n" + write, lonely},
 		"one link of the leader is cut": {"cut 1 2\n" + write, waiting},
 		"one link to it is cut":         {"cut 2 1\n" + write, waiting},
