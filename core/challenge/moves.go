@@ -27,7 +27,11 @@ type Move struct {
 	action    script.Action
 	allowance int            // its index in Challenge.allowances
 	reason    *script.Choice // for a Claim
+	labelled  bool
 }
+
+// IsLabelled reports whether the move's words are the challenge's own, from a line with as.
+func (m Move) IsLabelled() bool { return m.labelled }
 
 // Action returns the command that the move carries out. It is nil for a Claim, and for the moves of a quiz.
 func (m Move) Action() script.Action { return m.action }
@@ -143,7 +147,7 @@ func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID)
 			words = say.Fill("{name}: {value}", id, a.Label)
 		}
 	}
-	return []Move{{Text: action.String(), Label: label, Words: words, Node: id, action: action}}
+	return []Move{{Text: action.String(), Label: label, Words: words, Node: id, action: action, labelled: a.Label != ""}}
 }
 
 // isPossible reports whether a command can have an effect, as far as that is plain without trying it.

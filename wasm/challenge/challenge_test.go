@@ -289,6 +289,21 @@ func TestAChangeOfMembershipIsToldInWords(t *testing.T) {
 	require.Contains(t, m.Challenges.Mode().Summary.Sentence, "the request “remove S2”")
 }
 
+func TestACutKeepsTheWordsOfItsAuthor(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Load(`glassraft 1
+add-nodes 3 voters=(1,2,3)
+challenge Elect a leader.
+reach There is a leader | leaders = 1
+allow partition 1
+  as Isolate S1
+allow partition 2
+`))
+	pagetest.MakeMoves(t, m, "partition 2")
+	require.Equal(t, "Isolate S1", m.Challenges.Mode().Moves[0].Words)
+}
+
 func TestACutSaysThatItReplacesAnother(t *testing.T) {
 	t.Parallel()
 	m := inChallenge(t, "anyone-will-do")

@@ -173,7 +173,8 @@ func (m *Model) show(count int) error {
 	return m.summarise()
 }
 
-// fitPartitions leaves out the partition that is in place, and adds "instead" to each one that would repair links.
+// fitPartitions leaves out the partition that is in place, and adds "instead" to each one that would repair links,
+// unless the challenge has its own words for it.
 func fitPartitions(moves []challenge.Move, c *core.Cluster) (fitted []challenge.Move) {
 	for _, move := range moves {
 		do, _ := move.Action().(script.Do)
@@ -182,7 +183,7 @@ func fitPartitions(moves []challenge.Move, c *core.Cluster) (fitted []challenge.
 			if !cuts && !repairs {
 				continue
 			}
-			if repairs {
+			if repairs && !move.IsLabelled() {
 				// Translators: {move} cuts off some nodes, and takes the place of the present partition.
 				move.Words = say.Fill("{move} instead", move.Words)
 				move.Label = move.Words
