@@ -61,3 +61,21 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 	require.Equal(t, "Solved", phone.text("challenge-verdict"))
 	require.LessOrEqual(t, evaluate[int](phone, "document.documentElement.scrollWidth"), 390)
 }
+
+// The cases differ from visit to visit, so this takes the first choice of each question.
+func TestAQuizIsAnsweredAndMarked(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../../web/challenges/be-a-voter.txt")
+	require.NoError(t, err)
+	p := openPage(t, viewport(1440, 900))
+	p.callText("load", string(text))
+	p.waitText("quiz-round", "Message 1 of")
+	for _, choice := range []string{"0", "10", "20"} {
+		p.press("quiz-choice." + choice)
+	}
+	require.Zero(t, p.count("quiz-why"))
+	p.press("quiz-ask")
+	require.Equal(t, 3, p.count("quiz-why"))
+	p.press("quiz-next")
+	p.waitText("quiz-round", "Message 2 of")
+}

@@ -82,7 +82,7 @@ func TestSlowEditorWithoutStorage(t *testing.T) {
 }
 
 // Even on a small screen, the text field is large enough to write in.
-func TestSlowTheEditorHasRoom(t *testing.T) {
+func TestALessonIsWrittenBesideItsPreview(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
 	p.menu("lesson-new")
@@ -90,6 +90,23 @@ func TestSlowTheEditorHasRoom(t *testing.T) {
 	require.Greater(t, panel.Height, 550.0)
 	require.Greater(t, panel.Width, 600.0)
 	require.Less(t, p.box(testID("script-preview")).at(1, 0).X, panel.X+1, "the step is next to the text")
+	p.focus(testID("script-input"))
+	evaluate[any](p, query(testID("script-input"))+".setSelectionRange(1e9, 1e9)")
+	p.keys("\nsay One more step.")
+	p.waitText("script-preview", "One more step.")
 	p.press("script-cancel")
 	require.True(t, p.visible(testID("logs")))
+}
+
+func TestAChallengeIsWrittenAndTried(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1440, 900))
+	p.menu("challenge-new")
+	p.waitText("challenge-check", "Your solution takes")
+	text := evaluate[string](p, query(testID("script-input"))+".value")
+	p.press("script-load")
+	p.waitText("author-bar", "You are playing your own challenge")
+	require.Positive(t, p.count("challenge-goal"))
+	p.press("author-edit")
+	require.Equal(t, text, evaluate[string](p, query(testID("script-input"))+".value"))
 }

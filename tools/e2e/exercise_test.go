@@ -12,7 +12,7 @@ import (
 // lastStep is the end of a lesson whose task is to split a vote.
 const lastStep = "split-vote.999"
 
-func TestSlowATaskIsTickedOffWhileTheRunPlays(t *testing.T) {
+func TestATaskIsTickedOffWhileTheRunPlays(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, lastStep, 1280, 720)
 	p.clickNode(2)
