@@ -2,7 +2,6 @@ package scene
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"glassraft/core/say"
@@ -125,106 +124,4 @@ func drawField(b *ui.Builder, m *app.Model, f action.Field) {
 // trimEllipsis returns the label of an action that opens a dialog as it is shown, without its " …".
 func trimEllipsis(label string) string {
 	return strings.TrimRight(say.Shown(label), " …")
-}
-
-// drawHelpDialog draws the legend of the stage and the keyboard shortcuts.
-func drawHelpDialog(b *ui.Builder, m *app.Model) {
-	b.AddGroup("card", "help"+string(m.Session.Mode().Name()), func() {
-		b.DialogHeader("The picture", "")
-		for i, text := range stageLegend {
-			b.Text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
-		}
-		// Translators: the keys of the keyboard.
-		b.Text("card", "help.keys.title", "h3", "Keys")
-		keys := b.Add("card", "help.keys", "dl", "class", "keys")
-		if b.Look.HelpKeys != nil {
-			b.Look.HelpKeys(b, m, keys)
-		} else {
-			for _, a := range m.Dispatcher.All() {
-				b.ActionKey(keys, a)
-			}
-		}
-		b.Text(keys, "help.digits", "dt", "1 to 9")
-		b.Text(keys, "help.digits.text", "dd", "Select a node")
-		b.DialogFooter("")
-	})
-}
-
-// stageLegend explains the shapes and colours on the stage.
-var stageLegend = []say.Text{
-	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout. A candidate has a dot for each vote that it needs.",
-	"Pills are messages: solid for a request, hollow for an answer. Dots are heartbeats, or messages that have no room for their words. No message gets through a wall, and a cross marks one that was lost.",
-	"In the logs, the large number of an entry is its term. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is. ≠ marks a conflict with the newest leader's log.",
-	"The tray is the state machine, and it encloses the entries that are applied. A lid covers the entries in a snapshot, and compaction turns them into one slab.",
-}
-
-// drawSafetyDialog lists the checked properties, what each one means, and where it is violated.
-func drawSafetyDialog(b *ui.Builder, m *app.Model) {
-	b.AddGroup("card", nil, func() {
-		b.DialogHeader("What is checked", "")
-		b.Text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
-		if m.Session.History().Config().CheckSteps {
-			b.Text("card", "safety.steps", "p", "This run also checks each step of a node against Raft's rules. A rule is listed only if a step breaks it.", "class", "about")
-		}
-		list := b.Add("card", "safety.list", "dl", "class", "safety")
-		for _, p := range append(m.Session.Checks().BrokenStepRules(), m.Session.Checks().Properties()...) {
-			name := p.String()
-			v, bad := m.Session.Checks().FirstViolation(p)
-			mark := "✓ "
-			switch {
-			case bad:
-				mark = "✗ "
-			case m.Session.Checks().Undecided(p), m.Session.Checks().Unchecked(p):
-				mark = "? "
-			}
-			b.Text(list, "safety."+name, "dt", mark+say.Shown(name), "class", ui.When(bad, "error"))
-			dd := b.Add(list, "safety."+name+".about", "dd")
-			b.Text(dd, dd+".text", "span", p.Meaning())
-			if m.Session.Checks().Undecided(p) {
-				b.Text(dd, dd+".undecided", "span", " "+say.Shown(say.Text("Undecided: the requests could have happened in too many orders to try them all.")), "data-testid", "safety-undecided")
-			}
-			if m.Session.Checks().Unchecked(p) {
-				b.Text(dd, dd+".unchecked", "span", " "+say.Shown(say.Text("Not checked: the state machine is not the key-value store, so the correct replies are unknown.")))
-			}
-			if !bad {
-				continue
-			}
-			b.Text(dd, dd+".broken", "span", " "+ui.Spaced(say.Fill("Broken at event {event}: {reason}", v.Event, v.Reason)), "class", "error", "data-testid", "safety-broken")
-			b.Text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", string(action.GoToEvent), "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
-		}
-		b.DialogFooter("")
-	})
-}
-
-// drawPalette draws the command palette, which finds actions by name and accepts commands.
-func drawPalette(b *ui.Builder, m *app.Model) {
-	b.AddGroup("card", nil, func() {
-		d := m.Dialogs.Current
-		b.Add(ui.RootForm, "card", "div", "class", "card", "data-testid", "palette")
-		b.Text("card", "card.title", "h2", "Find an action", "id", "dialog-title", "class", "aside")
-		list := m.Dispatcher.Matches()
-		b.Control("card", "palette.query", "input", d.Values[dialog.QueryField], "type", "text", "data-input", dialog.QueryField,
-			"data-testid", "palette-query", "role", "combobox", "aria-expanded", "true", "aria-controls", "palette-list", "aria-label", "Find an action, or type a command",
-			"aria-activedescendant", ui.When(len(list) > 0, fmt.Sprintf("palette-%d", d.Cursor)),
-			"placeholder", "Find an action, or type a command: crash 1", "autocomplete", "off", "spellcheck", "false")
-		b.Add("card", "palette.list", "div", "role", "listbox", "id", "palette-list", "aria-label", "Actions")
-		for i, offer := range list {
-			key := fmt.Sprintf("palette.%d", i)
-			b.Add("palette.list", key, "div", "role", "option", "id", fmt.Sprintf("palette-%d", i), "aria-selected", fmt.Sprint(i == d.Cursor),
-				"class", "match"+ui.When(i == d.Cursor, " chosen"), "data-act", string(action.PickMatch), "data-arg", fmt.Sprint(i), "data-testid", "match")
-			if offer.Command != nil {
-				b.Text(key, key+".label", "code", offer.Command.String())
-				b.Text(key, key+".help", "span", "run this command", "class", "what")
-				continue
-			}
-			b.Text(key, key+".label", "span", offer.Action.Label)
-			b.Text(key, key+".help", "span", offer.Action.Help, "class", "what")
-			if offer.Action.Key != "" {
-				b.Text(key, key+".key", "kbd", ui.KeyName(offer.Action.Key))
-			}
-		}
-		if d.Error != "" {
-			b.Text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
-		}
-	})
 }

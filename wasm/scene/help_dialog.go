@@ -1,0 +1,40 @@
+package scene
+
+import (
+	"fmt"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/ui"
+)
+
+// drawHelpDialog draws the legend of the stage and the keyboard shortcuts.
+func drawHelpDialog(b *ui.Builder, m *app.Model) {
+	b.AddGroup("card", "help"+string(m.Session.Mode().Name()), func() {
+		b.DialogHeader("The picture", "")
+		for i, text := range stageLegend {
+			b.Text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
+		}
+		// Translators: the keys of the keyboard.
+		b.Text("card", "help.keys.title", "h3", "Keys")
+		keys := b.Add("card", "help.keys", "dl", "class", "keys")
+		if b.Look.HelpKeys != nil {
+			b.Look.HelpKeys(b, m, keys)
+		} else {
+			for _, a := range m.Dispatcher.All() {
+				b.ActionKey(keys, a)
+			}
+		}
+		b.Text(keys, "help.digits", "dt", "1 to 9")
+		b.Text(keys, "help.digits.text", "dd", "Select a node")
+		b.DialogFooter("")
+	})
+}
+
+// stageLegend explains the shapes and colours on the stage.
+var stageLegend = []say.Text{
+	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout. A candidate has a dot for each vote that it needs.",
+	"Pills are messages: solid for a request, hollow for an answer. Dots are heartbeats, or messages that have no room for their words. No message gets through a wall, and a cross marks one that was lost.",
+	"In the logs, the large number of an entry is its term. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is. ≠ marks a conflict with the newest leader's log.",
+	"The tray is the state machine, and it encloses the entries that are applied. A lid covers the entries in a snapshot, and compaction turns them into one slab.",
+}
