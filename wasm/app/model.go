@@ -78,29 +78,29 @@ func DefaultCluster() (config core.Config, nodes int) {
 // New returns a page with a new cluster. Its errors are those of the engine.
 func New(config core.Config, nodes int) (*Model, error) {
 	m := &Model{}
-	window, notices, look, dialogs, run := &m.Window, &m.Notices, &m.Appearance, &m.Dialogs, &m.Session
+	window, notices, theme, dialogs, run := &m.Window, &m.Notices, &m.Appearance, &m.Dialogs, &m.Session
 	m.Appearance = appearance.New(window)
 	m.Dialogs = dialog.New(window)
-	m.Session = session.New(notices, look, session.Hooks{
+	m.Session = session.New(notices, theme, session.Hooks{
 		RunEnding:    m.runEnding,
 		RunStarted:   m.runStarted,
 		FrameChanged: m.frameChanged,
 	})
-	m.Dispatcher = dispatch.New(run, dialogs, look)
+	m.Dispatcher = dispatch.New(run, dialogs, theme)
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
-	m.Panels = panels.New(run, dialogs, notices, look, window)
+	m.Panels = panels.New(run, dialogs, notices, theme, window)
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
 	m.Editor = editor.New(run, &m.Panels, window)
 	m.Preview = preview.New(run, &m.Editor, &m.Panels, dialogs)
-	m.Settings = settings.New(window, look, run, &m.Course)
+	m.Settings = settings.New(window, theme, run, &m.Course)
 	m.Autosave = autosave.New(run, window, notices, dialogs)
 	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)
-	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
-	m.Challenges = challenge.New(run, &m.Course, &m.Lessons, &m.Autosave, &m.Panels, dialogs, notices, look, window)
+	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, theme, window)
+	m.Challenges = challenge.New(run, &m.Course, &m.Lessons, &m.Autosave, &m.Panels, dialogs, notices, theme, window)
 	m.Lessons.OpenChallenge = m.Challenges.OpenText
 	m.Author = author.New(&m.Challenges, &m.Editor, notices)
-	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
+	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, theme, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Share.ChallengeLink = m.Challenges.Link
 	m.Share.OpenDraft = m.Author.OpenDraft
@@ -124,7 +124,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		OpenScript: m.Lessons.OpenScript,
 	})
 	m.Grades = grades.New(dialogs, window, &m.Challenges, &m.Editor, m.Navigation.OpenFile)
-	m.Source = source.New(run, &m.Panels, &m.Challenges, look, window)
+	m.Source = source.New(run, &m.Panels, &m.Challenges, theme, window)
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(),
@@ -145,7 +145,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.Challenges.QuizActions(),
 		m.Editor.Actions(),
 		m.Author.Actions(),
-		look.Actions(),
+		theme.Actions(),
 		m.Stage.Actions(),
 		dialogs.Actions(),
 		m.Panels.Actions(),
@@ -218,7 +218,7 @@ func (m *Model) showRun() error {
 func (m *Model) Moving() bool { return m.Session.Playing && !m.runIsCovered() || m.Session.Gliding() }
 
 // runIsCovered reports whether a dialog or the course page is in front of the run, which then does not play.
-func (m *Model) runIsCovered() bool { return m.Dialogs.IsOpen() || m.Navigation.ShowsCourse() }
+func (m *Model) runIsCovered() bool { return m.Dialogs.IsOpen() || m.Session.Traits().CoversRun }
 
 // Revision returns a number that changes whenever anything but the session's clock changes. A painter that has already
 // drawn the current revision only has to update positions.

@@ -243,7 +243,7 @@ func (m *Model) routeInput(msg Input) {
 }
 
 func (m *Model) routeResize(msg Resize) {
-	if m.Navigation.ShowsCourse() { // The hidden panels have no size. The browser reports their sizes again when they reappear.
+	if m.Session.Traits().CoversRun { // The hidden panels have no size. The browser reports their sizes again when they reappear.
 		return
 	}
 	if msg.Root == "stage" {
@@ -275,7 +275,7 @@ func (m *Model) updatePreview() {
 	if m.Editor.Open && m.Panels.Tab == panels.TabScript {
 		m.Author.MakeRoomForEditor()
 	}
-	if m.Preview.IsStale() && !m.Navigation.ShowsCourse() {
+	if m.Preview.IsStale() && !m.Session.Traits().CoversRun {
 		_ = m.Atomically(m.Preview.Update) // The editor shows what is wrong with its text.
 	}
 }

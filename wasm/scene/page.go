@@ -24,7 +24,7 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-act":      ui.When(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
 		"data-tab":      m.Panels.Tab,
 		"data-writing":  ui.When(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
-		"data-tall":     ui.When(isPanelTall(m), "yes"),
+		"data-tall":     ui.When(isPanelTall(b.Look.Panels, m), "yes"),
 		"data-wide":     ui.When(!b.Look.Topics.Logs, "yes"),
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
@@ -39,15 +39,10 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 	b.SetRoot(ui.RootPage, pairs...)
 }
 
-// isPanelTall reports whether the panel below the logs also takes their space: on the user's request, or to show a
-// script's unexpected output.
-func isPanelTall(m *app.Model) bool {
-	showsScript := m.Panels.Tab == panels.TabScript && !m.Editor.Open
-	if showsScript && m.Lessons.IsOpen() && m.Lessons.Player().ScrolledToDifference() {
-		return true
-	}
-	needsRoom := m.Source.IsOpen() || m.Lessons.HasLesson() || m.Appearance.Presenting
-	return m.Appearance.TallPanel && !needsRoom
+// isPanelTall reports whether the panel below the logs also takes their space: because the mode or the user asks for it.
+func isPanelTall(look ui.PanelsLook, m *app.Model) bool {
+	needsRoom := m.Source.IsOpen() || look.BesideText || m.Appearance.Presenting
+	return look.Tall || m.Appearance.TallPanel && !needsRoom
 }
 
 // setMainInert makes the page behind an open menu ignore input.

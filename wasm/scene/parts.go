@@ -17,7 +17,7 @@ import (
 // looks has the function that says what each mode shows.
 var looks = map[session.ModeName]func(*app.Model) ui.Look{
 	session.ModeFreePlay:  freePlayLook,
-	session.ModeScript:    ui.UsualLook,
+	session.ModeScript:    lessondraw.ScriptLook,
 	session.ModeLesson:    lessondraw.Look,
 	session.ModeIntro:     lessondraw.IntroLook,
 	session.ModePreview:   lessondraw.PreviewLook,

@@ -59,7 +59,7 @@ func (p Parts) Has(parts Parts) bool { return p&parts == parts }
 
 // HeaderLook is what a mode shows in the header.
 type HeaderLook struct {
-	Way         action.ID // the way into the page that is marked as the current one; "" if none is
+	Way         action.ID // the header's link that is marked as the current one; "" if none is
 	WaysAsCards bool
 	Violated    say.Text // the text of the safety badge, if it is not empty
 }
@@ -74,6 +74,9 @@ type StageLook struct {
 	NoTimers    bool
 	NoWrites    bool // nodes don't say that they are saving their term or vote
 	PlainClient bool // the client is not a button, and appears with its first request
+
+	NoHint     bool // the bar below the stage doesn't suggest a click
+	NoRequests bool // that bar is out of sight until something is selected
 }
 
 // NodeExtras are a mode's additions to a node on the stage.
@@ -87,6 +90,10 @@ type NodeExtras struct {
 // PanelsLook is what a mode shows in the headline and the panels.
 type PanelsLook struct {
 	Tabs []Tab
+
+	RunTitle   string // heads the headline
+	BesideText bool   // a text has the headline's place, so one panel at most is open, and the tab Why explains the event
+	Tall       bool   // the panel takes the room of the logs, whatever the user has chosen
 
 	Moment       func() say.Text // names the event that the headline explains
 	Untranslated bool            // the explanation stays in English

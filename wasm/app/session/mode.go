@@ -8,12 +8,12 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// Mode defines how the page behaves: in free play, in a lesson, in the introduction, with logs open or on the course page.
+// Mode defines how the page behaves: in free play, in a lesson, and so on. The constants of ModeName list the modes.
 // A session has exactly one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play,
 // and the introduction cannot run without its lesson.
 //
 // To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass a
-// pointer to SetMode. If it looks different, give it a ui.Look. Starting another run always returns to free play.
+// pointer to SetMode. Then give it a ui.Look, in wasm/scene/parts.go. Starting another run always returns to free play.
 type Mode interface {
 	Name() ModeName
 	// Traits returns how the parts that all modes share behave in this one.
@@ -52,7 +52,7 @@ type Mode interface {
 }
 
 // Traits adapt the parts that all modes share to one mode, so that those parts need not know the modes. The zero value is that of
-// free play. What a mode shows is in its ui.Look.
+// free play. The model reads the traits. What only the drawing needs is in the mode's ui.Look.
 type Traits struct {
 	NoClient        bool   // the stage leaves no room for the client
 	PiecesHaveMoves bool   // a press on a node or a message opens its moves, and one on the empty stage closes them
@@ -60,6 +60,7 @@ type Traits struct {
 	LongTimes       bool   // the events cover far more time than the timeline shows by default
 	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
 
+	CoversRun bool // the mode fills the page, and the run waits behind it
 	NoSource  bool // the tab Source is not available
 	NoPreview bool // the editor's preview must not take the place of the mode
 	InSetup   bool // the current event only prepares what the mode is about, so nothing explains it

@@ -27,21 +27,33 @@ var lessonTabs = []ui.Tab{
 	{ID: panels.TabTimeline, Label: "Messages"},
 }
 
+// ScriptLook returns what a script without texts shows: the usual parts, under its title.
+func ScriptLook(m *app.Model) ui.Look {
+	p, look := m.Lessons.Player(), ui.UsualLook(m)
+	showsScript := m.Panels.Tab == panels.TabScript && !m.Editor.Open
+	look.Panels.RunTitle = p.Title()
+	look.Panels.Tall = showsScript && p.ScrolledToDifference()
+	look.Stage.NoHint = true
+	return look
+}
+
 // Look returns what a lesson shows. Its text takes the place of the headline.
 //
 // The picture has only the parts that the lesson talks about. They are the same in all its steps, so that nothing moves. A reader
 // who leaves the lesson's path, or opens a panel to look closer, gets all parts.
 func Look(m *app.Model) ui.Look {
-	p, look := m.Lessons.Player(), ui.UsualLook(m)
+	p, look := m.Lessons.Player(), ScriptLook(m)
 	look.Parts &^= ui.PartHeadline | ui.PartTallButton
 	look.Page = map[string]string{"data-lesson": "yes"}
 	look.Screen = drawLesson
 	look.Header.Way = action.ListLessons
 	look.Panels.Tabs = lessonTabs
+	look.Panels.BesideText = true
 	look.Timeline.LanesBelow = false
 	if p.LeftScript() {
 		return look
 	}
+	look.Stage.NoRequests = true // The script makes them.
 	look.Marks = ui.Marks(findInSlide(m, p.Slide()))
 	if !looksCloser(m) {
 		look.Topics = p.Topics()

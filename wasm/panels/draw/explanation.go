@@ -14,10 +14,7 @@ import (
 // Headline explains the current event at the top of the page. In a lesson, the lesson's text takes that place, and
 // the explanation is in a panel.
 func Headline(b *ui.Builder, m *app.Model) {
-	title := ""
-	if m.Lessons.IsOpen() {
-		title = m.Lessons.Player().Title()
-	}
+	title := b.Look.Panels.RunTitle
 	b.AddGroup("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersIntro(), title}, func() {
 		b.Add(ui.RootHeadline, "headline.text", "div", "class", "words")
 		head := b.Add("headline.text", "headline.head", "div", "class", "head")
@@ -96,7 +93,7 @@ func Explanation(b *ui.Builder, m *app.Model, parent string) {
 func WhyPanel(b *ui.Builder, m *app.Model) {
 	b.AddGroup("why.text", m.Stamp(false), func() {
 		b.Add(ui.RootWhy, "why.text", "div")
-		if m.Lessons.HasLesson() {
+		if b.Look.Panels.BesideText {
 			Explanation(b, m, "why.text")
 			place := ui.Dotted(say.Fill("event {event}", m.Session.ExplainedEvent), m.Session.Explanation.Source)
 			b.Text("why.text", "why.source", "p", place, "class", "source")

@@ -15,7 +15,7 @@ func Tabs(b *ui.Builder, m *app.Model) {
 		on := m.Panels.Tab == t.ID
 		drawTab(b, ui.RootTabs, "tab.", t.ID, t.Label, on)
 		// A lesson has room for one panel below the logs. It is empty until the user opens one.
-		if m.Lessons.HasLesson() && t.ID != panels.TabLesson && t.ID != panels.TabLogs {
+		if b.Look.Panels.BesideText && t.ID != panels.TabLesson && t.ID != panels.TabLogs {
 			drawTab(b, ui.RootLessonTabs, "look.", t.ID, t.Label, on)
 		}
 	}

@@ -18,9 +18,8 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	} else if n, ok := m.Panels.SelectedNode(); ok {
 		where, about = action.WhereNode, n.Name
 	}
-	// In a lesson, the script makes the requests, until the reader selects something or goes their own way.
-	b.SetRoot(ui.RootContext,
-		"class", "context"+ui.When(m.Lessons.HasLesson() && about == "" && !m.Lessons.Player().LeftScript(), " unused"))
+	isUnused := b.Look.Stage.NoRequests && about == ""
+	b.SetRoot(ui.RootContext, "class", "context"+ui.When(isUnused, " unused"))
 	drawRequestField(b, m)
 	if heal, _ := m.Dispatcher.ByID(action.Heal); heal.Enabled() {
 		label := say.Text(ui.Either(about == "", "Heal the network", heal.Label)) // The actions for the selection need the room.
@@ -32,7 +31,7 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 		b.AddGroup("context.about", about, func() {
 			b.Text(ui.RootContext, "context.about", "strong", about, "class", "about")
 		})
-	} else if !m.Lessons.IsOpen() {
+	} else if !b.Look.Stage.NoHint {
 		b.AddGroup("context.hint", true, func() {
 			b.Text(ui.RootContext, "context.hint", "p", "Click a node, or draw a wall.", "class", "hint")
 		})
