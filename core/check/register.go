@@ -252,7 +252,9 @@ func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerV
 	if v.pastEnd {
 		return true, v
 	}
-	if v.unread && (c.Verb == fsm.Set || c.Verb == fsm.Delete) || v.unseen && c.Verb == fsm.CAS {
+	overwritesUnread := v.unread && (c.Verb == fsm.Set || c.Verb == fsm.Delete)
+	swapsUnseen := v.unseen && c.Verb == fsm.CAS
+	if overwritesUnread || swapsUnseen {
 		return false, v
 	}
 	_, next := v.execute(c)

@@ -159,8 +159,7 @@ func (v registerValue) describe() string {
 // preserveSpaces keeps a browser from collapsing consecutive spaces.
 func preserveSpaces(text string) string { return strings.ReplaceAll(text, "  ", " \u00a0") }
 
-// escapeHTML escapes a text for use between tags. Package html would add its table of entities to the WebAssembly
-// binary.
+// escapeHTML escapes a text for use between tags. Unlike package html, it leaves quotes, which every value has, as they are.
 func escapeHTML(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, "&", "&amp;"), "<", "&lt;")
 }

@@ -66,13 +66,15 @@ func (s *shrinker) chooseDirectForm(recorded recording) bool {
 		direct[kind] = true
 	}
 	var reached bool
-	if s.best, reached = recorded.plan(direct).run(s); reached {
+	s.best, reached = recorded.plan(direct).run(s)
+	if reached {
 		return true
 	}
 	// The goal depends on clocks, links or clients. Start from the exact events, and convert one kind of
 	// event at a time.
 	clear(direct)
-	if s.best, reached = recorded.plan(direct).run(s); !reached {
+	s.best, reached = recorded.plan(direct).run(s)
+	if !reached {
 		return false
 	}
 	for _, kind := range core.EventKinds() {

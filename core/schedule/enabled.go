@@ -1,8 +1,8 @@
 package schedule
 
 import (
+	"cmp"
 	"slices"
-	"sort"
 
 	"glassraft/core"
 )
@@ -45,9 +45,7 @@ func Enabled(c *core.Cluster) []Choice {
 		}
 	}
 	for _, group := range [...][]Choice{operations, messages, clients, timers} {
-		// Use package sort: the generic sort of package slices would add 8 kB to the WebAssembly
-		// binary.
-		sort.SliceStable(group, func(i, j int) bool { return group[i].Due < group[j].Due })
+		slices.SortStableFunc(group, func(a, b Choice) int { return cmp.Compare(a.Due, b.Due) })
 	}
 	return slices.Concat(ready, operations, messages, clients, timers)
 }

@@ -38,7 +38,9 @@ func (n *Narrator) settleRequests() {
 		r.toldResult, r.mishap = r.result.Outcome != core.Pending, mishap{}
 	}
 	s.open = slices.DeleteFunc(s.open, func(r request) bool {
-		return r.toldResult && (r.toldFate || r.vanished && !r.appended() || r.result.Outcome != core.InDoubt)
+		leftNoEntry := r.vanished && !r.appended()
+		awaitsFate := r.result.Outcome == core.InDoubt && !r.toldFate && !leftNoEntry
+		return r.toldResult && !awaitsFate
 	})
 }
 

@@ -167,8 +167,9 @@ func (r *request) forwarded() bool { return r.leader != r.id.Node }
 // isDoomed reports whether the request's entry can never be committed: another entry was applied at its index, or one of a
 // later term before it.
 func (s *requestState) isDoomed(r *request) bool {
-	return r.appended() && !r.committed && !r.copied && !s.abandoned.Has(r.leader) &&
-		(s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term)
+	isUndecided := r.appended() && !r.committed && !r.copied
+	isOvertaken := s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term
+	return isUndecided && isOvertaken && !s.abandoned.Has(r.leader)
 }
 
 func (n *Narrator) onRequestAppended(fx core.RequestAppended) {

@@ -40,7 +40,8 @@ func update(folder string, wanted map[string][]po.Message, report io.Writer) err
 		if err = cmp.Or(err, invalid); err != nil {
 			return fmt.Errorf("%s: %w", filepath.Join(folder, file), err)
 		}
-		if headers[file] = header.FindString(text); file == page {
+		headers[file] = header.FindString(text)
+		if file == page {
 			pluralForms = parsed.MimeHeader.PluralForms
 		}
 		for _, m := range parsed.Messages {
@@ -83,7 +84,8 @@ func update(folder string, wanted map[string][]po.Message, report io.Writer) err
 			text.WriteString("\n" + m.String())
 		}
 		for _, m := range old[file] {
-			if m.ExtractedComment = ""; !used[translation.Key(m)] {
+			m.ExtractedComment = ""
+			if !used[translation.Key(m)] {
 				text.WriteString("\n" + keywordLine.ReplaceAllString(m.String(), "#~ $0"))
 			}
 		}

@@ -203,8 +203,12 @@ func (s *Mode) Offers(a *action.Action) bool {
 	if s.Challenge.Quiz != nil && slices.Contains(notInQuiz, a.ID) {
 		return false
 	}
-	return a.ID == action.SelectMessage || a.Commands == nil && (a.Where == "" || a.Where == action.WhereBar) &&
-		!slices.Contains(lockedActions, a.ID) && action.MenuOf(a.ID) != action.ClusterMenu
+	if a.ID == action.SelectMessage {
+		return true
+	}
+	changesCluster := a.Commands != nil || action.MenuOf(a.ID) == action.ClusterMenu
+	hasOwnPlace := a.Where != "" && a.Where != action.WhereBar
+	return !changesCluster && !hasOwnPlace && !slices.Contains(lockedActions, a.ID)
 }
 
 // Key maps the keys that step through a run to the moves.

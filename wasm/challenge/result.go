@@ -146,8 +146,12 @@ func (m *Model) SharedText() string {
 // HasPrivateText reports whether the open challenge is not of the course, and SharedText leaves something out of it.
 func (m *Model) HasPrivateText() bool {
 	s := m.Mode()
-	return s != nil && s.source.Name == "" && s.Result == nil &&
-		(s.Challenge.Solution != nil || s.Challenge.Shortcuts != nil || strings.Contains("\n"+s.source.Text, "\n#"))
+	if s == nil || s.source.Name != "" || s.Result != nil {
+		return false
+	}
+	hasSolution := s.Challenge.Solution != nil || s.Challenge.Shortcuts != nil
+	hasComments := strings.Contains("\n"+s.source.Text, "\n#")
+	return hasSolution || hasComments
 }
 
 // saveFile saves a script as a file that is named after the challenge and, unless it is empty, a suffix.

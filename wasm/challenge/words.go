@@ -69,40 +69,40 @@ func (m *Model) summarise() error {
 	return nil
 }
 
-// How much an event tells about the move that it is part of.
+// The ranks of a move's events: the higher, the better the event sums up the move.
 const (
-	tellsNothing = iota
-	tellsArrival
-	tellsVote
-	tellsRefusal
-	tellsTurningPoint
+	rankNone = iota
+	rankArrival
+	rankVote
+	rankRefusal
+	rankTurningPoint
 )
 
 // keyEvent returns the index of the event that tells most about the last move: its last turning point, or else its first refused
 // vote, its first vote, or its first event that is not a lost message.
 func (m *Model) keyEvent(events []history.EventID) (key int) {
-	most := tellsNothing
+	highest := rankNone
 	for i, event := range events {
-		mark, tells := m.session.History().Mark(event), tellsNothing
+		mark, rank := m.session.History().Mark(event), rankNone
 		isRequest := mark.MsgType == raftpb.MsgVote || mark.MsgType == raftpb.MsgPreVote
 		isResponse := mark.MsgType == raftpb.MsgVoteResp || mark.MsgType == raftpb.MsgPreVoteResp
 		switch {
 		case mark.Lost:
 		case mark.Milestones.Has(history.ElectionLost) && isResponse: // The refusals say why.
-			tells = tellsVote
+			rank = rankVote
 		case mark.IsTurningPoint():
-			tells = tellsTurningPoint
+			rank = rankTurningPoint
 		case mark.Kind == core.KindDeliver && isRequest:
-			tells = tellsVote
+			rank = rankVote
 			voter, ok := m.session.Frame.Node(mark.To)
 			if ok && mark.MsgType == raftpb.MsgVote && voter.Vote != mark.From() {
-				tells = tellsRefusal
+				rank = rankRefusal
 			}
 		case mark.Kind == core.KindDeliver || i == 0:
-			tells = tellsArrival
+			rank = rankArrival
 		}
-		if tells > most || tells == tellsTurningPoint {
-			key, most = i, tells
+		if rank > highest || rank == rankTurningPoint {
+			key, highest = i, rank
 		}
 	}
 	return key

@@ -2,7 +2,7 @@ package english
 
 import "strconv"
 
-// Count returns a number with its noun, whose plural must be regular: "1 vote", "2 votes".
+// Count returns a number with its noun, whose plural must only add an s: "1 vote", "2 votes".
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun

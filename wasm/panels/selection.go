@@ -134,7 +134,7 @@ func nextToArrive(f *view.Frame) (core.MsgID, bool) {
 	var first *view.Message
 	for i := range f.Messages {
 		m := &f.Messages[i]
-		if first == nil || first.Held && !m.Held || first.Held == m.Held && m.Due < first.Due {
+		if first == nil || arrivesBefore(m, first) {
 			first = m
 		}
 	}
@@ -142,4 +142,11 @@ func nextToArrive(f *view.Frame) (core.MsgID, bool) {
 		return core.MsgID{}, false
 	}
 	return first.ID, true
+}
+
+func arrivesBefore(a, b *view.Message) bool {
+	if a.Held != b.Held {
+		return b.Held
+	}
+	return a.Due < b.Due
 }

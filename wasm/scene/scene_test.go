@@ -99,19 +99,20 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	scenetest.VisitChallengeScreens(t, look)
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
+	// These appear only in states that the tests of their features bring about.
 	elsewhere := []action.ID{
-		"find-end",                                                         // search_test.go
-		"lesson-hint",                                                      // lesson_test.go
-		"challenge-edit", "challenge-keep-solution", "save-full-challenge", // course_test.go
-		"course-clear", "open-challenge", // course_test.go
-		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source", // quiz_test.go
-		"message-next", // only a key: challenge_test.go of wasm/app
+		"find-end",
+		"lesson-hint",
+		"challenge-edit", "challenge-keep-solution", "save-full-challenge",
+		"course-clear", "open-challenge",
+		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",
+		"message-next",
 		"close", "select-client", "deselect", "mend",
-		"home",                                                           // index.html
-		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app
-		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear", // grades_test.go
-		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster", // report_test.go
-		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch", // script_test.go, the walks and tools/e2e
+		"home",
+		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link",
+		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
+		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster",
+		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch",
 	}
 	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)

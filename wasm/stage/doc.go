@@ -1,7 +1,7 @@
 // Package stage places the nodes, on a ring or where the user moved them, and with them the client and the walls of a
 // divided network. It also knows which part of the stage is visible, and whether a change may be animated.
 //
-// It is geometry and does not draw (wasm/scene does).
+// It is geometry and does not draw (wasm/stage/draw does).
 //
 // Read stage.go, then ring.go (how large the nodes can be), seats.go (who sits where), walls.go and motion.go.
 //

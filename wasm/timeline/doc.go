@@ -2,7 +2,7 @@
 // the terms of the nodes, and where other branches begin.
 //
 // A View only reads the run. Model adds what the user does with it: zooming, scrubbing and going to another branch. Neither
-// draws (wasm/scene does).
+// draws (wasm/timeline/draw does).
 //
 // Read model.go, view.go (the visible part of the lanes), and then pieces.go (what there is to draw in them). strip.go has the
 // axis of the strip in the footer, which draws the story instead.

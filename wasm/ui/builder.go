@@ -41,7 +41,7 @@ func (b *Builder) AddAnimatedGroup(key string, stamp any, animated []shape.Attr,
 }
 
 // AddGroupWithTextStamp is AddGroup for groups that are drawn from lists, which Go cannot compare. The caller first writes
-// the stamp to b.stamp.
+// the stamp to b.Stamp.
 func (b *Builder) AddGroupWithTextStamp(key string, draw func()) {
 	if old := b.cache[key]; old != nil {
 		if was, ok := old.Stamp.(string); ok && was == string(b.Stamp) {

@@ -1,4 +1,4 @@
-// host.js defines the object through which the Go program calls JavaScript (wasm/host.go).
+// host.js defines the object through which the Go program calls JavaScript (host in wasm/main.go).
 
 import { forgetResults, gradeFiles, listFiles } from "./files.js";
 import { showOfflineStatus } from "./offline-client.js";

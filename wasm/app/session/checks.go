@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -36,7 +37,7 @@ func (c Checks) Violations() []check.Violation {
 		return found
 	}
 	all := slices.Concat(found, answers)
-	sort.SliceStable(all, func(i, j int) bool { return all[i].Event < all[j].Event })
+	slices.SortStableFunc(all, func(a, b check.Violation) int { return cmp.Compare(a.Event, b.Event) })
 	return all
 }
 

@@ -5,9 +5,10 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
+	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -189,7 +190,8 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 		_, old := s.Before.Message(v.ID)
 		isNew = !old
 	}
-	if !isHere && !strings.HasPrefix(s.Shown().Last.Text, "drop") {
+	last, _ := s.Shown().Last.Action().(script.Do)
+	if _, wasDropped := last.Event.(core.Drop); !isHere && !wasDropped {
 		at = b.Layout.NodePosition(v.To)
 	}
 	isChosen := m.Panels.Selection == piece

@@ -185,8 +185,11 @@ func drawMeter(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if hasWon(s) { // On a phone, this stands in for the heading, which would push the stage down.
 		b.Text(row, "challenge.won", "strong", "✓ Solved", "class", "won", "aria-hidden", "true")
 	}
-	b.Text(row, "challenge.count", "strong", ui.Spaced(ui.Either(budget > 0, say.Count(budget, "{made} of {n} move", "{made} of {n} moves", count), say.Count(count, "{n} move", "{n} moves"))),
-		"data-testid", "challenge-count")
+	made := say.Count(count, "{n} move", "{n} moves")
+	if budget > 0 {
+		made = say.Count(budget, "{made} of {n} move", "{made} of {n} moves", count)
+	}
+	b.Text(row, "challenge.count", "strong", ui.Spaced(made), "data-testid", "challenge-count")
 	end := float64(cmp.Or(budget, max(count+1, best+best/4+1, 5)))
 	percent := func(n int) string { return ui.Coord(min(float64(n)/end, 1)*100) + "%" }
 	bar := b.Add(row, "challenge.bar", "svg:svg", "aria-hidden", "true")
@@ -240,6 +243,13 @@ func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	} else {
 		b.Text(parent, "challenge.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
 	}
+	drawHints(b, parent, m, s)
+	drawMoreChoices(b, parent, m, s)
+	drawShortcuts(b, parent, len(m.Session.Frame.Nodes))
+}
+
+// drawHints draws the hints so far, and the buttons for the next one and for the answer that the challenge is impossible.
+func drawHints(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	hints := b.Add(parent, "challenge.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", ui.When(s.Focus.Place == game.FocusHints, strconv.Itoa(s.Hints)))
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
 		key := "challenge.hint." + strconv.Itoa(i)
@@ -253,9 +263,12 @@ func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	claim := b.Add(row, "challenge.claim", "button", "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "data-focus", focusAt(s, game.FocusClaim))
 	b.Text(claim, "challenge.claim.long", "span", a.Label, "class", "long")
 	b.Text(claim, "challenge.claim.short", "span", "Impossible …", "class", "short")
+}
 
+// drawMoreChoices draws the links below the hints, and the list of all possible moves if it is open.
+func drawMoreChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	more := b.Add(parent, "challenge.more", "div", "class", "buttons links")
-	a, _ = m.Dispatcher.ByID(action.ToggleMoveList)
+	a, _ := m.Dispatcher.ByID(action.ToggleMoveList)
 	b.Text(more, "challenge.list-button", "button", say.Fill("All possible moves ({count})", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
 		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusListButton))
 	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
@@ -268,11 +281,22 @@ func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if s.Listing && len(s.Moves) > 0 {
 		drawMoveButtons(b, m, parent, "challenge.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
 	}
-	keys := b.Add(parent, "challenge.keys", "p", "class", "how shortcuts", "data-testid", "challenge-keys")
-	for _, row := range []struct {
+}
+
+// drawShortcuts draws the keys with which a challenge can be played.
+func drawShortcuts(b *ui.Builder, parent string, nodes int) {
+	shortcuts := []struct {
 		key  string
 		does say.Text
-	}{{"1–" + strconv.Itoa(min(len(m.Session.Frame.Nodes), 9)), "node"}, {"N", "next message"}, {"Tab", "next button"}, {"Enter", "move"}, {"Z", "undo"}} {
+	}{
+		{"1–" + strconv.Itoa(min(nodes, 9)), "node"},
+		{"N", "next message"},
+		{"Tab", "next button"},
+		{"Enter", "move"},
+		{"Z", "undo"},
+	}
+	keys := b.Add(parent, "challenge.keys", "p", "class", "how shortcuts", "data-testid", "challenge-keys")
+	for _, row := range shortcuts {
 		key := b.Add(keys, keys+"."+row.does, "span")
 		b.Text(key, key+".key", "kbd", row.key)
 		b.Text(key, key+".does", "span", " "+ui.Spaced(row.does))

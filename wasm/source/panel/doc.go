@@ -11,7 +11,7 @@
 //
 // A part, such as message.go, ready.go or browse.go, has three things in its own file: a field of the Model for its state, a table of
 // its commands, and functions that draw.go calls. It finds the recorded event in Model.event, and the current line in Model.at. It
-// moves the panel with goToLine, goToSite or goToFile. To reach a line of another event, it calls await and returns a [Request].
+// moves the panel with goToLine or goToSite. To reach a line of another event, it calls await and returns a [Request].
 // A part that keeps something about an event also keeps the pointer Model.event, which changes with the event.
 //
 // Both modes share the listing of the file. While browsing, a click on any statement or the arrow keys make it the position;

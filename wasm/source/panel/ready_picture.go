@@ -222,8 +222,10 @@ func (p picture) drawMessages(part string, messages []*raftpb.Message, word say.
 // sharePill reports whether a message joins the receivers of first, of which previous is the last.
 func (p picture) sharePill(first, previous, m *raftpb.Message) bool {
 	self := uint64(p.ready.Node)
-	return m.GetTo() > previous.GetTo() && m.GetTo() != self && first.GetTo() != self && first.GetTo() != raft.None &&
-		m.GetType() == first.GetType() && m.GetTerm() == first.GetTerm() && view.BriefOf(m) == view.BriefOf(first)
+	firstGoesToPeer := first.GetTo() != self && first.GetTo() != raft.None
+	goesToLaterPeer := m.GetTo() != self && m.GetTo() > previous.GetTo()
+	saysTheSame := m.GetType() == first.GetType() && m.GetTerm() == first.GetTerm() && view.BriefOf(m) == view.BriefOf(first)
+	return firstGoesToPeer && goesToLaterPeer && saysTheSame
 }
 
 // drawEntries draws entries as the logs do. look returns the class of each.

@@ -34,7 +34,8 @@ func TermAt(n *core.Node, index core.Index) core.Term {
 // ChangesOnDisk returns the membership changes after an index in the log on a node's disk.
 func ChangesOnDisk(n *core.Node, after core.Index) []core.LogEntry {
 	purged, last := n.Disk().LogState()
-	if after = max(after, purged.Index); after >= last.Index {
+	after = max(after, purged.Index)
+	if after >= last.Index {
 		return nil
 	}
 	entries, err := n.Disk().Entries(uint64(after+1), uint64(last.Index+1), math.MaxUint64)
