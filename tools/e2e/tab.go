@@ -22,8 +22,8 @@ import (
 
 // These timeouts only end tests that hang.
 const (
-	tabTimeout  = 8 * time.Minute // how long one test may use its tab
-	waitTimeout = 2 * time.Minute // how long WaitUntil waits
+	tabTimeout  = 20 * time.Minute // how long one test may use its tab; the audit of all views takes a third of that
+	waitTimeout = 2 * time.Minute  // how long WaitUntil waits
 )
 
 // Overrides are handlers that replace the site's responses for some paths, to test failures. The paths are those of the
