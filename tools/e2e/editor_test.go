@@ -102,11 +102,12 @@ func TestAChallengeIsWrittenAndTried(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.menu("challenge-new")
-	p.waitText("challenge-check", "Your solution takes")
-	text := evaluate[string](p, query(testID("script-input"))+".value")
+	p.waitText("challenge-check", "It has no solution yet")
 	p.press("script-load")
 	p.waitText("author-bar", "You are playing your own challenge")
-	require.Positive(t, p.count("challenge-goal"))
-	p.press("author-edit")
-	require.Equal(t, text, evaluate[string](p, query(testID("script-input"))+".value"))
+	for _, move := range []string{"campaign 2", "deliver 2>3", "deliver 3>2"} {
+		p.waitForDraw(func() { p.callText("do", move) })
+	}
+	p.press("challenge-keep-solution")
+	p.waitText("challenge-check", "Your solution takes 3 moves")
 }

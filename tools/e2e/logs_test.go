@@ -54,6 +54,9 @@ func TestLogsAreDropped(t *testing.T) {
 	for _, address := range addresses() {
 		asked, err := url.Parse(address)
 		require.NoError(t, err)
+		if asked.Scheme == "data" { // Firefox loads a font of its own this way, without the network.
+			continue
+		}
 		require.Equal(t, own.Host, asked.Host, "%s", address)
 		require.Regexp(t, `/(worker\.[0-9a-f]+\.wasm(\.gz)?|worker/task\.[0-9a-f]+\.js)$`, asked.Path, "only the program that reads logs is loaded")
 		require.Empty(t, asked.RawQuery)

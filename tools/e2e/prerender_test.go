@@ -44,7 +44,7 @@ func TestSlowPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
 func TestAnEarlyClickOpensTheCoursePage(t *testing.T) {
 	t.Parallel()
 	p, release := openWithDelayedProgram(t, viewport(1440, 900))
-	evaluate[any](p, `for (const way of ["etcd-logs", "lessons"]) document.querySelector("[data-early=" + way + "]").click()`)
+	evaluate[any](p, `["etcd-logs", "lessons"].forEach((way) => document.querySelector("[data-early=" + way + "]").click())`)
 	release()
 	p.WaitReady(t)
 	p.waitText("course-next", "Start: ")

@@ -108,7 +108,7 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		p.mouse(input.DispatchMouseEventTypeMouseMoved, to, chromedp.ButtonLeft, pressed)
 		require.Less(t, p.frameAfter(healed).Event, healed)
 		p.release(to)
-		require.InDelta(t, to.X, p.box(testID("strip-cursor")).X, 2, "the cursor is where the pointer is")
+		require.InDelta(t, to.X, p.box(testID("strip-cursor")).at(0.5, 0).X, 2, "the cursor is where the pointer is")
 		require.Equal(t, end, p.frame().Total)
 	})
 
