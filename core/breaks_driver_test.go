@@ -200,3 +200,18 @@ func TestProposalThatTheNetworkEmptiesIsNotForwarded(t *testing.T) {
 		require.Len(t, diskLog(t, w.Node(2)), 2, "only the empty entries of the two leaders")
 	}
 }
+
+// A network must not put one message into its pool twice, so it empties only those that it has not duplicated.
+func TestTheNetworkEmptiesOnlyMessagesWithoutADuplicate(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 3, with(func(o *core.Options) { o.Breaks = core.BreaksOf(core.BreakMessagesShared) }))
+	var forwarded []core.MsgID
+	for range 2 {
+		w.Read(3, "x")
+		sent := coretest.Of[core.MessageSent](w.Do(core.Ready{Node: 3}))
+		forwarded = append(forwarded, sent[0].Message.ID)
+	}
+	w.Do(core.Duplicate{Msg: forwarded[0]})
+	require.Empty(t, coretest.Of[core.ContractBroken](w.Do(core.Deliver{Msg: forwarded[0]})))
+	require.Len(t, coretest.Of[core.ContractBroken](w.Do(core.Deliver{Msg: forwarded[1]})), 1)
+}
