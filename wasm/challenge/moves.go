@@ -138,6 +138,13 @@ func (s *Mode) MovesAt(piece panels.Selection) []challenge.Move {
 	return append(slices.DeleteFunc(s.MovesOf(panels.Selection{}), isOtherVerb), moves...)
 }
 
+// HasJustDropped reports whether the last of the shown moves dropped a message.
+func (s *Mode) HasJustDropped() bool {
+	last, _ := s.Shown().Last.Action().(script.Do)
+	_, isDrop := last.Event.(core.Drop)
+	return isDrop
+}
+
 // DeliversTogether reports whether the challenge has no move that delivers a single message.
 func (s *Mode) DeliversTogether() bool {
 	for _, allow := range s.Challenge.Allowed {

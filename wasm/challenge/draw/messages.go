@@ -6,9 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -190,8 +188,7 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 		_, old := s.Before.Message(v.ID)
 		isNew = !old
 	}
-	last, _ := s.Shown().Last.Action().(script.Do)
-	if _, wasDropped := last.Event.(core.Drop); !isHere && !wasDropped {
+	if !isHere && !s.HasJustDropped() {
 		at = b.Layout.NodePosition(v.To)
 	}
 	isChosen := m.Panels.Selection == piece
