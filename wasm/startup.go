@@ -48,11 +48,15 @@ func (p *page) start() {
 	hasNoSettings := visit.Settings == "" && window.Read(settings.ProgressKey) == ""
 	hasNoWork := len(visit.SavedRuns) == 0 && draft.Text == ""
 	visit.First = hasNoSettings && hasNoWork && js.Global().Get("top").Equal(js.Global())
+	waitMax := listWaitMaxForLink
+	if visit.Fragment == "" {
+		waitMax = listWaitMaxForRun
+	}
 	if visit.NeedsLessons() {
-		p.awaitList(web.LessonsIndex)
+		p.awaitList(web.LessonsIndex, waitMax)
 	}
 	if visit.NeedsChallenges() {
-		p.awaitList(web.ChallengesIndex)
+		p.awaitList(web.ChallengesIndex, waitMax)
 	}
 	p.update(app.Start{Window: window, Visit: visit})
 	removeFromStorage("sessionStorage", openingKey)
@@ -70,18 +74,22 @@ func (p *page) start() {
 	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
 }
 
-// listWaitMax is how long the start waits for a list of the course.
-const listWaitMax = 2 * time.Second
+// The start waits this long for a list of the course. A link opens whenever the list arrives, but a saved run that starts
+// without it is no longer in its lesson.
+const (
+	listWaitMaxForLink = 2 * time.Second
+	listWaitMaxForRun  = 20 * time.Second
+)
 
 // awaitList loads a list of the course before the page starts. If that takes long, the page starts without it, and the model
 // asks for it again. Only the main goroutine may call it: blocking in a callback would deadlock.
-func (p *page) awaitList(path string) {
+func (p *page) awaitList(path string, waitMax time.Duration) {
 	fetched := make(chan app.FileFetched, 1)
 	p.fetchFile(browser.FetchFile{Path: path}, func(f app.FileFetched) { fetched <- f })
 	select {
 	case f := <-fetched:
 		p.update(f)
-	case <-time.After(listWaitMax):
+	case <-time.After(waitMax):
 	}
 }
 
