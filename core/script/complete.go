@@ -21,7 +21,10 @@ func Complete(line string) (from int, words []string) {
 	if slices.ContainsFunc(verbs, func(v Verb) bool { return v.condition != nil && v.condition(line[:from]) }) {
 		return from, filterByPrefix(typed, condition.Completions(typed))
 	}
-	name, _, _ := strings.Cut(before, " ")
+	name, rest := firstWord(before)
+	if name == youVerb && rest != "" {
+		name, _ = firstWord(rest)
+	}
 	i := slices.IndexFunc(verbs, func(v Verb) bool { return v.Name == name })
 	switch {
 	case name == configVerb:

@@ -37,6 +37,11 @@ func TestCompletion(t *testing.T) {
 		{"  + yes, lea", 9, nil},
 		{"  + | lea", 6, nil},
 		{"log-level ", 10, []string{"DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"}},
+		{"yo", 0, []string{"you"}},
+		{"you c", 4, []string{"campaign", "crash", "cut"}},
+		{"you crash 1 ", 12, []string{"how=", "keep="}},
+		{"card n", 5, []string{"none"}},
+		{"card 2 v", 7, []string{"vote"}},
 		{"nonsense ", 9, nil},
 		{"propose 1 se", 10, nil},
 	} {

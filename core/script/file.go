@@ -46,10 +46,19 @@ type Command struct {
 	Comment  string // the comment lines (#) before the command, with their newlines
 	Action   Action
 	Expected *string // the expected output; nil if the script states none
+	You      bool    // the command is the reader's move, for which the page waits; runners ignore this
 
 	// end and outputEnd are the indexes in File.lines of the line after the command and the line after its
 	// expected output.
 	end, outputEnd int
+}
+
+// source returns the command in script syntax, without its comment and its expected output.
+func (c *Command) source() string {
+	if c.You {
+		return youVerb + " " + c.Action.String()
+	}
+	return c.Action.String()
 }
 
 // Text returns the script's text with Unix newlines.
@@ -125,7 +134,7 @@ func (f *File) String() string {
 			}
 			continue
 		}
-		b.WriteString(c.Action.String() + "\n")
+		b.WriteString(c.source() + "\n")
 	}
 	return b.String() + f.Closing
 }

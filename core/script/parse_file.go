@@ -104,7 +104,8 @@ type fileParser struct {
 	started    bool            // at least one statement has been parsed
 	optionsSet map[string]bool // the options that config lines have set
 	subtests   []subtest       // the stack of open subtests
-	lineReads  int             // counts the calls of the method line, so that a test can check that parsing takes linear time
+	step       stepState
+	lineReads  int // counts the calls of the method line, so that a test can check that parsing takes linear time
 }
 
 func newFileParser(text string, as textfile.Encoding) *fileParser {
@@ -179,6 +180,10 @@ func (p *fileParser) parseStatement() error {
 	case verb == subtestVerb && p.file.Interaction:
 		return p.parseSubtest(strings.Fields(rest))
 	}
+	line, isMove, err := cutYou(line)
+	if err != nil {
+		return err
+	}
 	v, err := lookUpVerb(line)
 	if err != nil {
 		return err
@@ -187,7 +192,10 @@ func (p *fileParser) parseStatement() error {
 	if err != nil {
 		return err
 	}
-	c := Command{Line: start + 1, Comment: p.comment.String(), Action: action, end: p.at, outputEnd: p.at}
+	c := Command{Line: start + 1, Comment: p.comment.String(), Action: action, You: isMove, end: p.at, outputEnd: p.at}
+	if err := p.step.add(c); err != nil {
+		return err
+	}
 	p.comment.Reset()
 	if err := p.readExpectedOutput(&c); err != nil {
 		return err

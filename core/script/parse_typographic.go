@@ -51,7 +51,7 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 func (p *fileParser) tryStatement(lines []string) (end int, valid bool) {
 	again := fileParser{
 		file:  &File{Config: p.file.Config, Interaction: p.file.Interaction, Commands: p.file.Commands},
-		lines: lines, started: p.started, optionsSet: maps.Clone(p.optionsSet),
+		lines: lines, started: p.started, optionsSet: maps.Clone(p.optionsSet), step: p.step,
 	}
 	err := again.parseStatement()
 	return again.at, err == nil

@@ -30,6 +30,10 @@ func TestEveryExampleRuns(t *testing.T) {
 			f, err := script.Parse("glassraft 1\n" + v.Before + v.Example + "\n")
 			require.NoError(t, err)
 			last := f.Commands[len(f.Commands)-1]
+			if last.You { // The example is that of the command after "you".
+				require.Equal(t, v.Example, v.Name+" "+last.Action.String())
+				v.Name, v.Group = "crash", script.GroupEvent
+			}
 			require.True(t, strings.HasPrefix(last.Action.String(), v.Name))
 			require.Equal(t, v.Group == script.GroupEvent, isEvent(last.Action), "%v", last.Action)
 			back, err := script.ParseCommand(last.Action.String())

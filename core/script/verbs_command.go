@@ -185,6 +185,22 @@ var commandVerbs = []Verb{
 		Example: "see Raft paper §5.2",
 		parse:   func(a *args) Action { return See{a.oneLine("source")} },
 	},
+	{
+		Name: youVerb, Group: GroupTeaching, text: textAfterVerb, words: moveVerbs,
+		Usage:   "COMMAND",
+		Meaning: "Makes a command the reader's move: the page waits until the reader makes it. The command is campaign, crash, restart, partition, cut, heal, propose, read, or deliver-msgs to one node. A step has at most two moves, and there are none before the first text. Outside the page, the command runs as usual.",
+		Before:  setupElected + "say What if the leader fails?\n",
+		Example: "you crash 1",
+		parse:   parseYou,
+	},
+	{
+		Name: "card", Group: GroupTeaching, words: append([]string{cardNone}, cardKinds...),
+		Usage:   "NODE [" + strings.Join(cardKinds, "|") + "] | " + cardNone,
+		Meaning: "Chooses the decision that the page shows with the text or question directly above: the node's newest one, its newest of one kind, or none. By default, it is the step's newest decision by the first node that the text names.",
+		Before:  setupElected + "say S1 has won with S2's vote.\n",
+		Example: "card 2 vote",
+		parse:   parseCard,
+	},
 }
 
 // parseDeliverMsgs parses the arguments of deliver-msgs. It keeps their order, because messages are

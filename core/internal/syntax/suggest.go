@@ -2,6 +2,7 @@ package syntax
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core/internal/english"
@@ -33,6 +34,11 @@ func Nearest(name string, legal []string) (string, bool) {
 		if d := editDistance(strings.ToLower(name), strings.ToLower(l)); d < bestDistance {
 			best, bestDistance = l, d
 		}
+	}
+	// An unfinished word is more likely than two typos: "camp" means campaign, not card.
+	completed := slices.IndexFunc(legal, func(l string) bool { return strings.HasPrefix(l, name) })
+	if bestDistance == distanceMax && completed >= 0 && !strings.HasPrefix(best, name) {
+		return legal[completed], true
 	}
 	return best, best != ""
 }

@@ -87,7 +87,7 @@ func (r *runner) faults(page string) []string {
 		case "flags":
 			try(s.line, r.shell("glassraft "+s.text+" -h"))
 		case "command":
-			_, err := script.ParseCommand(s.text)
+			_, err := script.ParseCommand(strings.TrimPrefix(s.text, "you "))
 			try(s.line, err)
 		case "go": // All examples run together, below.
 		case "excerpt": // See TestExcerptsAreFromTheDriversLoop.

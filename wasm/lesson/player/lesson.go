@@ -85,7 +85,7 @@ func (p *Model) CursorAtStep(step int) int {
 	n := p.steps[step-1] + 1
 	for ; n < len(commands); n++ {
 		switch commands[n].Action.(type) {
-		case script.Expect, script.See, script.Reach, script.Hint, script.Moves:
+		case script.Expect, script.See, script.Card, script.Reach, script.Hint, script.Moves:
 			continue
 		}
 		break

@@ -1,0 +1,107 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/syntax"
+)
+
+// The word "you" before a command of a lesson makes that command the reader's move. Only the page waits for
+// the reader, so the word is a flag of the Command and has no Action of its own.
+
+const (
+	youVerb         = "you"
+	movesPerStepMax = 2
+)
+
+// moveVerbs are the verbs that may follow "you".
+var moveVerbs = []string{
+	"campaign", "crash", "restart", "deliver-msgs", "partition", "cut", "heal", "propose", "read",
+}
+
+var errMoveOutsideLesson = errors.New("only a lesson has moves, after its first text or question")
+
+// parseYou rejects "you" in a single command. In a file, cutYou has removed the word before.
+func parseYou(a *args) Action {
+	a.rest("command")
+	a.fail("command", errMoveOutsideLesson)
+	return nil
+}
+
+// cutYou returns a line without its first word if that is "you", and reports whether it was.
+func cutYou(line string) (command string, isMove bool, err error) {
+	first, command := firstWord(line)
+	if first != youVerb {
+		return line, false, nil
+	}
+	switch verb, _ := firstWord(command); {
+	case verb == "":
+		err = fmt.Errorf("%s: command is missing (legal: %s)", youVerb, strings.Join(moveVerbs, ", "))
+	case !slices.Contains(moveVerbs, verb):
+		err = fmt.Errorf("%s: move %s", youVerb, syntax.DescribeUnknown(verb, moveVerbs))
+	}
+	return command, true, err
+}
+
+// stepState is what the parser remembers about the current step of a lesson.
+type stepState struct {
+	started   bool // a text or a question has been parsed
+	belowText bool // all commands since then only describe the text
+	hasCard   bool
+	moves     int
+}
+
+// add records the next command. It returns an error if the command is a move or a card that is not legal here.
+func (s *stepState) add(c Command) error {
+	switch c.Action.(type) {
+	case Say, Ask:
+		*s = stepState{started: true, belowText: true}
+	case Card:
+		return s.addCard()
+	case Expect, See, Reach, Hint, Moves:
+	default:
+		s.belowText = false
+	}
+	if !c.You {
+		return nil
+	}
+	if err := s.addMove(c.Action); err != nil {
+		return fmt.Errorf("%s: %w", youVerb, err)
+	}
+	return nil
+}
+
+func (s *stepState) addCard() error {
+	switch {
+	case !s.belowText:
+		return errors.New("card: must be directly below a text or a question (legal between them: expect and see)")
+	case s.hasCard:
+		return errors.New("card: given twice for one text")
+	}
+	s.hasCard = true
+	return nil
+}
+
+func (s *stepState) addMove(action Action) error {
+	s.moves++
+	switch {
+	case !s.started:
+		return errMoveOutsideLesson
+	case s.moves > movesPerStepMax:
+		return fmt.Errorf("%d moves in one step (legal: up to %d)", s.moves, movesPerStepMax)
+	}
+	if _, is := action.(Answer); is { // an invalid command in one of etcd/raft's scripts
+		return errMoveOutsideLesson
+	}
+	if a, is := action.(OfLeader); is {
+		action, _ = parser{leader: core.NodesMax}.parseText(a.Command) // which node leads doesn't matter here
+	}
+	if d, is := action.(DeliverMsgs); is && (len(d.To) != 1 || d.To[0].Drop) {
+		return errors.New("a move delivers to one node, and drops nothing (legal: you deliver-msgs NODE [type=MsgApp])")
+	}
+	return nil
+}

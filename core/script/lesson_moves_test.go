@@ -1,0 +1,111 @@
+package script_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"glassraft/core"
+	"glassraft/core/script"
+)
+
+const lessonWithMoves = `glassraft 1
+add-nodes 3 voters=(1,2,3)
+say An election.
+you campaign 1
+process-ready 1
+you deliver-msgs 2 type=MsgVote
+stabilize
+ask Is the write committed?
+  + yes
+  - no
+you propose 1 set x 5
+stabilize
+you read 1 x
+say Faults.
+you partition 1 | 2,3
+you heal
+say More faults.
+you cut 1 2
+you crash leader
+say The end.
+you restart 1
+`
+
+func TestMovesRunAsPlainCommands(t *testing.T) {
+	t.Parallel()
+	run := func(text string) (moves int, outputs []string) {
+		f, err := script.Parse(text)
+		require.NoError(t, err)
+		r, err := script.NewRunner(f)
+		require.NoError(t, err)
+		for o, more := r.Step(); more; o, more = r.Step() {
+			require.NoError(t, o.Err)
+			outputs = append(outputs, o.Command.Action.String(), o.Output)
+			if o.Command.You {
+				moves++
+			}
+		}
+		return moves, outputs
+	}
+	moves, got := run(lessonWithMoves)
+	plainMoves, want := run(strings.ReplaceAll(lessonWithMoves, "\nyou ", "\n"))
+	require.Equal(t, want, got)
+	require.Equal(t, 9, moves)
+	require.Zero(t, plainMoves)
+}
+
+func TestRewritingKeepsMoves(t *testing.T) {
+	t.Parallel()
+	f, err := script.Parse(lessonWithMoves + "you propose 1 set x \x1b\n")
+	require.NoError(t, err)
+	result, err := script.Run(f)
+	require.NoError(t, err)
+	require.Equal(t, 10, strings.Count(f.String(), "\nyou "))
+	require.Equal(t, 10, strings.Count(result.Content, "\nyou "))
+}
+
+func TestAnyEventOfAMoveSurvivesFormatting(t *testing.T) {
+	t.Parallel()
+	kinds := rapid.SampledFrom([]core.EventKind{
+		core.KindCampaign, core.KindCrash, core.KindRestart, core.KindPartition,
+		core.KindCut, core.KindHeal, core.KindPropose, core.KindRead,
+	})
+	rapid.Check(t, func(t *rapid.T) {
+		event := eventOf(kinds.Draw(t, "kind")).Draw(t, "event")
+		f := script.File{Config: core.BaseConfig(), Commands: []script.Command{
+			{Action: script.Say{Text: "Now."}},
+			{Action: script.Do{Event: event}, You: true},
+		}}
+		back, err := script.Parse(f.String())
+		require.NoError(t, err)
+		require.True(t, back.Commands[1].You)
+		require.Equal(t, []core.Event{event}, back.Events())
+	})
+}
+
+func TestIllegalMoves(t *testing.T) {
+	t.Parallel()
+	const oneNode = "you: a move delivers to one node, and drops nothing"
+	for lines, want := range map[string]string{
+		"you crash 1":                          "script:2: you: only a lesson has moves, after its first text or question",
+		"say A.\nyou":                          "script:3: you: command is missing (legal: campaign, crash,",
+		"say A.\nyou stabilize":                `script:3: you: move "stabilize" (legal: campaign, crash,`,
+		"say A.\nyou you heal":                 `script:3: you: move "you"`,
+		"say A.\nyou crsh 1":                   "did you mean",
+		"say A.\nyou crash":                    "script:3: crash: node is missing",
+		"say A.\nYou crash 1":                  `script:3: "You" must be in small letters: you`,
+		"say A.\nYou will see.":                "begins with a space",
+		"say A.\nyou deliver-msgs 1 2":         oneNode,
+		"say A.\nyou deliver-msgs drop=(2)":    oneNode,
+		"say A.\nyou deliver-msgs leader 2":    oneNode,
+		"say A.\nyou heal\nyou heal\nyou heal": "script:5: you: 3 moves in one step (legal: up to 2)",
+	} {
+		_, err := script.Parse("glassraft 1\n" + lines + "\n")
+		require.ErrorContains(t, err, want, lines)
+	}
+	_, err := script.ParseCommand("you crash 1")
+	require.ErrorContains(t, err, "you: only a lesson has moves")
+}
