@@ -16,9 +16,11 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 		const location = { href: "https://site.test/a/index.html", hostname: "site.test", search: "", reload: spy("reload") };
 		const saved = storage({});
 		let total = 0;
+		const serviceWorker = { register: spy("register", found), getRegistration: async () => found };
+		const savingData = { navigator: { serviceWorker, connection: { saveData: true } } };
 		const client = (fakes) => load("offline-client.js", {
 			location, localStorage: saved, sessionStorage: storage({ "glassraft.tab": "7" }), glassraft: { frame: () => ({ total }) },
-			navigator: { serviceWorker: { register: spy("register", found), getRegistration: async () => found } },
+			navigator: { serviceWorker, connection: { saveData: false } },
 			"./translate.js": shouting, "./worker-url.js": { workerURL: (name) => name }, ...fakes,
 		});
 		const start = (fakes) => (void logOutcome(client(fakes).startOfflineClient().then(() => new Promise(() => {}))), settle());
@@ -32,6 +34,12 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			{"not in a frame", `await start({ top: {} })`, ""},
 			{"not on this machine", `for (location.hostname of ["localhost", "127.0.0.1", "[::1]"]) await start()`, ""},
 			{"on similar hosts", `for (location.hostname of ["localhost.test", "my-localhost"]) await start()`, installed + " | " + installed},
+			{"not if the browser saves data", `await start(savingData)`, "active leave"},
+			{"saving data, but switched on", `saved["glassraft-offline"] = "on"; await start(savingData)`, installed},
+			{
+				"saving data, and asked for", `client(savingData).showOfflineStatus(); await press("Keep it")`,
+				"store glassraft-offline on | " + installed,
+			},
 			{"switched off", `saved["glassraft-offline"] = "off"; await start()`, "active leave"},
 			{"the address before the setting", `saved["glassraft-offline"] = "on"; location.search = "?offline=off"; await start()`, "active leave"},
 			{"forbidden storage", `await start({ localStorage: forbidden })`, installed},

@@ -24,3 +24,8 @@ interface Body {
 interface Uint8ArrayConstructor {
   fromBase64?: (text: string) => Uint8Array<ArrayBuffer>;
 }
+
+/** Only Chromium has this. saveData is true when the browser sends the header Save-Data. */
+interface Navigator {
+  connection?: { saveData?: boolean };
+}

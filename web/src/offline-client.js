@@ -15,17 +15,26 @@ const serviceWorkers = () => {
 
 // --- The setting ---------------------------------------------------------------------------------------------------
 
-// Offline use is on by default, except in frames and on localhost. A local site needs no network, and its developers want to see
-// each new build at once.
-const defaultSetting = top !== self || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname) ? "" : "on";
 const settingKey = "glassraft-offline"; // in localStorage
+
+/**
+ * Returns the setting of a user who has not chosen. Offline use is on, except in frames and on localhost: a local site needs no
+ * network, and its developers want to see each new build at once. It is off if the browser wants to save data. That also removes
+ * a service worker from earlier visits, which would download every new build.
+ */
+const defaultSetting = () => {
+  if (top !== self || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)) {
+    return "";
+  }
+  return serviceWorkers() && navigator.connection?.saveData ? "off" : "on";
+};
 
 /** Returns "on", "off", or "" if the user has not chosen and the page is not cached by default. */
 const readSetting = () => {
   try {
-    return new URLSearchParams(location.search).get("offline") ?? localStorage.getItem(settingKey) ?? defaultSetting;
+    return new URLSearchParams(location.search).get("offline") ?? localStorage.getItem(settingKey) ?? defaultSetting();
   } catch {
-    return defaultSetting; // The page may not use storage.
+    return defaultSetting(); // The page may not use storage.
   }
 };
 
