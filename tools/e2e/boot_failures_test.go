@@ -74,15 +74,15 @@ func TestSlowBootFailuresAreExplained(t *testing.T) {
 			"no answer", e2e.Overrides{"/glassraft.wasm": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }},
 			"Glassraft did not load: the server cannot be reached." + checkConnection,
 		},
-		{"a module cut short", plain(half), `Glassraft did not load: the download ended after \d\.\d of \d+\.\d MB.` + checkConnection},
+		{"a module cut short", plain(half), `Glassraft did not load: the download ended at \d\d?%.` + checkConnection},
 		{
 			"a compressed module cut short", e2e.Overrides{"/glassraft.wasm": of(half)},
-			`Glassraft did not load: the download (ended|stopped) after \d\.\d of \d+\.\d MB.` + checkConnection,
+			`Glassraft did not load: the download (ended|stopped) at \d\d?%.` + checkConnection,
 		},
-		{"a connection that breaks", plain(breakOff), `Glassraft did not load: the download stopped after \d\.\d of \d+\.\d MB.` + checkConnection},
+		{"a connection that breaks", plain(breakOff), `Glassraft did not load: the download stopped at \d\d?%.` + checkConnection},
 		{
 			"a connection that breaks, compressed", e2e.Overrides{"/glassraft.wasm": of(breakOff)},
-			`Glassraft did not load: the download (ended|stopped) after \d\.\d of \d+\.\d MB.` + checkConnection,
+			`Glassraft did not load: the download (ended|stopped) at \d\d?%.` + checkConnection,
 		},
 		{
 			"a page in place of the module", plain(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {

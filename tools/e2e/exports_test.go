@@ -140,7 +140,7 @@ func TestSlowExportThatFails(t *testing.T) {
 		{"no program", e2e.Overrides{"/worker.wasm": http.NotFound}, loading + `the server answered “404 Not Found” for “worker\.[0-9a-f]{12}\.wasm”\.` + putAgain},
 		{"no answer", e2e.Overrides{"/worker.wasm": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }}, loading + "the server cannot be reached." + checkConnection},
 		{"something else", sending("<!doctype html>"), loading + `what the server sent for “worker\.[0-9a-f]{12}\.wasm” is not the program that writes exports\.` + putAgain},
-		{"a part of it", sending("\x00asm\x01\x00\x00\x00"), loading + `the download ended after 0\.0 of \d+\.\d MB\.` + checkConnection},
+		{"a part of it", sending("\x00asm\x01\x00\x00\x00"), loading + `the download ended at 0%\.` + checkConnection},
 		{"a run that cannot be written", saying("This run cannot be exported: it is too long."), `This run cannot be exported: it is too long\.`},
 	}
 	for _, test := range tests {

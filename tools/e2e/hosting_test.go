@@ -139,7 +139,7 @@ func TestSlowUpstreamScriptsOnAPlainHost(t *testing.T) {
 }
 
 // However a host sends the module, the page decompresses it if necessary, falls back to the uncompressed file, and
-// shows the right number of bytes.
+// counts the right number of bytes.
 func TestSlowPageTakesTheModuleFromAnyHost(t *testing.T) {
 	t.Parallel()
 	const (
@@ -207,14 +207,11 @@ func TestSlowPageTakesTheModuleFromAnyHost(t *testing.T) {
 			p.WaitReady(t)
 
 			program := h.file(t, "glassraft.wasm")
-			bytes, ending := program.Raw, ""
-			switch test.want {
-			case gzipped:
+			bytes := program.Raw
+			if test.want == gzipped {
 				bytes = program.Gzip
-			case unpacked:
-				ending = ", unpacked"
 			}
-			require.Regexp(t, `^Loading the Raft library: (\d+\.\d) of (\d+\.\d) MB`+ending+`$`, p.text("loading"))
+			require.Equal(t, "Loading the Raft library: 100%", p.text("loading"))
 			require.Equal(t, bytes, evaluate[int](p, `document.getElementById("progress").value`))
 			require.Equal(t, bytes, evaluate[int](p, `document.getElementById("progress").max`))
 			require.Equal(t, test.wantsGzip, slices.Contains(h.requests(), program.Name+".gz"))

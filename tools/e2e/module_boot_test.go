@@ -73,17 +73,17 @@ func TestDownloadCopesWithHosts(t *testing.T) {
 		{"the identity coding", `await request("Identity")`, "a default | cancel | a.gz default"},
 		{
 			"a program in small pieces", `await start().downloadProgram(program, log, answer([[0], [0x61, 0x73], empty.slice(3)], "br"))`,
-			"1 8 true | 3 8 true | 8 8 true",
+			"1 8 | 3 8 | 8 8",
 		},
 		{
 			"a program that is still compressed, in spite of the coding",
 			`const packed = await new Response(new Blob([new Uint8Array(empty)]).stream().pipeThrough(new CompressionStream("gzip"))).arrayBuffer();
-			await start().downloadProgram(program, (_, ...rest) => log(...rest), answer([packed], "gzip"))`, "5 false",
+			await start().downloadProgram(program, (_, ...rest) => log(...rest), answer([packed], "gzip"))`, "5",
 		},
-		{"a second attempt without the cache", `await start(() => answer([empty])).downloadProgram(program, log, answer([[1]]))`, "a reload | 8 8 false"},
+		{"a second attempt without the cache", `await start(() => answer([empty])).downloadProgram(program, log, answer([[1]]))`, "a reload | 8 8"},
 		{
 			"the last byte is missing", `await logOutcome(start(() => answer([empty.slice(0, 7)])).downloadProgram(program, () => {}, answer([])))`,
-			"a reload | error: the download ended after 0.0 of 0.0 MB." + checkConnection,
+			"a reload | error: the download ended at 87%." + checkConnection,
 		},
 		{
 			"a status without a text", `await logOutcome(start(() => ({ ok: false, status: 404, statusText: "" })).requestProgram("a"))`,
@@ -94,7 +94,6 @@ func TestDownloadCopesWithHosts(t *testing.T) {
 			await logOutcome(start(() => answer([empty]), { WebAssembly }).downloadProgram(program, () => {}, answer([])))`,
 			"a reload | error: out of memory." + checkConnection,
 		},
-		{"megabytes", `log(start().megabytes(12_360_000))`, "12.4"},
 	})
 }
 
@@ -123,8 +122,8 @@ func TestStatusShowsProgressAndFailures(t *testing.T) {
 			}`, "1 | 1 | 3 | 3 | 9",
 		},
 		{
-			"progress in words", `now = 1000; for (const unpacked of [false, true]) { start().showProgress(1e6, 2e6, unpacked); log($("#loading-text").textContent); }`,
-			"LOADING THE RAFT LIBRARY: 1.0 OF 2.0 MB | LOADING THE RAFT LIBRARY: 1.0 OF 2.0 MB, UNPACKED",
+			"progress in percent", `now = 1000; for (const received of [500, 1999, 2000]) { start().showProgress(received, 2000); log($("#loading-text").textContent); }`,
+			"LOADING THE RAFT LIBRARY: 25% | LOADING THE RAFT LIBRARY: 99% | LOADING THE RAFT LIBRARY: 100%",
 		},
 		{
 			"only the first failure, in view", `$("#failure").scrollIntoView = (how) => log($("#failure").hidden, how);

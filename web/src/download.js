@@ -13,9 +13,9 @@ import { say } from "./translate.js";
  */
 
 /**
- * Receives the progress of a download, in bytes. If unpacked is true, the browser has already decompressed the response, so
- * the numbers count bytes of the program and not of the transfer.
- * @typedef {(received: number, total: number, unpacked: boolean) => void} Progress
+ * Receives the progress of a download. If the browser decompresses the response, the numbers count bytes of the program and not
+ * of the transfer, so users should see only their ratio.
+ * @typedef {(received: number, total: number) => void} Progress
  */
 
 /** @param {string} problem */
@@ -26,8 +26,12 @@ const siteError = (problem) => new Error(
   say("{problem}. Please reload the page; if that does not help, the site has to be put on its server again.", { problem }),
 );
 
-/** @param {number} bytes */
-export const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
+/**
+ * Returns a whole percentage, which is 100 only when everything has arrived.
+ * @param {number} received
+ * @param {number} total
+ */
+export const percentOf = (received, total) => Math.min(Math.floor(100 * received / total), 100);
 
 /**
  * @param {string} url
@@ -88,7 +92,7 @@ const sniff = async (stream) => {
  * error also goes to onError, because the browser's compiler may replace it with one of its own.
  * @param {ReadableStream<Uint8Array<ArrayBuffer>>} stream
  * @param {number} total
- * @param {(received: number, total: number) => void} onChunk
+ * @param {Progress} onChunk
  * @param {(error: Error) => void} onError
  * @returns {ReadableStream<Uint8Array<ArrayBuffer>>}
  */
@@ -100,10 +104,10 @@ const withProgress = (stream, total, onChunk, onError) => {
    * @param {boolean} isBroken
    */
   const stop = (controller, isBroken) => {
-    const sizes = { received: megabytes(received), total: megabytes(total) };
+    const percent = percentOf(received, total);
     const error = connectionError(isBroken
-      ? say("the download stopped after {received} of {total} MB", sizes)
-      : say("the download ended after {received} of {total} MB", sizes));
+      ? say("the download stopped at {percent}%", { percent })
+      : say("the download ended at {percent}%", { percent }));
     onError(error);
     controller.error(error);
   };
@@ -143,16 +147,13 @@ const compile = async (response, module, onProgress) => {
   const onError = (error) => {
     firstError ??= error;
   };
-  const unpacked = isContentEncoded(response);
   try {
     const { kind, whole } = await sniff(response.body ?? new Blob().stream()); // An answer such as 204 has no body.
-    /** @type {(received: number, total: number) => void} */
-    const onChunk = (received, total) => onProgress(received, total, unpacked && kind === "module");
     let stream;
     if (kind === "gzip") {
-      stream = withProgress(whole, module.gzipBytes, onChunk, onError).pipeThrough(new DecompressionStream("gzip"));
+      stream = withProgress(whole, module.gzipBytes, onProgress, onError).pipeThrough(new DecompressionStream("gzip"));
     } else if (kind === "module") {
-      stream = withProgress(whole, module.bytes, onChunk, onError);
+      stream = withProgress(whole, module.bytes, onProgress, onError);
     } else {
       firstError = siteError(say("what the server sent for “{url}” is not {program}", { url: module.url, program: module.name }));
       throw firstError;

@@ -1,6 +1,6 @@
 // status.js shows the progress of the download, and the notice that appears if the Go program fails to start or crashes.
 
-import { megabytes } from "./download.js";
+import { percentOf } from "./download.js";
 import { saveFile } from "./save-file.js";
 import { decodeBase64 } from "./single-file.js";
 import { say } from "./translate.js";
@@ -14,7 +14,7 @@ const progressIntervalMs = 200; // Each update costs a layout and a paint, while
 let progressShownMs = 0;
 
 /** @type {import("./download.js").Progress} */
-export const showProgress = (received, total, unpacked) => {
+export const showProgress = (received, total) => {
   if (received < total && performance.now() - progressShownMs < progressIntervalMs) {
     return;
   }
@@ -22,10 +22,7 @@ export const showProgress = (received, total, unpacked) => {
   const bar = /** @type {HTMLProgressElement} */ (byId("progress"));
   bar.max = total;
   bar.value = received;
-  const sizes = { received: megabytes(received), total: megabytes(total) };
-  byId("loading-text").textContent = unpacked
-    ? say("Loading the Raft library: {received} of {total} MB, unpacked", sizes)
-    : say("Loading the Raft library: {received} of {total} MB", sizes);
+  byId("loading-text").textContent = say("Loading the Raft library: {percent}%", { percent: percentOf(received, total) });
 };
 
 export const hideProgress = () => {
