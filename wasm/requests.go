@@ -69,6 +69,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 		p.fetchFile(e, func(f app.FileFetched) { p.update(f) })
 	case browser.StartSearch:
 		p.startSearch(e)
+	case browser.FindLosingMove:
+		p.findLosingMove(e.Result)
 	case browser.TellSource:
 		p.source.sender.Command = mirror.Command(e)
 	case browser.StoreRun:

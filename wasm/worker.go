@@ -3,6 +3,7 @@
 package main
 
 import (
+	"strconv"
 	"syscall/js"
 
 	"glassraft/wasm/app"
@@ -64,6 +65,25 @@ func (p *page) startSearch(request browser.StartSearch) {
 			p.update(result)
 		}, signal)
 	}
+}
+
+// findLosingMove implements browser.FindLosingMove. The player has not asked for this search, so its failure is not shown.
+func (p *page) findLosingMove(result string) {
+	if p.deadEndAborter.Truthy() {
+		p.deadEndAborter.Call("abort")
+	}
+	if result == "" {
+		return
+	}
+	p.deadEndAborter = js.Global().Get("AbortController").New()
+	p.runWorkerTask("losing-move", bytesToJS([]byte(result)), js.Undefined(), func(answer js.Value, errText string) {
+		if errText != "" {
+			return
+		}
+		if move, err := strconv.Atoi(string(bytesFromJS(answer))); err == nil {
+			p.update(app.LosingMoveFound{Result: result, Move: move})
+		}
+	}, p.deadEndAborter.Get("signal"))
 }
 
 // grade has the worker grade results. kind says whether the files are "results" or the teacher's "challenges". While the

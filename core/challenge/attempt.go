@@ -15,6 +15,7 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/core/view"
 )
 
 // Attempt is the state of a challenge after some moves. It is immutable: a move returns a new attempt, and Before is the way
@@ -133,6 +134,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	next := a.after(m)
 	checker := run.Observer().(*check.Checker)
 	mistakes := checker.Mistakes()
+	frame := &view.Frame{}
 	p := performer{a.Challenge, run.Cluster(), func(e core.Event) error {
 		if next.Events >= eventsMax {
 			return say.Error("{name}: {value}", core.ErrLimit, say.Fill("{count} events in one challenge", eventsMax))
@@ -140,7 +142,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 		if _, err := run.Do(e); err != nil {
 			return err
 		}
-		next.Events, next.Goals = next.Events+1, next.Goals.After(run, next.Count)
+		next.Events, next.Goals = next.Events+1, next.Goals.after(run, next.Count, frame)
 		if next.Mistake == 0 && checker.Mistakes() > mistakes {
 			next.Mistake = next.Events
 		}

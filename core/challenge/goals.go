@@ -5,6 +5,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/condition"
+	"glassraft/core/internal/hooks"
 	"glassraft/core/script"
 	"glassraft/core/view"
 )
@@ -37,11 +39,14 @@ func NewGoals(list []script.Reach) Goals {
 }
 
 // After returns the progress after an event of a move, which the run has just done.
-func (g Goals) After(run Run, move int) Goals {
+func (g Goals) After(run Run, move int) Goals { return g.after(run, move, &view.Frame{}) }
+
+// after is After with a frame that it may reuse: one that is empty, or that it was given for the run's previous event.
+func (g Goals) after(run Run, move int, frame *view.Frame) Goals {
 	if g.Met() {
 		return g // the rest of the move can't break a goal that had to be kept until here
 	}
-	s, blocked := situation(run), false
+	s, blocked := g.situation(run, frame), false
 	for i := range g {
 		switch goal := g[i]; {
 		case goal.Decided, blocked && !goal.Keep:
@@ -65,11 +70,20 @@ func (g Goals) Met() bool {
 	return !slices.ContainsFunc(g, func(goal Goal) bool { return goal.Keep == goal.Decided })
 }
 
-func situation(run Run) script.Situation {
-	var frame *view.Frame
+// situation shows a run to the goals. A whole frame costs several times as much as an event, so it refreshes only the
+// parts that the undecided goals read.
+func (g Goals) situation(run Run, frame *view.Frame) script.Situation {
+	var parts hooks.Parts
+	for _, goal := range g {
+		if !goal.Decided {
+			parts |= condition.Condition(goal.Condition).Reads()
+		}
+	}
+	isFresh := false
 	look := func() *view.Frame {
-		if frame == nil {
-			frame = view.Capture(run.Cluster())
+		if !isFresh {
+			hooks.RefreshFrame(frame, run.Cluster(), parts)
+			isFresh = true
 		}
 		return frame
 	}

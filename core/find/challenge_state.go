@@ -121,15 +121,12 @@ func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
 	if s.exact {
 		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
 	}
-	h := r.requests.AddUint(r.run.digest()).AddValue(a.Uses())
+	h := r.digest().AddValue(a.Uses())
 	for _, g := range a.Goals {
 		h = h.AddBool(g.Decided)
 	}
 	for _, n := range r.Cluster().Nodes() {
 		h = h.AddValue(n.DownReason())
-		for handle := range n.Waiting() {
-			h = h.AddValue(handle)
-		}
 	}
 	if s.deliversAll {
 		for _, m := range r.Cluster().InFlight() {
@@ -144,9 +141,30 @@ type moveRun struct {
 	run      hashedRun
 	events   []core.Event   // since it was cloned
 	requests raftstate.Hash // the requests and their results in order, on which linearizability depends
+	// isUnobserved is true if the checker sees no further events, and the digest covers only the cluster. That is faster
+	// and merges more states, but is only right for goals that look at nothing else.
+	isUnobserved bool
+}
+
+// digest returns a hash of the cluster and, unless the run is unobserved, of its past.
+func (r *moveRun) digest() raftstate.Hash {
+	if r.isUnobserved {
+		return raftstate.Hash(r.Cluster().Digest())
+	}
+	h := r.requests.AddUint(r.run.digest())
+	for _, n := range r.Cluster().Nodes() {
+		for handle := range n.Waiting() {
+			h = h.AddValue(handle)
+		}
+	}
+	return h
 }
 
 func (r *moveRun) clone() *moveRun {
+	if r.isUnobserved {
+		run := &Run{Cluster: cloneCluster(r.Cluster()), Checker: r.run.Checker}
+		return &moveRun{run: hashedRun{Run: run}, isUnobserved: true}
+	}
 	copied := &moveRun{run: r.run, requests: r.requests}
 	copied.run.Run, copied.run.seenFacts = r.run.clone(), maps.Clone(r.run.seenFacts)
 	return copied
@@ -158,7 +176,12 @@ func (r *moveRun) advanceTo(state *moveState) {
 		return
 	}
 	r.advanceTo(state.before)
-	for _, e := range state.events {
+	r.redo(state.events...)
+}
+
+// redo does events that are known to be possible.
+func (r *moveRun) redo(events ...core.Event) {
+	for _, e := range events {
 		if _, err := r.Do(e); err != nil {
 			panic("invariant: a run can be done again: " + err.Error())
 		}
@@ -170,6 +193,13 @@ func (r *moveRun) Cluster() *core.Cluster { return r.run.Cluster }
 func (r *moveRun) Observer() core.Observer { return r.run.Checker }
 
 func (r *moveRun) Do(e core.Event) (core.Effects, error) {
+	if r.isUnobserved {
+		effects, err := r.Cluster().Do(e)
+		if err == nil {
+			r.events = append(r.events, e)
+		}
+		return effects, err
+	}
 	if err := r.run.do(e); err != nil {
 		return nil, err
 	}

@@ -34,5 +34,5 @@
 //   - never.go does all this for a Go test, with never_watch.go for conditions that couldn't hold. internal/machine checks
 //     a user's state machine, and the machine files report what it finds.
 //   - explore.go and challenge.go are the exhaustive searches. explore_state.go and challenge_state.go decide which states
-//     are equal.
+//     are equal. challenge_dead_end.go finds the move with which a player lost a challenge.
 package find

@@ -64,17 +64,21 @@ func replay(config core.Config, spec *machine.Spec, events []core.Event) (*Run, 
 // clone returns a run that continues from the same state, but has no latest event yet. Cloning a cluster
 // modifies the original, so clone must not be called concurrently.
 func (r *Run) clone() *Run {
-	cluster, err := r.Cluster.Clone()
-	if err != nil {
-		panic("invariant: a cluster that could be made can be copied: " + err.Error())
-	}
 	return &Run{
-		Cluster:        cluster,
+		Cluster:        cloneCluster(r.Cluster),
 		Checker:        r.Checker.Clone().(*check.Checker),
 		machine:        r.machine.Clone(),
 		faults:         r.faults.Clone(),
 		repeatsRequest: r.repeatsRequest,
 	}
+}
+
+func cloneCluster(c *core.Cluster) *core.Cluster {
+	cloned, err := c.Clone()
+	if err != nil {
+		panic("invariant: a cluster that could be made can be copied: " + err.Error())
+	}
+	return cloned
 }
 
 // do applies an event to the cluster and the checker. If the event is not possible, do returns the error

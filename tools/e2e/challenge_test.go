@@ -79,3 +79,23 @@ func TestAQuizIsAnsweredAndMarked(t *testing.T) {
 	p.press("quiz-next")
 	p.waitText("quiz-round", "Message 2 of")
 }
+
+func TestADeadEndLeadsBackToTheMoveThatLost(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nchallenge Elect S1.\nadd-nodes 3 voters=(1,2,3)\nreach S1 leads | leader = S1\n" +
+		"allow once campaign 1\nallow once crash 1\nallow deliver 1>2 2>1\n"
+	p := openPage(t)
+	p.callText("load", text)
+	play := func(moves ...string) {
+		for _, move := range moves {
+			p.click(`[data-testid="challenge-move"][data-arg="` + move + `"]`)
+		}
+	}
+	p.key("m")
+	play("campaign 1", "crash 1", "deliver 1>2", "deliver 2>1")
+	p.waitText("challenge-go-back", "Go back to before move 2")
+	p.key(kb.Enter)
+	p.waitText("challenge-count", "1 move")
+	play("deliver 1>2", "deliver 2>1")
+	require.Equal(t, "Solved", p.text("challenge-verdict"))
+}

@@ -157,6 +157,11 @@ type (
 	SearchProgress search.Progress
 	// SearchResult is the result of a search's worker.
 	SearchResult search.Result
+	// LosingMoveFound names the move after which the goals of Result were out of reach. Move is 0 if none was found.
+	LosingMoveFound struct {
+		Result string
+		Move   int
+	}
 	// Unpacking reports that the worker has begun to look into archives, or is done with that.
 	Unpacking struct{ Done bool }
 	// ReadingLogs reports how much of the logs the worker has read. Fraction is from 0 to 1.
@@ -209,15 +214,16 @@ func (SearchResult) kind() msgKind { return browserAction }
 func (Graded) kind() msgKind       { return browserAction }
 func (LogsRead) kind() msgKind     { return browserAction }
 
-func (RestoreDraft) kind() msgKind   { return browserInput }
-func (Resize) kind() msgKind         { return browserInput }
-func (DrawFailed) kind() msgKind     { return browserInput }
-func (Copied) kind() msgKind         { return browserInput }
-func (RunClaimed) kind() msgKind     { return browserInput }
-func (SearchProgress) kind() msgKind { return browserInput }
-func (Grading) kind() msgKind        { return browserInput }
-func (Unpacking) kind() msgKind      { return browserInput }
-func (ReadingLogs) kind() msgKind    { return browserInput }
+func (RestoreDraft) kind() msgKind    { return browserInput }
+func (Resize) kind() msgKind          { return browserInput }
+func (DrawFailed) kind() msgKind      { return browserInput }
+func (Copied) kind() msgKind          { return browserInput }
+func (RunClaimed) kind() msgKind      { return browserInput }
+func (SearchProgress) kind() msgKind  { return browserInput }
+func (LosingMoveFound) kind() msgKind { return browserInput }
+func (Grading) kind() msgKind         { return browserInput }
+func (Unpacking) kind() msgKind       { return browserInput }
+func (ReadingLogs) kind() msgKind     { return browserInput }
 
 func (Animate) kind() msgKind    { return background }
 func (SaveNow) kind() msgKind    { return background }

@@ -181,6 +181,8 @@ func (m *Model) route(msg Msg) error {
 		m.Search.OnProgress(search.Progress(msg))
 	case SearchResult:
 		return m.Search.OnResult(search.Result(msg))
+	case LosingMoveFound:
+		m.Challenges.OnLosingMove(msg.Result, msg.Move)
 	case Grading:
 		m.Grades.ShowProgress(msg.Fraction)
 	case Graded:

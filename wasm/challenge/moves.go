@@ -31,6 +31,7 @@ func (m *Model) Play(text string) error {
 	}
 	if own.at+1 == len(own.steps) || own.steps[own.at+1].Last.Text != next.Last.Text { // Otherwise the undone moves can still be redone.
 		own.steps = append(slices.Clone(own.steps[:own.at+1]), Step{next, h.At()})
+		m.forgetDeadEnd()
 	}
 	if next.Verdict() == challenge.Solved {
 		m.course.RecordSolved(s.source.Name, next.Count)
@@ -176,6 +177,7 @@ func (m *Model) show(count int) error {
 	if s.IsOwn() {
 		s.Moves = fitPartitions(l.attempt().Moves(m.session.History()), m.session.History().Cluster())
 	}
+	m.searchDeadEnd()
 	m.save()
 	return m.summarise()
 }

@@ -123,7 +123,9 @@ func (m *Model) save() {
 }
 
 // Remember notes the current attempt, if there is one, so that Open can return to it. Call it before another run replaces this one.
+// It also stops the search for the attempt's losing move.
 func (m *Model) Remember() {
+	m.forgetDeadEnd()
 	if saved := m.session.Mode().Bookmark().Attempt; saved != nil {
 		others := slices.DeleteFunc(slices.Clone(m.left), saved.HasChallengeOf)
 		m.left = append([]*session.SavedAttempt{saved}, others...)

@@ -4,6 +4,7 @@ package main
 
 import (
 	"io"
+	"runtime/debug"
 	"syscall/js"
 	"time"
 
@@ -40,6 +41,9 @@ func runTask(kind string, input js.Value) ([]byte, error) {
 		return gradeFiles(filesToGrade(input.Get("challenges")), filesToGrade(input.Get("results")), throttledProgress[float64]())
 	case "find":
 		return runSearchTask(bytesFromJS(input), throttledProgress[int]())
+	case "losing-move":
+		debug.SetGCPercent(400) // The search makes much garbage, and keeps little.
+		return findLosingMove(string(bytesFromJS(input)))
 	case "qr":
 		return encodeQRCode(string(bytesFromJS(input)))
 	default:

@@ -123,9 +123,10 @@ var engineRules = []rule{
 	},
 	{
 		packages: "core/challenge",
-		inside:   with(clusterHelpers, "core/check", "core/schedule", "core/history", "core/view", "core/script"),
-		outside:  raftPackages,
-		pure:     true,
+		inside: with(clusterHelpers,
+			"core/check", "core/schedule", "core/history", "core/view", "core/script", "core/internal/condition", "core/internal/hooks"),
+		outside: raftPackages,
+		pure:    true,
 	},
 	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
 	{packages: "core/logs/internal/etcdtest"}, // only for tests

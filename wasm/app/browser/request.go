@@ -66,6 +66,9 @@ type (
 	// StartSearch stops the workers of the last search, and starts one for each task. The answers are app.SearchProgress
 	// and app.SearchResult.
 	StartSearch struct{ Tasks [][]byte }
+	// FindLosingMove stops the last such search and, unless Result is "", starts one for that result of a challenge. The
+	// answer is app.LosingMoveFound.
+	FindLosingMove struct{ Result string }
 )
 
 // TellSource passes a command on to the tab Source, once that shows the page's event.
@@ -96,32 +99,33 @@ type (
 	}
 )
 
-func (Copy) isRequest()          {}
-func (SelectText) isRequest()    {}
-func (Download) isRequest()      {}
-func (SavePicture) isRequest()   {}
-func (ChooseFile) isRequest()    {}
-func (FetchFile) isRequest()     {}
-func (OpenPage) isRequest()      {}
-func (OpenGuide) isRequest()     {}
-func (OpenNotes) isRequest()     {}
-func (OpenLicences) isRequest()  {}
-func (OpenOffline) isRequest()   {}
-func (DropFragment) isRequest()  {}
-func (AllowBack) isRequest()     {}
-func (SetFragment) isRequest()   {}
-func (Export) isRequest()        {}
-func (DrawQRCode) isRequest()    {}
-func (GradeAgainst) isRequest()  {}
-func (ForgetResults) isRequest() {}
-func (StartSearch) isRequest()   {}
-func (TellSource) isRequest()    {}
-func (StoreRun) isRequest()      {}
-func (LockRun) isRequest()       {}
-func (DeleteRun) isRequest()     {}
-func (ListRuns) isRequest()      {}
-func (ClaimRun) isRequest()      {}
-func (FetchRun) isRequest()      {}
-func (SaveSettings) isRequest()  {}
-func (SaveProgress) isRequest()  {}
-func (SaveDraft) isRequest()     {}
+func (Copy) isRequest()           {}
+func (SelectText) isRequest()     {}
+func (Download) isRequest()       {}
+func (SavePicture) isRequest()    {}
+func (ChooseFile) isRequest()     {}
+func (FetchFile) isRequest()      {}
+func (OpenPage) isRequest()       {}
+func (OpenGuide) isRequest()      {}
+func (OpenNotes) isRequest()      {}
+func (OpenLicences) isRequest()   {}
+func (OpenOffline) isRequest()    {}
+func (DropFragment) isRequest()   {}
+func (AllowBack) isRequest()      {}
+func (SetFragment) isRequest()    {}
+func (Export) isRequest()         {}
+func (DrawQRCode) isRequest()     {}
+func (GradeAgainst) isRequest()   {}
+func (ForgetResults) isRequest()  {}
+func (StartSearch) isRequest()    {}
+func (FindLosingMove) isRequest() {}
+func (TellSource) isRequest()     {}
+func (StoreRun) isRequest()       {}
+func (LockRun) isRequest()        {}
+func (DeleteRun) isRequest()      {}
+func (ListRuns) isRequest()       {}
+func (ClaimRun) isRequest()       {}
+func (FetchRun) isRequest()       {}
+func (SaveSettings) isRequest()   {}
+func (SaveProgress) isRequest()   {}
+func (SaveDraft) isRequest()      {}

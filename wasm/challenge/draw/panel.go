@@ -238,7 +238,12 @@ func drawSummary(b *ui.Builder, parent string, s *game.Mode, isSolved bool) {
 func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if len(s.Moves) == 0 {
 		row := b.Add(parent, "challenge.back", "div", "class", "buttons")
-		drawMainButton(b, row, m, s, action.UndoMove, "", "Undo the last move", "challenge-undo")
+		if n := s.LosingMove(); n > 0 {
+			label := say.Fill("Go back to before move {number}", n)
+			drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(n-1), label, "challenge-go-back")
+		} else {
+			drawMainButton(b, row, m, s, action.UndoMove, "", "Undo the last move", "challenge-undo")
+		}
 		b.Text(row, "challenge.restart", "button", "Start again", "type", "button", "data-act", string(action.RestartChallenge))
 	} else {
 		b.Text(parent, "challenge.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
