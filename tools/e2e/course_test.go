@@ -198,3 +198,32 @@ func TestSlowBackLeadsFromAChallengeToItsList(t *testing.T) {
 	p.WaitUntil(t, `glassraft.challenge() !== null`)
 	require.Equal(t, entries+1, evaluate[int](p, "history.length"))
 }
+
+func TestPlayLeavesALessonForTheUsersOwnRun(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	openLesson := func() {
+		p.press("lessons")
+		p.waitText("course-count", "All ")
+		p.press("path.a-write")
+		p.waitText("lesson-title", "write")
+		p.press("lessons")
+		p.press("free-play")
+	}
+	p.call("do('crash 2')")
+	openLesson()
+	p.waitText("banner", "Your run is back")
+	require.False(t, p.frame().Nodes[1].Up)
+	p.press("banner-start-anew")
+	require.True(t, p.frame().Nodes[1].Up)
+}
+
+func TestTheCoursePageHasTheMenuForTeachers(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.press("lessons")
+	p.press("menu.Teach")
+	p.waitText("menu-list", "Grade results")
+	p.press("menu.Run.challenge-new")
+	require.True(t, p.exists("script-input"))
+}

@@ -142,7 +142,7 @@ func TestSlowMenusOpenAndClose(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
-	for _, menu := range []string{"Cluster", "Run", "View"} {
+	for _, menu := range []string{"Cluster", "Run", "View", "Teach"} {
 		t.Run(menu, func(t *testing.T) {
 			p := p.in(t)
 			id := "menu." + menu

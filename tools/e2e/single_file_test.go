@@ -67,7 +67,7 @@ func TestSlowSingleFile(t *testing.T) {
 
 	p.press("lessons")
 	p.waitText("course-next", "The first election")
-	require.False(t, p.exists("teaching"), "a single file has no guide")
+	require.False(t, p.exists("differences"), "a single file has no guide")
 	p.press("scripts")
 	p.waitText("dialog", "campaign")
 	p.press("dialog-close")

@@ -118,6 +118,11 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.NoArg(m.tryResultsChallenge),
 		},
 		{
+			ID: action.LeaveChallenge, Label: "Go on in free play", Help: "Leave the challenge, and do what you like with its cluster",
+			Enabled: m.IsOpen,
+			Do:      action.NoArg(m.Leave),
+		},
+		{
 			ID: action.ResumeChallenge, Label: "Back to the challenge", Help: "Go on with the last challenge where you left it",
 			Enabled: func() bool { return !m.IsOpen() && len(m.left) > 0 },
 			Do:      func(string) error { return m.Resume(m.left[0]) },

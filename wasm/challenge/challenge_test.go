@@ -174,7 +174,7 @@ func TestAnAttemptSurvivesAReloadAndAnotherRun(t *testing.T) {
 	requireSame(pagetest.Visiting(t, navigation.Visit{Run: stored.ID, SavedRuns: []autosave.Entry{stored}}))
 	requireSame(pagetest.Visiting(t, navigation.Visit{Fragment: "challenge.two", SavedRuns: []autosave.Entry{stored}}))
 
-	pagetest.Press(t, m, action.GoToFreePlay)
+	pagetest.Press(t, m, action.LeaveChallenge)
 	require.Equal(t, want, m.TraceHash())
 	require.NoError(t, m.Do("crash 1"))
 	pagetest.Press(t, m, action.ResumeChallenge)

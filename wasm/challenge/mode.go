@@ -164,7 +164,7 @@ func (s *Mode) Bookmark() session.Bookmark {
 	return session.Bookmark{Step: s.version, Title: cmp.Or(s.Challenge.Title, s.Challenge.Task), Attempt: s.saved}
 }
 
-var errLocked = say.Error("only the challenge’s own moves can change this cluster: choose Play to do what you like with it")
+var errLocked = say.Error("only the challenge’s own moves can change this cluster: choose “Go on in free play” to do what you like with it")
 
 // Lock implements session.Mode.
 func (*Mode) Lock() error { return errLocked }
@@ -239,7 +239,7 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	return action.Invocation{ID: id}, true
 }
 
-// Intercept shows the moves of a node or message instead of the inspector, and closes the challenge for free play.
+// Intercept shows the moves of a node or message instead of the inspector.
 func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	m := s.challenges
 	switch a.ID {
@@ -247,11 +247,6 @@ func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 		return true, m.pressPiece(m.parsePiece(arg))
 	case action.Deselect:
 		m.escape()
-	case action.GoToFreePlay, action.BrowseSource:
-		if m.IsQuiz() {
-			return false, m.LeaveForRun()
-		}
-		m.Close()
 	}
 	return false, nil
 }

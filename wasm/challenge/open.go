@@ -132,6 +132,15 @@ func (m *Model) Remember() {
 	}
 }
 
+// Leave returns to free play with the cluster that the page shows.
+func (m *Model) Leave() error {
+	if m.IsQuiz() {
+		return m.LeaveForRun()
+	}
+	m.Close()
+	return nil
+}
+
 // Close returns to free play with the cluster as it is. The attempt stays saved, and a banner leads back to it.
 func (m *Model) Close() {
 	m.Remember()

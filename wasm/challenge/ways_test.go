@@ -136,7 +136,7 @@ func TestBrowsingChallengesAndResultsCostsNoSavedRun(t *testing.T) {
 	for i, c := range web.Challenges()[:9] {
 		x.Act(action.OpenChallenge, c.Name)
 		x.Pass(3000)
-		x.Act(action.GoToFreePlay)
+		x.Act(action.LeaveChallenge)
 		x.Pass(3000)
 		require.NoError(t, x.Navigation.OpenFile("result.txt", []byte(attempt.Result(strings.Repeat("A", i+1)))))
 		x.Act(action.UndoMove)

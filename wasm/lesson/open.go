@@ -64,6 +64,9 @@ func (m *Model) CloseEditor() {
 	m.editor.Close()
 }
 
+// IsEditing reports whether the editor is open.
+func (m *Model) IsEditing() bool { return m.editor.Open }
+
 // Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so that run is
 // preserved, and autosave continues under a new ID.
 func (m *Model) Close() {

@@ -108,7 +108,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",
 		"message-next",
 		"close", "select-client", "deselect", "mend",
-		"home",
+		"home", "play-left",
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link",
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster",

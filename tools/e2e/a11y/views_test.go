@@ -130,6 +130,7 @@ var views = []view{
 	{"a refused request", "", "request-error", `await busy(); await enter(id("request"), "bogus nonsense"); await click("propose");`},
 	{"menu Cluster", "", "menu.Network.partition", `await busy(); await menu("Cluster");`},
 	{"menu Run", "", "menu.Run.new", `await busy(); await menu("Run");`},
+	{"menu Teach", "", "menu.Run.lesson-new", `await busy(); await menu("Teach");`},
 	{"menu View", "", "menu.View.contrast", `await busy(); await menu("View");`},
 	{"new cluster", "", "field.nodes", `await busy(); await key("n");`},
 	{"propose", "", "field.value", `await busy(); await key("p");`},
@@ -170,7 +171,7 @@ var views = []view{
 	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},
 	{"score of a quiz", "#challenge.be-a-voter", "quiz-score", `await seen("challenge"); while (!id("quiz-score")) {` + answerQuiz + `await click("quiz-next"); await until(() => !id("quiz-next"), "the next round"); }`},
-	{"challenge that is written", fresh, "script-input", `await busy(); await menu("Run"); await click("menu.Run.challenge-new");
+	{"challenge that is written", fresh, "script-input", `await busy(); await menu("Teach"); await click("menu.Run.challenge-new");
 		await until(() => id("challenge-check"), "the preview, which a phone hides");`},
 	{"scripts", "", "site-script", `await busy(); await menu("Run"); await click("menu.Run.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},

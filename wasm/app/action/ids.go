@@ -109,16 +109,17 @@ const (
 
 // Starting and opening runs.
 const (
-	NewClusterOf3  ID = "new3"
-	NewClusterOf5  ID = "new5"
-	NewCluster     ID = "new"
-	OpenFile       ID = "open"
-	StartOver      ID = "start-anew"
-	GoHome         ID = "home"
-	GoToFreePlay   ID = "free-play"
-	ListSavedRuns  ID = "kept"
-	OpenSavedRun   ID = "open-kept"
-	DeleteSavedRun ID = "forget-kept"
+	NewClusterOf3   ID = "new3"
+	NewClusterOf5   ID = "new5"
+	NewCluster      ID = "new"
+	OpenFile        ID = "open"
+	StartOver       ID = "start-anew"
+	GoHome          ID = "home"
+	GoToFreePlay    ID = "free-play"
+	PlayLeftCluster ID = "play-left"
+	ListSavedRuns   ID = "kept"
+	OpenSavedRun    ID = "open-kept"
+	DeleteSavedRun  ID = "forget-kept"
 )
 
 // Sharing and exporting.
@@ -190,6 +191,7 @@ const (
 	GoToMove         ID = "move-to"
 	ToggleMoveList   ID = "move-list"
 	RestartChallenge ID = "challenge-restart"
+	LeaveChallenge   ID = "challenge-leave"
 	ResumeChallenge  ID = "challenge-resume"
 	SaveChallenge    ID = "challenge-save"
 	TryChallenge     ID = "challenge-try"

@@ -80,21 +80,9 @@ var Menus = []Menu{
 			{"Find", []MenuItem{{Find, "A moment …"}, {ID: FindShortest}}},
 		},
 		{
-			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}, {ID: GradeResults}}},
-			{
-				// Translators: a group in a menu, for writing scripts, lessons and challenges.
-				"Write",
-				[]MenuItem{
-					{ID: NewScript},
-					{ID: NewLesson},
-					{ID: NewChallenge},
-					{ID: EditChallenge},
-					{ID: OpenLessonGuide},
-					{ID: OpenChallengeGuide},
-					{ID: RunToScript},
-					{ID: ResumeDraft},
-				},
-			},
+			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
+			// Translators: a group in a menu, for writing scripts.
+			{"Write", []MenuItem{{ID: NewScript}, {ID: RunToScript}, {ID: ResumeDraft}}},
 		},
 		{
 			{
@@ -113,22 +101,39 @@ var Menus = []Menu{
 	// Translators: the name of a menu; a noun.
 	{"View", [][]MenuGroup{
 		{
-			{
-				// Translators: a group in a menu, for teaching in a classroom.
-				"For a room",
-				[]MenuItem{
-					{ID: TogglePresenting},
-					{ID: OpenSpeakerNotes},
-					{ID: OpenTeachingGuide},
-					{ID: OpenDifferences},
-					{ID: OpenOfflineSettings},
-				},
-			},
 			{"Appearance", []MenuItem{{ID: ToggleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
+			{"Stage", []MenuItem{{ID: ZoomIn}, {ID: ZoomOut}, {ID: FitStage, Label: "Show everything"}}},
 		},
 		{
-			{"Stage", []MenuItem{{ID: ZoomIn}, {ID: ZoomOut}, {ID: FitStage, Label: "Show everything"}}},
-			{"Everything", []MenuItem{{ID: OpenPalette}, {ID: StartIntro, Label: "The first minute again"}, {ID: OpenLicences}}},
+			{
+				"Everything",
+				[]MenuItem{
+					{ID: OpenPalette},
+					{ID: StartIntro, Label: "The first minute again"},
+					{ID: OpenDifferences},
+					{ID: OpenOfflineSettings},
+					{ID: OpenLicences},
+				},
+			},
+		},
+	}},
+	// Translators: the name of the menu with everything that only teachers need.
+	{"Teach", [][]MenuGroup{
+		{
+			{
+				"For teachers",
+				[]MenuItem{
+					{ID: OpenTeachingGuide},
+					{ID: TogglePresenting},
+					{ID: OpenSpeakerNotes},
+					{ID: NewLesson},
+					{ID: NewChallenge},
+					{ID: EditChallenge},
+					{ID: GradeResults},
+					{ID: OpenLessonGuide},
+					{ID: OpenChallengeGuide},
+				},
+			},
 		},
 	}},
 }

@@ -67,7 +67,7 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenNotes{}) }),
 		},
 		{
-			ID: action.OpenTeachingGuide, Label: "For teachers", MenuTestID: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
+			ID: action.OpenTeachingGuide, Label: "Teaching guide", MenuTestID: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),
 		},

@@ -89,7 +89,9 @@ func (m *Model) coursePageLink() string {
 
 // openCourse shows the course page with its lessons or its challenges, and loads the lists that are missing.
 func (m *Model) openCourse(challenges bool) {
-	m.rememberFreeRun()
+	if m.session.InMode(session.ModeFreePlay) {
+		m.autosave.SaveIfTouched() // However short the run is, Play returns to it after a lesson.
+	}
 	if m.intro.IsOpen() {
 		m.intro.Leave()
 	}

@@ -2,7 +2,8 @@
 // back to what the user did before. It also opens the course page, which covers the run.
 //
 // Read start.go (what a page starts with), then open.go (files and links), resume.go (saved runs) and new.go (new clusters).
-// ways.go has the actions of the header, course_page.go the mode of the course page, and challenges.go opens the course's challenges.
+// ways.go has the actions of the header, play.go the way to free play, course_page.go the mode of the course page, and
+// challenges.go opens the course's challenges.
 //
 //	err := n.OpenFile("run.graft", content)
 package navigation

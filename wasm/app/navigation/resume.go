@@ -57,6 +57,9 @@ func (m *Model) offerRun(r autosave.Summary) {
 
 // OpenSaved opens a run from the browser's storage. locked means that this tab holds the run's lock.
 func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
+	if e.ID != "" && e.ID == m.returningTo {
+		return m.returnToOwnRun(e, locked)
+	}
 	if e.Value == "" {
 		return say.Error("that run is not kept any more")
 	}
@@ -76,7 +79,10 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	return nil
 }
 
-const copyNotice say.Text = "This is a copy: the run is also open in another tab. From here on, each tab has its own run."
+const (
+	runIsBack  say.Text = "Your run is back, as you left it."
+	copyNotice say.Text = "This is a copy: the run is also open in another tab. From here on, each tab has its own run."
+)
 
 // OnClaimed handles the lock of the run that the page started with. e is that run as it is stored now.
 func (m *Model) OnClaimed(e autosave.Entry, locked bool) {
@@ -120,7 +126,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		if !inLesson && record.Lesson != "" {
 			buttons = append(buttons, notice.NewButton("Back to the lesson", action.OpenLesson, record.Lesson))
 		}
-		m.notices.Show("Your run is back, as you left it.", append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
+		m.notices.Show(runIsBack, append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
 	}
 }
 

@@ -3,7 +3,6 @@ package navigation
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/session"
 	"glassraft/wasm/mirror"
 	"glassraft/wasm/panels"
 )
@@ -20,7 +19,15 @@ func (m *Model) WayActions() []action.Action {
 			Do: action.Simple(func() { m.openCourse(true) }),
 		},
 		{ID: action.OpenChallenge, Help: "Try it with your own hands: you make the moves", Do: m.chooseChallenge},
-		{ID: action.GoToFreePlay, Label: "Free play", Help: "Do what you like with this cluster", Do: action.NoArg(m.goToFreePlay)},
+		{
+			ID: action.GoToFreePlay, Label: "Free play", Help: "Go back to your own run, or start a fresh cluster, and do what you like",
+			Do: action.NoArg(m.goToFreePlay),
+		},
+		{
+			ID: action.PlayLeftCluster, Help: "Do what you like with the cluster of the lesson or challenge that you have left",
+			Enabled: func() bool { return m.left.run != nil },
+			Do:      action.NoArg(m.playLeftCluster),
+		},
 		{
 			ID: action.BrowseSource, Label: "Read the library’s source", Help: "Find the line of etcd/raft that answers a question",
 			Enabled: m.ShowsCourse, Do: action.NoArg(m.browseSource),
@@ -39,34 +46,9 @@ func (m *Model) WayActions() []action.Action {
 	}
 }
 
-// rememberFreeRun saves the run if it is one of free play, so that goToFreePlay can offer it once a lesson has replaced it.
-func (m *Model) rememberFreeRun() {
-	if m.session.InMode(session.ModeFreePlay) {
-		m.freeRun = m.autosave.SaveIfTouched()
-	}
-}
-
-// goToFreePlay closes the logs, the editor, the introduction, the lesson or the script, and keeps the run.
-func (m *Model) goToFreePlay() error {
-	if err := m.showRun(); err != nil {
-		return err
-	}
-	switch {
-	case m.intro.IsOpen():
-		m.intro.Leave()
-	case m.lessons.IsOpen():
-		m.lessons.Close()
-		if m.freeRun != "" && m.freeRun != m.autosave.ID() {
-			m.notices.Show("You can do what you like with this cluster. Your earlier run is saved.", openButton("Open that one", m.freeRun))
-		}
-	}
-	m.freeRun = ""
-	return nil
-}
-
 // browseSource opens the tab Source at its questions. It goes to free play first, because a quiz or a report has no such tab.
 func (m *Model) browseSource() error {
-	if err := m.goToFreePlay(); err != nil {
+	if err := m.playHere(); err != nil {
 		return err
 	}
 	m.session.Pause()

@@ -101,22 +101,6 @@ func TestTheWaysLeadOutOfTheIntroduction(t *testing.T) {
 	require.True(t, pagetest.NewBrowser().Open(t, "", course.PageLink, first).Navigation.ShowsCourse())
 }
 
-func TestPlayKeepsTheLessonsRunAndOffersTheEarlierOne(t *testing.T) {
-	t.Parallel()
-	x := pagetest.NewBrowser().Open(t, "", "")
-	require.NoError(t, x.Do("crash 1"))
-	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
-	x.Act(action.ListLessons)
-	x.Act(action.OpenLesson, "a-write")
-	lesson := x.TraceHash()
-	x.Act(action.ListLessons)
-	x.Act(action.GoToFreePlay)
-	require.Equal(t, []any{session.ModeFreePlay, lesson}, []any{x.Session.Mode().Name(), x.TraceHash()})
-	back := x.Notices.Banner.Buttons[0].Act
-	x.Act(back.ID, back.Arg)
-	x.Same(hash, event, total)
-}
-
 func TestTheWaysKeepTheLessonThatIsBeingWritten(t *testing.T) {
 	t.Parallel()
 	m := pagetest.StartedWith(t, "", "")

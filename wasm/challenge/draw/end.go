@@ -49,7 +49,7 @@ func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if s.SawRules && ui.IsEnabled(m, action.ReplayWithRules) {
 		b.ActionButton(links, m, action.ReplayWithRules, replayLabel(m))
 	}
-	b.Text(links, "challenge.free", "button", "Go on in free play", "type", "button", "data-act", string(action.GoToFreePlay), "data-testid", "challenge-free")
+	b.ActionButton(links, m, action.LeaveChallenge, "")
 }
 
 // drawNextLinks draws the buttons that lead on from a solved challenge. If isMain is true, the first one is the main button.

@@ -53,12 +53,6 @@ func drawChallengesPage(b *ui.Builder, m *app.Model) {
 	drawOwnLessons(b, m, page)
 }
 
-var teacherActions = []actionCard{
-	{action.NewChallenge, "Write a challenge", "Change a template, solve it, and share it as a link"},
-	{action.GradeResults, "Grade results", "Check what students have handed in"},
-	{action.OpenFile, "Open a file", "Open a challenge or a result from a file"},
-}
-
 // drawChallengesHead draws the title, the player's progress or why there are no challenges, and the big button.
 func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.ChallengeItem) {
 	head := b.Add(page, "challenges.head", "div", "class", "course-head")
@@ -74,11 +68,8 @@ func drawChallengesHead(b *ui.Builder, m *app.Model, page string, all []course.C
 	case solved > 0:
 		status = say.Fill("You make the moves. Some can’t be done, and you say why. You have solved {count} of {total}.", solved, len(all))
 	}
-	ways := b.Add(head, "challenges.teach", "div", "class", "for-teachers", "role", "group", "aria-label", "For teachers")
-	for _, way := range teacherActions {
-		id := string(way.action)
-		b.Text(ways, ways+"."+id, "button", way.name, "type", "button", "title", way.about, "data-act", id, "data-testid", id)
-	}
+	b.Text(head, "challenges.open", "button", "Open a file", "type", "button", "class", "open-file",
+		"title", "Open a challenge or a result from a file", "data-act", string(action.OpenFile), "data-testid", string(action.OpenFile))
 	drawCourseBack(b, m, head)
 	if failure != "" {
 		b.Text(words, "challenges.error", "p", say.Fill("The challenges could not be loaded: {error}", failure), "class", "error", "role", "alert", "data-testid", "library-error")

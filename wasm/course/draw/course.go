@@ -185,9 +185,8 @@ func drawContents(b *ui.Builder, m *app.Model, page string) {
 	if !m.Appearance.Presenting {
 		b.ActionButton(bar, m, action.BrowseSource, "")
 	}
-	if ui.IsEnabled(m, action.OpenTeachingGuide) { // The single file has no guide.
+	if ui.IsEnabled(m, action.OpenDifferences) { // The single file has no guide.
 		b.ActionButton(bar, m, action.OpenDifferences, "")
-		b.ActionButton(bar, m, action.OpenTeachingGuide, "")
 	}
 	b.Control(bar, "course.query", "input", m.Course.Query, "type", "text", "role", "searchbox", "data-input", course.QueryField, "data-testid", course.QueryField,
 		"data-focus", ui.When(m.Course.QueryClears > 0, strconv.Itoa(m.Course.QueryClears)),
@@ -293,7 +292,6 @@ type actionCard struct {
 
 // scriptCards lead from the end of the course page to scripts.
 var scriptCards = []actionCard{
-	{action.NewLesson, "Write a lesson", "Your own words on a run, shared as a link"},
 	{action.NewScript, "Write a script", "Commands, and what you expect of them"},
 	{action.ListScripts, "etcd/raft’s own scripts", "The library’s tests, one command at a time"},
 }

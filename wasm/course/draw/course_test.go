@@ -34,7 +34,6 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	for _, want := range []string{first.Topics, first.Goal, "etcd/raft’s own scripts"} {
 		require.Contains(t, text, "span: "+want+"\n")
 	}
-	require.Contains(t, text[:strings.Index(text, first.Chapter)], "For teachers", "teachers need not scroll past the chapters")
 	require.NotContains(t, text, "span: step ")
 	require.Empty(t, scenetest.Drawn(scene.Draw(m), "node.1"), "the run is not drawn behind the page")
 

@@ -43,7 +43,7 @@ func VisitChallengeScreens(t *testing.T, look func(*app.Model)) {
 		"move crash 2", "move-undo", "share", "close", "move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1",
 		"move deliver 2>3", "replay-best", "move-redo", "replay-end", "replay-rules", "move-to 5", "move-to 7", "replay-end")
 	require.NoError(t, m.Load(m.Challenges.Attempt().Result("Kim")))
-	do("move-undo", "share", "close", "free-play")
+	do("move-undo", "share", "close", "challenge-leave")
 }
 
 // AnyMessage reports whether a message in flight matches the predicate.

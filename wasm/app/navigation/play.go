@@ -1,0 +1,109 @@
+package navigation
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+)
+
+// leftCluster is the run of the lesson or challenge that the user has left for free play.
+type leftCluster struct {
+	run   []byte   // nil if there is none
+	label say.Text // of the button that opens it
+}
+
+// goToFreePlay leaves a lesson or a challenge for the user's own run, or for a fresh cluster if there is none. Elsewhere it
+// keeps the run.
+func (m *Model) goToFreePlay() error {
+	isAuthor := m.lessons.IsEditing()
+	if err := m.showRun(); err != nil { // The logs may cover a lesson.
+		return err
+	}
+	inLesson := m.session.InMode(session.ModeLesson)
+	if isAuthor || !inLesson && !m.challenges.IsOpen() {
+		return m.playHere()
+	}
+	m.left = leftCluster{}
+	switch {
+	case inLesson:
+		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the lesson’s cluster"}
+	case !m.challenges.IsQuiz():
+		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the challenge’s cluster"}
+	}
+	runs := m.autosave.Runs()
+	if i := slices.IndexFunc(runs, isOwnRun); i >= 0 {
+		m.returningTo = runs[i].ID
+		m.window.Send(browser.FetchRun{ID: m.returningTo})
+		return nil
+	}
+	return m.playFresh()
+}
+
+// isOwnRun reports whether the user has made a saved run in free play, and no tab has it open.
+func isOwnRun(r autosave.Summary) bool {
+	return r.Lesson == "" && r.Attempt == nil && !r.Untouched && !r.Open && !r.Current
+}
+
+// returnToOwnRun opens the run that goToFreePlay has asked the browser for.
+func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
+	m.returningTo = ""
+	if e.Value != "" && locked {
+		m.resume(e, autosave.LockHeld)
+	}
+	if m.autosave.ID() != e.ID { // It is gone or damaged, or another tab has opened it.
+		return m.playFresh()
+	}
+	m.panels.ShowDefaultTab()
+	m.offerLeftCluster(runIsBack, notice.NewButton("Start a fresh one", action.StartOver, ""))
+	return nil
+}
+
+func (m *Model) playFresh() error {
+	if err := m.startOver(); err != nil {
+		return err
+	}
+	m.panels.ShowDefaultTab()
+	m.offerLeftCluster("This is a fresh cluster.")
+	return nil
+}
+
+// offerLeftCluster shows a banner whose last button opens the cluster that the user has left.
+func (m *Model) offerLeftCluster(text say.Text, buttons ...notice.Button) {
+	if m.left.run != nil {
+		buttons = append(buttons, notice.NewButton(m.left.label, action.PlayLeftCluster, ""))
+	}
+	if len(buttons) > 0 {
+		m.notices.Show(text, buttons...)
+	}
+}
+
+// playLeftCluster opens the cluster that the user has left. It becomes the user's own run only with a new event.
+func (m *Model) playLeftCluster() error {
+	if _, err := m.loadSaved(m.left.run); err != nil {
+		return err
+	}
+	m.autosave.MarkExample()
+	m.left = leftCluster{}
+	return nil
+}
+
+// playHere closes the logs, the editor, the introduction, the lesson, the script or the challenge, and keeps the run.
+func (m *Model) playHere() error {
+	if err := m.showRun(); err != nil {
+		return err
+	}
+	switch {
+	case m.intro.IsOpen():
+		m.intro.Leave()
+	case m.lessons.IsOpen():
+		m.lessons.Close()
+	case m.challenges.IsOpen():
+		return m.challenges.Leave()
+	}
+	return nil
+}

@@ -1,0 +1,60 @@
+package navigation_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/web"
+)
+
+func TestPlayReturnsToTheUsersOwnRun(t *testing.T) {
+	t.Parallel()
+	for id, name := range map[action.ID]string{action.OpenLesson: "a-write", action.OpenChallenge: "last-node-standing"} {
+		x := pagetest.NewBrowser().Open(t, "", "")
+		x.Course.Challenges = web.Challenges()
+		require.NoError(t, x.Do("crash 1"))
+		hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
+		x.Act(action.ListLessons)
+		x.Act(id, name)
+		left := x.TraceHash()
+		x.Act(action.ListLessons)
+		x.Act(action.GoToFreePlay)
+		require.Equal(t, session.ModeFreePlay, x.Session.Mode().Name(), name)
+		x.Same(hash, event, total)
+
+		buttons := x.Notices.Banner.Buttons
+		require.Equal(t, action.StartOver, buttons[0].Act.ID, name)
+		x.Act(buttons[1].Act.ID)
+		require.Equal(t, []any{session.ModeFreePlay, left}, []any{x.Session.Mode().Name(), x.TraceHash()}, name)
+
+		x.Pass(3000)
+		x.Act(action.ListLessons)
+		x.Act(id, name)
+		x.Act(action.GoToFreePlay)
+		x.Same(hash, event, total) // A cluster that the user has only looked at doesn't take its place.
+	}
+}
+
+func TestPlayStartsAFreshClusterIfTheUserHasNoRun(t *testing.T) {
+	t.Parallel()
+	for _, hadRun := range []bool{false, true} {
+		b := pagetest.NewBrowser()
+		x := b.Open(t, "", "")
+		own, nodes := x.Autosave.ID(), len(x.Session.Frame.Nodes)
+		if hadRun {
+			require.NoError(t, x.Do("crash 1"))
+		}
+		x.Act(action.ListLessons)
+		x.Act(action.OpenLesson, "leader-crash")
+		x.Act(action.ListLessons)
+		delete(b.Runs, own) // as another tab may do
+		x.Act(action.GoToFreePlay)
+		require.Equal(t, session.ModeFreePlay, x.Session.Mode().Name())
+		require.Equal(t, []int{nodes, 1}, []int{len(x.Session.Frame.Nodes), x.Session.Total()})
+		require.Equal(t, "This is a fresh cluster.", x.Notices.Banner.Text)
+	}
+}
