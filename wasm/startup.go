@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/settings"
+	"glassraft/wasm/stage"
 	"glassraft/web"
 )
 
@@ -48,8 +49,12 @@ func (p *page) start() {
 	hasNoSettings := visit.Settings == "" && window.Read(settings.ProgressKey) == ""
 	hasNoWork := len(visit.SavedRuns) == 0 && draft.Text == ""
 	visit.First = hasNoSettings && hasNoWork && js.Global().Get("top").Equal(js.Global())
+	sizes := measureFirstScreen()
+	for _, size := range sizes {
+		p.update(size)
+	}
 	waitMax := listWaitMaxForLink
-	if visit.Fragment == "" {
+	if visit.Fragment == "" || len(sizes) > 0 {
 		waitMax = listWaitMaxForRun
 	}
 	if visit.NeedsLessons() {
@@ -75,7 +80,7 @@ func (p *page) start() {
 }
 
 // The start waits this long for a list of the course. A link opens whenever the list arrives, but a saved run that starts
-// without it is no longer in its lesson.
+// without it is no longer in its lesson. A link whose first screen is shown waits as long as a run, so that the screen stays.
 const (
 	listWaitMaxForLink = 2 * time.Second
 	listWaitMaxForRun  = 20 * time.Second
@@ -84,6 +89,8 @@ const (
 // awaitList loads a list of the course before the page starts. If that takes long, the page starts without it, and the model
 // asks for it again. Only the main goroutine may call it: blocking in a callback would deadlock.
 func (p *page) awaitList(path string, waitMax time.Duration) {
+	p.awaitsList = true
+	defer func() { p.awaitsList = false }()
 	fetched := make(chan app.FileFetched, 1)
 	p.fetchFile(browser.FetchFile{Path: path}, func(f app.FileFetched) { fetched <- f })
 	select {
@@ -91,6 +98,18 @@ func (p *page) awaitList(path string, waitMax time.Duration) {
 		p.update(f)
 	case <-time.After(waitMax):
 	}
+}
+
+// measureFirstScreen returns the sizes of the regions if the page shows a link's first screen (web/src/first-screen.js). With
+// them, the program's first picture has everything in the same places.
+func measureFirstScreen() (sizes []app.Resize) {
+	regions := host.Call("measureFirstScreen")
+	for i := range regions.Length() {
+		region := regions.Index(i)
+		size := stage.Size{Width: region.Get("width").Float(), Height: region.Get("height").Float()}
+		sizes = append(sizes, app.Resize{Root: region.Get("name").String(), Size: size})
+	}
+	return sizes
 }
 
 // openLinkFromURL opens the link in the fragment of the page's URL. If there is none, the browser's Forward has left the course page.

@@ -38,6 +38,7 @@ func TestBootStartsThingsInOrder(t *testing.T) {
 			"./config.js": { config: { module: "a.wasm", moduleBytes: "5", moduleGzipBytes: "2", manifest: "m.json" } },
 			WebAssembly: { Module: Object, Instance: Object, RuntimeError: RangeError, instantiate: async () => "instance" },
 			"./download.js": { downloadProgram: async (...all) => (scope.downloaded = all) },
+			"./first-screen.js": { showFirstScreen: async () => raise("no screen") },
 			"./host.js": { createHost: (started) => ({ started }) },
 			"./offline-client.js": { startOfflineClient: spy("offline") },
 			"./single-file.js": { isSingleFile, fetchInline: "inline" },

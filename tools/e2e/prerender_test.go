@@ -58,6 +58,12 @@ func TestAnEarlyClickOpensTheCoursePage(t *testing.T) {
 // openWithDelayedProgram opens the page, but holds back its program until release is called.
 func openWithDelayedProgram(t *testing.T, set func(*page)) (p *page, release func()) {
 	t.Helper()
+	return openLinkWithDelayedProgram(t, "", set)
+}
+
+// openLinkWithDelayedProgram is like openWithDelayedProgram, for an address that is relative to the site.
+func openLinkWithDelayedProgram(t *testing.T, link string, set func(*page)) (p *page, release func()) {
+	t.Helper()
 	harness, err := startOnce()
 	require.NoError(t, err)
 	held := make(chan struct{})
@@ -68,6 +74,6 @@ func openWithDelayedProgram(t *testing.T, set func(*page)) (p *page, release fun
 	}}), t}
 	t.Cleanup(release)
 	set(p)
-	p.Navigate(t, p.URL)
+	p.Navigate(t, p.URL+link)
 	return p, release
 }

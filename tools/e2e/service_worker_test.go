@@ -122,8 +122,10 @@ func TestSlowDamagedCacheIsRepaired(t *testing.T) {
 	tab := s.openBare(t, asBuilt)
 	require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
 	whole := e2e.Evaluate[[]string](t, tab, cachedFiles)
-	files := slices.DeleteFunc(slices.Clone(s.harness.Report.Files), func(f site.File) bool { return strings.HasPrefix(f.Name, "words/") })
-	require.Len(t, whole, len(files)-1, "all but the catalogues and the service worker itself")
+	files := slices.DeleteFunc(slices.Clone(s.harness.Report.Files), func(f site.File) bool {
+		return strings.HasPrefix(f.Name, "words/") || strings.HasPrefix(f.Name, "first/")
+	})
+	require.Len(t, whole, len(files)-1, "all but the catalogues, the first screens and the service worker itself")
 
 	tab.Navigate(t, s.url+"notes.html") // a page of the build that starts no program
 	style := s.file(t, "style.css").Name

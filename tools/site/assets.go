@@ -36,7 +36,9 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, err
 	}
-	translations, err := buildTranslations(ctx, root)
+	catalogues, _ := translation.Catalogues(os.DirFS(filepath.Join(root, "web"))) // make check reports faulty translations.
+	languages := slices.Sorted(maps.Keys(catalogues))
+	translations, err := buildTranslations(ctx, root, languages)
 	if err != nil {
 		return nil, err
 	}
@@ -48,6 +50,14 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 		return nil, fmt.Errorf("site: %w", err)
 	}
 	challenges, err := challengesIndex()
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
+	screens, err := buildFirstScreens(ctx, root, append([]string{"en"}, languages...))
+	if err != nil {
+		return nil, err
+	}
+	constants, err := screens.constants()
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
@@ -65,12 +75,12 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 		dist.Fixed(web.LessonsIndex, lessons),
 		dist.Fixed(web.ChallengesIndex, challenges),
 	)
-	assets = append(assets, translations...)
+	assets = slices.Concat(assets, translations, screens)
 	for i, text := range compiled {
 		assets = append(assets, dist.Hashed(programs[i].name, text))
 	}
 	for _, name := range entryPoints {
-		text, err := bundle(name, wasmExec, nil)
+		text, err := bundle(name, wasmExec, constants)
 		if err != nil {
 			return nil, err
 		}
@@ -86,10 +96,9 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	return assets, nil
 }
 
-// buildTranslations returns the catalogue of each language. It leaves out faulty translations, which make check reports.
-func buildTranslations(ctx context.Context, root string) (assets []dist.Asset, err error) {
-	catalogues, _ := translation.Catalogues(os.DirFS(filepath.Join(root, "web")))
-	for _, language := range slices.Sorted(maps.Keys(catalogues)) {
+// buildTranslations returns the catalogue of each language. It leaves out faulty translations.
+func buildTranslations(ctx context.Context, root string, languages []string) (assets []dist.Asset, err error) {
+	for _, language := range languages {
 		text, err := gocommand.Output(ctx, root, nil, "run", "./tools/site/internal/first/texts", language)
 		if err != nil {
 			return nil, fmt.Errorf("site: the catalogue for %s: %w", language, err)

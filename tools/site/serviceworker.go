@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"glassraft/tools/site/internal/dist"
 )
@@ -12,11 +13,13 @@ import (
 const serviceWorkerSource = "worker/offline.js"
 
 // serviceWorker returns the service worker with the list of the site's files and their shortened hashes. It
-// therefore changes whenever a file does, which is how browsers notice a new build.
+// therefore changes whenever a file does, which is how browsers notice a new build. The list leaves out the first screens.
 func serviceWorker(all Report) (dist.Asset, error) {
 	sums := make(map[string]string)
 	for _, file := range all.Files {
-		sums[file.Name] = file.SHA256[:dist.HashLength]
+		if !strings.HasPrefix(file.Name, dist.FirstScreenPrefix) {
+			sums[file.Name] = file.SHA256[:dist.HashLength]
+		}
 	}
 	list, err := json.Marshal(sums) // Marshal sorts the keys, so the output is reproducible.
 	if err != nil {

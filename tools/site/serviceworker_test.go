@@ -3,6 +3,7 @@ package site_test
 import (
 	"encoding/json"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -11,7 +12,8 @@ import (
 	"glassraft/tools/site/sitetest"
 )
 
-// The service worker knows every other file, so that it can keep the whole site and nothing else.
+// The service worker knows every other file, so that it can keep the whole site and nothing else. A page that it keeps starts at
+// once, and needs no first screens.
 func TestOfflineListsTheWholeSite(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
@@ -20,7 +22,7 @@ func TestOfflineListsTheWholeSite(t *testing.T) {
 	listed, want := map[string]string{}, map[string]string{}
 	require.NoError(t, json.Unmarshal(found[1], &listed))
 	for _, file := range b.Report.Files {
-		if file.Name != "offline.js" {
+		if file.Name != "offline.js" && !strings.HasPrefix(file.Name, "first/") {
 			want[file.Name] = file.SHA256[:12]
 		}
 	}

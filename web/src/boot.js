@@ -4,6 +4,7 @@
 import "go:wasm_exec";
 import { config } from "./config.js";
 import { downloadProgram } from "./download.js";
+import { showFirstScreen } from "./first-screen.js";
 import { createHost } from "./host.js";
 import { startLanguageMenu } from "./language-menu.js";
 import { startOfflineClient } from "./offline-client.js";
@@ -112,5 +113,6 @@ addEventListener("error", (event) => {
   }
 });
 
+showFirstScreen().catch(() => {}); // Without it, the page shows only the progress.
 startLanguageMenu();
 runProgram().catch((/** @type {Error} */ error) => reportCrash(error.message));

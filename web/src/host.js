@@ -1,8 +1,9 @@
 // host.js defines the object through which the Go program calls JavaScript (host in wasm/main.go).
 
 import { forgetResults, gradeFiles, listFiles } from "./files.js";
+import { applyProgramPatch, measureFirstScreen } from "./first-screen.js";
 import { showOfflineStatus } from "./offline-client.js";
-import { applyPatch, patchCount } from "./patch.js";
+import { patchCount } from "./patch.js";
 import { drawPicture } from "./picture.js";
 import { saveFile } from "./save-file.js";
 import { inlineBlob, isSingleFile } from "./single-file.js";
@@ -52,10 +53,11 @@ const openLicences = () => {
 
 /** @param {() => void} started is called once, when the page's API is complete and the first frame is drawn */
 export const createHost = (started) => ({
-  applyPatch,
+  applyPatch: applyProgramPatch,
   forgetResults,
   gradeFiles,
   listFiles,
+  measureFirstScreen,
   openLicences,
   packCatalogue,
   runTask,

@@ -89,6 +89,9 @@ const showNotice = (text, buttons = {}) => {
 
 // --- The service worker --------------------------------------------------------------------------------------------
 
+/** Reports whether the page came from the cache of a service worker. */
+export const isKeptOffline = () => Boolean(serviceWorkers()?.controller);
+
 const findRegistration = async () => {
   const found = await serviceWorkers()?.getRegistration();
   return found?.scope === new URL(".", location.href).href ? found : undefined; // not that of another site above this one

@@ -33,6 +33,9 @@ const register = (key, element) => {
   keys.set(element, key);
 };
 
+/** @param {Element} element */
+export const keyOf = (element) => keys.get(element);
+
 /** @param {string} key */
 const elementByKey = (key) => {
   const element = elements.get(key);
@@ -259,6 +262,20 @@ const restoreCaret = () => {
   }
 };
 
+/** Resets the page to index.html, so that it can be filled again. The tab Source stays: another program draws it. */
+export const resetPage = () => {
+  const focused = /** @type {HTMLInputElement} */ (document.activeElement);
+  const key = keys.get(focused);
+  savedCaret = key === undefined ? null : { key, start: focused.selectionStart ?? null, end: focused.selectionEnd ?? null };
+  for (const [key, element] of elements) {
+    if (!roots.has(key) && !key.startsWith("source.")) {
+      element.remove();
+      elements.delete(key);
+    }
+  }
+  restoreRegions();
+};
+
 /**
  * @param {Element} element
  * @param {string} name
@@ -373,19 +390,8 @@ const operations = new Map(Object.entries({
     }
     element.remove();
   },
-  /** Resets the page to index.html, so that it can be filled again after a fault. The tab Source stays: another program draws it. */
-  e() {
-    const focused = /** @type {HTMLInputElement} */ (document.activeElement);
-    const key = keys.get(focused);
-    savedCaret = key === undefined ? null : { key, start: focused.selectionStart ?? null, end: focused.selectionEnd ?? null };
-    for (const [key, element] of elements) {
-      if (!roots.has(key) && !key.startsWith("source.")) {
-        element.remove();
-        elements.delete(key);
-      }
-    }
-    restoreRegions();
-  },
+  /** Empties the page after a fault. */
+  e: resetPage,
 }));
 
 /**

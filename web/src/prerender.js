@@ -1,5 +1,6 @@
 // prerender.js removes the picture that the build renders into index.html (tools/site/prerender.go), which new visitors see
-// while the program loads. It also keeps what they do with that picture until the program can react.
+// while the program loads. It also keeps what they do with that picture until the program can react. Visitors who follow a link
+// get the picture of first-screen.js instead.
 
 /** Hides the prerendered picture, by removing the attributes that make the style sheet show it. */
 export const hidePrerendered = () => {

@@ -25,6 +25,16 @@ export const showProgress = (received, total) => {
   byId("loading-text").textContent = say("Loading the Raft library: {percent}%", { percent: percentOf(received, total) });
 };
 
+/**
+ * Says which lesson or challenge is loading.
+ * @param {string} title
+ * @param {string} task
+ */
+export const showTitle = (title, task) => {
+  byId("loading-title").textContent = title;
+  byId("loading-task").textContent = task;
+};
+
 export const hideProgress = () => {
   byId("loading").hidden = true;
 };

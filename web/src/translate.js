@@ -21,10 +21,15 @@ export const say = (template, values = {}) => (catalogue?.get(template) ?? templ
 /** Returns the catalogue in the form that wasm/catalogue unpacks. That is much quicker than JSON is in Go. */
 export const packCatalogue = () => [...catalogue ?? []].flat().join("\0");
 
-/** @param {string} text which keeps the white space around it */
-const lookUp = (text) => text.replace(text.trim(), (words) => catalogue?.get(words) ?? words);
-
-const translatePage = () => {
+/**
+ * Translates the texts that are on the page.
+ * @param {string} language
+ * @param {Map<string, string>} translations
+ */
+export const translatePage = (language, translations) => {
+  /** @param {string} text which keeps the white space around it */
+  const lookUp = (text) => text.replace(text.trim(), (words) => translations.get(words) ?? words);
+  document.documentElement.lang = language;
   const texts = document.createTreeWalker(document.documentElement, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const text = /** @type {Text} */ (texts.currentNode);
@@ -56,6 +61,5 @@ export const loadTranslation = async () => {
     return;
   }
   catalogueFile = file;
-  document.documentElement.lang = language;
-  translatePage();
+  translatePage(language, catalogue);
 };

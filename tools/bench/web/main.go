@@ -111,7 +111,7 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 	if err := prepareTab(tab); err != nil {
 		return result{}, err
 	}
-	if err := chromedp.Do(tab, chromedp.Navigate(url)); err != nil {
+	if err := openPage(tab, url, m.visit); err != nil {
 		return result{}, err
 	}
 	if m.duringLoad {
@@ -131,6 +131,25 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 	after, err := readCounters(tab)
 	r.addCPUTime(before, after)
 	return r, err
+}
+
+// slowNetwork is Lighthouse's mobile network: 1.6 Mbit/s down, 750 kbit/s up, and 150 ms for a round trip.
+var slowNetwork = network.Conditions{Latency: 150, DownloadThroughput: 1_600_000 / 8, UploadThroughput: 750_000 / 8}
+
+// openPage opens the site at url in the tab, and waits for its load event.
+func openPage(tab context.Context, url string, v visit) error {
+	if v.slow {
+		rule := network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: []*network.Conditions{&slowNetwork}}
+		if _, err := chromedp.Call(tab, network.EmulateNetworkConditionsByRule, rule); err != nil {
+			return err
+		}
+	}
+	if v.phone {
+		if err := chromedp.Do(tab, chromedp.EmulateViewport(390, 844)); err != nil {
+			return err
+		}
+	}
+	return chromedp.Do(tab, chromedp.Navigate(url+"/"+v.link))
 }
 
 // evaluate runs a script in the tab and returns its result.

@@ -8,13 +8,30 @@ type measurement struct {
 	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
 	duringLoad       bool
+	visit            visit
 	skipInComparison bool // omit with -against: the measurement repeats another one, or needs a feature that release 1 lacks
+}
+
+// visit says how a measurement opens the page. The zero value is the home page, in a wide window and on a fast network.
+type visit struct {
+	link  string // the address, relative to the site
+	phone bool   // the window is as small as a phone's
+	slow  bool   // the network is throttled: see slowNetwork
+}
+
+// slowLink measures how soon a link shows its picture on a slow network.
+func slowLink(name string, v visit) measurement {
+	v.slow = true
+	return measurement{name: name, visit: v, script: linkJS, duringLoad: true, skipInComparison: true}
 }
 
 var measurements = []measurement{
 	{name: "the first picture", script: startupJS, duringLoad: true},
 	{name: "the first picture, again", script: startupJS, duringLoad: true, skipInComparison: true},
 	{name: "the first picture, once more", script: startupJS, duringLoad: true, skipInComparison: true},
+	slowLink("a link to a lesson at 1.6 Mbit/s", visit{link: "#lesson.a-write"}),
+	slowLink("a link to a lesson at 1.6 Mbit/s, in Chinese on a phone", visit{link: "?lang=zh#lesson.a-write", phone: true}),
+	slowLink("a link to a challenge at 1.6 Mbit/s, in Chinese", visit{link: "?lang=zh#challenge.back-from-the-dead"}),
 	{name: "an input at a step", setup: `
 		glassraft.load(busy(5));
 		glassraft.do("run for 200ms log-level=none");`, script: `

@@ -146,6 +146,21 @@ return [
 ].join(", ");
 `
 
+// linkJS reports when the nodes are first painted, which happens together with the text, and when the program has taken over.
+// It starts after the page's load event, so it cannot report an earlier time.
+const linkJS = `
+const hasNodes = () => [...document.querySelectorAll(".stage .body")].some((node) => node.checkVisibility());
+while (!hasNodes()) await frame();
+await shown();
+const picture = performance.now();
+await glassraft.ready;
+await shown();
+return [
+	"text and picture after " + figure("the text and the picture are painted", picture) + " ms",
+	"the program after " + figure("the program has taken over", performance.now()) + " ms",
+].join(", ");
+`
+
 // sourceJS holds functions for the tab Source, whose data-event is the event that it shows.
 const sourceJS = `
 const tab = document.querySelector('[data-testid="source-tab"]');

@@ -39,6 +39,10 @@ const (
 	ManifestSource = "manifest.json"  // the web app manifest, with which browsers install the page
 )
 
+// FirstScreenPrefix begins the names of the screens that links show while the program loads. Only a page that comes over the
+// network needs them.
+const FirstScreenPrefix = "first/"
+
 // HashLength is how many hexadecimal digits of a file's SHA-256 its name contains: enough to tell any two versions apart.
 const HashLength = 12
 

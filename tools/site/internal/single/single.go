@@ -147,7 +147,7 @@ func (in *inliner) dataElements(report dist.Report) string {
 	for _, f := range report.Files {
 		text := base64.StdEncoding.EncodeToString(in.contents[f.Name+dist.GzipSuffix])
 		switch {
-		case slices.Contains(in.inlined, f.Name), slices.Contains(excluded, f.Source):
+		case slices.Contains(in.inlined, f.Name), isExcluded(f.Source):
 			continue
 		case strings.HasPrefix(f.Source, "worker/"), f.Source == dist.LicencesName: // People can read the licences in the file itself.
 			in.checkInlinable("script", in.contents[f.Name])
@@ -156,6 +156,10 @@ func (in *inliner) dataElements(report dist.Report) string {
 		elements.WriteString(`<script type="text/plain" data-file="` + f.Name + `">` + text + "</script>\n")
 	}
 	return elements.String()
+}
+
+func isExcluded(source string) bool {
+	return slices.Contains(excluded, source) || strings.HasPrefix(source, dist.FirstScreenPrefix)
 }
 
 // excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.

@@ -1,0 +1,111 @@
+package e2e_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// These tests hold back the program, and look at what a link to a lesson or a challenge shows meanwhile.
+
+// screenTexts is JavaScript that lists the visible texts outside the stage, with their positions in the window.
+const screenTexts = `[...document.querySelectorAll(":is(header, main) :is(h2, h3, p, li, th, td, button)")]
+	.filter((element) => element.checkVisibility())
+	.map((element) => { const { x, y } = element.getBoundingClientRect(); return [element.textContent, Math.round(x), Math.round(y)].join(" "); })`
+
+// nodeCentres is JavaScript that lists the centres of the nodes in the window.
+const nodeCentres = `[...document.querySelectorAll(".stage .body")].flatMap((node) => {
+	const { x, y, width, height } = node.getBoundingClientRect();
+	return [x + width / 2, y + height / 2];
+})`
+
+// pauseAnimations is JavaScript that keeps each animation that a script starts at its beginning.
+const pauseAnimations = `{
+	const { animate } = Element.prototype;
+	Element.prototype.animate = function (...values) {
+		const animation = animate.apply(this, values);
+		animation.pause();
+		return animation;
+	};
+}`
+
+func openFirstScreen(t *testing.T, link string, set func(*page)) (p *page, release func()) {
+	t.Helper()
+	p, release = openLinkWithDelayedProgram(t, link, set)
+	p.WaitUntil(t, `document.body.dataset.opening === "link"`)
+	return p, release
+}
+
+func TestSlowFirstScreenMatchesTheProgram(t *testing.T) {
+	t.Parallel()
+	wide, phone := viewport(1440, 900), viewport(390, 844)
+	tests := []struct {
+		name, link string
+		window     func(*page)
+		want       string
+	}{
+		{"a lesson", "#lesson.a-write", wide, "A write"},
+		{"its first step, from a chat", "#lesson.a-write.1).", phone, "A write"},
+		{"in Chinese", "?lang=zh#lesson.a-write", phone, "客户端"},
+		{"a challenge", "#challenge.elect-s1", wide, "S1"},
+		{"a challenge on a phone", "#challenge.elect-s1", phone, "S1"},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			p, release := openFirstScreen(t, test.link, test.window)
+			texts, centres := evaluate[[]string](p, screenTexts), evaluate[[]float64](p, nodeCentres)
+			require.Contains(t, strings.Join(texts, "\n"), test.want)
+			require.NotEmpty(t, centres)
+
+			evaluate[any](p, pauseAnimations)
+			release()
+			p.WaitReady(t)
+			require.Equal(t, texts, evaluate[[]string](p, screenTexts))
+			require.InDeltaSlice(t, centres, evaluate[[]float64](p, nodeCentres), 1, "the nodes start where they were")
+			evaluate[any](p, `document.querySelector(".stage").getAnimations({ subtree: true }).forEach((a) => a.cancel())`)
+			require.InDeltaSlice(t, centres, evaluate[[]float64](p, nodeCentres), 20, "and have not far to go")
+		})
+	}
+}
+
+func TestAClickOnAFirstScreenWaitsForTheProgram(t *testing.T) {
+	t.Parallel()
+	p, release := openFirstScreen(t, "#lesson.a-write", viewport(1440, 900))
+	p.waitText("lesson-step", "step 1 of ")
+	p.clickOnly(testID("home"))
+	p.clickOnly(testID("lesson-next"))
+	require.Equal(t, "true", p.attribute("lesson-next", "aria-busy"))
+	require.Equal(t, 1, evaluate[int](p, `document.querySelectorAll("[aria-busy=true]").length`), "only the last click counts")
+	release()
+	p.WaitReady(t)
+	p.waitText("lesson-step", "step 2 of ")
+}
+
+func TestSlowFirstScreenFollowsATurnedPhone(t *testing.T) {
+	t.Parallel()
+	p, release := openFirstScreen(t, "#lesson.a-write", viewport(390, 844))
+	viewport(844, 390)(p)
+	p.waitForFrames(2)
+	texts := evaluate[[]string](p, screenTexts)
+	release()
+	p.WaitReady(t)
+	require.Equal(t, texts, evaluate[[]string](p, screenTexts))
+}
+
+func TestSlowLinksWithoutAFirstScreenShowTheTitle(t *testing.T) {
+	t.Parallel()
+	for link, want := range map[string][2]string{
+		"#lesson.a-write.3":     {"A write", ""},
+		"#challenge.be-a-voter": {"Be a voter", "Answer eight requests for your vote."},
+	} {
+		t.Run(link, func(t *testing.T) {
+			t.Parallel()
+			p, _ := openLinkWithDelayedProgram(t, link, viewport(1440, 900))
+			p.waitText("loading-title", want[0])
+			require.Equal(t, want[1], p.text("loading-task"))
+			require.Empty(t, evaluate[[]string](p, stagePositions))
+		})
+	}
+}

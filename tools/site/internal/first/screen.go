@@ -1,0 +1,96 @@
+package first
+
+import (
+	"cmp"
+
+	"glassraft/core/say"
+	"glassraft/wasm/course"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
+	"glassraft/web"
+)
+
+// Screen is the first screen of a lesson or a challenge, in the form that web/src/first-screen.js reads.
+type Screen struct {
+	Title string        `json:"title"`
+	Task  string        `json:"task,omitempty"`  // of a quiz
+	Words say.Catalogue `json:"words,omitempty"` // the translations of the texts in index.html
+	// Picture is nil for a quiz, which starts with a random message.
+	Picture *Picture `json:"picture,omitempty"`
+}
+
+// Picture is the page at the first step.
+type Picture struct {
+	Link   string `json:"link"` // the fragment of a link to that step
+	Page   string `json:"page"` // a patch for the empty page
+	Wide   Window `json:"wide"`
+	Narrow Window `json:"narrow"`
+}
+
+// Window adapts Picture.Page to wide or to narrow windows. The program draws the logs and the stage for their sizes in pixels, which
+// only the browser knows. So the page applies Patch, measures these two regions, and applies another patch for each.
+type Window struct {
+	Patch string `json:"patch"`
+	Logs  []Logs `json:"logs"` // by ascending width
+	Stage Stage  `json:"stage"`
+}
+
+// Logs holds the patch for logs that have at least this width.
+type Logs struct {
+	Width float64 `json:"width"`
+	Patch string  `json:"patch"`
+}
+
+// Stage holds patches for a grid of sizes. The page interpolates between them.
+type Stage struct {
+	Widths  []float64 `json:"widths"`
+	Heights []float64 `json:"heights"`
+	// The patches are in the order of the widths, and for each width in that of the heights.
+	Templates
+}
+
+// Start is a lesson or a challenge of the course.
+type Start struct {
+	Link  string // the fragment of its link, without a step
+	Title say.Text
+
+	lessons    []web.Lesson
+	challenges []web.Challenge
+}
+
+// Starts returns all lessons and challenges of the course.
+func Starts() (starts []Start) {
+	lessons, challenges := web.Lessons(), web.Challenges()
+	for _, l := range lessons {
+		starts = append(starts, Start{"lesson." + l.Name, l.Title, lessons, challenges})
+	}
+	for _, c := range challenges {
+		starts = append(starts, Start{course.ChallengeLink(c.Name), c.Title, lessons, challenges})
+	}
+	return starts
+}
+
+// Draw returns the screen that the link opens for a new visitor, without Words. It uses the language of [say.Use].
+func (s Start) Draw() (Screen, error) {
+	screen := Screen{Title: say.Shown(s.Title)}
+	wide, err := s.open(false)
+	if err != nil {
+		return screen, err
+	}
+	if challenges := wide.model.Challenges; challenges.IsQuiz() {
+		screen.Task = say.Shown(challenges.Mode().Challenge.Task)
+		return screen, nil
+	}
+	narrow, err := s.open(true)
+	if err != nil {
+		return screen, err
+	}
+	page := wide.drawResized(ui.RootStage, tinyStage)
+	screen.Picture = &Picture{
+		Link:   cmp.Or(wide.model.Lessons.Link(), s.Link),
+		Page:   string(shape.Patch(nil, page)),
+		Wide:   wide.drawWindow(page, wideSizes),
+		Narrow: narrow.drawWindow(page, narrowSizes),
+	}
+	return screen, cmp.Or(wide.err, narrow.err)
+}
