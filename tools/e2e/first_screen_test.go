@@ -72,7 +72,7 @@ func TestSlowFirstScreenMatchesTheProgram(t *testing.T) {
 
 func TestAClickOnAFirstScreenWaitsForTheProgram(t *testing.T) {
 	t.Parallel()
-	p, release := openFirstScreen(t, "#lesson.a-write", viewport(1440, 900))
+	p, release := openFirstScreen(t, "#lesson.figure-7", viewport(1440, 900))
 	p.waitText("lesson-step", "step 1 of ")
 	p.clickOnly(testID("home"))
 	p.clickOnly(testID("lesson-next"))

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site/internal/dist"
@@ -21,19 +23,26 @@ type firstScreens []dist.Asset
 
 // buildFirstScreens draws the first screen of each lesson and challenge in each language.
 func buildFirstScreens(ctx context.Context, root string, languages []string) (firstScreens, error) {
-	var screens firstScreens
-	for _, language := range languages {
-		var byLink map[string]json.RawMessage
-		text, err := gocommand.Output(ctx, root, nil, "run", "./tools/site/internal/first/screens", language)
-		if err == nil {
-			err = json.Unmarshal(text, &byLink)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("site: the first screens for %s: %w", language, err)
-		}
-		for _, link := range slices.Sorted(maps.Keys(byLink)) {
-			screens = append(screens, dist.Hashed(dist.FirstScreenPrefix+link+"."+language+".json", byLink[link]))
-		}
+	screens, errs := make([]firstScreens, len(languages)), make([]error, len(languages))
+	var drawing sync.WaitGroup
+	for i, language := range languages {
+		drawing.Go(func() { screens[i], errs[i] = drawFirstScreens(ctx, root, language) })
+	}
+	drawing.Wait()
+	return slices.Concat(screens...), cmp.Or(errs...)
+}
+
+func drawFirstScreens(ctx context.Context, root, language string) (screens firstScreens, err error) {
+	var byLink map[string]json.RawMessage
+	text, err := gocommand.Output(ctx, root, nil, "run", "./tools/site/internal/first/screens", language)
+	if err == nil {
+		err = json.Unmarshal(text, &byLink)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("site: the first screens for %s: %w", language, err)
+	}
+	for _, link := range slices.Sorted(maps.Keys(byLink)) {
+		screens = append(screens, dist.Hashed(dist.FirstScreenPrefix+link+"."+language+".json", byLink[link]))
 	}
 	return screens, nil
 }

@@ -15,7 +15,7 @@ import (
 
 // sizes says at which sizes the regions are drawn, in pixels.
 type sizes struct {
-	logsWidthMin, logsWidthMax float64
+	logsWidthMin, logsWidthMax int
 	// These ascend. They are closest together where the nodes stop growing: elsewhere, the places are nearly linear in the size.
 	stageWidths, stageHeights []float64
 }
@@ -24,14 +24,14 @@ var (
 	wideSizes = sizes{
 		logsWidthMin: 240,
 		logsWidthMax: 1264,
-		stageWidths:  []float64{300, 440, 560, 720, 1920},
+		stageWidths:  []float64{300, 400, 460, 520, 640, 1920},
 		stageHeights: []float64{160, 280, 360, 420, 480, 560, 1200},
 	}
 	narrowSizes = sizes{
-		logsWidthMin: 280,
-		logsWidthMax: 536,
-		stageWidths:  []float64{300, 380, 640},
-		stageHeights: []float64{160, 240, 300, 360, 560},
+		logsWidthMin: 160,
+		logsWidthMax: 640,
+		stageWidths:  []float64{300, 360, 420, 640},
+		stageHeights: []float64{160, 240, 280, 320, 380, 560},
 	}
 )
 
@@ -39,10 +39,7 @@ var (
 // sizes of the grid, so that their patches set the same attributes.
 var tinyStage = stage.Size{Width: 101, Height: 103}
 
-const (
-	logsHeight    = 300 // The logs scroll if they need more.
-	logsWidthStep = 16  // how precisely the widths are found at which the logs change
-)
+const logsHeight = 300 // The logs scroll if they need more.
 
 // canvas draws a model at several sizes, and keeps the first error.
 type canvas struct {
@@ -90,8 +87,8 @@ func (c *canvas) drawStage(base shape.Scene, sizes sizes) Stage {
 	return Stage{sizes.stageWidths, sizes.stageHeights, newTemplates(patches)}
 }
 
-func (c *canvas) drawLogs(base shape.Scene, width float64) Logs {
-	resized := c.drawResized(ui.RootLogs, stage.Size{Width: width, Height: logsHeight})
+func (c *canvas) drawLogs(base shape.Scene, width int) Logs {
+	resized := c.drawResized(ui.RootLogs, stage.Size{Width: float64(width), Height: logsHeight})
 	return Logs{width, string(shape.Patch(base, resized))}
 }
 
@@ -100,7 +97,7 @@ func (c *canvas) findLogsChanges(base shape.Scene, from, to Logs) []Logs {
 	switch {
 	case from.Patch == to.Patch:
 		return nil
-	case to.Width-from.Width <= logsWidthStep:
+	case to.Width == from.Width+1:
 		return []Logs{to}
 	}
 	middle := c.drawLogs(base, (from.Width+to.Width)/2)

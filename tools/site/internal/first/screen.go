@@ -37,8 +37,8 @@ type Window struct {
 
 // Logs holds the patch for logs that have at least this width.
 type Logs struct {
-	Width float64 `json:"width"`
-	Patch string  `json:"patch"`
+	Width int    `json:"width"`
+	Patch string `json:"patch"`
 }
 
 // Stage holds patches for a grid of sizes. The page interpolates between them.
