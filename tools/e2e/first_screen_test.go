@@ -21,14 +21,14 @@ const nodeCentres = `[...document.querySelectorAll(".stage .body")].flatMap((nod
 })`
 
 // pauseAnimations is JavaScript that keeps each animation that a script starts at its beginning.
-const pauseAnimations = `{
+const pauseAnimations = `(() => {
 	const { animate } = Element.prototype;
 	Element.prototype.animate = function (...values) {
 		const animation = animate.apply(this, values);
 		animation.pause();
 		return animation;
 	};
-}`
+})()`
 
 func openFirstScreen(t *testing.T, link string, set func(*page)) (p *page, release func()) {
 	t.Helper()

@@ -59,6 +59,12 @@ const stageElements = () => /** @type {SVGGraphicsElement[]} */ (
   [...document.querySelectorAll('[data-root="stage"] > [data-root] > *')]
 );
 
+/** Returns the length of the stage's unit, as centreOf measures it. In Firefox, getScreenCTM lacks the CSS property zoom. */
+const stageScale = () => {
+  const stage = /** @type {SVGSVGElement} */ (document.querySelector('[data-root="stage"]'));
+  return stage.getBoundingClientRect().width / stage.viewBox.baseVal?.width || 1;
+};
+
 /** Ends the animations that new elements start: the reader has seen these elements already. */
 export const finishAnimations = () => {
   for (const animation of document.querySelector("main")?.getAnimations({ subtree: true }) ?? []) {
@@ -81,10 +87,10 @@ export const takeOver = (replace) => {
   if (document.body.dataset.motion === "none") {
     return;
   }
+  const scale = stageScale();
   for (const element of stageElements()) {
     const [from, to] = [places.get(keyOf(element)), centreOf(element)];
-    const scale = /** @type {SVGGraphicsElement} */ (element.parentNode).getScreenCTM()?.a;
-    if (from !== undefined && scale) {
+    if (from !== undefined) {
       const offset = `${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`;
       element.animate({ translate: [offset, "0 0"] }, { duration: glideMs, easing: "ease-in-out" });
     }
