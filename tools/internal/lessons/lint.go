@@ -25,6 +25,7 @@ import (
 //     commands around it: in an expect, a run until, the condition of a right answer, or an event
 //     (crash 1). Values in braces come from the run and need no check. A condition that checks a
 //     text must hold while the text is read, so no event may come between them.
+//   - Each move of the reader (you) causes an event.
 //   - The explanation of an answer (why) names only nodes that the run has.
 //   - A task has a solution that meets its goals, and they are not met without it: see lintTask.
 //
@@ -52,6 +53,9 @@ func Lint(text string) []string {
 	}
 	for _, line := range findPrematureAnswers(file) {
 		fault(line, "the right answer holds already when the question is asked")
+	}
+	for _, line := range findIdleMoves(file) {
+		fault(line, "the reader's move does nothing")
 	}
 	n := 0
 	for line := range strings.Lines(text) {
@@ -129,6 +133,23 @@ func findPrematureAnswers(file *script.File) []int {
 			lines = append(lines, o.Command.Line)
 		}
 	}
+}
+
+// findIdleMoves returns the lines of the reader's moves that cause no event, such as a delivery without
+// a message in flight.
+func findIdleMoves(file *script.File) []int {
+	runner, err := script.NewRunner(file)
+	if err != nil {
+		return nil // Lint reports this error.
+	}
+	runner.Mute()
+	var lines []int
+	for o, more := runner.Step(); more; o, more = runner.Step() {
+		if o.Command.You && o.Events == 0 && o.Err == nil {
+			lines = append(lines, o.Command.Line)
+		}
+	}
+	return lines
 }
 
 // exercisePrefix introduces an exercise for the reader. The text after it is not checked.
