@@ -24,7 +24,7 @@ func (p *page) start() {
 	window := browser.Window{
 		Address: address,
 		TabID:   newTabID(),
-		Narrow:  matchesMedia("(max-width: 640px)"),
+		Narrow:  matchesMedia(narrowWindow),
 		Safari:  isSafari(navigator.Get("userAgent").String()),
 		Cores:   navigator.Get("hardwareConcurrency").Int(),
 		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
@@ -148,3 +148,6 @@ func newTabID() string {
 	}
 	return text
 }
+
+// narrowWindow is the media query for which the style sheets have the layout of a phone.
+const narrowWindow = "(max-width: 640px)"

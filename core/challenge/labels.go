@@ -30,6 +30,13 @@ var nodeMoves = map[core.EventKind][2]say.Text{
 	core.KindForceNewCluster: {"Force a new cluster", "Force a new cluster on {node}"},
 }
 
+// Words returns what a list of moves calls a command, such as "Crash S1".
+func Words(action script.Action) say.Text {
+	do, _ := action.(script.Do)
+	_, words := describeMove(action, core.NodeOf(do.Event))
+	return words
+}
+
 // describeMove returns Move.Label and Move.Words for a command. A rare command stands for itself.
 func describeMove(action script.Action, id core.NodeID) (label, words say.Text) {
 	switch a := action.(type) {

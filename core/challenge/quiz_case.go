@@ -10,6 +10,7 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/say"
+	"glassraft/core/view"
 )
 
 // Case is a round of a quiz: a message in a run, and what its receiver did with it. It must not be modified.
@@ -21,6 +22,7 @@ type Case struct {
 	Message       *raftpb.Message // a MsgVote, MsgApp, MsgHeartbeat or MsgAppResp
 	Reply         *raftpb.Message // the last message that the receiver then sends to the sender; nil if there is none
 	Before, After Receiver
+	Decision      *view.Decision // what the receiver compared or counted; nil for an acknowledgement that brings no news
 
 	Task      say.Text // "S3 asks for your vote. What do you answer?"
 	Situation string   // the message and Before, in words

@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
+	"glassraft/core/view"
 )
 
 // A result holds only its seed, so everything in this file that decides which case a seed draws is part of the format of
@@ -201,7 +202,11 @@ func (w *walk) act(id core.NodeID, e core.Event) {
 			continue
 		}
 		c := &Case{Config: w.cluster.Config(), Event: len(w.events) + 1, Message: m.Raft, Before: *before}
-		for _, reply := range w.step(m.To(), core.Deliver{Msg: m.ID, Now: true}) {
+		deliver, frame := core.Deliver{Msg: m.ID, Now: true}, view.Capture(w.cluster)
+		if effects := w.do(deliver); w.err == nil {
+			c.Decision = view.Decide(deliver, effects, frame, view.CaptureAfter(frame, w.cluster))
+		}
+		for _, reply := range w.finish(m.To()) {
 			if reply.To() == m.From() {
 				c.Reply = reply.Raft
 			}
@@ -215,8 +220,13 @@ func (w *walk) act(id core.NodeID, e core.Event) {
 }
 
 // step does an event at a node, lets the node write and send, and returns what it has sent.
-func (w *walk) step(id core.NodeID, e core.Event) (sent []*core.Message) {
+func (w *walk) step(id core.NodeID, e core.Event) []*core.Message {
 	w.do(e)
+	return w.finish(id)
+}
+
+// finish lets a node write and send, and returns what it has sent.
+func (w *walk) finish(id core.NodeID) (sent []*core.Message) {
 	if w.ended() {
 		return nil
 	}

@@ -6,10 +6,11 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/membership"
 	"glassraft/core/say"
+	"glassraft/core/view"
 )
 
-// Each question here takes its right answer from Case.After or the reply. The rule beside it only explains that answer, and
-// sees only what the player sees. The order of questions and choices is part of the format of results.
+// Each question here takes its right answer from Case.After or the reply. The rule beside it only explains that answer, from
+// the checks of Case.Decision. The order of questions and choices is part of the format of results.
 
 const (
 	staleWhy       say.Text = "The message is from term {term}, and you are already in term {own}, so nothing in it counts. The paper answers no; the library doesn’t answer at all."
@@ -19,22 +20,24 @@ const (
 func (c *Case) askAboutVote() {
 	m, r, from := c.Message, &c.Before, c.from()
 	term, ownTerm, vote := int(m.GetTerm()), int(r.Term), int(r.Vote)
-	index, lastTerm, ownIndex, ownLastTerm := int(m.GetIndex()), int(m.GetLogTerm()), len(r.Log), r.termAt(len(r.Log))
+	decider := c.Decision.Decider()
+	index, lastTerm, ownIndex, ownLastTerm := decider.Left.Index, decider.Left.Term, decider.Right.Index, decider.Right.Term
+	refuses := decider.Verdict == view.Failed
 	var grant ruling
 	switch {
-	case term < ownTerm:
+	case decider.Kind == view.CheckTerm:
 		grant = rule(no, staleWhy, term, ownTerm)
 	case term == ownTerm && r.Vote == from:
 		grant = rule(yes, "You have already voted for {candidate} in term {term}, and your answer may have been lost. Saying yes again is still one vote.", from, term)
-	case term == ownTerm && vote != 0:
+	case decider.Kind == view.CheckVoteFree:
 		grant = rule(no, "You have already voted for {other} in term {term}. You have one vote in each term, however good {candidate}’s log is.", c.name(vote), term, from)
-	case lastTerm < ownLastTerm:
+	case decider.Kind == view.CheckLastTerm && refuses:
 		grant = rule(no, "{candidate}’s log ends in term {theirs}, and yours in term {own}, so yours is more up to date. Length counts only if the last terms are equal.",
 			from, lastTerm, ownLastTerm)
-	case lastTerm > ownLastTerm:
+	case decider.Kind == view.CheckLastTerm:
 		grant = rule(yes, "You haven’t voted in term {term}. {candidate}’s log ends in term {theirs}, and yours in term {own}, so its log is more up to date, whatever its length.",
 			term, from, lastTerm, ownLastTerm)
-	case index < ownIndex:
+	case refuses:
 		grant = rule(no, "Both logs end in term {term}, so length decides. {candidate}’s ends at index {theirs} and yours at {own}, so it may lack a committed entry.",
 			lastTerm, from, index, ownIndex)
 	default:
@@ -89,24 +92,26 @@ func (c *Case) askAboutAppend() {
 	previous, previousTerm, end, last := int(m.GetIndex()), int(m.GetLogTerm()), lastNew(m), len(r.Log)
 	accept := rule(yes, "{leader}’s term is not behind yours, and your entry at index {index} has term {term}, as the message expects. So your logs agree up to there.",
 		from, previous, previousTerm)
+	decider := c.Decision.Decider()
 	switch {
-	case core.Term(m.GetTerm()) < r.Term:
+	case decider.Verdict == view.Passed:
+	case decider.Kind == view.CheckTerm:
 		accept = rule(no, staleWhy, m.GetTerm(), uint64(r.Term))
-	case previous > last:
+	case decider.Kind == view.CheckPrevious && decider.Right.Term == 0:
 		accept = rule(no, "The message follows index {index}, but your log ends at {last}. A log has no gaps, so {leader} has to start further back.", previous, last, from)
-	case r.termAt(previous) != previousTerm:
+	case decider.Kind == view.CheckPrevious:
 		accept = rule(no, "The message expects term {term} at index {index}, but your entry there has term {own}. Your logs differ, so {leader} has to start further back.",
-			previousTerm, previous, r.termAt(previous), from)
+			previousTerm, previous, decider.Right.Term, from)
 	}
 	c.addDecision("Do you accept the append?", "Accept", "Reject", accept)
 
 	gone := rule(0, "The message conflicts with none of your entries, and only a conflict deletes anything.")
-	switch conflict := r.firstConflict(m); {
+	switch conflict := int(decider.Left.Index); {
 	case accept.answer == no:
 		gone = rule(0, "An append that you don’t accept leaves your log as it is. Entries go only when an accepted one conflicts with them.")
-	case conflict > 0:
+	case decider.Verdict == view.Failed:
 		gone = rule(span(conflict, last), "At index {index} you have term {own}, and {leader} sends term {term}. That entry goes, and so does everything after it.",
-			conflict, r.termAt(conflict), from, m.GetEntries()[conflict-previous-1].GetTerm())
+			conflict, decider.Right.Term, from, decider.Left.Term)
 	case last > end:
 		gone.why = say.Sentences(gone.why, say.Fill("A message can arrive late or twice, so cutting after index {index} could lose entries that you have acknowledged.", end))
 	}
@@ -176,7 +181,7 @@ func (c *Case) askAboutAck() {
 	switch {
 	case held <= own:
 		commit = rule(own, "You know of no entry after index {index} that a majority has, so your commit index stays there.", own)
-	case r.termAt(held) != term:
+	case c.Decision == nil || c.Decision.Outcome != view.Passed:
 		commit = rule(own, "A majority has index {index}, but that entry is from term {term}, and you lead term {own}. Counting copies commits only entries of your own term, because a later leader could still overwrite an older one (Figure 8 of the paper).", held, r.termAt(held), term)
 	}
 	c.add(commitQuestion, strconv.Itoa, int(c.After.Commit), commit, own, held, index, last, own+1)

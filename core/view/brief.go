@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
+	"glassraft/core"
 	"glassraft/core/internal/english"
 	"glassraft/core/say"
 )
@@ -17,14 +18,14 @@ const briefLengthMax = 12
 func BriefOf(m *raftpb.Message) say.Text {
 	switch m.GetType() {
 	case raftpb.MsgVote:
-		return "vote?" // Translators: A message in flight, in at most 12 letters.
+		return say.Fill("vote {candidate}?", core.NodeID(m.GetFrom())) // Translators: A message in flight, in at most 12 letters.
 	case raftpb.MsgPreVote:
-		return "pre-vote?" // Translators: A message in flight, in at most 12 letters.
+		return firstThatFits(say.Fill("pre-vote {candidate}?", core.NodeID(m.GetFrom())), "pre-vote?") // Translators: A message in flight, in at most 12 letters.
 	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
 		if m.GetReject() {
-			return "no" // Translators: A message in flight, in at most 12 letters.
+			return say.Fill("not {candidate}", core.NodeID(m.GetTo())) // Translators: A refused vote in flight, in at most 12 letters.
 		}
-		return "yes" // Translators: A message in flight, in at most 12 letters.
+		return say.Fill("for {candidate}", core.NodeID(m.GetTo())) // Translators: A vote in flight, in at most 12 letters.
 	case raftpb.MsgApp:
 		entries := m.GetEntries()
 		if len(entries) == 0 {

@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/membership"
+	"glassraft/core/internal/raftstate"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -186,6 +187,7 @@ func captureNode(n *core.Node, previous *Node, inPlace bool) Node {
 	v.captureState(n)
 	v.captureMembership(n)
 	v.captureRole(n)
+	v.captureInternals(n)
 	v.captureRequests(n)
 	v.captureWork(n, previous.Pending)
 	for _, b := range options.Breaks.List() {
@@ -244,6 +246,25 @@ func (v *Node) captureRole(n *core.Node) {
 		v.Transferee, _ = n.Transferee()
 	}
 	v.confirmedReads, v.unconfirmedReads = n.ConfirmedReads(), n.UnconfirmedReads()
+}
+
+// captureInternals captures what only decisions need.
+func (v *Node) captureInternals(n *core.Node) {
+	if !n.Up() {
+		return
+	}
+	r := raftstate.AccessorOf(n)
+	v.heldReads = r.HeldReads()
+	if v.unconfirmedReads > 0 {
+		index, from, confirmers := r.OldestRead()
+		v.oldestRead = pendingRead{index: core.Index(index), forwarded: from != 0 && core.NodeID(from) != v.ID}
+		for _, id := range confirmers {
+			v.oldestRead.confirmedBy = v.oldestRead.confirmedBy.With(core.NodeID(id))
+		}
+	}
+	if r.UnstableSnapshot() != nil {
+		v.snapshotEnd = core.LogID{Term: core.Term(r.Term(r.LastIndex())), Index: core.Index(r.LastIndex())}
+	}
 }
 
 // captureRequests captures a node's latest request, and those that wait for a result.

@@ -341,8 +341,8 @@ func TestJSONNamesEveryFieldInCamelCase(t *testing.T) {
 			require.NotEmpty(t, name, "%v.%s", typ, f.Name)
 			if name != "-" {
 				require.Regexp(t, `^[a-z][a-zA-Z]*$`, name, "%v.%s", typ, f.Name)
+				visit(f.Type)
 			}
-			visit(f.Type)
 		}
 	}
 	visit(reflect.TypeFor[view.Frame]())

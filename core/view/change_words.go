@@ -43,6 +43,23 @@ func (e Entry) ChangeSign() (sign string, operations int) {
 	return "+" + list[0].Node.String(), 1
 }
 
+// ChangeSigns returns the sign of each node that a membership change adds or removes: "+S6 −S2". It returns "" for other entries.
+func (e Entry) ChangeSigns() string {
+	if e.Kind != KindConfiguration {
+		return ""
+	}
+	var signs []string
+	for _, op := range operationsOf(e.Label) {
+		switch op.Kind {
+		case membership.Remove:
+			signs = append(signs, "−"+op.Node.String())
+		case membership.AddVoter, membership.AddLearner:
+			signs = append(signs, "+"+op.Node.String())
+		}
+	}
+	return strings.Join(signs, " ")
+}
+
 // Description returns Label, with a membership change in words: append “add S6”.
 func (m Message) Description() string { return cmp.Or(m.description, m.Label) }
 

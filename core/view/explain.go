@@ -19,6 +19,8 @@ type Explanation struct {
 	Raw      string   `json:"raw"`   // the message, as raft.DescribeMessage prints it; may be empty
 	Ready    string   `json:"ready"` // the raft.Ready, as raft.DescribeReady prints it, with long requests truncated; may be empty
 
+	Decision *Decision `json:"-"` // the result of Decide
+
 	move, savedMove string // the results of AsMove; empty if Sentence has no variants
 }
 
@@ -36,7 +38,7 @@ func (x Explanation) AsMove(isSaved bool) string {
 // effects is what Cluster.Do returned.
 func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanation {
 	s := &step{event: e, effects: effects, before: before, after: after}
-	x := Explanation{Changes: Diff(before, after), Raft: []string{}}
+	x := Explanation{Changes: Diff(before, after), Raft: []string{}, Decision: Decide(e, effects, before, after)}
 	x.Sentence, x.Source = explain(s)
 	if s.variant.matters { // The effects are valid only until the next event, so this cannot wait for AsMove.
 		s.variant.move = true

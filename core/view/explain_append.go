@@ -14,6 +14,7 @@ type appendExplainer struct {
 	added    []Entry // the receiver's new entries
 	deleted  int     // the number of entries that the receiver deleted
 	rejected bool    // true if the logs didn't match
+	checks   checklist
 }
 
 func newAppendExplainer(d delivery) appendExplainer {
@@ -24,6 +25,7 @@ func newAppendExplainer(d delivery) appendExplainer {
 		deleted:  countDeleted(&d.was.Log, &d.now.Log),
 		rejected: d.rejectedAppend(),
 	}
+	a.checks, _ = appendChecks(d.was, d.m)
 	if d.introduced {
 		a.request = say.Text("The request") // Translators: The {request} of the sentences about an append request that has just been named.
 	}
@@ -43,7 +45,7 @@ func (a appendExplainer) explainWithRules() string {
 	switch {
 	case a.rejected:
 		return say.Fill("{request} continues after index {index}, but {reason}. So {receiver} refuses it, and hints at where the logs may match.", a.request, m.Index, a.describeMismatch(), m.To)
-	case m.Index < a.was.Commit:
+	case a.checks.find(CheckUncommitted).Verdict == Failed:
 		return say.Fill("{request} continues after index {index}, but {receiver} has already committed index {commit}. It ignores the request, and only reports its own commit index.", a.request, m.Index, m.To, a.was.Commit)
 	case a.now.Commit > a.now.Log.Last().Index:
 		return say.Fill("{request} continues after the snapshot that {receiver} still has to install.", a.request, m.To)
@@ -98,10 +100,11 @@ func (a appendExplainer) describeMismatch() string {
 	if a.was.awaitsSnapshot() {
 		return say.Fill("{receiver}’s log doesn’t reach that far, even with the snapshot that it still has to install", a.m.To) // Translators: The {reason} for a refusal, after "but".
 	}
-	if e, ok := a.was.Log.At(a.m.Index); ok {
-		return say.Fill("{receiver} has a different entry there, from term {term}", a.m.To, e.ID.Term) // Translators: The {reason} for a refusal, after "but".
+	own := a.checks.find(CheckPrevious).Right
+	if own.Term != 0 {
+		return say.Fill("{receiver} has a different entry there, from term {term}", a.m.To, own.Term) // Translators: The {reason} for a refusal, after "but".
 	}
-	return say.Fill("{receiver}’s log ends at index {index}", a.m.To, a.was.Log.Last().Index) // Translators: The {reason} for a refusal, after "but".
+	return say.Fill("{receiver}’s log ends at index {index}", a.m.To, own.Index) // Translators: The {reason} for a refusal, after "but".
 }
 
 // entryRangeText names a range of entries, given the first and the last: "entry 2 (x=5)", "entries 2 to 4".

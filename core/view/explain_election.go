@@ -57,30 +57,14 @@ func campaignObstacle(s nodeStep) say.Text {
 // voteExplainer explains the answer to a vote request or a pre-vote request.
 type voteExplainer struct {
 	delivery
-	pre    bool // true for a pre-vote
-	answer voteAnswer
+	pre     bool // true for a pre-vote
+	granted bool
+	checks  checklist
 }
 
-// voteAnswer is what the receiver of a vote request did with it.
-type voteAnswer uint8
-
-const (
-	voteUnanswered voteAnswer = iota
-	voteIgnoredForLease
-	voteGranted
-	voteRejected
-)
-
 func newVoteExplainer(d delivery) voteExplainer {
-	v := voteExplainer{delivery: d, pre: d.m.is(raftpb.MsgPreVote)}
-	switch {
-	case d.raftLogged("lease is not expired"):
-		v.answer = voteIgnoredForLease
-	case d.raftLogged("cast %s for", d.m.Type):
-		v.answer = voteGranted
-	case d.raftLogged("rejected %s from", d.m.Type):
-		v.answer = voteRejected
-	}
+	v := voteExplainer{d, d.m.is(raftpb.MsgPreVote), d.grantedVote(d.m), voteChecks(d.nodeStep, d.m)}
+	v.checks.settle()
 	return v
 }
 
@@ -92,18 +76,19 @@ func (v voteExplainer) explain() (say.Text, say.Text) {
 	if text := v.explainWithoutRule(); text != "" {
 		return text, source
 	}
+	hasLease, rejected := v.checks.find(CheckLease).Decides, v.raftLogged("rejected %s from", m.Type)
 	switch {
-	case v.answer == voteIgnoredForLease && v.was.hasRole(core.Leader):
+	case hasLease && v.was.hasRole(core.Leader):
 		return say.Fill("{receiver} is the leader, so it ignores {message} (CheckQuorum).", m.To, m.shortName()), "Raft dissertation §4.2.3"
-	case v.answer == voteIgnoredForLease:
+	case hasLease:
 		return say.Fill("{receiver} ignores {message}, because it has heard from {leader} within an election timeout (CheckQuorum).", m.To, m.shortName(), v.was.Leader), "Raft dissertation §4.2.3"
-	case v.answer == voteGranted && v.pre:
+	case v.granted && v.pre:
 		return say.Fill("{receiver} would vote for {sender} in term {term}, because {sender}’s log is at least as up to date as its own. {receiver} doesn’t change its term or its vote yet.", m.To, m.From, m.Term), source
-	case v.answer == voteGranted:
+	case v.granted:
 		return say.Fill("{receiver} votes for {sender}: it remembers no other vote in term {term}, and {sender}’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term), source
-	case v.answer == voteRejected && v.pre:
+	case rejected && v.pre:
 		return say.Fill("{receiver} wouldn’t vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason()), source
-	case v.answer == voteRejected:
+	case rejected:
 		return say.Fill("{receiver} refuses to vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason()), source
 	}
 	return say.Fill("{message} arrives.", m.fullName()), source
@@ -119,7 +104,7 @@ func (v voteExplainer) explainWithoutRule() string {
 		against = append(against, say.Text("its own log is more up to date"))
 	}
 	switch m := v.m; {
-	case v.answer != voteGranted || len(against) == 0:
+	case !v.granted || len(against) == 0:
 		return ""
 	case v.pre:
 		return say.Fill("{receiver} would vote for {sender} in term {term}, although {reason}.", m.To, m.From, m.Term, bothClauses(against))
@@ -128,34 +113,32 @@ func (v voteExplainer) explainWithoutRule() string {
 	}
 }
 
-// rejectionReason says why a vote was refused. It checks the rules of raft.Step in the same
-// order.
+// rejectionReason says why a vote was refused.
 func (v voteExplainer) rejectionReason() say.Text {
-	switch spent := v.describeSpentVote(); {
-	case v.m.Term < v.was.Term:
+	switch lastTerm := v.checks.find(CheckLastTerm); {
+	case v.checks.find(CheckTerm).Decides:
 		return say.Fill("it’s already in term {term}", v.was.Term) // Translators: The {reason} in a sentence; "it" is the node.
-	case spent != "" && !v.was.Lacks(core.RuleOneVote):
-		return spent
-	case v.was.Lacks(core.RuleLastTermFirst):
+	case v.checks.find(CheckVoteFree).Decides, v.checks.find(CheckNoLeader).Decides:
+		return v.describeSpentVote()
+	case lastTerm.RuleOff:
 		return "its own log is longer" // Translators: The {reason} in a sentence; "it" is the node.
 	case v.was.awaitsSnapshot():
 		return "its own log is more up to date, with the snapshot that it still has to install" // Translators: The {reason} in a sentence; "it" is the node.
+	default:
+		return say.Fill("its own log is more up to date, and ends with entry {entry}", logIDText(lastTerm.Right)) // Translators: The {reason} in a sentence; "it" is the node.
 	}
-	return say.Fill("its own log is more up to date, and ends with entry {entry}", logIDText(v.was.Log.Last())) // Translators: The {reason} in a sentence; "it" is the node.
 }
 
-// describeSpentVote says why the receiver of a vote request has no vote left in the request's term; "" if it has one.
+// describeSpentVote says why the receiver of a vote request has no vote left in the request's term.
 func (v voteExplainer) describeSpentVote() say.Text {
-	switch was := v.was; {
-	case was.Term != v.m.Term:
-	case was.Vote == v.m.To:
+	switch holder := v.checks.find(CheckVoteFree).Holder; holder {
+	case 0:
+		return say.Fill("{leader} is already the leader for that term", v.checks.find(CheckNoLeader).Holder) // Translators: The {reason} in a sentence; "it" is the node.
+	case v.id:
 		return "it has already voted for itself" // Translators: The {reason} in a sentence; "it" is the node.
-	case was.Vote != 0 && was.Vote != v.m.From:
-		return say.Fill("it has already voted for {candidate}", was.Vote) // Translators: The {reason} in a sentence; "it" is the node.
-	case was.Vote == 0 && was.Leader != 0:
-		return say.Fill("{leader} is already the leader for that term", was.Leader) // Translators: The {reason} in a sentence; "it" is the node.
+	default:
+		return say.Fill("it has already voted for {candidate}", holder) // Translators: The {reason} in a sentence; "it" is the node.
 	}
-	return ""
 }
 
 func explainVoteResponse(d delivery) (string, string) {

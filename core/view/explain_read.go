@@ -24,32 +24,32 @@ func describeReadHandling(s nodeStep) string {
 	return say.Fill("{node} will ask {leader} which index it has to apply before it can reply.", s.id, s.now.Leader)
 }
 
-// describeLeaderRead says what must happen before a leader serves a read. It checks the rules
-// of raft.stepLeader, MsgReadIndex, in the same order.
+// describeLeaderRead says what must happen before a leader serves a read.
 func describeLeaderRead(n *Node) string {
-	alone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
-	committed := n.committedTerm() == n.Term
+	checks := readChecks(n, pendingRead{})
+	termCommit := checks.find(CheckTermCommit)
+	alone, committed := termCommit.Kind == 0, termCommit.Verdict == Passed
 	switch {
 	case alone && n.Membership.Voters[0] != n.ID:
 		return say.Fill("{node} is still the leader, but no longer a voter. Its configuration has a single voter, so raft lets it reply at once, without asking {voter}.", n.ID, n.Membership.Voters[0])
-	case alone && !committed:
+	case alone && n.committedTerm() != n.Term:
 		return say.Fill("{node} is the only voter, so raft lets it reply at once, as of index {index}, although it has committed nothing in term {term} yet.", n.ID, n.Commit, n.Term)
 	case alone:
 		return say.Fill("{node} is the only voter, so nobody else can lead, and it can reply at once.", n.ID)
-	case !committed && !n.Lacks(core.RuleReadAfterCommit):
+	case !committed && !termCommit.RuleOff:
 		return say.Fill("{node} has committed nothing in term {term} yet, so the read has to wait until it does.", n.ID, n.Term)
 	case !committed:
-		return say.Sentences(say.Fill("{node} has committed nothing in term {term} yet, but takes the read all the same, as of index {index}.", n.ID, n.Term, n.Commit), describeReadCheck(n))
+		return say.Sentences(say.Fill("{node} has committed nothing in term {term} yet, but takes the read all the same, as of index {index}.", n.ID, n.Term, n.Commit), describeReadCheck(n, checks))
 	}
-	return describeReadCheck(n)
+	return describeReadCheck(n, checks)
 }
 
 // describeReadCheck says how a leader of several voters makes sure that it still leads, before it serves a read.
-func describeReadCheck(n *Node) string {
+func describeReadCheck(n *Node, checks checklist) string {
 	switch {
-	case n.LeaseReads:
+	case checks.find(CheckReadLease).Verdict == Passed:
 		return say.Fill("{node} is the leader and trusts its lease, so it can reply without asking anybody.", n.ID)
-	case n.Lacks(core.RuleReadMajority):
+	case checks.find(CheckConfirmed).RuleOff:
 		return say.Fill("{node} takes it for granted that it’s still the leader, and will reply without asking anybody.", n.ID)
 	}
 	return say.Fill("{node} is the leader, but before it replies, it checks with the others that it still is. This is read {number} of its term.", n.ID, n.lastReadNumber())

@@ -72,10 +72,8 @@ func describePrevented(s nodeStep, r core.Rule) string {
 	last := now.Log.Last().Index
 	switch r {
 	case core.RuleOwnTermCommit:
-		if i := now.majorityIndex(); i > now.Commit && i > was.majorityIndex() {
-			if e, ok := now.Log.At(i); ok && e.ID.Term < now.Term {
-				return say.Fill("A majority has entry {entry}, but {node} leads term {term}, so it doesn’t commit that entry", logIDText(e.ID), s.id, now.Term)
-			}
+		if d, expected := decideCommit(s, nil); expected == Failed && d.Outcome == Failed {
+			return say.Fill("A majority has entry {entry}, but {node} leads term {term}, so it doesn’t commit that entry", logIDText(d.Decider().Left), s.id, now.Term)
 		}
 	case core.RuleConflictOnlyCut:
 		m, received := s.fromLeader(raftpb.MsgApp)

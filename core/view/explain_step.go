@@ -86,10 +86,27 @@ func (s nodeStep) lastStateChange() (core.StateChanged, bool) {
 // raftLogged reports whether the library logged a line with this text on a node. A
 // test checks that each format occurs in the pinned version's source.
 func (s nodeStep) raftLogged(format string, args ...any) bool {
-	text := fmt.Sprintf(format, args...)
+	return s.loggedLine(fmt.Sprintf(format, args...)) != ""
+}
+
+// loggedLine returns the first line with a text that the library logged on a node; "" if there is none.
+func (s nodeStep) loggedLine(text string) string {
+	for _, fx := range s.effects {
+		if l, ok := fx.(core.Logged); ok && l.Node == s.id && strings.Contains(l.Line, text) {
+			return l.Line
+		}
+	}
+	return ""
+}
+
+// grantedVote reports whether the node agreed to a vote request or a pre-vote request.
+func (s nodeStep) grantedVote(m *Message) bool { return s.raftLogged("cast %s for", m.Type) }
+
+// lost reports whether the event lost a message.
+func (s *step) lost(m *Message) bool {
 	return slices.ContainsFunc(s.effects, func(fx core.Effect) bool {
-		l, ok := fx.(core.Logged)
-		return ok && l.Node == s.id && strings.Contains(l.Line, text)
+		lost, ok := fx.(core.MessageLost)
+		return ok && lost.Message.ID == m.ID
 	})
 }
 

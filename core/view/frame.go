@@ -2,6 +2,7 @@ package view
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 	"glassraft/fsm"
 	"glassraft/memstore"
@@ -100,9 +101,20 @@ type Node struct {
 
 	confirmedReads   int  // the result of core.Node.ConfirmedReads
 	unconfirmedReads int  // the result of core.Node.UnconfirmedReads
+	heldReads        int  // the number of reads that wait for the leader's first commit
 	checkQuorum      bool // the value of core.Options.CheckQuorum
 
+	oldestRead  pendingRead // the first of the unconfirmed reads
+	snapshotEnd core.LogID  // where raft's log ends, while it has a snapshot that is not on disk; otherwise zero
+
 	version *fsm.Version // changes whenever Values or Sessions change; nil if the machine is not an fsm.KV, or the node is down
+}
+
+// pendingRead is a read that waits for a majority to confirm the leader.
+type pendingRead struct {
+	index       core.Index // the commit index when the leader began to check
+	forwarded   bool
+	confirmedBy nodeset.Set
 }
 
 // Unknown marks the fields of a Node that cannot be inferred from a real cluster's logs.
@@ -284,7 +296,7 @@ type Message struct {
 	Type     string      `json:"type"` // raft's name for the type, such as "MsgApp"
 	Term     core.Term   `json:"term"` // 0 for messages without a term
 	Label    string      `json:"label"`
-	Brief    string      `json:"-"` // what the message says, in at most 12 characters: "vote?", "yes", "x=5"
+	Brief    string      `json:"-"` // what the message says, in at most 12 characters: "vote S3?", "for S3", "x=5"
 	Response bool        `json:"response"`
 	Reject   bool        `json:"reject,omitempty"`
 	// Index depends on the type. For a MsgApp it is the index before its entries, for a
@@ -310,6 +322,7 @@ type Message struct {
 
 	description string         // replaces Label in Description, if it is not empty
 	identity    *core.Identity // identifies the core.Message, so that the next frame can reuse this value
+	entryTerms  *[]core.Term   // the terms of the entries in a MsgApp; a pointer keeps Message comparable
 	requestID   string         // the Request.ID that a MsgReadIndexResp answers
 	hasIndex    bool           // true for a MsgAppResp that accepts entries up to Index
 	handOver    bool           // true for the vote request of a candidate that a leader has ordered to campaign

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -58,6 +59,23 @@ func (m Membership) IsQuorum(counts func(voter core.NodeID) bool) bool {
 // awaitsSnapshot reports whether raft has accepted a leader's snapshot that is not
 // on disk yet. Until then, Log shows what the disk holds.
 func (n *Node) awaitsSnapshot() bool { return n.Up && n.Commit > n.Log.Last().Index }
+
+// lastEntry returns where raft's log ends, which Log doesn't show while a snapshot is on its way to the disk.
+func (n *Node) lastEntry() core.LogID { return cmp.Or(n.snapshotEnd, n.Log.Last()) }
+
+// hasSameVoters reports whether two configurations have the same lists of voters.
+func (m Membership) hasSameVoters(other Membership) bool {
+	return slices.Equal(m.Voters, other.Voters) && slices.Equal(m.Outgoing, other.Outgoing)
+}
+
+// termAt returns the term of an entry or of the last compacted one; 0 for any other index.
+func (l Log) termAt(i core.Index) core.Term {
+	if i == l.Compacted.Index {
+		return l.Compacted.Term
+	}
+	e, _ := l.At(i)
+	return e.ID.Term
+}
 
 // hardStateBefore returns the hard state that the disk will hold when the
 // operation begins.

@@ -139,6 +139,12 @@ func captureMessage(m *core.Message) Message {
 		v.description = messageLabel(r, true)
 	}
 	switch r.GetType() {
+	case raftpb.MsgApp:
+		terms := make([]core.Term, len(r.Entries))
+		for i, e := range r.Entries {
+			terms[i] = core.Term(e.GetTerm())
+		}
+		v.entryTerms = &terms
 	case raftpb.MsgVote:
 		v.handOver = string(r.GetContext()) == "CampaignTransfer" // raft.campaignTransfer
 	case raftpb.MsgTransferLeader:

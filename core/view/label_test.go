@@ -101,12 +101,12 @@ func TestLabelsOfMessages(t *testing.T) {
 		want  string
 		brief string
 	}{
-		{"vote request", three, []string{"campaign 2", "process-ready 2"}, "MsgVote", "vote for me in term 2?", "vote?"},
-		{"vote", three, []string{"campaign 2", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "vote", "yes"},
-		{"refused vote", three, []string{"campaign 2", "campaign 3", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "no vote", "no"},
-		{"pre-vote request", preVote, []string{"campaign 2", "process-ready 2"}, "MsgPreVote", "could I win term 2?", "pre-vote?"},
-		{"pre-vote", preVote, []string{"crash 3", "restart 3", "campaign 2", "process-ready 2", "arrive MsgPreVote 2 3", "process-ready 3"}, "MsgPreVoteResp", "would vote", "yes"},
-		{"refused pre-vote", preVote, []string{"campaign 3", "process-ready 3", "propose 1 set x 5", "arrive MsgPreVote 3 1", "process-ready 1"}, "MsgPreVoteResp", "would not vote", "no"},
+		{"vote request", three, []string{"campaign 2", "process-ready 2"}, "MsgVote", "vote for me in term 2?", "vote S2?"},
+		{"vote", three, []string{"campaign 2", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "vote", "for S2"},
+		{"refused vote", three, []string{"campaign 2", "campaign 3", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "no vote", "not S2"},
+		{"pre-vote request", preVote, []string{"campaign 2", "process-ready 2"}, "MsgPreVote", "could I win term 2?", "pre-vote S2?"},
+		{"pre-vote", preVote, []string{"crash 3", "restart 3", "campaign 2", "process-ready 2", "arrive MsgPreVote 2 3", "process-ready 3"}, "MsgPreVoteResp", "would vote", "for S2"},
+		{"refused pre-vote", preVote, []string{"campaign 3", "process-ready 3", "propose 1 set x 5", "arrive MsgPreVote 3 1", "process-ready 1"}, "MsgPreVoteResp", "would not vote", "not S3"},
 		{"one entry", three, []string{"propose 1 set x 5", "process-ready 1"}, "MsgApp", "append x=5", "x=5"},
 		{"a long entry", three, []string{"propose 1 set temperature 21", "process-ready 1"}, "MsgApp", "append temperature=21", "temperature…"},
 		{"an empty entry", three, []string{"crash 3", "campaign 2", "process-ready 2", "arrive MsgVote 2 1", "process-ready 1", "arrive MsgVoteResp 1 2", "process-ready 2"}, "MsgApp", "append no-op", "entry 2"},

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/web"
@@ -31,50 +32,65 @@ func TestSlowEveryLesson(t *testing.T) {
 	}
 }
 
-// clippedText is JavaScript for how many pixels of the lesson's text are cut off at the bottom and at the side. Up to 2
-// are white space.
-const clippedText = `((said) => [said.scrollHeight - said.clientHeight, said.scrollWidth - said.clientWidth].map((n) => n > 2 ? n : 0).join(" "))(document.querySelector(".said"))`
+// clipped is JavaScript for the parts of a lesson that are cut off. The previous text may scroll away. Up to 2 pixels are white space.
+const clipped = `(() => {
+	const find = (selector) => document.querySelector(selector);
+	const overflows = (e) => e.scrollHeight - e.clientHeight > 2 || e.scrollWidth - e.clientWidth > 2;
+	return [
+		find(".said").offsetHeight > find(".flow").clientHeight && "the text",
+		overflows(find(".card-slot")) && "the card",
+		...[...document.querySelectorAll(".decision .test")].filter(overflows).map((e) => e.textContent),
+		...` + visibleCells + `.Cut,
+	].filter(Boolean);
+})()`
+
+// controlsOutsideThePicture is JavaScript for the visible controls that are not on the stage or in the logs.
+const controlsOutsideThePicture = `[...document.querySelectorAll("button, input, select, a[href]")]
+	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".stage, .log"))
+	.map((e) => e.dataset.testid)`
+
+// checkStep checks what must hold in every step of every lesson.
+func (p *page) checkStep(where string) {
+	p.t.Helper()
+	p.waitForLayout()
+	where += ", " + p.text("lesson-step")
+	assert.False(p.t, p.exists("lesson-error"), where)
+	assert.Empty(p.t, evaluate[[]string](p, clipped), where)
+	assert.LessOrEqual(p.t, len(evaluate[[]string](p, controlsOutsideThePicture)), 14, where)
+}
 
 // walkLesson presents a lesson on a small projector, which enlarges the text, goes to its end and answers every question.
-// Then it goes back to the start on a desktop. No expectation may fail, and no text may be clipped.
+// Then it goes back to the start on a desktop.
 func (p *page) walkLesson(lesson web.Lesson) {
 	p.t.Helper()
 	p.Resize(p.t, 1280, 720, false)
 	p.blur()
 	p.key("P")
 	evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+lesson.Name))
-	p.waitText("lesson-title", lesson.Title)
+	p.waitText("lesson-heading", lesson.Title)
 	p.waitText("lesson-step", "step 1 of ")
 	first := p.frame().Event
 	right := rightAnswers(p.t, lesson)
-	steps, foretold := 0, ""
-	for range lessonStepsMax {
-		require.False(p.t, p.exists("lesson-error"), lesson.Name)
-		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "%s, step %d, presented: some of the text cannot be seen", lesson.Name, steps+1)
-		if foretold != "" {
-			require.Contains(p.t, p.text("lesson-foretold"), foretold, lesson.Name)
-		}
-		foretold = ""
-		if p.exists("lesson-choice") {
-			chosen := steps % p.count("lesson-choice")
-			foretold = "You said: "
-			if right[p.text("lesson-question")] == chosen {
-				foretold = "You were right: "
-			}
-			p.click(fmt.Sprintf(`[data-act="lesson-answer"][data-arg="%d"]`, chosen))
-			require.False(p.t, p.exists("lesson-verdict"), "the right answer is not revealed yet")
-		} else {
-			require.NotEmpty(p.t, p.text("lesson-say"), lesson.Name)
-		}
+	steps := 0
+	for ; steps < lessonStepsMax; steps++ {
+		p.checkStep("presented")
 		if p.lessonEnds() {
 			break
 		}
-		p.press("lesson-next")
-		steps++
+		if !p.exists("lesson-choice") {
+			require.NotEmpty(p.t, p.text("lesson-say"))
+			p.nextStep()
+			continue
+		}
+		chosen, foretold := steps%p.count("lesson-choice"), "You said "
+		if right[p.text("lesson-question")] == chosen {
+			foretold = "You’re right: "
+		}
+		p.answer(chosen)
+		require.Contains(p.t, p.text("lesson-foretold"), foretold)
 	}
-	require.True(p.t, p.exists("lesson-end"), "%s has an end", lesson.Name)
-	require.GreaterOrEqual(p.t, steps, 5, lesson.Name)
-	p.waitForLayout()
+	require.True(p.t, p.lessonEnds())
+	require.GreaterOrEqual(p.t, steps, 5)
 	if !p.exists("figure") && !evaluate[bool](p, `"wide" in document.body.dataset`) { // The logs, if the lesson shows them, are longest at the end.
 		require.Equal(p.t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, "every log is visible")
 		require.LessOrEqual(p.t, p.box(".log").at(0, 1).Y, 720.0)
@@ -83,12 +99,8 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	p.blur()
 	p.key("P")
 	p.Resize(p.t, 1440, 900, false)
-	p.waitForLayout()
-	for ; ; steps-- {
-		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "step %d: some of the text cannot be seen", steps+1)
-		if steps == 0 {
-			break
-		}
+	for ; steps > 0; steps-- {
+		p.checkStep("on a desktop")
 		p.press("lesson-back")
 	}
 	require.Contains(p.t, p.text("lesson-step"), "step 1 of ")
@@ -113,22 +125,26 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 		p.waitText("lesson-title", lesson.Title)
 		for range lessonStepsMax {
 			require.False(t, p.exists("lesson-error"), lesson.Name)
-			if p.exists("lesson-choice") && !p.exists("lesson-verdict") {
+			require.Empty(t, evaluate[cells](p, visibleCells).Cut, lesson.Name)
+			switch {
+			case p.lessonEnds():
+				p.requireInView(query(".said"))
+			case p.exists("lesson-move"):
+				p.requireInView(query(testID("lesson-yours")))
+				p.key("l")
+			case p.exists("lesson-choice"):
 				questions++
 				p.answerByKeyboard(questions)
-			} else {
-				if p.exists("lesson-foretold") {
-					p.requireInView(`document.querySelector('[data-testid="lesson-foretold"]')`)
-				}
-				p.requireInView(`document.querySelector('[data-testid="lesson-say"]')`)
+			default:
+				p.requireInView(query(".said"))
+				p.key("l")
 			}
 			if p.lessonEnds() {
 				break
 			}
-			p.key("l")
 		}
 		require.True(t, p.exists("lesson-end"), lesson.Name)
-		p.focus(testID("home"))         // From the end of the page, Tab would leave it in Firefox.
+		p.focus(testID("lessons"))      // From the end of the page, Tab would leave it in Firefox.
 		if p.exists("lesson-skipped") { // The big button follows the one-hour path.
 			p.tabTo("lesson-skipped")
 		} else {
@@ -143,22 +159,17 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 // answerByKeyboard picks one of the answers to the current question with Tab and Enter.
 func (p *page) answerByKeyboard(answer int) {
 	p.t.Helper()
-	const choices = `[...document.querySelectorAll('[data-testid="lesson-choice"]')]`
-	require.True(p.t, evaluate[bool](p, "document.activeElement === "+choices+"[0]"), "the first answer has the focus")
-	require.Equal(p.t, p.text("lesson-question"), evaluate[string](p, "document.getElementById(document.activeElement.parentElement.getAttribute('aria-labelledby')).textContent"))
-	p.requireInView("document.activeElement")
-	for range answer % evaluate[int](p, choices+".length") {
+	require.Equal(p.t, "lesson-question", evaluate[string](p, "document.activeElement.id"), "the question has the focus")
+	for range answer%p.count("lesson-choice") + 1 {
 		p.keys(kb.Tab)
 		p.requireInView("document.activeElement")
 	}
-	require.Equal(p.t, "lesson-choice", evaluate[string](p, "document.activeElement.dataset.testid"))
-	p.keys(kb.Enter)
-	p.WaitUntil(p.t, query(testID("lesson-verdict"))+" !== null")
-	require.False(p.t, evaluate[bool](p, choices+`.some((answer) => answer.className !== "")`), "the right answer is not revealed yet")
+	require.Equal(p.t, p.text("lesson-question"), evaluate[string](p, "document.getElementById(document.activeElement.parentElement.getAttribute('aria-labelledby')).textContent"))
+	p.key(kb.Enter)
 }
 
-// requireInView checks that an element ends up in the free part of a phone's window: below everything that sticks to the top,
-// and above everything that sticks to the bottom. If the element is taller than that, its beginning must be there. This
+// requireInView checks that an element ends up in the part of a phone's window that is left for a lesson's text.
+// If the element is taller than that, its beginning must be there. This
 // may take a few frames, because the new size of one part changes the size of the next.
 func (p *page) requireInView(element string) {
 	p.t.Helper()
@@ -166,11 +177,9 @@ func (p *page) requireInView(element string) {
 		const look = () => {
 			const element = `+element+`;
 			const box = element.getBoundingClientRect();
-			const covers = [...document.querySelectorAll("header, .cluster, .panel.logs")].filter((e) => getComputedStyle(e).position === "sticky");
-			const top = Math.max(...covers.map((e) => e.getBoundingClientRect().bottom));
-			const bottom = document.querySelector(".lesson .moves").getBoundingClientRect().top;
-			if (covers.length === 0 || bottom - top < 180) return "only " + top + " to " + bottom + " is free";
-			if (box.top < top || (box.bottom > bottom && box.height < bottom - top) || box.top > bottom - Math.min(60, box.height)) {
+			const { top, bottom } = document.querySelector(".flow").getBoundingClientRect();
+			if (bottom - top < 180 || bottom > innerHeight) return "only " + top + " to " + bottom + " is free";
+			if (box.top < top - 1 || (box.bottom > bottom + 1 && box.height < bottom - top - 20) || box.top > bottom - Math.min(60, box.height)) {
 				return element.textContent + ": " + box.top + " to " + box.bottom + " of " + top + " to " + bottom;
 			}
 			const hit = document.elementFromPoint(box.left + box.width / 2, Math.min((box.top + box.bottom) / 2, bottom - 4));

@@ -70,7 +70,7 @@ func TestSlowIntroKeepsTheStageInPlaceOnAPhone(t *testing.T) {
 	p.clickOnly(testID("lesson-next"))
 	p.WaitUntil(t, query(testID("lesson-choice"))+" !== null")
 	p.clickOnly(testID("lesson-choice"))
-	p.WaitUntil(t, query(testID("lesson-verdict"))+" !== null || "+query(testID("first-lesson"))+" !== null")
+	p.WaitUntil(t, query(`.answers [aria-pressed="true"]`)+" !== null || "+query(testID("first-lesson"))+" !== null")
 	require.Equal(t, top, p.box(testID("stage")).Y)
 }
 

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -38,15 +39,14 @@ func TestSlowAQuestionIsInViewWithItsLogsOnAPhone(t *testing.T) {
 }
 
 // On a phone, the example driver's longest function doesn't push the lesson's text out of view.
-func TestSlowAListingFollowsItsTextOnAPhone(t *testing.T) {
+func TestSlowAListingLeavesRoomForItsTextOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "acknowledged-too-early.plain-loop", 390, 844, chromedp.EmulateMobile)
 	p.waitForLayout()
 	require.Equal(t, "n.send(m)", evaluate[string](p, query(".listing mark")+".textContent"))
-	text, mark, buttons := p.box(".said"), p.box(".listing mark"), p.box(".say .moves")
-	require.Positive(t, text.Y)
-	require.Less(t, text.at(0, 1).Y, mark.Y)
-	require.Less(t, mark.at(0, 1).Y, buttons.Y)
+	require.Positive(t, p.box(".listing mark").Y)
+	require.Less(t, p.box(".listing mark").at(0, 1).Y, p.box(".listing").at(0, 1).Y)
+	p.requireInView(query(".said"))
 }
 
 // shapeOf is JavaScript for a function that returns an element's position and size in the window. For shapes on the
@@ -62,7 +62,7 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	const clashes = `(() => {
-		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .group-size text, .client text")]
+		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .voted text, .decided text, .group-size text, .client text")]
 			.filter((e) => e.textContent.trim() !== "").map((e) => [e.textContent, ` + shapeOf + `(e)]);
 		return words.flatMap(([a, p], i) => words.slice(0, i)
 			.filter(([, q]) => p.left < q.right - 1 && q.left < p.right - 1 && p.top < q.bottom - 4 && q.top < p.bottom - 4).map(([b]) => a + " | " + b));
@@ -71,29 +71,9 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 		for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
 			p.Resize(t, size[0], size[1], false)
 			p.openLesson(link)
-			p.waitForDraw(func() { evaluate[any](p, query(testID("tab.timeline"))+".click()") })
+			p.waitForDraw(func() { evaluate[any](p, query(testID("look.timeline"))+".click()") })
 			p.waitForLayout()
 			require.Empty(t, evaluate[[]string](p, clashes), "%s at %v", link, size)
-		}
-	}
-}
-
-// A lesson's whole text is visible at once, even next to the answer to the previous question and while presenting.
-func TestSlowLessonTextIsNotClipped(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	const hidden = `((said) => said.scrollHeight - said.clientHeight)(document.querySelector(".said"))`
-	for _, size := range [][2]int64{{1280, 720}, {1440, 900}, {1920, 1080}} {
-		for _, link := range []string{"02a-first-election.4", "03b-slow-follower.5"} {
-			p.Resize(t, size[0], size[1], false)
-			p.openLesson(link)
-			require.LessOrEqual(t, evaluate[int](p, hidden), 2, "%s, %v", link, size)
-			require.Equal(t, "auto", evaluate[string](p, `getComputedStyle(document.querySelector(".said")).columnCount`), "columns would break lines in mid-sentence")
-			p.blur()
-			p.key("P")
-			p.waitForLayout()
-			require.LessOrEqual(t, evaluate[int](p, hidden), 2, "%s, %v, presented", link, size)
-			p.key("P")
 		}
 	}
 }
@@ -123,32 +103,27 @@ func TestSlowButtonsOfALessonHaveRoom(t *testing.T) {
 	}
 }
 
-// However long the text of a lesson is, and the numbers above it, the playback buttons and the lesson's buttons stay
+// However long the text of a lesson is, and the numbers above it, the lesson's buttons stay
 // where they are.
 func TestSlowButtonsStayWhereTheyAre(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	const places = `["play", "menu.View", "safety", "lesson-back", "lesson-next"].map((id) => {
+	const places = `["tools", "lesson-back", "lesson-next"].map((id) => {
 		const b = document.querySelector('[data-testid="' + id + '"]').getBoundingClientRect();
-		return id === "safety" ? id + " " + b.top : id + " " + b.left + " " + b.top + " " + b.width;
+		return id + " " + b.left + " " + b.top + " " + b.width;
 	})`
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}} {
 		for _, link := range []string{"one-copy.1", "random-timeouts.7", "broken-triangle.1"} {
 			p.Resize(t, size[0], size[1], false)
 			p.openLesson(link)
-			first := evaluate[[]string](p, places)
-			steps := 1
-			for ; !p.lessonEnds(); steps++ {
-				if p.exists("lesson-choice") {
-					p.press("lesson-choice")
+			var seen []string
+			for ; !p.lessonEnds(); p.goOn() {
+				if p.exists("lesson-next") {
+					seen = append(seen, strings.Join(evaluate[[]string](p, places), ", "))
 				}
-				p.press("lesson-next")
-				if p.lessonEnds() {
-					break
-				}
-				require.Equal(t, first, evaluate[[]string](p, places), "%s, %v, after %d steps", link, size, steps)
 			}
-			require.Greater(t, steps, 7)
+			require.Greater(t, len(seen), 2)
+			require.Len(t, slices.Compact(seen), 1, "%s, %v", link, size)
 		}
 	}
 }
@@ -165,7 +140,7 @@ func TestSlowNothingMovesBetweenSteps(t *testing.T) {
 		p.openLesson(link)
 		first := evaluate[[]string](p, places)
 		for step := 2; !p.lessonEnds(); step++ {
-			p.press("lesson-next")
+			p.goOn()
 			require.Equal(t, first, evaluate[[]string](p, places), "%s, after %d presses", link, step-1)
 		}
 	}

@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -28,17 +29,34 @@ func rightAnswers(t testing.TB, lesson web.Lesson) map[string]int {
 	return right
 }
 
-// answer chooses an answer. The page must not reveal yet whether it is right.
+// answer chooses an answer, and makes the moves that show what happens.
 func (p *page) answer(choice int) {
 	p.t.Helper()
-	p.click(fmt.Sprintf(`[data-act="lesson-answer"][data-arg="%d"]`, choice))
-	p.waitText("lesson-verdict", "Continue to find out.")
+	step := p.text("lesson-step")
+	p.click(fmt.Sprintf(`[data-act="lesson-choose"][data-arg="%d"]`, choice))
+	for p.text("lesson-step") == step && !p.lessonEnds() {
+		p.press("lesson-do-it")
+	}
+}
+
+// goOn presses whatever leads on: Continue, "Do it for me" or "Just show me".
+func (p *page) goOn() {
+	p.t.Helper()
+	p.click(`.lesson [data-act="lesson-continue"]`)
+}
+
+// nextStep goes to the next step of a lesson, past its moves.
+func (p *page) nextStep() {
+	p.t.Helper()
+	for step := p.text("lesson-step"); p.text("lesson-step") == step && !p.lessonEnds(); {
+		p.goOn()
+	}
 }
 
 // lessonEnds reports whether the lesson is at its end.
 func (p *page) lessonEnds() bool {
 	p.t.Helper()
-	return !p.exists("lesson-next")
+	return p.exists("lesson-end")
 }
 
 // A click on the page's name leads from a lesson to the start page, which offers a way back to the same step.
@@ -61,36 +79,41 @@ func TestLessonByKeyboardWithABranch(t *testing.T) {
 	evaluate[any](p, `location.hash = "lesson.`+lesson.Name+`"`)
 	p.waitText("lesson-title", lesson.Title)
 	p.waitText("lesson-step", "step 1 of ")
-	p.key("l")
-	p.waitText("lesson-step", "step 2 of ")
-	p.answer((right[p.text("lesson-question")] + 1) % 3)
-	p.key("l")
-	p.waitText("lesson-step", "step 3 of ")
-	p.waitText("lesson-foretold", "You said: ")
-	at := p.frame().Event
+	for !p.exists("lesson-choice") {
+		p.key("l")
+	}
+	question := p.text("lesson-step")
+	require.False(t, p.exists("lesson-next"))
+	p.key(strconv.Itoa((right[p.text("lesson-question")]+1)%p.count("lesson-choice") + 1))
+	for p.exists("lesson-move") {
+		p.key(" ")
+	}
+	p.waitText("lesson-foretold", "You said ")
+	at, verdict := p.frame().Event, p.text("lesson-step")
 	p.key("L")
-	p.waitText("lesson-step", "step 2 of ")
-	p.waitText("lesson-verdict", "Not quite. The correct answer is marked ✓.")
-	p.key("l")
+	p.waitText("lesson-step", question)
+	require.Len(t, p.texts(".answers .right"), 1)
+	p.nextStep()
+	p.waitText("lesson-step", verdict)
 	require.Equal(t, at, p.frame().Event)
 
-	p.press("lesson-explore")
+	p.press("tools")
 	p.callText("do", "crash 2")
 	p.press("script-return")
 	require.Equal(t, at, p.frame().Event)
 	foretold := 0
 	for range 30 {
-		if p.exists("lesson-choice") && !p.exists("lesson-verdict") {
+		if p.exists("lesson-choice") {
 			require.Contains(t, right, p.text("lesson-question"))
 			p.answer(right[p.text("lesson-question")])
-			p.press("lesson-next")
-			p.waitText("lesson-foretold", "You were right: ")
+			p.waitText("lesson-foretold", "You’re right: ")
 			foretold++
+			continue
 		}
 		if p.lessonEnds() {
 			break
 		}
-		p.press("lesson-next")
+		p.nextStep()
 		require.False(t, p.exists("lesson-error"))
 	}
 	require.Positive(t, foretold)
@@ -130,7 +153,7 @@ func TestSlowContinuePlaysTheStep(t *testing.T) {
 	p := openAnimatedPage(t, viewport(1280, 720), frameClock(20))
 	evaluate[any](p, `location.hash = "lesson.first-election.2"`)
 	p.waitText("lesson-step", "step 2 of")
-	p.clickOnly(testID("lesson-next"))
+	p.clickOnly(`.lesson [data-act="lesson-continue"]`)
 	p.WaitUntil(t, "glassraft.frame().playing && "+query(testID("lesson-step"))+`.textContent.includes("step 2 of")`)
 	p.waitText("lesson-step", "step 3 of") // by itself
 	p.WaitUntil(t, "!glassraft.frame().playing")
@@ -138,7 +161,7 @@ func TestSlowContinuePlaysTheStep(t *testing.T) {
 
 	p.press("lesson-back")
 	p.waitText("lesson-step", "step 2 of")
-	p.clickOnly(testID("lesson-next"))
+	p.clickOnly(`.lesson [data-act="lesson-continue"]`)
 	p.WaitUntil(t, "glassraft.frame().playing")
 	p.key(" ")
 	require.Contains(t, p.text("lesson-step"), "step 3 of")
@@ -150,7 +173,7 @@ func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900), frameClock(40))
 	p.waitText("lesson-question", "Who will win?")
-	p.press("lesson-choice")
+	p.press("tools")
 	p.press("look.timeline")
 	const told = `(document.querySelector('[data-testid="mark.lead"]') !== null || /is the leader for term/.test(document.querySelector('[data-testid="why"]').textContent))`
 	require.False(t, evaluate[bool](p, told))
@@ -162,7 +185,7 @@ func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 		};
 		look();
 	})())`)
-	p.clickOnly(testID("lesson-next"))
+	p.clickOnly(testID("lesson-skip"))
 	p.waitText("lesson-step", "step 9 of")
 	require.True(t, evaluate[bool](p, told))
 	pictures := evaluate[[]string](p, "pictures")
@@ -178,9 +201,9 @@ func TestSlowLessonProgressIsSavedAndLinked(t *testing.T) {
 	p := linkedPage(t, lesson, 4)
 	p.waitText("lesson-title", lesson.Title)
 	p.waitText("lesson-step", "step 4 of ")
-	p.press("lesson-next")
+	p.nextStep()
 	p.waitText("lesson-step", "step 5 of ")
-	p.press("share")
+	p.openShare()
 	p.WaitUntil(t, query(testID("share-lesson"))+`?.value.endsWith("#lesson.`+lesson.Name+`.5")`)
 	p.press("dialog-close")
 
@@ -204,7 +227,7 @@ func TestSlowReloadInTheMiddleOfALesson(t *testing.T) {
 	p := linkedPage(t, lesson, 3)
 	p.waitText("lesson-step", "step 3 of ")
 	for range 3 {
-		p.press("lesson-next")
+		p.nextStep()
 	}
 	p.press("lesson-back")
 	p.waitText("lesson-step", "step 5 of ")
@@ -231,12 +254,12 @@ func TestSlowALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.menu("lesson-new")
-	p.press("share")
+	p.openShare()
 	require.Contains(t, p.text("share.editor"), "not part of this")
 	p.press("dialog-close")
 	p.press("script-load")
 	for !p.lessonEnds() {
-		p.press("lesson-next")
+		p.nextStep()
 	}
 	p.press("lesson-restart")
 	p.waitText("lesson-step", "step 1 of")

@@ -23,7 +23,7 @@ func clipboard(p *page) {
 // shareLink opens the Share dialog and returns the link to the run.
 func (p *page) shareLink() string {
 	p.t.Helper()
-	p.press("share")
+	p.openShare()
 	p.WaitUntil(p.t, query(testID("share-link"))+" !== null")
 	return evaluate[string](p, query(testID("share-link"))+".value")
 }

@@ -16,10 +16,18 @@ import (
 const visibleCells = `(() => {
 	const frame = document.querySelector('[data-testid="logs-region"]').getBoundingClientRect();
 	const whole = (e) => { const b = e.getBoundingClientRect(); return b.top >= frame.top && b.bottom <= frame.bottom + 0.5 && b.left >= frame.left && b.right <= frame.right; };
+	const leavesItsBox = (e) => {
+		const words = document.createRange();
+		words.selectNodeContents(e);
+		const [inner, outer] = [words.getBoundingClientRect(), e.closest(".box").getBoundingClientRect()];
+		return inner.left < outer.left - 1 || inner.right > outer.right + 1 || words.getClientRects().length > 1;
+	};
+	const isCut = (e) => e.checkVisibility() && getComputedStyle(e).position !== "absolute" && e.clientWidth > 0 &&
+		(e.scrollWidth > e.clientWidth + 1 || e.matches(".box > *") && leavesItsBox(e));
 	return {
 		Columns: [...document.querySelectorAll(".log .index")].filter(whole).length,
 		Rows: [...document.querySelectorAll(".log tbody tr")].filter(whole).length,
-		Cut: [...document.querySelectorAll(".log :is(.label, .term, .standing, .what, .index button)")].filter((e) => e.checkVisibility() && getComputedStyle(e).position !== "absolute" && e.scrollWidth > e.clientWidth + 1 && e.clientWidth > 0).map((e) => e.textContent),
+		Cut: [...document.querySelectorAll(".log :is(.label, .term, .standing, .what, .index button)")].filter(isCut).map((e) => e.textContent),
 	};
 })()`
 

@@ -124,7 +124,7 @@ func TestPicturesHaveTheirPartsInPlace(t *testing.T) {
 		{"logs that overflow", `showPage(".log { height: 300px }"); await layout()`, "480 220 0 0 480 220 | translate(180 -10) translate(140 90)"},
 		{"a table without a width", `showPage(".log { width: 0 }"); await layout()`, "480 160 0 0 480 160 | translate(180 -10) translate(140 90)"},
 		{"a sentence, a question and an answer", `logShapes(await caption(
-			'<div class="said"><p>a \n b</p><p class="hint">x</p><p class="verdict">y</p><p class="question">c</p></div><div class="answers"><button>d</button></div>'))`,
+			'<div class="said"><p>a \n b</p><p class="hint">x</p><p class="ending">y</p><p class="question">c</p></div><div class="answers"><button>d</button></div>'))`,
 			"480 238 0 0 480 238 | text x=20 y=162 font-size=16px font-weight=400 fill=rgb(0,0,17) 'a b' | text x=20 y=188 font-size=16px font-weight=600 fill=rgb(0,0,17) 'c' | " +
 				"circle cx=25 cy=208.5 r=4.5 fill=none stroke=rgb(0,0,17) | text x=38 y=214 font-size=16px font-weight=400 fill=rgb(0,0,17) 'd'"},
 		{"lines that fit the width", `

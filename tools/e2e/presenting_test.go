@@ -97,16 +97,12 @@ func TestSlowPresentedLessonHighlightsTheNodeThatItMentions(t *testing.T) {
 func TestSlowLettersChooseTheAnswersOfAPresentation(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "figure-8-overwritten.9")
-	events := p.frame().Total
-	for _, letter := range []string{"a", "b"} {
-		p.key(letter)
-		require.Len(t, p.texts(`.answers [aria-pressed="true"]`), 1)
+	second := p.texts(".answers button")[1]
+	p.key("b")
+	for p.exists("lesson-move") {
+		p.key(kb.PageDown)
 	}
-	require.Contains(t, p.texts(`.answers [aria-pressed="true"]`)[0], "yes")
-	require.Equal(t, events, p.frame().Total)
-	for _, n := range p.frame().Nodes {
-		require.True(t, n.Campaign == nil || len(n.Campaign.Refused) == 0, "the picture shows the election that the question is about")
-	}
+	p.waitText("lesson-foretold", second)
 }
 
 // The back row can read everything on the stage: on a projector with 1920x1080 pixels, no text is smaller than 16 px.

@@ -27,10 +27,19 @@ func (p *page) writeLesson(title string) {
 	p.waitText("lesson-title", title)
 }
 
+// openShare opens the dialog Share, which a lesson has in its menu.
+func (p *page) openShare() {
+	p.t.Helper()
+	if !p.exists("share") {
+		p.press("menu.Menu")
+	}
+	p.click(`header [data-act="share"]`)
+}
+
 // shareLesson opens the Share dialog and returns the link to the lesson, without the page's address.
 func (p *page) shareLesson() string {
 	p.t.Helper()
-	p.press("share")
+	p.openShare()
 	p.WaitUntil(p.t, query(testID("share-lesson"))+" !== null")
 	fragment, ours := strings.CutPrefix(evaluate[string](p, query(testID("share-lesson"))+".value"), p.URL)
 	require.True(p.t, ours)
@@ -59,7 +68,7 @@ func TestSlowTeacherSharesALesson(t *testing.T) {
 	require.Equal(t, p.traceHash(), student.traceHash())
 	require.False(t, student.exists("banner"))
 	require.Empty(t, evaluate[string](student, "location.hash"))
-	student.press("lesson-next")
+	student.nextStep()
 	student.waitText("lesson-step", "step 3 of 4")
 	student.reload()
 	student.waitText("lesson-title", title)
@@ -76,7 +85,7 @@ func TestSlowTeacherEmbedsALesson(t *testing.T) {
 	}
 	p := startPageAt(t, e2e.Overrides{"/post.html": post}, "#lesson.first-election.3", reducedMotion, clipboard)
 	p.waitText("lesson-step", "step 3 of ")
-	p.press("share")
+	p.openShare()
 	p.press("share-way-embed")
 	p.clickOnly(testID("share-embed-copy"))
 	p.WaitUntil(t, `clip.startsWith("<iframe")`)
@@ -87,7 +96,7 @@ func TestSlowTeacherEmbedsALesson(t *testing.T) {
 	reader.Resize(t, 800, 900, false)
 	reader.Navigate(t, p.URL+"post.html")
 	reader.WaitUntil(t, `frames[0]?.document.querySelector('[data-testid="lesson-step"]')?.textContent.startsWith("step 3 of ")`)
-	require.True(t, e2e.Evaluate[bool](t, reader, `frames[0].document.querySelector('[data-testid="lesson-next"]').checkVisibility()`), "the lesson can continue there")
+	require.True(t, e2e.Evaluate[bool](t, reader, `frames[0].document.querySelector('.lesson [data-act="lesson-continue"]').checkVisibility()`), "the lesson can continue there")
 }
 
 // The QR code contains the link. It is dark on white even if the page is dark, has the quiet zone that scanners need,
@@ -95,7 +104,7 @@ func TestSlowTeacherEmbedsALesson(t *testing.T) {
 func TestQRCodeOfALink(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion, func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
-	p.press("share")
+	p.openShare()
 	p.press("share-way-code")
 	path := query(testID("share-code") + " path")
 	p.WaitUntil(t, path+`?.getAttribute("d")?.length > 0`)
@@ -150,7 +159,7 @@ func TestSlowQRCodeCanBeClosed(t *testing.T) {
 		"button": func() { p.press("dialog-close") },
 		"Escape": func() { p.key(kb.Escape) },
 	} {
-		p.press("share")
+		p.openShare()
 		p.press("share-way-code")
 		p.WaitUntil(t, query(testID("share-code")+" path")+" !== null")
 		code, button := p.box(testID("share-code")), p.box(testID("dialog-close"))
@@ -167,7 +176,7 @@ func TestSlowLongLinkHasNoQRCode(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, clipboard)
 	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+strings.Repeat("propose 1 set x "+strings.Repeat("abcdefghijkl-0123456789", 1)+"\nrun for 37ms\ncrash 2\nrestart 2\n", 60))
-	p.press("share")
+	p.openShare()
 	p.press("share-way-code")
 	require.Contains(t, p.text("share.code.long"), "too dense")
 	require.True(t, p.visible(testID("share-link")))

@@ -82,7 +82,7 @@ func TestSlowSingleFile(t *testing.T) {
 	p.press("tab.source")
 	p.waitForSource()
 
-	p.press("share")
+	p.openShare()
 	p.waitText("share.file", "its links open only here")
 	p.press("dialog-close")
 	p.press("menu.View")

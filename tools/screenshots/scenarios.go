@@ -75,9 +75,10 @@ var scenarios = []scenario{
 	{name: "wrong-answer", link: "lesson.one-copy.2", script: clickJS + `
 		await soon();
 		click("lesson-choice");
-		await soon();
-		click("lesson-next");
 		await soon();`},
+	{name: "move", link: "lesson.who-may-lead.1"},
+	{name: "refusal", link: "lesson.who-may-lead.4"},
+	{name: "joint", link: "lesson.joint-consensus.9"},
 	{name: "task", link: "lesson.log-repair.999"},
 	{name: "figure", link: "lesson.random-timeouts.10"},
 	{name: "history", link: "lesson.histories.5"},

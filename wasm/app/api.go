@@ -82,7 +82,7 @@ func (m *Model) withdrawIntroOffer() {
 	}
 }
 
-// LessonNext does what Page Down does in a lesson, but skips the challenge at its end.
+// LessonNext does what Page Down does in a lesson, but makes the reader's moves on the way, and skips the challenge at its end.
 func (m *Model) LessonNext() error { return m.pressSlideKey("PageDown") }
 
 // LessonBack does what Page Up does in a lesson.
@@ -94,8 +94,11 @@ func (m *Model) pressSlideKey(key string) error {
 	if id == "" {
 		return errors.New("no lesson is open")
 	}
-	if id == action.OpenChallenge { // A program steps through lessons only.
+	switch id {
+	case action.OpenChallenge: // A program steps through lessons only.
 		id = action.OpenNextLesson
+	case action.LessonContinue:
+		id = action.LessonNext
 	}
 	return m.Update(Act{ID: id})
 }

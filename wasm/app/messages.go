@@ -113,6 +113,8 @@ type (
 		ElapsedMs float64
 		Late      func() bool
 	}
+	// Narrow says that the window has become as narrow as a phone, or wider again.
+	Narrow bool
 	// Resize is the new size of a region of the page.
 	Resize struct {
 		Root string
@@ -215,6 +217,7 @@ func (Graded) kind() msgKind       { return browserAction }
 func (LogsRead) kind() msgKind     { return browserAction }
 
 func (RestoreDraft) kind() msgKind    { return browserInput }
+func (Narrow) kind() msgKind          { return browserInput }
 func (Resize) kind() msgKind          { return browserInput }
 func (DrawFailed) kind() msgKind      { return browserInput }
 func (Copied) kind() msgKind          { return browserInput }

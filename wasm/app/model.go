@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/app/source"
+	"glassraft/wasm/card"
 	"glassraft/wasm/challenge"
 	"glassraft/wasm/challenge/author"
 	"glassraft/wasm/challenge/grades"
@@ -61,6 +62,7 @@ type Model struct {
 	LogView    logview.Model    // shows the logs of a real cluster
 	Grades     grades.Model     // shows the results of challenges, graded
 	Source     source.Model     // opens the tab Source
+	Cards      card.Model       // the decision that the page shows
 
 	revision int     // see Revision
 	updates  int     // the number of messages handled so far, except those of kind background
@@ -125,6 +127,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	})
 	m.Grades = grades.New(dialogs, window, &m.Challenges, &m.Editor, m.Navigation.OpenFile)
 	m.Source = source.New(run, &m.Panels, &m.Challenges, theme, window)
+	m.Cards = card.New(run, m.Source.ShowDecision)
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(),
@@ -154,6 +157,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.LogView.Actions(),
 		m.Grades.Actions(),
 		m.Source.Actions(),
+		m.Cards.Actions(m.Source.IsAvailable),
 	)...)
 	if err := m.Navigation.SetHome(config, nodes); err != nil {
 		return nil, err

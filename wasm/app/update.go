@@ -88,8 +88,10 @@ func (m *Model) Atomically(do func() error) (err error) {
 	}()
 	var reported error
 	err = m.Session.History().Try(func() (err error) {
-		err, reported = transaction.Split(do())
-		return err
+		if err, reported = transaction.Split(do()); err != nil {
+			return err
+		}
+		return m.updateCard()
 	})
 	if err != nil {
 		rollBack()
@@ -107,15 +109,15 @@ func (m *Model) route(msg Msg) error {
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
 		m.followAction(m.Dispatcher.ActionFor(msg.Key).ID)
-		id, err := m.Dispatcher.Press(msg.Key)
-		m.Lessons.FocusQuestion(msg.Key, id)
-		return err
+		return m.Dispatcher.Press(msg.Key)
 	case Submit:
 		return m.Dispatcher.Submit()
 	case Input:
 		m.routeInput(msg)
 	case Resize:
 		m.routeResize(msg)
+	case Narrow:
+		m.Window.Narrow = bool(msg)
 	case EditorInput:
 		m.Editor.Input(msg.Text, msg.Caret)
 	case EditorCaret:
@@ -151,6 +153,10 @@ func (m *Model) route(msg Msg) error {
 	case DrawLine:
 		if m.Session.Mode().Lock() != nil {
 			return nil // Only the mode may cut links.
+		}
+		if msg.Done && m.Lessons.TakesWall() {
+			m.Stage.ClearLine()
+			return m.Lessons.DrawWall(m.Stage.IsLine(msg.From, msg.To))
 		}
 		return m.Commands.DrawLine(msg.From, msg.To, msg.Done)
 
@@ -269,6 +275,15 @@ func (m *Model) animate(msg Animate) error {
 	m.Timeline.FollowCursor()
 	m.Autosave.RecordUnattendedPlay(from)
 	m.saveSettings() // A playback may have reached the lesson's next step.
+	return err
+}
+
+// updateCard finds the decision that goes with what the page shows now.
+func (m *Model) updateCard() error {
+	changed, err := m.Cards.Update()
+	if changed {
+		m.revision++
+	}
 	return err
 }
 

@@ -29,9 +29,30 @@ func (m *Model) lessonActions() []action.Action {
 			Do: m.fetchScript,
 		},
 		{
-			ID: action.LessonNext, Label: "Continue", Key: "l", Help: "Go to the next step, and play the events on the way; Space, Right and Page Down do the same",
-			Enabled: func() bool { return m.HasLesson() && m.Player().Cursor() < m.Player().Len() },
+			ID: action.LessonContinue, Label: "Continue", Key: "l", Help: "Go to the next step, and play the events on the way; Space, Right and Page Down do the same",
+			Enabled: m.hasMore,
+			Do:      action.NoArg(m.pressContinue),
+		},
+		{
+			ID: action.LessonNext, Help: "Go to the next step, and make the moves on the way",
+			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressNext),
+		},
+		{
+			ID: action.LessonReplay, Label: "Replay the step", Help: "Watch the events of this step again",
+			Enabled: func() bool { return m.HasLesson() && (m.Player().Step() > 1 || m.Player().IsBetweenSteps()) },
+			Do:      action.NoArg(m.replay),
+		},
+		{
+			ID: action.LessonChoose, Help: "Choose this answer, and see what happens",
+			Enabled: m.HasLesson,
+			Do:      action.IntArg(m.choose),
+		},
+		{
+			ID: action.ToggleTools, Label: "Tools", Help: "Show or hide the playback controls and the panels",
+			Enabled: m.HasLesson,
+			On:      m.ShowsTools,
+			Do:      action.Simple(m.toggleTools),
 		},
 		{
 			ID: action.LessonBack, Label: "Back one step", Key: "L", AltKey: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
@@ -69,6 +90,20 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.NoArg(m.openNext),
 		},
 	}
+}
+
+func (m *Model) hasMore() bool { return m.HasLesson() && m.Player().Cursor() < m.Player().Len() }
+
+// ShowsTools reports whether the playback controls and the tabs are in view: because the reader has asked for them, or needs them
+// for a panel or a branch of their own.
+func (m *Model) ShowsTools() bool {
+	hasPanel := m.panels.Tab != panels.TabLesson && m.panels.Tab != panels.TabParts
+	return m.appearance.Tools || hasPanel || m.Player().LeftScript()
+}
+
+func (m *Model) toggleTools() {
+	m.appearance.Tools = !m.ShowsTools()
+	m.panels.Open(panels.TabLesson)
 }
 
 func (m *Model) scriptActions() []action.Action {

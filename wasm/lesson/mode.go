@@ -9,6 +9,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/playback"
 	"glassraft/wasm/lesson/player"
 )
@@ -20,8 +21,12 @@ type Mode struct {
 	// AfterStep, if it is not nil, is called when a playback has ended or the reader has answered a question.
 	AfterStep func() error
 
+	// Nudges counts the clicks that have missed the move that is due. Each makes its outline pulse.
+	Nudges int
+
 	lessons *Model
 	player  player.Model
+	focusAt int // the cursor position to which the reader has last gone forwards
 
 	playback        playback.Model
 	afterPlayback   player.Model // the state that player gets when the playback ends
@@ -48,23 +53,39 @@ func (s *Mode) Savepoint() func() {
 	return func() { *s = saved }
 }
 
-// Key maps the usual slideshow keys to the lesson's actions. In a presentation, letters answer the question.
+// CardScope implements card.Scoper. Away from the lesson's steps, the card is that of the current event.
+func (s *Mode) CardScope() card.Scope {
+	switch {
+	case s.PlayingBack():
+		return card.Scope{}
+	case !s.HasLesson() || s.player.AwayFromCursor():
+		return card.Scope{Kind: card.OfEvent}
+	}
+	return s.player.CardScope()
+}
+
+// Key maps the usual slideshow keys to the lesson's actions, and the keys of a question's answers.
 func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
-		return action.Invocation{ID: action.LessonAnswer, Arg: strconv.Itoa(choice)}, true
+		return action.Invocation{ID: action.LessonChoose, Arg: strconv.Itoa(choice)}, true
 	}
 	id := s.lessons.SlideAction(key)
+	if id == actionNone {
+		return action.Invocation{}, true
+	}
 	return action.Invocation{ID: id}, id != ""
 }
 
-// answerKey returns the answer that a letter stands for. Only a presentation shows these letters.
+// answerKey returns the answer that a digit stands for. In a presentation, a letter does, too.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
-	letter := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
-	onSlide := s.player.HasLesson() && !s.player.LeftScript() && !s.PlayingBack()
-	if !s.lessons.appearance.Presenting || !onSlide || len(letter) != 1 {
+	name := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
+	if len(name) != 1 || !s.lessons.IsAsking() {
 		return 0, false
 	}
-	choice = int(letter[0]) - 'a'
+	choice = int(name[0]) - '1'
+	if s.lessons.appearance.Presenting && name[0] >= 'a' {
+		choice = int(name[0]) - 'a'
+	}
 	return choice, choice >= 0 && choice < len(s.player.Slide().Choices)
 }
 
@@ -74,6 +95,9 @@ func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	paused := !run.Playing && !s.PlayingBack()
 	scriptContinuesHere := !p.HasLesson() && !p.AwayFromCursor() && p.Cursor() < p.Len()
 	switch {
+	case s.lessons.missesMove(a.ID):
+		s.Nudges++
+		return true, nil
 	case a.ID == action.Play && paused && scriptContinuesHere:
 		return true, s.lessons.playScript()
 	case a.ID == action.Next && paused && scriptContinuesHere && run.Frame.Event == run.Total():

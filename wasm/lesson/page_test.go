@@ -16,26 +16,18 @@ import (
 	"glassraft/web"
 )
 
-// If the user reaches a question with a key, its first answer gets the focus. After a click,
-// the focus stays where it is.
-func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
+// Continue disappears at a question or a move, so what leads on must get the focus.
+func TestGoingForwardsMovesTheFocus(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Opened(t, pagetest.QuizLesson)
-	focus := func() int { return m.Lessons.Player().Slide().Focus }
-	pagetest.Act(t, m, action.LessonNext, "")
-	require.Zero(t, focus(), "a click leaves the focus")
+	require.Empty(t, m.Lessons.Focus())
+	pagetest.Act(t, m, action.LessonContinue, "")
+	first := m.Lessons.Focus()
+	require.NotEmpty(t, first)
+	pagetest.Act(t, m, action.LessonChoose, "1")
+	require.NotContains(t, []string{"", first}, m.Lessons.Focus())
 	pagetest.Act(t, m, action.LessonBack, "")
-	require.NoError(t, m.Update(app.Key{Key: "l"}))
-	first := focus()
-	require.NotZero(t, first)
-	require.NoError(t, m.Update(app.Key{Key: "l"}))
-	require.Zero(t, focus(), "this step is not a question")
-	require.NoError(t, m.Update(app.Key{Key: "Shift+L"}))
-	require.Greater(t, focus(), first)
-	pagetest.Act(t, m, action.LessonAnswer, "1")
-	require.NoError(t, m.Update(app.Key{Key: "l"}))
-	require.NoError(t, m.Update(app.Key{Key: "Shift+L"}))
-	require.Zero(t, focus(), "the question is already answered")
+	require.Empty(t, m.Lessons.Focus(), "Back keeps the focus")
 }
 
 func TestALessonGoesFromWordsToWords(t *testing.T) {

@@ -2,7 +2,6 @@ package lesson
 
 import (
 	"errors"
-	"strings"
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -14,6 +13,7 @@ import (
 // GoToCommand brings the player and the session to the place after the first n commands. If the player stops on the way,
 // the commands before that stay done.
 func (m *Model) GoToCommand(n int) error {
+	m.Mode().focusAt = 0
 	frames, err := m.advance(n)
 	return m.showPlayer(frames, err)
 }
@@ -60,25 +60,45 @@ func (m *Model) nextCommand() error {
 	return transaction.NoRollback(m.Player().Err())
 }
 
-// Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way. During
-// that playback, it skips to its end.
-func (m *Model) Next() error {
+// Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way, the reader's
+// moves included. During that playback, it skips to its end.
+func (m *Model) Next() error { return m.playOn(m.Player().CursorAtNextStep()) }
+
+func (m *Model) playOn(cursor int) error {
 	m.closePanel()
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
 	m.session.Pause()
-	return m.playTo(m.Player().CursorAtNextStep(), false)
+	return m.playTo(cursor, false)
 }
 
-// pressNext handles the Continue button. It ignores a press just after a playback has ended: the user meant to cut the playback
-// short, and would skip a text that the user has not read.
-func (m *Model) pressNext() error {
+// isLatePress reports whether a playback has only just ended. A user who presses Continue then meant to cut the playback short,
+// and would skip a text that they have not read.
+func (m *Model) isLatePress() bool {
 	const lateMs = 400
-	if ended := m.Mode().playbackEndedMs; ended > 0 && m.window.Now()-ended < lateMs {
+	ended := m.Mode().playbackEndedMs
+	return ended > 0 && m.window.Now()-ended < lateMs
+}
+
+func (m *Model) pressNext() error {
+	if m.isLatePress() {
 		return nil
 	}
 	return m.Next()
+}
+
+// replay plays the current step again.
+func (m *Model) replay() error {
+	p := m.Player()
+	to, from := p.Cursor(), p.CursorAtStep(p.Step()-1)
+	if p.IsBetweenSteps() {
+		from = p.CursorAtStep(p.Step())
+	}
+	if err := m.GoToCommand(from); err != nil {
+		return err
+	}
+	return m.playOn(to)
 }
 
 // back goes back to where the current text first appeared, or to the previous text if the page
@@ -147,7 +167,7 @@ func (m *Model) ForwardAction() action.ID {
 	case l.Finished && l.Next != "":
 		return action.OpenNextLesson
 	}
-	return action.LessonNext
+	return action.LessonContinue
 }
 
 // Challenge returns the name of the challenge in which the open lesson ends, or "" if there is none.
@@ -159,29 +179,26 @@ func (m *Model) endsInChallenge() bool {
 	return m.Challenge() != "" && !solved && !m.appearance.Presenting
 }
 
+// actionNone is the action of a key that the lesson takes, but that does nothing now.
+const actionNone action.ID = "-"
+
 // SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through
-// the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning.
+// the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning. Only
+// Page Down skips a question, unless the lesson is being presented.
 func (m *Model) SlideAction(key string) action.ID {
 	if !m.Player().HasLesson() {
 		return ""
 	}
 	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
-	switch {
-	case key == "PageDown", onTrack && (key == " " || key == "ArrowRight"):
+	switch goesOn := onTrack && (key == " " || key == "ArrowRight"); {
+	case goesOn && m.IsAsking() && !m.appearance.Presenting:
+		return actionNone
+	case key == "PageDown", goesOn:
 		return m.ForwardAction()
 	case key == "PageUp", onTrack && key == "ArrowLeft":
 		return action.LessonBack
 	}
 	return ""
-}
-
-// FocusQuestion is called after a key has triggered an action. If the key L has led to a question, the first answer gets the
-// focus. The slideshow keys leave the focus alone, so that Space does not answer by accident.
-func (m *Model) FocusQuestion(key string, id action.ID) {
-	isStep := id == action.LessonNext || id == action.LessonBack
-	if m.HasLesson() && isStep && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
-		m.Mode().latestPlayer().FocusQuestion()
-	}
 }
 
 // closePanel makes room for the next text. Figure 2 and the source stay open, because they are meant to be read beside the steps.

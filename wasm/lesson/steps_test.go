@@ -29,7 +29,7 @@ func TestLettersAnswerOnlyAPresentedQuestion(t *testing.T) {
 	page, m := opened(t, quiz)
 	answers := func() (list []string) {
 		for _, key := range []string{"`", "a", "Shift+B", "c", "Backspace"} {
-			if act, _ := page.Session.Mode().Key(key); act.ID == action.LessonAnswer {
+			if act, _ := page.Session.Mode().Key(key); act.ID == action.LessonChoose {
 				list = append(list, key+"="+act.Arg)
 			}
 		}
@@ -48,25 +48,11 @@ func TestLettersAnswerOnlyAPresentedQuestion(t *testing.T) {
 	require.Empty(t, answers(), "in a script")
 }
 
-func TestOnlyTheLessonsOwnKeyFocusesAQuestion(t *testing.T) {
-	t.Parallel()
-	for _, row := range []struct {
-		key  string
-		id   action.ID
-		want bool
-	}{{"l", action.LessonNext, true}, {"Shift+L", action.LessonBack, true}, {" ", action.LessonNext, false}, {"l", action.LessonAnswer, false}} {
-		_, m := opened(t, quiz)
-		require.NoError(t, m.Next())
-		m.FocusQuestion(row.key, row.id)
-		require.Equal(t, row.want, m.Player().Slide().Focus != 0, "%+v", row)
-	}
-}
-
 func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 	t.Parallel()
-	const always = "first-lesson scripts open-lesson open-script lesson-to lesson-answer lesson-explore lesson-leave " +
+	const always = "first-lesson scripts open-lesson open-script lesson-to lesson-answer lesson-choose tools lesson-explore lesson-leave " +
 		"script-to script-restart script-look script-close "
-	const forward = "lesson-next script-next script-run "
+	const forward = "lesson-continue lesson-next script-next script-run "
 	for name, row := range map[string]struct {
 		cursor int
 		then   func(*apptest.Page, *lesson.Model)
@@ -75,10 +61,10 @@ func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 		"before the first command": {0, nil, forward + "script-edit"},
 		"off the script there":     {0, func(p *apptest.Page, _ *lesson.Model) { p.Run(t, "add-nodes 1") }, forward + "script-edit script-back script-return"},
 		"at the first text":        {2, nil, forward + "script-edit script-back"},
-		"at the end":               {6, nil, "script-edit script-back lesson-back"},
+		"at the end":               {6, nil, "script-edit script-back lesson-back lesson-replay"},
 		"while editing": {6, func(p *apptest.Page, m *lesson.Model) {
 			require.NoError(t, p.Do(t, m.Actions(), action.EditScript, ""))
-		}, "script-load script-back lesson-back"},
+		}, "script-load script-back lesson-back lesson-replay"},
 	} {
 		page, m := opened(t, quiz)
 		require.NoError(t, m.GoToCommand(row.cursor))
@@ -98,14 +84,14 @@ func TestOnlyTheEndOfALessonLeadsToTheNextOne(t *testing.T) {
 	t.Parallel()
 	page, m := opened(t, quiz)
 	m.Player().NextTitle = "More"
-	require.Equal(t, action.LessonNext, m.ForwardAction())
+	require.Equal(t, action.LessonContinue, m.ForwardAction())
 	for step, exists := range []bool{false, true, true, true, false} {
 		require.Equal(t, exists, page.Do(t, m.Actions(), action.LessonGoTo, fmt.Sprint(step)) == nil, "step %d", step)
 	}
 	require.Equal(t, action.OpenNextLesson, m.ForwardAction())
 	require.Equal(t, lesson.Position{Step: 3, Steps: 3, Ended: true}, m.Position())
 	m.Player().NextTitle = ""
-	require.Equal(t, action.LessonNext, m.ForwardAction())
+	require.Equal(t, action.LessonContinue, m.ForwardAction())
 	page.Run(t, "crash 2")
 	require.False(t, m.Position().Ended)
 }

@@ -55,10 +55,7 @@ func (c Columns) Span(column Column) int {
 // LogColumns returns the layout with the widest columns that shows the longest log completely. If there is none, the logs
 // scroll. trays says whether the state machines are drawn.
 func (m *Model) LogColumns(trays bool) Columns {
-	region := regionWidthDefault
-	if size, ok := m.Sizes["logs"]; ok {
-		region = int(size.Width)
-	}
+	region := m.LogsWidth()
 	c := Columns{Size: EntriesLarge, NameWidth: nameWidth, StateWidth: stateWidth}
 	if region < crampedBelow {
 		c = c.cramp()
@@ -102,6 +99,23 @@ func (m *Model) LogColumns(trays bool) Columns {
 		fitted.Size = EntriesSmall
 	}
 	return fitted
+}
+
+// RowColumns returns the layout of the logs on a phone, where each has its node beside it, and a line above it for the node's state.
+func (m *Model) RowColumns() Columns {
+	c, widest, narrowest := Columns{Size: EntriesLarge}, 64, largeWidthMin
+	if len(m.session.Frame.Nodes) > largeNodesMax {
+		c.Size, widest, narrowest = EntriesSmall, smallWidthMax, 26
+	}
+	return c.fit(NewLogTable(m.session.Frame), m.LogsWidth(), columnsMin, widest, narrowest)
+}
+
+// LogsWidth returns the width of the room for the logs.
+func (m *Model) LogsWidth() int {
+	if size, ok := m.Sizes["logs"]; ok {
+		return int(size.Width)
+	}
+	return regionWidthDefault
 }
 
 func (c Columns) cramp() Columns {

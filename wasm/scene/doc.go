@@ -35,12 +35,14 @@
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows,
+//	data-column, data-unrolled, data-tools, data-figure
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
 //	data-source    in the tab Source, which wasm/source/panel draws: a click sends this command to the panel, with data-arg.
 //	               source-client.js reads it, and data-source-keys (keys that the panel takes) and data-source-input (of its field)
 //
+//	data-level     of the place for the decision card: how far down the card stands
 //	data-smooth    of the stage: changes are animated
 //	data-form      of a message: "pill" or "dot"
 //

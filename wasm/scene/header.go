@@ -2,10 +2,12 @@ package scene
 
 import (
 	"slices"
+	"strconv"
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
@@ -24,6 +26,9 @@ var ways = []struct {
 func drawNavigation(b *ui.Builder, m *app.Model) {
 	current, asCards := b.Look.Header.Way, b.Look.Header.WaysAsCards
 	for _, way := range ways {
+		if b.Look.Column && way.action != current { // The menu has the others.
+			continue
+		}
 		id := string(way.action)
 		key := "place." + id
 		b.AddGroup(key, [2]any{current, asCards}, func() {
@@ -41,6 +46,25 @@ func drawNavigation(b *ui.Builder, m *app.Model) {
 			}
 		})
 	}
+	if b.Look.Column {
+		drawTitle(b, m)
+	}
+}
+
+// drawTitle draws the name of the lesson or challenge. That of a lesson opens its contents.
+func drawTitle(b *ui.Builder, m *app.Model) {
+	const key = "place.title"
+	header, isOpen := b.Look.Header, m.Panels.Tab == panels.TabParts
+	b.AddGroup(key, [3]any{header.Title, header.Contents, isOpen}, func() {
+		if !header.Contents {
+			b.Text(ui.RootNavigation, key, "span", header.Title, "class", "here", "data-testid", "place-title")
+			return
+		}
+		b.Add(ui.RootNavigation, key, "button", "type", "button", "class", "here", "aria-expanded", strconv.FormatBool(isOpen),
+			"data-act", string(action.ShowTab), "data-arg", panels.TabParts, "data-testid", "lesson-contents", "title", "Parts of the lesson")
+		b.Text(key, key+".name", "span", header.Title, "data-testid", "lesson-title")
+		b.LineIcon(key, ui.IconDown)
+	})
 }
 
 // drawSafetyBadge draws the badge that says whether Raft's safety properties hold.

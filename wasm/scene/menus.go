@@ -14,7 +14,14 @@ import (
 
 // drawMenus draws the menus, the open one with its actions, and the buttons next to them.
 func drawMenus(b *ui.Builder, m *app.Model) {
-	for _, menu := range append(slices.Clip(action.Menus), phoneMenu) {
+	menus := append(slices.Clip(action.Menus), phoneMenu)
+	if b.Look.Column {
+		if tools, _ := m.Dispatcher.ByID(action.ToggleTools); tools.Enabled() {
+			b.ToolButton(ui.RootMenus, m, tools)
+		}
+		menus = []action.Menu{columnMenu}
+	}
+	for _, menu := range menus {
 		open := m.Dialogs.Menu == menu.Name
 		key := "menu." + menu.Name
 		var stamp any
@@ -31,7 +38,7 @@ func drawMenus(b *ui.Builder, m *app.Model) {
 		})
 	}
 	for _, a := range m.Dispatcher.All() {
-		if a.Where == action.WhereBar {
+		if a.Where == action.WhereBar && !b.Look.Column {
 			b.ToolButton(ui.RootMenus, m, a)
 		}
 	}
@@ -53,6 +60,21 @@ var phoneMenu = func() action.Menu {
 	return all
 }()
 
+// columnMenu is the only menu of a lesson or a challenge. It also has the ways into the page.
+var columnMenu = func() action.Menu {
+	ways := []action.MenuItem{
+		{ID: action.ListLessons},
+		{ID: action.Challenges},
+		{ID: action.GoToFreePlay},
+		{ID: action.LeaveLesson},
+		{ID: action.RestartChallenge},
+		{ID: action.ShowSafety},
+	}
+	menu := action.Menu{Name: phoneMenu.Name, Columns: slices.Clone(phoneMenu.Columns)}
+	menu.Columns[0] = []action.MenuGroup{{Items: slices.Concat(ways, menu.Columns[0][0].Items)}}
+	return menu
+}()
+
 // drawOpenMenu draws the columns and items of an open menu.
 func drawOpenMenu(b *ui.Builder, m *app.Model, key string, menu action.Menu) {
 	list := b.Add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
@@ -65,6 +87,9 @@ func drawOpenMenu(b *ui.Builder, m *app.Model, key string, menu action.Menu) {
 		b.Text(list, key+".about", "p", "Select a node to see what you can do to it", "class", "about")
 	}
 	isLeftOut := func(item action.MenuItem) bool {
+		if item.ID == action.LeaveLesson || item.ID == action.RestartChallenge { // Each belongs to one mode.
+			return !ui.IsEnabled(m, item.ID)
+		}
 		if action.MenuOf(item.ID) != action.ClusterMenu {
 			return false
 		}

@@ -8,11 +8,9 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
-
-// phoneLogRowsMax is the number of log rows that a phone shows next to a lesson; the user scrolls to the rest.
-const phoneLogRowsMax = 7
 
 // setPageAttributes sets the attributes of the body that tell the style sheet the theme and which panels are shown.
 func setPageAttributes(b *ui.Builder, m *app.Model) {
@@ -29,7 +27,10 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
 		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
-		"data-rows":     strconv.Itoa(min(len(m.Session.Frame.Nodes), phoneLogRowsMax)),
+		"data-card":     ui.When(b.Look.Parts.Has(ui.PartCard) && m.Cards.Shown() != nil, "yes"),
+		"data-column":   ui.When(b.Look.Column, "yes"),
+		"data-unrolled": ui.When(b.Look.Stage.Rows, ui.Either(b.Look.Topics.Clients, "client", "yes")),
+		"data-rows":     strconv.Itoa(min(len(m.Session.Frame.Nodes), stage.RowsMax)),
 	}
 	maps.Copy(attributes, b.Look.Page)
 	var pairs []string

@@ -4,6 +4,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	carddraw "glassraft/wasm/card/draw"
 	challengedraw "glassraft/wasm/challenge/draw"
 	coursedraw "glassraft/wasm/course/draw"
 	lessondraw "glassraft/wasm/lesson/draw"
@@ -66,7 +67,9 @@ var parts = [...]struct {
 	{name: "stage", draw: stagedraw.Ground, needs: ui.PartStage},
 	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true},
 	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},
+	{name: "decided", draw: stagedraw.Decided, needs: ui.PartStage | ui.PartCard},
 	{name: "overlay", draw: stagedraw.Overlay, needs: ui.PartStage},
+	{name: "card", draw: carddraw.Card, needs: ui.PartCard},
 	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},
 	{name: "logs", draw: panelsdraw.LogTable, needs: ui.PartLogs},
 	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels},

@@ -3,6 +3,7 @@ package stage
 import (
 	"maps"
 	"math"
+	"slices"
 
 	"glassraft/core"
 )
@@ -70,6 +71,26 @@ func (m *Model) arrange(nodes int) {
 
 // Plan returns the positions of everything on the stage. It is nil until Show is called.
 func (m *Model) Plan() *Plan { return m.plan }
+
+// WallsBetween returns the walls that a partition would build. It returns nil if nodes would have to change seats for them.
+func (m *Model) WallsBetween(groups [][]core.NodeID) []Segment {
+	var d division
+	rest := m.ring.count
+	for _, group := range groups {
+		rest -= len(group)
+	}
+	d.groups = min(rest, 1) // The nodes that no group names are the first one.
+	for _, group := range groups {
+		for _, id := range group {
+			d.groupOf[id] = uint8(d.groups)
+		}
+		d.groups++
+	}
+	if plan := newPlan(m.ring, d, m.moved); slices.Equal(plan.Nodes, m.plan.Nodes) {
+		return plan.Walls
+	}
+	return nil
+}
 
 // defaultSize is the size of the stage until the page has reported it.
 var defaultSize = Size{Width: 640, Height: 500}

@@ -20,6 +20,7 @@ type Plan struct {
 	// The nodes' seats are on the edge of the network's disc.
 	Centre Pixel
 	Orbit  float64
+	Pitch  float64 // the height of a row; 0 for a ring
 
 	Client    ClientPlace
 	Walls     []Segment // between the groups of a divided network

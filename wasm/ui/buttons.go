@@ -137,10 +137,21 @@ const (
 	IconArrow   = "M2 8h12 M9 3l5 5-5 5"
 	IconChevron = "M6 3l5 5-5 5"
 	IconCheck   = "M3 8.5 6.5 12 13 4.5"
+	IconCross   = "M4 4l8 8M12 4l-8 8"
+	IconClock   = "M8 1a7 7 0 1 0 .1 0M8 4.5V8l2.5 1.5"
+	IconDown    = "M3 6l5 5 5-5"
 )
 
 // LineIcon draws an unfilled icon as the next child of an element.
 func (b *Builder) LineIcon(parent, path string) {
 	icon := b.Add(parent, parent+".icon", "svg:svg", "viewBox", "0 0 16 16", "class", "line-icon", "aria-hidden", "true")
 	b.Add(icon, icon+".path", "svg:path", "d", path)
+}
+
+// Mark draws the round or square sign of a verdict as the next child of an element. Its class is yes, no, wait or skip.
+func (b *Builder) Mark(parent, class, icon string, meaning say.Text) {
+	mark := b.Add(parent, parent+".mark", "span", "class", "verdict-mark "+class, "role", "img", "aria-label", meaning)
+	if icon != "" {
+		b.LineIcon(mark, icon)
+	}
 }

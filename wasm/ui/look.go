@@ -19,6 +19,7 @@ type Look struct {
 	Parts  Parts             // the shared parts that are drawn
 	Topics mention.Topics    // which of the logs, their state machines and the client are drawn
 	Marks  Marks             // what the picture marks
+	Column bool              // a column of text stands beside the picture, and the card has a place of its own
 	Page   map[string]string // attributes of the body, which add to the usual ones or replace them
 
 	Screen   DrawFunc                                    // draws the mode's own parts
@@ -49,6 +50,7 @@ const (
 	PartRequests         // the inspector's list of requests
 	PartTallButton       // the button that gives the panels the room of the logs
 	PartFooter           // the buttons, the clock and the strip
+	PartCard             // the decision card, its marks on the stage and in the logs, and the lists of voters
 	PartLanes            // the timeline with a lane for each node
 
 	allParts = 1<<iota - 1
@@ -61,6 +63,8 @@ func (p Parts) Has(parts Parts) bool { return p&parts == parts }
 type HeaderLook struct {
 	Way         action.ID // the header's link that is marked as the current one; "" if none is
 	WaysAsCards bool
+	Title       say.Text // with Look.Column: the name of the lesson or challenge, after Way
+	Contents    bool     // the title opens the table of contents
 	Violated    say.Text // the text of the safety badge, if it is not empty
 }
 
@@ -71,6 +75,7 @@ type StageLook struct {
 	IsSmooth func() bool // reports whether changes are animated
 	Node     func(*view.Node) NodeExtras
 
+	Rows        bool // the nodes stand in a column, each beside its log
 	NoTimers    bool
 	NoWrites    bool // nodes don't say that they are saving their term or vote
 	PlainClient bool // the client is not a button, and appears with its first request

@@ -25,6 +25,7 @@ const (
 	RootMessages       = "stage.messages"
 	RootOverlay        = "stage.over"
 	RootContext        = "context"
+	RootCard           = "card.slot"
 	RootLogs           = "logs" // the table; only its attributes are set
 	RootLogHead        = "logs.head"
 	RootLogBody        = "logs.body"

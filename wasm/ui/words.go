@@ -3,7 +3,9 @@ package ui
 import (
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/view"
 	"glassraft/wasm/english"
 )
 
@@ -22,6 +24,17 @@ func WithDetail(what, detail say.Text) string { return say.Join("{what} ({detail
 func WithFullStop(text string) string { return say.Fill("{text}.", text) }
 
 func TermText(term any) string { return say.Fill("term {term}", term) }
+
+// VoteText says whom a follower has voted for, until it knows a leader. It returns "" for any other node.
+func VoteText(n *view.Node) say.Text {
+	switch {
+	case n.Role != core.Follower.String() || n.Vote == 0 || n.Leader != 0 || n.Unknown != nil:
+		return ""
+	case n.Vote == n.ID:
+		return "voted for itself"
+	}
+	return say.Fill("voted for {candidate}", n.Vote)
+}
 
 func AndMore(count int) string { return say.Count(count, "and {n} more", "and {n} more") }
 

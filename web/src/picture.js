@@ -49,7 +49,7 @@ const drawCaption = (picture, top, width) => {
   const colour = colourAttributes("fill", getComputedStyle(document.body).color);
   const [size, lineHeight] = [16, 22];
   let y = top;
-  for (const paragraph of document.querySelectorAll(".say .said > p:not(.hint, .verdict), .say .answers button")) {
+  for (const paragraph of document.querySelectorAll(".say .said > p:not(.hint, .ending), .say .answers button")) {
     const answer = paragraph.localName === "button";
     const weight = paragraph.matches(".question") ? "600" : "400";
     const measure = measureFont(`${weight} ${size}px ${fontFamily}`);
@@ -75,33 +75,102 @@ const drawCaption = (picture, top, width) => {
   return y - top;
 };
 
-/** Returns a picture of the stage, the logs below it, and the page's sentence at the bottom. */
+/**
+ * Changes the size of a picture and its background.
+ * @param {Element} picture
+ * @param {number} width
+ * @param {number} height
+ */
+const resize = (picture, width, height) => {
+  picture.setAttribute("viewBox", `0 0 ${round(width)} ${round(height)}`);
+  picture.firstElementChild?.setAttribute("width", String(round(width)));
+  picture.firstElementChild?.setAttribute("height", String(round(height)));
+  return { picture, width, height };
+};
+
+const findStage = () => /** @type {SVGSVGElement} */ (document.querySelector('[data-root="stage"]'));
+
+/**
+ * Adds the decision card and the lists of voters to a drawing of the stage, as near to their height on the page as they fit.
+ * Returns the corner at which they end, in the stage's coordinates.
+ * @param {Element} parent
+ * @param {number} x where they begin
+ */
+const drawCard = (parent, x) => {
+  const { a: zoom, f: stageTop } = /** @type {DOMMatrix} */ (findStage().getScreenCTM());
+  const parts = [...document.querySelectorAll(".card-slot > *")]
+    .map((part) => ({ part, box: part.getBoundingClientRect() }))
+    .filter(({ box }) => box.height > 0)
+    .sort((a, b) => a.box.top - b.box.top);
+  const isBeside = parts.every(({ box }) => box.left >= findStage().getBoundingClientRect().right - 1);
+  const end = { x, y: 0 };
+  for (const { part, box } of parts) {
+    const y = Math.max(end.y, isBeside ? (box.top - stageTop) / zoom : 0, margin / 2);
+    drawHTML(part, addElement(parent, "g", { transform: `translate(${round(x)} ${round(y)})` }), { left: box.left, top: box.top, zoom });
+    end.x = Math.max(end.x, x + box.width / zoom + margin / 2);
+    end.y = y + box.height / zoom;
+  }
+  return end;
+};
+
+/**
+ * On a phone, the stage lies over the logs, and means nothing without them. This adds them.
+ * @param {Element} parent
+ */
+const drawLogsInRows = (parent) => {
+  const { left, top } = findStage().getBoundingClientRect();
+  drawHTML(find(".log"), parent, { left, top, zoom: 1 });
+};
+
+const hasRows = () => document.body.dataset.unrolled !== undefined;
+
+/** Returns a picture of the stage, with the card next to it. */
+const drawStage = () => {
+  const { picture, width, height } = drawRegion(findStage());
+  if (hasRows()) {
+    drawLogsInRows(picture);
+  }
+  const view = picture.viewBox.baseVal;
+  const scale = width / view.width;
+  const end = drawCard(picture, view.width);
+  if (end.y === 0) {
+    return { picture, width, height };
+  }
+  const whole = resize(picture, end.x, Math.max(view.height, end.y + margin / 2));
+  return { picture, width: whole.width * scale, height: whole.height * scale };
+};
+
+/** Returns a picture of the stage and the card, the logs below them, and the page's sentence at the bottom. */
 const drawHandout = () => {
-  const stage = /** @type {SVGSVGElement} */ (document.querySelector('[data-root="stage"]'));
-  const logs = find(".logs");
+  const stage = findStage();
   const picture = createPicture({ x: 0, y: 0, width: 0, height: 0 }, backgroundFill(stage));
-  const bounds = stage.getBBox();
+  const cluster = addElement(picture, "g", {});
+  drawSVG(stage, cluster, /** @type {DOMMatrix} */ (stage.getScreenCTM()).inverse());
+  const bounds = hasRows() ? stage.viewBox.baseVal : stage.getBBox();
+  const hasTail = stage.querySelector(".card-tail path")?.checkVisibility();
+  const cardEnd = drawCard(cluster, bounds.x + bounds.width + (hasTail ? -1 : margin / 2));
+  const clusterWidth = cardEnd.y > 0 ? cardEnd.x - bounds.x : bounds.width;
+  const clusterTop = cardEnd.y > 0 ? Math.min(bounds.y, 0) : bounds.y;
+  let y = Math.max(bounds.y + bounds.height, cardEnd.y) - clusterTop + 2 * margin;
+
+  const logs = find(".logs");
   const table = find(".log");
   const zoom = table.getBoundingClientRect().width / table.offsetWidth || 1;
   const { left, top, width: logsWidth, bottom } = logs.getBoundingClientRect();
-  const width = Math.max(handoutWidthMin, bounds.width + 2 * margin, logsWidth / zoom);
-
-  const cluster = addElement(picture, "g", { transform: `translate(${round((width - bounds.width) / 2 - bounds.x)} ${round(margin - bounds.y)})` });
-  drawSVG(stage, cluster, /** @type {DOMMatrix} */ (stage.getScreenCTM()).inverse());
-  let y = bounds.height + 2 * margin;
-
-  const rows = addElement(picture, "g", { transform: `translate(${round((width - logsWidth / zoom) / 2)} ${round(y)})` });
-  for (const part of logs.children) {
-    drawHTML(part, rows, { left, top, zoom });
+  const width = Math.max(handoutWidthMin, clusterWidth + 2 * margin, logsWidth / zoom);
+  cluster.setAttribute("transform", `translate(${round((width - clusterWidth) / 2 - bounds.x)} ${round(margin - clusterTop)})`);
+  if (hasRows()) {
+    drawLogsInRows(cluster);
+  } else {
+    const rows = addElement(picture, "g", { transform: `translate(${round((width - logsWidth / zoom) / 2)} ${round(y)})` });
+    for (const part of logs.children) {
+      drawHTML(part, rows, { left, top, zoom });
+    }
+    const ends = [...logs.children].map((part) => part.getBoundingClientRect().bottom).filter((end) => end > 0);
+    y += (Math.min(bottom, Math.max(top, ...ends)) - top) / zoom + margin / 2;
   }
-  const ends = [...logs.children].map((part) => part.getBoundingClientRect().bottom).filter((end) => end > 0);
-  y += (Math.min(bottom, Math.max(top, ...ends)) - top) / zoom + margin / 2;
   y += drawCaption(picture, y, width) + margin;
-
-  picture.setAttribute("viewBox", `0 0 ${round(width)} ${round(y)}`);
-  picture.firstElementChild?.setAttribute("width", String(round(width)));
-  picture.firstElementChild?.setAttribute("height", String(round(y)));
-  return { picture, width, height: y };
+  return resize(picture, width, y);
 };
 
 /**
@@ -138,6 +207,14 @@ const withPrintLook = (make) => {
   }
 };
 
+/** @param {string} root */
+const drawRoot = (root) => {
+  if (root === "handout") {
+    return withPrintLook(drawHandout);
+  }
+  return root === "stage" ? drawStage() : drawRegion(/** @type {SVGSVGElement} */ (document.querySelector(`[data-root="${root}"]`)));
+};
+
 // A PNG has twice as many pixels as the screen has CSS pixels, so that it is sharp on slides.
 const pixelRatio = 2;
 
@@ -148,7 +225,7 @@ const pixelRatio = 2;
  * @returns {Promise<Blob>}
  */
 export const drawPicture = async (root, png) => {
-  const { picture, width, height } = root === "handout" ? withPrintLook(drawHandout) : drawRegion(/** @type {SVGSVGElement} */ (document.querySelector(`[data-root="${root}"]`)));
+  const { picture, width, height } = drawRoot(root);
   picture.setAttribute("width", String(round(width)));
   picture.setAttribute("height", String(round(height)));
   const blob = new Blob([new XMLSerializer().serializeToString(picture)], { type: "image/svg+xml" });

@@ -58,6 +58,18 @@ func (a Accessor) Reads() (confirmed, unconfirmed int) {
 	return int(a.raft.readOnly.confirmedReads), len(a.raft.readOnly.unconfirmedReads)
 }
 
+// OldestRead returns the index and the sender of the first read that waits for a majority, and the nodes that have confirmed it,
+// in no particular order. There must be such a read.
+func (a Accessor) OldestRead() (index, from uint64, confirmers []uint64) {
+	reads := a.raft.readOnly
+	for id, number := range reads.acks {
+		if number > reads.confirmedReads {
+			confirmers = append(confirmers, id)
+		}
+	}
+	return reads.unconfirmedReads[0].index, reads.unconfirmedReads[0].req.GetFrom(), confirmers
+}
+
 // UnsentMessages returns the number of messages that raft holds until the next Ready.
 func (a Accessor) UnsentMessages() int { return len(a.raft.msgs) + len(a.raft.msgsAfterAppend) }
 

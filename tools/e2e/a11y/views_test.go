@@ -61,17 +61,18 @@ func inPage(steps string) string {
 			clipboardData.setData("text/plain", text);
 			document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
 		});
-		const panel = async (name) => { // It may be behind a tab; during a lesson there are two rows of tabs.
+		const panel = async (name) => { // It may be behind a tab, which a lesson has among its tools.
+			if (id("tools")?.ariaPressed === "false") await click("tools");
 			for (const tab of [id("tab." + name), id("look." + name)]) {
 				if (tab?.checkVisibility() && tab.ariaCurrent !== "true") await click(tab.dataset.testid);
 			}
 			if (name === "timeline" && id("timeline-lanes").checkVisibility() && id("timeline-lanes").ariaPressed !== "true") await click("timeline-lanes");
 		};
 		const menu = async (name) => { // On a phone, all menus are in one.
-			await click(id("menu." + name).checkVisibility() ? "menu." + name : "menu.Menu");
+			await click(id("menu." + name)?.checkVisibility() ? "menu." + name : "menu.Menu");
 		};
 		const share = async () => {
-			if (id("share").checkVisibility()) return click("share");
+			if (id("share")?.checkVisibility()) return click("share");
 			await menu("Run");
 			return click("menu.Menu.share");
 		};
@@ -152,11 +153,13 @@ var views = []view{
 	{"source in a challenge", "#challenge.two-timer", "source-tab", `await seen("challenge"); if (!id("challenge-restart").ariaDisabled) await key("Home");
 		glassraft.do("campaign 1"); if (!document.body.dataset.code) await click("challenge-source");` + sourceIsShown},
 	{"script panel", "", "script-new", `await busy(); await panel("script");`},
-	{"lesson", fresh, "lesson-say", `await tour(); await click("lesson-next"); await click("lesson-next");`},
-	{"question", fresh, "lesson-verdict", `await tour(); await click("lesson-next"); await click("lesson-choice");`},
-	{"prediction seen", fresh, "lesson-foretold", `await tour(); await click("lesson-next"); await click("lesson-choice"); await click("lesson-next");`},
+	{"move of a lesson", "#lesson.who-may-lead.1", "lesson-move", ``},
+	{"question", "#lesson.who-may-lead.3", "lesson-skip", ``},
+	{"card of a vote", "#lesson.who-may-lead.4", "decision", `if (id("decision-fold").ariaExpanded === "false") await click("decision-fold");`},
+	{"card of a joint majority", "#lesson.joint-consensus.9", "voter-lists", ``},
+	{"contents of a lesson", "#lesson.who-may-lead.5", "lesson-section", `if (id("lesson-contents").ariaExpanded === "false") await click("lesson-contents");`},
 	{"history to judge", "#lesson.histories.5", "figure", ``},
-	{"wrong answer explained", "#lesson.one-copy.2", "lesson-why", `await click("lesson-choice"); await click("lesson-next"); await until(() => id("lesson-why"), "the verdict");`},
+	{"wrong answer explained", "#lesson.one-copy.2", "lesson-why", `if (id("lesson-choice")) await click("lesson-choice"); await until(() => id("lesson-why"), "the verdict");`},
 	{"task with a hint", "#lesson.log-repair.999", "lesson-task-note", `await click("lesson-hint");`},
 	{"listing of a lesson", "#lesson.acknowledged-too-early.plain-loop", "figure", ``},
 	{"figure of a lesson", "#lesson.random-timeouts.10", "figure", ``},

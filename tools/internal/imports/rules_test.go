@@ -45,7 +45,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
-	"wasm/stage/...", "wasm/timeline/...", "wasm/panels/...", "wasm/share/...",
+	"wasm/stage/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
 	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...",
 }
 
@@ -55,7 +55,7 @@ var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/en
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
 	"core", "core/check", "core/view", "core/history", "core/story",
-	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/timeline/...", "wasm/panels/...",
+	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card",
 }
 
 // forModeDrawing is what the drawing of a mode may import.
@@ -108,7 +108,7 @@ var engineRules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
-	{packages: "core/view", inside: with(clusterHelpers, "memstore", "fsm", "core/internal/hooks"), outside: raftPackages, pure: true},
+	{packages: "core/view", inside: with(clusterHelpers, "memstore", "fsm", "core/internal/hooks", "core/internal/raftstate"), outside: raftPackages, pure: true},
 	{
 		packages: "core/internal/condition",
 		inside:   with(clusterHelpers, "fsm", "core/check", "core/view", "core/internal/hooks", "core/internal/syntax"),
@@ -165,6 +165,7 @@ var pageRules = []rule{
 	{packages: "wasm/stage/draw", inside: forSharedDrawing},
 	{packages: "wasm/timeline/draw", inside: forSharedDrawing},
 	{packages: "wasm/panels/draw", inside: forSharedDrawing},
+	{packages: "wasm/card/draw", inside: forSharedDrawing},
 	{packages: "wasm/share/draw", inside: with(forSharedDrawing, "wasm/share")},
 	{packages: "wasm/course/draw", inside: forModeDrawing},
 	{packages: "wasm/lesson/draw", inside: forModeDrawing},
@@ -176,6 +177,7 @@ var pageRules = []rule{
 	{packages: "wasm/stage", inside: forState},
 	{packages: "wasm/timeline", inside: forState},
 	{packages: "wasm/panels", inside: forState},
+	{packages: "wasm/card", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/share", inside: forState},
 	{packages: "wasm/course", inside: forState},
 	{packages: "wasm/lesson/...", inside: forState, outside: []string{raftpb}},

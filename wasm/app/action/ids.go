@@ -142,6 +142,13 @@ const (
 	TimelinePNG   ID = "picture-timeline-png"
 )
 
+// The decision card.
+const (
+	ShowCard   ID = "card-show"
+	UnfoldCard ID = "card-unfold"
+	CardSource ID = "card-source"
+)
+
 // The introduction and lessons.
 const (
 	StartIntro       ID = "tour"
@@ -153,6 +160,10 @@ const (
 	ClearLessonQuery ID = "course-clear"
 	OpenLesson       ID = "open-lesson"
 	LessonNext       ID = "lesson-next"
+	LessonContinue   ID = "lesson-continue"
+	LessonChoose     ID = "lesson-choose"
+	LessonReplay     ID = "lesson-replay"
+	ToggleTools      ID = "tools"
 	LessonBack       ID = "lesson-back"
 	LessonGoTo       ID = "lesson-to"
 	LessonAnswer     ID = "lesson-answer"

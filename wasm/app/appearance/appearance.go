@@ -13,6 +13,7 @@ type Model struct {
 	Presenting    bool // for a projector: only the stage, logs, explanation and timeline, in larger type
 	BlackScreen   bool // the screen is blanked during a presentation, until the next action
 	TallPanel     bool // hide the nodes' logs to enlarge the panel below them; ignored in lessons
+	Tools         bool // a lesson shows the playback controls and the tabs
 
 	window *browser.Window
 }

@@ -71,9 +71,8 @@ func TestTheModeComesFirst(t *testing.T) {
 	t.Parallel()
 	page, m, calls := table(t)
 	page.Session.SetMode(&strictMode{})
-	id, err := m.Press("n")
-	require.NoError(t, err)
-	require.Equal(t, action.Back, id)
+	require.Equal(t, action.Back, m.ActionFor("n").ID)
+	require.NoError(t, m.Press("n"))
 	require.Empty(t, *calls)
 	require.EqualError(t, m.Run(action.Invocation{ID: action.Crash, Arg: "1"}), "not in this mode")
 }
@@ -89,8 +88,7 @@ func TestThePalettePrefersCommandsAndNames(t *testing.T) {
 	}
 	require.Equal(t, []action.ID{action.Next, action.Back}, ids)
 	for range 3 {
-		_, err := m.Press("ArrowDown")
-		require.NoError(t, err)
+		require.NoError(t, m.Press("ArrowDown"))
 	}
 	require.Equal(t, 1, page.Dialogs.Current.Cursor)
 
@@ -111,8 +109,7 @@ func TestThePalettesCursorStaysOnAMatch(t *testing.T) {
 	require.Len(t, m.Matches(), 12)
 	require.False(t, m.Handles("n"))
 	for i, key := range []string{"ArrowUp", "ArrowDown", "ArrowDown", "ArrowUp"} {
-		_, err := m.Press(key)
-		require.NoError(t, err)
+		require.NoError(t, m.Press(key))
 		require.Equal(t, []int{0, 1, 2, 1}[i], page.Dialogs.Current.Cursor)
 	}
 	for _, index := range []string{"-1", "12"} {
@@ -135,8 +132,6 @@ func TestKeysWithAndWithoutShift(t *testing.T) {
 		"1": action.SelectNode, "9": action.SelectNode, "Shift+9": action.SelectNode, "0": "", ":": "", "10": "", "": "",
 		"n": action.Next, "Shift+n": "", " ": action.Play, "Shift+ ": "", "Shift+P": action.Play, "PageDown": "", "PageUp": "", "Blank": "",
 	} {
-		id, err := m.Press(key)
-		require.NoError(t, err)
-		require.Equal(t, want, id, "%q", key)
+		require.Equal(t, want, m.ActionFor(key).ID, "%q", key)
 	}
 }

@@ -15,17 +15,16 @@ func (m *Model) Handles(key string) bool {
 	return m.ActionFor(key).ID != ""
 }
 
-// Press runs the action that a key is currently bound to, and returns its ID, or "" if there is none.
-func (m *Model) Press(key string) (action.ID, error) {
+// Press runs the action that a key is currently bound to, if there is one.
+func (m *Model) Press(key string) error {
 	switch {
 	case !m.Handles(key):
-		return "", nil
+		return nil
 	case m.dialogs.IsOpen():
 		m.moveCursor(key == "ArrowDown")
-		return "", nil
+		return nil
 	}
-	act := m.ActionFor(key)
-	return act.ID, m.Run(act)
+	return m.Run(m.ActionFor(key))
 }
 
 // ActionFor returns the action of a key, or the zero value. In a dialog, keys have no actions.
@@ -38,13 +37,14 @@ func (m *Model) ActionFor(key string) action.Invocation {
 	// Many presenters' clickers send "." for a black screen, and the window with the speaker's notes sends "Blank".
 	case m.appearance.BlackScreen, presenting && (key == "." || key == "Blank"):
 		return action.Invocation{ID: action.BlackScreen}
-	case len(key) == 1 && key[0] >= '1' && key[0] <= '9':
-		return action.Invocation{ID: action.SelectNode, Arg: key}
 	}
-	if act, handled := m.session.Mode().Key(key); handled {
-		return act
-	}
+	act, handled := m.session.Mode().Key(key)
+	isDigit := len(key) == 1 && key[0] >= '1' && key[0] <= '9'
 	switch {
+	case isDigit && act.ID == "":
+		return action.Invocation{ID: action.SelectNode, Arg: key}
+	case handled:
+		return act
 	case presenting && key == "PageDown":
 		return action.Invocation{ID: action.Next}
 	case presenting && key == "PageUp":

@@ -27,6 +27,7 @@ type storedSettings struct {
 	Speed    int    `json:"speed"`   // one of session.Speeds
 	Step     string `json:"step"`    // the ID of one of session.StepSizes
 	Lessons  string `json:"lessons"` // the progress in each lesson: see course.Model.EncodeProgress
+	Tools    bool   `json:"tools,omitempty"`
 }
 
 const version = 1
@@ -55,7 +56,7 @@ func (m *Model) Load(text string, systemReducedMotion bool) {
 		if slices.Contains(appearance.Themes, s.Theme) {
 			m.appearance.Theme = s.Theme
 		}
-		m.appearance.HighContrast = s.Contrast
+		m.appearance.HighContrast, m.appearance.Tools = s.Contrast, s.Tools
 		if s.Motion != "" {
 			m.appearance.ReducedMotion = s.Motion == "off"
 		}
@@ -122,6 +123,9 @@ func (m *Model) merge(stored storedSettings) storedSettings {
 	if now.Contrast != was.Contrast {
 		stored.Contrast = now.Contrast
 	}
+	if now.Tools != was.Tools {
+		stored.Tools = now.Tools
+	}
 	if now.Motion != was.Motion {
 		stored.Motion = now.Motion
 	}
@@ -142,6 +146,7 @@ func (m *Model) current() storedSettings {
 		Version:  version,
 		Theme:    m.appearance.Theme,
 		Contrast: m.appearance.HighContrast,
+		Tools:    m.appearance.Tools,
 		Speed:    session.Speeds[m.session.Speed],
 		Step:     session.StepSizes[m.session.Step].ID,
 		Lessons:  m.course.EncodeProgress(),

@@ -41,10 +41,10 @@ func New(
 }
 
 // IsOpen reports whether the page shows the tab.
-func (m *Model) IsOpen() bool { return m.panels.Tab == panels.TabSource && m.isAvailable() }
+func (m *Model) IsOpen() bool { return m.panels.Tab == panels.TabSource && m.IsAvailable() }
 
-// isAvailable reports whether the page has a run and room for the tab.
-func (m *Model) isAvailable() bool { return !m.appearance.Presenting && !m.session.Traits().NoSource }
+// IsAvailable reports whether the page has a run and room for the tab.
+func (m *Model) IsAvailable() bool { return !m.appearance.Presenting && !m.session.Traits().NoSource }
 
 // Event returns the number of the event whose rules and lines are marked, or 0 if there is none. After a step of a lesson or a
 // move of a challenge, that is the event that the page explains.
@@ -136,17 +136,20 @@ func (m *Model) showAnswer(question int) error {
 	if err := m.challenges.LeaveForRun(); err != nil {
 		return err
 	}
-	return m.showAt(AtDecided + rules[question])
+	return m.ShowDecision(rules[question])
 }
+
+// ShowDecision opens the tab at the line that decided in the explained event. rule may name a rule of Figure 2.
+func (m *Model) ShowDecision(rule string) error { return m.showAt(AtDecided + rule) }
 
 // Actions returns the actions that open the tab.
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ToggleSource, Label: "Source", Key: "v", Help: "Show or hide the lines of etcd/raft that ran in this event",
-			Enabled: m.isAvailable, Do: action.Simple(m.toggle),
+			Enabled: m.IsAvailable, Do: action.Simple(m.toggle),
 		},
-		{ID: action.ShowSourceAt, Help: "Show this in the tab Source", Enabled: m.isAvailable, Do: m.showAt},
+		{ID: action.ShowSourceAt, Help: "Show this in the tab Source", Enabled: m.IsAvailable, Do: m.showAt},
 		{ID: action.QuizSource, Help: "See the lines of etcd/raft that decided, in free play; your answers are kept", Enabled: m.challenges.IsMarked, Do: action.IntArg(m.showAnswer)},
 	}
 }

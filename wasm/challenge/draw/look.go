@@ -12,7 +12,7 @@ import (
 // Look returns what a challenge shows: the stage and the logs, surrounded by its own parts.
 func Look(m *app.Model) ui.Look {
 	s, look := m.Challenges.Mode(), ui.UsualLook(m)
-	look.Parts = ui.PartMenus | ui.PartSafety | ui.PartStage | ui.PartLogs | ui.PartReference
+	look.Parts = ui.PartMenus | ui.PartSafety | ui.PartStage | ui.PartLogs | ui.PartReference | ui.PartCard
 	look.Topics, look.Marks = s.Topics, ui.Marks{}
 	look.Page = map[string]string{"data-challenge": ui.Either(s.Challenge.Quiz != nil, "quiz", "yes")}
 	look.Screen, look.Bar, look.HelpKeys = drawChallenge, drawAuthorBar, drawChallengeKeys
@@ -26,6 +26,9 @@ func Look(m *app.Model) ui.Look {
 		NoTimers: true, // Time stands still.
 	}
 	look.Panels.RulesTitle = func(node string) say.Text { return say.Fill("The rules for {node} in this move", node) }
+	if s.Challenge.Quiz != nil {
+		look.Parts &^= ui.PartCard // It would give the answer away.
+	}
 	return look
 }
 

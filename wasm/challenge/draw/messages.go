@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -41,6 +42,9 @@ const (
 // parkMessages finds a place for each message of a frame.
 func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 	messages := f.Messages[:min(len(f.Messages), game.MessagesMax)]
+	if l.HasRows() {
+		return parkInRows(l, f, messages)
+	}
 	for i := range messages {
 		v := &messages[i]
 		if !l.IsOnStage(v) || v.From == v.To {
@@ -74,6 +78,27 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 			_ = park(l, &p, list, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
 		}
 		list = append(list, p)
+	}
+	return list
+}
+
+// parkInRows parks each message to the left of its receiver.
+func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (list []parked) {
+	var counts, placed [core.NodesMax + 1]int // by receiver
+	for i := range messages {
+		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To {
+			counts[v.To]++
+			list = append(list, parked{message: v, pill: l.NewPill(v.ShortBrief(), false), isFaded: !f.Nodes[v.To-1].Up})
+		}
+	}
+	for i := range list {
+		p, to := &list[i], list[i].message.To
+		at, fits := l.RowPlace(to, p.pill, placed[to], counts[to])
+		placed[to]++
+		p.at, p.isDot, p.target = at, !fits, stage.BoxAround(at, 24, 24)
+		if fits {
+			p.target = stage.BoxAround(at, p.pill.Width+4, min(l.Pitch/float64(counts[to]), touchSize))
+		}
 	}
 	return list
 }
@@ -124,6 +149,9 @@ func park(
 
 // arrow returns the path of an arrow from a message's sender through its place to its receiver.
 func arrow(l *stagedraw.Layout, p *parked) string {
+	if l.HasRows() {
+		return l.RowArrow(p.message, p.at)
+	}
 	start, along, length := l.Lane(p.message.From, p.message.To, 0)
 	end := start.Plus(along, length)
 	tail, tip := start.Plus(start.Direction(p.at), l.Radius+6), end.Plus(end.Direction(p.at), l.Radius+7)

@@ -52,6 +52,7 @@ var RootKeys = []string{
 	ui.RootNodes,
 	ui.RootMessages,
 	ui.RootOverlay,
+	ui.RootCard,
 	ui.RootContext,
 	ui.RootLogs,
 	ui.RootLogHead,
@@ -120,6 +121,7 @@ func WellFormed(t require.TestingT, l Lists, s shape.Scene) {
 
 // repeated are the data-testids that several elements may share.
 var repeated = []string{"quiz-source", "source-at", "story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
+	"decision-check", "decided", "lesson-previous",
 	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
 	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
 
@@ -226,7 +228,7 @@ func wordless(e shape.Element) bool {
 		return Attr(e, "class") == "none" || Attr(e, "class") == ""
 	case "span":
 		shape, _, _ := strings.Cut(Attr(e, "class"), " ")
-		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick"}, shape)
+		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick", "verdict-mark"}, shape)
 	case "div", "dl": // an empty list
 		return Attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || Attr(e, "class") == "facts" ||
 			strings.HasPrefix(e.Key, "quiz.picture.") || // a shape in an image that has a label

@@ -13,10 +13,10 @@ const branchItemsMax = 3
 // drawOwnBranch takes the place of the lesson's text once the reader has left its path, because that text is about another
 // run. It shows the exercise if there is one, the explanation of the current event, and the story since the reader left.
 // The goals of a task take the place of the story.
-func drawOwnBranch(b *ui.Builder, m *app.Model, l player.Slide) {
-	letters := panelsdraw.ExplanationLength(m) + ui.ShownLength(l.Exercise)
+func drawOwnBranch(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	hasGoals := l.Task.Goals != nil
-	body := b.Add("lesson.text", "lesson.own", "div", "class", "said own"+ui.When(letters > panelsdraw.HeadlineLengthLong || hasGoals, " long"))
+	body := b.Add(parent, "lesson.own", "div", "class", "said own")
+	b.Text(body, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint left")
 	if l.Exercise != "" {
 		b.Text(body, "lesson.task", "p", l.Exercise, "class", "task", "data-testid", "lesson-say")
 	}

@@ -10,7 +10,8 @@ import (
 )
 
 // drawLessonEnd says that the lesson is finished, or only read: then a button leads to the first question that was skipped.
-func drawLessonEnd(b *ui.Builder, m *app.Model, head string) {
+func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
+	head := b.Add(parent, "lesson.ending", "p", "class", "ending")
 	name := m.Lessons.Player().Lesson
 	var skipped []int
 	if r, _ := m.Course.ProgressIn(name); !r.Done {
@@ -22,6 +23,10 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, head string) {
 		b.Text(head, "lesson.unanswered", "button", say.Count(len(skipped), "{n} question to go", "{n} questions to go"), "type", "button", "class", "unanswered",
 			"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
 			"title", "Answer every question to finish the lesson")
+	}
+	if next := m.Course.SkippedLesson(name); next.Name != "" {
+		b.Text(head, "lesson.skipped", "button", say.Fill("Next in this chapter: “{lesson}”", next.Title), "type", "button",
+			"data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-skipped")
 	}
 }
 

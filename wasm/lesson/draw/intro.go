@@ -14,7 +14,8 @@ import (
 
 // IntroLook returns what the introduction shows: only its text and the stage, so that the page also starts faster.
 func IntroLook(m *app.Model) ui.Look {
-	look := Look(m)
+	look := textLook(m, m.Lessons.Player().Slide())
+	look.Screen = drawIntro
 	look.Parts, look.Topics = ui.PartStage|ui.PartRulesOff, mention.Topics{Clients: true}
 	waitsForUser := m.Intro.Turn() == intro.TurnCrash || m.Intro.Turn() == intro.TurnPredict
 	look.Page["data-minute"] = ui.Either(waitsForUser, "turn", "yes")
@@ -22,6 +23,26 @@ func IntroLook(m *app.Model) ui.Look {
 	look.Header = ui.HeaderLook{WaysAsCards: true}
 	look.Stage = ui.StageLook{Node: storedValue, NoWrites: true, PlainClient: true}
 	return look
+}
+
+// drawIntro draws the introduction's sentence or question, above the stage.
+func drawIntro(b *ui.Builder, m *app.Model) {
+	p, isPlayingBack := m.Lessons.Player(), m.Lessons.Playback().Active()
+	stamp := [6]any{p.ID(), p.Version(), m.Intro.Turn(), m.Session.Playing, isPlayingBack, m.Appearance.ReducedMotion}
+	b.AddGroup("lesson.text", stamp, func() {
+		l := p.Slide()
+		b.Add(ui.RootLesson, "lesson.text", "div", "class", "words", "data-testid", "lesson")
+		head := b.Add("lesson.text", "lesson.head", "div", "class", "head")
+		b.Text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
+		drawIntroControls(b, m, head)
+		isPast := isPlayingBack && !m.Intro.NarratesPlayback()
+		body := b.Add("lesson.text", "lesson.said", "div", "class", "said"+ui.When(l.Question != "", " asks")+ui.When(isPast, " past"), "aria-live", "polite")
+		drawParagraphs(b, m, body, l)
+		if l.Question != "" {
+			drawQuestion(b, m, body, l, action.LessonAnswer)
+		}
+		drawIntroButtons(b, m)
+	})
 }
 
 // drawIntroControls draws the name of the intro's current part, and the buttons that pause and skip the intro.

@@ -1,7 +1,6 @@
 package draw_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,14 +32,13 @@ func TestABranchOfOnesOwnCanBePlayedNextToTheLesson(t *testing.T) {
 	require.True(t, found)
 }
 
-// A lesson has a way out next to its title.
-func TestALessonCanBeLeft(t *testing.T) {
+func TestALessonCanBeLeftThroughTheMenu(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.first-election.3"}))
-	button, _ := scenetest.Find(scene.Draw(m), "lesson.head.lesson-leave")
-	require.Equal(t, "Leave the lesson", button.Text)
-	require.NoError(t, m.Update(app.Act{ID: action.ID(scenetest.Attr(button, "data-act"))}))
+	pagetest.Act(t, m, action.OpenLesson, "lesson.first-election.3")
+	pagetest.Act(t, m, action.ToggleMenu, "Menu")
+	require.Len(t, scenetest.WithAttr(scene.Draw(m), "data-act", string(action.LeaveLesson)), 1)
+	pagetest.Act(t, m, action.LeaveLesson, "")
 	_, found := scenetest.Find(scene.Draw(m), "lesson.text")
 	require.False(t, found)
 }
@@ -68,9 +66,8 @@ func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.a-write.9"}))
 		m.Appearance.Presenting = presenting
 		text := m.Lessons.Player().Slide().Paragraphs[0]
-		answer := map[bool]string{false: "Skipped. The answer:", true: "✓ Correct answer:"}[presenting]
+		answer := map[bool]string{false: "Skipped. The answer:", true: "The answer:"}[presenting]
 		require.Contains(t, scenetest.Words(m, "lesson."), answer)
-		require.Equal(t, presenting, strings.Contains(scenetest.Outline(m, ui.RootLesson), "p: .right"), "a skipped question is not green")
 		require.NoError(t, m.Do("crash 2"))
 		said := scenetest.Words(m, "lesson.")
 		require.NotContains(t, said, text)
@@ -139,23 +136,13 @@ func TestAWrongAnswerIsExplainedWithTheVerdict(t *testing.T) {
 	require.NotContains(t, scenetest.Words(m, "lesson."), "Be patient.")
 }
 
-func TestTheLessonPanel(t *testing.T) {
+func TestTheColumnOfALesson(t *testing.T) {
 	t.Parallel()
 	m := scenetest.WithScript(t, "glassraft 1\ntitle A <i>quiz\nlevel basic\nsee the paper\nsection First\nadd-nodes 1 voters=(1)\nsay One node.\n"+
 		"section Second\nask Who leads?\n  - S2\n  + S1\nrun until leader = S1\nsay S1.\n")
-	require.Equal(t, `div: .words 
-div: .head 
-h2: A <i>quiz
-span: First
-span: step 1 of 3
-button: Try it yourself
-button: Leave the lesson
-div: .said 
-p: One node.
-div: .moves 
-button: aria-disabled=true Back
-button: Continue
-`, scenetest.Outline(m, ui.RootLesson))
+	words := func() string { return scenetest.Words(m, "lesson.") }
+	texts := func(testID string) []string { return scenetest.TextsOf(scene.Draw(m), testID) }
+	require.Contains(t, words(), "A <i>quiz | First | step 1 of 3 | One node. | Back | Replay | Continue")
 	require.Equal(t, `div: .contents 
 p: A <i>quiz: basic
 button: data-arg=1 aria-current=true First
@@ -165,26 +152,22 @@ span: see
 span: the paper
 `, scenetest.Outline(m, ui.RootLessonContents))
 
-	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
-	text := scenetest.Outline(m, ui.RootLesson)
-	require.Contains(t, text, "p: Who leads?\n")
-	require.Contains(t, text, "button: data-arg=0 aria-pressed=true S2\n")
-	require.Contains(t, text, "button: data-arg=1 aria-pressed=false S1\n")
-	require.Contains(t, text, "p: Continue to find out.\n", "the right answer has not happened yet")
-	require.NotContains(t, text, "✓")
-	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "p: Continue to find out.\n", "the playback is still playing")
-	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
-	require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
-	text = scenetest.Outline(m, ui.RootLesson)
-	require.Contains(t, text, "button: data-arg=0 aria-pressed=true aria-disabled=true ✗ S2\n")
-	require.Contains(t, text, "button: data-arg=1 aria-pressed=false aria-disabled=true ✓ S1\n")
-	require.Contains(t, text, "p: Not quite. The correct answer is marked ✓.\n")
+	pagetest.Act(t, m, action.LessonContinue, "")
+	require.Equal(t, []string{"One node."}, texts("lesson-previous"))
+	require.Equal(t, []string{"S2", "S1"}, texts("lesson-choice"))
+	require.Empty(t, texts("lesson-next"), "habit must not skip a question")
+	require.Equal(t, []string{"Just show me"}, texts("lesson-skip"))
+
+	pagetest.Act(t, m, action.LessonChoose, "0")
+	require.True(t, m.Lessons.Playback().Active(), "one click answers and runs the step")
+	require.Equal(t, []string{"S2"}, texts("lesson-choice"), "the right answer has not happened yet")
+	pagetest.Act(t, m, action.LessonContinue, "")
+	require.Contains(t, words(), "You said  | “S2” | Correct:  | “S1” | S1.")
+	pagetest.Act(t, m, action.LessonBack, "")
+	require.Equal(t, []string{"✗ S2", "✓ S1"}, texts("lesson-choice"))
 
 	require.NoError(t, m.Do("crash 1"))
-	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "button: Back to it\n")
-	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.Contains(t, scenetest.Outline(m, ui.RootLesson), "span: finished")
+	require.Contains(t, words(), "Back to it")
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, []string{"finished"}, texts("lesson-end"))
 }

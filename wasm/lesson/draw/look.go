@@ -12,12 +12,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// lessonTabs are the tabs in a lesson. Only a phone shows those of the lesson and the logs, which otherwise have places of their own.
+// lessonTabs are the tabs among the tools of a lesson.
 var lessonTabs = []ui.Tab{
-	{ID: panels.TabLesson, Label: "Lesson"},
-	{ID: panels.TabParts, Label: "Parts"},
 	{ID: panels.TabStory, Label: "Story"},
-	{ID: panels.TabLogs, Label: "Logs"},
 	{ID: panels.TabNext, Label: "Coming up"},
 	{ID: panels.TabInspector, Label: "Inspector"},
 	{ID: panels.TabWhy, Label: "Why"},
@@ -37,15 +34,31 @@ func ScriptLook(m *app.Model) ui.Look {
 	return look
 }
 
-// Look returns what a lesson shows. Its text takes the place of the headline.
+// Look returns what a lesson shows: its column of text, and the picture beside it.
+func Look(m *app.Model) ui.Look {
+	p := m.Lessons.Player()
+	l := p.Slide()
+	look := textLook(m, l)
+	hasFigure := l.Figure != "" && !looksCloser(m)
+	look.Page["data-tools"] = ui.When(m.Lessons.ShowsTools(), "yes")
+	look.Page["data-figure"] = ui.When(hasFigure, "yes")
+	look.Screen = drawLesson
+	if move := m.Lessons.Move(); move != nil && move.Event == nil {
+		look.Marks.Messages = move.Messages
+	}
+	look.Header.Title, look.Header.Contents = l.Title, true
+	look.UseColumn(m, look.Topics.Logs && !hasFigure)
+	return look
+}
+
+// textLook returns what lessons and the introduction have in common. Their text takes the place of the headline.
 //
 // The picture has only the parts that the lesson talks about. They are the same in all its steps, so that nothing moves. A reader
 // who leaves the lesson's path, or opens a panel to look closer, gets all parts.
-func Look(m *app.Model) ui.Look {
+func textLook(m *app.Model, l player.Slide) ui.Look {
 	p, look := m.Lessons.Player(), ScriptLook(m)
 	look.Parts &^= ui.PartHeadline | ui.PartTallButton
 	look.Page = map[string]string{"data-lesson": "yes"}
-	look.Screen = drawLesson
 	look.Header.Way = action.ListLessons
 	look.Panels.Tabs = lessonTabs
 	look.Panels.BesideText = true
@@ -53,8 +66,8 @@ func Look(m *app.Model) ui.Look {
 	if p.LeftScript() {
 		return look
 	}
-	look.Stage.NoRequests = true // The script makes them.
-	look.Marks = ui.Marks(findInSlide(m, p.Slide()))
+	look.Stage.NoRequests = !m.Lessons.ShowsTools() // The script makes them.
+	look.Marks = ui.Marks(findInSlide(m, l))
 	if !looksCloser(m) {
 		look.Topics = p.Topics()
 	}
@@ -74,8 +87,9 @@ func findInSlide(m *app.Model, l player.Slide) mention.Found {
 	case l.Question != "" && !showsOnlyExercise(l):
 		text, kind = l.Question, mention.Question
 	}
+	p := m.Lessons.Player()
 	found := mention.Find(text, kind, m.Session.Frame)
-	if m.Lessons.Playback().Active() || m.Lessons.Player().AwayFromCursor() {
+	if m.Lessons.Playback().Active() || p.AwayFromCursor() || p.IsBetweenSteps() {
 		return mention.Found{Nodes: found.Nodes} // The entries and messages of another moment are not those that the text means.
 	}
 	return found
@@ -84,5 +98,6 @@ func findInSlide(m *app.Model, l player.Slide) mention.Found {
 // looksCloser reports whether a panel is open next to a lesson.
 func looksCloser(m *app.Model) bool {
 	tab := m.Panels.Tab
-	return tab == panels.TabLogs || tab != panels.TabLesson && tab != panels.TabTimeline && !m.Appearance.Presenting
+	isOverview := tab == panels.TabLesson || tab == panels.TabParts || tab == panels.TabTimeline
+	return !isOverview && !m.Appearance.Presenting
 }

@@ -13,7 +13,7 @@ import (
 // PreviewLook returns what the page shows of the step that is being written.
 func PreviewLook(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
-	look.Parts &^= ui.PartHeadline | ui.PartLanes
+	look.Parts &^= ui.PartHeadline | ui.PartLanes | ui.PartCard
 	look.Page = map[string]string{"data-writing": "lesson"}
 	look.Screen = drawPreview
 	return look

@@ -72,7 +72,7 @@ func TestTheClusterRunsOnWhileTheVisitorHesitates(t *testing.T) {
 
 	act, handled := s.Mode().Key("PageDown")
 	require.True(t, handled)
-	require.Equal(t, action.LessonNext, act.ID)
+	require.Equal(t, action.LessonContinue, act.ID)
 	s.Pause()
 	require.NoError(t, s.SeekIndex(1))
 	require.NoError(t, s.SeekIndex(s.Total()))

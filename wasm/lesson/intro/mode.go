@@ -3,6 +3,7 @@ package intro
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/card"
 	"glassraft/wasm/lesson"
 )
 
@@ -22,6 +23,9 @@ func (*Mode) Traits() session.Traits {
 	return session.Traits{AboutEntries: true, NoSource: true, NoPreview: true, Unsaved: true}
 }
 
+// CardScope implements card.Scoper: the introduction has no cards.
+func (*Mode) CardScope() card.Scope { return card.Scope{} }
+
 // Key switches off the usual shortcuts, except for the one that opens a file.
 func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {
@@ -31,6 +35,9 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 		return action.Invocation{ID: action.Play}, true
 	}
 	act, handled := i.Mode.Key(key)
+	if act.ID == action.LessonChoose { // Its answers are nodes, and a digit stands for a node.
+		act = action.Invocation{}
+	}
 	return act, handled || key != "o"
 }
 

@@ -19,6 +19,7 @@ type Slide struct {
 	References   []string
 	Step, Steps  int // the current step, from 1; 0 before the first
 
+	Previous   []string // the text or the question of the step before
 	Paragraphs []string // the text; empty for a question
 	Exercise   string   // the exercise in the lesson's last text, or ""; see Model.Exercise
 	Task       Task     // the exercise's goals and hints; the zero value if it has no goals
@@ -30,9 +31,6 @@ type Slide struct {
 	// Prediction is the answer to the previous step's question; nil if that step was not a question.
 	Prediction *Prediction
 	Figure     string // the picture next to the text, in the format of web.Figure; "" if there is none
-	// Focus changes whenever the user reaches a question with a key: the page then focuses its first answer.
-	// It is 0 after a click, which leaves the focus where it is.
-	Focus int
 
 	// Errors are the step's failed expectations and commands: mistakes in the lesson or in Glassraft.
 	Errors     []string
@@ -123,7 +121,6 @@ func topicsOf(f *script.File) mention.Topics {
 func (p *Model) Slide() Slide {
 	l := Slide{
 		Title:      p.Title(),
-		Focus:      p.focus,
 		Step:       p.Step(),
 		Steps:      len(p.steps),
 		Finished:   p.cursor == p.Len() && !p.left,
@@ -177,7 +174,12 @@ func (p *Model) Slide() Slide {
 		p.fillText(&l, p.steps[l.Step-1])
 	}
 	if l.Step > 1 {
-		l.Prediction = p.prediction(p.steps[l.Step-2])
+		var before Slide
+		p.fillText(&before, p.steps[l.Step-2])
+		l.Previous, l.Prediction = before.Paragraphs, p.prediction(p.steps[l.Step-2])
+		if before.Question != "" {
+			l.Previous = []string{before.Question}
+		}
 	}
 	l.Next, l.Exercise, l.Task = p.NextTitle, p.Exercise(), p.Task()
 	return l
@@ -270,14 +272,6 @@ func (p *Model) CursorAtPreviousStep() int {
 func (p *Model) HasPreviousStep() bool {
 	step := p.Step()
 	return step > 1 || step == 1 && (p.AwayFromCursor() || p.cursor > p.CursorAtStep(1))
-}
-
-// FocusQuestion records that the user came to the current step with a key: see Slide.Focus.
-func (p *Model) FocusQuestion() {
-	if l := p.Slide(); l.Question != "" && !l.Answered {
-		p.version++
-		p.focus = p.version
-	}
 }
 
 // Preview describes the next step of a lesson, for the speaker's notes.

@@ -58,6 +58,7 @@ func seek(t *testing.T, p *player.Model, id history.EventID) {
 func TestEachSlideHasOnlyItsOwnParts(t *testing.T) {
 	t.Parallel()
 	p := open(t, quiz, 0)
+	var previous []string
 	for step, want := range []player.Slide{
 		{},
 		{Paragraphs: []string{"Look at S2's log."}},
@@ -76,6 +77,10 @@ func TestEachSlideHasOnlyItsOwnParts(t *testing.T) {
 			want.References = []string{"Everything"}
 		}
 		goTo(t, p, p.CursorAtStep(step))
+		want.Previous, previous = previous, want.Paragraphs
+		if want.Question != "" {
+			previous = []string{want.Question}
+		}
 		require.Equal(t, want, p.Slide())
 	}
 }
@@ -94,8 +99,6 @@ func TestAnAnswerCanChangeUntilTheRightOneIsRevealed(t *testing.T) {
 	require.True(t, p.Answer(0))
 	require.True(t, before.Slide().Choices[1].Chosen, "a rollback restores the answer")
 	require.NotEqual(t, before.Version(), p.Version())
-	p.FocusQuestion()
-	require.Zero(t, p.Slide().Focus, "it is answered")
 
 	goTo(t, p, p.CursorAtStep(3)-4)
 	require.False(t, p.Slide().Revealed)
@@ -110,8 +113,6 @@ func TestALastQuestionIsRevealedAtTheEnd(t *testing.T) {
 	t.Parallel()
 	p := open(t, "glassraft 1\nask Yes?\n  + yes\n  - no\nadd-nodes 1\n", 1)
 	require.False(t, p.Slide().Revealed)
-	p.FocusQuestion()
-	require.NotZero(t, p.Slide().Focus)
 	goTo(t, p, p.CursorAtNextStep())
 	require.True(t, p.Slide().Revealed)
 	require.True(t, p.Answer(1))

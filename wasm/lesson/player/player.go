@@ -54,7 +54,6 @@ type Model struct {
 	branch history.EventID
 
 	answers    map[int]int // the chosen answers, by the index of the question's command
-	focus      int         // changes when a question's first answer should get the focus; see Slide.Focus
 	scrollLine int         // the line that the user scrolled to; 0 for the current one
 	version    int         // incremented whenever the player may look different
 }
@@ -212,7 +211,7 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 		}
 		n = len(p.results)
 	}
-	p.cursor, p.scrollLine, p.focus = n, 0, 0
+	p.cursor, p.scrollLine = n, 0
 	p.inExercise = p.HasLesson() && p.Step() == p.Steps()
 	p.task.hintsShown = 0
 	p.version++
@@ -279,7 +278,7 @@ func (p *Model) SyncWithHistory() {
 		at = high
 	}
 	if left := p.branch != place; at != p.cursor || left != p.left {
-		p.cursor, p.left, p.scrollLine, p.focus = at, left, 0, 0
+		p.cursor, p.left, p.scrollLine = at, left, 0
 		p.version++
 	}
 }

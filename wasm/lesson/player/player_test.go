@@ -60,7 +60,7 @@ func TestEveryChangeOfThePlayerHasAVersion(t *testing.T) {
 	p := open(t, quiz, 0)
 	goTo(t, p, p.CursorAtStep(2))
 	for name, change := range map[string]func(){
-		"going back": func() { require.NoError(t, p.RunTo(p.Cursor()-1, nil)) }, "rewinding": p.Rewind, "focusing": p.FocusQuestion,
+		"going back": func() { require.NoError(t, p.RunTo(p.Cursor()-1, nil)) }, "rewinding": p.Rewind,
 	} {
 		goTo(t, p, p.CursorAtStep(2))
 		version := p.Version()

@@ -27,6 +27,7 @@ type look struct {
 	conflicts bool
 	selected  bool
 	named     bool // the sentence names this entry of this node
+	framed    bool // the card has compared or counted it
 }
 
 // looksLike reports whether two cells can be one strip.
@@ -70,7 +71,7 @@ func drawLogCell(b *ui.Builder, l *logLayout, row string, c *logCell, firstOfTer
 		ui.When(c.conflicts, "conflicts with the leader"),
 	))
 	class := "entry " + c.state + ui.When(!c.OnDisk, " unsaved") + ui.When(c.covered, " covered") + ui.When(c.conflicts, " conflict") +
-		ui.When(c.named, " named") + ui.When(c.selected, " selected")
+		ui.When(c.named, " named") + ui.When(c.framed, " framed") + ui.When(c.selected, " selected")
 	b.Add(row, key, "td", "class", class, "colspan", ui.When(c.columns > 1, strconv.Itoa(c.columns)),
 		"title", about, "aria-label", about, "data-act", string(action.SelectEntry), "data-arg", index, "data-testid", key)
 	// The box's key has the term, so that an entry that overwrites another slides in.
@@ -92,9 +93,8 @@ const termWordFrom = 94
 func drawEntryBox(b *ui.Builder, l *logLayout, parent, key, prefix string, e view.Entry) {
 	term, write, class := strconv.FormatUint(uint64(e.ID.Term), 10), "", "box "+ui.TermClass(e.ID.Term)
 	if l.Size == panels.EntriesLarge {
-		var wraps bool
-		write, wraps = fitWrite(e, l.Width)
-		class += ui.When(write != "", " writes") + ui.When(wraps, " wraps")
+		write = fitWrite(e, l.Width)
+		class += ui.When(write != "", " writes")
 	}
 	b.Add(parent, key, "span", "class", class+ui.When(len(term) == 2, " tens")+ui.When(len(term) > 2, " hundreds"))
 	if l.Size == panels.EntriesStrips {
@@ -107,8 +107,8 @@ func drawEntryBox(b *ui.Builder, l *logLayout, parent, key, prefix string, e vie
 	}
 }
 
-// fitWrite shortens an entry's write for a column. A membership change may take two lines instead.
-func fitWrite(e view.Entry, width int) (text string, wraps bool) {
+// fitWrite shortens an entry's write for a column.
+func fitWrite(e view.Entry, width int) string {
 	letters := (width - 14) / letterWidth // The rest is the gap and the borders.
 	if width < tightBelow {
 		letters = max((width-8)/(letterWidth-1), 3)
@@ -116,34 +116,34 @@ func fitWrite(e view.Entry, width int) (text string, wraps bool) {
 	if e.Kind == view.KindConfiguration {
 		return fitChange(e, letters)
 	}
-	text = e.Words()
+	text := e.Words()
 	fits := func(s string) bool { return ui.LetterCount(s) <= letters }
 	if i := strings.IndexAny(text, "=+"); i > 0 && !fits(text) { // The value tells writes apart better than the key does.
 		for _, end := range []string{text[i:], text[i+1:]} {
 			if fits(end) {
-				return end, false
+				return end
 			}
 		}
 	}
-	return ui.Clip(text, letters), false
+	return ui.Clip(text, letters)
 }
 
-// fitChange fits the words of a membership change into one or two lines of a column. Their font is narrower than that of
-// a write, for which the column has room for the given number of letters.
-func fitChange(e view.Entry, letters int) (text string, wraps bool) {
-	words := e.Words()
-	sign, changes := e.ChangeSign()
-	switch {
-	case letters < len("remove") && sign != "":
-		return sign, false
-	case letters < len("remove"):
-		return ui.Clip(say.Shown(words), letters), false
-	case ui.ShownLength(words) <= letters+1:
-		return words, false
-	case changes > 2 || changes == 2 && letters < len("remove S2")-1:
-		return say.Count(changes, "{n} change", "{n} changes"), true
+// fitChange returns a membership change in as many letters as a column has room for: "+S4", "−S4 −S5", or only "±".
+func fitChange(e view.Entry, letters int) string {
+	signs := e.ChangeSigns()
+	if signs == "" {
+		signs = say.Shown(e.Words())
+		if ui.LetterCount(signs) > letters {
+			signs = say.Shown(e.Label)
+		}
+		return ui.Clip(signs, letters)
 	}
-	return words, true
+	for _, text := range []string{signs, strings.ReplaceAll(signs, "S", "")} {
+		if ui.LetterCount(text) <= letters {
+			return text
+		}
+	}
+	return "±"
 }
 
 // drawLostEntries draws the entries that have just left a log in their old places, from which they fade. Those that were

@@ -16,7 +16,9 @@ import (
 type logRow struct {
 	node       *view.Node
 	named      bool
-	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
+	status     status   // the zero value unless the logs are rows of a phone
+	caption    say.Text // about the entry that the card has framed; "" if there is no room for it
+	cutOffFrom string   // the name of the node in the row above, if a wall runs between the two
 
 	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
 	compacted, covered int
@@ -52,6 +54,12 @@ func (r *logRow) fill(k ui.Marks, m *app.Model, l *logLayout, n *view.Node) {
 		if c.covered {
 			r.covered++
 		}
+		for _, framed := range l.framed {
+			if framed.Node == n.ID && framed.Index == e.ID.Index {
+				c.framed = true
+				r.caption = ui.When(l.hasRoomFor(framed.Caption), framed.Caption)
+			}
+		}
 		if last := len(r.cells) - 1; l.Size == panels.EntriesStrips && last >= 0 && r.cells[last].looksLike(c) {
 			r.cells[last].columns++
 			continue
@@ -64,6 +72,12 @@ func (r *logRow) fill(k ui.Marks, m *app.Model, l *logLayout, n *view.Node) {
 	if r.compacted > 0 && l.Size == panels.EntriesLarge {
 		r.contents = joinValues(m.Panels.SnapshotValues(n), " ")
 	}
+}
+
+// hasRoomFor reports whether a caption fits to the right of the table.
+func (l *logLayout) hasRoomFor(caption say.Text) bool {
+	width := l.NameWidth + l.StateWidth + l.span(0, len(l.visible))*l.Width
+	return l.Size != panels.EntriesStrips && width+ui.ShownLength(caption)*letterWidth <= l.room
 }
 
 // role returns the word below a node's name. Followers and candidates have none.
@@ -81,7 +95,8 @@ func (r *logRow) role() say.Text {
 func (r *logRow) writeStamp(s *ui.StampBuffer, l *logLayout) {
 	n := r.node
 	s.Reset()
-	s.AddText(string(l.Size), n.Name, r.role(), r.cutOffFrom, r.contents)
+	s.AddText(string(l.Size), n.Name, r.role(), r.cutOffFrom, r.contents, r.caption, r.status.role, r.status.detail)
+	s.AddNumbers(uint64(r.status.term))
 	s.AddBools(r.named, l.trays)
 	s.AddNumbers(uint64(l.Width), uint64(l.NameWidth), uint64(l.StateWidth), uint64(l.Count))
 	s.AddNumbers(uint64(r.compacted), uint64(r.loss.Event), uint64(n.Log.Compacted.Index))
@@ -96,7 +111,7 @@ func (r *logRow) writeStamp(s *ui.StampBuffer, l *logLayout) {
 		c := &r.cells[i]
 		s.AddNumbers(uint64(c.ID.Term), uint64(c.columns), uint64(len(c.Text)))
 		s.AddText(c.Text, c.Kind, c.state)
-		s.AddBools(c.OnDisk, c.conflicts, c.selected, c.named)
+		s.AddBools(c.OnDisk, c.conflicts, c.selected, c.named, c.framed)
 	}
 	r.tray.writeStamp(s)
 }
@@ -113,11 +128,16 @@ func (r *logRow) draw(b *ui.Builder, l *logLayout) {
 			"data-testid", key)
 		head := b.Add(key, key+".node", "th", "scope", "row", "class", ui.When(leads, ui.TermClass(n.Term)))
 		b.Text(head, key+".name", "strong", n.Name, "class", ui.When(r.named, "named"))
-		if role := r.role(); role != "" {
+		if l.rows {
+			r.status.draw(b, head)
+		} else if role := r.role(); role != "" {
 			b.Text(head, key+".role", "span", role, "class", "standing"+ui.When(l.Size == panels.EntriesStrips, " aside"))
 		}
 		if r.cutOffFrom != "" {
 			drawRowWall(b, l, head, r.cutOffFrom)
+		}
+		if r.caption != "" {
+			b.Text(head, key+".caption", "span", r.caption, "class", "remark "+spanClass(l.span(0, len(l.visible))))
 		}
 		drawLostEntries(b, l, head, r.loss, &n.Log)
 		if l.trays {

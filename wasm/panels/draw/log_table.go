@@ -10,6 +10,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
@@ -20,6 +21,9 @@ type logLayout struct {
 	panels.Columns
 	visible  []panels.Column
 	trays    bool
+	rows     bool        // each log has its node beside it; see stage.RowPlan
+	room     int         // the width of the region
+	framed   []card.Cell // the entries that the card is about
 	selected core.Index
 	leader   *view.Node // the leader of the highest term; nil if there is none
 }
@@ -57,8 +61,15 @@ func LogTable(b *ui.Builder, m *app.Model) {
 		trays:    shown.StateMachines,
 		selected: m.Panels.Selection.Index,
 	}
+	if b.Look.Stage.Rows {
+		l.Columns, l.trays, l.rows = m.Panels.RowColumns(), false, true
+	}
+	if b.Look.Parts.Has(ui.PartCard) {
+		l.framed = card.Cells(m.Cards.Shown(), frame)
+	}
+	l.room = m.Panels.LogsWidth()
 	l.leader, _ = frame.Leader()
-	first, last := visibleColumns(m, table, l.Count)
+	first, last := visibleColumns(m, table, l)
 	for number := first; number <= last; number++ {
 		l.visible = append(l.visible, table.Column(number))
 	}
@@ -84,6 +95,9 @@ func LogTable(b *ui.Builder, m *app.Model) {
 	for i := range frame.Nodes {
 		n := &frame.Nodes[i]
 		row.fill(b.Look.Marks, m, l, n)
+		if l.rows {
+			row.status = describeStatus(frame, n, groupOf[:], shown.StateMachines)
+		}
 		if i > 0 && groupOf[n.ID] != groupOf[n.ID-1] {
 			row.cutOffFrom = frame.Nodes[i-1].Name
 		}
@@ -197,12 +211,17 @@ func drawTermRuns(b *ui.Builder, l *logLayout, frame *view.Frame) {
 	})
 }
 
-// visibleColumns returns the range of visible columns: the newest, or those that the user has
-// scrolled to.
-func visibleColumns(m *app.Model, table panels.LogTable, shown core.Index) (first, last core.Index) {
+// visibleColumns returns the range of visible columns: those that the user has scrolled to, or else the newest that still
+// include the card's entries.
+func visibleColumns(m *app.Model, table panels.LogTable, l *logLayout) (first, last core.Index) {
+	shown := l.Count
 	last = max(table.Count, shown)
 	if m.Panels.LastIndex > 0 {
 		last = min(max(table.Number(m.Panels.LastIndex), shown), last)
+		return last - shown + 1, last
+	}
+	for _, c := range l.framed {
+		last = min(last, table.Number(c.Index)+shown-1)
 	}
 	return last - shown + 1, last
 }

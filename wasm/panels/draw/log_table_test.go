@@ -100,8 +100,8 @@ func TestRowsOfTheLogs(t *testing.T) {
 		want     []string
 	}{
 		"an empty entry has only its term, and only the first of a term says the word": {3, "", 2, "entry", []string{"entry applied 1term", "entry applied 1x=1"}},
-		"a membership change has words":        {3, "propose-conf-change 1 r3\n", 1, "change", []string{"label change remove S3"}},
-		"many changes are counted":             {5, "propose-conf-change 1 r3 r4 l5\n", 1, "change", []string{"label change 3 changes"}},
+		"a membership change has words":        {3, "propose-conf-change 1 r3\n", 1, "change", []string{"label change −S3"}},
+		"many changes are shortened":           {5, "propose-conf-change 1 r3 r4 l5\n", 1, "change", []string{"label change −3 −4 +5"}},
 		"a long write keeps its value":         {3, "propose 1 set favourite tea\n", 1, "label", []string{"label x=1", "label =tea"}},
 		"six nodes have no writes":             {6, "", 2, "entry", []string{"entry applied 1", "entry applied 1"}},
 		"ten nodes have strips":                {10, "propose 1 set x 2\nprocess-ready 1\ntick 2\n", 1, "entry", []string{"entry applied", "entry uncommitted"}},

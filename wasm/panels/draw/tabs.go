@@ -5,19 +5,17 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
 // Tabs draws the mode's tabs.
 func Tabs(b *ui.Builder, m *app.Model) {
+	root, prefix := ui.RootTabs, "tab."
+	if b.Look.Panels.BesideText { // A lesson has them among its tools, and no panel is open until the user chooses one.
+		root, prefix = ui.RootLessonTabs, "look."
+	}
 	for _, t := range b.Look.Panels.Tabs {
-		on := m.Panels.Tab == t.ID
-		drawTab(b, ui.RootTabs, "tab.", t.ID, t.Label, on)
-		// A lesson has room for one panel below the logs. It is empty until the user opens one.
-		if b.Look.Panels.BesideText && t.ID != panels.TabLesson && t.ID != panels.TabLogs {
-			drawTab(b, ui.RootLessonTabs, "look.", t.ID, t.Label, on)
-		}
+		drawTab(b, root, prefix, t.ID, t.Label, m.Panels.Tab == t.ID)
 	}
 	if b.Look.Parts.Has(ui.PartTallButton) && !m.Source.IsOpen() {
 		b.AddGroup("tab.tall", m.Appearance.TallPanel, func() {

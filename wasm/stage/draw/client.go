@@ -63,7 +63,9 @@ func Client(b *Canvas, m *app.Model) {
 	if s.count == 0 && b.Look.Stage.PlainClient {
 		return
 	}
-	drawWaitingLines(b, s)
+	if !l.HasRows() {
+		drawWaitingLines(b, s)
+	}
 	b.AddGroup("client", s, func() {
 		place := l.Client
 		pairs := []string{
@@ -152,7 +154,7 @@ func drawWaitingLines(b *Canvas, s clientState) {
 	var nodes []core.NodeID
 	for row := s.count - 1; row >= 0; row-- {
 		r := &s.requests[row]
-		if r.outcome != core.Pending || !l.hasNode(r.node) || slices.Contains(nodes, r.node) {
+		if r.outcome != core.Pending || !l.HasNode(r.node) || slices.Contains(nodes, r.node) {
 			continue
 		}
 		nodes = append(nodes, r.node)

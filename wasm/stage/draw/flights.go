@@ -69,7 +69,8 @@ func (l *Layout) HasRoom(p Pill, at stage.Pixel) bool {
 			return false
 		}
 	}
-	return l.IsFree(stage.BoxAround(at, p.Width, p.Height), l.showsClient)
+	box := stage.BoxAround(at, p.Width, p.Height)
+	return l.IsFree(box, l.showsClient) && !slices.ContainsFunc(l.taken, box.Overlaps)
 }
 
 const (
@@ -112,12 +113,16 @@ func planFlights(b *Canvas, m *app.Model) []flight {
 			answers[fl.message.To]++
 		}
 	}
+	if l.HasRows() {
+		planRowFlights(b, m, flights)
+		return flights
+	}
 	current, pills := l.currentMessage(m, flights), 0
 	for i := len(flights) - 1; i >= 0; i-- {
 		fl := &flights[i]
 		v := fl.message
 		isCurrent := v == current || named <= 2 && b.Look.Marks.HasMessage(v)
-		fl.pill = l.NewPill(v.Brief, v.Snapshot)
+		fl.pill = l.NewPill(l.briefs(v)[0], v.Snapshot)
 		fl.rank = rankOf(b, m, v, isCurrent)
 		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) && l.planPill(fl, answers[v.To] > 2) {
 			pills++
@@ -131,7 +136,7 @@ func planFlights(b *Canvas, m *app.Model) []flight {
 // IsOnStage reports whether a message is drawn on the stage. A message that never leaves
 // its node, or whose receiver does not exist, is only in the list of next events.
 func (l *Layout) IsOnStage(v *view.Message) bool {
-	return !v.Local && l.hasNode(v.From) && l.hasNode(v.To)
+	return !v.Local && l.HasNode(v.From) && l.HasNode(v.To)
 }
 
 func isHeartbeat(v *view.Message) bool {
@@ -175,6 +180,8 @@ func rankOf(b *Canvas, m *app.Model, v *view.Message, isCurrent bool) pillRank {
 		return rankSnapshot
 	case isCrowded || isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID):
 		return rankDot
+	case !b.Layout.showsLogs && b.Layout.needsLogs(v):
+		return rankDot
 	case b.Look.Marks.HasMessage(v):
 		return rankNamed
 	case b.Layout.IsCut(v.From, v.To):
@@ -213,6 +220,10 @@ func (l *Layout) distanceToWall(from, to core.NodeID) (float64, bool) {
 
 // wayOfDot returns the way of a dot: from its sender to its receiver, or to the wall in between.
 func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
+	if l.HasRows() {
+		at := l.NodePosition(to).Plus(stage.Pixel{X: -1}, l.Radius+9)
+		return stage.Segment{From: at, To: at}
+	}
 	start, along, length := l.Lane(from, to, copy)
 	gap := 14 * l.WallScale
 	first := min(l.Radius+max(gap, (length-2*l.Radius)*0.12), length/2) // The dots of a broadcast must not pile up.
@@ -223,16 +234,34 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 	return stage.Segment{From: start.Plus(along, min(first, last)), To: start.Plus(along, last)}
 }
 
+// briefs returns the words for a message's pill, the best first. A picture without logs has no indexes.
+func (l *Layout) briefs(v *view.Message) []say.Text {
+	switch short := v.ShortBrief(); {
+	case short == v.Brief:
+		return []say.Text{v.Brief}
+	case !l.showsLogs:
+		return []say.Text{"got it"} // Translators: A message in flight, in at most 12 letters.
+	default:
+		return []say.Text{v.Brief, short}
+	}
+}
+
+// needsLogs reports whether a message means nothing without the logs: an append request that carries no write, or an
+// acknowledgement where there is no client to write anything.
+func (l *Layout) needsLogs(v *view.Message) bool {
+	return v.Type == "MsgApp" && !strings.Contains(v.Brief, "=") || v.Type == "MsgAppResp" && !l.showsClient
+}
+
 // planPill looks for a path along which a message's label fits, and reports whether it found one. If necessary, it
 // shortens the label or moves it off its lane: a little for any message, and further for the important ones.
 func (l *Layout) planPill(fl *flight, isCrowded bool) bool {
 	v := fl.message
-	pills := []Pill{fl.pill}
-	if short := v.ShortBrief(); short != v.Brief {
-		pills = append(pills, l.NewPill(short, false))
-		if isCrowded {
-			pills = pills[1:]
-		}
+	var pills []Pill
+	for _, words := range l.briefs(v) {
+		pills = append(pills, l.NewPill(words, v.Snapshot))
+	}
+	if isCrowded {
+		pills = pills[len(pills)-1:]
 	}
 	detours := []float64{0, -12, 10}
 	if fl.rank >= rankSnapshot {
@@ -322,7 +351,7 @@ func (l *Layout) choosePills(m *app.Model, flights []flight) (chosen []int) {
 			}
 			at := fl.position(m)
 			box := stage.BoxAround(at, fl.pill.Width+1, fl.pill.Height+1)
-			if l.HasRoom(fl.pill, at) && !slices.ContainsFunc(taken, box.Overlaps) {
+			if (l.HasRows() || l.HasRoom(fl.pill, at)) && !slices.ContainsFunc(taken, box.Overlaps) {
 				chosen, taken = append(chosen, i), append(taken, box)
 			}
 		}

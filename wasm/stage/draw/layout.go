@@ -16,29 +16,46 @@ type Canvas struct {
 
 // CanvasOf returns the canvas of the current picture.
 func CanvasOf(b *ui.Builder, m *app.Model) *Canvas {
-	return ui.Shared(b, func() *Canvas { return &Canvas{Builder: b, Layout: newLayout(m, b.Look.Topics.Clients)} })
+	return ui.Shared(b, func() *Canvas { return &Canvas{Builder: b, Layout: newLayout(&b.Look, m)} })
 }
 
 // Layout holds what all parts of the stage are drawn from.
 type Layout struct {
 	*stage.Plan
 	showsClient bool
+	showsLogs   bool
+	taken       []stage.Box // what stands still besides the nodes, the captions and the client
+	decided     []decidedRequest
 	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
 }
 
-func newLayout(m *app.Model, withClient bool) Layout {
-	l := Layout{Plan: m.Stage.Plan(), showsClient: withClient && m.Stage.Plan().Client.Rows > 0}
-	for _, link := range m.Session.Frame.Links {
+func newLayout(look *ui.Look, m *app.Model) Layout {
+	f := m.Session.Frame
+	l := Layout{Plan: m.Stage.Plan(), showsLogs: look.Topics.Logs}
+	if look.Stage.Rows {
+		l.Plan = stage.RowPlan(m.Stage.Size(), f, look.Topics.Clients)
+	}
+	l.showsClient = look.Topics.Clients && l.Client.Rows > 0
+	for _, link := range f.Links {
 		if link.Cut {
 			l.cut[link.From] |= 1 << link.To
 		}
+	}
+	for i := range f.Nodes {
+		if words := l.voteTag(&f.Nodes[i]); words != "" {
+			l.taken = append(l.taken, l.voteTagBox(f.Nodes[i].ID, words))
+		}
+	}
+	if look.Parts.Has(ui.PartCard) && !l.HasRows() {
+		l.placeDecided(m.Cards.Requests(), m.Cards.Shown())
 	}
 	return l
 }
 
 func (l *Layout) NodePosition(id core.NodeID) stage.Pixel { return l.Nodes[id-1] }
 
-func (l *Layout) hasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(l.Nodes) }
+// HasNode reports whether a node is on the stage.
+func (l *Layout) HasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(l.Nodes) }
 
 func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) != 0 }
 

@@ -44,6 +44,23 @@ func Messages(page *ui.Builder, m *app.Model) {
 	}
 }
 
+// MessageBoxes returns the places of some messages on the stage, or of all if ids is nil. Messages must have been called.
+func (b *Canvas) MessageBoxes(m *app.Model, ids []core.MsgID) (boxes []stage.Box) {
+	pills := b.Layout.choosePills(m, b.flights)
+	for i := range b.flights {
+		fl := &b.flights[i]
+		if fl.arriving || ids != nil && !slices.Contains(ids, fl.message.ID) {
+			continue
+		}
+		box := stage.BoxAround(fl.position(m), 18, 18)
+		if slices.Contains(pills, i) {
+			box = stage.BoxAround(fl.position(m), fl.pill.Width, fl.pill.Height)
+		}
+		boxes = append(boxes, box)
+	}
+	return boxes
+}
+
 // drawArrows draws an arrow for each direction in which a message flies. If a wall is in the way, it is a dotted line
 // that ends there.
 func drawArrows(b *Canvas, m *app.Model) {
@@ -65,6 +82,8 @@ func drawArrows(b *Canvas, m *app.Model) {
 			start, along, length := l.Lane(v.From, v.To, 0)
 			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
 			switch {
+			case l.HasRows():
+				paths.ForClass(class + ui.When(l.IsCut(v.From, v.To), " dotted")).WriteString(l.RowArrow(v, fl.way.To))
 			case length < 2*l.Radius+24: // The nodes are too close together.
 			case l.IsCut(v.From, v.To):
 				paths.ForClass(class + " dotted").WriteString(ui.PathThrough(tail, l.wayOfDot(v.From, v.To, 0).To))

@@ -41,7 +41,7 @@ func TestAMessageIsAPillOrADot(t *testing.T) {
 		nodes       int
 		lines, want string
 	}{
-		{"votes", 5, "campaign 1\nstabilize\ncampaign 2\nprocess-ready 2\n", "vote?, vote?, vote?, vote?"},
+		{"votes", 5, "campaign 1\nstabilize\ncampaign 2\nprocess-ready 2\n", "vote S2?, vote S2?, vote S2?, vote S2?"},
 		{"answers", 3, answers, "have index 3, have index 3"},
 		{"many answers are shorter", 5, write + "deliver-msgs 2 3 4 5\nprocess-ready 2 3 4 5\n", "have 3, have 3, have 3, have 3"},
 		{"heartbeats", 3, "tick-heartbeat 1\nprocess-ready 1\n", "·, ·"},

@@ -17,13 +17,19 @@ import (
 func drawNetwork(b *Canvas, m *app.Model) {
 	l := &b.Layout
 	b.AddGroup("net", l.Plan, func() {
+		if l.HasRows() && len(l.Nodes) > 0 {
+			b.RoundedBox(ui.RootLinks, "net", "net", stage.Box{Right: l.Nodes[0].X, Bottom: l.Size.Height}, 0)
+			return
+		}
 		b.Add(ui.RootLinks, "net", "svg:circle", "cx", ui.Coord(l.Centre.X), "cy", ui.Coord(l.Centre.Y), "r", ui.Coord(l.Orbit), "class", "net")
 	})
 	if len(m.Session.Frame.Links) == 0 {
 		return
 	}
 	grow := m.Stage.WallsGrow()
-	drawLinks(b, m, grow)
+	if !l.HasRows() { // A row names the nodes that it can't reach.
+		drawLinks(b, m, grow)
+	}
 	if len(l.Walls) == 0 {
 		return
 	}

@@ -31,6 +31,7 @@ const (
 	detailFull   nodeDetail = iota // name, role and term
 	detailTerm                     // name and term
 	detailNumber                   // only a number
+	detailName                     // only the name, because its row says the rest
 )
 
 // The smallest radii at which a node's role, and its term, can be read.
@@ -41,6 +42,8 @@ const (
 
 func (l *Layout) nodeDetail() nodeDetail {
 	switch {
+	case l.HasRows():
+		return detailName
 	case len(l.Nodes) >= stage.ManyNodes || l.Radius < radiusForTerm:
 		return detailNumber
 	case len(l.Nodes) >= stage.SeveralNodes || l.Radius < radiusForRole:
@@ -72,6 +75,7 @@ func Nodes(page *ui.Builder, m *app.Model) {
 		if hasTimers {
 			drawTimer(b, m, n, longest)
 		}
+		drawVoteTag(b, n)
 	}
 }
 
@@ -123,9 +127,9 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		s.condition = conditions[0]
 	}
 	s.votes, s.needed = countVotes(n)
-	s.unseen = describeUnseen(n, conditions)
+	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n))
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
-		ui.When(s.detail == detailNumber, " small") +
+		ui.When(s.detail >= detailNumber, " small") +
 		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
 		ui.When(s.selected, " selected") +
 		ui.When(n.Paused || n.Stuck, " paused") +
@@ -159,7 +163,7 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.Add(ui.RootNodes, key, "svg:g", "class", s.class, "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
-			"data-drag", "node", "data-point", s.Point, "data-focus", s.Focus, "data-testid", key)
+			"data-drag", ui.When(s.detail != detailName, "node"), "data-point", s.Point, "data-focus", s.Focus, "data-testid", key)
 		if s.detail == detailNumber {
 			b.Text(key, key+".title", "svg:title", label)
 		}
@@ -198,6 +202,8 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 			number.y, number.size = 4, 38
 		}
 		return []nodeLine{number}
+	case s.detail == detailName:
+		return []nodeLine{{"name", s.name, 12, 36}}
 	case s.detail == detailTerm && note == "":
 		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 19}}
 	case note == "":

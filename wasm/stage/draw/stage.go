@@ -27,6 +27,7 @@ func Ground(page *ui.Builder, m *app.Model) {
 	}
 	drawRulesOff(page, m)
 	drawNetwork(b, m)
+	drawCardTail(b, m)
 }
 
 // fastSpeed is the speed from which changes follow each other too quickly to be animated, in virtual milliseconds per second.

@@ -1,0 +1,248 @@
+package view
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+)
+
+// This file has the decisions of candidates and leaders, which mostly count.
+
+// counts lists those decisions, the most important first. Each function gets the message that has arrived from another node, or
+// nil. It returns nil if the event brought no such decision.
+var counts = [...]func(nodeStep, *Message) (*Decision, Verdict){
+	decideElection, decideCommit, decideRead, decideSendSnapshot, decideQuorum,
+}
+
+// tallies returns a check for each list of voters, which waits for a majority.
+func (m Membership) tallies(kind CheckKind, counted nodeset.Set) (checks checklist) {
+	for i, voters := range [][]core.NodeID{m.Voters, m.Outgoing} {
+		if len(voters) > 0 {
+			t := &Tally{Voters: voters, Needed: membership.Majority(len(voters)), Joint: len(m.Outgoing) > 0, Outgoing: i == 1}
+			t.Counted = (counted & nodeset.Of(voters...)).IDs()
+			checks = append(checks, Check{Kind: kind, Verdict: passedIf(len(t.Counted) >= t.Needed, NotYet), Tally: t})
+		}
+	}
+	return checks
+}
+
+func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
+	was, now := n.was, n.now
+	if was.Campaign == nil || len(was.Membership.Voters) == 0 || !was.Membership.hasSameVoters(now.Membership) {
+		return nil, NotReached
+	}
+	pre := was.hasRole(core.PreCandidate)
+	hasWon := now.hasRole(core.Leader) || pre && now.hasRole(core.Candidate)
+	granted, refused := nodeset.Of(was.Campaign.Granted...), nodeset.Of(was.Campaign.Refused...)
+	switch {
+	case m == nil: // The node's own vote counts once it is on disk.
+		hasOwnVote := hasWon || now.Campaign != nil && slices.Contains(now.Campaign.Granted, n.id)
+		if !hasOwnVote || granted.Has(n.id) {
+			return nil, NotReached
+		}
+		granted = granted.With(n.id)
+	case !m.isBallotFor(was) || (granted | refused).Has(m.From):
+		return nil, NotReached
+	case m.Reject:
+		refused = refused.With(m.From)
+	default:
+		granted = granted.With(m.From)
+	}
+
+	checks := was.Membership.tallies(CheckVotes, granted)
+	for i := range checks {
+		t := checks[i].Tally
+		t.Refused = (refused & nodeset.Of(t.Voters...)).IDs()
+		isLost := len(t.Voters)-len(t.Refused) < t.Needed
+		if was.Lacks(core.RuleMajorityVote) {
+			t.Needed = max(t.Needed-1, min(len(t.Counted), 1))
+			checks[i].Verdict = passedIf(len(t.Counted) >= t.Needed && granted != 0, NotYet)
+		}
+		if isLost {
+			checks[i].Verdict = Failed
+		}
+	}
+	d := &Decision{Kind: DecideElection, Node: n.id, Checks: checks, Term: was.Term, Outcome: passedIf(hasWon, NotYet)}
+	if pre {
+		d.Kind, d.Term = DecidePreElection, was.Term+1
+	}
+	if now.hasRole(core.Follower) {
+		d.Outcome = Failed
+	}
+	return d, checks.settle()
+}
+
+// isBallotFor reports whether a candidate or a pre-candidate counts the message.
+func (m *Message) isBallotFor(n *Node) bool {
+	if n.hasRole(core.PreCandidate) {
+		return m.is(raftpb.MsgPreVoteResp) && (m.Term == n.Term || !m.Reject)
+	}
+	return m.is(raftpb.MsgVoteResp) && m.Term == n.Term
+}
+
+// keepsLeading reports whether the node leads the same term before and after the event.
+func (n nodeStep) keepsLeading() bool {
+	return n.was.hasRole(core.Leader) && n.now.hasRole(core.Leader) && n.was.Term == n.now.Term
+}
+
+// decideCommit is about the index that has just reached a majority, or else the one that was just acknowledged.
+func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
+	was, now := n.was, n.now
+	if !n.keepsLeading() || !now.isVoter(n.id) && !was.Membership.hasSameVoters(now.Membership) {
+		return nil, NotReached
+	}
+	var index core.Index
+	for _, p := range now.Progress {
+		if p.Match > was.progressOf(p.Node).Match {
+			index = max(index, p.Match)
+		}
+	}
+	held := now.majorityIndex()
+	if held > now.Log.Last().Index { // Only a lost disk or a missing rule puts a majority ahead of its leader.
+		return nil, NotReached
+	}
+	if held > max(was.majorityIndex(), was.Commit) {
+		index = held
+	}
+	entry, has := now.Log.At(index)
+	if index <= was.Commit || !has {
+		return nil, NotReached
+	}
+
+	checks := now.Membership.tallies(CheckCopies, nodeset.Of(now.votersWithIndex(index)...))
+	for i := range checks {
+		checks[i].Left = entry.ID
+	}
+	checks = append(checks, Check{
+		Kind:    CheckOwnTerm,
+		Verdict: passedIf(entry.ID.Term == now.Term, Failed),
+		RuleOff: now.Lacks(core.RuleOwnTermCommit),
+		Left:    entry.ID,
+		Right:   core.LogID{Term: now.Term},
+	})
+	expected := checks.settle()
+	d := &Decision{Kind: DecideCommit, Node: n.id, Checks: checks, Index: index, Outcome: Passed}
+	if now.Commit < index { // The library only shows that it doesn't commit, not for how long.
+		d.Outcome = NotYet
+		if expected == Failed {
+			d.Outcome = Failed
+		}
+	}
+	if expected == Passed && len(checks) > 1 && checks[len(checks)-1].Decides { // The count has just become enough.
+		checks[len(checks)-1].Decides, checks[len(checks)-2].Decides = false, true
+	}
+	return d, expected
+}
+
+// decideRead is about a read that has just reached the leader, or about the oldest one that waits for confirmations.
+func decideRead(n nodeStep, m *Message) (*Decision, Verdict) {
+	was, now := n.was, n.now
+	if !n.keepsLeading() {
+		return nil, NotReached
+	}
+	var read pendingRead
+	var isConfirmed bool
+	switch {
+	case n.event.Kind() == core.KindRead, m != nil && m.is(raftpb.MsgReadIndex):
+		read = pendingRead{index: was.Commit, forwarded: m != nil, confirmedBy: nodeset.Of(n.id)}
+		isConfirmed = now.unconfirmedReads == was.unconfirmedReads && now.heldReads == was.heldReads
+	case m != nil && m.is(raftpb.MsgHeartbeatResp) && m.LastRead > was.confirmedReads && was.unconfirmedReads > 0:
+		read, isConfirmed = was.oldestRead, now.confirmedReads > was.confirmedReads
+		read.confirmedBy = read.confirmedBy.With(m.From)
+	default:
+		return nil, NotReached
+	}
+
+	checks := readChecks(was, read)
+	isServed := isConfirmed && (read.forwarded || now.Applied >= read.index)
+	d := &Decision{Kind: DecideRead, Node: n.id, Checks: checks, Index: read.index, Outcome: passedIf(isServed, NotYet)}
+	return d, checks.settle()
+}
+
+// readChecks returns the checks of raft.stepLeader for a read. The only voter skips both of the library's checks.
+func readChecks(n *Node, read pendingRead) (checks checklist) {
+	confirmations := n.Membership.tallies(CheckConfirmed, read.confirmedBy)
+	isAlone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
+	for i := range confirmations {
+		confirmations[i].RuleOff = n.Lacks(core.RuleReadMajority) || isAlone && !n.isVoter(n.ID)
+	}
+	if !isAlone {
+		committed := core.LogID{Term: n.committedTerm(), Index: n.Commit}
+		checks = append(checks, Check{
+			Kind:    CheckTermCommit,
+			Verdict: passedIf(committed.Term == n.Term, NotYet),
+			RuleOff: n.Lacks(core.RuleReadAfterCommit),
+			Left:    committed,
+			Right:   core.LogID{Term: n.Term},
+		})
+	}
+	if n.LeaseReads && !isAlone {
+		confirmations = checklist{{Kind: CheckReadLease, Verdict: Passed}}
+	}
+	checks = append(checks, confirmations...)
+	if read.forwarded { // The node that was asked waits for its own state machine.
+		return checks
+	}
+	return append(checks, Check{
+		Kind:    CheckApplied,
+		Verdict: passedIf(n.Applied >= read.index, NotYet),
+		Left:    core.LogID{Index: read.index},
+		Right:   core.LogID{Index: n.Applied},
+	})
+}
+
+// decideSendSnapshot takes the follower's next index from the library's log line, because a refusal lowers it and the snapshot
+// raises it within one event.
+func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
+	if m == nil || !n.keepsLeading() {
+		return nil, NotReached
+	}
+	was, now := n.peerProgress(m.From)
+	_, progress, _ := strings.Cut(n.loggedLine("sent snapshot[index: "), " next=")
+	digits, _, _ := strings.Cut(strings.TrimSuffix(progress, "]"), " ")
+	number, err := strconv.ParseUint(digits, 10, 64)
+	if err != nil || was.is(tracker.StateSnapshot) || !now.is(tracker.StateSnapshot) {
+		return nil, NotReached
+	}
+	next, first, last := core.Index(number), n.was.Log.Compacted.Index+1, n.was.Log.Last()
+	if next > last.Index { // Only a lost disk or a missing rule puts a follower ahead of its leader.
+		return nil, NotReached
+	}
+	checks := checklist{
+		{Kind: CheckBehind, Verdict: Passed, Left: core.LogID{Index: next - 1}, Right: last},
+		{Kind: CheckKept, Verdict: passedIf(next >= first, Failed), Left: core.LogID{Index: next}, Right: core.LogID{Index: first}},
+	}
+	checks.settle()
+	d := &Decision{Kind: DecideSendSnapshot, Node: n.id, Peer: m.From, Checks: checks, Index: now.Pending, Outcome: Passed}
+	return d, passedIf(checks[1].Verdict == Failed, Failed)
+}
+
+func decideQuorum(n nodeStep, _ *Message) (*Decision, Verdict) {
+	if n.event.Kind() != core.KindTick || !n.was.hasRole(core.Leader) {
+		return nil, NotReached
+	}
+	t := newTimerExplainer(n)
+	if !t.quorumLost && !t.passedQuorumCheck() {
+		return nil, NotReached
+	}
+	var active nodeset.Set
+	for _, p := range n.was.Progress {
+		if p.Active {
+			active = active.With(p.Node)
+		}
+	}
+	checks := n.was.Membership.tallies(CheckActive, active)
+	for i := range checks {
+		checks[i].Verdict = passedIf(checks[i].Verdict == Passed, Failed)
+	}
+	d := &Decision{Kind: DecideQuorum, Node: n.id, Checks: checks, Routine: !t.quorumLost}
+	d.Outcome = passedIf(!t.quorumLost, Failed)
+	return d, checks.settle()
+}

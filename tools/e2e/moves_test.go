@@ -1,0 +1,52 @@
+package e2e_test
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+)
+
+// The first step of "Who may lead" waits for two moves: S1 crashes, and S3 times out.
+func TestMovesByMouseKeyboardAndTouch(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "who-may-lead.1", 1440, 900)
+	p.waitText("lesson-yours", "Crash S1")
+	require.False(t, p.exists("lesson-next"))
+	p.clickNode(2)
+	require.True(t, p.frame().Nodes[0].Up, "a click beside the target makes no move")
+	p.click(".your-move .face")
+	p.waitText("lesson-yours", "Time out S3")
+	require.False(t, p.frame().Nodes[0].Up)
+	require.Equal(t, "lesson-move", evaluate[string](p, "document.activeElement.dataset.testid"))
+	p.key(" ")
+	p.waitText("lesson-step", "step 2 of")
+
+	p = lessonAt(t, "who-may-lead.1", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
+	for range 2 {
+		p.tap(".your-move .outline")
+	}
+	p.waitText("lesson-step", "step 2 of")
+}
+
+func TestAWallIsDrawnAlongItsOutline(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "read-index.1", 1440, 900)
+	for !p.exists("lesson-yours") {
+		p.goOn()
+	}
+	outline := p.box(".your-move .outline")
+	p.drag(outline.at(0.1, 0.5), outline.at(0.9, 0.5))
+	require.Len(t, p.frame().Links, 4)
+}
+
+func TestSlowTheCardLeadsToTheSourceAndIntoPictures(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "who-may-lead.4", 1440, 900)
+	require.Equal(t, "S2 refuses to vote for S3", p.text("decision-title"))
+	require.Len(t, p.texts(".log .framed"), 2)
+	_, picture := p.saveFromMenu("picture-svg")
+	require.Contains(t, string(picture), "Log as long?")
+	p.press("decision-decider")
+	p.waitText("source-tab", "isUpToDate")
+}

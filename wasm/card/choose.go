@@ -1,0 +1,73 @@
+package card
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/lesson/mention"
+)
+
+// topics has the word of script.Card for each kind of decision.
+var topics = map[view.DecisionKind]string{
+	view.DecideVote:            "vote",
+	view.DecidePreVote:         "vote",
+	view.DecideElection:        "election",
+	view.DecidePreElection:     "election",
+	view.DecideAppend:          "append",
+	view.DecideCommit:          "commit",
+	view.DecideRead:            "read",
+	view.DecideSendSnapshot:    "snapshot",
+	view.DecideInstallSnapshot: "snapshot",
+	view.DecideQuorum:          "quorum",
+}
+
+// choose returns the decision for the card; the zero value if there is none. f is the frame that the page shows.
+func choose(all []decided, scope Scope, f *view.Frame) decided {
+	if scope.Node != 0 {
+		isWanted := func(d decided) bool {
+			return d.Node == scope.Node && (scope.Topic == "" || topics[d.Kind] == scope.Topic)
+		}
+		return firstFound(newest(all, func(d decided) bool { return isWanted(d) && !d.Routine }), newest(all, isWanted))
+	}
+
+	list := slices.DeleteFunc(slices.Clone(all), func(d decided) bool {
+		needsLogs := d.Kind == view.DecideAppend || d.Kind == view.DecideCommit
+		return d.Routine || !f.Nodes[d.Node-1].Up || needsLogs && !scope.WithLogs && scope.Kind != OfEvent
+	})
+	latest := newest(list, func(decided) bool { return true })
+	if scope.Kind == OfMove {
+		return firstFound(newest(list, func(d decided) bool { return d.Outcome == view.Failed }), latest)
+	}
+	named, _ := mention.Names(scope.Text, f)
+	if len(named) == 0 {
+		return latest
+	}
+	return newestOfFirst(list, named)
+}
+
+// newestOfFirst returns the newest decision of the first of some nodes that has made one.
+func newestOfFirst(list []decided, nodes []core.NodeID) decided {
+	for _, id := range nodes {
+		if d := newest(list, func(d decided) bool { return d.Node == id }); d.Decision != nil {
+			return d
+		}
+	}
+	return decided{}
+}
+
+func newest(list []decided, matches func(decided) bool) decided {
+	for _, d := range slices.Backward(list) {
+		if matches(d) {
+			return d
+		}
+	}
+	return decided{}
+}
+
+func firstFound(preferred, other decided) decided {
+	if preferred.Decision != nil {
+		return preferred
+	}
+	return other
+}

@@ -1,0 +1,84 @@
+package lesson
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/lesson/player"
+)
+
+// This file has the places at which a lesson waits for its reader: questions and moves.
+
+// IsAsking reports whether the lesson waits for an answer.
+func (m *Model) IsAsking() bool {
+	return m.HasLesson() && !m.Playback().Active() && m.Player().IsAsking()
+}
+
+// Move returns the move that the lesson waits for, or nil.
+func (m *Model) Move() *player.Move {
+	if !m.HasLesson() || m.Playback().Active() {
+		return nil
+	}
+	return m.Player().Move(m.session.Frame)
+}
+
+// Focus returns the value of data-focus for the control that leads on. It is "" unless the reader has just gone forwards.
+func (m *Model) Focus() string {
+	if at := m.Mode().focusAt; at > 0 && at == m.Player().Cursor() && !m.Playback().Active() {
+		return strconv.Itoa(at)
+	}
+	return ""
+}
+
+// pressContinue makes the move that is due, if there is one, and plays on until the lesson waits again.
+func (m *Model) pressContinue() error {
+	if m.isLatePress() {
+		return nil
+	}
+	return m.playToNextStop()
+}
+
+func (m *Model) playToNextStop() error {
+	stop := m.Player().CursorAtNextStop()
+	m.Mode().focusAt, m.Mode().Nudges = stop, 0
+	return m.playOn(stop)
+}
+
+// choose answers the question, and shows what happens. If a move comes first, the lesson waits for that.
+func (m *Model) choose(choice int) error {
+	if m.Player().IsBetweenSteps() {
+		return action.ErrGone
+	}
+	if err := m.Answer(choice); err != nil {
+		return err
+	}
+	if m.Move() != nil {
+		m.Mode().focusAt = m.Player().Cursor()
+		return nil
+	}
+	return m.playToNextStop()
+}
+
+// selections are the actions of a click on the picture.
+var selections = []action.ID{action.SelectNode, action.SelectMessage, action.SelectEntry, action.SelectClient}
+
+// missesMove reports whether an action is a click beside the move that is due. With the tools open, any click does what it says.
+func (m *Model) missesMove(id action.ID) bool {
+	return slices.Contains(selections, id) && !m.appearance.Tools && m.Move() != nil
+}
+
+// TakesWall reports whether a line across the stage is for the lesson, and not the user's own wall.
+func (m *Model) TakesWall() bool {
+	move := m.Move()
+	return move != nil && (move.IsWall() || !m.appearance.Tools)
+}
+
+// DrawWall makes the move if it is a wall and the line is long enough. Otherwise it points at the move.
+func (m *Model) DrawWall(isLine bool) error {
+	if isLine && m.Move().IsWall() {
+		return m.playToNextStop()
+	}
+	m.Mode().Nudges++
+	return nil
+}

@@ -1,0 +1,109 @@
+package player
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/core/view"
+)
+
+// Move is a command that the lesson leaves to the reader.
+type Move struct {
+	Words say.Text   // what the reader is asked to do, such as "Crash S1"
+	Event core.Event // nil for a delivery
+
+	To       core.NodeID  // the receiver of a delivery
+	Messages []core.MsgID // the messages that it delivers
+}
+
+// IsWall reports whether the move cuts the network.
+func (v *Move) IsWall() bool {
+	return v.Event != nil && (v.Event.Kind() == core.KindPartition || v.Event.Kind() == core.KindCut)
+}
+
+// nextMove returns the index of the command that is the reader's move, if nothing happens before it; otherwise false.
+func (p *Model) nextMove() (int, bool) {
+	for i := p.cursor; i < p.Len(); i++ {
+		c := &p.file.Commands[i]
+		if c.You {
+			return i, true
+		}
+		if script.Speaks(c.Action) || !script.Eventless(c.Action) {
+			break
+		}
+	}
+	return 0, false
+}
+
+// IsAsking reports whether the lesson waits for the answer to a question.
+func (p *Model) IsAsking() bool {
+	step := p.Step()
+	if step == 0 || p.left || p.IsBetweenSteps() {
+		return false
+	}
+	_, isQuestion := p.file.Commands[p.steps[step-1]].Action.(script.Ask)
+	_, answered := p.answers[p.steps[step-1]]
+	return isQuestion && !answered
+}
+
+// IsBetweenSteps reports whether some of the events after the current text have happened.
+func (p *Model) IsBetweenSteps() bool {
+	text := p.CursorAtStep(p.Step())
+	return p.cursor > text && p.cursor < p.Len() && p.endEvent(text) != p.CursorEvent()
+}
+
+// Move returns the move that the lesson waits for, or nil. f is the frame that the page shows.
+func (p *Model) Move(f *view.Frame) *Move {
+	i, waits := p.nextMove()
+	if !waits || p.AwayFromCursor() || p.IsAsking() {
+		return nil
+	}
+	action := withLeader(p.file.Commands[i].Action, f)
+	deliver, delivers := action.(script.DeliverMsgs)
+	if !delivers {
+		do, _ := action.(script.Do)
+		return &Move{Words: challenge.Words(action), Event: do.Event}
+	}
+	v := &Move{To: deliver.To[0].Node, Messages: []core.MsgID{}}
+	for _, m := range f.Messages {
+		if m.To == v.To && !m.Held && (deliver.Type == nil || deliver.Type.String() == m.Type) {
+			v.Messages = append(v.Messages, m.ID)
+		}
+	}
+	v.Words = say.Count(len(v.Messages), "Deliver the message to {node}", "Deliver the messages to {node}", v.To)
+	return v
+}
+
+// withLeader replaces the word "leader" in a command by the node that leads. It returns any other command as it is.
+func withLeader(action script.Action, f *view.Frame) script.Action {
+	leader, leads := f.Leader()
+	if a, is := action.(script.OfLeader); is && leads {
+		words := strings.Fields(a.Command)
+		if i := slices.Index(words, "leader"); i >= 0 {
+			words[i] = leader.ID.String()
+		}
+		if resolved, err := script.ParseCommand(strings.Join(words, " ")); err == nil {
+			return resolved
+		}
+	}
+	return action
+}
+
+// CursorAtNextStop returns the cursor position at which the lesson next waits for the reader: before a move, or at the next step.
+// A move that is due now is made on the way.
+func (p *Model) CursorAtNextStop() int {
+	from, end := p.cursor, p.CursorAtNextStep()
+	if i, isDue := p.nextMove(); isDue {
+		from = i + 1
+	}
+	for i := from; i < end; i++ {
+		if p.file.Commands[i].You {
+			return i
+		}
+	}
+	return end
+}

@@ -1,0 +1,68 @@
+package draw
+
+import (
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
+)
+
+// In rows, messages don't travel. They wait to the left of their receiver, and a line through the margin leads from their sender.
+
+// rowMargin is the room at the left edge for the lines, in CSS pixels.
+const rowMargin = 14
+
+// RowPlace returns the place of one of count messages that wait for a node. If they don't all fit as pills, they are dots.
+func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
+	node := l.NodePosition(to)
+	right := node.X - l.Radius - 7
+	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right-rowMargin/2 {
+		return stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}, true
+	}
+	const dotPitch = 25
+	lines := min(count, 2)
+	x := max(right-6-float64(number/lines)*dotPitch, rowMargin)
+	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
+}
+
+// RowArrow returns the path from a message's sender to its receiver, through its place.
+func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
+	from, to := l.NodePosition(v.From), l.NodePosition(v.To)
+	x := 2 + float64(v.From)*(rowMargin-4)/float64(len(l.Nodes))
+	tip := stage.Pixel{X: to.X - l.Radius - 1, Y: at.Y}
+	line := ui.PathThrough(stage.Pixel{X: from.X - l.Radius - 2, Y: from.Y}, stage.Pixel{X: x, Y: from.Y}, stage.Pixel{X: x, Y: at.Y}, tip)
+	return line + ui.PathThrough(tip.Plus(stage.Pixel{X: -4, Y: -4}, 1), tip, tip.Plus(stage.Pixel{X: -4, Y: 4}, 1))
+}
+
+// planRowFlights places the messages. Those that deserve a pill come first, and the dots share what room is left.
+func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
+	l := &b.Layout
+	var counts, placed [2][core.NodesMax + 1]int // of pills and of dots, by receiver
+	kindOf := func(fl *flight) int {
+		if fl.rank == rankDot {
+			return 1
+		}
+		return 0
+	}
+	for i := range flights {
+		fl := &flights[i]
+		fl.rank = rankOf(b, m, fl.message, true)
+		counts[kindOf(fl)][fl.message.To]++
+	}
+	for i := range flights {
+		fl := &flights[i]
+		kind, to, briefs := kindOf(fl), fl.message.To, l.briefs(fl.message)
+		fl.pill = l.NewPill(briefs[len(briefs)-1], false)
+		size := fl.pill
+		if fl.rank == rankDot {
+			size.Width = l.Size.Width // so that it gets the place of a dot
+		}
+		at, fits := l.RowPlace(to, size, placed[kind][to], counts[kind][to])
+		placed[kind][to]++
+		if !fits {
+			fl.rank = rankDot
+		}
+		fl.way = stage.Segment{From: at, To: at}
+	}
+}
