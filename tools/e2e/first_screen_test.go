@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
 
@@ -81,6 +82,26 @@ func TestAClickOnAFirstScreenWaitsForTheProgram(t *testing.T) {
 	release()
 	p.WaitReady(t)
 	p.waitText("lesson-step", "step 2 of ")
+}
+
+func TestSlowAMoveOnAFirstScreenWaitsForTheProgram(t *testing.T) {
+	t.Parallel()
+	for name, move := range map[string]func(*page){
+		"mouse": func(p *page) { p.clickOnly(testID("lesson-move")) },
+		"keyboard": func(p *page) {
+			evaluate[any](p, query(testID("lesson-move"))+".focus()")
+			p.SendKeys(p.t, kb.Enter, 0)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p, release := openFirstScreen(t, "#lesson.a-write", viewport(390, 844))
+			move(p)
+			release()
+			p.WaitReady(t)
+			p.waitText("lesson-step", "step 2 of ")
+		})
+	}
 }
 
 func TestSlowFirstScreenFollowsATurnedPhone(t *testing.T) {

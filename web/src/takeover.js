@@ -34,11 +34,27 @@ const holdClick = (event) => {
   markHeldClick();
 };
 
+/**
+ * Treats Enter and Space as a click. The browser does that only for buttons, and not for the controls on the stage.
+ * @param {KeyboardEvent} event
+ */
+const holdKey = (event) => {
+  if (event.key === "Enter" || event.key === " ") {
+    holdClick(event);
+  }
+};
+
+const holding = new AbortController();
+
 /** Keeps the last click on a control until the program takes over. */
-export const holdClicks = () => addEventListener("click", holdClick, { capture: true });
+export const holdClicks = () => {
+  const options = { capture: true, signal: holding.signal };
+  addEventListener("click", holdClick, options);
+  addEventListener("keydown", holdKey, options);
+};
 
 const releaseClick = () => {
-  removeEventListener("click", holdClick, { capture: true });
+  holding.abort();
   const control = controls().find(isHeld);
   control?.removeAttribute("aria-busy");
   control?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
