@@ -47,7 +47,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 
 	phone := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	phone.callText("load", string(text))
-	phone.waitText("challenge-verdict", "Goals")
+	phone.waitText("challenge-verdict", "Your moves")
 	const top = "document.querySelector('.stage').getBoundingClientRect().top + scrollY"
 	stageTop := evaluate[float64](phone, top)
 	for _, step := range solution {
@@ -56,7 +56,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 		require.Empty(t, evaluate[[]string](phone, smallControls))
 		phone.tap(button(step[1]))
 		require.Equal(t, stageTop, evaluate[float64](phone, top), "the stage stays in place after %s", step[1])
-		require.LessOrEqual(t, evaluate[float64](phone, "document.querySelector('.standing').getBoundingClientRect().bottom"), 844.0-60, "the status is above the buttons")
+		require.LessOrEqual(t, evaluate[float64](phone, "document.documentElement.scrollHeight"), 844.0, "the picture and the buttons are in view")
 	}
 	require.Equal(t, "Solved", phone.text("challenge-verdict"))
 	require.LessOrEqual(t, evaluate[int](phone, "document.documentElement.scrollWidth"), 390)
@@ -96,6 +96,27 @@ func TestADeadEndLeadsBackToTheMoveThatLost(t *testing.T) {
 	p.waitText("challenge-go-back", "Go back to before move 2")
 	p.key(kb.Enter)
 	p.waitText("challenge-count", "1 move")
+	require.Equal(t, "S1 asks for votes in term 1", p.text("challenge-did"))
+	p.click(testID("challenge-step") + `[data-arg="3"]`)
+	p.waitText("challenge-count", "3 moves")
+	p.press("challenge-go-back")
 	play("deliver 1>2", "deliver 2>1")
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
+}
+
+func TestAPhoneShowsAChallengesNodesLogsAndTaskTogether(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../../web/challenges/longest-log-loses.txt")
+	require.NoError(t, err)
+	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	p.callText("load", string(text))
+	for _, move := range []string{"campaign 2", "stabilize", "heal", "campaign 1", "campaign 1"} {
+		p.callText("do", move)
+	}
+	p.waitText("challenge-count", "5 of 12")
+	require.Contains(t, p.text("logs"), "x=3")
+	for _, id := range []string{"node.1", "node.3", "logs", "challenge-task", "challenge-goal", "challenge-move", "move-undo"} {
+		box := p.box(testID(id))
+		require.True(t, box.Height > 0 && box.Y >= 0 && box.Y+box.Height <= 844, "%s: %v", id, box)
+	}
 }

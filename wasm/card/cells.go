@@ -13,6 +13,7 @@ type Cell struct {
 	Node    core.NodeID
 	Index   core.Index
 	Caption say.Text // "" if it needs none, or if the log has changed so that it would be false
+	IsEnd   bool     // the caption says where the log ends
 }
 
 // Cells returns the entries of a decision's deciding check that the logs of a frame still hold. d may be nil.
@@ -23,7 +24,7 @@ func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 	add := func(id core.NodeID, entry core.LogID, caption say.Text) {
 		if n, exists := f.Node(id); exists {
 			if e, has := n.Log.At(entry.Index); has && e.ID == entry {
-				cells = append(cells, Cell{id, entry.Index, caption})
+				cells = append(cells, Cell{Node: id, Index: entry.Index, Caption: caption})
 			}
 		}
 	}
@@ -31,10 +32,14 @@ func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 		switch n, exists := f.Node(id); {
 		case !exists || n.Log.Last() != entry:
 			add(id, entry, "")
+			return
 		case byTerm:
 			add(id, entry, say.Fill("{node}’s log ends in term {term}", id, entry.Term))
 		default:
 			add(id, entry, say.Fill("{node}’s log ends at index {index}", id, entry.Index))
+		}
+		if i := len(cells) - 1; i >= 0 && cells[i].Node == id { // An empty log has no cell.
+			cells[i].IsEnd = true
 		}
 	}
 

@@ -37,7 +37,8 @@ func choose(all []decided, scope Scope, f *view.Frame) decided {
 	})
 	latest := newest(list, func(decided) bool { return true })
 	if scope.Kind == OfMove {
-		return firstFound(newest(list, func(d decided) bool { return d.Outcome == view.Failed }), latest)
+		// A lost election only counts the refusals, which say why.
+		return firstFound(newest(list, func(d decided) bool { return d.Outcome == view.Failed && d.Kind != view.DecideElection }), latest)
 	}
 	named, _ := mention.Names(scope.Text, f)
 	if len(named) == 0 {

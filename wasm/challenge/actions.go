@@ -32,6 +32,16 @@ func (m *Model) Actions() []action.Action {
 		},
 		{ID: action.GoToMove, Help: "Go to this move", Enabled: m.IsOpen, Do: action.IntArg(m.goTo)},
 		{
+			ID: action.UnfoldMoves, Help: "Show all moves so far, or only the last few", Enabled: m.IsOpen,
+			Do: action.Simple(func() { m.Mode().Unfolded = !m.Mode().Unfolded }),
+		},
+		{
+			ID: action.ToggleChallengeTools, Label: "Tools", Help: "Show or hide more tools, such as Figure 2 and the source",
+			Enabled: func() bool { return m.IsOpen() && !m.IsQuiz() },
+			On:      func() bool { return m.appearance.Tools },
+			Do:      action.Simple(func() { m.appearance.Tools = !m.appearance.Tools }),
+		},
+		{
 			ID: action.ShowHint, Label: "Hint", Help: "Show the next hint (H)",
 			Enabled: func() bool { return isUnsolved() && m.Mode().Hints < len(m.Mode().Challenge.Hints) },
 			Do: action.Simple(func() {
@@ -46,6 +56,9 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() {
 				s := m.Mode()
 				s.focus(FocusListButton, panels.Selection{})
+				if !m.appearance.Tools { // They have the button.
+					s.focus(FocusPiece, panels.Selection{Node: 1})
+				}
 				s.Listing = !s.Listing
 				s.Claiming = false
 				if s.Listing && len(s.Moves) > 0 {

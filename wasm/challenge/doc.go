@@ -4,7 +4,8 @@
 //
 // Read mode.go (the state of an open challenge, and what it locks) first, then challenge.go, open.go, moves.go and actions.go.
 // replay.go and result.go have what follows the end, dead_end.go the search for the move that lost, and words.go what the player
-// is told. quiz.go has the challenges in which the player is a node.
+// is told. recorder.go, outcome.go and facts.go find the few words for what a move did.
+// quiz.go has the challenges in which the player is a node.
 //
 //	err := challenges.Open(challenge.Source{Text: text})
 //	err = challenges.Play("campaign 1")

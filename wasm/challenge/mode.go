@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/history"
 	"glassraft/core/say"
@@ -34,6 +35,7 @@ type Mode struct {
 	Focus    Focus
 	Hints    int  // how many hints the player has asked for
 	Listing  bool // the list of all moves is open
+	Unfolded bool // a phone lists all moves so far, and not only the last few
 	Claiming bool // the reasons why it is impossible are open
 	Reason   int  // the index of the chosen reason; -1 if there is none
 	Refuted  bool // the chosen reason was checked, and is wrong
@@ -94,19 +96,28 @@ type line struct {
 // Step is an attempt, and its place in the session's history.
 type Step struct {
 	*challenge.Attempt
-	event history.EventID
+	Outcome say.Text // what its last move did; "" if that had no events
+
+	event      history.EventID
+	newLogEnds []core.NodeID // the nodes whose last entry its last move has changed
 }
 
-// newLine returns the line that leads to an attempt, at its end. The history must be at the attempt's last event.
-func newLine(h *history.History, last *challenge.Attempt) line {
-	l, events := line{make([]Step, last.Count+1), last.Count}, h.Line()
+// newLine returns the line that leads to an attempt, at its end. The recorder must have seen all of its moves, and be at its last event.
+func (s *Mode) newLine(r *recorder, last *challenge.Attempt) line {
+	l, events := line{make([]Step, last.Count+1), last.Count}, r.Line()
 	for a := last; a != nil; a = a.Before {
-		l.steps[a.Count] = Step{a, history.Start}
+		event := history.Start
 		if a.Events > 0 {
-			l.steps[a.Count].event = events[a.Events-1]
+			event = events[a.Events-1]
 		}
+		l.steps[a.Count] = s.newStep(r, a, event)
 	}
 	return l
+}
+
+func (s *Mode) newStep(r *recorder, a *challenge.Attempt, event history.EventID) Step {
+	events := r.eventsOf(a)
+	return Step{a, describeOutcome(events, s.Topics.Logs), event, newLogEnds(events)}
 }
 
 func (l *line) attempt() *challenge.Attempt { return l.steps[l.at].Attempt }

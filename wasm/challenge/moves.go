@@ -22,7 +22,8 @@ func (m *Model) Play(text string) error {
 	if err := h.Seek(own.steps[own.at].event); err != nil {
 		return err
 	}
-	next, err := own.attempt().Play(h, text)
+	r := newRecorder(h)
+	next, err := own.attempt().Play(r, text)
 	if err != nil {
 		return err
 	}
@@ -30,7 +31,7 @@ func (m *Model) Play(text string) error {
 		return say.Error("that reason doesn’t settle it")
 	}
 	if own.at+1 == len(own.steps) || own.steps[own.at+1].Last.Text != next.Last.Text { // Otherwise the undone moves can still be redone.
-		own.steps = append(slices.Clone(own.steps[:own.at+1]), Step{next, h.At()})
+		own.steps = append(slices.Clone(own.steps[:own.at+1]), s.newStep(r, next, h.At()))
 		m.forgetDeadEnd()
 	}
 	if next.Verdict() == challenge.Solved {

@@ -68,17 +68,18 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 		challenges: m,
 		source:     Source{text, saved.Name},
 	}
+	r := newRecorder(h)
 	if c.Result == nil {
-		a, _ = a.PlayAll(h, saved.Moves)
-		s.own = newLine(h, a)
+		a, _ = a.PlayAll(r, saved.Moves)
+		s.own = s.newLine(r, a)
 		s.own.at = min(max(saved.At, 0), a.Count)
 	} else {
 		s.Result = &Result{Player: c.Result.Name}
-		if a, err = a.PlayAll(h, c.Result.Lines); err != nil {
+		if a, err = a.PlayAll(r, c.Result.Lines); err != nil {
 			reason := say.Edit(errors.Unwrap(err).Error(), func(text string) string { return english.Clip(text, 300) })
 			s.Result.Problem = say.Fill("Move {move} can’t be played, so the replay stops there: {reason}.", a.Count+1, reason)
 		}
-		s.own = newLine(h, a)
+		s.own = s.newLine(r, a)
 	}
 	if err := m.session.Start(script.NewRunnerIn(h, &script.File{})); err != nil {
 		return err

@@ -35,11 +35,12 @@ func (m *Model) watchSolution() error {
 	if err := h.Seek(start.event); err != nil {
 		return err
 	}
-	a, err := start.PlayAll(h, s.Challenge.Solution)
+	run := newRecorder(h)
+	a, err := start.PlayAll(run, s.Challenge.Solution)
 	if err != nil {
 		return say.Error("the challenge’s own solution doesn’t work: {reason}", err)
 	}
-	return m.startReplay(Replay{Kind: BestSolution}, a, 0)
+	return m.startReplay(Replay{Kind: BestSolution}, run, a, 0)
 }
 
 // replayWithRules plays the player's moves again with every rule switched on.
@@ -48,7 +49,8 @@ func (m *Model) replayWithRules() error {
 	if err := h.Seek(history.Start); err != nil {
 		return err
 	}
-	a, err := own.Again(h)
+	run := newRecorder(h)
+	a, err := own.Again(run)
 	switch {
 	case err != nil:
 		return say.Error("with every rule on, the challenge can’t be played: {reason}", err)
@@ -60,17 +62,17 @@ func (m *Model) replayWithRules() error {
 		r.Stop = step.Count
 	}
 	if m.appearance.ReducedMotion {
-		return m.startReplay(r, a, r.Stop)
+		return m.startReplay(r, run, a, r.Stop)
 	}
 	defer m.session.Play()
-	return m.startReplay(r, a, 0)
+	return m.startReplay(r, run, a, 0)
 }
 
-// startReplay shows the first count of the moves that lead to an attempt. The history must be at the attempt's last event.
-func (m *Model) startReplay(r Replay, a *challenge.Attempt, count int) error {
+// startReplay shows the first count of the moves that lead to an attempt. The run must be at the attempt's last event.
+func (m *Model) startReplay(r Replay, run *recorder, a *challenge.Attempt, count int) error {
 	s := m.Mode()
 	s.SawRules = s.SawRules || r.Kind == WithRules
-	s.Replay, s.replayed = r, newLine(m.session.History(), a)
+	s.Replay, s.replayed = r, s.newLine(run, a)
 	err := m.show(count)
 	s.focus(FocusOutcome, panels.Selection{})
 	return err

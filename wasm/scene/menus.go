@@ -16,8 +16,10 @@ import (
 func drawMenus(b *ui.Builder, m *app.Model) {
 	menus := append(slices.Clip(action.Menus), phoneMenu)
 	if b.Look.Column {
-		if tools, _ := m.Dispatcher.ByID(action.ToggleTools); tools.Enabled() {
-			b.ToolButton(ui.RootMenus, m, tools)
+		for _, id := range []action.ID{action.ToggleTools, action.ToggleChallengeTools} {
+			if tools, _ := m.Dispatcher.ByID(id); tools.Enabled() {
+				b.ToolButton(ui.RootMenus, m, tools)
+			}
 		}
 		menus = []action.Menu{columnMenu}
 	}

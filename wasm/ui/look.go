@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -99,6 +100,8 @@ type PanelsLook struct {
 	RunTitle   string // heads the headline
 	BesideText bool   // a text has the headline's place, so one panel at most is open, and the tab Why explains the event
 	Tall       bool   // the panel takes the room of the logs, whatever the user has chosen
+
+	LogEndSince func(core.NodeID) int // the move since which a log ends as it does; 0 if there is none. It may be nil.
 
 	Moment       func() say.Text // names the event that the headline explains
 	Untranslated bool            // the explanation stays in English

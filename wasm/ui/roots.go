@@ -17,7 +17,7 @@ const (
 	RootTask           = "task"
 	RootChallengePanel = "challenge-panel"
 	RootQuiz           = "quiz"
-	RootMoveList       = "move-list"
+	RootChallengeBar   = "challenge-bar"
 	RootCluster        = "cluster"
 	RootStage          = "stage" // the SVG; only its attributes are set
 	RootLinks          = "stage.links"

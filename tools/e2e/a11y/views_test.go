@@ -150,8 +150,9 @@ var views = []view{
 	{"inspector without anything", "", "inspector", `await busy(); await panel("inspector"); await seen("inspector", "Click a node");`},
 	{"Figure 2", "", "reference", `await busy(); await panel("figure-2");`},
 	{"source", fresh, "source-tab", `await busy(); glassraft.do("campaign 1"); await panel("source");` + sourceIsShown},
-	{"source in a challenge", "#challenge.two-timer", "source-tab", `await seen("challenge"); if (!id("challenge-restart").ariaDisabled) await key("Home");
-		glassraft.do("campaign 1"); if (!document.body.dataset.code) await click("challenge-source");` + sourceIsShown},
+	{"source in a challenge", "#challenge.two-timer", "source-tab", `await seen("challenge"); if (!id("move-undo").ariaDisabled) await key("Home");
+		glassraft.do("campaign 1"); if (!id("challenge-source")) await click("challenge-tools");
+		if (!document.body.dataset.code) await click("challenge-source");` + sourceIsShown},
 	{"script panel", "", "script-new", `await busy(); await panel("script");`},
 	{"move of a lesson", "#lesson.who-may-lead.1", "lesson-move", ``},
 	{"question", "#lesson.who-may-lead.3", "lesson-skip", ``},
@@ -167,9 +168,11 @@ var views = []view{
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
 	{"list of challenges", "#challenges", "challenges-next", ``},
-	{"challenge", "#challenge.just-enough-votes", "challenge-popover", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await click("move-list"); await click("message");`},
+	{"challenge", "#challenge.just-enough-votes", "challenge-popover", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await key("m"); await click("message");`},
 	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
 	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer + `await seen("hand-in"); if (!id("result-link")) await click("hand-in");`},
+	{"dead end", "#challenge.majority-and-gone", "challenge-go-back", `await seen("challenge"); if (!id("move-undo").ariaDisabled) await key("Home");
+		for (const move of ["deliver 1>2", "deliver 2>1", "deliver 1>2", "campaign 3", "stabilize"]) glassraft.do(move);`},
 	{"replay with a rule on", "#challenge.two-timer", "replay-end", solveTwoTimer + `await click("replay-rules"); await until(() => id("challenge-told")?.matches(".good"), "the stop");`},
 	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},
@@ -189,7 +192,7 @@ const answerQuiz = `for (const n of [0, 10, 20]) await click("quiz-choice." + n)
 	await until(() => !id("quiz-ask").ariaDisabled, "the answers"); await click("quiz-ask"); await seen("quiz-next");`
 
 // solveTwoTimer solves the challenge two-timer, wherever an earlier view has left it.
-const solveTwoTimer = `await seen("challenge"); if (!id("challenge-restart").ariaDisabled) await key("Home");
+const solveTwoTimer = `await seen("challenge"); if (!id("move-undo").ariaDisabled) await key("Home");
 	for (const move of ["campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3"]) glassraft.do(move);`
 
 // dropLogs returns a script that drops the logs of some sample clusters on the page.

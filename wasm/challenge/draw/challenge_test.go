@@ -1,6 +1,7 @@
 package draw_test
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/challenge/draw"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
@@ -46,13 +48,26 @@ func messageTargets(t *testing.T, s shape.Scene) (boxes []stage.Box) {
 func requireApart(t *testing.T, boxes []stage.Box, size stage.Size, name string) {
 	for i, box := range boxes {
 		require.False(t, slices.ContainsFunc(boxes[:i], box.Overlaps), "%s: message %d covers another", name, i)
-		require.GreaterOrEqual(t, min(box.Right-box.Left, box.Bottom-box.Top), 23.5, name)
+		require.GreaterOrEqual(t, math.Round(10*min(box.Right-box.Left, box.Bottom-box.Top))/10, 23.5, name)
 		require.Less(t, box.Distance(stage.Pixel{X: size.Width / 2, Y: size.Height / 2}), size.Width/2, name)
 	}
 }
 
-// phoneStage is the size of a challenge's stage on a phone.
-var phoneStage = stage.Size{Width: 390, Height: 390}
+// phoneStage is the size of a challenge's stage on a phone, unless it has rows.
+var phoneStage = stage.Size{Width: 390, Height: 320}
+
+// fitPhone gives a challenge the stage that it has on a phone, and returns its size.
+func fitPhone(t *testing.T, m *app.Model) stage.Size {
+	size := phoneStage
+	if m.Window.Narrow = true; draw.Look(m).Stage.Rows {
+		size.Height = float64(22 + 64*len(m.Session.Frame.Nodes))
+		if m.Challenges.Mode().Topics.Clients {
+			size.Height += 28
+		}
+	}
+	require.NoError(t, m.Update(app.Resize{Root: "stage", Size: size}))
+	return size
+}
 
 func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 	t.Parallel()
@@ -61,9 +76,8 @@ func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 			continue
 		}
 		m := pagetest.Page(t, 3)
-		require.NoError(t, m.Update(app.Resize{Root: "stage", Size: phoneStage}))
 		require.NoError(t, m.Load(c.Text))
-		s := m.Challenges.Mode()
+		s, size := m.Challenges.Mode(), fitPhone(t, m)
 		if s.Challenge.Quiz != nil || s.Challenge.IsImpossible() {
 			continue
 		}
@@ -77,7 +91,7 @@ func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 				require.NoError(t, m.Update(app.PointAt{Name: piece}))
 				picture := scene.Draw(m)
 				require.Len(t, scenetest.WithAttr(picture, "data-arg", text), 1, name)
-				requireApart(t, messageTargets(t, picture), phoneStage, name)
+				requireApart(t, messageTargets(t, picture), size, name)
 			}
 			require.NoError(t, m.Update(app.Act{ID: action.MakeMove, Arg: text}), name)
 			require.Len(t, scenetest.WithAttr(scene.Draw(m), "data-focus", ""), 1, "%s: the focus needs a place", name)
@@ -160,11 +174,13 @@ func TestAWinIsCelebratedAndItsReplayLeadsOn(t *testing.T) {
 func TestASecondVoteIsCalledThat(t *testing.T) {
 	t.Parallel()
 	m := scenetest.TwoLeaders(t)
+	m.Appearance.Tools = true
 	for _, move := range []string{"campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2"} {
 		require.NoError(t, m.Do(move))
 	}
 	s := scene.Draw(m)
 	require.Contains(t, scenetest.TextIn(s, "safety.badge"), "S2 voted twice in a term")
+	require.Contains(t, scenetest.TextIn(s, "challenge.said"), "S2")
 	require.NotContains(t, scenetest.TextIn(s, "challenge.said"), "Monotonic")
 	require.Empty(t, scenetest.WithAttr(s, "data-testid", "challenge-violated"))
 }

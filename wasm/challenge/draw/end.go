@@ -30,14 +30,14 @@ func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 			b.Text("challenge.teaches", "challenge.sources", "span", " "+say.Shown(say.Fill("See {sources}.", ui.Semicolons(c.Sources...))), "class", "note")
 		}
 	}
-	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons next")
+	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
 	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
-	replaysFirst := ui.IsEnabled(m, action.ReplayWithRules) && !s.SawRules
-	if replaysFirst {
-		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(m), "")
+	hasWayOn := replaysFirst(m, s) || len(nextLinks) > 0
+	if !replaysFirst(m, s) && len(nextLinks) > 0 {
+		nextLinks = nextLinks[1:] // The footer has the first.
 	}
-	drawNextLinks(b, row, m, s, nextLinks, !replaysFirst)
-	drawHandIn(b, row, m, s, ui.When(!replaysFirst && len(nextLinks) == 0 && !s.HandingIn, "primary"))
+	drawNextLinks(b, row, nextLinks)
+	drawHandIn(b, row, m, s, ui.When(!hasWayOn && !s.HandingIn, "primary"))
 	if best > 0 && a.Count > best {
 		// Translators: a button that starts again, to solve the challenge in this number of moves.
 		b.Text(row, "challenge.retry", "button", say.Fill("Try for {moves}", best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
@@ -52,20 +52,47 @@ func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	b.ActionButton(links, m, action.LeaveChallenge, "")
 }
 
-// drawNextLinks draws the buttons that lead on from a solved challenge. If isMain is true, the first one is the main button.
-func drawNextLinks(b *ui.Builder, row string, m *app.Model, s *game.Mode, links []course.NextLink, isMain bool) {
+// replaysFirst reports whether the replay with every rule on comes before the next challenge.
+func replaysFirst(m *app.Model, s *game.Mode) bool {
+	return ui.IsEnabled(m, action.ReplayWithRules) && !s.SawRules
+}
+
+// drawNextLinks draws buttons that lead on from a solved challenge.
+func drawNextLinks(b *ui.Builder, row string, links []course.NextLink) {
 	for i, next := range links {
-		if i == 0 && isMain {
-			drawMainButton(b, row, m, s, next.ID, next.Arg, next.Label, "challenge-onward")
-		} else {
-			b.Text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label,
-				"type", "button",
-				"data-act", string(next.ID),
-				"data-arg", next.Arg,
-				"title", next.Title,
-				"data-testid", "challenge-onward")
-		}
+		b.Text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label,
+			"type", "button",
+			"data-act", string(next.ID),
+			"data-arg", next.Arg,
+			"title", next.Title,
+			"data-testid", "challenge-onward")
 	}
+}
+
+// drawWayOn draws the main button of a solved challenge, a replay or a result, if it has one.
+func drawWayOn(b *ui.Builder, row string, m *app.Model, s *game.Mode) {
+	at, last, r := s.Shown().Count, len(s.Steps())-1, s.Replay
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	switch {
+	case s.IsOwn() && replaysFirst(m, s):
+		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(m), "")
+	case r.Kind == game.WithRules && at < r.Stop:
+		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(r.Stop), "Skip to where it stops you", "replay-next")
+	case r.Kind == game.WithRules && at < last:
+		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(last), "See how it ends", "replay-next")
+	case at < last:
+		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
+	case s.Result == nil && len(nextLinks) > 0:
+		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
+	case r.Kind != game.NoReplay:
+		drawMainButton(b, row, m, s, action.EndReplay, "", endReplayLabel(s), "")
+	case s.Result != nil && last > 0:
+		drawMainButton(b, row, m, s, action.RestartChallenge, "", "Step through the moves", "replay-next")
+	}
+}
+
+func endReplayLabel(s *game.Mode) say.Text {
+	return ui.Either(s.Result == nil, "Back to your moves", "Back to the result")
 }
 
 // drawHandIn draws the button that opens and closes the fields of the player's result.
@@ -85,34 +112,25 @@ func replayLabel(m *app.Model) say.Text {
 	return ui.Either(m.Session.RulesOff() != 0, "Replay with the rule on", "Replay with a correct driver")
 }
 
-// drawReplay draws the buttons of a replay, and how it ends.
+// drawReplay draws how a replay ends, and the ways out of it that the footer doesn't have.
 func drawReplay(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	a, r, last := s.Shown(), s.Replay, len(s.Steps())-1
-	switch {
-	case a.Count < last && r.Kind == game.BestSolution:
-		drawLead(b, parent, "challenge.next", "how", "challenge-next", "Next:", ui.WithFullStop(s.Steps()[a.Count+1].Last.Words))
-	case a.Count == last && r.Kind == game.WithRules:
+	if a.Count == last && r.Kind == game.WithRules {
 		skipped := ui.When(r.Skipped > 0, say.Fill("{skipped} of your {total} moves can’t even be made.", r.Skipped, r.Skipped+last))
 		drawLead(b, parent, "challenge.next", "tip", "challenge-replay-end",
-			ui.Either(a.Verdict() == challenge.Solved, "These moves reach the goal in a correct Raft, too.", "In a correct Raft, these moves don’t reach the goal."), skipped)
+			ui.Either(a.Verdict() == challenge.Solved, "These moves reach the goal in a correct Raft, too.", "In a correct Raft, these moves don’t reach the goal."), skipped,
+			"data-in-view", "yes")
+	}
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	leadsOn := s.Result == nil && len(nextLinks) > 0
+	if a.Count == last && !leadsOn {
+		return
 	}
 	row := b.Add(parent, "challenge.replay", "div", "class", "buttons")
-	back := say.Text(ui.Either(s.Result == nil, "Back to your moves", "Back to the result"))
-	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
-	switch {
-	case a.Count == last && s.Result == nil && len(nextLinks) > 0:
-		drawNextLinks(b, row, m, s, nextLinks, true)
-	case a.Count == last:
-		drawMainButton(b, row, m, s, action.EndReplay, "", back, "")
-		return
-	case r.Kind == game.BestSolution:
-		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
-	case a.Count < r.Stop:
-		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(r.Stop), "Skip to where it stops you", "replay-next")
-	default:
-		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(last), "See how it ends", "replay-next")
+	if a.Count == last {
+		drawNextLinks(b, row, nextLinks[1:])
 	}
-	b.ActionButton(row, m, action.EndReplay, back)
+	b.ActionButton(row, m, action.EndReplay, endReplayLabel(s))
 }
 
 // drawOwnResult draws the fields with which the player hands in the attempt.
@@ -195,11 +213,6 @@ func drawCheckedResult(b *ui.Builder, parent string, m *app.Model, s *game.Mode)
 		drawWaysToGrades(b, parent, m)
 	}
 	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
-	if last := len(s.Steps()) - 1; s.Shown().Count < last {
-		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
-	} else if last > 0 && c.Quiz == nil {
-		drawMainButton(b, row, m, s, action.RestartChallenge, "", "Step through the moves", "replay-next")
-	}
 	b.ActionButton(row, m, action.TryChallenge, "")
 	if ui.IsEnabled(m, action.ReplayWithRules) {
 		b.ActionButton(row, m, action.ReplayWithRules, replayLabel(m))

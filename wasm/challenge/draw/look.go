@@ -1,6 +1,8 @@
 package draw
 
 import (
+	"cmp"
+
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -28,7 +30,11 @@ func Look(m *app.Model) ui.Look {
 	look.Panels.RulesTitle = func(node string) say.Text { return say.Fill("The rules for {node} in this move", node) }
 	if s.Challenge.Quiz != nil {
 		look.Parts &^= ui.PartCard // It would give the answer away.
+		return look
 	}
+	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
+	look.Panels.LogEndSince = s.LogEndSince
+	look.UseColumn(m, s.Topics.Logs)
 	return look
 }
 

@@ -82,11 +82,14 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 	return list
 }
 
-// parkInRows parks each message to the left of its receiver.
+// rowMessagesMax is the number of dots that fit to the left of a node.
+const rowMessagesMax = 8
+
+// parkInRows parks each message to the left of its receiver. If there are too many, it leaves out the newest.
 func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (list []parked) {
 	var counts, placed [core.NodesMax + 1]int // by receiver
 	for i := range messages {
-		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To {
+		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To && counts[v.To] < rowMessagesMax {
 			counts[v.To]++
 			list = append(list, parked{message: v, pill: l.NewPill(v.ShortBrief(), false), isFaded: !f.Nodes[v.To-1].Up})
 		}

@@ -136,7 +136,7 @@ func moveIcon(move challenge.Move) string {
 	case "deliver", "stabilize":
 		return ui.IconArrow
 	case "drop":
-		return iconCross
+		return ui.IconCross
 	case "campaign":
 		return iconClock
 	case "crash", "restart":

@@ -10,7 +10,6 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
 )
 
@@ -71,10 +70,6 @@ func drawQuizRound(b *ui.Builder, parent string, m *app.Model, s *game.Mode, c *
 		return
 	}
 	drawMainButton(b, row, m, s, action.QuizAsk, "", "", "")
-	if !ui.IsEnabled(m, action.QuizAsk) {
-		button := b.LastElement()
-		button.Attrs = append(button.Attrs, shape.Attr{Name: "aria-disabled", Value: "true"})
-	}
 	if len(s.Challenge.Hints) > 0 {
 		b.ActionButton(row, m, action.ShowHint, ui.When(s.Hints > 0, "Another hint"))
 	}
@@ -190,7 +185,7 @@ func drawQuizRounds(b *ui.Builder, s *game.Mode) {
 		at = len(answered) + 1
 	}
 	b.AddGroup("quiz.rounds", nil, func() {
-		row := b.Add(ui.RootMoveList, "quiz.rounds", "div", "class", "quiz-rounds", "role", "group", "aria-label", "Messages")
+		row := b.Add(ui.RootChallengeBar, "quiz.rounds", "div", "class", "quiz-rounds", "role", "group", "aria-label", "Messages")
 		b.Text(row, "quiz.at", "strong", ui.Either(at == 0, say.Count(rounds, "{n} message", "{n} messages"), say.Fill("Message {number} of {total}", at, rounds)), "data-testid", "quiz-round")
 		for i := range rounds {
 			n, marked := strconv.Itoa(i+1), i < len(answered)

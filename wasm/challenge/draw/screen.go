@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"fmt"
 	"strconv"
 
 	"glassraft/core/challenge"
@@ -9,54 +8,50 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
-// drawChallenge draws what surrounds the stage in a challenge: the task, the panel with the goals, and the moves so far.
+// drawChallenge draws what surrounds the picture in a challenge.
 func drawChallenge(b *ui.Builder, m *app.Model) {
 	s := m.Challenges.Mode()
-	drawChallengeTask(b, m, s)
 	if s.Challenge.Quiz != nil {
+		drawQuizTask(b, m, s)
 		drawQuiz(b, m, s)
 		return
 	}
-	drawChallengePanel(b, m, s)
-	drawMoveList(b, m, s)
+	drawColumn(b, m, s)
+	if showsTools(m) {
+		drawTools(b, m, s)
+	}
 }
 
-// drawChallengeTask draws the challenge's number, chapter and task.
-func drawChallengeTask(b *ui.Builder, m *app.Model, s *game.Mode) {
+// describeKind returns a challenge's number in the course, or whose result it is.
+func describeKind(m *app.Model, s *game.Mode) say.Text {
+	switch listed := m.Course.Challenge(m.Challenges.Source().Name); {
+	case s.Result != nil:
+		return ui.Either(s.Result.Player == "", "Result", say.Fill("Result of {player}", say.Verbatim(s.Result.Player)))
+	case listed.Name != "":
+		return say.Fill("Challenge {number} of {total}", listed.Number, len(m.Course.Challenges))
+	}
+	return "Challenge"
+}
+
+// drawQuizTask draws a quiz's number, chapter and task.
+func drawQuizTask(b *ui.Builder, m *app.Model, s *game.Mode) {
 	key := "task." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootTask, key, "div", "data-page", ui.When(s.Follows, "yes"), "data-testid", "challenge")
 		head := b.Add(key, key+".head", "p", "class", "head")
-		kind, place := say.Text("Challenge"), ""
-		switch listed := m.Course.Challenge(m.Challenges.Source().Name); {
-		case s.Result != nil:
-			kind = ui.Either(s.Result.Player == "", "Result", say.Fill("Result of {player}", say.Verbatim(s.Result.Player)))
-		case listed.Name != "":
-			kind, place = say.Fill("Challenge {number} of {total}", listed.Number, len(m.Course.Challenges)), listed.Chapter
-		}
-		b.Text(head, key+".kind", "strong", kind, "data-testid", "challenge-number")
-		if place != "" {
-			b.Text(head, key+".chapter", "span", place, "class", "chapter")
+		b.Text(head, key+".kind", "strong", describeKind(m, s), "data-testid", "challenge-number")
+		if chapter := m.Course.Challenge(m.Challenges.Source().Name).Chapter; chapter != "" && s.Result == nil {
+			b.Text(head, key+".chapter", "span", chapter, "class", "chapter")
 		}
 		if s.Challenge.Title != "" {
 			b.Text(head, key+".title", "span", s.Challenge.Title, "data-testid", "challenge-title")
 		}
-		task, who := s.Challenge.Task, ""
-		if s.Challenge.Quiz != nil {
-			task, who = quizTask(s)
-		}
-		if s.Replay.Kind == game.WithRules {
-			task = say.Text(ui.Either(s.Replay.Rules != 0, "The rule is on again. Do the same moves still work?", "The driver is correct again. Do the same moves still work?"))
-		}
+		task, who := quizTask(s)
 		if who != "" {
 			b.Text(head, key+".who", "span", who, "class", "chapter")
-		}
-		if s.Challenge.Quiz == nil { // A quiz asks for these rules, and has no run to follow.
-			drawReferenceToggle(b, m, head)
 		}
 		if m.Appearance.Presenting {
 			b.ActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
@@ -64,62 +59,16 @@ func drawChallengeTask(b *ui.Builder, m *app.Model, s *game.Mode) {
 			b.Text(head, key+".all", "button", "All challenges", "type", "button", "data-act", string(action.Challenges), "data-testid", "challenge-all")
 		}
 		b.Text(key, key+".text", "h2", task, "class", ui.When(ui.ShownLength(task) > taskLengthLong, "long"), "data-testid", "challenge-task",
-			"tabindex", ui.When(s.Challenge.Quiz != nil, "-1"), "data-focus", focusAt(s, game.FocusTask))
+			"tabindex", "-1", "data-focus", focusAt(s, game.FocusTask))
 	})
 }
 
-// taskLengthLong is the length above which a task gets smaller type.
+// taskLengthLong is the length above which the task of a quiz gets smaller type.
 const taskLengthLong = 80
-
-// drawMoveList draws the footer: the moves, of which the last few show their words, and the buttons that go back and forth.
-func drawMoveList(b *ui.Builder, m *app.Model, s *game.Mode) {
-	at, steps := s.Shown().Count, s.Steps()
-	b.AddGroup("move-list.moves", nil, func() {
-		whose := say.Text("Your moves")
-		switch {
-		case s.Replay.Kind == game.BestSolution:
-			whose = "Best solution"
-		case s.Result != nil:
-			whose = "Moves"
-		}
-		all := b.Add(ui.RootMoveList, "move-list.moves", "div", "class", "made")
-		b.Text(all, "move-list.whose", "strong", whose)
-		row := b.Add(all, "move-list.steps", "div", "class", "tabs", "role", "group", "aria-label", "Moves")
-		if len(steps) == 1 {
-			b.Text(row, "move-list.none", "span", "none yet", "class", "hint")
-		}
-		for _, step := range steps[1:] {
-			n := strconv.Itoa(step.Count)
-			key := b.Add(row, "move-list.move."+n, "button", "type", "button", "class", ui.When(step.Count > at, "later"), "title", step.Last.Words,
-				"data-act", string(action.GoToMove), "data-arg", n, "data-testid", "challenge-step",
-				"aria-current", ui.When(step.Count == at, "step"), "data-in-view", ui.When(step.Count == max(at, 1), "yes"))
-			b.Text(key, key+".n", "span", n, "class", "n")
-			b.Text(key, key+".words", "span", " "+say.Shown(step.Last.Words),
-				"class", ui.Either(step.Count > at-3 && step.Count <= at+1, "words", "aside"))
-		}
-	})
-	b.AddGroup("move-list.buttons", nil, func() {
-		row := b.Add(ui.RootMoveList, "move-list.buttons", "div", "class", "buttons")
-		drawIconButton(b, row, m, action.UndoMove, ui.Either(s.IsOwn(), "Undo", "Back"), iconUndo)
-		drawIconButton(b, row, m, action.RedoMove, ui.Either(s.IsOwn(), "Redo", "Next"), iconRedo)
-		b.ActionButton(row, m, action.RestartChallenge, ui.When(!s.IsOwn(), "To the start"))
-	})
-}
-
-// drawIconButton draws an action's button with an icon before its label.
-func drawIconButton(b *ui.Builder, parent string, m *app.Model, id action.ID, label say.Text, icon string) {
-	a, _ := m.Dispatcher.ByID(id)
-	key := b.Add(parent, parent+"."+string(id), "button", "type", "button", "data-act", string(id), "data-testid", string(id),
-		"title", a.Help, "aria-disabled", ui.When(!a.Enabled(), "true"))
-	b.LineIcon(key, icon)
-	b.Text(key, key+".label", "span", label)
-}
 
 // SVG paths in a 16 by 16 view box, like IconArrow.
 const (
 	iconUndo  = "M6 2 2.5 5.5 6 9 M3 5.5h7a4 4 0 0 1 0 8H7"
-	iconRedo  = "M10 2l3.5 3.5L10 9 M13 5.5H6a4 4 0 0 0 0 8h3"
-	iconCross = "M4 4l8 8M12 4l-8 8"
 	iconClock = "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M8 5v3.5l2 1"
 	iconPower = "M8 2v6M4.5 4a5.5 5.5 0 1 0 7 0"
 )
@@ -157,15 +106,3 @@ func drawChallengeKeys(b *ui.Builder, m *app.Model, list string) {
 
 // hasWon reports whether the page shows the player's own moves at the point where they solve the challenge.
 func hasWon(s *game.Mode) bool { return s.IsOwn() && s.Shown().Verdict() == challenge.Solved }
-
-// drawReferenceToggle draws the buttons that open and close Figure 2 and the source in a challenge, which has no row of tabs.
-func drawReferenceToggle(b *ui.Builder, m *app.Model, parent string) {
-	isOpen := m.Panels.Tab == panels.TabReference
-	b.Text(parent, parent+".reference", "button", "Figure 2", "type", "button", "class", "of-figure-2", "title", "The state and the rules of Raft",
-		"data-act", string(action.ShowTab), "data-arg", ui.Either(isOpen, panels.TabStory, panels.TabReference),
-		"data-testid", "challenge-reference", "aria-expanded", fmt.Sprint(isOpen))
-	if a, _ := m.Dispatcher.ByID(action.ToggleSource); a.Enabled() {
-		b.Text(parent, parent+".source", "button", a.Label, "type", "button", "class", "of-source", "title", ui.ActionTitle(a),
-			"data-act", string(a.ID), "data-testid", "challenge-source", "aria-expanded", fmt.Sprint(m.Source.IsOpen()))
-	}
-}

@@ -48,7 +48,7 @@ func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
 func drawCelebration(b *board, m *app.Model) {
 	const sparks = 16
 	b.AddGroup("celebration", nil, func() {
-		b.Add(ui.RootOverlay, "celebration", "svg:g", "class", "celebration", "aria-hidden", "true", "data-testid", "challenge-celebration")
+		b.Add(ui.RootLinks, "celebration", "svg:g", "class", "celebration", "aria-hidden", "true", "data-testid", "challenge-celebration")
 		for i, at := range b.Layout.Nodes {
 			if !m.Session.Frame.Nodes[i].Up {
 				continue

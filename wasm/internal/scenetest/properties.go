@@ -88,7 +88,7 @@ var RootKeys = []string{
 	ui.RootTask,
 	ui.RootChallengePanel,
 	ui.RootQuiz,
-	ui.RootMoveList,
+	ui.RootChallengeBar,
 }
 
 // WellFormed checks what patch.js and Patch rely on.
@@ -123,7 +123,7 @@ func WellFormed(t require.TestingT, l Lists, s shape.Scene) {
 var repeated = []string{"quiz-source", "source-at", "story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
 	"decision-check", "decided", "lesson-previous",
 	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
-	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
+	"challenge-goal", "challenge-move", "challenge-step", "challenge-did", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
 
 var knownActions = sync.OnceValue(func() map[action.ID]bool {
 	m, err := app.New(core.Defaults(), 1)

@@ -18,6 +18,7 @@ type logRow struct {
 	named      bool
 	status     status   // the zero value unless the logs are rows of a phone
 	caption    say.Text // about the entry that the card has framed; "" if there is no room for it
+	since      int      // the move of a challenge since which the caption is true; 0 if there is none
 	cutOffFrom string   // the name of the node in the row above, if a wall runs between the two
 
 	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
@@ -58,6 +59,9 @@ func (r *logRow) fill(k ui.Marks, m *app.Model, l *logLayout, n *view.Node) {
 			if framed.Node == n.ID && framed.Index == e.ID.Index {
 				c.framed = true
 				r.caption = ui.When(l.hasRoomFor(framed.Caption), framed.Caption)
+				if framed.IsEnd && r.caption != "" && l.endSince != nil {
+					r.since = l.endSince(n.ID)
+				}
 			}
 		}
 		if last := len(r.cells) - 1; l.Size == panels.EntriesStrips && last >= 0 && r.cells[last].looksLike(c) {
@@ -96,7 +100,7 @@ func (r *logRow) writeStamp(s *ui.StampBuffer, l *logLayout) {
 	n := r.node
 	s.Reset()
 	s.AddText(string(l.Size), n.Name, r.role(), r.cutOffFrom, r.contents, r.caption, r.status.role, r.status.detail)
-	s.AddNumbers(uint64(r.status.term))
+	s.AddNumbers(uint64(r.status.term), uint64(r.since))
 	s.AddBools(r.named, l.trays)
 	s.AddNumbers(uint64(l.Width), uint64(l.NameWidth), uint64(l.StateWidth), uint64(l.Count))
 	s.AddNumbers(uint64(r.compacted), uint64(r.loss.Event), uint64(n.Log.Compacted.Index))
@@ -138,6 +142,9 @@ func (r *logRow) draw(b *ui.Builder, l *logLayout) {
 		}
 		if r.caption != "" {
 			b.Text(head, key+".caption", "span", r.caption, "class", "remark "+spanClass(l.span(0, len(l.visible))))
+		}
+		if r.since > 0 {
+			b.Text(head, key+".since", "span", say.Fill("since move {number}", r.since), "class", "remark since "+spanClass(l.span(0, len(l.visible))))
 		}
 		drawLostEntries(b, l, head, r.loss, &n.Log)
 		if l.trays {

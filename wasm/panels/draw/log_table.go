@@ -21,9 +21,10 @@ type logLayout struct {
 	panels.Columns
 	visible  []panels.Column
 	trays    bool
-	rows     bool        // each log has its node beside it; see stage.RowPlan
-	room     int         // the width of the region
-	framed   []card.Cell // the entries that the card is about
+	rows     bool                  // each log has its node beside it; see stage.RowPlan
+	room     int                   // the width of the region
+	framed   []card.Cell           // the entries that the card is about
+	endSince func(core.NodeID) int // see ui.PanelsLook.LogEndSince
 	selected core.Index
 	leader   *view.Node // the leader of the highest term; nil if there is none
 }
@@ -65,7 +66,7 @@ func LogTable(b *ui.Builder, m *app.Model) {
 		l.Columns, l.trays, l.rows = m.Panels.RowColumns(), false, true
 	}
 	if b.Look.Parts.Has(ui.PartCard) {
-		l.framed = card.Cells(m.Cards.Shown(), frame)
+		l.framed, l.endSince = card.Cells(m.Cards.Shown(), frame), b.Look.Panels.LogEndSince
 	}
 	l.room = m.Panels.LogsWidth()
 	l.leader, _ = frame.Leader()

@@ -1,0 +1,116 @@
+package challenge
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+)
+
+// weight says how much a fact tells about a move.
+type weight uint8
+
+const (
+	weightRoutine weight = iota // it is told only if nothing else happened
+	weightMinor                 // it is told only if nothing of a greater weight happened
+	weightUsual
+	weightNotable
+	weightDecisive
+)
+
+// factsMax limits the facts that are told about one move, so that they fit a line or two.
+const factsMax = 2
+
+// fact is something that happened in a move. Nodes that did the same share one fact.
+type fact struct {
+	weight weight
+	words  func(count int, nodes say.Text) say.Text
+	nodes  []core.NodeID
+}
+
+// outcome collects the facts of a move, roughly in the order of cause and effect.
+type outcome struct {
+	facts    []fact
+	withLogs bool // the picture has the logs
+}
+
+// describeOutcome says in a few words what the events of a move did. It returns "" if there are none.
+func describeOutcome(events []recordedEvent, withLogs bool) say.Text {
+	if len(events) == 0 {
+		return ""
+	}
+	if events[0].event.Kind() == core.KindDuplicate { // Its effect looks as if the node had sent the message again.
+		return "The message is on its way twice"
+	}
+	o := outcome{withLogs: withLogs}
+	before, after := events[0].before, events[len(events)-1].after
+	for i := range min(len(before.Nodes), len(after.Nodes)) {
+		o.addState(&before.Nodes[i], &after.Nodes[i])
+		o.addLog(&before.Nodes[i], &after.Nodes[i])
+	}
+	for _, e := range events {
+		if e.decision != nil {
+			o.addDecision(e.decision)
+		}
+		for _, fx := range e.effects {
+			o.addEffect(fx)
+		}
+	}
+	return o.String()
+}
+
+// String returns the weightiest facts, in their order.
+func (o *outcome) String() string {
+	order := make([]int, len(o.facts))
+	for i := range order {
+		order[i] = len(order) - 1 - i // Of equal facts, the later ones are the result.
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(o.facts[b].weight, o.facts[a].weight) })
+	told := 0
+	for told < min(len(order), factsMax) && (told == 0 || o.facts[order[told]].weight >= weightUsual) {
+		told++
+	}
+	var clauses []string
+	for _, i := range slices.Sorted(slices.Values(order[:told])) {
+		f := o.facts[i]
+		names := make([]string, len(f.nodes))
+		for j, id := range slices.Sorted(slices.Values(f.nodes)) {
+			names[j] = id.String()
+		}
+		clauses = append(clauses, f.words(len(names), say.List(names)))
+	}
+	return say.Capitalise(cmp.Or(say.Join("{first}; {second}", clauses...), say.Text("nothing changes")))
+}
+
+// add adds a fact that concerns no node, or only one.
+func (o *outcome) add(w weight, text say.Text) {
+	o.addOf(0, w, func(int, say.Text) say.Text { return text })
+}
+
+// addOf adds a fact about a node, or adds the node to an equal fact about others.
+func (o *outcome) addOf(id core.NodeID, w weight, words func(count int, nodes say.Text) say.Text) {
+	text := words(1, "")
+	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words(1, "") == text })
+	switch {
+	case i < 0:
+		o.facts = append(o.facts, fact{w, words, []core.NodeID{id}})
+	case !slices.Contains(o.facts[i].nodes, id):
+		o.facts[i].nodes = append(o.facts[i].nodes, id)
+	}
+}
+
+// addDeed adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
+func (o *outcome) addDeed(id core.NodeID, w weight, one, many say.Text, values ...any) {
+	o.addOf(id, w, func(count int, nodes say.Text) say.Text {
+		return say.Count(count, one, many, append([]any{nodes}, values...)...)
+	})
+}
+
+// ofLogs returns the weight of a fact about logs, which tells little if the picture doesn't show them.
+func (o *outcome) ofLogs(w weight) weight {
+	if o.withLogs {
+		return w
+	}
+	return weightMinor
+}
