@@ -35,29 +35,35 @@ func (m *Model) goToFreePlay() error {
 	case !m.challenges.IsQuiz():
 		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the challenge’s cluster"}
 	}
-	runs := m.autosave.Runs()
-	if i := slices.IndexFunc(runs, isOwnRun); i >= 0 {
-		m.returningTo = runs[i].ID
-		m.window.Send(browser.FetchRun{ID: m.returningTo})
-		return nil
+	// The list may still call a run open whose lock this tab has just released, so only the request for the lock can tell.
+	var own []string
+	for _, r := range m.autosave.Runs() {
+		if isFreePlay := r.Lesson == "" && r.Attempt == nil; isFreePlay && !r.Untouched && !r.Current {
+			own = append(own, r.ID)
+		}
 	}
-	return m.playFresh()
+	return m.fetchOwnRun(own)
 }
 
-// isOwnRun reports whether the user has made a saved run in free play, and no tab has it open.
-func isOwnRun(r autosave.Summary) bool {
-	return r.Lesson == "" && r.Attempt == nil && !r.Untouched && !r.Open && !r.Current
+// fetchOwnRun asks the browser for the first of some saved runs, or starts a fresh cluster if there is none.
+func (m *Model) fetchOwnRun(ids []string) error {
+	m.returningTo = ids
+	if len(ids) == 0 {
+		return m.playFresh()
+	}
+	m.window.Send(browser.FetchRun{ID: ids[0]})
+	return nil
 }
 
-// returnToOwnRun opens the run that goToFreePlay has asked the browser for.
+// returnToOwnRun opens the run that fetchOwnRun has asked for.
 func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
-	m.returningTo = ""
 	if e.Value != "" && locked {
 		m.resume(e, autosave.LockHeld)
 	}
-	if m.autosave.ID() != e.ID { // It is gone or damaged, or another tab has opened it.
-		return m.playFresh()
+	if m.autosave.ID() != e.ID { // It is gone or damaged, or another tab has it open.
+		return m.fetchOwnRun(m.returningTo[1:])
 	}
+	m.returningTo = nil
 	m.panels.ShowDefaultTab()
 	m.offerLeftCluster(runIsBack, notice.NewButton("Start a fresh one", action.StartOver, ""))
 	return nil

@@ -58,3 +58,19 @@ func TestPlayStartsAFreshClusterIfTheUserHasNoRun(t *testing.T) {
 		require.Equal(t, "This is a fresh cluster.", x.Notices.Banner.Text)
 	}
 }
+
+func TestPlayPassesOverARunThatAnotherTabHasOpen(t *testing.T) {
+	t.Parallel()
+	b := pagetest.NewBrowser()
+	x := b.Open(t, "", "")
+	require.NoError(t, x.Do("crash 1"))
+	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
+	x.Act(action.ListLessons)
+	x.Act(action.OpenLesson, "a-write")
+	other := b.Open(t, "", "")
+	require.NoError(t, other.Do("crash 2"))
+	other.Pass(3000)
+	x.Act(action.ListLessons)
+	x.Act(action.GoToFreePlay)
+	x.Same(hash, event, total)
+}

@@ -57,7 +57,7 @@ func (m *Model) offerRun(r autosave.Summary) {
 
 // OpenSaved opens a run from the browser's storage. locked means that this tab holds the run's lock.
 func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
-	if e.ID != "" && e.ID == m.returningTo {
+	if len(m.returningTo) > 0 && e.ID == m.returningTo[0] {
 		return m.returnToOwnRun(e, locked)
 	}
 	if e.Value == "" {
