@@ -147,8 +147,8 @@ func TestABadExperimentIsRefused(t *testing.T) {
 		from, to   string
 		wrong      string
 	}{
-		{"a wiped disk", 0, "crash 2\nrestart 2\n", "crash 2\nwipe-disk 2\nrestart 2\n", `mended: true, violated: "Election Safety", not ""`},
-		{"a disk that was wiped before", 3, "crash 2\nrestart 2\n", "crash 2\nwipe-disk 2\nrestart 2\n", `mended: false, violated: "", not "Exactly Once"`},
+		{"a wiped disk", 0, "you restart 2\n", "wipe-disk 2\nyou restart 2\n", `mended: true, violated: "Election Safety", not ""`},
+		{"a disk that was wiped before", 3, "you restart 2\n", "wipe-disk 2\nyou restart 2\n", `mended: false, violated: "", not "Exactly Once"`},
 		{"another mistake", 0, "break=vote-not-persisted", "break=hard-state-first", `mended: false, the contract: "", not "vote-not-persisted"`},
 		{"nothing mended", 2, "again\n", "", "again: false"},
 	} {
