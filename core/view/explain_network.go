@@ -135,7 +135,7 @@ func explainHeal(s *step, e core.Heal) string {
 	if len(mended.Links) == 1 {
 		return say.Sentences(say.Text("The link that was cut works again."), stays)
 	}
-	return say.Fill("The {count} links that were cut work again. Messages sent while they were cut stay lost.", len(mended.Links))
+	return say.Text("The network is whole again. Messages sent while it was cut stay lost.")
 }
 
 // explainForgetLeader explains how a follower forgets its leader, or why it does not

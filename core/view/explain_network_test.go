@@ -19,7 +19,7 @@ func TestSentencesOfTheNetwork(t *testing.T) {
 		{"a partition", three, []string{"partition 1,2"}, "The network splits into 2 parts: S1 and S2; S3. No message gets from one part to another."},
 		{"another partition", three, []string{"partition 1,2", "partition 1 | 2,3"}, "The network splits into 2 parts: S1; S2 and S3. No message gets from one part to another. 2 links within the parts work again."},
 		{"a partition of one part", three, []string{"partition 1,2", "partition 1,2,3"}, "The partition has healed: every link works again."},
-		{"heal", three, []string{"partition 1,2", "heal"}, "The 4 links that were cut work again. Messages sent while they were cut stay lost."},
+		{"heal", three, []string{"partition 1,2", "heal"}, "The network is whole again. Messages sent while it was cut stay lost."},
 		{"heal one", three, []string{"partition 1,2", "heal 1 3"}, "The link from S1 to S3 works again. Messages sent while it was cut stay lost."},
 		{"heal the only one", three, []string{"cut 1 2", "heal"}, "The link that was cut works again. Messages sent while it was cut stay lost."},
 		{"a message on a cut link", three, []string{"tick 1 count=50", "process-ready 1", "cut 1 2", "arrive MsgHeartbeat 1 2"}, "S1’s heartbeat to S2 is lost: the link is cut."},

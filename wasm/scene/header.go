@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -71,21 +72,25 @@ func drawTitle(b *ui.Builder, m *app.Model) {
 func drawSafetyBadge(b *ui.Builder, m *app.Model) {
 	checks, named := m.Session.Checks(), b.Look.Header.Violated
 	violations := len(checks.Violations())
+	isRed := slices.ContainsFunc(checks.Violations(), func(v check.Violation) bool { return v.Event > b.Look.Header.PastEvents })
 	undecided := slices.ContainsFunc(checks.Properties(), checks.Undecided)
 	unchecked := slices.ContainsFunc(checks.Properties(), checks.Unchecked)
-	b.AddGroup("safety.badge", [4]any{violations, undecided, unchecked, named}, func() {
+	b.AddGroup("safety.badge", [5]any{violations, isRed, undecided, unchecked, named}, func() {
 		text := say.Fill("{count} properties hold", len(checks.Properties()))
 		switch {
 		case named != "":
 			text = named
-		case violations > 0:
+		case isRed:
 			text = say.Fill("{count} violated", violations)
+		case violations > 0:
+			text = say.Fill("{count} violated earlier", violations)
 		case undecided:
 			text = say.Fill("{count} properties hold, 1 undecided", len(checks.Properties())-1)
 		case unchecked:
 			text = say.Fill("{count} properties hold, 1 not checked", len(checks.Properties())-1)
 		}
-		b.Add(ui.RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+ui.When(violations > 0, " bad"),
+		class := "badge" + ui.When(violations > 0, ui.Either(isRed, " bad", " earlier"))
+		b.Add(ui.RootSafety, "safety.badge", "button", "type", "button", "class", class,
 			"data-act", string(action.ShowSafety), "data-testid", "safety", "title", "What is checked")
 		b.Text("safety.badge", "safety.badge.mark", "span", ui.Either(violations > 0, "✗", "✓"), "aria-hidden", "true")
 		b.Text("safety.badge", "safety.badge.text", "span", text)

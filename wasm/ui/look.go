@@ -67,6 +67,7 @@ type HeaderLook struct {
 	Title       say.Text // with Look.Column: the name of the lesson or challenge, after Way
 	Contents    bool     // the title opens the table of contents
 	Violated    say.Text // the text of the safety badge, if it is not empty
+	PastEvents  int      // violations in this many first events belong to an earlier part of a lesson, and are not red
 }
 
 // StageLook is what a mode shows on the stage.

@@ -171,3 +171,17 @@ span: the paper
 	pagetest.Act(t, m, action.LessonNext, "")
 	require.Equal(t, []string{"finished"}, texts("lesson-end"))
 }
+
+func TestAViolationIsRedOnlyInItsOwnSection(t *testing.T) {
+	t.Parallel()
+	m := scenetest.WithScript(t, "glassraft 1\nconfig without=majority-vote\nsection The fault\nadd-nodes 3 voters=(1,2,3)\n"+
+		"campaign 1\ncampaign 2\nprocess-ready 1 2\nsay Two leaders.\nsection The cure\ncrash 2\nsay One leader.\n")
+	m.Appearance.ReducedMotion = true
+	badge := func() string {
+		e, _ := scenetest.Find(scene.Draw(m), "safety.badge")
+		return scenetest.Attr(e, "class") + ": " + scenetest.Words(m, "safety.badge.text")
+	}
+	require.Equal(t, "badge bad: 1 violated", badge())
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, "badge earlier: 1 violated earlier", badge())
+}

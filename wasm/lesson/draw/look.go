@@ -47,6 +47,7 @@ func Look(m *app.Model) ui.Look {
 		look.Marks.Messages = move.Messages
 	}
 	look.Header.Title, look.Header.Contents = l.Title, true
+	look.Header.PastEvents = p.EventsBeforeSection()
 	look.UseColumn(m, look.Topics.Logs && !hasFigure)
 	return look
 }

@@ -180,7 +180,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.NoArg(m.Start),
 		},
 		{
-			ID: action.LeaveIntro, Label: "Use the whole page", Help: "Show the whole page, with this run",
+			ID: action.LeaveIntro, Label: "Play with these nodes", Help: "Go on in free play, with this run",
 			Enabled: m.IsOpen,
 			Do:      action.Simple(m.Leave),
 		},

@@ -146,6 +146,18 @@ func (p *Model) LeftScript() bool { return p.left }
 // EventsBeforeLeaving returns the number of events on the current branch before the user left the script.
 func (p *Model) EventsBeforeLeaving() int { return p.History().Depth(p.branch) }
 
+// EventsBeforeSection returns the number of events before the section of the current text.
+func (p *Model) EventsBeforeSection() int {
+	if step := p.Step(); step > 0 {
+		for i, c := range slices.Backward(p.file.Commands[:p.steps[step-1]]) {
+			if _, is := c.Action.(script.Section); is {
+				return p.History().Depth(p.endEvent(i + 1))
+			}
+		}
+	}
+	return 0
+}
+
 // Version changes whenever the player may look different.
 func (p *Model) Version() int { return p.version }
 

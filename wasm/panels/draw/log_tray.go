@@ -138,7 +138,7 @@ func emptyMachineText(n *view.Node) say.Text {
 	case n.DurableMachine:
 		return "on disk"
 	}
-	return "lost"
+	return "memory lost"
 }
 
 // joinValues lists the first keys and values. The inspector has all of them.

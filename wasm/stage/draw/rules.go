@@ -15,15 +15,16 @@ func drawRulesOff(b *ui.Builder, m *app.Model) {
 	if rules == nil || !b.Look.Parts.Has(ui.PartRulesOff) {
 		return
 	}
-	titles := make([]string, len(rules))
+	clauses := make([]string, len(rules))
 	for i, r := range rules {
-		titles[i] = ui.WithDetail(r.Title(), nodesLacking(m.Session.Frame, r))
+		clause := r.Without()
+		if len(rules) > 1 { // Several clauses would be too long.
+			clause = say.Fill("without the rule “{rule}”", r.Title())
+		}
+		clauses[i] = ui.WithDetail(clause, nodesLacking(m.Session.Frame, r))
 	}
-	heading, replay := say.Text("Rule off:"), say.Text("Replay with it")
-	if len(rules) > 1 {
-		heading, replay = "Rules off:", "Replay with them"
-	}
-	text := ui.Spaced(ui.Semicolons(titles...))
+	heading, replay := say.Text("Raft is broken on purpose:"), say.Text("Replay with a correct Raft")
+	text := ui.Spaced(ui.Semicolons(clauses...))
 	hasButton := len(m.Commands.DriverBreaks()) == 0 // otherwise the notice of the breaks has it
 	b.AddGroup("cluster.rules", text+ui.When(hasButton, replay), func() {
 		notice := b.Add(ui.RootCluster, "cluster.rules", "span", "class", "rules-off", "data-testid", "cluster-rules")

@@ -14,10 +14,10 @@ import (
 func TestThePageSaysWhichRulesAreOff(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"config without=one-vote\nadd-nodes 3 voters=(1,2,3)":                          "Rule off:  | One vote per term  | Replay with it",
-		"config without=one-vote,one-change\nadd-nodes 3 voters=(1,2,3)":               "Rules off:  | One vote per term; One change at a time  | Replay with them",
-		"add-nodes 2 voters=(1,2,3)\nadd-nodes 1 without=one-vote":                     "Rule off:  | One vote per term (S3)  | Replay with it",
-		"config without=one-vote break=vote-not-persisted\nadd-nodes 3 voters=(1,2,3)": "Rule off:  | One vote per term ",
+		"config without=one-vote\nadd-nodes 3 voters=(1,2,3)":                          "Raft is broken on purpose:  | a node may vote for several candidates in one term  | Replay with a correct Raft",
+		"config without=one-vote,one-change\nadd-nodes 3 voters=(1,2,3)":               "Raft is broken on purpose:  | without the rule “One vote per term”; without the rule “One change at a time”  | Replay with a correct Raft",
+		"add-nodes 2 voters=(1,2,3)\nadd-nodes 1 without=one-vote":                     "Raft is broken on purpose:  | a node may vote for several candidates in one term (S3)  | Replay with a correct Raft",
+		"config without=one-vote break=vote-not-persisted\nadd-nodes 3 voters=(1,2,3)": "Raft is broken on purpose:  | a node may vote for several candidates in one term ",
 	} {
 		m := scenetest.AfterScript(t, "glassraft 1\n"+text+"\n", app.Act{ID: action.SelectNode, Arg: "3"})
 		require.Equal(t, want, scenetest.Words(m, "cluster.rules"))
