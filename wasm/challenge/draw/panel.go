@@ -59,7 +59,7 @@ func drawFaults(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		key := "challenge.rule." + rule.String()
 		switch {
 		case off.Has(rule):
-			drawLead(b, parent, key, "fault", "challenge-rule", say.Fill("Rule off: {rule}.", rule.Title()), say.Fill("Here, {clause}.", rule.Without()))
+			drawLead(b, parent, key, "fault", "challenge-rule", say.Fill("The rule “{rule}” is switched off.", rule.Title()), say.Fill("Here, {clause}.", rule.Without()))
 		case s.Replay.Rules.Has(rule):
 			drawLead(b, parent, key, "fault mended", "challenge-rule", say.Fill("Rule on: {rule}.", rule.Title()), say.Fill("In Raft, {clause}.", rule.Says()))
 		}
