@@ -1,5 +1,7 @@
 // boot.js is the page's main entry point. It starts the Go program, and reports why if that fails. It sets two globals: glassraft,
 // the page's API (api.d.ts), and glassraftHost, through which the Go program calls JavaScript (host.js).
+//
+// index.html requests it before preload.js requests the program. A link's first screen would otherwise wait behind that download.
 
 import "go:wasm_exec";
 import { config } from "./config.js";
