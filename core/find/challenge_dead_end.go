@@ -91,13 +91,15 @@ func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, erro
 	}
 	s.start.isUnobserved = !slices.ContainsFunc(c.Goals, isAboutThePast)
 	countsMessages := func(goal script.Reach) bool { return goal.Condition.Mentions("in-flight") }
+	dropsStale := !s.exact && !slices.ContainsFunc(c.Goals, countsMessages) &&
+		!slices.ContainsFunc(c.AllowedActions(), mayLowerTerm)
 	return &positionGraph{
 		solver:     s,
 		first:      first.attempt,
 		positions:  map[uint64]*position{},
 		withRun:    map[int]*position{},
 		workLeft:   workMax,
-		dropsStale: !s.exact && !slices.ContainsFunc(c.Goals, countsMessages) && !slices.ContainsFunc(c.AllowedActions(), mayLowerTerm),
+		dropsStale: dropsStale,
 	}, nil
 }
 

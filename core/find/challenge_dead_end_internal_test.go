@@ -14,8 +14,8 @@ import (
 )
 
 var (
-	deadEndCount = flag.Int("dead-ends", 2, "the number of random dead ends in each challenge of the course")
-	deadEndWork  = flag.Int("dead-end-work", 100_000, "the limit of the search in each of them; 0 is that of the page")
+	deadEndCount = flag.Int("dead-ends", 1, "the number of random dead ends in each challenge of the course")
+	deadEndWork  = flag.Int("dead-end-work", 300_000, "the limit of the search in each of them; 0 is that of the page")
 )
 
 func courseChallenge(t *testing.T, name string) *challenge.Challenge {
@@ -104,7 +104,8 @@ func isSolvableAfter(t *testing.T, c *challenge.Challenge, moves []string, state
 	s.workers = 1
 	a, err := first.attempt.PlayAll(s.start, moves)
 	require.NoError(t, err)
-	found := s.search(t.Context(), &moveState{attempt: a, digest: s.digest(s.start, a)}, ChallengeBounds{States: states}, nil)
+	from := &moveState{attempt: a, digest: s.digest(s.start, a)}
+	found := s.search(t.Context(), from, ChallengeBounds{States: states}, nil)
 	a, err = c.Replay(found.Solution)
 	require.NoError(t, err)
 	return a.Verdict() == challenge.Solved

@@ -38,7 +38,8 @@ func (r *recorder) Do(e core.Event) (core.Effects, error) {
 	}
 	before := r.frame
 	r.frame = view.CaptureAfter(before, r.Cluster())
-	r.events = append(r.events, recordedEvent{e, before, r.frame, slices.Clone(effects), view.Decide(e, effects, before, r.frame)})
+	decision := view.Decide(e, effects, before, r.frame)
+	r.events = append(r.events, recordedEvent{e, before, r.frame, slices.Clone(effects), decision})
 	return effects, nil
 }
 

@@ -146,7 +146,8 @@ func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
 		return
 	}
 	isStuck := s.IsDeadEnd() && s.LosingMove() == 0
-	drawQuietButton(b, row, m, action.UndoMove, ui.Either(s.IsOwn(), "Undo", "Back"), iconUndo, ui.When(isStuck, focusAt(s, game.FocusOutcome)))
+	focus := ui.When(isStuck, focusAt(s, game.FocusOutcome))
+	drawQuietButton(b, row, m, action.UndoMove, ui.Either(s.IsOwn(), "Undo", "Back"), iconUndo, focus)
 	if !s.IsOwn() || s.Shown().Verdict() == challenge.Solved {
 		drawWayOn(b, row, m, s)
 		return

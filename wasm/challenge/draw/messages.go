@@ -91,7 +91,8 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (li
 	for i := range messages {
 		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To && counts[v.To] < rowMessagesMax {
 			counts[v.To]++
-			list = append(list, parked{message: v, pill: l.NewPill(v.ShortBrief(), false), isFaded: !f.Nodes[v.To-1].Up})
+			pill := l.NewPill(v.ShortBrief(), false)
+			list = append(list, parked{message: v, pill: pill, isFaded: !f.Nodes[v.To-1].Up})
 		}
 	}
 	for i := range list {

@@ -133,7 +133,8 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 
 // drawExplanation draws the sentences about the shown move. isStop says that a rule makes its first difference in it.
 func drawExplanation(b *ui.Builder, parent string, s *game.Mode, isStop bool) {
-	lead, text := "", say.Sentences(say.Sentences(s.Summary.Earlier...), s.Summary.Sentence, say.Sentences(s.Summary.News...))
+	earlier, news := say.Sentences(s.Summary.Earlier...), say.Sentences(s.Summary.News...)
+	lead, text := "", say.Sentences(earlier, s.Summary.Sentence, news)
 	if isStop {
 		lead = say.Text(ui.Either(s.Replay.Rules != 0, "Here the rule stops you.", "Here a correct driver differs."))
 		text = s.Summary.Sentence
