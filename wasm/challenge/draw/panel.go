@@ -61,7 +61,7 @@ func drawFaults(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		case off.Has(rule):
 			drawLead(b, parent, key, "fault", "challenge-rule", say.Fill("The rule “{rule}” is switched off.", rule.Title()), say.Fill("Here, {clause}.", rule.Without()))
 		case s.Replay.Rules.Has(rule):
-			drawLead(b, parent, key, "fault mended", "challenge-rule", say.Fill("Rule on: {rule}.", rule.Title()), say.Fill("In Raft, {clause}.", rule.Says()))
+			drawLead(b, parent, key, "fault mended", "challenge-rule", say.Fill("The rule “{rule}” is on again.", rule.Title()), say.Fill("In Raft, {clause}.", rule.Says()))
 		}
 	}
 	if breaks := m.Commands.DriverBreaks(); len(breaks) > 0 {
