@@ -16,7 +16,7 @@ type Card struct {
 
 const cardNone = "none"
 
-var cardKinds = []string{"vote", "election", "append", "commit", "read", "snapshot", "quorum"}
+var cardKinds = []string{"term", "vote", "pre-vote", "election", "append", "commit", "read", "snapshot", "quorum"}
 
 func (a Card) String() string {
 	if a.Node == 0 {

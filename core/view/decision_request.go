@@ -27,7 +27,7 @@ func decideRequest(n nodeStep, m *Message) (*Decision, Verdict) {
 	case m.is(raftpb.MsgSnap):
 		return decideInstall(n, d)
 	case m.is(raftpb.MsgHeartbeat):
-		d.Kind, d.Outcome, d.Routine = DecideHeartbeat, heeded, true
+		d.Kind, d.Outcome, d.Routine = DecideHeartbeat, heeded, m.Term <= n.was.Term
 	default:
 		d.Kind, d.Outcome = DecideStale, heeded
 	}

@@ -179,7 +179,7 @@ func (p *page) requireInView(element string) {
 			const box = element.getBoundingClientRect();
 			const { top, bottom } = document.querySelector(".flow").getBoundingClientRect();
 			if (bottom - top < 180 || bottom > innerHeight) return "only " + top + " to " + bottom + " is free";
-			if (box.top < top - 1 || (box.bottom > bottom + 1 && box.height < bottom - top - 20) || box.top > bottom - Math.min(60, box.height)) {
+			if (box.top < top - 1 || (box.bottom > bottom + 1 && box.height < bottom - top - 20) || box.top > bottom + 1 - Math.min(60, box.height)) {
 				return element.textContent + ": " + box.top + " to " + box.bottom + " of " + top + " to " + bottom;
 			}
 			const hit = document.elementFromPoint(box.left + box.width / 2, Math.min((box.top + box.bottom) / 2, bottom - 4));

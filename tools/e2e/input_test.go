@@ -280,7 +280,11 @@ func (p *page) enter(f field) {
 // saveFromMenu saves something from the menu and returns the file.
 func (p *page) saveFromMenu(id string) (name string, content []byte) {
 	p.t.Helper()
-	p.press("menu.Run")
+	if p.exists("menu.Run") {
+		p.press("menu.Run")
+	} else {
+		p.press("menu.Menu")
+	}
 	item := testID("menu.Run." + id)
 	evaluate[any](p, query(item)+`.scrollIntoView({ block: "nearest" })`)
 	at := p.box(item).at(0.5, 0.5)

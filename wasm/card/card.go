@@ -28,7 +28,21 @@ type Model struct {
 type decided struct {
 	*view.Decision
 	event history.EventID
+	after standing // of the node that decided
 }
+
+// standing is what the picture shows of a node, as far as a card could seem to contradict it.
+type standing struct {
+	role string
+	term core.Term
+	last core.LogID
+}
+
+func newDecided(d *view.Decision, event history.EventID, f *view.Frame) decided {
+	return decided{d, event, standingOf(&f.Nodes[d.Node-1])}
+}
+
+func standingOf(n *view.Node) standing { return standing{n.Role, n.Term, n.Log.Last()} }
 
 // basis is everything that the decisions and the choice among them depend on.
 type basis struct {
@@ -62,8 +76,8 @@ const (
 // Scoper is a session.Mode that says what its card is about. Any other mode shows that of the current event.
 type Scoper interface{ CardScope() Scope }
 
-// eventsMax limits the events that are replayed for their decisions. A reader doesn't connect an older one with the picture.
-const eventsMax = 200
+// These limit the search for decisions: the events that are looked at, and those among them that are replayed.
+const eventsMax, replaysMax = 5000, 100
 
 // New returns a Model for a session. showSource opens the library's source at a rule of the event that the session explains.
 func New(session *session.Model, showSource func(rule string) error) Model {
@@ -105,21 +119,22 @@ func (m *Model) Update() (changed bool, err error) {
 	case None:
 	case OfEvent:
 		if d := view.Decide(h.Event(now.at), h.Effects(), s.Before, s.Frame); d != nil {
-			m.decisions = []decided{{d, now.at}}
+			m.decisions = []decided{newDecided(d, now.at, s.Frame)}
 		}
 	default:
-		m.decisions, err = replay(h, now.scope.From, s.Frame)
+		m.decisions, err = replay(h, now.scope, s.Frame)
 	}
 	m.shown = choose(m.decisions, now.scope, m.session.Frame)
 	return true, err
 }
 
-// replay returns the decisions between a place and the current one, to which the history then returns. frame is any recent one.
-func replay(h *history.History, from history.EventID, frame *view.Frame) (list []decided, err error) {
+// replay returns the decisions of a scope up to the current event, to which the history then returns. frame is any recent one.
+func replay(h *history.History, scope Scope, frame *view.Frame) (list []decided, err error) {
 	at := h.At()
 	var events []history.EventID // the newest first
-	for id, count := at, 0; id != from && id != history.Start && count < eventsMax; id, count = h.Parent(id), count+1 {
-		if mayDecide(h, id) {
+	first := max(h.Depth(at)-eventsMax, 0) // After "again", scope.From is on another branch.
+	for id := at; id != scope.From && h.Depth(id) > first && len(events) < replaysMax; id = h.Parent(id) {
+		if mayDecide(h, id, scope) {
 			events = append(events, id)
 		}
 	}
@@ -133,22 +148,34 @@ func replay(h *history.History, from history.EventID, frame *view.Frame) (list [
 		}
 		frame = view.CaptureAfter(before, h.Cluster())
 		if d := view.Decide(h.Event(id), h.Effects(), before, frame); d != nil {
-			list = append(list, decided{d, id})
+			list = append(list, newDecided(d, id, frame))
 		}
 	}
 	return list, h.Seek(at)
 }
 
 // mayDecide reports whether an event is worth two frames. Most events of a step are ticks, heartbeats and the work of followers.
-func mayDecide(h *history.History, id history.EventID) bool {
+func mayDecide(h *history.History, id history.EventID, scope Scope) bool {
 	mark := h.Mark(id)
+	isOfAnother := scope.Node != 0 && mark.Node != scope.Node
 	switch {
-	case mark.Node == 0 || h.Silent(id):
+	case mark.Node == 0 || isOfAnother || h.Silent(id):
 		return false
-	case mark.Kind == core.KindDeliver:
-		return mark.MsgType != raftpb.MsgHeartbeat && (mark.MsgType != raftpb.MsgHeartbeatResp || mark.Role == core.Leader)
+	case mark.IsTurningPoint():
+		return true
+	case mark.Kind != core.KindDeliver:
+		return mark.Role != core.Follower
+	case mark.MsgType == raftpb.MsgHeartbeat:
+		return scope.Topic == topics[view.DecideHeartbeat]
+	case mark.MsgType == raftpb.MsgHeartbeatResp:
+		return mark.Role == core.Leader
 	}
-	return mark.Role != core.Follower || mark.IsTurningPoint()
+	return true
+}
+
+// IsOutdated reports whether the node that decided has changed its role, its term or its log since. There must be a card.
+func (m *Model) IsOutdated() bool {
+	return m.shown.after != standingOf(&m.session.Frame.Nodes[m.shown.Node-1])
 }
 
 // Requests returns the decided requests that stay on the stage: that of the card, and those of the same sender to other nodes.

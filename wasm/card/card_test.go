@@ -66,6 +66,18 @@ func TestAStepWithoutEventsKeepsTheCard(t *testing.T) {
 	require.Empty(t, titleOf(m))
 }
 
+func TestACardSaysIfItsNodeHasMovedOn(t *testing.T) {
+	t.Parallel()
+	require.False(t, secondStep(t, "say S2 refuses.\n").Cards.IsOutdated())
+	require.True(t, secondStep(t, "campaign 2\nsay S2 has refused.\ncard 2 vote\n").Cards.IsOutdated())
+}
+
+func TestAHeartbeatOfANewTermHasACard(t *testing.T) {
+	t.Parallel()
+	const rest = "crash 1\ncampaign 2\nrun for 1s\nrestart 1\nrun for 1s\nsay S1 is back.\n"
+	require.Equal(t, "S1 follows S2", titleOf(secondStep(t, rest+"card 1 term\n")))
+}
+
 func TestACardIsTiedToItsRequestsAndCells(t *testing.T) {
 	t.Parallel()
 	m := secondStep(t, "say S2 refuses.\n")

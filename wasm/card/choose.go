@@ -11,7 +11,9 @@ import (
 // topics has the word of script.Card for each kind of decision.
 var topics = map[view.DecisionKind]string{
 	view.DecideVote:            "vote",
-	view.DecidePreVote:         "vote",
+	view.DecidePreVote:         "pre-vote",
+	view.DecideHeartbeat:       "term",
+	view.DecideStale:           "term",
 	view.DecideElection:        "election",
 	view.DecidePreElection:     "election",
 	view.DecideAppend:          "append",
@@ -23,10 +25,11 @@ var topics = map[view.DecisionKind]string{
 }
 
 // choose returns the decision for the card; the zero value if there is none. f is the frame that the page shows.
+// If the scope has a node, all decisions are that node's.
 func choose(all []decided, scope Scope, f *view.Frame) decided {
 	if scope.Node != 0 {
 		isWanted := func(d decided) bool {
-			return d.Node == scope.Node && (scope.Topic == "" || topics[d.Kind] == scope.Topic)
+			return scope.Topic == "" || topics[d.Kind] == scope.Topic
 		}
 		return firstFound(newest(all, func(d decided) bool { return isWanted(d) && !d.Routine }), newest(all, isWanted))
 	}

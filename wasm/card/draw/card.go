@@ -9,6 +9,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
 	"glassraft/wasm/ui"
 )
 
@@ -29,15 +30,16 @@ func Card(b *ui.Builder, m *app.Model) {
 	b.SetRoot(ui.RootCard, "data-level", ui.When(d != nil, strconv.Itoa(b.Look.CardLevel(m))))
 	if d != nil {
 		hasSource := ui.IsEnabled(m, action.CardSource)
-		b.AddGroup("decision", [4]any{d, m.Cards.Unfolded, hasSource, b.Look.Topics.Logs}, func() {
-			drawDecision(b, d, m.Cards.Unfolded, hasSource)
+		b.AddGroup("decision", [5]any{d, m.Cards.Unfolded, m.Cards.IsOutdated(), hasSource, b.Look.Topics.Logs}, func() {
+			drawDecision(b, &m.Cards, hasSource)
 		})
 	}
 	drawVoterLists(b, m.Session.Frame)
 }
 
-func drawDecision(b *ui.Builder, d *view.Decision, unfolded, hasSource bool) {
+func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
 	const key = "decision"
+	d, unfolded := cards.Shown(), cards.Unfolded
 	checks := d.Checks
 	if !b.Look.Topics.Logs {
 		checks = withoutLogChecks(checks)
@@ -46,6 +48,10 @@ func drawDecision(b *ui.Builder, d *view.Decision, unfolded, hasSource bool) {
 		"aria-labelledby", "decision-title", "data-testid", key)
 	head := b.Add(key, key+".head", "div", "class", "top")
 	b.Text(head, key+".title", "strong", title(d), "id", "decision-title", "data-testid", "decision-title")
+	if cards.IsOutdated() {
+		// Translators: says that the decision on the card was made before the moment that the picture shows.
+		b.Text(head, key+".earlier", "span", "earlier", "class", "earlier", "data-testid", "decision-earlier")
+	}
 	if len(checks) > 1 {
 		fold := b.Add(head, key+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(unfolded),
 			"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")

@@ -19,7 +19,7 @@ func title(d *view.Decision) say.Text {
 	case decider.Kind == view.CheckLease, decider.Kind == view.CheckTerm && d.Outcome == view.Failed:
 		return say.Fill("{node} ignores {sender}’s message", d.Node, d.Peer)
 	case decider.Kind == view.CheckUncommitted && d.Outcome == view.Failed:
-		return say.Fill("{node} is already further", d.Node)
+		return say.Fill("{node} has committed that already", d.Node)
 	}
 	switch d.Kind {
 	case view.DecideVote:
@@ -136,7 +136,7 @@ func describeRequestCheck(d *view.Decision, c view.Check) row {
 	case view.CheckNoLeader:
 		return row{question: "No leader yet?", statement: say.Fill("{leader} leads term {term}", c.Holder, l.Term)}
 	case view.CheckLastTerm:
-		note := ui.When(l.Term == r.Term, "a tie: length decides")
+		note := ui.When(l.Term == r.Term, say.Text("a tie: length decides"))
 		return compare("Last term as high?", note, entryValue(l), order(l.Term, r.Term), entryValue(r))
 	case view.CheckLength:
 		return compare("Log as long?", "", indexValue(l.Index), order(l.Index, r.Index), indexValue(r.Index))
@@ -149,7 +149,10 @@ func describeRequestCheck(d *view.Decision, c view.Check) row {
 		note := say.Fill("at index {index}", l.Index)
 		return compare("Previous matches?", note, entryValue(l), equality(l.Term, r.Term), entryValue(r))
 	}
-	if l.Index == 0 {
+	switch {
+	case c.Verdict == view.NotReached:
+		return row{question: "Later ones agree?", statement: "not compared"}
+	case l.Index == 0:
 		return row{question: "Later ones agree?", statement: "no conflict"}
 	}
 	note := say.Fill("{node} cuts at index {index}", d.Node, l.Index)
@@ -178,7 +181,7 @@ func describeLeaderCheck(d *view.Decision, c view.Check) row {
 		terms.question, terms.note = "Commit in own term?", say.Fill("at index {index}", l.Index)
 		return terms
 	case view.CheckReadLease:
-		return row{question: "Still the leader?", note: "asks nobody", statement: "trusts its lease"}
+		return row{question: "Believes it leads?", note: "asks nobody", statement: "trusts its lease"}
 	case view.CheckApplied:
 		indexes.question, indexes.heads[0] = "Applied that far?", "needed"
 	case view.CheckBehind:
