@@ -34,7 +34,7 @@ func TestIllegalCards(t *testing.T) {
 		"say A.\ncard":           "card: node is missing",
 		"say A.\ncard 0":         "card: a card names its node",
 		"say A.\ncard leader":    "card: a card names its node",
-		"say A.\ncard 1 poll":    `card: kind "poll" (legal: vote, election,`,
+		"say A.\ncard 1 poll":    `card: kind "poll" (legal: term, vote,`,
 		"say A.\ncard none vote": `card: unexpected "vote"`,
 	} {
 		_, err := script.Parse("glassraft 1\n" + lines + "\n")

@@ -223,7 +223,7 @@ func (p *page) menu(id string) {
 	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(p.t, ok, id)
 	menu := "menu." + cmp.Or(action.MenuOf(a.ID), action.ClusterMenu)
-	if !p.visible(testID(menu)) {
+	if !p.exists(menu) || !p.visible(testID(menu)) {
 		menu = "menu.Menu"
 	}
 	p.press(menu)

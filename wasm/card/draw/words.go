@@ -124,7 +124,7 @@ func describeRequestCheck(d *view.Decision, c view.Check) row {
 	case view.CheckLease:
 		statement := say.Fill("has just heard from {leader}", c.Holder)
 		if c.Holder == d.Node {
-			statement = "is the leader"
+			statement = say.Text("is the leader")
 		}
 		return row{question: "Leader gone quiet?", note: "CheckQuorum", statement: statement}
 	case view.CheckTerm:
