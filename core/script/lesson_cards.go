@@ -11,7 +11,7 @@ import (
 // Card chooses the decision that the page shows with the text or question above it: a node's newest one.
 type Card struct {
 	Node core.NodeID // 0 means that the step shows no decision
-	Kind string      // vote, election, append, commit, read, snapshot or quorum; "" means any kind
+	Kind string      // a word from the command's usage, such as "vote"; "" means any kind
 }
 
 const cardNone = "none"

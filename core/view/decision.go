@@ -12,7 +12,7 @@ import (
 type Decision struct {
 	Kind    DecisionKind
 	Node    core.NodeID // the node that decided
-	Outcome Verdict     // what the library did: Passed if it agreed, Failed if it refused, or NotYet
+	Outcome Verdict     // Passed if the library agreed; if it didn't, NotYet where more may follow, or else Failed
 	Checks  []Check     // in the order in which the node makes them
 
 	Message *Message    // the request that the node decided about; nil for a count, and for a snapshot that it sends
@@ -58,7 +58,7 @@ const (
 type Check struct {
 	Kind    CheckKind
 	Verdict Verdict
-	Decides bool // exactly one check of a decision does
+	Decides bool // set on exactly one check of a decision
 	RuleOff bool // the node lacks the rule, and goes on whatever the verdict is
 
 	// Left and Right are the compared values; each CheckKind says what they are. A missing entry has the term 0.
@@ -132,7 +132,8 @@ func decide(s *step) (d *Decision, expected Verdict) {
 	if m != nil && m.Local {
 		m = nil // A thread's response counts like any other work of the node.
 	}
-	if m != nil && (m.isRequest() || m.Term != 0 && m.Term < n.was.Term) {
+	isStale := m != nil && m.Term != 0 && m.Term < n.was.Term
+	if isStale || m != nil && m.isRequest() {
 		return decideRequest(n, m)
 	}
 	for _, count := range counts {
@@ -151,8 +152,8 @@ func (m *Message) isRequest() bool {
 // checklist holds checks, each with the verdict that it would have on its own.
 type checklist []Check
 
-// settle marks the first check that doesn't pass as the one that decides, or else the last one that counts. It returns the
-// outcome. The two tallies of a joint configuration count together.
+// settle marks the first check that doesn't pass as the one that decides, or else the last one whose rule is on. The checks after
+// it become NotReached. It returns the outcome. The two tallies of a joint configuration count together.
 func (list checklist) settle() Verdict {
 	decider := -1
 	for i, c := range list {

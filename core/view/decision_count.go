@@ -16,7 +16,8 @@ import (
 // This file has the decisions of candidates and leaders, which mostly count.
 
 // counts lists those decisions, the most important first. Each function gets the message that has arrived from another node, or
-// nil. It returns nil if the event brought no such decision.
+// nil. It returns the decision and the outcome that its checks lead to, or nil if the
+// event brought no such decision.
 var counts = [...]func(nodeStep, *Message) (*Decision, Verdict){
 	decideElection, decideCommit, decideRead, decideSendSnapshot, decideQuorum,
 }
@@ -198,20 +199,16 @@ func readChecks(n *Node, read pendingRead) (checks checklist) {
 	})
 }
 
-// decideSendSnapshot takes the follower's next index from the library's log line, because a refusal lowers it and the snapshot
-// raises it within one event.
 func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil || !n.keepsLeading() {
 		return nil, NotReached
 	}
 	was, now := n.peerProgress(m.From)
-	_, progress, _ := strings.Cut(n.loggedLine("sent snapshot[index: "), " next=")
-	digits, _, _ := strings.Cut(strings.TrimSuffix(progress, "]"), " ")
-	number, err := strconv.ParseUint(digits, 10, 64)
-	if err != nil || was.is(tracker.StateSnapshot) || !now.is(tracker.StateSnapshot) {
+	next, isLogged := n.loggedNextIndex()
+	if !isLogged || was.is(tracker.StateSnapshot) || !now.is(tracker.StateSnapshot) {
 		return nil, NotReached
 	}
-	next, first, last := core.Index(number), n.was.Log.Compacted.Index+1, n.was.Log.Last()
+	first, last := n.was.Log.Compacted.Index+1, n.was.Log.Last()
 	if next > last.Index { // Only a lost disk or a missing rule puts a follower ahead of its leader.
 		return nil, NotReached
 	}
@@ -221,7 +218,17 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 	}
 	checks.settle()
 	d := &Decision{Kind: DecideSendSnapshot, Node: n.id, Peer: m.From, Checks: checks, Index: now.Pending, Outcome: Passed}
-	return d, passedIf(checks[1].Verdict == Failed, Failed)
+	needsSnapshot := next < first
+	return d, passedIf(needsSnapshot, Failed)
+}
+
+// loggedNextIndex returns the follower's next index as the library logged it when it sent a snapshot. The frames don't have it,
+// because a refusal lowers it and the snapshot raises it within one event.
+func (n nodeStep) loggedNextIndex() (core.Index, bool) {
+	_, progress, _ := strings.Cut(n.loggedLine("sent snapshot[index: "), " next=")
+	digits, _, _ := strings.Cut(strings.TrimSuffix(progress, "]"), " ")
+	next, err := strconv.ParseUint(digits, 10, 64)
+	return core.Index(next), err == nil
 }
 
 func decideQuorum(n nodeStep, _ *Message) (*Decision, Verdict) {

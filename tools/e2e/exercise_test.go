@@ -32,9 +32,9 @@ func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, lastStep, 390, 844, chromedp.EmulateMobile)
 	p.press("lesson-explore")
-	require.True(t, p.visible(".task"))
+	require.True(t, p.visible(".said .task"))
 	p.clickNode(4)
-	require.True(t, p.visible(".task"))
+	require.True(t, p.visible(".said .task"))
 	require.True(t, p.visible(testID("lesson-goals")))
 	require.True(t, p.visible(testID("campaign")))
 }

@@ -146,7 +146,7 @@ func TestSlowLinkToAStepOutlivesIt(t *testing.T) {
 
 func TestSlowALinkToAStepThatIsGoneSaysSo(t *testing.T) {
 	t.Parallel()
-	p := lessonAt(t, "figure-8-overwritten.8", 1280, 720)
+	p := lessonAt(t, "prevote.9", 1280, 720)
 	p.waitText("banner-text", "This lesson has changed since the link was made. This is its nearest step.")
 }
 

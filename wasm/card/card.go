@@ -131,7 +131,7 @@ func (m *Model) Update() (changed bool, err error) {
 // replay returns the decisions of a scope up to the current event, to which the history then returns. frame is any recent one.
 func replay(h *history.History, scope Scope, frame *view.Frame) (list []decided, err error) {
 	at := h.At()
-	var events []history.EventID // the newest first
+	var events []history.EventID           // the newest first
 	first := max(h.Depth(at)-eventsMax, 0) // After "again", scope.From is on another branch.
 	for id := at; id != scope.From && h.Depth(id) > first && len(events) < replaysMax; id = h.Parent(id) {
 		if mayDecide(h, id, scope) {
@@ -192,7 +192,8 @@ func (m *Model) Requests() (list []*view.Decision) {
 		if like == nil {
 			return []*view.Decision{d.Decision}
 		}
-		isAlike := d.Kind == like.Kind && d.Peer == like.Peer && d.Term == like.Term && !d.Routine && d.Node != like.Node
+		isSameRequest := d.Kind == like.Kind && d.Peer == like.Peer && d.Term == like.Term
+		isAlike := isSameRequest && !d.Routine && d.Node != like.Node
 		isReplaced := slices.ContainsFunc(list, func(newer *view.Decision) bool { return newer.Node == d.Node })
 		if d.Decision == like || isAlike && !isReplaced {
 			list = append(list, d.Decision)

@@ -36,7 +36,9 @@ func choose(all []decided, scope Scope, f *view.Frame) decided {
 
 	list := slices.DeleteFunc(slices.Clone(all), func(d decided) bool {
 		needsLogs := d.Kind == view.DecideAppend || d.Kind == view.DecideCommit
-		return d.Routine || !f.Nodes[d.Node-1].Up || needsLogs && !scope.WithLogs && scope.Kind != OfEvent
+		hasLogs := scope.WithLogs || scope.Kind == OfEvent
+		lacksItsPicture := !f.Nodes[d.Node-1].Up || needsLogs && !hasLogs
+		return d.Routine || lacksItsPicture
 	})
 	latest := newest(list, func(decided) bool { return true })
 	if scope.Kind == OfMove {

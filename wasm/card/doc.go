@@ -3,6 +3,6 @@
 //
 // Read card.go (collecting the decisions), choose.go (which one is shown), and then cells.go (the entries that it points at).
 //
-//	err := cards.Update() // after the run has moved
+//	changed, err := cards.Update() // after the run has moved
 //	fmt.Println(cards.Shown().Outcome)
 package card

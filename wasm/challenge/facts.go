@@ -71,11 +71,12 @@ func nameEntries(entries []view.Entry) any {
 // addDecision adds what a node has decided. The card tells why.
 func (o *outcome) addDecision(d *view.Decision) {
 	id, check := d.Node, d.Decider()
-	isIgnored := d.Outcome == view.Failed && (check.Kind == view.CheckTerm || check.Kind == view.CheckLease)
 	isVote := d.Kind == view.DecideVote || d.Kind == view.DecidePreVote
 	isElection := d.Kind == view.DecideElection || d.Kind == view.DecidePreElection
 	switch {
-	case isIgnored:
+	case check.Kind == view.CheckTerm && d.Outcome == view.Failed:
+		o.addDeed(id, weightMinor, "{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
+	case check.Kind == view.CheckLease:
 		o.addDeed(id, weightMinor, "{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
 	case isVote && d.Outcome == view.Failed:
 		o.addDeed(id, weightNotable, "{nodes} refuses {candidate}", "{nodes} refuse {candidate}", d.Peer)
@@ -91,6 +92,8 @@ func (o *outcome) addDecision(d *view.Decision) {
 		o.addDeed(id, weightMinor, "{nodes} refuses {sender}’s entries", "{nodes} refuse {sender}’s entries", d.Peer)
 	case d.Kind == view.DecideCommit && d.Outcome == view.Passed:
 		o.add(o.ofLogs(weightNotable), say.Fill("{node} commits index {index}", id, d.Index))
+	case d.Kind == view.DecideCommit && d.Outcome == view.Failed:
+		o.add(weightMinor, say.Fill("{node} doesn’t commit index {index}", id, d.Index))
 	case d.Kind == view.DecideCommit:
 		o.add(weightMinor, say.Fill("{node} can’t commit index {index} yet", id, d.Index))
 	case d.Kind == view.DecideRead && d.Outcome == view.NotYet:

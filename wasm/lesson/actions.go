@@ -33,7 +33,7 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressContinue),
 		},
-		{
+		{ // for the API and the introduction, which don't wait for moves
 			ID: action.LessonNext, Help: "Go to the next step, and make the moves on the way",
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressNext),
@@ -50,7 +50,7 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.ToggleTools, Label: "Tools", Help: "Show or hide the playback controls and the panels",
-			Enabled: m.HasLesson,
+			Enabled: func() bool { return m.HasLesson() && !m.Player().LeftScript() }, // The reader's own branch needs them.
 			On:      m.ShowsTools,
 			Do:      action.Simple(m.toggleTools),
 		},
@@ -64,7 +64,7 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.HasLesson,
 			Do:      action.IntArg(m.goToStep),
 		},
-		{
+		{ // for the API and the introduction, where an answer runs nothing
 			ID: action.LessonAnswer, Help: "Choose this answer",
 			Enabled: m.HasLesson,
 			Do:      action.IntArg(m.Answer),

@@ -15,6 +15,9 @@ func (m *Model) IsAsking() bool {
 	return m.HasLesson() && !m.Playback().Active() && m.Player().IsAsking()
 }
 
+// IsUnderWay reports whether the picture has moved on from the current text: its events are playing, or some have happened.
+func (m *Model) IsUnderWay() bool { return m.Playback().Active() || m.Player().IsBetweenSteps() }
+
 // Move returns the move that the lesson waits for, or nil.
 func (m *Model) Move() *player.Move {
 	if !m.HasLesson() || m.Playback().Active() {
@@ -65,13 +68,13 @@ var selections = []action.ID{action.SelectNode, action.SelectMessage, action.Sel
 
 // missesMove reports whether an action is a click beside the move that is due. With the tools open, any click does what it says.
 func (m *Model) missesMove(id action.ID) bool {
-	return slices.Contains(selections, id) && !m.appearance.Tools && m.Move() != nil
+	return slices.Contains(selections, id) && !m.ShowsTools() && m.Move() != nil
 }
 
 // TakesWall reports whether a line across the stage is for the lesson, and not the user's own wall.
 func (m *Model) TakesWall() bool {
 	move := m.Move()
-	return move != nil && (move.IsWall() || !m.appearance.Tools)
+	return move != nil && (move.IsWall() || !m.ShowsTools())
 }
 
 // DrawWall makes the move if it is a wall and the line is long enough. Otherwise it points at the move.

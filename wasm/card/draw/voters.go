@@ -39,24 +39,24 @@ func listNodes(ids []core.NodeID) say.Text {
 	return say.List(names)
 }
 
-// opinion is a configuration's voters, and the nodes that use it.
-type opinion struct {
+// voterList is a configuration's voters, and the nodes that use it.
+type voterList struct {
 	voters, outgoing []core.NodeID
 	users            []core.NodeID
 }
 
-// opinions returns the different lists of voters among the running nodes. A node that has not joined yet has none.
-func opinions(f *view.Frame) (list []opinion) {
+// voterLists returns the different lists of voters among the running nodes. A node that has not joined yet has none.
+func voterLists(f *view.Frame) (list []voterList) {
 	for i := range f.Nodes {
 		n := &f.Nodes[i]
 		if !n.Up || len(n.Membership.Voters) == 0 {
 			continue
 		}
-		at := slices.IndexFunc(list, func(o opinion) bool {
+		at := slices.IndexFunc(list, func(o voterList) bool {
 			return slices.Equal(o.voters, n.Membership.Voters) && slices.Equal(o.outgoing, n.Membership.Outgoing)
 		})
 		if at < 0 {
-			at, list = len(list), append(list, opinion{voters: n.Membership.Voters, outgoing: n.Membership.Outgoing})
+			at, list = len(list), append(list, voterList{voters: n.Membership.Voters, outgoing: n.Membership.Outgoing})
 		}
 		list[at].users = append(list[at].users, n.ID)
 	}
@@ -65,7 +65,7 @@ func opinions(f *view.Frame) (list []opinion) {
 
 // drawVoterLists draws the lists of voters, if they are joint or the nodes disagree about them.
 func drawVoterLists(b *ui.Builder, f *view.Frame) {
-	all := opinions(f)
+	all := voterLists(f)
 	if len(all) == 0 || len(all) == 1 && len(all[0].outgoing) == 0 {
 		return
 	}

@@ -16,8 +16,10 @@ func title(d *view.Decision) say.Text {
 		return map[view.Verdict]say.Text{view.Passed: passed, view.Failed: failed, view.NotYet: notYet}[d.Outcome]
 	}
 	switch decider := d.Decider(); {
-	case decider.Kind == view.CheckLease, decider.Kind == view.CheckTerm && d.Outcome == view.Failed:
+	case decider.Kind == view.CheckLease:
 		return say.Fill("{node} ignores {sender}’s message", d.Node, d.Peer)
+	case decider.Kind == view.CheckTerm && d.Outcome == view.Failed: // Whether it also responds depends on the options.
+		return say.Fill("{node} rejects {sender}’s message", d.Node, d.Peer)
 	case decider.Kind == view.CheckUncommitted && d.Outcome == view.Failed:
 		return say.Fill("{node} has committed that already", d.Node)
 	}
@@ -141,22 +143,22 @@ func describeRequestCheck(d *view.Decision, c view.Check) row {
 	case view.CheckLength:
 		return compare("Log as long?", "", indexValue(l.Index), order(l.Index, r.Index), indexValue(r.Index))
 	case view.CheckUncommitted:
-		return compare("Past its commit?", "", indexValue(l.Index), order(l.Index, r.Index), indexValue(r.Index))
+		return compare("Beyond its commit index?", "", indexValue(l.Index), order(l.Index, r.Index), indexValue(r.Index))
 	case view.CheckPrevious:
 		if l.Index == 0 {
-			return row{question: "Previous matches?", statement: "the log starts here"}
+			return row{question: "Entry before matches?", statement: "the log starts here"}
 		}
 		note := say.Fill("at index {index}", l.Index)
-		return compare("Previous matches?", note, entryValue(l), equality(l.Term, r.Term), entryValue(r))
+		return compare("Entry before matches?", note, entryValue(l), equality(l.Term, r.Term), entryValue(r))
 	}
 	switch {
 	case c.Verdict == view.NotReached:
-		return row{question: "Later ones agree?", statement: "not compared"}
+		return row{question: "Later entries match?", statement: "not compared"}
 	case l.Index == 0:
-		return row{question: "Later ones agree?", statement: "no conflict"}
+		return row{question: "Later entries match?", statement: "no conflict"}
 	}
 	note := say.Fill("{node} cuts at index {index}", d.Node, l.Index)
-	return compare("Later ones agree?", note, entryValue(l), "≠", entryValue(r))
+	return compare("Later entries match?", note, entryValue(l), "≠", entryValue(r))
 }
 
 func describeVote(d *view.Decision, c view.Check) say.Text {
@@ -197,7 +199,7 @@ var tallyQuestions = map[view.CheckKind][3]say.Text{
 	view.CheckVotes:     {"Enough votes?", "New voters agree?", "Old voters agree?"},
 	view.CheckCopies:    {"On a majority?", "New majority?", "Old majority?"},
 	view.CheckConfirmed: {"Still the leader?", "New voters confirm?", "Old voters confirm?"},
-	view.CheckActive:    {"Heard from enough?", "Heard from the new?", "Heard from the old?"},
+	view.CheckActive:    {"Heard from enough?", "Heard from new voters?", "Heard from old voters?"},
 }
 
 func describeTally(c view.Check) row {

@@ -88,7 +88,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	for i, text := range l.Previous {
 		b.Text(flow, "lesson.previous."+strconv.Itoa(i), "p", text, "class", "previous", "data-testid", "lesson-previous")
 	}
-	isPast := m.Lessons.Playback().Active() || m.Lessons.Player().IsBetweenSteps()
+	isPast := m.Lessons.IsUnderWay()
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
 	if l.Prediction != nil {
@@ -132,7 +132,7 @@ func drawParagraphs(b *ui.Builder, m *app.Model, parent string, l player.Slide) 
 // drawLessonButtons draws the foot of the column. While the lesson waits for an answer or a move, the place of Continue stays
 // empty, so that habit can't skip them.
 func drawLessonButtons(b *ui.Builder, m *app.Model, waitsForMove bool) {
-	row := b.Add("lesson.text", "lesson.moves", "div", "class", "onward", "role", "group", "aria-label", "Back and on")
+	row := b.Add("lesson.text", "lesson.moves", "div", "class", "onward", "role", "group", "aria-label", "Lesson navigation")
 	p, next := m.Lessons.Player(), m.Lessons.ForwardAction()
 	if next == action.LessonContinue && p.Cursor() == p.Len() && !m.Lessons.Playback().Active() {
 		next = action.ScriptRestart // No lesson follows. Only the button restarts: the keys stop at the end, as in a slide show.

@@ -88,9 +88,8 @@ func findInSlide(m *app.Model, l player.Slide) mention.Found {
 	case l.Question != "" && !showsOnlyExercise(l):
 		text, kind = l.Question, mention.Question
 	}
-	p := m.Lessons.Player()
 	found := mention.Find(text, kind, m.Session.Frame)
-	if m.Lessons.Playback().Active() || p.AwayFromCursor() || p.IsBetweenSteps() {
+	if m.Lessons.IsUnderWay() || m.Lessons.Player().AwayFromCursor() {
 		return mention.Found{Nodes: found.Nodes} // The entries and messages of another moment are not those that the text means.
 	}
 	return found

@@ -19,15 +19,16 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide, ch
 	b.Text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question",
 		"tabindex", "-1", "data-focus", ui.When(!l.Answered, m.Lessons.Focus()),
 		"data-names", ui.NamesIn(m, l.Question), "data-testid", "lesson-question")
-	isUnderWay := m.Lessons.Playback().Active() || m.Lessons.Player().IsBetweenSteps()
+	isUnderWay := m.Lessons.IsUnderWay()
 	if isUnderWay && !l.Answered {
 		return
 	}
+	isFinal := choose == action.LessonChoose // In the introduction, an answer can be changed.
 	revealed := l.Answered && l.Revealed && !isUnderWay
 	list := b.Add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
 	why := ""
 	for i, c := range l.Choices {
-		if l.Answered && !revealed && !c.Chosen && choose == action.LessonChoose {
+		if l.Answered && !revealed && !c.Chosen && isFinal {
 			continue // Only the reader's own answer stays, until the outcome is seen.
 		}
 		mark, class := "", ""
@@ -46,9 +47,9 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide, ch
 			"data-act", string(choose),
 			"data-arg", strconv.Itoa(i),
 			"data-testid", "lesson-choice",
-			"aria-keyshortcuts", ui.When(choose == action.LessonChoose && i < 9, strconv.Itoa(i+1)),
+			"aria-keyshortcuts", ui.When(isFinal && i < 9, strconv.Itoa(i+1)),
 			"aria-pressed", ui.When(l.Answered, strconv.FormatBool(c.Chosen)),
-			"aria-disabled", ui.When(l.Answered && (revealed || choose == action.LessonChoose), "true"))
+			"aria-disabled", ui.When(l.Answered && (revealed || isFinal), "true"))
 	}
 	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
 }

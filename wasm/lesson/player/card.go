@@ -14,9 +14,10 @@ func (p *Model) CardScope() card.Scope {
 		return scope
 	}
 	for step := p.Step(); step > 0; step-- {
-		if chosen, has := p.chosenCard(step); has && chosen.Node == 0 {
-			return card.Scope{}
-		} else if has {
+		if chosen, has := p.chosenCard(step); has {
+			if chosen.Node == 0 { // card none
+				return card.Scope{}
+			}
 			scope.From, scope.Node, scope.Topic = history.Start, chosen.Node, chosen.Kind
 			return scope
 		}

@@ -14,7 +14,7 @@ import (
 // Move is a command that the lesson leaves to the reader.
 type Move struct {
 	Words say.Text   // what the reader is asked to do, such as "Crash S1"
-	Event core.Event // nil for a delivery
+	Event core.Event // nil for a delivery, and for a command that names a leader while there is none
 
 	To       core.NodeID  // the receiver of a delivery
 	Messages []core.MsgID // the messages that it delivers
@@ -66,7 +66,7 @@ func (p *Model) Move(f *view.Frame) *Move {
 	deliver, delivers := action.(script.DeliverMsgs)
 	if !delivers {
 		do, _ := action.(script.Do)
-		return &Move{Words: challenge.Words(action), Event: do.Event}
+		return &Move{Words: challenge.Words(action), Event: do.Event, Messages: []core.MsgID{}}
 	}
 	v := &Move{To: deliver.To[0].Node, Messages: []core.MsgID{}}
 	for _, m := range f.Messages {

@@ -90,7 +90,7 @@ func drawDecided(b *Canvas, key string, r decidedRequest, isShown bool) {
 	for _, line := range lines {
 		words += " " + say.Shown(line)
 	}
-	verdict := say.Fill(say.Text(ui.Either(accepted, "accepted by {node}", "refused by {node}")), r.Node)
+	verdict := say.Fill(say.Text(ui.Either(accepted, "accepted by {node}", "not accepted by {node}")), r.Node)
 	b.Add(ui.RootOverlay, key, "svg:g", "class", "decided "+ui.TermClass(v.Term), "role", "button", "tabindex", "0",
 		"aria-label", ui.Commas(words, verdict), "aria-pressed", strconv.FormatBool(isShown),
 		"data-act", string(action.ShowCard), "data-arg", v.Name, "data-testid", "decided")
