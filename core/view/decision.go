@@ -97,6 +97,7 @@ type Tally struct {
 	Voters           []core.NodeID
 	Counted, Refused []core.NodeID // among Voters
 	Needed           int
+	Lowered          bool // Needed is less than a majority, because that rule is off
 	Joint, Outgoing  bool // there are two lists, and this is the old one
 }
 

@@ -63,7 +63,7 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 		t.Refused = (refused & nodeset.Of(t.Voters...)).IDs()
 		isLost := len(t.Voters)-len(t.Refused) < t.Needed
 		if was.Lacks(core.RuleMajorityVote) {
-			t.Needed = max(t.Needed-1, min(len(t.Counted), 1))
+			t.Needed, t.Lowered = max(t.Needed-1, min(len(t.Counted), 1)), true
 			checks[i].Verdict = passedIf(len(t.Counted) >= t.Needed && granted != 0, NotYet)
 		}
 		if isLost {

@@ -119,4 +119,6 @@ func TestAPhoneShowsAChallengesNodesLogsAndTaskTogether(t *testing.T) {
 		box := p.box(testID(id))
 		require.True(t, box.Height > 0 && box.Y >= 0 && box.Y+box.Height <= 844, "%s: %v", id, box)
 	}
+	p.press("move-undo")
+	p.waitText("challenge-count", "4 of 12")
 }

@@ -129,10 +129,7 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 			switch {
 			case p.lessonEnds():
 				p.requireInView(query(".said"))
-			case p.exists("lesson-move"):
-				p.requireInView(query(testID("lesson-yours")))
-				p.key("l")
-			case p.exists("lesson-choice"):
+			case p.exists("lesson-skip"):
 				questions++
 				p.answerByKeyboard(questions)
 			default:

@@ -47,7 +47,7 @@ var viewports = []viewport{
 
 // docsPictures maps the scenarios that the documentation shows to their files, relative to the module's root.
 var docsPictures = map[string]string{
-	"question":    "tools/screenshots/lesson.png",
+	"refusal":     "tools/screenshots/lesson.png",
 	"replication": "tools/screenshots/page.png",
 }
 

@@ -33,16 +33,19 @@ type decided struct {
 
 // standing is what the picture shows of a node, as far as a card could seem to contradict it.
 type standing struct {
-	role string
-	term core.Term
-	last core.LogID
+	role   string
+	term   core.Term
+	last   core.LogID
+	voters [2]int // the lengths of both lists
 }
 
 func newDecided(d *view.Decision, event history.EventID, f *view.Frame) decided {
 	return decided{d, event, standingOf(&f.Nodes[d.Node-1])}
 }
 
-func standingOf(n *view.Node) standing { return standing{n.Role, n.Term, n.Log.Last()} }
+func standingOf(n *view.Node) standing {
+	return standing{n.Role, n.Term, n.Log.Last(), [2]int{len(n.Membership.Voters), len(n.Membership.Outgoing)}}
+}
 
 // basis is everything that the decisions and the choice among them depend on.
 type basis struct {
@@ -173,7 +176,7 @@ func mayDecide(h *history.History, id history.EventID, scope Scope) bool {
 	return true
 }
 
-// IsOutdated reports whether the node that decided has changed its role, its term or its log since. There must be a card.
+// IsOutdated reports whether the node that decided has changed its role, term, log or voters since. There must be a card.
 func (m *Model) IsOutdated() bool {
 	return m.shown.after != standingOf(&m.session.Frame.Nodes[m.shown.Node-1])
 }
@@ -222,10 +225,10 @@ var sourceRules = map[view.CheckKind]string{
 }
 
 func (m *Model) openSource() error {
-	if err := m.session.ExplainEarlier(m.shown.event); err != nil {
+	if err := m.showSource(sourceRules[m.shown.Decider().Kind]); err != nil {
 		return err
 	}
-	return m.showSource(sourceRules[m.shown.Decider().Kind])
+	return m.session.ExplainEarlier(m.shown.event) // Opening the tab has gone back to the current event's explanation.
 }
 
 // Actions returns the actions of the card. hasSource reports whether the page can show the library's source.

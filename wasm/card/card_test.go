@@ -94,6 +94,14 @@ func TestACardIsTiedToItsRequestsAndCells(t *testing.T) {
 	require.Equal(t, "S1 refuses to vote for S3", titleOf(m))
 }
 
+func TestTheCardOpensTheSourceAtItsOwnEvent(t *testing.T) {
+	t.Parallel()
+	m := secondStep(t, "say S1 refuses.\n")
+	pagetest.Act(t, m, action.CardSource, "")
+	require.True(t, m.Source.IsOpen())
+	require.Equal(t, m.Session.Frame.Event-1, m.Source.Event(), "the last event is S2's refusal")
+}
+
 func TestFreePlayShowsTheCurrentEventsCardWhilePaused(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)

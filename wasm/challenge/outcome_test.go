@@ -22,7 +22,7 @@ func TestEachMoveSaysWhatItDid(t *testing.T) {
 	for name, rows := range map[string][][2]string{
 		"majority-and-gone": {
 			{"deliver 1>2", "S2 appends x=5"},
-			{"deliver 2>1", "S1 can’t commit index 2 yet"},
+			{"deliver 2>1", "S1 doesn’t commit index 2"},
 			{"deliver 1>2", "S2 appends an entry from term 3"},
 			{"campaign 3", "S3 asks for votes in term 4"},
 			{"stabilize", "S1 answers “ok”; S1 and S2 refuse S3"},

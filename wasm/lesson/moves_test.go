@@ -59,6 +59,16 @@ func TestALessonWaitsForEachMove(t *testing.T) {
 	require.True(t, m.Lessons.Move().IsWall())
 }
 
+func TestEnterMakesTheMoveWhereverTheFocusIs(t *testing.T) {
+	t.Parallel()
+	m := openWithMoves(t)
+	for range 3 {
+		require.NoError(t, m.Update(app.Key{Key: "Enter"}))
+	}
+	require.False(t, m.Lessons.Player().LeftScript())
+	require.True(t, m.Lessons.IsAsking(), "it doesn't skip a question")
+}
+
 func TestPageDownAndTheAPIWalkThroughMoves(t *testing.T) {
 	t.Parallel()
 	byKey, byAPI := openWithMoves(t), openWithMoves(t)

@@ -190,7 +190,8 @@ func (m *Model) SlideAction(key string) action.ID {
 		return ""
 	}
 	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
-	switch goesOn := onTrack && (key == " " || key == "ArrowRight"); {
+	entersStep := key == "Enter" && (!m.ShowsTools() || m.Move() != nil) // With the tools, Enter picks what comes up next.
+	switch goesOn := onTrack && (key == " " || key == "ArrowRight" || entersStep); {
 	case goesOn && m.IsAsking() && !m.appearance.Presenting:
 		return actionNone
 	case key == "PageDown", goesOn:

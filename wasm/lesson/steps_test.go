@@ -50,7 +50,7 @@ func TestLettersAnswerOnlyAPresentedQuestion(t *testing.T) {
 
 func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 	t.Parallel()
-	const always = "first-lesson scripts open-lesson open-script lesson-to lesson-answer lesson-choose tools lesson-explore lesson-leave " +
+	const always = "first-lesson scripts open-lesson open-script lesson-to lesson-answer lesson-choose lesson-explore lesson-leave " +
 		"script-to script-restart script-look script-close "
 	const forward = "lesson-continue lesson-next script-next script-run "
 	for name, row := range map[string]struct {
@@ -58,13 +58,13 @@ func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 		then   func(*apptest.Page, *lesson.Model)
 		want   string
 	}{
-		"before the first command": {0, nil, forward + "script-edit"},
+		"before the first command": {0, nil, forward + "tools script-edit"},
 		"off the script there":     {0, func(p *apptest.Page, _ *lesson.Model) { p.Run(t, "add-nodes 1") }, forward + "script-edit script-back script-return"},
-		"at the first text":        {2, nil, forward + "script-edit script-back"},
-		"at the end":               {6, nil, "script-edit script-back lesson-back lesson-replay"},
+		"at the first text":        {2, nil, forward + "tools script-edit script-back"},
+		"at the end":               {6, nil, "tools script-edit script-back lesson-back lesson-replay"},
 		"while editing": {6, func(p *apptest.Page, m *lesson.Model) {
 			require.NoError(t, p.Do(t, m.Actions(), action.EditScript, ""))
-		}, "script-load script-back lesson-back lesson-replay"},
+		}, "tools script-load script-back lesson-back lesson-replay"},
 	} {
 		page, m := opened(t, quiz)
 		require.NoError(t, m.GoToCommand(row.cursor))

@@ -49,9 +49,9 @@ const drawCaption = (picture, top, width) => {
   const colour = colourAttributes("fill", getComputedStyle(document.body).color);
   const [size, lineHeight] = [16, 22];
   let y = top;
-  for (const paragraph of document.querySelectorAll(".say .said > p:not(.hint, .ending), .say .answers button")) {
+  for (const paragraph of document.querySelectorAll(".say .said > p:not(.hint, .ending), .say .answers button, .challenge-panel h2")) {
     const answer = paragraph.localName === "button";
-    const weight = paragraph.matches(".question") ? "600" : "400";
+    const weight = paragraph.matches(".question, h2") ? "600" : "400";
     const measure = measureFont(`${weight} ${size}px ${fontFamily}`);
     const indent = answer ? 18 : 0;
     let line = "";
@@ -98,6 +98,7 @@ const findStage = () => /** @type {SVGSVGElement} */ (document.querySelector('[d
  */
 const drawCard = (parent, x) => {
   const { a: zoom, f: stageTop } = /** @type {DOMMatrix} */ (findStage().getScreenCTM());
+  document.body.dataset.exporting = "yes"; // This unfolds the card.
   const parts = [...document.querySelectorAll(".card-slot > *")]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))
     .filter(({ box }) => box.height > 0)
@@ -106,10 +107,12 @@ const drawCard = (parent, x) => {
   const end = { x, y: 0 };
   for (const { part, box } of parts) {
     const y = Math.max(end.y, isBeside ? (box.top - stageTop) / zoom : 0, margin / 2);
-    drawHTML(part, addElement(parent, "g", { transform: `translate(${round(x)} ${round(y)})` }), { left: box.left, top: box.top, zoom });
+    const group = addElement(parent, "g", { transform: `translate(${round(x)} ${round(y)}) scale(${1 / zoom})` });
+    drawHTML(part, group, { left: box.left, top: box.top, zoom: 1 });
     end.x = Math.max(end.x, x + box.width / zoom + margin / 2);
     end.y = y + box.height / zoom;
   }
+  delete document.body.dataset.exporting;
   return end;
 };
 

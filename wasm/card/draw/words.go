@@ -205,6 +205,9 @@ var tallyQuestions = map[view.CheckKind][3]say.Text{
 func describeTally(c view.Check) row {
 	t, questions := c.Tally, tallyQuestions[c.Kind]
 	r := row{question: questions[0], note: say.Fill("{count} of {total}, needs {needed}", len(t.Counted), len(t.Voters), t.Needed)}
+	if t.Lowered {
+		r.note = say.Fill("{count} of {total}, needs only {needed}: the majority rule is off", len(t.Counted), len(t.Voters), t.Needed)
+	}
 	if t.Joint {
 		r.question = ui.Either(t.Outgoing, questions[2], questions[1])
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -72,8 +73,10 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 		}
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
-		namesReceiver := len(f.Nodes) > 3 && !p.isFaded // Arrows cross, so they don't tell it.
-		if !(mayBePill && (namesReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))) {
+		namesReceiver := len(f.Nodes) > 3 && !p.isFaded                                            // Arrows cross, so they don't tell it.
+		addsReceiver := namesReceiver && !strings.HasSuffix(say.Shown(v.Brief), " "+v.To.String()) // "for S1" names it already.
+		isPill := mayBePill && (addsReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))
+		if !isPill {
 			p.isDot = true
 			_ = park(l, &p, list, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
 		}

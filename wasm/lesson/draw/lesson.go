@@ -17,12 +17,12 @@ import (
 func drawLesson(b *ui.Builder, m *app.Model) {
 	p, move := m.Lessons.Player(), m.Lessons.Move()
 	type stamp struct {
-		script                     any
-		version, nodes             int
-		focus                      string
-		next, back, present, early bool
-		playback, waits, tools     bool
-		branch                     any // the model's stamp while the user is on their own branch; otherwise nil
+		script                         any
+		version, nodes                 int
+		focus                          string
+		next, back, present, early     bool
+		playback, waits, tools, narrow bool
+		branch                         any // the model's stamp while the user is on their own branch; otherwise nil
 	}
 	now := stamp{
 		script:   p.ID(),
@@ -36,6 +36,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		playback: m.Lessons.Playback().Active(),
 		waits:    move != nil,
 		tools:    m.Lessons.ShowsTools(),
+		narrow:   m.Window.Narrow,
 	}
 	if p.LeftScript() {
 		now.branch = [2]any{m.Stamp(false), m.Session.Playing}
@@ -50,7 +51,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		} else {
 			drawStep(b, m, flow, l, move)
 		}
-		drawLessonButtons(b, m, move != nil)
+		drawLessonButtons(b, m, move)
 	})
 	b.AddGroup("lesson.parts", stamp{script: p.ID(), version: p.Version()}, func() { drawLessonContents(b, l) })
 	if b.Look.Page["data-figure"] != "" {
@@ -103,7 +104,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 		b.Text(body, "lesson.skip", "button", "Just show me", "type", "button", "class", "link",
 			"data-act", string(action.LessonContinue), "data-testid", "lesson-skip")
 	}
-	if move != nil {
+	if move != nil && !m.Window.Narrow {
 		drawMovePrompt(b, m, body, move)
 	}
 	if len(l.Paragraphs) == 0 && l.Question == "" {
@@ -131,7 +132,7 @@ func drawParagraphs(b *ui.Builder, m *app.Model, parent string, l player.Slide) 
 
 // drawLessonButtons draws the foot of the column. While the lesson waits for an answer or a move, the place of Continue stays
 // empty, so that habit can't skip them.
-func drawLessonButtons(b *ui.Builder, m *app.Model, waitsForMove bool) {
+func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	row := b.Add("lesson.text", "lesson.moves", "div", "class", "onward", "role", "group", "aria-label", "Lesson navigation")
 	p, next := m.Lessons.Player(), m.Lessons.ForwardAction()
 	if next == action.LessonContinue && p.Cursor() == p.Len() && !m.Lessons.Playback().Active() {
@@ -145,7 +146,7 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, waitsForMove bool) {
 		drawPlayButton(b, m, row, "lesson-play")
 		ids = otherWayOn(m, next)
 	}
-	if !waitsForMove && !m.Lessons.IsAsking() {
+	if move == nil && !m.Lessons.IsAsking() {
 		ids = append(ids, next)
 	}
 	for _, id := range ids {
@@ -164,6 +165,9 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, waitsForMove bool) {
 			b.LineIcon(key, button.icon)
 		}
 		b.Text(key, key+".label", "span", button.label)
+	}
+	if move != nil && m.Window.Narrow {
+		drawShortMovePrompt(b, row, move)
 	}
 }
 

@@ -25,6 +25,14 @@ func drawMovePrompt(b *ui.Builder, m *app.Model, parent string, move *player.Mov
 		"data-act", string(action.LessonContinue), "data-testid", "lesson-do-it")
 }
 
+// drawShortMovePrompt asks for the move on a phone, where the text needs all the room. A tap on the prompt makes the move, too.
+func drawShortMovePrompt(b *ui.Builder, parent string, move *player.Move) {
+	key := b.Add(parent, "lesson.yours.short", "button", "type", "button", "class", "yours",
+		"data-act", string(action.LessonContinue), "data-testid", "lesson-do-it")
+	b.Text(key, key+".label", "strong", ui.Spaced("Your move:"))
+	b.Text(key, key+".words", "span", move.Words)
+}
+
 // outline is a dashed shape around the target of a move: a box with round ends, along a segment.
 type outline struct {
 	stage.Segment
@@ -142,7 +150,7 @@ func placeButton(b *stagedraw.Canvas, m *app.Model, o outline, size stage.Size) 
 				cost += 20
 			}
 			if slices.ContainsFunc(obstacles, box.Overlaps) {
-				cost += 30
+				cost += 120
 			}
 			if cost < least {
 				least, best = cost, at

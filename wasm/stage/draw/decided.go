@@ -124,15 +124,14 @@ func drawCardTail(b *Canvas, m *app.Model) {
 	if d == nil || !b.Look.Parts.Has(ui.PartCard) {
 		return
 	}
-	const halfWidth, inset = 22, 44 // The inset keeps the tail clear of the card's round corners.
-	node, level := l.NodePosition(d.Node), float64(b.Look.CardLevel(m))/ui.CardLevels
-	x, y := l.Size.Width+1, inset+level*(l.Size.Height-2*inset)
+	const halfWidth = 22
+	node, end := l.NodePosition(d.Node), ui.CardTailEnd(l.Size, b.Look.CardLevel(m))
 	hasTail := b.Look.Column && !l.HasRows()
-	b.AddGroup("tail", [5]any{node, x, y, hasTail, l.Radius}, func() {
+	b.AddGroup("tail", [4]any{node, end, hasTail, l.Radius}, func() {
 		b.Add(ui.RootLinks, "tail", "svg:g", "class", "card-tail", "data-testid", "decision-tail")
 		b.Add("tail", "tail.halo", "svg:circle", "cx", ui.Coord(node.X), "cy", ui.Coord(node.Y), "r", ui.Coord(l.Radius*1.22))
 		if hasTail {
-			wedge := ui.PathThrough(stage.Pixel{X: x, Y: y - halfWidth}, node, stage.Pixel{X: x, Y: y + halfWidth})
+			wedge := ui.PathThrough(end.Plus(stage.Pixel{Y: 1}, -halfWidth), node, end.Plus(stage.Pixel{Y: 1}, halfWidth))
 			b.Add("tail", "tail.wedge", "svg:path", "d", wedge)
 		}
 	})
