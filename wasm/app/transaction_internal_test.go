@@ -98,7 +98,7 @@ func TestALessonDoesNotNoticeWhatIsRefused(t *testing.T) {
 }
 
 // Continue costs only as much as the step itself. Most steps of a lesson have no events,
-// and must not replay any.
+// and must not replay any, unless they ask for the card of an earlier decision.
 func TestContinueDoesNotReplayTheRun(t *testing.T) {
 	t.Parallel()
 	if testing.Short() {
@@ -113,8 +113,11 @@ func TestContinueDoesNotReplayTheRun(t *testing.T) {
 		require.NoError(t, m.Update(Act{"open-lesson", lesson.Name}))
 		for m.Lessons.Player().Cursor() < m.Lessons.Player().Len() {
 			work, at := m.Session.History().Work(), m.Session.History().At()
+			before := m.Lessons.Player().CardScope()
 			require.NoError(t, m.Update(Act{ID: action.LessonNext}))
-			if m.Session.History().At() == at {
+			scope := m.Lessons.Player().CardScope()
+			choosesACard := scope.Node != 0 && scope != before
+			if m.Session.History().At() == at && !choosesACard {
 				require.Equal(t, work, m.Session.History().Work(), "%s, step %d", lesson.Name, m.Lessons.Player().Step())
 				still++
 			}

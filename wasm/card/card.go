@@ -117,10 +117,14 @@ func (m *Model) Update() (changed bool, err error) {
 	if now == m.basis {
 		return false, nil
 	}
-	m.basis, m.decisions = now, nil
-	switch s, h := m.session, m.session.History(); now.scope.Kind {
-	case None:
-	case OfEvent:
+	was := m.basis
+	m.basis, was.scope.Text = now, now.scope.Text
+	switch s, h := m.session, m.session.History(); {
+	case now == was: // Another text only chooses among the same decisions.
+	case now.scope.Kind == None:
+		m.decisions = nil
+	case now.scope.Kind == OfEvent:
+		m.decisions = nil
 		if d := view.Decide(h.Event(now.at), h.Effects(), s.Before, s.Frame); d != nil {
 			m.decisions = []decided{newDecided(d, now.at, s.Frame)}
 		}

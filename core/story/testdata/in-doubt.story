@@ -8,9 +8,9 @@
      0 ms  x = 5 is lost                  a newer leader committed without it; nobody was told “ok”
      0 ms  The network was healed
      0 ms  S1 restarted
-     0 ms  The network was cut            S1 S3 | S2
      0 ms  S2 crashed                     it was the leader of term 2
      0 ms  y = 7 is in doubt              S2 went down before it answered
+     0 ms  The network was cut            S1 S3 | S2
      0 ms  S3 was told to campaign
      0 ms  S3 won term 3                  S1 voted for it
      0 ms  S1 discarded 1 entry           a conflict with S3’s log

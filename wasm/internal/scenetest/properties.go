@@ -224,6 +224,8 @@ func wordless(e shape.Element) bool {
 		return false
 	case "input", "textarea", "tbody", "select", "progress":
 		return true
+	case "i":
+		return e.Parent == "lesson.bar" // a piece of the bar of steps
 	case "td":
 		return Attr(e, "class") == "none" || Attr(e, "class") == ""
 	case "span":

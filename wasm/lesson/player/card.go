@@ -18,7 +18,8 @@ func (p *Model) CardScope() card.Scope {
 			if chosen.Node == 0 { // card none
 				return card.Scope{}
 			}
-			scope.From, scope.Node, scope.Topic = history.Start, chosen.Node, chosen.Kind
+			scope.From, scope.Text = history.Start, ""
+			scope.Node, scope.Topic = chosen.Node, chosen.Kind
 			return scope
 		}
 		scope.From, scope.Text = p.endEvent(p.CursorAtStep(step-1)), p.results[p.steps[step-1]].outcome.Said
