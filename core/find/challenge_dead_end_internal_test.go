@@ -64,6 +64,9 @@ func TestLosingMove(t *testing.T) {
 
 // After these moves, most of the budget is left, so the proof needs the most work.
 func TestSlowTheObviousDeadEndsAreNamed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it searches many challenges of the course")
+	}
 	t.Parallel()
 	for name, moves := range map[string][]string{
 		"longest-log-loses": {"heal", "campaign 1", "stabilize"},
@@ -112,6 +115,9 @@ func isSolvableAfter(t *testing.T, c *challenge.Challenge, moves []string, state
 }
 
 func TestSlowGoingBackBeforeTheLosingMoveLeadsToASolution(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it searches many challenges of the course")
+	}
 	t.Parallel()
 	named, total := 0, 0
 	for _, listed := range web.Challenges() {

@@ -56,7 +56,8 @@ func (p *page) checkStep(where string) {
 	where += ", " + p.text("lesson-step")
 	assert.False(p.t, p.exists("lesson-error"), where)
 	assert.Empty(p.t, evaluate[[]string](p, clipped), where)
-	assert.LessOrEqual(p.t, len(evaluate[[]string](p, controlsOutsideThePicture)), 14, where)
+	controls := evaluate[[]string](p, controlsOutsideThePicture)
+	assert.LessOrEqual(p.t, len(controls), 14, "%s: %v", where, controls)
 }
 
 // walkLesson presents a lesson on a small projector, which enlarges the text, goes to its end and answers every question.
@@ -99,6 +100,9 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	p.blur()
 	p.key("P")
 	p.Resize(p.t, 1440, 900, false)
+	if p.exists("banner") { // It offers the run that the lesson has replaced.
+		p.press("banner-dismiss")
+	}
 	for ; steps > 0; steps-- {
 		p.checkStep("on a desktop")
 		p.press("lesson-back")

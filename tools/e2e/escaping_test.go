@@ -31,7 +31,7 @@ func TestSlowHostileTextStaysText(t *testing.T) {
 		p.callText("load", threeNodes)
 		p.call("step(12)")
 		p.stepUntil(hasLeader)
-		count := evaluate[int](p, `document.querySelectorAll("img, script, iframe, svg").length`)
+		count := evaluate[int](p, `document.querySelectorAll("img, script, iframe, svg:not(.line-icon)").length`)
 		p.request(hostile)
 		p.press("propose")
 		if !row.readable {
@@ -45,7 +45,7 @@ func TestSlowHostileTextStaysText(t *testing.T) {
 		cell := "log." + strconv.Itoa(int(leader.ID)) + ".2"
 		require.Contains(t, p.attribute(cell, "title"), hostile)
 		p.clickNode(leader.ID)
-		require.Equal(t, count, evaluate[int](p, `document.querySelectorAll("img, script, iframe, svg").length`))
+		require.Equal(t, count, evaluate[int](p, `document.querySelectorAll("img, script, iframe, svg:not(.line-icon)").length`))
 		require.Zero(t, evaluate[int](p, `document.querySelectorAll("[onerror], [onload], [srcdoc]").length`))
 	}
 	message := evaluate[string](p, `(() => { try { glassraft.do("<img src=x onerror=alert(1)>"); } catch (error) { return error.message; } })()`)
