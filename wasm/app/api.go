@@ -90,7 +90,7 @@ func (m *Model) LessonBack() error { return m.pressSlideKey("PageUp") }
 
 func (m *Model) pressSlideKey(key string) error {
 	m.Navigation.CloseCourse()
-	id := m.Lessons.SlideAction(key)
+	id, _ := m.Lessons.SlideAction(key)
 	if id == "" {
 		return errors.New("no lesson is open")
 	}

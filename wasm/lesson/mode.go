@@ -69,11 +69,8 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
 		return action.Invocation{ID: action.LessonChoose, Arg: strconv.Itoa(choice)}, true
 	}
-	id := s.lessons.SlideAction(key)
-	if id == actionNone {
-		return action.Invocation{}, true
-	}
-	return action.Invocation{ID: id}, id != ""
+	id, isTaken := s.lessons.SlideAction(key)
+	return action.Invocation{ID: id}, isTaken
 }
 
 // answerKey returns the answer that a digit stands for. In a presentation, a letter does, too.

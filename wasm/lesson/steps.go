@@ -179,27 +179,24 @@ func (m *Model) endsInChallenge() bool {
 	return m.Challenge() != "" && !solved && !m.appearance.Presenting
 }
 
-// actionNone is the action of a key that the lesson takes, but that does nothing now.
-const actionNone action.ID = "-"
-
 // SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through
 // the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning. Only
-// Page Down skips a question, unless the lesson is being presented.
-func (m *Model) SlideAction(key string) action.ID {
+// Page Down skips a question, unless the lesson is being presented; the other keys are then taken, but have no action.
+func (m *Model) SlideAction(key string) (id action.ID, isTaken bool) {
 	if !m.Player().HasLesson() {
-		return ""
+		return "", false
 	}
 	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
 	entersStep := key == "Enter" && (!m.ShowsTools() || m.Move() != nil) // With the tools, Enter picks what comes up next.
 	switch goesOn := onTrack && (key == " " || key == "ArrowRight" || entersStep); {
 	case goesOn && m.IsAsking() && !m.appearance.Presenting:
-		return actionNone
+		return "", true
 	case key == "PageDown", goesOn:
-		return m.ForwardAction()
+		return m.ForwardAction(), true
 	case key == "PageUp", onTrack && key == "ArrowLeft":
-		return action.LessonBack
+		return action.LessonBack, true
 	}
-	return ""
+	return "", false
 }
 
 // closePanel makes room for the next text. Figure 2 and the source stay open, because they are meant to be read beside the steps.

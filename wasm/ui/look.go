@@ -98,9 +98,10 @@ type NodeExtras struct {
 type PanelsLook struct {
 	Tabs []Tab
 
-	RunTitle   string // heads the headline
-	BesideText bool   // a text has the headline's place, so one panel at most is open, and the tab Why explains the event
-	Tall       bool   // the panel takes the room of the logs, whatever the user has chosen
+	RunTitle    string // heads the headline
+	BesideText  bool   // a text has the headline's place, so one panel at most is open
+	WhyExplains bool   // the tab Why has the explanation, because nothing else shows it
+	Tall        bool   // the panel takes the room of the logs, whatever the user has chosen
 
 	LogEndSince func(core.NodeID) int // the move since which a log ends as it does; 0 if there is none. It may be nil.
 

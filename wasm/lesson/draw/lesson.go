@@ -92,7 +92,8 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	isPast := m.Lessons.IsUnderWay()
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
-	if l.Prediction != nil {
+	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
+	if l.Prediction != nil && !hasMovedOn {
 		drawFeedback(b, m, body, l.Step, *l.Prediction)
 	}
 	drawParagraphs(b, m, body, l)

@@ -63,6 +63,7 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Header.Way = action.ListLessons
 	look.Panels.Tabs = lessonTabs
 	look.Panels.BesideText = true
+	look.Panels.WhyExplains = !p.LeftScript() || taskNote(l.Task) != ""
 	look.Timeline.LanesBelow = false
 	if p.LeftScript() {
 		return look

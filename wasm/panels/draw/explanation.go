@@ -91,9 +91,9 @@ func Explanation(b *ui.Builder, m *app.Model, parent string) {
 
 // WhyPanel draws the details of the current event: the changes, raft's log lines and the way to the Ready.
 func WhyPanel(b *ui.Builder, m *app.Model) {
-	b.AddGroup("why.text", m.Stamp(false), func() {
+	b.AddGroup("why.text", [2]any{m.Stamp(false), b.Look.Panels.WhyExplains}, func() {
 		b.Add(ui.RootWhy, "why.text", "div")
-		if b.Look.Panels.BesideText {
+		if b.Look.Panels.WhyExplains {
 			Explanation(b, m, "why.text")
 			place := ui.Dotted(say.Fill("event {event}", m.Session.ExplainedEvent), m.Session.Explanation.Source)
 			b.Text("why.text", "why.source", "p", place, "class", "source")
