@@ -31,6 +31,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 	}
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
 
+	p.clickOnly(testID("challenge-task")) // If the mouse rested on a message, its moves would be open already.
 	p.key(kb.Home)
 	for _, step := range solution {
 		p.focus(step[0])
