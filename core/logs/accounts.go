@@ -25,14 +25,12 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 	r := NewReader()
 	r.ReadAll(sources)
 	var all []*recording.Account
-	for _, s := range r.analyse() {
-		if s.isReportable() {
-			all = append(all, s.account())
-		}
+	for _, d := range r.analyse() {
+		all = append(all, r.account(d))
 	}
 	if len(all) == 0 {
-		errs := append(r.readErrors, r.noLogs...)
-		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.files) == 0 {
+		errs := append(r.logs.readErrors, r.logs.noLogs...)
+		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.files) == 0 {
 			return nil, unreadError{errors.Join(errs...)}
 		}
 		return nil, errors.Join(append(errs, ErrNoRaft)...)
@@ -68,20 +66,19 @@ func withUniqueNames(sources []Source) []Source {
 }
 
 // account returns the complete result for a cluster, except the text of the cited lines.
-func (an *analysis) account() *recording.Account {
-	play := func(g *leaderGap) string { return an.script(g, Options{}) }
-	recorded, report := an.record(Options{}), an.report(Options{})
-	recorded.addEnd()
-	recorded.out.Names = withoutDomain(recorded.out.Names)
+func (r *Reader) account(d *diagnosis) *recording.Account {
+	play := func(g *leaderGap) string { return writeScript(d, g, Options{}) }
+	report := r.report(d, Options{})
 	a := &recording.Account{
-		Recording: truncateRecording(recorded.out, momentsMax),
 		Report:    report.passages(play),
-		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(an.sources), len(an.reader.files)), "log")+", "+report.Date, ", "),
-		Chart:     an.chart(recorded.first),
-		Anonymous: an.report(Options{Anonymous: true}).String(),
+		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(d.sources), len(r.logs.files)), "log")+", "+report.Date, ", "),
+		Anonymous: r.report(d, Options{Anonymous: true}).String(),
 	}
-	if first := an.gapEndedByTerm(0); len(an.gaps) == 0 && len(report.Causes) == 0 && first != nil { // There was no trouble, so offer a script of the first election instead.
-		a.Report[0].Script = play(first)
+	v, done := newVoice(d, false)
+	defer done()
+	a.Recording, a.Chart = recordForPage(v)
+	if first := gapEndedByTerm(d, 0); len(d.gaps) == 0 && len(report.Causes) == 0 && first != nil {
+		a.Report[0].Script = play(first) // There was no trouble, so offer a script of the first election instead.
 	}
 	a.Text = a.Report.String()
 	names := slices.Concat(a.Recording.Names, a.Chart.Rows)
@@ -99,41 +96,6 @@ func capitaliseTitle(title string, names []string) string {
 	return say.Capitalise(title)
 }
 
-// momentsMax limits the number of moments in an account's timeline, because the page cannot usefully show
-// more.
-const momentsMax = 50_000
-
-// truncateRecording shortens a recording to its last count moments. It also keeps each node's latest moment
-// before those, so that the node's state is still known.
-func truncateRecording(r *recording.Recording, count int) *recording.Recording {
-	skip := len(r.Moments) - count
-	if skip <= 0 {
-		return r
-	}
-	states := make([]*recording.Moment, len(r.Names))
-	for i := range r.Moments[:skip] {
-		states[r.Moments[i].Mark.Node-1] = &r.Moments[i]
-	}
-	short := &recording.Recording{Names: r.Names}
-	for _, m := range states {
-		if m != nil {
-			short.Moments = append(short.Moments, *m)
-		}
-	}
-	before := len(short.Moments)
-	short.Moments = append(short.Moments, r.Moments[skip:]...)
-	for i := range before {
-		short.Moments[i].At = r.Moments[skip].At
-	}
-	for _, q := range r.Requests {
-		if q.Sent >= skip {
-			q.Sent, q.Arrived = q.Sent-skip+before, q.Arrived-skip+before
-			short.Requests = append(short.Requests, q)
-		}
-	}
-	return short
-}
-
 // Limits for the lines that an account quotes.
 const (
 	quotesMax     = 20_000
@@ -143,8 +105,8 @@ const (
 // citedNames maps the name of each log to the one by which a report cites it.
 func (r *Reader) citedNames() map[string]string {
 	names := map[string]string{}
-	for i, name := range r.newAnalysis().fileNames(Options{}) {
-		names[r.files[i].name] = name
+	for i, name := range fileNames(&r.logs) {
+		names[r.logs.files[i].name] = name
 	}
 	return names
 }
@@ -188,4 +150,14 @@ func addQuotes(accounts []*recording.Account, sources []Source, names map[string
 			return nil
 		})
 	}
+}
+
+// Recordings returns the timeline of each cluster in the logs.
+func (r *Reader) Recordings(o Options) (all []*recording.Recording) {
+	for _, d := range r.analyse() {
+		v, done := newVoice(d, o.Anonymous)
+		all = append(all, recordMoments(v))
+		done()
+	}
+	return all
 }

@@ -10,206 +10,94 @@ import (
 
 // analysis holds the facts of one cluster and everything that is inferred from them.
 type analysis struct {
-	reader    *Reader
-	members   []*member // sorted by name
-	byID      map[fact.ID]*member
-	facts     []*fact.Fact // sorted by time
-	secondary []*fact.Fact // facts that are harmless or only symptoms of others, in the order they were read
-	sources   map[int]bool // the set of files that the facts came from, as indexes in Reader.files
-	start     record.Time  // the time of the first fact
-	end       record.Time  // the time of the last line
+	timing
 
-	mixedFiles []int // the files that hide who wrote some of their lines, as indexes in Reader.files
+	reader     *logSet
+	neighbours []*analysis // all clusters in the same logs, with this one
+	members    []*member   // sorted by name
+	byID       map[fact.ID]*member
+	facts      []*fact.Fact // sorted by time
+	secondary  []*fact.Fact // facts that are harmless or only symptoms of others, in the order they were read
+	sources    map[int]bool // the set of files that the facts came from, as indexes in Logs.files
+	start      record.Time  // the time of the first fact
+	end        record.Time  // the time of the last line
+
+	mixedFiles []int // the files that hide who wrote some of their lines, as indexes in Logs.files
 	hidesStops bool  // such a line shows the end of a process
 
-	groupRank int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
+	groupRank        int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
+	omittedGroups    int // of the first group: the number of groups without a report
+	leaderlessGroups int // how many of those end with a campaign
 
 	zone  record.Time // the offset of the logs' times from UTC
 	zoned bool        // the logs state their time zone
 
-	electionTimeout record.Time         // the election timeout that the logs state last, or else etcd's default
-	preVote         bool                // the logs show a pre-vote
-	knowsVoters     bool                // the logs show all voters, so that a majority can be counted
-	elections       []*election         // sorted by term
-	leaderships     []*leadership       // sorted by term
-	absences        []*absence          // sorted by time
-	pauses          []*fact.Fact        // the first line after each pause of a member, sorted by time
-	leaderless      []*leaderlessPeriod // sorted by time
-	memberships     []membership        // sorted by time
-	margins         []quorumMargin      // sorted by time
-	gaps            []*leaderGap        // sorted by time
-	final           *leadership         // see finalLeadership
-	shutdown        []*absence          // the planned stops with which the logs end, sorted by time
-	outages         []*outage           // sorted by time
+	preVote     bool                // the logs show a pre-vote
+	knowsVoters bool                // the logs show all voters, so that a majority can be counted
+	elections   []*election         // sorted by term
+	leaderships []*leadership       // sorted by term
+	absences    []*absence          // sorted by time
+	pauses      []*fact.Fact        // the first line after each pause of a member, sorted by time
+	leaderless  []*leaderlessPeriod // sorted by time
+	memberships []membership        // sorted by time
+	margins     []quorumMargin      // sorted by time
+	gaps        []*leaderGap        // sorted by time
+	final       *leadership         // the leadership that lasts until the logs end; nil if there is none, or the logs cannot tell
+	shutdown    []*absence          // the planned stops with which the logs end, sorted by time
+	outages     []*outage           // sorted by time
 
-	campaigns      []*campaign
-	failedByWriter map[fact.ID][]*fact.Fact // the cached result of failedConnections
-	addition       *addition                // nil unless a new voter cost the majority
-	lifelines      []*lifeline
-	unattributed   []*fact.Fact // the facts of writers without an id that may belong to this cluster
+	campaigns    []*campaign
+	addition     *addition // nil unless a new voter cost the majority
+	lifelines    []*lifeline
+	unattributed []*fact.Fact // the facts of writers without an id that may belong to this cluster
 
 	signs       []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
 	unexplained unexplainedLines
 	isExcerpt   bool // the cluster gets a report only because etcd wrote the lines
 }
 
-// member holds what the logs show about one etcd member, whose own log may be missing.
-type member struct {
-	id        fact.ID
-	name      string
-	ownName   string       // the name that the member has in etcd; empty if unknown
-	numbered  bool         // the lines give it no name, so it is called S1, S2 or the like
-	address   string       // the host and port of its peer URL; empty if unknown
-	facts     []*fact.Fact // the facts from the member's own log, sorted by time
-	processes []process    // the member's etcd processes, as far as its log shows them
-	ownServer bool         // its program shares only the raft library with etcd
-	hasLog    bool         // the member's own log is among those that were read
-
-	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
-
-	isNew  bool        // the logs show the member's first start, and that it joined its peers
-	joined record.Time // the time of that start
-
-	clockOffset record.Time // how far the member's clock was ahead of the other members' clocks
-	clockError  record.Time // the uncertainty of clockOffset
+// analyse infers what happened in the cluster. Each step builds on the earlier ones.
+func (an *analysis) analyse(orphans []*fact.Fact) {
+	an.dropDuplicates()
+	namer{an}.nameMembers(orphans)
+	namer{an}.adoptProgram()
+	clockAligner{an}.alignClocks()
+	leaderFinder{an}.findElections()
+	leaderFinder{an}.findLeaderships()
+	membershipFinder{an}.findMemberships()
+	if an.hidesStops { // The other steps would take a planned stop for a failure, or blame the wrong member.
+		an.joinProcesses()
+		an.findQuorumMargins()
+		leaderFinder{an}.findLateStarts()
+		an.findOutages()
+		return
+	}
+	an.findPauses()
+	absenceFinder{an}.findAbsences()
+	an.findQuorumMargins()
+	an.findLeaderlessPeriods()
+	leaderFinder{an}.findLateStarts()
+	gapFinder{an}.findGaps()
+	an.findShutdown()
+	an.final = an.findFinalLeadership()
+	an.findOutages()
+	campaignFinder{analysis: an, failed: an.failedConnections()}.findCampaigns()
+	an.findCostlyAddition()
 }
 
-// hasServerLines reports whether a member's log has more than the lines of raft, which say nothing about a follower that stops.
-func (m *member) hasServerLines() bool {
-	return slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return !f.Kind.IsFromRaft() })
+// isReportable reports whether there is anything to report. A member's name in another program's log is not enough.
+func (an *analysis) isReportable() bool {
+	events := len(an.leaderships) + len(an.elections) + len(an.absences) + len(an.campaigns)
+	return events > 0 || len(an.facts) > 3 || an.isExcerpt
 }
 
-// defaultElectionTimeout is etcd's default election timeout.
-const defaultElectionTimeout = record.Second
-
-// analyse groups the facts by cluster and analyses each cluster. The result is sorted by time. It is
-// cached, because the analysis corrects the facts' times in place.
-func (r *Reader) analyse() []*analysis {
-	if r.analyses != nil {
-		return r.analyses
+func newAnalysis(logs *logSet) *analysis {
+	return &analysis{
+		reader:  logs,
+		timing:  timing{defaultElectionTimeout},
+		byID:    map[fact.ID]*member{},
+		sources: map[int]bool{},
 	}
-	r.alignDaylightSaving()
-	r.alignYears()
-	r.alignRotatedFiles()
-	r.qualifyIDs()
-	r.assignWriters()
-	r.setAsideFounders()
-	all := r.selectGroups(r.groupByCluster())
-	r.analyses = all
-	for _, s := range all {
-		s.dropDuplicates()
-		s.nameMembers()
-		s.adoptProgram()
-		s.alignClocks()
-		s.findElections()
-		s.findLeaderships()
-		s.findMemberships()
-		if s.hidesStops { // The remaining steps would take a planned stop for a failure, or blame the wrong member.
-			s.findQuorumMargins()
-			s.findLateStarts()
-			s.findOutages()
-			continue
-		}
-		s.findPauses()
-		s.findAbsences()
-		s.findQuorumMargins()
-		s.findLeaderlessPeriods()
-		s.findLateStarts()
-		s.findGaps()
-		s.findShutdown()
-		s.final = s.findFinalLeadership()
-		s.findOutages()
-		s.findCampaigns()
-		s.findCostlyAddition()
-	}
-	slices.SortStableFunc(all, func(a, b *analysis) int {
-		return cmp.Or(cmp.Compare(a.groupRank, b.groupRank), cmp.Compare(a.start, b.start))
-	})
-	r.findUnexplained()
-	return r.analyses
-}
-
-func (r *Reader) newAnalysis() *analysis {
-	return &analysis{reader: r, byID: map[fact.ID]*member{}, sources: map[int]bool{}, electionTimeout: defaultElectionTimeout}
-}
-
-// groupByCluster makes one analysis for each group of members that mention each other (union-find).
-func (r *Reader) groupByCluster() []*analysis {
-	parent := map[fact.ID]fact.ID{}
-	var root func(id fact.ID) fact.ID
-	root = func(id fact.ID) fact.ID {
-		if p, known := parent[id]; known && p != id {
-			parent[id] = root(p)
-			return parent[id]
-		}
-		parent[id] = id
-		return id
-	}
-	join := func(a, b fact.ID) {
-		if a != 0 && b != 0 {
-			parent[root(a)] = root(b)
-		}
-	}
-	ofStream := make([]fact.ID, len(r.streams))
-	for f := range r.facts {
-		if f.Kind.IsSecondary() {
-			continue
-		}
-		anchor := cmp.Or(f.Member, f.Peer)
-		join(anchor, f.Peer)
-		if f.Kind == fact.ChangedLeader {
-			join(anchor, f.Other)
-		}
-		for _, id := range f.Voters {
-			join(anchor, id)
-		}
-		for _, id := range f.Learners {
-			join(anchor, id)
-		}
-		ofStream[f.Stream] = cmp.Or(ofStream[f.Stream], anchor)
-	}
-	var all []*analysis
-	byRoot := map[fact.ID]*analysis{}
-	var secondary []*fact.Fact
-	for f := range r.facts {
-		id := cmp.Or(f.Member, f.Peer, ofStream[f.Stream])
-		if id == 0 || f.Kind.IsSecondary() {
-			secondary = append(secondary, f)
-			continue
-		}
-		s := byRoot[root(id)]
-		if s == nil {
-			s = r.newAnalysis()
-			byRoot[root(id)] = s
-			all = append(all, s)
-		}
-		s.add(f)
-	}
-	for _, f := range secondary {
-		if s := byRoot[root(cmp.Or(f.Member, f.Peer, ofStream[f.Stream]))]; s != nil {
-			s.secondary = append(s.secondary, f)
-		} else { // the line cannot be attributed to any cluster
-			r.orphans = append(r.orphans, f)
-		}
-	}
-	for _, stream := range r.streams {
-		if s := byRoot[root(ofStream[stream.index])]; s != nil {
-			s.sources[stream.file] = true
-			if stream.processes[len(stream.processes)-1].member == 0 { // No member's process tells when this log ends.
-				s.end = max(s.end, stream.now)
-			}
-			if stream.zoned && !s.zoned {
-				s.zone, s.zoned = stream.zone, true
-			}
-		}
-		for _, proc := range stream.processes {
-			if s := byRoot[root(proc.member)]; s != nil && proc.member != 0 && !stream.mixed {
-				m := s.member(proc.member)
-				m.processes = append(m.processes, proc)
-			}
-		}
-	}
-	return all
 }
 
 // add adds a fact and the members that it names.

@@ -2,6 +2,7 @@ package logs
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"glassraft/core/logs/internal/cause"
@@ -17,6 +18,14 @@ type campaign struct {
 	from, to record.Time
 	ended    bool       // the member found a leader, or its log goes on without more attempts
 	found    *fact.Fact // the line in which it found a leader; may be nil
+	silences []silence  // what became of its requests to each peer
+}
+
+// campaignFinder finds the campaigns in vain.
+type campaignFinder struct {
+	*analysis
+
+	failed map[fact.ID][]*fact.Fact // see failedConnections
 }
 
 // campaignPauseMax is the longest time between two attempts of one campaign. A member tries again within two election timeouts, so
@@ -24,7 +33,7 @@ type campaign struct {
 const campaignPauseMax = 30 * record.Second
 
 // findCampaigns finds the campaign with which each member's log ends, and its longest other one.
-func (an *analysis) findCampaigns() {
+func (an campaignFinder) findCampaigns() {
 	for _, m := range an.members {
 		var longest *campaign
 		for _, c := range an.campaignsOf(m) {
@@ -41,10 +50,13 @@ func (an *analysis) findCampaigns() {
 			an.campaigns = append(an.campaigns, longest)
 		}
 	}
+	for _, c := range an.campaigns {
+		c.silences = an.silences(c)
+	}
 }
 
 // isInVain reports whether a campaign that has not ended is more than an ordinary election, which the log cuts short.
-func (an *analysis) isInVain(c *campaign) bool {
+func (an campaignFinder) isInVain(c *campaign) bool {
 	if len(an.leaderships) > 0 {
 		return len(c.attempts) > 2
 	}
@@ -52,15 +64,15 @@ func (an *analysis) isInVain(c *campaign) bool {
 		return len(c.attempts) > 1
 	}
 	return !slices.ContainsFunc(an.silences(c), func(s silence) bool {
-		return s.line == nil || !isConnectionFailure(s.line) && !(s.line.PreVote && s.line.Kind == fact.RefusedVote) || an.timeOf(s.line) < c.from
+		return s.line == nil || !isConnectionFailure(s.line) || an.timeOf(s.line) < c.from
 	})
 }
 
 // campaignsOf splits a member's attempts to be elected into campaigns.
-func (an *analysis) campaignsOf(m *member) (all []*campaign) {
+func (an campaignFinder) campaignsOf(m *member) (all []*campaign) {
 	var c *campaign
 	var lines [fact.KindCount][]*fact.Fact // An excerpt may have only one of the lines that each attempt leaves.
-	pauseMax := max(campaignPauseMax, 3*an.electionTimeout)
+	pauseMax := max(campaignPauseMax, an.silenceMax())
 	for _, f := range m.facts {
 		switch f.Kind {
 		case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader, fact.Published:
@@ -102,7 +114,7 @@ type silence struct {
 }
 
 // silences returns what became of a candidate's requests to each peer.
-func (an *analysis) silences(c *campaign) (all []silence) {
+func (an campaignFinder) silences(c *campaign) (all []silence) {
 	from, to := c.from-an.gracePeriod(), c.to+an.gracePeriod()
 	if c.ended {
 		to = c.to
@@ -111,7 +123,7 @@ func (an *analysis) silences(c *campaign) (all []silence) {
 	if len(peers) == 0 {
 		peers = slices.Clone(an.membershipAt(c.to).voters)
 	}
-	for _, f := range an.failedConnections()[c.member.id] {
+	for _, f := range an.failed[c.member.id] {
 		if at, best := an.timeOf(f), failures[f.Peer]; at >= from && at <= to && (best == nil || tells(f) >= tells(best)) {
 			if failures[f.Peer] = f; len(c.asked) == 0 && !slices.Contains(peers, f.Peer) {
 				peers = append(peers, f.Peer)
@@ -149,7 +161,7 @@ func tells(f *fact.Fact) int {
 
 // lastAnswer returns the last line that shows what a peer made of a candidate's latest requests, or nil. It leaves out the attempt
 // that may have won.
-func (an *analysis) lastAnswer(c *campaign, peer fact.ID) (last *fact.Fact) {
+func (an campaignFinder) lastAnswer(c *campaign, peer fact.ID) (last *fact.Fact) {
 	n := len(c.attempts)
 	from, to := c.attempts[max(n-3, 0)].At, c.to+an.electionTimeout
 	if c.ended {
@@ -158,7 +170,8 @@ func (an *analysis) lastAnswer(c *campaign, peer fact.ID) (last *fact.Fact) {
 	for _, f := range factsBetween(an.facts, from, to) {
 		switch f.Kind {
 		case fact.GotVote, fact.GotRefusal:
-			if f.Member == c.member.id && f.Peer == peer && (last == nil || last.Kind != fact.RefusedVote || f.Kind == fact.GotVote) {
+			saysLess := f.Kind == fact.GotRefusal && last != nil && last.Kind == fact.RefusedVote // The peer's own line has the reason.
+			if f.Member == c.member.id && f.Peer == peer && !saysLess {
 				last = f
 			}
 		case fact.RefusedVote, fact.IgnoredVoteRequest:
@@ -172,11 +185,7 @@ func (an *analysis) lastAnswer(c *campaign, peer fact.ID) (last *fact.Fact) {
 
 // failedConnections returns the lines about connections to a known peer that failed, by their writer.
 func (an *analysis) failedConnections() map[fact.ID][]*fact.Fact {
-	if an.failedByWriter != nil {
-		return an.failedByWriter
-	}
 	all := map[fact.ID][]*fact.Fact{}
-	an.failedByWriter = all
 	for _, facts := range [][]*fact.Fact{an.facts, an.secondary} {
 		for _, f := range facts {
 			if f.Peer != 0 && isConnectionFailure(f) {
@@ -187,64 +196,11 @@ func (an *analysis) failedConnections() map[fact.ID][]*fact.Fact {
 	return all
 }
 
-func isConnectionFailure(f *fact.Fact) bool {
-	if f.Sign > 0 {
-		return f.Cause().Peers != 0
-	}
-	return f.Fault != fact.FaultNone && (f.Kind == fact.Disconnected || f.Kind == fact.PeerInactive || f.Kind == fact.Unreachable || f.Kind == fact.PeerSymptom)
-}
+func isConnectionFailure(f *fact.Fact) bool { return f.Sign > 0 && f.Cause().Peers != 0 }
 
 // namesObstacle reports whether a line says more than that a peer does not answer, such as that its certificate is wrong.
 func namesObstacle(f *fact.Fact) bool {
 	return f.Sign > 0 && f.Cause().Peers == cause.Obstructed
-}
-
-// addition is the addition of a voter that did not answer, and so cost the cluster its majority.
-type addition struct {
-	added    *fact.Fact // the line about the new member
-	loss     *fact.Fact // the line in which the leader stepped down, or a follower lost it
-	voters   int        // from then on; 0 if unknown
-	repaired *leadership
-}
-
-// findCostlyAddition finds the last addition of a voter that cost the majority.
-func (an *analysis) findCostlyAddition() {
-	replayed := an.replayedChanges()
-	heard := map[fact.ID]bool{}
-	var added *fact.Fact
-	for _, f := range an.facts {
-		switch {
-		case isContact(f):
-			heard[f.Peer] = true
-		case f.Kind == fact.AddedMember && !f.Learner && f.Peer != 0 && f.Peer != f.Member && !replayed[f]:
-			added = f
-		case f.Kind == fact.LostQuorum && added != nil && !heard[added.Peer] && f.At-added.At <= an.gracePeriod():
-			now := an.membershipAt(f.At)
-			voters := len(now.voters)
-			if !slices.Contains(now.voters, added.Peer) {
-				voters = 0
-			}
-			// An odd number of voters needs no more votes than the even number before it.
-			if voters%2 == 0 && !slices.Contains(now.learners, added.Peer) &&
-				!slices.ContainsFunc(an.absencesStartingIn(added.At, f.At), func(a *absence) bool { return a.member.id != added.Peer }) {
-				an.addition = &addition{added: added, loss: f, voters: voters}
-			}
-			added = nil
-		}
-	}
-	if a, r := an.addition, an.leaderAt(an.end); a != nil && r != nil && r.from > a.loss.At {
-		a.repaired = an.leaderships[slices.IndexFunc(an.leaderships, func(r *leadership) bool { return r.from > a.loss.At })]
-	}
-}
-
-// absenceAt returns the absence of a member at a time, or nil.
-func (an *analysis) absenceAt(m *member, at record.Time) *absence {
-	for _, a := range an.absences {
-		if a.member == m && a.from <= at && (at < a.to || !a.returned) {
-			return a
-		}
-	}
-	return nil
 }
 
 // leaderAfter returns the leadership that ended a campaign, or nil.
@@ -253,4 +209,57 @@ func (an *analysis) leaderAfter(c *campaign) *leadership {
 		return r
 	}
 	return nil
+}
+
+// silenceReason is why a candidate did not get a peer's vote, as far as raft's lines and the kind of a network error say it. Rows of
+// the table of causes say more.
+type silenceReason uint8
+
+const (
+	silenceStopped silenceReason = iota
+	silenceRefused
+	silenceTimedOut
+	silenceObstacle // a row of the table of causes says why
+	silenceIgnored
+	silenceRejected
+	silenceUnknown
+	silenceVoted
+)
+
+// isAbsence reports whether the peer had stopped or was out of reach.
+func (r silenceReason) isAbsence() bool {
+	return r == silenceStopped || r == silenceRefused || r == silenceTimedOut
+}
+
+// reason returns why the peer did not vote for the candidate.
+func (s silence) reason() silenceReason {
+	f := cmp.Or(s.line, &fact.Fact{})
+	switch {
+	case f.Kind == fact.GotVote:
+		return silenceVoted
+	case f.Kind == fact.IgnoredVoteRequest:
+		return silenceIgnored
+	case f.Kind == fact.GotRefusal || f.Kind == fact.RefusedVote:
+		return silenceRejected
+	case namesObstacle(f):
+		return silenceObstacle
+	case s.absence != nil && (s.absence.last != nil || s.absence.ending == endOrderly) && !s.absence.timedOut():
+		return silenceStopped
+	case f.Fault == fact.FaultRefused:
+		return silenceRefused
+	case f.Fault == fact.FaultTimeout:
+		return silenceTimedOut
+	}
+	return silenceUnknown
+}
+
+// peersBy returns the peers that did not vote for the candidate, by reason, and those reasons in order.
+func (c *campaign) peersBy() (peers map[silenceReason][]fact.ID, reasons []silenceReason) {
+	peers = map[silenceReason][]fact.ID{}
+	for _, s := range c.silences {
+		if reason := s.reason(); reason != silenceVoted {
+			peers[reason] = append(peers[reason], s.peer)
+		}
+	}
+	return peers, slices.Sorted(maps.Keys(peers))
 }

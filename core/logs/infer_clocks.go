@@ -5,9 +5,6 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// infiniteOffset is larger than any offset between two clocks.
-const infiniteOffset = 1000 * 365 * record.Day
-
 // clockNoise is the largest clock offset that needs no correction.
 const clockNoise = 5 * record.Millisecond
 
@@ -38,9 +35,12 @@ type messageKey struct {
 	kind     fact.Kind
 }
 
+// clockAligner puts the members' times on one clock.
+type clockAligner struct{ *analysis }
+
 // alignClocks estimates each member's clock offset and corrects the times of its facts. It relies on
 // causality: a message cannot arrive before it was sent.
-func (an *analysis) alignClocks() {
+func (an clockAligner) alignClocks() {
 	ahead := an.clockBounds()
 	root, agreeing := 0, -1
 	for i, m := range an.members {
@@ -69,7 +69,7 @@ func (an *analysis) alignClocks() {
 
 // clockBounds returns a matrix whose element [i][j] bounds how far member j's clock is ahead of member i's.
 // Each message gives a bound for one pair of members, and the Floyd-Warshall algorithm combines these.
-func (an *analysis) clockBounds() [][]offsetBounds {
+func (an clockAligner) clockBounds() [][]offsetBounds {
 	maxAhead := an.transitTimes()
 	n := len(an.members)
 	if n <= transitiveMembersMax {
@@ -97,7 +97,7 @@ const transitiveMembersMax = 50
 
 // transitTimes returns the shortest apparent latency from each member to each other: the real latency
 // plus the offset of the receiver's clock.
-func (an *analysis) transitTimes() [][]record.Time {
+func (an clockAligner) transitTimes() [][]record.Time {
 	sent := map[messageKey]*fact.Fact{}
 	for _, f := range an.facts {
 		if m, is := sentMessage(f); is && sent[m] == nil {

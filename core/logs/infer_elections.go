@@ -31,8 +31,11 @@ type vote struct {
 	proof *fact.Fact
 }
 
+// leaderFinder finds the elections and their winners.
+type leaderFinder struct{ *analysis }
+
 // findElections collects the candidates of each term and the answers that they got.
-func (an *analysis) findElections() {
+func (an leaderFinder) findElections() {
 	byTerm := map[uint64]*election{}
 	candidacyOf := func(id fact.ID, f *fact.Fact) *candidacy {
 		e := byTerm[f.Term]
@@ -117,7 +120,7 @@ type leadership struct {
 }
 
 // findLeaderships finds the leader of each term, and when each leader stepped down.
-func (an *analysis) findLeaderships() {
+func (an leaderFinder) findLeaderships() {
 	type key struct {
 		term uint64
 		id   fact.ID
@@ -164,14 +167,15 @@ func (an *analysis) findLeaderships() {
 
 // placeEarlierLeaders corrects the leaderships that are known only from their loss. Such a leader may be found again in the same
 // term, and another member's log may go back to before it.
-func (an *analysis) placeEarlierLeaders() {
+func (an leaderFinder) placeEarlierLeaders() {
 	all := slices.Clone(an.leaderships)
 	for _, r := range all {
 		if !r.predatesLogs {
 			continue
 		}
 		for _, o := range all {
-			same := o != r && r.term == 0 && o.leader == r.leader && o.term == r.began.Term && !o.confirmed
+			foundAgain := o.leader == r.leader && o.term == r.began.Term && !o.confirmed
+			same := o != r && r.term == 0 && foundAgain
 			earlier := !o.predatesLogs && o.from < r.began.At-an.electionTimeout
 			switch {
 			case same:
@@ -189,7 +193,7 @@ func (an *analysis) placeEarlierLeaders() {
 
 // findStepDowns finds the lines in which leaders stepped down. It makes one pass over each member's facts,
 // because a separate search for each leadership would take quadratic time in logs with thousands of terms.
-func (an *analysis) findStepDowns() {
+func (an leaderFinder) findStepDowns() {
 	began := map[*fact.Fact]*leadership{} // keyed by the line in which the leader reports its own election
 	others := map[*member][]*leadership{}
 	for _, r := range an.leaderships {
@@ -227,14 +231,15 @@ func endsTerm(f *fact.Fact, term uint64) bool {
 }
 
 // findLateStarts finds the leaderships that are known only from a member that was not in touch during the election.
-func (an *analysis) findLateStarts() {
+func (an leaderFinder) findLateStarts() {
 	inTouch := map[*fact.Fact]bool{}
 	for _, l := range an.leaderless {
 		inTouch[l.foundLine] = !l.wasIsolated(an.electionTimeout) && l.lostLine.Peer != l.member.id
 	}
 	for _, r := range an.leaderships {
 		t := an.winningCandidacy(r)
-		r.beganEarlier = r.predatesLogs || !r.confirmed && !inTouch[r.began] && (t == nil || len(t.votes) == 0 || r.from > t.at+an.electionTimeout)
+		followsVote := t != nil && len(t.votes) > 0 && r.from <= t.at+an.electionTimeout
+		r.beganEarlier = r.predatesLogs || !r.confirmed && !inTouch[r.began] && !followsVote
 	}
 }
 
@@ -246,3 +251,36 @@ func (an *analysis) leaderAt(at record.Time) *leadership {
 	}
 	return an.leaderships[next-1]
 }
+
+// winningCandidacy returns the candidacy that began a leadership, or nil.
+func (an *analysis) winningCandidacy(r *leadership) *candidacy {
+	if from := an.electionsFrom(r.term); len(from) > 0 && from[0].term == r.term {
+		for _, t := range from[0].candidacies {
+			if t.candidate == r.leader {
+				return t
+			}
+		}
+	}
+	return nil
+}
+
+// electionsFrom returns the elections of the given term and all later ones.
+func (an *analysis) electionsFrom(term uint64) []*election {
+	i, _ := slices.BinarySearchFunc(an.elections, term, func(e *election, term uint64) int { return cmp.Compare(e.term, term) })
+	return an.elections[i:]
+}
+
+// showsFirstElection reports whether the logs go back to the founding of the cluster. A member that joins later or has lost its
+// data also starts in term 0.
+func (an *analysis) showsFirstElection() bool {
+	if len(an.leaderships) == 0 || !slices.ContainsFunc(an.facts, isFirstStart) {
+		return false
+	}
+	first := an.leaderships[0]
+	return first.term == 2 || slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { // Only the list of the founders has entries of term 1.
+		showsFoundersOnly := f.Kind == fact.AskedForVote && f.Last.Term == 1 || f.Kind == fact.Voted && f.PeerLast.Term == 1
+		return f.Term == first.term && showsFoundersOnly
+	})
+}
+
+func isFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }

@@ -21,7 +21,7 @@ func (an *analysis) findShutdown() {
 		}
 	}
 	if len(stops) == 0 || slices.ContainsFunc(an.members, func(m *member) bool {
-		return m.hasLog && !an.wasRemoved(m) && !slices.ContainsFunc(stops, func(a *absence) bool { return a.member == m && a.signal != nil })
+		return m.hasLog && !an.wasRemoved(m) && !slices.ContainsFunc(stops, func(a *absence) bool { return a.member == m && a.ending == endSignal })
 	}) {
 		return
 	}
@@ -53,11 +53,7 @@ func (an *analysis) isDuringShutdown(at record.Time) bool {
 	return len(an.shutdown) > 0 && at >= an.shutdown[0].stopEvidence().At
 }
 
-// finalLeadership returns the leadership that lasts until the end of the logs. It returns nil if there is none, or if the logs
-// cannot tell; see endsLeaderless.
-func (an *analysis) finalLeadership() *leadership { return an.final }
-
-// findFinalLeadership works out the result of finalLeadership.
+// findFinalLeadership returns the leadership that lasts until the end of the logs, or nil; see also endsLeaderless.
 func (an *analysis) findFinalLeadership() *leadership {
 	if len(an.leaderships) == 0 || len(an.gaps) > 0 && an.gaps[len(an.gaps)-1].after == nil {
 		return nil
@@ -65,13 +61,14 @@ func (an *analysis) findFinalLeadership() *leadership {
 	r := an.leaderships[len(an.leaderships)-1]
 	for _, f := range factsBetween(an.facts, r.from, an.end) {
 		// Members that hear a leader don't answer a candidate, and with pre-vote nobody raises its term without their answers.
-		if r.term > 0 && f.Term > r.term && (an.preVote || isAnswer(f)) && f.Kind != fact.Started {
+		isOfLaterTerm := r.term > 0 && f.Term > r.term && f.Kind != fact.Started
+		if isOfLaterTerm && (an.preVote || isAnswer(f)) {
 			return nil
 		}
 		if standsAgain(r, f) {
 			return nil // It has stepped down, in lines that are missing.
 		}
-		if f.Kind == fact.LateHeartbeat && f.Member == r.leader.id && f.Took > 2*an.electionTimeout && f.At > an.end-an.electionTimeout {
+		if f.Kind == fact.LateHeartbeat && f.Member == r.leader.id && f.Took > an.longestTimeout() && f.At > an.end-an.electionTimeout {
 			return nil // The leader has only just woken up, and may have been replaced.
 		}
 	}
@@ -95,7 +92,7 @@ func standsAgain(r *leadership, f *fact.Fact) bool {
 
 // isAnswer reports whether a fact shows that one member answered another's request for a vote.
 func isAnswer(f *fact.Fact) bool {
-	return f.Peer != f.Member && (f.Kind == fact.Voted || f.Kind == fact.RefusedVote || f.Kind == fact.GotVote || f.Kind == fact.GotRefusal)
+	return f.Peer != f.Member && f.IsAny(fact.Voted, fact.RefusedVote, fact.GotVote, fact.GotRefusal)
 }
 
 // endsLeaderless reports whether the logs prove that nobody leads when they end: the leader has only just been lost, or too few
@@ -104,14 +101,14 @@ func (an *analysis) endsLeaderless() bool {
 	if len(an.gaps) == 0 || an.gaps[len(an.gaps)-1].after != nil {
 		return false
 	}
-	if g := an.gaps[len(an.gaps)-1]; !g.isOneSided() && an.end-g.from <= 2*an.electionTimeout {
+	if g := an.gaps[len(an.gaps)-1]; !g.isOneSided() && an.end-g.from <= an.longestTimeout() {
 		return true
 	}
 	now := an.membershipAt(an.end)
 	left := len(now.voters)
 	for _, id := range now.voters {
 		m := an.byID[id]
-		if an.lastView(m) == viewNoLeader || slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && !a.returned && !a.timedOut }) {
+		if an.lastView(m) == viewNoLeader || slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && !a.returned && !a.timedOut() }) {
 			left--
 		}
 	}
@@ -144,17 +141,17 @@ func (an *analysis) lastView(m *member) view {
 			if f.Term < an.leaderships[len(an.leaderships)-1].term {
 				return viewUnknown // Its log ends before the last election.
 			}
-			if f.At < an.end-silenceMax*an.electionTimeout && an.mayHaveWoken(m, leader) {
+			if f.At < an.end-an.silenceMax() && an.mayHaveWoken(m, leader) {
 				return viewUnknown // It has not had the time to miss its leader.
 			}
 			return viewLeader
 		case fact.LostLeader, fact.Started, fact.Launched, fact.BecameCandidate, fact.BecamePreCandidate, fact.LostQuorum:
-			if m.facts[len(m.facts)-1].At < an.end-silenceMax*an.electionTimeout {
+			if m.facts[len(m.facts)-1].At < an.end-an.silenceMax() {
 				return viewUnknown
 			}
 			return viewNoLeader
 		case fact.Signal, fact.FatalError:
-			if f.At < an.end-2*an.electionTimeout {
+			if f.At < an.end-an.longestTimeout() {
 				return viewUnknown
 			}
 		}
@@ -174,4 +171,19 @@ func (an *analysis) isViewOutdated(m, leader *member) bool {
 	}) && (!m.hasServerLines() || slices.ContainsFunc(factsBetween(m.peerReports, since, an.end), func(f *fact.Fact) bool {
 		return isLoss(f) && f.Fault != fact.FaultTimeout
 	}))
+}
+
+// recentSlowWrite returns a member's last slow disk write if its log ends soon after it, so that the disk
+// may still be slow. Otherwise it returns nil.
+func (an *analysis) recentSlowWrite(m *member) *fact.Fact {
+	if len(m.processes) == 0 || an.end == 0 {
+		return nil
+	}
+	end := m.processes[len(m.processes)-1].to
+	for _, f := range slices.Backward(factsBetween(m.facts, end-an.gracePeriod(), end)) {
+		if f.Kind == fact.SlowDisk {
+			return f
+		}
+	}
+	return nil
 }

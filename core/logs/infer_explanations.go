@@ -69,8 +69,8 @@ func (an *analysis) explanations() explanations {
 	grace := an.gracePeriod()
 	for _, a := range an.absences {
 		add(knownAbsence, a.member.id, a.from-grace, a.to+grace)
-		if a.signal != nil {
-			add(knownShutdown, a.member.id, a.signal.At, a.from)
+		if a.ending == endSignal {
+			add(knownShutdown, a.member.id, a.exit.At, a.from)
 		}
 	}
 	for _, l := range an.leaderless {
@@ -116,46 +116,14 @@ func (an *analysis) explanations() explanations {
 	return all
 }
 
-// findFirstStart returns when a new member first started. It returns false unless the logs show that the member
-// then joined its peers.
-func (an *analysis) findFirstStart(m *member) (at record.Time, is bool) {
-	if i := slices.IndexFunc(m.facts, isFirstStart); i >= 0 {
-		return m.facts[i].At, an.firstLeaderFact(m, m.facts[i].At) != nil
-	}
-	i := slices.IndexFunc(m.peerReports, isContact)
-	if m.hasLog || i < 0 {
-		return 0, false
-	}
-	at = m.peerReports[i].At
-	return at, an.wasAddedBetween(m, at-startDelayMax, at) || slices.ContainsFunc(factsBetween(an.facts, at-startDelayMax, at), isFirstStart)
-}
-
-// showsFirstElection reports whether the logs go back to the founding of the cluster. A member that joins later or has lost its
-// data also starts in term 0.
-func (an *analysis) showsFirstElection() bool {
-	if len(an.leaderships) == 0 || !slices.ContainsFunc(an.facts, isFirstStart) {
-		return false
-	}
-	first := an.leaderships[0]
-	return first.term == 2 || slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { // Only the list of the founders has entries of term 1.
-		return f.Term == first.term && (f.Kind == fact.AskedForVote && f.Last.Term == 1 || f.Kind == fact.Voted && f.PeerLast.Term == 1)
-	})
-}
-
-// wasAddedBetween reports whether a member was added to the cluster between two times.
-func (an *analysis) wasAddedBetween(m *member, from, to record.Time) bool {
-	return !an.membershipAt(from).has(m.id) && an.membershipAt(to).has(m.id)
-}
-
-func isFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }
-
 // explain reports whether an incident accounts for a line that was written at the given time.
 func (r explanations) explain(f *fact.Fact, at record.Time) bool {
 	is := func(kind explanationKind, id fact.ID) bool { return r[explanation{kind, id}].contain(at) }
 	switch f.Kind {
 	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
 		closed := f.Fault == fact.FaultNone || f.Fault == fact.FaultEnded || f.Fault == fact.FaultCancelled || f.Fault == fact.FaultUnknown
-		return is(knownAbsence, f.Peer) || is(knownAbsence, f.Member) || is(knownMemberChange, f.Peer) || closed && (is(knownSnapshot, f.Member) || is(knownSnapshot, f.Peer))
+		atEitherEnd := func(kind explanationKind) bool { return is(kind, f.Member) || is(kind, f.Peer) }
+		return atEitherEnd(knownAbsence) || is(knownMemberChange, f.Peer) || closed && atEitherEnd(knownSnapshot)
 	case fact.StopSymptom:
 		return is(knownShutdown, f.Member)
 	case fact.LeaderlessSymptom, fact.SlowRequest, fact.SlowResponse, fact.LateHeartbeat:
@@ -201,7 +169,7 @@ func (an *analysis) unexplainedFacts() (rest []*fact.Fact) {
 		case f.Template == 0 && f.Sign > 0:
 			rest = append(rest, f)
 		case f.Template == 0 || causes.explain(f, an.timeOf(f)):
-		case f.Kind == fact.LateHeartbeat && f.Took < an.electionTimeout/2:
+		case f.Kind == fact.LateHeartbeat && f.Took < an.stallMin():
 			lateHeartbeats = append(lateHeartbeats, f)
 		case (f.Kind == fact.SlowRequest || f.Kind == fact.SlowResponse) && f.Took < record.Second:
 			slowRequests = append(slowRequests, f)

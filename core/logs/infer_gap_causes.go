@@ -9,7 +9,7 @@ import (
 
 // findCause determines why the leader was lost, and when it stopped working. It tries the detectors in
 // order, the most reliable first.
-func (an *analysis) findCause(g *leaderGap) {
+func (an gapFinder) findCause(g *leaderGap) {
 	r, leader := g.before, g.before.leader
 	noticed := g.to // when the first member noticed that the leader was gone
 	for _, l := range an.leaderlessStartingIn(r.from, g.to) {
@@ -72,15 +72,14 @@ func (an *analysis) findCause(g *leaderGap) {
 // learned of it only after the election.
 func (g *leaderGap) learnedOfSuccessorLate() bool {
 	old, next := g.before, g.after
-	return next != nil && next.leader != old.leader && next.began.Member == old.leader.id &&
-		old.ended.Kind == fact.BecameFollower && old.ended.Term == next.term
+	return next != nil && next.leader != old.leader && next.began.Member == old.leader.id && old.ended.Term == next.term
 }
 
 // delayedVoteRequests returns the line about a burst of ignored vote requests shortly before the given
 // time, or nil. Such a burst shows that the sender had been cut off and had campaigned repeatedly.
-func (an *analysis) delayedVoteRequests(before record.Time) *fact.Fact {
+func (an gapFinder) delayedVoteRequests(before record.Time) *fact.Fact {
 	attempts := 1 + uint32(record.Second/an.electionTimeout) // the most elections that a member can start in one second
-	for _, f := range factsBetween(an.facts, before-2*an.electionTimeout, before) {
+	for _, f := range factsBetween(an.facts, before-an.longestTimeout(), before) {
 		if f.Kind == fact.IgnoredVoteRequest && !f.PreVote && f.Count > attempts {
 			return f
 		}
@@ -90,20 +89,19 @@ func (an *analysis) delayedVoteRequests(before record.Time) *fact.Fact {
 
 // leaderLossTime returns the earliest time at which a leaderless period is evidence that the whole
 // cluster had no leader. For an isolated member, that is when it reached its peers again.
-func (an *analysis) leaderLossTime(l *leaderlessPeriod) record.Time {
+func (an gapFinder) leaderLossTime(l *leaderlessPeriod) record.Time {
 	if l.wasIsolated(an.electionTimeout) && l.lostLine.Peer != l.member.id {
 		return l.firstContact
 	}
 	return l.from
 }
 
-func (an *analysis) detectTransfer(g *leaderGap, _ record.Time) bool {
+func (an gapFinder) detectTransfer(g *leaderGap, _ record.Time) bool {
 	if g.after == nil {
 		return false
 	}
-	for _, f := range factsBetween(an.facts, max(g.before.from, g.to-10*an.electionTimeout), g.to) {
-		if f.Kind == fact.TransferStarted && f.Member == g.before.leader.id && f.Peer == g.after.leader.id ||
-			f.Kind == fact.GotTimeoutNow && f.Peer == g.before.leader.id && f.Member == g.after.leader.id {
+	for _, f := range factsBetween(an.facts, max(g.before.from, g.to-an.gracePeriod()), g.to) {
+		if from, to := handover(f); from == g.before.leader.id && to == g.after.leader.id {
 			g.cause, g.evidence = causeTransfer, append(g.evidence, f)
 		}
 	}
@@ -119,11 +117,23 @@ func (an *analysis) detectTransfer(g *leaderGap, _ record.Time) bool {
 	return g.cause == causeTransfer
 }
 
+// handover returns the leader and its chosen successor if a line is about a handover, and zeros otherwise.
+func handover(f *fact.Fact) (from, to fact.ID) {
+	switch f.Kind {
+	case fact.TransferStarted:
+		return f.Member, f.Peer
+	case fact.GotTimeoutNow:
+		return f.Peer, f.Member
+	}
+	return 0, 0
+}
+
 // shutDownAfterChange reports whether a follower went straight from one leader to the next, and the old one closed its connections in
 // good order right after that. A follower sees no more of a handover if the new leader's entries overtake its request for a vote.
-func (an *analysis) shutDownAfterChange(g *leaderGap) bool {
+func (an gapFinder) shutDownAfterChange(g *leaderGap) bool {
 	change, old := g.after.began, g.before.leader
-	if change.Kind != fact.ChangedLeader || change.Coarse || change.At == 0 || change.Member == old.id || g.after.term != g.before.term+1 {
+	isDirect := change.Kind == fact.ChangedLeader && change.Member != old.id && g.after.term == g.before.term+1
+	if hasExactTime := change.At != 0 && !change.Coarse; !isDirect || !hasExactTime {
 		return false
 	}
 	reports := factsBetween(old.peerReports, change.At-an.electionTimeout, change.At+an.electionTimeout/2)
@@ -133,12 +143,12 @@ func (an *analysis) shutDownAfterChange(g *leaderGap) bool {
 
 // voteWithoutPreVote returns the line in which a third member votes for the next leader although it had not been asked for a
 // pre-vote, or nil. Where pre-vote is on, only a candidate to which the leader has handed over skips it.
-func (an *analysis) voteWithoutPreVote(g *leaderGap) *fact.Fact {
+func (an gapFinder) voteWithoutPreVote(g *leaderGap) *fact.Fact {
 	t := an.winningCandidacy(g.after)
 	if t == nil || t.began.Kind != fact.Voted || g.after.term != g.before.term+1 || g.after.leader == g.before.leader {
 		return nil
 	}
-	voter, since := an.byID[t.began.Member], t.at-2*an.electionTimeout
+	voter, since := an.byID[t.began.Member], t.at-an.longestTimeout()
 	if voter == g.before.leader || len(voter.facts) == 0 || !an.preVote {
 		return nil
 	}
@@ -146,7 +156,8 @@ func (an *analysis) voteWithoutPreVote(g *leaderGap) *fact.Fact {
 		if f.Kind == fact.LearnedLeader && f.Peer == g.before.leader.id { // The old leader was still at work after all earlier lines.
 			return t.began
 		}
-		if f.PreVote || f.Kind == fact.Started || f.Kind == fact.StartedElection || isLoss(f) && f.Peer == g.before.leader.id {
+		missesLeader := isLoss(f) && f.Peer == g.before.leader.id
+		if f.PreVote || f.IsAny(fact.Started, fact.StartedElection) || missesLeader {
 			return nil
 		}
 	}
@@ -157,7 +168,7 @@ func (an *analysis) voteWithoutPreVote(g *leaderGap) *fact.Fact {
 }
 
 // mayBeHandover reports whether a member may have lost its leader in a handover, and so before any election timeout had run out.
-func (an *analysis) mayBeHandover(g *leaderGap, l *leaderlessPeriod) bool {
+func (an gapFinder) mayBeHandover(g *leaderGap, l *leaderlessPeriod) bool {
 	may := l.member.facts[0].At > l.from-reconnectMax // the lines that would tell are cut off
 	for _, f := range factsBetween(l.member.facts, l.from-an.electionTimeout, l.from+clockNoise) {
 		switch {
@@ -171,9 +182,10 @@ func (an *analysis) mayBeHandover(g *leaderGap, l *leaderlessPeriod) bool {
 	return may
 }
 
-func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
+func (an gapFinder) detectStop(g *leaderGap, noticed record.Time) bool {
 	for _, a := range an.absencesStartingIn(g.before.from, noticed+an.gracePeriod()) { // A shutdown takes a while.
-		if a.member == g.before.leader && !a.timedOut && (a.from <= noticed || a.signal != nil && a.signal.At <= noticed) && an.ledUntil(g, a) {
+		cameFirst := a.from <= noticed || a.ending == endSignal && a.exit.At <= noticed
+		if a.member == g.before.leader && !a.timedOut() && cameFirst && an.ledUntil(g, a) {
 			g.cause, g.from, g.absences = causeStopped, min(a.from, noticed), []*absence{a}
 			g.beganEarlier = a.beganEarlier()
 			waited := func(l *leaderlessPeriod) bool { return l.member != a.member && l.from == noticed }
@@ -187,22 +199,13 @@ func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
 }
 
 // ledUntil reports whether the logs show that a leader had not been replaced already when it stopped.
-func (an *analysis) ledUntil(g *leaderGap, a *absence) bool {
-	return g.after == nil || g.after.term == g.before.term+1 && !g.after.predatesLogs || a.loggedEnd() || a.sudden || a.hasUnknownStart() ||
-		len(an.lostLeaderFacts(g)) > 0
+func (an gapFinder) ledUntil(g *leaderGap, a *absence) bool {
+	missesNoTerm := g.after == nil || g.after.term == g.before.term+1 && !g.after.predatesLogs
+	ownLogShowsStop := a.exit != nil || a.ending == endSudden || a.hasUnknownStart()
+	return missesNoTerm || ownLogShowsStop || len(an.lostLeaderFacts(g)) > 0
 }
 
-// lostLeaderFacts returns the lines in which the other members gave up on the leader.
-func (an *analysis) lostLeaderFacts(g *leaderGap) (lost []*fact.Fact) {
-	for _, l := range an.leaderlessStartingIn(g.before.from, g.to) {
-		if l.member != g.before.leader && l.lostLine.Peer == g.before.leader.id {
-			lost = append(lost, l.lostLine)
-		}
-	}
-	return lost
-}
-
-func (an *analysis) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
+func (an gapFinder) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
 	for _, f := range factsBetween(g.before.leader.facts, g.before.from, g.to) {
 		if f.Kind != fact.LostQuorum {
 			continue
@@ -226,7 +229,7 @@ func (an *analysis) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
 	return false
 }
 
-func (an *analysis) detectHigherTerm(g *leaderGap, _ record.Time) bool {
+func (an gapFinder) detectHigherTerm(g *leaderGap, _ record.Time) bool {
 	for _, f := range factsBetween(g.before.leader.facts, g.before.from, g.to) {
 		if f.Kind != fact.HeardHigherTerm || f.Term != g.before.term {
 			continue
@@ -237,7 +240,8 @@ func (an *analysis) detectHigherTerm(g *leaderGap, _ record.Time) bool {
 		if slices.ContainsFunc(factsBetween(g.before.leader.facts, f.At-an.electionTimeout, f.At), func(t *fact.Fact) bool { return t.Kind == fact.TransferStarted && t.Peer == f.Peer }) {
 			return false // the leader had asked for it
 		}
-		if f.Text == "MsgApp" || f.Text == "MsgHeartbeat" || f.Text == "MsgSnap" || f.Text == "MsgVote" && an.preVote {
+		isFromLeader := slices.Contains([]string{"MsgApp", "MsgHeartbeat", "MsgSnap"}, f.Text)
+		if isFromLeader || f.Text == "MsgVote" && an.preVote {
 			return false // the sender had been elected already, or had the backing of a majority or of the leader
 		}
 		g.cause, g.from, g.disruptor, g.evidence = causeHigherTerm, f.At, an.byID[f.Peer], []*fact.Fact{f}
@@ -251,13 +255,13 @@ const stallMax = record.Hour
 
 // detectStall looks for a slow disk write or a process pause on the leader that was in progress when its
 // peers lost it. etcd logs both only when they end, so the start is the line's time minus the duration.
-func (an *analysis) detectStall(g *leaderGap, noticed record.Time) bool {
+func (an gapFinder) detectStall(g *leaderGap, noticed record.Time) bool {
 	for _, f := range factsBetween(g.before.leader.facts, noticed-an.electionTimeout, noticed+stallMax) {
 		took := f.Took
 		if f.Kind == fact.LateHeartbeat {
-			took += an.electionTimeout / 10 // etcd reports only the delay beyond two heartbeat intervals, so add one interval
+			took += an.heartbeatInterval() // etcd reports only the delay beyond two heartbeat intervals, so add one interval
 		}
-		if f.Took < an.electionTimeout/2 || f.At-took > noticed {
+		if f.Took < an.stallMin() || f.At-took > noticed {
 			continue
 		}
 		switch {
@@ -277,8 +281,8 @@ func (an *analysis) detectStall(g *leaderGap, noticed record.Time) bool {
 	return g.cause == causePause
 }
 
-func (an *analysis) detectUnreachable(g *leaderGap, noticed record.Time) bool {
-	for _, f := range factsBetween(g.before.leader.peerReports, noticed-5*an.electionTimeout, g.to+10*an.electionTimeout) {
+func (an gapFinder) detectUnreachable(g *leaderGap, noticed record.Time) bool {
+	for _, f := range factsBetween(g.before.leader.peerReports, noticed-an.gracePeriod()/2, g.to+an.gracePeriod()) {
 		cutOff := func(l *leaderlessPeriod) bool { return l.member.id == f.Member && l.wasIsolated(an.electionTimeout) }
 		if f.Fault == fact.FaultTimeout && !slices.ContainsFunc(an.leaderlessStartingIn(g.before.from, g.to), cutOff) && an.blamesPeer(f) {
 			g.cause, g.evidence = causeUnreachable, []*fact.Fact{f}
@@ -286,4 +290,26 @@ func (an *analysis) detectUnreachable(g *leaderGap, noticed record.Time) bool {
 		}
 	}
 	return false
+}
+
+// blamesPeer reports whether a timeout points to the peer. It doesn't if a new connection works at once, or if its writer lost all
+// other peers in the same way.
+func (an gapFinder) blamesPeer(f *fact.Fact) bool {
+	m := an.byID[f.Member]
+	if m == nil {
+		return !an.isMixed() // The writer may be the one that was away.
+	}
+	if slices.ContainsFunc(factsBetween(m.facts, f.At, f.At+reconnectMax), func(o *fact.Fact) bool { return o.Peer == f.Peer && o.Kind == fact.PeerActive }) {
+		return false
+	}
+	near, peers := factsBetween(m.facts, f.At-an.electionTimeout, f.At+an.electionTimeout), 0
+	for _, id := range an.membershipAt(f.At).voters {
+		if id == m.id || id == f.Peer {
+			continue
+		}
+		if peers++; !slices.ContainsFunc(near, func(o *fact.Fact) bool { return o.Peer == id && isTimeout(o) }) {
+			return true
+		}
+	}
+	return peers == 0
 }

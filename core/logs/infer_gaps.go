@@ -43,20 +43,7 @@ func (g *leaderGap) likelyCause() gapCause {
 	return g.cause
 }
 
-// missingNoun returns the noun that completes "the cluster had no ...". It is not always "leader", because
-// a leader that is frozen or has lost its majority keeps its role for a while.
-func (g *leaderGap) missingNoun() string {
-	switch g.cause {
-	case causeNoQuorum:
-		return "majority"
-	case causeDisk, causePause:
-		return "working leader"
-	}
-	return "leader"
-}
-
-// gapCause is the reason why a leader was lost. Its wordings are in commonReason, causeClause and
-// explainCause.
+// gapCause is the reason why a leader was lost.
 type gapCause uint8
 
 const (
@@ -70,8 +57,11 @@ const (
 	causeUnreachable          // the leader's messages did not arrive
 )
 
+// gapFinder finds the periods without a working leader, and their causes.
+type gapFinder struct{ *analysis }
+
 // findGaps finds the periods without a working leader, and their causes.
-func (an *analysis) findGaps() {
+func (an gapFinder) findGaps() {
 	for i, r := range an.leaderships {
 		var next *leadership
 		if i+1 < len(an.leaderships) {
@@ -85,7 +75,10 @@ func (an *analysis) findGaps() {
 			continue // this leadership lasts until the end of the logs
 		}
 		an.findCause(g)
-		g.endedEarlier = next != nil && g.cause != causeTransfer && (next.beganEarlier || next.term > r.term+1 && !an.isWatched(g))
+		if next != nil && g.cause != causeTransfer {
+			mayMissLeader := next.term > r.term+1 && !an.isWatched(g)
+			g.endedEarlier = next.beganEarlier || mayMissLeader
+		}
 		g.coarse = g.coarse || len(g.evidence) > 0 && g.evidence[0].Coarse
 		for _, e := range an.electionsFrom(r.term + 1) {
 			if next != nil && e.term >= next.term {
@@ -101,24 +94,9 @@ func (an *analysis) findGaps() {
 	}
 }
 
-// electionsFrom returns the elections of the given term and all later ones.
-func (an *analysis) electionsFrom(term uint64) []*election {
-	i, _ := slices.BinarySearchFunc(an.elections, term, func(e *election, term uint64) int { return cmp.Compare(e.term, term) })
-	return an.elections[i:]
-}
-
-// leaderlessStartingIn returns the leaderless periods that begin between two times.
-func (an *analysis) leaderlessStartingIn(from, to record.Time) []*leaderlessPeriod {
-	return sliceBetween(an.leaderless, from, to, func(l *leaderlessPeriod) record.Time { return l.from })
-}
-
-func (an *analysis) absencesStartingIn(from, to record.Time) []*absence {
-	return sliceBetween(an.absences, from, to, func(a *absence) record.Time { return a.from })
-}
-
 // isLostByAllFollowers reports whether the leader has no log of its own, and every member that has one lost this
 // leader and never found another.
-func (an *analysis) isLostByAllFollowers(r *leadership) bool {
+func (an gapFinder) isLostByAllFollowers(r *leadership) bool {
 	lost := 0
 	for _, l := range an.leaderless {
 		if l.foundLine == nil && l.lostLine.Peer == r.leader.id && l.from >= r.from {
@@ -135,7 +113,7 @@ func (an *analysis) isLostByAllFollowers(r *leadership) bool {
 }
 
 // isWatched reports whether some member's log covers a whole gap, and so would show a leader in it.
-func (an *analysis) isWatched(g *leaderGap) bool {
+func (an gapFinder) isWatched(g *leaderGap) bool {
 	return slices.ContainsFunc(an.members, func(m *member) bool {
 		p := m.processUntil(g.to)
 		return len(m.processes) == 0 && m.hasLog || p != nil && p.from <= g.from+an.electionTimeout
@@ -143,8 +121,8 @@ func (an *analysis) isWatched(g *leaderGap) bool {
 }
 
 // leftAfter reports whether a member's process ended after a time, or the member is out of reach when the logs end.
-func (an *analysis) leftAfter(m *member, at record.Time) bool {
-	return slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && (!a.returned || a.from >= at && !a.timedOut) })
+func (an gapFinder) leftAfter(m *member, at record.Time) bool {
+	return slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && (!a.returned || a.from >= at && !a.timedOut()) })
 }
 
 // failures returns the periods without a working leader that were not planned.
@@ -171,4 +149,26 @@ func (an *analysis) gapAt(at record.Time) *leaderGap {
 		return gaps[0]
 	}
 	return nil
+}
+
+// gapsFrom returns the last gap that began at or before the given time, followed by all later ones.
+func (an *analysis) gapsFrom(at record.Time) []*leaderGap {
+	next, _ := slices.BinarySearchFunc(an.gaps, at+1, func(g *leaderGap, at record.Time) int { return cmp.Compare(g.from, at) })
+	return an.gaps[max(next-1, 0):]
+}
+
+// isProven reports whether the logs show that the whole gap had no leader.
+func (an *analysis) isProven(g *leaderGap) bool {
+	isBounded := !g.hasUnknownStart() && !g.endedEarlier && g.missedBy == nil
+	return isBounded && (g.after != nil || an.endsLeaderless())
+}
+
+// lostLeaderFacts returns the lines in which the other members gave up on the leader.
+func (an *analysis) lostLeaderFacts(g *leaderGap) (lost []*fact.Fact) {
+	for _, l := range an.leaderlessStartingIn(g.before.from, g.to) {
+		if l.member != g.before.leader && l.lostLine.Peer == g.before.leader.id {
+			lost = append(lost, l.lostLine)
+		}
+	}
+	return lost
 }

@@ -26,9 +26,6 @@ func (l *leaderlessPeriod) wasIsolated(timeout record.Time) bool {
 	return l.firstContact-l.from > timeout
 }
 
-// silenceMax is the number of election timeouts within which a member without a leader stands for election, and so writes a line.
-const silenceMax = 3
-
 // findLeaderlessPeriods finds the periods in which each member's own log shows no leader.
 func (an *analysis) findLeaderlessPeriods() {
 	for _, m := range an.members {
@@ -54,7 +51,7 @@ func (an *analysis) findLeaderlessPeriods() {
 		}
 	}
 	for _, l := range an.leaderless { // A member without a leader logs all the time, so a silence is no part of the period.
-		if p := l.member.processUntil(l.from); p != nil && p.to < l.to-silenceMax*an.electionTimeout {
+		if p := l.member.processUntil(l.from); p != nil && p.to < l.to-an.silenceMax() {
 			l.to = p.to
 		}
 	}
@@ -86,4 +83,46 @@ func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
 		return l.from
 	}
 	return until
+}
+
+// leaderlessStartingIn returns the leaderless periods that begin between two times.
+func (an *analysis) leaderlessStartingIn(from, to record.Time) []*leaderlessPeriod {
+	return sliceBetween(an.leaderless, from, to, func(l *leaderlessPeriod) record.Time { return l.from })
+}
+
+// logReaches reports whether a member's log goes on until a time.
+func (an *analysis) logReaches(m *member, at record.Time) bool {
+	return len(m.processes) == 0 || m.processes[len(m.processes)-1].to >= at-an.electionTimeout
+}
+
+// leaderStayed reports whether a leader kept its role while another member had lost it.
+func (an *analysis) leaderStayed(r *leadership, l *leaderlessPeriod) bool {
+	foundLeader := l.foundLine != nil && l.foundLine.Kind != fact.Started // A restart only repeats the term.
+	inTouch := !l.wasIsolated(an.electionTimeout)
+	switch {
+	case r.leader == l.member, foundLeader && l.foundLine.Term > r.term && inTouch:
+		return false
+	case foundLeader && l.foundLine.Term == r.term:
+		return true
+	case inTouch && slices.ContainsFunc(factsBetween(l.member.facts, l.from, l.to-an.electionTimeout), isAnswer):
+		return false // Members that hear a leader don't answer a candidate.
+	}
+	return r.leader.hasLog && (r.ended != nil || r == an.final || an.logReaches(r.leader, l.to))
+}
+
+// wasProbablyCutOff reports whether a member heard from nobody for long, although its peers ran and had a leader.
+func (an *analysis) wasProbablyCutOff(l *leaderlessPeriod) bool {
+	if !l.wasIsolated(an.longestTimeout()) || l.lostLine.Peer == l.member.id || len(an.absentVoters(l.from)) > 0 {
+		return false
+	}
+	foundAnother := l.foundLine != nil && l.foundLine.Kind == fact.LearnedLeader && l.foundLine.Peer != l.member.id
+	return foundAnother || an.leaderStayed(an.leaderAt(l.from), l)
+}
+
+// isStillCutOff reports whether a member hears from no leader when its log ends, although the others may have one.
+func (an *analysis) isStillCutOff(m *member) bool {
+	lasts := func(l *leaderlessPeriod) bool {
+		return l.member == m && l.foundLine == nil && l.to == an.end && an.isIsolation(l)
+	}
+	return an.end > 0 && slices.ContainsFunc(an.leaderless, lasts) && an.absenceAt(m, an.end) == nil
 }

@@ -25,9 +25,12 @@ func (m membership) equal(o membership) bool {
 	return slices.Equal(m.voters, o.voters) && slices.Equal(m.learners, o.learners)
 }
 
+// membershipFinder finds the changes of the membership.
+type membershipFinder struct{ *analysis }
+
 // findMemberships finds the membership changes. Replayed changes are ignored, except that the last one gives the initial membership.
-func (an *analysis) findMemberships() {
-	replayed := an.replayedChanges()
+func (an membershipFinder) findMemberships() {
+	replayed := replayedChanges(an.facts)
 	seen := map[fact.ID]int{}          // for each member, how many of an.memberships it has reported so far
 	latest := map[fact.ID]*fact.Fact{} // the last membership that each member has replayed
 	var complete, partial *fact.Fact
@@ -85,7 +88,7 @@ func (an *analysis) findMemberships() {
 }
 
 // dropOtherMembers adds the change that a start with --force-new-cluster makes.
-func (an *analysis) dropOtherMembers(start *fact.Fact) {
+func (an membershipFinder) dropOtherMembers(start *fact.Fact) {
 	before, alone := an.membershipAt(start.At), membership{at: start.At, voters: []fact.ID{start.Member}, proof: start}
 	if before.equal(alone) {
 		return
@@ -114,7 +117,7 @@ const replayMax = 3 * record.Second
 
 // replayedChanges returns the lines about changes of the membership that are memories, not events. A starting process logs its
 // old changes again, with new timestamps, until it logs "published local member". A log may also begin in the middle of that.
-func (an *analysis) replayedChanges() map[*fact.Fact]bool {
+func replayedChanges(facts []*fact.Fact) map[*fact.Fact]bool {
 	type part struct {
 		member fact.ID
 		stream int
@@ -131,7 +134,7 @@ func (an *analysis) replayedChanges() map[*fact.Fact]bool {
 		}
 		s.known, s.early = true, nil
 	}
-	for _, f := range an.facts {
+	for _, f := range facts {
 		s := parts[part{f.Member, f.Stream}]
 		if s == nil {
 			s = &state{from: f.At}
@@ -166,7 +169,7 @@ func (an *analysis) replayedChanges() map[*fact.Fact]bool {
 // membershipsFromServerLines finds the membership changes in logs before etcd 3.4, which lack raft's
 // "switched to configuration" lines. It uses the server's lines about added, promoted and removed members.
 // Every member logs each change, but repeats are easy to recognise, because ids are never reused.
-func (an *analysis) membershipsFromServerLines(replayed map[*fact.Fact]bool) {
+func (an membershipFinder) membershipsFromServerLines(replayed map[*fact.Fact]bool) {
 	known := map[fact.ID]bool{}        // the members that earlier lines mention
 	changed := map[fact.ID]fact.Kind{} // each member's latest change; the kinds are ordered added < promoted < removed
 	var changes []*fact.Fact
@@ -178,7 +181,8 @@ func (an *analysis) membershipsFromServerLines(replayed map[*fact.Fact]bool) {
 				continue
 			}
 			first := changed[f.Peer] == fact.None
-			if f.Peer == 0 || replayed[f] || changed[f.Peer] >= f.Kind || first && f.Kind == fact.AddedMember && known[f.Peer] {
+			isRepeat := changed[f.Peer] >= f.Kind || first && f.Kind == fact.AddedMember && known[f.Peer]
+			if f.Peer == 0 || replayed[f] || isRepeat {
 				continue
 			}
 			if first { // A member's first change implies which role it had at the start of the logs.
@@ -224,7 +228,7 @@ func (m membership) without(id fact.ID) membership {
 
 // membershipFromElections returns a membership whose voters are the members that took part in
 // elections.
-func (an *analysis) membershipFromElections() membership {
+func (an membershipFinder) membershipFromElections() membership {
 	voters := map[fact.ID]bool{}
 	for _, f := range an.facts {
 		switch f.Kind {
@@ -254,18 +258,7 @@ func (an *analysis) wasRemoved(m *member) bool {
 	return !has(an.memberships[len(an.memberships)-1]) && slices.ContainsFunc(an.memberships, has)
 }
 
-// neverJoined reports whether an absence is that of a member that the logs show being added, but never running.
-func (an *analysis) neverJoined(a *absence) bool {
-	return a.unseen && !a.returned && !a.member.hasLog && an.wasAddedBetween(a.member, an.start, a.from)
-}
-
-// absentVoters returns the absences of voters at a time.
-func (an *analysis) absentVoters(at record.Time) (absent []*absence) {
-	now := an.membershipAt(at)
-	for _, a := range an.absences {
-		if a.from <= at && (at < a.provenEnd() || !a.returned) && slices.Contains(now.voters, a.member.id) {
-			absent = append(absent, a)
-		}
-	}
-	return absent
+// wasAddedBetween reports whether a member was added to the cluster between two times.
+func (an *analysis) wasAddedBetween(m *member, from, to record.Time) bool {
+	return !an.membershipAt(from).has(m.id) && an.membershipAt(to).has(m.id)
 }

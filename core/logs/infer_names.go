@@ -10,14 +10,17 @@ import (
 	"glassraft/core/logs/internal/quote"
 )
 
+// namer names the members.
+type namer struct{ *analysis }
+
 // nameMembers gives every member a name: its etcd name, or else that of its host or pod, or else S1, S2 and
 // so on. A replacement often has the same etcd name as the member that it replaces, so duplicate names get
 // the first digits of the id as a suffix: etcd-2-1548.
-func (an *analysis) nameMembers() {
+func (an namer) nameMembers(orphans []*fact.Fact) {
 	hosts := map[string]string{} // member names, keyed by peer URL
 	urls := map[fact.ID]string{}
 	var settings []*fact.Fact // Those in a mixed stream belong to no member, but still list the names of all.
-	for _, f := range an.reader.orphans {
+	for _, f := range orphans {
 		if f.Kind == fact.Named && an.reader.streams[f.Stream].mixed {
 			settings = append(settings, f)
 		}
@@ -109,7 +112,7 @@ func dialledAddress(failure string) string {
 	return ""
 }
 
-func (an *analysis) countNames() map[string]int {
+func (an namer) countNames() map[string]int {
 	used := map[string]int{}
 	for _, m := range an.members {
 		used[m.name]++
@@ -121,7 +124,7 @@ func (an *analysis) countNames() map[string]int {
 const nameBytesMax = 60
 
 // setName sets the name of a member. It ignores "default", which is etcd's name for unnamed members.
-func (an *analysis) setName(id fact.ID, name string) {
+func (an namer) setName(id fact.ID, name string) {
 	if m := an.byID[id]; m != nil && name != "default" && isName(name) {
 		m.name = name
 	}

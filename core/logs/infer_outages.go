@@ -31,7 +31,8 @@ func (an *analysis) findOutages() {
 	var o *outage
 	for _, f := range an.facts {
 		again := f.Kind == fact.SlowFailedRead && reported[f.Member]
-		if !isFailure(f) && f.Kind != fact.SlowFailedRead || again || f.Took > 0 && f.Took < outageWaitMin {
+		isQuick := f.Took > 0 && f.Took < outageWaitMin
+		if !isFailure(f) && f.Kind != fact.SlowFailedRead || again || isQuick {
 			continue
 		}
 		sent := f.At - f.Took
@@ -54,7 +55,3 @@ func (an *analysis) findOutages() {
 func isFailure(f *fact.Fact) bool {
 	return f.Kind == fact.FailedRequest || f.Kind == fact.FailedRead || f.Kind == fact.FailedWrite
 }
-
-// gracePeriod returns how soon a persistent problem would appear in the logs again. Lines that are closer
-// together than this are treated as related.
-func (an *analysis) gracePeriod() record.Time { return 10 * an.electionTimeout }

@@ -31,34 +31,12 @@ func (an *analysis) findPauses() {
 	}
 }
 
-func isTimeout(f *fact.Fact) bool { return isBreak(f) && f.Fault == fact.FaultTimeout && f.Peer != 0 }
-
-// blamesPeer reports whether a timeout points to the peer. It doesn't if a new connection works at once, or if its writer lost all
-// other peers in the same way.
-func (an *analysis) blamesPeer(f *fact.Fact) bool {
-	m := an.byID[f.Member]
-	if m == nil {
-		return !an.isMixed() // The writer may be the one that was away.
-	}
-	if slices.ContainsFunc(factsBetween(m.facts, f.At, f.At+reconnectMax), func(o *fact.Fact) bool { return o.Peer == f.Peer && o.Kind == fact.PeerActive }) {
-		return false
-	}
-	near, peers := factsBetween(m.facts, f.At-an.electionTimeout, f.At+an.electionTimeout), 0
-	for _, id := range an.membershipAt(f.At).voters {
-		if id == m.id || id == f.Peer {
-			continue
-		}
-		if peers++; !slices.ContainsFunc(near, func(o *fact.Fact) bool { return o.Peer == id && isTimeout(o) }) {
-			return true
-		}
-	}
-	return peers == 0
-}
+func isTimeout(f *fact.Fact) bool { return f.IsBreak() && f.Fault == fact.FaultTimeout && f.Peer != 0 }
 
 // mayHaveWoken reports whether a member may have woken from a pause just before the logs end: its connection to the leader has timed
 // out, or a peer that it had not missed has given up on an old connection and made a new one.
 func (an *analysis) mayHaveWoken(m, leader *member) bool {
-	recent := an.end - silenceMax*an.electionTimeout
+	recent := an.end - an.silenceMax()
 	missesLeader := func(f *fact.Fact) bool { return f.Member == 0 && isTimeout(f) && f.Peer == leader.id }
 	if an.isMixed() && slices.ContainsFunc(factsBetween(an.facts, recent, an.end), missesLeader) {
 		return true // Any member may have written that line.

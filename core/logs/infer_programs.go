@@ -30,7 +30,7 @@ var programs = [...]program{
 }
 
 // adoptProgram names the members as their program does, and assumes its election timeout.
-func (an *analysis) adoptProgram() {
+func (an namer) adoptProgram() {
 	kind := an.group().program
 	p := programs[kind]
 	if an.assumesElectionTimeout() {
@@ -61,4 +61,69 @@ func (an *analysis) assumesElectionTimeout() bool {
 	return an.group().program != record.Etcd && !slices.ContainsFunc(an.facts, func(f *fact.Fact) bool {
 		return (f.Kind == fact.Named || f.Kind == fact.ElectionTimeout) && f.Took > 0
 	})
+}
+
+// group returns the raft group that an analysis is about. Without facts, that is the first other program in the logs, if they
+// have no facts of etcd.
+func (an *analysis) group() raftGroup {
+	r := an.reader
+	switch {
+	case r.groups.streams == 0:
+		return raftGroup{}
+	case len(an.facts) > 0:
+		i := slices.IndexFunc(an.facts, func(f *fact.Fact) bool { return r.streams[f.Stream].program != record.Etcd })
+		return r.groupOf(r.streams[an.facts[max(i, 0)].Stream])
+	}
+	i := slices.IndexFunc(r.streams, func(s *stream) bool { return s.program != record.Etcd })
+	return raftGroup{program: r.streams[max(i, 0)].program}
+}
+
+// countCampaigns counts a group's campaigns: all, and those since the last line that shows a leader.
+func (an *analysis) countCampaigns() (all, open int) {
+	led := record.Time(-1)
+	for _, f := range an.facts {
+		if f.ShowsLeader() || f.Kind == fact.Voted && !f.PreVote {
+			led = max(led, f.At)
+		}
+	}
+	for _, f := range an.facts {
+		if f.Kind == fact.StartedElection {
+			if all++; f.At > led {
+				open++
+			}
+		}
+	}
+	return all, open
+}
+
+// reportedGroupsMax limits the raft groups that get a report. A node of CockroachDB has tens of thousands.
+const reportedGroupsMax = 5
+
+// selectGroups keeps every cluster of etcd, and then the most troubled groups of other programs, the worst first.
+func (s *survey) selectGroups() {
+	type ranked struct {
+		*analysis
+		all, open int
+	}
+	var groups []ranked
+	var selected []*analysis
+	for _, an := range s.clusters {
+		if !an.group().program.HasNumberedMembers() {
+			selected = append(selected, an)
+			continue
+		}
+		campaigns, open := an.countCampaigns()
+		groups = append(groups, ranked{an, campaigns, open})
+	}
+	slices.SortStableFunc(groups, func(a, b ranked) int { return cmp.Or(cmp.Compare(b.open, a.open), cmp.Compare(b.all, a.all)) })
+	for i, g := range groups {
+		if i < reportedGroupsMax {
+			g.groupRank = i + 1
+			selected = append(selected, g.analysis)
+		} else {
+			groups[0].omittedGroups++
+			groups[0].leaderlessGroups += min(g.open, 1)
+		}
+	}
+	s.clusters = selected
 }

@@ -18,12 +18,6 @@ func (an *analysis) removedAt(m *member) record.Time {
 	return 0
 }
 
-// isRemovedAfter reports whether a member was removed after a time at which it failed with a line, which ends its trouble unless the
-// removal is that trouble.
-func (an *analysis) isRemovedAfter(m *member, line *fact.Fact, at record.Time) bool {
-	return at > 0 && an.removedAt(m) > at && (line.Sign == 0 || line.Cause().ID != cause.MemberRemoved)
-}
-
 // isPartOfRemoval reports whether a line belongs to the normal removal of a running member: that ends with an error, and its peers
 // turn away its last calls. The lines of a later start don't.
 func (an *analysis) isPartOfRemoval(f *fact.Fact) bool {
@@ -52,7 +46,7 @@ func (an *analysis) isPartOfRemoval(f *fact.Fact) bool {
 // notice that when its election timeout is over.
 func (an *analysis) isLeaderRemoved(g *leaderGap) bool {
 	at := an.removedAt(g.before.leader)
-	return at > 0 && at <= g.from+clockNoise && at > g.from-3*an.electionTimeout
+	return at > 0 && at <= g.from+clockNoise && at > g.from-an.silenceMax()
 }
 
 // followsRemoval reports whether a gap is only the election after such a removal.

@@ -1,10 +1,10 @@
 package logs
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 )
 
@@ -29,13 +29,10 @@ func (u *unexplainedLines) add(r *template, count int, places ...position) {
 		if u.byTemplate == nil {
 			u.byTemplate = map[string]*templateCount{}
 		}
-		t = &templateCount{template: template{r.key, r.severity, slices.Clone(r.message), slices.Clone(r.cause)}}
+		t = &templateCount{template: r.clone()}
 		u.byTemplate[r.key] = t
 	}
-	generalise(t.message, r.message)
-	generalise(t.cause, r.cause)
-	t.count += count
-	t.positions = append(t.positions, places[:min(len(places), positionsMax-len(t.positions))]...)
+	t.add(r, count, places)
 }
 
 // sorted returns the templates with their counts, the most important first.
@@ -43,116 +40,96 @@ func (u *unexplainedLines) sorted() []*templateCount {
 	return slices.SortedFunc(maps.Values(u.byTemplate), (*templateCount).compare)
 }
 
-// findUnexplained adds each warning to the analyses that it may belong to, unless they account for it.
-func (r *Reader) findUnexplained() {
-	ofEtcd := r.filesFromEtcd()
-	r.ensureReport(ofEtcd)
-	candidates := r.analysesByOrigin()
-	for _, s := range r.streams {
-		for _, an := range candidates(origin{s.file, s.index}) {
-			an.noteMixing(s) // Its warnings count here, even if it has no other facts.
+// findUnexplained adds each warning without a fact to the clusters that it may belong to.
+func (s *survey) findUnexplained() {
+	warnings := &s.logs.warnings
+	for _, from := range s.logs.streams {
+		for _, an := range s.candidates(origin{file: from.file, stream: from.index}) {
+			an.noteMixing(from) // Its warnings count here, even if it has no other facts.
 		}
 	}
-	r.findLifelines(ofEtcd, candidates)
-	for _, s := range r.analyses {
-		s.unexplained.kinds = r.warnings.kinds
+	for _, an := range s.clusters {
+		an.unexplained.kinds = warnings.kinds
 	}
-	for _, key := range r.warnings.sorted() {
-		t := r.warnings.counts[key]
-		if !ofEtcd[key.file] && t.severity >= severityUnknown {
+	for _, key := range warnings.sorted() {
+		t := warnings.counts[key]
+		if !s.ofEtcd[key.file] && t.severity >= severityUnknown {
 			continue // The file is not a log of etcd, and the report says so.
 		}
-		for _, s := range candidates(key.origin) {
-			s.unexplained.add(&t.template, t.count, t.positions...)
+		for _, an := range s.candidates(key.origin) {
+			an.unexplained.add(&t.template, t.count, t.positions...)
 		}
 	}
-	for from, count := range r.warnings.dropped {
-		for _, s := range candidates(from) {
-			if ofEtcd[from.file] {
-				s.unexplained.dropped += count
+	for from, count := range warnings.dropped {
+		for _, an := range s.candidates(from) {
+			if s.ofEtcd[from.file] {
+				an.unexplained.dropped += count
 			}
 		}
 	}
-	r.findSigns(ofEtcd, candidates)
 }
 
-// filesFromEtcd returns for each file whether etcd wrote it or another part of the same rotated log.
-func (r *Reader) filesFromEtcd() []bool {
-	groups := map[string]bool{}
-	hasLog := slices.ContainsFunc(r.files, func(f file) bool { return f.fromEtcd && f.hasRecords })
-	for _, f := range r.files {
-		if hasLog && !f.hasRecords && !f.hasErrors { // It may be a note that quotes the logs.
+// findSigns goes through the facts that no incident accounts for. Those that show a known cause become signs, and the other warnings
+// count as unexplained.
+func (s *survey) findSigns() {
+	r := s.logs
+	add := func(an *analysis, f *fact.Fact) {
+		an.unexplained.kinds[f.Kind] = true
+		switch file := r.streams[f.Stream].file; {
+		case f.Sign > 0 && !an.dependsOnWriter(f):
+			if s.ofEtcd[file] {
+				an.signs = append(an.signs, f)
+			}
+		case f.Template > 0:
+			an.unexplained.add(r.warnings.templates[f.Template-1], int(f.Count), position{file: file, line: f.Line})
+		}
+	}
+	orphans := s.orphans
+	for _, an := range s.clusters {
+		if !an.isReportable() {
+			orphans = append(append(orphans, an.facts...), an.secondary...)
 			continue
 		}
-		groups[rotationGroup(f.name)] = groups[rotationGroup(f.name)] || f.fromEtcd || f.facts > 0 ||
-			f.hasPanic && len(r.files) == 1 // A panic need not say whose it is, and the user has given nothing else.
-	}
-	all := make([]bool, len(r.files))
-	for i, f := range r.files {
-		all[i] = groups[rotationGroup(f.name)]
-	}
-	return all
-}
-
-// ensureReport makes sure that there is a report if etcd wrote any line.
-func (r *Reader) ensureReport(ofEtcd []bool) {
-	wrote := false
-	for i, f := range r.files {
-		wrote = wrote || f.fromEtcd || f.hasWarnings && ofEtcd[i]
-	}
-	if !wrote || slices.ContainsFunc(r.analyses, (*analysis).isReportable) {
-		return
-	}
-	if len(r.analyses) == 0 {
-		s := r.newAnalysis()
-		for _, stream := range r.streams {
-			s.start, s.end = cmp.Or(s.start, stream.processes[0].from), max(s.end, stream.now)
-			if stream.zoned && !s.zoned {
-				s.zone, s.zoned = stream.zone, true
-			}
+		for _, f := range an.unexplainedFacts() {
+			add(an, f)
 		}
-		s.findMemberships()
-		s.findQuorumMargins()
-		r.analyses = []*analysis{s}
 	}
-	r.analyses[0].isExcerpt = true
-}
-
-// analysesByOrigin returns a function that finds the analyses to which a line may belong: those with facts
-// from the same stream, or else from the same rotated log, or else all analyses.
-func (r *Reader) analysesByOrigin() func(origin) []*analysis {
-	var all []*analysis
-	ofStream, ofGroup := map[int][]*analysis{}, map[string][]*analysis{}
-	groups := make([]string, len(r.files))
-	for i, f := range r.files {
-		groups[i] = rotationGroup(f.name)
-	}
-	with := func(analyses []*analysis, s *analysis) []*analysis {
-		if len(analyses) > 0 && analyses[len(analyses)-1] == s {
-			return analyses
-		}
-		return append(analyses, s)
-	}
-	for _, s := range r.analyses {
-		if !s.isReportable() {
-			continue
-		}
-		all = append(all, s)
-		last := noStream
-		for _, f := range s.facts {
-			if f.Stream != last {
-				name := groups[r.streams[f.Stream].file]
-				last, ofStream[f.Stream], ofGroup[name] = f.Stream, with(ofStream[f.Stream], s), with(ofGroup[name], s)
+	for _, f := range orphans {
+		for _, an := range s.candidates(origin{file: r.streams[f.Stream].file, stream: f.Stream}) {
+			if f.Template > 0 || f.Sign > 0 {
+				add(an, f)
+			} else if !f.Kind.IsSecondary() {
+				an.unattributed = append(an.unattributed, f)
 			}
 		}
 	}
-	return func(from origin) []*analysis {
-		if analyses := ofStream[from.stream]; analyses != nil {
-			return analyses
-		}
-		if analyses := ofGroup[groups[from.file]]; analyses != nil {
-			return analyses
-		}
-		return all
+	for _, an := range s.clusters {
+		an.signs = withoutMentions(an.signs)
 	}
+}
+
+// withoutMentions removes the signs within prose, if a real line shows a trouble that is at least as serious.
+func withoutMentions(signs []*fact.Fact) []*fact.Fact {
+	worst := cause.Symptom + 1
+	for _, f := range signs {
+		if !f.Mention {
+			worst = min(worst, f.Cause().Rank)
+		}
+	}
+	return slices.DeleteFunc(signs, func(f *fact.Fact) bool { return f.Mention && f.Cause().Rank >= worst })
+}
+
+// allowsAllClear reports whether the report may say that all is well: all logs were read, none is mixed, there was a
+// leader, and every warning is explained.
+func (an *analysis) allowsAllClear() bool {
+	readable := len(an.reader.readErrors) == 0 && !an.reader.partial && !an.isMixed()
+	explained := !an.unexplained.any() && len(an.signs) == 0
+	return readable && explained && len(an.leaderships) > 0
+}
+
+// isComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.
+func (an *analysis) isComplete() bool {
+	return an.showsFirstElection() && !slices.ContainsFunc(an.members, func(m *member) bool {
+		return !slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return f.Kind == fact.Launched })
+	})
 }

@@ -5,37 +5,35 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 )
 
-// ErrNoRaft is returned if no file has a line about raft.
-var ErrNoRaft = errors.New("no line of etcd about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
-
 // unmergedWritesMax is how many facts about slow writes are stored individually. Any further ones are
-// merged; see Reader.merge.
+// merged; see Logs.merge.
 const unmergedWritesMax = 200_000
 
-// Reader reads logs and keeps what they say about raft, disks and members.
-type Reader struct {
-	files            []file
-	streams          []*stream
-	pages            [][]fact.Fact // all facts, in chunks of factsPerPage
-	unmergedWrites   int           // the number of slow writes that were not merged
-	budget           budget
-	fact             fact.Fact // the fact of the current record
-	partial          bool      // a call of Read failed before the end of its log
-	readErrors       []error   // the errors of ReadAll
-	noLogs           []error   // those about files that are something else, such as etcd's database
-	calendar         calendar
-	warnings         warningStore
-	groups           groupStore
-	orphans          []*fact.Fact             // the facts that belong to no known cluster
+// logSet holds what has been read from all logs. Its zero value is empty and ready to use.
+type logSet struct {
+	files      []file
+	streams    []*stream
+	partial    bool    // reading has failed before the end of a log
+	readErrors []error // see noteErrors
+	noLogs     []error // the errors about files that are something else, such as etcd's database
+	calendar   calendar
+	warnings   warningStore
+	groups     groupStore
+	isFinished bool // see finish
+
 	ownClusterStarts map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
-	analyses         []*analysis              // the cached result of analyse
+
+	pages          [][]fact.Fact // all facts, in chunks of factsPerPage
+	unmergedWrites int           // the number of slow writes that were not merged
+	budget         budget
+	fact           fact.Fact // the fact of the current record
 }
 
 // file holds the name and the statistics of a log file.
@@ -53,89 +51,9 @@ type file struct {
 	source       record.Source // the tool that keeps the log
 }
 
-// NewReader returns an empty reader. Read all logs before you ask for a report.
-func NewReader() *Reader { return &Reader{} }
-
-// Source is a log that can be opened. If Open returns an io.Closer, it is closed after reading.
-type Source struct {
-	Name string
-	Open func() (io.Reader, error)
-}
-
-// read opens a log and calls do with its content.
-func (s Source) read(do func(from io.Reader) error) error {
-	from, err := s.Open()
-	if err != nil {
-		return err
-	}
-	if file, is := from.(io.Closer); is {
-		defer file.Close()
-	}
-	return do(from)
-}
-
-// ReadAll reads logs. If it can't read one to its end, it continues with the next, and the report says
-// so.
-func (r *Reader) ReadAll(sources []Source) {
-	for _, s := range sources {
-		var errs []error
-		if err := s.read(func(from io.Reader) error { errs = r.readLogs(s.Name, from); return nil }); err != nil {
-			errs = append(errs, err)
-		}
-		for _, err := range errs {
-			if isNoLog(err) {
-				r.noLogs = append(r.noLogs, quote.Error(err))
-			} else {
-				r.readErrors = append(r.readErrors, quote.Error(err))
-			}
-		}
-	}
-}
-
-// listedReadErrorsMax is the maximum number of read errors that Missing lists. A folder may have many logs that the
-// user is not allowed to read.
-const listedReadErrorsMax = 10
-
-// Missing returns claims about the logs that ReadAll could not read to their end, and the files that are not logs. The reports of
-// Explain include them.
-func (r *Reader) Missing(o Options) []Claim {
-	all := r.unreadLogs(o)
-	for i := 0; !o.Anonymous && i < min(len(r.noLogs), listedNoLogsMax); i++ {
-		all = append(all, Claim{Text: "A file was skipped: " + o.quote(r.noLogs[i].Error())})
-	}
-	return all
-}
-
-// listedNoLogsMax is how many files that are not logs Missing names. A data folder has many of the same kind.
-const listedNoLogsMax = 3
-
-func (r *Reader) unreadLogs(o Options) []Claim {
-	if len(r.readErrors) == 0 {
-		return nil
-	}
-	if o.Anonymous { // The errors contain file names, so give only their number.
-		return []Claim{{Text: fmt.Sprintf("A part of %s is missing here, because reading it failed.", english.CountInProse(len(r.readErrors), "log"))}}
-	}
-	var all []Claim
-	for _, err := range r.readErrors[:min(len(r.readErrors), listedReadErrorsMax)] {
-		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + o.quote(err.Error())})
-	}
-	if more := len(r.readErrors) - len(all); more > 0 {
-		all = append(all, Claim{Text: fmt.Sprintf("The same happened with %s.", english.CountInProse(more, "other log"))})
-	}
-	return all
-}
-
-// Read reads one log, or all logs in a zip or tar archive. Logs of several members may come in any order, also in one
-// file, but a report says less about a file that mixes them without a prefix that names each line's writer.
-// It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
-func (r *Reader) Read(name string, from io.Reader) error {
-	return errors.Join(r.readLogs(name, from)...)
-}
-
 // readLogs reads the logs in a file, and returns an error for each that it cannot read to its end.
-func (r *Reader) readLogs(name string, from io.Reader) (errs []error) {
-	if r.analyses != nil {
+func (r *logSet) readLogs(name string, from io.Reader) (errs []error) {
+	if r.isFinished {
 		return []error{fmt.Errorf("%s: read all logs before the first report", quote.Escape(name))}
 	}
 	record.Walk(name, from, func(name string, content io.Reader, err error) bool {
@@ -153,14 +71,34 @@ func (r *Reader) readLogs(name string, from io.Reader) (errs []error) {
 	return errs
 }
 
+// noteErrors keeps the errors of reading for the report.
+func (r *logSet) noteErrors(errs ...error) {
+	for _, err := range errs {
+		if isNoLog(err) {
+			r.noLogs = append(r.noLogs, quote.Error(err))
+		} else {
+			r.readErrors = append(r.readErrors, quote.Error(err))
+		}
+	}
+}
+
+// finish does the work that needs all logs: it puts their times on one calendar, and finds out who wrote each line and how each
+// process ended.
+func (r *logSet) finish() {
+	r.alignDaylightSaving()
+	r.alignYears()
+	r.alignRotatedFiles()
+	r.qualifyIDs()
+	r.assignWriters()
+	r.setAsideFounders()
+	r.findExits()
+	r.isFinished = true
+}
+
 // isNoLog reports whether an error says that a file is something else than a log.
 func isNoLog(err error) bool { return errors.As(err, new(record.NoLog)) }
 
-// MayBeLog reports whether a file that begins with head, its first 4 KiB, is worth reading: it is text, or of a
-// form that Read unpacks or names in its error. Use it to choose among the files of a folder.
-func MayBeLog(head []byte) bool { return record.MayBeLog(head) }
-
-func (r *Reader) readLog(name string, from io.Reader) error {
+func (r *logSet) readLog(name string, from io.Reader) error {
 	index := len(r.files)
 	if index == filesMax {
 		return fmt.Errorf("%s: %w", name, limitError(filesMax, "files"))
@@ -193,7 +131,7 @@ func (r *Reader) readLog(name string, from io.Reader) error {
 
 // addRecord stores the fact of a record from the current file. writers maps each writer in that file to its
 // latest stream. It returns an error if the record exceeds a limit.
-func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error {
+func (r *logSet) addRecord(rec *record.Record, writers map[string]*stream) error {
 	index, f := len(r.files)-1, &r.fact
 	r.files[index].hasRecords = true
 	is := fact.Match(rec, f)
@@ -212,7 +150,7 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 }
 
 // advanceStream adds a record to the latest stream of its writer, or to a new one, and returns that stream.
-func (r *Reader) advanceStream(rec *record.Record, f *fact.Fact, writers map[string]*stream) *stream {
+func (r *logSet) advanceStream(rec *record.Record, f *fact.Fact, writers map[string]*stream) *stream {
 	key, group := r.groups.streamKey(rec, f, writers)
 	s := writers[key]
 	if s == nil || r.calendar.noteJump(s, rec) || s.jumpsBack(rec) {
@@ -232,7 +170,7 @@ func (r *Reader) advanceStream(rec *record.Record, f *fact.Fact, writers map[str
 }
 
 // keep stores a fact, or counts it as a repeat. It returns an error if the fact exceeds a limit.
-func (r *Reader) keep(s *stream, f *fact.Fact) error {
+func (r *logSet) keep(s *stream, f *fact.Fact) error {
 	s.describeProcess(f)
 	if r.merge(s, f) {
 		return nil
@@ -244,11 +182,11 @@ func (r *Reader) keep(s *stream, f *fact.Fact) error {
 	return nil
 }
 
-// factsPerPage is the number of facts in each of Reader.pages. Pages are never reallocated, so pointers to
+// factsPerPage is the number of facts in each of Logs.pages. Pages are never reallocated, so pointers to
 // facts stay valid and long logs need no copying.
 const factsPerPage = 4096
 
-func (r *Reader) store(s *stream, f fact.Fact) {
+func (r *logSet) store(s *stream, f fact.Fact) {
 	last := len(r.pages) - 1
 	if last < 0 || len(r.pages[last]) == factsPerPage {
 		r.pages = append(r.pages, make([]fact.Fact, 0, factsPerPage))
@@ -260,7 +198,7 @@ func (r *Reader) store(s *stream, f fact.Fact) {
 }
 
 // facts yields all facts in the order of reading.
-func (r *Reader) facts(yield func(*fact.Fact) bool) {
+func (r *logSet) facts(yield func(*fact.Fact) bool) {
 	for _, page := range r.pages {
 		for i := range page {
 			if !yield(&page[i]) {
@@ -272,7 +210,7 @@ func (r *Reader) facts(yield func(*fact.Fact) bool) {
 
 // merge tries to count f as a repeat of an equal fact from less than a second before, and reports whether
 // it did. Busy servers log some lines thousands of times.
-func (r *Reader) merge(s *stream, f *fact.Fact) bool {
+func (r *logSet) merge(s *stream, f *fact.Fact) bool {
 	if f.Kind == fact.SlowRequest && f.Text != "" && r.unmergedWrites < unmergedWritesMax {
 		r.unmergedWrites++
 		return false // Keep the key: it may show that a write that failed for its client was applied after all.
@@ -295,4 +233,24 @@ func (r *Reader) merge(s *stream, f *fact.Fact) bool {
 	last.Count++
 	last.Took = max(last.Took, f.Took)
 	return true
+}
+
+// filesFromEtcd returns for each file whether etcd wrote it or another part of the same rotated log.
+func (r *logSet) filesFromEtcd() []bool {
+	groups := map[string]bool{}
+	hasLog := slices.ContainsFunc(r.files, func(f file) bool { return f.fromEtcd && f.hasRecords })
+	for _, f := range r.files {
+		if hasLog && !f.hasRecords && !f.hasErrors { // It may be a note that quotes the logs.
+			continue
+		}
+		isLonePanic := f.hasPanic && len(r.files) == 1 // A panic need not say whose it is, and the user has given nothing else.
+		if f.fromEtcd || f.facts > 0 || isLonePanic {
+			groups[rotationGroup(f.name)] = true
+		}
+	}
+	all := make([]bool, len(r.files))
+	for i, f := range r.files {
+		all[i] = groups[rotationGroup(f.name)]
+	}
+	return all
 }

@@ -44,7 +44,9 @@ func mayChange(hour record.Time, back, noYear bool) bool {
 	_, month, day, clock := hour.Civil()
 	const firstSunday = 3 // of 1970, in days
 	for _, d := range changeDays {
-		if d.back == back && d.month == int(month) && day >= d.firstDay && day < d.firstDay+7 && clock >= d.firstHour*record.Hour && clock <= d.lastHour*record.Hour {
+		inWeek := d.month == int(month) && day >= d.firstDay && day < d.firstDay+7
+		inHours := clock >= d.firstHour*record.Hour && clock <= d.lastHour*record.Hour
+		if d.back == back && inWeek && inHours {
 			return noYear || hour/record.Day%7 == firstSunday
 		}
 	}
@@ -98,7 +100,7 @@ func (c *calendar) add(change clockChange) {
 
 // alignDaylightSaving puts the times after a change of the clocks on the clock from before it. A change that
 // one log shows holds for all logs without a zone, because a quiet member may have no line near it.
-func (r *Reader) alignDaylightSaving() {
+func (r *logSet) alignDaylightSaving() {
 	c := &r.calendar
 	c.changes = slices.DeleteFunc(c.changes, func(change clockChange) bool { return !change.back && c.hours[change.hour] })
 	var days []clockChange // one for each day
@@ -135,7 +137,7 @@ func (r *Reader) alignDaylightSaving() {
 
 // chooseRepeatedHour decides for each stream whether its lines of an hour that came twice are of the second one, and if so, sets
 // from to that hour. It takes the one that brings them closer to the change, which is where another log has lines.
-func (r *Reader) chooseRepeatedHour(hour record.Time, from []record.Time) {
+func (r *logSet) chooseRepeatedHour(hour record.Time, from []record.Time) {
 	first, last := make([]record.Time, len(from)), make([]record.Time, len(from))
 	for f := range r.facts {
 		if f.At >= hour && f.At < hour+record.Hour {

@@ -19,14 +19,12 @@ type raftGroup struct {
 
 // groupStore keeps the raft groups of other programs apart.
 type groupStore struct {
-	roles      map[*stream]string // the kind of Dgraph server that wrote a stream
-	terms      []termRange        // the groups of an old Dgraph
-	current    int                // the index in terms of the last line's group
-	streams    int                // the number of streams that were made for groups
-	skipped    int                // the lines of groups beyond groupStreamsMax
-	quiet      int                // the number of groups without a report
-	leaderless int                // how many of those end with a campaign
-	key        []byte
+	roles   map[*stream]string // the kind of Dgraph server that wrote a stream
+	terms   []termRange        // the groups of an old Dgraph
+	current int                // the index in terms of the last line's group
+	streams int                // the number of streams that were made for groups
+	skipped int                // the lines of groups beyond groupStreamsMax
+	key     []byte
 }
 
 type termRange struct{ from, to uint64 }
@@ -34,7 +32,6 @@ type termRange struct{ from, to uint64 }
 // Limits for programs with many groups. A node of CockroachDB has tens of thousands.
 const (
 	groupStreamsMax    = 20_000
-	reportedGroupsMax  = 5
 	termRangesMax      = 16
 	groupNameBytesMax  = 100
 	memberNumberBits   = 32 // a qualified id has the member's number in its low bits, and the group above them
@@ -99,7 +96,7 @@ func (g *groupStore) noteRole(s *stream, rec *record.Record) {
 }
 
 // groupOf returns the raft group of a stream.
-func (r *Reader) groupOf(s *stream) raftGroup {
+func (r *logSet) groupOf(s *stream) raftGroup {
 	switch s.program {
 	case record.OldDgraph:
 		return raftGroup{s.program, "", int(s.group[0])}
@@ -117,7 +114,7 @@ func (r *Reader) groupOf(s *stream) raftGroup {
 
 // qualifyIDs makes the ids of different raft groups differ. It also lets each group's log last as long as its writer's, because a
 // group that has nothing to say has not stopped.
-func (r *Reader) qualifyIDs() {
+func (r *logSet) qualifyIDs() {
 	if r.groups.streams == 0 {
 		return
 	}
@@ -163,66 +160,4 @@ func (r *Reader) qualifyIDs() {
 			}
 		}
 	}
-}
-
-// group returns the raft group that an analysis is about. Without facts, that is the first other program in the logs, if they
-// have no facts of etcd.
-func (an *analysis) group() raftGroup {
-	r := an.reader
-	switch {
-	case r.groups.streams == 0:
-		return raftGroup{}
-	case len(an.facts) > 0:
-		i := slices.IndexFunc(an.facts, func(f *fact.Fact) bool { return r.streams[f.Stream].program != record.Etcd })
-		return r.groupOf(r.streams[an.facts[max(i, 0)].Stream])
-	}
-	i := slices.IndexFunc(r.streams, func(s *stream) bool { return s.program != record.Etcd })
-	return raftGroup{program: r.streams[max(i, 0)].program}
-}
-
-// countCampaigns counts a group's campaigns: all, and those since the last line that shows a leader.
-func (an *analysis) countCampaigns() (all, open int) {
-	led := record.Time(-1)
-	for _, f := range an.facts {
-		if f.Kind == fact.BecameLeader || f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader || f.Kind == fact.Voted && !f.PreVote {
-			led = max(led, f.At)
-		}
-	}
-	for _, f := range an.facts {
-		if f.Kind == fact.StartedElection {
-			if all++; f.At > led {
-				open++
-			}
-		}
-	}
-	return all, open
-}
-
-// selectGroups returns the analyses that get a report: every cluster of etcd, and then the most troubled groups of other programs,
-// the worst first.
-func (r *Reader) selectGroups(all []*analysis) (selected []*analysis) {
-	type ranked struct {
-		*analysis
-		all, open int
-	}
-	var groups []ranked
-	for _, an := range all {
-		if !an.group().program.HasNumberedMembers() {
-			selected = append(selected, an)
-			continue
-		}
-		campaigns, open := an.countCampaigns()
-		groups = append(groups, ranked{an, campaigns, open})
-	}
-	slices.SortStableFunc(groups, func(a, b ranked) int { return cmp.Or(cmp.Compare(b.open, a.open), cmp.Compare(b.all, a.all)) })
-	for i, g := range groups {
-		if i < reportedGroupsMax {
-			g.groupRank = i + 1
-			selected = append(selected, g.analysis)
-		} else {
-			r.groups.quiet++
-			r.groups.leaderless += min(g.open, 1)
-		}
-	}
-	return selected
 }

@@ -36,7 +36,7 @@ func (b *budget) spend(f *fact.Fact) error {
 	if b.ids == nil {
 		b.ids, b.elected = map[fact.ID]bool{}, map[uint64]bool{}
 	}
-	if (f.Kind == fact.BecameLeader || f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader) && len(b.elected) <= termsWithLeaderMax {
+	if f.ShowsLeader() && len(b.elected) <= termsWithLeaderMax {
 		b.elected[f.Term] = true
 	}
 	switch {

@@ -2,7 +2,6 @@ package logs
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"glassraft/core/logs/internal/fact"
@@ -23,7 +22,52 @@ type process struct {
 	starting bool // the process is still starting up: it has not logged newRaft yet
 	ended    bool // the process has logged that it shuts down, or a fatal error
 
-	failedAt record.Time // the time of the process's first fatal error; 0 if it has none
+	failedAt    record.Time // the time of the process's first fatal error; 0 if it has none
+	signalledAt record.Time // the time of its stop signal; 0 if it has none
+
+	exit  *fact.Fact // the first line about a stop signal or a fatal error; later errors only follow from it
+	cause *fact.Fact // the line that shows a known cause for its failure; may be nil
+}
+
+// failed reports whether the process ended with an error.
+func (p *process) failed() bool {
+	return p.cause != nil || p.exit != nil && p.exit.Kind == fact.FatalError
+}
+
+// lastWords returns the first line that says why the process ends, or nil.
+func (p *process) lastWords() *fact.Fact {
+	if p.cause != nil && (p.exit == nil || p.cause.Line < p.exit.Line) {
+		return p.cause
+	}
+	return p.exit
+}
+
+// shutdownMax is how long a process may take to end after a warning about its cause.
+const shutdownMax = 10 * record.Second
+
+// findExits finds the lines that say why each process ended.
+func (r *logSet) findExits() {
+	for f := range r.facts {
+		if !f.EndsProcess() {
+			continue
+		}
+		p := r.processOf(f)
+		switch {
+		case f.IsAny(fact.Signal, fact.FatalError):
+			p.exit = cmp.Or(p.exit, f)
+		case p.to-f.At > shutdownMax:
+			continue // The process survived this warning.
+		}
+		if f.Sign > 0 && (p.exit == nil || p.exit.Kind != fact.Signal) {
+			p.cause = cmp.Or(p.cause, f)
+		}
+	}
+}
+
+// processOf returns the process that wrote a line.
+func (r *logSet) processOf(f *fact.Fact) *process {
+	s := r.streams[f.Stream]
+	return &s.processes[s.processAt(f.Line)]
 }
 
 // startLine describes a line that may turn out to be the first of a new process.
@@ -60,13 +104,18 @@ func (s *stream) trackProcess(o startLine) {
 	case last.failedAt > 0 && o.at > last.failedAt+exitDelayMax: // The log lacks the start, but only a new process can have written this line.
 		last = s.beginProcess(o)
 		last.hasStart, last.starting = false, o.kind == fact.SwitchedConfig
+	case o.kind == fact.Signal && last.signalledAt > 0 && o.at > last.signalledAt+exitDelayMax: // A process logs only its first signal.
+		o.before = last.signalledAt
+		last = s.beginProcess(o)
+		last.hasStart = false
 	case o.kind == fact.SwitchedConfig, o.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
 		s.pendingStart = o // a new process logs these lines just before newRaft, so they may mark a start
 	case o.kind != fact.None && o.kind != fact.BecameFollower:
 		s.pendingStart = startLine{}
 	}
 	last.hasFact = last.hasFact || o.kind != fact.None
-	last.starting = isLaunchLine(o.kind) || last.starting && o.kind != fact.Started && o.kind != fact.Published && o.kind != fact.PeerActive
+	isRunning := o.kind == fact.Started || o.kind == fact.Published || o.kind == fact.PeerActive
+	last.starting = isLaunchLine(o.kind) || last.starting && !isRunning
 	last.ended = last.ended || o.kind == fact.Signal || o.kind == fact.Closing
 	last.to = o.at
 	if o.kind != fact.None {
@@ -90,6 +139,8 @@ func (s *stream) describeProcess(f *fact.Fact) {
 		name, _, _ := strings.Cut(f.Text, "\n")
 		s.mixed = s.mixed || p.name != "" && p.name != name // Members may share an id, or fail before they log one.
 		p.name = name
+	case fact.Signal:
+		p.signalledAt = cmp.Or(p.signalledAt, s.now)
 	case fact.FatalError:
 		p.hasFact, p.ended, p.failedAt = true, true, cmp.Or(p.failedAt, s.now)
 	}
@@ -97,7 +148,11 @@ func (s *stream) describeProcess(f *fact.Fact) {
 
 // isLaunchLine reports whether a process writes such a line only when it starts, before newRaft.
 func isLaunchLine(kind fact.Kind) bool {
-	return kind == fact.Launched || kind == fact.ForcedRestart || kind == fact.Named || kind == fact.ElectionTimeout || kind == fact.InitialCluster
+	switch kind {
+	case fact.Launched, fact.ForcedRestart, fact.Named, fact.ElectionTimeout, fact.InitialCluster:
+		return true
+	}
+	return false
 }
 
 // beginProcess records that a process starts at the line o. If the current process has no facts and its
@@ -113,54 +168,47 @@ func (s *stream) beginProcess(o startLine) *process {
 	return last
 }
 
-// mergeProcesses joins the parts of each process that rotated, cut or copied logs have split up. Two parts
-// stay separate only if the second begins with a process start, or the host refused connections between
-// them.
-func (m *member) mergeProcesses() {
-	var all []process
-	for _, next := range m.processes {
+// joinProcesses joins the parts of each process that rotated, cut or copied logs have split up. The parts must be one writer's, and
+// sorted by time. wasDown reports whether other logs show that no process ran between two times.
+func joinProcesses(parts []process, wasDown func(from, to record.Time) bool) (all []process) {
+	for _, next := range parts {
 		if len(all) == 0 {
 			all = append(all, next)
 			continue
 		}
-		last := &all[len(all)-1]
-		if len(all) == 1 && !last.hasFact && next.hasStart { // the first part has only irrelevant lines from before the process started
+		switch last := &all[len(all)-1]; {
+		case len(all) == 1 && !last.hasFact && next.hasStart: // The first part has only irrelevant lines from before the start.
 			next.from = min(last.from, next.from)
-			all[0] = next
-			continue
-		}
-		overlaps := next.from < last.to-backwardJumpMax || next.from < last.to && next.stream != last.stream
-		if !overlaps && (!last.starting || last.ended) && (next.hasStart || last.ended && next.from > last.to+record.Second || m.refusedConnections(last.to, next.from)) {
+			*last = next
+		case last.mayPrecede(&next) && (next.hasStart || last.endedLongBefore(&next) || wasDown(last.to, next.from)):
 			all = append(all, next)
-			continue
-		}
-		last.hasFact = last.hasFact || next.hasFact
-		if next.to >= last.to {
-			last.stream, last.to = next.stream, next.to
-			if next.hasFact {
-				last.starting, last.ended = next.starting, last.ended || next.ended
-				last.name, last.failedAt = cmp.Or(last.name, next.name), cmp.Or(last.failedAt, next.failedAt)
-			}
+		default:
+			last.absorb(&next)
 		}
 	}
-	m.processes = all
+	return all
 }
 
-// processUntil returns the member's first process whose lines reach a time, or nil.
-func (m *member) processUntil(at record.Time) *process {
-	i, _ := slices.BinarySearchFunc(m.processes, at, func(p process, at record.Time) int { return cmp.Compare(p.to, at) })
-	if i == len(m.processes) {
-		return nil
-	}
-	return &m.processes[i]
+// mayPrecede reports whether a process can have ended before another part of the logs begins.
+func (p *process) mayPrecede(next *process) bool {
+	overlaps := next.from < p.to-backwardJumpMax || next.from < p.to && next.stream != p.stream
+	return !overlaps && (!p.starting || p.ended)
 }
 
-// refusedConnections reports whether a member's host refused connections between two times.
-func (m *member) refusedConnections(from, to record.Time) bool {
-	for _, f := range factsBetween(m.peerReports, from, to) {
-		if f.Fault == fact.FaultRefused {
-			return true
-		}
+func (p *process) endedLongBefore(next *process) bool {
+	return p.ended && next.from > p.to+record.Second
+}
+
+// absorb adds a later part of the same process.
+func (p *process) absorb(next *process) {
+	p.hasFact = p.hasFact || next.hasFact
+	p.exit, p.cause = cmp.Or(p.exit, next.exit), cmp.Or(p.cause, next.cause)
+	if next.to < p.to {
+		return
 	}
-	return false
+	p.stream, p.to = next.stream, next.to
+	if next.hasFact {
+		p.starting, p.ended = next.starting, p.ended || next.ended
+		p.name = cmp.Or(p.name, next.name)
+	}
 }

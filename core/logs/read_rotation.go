@@ -30,7 +30,7 @@ func rotationGroup(name string) string {
 // alignRotatedFiles keeps times monotonic across the files of a rotated log. A timestamp with whole seconds at the
 // start of one file can seem earlier than the end of the previous file, and is moved up to it.
 // stream.advance does the same within a file.
-func (r *Reader) alignRotatedFiles() {
+func (r *logSet) alignRotatedFiles() {
 	files := r.sortedRotatedFiles()
 	least := make([]record.Time, len(r.files)) // the earliest possible time in each file
 	for i := 1; i < len(files); i++ {
@@ -56,7 +56,7 @@ func (r *Reader) alignRotatedFiles() {
 
 // fileOrder returns the sort position of each file. Files keep the order in which they were read, except
 // that the parts of a rotated log are grouped and sorted by time.
-func (r *Reader) fileOrder() []int {
+func (r *logSet) fileOrder() []int {
 	order := make([]int, len(r.files))
 	for place, part := range r.sortedRotatedFiles() {
 		order[part.file] = place
@@ -72,7 +72,7 @@ type rotatedFile struct {
 }
 
 // sortedRotatedFiles returns the files grouped by rotated log, and sorted by time within each group.
-func (r *Reader) sortedRotatedFiles() []rotatedFile {
+func (r *logSet) sortedRotatedFiles() []rotatedFile {
 	first := map[string]int{}
 	files := make([]rotatedFile, len(r.files))
 	for i, f := range r.files {

@@ -10,7 +10,7 @@ import (
 // strayFacts puts the facts of lines without a record, such as a Go panic, into their streams. Such a line is seen before the
 // record above it, so its fact has to wait.
 type strayFacts struct {
-	reader  *Reader
+	reader  *logSet
 	writers map[string]*stream
 	last    record.Record // the writer, program and group of the last record; a line that names no writer continues its log
 	waiting []strayFact

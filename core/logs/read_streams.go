@@ -91,7 +91,7 @@ func (s *stream) advance(r *record.Record, kind fact.Kind) {
 }
 
 // assignWriters infers the member that wrote each line that does not name its writer.
-func (r *Reader) assignWriters() {
+func (r *logSet) assignWriters() {
 	writers := make([]map[fact.ID]bool, 0, len(r.streams)) // for each process of each stream, the members that wrote lines in it
 	first := make([]int, len(r.streams))                   // for each stream, the index in writers of its first process
 	ofFile := make([]map[fact.ID]bool, len(r.files))
@@ -146,7 +146,7 @@ func (r *Reader) assignWriters() {
 
 // membersByName returns the id of each name that only one member has. A process that fails early logs only its name. writer returns the id
 // that a process has logged, or 0.
-func (r *Reader) membersByName(writer func(s *stream, process int) fact.ID) map[string]map[fact.ID]bool {
+func (r *logSet) membersByName(writer func(s *stream, process int) fact.ID) map[string]map[fact.ID]bool {
 	all := map[string]map[fact.ID]bool{}
 	add := func(name string, id fact.ID) {
 		if name == "" || name == "default" || id == 0 {
@@ -182,7 +182,7 @@ func (r *Reader) membersByName(writer func(s *stream, process int) fact.ID) map[
 }
 
 // fileWriters returns the member that wrote each file, or 0 if there are several.
-func (r *Reader) fileWriters() []fact.ID {
+func (r *logSet) fileWriters() []fact.ID {
 	all := make([]map[fact.ID]bool, len(r.files))
 	for i := range all {
 		all[i] = map[fact.ID]bool{}

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -44,6 +43,20 @@ type templateCount struct {
 	positions []position // the positions of the first positionsMax matching lines
 }
 
+// clone returns a copy that can be generalised by itself.
+func (t *template) clone() template {
+	return template{t.key, t.severity, slices.Clone(t.message), slices.Clone(t.cause)}
+}
+
+// add counts further lines with the same key.
+func (t *templateCount) add(lines *template, count int, places []position) {
+	generalise(t.message, lines.message)
+	generalise(t.cause, lines.cause)
+	t.count += count
+	t.positions = append(t.positions, places[:min(len(places), positionsMax-len(t.positions))]...)
+}
+
+// position is the place of a line: the index of its file, and its number in the order of writing.
 type position struct{ file, line int }
 
 // origin is the file and the stream of a line. A line without a record belongs to no stream.
@@ -80,16 +93,16 @@ const (
 
 // noteWarning classifies a record, and stores it if it may be a sign of trouble. It may turn f into a
 // secondary fact.
-func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
+func (r *logSet) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 	verdict, ofEtcd := fact.MatchSign(rec, f, fact.Classify(rec, f))
 	file := &r.files[from.file]
-	if !file.fromEtcd && (ofEtcd || !rec.Foreign && rec.FromEtcd() || isEtcdMessage(rec, f)) {
+	if !file.fromEtcd && (ofEtcd || rec.FromEtcd() || isEtcdMessage(rec, f)) {
 		file.fromEtcd, file.source = true, rec.Source()
 	}
 	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
 	}
-	if rec.Level == 0 && f.Kind == fact.KnownSign && !f.Mention && f.Peer == 0 && f.Cause().Rank == cause.Fatal { // The journal has lost the level.
+	if rec.Level == 0 && f.Kind == fact.KnownSign && f.EndsProcess() { // The journal has lost the level.
 		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
 	file.hasWarnings = true
@@ -159,7 +172,7 @@ func recordSeverity(rec *record.Record) severity {
 func splitWords(words [][]byte, text []byte) [][]byte {
 	for text = bytes.TrimSpace(text); len(text) > 0; text = bytes.TrimSpace(text) {
 		end, quoted := 0, false
-		for ; end < len(text) && (quoted || len(words) == wordsMax || text[end] != ' ' && text[end] != '\t' && text[end] != '\n'); end++ {
+		for ; end < len(text) && (quoted || len(words) == wordsMax || !isBlank(text[end])); end++ {
 			if text[end] == '\\' && quoted && end+1 < len(text) {
 				end++
 			} else if text[end] == '"' {
@@ -170,6 +183,8 @@ func splitWords(words [][]byte, text []byte) [][]byte {
 	}
 	return words
 }
+
+func isBlank(c byte) bool { return c == ' ' || c == '\t' || c == '\n' }
 
 // currentTemplate returns the template of the current line.
 func (ws *warningStore) currentTemplate(w severity) template {

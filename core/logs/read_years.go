@@ -9,7 +9,7 @@ import (
 // alignYears infers the year for logs whose timestamps have none, as in the journal's short format. It
 // picks the year that brings each log closest to a reference log. Otherwise, a log that begins on 1 January
 // would come a year before one that begins on 31 December.
-func (r *Reader) alignYears() {
+func (r *logSet) alignYears() {
 	var near *stream
 	for _, s := range r.streams {
 		if s.now > 0 && (near == nil || near.noYear && !s.noYear) {
@@ -37,7 +37,7 @@ func (r *Reader) alignYears() {
 var leapDay = record.Date(record.NoYear, 2, 29, 0)
 
 // spans reports whether the logs begin before a time and end in the year after it.
-func (r *Reader) spans(t record.Time) bool {
+func (r *logSet) spans(t record.Time) bool {
 	before, after := false, false
 	for _, s := range r.streams {
 		if s.now > addYears(t, 1) { // Some lines have a year after all.
@@ -50,7 +50,7 @@ func (r *Reader) spans(t record.Time) bool {
 }
 
 // moveTimes changes all known times of the facts and the streams.
-func (r *Reader) moveTimes(move func(*stream, record.Time) record.Time) {
+func (r *logSet) moveTimes(move func(*stream, record.Time) record.Time) {
 	apply := func(s *stream, t *record.Time) {
 		if *t != 0 {
 			*t = move(s, *t)
@@ -91,3 +91,6 @@ func addYears(t record.Time, years int) record.Time {
 	year, month, day, clock := t.Civil()
 	return record.Date(year+years, month, day, clock)
 }
+
+// infiniteOffset is larger than any offset between two clocks.
+const infiniteOffset = 1000 * 365 * record.Day

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/recording"
 )
 
@@ -65,20 +64,14 @@ type Advice struct {
 	Text   string
 	Link   string // a page of etcd's documentation; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
-
-	replacesData bool   // the step empties or overwrites a member's data folder; false in a finished report
-	isLastResort bool   // like replacesData, but the remedy's other steps make sense without it
-	general      string // the text for programs other than etcd, as in cause.Step; empty in a finished report
 }
 
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
 // any of the lines.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	var all []*Report
-	for _, s := range r.analyse() {
-		if s.isReportable() {
-			all = append(all, s.report(o))
-		}
+	for _, d := range r.analyse() {
+		all = append(all, r.report(d, o))
 	}
 	if len(all) == 0 {
 		return nil, ErrNoRaft
@@ -86,72 +79,43 @@ func (r *Reader) Explain(o Options) ([]*Report, error) {
 	return all, nil
 }
 
-// isReportable reports whether there is anything to report. A member's name in another program's log is
-// not enough.
-func (an *analysis) isReportable() bool {
-	return len(an.leaderships) > 0 || len(an.elections) > 0 || len(an.absences) > 0 || len(an.campaigns) > 0 || len(an.facts) > 3 || an.isExcerpt
-}
-
-// reportWriter writes the report of an analysis.
+// reportWriter writes the report about one cluster.
 type reportWriter struct {
-	*analysis
-	options  Options
-	program  record.Program
-	files    []string // the name of each file in the report
-	findings []*finding
-	out      *Report
+	*voice
+
+	descriptions []description // one for each finding
+	out          *Report
 }
 
-func (an *analysis) report(o Options) *Report {
-	w := reportWriter{analysis: an, options: o, program: an.group().program, files: an.fileNames(o), out: &Report{}}
-	defer an.anonymise(o)()
-	if an.start > 0 {
-		w.out.Date = fmt.Sprintf("%s, %s", formatDate(an.start+an.zone), an.zoneName())
+// report returns the report about one of the reader's clusters.
+func (r *Reader) report(d *diagnosis, o Options) *Report {
+	v, done := newVoice(d, o.Anonymous)
+	defer done()
+	w := &reportWriter{voice: v, out: &Report{Causes: slices.Clone(d.causes)}}
+	if d.start > 0 {
+		w.out.Date = fmt.Sprintf("%s, %s", formatDate(d.start+d.zone), v.zoneName())
 	}
-	w.collectFindings()
+	w.describeFindings()
 	w.writeIncidents() // must come first, because the summary may list the incidents
 	w.writeSummary()
 	w.writeUnexplained()
 	w.writeLeaders()
 	w.writeHarmless()
-	w.writeAdvice()
+	for _, s := range advise(v) {
+		w.out.Next = append(w.out.Next, Advice{Text: s.Text, Link: s.Link, Lesson: s.Lesson})
+	}
 	w.identifyMembers()
 	w.writeUnknowns()
 	w.writeFormNotes()
-	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)
+	w.out.Unknown = append(w.out.Unknown, r.Missing(o)...)
 	w.writeMembers()
 	w.writeRoster()
 	w.writeProgramNotes()
 	return w.out
 }
 
-// anonymise renames the members if the options ask for that, and returns a function that undoes it.
-func (an *analysis) anonymise(o Options) (undo func()) {
-	names := make([]string, len(an.members))
-	for i, m := range an.members {
-		if names[i] = m.name; o.Anonymous {
-			m.name = fmt.Sprintf("S%d", i+1)
-		}
-	}
-	return func() {
-		for i, m := range an.members {
-			m.name = names[i]
-		}
-	}
-}
-
 // citedLinesMax limits the lines that a claim cites.
 const citedLinesMax = 100
-
-// lineOf returns the position of a fact's line.
-func (an *analysis) lineOf(files []string, f *fact.Fact) Line {
-	return an.lineAt(files, position{an.reader.streams[f.Stream].file, f.Line})
-}
-
-// lineAt returns a position as a report cites it. The lines of a file may have been read in another order.
-func (an *analysis) lineAt(files []string, p position) Line {
-	return Line{File: files[p.file], Number: an.reader.files[p.file].numbering.InFile(p.line)}
-}
 
 // claim returns a sentence that cites the lines of some facts. It skips facts that are nil.
 func (w *reportWriter) claim(proofs []*fact.Fact, format string, args ...any) Claim {
@@ -163,7 +127,7 @@ func (w *reportWriter) claim(proofs []*fact.Fact, format string, args ...any) Cl
 		if f == nil {
 			continue
 		}
-		if line := w.lineOf(w.files, f); !slices.Contains(c.Lines, line) {
+		if line := w.lineOf(f); !slices.Contains(c.Lines, line) {
 			c.Lines = append(c.Lines, line)
 		}
 	}
@@ -245,4 +209,11 @@ func (c Claim) passage(kind recording.Kind) recording.Passage {
 
 func (a Advice) passage() recording.Passage {
 	return recording.Passage{Kind: recording.Step, Text: a.Text, Link: a.Link, Lesson: a.Lesson}
+}
+
+// Member is a member of the cluster that the logs name.
+type Member struct {
+	Name   string
+	ID     string // in hexadecimal; empty in an anonymous report
+	HasLog bool   // its own log is among those that were read
 }

@@ -67,9 +67,10 @@ func TestHealthyClustersStayQuiet(t *testing.T) {
 			continue
 		}
 		for _, c := range append(tr.eachMemberAlone(), cut{tr.logs, "all logs", forever}) {
-			all := c.explain(t)
+			all, err := c.read(t).Explain(Options{})
+			require.NoError(t, err)
 			require.Len(t, all, 1)
-			report := all[0].report(Options{})
+			report := all[0]
 			about := fmt.Sprintf("%s, %s:\n%s", tr.folder, c.what, report)
 			require.Empty(t, report.Causes, about)
 			require.Empty(t, report.Unexplained, about)
@@ -192,8 +193,8 @@ func cutsOf(tr *truth) *rapid.Generator[cut] {
 	})
 }
 
-// explain returns the analyses of a cut that get a report.
-func (c cut) explain(t *testing.T) []*analysis {
+// read returns a reader that has read a cut.
+func (c cut) read(t *testing.T) *Reader {
 	t.Helper()
 	r := NewReader()
 	for _, l := range c.logs {
@@ -203,14 +204,16 @@ func (c cut) explain(t *testing.T) []*analysis {
 		}
 		require.NoError(t, r.Read(l.name, strings.NewReader(text.String())))
 	}
-	return slices.DeleteFunc(slices.Clone(r.analyse()), func(an *analysis) bool { return !an.isReportable() })
+	return r
 }
 
 // check compares what is said about a cut with the truth. It returns the patterns of the rules that applied.
 func (tr *truth) check(t *testing.T, c cut) (used []string) {
 	t.Helper()
-	for _, an := range c.explain(t) {
-		o := &oracle{truth: tr, an: an, reach: c.reach, report: an.report(Options{})}
+	r := c.read(t)
+	for _, d := range r.analyse() {
+		v, _ := newVoice(d, false)
+		o := &oracle{truth: tr, an: v, reach: c.reach, report: r.report(d, Options{})}
 		o.checkAnalysis()
 		used = append(used, o.checkSentences()...)
 		if *showFlag {

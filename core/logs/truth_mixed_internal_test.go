@@ -31,8 +31,8 @@ func (c cut) merged(prefixes bool) cut {
 // reports returns the causes and the text of all reports about a cut.
 func (c cut) reports(t *testing.T) (causes []string, text string) {
 	t.Helper()
-	for _, an := range c.explain(t) {
-		r := an.report(Options{})
+	all, _ := c.read(t).Explain(Options{}) // A cut may have no line about raft.
+	for _, r := range all {
 		causes, text = append(causes, r.Causes...), text+r.String()
 	}
 	return causes, text
@@ -69,8 +69,9 @@ func TestMixedLogsShowNoOtherFailures(t *testing.T) {
 			require.NotRegexp(t, destructiveAdvice, text)
 			require.NotRegexp(t, allClearSentence, text)
 			tr.check(t, whole.merged(false))
-			for _, an := range whole.merged(false).explain(t) {
-				require.Contains(t, an.account().Text, mixedNote, "the page shows the account")
+			r := whole.merged(false).read(t)
+			for _, d := range r.analyse() {
+				require.Contains(t, r.account(d).Text, mixedNote, "the page shows the account")
 			}
 		})
 	}
@@ -89,14 +90,6 @@ func TestPrefixesKeepTheFullReport(t *testing.T) {
 			require.NotContains(t, wantText+text, mixedNote)
 		})
 	}
-}
-
-func TestAMixedFileLosesOnlyTheLastResort(t *testing.T) {
-	t.Parallel()
-	w := &reportWriter{analysis: &analysis{mixedFiles: []int{0}}}
-	harmless := Advice{Text: "Bring back etcd-1."}
-	require.Equal(t, []Advice{harmless}, w.safeSteps([]Advice{harmless, restoreCluster, forceCluster("etcd-2")}))
-	require.Empty(t, w.safeSteps([]Advice{harmless, {Text: "Empty the folder.", replacesData: true}}))
 }
 
 func TestMixingIsNoticedFromFewLines(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 type oracle struct {
 	*truth
 
-	an     *analysis
+	an     *voice
 	report *Report
 	reach  record.Time // the time of the first line that the cut has taken from the end of a log
 	lies   []string
@@ -65,14 +65,14 @@ func (o *oracle) checkAnalysis() {
 			return r.term == 0 || s.term == r.term && (r.predatesLogs || o.clock(r.from) >= s.from-o.slack())
 		}), "%s leads term %d", r.leader.name, r.term)
 	}
-	if r := o.an.finalLeadership(); r != nil {
+	if r := o.an.final; r != nil {
 		o.expect(o.leadsAtEnd(o.names[r.leader.id]), "%s leads at the end", r.leader.name)
 	}
 	if o.an.endsLeaderless() {
 		o.expect(anyTouches(o.outages(), o.lastSeen(), o.end()+closeDelay), "nobody leads at the end")
 	}
 	for _, a := range o.an.absences {
-		o.expect(o.isTrueAbsence(a), "the absence %q from %s", a.title(), o.an.formatTime(a.from, false))
+		o.expect(o.isTrueAbsence(a), "the absence %q from %s", absenceTitle(a), o.an.formatTime(a.from, false))
 	}
 	for i, margin := range o.an.margins[1:] {
 		until := o.an.end
@@ -106,20 +106,20 @@ func (o *oracle) leadsAtEnd(member string) bool {
 
 func (o *oracle) isTrueAbsence(a *absence) bool {
 	name, from := o.names[a.member.id], o.clock(a.from)
-	if a.timedOut {
+	if a.timedOut() {
 		return anyTouches(append(o.find(name, "cut-off", "frozen", "slow"), o.downtimes(name)...), from-o.slack(), from+o.slack())
 	}
 	return slices.ContainsFunc(o.downtimes(name), func(s span) bool {
 		switch {
-		case s.end == "" && !a.unseen, a.signal != nil && s.end != "signal", a.fatal != nil && s.end != "error" && s.end != "removal":
+		case s.end == "" && !a.unseen(), a.ending == endSignal && s.end != "signal", a.failed() && s.end != "error" && s.end != "removal":
 			return false
-		case a.sudden && (s.end == "signal" || s.end == "removal"), a.isGraceful() && s.end == "killed":
+		case a.ending == endSudden && (s.end == "signal" || s.end == "removal"), a.isGraceful() && s.end == "killed":
 			return false
 		case a.hasUnknownStart():
 			return s.touches(from, o.clock(a.to)+o.slack())
-		case a.unseen || a.beganEarlier():
+		case a.unseen() || a.beganEarlier():
 			return s.touches(from-startupDelay, from+closeDelay)
-		case a.signal != nil: // The log may end before the process does.
+		case a.ending == endSignal: // The log may end before the process does.
 			return from <= s.from+o.slack() && from > s.from-10*record.Second
 		}
 		return from <= s.from+o.slack() && from >= s.from-closeDelay
@@ -236,14 +236,14 @@ var sentenceRules = []sentenceRule{
 	{pattern: `NAME(?: was removed|(?: \(\w+\))?, no longer a member)`, holds: had("removed")},
 	{pattern: `NAME started with another cluster id`, holds: had("strays")},
 	{pattern: `NAME still hears from no leader`, rare: true, holds: func(o *oracle, s saying) bool {
-		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-silenceMax*record.Second-o.slack(), o.end())
+		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-3*record.Second-o.slack(), o.end())
 	}},
 	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
 	{pattern: `These logs show no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
 	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
 		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool {
 			name := o.names[a.member.id]
-			return !endedBy("signal")(o, saying{name: name}) && !(a.removed && o.wasRemovedWhileRunning(name))
+			return !endedBy("signal")(o, saying{name: name}) && !(a.ending == endRemoval && o.wasRemovedWhileRunning(name))
 		})
 	}},
 	{pattern: `NAME (?:is|are) back\.`, holds: (*oracle).isBack},

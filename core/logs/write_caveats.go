@@ -59,8 +59,8 @@ func (w *reportWriter) writeHarmless() {
 }
 
 // isLateVoteRejection reports whether a refusal answers the request of a candidate that has already won.
-func (an *analysis) isLateVoteRejection(f *fact.Fact) bool {
-	r := an.leaderAt(f.At - record.Millisecond)
+func (w *reportWriter) isLateVoteRejection(f *fact.Fact) bool {
+	r := w.leaderAt(f.At - record.Millisecond)
 	return r != nil && r.term >= f.Term && f.At > r.from
 }
 
@@ -75,9 +75,9 @@ type memberSecond struct {
 
 // gapEvidenceSeconds returns the seconds in which members wrote the lines that explain the loss of a
 // leader.
-func (an *analysis) gapEvidenceSeconds() memberSeconds {
+func (w *reportWriter) gapEvidenceSeconds() memberSeconds {
 	all := memberSeconds{}
-	for _, g := range an.gaps {
+	for _, g := range w.gaps {
 		for _, f := range g.evidence {
 			all[memberSecond{f.Member, f.At / record.Second}] = true
 		}
@@ -106,8 +106,8 @@ func (w *reportWriter) writeUnknowns() {
 	var doubts []string
 	who := map[string][]string{} // the members that each open question is about
 	for _, a := range w.absences {
-		d := a.openQuestion()
-		if a.signal == nil && w.cannotRun(a.member) && a.fatal == nil && a.last != nil && !a.sudden {
+		d := openQuestion(a)
+		if w.cannotRun(a.member) && a.last != nil && a.isUnaccounted() && a.ending != endSudden {
 			continue
 		}
 		if who[d] == nil {
@@ -141,31 +141,21 @@ func (w *reportWriter) writeUnknowns() {
 		add("How many requests failed in all: %s logs only some of those that waited long.", w.programName())
 	}
 	if silent := w.membersWithoutLog(); len(silent) > 0 {
-		add("What %s saw: %s missing.", say.List(silent), english.Choose(len(silent), "its log is", "their logs are"))
+		add("What %s saw: %s missing.", namesOf(silent), english.Choose(len(silent), "its log is", "their logs are"))
 	}
-}
-
-// membersWithoutLog returns the names of the members whose logs are missing.
-func (w *reportWriter) membersWithoutLog() (names []string) {
-	for _, m := range w.members {
-		if !m.hasLog {
-			names = append(names, m.name)
-		}
-	}
-	return names
 }
 
 // openQuestion returns a format string that says what the logs leave unknown about a stopped process, with
 // %s for the member's name. It returns "" if there is nothing to say.
-func (a *absence) openQuestion() string {
+func openQuestion(a *absence) string {
 	switch {
-	case a.fatal != nil || a.timedOut || a.removed:
+	case a.failed() || a.timedOut() || a.ending == endRemoval:
 		return ""
-	case a.unseen:
+	case a.unseen():
 		return "Whether %s ran at that address before."
-	case a.signal != nil:
+	case a.ending == endSignal:
 		return "Who or what sent the stop signal to %s, and why."
-	case !a.isCrash():
+	case a.ending != endSudden:
 		return "Whether %s stopped on purpose, and why."
 	case a.hostWasUp():
 		return "Why %s stopped: killed, out of memory or an error whose text went elsewhere."

@@ -25,26 +25,6 @@ func (w *reportWriter) explainElection(r *leadership) Claim {
 	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatStart(r), english.Choose(len(names), "that", "those"), say.List(names))
 }
 
-// formatStart formats the start time of a leadership, with "at the latest" if it may have begun earlier.
-func (w *reportWriter) formatStart(r *leadership) string {
-	if r.beganEarlier {
-		return w.formatTime(r.began.At, r.began.Coarse) + " at the latest"
-	}
-	return w.formatTime(r.from, r.began.Coarse)
-}
-
-// winningCandidacy returns the candidacy that began a leadership, or nil.
-func (an *analysis) winningCandidacy(r *leadership) *candidacy {
-	if from := an.electionsFrom(r.term); len(from) > 0 && from[0].term == r.term {
-		for _, t := range from[0].candidacies {
-			if t.candidate == r.leader {
-				return t
-			}
-		}
-	}
-	return nil
-}
-
 // explainLostElections explains the candidacies that failed after the leader was lost.
 func (w *reportWriter) explainLostElections(g *leaderGap) (claims []Claim) {
 	byMember := map[*member][]*candidacy{}
@@ -95,7 +75,7 @@ func (w *reportWriter) explainCandidacies(m *member, candidacies []*candidacy) [
 				refusers = append(refusers, v.voter.name)
 				proofs = append(proofs, v.proof)
 			}
-			reason = cmp.Or(reason, w.refusalReason(t, v))
+			reason = cmp.Or(reason, w.refusalReason(m, v.voter, v.proof))
 		}
 	}
 	noun := english.Choose(len(terms), "term", "terms")
@@ -108,27 +88,4 @@ func (w *reportWriter) explainCandidacies(m *member, candidacies []*candidacy) [
 		claims = append(claims, w.claim(proofs, "Each attempt made the others wait again before they stood themselves."))
 	}
 	return claims
-}
-
-// refusalReason says why a member refused its vote, from the numbers in its line: a member only votes
-// for a log that is at least as up to date as its own, and only once in a term.
-func (an *analysis) refusalReason(t *candidacy, v vote) string {
-	f := v.proof
-	if f.Kind != fact.RefusedVote {
-		for _, later := range factsBetween(t.candidate.facts, f.At, f.At+10*an.electionTimeout) { // a later line may show the last entries of both Raft logs
-			if later.Peer == v.voter.id && later.PeerLast.Newer(later.Last) && (later.Kind == fact.Voted || later.Kind == fact.RefusedVote) {
-				f = &fact.Fact{Last: later.PeerLast, PeerLast: later.Last}
-				break
-			}
-		}
-	}
-	switch {
-	case f.Last.Term == f.PeerLast.Term && f.Last.Index > f.PeerLast.Index:
-		return fmt.Sprintf(", because the log of %s ended at entry %d and that of %s at entry %d", t.candidate.name, f.PeerLast.Index, v.voter.name, f.Last.Index)
-	case f.Last.Newer(f.PeerLast):
-		return fmt.Sprintf(", because the last entry of %s was from term %d and that of %s from term %d", t.candidate.name, f.PeerLast.Term, v.voter.name, f.Last.Term)
-	case f.Other != 0 && f.Other != t.candidate.id && an.byID[f.Other] != nil:
-		return fmt.Sprintf(", because the vote of term %d had gone to %s", t.term, an.byID[f.Other].name)
-	}
-	return ""
 }

@@ -27,7 +27,7 @@ func TestNamesOfTimeZones(t *testing.T) {
 		"local time": {}, "UTC": {zoned: true},
 		"UTC+05:45": {zoned: true, zone: 345 * record.Minute}, "UTC-03:30": {zoned: true, zone: -210 * record.Minute},
 	} {
-		require.Equal(t, want, an.zoneName())
+		require.Equal(t, want, (&voice{diagnosis: &diagnosis{analysis: an}}).zoneName())
 	}
 }
 

@@ -5,20 +5,19 @@ import (
 	"slices"
 
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/record"
 	"glassraft/core/say"
 )
 
 // gapIncident returns the incident that explains a period without a leader.
 func (w *reportWriter) gapIncident(g *leaderGap) Incident {
-	title := fmt.Sprintf("no %s for %s", g.missingNoun(), w.gapLength(g))
+	title := fmt.Sprintf("no %s for %s", missingNoun(g), w.gapLength(g))
 	switch {
 	case g.isOneSided() && !w.endsLeaderless():
 		title = "contact with " + g.before.leader.name + " was lost"
 	case g.after == nil && !w.endsLeaderless():
 		title = g.before.leader.name + " lost its leadership"
 	case g.after == nil:
-		title = fmt.Sprintf("no %s until the end of the logs", g.missingNoun())
+		title = fmt.Sprintf("no %s until the end of the logs", missingNoun(g))
 	case g.missedBy != nil:
 		title = fmt.Sprintf("%s leads a new term", g.after.leader.name)
 	case g.cause == causeTransfer:
@@ -35,27 +34,6 @@ func (w *reportWriter) gapIncident(g *leaderGap) Incident {
 		add(w.explainReturn(a)...)
 	}
 	return incident
-}
-
-// gapLength formats the length of a gap, as precisely as the logs allow.
-func (w *reportWriter) gapLength(g *leaderGap) string {
-	if w.end == 0 || g.beganEarlier && g.endedEarlier || (g.beganEarlier || g.endedEarlier) && g.length() < record.Millisecond {
-		return unknownTime
-	}
-	if g.beganEarlier {
-		return "at least " + formatDuration(g.length())
-	}
-	if g.hasUnknownStart() || g.endedEarlier {
-		return "up to " + formatDuration(g.length())
-	}
-	if !g.coarse {
-		return formatDuration(g.length())
-	}
-	low := g.length() / record.Second
-	if low == 0 {
-		return "up to 1 s"
-	}
-	return fmt.Sprintf("%d to %d s", low, low+1)
 }
 
 // explainCause explains why the leader was lost.

@@ -40,9 +40,9 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 	add := func(at, harm record.Time, explain func() Incident) {
 		all = append(all, pendingIncident{at, harm, explain})
 	}
-	for _, f := range w.findings {
-		if f.incident.Title != "" {
-			add(f.at, 2*record.Day, func() Incident { return f.incident })
+	for i, d := range w.descriptions {
+		if d.incident.Title != "" {
+			add(w.findings[i].at, 2*record.Day, func() Incident { return d.incident })
 		}
 	}
 	explained := map[*absence]bool{}
@@ -92,40 +92,21 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 	return all
 }
 
-// snapshotReceiver returns the member that got a snapshot according to a fact. It returns nil if the fact is about something
-// else or about a new member, which starts with a snapshot as a matter of course.
-func (an *analysis) snapshotReceiver(f *fact.Fact) *member {
-	var m *member
-	switch {
-	case f.Kind == fact.RestoredSnapshot:
-		m = an.byID[f.Member]
-	case f.Kind == fact.SnapshotSent && f.Peer != 0 && !an.byID[f.Peer].hasLog:
-		m = an.byID[f.Peer]
-	}
-	if m == nil {
-		return nil
-	}
-	if m.isNew && (f.At-m.joined).Abs() < startDelayMax {
-		return nil
-	}
-	return m
-}
-
 // snapshotIncident explains that a member got a snapshot.
 func (w *reportWriter) snapshotIncident(f *fact.Fact, name string) Incident {
 	return Incident{When: w.formatTime(f.At, f.Coarse), Title: name + " got a full copy of the data", Claims: []Claim{
 		w.claim([]*fact.Fact{f}, "%s was so far behind that the leader no longer had the entries it lacked.", name)}}
 }
 
-// title returns the title of the absence's incident.
-func (a *absence) title() string {
-	if a.timedOut || a.unseen {
+// absenceTitle returns the title of an absence's incident.
+func absenceTitle(a *absence) string {
+	if a.timedOut() || a.unseen() {
 		return a.member.name + " could not be reached"
 	}
 	if a.hasUnknownStart() {
 		return a.member.name + " stopped some time later"
 	}
-	if a.failedStart {
+	if a.ending == endFailedStart {
 		return a.member.name + " failed to start"
 	}
 	return a.member.name + " stopped"
@@ -133,7 +114,7 @@ func (a *absence) title() string {
 
 // absenceIncident explains the absence of a member that did not lead.
 func (w *reportWriter) absenceIncident(a *absence) Incident {
-	i := Incident{When: w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), Title: a.title()}
+	i := Incident{When: w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), Title: absenceTitle(a)}
 	i.Claims = append(w.explainStop(a, a.member.name), w.explainReturn(a)...)
 	if until := w.zeroMarginEnd(a); until > a.from && !slices.Contains(w.shutdown, a) {
 		when := "Until " + w.formatTime(until, false)
@@ -152,29 +133,6 @@ func (w *reportWriter) restartIncident(m *member) Incident {
 		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, `kubectl logs --previous` shows it.", start.Term)}}
 }
 
-// gapsFrom returns the last gap that began at or before the given time, followed by all later ones.
-func (an *analysis) gapsFrom(at record.Time) []*leaderGap {
-	next, _ := slices.BinarySearchFunc(an.gaps, at+1, func(g *leaderGap, at record.Time) int { return cmp.Compare(g.from, at) })
-	return an.gaps[max(next-1, 0):]
-}
-
-// leaderStayed reports whether a leader kept its role while another member had lost it.
-func (an *analysis) leaderStayed(r *leadership, l *leaderlessPeriod) bool {
-	if r.leader == l.member || l.foundLine != nil && l.foundLine.Term > r.term && l.foundLine.Kind != fact.Started && !l.wasIsolated(an.electionTimeout) {
-		return false
-	}
-	foundAgain := l.foundLine != nil && l.foundLine.Term == r.term && l.foundLine.Kind != fact.Started // A restart only repeats the term.
-	if slices.ContainsFunc(factsBetween(l.member.facts, l.from, l.to-an.electionTimeout), isAnswer) && !l.wasIsolated(an.electionTimeout) {
-		return foundAgain // Members that hear a leader don't answer a candidate.
-	}
-	return r.leader.hasLog && (r.ended != nil || r == an.finalLeadership() || an.logReaches(r.leader, l.to)) || foundAgain
-}
-
-// logReaches reports whether a member's log goes on until a time.
-func (an *analysis) logReaches(m *member, at record.Time) bool {
-	return len(m.processes) == 0 || m.processes[len(m.processes)-1].to >= at-an.electionTimeout
-}
-
 // isolationIncident explains a period in which one member had no leader while the others had one.
 func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time) Incident {
 	name := l.member.name
@@ -191,8 +149,7 @@ func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time)
 	}
 	if f := w.firstTimeout(l, until); f != nil {
 		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.byID[f.Member].name, w.byID[f.Peer].name))
-	} else if l.wasIsolated(2*w.electionTimeout) && l.lostLine.Peer != l.member.id && len(w.absentVoters(l.from)) == 0 &&
-		(w.leaderStayed(w.leaderAt(l.from), l) || l.foundLine != nil && l.foundLine.Kind == fact.LearnedLeader && l.foundLine.Peer != l.member.id) {
+	} else if w.wasProbablyCutOff(l) {
 		add(w.guess([]*fact.Fact{l.lostLine}, "Probably %s was cut off from them.", name))
 	}
 	preVotes, attempts := 0, 0

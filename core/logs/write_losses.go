@@ -1,73 +1,37 @@
 package logs
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/say"
 )
 
-var gapIDs = [...]string{
-	causeUnknown: idLeaderLost, causeStopped: idLeaderStopped, causeNoQuorum: idNoMajority, causeHigherTerm: idLeaderUnseated,
-	causeDisk: idSlowDisk, causePause: idLeaderFrozen, causeUnreachable: idLeaderUnreachable,
-}
-
-// addLostLeaders adds a finding for the worst period without a leader: the one that goes on, or else the longest. The findings for
-// the other causes of such periods only add their ids.
-func (w *reportWriter) addLostLeaders() {
-	failures := w.failures()
-	if len(failures) == 0 {
-		return
-	}
-	g := cmp.Or(w.openGap(), slices.MaxFunc(failures, func(a, b *leaderGap) int { return cmp.Compare(a.length(), b.length()) }))
-	found := &finding{id: gapIDs[g.cause], rank: cause.LostLeader, at: g.from, vague: g.cause == causeUnknown, summary: w.summariseGap(g)}
-	if g.cause == causeNoQuorum {
-		found.rank = cause.NoMajority
-	}
-	ids := []string{found.id}
-	for _, other := range failures {
-		if !slices.Contains(ids, gapIDs[other.cause]) {
-			ids = append(ids, gapIDs[other.cause])
-		}
-	}
-	if len(failures) > 1 {
+// describeLostLeader describes the worst period without a leader, and counts the others.
+func (w findingWriter) describeLostLeader(g *leaderGap) description {
+	d := description{summary: w.summariseGap(g)}
+	switch failures := w.failures(); {
+	case len(failures) > 1:
 		text := fmt.Sprintf("The cluster lost its leader %s%s.", formatOccurrences(len(failures)), w.totalLengthClause(failures))
-		found.effect = []Claim{{Text: text}}
+		d.effect = []Claim{{Text: text}}
 		if reason, n := commonReason(failures); n > 2 {
 			text += fmt.Sprintf(" The most common reason, %s: %s.", formatOccurrences(n), reason)
 		}
-		found.summary = append(found.summary, Claim{Text: text})
-	} else if g.after != nil && g.missedBy == nil {
-		found.effect = []Claim{w.claim(g.evidence, "%s.", say.Capitalise(w.gapEffect(g)))}
+		d.summary = append(d.summary, Claim{Text: text})
+	case g.after != nil && g.missedBy == nil && !w.followsAddition(g):
+		d.effect = []Claim{w.claim(g.evidence, "%s.", say.Capitalise(w.gapEffect(g)))}
 	}
-	switch {
-	case g.cause == causeStopped:
-		found.follows = w.cannotRun(g.before.leader) && (g.after == nil || g.absences[0].fatal != nil || len(failures) > 1) ||
-			g.after != nil && g.absences[0].signal != nil && w.current(func(f *finding) bool { return f.rank <= cause.Blocking }) != nil
-	case w.addition != nil && g == w.gapAt(w.addition.loss.At):
-		if found.follows = true; len(failures) == 1 {
-			found.effect = nil
-		}
-	case g.after == nil && len(g.decisive) == 0 && (g.cause == causeNoQuorum || g.cause == causeUnknown || g.cause == causeUnreachable):
-		found.follows = w.current(func(f *finding) bool { return f.id == idNoMajority }) != nil
-	}
-	found.advice = w.preventionAdvice(g)
-	w.findings = append(w.findings, found)
-	for _, id := range ids[1:] {
-		w.findings = append(w.findings, &finding{id: id, rank: cause.LostLeader, over: true, follows: true})
-	}
+	return d
 }
 
 // totalLengthClause says how long some gaps lasted altogether, as far as the logs prove it.
-func (w *reportWriter) totalLengthClause(gaps []*leaderGap) string {
+func (w findingWriter) totalLengthClause(gaps []*leaderGap) string {
 	total, bound := record.Time(0), ""
 	for _, g := range gaps {
-		proven := !g.hasUnknownStart() && !g.endedEarlier && g.missedBy == nil && (g.after != nil || w.endsLeaderless())
+		proven := w.isProven(g)
 		if proven {
 			total += g.length()
 		}
@@ -81,28 +45,29 @@ func (w *reportWriter) totalLengthClause(gaps []*leaderGap) string {
 	return fmt.Sprintf(" and was without a working one for %s%s altogether", bound, formatDuration(total))
 }
 
+// gapReasons say in few words why a leader was lost. They name the leader, or the member with the higher term.
+var gapReasons = map[gapCause]string{
+	causeStopped:     "the process of %s ended",
+	causeNoQuorum:    "%s could not reach a majority",
+	causeHigherTerm:  "%s came back with a higher term",
+	causeDisk:        "the disk of %s was slow",
+	causePause:       "%s probably froze",
+	causeUnreachable: "%s could not be reached",
+}
+
 // commonReason returns the most frequent cause of the gaps as a clause, and the number of gaps with that
 // cause.
 func commonReason(gaps []*leaderGap) (reason string, n int) {
 	counts := map[string]int{}
 	for _, g := range gaps {
-		text := ""
-		switch leader := g.before.leader.name; g.cause {
-		case causeStopped:
-			text = "the process of " + leader + " ended"
-		case causeNoQuorum:
-			text = leader + " could not reach a majority"
-		case causeHigherTerm:
-			text = g.disruptor.name + " came back with a higher term"
-		case causeDisk:
-			text = "the disk of " + leader + " was slow"
-		case causePause:
-			text = leader + " probably froze"
-		case causeUnreachable:
-			text = leader + " could not be reached"
-		default:
+		if gapReasons[g.cause] == "" {
 			continue
 		}
+		culprit := g.before.leader
+		if g.cause == causeHigherTerm {
+			culprit = g.disruptor
+		}
+		text := fmt.Sprintf(gapReasons[g.cause], culprit.name)
 		counts[text]++
 		if counts[text] > n || counts[text] == n && text < reason {
 			reason, n = text, counts[text]
@@ -112,7 +77,7 @@ func commonReason(gaps []*leaderGap) (reason string, n int) {
 }
 
 // summariseGap says why the cluster lost its leader, and for how long.
-func (w *reportWriter) summariseGap(g *leaderGap) []Claim {
+func (w findingWriter) summariseGap(g *leaderGap) []Claim {
 	leader, effect, proofs := g.before.leader.name, w.gapEffect(g), g.evidence
 	for _, a := range g.absences {
 		proofs = append([]*fact.Fact{a.stopEvidence()}, proofs...)
@@ -130,7 +95,7 @@ func (w *reportWriter) summariseGap(g *leaderGap) []Claim {
 	case g.cause == causeUnreachable && g.isOneSided():
 		text = fmt.Sprintf("%s, %s, which could no longer be reached", effect, leader)
 	case g.cause != causeUnknown:
-		text = g.causeClause() + ", so " + effect
+		text = causeClause(g) + ", so " + effect
 	case g.disruptor != nil:
 		text = fmt.Sprintf("%s; probably the higher term of %s, which had been cut off, unseated %s", say.Capitalise(effect), g.disruptor.name, leader)
 	default:
@@ -166,21 +131,21 @@ func (w *reportWriter) gapEffect(g *leaderGap) string {
 	case g.cause == causeNoQuorum:
 		return "no write could succeed for " + w.gapLength(g)
 	}
-	return fmt.Sprintf("the cluster had no %s for %s", g.missingNoun(), w.gapLength(g))
+	return fmt.Sprintf("the cluster had no %s for %s", missingNoun(g), w.gapLength(g))
 }
 
 // causeClause returns the beginning of a sentence that says why the leader was lost. The cause must be known.
-func (g *leaderGap) causeClause() string {
+func causeClause(g *leaderGap) string {
 	leader := g.before.leader.name
 	switch g.cause {
 	case causeStopped:
-		return fmt.Sprintf("The leader, %s, %s", leader, g.absences[0].stopPhrase())
+		return fmt.Sprintf("The leader, %s, %s", leader, stopPhrase(g.absences[0]))
 	case causeNoQuorum:
 		last := len(g.decisive) - 1
 		if last < 0 {
 			return fmt.Sprintf("The leader, %s, could not reach a majority", leader)
 		}
-		text := g.decisive[last].member.name + " " + g.decisive[last].stopPhrase()
+		text := g.decisive[last].member.name + " " + stopPhrase(g.decisive[last])
 		if last == 0 {
 			return text
 		}
@@ -188,7 +153,7 @@ func (g *leaderGap) causeClause() string {
 		state := "down"
 		for _, a := range g.decisive[:last] {
 			down = append(down, a.member.name)
-			if a.timedOut {
+			if a.timedOut() {
 				state = "out of reach"
 			}
 		}
@@ -203,111 +168,27 @@ func (g *leaderGap) causeClause() string {
 	return fmt.Sprintf("The leader, %s, could no longer be reached", leader)
 }
 
-// isPlanned reports whether a member shut down in good order, and then came back, was removed, or ended the logs.
-func (an *analysis) isPlanned(a *absence) bool {
-	if a.signal == nil && a.isGraceful() && a.returned { // Only its peers' logs can show a restart loop then.
-		return !an.isRepeated(a)
+// describeDowntime describes the members that stopped or could not be reached.
+func (w findingWriter) describeDowntime(down *downtime) description {
+	a := down.worst
+	text := a.member.name + " " + stopPhrase(a)
+	if w.neverJoined(a) {
+		text = a.member.name + " was added and never answered"
+	} else if w.end > 0 && !a.hasUnknownStart() && (!a.beganEarlier() || a.timedOut()) {
+		text += " at " + w.formatTime(a.from, true)
 	}
-	return a.signal != nil && a.returned || slices.Contains(an.shutdown, a) ||
-		an.wasRemoved(a.member) && (a.isGraceful() || !slices.Contains(an.membershipAt(a.from).voters, a.member.id))
-}
-
-// addAbsences adds a finding for the members that stopped or could not be reached, apart from planned restarts.
-func (w *reportWriter) addAbsences() {
-	told, cutOff := map[*absence]bool{}, map[*member]bool{}
-	for _, g := range w.gaps {
-		for _, a := range g.absences {
-			told[a] = true
-		}
-		cutOff[g.disruptor], cutOff[g.before.leader] = true, true
-	}
-	for _, f := range w.findings {
-		for _, a := range f.absences {
-			told[a] = true
-		}
-	}
-	explained := map[*member]bool{}
-	for _, m := range w.members {
-		explained[m] = w.isStopExplained(m) || w.addition != nil && w.addition.added.Peer == m.id
-	}
-	found := &finding{id: idMemberDown, rank: cause.Degraded, over: len(w.missingMembers()) == 0}
-	var worst *absence
-	count := 0
-	for _, a := range w.absences {
-		if told[a] || a.timedOut && cutOff[a.member] || explained[a.member] || w.isPlanned(a) || w.ownClusterStartDuring(a) != nil {
-			continue
-		}
-		if count++; worst == nil || worst.returned && (!a.returned || a.to-a.from > worst.to-worst.from) {
-			worst = a
-		}
-	}
-	if worst == nil {
-		if found.follows = true; !found.over {
-			w.findings = append(w.findings, found)
-		}
-		return
-	}
-	text := worst.member.name + " " + worst.stopPhrase()
-	if w.neverJoined(worst) {
-		text = worst.member.name + " was added and never answered"
-	} else if w.end > 0 && !worst.hasUnknownStart() && (!worst.beganEarlier() || worst.timedOut) {
-		text += " at " + w.formatTime(worst.from, true)
-	}
-	if r := w.workingLeadership(); r != nil && r.leader.hasLog && r.from < worst.from && len(w.failures()) == 0 && w.spareVotersAt(worst.from) >= 0 {
+	if down.keptLeader {
 		text += ", but the cluster kept its leader"
 	}
-	found.summary = []Claim{w.claim([]*fact.Fact{worst.stopEvidence()}, "%s.", text)}
-	if count > 1 {
-		found.summary = append(found.summary, w.claim(nil, "The logs show %d such absences in all.", count))
+	d := summaryOnly(w.claim([]*fact.Fact{a.stopEvidence()}, "%s.", text))
+	if down.count > 1 {
+		d.summary = append(d.summary, w.claim(nil, "The logs show %d such absences in all.", down.count))
 	}
-	w.findings = append(w.findings, found)
+	return d
 }
 
-// addIsolation adds a finding for the longest time in which one member had no leader while the others may have had one.
-func (w *reportWriter) addIsolation() {
-	var worst *leaderlessPeriod
-	longest := w.electionTimeout
-	for _, l := range w.leaderless {
-		if length := w.isolationEnd(l) - l.from; length > longest {
-			worst, longest = l, length
-		}
-	}
-	if worst == nil {
-		return
-	}
-	found := &finding{id: idMemberCutOff, rank: cause.Degraded, at: worst.from, over: worst.foundLine != nil, members: []*member{worst.member}}
-	found.follows = slices.ContainsFunc(w.gapsFrom(worst.from), func(g *leaderGap) bool { return g.disruptor == worst.member || g.before.leader == worst.member }) ||
-		!found.over && slices.ContainsFunc(w.campaigns, func(c *campaign) bool { return c.member == worst.member && !c.ended })
-	if (found.follows && !found.over || found.over && worst.foundLine.Kind == fact.Started) && !w.leaderStayed(w.leaderAt(worst.from), worst) {
-		return // The others may as well have stopped.
-	}
-	found.summary = []Claim{w.claim([]*fact.Fact{worst.lostLine}, "%s lost contact with the leader for %s, so its clients could not write.", worst.member.name, formatDuration(longest))}
-	found.advice = []Advice{findCut}
-	w.findings = append(w.findings, found)
-}
-
-// addPauses adds a finding for the members that probably froze, unless that is why the cluster lost its leader.
-func (w *reportWriter) addPauses() {
-	var lines []*fact.Fact
-	for _, f := range w.pauses {
-		if g := w.gapsFrom(f.At); len(g) == 0 || g[0].before.leader.id != f.Member || g[0].cause != causePause && g[0].cause != causeDisk {
-			lines = append(lines, f)
-		}
-	}
-	if len(lines) == 0 {
-		return
-	}
-	names := namesOf(w.writersOf(lines))
-	found := &finding{id: idMemberFrozen, rank: cause.Degraded, over: true, at: lines[0].At}
-	found.summary = []Claim{w.guess(lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", names, w.span(lines))}
-	found.effect, found.advice = found.summary, []Advice{findFreeze(names)}
-	w.findings = append(w.findings, found)
-}
-
-// addFailedRequests adds a finding if requests of clients failed. The summary always says so.
-func (w *reportWriter) addFailedRequests() {
-	if len(w.outages) > 0 {
-		says := w.summariseOutages()[:1]
-		w.findings = append(w.findings, &finding{id: idRequestsFailed, rank: cause.Symptom, at: w.outages[0].from, summary: says, effect: says})
-	}
+// describeIsolation describes a member that had no leader while the others may have had one.
+func (w findingWriter) describeIsolation(l *leaderlessPeriod) description {
+	const text = "%s lost contact with the leader for %s, so its clients could not write."
+	return summaryOnly(w.claim([]*fact.Fact{l.lostLine}, text, l.member.name, formatDuration(w.isolationEnd(l)-l.from)))
 }

@@ -46,24 +46,12 @@ func (w *reportWriter) otherCandidates(r *leadership) (names []string) {
 	return names
 }
 
-// listedFilesMax is the maximum number of file names in a sentence. The log folders of a Kubernetes node
-// can hold dozens of files.
-const listedFilesMax = 3
-
-// listFiles lists the first few files, and counts the rest.
-func listFiles(names []string) string {
-	if n := len(names); n > listedFilesMax {
-		names = append(names[:listedFilesMax], english.CountInProse(n-listedFilesMax, "other file"))
-	}
-	return say.List(names)
-}
-
 // writeMembers lists the members with their ids, and says whose log is missing.
 func (w *reportWriter) writeMembers() {
 	last := w.memberships[len(w.memberships)-1]
 	for _, m := range w.members {
 		text := m.name
-		if !w.options.Anonymous && w.groupRank == 0 { // A numbered member has its id in its name.
+		if !w.anonymous && w.groupRank == 0 { // A numbered member has its id in its name.
 			text += fmt.Sprintf(" (%x)", m.id)
 		}
 		switch {
@@ -84,7 +72,7 @@ func (w *reportWriter) writeMembers() {
 	}
 	var silent []string
 	ofAny := map[int]bool{}
-	for _, s := range w.reader.analyses {
+	for _, s := range w.neighbours {
 		maps.Copy(ofAny, s.sources)
 	}
 	for i, f := range w.reader.files {
@@ -107,4 +95,14 @@ func (w *reportWriter) writeMembers() {
 		text += "; a part of the logs could not be read"
 	}
 	w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))
+}
+
+func (w *reportWriter) writeRoster() {
+	for _, m := range w.members {
+		member := Member{Name: m.name, HasLog: m.hasLog}
+		if !w.anonymous {
+			member.ID = w.formatID(m.id)
+		}
+		w.out.Roster = append(w.out.Roster, member)
+	}
 }

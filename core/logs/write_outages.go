@@ -146,20 +146,6 @@ func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 	return w.claim(failed, "%s at %s.", text, w.formatTime(last.At, last.Coarse))
 }
 
-// requestNoun returns "write" or "read" if all requests are of that kind.
-func requestNoun(requests []*fact.Fact) string {
-	all := func(kinds ...fact.Kind) bool {
-		return !slices.ContainsFunc(requests, func(f *fact.Fact) bool { return !slices.Contains(kinds, f.Kind) })
-	}
-	switch {
-	case all(fact.FailedRead, fact.SlowFailedRead):
-		return "read"
-	case all(fact.FailedWrite):
-		return "write"
-	}
-	return "request"
-}
-
 // explainRecurrence says whether a problem may have continued after its last occurrence, at the time last.
 // That is possible if m's log (all logs if m is nil) ends less than minQuiet later. noun names one
 // occurrence, such as "slow write", and doubt is the clause that says that the problem may continue.

@@ -6,69 +6,9 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/cause"
-	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 )
-
-// formatID returns an id as the logs write it.
-func (an *analysis) formatID(id fact.ID) string {
-	if an.groupRank > 0 {
-		id %= memberNumbersLimit
-	}
-	return fmt.Sprintf("%x", id)
-}
-
-// isEtcd reports whether the report is about etcd itself, and so may name its commands, flags and releases.
-func (w *reportWriter) isEtcd() bool { return w.program == record.Etcd }
-
-// hasEtcdServer reports whether the program is etcd or embeds it, so that its stops and failed requests leave known lines.
-func (w *reportWriter) hasEtcdServer() bool { return !w.program.HasOwnServer() }
-
-// programName returns what a sentence calls the program.
-func (w *reportWriter) programName() string {
-	if w.program == record.OtherProgram {
-		return "the program"
-	}
-	return programs[w.program].name
-}
-
-// fitToProgram returns advice in the form for the report's program, and whether it has such a form. Each program has its own tools
-// and procedures, so advice is only for etcd unless it says otherwise.
-func (w *reportWriter) fitToProgram(a Advice) (_ Advice, fits bool) {
-	if w.isEtcd() {
-		return Advice{Text: a.Text, Link: a.Link, Lesson: a.Lesson}, true
-	}
-	text := a.general
-	switch status := programs[w.program].status; {
-	case text == cause.AsItIs:
-		text = a.Text
-	case text == cause.CheckMembers && status != "":
-		text += " " + status
-	}
-	return Advice{Text: text, Lesson: a.Lesson}, text != ""
-}
-
-// generalAdvice returns what another program gets in place of the steps that only fit etcd.
-func (w *reportWriter) generalAdvice() (all []Advice) {
-	if w.isEtcd() {
-		return nil
-	}
-	if len(w.findings) > 0 {
-		top := w.findings[0]
-		if len(top.advice) > 0 && !slices.ContainsFunc(top.advice, func(a Advice) bool { return a.general != "" }) {
-			all = append(all, Advice{general: "Look this up in the program's own documentation. Back up its data before you repair or delete anything."})
-		}
-		if top.rank == cause.Fatal && !top.over {
-			return all
-		}
-	}
-	if _, open := w.countCampaigns(); open > 0 || len(w.failures()) > 0 || len(w.missingMembers()) > 0 {
-		all = append(all, Advice{general: cause.CheckMembers})
-	}
-	return all
-}
 
 // writeProgramNotes names a program other than etcd, and says what the report assumes and leaves out.
 func (w *reportWriter) writeProgramNotes() {
@@ -107,7 +47,7 @@ func (w *reportWriter) nameProgram(g raftGroup) Claim {
 	}
 	group := strings.TrimSuffix(programs[g.program].groups, "s")
 	switch {
-	case w.options.Anonymous:
+	case w.anonymous:
 		return w.claim(nil, "This is about one %s of %s.", group, name)
 	case isName(g.name):
 		return w.claim(nil, "This is about the %s %s of %s.", group, g.name, name)
@@ -117,14 +57,14 @@ func (w *reportWriter) nameProgram(g raftGroup) Claim {
 
 // summariseOtherGroups counts the raft groups that get no report.
 func (w *reportWriter) summariseOtherGroups(p program) (all []Claim) {
-	if g := &w.reader.groups; g.quiet > 0 {
-		count := fmt.Sprint(g.quiet + reportedGroupsMax)
-		if g.skipped > 0 {
+	if w.omittedGroups > 0 {
+		count := fmt.Sprint(w.omittedGroups + reportedGroupsMax)
+		if w.reader.groups.skipped > 0 {
 			count = "more than " + count
 		}
 		text := fmt.Sprintf("The logs have lines of %s %s; only the %d with the worst elections get a report.", count, p.groups, reportedGroupsMax)
-		if g.leaderless > 0 {
-			text += fmt.Sprintf(" In %d of the others, the last election has no winner in these logs.", g.leaderless)
+		if w.leaderlessGroups > 0 {
+			text += fmt.Sprintf(" In %d of the others, the last election has no winner in these logs.", w.leaderlessGroups)
 		}
 		all = append(all, Claim{Text: text})
 	}

@@ -11,17 +11,6 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// Recordings returns the timeline of each cluster in the logs.
-func (r *Reader) Recordings(o Options) []*recording.Recording {
-	var all []*recording.Recording
-	for _, s := range r.analyse() {
-		if s.isReportable() {
-			all = append(all, s.record(o).out)
-		}
-	}
-	return all
-}
-
 // timelineEvent is one event on a member's timeline: a fact, the start or end of an absence, or the start
 // of a stall.
 type timelineEvent struct {
@@ -36,9 +25,8 @@ type timelineEvent struct {
 
 // recorder turns timeline events into the moments of a recording.
 type recorder struct {
-	*analysis
-	options       Options
-	files         []string
+	*voice
+
 	out           *recording.Recording
 	first         record.Time // the time of the first moment
 	states        []recording.State
@@ -48,21 +36,35 @@ type recorder struct {
 	lastLedTerm   map[core.NodeID]core.Term // the term that each node led last
 }
 
-// record turns the analysis into moments.
-func (an *analysis) record(o Options) *recorder {
-	defer an.anonymise(o)()
+// recordMoments returns all that happened in a cluster, moment by moment.
+func recordMoments(v *voice) *recording.Recording { return newRecorder(v).out }
+
+// recordForPage returns the moments and the chart of a cluster as the page shows them.
+func recordForPage(v *voice) (*recording.Recording, recording.Chart) {
+	r := newRecorder(v)
+	r.addEnd()
+	r.out.Names = withoutDomain(r.out.Names)
+	return truncateRecording(r.out, momentsMax), drawChart(v, r.first)
+}
+
+// newRecorder returns a recorder that has recorded all events of a cluster.
+func newRecorder(v *voice) *recorder {
 	r := &recorder{
-		analysis: an, options: o, files: an.fileNames(o), out: &recording.Recording{}, replaying: map[*member]bool{},
-		latestRequest: map[[2]core.NodeID]int{}, nodeIDs: map[fact.ID]core.NodeID{}, lastLedTerm: map[core.NodeID]core.Term{},
+		voice:         v,
+		out:           &recording.Recording{},
+		replaying:     map[*member]bool{},
+		latestRequest: map[[2]core.NodeID]int{},
+		nodeIDs:       map[fact.ID]core.NodeID{},
+		lastLedTerm:   map[core.NodeID]core.Term{},
 	}
-	for _, m := range an.members {
+	for _, m := range r.members {
 		if len(r.states) < core.NodesMax {
 			r.out.Names = append(r.out.Names, m.name)
 			r.states = append(r.states, recording.State{Up: true})
 			r.nodeIDs[m.id] = core.NodeID(len(r.states))
 		}
 	}
-	for _, h := range an.timelineEvents() {
+	for _, h := range r.timelineEvents() {
 		if n := r.nodeIDs[h.member.id]; n > 0 {
 			r.add(n, h)
 		}
@@ -82,7 +84,7 @@ func (r *recorder) addEnd() {
 	}
 	last := r.out.Moments[len(r.out.Moments)-1]
 	n := last.Mark.Node
-	end := recording.Moment{At: max(last.At, core.Time(r.end-r.first)), Clock: r.formatTimeAmong(r.reader.analyses, r.end, true), Sentence: "The logs end.", State: r.states[n-1]}
+	end := recording.Moment{At: max(last.At, core.Time(r.end-r.first)), Clock: r.formatTimeAmong(r.neighbours, r.end, true), Sentence: "The logs end.", State: r.states[n-1]}
 	end.Mark = r.mark(n, end.State, end.State)
 	for i := range r.out.Requests {
 		if q := &r.out.Requests[i]; q.Arrived == len(r.out.Moments) {
@@ -93,21 +95,21 @@ func (r *recorder) addEnd() {
 }
 
 // timelineEvents returns all events of the timeline, sorted by time.
-func (an *analysis) timelineEvents() (all []timelineEvent) {
-	for _, f := range an.facts {
-		m := an.byID[f.Member]
-		if m == nil || f.Kind == fact.BecameFollower && an.isStartupFollowerLine(m, f) {
+func (r *recorder) timelineEvents() (all []timelineEvent) {
+	for _, f := range r.facts {
+		m := r.byID[f.Member]
+		if m == nil || f.Kind == fact.BecameFollower && isStartupFollowerLine(m, f) {
 			continue
 		}
-		if peer := an.byID[f.Peer]; peer != nil && !peer.hasLog {
+		if peer := r.byID[f.Peer]; peer != nil && !peer.hasLog {
 			all = append(all, timelineEvent{at: f.At, member: peer, peerReport: f})
 		}
 		all = append(all, timelineEvent{at: f.At, member: m, fact: f})
-		if f.Took >= an.electionTimeout/2 && (f.Kind == fact.SlowDisk || f.Kind == fact.LateHeartbeat) {
+		if f.Took >= r.stallMin() && (f.Kind == fact.SlowDisk || f.Kind == fact.LateHeartbeat) {
 			all = append(all, timelineEvent{at: f.At - f.Took, member: m, stallStart: f})
 		}
 	}
-	for _, a := range an.absences {
+	for _, a := range r.absences {
 		all = append(all, timelineEvent{at: a.from, member: a.member, absenceStart: a})
 		if a.returned {
 			all = append(all, timelineEvent{at: a.to, member: a.member, absenceEnd: a})
@@ -119,7 +121,7 @@ func (an *analysis) timelineEvents() (all []timelineEvent) {
 
 // isStartupFollowerLine reports whether a "became follower" line is only part of a process start, which is
 // the case if the newRaft line follows it.
-func (an *analysis) isStartupFollowerLine(m *member, f *fact.Fact) bool {
+func isStartupFollowerLine(m *member, f *fact.Fact) bool {
 	i, _ := slices.BinarySearchFunc(m.facts, f.At, func(a *fact.Fact, at record.Time) int { return cmp.Compare(a.At, at) })
 	for ; i < len(m.facts) && m.facts[i].At <= f.At+10*record.Millisecond; i++ {
 		if m.facts[i].Kind == fact.Started && m.facts[i].Line == f.Line+1 {
@@ -142,12 +144,12 @@ func (r *recorder) add(n core.NodeID, h timelineEvent) {
 		r.first = h.at
 	}
 	f := cmp.Or(h.fact, h.stallStart, h.peerReport)
-	m := recording.Moment{At: core.Time(h.at - r.first), Clock: r.formatTimeAmong(r.reader.analyses, h.at, f != nil && f.Coarse), Sentence: sentence, Mark: r.mark(n, before, now), State: now}
+	m := recording.Moment{At: core.Time(h.at - r.first), Clock: r.formatTimeAmong(r.neighbours, h.at, f != nil && f.Coarse), Sentence: sentence, Mark: r.mark(n, before, now), State: now}
 	if h.absenceStart != nil {
 		f = h.absenceStart.disconnect
 	}
 	if f != nil {
-		m.Lines = []Line{r.lineOf(r.files, f)}
+		m.Lines = []recording.Line{r.lineOf(f)}
 	}
 	if h.fact != nil {
 		r.trackVoteRequests(n, h.fact)
@@ -168,7 +170,8 @@ func (r *recorder) mark(n core.NodeID, before, now recording.State) history.Mark
 		m.Milestones |= history.BecameLeader
 		r.lastLedTerm[n] = now.Term
 	}
-	if before.KnowsRole && before.Role == core.Candidate && now.Role != core.Leader && (now.Role != before.Role || now.Term != before.Term) {
+	movedOn := now.Role != before.Role || now.Term != before.Term
+	if before.KnowsRole && before.Role == core.Candidate && now.Role != core.Leader && movedOn {
 		m.Milestones |= history.ElectionLost
 	}
 	switch {
@@ -219,4 +222,39 @@ func (r *recorder) markArrived(from, to core.NodeID, moment int) {
 	if i, open := r.latestRequest[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
 		r.out.Requests[i].Arrived = moment
 	}
+}
+
+// momentsMax limits the number of moments in an account's timeline, because the page cannot usefully show
+// more.
+const momentsMax = 50_000
+
+// truncateRecording shortens a recording to its last count moments. It also keeps each node's latest moment
+// before those, so that the node's state is still known.
+func truncateRecording(r *recording.Recording, count int) *recording.Recording {
+	skip := len(r.Moments) - count
+	if skip <= 0 {
+		return r
+	}
+	states := make([]*recording.Moment, len(r.Names))
+	for i := range r.Moments[:skip] {
+		states[r.Moments[i].Mark.Node-1] = &r.Moments[i]
+	}
+	short := &recording.Recording{Names: r.Names}
+	for _, m := range states {
+		if m != nil {
+			short.Moments = append(short.Moments, *m)
+		}
+	}
+	before := len(short.Moments)
+	short.Moments = append(short.Moments, r.Moments[skip:]...)
+	for i := range before {
+		short.Moments[i].At = r.Moments[skip].At
+	}
+	for _, q := range r.Requests {
+		if q.Sent >= skip {
+			q.Sent, q.Arrived = q.Sent-skip+before, q.Arrived-skip+before
+			short.Requests = append(short.Requests, q)
+		}
+	}
+	return short
 }

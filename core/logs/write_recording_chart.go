@@ -33,16 +33,17 @@ type chartItem struct {
 
 // chartWriter collects the rows and items of a chart.
 type chartWriter struct {
-	reportWriter
+	*voice
+
 	rows  []string
 	rowOf map[fact.ID]int
 	items []chartItem
 }
 
-// chart returns the timeline of the report. Its times are relative to origin.
-func (an *analysis) chart(origin record.Time) recording.Chart {
-	w := &chartWriter{reportWriter: reportWriter{analysis: an, files: an.fileNames(Options{})}, rowOf: map[fact.ID]int{}}
-	for _, m := range an.members[:min(len(an.members), core.NodesMax)] {
+// drawChart returns the timeline of the report. Its times are relative to origin.
+func drawChart(v *voice, origin record.Time) recording.Chart {
+	w := &chartWriter{voice: v, rowOf: map[fact.ID]int{}}
+	for _, m := range v.members[:min(len(v.members), core.NodesMax)] {
 		w.rowOf[m.id], w.rows = len(w.rows), append(w.rows, m.name)
 	}
 	w.rows = withoutDomain(w.rows)
@@ -52,7 +53,7 @@ func (an *analysis) chart(origin record.Time) recording.Chart {
 	w.addFailures()
 	w.addGaps()
 	from, to := w.span()
-	if to-from < record.Second || len(w.items) < 2 && len(an.leaderships) == 0 {
+	if to-from < record.Second || len(w.items) < 2 && len(v.leaderships) == 0 {
 		return recording.Chart{}
 	}
 	c := recording.Chart{From: core.Time(from - origin), To: core.Time(to - origin), Rows: w.rows, Shapes: append(w.shapes(from, to), w.ticks(from, to)...)}
@@ -105,7 +106,7 @@ func (w *chartWriter) addAbsences() {
 	for _, a := range w.absences {
 		item := chartItem{kind: recording.Absence, from: a.from, to: a.to, name: "down"}
 		switch {
-		case a.timedOut:
+		case a.timedOut():
 			item.name = "unreachable"
 		case a.hasUnknownStart():
 			item.name = "no lines"
@@ -177,7 +178,7 @@ func (w *chartWriter) addGaps() {
 		if g.missedBy != nil || g.cause == causeTransfer || g.length() == 0 { // The report does not say that there was no leader.
 			continue
 		}
-		item := chartItem{kind: recording.NoLeader, row: len(w.rows), from: g.from, to: g.to, name: "no " + g.missingNoun()}
+		item := chartItem{kind: recording.NoLeader, row: len(w.rows), from: g.from, to: g.to, name: "no " + missingNoun(g)}
 		if g.after != nil {
 			item.length = w.gapLength(g)
 		}

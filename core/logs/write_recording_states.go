@@ -17,12 +17,12 @@ func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) str
 	switch {
 	case h.peerReport != nil:
 		return r.applyPeerReport(s, n, name, h.peerReport)
-	case h.absenceStart != nil && h.absenceStart.timedOut:
+	case h.absenceStart != nil && h.absenceStart.timedOut():
 		return fmt.Sprintf("%s can no longer be reached.", name)
 	case h.absenceStart != nil:
 		r.applyStop(s, h.absenceStart)
 		return fmt.Sprintf("%s stops.", name)
-	case h.absenceEnd != nil && h.absenceEnd.timedOut:
+	case h.absenceEnd != nil && h.absenceEnd.timedOut():
 		return fmt.Sprintf("%s can be reached again.", name)
 	case h.absenceEnd != nil:
 		s.Up, s.Why = true, ""
@@ -80,10 +80,10 @@ func (r *recorder) applyPeerReport(s *recording.State, n core.NodeID, name strin
 func (r *recorder) applyStop(s *recording.State, a *absence) {
 	why := ""
 	switch {
-	case a.fatal != nil && r.options.Anonymous:
+	case a.failed() && r.anonymous:
 		why = "an error"
-	case a.fatal != nil:
-		why = r.options.sanitise(a.fatal.Text)
+	case a.failed():
+		why = r.sanitise(a.exit.Text)
 	}
 	*s = recording.State{Why: why, Term: s.Term, KnowsVote: s.KnowsVote, Vote: s.Vote, Last: s.Last, Voters: s.Voters, Learners: s.Learners}
 }
@@ -160,8 +160,7 @@ func (r *recorder) applyVoteFact(s *recording.State, n core.NodeID, name string,
 		}
 		return fmt.Sprintf("%s votes for %s%s.", name, peer.name, preVoteSuffix(f))
 	case fact.RefusedVote:
-		t := &candidacy{candidate: peer, term: f.Term}
-		return fmt.Sprintf("%s refuses its vote to %s%s%s.", name, peer.name, preVoteSuffix(f), r.refusalReason(t, vote{r.byID[f.Member], f}))
+		return fmt.Sprintf("%s refuses its vote to %s%s%s.", name, peer.name, preVoteSuffix(f), r.refusalReason(peer, r.byID[f.Member], f))
 	case fact.IgnoredVoteRequest:
 		return fmt.Sprintf("%s does not answer %s, because it hears a leader.", name, peer.name)
 	}

@@ -22,7 +22,7 @@ var ErrNoElection = errors.New("no won election")
 // without a leader. The script's comments give the time of each step in the logs.
 func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var known []string
-	var of *analysis
+	var of *diagnosis
 	var longest *leaderGap
 	for _, s := range r.analyse() {
 		for _, led := range s.leaderships {
@@ -30,16 +30,16 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 				known = append(known, fmt.Sprint(led.term))
 			}
 		}
-		g := s.gapEndedByTerm(term)
+		g := gapEndedByTerm(s, term)
 		if g != nil && term > 0 {
-			return s.script(g, o), nil
+			return writeScript(s, g, o), nil
 		}
-		if g != nil && (longest == nil || longest.before == nil && g.before != nil || g.length() > longest.length()) {
+		if g != nil && (longest == nil || g.length() > longest.length()) {
 			of, longest = s, g
 		}
 	}
 	if longest != nil {
-		return of.script(longest, o), nil
+		return writeScript(of, longest, o), nil
 	}
 	if len(known) == 0 {
 		return "", ErrNoElection
@@ -50,7 +50,7 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 // gapEndedByTerm returns the gap that ended with the election for a term, or the longest gap if term is 0. For
 // the first leader it returns an empty gap without a previous leader. It returns nil if the logs show no
 // such election.
-func (an *analysis) gapEndedByTerm(term uint64) *leaderGap {
+func gapEndedByTerm(an *diagnosis, term uint64) *leaderGap {
 	var longest *leaderGap
 	for _, g := range an.gaps {
 		if g.after == nil {
@@ -84,16 +84,17 @@ const (
 
 // scriptWriter writes the script that reproduces an election.
 type scriptWriter struct {
-	*analysis
+	*voice
 	strings.Builder
 	nodes []*member // the member that each simulated node stands for, starting with S1
 	down  map[*member]bool
 	term  int // the highest term in the simulated cluster
 }
 
-func (an *analysis) script(g *leaderGap, o Options) string {
-	defer an.anonymise(o)()
-	p := &scriptWriter{analysis: an, down: map[*member]bool{}, nodes: an.scriptMembers(g)}
+func writeScript(d *diagnosis, g *leaderGap, o Options) string {
+	v, done := newVoice(d, o.Anonymous)
+	defer done()
+	p := &scriptWriter{voice: v, down: map[*member]bool{}, nodes: scriptMembers(d, g)}
 	likely := *g
 	likely.cause, g = g.likelyCause(), &likely
 	p.writeHeader(g)
@@ -120,7 +121,7 @@ func (an *analysis) script(g *leaderGap, o Options) string {
 
 // scriptMembers returns the members that a script needs: those that the election is about, and as many
 // other voters as a simulated cluster can have.
-func (an *analysis) scriptMembers(g *leaderGap) []*member {
+func scriptMembers(an *diagnosis, g *leaderGap) []*member {
 	needed := []*member{g.after.leader}
 	if g.before != nil {
 		needed = append(needed, g.before.leader)
@@ -129,7 +130,7 @@ func (an *analysis) scriptMembers(g *leaderGap) []*member {
 		needed = append(needed, g.disruptor)
 	}
 	for _, id := range an.membershipAt(g.from).voters {
-		needed = append(needed, an.member(id))
+		needed = append(needed, an.byID[id])
 	}
 	var nodes []*member
 	for _, m := range needed {

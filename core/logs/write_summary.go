@@ -8,6 +8,7 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/recording"
 	"glassraft/core/say"
@@ -25,14 +26,14 @@ func (w *reportWriter) writeSummary() {
 			add(c)
 		}
 	}
-	for _, f := range w.findings {
+	for i, f := range w.findings {
 		if f.main {
-			addAll(f.summary)
+			addAll(w.descriptions[i].summary)
 		}
 	}
-	for _, f := range w.findings {
+	for i, f := range w.findings {
 		if !f.main && len(w.out.Summary) > 0 {
-			addAll(f.effect)
+			addAll(w.descriptions[i].effect)
 		}
 	}
 	addAll(w.summariseMixing())
@@ -72,7 +73,7 @@ func (w *reportWriter) writeSummary() {
 			add(w.explainClockOffset(m))
 		}
 	}
-	if w.options.Anonymous {
+	if w.anonymous {
 		if i := slices.IndexFunc(w.reader.fileWriters(), func(id fact.ID) bool { return w.byID[id] != nil }); i >= 0 {
 			add(w.claim(nil, "The names are replaced: [%s:108] is line 108 of the log of %[1]s.", w.files[i]))
 		}
@@ -87,15 +88,6 @@ func (w *reportWriter) risk(proofs []*fact.Fact, format string, args ...any) Cla
 	return c
 }
 
-// workingLeadership returns the leadership that lasts until the logs end, unless a finding casts doubt on it.
-func (w *reportWriter) workingLeadership() *leadership {
-	r := w.finalLeadership()
-	if r == nil || r.ended != nil || w.cannotRun(r.leader) || w.current(func(f *finding) bool { return f.id == idNoMajority && len(f.members) > 0 }) != nil {
-		return nil
-	}
-	return r
-}
-
 // summariseLeader says who leads when the logs end.
 func (w *reportWriter) summariseLeader() []Claim {
 	r := w.workingLeadership()
@@ -107,7 +99,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 		return []Claim{w.risk(nil, "No member whose log is here knows a leader at the end.")}
 	case g != nil && w.endsLeaderless():
 		return []Claim{w.risk(nil, "Nobody leads at the end of these logs.")}
-	case g != nil || len(w.leaderships) > 0 && w.finalLeadership() == nil && len(w.shutdown) == 0:
+	case g != nil || len(w.leaderships) > 0 && w.final == nil && len(w.shutdown) == 0:
 		return []Claim{w.claim(nil, "These logs do not show who leads at their end.")}
 	case r == nil:
 		return nil
@@ -228,38 +220,6 @@ func (w *reportWriter) summariseZeroMargins() []Claim {
 	return []Claim{w.claim(nil, "%s, no other voter could have failed without stopping the cluster.", periods[0])}
 }
 
-// lastAbsences returns the last absence of each member that had one and that still belongs to the cluster.
-func (an *analysis) lastAbsences() (all []*absence) {
-	last := map[*member]*absence{}
-	for _, a := range an.absences {
-		last[a.member] = a
-	}
-	for _, m := range an.members {
-		if a := last[m]; a != nil && !an.wasRemoved(m) {
-			all = append(all, a)
-		}
-	}
-	return all
-}
-
-// missingMembers returns the members that are down or out of reach when the logs end.
-func (an *analysis) missingMembers() (all []*member) {
-	for _, a := range an.lastAbsences() {
-		if !a.returned && !slices.Contains(an.shutdown, a) {
-			all = append(all, a.member)
-		}
-	}
-	return all
-}
-
-func namesOf(members []*member) string {
-	var names []string
-	for _, m := range members {
-		names = append(names, m.name)
-	}
-	return say.List(names)
-}
-
 // summariseRisks says what is still wrong with the members when the logs end, or that they are back.
 func (w *reportWriter) summariseRisks() (claims []Claim) {
 	if missing := w.missingMembers(); len(missing) > 0 && w.workingLeadership() != nil {
@@ -284,10 +244,11 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 		}
 		back = append(back, a.member)
 	}
-	goesOn := w.current(func(f *finding) bool {
-		return len(f.members) > 0 || f.rank < cause.NoMajority || f.id == idForcedRestart && len(f.advice) > 0
-	}) != nil
-	if len(back) > 0 && len(claims) == 0 && !goesOn && w.workingLeadership() != nil && w.allowsAllClear() && !slices.Contains(w.out.Causes, cause.DatabaseFull) {
+	goesOn := w.has(func(f *finding) bool {
+		return len(f.members) > 0 || f.rank < cause.NoMajority || f.id == idForcedRestart
+	})
+	works := !goesOn && w.workingLeadership() != nil && w.allowsAllClear() && !slices.Contains(w.causes, cause.DatabaseFull)
+	if len(back) > 0 && len(claims) == 0 && works {
 		c := w.claim(nil, "%s %s back.", namesOf(back), english.Choose(len(back), "is", "are"))
 		c.Status = recording.Working
 		claims = append(claims, c)
@@ -301,7 +262,7 @@ func (w *reportWriter) identifyMembers() {
 	for _, m := range w.members {
 		named := slices.ContainsFunc(w.out.Summary, func(c Claim) bool { return mentions(c.Text, m.name) }) ||
 			slices.ContainsFunc(w.out.Next, func(a Advice) bool { return mentions(a.Text, m.name) })
-		if m.numbered && named && !w.options.Anonymous && len(parts) < listedNamesMax {
+		if m.numbered && named && !w.anonymous && len(parts) < listedNamesMax {
 			text := fmt.Sprintf("%s is the member %x", m.name, m.id)
 			if len(parts) > 0 {
 				text = fmt.Sprintf("%s is %x", m.name, m.id)
@@ -350,4 +311,21 @@ func (w *reportWriter) logEndClause() string {
 		return ""
 	}
 	return "; the logs end at " + w.formatTime(w.end, true)
+}
+
+// summariseMixing says which files hide who wrote their lines, and what the report leaves out for that reason.
+func (w *reportWriter) summariseMixing() []Claim {
+	if !w.isMixed() {
+		return nil
+	}
+	var names []string
+	for _, file := range w.mixedFiles {
+		names = append(names, quote.File(w.files[file]))
+	}
+	open := "tell whether all is well, or whose data needs repair"
+	if w.hidesStops {
+		open = "tell who stopped, whether that was planned, or whose data needs repair"
+	}
+	const text = "%s %s the lines of several members, and some do not say who wrote them, so this report cannot %s."
+	return []Claim{w.claim(nil, text, listFiles(names), english.Choose(len(w.mixedFiles), "has", "have"), open)}
 }

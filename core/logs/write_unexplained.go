@@ -7,7 +7,6 @@ import (
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
-	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/say"
 )
@@ -41,7 +40,7 @@ func (w *reportWriter) writeUnexplained() {
 		}
 		c := Claim{Text: say.Capitalise(amount)}
 		for _, p := range t.positions {
-			c.Lines = append(c.Lines, w.lineAt(w.files, p))
+			c.Lines = append(c.Lines, w.lineAt(p))
 		}
 		w.out.Unexplained = append(w.out.Unexplained, c)
 	}
@@ -52,9 +51,9 @@ func (w *reportWriter) writeUnexplained() {
 
 // quoteTemplate quotes the message and the error of a template.
 func (w *reportWriter) quoteTemplate(t *templateCount) string {
-	text := w.options.quote(joinTemplateWords(t.message))
+	text := w.quote(joinTemplateWords(t.message))
 	if len(t.cause) > 0 {
-		text += ", with the error " + w.options.quote(joinTemplateWords(t.cause))
+		text += ", with the error " + w.quote(joinTemplateWords(t.cause))
 	}
 	return text
 }
@@ -94,7 +93,7 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 		parts = append(parts, english.CountInProse(unknown, "line"))
 	}
 	text := fmt.Sprintf("The logs have %s that this report cannot explain.", say.List(parts))
-	if len(all) > 0 && (all[0].severity < severityUnknown || len(w.out.Summary) == 0 && all[0].severity != severityTrace) && len(w.findings) == 0 && w.options.sanitise(joinTemplateWords(slices.Concat(all[0].message, all[0].cause))) != redacted {
+	if len(all) > 0 && len(w.findings) == 0 && w.isWorthQuoting(all[0]) {
 		which := "The most frequent one is"
 		switch {
 		case known+unknown == 1:
@@ -105,21 +104,6 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 		text += fmt.Sprintf(" %s %s.", which, w.quoteTemplate(all[0]))
 	}
 	add(Claim{Text: text})
-}
-
-// allowsAllClear reports whether the report may say that all is well: all logs were read, none is mixed, there was a
-// leader, and every warning is explained.
-func (an *analysis) allowsAllClear() bool {
-	readable := len(an.reader.readErrors) == 0 && !an.reader.partial && !an.isMixed()
-	explained := !an.unexplained.any() && len(an.signs) == 0
-	return readable && explained && len(an.leaderships) > 0
-}
-
-// isComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.
-func (an *analysis) isComplete() bool {
-	return an.showsFirstElection() && !slices.ContainsFunc(an.members, func(m *member) bool {
-		return !slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return f.Kind == fact.Launched })
-	})
 }
 
 // writeAllClear says that the logs show no trouble, unless something leaves room for doubt.
@@ -145,4 +129,10 @@ func (w *reportWriter) writeAllClear(add func(Claim)) {
 	default:
 		add(w.claim(nil, "The logs that this report can read show no trouble. It skipped %s.", listFiles(skipped)))
 	}
+}
+
+// isWorthQuoting reports whether the summary should quote the most important of the unexplained lines.
+func (w *reportWriter) isWorthQuoting(t *templateCount) bool {
+	isAllThereIs := len(w.out.Summary) == 0 && t.severity != severityTrace
+	return (t.severity < severityUnknown || isAllThereIs) && w.sanitise(joinTemplateWords(slices.Concat(t.message, t.cause))) != redacted
 }

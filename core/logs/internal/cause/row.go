@@ -137,3 +137,8 @@ const (
 var Rows = slices.Concat(
 	hostRows, dataRows, memberRows, settingRows, certificateRows, peerRows, loadRows, clientRows, symptomRows,
 )
+
+// Find returns the row with an id, which must exist.
+func Find(id string) *Row {
+	return &Rows[slices.IndexFunc(Rows, func(r Row) bool { return r.ID == id })]
+}

@@ -1,6 +1,11 @@
 package fact
 
-import "glassraft/core/logs/internal/record"
+import (
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/record"
+)
 
 // ID is a member's id.
 type ID uint64
@@ -141,3 +146,17 @@ func (k Kind) IsSecondary() bool { return k >= Routine }
 
 // IsFromRaft reports whether the raft library writes the lines of a kind, and not the server around it.
 func (k Kind) IsFromRaft() bool { return k <= RestoredSnapshot }
+
+// IsAny reports whether the fact is of one of some kinds.
+func (f *Fact) IsAny(kinds ...Kind) bool { return slices.Contains(kinds, f.Kind) }
+
+// ShowsLeader reports whether the writer knows a leader from this line on.
+func (f *Fact) ShowsLeader() bool { return f.IsAny(BecameLeader, LearnedLeader, ChangedLeader) }
+
+// IsBreak reports whether the fact is about a connection that had worked.
+func (f *Fact) IsBreak() bool { return f.IsAny(Disconnected, PeerInactive) }
+
+// EndsProcess reports whether the line says why its process ends.
+func (f *Fact) EndsProcess() bool {
+	return f.IsAny(Signal, FatalError) || f.Sign > 0 && !f.Mention && f.Cause().Rank == cause.Fatal
+}

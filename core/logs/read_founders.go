@@ -18,7 +18,7 @@ type clusterTraces struct {
 
 // setAsideFounders finds the members that lost their data and founded a cluster of their own next to their old one. Such a member
 // may keep its id and may elect itself, but for the old cluster it is away. So only its warnings count, as those of the old member.
-func (r *Reader) setAsideFounders() {
+func (r *logSet) setAsideFounders() {
 	clusters, order := r.traceClusters()
 	if len(order) < 2 || len(order) > tracedClustersMax {
 		return
@@ -44,8 +44,7 @@ func (r *Reader) setAsideFounders() {
 	}
 	r.ownClusterStarts = map[fact.ID][]*fact.Fact{}
 	for f := range r.facts {
-		s := r.streams[f.Stream]
-		by, is := founders[&s.processes[s.processAt(f.Line)]]
+		by, is := founders[r.processOf(f)]
 		if !is {
 			continue
 		}
@@ -79,11 +78,11 @@ func (c *clusterTraces) lost(p *process, file int, own *clusterTraces, rejects b
 	default:
 		is = member != 0 && member == c.byFile[file] && older
 	}
-	return member, is && (c.agreed || len(c.writers) > 1 || older && c.writers[member])
+	return member, is && c.agreed
 }
 
 // traceClusters returns what the logs show about each cluster id, and the ids in the order of reading.
-func (r *Reader) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fact.ID) {
+func (r *logSet) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fact.ID) {
 	clusters = map[fact.ID]*clusterTraces{}
 	for _, s := range r.streams {
 		for _, p := range s.processes {
@@ -105,8 +104,7 @@ func (r *Reader) traceClusters() (clusters map[fact.ID]*clusterTraces, order []f
 		return nil, nil
 	}
 	for f := range r.facts {
-		s := r.streams[f.Stream]
-		c := clusters[s.processes[s.processAt(f.Line)].cluster]
+		c := clusters[r.processOf(f).cluster]
 		if c == nil {
 			continue
 		}
@@ -115,17 +113,7 @@ func (r *Reader) traceClusters() (clusters map[fact.ID]*clusterTraces, order []f
 			c.mentioned[id] = true
 		}
 		delete(c.mentioned, 0)
-		c.agreed = c.agreed || f.Peer != f.Member && (f.Kind == fact.GotVote || f.Kind == fact.Voted || f.Kind == fact.LearnedLeader)
+		c.agreed = c.agreed || f.Peer != f.Member && f.IsAny(fact.GotVote, fact.Voted, fact.LearnedLeader)
 	}
 	return clusters, order
-}
-
-// ownClusterStartDuring returns the line in which an absent member started in a cluster of its own, or nil.
-func (an *analysis) ownClusterStartDuring(a *absence) *fact.Fact {
-	for _, f := range an.reader.ownClusterStarts[a.member.id] {
-		if f.At >= a.from && (f.At <= a.to || !a.returned) {
-			return f
-		}
-	}
-	return nil
 }

@@ -15,18 +15,18 @@ const unknownTime = "an unknown time"
 
 // formatTime formats a time of day as the logs do: 16:06:15.340, or 16:06:15 if it is coarse. If the
 // logs of the cluster cover several days, the date comes first.
-func (an *analysis) formatTime(at record.Time, coarse bool) string {
-	return an.formatTimeAmong([]*analysis{an}, at, coarse)
+func (v *voice) formatTime(at record.Time, coarse bool) string {
+	return v.formatTimeAmong([]*analysis{v.analysis}, at, coarse)
 }
 
 // formatTimeAmong is like formatTime, but adds the date if the logs of all the clusters together cover
 // several days.
-func (an *analysis) formatTimeAmong(all []*analysis, at record.Time, coarse bool) string {
-	if an.end == 0 {
+func (v *voice) formatTimeAmong(all []*analysis, at record.Time, coarse bool) string {
+	if v.end == 0 {
 		return unknownTime
 	}
-	today := func(t record.Time) bool { return (t+an.zone)/record.Day == (at+an.zone)/record.Day }
-	_, month, day, of := (at + an.zone).Civil()
+	today := func(t record.Time) bool { return (t+v.zone)/record.Day == (at+v.zone)/record.Day }
+	_, month, day, of := (at + v.zone).Civil()
 	text := ""
 	if slices.ContainsFunc(all, func(o *analysis) bool { return o.end > 0 && !(today(o.start) && today(o.end)) }) {
 		text = fmt.Sprintf("%d %s ", day, month.String()[:3])
@@ -49,14 +49,14 @@ func formatDate(at record.Time) string {
 }
 
 // zoneName returns the name of the logs' time zone.
-func (an *analysis) zoneName() string {
-	minutes := an.zone.Abs() / record.Minute
+func (v *voice) zoneName() string {
+	minutes := v.zone.Abs() / record.Minute
 	switch {
-	case !an.zoned:
+	case !v.zoned:
 		return "local time"
-	case an.zone == 0:
+	case v.zone == 0:
 		return "UTC"
-	case an.zone < 0:
+	case v.zone < 0:
 		return fmt.Sprintf("UTC-%02d:%02d", minutes/60, minutes%60)
 	}
 	return fmt.Sprintf("UTC+%02d:%02d", minutes/60, minutes%60)
@@ -121,18 +121,18 @@ func spellNumber(n int) string {
 }
 
 // when formats the time of a line for an incident.
-func (w *reportWriter) when(f *fact.Fact) string {
+func (v *voice) when(f *fact.Fact) string {
 	if f.At == 0 {
 		return unknownTime
 	}
-	return w.formatTime(w.timeOf(f), f.Coarse)
+	return v.formatTime(v.timeOf(f), f.Coarse)
 }
 
 // span returns " at TIME" or " between TIME and TIME" for lines that are sorted by time, or "" if they have no times.
-func (w *reportWriter) span(lines []*fact.Fact) string {
-	from, to := w.formatTime(w.timeOf(lines[0]), true), w.formatTime(w.timeOf(lines[len(lines)-1]), true)
+func (v *voice) span(lines []*fact.Fact) string {
+	from, to := v.formatTime(v.timeOf(lines[0]), true), v.formatTime(v.timeOf(lines[len(lines)-1]), true)
 	switch {
-	case lines[0].At == 0 || w.end == 0:
+	case lines[0].At == 0 || v.end == 0:
 		return ""
 	case from == to:
 		return " at " + from

@@ -4,31 +4,34 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/say"
 )
 
-// fileNames returns short, unique names for the files. In an anonymous report, a file is named after
-// the member that wrote it.
-func (an *analysis) fileNames(o Options) []string {
-	files := an.reader.files
-	names := make([]string, len(files))
-	if o.Anonymous {
-		count := map[*member]int{}
-		for i, id := range an.reader.fileWriters() {
-			m := an.byID[id]
-			if count[m]++; m == nil {
-				names[i] = fmt.Sprintf("log%d", i+1)
-				continue
-			}
-			if names[i] = fmt.Sprintf("S%d", slices.Index(an.members, m)+1); count[m] > 1 {
-				names[i] += fmt.Sprintf(" (%d)", count[m])
-			}
-		}
-		return names
-	}
-	for i, f := range files {
+// fileNames returns short, unique names for the files.
+func fileNames(logs *logSet) []string {
+	names := make([]string, len(logs.files))
+	for i, f := range logs.files {
 		names[i] = f.name
 	}
 	return uniqueSuffixes(names)
+}
+
+// anonymousFileNames names each file after the member that wrote it.
+func (v *voice) anonymousFileNames() []string {
+	names, count := make([]string, len(v.reader.files)), map[*member]int{}
+	for i, id := range v.reader.fileWriters() {
+		m := v.byID[id]
+		if count[m]++; m == nil {
+			names[i] = fmt.Sprintf("log%d", i+1)
+			continue
+		}
+		if names[i] = fmt.Sprintf("S%d", slices.Index(v.members, m)+1); count[m] > 1 {
+			names[i] += fmt.Sprintf(" (%d)", count[m])
+		}
+	}
+	return names
 }
 
 // uniqueSuffixes shortens each path to the fewest trailing elements that make it unique, and drops ".gz".
@@ -73,4 +76,16 @@ func pathSuffixes(path string) (all []string) {
 		}
 	}
 	return append(all, path)
+}
+
+// listedFilesMax is the maximum number of file names in a sentence. The log folders of a Kubernetes node
+// can hold dozens of files.
+const listedFilesMax = 3
+
+// listFiles lists the first few files, and counts the rest.
+func listFiles(names []string) string {
+	if n := len(names); n > listedFilesMax {
+		names = append(names[:listedFilesMax], english.CountInProse(n-listedFilesMax, "other file"))
+	}
+	return say.List(names)
 }

@@ -15,18 +15,21 @@ const redacted = "(text left out)"
 const quotedBytesMax = 300
 
 // quote returns text from a log for use in a sentence. All such text must pass through it, apart from
-// the names of members (see isName) and files (see quote.File).
-func (o Options) quote(text string) string {
-	if text = o.sanitise(text); text == redacted {
+// the names of members and files.
+func (v *voice) quote(text string) string {
+	if text = v.sanitise(text); text == redacted {
 		return text
 	}
 	return quote.Code(text)
 }
 
+// quoteError returns an error of reading for use in a sentence.
+func quoteError(err error) string { return quote.Code(english.ClipMiddle(err.Error(), quotedBytesMax)) }
+
 // sanitise escapes and shortens text from a log. Host names and keys can't be told from other words, so
 // an anonymous report keeps only the phrases that etcd is known to write.
-func (o Options) sanitise(text string) string {
-	if !o.Anonymous {
+func (v *voice) sanitise(text string) string {
+	if !v.anonymous {
 		return quote.Escape(english.ClipMiddle(text, quotedBytesMax))
 	}
 	if phrases := fact.Phrases(text); len(phrases) > 0 {

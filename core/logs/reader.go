@@ -1,0 +1,108 @@
+package logs
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/record"
+)
+
+// ErrNoRaft is returned if no file has a line about raft.
+var ErrNoRaft = errors.New("no line of etcd about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
+
+// Reader reads logs and keeps what they say about raft, disks and members.
+type Reader struct {
+	logs     logSet
+	clusters []*diagnosis // the cached result of analyse
+}
+
+// NewReader returns an empty reader. Read all logs before you ask for a report.
+func NewReader() *Reader { return &Reader{} }
+
+// Source is a log that can be opened. If Open returns an io.Closer, it is closed after reading.
+type Source struct {
+	Name string
+	Open func() (io.Reader, error)
+}
+
+// read opens a log and calls do with its content.
+func (s Source) read(do func(from io.Reader) error) error {
+	from, err := s.Open()
+	if err != nil {
+		return err
+	}
+	if file, is := from.(io.Closer); is {
+		defer file.Close()
+	}
+	return do(from)
+}
+
+// Read reads one log, or all logs in a zip or tar archive. Logs of several members may come in any order, also in one
+// file, but a report says less about a file that mixes them without a prefix that names each line's writer.
+// It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
+func (r *Reader) Read(name string, from io.Reader) error {
+	return errors.Join(r.logs.readLogs(name, from)...)
+}
+
+// ReadAll reads logs. If it can't read one to its end, it continues with the next, and the report says
+// so.
+func (r *Reader) ReadAll(sources []Source) {
+	for _, s := range sources {
+		err := s.read(func(from io.Reader) error {
+			r.logs.noteErrors(r.logs.readLogs(s.Name, from)...)
+			return nil
+		})
+		if err != nil {
+			r.logs.noteErrors(err)
+		}
+	}
+}
+
+// MayBeLog reports whether a file that begins with head, its first 4 KiB, is worth reading: it is text, or of a
+// form that Read unpacks or names in its error. Use it to choose among the files of a folder.
+func MayBeLog(head []byte) bool { return record.MayBeLog(head) }
+
+// listedReadErrorsMax is the maximum number of read errors that Missing lists. A folder may have many logs that the
+// user is not allowed to read.
+const listedReadErrorsMax = 10
+
+// Missing returns claims about the logs that ReadAll could not read to their end, and the files that are not logs. The reports of
+// Explain include them.
+func (r *Reader) Missing(o Options) []Claim {
+	all := r.unreadLogs(o)
+	for i := 0; !o.Anonymous && i < min(len(r.logs.noLogs), listedNoLogsMax); i++ {
+		all = append(all, Claim{Text: "A file was skipped: " + quoteError(r.logs.noLogs[i])})
+	}
+	return all
+}
+
+// listedNoLogsMax is how many files that are not logs Missing names. A data folder has many of the same kind.
+const listedNoLogsMax = 3
+
+func (r *Reader) unreadLogs(o Options) []Claim {
+	if len(r.logs.readErrors) == 0 {
+		return nil
+	}
+	if o.Anonymous { // The errors contain file names, so give only their number.
+		return []Claim{{Text: fmt.Sprintf("A part of %s is missing here, because reading it failed.", english.CountInProse(len(r.logs.readErrors), "log"))}}
+	}
+	var all []Claim
+	for _, err := range r.logs.readErrors[:min(len(r.logs.readErrors), listedReadErrorsMax)] {
+		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + quoteError(err)})
+	}
+	if more := len(r.logs.readErrors) - len(all); more > 0 {
+		all = append(all, Claim{Text: fmt.Sprintf("The same happened with %s.", english.CountInProse(more, "other log"))})
+	}
+	return all
+}
+
+// analyse returns the clusters that get a report, by time. No further log can be read afterwards.
+func (r *Reader) analyse() []*diagnosis {
+	if !r.logs.isFinished {
+		r.logs.finish()
+		r.clusters = analyseLogs(&r.logs)
+	}
+	return r.clusters
+}
