@@ -11,8 +11,12 @@ import (
 	"unicode"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/quote"
+	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/timeline"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 	"glassraft/core/say"
 )
@@ -29,8 +33,8 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 		all = append(all, r.account(d))
 	}
 	if len(all) == 0 {
-		errs := append(r.logs.readErrors, r.logs.noLogs...)
-		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.files) == 0 {
+		errs := append(r.logs.ReadErrors, r.logs.NoLogs...)
+		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.Files) == 0 {
 			return nil, unreadError{errors.Join(errs...)}
 		}
 		return nil, errors.Join(append(errs, ErrNoRaft)...)
@@ -66,18 +70,18 @@ func withUniqueNames(sources []Source) []Source {
 }
 
 // account returns the complete result for a cluster, except the text of the cited lines.
-func (r *Reader) account(d *diagnosis) *recording.Account {
-	play := func(g *leaderGap) string { return writeScript(d, g, Options{}) }
+func (r *Reader) account(d *analysis.Diagnosis) *recording.Account {
+	play := func(g *analysis.LeaderGap) string { return writeScript(d, g, Options{}) }
 	report := r.report(d, Options{})
 	a := &recording.Account{
 		Report:    report.passages(play),
-		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(d.sources), len(r.logs.files)), "log")+", "+report.Date, ", "),
+		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(d.Sources), len(r.logs.Files)), "log")+", "+report.Date, ", "),
 		Anonymous: r.report(d, Options{Anonymous: true}).String(),
 	}
-	v, done := newVoice(d, false)
+	v, done := wording.NewVoice(d, false)
 	defer done()
-	a.Recording, a.Chart = recordForPage(v)
-	if first := gapEndedByTerm(d, 0); len(d.gaps) == 0 && len(report.Causes) == 0 && first != nil {
+	a.Recording, a.Chart = timeline.ForPage(v)
+	if first := gapEndedByTerm(d, 0); len(d.Gaps) == 0 && len(report.Causes) == 0 && first != nil {
 		a.Report[0].Script = play(first) // There was no trouble, so offer a script of the first election instead.
 	}
 	a.Text = a.Report.String()
@@ -105,8 +109,8 @@ const (
 // citedNames maps the name of each log to the one by which a report cites it.
 func (r *Reader) citedNames() map[string]string {
 	names := map[string]string{}
-	for i, name := range fileNames(&r.logs) {
-		names[r.logs.files[i].name] = name
+	for i, name := range wording.FileNames(&r.logs) {
+		names[r.logs.Files[i].Name] = name
 	}
 	return names
 }
@@ -132,7 +136,7 @@ func addQuotes(accounts []*recording.Account, sources []Source, names map[string
 			cite(a.Recording.Moments[i].Lines)
 		}
 	}
-	for _, s := range sources[:min(len(sources), filesMax)] {
+	for _, s := range sources[:min(len(sources), reading.FilesMax)] {
 		_ = s.read(func(from io.Reader) error { // The report already mentions logs that cannot be read.
 			record.Walk(s.Name, from, func(name string, content io.Reader, err error) bool {
 				if name = names[quote.Escape(name)]; err != nil || name == "" {
@@ -155,8 +159,8 @@ func addQuotes(accounts []*recording.Account, sources []Source, names map[string
 // Recordings returns the timeline of each cluster in the logs.
 func (r *Reader) Recordings(o Options) (all []*recording.Recording) {
 	for _, d := range r.analyse() {
-		v, done := newVoice(d, o.Anonymous)
-		all = append(all, recordMoments(v))
+		v, done := wording.NewVoice(d, o.Anonymous)
+		all = append(all, timeline.Moments(v))
 		done()
 	}
 	return all

@@ -7,29 +7,24 @@
 //
 // Start with [NewReader]. Give each file to [Reader.Read], and [Reader.Explain] returns a [Report] for each cluster.
 //
-// The work has three stages, and each has a prefix for its files:
+// The work has four stages. Each has a package below internal, with a doc.go that says where to begin:
 //
-//   - read: read.go turns files into facts. The others find out which member and process wrote each
-//     line, put rotated logs in order, and group warnings by template.
-//   - infer: infer.go lists the steps, from aligning clocks to finding elections, absences, periods
-//     without a leader and failed requests. The last step finds the warnings that none of these explain.
-//   - write: report.go has the parts of a report, write_findings.go ranks the troubles for its top, and
-//     write_summary.go writes its first sentences. write_recording.go makes the timeline, and
-//     write_script.go a script that reproduces an election.
+//   - reading turns files into facts, and finds out which process wrote each line.
+//   - analysis infers elections, absences and periods without a leader, and ranks the troubles as findings.
+//   - advice says what to do about them.
+//   - wording names members, files and times. With it, the files write_*.go here write the sentences of a report.
 //
-// accounts.go puts everything together for the page. Package internal/record parses the log formats.
-// Two tables know etcd's messages. That of internal/fact takes the lines that mean something only
-// together with others, such as votes, starts and broken connections. That of internal/cause takes the
+// report.go has the parts of a report, and accounts.go puts everything together for the page, with package internal/timeline.
+//
+// Package internal/record parses the log formats. Two tables know etcd's messages. That of internal/fact takes the lines
+// that mean something only together with others, such as votes, starts and broken connections. That of internal/cause takes the
 // lines that name a trouble by themselves, with a sentence and a remedy for each. A line can be in both.
 //
-// Follow one line, such as "walpb: crc mismatch": read.go passes its record to noteWarning, where
-// fact.MatchSign finds its row of causes. findSigns keeps it as a sign, because no incident accounts
-// for it. write_signs.go turns the row into a finding, collectFindings ranks that first, and
-// writeSummary makes its sentence the verdict.
+// Follow one line, such as "walpb: crc mismatch": reading passes its record to fact.MatchSign, which finds its row of causes.
+// In analysis, findSigns keeps it because no incident accounts for it, and addKnownCauses makes it a finding. advice.For chooses
+// its remedy, and describeCause here writes the verdict.
 //
-// Other programs that use etcd's raft library, such as PD and CockroachDB, get reports, too.
-// read_groups.go keeps their raft groups apart, infer_programs.go names their members, and
-// write_programs.go gives them only the advice that has a general form.
+// Other programs that use etcd's raft library, such as PD and CockroachDB, get reports, too, but only the advice that fits any program.
 //
 //	r := logs.NewReader()
 //	if err := r.Read("etcd-1.log", file); err != nil {

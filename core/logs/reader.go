@@ -6,7 +6,10 @@ import (
 	"io"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 )
 
 // ErrNoRaft is returned if no file has a line about raft.
@@ -14,8 +17,8 @@ var ErrNoRaft = errors.New("no line of etcd about raft (expected lines such as \
 
 // Reader reads logs and keeps what they say about raft, disks and members.
 type Reader struct {
-	logs     logSet
-	clusters []*diagnosis // the cached result of analyse
+	logs     reading.Logs
+	clusters []*analysis.Diagnosis // the cached result of analyse
 }
 
 // NewReader returns an empty reader. Read all logs before you ask for a report.
@@ -43,7 +46,7 @@ func (s Source) read(do func(from io.Reader) error) error {
 // file, but a report says less about a file that mixes them without a prefix that names each line's writer.
 // It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
 func (r *Reader) Read(name string, from io.Reader) error {
-	return errors.Join(r.logs.readLogs(name, from)...)
+	return errors.Join(r.logs.ReadLogs(name, from)...)
 }
 
 // ReadAll reads logs. If it can't read one to its end, it continues with the next, and the report says
@@ -51,11 +54,11 @@ func (r *Reader) Read(name string, from io.Reader) error {
 func (r *Reader) ReadAll(sources []Source) {
 	for _, s := range sources {
 		err := s.read(func(from io.Reader) error {
-			r.logs.noteErrors(r.logs.readLogs(s.Name, from)...)
+			r.logs.NoteErrors(r.logs.ReadLogs(s.Name, from)...)
 			return nil
 		})
 		if err != nil {
-			r.logs.noteErrors(err)
+			r.logs.NoteErrors(err)
 		}
 	}
 }
@@ -72,8 +75,8 @@ const listedReadErrorsMax = 10
 // Explain include them.
 func (r *Reader) Missing(o Options) []Claim {
 	all := r.unreadLogs(o)
-	for i := 0; !o.Anonymous && i < min(len(r.logs.noLogs), listedNoLogsMax); i++ {
-		all = append(all, Claim{Text: "A file was skipped: " + quoteError(r.logs.noLogs[i])})
+	for i := 0; !o.Anonymous && i < min(len(r.logs.NoLogs), listedNoLogsMax); i++ {
+		all = append(all, Claim{Text: "A file was skipped: " + wording.QuoteError(r.logs.NoLogs[i])})
 	}
 	return all
 }
@@ -82,27 +85,27 @@ func (r *Reader) Missing(o Options) []Claim {
 const listedNoLogsMax = 3
 
 func (r *Reader) unreadLogs(o Options) []Claim {
-	if len(r.logs.readErrors) == 0 {
+	if len(r.logs.ReadErrors) == 0 {
 		return nil
 	}
 	if o.Anonymous { // The errors contain file names, so give only their number.
-		return []Claim{{Text: fmt.Sprintf("A part of %s is missing here, because reading it failed.", english.CountInProse(len(r.logs.readErrors), "log"))}}
+		return []Claim{{Text: fmt.Sprintf("A part of %s is missing here, because reading it failed.", english.CountInProse(len(r.logs.ReadErrors), "log"))}}
 	}
 	var all []Claim
-	for _, err := range r.logs.readErrors[:min(len(r.logs.readErrors), listedReadErrorsMax)] {
-		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + quoteError(err)})
+	for _, err := range r.logs.ReadErrors[:min(len(r.logs.ReadErrors), listedReadErrorsMax)] {
+		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + wording.QuoteError(err)})
 	}
-	if more := len(r.logs.readErrors) - len(all); more > 0 {
+	if more := len(r.logs.ReadErrors) - len(all); more > 0 {
 		all = append(all, Claim{Text: fmt.Sprintf("The same happened with %s.", english.CountInProse(more, "other log"))})
 	}
 	return all
 }
 
 // analyse returns the clusters that get a report, by time. No further log can be read afterwards.
-func (r *Reader) analyse() []*diagnosis {
-	if !r.logs.isFinished {
-		r.logs.finish()
-		r.clusters = analyseLogs(&r.logs)
+func (r *Reader) analyse() []*analysis.Diagnosis {
+	if !r.logs.IsFinished {
+		r.logs.Finish()
+		r.clusters = analysis.Analyse(&r.logs)
 	}
 	return r.clusters
 }

@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core/logs/internal/advice"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 )
 
@@ -37,12 +40,12 @@ type Incident struct {
 	Title  string
 	Claims []Claim
 
-	gap *leaderGap // the period without a leader that the incident describes; nil for other incidents
+	gap *analysis.LeaderGap // the period without a leader that the incident describes; nil for other incidents
 }
 
 // Time returns When, or "" if the logs have no times.
 func (i Incident) Time() string {
-	if i.When == unknownTime {
+	if i.When == wording.UnknownTime {
 		return ""
 	}
 	return i.When
@@ -81,19 +84,19 @@ func (r *Reader) Explain(o Options) ([]*Report, error) {
 
 // reportWriter writes the report about one cluster.
 type reportWriter struct {
-	*voice
+	*wording.Voice
 
 	descriptions []description // one for each finding
 	out          *Report
 }
 
 // report returns the report about one of the reader's clusters.
-func (r *Reader) report(d *diagnosis, o Options) *Report {
-	v, done := newVoice(d, o.Anonymous)
+func (r *Reader) report(d *analysis.Diagnosis, o Options) *Report {
+	v, done := wording.NewVoice(d, o.Anonymous)
 	defer done()
-	w := &reportWriter{voice: v, out: &Report{Causes: slices.Clone(d.causes)}}
-	if d.start > 0 {
-		w.out.Date = fmt.Sprintf("%s, %s", formatDate(d.start+d.zone), v.zoneName())
+	w := &reportWriter{Voice: v, out: &Report{Causes: slices.Clone(d.Causes)}}
+	if d.Start > 0 {
+		w.out.Date = fmt.Sprintf("%s, %s", wording.FormatDate(d.Start+d.Zone), v.ZoneName())
 	}
 	w.describeFindings()
 	w.writeIncidents() // must come first, because the summary may list the incidents
@@ -101,7 +104,7 @@ func (r *Reader) report(d *diagnosis, o Options) *Report {
 	w.writeUnexplained()
 	w.writeLeaders()
 	w.writeHarmless()
-	for _, s := range advise(v) {
+	for _, s := range advice.For(v) {
 		w.out.Next = append(w.out.Next, Advice{Text: s.Text, Link: s.Link, Lesson: s.Lesson})
 	}
 	w.identifyMembers()
@@ -127,7 +130,7 @@ func (w *reportWriter) claim(proofs []*fact.Fact, format string, args ...any) Cl
 		if f == nil {
 			continue
 		}
-		if line := w.lineOf(f); !slices.Contains(c.Lines, line) {
+		if line := w.LineOf(f); !slices.Contains(c.Lines, line) {
 			c.Lines = append(c.Lines, line)
 		}
 	}
@@ -151,7 +154,7 @@ func (a Advice) String() string { return a.passage().String() }
 
 // passages returns the report's passages in display order. script is optional: it generates the script that
 // reproduces the election at the end of a gap.
-func (r *Report) passages(script func(*leaderGap) string) recording.Report {
+func (r *Report) passages(script func(*analysis.LeaderGap) string) recording.Report {
 	var all recording.Report
 	add := func(p recording.Passage) { all = append(all, p) }
 	section := func(title string) { add(recording.Passage{Kind: recording.Section, Text: title}) }
@@ -184,7 +187,7 @@ func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 		if title.When != "" {
 			title.Text = title.When + " " + title.Title
 		}
-		if incident.gap != nil && incident.gap.after != nil && script != nil {
+		if incident.gap != nil && incident.gap.After != nil && script != nil {
 			title.Script = script(incident.gap)
 		}
 		add(title)

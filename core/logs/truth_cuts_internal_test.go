@@ -16,6 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 )
 
@@ -212,7 +213,7 @@ func (tr *truth) check(t *testing.T, c cut) (used []string) {
 	t.Helper()
 	r := c.read(t)
 	for _, d := range r.analyse() {
-		v, _ := newVoice(d, false)
+		v, _ := wording.NewVoice(d, false)
 		o := &oracle{truth: tr, an: v, reach: c.reach, report: r.report(d, Options{})}
 		o.checkAnalysis()
 		used = append(used, o.checkSentences()...)

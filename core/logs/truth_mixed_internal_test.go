@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs/internal/analysis"
 )
 
 const mixedNote = "has the lines of several members"
@@ -47,7 +49,7 @@ var (
 )
 
 // Without the lines about a slow disk or a pause, which name no member, a report knows less about why a leader was lost.
-var vaguerCauses = map[string][]string{idSlowDisk: {idLeaderLost}, idLeaderFrozen: {idLeaderLost}}
+var vaguerCauses = map[string][]string{analysis.IDSlowDisk: {analysis.IDLeaderLost}, analysis.IDLeaderFrozen: {analysis.IDLeaderLost}}
 
 func TestMixedLogsShowNoOtherFailures(t *testing.T) {
 	t.Parallel()

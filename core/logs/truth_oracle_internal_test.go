@@ -8,15 +8,17 @@ import (
 	"strings"
 	"time"
 
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 )
 
 // oracle compares an analysis and its report with the truth.
 type oracle struct {
 	*truth
 
-	an     *voice
+	an     *wording.Voice
 	report *Report
 	reach  record.Time // the time of the first line that the cut has taken from the end of a log
 	lies   []string
@@ -35,9 +37,9 @@ func (o *oracle) expect(holds bool, format string, args ...any) {
 	}
 }
 
-func (o *oracle) clock(at record.Time) record.Time { return (at + o.an.zone) % record.Day }
-func (o *oracle) start() record.Time               { return o.clock(o.an.start) }
-func (o *oracle) end() record.Time                 { return o.clock(o.an.end) }
+func (o *oracle) clock(at record.Time) record.Time { return (at + o.an.Zone) % record.Day }
+func (o *oracle) start() record.Time               { return o.clock(o.an.Start) }
+func (o *oracle) end() record.Time                 { return o.clock(o.an.End) }
 
 // lastSeen returns the earliest time that a statement about the end of the logs may be about. Members need a while to notice a change,
 // and a log that is cut short looks like that of a member with nothing to say.
@@ -45,54 +47,54 @@ func (o *oracle) lastSeen() record.Time { return min(o.end(), o.reach) - noticeD
 
 // named returns the true name of the member that has a name in the report.
 func (o *oracle) named(name string) string {
-	for _, m := range o.an.members {
-		if m.name == name {
-			return o.names[m.id]
+	for _, m := range o.an.Members {
+		if m.Name == name {
+			return o.names[m.ID]
 		}
 	}
 	return name
 }
 
 func (o *oracle) checkAnalysis() {
-	for _, m := range o.an.members {
-		name := o.names[m.id]
-		o.expect(name != "", "%x is a member", m.id)
-		o.expect(strings.HasPrefix(m.name, "S") || strings.HasPrefix(m.name, name) || strings.HasPrefix(name, "stranger"), "%s is called %s", name, m.name)
-		o.expect(m.clockOffset == 0, "the clock of %s is wrong", name)
+	for _, m := range o.an.Members {
+		name := o.names[m.ID]
+		o.expect(name != "", "%x is a member", m.ID)
+		o.expect(strings.HasPrefix(m.Name, "S") || strings.HasPrefix(m.Name, name) || strings.HasPrefix(name, "stranger"), "%s is called %s", name, m.Name)
+		o.expect(m.ClockOffset == 0, "the clock of %s is wrong", name)
 	}
-	for _, r := range o.an.leaderships {
-		o.expect(slices.ContainsFunc(o.find(o.names[r.leader.id], "leads"), func(s span) bool {
-			return r.term == 0 || s.term == r.term && (r.predatesLogs || o.clock(r.from) >= s.from-o.slack())
-		}), "%s leads term %d", r.leader.name, r.term)
+	for _, r := range o.an.Leaderships {
+		o.expect(slices.ContainsFunc(o.find(o.names[r.Leader.ID], "leads"), func(s span) bool {
+			return r.Term == 0 || s.term == r.Term && (r.PredatesLogs || o.clock(r.From) >= s.from-o.slack())
+		}), "%s leads term %d", r.Leader.Name, r.Term)
 	}
-	if r := o.an.final; r != nil {
-		o.expect(o.leadsAtEnd(o.names[r.leader.id]), "%s leads at the end", r.leader.name)
+	if r := o.an.Final; r != nil {
+		o.expect(o.leadsAtEnd(o.names[r.Leader.ID]), "%s leads at the end", r.Leader.Name)
 	}
-	if o.an.endsLeaderless() {
+	if o.an.EndsLeaderless() {
 		o.expect(anyTouches(o.outages(), o.lastSeen(), o.end()+closeDelay), "nobody leads at the end")
 	}
-	for _, a := range o.an.absences {
-		o.expect(o.isTrueAbsence(a), "the absence %q from %s", absenceTitle(a), o.an.formatTime(a.from, false))
+	for _, a := range o.an.Absences {
+		o.expect(o.isTrueAbsence(a), "the absence %q from %s", absenceTitle(a), o.an.FormatTime(a.From, false))
 	}
-	for i, margin := range o.an.margins[1:] {
-		until := o.an.end
-		if i+2 < len(o.an.margins) {
-			until = o.an.margins[i+2].from
+	for i, margin := range o.an.Margins[1:] {
+		until := o.an.End
+		if i+2 < len(o.an.Margins) {
+			until = o.an.Margins[i+2].From
 		}
-		voters := o.an.membershipAt(margin.from)
-		if middle := o.clock((margin.from + until) / 2); margin.spare < len(voters.voters)-voters.quorum() {
-			o.expect(o.someoneIsAway(min(middle, o.reach)-startupDelay, middle+closeDelay), "a voter is missing from %s", o.an.formatTime(margin.from, false))
-		}
-	}
-	for _, l := range o.an.leaderless {
-		until := o.an.isolationEnd(l)
-		if r := o.an.leaderAt(l.from); until-l.from > noticeDelay && o.an.leaderStayed(r, l) {
-			middle := o.clock((l.from + until) / 2)
-			o.expect(anyTouches(o.find(o.names[r.leader.id], "leads"), middle, middle), "%s goes on leading without %s", r.leader.name, l.member.name)
+		voters := o.an.MembershipAt(margin.From)
+		if middle := o.clock((margin.From + until) / 2); margin.Spare < len(voters.Voters)-voters.Quorum() {
+			o.expect(o.someoneIsAway(min(middle, o.reach)-startupDelay, middle+closeDelay), "a voter is missing from %s", o.an.FormatTime(margin.From, false))
 		}
 	}
-	for _, g := range o.an.gaps {
-		o.expect(g.isOneSided() && g.likelyCause() == causeUnknown || o.isTrueReason(g), "%s is lost by cause %d", g.before.leader.name, g.cause)
+	for _, l := range o.an.Leaderless {
+		until := o.an.IsolationEnd(l)
+		if r := o.an.LeaderAt(l.From); until-l.From > noticeDelay && o.an.LeaderStayed(r, l) {
+			middle := o.clock((l.From + until) / 2)
+			o.expect(anyTouches(o.find(o.names[r.Leader.ID], "leads"), middle, middle), "%s goes on leading without %s", r.Leader.Name, l.Member.Name)
+		}
+	}
+	for _, g := range o.an.Gaps {
+		o.expect(g.IsOneSided() && g.LikelyCause() == analysis.CauseUnknown || o.isTrueReason(g), "%s is lost by cause %d", g.Before.Leader.Name, g.Cause)
 	}
 	for _, id := range o.report.Causes {
 		o.expect(o.isTrueCause(id), "the cause %s", id)
@@ -104,22 +106,22 @@ func (o *oracle) leadsAtEnd(member string) bool {
 	return anyTouches(o.find(member, "leads"), o.lastSeen(), o.end()+o.slack())
 }
 
-func (o *oracle) isTrueAbsence(a *absence) bool {
-	name, from := o.names[a.member.id], o.clock(a.from)
-	if a.timedOut() {
+func (o *oracle) isTrueAbsence(a *analysis.Absence) bool {
+	name, from := o.names[a.Member.ID], o.clock(a.From)
+	if a.TimedOut() {
 		return anyTouches(append(o.find(name, "cut-off", "frozen", "slow"), o.downtimes(name)...), from-o.slack(), from+o.slack())
 	}
 	return slices.ContainsFunc(o.downtimes(name), func(s span) bool {
 		switch {
-		case s.end == "" && !a.unseen(), a.ending == endSignal && s.end != "signal", a.failed() && s.end != "error" && s.end != "removal":
+		case s.end == "" && !a.Unseen(), a.Ending == analysis.EndSignal && s.end != "signal", a.Failed() && s.end != "error" && s.end != "removal":
 			return false
-		case a.ending == endSudden && (s.end == "signal" || s.end == "removal"), a.isGraceful() && s.end == "killed":
+		case a.Ending == analysis.EndSudden && (s.end == "signal" || s.end == "removal"), a.IsGraceful() && s.end == "killed":
 			return false
-		case a.hasUnknownStart():
-			return s.touches(from, o.clock(a.to)+o.slack())
-		case a.unseen() || a.beganEarlier():
+		case a.HasUnknownStart():
+			return s.touches(from, o.clock(a.To)+o.slack())
+		case a.Unseen() || a.BeganEarlier():
 			return s.touches(from-startupDelay, from+closeDelay)
-		case a.ending == endSignal: // The log may end before the process does.
+		case a.Ending == analysis.EndSignal: // The log may end before the process does.
 			return from <= s.from+o.slack() && from > s.from-10*record.Second
 		}
 		return from <= s.from+o.slack() && from >= s.from-closeDelay
@@ -127,45 +129,45 @@ func (o *oracle) isTrueAbsence(a *absence) bool {
 }
 
 // trueReasons has the words of truths.txt that fit each cause of a lost leader.
-var trueReasons = map[gapCause][]string{
-	causeTransfer:    {"handover"},
-	causeStopped:     {"stopped", "shutdown"},
-	causeNoQuorum:    {"majority", "shutdown"},
-	causeHigherTerm:  {"unseated"},
-	causeDisk:        {"disk"},
-	causePause:       {"frozen", "disk"},
-	causeUnreachable: {"stopped", "frozen", "disk"},
+var trueReasons = map[analysis.GapCause][]string{
+	analysis.CauseTransfer:    {"handover"},
+	analysis.CauseStopped:     {"stopped", "shutdown"},
+	analysis.CauseNoQuorum:    {"majority", "shutdown"},
+	analysis.CauseHigherTerm:  {"unseated"},
+	analysis.CauseDisk:        {"disk"},
+	analysis.CausePause:       {"frozen", "disk"},
+	analysis.CauseUnreachable: {"stopped", "frozen", "disk"},
 }
 
 // isTrueReason reports whether the cause of a gap is right. If the logs miss some terms, it may be that of any of their leaders.
-func (o *oracle) isTrueReason(g *leaderGap) bool {
-	return slices.ContainsFunc(o.find(o.names[g.before.leader.id], "leads"), func(s span) bool {
-		fits := g.likelyCause() == causeUnknown || slices.Contains(trueReasons[g.likelyCause()], s.end)
-		fits = fits || s.end == "handover" && g.cause == causeStopped && g.absences[0].isGraceful() // The logs may lack the handover.
-		return s.term >= g.before.term && s.end != "" && fits
+func (o *oracle) isTrueReason(g *analysis.LeaderGap) bool {
+	return slices.ContainsFunc(o.find(o.names[g.Before.Leader.ID], "leads"), func(s span) bool {
+		fits := g.LikelyCause() == analysis.CauseUnknown || slices.Contains(trueReasons[g.LikelyCause()], s.end)
+		fits = fits || s.end == "handover" && g.Cause == analysis.CauseStopped && g.Absences[0].IsGraceful() // The logs may lack the handover.
+		return s.term >= g.Before.Term && s.end != "" && fits
 	})
 }
 
 // isTrueCause reports whether a cause is one of the cluster's, or describes a part of a healthy run, such as a start without the others.
 func (o *oracle) isTrueCause(id string) bool {
 	from, to := o.start()-10*record.Second, o.end()+closeDelay
-	if o.an.end == 0 {
+	if o.an.End == 0 {
 		from, to = -forever, forever
 	}
 	switch id {
-	case idRequestsFailed, idLeaderLost, "slow-requests", "late-heartbeat": // The lines themselves show it, and it names no reason.
+	case analysis.IDRequestsFailed, analysis.IDLeaderLost, "slow-requests", "late-heartbeat": // The lines themselves show it, and it names no reason.
 		return true
-	case idNoMajority: // for the cluster, or for one candidate
+	case analysis.IDNoMajority: // for the cluster, or for one candidate
 		return anyTouches(append(o.outages(), o.find("", "cut-off", "strays")...), from, to)
-	case idLeaderStopped:
+	case analysis.IDLeaderStopped:
 		return slices.ContainsFunc(o.find("", "leads"), func(lead span) bool {
 			return slices.ContainsFunc(o.downtimes(lead.member), func(s span) bool {
 				return s.end != "" && s.from >= lead.to-closeDelay && s.from < lead.to+10*record.Second
 			})
 		})
-	case idMemberFrozen:
+	case analysis.IDMemberFrozen:
 		return anyTouches(o.find("", "frozen"), from, to)
-	case idMemberDown, "peer-refused":
+	case analysis.IDMemberDown, "peer-refused":
 		return o.someoneIsAway(from, to)
 	}
 	i := slices.IndexFunc(cause.Rows, func(r cause.Row) bool { return r.ID == id })
@@ -241,9 +243,9 @@ var sentenceRules = []sentenceRule{
 	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
 	{pattern: `These logs show no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
 	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
-		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool {
-			name := o.names[a.member.id]
-			return !endedBy("signal")(o, saying{name: name}) && !(a.ending == endRemoval && o.wasRemovedWhileRunning(name))
+		return !slices.ContainsFunc(o.an.Absences, func(a *analysis.Absence) bool {
+			name := o.names[a.Member.ID]
+			return !endedBy("signal")(o, saying{name: name}) && !(a.Ending == analysis.EndRemoval && o.wasRemovedWhileRunning(name))
 		})
 	}},
 	{pattern: `NAME (?:is|are) back\.`, holds: (*oracle).isBack},
@@ -274,7 +276,7 @@ func (o *oracle) lasted(said saying, spans []span, extra record.Time) bool {
 func endedBy(ways ...string) func(*oracle, saying) bool {
 	return func(o *oracle, said saying) bool {
 		return slices.ContainsFunc(o.find(said.name, "runs"), func(s span) bool {
-			return slices.Contains(ways, s.end) && (o.an.end == 0 || s.to <= o.end()+10*record.Second)
+			return slices.Contains(ways, s.end) && (o.an.End == 0 || s.to <= o.end()+10*record.Second)
 		})
 	}
 }

@@ -3,102 +3,104 @@ package logs
 import (
 	"slices"
 
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 )
 
 // stopPhrases say how an absence came about.
 var stopPhrases = [...]string{
-	endUnknown:      "stopped",
-	endSignal:       "was told to stop",
-	endError:        "ended with an error",
-	endFailedStart:  "ended with an error",
-	endRemoval:      "shut down after its removal",
-	endClosing:      "shut down",
-	endOrderly:      "shut down",
-	endSudden:       "stopped suddenly",
-	endSilence:      "could no longer be reached",
-	endNeverReached: "could not be reached",
-	endNeverRan:     "refused connections",
+	analysis.EndUnknown:      "stopped",
+	analysis.EndSignal:       "was told to stop",
+	analysis.EndError:        "ended with an error",
+	analysis.EndFailedStart:  "ended with an error",
+	analysis.EndRemoval:      "shut down after its removal",
+	analysis.EndClosing:      "shut down",
+	analysis.EndOrderly:      "shut down",
+	analysis.EndSudden:       "stopped suddenly",
+	analysis.EndSilence:      "could no longer be reached",
+	analysis.EndNeverReached: "could not be reached",
+	analysis.EndNeverRan:     "refused connections",
 }
 
-func stopPhrase(a *absence) string { return stopPhrases[a.ending] }
+func stopPhrase(a *analysis.Absence) string { return stopPhrases[a.Ending] }
 
 // explainStop explains how a process ended.
-func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
+func (w *reportWriter) explainStop(a *analysis.Absence, subject string) []Claim {
 	switch {
-	case a.failed():
-		return []Claim{w.claim([]*fact.Fact{a.exit}, "%s ended with an error: %s.", subject, w.quote(a.exit.Text))}
-	case a.ending == endSignal:
-		return []Claim{w.claim([]*fact.Fact{a.exit}, "%s was told to stop at %s by the signal %s.", subject, w.formatTime(a.exit.At, a.exit.Coarse), w.quote(a.exit.Text))}
-	case a.timedOut():
-		return []Claim{w.claim([]*fact.Fact{a.disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", subject)}
-	case a.unseen():
-		return []Claim{w.claim([]*fact.Fact{a.fault}, "%s refused connections at %s, and no earlier line shows it running.", subject, w.formatTime(a.fault.At, a.fault.Coarse))}
-	case a.ending == endRemoval:
-		return []Claim{w.claim([]*fact.Fact{a.exit}, "%s shut down at %s, as a removed member does.", subject, w.formatTime(a.from, a.exit.Coarse))}
-	case a.ending == endClosing:
-		return []Claim{w.claim([]*fact.Fact{a.exit}, "%s shut down at %s; its log does not say why.", subject, w.formatTime(a.from, a.exit.Coarse))}
+	case a.Failed():
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s ended with an error: %s.", subject, w.Quote(a.Exit.Text))}
+	case a.Ending == analysis.EndSignal:
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s was told to stop at %s by the signal %s.", subject, w.FormatTime(a.Exit.At, a.Exit.Coarse), w.Quote(a.Exit.Text))}
+	case a.TimedOut():
+		return []Claim{w.claim([]*fact.Fact{a.Disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", subject)}
+	case a.Unseen():
+		return []Claim{w.claim([]*fact.Fact{a.Fault}, "%s refused connections at %s, and no earlier line shows it running.", subject, w.FormatTime(a.Fault.At, a.Fault.Coarse))}
+	case a.Ending == analysis.EndRemoval:
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s shut down at %s, as a removed member does.", subject, w.FormatTime(a.From, a.Exit.Coarse))}
+	case a.Ending == analysis.EndClosing:
+		return []Claim{w.claim([]*fact.Fact{a.Exit}, "%s shut down at %s; its log does not say why.", subject, w.FormatTime(a.From, a.Exit.Coarse))}
 	}
 	sign := "its log does not say how"
 	switch {
-	case a.ending == endSudden:
+	case a.Ending == analysis.EndSudden:
 		sign = "its log ends without a word"
-	case a.beganEarlier():
+	case a.BeganEarlier():
 		sign = "connections to it failed"
-	case a.ending == endOrderly:
+	case a.Ending == analysis.EndOrderly:
 		sign = "it closed its connections in good order"
-	case a.disconnect != nil:
+	case a.Disconnect != nil:
 		sign = "its connections broke"
 	}
-	if a.hasUnknownStart() {
-		return []Claim{w.claim([]*fact.Fact{a.last}, "%s %s between %s and %s: %s.", subject, stopPhrase(a), w.formatTime(a.from, false), w.formatTime(a.to, false), sign)}
+	if a.HasUnknownStart() {
+		return []Claim{w.claim([]*fact.Fact{a.Last}, "%s %s between %s and %s: %s.", subject, stopPhrase(a), w.FormatTime(a.From, false), w.FormatTime(a.To, false), sign)}
 	}
 	at := "at"
-	if a.beganEarlier() {
+	if a.BeganEarlier() {
 		at = "before"
 	}
-	claims := []Claim{w.claim([]*fact.Fact{a.last, a.disconnect}, "%s %s %s %s: %s.", subject, stopPhrase(a), at, w.formatTime(a.from, a.disconnect.Coarse), sign)}
-	if a.hostWasUp() {
-		claims = append(claims, w.claim([]*fact.Fact{a.fault}, "Its host still answered, but refused connections: the process was gone, not the network."))
+	claims := []Claim{w.claim([]*fact.Fact{a.Last, a.Disconnect}, "%s %s %s %s: %s.", subject, stopPhrase(a), at, w.FormatTime(a.From, a.Disconnect.Coarse), sign)}
+	if a.HostWasUp() {
+		claims = append(claims, w.claim([]*fact.Fact{a.Fault}, "Its host still answered, but refused connections: the process was gone, not the network."))
 	}
 	return claims
 }
 
 // explainReturn says whether and when an absent member came back.
-func (w *reportWriter) explainReturn(a *absence) []Claim {
-	switch f := w.ownClusterStartDuring(a); {
+func (w *reportWriter) explainReturn(a *analysis.Absence) []Claim {
+	switch f := w.OwnClusterStartDuring(a); {
 	case f != nil:
-		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.formatTime(f.At, f.Coarse), a.member.name)}
-	case slices.Contains(w.shutdown, a) || a.ending == endRemoval && !a.returned:
+		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.FormatTime(f.At, f.Coarse), a.Member.Name)}
+	case slices.Contains(w.Shutdown, a) || a.Ending == analysis.EndRemoval && !a.Returned:
 		return nil
-	case !a.returned && a.unseen():
-		return []Claim{w.claim(nil, "These logs show no connection to %s.", a.member.name)}
-	case !a.returned:
-		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.member.name)}
-	case a.endedEarlier:
-		return []Claim{w.claim(nil, "%s was running again by %s.", a.member.name, w.formatTime(a.to, false))}
-	case a.unseen():
-		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s was running from %s.", a.member.name, w.formatTime(a.to, false))}
-	case a.timedOut():
-		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s could be reached again at %s.", a.member.name, w.formatTime(a.to, false))}
+	case !a.Returned && a.Unseen():
+		return []Claim{w.claim(nil, "These logs show no connection to %s.", a.Member.Name)}
+	case !a.Returned:
+		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.Member.Name)}
+	case a.EndedEarlier:
+		return []Claim{w.claim(nil, "%s was running again by %s.", a.Member.Name, w.FormatTime(a.To, false))}
+	case a.Unseen():
+		return []Claim{w.claim([]*fact.Fact{a.Contact}, "%s was running from %s.", a.Member.Name, w.FormatTime(a.To, false))}
+	case a.TimedOut():
+		return []Claim{w.claim([]*fact.Fact{a.Contact}, "%s could be reached again at %s.", a.Member.Name, w.FormatTime(a.To, false))}
 	}
-	later := w.absencesStartingIn(a.to, w.end)
-	if i := slices.IndexFunc(later, func(next *absence) bool { return next != a && next.member == a.member }); i >= 0 && later[i].ending == endFailedStart && a.contact == nil {
-		return []Claim{w.claim([]*fact.Fact{later[i].exit}, "The next start of %s, at %s, failed.", a.member.name, w.formatTime(a.to, later[i].exit.Coarse))}
+	later := w.AbsencesStartingIn(a.To, w.End)
+	if i := slices.IndexFunc(later, func(next *analysis.Absence) bool { return next != a && next.Member == a.Member }); i >= 0 && later[i].Ending == analysis.EndFailedStart && a.Contact == nil {
+		return []Claim{w.claim([]*fact.Fact{later[i].Exit}, "The next start of %s, at %s, failed.", a.Member.Name, w.FormatTime(a.To, later[i].Exit.Coarse))}
 	}
-	away := formatDuration(a.to - a.from)
+	away := wording.FormatDuration(a.To - a.From)
 	switch {
-	case a.to-a.from < record.Millisecond: // The log has only whole seconds, or no times.
-		return []Claim{w.claim(nil, "%s started again at %s.", a.member.name, w.formatTime(a.to, true))}
-	case a.hasUnknownStart():
+	case a.To-a.From < record.Millisecond: // The log has only whole seconds, or no times.
+		return []Claim{w.claim(nil, "%s started again at %s.", a.Member.Name, w.FormatTime(a.To, true))}
+	case a.HasUnknownStart():
 		away = "up to " + away
-	case a.beganEarlier():
+	case a.BeganEarlier():
 		away = "at least " + away
 	}
-	f := w.rejoinFact(a)
-	if f == nil || f == a.contact {
-		return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s, until %s.", a.member.name, away, w.formatTime(a.to, false))}
+	f := w.RejoinFact(a)
+	if f == nil || f == a.Contact {
+		return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s, until %s.", a.Member.Name, away, w.FormatTime(a.To, false))}
 	}
-	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s. It started again at %s and %s from %s.", a.member.name, away, w.formatTime(a.to, f.Coarse), w.rolePhrase(f), w.formatTime(f.At, f.Coarse))}
+	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s. It started again at %s and %s from %s.", a.Member.Name, away, w.FormatTime(a.To, f.Coarse), w.RolePhrase(f), w.FormatTime(f.At, f.Coarse))}
 }

@@ -6,40 +6,42 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
 )
 
 // describeAddition describes a new voter that cost the majority.
-func (w findingWriter) describeAddition(f *finding, a *addition) description {
-	name := f.members[0].name
-	if f.over {
-		return summaryOnly(w.claim(f.lines, "Adding %s as a voter before it ran cost the cluster its majority for %s.", name, formatDuration(a.repaired.from-a.added.At)))
+func (w findingWriter) describeAddition(f *analysis.Finding, a *analysis.Addition) description {
+	name := f.Members[0].Name
+	if f.Over {
+		return summaryOnly(w.claim(f.Lines, "Adding %s as a voter before it ran cost the cluster its majority for %s.", name, wording.FormatDuration(a.Repaired.From-a.Added.At)))
 	}
-	return summaryOnly(w.claim(f.lines, "Adding %s as a voter cost the cluster its majority, because the new member never answered.", name))
+	return summaryOnly(w.claim(f.Lines, "Adding %s as a voter cost the cluster its majority, because the new member never answered.", name))
 }
 
 // describeIgnoredCandidate describes a member that keeps asking for the vote of one that has a leader.
-func (w findingWriter) describeIgnoredCandidate(f *finding) description {
+func (w findingWriter) describeIgnoredCandidate(f *analysis.Finding) description {
 	const text = "%s heard from no leader and kept asking for votes%s, although %s had one."
-	return summaryOnly(w.claim(f.lines, text, f.members[0].name, w.span(f.lines), w.byID[f.lines[0].Member].name))
+	return summaryOnly(w.claim(f.Lines, text, f.Members[0].Name, w.Span(f.Lines), w.ByID[f.Lines[0].Member].Name))
 }
 
 // describeCampaign describes a campaign in vain.
-func (w findingWriter) describeCampaign(c *campaign) description {
-	name, proofs := c.member.name, []*fact.Fact{c.attempts[0]}
-	for _, s := range c.silences {
-		proofs = append(proofs, s.line)
+func (w findingWriter) describeCampaign(c *analysis.Campaign) description {
+	name, proofs := c.Member.Name, []*fact.Fact{c.Attempts[0]}
+	for _, s := range c.Silences {
+		proofs = append(proofs, s.Line)
 	}
 	var clauses []string
-	peers, reasons := c.peersBy()
+	peers, reasons := c.PeersBy()
 	for _, reason := range reasons {
-		clauses = append(clauses, w.listPeers(peers[reason])+" "+silencePhrases[reason])
+		clauses = append(clauses, w.ListPeers(peers[reason])+" "+silencePhrases[reason])
 	}
-	result := fmt.Sprintf("got no majority in %d attempts to be elected", len(c.attempts))
+	result := fmt.Sprintf("got no majority in %d attempts to be elected", len(c.Attempts))
 	switch {
-	case c.ended:
-		result = "got no majority for " + formatDuration(c.to-c.from)
-	case len(c.attempts) == 1:
+	case c.Ended:
+		result = "got no majority for " + wording.FormatDuration(c.To-c.From)
+	case len(c.Attempts) == 1:
 		result = "got no majority when it stood for election"
 	}
 	verdict := w.claim(proofs, "%s, so %s %s.", strings.Join(clauses, ", and "), name, result)
@@ -49,49 +51,49 @@ func (w findingWriter) describeCampaign(c *campaign) description {
 	return description{summary: []Claim{verdict}, incident: w.campaignIncident(c)}
 }
 
-func (w findingWriter) campaignIncident(c *campaign) Incident {
+func (w findingWriter) campaignIncident(c *analysis.Campaign) Incident {
 	tried := "It stood for election %s%s."
-	own := factsBetween(c.member.facts, c.from, c.attempts[len(c.attempts)-1].At)
-	if w.preVote && !slices.ContainsFunc(own, func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) {
+	own := analysis.FactsBetween(c.Member.Facts, c.From, c.Attempts[len(c.Attempts)-1].At)
+	if w.PreVote && !slices.ContainsFunc(own, func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) {
 		tried = "It asked %s%s whether it could win an election (pre-vote)."
 	}
-	claims := []Claim{w.claim(c.attempts, tried, formatOccurrences(len(c.attempts)), w.span(c.attempts))}
-	for _, s := range c.silences {
+	claims := []Claim{w.claim(c.Attempts, tried, wording.FormatOccurrences(len(c.Attempts)), w.Span(c.Attempts))}
+	for _, s := range c.Silences {
 		claims = append(claims, w.explainSilence(c, s))
 	}
-	if c.found != nil {
-		claims = append(claims, w.claim([]*fact.Fact{c.found}, "It had a leader at %s.", w.when(c.found)))
+	if c.Found != nil {
+		claims = append(claims, w.claim([]*fact.Fact{c.Found}, "It had a leader at %s.", w.When(c.Found)))
 	}
-	return Incident{When: w.when(c.attempts[0]), Title: c.member.name + " campaigned in vain", Claims: claims}
+	return Incident{When: w.When(c.Attempts[0]), Title: c.Member.Name + " campaigned in vain", Claims: claims}
 }
 
 // silencePhrases say what a peer did instead of voting.
 var silencePhrases = [...]string{
-	silenceStopped:  "had stopped",
-	silenceRefused:  "refused connections",
-	silenceTimedOut: "could not be reached",
-	silenceObstacle: "could not be contacted",
-	silenceIgnored:  "had a leader and ignored the requests for votes",
-	silenceRejected: "rejected the requests for votes",
-	silenceUnknown:  "did not answer",
-	silenceVoted:    "voted for it",
+	analysis.SilenceStopped:  "had stopped",
+	analysis.SilenceRefused:  "refused connections",
+	analysis.SilenceTimedOut: "could not be reached",
+	analysis.SilenceObstacle: "could not be contacted",
+	analysis.SilenceIgnored:  "had a leader and ignored the requests for votes",
+	analysis.SilenceRejected: "rejected the requests for votes",
+	analysis.SilenceUnknown:  "did not answer",
+	analysis.SilenceVoted:    "voted for it",
 }
 
 // explainSilence says why a candidate did not get the vote of one peer.
-func (w findingWriter) explainSilence(c *campaign, s silence) Claim {
-	lines, peer := []*fact.Fact{s.line}, cmp.Or(w.memberName(s.peer), "A peer")
-	if address := w.addressOf(w.byID[s.peer]); address != "" {
+func (w findingWriter) explainSilence(c *analysis.Campaign, s analysis.Silence) Claim {
+	lines, peer := []*fact.Fact{s.Line}, cmp.Or(w.MemberName(s.Peer), "A peer")
+	if address := w.AddressOf(w.ByID[s.Peer]); address != "" {
 		peer += " at " + address
 	}
-	text := peer + " " + silencePhrases[s.reason()]
-	switch s.reason() {
-	case silenceObstacle:
-		return w.claim(lines, "No vote came from %s. %s.", peer, w.placeholders(lines)(s.line.Cause().Clause(w.isEtcd())))
-	case silenceStopped:
-		lines = append(lines, s.absence.stopEvidence())
-	case silenceRejected:
-		text += w.refusalReason(c.member, w.byID[s.peer], s.line)
-	case silenceUnknown:
+	text := peer + " " + silencePhrases[s.Reason()]
+	switch s.Reason() {
+	case analysis.SilenceObstacle:
+		return w.claim(lines, "No vote came from %s. %s.", peer, w.Placeholders(lines)(s.Line.Cause().Clause(w.IsEtcd())))
+	case analysis.SilenceStopped:
+		lines = append(lines, s.Absence.StopEvidence())
+	case analysis.SilenceRejected:
+		text += w.RefusalReason(c.Member, w.ByID[s.Peer], s.Line)
+	case analysis.SilenceUnknown:
 		text += "; the log doesn't say why"
 	}
 	return w.claim(lines, "%s.", text)

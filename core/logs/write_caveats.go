@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
@@ -18,12 +20,12 @@ func (w *reportWriter) writeHarmless() {
 	requests, slowest := 0, record.Time(0)
 	var old []*fact.Fact
 	proofs, explains := w.gapEvidenceSeconds(), map[*fact.Fact]bool{}
-	for _, g := range w.gaps {
-		for _, f := range g.evidence {
+	for _, g := range w.Gaps {
+		for _, f := range g.Evidence {
 			explains[f] = true
 		}
 	}
-	for _, f := range w.facts {
+	for _, f := range w.Facts {
 		switch {
 		case f.Kind == fact.SlowRequest:
 			requests, slowest = requests+int(f.Count), max(slowest, f.Took)
@@ -36,23 +38,23 @@ func (w *reportWriter) writeHarmless() {
 			old = append(old, f)
 		}
 	}
-	doubted := w.unexplained.kinds
+	doubted := w.Unexplained.Kinds
 	if requests > 0 && slowest < record.Second && !doubted[fact.SlowRequest] && !doubted[fact.SlowResponse] {
-		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. %s reports everything above 100 ms.", formatOccurrences(requests), formatDuration(slowest), w.programName()))
+		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. %s reports everything above 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
 	}
 	if len(late) > 0 && !doubted[fact.LateHeartbeat] {
 		which := ""
 		if lateLines < allLate { // The remaining lines coincide with a lost leader, so they are not harmless.
 			which = fmt.Sprintf(", %d of %d lines", lateLines, allLate)
 		}
-		add(w.claim(late, "\"Failed to send out heartbeat on time\"%s: at most %s late, and no member lost its leader over it. The line blames a slow disk, whatever the reason.", which, formatDuration(longest)))
+		add(w.claim(late, "\"Failed to send out heartbeat on time\"%s: at most %s late, and no member lost its leader over it. The line blames a slow disk, whatever the reason.", which, wording.FormatDuration(longest)))
 	}
-	if len(old) > 0 && len(w.leaderships) > 0 {
+	if len(old) > 0 && len(w.Leaderships) > 0 {
 		add(w.claim(old, "\"Ignored MsgVote\" or \"rejected MsgVote\" after an election, also with MsgPreVote: a member that has a leader does not vote for another. Old requests can arrive late, and all at once."))
 	}
-	for _, f := range w.facts {
-		if f.Kind == fact.Started && len(w.leaderships) > 0 && f.At > w.leaderships[0].from+record.Second {
-			add(w.claim([]*fact.Fact{f}, "After its start at %s, %s repeats old terms and member changes with new times. It reads them from its disk or from the leader.", w.formatTime(f.At, f.Coarse), w.byID[f.Member].name))
+	for _, f := range w.Facts {
+		if f.Kind == fact.Started && len(w.Leaderships) > 0 && f.At > w.Leaderships[0].From+record.Second {
+			add(w.claim([]*fact.Fact{f}, "After its start at %s, %s repeats old terms and member changes with new times. It reads them from its disk or from the leader.", w.FormatTime(f.At, f.Coarse), w.ByID[f.Member].Name))
 			break
 		}
 	}
@@ -60,8 +62,8 @@ func (w *reportWriter) writeHarmless() {
 
 // isLateVoteRejection reports whether a refusal answers the request of a candidate that has already won.
 func (w *reportWriter) isLateVoteRejection(f *fact.Fact) bool {
-	r := w.leaderAt(f.At - record.Millisecond)
-	return r != nil && r.term >= f.Term && f.At > r.from
+	r := w.LeaderAt(f.At - record.Millisecond)
+	return r != nil && r.Term >= f.Term && f.At > r.From
 }
 
 // memberSeconds is a set of (member, second) pairs, each of which says that the member logged a line in
@@ -77,8 +79,8 @@ type memberSecond struct {
 // leader.
 func (w *reportWriter) gapEvidenceSeconds() memberSeconds {
 	all := memberSeconds{}
-	for _, g := range w.gaps {
-		for _, f := range g.evidence {
+	for _, g := range w.Gaps {
+		for _, f := range g.Evidence {
 			all[memberSecond{f.Member, f.At / record.Second}] = true
 		}
 	}
@@ -105,16 +107,16 @@ func (w *reportWriter) writeUnknowns() {
 	}
 	var doubts []string
 	who := map[string][]string{} // the members that each open question is about
-	for _, a := range w.absences {
+	for _, a := range w.Absences {
 		d := openQuestion(a)
-		if w.cannotRun(a.member) && a.last != nil && a.isUnaccounted() && a.ending != endSudden {
+		if w.CannotRun(a.Member) && a.Last != nil && a.IsUnaccounted() && a.Ending != analysis.EndSudden {
 			continue
 		}
 		if who[d] == nil {
 			doubts = append(doubts, d)
 		}
-		if !slices.Contains(who[d], a.member.name) {
-			who[d] = append(who[d], a.member.name)
+		if !slices.Contains(who[d], a.Member.Name) {
+			who[d] = append(who[d], a.Member.Name)
 		}
 	}
 	for _, d := range doubts {
@@ -122,42 +124,42 @@ func (w *reportWriter) writeUnknowns() {
 			add(d, say.List(who[d]))
 		}
 	}
-	for _, g := range w.gaps {
-		switch g.cause {
-		case causeNoQuorum:
-			if len(g.absences) == 0 && !g.planned {
-				add("Whether the members that %s could not reach were down or cut off.", g.before.leader.name)
+	for _, g := range w.Gaps {
+		switch g.Cause {
+		case analysis.CauseNoQuorum:
+			if len(g.Absences) == 0 && !g.Planned {
+				add("Whether the members that %s could not reach were down or cut off.", g.Before.Leader.Name)
 			}
-		case causeDisk:
+		case analysis.CauseDisk:
 			add("What made the disk slow. Writes of less than a second leave no line, though they do almost as much harm.")
-		case causePause:
+		case analysis.CausePause:
 			add("What froze the process: a signal, a frozen virtual machine or swapping, for example.")
 		}
 	}
-	if w.isEtcd() && slices.ContainsFunc(w.leaderless, w.isIsolation) {
+	if w.IsEtcd() && slices.ContainsFunc(w.Leaderless, w.IsIsolation) {
 		add("When exactly a member was cut off: it notices one election timeout later, and from etcd 3.5 the others may say nothing at all.")
 	}
-	if len(w.outages) > 0 {
-		add("How many requests failed in all: %s logs only some of those that waited long.", w.programName())
+	if len(w.Outages) > 0 {
+		add("How many requests failed in all: %s logs only some of those that waited long.", w.ProgramName())
 	}
-	if silent := w.membersWithoutLog(); len(silent) > 0 {
-		add("What %s saw: %s missing.", namesOf(silent), english.Choose(len(silent), "its log is", "their logs are"))
+	if silent := w.MembersWithoutLog(); len(silent) > 0 {
+		add("What %s saw: %s missing.", wording.NamesOf(silent), english.Choose(len(silent), "its log is", "their logs are"))
 	}
 }
 
 // openQuestion returns a format string that says what the logs leave unknown about a stopped process, with
 // %s for the member's name. It returns "" if there is nothing to say.
-func openQuestion(a *absence) string {
+func openQuestion(a *analysis.Absence) string {
 	switch {
-	case a.failed() || a.timedOut() || a.ending == endRemoval:
+	case a.Failed() || a.TimedOut() || a.Ending == analysis.EndRemoval:
 		return ""
-	case a.unseen():
+	case a.Unseen():
 		return "Whether %s ran at that address before."
-	case a.ending == endSignal:
+	case a.Ending == analysis.EndSignal:
 		return "Who or what sent the stop signal to %s, and why."
-	case a.ending != endSudden:
+	case a.Ending != analysis.EndSudden:
 		return "Whether %s stopped on purpose, and why."
-	case a.hostWasUp():
+	case a.HostWasUp():
 		return "Why %s stopped: killed, out of memory or an error whose text went elsewhere."
 	}
 	return "Why %s stopped: killed, out of memory, a power cut or an error whose text went elsewhere."

@@ -6,84 +6,86 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
 // explainElection names the winner of a term and its voters.
-func (w *reportWriter) explainElection(r *leadership) Claim {
-	t := w.winningCandidacy(r)
-	if t == nil || len(t.supporters()) == 0 {
-		return w.claim([]*fact.Fact{r.began}, "%s led term %d from %s.", r.leader.name, r.term, w.formatStart(r))
+func (w *reportWriter) explainElection(r *analysis.Leadership) Claim {
+	t := w.WinningCandidacy(r)
+	if t == nil || len(t.Supporters()) == 0 {
+		return w.claim([]*fact.Fact{r.Began}, "%s led term %d from %s.", r.Leader.Name, r.Term, w.FormatStart(r))
 	}
-	proofs := []*fact.Fact{r.began}
+	proofs := []*fact.Fact{r.Began}
 	var names []string
-	for _, v := range t.supporters() {
-		names, proofs = append(names, v.voter.name), append(proofs, v.proof)
+	for _, v := range t.Supporters() {
+		names, proofs = append(names, v.Voter.Name), append(proofs, v.Proof)
 	}
 	slices.Sort(names)
-	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatStart(r), english.Choose(len(names), "that", "those"), say.List(names))
+	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.Leader.Name, r.Term, w.FormatStart(r), english.Choose(len(names), "that", "those"), say.List(names))
 }
 
 // explainLostElections explains the candidacies that failed after the leader was lost.
-func (w *reportWriter) explainLostElections(g *leaderGap) (claims []Claim) {
-	byMember := map[*member][]*candidacy{}
-	for _, t := range g.failed {
-		if t.at >= g.from {
-			byMember[t.candidate] = append(byMember[t.candidate], t)
+func (w *reportWriter) explainLostElections(g *analysis.LeaderGap) (claims []Claim) {
+	byMember := map[*analysis.Member][]*analysis.Candidacy{}
+	for _, t := range g.Failed {
+		if t.At >= g.From {
+			byMember[t.Candidate] = append(byMember[t.Candidate], t)
 		}
 	}
-	for _, m := range w.members {
+	for _, m := range w.Members {
 		if candidacies := byMember[m]; len(candidacies) > 0 {
 			claims = append(claims, w.explainCandidacies(m, candidacies)...)
 		}
 	}
 	splits := 0
-	for _, e := range w.electionsFrom(g.before.term + 1) {
-		if g.after != nil && e.term >= g.after.term {
+	for _, e := range w.ElectionsFrom(g.Before.Term + 1) {
+		if g.After != nil && e.Term >= g.After.Term {
 			break
 		}
 		var names []string
-		for _, t := range e.candidacies {
-			if !t.won && t.at >= g.from {
-				names = append(names, t.candidate.name)
+		for _, t := range e.Candidacies {
+			if !t.Won && t.At >= g.From {
+				names = append(names, t.Candidate.Name)
 			}
 		}
 		if len(names) < 2 {
 			continue
 		}
-		if splits++; splits <= listedTermsMax {
-			claims = append(claims, w.claim(nil, "In term %d, %s stood at the same time and split the votes.", e.term, say.List(names)))
+		if splits++; splits <= wording.ListedTermsMax {
+			claims = append(claims, w.claim(nil, "In term %d, %s stood at the same time and split the votes.", e.Term, say.List(names)))
 		}
 	}
-	if splits > listedTermsMax {
-		claims = append(claims, w.claim(nil, "The votes were split in %s.", english.CountInProse(splits-listedTermsMax, "more term")))
+	if splits > wording.ListedTermsMax {
+		claims = append(claims, w.claim(nil, "The votes were split in %s.", english.CountInProse(splits-wording.ListedTermsMax, "more term")))
 	}
 	return claims
 }
 
 // explainCandidacies explains the failed candidacies of one member.
-func (w *reportWriter) explainCandidacies(m *member, candidacies []*candidacy) []Claim {
+func (w *reportWriter) explainCandidacies(m *analysis.Member, candidacies []*analysis.Candidacy) []Claim {
 	var terms, refusers []string
 	var proofs []*fact.Fact
 	reason := ""
 	for _, t := range candidacies {
-		terms = append(terms, fmt.Sprint(t.term))
-		proofs = append(proofs, t.began)
-		for _, v := range t.refusals {
-			if !slices.Contains(refusers, v.voter.name) {
-				refusers = append(refusers, v.voter.name)
-				proofs = append(proofs, v.proof)
+		terms = append(terms, fmt.Sprint(t.Term))
+		proofs = append(proofs, t.Began)
+		for _, v := range t.Refusals {
+			if !slices.Contains(refusers, v.Voter.Name) {
+				refusers = append(refusers, v.Voter.Name)
+				proofs = append(proofs, v.Proof)
 			}
-			reason = cmp.Or(reason, w.refusalReason(m, v.voter, v.proof))
+			reason = cmp.Or(reason, w.RefusalReason(m, v.Voter, v.Proof))
 		}
 	}
 	noun := english.Choose(len(terms), "term", "terms")
 	slices.Sort(refusers)
 	if len(refusers) == 0 {
-		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.name, noun, say.List(elideTerms(terms)))}
+		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.Name, noun, say.List(wording.ElideTerms(terms)))}
 	}
-	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.name, noun, say.List(elideTerms(terms)), say.List(refusers), reason)}
+	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.Name, noun, say.List(wording.ElideTerms(terms)), say.List(refusers), reason)}
 	if len(candidacies) > 1 {
 		claims = append(claims, w.claim(proofs, "Each attempt made the others wait again before they stood themselves."))
 	}

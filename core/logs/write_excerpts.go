@@ -3,6 +3,7 @@ package logs
 import (
 	"slices"
 
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/say"
 )
@@ -11,9 +12,9 @@ import (
 func (w *reportWriter) describeExcerpt() Claim {
 	var shown []string
 	var proofs []*fact.Fact
-	for _, f := range slices.Concat(w.facts, w.unattributed) {
+	for _, f := range slices.Concat(w.Facts, w.Unattributed) {
 		what := ""
-		switch name := w.object(f); f.Kind {
+		switch name := w.Object(f); f.Kind {
 		case fact.Launched, fact.ForcedRestart, fact.Started, fact.Named:
 			what = name + " starting"
 		case fact.Published:
@@ -50,11 +51,11 @@ const listedEventsMax = 4
 
 // missingParts says what an excerpt lacks.
 func (w *reportWriter) missingParts() (all []string) {
-	if len(w.leaderships) == 0 && w.current(func(f *finding) bool { return f.id == idNoMajority }) == nil {
+	if len(w.Leaderships) == 0 && w.Current(func(f *analysis.Finding) bool { return f.ID == analysis.IDNoMajority }) == nil {
 		all = append(all, "Whether the cluster has a leader: no line says who leads.")
 	}
-	if len(w.leaderships) == 0 && !w.showsStart() && w.hasEtcdServer() {
-		all = append(all, "What came before: the lines do not include a start of "+w.programName()+", with its release and settings.")
+	if len(w.Leaderships) == 0 && !w.ShowsStart() && w.HasEtcdServer() {
+		all = append(all, "What came before: the lines do not include a start of "+w.ProgramName()+", with its release and settings.")
 	}
 	return all
 }

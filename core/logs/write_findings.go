@@ -1,6 +1,11 @@
 package logs
 
-import "slices"
+import (
+	"slices"
+
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/wording"
+)
 
 // description is what a report can say about a finding.
 type description struct {
@@ -15,9 +20,9 @@ type findingWriter struct{ *reportWriter }
 
 // describeFindings describes each finding, for the summary and the incidents.
 func (w *reportWriter) describeFindings() {
-	for _, f := range w.findings {
+	for _, f := range w.Findings {
 		d := findingWriter{w}.describe(f)
-		if !f.main {
+		if !f.Main {
 			d.incident.Claims = slices.Concat(d.aside, d.incident.Claims)
 		}
 		w.descriptions = append(w.descriptions, d)
@@ -30,43 +35,43 @@ func summaryOnly(claims ...Claim) description { return description{summary: clai
 // always describes a finding that the summary names even if it is not a main one.
 func always(claims ...Claim) description { return description{summary: claims, effect: claims} }
 
-func (w findingWriter) describe(f *finding) description {
-	switch details := f.details.(type) {
-	case *knownCause:
+func (w findingWriter) describe(f *analysis.Finding) description {
+	switch details := f.Details.(type) {
+	case *analysis.KnownCause:
 		return w.describeCause(f, details)
-	case fullDatabase:
+	case analysis.FullDatabase:
 		return w.describeFullDatabase(f)
-	case *lifeline:
-		return w.describeFatalError(f.lines[0], details)
-	case *restartLoop:
+	case *analysis.Lifeline:
+		return w.describeFatalError(f.Lines[0], details)
+	case *analysis.RestartLoop:
 		return w.describeLoop(f, details)
-	case *addition:
+	case *analysis.Addition:
 		return w.describeAddition(f, details)
-	case *campaign:
+	case *analysis.Campaign:
 		return w.describeCampaign(details)
-	case ignoredCandidate:
+	case analysis.IgnoredCandidate:
 		return w.describeIgnoredCandidate(f)
-	case *leaderGap:
+	case *analysis.LeaderGap:
 		return w.describeLostLeader(details)
-	case *downtime:
+	case *analysis.Downtime:
 		return w.describeDowntime(details)
-	case *leaderlessPeriod:
+	case *analysis.LeaderlessPeriod:
 		return w.describeIsolation(details)
-	case *forcedCluster:
+	case *analysis.ForcedCluster:
 		return w.describeForcedCluster(details)
-	case lostMajority:
+	case analysis.LostMajority:
 		return w.describeLostMajority(details)
-	case separateClusters:
+	case analysis.SeparateClusters:
 		return w.describeSeparateClusters(f, details)
 	}
-	switch f.id {
-	case idMemberFrozen:
-		return always(w.guess(f.lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", namesOf(w.writersOf(f.lines)), w.span(f.lines)))
-	case idRequestsFailed:
+	switch f.ID {
+	case analysis.IDMemberFrozen:
+		return always(w.guess(f.Lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", wording.NamesOf(w.WritersOf(f.Lines)), w.Span(f.Lines)))
+	case analysis.IDRequestsFailed:
 		return always(w.summariseOutages()[0])
-	case idTermsSkipped:
-		line := f.lines[0]
-		return summaryOnly(w.guess(f.lines, "%s stood for election %d terms after its last entry, so probably a member had been cut off, or the majority had been missing.", w.byID[line.Member].name, line.Term-line.Last.Term))
+	case analysis.IDTermsSkipped:
+		line := f.Lines[0]
+		return summaryOnly(w.guess(f.Lines, "%s stood for election %d terms after its last entry, so probably a member had been cut off, or the majority had been missing.", w.ByID[line.Member].Name, line.Term-line.Last.Term))
 	}
 	return description{}
 }

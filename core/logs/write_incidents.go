@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
@@ -42,49 +44,49 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 	}
 	for i, d := range w.descriptions {
 		if d.incident.Title != "" {
-			add(w.findings[i].at, 2*record.Day, func() Incident { return d.incident })
+			add(w.Findings[i].At, 2*record.Day, func() Incident { return d.incident })
 		}
 	}
-	explained := map[*absence]bool{}
-	for _, g := range w.gaps {
-		if g.planned {
+	explained := map[*analysis.Absence]bool{}
+	for _, g := range w.Gaps {
+		if g.Planned {
 			continue
 		}
-		add(g.from, g.length()+record.Day, func() Incident { return w.gapIncident(g) })
-		for _, a := range g.absences {
+		add(g.From, g.Length()+record.Day, func() Incident { return w.gapIncident(g) })
+		for _, a := range g.Absences {
 			explained[a] = true
 		}
 	}
-	for _, a := range w.absences {
+	for _, a := range w.Absences {
 		if !explained[a] {
-			add(a.from, a.to-a.from, func() Incident { return w.absenceIncident(a) })
+			add(a.From, a.To-a.From, func() Incident { return w.absenceIncident(a) })
 		}
 	}
-	for _, l := range w.leaderless {
-		if until := w.isolationEnd(l); w.isIsolation(l) {
-			add(l.from, until-l.from, func() Incident { return w.isolationIncident(l, until) })
+	for _, l := range w.Leaderless {
+		if until := w.IsolationEnd(l); w.IsIsolation(l) {
+			add(l.From, until-l.From, func() Incident { return w.isolationIncident(l, until) })
 		}
 	}
-	for _, o := range w.outages {
-		add(o.from, record.Hour, func() Incident { return w.outageIncident(o) })
+	for _, o := range w.Outages {
+		add(o.From, record.Hour, func() Incident { return w.outageIncident(o) })
 	}
-	for i := 1; i < len(w.memberships); i++ {
-		add(w.memberships[i].at, record.Day, func() Incident { return w.membershipIncident(w.memberships[i-1], w.memberships[i]) })
+	for i := 1; i < len(w.Memberships); i++ {
+		add(w.Memberships[i].At, record.Day, func() Incident { return w.membershipIncident(w.Memberships[i-1], w.Memberships[i]) })
 	}
-	for _, m := range w.members {
+	for _, m := range w.Members {
 		if incident, at := w.slowDiskIncident(m); at > 0 {
 			add(at, record.Hour, func() Incident { return incident })
 		}
-		if len(m.processes) > 0 && w.logBeginsWithRestart(m) && !slices.ContainsFunc(w.absences, func(a *absence) bool { return a.member == m }) {
-			add(m.processes[0].from, record.Second, func() Incident { return w.restartIncident(m) })
+		if len(m.Processes) > 0 && w.LogBeginsWithRestart(m) && !slices.ContainsFunc(w.Absences, func(a *analysis.Absence) bool { return a.Member == m }) {
+			add(m.Processes[0].From, record.Second, func() Incident { return w.restartIncident(m) })
 		}
 	}
-	copied := map[*member]*fact.Fact{} // the last line about a snapshot for each member
-	for _, f := range w.facts {
-		if m := w.snapshotReceiver(f); m != nil {
+	copied := map[*analysis.Member]*fact.Fact{} // the last line about a snapshot for each member
+	for _, f := range w.Facts {
+		if m := w.SnapshotReceiver(f); m != nil {
 			// raft logs one snapshot in two lines, the leader logs it too, and the leader may try several times.
-			if last := copied[m]; last == nil || f.At-last.At > w.gracePeriod() && f.Last.Index != last.Last.Index {
-				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, m.name) })
+			if last := copied[m]; last == nil || f.At-last.At > w.GracePeriod() && f.Last.Index != last.Last.Index {
+				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, m.Name) })
 			}
 			copied[m] = f
 		}
@@ -94,67 +96,67 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 
 // snapshotIncident explains that a member got a snapshot.
 func (w *reportWriter) snapshotIncident(f *fact.Fact, name string) Incident {
-	return Incident{When: w.formatTime(f.At, f.Coarse), Title: name + " got a full copy of the data", Claims: []Claim{
+	return Incident{When: w.FormatTime(f.At, f.Coarse), Title: name + " got a full copy of the data", Claims: []Claim{
 		w.claim([]*fact.Fact{f}, "%s was so far behind that the leader no longer had the entries it lacked.", name)}}
 }
 
 // absenceTitle returns the title of an absence's incident.
-func absenceTitle(a *absence) string {
-	if a.timedOut() || a.unseen() {
-		return a.member.name + " could not be reached"
+func absenceTitle(a *analysis.Absence) string {
+	if a.TimedOut() || a.Unseen() {
+		return a.Member.Name + " could not be reached"
 	}
-	if a.hasUnknownStart() {
-		return a.member.name + " stopped some time later"
+	if a.HasUnknownStart() {
+		return a.Member.Name + " stopped some time later"
 	}
-	if a.ending == endFailedStart {
-		return a.member.name + " failed to start"
+	if a.Ending == analysis.EndFailedStart {
+		return a.Member.Name + " failed to start"
 	}
-	return a.member.name + " stopped"
+	return a.Member.Name + " stopped"
 }
 
 // absenceIncident explains the absence of a member that did not lead.
-func (w *reportWriter) absenceIncident(a *absence) Incident {
-	i := Incident{When: w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), Title: absenceTitle(a)}
-	i.Claims = append(w.explainStop(a, a.member.name), w.explainReturn(a)...)
-	if until := w.zeroMarginEnd(a); until > a.from && !slices.Contains(w.shutdown, a) {
-		when := "Until " + w.formatTime(until, false)
-		if until == w.end {
+func (w *reportWriter) absenceIncident(a *analysis.Absence) Incident {
+	i := Incident{When: w.FormatTime(a.From, a.Disconnect != nil && a.Disconnect.Coarse), Title: absenceTitle(a)}
+	i.Claims = append(w.explainStop(a, a.Member.Name), w.explainReturn(a)...)
+	if until := w.ZeroMarginEnd(a); until > a.From && !slices.Contains(w.Shutdown, a) {
+		when := "Until " + w.FormatTime(until, false)
+		if until == w.End {
 			when = "From then on"
 		}
-		i.Claims = append(i.Claims, w.claim([]*fact.Fact{a.disconnect}, "%s the cluster could not have lost another voter without stopping.", when))
+		i.Claims = append(i.Claims, w.claim([]*fact.Fact{a.Disconnect}, "%s the cluster could not have lost another voter without stopping.", when))
 	}
 	return i
 }
 
 // restartIncident explains a restart whose previous process is not in the logs.
-func (w *reportWriter) restartIncident(m *member) Incident {
-	start := m.facts[slices.IndexFunc(m.facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })]
-	return Incident{When: w.formatTime(m.processes[0].from, start.Coarse), Title: m.name + " started again", Claims: []Claim{
+func (w *reportWriter) restartIncident(m *analysis.Member) Incident {
+	start := m.Facts[slices.IndexFunc(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })]
+	return Incident{When: w.FormatTime(m.Processes[0].From, start.Coarse), Title: m.Name + " started again", Claims: []Claim{
 		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, `kubectl logs --previous` shows it.", start.Term)}}
 }
 
 // isolationIncident explains a period in which one member had no leader while the others had one.
-func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time) Incident {
-	name := l.member.name
-	i := Incident{When: w.formatTime(l.from, l.lostLine.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, formatDuration(until-l.from))}
+func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until record.Time) Incident {
+	name := l.Member.Name
+	i := Incident{When: w.FormatTime(l.From, l.LostLine.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, wording.FormatDuration(until-l.From))}
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
-	if r := w.leaderAt(l.from); w.leaderStayed(r, l) {
+	if r := w.LeaderAt(l.From); w.LeaderStayed(r, l) {
 		working := ""
-		if w.allowsAllClear() {
+		if w.AllowsAllClear() {
 			working = ", and they kept working"
 		}
-		add(w.claim([]*fact.Fact{l.lostLine, l.foundLine}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.leader.name, working, name))
+		add(w.claim([]*fact.Fact{l.LostLine, l.FoundLine}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.Leader.Name, working, name))
 	} else {
-		add(w.claim([]*fact.Fact{l.lostLine}, "Clients of %s could not write. Nobody answered it, so its log cannot tell whether the others had a leader.", name))
+		add(w.claim([]*fact.Fact{l.LostLine}, "Clients of %s could not write. Nobody answered it, so its log cannot tell whether the others had a leader.", name))
 	}
 	if f := w.firstTimeout(l, until); f != nil {
-		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.byID[f.Member].name, w.byID[f.Peer].name))
-	} else if w.wasProbablyCutOff(l) {
-		add(w.guess([]*fact.Fact{l.lostLine}, "Probably %s was cut off from them.", name))
+		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.ByID[f.Member].Name, w.ByID[f.Peer].Name))
+	} else if w.WasProbablyCutOff(l) {
+		add(w.guess([]*fact.Fact{l.LostLine}, "Probably %s was cut off from them.", name))
 	}
 	preVotes, attempts := 0, 0
 	var first *fact.Fact
-	for _, f := range factsBetween(l.member.facts, l.from-record.Second, until) {
+	for _, f := range analysis.FactsBetween(l.Member.Facts, l.From-record.Second, until) {
 		switch f.Kind {
 		case fact.BecamePreCandidate:
 			preVotes++
@@ -169,19 +171,19 @@ func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time)
 	}
 	switch {
 	case attempts > 0:
-		add(w.claim([]*fact.Fact{first}, "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", formatOccurrences(attempts)))
-	case preVotes > 0 && l.foundLine == nil:
-		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election, in vain.", formatOccurrences(preVotes)))
+		add(w.claim([]*fact.Fact{first}, "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", wording.FormatOccurrences(attempts)))
+	case preVotes > 0 && l.FoundLine == nil:
+		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election, in vain.", wording.FormatOccurrences(preVotes)))
 	case preVotes > 0:
-		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same, so its return disturbed nobody.", formatOccurrences(preVotes)))
+		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same, so its return disturbed nobody.", wording.FormatOccurrences(preVotes)))
 	}
 	return i
 }
 
 // firstTimeout returns the first line about a connection of the member that timed out, or nil.
-func (w *reportWriter) firstTimeout(l *leaderlessPeriod, until record.Time) *fact.Fact {
-	for _, f := range factsBetween(w.facts, l.from, until) {
-		if f.Fault == fact.FaultTimeout && f.Member != 0 && (f.Member == l.member.id || f.Peer == l.member.id) {
+func (w *reportWriter) firstTimeout(l *analysis.LeaderlessPeriod, until record.Time) *fact.Fact {
+	for _, f := range analysis.FactsBetween(w.Facts, l.From, until) {
+		if f.Fault == fact.FaultTimeout && f.Member != 0 && (f.Member == l.Member.ID || f.Peer == l.Member.ID) {
 			return f
 		}
 	}
@@ -189,43 +191,43 @@ func (w *reportWriter) firstTimeout(l *leaderlessPeriod, until record.Time) *fac
 }
 
 // membershipIncident explains a change of the membership.
-func (w *reportWriter) membershipIncident(before, after membership) Incident {
+func (w *reportWriter) membershipIncident(before, after analysis.Membership) Incident {
 	var parts []string
-	for _, m := range w.members {
-		voted, votes := slices.Contains(before.voters, m.id), slices.Contains(after.voters, m.id)
-		learned, learns := slices.Contains(before.learners, m.id), slices.Contains(after.learners, m.id)
+	for _, m := range w.Members {
+		voted, votes := slices.Contains(before.Voters, m.ID), slices.Contains(after.Voters, m.ID)
+		learned, learns := slices.Contains(before.Learners, m.ID), slices.Contains(after.Learners, m.ID)
 		switch {
 		case votes && learned:
-			parts = append(parts, m.name+" was promoted to a voter")
+			parts = append(parts, m.Name+" was promoted to a voter")
 		case votes && !voted:
-			parts = append(parts, m.name+" was added as a voter")
+			parts = append(parts, m.Name+" was added as a voter")
 		case learns && !learned:
-			parts = append(parts, m.name+" was added as a learner, without a vote")
+			parts = append(parts, m.Name+" was added as a learner, without a vote")
 		case (voted || learned) && !votes && !learns:
-			parts = append(parts, m.name+" was removed")
+			parts = append(parts, m.Name+" was removed")
 		}
 	}
 	if len(parts) == 0 {
 		parts = []string{"the membership changed"}
 	}
 	text := "From then on, the cluster had one voter."
-	if n := len(after.voters); n != 1 {
-		text = fmt.Sprintf("From then on, the cluster had %s voters. %s of them are a majority.", spellNumber(n), say.Capitalise(spellNumber(after.quorum())))
+	if n := len(after.Voters); n != 1 {
+		text = fmt.Sprintf("From then on, the cluster had %s voters. %s of them are a majority.", wording.SpellNumber(n), say.Capitalise(wording.SpellNumber(after.Quorum())))
 	}
-	if after.isForced() {
-		parts = []string{w.byID[after.proof.Member].name + " forced a new cluster"}
-	} else if !w.knowsVoters {
+	if after.IsForced() {
+		parts = []string{w.ByID[after.Proof.Member].Name + " forced a new cluster"}
+	} else if !w.KnowsVoters {
 		text = "These logs do not show how many voters the cluster had then."
 	}
-	return Incident{When: w.formatTime(after.at, after.proof.Coarse), Title: say.List(parts), Claims: []Claim{w.claim([]*fact.Fact{after.proof}, "%s", text)}}
+	return Incident{When: w.FormatTime(after.At, after.Proof.Coarse), Title: say.List(parts), Claims: []Claim{w.claim([]*fact.Fact{after.Proof}, "%s", text)}}
 }
 
 // slowDiskIncident returns the incident for a member's slow disk writes, and the time when they began. The
 // time is 0 if there were none, or if the only one is already reported as the cause of a lost leader.
-func (w *reportWriter) slowDiskIncident(m *member) (Incident, record.Time) {
+func (w *reportWriter) slowDiskIncident(m *analysis.Member) (Incident, record.Time) {
 	var slow []*fact.Fact
 	longest := record.Time(0)
-	for _, f := range m.facts {
+	for _, f := range m.Facts {
 		if f.Kind == fact.SlowDisk {
 			slow, longest = append(slow, f), max(longest, f.Took)
 		}
@@ -235,20 +237,20 @@ func (w *reportWriter) slowDiskIncident(m *member) (Incident, record.Time) {
 	}
 	first, last := slow[0], slow[len(slow)-1]
 	begin := first.At - first.Took
-	i := Incident{When: w.formatTime(begin, first.Coarse), Title: "the disk of " + m.name + " was slow"}
-	i.Claims = []Claim{w.claim(slow, "%s took more than a second, up to %s. The last one ended at %s.", say.Capitalise(english.CountInProse(len(slow), "disk write")), formatDuration(longest), w.formatTime(last.At, last.Coarse))}
-	i.Claims = append(i.Claims, w.explainRecurrence(m, last.At, w.gracePeriod(), "slow write", "the disk may still be slow")...)
+	i := Incident{When: w.FormatTime(begin, first.Coarse), Title: "the disk of " + m.Name + " was slow"}
+	i.Claims = []Claim{w.claim(slow, "%s took more than a second, up to %s. The last one ended at %s.", say.Capitalise(english.CountInProse(len(slow), "disk write")), wording.FormatDuration(longest), w.FormatTime(last.At, last.Coarse))}
+	i.Claims = append(i.Claims, w.explainRecurrence(m, last.At, w.GracePeriod(), "slow write", "the disk may still be slow")...)
 	var waited *fact.Fact
-	for _, f := range factsBetween(m.facts, begin, last.At+w.electionTimeout) {
+	for _, f := range analysis.FactsBetween(m.Facts, begin, last.At+w.ElectionTimeout) {
 		if f.Kind == fact.SlowRequest && (waited == nil || f.Took > waited.Took) {
 			waited = f
 		}
 	}
 	if waited != nil {
-		i.Claims = append(i.Claims, w.claim([]*fact.Fact{waited}, "One request waited %s to be applied.", formatDuration(waited.Took)))
+		i.Claims = append(i.Claims, w.claim([]*fact.Fact{waited}, "One request waited %s to be applied.", wording.FormatDuration(waited.Took)))
 	}
-	covers := func(o *member) bool { return o != m && len(o.facts) > 0 && o.facts[0].At <= last.At }
-	if slices.ContainsFunc(w.members, covers) && !slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk && f.Member != m.id }) {
+	covers := func(o *analysis.Member) bool { return o != m && len(o.Facts) > 0 && o.Facts[0].At <= last.At }
+	if slices.ContainsFunc(w.Members, covers) && !slices.ContainsFunc(w.Facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk && f.Member != m.ID }) {
 		i.Claims = append(i.Claims, w.guess(nil, "Only this member reports slow writes, so the cause is probably its own disk, not the load on the cluster."))
 	}
 	return i, begin

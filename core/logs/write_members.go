@@ -6,40 +6,43 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
 // writeLeaders lists the leader of each term.
 func (w *reportWriter) writeLeaders() {
-	shown := w.leaderships
+	shown := w.Leaderships
 	if n := len(shown) - incidentsMax; n > 0 {
 		w.out.Leaders = append(w.out.Leaders, w.claim(nil, "%d earlier terms are left out", n))
 		shown = shown[n:]
 	}
 	for _, r := range shown {
-		term := fmt.Sprintf("Term %d", r.term)
-		if r.term == 0 {
+		term := fmt.Sprintf("Term %d", r.Term)
+		if r.Term == 0 {
 			term = "An earlier term"
 		}
-		text := fmt.Sprintf("%s: %s, from %s", term, r.leader.name, w.formatStart(r))
-		if r.predatesLogs {
-			text = fmt.Sprintf("%s: %s, from before these logs", term, r.leader.name)
+		text := fmt.Sprintf("%s: %s, from %s", term, r.Leader.Name, w.FormatStart(r))
+		if r.PredatesLogs {
+			text = fmt.Sprintf("%s: %s, from before these logs", term, r.Leader.Name)
 		}
 		if rivals := w.otherCandidates(r); len(rivals) > 0 {
 			text += "; " + say.List(rivals) + " also ran"
 		}
-		w.out.Leaders = append(w.out.Leaders, w.claim([]*fact.Fact{r.began}, "%s", text))
+		w.out.Leaders = append(w.out.Leaders, w.claim([]*fact.Fact{r.Began}, "%s", text))
 	}
 }
 
 // otherCandidates returns the names of the other candidates in a leader's term.
-func (w *reportWriter) otherCandidates(r *leadership) (names []string) {
-	if from := w.electionsFrom(r.term); len(from) > 0 && from[0].term == r.term {
-		for _, t := range from[0].candidacies {
-			if t.candidate != r.leader {
-				names = append(names, t.candidate.name)
+func (w *reportWriter) otherCandidates(r *analysis.Leadership) (names []string) {
+	if from := w.ElectionsFrom(r.Term); len(from) > 0 && from[0].Term == r.Term {
+		for _, t := range from[0].Candidacies {
+			if t.Candidate != r.Leader {
+				names = append(names, t.Candidate.Name)
 			}
 		}
 	}
@@ -48,60 +51,60 @@ func (w *reportWriter) otherCandidates(r *leadership) (names []string) {
 
 // writeMembers lists the members with their ids, and says whose log is missing.
 func (w *reportWriter) writeMembers() {
-	last := w.memberships[len(w.memberships)-1]
-	for _, m := range w.members {
-		text := m.name
-		if !w.anonymous && w.groupRank == 0 { // A numbered member has its id in its name.
-			text += fmt.Sprintf(" (%x)", m.id)
+	last := w.Memberships[len(w.Memberships)-1]
+	for _, m := range w.Members {
+		text := m.Name
+		if !w.Anonymous && w.GroupRank == 0 { // A numbered member has its id in its name.
+			text += fmt.Sprintf(" (%x)", m.ID)
 		}
 		switch {
-		case slices.Contains(last.learners, m.id):
+		case slices.Contains(last.Learners, m.ID):
 			text += ", a learner"
-		case w.wasRemoved(m):
+		case w.WasRemoved(m):
 			text += ", no longer a member"
 		}
-		if !m.hasLog {
+		if !m.HasLog {
 			text += ": its log is missing"
 		}
 		w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))
 	}
 	lines, foreign, files := 0, 0, 0
-	hasFacts := map[string]bool{} // keyed by rotationGroup
-	for _, f := range w.reader.files {
-		hasFacts[rotationGroup(f.name)] = hasFacts[rotationGroup(f.name)] || f.facts > 0
+	hasFacts := map[string]bool{} // keyed by RotationGroup
+	for _, f := range w.Logs.Files {
+		hasFacts[reading.RotationGroup(f.Name)] = hasFacts[reading.RotationGroup(f.Name)] || f.Facts > 0
 	}
 	var silent []string
 	ofAny := map[int]bool{}
-	for _, s := range w.neighbours {
-		maps.Copy(ofAny, s.sources)
+	for _, s := range w.Neighbours {
+		maps.Copy(ofAny, s.Sources)
 	}
-	for i, f := range w.reader.files {
-		if !w.sources[i] && ofAny[i] {
+	for i, f := range w.Logs.Files {
+		if !w.Sources[i] && ofAny[i] {
 			continue // the file belongs to another cluster
 		}
-		lines, foreign, files = lines+f.lines, foreign+f.foreignLines, files+1
-		if !hasFacts[rotationGroup(f.name)] {
-			silent = append(silent, quote.File(w.files[i]))
+		lines, foreign, files = lines+f.Lines, foreign+f.ForeignLines, files+1
+		if !hasFacts[reading.RotationGroup(f.Name)] {
+			silent = append(silent, quote.File(w.Files[i]))
 		}
 	}
 	if n := len(silent); n > 0 {
-		w.out.Members = append(w.out.Members, w.claim(nil, "%s %s no lines about raft", listFiles(silent), english.Choose(n, "has", "have")))
+		w.out.Members = append(w.out.Members, w.claim(nil, "%s %s no lines about raft", wording.ListFiles(silent), english.Choose(n, "has", "have")))
 	}
 	text := fmt.Sprintf("Read %s in %s", english.CountInProse(lines, "line"), english.CountInProse(files, "file"))
 	if foreign > 0 {
 		text += fmt.Sprintf("; %d of them %s in no known format", foreign, english.Choose(foreign, "is", "are"))
 	}
-	if w.reader.partial && len(w.reader.readErrors) == 0 { // with readErrors, Missing already reports this
+	if w.Logs.Partial && len(w.Logs.ReadErrors) == 0 { // with ReadErrors, Missing already reports this
 		text += "; a part of the logs could not be read"
 	}
 	w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))
 }
 
 func (w *reportWriter) writeRoster() {
-	for _, m := range w.members {
-		member := Member{Name: m.name, HasLog: m.hasLog}
-		if !w.anonymous {
-			member.ID = w.formatID(m.id)
+	for _, m := range w.Members {
+		member := Member{Name: m.Name, HasLog: m.HasLog}
+		if !w.Anonymous {
+			member.ID = w.FormatID(m.ID)
 		}
 		w.out.Roster = append(w.out.Roster, member)
 	}

@@ -7,65 +7,67 @@ import (
 	"strconv"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
 // summariseOutages says which requests failed, and whether they were applied after all.
 func (w *reportWriter) summariseOutages() (claims []Claim) {
-	if len(w.outages) == 0 && (!w.allowsAllClear() || !w.hasEtcdServer()) { // Unexplained or unread lines may be about failed requests.
+	if len(w.Outages) == 0 && (!w.AllowsAllClear() || !w.HasEtcdServer()) { // Unexplained or unread lines may be about failed requests.
 		return nil
 	}
-	if len(w.outages) == 0 {
-		return []Claim{w.claim(nil, "These logs show no failed request, but %s logs only some of them.", w.programName())}
+	if len(w.Outages) == 0 {
+		return []Claim{w.claim(nil, "These logs show no failed request, but %s logs only some of them.", w.ProgramName())}
 	}
-	worst := slices.MaxFunc(w.outages, func(a, b *outage) int { return cmp.Compare(len(a.failed), len(b.failed)) })
+	worst := slices.MaxFunc(w.Outages, func(a, b *analysis.Outage) int { return cmp.Compare(len(a.Failed), len(b.Failed)) })
 	begin, when := "At least", ""
-	if n := len(w.outages); n > 1 {
+	if n := len(w.Outages); n > 1 {
 		begin = fmt.Sprintf("Requests failed in %d periods. In the worst, at least", n)
 	}
-	if w.end > 0 {
-		when = fmt.Sprintf(" between %s and %s", w.formatTime(worst.from, true), w.formatTime(worst.to, true))
+	if w.End > 0 {
+		when = fmt.Sprintf(" between %s and %s", w.FormatTime(worst.From, true), w.FormatTime(worst.To, true))
 	}
 	requests, through := w.describeFailures(worst)
-	claims = append(claims, w.claim(worst.failed, "%s %s failed%s%s.", begin, requests, when, through))
-	if n := len(worst.appliedAnyway); n > 0 {
-		claims = append(claims, w.claim(worst.appliedAnyway, "%s.", appliedWritesPhrase(n)))
+	claims = append(claims, w.claim(worst.Failed, "%s %s failed%s%s.", begin, requests, when, through))
+	if n := len(worst.AppliedAnyway); n > 0 {
+		claims = append(claims, w.claim(worst.AppliedAnyway, "%s.", appliedWritesPhrase(n)))
 	}
 	return claims
 }
 
 // outageIncident explains which requests failed, and what happened to them.
-func (w *reportWriter) outageIncident(o *outage) Incident {
+func (w *reportWriter) outageIncident(o *analysis.Outage) Incident {
 	requests, _ := w.describeFailures(o)
-	i := Incident{When: w.formatTime(o.from, o.failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", requests)}
+	i := Incident{When: w.FormatTime(o.From, o.Failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", requests)}
 	add := func(c ...Claim) { i.Claims = append(i.Claims, c...) }
 	them := "any of them took effect after all. Check before you repeat one."
-	if len(o.failed) == 1 {
+	if len(o.Failed) == 1 {
 		them = "it took effect after all. Check before you repeat it."
-	} else if w.end > 0 {
-		i.Title += " until " + w.formatTime(o.to, true)
+	} else if w.End > 0 {
+		i.Title += " until " + w.FormatTime(o.To, true)
 	}
 	all := w.failuresByMember(o)
 	for _, by := range all {
 		add(w.explainFailures(by, len(all) == 1))
 	}
 	switch {
-	case len(o.appliedAnyway) > 0:
-		add(w.claim(o.appliedAnyway, "%s, so a write that fails may still take effect.", appliedWritesPhrase(len(o.appliedAnyway))))
-	case requestNoun(o.failed) != "read":
+	case len(o.AppliedAnyway) > 0:
+		add(w.claim(o.AppliedAnyway, "%s, so a write that fails may still take effect.", appliedWritesPhrase(len(o.AppliedAnyway))))
+	case wording.RequestNoun(o.Failed) != "read":
 		add(w.claim(nil, "These logs do not show whether %s", them))
 	}
-	if o != w.outages[len(w.outages)-1] {
+	if o != w.Outages[len(w.Outages)-1] {
 		return i
 	}
-	longest := slices.MaxFunc(o.failed, func(a, b *fact.Fact) int { return cmp.Compare(a.Took, b.Took) }).Took
-	log := w.byID[all[0][0].Member]
+	longest := slices.MaxFunc(o.Failed, func(a, b *fact.Fact) int { return cmp.Compare(a.Took, b.Took) }).Took
+	log := w.ByID[all[0][0].Member]
 	if len(all) > 1 {
 		log = nil
 	}
-	add(w.explainRecurrence(log, o.to, longest, "failed "+requestNoun(o.failed), "there may be more")...)
+	add(w.explainRecurrence(log, o.To, longest, "failed "+wording.RequestNoun(o.Failed), "there may be more")...)
 	return i
 }
 
@@ -78,11 +80,11 @@ func appliedWritesPhrase(n int) string {
 
 // failuresByMember groups the failed requests of an outage by the member that received them. Those of
 // an unknown member come last.
-func (w *reportWriter) failuresByMember(o *outage) (all [][]*fact.Fact) {
-	for _, m := range append(w.members[:len(w.members):len(w.members)], &member{}) {
+func (w *reportWriter) failuresByMember(o *analysis.Outage) (all [][]*fact.Fact) {
+	for _, m := range append(w.Members[:len(w.Members):len(w.Members)], &analysis.Member{}) {
 		var through []*fact.Fact
-		for _, f := range o.failed {
-			if f.Member == m.id {
+		for _, f := range o.Failed {
+			if f.Member == m.ID {
 				through = append(through, f)
 			}
 		}
@@ -96,9 +98,9 @@ func (w *reportWriter) failuresByMember(o *outage) (all [][]*fact.Fact) {
 // describeFailures returns a phrase for the failed requests, such as "4 writes through etcd-1". If they
 // went through several members, it returns the total ("5 writes") and a breakdown (": 4 through etcd-1 and
 // one through etcd-2").
-func (w *reportWriter) describeFailures(o *outage) (requests, through string) {
+func (w *reportWriter) describeFailures(o *analysis.Outage) (requests, through string) {
 	all := w.failuresByMember(o)
-	requests = english.CountInProse(len(o.failed), requestNoun(o.failed))
+	requests = english.CountInProse(len(o.Failed), wording.RequestNoun(o.Failed))
 	if len(all) == 1 {
 		return requests + w.throughPhrase(all[0][0]), ""
 	}
@@ -111,8 +113,8 @@ func (w *reportWriter) describeFailures(o *outage) (requests, through string) {
 }
 
 func (w *reportWriter) throughPhrase(f *fact.Fact) string {
-	if m := w.byID[f.Member]; m != nil {
-		return " through " + m.name
+	if m := w.ByID[f.Member]; m != nil {
+		return " through " + m.Name
 	}
 	return ""
 }
@@ -125,7 +127,7 @@ func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 	for _, f := range failed {
 		shortest, longest = min(shortest, f.Took), max(longest, f.Took)
 	}
-	text := say.Capitalise(english.CountInProse(len(failed), requestNoun(failed))) + w.throughPhrase(first)
+	text := say.Capitalise(english.CountInProse(len(failed), wording.RequestNoun(failed))) + w.throughPhrase(first)
 	switch {
 	case titled && len(failed) == 1:
 		text = "It"
@@ -135,35 +137,35 @@ func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 	text += " failed"
 	switch {
 	case longest == 0:
-	case formatDuration(shortest) == formatDuration(longest):
-		text += " after " + formatDuration(longest)
+	case wording.FormatDuration(shortest) == wording.FormatDuration(longest):
+		text += " after " + wording.FormatDuration(longest)
 	default:
-		text += " after up to " + formatDuration(longest)
+		text += " after up to " + wording.FormatDuration(longest)
 	}
 	if len(failed) > 1 {
 		text += ", the last one"
 	}
-	return w.claim(failed, "%s at %s.", text, w.formatTime(last.At, last.Coarse))
+	return w.claim(failed, "%s at %s.", text, w.FormatTime(last.At, last.Coarse))
 }
 
 // explainRecurrence says whether a problem may have continued after its last occurrence, at the time last.
 // That is possible if m's log (all logs if m is nil) ends less than minQuiet later. noun names one
 // occurrence, such as "slow write", and doubt is the clause that says that the problem may continue.
-func (w *reportWriter) explainRecurrence(m *member, last, minQuiet record.Time, noun, doubt string) []Claim {
-	if w.end == 0 {
+func (w *reportWriter) explainRecurrence(m *analysis.Member, last, minQuiet record.Time, noun, doubt string) []Claim {
+	if w.End == 0 {
 		return nil
 	}
-	end, log, shows, its := w.end, "these logs end", "These logs show", "their"
-	if m != nil && len(m.processes) > 0 {
-		end, log = m.processes[len(m.processes)-1].to, fmt.Sprintf("the log of %s ends", m.name)
-		shows, its = fmt.Sprintf("The log of %s shows", m.name), "its"
+	end, log, shows, its := w.End, "these logs end", "These logs show", "their"
+	if m != nil && len(m.Processes) > 0 {
+		end, log = m.Processes[len(m.Processes)-1].To, fmt.Sprintf("the log of %s ends", m.Name)
+		shows, its = fmt.Sprintf("The log of %s shows", m.Name), "its"
 	}
 	switch rest := end - last; {
 	case rest >= minQuiet:
-		return []Claim{w.claim(nil, "%s no other %s in %s last %s.", shows, noun, its, formatDuration(rest))}
+		return []Claim{w.claim(nil, "%s no other %s in %s last %s.", shows, noun, its, wording.FormatDuration(rest))}
 	case rest < record.Millisecond:
 		return []Claim{w.claim(nil, "%s there, so %s.", say.Capitalise(log), doubt)}
 	default:
-		return []Claim{w.claim(nil, "%s %s later, so %s.", say.Capitalise(log), formatDuration(rest), doubt)}
+		return []Claim{w.claim(nil, "%s %s later, so %s.", say.Capitalise(log), wording.FormatDuration(rest), doubt)}
 	}
 }

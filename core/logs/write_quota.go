@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 )
 
@@ -14,9 +16,9 @@ func (w *reportWriter) qualifyAllClear() {
 	has := func(status recording.Status) bool {
 		return slices.ContainsFunc(w.out.Summary, func(c Claim) bool { return c.Status == status })
 	}
-	quiet := len(w.findings) == 0 && len(w.leaderships) > 0 && len(w.out.Summary) > 0
+	quiet := len(w.Findings) == 0 && len(w.Leaderships) > 0 && len(w.out.Summary) > 0
 	recovered := has(recording.Working) && !has(recording.Risk)
-	if !w.isEtcd() || !quiet && !recovered {
+	if !w.IsEtcd() || !quiet && !recovered {
 		return
 	}
 	for i := range w.out.Summary {
@@ -25,7 +27,7 @@ func (w *reportWriter) qualifyAllClear() {
 		}
 	}
 	silent := "an alarm can go unlogged"
-	if w.mayRefuseSilently() {
+	if w.MayRefuseSilently() {
 		silent += ", and from etcd 3.6 so can a full database"
 	}
 	w.out.Summary = append(w.out.Summary, w.claim(nil, "These logs cannot prove that writes work: %s. "+
@@ -33,14 +35,14 @@ func (w *reportWriter) qualifyAllClear() {
 }
 
 // describeFullDatabase describes databases whose logged size has reached the quota.
-func (w findingWriter) describeFullDatabase(f *finding) (d description) {
-	size, quota := f.lines[0], f.lines[1]
-	d.summary = []Claim{w.guess(f.lines, "On %s, the database reached its quota, so etcd probably refused writes.", namesOf(w.writersOf(f.lines)))}
-	if f.over {
+func (w findingWriter) describeFullDatabase(f *analysis.Finding) (d description) {
+	size, quota := f.Lines[0], f.Lines[1]
+	d.summary = []Claim{w.guess(f.Lines, "On %s, the database reached its quota, so etcd probably refused writes.", wording.NamesOf(w.WritersOf(f.Lines)))}
+	if f.Over {
 		d.summary = append(d.summary, w.risk(nil, "There is room again, but these logs do not show whether the alarm has been cleared."))
 	}
-	sizes := w.claim(f.lines[:2], "That of %s had %s, and its quota was %s.", w.object(size), formatMegabytes(size.Bytes), formatMegabytes(quota.Bytes))
-	d.incident = Incident{When: w.when(size), Title: cause.Find(f.id).Label, Claims: []Claim{sizes}}
+	sizes := w.claim(f.Lines[:2], "That of %s had %s, and its quota was %s.", w.Object(size), formatMegabytes(size.Bytes), formatMegabytes(quota.Bytes))
+	d.incident = Incident{When: w.When(size), Title: cause.Find(f.ID).Label, Claims: []Claim{sizes}}
 	return d
 }
 

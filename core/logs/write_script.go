@@ -9,8 +9,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
@@ -22,19 +24,19 @@ var ErrNoElection = errors.New("no won election")
 // without a leader. The script's comments give the time of each step in the logs.
 func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var known []string
-	var of *diagnosis
-	var longest *leaderGap
+	var of *analysis.Diagnosis
+	var longest *analysis.LeaderGap
 	for _, s := range r.analyse() {
-		for _, led := range s.leaderships {
-			if !led.predatesLogs {
-				known = append(known, fmt.Sprint(led.term))
+		for _, led := range s.Leaderships {
+			if !led.PredatesLogs {
+				known = append(known, fmt.Sprint(led.Term))
 			}
 		}
 		g := gapEndedByTerm(s, term)
 		if g != nil && term > 0 {
 			return writeScript(s, g, o), nil
 		}
-		if g != nil && (longest == nil || g.length() > longest.length()) {
+		if g != nil && (longest == nil || g.Length() > longest.Length()) {
 			of, longest = s, g
 		}
 	}
@@ -44,31 +46,31 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 	if len(known) == 0 {
 		return "", ErrNoElection
 	}
-	return "", fmt.Errorf("%w in term %d (the logs have terms %s)", ErrNoElection, term, strings.Join(elideTerms(known), ", "))
+	return "", fmt.Errorf("%w in term %d (the logs have terms %s)", ErrNoElection, term, strings.Join(wording.ElideTerms(known), ", "))
 }
 
 // gapEndedByTerm returns the gap that ended with the election for a term, or the longest gap if term is 0. For
 // the first leader it returns an empty gap without a previous leader. It returns nil if the logs show no
 // such election.
-func gapEndedByTerm(an *diagnosis, term uint64) *leaderGap {
-	var longest *leaderGap
-	for _, g := range an.gaps {
-		if g.after == nil {
+func gapEndedByTerm(an *analysis.Diagnosis, term uint64) *analysis.LeaderGap {
+	var longest *analysis.LeaderGap
+	for _, g := range an.Gaps {
+		if g.After == nil {
 			continue
 		}
-		if g.after.term == term {
+		if g.After.Term == term {
 			return g
 		}
-		if longest == nil || g.length() > longest.length() {
+		if longest == nil || g.Length() > longest.Length() {
 			longest = g
 		}
 	}
 	if term == 0 && longest != nil {
 		return longest
 	}
-	for _, r := range an.leaderships {
-		if !r.predatesLogs && (r.term == term || term == 0) {
-			return &leaderGap{after: r, from: r.from, to: r.from}
+	for _, r := range an.Leaderships {
+		if !r.PredatesLogs && (r.Term == term || term == 0) {
+			return &analysis.LeaderGap{After: r, From: r.From, To: r.From}
 		}
 	}
 	return nil
@@ -84,36 +86,36 @@ const (
 
 // scriptWriter writes the script that reproduces an election.
 type scriptWriter struct {
-	*voice
+	*wording.Voice
 	strings.Builder
-	nodes []*member // the member that each simulated node stands for, starting with S1
-	down  map[*member]bool
+	nodes []*analysis.Member // the member that each simulated node stands for, starting with S1
+	down  map[*analysis.Member]bool
 	term  int // the highest term in the simulated cluster
 }
 
-func writeScript(d *diagnosis, g *leaderGap, o Options) string {
-	v, done := newVoice(d, o.Anonymous)
+func writeScript(d *analysis.Diagnosis, g *analysis.LeaderGap, o Options) string {
+	v, done := wording.NewVoice(d, o.Anonymous)
 	defer done()
-	p := &scriptWriter{voice: v, down: map[*member]bool{}, nodes: scriptMembers(d, g)}
+	p := &scriptWriter{Voice: v, down: map[*analysis.Member]bool{}, nodes: scriptMembers(d, g)}
 	likely := *g
-	likely.cause, g = g.likelyCause(), &likely
+	likely.Cause, g = g.LikelyCause(), &likely
 	p.writeHeader(g)
-	if g.before == nil {
-		p.writeTimeouts(g.after.leader)
+	if g.Before == nil {
+		p.writeTimeouts(g.After.Leader)
 	} else {
-		p.line("campaign %d", p.number(g.before.leader))
-		p.line("run until every.leader = %s and every.log = every.log", p.node(g.before.leader))
+		p.line("campaign %d", p.number(g.Before.Leader))
+		p.line("run until every.leader = %s and every.log = every.log", p.node(g.Before.Leader))
 		p.term = 1
-		p.line("say %s leads. Terms count from 1 here.", p.label(g.before.leader))
+		p.line("say %s leads. Terms count from 1 here.", p.label(g.Before.Leader))
 		p.writeLeaderLoss(g)
 	}
 	p.writeFailedElections(g)
-	if g.before != nil && g.before.leader == g.after.leader { // it has to be back before it can win again
+	if g.Before != nil && g.Before.Leader == g.After.Leader { // it has to be back before it can win again
 		p.writeOldLeaderReturn(g)
 	}
 	p.writeElection(g)
 	if p.writeOldLeaderReturn(g) {
-		p.line("run until %s.leader = %s within 5s", p.node(g.before.leader), p.node(g.after.leader))
+		p.line("run until %s.leader = %s within 5s", p.node(g.Before.Leader), p.node(g.After.Leader))
 	}
 	p.writeRemedy(g)
 	return p.String()
@@ -121,137 +123,139 @@ func writeScript(d *diagnosis, g *leaderGap, o Options) string {
 
 // scriptMembers returns the members that a script needs: those that the election is about, and as many
 // other voters as a simulated cluster can have.
-func scriptMembers(an *diagnosis, g *leaderGap) []*member {
-	needed := []*member{g.after.leader}
-	if g.before != nil {
-		needed = append(needed, g.before.leader)
+func scriptMembers(an *analysis.Diagnosis, g *analysis.LeaderGap) []*analysis.Member {
+	needed := []*analysis.Member{g.After.Leader}
+	if g.Before != nil {
+		needed = append(needed, g.Before.Leader)
 	}
-	if g.disruptor != nil {
-		needed = append(needed, g.disruptor)
+	if g.Disruptor != nil {
+		needed = append(needed, g.Disruptor)
 	}
-	for _, id := range an.membershipAt(g.from).voters {
-		needed = append(needed, an.byID[id])
+	for _, id := range an.MembershipAt(g.From).Voters {
+		needed = append(needed, an.ByID[id])
 	}
-	var nodes []*member
+	var nodes []*analysis.Member
 	for _, m := range needed {
 		if !slices.Contains(nodes, m) && len(nodes) < core.NodesMax {
 			nodes = append(nodes, m)
 		}
 	}
-	slices.SortFunc(nodes, func(a, b *member) int { return cmp.Compare(slices.Index(an.members, a), slices.Index(an.members, b)) })
+	slices.SortFunc(nodes, func(a, b *analysis.Member) int {
+		return cmp.Compare(slices.Index(an.Members, a), slices.Index(an.Members, b))
+	})
 	return nodes
 }
 
 func (sw *scriptWriter) line(format string, args ...any) { fmt.Fprintf(sw, format+"\n", args...) }
 
-func (sw *scriptWriter) number(m *member) int  { return slices.Index(sw.nodes, m) + 1 }
-func (sw *scriptWriter) node(m *member) string { return fmt.Sprintf("S%d", sw.number(m)) }
+func (sw *scriptWriter) number(m *analysis.Member) int  { return slices.Index(sw.nodes, m) + 1 }
+func (sw *scriptWriter) node(m *analysis.Member) string { return fmt.Sprintf("S%d", sw.number(m)) }
 
 // label returns a node's name with the member's name in the logs: "S1 (etcd-1)".
-func (sw *scriptWriter) label(m *member) string {
-	if m.name == sw.node(m) {
-		return m.name
+func (sw *scriptWriter) label(m *analysis.Member) string {
+	if m.Name == sw.node(m) {
+		return m.Name
 	}
-	return fmt.Sprintf("%s (%s)", sw.node(m), m.name)
+	return fmt.Sprintf("%s (%s)", sw.node(m), m.Name)
 }
 
 // say writes a say command, preceded by a comment with the corresponding time in the logs.
 func (sw *scriptWriter) say(at record.Time, coarse bool, format string, args ...any) {
-	sw.line("\n# %s in the logs", sw.formatTime(at, coarse))
+	sw.line("\n# %s in the logs", sw.FormatTime(at, coarse))
 	sw.line("say "+format, args...)
 }
 
-func (sw *scriptWriter) writeHeader(g *leaderGap) {
+func (sw *scriptWriter) writeHeader(g *analysis.LeaderGap) {
 	sw.line("glassraft 1")
-	sw.line("config prevote=%t checkquorum=true", sw.preVote)
-	sw.line("title %s wins, as %s won term %d", sw.node(g.after.leader), g.after.leader.name, g.after.term)
+	sw.line("config prevote=%t checkquorum=true", sw.PreVote)
+	sw.line("title %s wins, as %s won term %d", sw.node(g.After.Leader), g.After.Leader.Name, g.After.Term)
 	var names, numbers []string
 	for _, m := range sw.nodes {
-		names, numbers = append(names, fmt.Sprintf("%s is %s", sw.node(m), m.name)), append(numbers, fmt.Sprint(sw.number(m)))
+		names, numbers = append(names, fmt.Sprintf("%s is %s", sw.node(m), m.Name)), append(numbers, fmt.Sprint(sw.number(m)))
 	}
-	program, verb := programs[sw.group().program].name, "is"
-	if sw.assumesElectionTimeout() {
+	program, verb := analysis.Programs[sw.Group().Program].Name, "is"
+	if sw.AssumesElectionTimeout() {
 		verb = "is assumed to be"
 	}
 	sw.line("\n# Made from logs of %s. %s.", program, say.List(names))
-	sw.line("# The election timeout %s %s there and 150 ms here. Terms count from 1 here.", verb, formatDuration(sw.electionTimeout))
+	sw.line("# The election timeout %s %s there and 150 ms here. Terms count from 1 here.", verb, wording.FormatDuration(sw.ElectionTimeout))
 	sw.line("log-level none")
 	sw.line("add-nodes %d voters=(%s)", len(sw.nodes), strings.Join(numbers, ","))
 }
 
 // writeLeaderLoss makes the cluster lose its leader as in the logs.
-func (sw *scriptWriter) writeLeaderLoss(g *leaderGap) {
-	leader, who := sw.node(g.before.leader), sw.label(g.before.leader)
-	n := sw.number(g.before.leader)
-	switch g.cause {
-	case causeTransfer:
-		sw.say(g.from, g.coarse, "%s hands over to %s.", who, sw.label(g.after.leader))
-		sw.line("transfer-leadership from=%d to=%d", n, sw.number(g.after.leader))
-	case causeNoQuorum:
-		sw.say(g.from, g.coarse, "%s loses its majority.", who)
-		for _, a := range g.absences {
-			sw.crash(a.member)
+func (sw *scriptWriter) writeLeaderLoss(g *analysis.LeaderGap) {
+	leader, who := sw.node(g.Before.Leader), sw.label(g.Before.Leader)
+	n := sw.number(g.Before.Leader)
+	switch g.Cause {
+	case analysis.CauseTransfer:
+		sw.say(g.From, g.Coarse, "%s hands over to %s.", who, sw.label(g.After.Leader))
+		sw.line("transfer-leadership from=%d to=%d", n, sw.number(g.After.Leader))
+	case analysis.CauseNoQuorum:
+		sw.say(g.From, g.Coarse, "%s loses its majority.", who)
+		for _, a := range g.Absences {
+			sw.crash(a.Member)
 		}
-		if len(g.absences) == 0 {
-			sw.isolate(g.before.leader)
+		if len(g.Absences) == 0 {
+			sw.isolate(g.Before.Leader)
 		}
 		sw.line("run until %s.role != leader within 5s", leader)
 		sw.writeRestarts(g)
-	case causeHigherTerm:
-		by := sw.node(g.disruptor)
-		sw.say(g.from, g.coarse, "%s has been cut off. It has stood for election again and again, while the others wrote.", sw.label(g.disruptor))
-		sw.isolate(g.disruptor)
+	case analysis.CauseHigherTerm:
+		by := sw.node(g.Disruptor)
+		sw.say(g.From, g.Coarse, "%s has been cut off. It has stood for election again and again, while the others wrote.", sw.label(g.Disruptor))
+		sw.isolate(g.Disruptor)
 		sw.line("propose %d set x 1", n)
 		sw.term = isolatedTerm
 		sw.line("run until %s.term = %d within 10s", by, sw.term)
-		sw.line("set-randomized-election-timeout %d timeout=%d", sw.number(g.disruptor), longTimeoutTicks)
+		sw.line("set-randomized-election-timeout %d timeout=%d", sw.number(g.Disruptor), longTimeoutTicks)
 		sw.line("say %s comes back with a higher term than the leader's.", by)
 		sw.line("heal")
 		sw.line("run until %s.role != leader within 5s", leader)
-	case causeDisk:
-		sw.say(g.from, g.coarse, "The disk of %s does not finish a write.", who)
+	case analysis.CauseDisk:
+		sw.say(g.From, g.Coarse, "The disk of %s does not finish a write.", who)
 		sw.line("disk %d hang", n)
 		sw.line("propose %d set x 1", n)
-		sw.down[g.before.leader] = true
-	case causePause:
-		sw.say(g.from, g.coarse, "%s freezes.", who)
+		sw.down[g.Before.Leader] = true
+	case analysis.CausePause:
+		sw.say(g.From, g.Coarse, "%s freezes.", who)
 		sw.line("pause %d", n)
-		sw.down[g.before.leader] = true
-	case causeStopped:
-		sw.say(g.from, g.coarse, "%s stops.", who)
-		sw.crash(g.before.leader)
+		sw.down[g.Before.Leader] = true
+	case analysis.CauseStopped:
+		sw.say(g.From, g.Coarse, "%s stops.", who)
+		sw.crash(g.Before.Leader)
 	default:
-		sw.say(g.from, g.coarse, "%s can no longer be reached.", who)
-		sw.isolate(g.before.leader)
-		sw.down[g.before.leader] = true
+		sw.say(g.From, g.Coarse, "%s can no longer be reached.", who)
+		sw.isolate(g.Before.Leader)
+		sw.down[g.Before.Leader] = true
 	}
 }
 
-func (sw *scriptWriter) crash(m *member) {
+func (sw *scriptWriter) crash(m *analysis.Member) {
 	if i := sw.number(m); i > 0 && !sw.down[m] {
 		sw.line("crash %d", i)
 		sw.down[m] = true
 	}
 }
 
-func (sw *scriptWriter) isolate(m *member) { sw.line("partition %d", sw.number(m)) }
+func (sw *scriptWriter) isolate(m *analysis.Member) { sw.line("partition %d", sw.number(m)) }
 
 // writeRestarts restarts the members that were back before the next leader was elected.
-func (sw *scriptWriter) writeRestarts(g *leaderGap) {
-	if len(g.absences) == 0 {
+func (sw *scriptWriter) writeRestarts(g *analysis.LeaderGap) {
+	if len(g.Absences) == 0 {
 		sw.line("heal")
 	}
-	for _, a := range g.absences {
-		if a.returned && a.to <= g.to && sw.down[a.member] {
-			sw.say(a.to, false, "%s is back.", sw.label(a.member))
-			sw.line("restart %d", sw.number(a.member))
-			delete(sw.down, a.member)
+	for _, a := range g.Absences {
+		if a.Returned && a.To <= g.To && sw.down[a.Member] {
+			sw.say(a.To, false, "%s is back.", sw.label(a.Member))
+			sw.line("restart %d", sw.number(a.Member))
+			delete(sw.down, a.Member)
 		}
 	}
 }
 
 // writeTimeouts sets the election timeouts so that m times out next, or nobody if m is nil.
-func (sw *scriptWriter) writeTimeouts(m *member) {
+func (sw *scriptWriter) writeTimeouts(m *analysis.Member) {
 	for _, other := range sw.nodes {
 		if !sw.down[other] {
 			ticks := longTimeoutTicks
@@ -265,16 +269,16 @@ func (sw *scriptWriter) writeTimeouts(m *member) {
 
 // writeFailedElections replays the elections that a member lost after it had been cut off. It loses them in the
 // simulation too, because its log is behind. For other failed elections, it only writes a comment into the script.
-func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
-	var candidacies []*candidacy
-	if g.cause != causeHigherTerm {
-		if n := len(g.failed); n > 0 {
+func (sw *scriptWriter) writeFailedElections(g *analysis.LeaderGap) {
+	var candidacies []*analysis.Candidacy
+	if g.Cause != analysis.CauseHigherTerm {
+		if n := len(g.Failed); n > 0 {
 			sw.line("\n# The logs also have %s that nobody won.", english.CountInProse(n, "election"))
 		}
 		return
 	}
-	for _, t := range g.failed {
-		if t.at >= g.from && t.candidate == g.disruptor && len(t.refusals) > 0 {
+	for _, t := range g.Failed {
+		if t.At >= g.From && t.Candidate == g.Disruptor && len(t.Refusals) > 0 {
 			candidacies = append(candidacies, t)
 		}
 	}
@@ -283,9 +287,9 @@ func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
 			sw.line("\n# The logs have %s.", english.Count(len(candidacies)-i, "more such election"))
 			break
 		}
-		by := sw.node(t.candidate)
-		sw.say(t.at, t.began.Coarse, "%s stands for election and loses.", sw.label(t.candidate))
-		sw.writeTimeouts(t.candidate)
+		by := sw.node(t.Candidate)
+		sw.say(t.At, t.Began.Coarse, "%s stands for election and loses.", sw.label(t.Candidate))
+		sw.writeTimeouts(t.Candidate)
 		sw.term++
 		sw.line("run until %s.term = %d and %[1]s.role = follower within 5s", by, sw.term)
 		sw.line("expect leader = none")
@@ -293,27 +297,27 @@ func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
 }
 
 // writeElection writes the commands that elect the next leader.
-func (sw *scriptWriter) writeElection(g *leaderGap) {
-	winner := sw.node(g.after.leader)
-	if g.cause != causeTransfer {
-		sw.say(g.to, g.after.began.Coarse, "%s stands for election.", sw.label(g.after.leader))
-		if g.before != nil {
-			sw.writeTimeouts(g.after.leader)
+func (sw *scriptWriter) writeElection(g *analysis.LeaderGap) {
+	winner := sw.node(g.After.Leader)
+	if g.Cause != analysis.CauseTransfer {
+		sw.say(g.To, g.After.Began.Coarse, "%s stands for election.", sw.label(g.After.Leader))
+		if g.Before != nil {
+			sw.writeTimeouts(g.After.Leader)
 		}
 	}
 	sw.line("run until leader = %s within 5s", winner)
-	if t := sw.winningCandidacy(g.after); t != nil {
-		voters := t.supporters()
-		slices.SortFunc(voters, func(a, b vote) int { return cmp.Compare(sw.number(a.voter), sw.number(b.voter)) })
+	if t := sw.WinningCandidacy(g.After); t != nil {
+		voters := t.Supporters()
+		slices.SortFunc(voters, func(a, b analysis.Vote) int { return cmp.Compare(sw.number(a.Voter), sw.number(b.Voter)) })
 		// A winner that has not heard of the disruptor's term wins no later than in that term, in which the
 		// disruptor has voted for itself.
-		unaware := g.cause == causeHigherTerm && sw.term == isolatedTerm && g.after.leader != g.before.leader
+		unaware := g.Cause == analysis.CauseHigherTerm && sw.term == isolatedTerm && g.After.Leader != g.Before.Leader
 		for _, v := range voters {
-			if unaware && v.voter == g.disruptor {
+			if unaware && v.Voter == g.Disruptor {
 				continue
 			}
-			if sw.number(v.voter) > 0 && !sw.down[v.voter] && v.proof.Kind != fact.None {
-				sw.line("run until %s.vote = %s within 1s", sw.node(v.voter), winner)
+			if sw.number(v.Voter) > 0 && !sw.down[v.Voter] && v.Proof.Kind != fact.None {
+				sw.line("run until %s.vote = %s within 1s", sw.node(v.Voter), winner)
 			}
 		}
 	}
@@ -322,24 +326,24 @@ func (sw *scriptWriter) writeElection(g *leaderGap) {
 
 // writeOldLeaderReturn writes the commands that bring the old leader back, and reports whether there
 // are any.
-func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) bool {
-	if g.before == nil || !sw.down[g.before.leader] {
+func (sw *scriptWriter) writeOldLeaderReturn(g *analysis.LeaderGap) bool {
+	if g.Before == nil || !sw.down[g.Before.Leader] {
 		return false
 	}
-	old := g.before.leader
+	old := g.Before.Leader
 	n := sw.number(old)
 	switch {
-	case g.cause == causeDisk:
+	case g.Cause == analysis.CauseDisk:
 		sw.line("\nsay The disk of %s works again.\ndisk %d 100%%", sw.label(old), n)
-	case g.cause == causePause:
+	case g.Cause == analysis.CausePause:
 		sw.line("\nsay %s goes on, and hears that it no longer leads.\nresume %d", sw.label(old), n)
-	case g.cause == causeStopped && !g.absences[0].returned && old != g.after.leader:
+	case g.Cause == analysis.CauseStopped && !g.Absences[0].Returned && old != g.After.Leader:
 		return false
-	case g.cause == causeStopped:
-		sw.say(g.absences[0].to, false, "%s starts again.", sw.label(old))
+	case g.Cause == analysis.CauseStopped:
+		sw.say(g.Absences[0].To, false, "%s starts again.", sw.label(old))
 		sw.line("restart %d", n)
 	default:
-		if old == g.after.leader {
+		if old == g.After.Leader {
 			sw.writeTimeouts(nil)
 			sw.line("run until %s.role != leader within 5s", sw.node(old))
 		}
@@ -350,18 +354,18 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) bool {
 }
 
 // writeRemedy suggests a change that would have helped, unless the cluster has it already.
-func (sw *scriptWriter) writeRemedy(g *leaderGap) {
+func (sw *scriptWriter) writeRemedy(g *analysis.LeaderGap) {
 	more := len(sw.nodes) + 2
 	switch {
-	case g.cause == causeHigherTerm && !sw.preVote:
-		sw.line("\nsay Now change prevote=false to prevote=true above. While %s is cut off, its term no longer rises, and the script stops where it waits for that: the trouble does not begin.", sw.label(g.disruptor))
-	case g.cause == causeNoQuorum && len(g.absences) > 0 && len(g.absences) <= (more-1)/2 && more <= core.NodesMax:
+	case g.Cause == analysis.CauseHigherTerm && !sw.PreVote:
+		sw.line("\nsay Now change prevote=false to prevote=true above. While %s is cut off, its term no longer rises, and the script stops where it waits for that: the trouble does not begin.", sw.label(g.Disruptor))
+	case g.Cause == analysis.CauseNoQuorum && len(g.Absences) > 0 && len(g.Absences) <= (more-1)/2 && more <= core.NodesMax:
 		var numbers []string
 		for i := range more {
 			numbers = append(numbers, fmt.Sprint(i+1))
 		}
-		sw.line("\nsay Now try it with %s voters: add-nodes %d voters=(%s). %s then keeps its majority, and the script stops where it waits for the loss.", spellNumber(more), more, strings.Join(numbers, ","), sw.label(g.before.leader))
-	case g.cause == causeDisk:
+		sw.line("\nsay Now try it with %s voters: add-nodes %d voters=(%s). %s then keeps its majority, and the script stops where it waits for the loss.", wording.SpellNumber(more), more, strings.Join(numbers, ","), sw.label(g.Before.Leader))
+	case g.Cause == analysis.CauseDisk:
 		sw.line("\nsay Only a faster disk prevents this. No setting of Raft does.")
 	}
 }

@@ -6,81 +6,83 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
 )
 
 // describeCause describes the finding for a row of the table of causes.
-func (w findingWriter) describeCause(f *finding, known *knownCause) (d description) {
+func (w findingWriter) describeCause(f *analysis.Finding, known *analysis.KnownCause) (d description) {
 	d.summary = w.nameCause(f, known)
 	count := 0
-	for _, line := range f.lines {
+	for _, line := range f.Lines {
 		count += int(line.Count)
 	}
-	evidence := fmt.Sprintf("The logs have %s about it%s", english.CountInProse(count, "line"), w.span(f.lines))
-	switch quotation := w.quote(known.quoted.Quote); {
-	case known.quoted.Took > 0 && known.ownRank >= cause.Degraded: // The duration says more than the message.
+	evidence := fmt.Sprintf("The logs have %s about it%s", english.CountInProse(count, "line"), w.Span(f.Lines))
+	switch quotation := w.Quote(known.Quoted.Quote); {
+	case known.Quoted.Took > 0 && known.OwnRank >= cause.Degraded: // The duration says more than the message.
 		evidence += ": " + quotation
-	case quotation != redacted:
+	case quotation != wording.Redacted:
 		log := "The log"
-		if m := w.writerOf(known.quoted); m != nil && (len(f.members) > 1 || !strings.Contains(f.row.Says, "{member}")) {
-			log += " of " + m.name
+		if m := w.WriterOf(known.Quoted); m != nil && (len(f.Members) > 1 || !strings.Contains(f.Row.Says, "{member}")) {
+			log += " of " + m.Name
 		}
-		d.summary = append(d.summary, w.claim([]*fact.Fact{known.quoted}, "%s says %s.", log, quotation))
+		d.summary = append(d.summary, w.claim([]*fact.Fact{known.Quoted}, "%s says %s.", log, quotation))
 	}
 	d.summary = append(d.summary, w.explainEnd(f, known)...)
 	d.aside = d.summary
 	isOtherLine := func(line *fact.Fact) bool { return line.Member == 0 || line.Kind != fact.SlowDisk }
-	hasOwnIncident := f.id == idSlowDisk && !slices.ContainsFunc(f.lines, isOtherLine) // see slowDiskIncident
-	if !hasOwnIncident && !known.toldByCampaigns {
-		d.incident = Incident{When: w.when(f.lines[0]), Title: f.row.Label, Claims: []Claim{w.claim(f.lines, "%s.", evidence)}}
+	hasOwnIncident := f.ID == analysis.IDSlowDisk && !slices.ContainsFunc(f.Lines, isOtherLine) // see slowDiskIncident
+	if !hasOwnIncident && !known.ToldByCampaigns {
+		d.incident = Incident{When: w.When(f.Lines[0]), Title: f.Row.Label, Claims: []Claim{w.claim(f.Lines, "%s.", evidence)}}
 	}
 	return d
 }
 
 // nameCause returns the sentence that names a known cause and what came of it.
-func (w findingWriter) nameCause(f *finding, known *knownCause) []Claim {
-	verdict := w.claim(f.lines, "%s", w.placeholders(f.lines)(f.row.Clause(w.isEtcd())))
-	verdict.Guess = f.row.Guess
+func (w findingWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause) []Claim {
+	verdict := w.claim(f.Lines, "%s", w.Placeholders(f.Lines)(f.Row.Clause(w.IsEtcd())))
+	verdict.Guess = f.Row.Guess
 	var more []Claim
-	switch m := known.founder; {
+	switch m := known.Founder; {
 	case m != nil:
-		verdict = w.claim(slices.Concat(w.reader.ownClusterStarts[m.id], f.lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers", m.name)
-	case known.isStranger && f.id == cause.ClusterIDMismatch:
-		verdict = w.claim(f.lines, "A process with another cluster id called this cluster, whose own members work, and was turned away")
-	case known.isStranger:
-		more = []Claim{w.guess(f.lines, "The caller was probably not a member: all members are in contact with the leader.")}
+		verdict = w.claim(slices.Concat(w.Logs.OwnClusterStarts[m.ID], f.Lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers", m.Name)
+	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
+		verdict = w.claim(f.Lines, "A process with another cluster id called this cluster, whose own members work, and was turned away")
+	case known.IsStranger:
+		more = []Claim{w.guess(f.Lines, "The caller was probably not a member: all members are in contact with the leader.")}
 	}
-	var blocked []*member
-	for _, c := range known.blocked {
-		blocked, verdict.Lines = append(blocked, c.member), append(verdict.Lines, w.lineOf(c.attempts[0]))
+	var blocked []*analysis.Member
+	for _, c := range known.Blocked {
+		blocked, verdict.Lines = append(blocked, c.Member), append(verdict.Lines, w.LineOf(c.Attempts[0]))
 	}
-	isOther := func(m *member) bool { return !slices.Contains(blocked, m) }
+	isOther := func(m *analysis.Member) bool { return !slices.Contains(blocked, m) }
 	switch {
 	case len(blocked) == 0:
-	case f.row.IsAboutWriter() && len(blocked) == len(f.members) && !slices.ContainsFunc(f.members, isOther):
+	case f.Row.IsAboutWriter() && len(blocked) == len(f.Members) && !slices.ContainsFunc(f.Members, isOther):
 		verdict.Text += ", and so got no majority"
 	default:
-		verdict.Text += "; " + namesOf(blocked) + " got no majority"
+		verdict.Text += "; " + wording.NamesOf(blocked) + " got no majority"
 	}
 	verdict.Text += "."
 	return append([]Claim{verdict}, more...)
 }
 
 // explainEnd says what the logs show about the end of a known cause.
-func (w findingWriter) explainEnd(f *finding, known *knownCause) []Claim {
-	last := f.lines[len(f.lines)-1:]
-	at, since := w.formatTime(w.timeOf(last[0]), true), formatDuration(w.end-w.timeOf(last[0]))
+func (w findingWriter) explainEnd(f *analysis.Finding, known *analysis.KnownCause) []Claim {
+	last := f.Lines[len(f.Lines)-1:]
+	at, since := w.FormatTime(w.TimeOf(last[0]), true), wording.FormatDuration(w.End-w.TimeOf(last[0]))
 	switch {
-	case known.cleared != nil:
-		return []Claim{w.explainCleared(known.cleared)}
-	case known.isStale:
+	case known.Cleared != nil:
+		return []Claim{w.explainCleared(known.Cleared)}
+	case known.IsStale:
 		return []Claim{w.risk(last, "The last sign of that is at %s, %s before the logs end; they do not show whether an alarm is still on.", at, since)}
-	case known.settled != nil:
-		return []Claim{w.claim([]*fact.Fact{known.settled.proof}, "A later change succeeded, at %s.", w.formatTime(known.settled.at, true))}
-	case f.over && known.ownRank >= cause.Degraded:
+	case known.Settled != nil:
+		return []Claim{w.claim([]*fact.Fact{known.Settled.Proof}, "A later change succeeded, at %s.", w.FormatTime(known.Settled.At, true))}
+	case f.Over && known.OwnRank >= cause.Degraded:
 		return []Claim{w.claim(last, "The last sign of that is at %s, %s before the logs end.", at, since)}
-	case f.over:
+	case f.Over:
 		return []Claim{w.claim(last, "That has ended: the logs go on for %s after the last sign of it, at %s.", since, at)}
 	}
 	return nil
@@ -90,7 +92,7 @@ func (w findingWriter) explainEnd(f *finding, known *knownCause) []Claim {
 func (w *reportWriter) explainCleared(f *fact.Fact) Claim {
 	c := w.claim([]*fact.Fact{f}, "%s", f.Cause().Says)
 	if f.At > 0 {
-		c.Text += fmt.Sprintf(" That was at %s.", w.formatTime(w.timeOf(f), true))
+		c.Text += fmt.Sprintf(" That was at %s.", w.FormatTime(w.TimeOf(f), true))
 	}
 	return c
 }
@@ -98,12 +100,12 @@ func (w *reportWriter) explainCleared(f *fact.Fact) Claim {
 // summariseClearedAlarms tells of the alarms that were cleared, if no finding tells of their trouble.
 func (w *reportWriter) summariseClearedAlarms() (claims []Claim) {
 	told := map[cause.Topic]bool{}
-	for _, f := range w.findings {
-		if f.row != nil {
-			told[f.row.Topic] = true
+	for _, f := range w.Findings {
+		if f.Row != nil {
+			told[f.Row.Topic] = true
 		}
 	}
-	for _, f := range slices.Backward(w.signs) {
+	for _, f := range slices.Backward(w.Signs) {
 		if row := f.Cause(); row.Ends && !told[row.Topic] {
 			claims, told[row.Topic] = append(claims, w.explainCleared(f)), true
 		}

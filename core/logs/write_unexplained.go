@@ -6,8 +6,11 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/quote"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
@@ -19,28 +22,28 @@ const (
 
 // writeUnexplained lists the warnings that the report does not account for.
 func (w *reportWriter) writeUnexplained() {
-	rest, fatal := w.unexplained.dropped, 0
-	for _, t := range w.unexplained.sorted() {
-		if t.severity == severityFatal {
+	rest, fatal := w.Unexplained.Dropped, 0
+	for _, t := range w.Unexplained.Sorted() {
+		if t.Severity == reading.SeverityFatal {
 			fatal++
 		}
-		if len(w.out.Unexplained) == listedUnexplainedMax || t.severity == severityFatal && fatal > listedFatalErrorsMax {
-			rest += t.count
+		if len(w.out.Unexplained) == listedUnexplainedMax || t.Severity == reading.SeverityFatal && fatal > listedFatalErrorsMax {
+			rest += t.Count
 			continue
 		}
-		amount := english.CountInProse(t.count, "line") + " of a stack trace"
-		switch t.severity {
-		case severityFatal, severityError, severityWarning, severityInfo:
-			amount = english.CountInProse(t.count, [...]string{"fatal error", "error", "warning", "info line"}[t.severity]) + ": " + w.quoteTemplate(t)
-		case severityUnknown:
-			amount = english.CountInProse(t.count, "line") + " without a level: " + w.quoteTemplate(t)
+		amount := english.CountInProse(t.Count, "line") + " of a stack trace"
+		switch t.Severity {
+		case reading.SeverityFatal, reading.SeverityError, reading.SeverityWarning, reading.SeverityInfo:
+			amount = english.CountInProse(t.Count, [...]string{"fatal error", "error", "warning", "info line"}[t.Severity]) + ": " + w.quoteTemplate(t)
+		case reading.SeverityUnknown:
+			amount = english.CountInProse(t.Count, "line") + " without a level: " + w.quoteTemplate(t)
 		}
-		if w.unexplained.dropped > 0 {
+		if w.Unexplained.Dropped > 0 {
 			amount = "at least " + amount
 		}
 		c := Claim{Text: say.Capitalise(amount)}
-		for _, p := range t.positions {
-			c.Lines = append(c.Lines, w.lineAt(p))
+		for _, p := range t.Positions {
+			c.Lines = append(c.Lines, w.LineAt(p))
 		}
 		w.out.Unexplained = append(w.out.Unexplained, c)
 	}
@@ -50,33 +53,33 @@ func (w *reportWriter) writeUnexplained() {
 }
 
 // quoteTemplate quotes the message and the error of a template.
-func (w *reportWriter) quoteTemplate(t *templateCount) string {
-	text := w.quote(joinTemplateWords(t.message))
-	if len(t.cause) > 0 {
-		text += ", with the error " + w.quote(joinTemplateWords(t.cause))
+func (w *reportWriter) quoteTemplate(t *reading.TemplateCount) string {
+	text := w.Quote(joinTemplateWords(t.Message))
+	if len(t.Cause) > 0 {
+		text += ", with the error " + w.Quote(joinTemplateWords(t.Cause))
 	}
 	return text
 }
 
 func joinTemplateWords(words []string) string {
-	return strings.Join(slices.CompactFunc(slices.Clone(words), func(a, b string) bool { return a == wildcard && b == wildcard }), " ")
+	return strings.Join(slices.CompactFunc(slices.Clone(words), func(a, b string) bool { return a == reading.Wildcard && b == reading.Wildcard }), " ")
 }
 
 // mentionUnexplained says in the summary that there are warnings that the report cannot explain.
 func (w *reportWriter) mentionUnexplained(add func(Claim)) {
-	if !w.unexplained.any() {
+	if !w.Unexplained.Any() {
 		return
 	}
-	all := w.unexplained.sorted()
-	crashed := slices.ContainsFunc(w.findings, func(f *finding) bool { return f.rank == cause.Fatal }) // which accounts for a stack trace
-	known, unknown := 0, w.unexplained.dropped
+	all := w.Unexplained.Sorted()
+	crashed := slices.ContainsFunc(w.Findings, func(f *analysis.Finding) bool { return f.Rank == cause.Fatal }) // which accounts for a stack trace
+	known, unknown := 0, w.Unexplained.Dropped
 	for _, t := range all {
 		switch {
-		case t.severity == severityFatal && crashed: // The first error has been quoted, and the others follow from it.
-		case t.severity < severityUnknown:
-			known += t.count
-		case t.severity != severityTrace || !crashed:
-			unknown += t.count
+		case t.Severity == reading.SeverityFatal && crashed: // The first error has been quoted, and the others follow from it.
+		case t.Severity < reading.SeverityUnknown:
+			known += t.Count
+		case t.Severity != reading.SeverityTrace || !crashed:
+			unknown += t.Count
 		}
 	}
 	if known+unknown == 0 {
@@ -93,12 +96,12 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 		parts = append(parts, english.CountInProse(unknown, "line"))
 	}
 	text := fmt.Sprintf("The logs have %s that this report cannot explain.", say.List(parts))
-	if len(all) > 0 && len(w.findings) == 0 && w.isWorthQuoting(all[0]) {
+	if len(all) > 0 && len(w.Findings) == 0 && w.isWorthQuoting(all[0]) {
 		which := "The most frequent one is"
 		switch {
 		case known+unknown == 1:
 			which = "It is"
-		case all[0].severity == severityFatal:
+		case all[0].Severity == reading.SeverityFatal:
 			which = "The worst one is"
 		}
 		text += fmt.Sprintf(" %s %s.", which, w.quoteTemplate(all[0]))
@@ -108,31 +111,31 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 
 // writeAllClear says that the logs show no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
-	if !w.allowsAllClear() || len(w.out.Incidents) > 0 || len(w.findings) > 0 {
+	if !w.AllowsAllClear() || len(w.out.Incidents) > 0 || len(w.Findings) > 0 {
 		return
 	}
 	var skipped []string
-	for i, is := range w.reader.filesFromEtcd() {
-		if !is && w.reader.files[i].hasWarnings {
-			skipped = append(skipped, quote.File(w.files[i]))
+	for i, is := range w.Logs.FilesFromEtcd() {
+		if !is && w.Logs.Files[i].HasWarnings {
+			skipped = append(skipped, quote.File(w.Files[i]))
 		}
 	}
 	switch n := len(skipped); {
-	case n == 0 && !w.hasEtcdServer():
+	case n == 0 && !w.HasEtcdServer():
 		add(w.claim(nil, "The raft lines show no trouble."))
-	case n == 0 && !w.isComplete():
+	case n == 0 && !w.IsComplete():
 		add(w.claim(nil, "These lines show no trouble, but they are only a part of the cluster's logs."))
 	case n == 0:
 		add(w.claim(nil, "These logs show no trouble."))
-	case len(w.membersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.
-		add(w.claim(nil, "This report cannot read %s, so it may miss something.", listFiles(skipped)))
+	case len(w.MembersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.
+		add(w.claim(nil, "This report cannot read %s, so it may miss something.", wording.ListFiles(skipped)))
 	default:
-		add(w.claim(nil, "The logs that this report can read show no trouble. It skipped %s.", listFiles(skipped)))
+		add(w.claim(nil, "The logs that this report can read show no trouble. It skipped %s.", wording.ListFiles(skipped)))
 	}
 }
 
 // isWorthQuoting reports whether the summary should quote the most important of the unexplained lines.
-func (w *reportWriter) isWorthQuoting(t *templateCount) bool {
-	isAllThereIs := len(w.out.Summary) == 0 && t.severity != severityTrace
-	return (t.severity < severityUnknown || isAllThereIs) && w.sanitise(joinTemplateWords(slices.Concat(t.message, t.cause))) != redacted
+func (w *reportWriter) isWorthQuoting(t *reading.TemplateCount) bool {
+	isAllThereIs := len(w.out.Summary) == 0 && t.Severity != reading.SeverityTrace
+	return (t.Severity < reading.SeverityUnknown || isAllThereIs) && w.Sanitise(joinTemplateWords(slices.Concat(t.Message, t.Cause))) != wording.Redacted
 }

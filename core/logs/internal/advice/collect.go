@@ -1,0 +1,73 @@
+package advice
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
+)
+
+// excerptMax is the longest time that logs without a start of etcd may cover and still count as an excerpt.
+const excerptMax = 10 * record.Minute
+
+// collectAdvice asks for the lines that are missing, if they could change the verdict.
+func (w *adviser) collectAdvice() (Step, bool) {
+	others := w.MembersWithoutLog()
+	logsOf := fmt.Sprintf("the %s of %s", english.Choose(len(others), "log", "logs"), wording.NamesOf(others))
+	unclear := func(g *analysis.LeaderGap) bool {
+		return g.HasUnknownStart() || g.MissedBy != nil || g.Cause == analysis.CauseUnknown
+	}
+	isMoreThanExcerpt := w.ShowsStart() || len(w.Gaps)+len(w.Absences) > 0 || w.End-w.Start > excerptMax
+	var text string
+	switch {
+	case w.OpenGap() != nil && w.OpenGap().IsOneSided():
+		text = fmt.Sprintf("Add %s from the same minutes. That shows whether the cluster still had a leader.", logsOf)
+	case len(others) > 0 && slices.ContainsFunc(w.Failures(), unclear):
+		text = fmt.Sprintf("Add %s from the same minutes. That shows why the cluster had no leader, and for how long.", logsOf)
+	case slices.ContainsFunc(w.Failures(), func(g *analysis.LeaderGap) bool { return g.Cause == analysis.CauseUnknown }):
+		text = "Add more of the lost leader's log. The lines at hand do not say why it was lost."
+	case w.Current(func(f *analysis.Finding) bool {
+		return f.Main && (f.Row != nil && f.Rank == cause.Fatal || f.ID == analysis.IDAddedMember)
+	}) != nil:
+		return Step{}, false
+	case len(w.Leaderships) > 0 && len(w.Campaigns) == 0 && isMoreThanExcerpt:
+		return Step{}, false
+	case len(others) > 0 && w.ShowsStart():
+		text = fmt.Sprintf("Add %s. This report has only one side of the story.", logsOf)
+	case w.ShowsStart() && len(w.Findings) > 0:
+		return Step{}, false
+	default:
+		text = "Collect the whole log of each member. Begin a few minutes before the trouble."
+	}
+	return Step{Text: text + " " + w.collectCommand(), general: text}, true
+}
+
+// collectCommand returns a sentence with the command that prints a member's log, for the tool that these lines came from.
+func (w *adviser) collectCommand() string {
+	const (
+		journal = "`journalctl -u %s --since \"1 hour ago\"`"
+		kubectl = "`kubectl logs -n NAMESPACE POD`"
+		docker  = "`docker logs CONTAINER 2>&1`"
+	)
+	source := record.SourceUnknown
+	for i, f := range w.Logs.Files {
+		if source == record.SourceUnknown && (w.Sources[i] || len(w.Sources) == 0) {
+			source = f.Source
+		}
+	}
+	switch source {
+	case record.SourceJournal:
+		return fmt.Sprintf("Run "+journal+" on each host.", "etcd")
+	case record.SourceK3s:
+		return fmt.Sprintf("Run "+journal+" on each server.", "k3s")
+	case record.SourceKubernetes:
+		return "Run " + kubectl + " for each pod, and again with `--previous` if it has restarted."
+	case record.SourceDocker:
+		return "Run " + docker + " for each container."
+	}
+	return fmt.Sprintf("Run "+journal+", "+kubectl+" (also with `--previous`) or "+docker+".", "etcd")
+}

@@ -1,0 +1,44 @@
+package advice
+
+import (
+	"slices"
+
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
+)
+
+// fitToProgram returns advice in the form for the report's program, and whether it has such a form. Each program has its own tools
+// and procedures, so advice is only for etcd unless it says otherwise.
+func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
+	if w.IsEtcd() {
+		return Step{Text: a.Text, Link: a.Link, Lesson: a.Lesson}, true
+	}
+	text := a.general
+	switch status := analysis.Programs[w.Program].Status; {
+	case text == cause.AsItIs:
+		text = a.Text
+	case text == cause.CheckMembers && status != "":
+		text += " " + status
+	}
+	return Step{Text: text, Lesson: a.Lesson}, text != ""
+}
+
+// generalAdvice returns what another program gets in place of the steps that only fit etcd.
+func (w *adviser) generalAdvice() (all []Step) {
+	if w.IsEtcd() {
+		return nil
+	}
+	if len(w.Findings) > 0 {
+		top := w.Findings[0]
+		if remedy := w.remedy(top); len(remedy) > 0 && !slices.ContainsFunc(remedy, func(a Step) bool { return a.general != "" }) {
+			all = append(all, Step{general: "Look this up in the program's own documentation. Back up its data before you repair or delete anything."})
+		}
+		if top.Rank == cause.Fatal && !top.Over {
+			return all
+		}
+	}
+	if _, open := w.CountCampaigns(); open > 0 || len(w.Failures()) > 0 || len(w.MissingMembers()) > 0 {
+		all = append(all, Step{general: cause.CheckMembers})
+	}
+	return all
+}

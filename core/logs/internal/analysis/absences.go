@@ -1,0 +1,373 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
+)
+
+// absenceFinder finds the periods in which members were down or unreachable.
+type absenceFinder struct{ *Cluster }
+
+// collectPeerReports collects the other members' lines about their connections to each member. It
+// ignores a process that is shutting down, which reports all its peers as lost, and failures that are no sign of an absence.
+func (an absenceFinder) collectPeerReports() {
+	stopping, removed := map[fact.ID]bool{}, an.removalTimes()
+	for _, f := range an.Facts {
+		if at, is := removed[f.Member]; is && isLoss(f) && f.At > at-an.ElectionTimeout {
+			continue
+		}
+		switch f.Kind {
+		case fact.Signal, fact.Closing, fact.FatalError:
+			stopping[f.Member] = true
+		case fact.Launched, fact.Started:
+			stopping[f.Member] = false
+		}
+		aboutConnection := f.Member != f.Peer && (isLoss(f) || isContact(f))
+		if m := an.ByID[f.Peer]; m != nil && aboutConnection && !stopping[f.Member] {
+			m.peerReports = append(m.peerReports, f)
+		}
+	}
+}
+
+// removalTimes returns when members first logged that they were removed. Their peers close all connections to them, which they may
+// notice a moment earlier.
+func (an absenceFinder) removalTimes() map[fact.ID]record.Time {
+	times := map[fact.ID]record.Time{}
+	for _, f := range slices.Backward(an.Facts) {
+		if f.Kind == fact.RemovedMember && f.Peer == f.Member || f.Sign > 0 && f.Cause().ID == cause.MemberRemoved {
+			times[f.Member] = f.At
+		}
+	}
+	return times
+}
+
+// isLoss reports whether a fact may mean that its peer is down or cut off.
+func isLoss(f *fact.Fact) bool {
+	switch f.Fault {
+	case fact.FaultSetup, fact.FaultCancelled, fact.FaultUnknown, fact.FaultOther:
+		return false
+	case fact.FaultRefused, fact.FaultTimeout:
+		return f.IsBreak() || f.Kind == fact.Unreachable
+	}
+	return f.IsBreak() // A new connection is also closed if only one side speaks TLS.
+}
+
+// isContact reports whether a fact proves that its peer was reachable: a connection was established or a
+// message arrived.
+func isContact(f *fact.Fact) bool {
+	switch f.Kind {
+	case fact.PeerActive, fact.Connected, fact.GotVote, fact.GotRefusal, fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest, fact.HeardHigherTerm, fact.IgnoredLowerTerm:
+		return true
+	}
+	return false
+}
+
+// isLostToAllPeers reports whether all peers whose logs overlap an absence lost their connection to the
+// absent member. At least one of these peers must still reach some other member, because a peer that is
+// itself cut off reports everyone as lost.
+func (an absenceFinder) isLostToAllPeers(a *Absence) bool {
+	reaches := false
+	for _, m := range an.Members {
+		if m == a.Member || len(m.Facts) == 0 || m.Facts[0].At > a.To || m.Facts[len(m.Facts)-1].At < a.From {
+			continue
+		}
+		reportsLoss, others := false, map[fact.ID]bool{}
+		alone := false // it stands for election and hears nothing
+		for _, f := range FactsBetween(m.Facts, a.From-an.GracePeriod(), a.To) {
+			if f.At < a.To-an.ElectionTimeout {
+				alone = (alone || f.Kind == fact.AskedForVote) && !(isContact(f) && f.Peer != m.ID)
+			}
+			if f.Peer == 0 || f.Peer == m.ID {
+				continue
+			}
+			if isLoss(f) {
+				reportsLoss = reportsLoss || f.Peer == a.Member.ID
+				others[f.Peer] = true
+			}
+		}
+		if !reportsLoss {
+			return false
+		}
+		reaches = reaches || !alone && len(others) < len(an.Members)-1
+	}
+	return reaches
+}
+
+// findAbsences finds the periods in which members were down or unreachable. It looks at the gaps between
+// the processes in each member's own log, and uses the peers' reports for the periods that this log does
+// not cover.
+func (an absenceFinder) findAbsences() {
+	an.collectPeerReports()
+	an.joinProcesses()
+	for _, m := range an.Members {
+		m.joined, m.isNew = an.findFirstStart(m)
+	}
+	for _, m := range an.Members {
+		if len(m.Processes) == 0 {
+			an.findAbsencesFromPeers(m, an.Start, an.End+1)
+			continue
+		}
+		an.findAbsencesFromPeers(m, an.Start, m.Processes[0].From)
+		for i, p := range m.Processes[:len(m.Processes)-1] {
+			next := m.Processes[i+1]
+			if p.To == 0 && next.From > 0 {
+				continue // Only lines without a time are left of this process.
+			}
+			a := an.absenceAfter(m, p, max(p.To, next.From)) // the clock may have been set back
+			a.Returned, a.EndedEarlier = true, !next.HasStart
+			if f := an.reconnection(a, a.To+an.ElectionTimeout); f != nil && !next.HasStart {
+				a.To, a.Contact, a.EndedEarlier = min(a.To, f.At), f, false
+			}
+			if a.HasUnknownStart() && an.isUninterrupted(p, next) {
+				a.noteCrash()
+			}
+			an.Absences = append(an.Absences, a)
+		}
+		an.findAbsencesAfterLog(m)
+	}
+	slices.SortStableFunc(an.Absences, func(a, b *Absence) int { return cmp.Compare(a.From, b.From) })
+}
+
+// isUninterrupted reports whether one log has both a process and the settings of the next, so that nothing between them is cut off or
+// filtered out.
+func (an absenceFinder) isUninterrupted(p, next reading.Process) bool {
+	isWatched := p.HasStart || p.To-p.From > an.GracePeriod()
+	return isWatched && next.Stream == p.Stream && next.Name != ""
+}
+
+// noteCrash notes that a process ended without a word. A program with its own server may have announced its end in words that this
+// package does not know.
+func (a *Absence) noteCrash() {
+	if !a.Member.ownServer {
+		a.Ending = EndSudden
+	}
+}
+
+// findAbsencesAfterLog finds a member's absences from the end of its log on.
+func (an absenceFinder) findAbsencesAfterLog(m *Member) {
+	p := m.Processes[len(m.Processes)-1]
+	if p.To == 0 && an.End > 0 {
+		return
+	}
+	a := an.absenceAfter(m, p, an.End)
+	if a.Exit == nil {
+		an.findAbsencesFromPeers(m, p.To-clockNoise, an.End+1)
+		return
+	}
+	an.Absences = append(an.Absences, a)
+	if f := an.reconnection(a, an.End); f != nil { // The log of the next process is missing.
+		a.To, a.Returned, a.Contact, a.EndedEarlier = f.At, true, f, !an.showsReturn(f, a.From)
+		an.findAbsencesFromPeers(m, f.At, an.End+1)
+	}
+}
+
+// reconnection returns the first line up to a time in which a peer has a new connection to an absent member, or nil.
+func (an absenceFinder) reconnection(a *Absence, until record.Time) *fact.Fact {
+	for _, f := range FactsBetween(a.Member.peerReports, a.From+reconnectMax, until) {
+		if f.Kind == fact.PeerActive || f.Kind == fact.Connected {
+			return f
+		}
+	}
+	return nil
+}
+
+// absenceAfter returns the absence that follows a process, with the lines that show how the process ended, from the member's own
+// log and from those of its peers.
+func (an absenceFinder) absenceAfter(m *Member, p reading.Process, to record.Time) *Absence {
+	a := &Absence{Member: m, From: p.To, To: to, Exit: p.Exit}
+	var closing *fact.Fact
+	for _, f := range FactsBetween(m.Facts, p.From, p.To) {
+		if f.Stream == p.Stream && f.Line < p.FirstLine && p.HasStart { // the previous process, within the same second
+			continue
+		}
+		if a.Last = f; f.Kind == fact.Closing {
+			closing = f
+		}
+	}
+	switch {
+	case p.Exit == nil && closing == nil:
+	case p.Exit == nil:
+		a.Ending, a.Exit = EndClosing, closing
+	case p.Exit.Kind == fact.Signal:
+		a.Ending = EndSignal
+	case an.isPartOfRemoval(p.Exit):
+		a.Ending = EndRemoval
+	case p.Starting:
+		a.Ending = EndFailedStart
+	default:
+		a.Ending = EndError
+	}
+	if a.IsGraceful() || closing != nil {
+		return a
+	}
+	reports := FactsBetween(m.peerReports, p.To-clockNoise, a.To) // the process was still running until its last line
+	if i := slices.IndexFunc(reports, isLoss); i >= 0 {
+		if a.Disconnect = reports[i]; a.Exit == nil {
+			a.From = max(a.From, reports[i].At)
+		}
+		a.judgeBy(reports[i:], an.ElectionTimeout)
+	}
+	return a
+}
+
+// judgeBy finds out from the peers' reports about an absence, which begin with a.disconnect, how the member failed.
+func (a *Absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
+	var early []fact.Fault // how the connections broke at the beginning
+	for _, f := range reports {
+		if !isLoss(f) {
+			break
+		}
+		if f.Fault == fact.FaultEnded && a.Fault == nil && a.Disconnect.Fault == fact.FaultTimeout {
+			continue // After a silence, this shows a process that runs and drops an old connection.
+		}
+		if a.lastSign = f; provesStop(f) > provesStop(a.Fault) {
+			a.Fault = f
+		}
+		if provesStop(f) > 0 && f.IsBreak() && f.At < a.From+electionTimeout {
+			early = append(early, f.Fault)
+		}
+	}
+	a.seenBreak = len(early) > 0
+	switch {
+	case a.Exit != nil:
+	case slices.Contains(early, fact.FaultEnded):
+		a.Ending = EndOrderly
+	case slices.Contains(early, fact.FaultClosed) && a.Last != nil:
+		a.noteCrash()
+	}
+}
+
+// provesStop rates how well a line about a connection, which may be nil, shows that the process at the other end has stopped.
+func provesStop(f *fact.Fact) int {
+	switch {
+	case f == nil:
+		return 0
+	case f.Fault == fact.FaultRefused:
+		return 2
+	case f.Fault == fact.FaultClosed || f.Fault == fact.FaultEnded:
+		return 1
+	}
+	return 0
+}
+
+// reconnectMax is the longest time that a member needs to replace a closed connection.
+const reconnectMax = 200 * record.Millisecond
+
+// findAbsencesFromPeers finds a member's absences in a period that its own log does not cover.
+func (an absenceFinder) findAbsencesFromPeers(m *Member, from, to record.Time) {
+	for reports := FactsBetween(m.peerReports, from, to-1); len(reports) > 0; {
+		if !isLoss(reports[0]) {
+			reports = reports[1:]
+			continue
+		}
+		first, n := reports[0], len(reports)
+		a := &Absence{Member: m, From: first.At, To: min(to, an.End), Returned: to <= an.End, Disconnect: first, Last: an.lastFactBefore(m, first.At)}
+		if len(m.Processes) > 0 {
+			a.EndedEarlier = a.Returned && !m.Processes[0].HasStart
+		}
+		if i := slices.IndexFunc(reports, isContact); i >= 0 {
+			n, a.To, a.Returned, a.Contact, a.EndedEarlier = i, reports[i].At, true, reports[i], !an.showsReturn(reports[i], first.At)
+		}
+		a.judgeBy(reports[:n], an.ElectionTimeout)
+		switch unseen := !first.IsBreak() && !an.ranBefore(m, first.At); {
+		case unseen && a.Fault == nil:
+			a.Ending = EndNeverReached
+		case unseen:
+			a.Ending = EndNeverRan
+		case a.Fault == nil:
+			a.Ending = EndSilence
+		}
+		if !an.isLateStart(a) && !an.isDoubtfulSilence(a, reports[:n]) && !a.isReconnection() {
+			an.Absences = append(an.Absences, a)
+		}
+		reports = reports[n:]
+	}
+}
+
+// isLateStart reports whether an absence is only that of a new member that is a little late.
+func (an absenceFinder) isLateStart(a *Absence) bool {
+	joinedSoon := a.To <= a.Member.joined+an.GracePeriod() && a.To-a.From < startDelayMax
+	return a.Unseen() && a.Member.isNew && joinedSoon
+}
+
+// isDoubtfulSilence reports whether the reports about a member that did not answer are too little to call it absent.
+func (an absenceFinder) isDoubtfulSilence(a *Absence, reports []*fact.Fact) bool {
+	if !a.TimedOut() {
+		return false
+	}
+	showsSilence := func(f *fact.Fact) bool { return f.Fault == fact.FaultTimeout || f.Kind == fact.PeerInactive }
+	return a.To-a.From <= an.ElectionTimeout || !an.isLostToAllPeers(a) || !slices.ContainsFunc(reports, showsSilence)
+}
+
+// isReconnection reports whether a member has only replaced a connection, or may be doing so when the logs end.
+func (a *Absence) isReconnection() bool {
+	if a.TimedOut() || a.To-a.From >= reconnectMax || a.Fault.Fault == fact.FaultRefused {
+		return false
+	}
+	return a.Contact != nil || !a.Returned && a.Ending == EndOrderly
+}
+
+// showsReturn reports whether a contact shows the moment at which a member came back, which had been away since a time. It doesn't
+// if its writer has only just started, or if lines are missing that would show that.
+func (an absenceFinder) showsReturn(contact *fact.Fact, since record.Time) bool {
+	m, at := an.ByID[contact.Member], contact.At
+	if m == nil || len(m.Processes) == 0 {
+		return !an.IsMixed() || an.showsReturnWithoutWriter(contact)
+	}
+	if contact.Kind == fact.Connected && !slices.ContainsFunc(FactsBetween(m.Facts, at-record.Second, at+record.Second), func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }) {
+		return false // etcd 3.4 logs connections as warnings, and the rest has been filtered out
+	}
+	p := m.processUntil(at)
+	return p != nil && (p.From <= since+an.ElectionTimeout || p.From < at-startupMax)
+}
+
+// startupMax is how long a process takes at most to connect to the peers that are running.
+const startupMax = 3 * record.Second
+
+// ranBefore reports whether a line shows that a member was running before a time.
+func (an absenceFinder) ranBefore(m *Member, at record.Time) bool {
+	return len(m.Facts) > 0 && m.Facts[0].At < at || slices.ContainsFunc(FactsBetween(m.peerReports, an.Start, at), isContact) ||
+		slices.ContainsFunc(an.Leaderships, func(r *Leadership) bool { return r.Leader == m && r.From < at })
+}
+
+// lastFactBefore returns a member's last fact before the given time. It returns nil if there is none, or if
+// the member may then have got a stop signal: in merged logs, that line doesn't name the member.
+func (an absenceFinder) lastFactBefore(m *Member, at record.Time) *fact.Fact {
+	own := FactsBetween(m.Facts, an.Start, at)
+	stray := func(f *fact.Fact) bool { return f.Kind == fact.Signal && f.Member == 0 }
+	if len(own) == 0 || slices.ContainsFunc(FactsBetween(an.Facts, at-an.GracePeriod(), at), stray) {
+		return nil
+	}
+	return own[len(own)-1]
+}
+
+// showsReturnWithoutWriter is showsReturn for a line of a mixed file, which any member that has just started may have
+// written. Without a line about an active peer, the lines about starts have been filtered out, too.
+func (an absenceFinder) showsReturnWithoutWriter(contact *fact.Fact) bool {
+	near := FactsBetween(an.Facts, contact.At-startupMax, contact.At+record.Second)
+	isActive := func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }
+	isOtherStart := func(f *fact.Fact) bool {
+		starts := f.Kind == fact.Started || f.Kind == fact.Launched
+		return starts && f.Member != 0 && f.Member != contact.Peer
+	}
+	return slices.ContainsFunc(near, isActive) && !slices.ContainsFunc(near, isOtherStart)
+}
+
+// findFirstStart returns when a new member first started. It returns false unless the logs show that the member
+// then joined its peers.
+func (an absenceFinder) findFirstStart(m *Member) (at record.Time, is bool) {
+	if i := slices.IndexFunc(m.Facts, IsFirstStart); i >= 0 {
+		return m.Facts[i].At, an.FirstLeaderFact(m, m.Facts[i].At) != nil
+	}
+	i := slices.IndexFunc(m.peerReports, isContact)
+	if m.HasLog || i < 0 {
+		return 0, false
+	}
+	at = m.peerReports[i].At
+	return at, an.wasAddedBetween(m, at-startDelayMax, at) || slices.ContainsFunc(FactsBetween(an.Facts, at-startDelayMax, at), IsFirstStart)
+}

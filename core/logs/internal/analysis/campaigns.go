@@ -1,0 +1,265 @@
+package analysis
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// Campaign is a series of elections or pre-votes in which one member stood, and got no majority.
+type Campaign struct {
+	Member   *Member
+	Attempts []*fact.Fact // one line for each
+	Asked    []fact.ID    // the peers that it asked for their votes
+	From, To record.Time
+	Ended    bool       // the member found a leader, or its log goes on without more attempts
+	Found    *fact.Fact // the line in which it found a leader; may be nil
+	Silences []Silence  // what became of its requests to each peer
+}
+
+// campaignFinder finds the campaigns in vain.
+type campaignFinder struct {
+	*Cluster
+
+	failed map[fact.ID][]*fact.Fact // see failedConnections
+}
+
+// campaignPauseMax is the longest time between two attempts of one campaign. A member tries again within two election timeouts, so
+// after a longer pause it had a leader, even if the lines about that are missing.
+const campaignPauseMax = 30 * record.Second
+
+// findCampaigns finds the campaign with which each member's log ends, and its longest other one.
+func (an campaignFinder) findCampaigns() {
+	for _, m := range an.Members {
+		var longest *Campaign
+		for _, c := range an.campaignsOf(m) {
+			switch {
+			case !c.Ended:
+				if an.isInVain(c) && !an.isDuringShutdown(c.From) {
+					an.Campaigns = append(an.Campaigns, c)
+				}
+			case c.To-c.From > startDelayMax && len(c.Attempts) > 2 && (longest == nil || c.To-c.From > longest.To-longest.From):
+				longest = c
+			}
+		}
+		if longest != nil {
+			an.Campaigns = append(an.Campaigns, longest)
+		}
+	}
+	for _, c := range an.Campaigns {
+		c.Silences = an.silences(c)
+	}
+}
+
+// isInVain reports whether a campaign that has not ended is more than an ordinary election, which the log cuts short.
+func (an campaignFinder) isInVain(c *Campaign) bool {
+	if len(an.Leaderships) > 0 {
+		return len(c.Attempts) > 2
+	}
+	if len(c.Attempts) > 1 || len(c.Asked) == 0 {
+		return len(c.Attempts) > 1
+	}
+	return !slices.ContainsFunc(an.silences(c), func(s Silence) bool {
+		return s.Line == nil || !isConnectionFailure(s.Line) || an.TimeOf(s.Line) < c.From
+	})
+}
+
+// campaignsOf splits a member's attempts to be elected into campaigns.
+func (an campaignFinder) campaignsOf(m *Member) (all []*Campaign) {
+	var c *Campaign
+	var lines [fact.KindCount][]*fact.Fact // An excerpt may have only one of the lines that each attempt leaves.
+	pauseMax := max(campaignPauseMax, an.silenceMax())
+	for _, f := range m.Facts {
+		switch f.Kind {
+		case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader, fact.Published:
+			if c != nil {
+				c.Ended, c.Found, c.To, c = true, f, f.At, nil
+			}
+		case fact.StartedElection, fact.BecamePreCandidate, fact.BecameCandidate, fact.AskedForVote:
+			if c != nil && f.At-c.To > pauseMax {
+				c.Ended, c = true, nil
+			}
+			if c == nil {
+				c = &Campaign{Member: m, From: f.At}
+				all = append(all, c)
+				clear(lines[:])
+			}
+			if c.To = f.At; f.Kind == fact.AskedForVote && !slices.Contains(c.Asked, f.Peer) {
+				c.Asked = append(c.Asked, f.Peer)
+			}
+			same := lines[f.Kind]
+			if len(same) > 0 && (same[0].Peer != f.Peer || same[0].PreVote != f.PreVote) {
+				continue
+			}
+			if lines[f.Kind] = append(same, f); len(same) == len(c.Attempts) {
+				c.Attempts = lines[f.Kind]
+			}
+		}
+	}
+	if r := an.LeaderAt(an.End); c != nil && r != nil && r.From >= c.To && r.Term >= c.Attempts[len(c.Attempts)-1].Term {
+		c.Ended = true // The member's log ends before an election that succeeded.
+	}
+	return all
+}
+
+// Silence is what the logs show about a peer whose vote a candidate needed.
+type Silence struct {
+	Peer    fact.ID
+	Line    *fact.Fact // an answer to the request, or a connection that failed; nil if there is neither
+	Absence *Absence   // the peer's process had ended; may be nil
+}
+
+// silences returns what became of a candidate's requests to each peer.
+func (an campaignFinder) silences(c *Campaign) (all []Silence) {
+	from, to := c.From-an.GracePeriod(), c.To+an.GracePeriod()
+	if c.Ended {
+		to = c.To
+	}
+	failures, peers := map[fact.ID]*fact.Fact{}, slices.Clone(c.Asked)
+	if len(peers) == 0 {
+		peers = slices.Clone(an.MembershipAt(c.To).Voters)
+	}
+	for _, f := range an.failed[c.Member.ID] {
+		if at, best := an.TimeOf(f), failures[f.Peer]; at >= from && at <= to && (best == nil || tells(f) >= tells(best)) {
+			if failures[f.Peer] = f; len(c.Asked) == 0 && !slices.Contains(peers, f.Peer) {
+				peers = append(peers, f.Peer)
+			}
+		}
+	}
+	slices.SortFunc(peers, func(a, b fact.ID) int {
+		return cmp.Or(cmp.Compare(slices.Index(an.Members, an.ByID[a]), slices.Index(an.Members, an.ByID[b])), cmp.Compare(a, b))
+	})
+	for _, id := range peers {
+		if id == c.Member.ID {
+			continue
+		}
+		s := Silence{Peer: id, Line: failures[id], Absence: an.absenceAt(an.ByID[id], c.Attempts[len(c.Attempts)-1].At)}
+		if answer := an.lastAnswer(c, id); answer != nil && (s.Line == nil || an.TimeOf(s.Line) < answer.At) {
+			s.Line = answer
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+// tells rates how much a line says about the reason why a connection failed.
+func tells(f *fact.Fact) int {
+	switch {
+	case namesObstacle(f):
+		return 3
+	case f.Fault == fact.FaultRefused || f.Fault == fact.FaultTimeout:
+		return 2
+	case f.Sign > 0:
+		return 1
+	}
+	return 0
+}
+
+// lastAnswer returns the last line that shows what a peer made of a candidate's latest requests, or nil. It leaves out the attempt
+// that may have won.
+func (an campaignFinder) lastAnswer(c *Campaign, peer fact.ID) (last *fact.Fact) {
+	n := len(c.Attempts)
+	from, to := c.Attempts[max(n-3, 0)].At, c.To+an.ElectionTimeout
+	if c.Ended {
+		to = c.Attempts[n-1].At - an.ElectionTimeout/2
+	}
+	for _, f := range FactsBetween(an.Facts, from, to) {
+		switch f.Kind {
+		case fact.GotVote, fact.GotRefusal:
+			saysLess := f.Kind == fact.GotRefusal && last != nil && last.Kind == fact.RefusedVote // The peer's own line has the reason.
+			if f.Member == c.Member.ID && f.Peer == peer && !saysLess {
+				last = f
+			}
+		case fact.RefusedVote, fact.IgnoredVoteRequest:
+			if f.Member == peer && f.Peer == c.Member.ID {
+				last = f
+			}
+		}
+	}
+	return last
+}
+
+// failedConnections returns the lines about connections to a known peer that failed, by their writer.
+func (an *Cluster) failedConnections() map[fact.ID][]*fact.Fact {
+	all := map[fact.ID][]*fact.Fact{}
+	for _, facts := range [][]*fact.Fact{an.Facts, an.secondary} {
+		for _, f := range facts {
+			if f.Peer != 0 && isConnectionFailure(f) {
+				all[f.Member] = append(all[f.Member], f)
+			}
+		}
+	}
+	return all
+}
+
+func isConnectionFailure(f *fact.Fact) bool { return f.Sign > 0 && f.Cause().Peers != 0 }
+
+// namesObstacle reports whether a line says more than that a peer does not answer, such as that its certificate is wrong.
+func namesObstacle(f *fact.Fact) bool {
+	return f.Sign > 0 && f.Cause().Peers == cause.Obstructed
+}
+
+// leaderAfter returns the leadership that ended a campaign, or nil.
+func (an *Cluster) leaderAfter(c *Campaign) *Leadership {
+	if r := an.LeaderAt(c.To); c.Ended && r != nil && r.From >= c.Attempts[len(c.Attempts)-1].At-an.ElectionTimeout {
+		return r
+	}
+	return nil
+}
+
+// SilenceReason is why a candidate did not get a peer's vote, as far as raft's lines and the kind of a network error say it. Rows of
+// the table of causes say more.
+type SilenceReason uint8
+
+const (
+	SilenceStopped SilenceReason = iota
+	SilenceRefused
+	SilenceTimedOut
+	SilenceObstacle // a row of the table of causes says why
+	SilenceIgnored
+	SilenceRejected
+	SilenceUnknown
+	SilenceVoted
+)
+
+// IsAbsence reports whether the peer had stopped or was out of reach.
+func (r SilenceReason) IsAbsence() bool {
+	return r == SilenceStopped || r == SilenceRefused || r == SilenceTimedOut
+}
+
+// Reason returns why the peer did not vote for the candidate.
+func (s Silence) Reason() SilenceReason {
+	f := cmp.Or(s.Line, &fact.Fact{})
+	switch {
+	case f.Kind == fact.GotVote:
+		return SilenceVoted
+	case f.Kind == fact.IgnoredVoteRequest:
+		return SilenceIgnored
+	case f.Kind == fact.GotRefusal || f.Kind == fact.RefusedVote:
+		return SilenceRejected
+	case namesObstacle(f):
+		return SilenceObstacle
+	case s.Absence != nil && (s.Absence.Last != nil || s.Absence.Ending == EndOrderly) && !s.Absence.TimedOut():
+		return SilenceStopped
+	case f.Fault == fact.FaultRefused:
+		return SilenceRefused
+	case f.Fault == fact.FaultTimeout:
+		return SilenceTimedOut
+	}
+	return SilenceUnknown
+}
+
+// PeersBy returns the peers that did not vote for the candidate, by reason, and those reasons in order.
+func (c *Campaign) PeersBy() (peers map[SilenceReason][]fact.ID, reasons []SilenceReason) {
+	peers = map[SilenceReason][]fact.ID{}
+	for _, s := range c.Silences {
+		if reason := s.Reason(); reason != SilenceVoted {
+			peers[reason] = append(peers[reason], s.Peer)
+		}
+	}
+	return peers, slices.Sorted(maps.Keys(peers))
+}

@@ -1,0 +1,177 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
+)
+
+// Cluster holds the facts of one cluster and everything that is inferred from them.
+type Cluster struct {
+	timing
+
+	Logs       *reading.Logs
+	Neighbours []*Cluster // all clusters in the same logs, with this one
+	Members    []*Member  // sorted by name
+	ByID       map[fact.ID]*Member
+	Facts      []*fact.Fact // sorted by time
+	secondary  []*fact.Fact // facts that are harmless or only symptoms of others, in the order they were read
+	Sources    map[int]bool // the set of files that the facts came from, as indexes in Logs.Files
+	Start      record.Time  // the time of the first fact
+	End        record.Time  // the time of the last line
+
+	MixedFiles []int // the files that hide who wrote some of their lines, as indexes in Logs.Files
+	HidesStops bool  // such a line shows the end of a process
+
+	GroupRank        int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
+	OmittedGroups    int // of the first group: the number of groups without a report
+	LeaderlessGroups int // how many of those end with a campaign
+
+	Zone  record.Time // the offset of the logs' times from UTC
+	Zoned bool        // the logs state their time zone
+
+	PreVote     bool                // the logs show a pre-vote
+	KnowsVoters bool                // the logs show all voters, so that a majority can be counted
+	elections   []*election         // sorted by term
+	Leaderships []*Leadership       // sorted by term
+	Absences    []*Absence          // sorted by time
+	pauses      []*fact.Fact        // the first line after each pause of a member, sorted by time
+	Leaderless  []*LeaderlessPeriod // sorted by time
+	Memberships []Membership        // sorted by time
+	Margins     []quorumMargin      // sorted by time
+	Gaps        []*LeaderGap        // sorted by time
+	Final       *Leadership         // the leadership that lasts until the logs end; nil if there is none, or the logs cannot tell
+	Shutdown    []*Absence          // the planned stops with which the logs end, sorted by time
+	Outages     []*Outage           // sorted by time
+
+	Campaigns    []*Campaign
+	addition     *Addition // nil unless a new voter cost the majority
+	lifelines    []*Lifeline
+	Unattributed []*fact.Fact // the facts of writers without an id that may belong to this cluster
+
+	Signs       []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
+	Unexplained unexplainedLines
+	isExcerpt   bool // the cluster gets a report only because etcd wrote the lines
+}
+
+// analyse infers what happened in the cluster. Each step builds on the earlier ones.
+func (an *Cluster) analyse(orphans []*fact.Fact) {
+	an.dropDuplicates()
+	namer{an}.nameMembers(orphans)
+	namer{an}.adoptProgram()
+	clockAligner{an}.alignClocks()
+	leaderFinder{an}.findElections()
+	leaderFinder{an}.findLeaderships()
+	membershipFinder{an}.findMemberships()
+	if an.HidesStops { // The other steps would take a planned stop for a failure, or blame the wrong member.
+		an.joinProcesses()
+		an.findQuorumMargins()
+		leaderFinder{an}.findLateStarts()
+		an.findOutages()
+		return
+	}
+	an.findPauses()
+	absenceFinder{an}.findAbsences()
+	an.findQuorumMargins()
+	an.findLeaderlessPeriods()
+	leaderFinder{an}.findLateStarts()
+	gapFinder{an}.findGaps()
+	an.findShutdown()
+	an.Final = an.findFinalLeadership()
+	an.findOutages()
+	campaignFinder{Cluster: an, failed: an.failedConnections()}.findCampaigns()
+	an.findCostlyAddition()
+}
+
+// isReportable reports whether there is anything to report. A member's name in another program's log is not enough.
+func (an *Cluster) isReportable() bool {
+	events := len(an.Leaderships) + len(an.elections) + len(an.Absences) + len(an.Campaigns)
+	return events > 0 || len(an.Facts) > 3 || an.isExcerpt
+}
+
+func newCluster(logs *reading.Logs) *Cluster {
+	return &Cluster{
+		Logs:    logs,
+		timing:  timing{defaultElectionTimeout},
+		ByID:    map[fact.ID]*Member{},
+		Sources: map[int]bool{},
+	}
+}
+
+// add adds a fact and the members that it names.
+func (an *Cluster) add(f *fact.Fact) {
+	an.Facts = append(an.Facts, f)
+	an.noteMixing(an.Logs.Streams[f.Stream])
+	if m := an.member(f.Member); m != nil {
+		m.Facts, m.HasLog = append(m.Facts, f), true
+	}
+	an.member(f.Peer)
+	an.PreVote = an.PreVote || f.PreVote || f.Kind == fact.BecamePreCandidate
+	if f.Kind == fact.ChangedLeader {
+		an.member(f.Other) // the old leader, which no other line may name
+	}
+	for _, id := range f.Voters {
+		an.member(id)
+	}
+	for _, id := range f.Learners {
+		an.member(id)
+	}
+	if (f.Kind == fact.Named || f.Kind == fact.ElectionTimeout) && f.Took > 0 {
+		an.ElectionTimeout = f.Took
+	}
+}
+
+// member returns the member with the given id, and creates it if it is new. It returns nil for id 0.
+func (an *Cluster) member(id fact.ID) *Member {
+	if id == 0 {
+		return nil
+	}
+	m := an.ByID[id]
+	if m == nil {
+		m = &Member{ID: id}
+		an.ByID[id] = m
+		an.Members = append(an.Members, m)
+	}
+	return m
+}
+
+// FactsBetween returns the facts whose times are in [from, to]. facts must be sorted by time.
+func FactsBetween(facts []*fact.Fact, from, to record.Time) []*fact.Fact {
+	return sliceBetween(facts, from, to, func(f *fact.Fact) record.Time { return f.At })
+}
+
+// sliceBetween returns the elements whose times are in [from, to], using binary search. The list must be
+// sorted by time.
+func sliceBetween[E any](all []E, from, to record.Time, timeOf func(E) record.Time) []E {
+	byTime := func(e E, at record.Time) int { return cmp.Compare(timeOf(e), at) }
+	first, _ := slices.BinarySearchFunc(all, from, byTime)
+	last, _ := slices.BinarySearchFunc(all, to+1, byTime)
+	return all[first:max(first, last)]
+}
+
+// sort sorts the facts and processes by time, and sets start and end. The clocks must have been aligned.
+func (an *Cluster) sort() {
+	order := an.Logs.FileOrder()
+	byTime := func(a, b *fact.Fact) int {
+		if a.At == b.At {
+			return cmp.Compare(order[an.Logs.Streams[a.Stream].File], order[an.Logs.Streams[b.Stream].File])
+		}
+		return cmp.Compare(a.At, b.At)
+	}
+	slices.SortStableFunc(an.Facts, byTime)
+	for _, m := range an.Members {
+		slices.SortStableFunc(m.Facts, byTime)
+		slices.SortStableFunc(m.Processes, func(a, b reading.Process) int { return cmp.Compare(a.From, b.From) })
+		for _, proc := range m.Processes {
+			an.End = max(an.End, proc.To)
+		}
+	}
+	if len(an.Facts) > 0 {
+		timed := slices.IndexFunc(an.Facts, func(f *fact.Fact) bool { return f.At != 0 }) // A log may begin with a panic, which has no time.
+		an.Start = an.Facts[max(timed, 0)].At
+		an.End = max(an.End, an.Facts[len(an.Facts)-1].At)
+	}
+}

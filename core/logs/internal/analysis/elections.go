@@ -1,0 +1,286 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// election holds the known candidacies of one term.
+type election struct {
+	Term        uint64
+	Candidacies []*Candidacy // sorted by time
+}
+
+// Candidacy is one member's attempt to be elected.
+type Candidacy struct {
+	Candidate *Member
+	Term      uint64
+	At        record.Time
+	Began     *fact.Fact // the candidate's own line or, without it, the first line of a peer about the candidacy
+	votes     []Vote     // the votes that the candidate received, including its own
+	Refusals  []Vote
+	Won       bool
+}
+
+// Vote records a member's response to a vote request, whether granted or refused.
+type Vote struct {
+	Voter *Member
+	Proof *fact.Fact
+}
+
+// leaderFinder finds the elections and their winners.
+type leaderFinder struct{ *Cluster }
+
+// findElections collects the candidates of each term and the answers that they got.
+func (an leaderFinder) findElections() {
+	byTerm := map[uint64]*election{}
+	candidacyOf := func(id fact.ID, f *fact.Fact) *Candidacy {
+		e := byTerm[f.Term]
+		if e == nil {
+			e = &election{Term: f.Term}
+			byTerm[f.Term] = e
+			an.elections = append(an.elections, e)
+		}
+		m := an.ByID[id]
+		for _, t := range e.Candidacies {
+			if t.Candidate == m {
+				return t
+			}
+		}
+		t := &Candidacy{Candidate: m, Term: f.Term, At: f.At, Began: f}
+		e.Candidacies = append(e.Candidacies, t)
+		return t
+	}
+	for _, f := range an.Facts {
+		if f.PreVote || f.Member == 0 {
+			continue
+		}
+		switch f.Kind {
+		case fact.BecameCandidate:
+			t := candidacyOf(f.Member, f)
+			t.At, t.Began = f.At, f
+		case fact.AskedForVote:
+			candidacyOf(f.Member, f)
+		case fact.BecameLeader:
+			candidacyOf(f.Member, f).Won = true
+		case fact.GotVote:
+			candidacyOf(f.Member, f).addVote(an.ByID[f.Peer], f)
+		case fact.GotRefusal:
+			candidacyOf(f.Member, f).addRefusal(an.ByID[f.Peer], f)
+		case fact.Voted:
+			candidacyOf(f.Peer, f).addVote(an.ByID[f.Member], f)
+		case fact.RefusedVote:
+			candidacyOf(f.Peer, f).addRefusal(an.ByID[f.Member], f)
+		}
+	}
+	slices.SortStableFunc(an.elections, func(a, b *election) int { return cmp.Compare(a.Term, b.Term) })
+}
+
+func (c *Candidacy) addVote(by *Member, proof *fact.Fact) {
+	if !slices.ContainsFunc(c.votes, func(v Vote) bool { return v.Voter == by }) {
+		c.votes = append(c.votes, Vote{by, proof})
+	}
+}
+
+// addRefusal records that a member refused its vote. It prefers that member's own line as proof, because
+// the line gives the reason.
+func (c *Candidacy) addRefusal(by *Member, proof *fact.Fact) {
+	i := slices.IndexFunc(c.Refusals, func(v Vote) bool { return v.Voter == by })
+	switch {
+	case i < 0:
+		c.Refusals = append(c.Refusals, Vote{by, proof})
+	case proof.Kind == fact.RefusedVote:
+		c.Refusals[i].Proof = proof
+	}
+}
+
+// Supporters returns the votes for the candidate besides its own.
+func (c *Candidacy) Supporters() (others []Vote) {
+	for _, v := range c.votes {
+		if v.Voter != c.Candidate {
+			others = append(others, v)
+		}
+	}
+	return others
+}
+
+// Leadership is the period in which a member led a term.
+type Leadership struct {
+	Term         uint64 // 0 if the term is unknown, which can happen with PredatesLogs
+	Leader       *Member
+	From         record.Time
+	Confirmed    bool // the start time comes from the leader's own log
+	Began        *fact.Fact
+	Ended        *fact.Fact // the line in which the leader stepped down; nil if its log has none
+	BeganEarlier bool       // from is only when a member learned of the leader, which may have been long after the election
+	PredatesLogs bool       // the leadership began before the start of the logs
+}
+
+// findLeaderships finds the leader of each term, and when each leader stepped down.
+func (an leaderFinder) findLeaderships() {
+	type key struct {
+		term uint64
+		id   fact.ID
+	}
+	known := map[key]*Leadership{} // a member's first leadership is also stored under term 0
+	add := func(r *Leadership) *Leadership {
+		an.Leaderships = append(an.Leaderships, r)
+		known[key{r.Term, r.Leader.ID}] = r
+		if first := (key{0, r.Leader.ID}); known[first] == nil {
+			known[first] = r
+		}
+		return r
+	}
+	old := map[fact.ID]uint64{} // each member's term before its latest term change
+	for _, f := range an.Facts {
+		switch f.Kind {
+		case fact.StartedElection, fact.HeardHigherTerm:
+			old[f.Member] = f.Term
+		case fact.BecameLeader, fact.LearnedLeader, fact.ChangedLeader:
+			id := f.Peer
+			if f.Kind == fact.BecameLeader {
+				id = f.Member
+			}
+			r := known[key{f.Term, id}]
+			if r == nil {
+				r = add(&Leadership{Term: f.Term, Leader: an.member(id), From: f.At, Began: f})
+			}
+			if f.Kind == fact.BecameLeader && !r.Confirmed {
+				r.From, r.Began, r.Confirmed = f.At, f, true
+			}
+		}
+		lost := f.Peer
+		if f.Kind == fact.ChangedLeader {
+			lost = f.Other
+		}
+		if (f.Kind == fact.LostLeader || f.Kind == fact.ChangedLeader) && lost != 0 && known[key{0, lost}] == nil {
+			add(&Leadership{Term: old[f.Member], Leader: an.member(lost), From: an.Start, Began: f, PredatesLogs: true})
+		}
+	}
+	an.placeEarlierLeaders()
+	slices.SortStableFunc(an.Leaderships, func(a, b *Leadership) int { return cmp.Compare(a.Term, b.Term) })
+	an.findStepDowns()
+}
+
+// placeEarlierLeaders corrects the leaderships that are known only from their loss. Such a leader may be found again in the same
+// term, and another member's log may go back to before it.
+func (an leaderFinder) placeEarlierLeaders() {
+	all := slices.Clone(an.Leaderships)
+	for _, r := range all {
+		if !r.PredatesLogs {
+			continue
+		}
+		for _, o := range all {
+			foundAgain := o.Leader == r.Leader && o.Term == r.Began.Term && !o.Confirmed
+			same := o != r && r.Term == 0 && foundAgain
+			earlier := !o.PredatesLogs && o.From < r.Began.At-an.ElectionTimeout
+			switch {
+			case same:
+				o.From, o.Began, o.PredatesLogs = r.From, r.Began, true
+			case earlier && r.Term > o.Term:
+				r.From = max(r.From, o.From, an.ByID[r.Began.Member].Facts[0].At)
+			}
+			if same || earlier && r.Term == 0 {
+				an.Leaderships = slices.DeleteFunc(an.Leaderships, func(x *Leadership) bool { return x == r })
+				break
+			}
+		}
+	}
+}
+
+// findStepDowns finds the lines in which leaders stepped down. It makes one pass over each member's facts,
+// because a separate search for each leadership would take quadratic time in logs with thousands of terms.
+func (an leaderFinder) findStepDowns() {
+	began := map[*fact.Fact]*Leadership{} // keyed by the line in which the leader reports its own election
+	others := map[*Member][]*Leadership{}
+	for _, r := range an.Leaderships {
+		if !r.PredatesLogs && r.Began.Member == r.Leader.ID && began[r.Began] == nil && r.Began.At == r.From {
+			began[r.Began] = r // timestamps can be equal, so go by the order of the lines
+		} else {
+			others[r.Leader] = append(others[r.Leader], r)
+		}
+	}
+	for _, m := range an.Members {
+		coming := others[m]
+		slices.SortStableFunc(coming, func(a, b *Leadership) int { return cmp.Compare(a.From, b.From) })
+		var open []*Leadership // the leaderships that have begun but not ended, sorted by term
+		begin := func(r *Leadership) {
+			i, _ := slices.BinarySearchFunc(open, r, func(a, b *Leadership) int { return cmp.Compare(a.Term, b.Term) })
+			open = slices.Insert(open, i, r)
+		}
+		for _, f := range m.Facts {
+			for ; len(coming) > 0 && coming[0].From <= f.At; coming = coming[1:] {
+				begin(coming[0])
+			}
+			for ; len(open) > 0 && endsTerm(f, open[0].Term); open = open[1:] {
+				open[0].Ended = f
+			}
+			if r := began[f]; r != nil {
+				begin(r)
+			}
+		}
+	}
+}
+
+// endsTerm reports whether a member's line shows that it does not lead a term any more.
+func endsTerm(f *fact.Fact, term uint64) bool {
+	return f.Kind == fact.BecameFollower && f.Term >= term || f.Kind == fact.BecameCandidate && f.Term > term
+}
+
+// findLateStarts finds the leaderships that are known only from a member that was not in touch during the election.
+func (an leaderFinder) findLateStarts() {
+	inTouch := map[*fact.Fact]bool{}
+	for _, l := range an.Leaderless {
+		inTouch[l.FoundLine] = !l.wasIsolated(an.ElectionTimeout) && l.LostLine.Peer != l.Member.ID
+	}
+	for _, r := range an.Leaderships {
+		t := an.WinningCandidacy(r)
+		followsVote := t != nil && len(t.votes) > 0 && r.From <= t.At+an.ElectionTimeout
+		r.BeganEarlier = r.PredatesLogs || !r.Confirmed && !inTouch[r.Began] && !followsVote
+	}
+}
+
+// LeaderAt returns the last leadership that began at or before a time, or nil.
+func (an *Cluster) LeaderAt(at record.Time) *Leadership {
+	next, _ := slices.BinarySearchFunc(an.Leaderships, at+1, func(r *Leadership, at record.Time) int { return cmp.Compare(r.From, at) })
+	if next == 0 {
+		return nil
+	}
+	return an.Leaderships[next-1]
+}
+
+// WinningCandidacy returns the candidacy that began a leadership, or nil.
+func (an *Cluster) WinningCandidacy(r *Leadership) *Candidacy {
+	if from := an.ElectionsFrom(r.Term); len(from) > 0 && from[0].Term == r.Term {
+		for _, t := range from[0].Candidacies {
+			if t.Candidate == r.Leader {
+				return t
+			}
+		}
+	}
+	return nil
+}
+
+// ElectionsFrom returns the elections of the given term and all later ones.
+func (an *Cluster) ElectionsFrom(term uint64) []*election {
+	i, _ := slices.BinarySearchFunc(an.elections, term, func(e *election, term uint64) int { return cmp.Compare(e.Term, term) })
+	return an.elections[i:]
+}
+
+// ShowsFirstElection reports whether the logs go back to the founding of the cluster. A member that joins later or has lost its
+// data also starts in term 0.
+func (an *Cluster) ShowsFirstElection() bool {
+	if len(an.Leaderships) == 0 || !slices.ContainsFunc(an.Facts, IsFirstStart) {
+		return false
+	}
+	first := an.Leaderships[0]
+	return first.Term == 2 || slices.ContainsFunc(an.Facts, func(f *fact.Fact) bool { // Only the list of the founders has entries of term 1.
+		showsFoundersOnly := f.Kind == fact.AskedForVote && f.Last.Term == 1 || f.Kind == fact.Voted && f.PeerLast.Term == 1
+		return f.Term == first.Term && showsFoundersOnly
+	})
+}
+
+func IsFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }

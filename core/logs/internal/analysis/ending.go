@@ -1,0 +1,189 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// shutdownSpanMax is how long it may take to stop all members, one after the other.
+const shutdownSpanMax = record.Minute
+
+// findShutdown finds out whether the logs end because all their writers were told to stop. On the way, the cluster loses its
+// majority and its leader, and that is no trouble.
+func (an *Cluster) findShutdown() {
+	var stops []*Absence
+	for _, a := range an.AbsencesStartingIn(an.End-shutdownSpanMax, an.End) {
+		if !a.Returned && a.IsGraceful() && !an.isRepeated(a) {
+			stops = append(stops, a)
+		}
+	}
+	if len(stops) == 0 || slices.ContainsFunc(an.Members, func(m *Member) bool {
+		return m.HasLog && !an.WasRemoved(m) && !slices.ContainsFunc(stops, func(a *Absence) bool { return a.Member == m && a.Ending == EndSignal })
+	}) {
+		return
+	}
+	slices.SortStableFunc(stops, func(a, b *Absence) int { return cmp.Compare(a.StopEvidence().At, b.StopEvidence().At) })
+	an.Shutdown = stops
+	if n := len(an.Gaps); n > 0 {
+		g := an.Gaps[n-1]
+		g.Planned = g.After == nil && an.isDuringShutdown(g.From+an.ElectionTimeout) && slices.Contains([]GapCause{CauseUnknown, CauseStopped, CauseNoQuorum}, g.Cause) &&
+			!slices.ContainsFunc(g.Absences, func(a *Absence) bool { return !slices.Contains(stops, a) })
+	}
+}
+
+// isRepeated reports whether an absence is a member's third within a few minutes, which no maintenance needs.
+func (an *Cluster) isRepeated(a *Absence) bool {
+	n := 0
+	for _, o := range slices.Backward(an.AbsencesStartingIn(a.From-loopPauseMax, a.From)) {
+		if o.Member != a.Member {
+			continue
+		}
+		if n++; n == 3 {
+			return true
+		}
+	}
+	return false
+}
+
+// isDuringShutdown reports whether the shutdown with which the logs end has begun at a time.
+func (an *Cluster) isDuringShutdown(at record.Time) bool {
+	return len(an.Shutdown) > 0 && at >= an.Shutdown[0].StopEvidence().At
+}
+
+// findFinalLeadership returns the leadership that lasts until the end of the logs, or nil; see also EndsLeaderless.
+func (an *Cluster) findFinalLeadership() *Leadership {
+	if len(an.Leaderships) == 0 || len(an.Gaps) > 0 && an.Gaps[len(an.Gaps)-1].After == nil {
+		return nil
+	}
+	r := an.Leaderships[len(an.Leaderships)-1]
+	for _, f := range FactsBetween(an.Facts, r.From, an.End) {
+		// Members that hear a leader don't answer a candidate, and with pre-vote nobody raises its term without their answers.
+		isOfLaterTerm := r.Term > 0 && f.Term > r.Term && f.Kind != fact.Started
+		if isOfLaterTerm && (an.PreVote || isAnswer(f)) {
+			return nil
+		}
+		if standsAgain(r, f) {
+			return nil // It has stepped down, in lines that are missing.
+		}
+		if f.Kind == fact.LateHeartbeat && f.Member == r.Leader.ID && f.Took > an.longestTimeout() && f.At > an.End-an.ElectionTimeout {
+			return nil // The leader has only just woken up, and may have been replaced.
+		}
+	}
+	if slices.ContainsFunc(an.Members, func(m *Member) bool { return an.lastView(m) == viewLeader }) {
+		return r
+	}
+	return nil
+}
+
+// standsAgain reports whether a fact shows a leader standing for election after its own term began. Its old requests, which can arrive
+// late, have no entry of that term.
+func standsAgain(r *Leadership, f *fact.Fact) bool {
+	switch f.Kind {
+	case fact.StartedElection, fact.BecamePreCandidate:
+		return r.Term > 0 && f.Member == r.Leader.ID && f.Term >= r.Term
+	case fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest:
+		return r.Term > 0 && f.Peer == r.Leader.ID && f.PeerLast.Term >= r.Term
+	}
+	return false
+}
+
+// isAnswer reports whether a fact shows that one member answered another's request for a vote.
+func isAnswer(f *fact.Fact) bool {
+	return f.Peer != f.Member && f.IsAny(fact.Voted, fact.RefusedVote, fact.GotVote, fact.GotRefusal)
+}
+
+// EndsLeaderless reports whether the logs prove that nobody leads when they end: the leader has only just been lost, or too few
+// voters are left that could have one.
+func (an *Cluster) EndsLeaderless() bool {
+	if len(an.Gaps) == 0 || an.Gaps[len(an.Gaps)-1].After != nil {
+		return false
+	}
+	if g := an.Gaps[len(an.Gaps)-1]; !g.IsOneSided() && an.End-g.From <= an.longestTimeout() {
+		return true
+	}
+	now := an.MembershipAt(an.End)
+	left := len(now.Voters)
+	for _, id := range now.Voters {
+		m := an.ByID[id]
+		if an.lastView(m) == viewNoLeader || slices.ContainsFunc(an.Absences, func(a *Absence) bool { return a.Member == m && !a.Returned && !a.TimedOut() }) {
+			left--
+		}
+	}
+	return an.KnowsVoters && left < now.Quorum()
+}
+
+// view is what a member knows about the leader.
+type view uint8
+
+const (
+	viewUnknown view = iota
+	viewLeader
+	viewNoLeader
+)
+
+// lastView returns what a member knows at the end of the logs, which must show a leader.
+func (an *Cluster) lastView(m *Member) view {
+	if n := len(m.Processes); n > 0 {
+		if all := an.Logs.Streams[m.Processes[n-1].Stream].Processes; all[len(all)-1].From-m.ClockOffset > m.Processes[n-1].To {
+			return viewUnknown // Its log goes on with a process that has another id.
+		}
+	}
+	leader := an.Leaderships[len(an.Leaderships)-1].Leader
+	if an.isViewOutdated(m, leader) {
+		return viewUnknown
+	}
+	for _, f := range slices.Backward(m.Facts) {
+		switch f.Kind {
+		case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader:
+			if f.Term < an.Leaderships[len(an.Leaderships)-1].Term {
+				return viewUnknown // Its log ends before the last election.
+			}
+			if f.At < an.End-an.silenceMax() && an.mayHaveWoken(m, leader) {
+				return viewUnknown // It has not had the time to miss its leader.
+			}
+			return viewLeader
+		case fact.LostLeader, fact.Started, fact.Launched, fact.BecameCandidate, fact.BecamePreCandidate, fact.LostQuorum:
+			if m.Facts[len(m.Facts)-1].At < an.End-an.silenceMax() {
+				return viewUnknown
+			}
+			return viewNoLeader
+		case fact.Signal, fact.FatalError:
+			if f.At < an.End-an.longestTimeout() {
+				return viewUnknown
+			}
+		}
+	}
+	return viewUnknown
+}
+
+// isViewOutdated reports whether another member has lost the leader since a member's last line, and the member may have stopped
+// meanwhile: a connection to it broke, or its log has only raft's lines, which would not show a stop.
+func (an *Cluster) isViewOutdated(m, leader *Member) bool {
+	if len(m.Facts) == 0 {
+		return false
+	}
+	since := m.Facts[len(m.Facts)-1].At + 1
+	return slices.ContainsFunc(an.leaderlessStartingIn(since, an.End), func(l *LeaderlessPeriod) bool {
+		return l.LostLine.Peer == leader.ID && (l.FoundLine == nil || l.FoundLine.Kind == fact.Started)
+	}) && (!m.hasServerLines() || slices.ContainsFunc(FactsBetween(m.peerReports, since, an.End), func(f *fact.Fact) bool {
+		return isLoss(f) && f.Fault != fact.FaultTimeout
+	}))
+}
+
+// RecentSlowWrite returns a member's last slow disk write if its log ends soon after it, so that the disk
+// may still be slow. Otherwise it returns nil.
+func (an *Cluster) RecentSlowWrite(m *Member) *fact.Fact {
+	if len(m.Processes) == 0 || an.End == 0 {
+		return nil
+	}
+	end := m.Processes[len(m.Processes)-1].To
+	for _, f := range slices.Backward(FactsBetween(m.Facts, end-an.GracePeriod(), end)) {
+		if f.Kind == fact.SlowDisk {
+			return f
+		}
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// The ids of the findings that are inferred from many lines. They never change; docs/logs.md lists them.
+const (
+	IDFatalError        = "fatal-error"
+	idRestartLoop       = "restart-loop"
+	IDAddedMember       = "added-member-missing"
+	IDNoMajority        = "no-majority"
+	IDLeaderStopped     = "leader-stopped"
+	IDSlowDisk          = cause.SlowDisk
+	IDLeaderFrozen      = "leader-frozen"
+	idLeaderUnseated    = "leader-unseated"
+	idLeaderUnreachable = "leader-unreachable"
+	IDLeaderLost        = "leader-lost"
+	IDMemberDown        = "member-down"
+	IDMemberFrozen      = "member-frozen"
+	IDForcedRestart     = "forced-new-cluster"
+	IDSeparateClusters  = "separate-clusters"
+	idMemberCutOff      = "member-cut-off"
+	IDTermsSkipped      = "terms-skipped"
+	IDRequestsFailed    = "requests-failed"
+)
+
+// Diagnosis is a cluster with its troubles.
+type Diagnosis struct {
+	*Cluster
+
+	Findings []*Finding // the most important first
+	Causes   []string   // their ids, with those of the main findings first
+}
+
+// Finding is a trouble: a row of the table of causes, or one that takes many lines to see.
+type Finding struct {
+	ID      string
+	Rank    cause.Rank
+	Over    bool         // the logs show that it has ended
+	vague   bool         // the logs do not show its reason, so any other trouble may be that
+	follows bool         // another finding accounts for it
+	Main    bool         // the summary names it, and the advice deals with it
+	At      record.Time  // when it began
+	Members []*Member    // those whose trouble it is, as far as the lines name them
+	Row     *cause.Row   // nil if it is inferred
+	Lines   []*fact.Fact // those that show it, sorted by time
+
+	// Details has what else is known: a *KnownCause if there is a row, and otherwise the type that the function that adds the
+	// finding names, if any.
+	Details any
+}
+
+// mainFindingsMax limits the findings that the summary names and gives advice on. The others are only incidents.
+const mainFindingsMax = 3
+
+// diagnose finds the troubles of a cluster and ranks them. Each step sees the findings of the earlier ones, which may account for
+// its own.
+func diagnose(an *Cluster) *Diagnosis {
+	d := &Diagnosis{Cluster: an}
+	d.addKnownCauses()
+	d.settleRefusedChanges()
+	d.addFullDatabases()
+	d.addSeparateClusters()
+	d.addFatalErrors()
+	d.addCostlyAddition()
+	d.addCampaigns()
+	d.addRestartLoops()
+	d.addPauses()
+	d.addLostLeaders()
+	d.addForcedRestart()
+	d.addAbsences()
+	d.addIsolation()
+	d.addFailedRequests()
+	d.addIgnoredCandidates()
+	d.addSkippedTerms()
+	d.rankFindings()
+	return d
+}
+
+func (d *Diagnosis) addFinding(f *Finding) { d.Findings = append(d.Findings, f) }
+
+// rankFindings puts the most important findings first, and chooses the main ones.
+func (d *Diagnosis) rankFindings() {
+	slices.SortStableFunc(d.Findings, func(a, b *Finding) int { return cmp.Compare(a.weight(), b.weight()) })
+	var main []*Finding
+	for _, f := range d.Findings {
+		f.follows = f.follows || slices.ContainsFunc(main, f.followsFrom)
+		if f.Main = !f.follows && len(main) < mainFindingsMax; f.Main {
+			main = append(main, f)
+		}
+	}
+	for _, f := range slices.Concat(main, d.Findings) {
+		if !slices.Contains(d.Causes, f.ID) {
+			d.Causes = append(d.Causes, f.ID)
+		}
+	}
+}
+
+// weight orders findings by rank. One that has ended, or whose reason is unknown, comes after all troubles of the cluster that go on.
+func (f *Finding) weight() int {
+	if (f.Over || f.vague) && f.Rank <= cause.Degraded {
+		return 2*int(cause.Degraded) + 1
+	}
+	return 2 * int(f.Rank)
+}
+
+// followsFrom reports whether a finding adds nothing to a more important one.
+func (f *Finding) followsFrom(higher *Finding) bool {
+	switch {
+	case f.ID == higher.ID:
+		return true
+	case higher.Over && !f.Over:
+		return false
+	case f.Rank == cause.Symptom || f.Row != nil && f.Row.Rank == cause.Symptom && higher.Rank == cause.Fatal:
+		return higher.Rank < cause.Client
+	case f.ID == cause.SlowRequests && higher.ID == IDNoMajority:
+		return true
+	case f.Row != nil && f.Row.Topic == cause.Load:
+		return higher.ID == IDSlowDisk || higher.ID == IDLeaderFrozen
+	case f.Row != nil && f.Row.Peers == cause.Silent:
+		return higher.Row == nil || higher.Rank == cause.Fatal || higher.Row.Peers == cause.Obstructed
+	}
+	return false
+}
+
+// explainsEnd reports whether a finding says why a member's process ends.
+func (f *Finding) explainsEnd(m *Member) bool {
+	return (f.Rank == cause.Fatal || f.ID == idRestartLoop) && slices.Contains(f.Members, m)
+}
+
+// IsObstacle reports whether a finding names something that keeps members from talking to each other.
+func (f *Finding) IsObstacle() bool { return f.Row != nil && f.Row.Peers == cause.Obstructed }
+
+// isCampaign reports whether a finding is about a member that gets no majority.
+func (f *Finding) isCampaign() bool { return f.ID == IDNoMajority && len(f.Members) > 0 }
+
+// Current returns the first finding that goes on when the logs end and that fits, or nil.
+func (d *Diagnosis) Current(fits func(*Finding) bool) *Finding {
+	if i := slices.IndexFunc(d.Findings, func(f *Finding) bool { return !f.Over && fits(f) }); i >= 0 {
+		return d.Findings[i]
+	}
+	return nil
+}
+
+// Has reports whether a finding that fits goes on when the logs end.
+func (d *Diagnosis) Has(fits func(*Finding) bool) bool { return d.Current(fits) != nil }
+
+// CannotRun reports whether a finding says why a member does not keep running when the logs end.
+func (d *Diagnosis) CannotRun(m *Member) bool {
+	return d.Has(func(f *Finding) bool { return f.explainsEnd(m) })
+}
+
+// IsStopExplained reports whether a finding says why a member's process ended, even if it runs again.
+func (d *Diagnosis) IsStopExplained(m *Member) bool {
+	return slices.ContainsFunc(d.Findings, func(f *Finding) bool { return f.explainsEnd(m) })
+}
+
+// WorkingLeadership returns the leadership that lasts until the logs end, unless a finding casts doubt on it.
+func (d *Diagnosis) WorkingLeadership() *Leadership {
+	r := d.Final
+	if r == nil || r.Ended != nil || d.CannotRun(r.Leader) || d.Has((*Finding).isCampaign) {
+		return nil
+	}
+	return r
+}

@@ -1,0 +1,162 @@
+package analysis
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// KnownCause has the details of a finding for a row of the table of causes.
+type KnownCause struct {
+	OwnRank cause.Rank // the rank of the trouble by itself, also if it is only a side of another
+	Quoted  *fact.Fact // the line that says most
+
+	Cleared *fact.Fact  // the line that shows that its alarm was cleared; may be nil
+	IsStale bool        // it raises an alarm, which no line has shown for long
+	Settled *Membership // the later change that did away with the obstacle to a refused one; may be nil
+
+	Founder    *Member // the member that has founded a cluster of its own; may be nil
+	IsStranger bool    // the failed connections came from outside the cluster
+
+	Blocked         []*Campaign // the campaigns that fail because of it
+	ToldByCampaigns bool        // it is about silent peers, which those campaigns name
+}
+
+// addKnownCauses adds a finding for each row of the table of causes that some line shows, in the table's order.
+func (d *Diagnosis) addKnownCauses() {
+	byRow := map[uint16][]*fact.Fact{}
+	for _, f := range d.Signs {
+		if !f.Cause().Ends {
+			byRow[f.Sign] = append(byRow[f.Sign], f)
+		}
+	}
+	for _, row := range slices.Sorted(maps.Keys(byRow)) {
+		slices.SortStableFunc(byRow[row], func(a, b *fact.Fact) int { return cmp.Compare(d.TimeOf(a), d.TimeOf(b)) })
+		found := d.causeFinding(byRow[row])
+		if d.Has(func(earlier *Finding) bool { return d.areOneTrouble(earlier, found) }) {
+			found.Rank, found.follows = cause.Symptom, true
+		}
+		d.addFinding(found)
+	}
+}
+
+// areOneTrouble reports whether two findings are sides of one trouble, which the earlier one names. One member's failure is never
+// that of another.
+func (d *Diagnosis) areOneTrouble(earlier, found *Finding) bool {
+	sharesTopic := found.Row.Topic != 0 && earlier.Row.Topic == found.Row.Topic
+	if !sharesTopic || earlier.follows || earlier.Rank > found.Rank {
+		return false
+	}
+	if found.Rank != cause.Fatal {
+		return true
+	}
+	told := d.IdentifyWriters(earlier.Lines)
+	return !slices.ContainsFunc(d.IdentifyWriters(found.Lines), func(w writer) bool { return !slices.Contains(told, w) })
+}
+
+// causeFinding returns the finding for the lines of one row, which must be sorted by time.
+func (d *Diagnosis) causeFinding(lines []*fact.Fact) *Finding {
+	row := lines[0].Cause()
+	known := &KnownCause{Quoted: mostTelling(lines), Cleared: d.clearedBy(lines[len(lines)-1])}
+	found := &Finding{ID: row.ID, Rank: row.Rank, Row: row, Lines: lines, Details: known}
+	found.At, found.Over, found.Members = d.TimeOf(lines[0]), d.isOver(lines), d.WritersOf(lines)
+	if known.Quoted.Kind == fact.FatalError {
+		found.Rank = cause.Fatal
+	}
+	hasFounded := func(m *Member) bool { return len(d.Logs.OwnClusterStarts[m.ID]) > 0 }
+	if i := slices.IndexFunc(d.Members, hasFounded); i >= 0 && row.ID == cause.ClusterIDMismatch {
+		known.Founder = d.Members[i]
+	}
+	if known.IsStranger = !found.Over && d.isFromStranger(lines); known.IsStranger {
+		found.Rank = cause.Client
+	}
+	known.IsStale = !found.Over && row.RaisesAlarm() && found.Rank != cause.Fatal && d.isOld(lines)
+	known.OwnRank = found.Rank
+	return found
+}
+
+// mostTelling returns the first fatal error among some lines, or else the first that is more than the name of an alarm.
+func mostTelling(lines []*fact.Fact) *fact.Fact {
+	best := lines[0]
+	for _, f := range lines {
+		if f.Kind == fact.FatalError && best.Kind != fact.FatalError || best.Kind == fact.Alarm && f.Kind != fact.Alarm {
+			best = f
+		}
+	}
+	return best
+}
+
+// settleRefusedChanges ends the findings about refused changes of the membership if a later change has done away with the obstacle.
+func (d *Diagnosis) settleRefusedChanges() {
+	for _, f := range d.Findings {
+		ofLearner := f.ID == cause.LearnerNotReady || f.ID == cause.TooManyLearners
+		if f.Over || !ofLearner && f.ID != cause.ChangeRefused && f.ID != cause.MemberExists {
+			continue
+		}
+		refused := d.TimeOf(f.Lines[len(f.Lines)-1])
+		for i, now := range d.Memberships[1:] {
+			makesRoom := !ofLearner || len(now.Learners) < len(d.Memberships[i].Learners)
+			if refused > 0 && now.At > refused && makesRoom {
+				f.Over, f.Details.(*KnownCause).Settled = true, &now
+				break
+			}
+		}
+	}
+}
+
+// FullDatabase is the detail of a finding whose lines are pairs of a database's size and its quota.
+type FullDatabase struct{}
+
+// fullPercent is how much of its quota a database has at least if it counts as full. etcd refuses the write that would exceed the
+// quota, so the size may stay just below it.
+const fullPercent = 99
+
+// addFullDatabases adds a finding with a FullDatabase if the sizes that etcd logs at a start, a compaction or a defragmentation have
+// reached the quota.
+func (d *Diagnosis) addFullDatabases() {
+	topic := cause.Find(cause.DatabaseFull).Topic
+	if d.Group().Program != record.Etcd || slices.ContainsFunc(d.Signs, func(f *fact.Fact) bool { return f.Cause().Topic == topic }) {
+		return // Lines about the alarm itself say more.
+	}
+	found := &Finding{ID: cause.DatabaseFull, Rank: cause.Blocking, Over: true, Details: FullDatabase{}}
+	for _, m := range d.Members {
+		if full, quota, shrunk := d.lastFullSize(m); full != nil {
+			found.Lines, found.Over = append(found.Lines, full, quota), found.Over && shrunk
+		}
+	}
+	if len(found.Lines) > 0 {
+		found.At = d.TimeOf(found.Lines[0])
+		d.addFinding(found)
+	}
+}
+
+// lastFullSize returns the last line in which a member's database is as large as its quota, and the line with that quota. shrunk says
+// that there has been room since.
+func (d *Diagnosis) lastFullSize(m *Member) (full, quota *fact.Fact, shrunk bool) {
+	var lines []*fact.Fact
+	for _, f := range d.secondary {
+		if f.Member == m.ID && f.Bytes > 0 && (f.Kind == fact.Quota || f.Kind == fact.DatabaseSize) {
+			lines = append(lines, f)
+		}
+	}
+	slices.SortStableFunc(lines, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
+	var size, limit *fact.Fact
+	for _, f := range lines {
+		if f.Kind == fact.Quota {
+			limit = f
+		} else {
+			size = f
+		}
+		if size == nil || limit == nil {
+			continue
+		}
+		if shrunk = size.Bytes < limit.Bytes/100*fullPercent; !shrunk {
+			full, quota = size, limit
+		}
+	}
+	return full, quota, shrunk
+}

@@ -1,0 +1,84 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
+)
+
+// addFatalErrors adds a finding for each member that ended with an error that the table of causes lacks. Its line is the first error of
+// the last such process, and its detail the *lifeline.
+func (d *Diagnosis) addFatalErrors() {
+	for _, l := range d.lifelines {
+		for _, p := range slices.Backward(l.processes) {
+			if p.Failed() && p.Cause == nil {
+				found := &Finding{ID: IDFatalError, Rank: cause.Fatal, At: d.TimeOf(p.Exit), Lines: []*fact.Fact{p.Exit}, Details: l}
+				found.Over, found.Members = d.hasRestarted(found.Lines), d.WritersOf(found.Lines)
+				d.addFinding(found)
+				break
+			}
+		}
+	}
+}
+
+// RestartLoop has the details of a finding about a member that ends again and again. The finding has a line for each end.
+type RestartLoop struct {
+	Processes []reading.Process
+	Longest   record.Time      // the longest that one of them may have run
+	Recovered *reading.Process // a later process that has run for much longer; may be nil
+	HasReason bool             // another finding names the error that ends them
+}
+
+// Last returns the loop's last process.
+func (l *RestartLoop) Last() *reading.Process { return &l.Processes[len(l.Processes)-1] }
+
+// addRestartLoops adds a finding with a *RestartLoop for each member that ends again and again.
+func (d *Diagnosis) addRestartLoops() {
+	for _, l := range d.lifelines {
+		if processes := l.lastLoop(); processes != nil {
+			d.addFinding(d.loopFinding(l, &RestartLoop{Processes: processes}))
+		}
+	}
+}
+
+func (d *Diagnosis) loopFinding(l *Lifeline, loop *RestartLoop) *Finding {
+	found := &Finding{ID: idRestartLoop, Rank: cause.Fatal, Details: loop}
+	for i, p := range loop.Processes {
+		silentEnd := &fact.Fact{Member: l.ID, Stream: p.Stream, Line: p.FirstLine, At: p.To}
+		found.Lines = append(found.Lines, cmp.Or(p.LastWords(), silentEnd))
+		loop.Longest = max(loop.Longest, p.To-p.From)
+		if !p.HasStart && i > 0 {
+			loop.Longest = max(loop.Longest, p.To-loop.Processes[i-1].To)
+		}
+	}
+	first, last, now := found.Lines[0], loop.Last(), &l.processes[len(l.processes)-1]
+	if now != last && now.To-now.From > max(2*loop.Longest, record.Minute) {
+		loop.Recovered = now
+	}
+	found.At, found.Members = d.TimeOf(first), d.WritersOf(found.Lines)
+	found.Over = loop.Recovered != nil || d.isRemovedAfter(d.WriterOf(first), cmp.Or(last.Cause, first), last.To)
+	switch {
+	case last.Failed():
+		found.follows = true
+		if reason := d.errorFinding(last); reason != nil {
+			reason.Over = reason.Over && (found.Over || loop.Longest < d.GracePeriod())
+			found.Over, loop.HasReason = reason.Over, true
+		}
+	case last.Exit != nil:
+		found.Rank = cause.NoMajority // A probe may only react to one of the troubles of that rank or above.
+	}
+	return found
+}
+
+// errorFinding returns the finding about the error that ended a process, or nil.
+func (d *Diagnosis) errorFinding(p *reading.Process) *Finding {
+	i := slices.IndexFunc(d.Findings, func(f *Finding) bool { return slices.Contains(f.Lines, cmp.Or(p.Cause, p.Exit)) })
+	if i < 0 {
+		return nil
+	}
+	return d.Findings[i]
+}

@@ -1,0 +1,174 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// LeaderGap is a period without a working leader: either there was none, or the leader could not make
+// progress.
+type LeaderGap struct {
+	Before, After *Leadership // after is nil if no leader follows in the logs
+	From, To      record.Time
+	Cause         GapCause
+	Disruptor     *Member      // the member whose higher term deposed the leader, or probably did
+	MissedBy      *Member      // the member whose log is the only evidence of the leader change, which it missed; may be the old leader
+	Absences      []*Absence   // the leader's absence, or the absences that cost it the majority
+	Decisive      []*Absence   // for a lost majority, the first of absences, up to the one that was one too many
+	Evidence      []*fact.Fact // the lines that show the cause
+	Stall         record.Time  // how long the leader's disk or process froze
+	Failed        []*Candidacy // the candidacies that failed
+	Coarse        bool         // from or to has a resolution of only one second
+	Planned       bool         // the gap is a part of the shutdown with which the logs end
+	EndedEarlier  bool         // the gap may have ended at some unknown time before to
+	BeganEarlier  bool         // the gap began at some unknown time before from
+}
+
+// Length returns how long there was no leader.
+func (g *LeaderGap) Length() record.Time { return max(g.To-g.From, 0) }
+
+// HasUnknownStart reports whether the leader may have been lost later than from.
+func (g *LeaderGap) HasUnknownStart() bool {
+	return g.Cause == CauseStopped && g.Absences[0].HasUnknownStart() && !g.BeganEarlier
+}
+
+// LikelyCause returns the cause, or the most likely one if it is unknown.
+func (g *LeaderGap) LikelyCause() GapCause {
+	if g.Cause == CauseUnknown && g.Disruptor != nil {
+		return CauseHigherTerm
+	}
+	return g.Cause
+}
+
+// GapCause is the reason why a leader was lost.
+type GapCause uint8
+
+const (
+	CauseUnknown     GapCause = iota
+	CauseTransfer             // a leadership transfer
+	CauseStopped              // the leader's process ended
+	CauseNoQuorum             // the leader could not reach a majority
+	CauseHigherTerm           // a member with a higher term came back
+	CauseDisk                 // the leader's disk did not finish a write
+	CausePause                // the leader's process froze
+	CauseUnreachable          // the leader's messages did not arrive
+)
+
+// gapFinder finds the periods without a working leader, and their causes.
+type gapFinder struct{ *Cluster }
+
+// findGaps finds the periods without a working leader, and their causes.
+func (an gapFinder) findGaps() {
+	for i, r := range an.Leaderships {
+		var next *Leadership
+		if i+1 < len(an.Leaderships) {
+			next = an.Leaderships[i+1]
+		}
+		g := &LeaderGap{Before: r, After: next, To: an.End}
+		if next != nil {
+			g.To = next.From
+			g.Coarse = next.Began.Coarse
+		} else if r.Ended == nil && !an.leftAfter(r.Leader, r.From) && !an.isLostByAllFollowers(r) {
+			continue // this leadership lasts until the end of the logs
+		}
+		an.findCause(g)
+		if next != nil && g.Cause != CauseTransfer {
+			mayMissLeader := next.Term > r.Term+1 && !an.isWatched(g)
+			g.EndedEarlier = next.BeganEarlier || mayMissLeader
+		}
+		g.Coarse = g.Coarse || len(g.Evidence) > 0 && g.Evidence[0].Coarse
+		for _, e := range an.ElectionsFrom(r.Term + 1) {
+			if next != nil && e.Term >= next.Term {
+				break
+			}
+			for _, t := range e.Candidacies {
+				if !t.Won {
+					g.Failed = append(g.Failed, t)
+				}
+			}
+		}
+		an.Gaps = append(an.Gaps, g)
+	}
+}
+
+// isLostByAllFollowers reports whether the leader has no log of its own, and every member that has one lost this
+// leader and never found another.
+func (an gapFinder) isLostByAllFollowers(r *Leadership) bool {
+	lost := 0
+	for _, l := range an.Leaderless {
+		if l.FoundLine == nil && l.LostLine.Peer == r.Leader.ID && l.From >= r.From {
+			lost++
+		}
+	}
+	others := 0
+	for _, m := range an.Members {
+		if m != r.Leader && m.HasLog {
+			others++
+		}
+	}
+	return others > 0 && lost == others && !r.Leader.HasLog
+}
+
+// isWatched reports whether some member's log covers a whole gap, and so would show a leader in it.
+func (an gapFinder) isWatched(g *LeaderGap) bool {
+	return slices.ContainsFunc(an.Members, func(m *Member) bool {
+		p := m.processUntil(g.To)
+		return len(m.Processes) == 0 && m.HasLog || p != nil && p.From <= g.From+an.ElectionTimeout
+	})
+}
+
+// leftAfter reports whether a member's process ended after a time, or the member is out of reach when the logs end.
+func (an gapFinder) leftAfter(m *Member, at record.Time) bool {
+	return slices.ContainsFunc(an.Absences, func(a *Absence) bool { return a.Member == m && (!a.Returned || a.From >= at && !a.TimedOut()) })
+}
+
+// Failures returns the periods without a working leader that were not planned.
+func (an *Cluster) Failures() []*LeaderGap {
+	return slices.DeleteFunc(slices.Clone(an.Gaps), func(g *LeaderGap) bool { return g.Cause == CauseTransfer || g.Planned || an.FollowsRemoval(g) })
+}
+
+// OpenGap returns the period without a leader that lasts until the logs end, or nil if there is none or it is planned.
+func (an *Cluster) OpenGap() *LeaderGap {
+	if n := len(an.Gaps); n > 0 && an.Gaps[n-1].After == nil && !an.Gaps[n-1].Planned {
+		return an.Gaps[n-1]
+	}
+	return nil
+}
+
+// IsOneSided reports whether a gap that goes on shows only in the logs of followers, which may be the ones that are cut off.
+func (g *LeaderGap) IsOneSided() bool {
+	return g.After == nil && !g.Before.Leader.HasLog && (g.Cause == CauseUnknown || g.Cause == CauseUnreachable)
+}
+
+// GapAt returns the period without a working leader that includes a time, or nil.
+func (an *Cluster) GapAt(at record.Time) *LeaderGap {
+	if gaps := an.gapsFrom(at); len(gaps) > 0 && gaps[0].From <= at && at <= gaps[0].To {
+		return gaps[0]
+	}
+	return nil
+}
+
+// gapsFrom returns the last gap that began at or before the given time, followed by all later ones.
+func (an *Cluster) gapsFrom(at record.Time) []*LeaderGap {
+	next, _ := slices.BinarySearchFunc(an.Gaps, at+1, func(g *LeaderGap, at record.Time) int { return cmp.Compare(g.From, at) })
+	return an.Gaps[max(next-1, 0):]
+}
+
+// IsProven reports whether the logs show that the whole gap had no leader.
+func (an *Cluster) IsProven(g *LeaderGap) bool {
+	isBounded := !g.HasUnknownStart() && !g.EndedEarlier && g.MissedBy == nil
+	return isBounded && (g.After != nil || an.EndsLeaderless())
+}
+
+// LostLeaderFacts returns the lines in which the other members gave up on the leader.
+func (an *Cluster) LostLeaderFacts(g *LeaderGap) (lost []*fact.Fact) {
+	for _, l := range an.leaderlessStartingIn(g.Before.From, g.To) {
+		if l.Member != g.Before.Leader && l.LostLine.Peer == g.Before.Leader.ID {
+			lost = append(lost, l.LostLine)
+		}
+	}
+	return lost
+}

@@ -1,0 +1,146 @@
+package analysis
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
+)
+
+// namer names the members.
+type namer struct{ *Cluster }
+
+// nameMembers gives every member a name: its etcd name, or else that of its host or pod, or else S1, S2 and
+// so on. A replacement often has the same etcd name as the member that it replaces, so duplicate names get
+// the first digits of the id as a suffix: etcd-2-1548.
+func (an namer) nameMembers(orphans []*fact.Fact) {
+	hosts := map[string]string{} // member names, keyed by peer URL
+	urls := map[fact.ID]string{}
+	var settings []*fact.Fact // Those in a mixed stream belong to no member, but still list the names of all.
+	for _, f := range orphans {
+		if f.Kind == fact.Named && an.Logs.Streams[f.Stream].Mixed {
+			settings = append(settings, f)
+		}
+	}
+	for _, f := range slices.Concat(settings, an.Facts) {
+		switch f.Kind {
+		case fact.Named:
+			own, cluster, _ := strings.Cut(f.Text, "\n")
+			an.setName(f.Member, own)
+			for _, pair := range strings.Split(cluster, ",") {
+				if name, url, is := strings.Cut(pair, "="); is {
+					hosts[url] = name
+				}
+			}
+		case fact.Published:
+			an.setName(f.Member, f.Text)
+		case fact.AddedMember:
+			urls[f.Peer] = strings.Trim(f.Text, `[]"`)
+		}
+	}
+	for _, m := range an.Members {
+		if m.Name == "" {
+			an.setName(m.ID, hosts[urls[m.ID]])
+		}
+	}
+	named := map[*Member]bool{}
+	for _, m := range an.Members {
+		named[m], m.ownName, m.Address = m.Name != "", m.Name, hostOf(urls[m.ID])
+	}
+	for url, name := range hosts {
+		if i := slices.IndexFunc(an.Members, func(m *Member) bool { return m.ownName == name && urls[m.ID] == "" }); i >= 0 {
+			an.Members[i].Address = max(an.Members[i].Address, hostOf(url)) // max makes the choice among several URLs stable
+		}
+	}
+	for _, f := range slices.Concat(an.Facts, an.secondary) {
+		if m := an.ByID[f.Peer]; m != nil && m.Address == "" && f.Sign > 0 {
+			m.Address = dialledAddress(f.Quote)
+		}
+	}
+	for _, stream := range an.Logs.Streams {
+		for _, proc := range stream.Processes {
+			if m := an.ByID[proc.Member]; m != nil && m.Name == "" && !stream.Mixed {
+				an.setName(m.ID, stream.Writer)
+			}
+		}
+	}
+	slices.SortFunc(an.Members, func(a, b *Member) int {
+		return cmp.Or(CompareNames(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+	used := an.countNames()
+	for _, m := range an.Members {
+		if named[m] && used[m.Name] > 1 {
+			id := fmt.Sprintf("%x", m.ID)
+			m.Name += "-" + id[:min(len(id), 4)]
+		}
+	}
+	used = an.countNames()
+	for i, m := range an.Members {
+		if m.Name == "" || used[m.Name] > 1 {
+			m.Name, m.Numbered = fmt.Sprintf("S%d", i+1), true
+		}
+	}
+}
+
+// hostOf returns the host and port of the first URL in a text, or "" if they are not safe in a sentence.
+func hostOf(urls string) string {
+	_, rest, _ := strings.Cut(urls, "://")
+	if end := strings.IndexAny(rest, `/ ,"\`); end >= 0 {
+		rest = rest[:end]
+	}
+	if rest == "" || len(rest) > addressBytesMax || !quote.IsWord(strings.NewReplacer(":", "", "[", "", "]", "").Replace(rest)) {
+		return ""
+	}
+	return rest
+}
+
+const addressBytesMax = 200
+
+// dialledAddress returns the peer's address in the error of a connection that failed, or "".
+func dialledAddress(failure string) string {
+	if host := hostOf(failure); host != "" {
+		return host
+	}
+	for _, before := range []string{"lookup ", "dial tcp "} {
+		if _, rest, is := strings.Cut(failure, before); is {
+			return strings.TrimSuffix(hostOf("://"+rest), ":")
+		}
+	}
+	return ""
+}
+
+func (an namer) countNames() map[string]int {
+	used := map[string]int{}
+	for _, m := range an.Members {
+		used[m.Name]++
+	}
+	return used
+}
+
+// nameBytesMax limits the length of a member's name, so that a damaged line cannot fill the report.
+const nameBytesMax = 60
+
+// setName sets the name of a member. It ignores "default", which is etcd's name for unnamed members.
+func (an namer) setName(id fact.ID, name string) {
+	if m := an.ByID[id]; m != nil && name != "default" && IsName(name) {
+		m.Name = name
+	}
+}
+
+// IsName reports whether a text is safe as a name in a sentence and in a script.
+func IsName(text string) bool { return len(text) <= nameBytesMax && quote.IsWord(text) }
+
+// CompareNames puts members without a name last, and etcd-2 before etcd-10.
+func CompareNames(a, b string) int {
+	if a == "" || b == "" {
+		return cmp.Compare(len(b), len(a))
+	}
+	stemA, stemB := strings.TrimRight(a, "0123456789"), strings.TrimRight(b, "0123456789")
+	if stemA == stemB {
+		return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
+	}
+	return cmp.Compare(a, b)
+}

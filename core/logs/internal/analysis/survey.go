@@ -1,0 +1,185 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+)
+
+// survey sorts the lines of all logs into clusters.
+type survey struct {
+	logs     *reading.Logs
+	clusters []*Cluster
+	orphans  []*fact.Fact // the facts that belong to no known cluster
+
+	ofEtcd     []bool                          // for each file, whether etcd wrote it
+	candidates func(reading.Origin) []*Cluster // see clustersByOrigin
+}
+
+// Analyse returns the clusters in finished logs that are worth a report, sorted by time.
+func Analyse(logs *reading.Logs) (all []*Diagnosis) {
+	s := &survey{logs: logs, ofEtcd: logs.FilesFromEtcd()}
+	s.groupByCluster()
+	s.selectGroups()
+	for _, an := range s.clusters {
+		an.analyse(s.orphans)
+	}
+	slices.SortStableFunc(s.clusters, func(a, b *Cluster) int {
+		return cmp.Or(cmp.Compare(a.GroupRank, b.GroupRank), cmp.Compare(a.Start, b.Start))
+	})
+	s.ensureReport()
+	s.candidates = s.clustersByOrigin()
+	s.findLifelines()
+	s.findUnexplained()
+	s.findSigns()
+	for _, an := range s.clusters {
+		if an.Neighbours = s.clusters; an.isReportable() {
+			all = append(all, diagnose(an))
+		}
+	}
+	return all
+}
+
+// groupByCluster makes one analysis for each group of members that mention each other (union-find).
+func (s *survey) groupByCluster() {
+	r := s.logs
+	parent := map[fact.ID]fact.ID{}
+	var root func(id fact.ID) fact.ID
+	root = func(id fact.ID) fact.ID {
+		if p, known := parent[id]; known && p != id {
+			parent[id] = root(p)
+			return parent[id]
+		}
+		parent[id] = id
+		return id
+	}
+	join := func(a, b fact.ID) {
+		if a != 0 && b != 0 {
+			parent[root(a)] = root(b)
+		}
+	}
+	ofStream := make([]fact.ID, len(r.Streams))
+	for f := range r.Facts {
+		if f.Kind.IsSecondary() {
+			continue
+		}
+		anchor := cmp.Or(f.Member, f.Peer)
+		join(anchor, f.Peer)
+		if f.Kind == fact.ChangedLeader {
+			join(anchor, f.Other)
+		}
+		for _, id := range f.Voters {
+			join(anchor, id)
+		}
+		for _, id := range f.Learners {
+			join(anchor, id)
+		}
+		ofStream[f.Stream] = cmp.Or(ofStream[f.Stream], anchor)
+	}
+	byRoot := map[fact.ID]*Cluster{}
+	var secondary []*fact.Fact
+	for f := range r.Facts {
+		id := cmp.Or(f.Member, f.Peer, ofStream[f.Stream])
+		if id == 0 || f.Kind.IsSecondary() {
+			secondary = append(secondary, f)
+			continue
+		}
+		an := byRoot[root(id)]
+		if an == nil {
+			an = newCluster(r)
+			byRoot[root(id)] = an
+			s.clusters = append(s.clusters, an)
+		}
+		an.add(f)
+	}
+	for _, f := range secondary {
+		if an := byRoot[root(cmp.Or(f.Member, f.Peer, ofStream[f.Stream]))]; an != nil {
+			an.secondary = append(an.secondary, f)
+		} else { // the line cannot be attributed to any cluster
+			s.orphans = append(s.orphans, f)
+		}
+	}
+	for _, stream := range r.Streams {
+		if an := byRoot[root(ofStream[stream.Index])]; an != nil {
+			an.Sources[stream.File] = true
+			if stream.Processes[len(stream.Processes)-1].Member == 0 { // No member's process tells when this log ends.
+				an.End = max(an.End, stream.Now)
+			}
+			if stream.Zoned && !an.Zoned {
+				an.Zone, an.Zoned = stream.Zone, true
+			}
+		}
+		for _, proc := range stream.Processes {
+			if an := byRoot[root(proc.Member)]; an != nil && proc.Member != 0 && !stream.Mixed {
+				m := an.member(proc.Member)
+				m.Processes = append(m.Processes, proc)
+			}
+		}
+	}
+}
+
+// ensureReport makes sure that there is a report if etcd wrote any line.
+func (s *survey) ensureReport() {
+	wrote := false
+	for i, f := range s.logs.Files {
+		wrote = wrote || f.FromEtcd || f.HasWarnings && s.ofEtcd[i]
+	}
+	if !wrote || slices.ContainsFunc(s.clusters, (*Cluster).isReportable) {
+		return
+	}
+	if len(s.clusters) == 0 {
+		an := newCluster(s.logs)
+		for _, stream := range s.logs.Streams {
+			an.Start, an.End = cmp.Or(an.Start, stream.Processes[0].From), max(an.End, stream.Now)
+			if stream.Zoned && !an.Zoned {
+				an.Zone, an.Zoned = stream.Zone, true
+			}
+		}
+		membershipFinder{an}.findMemberships()
+		an.findQuorumMargins()
+		s.clusters = []*Cluster{an}
+	}
+	s.clusters[0].isExcerpt = true
+}
+
+// clustersByOrigin returns a function that finds the clusters to which a line may belong: those with facts
+// from the same stream, or else from the same rotated log, or else all clusters.
+func (s *survey) clustersByOrigin() func(reading.Origin) []*Cluster {
+	r := s.logs
+	var all []*Cluster
+	ofStream, ofGroup := map[int][]*Cluster{}, map[string][]*Cluster{}
+	groups := make([]string, len(r.Files))
+	for i, f := range r.Files {
+		groups[i] = reading.RotationGroup(f.Name)
+	}
+	with := func(clusters []*Cluster, an *Cluster) []*Cluster {
+		if len(clusters) > 0 && clusters[len(clusters)-1] == an {
+			return clusters
+		}
+		return append(clusters, an)
+	}
+	for _, an := range s.clusters {
+		if !an.isReportable() {
+			continue
+		}
+		all = append(all, an)
+		last := reading.NoStream
+		for _, f := range an.Facts {
+			if f.Stream != last {
+				name := groups[r.Streams[f.Stream].File]
+				last, ofStream[f.Stream], ofGroup[name] = f.Stream, with(ofStream[f.Stream], an), with(ofGroup[name], an)
+			}
+		}
+	}
+	return func(from reading.Origin) []*Cluster {
+		if clusters := ofStream[from.Stream]; clusters != nil {
+			return clusters
+		}
+		if clusters := ofGroup[groups[from.File]]; clusters != nil {
+			return clusters
+		}
+		return all
+	}
+}

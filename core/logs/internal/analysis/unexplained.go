@@ -1,0 +1,136 @@
+package analysis
+
+import (
+	"maps"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+)
+
+// unexplainedLines are the warnings that an analysis does not account for.
+type unexplainedLines struct {
+	byTemplate map[string]*reading.TemplateCount
+	Dropped    int                  // the number of lines that were only counted, because their templates were evicted
+	Kinds      [fact.KindCount]bool // the kinds of facts that occur among the unexplained lines
+}
+
+// Any reports whether there is at least one unexplained line.
+func (u *unexplainedLines) Any() bool { return len(u.byTemplate) > 0 || u.Dropped > 0 }
+
+// HasWarnings reports whether an unexplained line has a level that shows trouble.
+func (u *unexplainedLines) HasWarnings() bool {
+	return u.Dropped > 0 || len(u.byTemplate) > 0 && u.Sorted()[0].Severity < reading.SeverityUnknown
+}
+
+func (u *unexplainedLines) add(r *reading.Template, count int, places ...reading.Position) {
+	t := u.byTemplate[r.Key]
+	if t == nil {
+		if u.byTemplate == nil {
+			u.byTemplate = map[string]*reading.TemplateCount{}
+		}
+		t = &reading.TemplateCount{Template: r.Clone()}
+		u.byTemplate[r.Key] = t
+	}
+	t.Add(r, count, places)
+}
+
+// Sorted returns the templates with their counts, the most important first.
+func (u *unexplainedLines) Sorted() []*reading.TemplateCount {
+	return slices.SortedFunc(maps.Values(u.byTemplate), (*reading.TemplateCount).Compare)
+}
+
+// findUnexplained adds each warning without a fact to the clusters that it may belong to.
+func (s *survey) findUnexplained() {
+	warnings := &s.logs.Warnings
+	for _, from := range s.logs.Streams {
+		for _, an := range s.candidates(reading.Origin{File: from.File, Stream: from.Index}) {
+			an.noteMixing(from) // Its warnings count here, even if it has no other facts.
+		}
+	}
+	for _, an := range s.clusters {
+		an.Unexplained.Kinds = warnings.Kinds
+	}
+	for _, key := range warnings.Sorted() {
+		t := warnings.Counts[key]
+		if !s.ofEtcd[key.File] && t.Severity >= reading.SeverityUnknown {
+			continue // The file is not a log of etcd, and the report says so.
+		}
+		for _, an := range s.candidates(key.Origin) {
+			an.Unexplained.add(&t.Template, t.Count, t.Positions...)
+		}
+	}
+	for from, count := range warnings.Dropped {
+		for _, an := range s.candidates(from) {
+			if s.ofEtcd[from.File] {
+				an.Unexplained.Dropped += count
+			}
+		}
+	}
+}
+
+// findSigns goes through the facts that no incident accounts for. Those that show a known cause become signs, and the other warnings
+// count as unexplained.
+func (s *survey) findSigns() {
+	r := s.logs
+	add := func(an *Cluster, f *fact.Fact) {
+		an.Unexplained.Kinds[f.Kind] = true
+		switch file := r.Streams[f.Stream].File; {
+		case f.Sign > 0 && !(warningExplainer{an}).dependsOnWriter(f):
+			if s.ofEtcd[file] {
+				an.Signs = append(an.Signs, f)
+			}
+		case f.Template > 0:
+			an.Unexplained.add(r.Warnings.Templates[f.Template-1], int(f.Count), reading.Position{File: file, Line: f.Line})
+		}
+	}
+	orphans := s.orphans
+	for _, an := range s.clusters {
+		if !an.isReportable() {
+			orphans = append(append(orphans, an.Facts...), an.secondary...)
+			continue
+		}
+		for _, f := range (warningExplainer{an}).unexplainedFacts() {
+			add(an, f)
+		}
+	}
+	for _, f := range orphans {
+		for _, an := range s.candidates(reading.Origin{File: r.Streams[f.Stream].File, Stream: f.Stream}) {
+			if f.Template > 0 || f.Sign > 0 {
+				add(an, f)
+			} else if !f.Kind.IsSecondary() {
+				an.Unattributed = append(an.Unattributed, f)
+			}
+		}
+	}
+	for _, an := range s.clusters {
+		an.Signs = withoutMentions(an.Signs)
+	}
+}
+
+// withoutMentions removes the signs within prose, if a real line shows a trouble that is at least as serious.
+func withoutMentions(signs []*fact.Fact) []*fact.Fact {
+	worst := cause.Symptom + 1
+	for _, f := range signs {
+		if !f.Mention {
+			worst = min(worst, f.Cause().Rank)
+		}
+	}
+	return slices.DeleteFunc(signs, func(f *fact.Fact) bool { return f.Mention && f.Cause().Rank >= worst })
+}
+
+// AllowsAllClear reports whether the report may say that all is well: all logs were read, none is mixed, there was a
+// leader, and every warning is explained.
+func (an *Cluster) AllowsAllClear() bool {
+	readable := len(an.Logs.ReadErrors) == 0 && !an.Logs.Partial && !an.IsMixed()
+	explained := !an.Unexplained.Any() && len(an.Signs) == 0
+	return readable && explained && len(an.Leaderships) > 0
+}
+
+// IsComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.
+func (an *Cluster) IsComplete() bool {
+	return an.ShowsFirstElection() && !slices.ContainsFunc(an.Members, func(m *Member) bool {
+		return !slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Launched })
+	})
+}

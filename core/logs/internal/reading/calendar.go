@@ -1,0 +1,154 @@
+package reading
+
+import (
+	"slices"
+
+	"glassraft/core/logs/internal/record"
+)
+
+// calendar is what times without a zone or a year show about daylight saving time and the end of February.
+type calendar struct {
+	Changes      []clockChange
+	hours        map[record.Time]bool // the early hours that have a line without a zone
+	hasLeapDay   bool                 // a line without a year is of 29 February
+	SkipsLeapDay bool                 // the logs pass the end of February, and the report assumes that it had 28 days
+}
+
+// clockChange is a jump in a log that the start or the end of daylight saving time would explain.
+type clockChange struct {
+	Hour    record.Time // the start of the local hour that was skipped or repeated
+	Back    bool
+	Assumed bool // the lines on both sides are so close to the change that the report corrects the times
+}
+
+// changeDays are the weeks in whose Sunday clocks change, with the local hours that are skipped or repeated: in North America,
+// Europe, Australia and New Zealand.
+var changeDays = []struct {
+	month, firstDay     int
+	back                bool
+	firstHour, lastHour record.Time
+}{
+	{3, 8, false, 2, 2}, {11, 1, true, 1, 1},
+	{3, 25, false, 1, 3}, {10, 25, true, 1, 3},
+	{10, 1, false, 2, 2}, {9, 24, false, 2, 2}, {4, 1, true, 2, 2},
+}
+
+const (
+	// changeSilenceMax is the longest silence around a change of the clocks at which the report assumes one.
+	changeSilenceMax = 10 * record.Minute
+	changesMax       = 100
+)
+
+// mayChange reports whether clocks skip or repeat an hour somewhere. Without a year, any day may be a Sunday.
+func mayChange(hour record.Time, back, noYear bool) bool {
+	_, month, day, clock := hour.Civil()
+	const firstSunday = 3 // of 1970, in days
+	for _, d := range changeDays {
+		inWeek := d.month == int(month) && day >= d.firstDay && day < d.firstDay+7
+		inHours := clock >= d.firstHour*record.Hour && clock <= d.lastHour*record.Hour
+		if d.back == back && inWeek && inHours {
+			return noYear || hour/record.Day%7 == firstSunday
+		}
+	}
+	return false
+}
+
+// noteTime remembers the hour of a record that has been added to a stream.
+func (c *calendar) noteTime(s *Stream, rec *record.Record) {
+	if rec.At == 0 || rec.Zoned {
+		return
+	}
+	c.hasLeapDay = c.hasLeapDay || rec.NoYear && rec.At/record.Day == leapDay/record.Day
+	if local := s.Now - s.setBack; local%record.Day < 4*record.Hour {
+		if c.hours == nil {
+			c.hours = map[record.Time]bool{}
+		}
+		c.hours[local-local%record.Hour] = true
+	}
+}
+
+// noteJump looks at the step from a stream's last record to the next. If the clock was put back, the stream goes on
+// an hour later than its lines say. If that is in doubt, it returns true: the record must begin a new stream.
+func (c *calendar) noteJump(s *Stream, rec *record.Record) (breaks bool) {
+	if rec.At == 0 || rec.Zoned || s.Zoned || s.Now == 0 {
+		return false
+	}
+	from, to := s.Now-s.setBack, s.recordTime(rec)-s.setBack
+	hour := from - from%record.Hour
+	switch {
+	case to < from-record.Minute && to >= hour && mayChange(hour, true, rec.NoYear):
+		assumed := to+record.Hour-from <= changeSilenceMax && s.setBack == 0
+		if c.add(clockChange{hour, true, assumed}); assumed {
+			s.setBack = record.Hour
+		}
+		return !assumed
+	case to-from >= record.Hour && to-from < record.Day:
+		for hour += record.Hour; hour+record.Hour <= to; hour += record.Hour {
+			if mayChange(hour, false, rec.NoYear) {
+				c.add(clockChange{hour, false, to-from-record.Hour <= changeSilenceMax})
+			}
+		}
+	}
+	return false
+}
+
+func (c *calendar) add(change clockChange) {
+	if len(c.Changes) < changesMax && !slices.Contains(c.Changes, change) {
+		c.Changes = append(c.Changes, change)
+	}
+}
+
+// alignDaylightSaving puts the times after a change of the clocks on the clock from before it. A change that
+// one log shows holds for all logs without a zone, because a quiet member may have no line near it.
+func (r *Logs) alignDaylightSaving() {
+	c := &r.Calendar
+	c.Changes = slices.DeleteFunc(c.Changes, func(change clockChange) bool { return !change.Back && c.hours[change.Hour] })
+	var days []clockChange // one for each day
+	for _, change := range c.Changes {
+		i := slices.IndexFunc(days, func(d clockChange) bool { return d.Hour/record.Day == change.Hour/record.Day })
+		if i < 0 {
+			days = append(days, change)
+		} else if change.Assumed {
+			days[i] = change
+		}
+	}
+	slices.SortFunc(days, func(a, b clockChange) int { return int((b.Hour - a.Hour) / record.Hour) })
+	c.Changes = days
+	for _, change := range days { // The latest comes first, so that the others still find their hours.
+		if !change.Assumed {
+			continue
+		}
+		from, by := make([]record.Time, len(r.Streams)), -record.Hour
+		for i := range from {
+			from[i] = change.Hour + record.Hour
+		}
+		if change.Back {
+			by = record.Hour
+			r.chooseRepeatedHour(change.Hour, from)
+		}
+		r.moveTimes(func(s *Stream, t record.Time) record.Time {
+			if s.Zoned || t < from[s.Index] || change.Back && s.setBack > 0 {
+				return t
+			}
+			return t + by
+		})
+	}
+}
+
+// chooseRepeatedHour decides for each stream whether its lines of an hour that came twice are of the second one, and if so, sets
+// from to that hour. It takes the one that brings them closer to the change, which is where another log has lines.
+func (r *Logs) chooseRepeatedHour(hour record.Time, from []record.Time) {
+	first, last := make([]record.Time, len(from)), make([]record.Time, len(from))
+	for f := range r.Facts {
+		if f.At >= hour && f.At < hour+record.Hour {
+			if last[f.Stream] = f.At; first[f.Stream] == 0 {
+				first[f.Stream] = f.At
+			}
+		}
+	}
+	for i := range from {
+		if first[i] > 0 && first[i]-hour < hour+record.Hour-last[i] {
+			from[i] = hour
+		}
+	}
+}

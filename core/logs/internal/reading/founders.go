@@ -1,0 +1,119 @@
+package reading
+
+import (
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// clusterTraces is what the processes with one cluster id show.
+type clusterTraces struct {
+	from      record.Time
+	writers   map[fact.ID]bool
+	mentioned map[fact.ID]bool   // the members that its lines name
+	byName    map[string]fact.ID // the writers with known names
+	byFile    map[int]fact.ID
+	rejected  map[fact.ID]bool // the other clusters with which its members have exchanged requests
+	agreed    bool             // one of its members has had a vote or a leader from another
+}
+
+// setAsideFounders finds the members that lost their data and founded a cluster of their own next to their old one. Such a member
+// may keep its id and may elect itself, but for the old cluster it is away. So only its warnings count, as those of the old member.
+func (r *Logs) setAsideFounders() {
+	clusters, order := r.traceClusters()
+	if len(order) < 2 || len(order) > tracedClustersMax {
+		return
+	}
+	type founder struct {
+		member fact.ID // its id in the old cluster; 0 if unknown
+		old    *clusterTraces
+	}
+	founders := map[*Process]founder{}
+	for _, s := range r.Streams {
+		for i := range s.Processes {
+			p := &s.Processes[i]
+			for _, id := range order {
+				own, old := clusters[p.cluster], clusters[id]
+				if own == nil || own == old || s.Mixed {
+					continue
+				}
+				if member, is := old.lost(p, s.File, own, own.rejected[id] || old.rejected[p.cluster]); is {
+					founders[p] = founder{member, old}
+				}
+			}
+		}
+	}
+	r.OwnClusterStarts = map[fact.ID][]*fact.Fact{}
+	for f := range r.Facts {
+		by, is := founders[r.ProcessOf(f)]
+		if !is {
+			continue
+		}
+		if f.Kind == fact.Launched && f.Cluster != 0 {
+			r.OwnClusterStarts[by.member] = append(r.OwnClusterStarts[by.member], f)
+		}
+		if f.Member, f.Kind = by.member, fact.KnownSign; !by.old.mentioned[f.Peer] {
+			f.Peer = 0
+		}
+	}
+	for p := range founders {
+		p.Member = 0
+	}
+}
+
+// tracedClustersMax bounds the work of setAsideFounders, which compares each process with each cluster.
+const tracedClustersMax = 20
+
+// lost reports whether a process in the cluster own belongs to a member that this cluster has lost, and returns the id that it had
+// here, if that is known. rejects says that the two clusters have turned down each other's requests.
+func (c *clusterTraces) lost(p *Process, file int, own *clusterTraces, rejects bool) (member fact.ID, is bool) {
+	if own.agreed || len(own.writers) > 1 || len(c.mentioned) < 2 {
+		return 0, false
+	}
+	older := c.from < own.from
+	switch member = c.byName[p.Name]; {
+	case c.mentioned[p.Member]:
+		member, is = p.Member, true
+	case rejects:
+		is = true
+	default:
+		is = member != 0 && member == c.byFile[file] && older
+	}
+	return member, is && c.agreed
+}
+
+// traceClusters returns what the logs show about each cluster id, and the ids in the order of reading.
+func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fact.ID) {
+	clusters = map[fact.ID]*clusterTraces{}
+	for _, s := range r.Streams {
+		for _, p := range s.Processes {
+			if p.cluster == 0 || p.Member == 0 || s.Mixed {
+				continue
+			}
+			c := clusters[p.cluster]
+			if c == nil {
+				c = &clusterTraces{from: p.From, writers: map[fact.ID]bool{}, mentioned: map[fact.ID]bool{}, byName: map[string]fact.ID{}, byFile: map[int]fact.ID{}, rejected: map[fact.ID]bool{}}
+				clusters[p.cluster], order = c, append(order, p.cluster)
+			}
+			c.from, c.writers[p.Member], c.byFile[s.File] = min(c.from, p.From), true, p.Member
+			if p.Name != "" {
+				c.byName[p.Name] = p.Member
+			}
+		}
+	}
+	if len(order) < 2 {
+		return nil, nil
+	}
+	for f := range r.Facts {
+		c := clusters[r.ProcessOf(f).cluster]
+		if c == nil {
+			continue
+		}
+		c.mentioned[f.Member], c.mentioned[f.Peer], c.rejected[f.PeerCluster] = true, true, true
+		for _, id := range f.Voters {
+			c.mentioned[id] = true
+		}
+		delete(c.mentioned, 0)
+		c.agreed = c.agreed || f.Peer != f.Member && f.IsAny(fact.GotVote, fact.Voted, fact.LearnedLeader)
+	}
+	return clusters, order
+}

@@ -1,0 +1,163 @@
+package reading
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// RaftGroup is a raft group of another program than etcd. Such a program may run many in one process, and number the members of
+// each from 1.
+type RaftGroup struct {
+	Program record.Program
+	Name    string // a channel, a range, or "zero" or "alpha"; empty if the lines do not name it
+	serial  int    // tells groups without a name apart
+}
+
+// groupStore keeps the raft groups of other programs apart.
+type groupStore struct {
+	roles   map[*Stream]string // the kind of Dgraph server that wrote a stream
+	terms   []termRange        // the groups of an old Dgraph
+	current int                // the index in terms of the last line's group
+	Streams int                // the number of streams that were made for groups
+	Skipped int                // the lines of groups beyond groupStreamsMax
+	key     []byte
+}
+
+type termRange struct{ from, to uint64 }
+
+// Limits for programs with many groups. A node of CockroachDB has tens of thousands.
+const (
+	groupStreamsMax    = 20_000
+	termRangesMax      = 16
+	groupNameBytesMax  = 100
+	memberNumberBits   = 32 // a qualified id has the member's number in its low bits, and the group above them
+	MemberNumbersLimit = 1 << memberNumberBits
+)
+
+// streamKey returns the key of a record's stream among those of its file: each group of each writer has its own. If there are too
+// many groups, it clears the record's fact f.
+func (g *groupStore) streamKey(rec *record.Record, f *fact.Fact, writers map[string]*Stream) (key, group string) {
+	if rec.Program == record.Etcd {
+		return rec.Writer, ""
+	}
+	g.key = append(append(g.key[:0], rec.Writer...), '\n', byte(rec.Program))
+	switch {
+	case rec.Program == record.OldDgraph:
+		g.key = append(g.key, 'a'+byte(g.groupByTerm(f)))
+	case f.Kind != fact.None || rec.Program != record.Cockroach:
+		g.key = append(g.key, rec.Group[:min(len(rec.Group), groupNameBytesMax)]...)
+	}
+	if s := writers[string(g.key)]; s != nil {
+		return s.key, s.group
+	}
+	if g.Streams >= groupStreamsMax && rec.Program != record.OldDgraph && len(g.key) > len(rec.Writer)+2 {
+		g.Skipped++
+		*f = fact.Fact{Count: 1, At: f.At, Line: f.Line}
+		return string(g.key[:len(rec.Writer)+2]), ""
+	}
+	g.Streams++
+	key = string(g.key)
+	return key, key[len(rec.Writer)+2:]
+}
+
+// groupByTerm returns the group of a line that doesn't name it. A member's term rises one by one, unless it says that it has become
+// a follower, so a line with a distant term is from another group.
+func (g *groupStore) groupByTerm(f *fact.Fact) int {
+	if f.Term == 0 {
+		return g.current
+	}
+	fits := func(t termRange) bool { return f.Term+1 >= t.from && f.Term <= t.to+1 }
+	stays := len(g.terms) > 0 && (fits(g.terms[g.current]) || f.Kind == fact.BecameFollower && f.Term > g.terms[g.current].to)
+	if i := slices.IndexFunc(g.terms, fits); !stays && i >= 0 {
+		g.current = i
+	} else if !stays && len(g.terms) < termRangesMax {
+		g.current, g.terms = len(g.terms), append(g.terms, termRange{f.Term, f.Term})
+	}
+	t := &g.terms[g.current]
+	t.from, t.to = min(t.from, f.Term), max(t.to, f.Term)
+	return g.current
+}
+
+// noteRole notes the kind of Dgraph server that wrote a stream, if a record shows it.
+func (g *groupStore) noteRole(s *Stream, rec *record.Record) {
+	if rec.Program != record.Dgraph {
+		return
+	}
+	if role := rec.DgraphRole(); role != "" {
+		if g.roles == nil {
+			g.roles = map[*Stream]string{}
+		}
+		g.roles[s] = role
+	}
+}
+
+// GroupOf returns the raft group of a stream.
+func (r *Logs) GroupOf(s *Stream) RaftGroup {
+	switch s.Program {
+	case record.OldDgraph:
+		return RaftGroup{s.Program, "", int(s.group[0])}
+	case record.Dgraph: // The ids of alphas are unique across their groups, so these come apart by themselves.
+		name := cmp.Or(r.Groups.roles[s], s.Writer, r.Files[s.File].Name[strings.LastIndexByte(r.Files[s.File].Name, '/')+1:])
+		if zero, alpha := strings.Contains(name, "zero"), strings.Contains(name, "alpha"); zero && !alpha {
+			return RaftGroup{s.Program, "zero", 0}
+		} else if alpha && !zero {
+			return RaftGroup{s.Program, "alpha", 0}
+		}
+		return RaftGroup{s.Program, "", s.Index + 1}
+	}
+	return RaftGroup{s.Program, s.group, 0}
+}
+
+// qualifyIDs makes the ids of different raft groups differ. It also lets each group's log last as long as its writer's, because a
+// group that has nothing to say has not stopped.
+func (r *Logs) qualifyIDs() {
+	if r.Groups.Streams == 0 {
+		return
+	}
+	type source struct {
+		file   int
+		writer string
+	}
+	numbers, ends := map[RaftGroup]fact.ID{}, map[source]record.Time{}
+	qualifiers, latest := make([]fact.ID, len(r.Streams)), map[source]map[string]*Stream{}
+	for i, s := range r.Streams {
+		if !s.Program.HasNumberedMembers() {
+			continue
+		}
+		group, from := r.GroupOf(s), source{s.File, s.Writer}
+		numbers[group] = cmp.Or(numbers[group], fact.ID(len(numbers)+1))
+		qualifiers[i] = numbers[group] << memberNumberBits
+		if s.Program != record.Dgraph {
+			if ends[from] = max(ends[from], s.Now); latest[from] == nil {
+				latest[from] = map[string]*Stream{}
+			}
+			latest[from][s.key] = s
+		}
+	}
+	for from, streams := range latest {
+		for _, s := range streams {
+			if last := &s.Processes[len(s.Processes)-1]; !last.ended {
+				last.To = ends[from]
+			}
+		}
+	}
+	for f := range r.Facts {
+		qualify := func(id *fact.ID) {
+			if *id != 0 && *id < MemberNumbersLimit {
+				*id |= qualifiers[f.Stream]
+			}
+		}
+		qualify(&f.Member)
+		qualify(&f.Peer)
+		qualify(&f.Other)
+		for _, ids := range [...][]fact.ID{f.Voters, f.Learners} {
+			for i := range ids {
+				qualify(&ids[i])
+			}
+		}
+	}
+}

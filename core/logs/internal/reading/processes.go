@@ -1,0 +1,214 @@
+package reading
+
+import (
+	"cmp"
+	"strings"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// Process describes one etcd process, or the part of its lifetime that one stream shows.
+type Process struct {
+	Stream    int
+	From, To  record.Time
+	FirstLine int // the number of the process's first line in the file
+	Member    fact.ID
+	Name      string  // the member's name, if the process logged its settings
+	cluster   fact.ID // the id of the cluster, if the process logged it
+
+	hasFact  bool // at least one of the process's lines has a fact
+	HasStart bool // the log shows the process starting
+	Starting bool // the process is still starting up: it has not logged newRaft yet
+	ended    bool // the process has logged that it shuts down, or a fatal error
+
+	failedAt    record.Time // the time of the process's first fatal error; 0 if it has none
+	signalledAt record.Time // the time of its stop signal; 0 if it has none
+
+	Exit  *fact.Fact // the first line about a stop signal or a fatal error; later errors only follow from it
+	Cause *fact.Fact // the line that shows a known cause for its failure; may be nil
+}
+
+// Failed reports whether the process ended with an error.
+func (p *Process) Failed() bool {
+	return p.Cause != nil || p.Exit != nil && p.Exit.Kind == fact.FatalError
+}
+
+// LastWords returns the first line that says why the process ends, or nil.
+func (p *Process) LastWords() *fact.Fact {
+	if p.Cause != nil && (p.Exit == nil || p.Cause.Line < p.Exit.Line) {
+		return p.Cause
+	}
+	return p.Exit
+}
+
+// shutdownMax is how long a process may take to end after a warning about its cause.
+const shutdownMax = 10 * record.Second
+
+// findExits finds the lines that say why each process ended.
+func (r *Logs) findExits() {
+	for f := range r.Facts {
+		if !f.EndsProcess() {
+			continue
+		}
+		p := r.ProcessOf(f)
+		switch {
+		case f.IsAny(fact.Signal, fact.FatalError):
+			p.Exit = cmp.Or(p.Exit, f)
+		case p.To-f.At > shutdownMax:
+			continue // The process survived this warning.
+		}
+		if f.Sign > 0 && (p.Exit == nil || p.Exit.Kind != fact.Signal) {
+			p.Cause = cmp.Or(p.Cause, f)
+		}
+	}
+}
+
+// ProcessOf returns the process that wrote a line.
+func (r *Logs) ProcessOf(f *fact.Fact) *Process {
+	s := r.Streams[f.Stream]
+	return &s.Processes[s.processAt(f.Line)]
+}
+
+// startLine describes a line that may turn out to be the first of a new process.
+type startLine struct {
+	kind      fact.Kind // the kind of the line's fact; None if it has none
+	at        record.Time
+	before    record.Time // the time of the previous line
+	line      int
+	afterFact bool // the current process already has a fact in an earlier line
+}
+
+// trackProcess adds a line to the current process, or to a new one if a process starts.
+func (s *Stream) trackProcess(o startLine) {
+	if len(s.Processes) == 0 {
+		s.Processes = append(s.Processes, Process{Stream: s.Index, From: o.at, FirstLine: o.line})
+	}
+	last := &s.Processes[len(s.Processes)-1]
+	o.afterFact = last.hasFact
+	if o.kind == fact.None && o.at > o.before+preambleMax {
+		s.preamble = o
+	}
+	switch {
+	case isLaunchLine(o.kind) && (!last.Starting || last.ended):
+		if s.preamble.line > last.FirstLine && o.at <= s.preamble.at+preambleMax {
+			last = s.beginProcess(s.preamble)
+		} else {
+			last = s.beginProcess(o)
+		}
+	case o.kind == fact.Started && !last.Starting:
+		if s.pendingStart.kind == fact.None {
+			s.pendingStart = o
+		}
+		last = s.beginProcess(s.pendingStart)
+	case last.failedAt > 0 && o.at > last.failedAt+exitDelayMax: // The log lacks the start, but only a new process can have written this line.
+		last = s.beginProcess(o)
+		last.HasStart, last.Starting = false, o.kind == fact.SwitchedConfig
+	case o.kind == fact.Signal && last.signalledAt > 0 && o.at > last.signalledAt+exitDelayMax: // A process logs only its first signal.
+		o.before = last.signalledAt
+		last = s.beginProcess(o)
+		last.HasStart = false
+	case o.kind == fact.SwitchedConfig, o.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
+		s.pendingStart = o // a new process logs these lines just before newRaft, so they may mark a start
+	case o.kind != fact.None && o.kind != fact.BecameFollower:
+		s.pendingStart = startLine{}
+	}
+	last.hasFact = last.hasFact || o.kind != fact.None
+	isRunning := o.kind == fact.Started || o.kind == fact.Published || o.kind == fact.PeerActive
+	last.Starting = isLaunchLine(o.kind) || last.Starting && !isRunning
+	last.ended = last.ended || o.kind == fact.Signal || o.kind == fact.Closing
+	last.To = o.at
+	if o.kind != fact.None {
+		s.preamble = startLine{}
+	}
+}
+
+// preambleMax is how long before its first known line a process may have started. The first lines differ between releases and
+// setups, but they come in a burst after a silence.
+const preambleMax = 100 * record.Millisecond
+
+// exitDelayMax is how long a process may go on logging after a fatal error.
+const exitDelayMax = 2 * record.Second
+
+// describeProcess notes what a fact says about the current process.
+func (s *Stream) describeProcess(f *fact.Fact) {
+	p := &s.Processes[len(s.Processes)-1]
+	p.cluster = cmp.Or(p.cluster, f.Cluster)
+	switch f.Kind {
+	case fact.Named:
+		name, _, _ := strings.Cut(f.Text, "\n")
+		s.Mixed = s.Mixed || p.Name != "" && p.Name != name // Members may share an id, or fail before they log one.
+		p.Name = name
+	case fact.Signal:
+		p.signalledAt = cmp.Or(p.signalledAt, s.Now)
+	case fact.FatalError:
+		p.hasFact, p.ended, p.failedAt = true, true, cmp.Or(p.failedAt, s.Now)
+	}
+}
+
+// isLaunchLine reports whether a process writes such a line only when it starts, before newRaft.
+func isLaunchLine(kind fact.Kind) bool {
+	switch kind {
+	case fact.Launched, fact.ForcedRestart, fact.Named, fact.ElectionTimeout, fact.InitialCluster:
+		return true
+	}
+	return false
+}
+
+// beginProcess records that a process starts at the line o. If the current process has no facts and its
+// last line was just before, those lines are taken as part of the same start.
+func (s *Stream) beginProcess(o startLine) *Process {
+	last := &s.Processes[len(s.Processes)-1]
+	if o.afterFact || o.before >= last.From && o.at > o.before+record.Second {
+		last.To = o.before
+		s.Processes = append(s.Processes, Process{Stream: s.Index, From: o.at, FirstLine: o.line})
+		last = &s.Processes[len(s.Processes)-1]
+	}
+	last.HasStart, s.pendingStart = true, startLine{}
+	return last
+}
+
+// JoinProcesses joins the parts of each process that rotated, cut or copied logs have split up. The parts must be one writer's, and
+// sorted by time. wasDown reports whether other logs show that no process ran between two times.
+func JoinProcesses(parts []Process, wasDown func(from, to record.Time) bool) (all []Process) {
+	for _, next := range parts {
+		if len(all) == 0 {
+			all = append(all, next)
+			continue
+		}
+		switch last := &all[len(all)-1]; {
+		case len(all) == 1 && !last.hasFact && next.HasStart: // The first part has only irrelevant lines from before the start.
+			next.From = min(last.From, next.From)
+			*last = next
+		case last.mayPrecede(&next) && (next.HasStart || last.endedLongBefore(&next) || wasDown(last.To, next.From)):
+			all = append(all, next)
+		default:
+			last.absorb(&next)
+		}
+	}
+	return all
+}
+
+// mayPrecede reports whether a process can have ended before another part of the logs begins.
+func (p *Process) mayPrecede(next *Process) bool {
+	overlaps := next.From < p.To-backwardJumpMax || next.From < p.To && next.Stream != p.Stream
+	return !overlaps && (!p.Starting || p.ended)
+}
+
+func (p *Process) endedLongBefore(next *Process) bool {
+	return p.ended && next.From > p.To+record.Second
+}
+
+// absorb adds a later part of the same process.
+func (p *Process) absorb(next *Process) {
+	p.hasFact = p.hasFact || next.hasFact
+	p.Exit, p.Cause = cmp.Or(p.Exit, next.Exit), cmp.Or(p.Cause, next.Cause)
+	if next.To < p.To {
+		return
+	}
+	p.Stream, p.To = next.Stream, next.To
+	if next.hasFact {
+		p.Starting, p.ended = next.Starting, p.ended || next.ended
+		p.Name = cmp.Or(p.Name, next.Name)
+	}
+}

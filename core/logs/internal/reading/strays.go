@@ -1,0 +1,63 @@
+package reading
+
+import (
+	"cmp"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// strayFacts puts the facts of lines without a record, such as a Go panic, into their streams. Such a line is seen before the
+// record above it, so its fact has to wait.
+type strayFacts struct {
+	reader  *Logs
+	writers map[string]*Stream
+	last    record.Record // the writer, program and group of the last record; a line that names no writer continues its log
+	waiting []strayFact
+	err     error
+}
+
+type strayFact struct {
+	fact.Fact
+
+	from record.Record // only its line, writer and time
+}
+
+// waitingStraysMax bounds the memory for a file without any records.
+const waitingStraysMax = 1000
+
+// note keeps a line's fact if it is a fatal error or shows a known cause.
+func (s *strayFacts) note(rec *record.Record) {
+	r := s.reader
+	file := &r.Files[len(r.Files)-1]
+	fact.Match(rec, &r.fact)
+	r.noteWarning(rec, &r.fact, Origin{len(r.Files) - 1, NoStream})
+	if r.fact.Kind == fact.FatalError && rec.Level == 0 && !rec.Foreign {
+		file.hasPanic = true
+	}
+	if r.fact.Kind == fact.FatalError || r.fact.Sign > 0 {
+		file.hasErrors = file.hasErrors || !r.fact.Mention
+		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned, Coarse: rec.Coarse, NoYear: rec.NoYear}})
+	}
+	if len(s.waiting) == waitingStraysMax {
+		s.err = s.storeBefore(rec.Line + 1)
+	}
+}
+
+// follow notes the record that has just been stored.
+func (s *strayFacts) follow(rec *record.Record) {
+	s.last.Writer, s.last.Program, s.last.Group = rec.Writer, rec.Program, append(s.last.Group[:0], rec.Group...)
+}
+
+// storeBefore stores the waiting facts above a line. It returns an error once one of them has exceeded a limit.
+func (s *strayFacts) storeBefore(line int) error {
+	for ; len(s.waiting) > 0 && s.waiting[0].Line < line; s.waiting = s.waiting[1:] {
+		if f := &s.waiting[0]; s.err == nil {
+			if f.from.Writer = cmp.Or(f.from.Writer, s.last.Writer); f.from.Writer == s.last.Writer {
+				f.from.Program, f.from.Group = s.last.Program, s.last.Group
+			}
+			s.err = s.reader.keep(s.reader.advanceStream(&f.from, &f.Fact, s.writers), &f.Fact)
+		}
+	}
+	return s.err
+}

@@ -1,0 +1,222 @@
+package reading
+
+import (
+	"maps"
+	"sort"
+	"strings"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// Stream is a part of a file whose lines have the same writer in their prefix and whose time
+// does not jump back. Usually that is the log of one member.
+type Stream struct {
+	File      int
+	Index     int
+	Writer    string // the host, pod or container named in the lines' prefix; empty if unknown
+	key       string // see streamKey
+	Program   record.Program
+	group     string // see record.Record.Group
+	Processes []Process
+	Mixed     bool // several members wrote the stream, so lines without a member id cannot be attributed
+
+	HidesWriters bool // the stream is mixed, and a line that matters has no member id
+	HidesStops   bool // such a line shows the end of a process
+
+	Now          record.Time                // the time of the last record
+	Zone         record.Time                // the offset of the stream's time zone from UTC
+	Zoned        bool                       // the lines state their time zone
+	noYear       bool                       // the timestamps have no year
+	setBack      record.Time                // by how much the local clock has been put back, at the end of daylight saving time
+	pendingStart startLine                  // the first line of a process that may be starting
+	preamble     startLine                  // the first line after the last silence, if no line since has a fact
+	Latest       [fact.KindCount]*fact.Fact // the last fact of each kind
+}
+
+// backwardJumpMax is how far time may jump back within a stream: clocks are corrected, and lines with
+// whole seconds are mixed with exact ones.
+const backwardJumpMax = 2 * record.Second
+
+// jumpsBack reports whether a record is so much older than the stream's last one that it must belong to
+// another log, concatenated into the same file.
+func (s *Stream) jumpsBack(r *record.Record) bool {
+	return r.At != 0 && !r.NoYear && s.recordTime(r) < s.Now-backwardJumpMax
+}
+
+// recordTime returns the time of a record in UTC if its zone is known.
+func (s *Stream) recordTime(r *record.Record) record.Time {
+	at := r.At - r.Zone
+	switch {
+	case r.NoYear && s.Now > 0:
+		at = withNearestYear(at, s.Now)
+	case r.NoYear: // The nearest February is that of the leap year.
+		at = withNearestYear(at, leapDay)
+	}
+	if !r.Zoned {
+		at += s.setBack
+	}
+	return at
+}
+
+// withNearestYear puts a time without a year into the year that brings it closest to another.
+func withNearestYear(at, near record.Time) record.Time {
+	_, month, day, clock := at.Civil()
+	year, _, _, _ := near.Civil()
+	best := record.Date(year, month, day, clock)
+	for _, y := range []int{year - 1, year + 1} {
+		if other := record.Date(y, month, day, clock); (other - near).Abs() < (best - near).Abs() {
+			best = other
+		}
+	}
+	return best
+}
+
+// advance updates the stream's time and processes with a record.
+func (s *Stream) advance(r *record.Record, kind fact.Kind) {
+	before := s.Now
+	at := s.recordTime(r)
+	switch {
+	case r.At == 0:
+		at = s.Now
+	case at < s.Now && r.Coarse:
+		at = s.Now // the timestamp lacks a fraction, and the line cannot be older than the previous one
+	}
+	s.noYear = s.noYear || r.NoYear && before == 0
+	s.Now = at
+	if r.Zoned {
+		s.Zone, s.Zoned = r.Zone, true
+	}
+	s.trackProcess(startLine{kind: kind, at: at, before: before, line: r.Line})
+}
+
+// assignWriters infers the member that wrote each line that does not name its writer.
+func (r *Logs) assignWriters() {
+	writers := make([]map[fact.ID]bool, 0, len(r.Streams)) // for each process of each stream, the members that wrote lines in it
+	first := make([]int, len(r.Streams))                   // for each stream, the index in writers of its first process
+	ofFile := make([]map[fact.ID]bool, len(r.Files))
+	ofGroup := make([]map[fact.ID]bool, len(r.Files)) // the writers of each file's rotation group
+	for i, s := range r.Streams {
+		first[i] = len(writers)
+		for range s.Processes {
+			writers = append(writers, map[fact.ID]bool{})
+		}
+	}
+	r.findMixedStreams()
+	for f := range r.Facts {
+		if f.Member != 0 && !f.Kind.IsSecondary() {
+			s := r.Streams[f.Stream]
+			writers[first[f.Stream]+s.processAt(f.Line)][f.Member] = true
+			if ofFile[s.File] == nil {
+				ofFile[s.File] = map[fact.ID]bool{}
+			}
+			ofFile[s.File][f.Member] = true
+		}
+	}
+	groups := map[string]map[fact.ID]bool{}
+	for i, f := range r.Files {
+		name := RotationGroup(f.Name)
+		if groups[name] == nil {
+			groups[name] = map[fact.ID]bool{}
+		}
+		ofGroup[i] = groups[name]
+		maps.Copy(ofGroup[i], ofFile[i])
+	}
+	bearers := r.membersByName(func(s *Stream, process int) fact.ID { return soleMember(writers[first[s.Index]+process]) })
+	for i, s := range r.Streams {
+		of := writers[first[i] : first[i]+len(s.Processes)]
+		all := map[fact.ID]bool{}
+		for _, ids := range of {
+			maps.Copy(all, ids)
+		}
+		for j := range s.Processes {
+			s.Processes[j].Member = soleMember(of[j], bearers[s.Processes[j].Name], all, ofFile[s.File], ofGroup[s.File])
+		}
+	}
+	for f := range r.Facts {
+		if f.Member == 0 {
+			if s := r.Streams[f.Stream]; !s.Mixed {
+				f.Member = s.Processes[s.processAt(f.Line)].Member
+			} else {
+				s.noteUnattributed(f)
+			}
+		}
+	}
+}
+
+// membersByName returns the id of each name that only one member has. A process that fails early logs only its name. writer returns the id
+// that a process has logged, or 0.
+func (r *Logs) membersByName(writer func(s *Stream, process int) fact.ID) map[string]map[fact.ID]bool {
+	all := map[string]map[fact.ID]bool{}
+	add := func(name string, id fact.ID) {
+		if name == "" || name == "default" || id == 0 {
+			return
+		}
+		if all[name] == nil {
+			all[name] = map[fact.ID]bool{}
+		}
+		all[name][id] = true
+	}
+	names := map[string]string{} // keyed by peer URL
+	for f := range r.Facts {
+		switch s := r.Streams[f.Stream]; f.Kind {
+		case fact.Named, fact.InitialCluster:
+			for pair := range strings.SplitSeq(f.Text[strings.IndexByte(f.Text, '\n')+1:], ",") {
+				if name, url, is := strings.Cut(pair, "="); is {
+					names[url] = name
+				}
+			}
+			at := s.processAt(f.Line)
+			add(s.Processes[at].Name, writer(s, at))
+		case fact.Published:
+			add(f.Text, f.Member)
+		}
+	}
+	for f := range r.Facts {
+		if f.Kind == fact.AddedMember {
+			add(names[strings.Trim(f.Text, `[]"`)], f.Peer)
+		}
+	}
+	maps.DeleteFunc(all, func(_ string, ids map[fact.ID]bool) bool { return len(ids) > 1 })
+	return all
+}
+
+// FileWriters returns the member that wrote each file, or 0 if there are several.
+func (r *Logs) FileWriters() []fact.ID {
+	all := make([]map[fact.ID]bool, len(r.Files))
+	for i := range all {
+		all[i] = map[fact.ID]bool{}
+	}
+	for _, s := range r.Streams {
+		for _, proc := range s.Processes {
+			all[s.File][proc.Member] = true
+		}
+	}
+	writers := make([]fact.ID, len(all))
+	for i, ids := range all {
+		writers[i] = soleMember(ids)
+	}
+	return writers
+}
+
+// soleMember returns the only member of the first set that is not empty. It returns 0 if that set has
+// several.
+func soleMember(sets ...map[fact.ID]bool) fact.ID {
+	for _, ids := range sets {
+		if len(ids) == 1 {
+			for id := range ids {
+				return id
+			}
+		}
+		if len(ids) > 1 {
+			return 0
+		}
+	}
+	return 0
+}
+
+// processAt returns the index of the process that a line belongs to.
+func (s *Stream) processAt(line int) int {
+	i := sort.Search(len(s.Processes), func(i int) bool { return s.Processes[i].FirstLine > line })
+	return max(i-1, 0)
+}

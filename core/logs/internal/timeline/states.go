@@ -1,0 +1,250 @@
+package timeline
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
+	"glassraft/core/logs/recording"
+)
+
+// apply updates a node's state, and returns the sentence about the change. It returns "" if there is
+// nothing to show.
+func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) string {
+	name := h.member.Name
+	switch {
+	case h.peerReport != nil:
+		return r.applyPeerReport(s, n, name, h.peerReport)
+	case h.absenceStart != nil && h.absenceStart.TimedOut():
+		return fmt.Sprintf("%s can no longer be reached.", name)
+	case h.absenceStart != nil:
+		r.applyStop(s, h.absenceStart)
+		return fmt.Sprintf("%s stops.", name)
+	case h.absenceEnd != nil && h.absenceEnd.TimedOut():
+		return fmt.Sprintf("%s can be reached again.", name)
+	case h.absenceEnd != nil:
+		s.Up, s.Why = true, ""
+		r.replaying[h.member] = true
+		return fmt.Sprintf("%s starts again.", name)
+	case h.stallStart != nil && h.stallStart.Kind == fact.SlowDisk:
+		s.DiskHangs = true
+		return fmt.Sprintf("A write to the disk of %s begins that takes %s.", name, wording.FormatDuration(h.stallStart.Took))
+	case h.stallStart != nil:
+		s.Paused = true
+		return fmt.Sprintf("%s is frozen for %s.", name, wording.FormatDuration(h.stallStart.Took))
+	}
+	f := h.fact
+	if text := r.applyRoleFact(s, name, f); text != "" {
+		return text
+	}
+	if text := r.applyVoteFact(s, n, name, f); text != "" {
+		return text
+	}
+	return r.applyClusterFact(s, name, f)
+}
+
+// applyPeerReport updates a node whose log is missing, from another member's fact about it.
+func (r *recorder) applyPeerReport(s *recording.State, n core.NodeID, name string, f *fact.Fact) string {
+	before := *s
+	enter := func(term uint64, role core.Role) {
+		if core.Term(term) > s.Term {
+			*s = recording.State{Up: s.Up, Term: core.Term(term), Last: s.Last, Voters: s.Voters, Learners: s.Learners}
+		}
+		s.KnowsRole, s.Role = true, role
+	}
+	text := ""
+	switch {
+	case f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader:
+		enter(f.Term, core.Leader)
+		s.KnowsLeader, s.Leader = true, n
+		text = fmt.Sprintf("%s leads term %d.", name, f.Term)
+	case f.PreVote:
+	case f.Kind == fact.GotVote:
+		enter(f.Term, core.Follower)
+		s.KnowsVote, s.Vote = true, r.nodeIDs[f.Member]
+		text = fmt.Sprintf("%s has voted for %s.", name, r.ByID[f.Member].Name)
+	case f.Kind == fact.Voted || f.Kind == fact.RefusedVote && core.Term(f.Term) > s.Term:
+		enter(f.Term, core.Candidate)
+		s.KnowsVote, s.Vote = true, n
+		text = fmt.Sprintf("%s stands for election in term %d.", name, f.Term)
+	}
+	if *s == before {
+		return ""
+	}
+	return text
+}
+
+// applyStop clears the volatile state of a node whose process has ended.
+func (r *recorder) applyStop(s *recording.State, a *analysis.Absence) {
+	why := ""
+	switch {
+	case a.Failed() && r.Anonymous:
+		why = "an error"
+	case a.Failed():
+		why = r.Sanitise(a.Exit.Text)
+	}
+	*s = recording.State{Why: why, Term: s.Term, KnowsVote: s.KnowsVote, Vote: s.Vote, Last: s.Last, Voters: s.Voters, Learners: s.Learners}
+}
+
+// applyRoleFact handles the facts about a node's own role and term.
+func (r *recorder) applyRoleFact(s *recording.State, name string, f *fact.Fact) string {
+	become := func(role core.Role) {
+		if term := core.Term(f.Term); s.Term != term {
+			s.Term, s.KnowsVote, s.Vote, s.KnowsLeader, s.Leader = term, role != core.Follower, 0, true, 0
+		}
+		s.KnowsRole, s.Role, s.Granted, s.Refused = true, role, 0, 0
+		s.Needed = r.MembershipAt(f.At).Quorum()
+	}
+	switch f.Kind {
+	case fact.Started:
+		s.Up, s.Why, s.Term, s.KnowsRole, s.Role = true, "", core.Term(f.Term), true, core.Follower
+		r.replaying[r.ByID[f.Member]] = true
+		if f.Last != (fact.Entry{}) {
+			s.Last = toLogID(f.Last)
+		}
+		if f.Term == 0 {
+			return fmt.Sprintf("%s starts for the first time.", name)
+		}
+		return fmt.Sprintf("%s reads its disk: it was in term %d.", name, f.Term)
+	case fact.BecameFollower:
+		become(core.Follower)
+		return fmt.Sprintf("%s is a follower in term %d.", name, f.Term)
+	case fact.BecamePreCandidate:
+		become(core.PreCandidate)
+		return fmt.Sprintf("%s asks whether it could win an election.", name)
+	case fact.BecameCandidate:
+		become(core.Candidate)
+		return fmt.Sprintf("%s stands for election in term %d.", name, f.Term)
+	case fact.BecameLeader:
+		become(core.Leader)
+		s.KnowsLeader, s.Leader = true, r.nodeIDs[f.Member]
+		return fmt.Sprintf("%s wins term %d.", name, f.Term)
+	case fact.StartedElection:
+		return fmt.Sprintf("%s has heard from no leader for an election timeout.", name)
+	case fact.LostQuorum:
+		return fmt.Sprintf("%s hears no majority and gives up leadership.", name)
+	}
+	return ""
+}
+
+// applyVoteFact handles vote requests and their responses.
+func (r *recorder) applyVoteFact(s *recording.State, n core.NodeID, name string, f *fact.Fact) string {
+	peer := r.ByID[f.Peer]
+	if peer == nil {
+		return ""
+	}
+	if f.Last != (fact.Entry{}) {
+		s.Last = toLogID(f.Last)
+	}
+	own := f.Peer == f.Member
+	switch f.Kind {
+	case fact.AskedForVote:
+		return fmt.Sprintf("%s asks %s for its vote%s.", name, peer.Name, preVoteSuffix(f))
+	case fact.GotVote:
+		s.Granted |= history.NodeSet(1) << r.nodeIDs[f.Peer]
+		if own && !f.PreVote {
+			s.KnowsVote, s.Vote = true, n
+		}
+		if own {
+			return fmt.Sprintf("%s votes for itself%s.", name, preVoteSuffix(f))
+		}
+		return fmt.Sprintf("%s gets the vote of %s%s.", name, peer.Name, preVoteSuffix(f))
+	case fact.GotRefusal:
+		s.Refused |= history.NodeSet(1) << r.nodeIDs[f.Peer]
+		return fmt.Sprintf("%s hears that %s refuses its vote%s.", name, peer.Name, preVoteSuffix(f))
+	case fact.Voted:
+		if !f.PreVote {
+			s.KnowsVote, s.Vote = true, r.nodeIDs[f.Peer]
+		}
+		return fmt.Sprintf("%s votes for %s%s.", name, peer.Name, preVoteSuffix(f))
+	case fact.RefusedVote:
+		return fmt.Sprintf("%s refuses its vote to %s%s%s.", name, peer.Name, preVoteSuffix(f), r.RefusalReason(peer, r.ByID[f.Member], f))
+	case fact.IgnoredVoteRequest:
+		return fmt.Sprintf("%s does not answer %s, because it hears a leader.", name, peer.Name)
+	}
+	return ""
+}
+
+func preVoteSuffix(f *fact.Fact) string {
+	if f.PreVote {
+		return " in a pre-vote"
+	}
+	return ""
+}
+
+// applyClusterFact handles the facts that are not about the node's own role or a vote: those about its
+// leader, the membership, disks, requests, connections and stop signals.
+func (r *recorder) applyClusterFact(s *recording.State, name string, f *fact.Fact) string {
+	peer := "another member"
+	if m := r.ByID[f.Peer]; m != nil {
+		peer = m.Name
+	}
+	switch f.Kind {
+	case fact.LearnedLeader, fact.ChangedLeader:
+		s.KnowsLeader, s.Leader = true, r.nodeIDs[f.Peer]
+		if f.Peer == f.Member {
+			return ""
+		}
+		return fmt.Sprintf("%s follows %s.", name, peer)
+	case fact.LostLeader:
+		s.KnowsLeader, s.Leader = true, 0
+		return fmt.Sprintf("%s has no leader any more.", name)
+	case fact.HeardHigherTerm:
+		return fmt.Sprintf("%s hears of term %d from %s.", name, f.PeerTerm, peer)
+	case fact.TransferStarted:
+		return fmt.Sprintf("%s hands over leadership to %s.", name, peer)
+	case fact.GotTimeoutNow:
+		return fmt.Sprintf("%s is told by %s to stand for election.", name, peer)
+	case fact.Published:
+		r.replaying[r.ByID[f.Member]] = false
+	case fact.SwitchedConfig:
+		voters, learners := r.nodeSet(f.Voters), r.nodeSet(f.Learners)
+		if voters == s.Voters && learners == s.Learners {
+			return ""
+		}
+		s.Voters, s.Learners = voters, learners
+		if r.replaying[r.ByID[f.Member]] {
+			return ""
+		}
+		return fmt.Sprintf("%s knows of %s.", name, english.CountInProse(len(f.Voters), "voter"))
+	case fact.RestoredSnapshot:
+		s.Last = toLogID(f.Last)
+		return fmt.Sprintf("%s installs a full copy of the data.", name)
+	case fact.SlowDisk:
+		s.DiskHangs = false
+		return fmt.Sprintf("The write to the disk of %s is done, after %s.", name, wording.FormatDuration(f.Took))
+	case fact.LateHeartbeat:
+		if s.Paused {
+			s.Paused = false
+			return fmt.Sprintf("%s goes on.", name)
+		}
+	case fact.FailedRequest, fact.FailedRead, fact.FailedWrite:
+		text := fmt.Sprintf("A %s through %s fails", wording.RequestNoun([]*fact.Fact{f}), name)
+		if f.Took > 0 {
+			text += " after " + wording.FormatDuration(f.Took)
+		}
+		return text + "."
+	case fact.PeerInactive:
+		return fmt.Sprintf("%s can no longer reach %s.", name, peer)
+	case fact.Signal:
+		return fmt.Sprintf("%s is told to stop.", name)
+	}
+	return ""
+}
+
+func (r *recorder) nodeSet(members []fact.ID) (set history.NodeSet) {
+	for _, id := range members {
+		if n := r.nodeIDs[id]; n > 0 {
+			set |= 1 << n
+		}
+	}
+	return set
+}
+
+func toLogID(e fact.Entry) core.LogID {
+	return core.LogID{Term: core.Term(e.Term), Index: core.Index(e.Index)}
+}

@@ -1,0 +1,138 @@
+package wording
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
+	"glassraft/core/logs/internal/record"
+	"glassraft/core/say"
+)
+
+// MemberName returns the name of a member, or else its id. It returns "" if the report has neither, or may not show the id.
+func (v *Voice) MemberName(id fact.ID) string {
+	switch m := v.ByID[id]; {
+	case m != nil:
+		return m.Name
+	case id == 0 || v.Anonymous:
+		return ""
+	}
+	return v.FormatID(id)
+}
+
+// WriterName says who wrote a line. It returns "" if there is only one writer, without a name.
+func (v *Voice) WriterName(f *fact.Fact) string {
+	name, _ := v.listWriters([]*fact.Fact{f})
+	return name
+}
+
+// listWriters lists the writers of some lines, those with a name first, and returns how many of them have one.
+func (v *Voice) listWriters(lines []*fact.Fact) (list string, named int) {
+	var names, files []string
+	for _, w := range v.IdentifyWriters(lines) {
+		switch {
+		case w.Member != nil:
+			names = append(names, w.Member.Name)
+		case w.Name != "" && !v.Anonymous:
+			names = append(names, w.Name)
+		case len(v.Files) > 1:
+			files = append(files, quote.File(v.Files[w.File]))
+		}
+	}
+	names, files = sortNames(names), sortNames(files)
+	named, names = len(names), shortenList(names, "other")
+	if n := len(files); n > 0 {
+		names = append(names, english.Choose(n, "the member", "the members")+" that wrote "+say.List(shortenList(files, "other log")))
+	}
+	return say.List(names), named
+}
+
+// sortNames sorts names and removes duplicates.
+func sortNames(names []string) []string {
+	slices.SortFunc(names, analysis.CompareNames)
+	return slices.Compact(names)
+}
+
+// ListNames lists some names, and only counts those beyond the first few.
+func ListNames(names []string) string { return say.List(shortenList(sortNames(names), "other")) }
+
+// ListPeers lists members by their ids.
+func (v *Voice) ListPeers(ids []fact.ID) string {
+	var names []string
+	for _, id := range ids {
+		names = append(names, cmp.Or(v.MemberName(id), "a peer"))
+	}
+	return say.List(names)
+}
+
+// shortenList replaces the names beyond ListedNamesMax with their number.
+func shortenList(names []string, noun string) []string {
+	if len(names) <= ListedNamesMax {
+		return names
+	}
+	return append(names[:ListedNamesMax], SpellNumber(len(names)-ListedNamesMax)+" "+noun+english.Choose(len(names)-ListedNamesMax, "", "s"))
+}
+
+// AddressOf returns the host and port at which the others reach a member. It returns "" if the report lacks it, or may not show it.
+func (v *Voice) AddressOf(m *analysis.Member) string {
+	if m == nil || v.Anonymous {
+		return ""
+	}
+	return m.Address
+}
+
+// Subject names the writer of a line at the beginning of a sentence.
+func (v *Voice) Subject(f *fact.Fact) string {
+	return v.Placeholders([]*fact.Fact{f})("{member}")
+}
+
+// Object names the writer of a line within a sentence.
+func (v *Voice) Object(f *fact.Fact) string { return cmp.Or(v.WriterName(f), "this member") }
+
+func NamesOf(members []*analysis.Member) string {
+	var names []string
+	for _, m := range members {
+		names = append(names, m.Name)
+	}
+	return say.List(names)
+}
+
+// ListedNamesMax limits the members that a sentence names.
+const ListedNamesMax = 5
+
+// Placeholders returns a function that fills in the placeholders of a row's sentence from its lines.
+func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
+	about := map[string]bool{}
+	longest := record.Time(0)
+	for _, f := range lines {
+		about[v.MemberName(f.Peer)] = true
+		longest = max(longest, f.Took)
+	}
+	delete(about, "")
+	writers, named := v.listWriters(lines)
+	peers := ListNames(slices.Collect(maps.Keys(about)))
+	took := "too long"
+	if longest > 0 {
+		took = FormatDuration(longest)
+	}
+	member, peer := cmp.Or(writers, "this member"), cmp.Or(peers, "a peer")
+	if writers == "" && v.IsMixed() {
+		member = "a member"
+	}
+	if named > 1 && writers == peers {
+		peer = "the others"
+	}
+	replacer := strings.NewReplacer("{member}", member, "{peer}", peer, "{took}", took)
+	return func(text string) string {
+		beginsWithName := strings.HasPrefix(text, "{member}") && named > 0
+		if text = replacer.Replace(text); beginsWithName || text == "" { // A name keeps its small letter.
+			return text
+		}
+		return say.Capitalise(text)
+	}
+}

@@ -1,0 +1,39 @@
+package wording
+
+import (
+	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
+)
+
+// Redacted replaces a text that an anonymous report may not show.
+const Redacted = "(text left out)"
+
+// quotedBytesMax limits the length of a quotation, so that a damaged line cannot fill the report.
+const quotedBytesMax = 300
+
+// Quote returns text from a log for use in a sentence. All such text must pass through it, apart from
+// the names of members and files.
+func (v *Voice) Quote(text string) string {
+	if text = v.Sanitise(text); text == Redacted {
+		return text
+	}
+	return quote.Code(text)
+}
+
+// QuoteError returns an error of reading for use in a sentence.
+func QuoteError(err error) string { return quote.Code(english.ClipMiddle(err.Error(), quotedBytesMax)) }
+
+// Sanitise escapes and shortens text from a log. Host names and keys can't be told from other words, so
+// an anonymous report keeps only the phrases that etcd is known to write.
+func (v *Voice) Sanitise(text string) string {
+	if !v.Anonymous {
+		return quote.Escape(english.ClipMiddle(text, quotedBytesMax))
+	}
+	if phrases := fact.Phrases(text); len(phrases) > 0 {
+		return strings.Join(phrases, " ... ")
+	}
+	return Redacted
+}
