@@ -22,16 +22,22 @@ import (
 )
 
 // Accounts reads logs and returns the complete result for each cluster: its report, its timeline, and
-// the text of the lines that they cite. It opens each log twice. It returns ErrNoRaft if the logs say
+// the text of the lines that they cite. Clusters that others have replaced come last. It opens each log twice. It returns ErrNoRaft if the logs say
 // nothing about raft.
 func Accounts(sources []Source) ([]*recording.Account, error) {
 	sources = withUniqueNames(sources)
 	r := NewReader()
 	r.ReadAll(sources)
 	var all []*recording.Account
+	var replaced []*recording.Account
 	for _, d := range r.analyse() {
-		all = append(all, r.account(d))
+		if d.Successor == nil {
+			all = append(all, r.account(d))
+		} else {
+			replaced = append(replaced, r.account(d))
+		}
 	}
+	all = append(all, replaced...)
 	if len(all) == 0 {
 		errs := append(r.logs.ReadErrors, r.logs.NoLogs...)
 		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.Files) == 0 {

@@ -83,7 +83,7 @@ func TestCausesAreWellFormed(t *testing.T) {
 		require.Regexp(t, `^[a-zA-Z][^.]{3,25}$`, row.Label, "%s needs a short label", row.ID)
 		require.NotRegexp(t, "etcd|--", cmp.Or(row.Neutral, row.Says), "%s needs a sentence for other programs", row.ID)
 		require.Equal(t, strings.Contains(row.Says, "probably"), row.Guess, row.ID)
-		require.NotEmpty(t, row.Remedy, row.ID)
+		require.True(t, len(row.Remedy) > 0 || row.Repair != 0, "%s needs a remedy", row.ID)
 		require.LessOrEqual(t, len(row.Remedy), 5, row.ID)
 		for _, m := range row.Messages {
 			require.Regexp(t, `^([23]\.\d(-3\.\d)?)?$`, m.Releases, row.ID)
@@ -101,15 +101,12 @@ func TestCausesAreWellFormed(t *testing.T) {
 	}
 }
 
-func TestCausesWithADestructiveRemedyBeginWithABackup(t *testing.T) {
+// Only the gate of package advice may give a step that can destroy data.
+func TestCausesHaveOnlyHarmlessSteps(t *testing.T) {
 	t.Parallel()
-	destroys := regexp.MustCompile(`(?i)\b(empty|delete|wipe|erase|rm|restore|force-new-cluster|compact)\b`)
 	for _, row := range cause.Rows {
 		for _, step := range row.Remedy {
-			require.Equal(t, destroys.MatchString(step.Text), step.Destroys, step.Text)
-		}
-		if row.Destroys() {
-			require.Regexp(t, `^Make a backup first\. .*destroy`, row.Remedy[0].Text, row.ID)
+			require.NotRegexp(t, `(?i)\b(empty|delete|wipe|erase|rm|mv|restore|force-new-cluster|compact|member remove)\b`, step.Text, row.ID)
 		}
 	}
 }

@@ -59,7 +59,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 			never: []string{"no leader for", "What happened", "added"},
 		},
 		"leader-killed": {
-			says: []string{"no leader for 1.4 s", "etcd-2, the leader of term 2, stopped suddenly at 16:06:15.340", "Its host still answered",
+			says: []string{"no leader for 1.4 s", "etcd-2, the leader of term 2, stopped suddenly at 16:06:15.340", "The host of etcd-2 still answered",
 				"etcd-1 won term 3 at 16:06:16.755", "etcd-2 was away for 9.1 s", "followed etcd-1 from 16:06:24.450", "Why etcd-2 stopped"},
 			never: []string{"was added", "disk of", "power cut"},
 		},
@@ -87,7 +87,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 		"two-of-three-down": {
 			says: []string{"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for 14.6 s",
 				"The loss of etcd-2 was one too many: one of three voters can neither elect a leader nor accept a write",
-				"stepped down at 16:07:16.112", "etcd-3 won term 3 at 16:07:29.424", "It started again at 16:07:28.980", "refused connections",
+				"stepped down at 16:07:16.112", "etcd-3 won term 3 at 16:07:29.424", "it started again at 16:07:28.980", "refused connections",
 				"etcd-3 has led since", "etcd-1 and etcd-2 are back.", "Find out why etcd-1 and etcd-2 stopped"},
 			never: []string{"Bring back", "Restart members", "and lost", "no leader", "power cut"},
 		},
@@ -99,7 +99,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 		"restarted-too-fast": {
 			says: []string{"etcd-3 was told to stop while etcd-2 was down, so no write could succeed for 6.6 s", "The loss of etcd-3 was one too many",
 				"These logs show no failed request", "etcd-2 handed over to etcd-3", "etcd-3 handed over to etcd-1", "etcd-1 won term 5 at 14:29:56.299",
-				"etcd-2 was told to stop at 14:29:46.883", "It started again at 14:29:55.956",
+				"etcd-2 was told to stop at 14:29:46.883", "it started again at 14:29:55.956",
 				"Who or what sent the stop signal to etcd-2 and etcd-3",
 				"etcd-1 has led since", "etcd-2 and etcd-3 are back.", "Restart members one at a time"},
 			never: []string{"Bring back", "stopped suddenly", "Why etcd", "no leader", "on purpose at the same time"},

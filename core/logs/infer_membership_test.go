@@ -24,8 +24,8 @@ func TestMembersChangeWithoutALineOfRaft(t *testing.T) {
 	}
 	text := explain(t, read(t, all), logs.Options{})
 	for _, phrase := range []string{
-		"16:06:44.857 etcd-2 was removed.**\n- From then on, the cluster had two voters.", "16:06:47.902 etcd-4 was added as a learner",
-		"16:06:55.962 etcd-4 was promoted to a voter.**\n- From then on, the cluster had three voters.", "From 16:06:40 to 16:06:55, no other voter could have failed",
+		"16:06:44.857 etcd-2 was removed.**\n- From 16:06:44, the cluster had two voters,", "16:06:47.902 etcd-4 was added as a learner",
+		"16:06:55.962 etcd-4 was promoted to a voter.**\n- From 16:06:55, the cluster had three voters,", "From 16:06:40 to 16:06:55, no other voter could have failed",
 		"etcd-2 (15486e0d33829868), no longer a member",
 	} {
 		require.Contains(t, text, phrase)
@@ -44,7 +44,7 @@ func TestMembersInASnapshotAreNotNew(t *testing.T) {
 `
 	text := explain(t, read(t, all), logs.Options{})
 	require.NotContains(t, text, "was added")
-	require.Contains(t, text, "09:41:00.202 S2 was removed.**\n- From then on, the cluster had two voters.")
+	require.Contains(t, text, "09:41:00.202 S2 was removed.**\n- From 09:41:00, the cluster had two voters,")
 }
 
 func TestOneVoterIsLeft(t *testing.T) {
@@ -53,7 +53,7 @@ func TestOneVoterIsLeft(t *testing.T) {
 	all[0].text += `2018-03-14 09:41:00.202335 N | etcdserver/membership: removed member 7766554433221100 from cluster cdf818194e3a8c32
 2018-03-14 09:42:00.202335 N | etcdserver/membership: removed member f1e2d3c4b5a6978 from cluster cdf818194e3a8c32
 `
-	require.Contains(t, explain(t, read(t, all), logs.Options{}), "09:42:00.202 S1 was removed.**\n- From then on, the cluster had one voter. [")
+	require.Contains(t, explain(t, read(t, all), logs.Options{}), "09:42:00.202 S1 was removed.**\n- From 09:42:00, the cluster had one voter. [")
 }
 
 func TestRemovedMemberDoesNotTakeItsPeersForStopped(t *testing.T) {

@@ -13,17 +13,11 @@ import (
 	"glassraft/core/logs/internal/cause"
 )
 
-// requireNothingDestructive fails if a report has a step of the table that can destroy data.
+// requireNothingDestructive fails if a report has a step that can destroy data.
 func requireNothingDestructive(t *testing.T, report string) {
 	t.Helper()
 	require.NotContains(t, report, "Make a backup first")
-	for _, row := range cause.Rows {
-		for _, step := range row.Remedy {
-			if step.Destroys {
-				require.NotContains(t, report, step.Text)
-			}
-		}
-	}
+	require.NotRegexp(t, destructiveCommand, report)
 }
 
 func TestOldTroubleOfAWorkingClusterGetsNoDestructiveAdvice(t *testing.T) {
@@ -31,7 +25,7 @@ func TestOldTroubleOfAWorkingClusterGetsNoDestructiveAdvice(t *testing.T) {
 	healthy := healthyWith(t, "")
 	const later = `{"level":"info","ts":"2026-12-21T16:00:00.000000Z","caller":"mvcc/index.go:1","msg":"compact tree index"}` + "\n"
 	for _, row := range cause.Rows {
-		if !row.Destroys() || row.ID == cause.MemberRemoved { // A removed member never works again.
+		if row.Repair == 0 && row.ID != cause.ClusterIDMismatch || row.ID == cause.MemberRemoved { // A removed member never works again.
 			continue
 		}
 		t.Run(row.ID, func(t *testing.T) {
@@ -42,7 +36,7 @@ func TestOldTroubleOfAWorkingClusterGetsNoDestructiveAdvice(t *testing.T) {
 			_, rest, isJSON := strings.Cut(first, `"msg":`)
 			line := warning("warn", fmt.Sprintf("%q", row.Messages[0].Phrase))
 			if isJSON {
-				line = warning("warn", strings.ReplaceAll(strings.TrimSuffix(rest, "}"), "local-member-id", "id"))
+				line = warning("warn", strings.NewReplacer("local-member-id", "id", "a1f04c7be2935d68", "ba8093659d99be96").Replace(strings.TrimSuffix(rest, "}")))
 			}
 			all := slices.Clone(healthy)
 			all[0].text += line
@@ -67,8 +61,8 @@ func TestTroubleThatNeedsNoRepair(t *testing.T) {
 		logs         []log
 		causes, says []string
 	}{
-		"a damaged member was replaced": {sample(t, "wal-damaged-replaced-3.6/*"), []string{"wal-damaged"}, []string{"That has ended", "etcd-1 was removed; etcd-4 was added"}},
-		"a stranger calls":              {sample(t, "stranger-calls-3.5/*"), []string{"cluster-id-mismatch"}, []string{"own members work", "Stop the process that calls"}},
+		"a damaged member was replaced": {sample(t, "wal-damaged-replaced-3.6/*"), []string{"wal-damaged"}, []string{"that has ended", "etcd-1 was removed; etcd-4 was added"}},
+		"a stranger calls":              {sample(t, "stranger-calls-3.5/*"), []string{"cluster-id-mismatch"}, []string{"was turned away", "Stop the process that calls"}},
 		"a stranger has no certificate": {
 			healthyWith(t, warning("warn", `"rejected connection on peer endpoint","error":"tls: client didn't provide a certificate"`)),
 			[]string{"peer-certificate-missing"}, []string{"probably not a member"},

@@ -32,6 +32,8 @@ type Report struct {
 	Unknown     []Claim  // what the logs cannot show
 	Members     []Claim  // the members, and whose log is missing
 	Roster      []Member // the members as values, sorted by name
+	// Replaced is true if the members have gone on in another cluster of the same logs, as after a restore. Next is empty then.
+	Replaced bool
 }
 
 // Incident is one occurrence in the report, such as a lost leader, with its explanation.
@@ -65,8 +67,10 @@ type Line = recording.Line
 // Advice is a recommended next step. The first sentence of its text is a short instruction.
 type Advice struct {
 	Text   string
-	Link   string // a page of etcd's documentation; may be empty
+	Link   string // a page of the makers' documentation; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
+	// Destructive is true for a part of a repair that can destroy data. A read-only check and a backup come before it.
+	Destructive bool
 }
 
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
@@ -105,7 +109,7 @@ func (r *Reader) report(d *analysis.Diagnosis, o Options) *Report {
 	w.writeLeaders()
 	w.writeHarmless()
 	for _, s := range advice.For(v) {
-		w.out.Next = append(w.out.Next, Advice{Text: s.Text, Link: s.Link, Lesson: s.Lesson})
+		w.out.Next = append(w.out.Next, Advice{Text: s.Text, Link: s.Link, Lesson: s.Lesson, Destructive: s.Destroys != 0})
 	}
 	w.identifyMembers()
 	w.writeUnknowns()
@@ -114,7 +118,24 @@ func (r *Reader) report(d *analysis.Diagnosis, o Options) *Report {
 	w.writeMembers()
 	w.writeRoster()
 	w.writeProgramNotes()
+	w.markReplaced()
+	w.out.dropRepeats()
 	return w.out
+}
+
+// dropRepeats removes the sentences of the incidents that the report has said already.
+func (r *Report) dropRepeats() {
+	said := map[string]bool{}
+	for _, c := range r.Summary {
+		said[c.Text] = true
+	}
+	for i := range r.Incidents {
+		r.Incidents[i].Claims = slices.DeleteFunc(slices.Clone(r.Incidents[i].Claims), func(c Claim) bool {
+			isRepeat := said[c.Text]
+			said[c.Text] = true
+			return isRepeat
+		})
+	}
 }
 
 // citedLinesMax limits the lines that a claim cites.

@@ -88,3 +88,16 @@ func explain(t testing.TB, r *logs.Reader, o logs.Options) string {
 	}
 	return b.String()
 }
+
+// summaryOf returns the summary of the first report, with a sentence on each line.
+func summaryOf(t testing.TB, r *logs.Reader, o logs.Options) (text string) {
+	t.Helper()
+	reports, err := r.Explain(o)
+	if err != nil {
+		return err.Error() + "\n"
+	}
+	for _, c := range reports[0].Summary {
+		text += c.Text + "\n"
+	}
+	return text
+}

@@ -39,7 +39,7 @@ func TestStories(t *testing.T) {
 				r = read(t, storyLogs(t, opening+d.Input))
 				text = explain(t, r, o)
 				if d.Cmd == "summary" {
-					text, _, _ = strings.Cut(text, "## ")
+					text = summaryOf(t, r, o)
 				}
 			case "script":
 				var term uint64

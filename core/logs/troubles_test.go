@@ -14,7 +14,7 @@ import (
 // TestTroublesAreExplained holds the reports to what truth.md says, so that -rewrite cannot lose it.
 func TestTroublesAreExplained(t *testing.T) {
 	t.Parallel()
-	const restore, replace = "snapshot restore", "etcdctl member remove"
+	const restore, replace = "snapshot restore", "member remove"
 	type want struct {
 		cause, verdict string
 		working        bool // a sentence of the summary has the status Working
@@ -24,11 +24,11 @@ func TestTroublesAreExplained(t *testing.T) {
 		cause: "peer-certificate-name", verdict: "and so got no majority",
 		says: []string{"valid for 192.0.2.9, not 127.0.0.1", "Issue a new certificate", "etcd-3 campaigned in vain"}, never: []string{"stopped", "Start etcd", "Bring back"},
 	}
-	quota := want{cause: "database-full", verdict: "reached its quota", says: []string{"`etcdserver: no space`", "etcdctl defrag", "alarm disarm"}, never: []string{"disk"}}
+	quota := want{cause: "database-full", verdict: "reached its quota", says: []string{"`etcdserver: no space`", " defrag ", "alarm disarm"}, never: []string{"disk"}}
 	rows := map[string]want{
 		"added-member-never-started-3.4": {
 			cause: "added-member-missing", verdict: "Adding S2 as a voter cost the cluster its majority",
-			says: []string{"Start S2 at 127.0.0.1:21304", "--force-new-cluster", "--learner"}, never: []string{"S2 stopped", "connections broke", "process was gone"},
+			says: []string{"Start S2 at 127.0.0.1:21304", "--learner"}, never: []string{"--force-new-cluster", "S2 stopped", "connections broke", "process was gone"},
 		},
 		"alone-from-start-3.4": {
 			cause: "no-majority", verdict: "etcd-2 and etcd-3 refused connections, so etcd-1 got no majority",
@@ -48,7 +48,7 @@ func TestTroublesAreExplained(t *testing.T) {
 		},
 		"follower-down-3.4": {
 			cause: "member-down", verdict: "etcd-1 stopped suddenly at 01:41:09, but the cluster kept its leader", working: true,
-			says: []string{"no other voter may fail", "Bring back or replace etcd-1", "Find out why etcd-1 stopped"}, never: []string{"no leader", "no majority"},
+			says: []string{"no other voter may fail", "Bring back etcd-1", "Find out why etcd-1 stopped"}, never: []string{"no leader", "no majority"},
 		},
 		"followers-frozen-3.5": {
 			cause: "no-majority", verdict: "could not reach a majority", working: true,
@@ -63,10 +63,10 @@ func TestTroublesAreExplained(t *testing.T) {
 			cause: "member-down", verdict: "S4 was added and never answered", working: true,
 			says: []string{"Start S4 at 127.0.0.1:27428"}, never: []string{"Bring back", "stopped"},
 		},
-		"nospace-silent-3.7": {cause: "database-full", verdict: "reached its quota", says: []string{"had 1.6 MB, and its quota was 1.5 MB", "etcdctl alarm list", "etcdctl defrag"}},
+		"nospace-silent-3.7": {cause: "database-full", verdict: "reached its quota", says: []string{"had 1.6 MB, and its quota was 1.5 MB", "endpoint status", " defrag "}},
 		"leader-killed-console-3.7": {
 			cause: "leader-stopped", verdict: "The leader, etcd-3, stopped suddenly, so the cluster had no leader for 1.1 s", working: true,
-			says: []string{"one write through etcd-2 failed", "Bring back or replace etcd-3"}, never: []string{"do not say why", "Add the log"},
+			says: []string{"one write through etcd-2 failed", "Bring back etcd-3"}, never: []string{"do not say why", "Add the log"},
 		},
 		"nospace-3.4":                        quota,
 		"nospace-3.7":                        quota,
@@ -74,7 +74,7 @@ func TestTroublesAreExplained(t *testing.T) {
 		"peer-certificate-wrong-address-3.7": certificates,
 		"removed-member-restarts-3.4": {
 			cause: "member-removed", verdict: "etcd-1 had been removed", working: true,
-			says: []string{"ended with an error twice", "disable its service"}, never: []string{"suddenly", "without a word", "Out of memory", "Bring back"},
+			says: []string{"ended with an error twice", "Disable its service"}, never: []string{"suddenly", "without a word", "Out of memory", "Bring back"},
 		},
 		"told-to-stop-loop-3.4": {
 			cause: "restart-loop", verdict: "Something outside etcd kept stopping etcd-1",

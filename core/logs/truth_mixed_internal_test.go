@@ -44,7 +44,7 @@ func (c cut) reports(t *testing.T) (causes []string, text string) {
 func (tr *truth) hasSeveralWriters() bool { return len(tr.logs) > 1 && len(tr.names) > 1 }
 
 var (
-	destructiveAdvice = regexp.MustCompile("(?i)empty its data folder|snapshot restore|once with `--force-new-cluster`")
+	destructiveAdvice = regexp.MustCompile("data folder aside|snapshot restore|once with `--force-new-cluster`")
 	allClearSentence  = regexp.MustCompile("no trouble|only planned changes|never without a leader| (is|are) back")
 )
 

@@ -62,7 +62,7 @@ func (w *reportWriter) explainStop(a *analysis.Absence, subject string) []Claim 
 	}
 	claims := []Claim{w.claim([]*fact.Fact{a.Last, a.Disconnect}, "%s %s %s %s: %s.", subject, stopPhrase(a), at, w.FormatTime(a.From, a.Disconnect.Coarse), sign)}
 	if a.HostWasUp() {
-		claims = append(claims, w.claim([]*fact.Fact{a.Fault}, "Its host still answered, but refused connections: the process was gone, not the network."))
+		claims = append(claims, w.claim([]*fact.Fact{a.Fault}, "The host of %s still answered, but refused connections: the process was gone, not the network.", a.Member.Name))
 	}
 	return claims
 }
@@ -102,5 +102,5 @@ func (w *reportWriter) explainReturn(a *analysis.Absence) []Claim {
 	if f == nil || f == a.Contact {
 		return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s, until %s.", a.Member.Name, away, w.FormatTime(a.To, false))}
 	}
-	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s. It started again at %s and %s from %s.", a.Member.Name, away, w.FormatTime(a.To, f.Coarse), w.RolePhrase(f), w.FormatTime(f.At, f.Coarse))}
+	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s: it started again at %s and %s from %s.", a.Member.Name, away, w.FormatTime(a.To, f.Coarse), w.RolePhrase(f), w.FormatTime(f.At, f.Coarse))}
 }

@@ -52,12 +52,12 @@ func (w findingWriter) describeCampaign(c *analysis.Campaign) description {
 }
 
 func (w findingWriter) campaignIncident(c *analysis.Campaign) Incident {
-	tried := "It stood for election %s%s."
+	tried := "%s stood for election %s%s."
 	own := analysis.FactsBetween(c.Member.Facts, c.From, c.Attempts[len(c.Attempts)-1].At)
 	if w.PreVote && !slices.ContainsFunc(own, func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) {
-		tried = "It asked %s%s whether it could win an election (pre-vote)."
+		tried = "%s asked %s%s whether it could win an election (pre-vote)."
 	}
-	claims := []Claim{w.claim(c.Attempts, tried, wording.FormatOccurrences(len(c.Attempts)), w.Span(c.Attempts))}
+	claims := []Claim{w.claim(c.Attempts, tried, c.Member.Name, wording.FormatOccurrences(len(c.Attempts)), w.Span(c.Attempts))}
 	for _, s := range c.Silences {
 		claims = append(claims, w.explainSilence(c, s))
 	}
@@ -88,7 +88,7 @@ func (w findingWriter) explainSilence(c *analysis.Campaign, s analysis.Silence) 
 	text := peer + " " + silencePhrases[s.Reason()]
 	switch s.Reason() {
 	case analysis.SilenceObstacle:
-		return w.claim(lines, "No vote came from %s. %s.", peer, w.Placeholders(lines)(s.Line.Cause().Clause(w.IsEtcd())))
+		return w.claim(lines, "%s got no vote from %s: %s.", c.Member.Name, peer, s.Line.Cause().Label)
 	case analysis.SilenceStopped:
 		lines = append(lines, s.Absence.StopEvidence())
 	case analysis.SilenceRejected:

@@ -24,7 +24,7 @@ func (w *reportWriter) explainElection(r *analysis.Leadership) Claim {
 		names, proofs = append(names, v.Voter.Name), append(proofs, v.Proof)
 	}
 	slices.Sort(names)
-	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.Leader.Name, r.Term, w.FormatStart(r), english.Choose(len(names), "that", "those"), say.List(names))
+	return w.claim(proofs, "%s won term %d at %s, with its own vote and %s of %s.", r.Leader.Name, r.Term, w.FormatStart(r), english.Choose(len(names), "that", "those"), say.List(names))
 }
 
 // explainLostElections explains the candidacies that failed after the leader was lost.

@@ -61,12 +61,14 @@ func (w findingWriter) describe(f *analysis.Finding) description {
 		return w.describeForcedCluster(details)
 	case analysis.LostMajority:
 		return w.describeLostMajority(details)
-	case analysis.SeparateClusters:
-		return w.describeSeparateClusters(f, details)
+	case analysis.Split:
+		return w.describeSplit(f, details)
 	}
 	switch f.ID {
 	case analysis.IDMemberFrozen:
 		return always(w.guess(f.Lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", wording.NamesOf(w.WritersOf(f.Lines)), w.Span(f.Lines)))
+	case analysis.IDRestored, analysis.IDNewCluster:
+		return w.describeOrigin(f)
 	case analysis.IDRequestsFailed:
 		return always(w.summariseOutages()[0])
 	case analysis.IDTermsSkipped:

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
@@ -142,7 +143,7 @@ func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until rec
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
 	if r := w.LeaderAt(l.From); w.LeaderStayed(r, l) {
 		working := ""
-		if w.AllowsAllClear() {
+		if advice.AllowsAllClear(w.Diagnosis) {
 			working = ", and they kept working"
 		}
 		add(w.claim([]*fact.Fact{l.LostLine, l.FoundLine}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.Leader.Name, working, name))
@@ -210,9 +211,10 @@ func (w *reportWriter) membershipIncident(before, after analysis.Membership) Inc
 	if len(parts) == 0 {
 		parts = []string{"the membership changed"}
 	}
-	text := "From then on, the cluster had one voter."
+	since := w.FormatTime(after.At, true)
+	text := fmt.Sprintf("From %s, the cluster had one voter.", since)
 	if n := len(after.Voters); n != 1 {
-		text = fmt.Sprintf("From then on, the cluster had %s voters. %s of them are a majority.", wording.SpellNumber(n), say.Capitalise(wording.SpellNumber(after.Quorum())))
+		text = fmt.Sprintf("From %s, the cluster had %s voters, and needed %s for a majority.", since, wording.SpellNumber(n), wording.SpellNumber(after.Quorum()))
 	}
 	if after.IsForced() {
 		parts = []string{w.ByID[after.Proof.Member].Name + " forced a new cluster"}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
@@ -16,7 +17,7 @@ import (
 
 // summariseOutages says which requests failed, and whether they were applied after all.
 func (w *reportWriter) summariseOutages() (claims []Claim) {
-	if len(w.Outages) == 0 && (!w.AllowsAllClear() || !w.HasEtcdServer()) { // Unexplained or unread lines may be about failed requests.
+	if len(w.Outages) == 0 && (!advice.AllowsAllClear(w.Diagnosis) || !w.HasEtcdServer()) { // Unexplained or unread lines may be about failed requests.
 		return nil
 	}
 	if len(w.Outages) == 0 {

@@ -6,9 +6,13 @@ import (
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
 )
+
+// silentAlarmsRelease is the first release of etcd that can raise an alarm and refuse writes without a line.
+const silentAlarmsRelease fact.Release = 3_06_000
 
 // qualifyAllClear says what logs cannot show, if the summary leaves the impression that all is well. An alarm outlives
 // restarts and restores, so even complete logs don't rule it out. Without a finding, no sentence marks the cluster as working.
@@ -27,7 +31,7 @@ func (w *reportWriter) qualifyAllClear() {
 		}
 	}
 	silent := "an alarm can go unlogged"
-	if w.MayRefuseSilently() {
+	if !w.Release().Before(silentAlarmsRelease) {
 		silent += ", and from etcd 3.6 so can a full database"
 	}
 	w.out.Summary = append(w.out.Summary, w.claim(nil, "These logs cannot prove that writes work: %s. "+

@@ -111,7 +111,7 @@ func requireOnlyOurMarkup(t require.TestingT, report string) {
 		case *ast.Emphasis:
 			require.True(t, n.Level == 2 && n.Parent().ChildCount() == 1, "only titles are bold:\n%s", report)
 		case *ast.AutoLink:
-			require.Regexp(t, `^https://etcd\.io/docs/latest/[a-z/#-]+$`, string(n.URL(source)), report)
+			require.Regexp(t, makersPage, string(n.URL(source)), report)
 		default:
 			require.Fail(t, "markup from the logs: "+node.Kind().String(), report)
 		}
@@ -228,3 +228,6 @@ func FuzzTextFromLogs(f *testing.F) {
 		requireStaysText(t, before+secret+after, raw)
 	})
 }
+
+// makersPage matches the links of the advice.
+const makersPage = `^https://(etcd\.io/docs/latest|docs\.(k3s|rke2|k0sproject|okd)\.io|www\.talos\.dev|github\.com/(etcd-io|ahrtr))/[\w/#.-]+$`

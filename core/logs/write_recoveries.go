@@ -2,11 +2,12 @@ package logs
 
 import (
 	"slices"
+	"strings"
 
-	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/core/logs/recording"
 )
 
 // describeForcedCluster describes a start with --force-new-cluster.
@@ -15,10 +16,19 @@ func (w findingWriter) describeForcedCluster(forced *analysis.ForcedCluster) des
 	if forced.Dropped {
 		result = "dropped all other members"
 	}
-	return always(
-		w.claim(lines, "%s was started with `--force-new-cluster`%s, which %s.", w.ByID[forced.Start.Member].Name, w.Span(lines), result),
-		w.risk(nil, "Committed writes may exist only on the dropped members, so keep their data folders."),
-	)
+	name := w.ByID[forced.Start.Member].Name
+	claims := []Claim{w.claim(lines, "%s was started with `--force-new-cluster`%s, which %s.", name, w.Span(lines), result)}
+	if forced.StillRun != nil {
+		claims = append(claims, w.risk(nil, "%s still run as the old cluster, so there are two that may accept writes.", wording.NamesOf(forced.StillRun)))
+	}
+	loss := "Committed writes may exist only on the dropped members, so keep their data folders."
+	if forced.LeftBehind {
+		loss = "The others had gone on without " + name + ": committed writes may exist only on the dropped members, so keep their data folders."
+	}
+	if forced.Dropped || w.ProvenVoters() == nil {
+		claims = append(claims, w.risk(nil, "%s", loss))
+	}
+	return always(claims...)
 }
 
 // describeLostMajority describes the absences before a new cluster was forced.
@@ -31,14 +41,53 @@ func (w findingWriter) describeLostMajority(absences analysis.LostMajority) desc
 	return summaryOnly(w.claim(proofs, "The cluster lost its majority with %s, so no write could succeed until a new cluster was forced.", wording.NamesOf(gone)))
 }
 
-// describeSeparateClusters describes servers that won the same term with the same id.
-func (w findingWriter) describeSeparateClusters(f *analysis.Finding, names analysis.SeparateClusters) description {
-	who := wording.ListNames(slices.Clone(names))
-	if w.Anonymous || slices.ContainsFunc(names, func(name string) bool { return !analysis.IsName(name) }) {
-		who = english.CountInProse(len(names), "server")
+// describeSplit describes servers that run as separate clusters. Only the report about the first of them has the details.
+func (w findingWriter) describeSplit(f *analysis.Finding, all analysis.Split) description {
+	if all[0] != w.Cluster {
+		return always(w.claim(f.Lines, "%s ran as one of these separate clusters; the first report says what to do.", serversOf(w.Cluster)))
+	}
+	var names []string
+	for _, cluster := range all {
+		names = append(names, serversOf(cluster))
+	}
+	slices.SortFunc(names, analysis.CompareNames)
+	who := "The servers run as " + wording.SpellNumber(len(names)) + " separate clusters"
+	if !w.Anonymous {
+		who += " (" + strings.Join(wording.ShortenList(names, "other"), "; ") + ")"
+	}
+	reason := ", although they were one before"
+	if len(w.Members) > 0 && all[1].ByID[w.Members[0].ID] != nil {
+		reason = " with the same member id, as after a restore without `--initial-cluster`"
 	}
 	return always(
-		w.claim(f.Lines, "%s are separate clusters: each won term %d, with the same member id.", who, f.Lines[0].Term),
-		w.claim(nil, "The rest of this report cannot tell them apart, and takes them for one member."),
+		w.claim(f.Lines, "%s%s.", who, reason),
+		w.risk(nil, "Each accepts writes by itself, so clients can read different values for one key."),
 	)
+}
+
+// serversOf lists the members of a cluster whose logs were read.
+func serversOf(cluster *analysis.Cluster) string {
+	return wording.NamesOf(slices.DeleteFunc(slices.Clone(cluster.Members), func(m *analysis.Member) bool { return !m.HasLog }))
+}
+
+// describeOrigin describes a cluster that comes from a restore, or has started without data in place of another.
+func (w findingWriter) describeOrigin(f *analysis.Finding) description {
+	if f.ID == analysis.IDRestored {
+		return always(w.claim(f.Lines, "The cluster started from a restored snapshot%s, so it lacks any writes that came after that snapshot.", w.Span(f.Lines)))
+	}
+	return always(
+		w.claim(f.Lines, "The members started without data%s, and founded a new cluster in place of the earlier one.", w.Span(f.Lines)),
+		w.risk(nil, "It has none of the earlier cluster's keys."),
+	)
+}
+
+// markReplaced makes the report about a cluster that no longer runs a matter of the past.
+func (w *reportWriter) markReplaced() {
+	if w.out.Replaced = w.Successor != nil; !w.out.Replaced {
+		return
+	}
+	for i := range w.out.Summary {
+		w.out.Summary[i].Status = recording.NoStatus
+	}
+	w.out.Summary = slices.Insert(w.out.Summary, 0, w.claim(nil, "This cluster no longer runs: later lines show its servers in another one."))
 }

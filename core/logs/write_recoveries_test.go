@@ -35,7 +35,7 @@ func TestMembersThatWereRestoredApartAreSeparateClusters(t *testing.T) {
 	reports, err := r.Explain(logs.Options{})
 	require.NoError(t, err)
 	require.Equal(t, []string{"separate-clusters"}, reports[0].Causes)
-	require.Contains(t, reports[0].Summary[0].Text, "e1, e2 and e3 are separate clusters")
+	require.Contains(t, reports[0].Summary[0].Text, "three separate clusters (e1; e2; e3)")
 	require.Contains(t, reports[0].Next[0].Text, "keep every data folder")
 	require.NotRegexp(t, `\be[123]\b`, explain(t, r, logs.Options{Anonymous: true}))
 

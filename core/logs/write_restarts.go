@@ -6,6 +6,7 @@ import (
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 )
 
@@ -26,7 +27,7 @@ func (w findingWriter) describeLoop(f *analysis.Finding, loop *analysis.RestartL
 	name, often := w.Subject(lines[0]), wording.FormatOccurrences(len(lines))
 	d.incident = Incident{When: w.When(lines[0]), Title: name + " was in a restart loop"}
 	d.incident.Claims = []Claim{w.claim(lines, "It ended %s%s.", often, w.Span(lines))}
-	if loop.Longest > 0 && !slices.ContainsFunc(loop.Processes, func(p reading.Process) bool { return !p.HasStart }) {
+	if loop.Longest >= record.Millisecond && !slices.ContainsFunc(loop.Processes, func(p reading.Process) bool { return !p.HasStart }) {
 		d.incident.Claims = append(d.incident.Claims, w.claim(lines, "No run lasted longer than %s.", wording.FormatDuration(loop.Longest)))
 	}
 	if last.To > first.To {

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 )
 
@@ -49,7 +50,7 @@ func (w findingWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	case m != nil:
 		verdict = w.claim(slices.Concat(w.Logs.OwnClusterStarts[m.ID], f.Lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers", m.Name)
 	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
-		verdict = w.claim(f.Lines, "A process with another cluster id called this cluster, whose own members work, and was turned away")
+		verdict = w.claim(f.Lines, "A process with another cluster id called this cluster, and was turned away")
 	case known.IsStranger:
 		more = []Claim{w.guess(f.Lines, "The caller was probably not a member: all members are in contact with the leader.")}
 	}
@@ -65,6 +66,9 @@ func (w findingWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	default:
 		verdict.Text += "; " + wording.NamesOf(blocked) + " got no majority"
 	}
+	if f.Over && known.OwnRank < cause.Degraded {
+		verdict.Text += "; that has ended"
+	}
 	verdict.Text += "."
 	return append([]Claim{verdict}, more...)
 }
@@ -76,14 +80,14 @@ func (w findingWriter) explainEnd(f *analysis.Finding, known *analysis.KnownCaus
 	switch {
 	case known.Cleared != nil:
 		return []Claim{w.explainCleared(known.Cleared)}
+	case known.Repair != nil:
+		return []Claim{w.risk([]*fact.Fact{known.Repair}, "A repair followed at %s, but these logs do not show whether the alarm has been cleared.", w.FormatTime(w.TimeOf(known.Repair), true))}
 	case known.IsStale:
 		return []Claim{w.risk(last, "The last sign of that is at %s, %s before the logs end; they do not show whether an alarm is still on.", at, since)}
 	case known.Settled != nil:
 		return []Claim{w.claim([]*fact.Fact{known.Settled.Proof}, "A later change succeeded, at %s.", w.FormatTime(known.Settled.At, true))}
-	case f.Over && known.OwnRank >= cause.Degraded:
+	case f.Over && w.End-w.TimeOf(last[0]) >= record.Second && last[0].At > 0:
 		return []Claim{w.claim(last, "The last sign of that is at %s, %s before the logs end.", at, since)}
-	case f.Over:
-		return []Claim{w.claim(last, "That has ended: the logs go on for %s after the last sign of it, at %s.", since, at)}
 	}
 	return nil
 }

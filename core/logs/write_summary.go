@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -49,7 +50,7 @@ func (w *reportWriter) writeSummary() {
 			add(c)
 		}
 	}
-	if len(w.out.Summary) == 0 && len(w.Findings) == 0 && len(w.Absences) > 0 && w.AllowsAllClear() {
+	if len(w.out.Summary) == 0 && len(w.Findings) == 0 && len(w.Absences) > 0 && advice.AllowsAllClear(w.Diagnosis) {
 		add(w.claim(nil, "These logs show only planned changes."))
 	}
 	if len(w.Outages) == 0 && len(w.Failures()) > 0 && len(w.Findings) > 0 && w.OpenGap() == nil {
@@ -57,12 +58,16 @@ func (w *reportWriter) writeSummary() {
 	}
 	addAll(w.summariseLeader())
 	addAll(w.summariseChanges())
+	addAll(w.summariseSnapshots())
 	addAll(w.summariseShutdown())
 	addAll(w.summariseRisks())
 	w.qualifyAllClear()
 	w.mentionUnexplained(add)
 	if len(w.out.Summary) == 0 {
 		add(w.describeExcerpt())
+	}
+	if interval := w.ShortHeartbeat(); interval > 0 {
+		add(w.claim(nil, "The heartbeat interval is %s, far below etcd's default of 100 ms.", wording.FormatDuration(interval)))
 	}
 	if n := len(w.Logs.ReadErrors); n > 0 {
 		add(w.claim(nil, "%s could not be read to the end, so this report may miss something.", say.Capitalise(english.CountInProse(n, "log"))))
@@ -106,14 +111,14 @@ func (w *reportWriter) summariseLeader() []Claim {
 	case r == nil:
 		return nil
 	}
-	begins := w.ShowsFirstElection()
+	begins := w.ShowsFirstElection() || slices.Contains(w.Causes, analysis.IDRestored)
 	text, start, end, works := "These logs show one leader: %s, since %s%s.", w.FormatStart(r), w.logEndClause(), len(w.Findings) > 0
 	switch {
 	case len(w.Failures()) > 0 || len(w.Findings) > 0 && w.Findings[0].ID == analysis.IDMemberDown && !r.PredatesLogs:
 		text = "%s has led since %s%s."
 	case len(w.Gaps) > 0:
-		text, works = "Leadership only changed on purpose: %s has led since %s%s.", works || w.AllowsAllClear()
-	case begins && w.AllowsAllClear():
+		text, works = "Leadership only changed on purpose: %s has led since %s%s.", works || advice.AllowsAllClear(w.Diagnosis)
+	case begins && advice.AllowsAllClear(w.Diagnosis):
 		text, works = "The cluster was never without a leader after its first election: %s has led since %s%s.", true
 	case r.Confirmed && !begins:
 		text, end = "%s won an election at %s%s. These logs do not show why one was necessary.", fmt.Sprintf(", for term %d", r.Term)
@@ -155,6 +160,11 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 		claims = append(claims, w.claim(signals, "%s shut down and started again.", say.List(restarted)))
 	}
 	claims = append(claims, w.summariseMembership()...)
+	return append(claims, w.summariseZeroMargins()...)
+}
+
+// summariseSnapshots names the members that needed a snapshot.
+func (w *reportWriter) summariseSnapshots() []Claim {
 	var behind []*analysis.Member
 	var copies []*fact.Fact
 	for _, f := range w.Facts {
@@ -162,10 +172,10 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 			behind, copies = append(behind, m), append(copies, f)
 		}
 	}
-	if len(behind) > 0 {
-		claims = append(claims, w.claim(copies, "%s fell far enough behind to need a snapshot from the leader.", wording.NamesOf(behind)))
+	if len(behind) == 0 {
+		return nil
 	}
-	return append(claims, w.summariseZeroMargins()...)
+	return []Claim{w.claim(copies, "%s fell far enough behind to need a snapshot from the leader.", wording.NamesOf(behind))}
 }
 
 // summariseMembership tells of the changes of the membership.
@@ -253,7 +263,7 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 	goesOn := w.Has(func(f *analysis.Finding) bool {
 		return len(f.Members) > 0 || f.Rank < cause.NoMajority || f.ID == analysis.IDForcedRestart
 	})
-	works := !goesOn && w.WorkingLeadership() != nil && w.AllowsAllClear() && !slices.Contains(w.Causes, cause.DatabaseFull)
+	works := !goesOn && w.WorkingLeadership() != nil && advice.AllowsAllClear(w.Diagnosis) && !slices.Contains(w.Causes, cause.DatabaseFull)
 	if len(back) > 0 && len(claims) == 0 && works {
 		c := w.claim(nil, "%s %s back.", wording.NamesOf(back), english.Choose(len(back), "is", "are"))
 		c.Status = recording.Working

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/quote"
@@ -111,7 +112,7 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 
 // writeAllClear says that the logs show no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
-	if !w.AllowsAllClear() || len(w.out.Incidents) > 0 || len(w.Findings) > 0 {
+	if !advice.AllowsAllClear(w.Diagnosis) || len(w.out.Incidents) > 0 || len(w.Findings) > 0 {
 		return
 	}
 	var skipped []string

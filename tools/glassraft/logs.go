@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"glassraft/core/logs"
@@ -215,7 +216,11 @@ func mayBeLog(name string) bool {
 	return logs.MayBeLog(head[:n])
 }
 
+// writeReports writes the reports as text. Those about the clusters that run when the logs end come first.
 func writeReports(w io.Writer, reports []*logs.Report) error {
+	isReplaced := func(r *logs.Report) bool { return r.Replaced }
+	isCurrent := func(r *logs.Report) bool { return !r.Replaced }
+	reports = append(slices.DeleteFunc(slices.Clone(reports), isReplaced), slices.DeleteFunc(slices.Clone(reports), isCurrent)...)
 	for i, report := range reports {
 		for i := range report.Next {
 			report.Next[i].Lesson = "" // Omit the suggested lesson, which only the page can open.
@@ -224,7 +229,7 @@ func writeReports(w io.Writer, reports []*logs.Report) error {
 			if i > 0 {
 				fmt.Fprintln(w)
 			}
-			fmt.Fprintf(w, "# Cluster %d of %d\n\n", i+1, len(reports))
+			fmt.Fprintf(w, "# Cluster %d of %d\n", i+1, len(reports))
 		}
 		if _, err := fmt.Fprint(w, report); err != nil {
 			return err

@@ -31,6 +31,7 @@ type jsonReport struct {
 	Harmless         []jsonSentence `json:"harmless"`
 	Unknown          []jsonSentence `json:"unknown"`
 	Members          []jsonMember   `json:"members"`
+	Replaced         bool           `json:"replaced"`
 }
 
 type jsonSentence struct {
@@ -46,8 +47,9 @@ type jsonLine struct {
 }
 
 type jsonAdvice struct {
-	Text string `json:"text"`
-	Link string `json:"link"`
+	Text        string `json:"text"`
+	Link        string `json:"link"`
+	Destructive bool   `json:"destructive"`
 }
 
 type jsonIncident struct {
@@ -76,7 +78,9 @@ func newJSONReport(r *logs.Report) jsonReport {
 		Date:    r.Date,
 		Causes:  append([]string{}, r.Causes...),
 		Summary: jsonList(r.Summary, newJSONSentence),
-		Advice:  jsonList(r.Next, func(a logs.Advice) jsonAdvice { return jsonAdvice{Text: a.Text, Link: a.Link} }),
+		Advice: jsonList(r.Next, func(a logs.Advice) jsonAdvice {
+			return jsonAdvice{Text: a.Text, Link: a.Link, Destructive: a.Destructive}
+		}),
 		Incidents: jsonList(r.Incidents, func(i logs.Incident) jsonIncident {
 			return jsonIncident{When: i.Time(), Title: i.Title, Sentences: jsonList(i.Claims, newJSONSentence)}
 		}),
@@ -86,6 +90,7 @@ func newJSONReport(r *logs.Report) jsonReport {
 		Harmless:         jsonList(r.Harmless, newJSONSentence),
 		Unknown:          jsonList(r.Unknown, newJSONSentence),
 		Members:          jsonList(r.Roster, newJSONMember),
+		Replaced:         r.Replaced,
 	}
 	if len(r.Summary) > 0 {
 		out.Verdict = r.Summary[0].Text

@@ -210,7 +210,7 @@ func (m *Model) readMore(text string) error {
 		return err
 	}
 	switch p := m.Report()[n-1]; {
-	case !wantsLesson && strings.HasPrefix(p.Link, "https://etcd.io/"):
+	case !wantsLesson && strings.HasPrefix(p.Link, "https://"):
 		m.window.Send(browser.OpenPage{Address: p.Link})
 	case p.Lesson != "":
 		m.window.Send(browser.OpenPage{Address: m.window.Link(p.Lesson)})

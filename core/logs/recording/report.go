@@ -2,6 +2,7 @@ package recording
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core/logs/internal/quote"
@@ -19,7 +20,7 @@ type Passage struct {
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
 	Status Status // of a sentence of the summary
 	Lines  []Line // the log lines that support the sentence
-	Link   string // a page of etcd's documentation; may be empty
+	Link   string // a page of the makers' documentation; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 	Script string // a script that reproduces the election that the passage is about; may be empty
 }
@@ -54,13 +55,52 @@ const Page = "index.html"
 // linesShown is how many lines the text cites for each passage.
 const linesShown = 4
 
+// leadMax is how many sentences the text has between the verdict and the advice, so that the first command is among its first ten lines.
+const leadMax = 3
+
+// withShortLead returns the passages in the order of the text, in which the advice comes before the rest of a long summary.
+func (r Report) withShortLead() Report {
+	summary, end := 0, 0
+	for i, p := range r {
+		if p.Kind == Summary {
+			summary = i + 1
+		} else if p.Kind == Step {
+			end = i + 1
+		}
+	}
+	hasCode := func(p Passage) bool { return p.Kind == Step && strings.Contains(p.Text, "`") }
+	if summary <= 1+leadMax || end < summary || !slices.ContainsFunc(r, hasCode) {
+		return r
+	}
+	risks := 0
+	for _, p := range r[2:summary] {
+		if p.Status == Risk {
+			risks++
+		}
+	}
+	lead, rest := Report{r[0], r[1]}, Report{{Kind: Section, Text: "What else the logs show"}}
+	for _, p := range r[2:summary] { // Warnings come before other sentences.
+		room := 1 + leadMax - len(lead)
+		if p.Status == Risk && room > 0 || room > risks {
+			lead = append(lead, p)
+		} else {
+			rest = append(rest, Passage{Kind: Point, Text: p.Text})
+		}
+		if p.Status == Risk {
+			risks--
+		}
+	}
+	return slices.Concat(lead, r[summary:end], rest, r[end:])
+}
+
 // String returns the report as text, which Markdown also displays well.
 func (r Report) String() string {
 	var b strings.Builder
+	r = r.withShortLead()
 	for i, p := range r {
 		switch p.Kind {
 		case Summary:
-			if i > 0 {
+			if i == 1 {
 				b.WriteByte('\n')
 			}
 			fmt.Fprintln(&b, p.Text)

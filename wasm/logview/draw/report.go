@@ -205,7 +205,7 @@ func drawPassageLinks(b *ui.Builder, parent string, number int, p recording.Pass
 				"data-testid", string(id))
 		}
 	}
-	link(p.Link, "etcd’s documentation", action.ReadMore, "")
+	link(p.Link, "The documentation", action.ReadMore, "")
 	link(p.Lesson, "The lesson about it", action.ReadMore, logview.LessonSuffix)
 	link(p.Script, "Try it in a simulation", action.SimulateElection, "")
 }

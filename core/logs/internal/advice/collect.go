@@ -15,7 +15,30 @@ import (
 const excerptMax = 10 * record.Minute
 
 // collectAdvice asks for the lines that are missing, if they could change the verdict.
-func (w *adviser) collectAdvice() (Step, bool) {
+func (w *adviser) collectAdvice() []Step {
+	switch text := w.missingLines(); {
+	case w.IsMixed():
+	case text != "":
+		return []Step{{Text: text + " " + w.collectCommand(), general: text}}
+	case !w.IsEtcd() && len(w.steps) > 0 && len(w.MembersWithoutLog()) > 0:
+		return []Step{{general: "Add the logs of the other members from the same minutes."}}
+	}
+	return nil
+}
+
+// examineAdvice names the tools that can decide, if the logs show a trouble but not its reason.
+func (w *adviser) examineAdvice() []Step {
+	if len(w.Findings) == 0 || !w.Findings[0].Vague && w.Findings[0].Rank != cause.Symptom {
+		return nil
+	}
+	return []Step{{
+		Text: "Examine the running cluster. These logs don't show the reason. The tool etcd-diagnosis checks the members' status, disks and network in one run.",
+		Link: "https://github.com/ahrtr/etcd-diagnosis",
+	}}
+}
+
+// missingLines returns an instruction to add lines, or "".
+func (w *adviser) missingLines() string {
 	others := w.MembersWithoutLog()
 	logsOf := fmt.Sprintf("the %s of %s", english.Choose(len(others), "log", "logs"), wording.NamesOf(others))
 	unclear := func(g *analysis.LeaderGap) bool {
@@ -33,17 +56,17 @@ func (w *adviser) collectAdvice() (Step, bool) {
 	case w.Current(func(f *analysis.Finding) bool {
 		return f.Main && (f.Row != nil && f.Rank == cause.Fatal || f.ID == analysis.IDAddedMember)
 	}) != nil:
-		return Step{}, false
+		return ""
 	case len(w.Leaderships) > 0 && len(w.Campaigns) == 0 && isMoreThanExcerpt:
-		return Step{}, false
+		return ""
 	case len(others) > 0 && w.ShowsStart():
 		text = fmt.Sprintf("Add %s. This report has only one side of the story.", logsOf)
 	case w.ShowsStart() && len(w.Findings) > 0:
-		return Step{}, false
+		return ""
 	default:
 		text = "Collect the whole log of each member. Begin a few minutes before the trouble."
 	}
-	return Step{Text: text + " " + w.collectCommand(), general: text}, true
+	return text
 }
 
 // collectCommand returns a sentence with the command that prints a member's log, for the tool that these lines came from.
@@ -59,6 +82,14 @@ func (w *adviser) collectCommand() string {
 			source = f.Source
 		}
 	}
+	switch w.Distribution() {
+	case record.RKE2:
+		return "Run " + kubectl + " for each pod of etcd, or read them in `/var/log/pods` on each server."
+	case record.Talos:
+		return "Run `talosctl -n NODE logs etcd` for each node."
+	case record.K0s:
+		return fmt.Sprintf("Run "+journal+" on each controller.", "k0scontroller")
+	}
 	switch source {
 	case record.SourceJournal:
 		return fmt.Sprintf("Run "+journal+" on each host.", "etcd")
@@ -70,4 +101,10 @@ func (w *adviser) collectCommand() string {
 		return "Run " + docker + " for each container."
 	}
 	return fmt.Sprintf("Run "+journal+", "+kubectl+" (also with `--previous`) or "+docker+".", "etcd")
+}
+
+var separateLogs = Step{
+	Text: "Give each member's log as a file of its own, in place of the mixed one. One file also works if each line " +
+		"begins with its pod or host, as with `kubectl logs --prefix`. Until then, change no member's data folder.",
+	general: cause.AsItIs,
 }

@@ -2,7 +2,6 @@ package advice
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"glassraft/core/logs/internal/analysis"
@@ -16,13 +15,7 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 	case *analysis.KnownCause:
 		return w.causeRemedy(f, details)
 	case analysis.FullDatabase:
-		all := []Step{{Text: "Check whether the alarm NOSPACE is on. `etcdctl alarm list` shows it. Writes fail until there is room and somebody runs `etcdctl alarm disarm`.", Link: etcdDocs + "op-guide/maintenance/#space-quota"}}
-		for _, s := range cause.Find(f.ID).Remedy {
-			if !f.Over {
-				all = append(all, Step{Text: s.Text, Link: etcdDocs + s.Docs})
-			}
-		}
-		return all
+		return w.insteadOfRepair(f, cause.MakeRoom)
 	case *analysis.RestartLoop:
 		return loopRemedy(details)
 	case *analysis.Addition:
@@ -35,6 +28,8 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		return w.preventionAdvice(details)
 	case *analysis.LeaderlessPeriod:
 		return []Step{findCut}
+	case analysis.Split:
+		return w.splitRemedy(details)
 	case *analysis.ForcedCluster:
 		return w.forcedRemedy(details)
 	}
@@ -44,12 +39,16 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		return []Step{{Text: "Search etcd's" + rest, general: "Search the program's" + rest}}
 	case analysis.IDMemberFrozen:
 		return []Step{findFreeze(wording.NamesOf(w.WritersOf(f.Lines)))}
-	case analysis.IDSeparateClusters:
+	case analysis.IDRestored:
 		return []Step{{
-			Text: "If they should be one cluster, stop the clients' writes and keep every data folder. " +
-				"Each may have writes that the others lack, and etcd cannot merge them. " +
-				"A restore without `--initial-cluster` has this result. `etcdctl member list` on each shows its members.",
-			Link: etcdDocs + cause.RestoreCluster.Docs,
+			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing.", w.askAny("member list")),
+			Link: etcdDocs + "op-guide/recovery/",
+		}}
+	case analysis.IDNewCluster:
+		return []Step{{
+			Text: fmt.Sprintf("Stop the clients' writes, unless a new cluster was intended. `%s -w table` shows how little data it has. "+
+				"Then check `--data-dir` and its volume: the old data may only be in another place.", w.askAny("endpoint status")),
+			Link: etcdDocs + "op-guide/configuration/#member",
 		}}
 	case analysis.IDTermsSkipped:
 		all := []Step{{Text: "Find out what kept the members apart before these lines.", general: cause.AsItIs}}
@@ -59,47 +58,6 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		return all
 	}
 	return nil
-}
-
-// causeRemedy returns the steps for a row of the table of causes.
-func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (all []Step) {
-	remedy := f.Row.Remedy
-	mayRecur := known.OwnRank >= cause.Degraded && !f.Row.Destroys() && f.Row.Peers == 0 && known.Settled == nil
-	switch {
-	case known.Cleared != nil:
-		remedy = known.Cleared.Cause().Remedy
-	case known.IsStale:
-		remedy = []cause.Step{cause.CheckAlarm}
-	case f.Over && !mayRecur:
-		return nil
-	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
-		remedy = []cause.Step{cause.StopStranger}
-	}
-	fill := w.Placeholders(f.Lines)
-	for _, s := range remedy {
-		if w.rulesOut(s, f) {
-			continue
-		}
-		next := Step{Text: fill(s.Text), general: fill(s.General), replacesData: s.Destroys && f.ID != cause.DatabaseFull}
-		if s.Docs != "" {
-			next.Link = etcdDocs + s.Docs
-		}
-		all = append(all, next)
-	}
-	return all
-}
-
-// rulesOut reports whether the logs show that a step is the wrong one of two ways to repair a member: the only member cannot be
-// replaced, and a cluster that works without it needs no restore.
-func (w *adviser) rulesOut(s cause.Step, f *analysis.Finding) bool {
-	switch r := w.Final; s {
-	case cause.ReplaceMember:
-		return len(w.Members) == 1 && len(w.Leaderships) > 0 && len(w.MembershipAt(w.End).Voters) == 1
-	case cause.RestoreCluster:
-		anotherLeads := r != nil && r.Leader.HasLog && len(f.Members) > 0 && !slices.Contains(f.Members, r.Leader)
-		return f.Rank == cause.Fatal && anotherLeads && w.SpareVotersAt(w.End) >= 0
-	}
-	return false
 }
 
 func loopRemedy(loop *analysis.RestartLoop) []Step {
@@ -119,34 +77,15 @@ func loopRemedy(loop *analysis.RestartLoop) []Step {
 	}}
 }
 
-var addLearner = Step{
-	Text:   "Add the next member as a learner. With `etcdctl member add NAME --peer-urls URL --learner`, it has no vote until you promote it.",
-	Link:   etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner",
-	Lesson: "lesson.add-a-node",
-}
-
 func (w *adviser) additionRemedy(f *analysis.Finding, a *analysis.Addition) []Step {
 	if f.Over {
-		return []Step{addLearner}
+		return nil
 	}
-	added := f.Members[0]
-	start := Step{
-		Text:    fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. Without a majority, it cannot even be removed.", added.Name, w.addedAt(added)),
-		Link:    etcdDocs + "op-guide/runtime-configuration/#add-a-new-member",
-		general: fmt.Sprintf("Start %s %s. If it runs already, that address is wrong or blocked.", added.Name, w.addedAt(added)),
-	}
+	all := []Step{w.startAdded(f.Members[0])}
 	if a.Voters > 2 {
-		return []Step{start, {Text: "Bring back any other voter that is down. The cluster can then remove the new member.", general: "Bring back any other voter that is down."}, addLearner}
+		all = append(all, Step{Text: "Bring back any other voter that is down. The cluster then has a majority without the new one.", general: cause.AsItIs})
 	}
-	return []Step{start, forceCluster(w.ByID[a.Loss.Member].Name), addLearner}
-}
-
-// addedAt says where the others expect a new member.
-func (w *adviser) addedAt(m *analysis.Member) string {
-	if address := w.AddressOf(m); address != "" {
-		return "at " + address
-	}
-	return "at the peer address that it was added with"
+	return all
 }
 
 // silenceRemedies say what to do about peers that did not vote. {peer} stands for them, and {member} for the candidate.
@@ -190,33 +129,6 @@ func (w *adviser) campaignRemedy(c *analysis.Campaign) (all []Step) {
 			s.Text, s.general = fill(s.Text), fill(s.general)
 			all = append(all, s)
 		}
-	}
-	mayBeGone := slices.ContainsFunc(reasons, func(r analysis.SilenceReason) bool { return r.IsAbsence() || r == analysis.SilenceUnknown })
-	lacksMajority := w.GapAt(c.To) == w.OpenGap() && w.WorkingLeadership() == nil && !w.Has((*analysis.Finding).IsObstacle)
-	switch {
-	case !mayBeGone || !lacksMajority || slices.ContainsFunc(c.Member.Facts, analysis.IsFirstStart):
-		return all
-	case len(c.Asked) == 1 && len(w.Members) == 2 && len(c.Attempts) > 1:
-		return append(all, forceCluster(c.Member.Name))
-	}
-	return append(all, restoreCluster)
-}
-
-func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
-	all := []Step{{
-		Text: "Keep the dropped members stopped, and do not empty their data folders. " +
-			"They cannot rejoin with that data, but these logs do not show whether " + w.ByID[forced.Start.Member].Name + " had all of it. " +
-			"Check that no recent write is missing.",
-		Link: etcdDocs + "op-guide/recovery/",
-	}}
-	if m := forced.KeepsFlag; m != nil {
-		all = append(all, Step{
-			Text: fmt.Sprintf("Take `--force-new-cluster` out of the settings of %s. With it, every start drops all other members.", m.Name),
-			Link: etcdDocs + "op-guide/configuration/#unsafe-features",
-		})
-	}
-	if w.MembershipAt(w.End).IsForced() {
-		all = append(all, Step{Text: "Add new members one at a time, as learners. Give each a new data folder.", Link: addLearner.Link, Lesson: addLearner.Lesson})
 	}
 	return all
 }

@@ -11,7 +11,8 @@ import (
 // and procedures, so advice is only for etcd unless it says otherwise.
 func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
 	if w.IsEtcd() {
-		return Step{Text: a.Text, Link: a.Link, Lesson: a.Lesson}, true
+		a.general = ""
+		return a, a.Text != ""
 	}
 	text := a.general
 	switch status := analysis.Programs[w.Program].Status; {

@@ -26,6 +26,10 @@ type Cluster struct {
 	MixedFiles []int // the files that hide who wrote some of their lines, as indexes in Logs.Files
 	HidesStops bool  // such a line shows the end of a process
 
+	Successor   *Cluster   // the cluster in which its members went on, so that this one no longer runs; may be nil
+	predecessor *Cluster   // the last cluster that this one has replaced; may be nil
+	siblings    []*Cluster // the clusters that run next to it, although they should be one
+
 	GroupRank        int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
 	OmittedGroups    int // of the first group: the number of groups without a report
 	LeaderlessGroups int // how many of those end with a campaign

@@ -25,6 +25,8 @@ const (
 	IDMemberFrozen      = "member-frozen"
 	IDForcedRestart     = "forced-new-cluster"
 	IDSeparateClusters  = "separate-clusters"
+	IDRestored          = "restored-from-snapshot"
+	IDNewCluster        = "new-cluster"
 	idMemberCutOff      = "member-cut-off"
 	IDTermsSkipped      = "terms-skipped"
 	IDRequestsFailed    = "requests-failed"
@@ -43,7 +45,7 @@ type Finding struct {
 	ID      string
 	Rank    cause.Rank
 	Over    bool         // the logs show that it has ended
-	vague   bool         // the logs do not show its reason, so any other trouble may be that
+	Vague   bool         // the logs do not show its reason, so any other trouble may be that
 	follows bool         // another finding accounts for it
 	Main    bool         // the summary names it, and the advice deals with it
 	At      record.Time  // when it began
@@ -66,7 +68,8 @@ func diagnose(an *Cluster) *Diagnosis {
 	d.addKnownCauses()
 	d.settleRefusedChanges()
 	d.addFullDatabases()
-	d.addSeparateClusters()
+	d.addSplit()
+	d.addOrigin()
 	d.addFatalErrors()
 	d.addCostlyAddition()
 	d.addCampaigns()
@@ -104,7 +107,7 @@ func (d *Diagnosis) rankFindings() {
 
 // weight orders findings by rank. One that has ended, or whose reason is unknown, comes after all troubles of the cluster that go on.
 func (f *Finding) weight() int {
-	if (f.Over || f.vague) && f.Rank <= cause.Degraded {
+	if (f.Over || f.Vague) && f.Rank <= cause.Degraded {
 		return 2*int(cause.Degraded) + 1
 	}
 	return 2 * int(f.Rank)
@@ -137,8 +140,8 @@ func (f *Finding) explainsEnd(m *Member) bool {
 // IsObstacle reports whether a finding names something that keeps members from talking to each other.
 func (f *Finding) IsObstacle() bool { return f.Row != nil && f.Row.Peers == cause.Obstructed }
 
-// isCampaign reports whether a finding is about a member that gets no majority.
-func (f *Finding) isCampaign() bool { return f.ID == IDNoMajority && len(f.Members) > 0 }
+// IsCampaign reports whether a finding is about a member that gets no majority.
+func (f *Finding) IsCampaign() bool { return f.ID == IDNoMajority && len(f.Members) > 0 }
 
 // Current returns the first finding that goes on when the logs end and that fits, or nil.
 func (d *Diagnosis) Current(fits func(*Finding) bool) *Finding {
@@ -164,7 +167,7 @@ func (d *Diagnosis) IsStopExplained(m *Member) bool {
 // WorkingLeadership returns the leadership that lasts until the logs end, unless a finding casts doubt on it.
 func (d *Diagnosis) WorkingLeadership() *Leadership {
 	r := d.Final
-	if r == nil || r.Ended != nil || d.CannotRun(r.Leader) || d.Has((*Finding).isCampaign) {
+	if r == nil || r.Ended != nil || d.CannotRun(r.Leader) || d.Has((*Finding).IsCampaign) {
 		return nil
 	}
 	return r

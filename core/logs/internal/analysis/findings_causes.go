@@ -16,7 +16,8 @@ type KnownCause struct {
 	Quoted  *fact.Fact // the line that says most
 
 	Cleared *fact.Fact  // the line that shows that its alarm was cleared; may be nil
-	IsStale bool        // it raises an alarm, which no line has shown for long
+	IsStale bool        // it raises an alarm, which no line has shown for long, or since a repair
+	Repair  *fact.Fact  // the line that shows that repair; may be nil
 	Settled *Membership // the later change that did away with the obstacle to a refused one; may be nil
 
 	Founder    *Member // the member that has founded a cluster of its own; may be nil
@@ -74,7 +75,10 @@ func (d *Diagnosis) causeFinding(lines []*fact.Fact) *Finding {
 	if known.IsStranger = !found.Over && d.isFromStranger(lines); known.IsStranger {
 		found.Rank = cause.Client
 	}
-	known.IsStale = !found.Over && row.RaisesAlarm() && found.Rank != cause.Fatal && d.isOld(lines)
+	if !found.Over && row.RaisesAlarm() && found.Rank != cause.Fatal {
+		known.Repair = d.repairSince(lines[len(lines)-1])
+		known.IsStale = known.Repair != nil || d.isOld(lines)
+	}
 	known.OwnRank = found.Rank
 	return found
 }
@@ -139,7 +143,7 @@ func (d *Diagnosis) addFullDatabases() {
 func (d *Diagnosis) lastFullSize(m *Member) (full, quota *fact.Fact, shrunk bool) {
 	var lines []*fact.Fact
 	for _, f := range d.secondary {
-		if f.Member == m.ID && f.Bytes > 0 && (f.Kind == fact.Quota || f.Kind == fact.DatabaseSize) {
+		if f.Member == m.ID && f.Bytes > 0 && f.IsAny(fact.Quota, fact.DatabaseSize, fact.Defragmented) {
 			lines = append(lines, f)
 		}
 	}

@@ -21,7 +21,7 @@ func (d *Diagnosis) addLostLeaders() {
 		return
 	}
 	g := cmp.Or(d.OpenGap(), slices.MaxFunc(failures, func(a, b *LeaderGap) int { return cmp.Compare(a.Length(), b.Length()) }))
-	found := &Finding{ID: gapIDs[g.Cause], Rank: cause.LostLeader, At: g.From, vague: g.Cause == CauseUnknown, Details: g}
+	found := &Finding{ID: gapIDs[g.Cause], Rank: cause.LostLeader, At: g.From, Vague: g.Cause == CauseUnknown, Details: g}
 	if g.Cause == CauseNoQuorum {
 		found.Rank = cause.NoMajority
 	}
@@ -78,6 +78,11 @@ func (d *Diagnosis) addAbsences() {
 	for _, a := range absences {
 		if worst.Returned && (!a.Returned || a.To-a.From > worst.To-worst.From) {
 			worst = a
+		}
+	}
+	for _, f := range d.Findings {
+		if g, isGap := f.Details.(*LeaderGap); isGap && g.After != nil && !worst.Returned {
+			f.Over = true // A member that is down now matters more.
 		}
 	}
 	r := d.WorkingLeadership()

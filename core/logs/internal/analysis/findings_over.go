@@ -15,18 +15,19 @@ const quietTimeMin = 10 * record.Minute
 func (d *Diagnosis) isOver(lines []*fact.Fact) bool {
 	last := lines[len(lines)-1]
 	switch row := last.Cause(); {
-	case last.At == 0:
-		return false
+	case last.At == 0: // Go prints a wrong flag or a panic without a time.
+		return last.EndsProcess() && d.hasJoinedBelow(last)
 	case d.clearedBy(last) != nil:
 		return true
 	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
 		return d.hasRestarted(lines) || d.isOld(lines) && !slices.ContainsFunc(lines, func(f *fact.Fact) bool { return !d.worksAtEnd(d.WriterOf(f)) })
 	case row.Peers != 0:
-		return d.logEnd(last)-d.TimeOf(last) > d.GracePeriod() && d.hasReconnected(lines) || d.isOld(lines) && !d.isApartSince(d.TimeOf(last))
+		isQuiet := d.logEnd(last)-d.TimeOf(last) > d.GracePeriod() || d.allMembersWork()
+		return isQuiet && d.hasReconnected(lines) || d.isOld(lines) && !d.isApartSince(d.TimeOf(last))
 	case row.RaisesAlarm(): // An alarm leaves no line while nobody writes.
 		return false
 	}
-	return d.isOld(lines)
+	return d.isOld(lines) || last.Cause().Passes && (d.hasRestarted(lines) || d.hasFoundLeader(lines))
 }
 
 // isOld reports whether the log goes on for long after some lines, and for much longer than any pause between them.
@@ -69,22 +70,36 @@ func (d *Diagnosis) worksAtEnd(m *Member) bool {
 	return d.lastView(m) == viewLeader
 }
 
-// isFromStranger reports whether the failed connections of some lines came from outside the cluster: all its members work, and
+// isFromStranger reports whether the failed connections of some lines came from outside the cluster: all its members work or are gone, and
 // none has such trouble with another.
 func (d *Diagnosis) isFromStranger(lines []*fact.Fact) bool {
 	row, now := lines[0].Cause(), d.MembershipAt(d.End)
 	if row.Peers != cause.Obstructed || !row.IsAboutCallers() || !d.KnowsVoters || len(now.Voters) == 0 {
 		return false
 	}
+	if row.ID == cause.ClusterIDMismatch && len(now.Voters) == 1 {
+		return false // It may have lost its data, and be called by its old cluster.
+	}
 	for _, id := range slices.Concat(now.Voters, now.Learners) {
+		m := d.ByID[id]
 		// A connection outlives the certificate that opened it, so only a member's own log shows that it makes no calls in vain.
-		if m := d.ByID[id]; !d.worksAtEnd(m) || len(d.Logs.OwnClusterStarts[id]) > 0 || !m.HasLog && row.ID != cause.ClusterIDMismatch {
+		isInnocent := d.worksAtEnd(m) && m.HasLog
+		if row.ID == cause.ClusterIDMismatch {
+			isInnocent = d.worksAtEnd(m) || d.isGone(m) && d.Final != nil
+		}
+		if !isInnocent || len(d.Logs.OwnClusterStarts[id]) > 0 {
 			return false
 		}
 	}
 	return !slices.ContainsFunc(d.Signs, func(f *fact.Fact) bool {
 		return f.Cause().Peers == cause.Obstructed && d.ByID[f.Peer] != nil && (f.Member == 0 || d.ByID[f.Member] != nil)
 	})
+}
+
+// isGone reports whether nothing listens at a member's address when the logs end.
+func (d *Diagnosis) isGone(m *Member) bool {
+	a := d.absenceAt(m, d.End)
+	return a != nil && a.lastSign != nil && a.lastSign.Fault == fact.FaultRefused
 }
 
 // logEnd returns when the log of a line's writer ends.
@@ -116,22 +131,67 @@ func (d *Diagnosis) hasRestarted(lines []*fact.Fact) bool {
 	return true
 }
 
-// hasReconnected reports whether each connection that failed in some lines has worked since.
-func (d *Diagnosis) hasReconnected(lines []*fact.Fact) bool {
-	last := map[[2]fact.ID]record.Time{}
-	for _, f := range lines {
-		last[[2]fact.ID{f.Member, f.Peer}] = d.TimeOf(f)
+// hasJoinedBelow reports whether a line's log goes on with a process that joins its cluster.
+func (d *Diagnosis) hasJoinedBelow(line *fact.Fact) bool {
+	joins := func(f *fact.Fact) bool {
+		return f.Kind == fact.Published && f.Stream == line.Stream && f.Line > line.Line
 	}
-	for ends, at := range last {
-		// The prober reports a failure for some seconds after it has ended.
-		if !slices.ContainsFunc(FactsBetween(d.Facts, at-d.GracePeriod()/2, d.End), func(f *fact.Fact) bool {
-			isSameConnection := f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1])
-			return isSameConnection && isContact(f) || f.Kind == fact.RemovedMember && f.Peer == ends[1]
-		}) {
+	return !d.IsMixed() && slices.ContainsFunc(d.Facts, joins)
+}
+
+// hasFoundLeader reports whether each writer of some lines has since found a leader, or has been removed.
+func (d *Diagnosis) hasFoundLeader(lines []*fact.Fact) bool {
+	last := map[*Member]record.Time{}
+	for _, f := range lines {
+		last[d.WriterOf(f)] = d.TimeOf(f)
+	}
+	for m, at := range last {
+		if m == nil || !d.WasRemoved(m) && (d.FirstLeaderFact(m, at+1) == nil || !d.worksAtEnd(m)) {
 			return false
 		}
 	}
 	return true
+}
+
+// hasReconnected reports whether each connection that failed in some lines has worked since, or one of its ends has been removed.
+func (d *Diagnosis) hasReconnected(lines []*fact.Fact) bool {
+	last := map[[2]fact.ID]record.Time{}
+	for _, f := range lines {
+		at, ends := d.TimeOf(f), [2]fact.ID{f.Member, f.Peer}
+		if f.Kind == fact.PeerSymptom {
+			at -= d.GracePeriod() / 2 // The prober reports a failure for some seconds after it has ended.
+		}
+		last[ends] = max(last[ends], at)
+	}
+	for ends, at := range last {
+		works := func(f *fact.Fact) bool {
+			return f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1]) && isContact(f)
+		}
+		isRemoved := func(id fact.ID) bool { return d.RemovedAt(d.ByID[id]) > d.TimeOf(lines[0]) }
+		if !slices.ContainsFunc(ends[:], isRemoved) && !slices.ContainsFunc(FactsBetween(d.Facts, at, d.End), works) {
+			return false
+		}
+	}
+	return true
+}
+
+// allMembersWork reports whether the logs show all members, and each with a leader when they end.
+func (d *Diagnosis) allMembersWork() bool {
+	now := d.MembershipAt(d.End)
+	fails := func(id fact.ID) bool { return !d.worksAtEnd(d.ByID[id]) }
+	return d.KnowsVoters && len(now.Voters) > 0 && !slices.ContainsFunc(slices.Concat(now.Voters, now.Learners), fails)
+}
+
+// repairSince returns a later line that shows the repair for an alarm: a defragmentation, or the removal of a member. It may be nil.
+func (d *Diagnosis) repairSince(line *fact.Fact) *fact.Fact {
+	for _, f := range slices.Concat(d.Facts, d.secondary) {
+		isDefragmented := line.Cause().Repair == cause.MakeRoom && f.Kind == fact.Defragmented
+		isRemoval := line.Cause().Repair == cause.ReplaceDiffering && f.Kind == fact.RemovedMember && d.RemovedAt(d.ByID[f.Peer]) > d.TimeOf(line)
+		if (isDefragmented || isRemoval) && d.TimeOf(f) > d.TimeOf(line) {
+			return f
+		}
+	}
+	return nil
 }
 
 // isRemovedAfter reports whether a member was removed after a time at which it failed with a line, which ends its trouble unless the

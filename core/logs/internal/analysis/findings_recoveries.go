@@ -1,11 +1,11 @@
 package analysis
 
 import (
-	"maps"
 	"slices"
 
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
 )
 
 // ForcedCluster has the details of a finding about starts with --force-new-cluster.
@@ -13,6 +13,9 @@ type ForcedCluster struct {
 	Start     *fact.Fact // the last such start that dropped members, or else the last of all
 	Dropped   bool       // that start dropped members
 	KeepsFlag *Member    // the member whose last start had the flag; may be nil
+
+	LeftBehind bool      // the others went on with a majority after that member had stopped, so it may lack committed writes
+	StillRun   []*Member // the dropped members that still run, if they are a majority of the old cluster
 }
 
 // addForcedRestart adds a finding with a *ForcedCluster.
@@ -31,6 +34,7 @@ func (d *Diagnosis) addForcedRestart() {
 		if now.IsForced() {
 			forced.Start, forced.Dropped = now.Proof, true
 			d.addMajorityLostBefore(now.Proof, d.Memberships[i-1])
+			d.findDroppedMajority(forced, d.Memberships[i-1])
 			break
 		}
 	}
@@ -38,7 +42,44 @@ func (d *Diagnosis) addForcedRestart() {
 	if n := len(m.Processes); n == 0 || m.Processes[n-1].From <= last.At {
 		forced.KeepsFlag = m
 	}
-	d.addFinding(&Finding{ID: IDForcedRestart, Rank: cause.LostLeader, At: forced.Start.At, Details: forced})
+	found := &Finding{ID: IDForcedRestart, Rank: cause.NoMajority, At: forced.Start.At, Details: forced}
+	if found.Over = forced.KeepsFlag == nil && forced.StillRun == nil; forced.StillRun != nil {
+		found.Rank = cause.Blocking
+	}
+	d.addFinding(found)
+}
+
+// findDroppedMajority finds out whether the members that a forced cluster has dropped went on without the one that forced it.
+func (d *Diagnosis) findDroppedMajority(forced *ForcedCluster, before Membership) {
+	m, at := d.ByID[forced.Start.Member], forced.Start.At
+	stopped := d.lastStopBefore(m, at)
+	ranOn := 0
+	var running []*Member
+	for _, id := range before.Voters {
+		other := d.ByID[id]
+		if other == m || len(other.Processes) == 0 {
+			continue
+		}
+		if p := other.processUntil(stopped + reconnectMax); p != nil && p.From < at {
+			ranOn++
+		}
+		if last := other.Processes[len(other.Processes)-1]; last.To > at && last.LastWords() == nil {
+			running = append(running, other)
+		}
+	}
+	if forced.LeftBehind = ranOn >= before.Quorum(); len(running) >= before.Quorum() {
+		forced.StillRun = running
+	}
+}
+
+// lastStopBefore returns when a member stopped before the process that runs at a time, or that time if the logs don't show it.
+func (d *Diagnosis) lastStopBefore(m *Member, at record.Time) record.Time {
+	if p := m.processUntil(at); p != nil {
+		if a := d.absenceAt(m, p.From-1); a != nil {
+			return a.From
+		}
+	}
+	return at
 }
 
 // LostMajority has the absences that had cost the majority before a new cluster was forced.
@@ -47,12 +88,7 @@ type LostMajority []*Absence
 // addMajorityLostBefore adds a finding with a LostMajority if too many voters had gone while the member that then forced a new cluster
 // still ran.
 func (d *Diagnosis) addMajorityLostBefore(start *fact.Fact, before Membership) {
-	ranUntil := start.At
-	if p := d.ByID[start.Member].processUntil(start.At); p != nil {
-		if a := d.absenceAt(d.ByID[start.Member], p.From-1); a != nil {
-			ranUntil = a.From
-		}
-	}
+	ranUntil := d.lastStopBefore(d.ByID[start.Member], start.At)
 	var gone LostMajority
 	for _, a := range d.absentVoters(start.At - 1) {
 		if a.Member.ID != start.Member && a.From < ranUntil-d.ElectionTimeout && !a.HasUnknownStart() {
@@ -70,41 +106,32 @@ func (d *Diagnosis) addMajorityLostBefore(start *fact.Fact, before Membership) {
 	d.addFinding(&Finding{ID: IDNoMajority, Rank: cause.NoMajority, At: gone[0].From, Details: gone})
 }
 
-// SeparateClusters has the names of servers that won the same term with the same id.
-type SeparateClusters []string
+// Split has the clusters of a finding about servers that should be one, sorted by time.
+type Split []*Cluster
 
-// addSeparateClusters adds a finding with SeparateClusters. That happens when each server was restored or started as a cluster of one
-// with the default peer URL, from which etcd derives the id.
-func (d *Diagnosis) addSeparateClusters() {
-	type victory struct {
-		member fact.ID
-		term   uint64
-	}
-	winners := map[victory]map[string]*fact.Fact{} // the line of each winner, by its name
-	var most map[string]*fact.Fact
-	for _, f := range d.Facts {
-		if f.Kind != fact.BecameLeader {
-			continue
-		}
-		name, key := d.Logs.ProcessOf(f).Name, victory{f.Member, f.Term}
-		if name == "" || d.Logs.Streams[f.Stream].Mixed {
-			continue
-		}
-		if winners[key] == nil {
-			winners[key] = map[string]*fact.Fact{}
-		}
-		winners[key][name] = f
-		if len(winners[key]) > len(most) {
-			most = winners[key]
-		}
-	}
-	if len(most) < 2 {
+// addSplit adds a finding with a Split. Its lines are those in which the cluster's leaders were elected.
+func (d *Diagnosis) addSplit() {
+	if len(d.siblings) == 0 {
 		return
 	}
-	names := SeparateClusters(slices.Sorted(maps.Keys(most)))
-	found := &Finding{ID: IDSeparateClusters, Rank: cause.Blocking, At: most[names[0]].At, Details: names}
-	for _, name := range names {
-		found.Lines = append(found.Lines, most[name])
+	all := slices.DeleteFunc(slices.Clone(d.Neighbours), func(an *Cluster) bool { return an != d.Cluster && !slices.Contains(d.siblings, an) })
+	found := &Finding{ID: IDSeparateClusters, Rank: cause.Blocking, At: d.Start, Details: Split(all)}
+	for _, an := range all {
+		if len(an.Leaderships) > 0 {
+			found.Lines = append(found.Lines, an.Leaderships[0].Began)
+		}
 	}
 	d.addFinding(found)
+}
+
+// addOrigin adds a finding if the cluster comes from a restore, or has started without data in place of another.
+func (d *Diagnosis) addOrigin() {
+	restored, empty := slices.IndexFunc(d.Facts, (*fact.Fact).IsRestoredStart), slices.IndexFunc(d.Facts, IsFirstStart)
+	switch {
+	case len(d.siblings) > 0: // The split says more.
+	case restored >= 0:
+		d.addFinding(&Finding{ID: IDRestored, Rank: cause.LostLeader, Over: true, At: d.Facts[restored].At, Lines: d.Facts[restored : restored+1]})
+	case empty >= 0 && d.predecessor != nil && d.ShowsFirstElection():
+		d.addFinding(&Finding{ID: IDNewCluster, Rank: cause.Blocking, At: d.Facts[empty].At, Lines: d.Facts[empty : empty+1]})
+	}
 }

@@ -14,9 +14,10 @@ import (
 type Member struct {
 	ID        fact.ID
 	Name      string
-	ownName   string            // the name that the member has in etcd; empty if unknown
+	OwnName   string            // the name that the member has in etcd; empty if unknown
 	Numbered  bool              // the lines give it no name, so it is called S1, S2 or the like
 	Address   string            // the host and port of its peer URL; empty if unknown
+	Settings  fact.Settings     // those of its last process, as far as any line shows them
 	Facts     []*fact.Fact      // the facts from the member's own log, sorted by time
 	Processes []reading.Process // the member's etcd processes, as far as its log shows them
 	ownServer bool              // its program shares only the raft library with etcd
@@ -72,7 +73,7 @@ func (an *Cluster) WriterOf(f *fact.Fact) *Member {
 func (an *Cluster) bearerOf(name string, at record.Time) (bearer *Member) {
 	var since record.Time
 	for _, m := range an.Members {
-		if m.ownName != name {
+		if m.OwnName != name {
 			continue
 		}
 		from := an.Start
@@ -126,7 +127,7 @@ func (an *Cluster) SnapshotReceiver(f *fact.Fact) *Member {
 	switch {
 	case f.Kind == fact.RestoredSnapshot:
 		m = an.ByID[f.Member]
-	case f.Kind == fact.SnapshotSent && f.Peer != 0 && !an.ByID[f.Peer].HasLog:
+	case f.Kind == fact.SnapshotSent:
 		m = an.ByID[f.Peer]
 	}
 	if m == nil {
@@ -140,7 +141,7 @@ func (an *Cluster) SnapshotReceiver(f *fact.Fact) *Member {
 
 // standsFor reports whether a member is another, or has replaced it under the same name.
 func (m *Member) standsFor(other *Member) bool {
-	return m == other || other.ownName != "" && m.ownName == other.ownName
+	return m == other || other.OwnName != "" && m.OwnName == other.OwnName
 }
 
 // writer is what the logs show about who wrote a line: a member, or else a name, or else only a file.
@@ -178,16 +179,4 @@ func (an *Cluster) IdentifyWriters(lines []*fact.Fact) (all []writer) {
 		}
 	}
 	return all
-}
-
-// silentAlarmsRelease is the first release of etcd that can raise an alarm and refuse writes without a line.
-const silentAlarmsRelease = 36
-
-// MayRefuseSilently reports whether a full database can refuse a write without a line.
-func (an *Cluster) MayRefuseSilently() bool {
-	newest := uint8(0)
-	for _, f := range an.Facts {
-		newest = max(newest, f.Release)
-	}
-	return newest == 0 || newest >= silentAlarmsRelease
 }

@@ -3,6 +3,7 @@ package analysis
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -48,12 +49,20 @@ func (an namer) nameMembers(orphans []*fact.Fact) {
 	}
 	named := map[*Member]bool{}
 	for _, m := range an.Members {
-		named[m], m.ownName, m.Address = m.Name != "", m.Name, hostOf(urls[m.ID])
+		named[m], m.OwnName, m.Address = m.Name != "", m.Name, hostOf(urls[m.ID])
 	}
 	for url, name := range hosts {
-		if i := slices.IndexFunc(an.Members, func(m *Member) bool { return m.ownName == name && urls[m.ID] == "" }); i >= 0 {
+		if i := slices.IndexFunc(an.Members, func(m *Member) bool { return m.OwnName == name && urls[m.ID] == "" }); i >= 0 {
 			an.Members[i].Address = max(an.Members[i].Address, hostOf(url)) // max makes the choice among several URLs stable
 		}
+	}
+	for _, f := range an.secondary {
+		if f.Kind == fact.KnownPeer {
+			urls[f.Peer] = cmp.Or(urls[f.Peer], f.Text)
+		}
+	}
+	for _, m := range an.Members {
+		m.collectSettings(cmp.Or(urls[m.ID], urlsOf(hosts, m.OwnName)))
 	}
 	for _, f := range slices.Concat(an.Facts, an.secondary) {
 		if m := an.ByID[f.Peer]; m != nil && m.Address == "" && f.Sign > 0 {
@@ -83,6 +92,12 @@ func (an namer) nameMembers(orphans []*fact.Fact) {
 			m.Name, m.Numbered = fmt.Sprintf("S%d", i+1), true
 		}
 	}
+}
+
+// urlsOf returns the peer URLs that an initial cluster has for a name.
+func urlsOf(names map[string]string, name string) string {
+	urls := slices.DeleteFunc(slices.Sorted(maps.Keys(names)), func(url string) bool { return names[url] != name })
+	return strings.Join(urls, ",")
 }
 
 // hostOf returns the host and port of the first URL in a text, or "" if they are not safe in a sentence.

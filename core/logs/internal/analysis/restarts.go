@@ -18,51 +18,50 @@ type Lifeline struct {
 
 // findLifelines gives each cluster the lifelines of its members, and those of the writers without an id that may belong to it.
 func (s *survey) findLifelines() {
-	type writer struct {
-		id        fact.ID
-		log, name string
-	}
-	byWriter := map[writer]*Lifeline{}
-	r := s.logs
-	hasEtcd := slices.ContainsFunc(r.Files, func(f reading.File) bool { return f.FromEtcd })
-	for _, from := range r.Streams {
-		if !s.ofEtcd[from.File] || hasEtcd && !r.Files[from.File].FromEtcd { // Other programs have fatal errors, too.
-			continue
-		}
-		for _, p := range from.Processes {
-			key := writer{id: p.Member}
-			if p.Member == 0 || from.Mixed {
-				key = writer{0, reading.RotationGroup(r.Files[from.File].Name), from.Writer}
-			}
-			l := byWriter[key]
-			if l == nil {
-				l = &Lifeline{ID: key.id}
-				byWriter[key] = l
-				s.addLifeline(l, from)
-			}
-			if l.mixed = l.mixed || from.Mixed; l.ID == 0 {
-				l.processes = append(l.processes, p)
+	for _, an := range s.clusters {
+		for _, m := range an.Members {
+			if len(m.Processes) > 0 {
+				an.lifelines = append(an.lifelines, &Lifeline{ID: m.ID, processes: m.Processes})
 			}
 		}
 	}
-	for _, l := range byWriter {
-		if l.ID == 0 {
-			slices.SortStableFunc(l.processes, func(a, b reading.Process) int { return cmp.Compare(a.From, b.From) })
-			l.processes = reading.JoinProcesses(l.processes, func(_, _ record.Time) bool { return false })
+	for _, l := range s.unknownWriters() {
+		slices.SortStableFunc(l.processes, func(a, b reading.Process) int { return cmp.Compare(a.From, b.From) })
+		joined := reading.JoinProcesses(l.processes, func(_, _ record.Time) bool { return false })
+		from := s.logs.Streams[joined[0].Stream]
+		for _, an := range s.candidates(reading.Origin{File: from.File, Stream: from.Index}) {
+			own := slices.DeleteFunc(slices.Clone(joined), func(p reading.Process) bool { return !an.mayOwn(p.From) })
+			if len(own) > 0 {
+				an.lifelines = append(an.lifelines, &Lifeline{mixed: l.mixed, processes: own})
+			}
 		}
 	}
 }
 
-// addLifeline adds a lifeline to the clusters that its first stream may belong to.
-func (s *survey) addLifeline(l *Lifeline, from *reading.Stream) {
-	for _, an := range s.candidates(reading.Origin{File: from.File, Stream: from.Index}) {
-		switch m := an.ByID[l.ID]; {
-		case l.ID == 0:
-			an.lifelines = append(an.lifelines, l)
-		case m != nil && len(m.Processes) > 0:
-			an.lifelines = append(an.lifelines, &Lifeline{ID: l.ID, processes: m.Processes})
+// unknownWriters returns a lifeline for each log of etcd with processes that no member can be given.
+func (s *survey) unknownWriters() (all []*Lifeline) {
+	type writer struct{ log, name string }
+	byWriter := map[writer]*Lifeline{}
+	hasEtcd := slices.ContainsFunc(s.logs.Files, func(f reading.File) bool { return f.FromEtcd })
+	for _, from := range s.logs.Streams {
+		file := &s.logs.Files[from.File]
+		if !s.ofEtcd[from.File] || hasEtcd && !file.FromEtcd { // Other programs have fatal errors, too.
+			continue
+		}
+		key := writer{reading.RotationGroup(file.Name), from.Writer}
+		for _, p := range from.Processes {
+			if p.Member != 0 && !from.Mixed {
+				continue
+			}
+			if byWriter[key] == nil {
+				byWriter[key] = &Lifeline{}
+				all = append(all, byWriter[key])
+			}
+			l := byWriter[key]
+			l.mixed, l.processes = l.mixed || from.Mixed, append(l.processes, p)
 		}
 	}
+	return all
 }
 
 // ShowsStart reports whether the logs show how some process began.

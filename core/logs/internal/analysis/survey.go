@@ -30,6 +30,7 @@ func Analyse(logs *reading.Logs) (all []*Diagnosis) {
 		return cmp.Or(cmp.Compare(a.GroupRank, b.GroupRank), cmp.Compare(a.Start, b.Start))
 	})
 	s.ensureReport()
+	s.findRelatives()
 	s.candidates = s.clustersByOrigin()
 	s.findLifelines()
 	s.findUnexplained()
@@ -40,84 +41,6 @@ func Analyse(logs *reading.Logs) (all []*Diagnosis) {
 		}
 	}
 	return all
-}
-
-// groupByCluster makes one analysis for each group of members that mention each other (union-find).
-func (s *survey) groupByCluster() {
-	r := s.logs
-	parent := map[fact.ID]fact.ID{}
-	var root func(id fact.ID) fact.ID
-	root = func(id fact.ID) fact.ID {
-		if p, known := parent[id]; known && p != id {
-			parent[id] = root(p)
-			return parent[id]
-		}
-		parent[id] = id
-		return id
-	}
-	join := func(a, b fact.ID) {
-		if a != 0 && b != 0 {
-			parent[root(a)] = root(b)
-		}
-	}
-	ofStream := make([]fact.ID, len(r.Streams))
-	for f := range r.Facts {
-		if f.Kind.IsSecondary() {
-			continue
-		}
-		anchor := cmp.Or(f.Member, f.Peer)
-		join(anchor, f.Peer)
-		if f.Kind == fact.ChangedLeader {
-			join(anchor, f.Other)
-		}
-		for _, id := range f.Voters {
-			join(anchor, id)
-		}
-		for _, id := range f.Learners {
-			join(anchor, id)
-		}
-		ofStream[f.Stream] = cmp.Or(ofStream[f.Stream], anchor)
-	}
-	byRoot := map[fact.ID]*Cluster{}
-	var secondary []*fact.Fact
-	for f := range r.Facts {
-		id := cmp.Or(f.Member, f.Peer, ofStream[f.Stream])
-		if id == 0 || f.Kind.IsSecondary() {
-			secondary = append(secondary, f)
-			continue
-		}
-		an := byRoot[root(id)]
-		if an == nil {
-			an = newCluster(r)
-			byRoot[root(id)] = an
-			s.clusters = append(s.clusters, an)
-		}
-		an.add(f)
-	}
-	for _, f := range secondary {
-		if an := byRoot[root(cmp.Or(f.Member, f.Peer, ofStream[f.Stream]))]; an != nil {
-			an.secondary = append(an.secondary, f)
-		} else { // the line cannot be attributed to any cluster
-			s.orphans = append(s.orphans, f)
-		}
-	}
-	for _, stream := range r.Streams {
-		if an := byRoot[root(ofStream[stream.Index])]; an != nil {
-			an.Sources[stream.File] = true
-			if stream.Processes[len(stream.Processes)-1].Member == 0 { // No member's process tells when this log ends.
-				an.End = max(an.End, stream.Now)
-			}
-			if stream.Zoned && !an.Zoned {
-				an.Zone, an.Zoned = stream.Zone, true
-			}
-		}
-		for _, proc := range stream.Processes {
-			if an := byRoot[root(proc.Member)]; an != nil && proc.Member != 0 && !stream.Mixed {
-				m := an.member(proc.Member)
-				m.Processes = append(m.Processes, proc)
-			}
-		}
-	}
 }
 
 // ensureReport makes sure that there is a report if etcd wrote any line.

@@ -54,11 +54,14 @@ func (s *survey) findUnexplained() {
 	}
 	for _, key := range warnings.Sorted() {
 		t := warnings.Counts[key]
-		if !s.ofEtcd[key.File] && t.Severity >= reading.SeverityUnknown {
+		mayBeCrash := t.Severity == reading.SeverityFatal && !s.logs.Files[key.File].HasRecords // A bare panic may be etcd's.
+		if !s.ofEtcd[key.File] && !mayBeCrash {
 			continue // The file is not a log of etcd, and the report says so.
 		}
 		for _, an := range s.candidates(key.Origin) {
-			an.Unexplained.add(&t.Template, t.Count, t.Positions...)
+			if an.predecessor == nil || an.mayOwn(s.logs.StartBefore(reading.Position{File: key.File, Line: t.LastLine})) {
+				an.Unexplained.add(&t.Template, t.Count, t.Positions...)
+			}
 		}
 	}
 	for from, count := range warnings.Dropped {
@@ -77,10 +80,9 @@ func (s *survey) findSigns() {
 	add := func(an *Cluster, f *fact.Fact) {
 		an.Unexplained.Kinds[f.Kind] = true
 		switch file := r.Streams[f.Stream].File; {
+		case !s.ofEtcd[file]:
 		case f.Sign > 0 && !(warningExplainer{an}).dependsOnWriter(f):
-			if s.ofEtcd[file] {
-				an.Signs = append(an.Signs, f)
-			}
+			an.Signs = append(an.Signs, f)
 		case f.Template > 0:
 			an.Unexplained.add(r.Warnings.Templates[f.Template-1], int(f.Count), reading.Position{File: file, Line: f.Line})
 		}
@@ -97,6 +99,9 @@ func (s *survey) findSigns() {
 	}
 	for _, f := range orphans {
 		for _, an := range s.candidates(reading.Origin{File: r.Streams[f.Stream].File, Stream: f.Stream}) {
+			if !an.mayOwn(f.At) {
+				continue
+			}
 			if f.Template > 0 || f.Sign > 0 {
 				add(an, f)
 			} else if !f.Kind.IsSecondary() {
@@ -118,14 +123,6 @@ func withoutMentions(signs []*fact.Fact) []*fact.Fact {
 		}
 	}
 	return slices.DeleteFunc(signs, func(f *fact.Fact) bool { return f.Mention && f.Cause().Rank >= worst })
-}
-
-// AllowsAllClear reports whether the report may say that all is well: all logs were read, none is mixed, there was a
-// leader, and every warning is explained.
-func (an *Cluster) AllowsAllClear() bool {
-	readable := len(an.Logs.ReadErrors) == 0 && !an.Logs.Partial && !an.IsMixed()
-	explained := !an.Unexplained.Any() && len(an.Signs) == 0
-	return readable && explained && len(an.Leaderships) > 0
 }
 
 // IsComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.

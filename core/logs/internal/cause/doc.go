@@ -1,5 +1,5 @@
 // Package cause is the table of etcd's known troubles. Each row has the messages that show one of them, the sentence that names
-// it, and the remedy. It is data only: package fact finds the rows in lines, and package logs reports them.
+// it, and the remedy. It is data only: package fact finds the rows in lines, package analysis ranks them, and package advice chooses the steps.
 //
 // To add a cause, add a row to one of the files rows_*.go, and a log that shows it as core/logs/testdata/causes/ID.log, with
 // one line for each of its messages. go test ./core/logs -run Causes -rewrite then renews docs/causes.md, which has the

@@ -8,16 +8,19 @@ import (
 // Row describes one known trouble. A line shows it if it has one of Messages and, unless With is empty, one of With. They may be
 // in its message or in the fields error, alarm and reason.
 type Row struct {
-	ID       string // names the cause in Report.Causes, and so never changes
-	Label    string // a few words for the chart and for the title of the incident
-	Rank     Rank
-	Topic    Topic
-	Peers    Separation
-	Messages []Message
-	With     []string // phrases of Go or the system, such as "connection refused"
-	Unless   []string // phrases that rule this row out
-	Info     bool     // etcd logs the message as information, not as a warning
-	Ends     bool     // the line shows that the troubles of its topic are over; it is no cause, and its remedy replaces theirs
+	ID         string // names the cause in Report.Causes, and so never changes
+	Label      string // a few words for the chart and for the title of the incident
+	Rank       Rank
+	Topic      Topic
+	Peers      Separation
+	Messages   []Message
+	With       []string // phrases of Go or the system, such as "connection refused"
+	Unless     []string // phrases that rule this row out
+	Info       bool     // etcd logs the message as information, not as a warning
+	Passes     bool     // the trouble is over once its writer has found a leader
+	AtStart    bool     // only a process that is starting writes the line; needed if there is a Repair
+	ProvesPeer bool     // only a peer that runs can have caused the line
+	Ends       bool     // the line shows that the troubles of its topic are over; it is no cause, and its remedy replaces theirs
 
 	// Says is one sentence in the past tense, which must be true of a single such line. {member} stands for those who wrote the
 	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them. The first two can be lists, so the
@@ -25,7 +28,8 @@ type Row struct {
 	Says    string
 	Neutral string // replaces Says for other programs; needed if that names etcd or a flag
 	Guess   bool   // the line does not prove all that the sentence says
-	Remedy  []Step // begins with a backup if a step can destroy data
+	Remedy  []Step // the steps that destroy nothing
+	Repair  Repair // what may be necessary beyond them; package advice decides whether it is
 }
 
 // The ids of the rows that package logs treats specially.
@@ -34,6 +38,7 @@ const (
 	ClusterIDMismatch = "cluster-id-mismatch"
 	DatabaseFull      = "database-full"
 	LearnerNotReady   = "learner-not-ready"
+	LateHeartbeat     = "late-heartbeat"
 	MemberExists      = "member-exists"
 	ChangeRefused     = "reconfiguration-refused"
 	TooManyLearners   = "too-many-learners"
@@ -60,16 +65,26 @@ func (r *Row) RaisesAlarm() bool { return r.Topic == corruption || r.Topic == qu
 // IsAboutCallers reports whether a process outside the cluster can be the reason for the row's lines.
 func (r *Row) IsAboutCallers() bool { return r.Topic == certificates || r.ID == ClusterIDMismatch }
 
-// Destroys reports whether a step of the remedy can destroy data.
-func (r *Row) Destroys() bool {
-	return slices.ContainsFunc(r.Remedy, func(s Step) bool { return s.Destroys })
-}
+// Repair is a kind of repair that can destroy data.
+type Repair uint8
+
+const (
+	ReplaceData      Repair = iota + 1 // the member cannot use its data again
+	ReplaceLog                         // like ReplaceData, but its database file is intact
+	ReplaceIfAgain                     // like ReplaceData, but only if the next start fails in the same way
+	ReplaceDiffering                   // one member's data differs from the others'
+	AddAgain                           // the member has been removed
+	MakeRoom                           // old versions of the keys have to go
+)
+
+// TornRecord is in the error of etcd 3.5.5 and 3.5.6 about a write-ahead log whose last record is incomplete. Later releases repair that.
+const TornRecord = "max entry size limit exceeded"
 
 // Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
 // <me> for members' ids, and <took> for a duration. Each fixed part must be one piece of text in etcd's source. Where etcd puts a
 // message together from several, write <*> at the seam, which also matches nothing, or leave the other pieces to Row.With.
 //
-// Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd, is
+// Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd or the data store of k3s, is
 // in one of etcd's own lines, or begins a line without a level.
 type Message struct {
 	Releases string // those of etcd that have the phrase in their source or their libraries', as in "3.4-3.7" or "3.5"; "" if others write it
@@ -85,10 +100,9 @@ var Ambiguous = []string{
 
 // Step is one thing to do. The first sentence of its text is a short instruction, which the page shows as a title.
 type Step struct {
-	Text     string // may have the placeholders of Row.Says; commands, flags and metrics are between backticks
-	Docs     string // the page of etcd's documentation, relative to its root; "" if it has none on the subject
-	Destroys bool   // it can destroy data
-	General  string // replaces Text for other programs, which don't get the step if this is empty
+	Text    string // may have the placeholders of Row.Says; commands, flags and metrics are between backticks
+	Docs    string // the page of etcd's documentation, relative to its root; "" if it has none on the subject
+	General string // replaces Text for other programs, which don't get the step if this is empty
 }
 
 // Special values of Step.General.

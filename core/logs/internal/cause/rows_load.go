@@ -17,7 +17,7 @@ var loadRows = []Row{
 		Remedy:   []Step{checkDisk},
 	},
 	{
-		ID: "late-heartbeat", Label: "late heartbeats", Rank: Degraded, Topic: Load,
+		ID: LateHeartbeat, Label: "late heartbeats", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "failed to send out heartbeat on time"}},
 		Says:     "{member} sent heartbeats late, which usually means a slow disk or too little processor time.",
 		Remedy:   []Step{checkDisk, checkProcessor},

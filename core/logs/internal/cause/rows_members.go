@@ -13,11 +13,9 @@ var memberRows = []Row{
 		Messages: []Message{
 			{"3.0-3.7", "the member has been permanently removed from the cluster"}, {"3.0-3.7", "data-dir used by this member must be removed"},
 		},
-		Says: "{member} had been removed from the cluster, and so could not go on.",
-		Remedy: []Step{
-			backUp,
-			{Text: "Add the member again if it should be back. Empty its data folder, " + addMember + " Otherwise disable its service.", Docs: "op-guide/runtime-configuration/#add-a-new-member", Destroys: true},
-		},
+		Says:   "{member} had been removed from the cluster, and so could not go on.",
+		Remedy: []Step{{Text: "Stop starting {member} if the removal was on purpose. Disable its service: it can never run with its old data again.", Docs: "op-guide/runtime-configuration/#remove-a-member", General: "Stop starting {member} if the removal was on purpose."}},
+		Repair: AddAgain,
 	},
 	{
 		ID: RemovedPeerCalls, Label: "call from removed member", Rank: Degraded, Topic: removal,
@@ -30,15 +28,11 @@ var memberRows = []Row{
 		Remedy: []Step{{Text: "Stop the removed member if it keeps calling. It cannot come back under its old id, only as a new member. A few such lines right after a removal are harmless.", Docs: "op-guide/runtime-configuration/#remove-a-member", General: "Stop the removed member if it keeps calling."}},
 	},
 	{
-		ID: "already-bootstrapped", Label: "started without data", Rank: Fatal,
-		Messages: []Message{{"3.0-3.7", "member <*> has already been bootstrapped"}},
+		ID: "already-bootstrapped", Label: "started without data", Rank: Fatal, ProvesPeer: true,
+		Messages: []Message{{"3.0-3.7", "member <me> has already been bootstrapped"}},
 		Says:     "{member} started without data, although the cluster already knew a member with that id.",
-		Remedy: []Step{
-			backUp,
-			{Text: "Check `--data-dir` and its volume. If the old data is only in another place, point etcd at it and start again.", Docs: "op-guide/configuration/#member", General: "Check the data folder and its volume. If the old data is only in another place, point the member at it and start again."},
-			ReplaceMember,
-			RestoreCluster,
-		},
+		Remedy:   []Step{checkVolume},
+		Repair:   ReplaceData,
 	},
 	{
 		ID: ClusterIDMismatch, Label: "cluster ids differ", Rank: Blocking, Peers: Obstructed,
@@ -48,10 +42,7 @@ var memberRows = []Row{
 		},
 		Says: "Members of two different clusters tried to talk to each other: their cluster ids differed.",
 		Remedy: []Step{
-			backUp,
-			{Text: "Find the member with the other cluster id. Compare `etcdctl endpoint status -w json` of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs: stop that.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member with the other cluster id. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs."},
-			ReplaceMember,
-			RestoreCluster,
+			{Text: "Find the member with the other cluster id. Compare `etcdctl endpoint status -w json` of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs. Stop that one, keep its data folder, and add its log to this report.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member with the other cluster id. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs."},
 		},
 	},
 	{
@@ -79,7 +70,7 @@ var memberRows = []Row{
 		ID: "unknown-own-id", Label: "unknown member", Rank: Fatal,
 		Messages: []Message{{"3.4-3.7", "failed to update; member unknown"}, {"3.4-3.7", "failed to find local ID in cluster members"}},
 		Says:     "{member} crashed over a member that was missing from the saved membership.",
-		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
+		Repair:   ReplaceIfAgain,
 	},
 	{
 		ID: "peer-id-mismatch", Label: "misdirected messages", Rank: Degraded,
@@ -99,7 +90,7 @@ var memberRows = []Row{
 		},
 		Unless: []string{"transfer"},
 		Says:   "A change of the membership was refused, because too few members were started or connected.",
-		Remedy: []Step{{Text: "Bring back or take out the member that is down first. `etcdctl endpoint health --cluster` shows it. Then change one member at a time, and wait a few seconds after each.", Docs: "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
+		Remedy: []Step{{Text: "Bring back the member that is down first. `etcdctl endpoint health --cluster` shows it. Then change one member at a time, and wait a few seconds after each.", Docs: "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
 	},
 	{
 		ID: MemberExists, Label: "member exists already", Rank: Client,
@@ -118,6 +109,29 @@ var memberRows = []Row{
 		Messages: []Message{{"3.4-3.7", "can only promote a learner member which is in sync with leader"}, {"3.6-3.7", "rejecting promote learner"}},
 		Says:     "A learner was not promoted, because it had not caught up with the leader.",
 		Remedy:   []Step{{Text: "Wait, and promote it again. If it never catches up, check that it runs and that the leader can reach its peer URL.", Docs: "op-guide/runtime-configuration/#error-cases-when-promoting-a-learner-member", General: AsItIs}},
+	},
+	{
+		ID: "learners-after-upgrade", Label: "too many learners", Rank: Fatal,
+		Messages: []Message{{"3.4-3.7", "discovery failed"}, {"3.0-3.7", "bootstrap failed"}},
+		With:     []string{"too many learner members"},
+		Says:     "{member} could not start, because the database listed more learners than allowed, probably members whose promotion was not saved.",
+		Guess:    true,
+		Remedy: []Step{
+			{Text: "Go back to 3.5 first, if this began with the upgrade to 3.6. Copy the data folder, and run the latest patch release of 3.5 on all members, at least 3.5.32. It corrects the list. Upgrade again once all are healthy. This works as long as one member is still on 3.5.", Docs: "upgrades/upgrade_3_6/"},
+			{Text: "Check `--max-learners` otherwise. It must allow for the learners that `etcdctl member list` shows.", Docs: "op-guide/configuration/"},
+		},
+	},
+	{
+		ID: "server-not-a-member", Label: "server not a member", Rank: Blocking, Info: true, Passes: true,
+		Messages: []Message{{"", "not a member of the etcd cluster"}},
+		Says:     "The server did not find its own name and address among the members.",
+		Remedy:   []Step{{Text: "Compare the expected member in the line with those that were found. Usually the address of the host has changed. Give it the old one back, or set `--node-ip` to that."}},
+	},
+	{
+		ID: "server-cannot-join", Label: "server cannot join", Rank: Fatal,
+		Messages: []Message{{"", "etcd cluster join failed"}},
+		Says:     "The server gave up joining the cluster.",
+		Remedy:   []Step{{Text: "Read the reason at the end of the line. For a duplicate name, `kubectl get nodes` shows the server that has it. Otherwise check that all servers run, and that this one reaches their ports 2379 and 2380."}},
 	},
 	{
 		ID: TooManyLearners, Label: "too many learners", Rank: Client,

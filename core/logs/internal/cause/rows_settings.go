@@ -121,8 +121,8 @@ var settingRows = []Row{
 		},
 		Says: "{member} could not start, because the data still had content of the v2 API.",
 		Remedy: []Step{
-			backUp,
-			{Text: "Go back to 3.5, and deal with the v2 keys there. `etcdutl check v2store` finds them. Move what you need to the v3 API, and delete the rest before you upgrade.", Docs: "upgrades/upgrade_3_6/", Destroys: true},
+			{Text: "Go back to 3.5.32 or a later 3.5, and find the v2 content. Copy the data folder first. While the member is stopped, `etcdutl check v2store --data-dir FOLDER` says whether it is in the store or in the write-ahead log. Older releases of that tool don't read the log.", Docs: "upgrades/upgrade_3_6/"},
+			{Text: "Flush the write-ahead log, if the content is only there. Start each member once with `--snapshot-count=1` and without `--enable-v2`, check again, and then upgrade. If the store has v2 keys, the upgrade guide says how to migrate them.", Docs: "upgrades/upgrade_3_6/"},
 		},
 	},
 	{

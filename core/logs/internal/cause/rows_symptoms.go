@@ -11,14 +11,14 @@ var (
 // symptomRows show trouble without its reason. They come last, so that a row for the error in the same line wins.
 var symptomRows = []Row{
 	{
-		ID: "not-published", Label: "could not register", Rank: Symptom, Topic: availability,
+		ID: "not-published", Label: "could not register", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.4-3.7", "failed to publish local member to cluster through raft"}, {"3.0-3.4", "publish error"}},
 		Unless:   []string{"request cancelled", "server stopped"},
 		Says:     "{member} could not register with the cluster after starting, which usually means that no majority was reachable.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "no-leader", Label: "no leader known", Rank: Symptom, Topic: availability,
+		ID: "no-leader", Label: "no leader known", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{
 			{"3.0-3.7", "etcdserver: no leader"}, {"3.5-3.7", "serving /health false; no leader"}, {"3.2-3.4", "health error; no leader"},
 			{"3.0-3.7", "no leader at term <*>; dropping"},
@@ -27,13 +27,13 @@ var symptomRows = []Row{
 		Remedy: []Step{checkMajority},
 	},
 	{
-		ID: "leader-changed", Label: "leader changed", Rank: Symptom, Topic: availability,
+		ID: "leader-changed", Label: "leader changed", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.3-3.7", "etcdserver: leader changed"}, {"3.0-3.7", "possibly due to previous leader failure"}},
 		Says:     "A request failed around a change of the leader.",
 		Remedy:   []Step{{Text: "Collect the logs of all members from the same minutes. They show why the leader changed. After a planned restart, the client only has to try again.", Docs: "op-guide/failures/#leader-failure", General: "Collect the logs of all members from the same minutes. They show why the leader changed."}},
 	},
 	{
-		ID: "slow-read-index", Label: "slow reads", Rank: Symptom, Topic: availability,
+		ID: "slow-read-index", Label: "slow reads", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{
 			{"3.4-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
 			{"3.1-3.7", "ignored out-of-date read index response"},
@@ -42,21 +42,21 @@ var symptomRows = []Row{
 		Remedy: []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "request-timed-out", Label: "request timed out", Rank: Symptom, Topic: availability,
+		ID: "request-timed-out", Label: "request timed out", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.0-3.7", "etcdserver: request timed out"}},
 		Says:     "A request timed out in etcd, which usually means no majority or a slow disk.",
 		Neutral:  "A request timed out, which usually means no majority or a slow disk.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "request-abandoned", Label: "request given up", Rank: Symptom, Topic: availability,
+		ID: "request-abandoned", Label: "request given up", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"}},
 		With:     []string{"context canceled", "deadline exceeded"},
 		Says:     "A request to {member} was given up after {took} without an answer.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
-		ID: "health-check-failed", Label: "health check failed", Rank: Symptom, Topic: availability,
+		ID: "health-check-failed", Label: "health check failed", Rank: Symptom, Topic: availability, Passes: true,
 		Messages: []Message{{"3.4-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.4-3.7", "Health check error"}},
 		Says:     "A health check of {member} failed.",
 		Remedy:   []Step{checkMajority, checkSpeed},
@@ -81,13 +81,23 @@ var symptomRows = []Row{
 		Remedy:   []Step{checkEndpoints, checkMajority},
 	},
 	{
+		ID: "embedded-etcd-silent", Label: "no answer from etcd", Rank: Symptom, Topic: availability, Info: true, Passes: true,
+		Messages: []Message{
+			{"", "Failed to check local etcd status"}, {"", "Waiting for etcd server to become available"},
+			{"", "Failed to test etcd connection"}, {"", "Failed to test data store connection"},
+		},
+		Says:    "The server got no answer from its own etcd, which usually means that too few servers were running.",
+		Neutral: "The server got no answer from its own store, which usually means that too few servers were running.",
+		Remedy:  []Step{{Text: "Start the other servers, and check that they reach each other on port 2380. A few such lines are normal during a start. If they go on, etcd's own lines say what it waits for."}},
+	},
+	{
 		ID: "handover-failed", Label: "handover failed", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "leadership transfer failed"}, {"3.1-3.4", "failed to transfer leadership"}},
 		Says:     "{member} could not hand over the leadership before stopping.",
 		Remedy:   []Step{{Text: "Stop one member at a time, while the others are healthy. A leader hands over only to a member that it is connected to; otherwise the others must wait for an election.", Docs: "op-guide/failures/#leader-failure", General: AsItIs}},
 	},
 	{
-		ID: "stopping", Label: "member stopping", Rank: Symptom,
+		ID: "stopping", Label: "member stopping", Rank: Symptom, Passes: true,
 		Messages: []Message{{"3.4-3.7", "stopped publish because server is"}, {"3.0-3.7", "etcdserver: server stopped"}, {"3.0-3.7", "raft: stopped"}},
 		Says:     "A request or message was given up, because the member was stopping.",
 		Remedy:   []Step{{Text: "Read the lines before this one, unless the stop was planned. They show a signal or an error.", General: AsItIs}},

@@ -70,6 +70,7 @@ func (c *cluster) writePEM(kind string, content []byte) string {
 // addWithTLS configures n members that demand certificates of each other, and gives them valid ones.
 func (c *cluster) addWithTLS(n int) (authority *certificate) {
 	authority = c.newAuthority("the cluster's authority")
+	c.authority = authority
 	setPeerURLs(c.add(n), "https", "https")
 	c.set("peer-trusted-ca-file", authority.file)
 	c.set("peer-client-cert-auth", "true")

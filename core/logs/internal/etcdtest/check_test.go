@@ -19,7 +19,10 @@ import (
 type scenario struct {
 	name    string
 	run     func(*cluster) (affected *member)
-	notWith string // a release with which it cannot happen
+	notWith string // the releases with which it cannot happen
+
+	// fix does what the advice says in words and the operator does not understand. It comes before the advice's commands.
+	fix func(o *operator, affected *member)
 
 	want
 	alone *want // for the affected member's log alone, if that shows less than all logs
@@ -45,8 +48,7 @@ func (s scenario) check(t *testing.T, dir string, ignored []string) {
 	affected, err := os.ReadFile(filepath.Join(dir, affectedFile))
 	require.NoError(t, err)
 	member := string(affected)
-	all, err := filepath.Glob(filepath.Join(dir, "*.log"))
-	require.NoError(t, err)
+	all := logsIn(t, dir)
 	t.Run("all", func(t *testing.T) { s.want.check(t, member, all, ignored) })
 	if len(all) > 1 {
 		alone := s.want
@@ -57,10 +59,38 @@ func (s scenario) check(t *testing.T, dir string, ignored []string) {
 	}
 }
 
+// followUp matches the advice that a repaired cluster may still get: about the cause, the next time, or the load of the machine.
+var followUp = regexp.MustCompile(`^(Find out|Expect|Set an alert|Restart members one at a time|Read before|Give clients|Keep the|` +
+	`Add the next member|Add new members|Check that all members are in this cluster|Check whether an alarm is still on|Check how the previous|` +
+	`Check the cgroup|Check the (disk|network)|Check that etcd gets|Look for requests|Examine the running|Search etcd)`)
+
+// checkRepaired checks that the logs from after the repair lead to no further one.
+func checkRepaired(t *testing.T, dir string) {
+	current := 0
+	for _, r := range explain(t, logsIn(t, dir)) {
+		if !r.Replaced {
+			current++
+		}
+		for _, a := range r.Next {
+			require.True(t, !a.Destructive && followUp.MatchString(a.Text), "after the repair, the report advises %q:\n%s", a.Text, r)
+		}
+	}
+	require.Equal(t, 1, current, "the number of clusters that still run")
+}
+
+func logsIn(t *testing.T, dir string) []string {
+	all, err := filepath.Glob(filepath.Join(dir, "*.log"))
+	require.NoError(t, err)
+	return all
+}
+
 func (w want) check(t *testing.T, member string, files, ignored []string) {
 	reports := explain(t, files)
 	var causes, summary, advice, whole []string
 	for _, r := range reports {
+		if r.Replaced {
+			continue
+		}
 		causes, whole = append(causes, r.Causes...), append(whole, r.String())
 		for _, c := range r.Summary {
 			summary = append(summary, c.Text)

@@ -16,11 +16,13 @@ import (
 
 // cluster is the servers of one test.
 type cluster struct {
-	t        *testing.T
-	release  string
-	programs map[string]string // by release
-	dir      string
-	members  []*member
+	t         *testing.T
+	release   string
+	programs  map[string]string // by release
+	dir       string
+	members   []*member
+	writes    *writes
+	authority *certificate // the one that the members trust; nil without TLS
 }
 
 // newCluster returns a cluster without members, whose data is below root. t.TempDir may be in memory, where fdatasync takes no time.
@@ -28,7 +30,7 @@ func newCluster(t *testing.T, root, release string, programs map[string]string) 
 	dir, err := os.MkdirTemp(root, "run-")
 	require.NoError(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
-	return &cluster{t: t, release: release, programs: programs, dir: dir}
+	return &cluster{t: t, release: release, programs: programs, dir: dir, writes: &writes{values: map[string]string{}, givenUp: map[string]bool{}}}
 }
 
 // add configures n members, which together found a cluster when they start.
@@ -37,7 +39,7 @@ func (c *cluster) add(n int) []*member {
 		name := fmt.Sprint("etcd-", len(c.members)+1)
 		m := &member{
 			t: c.t, name: name, program: c.programs[c.release], logPath: filepath.Join(c.dir, name+".log"),
-			peerAddress: reserveAddress(c.t), clientAddress: reserveAddress(c.t),
+			writes: c.writes, peerAddress: reserveAddress(c.t), clientAddress: reserveAddress(c.t),
 		}
 		m.flags = map[string]string{
 			"name": name, "data-dir": filepath.Join(c.dir, name),
@@ -77,6 +79,12 @@ func (c *cluster) set(flag, value string) {
 func (c *cluster) start() {
 	for _, m := range c.members {
 		m.start()
+	}
+}
+
+func (c *cluster) stopAll() {
+	for _, m := range c.members {
+		m.stopIfRunning()
 	}
 }
 

@@ -108,7 +108,7 @@ func twoOfThreeDown(c *cluster) *member {
 
 func addedMemberNeverStarts(c *cluster) *member {
 	m := c.runOne()
-	m.awaitCall("cluster/member/add", object{"peerURLs": []string{"http://" + reserveAddress(c.t)}})
+	m.awaitCall("cluster/member/add", object{"peerURLs": []string{"http://" + c.add(1)[0].peerAddress}})
 	m.awaitLog(2, probeFailed)
 	m.awaitLog(4, campaigned)
 	return m

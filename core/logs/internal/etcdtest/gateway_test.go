@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -23,7 +24,9 @@ type response struct {
 		MemberID  string `json:"member_id"`
 		Revision  string
 	}
-	KVs     []struct{ Value []byte }
+	KVs     []struct{ Key, Value []byte }
+	Alarms  []struct{ Alarm string }
+	Hash    uint32
 	Members []struct{ Name string }
 	Leader  string
 	DBSize  int `json:",string"`
@@ -49,7 +52,24 @@ func (m *member) call(method string, request object) (r response, err error) {
 	if answer.StatusCode != http.StatusOK {
 		return r, fmt.Errorf("%s of %s: %s", method, m.name, body)
 	}
+	if method == "kv/put" {
+		m.writes.acknowledge(request)
+	}
 	return r, json.Unmarshal(body, &r)
+}
+
+// writes are those that a cluster has acknowledged.
+type writes struct {
+	sync.Mutex
+
+	values  map[string]string
+	givenUp map[string]bool // the keys that no repair can bring back
+}
+
+func (w *writes) acknowledge(request object) {
+	w.Lock()
+	defer w.Unlock()
+	w.values[string(request["key"].([]byte))] = string(request["value"].([]byte))
 }
 
 func (m *member) mustCall(method string, request object) response {
@@ -76,10 +96,10 @@ func put(key string, value []byte) object { return object{"key": []byte(key), "v
 // storedValue is what write stores, so that a test can find it in a file.
 var storedValue = []byte("a value that is easy to find")
 
-// write writes n keys, and returns the last revision.
+// write writes n new keys, and returns the last revision.
 func (m *member) write(n int) (revision string) {
-	for i := range n {
-		revision = m.mustCall("kv/put", put(fmt.Sprint("key-", i), storedValue)).Header.Revision
+	for range n {
+		revision = m.mustCall("kv/put", put(fmt.Sprint("key-", len(m.writes.values)), storedValue)).Header.Revision
 	}
 	return revision
 }

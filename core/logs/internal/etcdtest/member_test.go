@@ -26,6 +26,7 @@ type member struct {
 	logPath string
 	flags   map[string]string // without their dashes
 	env     []string
+	writes  *writes // those of its cluster
 
 	peerAddress, clientAddress string
 
@@ -87,6 +88,23 @@ func (m *member) signal(s syscall.Signal) { require.NoError(m.t, m.process.Signa
 func (m *member) stop() {
 	m.signal(syscall.SIGTERM)
 	m.awaitExit()
+}
+
+func (m *member) stopIfRunning() {
+	if m.runs() {
+		m.stop()
+	}
+}
+
+func (m *member) startIfStopped() {
+	if !m.runs() {
+		m.start()
+	}
+}
+
+func (m *member) restart() {
+	m.stopIfRunning()
+	m.start()
 }
 
 // kill ends the server at once, if it runs.

@@ -23,6 +23,9 @@ var Servers = []Release{
 	{"3.7", []string{"go.etcd.io/etcd/server/v3@v3.7.5", "go.etcd.io/etcd/etcdctl/v3@v3.7.5"}},
 }
 
+// TornRecordRelease is a release that does not repair a write-ahead log whose last record is torn.
+var TornRecordRelease = Release{"3.5.5", []string{"go.etcd.io/etcd/server/v3@v3.5.5"}}
+
 // Releases are those whose source the tests read, oldest first. The module proxy lacks 2.2 and 3.0. 3.4 has no tags that are valid
 // versions of a module, so it has the commits of 3.4.13 and 3.4.34. Both count, because many messages changed between them.
 var Releases = append([]Release{
@@ -53,7 +56,7 @@ func Folder() (string, error) {
 	return filepath.Join(filepath.Dir(goMod), ".build", "etcd"), err
 }
 
-// Build builds one of Servers, unless it is up to date, and returns the path of the program.
+// Build builds the server, unless it is up to date, and returns the path of the program.
 func (r Release) Build() (string, error) {
 	dir, err := r.module()
 	if err != nil {

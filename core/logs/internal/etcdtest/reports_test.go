@@ -4,7 +4,7 @@ package etcdtest
 
 // Phrases that several reports must have, or must not have.
 const (
-	replaceAfterBackup = `^Make a backup.*member remove.*member add`
+	replaceAfterBackup = `^Check the other.*Make a backup.*member remove.*member add`
 	bringBack          = `(Bring back|Start|Restart)[^.]*MEMBER`
 
 	otherStopped = `OTHER,? (stopped|was told to stop|failed to start)|OTHER (is|are) (missing|down)`
@@ -24,22 +24,22 @@ var faults = []scenario{
 	{name: "slow-requests", run: slowRequests, want: want{"slow-requests", `slow on MEMBER`, `(?i)request`, anyStopped + `|disk of MEMBER was slow`}},
 
 	{name: "alone-from-the-start", run: aloneFromTheStart, want: want{"no-majority", `OTHER and OTHER refused.*MEMBER`, `OTHER`, anyStopped + `|lost its leader|--election-timeout`}},
-	{name: "two-of-three-down", run: twoOfThreeDown, want: want{"no-majority", `OTHER.*OTHER`, `OTHER and OTHER`, `MEMBER,? stopped|` + stillLeads}},
+	{name: "two-of-three-down", run: twoOfThreeDown, want: want{"no-majority", `OTHER.*OTHER`, `OTHER and OTHER`, `MEMBER,? stopped|snapshot restore|` + stillLeads}},
 	{
-		name: "added-member-never-starts", run: addedMemberNeverStarts,
-		want: want{"added-member-missing", `Adding.*majority`, `force-new-cluster`, anyStopped + `|connections broke|` + stillLeads},
+		name: "added-member-never-starts", run: addedMemberNeverStarts, fix: startAddedMember,
+		want: want{"added-member-missing", `Adding.*majority`, `Start S2`, anyStopped + `|connections broke|force-new-cluster|` + stillLeads},
 	},
 
 	{
-		name: "certificates-for-another-address", run: certificatesForAnotherAddress,
+		name: "certificates-for-another-address", run: certificatesForAnotherAddress, fix: issueCertificates,
 		want: want{"peer-certificate-name", `certificate`, `subject alternative names`, anyStopped + `|expired`},
 	},
-	{name: "certificates-expired", run: certificatesExpired, want: want{"peer-certificate-expired", `expired`, `Renew`, anyStopped}},
+	{name: "certificates-expired", run: certificatesExpired, fix: issueCertificates, want: want{"peer-certificate-expired", `expired`, `Renew`, anyStopped}},
 	{
-		name: "certificate-of-unknown-authority", run: certificateOfUnknownAuthority,
+		name: "certificate-of-unknown-authority", run: certificateOfUnknownAuthority, fix: issueCertificates,
 		want: want{"peer-certificate-authority", `authority.*MEMBER|MEMBER.*authority`, `--peer-trusted-ca-file`, anyStopped + "|" + leaderLost},
 	},
-	{name: "http-against-tls", run: httpAgainstTLS, want: want{"peer-without-tls", `only one end used TLS`, `http and https`, anyStopped}},
+	{name: "http-against-tls", run: httpAgainstTLS, fix: listenWithoutTLS, want: want{"peer-without-tls", `only one end used TLS`, `http and https`, anyStopped}},
 
 	{name: "wal-damaged", run: walDamaged, want: want{"wal-damaged", `MEMBER could not start.*write-ahead log`, replaceAfterBackup, onlyOneFell}},
 	{name: "database-damaged", run: databaseDamaged, want: want{"database-damaged", `MEMBER.*damaged database`, replaceAfterBackup, onlyOneFell}},
@@ -47,7 +47,7 @@ var faults = []scenario{
 	{name: "database-lost", run: databaseLost, want: want{"database-missing", `MEMBER could not start.*missing`, replaceAfterBackup, onlyOneFell}},
 	{
 		name: "removed-member-restarts", run: removedMemberRestarts,
-		want: want{"member-removed", `MEMBER had been removed`, `^Make a backup.*member add`, onlyOneFell + `|Out of memory|` + bringBack},
+		want: want{"member-removed", `MEMBER had been removed`, `^Check the other.*Make a backup.*member add`, onlyOneFell + `|Out of memory|` + bringBack},
 	},
 	{
 		name: "data-lost-started-as-new", run: dataLost("new"),
@@ -59,15 +59,16 @@ var faults = []scenario{
 	},
 	{
 		name: "cluster-id-mismatch", run: clusterIDMismatch,
-		want: want{"cluster-id-mismatch", `cluster id.*MEMBER|MEMBER.*cluster id`, replaceAfterBackup, onlyOneFell},
+		want:  want{"cluster-id-mismatch", `cluster id.*MEMBER|MEMBER.*cluster id`, replaceAfterBackup, onlyOneFell},
+		alone: &want{"cluster-id-mismatch", `cluster id`, `Find the member`, onlyOneFell + `|member remove`},
 	},
 	{
 		name: "database-full", run: databaseFull,
-		want: want{"database-full", `quota`, `^Make a backup.*compact.*defrag.*alarm disarm`, anyStopped + `|disk (is|was) full|` + leaderLost},
+		want: want{"database-full", `quota`, `^Check the members.*Make a backup.*compact.*defrag.*alarm disarm`, anyStopped + `|disk (is|was) full|` + leaderLost},
 	},
 
 	{
-		name: "told-to-stop-again-and-again", run: toldToStopAgainAndAgain,
+		name: "told-to-stop-again-and-again", run: toldToStopAgainAndAgain, fix: startAgain,
 		want: want{"restart-loop", `MEMBER.*(told to stop|signal)`, `probe`, `suddenly|restore from a snapshot|--election-timeout|` + stillLeads},
 	},
 	// The log of a killed member just ends, so it shows no fault.
@@ -80,24 +81,66 @@ var faults = []scenario{
 	{name: "leader-killed-console", run: leaderKilledWithConsoleFormat, notWith: "3.5", want: killedLeader, alone: &want{never: anyStopped}},
 }
 
+// A member's own log does not show how the others are.
+var lostDatabaseAlone = &want{"database-missing", `MEMBER could not start`, `only if the others have a leader`, otherStopped}
+
+var recoveries = []scenario{
+	{
+		name: "two-of-three-databases-lost", run: databasesLost(2, 3),
+		want:  want{"database-missing", `could not start`, `^Check the other.*Make a backup.*are lost.*snapshot restore.*--bump-revision`, `member remove`},
+		alone: lostDatabaseAlone,
+	},
+	{
+		name: "two-of-five-databases-lost", run: databasesLost(2, 5),
+		want:  want{"database-missing", `could not start`, replaceAfterBackup, `snapshot restore`},
+		alone: lostDatabaseAlone,
+	},
+	{
+		name: "only-database-lost", run: onlyDatabaseLost, fix: chooseBackup,
+		want: want{"database-missing", `MEMBER could not start`, `^Find the newest.*Make a backup.*are lost.*snapshot restore`, `member remove`},
+	},
+	{
+		name: "restored-apart", run: restoredApart, fix: joinOne,
+		want:  want{"separate-clusters", `three separate clusters`, `keep every data folder`, `snapshot restore|member remove`},
+		alone: &want{"restored-from-snapshot", `restored snapshot`, `Check that all members`, `snapshot restore`},
+	},
+	{
+		name: "added-address-taken", run: addedAddressTaken,
+		want: want{"added-member-missing", `Adding.*majority`, `^Check that MEMBER.*Start S2.*Make a backup.*force-new-cluster`, anyStopped},
+	},
+	{
+		name: "data-differs", run: dataDiffers, fix: identifyByHash,
+		want:  want{"data-differs", `differed`, `^Find the member whose data differs.*Make a backup.*member remove.*alarm disarm`, `snapshot restore`},
+		alone: &want{never: `snapshot restore`},
+	},
+	{
+		name: "last-record-torn", run: lastRecordTorn, fix: startWith("3.5"), notWith: "3.6 3.7",
+		want: want{"wal-damaged", `MEMBER could not start`, `^Start MEMBER with the latest patch release`, `snapshot restore`},
+	},
+	{
+		name: "v2-records-in-wal", run: v2RecordsInWAL, fix: flushV2Records, notWith: "3.5 3.7",
+		want: want{"v2-data", `v2 API`, `3\.5\.32.*check v2store.*--snapshot-count=1`, `snapshot restore`},
+	},
+}
+
 var killedLeader = want{"leader-stopped", `MEMBER,? stopped`, bringBack, otherStopped + `|told to stop|still thought|` + stillLeads}
 
 var refusals = []scenario{
-	{name: "data-folder-locked", run: dataFolderLocked, want: want{"database-slow-to-open", `MEMBER.*locked`, `second etcd`, anyStopped}},
-	{name: "port-in-use", run: portInUse, want: want{"port-in-use", `port was already in use`, `process that has the port`, leaderLost}},
-	{name: "unknown-flag", run: withFlag("no-such-flag", "1"), want: want{"flags-invalid", `could not start`, `flag`, leaderLost}},
-	{name: "invalid-flag-value", run: withFlag("snapshot-count", "many"), want: want{"flags-invalid", `could not start`, `flag`, leaderLost}},
+	{name: "data-folder-locked", run: dataFolderLocked, fix: giveOwnFolder, want: want{"database-slow-to-open", `MEMBER.*locked`, `second etcd`, anyStopped}},
+	{name: "port-in-use", run: portInUse, fix: startAgain, want: want{"port-in-use", `port was already in use`, `process that has the port`, leaderLost}},
+	{name: "unknown-flag", run: withFlag("no-such-flag", "1"), fix: withoutFlag("no-such-flag"), want: want{"flags-invalid", `could not start`, `flag`, leaderLost}},
+	{name: "invalid-flag-value", run: withFlag("snapshot-count", "many"), fix: withoutFlag("snapshot-count"), want: want{"flags-invalid", `could not start`, `flag`, leaderLost}},
 	{
-		name: "election-timeout-too-short", run: withFlag("election-timeout", "200"),
+		name: "election-timeout-too-short", run: withFlag("election-timeout", "200"), fix: withoutFlag("election-timeout"),
 		want: want{"timeouts-invalid", `could not start`, `five times .--heartbeat-interval`, leaderLost},
 	},
-	{name: "flag-and-variable", run: flagAndVariable, want: want{"flag-and-variable", `could not start`, `only once`, leaderLost}},
-	{name: "name-not-in-initial-cluster", run: nameNotInInitialCluster, want: want{"name-not-in-cluster", `MEMBER could not start`, `--name`, onlyOneFell}},
-	{name: "url-not-in-initial-cluster", run: urlNotInInitialCluster, want: want{"advertised-url-mismatch", `MEMBER could not start`, `same URL`, onlyOneFell}},
-	{name: "joins-without-member-add", run: joinsWithoutMemberAdd, want: want{"member-count-unequal", `MEMBER could not join`, `member add`, onlyOneFell}},
-	{name: "joins-cluster-that-is-down", run: joinsClusterThatIsDown, want: want{"cannot-fetch-cluster", `MEMBER could not join`, `another member runs`, anyStopped}},
-	{name: "certificate-file-missing", run: certificateFileMissing, want: want{"certificate-file-missing", `did not exist`, `--cert-file`, leaderLost}},
-	{name: "key-of-another-certificate", run: keyOfAnotherCertificate, want: want{"certificate-file-invalid", `certificate or key`, `fit its key`, leaderLost}},
-	{name: "wal-lost", run: walStartLost, want: want{"wal-missing", `MEMBER could not start`, `^Make a backup.*snapshot restore`, stillLeads}},
-	{name: "data-of-newer-release", run: dataOfNewerRelease, notWith: "3.7", want: want{"downgrade-refused", `MEMBER.*newer release`, `newer release`, stillLeads}},
+	{name: "flag-and-variable", run: flagAndVariable, fix: withoutVariable, want: want{"flag-and-variable", `could not start`, `only once`, leaderLost}},
+	{name: "name-not-in-initial-cluster", run: nameNotInInitialCluster, fix: correctPeerURLs, want: want{"name-not-in-cluster", `MEMBER could not start`, `--name`, onlyOneFell}},
+	{name: "url-not-in-initial-cluster", run: urlNotInInitialCluster, fix: correctPeerURLs, want: want{"advertised-url-mismatch", `MEMBER could not start`, `same URL`, onlyOneFell}},
+	{name: "joins-without-member-add", run: joinsWithoutMemberAdd, fix: addBeforeStart, want: want{"member-count-unequal", `MEMBER could not join`, `member add`, onlyOneFell}},
+	{name: "joins-cluster-that-is-down", run: joinsClusterThatIsDown, fix: correctPeerURLs, want: want{"cannot-fetch-cluster", `MEMBER could not join`, `another member runs`, anyStopped}},
+	{name: "certificate-file-missing", run: certificateFileMissing, fix: issueCertificates, want: want{"certificate-file-missing", `did not exist`, `--cert-file`, leaderLost}},
+	{name: "key-of-another-certificate", run: keyOfAnotherCertificate, fix: issueCertificates, want: want{"certificate-file-invalid", `certificate or key`, `fit its key`, leaderLost}},
+	{name: "wal-lost", run: walStartLost, want: want{"wal-missing", `MEMBER could not start`, `^Check that the database.*Make a backup.*snapshot restore`, stillLeads}},
+	{name: "data-of-newer-release", run: dataOfNewerRelease, fix: startWith(""), notWith: "3.7", want: want{"downgrade-refused", `MEMBER.*newer release`, `newer release`, stillLeads}},
 }

@@ -20,16 +20,16 @@ func (e Entry) Newer(f Entry) bool {
 
 // Fact is the structured content of one record. Fields that its kind does not use are zero.
 type Fact struct {
-	Kind     Kind
-	PreVote  bool   // the fact is about a pre-vote
-	Learner  bool   // Peer is a learner
-	Joint    bool   // Voters and Learners come from a joint configuration
-	Mention  bool   // the phrase of Sign is within prose, such as a note beside the logs
-	Fault    Fault  // why a connection failed
-	Release  uint8  // the release of etcd that the record names, such as 35 for 3.5
-	Template uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
-	Sign     uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none
-	Count    uint32 // the number of equal facts within a second that were merged into this one
+	Kind        Kind
+	PreVote     bool   // the fact is about a pre-vote
+	Learner     bool   // Peer is a learner
+	Joint       bool   // Voters and Learners come from a joint configuration
+	Mention     bool   // the phrase of Sign is within prose, such as a note beside the logs
+	HasSnapshot bool   // a starting member has loaded a snapshot
+	Fault       Fault  // why a connection failed
+	Template    uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
+	Sign        uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none
+	Count       uint32 // the number of equal facts within a second that were merged into this one
 
 	Member ID // the member that logged the record; 0 if the record does not say
 	Peer   ID // the other member that the record is about, such as a message's sender or recipient
@@ -128,14 +128,16 @@ const (
 	Alarm           // an alarm was raised; Text is its name
 	FatalError      // an error that ends the process; Text is the error, or else the message
 
-	// Secondary messages. Match finds the two about sizes, and Classify the others.
+	// Secondary messages. Match finds KnownPeer and those about sizes, and Classify the others.
 	Routine           // a message that is known to be harmless
 	PeerSymptom       // a symptom of Peer or Member being down or unreachable
 	StopSymptom       // a symptom of a planned stop
 	LeaderlessSymptom // a symptom of a missing leader
 	SlowResponse      // a request succeeded, but slowly; Took is its duration
+	KnownPeer         // Peer has the peer URLs in Text
 	Quota             // the database may grow to Bytes
 	DatabaseSize      // the database has Bytes
+	Defragmented      // like DatabaseSize, after a defragmentation
 	KnownSign         // a message that only the table of causes knows; see MatchSign
 
 	KindCount // the number of kinds
@@ -160,3 +162,6 @@ func (f *Fact) IsBreak() bool { return f.IsAny(Disconnected, PeerInactive) }
 func (f *Fact) EndsProcess() bool {
 	return f.IsAny(Signal, FatalError) || f.Sign > 0 && !f.Mention && f.Cause().Rank == cause.Fatal
 }
+
+// IsRestoredStart reports whether a member starts from a restored snapshot. Only a restore makes a snapshot in term 1.
+func (f *Fact) IsRestoredStart() bool { return f.Kind == Started && f.HasSnapshot && f.Term == 1 }

@@ -29,7 +29,7 @@ const (
 	slotFault
 	slotText
 	slotClusterID
-	slotRelease
+	slotAppliedIndex
 
 	slotPeerClusterID // the JSON field "remote-peer-cluster-id"
 	slotAttributes    // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
@@ -47,7 +47,7 @@ var slots = map[string]slot{
 	"*": slotAny, "me": slotSelf, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
-	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "release": slotRelease,
+	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "applied": slotAppliedIndex,
 }
 
 // segment is a literal text and the slot after it.
@@ -131,8 +131,8 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 		return true
 	case slotPeerClusterID:
 		f.PeerCluster, ok = parseID(text)
-	case slotRelease:
-		f.Release, ok = parseRelease(text), true
+	case slotAppliedIndex:
+		f.HasSnapshot, ok = string(text) != "0", true
 	case slotBytes:
 		f.Bytes, ok = parseNumber(text)
 	case slotTerm:
@@ -213,14 +213,6 @@ func parseID(text []byte) (ID, bool) {
 		}
 	}
 	return value, true
-}
-
-// parseRelease returns 35 for a version such as 3.5.21, and 0 for any other form.
-func parseRelease(text []byte) uint8 {
-	if len(text) < 4 || text[0]-'0' > 9 || text[1] != '.' || text[2]-'0' > 9 || text[3] != '.' {
-		return 0
-	}
-	return (text[0]-'0')*10 + text[2] - '0'
 }
 
 func parseNumber(text []byte) (uint64, bool) {

@@ -27,7 +27,7 @@ var signs = func() (index [1 << 10][]sign) {
 			index[at] = append(index[at], sign{
 				pattern: compile(row{text: m.Phrase + "<*>"}),
 				row:     i,
-				ofEtcd:  m.Releases != "" || strings.Contains(m.Phrase, "etcd"),
+				ofEtcd:  m.Releases != "" || strings.Contains(m.Phrase, "etcd") || strings.Contains(m.Phrase, "data store"),
 				common:  slices.Contains(cause.Ambiguous, m.Phrase),
 			})
 		}

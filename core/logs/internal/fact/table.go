@@ -16,7 +16,7 @@ const bySystemd = "systemd"
 
 // raftRows are the messages of the raft library. <me> is the member that writes the line.
 var raftRows = []row{
-	{"2.2", Started, "newRaft <me> [peers: [<*>], term: <term>, commit: <*>, applied: <*>, lastindex: <index>, lastterm: <logterm>]", ""},
+	{"2.2", Started, "newRaft <me> [peers: [<*>], term: <term>, commit: <*>, applied: <applied>, lastindex: <index>, lastterm: <logterm>]", ""},
 	{"2.2", BecameFollower, "<me> became follower at term <term>", ""},
 	{"2.2", StartedElection, "<me> is starting a new election at term <term>", ""},
 	{"3.1", BecamePreCandidate, "<me> became pre-candidate at term <term>", ""},
@@ -77,6 +77,7 @@ var serverRows = []row{
 	{"3.0", ClockDiffers, "the clock difference against peer <peer> is too high [<took> > <*>", "prober found high clock drift"},
 
 	{"2.2", SnapshotSent, "start to send database snapshot [index: <index>, to <peer>]<*>", "sending database snapshot"},
+	{"3.4", SnapshotSent, "", "sending merged snapshot"},
 	{"2.2", Signal, "received <text> signal, shutting down<*>", "received signal; shutting down"},
 	{"2.2", Published, "published {Name:<text> ClientURLs:<*>", "published local member to cluster through raft"},
 	{"3.4", Closing, "", "closing etcd server"},
@@ -86,7 +87,7 @@ var serverRows = []row{
 	{"2.2", FatalError, "the member has been permanently removed from the cluster", "server error"},
 	{"2.2", FatalError, "the data-dir used by this member must be removed<*>", "data-dir used by this member must be removed"},
 	{bySystemd, FatalError, "etcd.service: Main process exited, code=exited, status=1/<*>", ""},
-	{"2.2", Launched, "etcd Version: <release>", ""},
+	{"2.2", Launched, "etcd Version: <*>", ""},
 	{"3.5", Launched, "", "Running:"},
 	{"2.2 until 3.6", Launched, "the server is already initialized as <*>", "server has been already initialized"},
 	{"3.6", Launched, "", "server has already been initialized"},
@@ -104,12 +105,13 @@ var serverRows = []row{
 	{"2.2", RemovedMember, "removed member <peer> from cluster <*>", "removed member"},
 	{"3.4", PromotedMember, "", "promote member"},
 	{"3.3 until 3.6", Alarm, "alarm <text> raised by peer <peer>", "alarm raised"},
+	{"3.4", KnownPeer, "", "added remote peer"},
 	{"3.4", Quota, "", "enabled backend quota"},
 	{"3.4", Quota, "", "enabled backend quota with default value"},
 	{"3.6", DatabaseSize, "", "recovered v3 backend"},
 	{"3.4", DatabaseSize, "", "finished scheduled compaction"},
 	{"3.4", DatabaseSize, "", "defragmenting"},
-	{"3.5", DatabaseSize, "", "finished defragmenting directory"},
+	{"3.5", Defragmented, "", "finished defragmenting directory"},
 }
 
 // fieldSlots maps the field names of JSON records to slots.
@@ -136,7 +138,6 @@ var fieldSlots = map[string]slot{
 	"exceeded-duration":       slotTook,
 	"clock-drift":             slotTook,
 	"election-timeout":        slotTook, // part of the record "starting an etcd server"
-	"etcd-version":            slotRelease,
 	"quota-size-bytes":        slotBytes,
 	"backend-size-bytes":      slotBytes,
 	"current-db-size-bytes":   slotBytes,
@@ -147,6 +148,7 @@ var fieldSlots = map[string]slot{
 	"name":                    slotText,
 	"local-member-attributes": slotAttributes,
 	"added-peer-peer-urls":    slotText,
+	"remote-peer-urls":        slotText,
 	"initial-cluster":         slotCluster,
 	"added-peer-is-learner":   slotLearner,
 }

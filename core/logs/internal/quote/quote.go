@@ -80,3 +80,20 @@ type escapedError struct{ err error }
 
 func (e escapedError) Error() string { return Escape(e.err.Error()) }
 func (e escapedError) Unwrap() error { return e.err }
+
+// shellBytesMax limits a value in a command.
+const shellBytesMax = 1000
+
+// Shell returns a text as one word of a POSIX shell. It returns false for a text that cannot stand in a command of a report: one
+// that is empty or long, looks like a flag, or has characters that Code would escape.
+func Shell(text string) (word string, ok bool) {
+	isPrintable := Escape(text) == text && !strings.Contains(text, "`")
+	if text == "" || len(text) > shellBytesMax || text[0] == '-' || !isPrintable {
+		return "", false
+	}
+	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_@%+=:,./-"
+	if text[0] != '=' && strings.Trim(text, plain) == "" { // zsh expands a word that begins with an equals sign.
+		return text, true
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'", true
+}

@@ -1,6 +1,7 @@
 package quote_test
 
 import (
+	"os/exec"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -23,4 +24,20 @@ func TestCode(t *testing.T) {
 	for text, want := range map[string]string{"": "`\"\"`", " größe\t1 ": "`größe 1`", "a`\n\x9b\u009b\U000e0001": "`a\\x60\\x0a\\x9b\\u009b\\U000e0001`"} {
 		require.Equal(t, want, quote.Code(text))
 	}
+}
+
+// The shell must see exactly the text, as one word.
+func FuzzShell(f *testing.F) {
+	for _, text := range []string{"plain", "a b", "it's", `$(id) "x" \`, "*", "~", "=a", "a;b|c&d", "#a", "é"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		word, ok := quote.Shell(text)
+		if !ok {
+			return
+		}
+		out, err := exec.CommandContext(t.Context(), "sh", "-c", "printf '[%s]' "+word).Output()
+		require.NoError(t, err)
+		require.Equal(t, "["+text+"]", string(out))
+	})
 }

@@ -7,12 +7,13 @@ import (
 
 // clusterTraces is what the processes with one cluster id show.
 type clusterTraces struct {
-	from      record.Time
+	from, to  record.Time
 	writers   map[fact.ID]bool
 	mentioned map[fact.ID]bool   // the members that its lines name
 	byName    map[string]fact.ID // the writers with known names
 	byFile    map[int]fact.ID
 	rejected  map[fact.ID]bool // the other clusters with which its members have exchanged requests
+	restored  bool             // one of its members has started from a restored snapshot, and so has not lost its data
 	agreed    bool             // one of its members has had a vote or a leader from another
 }
 
@@ -20,7 +21,7 @@ type clusterTraces struct {
 // may keep its id and may elect itself, but for the old cluster it is away. So only its warnings count, as those of the old member.
 func (r *Logs) setAsideFounders() {
 	clusters, order := r.traceClusters()
-	if len(order) < 2 || len(order) > tracedClustersMax {
+	if len(order) == 0 {
 		return
 	}
 	type founder struct {
@@ -66,7 +67,9 @@ const tracedClustersMax = 20
 // lost reports whether a process in the cluster own belongs to a member that this cluster has lost, and returns the id that it had
 // here, if that is known. rejects says that the two clusters have turned down each other's requests.
 func (c *clusterTraces) lost(p *Process, file int, own *clusterTraces, rejects bool) (member fact.ID, is bool) {
-	if own.agreed || len(own.writers) > 1 || len(c.mentioned) < 2 {
+	goesOn := rejects || c.to > own.from // Otherwise the new cluster has taken the place of this one.
+	isAlone := !own.agreed && len(own.writers) == 1
+	if !goesOn || !isAlone || own.restored || len(c.mentioned) < 2 {
 		return 0, false
 	}
 	older := c.from < own.from
@@ -81,7 +84,8 @@ func (c *clusterTraces) lost(p *Process, file int, own *clusterTraces, rejects b
 	return member, is && c.agreed
 }
 
-// traceClusters returns what the logs show about each cluster id, and the ids in the order of reading.
+// traceClusters returns what the logs show about each cluster id, and the ids in the order of reading. It returns none
+// if there is nothing to compare, or too much.
 func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fact.ID) {
 	clusters = map[fact.ID]*clusterTraces{}
 	for _, s := range r.Streams {
@@ -94,13 +98,14 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 				c = &clusterTraces{from: p.From, writers: map[fact.ID]bool{}, mentioned: map[fact.ID]bool{}, byName: map[string]fact.ID{}, byFile: map[int]fact.ID{}, rejected: map[fact.ID]bool{}}
 				clusters[p.cluster], order = c, append(order, p.cluster)
 			}
+			c.to, c.restored = max(c.to, p.To), c.restored || p.restored
 			c.from, c.writers[p.Member], c.byFile[s.File] = min(c.from, p.From), true, p.Member
 			if p.Name != "" {
 				c.byName[p.Name] = p.Member
 			}
 		}
 	}
-	if len(order) < 2 {
+	if len(order) < 2 || len(order) > tracedClustersMax {
 		return nil, nil
 	}
 	for f := range r.Facts {
@@ -114,6 +119,15 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 		}
 		delete(c.mentioned, 0)
 		c.agreed = c.agreed || f.Peer != f.Member && f.IsAny(fact.GotVote, fact.Voted, fact.LearnedLeader)
+	}
+	for _, s := range r.Streams {
+		for _, p := range s.Processes {
+			for _, c := range clusters {
+				if p.cluster == 0 && c.mentioned[p.Member] { // Its log begins after the line with the cluster's id.
+					c.to = max(c.to, p.To)
+				}
+			}
+		}
 	}
 	return clusters, order
 }

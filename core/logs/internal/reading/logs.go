@@ -43,12 +43,17 @@ type File struct {
 	Numbering    record.Numbering
 	ForeignLines int // the number of lines that are not etcd's records
 	Facts        int
-	hasRecords   bool          // the file has a line in the format of a log
+	HasRecords   bool          // the file has a line in the format of a log
 	hasErrors    bool          // a line without a record is a fatal error or shows a known cause, and is not prose
 	hasPanic     bool          // the file has the last words of a Go program
 	HasWarnings  bool          // the file has a line that is not known to be harmless
 	FromEtcd     bool          // at least one of the file's lines was clearly written by etcd
 	Source       record.Source // the tool that keeps the log
+	Distribution record.Distribution
+}
+
+func (f *File) noteDistribution(rec *record.Record) {
+	f.Distribution = max(f.Distribution, rec.Distribution())
 }
 
 // ReadLogs reads the logs in a file, and returns an error for each that it cannot read to its end.
@@ -103,7 +108,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	if index == FilesMax {
 		return fmt.Errorf("%s: %w", name, limitError(FilesMax, "files"))
 	}
-	r.Files = append(r.Files, File{Name: name})
+	r.Files = append(r.Files, File{Name: name, Distribution: record.DistributionIn([]byte(name))})
 	file := &r.Files[index]
 	records := record.NewReader(from)
 	writers := map[string]*Stream{}
@@ -133,7 +138,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 // latest stream. It returns an error if the record exceeds a limit.
 func (r *Logs) addRecord(rec *record.Record, writers map[string]*Stream) error {
 	index, f := len(r.Files)-1, &r.fact
-	r.Files[index].hasRecords = true
+	r.Files[index].HasRecords = true
 	is := fact.Match(rec, f)
 	if r.budget.processes >= processesMax {
 		return limitError(processesMax, "starts of etcd and jumps back in time")
@@ -141,6 +146,10 @@ func (r *Logs) addRecord(rec *record.Record, writers map[string]*Stream) error {
 	s := r.advanceStream(rec, f, writers)
 	if is = is && f.Kind != fact.None; is {
 		r.Files[index].Facts++
+	}
+	if p := &s.Processes[len(s.Processes)-1]; p.Starting || f.IsAny(fact.Published, fact.LateHeartbeat) {
+		p.Settings.Read(rec, f)
+		r.Files[index].noteDistribution(rec)
 	}
 	r.noteWarning(rec, f, Origin{index, s.Index})
 	if !is && f.Template == 0 && f.Sign == 0 {
@@ -238,13 +247,13 @@ func (r *Logs) merge(s *Stream, f *fact.Fact) bool {
 // FilesFromEtcd returns for each file whether etcd wrote it or another part of the same rotated log.
 func (r *Logs) FilesFromEtcd() []bool {
 	groups := map[string]bool{}
-	hasLog := slices.ContainsFunc(r.Files, func(f File) bool { return f.FromEtcd && f.hasRecords })
+	hasLog := slices.ContainsFunc(r.Files, func(f File) bool { return f.FromEtcd && f.HasRecords })
 	for _, f := range r.Files {
-		if hasLog && !f.hasRecords && !f.hasErrors { // It may be a note that quotes the logs.
+		if hasLog && !f.HasRecords && !f.hasErrors { // It may be a note that quotes the logs.
 			continue
 		}
 		isLonePanic := f.hasPanic && len(r.Files) == 1 // A panic need not say whose it is, and the user has given nothing else.
-		if f.FromEtcd || f.Facts > 0 || isLonePanic {
+		if f.FromEtcd || f.Facts > 0 && !hasLog || isLonePanic {
 			groups[RotationGroup(f.Name)] = true
 		}
 	}

@@ -14,13 +14,18 @@ type Process struct {
 	From, To  record.Time
 	FirstLine int // the number of the process's first line in the file
 	Member    fact.ID
+	HasOwnID  bool    // its own lines name Member; otherwise that is inferred from its name or its log
 	Name      string  // the member's name, if the process logged its settings
 	cluster   fact.ID // the id of the cluster, if the process logged it
+	Settings  fact.Settings
+	Founders  int // the number of members in its initial cluster, if it logged that
 
-	hasFact  bool // at least one of the process's lines has a fact
-	HasStart bool // the log shows the process starting
-	Starting bool // the process is still starting up: it has not logged newRaft yet
-	ended    bool // the process has logged that it shuts down, or a fatal error
+	hasFact           bool // at least one of the process's lines has a fact
+	HasStart          bool // the log shows the process starting
+	FailsAfterSilence bool // its fatal error comes long after its other lines, and so may be that of a process whose start is missing
+	restored          bool // it starts from a restored snapshot
+	Starting          bool // the process is still starting up: it has not logged newRaft yet
+	ended             bool // the process has logged that it shuts down, or a fatal error
 
 	failedAt    record.Time // the time of the process's first fatal error; 0 if it has none
 	signalledAt record.Time // the time of its stop signal; 0 if it has none
@@ -33,6 +38,9 @@ type Process struct {
 func (p *Process) Failed() bool {
 	return p.Cause != nil || p.Exit != nil && p.Exit.Kind == fact.FatalError
 }
+
+// HasRun reports whether there is more to the process than the lines with which a service manager follows another's end.
+func (p *Process) HasRun() bool { return p.HasStart || p.hasFact }
 
 // LastWords returns the first line that says why the process ends, or nil.
 func (p *Process) LastWords() *fact.Fact {
@@ -113,6 +121,7 @@ func (s *Stream) trackProcess(o startLine) {
 	case o.kind != fact.None && o.kind != fact.BecameFollower:
 		s.pendingStart = startLine{}
 	}
+	last.FailsAfterSilence = last.FailsAfterSilence || o.kind == fact.FatalError && last.From < o.at && o.at > o.before+SilenceMax
 	last.hasFact = last.hasFact || o.kind != fact.None
 	isRunning := o.kind == fact.Started || o.kind == fact.Published || o.kind == fact.PeerActive
 	last.Starting = isLaunchLine(o.kind) || last.Starting && !isRunning
@@ -122,6 +131,9 @@ func (s *Stream) trackProcess(o startLine) {
 		s.preamble = startLine{}
 	}
 }
+
+// SilenceMax is how long a log may be silent before its next line may as well be from another server.
+const SilenceMax = 10 * record.Minute
 
 // preambleMax is how long before its first known line a process may have started. The first lines differ between releases and
 // setups, but they come in a burst after a silence.
@@ -136,9 +148,14 @@ func (s *Stream) describeProcess(f *fact.Fact) {
 	p.cluster = cmp.Or(p.cluster, f.Cluster)
 	switch f.Kind {
 	case fact.Named:
-		name, _, _ := strings.Cut(f.Text, "\n")
+		name, initial, _ := strings.Cut(f.Text, "\n")
+		p.Founders = strings.Count(initial, "=")
 		s.Mixed = s.Mixed || p.Name != "" && p.Name != name // Members may share an id, or fail before they log one.
 		p.Name = name
+	case fact.InitialCluster:
+		p.Founders = strings.Count(f.Text, "=")
+	case fact.Started:
+		p.restored = f.IsRestoredStart()
 	case fact.Signal:
 		p.signalledAt = cmp.Or(p.signalledAt, s.Now)
 	case fact.FatalError:
@@ -201,7 +218,9 @@ func (p *Process) endedLongBefore(next *Process) bool {
 
 // absorb adds a later part of the same process.
 func (p *Process) absorb(next *Process) {
-	p.hasFact = p.hasFact || next.hasFact
+	p.HasOwnID = p.HasOwnID || next.HasOwnID
+	p.FailsAfterSilence = p.FailsAfterSilence || next.FailsAfterSilence || next.Failed() && next.From > p.To+SilenceMax
+	p.hasFact, p.Settings = p.hasFact || next.hasFact, p.Settings.Or(next.Settings)
 	p.Exit, p.Cause = cmp.Or(p.Exit, next.Exit), cmp.Or(p.Cause, next.Cause)
 	if next.To < p.To {
 		return
@@ -211,4 +230,14 @@ func (p *Process) absorb(next *Process) {
 		p.Starting, p.ended = next.Starting, p.ended || next.ended
 		p.Name = cmp.Or(p.Name, next.Name)
 	}
+}
+
+// StartBefore returns when the process began that wrote a line of a file, or 0.
+func (r *Logs) StartBefore(at Position) (start record.Time) {
+	for _, s := range r.Streams {
+		if s.File == at.File && s.Processes[0].FirstLine <= at.Line {
+			start = s.Processes[s.processAt(at.Line)].From
+		}
+	}
+	return start
 }

@@ -130,6 +130,7 @@ func (r *Logs) assignWriters() {
 			maps.Copy(all, ids)
 		}
 		for j := range s.Processes {
+			s.Processes[j].HasOwnID = len(of[j]) == 1
 			s.Processes[j].Member = soleMember(of[j], bearers[s.Processes[j].Name], all, ofFile[s.File], ofGroup[s.File])
 		}
 	}

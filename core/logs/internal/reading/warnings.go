@@ -41,6 +41,7 @@ type TemplateCount struct {
 
 	Count     int
 	Positions []Position // the positions of the first positionsMax matching lines
+	LastLine  int        // the number of the last of them in its file; 0 for lines of several files
 }
 
 // Clone returns a copy that can be generalised by itself.
@@ -98,6 +99,7 @@ func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 	file := &r.Files[from.File]
 	if !file.FromEtcd && (ofEtcd || rec.FromEtcd() || isEtcdMessage(rec, f)) {
 		file.FromEtcd, file.Source = true, rec.Source()
+		file.noteDistribution(rec)
 	}
 	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
@@ -237,6 +239,7 @@ func (ws *warningStore) countUnexplained(w severity, from Origin, line int) {
 	}
 	generalise(t.Message, ws.message)
 	generalise(t.Cause, ws.cause)
+	t.LastLine = line
 	if t.Count++; len(t.Positions) < positionsMax {
 		t.Positions = append(t.Positions, Position{from.File, line})
 	}

@@ -27,7 +27,7 @@ func TestQuotedTextAndALongTailAreOneWord(t *testing.T) {
 func TestTheMostImportantTemplateComesFirst(t *testing.T) {
 	t.Parallel()
 	counted := func(s severity, count, file, line int) *TemplateCount {
-		return &TemplateCount{Template{Severity: s}, count, []Position{{file, line}}}
+		return &TemplateCount{Template{Severity: s}, count, []Position{{file, line}}, line}
 	}
 	want := []*TemplateCount{
 		counted(SeverityFatal, 1, 9, 9), counted(SeverityWarning, 3, 9, 9), counted(SeverityError, 2, 9, 9),

@@ -7,7 +7,7 @@
 // A file passes through archive.go (its logs), encoding.go (bytes into text), lines.go (text into lines) and order.go
 // (oldest first). Exports in JSON (document.go) and CSV (table.go) become lines through entry.go.
 // Then come reader.go and paste.go (lines into records), locate.go (where a record begins in a line), parse.go (time, source and
-// message) and envelope.go (log shippers' objects). stray.go handles the lines without a record, origin.go tells etcd's lines from
+// message) and envelope.go (log shippers' objects). wrappers.go takes off what k0s and CloudWatch add, stray.go handles the lines without a record, origin.go tells etcd's lines from
 // those of other components, and program.go reads other programs that use the raft library.
 //
 //	r := record.NewReader(file)

@@ -70,6 +70,10 @@ func (s *splitter) read(it *item) bool {
 	}
 	it.number, it.text = s.lines, s.text
 	if s.lines <= s.probeTo {
+		if isGcloudYAML(s.text) {
+			s.err = errYAML
+			return false
+		}
 		if s.table = parseHeader(s.text); s.table != nil || isExportTitle(s.text) {
 			return false
 		}

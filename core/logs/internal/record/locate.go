@@ -14,6 +14,7 @@ const (
 	formatJSON            // {"level":"info","ts":"...","msg":"..."}, or a log shipper's object with a record inside
 	formatJSONTail        // a JSON record whose start is cut off
 	formatConsole         // 2026-03-02T10:00:00.000Z info etcdserver/server.go:1 ... {...}: etcd with --log-format console
+	formatCaller          // etcdserver/server.go:1 ...: the same without its time, and perhaps without its level
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
 	formatGoLog           // 2015/06/26 09:43:52 etcdserver: ...: etcd 2.0 and 2.1, or a later text log without its headers
 	formatAncient         // [etcd] Jun 24 09:30:52.286 INFO | ...: etcd 0.4, whose messages nothing here knows
@@ -51,6 +52,9 @@ func locate(line []byte) (format, int) {
 	}
 	if i := prefixEnd(head); looksLikeRaft(line[i:]) {
 		return formatBare, i
+	}
+	if _, caller, _ := cutCallerHeader(line); caller != nil {
+		return formatCaller, 0
 	}
 	if name, _, is := bytes.Cut(head, []byte(": ")); is && isTextLogPackage(name) {
 		return formatGoLog, 0
@@ -197,6 +201,21 @@ func cutConsoleHeader(b []byte) (level byte, caller, rest []byte) {
 		}
 	}
 	return 0, nil, nil
+}
+
+// cutCallerHeader parses what is left of the console format's header in a shortened line: perhaps the level, and one of etcd's
+// callers. The caller is nil if there is none, or if no message follows, as in a stack trace.
+func cutCallerHeader(b []byte) (level byte, caller, rest []byte) {
+	caller, rest = cutWord(b)
+	if level = parseLevel(caller); level != 0 {
+		caller, rest = cutWord(rest)
+	}
+	rest = skipBlanks(rest)
+	hasMessage := len(rest) > 0 && !hasPrefix(rest, "+0x")
+	if !hasMessage || !contains(caller, ".go:") || !isDigit(caller[len(caller)-1]) || !isEtcdCaller(caller) {
+		return 0, nil, nil
+	}
+	return level, caller, rest
 }
 
 // parseRaftHeader parses a header such as "raft2026/12/18 16:06:53 INFO: ". n is its length, or 0 if it is

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// etcdMarkers are package paths and field names that identify a line as one of etcd's.
-var etcdMarkers = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id", "go.etcd.io/", "etcd-endpoints://"}
+// etcdMarkers are field names and addresses that identify a line as one of etcd's.
+var etcdMarkers = []string{"local-member-id", "go.etcd.io/", "etcd-endpoints://", "etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/"}
 
 // etcdCallers has the folders of etcd's source files that log. It has single files where other programs have a folder of the same
 // name.
@@ -46,7 +46,13 @@ func (rec *Record) FromEtcd() bool {
 	case rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/"):
 		return true
 	}
-	return (rec.Level != 0 || rec.JSON) && (contains(rec.text, etcdMarkers...) || looksLikeRaft(rec.Message))
+	return (rec.Level != 0 || rec.JSON) && (contains(rec.text, etcdMarkers...) || namesEtcdSource(rec.text) || looksLikeRaft(rec.Message))
+}
+
+// namesEtcdSource reports whether a word of a line is a place in etcd's source, such as "wal/wal.go:805".
+func namesEtcdSource(text []byte) bool {
+	end := bytes.Index(text, []byte(".go:"))
+	return end > 0 && isEtcdCaller(text[bytes.LastIndexAny(text[:end], " \t\"[=")+1:])
 }
 
 // isEtcdCaller reports whether a record's caller, such as "mvcc/index.go:214", is in etcd or in one of its modules.
@@ -75,9 +81,10 @@ func isOtherComponent(text []byte) bool {
 		text = skipBlanks(text[n:])
 	}
 	word, _ := cutWord(text)
-	return hasPrefix(text, `time="`) || hasPrefix(text, "level=") || hasPrefix(text, "Trace[") || // logrus, and the traces of Kubernetes
-		len(word) > 2 && word[0] == '[' && parseLevel(word[1:len(word)-1]) != 0 || // Rancher
-		len(word) > 5 && word[4] == '[' && parseLevel(word[:4]) != 0 // logrus in a terminal: INFO[0012]
+	isLogfmt := hasPrefix(text, `time=`) || hasPrefix(text, "ts=") || hasPrefix(text, "level=") // logrus, slog and Prometheus
+	isRancher := len(word) > 2 && word[0] == '[' && parseLevel(word[1:len(word)-1]) != 0
+	isTerminalLogrus := len(word) > 5 && word[4] == '[' && parseLevel(word[:4]) != 0 // INFO[0012]
+	return isLogfmt || isRancher || isTerminalLogrus || hasPrefix(text, "Trace[")
 }
 
 // cutKlogHeader parses a header of klog or glog, such as "I1218 16:06:05.000001". The level is 0 if there is none.
@@ -99,5 +106,6 @@ func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 		return true
 	}
 	rec.Foreign = true
-	return contains(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && contains(text, "etcd cluster", "etcd member", "start etcd")
+	isOfK3s := contains(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store", "Alarm on etcd")
+	return isOfK3s || contains(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && contains(text, "etcd cluster", "etcd member", "start etcd")
 }

@@ -36,6 +36,9 @@ func (r *Reader) parse(l *line) {
 	case formatJSON, formatJSONTail:
 	case formatConsole:
 		at = rec.parseConsole(body)
+	case formatCaller:
+		rec.Level, rec.caller, rec.Message = cutCallerHeader(body)
+		rec.cutConsoleFields()
 	case formatProgram:
 		at = r.parseProgram(body, &outer)
 	case formatCapnslog:
@@ -66,7 +69,7 @@ func (r *Reader) parse(l *line) {
 		r.host = append(r.host[:0], outer.program...)
 	}
 	rec.Message = bytes.TrimRight(rec.Message, " \t")
-	rec.More = l.more
+	rec.More, rec.wrappedBy = l.more, l.wrappedBy
 	r.setTime(rec, at, outer.at)
 	rec.Writer = r.intern(outer.writer)
 }
@@ -106,12 +109,17 @@ func withoutPackage(message []byte) []byte {
 func (rec *Record) parseConsole(b []byte) timestamp {
 	at, n := parseDateTime(b)
 	rec.Level, rec.caller, rec.Message = cutConsoleHeader(b[n:])
+	rec.cutConsoleFields()
+	return at
+}
+
+// cutConsoleFields splits the fields from the message of a record in the console format.
+func (rec *Record) cutConsoleFields() {
 	rec.JSON = true
 	if i := consoleFieldsStart(rec.Message); i >= 0 {
 		rec.Message, rec.Fields = rec.Message[:i], rec.Message[i:]
 		rec.object = rec.Fields
 	}
-	return at
 }
 
 // consoleFieldsStart returns where the fields begin in a record of formatConsole, or -1.

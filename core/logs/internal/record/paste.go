@@ -80,7 +80,7 @@ func (r *Reader) nextLine(l *line) bool {
 		l.format = formatNone
 		return false
 	}
-	l.text = withoutQuoting(l.text)
+	l.text, l.wrappedBy = unwrap(withoutQuoting(l.text))
 	l.format, l.start = locate(l.text)
 	if l.format != formatJSON && isEscaped(l.text) {
 		// A broken record stays escaped until it is complete, because a break may be within an escape.

@@ -28,10 +28,11 @@ type Record struct {
 	// message is a known one.
 	Foreign bool
 
-	text       []byte // the whole line
-	object     []byte // the whole JSON object, if there is one
-	caller     []byte // the source file and line that logged the record
-	etcdFormat bool   // the record's format or prefix shows that etcd wrote it
+	text       []byte       // the whole line
+	object     []byte       // the whole JSON object, if there is one
+	caller     []byte       // the source file and line that logged the record
+	wrappedBy  Distribution // the one that the text around the record shows
+	etcdFormat bool         // the record's format or prefix shows that etcd wrote it
 }
 
 // These limits bound the memory that is used for a file that is not a log.
@@ -71,6 +72,8 @@ type line struct {
 	format format
 	start  int
 	more   []byte
+
+	wrappedBy Distribution // the one whose wrapper has been taken off the text
 }
 
 // NewReader returns a reader of a log, which may be compressed, written in UTF-16, or an export. Walk opens archives.

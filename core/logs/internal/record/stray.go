@@ -24,7 +24,7 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 			return
 		}
 	}
-	if isStatusLine(message) || open != nil && open.format == formatConsole && isZapFrame(message) {
+	if isStatusLine(message) || isToolNote(message) || open != nil && open.format == formatConsole && isZapFrame(message) {
 		return
 	}
 	rec := &r.strayRecord

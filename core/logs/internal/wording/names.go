@@ -45,9 +45,9 @@ func (v *Voice) listWriters(lines []*fact.Fact) (list string, named int) {
 		}
 	}
 	names, files = sortNames(names), sortNames(files)
-	named, names = len(names), shortenList(names, "other")
+	named, names = len(names), ShortenList(names, "other")
 	if n := len(files); n > 0 {
-		names = append(names, english.Choose(n, "the member", "the members")+" that wrote "+say.List(shortenList(files, "other log")))
+		names = append(names, english.Choose(n, "the member", "the members")+" that wrote "+say.List(ShortenList(files, "other log")))
 	}
 	return say.List(names), named
 }
@@ -58,9 +58,6 @@ func sortNames(names []string) []string {
 	return slices.Compact(names)
 }
 
-// ListNames lists some names, and only counts those beyond the first few.
-func ListNames(names []string) string { return say.List(shortenList(sortNames(names), "other")) }
-
 // ListPeers lists members by their ids.
 func (v *Voice) ListPeers(ids []fact.ID) string {
 	var names []string
@@ -70,8 +67,8 @@ func (v *Voice) ListPeers(ids []fact.ID) string {
 	return say.List(names)
 }
 
-// shortenList replaces the names beyond ListedNamesMax with their number.
-func shortenList(names []string, noun string) []string {
+// ShortenList replaces the names beyond ListedNamesMax with their number.
+func ShortenList(names []string, noun string) []string {
 	if len(names) <= ListedNamesMax {
 		return names
 	}
@@ -115,7 +112,7 @@ func (v *Voice) Placeholders(lines []*fact.Fact) func(string) string {
 	}
 	delete(about, "")
 	writers, named := v.listWriters(lines)
-	peers := ListNames(slices.Collect(maps.Keys(about)))
+	peers := say.List(ShortenList(sortNames(slices.Collect(maps.Keys(about))), "other"))
 	took := "too long"
 	if longest > 0 {
 		took = FormatDuration(longest)

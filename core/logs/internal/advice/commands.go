@@ -1,0 +1,137 @@
+package advice
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
+	"glassraft/core/logs/internal/record"
+	"glassraft/core/say"
+)
+
+// server has the words for one server in sentences and commands. A value that the logs lack, or that the report may not show, is a
+// word in capitals.
+type server struct {
+	label    string // its name in sentences
+	name     string
+	id       string
+	peerURLs string
+	dataDir  string
+	walDir   string // empty unless it has a folder of its own for the write-ahead log
+}
+
+// word returns a value from the logs for a command, or a placeholder. All such values pass through it.
+func (w *adviser) word(value, placeholder string) string {
+	if word, ok := quote.Shell(value); ok && !w.Anonymous {
+		return word
+	}
+	return placeholder
+}
+
+func (w *adviser) newServer(label, name string, m *analysis.Member, s fact.Settings) server {
+	found := server{label: label, name: w.word(name, "NAME"), id: "ID", peerURLs: w.word(s.PeerURLs, "PEER_URL")}
+	found.dataDir = w.word(strings.TrimRight(s.DataDir, "/"), "FOLDER")
+	if m != nil {
+		found.id = w.word(w.FormatID(m.ID), "ID")
+	}
+	if s.WALDir != "" {
+		found.walDir = w.word(s.WALDir, "WAL_FOLDER")
+	}
+	return found
+}
+
+func (w *adviser) memberServer(m *analysis.Member) server {
+	return w.newServer(m.Name, m.OwnName, m, m.Settings)
+}
+
+// lostServers returns the servers whose data the plan gives up.
+func (w *adviser) lostServers() (all []server) {
+	for _, c := range w.plan.lost {
+		if c.Member != nil {
+			all = append(all, w.newServer(c.Member.Name, c.Name, c.Member, c.Settings))
+		} else {
+			all = append(all, w.newServer(w.Object(c.Line), c.Name, nil, c.Settings))
+		}
+	}
+	return all
+}
+
+func labelsOf(servers []server) string {
+	var labels []string
+	for _, s := range servers {
+		labels = append(labels, s.label)
+	}
+	return say.List(labels)
+}
+
+// etcdctl returns a command that talks to those of some members whose client URLs are known, and whether that is all of them.
+func (w *adviser) etcdctl(members ...*analysis.Member) (command string, reachesAll bool) {
+	var urls []string
+	for _, m := range members {
+		if url, _, _ := strings.Cut(m.Settings.ClientURLs, ","); url != "" && !slices.Contains(urls, url) {
+			urls = append(urls, url)
+		}
+	}
+	if endpoints := w.word(strings.Join(urls, ","), ""); endpoints != "" && !w.IsMixed() {
+		return "etcdctl --endpoints " + endpoints, len(urls) == len(members)
+	}
+	return "etcdctl", false
+}
+
+// etcdctlForAll returns a command for all of some members. Where their URLs are unknown, it asks the cluster for them.
+func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) string {
+	command, reachesAll := w.etcdctl(members...)
+	if !reachesAll {
+		arguments += " --cluster"
+	}
+	return command + " " + arguments
+}
+
+// etcdctlNotes says what else the commands of etcdctl need.
+func (w *adviser) etcdctlNotes() (text string) {
+	if w.ask() == "etcdctl" {
+		text += " Run `etcdctl` on a member that works."
+	}
+	if w.Release().Before(3_04_000) {
+		text += " Set `ETCDCTL_API=3` first."
+	}
+	usesTLS := func(m *analysis.Member) bool { return strings.HasPrefix(m.Settings.ClientURLs, "https") }
+	if slices.ContainsFunc(w.Members, usesTLS) || w.Distribution() == record.Kubeadm {
+		text += " Put your certificates into `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY`."
+	}
+	return text
+}
+
+// stamp returns a suffix that keeps the files of this repair apart from those of an earlier one: the time at which the logs end.
+func (w *adviser) stamp() string {
+	if w.End == 0 {
+		return "before-repair"
+	}
+	_, month, day, clock := (w.End + w.Zone).Civil()
+	return fmt.Sprintf("%02d%02d-%02d%02d%02d", month, day, clock/record.Hour, clock/record.Minute%60, clock/record.Second%60)
+}
+
+func (w *adviser) snapshotFile() string { return "snapshot-" + w.stamp() + ".db" }
+
+// setAside returns a clause that takes a server's data out of etcd's way. It moves the folder below the data folder, which may be
+// a mount point, and deletes nothing.
+func (w *adviser) setAside(s server) string {
+	text := fmt.Sprintf("`mv %s/member %[1]s.old-%s`", s.dataDir, w.stamp())
+	if s.walDir != "" {
+		text += " (move the folder `" + s.walDir + "` away, too)"
+	}
+	return text
+}
+
+// askAny returns a command of etcdctl for all members.
+func (w *adviser) askAny(arguments string) string {
+	members := gate{w.Diagnosis}.membersBesides(nil)
+	if strings.HasPrefix(arguments, "endpoint") {
+		return w.etcdctlForAll(members, arguments)
+	}
+	command, _ := w.etcdctl(members...)
+	return command + " " + arguments
+}

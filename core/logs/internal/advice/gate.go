@@ -1,0 +1,233 @@
+package advice
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// Repair is a repair that can destroy data.
+type Repair uint8
+
+const (
+	Replace Repair = iota + 1 // set a member's data aside, and add it as a new member
+	Restore                   // set all members' data aside, and start them from a snapshot
+	Force                     // drop all members but one
+	Compact                   // drop the old versions of all keys
+)
+
+// Condition is something that a repair depends on, and that only the reader can find out.
+type Condition uint8
+
+const (
+	Always        Condition = iota
+	IfOthersLead            // the other members have a leader
+	IfTooFewLeft            // the members with intact data are too few for a majority
+	IfWantedBack            // the removed member should be a member again
+	IfHashDiffers           // one member's data differs from that of a majority
+	IfNeverRuns             // no member can run at the address that was added
+)
+
+// plan is what the gate allows for one finding. A report has one plan, because each repair changes what the next one needs.
+type plan struct {
+	finding *analysis.Finding
+	permits []permit            // several only if their conditions exclude each other
+	lost    []analysis.Casualty // the servers whose data is of no use
+	intact  []*analysis.Member  // the other members
+}
+
+type permit struct {
+	repair Repair
+	only   Condition
+}
+
+// gate decides what may be said about a cluster if a mistake would cost data.
+type gate struct{ *analysis.Diagnosis }
+
+// decide returns the plan for the most important trouble that needs a repair. It needs evidence that no gentler step can work, and that
+// the trouble still exists when the logs end.
+func (g gate) decide() plan {
+	isSplit := g.Has(func(f *analysis.Finding) bool {
+		return f.ID == analysis.IDSeparateClusters || f.ID == analysis.IDNewCluster
+	})
+	if isSplit || g.Group().Program != record.Etcd {
+		return plan{} // Any of the clusters may have the only copy of a write, and other programs have procedures of their own.
+	}
+	for _, f := range g.Findings {
+		if f.Over {
+			continue
+		}
+		if p := g.planFor(f); len(p.permits) > 0 {
+			p.finding, p.intact = f, g.membersBesides(p.lost)
+			return p
+		}
+	}
+	return plan{}
+}
+
+func (g gate) planFor(f *analysis.Finding) plan {
+	known, _ := f.Details.(*analysis.KnownCause)
+	switch {
+	case f.ID == cause.DatabaseFull:
+		return g.planCompaction(f, known != nil && known.IsStale)
+	case g.IsMixed():
+		return plan{} // The report cannot know whose data a step would destroy.
+	case f.ID == analysis.IDAddedMember:
+		return g.planForce(f)
+	case known == nil:
+		return plan{}
+	case known.Founder != nil:
+		return g.planFounder(known.Founder, f)
+	case f.Row.Repair == cause.ReplaceDiffering && !known.IsStale:
+		return plan{permits: []permit{{Replace, IfHashDiffers}}}
+	case f.Row.Repair == cause.AddAgain:
+		return g.planReturn()
+	case f.Row.Repair != 0:
+		return g.planLostData()
+	}
+	return plan{}
+}
+
+// alarmAgeMax is how long before the end of the logs a refused write may be and still show that an alarm is on.
+const alarmAgeMax = 10 * record.Minute
+
+// planCompaction allows making room in a full database, if the lines about it are recent and from this cluster.
+func (g gate) planCompaction(f *analysis.Finding, isStale bool) plan {
+	isOwn := func(line *fact.Fact) bool {
+		isRecent := line.At == 0 || (g.TimeOf(line)-g.End).Abs() < alarmAgeMax
+		return isRecent && g.Sources[g.Logs.Streams[line.Stream].File]
+	}
+	if isStale || len(g.Members) > 0 && !slices.ContainsFunc(f.Lines, isOwn) {
+		return plan{}
+	}
+	return plan{permits: []permit{{Compact, Always}}}
+}
+
+// planLostData chooses between replacing the servers that cannot use their data, and restoring the cluster.
+func (g gate) planLostData() plan {
+	p := plan{lost: slices.DeleteFunc(g.Casualties(), func(c analysis.Casualty) bool { return !hasLostData(c) })}
+	voters := g.ProvenVoters()
+	switch {
+	case len(p.lost) == 0:
+	case g.othersLead(p.lost):
+		p.permits = []permit{{Replace, Always}}
+	case voters != nil && countLost(voters, p.lost) > (len(voters)-1)/2:
+		p.permits = []permit{{Restore, Always}}
+	case g.showsNoMajority(): // The members that are only down come first, and may be enough.
+	case voters != nil || g.hasIntactMajority(p.lost):
+		p.permits = []permit{{Replace, IfOthersLead}}
+	default:
+		p.permits = []permit{{Replace, IfOthersLead}, {Restore, IfTooFewLeft}}
+	}
+	return p
+}
+
+// hasLostData reports whether no restart, upgrade or setting can make a server use its data again.
+func hasLostData(c analysis.Casualty) bool {
+	switch c.Line.Cause().Repair {
+	case cause.ReplaceData, cause.ReplaceLog:
+		return !needsPatch(c.Line, c.Settings.Release)
+	case cause.ReplaceIfAgain:
+		return c.Repeats
+	}
+	return false
+}
+
+// tornRecordRepaired is the first release that repairs a write-ahead log with a torn last record again.
+const tornRecordRepaired fact.Release = 3_05_007
+
+// needsPatch reports whether a later release repairs the damage that a line shows. Those say "unexpected EOF" first.
+func needsPatch(line *fact.Fact, release fact.Release) bool {
+	return strings.Contains(line.Quote, cause.TornRecord) && release < tornRecordRepaired && !strings.Contains(line.Quote, "unexpected EOF")
+}
+
+// othersLead reports whether the cluster has a leader and a majority without some servers when the logs end.
+func (g gate) othersLead(lost []analysis.Casualty) bool {
+	r := g.WorkingLeadership()
+	if r == nil || !r.Leader.HasLog || g.SpareVotersAt(g.End) < 0 {
+		return false
+	}
+	return !slices.ContainsFunc(lost, func(c analysis.Casualty) bool { return c.Member == nil || c.Member == r.Leader })
+}
+
+// showsNoMajority reports whether the logs show that the members that run are too few.
+func (g gate) showsNoMajority() bool {
+	return g.SpareVotersAt(g.End) < 0 && len(g.Members) > 1 || g.Has((*analysis.Finding).IsCampaign)
+}
+
+// hasIntactMajority reports whether the logs name more servers that may have their data than servers that have lost it.
+func (g gate) hasIntactMajority(lost []analysis.Casualty) bool {
+	size := len(g.membersBesides(nil))
+	for _, c := range lost {
+		if size = max(size, c.Founders); c.Line.Cause().ProvesPeer && len(lost) == 1 {
+			return true
+		}
+	}
+	return size > 2*len(lost)
+}
+
+func countLost(members []*analysis.Member, lost []analysis.Casualty) (n int) {
+	for _, m := range members {
+		if isLost(m, lost) {
+			n++
+		}
+	}
+	return n
+}
+
+func isLost(m *analysis.Member, lost []analysis.Casualty) bool {
+	return slices.ContainsFunc(lost, func(c analysis.Casualty) bool { return c.Member == m })
+}
+
+// membersBesides returns the cluster's members without some servers.
+func (g gate) membersBesides(lost []analysis.Casualty) []*analysis.Member {
+	return slices.DeleteFunc(slices.Clone(g.Members), func(m *analysis.Member) bool { return g.WasRemoved(m) || isLost(m, lost) })
+}
+
+// planFounder allows replacing a member that runs a cluster of its own, while the rest of its old cluster works.
+func (g gate) planFounder(m *analysis.Member, f *analysis.Finding) plan {
+	starts := g.Logs.OwnClusterStarts[m.ID]
+	last := starts[len(starts)-1]
+	lost := []analysis.Casualty{{Member: m, Name: m.OwnName, Line: last, Settings: g.Logs.ProcessOf(last).Settings.Or(m.Settings)}}
+	isRecent := g.End-g.TimeOf(f.Lines[len(f.Lines)-1]) < g.GracePeriod() // The two sides call each other all the time.
+	if !isRecent || !slices.Contains(g.MissingMembers(), m) || !g.othersLead(lost) {
+		return plan{}
+	}
+	return plan{permits: []permit{{Replace, Always}}, lost: lost}
+}
+
+// planReturn allows adding removed members again. After a forced cluster, their data may be the only copy of some writes.
+func (g gate) planReturn() plan {
+	isOther := func(c analysis.Casualty) bool { return c.Line.Cause().Repair != cause.AddAgain }
+	lost := slices.DeleteFunc(g.Casualties(), isOther)
+	if len(lost) == 0 || slices.Contains(g.Causes, analysis.IDForcedRestart) {
+		return plan{}
+	}
+	return plan{permits: []permit{{Replace, IfWantedBack}}, lost: lost}
+}
+
+// planForce allows dropping a second voter that has never run, if it cannot simply be started. A host that refuses connections can
+// run it.
+func (g gate) planForce(f *analysis.Finding) plan {
+	added := f.Members[0]
+	isOutOfReach := slices.ContainsFunc(g.Campaigns, func(c *analysis.Campaign) bool {
+		peers, _ := c.PeersBy()
+		return !c.Ended && slices.Contains(slices.Concat(peers[analysis.SilenceTimedOut], peers[analysis.SilenceObstacle]), added.ID)
+	})
+	if len(g.ProvenVoters()) != 2 || added.HasLog || !isOutOfReach {
+		return plan{}
+	}
+	return plan{permits: []permit{{Force, IfNeverRuns}}, lost: []analysis.Casualty{{Member: added}}}
+}
+
+// AllowsAllClear reports whether a report may say that nothing needs repair: all logs were read, none is mixed, there was a leader,
+// every warning is explained, and no other cluster has taken the members' place.
+func AllowsAllClear(d *analysis.Diagnosis) bool {
+	readable := len(d.Logs.ReadErrors) == 0 && !d.Logs.Partial && !d.IsMixed()
+	explained := !d.Unexplained.Any() && len(d.Signs) == 0
+	return readable && explained && len(d.Leaderships) > 0 && d.Successor == nil
+}

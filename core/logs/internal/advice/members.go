@@ -1,0 +1,102 @@
+package advice
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/wording"
+	"glassraft/core/say"
+)
+
+// findSender returns the advice to trace a stop signal, with the given first sentence.
+func findSender(instruction string) Step {
+	return Step{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows a liveness probe that fails; under systemd, `journalctl -u etcd` shows a timeout or a stop.", general: instruction}
+}
+
+// stopAdvice says where to look for the reason why processes ended, if the logs lack it.
+func (w *adviser) stopAdvice() []Step {
+	var stopped []*analysis.Member
+	for _, a := range w.Absences {
+		hasReason := w.IsPlanned(a) || w.IsStopExplained(a.Member) || w.OwnClusterStartDuring(a) != nil
+		if a.IsUnaccounted() && !hasReason && !slices.Contains(stopped, a.Member) {
+			stopped = append(stopped, a.Member)
+		}
+	}
+	var all []Step
+	if slices.ContainsFunc(w.LastAbsences(), func(a *analysis.Absence) bool {
+		return a.Ending == analysis.EndSignal && !a.Returned && !w.IsStopExplained(a.Member)
+	}) {
+		instruction := "Find out who sent the stop signal."
+		if len(w.Shutdown) > 0 {
+			instruction = "If the stop was not planned, find out who sent the signal."
+		}
+		all = append(all, findSender(instruction))
+	}
+	if len(stopped) == 0 {
+		return all
+	}
+	return append(all, Step{Text: fmt.Sprintf("Find out why %s stopped. See `journalctl -u etcd`, the kernel's log (`dmesg`, \"Out of memory\") or, under Kubernetes, `kubectl describe pod` (\"Last State\").", wording.NamesOf(stopped)), general: fmt.Sprintf("Find out why %s stopped. See the last lines of its log, and the kernel's log (`dmesg`, \"Out of memory\").", wording.NamesOf(stopped))})
+}
+
+// startAdded returns the step for a member that was added and has never answered.
+func (w *adviser) startAdded(m *analysis.Member) Step {
+	at := "the peer address that it was added with"
+	if address := w.AddressOf(m); address != "" {
+		at = address
+	}
+	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it runs already, that address is wrong or blocked."
+	flags := fmt.Sprintf("It needs `--initial-cluster-state=existing`, `--initial-advertise-peer-urls %s`, and all members in `--initial-cluster`. ", w.memberServer(m).peerURLs)
+	return Step{Text: start + flags + doubt, Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node", general: start + doubt}
+}
+
+// missingMemberAdvice returns advice on the members that are missing or cut off when the logs end, unless a finding has a remedy for them.
+func (w *adviser) missingMemberAdvice() (all []Step) {
+	hasRemedy := func(f *analysis.Finding) bool {
+		return f.Main && (f.ID == analysis.IDAddedMember || f.IsObstacle() && f.Rank != cause.Client)
+	}
+	if w.Has(hasRemedy) {
+		return nil
+	}
+	for _, m := range w.Members {
+		if w.IsStillCutOff(m) {
+			all = append(all, Step{Text: fmt.Sprintf("Let clients use members other than %s for now. It cannot serve them without a leader.", m.Name), general: cause.AsItIs})
+		}
+	}
+	var missing []*analysis.Member
+	isTold := w.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
+	for _, a := range w.LastAbsences() {
+		isNews := !isTold || a.Last != nil && !a.TimedOut()
+		if w.NeverJoined(a) {
+			all = append(all, w.startAdded(a.Member))
+		} else if isNews && slices.Contains(w.MissingMembers(), a.Member) && !w.CannotRun(a.Member) {
+			missing = append(missing, a.Member)
+		}
+	}
+	if len(missing) == 0 {
+		return all
+	}
+	return append(all, w.bringBack(missing))
+}
+
+// bringBack returns the step for members that are down. No line shows that their data is lost, so they only need a start.
+func (w *adviser) bringBack(missing []*analysis.Member) Step {
+	voters, spare := len(w.MembershipAt(w.End).Voters), w.SpareVotersAt(w.End)
+	text := fmt.Sprintf("Bring back %s. ", wording.NamesOf(missing))
+	switch {
+	case voters == 1 && spare < 0:
+		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)), general: cause.AsItIs}
+	case voters == 0 || spare >= 0:
+		text += "A member that still has its data only needs a start, and catches up by itself."
+		more := " If it does not start, run this report on its log. If its disk is gone, etcd's guide says how to replace it."
+		return Step{Text: text + more, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine", Lesson: "lesson.add-a-node", general: text}
+	case -spare < len(missing):
+		text += say.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
+	default:
+		text += "The cluster has no majority until then."
+	}
+	more := " A start loses nothing. If one fails, run this report on its log. Only if the disks are gone is this a case for disaster recovery."
+	return Step{Text: text + more, Link: etcdDocs + "op-guide/recovery/", general: text}
+}

@@ -1,0 +1,125 @@
+package advice
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
+)
+
+var usePreVote = Step{Text: "Switch on `--pre-vote`. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
+
+var (
+	findCut      = Step{Text: "Find out what cut the member off. The metric `etcd_network_peer_sent_failures_total` shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote", general: "Find out what cut the member off."}
+	checkNetwork = Step{Text: "Check the network between the members. Look at the metrics `etcd_network_peer_round_trip_time_seconds` and `etcd_network_peer_sent_failures_total`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the network between the members."}
+)
+
+// preventionAdvice returns advice on how to find the cause of a gap, and to avoid another.
+func (w *adviser) preventionAdvice(g *analysis.LeaderGap) []Step {
+	leader := g.Before.Leader.Name
+	switch g.LikelyCause() {
+	case analysis.CauseStopped:
+		if g.After != nil && g.After.Leader != g.Before.Leader && g.Absences[0].Ending != analysis.EndSignal {
+			return []Step{{Text: "Expect a short pause whenever a leader dies. The others wait for one election timeout, which `--election-timeout` sets.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash", general: "Expect a short pause whenever a leader dies. The others wait for one election timeout."}}
+		}
+		return nil
+	case analysis.CauseNoQuorum:
+		switch {
+		case len(g.Absences) == 0:
+			return []Step{checkNetwork}
+		case slices.ContainsFunc(g.Absences, func(a *analysis.Absence) bool { return a.Ending == analysis.EndSignal }):
+			return []Step{{Text: "Restart members one at a time. Before you stop the next one, wait until all are healthy (`etcdctl endpoint health --cluster`).", Lesson: "lesson.checkquorum", general: "Restart members one at a time. Before you stop the next one, wait until all are healthy."}}
+		}
+		return []Step{{Text: "Set an alert for each member that is down. The metric `etcd_server_has_leader` is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum", general: "Set an alert for each member that is down."}}
+	case analysis.CauseHigherTerm:
+		if w.PreVote {
+			return []Step{findCut}
+		}
+		return []Step{usePreVote, findCut}
+	case analysis.CauseDisk:
+		all := []Step{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd an SSD of its own; a longer `--election-timeout` only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept", general: fmt.Sprintf("Check the disk of %s. `iostat -x` shows how long its writes take.", leader)}}
+		if r := w.WorkingLeadership(); r != nil && r.Leader != g.Before.Leader && !slices.ContainsFunc(r.Leader.Facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
+			all = append(all, Step{Text: fmt.Sprintf("Leave %s as the leader. If %s leads again while its disk is slow, this can happen again.", r.Leader.Name, leader), general: cause.AsItIs})
+		}
+		return all
+	case analysis.CausePause:
+		return []Step{findFreeze(leader)}
+	case analysis.CauseUnreachable:
+		return []Step{checkNetwork}
+	}
+	return []Step{{Text: "Check the disks and the network at that time. Look at the metrics `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the disks and the network at that time."}}
+}
+
+func findFreeze(names string) Step {
+	return Step{Text: fmt.Sprintf("Find out what froze %s. A virtual machine that is paused or moved, swapping and CPU throttling can all stop a whole process.", names), Lesson: "lesson.the-leader-that-slept", general: cause.AsItIs}
+}
+
+var addLearner = Step{
+	Text:   "Add the next member as a learner. With `etcdctl member add NAME --peer-urls URL --learner`, it has no vote until you promote it.",
+	Link:   etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner",
+	Lesson: "lesson.add-a-node",
+}
+
+// heartbeatAdvice returns the advice for a heartbeat interval far below the default, if heartbeats were late or a leader was lost.
+func (w *adviser) heartbeatAdvice() []Step {
+	mayFollow := func(id string) bool {
+		return id == cause.LateHeartbeat || id == analysis.IDLeaderFrozen || id == analysis.IDLeaderLost
+	}
+	if w.ShortHeartbeat() == 0 || !slices.ContainsFunc(w.Causes, mayFollow) {
+		return nil
+	}
+	return []Step{{
+		Text: "Raise `--heartbeat-interval` to the default of 100 ms, on all members. An ordinary disk write can take longer than the present one. " +
+			"`--election-timeout` should be ten times as long.",
+		Link: etcdDocs + "tuning/#time-parameters",
+	}}
+}
+
+// sideAdvice returns the steps that matter least: for clients, for the next time, and for those who read the logs.
+func (w *adviser) sideAdvice() (all []Step) {
+	if slices.Contains(w.Causes, analysis.IDAddedMember) {
+		all = append(all, addLearner)
+	}
+	if len(w.plan.permits) > 0 && w.is(Compact) {
+		all = append(all, fromTable(cause.KeepQuota, w.Placeholders(nil)))
+	}
+	if len(w.Findings) == 0 && w.Unexplained.HasWarnings() && !w.IsMixed() {
+		const rest = " issues for the lines that this report cannot explain."
+		all = append(all, Step{Text: "Search etcd's" + rest, general: "Search the program's" + rest})
+	}
+	if n := len(w.Outages); n > 0 && wording.RequestNoun(w.Outages[n-1].Failed) == "write" && w.WorkingLeadership() != nil {
+		text := "A write that times out may still take effect."
+		if applied := w.Outages[n-1].AppliedAnyway; len(applied) > 0 {
+			text = fmt.Sprintf("Here, at least %s took effect after all.", english.CountInProse(len(applied), "such write"))
+		}
+		all = append(all, Step{Text: "Read before you repeat a failed write. " + text, general: cause.AsItIs})
+	}
+	if len(w.Outages) > 0 && slices.ContainsFunc(w.Leaderless, w.IsIsolation) {
+		all = append(all, Step{Text: "Give clients the addresses of all members. They can then use another one when theirs is cut off.", general: cause.AsItIs})
+	}
+	leftNoMargin := func(a *analysis.Absence) bool {
+		return w.WasRemoved(a.Member) && !w.IsPlanned(a) && w.ZeroMarginEnd(a) == w.End
+	}
+	if slices.ContainsFunc(w.Absences, leftNoMargin) {
+		all = append(all, Step{Text: "Add a member for the one that was removed. Until then, no other may fail.", Link: addLearner.Link, Lesson: addLearner.Lesson})
+	}
+	if slices.ContainsFunc(w.Members, func(m *analysis.Member) bool { return m.ClockOffset != 0 }) && !slices.Contains(w.Causes, cause.ClockDrift) {
+		all = append(all, Step{Text: "Correct the clocks (`timedatectl`, `chronyc tracking`). Raft does not need them, but people who read logs do.", general: cause.AsItIs})
+	}
+	return all
+}
+
+// handoverAdvice returns the advice for a cluster whose only incident is a planned change of the leader.
+func (w *adviser) handoverAdvice() []Step {
+	switch {
+	case len(w.Gaps) != 1 || len(w.Findings) > 0 || !AllowsAllClear(w.Diagnosis):
+		return nil
+	case w.Gaps[0].Cause != analysis.CauseTransfer && w.IsLeaderRemoved(w.Gaps[0]):
+		return []Step{{Text: "Next time, hand over before you remove the leader. `etcdctl move-leader ID` saves the wait for an election.", Lesson: "lesson.hand-over"}}
+	}
+	return []Step{{Text: "Expect only a brief pause from a planned handover. It costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs}}
+}

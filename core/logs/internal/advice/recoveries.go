@@ -1,0 +1,48 @@
+package advice
+
+import (
+	"fmt"
+
+	"glassraft/core/logs/internal/analysis"
+)
+
+// splitRemedy returns the steps for separate clusters, in the report about the first of them.
+func (w *adviser) splitRemedy(all analysis.Split) []Step {
+	if all[0] != w.Cluster {
+		return nil
+	}
+	var members []*analysis.Member
+	for _, cluster := range all {
+		members = append(members, cluster.Members...)
+	}
+	command, _ := w.etcdctl(members...)
+	return []Step{{
+		Text: "If they should be one cluster, stop the clients' writes and keep every data folder. " +
+			"Each may have writes that the others lack, and etcd cannot merge them. " +
+			"`" + command + " endpoint status -w json` shows the revision of each. Choose one, and copy what it lacks from the others. " +
+			"The others can then join it as new members.",
+		Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
+	}}
+}
+
+func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
+	keep := "Keep the dropped members stopped, and do not empty their data folders. "
+	if forced.StillRun != nil {
+		keep = "Stop the clients' writes, and do not empty any data folder. Each of the two clusters may have writes that the other lacks. "
+	}
+	all := []Step{{
+		Text: keep + "`" + w.snapshotTool() + " snapshot status FOLDER/member/snap/db -w table` shows the revision of a member that is stopped. " +
+			"Check that no recent write is missing on " + w.ByID[forced.Start.Member].Name + ".",
+		Link: etcdDocs + "op-guide/recovery/",
+	}}
+	if m := forced.KeepsFlag; m != nil {
+		all = append(all, Step{
+			Text: fmt.Sprintf("Take `--force-new-cluster` out of the settings of %s. With it, every start drops all other members.", m.Name),
+			Link: etcdDocs + "op-guide/configuration/#unsafe-features",
+		})
+	}
+	if w.MembershipAt(w.End).IsForced() && forced.StillRun == nil {
+		all = append(all, Step{Text: "Add new members one at a time, as learners. Give each a new data folder.", Link: addLearner.Link, Lesson: addLearner.Lesson})
+	}
+	return all
+}

@@ -1,0 +1,143 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
+)
+
+// Casualty is a server whose last process has failed with a known cause, and that is still down when the logs end.
+type Casualty struct {
+	Member   *Member    // nil if the logs don't show its id
+	Name     string     // its name in etcd; may be empty
+	Line     *fact.Fact // the line that shows the cause
+	Settings fact.Settings
+	Repeats  bool // the process before it failed with the same cause
+	Founders int  // the number of members in its --initial-cluster; 0 if unknown
+}
+
+// Casualties returns the servers that cannot run when the logs end. It leaves out those about which there is any doubt.
+func (d *Diagnosis) Casualties() (all []Casualty) {
+	for _, l := range d.lifelines {
+		n := len(l.processes)
+		for n > 1 && !l.processes[n-1].HasRun() {
+			n--
+		}
+		last := &l.processes[n-1]
+		if l.mixed || last.Cause == nil || !d.isStillDown(last) || !d.isOwnProcess(last) {
+			continue
+		}
+		c := Casualty{Member: d.WriterOf(last.Cause), Name: last.Name, Line: last.Cause, Settings: last.Settings, Founders: last.Founders}
+		c.Repeats = n > 1 && l.processes[n-2].Cause != nil && l.processes[n-2].Cause.Sign == last.Cause.Sign
+		if m := c.Member; m != nil {
+			c.Name, c.Settings = cmp.Or(c.Name, m.OwnName), c.Settings.Or(m.Settings)
+		}
+		isSame := func(other Casualty) bool { return other.Member == c.Member && other.Name == c.Name && c.Name != "" }
+		if !slices.ContainsFunc(all, isSame) {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// isOwnProcess reports whether the logs show that a failed process was one of this cluster's. A name or a file proves little, because
+// other clusters often have the same.
+func (d *Diagnosis) isOwnProcess(p *reading.Process) bool {
+	m := d.WriterOf(p.Cause)
+	switch {
+	case namesItself(p) || len(d.Members) == 0:
+		return true
+	case m == nil:
+		return slices.ContainsFunc(d.MissingMembers(), func(m *Member) bool { return !m.HasLog && isMissedDuring(m, p) })
+	}
+	if slices.ContainsFunc(m.Processes, func(other reading.Process) bool { return differ(other.Settings.PeerURLs, p.Settings.PeerURLs) }) {
+		return false
+	}
+	if len(m.peerReports) > 0 {
+		return isMissedDuring(m, p)
+	}
+	return followsOwnProcess(m, p)
+}
+
+// namesItself reports whether a process has logged its id. Without the lines of a start, a failed one can look like the end of the
+// process before it.
+func namesItself(p *reading.Process) bool {
+	lacksStart := p.Cause != nil && p.Cause.Cause().AtStart && !p.HasStart
+	return p.HasOwnID && !p.FailsAfterSilence && !lacksStart
+}
+
+// isMissedDuring reports whether the last word of a member's peers is that they miss it, at about the time of a process.
+func isMissedDuring(m *Member, p *reading.Process) bool {
+	n := len(m.peerReports)
+	return n > 0 && isLoss(m.peerReports[n-1]) && (m.peerReports[n-1].At-p.To).Abs() < reading.SilenceMax
+}
+
+// followsOwnProcess reports whether a chain of restarts leads from a process back to one that has logged the member's id.
+func followsOwnProcess(m *Member, p *reading.Process) bool {
+	for _, before := range slices.Backward(m.Processes) {
+		if before.From >= p.From {
+			continue
+		}
+		isSameServer := before.Stream == p.Stream || p.Name != "" && p.Name == m.OwnName
+		if !isSameServer || p.FailsAfterSilence || p.From-before.To > reading.SilenceMax {
+			return false
+		}
+		if p = &before; namesItself(p) {
+			return true
+		}
+	}
+	return false
+}
+
+// isStillDown reports whether no line shows that a server has run, or has been replaced, since a process of it failed.
+func (d *Diagnosis) isStillDown(p *reading.Process) bool {
+	isCurrent := d.Has(func(f *Finding) bool { return f.Row == p.Cause.Cause() })
+	if !isCurrent || d.hasRestarted([]*fact.Fact{p.Cause}) || d.hasLaterProcess(p) {
+		return false
+	}
+	lastSign := max(p.To, d.TimeOf(p.Cause))
+	if m := d.WriterOf(p.Cause); m != nil {
+		if d.WasRemoved(m) && p.Cause.Cause().ID != cause.MemberRemoved {
+			return false
+		}
+		for _, f := range FactsBetween(m.peerReports, lastSign+reconnectMax, d.End) {
+			if isContact(f) {
+				return false
+			}
+			lastSign = f.At
+		}
+	}
+	return d.End-lastSign < quietTimeMin // Peers complain every few seconds about a member that is down.
+}
+
+// hasLaterProcess reports whether any log has a later process of the same server.
+func (d *Diagnosis) hasLaterProcess(p *reading.Process) bool {
+	for _, s := range d.Logs.Streams {
+		for _, other := range s.Processes {
+			isSame := p.Member != 0 && other.Member == p.Member || p.Name != "" && other.Name == p.Name
+			continuesLog := s.Index == p.Stream && other.FirstLine > p.FirstLine
+			if (isSame || continuesLog) && other.HasRun() && other.From > p.To+clockNoise+d.clockOffsetOf(p) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// clockOffsetOf returns what has been subtracted from the times of a member's process.
+func (d *Diagnosis) clockOffsetOf(p *reading.Process) record.Time {
+	if m := d.ByID[p.Member]; m != nil {
+		return m.ClockOffset
+	}
+	return 0
+}
+
+// IsRunning reports whether a member's own log shows a process that has not ended, and no peer has lost it since.
+func (d *Diagnosis) IsRunning(m *Member) bool {
+	n := len(m.Processes)
+	return n > 0 && m.Processes[n-1].LastWords() == nil && !slices.Contains(d.MissingMembers(), m)
+}

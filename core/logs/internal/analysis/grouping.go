@@ -1,0 +1,243 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
+)
+
+// clusterKey identifies a cluster. Ids alone don't: etcd derives them from the peer URLs and the token, so they can be the same in
+// clusters that run side by side, and before and after a restore.
+type clusterKey struct {
+	root fact.ID // stands for all members that mention each other
+	twin string  // the server's name, if several servers run with its id
+	era  int     // how often the cluster has been founded anew
+}
+
+// grouping finds the cluster of each process and line.
+type grouping struct {
+	logs    *reading.Logs
+	parent  map[fact.ID]fact.ID             // for union-find
+	anchors map[*reading.Process]clusterKey // without the era
+	twins   map[fact.ID]bool                // the ids that several servers run with
+	eras    map[clusterKey][]record.Time    // the times at which each cluster was founded anew
+}
+
+// groupByCluster sorts the facts and processes into clusters.
+func (s *survey) groupByCluster() {
+	g := &grouping{logs: s.logs, parent: map[fact.ID]fact.ID{}}
+	g.joinMembers()
+	g.findTwins()
+	g.findAnchors()
+	g.findEras()
+	byKey := map[clusterKey]*Cluster{}
+	var rest []*fact.Fact
+	for f := range s.logs.Facts {
+		key := g.keyOf(f)
+		if key.root == 0 || f.Kind.IsSecondary() {
+			rest = append(rest, f)
+			continue
+		}
+		if byKey[key] == nil {
+			byKey[key] = newCluster(s.logs)
+			s.clusters = append(s.clusters, byKey[key])
+		}
+		byKey[key].add(f)
+	}
+	for _, f := range rest {
+		if an := byKey[g.keyOf(f)]; an != nil {
+			an.secondary = append(an.secondary, f)
+		} else {
+			s.orphans = append(s.orphans, f)
+		}
+	}
+	for _, stream := range s.logs.Streams {
+		for i := range stream.Processes {
+			p := &stream.Processes[i]
+			if an := byKey[g.inEra(g.anchors[p], p.From)]; an != nil {
+				an.addProcess(stream, p)
+			}
+		}
+	}
+}
+
+// addProcess adds a process of one of the cluster's members, or of a writer without an id.
+func (an *Cluster) addProcess(stream *reading.Stream, p *reading.Process) {
+	an.Sources[stream.File] = true
+	if stream.Zoned && !an.Zoned {
+		an.Zone, an.Zoned = stream.Zone, true
+	}
+	switch {
+	case p.Member == 0: // No member's process tells when this part of the log ends.
+		an.End = max(an.End, p.To)
+	case !stream.Mixed:
+		m := an.member(p.Member)
+		m.Processes = append(m.Processes, *p)
+	}
+}
+
+func (g *grouping) root(id fact.ID) fact.ID {
+	if p, known := g.parent[id]; known && p != id {
+		g.parent[id] = g.root(p)
+		return g.parent[id]
+	}
+	return id
+}
+
+// joinMembers joins the members that mention each other.
+func (g *grouping) joinMembers() {
+	for f := range g.logs.Facts {
+		anchor := cmp.Or(f.Member, f.Peer)
+		if anchor == 0 || f.Kind.IsSecondary() {
+			continue
+		}
+		join := func(ids ...fact.ID) {
+			for _, id := range ids {
+				if id != 0 {
+					g.parent[g.root(anchor)] = g.root(id)
+				}
+			}
+		}
+		join(f.Peer)
+		join(f.Voters...)
+		join(f.Learners...)
+		if f.Kind == fact.ChangedLeader {
+			join(f.Other)
+		}
+	}
+}
+
+// findTwins finds the ids with which servers of different names have won the same term, or have led at the same time. Each server is
+// a cluster of one then, as after a restore without --initial-cluster. A member that was only renamed does neither.
+func (g *grouping) findTwins() {
+	type victory struct {
+		member fact.ID
+		term   uint64
+	}
+	winners, latest := map[victory]string{}, map[fact.ID]*reading.Process{}
+	g.twins = map[fact.ID]bool{}
+	for f := range g.logs.Facts {
+		if f.Kind != fact.BecameLeader || g.logs.Streams[f.Stream].Mixed {
+			continue
+		}
+		p, key := g.logs.ProcessOf(f), victory{f.Member, f.Term}
+		if p.Name == "" {
+			continue
+		}
+		other := cmp.Or(latest[f.Member], p)
+		overlaps := other.Name != p.Name && other.From < p.To && p.From < other.To
+		if overlaps || cmp.Or(winners[key], p.Name) != p.Name {
+			g.twins[f.Member] = true
+		}
+		winners[key], latest[f.Member] = p.Name, p
+	}
+}
+
+// findAnchors finds the cluster of each process. One that names no member goes with the process before it, or else with the next.
+func (g *grouping) findAnchors() {
+	named := map[*reading.Process]fact.ID{}
+	for f := range g.logs.Facts {
+		if p := g.logs.ProcessOf(f); named[p] == 0 && !f.Kind.IsSecondary() {
+			named[p] = cmp.Or(f.Member, f.Peer)
+		}
+	}
+	joined := g.membersOfTwins()
+	g.anchors = map[*reading.Process]clusterKey{}
+	for _, s := range g.logs.Streams {
+		var key clusterKey
+		name, assigned := "", 0
+		for i := range s.Processes {
+			p := &s.Processes[i]
+			name = cmp.Or(p.Name, name)
+			if id := cmp.Or(p.Member, named[p]); id != 0 {
+				if key = (clusterKey{root: g.root(id), twin: joined[id]}); g.twins[id] {
+					key.twin = name
+				}
+			}
+			for ; key.root != 0 && assigned <= i; assigned++ {
+				g.anchors[&s.Processes[assigned]] = key
+			}
+		}
+	}
+}
+
+// membersOfTwins returns the name of the twin that has added each member.
+func (g *grouping) membersOfTwins() map[fact.ID]string {
+	names := map[fact.ID]string{}
+	for f := range g.logs.Facts {
+		if f.Kind == fact.AddedMember && g.twins[f.Member] {
+			names[f.Peer] = g.logs.ProcessOf(f).Name
+		}
+	}
+	return names
+}
+
+// findEras finds the times at which clusters were founded anew with their old ids.
+func (g *grouping) findEras() {
+	lines := map[clusterKey][]*fact.Fact{}
+	for f := range g.logs.Facts {
+		if f.At > 0 && (f.Kind == fact.Started || f.ShowsLeader()) {
+			key := g.keyOf(f)
+			lines[key] = append(lines[key], f)
+		}
+	}
+	g.eras = map[clusterKey][]record.Time{}
+	for key, all := range lines {
+		slices.SortStableFunc(all, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
+		for _, start := range refoundings(all) {
+			at := start.At
+			if !g.logs.Streams[start.Stream].Mixed {
+				at = g.logs.ProcessOf(start).From
+			}
+			g.eras[key] = append(g.eras[key], at)
+		}
+	}
+}
+
+// refoundings returns the starts with which a cluster was founded anew, among the sorted lines about its starts and leaders: the first
+// of each restore, and a start without data after which the terms begin again. It compares only the terms of one member's own
+// lines, because the clocks have not been aligned yet.
+func refoundings(lines []*fact.Fact) (starts []*fact.Fact) {
+	highest := map[fact.ID]uint64{} // each member's highest term in the current era
+	var emptied []*fact.Fact        // the starts without data of members that have had such a term
+	var restored map[fact.ID]bool   // the members that have been restored for the era; nil if it did not begin with a restore
+	for _, f := range lines {
+		isOwn := func(start *fact.Fact) bool { return start.Member == f.Member }
+		switch before := highest[f.Member]; {
+		case f.IsRestoredStart():
+			if restored == nil || restored[f.Member] && before > 1 {
+				starts, highest, emptied, restored = append(starts, f), map[fact.ID]uint64{}, nil, map[fact.ID]bool{}
+			}
+			restored[f.Member] = true
+		case IsFirstStart(f) && before > 0:
+			emptied = append(emptied, f)
+		case f.Kind == fact.BecameLeader && f.Term <= before && slices.ContainsFunc(emptied, isOwn):
+			starts, highest, emptied, restored = append(starts, emptied[0]), map[fact.ID]uint64{f.Member: f.Term}, nil, nil
+		case f.Term > before:
+			highest[f.Member], emptied = f.Term, slices.DeleteFunc(emptied, isOwn)
+		}
+	}
+	return starts
+}
+
+// keyOf returns the cluster of a line. Its root is 0 if that is unknown.
+func (g *grouping) keyOf(f *fact.Fact) clusterKey {
+	p := g.logs.ProcessOf(f)
+	key, at := g.anchors[p], f.At
+	if id := cmp.Or(f.Member, f.Peer); id != 0 && g.root(id) != key.root {
+		key = clusterKey{root: g.root(id)}
+	}
+	if p.HasStart && !g.logs.Streams[f.Stream].Mixed { // A process stays in the cluster in which it started.
+		at = p.From
+	}
+	return g.inEra(key, at)
+}
+
+// inEra returns a key with the era of a time.
+func (g *grouping) inEra(key clusterKey, at record.Time) clusterKey {
+	key.era, _ = slices.BinarySearch(g.eras[key], at+1)
+	return key
+}

@@ -1,0 +1,78 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/record"
+)
+
+// relatedClustersMax bounds the work of findRelatives, which compares each cluster with each other.
+const relatedClustersMax = 200
+
+// findRelatives finds the clusters of etcd that have replaced others, and those that have split. The clusters must be sorted by time.
+func (s *survey) findRelatives() {
+	all := slices.DeleteFunc(slices.Clone(s.clusters), func(an *Cluster) bool {
+		return !an.isReportable() || an.Group().Program != record.Etcd
+	})
+	all = all[max(len(all)-relatedClustersMax, 0):]
+	for _, next := range all {
+		for _, old := range all {
+			if old != next && next.Successor != old && isReplacedBy(old, next) {
+				old.Successor, next.predecessor = cmp.Or(old.Successor, next), old
+			}
+		}
+	}
+	for _, an := range all {
+		for _, other := range all {
+			if other != an && an.Successor == nil && other.Successor == nil && areSiblings(an, other) {
+				an.siblings = append(an.siblings, other)
+			}
+		}
+	}
+}
+
+// isReplacedBy reports whether members of a cluster have gone on in another, and the rest has stopped or is no majority.
+func isReplacedBy(old, next *Cluster) bool {
+	moved, staying := 0, 0
+	for _, m := range old.Members {
+		if slices.ContainsFunc(next.Members, m.goesOnAs) {
+			moved++
+		} else if n := len(m.Processes); n > 0 && m.Processes[n-1].To > next.Start && m.Processes[n-1].Exit == nil {
+			staying++
+		}
+	}
+	return moved > 0 && (staying == 0 || old.KnowsVoters && moved >= old.MembershipAt(old.End).Quorum())
+}
+
+// goesOnAs reports whether a member of another cluster is the same server, later.
+func (m *Member) goesOnAs(next *Member) bool {
+	if len(m.Processes) == 0 || len(next.Processes) == 0 || m.Processes[len(m.Processes)-1].To >= next.Processes[0].From {
+		return false
+	}
+	if m.OwnName == "" || next.OwnName == "" {
+		return m.ID == next.ID
+	}
+	return m.OwnName == next.OwnName && !differ(hostOf(m.Settings.PeerURLs), hostOf(next.Settings.PeerURLs))
+}
+
+// differ reports whether two settings are both known, and different.
+func differ(a, b string) bool { return a != "" && b != "" && a != b }
+
+// areSiblings reports whether two clusters were one, or have a member with the same id under different names.
+func areSiblings(a, b *Cluster) bool {
+	if a.predecessor != nil && a.predecessor == b.predecessor {
+		return true
+	}
+	return slices.ContainsFunc(a.Members, func(m *Member) bool {
+		twin := b.ByID[m.ID]
+		return twin != nil && differ(m.OwnName, twin.OwnName)
+	})
+}
+
+// mayOwn reports whether a line without an id can be the cluster's, as far as its time shows.
+func (an *Cluster) mayOwn(at record.Time) bool {
+	isEarlier := an.predecessor != nil && at > 0 && at <= an.predecessor.End && at < an.Start
+	isLater := an.Successor != nil && at >= an.Successor.Start && at > an.End
+	return !isEarlier && !isLater
+}

@@ -1,0 +1,51 @@
+package record
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+)
+
+// unwrap takes a line of etcd out of what k0s or the text output of CloudWatch has put around it. It may overwrite the text.
+func unwrap(text []byte) ([]byte, Distribution) {
+	if rest, is := bytes.CutPrefix(text, []byte("EVENTS\t")); is { // the time of ingestion, the line, and its time
+		if first, last := bytes.IndexByte(rest, '\t'), bytes.LastIndexByte(rest, '\t'); first < last {
+			return append(text[:0], rest[first+1:last]...), PlainEtcd
+		}
+	}
+	if !contains(text[max(0, len(text)-k0sFieldsBytesMax):], `" component=etcd`) {
+		return text, PlainEtcd
+	}
+	from, message := bytes.Index(text, []byte(`time="`)), bytes.Index(text, []byte(` msg="`))
+	if from < 0 || message < from {
+		return text, K0s
+	}
+	quoted := text[message+len(" msg="):]
+	inner := unquote(quoted[:stringEnd(quoted)])
+	if f, _ := locate(inner); f == formatNone && !isCrash(inner) { // The supervisor's own lines keep their header.
+		return text, K0s
+	}
+	return append(text[:from], inner...), K0s
+}
+
+// k0sFieldsBytesMax is the length of the fields that k0s puts after a line, with room to spare.
+const k0sFieldsBytesMax = 64
+
+// toolNotes begin the lines that kubectl and the journal's viewers print around a log.
+var toolNotes = []string{
+	"Defaulted container ", "Defaulting container name ", "Use 'kubectl describe pod/", "unable to retrieve container logs for ",
+	"==== START logs for ", "==== END logs for ",
+}
+
+// isToolNote reports whether a line is a note of the tool that printed the log.
+func isToolNote(text []byte) bool {
+	begins := func(note string) bool { return hasPrefix(text, note) }
+	choosesPod := begins("Found ") && contains(text, " pods, using pod/")
+	hasPageTokens := begins("b/") && contains(text, "\tf/") // of CloudWatch
+	return choosesPod || hasPageTokens || slices.ContainsFunc(toolNotes, begins)
+}
+
+var errYAML = errors.New("it is the YAML of gcloud logging read (export it again with --format=json)")
+
+// isGcloudYAML reports whether a line is the first key of an entry in gcloud's default output.
+func isGcloudYAML(text []byte) bool { return hasPrefix(text, "insertId: ") }
