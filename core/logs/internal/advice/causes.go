@@ -11,7 +11,8 @@ import (
 // causeRemedy returns the harmless steps for a row of the table of causes.
 func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (all []Step) {
 	remedy := f.Row.Remedy
-	isPassing := f.Row.Peers != 0 || f.Row.Passes || known.Settled != nil
+	isAboutPeer := f.Row.Peers != 0 || f.ID == cause.RemovedPeerCalls
+	isPassing := isAboutPeer || f.Row.Passes || known.Settled != nil
 	switch mayRecur := known.OwnRank >= cause.Degraded && !isPassing; {
 	case known.Cleared != nil:
 		remedy = known.Cleared.Cause().Remedy

@@ -52,6 +52,12 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		}}
 	case analysis.IDTermsSkipped:
 		all := []Step{{Text: "Find out what kept the members apart before these lines.", general: cause.AsItIs}}
+		if len(w.Leaderships) == 0 {
+			all[0] = Step{
+				Text:    "Check that the other members run, and start those that don't. Then `" + w.askAny("endpoint status") + " -w table` should show a leader.",
+				general: cause.CheckMembers,
+			}
+		}
 		if !w.PreVote {
 			all = append(all, usePreVote)
 		}

@@ -66,9 +66,13 @@ func (d *Diagnosis) isOwnProcess(p *reading.Process) bool {
 // namesItself reports whether a process has logged its id. Without the lines of a start, a failed one can look like the end of the
 // process before it.
 func namesItself(p *reading.Process) bool {
-	lacksStart := p.Cause != nil && p.Cause.Cause().AtStart && !p.HasStart
-	return p.HasOwnID && !p.FailsAfterSilence && !lacksStart
+	if p.Cause != nil && p.Cause.Cause().AtStart && !hasJustStarted(p) {
+		return false
+	}
+	return p.HasOwnID && !p.FailsAfterSilence
 }
+
+func hasJustStarted(p *reading.Process) bool { return p.HasStart && p.To-p.From < reading.SilenceMax }
 
 // isMissedDuring reports whether the last word of a member's peers is that they miss it, at about the time of a process.
 func isMissedDuring(m *Member, p *reading.Process) bool {

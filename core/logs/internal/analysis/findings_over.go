@@ -21,6 +21,8 @@ func (d *Diagnosis) isOver(lines []*fact.Fact) bool {
 		return true
 	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
 		return d.hasRestarted(lines) || d.isOld(lines) && !slices.ContainsFunc(lines, func(f *fact.Fact) bool { return !d.worksAtEnd(d.WriterOf(f)) })
+	case row.ID == cause.RemovedPeerCalls && d.hasJoinedSince(d.ByID[last.Peer], d.TimeOf(last)):
+		return true
 	case row.Peers != 0:
 		isQuiet := d.logEnd(last)-d.TimeOf(last) > d.GracePeriod() || d.allMembersWork()
 		return isQuiet && d.hasReconnected(lines) || d.isOld(lines) && !d.isApartSince(d.TimeOf(last))
@@ -118,17 +120,19 @@ func (d *Diagnosis) hasRestarted(lines []*fact.Fact) bool {
 		last[d.WriterOf(f)] = d.TimeOf(f)
 	}
 	for m, at := range last {
-		if d.isRemovedAfter(m, lines[0], at) {
-			continue
-		}
-		if m == nil || at == 0 || !slices.ContainsFunc(FactsBetween(d.Facts, at+1, d.End), func(f *fact.Fact) bool {
-			by := d.ByID[f.Member]
-			return f.Kind == fact.Published && by != nil && by.standsFor(m)
-		}) {
+		if !d.isRemovedAfter(m, lines[0], at) && !d.hasJoinedSince(m, at) {
 			return false
 		}
 	}
 	return true
+}
+
+// hasJoinedSince reports whether a member, which may be nil, or one that has replaced it has joined the cluster after a time.
+func (d *Diagnosis) hasJoinedSince(m *Member, at record.Time) bool {
+	return m != nil && at > 0 && slices.ContainsFunc(FactsBetween(d.Facts, at+1, d.End), func(f *fact.Fact) bool {
+		by := d.ByID[f.Member]
+		return f.Kind == fact.Published && by != nil && by.standsFor(m)
+	})
 }
 
 // hasJoinedBelow reports whether a line's log goes on with a process that joins its cluster.
@@ -167,8 +171,8 @@ func (d *Diagnosis) hasReconnected(lines []*fact.Fact) bool {
 		works := func(f *fact.Fact) bool {
 			return f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1]) && isContact(f)
 		}
-		isRemoved := func(id fact.ID) bool { return d.RemovedAt(d.ByID[id]) > d.TimeOf(lines[0]) }
-		if !slices.ContainsFunc(ends[:], isRemoved) && !slices.ContainsFunc(FactsBetween(d.Facts, at, d.End), works) {
+		isMoot := d.RemovedAt(d.ByID[ends[0]]) > d.TimeOf(lines[0]) || d.RemovedAt(d.ByID[ends[1]]) > 0
+		if !isMoot && !slices.ContainsFunc(FactsBetween(d.Facts, at, d.End), works) {
 			return false
 		}
 	}

@@ -187,20 +187,28 @@ func (g *grouping) findEras() {
 	g.eras = map[clusterKey][]record.Time{}
 	for key, all := range lines {
 		slices.SortStableFunc(all, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
-		for _, start := range refoundings(all) {
-			at := start.At
-			if !g.logs.Streams[start.Stream].Mixed {
-				at = g.logs.ProcessOf(start).From
+		for _, starts := range refoundings(all) {
+			at := g.launchOf(starts[0])
+			for _, start := range starts[1:] { // The first to set up raft need not be the first that was launched.
+				at = min(at, g.launchOf(start))
 			}
 			g.eras[key] = append(g.eras[key], at)
 		}
 	}
 }
 
-// refoundings returns the starts with which a cluster was founded anew, among the sorted lines about its starts and leaders: the first
-// of each restore, and a start without data after which the terms begin again. It compares only the terms of one member's own
+// launchOf returns when the process of a line about raft's start began.
+func (g *grouping) launchOf(start *fact.Fact) record.Time {
+	if g.logs.Streams[start.Stream].Mixed {
+		return start.At
+	}
+	return g.logs.ProcessOf(start).From
+}
+
+// refoundings returns the groups of starts with which a cluster was founded anew, among the sorted lines about its starts and leaders:
+// those of a restore, and those without data after which the terms begin again. It compares only the terms of one member's own
 // lines, because the clocks have not been aligned yet.
-func refoundings(lines []*fact.Fact) (starts []*fact.Fact) {
+func refoundings(lines []*fact.Fact) (groups [][]*fact.Fact) {
 	highest := map[fact.ID]uint64{} // each member's highest term in the current era
 	var emptied []*fact.Fact        // the starts without data of members that have had such a term
 	var restored map[fact.ID]bool   // the members that have been restored for the era; nil if it did not begin with a restore
@@ -209,18 +217,18 @@ func refoundings(lines []*fact.Fact) (starts []*fact.Fact) {
 		switch before := highest[f.Member]; {
 		case f.IsRestoredStart():
 			if restored == nil || restored[f.Member] && before > 1 {
-				starts, highest, emptied, restored = append(starts, f), map[fact.ID]uint64{}, nil, map[fact.ID]bool{}
+				groups, highest, emptied, restored = append(groups, nil), map[fact.ID]uint64{}, nil, map[fact.ID]bool{}
 			}
-			restored[f.Member] = true
+			restored[f.Member], groups[len(groups)-1] = true, append(groups[len(groups)-1], f)
 		case IsFirstStart(f) && before > 0:
 			emptied = append(emptied, f)
 		case f.Kind == fact.BecameLeader && f.Term <= before && slices.ContainsFunc(emptied, isOwn):
-			starts, highest, emptied, restored = append(starts, emptied[0]), map[fact.ID]uint64{f.Member: f.Term}, nil, nil
+			groups, highest, emptied, restored = append(groups, emptied), map[fact.ID]uint64{f.Member: f.Term}, nil, nil
 		case f.Term > before:
 			highest[f.Member], emptied = f.Term, slices.DeleteFunc(emptied, isOwn)
 		}
 	}
-	return starts
+	return groups
 }
 
 // keyOf returns the cluster of a line. Its root is 0 if that is unknown.

@@ -7,6 +7,8 @@ var alarms = []Message{
 	{"3.4-3.5", "alarm raised"},
 	{"3.3-3.4", "alarm <*> raised by peer"},
 	{"3.5-3.7", "due to an alarm"},
+	{"", "Alarm on etcd"}, // k3s and RKE2
+	{"", "Errors present on etcd cluster"},
 }
 
 // These steps belong to several remedies.
@@ -160,7 +162,7 @@ var dataRows = []Row{
 	},
 	{
 		ID: "corruption-alarm", Label: "CORRUPT alarm", Rank: Blocking, Topic: corruption,
-		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}, {"", "Alarm on etcd"}}),
+		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
 		With:     []string{"CORRUPT"},
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
 		Neutral:  "The alarm CORRUPT was on: a check had found that the members' data differed.",
@@ -177,7 +179,7 @@ var dataRows = []Row{
 		ID: DatabaseFull, Label: "database full", Rank: Blocking, Topic: quota,
 		Messages: slices.Concat(alarms, []Message{
 			{"3.0-3.7", "etcdserver: no space"}, {"3.0-3.7", "mvcc: database space exceeded"}, {"3.0-3.7", "message exceeded backend quota"},
-			{"3.2-3.7", "health error"}, {"", "Alarm on etcd"},
+			{"3.2-3.7", "health error"},
 		}),
 		With:    []string{"NOSPACE", "etcdserver: no space", "database space exceeded", "exceeded backend quota"},
 		Says:    "The database reached its quota, so etcd refused writes.",

@@ -122,6 +122,17 @@ var memberRows = []Row{
 		},
 	},
 	{
+		ID: "no-voter-left", Label: "no voter left", Rank: Fatal,
+		Messages: []Message{{"3.4-3.7", "removed all voters"}},
+		Says:     "{member} crashed on a member change that left no voter, probably because `--force-new-cluster` was used on a learner.",
+		Neutral:  "{member} crashed on a member change that left no voter.",
+		Guess:    true,
+		Remedy: []Step{
+			{Text: "Bring the voters back, and take the flag out. A learner cannot become a cluster of its own.", General: CheckMembers},
+			{Text: "Keep a copy of this member's data folder. If the voters are lost for good, its `member/snap/db` may have the newest data.", Docs: "op-guide/recovery/"},
+		},
+	},
+	{
 		ID: "server-not-a-member", Label: "server not a member", Rank: Blocking, Info: true, Passes: true,
 		Messages: []Message{{"", "not a member of the etcd cluster"}},
 		Says:     "The server did not find its own name and address among the members.",

@@ -62,6 +62,7 @@ func (s scenario) check(t *testing.T, dir string, ignored []string) {
 // followUp matches the advice that a repaired cluster may still get: about the cause, the next time, or the load of the machine.
 var followUp = regexp.MustCompile(`^(Find out|Expect|Set an alert|Restart members one at a time|Read before|Give clients|Keep the|` +
 	`Add the next member|Add new members|Check that all members are in this cluster|Check whether an alarm is still on|Check how the previous|` +
+	`Compare the (revisions|members)|Check that the members' data is the same|` +
 	`Check the cgroup|Check the (disk|network)|Check that etcd gets|Look for requests|Examine the running|Search etcd)`)
 
 // checkRepaired checks that the logs from after the repair lead to no further one.
@@ -103,11 +104,11 @@ func (w want) check(t *testing.T, member string, files, ignored []string) {
 	find := func(pattern string, texts []string) string {
 		return regexp.MustCompile(names.Replace(pattern)).FindString(strings.Join(texts, "\n"))
 	}
-	first := ""
-	if i := slices.IndexFunc(causes, func(id string) bool { return id == w.cause || !slices.Contains(ignored, id) }); i >= 0 {
+	first, wanted := "", regexp.MustCompile("^("+w.cause+")$")
+	if i := slices.IndexFunc(causes, func(id string) bool { return wanted.MatchString(id) || !slices.Contains(ignored, id) }); i >= 0 {
 		first = causes[i]
 	}
-	if first != w.cause {
+	if !wanted.MatchString(first) {
 		t.Errorf("the first cause must be %q, but the causes are %q", w.cause, causes)
 	}
 	if w.summary != "" && find(w.summary, summary) == "" {
@@ -119,7 +120,7 @@ func (w want) check(t *testing.T, member string, files, ignored []string) {
 	if said := find(w.never, whole); said != "" {
 		t.Errorf("the report must not say %q", said)
 	}
-	if said := find(allClear, whole); said != "" && w.cause != "" {
+	if said := find(allClear, whole); said != "" && first != "" {
 		t.Errorf("the report must not say %q", said)
 	}
 	if t.Failed() {

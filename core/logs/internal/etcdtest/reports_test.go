@@ -111,7 +111,7 @@ var recoveries = []scenario{
 	{
 		name: "data-differs", run: dataDiffers, fix: identifyByHash,
 		want:  want{"data-differs", `differed`, `^Find the member whose data differs.*Make a backup.*member remove.*alarm disarm`, `snapshot restore`},
-		alone: &want{never: `snapshot restore`},
+		alone: &want{cause: "|corruption-alarm", never: `snapshot restore`}, // Only 3.5 logs the alarm on each member.
 	},
 	{
 		name: "last-record-torn", run: lastRecordTorn, fix: startWith("3.5"), notWith: "3.6 3.7",
