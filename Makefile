@@ -31,7 +31,7 @@ ENGINE_PACKAGES = ./memstore,./fsm,./core/...
 # The tests of these packages start a browser or another program. Go's test cache can't know what that reads.
 UNCACHED_PACKAGES = ./tools/e2e ./tools/glassraft/... ./tools/site ./wasm/source ./wasm ./tools/bench ./tools/bench/bugs \
 	./tools/bench/web ./tools/internal/api ./tools/internal/browser/... ./tools/internal/docs ./tools/internal/gocommand \
-	./tools/internal/imports ./tools/internal/licences ./tools/pack ./tools/traced ./tools/translations
+	./tools/internal/imports ./tools/internal/licences ./tools/pack ./tools/traced ./tools/translations ./core/logs/internal/quote
 # These have tests whose names start with TestSlow.
 SLOW_PACKAGES = ./tools/e2e ./tools/pack ./tools/internal/docs ./tools/site ./tools/glassraft/... ./tools/internal/lessons \
 	./tools/translations ./wasm/source ./wasm/mirror ./core/history ./core/find ./core/check ./core/challenge ./core/export \

@@ -22,7 +22,7 @@
 //
 // Follow one line, such as "walpb: crc mismatch": reading passes its record to fact.MatchSign, which finds its row of causes.
 // In analysis, findSigns keeps it because no incident accounts for it, and addKnownCauses makes it a finding. advice.For chooses
-// its remedy, and describeCause here writes the verdict.
+// its remedy, advice's gate.go decides whether a repair may be printed, and describeCause here writes the verdict.
 //
 // Other programs that use etcd's raft library, such as PD and CockroachDB, get reports, too, but only the advice that fits any program.
 //

@@ -23,7 +23,7 @@ func TestLogsJSONKeepsItsFormat(t *testing.T) {
 		Summary: []logs.Claim{
 			{Text: "a cannot start: `<error>`.", Lines: lines}, {Text: "b leads.", Status: recording.Working}, {Text: "a is down.", Status: recording.Risk},
 		},
-		Next: []logs.Advice{{Text: "Make a backup.", Link: "https://etcd.io/docs/", Lesson: "lesson.prevote"}},
+		Next: []logs.Advice{{Text: "Make a backup.", Link: "https://etcd.io/docs/", Lesson: "lesson.prevote"}, {Text: "Replace a.", Destructive: true}},
 		Incidents: []logs.Incident{
 			{When: "10:00:02.500", Title: "a stopped", Claims: []logs.Claim{{Text: "It probably lost power.", Guess: true, Lines: lines}}},
 			{When: "an unknown time", Title: "a started"},
@@ -36,7 +36,7 @@ func TestLogsJSONKeepsItsFormat(t *testing.T) {
 		Roster:      []logs.Member{{Name: "a", ID: "a1", HasLog: true}, {Name: "b", ID: "b2"}},
 	}
 	var out strings.Builder
-	require.NoError(t, writeJSONReports(&out, []*logs.Report{full, {}}))
+	require.NoError(t, writeJSONReports(&out, []*logs.Report{full, {Replaced: true}}))
 	want, err := os.ReadFile("testdata/logs-version1.json")
 	require.NoError(t, err)
 	require.Equal(t, string(want), out.String())

@@ -250,7 +250,7 @@ func TestReportsAreCopied(t *testing.T) {
 	require.Contains(t, requests[0].(browser.Copy).Text, "etcd-2")
 	require.Contains(t, requests[1].(browser.Copy).Text, "S2")
 	require.NotContains(t, requests[1].(browser.Copy).Text, "etcd-2")
-	require.Contains(t, requests[1].(browser.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
+	require.Contains(t, requests[1].(browser.Copy).Text, "with its own vote and that of S3. [S1:97 S3:85]")
 	for _, e := range requests {
 		require.Contains(t, e.(browser.Copy).Text, "https://example.org/raft/#lesson.leader-crash", "the link works outside the page")
 		require.NotContains(t, e.(browser.Copy).Text, "index.html")

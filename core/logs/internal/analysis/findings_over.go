@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core/logs/internal/cause"
@@ -169,7 +170,8 @@ func (d *Diagnosis) hasReconnected(lines []*fact.Fact) bool {
 	}
 	for ends, at := range last {
 		works := func(f *fact.Fact) bool {
-			return f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1]) && isContact(f)
+			isSamePeer := f.Peer != f.Member && cmp.Or(ends[1], f.Peer) == f.Peer
+			return f.Member == ends[0] && isSamePeer && isContact(f)
 		}
 		isMoot := d.RemovedAt(d.ByID[ends[0]]) > d.TimeOf(lines[0]) || d.RemovedAt(d.ByID[ends[1]]) > 0
 		if !isMoot && !slices.ContainsFunc(FactsBetween(d.Facts, at, d.End), works) {
