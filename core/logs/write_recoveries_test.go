@@ -81,3 +81,11 @@ func TestAccountsHaveTheWarnings(t *testing.T) {
 		require.Contains(t, accounts[0].Anonymous, phrase)
 	}
 }
+
+func TestAStrangersCallsDoNotHideAMemberThatIsDown(t *testing.T) {
+	t.Parallel()
+	reports, err := read(t, sample(t, "recoveries/stranger-and-follower-down-3.4/*")).Explain(logs.Options{})
+	require.NoError(t, err)
+	require.Equal(t, []string{"member-down", "cluster-id-mismatch"}, reports[0].Causes)
+	require.Regexp(t, `^Bring back e3\. `, reports[0].Next[0].Text)
+}

@@ -88,7 +88,7 @@ func (d *Diagnosis) isFromStranger(lines []*fact.Fact) bool {
 		// A connection outlives the certificate that opened it, so only a member's own log shows that it makes no calls in vain.
 		isInnocent := d.worksAtEnd(m) && m.HasLog
 		if row.ID == cause.ClusterIDMismatch {
-			isInnocent = d.worksAtEnd(m) || d.isGone(m) && d.Final != nil
+			isInnocent = d.worksAtEnd(m) || d.Final != nil && d.cannotHaveCalled(m, d.TimeOf(lines[0]))
 		}
 		if !isInnocent || len(d.Logs.OwnClusterStarts[id]) > 0 {
 			return false
@@ -99,10 +99,15 @@ func (d *Diagnosis) isFromStranger(lines []*fact.Fact) bool {
 	})
 }
 
-// isGone reports whether nothing listens at a member's address when the logs end.
-func (d *Diagnosis) isGone(m *Member) bool {
+// cannotHaveCalled reports whether a member that is away when the logs end cannot be a caller that began at a time: it still worked
+// then, or nothing listens at its address.
+func (d *Diagnosis) cannotHaveCalled(m *Member, since record.Time) bool {
 	a := d.absenceAt(m, d.End)
-	return a != nil && a.lastSign != nil && a.lastSign.Fault == fact.FaultRefused
+	if a == nil {
+		return false
+	}
+	stillWorked := !a.HasUnknownStart() && a.From > since+clockNoise
+	return stillWorked || a.lastSign != nil && a.lastSign.Fault == fact.FaultRefused
 }
 
 // logEnd returns when the log of a line's writer ends.
