@@ -83,7 +83,7 @@ func TestCausesAreWellFormed(t *testing.T) {
 		require.Regexp(t, `^[a-zA-Z][^.]{3,25}$`, row.Label, "%s needs a short label", row.ID)
 		require.NotRegexp(t, "etcd|--", cmp.Or(row.Neutral, row.Says), "%s needs a sentence for other programs", row.ID)
 		require.Equal(t, strings.Contains(row.Says, "probably"), row.Guess, row.ID)
-		require.True(t, len(row.Remedy) > 0 || row.Repair != 0, "%s needs a remedy", row.ID)
+		require.True(t, len(row.Remedy) > 0 || row.MayNeed != 0, "%s needs a remedy", row.ID)
 		require.LessOrEqual(t, len(row.Remedy), 5, row.ID)
 		for _, m := range row.Messages {
 			require.Regexp(t, `^([23]\.\d(-3\.\d)?)?$`, m.Releases, row.ID)

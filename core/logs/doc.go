@@ -21,8 +21,9 @@
 // lines that name a trouble by themselves, with a sentence and a remedy for each. A line can be in both.
 //
 // Follow one line, such as "walpb: crc mismatch": reading passes its record to fact.MatchSign, which finds its row of causes.
-// In analysis, findSigns keeps it because no incident accounts for it, and addKnownCauses makes it a finding. advice.For chooses
-// its remedy, advice's gate.go decides whether a repair may be printed, and describeCause here writes the verdict.
+// In analysis, findSigns keeps it because no incident accounts for it, and addKnownCauses makes it a finding. describeCause here
+// writes the verdict. reading has also noted the line as the Cause of its process. If that is still down, Diagnosis.Casualties lists
+// it, planLostData in advice's gate.go allows a repair, and replace in repairs.go prints its commands.
 //
 // Other programs that use etcd's raft library, such as PD and CockroachDB, get reports, too, but only the advice that fits any program.
 //

@@ -25,7 +25,7 @@ func TestOldTroubleOfAWorkingClusterGetsNoDestructiveAdvice(t *testing.T) {
 	healthy := healthyWith(t, "")
 	const later = `{"level":"info","ts":"2026-12-21T16:00:00.000000Z","caller":"mvcc/index.go:1","msg":"compact tree index"}` + "\n"
 	for _, row := range cause.Rows {
-		if row.Repair == 0 && row.ID != cause.ClusterIDMismatch || row.ID == cause.MemberRemoved { // A removed member never works again.
+		if row.MayNeed == 0 && row.ID != cause.ClusterIDMismatch || row.ID == cause.MemberRemoved { // A removed member never works again.
 			continue
 		}
 		t.Run(row.ID, func(t *testing.T) {

@@ -74,7 +74,7 @@ func TestTroublesAreExplained(t *testing.T) {
 		"peer-certificate-wrong-address-3.7": certificates,
 		"removed-member-restarts-3.4": {
 			cause: "member-removed", verdict: "etcd-1 had been removed", working: true,
-			says: []string{"ended with an error twice", "Disable its service"}, never: []string{"suddenly", "without a word", "Out of memory", "Bring back"},
+			says: []string{"ended with an error twice", "Disable the service"}, never: []string{"suddenly", "without a word", "Out of memory", "Bring back"},
 		},
 		"told-to-stop-loop-3.4": {
 			cause: "restart-loop", verdict: "Something outside etcd kept stopping etcd-1",

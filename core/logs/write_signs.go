@@ -80,8 +80,8 @@ func (w findingWriter) explainEnd(f *analysis.Finding, known *analysis.KnownCaus
 	switch {
 	case known.Cleared != nil:
 		return []Claim{w.explainCleared(known.Cleared)}
-	case known.Repair != nil:
-		return []Claim{w.risk([]*fact.Fact{known.Repair}, "A repair followed at %s, but these logs do not show whether the alarm has been cleared.", w.FormatTime(w.TimeOf(known.Repair), true))}
+	case known.RepairedBy != nil:
+		return []Claim{w.risk([]*fact.Fact{known.RepairedBy}, "A repair followed at %s, but these logs do not show whether the alarm has been cleared.", w.FormatTime(w.TimeOf(known.RepairedBy), true))}
 	case known.IsStale:
 		return []Claim{w.risk(last, "The last sign of that is at %s, %s before the logs end; they do not show whether an alarm is still on.", at, since)}
 	case known.Settled != nil:

@@ -2,6 +2,7 @@ package advice
 
 import (
 	"slices"
+	"strings"
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
@@ -18,6 +19,12 @@ type Step struct {
 	Only     Condition // what its text tells the reader to make sure of, because the logs don't show it
 
 	general string // the text for programs other than etcd, as in cause.Step
+}
+
+// withClause returns the step with a clause at the end of its instruction.
+func (s Step) withClause(clause string) Step {
+	s.Text = strings.Replace(s.Text, ". ", ", "+clause+". ", 1)
+	return s
 }
 
 const etcdDocs = "https://etcd.io/docs/latest/"

@@ -16,6 +16,8 @@ func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (
 	switch mayRecur := known.OwnRank >= cause.Degraded && !isPassing; {
 	case known.Cleared != nil:
 		remedy = known.Cleared.Cause().Remedy
+	case known.IsStale && f.Row.MayNeed == cause.ReplaceDiffering:
+		return []Step{w.compareHashes()}
 	case known.IsStale:
 		remedy = []cause.Step{cause.CheckAlarm}
 	case f.Over && !mayRecur:
@@ -25,7 +27,7 @@ func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (
 	case known.Founder != nil && w.plan.finding == f:
 		return nil
 	default:
-		all = w.insteadOfRepair(f, f.Row.Repair)
+		all = w.insteadOfRepair(f, f.Row.MayNeed)
 	}
 	fill := w.Placeholders(f.Lines)
 	var own []Step
@@ -45,16 +47,18 @@ func fromTable(s cause.Step, fill func(string) string) Step {
 }
 
 // insteadOfRepair returns what to do about a finding that may need a repair, if the gate does not allow that.
-func (w *adviser) insteadOfRepair(f *analysis.Finding, repair cause.Repair) []Step {
+func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 	isRepaired := w.plan.finding == f || slices.ContainsFunc(w.plan.lost, func(c analysis.Casualty) bool { return slices.Contains(f.Lines, c.Line) })
 	last := f.Lines[len(f.Lines)-1]
 	name := w.Object(last)
 	switch {
-	case repair == 0 || repair == cause.AddAgain || isRepaired:
+	case need == 0 || need == cause.AddAgain || isRepaired:
 		return nil
-	case repair == cause.MakeRoom || repair == cause.ReplaceDiffering:
+	case need == cause.ReplaceDiffering:
+		return []Step{w.compareHashes()}
+	case need == cause.MakeRoom:
 		step := fromTable(cause.CheckAlarm, w.Placeholders(f.Lines))
-		step.general = "Follow the program's own procedure for this alarm, and back up its data first. Writes fail until the alarm is cleared."
+		step.general = followAlarmProcedure
 		return []Step{step}
 	case !w.IsEtcd():
 		return []Step{{general: "Make a backup first. Copy each data folder, and then follow the program's own procedure for replacing a member. " +
@@ -62,19 +66,31 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, repair cause.Repair) []St
 	case w.IsMixed():
 		return nil
 	case needsPatch(last, w.Logs.ProcessOf(last).Settings.Release):
-		dir := w.word(w.Logs.ProcessOf(last).Settings.DataDir, "FOLDER")
+		s := w.newServer(name, "", nil, w.Logs.ProcessOf(last).Settings)
 		return []Step{{
 			Text: fmt.Sprintf("Start %s with the latest patch release of 3.5. From 3.5.7 on, etcd cuts off a torn last record by itself, and no acknowledged write is lost. "+
-				"Copy the data folder first: `cp -a %s %[2]s.copy-%s`. Only if it still fails, run this report on the new log, which then says how to replace or restore it.", name, dir, w.stamp()),
+				"Copy the data folder first: `%s`. Only if it still fails, run this report on the new log, which then says how to replace or restore it.", name, w.copyData(s)),
 			Link: "https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md",
 		}}
-	case repair == cause.ReplaceIfAgain:
+	case need == cause.ReplaceIfAgain:
 		return []Step{{Text: fmt.Sprintf("Start %s once more. One such crash doesn't prove that its data is damaged; `dmesg` may show a fault of the memory or disk. "+
 			"If it fails in the same way, run this report on the log of both starts.", name)}}
 	case gate{w.Diagnosis}.showsNoMajority():
 		return []Step{{Text: fmt.Sprintf("Leave the data folder of %s as it is for now. Once the others have a leader, they can supply its data. "+
-			"`%s -w table` shows that. Then run this report again.", name, w.askAny("endpoint status"))}}
+			"%s shows that. Then run this report again.", name, w.statusOf(w.members()))}}
 	}
 	return []Step{{Text: fmt.Sprintf("Check whether %s still fails. These logs don't show that, so change no data folder yet. "+
-		"`%s -w table` shows who runs. If it does not, run this report on its latest log.", name, w.askAny("endpoint status"))}}
+		"%s shows who runs. If it does not, run this report on its latest log.", name, w.statusOf(w.members()))}}
+}
+
+const followAlarmProcedure = "Follow the program's own procedure for this alarm, and back up its data first. Writes fail until the alarm is cleared."
+
+// compareHashes returns the step for an alarm CORRUPT about which the gate allows no repair.
+func (w *adviser) compareHashes() Step {
+	return Step{
+		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether it is still on. " +
+			"Only if `" + w.etcdctlForAll(w.members(), "endpoint hashkv --rev REVISION") + "` gives one hash for all is it safe to run `etcdctl alarm disarm`.",
+		Link:    etcdDocs + "op-guide/data_corruption/",
+		general: followAlarmProcedure,
+	}
 }

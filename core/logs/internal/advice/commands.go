@@ -23,6 +23,11 @@ type server struct {
 	walDir   string // empty unless it has a folder of its own for the write-ahead log
 }
 
+const (
+	unknownID      = "ID"
+	unknownMembers = "MEMBERS"
+)
+
 // word returns a value from the logs for a command, or a placeholder. All such values pass through it.
 func (w *adviser) word(value, placeholder string) string {
 	if word, ok := quote.Shell(value); ok && !w.Anonymous {
@@ -32,13 +37,13 @@ func (w *adviser) word(value, placeholder string) string {
 }
 
 func (w *adviser) newServer(label, name string, m *analysis.Member, s fact.Settings) server {
-	found := server{label: label, name: w.word(name, "NAME"), id: "ID", peerURLs: w.word(s.PeerURLs, "PEER_URL")}
+	found := server{label: label, name: w.word(name, "NAME"), id: unknownID, peerURLs: w.word(s.PeerURLs, "PEER_URL")}
 	found.dataDir = w.word(strings.TrimRight(s.DataDir, "/"), "FOLDER")
 	if m != nil {
-		found.id = w.word(w.FormatID(m.ID), "ID")
+		found.id = w.word(w.FormatID(m.ID), unknownID)
 	}
 	if s.WALDir != "" {
-		found.walDir = w.word(s.WALDir, "WAL_FOLDER")
+		found.walDir = w.word(strings.TrimRight(s.WALDir, "/"), "WAL_FOLDER")
 	}
 	return found
 }
@@ -92,8 +97,8 @@ func (w *adviser) etcdctlForAll(members []*analysis.Member, arguments string) st
 
 // etcdctlNotes says what else the commands of etcdctl need.
 func (w *adviser) etcdctlNotes() (text string) {
-	if w.ask() == "etcdctl" {
-		text += " Run `etcdctl` on a member that works."
+	if !w.knowsSource() {
+		text += " Run the later commands of `etcdctl` on a member that works."
 	}
 	if w.Release().Before(3_04_000) {
 		text += " Set `ETCDCTL_API=3` first."
@@ -116,22 +121,34 @@ func (w *adviser) stamp() string {
 
 func (w *adviser) snapshotFile() string { return "snapshot-" + w.stamp() + ".db" }
 
-// setAside returns a clause that takes a server's data out of etcd's way. It moves the folder below the data folder, which may be
-// a mount point, and deletes nothing.
-func (w *adviser) setAside(s server) string {
-	text := fmt.Sprintf("`mv %s/member %[1]s.old-%s`", s.dataDir, w.stamp())
-	if s.walDir != "" {
-		text += " (move the folder `" + s.walDir + "` away, too)"
-	}
-	return text
+// folder returns the path of a folder that this repair makes. It is inside the data folder, where etcd ignores it: that may be a mount
+// point, and in a container nothing outside it lasts.
+func (w *adviser) folder(s server, name string) string {
+	return s.dataDir + "/" + name + "-" + w.stamp()
 }
 
-// askAny returns a command of etcdctl for all members.
-func (w *adviser) askAny(arguments string) string {
-	members := gate{w.Diagnosis}.membersBesides(nil)
-	if strings.HasPrefix(arguments, "endpoint") {
-		return w.etcdctlForAll(members, arguments)
+// withData returns a command that passes a server's data to cp or mv, with a suffix for the new name.
+func (w *adviser) withData(program string, s server, suffix string) string {
+	command := fmt.Sprintf("%s %s/member %s", program, s.dataDir, w.folder(s, "member."+suffix))
+	if s.walDir != "" {
+		command += fmt.Sprintf(" && %s %s %[2]s.%s-%s", program, s.walDir, suffix, w.stamp())
 	}
-	command, _ := w.etcdctl(members...)
-	return command + " " + arguments
+	return command
 }
+
+func (w *adviser) copyData(s server) string { return w.withData("cp -a", s, "copy") }
+
+// setAside returns a command that takes a server's data out of etcd's way, and deletes nothing.
+func (w *adviser) setAside(s server) string { return w.withData("mv", s, "old") }
+
+// statusOf returns a phrase with the command that shows the status of some members. Only a cluster with a leader can list its members.
+func (w *adviser) statusOf(members []*analysis.Member) string {
+	const arguments = "endpoint status -w table"
+	if _, reachesAll := w.etcdctl(members...); !reachesAll && w.WorkingLeadership() == nil {
+		return "`etcdctl " + arguments + "`, run on each member,"
+	}
+	return "`" + w.etcdctlForAll(members, arguments) + "`"
+}
+
+// members returns the members that have not been removed.
+func (w *adviser) members() []*analysis.Member { return gate{w.Diagnosis}.membersBesides(nil) }

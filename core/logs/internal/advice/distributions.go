@@ -1,7 +1,6 @@
 package advice
 
 import (
-	"cmp"
 	"strings"
 
 	"glassraft/core/logs/internal/record"
@@ -11,16 +10,16 @@ import (
 // work against it. In its texts, {lost} stands for the servers whose data is of no use.
 type distribution struct {
 	status, backup Step
-	repairs        map[Repair]Step
+	repairs        map[Repair]Step // Replace and Restore, which are all that the gate allows it, and maybe Compact
 }
 
 // procedure returns the procedure for the cluster. Compaction needs none of a distribution's own, as long as etcdctl can be used.
 func (w *adviser) procedure() procedure {
 	d, isManaged := distributions[w.Distribution()]
-	if _, hasOwn := d.repairs[Compact]; !isManaged || w.is(Compact) && !hasOwn {
+	if _, hasOwn := d.repairs[Compact]; !isManaged || w.startsWith(Compact) && !hasOwn {
 		return plainEtcd{w}
 	}
-	return managedEtcd{d, cmp.Or(labelsOf(w.lostServers()), "that member")}
+	return managedEtcd{d, labelsOf(w.lostServers())}
 }
 
 // managedEtcd repairs a cluster with the tools of its distribution.
@@ -39,9 +38,6 @@ func (m managedEtcd) check() Step  { return m.fill(m.status) }
 func (m managedEtcd) backUp() Step { return m.fill(m.backup) }
 
 func (m managedEtcd) steps(allowed permit) []Step {
-	if allowed.repair == Force {
-		allowed.repair = Restore // Their procedures for a lost majority keep the data of one server.
-	}
 	return []Step{m.fill(m.repairs[allowed.repair])}
 }
 
@@ -130,7 +126,7 @@ func rancher(program, service, certificate, docs string) distribution {
 		},
 		repairs: map[Repair]Step{
 			Replace: {
-				Text: fill("Let {lost} join again. `kubectl delete node NODE` also removes its member. Move its folder `{server}/db` away, and start it with " +
+				Text: fill("Rejoin {lost}. `kubectl delete node NODE` also removes its member. Move its folder `{server}/db` away, and start it with " +
 					"`--server` set to another server. Without that flag, it founds a new cluster."),
 			},
 			Restore: {

@@ -40,21 +40,22 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 	case analysis.IDMemberFrozen:
 		return []Step{findFreeze(wording.NamesOf(w.WritersOf(f.Lines)))}
 	case analysis.IDRestored:
+		command, _ := w.etcdctl(w.members()...)
 		return []Step{{
-			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing.", w.askAny("member list")),
+			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing.", command+" member list"),
 			Link: etcdDocs + "op-guide/recovery/",
 		}}
 	case analysis.IDNewCluster:
 		return []Step{{
-			Text: fmt.Sprintf("Stop the clients' writes, unless a new cluster was intended. `%s -w table` shows how little data it has. "+
-				"Then check `--data-dir` and its volume: the old data may only be in another place.", w.askAny("endpoint status")),
+			Text: fmt.Sprintf("Stop the clients' writes, unless a new cluster was intended. %s shows how little data it has. "+
+				"Then check `--data-dir` and its volume: the old data may only be in another place.", w.statusOf(w.members())),
 			Link: etcdDocs + "op-guide/configuration/#member",
 		}}
 	case analysis.IDTermsSkipped:
 		all := []Step{{Text: "Find out what kept the members apart before these lines.", general: cause.AsItIs}}
 		if len(w.Leaderships) == 0 {
 			all[0] = Step{
-				Text:    "Check that the other members run, and start those that don't. Then `" + w.askAny("endpoint status") + " -w table` should show a leader.",
+				Text:    "Check that the other members run, and start those that don't. Then " + w.statusOf(w.members()) + " should show a leader.",
 				general: cause.CheckMembers,
 			}
 		}

@@ -51,10 +51,7 @@ type gate struct{ *analysis.Diagnosis }
 // decide returns the plan for the most important trouble that needs a repair. It needs evidence that no gentler step can work, and that
 // the trouble still exists when the logs end.
 func (g gate) decide() plan {
-	isSplit := g.Has(func(f *analysis.Finding) bool {
-		return f.ID == analysis.IDSeparateClusters || f.ID == analysis.IDNewCluster
-	})
-	if isSplit || g.Group().Program != record.Etcd {
+	if g.Has(isSplit) || g.Group().Program != record.Etcd {
 		return plan{} // Any of the clusters may have the only copy of a write, and other programs have procedures of their own.
 	}
 	for _, f := range g.Findings {
@@ -69,11 +66,23 @@ func (g gate) decide() plan {
 	return plan{}
 }
 
+// isSplit reports whether a finding shows that the servers have data of more than one cluster.
+func isSplit(f *analysis.Finding) bool {
+	if forced, ok := f.Details.(*analysis.ForcedCluster); ok {
+		return forced.StillRun != nil
+	}
+	return f.ID == analysis.IDSeparateClusters || f.ID == analysis.IDNewCluster
+}
+
 func (g gate) planFor(f *analysis.Finding) plan {
 	known, _ := f.Details.(*analysis.KnownCause)
 	switch {
-	case f.ID == cause.DatabaseFull:
-		return g.planCompaction(f, known != nil && known.IsStale)
+	case f.ID == cause.DatabaseFull && known == nil: // Only the size shows it.
+		return g.planCompaction(f)
+	case known != nil && known.IsStale:
+		return plan{}
+	case known != nil && f.Row.MayNeed == cause.MakeRoom:
+		return g.planCompaction(f)
 	case g.IsMixed():
 		return plan{} // The report cannot know whose data a step would destroy.
 	case f.ID == analysis.IDAddedMember:
@@ -82,26 +91,39 @@ func (g gate) planFor(f *analysis.Finding) plan {
 		return plan{}
 	case known.Founder != nil:
 		return g.planFounder(known.Founder, f)
-	case f.Row.Repair == cause.ReplaceDiffering && !known.IsStale:
-		return plan{permits: []permit{{Replace, IfHashDiffers}}}
-	case f.Row.Repair == cause.AddAgain:
-		return g.planReturn()
-	case f.Row.Repair != 0:
-		return g.planLostData()
 	}
-	return plan{}
+	switch f.Row.MayNeed {
+	case 0:
+		return plan{}
+	case cause.ReplaceData, cause.ReplaceLog, cause.ReplaceIfAgain:
+		return g.planLostData()
+	case cause.AddAgain:
+		return g.planReturn()
+	case cause.ReplaceDiffering:
+		if g.isManaged() { // None documents a way to find the member.
+			return plan{}
+		}
+		return plan{permits: []permit{{Replace, IfHashDiffers}}}
+	}
+	panic("invariant: no plan for the need of " + f.ID)
+}
+
+// isManaged reports whether a distribution changes the members and their flags by itself.
+func (g gate) isManaged() bool {
+	_, found := distributions[g.Distribution()]
+	return found
 }
 
 // alarmAgeMax is how long before the end of the logs a refused write may be and still show that an alarm is on.
 const alarmAgeMax = 10 * record.Minute
 
 // planCompaction allows making room in a full database, if the lines about it are recent and from this cluster.
-func (g gate) planCompaction(f *analysis.Finding, isStale bool) plan {
+func (g gate) planCompaction(f *analysis.Finding) plan {
 	isOwn := func(line *fact.Fact) bool {
 		isRecent := line.At == 0 || (g.TimeOf(line)-g.End).Abs() < alarmAgeMax
 		return isRecent && g.Sources[g.Logs.Streams[line.Stream].File]
 	}
-	if isStale || len(g.Members) > 0 && !slices.ContainsFunc(f.Lines, isOwn) {
+	if len(g.Members) > 0 && !slices.ContainsFunc(f.Lines, isOwn) {
 		return plan{}
 	}
 	return plan{permits: []permit{{Compact, Always}}}
@@ -128,7 +150,7 @@ func (g gate) planLostData() plan {
 
 // hasLostData reports whether no restart, upgrade or setting can make a server use its data again.
 func hasLostData(c analysis.Casualty) bool {
-	switch c.Line.Cause().Repair {
+	switch c.Line.Cause().MayNeed {
 	case cause.ReplaceData, cause.ReplaceLog:
 		return !needsPatch(c.Line, c.Settings.Release)
 	case cause.ReplaceIfAgain:
@@ -137,15 +159,19 @@ func hasLostData(c analysis.Casualty) bool {
 	return false
 }
 
-// tornRecordRepaired is the first release that repairs a write-ahead log with a torn last record again.
-const tornRecordRepaired fact.Release = 3_05_007
-
-// needsPatch reports whether a later release repairs the damage that a line shows. Those say "unexpected EOF" first.
+// needsPatch reports whether a later patch release repairs the damage that a line shows. That is so for a torn record from 3.5.0 to
+// 3.5.6. Later ones say "unexpected EOF" first, and only 3.5.5 and later give the record's size.
 func needsPatch(line *fact.Fact, release fact.Release) bool {
-	return strings.Contains(line.Quote, cause.TornRecord) && release < tornRecordRepaired && !strings.Contains(line.Quote, "unexpected EOF")
+	if !strings.Contains(line.Quote, cause.TornRecord) || strings.Contains(line.Quote, "unexpected EOF") {
+		return false
+	}
+	if release == 0 {
+		return strings.Contains(line.Quote, "recBytes")
+	}
+	return 3_05_000 <= release && release < 3_05_007
 }
 
-// othersLead reports whether the cluster has a leader and a majority without some servers when the logs end.
+// othersLead reports whether the cluster has a leader and a majority without the lost servers when the logs end.
 func (g gate) othersLead(lost []analysis.Casualty) bool {
 	r := g.WorkingLeadership()
 	if r == nil || !r.Leader.HasLog || g.SpareVotersAt(g.End) < 0 {
@@ -163,7 +189,7 @@ func (g gate) showsNoMajority() bool {
 func (g gate) hasIntactMajority(lost []analysis.Casualty) bool {
 	size := len(g.membersBesides(nil))
 	for _, c := range lost {
-		if size = max(size, c.Founders); c.Line.Cause().ProvesPeer && len(lost) == 1 {
+		if size = max(size, c.InitialSize); c.Line.Cause().ProvesPeer && len(lost) == 1 {
 			return true
 		}
 	}
@@ -183,7 +209,7 @@ func isLost(m *analysis.Member, lost []analysis.Casualty) bool {
 	return slices.ContainsFunc(lost, func(c analysis.Casualty) bool { return c.Member == m })
 }
 
-// membersBesides returns the cluster's members without some servers.
+// membersBesides returns the cluster's members without the lost servers.
 func (g gate) membersBesides(lost []analysis.Casualty) []*analysis.Member {
 	return slices.DeleteFunc(slices.Clone(g.Members), func(m *analysis.Member) bool { return g.WasRemoved(m) || isLost(m, lost) })
 }
@@ -202,7 +228,7 @@ func (g gate) planFounder(m *analysis.Member, f *analysis.Finding) plan {
 
 // planReturn allows adding removed members again. After a forced cluster, their data may be the only copy of some writes.
 func (g gate) planReturn() plan {
-	isOther := func(c analysis.Casualty) bool { return c.Line.Cause().Repair != cause.AddAgain }
+	isOther := func(c analysis.Casualty) bool { return c.Line.Cause().MayNeed != cause.AddAgain }
 	lost := slices.DeleteFunc(g.Casualties(), isOther)
 	if len(lost) == 0 || slices.Contains(g.Causes, analysis.IDForcedRestart) {
 		return plan{}
@@ -214,11 +240,14 @@ func (g gate) planReturn() plan {
 // run it.
 func (g gate) planForce(f *analysis.Finding) plan {
 	added := f.Members[0]
+	if added.HasLog || g.isManaged() {
+		return plan{}
+	}
 	isOutOfReach := slices.ContainsFunc(g.Campaigns, func(c *analysis.Campaign) bool {
 		peers, _ := c.PeersBy()
 		return !c.Ended && slices.Contains(slices.Concat(peers[analysis.SilenceTimedOut], peers[analysis.SilenceObstacle]), added.ID)
 	})
-	if len(g.ProvenVoters()) != 2 || added.HasLog || !isOutOfReach {
+	if len(g.ProvenVoters()) != 2 || !isOutOfReach {
 		return plan{}
 	}
 	return plan{permits: []permit{{Force, IfNeverRuns}}, lost: []analysis.Casualty{{Member: added}}}

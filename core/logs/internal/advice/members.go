@@ -97,6 +97,6 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	default:
 		text += "The cluster has no majority until then."
 	}
-	more := " A start loses nothing. If one fails, run this report on its log. Only if the disks are gone is this a case for disaster recovery."
+	more := " A start loses nothing. If one fails, run this report on its log. Use disaster recovery only if the disks are gone."
 	return Step{Text: text + more, Link: etcdDocs + "op-guide/recovery/", general: text}
 }

@@ -84,7 +84,7 @@ func (w *adviser) sideAdvice() (all []Step) {
 	if slices.Contains(w.Causes, analysis.IDAddedMember) {
 		all = append(all, addLearner)
 	}
-	if len(w.plan.permits) > 0 && w.is(Compact) {
+	if len(w.plan.permits) > 0 && w.startsWith(Compact) {
 		all = append(all, fromTable(cause.KeepQuota, w.Placeholders(nil)))
 	}
 	if len(w.Findings) == 0 && w.Unexplained.HasWarnings() && !w.IsMixed() {

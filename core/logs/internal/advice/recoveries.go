@@ -20,7 +20,7 @@ func (w *adviser) splitRemedy(all analysis.Split) []Step {
 		Text: "If they should be one cluster, stop the clients' writes and keep every data folder. " +
 			"Each may have writes that the others lack, and etcd cannot merge them. " +
 			"`" + command + " endpoint status -w json` shows the revision of each. Choose one, and copy what it lacks from the others. " +
-			"The others can then join it as new members.",
+			"Correct its peer URL with `etcdctl member update`. Then stop the others, and add each to it as a new member, with a new data folder.",
 		Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
 	}}
 }

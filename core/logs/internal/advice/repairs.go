@@ -21,8 +21,12 @@ func (w *adviser) repairSteps() (check, repair []Step) {
 	repair = []Step{p.backUp()}
 	for _, allowed := range w.plan.permits {
 		for i, s := range p.steps(allowed) {
-			if title, rest, _ := strings.Cut(s.Text, ". "); i == 0 && allowed.only != Always {
-				s.Text = title + ", only if " + conditionTexts[allowed.only] + ". " + rest
+			switch {
+			case allowed.only == Always:
+			case i == 0:
+				s = s.withClause("only if " + conditionTexts[allowed.only])
+			default:
+				s = s.withClause("in that case")
 			}
 			s.Destroys, s.Only = allowed.repair, allowed.only
 			repair = append(repair, s)
@@ -49,7 +53,8 @@ type procedure interface {
 // plainEtcd repairs a cluster with etcd's own tools.
 type plainEtcd struct{ *adviser }
 
-func (w *adviser) is(r Repair) bool { return w.plan.permits[0].repair == r }
+// startsWith reports whether a repair is the plan's first, or its only one.
+func (w *adviser) startsWith(r Repair) bool { return w.plan.permits[0].repair == r }
 
 // source returns the intact member with which a repair should talk: the leader, or one that runs, or any. It is nil if none is known.
 func (w *adviser) source() *analysis.Member {
@@ -71,15 +76,25 @@ func (w *adviser) ask() string {
 	return "etcdctl"
 }
 
+// knowsSource reports whether the commands for the source can name its URL.
+func (w *adviser) knowsSource() bool {
+	m := w.source()
+	if m == nil {
+		return false
+	}
+	_, reaches := w.etcdctl(m)
+	return reaches
+}
+
 // hasNoSource reports whether the logs show that no member is left that could supply a snapshot.
-func (w *adviser) hasNoSource() bool { return w.is(Restore) && len(w.plan.intact) == 0 }
+func (w *adviser) hasNoSource() bool { return w.startsWith(Restore) && len(w.plan.intact) == 0 }
 
 // intactDatabase returns the path of a lost server's database file if that can serve as a snapshot, and otherwise "".
 func (w *adviser) intactDatabase() string {
-	if len(w.plan.lost) != 1 || w.plan.lost[0].Line.Cause().Repair != cause.ReplaceLog {
+	if len(w.plan.lost) != 1 || w.plan.lost[0].Line.Cause().MayNeed != cause.ReplaceLog {
 		return ""
 	}
-	return w.lostServers()[0].dataDir + ".copy-" + w.stamp() + "/member/snap/db"
+	return w.folder(w.lostServers()[0], "member.copy") + "/snap/db"
 }
 
 // snapshotTool returns the program that reads and restores snapshots.
@@ -100,15 +115,17 @@ func (w plainEtcd) check() Step {
 		return Step{Text: text + w.distributionNote(), Link: etcdDocs + "op-guide/recovery/"}
 	}
 	status := w.etcdctlForAll(w.plan.intact, "endpoint status")
-	text := fmt.Sprintf("Check the other members. `%s -w table` changes nothing, and shows who leads. The highest raft index has the newest data.", status)
+	text := fmt.Sprintf("Check the other members. %s changes nothing, and shows who leads. %s", w.statusOf(w.plan.intact), newestData)
 	switch {
-	case w.is(Compact):
+	case slices.Equal(w.plan.permits, []permit{{Replace, IfOthersLead}}):
+		text += " If nobody leads, stop here, and run this report on the latest logs of all members."
+	case w.startsWith(Compact):
 		text = fmt.Sprintf("Check the members. `%s -w json` changes nothing, and shows the revision and the size of each database.", status)
 	case w.plan.permits[0].only == IfHashDiffers:
-		text = fmt.Sprintf("Find the member whose data differs. `%s -w json` shows the revisions. With the lowest, compare `%s --rev REVISION`.",
+		text = fmt.Sprintf("Find the member whose data differs. `%s -w json` shows the revisions. Compare the hashes at the lowest one, with `%s --rev REVISION`.",
 			status, w.etcdctlForAll(w.plan.intact, "endpoint hashkv"))
-	case w.is(Force):
-		text = fmt.Sprintf("Check that %s has no leader. `%s -w table` changes nothing. The added member has never run, so it has no newer data.", w.source().Name, status)
+	case w.startsWith(Force):
+		text = fmt.Sprintf("Check that %s has no leader. %s changes nothing. The added member has never run, so it has no newer data.", w.source().Name, w.statusOf(w.plan.intact))
 	}
 	return Step{Text: text + w.etcdctlNotes() + w.distributionNote(), Link: etcdDocs + "tasks/operator/how-to-check-cluster-status/"}
 }
@@ -116,7 +133,7 @@ func (w plainEtcd) check() Step {
 // distributionNote says what the steps depend on, if the logs don't show who manages etcd.
 func (w plainEtcd) distributionNote() string {
 	switch {
-	case w.is(Compact):
+	case w.startsWith(Compact):
 		return ""
 	case w.Distribution() == record.Kubeadm:
 		return " To stop or start a member under kubeadm, move `etcd.yaml` out of `/etc/kubernetes/manifests` or back."
@@ -132,16 +149,16 @@ func (w plainEtcd) backUp() Step {
 	if w.hasNoSource() {
 		return Step{Text: "Make a backup first. " + copies, Link: link}
 	}
-	from := "the member with the newest data"
 	if w.plan.permits[0].only == IfHashDiffers {
 		return Step{Text: "Make a backup first. Run `etcdctl --endpoints CLIENT_URL snapshot save " + w.snapshotFile() + "` with a member of the majority.", Link: link}
 	}
-	if m := w.source(); m != nil && w.ask() != "etcdctl" {
-		from = m.Name + "; use another if that has newer data"
+	save := w.ask() + " snapshot save " + w.snapshotFile()
+	text := fmt.Sprintf("Make a backup first. Run `%s` on the member with the newest data.", save)
+	if w.knowsSource() {
+		text = fmt.Sprintf("Make a backup first. `%s` saves a snapshot of %s; use another if that has newer data.", save, w.source().Name)
 	}
-	text := fmt.Sprintf("Make a backup first. `%s snapshot save %s` saves a snapshot of %s.", w.ask(), w.snapshotFile(), from)
 	if len(w.plan.permits) > 1 {
-		text += " If there is no other member, copy the data folder. " + copies
+		text += " If no member answers, copy the data instead. " + copies
 	}
 	return Step{Text: text, Link: link}
 }
@@ -150,7 +167,7 @@ func (w plainEtcd) backUp() Step {
 func (w plainEtcd) copyFolders() string {
 	var all []string
 	for _, s := range w.lostServers() {
-		all = append(all, fmt.Sprintf("On %s, run `cp -a %s %[2]s.copy-%s`.", s.label, s.dataDir, w.stamp()))
+		all = append(all, fmt.Sprintf("On %s, run `%s`.", s.label, w.copyData(s)))
 	}
 	return strings.Join(all, " ")
 }
@@ -163,8 +180,10 @@ func (w plainEtcd) steps(allowed permit) []Step {
 		return w.restore()
 	case Force:
 		return w.force()
+	case Compact:
+		return w.compact()
 	}
-	return w.compact()
+	panic("invariant: a repair has no steps")
 }
 
 // replace removes all lost servers before it adds one, because etcd adds no member while another is down.
@@ -175,13 +194,16 @@ func (w plainEtcd) replace(only Condition) (all []Step) {
 	}
 	text := fmt.Sprintf("Replace %s.", labelsOf(servers))
 	for _, s := range servers {
-		text += " Stop " + s.label + ", and on its host set its data folder aside with " + w.setAside(s) + "."
+		text += " Stop " + s.label + ", and on its host set its data aside with `" + w.setAside(s) + "`."
 		if only != IfWantedBack {
 			text += fmt.Sprintf(" Remove it from the cluster with `%s member remove %s`.", ask, s.id)
 		}
 	}
+	if only != IfWantedBack && slices.ContainsFunc(servers, func(s server) bool { return s.id == unknownID }) {
+		text += " `" + ask + " member list` shows the ID."
+	}
 	if w.plan.finding.ID == cause.ClusterIDMismatch {
-		text += " Writes that it accepted in its own cluster are then only in that folder."
+		text += " Writes that it accepted in its own cluster are then only in the data that you set aside."
 	}
 	all = []Step{{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine"}}
 	for _, s := range servers {
@@ -198,76 +220,11 @@ func (w plainEtcd) replace(only Condition) (all []Step) {
 	return all
 }
 
-// bumpRelease is the first release that can raise the revision in a restore.
-const bumpRelease fact.Release = 3_05_010
-
-func (w plainEtcd) restore() []Step {
-	snapshot, loss := w.snapshotFile(), "Writes that only "+labelsOf(w.lostServers())+" had are lost."
-	switch database := w.intactDatabase(); {
-	case len(w.plan.intact) > 0:
-	case database != "":
-		snapshot, loss = database+" --skip-hash-check", "The last writes before the failure may be lost."
-	default:
-		snapshot, loss = "BACKUP", "All writes since your newest snapshot or backup are lost."
-	}
-	servers, members := w.restoredServers()
-	title := "Restore the cluster. " + loss
-	if len(w.ProvenVoters()) != 1 {
-		title += " Stop all members, and give each the same snapshot."
-	}
-	if members == "MEMBERS" {
-		title += " Each needs its own name, URL and folder, and all need the same MEMBERS (`NAME=URL,NAME=URL,...`), or they will not form one cluster."
-	}
-	flags := fmt.Sprintf("--initial-cluster %s --initial-cluster-token restored-%s", members, w.stamp())
-	switch release := w.Release(); {
-	case release.Before(bumpRelease):
-		title += " Afterwards restart the clients that watch, such as Kubernetes, because the revision may go back."
-	case release == 0:
-		title += " Before 3.5.10, leave out the last two flags and restart the clients that watch. Before 3.5, use `etcdctl` instead of `etcdutl`."
-		fallthrough
-	default:
-		flags += " --bump-revision 1000000000 --mark-compacted"
-	}
-	all := []Step{{Text: title, Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster"}}
-	for _, s := range servers {
-		folders := "--data-dir " + s.dataDir
-		if s.walDir != "" {
-			folders += " --wal-dir " + s.walDir
-		}
-		all = append(all, Step{Text: fmt.Sprintf("Then restore %s. On its host, as etcd's user, run %s and `%s snapshot restore %s %s --name %s --initial-advertise-peer-urls %s %s`.",
-			s.label, w.setAside(s), w.snapshotTool(), snapshot, folders, s.name, s.peerURLs, flags)})
-	}
-	all[len(all)-1].Text += " When all are restored, start them with their old settings."
-	return all
-}
-
-// restoredServers returns the servers that need a restore, and their value of --initial-cluster.
-func (w plainEtcd) restoredServers() (servers []server, members string) {
-	voters := w.ProvenVoters()
-	var entries []string
-	for _, m := range voters {
-		servers = append(servers, w.memberServer(m))
-		for url := range strings.SplitSeq(m.Settings.PeerURLs, ",") {
-			entries = append(entries, m.OwnName+"="+url)
-		}
-	}
-	isIncomplete := func(m *analysis.Member) bool { return m.OwnName == "" || m.Settings.PeerURLs == "" }
-	switch {
-	case voters == nil && len(w.plan.lost) == 1 && len(w.plan.intact) == 0:
-		return w.lostServers(), "MEMBERS"
-	case voters == nil || w.Anonymous && len(voters) > 1:
-		return []server{w.newServer("each member", "", nil, fact.Settings{})}, "MEMBERS"
-	case slices.ContainsFunc(voters, isIncomplete):
-		return servers, "MEMBERS"
-	}
-	return servers, w.word(strings.Join(entries, ","), "MEMBERS")
-}
-
 func (w plainEtcd) force() []Step {
 	s := w.memberServer(w.source())
 	return []Step{{
-		Text: fmt.Sprintf("Force a new cluster. Stop %s, and run `cp -a %s %[2]s.copy-%s`. Start it once with `--force-new-cluster`, "+
-			"which drops the other member, and then take the flag out.", s.label, s.dataDir, w.stamp()),
+		Text: fmt.Sprintf("Force a new cluster. Stop %s, and run `%s`. Start it once with `--force-new-cluster`, "+
+			"which drops the other member, and then take the flag out.", s.label, w.copyData(s)),
 		Link: etcdDocs + "op-guide/configuration/#unsafe-features",
 	}}
 }

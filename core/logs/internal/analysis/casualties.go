@@ -12,12 +12,12 @@ import (
 
 // Casualty is a server whose last process has failed with a known cause, and that is still down when the logs end.
 type Casualty struct {
-	Member   *Member    // nil if the logs don't show its id
-	Name     string     // its name in etcd; may be empty
-	Line     *fact.Fact // the line that shows the cause
-	Settings fact.Settings
-	Repeats  bool // the process before it failed with the same cause
-	Founders int  // the number of members in its --initial-cluster; 0 if unknown
+	Member      *Member    // nil if the logs don't show its id
+	Name        string     // its name in etcd; may be empty
+	Line        *fact.Fact // the line that shows the cause
+	Settings    fact.Settings
+	Repeats     bool // the process before it failed with the same cause
+	InitialSize int  // the number of members in its --initial-cluster; 0 if unknown
 }
 
 // Casualties returns the servers that cannot run when the logs end. It leaves out those about which there is any doubt.
@@ -31,7 +31,7 @@ func (d *Diagnosis) Casualties() (all []Casualty) {
 		if l.mixed || last.Cause == nil || !d.isStillDown(last) || !d.isOwnProcess(last) {
 			continue
 		}
-		c := Casualty{Member: d.WriterOf(last.Cause), Name: last.Name, Line: last.Cause, Settings: last.Settings, Founders: last.Founders}
+		c := Casualty{Member: d.WriterOf(last.Cause), Name: last.Name, Line: last.Cause, Settings: last.Settings, InitialSize: last.InitialSize}
 		c.Repeats = n > 1 && l.processes[n-2].Cause != nil && l.processes[n-2].Cause.Sign == last.Cause.Sign
 		if m := c.Member; m != nil {
 			c.Name, c.Settings = cmp.Or(c.Name, m.OwnName), c.Settings.Or(m.Settings)

@@ -15,10 +15,10 @@ type KnownCause struct {
 	OwnRank cause.Rank // the rank of the trouble by itself, also if it is only a side of another
 	Quoted  *fact.Fact // the line that says most
 
-	Cleared *fact.Fact  // the line that shows that its alarm was cleared; may be nil
-	IsStale bool        // it raises an alarm, which no line has shown for long, or since a repair
-	Repair  *fact.Fact  // the line that shows that repair; may be nil
-	Settled *Membership // the later change that did away with the obstacle to a refused one; may be nil
+	Cleared    *fact.Fact  // the line that shows that its alarm was cleared; may be nil
+	IsStale    bool        // it raises an alarm, which no line has shown for long, or since a repair
+	RepairedBy *fact.Fact  // the line that shows that repair; may be nil
+	Settled    *Membership // the later change that did away with the obstacle to a refused one; may be nil
 
 	Founder    *Member // the member that has founded a cluster of its own; may be nil
 	IsStranger bool    // the failed connections came from outside the cluster
@@ -76,8 +76,8 @@ func (d *Diagnosis) causeFinding(lines []*fact.Fact) *Finding {
 		found.Rank = cause.Client
 	}
 	if !found.Over && row.RaisesAlarm() && found.Rank != cause.Fatal {
-		known.Repair = d.repairSince(lines[len(lines)-1])
-		known.IsStale = known.Repair != nil || d.isOld(lines)
+		known.RepairedBy = d.repairSince(lines[len(lines)-1])
+		known.IsStale = known.RepairedBy != nil || d.isOld(lines)
 	}
 	known.OwnRank = found.Rank
 	return found

@@ -196,8 +196,8 @@ func (d *Diagnosis) allMembersWork() bool {
 // repairSince returns a later line that shows the repair for an alarm: a defragmentation, or the removal of a member. It may be nil.
 func (d *Diagnosis) repairSince(line *fact.Fact) *fact.Fact {
 	for _, f := range slices.Concat(d.Facts, d.secondary) {
-		isDefragmented := line.Cause().Repair == cause.MakeRoom && f.Kind == fact.Defragmented
-		isRemoval := line.Cause().Repair == cause.ReplaceDiffering && f.Kind == fact.RemovedMember && d.RemovedAt(d.ByID[f.Peer]) > d.TimeOf(line)
+		isDefragmented := line.Cause().MayNeed == cause.MakeRoom && f.Kind == fact.Defragmented
+		isRemoval := line.Cause().MayNeed == cause.ReplaceDiffering && f.Kind == fact.RemovedMember && d.RemovedAt(d.ByID[f.Peer]) > d.TimeOf(line)
 		if (isDefragmented || isRemoval) && d.TimeOf(f) > d.TimeOf(line) {
 			return f
 		}

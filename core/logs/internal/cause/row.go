@@ -18,7 +18,7 @@ type Row struct {
 	Unless     []string // phrases that rule this row out
 	Info       bool     // etcd logs the message as information, not as a warning
 	Passes     bool     // the trouble is over once its writer has found a leader
-	AtStart    bool     // only a process that is starting writes the line; needed if there is a Repair
+	AtStart    bool     // only a process that is starting writes the line
 	ProvesPeer bool     // only a peer that runs can have caused the line
 	Ends       bool     // the line shows that the troubles of its topic are over; it is no cause, and its remedy replaces theirs
 
@@ -29,10 +29,10 @@ type Row struct {
 	Neutral string // replaces Says for other programs; needed if that names etcd or a flag
 	Guess   bool   // the line does not prove all that the sentence says
 	Remedy  []Step // the steps that destroy nothing
-	Repair  Repair // what may be necessary beyond them; package advice decides whether it is
+	MayNeed Need   // what may be necessary beyond them; the gate in package advice decides whether it is
 }
 
-// The ids of the rows that package logs treats specially.
+// The ids of the rows that other packages treat specially.
 const (
 	ClockDrift        = "clock-drift"
 	ClusterIDMismatch = "cluster-id-mismatch"
@@ -65,27 +65,27 @@ func (r *Row) RaisesAlarm() bool { return r.Topic == corruption || r.Topic == qu
 // IsAboutCallers reports whether a process outside the cluster can be the reason for the row's lines.
 func (r *Row) IsAboutCallers() bool { return r.Topic == certificates || r.ID == ClusterIDMismatch }
 
-// Repair is a kind of repair that can destroy data.
-type Repair uint8
+// Need is what a trouble may need beyond its harmless remedy. A new one needs a case in the gate's planFor.
+type Need uint8
 
 const (
-	ReplaceData      Repair = iota + 1 // the member cannot use its data again
-	ReplaceLog                         // like ReplaceData, but its database file is intact
-	ReplaceIfAgain                     // like ReplaceData, but only if the next start fails in the same way
-	ReplaceDiffering                   // one member's data differs from the others'
-	AddAgain                           // the member has been removed
-	MakeRoom                           // old versions of the keys have to go
+	ReplaceData      Need = iota + 1 // the member cannot use its data again
+	ReplaceLog                       // like ReplaceData, but its database file is intact
+	ReplaceIfAgain                   // like ReplaceData, but only if the next start fails in the same way
+	ReplaceDiffering                 // one member's data differs from the others'
+	AddAgain                         // the member has been removed
+	MakeRoom                         // old versions of the keys have to go
 )
 
-// TornRecord is in the error of etcd 3.5.5 and 3.5.6 about a write-ahead log whose last record is incomplete. Later releases repair that.
+// TornRecord is in the error about a write-ahead log whose last record is incomplete. etcd repairs that from 3.5.7 on.
 const TornRecord = "max entry size limit exceeded"
 
 // Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
 // <me> for members' ids, and <took> for a duration. Each fixed part must be one piece of text in etcd's source. Where etcd puts a
 // message together from several, write <*> at the seam, which also matches nothing, or leave the other pieces to Row.With.
 //
-// Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd or the data store of k3s, is
-// in one of etcd's own lines, or begins a line without a level.
+// Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd or
+// the data store of k3s, is in one of etcd's own lines, or begins a line without a level.
 type Message struct {
 	Releases string // those of etcd that have the phrase in their source or their libraries', as in "3.4-3.7" or "3.5"; "" if others write it
 	Phrase   string
@@ -108,7 +108,7 @@ type Step struct {
 // Special values of Step.General.
 const (
 	AsItIs       = "="                                                               // the step's own text fits any program
-	CheckMembers = "Check that every member runs, and that the others can reach it." // package logs adds the program's command for that
+	CheckMembers = "Check that every member runs, and that the others can reach it." // package advice adds the program's command for that
 )
 
 // Rank orders troubles. A trouble can be the reason for those of later ranks, so a report begins with the first.
@@ -117,7 +117,7 @@ type Rank uint8
 const (
 	Fatal      Rank = iota // a member cannot start, or ends by itself
 	Blocking               // members cannot talk to each other, or the cluster refuses writes
-	NoMajority             // too few members run; package logs infers this from many lines
+	NoMajority             // too few members run; package analysis infers this from many lines
 	LostLeader             // the cluster lost its leader for a known reason; inferred, too
 	Degraded               // the cluster may work, but slowly, or with no member to spare
 	Client                 // the trouble is a client's

@@ -13,9 +13,9 @@ var memberRows = []Row{
 		Messages: []Message{
 			{"3.0-3.7", "the member has been permanently removed from the cluster"}, {"3.0-3.7", "data-dir used by this member must be removed"},
 		},
-		Says:   "{member} had been removed from the cluster, and so could not go on.",
-		Remedy: []Step{{Text: "Stop starting {member} if the removal was on purpose. Disable its service: it can never run with its old data again.", Docs: "op-guide/runtime-configuration/#remove-a-member", General: "Stop starting {member} if the removal was on purpose."}},
-		Repair: AddAgain,
+		Says:    "{member} had been removed from the cluster, and so could not go on.",
+		Remedy:  []Step{{Text: "Disable the service of {member} if the removal was on purpose. It can never run with its old data again.", Docs: "op-guide/runtime-configuration/#remove-a-member", General: "Disable the service of {member} if the removal was on purpose."}},
+		MayNeed: AddAgain,
 	},
 	{
 		ID: RemovedPeerCalls, Label: "call from removed member", Rank: Degraded, Topic: removal,
@@ -32,7 +32,7 @@ var memberRows = []Row{
 		Messages: []Message{{"3.0-3.7", "member <me> has already been bootstrapped"}},
 		Says:     "{member} started without data, although the cluster already knew a member with that id.",
 		Remedy:   []Step{checkVolume},
-		Repair:   ReplaceData,
+		MayNeed:  ReplaceData,
 	},
 	{
 		ID: ClusterIDMismatch, Label: "cluster ids differ", Rank: Blocking, Peers: Obstructed,
@@ -69,8 +69,8 @@ var memberRows = []Row{
 	{
 		ID: "unknown-own-id", Label: "unknown member", Rank: Fatal,
 		Messages: []Message{{"3.4-3.7", "failed to update; member unknown"}, {"3.4-3.7", "failed to find local ID in cluster members"}},
-		Says:     "{member} crashed over a member that was missing from the saved membership.",
-		Repair:   ReplaceIfAgain,
+		Says:     "{member} crashed because a member was missing from the saved membership.",
+		MayNeed:  ReplaceIfAgain,
 	},
 	{
 		ID: "peer-id-mismatch", Label: "misdirected messages", Rank: Degraded,
@@ -170,7 +170,7 @@ var memberRows = []Row{
 		ID: "discovery-unreachable", Label: "discovery unreachable", Rank: Blocking, Info: true,
 		Messages: []Message{{"2.2-3.3", "error connecting to <*>, retrying in"}, {"2.0", "connection to <*> timed out, retrying in"}, {"3.4-3.6", "retry connecting to discovery service"}},
 		Says:     "{member} could not reach the discovery service.",
-		Remedy:   []Step{{Text: "Check the way to the discovery service, with its DNS name and any proxy. If you know the members' addresses, `--initial-cluster` needs no such service.", Docs: "op-guide/clustering/#discovery", General: "Check the way to the discovery service, with its DNS name and any proxy."}},
+		Remedy:   []Step{{Text: "Check the connection to the discovery service, with its DNS name and any proxy. If you know the members' addresses, `--initial-cluster` needs no such service.", Docs: "op-guide/clustering/#discovery", General: "Check the connection to the discovery service, with its DNS name and any proxy."}},
 	},
 	{
 		ID: "discovery-unusable", Label: "discovery failed", Rank: Fatal,

@@ -73,7 +73,7 @@ var settingRows = []Row{
 		ID: "data-folder-invalid", Label: "invalid data folder", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "invalid datadir"}},
 		Says:     "{member} could not start, because the data folder held the data of both a member and a proxy.",
-		Remedy:   []Step{{Text: "Move the folder proxy out of the data folder, if this is a member. Keep the folder member as it is.", Docs: "op-guide/configuration/#member"}},
+		Remedy:   []Step{{Text: "Move the `proxy` folder out of the data folder, if this is a member. Keep the `member` folder as it is.", Docs: "op-guide/configuration/#member"}},
 	},
 	{
 		ID: "unsupported-architecture", Label: "unsupported architecture", Rank: Fatal,

@@ -7,6 +7,7 @@
 //
 // The same target runs source_test.go in package fact, which looks for the known messages in etcd's source.
 //
-// Read reports_test.go (what each report must say), then faults_test.go (how each fault comes about). operator_test.go then follows the
-// report's advice, and fixes_test.go has the steps that only a person can do, such as correcting a flag.
+// Read reports_test.go (what each report must say), then faults_test.go, refusals_test.go and recoveries_test.go (how each fault comes
+// about). operator_test.go then follows the report's advice, and fixes_test.go has the steps that
+// only a person can do, such as correcting a flag.
 package etcdtest

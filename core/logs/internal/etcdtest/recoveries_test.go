@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"path/filepath"
 
 	"github.com/stretchr/testify/require"
 )
@@ -31,6 +32,22 @@ func databasesLost(lost, members int) func(*cluster) *member {
 			leader.write(5)
 		}
 		return followers[0]
+	}
+}
+
+// separateWALDamaged returns a fault in a write-ahead log that has a folder of its own. The data folders are like mount points.
+func separateWALDamaged(members int) func(*cluster) *member {
+	return func(c *cluster) *member {
+		for _, m := range c.add(members) {
+			m.flags["wal-dir"] = m.flags["data-dir"] + " wal"
+			require.NoError(c.t, os.MkdirAll(filepath.Join(m.flags["data-dir"], "lost+found"), 0o700))
+		}
+		leader, followers := c.run()
+		m := append(followers, leader)[0]
+		m.stop()
+		m.damage("../"+m.name+" wal/*.wal", func(start []byte) { copy(start[bytes.Index(start, storedValue):], "garbage") })
+		m.startInVain()
+		return m
 	}
 }
 

@@ -100,8 +100,16 @@ var recoveries = []scenario{
 		want: want{"database-missing", `MEMBER could not start`, `^Find the newest.*Make a backup.*are lost.*snapshot restore`, `member remove`},
 	},
 	{
+		name: "separate-wal-damaged", run: separateWALDamaged(3),
+		want: want{"wal-damaged", `MEMBER could not start`, replaceAfterBackup, `snapshot restore`},
+	},
+	{
+		name: "only-separate-wal-damaged", run: separateWALDamaged(1),
+		want: want{"wal-damaged", `MEMBER could not start`, `^Check that the database.*Make a backup.*snapshot restore`, `member remove`},
+	},
+	{
 		name: "restored-apart", run: restoredApart, fix: joinOne,
-		want:  want{"separate-clusters", `three separate clusters`, `keep every data folder`, `snapshot restore|member remove`},
+		want:  want{"separate-clusters", `three separate clusters`, `keep every data folder.*member update.*new data folder`, `snapshot restore|member remove`},
 		alone: &want{"restored-from-snapshot", `restored snapshot`, `Check that all members`, `snapshot restore`},
 	},
 	{

@@ -27,7 +27,7 @@ type Fact struct {
 	Mention     bool   // the phrase of Sign is within prose, such as a note beside the logs
 	HasSnapshot bool   // a starting member has loaded a snapshot
 	Fault       Fault  // why a connection failed
-	Template    uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
+	Template    uint16 // the 1-based number of the line's warning template in package reading; 0 if it has none
 	Sign        uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none
 	Count       uint32 // the number of equal facts within a second that were merged into this one
 
@@ -51,7 +51,7 @@ type Fact struct {
 	At     record.Time // the record's timestamp
 	Coarse bool        // At has only whole seconds
 	Line   int
-	Stream int // the index of the log stream that the record came from; set by package logs
+	Stream int // the index of the log stream that the record came from; set by package reading
 }
 
 // Fault classifies the error of a failed connection.

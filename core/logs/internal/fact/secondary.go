@@ -20,6 +20,8 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "unrecognized environment variable<*>", ""}, // Kubernetes sets many for a service called etcd.
 	{Routine, "running etcd on unsupported architecture <*>is set", ""},
 	{Routine, "ignored file <*>", ""}, // in the data folder, such as what is left of a repair
+	{Routine, "found invalid file under data directory", ""},
+	{Routine, "found invalid file/dir <*>", ""},
 	{Routine, "forgot to set Type=notify in systemd service file?", ""},
 	{Routine, "check file permission", "The recommended permission is"},
 	{Routine, "check file permission: directory <*> The recommended permission is <*>", ""},
