@@ -22,6 +22,7 @@ import (
 //	opening   sets the lines with which the following logs begin
 //	logs      reads lines (see storyLogs), and prints the report
 //	summary   is like logs, but prints only the summary
+//	advice    is like logs, but prints only the causes and the steps (see adviceOf)
 //	script    plays the script for the last logs, and prints it
 //	timeline  prints the recording of the last logs
 func TestStories(t *testing.T) {
@@ -41,6 +42,9 @@ func TestStories(t *testing.T) {
 				if d.Cmd == "summary" {
 					text = summaryOf(t, r, o)
 				}
+			case "advice":
+				r = read(t, storyLogs(t, opening+d.Input))
+				text = adviceOf(t, r, o, d.HasArg("full"))
 			case "script":
 				var term uint64
 				d.MaybeScanArgs(t, "term", &term)
@@ -57,6 +61,31 @@ func TestStories(t *testing.T) {
 			return strings.ReplaceAll(text, "\n\n", "\n")
 		})
 	})
+}
+
+// adviceOf returns the causes of each report, and its steps. Unless full is set, it has only the first sentence of a step.
+func adviceOf(t *testing.T, r *logs.Reader, o logs.Options, full bool) string {
+	t.Helper()
+	reports, err := r.Explain(o)
+	require.NoError(t, err)
+	var b strings.Builder
+	for _, report := range reports {
+		fmt.Fprintln(&b, "causes:", report.Causes)
+		if report.Replaced {
+			b.WriteString("replaced\n")
+		}
+		for _, step := range report.Next {
+			text := step.Text
+			if first, _, hasMore := strings.Cut(text, ". "); hasMore && !full {
+				text = first + "."
+			}
+			if step.Destructive {
+				text = "(destructive) " + text
+			}
+			fmt.Fprintln(&b, "-", text)
+		}
+	}
+	return b.String()
 }
 
 var memberName = regexp.MustCompile(`\bS\d\b`)
