@@ -111,6 +111,7 @@ func TestTheRemedyDependsOnTheSetup(t *testing.T) {
 		"a torn record without a release":    {failedStart("", plain, torn), "latest patch release", "snapshot restore"},
 		"a restore that may have a survivor": {failedStart("3.6.0", plain, damaged), "snapshot restore SNAPSHOT", "status --cluster"},
 		"corruption under k3s":               {failedStart("3.5.16", `"data-dir":"/var/lib/rancher/k3s/server/db/etcd"`, "etcdserver: corrupt cluster"), "endpoint hashkv", "delete node"},
+		"a torn record under k3s":            {"FATA[0004] Failed to reconcile with temporary etcd: " + torn + "\n", "upgrade that", "snapshot restore"},
 		"a repair that failed":               {failedStart("", plain, "unexpected EOF: [wal] max entry size limit exceeded"), "Before 3.5.10", "latest patch"},
 		"3.4":                                {failedStart("3.4.16", plain, damaged), "`ETCDCTL_API=3 etcdctl snapshot restore", "etcdutl"},
 		"3.5.9":                              {failedStart("3.5.9", plain, damaged), "restart the clients", "--bump-revision"},

@@ -69,3 +69,18 @@ func TestShortenedLines(t *testing.T) {
 		require.Contains(t, explain(t, read(t, []log{{"a.log", line}}), logs.Options{}), says)
 	}
 }
+
+func TestAPanicOfBboltCountsOnlyIfEtcdMayHaveCalledIt(t *testing.T) {
+	t.Parallel()
+	const trace = "panic: invalid freelist page: 0, page type is unknown<00>\n\ngoroutine 1 [running]:\n" +
+		"go.etcd.io/bbolt.(*freelist).read(0xc0)\n\t/go/freelist.go:266 +0x22e\n"
+	for caller, causes := range map[string]int{
+		"": 1,
+		"go.etcd.io/etcd/server/v3/mvcc/backend.newBackend(0xc0)\n": 1,
+		"example.org/runtime/server.LoadPlugins(0xc0)\n":            0,
+	} {
+		reports, err := read(t, []log{{"a.log", trace + caller}}).Explain(logs.Options{})
+		require.NoError(t, err)
+		require.Len(t, reports[0].Causes, causes, caller)
+	}
+}

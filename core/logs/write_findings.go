@@ -67,7 +67,7 @@ func (w findingWriter) describe(f *analysis.Finding) description {
 	switch f.ID {
 	case analysis.IDMemberFrozen:
 		return always(w.guess(f.Lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", wording.NamesOf(w.WritersOf(f.Lines)), w.Span(f.Lines)))
-	case analysis.IDRestored, analysis.IDNewCluster:
+	case analysis.IDRestored, analysis.IDPartlyRestored, analysis.IDNewCluster:
 		return w.describeOrigin(f)
 	case analysis.IDRequestsFailed:
 		return always(w.summariseOutages()[0])

@@ -72,8 +72,14 @@ func serversOf(cluster *analysis.Cluster) string {
 
 // describeOrigin describes a cluster that comes from a restore, or has started without data in place of another.
 func (w findingWriter) describeOrigin(f *analysis.Finding) description {
-	if f.ID == analysis.IDRestored {
+	switch f.ID {
+	case analysis.IDRestored:
 		return always(w.claim(f.Lines, "The cluster started from a restored snapshot%s, so it lacks any writes that came after that snapshot.", w.Span(f.Lines)))
+	case analysis.IDPartlyRestored:
+		return always(
+			w.guess(f.Lines, "Probably only a part of the cluster was restored%s: %s joined it with the data from before.", w.Span(f.Lines), wording.NamesOf(f.Members)),
+			w.risk(nil, "The members' data may differ, although all look healthy, or the old data may have undone the restore."),
+		)
 	}
 	return always(
 		w.claim(f.Lines, "The members started without data%s, and founded a new cluster in place of the earlier one.", w.Span(f.Lines)),

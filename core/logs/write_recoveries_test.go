@@ -89,3 +89,13 @@ func TestAStrangersCallsDoNotHideAMemberThatIsDown(t *testing.T) {
 	require.Equal(t, []string{"member-down", "cluster-id-mismatch"}, reports[0].Causes)
 	require.Regexp(t, `^Bring back e3\. `, reports[0].Next[0].Text)
 }
+
+func TestAMemberThatMissedTheRestoreIsNamed(t *testing.T) {
+	t.Parallel()
+	reports, err := read(t, sample(t, "recoveries/restored-in-part-3.6/*")).Explain(logs.Options{})
+	require.NoError(t, err)
+	now := reports[len(reports)-1]
+	require.Equal(t, "partly-restored", now.Causes[0])
+	require.Contains(t, now.Summary[0].Text, "c joined it with the data from before")
+	require.Contains(t, now.Next[0].Text, "keep every data folder")
+}

@@ -53,7 +53,7 @@ func (w *reportWriter) writeSummary() {
 	if len(w.out.Summary) == 0 && len(w.Findings) == 0 && len(w.Absences) > 0 && advice.AllowsAllClear(w.Diagnosis) {
 		add(w.claim(nil, "These logs show only planned changes."))
 	}
-	if len(w.Outages) == 0 && len(w.Failures()) > 0 && len(w.Findings) > 0 && w.OpenGap() == nil {
+	if len(w.Outages) == 0 && len(w.Failures()) > 0 && w.OpenGap() == nil {
 		addAll(w.summariseOutages())
 	}
 	addAll(w.summariseLeader())

@@ -67,17 +67,24 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 		return nil
 	case needsPatch(last, w.Logs.ProcessOf(last).Settings.Release):
 		s := w.newServer(name, "", nil, w.Logs.ProcessOf(last).Settings)
+		note := ""
+		if (gate{w.Diagnosis}).isManaged() || !w.ShowsSettings() {
+			note = " If a distribution such as k3s contains this etcd, upgrade that."
+		}
 		return []Step{{
-			Text: fmt.Sprintf("Start %s with the latest patch release of 3.5. From 3.5.7 on, etcd cuts off a torn last record by itself, and no acknowledged write is lost. "+
-				"Copy the data folder first: `%s`. Only if it still fails, run this report on the new log, which then says how to replace or restore it.", name, w.copyData(s)),
+			Text: fmt.Sprintf("Start %s with the latest patch release of 3.5.%s From 3.5.7 on, etcd cuts off a torn last record by itself, and no acknowledged write is lost. "+
+				"Copy the data folder first: `%s`. Only if it still fails, run this report on the new log, which then says how to replace or restore it.", name, note, w.copyData(s)),
 			Link: "https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md",
 		}}
 	case need == cause.ReplaceIfAgain:
 		return []Step{{Text: fmt.Sprintf("Start %s once more. One such crash doesn't prove that its data is damaged; `dmesg` may show a fault of the memory or disk. "+
 			"If it fails in the same way, run this report on the log of both starts.", name)}}
+	case w.RemovedAt(w.WriterOf(last)) > 0:
+		return []Step{{Text: fmt.Sprintf("Give %s a new, empty data folder. It still starts with the data of a member that has been removed. "+
+			"Keep the old folder, and start it only after `etcdctl member add`.", name)}}
 	case gate{w.Diagnosis}.showsNoMajority():
 		return []Step{{Text: fmt.Sprintf("Leave the data folder of %s as it is for now. Once the others have a leader, they can supply its data. "+
-			"%s shows that. Then run this report again.", name, w.statusOf(w.members()))}}
+			"%s shows that. Then run this report on the latest logs of all members, also if the others cannot start.", name, w.statusOf(w.members()))}}
 	}
 	return []Step{{Text: fmt.Sprintf("Check whether %s still fails. These logs don't show that, so change no data folder yet. "+
 		"%s shows who runs. If it does not, run this report on its latest log.", name, w.statusOf(w.members()))}}

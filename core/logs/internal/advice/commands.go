@@ -21,6 +21,8 @@ type server struct {
 	peerURLs string
 	dataDir  string
 	walDir   string // empty unless it has a folder of its own for the write-ahead log
+
+	isLearner bool
 }
 
 const (
@@ -41,6 +43,7 @@ func (w *adviser) newServer(label, name string, m *analysis.Member, s fact.Setti
 	found.dataDir = w.word(strings.TrimRight(s.DataDir, "/"), "FOLDER")
 	if m != nil {
 		found.id = w.word(w.FormatID(m.ID), unknownID)
+		found.isLearner = slices.Contains(w.MembershipAt(w.End).Learners, m.ID)
 	}
 	if s.WALDir != "" {
 		found.walDir = w.word(strings.TrimRight(s.WALDir, "/"), "WAL_FOLDER")
@@ -60,6 +63,13 @@ func (w *adviser) lostServers() (all []server) {
 		} else {
 			all = append(all, w.newServer(w.Object(c.Line), c.Name, nil, c.Settings))
 		}
+	}
+	return all
+}
+
+func (w *adviser) memberServers(members []*analysis.Member) (all []server) {
+	for _, m := range members {
+		all = append(all, w.memberServer(m))
 	}
 	return all
 }

@@ -45,6 +45,13 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing.", command+" member list"),
 			Link: etcdDocs + "op-guide/recovery/",
 		}}
+	case analysis.IDPartlyRestored:
+		return []Step{{
+			Text: "Stop the clients' writes, and keep every data folder. Each member may have writes that the others lack. " +
+				"Their data is the same only if `" + w.etcdctlForAll(w.members(), "endpoint hashkv") + " -w json` shows one revision and one hash for all. " +
+				"A restore needs the same snapshot on every member, and a new `--initial-cluster-token`.",
+			Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
+		}}
 	case analysis.IDNewCluster:
 		return []Step{{
 			Text: fmt.Sprintf("Stop the clients' writes, unless a new cluster was intended. %s shows how little data it has. "+

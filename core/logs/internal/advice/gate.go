@@ -37,7 +37,8 @@ type plan struct {
 	finding *analysis.Finding
 	permits []permit            // several only if their conditions exclude each other
 	lost    []analysis.Casualty // the servers whose data is of no use
-	intact  []*analysis.Member  // the other members
+	intact  []*analysis.Member  // the other members, if they can run
+	stuck   []*analysis.Member  // the other members, if they cannot
 }
 
 type permit struct {
@@ -59,7 +60,14 @@ func (g gate) decide() plan {
 			continue
 		}
 		if p := g.planFor(f); len(p.permits) > 0 {
-			p.finding, p.intact = f, g.membersBesides(p.lost)
+			p.finding = f
+			for _, m := range g.membersBesides(p.lost) {
+				if g.CannotRun(m) {
+					p.stuck = append(p.stuck, m)
+				} else {
+					p.intact = append(p.intact, m)
+				}
+			}
 			return p
 		}
 	}
@@ -71,7 +79,7 @@ func isSplit(f *analysis.Finding) bool {
 	if forced, ok := f.Details.(*analysis.ForcedCluster); ok {
 		return forced.StillRun != nil
 	}
-	return f.ID == analysis.IDSeparateClusters || f.ID == analysis.IDNewCluster
+	return f.ID == analysis.IDSeparateClusters || f.ID == analysis.IDPartlyRestored || f.ID == analysis.IDNewCluster
 }
 
 func (g gate) planFor(f *analysis.Finding) plan {
@@ -220,7 +228,8 @@ func (g gate) planFounder(m *analysis.Member, f *analysis.Finding) plan {
 	last := starts[len(starts)-1]
 	lost := []analysis.Casualty{{Member: m, Name: m.OwnName, Line: last, Settings: g.Logs.ProcessOf(last).Settings.Or(m.Settings)}}
 	isRecent := g.End-g.TimeOf(f.Lines[len(f.Lines)-1]) < g.GracePeriod() // The two sides call each other all the time.
-	if !isRecent || !slices.Contains(g.MissingMembers(), m) || !g.othersLead(lost) {
+	isMissingVoter := slices.Contains(g.ProvenVoters(), m) && slices.Contains(g.MissingMembers(), m)
+	if !isRecent || !isMissingVoter || !g.othersLead(lost) {
 		return plan{}
 	}
 	return plan{permits: []permit{{Replace, Always}}, lost: lost}

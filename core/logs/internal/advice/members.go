@@ -21,6 +21,7 @@ func (w *adviser) stopAdvice() []Step {
 	var stopped []*analysis.Member
 	for _, a := range w.Absences {
 		hasReason := w.IsPlanned(a) || w.IsStopExplained(a.Member) || w.OwnClusterStartDuring(a) != nil
+		hasReason = hasReason || w.Has(func(f *analysis.Finding) bool { return f.ID == analysis.IDAddedMember && f.Members[0] == a.Member })
 		if a.IsUnaccounted() && !hasReason && !slices.Contains(stopped, a.Member) {
 			stopped = append(stopped, a.Member)
 		}

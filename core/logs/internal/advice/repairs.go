@@ -86,17 +86,6 @@ func (w *adviser) knowsSource() bool {
 	return reaches
 }
 
-// hasNoSource reports whether the logs show that no member is left that could supply a snapshot.
-func (w *adviser) hasNoSource() bool { return w.startsWith(Restore) && len(w.plan.intact) == 0 }
-
-// intactDatabase returns the path of a lost server's database file if that can serve as a snapshot, and otherwise "".
-func (w *adviser) intactDatabase() string {
-	if len(w.plan.lost) != 1 || w.plan.lost[0].Line.Cause().MayNeed != cause.ReplaceLog {
-		return ""
-	}
-	return w.folder(w.lostServers()[0], "member.copy") + "/snap/db"
-}
-
 // snapshotTool returns the program that reads and restores snapshots.
 func (w *adviser) snapshotTool() string {
 	if w.Release().Before(3_05_000) {
@@ -106,19 +95,17 @@ func (w *adviser) snapshotTool() string {
 }
 
 func (w plainEtcd) check() Step {
-	if w.hasNoSource() {
+	if w.startsWith(Restore) && len(w.plan.intact) == 0 {
 		text := fmt.Sprintf("Find the newest data. `%s snapshot status BACKUP -w table` shows the revision of a backup.", w.snapshotTool())
-		if w.intactDatabase() != "" {
-			text = fmt.Sprintf("Check that the database file is intact. `%s snapshot status %s/member/snap/db -w table` shows its revision. "+
-				"If it fails, or a backup has a higher one, restore that backup instead.", w.snapshotTool(), w.lostServers()[0].dataDir)
-		}
-		return Step{Text: text + w.distributionNote(), Link: etcdDocs + "op-guide/recovery/"}
+		return Step{Text: text + w.checkDatabases() + w.distributionNote(), Link: etcdDocs + "op-guide/recovery/"}
 	}
 	status := w.etcdctlForAll(w.plan.intact, "endpoint status")
 	text := fmt.Sprintf("Check the other members. %s changes nothing, and shows who leads. %s", w.statusOf(w.plan.intact), newestData)
 	switch {
 	case slices.Equal(w.plan.permits, []permit{{Replace, IfOthersLead}}):
 		text += " If nobody leads, stop here, and run this report on the latest logs of all members."
+	case w.startsWith(Restore):
+		text += " One that has started without a majority may not answer."
 	case w.startsWith(Compact):
 		text = fmt.Sprintf("Check the members. `%s -w json` changes nothing, and shows the revision and the size of each database.", status)
 	case w.plan.permits[0].only == IfHashDiffers:
@@ -127,7 +114,7 @@ func (w plainEtcd) check() Step {
 	case w.startsWith(Force):
 		text = fmt.Sprintf("Check that %s has no leader. %s changes nothing. The added member has never run, so it has no newer data.", w.source().Name, w.statusOf(w.plan.intact))
 	}
-	return Step{Text: text + w.etcdctlNotes() + w.distributionNote(), Link: etcdDocs + "tasks/operator/how-to-check-cluster-status/"}
+	return Step{Text: text + w.etcdctlNotes() + w.checkDatabases() + w.distributionNote(), Link: etcdDocs + "tasks/operator/how-to-check-cluster-status/"}
 }
 
 // distributionNote says what the steps depend on, if the logs don't show who manages etcd.
@@ -145,9 +132,9 @@ func (w plainEtcd) distributionNote() string {
 
 func (w plainEtcd) backUp() Step {
 	link := etcdDocs + "op-guide/maintenance/#snapshot-backup"
-	copies := w.copyFolders()
-	if w.hasNoSource() {
-		return Step{Text: "Make a backup first. " + copies, Link: link}
+	if w.startsWith(Restore) { // Without a majority, a member may be unable to send a snapshot.
+		all := slices.Concat(w.lostServers(), w.memberServers(w.plan.stuck), w.memberServers(w.plan.intact))
+		return Step{Text: "Make a backup first. Stop all members. " + w.copyFolders(all), Link: link}
 	}
 	if w.plan.permits[0].only == IfHashDiffers {
 		return Step{Text: "Make a backup first. Run `etcdctl --endpoints CLIENT_URL snapshot save " + w.snapshotFile() + "` with a member of the majority.", Link: link}
@@ -157,16 +144,16 @@ func (w plainEtcd) backUp() Step {
 	if w.knowsSource() {
 		text = fmt.Sprintf("Make a backup first. `%s` saves a snapshot of %s; use another if that has newer data.", save, w.source().Name)
 	}
-	if len(w.plan.permits) > 1 {
-		text += " If no member answers, copy the data instead. " + copies
+	if w.mayRestore() {
+		text += " " + w.copyFolders(w.lostServers())
 	}
 	return Step{Text: text, Link: link}
 }
 
-// copyFolders returns sentences that copy the data folders of the lost servers.
-func (w plainEtcd) copyFolders() string {
+// copyFolders returns sentences that copy the data of some servers.
+func (w plainEtcd) copyFolders(servers []server) string {
 	var all []string
-	for _, s := range w.lostServers() {
+	for _, s := range servers {
 		all = append(all, fmt.Sprintf("On %s, run `%s`.", s.label, w.copyData(s)))
 	}
 	return strings.Join(all, " ")
@@ -202,14 +189,22 @@ func (w plainEtcd) replace(only Condition) (all []Step) {
 	if only != IfWantedBack && slices.ContainsFunc(servers, func(s server) bool { return s.id == unknownID }) {
 		text += " `" + ask + " member list` shows the ID."
 	}
+	isUnexplained := func(c analysis.Casualty) bool { return w.RemovedAt(c.Member) == 0 }
+	if only == IfWantedBack && slices.ContainsFunc(w.plan.lost, isUnexplained) {
+		text += " These logs don't show the removal itself. If it came from `--force-new-cluster`, writes may be lost: they are then only in the data that you set aside."
+	}
 	if w.plan.finding.ID == cause.ClusterIDMismatch {
 		text += " Writes that it accepted in its own cluster are then only in the data that you set aside."
 	}
 	all = []Step{{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine"}}
 	for _, s := range servers {
+		role := ""
+		if s.isLearner {
+			role = " --learner"
+		}
 		all = append(all, Step{
 			Text: fmt.Sprintf("Then add %s again. Run `%s member add %s --peer-urls %s`, and start %[1]s with the settings that this prints, "+
-				"among them `--initial-cluster-state=existing`. etcd may refuse to add %[1]s for some seconds.", s.label, ask, s.name, s.peerURLs),
+				"among them `--initial-cluster-state=existing`. etcd may refuse to add %[1]s for some seconds.", s.label, ask, s.name, s.peerURLs+role),
 			Link:   etcdDocs + "op-guide/runtime-configuration/#add-a-new-member",
 			Lesson: "lesson.add-a-node",
 		})

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 )
 
@@ -16,8 +17,11 @@ func (w plainEtcd) restore() []Step {
 	snapshot, loss := w.snapshotToRestore()
 	servers, members := w.restoredServers()
 	title := "Restore the cluster. " + loss
+	if !w.startsWith(Restore) {
+		title += " Stop all members."
+	}
 	if len(w.ProvenVoters()) != 1 {
-		title += " Stop all members, and give each the same snapshot."
+		title += " Copy the same snapshot to each host."
 	}
 	if members == unknownMembers {
 		title += " Each needs its own name, URL and folder, and all need the same MEMBERS (`NAME=URL,NAME=URL,...`), or they will not form one cluster."
@@ -42,23 +46,57 @@ func (w plainEtcd) restore() []Step {
 	return all
 }
 
-// snapshotToRestore returns the argument that names the newest intact data, and sentences that say what it lacks.
+func (w *adviser) mayRestore() bool {
+	return slices.ContainsFunc(w.plan.permits, func(p permit) bool { return p.repair == Restore })
+}
+
+// serversWithDatabase returns the servers that cannot run, but whose database file can serve as a snapshot in a restore. It may be
+// newer than that of any member that runs.
+func (w *adviser) serversWithDatabase() (all []server) {
+	if !w.mayRestore() {
+		return nil
+	}
+	for i, s := range w.lostServers() {
+		if w.plan.lost[i].Line.Cause().MayNeed == cause.ReplaceLog {
+			all = append(all, s)
+		}
+	}
+	return append(all, w.memberServers(w.plan.stuck)...)
+}
+
+// checkDatabases returns sentences that check those files.
+func (w plainEtcd) checkDatabases() (text string) {
+	for _, s := range w.serversWithDatabase() {
+		text += fmt.Sprintf(" On %s, `%s snapshot status %s/member/snap/db -w table` shows the revision of its database file, if that is intact.", s.label, w.snapshotTool(), s.dataDir)
+	}
+	return text
+}
+
+// snapshotToRestore returns the argument that names the newest intact data, and sentences that say what that is and what it lacks.
 func (w plainEtcd) snapshotToRestore() (snapshot, loss string) {
-	database := w.intactDatabase()
+	const unhashed = " --skip-hash-check" // Only a saved snapshot has a hash.
+	database := func(s server) string { return w.folder(s, "member.copy") + "/snap/db" }
+	servers, files := w.serversWithDatabase(), []string{"`" + w.snapshotFile() + "`"}
+	if w.startsWith(Restore) {
+		servers, files = append(servers, w.memberServers(w.plan.intact)...), nil
+	}
 	switch {
-	case len(w.plan.intact) > 0:
-		return w.snapshotFile(), "Writes that only " + labelsOf(w.lostServers()) + " had are lost."
-	case w.hasNoSource() && database != "":
-		return database + " --skip-hash-check", "The last writes before the failure may be lost."
-	case w.hasNoSource():
+	case len(files)+len(servers) == 0:
 		return "BACKUP", "All writes since your newest backup are lost."
+	case len(files) > 0 || len(servers) > 1:
+	case len(w.plan.intact) > 0:
+		return database(servers[0]) + unhashed, fmt.Sprintf("The snapshot is the copy on %s, so writes that only %s had are lost.", servers[0].label, labelsOf(w.lostServers()))
+	default:
+		return database(servers[0]) + unhashed, "The last writes before the failure may be lost. If the check failed, or a backup is newer, restore that backup instead."
 	}
-	loss = "SNAPSHOT is the one from above, or else your newest backup. Writes that it lacks are lost."
-	if database != "" {
-		loss += fmt.Sprintf(" If no other member has data, `%s snapshot status %s` may show that this file is intact and newer. "+
-			"It needs `--skip-hash-check`.", w.snapshotTool(), database)
+	for _, s := range servers {
+		files = append(files, "`"+database(s)+"` on "+s.label)
 	}
-	return "SNAPSHOT", loss
+	if snapshot = "SNAPSHOT"; len(servers) > 0 {
+		snapshot += unhashed
+	}
+	return snapshot, fmt.Sprintf("SNAPSHOT is the intact file with the highest revision: %s, or a backup. `%s snapshot status FILE` shows that. "+
+		"Writes that it lacks are lost.", strings.Join(files, ", "), w.snapshotTool())
 }
 
 // putInPlace returns a command that swaps a server's data for what has been restored, and gives that to the owner of the data folder.
@@ -84,7 +122,7 @@ func (w plainEtcd) restoredServers() (servers []server, members string) {
 	}
 	isIncomplete := func(m *analysis.Member) bool { return m.OwnName == "" || m.Settings.PeerURLs == "" }
 	switch {
-	case voters == nil && len(w.plan.lost) == 1 && len(w.plan.intact) == 0:
+	case voters == nil && len(w.plan.lost) == 1 && len(w.members()) <= 1:
 		return w.lostServers(), unknownMembers
 	case voters == nil || w.Anonymous && len(voters) > 1:
 		return []server{w.newServer("each member", "", nil, fact.Settings{})}, unknownMembers

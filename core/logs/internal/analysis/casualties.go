@@ -54,13 +54,33 @@ func (d *Diagnosis) isOwnProcess(p *reading.Process) bool {
 	case m == nil:
 		return slices.ContainsFunc(d.MissingMembers(), func(m *Member) bool { return !m.HasLog && isMissedDuring(m, p) })
 	}
-	if slices.ContainsFunc(m.Processes, func(other reading.Process) bool { return differ(other.Settings.PeerURLs, p.Settings.PeerURLs) }) {
+	known := lastProcessWithID(m, p.From)
+	if known != nil && differ(known.Settings.PeerURLs, p.Settings.PeerURLs) {
 		return false
+	}
+	if known != nil && hasSameAddress(known, p) {
+		return true
 	}
 	if len(m.peerReports) > 0 {
 		return isMissedDuring(m, p)
 	}
 	return followsOwnProcess(m, p)
+}
+
+// lastProcessWithID returns a member's last process before a time that has logged its id, or nil.
+func lastProcessWithID(m *Member, before record.Time) *reading.Process {
+	for i := len(m.Processes) - 1; i >= 0; i-- {
+		if p := &m.Processes[i]; p.From < before && namesItself(p) {
+			return p
+		}
+	}
+	return nil
+}
+
+// hasSameAddress reports whether two processes have logged the same name, peer URLs and data folder.
+func hasSameAddress(a, b *reading.Process) bool {
+	sameFolder := a.Settings.DataDir == b.Settings.DataDir
+	return a.Name == b.Name && sameFolder && a.Settings.PeerURLs != "" && a.Settings.PeerURLs == b.Settings.PeerURLs
 }
 
 // namesItself reports whether a process has logged its id. Without the lines of a start, a failed one can look like the end of the

@@ -197,7 +197,7 @@ func (an leaderFinder) findStepDowns() {
 	began := map[*fact.Fact]*Leadership{} // keyed by the line in which the leader reports its own election
 	others := map[*Member][]*Leadership{}
 	for _, r := range an.Leaderships {
-		if !r.PredatesLogs && r.Began.Member == r.Leader.ID && began[r.Began] == nil && r.Began.At == r.From {
+		if !r.PredatesLogs && r.Began.Member == r.Leader.ID && r.Began.At == r.From {
 			began[r.Began] = r // timestamps can be equal, so go by the order of the lines
 		} else {
 			others[r.Leader] = append(others[r.Leader], r)

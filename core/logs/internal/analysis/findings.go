@@ -26,6 +26,7 @@ const (
 	IDForcedRestart     = "forced-new-cluster"
 	IDSeparateClusters  = "separate-clusters"
 	IDRestored          = "restored-from-snapshot"
+	IDPartlyRestored    = "partly-restored"
 	IDNewCluster        = "new-cluster"
 	idMemberCutOff      = "member-cut-off"
 	IDTermsSkipped      = "terms-skipped"

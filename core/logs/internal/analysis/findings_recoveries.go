@@ -127,11 +127,37 @@ func (d *Diagnosis) addSplit() {
 // addOrigin adds a finding if the cluster comes from a restore, or has started without data in place of another.
 func (d *Diagnosis) addOrigin() {
 	restored, empty := slices.IndexFunc(d.Facts, (*fact.Fact).IsRestoredStart), slices.IndexFunc(d.Facts, IsFirstStart)
-	switch {
+	switch left := d.membersWithOldData(); {
 	case len(d.siblings) > 0: // The split says more.
+	case restored >= 0 && len(left) > 0:
+		d.addFinding(&Finding{ID: IDPartlyRestored, Rank: cause.Blocking, At: d.Facts[restored].At, Members: left, Lines: d.Facts[restored : restored+1]})
 	case restored >= 0:
 		d.addFinding(&Finding{ID: IDRestored, Rank: cause.LostLeader, Over: true, At: d.Facts[restored].At, Lines: d.Facts[restored : restored+1]})
 	case empty >= 0 && d.predecessor != nil && d.ShowsFirstElection():
 		d.addFinding(&Finding{ID: IDNewCluster, Rank: cause.Blocking, At: d.Facts[empty].At, Lines: d.Facts[empty : empty+1]})
 	}
 }
+
+// membersWithOldData returns the members that have run with the data that they had in the cluster's predecessor. With the same token,
+// a restore keeps the ids, so nothing stops them from joining.
+func (d *Diagnosis) membersWithOldData() (all []*Member) {
+	if d.predecessor == nil {
+		return nil
+	}
+	isFresh := func(f *fact.Fact) bool { return f.IsRestoredStart() || IsFirstStart(f) }
+	isStart := func(f *fact.Fact) bool { return f.Kind == fact.Started }
+	for _, m := range d.Members {
+		old := d.predecessor.ByID[m.ID]
+		if old == nil || d.WasRemoved(m) || slices.ContainsFunc(m.Facts, isFresh) {
+			continue
+		}
+		ranOn := len(old.Facts) > 0 && old.Facts[len(old.Facts)-1].At > d.Start+clockNoise && d.hasMet(m)
+		if ranOn || slices.ContainsFunc(m.Facts, isStart) {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// hasMet reports whether a peer has been in contact with a member.
+func (an *Cluster) hasMet(m *Member) bool { return slices.ContainsFunc(m.peerReports, isContact) }

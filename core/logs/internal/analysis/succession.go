@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
 
@@ -64,10 +65,19 @@ func areSiblings(a, b *Cluster) bool {
 	if a.predecessor != nil && a.predecessor == b.predecessor {
 		return true
 	}
+	if hasSplitOff(a, b) || hasSplitOff(b, a) {
+		return true
+	}
 	return slices.ContainsFunc(a.Members, func(m *Member) bool {
 		twin := b.ByID[m.ID]
 		return twin != nil && differ(m.OwnName, twin.OwnName)
 	})
+}
+
+// hasSplitOff reports whether a member of a cluster has been restored into another one without being removed.
+func hasSplitOff(old, next *Cluster) bool {
+	hasMoved := func(m *Member) bool { return !old.WasRemoved(m) && slices.ContainsFunc(next.Members, m.goesOnAs) }
+	return slices.ContainsFunc(next.Facts, (*fact.Fact).IsRestoredStart) && slices.ContainsFunc(old.Members, hasMoved)
 }
 
 // mayOwn reports whether a line without an id can be the cluster's, as far as its time shows.

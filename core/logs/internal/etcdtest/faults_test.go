@@ -164,7 +164,7 @@ func (c *cluster) stoppedFollower() *member {
 
 func walDamaged(c *cluster) *member {
 	m := c.stoppedFollower()
-	m.damage("member/wal/*.wal", func(start []byte) { copy(start[bytes.Index(start, storedValue):], "garbage") })
+	m.damageWAL("member/wal/*.wal")
 	m.startInVain()
 	return m
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/stretchr/testify/require"
@@ -44,10 +45,16 @@ func (o *operator) follow(steps []logs.Advice, affected *member) {
 	for i, step := range steps {
 		o.warned = o.warned || strings.Contains(step.Text, "are lost") || strings.Contains(step.Text, "may be lost")
 		isPartOfRepair := slices.ContainsFunc(steps[i:], func(s logs.Advice) bool { return s.Destructive })
+		mustWork := step.Destructive || isPartOfRepair && (i == 0 || strings.HasPrefix(step.Text, "Make a backup"))
+		if _, files, chooses := strings.Cut(step.Text, "SNAPSHOT is the intact file with the highest revision: "); chooses {
+			o.chooseSnapshot(files)
+		}
 		for _, m := range instruction.FindAllStringSubmatch(step.Text, -1) {
 			switch {
 			case m[1] != "":
-				o.paste(m[1], step.Destructive || isPartOfRepair && (i == 0 || strings.HasPrefix(step.Text, "Make a backup")))
+				isExample := strings.Contains(m[1], "status BACKUP") || strings.Contains(m[1], "status FILE")
+				mayFail := strings.Contains(m[1], "endpoint status") && strings.Contains(step.Text, "may not answer")
+				o.paste(m[1], mustWork && !isExample && !mayFail)
 			case m[2] == "all members":
 				o.stopAll()
 			case m[2] != "":
@@ -73,6 +80,21 @@ func (o *operator) follow(steps []logs.Advice, affected *member) {
 	}
 }
 
+// chooseSnapshot takes the file with the highest revision among those in a text.
+func (o *operator) chooseSnapshot(text string) {
+	highest := -1
+	for _, file := range regexp.MustCompile("`([^`]*db)`").FindAllStringSubmatch(text, -1) {
+		require.NoError(o.t, o.try("etcdutl snapshot status -w json "+file[1]), o.printed)
+		revision, err := strconv.Atoi(revisionField.FindStringSubmatch(o.printed)[1])
+		require.NoError(o.t, err)
+		if revision > highest {
+			highest, o.values["SNAPSHOT"] = revision, file[1]
+		}
+	}
+}
+
+var revisionField = regexp.MustCompile(`"revision":(\d+)`)
+
 var placeholder = regexp.MustCompile(`\b[A-Z][A-Z_]+\b`)
 
 // paste runs a command. One that is not part of a repair only shows something: it may need more than the report knows, and may fail
@@ -93,7 +115,7 @@ func (o *operator) paste(command string, mustWork bool) {
 		require.True(o.t, err == nil || isTooEarly, "%s\n%s", command, o.printed)
 		return err == nil
 	})
-	if revision := regexp.MustCompile(`"revision":(\d+)`).FindStringSubmatch(o.printed); revision != nil {
+	if revision := revisionField.FindStringSubmatch(o.printed); revision != nil {
 		o.values["REVISION"] = revision[1]
 	}
 }

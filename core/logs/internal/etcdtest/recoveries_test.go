@@ -45,10 +45,41 @@ func separateWALDamaged(members int) func(*cluster) *member {
 		leader, followers := c.run()
 		m := append(followers, leader)[0]
 		m.stop()
-		m.damage("../"+m.name+" wal/*.wal", func(start []byte) { copy(start[bytes.Index(start, storedValue):], "garbage") })
+		m.damageWAL("../" + m.name + " wal/*.wal")
 		m.startInVain()
 		return m
 	}
+}
+
+func (m *member) damageWAL(pattern string) {
+	m.damage(pattern, func(start []byte) { copy(start[bytes.Index(start, storedValue):], "garbage") })
+}
+
+// survivorIsStale damages the write-ahead logs of the two members that have the last writes. Their database files still have those.
+func survivorIsStale(c *cluster) *member {
+	leader, followers := c.runThree()
+	stale, newer := followers[0], []*member{leader, followers[1]}
+	stale.stop()
+	leader.write(5)
+	c.stopAll()
+	stale.start()
+	for _, m := range newer {
+		m.damageWAL("member/wal/*.wal")
+		m.startInVain()
+	}
+	stale.awaitLog(4, campaigned)
+	return leader
+}
+
+// allWALsDamaged leaves no member that can start, and none that has seen another one fail.
+func allWALsDamaged(c *cluster) *member {
+	leader, _ := c.runThree()
+	c.stopAll()
+	for _, m := range c.members {
+		m.damageWAL("member/wal/*.wal")
+		m.startInVain()
+	}
+	return leader
 }
 
 const backupFile = "backup.db"

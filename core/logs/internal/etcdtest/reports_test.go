@@ -84,6 +84,8 @@ var faults = []scenario{
 // A member's own log does not show how the others are.
 var lostDatabaseAlone = &want{"database-missing", `MEMBER could not start`, `only if the others have a leader`, otherStopped}
 
+var damagedWALAlone = &want{"wal-damaged", `MEMBER could not start`, `Leave the data folder|only if the others have a leader`, `snapshot restore`}
+
 var recoveries = []scenario{
 	{
 		name: "two-of-three-databases-lost", run: databasesLost(2, 3),
@@ -105,7 +107,17 @@ var recoveries = []scenario{
 	},
 	{
 		name: "only-separate-wal-damaged", run: separateWALDamaged(1),
-		want: want{"wal-damaged", `MEMBER could not start`, `^Check that the database.*Make a backup.*snapshot restore`, `member remove`},
+		want: want{"wal-damaged", `MEMBER could not start`, `^Find the newest.*Make a backup.*snapshot restore`, `member remove`},
+	},
+	{
+		name: "survivor-is-stale", run: survivorIsStale,
+		want:  want{"wal-damaged", `could not start`, `Make a backup.*highest revision.*snapshot restore SNAPSHOT`, `member remove`},
+		alone: damagedWALAlone,
+	},
+	{
+		name: "all-wals-damaged", run: allWALsDamaged,
+		want:  want{"wal-damaged", `could not start`, `^Find the newest.*Make a backup.*snapshot restore SNAPSHOT`, `member remove|snapshot save`},
+		alone: damagedWALAlone,
 	},
 	{
 		name: "restored-apart", run: restoredApart, fix: joinOne,
@@ -149,6 +161,6 @@ var refusals = []scenario{
 	{name: "joins-cluster-that-is-down", run: joinsClusterThatIsDown, fix: correctPeerURLs, want: want{"cannot-fetch-cluster", `MEMBER could not join`, `another member runs`, anyStopped}},
 	{name: "certificate-file-missing", run: certificateFileMissing, fix: issueCertificates, want: want{"certificate-file-missing", `did not exist`, `--cert-file`, leaderLost}},
 	{name: "key-of-another-certificate", run: keyOfAnotherCertificate, fix: issueCertificates, want: want{"certificate-file-invalid", `certificate or key`, `fit its key`, leaderLost}},
-	{name: "wal-lost", run: walStartLost, want: want{"wal-missing", `MEMBER could not start`, `^Check that the database.*Make a backup.*snapshot restore`, stillLeads}},
+	{name: "wal-lost", run: walStartLost, want: want{"wal-missing", `MEMBER could not start`, `^Find the newest.*Make a backup.*snapshot restore`, stillLeads}},
 	{name: "data-of-newer-release", run: dataOfNewerRelease, fix: startWith(""), notWith: "3.7", want: want{"downgrade-refused", `MEMBER.*newer release`, `newer release`, stillLeads}},
 }

@@ -1,7 +1,9 @@
 package reading
 
 import (
+	"bytes"
 	"cmp"
+	"slices"
 
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
@@ -15,6 +17,8 @@ type strayFacts struct {
 	last    record.Record // the writer, program and group of the last record; a line that names no writer continues its log
 	waiting []strayFact
 	err     error
+
+	inBolt bool // the last call in a stack trace was one of bbolt
 }
 
 type strayFact struct {
@@ -30,6 +34,9 @@ const waitingStraysMax = 1000
 func (s *strayFacts) note(rec *record.Record) {
 	r := s.reader
 	file := &r.Files[len(r.Files)-1]
+	if s.showsForeignPanic(rec) {
+		s.waiting = slices.DeleteFunc(s.waiting, func(f strayFact) bool { return f.Kind == fact.FatalError })
+	}
 	fact.Match(rec, &r.fact)
 	r.noteWarning(rec, &r.fact, Origin{len(r.Files) - 1, NoStream})
 	if r.fact.Kind == fact.FatalError && rec.Level == 0 && !rec.Foreign {
@@ -42,6 +49,21 @@ func (s *strayFacts) note(rec *record.Record) {
 	if len(s.waiting) == waitingStraysMax {
 		s.err = s.storeBefore(rec.Line + 1)
 	}
+}
+
+// showsForeignPanic reports whether a line of a stack trace shows that another program has called bbolt. Many use that library, and
+// its panics read the same in all.
+func (s *strayFacts) showsForeignPanic(rec *record.Record) bool {
+	call := bytes.TrimSpace(rec.Message)
+	host, path, _ := bytes.Cut(call, []byte("/"))
+	isCallInModule := bytes.Contains(host, []byte(".")) && bytes.HasSuffix(path, []byte(")")) && rec.InStackTrace()
+	if !isCallInModule {
+		s.inBolt = s.inBolt && !bytes.HasPrefix(call, []byte("goroutine "))
+		return false
+	}
+	calledBolt := s.inBolt
+	s.inBolt = bytes.Contains(call, []byte("bolt."))
+	return calledBolt && !s.inBolt && !bytes.Contains(call, []byte("etcd"))
 }
 
 // follow notes the record that has just been stored.

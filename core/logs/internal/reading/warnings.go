@@ -108,7 +108,7 @@ func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
 	file.HasWarnings = true
-	file.FromEtcd = file.FromEtcd || ofEtcd || verdict == fact.NeedsExplanation || rec.FromEtcd()
+	file.FromEtcd = file.FromEtcd || verdict == fact.NeedsExplanation
 	m := &r.Warnings
 	w := m.setCurrent(rec)
 	if verdict == fact.NeedsExplanation {

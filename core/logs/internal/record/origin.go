@@ -106,6 +106,7 @@ func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 		return true
 	}
 	rec.Foreign = true
-	isOfK3s := contains(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store", "Alarm on etcd")
+	isOfK3s := contains(text, "of the etcd cluster", "local etcd status", "for etcd server", "test etcd conn", "test data store",
+		"Alarm on etcd", "temporary etcd")
 	return isOfK3s || contains(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && contains(text, "etcd cluster", "etcd member", "start etcd")
 }
