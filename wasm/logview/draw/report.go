@@ -210,6 +210,9 @@ func drawPassageLinks(b *ui.Builder, parent string, number int, p recording.Pass
 	link(p.Script, "Try it in a simulation", action.SimulateElection, "")
 }
 
+// longCommandBytes is the length from which a command fills whole lines, so that a full stop after it would begin the next one.
+const longCommandBytes = 120
+
 // drawTextWithCode adds an element with text, in which the parts between backticks are set as code.
 func drawTextWithCode(b *ui.Builder, parent, key, tag, text string, pairs ...string) {
 	parts := strings.Split(text, "`")
@@ -219,6 +222,9 @@ func drawTextWithCode(b *ui.Builder, parent, key, tag, text string, pairs ...str
 	}
 	b.Add(parent, key, tag, pairs...)
 	for i, part := range parts {
+		if i > 0 && i%2 == 0 && len(parts[i-1]) > longCommandBytes {
+			part = strings.TrimPrefix(part, ".")
+		}
 		b.Text(key, key+".part."+strconv.Itoa(i), ui.Either(i%2 == 0, "span", "code"), part)
 	}
 }
