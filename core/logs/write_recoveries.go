@@ -61,7 +61,7 @@ func (w findingWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	}
 	return always(
 		w.claim(f.Lines, "%s%s.", who, reason),
-		w.risk(nil, "Each accepts writes by itself, so clients can read different values for one key."),
+		w.risk(nil, "Each that has a majority accepts writes by itself, so clients can read different values for one key."),
 	)
 }
 
@@ -81,10 +81,11 @@ func (w findingWriter) describeOrigin(f *analysis.Finding) description {
 			w.risk(nil, "The members' data may differ, although all look healthy, or the old data may have undone the restore."),
 		)
 	}
-	return always(
-		w.claim(f.Lines, "The members started without data%s, and founded a new cluster in place of the earlier one.", w.Span(f.Lines)),
-		w.risk(nil, "It has none of the earlier cluster's keys."),
-	)
+	risk := w.risk(nil, "It has none of the earlier cluster's keys.")
+	if len(f.Members) > 0 {
+		risk = w.risk(nil, "%s joined it with the earlier cluster's data, so the members' data may differ.", wording.NamesOf(f.Members))
+	}
+	return always(w.claim(f.Lines, "The members started without data%s, and founded a new cluster in place of the earlier one.", w.Span(f.Lines)), risk)
 }
 
 // markReplaced makes the report about a cluster that no longer runs a matter of the past.

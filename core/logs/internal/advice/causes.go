@@ -63,7 +63,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 	case !w.IsEtcd():
 		return []Step{{general: "Make a backup first. Copy each data folder, and then follow the program's own procedure for replacing a member. " +
 			"Start no member with an emptied or older data folder under its old identity."}}
-	case w.IsMixed():
+	case w.IsMixed() || w.Has(isSplit):
 		return nil
 	case needsPatch(last, w.Logs.ProcessOf(last).Settings.Release):
 		s := w.newServer(name, "", nil, w.Logs.ProcessOf(last).Settings)

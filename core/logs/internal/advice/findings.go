@@ -21,6 +21,12 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 	case *analysis.Addition:
 		return w.additionRemedy(f, details)
 	case *analysis.Campaign:
+		if w.Has(isSplit) {
+			return nil
+		}
+		if others := w.MembersWithoutLog(); w.mayLackRestore(others) {
+			return []Step{finishRestore(wording.NamesOf(others))}
+		}
 		return w.campaignRemedy(details)
 	case analysis.IgnoredCandidate:
 		return []Step{{Text: fmt.Sprintf("Check the connection from the leader to %s. Its requests arrive, but no heartbeats reach it. Its own log may say why.", f.Members[0].Name), Lesson: "lesson.prevote", general: cause.AsItIs}}
@@ -54,7 +60,8 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		}}
 	case analysis.IDNewCluster:
 		return []Step{{
-			Text: fmt.Sprintf("Stop the clients' writes, unless a new cluster was intended. %s shows how little data it has. "+
+			Text: fmt.Sprintf("Stop the clients' writes, unless a new cluster was intended. Start no member that is down, and copy its data folder: "+
+				"it may have the only old data, which a start can overwrite. %s shows how little data it has. "+
 				"Then check `--data-dir` and its volume: the old data may only be in another place.", w.statusOf(w.members())),
 			Link: etcdDocs + "op-guide/configuration/#member",
 		}}

@@ -58,7 +58,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	hasRemedy := func(f *analysis.Finding) bool {
 		return f.Main && (f.ID == analysis.IDAddedMember || f.IsObstacle() && f.Rank != cause.Client)
 	}
-	if w.Has(hasRemedy) {
+	if w.Has(hasRemedy) || w.Has(isSplit) { // After a split, a member that starts may lose its data to the other history.
 		return nil
 	}
 	for _, m := range w.Members {
@@ -70,7 +70,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	isTold := w.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
 	for _, a := range w.LastAbsences() {
 		isNews := !isTold || a.Last != nil && !a.TimedOut()
-		if w.NeverJoined(a) {
+		if w.NeverJoined(a) && !w.mayLackRestore([]*analysis.Member{a.Member}) {
 			all = append(all, w.startAdded(a.Member))
 		} else if isNews && slices.Contains(w.MissingMembers(), a.Member) && !w.CannotRun(a.Member) {
 			missing = append(missing, a.Member)
@@ -87,6 +87,8 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.MembershipAt(w.End).Voters), w.SpareVotersAt(w.End)
 	text := fmt.Sprintf("Bring back %s. ", wording.NamesOf(missing))
 	switch {
+	case w.mayLackRestore(missing):
+		return finishRestore(wording.NamesOf(missing))
 	case voters == 1 && spare < 0:
 		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)), general: cause.AsItIs}
 	case voters == 0 || spare >= 0:

@@ -2,12 +2,14 @@ package advice
 
 import (
 	"fmt"
+	"slices"
 
 	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/fact"
 )
 
 // splitRemedy returns the steps for separate clusters, in the report about the first of them.
-func (w *adviser) splitRemedy(all analysis.Split) []Step {
+func (w *adviser) splitRemedy(all analysis.Split) (steps []Step) {
 	if all[0] != w.Cluster {
 		return nil
 	}
@@ -15,14 +17,35 @@ func (w *adviser) splitRemedy(all analysis.Split) []Step {
 	for _, cluster := range all {
 		members = append(members, cluster.Members...)
 	}
+	if slices.ContainsFunc(all, isRestoredAsSeveral) {
+		steps = []Step{finishRestore("the others")}
+	}
 	command, _ := w.etcdctl(members...)
-	return []Step{{
+	return append(steps, Step{
 		Text: "If they should be one cluster, stop the clients' writes and keep every data folder. " +
 			"Each may have writes that the others lack, and etcd cannot merge them. " +
 			"`" + command + " endpoint status -w json` shows the revision of each. Choose one, and copy what it lacks from the others. " +
 			"Correct its peer URL with `etcdctl member update`. Then stop the others, and add each to it as a new member, with a new data folder.",
 		Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
-	}}
+	})
+}
+
+func isRestoredAsSeveral(c *analysis.Cluster) bool {
+	return slices.ContainsFunc(c.Facts, func(f *fact.Fact) bool { return f.IsRestoredStart() && len(c.MembershipAt(f.At).Voters) > 1 })
+}
+
+// mayLackRestore reports whether the cluster comes from a restore, and no line shows that one of some members has taken part in it.
+func (w *adviser) mayLackRestore(members []*analysis.Member) bool {
+	hasNotRun := func(m *analysis.Member) bool { return !m.HasLog }
+	return isRestoredAsSeveral(w.Cluster) && slices.ContainsFunc(members, hasNotRun)
+}
+
+func finishRestore(who string) Step {
+	return Step{
+		Text: "Finish the restore, if it has not reached " + who + ". Each member needs the same snapshot, `--initial-cluster` and token before it starts. " +
+			"One that starts with its data from before can damage the cluster. Keep the old data.",
+		Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
+	}
 }
 
 func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {

@@ -134,7 +134,11 @@ func (w plainEtcd) backUp() Step {
 	link := etcdDocs + "op-guide/maintenance/#snapshot-backup"
 	if w.startsWith(Restore) { // Without a majority, a member may be unable to send a snapshot.
 		all := slices.Concat(w.lostServers(), w.memberServers(w.plan.stuck), w.memberServers(w.plan.intact))
-		return Step{Text: "Make a backup first. Stop all members. " + w.copyFolders(all), Link: link}
+		text := "Make a backup first. "
+		if len(w.plan.intact) > 0 {
+			text += "If an intact member is down, let it run for a moment, so that it applies the last writes in its write-ahead log. "
+		}
+		return Step{Text: text + "Stop all members. " + w.copyFolders(all), Link: link}
 	}
 	if w.plan.permits[0].only == IfHashDiffers {
 		return Step{Text: "Make a backup first. Run `etcdctl --endpoints CLIENT_URL snapshot save " + w.snapshotFile() + "` with a member of the majority.", Link: link}
@@ -209,8 +213,11 @@ func (w plainEtcd) replace(only Condition) (all []Step) {
 			Lesson: "lesson.add-a-node",
 		})
 	}
-	if last := &all[len(all)-1]; only == IfHashDiffers {
+	switch last := &all[len(all)-1]; only {
+	case IfHashDiffers:
 		last.Text += " Then clear the alarm with `" + ask + " alarm disarm`."
+	case IfWantedBack:
+		last.Text += " If `" + ask + " member list` shows it as unstarted, it has been added already, and only needs the start."
 	}
 	return all
 }

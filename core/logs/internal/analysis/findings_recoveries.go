@@ -134,7 +134,7 @@ func (d *Diagnosis) addOrigin() {
 	case restored >= 0:
 		d.addFinding(&Finding{ID: IDRestored, Rank: cause.LostLeader, Over: true, At: d.Facts[restored].At, Lines: d.Facts[restored : restored+1]})
 	case empty >= 0 && d.predecessor != nil && d.ShowsFirstElection():
-		d.addFinding(&Finding{ID: IDNewCluster, Rank: cause.Blocking, At: d.Facts[empty].At, Lines: d.Facts[empty : empty+1]})
+		d.addFinding(&Finding{ID: IDNewCluster, Rank: cause.Blocking, At: d.Facts[empty].At, Members: left, Lines: d.Facts[empty : empty+1]})
 	}
 }
 

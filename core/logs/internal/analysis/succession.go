@@ -37,6 +37,9 @@ func (s *survey) findRelatives() {
 func isReplacedBy(old, next *Cluster) bool {
 	moved, staying := 0, 0
 	for _, m := range old.Members {
+		if old.WasRemoved(m) && !old.MembershipAt(old.End).IsForced() {
+			continue // It is free to join any cluster.
+		}
 		if slices.ContainsFunc(next.Members, m.goesOnAs) {
 			moved++
 		} else if n := len(m.Processes); n > 0 && m.Processes[n-1].To > next.Start && m.Processes[n-1].Exit == nil {

@@ -277,7 +277,7 @@ func classifyFault(text []byte) Fault {
 		return FaultEnded
 	case has("failed to find local node"):
 		return FaultUnknown
-	case has("context canceled", "use of closed network connection", "Server closed", "server closed"):
+	case has("context canceled", "use of closed network connection", "Server closed", "server closed", "closed response body"):
 		return FaultCancelled
 	}
 	return FaultOther
