@@ -7,6 +7,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/condition"
 	"glassraft/core/internal/hooks"
+	"glassraft/core/recovery"
 	"glassraft/core/script"
 	"glassraft/core/view"
 )
@@ -88,5 +89,6 @@ func (g Goals) situation(run Run, frame *view.Frame) script.Situation {
 		return frame
 	}
 	checker := run.Observer().(*check.Checker)
-	return script.Situation{Violations: checker.Violations(), Past: checker, Linearizable: checker.Judge, Look: look}
+	recovers := func() recovery.Verdict { return recovery.Check(run.Cluster(), checker) }
+	return script.Situation{Violations: checker.Violations(), Past: checker, Linearizable: checker.Judge, Look: look, Recovery: recovers}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/past"
 	"glassraft/core/internal/votes"
 )
 
@@ -23,6 +24,7 @@ type Checker struct {
 	judge        judge
 	answers      answerIndex
 	elections    votes.Tracker
+	past         past.Past
 	breakCount   int          // how often deliberate driver bugs have taken effect
 	backups      []diskBackup // the disk backup with number n is at index n-1
 	steps        stepModel    // empty unless the run checks steps
@@ -106,6 +108,7 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 	c.cluster, c.event = cluster, cluster.Events()
 	c.recordRequest(e)
 	c.elections.Observe(cluster, effects)
+	c.past.Observe(cluster, effects)
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.StateChanged:

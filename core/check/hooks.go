@@ -5,4 +5,5 @@ import "glassraft/core/internal/hooks"
 func init() {
 	hooks.Report = func(checker, violation any) { checker.(*Checker).reportForeign(violation.(Violation)) }
 	hooks.StepDigest = func(checker any) uint64 { return checker.(*Checker).stepDigest() }
+	hooks.Past = func(checker any) any { return checker.(*Checker).past }
 }

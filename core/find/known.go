@@ -1,6 +1,8 @@
 package find
 
 import (
+	"cmp"
+
 	"glassraft/core"
 	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/english"
@@ -67,4 +69,7 @@ func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) gene
 func (r *Run) metFault() knownfault.Fault { return r.faults.Met(r.latest()) }
 
 // knownFault is like metFault, but returns "" if the latest event has brought a failure that no fault explains.
-func (r *Run) knownFault() knownfault.Fault { return r.faults.Cause(r.latest()) }
+// It also returns the fault at which a goal has found the run stuck.
+func (r *Run) knownFault() knownfault.Fault {
+	return cmp.Or(r.faults.Cause(r.latest()), knownfault.Fault(r.stuck().Fault))
+}

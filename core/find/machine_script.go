@@ -150,7 +150,7 @@ func replayUntil(spec *machine.Spec, config core.Config, events []core.Event, go
 			return r, true, nil
 		}
 	}
-	return r, r.checkSkippedAnswers() && goal(r), nil
+	return r, r.finish() && goal(r), nil
 }
 
 // failedRuns keeps what the machines were given in the runs that failed. Replaying a run would not do, because

@@ -84,7 +84,7 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	if c.AboutSteps() && result.Found[0].Seed == 0 {
 		gaps = append(gaps, result.StepGaps()...)
 	}
-	for _, gap := range gaps {
+	for _, gap := range append(gaps, result.RecoveryGaps()...) {
 		t.Logf("note: %v", gap)
 	}
 	if w.Machine != nil && result.Coverage[checksOwnMachine] > 0 {
@@ -147,7 +147,7 @@ func NeverAgain(t T, w World, text string) {
 	r, reached, err := reach(w.machine(), file, watched.goal(), triesFinal)
 	switch {
 	case reached:
-		failure := describeFailure(r) + onNewLines(panicStack(r))
+		failure := cmp.Or(describeFailure(r), r.stuck().Reason) + onNewLines(panicStack(r))
 		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)
 	case err != nil:
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
@@ -158,7 +158,8 @@ func NeverAgain(t T, w World, text string) {
 	default:
 		played := Result{Runs: 1, Coverage: Coverage{}}
 		w.addGaps(played.Coverage, r)
-		for _, gap := range played.Gaps() {
+		addRecoveryGap(played.Coverage, r)
+		for _, gap := range append(played.Gaps(), played.RecoveryGaps()...) {
 			t.Logf("note: %s", gap.Reason)
 		}
 	}
@@ -176,6 +177,13 @@ func cutCondition(file *script.File) script.Condition {
 	c, err := script.ParseCondition("not safe or any.panic != none")
 	if err != nil {
 		panic("invariant: " + err.Error())
+	}
+	isQuiet := func(command script.Command) bool {
+		_, is := command.Action.(script.Quiet)
+		return is
+	}
+	if n := len(file.Commands); n >= 2 && isQuiet(file.Commands[n-2]) { // It only shows how the cluster is stuck.
+		file.Commands = file.Commands[:n-2]
 	}
 	last := len(file.Commands) - 1
 	for i, command := range slices.Backward(file.Commands) {

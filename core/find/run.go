@@ -29,10 +29,11 @@ type Run struct {
 	repeatsRequest bool    // the duplicate of a request without a session has arrived; see duplicates.go
 	viewer         *viewer // nil until a condition is evaluated
 	judgeCalled    bool    // a goal has asked whether the answers are linearizable
+	recovery       recoveryCheck
 }
 
 // Goal is the predicate that a search tries to satisfy. It is called after each event, and must not
-// change anything.
+// change anything. If it comes from a condition about recovery, it is called once more at the end of the run.
 type Goal func(*Run) bool
 
 // newRun returns a run without events. spec may be nil.
@@ -114,9 +115,10 @@ func (r *Run) latest() inspect.Step {
 	}
 }
 
-// checkSkippedAnswers checks the answers that JudgeOften has skipped, at the end of a run. It reports
-// whether it found a new violation, in which case a goal may hold now.
-func (r *Run) checkSkippedAnswers() bool {
+// finish does the checks that are left for the end of a run: of the answers that JudgeOften has skipped, and of its recovery. It reports
+// whether a goal may hold now that did not before.
+func (r *Run) finish() bool {
+	r.recovery.isDue = true
 	known := len(r.Checker.Judged().Violations)
-	return r.judgeCalled && len(r.Checker.Judge().Violations) > known
+	return r.judgeCalled && len(r.Checker.Judge().Violations) > known || r.recovery.wasAsked
 }

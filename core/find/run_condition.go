@@ -4,6 +4,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/condition"
 	"glassraft/core/internal/hooks"
+	"glassraft/core/recovery"
 	"glassraft/core/script"
 	"glassraft/core/view"
 )
@@ -12,9 +13,8 @@ import (
 func When(c script.Condition) Goal {
 	q := &query{reads: condition.Condition(c).Reads(), aboutSafety: c.AboutSafety(), aboutPanics: c.Mentions("panic")}
 	return func(r *Run) bool {
-		// JudgeOften is cheap, but may miss the newest answers. Judge checks all of them, but only if
-		// the condition seems to hold.
-		return c.Holds(r.situation(q, (*check.Checker).JudgeOften)) && c.Holds(r.situation(q, (*check.Checker).Judge))
+		// The full checks cost much, so they are done only if the condition seems to hold.
+		return c.Holds(r.situation(q, false)) && c.Holds(r.situation(q, true))
 	}
 }
 
@@ -30,24 +30,24 @@ type viewer struct {
 	run       *Run
 	situation script.Situation // kept, so that its functions are allocated only once
 
-	query *query                             // describes the latest condition
-	judge func(*check.Checker) check.Verdict // checks linearizability for that condition
+	query  *query // describes the latest condition
+	isFull bool   // the checks for that condition take no shortcuts
 
 	frame  view.Frame
 	events int         // the cluster's event count when frame was last refreshed
 	fresh  hooks.Parts // the parts that were refreshed at that count
 }
 
-// situation returns the state in which a condition is evaluated. judge is the checker's method that checks
-// linearizability.
-func (r *Run) situation(q *query, judge func(*check.Checker) check.Verdict) script.Situation {
+// situation returns the state in which a condition is evaluated. Unless the checks are full, they may miss the newest answers, and
+// assume that the cluster recovers until the run has ended.
+func (r *Run) situation(q *query, isFull bool) script.Situation {
 	v := r.viewer
 	if v == nil {
 		v = &viewer{run: r}
-		v.situation = script.Situation{Look: v.look, Past: r.Checker, Linearizable: v.linearizable}
+		v.situation = script.Situation{Look: v.look, Past: r.Checker, Linearizable: v.linearizable, Recovery: v.recovers}
 		r.viewer = v
 	}
-	v.query, v.judge, v.situation.Violations = q, judge, r.Checker.Violations()
+	v.query, v.isFull, v.situation.Violations = q, isFull, r.Checker.Violations()
 	return v.situation
 }
 
@@ -65,5 +65,16 @@ func (v *viewer) look() *view.Frame {
 
 func (v *viewer) linearizable() check.Verdict {
 	v.run.judgeCalled = true
-	return v.judge(v.run.Checker)
+	if v.isFull {
+		return v.run.Checker.Judge()
+	}
+	return v.run.Checker.JudgeOften()
+}
+
+func (v *viewer) recovers() recovery.Verdict {
+	r := v.run
+	if r.recovery.wasAsked = true; !v.isFull && !r.recovery.isDue {
+		return recovery.Verdict{}
+	}
+	return r.checkRecovery()
 }

@@ -10,8 +10,11 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/find/internal/machine"
 	"glassraft/core/history"
+	"glassraft/core/recovery"
+	"glassraft/core/say"
 	"glassraft/core/script"
 )
 
@@ -46,8 +49,22 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 		w.writeFailure(&b, end, c)
 	}
 	fmt.Fprintf(&b, "expect %v\n", c)
+	if end != nil && w.symptom.isStuck() {
+		writeQuietPhase(&b, end.checkRecovery())
+	}
 	return b.String()
 }
+
+// writeQuietPhase writes the commands that play the phase in which a cluster is stuck, and say what it lacks.
+func writeQuietPhase(b *strings.Builder, v recovery.Verdict) {
+	fmt.Fprintf(b, "\n%v\n", script.Quiet{Healing: v.Healing})
+	if v.Fault != "" {
+		fmt.Fprintf(b, knownFaultComment, knownfault.Fault(v.Fault).Link())
+	}
+	fmt.Fprintf(b, "say %s.\n", say.Capitalise(v.Reason))
+}
+
+const knownFaultComment = "# This is a known fault of the library: %s\n"
 
 // needsStepChecks reports whether the run has its steps checked, and misses the condition or its symptom
 // without that.
@@ -63,7 +80,10 @@ func (w Witness) needsStepChecks(c script.Condition) bool {
 // symptom. Otherwise it returns nil.
 func (w Witness) replayTo(c script.Condition, events []core.Event) *Run {
 	r, err := replay(w.Config, w.machine, events)
-	if err != nil || !w.symptom.narrow(When(c))(r) {
+	if err != nil {
+		return nil
+	}
+	if r.recovery.isDue = true; !w.symptom.narrow(When(c))(r) {
 		return nil
 	}
 	return r
@@ -78,7 +98,7 @@ func (w Witness) writeFailure(b *strings.Builder, end *Run, c script.Condition) 
 	}
 	b.WriteString("\n")
 	if fault := end.knownFault(); fault != "" {
-		fmt.Fprintf(b, "# This is a known fault of the library: %s\n", fault.Link())
+		fmt.Fprintf(b, knownFaultComment, fault.Link())
 	}
 	if stack := panicStack(end); stack != "" {
 		fmt.Fprintf(b, "# A node panics in\n#%s\n", strings.NewReplacer("\n", "\n#", "\t", "  ").Replace(stack))

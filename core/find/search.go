@@ -239,11 +239,12 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	if o.err != nil || o.cancelled {
 		return o
 	}
-	if known == "" && last.checkSkippedAnswers() {
+	if known == "" && last.finish() {
 		checkGoals(last)
 	}
 	o.coverage = covered.coverage()
 	s.World.addGaps(o.coverage, last)
+	addRecoveryGap(o.coverage, last)
 	if known != "" {
 		o.coverage[known.CoverageKey()] = 1
 	}

@@ -23,6 +23,9 @@ type shrinker struct {
 	// needsBreak is set if the goal is only reached because a driver breaks its contract or lacks a rule. Shrinking
 	// must preserve that.
 	needsBreak bool
+
+	asksRecovery bool // the goal has asked whether a run recovers
+	isQuick      bool // a slow cluster counts as stuck
 }
 
 // shrink makes the run as simple as it can.

@@ -10,12 +10,13 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/english"
+	"glassraft/core/recovery"
 )
 
 // A goal such as "not safe or any.panic != none" holds in many runs that have nothing to do with the one that
 // was found, and some of them are shorter. So shrinking keeps the run's symptom besides its goal.
 
-// symptom is the way in which a run fails: a violation or a panic. The zero value is that of a run whose
+// symptom is the way in which a run fails: a violation, a panic, or being stuck. The zero value is that of a run whose
 // failures, if any, don't matter to its goal.
 type symptom struct {
 	violates bool
@@ -25,19 +26,24 @@ type symptom struct {
 	judged   bool             // a model has judged the answers, so the run must have no request that it doesn't know
 	// repeatsRequest is set if the run is not linearizable, and duplicates a request without a session.
 	repeatsRequest bool
+
+	unmet   recovery.Requirement // what a stuck cluster misses
+	stuckAt string               // the known fault at which it is stuck, or ""
 }
 
 // symptomOf returns the symptom of a run that has just reached a goal. It prefers a failure of the latest
 // event, and a violation to a panic.
 func symptomOf(r *Run, goal Goal) symptom {
-	r.viewer = nil
-	goal(r)
+	if r.viewer = nil; !goal(r) && r.finish() {
+		goal(r)
+	}
 	// If the goal is no condition, nothing is known about it. But it became true with the latest event.
 	safety, panics, earlier := true, true, false
 	if r.viewer != nil {
 		safety, panics, earlier = r.viewer.query.aboutSafety, r.viewer.query.aboutPanics, true
 	}
 	s := symptom{fault: r.metFault(), judged: r.machine.JudgesAllAnswers()}
+	s.unmet, s.stuckAt = r.stuck().Unmet, r.stuck().Fault
 	var violations []check.Violation
 	if safety {
 		violations = slices.Concat(r.Checker.Violations(), r.Checker.Judged().Violations)
@@ -59,6 +65,8 @@ func symptomOf(r *Run, goal Goal) symptom {
 	return s
 }
 
+func (s symptom) isStuck() bool { return s.unmet != recovery.Requirement{} }
+
 func (s symptom) aboutAnswers() bool { return s.violates && s.property == check.Linearizability }
 
 // withoutNumbers returns the first line of a message without the words that have digits: the indexes, terms
@@ -79,6 +87,8 @@ func (s symptom) narrow(goal Goal) Goal {
 func (s symptom) shows(r *Run) bool {
 	switch {
 	case s.violates && s.violation(r) == nil, s.panic != "" && s.panicked(r) == nil:
+		return false
+	case r.stuck().Unmet != s.unmet || r.stuck().Fault != s.stuckAt:
 		return false
 	case s.judged && !r.machine.JudgesAllAnswers():
 		return false

@@ -57,7 +57,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err := s.minimise(config, slices.Concat(w.Begin, events)); err != nil {
 		return Witness{}, err
 	}
-	if kept != (symptom{}) || s.needsBreak {
+	if (kept != symptom{} || s.needsBreak) && !kept.isStuck() {
 		s.shrinkOtherRuns(w, goal, found)
 	}
 	return Witness{
@@ -115,9 +115,16 @@ func (s *shrinker) minimise(config core.Config, events []core.Event) error {
 	if err != nil {
 		return err
 	}
-	if !s.chooseDirectForm(recorded) {
-		return errNotReproducible
+	// Waiting until a cluster is certainly stuck takes ten times as long, so the first attempt does that only for its result.
+	for _, s.isQuick = range []bool{true, false} {
+		if !s.chooseDirectForm(recorded) {
+			continue
+		}
+		s.shrink()
+		s.isQuick = false
+		if _, reached := s.best.run(s); reached || !s.asksRecovery {
+			return nil
+		}
 	}
-	s.shrink()
-	return nil
+	return errNotReproducible
 }

@@ -18,6 +18,8 @@ type Options struct {
 	// many entries before the snapshot, so that a follower that is only slightly
 	// behind needs no snapshot.
 	CompactAfter core.Index
+	// NoClients leaves out the steps of simulated clients.
+	NoClients bool
 }
 
 // Next returns the next event without injecting faults; see Options.Next.
@@ -42,7 +44,7 @@ func (o Options) Next(c *core.Cluster) (core.Event, bool) {
 	if e := o.nextCompaction(c); e != nil {
 		return e, true
 	}
-	first := earliestEvent(c)
+	first := o.earliestEvent(c)
 	if e := firstReady(c); e != nil && first.event == nil {
 		return e, true
 	}
@@ -81,7 +83,7 @@ func NextVisible(c *core.Cluster) core.Event {
 	if t, isTick := e.(core.Tick); isTick {
 		if n, err := c.Node(t.Node); err == nil {
 			if timer, ok := n.Timer(); !ok || t.Count < timer.Ticks {
-				return earliestEvent(c).event
+				return Options{}.earliestEvent(c).event
 			}
 		}
 	}
@@ -98,7 +100,7 @@ type dueEvent struct {
 
 // earliestEvent returns the event that is due first, ignoring Ready events. The result's
 // event field is nil if nothing is due.
-func earliestEvent(c *core.Cluster) dueEvent {
+func (o Options) earliestEvent(c *core.Cluster) dueEvent {
 	id, timer, hasTimer := earliestTimer(c)
 	op := earliestOperation(c)
 	cl, clientDue := earliestClient(c)
@@ -114,7 +116,7 @@ func earliestEvent(c *core.Cluster) dueEvent {
 		return true
 	}
 	opIsFirst := op != nil && earlier(op.Due)
-	clientIsFirst := cl != nil && earlier(clientDue)
+	clientIsFirst := cl != nil && !o.NoClients && earlier(clientDue)
 	messageIsFirst := m != nil && earlier(m.Due)
 	switch {
 	case messageIsFirst:

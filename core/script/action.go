@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/recovery"
 	"glassraft/core/say"
 	"glassraft/core/schedule"
 )
@@ -98,6 +99,9 @@ type (
 		For          core.Time  // how long faults are injected, from now; 0 means WithinUsual
 		CompactAfter core.Index // see schedule.Options
 	}
+
+	// Quiet plays a quiet phase, as the condition recovers does on a copy, and prints its result.
+	Quiet struct{ Healing recovery.Healing }
 
 	// Again replays the current run on a new branch, with all breaks (deliberate driver bugs) switched off.
 	Again struct{}
@@ -287,6 +291,7 @@ func (a SetWeather) String() string {
 	return s
 }
 
+func (a Quiet) String() string   { return "quiet " + a.Healing.String() }
 func (Again) String() string     { return "again" }
 func (a Title) String() string   { return "title " + a.Text }
 func (a Goal) String() string    { return "goal " + a.Text }

@@ -4,6 +4,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/condition"
+	"glassraft/core/recovery"
 	"glassraft/core/view"
 )
 
@@ -95,6 +96,9 @@ type Situation struct {
 	// Past is the checker that provides counters of the run so far, such as the number of split votes. If
 	// it is nil, all counters are zero.
 	Past *check.Checker
+	// Recovery returns the result of recovery.Check, and is called only if the condition depends on it. If it is nil, the subjects
+	// recovers and recovery have no value.
+	Recovery func() recovery.Verdict
 
 	cluster *core.Cluster // if set, value(KEY) reads this cluster's state machines instead of the frame
 }
@@ -106,6 +110,7 @@ func (s Situation) internal() condition.Situation {
 		Violations:   s.Violations,
 		Linearizable: s.Linearizable,
 		Past:         s.Past,
+		Recovery:     s.Recovery,
 		Cluster:      s.cluster,
 	}
 }
@@ -143,6 +148,9 @@ func (c Condition) Mentions(subjects ...string) bool { return c.internal().Menti
 
 // AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
 func (c Condition) AboutSafety() bool { return c.internal().AboutSafety() }
+
+// AboutRecovery reports whether the condition asks if the cluster would work again.
+func (c Condition) AboutRecovery() bool { return c.internal().AboutRecovery() }
 
 // AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
 // counts violations of any kind.

@@ -8,6 +8,8 @@ import (
 	"go.etcd.io/raft/v3"
 
 	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/recovery"
 	"glassraft/core/say"
 	"glassraft/core/schedule"
 )
@@ -252,4 +254,40 @@ func (r *Runner) setWeather(a SetWeather) error {
 		CompactAfter: a.CompactAfter,
 	}
 	return nil
+}
+
+// runnerRun lets a quiet phase do its events through a runner.
+type runnerRun struct{ *Runner }
+
+func (r runnerRun) Cluster() *core.Cluster { return r.cluster() }
+
+func (r runnerRun) Do(e core.Event) (core.Effects, error) {
+	err := r.doEvent(e)
+	return r.history.Effects(), err
+}
+
+func (r *Runner) quiet(a Quiet) error {
+	checker, ok := r.history.Observer().(*check.Checker)
+	if !ok {
+		return errors.New("a quiet phase needs a run that is checked")
+	}
+	var verdict recovery.Verdict
+	err := r.runWithBriefOutput(new(false), func(func(core.Event) error) (err error) {
+		verdict, err = recovery.Play(runnerRun{r}, checker, a.Healing)
+		return err
+	})
+	if err == nil {
+		r.printer.Printf("%s\n", describeRecovery(verdict))
+	}
+	return err
+}
+
+func describeRecovery(v recovery.Verdict) string {
+	switch v.Outcome {
+	case recovery.Works:
+		return "the cluster works again"
+	case recovery.NotPromised:
+		return "recovery is not promised: " + v.Reason
+	}
+	return v.Outcome.String() + ": " + v.Reason
 }

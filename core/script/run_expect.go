@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/recovery"
 	"glassraft/core/view"
 )
 
@@ -32,7 +33,7 @@ func (r *Runner) situation() Situation { return r.situationWith((*check.Checker)
 
 // situationWith returns the situation. judge is the checker's method that checks linearizability.
 func (r *Runner) situationWith(judge func(*check.Checker) check.Verdict) Situation {
-	r.undecided = nil
+	r.undecided, r.recovery = nil, nil
 	var frame *view.Frame
 	s := Situation{cluster: r.cluster(), Look: func() *view.Frame {
 		if frame == nil {
@@ -46,6 +47,12 @@ func (r *Runner) situationWith(judge func(*check.Checker) check.Verdict) Situati
 			verdict := judge(c)
 			r.undecided = verdict.Undecided
 			return verdict
+		}
+		s.Recovery = func() recovery.Verdict {
+			if r.recovery == nil {
+				r.recovery = new(recovery.Check(r.cluster(), c))
+			}
+			return *r.recovery
 		}
 	}
 	return s
@@ -70,15 +77,20 @@ func (r *Runner) explainFailure(c Condition) string {
 }
 
 // printUndecided prints a note if a condition holds only because the linearizability check was
-// abandoned.
+// abandoned, or says little about the cluster's recovery.
 func (r *Runner) printUndecided() {
+	if v := r.recovery; v != nil && (v.Outcome == recovery.NotPromised || v.Outcome == recovery.Slow) {
+		r.printer.Printf("%s\n", describeRecovery(*v))
+	}
 	if r.undecided != nil {
 		r.printer.PrintUndecided(r.undecided)
 	}
 }
 
 // conditionReached reports whether a condition holds during a run. It first uses the cheap JudgeOften,
-// which skips the newest answers, and checks those only if the condition seems to hold.
+// which skips the newest answers, and assumes that the cluster recovers. It checks both only if the condition seems to hold.
 func (r *Runner) conditionReached(c Condition) bool {
-	return c.Holds(r.situationWith((*check.Checker).JudgeOften)) && c.Holds(r.situation())
+	quick := r.situationWith((*check.Checker).JudgeOften)
+	quick.Recovery = func() recovery.Verdict { return recovery.Verdict{} }
+	return c.Holds(quick) && c.Holds(r.situation())
 }

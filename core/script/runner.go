@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/recovery"
 	"glassraft/core/schedule"
 	"glassraft/core/script/internal/transcript"
 )
@@ -41,6 +42,7 @@ type Runner struct {
 	// undecided is why the linearizability check of the last condition was abandoned. It is nil if the
 	// check was complete or unnecessary.
 	undecided error
+	recovery  *recovery.Verdict // that of the last condition; nil if it did not ask
 }
 
 // Outcome is the result of one command.
@@ -290,6 +292,8 @@ func (r *Runner) dispatch(action Action) error {
 		return r.runUntil(a)
 	case SetWeather:
 		return r.setWeather(a)
+	case Quiet:
+		return r.quiet(a)
 	case Again:
 		return r.replayWithoutBreaks()
 	case Expect:

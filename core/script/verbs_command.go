@@ -9,8 +9,11 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/syntax"
+	"glassraft/core/recovery"
 	"glassraft/core/schedule"
 )
+
+var healings = syntax.Names(recovery.All, recovery.Majority)
 
 // commandVerbs are the verbs that aren't a single event.
 var commandVerbs = []Verb{
@@ -67,6 +70,16 @@ var commandVerbs = []Verb{
 		Before:  setupThreeNodes,
 		Example: "hostility rough for=2s seed=7",
 		parse:   parseHostility,
+	},
+	{
+		Name: "quiet", Group: GroupMany, words: healings,
+		Usage:   strings.Join(healings, "|"),
+		Meaning: "Plays one of the two quiet phases with which `recovers` is judged, and says how it ended. It heals all faults, or all but those of a minority, and then asks the cluster to read, write, change its members and hand over.",
+		Before:  setupElected + "partition 1 | 2,3\n",
+		Example: "quiet all",
+		parse: func(a *args) Action {
+			return Quiet{recovery.Healing(max(slices.Index(healings, a.oneOf("healing", healings)), 0))}
+		},
 	},
 	{
 		Name: "again", Group: GroupMany,

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/recovery"
 	"glassraft/core/view"
 )
 
@@ -17,6 +18,7 @@ type Situation struct {
 	Violations   []check.Violation
 	Linearizable func() check.Verdict
 	Past         *check.Checker
+	Recovery     func() recovery.Verdict
 	Cluster      *core.Cluster // if set, value(KEY) reads this cluster's state machines instead of the frame
 }
 
@@ -170,6 +172,9 @@ func (c *comparison) evalAt(left, right scope, explain bool) result {
 	o := result{holds: c.applyOperator(a, b)}
 	if explain {
 		o.reasons = []string{c.reason(a, b, left, right, o.holds)}
+		if a.because != "" {
+			o.reasons[0] += ": " + a.because
+		}
 	}
 	return o
 }

@@ -93,6 +93,9 @@ func (e expression) reads() (parts hooks.Parts) {
 // AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
 func (c Condition) AboutSafety() bool { return c.Mentions("safe", "violated") }
 
+// AboutRecovery reports whether the condition depends on a quiet phase.
+func (c Condition) AboutRecovery() bool { return c.Mentions("recovers", "recovery") }
+
 // AboutSteps reports whether the condition depends on the checks of single steps: it names one of check.StepRules, or
 // counts violations of any kind.
 func (c Condition) AboutSteps() bool { return c.Mentions("safe") || c.root.countsWrongSteps() }

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/recovery"
 	"glassraft/core/view"
 	"glassraft/fsm"
 )
@@ -145,6 +146,17 @@ func (s scope) counter(of func(*check.Checker) int) value {
 // is violated.
 func (s scope) safe() value {
 	return boolValue(len(s.Violations) == 0 && len(s.linearizability().Violations) == 0)
+}
+
+// recovery returns a value that depends on the outcome of a quiet phase, with the reason for that.
+func (s scope) recovery(of func(recovery.Outcome) value) value {
+	if s.Recovery == nil {
+		return value{missing: "no cluster is at hand"}
+	}
+	verdict := s.Recovery()
+	v := of(verdict.Outcome)
+	v.because = verdict.Reason
+	return v
 }
 
 func (s scope) linearizability() check.Verdict {

@@ -4,6 +4,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/syntax"
+	"glassraft/core/recovery"
 	"glassraft/core/view"
 )
 
@@ -303,6 +305,22 @@ var subjects = []subject{
 		meaning: "No property has been violated so far. Linearizability counts as kept if checking it would take too long, or if the state machine is not the key-value store.",
 		example: "not safe",
 		read:    scope.safe,
+	},
+	{
+		word: "recovers", kind: boolKind,
+		meaning: "If the faults stopped now, the cluster would not be stuck. That is tried on a copy. It also holds where Raft promises nothing, as after a wiped disk. A search, and `run until`, ask whether it fails only at their end.",
+		example: "not recovers",
+		read: func(p scope) value {
+			return p.recovery(func(o recovery.Outcome) value { return boolValue(o != recovery.Stuck) })
+		},
+	},
+	{
+		word: "recovery", kind: nameKind, names: syntax.Names(recovery.Works, recovery.Slow, recovery.NotPromised, recovery.Stuck),
+		meaning: "The whole answer behind `recovers`. A cluster is slow if it needs more than 40 election timeouts, and stuck if 400 are not enough.",
+		example: "recovery = works",
+		read: func(p scope) value {
+			return p.recovery(func(o recovery.Outcome) value { return value{word: o.String()} })
+		},
 	},
 	{
 		word: "violated", kind: numberKind,

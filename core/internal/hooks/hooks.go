@@ -22,4 +22,9 @@ var (
 	Report func(checker, violation any)
 	// StepDigest returns a hash of what the checks of single steps remember; 0 if they are off.
 	StepDigest func(checker any) uint64
+	// Past returns the checker's past.Past.
+	Past func(checker any) any
 )
+
+// CheckRecoveryQuickly is like recovery.Check, but takes a slow cluster for a stuck one. Package recovery sets it.
+var CheckRecoveryQuickly func(cluster, checker any) any

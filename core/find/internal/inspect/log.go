@@ -4,17 +4,11 @@ import (
 	"math"
 
 	"glassraft/core"
+	"glassraft/core/internal/past"
 )
 
 // LastID returns the id of the last entry in a node's log, including entries that are not on disk yet.
-func LastID(n *core.Node) core.LogID {
-	if unsaved := n.Unsaved(); len(unsaved) > 0 {
-		last := unsaved[len(unsaved)-1]
-		return core.LogID{Term: core.Term(last.GetTerm()), Index: core.Index(last.GetIndex())}
-	}
-	_, last := n.Disk().LogState()
-	return last
-}
+func LastID(n *core.Node) core.LogID { return past.LastID(n) }
 
 // LastIndex returns the index of LastID.
 func LastIndex(n *core.Node) core.Index { return LastID(n).Index }

@@ -1,6 +1,10 @@
 package knownfault
 
-import "strings"
+import (
+	"strings"
+
+	"glassraft/core/recovery"
+)
 
 // Fault is the heading of a section of docs/library-faults.md, or "" for no fault.
 type Fault string
@@ -37,6 +41,9 @@ func All() []Fault {
 	faults := make([]Fault, len(catalogue))
 	for i, row := range catalogue {
 		faults[i] = row.fault
+	}
+	for _, heading := range recovery.Faults() {
+		faults = append(faults, Fault(heading))
 	}
 	return faults
 }

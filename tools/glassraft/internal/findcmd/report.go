@@ -37,7 +37,8 @@ func (f *findCommand) report(r shardResults) error {
 			stepGaps = r.progress().StepGaps()
 		}
 	}
-	for _, gap := range slices.Concat(gaps, stepGaps) {
+	recoveryGaps := r.progress().RecoveryGaps()
+	for _, gap := range slices.Concat(gaps, stepGaps, recoveryGaps) {
 		fmt.Fprintf(f.stderr, "note: %v\n", gap)
 	}
 	known := r.progress().KnownFaults()
@@ -51,7 +52,8 @@ func (f *findCommand) report(r shardResults) error {
 		case each.Seed == 0 && r.Finished:
 			safetyHasGaps := len(gaps) > 0 && isAboutSafety(r.Conditions[i])
 			stepsHaveGaps := len(stepGaps) > 0 && isAboutSteps(r.Conditions[i])
-			caveat := gapCaveat(safetyHasGaps || stepsHaveGaps)
+			recoveryHasGaps := len(recoveryGaps) > 0 && isAboutRecovery(r.Conditions[i])
+			caveat := gapCaveat(safetyHasGaps || stepsHaveGaps || recoveryHasGaps)
 			if len(known) > 0 {
 				caveat += ", apart from known faults"
 			}
@@ -122,6 +124,11 @@ func isAboutSafety(condition string) bool {
 func isAboutSteps(condition string) bool {
 	c, err := script.ParseCondition(condition)
 	return err != nil || c.AboutSteps()
+}
+
+func isAboutRecovery(condition string) bool {
+	c, err := script.ParseCondition(condition)
+	return err != nil || c.AboutRecovery()
 }
 
 // gapCaveat returns the caveat to print after "never" if a safety check was off or undecided.

@@ -1,0 +1,59 @@
+package past
+
+import "glassraft/core"
+
+// Past is a value, so an assignment copies it. The zero value is that of a run without events.
+type Past struct {
+	Newest   core.Membership // the configuration at the highest index that any node has applied
+	newestAt core.Index
+
+	LostDisk bool // a disk was wiped or restored, or a new cluster was forced
+	Panicked bool
+
+	// LeaveBlocked is the latest term whose leader applied its last entry in a joint configuration that should end by itself, but
+	// during a transfer.
+	LeaveBlocked core.Term
+}
+
+// Observe follows the latest event of a cluster.
+func (p *Past) Observe(c *core.Cluster, effects core.Effects) {
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.NodeAdded:
+			p.noteConfiguration(fx.Membership, 0)
+		case core.MembershipChanged:
+			p.noteConfiguration(fx.Membership, fx.ID.Index)
+		case core.DiskWiped, core.DiskRestored, core.ClusterForced:
+			p.LostDisk = true
+		case core.NodePanicked:
+			p.Panicked = true
+		}
+	}
+	if p.Newest.AutoLeave {
+		p.noteBlockedLeave(c)
+	}
+}
+
+func (p *Past) noteConfiguration(m core.Membership, at core.Index) {
+	if at > p.newestAt || len(p.Newest.Voters) == 0 {
+		p.Newest, p.newestAt = m, at
+	}
+}
+
+func (p *Past) noteBlockedLeave(c *core.Cluster) {
+	for _, n := range c.Nodes() {
+		if _, transfers := n.Transferee(); transfers && n.Membership().AutoLeave && n.Applied() == LastID(n).Index {
+			p.LeaveBlocked = n.State().Term
+		}
+	}
+}
+
+// LastID returns the id of the last entry in a node's log, including entries that are not on disk yet.
+func LastID(n *core.Node) core.LogID {
+	if unsaved := n.Unsaved(); len(unsaved) > 0 {
+		last := unsaved[len(unsaved)-1]
+		return core.LogID{Term: core.Term(last.GetTerm()), Index: core.Index(last.GetIndex())}
+	}
+	_, last := n.Disk().LogState()
+	return last
+}

@@ -1,0 +1,96 @@
+package recovery
+
+import (
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/internal/hooks"
+)
+
+func init() {
+	hooks.CheckRecoveryQuickly = func(cluster, checker any) any {
+		return checkWith(cluster.(*core.Cluster), checker.(*check.Checker), false)
+	}
+}
+
+// Check says whether a cluster would work again if the faults stopped now. The checker must have seen the whole run. Check changes
+// nothing in the run, but like Cluster.Clone it must not be called while anything else uses the cluster.
+//
+// The verdict depends only on the run. Its seed chooses which of the two phases loses the messages that are in flight, which compacts
+// the logs first, and which nodes stay down.
+func Check(cluster *core.Cluster, checker *check.Checker) Verdict {
+	return checkWith(cluster, checker, true)
+}
+
+// checkWith is Check. Unless it is patient, it takes a slow cluster for a stuck one.
+func checkWith(cluster *core.Cluster, checker *check.Checker, patient bool) (worst Verdict) {
+	if reason := whyNotPromised(cluster, checker); reason != "" {
+		return Verdict{Outcome: NotPromised, Reason: reason}
+	}
+	for _, healing := range []Healing{All, Majority} {
+		v := try(cluster, checker, healing, patient)
+		if v.Outcome == NotPromised && healing == Majority {
+			continue // The choice of that majority was the check's own.
+		}
+		if v.isWorse(worst) {
+			worst = v
+		}
+		if worst.Outcome == Stuck && worst.Fault == "" {
+			break
+		}
+	}
+	return worst
+}
+
+// try does one quiet phase on a copy.
+func try(cluster *core.Cluster, checker *check.Checker, healing Healing, patient bool) Verdict {
+	play := func(observer *check.Checker, patient bool) Verdict {
+		copied, err := cluster.Clone()
+		if err != nil {
+			return Verdict{Outcome: NotPromised, Reason: cannotGoOn}
+		}
+		v, _ := newPhase(&trial{copied, observer}, checker, healing, patient).play()
+		return v
+	}
+	v := play(nil, patient)
+	if v.Outcome != Stuck {
+		return v
+	}
+	// The checks of safety cost as much as the events, so they only run before the library is accused.
+	observer := checker.Clone().(*check.Checker)
+	if play(observer, false); len(observer.Violations()) > 0 {
+		return Verdict{Outcome: NotPromised, Reason: isUnsafe, Healing: healing}
+	}
+	return v
+}
+
+// Run is a run in which a quiet phase can be played, such as a history.History.
+type Run interface {
+	Cluster() *core.Cluster
+	Do(core.Event) (core.Effects, error)
+}
+
+// Play does the events of one of Check's phases in a run itself, which the checker has seen. It waits only 40 election timeouts for each
+// requirement, so it says Stuck where Check may say Slow. If nothing is promised from the start, it does no event. It returns the
+// error of an event that the run refuses.
+func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
+	if reason := whyNotPromised(r.Cluster(), checker); reason != "" {
+		return Verdict{Outcome: NotPromised, Reason: reason, Healing: healing}, nil
+	}
+	return newPhase(r, checker, healing, false).play()
+}
+
+// trial is the copy of a run.
+type trial struct {
+	cluster *core.Cluster
+	checker *check.Checker // may be nil
+}
+
+func (t *trial) Cluster() *core.Cluster { return t.cluster }
+
+func (t *trial) Do(e core.Event) (core.Effects, error) {
+	effects, err := t.cluster.Do(e)
+	if err == nil && t.checker != nil {
+		t.checker.Observe(t.cluster, e, effects)
+	}
+	return effects, err
+}

@@ -1,0 +1,136 @@
+package recovery
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+)
+
+// These keep the draws of a phase independent of each other.
+const (
+	drawLoss uint64 = iota
+	drawCompaction
+	drawKeptLeader
+	drawHeir
+	drawFirstDown
+)
+
+const fullSpeed core.Permille = 1000
+
+// heal ends all faults. The two phases of a check end them in opposite ways: one loses the messages that are in flight, and one
+// compacts the logs, so that a member that is behind needs a snapshot.
+func (p *phase) heal() {
+	isTurnOf := func(purpose uint64) bool { return Healing(p.draw(purpose)%2) == p.healing }
+	for id := range p.healthy.All() {
+		p.healNode(id)
+	}
+	p.healNetwork(isTurnOf(drawLoss))
+	if isTurnOf(drawCompaction) {
+		for id := range p.healthy.All() {
+			p.compact(id)
+		}
+	}
+	if p.healing == Majority {
+		p.leaveMajority()
+	}
+}
+
+func (p *phase) healNetwork(losesMessages bool) {
+	c := p.run.Cluster()
+	isCut := func(id core.LinkID) bool {
+		_, cut, _ := c.Link(id)
+		return cut
+	}
+	if slices.ContainsFunc(c.LinksApart(), isCut) {
+		p.do(core.Heal{})
+	}
+	c = p.run.Cluster()
+	link := core.Link{LatencyMin: c.Config().Link.LatencyMin, LatencyMax: c.Config().Link.LatencyMax}
+	if c.UsualLink() != link || len(c.LinksApart()) > 0 {
+		p.do(core.SetLink{Link: link})
+	}
+	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
+		switch isLate := m.Due > p.now()+p.timeout; {
+		case !m.Local() && (losesMessages || isLate):
+			p.do(core.Drop{Msg: m.ID})
+		case m.Held:
+			p.do(core.Release{Msg: m.ID})
+		}
+	}
+}
+
+func (p *phase) healNode(id core.NodeID) {
+	if p.node(id).Paused() {
+		p.do(core.Resume{Node: id})
+	}
+	if p.node(id).DiskSpeed() != fullSpeed {
+		p.do(core.SetDisk{Node: id, Speed: fullSpeed})
+	}
+	for e := p.lateOperation(id); e != nil && !p.isOver(); e = p.lateOperation(id) {
+		p.do(e)
+	}
+	if !p.node(id).Up() {
+		p.do(core.Restart{Node: id})
+	}
+	if p.node(id).ClockSpeed() != fullSpeed {
+		p.do(core.SetClock{Node: id, Speed: fullSpeed})
+	}
+	top := p.node(id).Options().ElectionTickTop
+	if timer, runs := p.node(id).Timer(); runs && timer.Election && timer.Total > top {
+		p.do(core.SetTimeout{Node: id, Ticks: top})
+	}
+}
+
+// lateOperation returns the next operation of a thread whose queue still has the due times of a slow disk, or nil.
+func (p *phase) lateOperation(id core.NodeID) core.Event {
+	isLate := func(o *core.Operation) bool { return o.Due > p.now()+p.timeout }
+	write, apply := p.node(id).NextOperations()
+	switch writes, applies := p.node(id).Pending(); {
+	case write != nil && slices.ContainsFunc(writes, isLate):
+		return core.AppendThread{Node: id, Now: true}
+	case apply != nil && slices.ContainsFunc(applies, isLate):
+		return core.ApplyThread{Node: id, Now: true}
+	}
+	return nil
+}
+
+func (p *phase) compact(id core.NodeID) {
+	if !p.node(id).Up() {
+		return
+	}
+	if p.node(id).CheckSnapshot() == nil {
+		p.do(core.TakeSnapshot{Node: id})
+	}
+	if purged, _ := p.node(id).Disk().LogState(); p.node(id).Compactable() > purged.Index {
+		p.do(core.Compact{Node: id, Index: p.node(id).Compactable()})
+	}
+}
+
+// leaveMajority crashes nodes for as long as the rest is a majority of the newest configuration, and of each that one of them uses.
+func (p *phase) leaveMajority() {
+	order := p.healthy.IDs()
+	first := int(p.draw(drawFirstDown) % uint64(len(order)))
+	leader := p.leader()
+	keepsLeader := p.draw(drawKeptLeader)%3 == 0
+	if leader != nil && !keepsLeader {
+		first = slices.Index(order, leader.ID())
+	}
+	for _, id := range slices.Concat(order[first:], order[:first]) {
+		isKept := leader != nil && keepsLeader && id == leader.ID()
+		if rest := p.healthy.Without(id); !isKept && p.isMajorityEverywhere(rest) {
+			p.healthy = rest
+			p.do(core.Crash{Node: id})
+		}
+	}
+}
+
+func (p *phase) isMajorityEverywhere(nodes nodeset.Set) bool {
+	for id := range nodes.All() {
+		if voters := membership.VotersOf(p.node(id).Membership()); voters.All() != 0 && !voters.IsQuorum(nodes) {
+			return false
+		}
+	}
+	return membership.VotersOf(p.past.Newest).IsQuorum(nodes)
+}

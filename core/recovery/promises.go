@@ -1,0 +1,60 @@
+package recovery
+
+import (
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
+)
+
+// These are the reasons for NotPromised. Saved searches count their runs under them.
+const (
+	isUnsafe       = "a guarantee of Raft is broken"
+	hasPanicked    = "a node panics"
+	lostDisk       = "a disk was wiped or restored, or a new cluster was forced"
+	breaksContract = "a driver breaks its contract, or lacks a rule"
+	lacksMajority  = "the nodes that can run are no majority of a configuration in use"
+	timesOutEarly  = "the election timeout is too short for the network and the disks, or is not random"
+	cannotGoOn     = "the simulation cannot go on"
+)
+
+func pastOf(checker *check.Checker) past.Past { return hooks.Past(checker).(past.Past) }
+
+// whyNotPromised returns the reason why Raft promises a cluster no progress, or "".
+func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
+	before := pastOf(checker)
+	switch {
+	case before.LostDisk:
+		return lostDisk
+	case len(checker.Violations()) > 0:
+		return isUnsafe
+	case before.Panicked:
+		return hasPanicked
+	case !membership.VotersOf(before.Newest).IsQuorum(nodeset.UpTo(len(c.Nodes()))):
+		return lacksMajority
+	case checker.Mistakes() > 0:
+		return breaksContract
+	}
+	for _, n := range c.Nodes() {
+		switch o := n.Options(); {
+		case o.Breaks != 0 || o.Without != 0 || !o.ReportSnapshots:
+			return breaksContract
+		case !hasTime(c.Config(), o):
+			return timesOutEarly
+		}
+	}
+	return ""
+}
+
+// hasTime reports whether a node's timeouts meet the paper's requirement (§5.6): a round of messages takes less time than the
+// shortest one, and their range is wide enough for one candidate to be ahead (§9.3).
+func hasTime(config core.Config, o core.Options) bool {
+	round := 2 * config.Link.LatencyMax
+	if o.AsyncStorageWrites {
+		round += 2 * config.Disk.WriteMax
+	}
+	ticks := func(n int) core.Time { return core.Time(n) * config.TickInterval }
+	return round+ticks(o.HeartbeatTick) < ticks(o.ElectionTick) && ticks(o.ElectionTickTop-o.ElectionTick) >= round/2
+}

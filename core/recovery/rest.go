@@ -1,0 +1,103 @@
+package recovery
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/tracker"
+
+	"glassraft/core"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
+)
+
+// comeToRest waits until the cluster has been at rest for a whole election timeout.
+func (p *phase) comeToRest() bool {
+	since, latest := p.now(), lacks(elects, 0, "no leader lasts")
+	return p.await(func() lack {
+		if l := p.unrest(); l.describe != nil {
+			since, latest = p.now(), l
+			return l
+		}
+		if p.now()-since < p.timeout {
+			return latest
+		}
+		return lack{}
+	})
+}
+
+// leader returns the node that runs and leads the highest term, or nil.
+func (p *phase) leader() (leader *core.Node) {
+	for _, n := range p.nodes() {
+		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
+			leader = n
+		}
+	}
+	return leader
+}
+
+// membersUnder returns the nodes that may run, and that a leader counts as members.
+func (p *phase) membersUnder(leader *core.Node) nodeset.Set {
+	return membersOf(leader.Membership()) & p.healthy
+}
+
+// unrest returns the first thing that a cluster at rest would have, and that this one lacks.
+func (p *phase) unrest() lack {
+	leader := p.leader()
+	if leader == nil {
+		return lacks(elects, 0, "there is still no leader")
+	}
+	id, state, last := leader.ID(), leader.State(), past.LastID(leader).Index
+	members := p.membersUnder(leader)
+	find := func(fails func(*core.Node) bool) core.NodeID {
+		for member := range members.All() {
+			if fails(p.node(member)) {
+				return member
+			}
+		}
+		return 0
+	}
+	if n := find(func(n *core.Node) bool { return n.State().Term != state.Term || n.State().Leader != id }); n != 0 {
+		return lacks(follows, n, "%v still doesn't follow %v", n, id)
+	}
+	if to, transfers := leader.Transferee(); transfers {
+		return lacks(giveUp, id, "%v still tries to hand over to %v", id, to)
+	}
+	if n := find(func(n *core.Node) bool { return past.LastID(n).Index < last }); n != 0 {
+		return lacks(catchesUp, n, "%v still lacks entry %d", n, past.LastID(p.node(n)).Index+1)
+	}
+	if state.Commit < last {
+		return lacks(commits, id, "%v has still not committed entry %d", id, state.Commit+1)
+	}
+	if n := find(func(n *core.Node) bool { return n.Applied() < last || p.awaitsThread(n.ID()) }); n != 0 {
+		return lacks(applies, n, "%v has still not applied entry %d", n, min(p.node(n).Applied()+1, last))
+	}
+	return p.leadersUnrest(leader, members)
+}
+
+// awaitsThread reports whether the response of one of a node's threads is still on its way to raft.
+func (p *phase) awaitsThread(id core.NodeID) bool {
+	return slices.ContainsFunc(p.run.Cluster().InFlight(), func(m *core.Message) bool { return m.Local() && m.To() == id })
+}
+
+// leadersUnrest is unrest for a cluster whose members have applied the leader's whole log.
+func (p *phase) leadersUnrest(leader *core.Node, members nodeset.Set) lack {
+	id, m := leader.ID(), leader.Membership()
+	if m.Joint() && m.AutoLeave {
+		return lacks(leaves, id, "%v has still not left the joint configuration", id)
+	}
+	if !members.Has(id) {
+		return lacks(elects, id, "%v still leads although it is no member", id)
+	}
+	for peer, progress := range leader.Progress() {
+		knowsAll := progress.Match == uint64(past.LastID(leader).Index)
+		maySend := progress.State == tracker.StateReplicate && !progress.Inflights.Full()
+		if members.Has(peer) && peer != id && !(knowsAll && maySend) {
+			return lacks(replicates, peer, "%v still holds back entries from %v", id, peer)
+		}
+	}
+	waits := func(h *core.Handle) bool { return h.ID.Node == id && !h.Done() }
+	if leader.UnconfirmedReads() > 0 || slices.ContainsFunc(p.firstReads, waits) {
+		return lacks(reads, id, "%v has still not answered a read", id)
+	}
+	return lack{}
+}

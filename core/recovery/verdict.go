@@ -1,0 +1,74 @@
+package recovery
+
+// Outcome says whether a cluster would work again.
+type Outcome uint8
+
+// The outcomes are in ascending order of how much they matter.
+const (
+	Works       Outcome = iota // it meets every requirement
+	Slow                       // it does, but one takes longer than 40 election timeouts
+	NotPromised                // Raft promises nothing in this situation, or the check cannot tell
+	Stuck                      // it misses a requirement, also after 400 election timeouts
+)
+
+var outcomeNames = [...]string{Works: "works", Slow: "slow", NotPromised: "not-promised", Stuck: "stuck"}
+
+// String returns the outcome's name in conditions.
+func (o Outcome) String() string { return outcomeNames[o] }
+
+// Healing says which nodes take part in a quiet phase.
+type Healing uint8
+
+const (
+	All      Healing = iota // every node runs
+	Majority                // as many nodes as the cluster can spare stay down, usually the leader too
+)
+
+// String returns the healing's name in scripts.
+func (h Healing) String() string { return [...]string{All: "all", Majority: "majority"}[h] }
+
+// Verdict is the result of a check.
+type Verdict struct {
+	Outcome Outcome
+	// Reason is a sentence without a full stop: what is stuck or slow, or why nothing is promised. It is empty for Works.
+	Reason  string
+	Healing Healing     // the phase that Reason is about
+	Unmet   Requirement // for Stuck and Slow
+	// Fault is the known fault of the library that explains why the cluster is stuck, as its heading in docs/library-faults.md. It is
+	// empty if there is none.
+	Fault string
+}
+
+// isWorse reports whether a verdict matters more than another. A known fault must not hide an unknown one.
+func (v Verdict) isWorse(than Verdict) bool {
+	if v.Outcome == Stuck && than.Outcome == Stuck {
+		return v.Fault == "" && than.Fault != ""
+	}
+	return v.Outcome > than.Outcome
+}
+
+// Requirement is something that a cluster without faults must do. A member here is a voter or a learner that runs.
+type Requirement struct {
+	Name     string
+	Sentence string
+}
+
+var (
+	elects     = Requirement{"leader", "A voter becomes the leader, and stays it (Raft paper §5.2)."}
+	follows    = Requirement{"follow", "Every member follows that leader, in its term (§5.1)."}
+	giveUp     = Requirement{"transfer-ends", "A hand-over that doesn't succeed is given up (dissertation §3.10)."}
+	catchesUp  = Requirement{"catch-up", "Every member gets the leader's whole log (§5.3), or a snapshot in its place (§7)."}
+	commits    = Requirement{"commit", "The leader commits its whole log (§5.4.2, §8)."}
+	applies    = Requirement{"apply", "Every member applies all committed entries (§5.3)."}
+	leaves     = Requirement{"leave-joint", "The leader leaves a joint configuration that is meant to end by itself (ConfChangeTransition)."}
+	replicates = Requirement{"replicate", "The leader knows that each member has caught up, and may send it more (the library's design.md)."}
+	reads      = Requirement{"read", "A read at any member is answered, and so is one that the leader has accepted before (ReadIndex)."}
+	writes     = Requirement{"write", "An idle cluster takes a write at any member that may forward it, and at the leader one of any size (Config)."}
+	changes    = Requirement{"change", "An idle leader takes a change of the membership (ProposeConfChange)."}
+	handsOver  = Requirement{"hand-over", "A hand-over to a voter that has caught up succeeds (dissertation §3.10)."}
+)
+
+// Requirements returns all requirements, in the order in which a quiet phase tests them.
+func Requirements() []Requirement {
+	return []Requirement{elects, follows, giveUp, catchesUp, commits, applies, leaves, replicates, reads, writes, changes, handsOver}
+}
