@@ -178,6 +178,7 @@ func (x *explorer) successors(at int) []transition {
 			r, _ = x.replay(path)
 		}
 		if r.do(e) == nil {
+			r.recovery.isDue = true // A path can end in any state.
 			reaches := x.goal(r.Run)
 			list = append(list, transition{e, r.digest(), reaches, checksKey(r.Run), stepsKey(r.Run)})
 		}

@@ -1,6 +1,13 @@
 package find
 
-import "glassraft/core/internal/english"
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/recovery"
+)
 
 // Gap describes a check that was off or undecided in some runs. These runs may have broken a guarantee
 // although the search found nothing.
@@ -99,4 +106,27 @@ func (g *Gap) add(checks string) {
 	if checks != checksComplete && checks != stepsChecked {
 		g.Runs, g.Reason = g.Runs+1, gapReasons[checks]
 	}
+}
+
+// recoveryGap begins the keys of Coverage for the runs whose recovery was slow or not judged. The reason follows.
+const recoveryGap = "recovery: "
+
+func addRecoveryGap(c Coverage, r *Run) {
+	switch v := r.recovery.verdict; {
+	case !r.hasRecoveryVerdict():
+	case v.Outcome == recovery.NotPromised:
+		c[recoveryGap+"recovery was not promised: "+v.Reason] = 1
+	case v.Outcome == recovery.Slow:
+		c[recoveryGap+"the cluster recovered, but slowly"] = 1
+	}
+}
+
+// RecoveryGaps is like Gaps for a condition that is script.Condition.AboutRecovery. It also counts the runs that recovered slowly.
+func (r Result) RecoveryGaps() (gaps []Gap) {
+	for _, key := range slices.Sorted(maps.Keys(r.Coverage)) {
+		if reason, is := strings.CutPrefix(key, recoveryGap); is {
+			gaps = append(gaps, Gap{r.Coverage[key], reason})
+		}
+	}
+	return gaps
 }

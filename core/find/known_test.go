@@ -53,3 +53,38 @@ func TestASearchOfTwoNodesFindsTheirKnownFault(t *testing.T) {
 	require.NoError(t, err)
 	require.NotZero(t, result.Found[0])
 }
+
+func TestASearchPassesOverADeadEndOrPrintsIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("does hundreds of runs")
+	}
+	t.Parallel()
+	const condition = "not recovers"
+	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, condition)}, Runs: 300}
+	passedOver, err := s.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	require.Zero(t, passedOver.Found[0])
+	require.NotEmpty(t, passedOver.KnownFaults())
+
+	s.World.SkipKnownFaults = false
+	counted, err := s.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	witness, err := s.World.Shrink(s.Goals[0], counted.Found[0])
+	require.NoError(t, err)
+	text := witness.Script(mustParse(t, condition))
+	require.Regexp(t, `\nexpect not recovers\n\nquiet \w+\n# This is a known fault .*\nsay .* still .* without faults.*\n$`, text)
+	playsWell(t, text)
+
+	again := &listener{T: t}
+	find.NeverAgain(again, find.Usual(), text)
+	require.Contains(t, again.errors, "without faults")
+}
+
+func TestASearchCountsTheRunsWhoseRecoveryIsNotPromised(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Config.Options.ReportSnapshots = false
+	result, err := find.Search{World: w, Goals: []find.Goal{goal(t, "not recovers")}, Runs: 3}.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	require.Equal(t, []find.Gap{{Runs: 3, Reason: "recovery was not promised: a driver breaks its contract, or lacks a rule"}}, result.RecoveryGaps())
+}

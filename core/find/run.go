@@ -26,7 +26,7 @@ type Run struct {
 	machine *machine.Checker // nil unless the run has a state machine of your own
 
 	faults         knownfault.Tracker
-	repeatsRequest bool    // the duplicate of a request without a session has arrived; see duplicates.go
+	repeatsRequest bool    // the duplicate of a request without a session has arrived; see withoutRepeatedRequests
 	viewer         *viewer // nil until a condition is evaluated
 	judgeCalled    bool    // a goal has asked whether the answers are linearizable
 	recovery       recoveryCheck

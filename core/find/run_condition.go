@@ -78,3 +78,36 @@ func (v *viewer) recovers() recovery.Verdict {
 	}
 	return r.checkRecovery()
 }
+
+// recoveryCheck is what a run knows about its recovery. A check costs as much as a whole run, so it waits for the end.
+type recoveryCheck struct {
+	wasAsked bool // a goal depends on it
+	isDue    bool // the run has ended
+	// only is the one phase that a quick check does, or nil for the full check. A quick one may take a slow cluster for a stuck one.
+	only *recovery.Healing
+
+	verdict recovery.Verdict
+	events  int // the cluster's event count at that verdict, plus 1; 0 if there is none
+}
+
+func (r *Run) checkRecovery() recovery.Verdict {
+	if !r.hasRecoveryVerdict() {
+		r.recovery.events = r.Cluster.Events() + 1
+		if r.recovery.only != nil {
+			r.recovery.verdict = hooks.CheckRecoveryQuickly(r.Cluster, r.Checker, *r.recovery.only).(recovery.Verdict)
+		} else {
+			r.recovery.verdict = recovery.Check(r.Cluster, r.Checker)
+		}
+	}
+	return r.recovery.verdict
+}
+
+func (r *Run) hasRecoveryVerdict() bool { return r.recovery.events == r.Cluster.Events()+1 }
+
+// stuck returns the verdict if a goal has found that the run is stuck at this moment, and otherwise the zero value.
+func (r *Run) stuck() recovery.Verdict {
+	if r.hasRecoveryVerdict() && r.recovery.verdict.Outcome == recovery.Stuck {
+		return r.recovery.verdict
+	}
+	return recovery.Verdict{}
+}

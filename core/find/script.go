@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -30,9 +29,14 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 	w.Config.CheckSteps = w.needsStepChecks(c)
 	lines, end := commandLines(w)
 	if !w.shortest {
-		lines = w.prune(ctx, w.condense(ctx, lines, c), c)
-		if condensed := w.playScript(lines, c); condensed != nil {
-			end = condensed // its indexes and terms may differ
+		quick := w
+		quick.onlyPhase = w.symptom.phase()
+		shorter := quick.prune(ctx, quick.condense(ctx, lines, c), c)
+		if len(shorter) > readableLinesMax {
+			shorter = quick.abridge(ctx, shorter, c)
+		}
+		if condensed := w.playScript(shorter, c, abridgedEventsMax); condensed != nil {
+			lines, end = shorter, condensed // its indexes and terms may differ
 		}
 	}
 	var b strings.Builder
@@ -83,7 +87,7 @@ func (w Witness) replayTo(c script.Condition, events []core.Event) *Run {
 	if err != nil {
 		return nil
 	}
-	if r.recovery.isDue = true; !w.symptom.narrow(When(c))(r) {
+	if r.recovery.isDue, r.recovery.only = true, w.onlyPhase; !w.symptom.narrow(When(c))(r) {
 		return nil
 	}
 	return r
@@ -208,61 +212,6 @@ func batchDeliveries(c *core.Cluster, events []core.Event) (string, int) {
 		return fmt.Sprintf("deliver-msgs %s type=%v", node, kind), n
 	}
 	return "", 0
-}
-
-// readableEventsMax is how many events a reader can follow one by one.
-const readableEventsMax = 40
-
-// condense replaces several commands by one stabilize where the condition still holds at the end.
-// That can add events, but not more than a reader can follow.
-func (w Witness) condense(ctx context.Context, lines []string, c script.Condition) []string {
-	const linesMin = 3 // replacing fewer commands would not make the script easier to read
-	for from := 0; from < len(lines); from++ {
-		// Each remaining line is at least one event, so skip candidates with more than readableEventsMax
-		// lines.
-		last := len(lines)
-		for to := last; to >= from+linesMin && from+last-to <= readableEventsMax && ctx.Err() == nil; to-- {
-			shorter := slices.Concat(lines[:from], []string{"stabilize"}, lines[to:])
-			if w.playScript(shorter, c) != nil {
-				lines = shorter
-				break
-			}
-		}
-	}
-	return lines
-}
-
-// prune removes commands that a later stabilize or deliver-msgs makes redundant.
-func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) []string {
-	for i := 0; i < len(lines) && len(lines) <= readableEventsMax && ctx.Err() == nil; i++ {
-		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.playScript(fewer, c) != nil {
-			return w.prune(ctx, fewer, c)
-		}
-	}
-	return lines
-}
-
-// playScript returns the run that the commands make. It returns nil unless they run within
-// readableEventsMax events, and end with the condition and the witness's symptom.
-func (w Witness) playScript(lines []string, c script.Condition) *Run {
-	file, err := script.Parse(script.Format(w.Config, nil) + strings.Join(lines, "\n") + "\n")
-	if err != nil {
-		return nil
-	}
-	runner, err := newSilentRunner(w.Config, w.machine, file)
-	if err != nil {
-		return nil
-	}
-	runner.Watch(func(events int) error {
-		if events > readableEventsMax {
-			return script.ErrCap
-		}
-		return nil
-	})
-	if len(runner.Run().Differences) > 0 || runner.Stopped() != nil {
-		return nil
-	}
-	return w.replayTo(c, runner.History().Events())
 }
 
 // newSilentRunner returns a runner that plays a script with a state machine, and prints nothing.

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find/internal/machine"
+	"glassraft/core/recovery"
 	"glassraft/core/script"
 )
 
@@ -23,9 +24,8 @@ type shrinker struct {
 	// needsBreak is set if the goal is only reached because a driver breaks its contract or lacks a rule. Shrinking
 	// must preserve that.
 	needsBreak bool
-
-	asksRecovery bool // the goal has asked whether a run recovers
-	isQuick      bool // a slow cluster counts as stuck
+	// onlyPhase is the quiet phase in which the run is stuck, if the goal may look at that alone; see recoveryCheck.
+	onlyPhase *recovery.Healing
 }
 
 // shrink makes the run as simple as it can.

@@ -29,6 +29,7 @@ type symptom struct {
 
 	unmet   recovery.Requirement // what a stuck cluster misses
 	stuckAt string               // the known fault at which it is stuck, or ""
+	healing recovery.Healing     // the phase in which it was stuck; a shorter run may be stuck in the other
 }
 
 // symptomOf returns the symptom of a run that has just reached a goal. It prefers a failure of the latest
@@ -43,7 +44,7 @@ func symptomOf(r *Run, goal Goal) symptom {
 		safety, panics, earlier = r.viewer.query.aboutSafety, r.viewer.query.aboutPanics, true
 	}
 	s := symptom{fault: r.metFault(), judged: r.machine.JudgesAllAnswers()}
-	s.unmet, s.stuckAt = r.stuck().Unmet, r.stuck().Fault
+	s.unmet, s.stuckAt, s.healing = r.stuck().Unmet, r.stuck().Fault, r.stuck().Healing
 	var violations []check.Violation
 	if safety {
 		violations = slices.Concat(r.Checker.Violations(), r.Checker.Judged().Violations)
@@ -66,6 +67,14 @@ func symptomOf(r *Run, goal Goal) symptom {
 }
 
 func (s symptom) isStuck() bool { return s.unmet != recovery.Requirement{} }
+
+// phase returns the quiet phase in which the run is stuck, or nil.
+func (s symptom) phase() *recovery.Healing {
+	if !s.isStuck() {
+		return nil
+	}
+	return &s.healing
+}
 
 func (s symptom) aboutAnswers() bool { return s.violates && s.property == check.Linearizability }
 

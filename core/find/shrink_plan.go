@@ -124,7 +124,7 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 	if err != nil {
 		return plan{}, false
 	}
-	done.config, r.recovery.isQuick = p.config, s.isQuick
+	done.config, r.recovery.only = p.config, s.onlyPhase
 	if s.initial != nil && s.goal(r) {
 		return done, true
 	}
@@ -143,9 +143,7 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 			return done, true
 		}
 	}
-	reached = (r.finish() || atEnd) && s.goal(r)
-	s.asksRecovery = s.asksRecovery || r.recovery.wasAsked
-	return done, reached
+	return done, (r.finish() || atEnd) && s.goal(r)
 }
 
 // resolvedEvents yields the plan's events with their message ids resolved in c, and skips those that are not

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find/internal/machine"
+	"glassraft/core/recovery"
 )
 
 // Witness is the simplest run that was found for a goal.
@@ -19,6 +20,8 @@ type Witness struct {
 	machine  *machine.Spec
 	symptom  symptom // the failure that shrinking has kept
 	shortest bool    // there is no shorter run, so the script has exactly these events
+
+	onlyPhase *recovery.Healing // as in shrinker
 }
 
 // errNotReproducible is returned if a run does not reach its goal when it is replayed.
@@ -45,7 +48,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 		return Witness{}, err
 	}
 	kept := symptomOf(last, goal)
-	s := shrinker{ctx: ctx, progress: progress, goal: kept.narrow(goal), machine: w.machine()}
+	s := shrinker{ctx: ctx, progress: progress, goal: kept.narrow(goal), machine: w.machine(), onlyPhase: kept.phase()}
 	if w.isAimed(found.Seed) && kept == (symptom{}) {
 		if plain, other := s.timedSubstitute(w, goal); other.Seed != 0 {
 			config, _ = plain.setup(other.Seed)
@@ -87,7 +90,8 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := shrinker{ctx: context.Background(), goal: symptomOf(last, goal).narrow(goal), initial: w.initial}
+	kept := symptomOf(last, goal)
+	s := shrinker{ctx: context.Background(), goal: kept.narrow(goal), initial: w.initial, onlyPhase: kept.phase()}
 	err = s.minimise(w.Config, events)
 	return s.best.events(), err
 }
@@ -115,16 +119,18 @@ func (s *shrinker) minimise(config core.Config, events []core.Event) error {
 	if err != nil {
 		return err
 	}
-	// Waiting until a cluster is certainly stuck takes ten times as long, so the first attempt does that only for its result.
-	for _, s.isQuick = range []bool{true, false} {
-		if !s.chooseDirectForm(recorded) {
-			continue
+	if s.onlyPhase != nil { // A quick check saves nine tenths of the time, but its result needs the full one.
+		if s.chooseDirectForm(recorded) {
+			s.shrink()
 		}
-		s.shrink()
-		s.isQuick = false
-		if _, reached := s.best.run(s); reached || !s.asksRecovery {
+		s.onlyPhase = nil
+		if _, reached := s.best.run(s); reached {
 			return nil
 		}
 	}
-	return errNotReproducible
+	if !s.chooseDirectForm(recorded) {
+		return errNotReproducible
+	}
+	s.shrink()
+	return nil
 }

@@ -7,8 +7,12 @@ import (
 )
 
 func init() {
-	hooks.CheckRecoveryQuickly = func(cluster, checker any) any {
-		return checkWith(cluster.(*core.Cluster), checker.(*check.Checker), false)
+	hooks.CheckRecoveryQuickly = func(cluster, checker, healing any) any {
+		c, observer := cluster.(*core.Cluster), checker.(*check.Checker)
+		if reason := whyNotPromised(c, observer); reason != "" {
+			return Verdict{Outcome: NotPromised, Reason: reason}
+		}
+		return playOnCopy(c, observer, healing.(Healing), hasty, nil)
 	}
 }
 
@@ -17,17 +21,12 @@ func init() {
 //
 // The verdict depends only on the run. Its seed chooses which of the two phases loses the messages that are in flight, which compacts
 // the logs first, and which nodes stay down.
-func Check(cluster *core.Cluster, checker *check.Checker) Verdict {
-	return checkWith(cluster, checker, true)
-}
-
-// checkWith is Check. Unless it is patient, it takes a slow cluster for a stuck one.
-func checkWith(cluster *core.Cluster, checker *check.Checker, patient bool) (worst Verdict) {
+func Check(cluster *core.Cluster, checker *check.Checker) (worst Verdict) {
 	if reason := whyNotPromised(cluster, checker); reason != "" {
 		return Verdict{Outcome: NotPromised, Reason: reason}
 	}
 	for _, healing := range []Healing{All, Majority} {
-		v := try(cluster, checker, healing, patient)
+		v := try(cluster, checker, healing)
 		if v.Outcome == NotPromised && healing == Majority {
 			continue // The choice of that majority was the check's own.
 		}
@@ -41,25 +40,27 @@ func checkWith(cluster *core.Cluster, checker *check.Checker, patient bool) (wor
 	return worst
 }
 
-// try does one quiet phase on a copy.
-func try(cluster *core.Cluster, checker *check.Checker, healing Healing, patient bool) Verdict {
-	play := func(observer *check.Checker, patient bool) Verdict {
-		copied, err := cluster.Clone()
-		if err != nil {
-			return Verdict{Outcome: NotPromised, Reason: cannotGoOn}
-		}
-		v, _ := newPhase(&trial{copied, observer}, checker, healing, patient).play()
-		return v
-	}
-	v := play(nil, patient)
+// try does one of Check's phases.
+func try(cluster *core.Cluster, checker *check.Checker, healing Healing) Verdict {
+	v := playOnCopy(cluster, checker, healing, patient, nil)
 	if v.Outcome != Stuck {
 		return v
 	}
 	// The checks of safety cost as much as the events, so they only run before the library is accused.
 	observer := checker.Clone().(*check.Checker)
-	if play(observer, false); len(observer.Violations()) > 0 {
+	if playOnCopy(cluster, checker, healing, usual, observer); len(observer.Violations()) > 0 {
 		return Verdict{Outcome: NotPromised, Reason: isUnsafe, Healing: healing}
 	}
+	return v
+}
+
+// playOnCopy does a quiet phase on a copy of a cluster. The observer, which may be nil, sees its events.
+func playOnCopy(cluster *core.Cluster, checker *check.Checker, healing Healing, wait patience, observer *check.Checker) Verdict {
+	copied, err := cluster.Clone()
+	if err != nil {
+		return Verdict{Outcome: NotPromised, Reason: cannotGoOn}
+	}
+	v, _ := newPhase(&trial{copied, observer}, checker, healing, wait).play() // The verdict tells of an error, too.
 	return v
 }
 
@@ -76,7 +77,7 @@ func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
 	if reason := whyNotPromised(r.Cluster(), checker); reason != "" {
 		return Verdict{Outcome: NotPromised, Reason: reason, Healing: healing}, nil
 	}
-	return newPhase(r, checker, healing, false).play()
+	return newPhase(r, checker, healing, usual).play()
 }
 
 // trial is the copy of a run.

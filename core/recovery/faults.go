@@ -30,8 +30,6 @@ func Faults() []string {
 func (p *phase) faultBehind(l lack) string {
 	leader := p.leader()
 	switch {
-	case l.describe == nil:
-		return ""
 	case leader == nil:
 		return p.whyNobodyWins()
 	case l.Requirement == leaves && p.past.LeaveBlocked == leader.State().Term:

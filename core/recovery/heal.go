@@ -13,6 +13,7 @@ const (
 	drawLoss uint64 = iota
 	drawCompaction
 	drawKeptLeader
+	drawKeptLearners
 	drawHeir
 	drawFirstDown
 )
@@ -109,17 +110,21 @@ func (p *phase) compact(id core.NodeID) {
 }
 
 // leaveMajority crashes nodes for as long as the rest is a majority of the newest configuration, and of each that one of them uses.
+// It usually begins with the leader, and sometimes spares the leader or the learners.
 func (p *phase) leaveMajority() {
 	order := p.healthy.IDs()
 	first := int(p.draw(drawFirstDown) % uint64(len(order)))
-	leader := p.leader()
-	keepsLeader := p.draw(drawKeptLeader)%3 == 0
-	if leader != nil && !keepsLeader {
+	var kept nodeset.Set
+	if p.draw(drawKeptLearners)%2 == 0 {
+		kept = nodeset.Of(p.past.Newest.Learners...)
+	}
+	if leader := p.leader(); leader != nil && p.draw(drawKeptLeader)%3 == 0 {
+		kept = kept.With(leader.ID())
+	} else if leader != nil {
 		first = slices.Index(order, leader.ID())
 	}
 	for _, id := range slices.Concat(order[first:], order[:first]) {
-		isKept := leader != nil && keepsLeader && id == leader.ID()
-		if rest := p.healthy.Without(id); !isKept && p.isMajorityEverywhere(rest) {
+		if rest := p.healthy.Without(id); !kept.Has(id) && p.isMajorityEverywhere(rest) {
 			p.healthy = rest
 			p.do(core.Crash{Node: id})
 		}

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -13,11 +14,14 @@ import (
 	"glassraft/core/schedule"
 )
 
-// A phase waits for each requirement for this many of the longest election timeouts. Elections are random, so it waits ten times as
-// long before it calls a cluster stuck.
-const (
-	timeoutsMax        = 40
-	patientTimeoutsMax = 400
+// patience says how many of the longest election timeouts a phase waits for each requirement, until the cluster is slow and until it
+// is stuck.
+type patience struct{ slow, stuck int }
+
+var (
+	patient = patience{40, 400} // Elections are random, and one in a thousand takes 12 timeouts.
+	usual   = patience{40, 40}
+	hasty   = patience{20, 20}
 )
 
 // eventsPerTimeoutMax ends a wait in which messages go back and forth without end. An idle node causes about 30 events in that time.
@@ -25,10 +29,10 @@ const eventsPerTimeoutMax = 200
 
 // phase is one quiet phase.
 type phase struct {
-	run     Run
-	healing Healing
-	patient bool
-	isKV    bool // the state machines take the requests of fsm.KV
+	run      Run
+	healing  Healing
+	patience patience
+	isKV     bool // the state machines take the requests of fsm.KV
 
 	past    past.Past
 	began   core.Time
@@ -52,9 +56,9 @@ func lacks(r Requirement, node core.NodeID, format string, args ...any) lack {
 	return lack{r, node, func() string { return fmt.Sprintf(format, args...) }}
 }
 
-func newPhase(r Run, checker *check.Checker, healing Healing, patient bool) *phase {
+func newPhase(r Run, checker *check.Checker, healing Healing, wait patience) *phase {
 	c := r.Cluster()
-	p := &phase{run: r, healing: healing, patient: patient, isKV: checker.JudgesAnswers(), past: pastOf(checker), began: c.Now()}
+	p := &phase{run: r, healing: healing, patience: wait, isKV: checker.JudgesAnswers(), past: pastOf(checker), began: c.Now()}
 	for _, n := range c.Nodes() {
 		p.timeout = max(p.timeout, core.Time(n.Options().ElectionTickTop+1)*c.Config().TickInterval)
 	}
@@ -174,20 +178,22 @@ func (p *phase) await(missing func() lack) bool {
 			p.step()
 		}
 	}
-	l := wait(timeoutsMax)
+	l := wait(p.patience.slow)
 	if l.describe == nil || p.isOver() {
 		return !p.isOver()
 	}
 	late := p.judge(l)
-	if isDeadEnd := late.Fault != "" && late.Fault != aheadInTerms; p.patient && late.Outcome == Stuck && !isDeadEnd {
-		if l = wait(patientTimeoutsMax); p.isOver() {
+	isDeadEnd := late.Fault != "" && late.Fault != aheadInTerms // That one ends by chance.
+	if late.Outcome == Stuck && !isDeadEnd && p.patience.stuck > p.patience.slow {
+		switch l = wait(p.patience.stuck); {
+		case p.isOver():
 			return false
-		}
-		if l.describe == nil {
-			late.Outcome = Slow
-		}
-		if l.describe == nil || late.Fault == "" { // It may have reached a known dead end meanwhile.
-			late.Fault = p.faultBehind(l)
+		case l.describe == nil:
+			late.Outcome, late.Fault = Slow, ""
+		case p.hasNoMajority():
+			late = p.judge(l)
+		default:
+			late.Fault = cmp.Or(late.Fault, p.faultBehind(l))
 		}
 	}
 	p.verdict = late

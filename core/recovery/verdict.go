@@ -21,7 +21,7 @@ type Healing uint8
 
 const (
 	All      Healing = iota // every node runs
-	Majority                // as many nodes as the cluster can spare stay down, usually the leader too
+	Majority                // as many voters as the cluster can spare stay down, usually the leader too
 )
 
 // String returns the healing's name in scripts.

@@ -56,6 +56,26 @@ func TestCuresForFaultsOfTheLibrary(t *testing.T) {
 	}
 }
 
+// The scripts of the other two faults that cost progress end with their cures.
+func TestCuresForFaultsThatCostProgress(t *testing.T) {
+	t.Parallel()
+	const version = "glassraft 1\n"
+	for _, row := range []struct{ file, old, cure, works string }{
+		{"removed-voter-has-longest-log.txt", "propose-conf-change 1 r1", "transfer-leadership from=1 to=2\nstabilize\npropose-conf-change 2 r1", "leader = S2"},
+		{"promoted-learner-has-longest-log.txt", "run for 10s", "run for 10s\nrestart 1\nrun for 10s", "leader != none"},
+		{"learner-with-later-term.txt", version, version + "config checkquorum=true\n", "S3.value(x) = 1"},
+		{"learner-with-later-term.txt", version, version + "config prevote=true\n", "S3.value(x) = 1"},
+		{"old-voter-stays-ahead-in-terms.txt", version, version + "config prevote=true\n", "leader = S4"},
+	} {
+		text, err := os.ReadFile(faultsFolder + row.file)
+		require.NoError(t, err)
+		for cure, works := range map[string]bool{row.old: false, row.cure: true} {
+			outcomes := outcomesOf(t, strings.Replace(string(text), row.old, cure, 1)+"expect "+row.works+"\n")
+			require.Equal(t, works, outcomes[len(outcomes)-1].Err == nil, "%s with %q", row.file, cure)
+		}
+	}
+}
+
 // This needs nothing of Glassraft: the disk has an entry, but no HardState.
 func TestAnEntryWithoutATermInTheBareLibrary(t *testing.T) {
 	t.Parallel()

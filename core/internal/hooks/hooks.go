@@ -26,5 +26,6 @@ var (
 	Past func(checker any) any
 )
 
-// CheckRecoveryQuickly is like recovery.Check, but takes a slow cluster for a stuck one. Package recovery sets it.
-var CheckRecoveryQuickly func(cluster, checker any) any
+// CheckRecoveryQuickly is like recovery.Check, but does only the phase with one recovery.Healing, checks no safety in it, and takes a slow
+// cluster for a stuck one. Package recovery sets it.
+var CheckRecoveryQuickly func(cluster, checker, healing any) any

@@ -17,7 +17,7 @@ import (
 )
 
 // condition is what users search for to test their fork of the library.
-const condition = "not safe or any.panic != none"
+const condition = "not safe or any.panic != none or not recovers"
 
 // verdict says how the search for a bug ended. Only found counts towards the score.
 type verdict string

@@ -92,15 +92,22 @@ var engineRules = []rule{
 	},
 	{packages: "core/internal/nodeset", inside: []string{"core"}, pure: true},
 	{packages: "core/internal/membership", inside: []string{"core", "core/internal/nodeset"}, outside: []string{raftpb}, pure: true},
+	{packages: "core/internal/past", inside: []string{"core"}, pure: true},
 	{packages: "core/internal/votes", inside: clusterHelpers, pure: true},
 	{packages: "core/internal/syntax", inside: clusterHelpers, outside: raftPackages, pure: true},
 	{
 		packages: "core/check",
-		inside:   with(clusterHelpers, "fsm", "core/internal/hooks", "core/internal/votes"),
+		inside:   with(clusterHelpers, "fsm", "core/internal/hooks", "core/internal/past", "core/internal/votes"),
 		outside:  with(raftPackages, porcupine),
 		pure:     true,
 	},
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
+	{
+		packages: "core/recovery",
+		inside:   with(clusterHelpers, "core/check", "core/schedule", "core/internal/hooks", "core/internal/past"),
+		outside:  raftPackages,
+		pure:     true,
+	},
 	{packages: "core/story", inside: with(clusterHelpers, "fsm", "core/check", "core/internal/votes"), outside: raftPackages, pure: true},
 	{
 		packages: "core/history",
@@ -111,12 +118,12 @@ var engineRules = []rule{
 	{packages: "core/view", inside: with(clusterHelpers, "memstore", "fsm", "core/internal/hooks", "core/internal/raftstate"), outside: raftPackages, pure: true},
 	{
 		packages: "core/internal/condition",
-		inside:   with(clusterHelpers, "fsm", "core/check", "core/view", "core/internal/hooks", "core/internal/syntax"),
+		inside:   with(clusterHelpers, "fsm", "core/check", "core/recovery", "core/view", "core/internal/hooks", "core/internal/syntax"),
 		pure:     true,
 	},
 	{
 		packages: "core/script/...",
-		inside: with(clusterHelpers, "core/check", "core/schedule", "core/history", "core/view", "core/script/...",
+		inside: with(clusterHelpers, "core/check", "core/recovery", "core/schedule", "core/history", "core/view", "core/script/...",
 			"core/internal/condition", "core/internal/stack", "core/internal/syntax"),
 		outside: raftPackages,
 		pure:    true,
@@ -124,7 +131,7 @@ var engineRules = []rule{
 	{
 		packages: "core/challenge",
 		inside: with(clusterHelpers,
-			"core/check", "core/schedule", "core/history", "core/view", "core/script", "core/internal/condition", "core/internal/hooks"),
+			"core/check", "core/recovery", "core/schedule", "core/history", "core/view", "core/script", "core/internal/condition", "core/internal/hooks"),
 		outside: raftPackages,
 		pure:    true,
 	},

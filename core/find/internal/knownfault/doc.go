@@ -3,6 +3,7 @@
 //
 // fault.go lists the faults. tracker.go follows a run, with one file for each kind of harm: leader.go for a wrong leader,
 // read.go for a stale read, and panic.go for the rest. routes.go leads a run to a fault.
+// Package recovery recognises the faults that cost only progress.
 //
 // To add a fault:
 //

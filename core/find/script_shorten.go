@@ -1,0 +1,169 @@
+package find
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/script"
+)
+
+// readableEventsMax is how many events a reader can follow one by one.
+const readableEventsMax = 40
+
+// condense replaces several commands by one stabilize where the condition still holds at the end.
+// That can add events, but not more than a reader can follow.
+func (w Witness) condense(ctx context.Context, lines []string, c script.Condition) []string {
+	const linesMin = 3 // replacing fewer commands would not make the script easier to read
+	for from := 0; from < len(lines); from++ {
+		// Each remaining line is at least one event, so skip candidates with more than readableEventsMax
+		// lines.
+		last := len(lines)
+		for to := last; to >= from+linesMin && from+last-to <= readableEventsMax && ctx.Err() == nil; to-- {
+			shorter := slices.Concat(lines[:from], []string{"stabilize"}, lines[to:])
+			if w.playScript(shorter, c, readableEventsMax) != nil {
+				lines = shorter
+				break
+			}
+		}
+	}
+	return lines
+}
+
+// prune removes commands that a later stabilize or deliver-msgs makes redundant.
+func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) []string {
+	for i := 0; i < len(lines) && len(lines) <= readableEventsMax && ctx.Err() == nil; i++ {
+		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.playScript(fewer, c, readableEventsMax) != nil {
+			return w.prune(ctx, fewer, c)
+		}
+	}
+	return lines
+}
+
+// playScript returns the run that the commands make. It returns nil unless they run within
+// eventsMax events, and end with the condition and the witness's symptom.
+func (w Witness) playScript(lines []string, c script.Condition, eventsMax int) *Run {
+	runner := w.runnerFor(lines)
+	if runner == nil {
+		return nil
+	}
+	runner.Watch(func(events int) error {
+		if events > eventsMax {
+			return script.ErrCap
+		}
+		return nil
+	})
+	if len(runner.Run().Differences) > 0 || runner.Stopped() != nil {
+		return nil
+	}
+	return w.replayTo(c, runner.History().Events())
+}
+
+// A script with more than readableLinesMax commands is abridged, although it may then have up to abridgedEventsMax events.
+const (
+	readableLinesMax  = 25
+	abridgedEventsMax = 1000
+)
+
+// abridge writes a long script as a person would: the inputs, each followed by stabilize for the nodes that are to hear of it. It works
+// from the end, because a change makes the ids of all later messages wrong.
+func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition) []string {
+	replace := func(from, to int, with ...string) bool {
+		changed := slices.Concat(lines[:from], with, lines[to:])
+		works := ctx.Err() == nil && w.playScript(changed, c, abridgedEventsMax) != nil
+		if works {
+			lines = changed
+		}
+		return works
+	}
+	for before := len(lines) + 1; len(lines) < before; {
+		before = len(lines)
+		steps := w.routineSteps(lines)
+		for to := len(lines); to > 0; {
+			to = abridgeBefore(to, steps, replace)
+		}
+		for i := len(lines) - 1; i > 0; i-- {
+			replace(i, i+1)
+		}
+	}
+	return lines
+}
+
+// abridgeBefore replaces the longest stretch of routine commands that it can, of those that end before a line. It returns the line at
+// which that began.
+func abridgeBefore(to int, steps []routineStep, replace func(from, to int, with ...string) bool) int {
+	from := to
+	for from > 0 && steps[from-1].nodes != 0 {
+		from--
+	}
+	for ; to-from > 1; from += max((to-from)/3, 1) {
+		var nodes nodeset.Set
+		for _, s := range steps[from:to] {
+			nodes |= s.nodes
+		}
+		if replace(from, to, "stabilize") || replace(from, to, script.Stabilize{Nodes: nodes.IDs()}.String()) {
+			return from
+		}
+	}
+	if withoutID := steps[to-1].withoutID; withoutID != "" {
+		replace(to-1, to, withoutID)
+	}
+	return to - 1
+}
+
+// routineStep describes a command. It is zero for an input.
+type routineStep struct {
+	nodes     nodeset.Set // the nodes that only did what they had to do anyway
+	withoutID string      // a command that may do the same, if this one names a message by its id
+}
+
+// routineSteps plays some commands, and describes each.
+func (w Witness) routineSteps(lines []string) []routineStep {
+	steps := make([]routineStep, len(lines))
+	runner := w.runnerFor(lines)
+	for i := 0; runner != nil && runner.Next() != nil; i++ {
+		cluster := runner.History().Cluster()
+		switch a := runner.Next().Action.(type) {
+		case script.Stabilize:
+			steps[i].nodes = cmp.Or(nodeset.Of(a.Nodes...), nodeset.UpTo(len(cluster.Nodes())))
+		case script.DeliverMsgs:
+			if !a.To[0].Drop {
+				steps[i].nodes = nodeset.Of(a.To[0].Node)
+			}
+		case script.Do:
+			steps[i] = routineStepOf(a.Event, cluster)
+		}
+		runner.Step()
+	}
+	return steps
+}
+
+func routineStepOf(e core.Event, c *core.Cluster) routineStep {
+	switch e := e.(type) {
+	case core.Ready:
+		return routineStep{nodes: nodeset.Of(e.Node)}
+	case core.AppendThread:
+		return routineStep{nodes: nodeset.Of(e.Node)}
+	case core.ApplyThread:
+		return routineStep{nodes: nodeset.Of(e.Node)}
+	case core.Deliver:
+		if m, err := c.Message(e.Msg); err == nil {
+			all := script.DeliverMsgs{To: []script.Recipient{{Node: m.To()}}, Type: m.Raft.GetType().Enum()}
+			return routineStep{nodes: nodeset.Of(m.To()), withoutID: all.String()}
+		}
+	}
+	return routineStep{}
+}
+
+// runnerFor returns a runner for some commands, one on each line, or nil if they are no script.
+func (w Witness) runnerFor(lines []string) *script.Runner {
+	file, err := script.Parse(script.Format(w.Config, nil) + strings.Join(lines, "\n") + "\n")
+	if err != nil {
+		return nil
+	}
+	runner, _ := newSilentRunner(w.Config, w.machine, file) // It is nil after an error.
+	return runner
+}

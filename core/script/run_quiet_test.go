@@ -1,0 +1,35 @@
+package script_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestScriptsAskAboutRecovery(t *testing.T) {
+	t.Parallel()
+	const healthy = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\npartition 1 | 2 | 3\nrun for 1s\n"
+	text, err := os.ReadFile(faultsFolder + "read-waits-at-last-voter.txt")
+	require.NoError(t, err)
+	stuck, wiped := string(text), healthy+"crash 1\nwipe-disk 1\n"
+	for _, row := range []struct {
+		start, command, ending string
+		fails                  bool
+	}{
+		{healthy, "expect recovers and recovery = works and leader = none", "", false},
+		{healthy, "quiet majority", "the cluster works again\n", false},
+		{healthy + "quiet majority\n", "expect up = 2 and leader.value(quiet) != none", "", false},
+		{wiped, "expect recovers", "recovery is not promised: a disk was wiped or restored, or a new cluster was forced\n", false},
+		{wiped, "expect recovery = works", "or a new cluster was forced\n", true},
+		{stuck, "expect recovers", "recovers is false: S1 has still not answered a read after 12 s without faults\n", true},
+		{stuck, "quiet all", "stuck: S1 has still not answered a read after 12 s without faults\n", false},
+		{stuck, "run until not recovers within 1s", "", false},
+	} {
+		outcomes := outcomesOf(t, row.start+row.command+"\n")
+		last := outcomes[len(outcomes)-1]
+		require.Equal(t, row.fails, last.Err != nil, "%s: %v", row.command, last.Err)
+		require.True(t, strings.HasSuffix(last.Output, row.ending), "%s: %s", row.command, last.Output)
+	}
+}
