@@ -100,7 +100,7 @@ func TestKnownFaultsAreRecognised(t *testing.T) {
 		{"promoted-learner-has-longest-log", "there is still no leader after 12 s without faults, with only S1 down"},
 		{"read-waits-at-last-voter", "S1 has still not answered a read"},
 		{"leave-dropped-during-transfer", "S1 has still not left the joint configuration"},
-		{"learner-with-later-term", "S3 still doesn't follow S1"},
+		{"learner-with-later-term", "S3 still doesn’t follow S1"},
 		{"old-voter-stays-ahead-in-terms", "there is still no leader"},
 	}
 	require.Len(t, rows, len(recovery.Faults()))

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
@@ -52,8 +53,8 @@ type lack struct {
 	describe func() string // says what is missing
 }
 
-func lacks(r Requirement, node core.NodeID, format string, args ...any) lack {
-	return lack{r, node, func() string { return fmt.Sprintf(format, args...) }}
+func lacks(r Requirement, node core.NodeID, template say.Text, values ...any) lack {
+	return lack{r, node, func() string { return say.Fill(template, values...) }}
 }
 
 func newPhase(r Run, checker *check.Checker, healing Healing, wait patience) *phase {
@@ -205,9 +206,11 @@ func (p *phase) judge(l lack) Verdict {
 	if p.hasNoMajority() {
 		return Verdict{Outcome: NotPromised, Reason: lacksMajority, Healing: p.healing}
 	}
-	reason := fmt.Sprintf("%s after %s without faults", l.describe(), formatSpan(p.now()-p.began))
+	span := formatSpan(p.now() - p.began)
+	// Translators: {lack} is a clause such as "S3 still lacks entry 4".
+	reason := say.Fill("{lack} after {span} without faults", l.describe(), span)
 	if down := nodeset.UpTo(len(p.nodes())) &^ p.healthy; down != 0 {
-		reason += ", with only " + listOf(down) + " down"
+		reason = say.Fill("{lack} after {span} without faults, with only {nodes} down", l.describe(), span, english.ListValues(down.IDs()))
 	}
 	return Verdict{Outcome: Stuck, Reason: reason, Healing: p.healing, Unmet: l.Requirement, Fault: p.faultBehind(l)}
 }
@@ -218,12 +221,4 @@ func formatSpan(t core.Time) string {
 		return fmt.Sprintf("%d ms", t/core.Millisecond)
 	}
 	return fmt.Sprintf("%d s", t/second)
-}
-
-func listOf(nodes nodeset.Set) string {
-	var names []string
-	for id := range nodes.All() {
-		names = append(names, id.String())
-	}
-	return say.List(names)
 }

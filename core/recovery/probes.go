@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/membership"
+	"glassraft/core/say"
 )
 
 // probeKey is the key that a phase reads and writes.
@@ -21,11 +22,11 @@ func (p *phase) probe() {
 }
 
 // awaitAnswers waits until some requests are answered.
-func (p *phase) awaitAnswers(r Requirement, what string, handles []*core.Handle) bool {
+func (p *phase) awaitAnswers(r Requirement, unanswered say.Text, handles []*core.Handle) bool {
 	return p.await(func() lack {
 		for _, h := range handles {
 			if h.Result().Outcome != core.Answered {
-				return lacks(r, h.ID.Node, "%s at %v has still not succeeded", what, h.ID.Node)
+				return lacks(r, h.ID.Node, unanswered, h.ID.Node)
 			}
 		}
 		return lack{}
@@ -37,7 +38,7 @@ func (p *phase) probeReads(leader *core.Node) bool {
 	for id := range p.membersUnder(leader).All() {
 		handles = append(handles, p.ask(core.Read{Node: id, Key: probeKey}, id)...)
 	}
-	return p.awaitAnswers(reads, "a read", handles)
+	return p.awaitAnswers(reads, "{node} has still not answered a read", handles)
 }
 
 // probeWrites writes at one follower, and then at the leader more than its limits allow for several entries. It cannot know the
@@ -46,8 +47,8 @@ func (p *phase) probeWrites(leader *core.Node) bool {
 	if !p.isKV {
 		return true
 	}
-	write := func(id core.NodeID, what, value string) bool {
-		return p.awaitAnswers(writes, what, p.ask(core.Propose{Node: id, Request: "set " + probeKey + " " + value}, id))
+	write := func(id core.NodeID, value string) bool {
+		return p.awaitAnswers(writes, "a write at {node} has still not succeeded", p.ask(core.Propose{Node: id, Request: "set " + probeKey + " " + value}, id))
 	}
 	writer := leader.ID()
 	for id := range p.membersUnder(leader).All() {
@@ -55,7 +56,7 @@ func (p *phase) probeWrites(leader *core.Node) bool {
 			writer = id
 		}
 	}
-	return write(writer, "a write", "1") && p.await(p.unrest) && write(p.leader().ID(), "a large write", largeValue(leader.Options()))
+	return write(writer, "1") && p.await(p.unrest) && write(p.leader().ID(), largeValue(leader.Options()))
 }
 
 // largeValue returns a value above each of a leader's limits that a short request can exceed.
@@ -77,7 +78,8 @@ func (p *phase) probeChange(leader *core.Node) bool {
 	if m.Joint() {
 		change.Changes = ""
 	}
-	return p.awaitAnswers(changes, "a change of the membership", p.ask(core.ProposeConfChange{Node: leader.ID(), Change: change}, leader.ID()))
+	handles := p.ask(core.ProposeConfChange{Node: leader.ID(), Change: change}, leader.ID())
+	return p.awaitAnswers(changes, "a change of the membership at {node} has still not succeeded", handles)
 }
 
 func (p *phase) probeHandOver(leader *core.Node) bool {
@@ -90,7 +92,7 @@ func (p *phase) probeHandOver(leader *core.Node) bool {
 	p.do(core.TransferLeader{Node: from, To: heir})
 	return p.await(func() lack {
 		if n := p.node(heir); !n.IsLeader() || n.State().Term != term+1 {
-			return lacks(handsOver, heir, "a hand-over from %v to %v has still not succeeded", from, heir)
+			return lacks(handsOver, heir, "a hand-over from {leader} to {successor} has still not succeeded", from, heir)
 		}
 		return lack{}
 	})

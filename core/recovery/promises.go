@@ -7,17 +7,18 @@ import (
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
+	"glassraft/core/say"
 )
 
 // These are the reasons for NotPromised. Saved searches count their runs under them.
 const (
-	isUnsafe       = "a guarantee of Raft is broken"
-	hasPanicked    = "a node panics"
-	lostDisk       = "a disk was wiped or restored, or a new cluster was forced"
-	breaksContract = "a driver breaks its contract, or lacks a rule"
-	lacksMajority  = "the nodes that can run are no majority of a configuration in use"
-	timesOutEarly  = "the election timeout is too short for the network and the disks, or is not random"
-	cannotGoOn     = "the simulation cannot go on"
+	isUnsafe       say.Text = "a guarantee of Raft is broken"
+	hasPanicked    say.Text = "a node panics"
+	lostDisk       say.Text = "a disk was wiped or restored, or a new cluster was forced"
+	breaksContract say.Text = "a driver breaks its contract, or lacks a rule"
+	lacksMajority  say.Text = "the nodes that can run are no majority of a configuration in use"
+	timesOutEarly  say.Text = "the election timeout is too short for the network and the disks, or is not random"
+	cannotGoOn     say.Text = "the simulation cannot go on"
 )
 
 func pastOf(checker *check.Checker) past.Past { return hooks.Past(checker).(past.Past) }

@@ -57,19 +57,19 @@ func (p *phase) unrest() lack {
 		return 0
 	}
 	if n := find(func(n *core.Node) bool { return n.State().Term != state.Term || n.State().Leader != id }); n != 0 {
-		return lacks(follows, n, "%v still doesn't follow %v", n, id)
+		return lacks(follows, n, "{node} still doesn’t follow {leader}", n, id)
 	}
 	if to, transfers := leader.Transferee(); transfers {
-		return lacks(giveUp, id, "%v still tries to hand over to %v", id, to)
+		return lacks(giveUp, id, "{leader} still tries to hand over to {successor}", id, to)
 	}
 	if n := find(func(n *core.Node) bool { return past.LastID(n).Index < last }); n != 0 {
-		return lacks(catchesUp, n, "%v still lacks entry %d", n, past.LastID(p.node(n)).Index+1)
+		return lacks(catchesUp, n, "{node} still lacks entry {index}", n, past.LastID(p.node(n)).Index+1)
 	}
 	if state.Commit < last {
-		return lacks(commits, id, "%v has still not committed entry %d", id, state.Commit+1)
+		return lacks(commits, id, "{leader} has still not committed entry {index}", id, state.Commit+1)
 	}
 	if n := find(func(n *core.Node) bool { return n.Applied() < last || p.awaitsThread(n.ID()) }); n != 0 {
-		return lacks(applies, n, "%v has still not applied entry %d", n, min(p.node(n).Applied()+1, last))
+		return lacks(applies, n, "{node} has still not applied entry {index}", n, min(p.node(n).Applied()+1, last))
 	}
 	return p.leadersUnrest(leader, members)
 }
@@ -83,21 +83,21 @@ func (p *phase) awaitsThread(id core.NodeID) bool {
 func (p *phase) leadersUnrest(leader *core.Node, members nodeset.Set) lack {
 	id, m := leader.ID(), leader.Membership()
 	if m.Joint() && m.AutoLeave {
-		return lacks(leaves, id, "%v has still not left the joint configuration", id)
+		return lacks(leaves, id, "{leader} has still not left the joint configuration", id)
 	}
 	if !members.Has(id) {
-		return lacks(elects, id, "%v still leads although it is no member", id)
+		return lacks(elects, id, "{leader} still leads although it is no member", id)
 	}
 	for peer, progress := range leader.Progress() {
 		knowsAll := progress.Match == uint64(past.LastID(leader).Index)
 		maySend := progress.State == tracker.StateReplicate && !progress.Inflights.Full()
 		if members.Has(peer) && peer != id && !(knowsAll && maySend) {
-			return lacks(replicates, peer, "%v still holds back entries from %v", id, peer)
+			return lacks(replicates, peer, "{leader} still holds back entries from {node}", id, peer)
 		}
 	}
 	waits := func(h *core.Handle) bool { return h.ID.Node == id && !h.Done() }
 	if leader.UnconfirmedReads() > 0 || slices.ContainsFunc(p.firstReads, waits) {
-		return lacks(reads, id, "%v has still not answered a read", id)
+		return lacks(reads, id, "{node} has still not answered a read", id)
 	}
 	return lack{}
 }

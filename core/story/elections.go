@@ -13,11 +13,12 @@ import (
 
 // electionState tracks campaigns and leaders.
 type electionState struct {
-	nodes  [core.NodesMax + 1]contender
-	votes  votes.Tracker
-	split  votes.Split // the split vote that the current event completes
-	leader core.NodeID // the node that won last; 0 before the first leader
-	wins   int         // the number of elections won since the last action or request
+	nodes   [core.NodesMax + 1]contender
+	votes   votes.Tracker
+	split   votes.Split // the split vote that the current event completes
+	leader  core.NodeID // the node that won last; 0 before the first leader
+	wins    int         // the number of elections won since the last action or request
+	deadEnd say.Text    // the dead end that the story has told since the last election; may be empty
 }
 
 // contender is what the story knows about a node's role.
@@ -79,6 +80,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	c.role, c.term = after.Role, after.Term
 	switch after.Role {
 	case core.Leader:
+		n.elections.deadEnd = ""
 		n.tellElectionWon(id)
 	case core.Candidate, core.PreCandidate:
 		n.tellLateOrder(id, orderedBy)

@@ -26,6 +26,12 @@ func TestGoldenStories(t *testing.T) {
 	} {
 		files = append(files, "../../web/lessons/"+name+".txt")
 	}
+	for _, name := range []string{
+		"removed-voter-has-longest-log", "promoted-learner-has-longest-log", "joint-single-voter-answers-no-read",
+		"learner-with-later-term", "old-voter-stays-ahead-in-terms",
+	} {
+		files = append(files, "../testdata/faults/"+name+".txt")
+	}
 	for _, name := range []string{"break_hard_state_first", "break_snapshot_not_reported", "disk_hangs_synchronous", "force_new_cluster", "transfer_aborted"} {
 		files = append(files, "../testdata/play/play_"+name+".txt")
 	}

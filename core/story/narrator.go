@@ -69,8 +69,10 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.onStateChanged(fx)
 	case core.TimerFired:
 		n.onTimerFired(fx)
+		n.tellDeadEnd(fx)
 	case core.TransferAborted:
 		n.tellTransferAborted(fx)
+		n.tellStaysJoint(fx.Node)
 	case core.NodeCrashed:
 		n.onNodeDown(fx.Node)
 	case core.NodePanicked:

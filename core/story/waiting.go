@@ -29,7 +29,11 @@ func (n *Narrator) tellOverdueRequests() {
 		default:
 			r.toldOverdue = true
 			waits := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
-			n.tellRequest(r, waits, say.Fill("no answer after {time} ms", int64((now-r.sent)/core.Millisecond)))
+			cause := say.Fill("no answer after {time} ms", int64((now-r.sent)/core.Millisecond))
+			if r.kind == core.KindRead && n.awaitsNobody(r) {
+				cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
+			}
+			n.tellRequest(r, waits, cause)
 		}
 	}
 }

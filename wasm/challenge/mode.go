@@ -195,6 +195,8 @@ var lockedActions = []action.ID{
 	action.ChooseEvent,
 	action.Find,
 	action.FindShortest,
+	action.AskRecovery,
+	action.PlayQuiet,
 	action.FixDriver,
 	action.Propose,
 	action.StoryPrevious,

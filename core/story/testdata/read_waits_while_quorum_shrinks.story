@@ -3,6 +3,6 @@
      0 ms  x = 1 is done                       S1 answered; it is on 2 of 2
      0 ms  S1 was asked to remove S2
      0 ms  S2 was removed                      S1 is the only voter
-  1000 ms  A read of x is still waiting at S1  no answer after 1000 ms
+  1000 ms  A read of x is still waiting at S1  only the answer to a heartbeat confirms a read, and no other member is left to send one
   2000 ms  x = 2 is done                       S1 answered
   3000 ms  A read of x returned 2              S1 answered; an earlier read of x is still unanswered

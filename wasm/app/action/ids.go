@@ -29,6 +29,8 @@ const (
 const (
 	Find         ID = "find"
 	FindShortest ID = "way"
+	AskRecovery  ID = "recovers"
+	PlayQuiet    ID = "quiet"
 	CancelSearch ID = "find-end"
 )
 

@@ -77,7 +77,7 @@ var Menus = []Menu{
 			{"New cluster", []MenuItem{{NewClusterOf3, "Of 3 nodes"}, {NewClusterOf5, "Of 5 nodes"}, {NewCluster, "With options …"}}},
 			// Translators: a group in a menu, and its items: run until a condition holds, or for some time.
 			{"Go on", []MenuItem{{RunUntil, "Until …"}, {RunFor, "For …"}}},
-			{"Find", []MenuItem{{Find, "A moment …"}, {ID: FindShortest}}},
+			{"Find", []MenuItem{{Find, "A moment …"}, {ID: FindShortest}, {ID: AskRecovery}}},
 		},
 		{
 			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},

@@ -5,7 +5,8 @@
 // lowest number that meets the condition wins, so the number of workers does not change the result. Then one worker shrinks
 // that run.
 //
-// Read model.go (starting a search and showing its result), then job.go (the state of the workers).
+// Read model.go (starting a search and showing its result), then job.go (the state of the workers). recovery.go answers "Will it
+// recover?", which is quick enough to need no worker.
 //
 //	request := job.Find("leaders = 2", place, saved, 3)
 //	next, found, err := job.Finish(result) // for each worker

@@ -138,13 +138,14 @@ func (m *Model) announce(job Job, origin history.EventID, grew bool) {
 	}
 }
 
-// Actions returns the actions that start and cancel a search.
+// Actions returns the actions that start and cancel a search, and those about recovery.
 func (m *Model) Actions() []action.Action {
+	hasNodes := func() bool { return m.session.Frame.Event > 0 && len(m.session.Frame.Nodes) > 0 }
 	return []action.Action{
 		{
 			ID: action.Find, Label: "Find …", Key: "f", MenuTestID: "Run", Help: "Search thousands of runs that continue from here for one in which a condition holds",
 			Fields:   []action.Field{action.ConditionField("leaders = 2")},
-			Enabled:  func() bool { return m.session.Frame.Event > 0 && len(m.session.Frame.Nodes) > 0 },
+			Enabled:  hasNodes,
 			Do:       m.find,
 			NeedsRun: true,
 		},
@@ -152,6 +153,18 @@ func (m *Model) Actions() []action.Action {
 			ID: action.FindShortest, Label: "The shortest way here", MenuTestID: "Run", Help: "Leave out everything that is not necessary for this event",
 			Enabled:  func() bool { return m.session.Frame.Event > 0 },
 			Do:       action.Simple(func() { m.start(m.Simplify(m.autosave.Bytes())) }),
+			NeedsRun: true,
+		},
+		{
+			ID: action.AskRecovery, Label: "Will it recover?", MenuTestID: "Run", Help: "Try on a copy whether the cluster would work again if the faults stopped now",
+			Enabled:  hasNodes,
+			Do:       action.Simple(m.askRecovery),
+			NeedsRun: true,
+		},
+		{
+			ID: action.PlayQuiet, Label: "Stop the faults and watch", Help: "Heal all faults, and let the cluster read, write, change its members and hand over",
+			Enabled:  hasNodes,
+			Do:       m.playQuiet,
 			NeedsRun: true,
 		},
 		{
