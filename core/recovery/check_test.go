@@ -54,6 +54,8 @@ func TestEveryKindOfFaultIsHealed(t *testing.T) {
 		"slow disks":        "config async-storage-writes=true\n" + elected + "disk 1 1%\ndisk 2 1%\npropose 1 set x 2\nrun for 100ms\n",
 		"a removed leader":  elected + "propose-conf-change 1 r1\nstabilize\n",
 		"a joint one":       elected + "propose-conf-change 1 l3 transition=explicit\nstabilize\n",
+		"an outgoing leader": "config async-storage-writes=true apply-max-us=200000 seed=1531\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\n" +
+			"propose-conf-change 1 r2 transition=explicit\nprocess-ready 1\ndeliver-msgs 2\ncampaign 2\n",
 		"clients":           elected + "add-clients 2\nrun for 1s\n",
 		"small limits":      "config max-size-per-msg=1 max-uncommitted-size=20 inflight=1\n" + elected,
 		"no forwarding":     "config disable-proposal-forwarding=true\n" + elected,

@@ -25,7 +25,8 @@ func (p *phase) probe() {
 func (p *phase) awaitAnswers(r Requirement, unanswered say.Text, handles []*core.Handle) bool {
 	return p.await(func() lack {
 		for _, h := range handles {
-			if h.Result().Outcome != core.Answered {
+			removedItself := p.retired.Has(h.ID.Node) // A leader that leaves a joint configuration may be stopped before it answers.
+			if h.Result().Outcome != core.Answered && !removedItself {
 				return lacks(r, h.ID.Node, unanswered, h.ID.Node)
 			}
 		}

@@ -275,7 +275,7 @@ func TestAConditionOnARealCluster(t *testing.T) {
 
 func TestConditionsThatAreNot(t *testing.T) {
 	t.Parallel()
-	words := "leader, leaders, term, commit, time, events, in-flight, cut, up, waiting, applied-in-doubt, split-votes, mistakes, safe, violated"
+	words := "leader, leaders, term, commit, time, events, in-flight, cut, up, waiting, applied-in-doubt, split-votes, mistakes, safe, recovers, recovery, violated"
 	fields := "role, term, vote, leader, commit, applied, first, last, last-term, log, copies, snapshot, saved-term, saved-vote, saved-commit, up, panic, paused, stuck, ready, pending, votes, standing, joint, voters, value, match, next, progress, inflight, transferee, outcome, answer"
 	deep := strings.Repeat("(", condition.NestingMax+1)
 	odd := `S1.value(x)=` + strings.Repeat("\xff", 300)
