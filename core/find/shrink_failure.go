@@ -27,9 +27,10 @@ type symptom struct {
 	// repeatsRequest is set if the run is not linearizable, and duplicates a request without a session.
 	repeatsRequest bool
 
-	unmet   recovery.Requirement // what a stuck cluster misses
-	stuckAt string               // the known fault at which it is stuck, or ""
-	healing recovery.Healing     // the phase in which it was stuck; a shorter run may be stuck in the other
+	needsRecovery bool                 // the goal held only after a quiet phase; otherwise no shorter run gets one
+	unmet         recovery.Requirement // what a stuck cluster misses
+	stuckAt       string               // the known fault at which it is stuck, or ""
+	healing       recovery.Healing     // the phase in which it was stuck; a shorter run may be stuck in the other
 }
 
 // symptomOf returns the symptom of a run that has just reached a goal. It prefers a failure of the latest
@@ -44,6 +45,7 @@ func symptomOf(r *Run, goal Goal) symptom {
 		safety, panics, earlier = r.viewer.query.aboutSafety, r.viewer.query.aboutPanics, true
 	}
 	s := symptom{fault: r.metFault(), judged: r.machine.JudgesAllAnswers()}
+	s.needsRecovery = r.hasRecoveryVerdict()
 	s.unmet, s.stuckAt, s.healing = r.stuck().Unmet, r.stuck().Fault, r.stuck().Healing
 	var violations []check.Violation
 	if safety {
@@ -89,7 +91,10 @@ func withoutNumbers(message string) string {
 
 // narrow returns a goal that holds only if the given goal does and the run also shows this symptom.
 func (s symptom) narrow(goal Goal) Goal {
-	return func(r *Run) bool { return goal(r) && s.shows(r) }
+	return func(r *Run) bool {
+		r.recovery.isDue = r.recovery.isDue && s.needsRecovery
+		return goal(r) && s.shows(r)
+	}
 }
 
 // shows reports whether a run fails in this way, and for the same known fault or for none.

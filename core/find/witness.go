@@ -60,7 +60,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err := s.minimise(config, slices.Concat(w.Begin, events)); err != nil {
 		return Witness{}, err
 	}
-	if (kept != symptom{} || s.needsBreak) && !kept.isStuck() {
+	if (kept != symptom{} || s.needsBreak) && !kept.needsRecovery {
 		s.shrinkOtherRuns(w, goal, found)
 	}
 	return Witness{
@@ -120,11 +120,12 @@ func (s *shrinker) minimise(config core.Config, events []core.Event) error {
 		return err
 	}
 	if s.onlyPhase != nil { // A quick check saves nine tenths of the time, but its result needs the full one.
-		if s.chooseDirectForm(recorded) {
+		isShrunk := s.chooseDirectForm(recorded)
+		if isShrunk {
 			s.shrink()
 		}
 		s.onlyPhase = nil
-		if _, reached := s.best.run(s); reached {
+		if _, reached := s.best.run(s); isShrunk && reached {
 			return nil
 		}
 	}

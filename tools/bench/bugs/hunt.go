@@ -16,8 +16,8 @@ import (
 	"time"
 )
 
-// condition is what users search for to test their fork of the library.
-const condition = "not safe or any.panic != none or not recovers"
+// conditions are what users search for to test their fork of the library.
+var conditions = []string{"not safe or any.panic != none", "not recovers"}
 
 // verdict says how the search for a bug ended. Only found counts towards the score.
 type verdict string
@@ -48,14 +48,20 @@ type hunter struct {
 	flags               []string // further flags for find
 }
 
-// hunt searches with a bug switched on, and checks the script that it gets.
+// hunt searches with a bug switched on, for one condition after the other, and checks the script that it gets. The outcome is
+// that of the last search.
 func (h hunter) hunt(ctx context.Context, b bug) (o outcome, err error) {
 	folder, err := os.MkdirTemp("", "glassraft-bugs-")
 	if err != nil {
 		return o, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	o, err = h.search(ctx, b, filepath.Join(folder, "results.ndjson"))
+	for i, condition := range conditions {
+		o, err = h.search(ctx, b, condition, filepath.Join(folder, fmt.Sprintf("results-%d.ndjson", i)))
+		if err != nil || o.verdict != missed {
+			break
+		}
+	}
 	if err != nil || o.verdict != found {
 		return o, err
 	}
@@ -63,7 +69,7 @@ func (h hunter) hunt(ctx context.Context, b bug) (o outcome, err error) {
 }
 
 // search runs find, which saves its results in a file.
-func (h hunter) search(ctx context.Context, b bug, file string) (outcome, error) {
+func (h hunter) search(ctx context.Context, b bug, condition, file string) (outcome, error) {
 	args := []string{"find", "-cores", "1", "-runs", strconv.Itoa(h.runsMax), "-save", file}
 	p, err := h.start(ctx, b.id(), slices.Concat(args, h.flags, []string{condition})...)
 	if err != nil {
