@@ -198,5 +198,5 @@ func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
 		}
 	}
 	require.Equal(t, pagetest.Words("back next last-happening next-happening propose script-next script-back"), repeatable)
-	require.Equal(t, pagetest.Words("find way share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take"), needRun)
+	require.Equal(t, pagetest.Words("find way recovers quiet share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take"), needRun)
 }

@@ -101,7 +101,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	s := scene.Draw(m)
 	// These appear only in states that the tests of their features bring about.
 	elsewhere := []action.ID{
-		"find-end",
+		"find-end", "quiet",
 		"lesson-hint", "lesson-choose", "lesson-explore", "lesson-leave", "card-show", "card-unfold", "card-source",
 		"challenge-edit", "challenge-keep-solution", "save-full-challenge",
 		"course-clear", "open-challenge",

@@ -21,7 +21,7 @@ var (
 	withTwo    = Words("partition cut link")
 	withLeader = Words("propose transfer forget-leader add-node add-learner demote remove change-members isolate")
 	moving     = Words("slower faster next next-happening choose")
-	inRun      = Words("back last-happening find way")
+	inRun      = Words("back last-happening find way recovers quiet")
 	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun)
 )
 
