@@ -19,7 +19,7 @@ func (m *Model) askRecovery() {
 	show := notice.NewButton("Show me", action.PlayQuiet, v.Healing.String())
 	switch v.Outcome {
 	case recovery.Works:
-		m.notices.Show("Yes. If the faults stopped now, the cluster would work again, even with only a majority.", show)
+		m.notices.Show("Yes. If the faults stopped now, the cluster would work again.", show)
 	case recovery.Slow:
 		m.notices.Show(say.Fill("Yes, but slowly: {reason}.", v.Reason), show)
 	case recovery.NotPromised:
