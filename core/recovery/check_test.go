@@ -43,17 +43,17 @@ func verdictAfter(t *testing.T, text string) recovery.Verdict {
 func TestEveryKindOfFaultIsHealed(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
-		"no leader yet":     "add-nodes 3 voters=(1,2,3)\n",
-		"a single voter":    "add-nodes 1 voters=(1)\n",
-		"a power cut":       elected + "power-cut\n",
-		"a partition":       elected + "partition 1 | 2 | 3\nrun for 2s\n",
-		"a lossy network":   "config loss=90%\n" + elected,
-		"a slow link":       elected + "link 1 2 latency-min-us=50000000 latency-max-us=50000000\nrun for 100ms\n",
-		"paused nodes":      elected + "pause 1\npause 2\nrun for 1s\n",
-		"slow clocks":       elected + "clock 2 1%\nclock 3 1%\ncrash 1\n",
-		"slow disks":        "config async-storage-writes=true\n" + elected + "disk 1 1%\ndisk 2 1%\npropose 1 set x 2\nrun for 100ms\n",
-		"a removed leader":  elected + "propose-conf-change 1 r1\nstabilize\n",
-		"a joint one":       elected + "propose-conf-change 1 l3 transition=explicit\nstabilize\n",
+		"no leader yet":    "add-nodes 3 voters=(1,2,3)\n",
+		"a single voter":   "add-nodes 1 voters=(1)\n",
+		"a power cut":      elected + "power-cut\n",
+		"a partition":      elected + "partition 1 | 2 | 3\nrun for 2s\n",
+		"a lossy network":  "config loss=90%\n" + elected,
+		"a slow link":      elected + "link 1 2 latency-min-us=50000000 latency-max-us=50000000\nrun for 100ms\n",
+		"paused nodes":     elected + "pause 1\npause 2\nrun for 1s\n",
+		"slow clocks":      elected + "clock 2 1%\nclock 3 1%\ncrash 1\n",
+		"slow disks":       "config async-storage-writes=true\n" + elected + "disk 1 1%\ndisk 2 1%\npropose 1 set x 2\nrun for 100ms\n",
+		"a removed leader": elected + "propose-conf-change 1 r1\nstabilize\n",
+		"a joint one":      elected + "propose-conf-change 1 l3 transition=explicit\nstabilize\n",
 		"an outgoing leader": "config async-storage-writes=true apply-max-us=200000 seed=1531\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\n" +
 			"propose-conf-change 1 r2 transition=explicit\nprocess-ready 1\ndeliver-msgs 2\ncampaign 2\n",
 		"clients":           elected + "add-clients 2\nrun for 1s\n",
