@@ -308,7 +308,7 @@ var subjects = []subject{
 	},
 	{
 		word: "recovers", kind: boolKind,
-		meaning: "If the faults stopped now, the cluster would not be stuck. That is tried on a copy. It also holds where Raft promises nothing, as after a wiped disk. A search, and `run until`, ask whether it fails only at their end.",
+		meaning: "If the faults stopped now, the cluster would not be stuck. That is tried on a copy. It also holds where Raft promises nothing, as after a wiped disk. A search asks whether it fails only at the end of each run, and so does a script that runs until it fails.",
 		example: "not recovers",
 		read: func(p scope) value {
 			return p.recovery(func(o recovery.Outcome) value { return boolValue(o != recovery.Stuck) })
