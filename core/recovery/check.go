@@ -12,7 +12,7 @@ func init() {
 		if reason := whyNotPromised(c, observer); reason != "" {
 			return Verdict{Outcome: NotPromised, Reason: reason}
 		}
-		return playOnCopy(c, observer, healing.(Healing), hasty, nil)
+		return playOnCopy(c, observer, healing.(Healing), usual, nil)
 	}
 }
 

@@ -22,7 +22,6 @@ type patience struct{ slow, stuck int }
 var (
 	patient = patience{40, 400} // Elections are random, and one in a thousand takes 12 timeouts.
 	usual   = patience{40, 40}
-	hasty   = patience{20, 20}
 )
 
 // eventsPerTimeoutMax ends a wait in which messages go back and forth without end. An idle node causes about 30 events in that time.
