@@ -67,6 +67,12 @@ func searchRuns(args string, h *history.History, onProgress func(run int)) (stri
 		return fmt.Sprint("gap ", gaps[0].Runs, " ", say.Shown(gaps[0].Reason)), nil
 	case len(stepGaps) > 0 && condition.AboutSteps():
 		return fmt.Sprint("gap ", stepGaps[0].Runs, " ", say.Shown(stepGaps[0].Reason)), nil
+	case len(result.RecoveryGaps()) > 0:
+		runs := 0
+		for _, gap := range result.RecoveryGaps() {
+			runs += gap.Runs
+		}
+		return fmt.Sprint("gap ", runs, " ", say.Shown("recovery was slow, or not promised")), nil
 	}
 	return "", nil
 }

@@ -119,6 +119,14 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 	answer, err = runSearchTask([]byte("search 0 1 2 violated(One Change) > 0\n"+string(m.Autosave.Bytes())), func(int) {})
 	require.NoError(t, err)
 	require.Equal(t, "gap 2 single steps were not checked: check-steps is off", string(answer))
+
+	config = core.Defaults()
+	config.Options.ReportSnapshots = false
+	m, err = app.New(config, 3)
+	require.NoError(t, err)
+	answer, err = runSearchTask([]byte("search 0 1 2 not recovers\n"+string(m.Autosave.Bytes())), func(int) {})
+	require.NoError(t, err)
+	require.Equal(t, "gap 2 recovery was slow, or not promised", string(answer))
 }
 
 func TestASearchThatFindsNothingReportsOnlyItsProgress(t *testing.T) {
