@@ -4,6 +4,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
 
@@ -83,7 +84,7 @@ func (n *Narrator) longestLogWithoutVote() Item {
 		r := n.reachOf(node, true)
 		var refusing nodeset.Set
 		for id := range (r.able & r.voters.All()).All() {
-			if refusesLog(n.node(id), lastEntry(node)) {
+			if refusesLog(n.node(id), past.LastID(node)) {
 				refusing = refusing.With(id)
 			}
 		}
@@ -107,7 +108,7 @@ func (n *Narrator) longestLogWithoutVote() Item {
 
 // tellStaysJoint tells that a leader whose hand-over has failed has no reason left to leave a joint configuration.
 func (n *Narrator) tellStaysJoint(id core.NodeID) {
-	if leader := n.node(id); leader.IsLeader() && leader.Membership().AutoLeave && leader.Applied() == lastEntry(leader).Index {
+	if leader := n.node(id); leader.IsLeader() && leader.Membership().AutoLeave && leader.Applied() == past.LastID(leader).Index {
 		n.tell(Item{
 			Text:  "The configuration stays joint",
 			Cause: say.Fill("{leader} dropped the step out of it during the hand-over, and tries again only after its next entry", id),

@@ -7,6 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
 	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 )
@@ -117,7 +118,7 @@ func (n *Narrator) beginCampaign(id core.NodeID, isHandOver bool) {
 		return
 	}
 	var ahead, leased nodeset.Set
-	own := lastEntry(node)
+	own := past.LastID(node)
 	for peer := range r.able.Without(id).All() {
 		voter := n.node(peer)
 		if refusesLog(voter, own) {
@@ -151,7 +152,7 @@ func (n *Narrator) holdsLease(voter *core.Node) bool {
 
 // refusesLog reports whether a voter refuses a candidate whose log ends with this entry.
 func refusesLog(voter *core.Node, candidate core.LogID) bool {
-	last := lastEntry(voter)
+	last := past.LastID(voter)
 	switch {
 	case lacks(voter, core.RuleVoteLogCheck):
 		return false
@@ -162,15 +163,6 @@ func refusesLog(voter *core.Node, candidate core.LogID) bool {
 }
 
 func lacks(node *core.Node, r core.Rule) bool { return node.Options().Without.Has(r) }
-
-// lastEntry returns the last entry in the log of a node.
-func lastEntry(node *core.Node) core.LogID {
-	if unsaved := node.Unsaved(); len(unsaved) > 0 {
-		return entryID(unsaved[len(unsaved)-1])
-	}
-	_, last := node.Disk().LogState()
-	return last
-}
 
 // whyCampaigning says why a node starts to campaign in the current event. orderedBy is the result of senderOfOrder.
 func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {

@@ -108,7 +108,7 @@ var engineRules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
-	{packages: "core/story", inside: with(clusterHelpers, "fsm", "core/check", "core/internal/votes"), outside: raftPackages, pure: true},
+	{packages: "core/story", inside: with(clusterHelpers, "fsm", "core/check", "core/internal/past", "core/internal/votes"), outside: raftPackages, pure: true},
 	{
 		packages: "core/history",
 		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/internal/votes"),
