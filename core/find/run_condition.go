@@ -87,12 +87,13 @@ type recoveryCheck struct {
 	only *recovery.Healing
 
 	verdict recovery.Verdict
-	events  int // the cluster's event count at that verdict, plus 1; 0 if there is none
+	isKnown bool // there is a verdict
+	events  int  // the cluster's event count at the verdict
 }
 
 func (r *Run) checkRecovery() recovery.Verdict {
 	if !r.hasRecoveryVerdict() {
-		r.recovery.events = r.Cluster.Events() + 1
+		r.recovery.isKnown, r.recovery.events = true, r.Cluster.Events()
 		if r.recovery.only != nil {
 			r.recovery.verdict = hooks.CheckRecoveryQuickly(r.Cluster, r.Checker, *r.recovery.only).(recovery.Verdict)
 		} else {
@@ -102,7 +103,9 @@ func (r *Run) checkRecovery() recovery.Verdict {
 	return r.recovery.verdict
 }
 
-func (r *Run) hasRecoveryVerdict() bool { return r.recovery.events == r.Cluster.Events()+1 }
+func (r *Run) hasRecoveryVerdict() bool {
+	return r.recovery.isKnown && r.recovery.events == r.Cluster.Events()
+}
 
 // stuck returns the verdict if a goal has found that the run is stuck at this moment, and otherwise the zero value.
 func (r *Run) stuck() recovery.Verdict {

@@ -129,7 +129,7 @@ func TestAPhaseInTheRunEndsAsTheCheckSays(t *testing.T) {
 	require.Greater(t, h.Cluster().Now(), before)
 }
 
-// With timeouts from a narrow range, five nodes split their votes again and again, but not for ever.
+// With timeouts from a narrow range, seven nodes split their votes many times before one wins.
 func TestALongWaitIsNotStuck(t *testing.T) {
 	t.Parallel()
 	seen := map[recovery.Outcome]bool{}

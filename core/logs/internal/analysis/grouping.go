@@ -14,7 +14,7 @@ import (
 type clusterKey struct {
 	root fact.ID // stands for all members that mention each other
 	twin string  // the server's name, if several servers run with its id
-	era  int     // how often the cluster has been founded anew
+	era  int     // how often the cluster has been founded again
 }
 
 // grouping finds the cluster of each process and line.
@@ -23,7 +23,7 @@ type grouping struct {
 	parent  map[fact.ID]fact.ID             // for union-find
 	anchors map[*reading.Process]clusterKey // without the era
 	twins   map[fact.ID]bool                // the ids that several servers run with
-	eras    map[clusterKey][]record.Time    // the times at which each cluster was founded anew
+	eras    map[clusterKey][]record.Time    // the times at which each cluster was founded again
 }
 
 // groupByCluster sorts the facts and processes into clusters.
@@ -175,7 +175,7 @@ func (g *grouping) membersOfTwins() map[fact.ID]string {
 	return names
 }
 
-// findEras finds the times at which clusters were founded anew with their old ids.
+// findEras finds the times at which clusters were founded again with their old ids.
 func (g *grouping) findEras() {
 	lines := map[clusterKey][]*fact.Fact{}
 	for f := range g.logs.Facts {
@@ -205,7 +205,7 @@ func (g *grouping) launchOf(start *fact.Fact) record.Time {
 	return g.logs.ProcessOf(start).From
 }
 
-// refoundings returns the groups of starts with which a cluster was founded anew, among the sorted lines about its starts and leaders:
+// refoundings returns the groups of starts with which a cluster was founded again, among the sorted lines about its starts and leaders:
 // those of a restore, and those without data after which the terms begin again. It compares only the terms of one member's own
 // lines, because the clocks have not been aligned yet.
 func refoundings(lines []*fact.Fact) (groups [][]*fact.Fact) {
