@@ -236,7 +236,7 @@ func wordless(e shape.Element) bool {
 			strings.HasPrefix(e.Key, "quiz.picture.") || // a shape in an image that has a label
 			Attr(e, "class") == "outcome" // a live region of a challenge
 	case "p":
-		return e.Key == "share.state" || e.Key == "quiz.status" // a live region, which is empty at first
+		return slices.Contains([]string{"share.state", "quiz.status", "grades.status"}, e.Key) // a live region, which is empty at first
 	case "dd", "code", "dt":
 		return strings.HasPrefix(e.Key, "machine.")
 	}
