@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core/script"
 )
 
 const faultsFolder = "../testdata/faults/"
@@ -30,6 +32,27 @@ func TestFaultsOfTheLibraryAreAsDocumented(t *testing.T) {
 		for _, o := range outcomesOf(t, string(text)) {
 			require.False(t, o.Differs, "%s:%d: %v", name, o.Command.Line, o.Err)
 		}
+	}
+}
+
+func TestExplanationsSayWhyAFaultCostsProgress(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]string{
+		"removed-voter-has-longest-log":    "S1 won’t campaign with that log, because it doesn’t count itself as a voter.",
+		"promoted-learner-has-longest-log": "S4 won’t campaign with that log, because it doesn’t count itself as a voter.",
+		"read-waits-at-last-voter":         "A read still waits at S1. Only the response to a heartbeat can confirm it",
+		"leave-dropped-during-transfer":    "S1 should now leave the joint configuration, but drops its own proposal",
+		"learner-with-later-term":          "S3 doesn’t count itself as a voter, so it won’t campaign and tell S1 of its term",
+		"old-voter-stays-ahead-in-terms":   "S2 doesn’t count S4 as a voter, so its own vote requests won’t tell S4 of its term.",
+	} {
+		text, err := os.ReadFile(faultsFolder + name + ".txt")
+		require.NoError(t, err)
+		file, err := script.Parse(strings.ReplaceAll(string(text), "run for 10s", "run for 1s"))
+		require.NoError(t, err)
+		runner, err := script.NewRunner(file)
+		require.NoError(t, err)
+		runner.Explain()
+		require.Contains(t, runner.Run().Text, want, name)
 	}
 }
 

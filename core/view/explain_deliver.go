@@ -132,13 +132,14 @@ func explainByType(d delivery) (sentence, source string) {
 
 // explainStaleTerm explains a message from an earlier term.
 func (d delivery) explainStaleTerm() string {
-	template := say.Text("{message} is from term {old}, but {node} is already in term {term}, so {node} ignores it.")
-	if !d.raftLogged("ignored a %s message with lower term", d.m.Type) {
+	m := d.m
+	if !d.raftLogged("ignored a %s message with lower term", m.Type) {
 		// With PreVote or CheckQuorum, raft responds to an old leader, which could not learn
 		// about the later term otherwise.
-		template = say.Text("{message} is from term {old}, but {node} is already in term {term}. {node} will let {sender} know.")
+		return say.Fill("{message} is from term {old}, but {node} is already in term {term}. {node} will let {sender} know.", m.shortName(), m.Term, m.To, d.was.Term, m.From)
 	}
-	return say.Fill(template, d.m.shortName(), d.m.Term, d.m.To, d.was.Term, d.m.From)
+	ignores := say.Fill("{message} is from term {old}, but {node} is already in term {term}, so {node} ignores it.", m.shortName(), m.Term, m.To, d.was.Term)
+	return say.Sentences(ignores, d.describeUnheardTerm())
 }
 
 // describeNewTerm explains how a message from a later term turns its receiver into a follower;

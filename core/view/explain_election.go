@@ -87,9 +87,11 @@ func (v voteExplainer) explain() (say.Text, say.Text) {
 	case v.granted:
 		return say.Fill("{receiver} votes for {sender}: it remembers no other vote in term {term}, and {sender}’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term), source
 	case rejected && v.pre:
-		return say.Fill("{receiver} wouldn’t vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason()), source
+		refuses := say.Fill("{receiver} wouldn’t vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason())
+		return say.Sentences(refuses, v.describeSilentRefuser()), source
 	case rejected:
-		return say.Fill("{receiver} refuses to vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason()), source
+		refuses := say.Fill("{receiver} refuses to vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason())
+		return say.Sentences(refuses, v.describeSilentRefuser()), source
 	}
 	return say.Fill("{message} arrives.", m.fullName()), source
 }

@@ -3,6 +3,8 @@ package view
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/say"
 )
@@ -34,6 +36,37 @@ func describeVotelessLeader(s nodeStep) string {
 		return say.Fill("{node} is no longer a voter, but stays the leader, as a learner (step-down-on-removal is off).", s.id)
 	}
 	return say.Fill("{node} is no longer a member, but stays the leader (step-down-on-removal is off).", s.id)
+}
+
+// describeStrandedRead explains a read that nothing will confirm, because this event leaves its leader alone; "" otherwise.
+func describeStrandedRead(s nodeStep) string {
+	isAlone := func(n *Node) bool { return len(n.Progress) == 1 && n.isVoter(n.ID) }
+	if s.now.unconfirmedReads == 0 || !isAlone(s.now) || isAlone(s.was) {
+		return ""
+	}
+	return say.Fill("A read still waits at {node}. Only the response to a heartbeat can confirm it, and no other member is left to send one.", s.id)
+}
+
+// describeSilentRefuser explains that a node refuses a shorter log, but won't campaign with its own; "" for any other answer.
+func (v voteExplainer) describeSilentRefuser() string {
+	hasBetterLog := v.checks.find(CheckLastTerm).Decides || v.checks.find(CheckLength).Decides
+	if !hasBetterLog || v.now.isVoter(v.id) {
+		return ""
+	}
+	return say.Fill("{node} won’t campaign with that log, because it doesn’t count itself as a voter.", v.id)
+}
+
+// describeUnheardTerm explains why a node that ignores an earlier term won't tell the sender of its own by asking for a vote; "" if it may.
+func (d delivery) describeUnheardTerm() string {
+	switch {
+	case !d.m.isLeaderMessage() && !d.m.is(raftpb.MsgVote), d.now.hasRole(core.Leader):
+		return ""
+	case !d.now.isVoter(d.id):
+		return say.Fill("{node} doesn’t count itself as a voter, so it won’t campaign and tell {sender} of its term that way.", d.id, d.m.From)
+	case !d.now.isVoter(d.m.From):
+		return say.Fill("{node} doesn’t count {sender} as a voter, so its own vote requests won’t tell {sender} of its term.", d.id, d.m.From)
+	}
+	return ""
 }
 
 // describeStaleConfiguration explains that a node campaigns, or refuses to, with an outdated

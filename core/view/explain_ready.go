@@ -177,7 +177,7 @@ func describeConsequences(s nodeStep) string {
 			text = say.Sentences(text, say.Fill("{node} switches to a new configuration: {configuration}.", fx.Node, membershipText(fx.Membership)))
 		}
 	}
-	text = say.Sentences(text, describeVotelessLeader(s), describeAutomaticLeave(s))
+	text = say.Sentences(text, describeVotelessLeader(s), describeAutomaticLeave(s), describeStrandedRead(s))
 	c, changed := s.lastStateChange()
 	if !changed {
 		return text
