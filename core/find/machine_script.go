@@ -10,7 +10,9 @@ import (
 	"sync"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/find/internal/machine"
+	"glassraft/core/history"
 	"glassraft/core/script"
 )
 
@@ -105,10 +107,11 @@ func scriptEnd(f machineBug, c script.Condition) string {
 // at its end. It tries several times, because a fault of the machine may depend on chance; a long script gets fewer
 // tries. If the goal is not reached, the error names a command that failed.
 func reach(spec *machine.Spec, file *script.File, goal Goal, tries int) (r *Run, reached bool, err error) {
-	runner, err := newSilentRunner(file.Config, spec, file)
+	h, err := history.NewOf(file.Config, spec.Factory(), func() core.Observer { return check.New() })
 	if err != nil {
 		return nil, false, err
 	}
+	runner := newSilentRunner(h, file)
 	var failed error
 	for o, more := runner.Step(); more; o, more = runner.Step() {
 		if o.Differs {

@@ -8,9 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/check"
 	"glassraft/core/find/internal/knownfault"
-	"glassraft/core/find/internal/machine"
 	"glassraft/core/history"
 	"glassraft/core/recovery"
 	"glassraft/core/say"
@@ -31,7 +29,10 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 	if !w.shortest {
 		quick := w
 		quick.onlyPhase = w.symptom.phase()
-		shorter := quick.prune(ctx, quick.condense(ctx, lines, c), c)
+		shorter := lines
+		if len(lines) < longRunMin {
+			shorter = quick.prune(ctx, quick.condense(ctx, lines, c), c)
+		}
 		if len(shorter) > readableLinesMax {
 			shorter = quick.abridge(ctx, shorter, c)
 		}
@@ -214,13 +215,9 @@ func batchDeliveries(c *core.Cluster, events []core.Event) (string, int) {
 	return "", 0
 }
 
-// newSilentRunner returns a runner that plays a script with a state machine, and prints nothing.
-func newSilentRunner(config core.Config, spec *machine.Spec, file *script.File) (*script.Runner, error) {
-	h, err := history.NewOf(config, spec.Factory(), func() core.Observer { return check.New() })
-	if err != nil {
-		return nil, err
-	}
+// newSilentRunner returns a runner that plays a script into a history, and prints nothing.
+func newSilentRunner(h *history.History, file *script.File) *script.Runner {
 	runner := script.NewRunnerIn(h, file)
 	runner.Mute()
-	return runner, nil
+	return runner
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/script"
 )
@@ -79,8 +80,8 @@ func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition
 		}
 		return works
 	}
-	for before := len(lines) + 1; len(lines) < before; {
-		before = len(lines)
+	for again := true; again; {
+		before := len(lines)
 		steps := w.routineSteps(lines)
 		for to := len(lines); to > 0; {
 			to = abridgeBefore(to, steps, replace)
@@ -88,6 +89,7 @@ func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition
 		for i := len(lines) - 1; i > 0; i-- {
 			replace(i, i+1)
 		}
+		again = len(lines) < before && isWorthAnotherRound(before, len(lines))
 	}
 	return lines
 }
@@ -99,7 +101,7 @@ func abridgeBefore(to int, steps []routineStep, replace func(from, to int, with 
 	for from > 0 && steps[from-1].nodes != 0 {
 		from--
 	}
-	for ; to-from > 1; from += max((to-from)/3, 1) {
+	for ; to-from > 1; from += (to - from) / 2 {
 		var nodes nodeset.Set
 		for _, s := range steps[from:to] {
 			nodes |= s.nodes
@@ -164,6 +166,9 @@ func (w Witness) runnerFor(lines []string) *script.Runner {
 	if err != nil {
 		return nil
 	}
-	runner, _ := newSilentRunner(w.Config, w.machine, file) // It is nil after an error.
-	return runner
+	h, err := history.NewOf(w.Config, w.machine.Factory(), nil) // replayTo does the checks.
+	if err != nil {
+		return nil
+	}
+	return newSilentRunner(h, file)
 }

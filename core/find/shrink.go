@@ -38,9 +38,10 @@ func (s *shrinker) shrink() {
 }
 
 // reduce makes the run simpler until no event, no pair of events, no node and no option can be
-// left out of it.
+// left out of it. With a long run, it stops as soon as a round gains little.
 func (s *shrinker) reduce() {
 	for again := true; again && s.ctx.Err() == nil; {
+		before := len(s.best.steps)
 		again = s.removeKinds()
 		again = s.try(s.best.withoutForwarding()) || again
 		again = s.initial == nil && s.simplifyNodes() || again
@@ -49,8 +50,15 @@ func (s *shrinker) reduce() {
 		again = s.mergeTicks() || again
 		again = s.simplify() || again
 		again = s.removePairs() || again
+		again = again && isWorthAnotherRound(before, len(s.best.steps))
 	}
 }
+
+// longRunMin is the number of events or commands from which the passes that take quadratic time are slow.
+const longRunMin = 61
+
+// isWorthAnotherRound reports whether a round has left a short run, or has removed a good part of a long one.
+func isWorthAnotherRound(before, after int) bool { return after < longRunMin || after <= before*4/5 }
 
 // start returns a new run in the state from which plans begin.
 func (s *shrinker) start(config core.Config) (*Run, error) {
@@ -202,26 +210,19 @@ func sweepChunks(ctx context.Context, size int, length func() int, remove func(f
 	return changed
 }
 
-// removePairsMax is the number of events above which removePairs is skipped, because it tries a quadratic
-// number of plans.
-const removePairsMax = 60
-
 // removePairs tries to remove any two events at once, together with their consequences.
 func (s *shrinker) removePairs() bool {
-	if len(s.best.steps) > removePairsMax {
+	if len(s.best.steps) >= longRunMin || s.onlyPhase != nil { // A quiet phase after each attempt is as slow as a long run.
 		return false
 	}
-	for i := range s.best.steps {
+	changed := false
+	for i := 0; i < len(s.best.steps); i++ {
 		for j := i + 1; j < len(s.best.steps); j++ {
-			if s.try(s.best.without(map[int]bool{i: true, j: true})) {
-				return true
-			}
 			both := s.best.withDependants(i, 1)
 			maps.Copy(both, s.best.withDependants(j, 1))
-			if len(both) > 2 && s.try(s.best.without(both)) {
-				return true
-			}
+			removed := s.try(s.best.without(map[int]bool{i: true, j: true})) || len(both) > 2 && s.try(s.best.without(both))
+			changed = changed || removed
 		}
 	}
-	return false
+	return changed
 }

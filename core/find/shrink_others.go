@@ -13,6 +13,19 @@ const (
 	otherShrinkMax = 2   // the number of them that are shrunk
 )
 
+// easiestRun returns the run with which shrinking begins, and its world: the one that was found, unless a simpler one is cheap to get.
+func (s *shrinker) easiestRun(w World, goal Goal, found Found, kept symptom) (World, Found) {
+	if kept.isStuck() && w.Vary {
+		return w, s.soonestStuck(w, found)
+	}
+	if w.isAimed(found.Seed) && kept == (symptom{}) {
+		if plain, other := s.timedSubstitute(w, goal); other.Seed != 0 {
+			return plain, other
+		}
+	}
+	return w, found
+}
+
 // shrinkOtherRuns looks for a simpler run with the same failure, for as long as the best one is too long to
 // read. It first tries the world without Vary, whose runs are the least tangled.
 func (s *shrinker) shrinkOtherRuns(w World, goal Goal, found Found) {
@@ -36,14 +49,9 @@ func (s *shrinker) shrinkOtherRuns(w World, goal Goal, found Found) {
 
 // shrinkOtherRun shrinks a run, and keeps the result if it is the simplest so far.
 func (s *shrinker) shrinkOtherRun(w World, found Found) {
-	events, _, err := w.replayEvents(found)
-	config, _ := w.setup(found.Seed)
 	other := *s
 	other.progress = nil
-	if err == nil {
-		err = other.minimise(config, slices.Concat(w.Begin, events))
-	}
-	if err == nil && other.needsBreak == s.needsBreak {
+	if other.minimiseRun(w, found) == nil && other.needsBreak == s.needsBreak {
 		s.try(other.best)
 	}
 }
@@ -52,7 +60,7 @@ func (s *shrinker) shrinkOtherRun(w World, found Found) {
 // shrinker's failure.
 func (s *shrinker) earliestFailures(w World, goal Goal, found Found) []Found {
 	var list []Found
-	eventsMax := len(w.Begin) + 2*w.Events
+	eventsMax := min(max(found.Events, len(w.Begin)+w.Events/2), len(w.Begin)+w.Events) // A later failure is no easier.
 	for seed := found.Seed + 1; seed <= found.Seed+otherRunsMax && s.ctx.Err() == nil; seed++ {
 		if each := s.failureIn(w, goal, seed, eventsMax); each.Seed != 0 {
 			list = append(list, each)
@@ -64,6 +72,37 @@ func (s *shrinker) earliestFailures(w World, goal Goal, found Found) []Found {
 		}
 	}
 	return list
+}
+
+// soonestStuck returns the shortest beginning of the found run, or of a later one, that is stuck in the same way. A search asks only
+// at the end of a run, which is often long after the cluster got stuck.
+func (s *shrinker) soonestStuck(w World, found Found) Found {
+	first := found.Seed
+	for seed := first; seed <= first+otherRunsMax && s.ctx.Err() == nil; {
+		events := min((found.Events-len(w.Begin))*2/3, w.Events/2)
+		if events < readableEventsMax {
+			break
+		}
+		if shorter := (Found{seed, len(w.Begin) + events}); s.endsStuck(w, shorter) {
+			found = shorter
+		} else {
+			seed++
+		}
+	}
+	return found
+}
+
+func (s *shrinker) endsStuck(w World, run Found) bool {
+	_, last, err := w.replayEvents(run)
+	if err != nil {
+		return false
+	}
+	last.recovery.isDue, last.recovery.only = true, s.onlyPhase
+	if !s.goal(last) {
+		return false
+	}
+	last.recovery = recoveryCheck{isDue: true} // The quick check can be wrong.
+	return s.goal(last)
 }
 
 // timedSubstitute returns a run without Vary that reaches the goal like an aimed run, if there is one among the

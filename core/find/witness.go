@@ -42,22 +42,14 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err := w.validateShrinking(goal, found); err != nil {
 		return Witness{}, err
 	}
-	config, _ := w.setup(found.Seed)
-	events, last, err := w.replayEvents(found)
+	_, last, err := w.replayEvents(found)
 	if err != nil {
 		return Witness{}, err
 	}
 	kept := symptomOf(last, goal)
 	s := shrinker{ctx: ctx, progress: progress, goal: kept.narrow(goal), machine: w.machine(), onlyPhase: kept.phase()}
-	if w.isAimed(found.Seed) && kept == (symptom{}) {
-		if plain, other := s.timedSubstitute(w, goal); other.Seed != 0 {
-			config, _ = plain.setup(other.Seed)
-			if events, _, err = plain.replayEvents(other); err != nil {
-				return Witness{}, err
-			}
-		}
-	}
-	if err := s.minimise(config, slices.Concat(w.Begin, events)); err != nil {
+	world, run := s.easiestRun(w, goal, found, kept)
+	if err := s.minimiseRun(world, run); err != nil {
 		return Witness{}, err
 	}
 	if (kept != symptom{} || s.needsBreak) && !kept.needsRecovery {
@@ -107,6 +99,16 @@ func (w World) replayEvents(found Found) (events []core.Event, last *Run, err er
 		return r.Cluster.Events() < found.Events
 	})
 	return events, last, err
+}
+
+// minimiseRun finds the simplest run for the goal, starting from one of a world's.
+func (s *shrinker) minimiseRun(w World, run Found) error {
+	events, _, err := w.replayEvents(run)
+	if err != nil {
+		return err
+	}
+	config, _ := w.setup(run.Seed)
+	return s.minimise(config, slices.Concat(w.Begin, events))
 }
 
 // minimise finds the simplest run for the goal, starting from these events.
