@@ -85,3 +85,9 @@ func TestJudge(t *testing.T) {
 		require.Equal(t, row.passes, err == nil, name)
 	}
 }
+
+func TestOnlyCommandsThatDriveTheRunCount(t *testing.T) {
+	t.Parallel()
+	const script = "glassraft 1\nconfig seed=1\ntitle A\n\nadd-nodes 1\ncampaign 1\n# why\nsay So.\nexpect not recovers\nquiet all\n"
+	require.Equal(t, 3, countCommands(script))
+}

@@ -33,12 +33,13 @@ const (
 
 // outcome is the result of the search for a bug.
 type outcome struct {
-	bug     bug
-	verdict verdict
-	runs    int           // if the search ran out of time, only those up to its last checkpoint
-	spent   time.Duration // processor time, including that for shrinking
-	script  string        // what find printed; "" if nothing
-	report  string        // the violation or panic that the script reaches
+	bug       bug
+	verdict   verdict
+	runs      int           // if the search ran out of time, only those up to its last checkpoint
+	spent     time.Duration // processor time, including that for shrinking
+	shrinking time.Duration // the part of it after the runs, estimated by the clock
+	script    string        // what find printed; "" if nothing
+	report    string        // the violation or panic that the script reaches
 }
 
 // hunter searches for bugs with a program that contains them.
@@ -71,6 +72,7 @@ func (h hunter) hunt(ctx context.Context, b bug) (o outcome, err error) {
 // search runs find, which saves its results in a file.
 func (h hunter) search(ctx context.Context, b bug, condition, file string) (outcome, error) {
 	args := []string{"find", "-cores", "1", "-runs", strconv.Itoa(h.runsMax), "-save", file}
+	began := time.Now()
 	p, err := h.start(ctx, b.id(), slices.Concat(args, h.flags, []string{condition})...)
 	if err != nil {
 		return outcome{}, err
@@ -80,13 +82,16 @@ func (h hunter) search(ctx context.Context, b bug, condition, file string) (outc
 		return outcome{}, err
 	}
 	var saved struct {
-		Runs  int
-		Found [1]struct{ Seed uint64 }
+		Runs    int
+		Seconds float64
+		Found   [1]struct{ Seed uint64 }
 	}
 	if err := json.Unmarshal(text, &saved); err != nil {
 		return outcome{}, fmt.Errorf("the saved results: %w", err)
 	}
 	o := outcome{bug: b, verdict: found, runs: saved.Runs, spent: p.spent, script: p.stdout}
+	shareOfRuns := saved.Seconds / time.Since(began).Seconds()
+	o.shrinking = time.Duration(float64(p.spent) * (1 - shareOfRuns))
 	switch hit := saved.Found[0].Seed != 0; {
 	case p.status == killed && hit:
 		o.verdict = notShrunk

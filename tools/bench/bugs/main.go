@@ -56,8 +56,8 @@ func run(ctx context.Context, h hunter, pattern, keep string, out io.Writer) err
 	if h.program, err = build(ctx, all); err != nil {
 		return err
 	}
-	const row = "%-40s%6v%9s%7v  %s\n"
-	fmt.Fprintf(out, row, "", "runs", "seconds", "lines", "result")
+	const row = "%-40s%6v%9s%11s%10v  %s\n"
+	fmt.Fprintf(out, row, "", "runs", "seconds", "shrinking", "commands", "result")
 	var outcomes []outcome
 	for _, b := range selected {
 		o, err := h.hunt(ctx, b)
@@ -68,11 +68,13 @@ func run(ctx context.Context, h hunter, pattern, keep string, out io.Writer) err
 			return fmt.Errorf("%s: %w", b.id(), err)
 		}
 		seconds := fmt.Sprintf("%.1f", o.spent.Seconds())
-		fmt.Fprintf(out, row, b.id(), o.runs, seconds, strings.Count(o.script, "\n"), describe(o))
+		shrinking := fmt.Sprintf("%.1f", o.shrinking.Seconds())
+		fmt.Fprintf(out, row, b.id(), o.runs, seconds, shrinking, countCommands(o.script), describe(o))
 		outcomes = append(outcomes, o)
 	}
 	fmt.Fprintln(out)
 	printScores(out, outcomes)
+	printScriptSizes(out, outcomes)
 	return judge(outcomes)
 }
 
