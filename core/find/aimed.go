@@ -42,6 +42,23 @@ func (w World) isAimed(seed uint64) bool {
 	return core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0 && !w.hasSlowApply(seed)
 }
 
+// holding returns what the run with a seed keeps back, if it is aimed.
+func (w World) holding(seed uint64) director.Holding {
+	if w.varyVersion() < 2 || w.isSimple(seed, simpleRunsFirst) {
+		return director.HoldsNothing
+	}
+	const oneIn = 7 // for each kind
+	switch core.Draw(seed, drawHolding, 0, 0) % oneIn {
+	case 0:
+		return director.HoldsMessages
+	case 1:
+		if w.Config.Options.AsyncStorageWrites || w.varies("async-storage-writes") {
+			return director.HoldsThreads
+		}
+	}
+	return director.HoldsNothing
+}
+
 // aimedEvents returns the generator of the aimed run with a seed, whose first events are done.
 func (w World) aimedEvents(seed uint64, c *core.Cluster) generator {
 	d := director.New(director.Settings{
@@ -56,6 +73,7 @@ func (w World) aimedEvents(seed uint64, c *core.Cluster) generator {
 		// The library has known faults with a single voter, which any removal from two nodes leaves.
 		SingleVoter:  !w.hasDeliberateBug() && (w.mayProvokeKnownFaults() || w.isPair()),
 		EmptyChanges: w.mayProvokeKnownFaults(),
+		Holding:      w.holding(seed),
 	}, c)
 	return func(r *Run) (core.Event, bool) { return d.Next(r.latest()) }
 }

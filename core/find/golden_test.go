@@ -37,6 +37,7 @@ func worldOf(t *testing.T, d *datadriven.TestData) find.World {
 	if d.HasArg("vary") {
 		w = find.Usual()
 	}
+	d.MaybeScanArgs(t, "version", &w.VaryVersion)
 	d.MaybeScanArgs(t, "nodes", &w.Nodes)
 	d.MaybeScanArgs(t, "events", &w.Events)
 	w.Steady, w.Config.Options.AsyncStorageWrites = d.HasArg("steady"), d.HasArg("async")

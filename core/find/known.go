@@ -47,15 +47,19 @@ func (w World) skipsKnownFaults() bool { return w.SkipKnownFaults && !w.hasChose
 // that the user has chosen, that would fail the search for something that the user doesn't do.
 func (w World) mayProvokeKnownFaults() bool { return w.SeekKnownFaults || !w.hasChosenCluster() }
 
-// seekKnownFault returns a generator that follows a route in half of the runs, and then leaves the run to next. A route
-// ends early if one of its events is refused, or would change what the user has fixed.
+// seekKnownFault returns a generator that follows a route in some runs, and then leaves the run to next. A route ends early if one of its
+// events is refused, or would change what the user has fixed. If it leads to a stuck cluster and a goal asks about that, the run ends with it.
 func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) generator {
-	route := knownfault.DrawRoute(core.Draw(seed, drawKnownFault, 0, 0), c)
+	route := knownfault.DrawRoute(core.Draw(seed, drawKnownFault, 0, 0), c, w.varyVersion() > 1)
 	offeredAt := -1 // the cluster's event count when the route last offered an event
 	return func(r *Run) (core.Event, bool) {
 		refused := offeredAt == c.Events()
 		if route != nil && !refused {
-			if e := route.Next(); e != nil && !w.overridesUser(e) {
+			e := route.Next()
+			if e == nil && route.EndsStuck && r.recovery.wasAsked {
+				return nil, false
+			}
+			if e != nil && !w.overridesUser(e) {
 				offeredAt = c.Events()
 				return e, true
 			}

@@ -1,11 +1,13 @@
 package find_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/find"
+	"glassraft/core/recovery"
 )
 
 func seekKnownFaults(t *testing.T, s find.Search, from find.Result) find.Result {
@@ -23,6 +25,24 @@ func TestSlowEveryKnownFaultIsFoundAndPassedOver(t *testing.T) {
 	result := seekKnownFaults(t, find.Search{World: find.Usual(), Runs: 300}, find.Result{})
 	require.Zero(t, result.Found[0])
 	require.Len(t, result.KnownFaults(), 7, "%v", result.KnownFaults())
+}
+
+func TestSlowEveryFaultThatCostsProgressIsFoundAndPassedOver(t *testing.T) {
+	if testing.Short() {
+		t.Skip("does hundreds of runs")
+	}
+	t.Parallel()
+	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, "not recovers")}, Runs: 500}
+	s.World.SeekKnownFaults = true
+	result, err := s.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	require.Zero(t, result.Found[0])
+	var names []string
+	for _, fault := range result.KnownFaults() {
+		t.Log(fault.Runs, fault.Name)
+		names = append(names, fault.Name)
+	}
+	require.Subset(t, names, recovery.Faults())
 }
 
 func TestKnownFaultsAddUpAcrossShardsAndResumes(t *testing.T) {
@@ -56,15 +76,17 @@ func TestASearchOfTwoNodesFindsTheirKnownFault(t *testing.T) {
 
 func TestASearchPassesOverADeadEndOrPrintsIt(t *testing.T) {
 	if testing.Short() {
-		t.Skip("does hundreds of runs")
+		t.Skip("shrinks a run")
 	}
 	t.Parallel()
 	const condition = "not recovers"
-	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, condition)}, Runs: 300}
+	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, condition)}, Runs: 30}
+	s.World.SeekKnownFaults = true
 	passedOver, err := s.Run(t.Context(), find.Result{})
 	require.NoError(t, err)
 	require.Zero(t, passedOver.Found[0])
-	require.NotEmpty(t, passedOver.KnownFaults())
+	costsProgress := func(f find.KnownFault) bool { return slices.Contains(recovery.Faults(), f.Name) }
+	require.True(t, slices.ContainsFunc(passedOver.KnownFaults(), costsProgress))
 
 	s.World.SkipKnownFaults = false
 	counted, err := s.Run(t.Context(), find.Result{})

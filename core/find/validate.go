@@ -28,6 +28,7 @@ func (w World) Validate() error {
 		validateStart(w.Begin, w.Nodes),
 		inRange("clients", w.Clients, 0, core.ClientsMax),
 		inRange("events", w.Events, 1, history.EventsMax),
+		inRange("version of the runs", w.VaryVersion, 0, varyVersionLatest),
 		w.validateWeather(),
 		w.validateFixed(),
 		w.validateMachine(),

@@ -1,18 +1,27 @@
 package find
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/director"
 )
 
 // This file decides what differs between the runs of a world with Vary, and what the user has fixed.
 
-// varyVersion is part of World.String. Raise it with every change to the runs of a varied world, so that
-// saved searches with different runs are never merged.
-const varyVersion = 1
+// varyVersionLatest rises with every change to the runs of a varied world.
+const varyVersionLatest = 2
+
+// varyVersion returns the version of the runs, or 0 without Vary.
+func (w World) varyVersion() int {
+	if !w.Vary {
+		return 0
+	}
+	return cmp.Or(w.VaryVersion, varyVersionLatest)
+}
 
 // A search begins with simple runs, because what they find shrinks to the shortest scripts.
 const (
@@ -51,6 +60,9 @@ var variedOptions = []struct {
 	{"durable-machine", []string{"", "", "", "", "", "true"}},
 }
 
+// threadOptions are the options that give a run with director.HoldsThreads something to hold.
+var threadOptions = []string{"async-storage-writes", "queue-responses"}
+
 // validateFixed returns ErrConfig if Fixed names an unknown setting.
 func (w World) validateFixed() error {
 	for _, name := range w.Fixed {
@@ -66,7 +78,7 @@ func (w World) varyText() string {
 	if !w.Vary {
 		return ""
 	}
-	return fmt.Sprintf(" vary=%d fixed=%v", varyVersion, slices.Compact(slices.Sorted(slices.Values(w.Fixed))))
+	return fmt.Sprintf(" vary=%d fixed=%v", w.varyVersion(), slices.Compact(slices.Sorted(slices.Values(w.Fixed))))
 }
 
 // varies reports whether the search may choose a setting: the user has neither named it in Fixed nor given
@@ -128,6 +140,9 @@ func (w World) variedOptions(seed uint64) core.Options {
 	}
 	for i, each := range variedOptions {
 		value := each.values[core.Draw(seed, drawVariedOption, uint64(i), 0)%uint64(len(each.values))]
+		if w.holding(seed) == director.HoldsThreads && slices.Contains(threadOptions, each.name) {
+			value = "true"
+		}
 		if value == "" || !w.varies(each.name) {
 			continue
 		}

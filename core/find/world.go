@@ -66,8 +66,8 @@ type World struct {
 	// an option in Fixed, or two Nodes. The search then doesn't turn on PreVote or AsyncStorageWrites,
 	// which have known faults, unless SeekKnownFaults is set.
 	SkipKnownFaults bool
-	// SeekKnownFaults steers half of the runs towards one of the known faults, most of which are rare otherwise.
-	// Such a run has no other faults until it gets there.
+	// SeekKnownFaults steers most runs towards one of the known faults, which are rare otherwise. Such a run has no other
+	// faults until it gets there. Without Vary, it leaves out those that cost progress.
 	SeekKnownFaults bool
 
 	// Vary lets the search choose for each run what you have not: three to five nodes, some of them learners,
@@ -79,6 +79,9 @@ type World struct {
 	// "events", "weather", "surprises", "compact-after", or a name from the config line of a script, such as
 	// "prevote".
 	Fixed []string
+	// VaryVersion selects the runs of an earlier release, so that a search that it saved can continue; 0 means the latest. Version 1
+	// holds no message or write across terms, and steers towards no fault that costs progress.
+	VaryVersion int
 
 	initial *Run // the run after the events of Begin, which each run clones; nil until withInitialRun
 }
@@ -150,6 +153,7 @@ const (
 	drawAimed
 	drawDirector
 	drawKnownFault
+	drawHolding
 )
 
 // pick returns a pseudo-random item of a list, or the zero value if the list is empty. stream is one of the

@@ -3,6 +3,8 @@ package director
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/find/internal/inspect"
 )
@@ -21,6 +23,8 @@ type Settings struct {
 	AddsNodes    bool
 	SingleVoter  bool // its changes may leave a single voter
 	EmptyChanges bool // it may leave a joint configuration with an explicit transition, which the library can't handle
+
+	Holding Holding
 }
 
 // Director chooses the events of one run. It counts time in turns. Each turn offers one event, which the cluster may refuse.
@@ -35,6 +39,7 @@ type Director struct {
 	plan           []core.Event // events that come before all others
 	network        network
 	scheduled      scheduledAction
+	hold           hold
 	contestedUntil int // two candidates compete until about this turn
 	calmUntil      int // no action is scheduled before this turn, so that the last one can play out
 	nodes          [core.NodesMax + 1]directedNode
@@ -52,9 +57,10 @@ type style struct {
 	duplicate int // a copy of a message arrives late
 	moments   [momentCount]int
 
-	work          []action   // what a leader is given to do; frequent kinds occur several times
-	snapshotAfter core.Index // the least number of entries between two snapshots; 0: no snapshots
-	votersMin     int        // changes leave at least this many voters
+	work          []action           // what a leader is given to do; frequent kinds occur several times
+	snapshotAfter core.Index         // the least number of entries between two snapshots; 0: no snapshots
+	votersMin     int                // changes leave at least this many voters
+	heldType      raftpb.MessageType // with HoldsMessages
 }
 
 // A stage is a part of a node that can stall while the others continue.
@@ -95,6 +101,7 @@ func New(s Settings, c *core.Cluster) *Director {
 		d.style.moments[m] = moments[m].rarity * oneOf(d, 0, 1, 1, 2, 4)
 	}
 	d.style.work = d.drawWork()
+	d.drawHolds()
 	d.network.reset(c)
 	for _, n := range c.Nodes() {
 		d.nodes[n.ID()].restartAt = d.below(faultTurnsMax)
@@ -147,7 +154,7 @@ func (d *Director) Next(r inspect.Step) (core.Event, bool) {
 	case events == d.observed+1:
 		d.observe(r)
 	case events > d.observed: // the run was steered by something else, such as a route to a known fault
-		d.plan = nil
+		d.plan, d.hold = nil, hold{}
 		d.network.reset(d.cluster)
 	}
 	d.observed = d.cluster.Events()
@@ -224,12 +231,15 @@ func (d *Director) nextOperation(n *core.Node) core.Event {
 }
 
 func (d *Director) isStalled(id core.NodeID, s stage) bool {
-	return d.turn < d.nodes[id].stalledUntil[s]
+	return d.turn < d.nodes[id].stalledUntil[s] || d.hold.stalls(id, s)
 }
 
 // repair ends the faults whose time is over, including those that World.Begin has left.
 func (d *Director) repair() {
 	d.repairNetwork()
+	if d.hold.node != nil && d.turn >= d.hold.endsAt {
+		d.endHold()
+	}
 	for _, n := range d.cluster.Nodes() {
 		switch at := &d.nodes[n.ID()].restartAt; {
 		case d.turn < *at:

@@ -33,6 +33,20 @@ func TestOnlyRequestsWithASessionAreDuplicated(t *testing.T) {
 	}
 }
 
+// step does the director's next event, if the cluster takes it, and returns it.
+func step(t *testing.T, d *Director, latest *inspect.Step) core.Event {
+	e, ok := d.Next(*latest)
+	require.True(t, ok)
+	var delivered *core.Message
+	if deliver, is := e.(core.Deliver); is {
+		delivered, _ = latest.Cluster.Message(deliver.Msg)
+	}
+	if effects, err := latest.Cluster.Do(e); err == nil {
+		latest.Event, latest.Effects, latest.Delivered = e, effects, delivered
+	}
+	return e
+}
+
 // eventKinds returns the kinds of the events that directors offer in a few runs.
 func eventKinds(t *testing.T, s Settings) map[core.EventKind]bool {
 	const runs, turns = 12, 300
@@ -42,16 +56,7 @@ func eventKinds(t *testing.T, s Settings) map[core.EventKind]bool {
 		latest := inspect.Step{Cluster: clusterAfter(t, "add-nodes 3 voters=(1,2,3)\n")}
 		d := New(s, latest.Cluster)
 		for range turns {
-			e, ok := d.Next(latest)
-			require.True(t, ok)
-			kinds[e.Kind()] = true
-			var delivered *core.Message
-			if deliver, is := e.(core.Deliver); is {
-				delivered, _ = latest.Cluster.Message(deliver.Msg)
-			}
-			if effects, err := latest.Cluster.Do(e); err == nil {
-				latest.Event, latest.Effects, latest.Delivered = e, effects, delivered
-			}
+			kinds[step(t, d, &latest).Kind()] = true
 		}
 	}
 	return kinds
@@ -65,4 +70,34 @@ func TestSettingsLimitTheEvents(t *testing.T) {
 		require.True(t, all[kind], kind)
 		require.False(t, few[kind], kind)
 	}
+}
+
+// termsHeld returns the most terms that have passed at a node while a director held something for it.
+func termsHeld(t *testing.T, holding Holding, commands string) (most core.Term) {
+	const runs, turns = 20, 500
+	for seed := range uint64(runs) {
+		latest := inspect.Step{Cluster: clusterAfter(t, commands)}
+		d := New(Settings{Seed: seed, Holding: holding}, latest.Cluster)
+		var since core.Term
+		for range turns {
+			before := d.hold
+			step(t, d, &latest)
+			switch n := d.hold.node; {
+			case n == nil:
+			case before.endsAt != d.hold.endsAt:
+				since = n.State().Term
+			default:
+				most = max(most, n.State().Term-min(since, n.State().Term))
+			}
+		}
+	}
+	return most
+}
+
+func TestHoldsLastForSeveralTerms(t *testing.T) {
+	t.Parallel()
+	const cluster = "config async-storage-writes=true queue-responses=true\nadd-nodes 4 voters=(1,2,3) learners=(4)\n"
+	require.Zero(t, termsHeld(t, HoldsNothing, cluster))
+	require.GreaterOrEqual(t, termsHeld(t, HoldsMessages, cluster), core.Term(2))
+	require.GreaterOrEqual(t, termsHeld(t, HoldsThreads, cluster), core.Term(3))
 }

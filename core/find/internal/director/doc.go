@@ -3,8 +3,8 @@
 //
 // director.go has the loop: nodes work off what they have to do, and whenever they are idle they get more (work.go).
 // network.go decides which messages arrive late. moments.go lists the moments, and the actions that suit each; those that
-// are faults are in faults.go.
+// are faults are in faults.go. In some runs, hold.go keeps one thing back while others happen.
 //
-// A seed must always give the same run, so even the order of the random draws matters. With any change to the runs, raise
-// varyVersion in package find.
+// A seed must always give the same run, so even the order of the random draws matters. A change to the runs needs a
+// setting, and a new find.World.VaryVersion that turns it on, because saved searches resume with the runs that they had.
 package director

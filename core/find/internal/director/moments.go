@@ -141,7 +141,9 @@ func (d *Director) observeState(fx core.StateChanged) {
 
 // aimAt may schedule an action at a node. It comes at once, or when the news has reached some other nodes.
 func (d *Director) aimAt(m moment, id core.NodeID) {
-	if d.scheduled.action == nil && d.turn >= d.calmUntil && d.oneIn(d.style.moments[m]) {
+	d.advanceHold(m, d.node(id))
+	isCalm := d.turn < d.calmUntil || d.hold.node != nil
+	if d.scheduled.action == nil && !isCalm && d.oneIn(d.style.moments[m]) {
 		chosen := oneOf(d, moments[m].actions...)
 		turns := oneOf(d, 0, 0, 0, 2, 2+d.below(12))
 		d.scheduled = scheduledAction{chosen, d.node(id), d.turn + turns}

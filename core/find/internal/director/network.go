@@ -71,7 +71,8 @@ func (d *Director) nextDelivery() core.Event {
 		isSnapshot := m.Raft.GetType() == raftpb.MsgSnap
 		unreachable := w.separates(m.From(), m.To()) || !isRunning(d.node(m.To()))
 		switch {
-		case unreachable || d.oneIn(d.style.delay) || isSnapshot && d.oneIn(5):
+		case !unreachable && d.holdMessage(m):
+		case unreachable || d.hold.blocks(m) || d.oneIn(d.style.delay) || isSnapshot && d.oneIn(5):
 			if e := d.delay(m); e != nil {
 				return e
 			}

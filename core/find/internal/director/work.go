@@ -44,6 +44,12 @@ func (d *Director) drawWork() []action {
 // giveWork plans something new. An election starts only in an idle cluster, so that most of them succeed.
 func (d *Director) giveWork(idle bool) {
 	leader := d.leader()
+	if d.hold.node != nil {
+		if idle {
+			d.passTime(leader)
+		}
+		return
+	}
 	stale := d.anyNode(func(n *core.Node) bool { return n.IsLeader() && n != leader && isRunning(n) })
 	switch {
 	case stale != nil && d.oneIn(4):

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/schedule"
 )
 
-// Most known faults need a dozen unlikely events in the right order. With find.World.SeekKnownFaults, some runs
+// Most known faults need a dozen unlikely events in the right order. With find.World.SeekKnownFaults, most runs
 // begin with a route: a list of phases that lead towards one fault from whatever state the cluster is in.
 // Between the phases, the cluster runs without faults. A route that doesn't suit the run's options comes to nothing.
 
@@ -19,13 +19,17 @@ type Route struct {
 	c      *core.Cluster
 	// leader and other are the nodes that the route is about; see chooseNodes.
 	leader, other *core.Node
+	changeAt      core.Index // the index of the change that beginChange has proposed
+
+	EndsStuck bool // it leads to a fault that costs progress
 }
 
 // phase returns the next event, or nil to let the cluster run, and reports whether the phase is over.
 type phase func() (e core.Event, over bool)
 
-// DrawRoute returns one of the routes for half of all random numbers, and nil for the others.
-func DrawRoute(random uint64, c *core.Cluster) *Route {
+// DrawRoute returns a route to a broken guarantee or a panic for half of all random numbers. If stuck is set, it returns one to a
+// fault that costs progress for another quarter. For the rest, it returns nil.
+func DrawRoute(random uint64, c *core.Cluster, stuck bool) *Route {
 	var routes []func(*Route) []phase
 	for _, row := range catalogue {
 		if row.route != nil {
@@ -33,11 +37,18 @@ func DrawRoute(random uint64, c *core.Cluster) *Route {
 		}
 	}
 	i := random % uint64(2*len(routes))
-	if i >= uint64(len(routes)) || len(c.Nodes()) == 0 {
+	j := random / uint64(2*len(routes)) % uint64(2*len(stuckRoutes))
+	p := &Route{c: c}
+	switch {
+	case len(c.Nodes()) == 0:
+		return nil
+	case i < uint64(len(routes)):
+		p.phases = routes[i](p)
+	case stuck && j < uint64(len(stuckRoutes)):
+		p.phases, p.EndsStuck = stuckRoutes[j](p), true
+	default:
 		return nil
 	}
-	p := &Route{c: c}
-	p.phases = routes[i](p)
 	return p
 }
 
@@ -181,7 +192,6 @@ func isolate(ids ...core.NodeID) core.Event { return core.Partition{Groups: [][]
 // toTornChanges adds two voters while a follower is paused. The follower gets both changes in one write, which is
 // torn. Then the leader and the new voters are cut off from the old ones.
 func (p *Route) toTornChanges() []phase {
-	newest := func() core.NodeID { return core.NodeID(len(p.c.Nodes())) }
 	return slices.Concat(
 		[]phase{
 			p.chooseNodes(),
@@ -192,8 +202,8 @@ func (p *Route) toTornChanges() []phase {
 			oneEvent(func() core.Event { return core.Pause{Node: p.other.ID()} }),
 			oneEvent(func() core.Event { return core.AddNodes{Count: 2} }),
 		},
-		p.change("v%d", func() core.NodeID { return newest() - 1 }, core.TransitionAuto),
-		p.change("v%d", newest, core.TransitionAuto),
+		p.change("v%d", func() core.NodeID { return p.newest() - 1 }, core.TransitionAuto),
+		p.change("v%d", p.newest, core.TransitionAuto),
 		[]phase{
 			oneEvent(func() core.Event { return core.Resume{Node: p.other.ID()} }),
 			func() (core.Event, bool) {
@@ -202,7 +212,7 @@ func (p *Route) toTornChanges() []phase {
 						return core.Deliver{Msg: m.ID, Now: true}, false
 					}
 				}
-				return isolate(p.leader.ID(), newest()-1, newest()), true
+				return isolate(p.leader.ID(), p.newest()-1, p.newest()), true
 			},
 			p.tearOffHardState(), p.restartOther(),
 		},

@@ -91,7 +91,7 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	flags.Func("surprises", "a surprise is a rare event, such as a membership change or a torn write. Each run draws one of these `numbers`: with 20, one event in 20 is a surprise, and with 0 none is (default 0,100,20,5)", f.setSurprises)
 	flags.StringVar(&f.config, "config", "", "`options` of the cluster, as in the config line of a script: 'prevote=true break=hard-state-first'")
 	flags.StringVar(&f.from, "from", "", "continue all runs from the end of this `file`: a script, a saved run or the name of a lesson; - reads standard input")
-	flags.BoolVar(&f.knownFaults, "known-faults", false, "steer half of the runs towards the library's known faults, and let those count, as they do with -from, -config or -nodes 2; otherwise a run ends at one, and a note names it")
+	flags.BoolVar(&f.knownFaults, "known-faults", false, "steer most runs towards the library's known faults, and let those count, as they do with -from, -config or -nodes 2; otherwise a run ends at one, and a note names it")
 	flags.BoolVar(&f.plain, "plain", false, "give all runs the same nodes and options, aim no faults and check no single steps, like the searches that release 2 saved")
 	flags.BoolVar(&f.search.Shortest, "shortest", false, "do all runs, and take the shortest for each condition instead of the first")
 	flags.IntVar(&f.search.Workers, "cores", 0, "highest `number` of cores to use (default all)")

@@ -118,6 +118,15 @@ func TestSearchesOfRelease3AreMerged(t *testing.T) {
 	requireMergedAsInRelease3(t, release3+"shard-0.ndjson")
 }
 
+func TestANewShardCompletesASearchOfRelease3(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "shard-0.ndjson")
+	found(t, slices.Concat([]string{"-save", file}, shardOfRelease("0/2"))...)
+	status, _, errs := found(t, "-merge", file, release3+"shard-1.ndjson")
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, errs, "60 runs with 24000 events")
+}
+
 func TestInterruptedSearchOfRelease3IsResumedWithTheSameRuns(t *testing.T) {
 	t.Parallel()
 	file, _ := resumed(t, release3+"interrupted.ndjson", shardOfRelease("0/2"))

@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"time"
 
@@ -159,10 +160,13 @@ func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 	if err != nil {
 		return nil, cli.UsageError("%v; nothing was changed", err)
 	}
-	if plain := plainWorld(f.world); list[0].World == plain.String() { // A search of release 2 continues with its own runs.
-		f.world, k.results.World = plain, list[0].World
+	for _, earlier := range earlierWorlds(f.world) { // A search of an earlier release continues with its own runs.
+		if list[0].World == earlier.String() {
+			f.world, k.results.World = earlier, list[0].World
+		}
 	}
-	if len(list) != 1 || !list[0].isSameSearch(k.results) || list[0].Shard != k.results.Shard {
+	isSameShard := list[0].isSameSearch(k.results) && list[0].World == k.results.World && list[0].Shard == k.results.Shard
+	if len(list) != 1 || !isSameShard {
 		return nil, cli.UsageError("%s holds the results of another search: %v, shard %d/%d of %d runs in %s; nothing was changed",
 			f.saveFile, list[0].Conditions, list[0].Shard, list[0].Shards, list[0].Total, list[0].World)
 	}
@@ -172,10 +176,16 @@ func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 
 // isSameSearch reports whether both are results of the same search, though perhaps of other shards.
 func (r shardResults) isSameSearch(other shardResults) bool {
-	sameRuns := r.World == other.World && r.Total == other.Total && r.Shards == other.Shards
+	sameRuns := withoutVersion(r.World) == withoutVersion(other.World) && r.Total == other.Total && r.Shards == other.Shards
 	sameGoals := r.Shortest == other.Shortest && slices.Equal(r.Conditions, other.Conditions)
 	return sameRuns && sameGoals
 }
+
+var varyVersion = regexp.MustCompile(` vary=\d+ `)
+
+// withoutVersion returns the text of a world without the version of its varied runs. Shards of different versions have other runs, but
+// search for the same thing with the same settings, so their results add up.
+func withoutVersion(world string) string { return varyVersion.ReplaceAllString(world, " vary ") }
 
 // update records a new state of the search. It saves it every few seconds.
 func (k *checkpointer) update(r find.Result, seconds float64) {

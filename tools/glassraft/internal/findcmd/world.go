@@ -127,6 +127,13 @@ func (f *findCommand) fixSetting(set *flag.Flag) {
 	}
 }
 
+// earlierWorlds returns the world as each earlier release had it.
+func earlierWorlds(w find.World) []find.World {
+	release3 := w
+	release3.VaryVersion = 1
+	return []find.World{plainWorld(w), release3}
+}
+
 // plainWorld returns the world with only the settings that release 2 had, and so with the same runs.
 // It keeps the steering of -known-faults, which then makes it another search.
 func plainWorld(w find.World) find.World {

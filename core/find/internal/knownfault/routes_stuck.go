@@ -1,0 +1,190 @@
+package knownfault
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
+)
+
+// These routes lead to the faults that cost progress. Each ends at a moment from which the cluster doesn't recover, and which any later
+// event could undo.
+var stuckRoutes = []func(*Route) []phase{
+	(*Route).toLongestAtRemoved,
+	(*Route).toLongestAtLearner,
+	(*Route).toReadAtLastVoter,
+	(*Route).toDroppedLeave,
+	(*Route).toLaterTerm,
+	(*Route).toAheadInTerms,
+}
+
+// losing returns a phase that lets the cluster run until a condition holds, and drops the messages that match.
+func (p *Route) losing(matches func(*core.Message) bool, holds func() bool) phase {
+	return func() (core.Event, bool) {
+		for _, m := range p.c.InFlight() {
+			if !m.Local() && matches(m) {
+				return core.Drop{Msg: m.ID}, false
+			}
+		}
+		return nil, holds()
+	}
+}
+
+func ofType(kind raftpb.MessageType) func(*core.Message) bool {
+	return func(m *core.Message) bool { return m.Raft.GetType() == kind }
+}
+
+// beginChange returns the phases that propose a membership change to an idle cluster, and send it. changes is called then.
+func (p *Route) beginChange(changes func() string, transition core.Transition) []phase {
+	return []phase{
+		until(p.isIdle),
+		oneEvent(func() core.Event {
+			p.changeAt = inspect.LastIndex(p.leader) + 1
+			return p.propose(changes(), transition)
+		}),
+		p.finishReadys(&p.leader),
+	}
+}
+
+// isIdle reports whether the leader has applied its whole log, and knows that all members have it.
+func (p *Route) isIdle() bool {
+	last := inspect.LastIndex(p.leader)
+	for _, progress := range p.leader.Progress() {
+		if core.Index(progress.Match) < last {
+			return false
+		}
+	}
+	return p.leader.Applied() == last
+}
+
+func (p *Route) hasApplied(n *core.Node) bool { return n.Applied() >= p.changeAt }
+
+// tellsOfCommit reports whether a message says that the change is committed.
+func (p *Route) tellsOfCommit(m *core.Message) bool {
+	return core.Index(m.Raft.GetCommit()) >= p.changeAt
+}
+
+// hasLaterEntry reports whether a message has an entry that follows the change.
+func (p *Route) hasLaterEntry(m *core.Message) bool {
+	isLater := func(e *raftpb.Entry) bool { return core.Index(e.GetIndex()) > p.changeAt }
+	return slices.ContainsFunc(m.Raft.GetEntries(), isLater)
+}
+
+func (p *Route) proposeWrite() phase {
+	return oneEvent(func() core.Event { return core.Propose{Node: p.leader.ID(), Request: "set x 1"} })
+}
+
+func (p *Route) addNode() phase {
+	return oneEvent(func() core.Event { return core.AddNodes{Count: 1} })
+}
+
+func (p *Route) newest() core.NodeID { return core.NodeID(len(p.c.Nodes())) }
+
+// third returns a voter that is neither the leader nor the other node, or else the other node.
+func (p *Route) third() core.NodeID {
+	for _, id := range p.leader.Membership().Voters {
+		if id != p.leader.ID() && id != p.other.ID() {
+			return id
+		}
+	}
+	return p.other.ID()
+}
+
+// toLongestAtRemoved lets the leader of two voters remove itself. The other one gets neither the commit nor the next entry.
+func (p *Route) toLongestAtRemoved() []phase {
+	return slices.Concat(
+		p.keepVoters(2),
+		p.beginChange(func() string { return fmt.Sprintf("r%d", uint64(p.leader.ID())) }, core.TransitionAuto),
+		[]phase{
+			p.proposeWrite(),
+			p.losing(
+				func(m *core.Message) bool { return p.tellsOfCommit(m) || p.hasLaterEntry(m) },
+				func() bool { return p.hasApplied(p.leader) && !p.leader.HasReady() },
+			),
+		},
+	)
+}
+
+// toLongestAtLearner promotes a learner. Only the voters hear of the commit, and only the learner gets the next entry.
+func (p *Route) toLongestAtLearner() []phase {
+	isLost := func(m *core.Message) bool {
+		if m.To() == p.newest() {
+			return p.tellsOfCommit(m)
+		}
+		return p.hasLaterEntry(m)
+	}
+	return slices.Concat(
+		p.keepVoters(3),
+		[]phase{p.addNode()},
+		p.change("l%d", p.newest, core.TransitionAuto),
+		p.beginChange(func() string { return fmt.Sprintf("v%d", uint64(p.newest())) }, core.TransitionAuto),
+		[]phase{p.proposeWrite(), p.losing(isLost, func() bool { return p.hasApplied(p.other) })},
+	)
+}
+
+// toReadAtLastVoter removes the second of two voters while a read waits for its confirmation.
+func (p *Route) toReadAtLastVoter() []phase {
+	return slices.Concat(
+		p.keepVoters(2),
+		p.beginChange(func() string { return fmt.Sprintf("r%d", uint64(p.other.ID())) }, core.TransitionAuto),
+		[]phase{
+			oneEvent(func() core.Event { return core.Read{Node: p.leader.ID(), Key: "x"} }),
+			p.losing(ofType(raftpb.MsgHeartbeatResp), func() bool { return p.hasApplied(p.leader) }),
+		},
+	)
+}
+
+// toDroppedLeave enters a joint configuration during a hand-over that fails.
+func (p *Route) toDroppedLeave() []phase {
+	hasGivenUp := func() bool {
+		_, transfers := p.leader.Transferee()
+		return !transfers
+	}
+	return slices.Concat(
+		[]phase{p.chooseNodes()},
+		p.beginChange(func() string { return fmt.Sprintf("v%d", uint64(p.other.ID())) }, core.TransitionImplicit),
+		[]phase{
+			oneEvent(func() core.Event { return core.TransferLeader{Node: p.leader.ID(), To: p.other.ID()} }),
+			p.losing(ofType(raftpb.MsgTimeoutNow), hasGivenUp),
+		},
+	)
+}
+
+// toLaterTerm removes a voter behind its back, and makes another one a learner. Only the learner hears the removed node campaign.
+func (p *Route) toLaterTerm() []phase {
+	var removed core.NodeID
+	return slices.Concat(
+		p.keepVoters(3),
+		[]phase{oneEvent(func() core.Event {
+			removed = p.third()
+			return isolate(removed)
+		})},
+		p.change("r%d", func() core.NodeID { return removed }, core.TransitionAuto),
+		p.beginChange(func() string { return fmt.Sprintf("l%d", uint64(p.other.ID())) }, core.TransitionAuto),
+		[]phase{
+			until(func() bool { return p.hasApplied(p.other) }),
+			oneEvent(func() core.Event { return core.Heal{} }),
+			p.losing(
+				func(m *core.Message) bool { return m.From() == removed && m.To() == p.leader.ID() },
+				func() bool { return p.other.Saved().Vote.Term > p.leader.State().Term },
+			),
+		},
+	)
+}
+
+// toAheadInTerms replaces a voter by a new node, while another voter is cut off and raises its term.
+func (p *Route) toAheadInTerms() []phase {
+	const termsAhead = 3
+	return slices.Concat(
+		p.keepVoters(3),
+		[]phase{p.addNode()},
+		p.beginChange(func() string { return fmt.Sprintf("v%d r%d", uint64(p.newest()), uint64(p.third())) }, core.TransitionAuto),
+		[]phase{p.losing(
+			func(m *core.Message) bool { return m.From() == p.other.ID() || m.To() == p.other.ID() },
+			func() bool { return p.other.Saved().Vote.Term >= p.leader.State().Term+termsAhead },
+		)},
+	)
+}
