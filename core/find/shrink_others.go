@@ -60,7 +60,7 @@ func (s *shrinker) shrinkOtherRun(w World, found Found) {
 // shrinker's failure.
 func (s *shrinker) earliestFailures(w World, goal Goal, found Found) []Found {
 	var list []Found
-	eventsMax := min(max(found.Events, len(w.Begin)+w.Events/2), len(w.Begin)+w.Events) // A later failure is no easier.
+	eventsMax := len(w.Begin) + w.Events // A later failure is no easier.
 	for seed := found.Seed + 1; seed <= found.Seed+otherRunsMax && s.ctx.Err() == nil; seed++ {
 		if each := s.failureIn(w, goal, seed, eventsMax); each.Seed != 0 {
 			list = append(list, each)
