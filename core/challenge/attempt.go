@@ -15,7 +15,6 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/core/view"
 )
 
 // Attempt is the state of a challenge after some moves. It is immutable: a move returns a new attempt, and Before is the way
@@ -29,6 +28,8 @@ type Attempt struct {
 	Goals     Goals
 	// Mistake is the number of the first event of a move in which a driver ignored a rule of Raft or broke its contract, or 0.
 	Mistake int
+	// RecoveryChecks is how often the goals have checked the cluster's recovery during the moves. A check costs hundreds of events.
+	RecoveryChecks int
 
 	// In a quiz, Case is what the next move answers; nil before the seed and after the last round. Right counts the rounds in
 	// which every answer was right.
@@ -119,13 +120,14 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 
 func (a *Attempt) after(m Move) *Attempt {
 	return &Attempt{
-		Challenge: a.Challenge,
-		Before:    a,
-		Last:      m,
-		Count:     a.Count + 1,
-		Events:    a.Events,
-		Goals:     a.Goals,
-		Mistake:   a.Mistake,
+		Challenge:      a.Challenge,
+		Before:         a,
+		Last:           m,
+		Count:          a.Count + 1,
+		Events:         a.Events,
+		Goals:          a.Goals,
+		Mistake:        a.Mistake,
+		RecoveryChecks: a.RecoveryChecks,
 	}
 }
 
@@ -134,7 +136,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	next := a.after(m)
 	checker := run.Observer().(*check.Checker)
 	mistakes := checker.Mistakes()
-	frame := &view.Frame{}
+	evaluated := &evaluation{}
 	p := performer{a.Challenge, run.Cluster(), func(e core.Event) error {
 		if next.Events >= eventsMax {
 			return say.Error("{name}: {value}", core.ErrLimit, say.Fill("{count} events in one challenge", eventsMax))
@@ -142,7 +144,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 		if _, err := run.Do(e); err != nil {
 			return err
 		}
-		next.Events, next.Goals = next.Events+1, next.Goals.after(run, next.Count, frame)
+		next.Events, next.Goals = next.Events+1, next.Goals.after(run, next.Count, evaluated)
 		if next.Mistake == 0 && checker.Mistakes() > mistakes {
 			next.Mistake = next.Events
 		}
@@ -151,6 +153,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	if err := p.perform(next.Last.action); err != nil {
 		return nil, fmt.Errorf("%s: %w", m.Text, err)
 	}
+	next.RecoveryChecks += evaluated.recoveryChecks
 	return next, nil
 }
 

@@ -39,15 +39,21 @@ func NewGoals(list []script.Reach) Goals {
 	return goals
 }
 
-// After returns the progress after an event of a move, which the run has just done.
-func (g Goals) After(run Run, move int) Goals { return g.after(run, move, &view.Frame{}) }
+// evaluation is what the goals keep from one event of a run to the next.
+type evaluation struct {
+	frame          view.Frame
+	recoveryChecks int
+}
 
-// after is After with a frame that it may reuse: one that is empty, or that it was given for the run's previous event.
-func (g Goals) after(run Run, move int, frame *view.Frame) Goals {
+// After returns the progress after an event of a move, which the run has just done.
+func (g Goals) After(run Run, move int) Goals { return g.after(run, move, &evaluation{}) }
+
+// after is After with an evaluation that it may reuse: one that is empty, or that it was given for the run's previous event.
+func (g Goals) after(run Run, move int, e *evaluation) Goals {
 	if g.Met() {
 		return g // the rest of the move can't break a goal that had to be kept until here
 	}
-	s, blocked := g.situation(run, frame), false
+	s, blocked := g.situation(run, e), false
 	for i := range g {
 		switch goal := g[i]; {
 		case goal.Decided, blocked && !goal.Keep:
@@ -73,7 +79,7 @@ func (g Goals) Met() bool {
 
 // situation shows a run to the goals. A whole frame costs several times as much as an event, so it refreshes only the
 // parts that the undecided goals read.
-func (g Goals) situation(run Run, frame *view.Frame) script.Situation {
+func (g Goals) situation(run Run, e *evaluation) script.Situation {
 	var parts hooks.Parts
 	for _, goal := range g {
 		if !goal.Decided {
@@ -83,12 +89,15 @@ func (g Goals) situation(run Run, frame *view.Frame) script.Situation {
 	isFresh := false
 	look := func() *view.Frame {
 		if !isFresh {
-			hooks.RefreshFrame(frame, run.Cluster(), parts)
+			hooks.RefreshFrame(&e.frame, run.Cluster(), parts)
 			isFresh = true
 		}
-		return frame
+		return &e.frame
 	}
 	checker := run.Observer().(*check.Checker)
-	recovers := func() recovery.Verdict { return recovery.Check(run.Cluster(), checker) }
+	recovers := func() recovery.Verdict {
+		e.recoveryChecks++
+		return recovery.Check(run.Cluster(), checker)
+	}
 	return script.Situation{Violations: checker.Violations(), Past: checker, Linearizable: checker.Judge, Look: look, Recovery: recovers}
 }

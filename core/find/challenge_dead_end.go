@@ -18,6 +18,7 @@ const (
 	losingMoveWorkMax = 1_500_000 // enough for eleven moves with four choices each, if many of them lead to equal positions
 	cloneWork         = 3
 	digestWork        = 10
+	recoveryWork      = 500
 )
 
 // errGaveUp ends a search that can't tell whether a position is solvable.
@@ -105,7 +106,7 @@ func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, erro
 
 // isAboutThePast reports whether a goal depends on the checker or on requests, and not only on the nodes' state.
 func isAboutThePast(goal script.Reach) bool {
-	return goal.Condition.Mentions(
+	return goal.Condition.AboutRecovery() || goal.Condition.Mentions(
 		"safe", "violated", "mistakes", "split-votes", "applied-in-doubt", "waiting", "outcome", "answer",
 	)
 }
@@ -165,7 +166,7 @@ func (g *positionGraph) followsSolution(from *position, movesLeft int) bool {
 	for length := min(len(solution), movesLeft); length > 0 && g.workLeft > 0; length-- {
 		run := from.run.clone()
 		attempt, _ := from.attempt.PlayAll(run, solution[len(solution)-length:]) // It stops at a move that doesn't fit.
-		g.workLeft -= cloneWork + len(run.events)
+		g.workLeft -= workOfMoves(from.attempt, attempt, run)
 		if attempt.Verdict() == challenge.Solved {
 			return true
 		}
@@ -190,7 +191,7 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 		}
 		run := from.clone()
 		attempt, err := p.attempt.Make(run, move)
-		g.workLeft -= cloneWork + len(run.events)
+		g.workLeft -= workOfMoves(p.attempt, cmp.Or(attempt, p.attempt), run)
 		switch {
 		case errors.Is(err, core.ErrNothingNew):
 		case err != nil:
@@ -203,6 +204,11 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 		}
 	}
 	return nil
+}
+
+// workOfMoves returns the cost of the moves between two attempts, which were made on a new clone of a run.
+func workOfMoves(before, after *challenge.Attempt, run *moveRun) int {
+	return cloneWork + len(run.events) + recoveryWork*(after.RecoveryChecks-before.RecoveryChecks)
 }
 
 // positionAfter returns the position to which a move has led, and adds it to the graph if it is new.

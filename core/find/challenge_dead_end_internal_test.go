@@ -62,6 +62,37 @@ func TestLosingMove(t *testing.T) {
 	require.ErrorIs(t, err, challenge.ErrNotAllowed)
 }
 
+func TestLosingMoveCountsChecksOfRecoveryAsWork(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nchallenge Try.\nadd-nodes 3 voters=(1,2,3)\nreach Lead | GUARD and leader = S1\n" +
+		"allow once campaign 1\nallow deliver any\nallow drop any\nbudget 3\n"
+	for name, row := range map[string]struct {
+		guard         string
+		workMax, want int
+	}{
+		"no check":            {"safe", 1000, 2},
+		"a check each event":  {"recovers", 1000, 0},
+		"enough work for all": {"recovers", 0, 2},
+	} {
+		c, err := challenge.Parse(strings.Replace(text, "GUARD", row.guard, 1))
+		require.NoError(t, err, name)
+		move, err := LosingMove(c, []string{"campaign 1", "drop 1>2", "deliver 1>3"}, row.workMax)
+		require.NoError(t, err, name)
+		require.Equal(t, row.want, move, name)
+	}
+}
+
+// Dropping a message differs from never delivering it, because a quiet phase delivers what is left.
+func TestAGoalAboutRecoveryIsSearchedWithDropsAndTheChecker(t *testing.T) {
+	t.Parallel()
+	c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 1\nallow drop any\nreach Stuck | not recovers\n")
+	require.NoError(t, err)
+	g, err := newPositionGraph(c, 1)
+	require.NoError(t, err)
+	require.True(t, g.deliversAll)
+	require.False(t, g.start.isUnobserved)
+}
+
 // After these moves, most of the budget is left, so the proof needs the most work.
 func TestSlowTheObviousDeadEndsAreNamed(t *testing.T) {
 	if testing.Short() {

@@ -50,7 +50,9 @@ func TestEqualStatesOfAChallengeHaveEqualSuccessors(t *testing.T) {
 
 func TestOnlyTheSubjectsOfAGoalKeepStatesApart(t *testing.T) {
 	t.Parallel()
-	for goal, exact := range map[string]bool{"S1.value(time) = events": false, "time > 1s": true, "mistakes > 1": true} {
+	for goal, exact := range map[string]bool{
+		"S1.value(time) = events": false, "time > 1s": true, "mistakes > 1": true, "not recovers": true,
+	} {
 		c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 1\nallow propose 1 set checkquorum 1\nreach It | " + goal)
 		require.NoError(t, err, goal)
 		s, _, err := newSolver(c)

@@ -41,6 +41,9 @@ func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
 	for _, goal := range c.Goals {
 		s.exact = s.exact || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
 		s.deliversAll = s.deliversAll || goal.Condition.Mentions("in-flight", "events")
+		if goal.Condition.AboutRecovery() { // Its quiet phases run the timers, and deliver the messages that are left.
+			s.exact, s.deliversAll = true, true
+		}
 	}
 	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
 }
