@@ -67,6 +67,8 @@ func TestChallengesAcceptOtherSolutions(t *testing.T) {
 		"no-questions-asked": "partition 1; propose 1 set x 5; campaign 2; campaign 2; stabilize; heal; campaign 3; stabilize",
 		"minority-rule":      "partition 4,5; campaign 4; stabilize; propose 1 set x 5; stabilize",
 		"anyone-will-do":     "partition 3; propose 1 set x 5; stabilize; partition 2; campaign 3; stabilize",
+		"empty-throne":       "propose-conf-change 1 r1; propose-conf-change 1 r2; deliver 1>2; deliver 2>1; drop 1>2; drop 1>2",
+		"stuck-halfway":      "propose-conf-change 1 v4 r2; transfer-leadership from=1 to=3; crash 3; run for 500ms; restart 3",
 		"double-take": "propose-conf-change 1 r2; propose-conf-change 1 r3; deliver 1>2; deliver 1>2; deliver 2>1:2; " +
 			"campaign 2; deliver 2>3; deliver 3>2; propose 1 set x 5",
 	}

@@ -85,6 +85,37 @@ campaign 1
 stabilize
 expect S1.term = 3 and S1.role != leader`},
 
+	{"stuck-halfway", "After a failed hand-over, propose any entry", "", `
+add-nodes 4 voters=(1,2,3) learners=(4)
+campaign 1
+stabilize
+crash 3
+propose-conf-change 1 v4 r2
+transfer-leadership from=1 to=3
+run for 500ms
+restart 3
+run for 10s
+expect every.joint and leader = S1 and term = 1
+propose 1 set x 5
+run for 500ms
+expect not S1.joint and recovery = works`},
+
+	// The same write and the same lost messages do no harm if the longer log is at the node that stays.
+	{"empty-throne", "Hand the leadership over before you remove a leader", "", `
+config step-down-on-removal=true prevote=true checkquorum=true
+add-nodes 2 voters=(1,2)
+campaign 1
+stabilize
+transfer-leadership from=1 to=2
+stabilize
+propose-conf-change 2 r1
+stabilize 2
+stabilize 1
+propose 2 set x 5
+stabilize 2
+deliver-msgs drop=(1)
+expect S2.voters = [2] and S2.last > S1.last and recovery = works`},
+
 	{"crowns-for-all", "no cluster of any size can have three leaders at once", "", threeLeaders},
 	{"three-crowns", "Several old leaders can linger", "", threeLeaders},
 }

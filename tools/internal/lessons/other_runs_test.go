@@ -20,6 +20,29 @@ type aside struct {
 }
 
 var asides = []aside{
+	{"safe-but-stuck", "Waiting won't help", "section The way out", `
+run for 30s
+expect leader = none and safe`},
+	{"safe-but-stuck", "PreVote and CheckQuorum don't prevent it", "", `
+config prevote=true checkquorum=true
+add-nodes 4 voters=(1,2,3) learners=(4)
+campaign 1
+stabilize
+propose-conf-change 1 v4
+process-ready 1
+stabilize 2 3 4
+propose 1 set x 2
+process-ready 1
+deliver-msgs 4 drop=(2,3)
+stabilize 1
+tick-heartbeat 1
+process-ready 1
+deliver-msgs 2 3 type=MsgHeartbeat
+deliver-msgs drop=(2,3,4)
+crash 1
+run for 10s
+expect leader = none and up = 3 and S2.voters = [1 2 3 4] and S4.standing = learner`},
+
 	{"a-write", "If a client asks it for x, S2 checks with S1 and catches up before it replies", "run until every.value(x) = 5", `
 read 2 x
 process-ready 2
