@@ -36,7 +36,7 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 		if len(shorter) > readableLinesMax {
 			shorter = quick.abridge(ctx, shorter, c)
 		}
-		if condensed := w.playScript(shorter, c, abridgedEventsMax); condensed != nil {
+		if condensed := w.playScript(shorter, c, w.abridgedEventsMax()); condensed != nil {
 			lines, end = shorter, condensed // its indexes and terms may differ
 		}
 	}

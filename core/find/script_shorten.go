@@ -63,18 +63,18 @@ func (w Witness) playScript(lines []string, c script.Condition, eventsMax int) *
 	return w.replayTo(c, runner.History().Events())
 }
 
-// A script with more than readableLinesMax commands is abridged, although it may then have up to abridgedEventsMax events.
-const (
-	readableLinesMax  = 25
-	abridgedEventsMax = 1000
-)
+// A script with more than readableLinesMax commands is abridged.
+const readableLinesMax = 25
+
+// abridgedEventsMax returns how many events an abridged script may play: fewer commands are worth twice the events.
+func (w Witness) abridgedEventsMax() int { return max(2*len(w.Events), 3*readableEventsMax) }
 
 // abridge writes a long script as a person would: the inputs, each followed by stabilize for the nodes that are to hear of it. It works
 // from the end, because a change makes the ids of all later messages wrong.
 func (w Witness) abridge(ctx context.Context, lines []string, c script.Condition) []string {
 	replace := func(from, to int, with ...string) bool {
 		changed := slices.Concat(lines[:from], with, lines[to:])
-		works := ctx.Err() == nil && w.playScript(changed, c, abridgedEventsMax) != nil
+		works := ctx.Err() == nil && w.playScript(changed, c, w.abridgedEventsMax()) != nil
 		if works {
 			lines = changed
 		}

@@ -94,7 +94,7 @@ func faultScript(t *testing.T, name string, seed int) string {
 	return strings.Replace(start, "glassraft 1\n", fmt.Sprintf("glassraft 1\nconfig seed=%d\n", seed), 1) + "run for 10s\n"
 }
 
-// Some need a particular node to stay down, which the seed chooses.
+// Some need the node that is down to stay down. No seed may hide that.
 func TestKnownFaultsAreRecognised(t *testing.T) {
 	t.Parallel()
 	rows := []struct{ script, reason string }{
@@ -109,12 +109,11 @@ func TestKnownFaultsAreRecognised(t *testing.T) {
 	for i, fault := range recovery.Faults() {
 		t.Run(rows[i].script, func(t *testing.T) {
 			t.Parallel()
-			var v recovery.Verdict
-			for seed := 1; seed <= 50 && v.Outcome != recovery.Stuck; seed++ {
-				v = verdictAfter(t, faultScript(t, rows[i].script, seed))
+			for seed := 1; seed <= 3; seed++ {
+				v := verdictAfter(t, faultScript(t, rows[i].script, seed))
+				require.Equal(t, fault, v.Fault, "seed %d: %s", seed, v.Reason)
+				require.Contains(t, v.Reason, rows[i].reason)
 			}
-			require.Equal(t, fault, v.Fault, v.Reason)
-			require.Contains(t, v.Reason, rows[i].reason)
 		})
 	}
 }

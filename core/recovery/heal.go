@@ -24,6 +24,7 @@ const fullSpeed core.Permille = 1000
 // compacts the logs, so that a member that is behind needs a snapshot.
 func (p *phase) heal() {
 	isTurnOf := func(purpose uint64) bool { return Healing(p.draw(purpose)%2) == p.healing }
+	wereDown := slices.DeleteFunc(p.healthy.IDs(), func(id core.NodeID) bool { return p.node(id).Up() })
 	for id := range p.healthy.All() {
 		p.healNode(id)
 	}
@@ -34,7 +35,7 @@ func (p *phase) heal() {
 		}
 	}
 	if p.healing == Majority {
-		p.leaveMajority()
+		p.leaveMajority(wereDown)
 	}
 }
 
@@ -110,8 +111,9 @@ func (p *phase) compact(id core.NodeID) {
 }
 
 // leaveMajority crashes nodes for as long as the rest is a majority of the newest configuration, and of each that one of them uses.
-// It usually begins with the leader, and sometimes spares the leader or the learners.
-func (p *phase) leaveMajority() {
+// It begins with the nodes that were down, because the user may be looking at that very dead end. It usually takes the leader next, and
+// sometimes spares the leader or the learners.
+func (p *phase) leaveMajority(wereDown []core.NodeID) {
 	order := p.healthy.IDs()
 	first := int(p.draw(drawFirstDown) % uint64(len(order)))
 	var kept nodeset.Set
@@ -123,8 +125,10 @@ func (p *phase) leaveMajority() {
 	} else if leader != nil {
 		first = slices.Index(order, leader.ID())
 	}
-	for _, id := range slices.Concat(order[first:], order[:first]) {
-		if rest := p.healthy.Without(id); !kept.Has(id) && p.isMajorityEverywhere(rest) {
+	kept &^= nodeset.Of(wereDown...)
+	for _, id := range slices.Concat(wereDown, order[first:], order[:first]) {
+		mayCrash := p.healthy.Has(id) && !kept.Has(id)
+		if rest := p.healthy.Without(id); mayCrash && p.isMajorityEverywhere(rest) {
 			p.healthy = rest
 			p.do(core.Crash{Node: id})
 		}
