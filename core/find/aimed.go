@@ -34,17 +34,19 @@ func (w World) hasLeaseReads() bool {
 
 // isAimed reports whether a director chooses the events of the run with a seed. The other runs follow the
 // clocks, which timeouts, slow state machines and conditions about time need.
-func (w World) isAimed(seed uint64) bool {
+func (w World) isAimed(seed uint64) bool { return w.drawsAimed(seed) && !w.hasSlowApply(seed) }
+
+func (w World) drawsAimed(seed uint64) bool {
 	const timedOneIn = 5
 	if w.isSimple(seed, timedRunsFirst) || !w.hasAimedRuns() {
 		return false
 	}
-	return core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0 && !w.hasSlowApply(seed)
+	return core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0
 }
 
 // holding returns what the run with a seed keeps back, if it is aimed.
 func (w World) holding(seed uint64) director.Holding {
-	if w.varyVersion() < 2 || w.isSimple(seed, simpleRunsFirst) {
+	if w.varyVersion() < 2 || w.isSimple(seed, simpleRunsFirst) || !w.drawsAimed(seed) {
 		return director.HoldsNothing
 	}
 	const oneIn = 7 // for each kind

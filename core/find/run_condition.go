@@ -73,7 +73,8 @@ func (v *viewer) linearizable() check.Verdict {
 
 func (v *viewer) recovers() recovery.Verdict {
 	r := v.run
-	if r.recovery.wasAsked = true; !v.isFull && !r.recovery.isDue {
+	r.recovery.wasAsked = true
+	if !v.isFull && !r.recovery.isDue {
 		return recovery.Verdict{}
 	}
 	return r.checkRecovery()
@@ -83,19 +84,24 @@ func (v *viewer) recovers() recovery.Verdict {
 type recoveryCheck struct {
 	wasAsked bool // a goal depends on it
 	isDue    bool // the run has ended
-	// only is the one phase that a quick check does, or nil for the full check. A quick one may take a slow cluster for a stuck one.
-	only *recovery.Healing
+	// quickPhase is the one phase that a quick check does, or nil for the full check. A quick one may take a slow cluster for a stuck one.
+	quickPhase *recovery.Healing
 
 	verdict recovery.Verdict
 	isKnown bool // there is a verdict
 	events  int  // the cluster's event count at the verdict
 }
 
+// endForRecovery lets the next goal check the recovery, as at the end of a run. quickPhase may be nil.
+func (r *Run) endForRecovery(quickPhase *recovery.Healing) {
+	r.recovery = recoveryCheck{isDue: true, quickPhase: quickPhase}
+}
+
 func (r *Run) checkRecovery() recovery.Verdict {
 	if !r.hasRecoveryVerdict() {
 		r.recovery.isKnown, r.recovery.events = true, r.Cluster.Events()
-		if r.recovery.only != nil {
-			r.recovery.verdict = hooks.CheckRecoveryQuickly(r.Cluster, r.Checker, *r.recovery.only).(recovery.Verdict)
+		if r.recovery.quickPhase != nil {
+			r.recovery.verdict = hooks.CheckRecoveryQuickly(r.Cluster, r.Checker, *r.recovery.quickPhase).(recovery.Verdict)
 		} else {
 			r.recovery.verdict = recovery.Check(r.Cluster, r.Checker)
 		}

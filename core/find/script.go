@@ -28,7 +28,7 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 	lines, end := commandLines(w)
 	if !w.shortest {
 		quick := w
-		quick.onlyPhase = w.symptom.phase()
+		quick.quickPhase = w.symptom.phase()
 		shorter := lines
 		if len(lines) < longRunMin {
 			shorter = quick.prune(ctx, quick.condense(ctx, lines, c), c)
@@ -88,7 +88,8 @@ func (w Witness) replayTo(c script.Condition, events []core.Event) *Run {
 	if err != nil {
 		return nil
 	}
-	if r.recovery.isDue, r.recovery.only = true, w.onlyPhase; !w.symptom.narrow(When(c))(r) {
+	r.endForRecovery(w.quickPhase)
+	if !w.symptom.narrow(When(c))(r) {
 		return nil
 	}
 	return r

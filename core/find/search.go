@@ -212,21 +212,21 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	var known knownfault.Fault // the fault that has ended the run
 	left, skips := len(s.Goals), s.World.skipsKnownFaults()
 	checkGoals := func(r *Run) {
-		before := left
+		var reached []int
 		for i, goal := range s.Goals {
 			if o.reached[i] == 0 && goal(r) {
-				o.reached[i] = o.events
-				left--
+				reached = append(reached, i)
 			}
 		}
 		if skips {
 			known = r.knownFault()
 		}
-		for i := 0; known != "" && left < before; i++ { // What this event has reached doesn't count.
-			if o.reached[i] == o.events {
-				o.reached[i] = 0
-				left++
-			}
+		if known != "" {
+			return // What a known fault has brought about doesn't count.
+		}
+		for _, i := range reached {
+			o.reached[i] = o.events
+			left--
 		}
 	}
 	o.err = s.World.play(uint64(seed), func(r *Run) bool {

@@ -24,8 +24,8 @@ type shrinker struct {
 	// needsBreak is set if the goal is only reached because a driver breaks its contract or lacks a rule. Shrinking
 	// must preserve that.
 	needsBreak bool
-	// onlyPhase is the quiet phase in which the run is stuck, if the goal may look at that alone; see recoveryCheck.
-	onlyPhase *recovery.Healing
+	// quickPhase is the quiet phase in which the run is stuck, if the goal may look at that alone; see recoveryCheck.
+	quickPhase *recovery.Healing
 }
 
 // shrink makes the run as simple as it can.
@@ -108,7 +108,8 @@ func (s *shrinker) try(p plan) bool {
 		return false
 	}
 	done, reached := p.play(s, s.goalAtEndOnly)
-	if !reached || !done.isSimpler(s.best) || s.needsBreak && !s.dependsOnBreak(done) {
+	isImprovement := reached && done.isSimpler(s.best)
+	if !isImprovement || s.needsBreak && !s.dependsOnBreak(done) {
 		return false
 	}
 	s.best = done
@@ -212,7 +213,7 @@ func sweepChunks(ctx context.Context, size int, length func() int, remove func(f
 
 // removePairs tries to remove any two events at once, together with their consequences.
 func (s *shrinker) removePairs() bool {
-	if len(s.best.steps) >= longRunMin || s.onlyPhase != nil { // A quiet phase after each attempt is as slow as a long run.
+	if len(s.best.steps) >= longRunMin || s.quickPhase != nil { // A quiet phase after each attempt is as slow as a long run.
 		return false
 	}
 	changed := false

@@ -27,7 +27,7 @@ type symptom struct {
 	// repeatsRequest is set if the run is not linearizable, and duplicates a request without a session.
 	repeatsRequest bool
 
-	needsRecovery bool                 // the goal held only after a quiet phase; otherwise no shorter run gets one
+	needsRecovery bool                 // the goal needed a check of the recovery; if not, shrinking skips that check
 	unmet         recovery.Requirement // what a stuck cluster misses
 	stuckAt       string               // the known fault at which it is stuck, or ""
 	healing       recovery.Healing     // the phase in which it was stuck; a shorter run may be stuck in the other
@@ -36,7 +36,8 @@ type symptom struct {
 // symptomOf returns the symptom of a run that has just reached a goal. It prefers a failure of the latest
 // event, and a violation to a panic.
 func symptomOf(r *Run, goal Goal) symptom {
-	if r.viewer = nil; !goal(r) && r.finish() {
+	r.viewer = nil
+	if !goal(r) && r.finish() {
 		goal(r)
 	}
 	// If the goal is no condition, nothing is known about it. But it became true with the latest event.

@@ -29,7 +29,11 @@ func (s *shrinker) easiestRun(w World, goal Goal, found Found, kept symptom) (Wo
 // shrinkOtherRuns looks for a simpler run with the same failure, for as long as the best one is too long to
 // read. It first tries the world without Vary, whose runs are the least tangled.
 func (s *shrinker) shrinkOtherRuns(w World, goal Goal, found Found) {
-	isReadable := func() bool { return len(s.best.steps) <= len(w.Begin)+readableEventsMax }
+	eventsMax := longRunMin - 1 // Abridging makes a short script of that many.
+	if s.needsBreak {
+		eventsMax = readableEventsMax // The harm of a break is for learners, who follow each event.
+	}
+	isReadable := func() bool { return len(s.best.steps) <= len(w.Begin)+eventsMax }
 	if !w.Vary {
 		return
 	}
@@ -74,12 +78,15 @@ func (s *shrinker) earliestFailures(w World, goal Goal, found Found) []Found {
 	return list
 }
 
-// soonestStuck returns the shortest beginning of the found run, or of a later one, that is stuck in the same way. A search asks only
-// at the end of a run, which is often long after the cluster got stuck.
+// soonestStuck tries shorter and shorter prefixes of the found run and of the next ones, and returns the last that is stuck in the same
+// way. A search asks only at the end of a run, which is often long after the cluster got stuck.
 func (s *shrinker) soonestStuck(w World, found Found) Found {
 	first := found.Seed
 	for seed := first; seed <= first+otherRunsMax && s.ctx.Err() == nil; {
-		events := min((found.Events-len(w.Begin))*2/3, w.Events/2)
+		events := (found.Events - len(w.Begin)) * 2 / 3
+		if seed != found.Seed {
+			events = min(events, w.Events/2)
+		}
 		if events < readableEventsMax {
 			break
 		}
@@ -97,11 +104,11 @@ func (s *shrinker) endsStuck(w World, run Found) bool {
 	if err != nil {
 		return false
 	}
-	last.recovery.isDue, last.recovery.only = true, s.onlyPhase
+	last.endForRecovery(s.quickPhase)
 	if !s.goal(last) {
 		return false
 	}
-	last.recovery = recoveryCheck{isDue: true} // The quick check can be wrong.
+	last.endForRecovery(nil) // The quick check can be wrong.
 	return s.goal(last)
 }
 

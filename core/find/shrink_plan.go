@@ -124,7 +124,7 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 	if err != nil {
 		return plan{}, false
 	}
-	done.config, r.recovery.only = p.config, s.onlyPhase
+	done.config, r.recovery.quickPhase = p.config, s.quickPhase
 	if s.initial != nil && s.goal(r) {
 		return done, true
 	}

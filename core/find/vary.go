@@ -102,8 +102,8 @@ func (w World) varies(name string) bool {
 	case "compact-after":
 		return slices.Equal(w.CompactAfter, usual.CompactAfter)
 	}
-	return len(w.Begin) == 0 && len(w.Options) == 0 && w.mayTurnOn(name) &&
-		(w.hasDefaultOptions() || !strings.Contains(w.Config.Options.String(), " "+name+"="))
+	isSetByUser := !w.hasDefaultOptions() && strings.Contains(w.Config.Options.String(), " "+name+"=")
+	return len(w.Begin) == 0 && len(w.Options) == 0 && w.mayTurnOn(name) && !isSetByUser
 }
 
 // mayTurnOn reports whether an option suits the world, if the user has not set it.
@@ -134,13 +134,13 @@ func (w World) hasDeliberateBug() bool { return w.Config.Options != w.Config.Opt
 
 // variedOptions returns Config.Options with the values that the run with a seed draws.
 func (w World) variedOptions(seed uint64) core.Options {
-	options := w.Config.Options
+	options, holdsThreads := w.Config.Options, w.holding(seed) == director.HoldsThreads
 	if w.isSimple(seed, simpleRunsFirst) {
 		return options
 	}
 	for i, each := range variedOptions {
 		value := each.values[core.Draw(seed, drawVariedOption, uint64(i), 0)%uint64(len(each.values))]
-		if w.holding(seed) == director.HoldsThreads && slices.Contains(threadOptions, each.name) {
+		if holdsThreads && slices.Contains(threadOptions, each.name) {
 			value = "true"
 		}
 		if value == "" || !w.varies(each.name) {

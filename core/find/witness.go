@@ -21,7 +21,7 @@ type Witness struct {
 	symptom  symptom // the failure that shrinking has kept
 	shortest bool    // there is no shorter run, so the script has exactly these events
 
-	onlyPhase *recovery.Healing // as in shrinker
+	quickPhase *recovery.Healing // set while a script is shortened; see recoveryCheck
 }
 
 // errNotReproducible is returned if a run does not reach its goal when it is replayed.
@@ -47,7 +47,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 		return Witness{}, err
 	}
 	kept := symptomOf(last, goal)
-	s := shrinker{ctx: ctx, progress: progress, goal: kept.narrow(goal), machine: w.machine(), onlyPhase: kept.phase()}
+	s := shrinker{ctx: ctx, progress: progress, goal: kept.narrow(goal), machine: w.machine(), quickPhase: kept.phase()}
 	world, run := s.easiestRun(w, goal, found, kept)
 	if err := s.minimiseRun(world, run); err != nil {
 		return Witness{}, err
@@ -83,7 +83,7 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 		return nil, err
 	}
 	kept := symptomOf(last, goal)
-	s := shrinker{ctx: context.Background(), goal: kept.narrow(goal), initial: w.initial, onlyPhase: kept.phase()}
+	s := shrinker{ctx: context.Background(), goal: kept.narrow(goal), initial: w.initial, quickPhase: kept.phase()}
 	err = s.minimise(w.Config, events)
 	return s.best.events(), err
 }
@@ -121,19 +121,24 @@ func (s *shrinker) minimise(config core.Config, events []core.Event) error {
 	if err != nil {
 		return err
 	}
-	if s.onlyPhase != nil { // A quick check saves nine tenths of the time, but its result needs the full one.
-		isShrunk := s.chooseDirectForm(recorded)
-		if isShrunk {
-			s.shrink()
-		}
-		s.onlyPhase = nil
-		if _, reached := s.best.run(s); isShrunk && reached {
-			return nil
-		}
+	if s.quickPhase != nil && s.shrinkQuickly(recorded) {
+		return nil
 	}
 	if !s.chooseDirectForm(recorded) {
 		return errNotReproducible
 	}
 	s.shrink()
 	return nil
+}
+
+// shrinkQuickly shrinks a stuck run with quick checks, which save nine tenths of the time. It reports whether the full check agrees with
+// the result, and leaves the shrinker with the full one.
+func (s *shrinker) shrinkQuickly(recorded recording) bool {
+	isStuck := s.chooseDirectForm(recorded)
+	if isStuck {
+		s.shrink()
+	}
+	s.quickPhase = nil
+	_, reached := s.best.run(s)
+	return isStuck && reached
 }

@@ -67,7 +67,8 @@ type World struct {
 	// which have known faults, unless SeekKnownFaults is set.
 	SkipKnownFaults bool
 	// SeekKnownFaults steers most runs towards one of the known faults, which are rare otherwise. Such a run has no other
-	// faults until it gets there. Without Vary, it leaves out those that cost progress.
+	// faults until it gets there. Without Vary, it leaves out those that cost progress. If a goal asks about
+	// recovery, a run that is steered to such a fault ends there.
 	SeekKnownFaults bool
 
 	// Vary lets the search choose for each run what you have not: three to five nodes, some of them learners,

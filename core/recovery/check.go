@@ -12,7 +12,7 @@ func init() {
 		if reason := whyNotPromised(c, observer); reason != "" {
 			return Verdict{Outcome: NotPromised, Reason: reason}
 		}
-		return playOnCopy(c, observer, healing.(Healing), usual, nil)
+		return playOnCopy(c, observer, healing.(Healing), shortWait, nil)
 	}
 }
 
@@ -27,8 +27,8 @@ func Check(cluster *core.Cluster, checker *check.Checker) (worst Verdict) {
 	}
 	for _, healing := range []Healing{All, Majority} {
 		v := try(cluster, checker, healing)
-		if v.Outcome == NotPromised && healing == Majority {
-			continue // The choice of that majority was the check's own.
+		if v.Reason == lacksMajority && healing == Majority {
+			continue // The check chose these nodes itself, so a missing majority says nothing about the run.
 		}
 		if v.isWorse(worst) {
 			worst = v
@@ -42,13 +42,14 @@ func Check(cluster *core.Cluster, checker *check.Checker) (worst Verdict) {
 
 // try does one of Check's phases.
 func try(cluster *core.Cluster, checker *check.Checker, healing Healing) Verdict {
-	v := playOnCopy(cluster, checker, healing, patient, nil)
+	v := playOnCopy(cluster, checker, healing, fullWait, nil)
 	if v.Outcome != Stuck {
 		return v
 	}
 	// The checks of safety cost as much as the events, so they only run before the library is accused.
 	observer := checker.Clone().(*check.Checker)
-	if playOnCopy(cluster, checker, healing, usual, observer); len(observer.Violations()) > 0 {
+	playOnCopy(cluster, checker, healing, fullWait, observer)
+	if len(observer.Violations()) > 0 {
 		return Verdict{Outcome: NotPromised, Reason: isUnsafe, Healing: healing}
 	}
 	return v
@@ -60,7 +61,7 @@ func playOnCopy(cluster *core.Cluster, checker *check.Checker, healing Healing, 
 	if err != nil {
 		return Verdict{Outcome: NotPromised, Reason: cannotGoOn}
 	}
-	v, _ := newPhase(&trial{copied, observer}, checker, healing, wait).play() // The verdict tells of an error, too.
+	v, _ := newPhase(&trial{copied, observer}, checker, healing, wait).play() // An error shows up in the verdict as NotPromised.
 	return v
 }
 
@@ -77,7 +78,7 @@ func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
 	if reason := whyNotPromised(r.Cluster(), checker); reason != "" {
 		return Verdict{Outcome: NotPromised, Reason: reason, Healing: healing}, nil
 	}
-	return newPhase(r, checker, healing, usual).play()
+	return newPhase(r, checker, healing, shortWait).play()
 }
 
 // trial is the copy of a run.

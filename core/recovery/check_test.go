@@ -140,6 +140,15 @@ func TestALongWaitIsNotStuck(t *testing.T) {
 	require.True(t, seen[recovery.Slow])
 }
 
+func TestFrequentHeartbeatsAreNoFault(t *testing.T) {
+	t.Parallel()
+	const nodes = "\nadd-nodes 3 voters=(1,2,3)\n"
+	v := verdictAfter(t, "config heartbeat-tick=2"+nodes)
+	require.Equal(t, recovery.Works, v.Outcome, v.Reason)
+	v = verdictAfter(t, "config heartbeat-tick=1 election-tick=3000 election-tick-top=5999"+nodes)
+	require.True(t, v.IsUndecided(), v.Reason)
+}
+
 func TestRequirementsAreDocumented(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../../docs/find.md")

@@ -10,6 +10,6 @@
 //	}
 //
 // Read verdict.go (the answers), check.go, and then the steps of a phase: promises.go (when there is nothing to judge), heal.go,
-// rest.go and probes.go. phase.go lets the time pass. These know no particular bug. Only faults.go does: it recognises the known
-// faults of the library, after the verdict has been reached.
+// rest.go and probes.go. phase.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
+// election timeouts, faults.go looks for a known fault of the library that explains it. At a known dead end, the phase waits no longer.
 package recovery

@@ -32,7 +32,7 @@ func (p *phase) faultBehind(l lack) string {
 	switch {
 	case leader == nil:
 		return p.whyNobodyWins()
-	case l.Requirement == leaves && p.past.LeaveBlocked == leader.State().Term:
+	case l.Requirement == leaves && p.past.LeaveBlocked == past.LastID(leader):
 		return droppedLeave
 	case l.Requirement == follows && p.ignoresLeader(p.node(l.node), leader):
 		return laterTerm
@@ -81,7 +81,7 @@ func (p *phase) contenders() (all []*core.Node) {
 	return all
 }
 
-// isOutrun reports whether a contender needs the votes of nodes that raise their own terms as fast, and never hear of a refusal from it.
+// isOutrun reports whether a contender needs votes from nodes that don't know it, and keep campaigning in terms at least as high.
 func (p *phase) isOutrun(n *core.Node) bool {
 	supporters := p.supportersOf(n)
 	for id := range supporters.All() {
@@ -121,14 +121,4 @@ func (p *phase) whyNobodyWins() string {
 		return longestAtLearner
 	}
 	return longestAtRemoved
-}
-
-// hasNoMajority reports whether a change that was pending at the start has left too few nodes, or the one node that could win needs
-// more votes than there are. Neither is the library's fault.
-func (p *phase) hasNoMajority() bool {
-	if !membership.VotersOf(p.past.Newest).IsQuorum(p.healthy) {
-		return true
-	}
-	best := p.longestLog()
-	return p.leader() == nil && len(p.contenders()) == 0 && isVoter(best) && !votersOf(best).IsQuorum(p.healthy)
 }

@@ -24,6 +24,7 @@ const fullSpeed core.Permille = 1000
 // compacts the logs, so that a member that is behind needs a snapshot.
 func (p *phase) heal() {
 	isTurnOf := func(purpose uint64) bool { return Healing(p.draw(purpose)%2) == p.healing }
+	// The user may be looking at a dead end, so the nodes that are down stay down if the cluster can spare them.
 	wereDown := slices.DeleteFunc(p.healthy.IDs(), func(id core.NodeID) bool { return p.node(id).Up() })
 	for id := range p.healthy.All() {
 		p.healNode(id)
@@ -34,8 +35,8 @@ func (p *phase) heal() {
 			p.compact(id)
 		}
 	}
-	if p.healing == Majority {
-		p.leaveMajority(wereDown)
+	if p.healing == Majority && !p.crashSpare(wereDown) {
+		p.crashSpare(p.drawSpares())
 	}
 }
 
@@ -110,10 +111,9 @@ func (p *phase) compact(id core.NodeID) {
 	}
 }
 
-// leaveMajority crashes nodes for as long as the rest is a majority of the newest configuration, and of each that one of them uses.
-// It begins with the nodes that were down, because the user may be looking at that very dead end. It usually takes the leader next, and
-// sometimes spares the leader or the learners.
-func (p *phase) leaveMajority(wereDown []core.NodeID) {
+// drawSpares returns the nodes that may stay down, in the order in which they are crashed. It usually begins with the leader, and
+// sometimes leaves out the leader or the learners.
+func (p *phase) drawSpares() []core.NodeID {
 	order := p.healthy.IDs()
 	first := int(p.draw(drawFirstDown) % uint64(len(order)))
 	var kept nodeset.Set
@@ -125,14 +125,20 @@ func (p *phase) leaveMajority(wereDown []core.NodeID) {
 	} else if leader != nil {
 		first = slices.Index(order, leader.ID())
 	}
-	kept &^= nodeset.Of(wereDown...)
-	for _, id := range slices.Concat(wereDown, order[first:], order[:first]) {
-		mayCrash := p.healthy.Has(id) && !kept.Has(id)
-		if rest := p.healthy.Without(id); mayCrash && p.isMajorityEverywhere(rest) {
+	return slices.DeleteFunc(slices.Concat(order[first:], order[:first]), kept.Has)
+}
+
+// crashSpare crashes nodes for as long as the rest is a majority of the newest configuration, and of each that one of them uses. It
+// reports whether it crashed any.
+func (p *phase) crashSpare(nodes []core.NodeID) bool {
+	before := p.healthy
+	for _, id := range nodes {
+		if rest := p.healthy.Without(id); p.isMajorityEverywhere(rest) {
 			p.healthy = rest
 			p.do(core.Crash{Node: id})
 		}
 	}
+	return p.healthy != before
 }
 
 func (p *phase) isMajorityEverywhere(nodes nodeset.Set) bool {

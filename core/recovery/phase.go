@@ -20,12 +20,12 @@ import (
 type patience struct{ slow, stuck int }
 
 var (
-	patient = patience{40, 400} // Elections are random, and one in a thousand takes 12 timeouts.
-	usual   = patience{40, 40}
+	fullWait  = patience{40, 400} // Elections are random, and one in a thousand takes 12 timeouts.
+	shortWait = patience{40, 40}
 )
 
-// eventsPerTimeoutMax ends a wait in which messages go back and forth without end. An idle node causes about 30 events in that time.
-const eventsPerTimeoutMax = 200
+// eventsPerHeartbeatMax ends a wait in which messages go back and forth without end. An idle node causes about five events for each heartbeat.
+const eventsPerHeartbeatMax = 35
 
 // phase is one quiet phase.
 type phase struct {
@@ -34,11 +34,12 @@ type phase struct {
 	patience patience
 	isKV     bool // the state machines take the requests of fsm.KV
 
-	past    past.Past
-	began   core.Time
-	timeout core.Time   // the longest election timeout
-	healthy nodeset.Set // the nodes that may run
-	retired nodeset.Set // those of them that were stopped because they are no members
+	past       past.Past
+	began      core.Time
+	timeout    core.Time   // the longest election timeout
+	heartbeats int         // the most heartbeats that a node sends in that time
+	healthy    nodeset.Set // the nodes that may run
+	retired    nodeset.Set // those of them that were stopped because they are no members
 
 	firstReads []*core.Handle // the reads that the latest leader got when it was elected
 	verdict    Verdict
@@ -52,6 +53,8 @@ type lack struct {
 	describe func() string // says what is missing
 }
 
+func (l lack) isZero() bool { return l.describe == nil }
+
 func lacks(r Requirement, node core.NodeID, template say.Text, values ...any) lack {
 	return lack{r, node, func() string { return say.Fill(template, values...) }}
 }
@@ -62,6 +65,7 @@ func newPhase(r Run, checker *check.Checker, healing Healing, wait patience) *ph
 	for _, n := range c.Nodes() {
 		p.timeout = max(p.timeout, core.Time(n.Options().ElectionTickTop+1)*c.Config().TickInterval)
 	}
+	p.heartbeats = heartbeatsPerTimeout(c)
 	p.healthy, p.verdict.Healing = nodeset.UpTo(len(c.Nodes())), healing
 	return p
 }
@@ -106,7 +110,8 @@ func (p *phase) do(e core.Event) core.Effects {
 		}
 		return nil
 	}
-	if p.past.Observe(p.run.Cluster(), effects); p.past.Panicked {
+	p.past.Observe(p.run.Cluster(), effects)
+	if p.past.Panicked {
 		p.giveUp(hasPanicked)
 	}
 	return effects
@@ -132,7 +137,8 @@ func (p *phase) step() {
 
 // ask sends a request to a node, and returns its handle, or nothing if the phase is over.
 func (p *phase) ask(request core.Event, id core.NodeID) []*core.Handle {
-	if p.do(request); p.isOver() {
+	p.do(request)
+	if p.isOver() {
 		return nil
 	}
 	return []*core.Handle{p.node(id).Asked()}
@@ -168,29 +174,30 @@ func membersOf(m core.Membership) nodeset.Set {
 func (p *phase) await(missing func() lack) bool {
 	start, events := p.now(), p.run.Cluster().Events()
 	wait := func(timeouts int) lack {
-		eventsMax := events + timeouts*eventsPerTimeoutMax*len(p.nodes())
+		eventsMax := events + timeouts*p.heartbeats*eventsPerHeartbeatMax*len(p.nodes())
 		for {
 			l := missing()
 			isLate := p.now()-start >= core.Time(timeouts)*p.timeout || p.run.Cluster().Events() > eventsMax
-			if l.describe == nil || p.isOver() || isLate {
+			if l.isZero() || p.isOver() || isLate {
 				return l
 			}
 			p.step()
 		}
 	}
 	l := wait(p.patience.slow)
-	if l.describe == nil || p.isOver() {
+	if l.isZero() || p.isOver() {
 		return !p.isOver()
 	}
 	late := p.judge(l)
 	isDeadEnd := late.Fault != "" && late.Fault != aheadInTerms // That one ends by chance.
 	if late.Outcome == Stuck && !isDeadEnd && p.patience.stuck > p.patience.slow {
-		switch l = wait(p.patience.stuck); {
+		l = wait(p.patience.stuck)
+		switch {
 		case p.isOver():
 			return false
-		case l.describe == nil:
+		case l.isZero():
 			late.Outcome, late.Fault = Slow, ""
-		case p.hasNoMajority():
+		case p.hasNoMajority() || l.Requirement != late.Unmet:
 			late = p.judge(l)
 		default:
 			late.Fault = cmp.Or(late.Fault, p.faultBehind(l))

@@ -1,6 +1,8 @@
 package recovery
 
 import (
+	"math"
+
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/hooks"
@@ -18,6 +20,7 @@ const (
 	breaksContract say.Text = "a driver breaks its contract, or lacks a rule"
 	lacksMajority  say.Text = "the nodes that can run are no majority of a configuration in use"
 	timesOutEarly  say.Text = "the election timeout is too short for the network and the disks, or is not random"
+	takesTooLong   say.Text = "an election timeout spans too many heartbeats to simulate"
 	cannotGoOn     say.Text = "the simulation cannot go on"
 )
 
@@ -37,6 +40,8 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 		return lacksMajority
 	case checker.Mistakes() > 0:
 		return breaksContract
+	case heartbeatsPerTimeout(c) > heartbeatsPerTimeoutMax:
+		return takesTooLong
 	}
 	for _, n := range c.Nodes() {
 		switch o := n.Options(); {
@@ -49,6 +54,19 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 	return ""
 }
 
+// heartbeatsPerTimeoutMax limits the cost of a phase. The defaults have 6, and etcd has 20.
+const heartbeatsPerTimeoutMax = 200
+
+// heartbeatsPerTimeout returns how many heartbeats the busiest leader would send during the longest election timeout.
+func heartbeatsPerTimeout(c *core.Cluster) int {
+	timeout, heartbeat := 0, math.MaxInt
+	for _, n := range c.Nodes() {
+		timeout = max(timeout, n.Options().ElectionTickTop)
+		heartbeat = min(heartbeat, n.Options().HeartbeatTick)
+	}
+	return timeout/heartbeat + 1
+}
+
 // hasTime reports whether a node's timeouts meet the paper's requirement (§5.6): a round of messages takes less time than the
 // shortest one, and their range is wide enough for one candidate to be ahead (§9.3).
 func hasTime(config core.Config, o core.Options) bool {
@@ -58,4 +76,14 @@ func hasTime(config core.Config, o core.Options) bool {
 	}
 	ticks := func(n int) core.Time { return core.Time(n) * config.TickInterval }
 	return round+ticks(o.HeartbeatTick) < ticks(o.ElectionTick) && ticks(o.ElectionTickTop-o.ElectionTick) >= round/2
+}
+
+// hasNoMajority reports whether a change that was pending at the start has left too few nodes, or the one node that could win needs
+// more votes than there are. Neither is the library's fault.
+func (p *phase) hasNoMajority() bool {
+	if !membership.VotersOf(p.past.Newest).IsQuorum(p.healthy) {
+		return true
+	}
+	best := p.longestLog()
+	return p.leader() == nil && len(p.contenders()) == 0 && isVoter(best) && !votersOf(best).IsQuorum(p.healthy)
 }

@@ -14,7 +14,7 @@ import (
 func (p *phase) comeToRest() bool {
 	since, latest := p.now(), lacks(elects, 0, "no leader lasts")
 	return p.await(func() lack {
-		if l := p.unrest(); l.describe != nil {
+		if l := p.unrest(); !l.isZero() {
 			since, latest = p.now(), l
 			return l
 		}
@@ -40,7 +40,7 @@ func (p *phase) membersUnder(leader *core.Node) nodeset.Set {
 	return membersOf(leader.Membership()) & p.healthy
 }
 
-// unrest returns the first thing that a cluster at rest would have, and that this one lacks.
+// unrest returns the first requirement that the cluster misses, or the zero value.
 func (p *phase) unrest() lack {
 	leader := p.leader()
 	if leader == nil {
@@ -60,7 +60,7 @@ func (p *phase) unrest() lack {
 		return lacks(follows, n, "{node} still doesn’t follow {leader}", n, id)
 	}
 	if to, transfers := leader.Transferee(); transfers {
-		return lacks(giveUp, id, "{leader} still tries to hand over to {successor}", id, to)
+		return lacks(endsTransfer, id, "{leader} still tries to hand over to {successor}", id, to)
 	}
 	if n := find(func(n *core.Node) bool { return past.LastID(n).Index < last }); n != 0 {
 		return lacks(catchesUp, n, "{node} still lacks entry {index}", n, past.LastID(p.node(n)).Index+1)

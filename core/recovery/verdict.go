@@ -8,7 +8,7 @@ const (
 	Works       Outcome = iota // it meets every requirement
 	Slow                       // it does, but one takes longer than 40 election timeouts
 	NotPromised                // Raft promises nothing in this situation, or the check cannot tell
-	Stuck                      // it misses a requirement, also after 400 election timeouts
+	Stuck                      // it misses a requirement, also after 400 election timeouts, or after 40 at a known dead end
 )
 
 var outcomeNames = [...]string{Works: "works", Slow: "slow", NotPromised: "not-promised", Stuck: "stuck"}
@@ -21,7 +21,7 @@ type Healing uint8
 
 const (
 	All      Healing = iota // every node runs
-	Majority                // as many voters as the cluster can spare stay down, usually the leader too
+	Majority                // the nodes that are down stay down, or else as many as the cluster can spare
 )
 
 // String returns the healing's name in scripts.
@@ -39,6 +39,9 @@ type Verdict struct {
 	Fault string
 }
 
+// IsUndecided reports whether the outcome is NotPromised only because the check could not be done.
+func (v Verdict) IsUndecided() bool { return v.Reason == cannotGoOn || v.Reason == takesTooLong }
+
 // isWorse reports whether a verdict matters more than another. A known fault must not hide an unknown one.
 func (v Verdict) isWorse(than Verdict) bool {
 	if v.Outcome == Stuck && than.Outcome == Stuck {
@@ -54,21 +57,21 @@ type Requirement struct {
 }
 
 var (
-	elects     = Requirement{"leader", "A voter becomes the leader, and stays it (Raft paper §5.2)."}
-	follows    = Requirement{"follow", "Every member follows that leader, in its term (§5.1)."}
-	giveUp     = Requirement{"transfer-ends", "A hand-over that doesn't succeed is given up (dissertation §3.10)."}
-	catchesUp  = Requirement{"catch-up", "Every member gets the leader's whole log (§5.3), or a snapshot in its place (§7)."}
-	commits    = Requirement{"commit", "The leader commits its whole log (§5.4.2, §8)."}
-	applies    = Requirement{"apply", "Every member applies all committed entries (§5.3)."}
-	leaves     = Requirement{"leave-joint", "The leader leaves a joint configuration that is meant to end by itself (ConfChangeTransition)."}
-	replicates = Requirement{"replicate", "The leader knows that each member has caught up, and may send it more (the library's design.md)."}
-	reads      = Requirement{"read", "A read at any member is answered, and so is one that the leader has accepted before (ReadIndex)."}
-	writes     = Requirement{"write", "An idle cluster takes a write at any member that may forward it, and at the leader one of any size (Config)."}
-	changes    = Requirement{"change", "An idle leader takes a change of the membership (ProposeConfChange)."}
-	handsOver  = Requirement{"hand-over", "A hand-over to a voter that has caught up succeeds (dissertation §3.10)."}
+	elects       = Requirement{"leader", "A voter becomes the leader and remains the leader (Raft paper §5.2)."}
+	follows      = Requirement{"follow", "Every member follows that leader, in its term (§5.1)."}
+	endsTransfer = Requirement{"transfer-ends", "A hand-over that doesn't succeed is given up (dissertation §3.10)."}
+	catchesUp    = Requirement{"catch-up", "Every member gets the leader's whole log (§5.3), or a snapshot in its place (§7)."}
+	commits      = Requirement{"commit", "The leader commits its whole log (§5.4.2, §8)."}
+	applies      = Requirement{"apply", "Every member applies all committed entries (§5.3)."}
+	leaves       = Requirement{"leave-joint", "The leader leaves a joint configuration that is meant to end by itself (ConfChangeTransition)."}
+	replicates   = Requirement{"replicate", "The leader knows that each member has caught up, and may send it more (the library's design.md)."}
+	reads        = Requirement{"read", "A read at any member is answered, and so is one that the leader has accepted before (ReadIndex)."}
+	writes       = Requirement{"write", "An idle cluster takes a write at any member that may forward it, and at the leader one of any size (Config)."}
+	changes      = Requirement{"change", "An idle leader takes a change of the membership (ProposeConfChange)."}
+	handsOver    = Requirement{"hand-over", "A hand-over to a voter that has caught up succeeds (dissertation §3.10)."}
 )
 
 // Requirements returns all requirements, in the order in which a quiet phase tests them.
 func Requirements() []Requirement {
-	return []Requirement{elects, follows, giveUp, catchesUp, commits, applies, leaves, replicates, reads, writes, changes, handsOver}
+	return []Requirement{elects, follows, endsTransfer, catchesUp, commits, applies, leaves, replicates, reads, writes, changes, handsOver}
 }

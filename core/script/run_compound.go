@@ -289,5 +289,5 @@ func describeRecovery(v recovery.Verdict) string {
 	case recovery.NotPromised:
 		return "recovery is not promised: " + v.Reason
 	}
-	return v.Outcome.String() + ": " + v.Reason
+	return "the cluster has not recovered: " + v.Reason
 }

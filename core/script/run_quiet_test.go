@@ -24,7 +24,7 @@ func TestScriptsAskAboutRecovery(t *testing.T) {
 		{wiped, "expect recovers", "recovery is not promised: a disk was wiped or restored, or a new cluster was forced\n", false},
 		{wiped, "expect recovery = works", "or a new cluster was forced\n", true},
 		{stuck, "expect recovers", "recovers is false: S1 has still not answered a read after 12 s without faults\n", true},
-		{stuck, "quiet all", "stuck: S1 has still not answered a read after 12 s without faults\n", false},
+		{stuck, "quiet all", "the cluster has not recovered: S1 has still not answered a read after 12 s without faults\n", false},
 		{stuck, "run until not recovers within 1s", "", false},
 	} {
 		outcomes := outcomesOf(t, row.start+row.command+"\n")

@@ -9,6 +9,7 @@ import (
 )
 
 // This file tells why a cluster makes no progress although a majority can talk. docs/library-faults.md has these dead ends.
+// Package recovery recognises them too, but in a healed cluster and to excuse a failure. The story sees the cut links, and says only what holds now.
 
 // tellDeadEnd tells why a node's timer fires in vain, unless that was the last dead end that the story has told since the last election.
 func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
@@ -111,7 +112,7 @@ func (n *Narrator) tellStaysJoint(id core.NodeID) {
 	if leader := n.node(id); leader.IsLeader() && leader.Membership().AutoLeave && leader.Applied() == past.LastID(leader).Index {
 		n.tell(Item{
 			Text:  "The configuration stays joint",
-			Cause: say.Fill("{leader} dropped the step out of it during the hand-over, and tries again only after its next entry", id),
+			Cause: say.Fill("{leader} dropped its proposal to leave it during the hand-over, and retries only after its next entry", id),
 		})
 	}
 }

@@ -10,9 +10,9 @@ type Past struct {
 	LostDisk bool // a disk was wiped or restored, or a new cluster was forced
 	Panicked bool
 
-	// LeaveBlocked is the latest term whose leader applied its last entry in a joint configuration that should end by itself, but
+	// LeaveBlocked is the latest entry that a leader applied as its last one in a joint configuration that should end by itself, but
 	// during a transfer.
-	LeaveBlocked core.Term
+	LeaveBlocked core.LogID
 }
 
 // Observe follows the latest event of a cluster.
@@ -42,8 +42,11 @@ func (p *Past) noteConfiguration(m core.Membership, at core.Index) {
 
 func (p *Past) noteBlockedLeave(c *core.Cluster) {
 	for _, n := range c.Nodes() {
-		if _, transfers := n.Transferee(); transfers && n.Membership().AutoLeave && n.Applied() == LastID(n).Index {
-			p.LeaveBlocked = n.State().Term
+		if _, transfers := n.Transferee(); !transfers || !n.Membership().AutoLeave {
+			continue
+		}
+		if last := LastID(n); n.Applied() == last.Index && last.Term >= p.LeaveBlocked.Term {
+			p.LeaveBlocked = last
 		}
 	}
 }

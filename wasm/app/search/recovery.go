@@ -23,7 +23,7 @@ func (m *Model) askRecovery() {
 	case recovery.Slow:
 		m.notices.Show(say.Fill("Yes, but slowly: {reason}.", v.Reason), show)
 	case recovery.NotPromised:
-		m.notices.Show(say.Fill("Raft doesn’t promise that here: {reason}.", v.Reason))
+		m.notices.Show(describeNoPromise(v))
 	case recovery.Stuck:
 		text := say.Fill("No: {reason}.", v.Reason)
 		if v.Fault != "" {
@@ -31,6 +31,13 @@ func (m *Model) askRecovery() {
 		}
 		m.notices.Show(text, show)
 	}
+}
+
+func describeNoPromise(v recovery.Verdict) string {
+	if v.IsUndecided() {
+		return say.Fill("The check can’t tell: {reason}.", v.Reason)
+	}
+	return say.Fill("Raft doesn’t promise that here: {reason}.", v.Reason)
 }
 
 // playQuiet plays a quiet phase from the current event, and goes to its end. Its argument is the name of a healing; "" means all.
@@ -55,9 +62,9 @@ func (m *Model) playQuiet(name string) error {
 		case recovery.Works:
 			m.notices.Show("The faults have stopped, and the cluster works again.", beginning)
 		case recovery.NotPromised:
-			m.notices.Show(say.Fill("Raft doesn’t promise that here: {reason}.", v.Reason))
-		default:
-			m.notices.Show(say.Fill("The cluster is stuck: {reason}.", v.Reason), beginning)
+			m.notices.Show(describeNoPromise(v))
+		default: // A slow cluster needs longer than the phase waits.
+			m.notices.Show(say.Fill("The cluster hasn’t recovered: {reason}.", v.Reason), beginning)
 		}
 		return nil
 	})

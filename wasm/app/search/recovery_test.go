@@ -21,7 +21,7 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		answer, shown string
 	}{
 		{nil, "Yes. If the faults stopped now, the cluster would work again.", "The faults have stopped, and the cluster works again."},
-		{deadEnd, "No: " + unanswered + " This is a known fault of etcd/raft.", "The cluster is stuck: " + unanswered},
+		{deadEnd, "No: " + unanswered + " This is a known fault of etcd/raft.", "The cluster hasn’t recovered: " + unanswered},
 		{[]string{"wipe-disk 1"}, "Raft doesn’t promise that here: a disk was wiped or restored, or a new cluster was forced.", ""},
 	} {
 		page, _, m := searching(t)

@@ -10,7 +10,7 @@ import (
 )
 
 // Some bugs show only if one message, or the response to one write, waits while several other things happen. Faults that each end
-// after a random time hardly ever bring that about. So some runs consist of holds, during which no other fault strikes.
+// after a random time hardly ever bring that about. So some runs consist of holds, during which few other faults strike.
 
 // Holding says what the holds of a run keep back.
 type Holding uint8
@@ -110,7 +110,8 @@ func (d *Director) advanceHold(m moment, n *core.Node) {
 		if h.node == nil {
 			d.holdThread(n)
 		}
-		if h.left--; h.node != nil && !d.oneIn(6) {
+		h.left--
+		if h.node != nil && !d.oneIn(6) {
 			d.partition(nodeset.Of(n.ID(), h.node.ID())) // so that each leader can overwrite what the last one sent
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"glassraft/core/find/internal/inspect"
 )
 
-// These routes lead to the faults that cost progress. Each ends at a moment from which the cluster doesn't recover, and which any later
-// event could undo.
+// These routes lead to the faults that cost progress. Each ends with the cluster stuck. The run must stop there, because another fault
+// could free it.
 var stuckRoutes = []func(*Route) []phase{
 	(*Route).toLongestAtRemoved,
 	(*Route).toLongestAtLearner,

@@ -165,7 +165,8 @@ func (f *findCommand) newCheckpointer() (*checkpointer, error) {
 			f.world, k.results.World = earlier, list[0].World
 		}
 	}
-	isSameShard := list[0].isSameSearch(k.results) && list[0].World == k.results.World && list[0].Shard == k.results.Shard
+	isSameVersion := list[0].World == k.results.World // A shard continues only with the runs that it began with.
+	isSameShard := list[0].isSameSearch(k.results) && isSameVersion && list[0].Shard == k.results.Shard
 	if len(list) != 1 || !isSameShard {
 		return nil, cli.UsageError("%s holds the results of another search: %v, shard %d/%d of %d runs in %s; nothing was changed",
 			f.saveFile, list[0].Conditions, list[0].Shard, list[0].Shards, list[0].Total, list[0].World)
