@@ -6,6 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/english"
+	"glassraft/core/recovery"
 )
 
 // KnownFault is one of the library's known faults, as a search has met it.
@@ -42,6 +43,15 @@ func (w World) hasChosenCluster() bool { return !w.hasDefaultOptions() || w.isPa
 
 // skipsKnownFaults reports whether a search of this world passes over the library's known faults.
 func (w World) skipsKnownFaults() bool { return w.SkipKnownFaults && !w.hasChosenCluster() }
+
+// skipsDeadEnd reports whether a search passes over the known fault at which a run is stuck, although the user has chosen the cluster. The
+// search brings these about itself, with ordinary changes of the membership. They count only if the cluster is stuck from the start.
+func (w World) skipsDeadEnd(r *Run) bool {
+	if !w.SkipKnownFaults || r.stuck().Fault == "" {
+		return false
+	}
+	return w.initial == nil || recovery.Check(w.initial.Cluster, w.initial.Checker).Outcome != recovery.Stuck
+}
 
 // mayProvokeKnownFaults reports whether the search may bring in by itself what a known fault needs. In a cluster
 // that the user has chosen, that would fail the search for something that the user doesn't do.

@@ -1,13 +1,16 @@
 package find_test
 
 import (
+	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/find"
 	"glassraft/core/recovery"
+	"glassraft/core/script"
 )
 
 func seekKnownFaults(t *testing.T, s find.Search, from find.Result) find.Result {
@@ -100,6 +103,32 @@ func TestASearchPassesOverADeadEndOrPrintsIt(t *testing.T) {
 	again := &listener{T: t}
 	find.NeverAgain(again, find.Usual(), text)
 	require.Contains(t, again.errors, "without faults")
+}
+
+func TestAChosenClusterPassesOverDeadEndsUnlessItBeginsInOne(t *testing.T) {
+	if testing.Short() {
+		t.Skip("does dozens of runs")
+	}
+	t.Parallel()
+	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, "not recovers")}, Runs: 30}
+	s.World.Config.Options.PreVote, s.World.SeekKnownFaults = true, true
+	result, err := s.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	require.Zero(t, result.Found[0])
+	require.NotEmpty(t, result.KnownFaults())
+
+	text, err := os.ReadFile("../testdata/faults/removed-voter-has-longest-log.txt")
+	require.NoError(t, err)
+	start, _, _ := strings.Cut(string(text), "run for")
+	file, err := script.Parse(start)
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	runner.Run()
+	s.World = find.Usual().After(runner.History())
+	result, err = s.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	require.NotZero(t, result.Found[0])
 }
 
 func TestASearchCountsTheRunsWhoseRecoveryIsNotPromised(t *testing.T) {

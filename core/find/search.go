@@ -220,6 +220,8 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 		}
 		if skips {
 			known = r.knownFault()
+		} else if s.World.skipsDeadEnd(r) {
+			known = knownfault.Fault(r.stuck().Fault)
 		}
 		if known != "" {
 			return // What a known fault has brought about doesn't count.

@@ -20,6 +20,10 @@ func (w World) hasSlowApply(seed uint64) bool {
 	suitsCluster := len(w.Begin) == 0 && !w.Steady && w.Nodes >= nodesMin
 	suitsFaults := pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
 	isDrawn := core.Draw(seed, drawSlowApply, 0, 0)%2 == 0
+	usual := core.Defaults().Disk
+	if w.varyVersion() > 1 && (w.Config.Disk.ApplyMin != usual.ApplyMin || w.Config.Disk.ApplyMax != usual.ApplyMax) {
+		return false // The user has set the speed.
+	}
 	return suitsCluster && suitsFaults && isDrawn && w.options(seed).AsyncStorageWrites
 }
 

@@ -62,7 +62,7 @@ type World struct {
 
 	// SkipKnownFaults makes a search pass over the library's known faults (docs/library-faults.md): a run
 	// that fails because of one ends there, reaches no goal with that event, and counts in Result.KnownFaults.
-	// It has no effect if you choose the cluster: with Begin, Options, other Config.Options than the default ones,
+	// It covers only the faults that cost progress if you choose the cluster: with Begin, Options, other Config.Options than the default ones,
 	// an option in Fixed, or two Nodes. The search then doesn't turn on PreVote or AsyncStorageWrites,
 	// which have known faults, unless SeekKnownFaults is set.
 	SkipKnownFaults bool

@@ -118,6 +118,26 @@ func TestKnownFaultsAreRecognised(t *testing.T) {
 	}
 }
 
+func TestANodeOutOfReachStaysDown(t *testing.T) {
+	t.Parallel()
+	for _, fault := range []string{"partition 1", "pause 1"} {
+		for seed := 1; seed <= 3; seed++ {
+			text := strings.Replace(faultScript(t, "promoted-learner-has-longest-log", seed), "crash 1", fault, 1)
+			require.Equal(t, recovery.Stuck, verdictAfter(t, text).Outcome, "%s, seed %d", fault, seed)
+		}
+	}
+}
+
+func TestTimeoutsThatDontSuitPromiseNothing(t *testing.T) {
+	t.Parallel()
+	for _, config := range []string{
+		"latency-min-us=0 latency-max-us=0 election-tick-top=150",
+		"async-storage-writes=true apply-min-us=40000000 apply-max-us=50000000",
+	} {
+		require.Equal(t, recovery.NotPromised, verdictAfter(t, "config "+config+"\nadd-nodes 3 voters=(1,2,3)\n").Outcome, config)
+	}
+}
+
 func TestAPhaseInTheRunEndsAsTheCheckSays(t *testing.T) {
 	t.Parallel()
 	h, checker := play(t, faultScript(t, "read-waits-at-last-voter", 1))

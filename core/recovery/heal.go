@@ -24,8 +24,8 @@ const fullSpeed core.Permille = 1000
 // compacts the logs, so that a member that is behind needs a snapshot.
 func (p *phase) heal() {
 	isTurnOf := func(purpose uint64) bool { return Healing(p.draw(purpose)%2) == p.healing }
-	// The user may be looking at a dead end, so the nodes that are down stay down if the cluster can spare them.
-	wereDown := slices.DeleteFunc(p.healthy.IDs(), func(id core.NodeID) bool { return p.node(id).Up() })
+	// The user may be looking at a dead end, so the nodes that are out of reach stay down if the cluster can spare them.
+	wereOut := slices.DeleteFunc(p.healthy.IDs(), p.takesPart)
 	for id := range p.healthy.All() {
 		p.healNode(id)
 	}
@@ -35,18 +35,32 @@ func (p *phase) heal() {
 			p.compact(id)
 		}
 	}
-	if p.healing == Majority && !p.crashSpare(wereDown) {
+	if p.healing == Majority && !p.crashSpare(wereOut) {
 		p.crashSpare(p.drawSpares())
 	}
 }
 
+// takesPart reports whether a node runs, and can talk with another.
+func (p *phase) takesPart(id core.NodeID) bool {
+	if n := p.node(id); !n.Up() || n.Frozen() {
+		return false
+	}
+	for peer := range p.healthy.Without(id).All() {
+		if !p.isCut(core.LinkID{From: id, To: peer}) && !p.isCut(core.LinkID{From: peer, To: id}) {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *phase) isCut(id core.LinkID) bool {
+	_, cut, _ := p.run.Cluster().Link(id) // Both nodes exist.
+	return cut
+}
+
 func (p *phase) healNetwork(losesMessages bool) {
 	c := p.run.Cluster()
-	isCut := func(id core.LinkID) bool {
-		_, cut, _ := c.Link(id)
-		return cut
-	}
-	if slices.ContainsFunc(c.LinksApart(), isCut) {
+	if slices.ContainsFunc(c.LinksApart(), p.isCut) {
 		p.do(core.Heal{})
 	}
 	c = p.run.Cluster()

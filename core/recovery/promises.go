@@ -75,7 +75,10 @@ func hasTime(config core.Config, o core.Options) bool {
 		round += 2 * config.Disk.WriteMax
 	}
 	ticks := func(n int) core.Time { return core.Time(n) * config.TickInterval }
-	return round+ticks(o.HeartbeatTick) < ticks(o.ElectionTick) && ticks(o.ElectionTickTop-o.ElectionTick) >= round/2
+	const applyTimeoutsMax = 10 // A phase must have time for dozens of applies.
+	appliesInTime := !o.AsyncStorageWrites || config.Disk.ApplyMax <= applyTimeoutsMax*ticks(o.ElectionTickTop)
+	isRandom := o.ElectionTickTop > o.ElectionTick && ticks(o.ElectionTickTop-o.ElectionTick) >= round/2
+	return round+ticks(o.HeartbeatTick) < ticks(o.ElectionTick) && isRandom && appliesInTime
 }
 
 // hasNoMajority reports whether a change that was pending at the start has left too few nodes, or the one node that could win needs

@@ -21,7 +21,7 @@ type Healing uint8
 
 const (
 	All      Healing = iota // every node runs
-	Majority                // the nodes that are down stay down, or else as many as the cluster can spare
+	Majority                // the nodes that are down, paused or isolated stay down, or else as many as the cluster can spare
 )
 
 // String returns the healing's name in scripts.

@@ -38,12 +38,13 @@ func TestFaultsOfTheLibraryAreAsDocumented(t *testing.T) {
 func TestExplanationsSayWhyAFaultCostsProgress(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
-		"removed-voter-has-longest-log":    "S1 won’t campaign with that log, because it doesn’t count itself as a voter.",
-		"promoted-learner-has-longest-log": "S4 won’t campaign with that log, because it doesn’t count itself as a voter.",
-		"read-waits-at-last-voter":         "A read still waits at S1. Only the response to a heartbeat can confirm it",
-		"leave-dropped-during-transfer":    "S1 should now leave the joint configuration, but drops its own proposal",
-		"learner-with-later-term":          "S3 doesn’t count itself as a voter, so it won’t campaign and tell S1 of its term",
-		"old-voter-stays-ahead-in-terms":   "S2 doesn’t count S4 as a voter, so its own vote requests won’t tell S4 of its term.",
+		"removed-voter-has-longest-log":      "S1 won’t campaign with that log, because it doesn’t count itself as a voter.",
+		"promoted-learner-has-longest-log":   "S4 won’t campaign with that log, because it doesn’t count itself as a voter.",
+		"read-waits-at-last-voter":           "A read still waits at S1. Only the response to a heartbeat can confirm it",
+		"joint-single-voter-answers-no-read": "S1 is the only voter, but its configuration is joint.",
+		"leave-dropped-during-transfer":      "S1 should now leave the joint configuration, but drops its own proposal",
+		"learner-with-later-term":            "S3 doesn’t count itself as a voter, so it won’t campaign and tell S1 of its term",
+		"old-voter-stays-ahead-in-terms":     "S2 doesn’t count S4 as a voter, so its own vote requests won’t tell S4 of its term.",
 	} {
 		text, err := os.ReadFile(faultsFolder + name + ".txt")
 		require.NoError(t, err)

@@ -74,7 +74,7 @@ var commandVerbs = []Verb{
 	{
 		Name: "quiet", Group: GroupMany, words: healings,
 		Usage:   strings.Join(healings, "|"),
-		Meaning: "Plays one of the two quiet phases with which `recovers` is judged, and says how it ended. It heals all faults, or all but those of a minority, and then asks the cluster to read, write, change its members and hand over.",
+		Meaning: "Plays one of the two quiet phases with which `recovers` is judged, and says how it ended; it gives up on a slow cluster. It heals all faults, or all but those of a minority, and then asks the cluster to read, write, change its members and hand over.",
 		Before:  setupElected + "partition 1 | 2,3\n",
 		Example: "quiet all",
 		parse: func(a *args) Action {

@@ -24,10 +24,11 @@ func (n *Narrator) tellLateOrder(id, orderedBy core.NodeID) {
 		return
 	}
 	if to, _ := leader.Transferee(); to != id {
-		n.tell(Item{
-			Text:  say.Fill("{node} campaigned on a late order", id),
-			Cause: say.Fill("{leader} had already given up handing over to it", orderedBy),
-		})
+		cause := say.Text("{leader} had already given up handing over to it")
+		if leader.Options().CheckQuorum {
+			cause = say.Text("{leader} had already given up handing over to it, but a hand-over overrides the voters’ leases")
+		}
+		n.tell(Item{Text: say.Fill("{node} campaigned on a late order", id), Cause: say.Fill(cause, orderedBy)})
 	}
 }
 

@@ -38,11 +38,13 @@ func describeVotelessLeader(s nodeStep) string {
 	return say.Fill("{node} is no longer a member, but stays the leader (step-down-on-removal is off).", s.id)
 }
 
-// describeStrandedRead explains a read that nothing will confirm, because this event leaves its leader alone; "" otherwise.
+// describeStrandedRead explains a read that still waits although this event makes its leader the only voter; "" otherwise.
 func describeStrandedRead(s nodeStep) string {
-	isAlone := func(n *Node) bool { return len(n.Progress) == 1 && n.isVoter(n.ID) }
-	if s.now.unconfirmedReads == 0 || !isAlone(s.now) || isAlone(s.was) {
+	switch {
+	case s.now.unconfirmedReads == 0 || !s.now.isOnlyVoter() || s.was.isOnlyVoter():
 		return ""
+	case len(s.now.Progress) > 1:
+		return say.Fill("A read still waits at {node}. Only the response to a heartbeat can confirm it, so it now depends on a learner.", s.id)
 	}
 	return say.Fill("A read still waits at {node}. Only the response to a heartbeat can confirm it, and no other member is left to send one.", s.id)
 }

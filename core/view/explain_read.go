@@ -51,6 +51,8 @@ func describeReadCheck(n *Node, checks checklist) string {
 		return say.Fill("{node} is the leader and trusts its lease, so it can reply without asking anybody.", n.ID)
 	case checks.find(CheckConfirmed).RuleOff:
 		return say.Fill("{node} takes it for granted that it’s still the leader, and will reply without asking anybody.", n.ID)
+	case n.isOnlyVoter():
+		return say.Fill("{node} is the only voter, but its configuration is joint. So the read waits for the response to a heartbeat, which only a learner can send. This is read {number} of its term.", n.ID, n.lastReadNumber())
 	}
 	return say.Fill("{node} is the leader, but before it replies, it checks with the others that it still is. This is read {number} of its term.", n.ID, n.lastReadNumber())
 }

@@ -188,3 +188,8 @@ func countDeleted(was, now *Log) int {
 	}
 	return deleted
 }
+
+// isOnlyVoter reports whether a node's configuration has no voter but itself, in either half if it is joint.
+func (n *Node) isOnlyVoter() bool {
+	return n.Membership.IsQuorum(func(id core.NodeID) bool { return id == n.ID })
+}

@@ -6,7 +6,7 @@
    150 ms  S1 gave up handing over to S2
    250 ms  The network was cut                  S1 | S2 S3
    250 ms  The link from S1 to S2 was repaired
-   250 ms  S2 campaigned on a late order        S1 had already given up handing over to it
+   250 ms  S2 campaigned on a late order        S1 had already given up handing over to it, but a hand-over overrides the voters’ leases
    250 ms  The network was cut                  S1 | S2 S3
    250 ms  S2 won term 2                        S1 still thinks that it leads
    250 ms  x = new is done                      S2 answered; it is on 2 of 3
