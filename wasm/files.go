@@ -73,9 +73,13 @@ func (p *page) chooseFile(kind string) {
 		p.fileInput.Set("multiple", true)
 		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files"), p.choosing) })
 	}
-	p.choosing = filekind.Dropped
-	if kind == browser.ChooseChallenges {
+	switch kind {
+	case browser.ChooseChallenges:
 		p.choosing = filekind.PickedAsChallenge
+	case browser.ChooseClass:
+		p.choosing = filekind.PickedAsClass
+	default:
+		p.choosing = filekind.Dropped
 	}
 	p.fileInput.Set("webkitdirectory", kind == browser.ChooseFolder)
 	p.fileInput.SetValue("") // Otherwise choosing the same file again would fire no change event.
@@ -104,7 +108,7 @@ func (p *page) openFiles(source js.Value, origin filekind.Origin) {
 // further kind can change their use.
 func (p *page) identifyFiles(b batch) {
 	foundResults := len(b.known) > 0 && b.known[len(b.known)-1].Kind == filekind.Results
-	isDecided := foundResults || b.origin == filekind.PickedAsChallenge || p.model.Grades.IsOpen()
+	isDecided := foundResults || b.origin != filekind.Dropped || p.model.Grades.IsOpen()
 	if isDecided || len(b.known) == b.files.Length() {
 		p.useFiles(b)
 		return
@@ -136,6 +140,8 @@ func (p *page) useFiles(b batch) {
 		p.grade("results", b.files)
 	case filekind.GradeAgainst:
 		p.grade("challenges", b.files)
+	case filekind.GradeClass:
+		p.grade("class", b.files.Call("slice", 0, 1))
 	case filekind.Unpack:
 		p.identifyArchives(b)
 	}

@@ -46,6 +46,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 		p.chooseFile(e.Kind)
 	case browser.GradeAgainst:
 		p.grade("challenges", asFiles(e.Name, e.Script))
+	case browser.GradeWith:
+		p.grade("settings", asFiles("settings", e.Settings))
 	case browser.ForgetResults:
 		host.Call("forgetResults", true)
 	case browser.OpenPage:

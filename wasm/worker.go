@@ -86,8 +86,8 @@ func (p *page) findLosingMove(result string) {
 	}, p.deadEndAborter.Get("signal"))
 }
 
-// grade has the worker grade results. kind says whether the files are "results" or the teacher's "challenges". While the
-// dialog is open, they are added to the earlier ones.
+// grade has the worker grade results. kind says whether the files are "results", or the teacher's "challenges", "class" or
+// "settings". While the dialog is open, the earlier files count, too.
 func (p *page) grade(kind string, files js.Value) {
 	if !p.model.Grades.IsOpen() {
 		host.Call("forgetResults", false)

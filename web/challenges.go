@@ -145,3 +145,13 @@ func parseChallenges(text string, files, lessons fs.FS) (list []Challenge, first
 	}
 	return list, first
 }
+
+// ChallengeText returns the script of the challenge with a name, or "".
+func ChallengeText(name string) string {
+	for _, c := range Challenges() {
+		if c.Name == name {
+			return c.Text
+		}
+	}
+	return ""
+}

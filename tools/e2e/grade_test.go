@@ -1,6 +1,8 @@
 package e2e_test
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -35,6 +37,30 @@ func TestResultsAreDroppedAndGraded(t *testing.T) {
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
 	p.press("grades-back")
 	waitForStatus("2 solved, 0 not solved, 0 not counted")
+}
+
+// A teacher drops a form and the class list, links to the challenge, and says which column has the names.
+func TestAGradebookIsMadeFromDroppedFiles(t *testing.T) {
+	t.Parallel()
+	links, err := os.ReadFile("../../wasm/grade/testdata/release3/links.txt")
+	require.NoError(t, err)
+	_, link, _ := strings.Cut(string(links), "ghost-write ")
+	link, _, _ = strings.Cut(link, "\n")
+	p := openPage(t)
+	evaluate[any](p, `(() => {
+		const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(new File(["Nafn,Tengill\nStudent B,#`+link+`\n"], "form.csv"));
+		dataTransfer.items.add(new File(["Name,Student ID\nStudent A,007\nStudent B,008\n"], "class.csv"));
+		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+	})()`)
+	p.WaitUntil(t, `document.body.innerText.includes("A gradebook also needs the challenges")`)
+	evaluate[any](p, `["https://example.org/#challenge.ghost-write"].forEach(`+pasteScript+`)`)
+	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent === 'Student A00711'")
+	evaluate[any](p, `(menu => {
+		menu.value = "Nafn";
+		menu.dispatchEvent(new Event("change", { bubbles: true }));
+	})(`+query(testID("grade-name-column"))+`)`)
+	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent === 'Student A0070Handed in nothing.'")
 }
 
 func TestSlowAZipAmongLogsIsNotGraded(t *testing.T) {

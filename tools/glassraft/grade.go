@@ -3,19 +3,15 @@ package main
 import (
 	"context"
 	"flag"
-	"fmt"
 	"io"
 	"os"
 	"runtime"
 	"runtime/debug"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"text/tabwriter"
 
 	"glassraft/tools/glassraft/internal/cli"
-	"glassraft/wasm/english"
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
 )
@@ -27,17 +23,21 @@ var gradeSubcommand = cli.Subcommand{
 	Examples: []cli.Example{
 		{Command: "grade -challenge homework.txt results", Description: "check the files in the folder results against your challenge"},
 		{Command: "grade -challenge homework.txt -csv -o grades.csv form.xlsx", Description: "check the links in a spreadsheet, and write a file for Excel"},
+		{Command: "grade -challenge homework.txt -class canvas.csv -o gradebook.csv submissions.zip", Description: "write a gradebook that Canvas can import"},
 		{Command: "grade results.zip", Description: "check results for the challenges of the course"},
 	},
-	FlagOrder: []string{"challenge", "csv", "o"},
+	FlagOrder: []string{"challenge", "class", "csv", "o", "name-column", "id-column", "encoding"},
 	Details:   gradeDetails,
 	Prepare:   prepareGrade,
 }
 
 // gradeDetails is printed below the flags in the help of grade.
 const gradeDetails = `
-RESULT is a result's file or link, a text or web page with such links, a spreadsheet with them in any column (CSV,
-.xlsx or .ods), or a folder or zip archive with any of these. The name - stands for standard input.
+RESULT is a result's file or link, a text, mail or web page with such links, a spreadsheet with them in any column
+(CSV, .xlsx or .ods), or a folder or zip archive with any of these. The name - stands for standard input.
+
+The student is whoever Canvas, Blackboard, Gradescope, Moodle, Brightspace, a form or a mail says has handed it in.
+With -class, the table has a row for each student, and a column for each challenge that -challenge gives.
 
 Only the challenges that -challenge gives count, and those of the course; if it names some of the course, only
 these. A challenge among the results never counts. The moves are played again on your copy, and a result for an
@@ -53,19 +53,27 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	var challenges []string
 	flags.Func("challenge", "your `challenge`: a file, a folder of them, its link, or a name from the course; may be given several times",
 		func(name string) error { challenges = append(challenges, name); return nil })
+	classList := flags.String("class", "", "print a gradebook for the students in this `file`: a list of names, or a gradebook from Canvas or Moodle")
 	asCSV := flags.Bool("csv", false, "print CSV instead of a table")
 	output := flags.String("o", "", "write to this `file` instead of standard output; a name that ends in .csv implies -csv")
+	var settings table.Settings
+	flags.StringVar(&settings.NameColumn, "name-column", "", "the `column` with the students' names in a sheet of results: a heading, a letter, or two as in B+C")
+	flags.StringVar(&settings.IDColumn, "id-column", "", "the `column` with their ids or addresses")
+	flags.StringVar(&settings.Encoding, "encoding", "", "the `encoding` of files that aren't Unicode, such as gbk, shift_jis or windows-1250")
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
 			return cli.UsageError("no results: want files, folders or links, or - for standard input")
 		}
+		if *classList != "" && len(challenges) == 0 {
+			return cli.UsageError("-class needs -challenge for each challenge that you have set")
+		}
 		var graded *table.Table
 		err := cli.RunInterruptibly(ctx, "grading", func() error {
-			in, err := gradeInput(challenges, results, *output, stderr)
+			in, err := gradeInput(challenges, results, *classList, *output, stderr)
 			if err != nil {
 				return err
 			}
-			in.Each = inParallel
+			in.Each, in.Settings = inParallel, settings
 			if graded, err = grade.Grade(in); err != nil {
 				return cli.UsageError("%v", err)
 			}
@@ -77,17 +85,15 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		case len(graded.Rows) == 0:
 			return cli.UsageError("no results in %s", strings.Join(results, ", "))
 		}
-		text := formatGrades(graded)
-		if *asCSV || strings.HasSuffix(strings.ToLower(*output), ".csv") {
-			text = grade.CSV(graded)
-		}
+		isCSV := *asCSV || strings.HasSuffix(strings.ToLower(*output), ".csv")
+		text := formatGrades(graded, isCSV)
 		if *output == "" {
 			_, err = io.WriteString(stdout, text)
 		} else {
 			err = os.WriteFile(*output, []byte(text), 0o666)
 		}
 		if err == nil {
-			printGradeSummary(stderr, graded)
+			printGradeSummary(stderr, graded, isCSV)
 		}
 		return err
 	}
@@ -106,38 +112,4 @@ func inParallel(count int, do func(index int)) {
 		})
 	}
 	workers.Wait()
-}
-
-// formatGrades aligns the rows in columns. It leaves out a column that is empty.
-func formatGrades(t *table.Table) string {
-	lines := make([][]string, len(t.Rows)+1)
-	for column, heading := range table.Headings {
-		if !slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Cells()[column] != "" }) {
-			continue
-		}
-		lines[0] = append(lines[0], heading)
-		for i := range t.Rows {
-			lines[i+1] = append(lines[i+1], t.Rows[i].Cells()[column])
-		}
-	}
-	var b strings.Builder
-	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for _, cells := range lines {
-		fmt.Fprintln(w, strings.Join(cells, "\t"))
-	}
-	_ = w.Flush() // A strings.Builder accepts every write.
-	return b.String()
-}
-
-func printGradeSummary(w io.Writer, t *table.Table) {
-	fmt.Fprintf(w, "\n%s.\n", t.Summary())
-	for _, c := range t.Challenges {
-		fmt.Fprintf(w, "Checked against “%s”, code %s, from %s.\n", c.Title, c.Code, c.Source)
-	}
-	for _, c := range t.Offered {
-		fmt.Fprintf(w, "Not used: “%s” in %s. If it is your own, give it with -challenge.\n", c.Title, c.Source)
-	}
-	if t.Unknown > 0 {
-		fmt.Fprintf(w, "The challenge of %s is missing: give it with -challenge.\n", english.Count(t.Unknown, "result"))
-	}
 }

@@ -19,21 +19,23 @@ import (
 // gradeFiles finds the files that the command line of grade names.
 type gradeFiles struct {
 	grade.Input
-	output    string          // the path of the file that grade writes, or ""
-	handedIn  map[string]bool // the paths of the results
-	hasCourse bool            // the teacher has named a challenge of the course
-	warnings  io.Writer
+	output   string          // the path of the file that grade writes, or ""
+	handedIn map[string]bool // the paths of the results
+	warnings io.Writer
 }
 
-func gradeInput(challenges, results []string, output string, warnings io.Writer) (grade.Input, error) {
+func gradeInput(challenges, results []string, classList, output string, warnings io.Writer) (grade.Input, error) {
 	g := &gradeFiles{handedIn: map[string]bool{}, warnings: warnings}
 	if output != "" {
 		g.output = resolvePath(output)
 	}
-	for _, name := range slices.Concat(challenges, results) {
-		if output != "" && resolvePath(name) == g.output {
+	for _, name := range slices.Concat(challenges, results, []string{classList}) {
+		if output != "" && name != "" && resolvePath(name) == g.output {
 			return g.Input, cli.UsageError("-o would overwrite %s", name)
 		}
+	}
+	if err := g.addClass(classList); err != nil {
+		return g.Input, err
 	}
 	for i, name := range results {
 		if err := g.addResults(name, i); err != nil {
@@ -45,12 +47,24 @@ func gradeInput(challenges, results []string, output string, warnings io.Writer)
 			return g.Input, err
 		}
 	}
-	if !g.hasCourse {
-		for _, c := range web.Challenges() {
-			g.Course = append(g.Course, c.Text)
-		}
+	for _, c := range web.Challenges() {
+		g.Course = append(g.Course, c.Text)
 	}
+	g.Linked = web.ChallengeText
 	return g.Input, nil
+}
+
+// addClass adds the class list, if there is one. It may lie in the folder of the results.
+func (g *gradeFiles) addClass(name string) error {
+	if name == "" {
+		return nil
+	}
+	info, err := os.Stat(name)
+	if err != nil {
+		return cli.UsageError("-class %s: %v", name, errors.Unwrap(err))
+	}
+	g.Class = []grade.File{gradeFile(name, info.Size())}
+	return nil
 }
 
 // resolvePath returns the same path for all names of a file.
@@ -140,24 +154,18 @@ func (g *gradeFiles) addChallenges(name string) error {
 	case err == nil:
 		g.Challenges = append(g.Challenges, gradeFile(name, info.Size()))
 		return nil
-	case strings.Contains(name, "lesson1.") && len(name) > 40:
+	case strings.Contains(name, "lesson1.") && len(name) > 40, strings.Contains(name, "#challenge."):
 		g.Challenges = append(g.Challenges, grade.Text("your link", name))
 		return nil
-	}
-	wanted := name
-	if _, after, isLink := strings.Cut(name, "#challenge."); isLink {
-		wanted = after
+	case web.ChallengeText(name) != "":
+		g.Challenges = append(g.Challenges, grade.Text("the course", "#challenge."+name))
+		return nil
 	}
 	var names []string
 	for _, c := range web.Challenges() {
 		names = append(names, c.Name)
-		if c.Name == wanted {
-			g.Challenges = append(g.Challenges, grade.Text("the course", c.Text))
-			g.hasCourse = true
-			return nil
-		}
 	}
-	if nearest, found := script.Nearest(wanted, names); found {
+	if nearest, found := script.Nearest(name, names); found {
 		return cli.UsageError("-challenge %s: no such file, and no such challenge in the course (did you mean %s?)", name, nearest)
 	}
 	return cli.UsageError("-challenge %s: no such file, and no such challenge in the course", name)

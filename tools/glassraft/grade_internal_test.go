@@ -30,11 +30,14 @@ func TestGrade(t *testing.T) {
 	require.NoError(t, os.MkdirAll(filepath.Join(results, "late"), 0o755))
 	easier := strings.NewReplacer("budget 12", "budget 99", "Student A", "Student X")
 	for name, content := range map[string]string{
-		"homework.txt": read(homework), "notes.txt": "Week 3", "results/late/a.txt": result,
-		"results/x.txt": easier.Replace(result), "results/0.txt": easier.Replace(read(homework)),
+		"homework.txt": read(homework), "notes.txt": "Week 3", "class.csv": "Name,Student ID\nStudent A,007\nStudent B,008\n",
+		"form.csv":           "Hópur,Nafn,Tengill\nTuesday,Student B," + read(homeworkFolder+"result-link.txt"),
+		"results/late/a.txt": result,
+		"results/x.txt":      easier.Replace(result), "results/0.txt": easier.Replace(read(homework)),
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(own, name), []byte(content), 0o644))
 	}
+	class, form := filepath.Join(own, "class.csv"), filepath.Join(own, "form.csv")
 	const oneSolved = "1 solved, 0 not solved, 2 not counted."
 	for _, test := range []struct {
 		args             []string
@@ -49,6 +52,14 @@ func TestGrade(t *testing.T) {
 		{[]string{"-challenge", results, results}, cli.StatusUsage, "", "the folder also has results"},
 		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, cli.StatusUsage, "", "x.txt: it is a result"},
 		{[]string{"-challenge", course[0].Name + "x", results}, cli.StatusUsage, "", "(did you mean " + course[0].Name + "?)"},
+		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusOK, "These match nobody, and don't count:\n", "2 students: 1 handed in nothing"},
+		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "\nStudent A,007,1,1,\n", "Student B (008): Handed in nothing."},
+		{[]string{"-challenge", homework, form}, cli.StatusOK, "\nStudent A ", "Choose the columns with -name-column"},
+		{[]string{"-challenge", homework, "-name-column", "B", form}, cli.StatusOK, "\nStudent B ", "the name comes from “Nafn”"},
+		{[]string{"-challenge", "https://example.org/#challenge." + course[0].Name, results}, cli.StatusOK, "Unknown challenge", "from the course."},
+		{[]string{"-class", class, results}, cli.StatusUsage, "", "-class needs -challenge"},
+		{[]string{"-challenge", homework, "-class", class, "-o", class, results}, cli.StatusUsage, "", "-o would overwrite"},
+		{[]string{"-encoding", "x", results}, cli.StatusUsage, "", "x is not an encoding"},
 		{[]string{"-o", csv, csv}, cli.StatusUsage, "", "-o would overwrite"},
 		{[]string{"missing"}, cli.StatusUsage, "", "open missing: "},
 		{[]string{t.TempDir()}, cli.StatusUsage, "", "no results in "},
@@ -62,7 +73,7 @@ func TestGrade(t *testing.T) {
 		requirePart(t, out.String(), test.wantOut)
 		requirePart(t, errs.String(), test.wantErr)
 	}
-	require.True(t, strings.HasPrefix(read(csv), "\ufeffwho,challenge,solved,moves,identical,note,source\n"))
+	require.True(t, strings.HasPrefix(read(csv), "\ufeffwho,challenge,solved,moves,identical,note,source,id,email\n"))
 }
 
 func TestInParallelDoesEachIndexOnce(t *testing.T) {

@@ -21,7 +21,7 @@ const (
 	Script           // ours or one of etcd/raft's, without a challenge
 	Timestamped      // a text with a time of day, which may be a log
 	OldOffice        // an .xls or .doc file, or an encrypted document
-	Document         // a zip archive without logs or results in plain text, such as a spreadsheet
+	Document         // it may have results, but not in plain text: a spreadsheet, saved mail, or a zip archive without logs
 	Zip              // a zip archive whose members are not known yet
 	Log              // also a file that only core/logs can unpack or name
 	Challenge        // a script with a challenge, which may be a student's result
@@ -83,6 +83,8 @@ func Of(name string, head []byte) Kind {
 		return Results
 	case isLog:
 		return Log
+	case hasMailName(name):
+		return Document
 	case hasTimeOfDay(uncommented):
 		return Timestamped
 	}
@@ -124,6 +126,11 @@ func hasResultLink(text string, isLog bool) bool {
 		}
 	}
 	return false
+}
+
+func hasMailName(name string) bool {
+	name = strings.ToLower(name)
+	return strings.HasSuffix(name, ".eml") || strings.HasSuffix(name, ".mbox")
 }
 
 func hasLogName(name string) bool {

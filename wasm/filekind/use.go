@@ -15,6 +15,7 @@ const (
 	Dropped           Origin = iota // or picked, without a hint at what they are
 	Pasted                          // one text from the clipboard
 	PickedAsChallenge               // the teacher was asked for their challenges
+	PickedAsClass                   // the teacher was asked for their class list
 )
 
 // Use is what the page does with files.
@@ -25,6 +26,7 @@ const (
 	ReadLogs                // explain them as the logs of a cluster
 	Grade                   // grade them as students' results
 	GradeAgainst            // take them as the teacher's challenges
+	GradeClass              // take the first as the class list
 	Unpack                  // find out what the zip archives hold, and ask again
 )
 
@@ -36,6 +38,8 @@ func UseOf(files []File, origin Origin, isGrading bool) Use {
 	}
 	isAlone := len(files) == 1 && !strings.Contains(files[0].Name, "/")
 	switch {
+	case origin == PickedAsClass:
+		return GradeClass
 	case origin == PickedAsChallenge, origin == Pasted && isGrading && kind != Results:
 		return GradeAgainst
 	case isGrading, kind == Results, kind == Challenge && !isAlone:

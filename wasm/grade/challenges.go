@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"regexp"
 	"slices"
 
 	"glassraft/core/challenge"
@@ -16,6 +17,9 @@ const offersMax = 20
 type challenges struct {
 	list    []*known // the teacher's come first
 	unknown int      // the number of results for other challenges
+
+	linked    func(name string) string // Input.Linked
+	hasLinked bool                     // the teacher has linked to a challenge of the course
 }
 
 // known is a challenge that counts.
@@ -28,13 +32,30 @@ type known struct {
 	outcomes   map[string]*outcome  // by the moves as written
 }
 
+// newChallenges returns the challenges that count.
+func newChallenges(in Input) (*challenges, error) {
+	s := &challenges{linked: in.Linked}
+	for _, f := range in.Challenges {
+		if err := s.addFile(f); err != nil {
+			return nil, say.Error("{name}: {value}", clean(f.Name, sourceLengthMax), clean(describe(err), noteLengthMax))
+		}
+	}
+	if !s.hasLinked {
+		s.addCourse(in.Course)
+	}
+	return s, nil
+}
+
+// courseLink matches the link to a challenge of the course, also behind a redirect.
+var courseLink = regexp.MustCompile(`(?:^|#|%23)challenge\.([a-z0-9]+(?:-[a-z0-9]+)*)`)
+
 // HoldsChallenge reports whether a file is meant as a challenge, even if it has an error.
 func HoldsChallenge(f File) bool {
 	text, err := readText(f)
 	if filekind.IsScript(text) {
 		return filekind.Of(f.Name, []byte(text)) == filekind.Challenge
 	}
-	return err == nil && len(findLinks(text, lessonWord)) > 0
+	return err == nil && (hasLink(text, lessonWord) || courseLink.MatchString(text))
 }
 
 // addFile adds the challenges in a file of the teacher.
@@ -46,9 +67,14 @@ func (s *challenges) addFile(f File) error {
 	if filekind.IsScript(text) {
 		return s.addScript(f.Name, text)
 	}
-	links := findLinks(text, lessonWord)
-	if len(links) == 0 {
+	links, names := findLinks(text, lessonWord), courseLink.FindAllStringSubmatch(text, linksMax)
+	if len(links)+len(names) == 0 {
 		return say.Error("it holds neither a challenge nor a link to one")
+	}
+	for _, name := range names {
+		if err := s.addLinked(name[1]); err != nil {
+			return err
+		}
 	}
 	for _, l := range links {
 		if l.err != nil {
@@ -59,6 +85,15 @@ func (s *challenges) addFile(f File) error {
 		}
 	}
 	return nil
+}
+
+// addLinked adds a challenge of the course as one that the teacher has set.
+func (s *challenges) addLinked(name string) error {
+	if s.linked == nil || s.linked(name) == "" {
+		return say.Error("the course has no challenge “{name}”", name)
+	}
+	s.hasLinked = true
+	return s.addScript(say.Text("the course"), s.linked(name))
 }
 
 func (s *challenges) addScript(source, text string) error {
@@ -188,7 +223,7 @@ func (s *challenges) offer(entries []entry) (list []table.Challenge) {
 
 // isOffered reports whether an entry is an offered challenge that doesn't come under a student's name.
 func isOffered(e entry, offered []table.Challenge) bool {
-	return e.isChallenge() && e.who == "" && slices.ContainsFunc(offered, func(c table.Challenge) bool {
+	return e.isChallenge() && e.student.isZero() && slices.ContainsFunc(offered, func(c table.Challenge) bool {
 		return c.Source == clean(e.source, sourceLengthMax) && c.Script == e.submission.text
 	})
 }

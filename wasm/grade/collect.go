@@ -23,43 +23,61 @@ const (
 
 // entry is a result that was found, or the reason why there is none.
 type entry struct {
-	path       string      // of the file, through the archives that it is in
-	source     string      // the path, and the row of a spreadsheet
-	loose      bool        // it is the whole of a file that is in no folder or archive
-	who        string      // according to the teacher's system; "" if that doesn't say
-	fileName   string      // stands for the student if there is no other name
+	path     string // of the file, through the archives that it is in
+	source   string // the path, and the row of a spreadsheet
+	loose    bool   // it is the whole of a file that is in no folder or archive
+	fileName string // stands for the student if there is no other name
+
+	student  student
+	group    []student // all who have uploaded it together
+	platform string    // the platform that names the student, or ""
+
 	submission *submission // nil if there is a problem
 	problem    string
+	isReceipt  bool // it is in a platform's receipt
+	isBlank    bool // it is a row without a link
 }
 
 func (e entry) isChallenge() bool { return e.submission != nil && e.submission.result == nil }
 
+func (e entry) isResult() bool { return e.submission != nil && e.submission.result != nil }
+
+// typedName returns the name in the result, or "".
+func (e entry) typedName() string {
+	if !e.isResult() {
+		return ""
+	}
+	return e.submission.result.Name
+}
+
 // collector finds the results in one file.
 type collector struct {
+	*reader
 	file      entry // what all entries have in common
 	bytesLeft int   // for the scripts in links
 	entries   []entry
 }
 
-// collect returns at least one entry, unless the file is an operating system's own.
-func collect(f File) []entry { return collectAt(f, 0) }
-
-// collectAt is collect for a file inside depth archives.
-func collectAt(f File, depth int) []entry {
+// collect returns the entries of a file inside depth archives: at least one, unless the file is an operating system's or a platform's own.
+func (r *reader) collect(f File, depth int) []entry {
 	if isSystemFile(f.Name) {
 		return nil
 	}
 	base := path.Base(f.Name)
 	stem := cmp.Or(strings.TrimSuffix(base, path.Ext(base)), base)
-	c := &collector{file: entry{path: f.Name, source: f.Name, who: studentOfPath(f.Name), fileName: stem}}
+	c := &collector{reader: r, file: entry{path: f.Name, source: f.Name, fileName: stem}}
 	content, err := read(f)
 	c.bytesLeft = scriptBytesMax + unpackedFactor*len(content)
 	switch {
 	case err != nil:
-	case bytes.HasPrefix(content, []byte("PK\x03\x04")):
+	case base == gradescopeMetadata:
+		if err = r.readGradescope(f.Name, fromDamagedUTF8(content)); err == nil {
+			return nil
+		}
+	case isZip(content):
 		err = c.addArchive(content, depth)
 	default:
-		err = c.addContent(content)
+		err = c.addContent(content, depth)
 	}
 	if err != nil {
 		c.addProblem(c.file, say.Fill("The file can't be read: {reason}.", err.Error()))
@@ -69,21 +87,13 @@ func collectAt(f File, depth int) []entry {
 	return c.entries
 }
 
+func isZip(content []byte) bool { return bytes.HasPrefix(content, []byte("PK\x03\x04")) }
+
 // isSystemFile reports whether macOS or Windows has put a file into a folder or an archive.
 func isSystemFile(name string) bool {
 	base := path.Base(name)
 	isResourceFork := strings.HasPrefix(base, "._") && strings.Contains(name, "__MACOSX/")
 	return isResourceFork || slices.Contains([]string{".DS_Store", "Thumbs.db", "desktop.ini"}, base)
-}
-
-// studentOfPath returns the student's name from the path that Moodle gives a submission, or "".
-func studentOfPath(name string) string {
-	for part := range strings.SplitSeq(name, "/") {
-		if before, _, is := strings.Cut(part, "_assignsubmission_"); is {
-			return strings.TrimSuffix(strings.TrimRight(before, "0123456789"), "_")
-		}
-	}
-	return ""
 }
 
 func read(f File) ([]byte, error) {
@@ -100,21 +110,25 @@ func readText(f File) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return decode(content)
+	return decode(content, fromDamagedUTF8)
 }
 
 // addContent adds the results in a file that is no archive.
-func (c *collector) addContent(content []byte) error {
-	text, err := decode(content)
+func (c *collector) addContent(content []byte, depth int) error {
+	if isMail, err := c.addMail(content, depth); isMail {
+		return err
+	}
+	text, err := decode(content, c.charsetFor(c.file.path, nil))
+	c.file.isReceipt = c.readReceipt(c.file.path, text)
 	switch {
 	case err != nil:
 		return err
 	case strings.TrimSpace(text) == "":
 		return say.Error("it is empty")
 	case !filekind.IsScript(text):
-		sheet, err := asSheet(c.file.path, text)
-		if sheet != nil || err != nil {
-			c.addSheet(0, sheet)
+		sheets, err := sheetsWithResults(c.file.path, text)
+		if sheets != nil || err != nil {
+			c.addSheets(sheets)
 			return err
 		}
 		if isMarkup(text) {
@@ -127,26 +141,32 @@ func (c *collector) addContent(content []byte) error {
 	return nil
 }
 
-// addSheet adds the results in each row of a spreadsheet, and an entry for each row that has a name but no result.
-// sheet is its number, or 0 if the file has no other.
-func (c *collector) addSheet(sheet int, rows []sheetRow) {
-	if !slices.ContainsFunc(rows, sheetRow.hasResult) {
-		return
-	}
-	columns, rows := findColumns(rows)
-	for _, row := range rows {
-		e := c.file
-		if sheet == 0 {
-			e.source = say.Fill("{file}, row {row}", say.Verbatim(e.path), row.number)
-		} else {
-			e.source = say.Fill("{file}, sheet {sheet}, row {row}", say.Verbatim(e.path), sheet, row.number)
+// addSheets adds the results in the sheets of a file.
+func (c *collector) addSheets(sheets []sheet) {
+	for i, rows := range sheets {
+		source := clean(c.file.path, sourceLengthMax)
+		if len(sheets) > 1 {
+			source = say.Fill("{file}, sheet {sheet}", say.Verbatim(source), i+1)
 		}
-		e.who = cmp.Or(e.who, columns.who(row))
+		if slices.ContainsFunc(rows, sheetRow.hasResult) {
+			c.addRows(source, c.findColumns(source, rows))
+		}
+	}
+}
+
+// addRows adds the results in each row of a sheet, and an entry for each row that has none.
+func (c *collector) addRows(source string, columns *columns) {
+	standIn := columns.standIn()
+	for _, row := range columns.rows {
+		e := c.file
+		e.source = say.Fill("{file}, row {row}", source, row.number)
+		e.student, e.fileName = columns.student(row), cmp.Or(row.cell(standIn), e.fileName)
 		if len(c.entries) >= entriesMax {
 			c.addProblem(e, say.Fill("This row and those below were not read: the file has more than {limit} results. Split it.", entriesMax))
 			return
 		}
 		if !c.addTexts(e, row.cells...) {
+			e.isBlank = true
 			c.addProblem(e, "The row has no link to a result.")
 		}
 	}
@@ -161,6 +181,10 @@ func (c *collector) addTexts(e entry, texts ...string) bool {
 			switch {
 			case filekind.IsScript(text):
 				found = append(found, unpacked{text: text})
+			case word == resultWord && !hasLink(text, word):
+				if script := pastedResult(text); script != "" {
+					found = append(found, unpacked{text: script})
+				}
 			case c.bytesLeft < 0 && hasLink(text, word):
 				found = append(found, unpacked{err: say.Error("the links in this file unpack to far more than results do")})
 			case len(found) <= linksMax:

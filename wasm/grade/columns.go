@@ -3,54 +3,32 @@ package grade
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
+
+	"glassraft/core/say"
+	"glassraft/wasm/grade/table"
 )
 
-// role is what a column of a spreadsheet says about a student.
-type role int
-
-const (
-	roleNone role = iota
-	roleName
-	roleFirstName
-	roleLastName
-	roleMail
-	roleID
-	roleOther // a usual heading that says nothing about the student
-)
-
-// headings are those of forms and learning platforms, as words returns them, but without spaces.
-var headings = map[role][]string{
-	roleName: {
-		"name", "fullname", "yourname", "yourfullname", "whatisyourname", "displayname", "student", "studentname", "nameofstudent", "participant", "who",
-		"vollständigername", "nom", "nomcomplet", "nombre", "nombrecompleto", "nome", "nomecompleto", "naam", "namn", "navn", "имя", "фио", "姓名", "氏名", "名前", "이름",
-	},
-	roleFirstName: {"firstname", "givenname", "forename", "first", "vorname", "prénom", "prenom", "voornaam", "imię"},
-	roleLastName:  {"lastname", "surname", "familyname", "last", "nachname", "nomdefamille", "apellido", "apellidos", "cognome", "sobrenome", "achternaam", "nazwisko", "фамилия"},
-	roleMail: {
-		"email", "mail", "emailaddress", "youremail", "youremailaddress", "studentemail", "emailadresse", "adresseemail", "courriel", "adressedecourriel",
-		"correo", "correoelectrónico", "direccióndecorreo", "direccióndecorreoelectrónico",
-	},
-	roleID:    {"id", "studentid", "studentnumber", "studentno", "idnumber", "userid", "username", "user", "login", "sisuserid", "sisloginid", "matrikelnummer"},
-	roleOther: {"link", "links", "url", "result", "results", "resultlink", "yourresult", "answer", "response", "submission", "onlinetext", "timestamp", "zeitstempel", "horodateur"},
+// columns says which columns of a sheet identify a student.
+type columns struct {
+	header []string // nil if the sheet has none
+	roles  []role
+	rows   []sheetRow // those below the header
 }
 
-func roleOf(heading string) role {
-	if len(heading) > 60 {
-		return roleNone
-	}
-	key := strings.Join(words(heading), "")
-	for r := roleName; r <= roleOther; r++ {
-		if slices.Contains(headings[r], key) {
-			return r
+// columnsMax limits the columns that can identify a student.
+const columnsMax = 100
+
+func countKnownHeadings(row sheetRow) (known int) {
+	for _, cell := range row.cells[:min(len(row.cells), columnsMax)] {
+		if roleOf(cell) != roleNone {
+			known++
 		}
 	}
-	return roleNone
+	return known
 }
-
-// columns has the role of each column.
-type columns []role
 
 // findHeader returns the index of the header: the row above the first result that has the most known headings, or -1.
 func findHeader(rows []sheetRow) int {
@@ -59,92 +37,306 @@ func findHeader(rows []sheetRow) int {
 		if row.hasResult() {
 			break
 		}
-		known := 0
-		for _, cell := range row.cells {
-			if roleOf(cell) != roleNone {
-				known++
-			}
-		}
-		if known > best {
+		if known := countKnownHeadings(row); known > best {
 			header, best = i, known
 		}
 	}
 	return header
 }
 
-// findColumns returns the roles of the columns, and the rows below the header. If no heading says who a student is, the
-// content of the columns does.
-func findColumns(rows []sheetRow) (columns, []sheetRow) {
-	var roles columns
-	if at := findHeader(rows); at >= 0 {
-		header := rows[at].cells
-		for _, cell := range header {
-			roles = append(roles, roleOf(cell))
-		}
-		rows = slices.DeleteFunc(rows[at+1:], func(r sheetRow) bool { return slices.Equal(r.cells, header) })
+// findUnknownHeader returns the index of the row above the first result, if it has a heading for that column, and otherwise -1.
+func findUnknownHeader(rows []sheetRow) int {
+	first := slices.IndexFunc(rows, sheetRow.hasResult)
+	if first < 1 || rows[first-1].cell(slices.IndexFunc(rows[first].cells, isResultCell)) == "" {
+		return -1
 	}
-	if !slices.ContainsFunc(roles, func(r role) bool { return r != roleNone && r != roleOther }) {
-		roles = guessColumns(rows)
-	}
-	return roles, rows
+	return first - 1
 }
 
-// guessColumns gives each column the role that most of its cells suggest.
-func guessColumns(rows []sheetRow) columns {
-	var votes [][roleOther]int
-	count := 0
-	for _, row := range rows {
-		if !row.hasResult() {
+// readHeader returns the columns with the roles that their headings give them. at is the index of the header, or -1.
+func readHeader(rows []sheetRow, at int) *columns {
+	c := &columns{rows: rows[at+1:]}
+	width := 0
+	for _, row := range rows[max(at, 0):] {
+		width = max(width, len(row.cells))
+	}
+	c.roles = make([]role, min(width, columnsMax))
+	if at < 0 {
+		return c
+	}
+	c.header = slices.Clone(rows[at].cells)
+	c.takeHeadings(rows[at])
+	// Qualtrics has three headers: the ids of the questions, their texts, and its own keys.
+	for len(c.rows) > 0 && isAnotherHeader(c.rows[0]) {
+		c.takeHeadings(c.rows[0])
+		c.rows = c.rows[1:]
+	}
+	c.rows = slices.DeleteFunc(slices.Clone(c.rows), func(r sheetRow) bool { return slices.Equal(r.cells, rows[at].cells) })
+	for i, r := range c.roles {
+		if r == roleID && len(c.heading(i)) <= len("ID") && c.countsRows(i) {
+			c.roles[i] = roleOther // Forms number their answers in such a column.
+		}
+	}
+	return c
+}
+
+func isAnotherHeader(row sheetRow) bool {
+	return !row.hasResult() && (countKnownHeadings(row) > 1 || strings.HasPrefix(row.cell(0), `{"ImportId"`))
+}
+
+func (c *columns) takeHeadings(row sheetRow) {
+	for i := range min(len(c.roles), len(c.header)) {
+		if r := roleOf(row.cell(i)); c.roles[i] == roleNone && r != roleNone {
+			c.roles[i], c.header[i] = r, row.cell(i)
+		}
+	}
+}
+
+func (c *columns) heading(i int) string { return sheetRow{cells: c.header}.cell(i) }
+
+// label returns a column's heading, or else its letter.
+func (c *columns) label(i int) string { return cmp.Or(clean(c.heading(i), nameLengthMax), letterOf(i)) }
+
+func letterOf(column int) string {
+	if column >= 26 {
+		return letterOf(column/26-1) + letterOf(column%26)
+	}
+	return string(rune('A' + column))
+}
+
+// countsRows reports whether a column has small numbers in ascending order.
+func (c *columns) countsRows(i int) bool {
+	last := 0
+	for _, row := range c.rows {
+		n, err := strconv.Atoi(row.cell(i))
+		if err != nil || n <= last || row.cell(i)[0] == '0' {
+			return false
+		}
+		last = n
+	}
+	return last <= 3*len(c.rows)+100
+}
+
+func (c *columns) has(matches func(role) bool) bool { return slices.ContainsFunc(c.roles, matches) }
+
+// unknownWith returns the columns without a role in which most cells match.
+func (c *columns) unknownWith(matches func(cell string) bool) (list []int) {
+	for i, r := range c.roles {
+		if r != roleNone || isAboutOthers(c.heading(i)) {
 			continue
 		}
-		count++
-		votes = append(votes, make([][roleOther]int, max(len(row.cells)-len(votes), 0))...)
-		for i, cell := range row.cells {
-			votes[i][guessRole(cell)]++
-		}
-	}
-	roles := make(columns, len(votes))
-	for i := range votes {
-		for r, n := range votes[i] {
-			if 2*n > count && !slices.Contains(roles[:min(i, 100)], role(r)) {
-				roles[i] = role(r)
+		count := 0
+		for _, row := range c.rows {
+			if matches(row.cell(i)) {
+				count++
 			}
 		}
+		if 2*count > len(c.rows) {
+			list = append(list, i)
+		}
 	}
-	return roles
+	return list
 }
 
-func guessRole(cell string) role {
-	digits := len(cell) - len(strings.TrimLeft(cell, "0123456789"))
-	switch {
-	case cell == "" || len(cell) > 100 || isResultCell(cell) || strings.Contains(cell, ":"): // an address or a time
-		return roleNone
-	case strings.Contains(cell, "@"):
-		return roleMail
-	case digits == len(cell):
-		return roleID
-	case digits == 0 && strings.ContainsFunc(cell, unicode.IsLetter):
-		return roleName
-	}
-	return roleNone
+func isShortValue(cell string) bool {
+	return cell != "" && len(cell) <= 100 && !strings.Contains(cell, ":") && !isResultCell(cell) // A colon is in a link or a time.
 }
 
-// who returns a row's student. It has both the name and the address, since a form may verify only the address.
-func (c columns) who(row sheetRow) string {
-	var cells [roleOther + 1]string
-	for i, cell := range row.cells[:min(len(row.cells), len(c))] {
-		// A form that doesn't ask its users to sign in has the address "anonymous".
-		if cells[c[i]] == "" && !isResultCell(cell) && (c[i] != roleMail || strings.Contains(cell, "@")) {
-			cells[c[i]] = cell
+func looksLikeAddress(cell string) bool {
+	user, domain, _ := strings.Cut(cell, "@")
+	return user != "" && domain != "" && isShortValue(cell) && !strings.Contains(cell, " ")
+}
+
+func looksLikeName(cell string) bool {
+	return isShortValue(cell) && strings.ContainsFunc(cell, unicode.IsLetter) && !strings.ContainsAny(cell, "@0123456789")
+}
+
+// findColumns returns the columns of a sheet with results, and notes which they are. The teacher's choice comes first, then the headings, and
+// then the cells. A column with an unknown heading counts as the name only if the results have the same names.
+func (r *reader) findColumns(source string, rows []sheetRow) *columns {
+	at := findHeader(rows)
+	if at < 0 {
+		at = findUnknownHeader(rows)
+	}
+	c := readHeader(rows, at)
+	c.checkRoles()
+	r.choose(c, r.NameColumn, roleName)
+	r.choose(c, r.IDColumn, roleID)
+	if addresses := c.unknownWith(looksLikeAddress); len(addresses) == 1 && !slices.Contains(c.roles, roleMail) {
+		c.roles[addresses[0]] = roleMail
+	}
+	if !c.has(role.isName) {
+		c.findNamesOfResults()
+	}
+	r.offerColumns(c)
+	text := say.Fill("In {file}, no column is known to name the student, so the names are those in the results.", source)
+	if c.has(role.identifies) {
+		text = say.Fill("In {file}, {columns}.", source, c.describe())
+	}
+	mayHaveNames := !c.has(role.isName) && len(c.unknownWith(looksLikeName)) > 0
+	r.note(table.AboutColumns, !c.has(role.identifies) || mayHaveNames, text)
+	return c
+}
+
+// checkRoles corrects the roles by the cells. A form that doesn't ask its users to sign in has empty names and the address "anonymous", and
+// Google's user names are addresses.
+func (c *columns) checkRoles() {
+	for i, r := range c.roles {
+		values, addresses := 0, 0
+		for _, row := range c.rows {
+			if row.cell(i) != "" {
+				values++
+			}
+			if looksLikeAddress(row.cell(i)) {
+				addresses++
+			}
+		}
+		switch {
+		case !r.identifies():
+		case values == 0, r == roleMail && addresses == 0:
+			c.roles[i] = roleOther
+		case addresses == values:
+			c.roles[i] = roleMail
+		}
+	}
+}
+
+// choose gives a role to the columns that the teacher has named, in place of those that have it. A choice that fits no column is left for
+// other sheets.
+func (r *reader) choose(c *columns, choice string, as role) {
+	chosen := c.named(choice)
+	if len(chosen) == 0 {
+		return
+	}
+	r.chosen[choice] = true
+	for i, old := range c.roles {
+		if old == as || as.isName() && old.isName() {
+			c.roles[i] = roleOther
+		}
+	}
+	for n, i := range chosen {
+		c.roles[i] = as
+		if as == roleName && len(chosen) > 1 {
+			c.roles[i] = roleFirstName + role(n)
+		}
+	}
+}
+
+// named returns the column with a heading or a letter, or two for a choice such as "B+C". It returns nil if one is missing.
+func (c *columns) named(choice string) []int {
+	find := func(label string) int {
+		label = strings.TrimSpace(label)
+		for i := range c.roles {
+			if strings.EqualFold(label, c.label(i)) {
+				return i
+			}
+		}
+		if i := columnOf(strings.ToUpper(label), -1); i < len(c.roles) && strings.ToUpper(label) == letterOf(max(i, 0)) {
+			return i
+		}
+		return -1
+	}
+	if i := find(choice); i >= 0 {
+		return []int{i}
+	}
+	if first, second, _ := strings.Cut(choice, "+"); find(first) >= 0 && find(second) >= 0 {
+		return []int{find(first), find(second)}
+	}
+	return nil
+}
+
+// offerColumns lets the teacher choose among the columns of a sheet.
+func (r *reader) offerColumns(c *columns) {
+	for i := range c.roles {
+		hasValues := slices.ContainsFunc(c.rows, func(row sheetRow) bool { return isShortValue(row.cell(i)) })
+		if hasValues && !slices.Contains(r.columns, c.label(i)) && len(r.columns) < columnsMax {
+			r.columns = append(r.columns, c.label(i))
+		}
+	}
+}
+
+// findNamesOfResults gives the role of the name to a column, or to two next to each other, that has the name in most of the results.
+func (c *columns) findNamesOfResults() {
+	const rowsMax = 30
+	sample := c.rows[:min(len(c.rows), rowsMax)]
+	var names []string
+	for _, row := range sample {
+		names = append(names, row.nameInResult())
+	}
+	agrees := func(columns ...int) bool {
+		named, same := 0, 0
+		for i, row := range sample {
+			if names[i] != "" {
+				named++
+			}
+			if isSameName(names[i], row.join(columns)) {
+				same++
+			}
+		}
+		return 2*same > named
+	}
+	candidates := c.unknownWith(looksLikeName)
+	for n, i := range candidates {
+		switch {
+		case agrees(i):
+			c.roles[i] = roleName
+			return
+		case n > 0 && agrees(candidates[n-1], i):
+			c.roles[candidates[n-1]], c.roles[i] = roleFirstName, roleLastName
+			return
+		}
+	}
+}
+
+// describe says which columns identify a student.
+func (c *columns) describe() string {
+	labels := func(matches func(role) bool) (list []string) {
+		for i, r := range c.roles {
+			if matches(r) {
+				list = append(list, say.Fill("“{heading}”", say.Verbatim(c.label(i))))
+			}
+		}
+		return list
+	}
+	var parts []string
+	add := func(template say.Text, list []string) {
+		if len(list) > 0 {
+			parts = append(parts, say.Fill(template, say.List(list)))
+		}
+	}
+	add("the name comes from {columns}", labels(role.isName))
+	add("the id comes from {columns}", labels(func(r role) bool { return r == roleID }))
+	add("the address comes from {columns}", labels(func(r role) bool { return r == roleMail }))
+	return say.Join("{first}; {second}", parts...)
+}
+
+// student returns the student of a row. Of several columns with one role, the first counts: forms put the verified ones first.
+func (c *columns) student(row sheetRow) (s student) {
+	var names [roleLastName + 1]string
+	for i, r := range c.roles {
+		switch cell := row.cell(i); {
+		case cell == "" || !r.identifies() || isResultCell(cell):
+		case looksLikeAddress(cell):
+			s.mail = cmp.Or(s.mail, cell)
+		case r == roleID:
+			s.ids = append(s.ids, cell)
+		case r.isName():
+			names[r] = cmp.Or(names[r], cell)
 		}
 	}
 	// Next to a column for one part of the name, "Name" or "Nombre" is the other part.
-	name, first, last := cells[roleName], cells[roleFirstName], cells[roleLastName]
+	name, first, last := names[roleName], names[roleFirstName], names[roleLastName]
 	if name == "" || !strings.Contains(name, first) || !strings.Contains(name, last) {
-		name = strings.TrimSpace(cmp.Or(first, name) + " " + cmp.Or(last, name))
+		name = fullName(cmp.Or(first, name), cmp.Or(last, name))
 	}
-	if name != "" && cells[roleMail] != "" {
-		return clean(name, nameLengthMax/2) + " <" + cells[roleMail] + ">"
+	s.name = name
+	return s
+}
+
+// standIn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.
+func (c *columns) standIn() int {
+	if candidates := c.unknownWith(looksLikeName); c.header == nil && len(candidates) == 1 {
+		return candidates[0]
 	}
-	return cmp.Or(name, cells[roleMail], cells[roleID])
+	return -1
 }

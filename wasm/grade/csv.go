@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -8,24 +9,43 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// CSV returns the rows as CSV in UTF-8. It begins with a byte order mark, without which Excel assumes another encoding.
+// CSV returns the table's rows as CSV.
 func CSV(t *table.Table) string {
-	var b strings.Builder
-	b.WriteString("\ufeff" + strings.Join(table.Headings[:], ",") + "\n")
+	lines := [][]string{table.Headings[:]}
 	for _, row := range t.Rows {
 		cells := row.Cells()
 		for i, cell := range cells {
-			if table.Headings[i] != "moves" {
-				cells[i] = quote(asText(cell))
+			switch table.Headings[i] {
+			case "moves":
+			case "id":
+				cells[i] = asID(cell)
+			default:
+				cells[i] = asText(cell)
 			}
 		}
-		b.WriteString(strings.Join(cells[:], ",") + "\n")
+		lines = append(lines, cells[:])
+	}
+	return formatCSV(lines)
+}
+
+// formatCSV returns CSV in UTF-8. It begins with a byte order mark, without which Excel assumes another encoding.
+func formatCSV(lines [][]string) string {
+	var b strings.Builder
+	b.WriteString("\ufeff")
+	for _, cells := range lines {
+		for i, cell := range cells {
+			if i > 0 {
+				b.WriteByte(',')
+			}
+			b.WriteString(quote(cell))
+		}
+		b.WriteByte('\n')
 	}
 	return b.String()
 }
 
 func quote(cell string) string {
-	if !strings.ContainsAny(cell, `,;"`) {
+	if !strings.ContainsAny(cell, ",;\"\r\n") {
 		return cell
 	}
 	return `"` + strings.ReplaceAll(cell, `"`, `""`) + `"`
@@ -45,6 +65,17 @@ func asText(cell string) string {
 		}
 	}
 	return strings.Join(parts, ";")
+}
+
+// plainID matches an id that no spreadsheet program can take for a formula.
+var plainID = regexp.MustCompile(`^([+-]\d+|[^=+@＝＋－＠;"\s-][^;]*)$`)
+
+// asID returns an id as it is, because a platform must find it again. Only a formula gets an apostrophe.
+func asID(cell string) string {
+	if plainID.MatchString(cell) {
+		return cell
+	}
+	return asText(cell)
 }
 
 // valueWords are the words that numbers, times and dates can have.

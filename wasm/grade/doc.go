@@ -4,10 +4,19 @@
 // Nothing in a result is trusted. Its copy of the challenge is compared with the teacher's, but never run, and its moves are
 // played on the teacher's. Whatever can't be read gets a row that says why, and has no effect on the other rows.
 //
-// It reads no files itself, and knows nothing of who wrote a result: a name is whatever a student or a spreadsheet says.
+// It reads no files itself, and can't know who wrote a result. It goes by who handed it in, according to a platform, a form or a mail, and says
+// when the result names somebody else. Whatever it guesses gets a note.
 //
-// Read grade.go, then challenges.go (which challenges count) and collect.go (where results are found).
+// Read grade.go, and then:
 //
-//	t, err := grade.Grade(grade.Input{Challenges: mine, Results: handedIn})
-//	fmt.Print(grade.CSV(t))
+//   - challenges.go (which challenges count), play.go and identical.go;
+//
+//   - reader.go and collect.go (where results are found), with a file for each format;
+//
+//   - platforms.go, columns.go and headings.go (who handed it in);
+//
+//   - class.go, match.go and gradebook.go.
+//
+//     t, err := grade.Grade(grade.Input{Challenges: mine, Results: handedIn})
+//     fmt.Print(grade.CSV(t))
 package grade

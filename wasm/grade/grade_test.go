@@ -259,7 +259,7 @@ func TestNamesStayText(t *testing.T) {
 		"true": "'true", `A "B", C`: `"A ""B"", C"`, "A;=1+1": `"A;'=1+1"`, "A\r\n\t=B": "A =B", "\x1b[2J\u202eA": "�[2J�A",
 	} {
 		got := graded(t, "f.csv", "name,link\n\""+strings.ReplaceAll(name, `"`, `""`)+"\","+linkTo(t, resultOf(homework(t), "", best)))
-		require.Equal(t, "\ufeffwho,challenge,solved,moves,identical,note,source\n"+want+",Homework: a quiet election,yes,5,,,\"f.csv, row 2\"\n", grade.CSV(got))
+		require.Equal(t, "\ufeffwho,challenge,solved,moves,identical,note,source,id,email\n"+want+",Homework: a quiet election,yes,5,,,\"f.csv, row 2\",,\n", grade.CSV(got))
 	}
 }
 

@@ -2,9 +2,11 @@ package grade
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
+	"glassraft/core/say"
 	"glassraft/wasm/app/link"
 )
 
@@ -29,10 +31,32 @@ type unpacked struct {
 	cost int    // how many bytes may have been unpacked
 }
 
+// name returns the name in a result, or "".
+func (l unpacked) name() string {
+	sub, err := parseSubmission(l.text)
+	if err != nil || sub.result == nil {
+		return ""
+	}
+	return sub.result.Name
+}
+
+var proofpointLink = regexp.MustCompile(`proofpoint\.com/v2/url\?u=[\w.-]+`)
+
+// withoutProofpoint turns the links that Proofpoint's second version has rewritten into percent-encoded ones. The other mail filters use those anyway.
+func withoutProofpoint(text string) string {
+	if !strings.Contains(text, "proofpoint.com/v2/") {
+		return text
+	}
+	return proofpointLink.ReplaceAllStringFunc(text, strings.NewReplacer("-", "%", "_", "/").Replace)
+}
+
+// libreOfficeFragmentLength is where LibreOffice cuts the fragment of a hyperlink when it saves an .xlsx file.
+const libreOfficeFragmentLength = 255
+
 // findLinks unpacks the links in a text whose fragments begin with a word. A link ends where its own length says, so text
 // may follow directly. It stops after twice linksMax links: HTML has each link twice.
 func findLinks(text, word string) (list []unpacked) {
-	text = link.JoinLines(text)
+	text = withoutProofpoint(link.JoinLines(text))
 	for start := link.Index(text, word, 0); start >= 0 && len(list) <= 2*linksMax; {
 		next := link.Index(text, word, start+len(word))
 		end := min(len(text), start+fragmentBytesMax)
@@ -55,6 +79,9 @@ func unpack(fragment, word string) (l unpacked) {
 		l.cost = unpackedBytesMax
 	}
 	l.head, _, _ = strings.Cut(link.Leading(fragment), "...")
+	if l.err != nil && len(l.head) == libreOfficeFragmentLength {
+		l.err = say.Error("LibreOffice cuts a hyperlink at 255 characters when it saves as .xlsx; save the original spreadsheet as .ods")
+	}
 	return l
 }
 

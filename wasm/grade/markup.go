@@ -3,6 +3,7 @@ package grade
 import (
 	"html"
 	"iter"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -89,7 +90,39 @@ func markupText(markup string) string {
 	return b.String()
 }
 
-// markupRows returns the rows of the tables in HTML or OpenDocument. It returns none if a link is outside of them.
+var tableTag = regexp.MustCompile(`(?i)</?table\b`)
+
+// htmlSheets returns the outermost tables of a web page. It returns none if a link is outside of them.
+func htmlSheets(markup string) (sheets []sheet, err error) {
+	var starts []int
+	depth := 0
+	for _, at := range tableTag.FindAllStringIndex(markup, entriesMax) {
+		switch {
+		case markup[at[0]+1] == '/':
+			depth = max(depth-1, 0)
+		case depth == 0:
+			starts = append(starts, at[0])
+			fallthrough
+		default:
+			depth++
+		}
+	}
+	if len(starts) == 0 {
+		starts = []int{0}
+	}
+	starts[0] = 0
+	for i, end := range append(starts[1:len(starts):len(starts)], len(markup)) {
+		part := markup[starts[i]:end]
+		rows, err := markupRows(part, "tr", "td", "th")
+		if err != nil || rows == nil && hasLink(markupText(part), resultWord) {
+			return nil, err
+		}
+		sheets = append(sheets, rows)
+	}
+	return sheets, nil
+}
+
+// markupRows returns the rows of a table in HTML or OpenDocument. It returns none if a link is outside of them.
 func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 	var b sheetBuilder
 	var cell, outside strings.Builder

@@ -14,6 +14,9 @@ const cellsMax = 1_000_000
 
 func tooManyCellsError() error { return say.Error("it has more than {limit} cells", cellsMax) }
 
+// sheet holds the rows of a table.
+type sheet = []sheetRow
+
 // sheetRow is a row that isn't empty.
 type sheetRow struct {
 	number int // as a spreadsheet program shows it
@@ -22,7 +25,36 @@ type sheetRow struct {
 
 func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }
 
-func isResultCell(cell string) bool { return hasLink(cell, resultWord) || filekind.IsScript(cell) }
+// cell returns the text in a column, which may be missing.
+func (r sheetRow) cell(column int) string {
+	if column < 0 || column >= len(r.cells) {
+		return ""
+	}
+	return r.cells[column]
+}
+
+func (r sheetRow) join(columns []int) (text string) {
+	for _, i := range columns {
+		text += r.cell(i) + " "
+	}
+	return text
+}
+
+// nameInResult returns the name in the row's first result, or "".
+func (r sheetRow) nameInResult() string {
+	cell := r.cell(slices.IndexFunc(r.cells, isResultCell))
+	if filekind.IsScript(cell) {
+		return unpacked{text: cell}.name()
+	}
+	if links := findLinks(cell[:min(len(cell), unpackedBytesMax/16)], resultWord); len(links) > 0 {
+		return links[0].name()
+	}
+	return ""
+}
+
+func isResultCell(cell string) bool {
+	return hasLink(cell, resultWord) || filekind.IsScript(cell) || pastedResult(cell) != ""
+}
 
 // sheetBuilder collects cells, and leaves out empty rows.
 type sheetBuilder struct {
@@ -50,24 +82,26 @@ func (b *sheetBuilder) set(row, column int, text string) bool {
 	return true
 }
 
-// asSheet returns the rows of a text that is a table, and nil for any other.
-func asSheet(name, text string) ([]sheetRow, error) {
+// sheetsWithResults returns the tables of a text that has results in them, and nil for any other.
+func sheetsWithResults(name, text string) ([]sheet, error) {
 	if !hasLink(text, resultWord) && !strings.Contains(text, "glassraft 1") {
 		return nil, nil
 	}
-	named := slices.Contains([]string{".csv", ".tsv", ".tab"}, strings.ToLower(path.Ext(name)))
-	var rows []sheetRow
-	var err error
-	if isMarkup(text) {
-		rows, err = markupRows(text, "tr", "td", "th")
-		named = false
-	} else {
-		rows, err = delimitedRows(text)
-	}
-	if err != nil || named || looksLikeSheet(rows) {
-		return rows, err
+	isNamedSo := !isMarkup(text) && slices.Contains([]string{".csv", ".tsv", ".tab"}, strings.ToLower(path.Ext(name)))
+	sheets, err := textSheets(text)
+	if err != nil || isNamedSo || slices.ContainsFunc(sheets, looksLikeSheet) {
+		return sheets, err
 	}
 	return nil, nil
+}
+
+// textSheets reads a text as HTML or CSV.
+func textSheets(text string) ([]sheet, error) {
+	if isMarkup(text) {
+		return htmlSheets(text)
+	}
+	rows, err := delimitedRows(text)
+	return []sheet{rows}, err
 }
 
 // looksLikeSheet tells a table from a letter with commas in it: it has a header, or several links in rows of one width.

@@ -9,14 +9,24 @@ import (
 	"glassraft/web"
 )
 
-// gradeFiles grades what was dropped on the page, and encodes the table for wasm/challenge/grades.
-func gradeFiles(challenges, dropped []grade.File, progress func(float64)) ([]byte, error) {
-	in := grade.Input{Challenges: challenges, Results: dropped, Each: func(count int, play func(int)) {
+// gradeFiles grades what was dropped on the page, and encodes the table for wasm/challenge/grades. settings has at most one file, in JSON.
+func gradeFiles(in grade.Input, settings []grade.File, progress func(float64)) ([]byte, error) {
+	for _, f := range settings {
+		text, err := f.Read()
+		if err == nil {
+			err = json.Unmarshal(text, &in.Settings)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	in.Linked, in.FindsClass = web.ChallengeText, true
+	in.Each = func(count int, play func(int)) {
 		for i := range count {
 			progress(float64(i) / float64(count))
 			play(i)
 		}
-	}}
+	}
 	for _, c := range web.Challenges() {
 		in.Course = append(in.Course, c.Text)
 	}
@@ -26,7 +36,7 @@ func gradeFiles(challenges, dropped []grade.File, progress func(float64)) ([]byt
 	}
 	csv := grade.CSV(t) // It stays English, for the scripts that teachers run on it.
 	translate(t)
-	return json.Marshal(table.Answer{Table: *t, CSV: csv})
+	return json.Marshal(table.Answer{Table: *t, CSV: csv, Settings: in.Settings})
 }
 
 // translate translates the texts that were filled in here, which the page's program can't look up.
@@ -40,5 +50,19 @@ func translate(t *table.Table) {
 	}
 	for i := range t.Offered {
 		t.Offered[i].Source = say.Shown(t.Offered[i].Source)
+	}
+	for i := range t.Notes {
+		t.Notes[i].Text = say.Shown(t.Notes[i].Text)
+	}
+	if t.Gradebook == nil {
+		return
+	}
+	for i := range t.Gradebook.Students {
+		s := &t.Gradebook.Students[i]
+		s.Note = say.Shown(s.Note)
+	}
+	for i := range t.Gradebook.Unmatched {
+		u := &t.Gradebook.Unmatched[i]
+		u.Source, u.Why = say.Shown(u.Source), say.Shown(u.Why)
 	}
 }

@@ -19,7 +19,7 @@ func TestGradingKnowsTheCourseAndReportsProgress(t *testing.T) {
 	a, err := c.Replay(c.Solution)
 	require.NoError(t, err)
 	var fractions []float64
-	encoded, err := gradeFiles(nil, []grade.File{grade.Text("a", a.Result("A")), grade.Text("b", a.Before.Result("B"))},
+	encoded, err := gradeFiles(grade.Input{Results: []grade.File{grade.Text("a", a.Result("A")), grade.Text("b", a.Before.Result("B"))}}, nil,
 		func(fraction float64) { fractions = append(fractions, fraction) })
 	require.NoError(t, err)
 	var answer table.Answer
@@ -28,6 +28,6 @@ func TestGradingKnowsTheCourseAndReportsProgress(t *testing.T) {
 	require.Equal(t, grade.CSV(&answer.Table), answer.CSV)
 	require.Equal(t, []float64{0, 0.5}, fractions)
 
-	_, err = gradeFiles([]grade.File{grade.Text("notes", "Week 3")}, nil, nil)
+	_, err = gradeFiles(grade.Input{Challenges: []grade.File{grade.Text("notes", "Week 3")}}, nil, nil)
 	require.ErrorContains(t, err, "notes: it holds neither a challenge")
 }

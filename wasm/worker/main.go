@@ -29,7 +29,7 @@ func main() {
 	task.Set("content", bytes)
 }
 
-// runTask runs a task of the given kind. Its input is a list of files for logs and archives, two such lists for grade,
+// runTask runs a task of the given kind. Its input is a list of files for logs and archives, several such lists for grade,
 // and a Uint8Array for all others.
 func runTask(kind string, input js.Value) ([]byte, error) {
 	switch kind {
@@ -38,7 +38,9 @@ func runTask(kind string, input js.Value) ([]byte, error) {
 	case "archives":
 		return kindsOfArchives(input)
 	case "grade":
-		return gradeFiles(filesToGrade(input.Get("challenges")), filesToGrade(input.Get("results")), throttledProgress[float64]())
+		files := func(kind string) []grade.File { return filesToGrade(input.Get(kind)) }
+		in := grade.Input{Challenges: files("challenges"), Results: files("results"), Class: files("class")}
+		return gradeFiles(in, files("settings"), throttledProgress[float64]())
 	case "find":
 		return runSearchTask(bytesFromJS(input), throttledProgress[int]())
 	case "losing-move":

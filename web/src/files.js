@@ -2,6 +2,8 @@
 
 import { runTask } from "./worker-client.js";
 
+/** @import { GradeInput } from "./worker/messages.js" */
+
 /**
  * Returns a file whose name is its path, which a worker would not see otherwise. It copies no content.
  * @param {File} file
@@ -53,8 +55,8 @@ export const listFiles = async (source) => {
   return (await Promise.all(lists)).flat();
 };
 
-/** @type {{challenges: File[], results: File[]}} */
-let graded = { challenges: [], results: [] };
+/** @type {GradeInput} */
+let graded = { challenges: [], results: [], class: [], settings: [] };
 
 /** The files of the table that the page shows. */
 let accepted = graded;
@@ -62,22 +64,24 @@ let accepted = graded;
 /** @type {AbortController | undefined} */
 let grading;
 
-/** @param {boolean} all forget the teacher's challenges, too */
+/** @param {boolean} all forget the teacher's challenges and class list, too */
 export const forgetResults = (all) => {
   grading?.abort();
-  graded = accepted = { challenges: all ? [] : accepted.challenges, results: [] };
+  graded = accepted = { ...accepted, ...(all && { challenges: [], class: [] }), results: [], settings: [] };
 };
 
 /**
- * Adds files to those that are graded, and grades them all again. It returns nothing if a later call has taken over.
- * @param {"challenges" | "results"} kind
+ * Adds files to those that are graded, and grades them all again. A class list and settings replace the earlier ones. It returns nothing if a
+ * later call has taken over.
+ * @param {keyof GradeInput} kind
  * @param {File[]} files
  * @param {(fraction: number) => void} onProgress
  */
 export const gradeFiles = async (kind, files, onProgress) => {
   grading?.abort();
   const { signal } = grading = new AbortController();
-  const once = new Map([...graded[kind], ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
+  const earlier = kind === "class" || kind === "settings" ? [] : graded[kind];
+  const once = new Map([...earlier, ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
   const asked = graded = { ...graded, [kind]: [...once.values()] };
   try {
     const answer = await runTask("grade", asked, onProgress, signal);

@@ -52,7 +52,7 @@ const sendTask = (worker, task, onProgress, signal) => new Promise((resolve, rej
  */
 const errorTexts = (kind, reason) => ({
   logs: [say("The program that reads logs could not be loaded: {reason}", { reason }), say("These logs can't be explained: {reason}.", { reason })],
-  grade: [say("The program that grades could not be loaded: {reason}", { reason }), say("This can't be your challenge: {reason}.", { reason })],
+  grade: [say("The program that grades could not be loaded: {reason}", { reason }), say("This can't be used: {reason}.", { reason })],
   archives: [say("The program that reads archives could not be loaded: {reason}", { reason }), say("The archive cannot be read: {reason}.", { reason })],
   find: [say("The program that searches could not be loaded: {reason}", { reason }), say("The search failed: {reason}.", { reason })],
 })[kind] ?? [say("The export could not be loaded: {reason}", { reason }), say("This run cannot be exported: {reason}.", { reason })];

@@ -194,9 +194,11 @@ var pageRules = []rule{
 
 	// The worker is a second program.
 	{packages: "wasm/grade/table", pure: true},
+	{packages: "wasm/grade/internal/mail", outside: []string{"golang.org/x/text/..."}}, // It needs the parsers in net, but opens no connection.
 	{
 		packages: "wasm/grade",
-		inside:   []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/table"},
+		inside:   []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/..."},
+		outside:  []string{"golang.org/x/text/...", "go.yaml.in/yaml/v3"},
 		pure:     true,
 	},
 	{

@@ -311,6 +311,10 @@ const (
 	GradeAgainstLink ID = "grade-link"
 	OpenGraded       ID = "grade-open"
 	SaveGrades       ID = "grade-save"
+	SaveGradebook    ID = "grade-save-book"
+	GradeNameColumn  ID = "grade-name-column"
+	GradeIDColumn    ID = "grade-id-column"
+	GradeEncoding    ID = "grade-encoding"
 	ClearGrades      ID = "grade-clear"
 )
 

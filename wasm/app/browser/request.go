@@ -21,7 +21,7 @@ type (
 		PNG        bool // save a PNG instead of an SVG
 	}
 	// ChooseFile lets the user choose a file, several logs, or results. The answer is app.FileOpened, app.LogsRead or app.Graded.
-	ChooseFile struct{ Kind string } // "", ChooseFolder or ChooseChallenges
+	ChooseFile struct{ Kind string } // "", ChooseFolder, ChooseChallenges or ChooseClass
 	// FetchFile loads a file of the site. The answer is app.FileFetched.
 	FetchFile struct{ Path, Name string }
 	// OpenPage opens an address in a new tab.
@@ -47,6 +47,7 @@ type (
 const (
 	ChooseFolder     = "folder"     // a folder of results
 	ChooseChallenges = "challenges" // the teacher's own files
+	ChooseClass      = "class"      // the class list
 )
 
 // Tasks for the program wasm/worker.
@@ -61,6 +62,8 @@ type (
 	DrawQRCode struct{ Text string }
 	// GradeAgainst grades the results again, with one more challenge of the teacher. The answer is app.Graded.
 	GradeAgainst struct{ Name, Script string }
+	// GradeWith grades the results again, with other table.Settings in JSON. The answer is app.Graded.
+	GradeWith struct{ Settings string }
 	// ForgetResults stops grading, and forgets the files.
 	ForgetResults struct{}
 	// StartSearch stops the workers of the last search, and starts one for each task. The answers are app.SearchProgress
@@ -116,6 +119,7 @@ func (SetFragment) isRequest()    {}
 func (Export) isRequest()         {}
 func (DrawQRCode) isRequest()     {}
 func (GradeAgainst) isRequest()   {}
+func (GradeWith) isRequest()      {}
 func (ForgetResults) isRequest()  {}
 func (StartSearch) isRequest()    {}
 func (FindLosingMove) isRequest() {}

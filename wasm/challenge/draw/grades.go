@@ -23,15 +23,18 @@ const challengeCodeHelp say.Text = "Copies of a challenge have the same code unl
 func GradesDialog(b *ui.Builder, m *app.Model) {
 	g := &m.Grades
 	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
+	hasBook := t != nil && t.Gradebook != nil
 	link := m.Dialogs.Current.Values[grades.LinkField]
 	b.AddGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error, m.Dialogs.Current}, func() {
 		b.DialogHeader("Grade results", ui.When(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
-			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. Nothing leaves this browser."))
+			"mail, or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. "+
+			"For a gradebook, add your class list. Nothing leaves this browser."))
 		ways := b.Add("card", "grades.ways", "div", "class", "beside")
 		drawGradesButton(b, ways, action.ChooseGradeFiles, "", "Choose results …", "")
 		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseFolder, "Choose a folder …", "")
 		class := ui.When(hasRows && t.Unknown > 0, "primary")
 		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseChallenges, "Choose your challenge …", class)
+		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseClass, "Choose your class list …", "")
 		if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
 			for i, c := range g.Own {
 				label := say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code)
@@ -45,10 +48,14 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 		status := ""
 		if t != nil {
 			drawGradedChallenges(b, t)
+			drawGradeSettings(b, t)
 			status = ui.Either(hasRows, t.Summary(), say.Text("No results yet"))
 		}
 		if failure := ui.Either(g.Error != "", g.Error, m.Notices.Error); failure != "" {
 			b.Text("card", "card.error", "p", failure, "class", "error", "role", "alert", "data-testid", "dialog-error")
+		}
+		if hasBook {
+			drawGradebook(b, t.Gradebook)
 		}
 		b.Text("card", "grades.status", "p", ui.Either(g.Busy, say.Fill("Grading … {percent} %", g.Percent), status), "class", "tally", "role", "status", "data-testid", "grades-status")
 		if hasRows {
@@ -60,7 +67,10 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
 		}
 		if hasRows {
-			drawGradesButton(b, "card.ends", action.SaveGrades, "", "Save as CSV", "primary")
+			drawGradesButton(b, "card.ends", action.SaveGrades, "", "Save as CSV", ui.When(!hasBook, "primary"))
+		}
+		if hasBook {
+			drawGradesButton(b, "card.ends", action.SaveGradebook, "", "Save the gradebook", "primary")
 		}
 	})
 }
@@ -88,13 +98,47 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose your file of it, or give its link above.", "The challenge of {n} results is missing. Choose your file of it, or give its link above."),
 			"class", "asks", "data-testid", "grades-missing")
 	}
+	for i, note := range t.Notes {
+		b.Text(list, "grades.note."+strconv.Itoa(i), "li", note.Text, "class", ui.Either(note.Asks, "asks", "read"), "data-testid", "grades-note")
+	}
+}
+
+// drawGradeSettings draws the menus for what the files leave open.
+func drawGradeSettings(b *ui.Builder, t *table.Answer) {
+	hasEncoding := slices.ContainsFunc(t.Notes, func(n table.Note) bool { return n.About == table.AboutEncoding })
+	if len(t.Columns) == 0 && !hasEncoding {
+		return
+	}
+	row := b.Add("card", "grades.settings", "div", "class", "settings")
+	menu := func(id action.ID, label say.Text, choices []string, chosen string) {
+		key := b.Add(row, string(id), "label")
+		b.Text(key, key+".label", "span", label)
+		b.Control(key, key+".select", "select", chosen, "data-change", string(id), "data-testid", string(id))
+		b.Text(key+".select", key+".automatic", "option", "Automatic", "value", "")
+		for i, choice := range choices {
+			b.Text(key+".select", key+"."+strconv.Itoa(i), "option", "", "value", choice, "translate", "no")
+			b.LastElement().Text = choice
+		}
+	}
+	if len(t.Columns) > 0 {
+		menu(action.GradeNameColumn, "Column with the name", t.Columns, t.Settings.NameColumn)
+		menu(action.GradeIDColumn, "Column with the id", t.Columns, t.Settings.IDColumn)
+	}
+	if hasEncoding {
+		menu(action.GradeEncoding, "Encoding", table.Encodings, t.Settings.Encoding)
+	}
 }
 
 func drawGradeRows(b *ui.Builder, rows []table.Row) {
 	b.Add("card", "grades", "div", "class", "grades", "role", "region", "aria-label", "Results", "tabindex", "0")
 	b.Add("grades", "grades.table", "table")
 	b.Add(b.Add("grades.table", "grades.head", "thead"), "grades.headings", "tr")
-	for _, heading := range table.Headings {
+	// The column who already shows the address, and an id matters only if a result has one.
+	shown := slices.Index(table.Headings[:], "id")
+	if slices.ContainsFunc(rows, func(r table.Row) bool { return r.ID != "" }) {
+		shown++
+	}
+	for _, heading := range table.Headings[:shown] {
 		b.Text("grades.headings", "grades.heading."+heading, "th", heading, "scope", "col")
 	}
 	b.Add("grades.table", "grades.body", "tbody")
@@ -107,7 +151,7 @@ func drawGradeRows(b *ui.Builder, rows []table.Row) {
 			drawGradesButton(b, key+".who", action.OpenGraded, number, "", "")
 			b.LastElement().Text = row.Who // A name is not translated.
 		}
-		for column, text := range cells[1:] {
+		for column, text := range cells[1:shown] {
 			b.Text(key, key+"."+strconv.Itoa(column), "td", text)
 		}
 	}

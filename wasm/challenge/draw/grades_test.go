@@ -137,3 +137,30 @@ func TestGradingOffersTheTeachersOwnChallenge(t *testing.T) {
 	p.show(table.Table{Challenges: []table.Challenge{{Code: code}}, Unknown: 1, Rows: []table.Row{{Unknown: true}}})
 	require.Empty(t, p.has("grade-own-0"), "it counts already")
 }
+
+func TestTheGradebookAndTheMenusOfTheSettings(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	p.show(table.Table{Rows: []table.Row{{Who: "A"}}})
+	require.Empty(t, p.has("grade-name-column"))
+	require.Empty(t, p.has("grade-save-book"))
+	require.Contains(t, p.click("grade-choose-class"), browser.ChooseFile{Kind: browser.ChooseClass})
+
+	p.show(table.Table{
+		Rows:    []table.Row{{Who: "A", ID: "007"}},
+		Columns: []string{"Nafn"},
+		Notes:   []table.Note{{About: table.AboutEncoding, Asks: true, Text: "It may be gbk."}},
+		Gradebook: &table.Gradebook{
+			Challenges: []string{"Homework"},
+			Students:   []table.Student{{Who: "A", Scores: []string{"1"}, Total: "1"}},
+			Unmatched:  []table.Unmatched{{Who: "B", Source: "b.txt", Why: "It has no name."}},
+			CSV:        "name\n",
+		},
+	})
+	require.Len(t, p.has("gradebook-row"), 1)
+	require.Equal(t, "B (b.txt) doesn’t count. It has no name.", p.has("gradebook-unmatched")[0].Text)
+	require.Contains(t, p.click("grade-save-book"), browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte("name\n")})
+	require.NoError(t, p.Update(app.Act{ID: action.GradeNameColumn, Arg: "Nafn"}))
+	require.NoError(t, p.Update(app.Act{ID: action.ID(scenetest.Attr(p.has("grade-encoding")[0], "data-change")), Arg: "gbk"}))
+	require.Contains(t, p.Window.TakeRequests(), browser.GradeWith{Settings: `{"NameColumn":"Nafn","IDColumn":"","Encoding":"gbk"}`})
+}

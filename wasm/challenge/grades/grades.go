@@ -162,6 +162,22 @@ func (m *Model) save() {
 	m.window.Send(browser.Download{Name: "grades.csv", Type: "text/csv", Bytes: []byte(m.Table.CSV)})
 }
 
+func (m *Model) hasGradebook() bool { return m.hasTable() && m.Table.Gradebook != nil }
+
+func (m *Model) saveGradebook() {
+	m.window.Send(browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.CSV)})
+}
+
+// setting returns an action that changes one of the settings, and grades the results again. field points to that setting.
+func (m *Model) setting(id action.ID, help say.Text, field func(*table.Settings) *string) action.Action {
+	return action.Action{ID: id, Help: help, Enabled: m.hasTable, Do: func(value string) error {
+		*field(&m.Table.Settings) = value
+		text, err := json.Marshal(m.Table.Settings)
+		m.window.Send(browser.GradeWith{Settings: string(text)})
+		return err
+	}}
+}
+
 func (m *Model) clear() {
 	m.Table, m.Busy, m.Error = nil, false, ""
 	m.findOwn()
@@ -178,6 +194,10 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},
 		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.hasTable, Do: action.Simple(m.save)},
+		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.hasGradebook, Do: action.Simple(m.saveGradebook)},
+		m.setting(action.GradeNameColumn, "Choose the column with the names", func(s *table.Settings) *string { return &s.NameColumn }),
+		m.setting(action.GradeIDColumn, "Choose the column with the ids", func(s *table.Settings) *string { return &s.IDColumn }),
+		m.setting(action.GradeEncoding, "Choose the encoding of the files", func(s *table.Settings) *string { return &s.Encoding }),
 		{ID: action.ClearGrades, Help: "Forget these results and challenges", Enabled: m.IsOpen, Do: action.Simple(m.clear)},
 	}
 }

@@ -13,7 +13,7 @@ const Caution say.Text = "This suits homework, not exams: solutions can be copie
 // Headings are the names of a row's cells.
 //
 // Translators: the headings of the table of graded results.
-var Headings = [...]say.Text{"who", "challenge", "solved", "moves", "identical", "note", "source"}
+var Headings = [...]say.Text{"who", "challenge", "solved", "moves", "identical", "note", "source", "id", "email"}
 
 // Table is the outcome of grading. Its texts have no control characters, except for the scripts.
 type Table struct {
@@ -21,6 +21,10 @@ type Table struct {
 	Offered    []Challenge // challenges that were found among the results, and were not used
 	Rows       []Row
 	Unknown    int // the number of results whose challenge is missing
+
+	Notes     []Note
+	Columns   []string   // the columns of the sheets with results, as Settings names them
+	Gradebook *Gradebook // nil without a class list
 }
 
 // Challenge describes a challenge, so that the teacher can see what the results were checked against.
@@ -33,6 +37,7 @@ type Challenge struct {
 // Row is one result, or something that should have been one.
 type Row struct {
 	Who, Challenge string
+	ID, Mail       string // according to the platform or the form; "" if it doesn't say
 	Checked        bool   // the moves were played on the teacher's challenge
 	Unknown        bool   // the teacher's challenge is missing
 	Differences    string // in what the result's copy of the challenge was altered; "" if it wasn't
@@ -56,7 +61,7 @@ func (r *Row) Cells() [len(Headings)]string {
 	if r.Checked {
 		moves = strconv.Itoa(r.Moves)
 	}
-	return [...]string{r.Who, r.Challenge, solved, moves, r.Identical, r.Note, r.Source}
+	return [...]string{r.Who, r.Challenge, solved, moves, r.Identical, r.Note, r.Source, r.ID, r.Mail}
 }
 
 // Summary counts the rows of each kind.
@@ -76,5 +81,6 @@ func (t *Table) Summary() string {
 // Answer is what the worker sends to the page, as JSON.
 type Answer struct {
 	Table
-	CSV string
+	CSV      string
+	Settings Settings // those with which the table was made
 }

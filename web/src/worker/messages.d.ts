@@ -7,11 +7,19 @@ export interface Start {
   catalogue: string;
 }
 
+/** What there is to grade. class and settings have at most one file; that of settings holds table.Settings as JSON. */
+export interface GradeInput {
+  challenges: File[];
+  results: File[];
+  class: File[];
+  settings: File[];
+}
+
 /** The page sends the compiled program wasm/worker and the task for it. */
 export interface TaskRequest extends Start {
   kind: string;
   /** For logs and archives, the files to read; for grading, the teacher's files and the others. */
-  input: Uint8Array | File[] | { challenges: File[]; results: File[] };
+  input: Uint8Array | File[] | GradeInput;
 }
 
 /** The worker's last message. Earlier messages are numbers, which report the progress. */

@@ -1,0 +1,105 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"glassraft/wasm/english"
+	"glassraft/wasm/grade"
+	"glassraft/wasm/grade/table"
+)
+
+// formatGrades returns the gradebook if there is one, and otherwise the table of results.
+func formatGrades(t *table.Table, isCSV bool) string {
+	var rows [][]string
+	switch book := t.Gradebook; {
+	case book != nil && isCSV:
+		return book.CSV
+	case isCSV:
+		return grade.CSV(t)
+	case book != nil:
+		for i := range book.Students {
+			rows = append(rows, book.Students[i].Cells())
+		}
+		return alignColumns(book.Headings(), rows, book.Challenges) + formatUnmatched(book)
+	}
+	for i := range t.Rows {
+		cells := t.Rows[i].Cells()
+		rows = append(rows, cells[:])
+	}
+	return alignColumns(table.Headings[:], rows, nil)
+}
+
+// alignColumns aligns rows in columns. It leaves out a column that is empty, unless its heading is among those kept.
+func alignColumns(headings []string, rows [][]string, kept []string) string {
+	lines := make([][]string, len(rows)+1)
+	for column, heading := range headings {
+		isEmpty := !slices.ContainsFunc(rows, func(cells []string) bool { return cells[column] != "" })
+		if isEmpty && !slices.Contains(kept, heading) {
+			continue
+		}
+		lines[0] = append(lines[0], heading)
+		for i, cells := range rows {
+			lines[i+1] = append(lines[i+1], cells[column])
+		}
+	}
+	var b strings.Builder
+	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	for _, cells := range lines {
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	_ = w.Flush() // A strings.Builder accepts every write.
+	return b.String()
+}
+
+func formatUnmatched(book *table.Gradebook) (text string) {
+	if len(book.Unmatched) > 0 {
+		text = "\nThese match nobody, and don't count:\n"
+	}
+	for _, u := range book.Unmatched {
+		text += fmt.Sprintf("  %s (%s): %s\n", u.Who, u.Source, u.Why)
+	}
+	return text
+}
+
+// howToDecide has the flags that answer a note.
+var howToDecide = map[table.Topic]string{
+	table.AboutColumns:  " Choose the columns with -name-column and -id-column.",
+	table.AboutEncoding: " If they are garbled, choose the encoding with -encoding.",
+}
+
+// printGradeSummary says what the results were checked against, and how they were read. A gradebook in CSV has no room for all that the
+// teacher must check, so that comes here.
+func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
+	if book := t.Gradebook; book != nil && isCSV {
+		for _, s := range book.Students {
+			if s.Note != "" {
+				fmt.Fprintf(w, "%s: %s\n", strings.TrimSuffix(s.Who+" ("+s.ID+")", " ()"), s.Note)
+			}
+		}
+		fmt.Fprint(w, formatUnmatched(book))
+	}
+	if t.Gradebook != nil {
+		fmt.Fprintf(w, "\n%s.\n", t.Gradebook.Summary())
+	} else {
+		fmt.Fprintf(w, "\n%s.\n", t.Summary())
+	}
+	for _, c := range t.Challenges {
+		fmt.Fprintf(w, "Checked against “%s”, code %s, from %s.\n", c.Title, c.Code, c.Source)
+	}
+	for _, c := range t.Offered {
+		fmt.Fprintf(w, "Not used: “%s” in %s. If it is your own, give it with -challenge.\n", c.Title, c.Source)
+	}
+	if t.Unknown > 0 {
+		fmt.Fprintf(w, "The challenge of %s is missing: give it with -challenge.\n", english.Count(t.Unknown, "result"))
+	}
+	for _, note := range t.Notes {
+		if note.Asks {
+			note.Text += howToDecide[note.About]
+		}
+		fmt.Fprintln(w, note.Text)
+	}
+}

@@ -1,0 +1,45 @@
+package draw
+
+import (
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/grade/table"
+	"glassraft/wasm/ui"
+)
+
+// drawGradebook draws the students of the class list with their scores, and the results that match none of them.
+func drawGradebook(b *ui.Builder, book *table.Gradebook) {
+	b.Text("card", "gradebook.status", "p", book.Summary(), "class", "tally", "data-testid", "gradebook-status")
+	if len(book.Unmatched) > 0 {
+		drawUnmatched(b, book.Unmatched)
+	}
+	b.Add("card", "gradebook", "div", "class", "grades book", "role", "region", "aria-label", "Gradebook", "tabindex", "0")
+	b.Add("gradebook", "gradebook.table", "table")
+	b.Add(b.Add("gradebook.table", "gradebook.head", "thead"), "gradebook.headings", "tr")
+	for i, heading := range book.Headings() {
+		b.Text("gradebook.headings", "gradebook.heading."+strconv.Itoa(i), "th", heading, "scope", "col")
+	}
+	b.Add("gradebook.table", "gradebook.body", "tbody")
+	for i := range min(len(book.Students), gradeRowsMax) {
+		s := &book.Students[i]
+		class := ui.When(s.NeedsLook, "doubtful") + ui.When(s.HasNothing, "absent")
+		key := b.Add("gradebook.body", "gradebook."+strconv.Itoa(i), "tr", "class", class, "data-testid", "gradebook-row")
+		b.Text(key, key+".who", "th", "", "scope", "row", "translate", "no")
+		b.LastElement().Text = s.Who // A name is not translated.
+		for column, text := range s.Cells()[1:] {
+			b.Text(key, key+"."+strconv.Itoa(column), "td", text)
+		}
+	}
+	if more := len(book.Students) - gradeRowsMax; more > 0 {
+		b.Text("card", "gradebook.more", "p", say.Count(more, "The CSV has {n} more row.", "The CSV has {n} more rows."), "class", "hint")
+	}
+}
+
+func drawUnmatched(b *ui.Builder, unmatched []table.Unmatched) {
+	list := b.Add("card", "gradebook.unmatched", "ul", "class", "against unmatched", "aria-label", "Results that match nobody", "tabindex", "0")
+	for i, u := range unmatched[:min(len(unmatched), gradeRowsMax)] {
+		text := say.Fill("{who} ({source}) doesn’t count. {reason}", say.Verbatim(u.Who), say.Verbatim(u.Source), u.Why)
+		b.Text(list, "gradebook.unmatched."+strconv.Itoa(i), "li", text, "class", "asks", "data-testid", "gradebook-unmatched")
+	}
+}

@@ -1,0 +1,202 @@
+package grade_test
+
+import (
+	"encoding/csv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/grade"
+	"glassraft/wasm/grade/table"
+)
+
+const (
+	canvasClass = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (11),Homework: a quiet election (12),Current Score\n" +
+		",,,,,Manual Posting,,\n    Points Possible,,,,,20.00,2.50,(read only)\n" +
+		"\"Lee, Kim\",101,007,klee,001,18,,90\n\"Lee, Kim\",102,1e5,klee2,001,,,\n\"Roe, Sam\",103,-4,sroe,002,,,\n\"Student, Test\",104,,abc,001,,,\n"
+	moodleClass = "Vorname;Nachname;ID-Nummer;Institution;E-Mail-Adresse;Kurs gesamt\n" +
+		"Kim;Lee;007;;klee@example.edu;-\nKim;Lee;17;;klee2@example.edu;-\nSam José;Roe;0103;;sroe@example.edu;-\n"
+)
+
+func bookOf(t testing.TB, class string, pairs ...string) *table.Gradebook {
+	got, err := grade.Grade(grade.Input{Challenges: files("h", homework(t)), Class: files("class.csv", class), Results: files(pairs...)})
+	require.NoError(t, err)
+	return got.Gradebook
+}
+
+func TestAGradebookForCanvasKeepsItsColumnsAndPoints(t *testing.T) {
+	t.Parallel()
+	h, second := homework(t), homework(t, "quiet", "loud", "12", "13")
+	got, err := grade.Grade(grade.Input{Challenges: files("h", h, "i", second), Class: files("class.csv", canvasClass), Results: files(
+		"leekim_102_5001_a.txt", resultOf(h, "Kim", "campaign 2"), "leekim_102_5002_a.txt", resultOf(h, "Kim", best), "leekim_102_5003_a.txt", resultOf(h, "Kim", "campaign 2"),
+		"leekim_102_5004_b.txt", resultOf(second, "Sam Roe", best), "roesam_103_5005_b.txt", resultOf(second, "Sam Roe", "campaign 2"),
+	)})
+	require.NoError(t, err)
+	require.Equal(t, "\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Homework: a quiet election (12),Homework: a loud election,total (Current Points)\n"+
+		"    Points Possible,,,,,2.5,1,(read only)\n"+
+		"\"Lee, Kim\",101,007,klee,001,,,0\n\"Lee, Kim\",102,1e5,klee2,001,2.5,1,3.5\n\"Roe, Sam\",103,-4,sroe,002,,0,0\n", got.Gradebook.CSV)
+	require.Equal(t, "Homework: a loud election: The result names “Sam Roe”.", got.Gradebook.Students[1].Note)
+	require.Equal(t, "3 students: 1 handed in nothing, 1 to check, 0 results match nobody", got.Gradebook.Summary())
+}
+
+func TestAResultGoesToTheRightStudentOrGetsANote(t *testing.T) {
+	t.Parallel()
+	h := homework(t)
+	form := func(header, row string) []string {
+		return []string{"form.csv", header + ",link\n" + row + "," + linkTo(t, resultOf(h, "", best))}
+	}
+	for name, row := range map[string]struct {
+		files   []string
+		student int    // the index in moodleClass, or -1
+		note    string // "" if there is none
+	}{
+		"an address":                 {form("name,email", "Kim Lee,KLEE2@example.edu"), 1, ""},
+		"another's address":          {form("name,email", "Kim Lee,sroe@example.edu"), 2, "but under the name “Kim Lee”"},
+		"a private address":          {form("name,email", "Sam Jose Roe,sam@example.org"), 2, "the class list doesn't have sam@example.org"},
+		"an id without its zeros":    {form("name,student id", "Kim Lee,7"), 0, ""},
+		"a user name":                {form("username", "sroe"), 2, ""},
+		"another's id":               {form("name,student id", "Kim Lee,0103"), -1, "is that of Sam José Roe <sroe@example.edu>, but the name is that of Kim Lee"},
+		"an id with a strange name":  {form("name,student id", "Batman,0103"), 2, "but the name “Batman”"},
+		"a namesake":                 {form("name", "Kim Lee"), -1, "Several students have this name"},
+		"no middle name":             {form("name", "\"Roe, Sam\""), 2, "the similar name “Roe, Sam”"},
+		"only a first name":          {form("name", "Sam"), -1, "no such student"},
+		"Moodle's number is no id":   {[]string{"Kim Lee_17_assignsubmission_file_a.txt", resultOf(h, "", best)}, -1, "Several students have this name"},
+		"a friend's result":          {[]string{"Sam José Roe_7_assignsubmission_file_a.txt", resultOf(h, "Kim Lee", best)}, 2, "The result names “Kim Lee”"},
+		"the name in the result":     {[]string{"a.txt", resultOf(h, "Roe, Sam José", best)}, 2, ""},
+		"an id in the result":        {[]string{"a.txt", resultOf(h, "007", best)}, 0, ""},
+		"the name of the file":       {[]string{"0103.txt", resultOf(h, "", best)}, 2, "Only the name of the file"},
+		"a folder of somebody else":  {[]string{"007/a.txt", resultOf(h, "Sam José Roe", best)}, -1, "but its file names Kim Lee"},
+		"a result without any names": {[]string{"a.txt", resultOf(h, "", best)}, -1, "It has no name."},
+	} {
+		book := bookOf(t, moodleClass, row.files...)
+		for i, s := range book.Students {
+			require.Equal(t, i == row.student, s.Total == "1", "%s: %d", name, i)
+		}
+		note := ""
+		if row.student >= 0 {
+			note = book.Students[row.student].Note
+		} else {
+			note = book.Unmatched[0].Why
+		}
+		require.Contains(t, note, row.note, name)
+		require.Equal(t, row.note == "", note == "", "%s: %s", name, note)
+	}
+}
+
+func TestOnlyTheChallengesThatWereSetCount(t *testing.T) {
+	t.Parallel()
+	h, easier, altered := homework(t), homework(t, "quiet", "easy", "12", "13"), homework(t, "12", "99")
+	got, err := grade.Grade(grade.Input{Challenges: files("h", h), Course: []string{easier}, Class: files("class", "A B\nC D\n=E F\n"), Results: files(
+		"a", resultOf(easier, "A B", best), "c", resultOf(altered, "C D", best), "E F.pdf", "%PDF",
+	)})
+	require.NoError(t, err)
+	require.Equal(t, "\ufeffname,Homework: a quiet election,total,note\n"+
+		"A B,,0,\"Handed in “Homework: a easy election”, which was not set.\"\n"+
+		"C D,0,0,Homework: a quiet election: The challenge was altered: it differs in its budget.\n"+
+		"'=E F,,0,\"E F.pdf: The file can't be read: it is a PDF; ask for the result's link or file.\"\n", got.Gradebook.CSV)
+}
+
+func TestQuizzesWithOneSeedAreMarked(t *testing.T) {
+	t.Parallel()
+	const quiz = "glassraft 1\ntitle Quiz\nchallenge Vote.\nbe-a-node votes rounds=2\n"
+	got, err := grade.Grade(grade.Input{Challenges: files("h", quiz), Class: files("class", "A B\nC D\nE F\n"), Results: files(
+		"a", resultOf(quiz, "A B", "seed 7; answer 1 1 1"), "c", resultOf(quiz, "C D", "seed 7; answer 2 1 1"), "e", resultOf(quiz, "E F", "seed 8; answer 1 1 1"),
+	)})
+	require.NoError(t, err)
+	const group = "group 1 (2 results, the same seed)"
+	require.Equal(t, []string{group, group, ""}, lines(got, "identical"))
+	require.Equal(t, "Quiz: The quiz has the same seed as that of C D.", got.Gradebook.Students[0].Note)
+	require.Empty(t, got.Gradebook.Students[2].Note)
+}
+
+var classLists = map[string]string{
+	"Kim Lee\nSam Roe\n":   "name",
+	"Lee, Kim\nRoe, Sam\n": "name 1,name 2",
+	"Kim Lee <k@example.edu>;\n\"Roe, Sam\" <s@example.edu>\n":      "name,email",
+	"CS 425\n\nNo.,Student ID,Name\n1,007,Kim Lee\n2,008,Sam Roe\n": "Student ID,Name",
+	"Hópur;Nafn;Kt\nMon;Kim Lee;0071\nMon;Sam Roe;0072\n":           "Nafn,Kt",
+	"<table><tr><th>Name<tr><td>Kim Lee<tr><td>Sam Roe</table>":     "Name",
+}
+
+func TestClassListsOfManyKinds(t *testing.T) {
+	t.Parallel()
+	for class, header := range classLists {
+		book := bookOf(t, class, "a", resultOf(homework(t), "Kim Lee", best))
+		require.True(t, strings.HasPrefix(book.CSV, "\ufeff"+header+",Homework"), book.CSV)
+		require.Len(t, book.Students, 2, class)
+		require.Equal(t, []string{"1"}, book.Students[0].Scores, class)
+		require.True(t, book.Students[1].HasNothing, class)
+	}
+	_, err := grade.Grade(grade.Input{Class: files("marks.csv", "1,2\n3,4\n")})
+	require.EqualError(t, err, "the class list marks.csv: it has no column with the names, ids or addresses of students")
+}
+
+func TestADroppedClassListIsFoundIfItIsTheOnlyOne(t *testing.T) {
+	t.Parallel()
+	result := resultOf(homework(t), "Sam Roe", best)
+	for name, row := range map[string]struct {
+		dropped []string
+		rows    int
+		hasBook bool
+	}{
+		"next to the results": {[]string{"a", result, "class.csv", canvasClass, "notes.txt", "Week 3\nRaft\n"}, 2, true},
+		"a student's":         {[]string{"a", result, "sam/class.csv", canvasClass}, 2, false},
+		"two":                 {[]string{"a", result, "class.csv", canvasClass, "other.csv", moodleClass}, 3, false},
+	} {
+		got, err := grade.Grade(grade.Input{Challenges: files("h", homework(t)), Results: files(row.dropped...), FindsClass: true})
+		require.NoError(t, err)
+		require.Len(t, got.Rows, row.rows, name)
+		require.Equal(t, row.hasBook, got.Gradebook != nil, name)
+	}
+}
+
+func TestALinkToTheCourseSetsThatChallenge(t *testing.T) {
+	t.Parallel()
+	h, other := homework(t), homework(t, "quiet", "loud", "12", "13")
+	in := grade.Input{
+		Challenges: files("link", "https://example.org/?lang=zh#challenge.a-quiet-one"),
+		Course:     []string{h, other},
+		Linked:     func(name string) string { return map[string]string{"a-quiet-one": h}[name] },
+		Results:    files("a", resultOf(h, "A", best), "b", resultOf(other, "B", best)),
+	}
+	got, err := grade.Grade(in)
+	require.NoError(t, err)
+	require.Equal(t, []string{"yes", "not counted"}, lines(got, "solved"))
+	in.Challenges = files("link", "#challenge.gone")
+	_, err = grade.Grade(in)
+	require.EqualError(t, err, "link: the course has no challenge “gone”")
+}
+
+// FuzzClassList checks that a gradebook has a row for each student, no formula, and at most one student with the point.
+func FuzzClassList(f *testing.F) {
+	f.Add(canvasClass)
+	f.Add(moodleClass)
+	for class := range classLists {
+		f.Add(class)
+	}
+	in := grade.Input{Challenges: files("h", homework(f)), Results: files("a", resultOf(homework(f), "Sam Roe", best))}
+	f.Fuzz(func(t *testing.T, class string) {
+		in.Class = files("class.csv", class)
+		got, err := grade.Grade(in)
+		if err != nil {
+			require.ErrorContains(t, err, "the class list class.csv: ")
+			return
+		}
+		records, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(got.Gradebook.CSV, "\ufeff"))).ReadAll()
+		require.NoError(t, err)
+		require.Greater(t, len(records), len(got.Gradebook.Students))
+		for _, record := range records {
+			for _, cell := range record {
+				require.NotEqual(t, 0, strings.IndexAny(cell, "=@"), cell)
+			}
+		}
+		credited := len(got.Gradebook.Unmatched)
+		for _, s := range got.Gradebook.Students {
+			if !s.HasNothing {
+				credited++
+			}
+		}
+		require.Equal(t, 1, credited)
+	})
+}

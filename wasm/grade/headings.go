@@ -1,0 +1,143 @@
+package grade
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// role is what a column of a spreadsheet says about a student.
+type role int
+
+const (
+	roleNone role = iota
+	roleName
+	roleFirstName
+	roleLastName
+	roleMail
+	roleID
+	roleOther // a usual heading that says nothing about the student
+)
+
+func (r role) isName() bool { return r >= roleName && r <= roleLastName }
+
+func (r role) identifies() bool { return r != roleNone && r != roleOther }
+
+// headings are those of forms and learning platforms, without spaces and fillers.
+var headings = [...]string{
+	roleName: `name displayname student participant who respondent nom nombre nome naam namn navn nimi név adsoyad adısoyadı họtên họvàtên
+		teilnehmer teilnehmerin étudiant estudiante alumno alumna aluno studente имя фио піб студент
+		姓名 氏名 名前 なまえ 学生 學生 이름 성명`,
+	roleFirstName: `firstname givenname forename first given vorname vor prénom voornaam imię imiona jméno meno křestníjméno förnamn fornavn etunimi
+		keresztnév ad adı ім’я 名 名字`,
+	roleLastName: `lastname surname familyname last family nachname familienname nomfamille apellido apellidos cognome sobrenome apelido achternaam
+		nazwisko příjmení priezvisko efternamn etternavn efternavn sukunimi vezetéknév soyad soyadı фамилия прізвище 姓 姓氏 성`,
+	roleMail: `email mail emailaddress mailaddress emailadresse mailadresse emailadres adresemail adresseemail adressemail adressecourriel courriel
+		correo correoelectrónico direccióncorreo direccióncorreoelectrónico indirizzoemail endereçoemail emailováadresa eposta epostaadresi
+		почта электроннаяпочта адресэлектроннойпочты 邮箱 电子邮箱 电子邮件 电子邮件地址 邮箱地址 電子郵件 電子郵件地址 電子郵件信箱 信箱
+		メール メールアドレス 이메일 이메일주소`,
+	roleID: `id sid uid uin netid studentid studentnumber studentno idnumber userid username user login loginid sisid sisuserid sisloginid identifier
+		orgdefinedid rollnumber rollno matriculationnumber matrikelnummer matrikelnr idnummer nutzername benutzername anmeldename kennung
+		numéroétudiant numérodétudiant nétudiant numérodidentification identifiant nomdutilisateur matricule matrícula matricola códigoidentificativo
+		númeroid númeroidentificación nombreusuario usuario studentnummer gebruikersnaam numerindeksu nrindeksu numeralbumu nralbumu numerid učo
+		öğrencino логин индивидуальныйномер номерзачетнойкнижки номерстуденческого 学号 學號 用户名 帳號 学籍番号 学生番号 idナンバ ユーザー名 ユーザ名 학번 아이디`,
+	roleOther: `link links url result results resultlink answer response submission onlinetext timestamp starttime startdate section group grade
+		ergebnis zeitstempel lien horodateur enlace odkaz ссылка 链接 结果链接 序号 連結 リンク タイムスタンプ 링크`,
+}
+
+// fillers don't change what a heading asks for. Those of Chinese and Japanese are not separated by spaces.
+const (
+	fillers = `your my what whats is please enter type write the of and full complete preferred university school campus institutional recipient required
+		wie ist lautet dein deine ihr ihre und vollständiger quel est votre ton et de du lutilisateur complet cuál es tu su y del completo seu il tuo wat je uw en volledige twoje i a vaše celé
+		ваше ваша ваш и полное`
+	eastAsianFillers = `请输入 请填写 請輸入 請填寫 您的 你的 是 必填 あなたの を入力してください を記入してください お`
+)
+
+// otherPeople are the words with which a heading asks about somebody else.
+const otherPeople = `partner partners partnerin teammate tutor tutors tutorin ta teacher instructor lecturer supervisor advisor marker grader parent
+	group team gruppe binôme tuteur enseignant compañero profesor prowadzący`
+
+var (
+	roleByHeading = map[string]role{}
+	headingWords  = map[string]bool{} // with their accents
+	fillerWords   = words(fillers)
+	othersWords   = words(otherPeople)
+
+	questionNumber = regexp.MustCompile(`^(q|g\d+q)?\d+$`)
+	remark         = regexp.MustCompile(`[(（\[].*`)
+)
+
+func init() {
+	for r, list := range headings {
+		for heading := range strings.FieldsSeq(list) {
+			roleByHeading[strings.Join(words(heading), "")] = role(r)
+			headingWords[heading] = true
+		}
+	}
+}
+
+// isHeadingWord reports whether a word in lower case is a heading. A single character could be one by chance.
+func isHeadingWord(word string) bool {
+	word = withoutFillers(word)
+	return headingWords[word] && len([]rune(word)) > 1
+}
+
+func withoutFillers(word string) string {
+	for filler := range strings.FieldsSeq(eastAsianFillers) {
+		word = strings.ReplaceAll(word, filler, "")
+	}
+	return word
+}
+
+func isAboutOthers(heading string) bool {
+	return slices.ContainsFunc(words(heading), func(word string) bool { return slices.Contains(othersWords, word) })
+}
+
+// roleOf returns what a heading asks for. Each of its words must be known, so that "Name of your partner" has no role.
+func roleOf(heading string) role {
+	const bytesMax = 150
+	if len(heading) > bytesMax {
+		return roleNone
+	}
+	r := roleOfWords(words(heading))
+	if r == roleNone && !isAboutOthers(heading) {
+		r = roleOfWords(words(remark.ReplaceAllString(heading, "")))
+	}
+	return r
+}
+
+func roleOfWords(all []string) role {
+	var parts []string
+	for _, word := range all {
+		if !slices.Contains(fillerWords, word) && !questionNumber.MatchString(word) {
+			parts = append(parts, withoutFillers(word))
+		}
+	}
+	if r := roleByHeading[strings.Join(parts, "")]; r != roleNone || len(parts) < 2 {
+		return r
+	}
+	if parts[0] == "student" || parts[0] == "students" {
+		return roleOfWords(parts[1:])
+	}
+	return roleOfSeveral(parts)
+}
+
+// roleOfSeveral returns the role of a heading that has several known words, such as "First and last name" or "姓名 Name".
+func roleOfSeveral(parts []string) role {
+	var roles []role
+	for _, part := range parts {
+		roles = append(roles, roleByHeading[part])
+	}
+	slices.Sort(roles)
+	roles = slices.Compact(roles)
+	switch lowest, highest := roles[0], roles[len(roles)-1]; {
+	case lowest == highest:
+		return lowest
+	case !lowest.isName() || !highest.isName():
+		return roleNone
+	case slices.Contains(roles, roleFirstName) && slices.Contains(roles, roleLastName):
+		return roleName
+	default:
+		return highest
+	}
+}

@@ -1,0 +1,49 @@
+package grade
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+)
+
+// solution is equal for results with the same moves, however they are spelt: "crash S2" is "crash 2".
+type solution struct {
+	challenge *known
+	moves     string
+}
+
+// markIdentical names the groups of solutions that have the same moves, and of quizzes that have the same seed. A group's name counts its rows,
+// and their names if some repeat: that is a student who has handed in twice, or a copy in which the name was left.
+func markIdentical(results []checked) {
+	groups := map[solution][]*checked{}
+	var order []solution
+	for i := range results {
+		o := results[i].outcome
+		if o == nil || !o.solved && !o.hasSeed {
+			continue
+		}
+		if groups[o.solution] == nil {
+			order = append(order, o.solution)
+		}
+		groups[o.solution] = append(groups[o.solution], &results[i])
+	}
+	order = slices.DeleteFunc(order, func(s solution) bool { return len(groups[s]) < 2 })
+	for i, s := range order {
+		name := say.Fill("group {number} ({results})", i+1, describeGroup(groups[s]))
+		for _, member := range groups[s] {
+			member.row.Identical = name
+		}
+	}
+}
+
+func describeGroup(group []*checked) string {
+	names := map[[2]string]bool{}
+	for _, member := range group {
+		names[[2]string{member.row.Who, member.row.ID}] = true
+	}
+	about := say.Count(len(group), "{n} result", "{n} results")
+	if len(names) < len(group) {
+		about = say.Count(len(names), "{results} under {n} name", "{results} under {n} names", about)
+	}
+	return say.Join("{results}, {explanation}", about, group[0].outcome.explanation)
+}

@@ -1,0 +1,60 @@
+package grade
+
+import (
+	"path"
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/wasm/grade/internal/mail"
+)
+
+// addMail adds the results in saved mail, and reports whether the file is that.
+func (c *collector) addMail(content []byte, depth int) (isMail bool, err error) {
+	if depth > archiveDepthMax {
+		return false, nil
+	}
+	messages, isWhole := mail.Read(content)
+	for i, m := range messages {
+		e := c.file
+		e.student = student{name: m.Name, mail: m.Address}
+		if len(messages) > 1 {
+			e.source = say.Fill("{file}, message {number}", say.Verbatim(e.path), i+1)
+		}
+		c.addMessage(e, m, depth)
+	}
+	if !isWhole {
+		err = say.Error("it has too many parts, and the last ones were not read")
+	}
+	return len(messages) > 0, err
+}
+
+// addMessage adds the results in one message. Attachments without one get an entry only if the message has none.
+func (c *collector) addMessage(e entry, m *mail.Message, depth int) {
+	var texts []string
+	var attached []entry
+	for _, part := range m.Parts {
+		switch {
+		case part.FileName != "":
+			attached = append(attached, c.collect(Text(e.path+"/"+path.Base(part.FileName), string(part.Content)), depth+1)...)
+		case part.IsHTML:
+			texts = append(texts, markupText(fromDamagedUTF8(part.Content)))
+		default:
+			texts = append(texts, fromDamagedUTF8(part.Content))
+		}
+	}
+	hasResult := slices.ContainsFunc(attached, entry.isResult)
+	// A reply quotes the link to the challenge, which matters only if there is nothing else.
+	hasOwn := slices.ContainsFunc(texts, isResultCell)
+	if !hasResult || hasOwn {
+		hasResult = c.addTexts(e, texts...) || hasResult
+	}
+	for _, each := range attached {
+		each.student = e.student
+		if each.isResult() || !hasResult {
+			c.entries = append(c.entries, each)
+		}
+	}
+	if !hasResult && len(attached) == 0 {
+		c.addProblem(e, "The mail holds no result, and no link to one.")
+	}
+}

@@ -1,0 +1,63 @@
+package grade
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/wasm/grade/table"
+)
+
+// reader reads all files of one grading. It collects what the teacher should know about how it read them.
+type reader struct {
+	table.Settings
+	metadata map[string][]student // who uploaded a path, according to a file next to it
+
+	notes   []table.Note
+	columns []string        // those among which the teacher can choose
+	chosen  map[string]bool // the settings that have named a column
+}
+
+// notesMax limits the notes of each kind. Each of a thousand files could have its own.
+const notesMax = 10
+
+func newReader(s table.Settings) *reader {
+	return &reader{Settings: s, metadata: map[string][]student{}, chosen: map[string]bool{"": true}}
+}
+
+// collectAll returns the entries of all files, in the order of their names.
+func (r *reader) collectAll(files []File) (entries []entry) {
+	byName := func(a, b File) int { return cmp.Compare(a.Name, b.Name) }
+	for _, f := range slices.SortedStableFunc(slices.Values(files), byName) {
+		entries = append(entries, r.collect(f, 0)...)
+	}
+	return withoutPaperwork(r.attribute(entries))
+}
+
+func (r *reader) note(about table.Topic, asks bool, text string) {
+	note := table.Note{About: about, Asks: asks, Text: text}
+	alike := 0
+	for _, other := range r.notes {
+		if other.About == about && other.Asks == asks {
+			alike++
+		}
+	}
+	if alike == notesMax && !slices.Contains(r.notes, note) {
+		note.Text = say.Text("Further files are like these.")
+	}
+	if alike <= notesMax && !slices.Contains(r.notes, note) {
+		r.notes = append(r.notes, note)
+	}
+}
+
+// checkChoices returns an error if the teacher has named a column that no sheet has.
+func (r *reader) checkChoices() error {
+	for _, choice := range []string{r.NameColumn, r.IDColumn} {
+		if !r.chosen[choice] {
+			legal := cmp.Or(strings.Join(r.columns, ", "), say.Text("none"))
+			return say.Error("no sheet with results has the column “{column}” (legal: {columns})", clean(choice, nameLengthMax), legal)
+		}
+	}
+	return nil
+}

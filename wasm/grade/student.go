@@ -1,0 +1,102 @@
+package grade
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// student is who handed something in, according to a platform, a form or a mail. The zero value means that none of them says.
+type student struct {
+	name string
+	mail string
+	ids  []string // student ids and user names
+	// number is a platform's number for a participant. It keeps namesakes apart, but may equal the id of another student.
+	number string
+	// isRunTogether is set if the name has no spaces or punctuation, as in Canvas's "lundcy".
+	isRunTogether bool
+}
+
+func (s student) isZero() bool { return s.name == "" && s.mail == "" && s.id() == "" }
+
+func (s student) id() string {
+	if len(s.ids) > 0 {
+		return s.ids[0]
+	}
+	return s.number
+}
+
+// String has both the name and the address, since a form may verify only the address.
+func (s student) String() string {
+	if s.name != "" && s.mail != "" {
+		return clean(s.name, nameLengthMax/2) + " <" + s.mail + ">"
+	}
+	return cmp.Or(s.name, s.mail, s.id())
+}
+
+// mayBeCalled reports whether a name that was typed into a result fits the student. An empty name does.
+func (s student) mayBeCalled(name string) bool {
+	known := words(s.name + " " + s.mail + " " + strings.Join(s.ids, " "))
+	isUnknown := func(word string) bool {
+		if s.isRunTogether {
+			return !strings.Contains(strings.Join(words(s.name), ""), word)
+		}
+		return !slices.Contains(known, word)
+	}
+	return !slices.ContainsFunc(words(name), isUnknown) || isSameName(s.name, name)
+}
+
+// isSameName reports whether two names differ only in case, accents, spaces and the order of their parts.
+func isSameName(a, b string) bool {
+	keys := nameKeys(a)
+	return slices.ContainsFunc(nameKeys(b), func(key string) bool { return slices.Contains(keys, key) })
+}
+
+// nameKeys returns the ways to write a name without spaces: beginning with each of its words, and in alphabetical order.
+func nameKeys(name string) (keys []string) {
+	const wordsMax = 8
+	parts := words(name)
+	parts = parts[:min(len(parts), wordsMax)]
+	for i := range parts {
+		keys = append(keys, strings.Join(slices.Concat(parts[i:], parts[:i]), ""))
+	}
+	if len(parts) > 2 {
+		keys = append(keys, strings.Join(slices.Sorted(slices.Values(parts)), ""))
+	}
+	return keys
+}
+
+// plainLetters replaces the letters that Unicode doesn't take apart into a letter and an accent.
+var plainLetters = strings.NewReplacer("ł", "l", "ø", "o", "đ", "d", "ı", "i", "ß", "ss", "æ", "ae", "œ", "oe", "'", "", "’", "")
+
+// words returns the runs of letters and digits at the start of a text, in lower case and without accents.
+func words(text string) []string {
+	withoutAccent := func(r rune) rune {
+		if r >= 0x300 && r <= 0x36f {
+			return -1
+		}
+		return r
+	}
+	text = strings.Map(withoutAccent, norm.NFKD.String(text[:min(len(text), 1000)]))
+	return splitWords(plainLetters.Replace(strings.ToLower(norm.NFC.String(text))))
+}
+
+// splitWords returns the runs of letters and digits in a text.
+func splitWords(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.In(r, unicode.Letter, unicode.Digit, unicode.Mark) })
+}
+
+func isEastAsian(r rune) bool {
+	return unicode.In(r, unicode.Han, unicode.Hangul, unicode.Hiragana, unicode.Katakana)
+}
+
+// fullName joins the parts of a name in the order that its script uses.
+func fullName(first, last string) string {
+	if strings.ContainsFunc(last, isEastAsian) {
+		first, last = last, first
+	}
+	return strings.TrimSpace(first + " " + last)
+}
