@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -113,8 +114,8 @@ func drawGradeSettings(b *ui.Builder, t *table.Answer) {
 	menu := func(id action.ID, label say.Text, choices []string, chosen string) {
 		key := b.Add(row, string(id), "label")
 		b.Text(key, key+".label", "span", label)
-		b.Control(key, key+".select", "select", chosen, "data-change", string(id), "data-testid", string(id))
-		b.Text(key+".select", key+".automatic", "option", "Automatic", "value", "")
+		b.Control(key, key+".select", "select", cmp.Or(chosen, grades.Automatic), "data-change", string(id), "data-testid", string(id))
+		b.Text(key+".select", key+".automatic", "option", "Automatic", "value", grades.Automatic)
 		for i, choice := range choices {
 			b.Text(key+".select", key+"."+strconv.Itoa(i), "option", "", "value", choice, "translate", "no")
 			b.LastElement().Text = choice

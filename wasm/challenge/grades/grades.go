@@ -37,6 +37,9 @@ type Model struct {
 // LinkField is the name of the text field for the link to the teacher's challenge.
 const LinkField = "challenge-link"
 
+// Automatic is the choice in a menu of the settings that leaves the decision to the worker. No heading begins with a space.
+const Automatic = " automatic"
+
 // ownMax limits Model.Own.
 const ownMax = 3
 
@@ -171,6 +174,9 @@ func (m *Model) saveGradebook() {
 // setting returns an action that changes one of the settings, and grades the results again. field points to that setting.
 func (m *Model) setting(id action.ID, help say.Text, field func(*table.Settings) *string) action.Action {
 	return action.Action{ID: id, Help: help, Enabled: m.hasTable, Do: func(value string) error {
+		if value == Automatic {
+			value = ""
+		}
 		*field(&m.Table.Settings) = value
 		text, err := json.Marshal(m.Table.Settings)
 		m.window.Send(browser.GradeWith{Settings: string(text)})
