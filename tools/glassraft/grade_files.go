@@ -188,7 +188,7 @@ func (g *gradeFiles) addChallengeFolder(folder string) error {
 		case grade.HoldsChallenge(gradeFile(name, info.Size())):
 			g.Challenges = append(g.Challenges, gradeFile(name, info.Size()))
 		default:
-			fmt.Fprintf(g.warnings, "%s is no challenge, and is left out\n", name)
+			fmt.Fprintf(g.warnings, "skipped %s: not a challenge\n", name)
 		}
 	}
 	if len(g.Challenges) == before {

@@ -23,7 +23,7 @@ const (
 	innerArchiveBytesMax = 8 << 20
 )
 
-var errBomb = say.Error("it unpacks to far more than results do")
+var errBomb = say.Error("it is too large when unpacked")
 
 // archive is an open zip archive. Documents of office programs are such archives, too.
 type archive struct {

@@ -110,13 +110,7 @@ func (s *challenges) addScript(source, text string) error {
 	if err != nil {
 		return err
 	}
-	s.list = slices.DeleteFunc(s.list, func(k *known) bool { return k.ofCourse && k.HasTitleOf(sub.Definition) })
-	own := slices.IndexFunc(s.list, func(k *known) bool { return k.ofCourse })
-	if own < 0 {
-		own = len(s.list)
-	}
-	k := &known{submission: sub, source: source, challenge: c, outcomes: map[string]*outcome{}}
-	s.list = slices.Insert(s.list, own, k)
+	s.list = append(s.list, &known{submission: sub, source: source, challenge: c, outcomes: map[string]*outcome{}})
 	return nil
 }
 
@@ -180,7 +174,11 @@ func (s *challenges) describe() (list []table.Challenge) {
 	for _, k := range s.list {
 		if k.challenge != nil {
 			source := clean(k.source, sourceLengthMax)
-			list = append(list, table.Challenge{Title: k.title, Code: k.Code(), Source: source})
+			c := table.Challenge{Title: k.title, Code: k.Code(), Source: source}
+			if k.ofCourse {
+				c.Script = k.text
+			}
+			list = append(list, c)
 		}
 	}
 	return list

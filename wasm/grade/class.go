@@ -26,8 +26,8 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 	if err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(sheets, func(rows sheet) bool { return findHeader(rows) >= 0 }) {
-		sheets = slices.DeleteFunc(sheets, func(rows sheet) bool { return findHeader(rows) < 0 })
+	if slices.ContainsFunc(sheets, func(rows sheet) bool { return findClassHeader(rows) >= 0 }) {
+		sheets = slices.DeleteFunc(sheets, func(rows sheet) bool { return findClassHeader(rows) < 0 })
 	}
 	k := &class{source: clean(f.Name, sourceLengthMax)}
 	for _, rows := range slices.DeleteFunc(sheets, func(rows sheet) bool { return len(rows) == 0 }) {
@@ -79,9 +79,9 @@ var nameWithAddress = regexp.MustCompile(`(?m)^"?([^<>"\t\n]+?)"? <([^<>\s]+@[^<
 
 func asTwoCells(line string) string { return nameWithAddress.ReplaceAllString(line, "$1\t$2") }
 
-// classColumns returns the columns of a class list. The cells stand in for headings that are unknown: the teacher has said that these are students.
+// classColumns returns the columns of a class list. If a heading is unknown, it guesses the role from the cells.
 func classColumns(rows sheet) *columns {
-	at := findHeader(rows)
+	at := findClassHeader(rows)
 	if at < 0 && hasUnknownHeader(rows) {
 		at = 0
 	}
@@ -101,11 +101,26 @@ func classColumns(rows sheet) *columns {
 	take(roleID, looksLikeID)
 	if !c.has(role.isName) {
 		take(roleName, looksLikeName)
-		if i := slices.Index(c.roles, roleName); i >= 0 && c.hasSingleWords(i) && slices.Contains(c.unknownWith(looksLikeName), i+1) {
+		i := slices.Index(c.roles, roleName)
+		hasNeighbour := i >= 0 && slices.Contains(c.unknownWith(looksLikeName), i+1)
+		if hasNeighbour && (c.mostly(i, isPartOfName) || len(c.roles) == 2 && c.differsInMostRows(i+1)) {
 			c.roles[i], c.roles[i+1] = roleFirstName, roleLastName
 		}
 	}
 	return c
+}
+
+// findClassHeader is like findHeader. But a student can be called Sid or Link, so a single known heading must identify students, and follow only titles.
+func findClassHeader(rows sheet) int {
+	at := findHeader(rows)
+	if at < 0 || countKnownHeadings(rows[at]) > 1 {
+		return at
+	}
+	followsStudent := slices.ContainsFunc(rows[:at], func(row sheetRow) bool { return len(row.cells) > 1 })
+	if followsStudent || !slices.ContainsFunc(rows[at].cells, func(cell string) bool { return roleOf(cell).identifies() }) {
+		return -1
+	}
+	return at
 }
 
 func looksLikeID(cell string) bool {
@@ -135,16 +150,10 @@ func (c *columns) differsInMostRows(i int) bool {
 	return 2*len(values) > len(c.rows)
 }
 
-// hasSingleWords reports whether most cells of a column are only a part of a name.
-func (c *columns) hasSingleWords(i int) bool {
-	single := 0
-	for _, row := range c.rows {
-		isWholeName := len([]rune(row.cell(i))) > 2 && strings.ContainsFunc(row.cell(i), isEastAsian)
-		if !strings.Contains(row.cell(i), " ") && !isWholeName {
-			single++
-		}
-	}
-	return 2*single > len(c.rows)
+// isPartOfName reports whether a cell is only a first or a last name.
+func isPartOfName(cell string) bool {
+	isWholeName := len([]rune(cell)) > 2 && strings.ContainsFunc(cell, isEastAsian)
+	return !strings.Contains(cell, " ") && !isWholeName
 }
 
 // isCanvasHeader reports whether Canvas would import a file with this header.

@@ -25,6 +25,7 @@ const (
 type entry struct {
 	path     string // of the file, through the archives that it is in
 	source   string // the path, and the row of a spreadsheet
+	mailPath string // of the outermost mail that it is attached to, or ""
 	loose    bool   // it is the whole of a file that is in no folder or archive
 	fileName string // stands for the student if there is no other name
 
@@ -35,7 +36,8 @@ type entry struct {
 	submission *submission // nil if there is a problem
 	problem    string
 	isReceipt  bool // it is in a platform's receipt
-	isBlank    bool // it is a row without a link
+	isDamaged  bool // it is meant as a result, but can't be read
+	isBlank    bool // it is a row with an empty cell in place of a link
 }
 
 func (e entry) isChallenge() bool { return e.submission != nil && e.submission.result == nil }
@@ -156,7 +158,10 @@ func (c *collector) addSheets(sheets []sheet) {
 
 // addRows adds the results in each row of a sheet, and an entry for each row that has none.
 func (c *collector) addRows(source string, columns *columns) {
-	standIn := columns.standIn()
+	standIn, linkColumn := columns.standIn(), -1
+	if first := slices.IndexFunc(columns.rows, sheetRow.hasResult); first >= 0 {
+		linkColumn = slices.IndexFunc(columns.rows[first].cells, isResultCell)
+	}
 	for _, row := range columns.rows {
 		e := c.file
 		e.source = say.Fill("{file}, row {row}", source, row.number)
@@ -166,7 +171,7 @@ func (c *collector) addRows(source string, columns *columns) {
 			return
 		}
 		if !c.addTexts(e, row.cells...) {
-			e.isBlank = true
+			e.isBlank = len(words(row.cell(linkColumn))) == 0
 			c.addProblem(e, "The row has no link to a result.")
 		}
 	}
@@ -178,20 +183,8 @@ func (c *collector) addTexts(e entry, texts ...string) bool {
 	for _, word := range []string{resultWord, lessonWord} {
 		var found []unpacked
 		for _, text := range texts {
-			switch {
-			case filekind.IsScript(text):
-				found = append(found, unpacked{text: text})
-			case word == resultWord && !hasLink(text, word):
-				if script := pastedResult(text); script != "" {
-					found = append(found, unpacked{text: script})
-				}
-			case c.bytesLeft < 0 && hasLink(text, word):
-				found = append(found, unpacked{err: say.Error("the links in this file unpack to far more than results do")})
-			case len(found) <= linksMax:
-				for _, l := range findLinks(text, word) {
-					c.bytesLeft -= l.cost
-					found = append(found, l)
-				}
+			if len(found) <= 2*linksMax { // HTML has each link twice.
+				found = append(found, c.findIn(text, word)...)
 			}
 		}
 		for i, l := range withoutRepeats(found) {
@@ -208,12 +201,33 @@ func (c *collector) addTexts(e entry, texts ...string) bool {
 	return false
 }
 
+// findIn returns the script that a text is, or else those that it links to with a word, and the results that are pasted into it.
+func (c *collector) findIn(text, word string) (found []unpacked) {
+	switch {
+	case filekind.IsScript(text):
+		return []unpacked{{text: text}}
+	case c.bytesLeft < 0 && hasLink(text, word):
+		return []unpacked{{err: say.Error("the links in this file unpack to far more than results do")}}
+	}
+	found = findLinks(text, word)
+	for _, l := range found {
+		c.bytesLeft -= l.cost
+	}
+	if word == resultWord {
+		for _, script := range pastedResults(text) {
+			found = append(found, unpacked{text: script})
+		}
+	}
+	return found
+}
+
 func (c *collector) addScript(e entry, l unpacked) {
 	err := l.err
 	if err == nil {
 		e.submission, err = parseSubmission(l.text)
 	}
 	if err != nil {
+		e.isDamaged = true
 		e.problem = say.Fill("Damaged: {reason}.", say.Edit(describe(err), withoutFullStop))
 	}
 	c.entries = append(c.entries, e)

@@ -21,7 +21,11 @@ type columns struct {
 // columnsMax limits the columns that can identify a student.
 const columnsMax = 100
 
+// countKnownHeadings returns 0 for a row with an address, which is a student's even if it has a cell such as "Student".
 func countKnownHeadings(row sheetRow) (known int) {
+	if slices.ContainsFunc(row.cells, looksLikeAddress) {
+		return 0
+	}
 	for _, cell := range row.cells[:min(len(row.cells), columnsMax)] {
 		if roleOf(cell) != roleNone {
 			known++
@@ -122,20 +126,22 @@ func (c *columns) has(matches func(role) bool) bool { return slices.ContainsFunc
 // unknownWith returns the columns without a role in which most cells match.
 func (c *columns) unknownWith(matches func(cell string) bool) (list []int) {
 	for i, r := range c.roles {
-		if r != roleNone || isAboutOthers(c.heading(i)) {
-			continue
-		}
-		count := 0
-		for _, row := range c.rows {
-			if matches(row.cell(i)) {
-				count++
-			}
-		}
-		if 2*count > len(c.rows) {
+		if r == roleNone && !isAboutOthers(c.heading(i)) && c.mostly(i, matches) {
 			list = append(list, i)
 		}
 	}
 	return list
+}
+
+// mostly reports whether most cells of a column match.
+func (c *columns) mostly(i int, matches func(cell string) bool) bool {
+	count := 0
+	for _, row := range c.rows {
+		if matches(row.cell(i)) {
+			count++
+		}
+	}
+	return 2*count > len(c.rows)
 }
 
 func isShortValue(cell string) bool {
@@ -209,6 +215,9 @@ func (r *reader) choose(c *columns, choice string, as role) {
 		return
 	}
 	r.chosen[choice] = true
+	if as == roleID && c.mostly(chosen[0], looksLikeAddress) {
+		as = roleMail
+	}
 	for i, old := range c.roles {
 		if old == as || as.isName() && old.isName() {
 			c.roles[i] = roleOther
@@ -326,7 +335,8 @@ func (c *columns) student(row sheetRow) (s student) {
 	}
 	// Next to a column for one part of the name, "Name" or "Nombre" is the other part.
 	name, first, last := names[roleName], names[roleFirstName], names[roleLastName]
-	if name == "" || !strings.Contains(name, first) || !strings.Contains(name, last) {
+	hasBothParts := name != "" && student{name: name}.mayBeCalled(fullName(first, last))
+	if !hasBothParts {
 		name = fullName(cmp.Or(first, name), cmp.Or(last, name))
 	}
 	s.name = name

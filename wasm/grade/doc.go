@@ -17,6 +17,8 @@
 //
 //   - class.go, match.go and gradebook.go.
 //
-//     t, err := grade.Grade(grade.Input{Challenges: mine, Results: handedIn})
-//     fmt.Print(grade.CSV(t))
+// For example:
+//
+//	t, err := grade.Grade(grade.Input{Challenges: mine, Results: handedIn})
+//	fmt.Print(grade.CSV(t))
 package grade

@@ -77,7 +77,7 @@ func Grade(in Input) (*table.Table, error) {
 		t.Rows = append(t.Rows, results[i].row)
 	}
 	if students != nil && set.hasOwn() {
-		t.Gradebook = makeGradebook(students, set, results)
+		t.Gradebook = r.makeGradebook(students, set, results)
 	} else if students != nil {
 		r.note(table.AboutClass, true, say.Text("A gradebook also needs the challenges that you have set."))
 	}
@@ -111,7 +111,7 @@ func (s *challenges) check(e entry) checked {
 		notes = append(notes, say.Text("This challenge is the course's, not yours."))
 	}
 	if len(e.group) > 1 {
-		notes = append(notes, say.Fill("Handed in by a group of {size}.", len(e.group)))
+		notes = append(notes, describeGroupSize(len(e.group)))
 	}
 	if e.namesAnother() {
 		notes = append(notes, describeTypedName(e.typedName()))
@@ -128,7 +128,7 @@ func (s *challenges) judge(c *checked) say.Text {
 	c.challenge = k
 	switch {
 	case sub.result == nil:
-		return "This is a challenge, not a result: it has no moves of a player."
+		return "This is a challenge, not a result: it contains no moves."
 	case k == nil:
 		row.Unknown, row.Script = true, sub.text
 		s.unknown++
@@ -152,8 +152,10 @@ func (e entry) namesAnother() bool {
 	return !e.student.isZero() && !fits(e.student) && !slices.ContainsFunc(e.group, fits)
 }
 
+func describeGroupSize(size int) string { return say.Fill("Handed in by a group of {size}.", size) }
+
 func describeTypedName(name string) string {
-	return say.Fill("The result names “{name}”.", say.Verbatim(clean(name, nameLengthMax)))
+	return say.Fill("The result names “{name}”.", quoted(name))
 }
 
 func describeAlteration(differences string) string {

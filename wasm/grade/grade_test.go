@@ -49,7 +49,7 @@ func TestEachResultGetsARowThatSaysWhy(t *testing.T) {
 		"own right reason": {resultOf(homework(t, "hint How", "impossible\n  + a\n  - b\nhint How"), "A", "impossible 1"), "A|not counted||The challenge was altered: it differs in the right reason."},
 		"a costly start":   {resultOf(homework(t, "\nreach S2 stands", "run for 100000s\nreach S2 stands"), "A", best), "A|not counted||The challenge was altered: it differs in its start."},
 		"unknown":          {resultOf(homework(t, "quiet", "loud", "12", "13"), "A", best), "A|not counted||Unknown challenge: it is not one of those given."},
-		"a challenge":      {h, "file|not counted||This is a challenge, not a result: it has no moves of a player."},
+		"a challenge":      {h, "file|not counted||This is a challenge, not a result: it contains no moves."},
 		"two results":      {resultOf(h, "A", "campaign 2") + "result B\n", "file|not counted||Damaged: line 21: result: given twice."},
 		"another script":   {"glassraft 1\nadd-nodes 1 voters=(1)\n", "file|not counted||Damaged: it is a script, but neither a challenge nor a result."},
 		"a cut link":       {whole[:100], "file|not counted||Damaged: this link cannot be opened: it has been cut short"},
@@ -57,7 +57,7 @@ func TestEachResultGetsARowThatSaysWhy(t *testing.T) {
 		"a long script":    {resultOf(h, "A", best) + strings.Repeat("#\n", 100_000), "file|not counted||Damaged: it has 200"},
 		"prose":            {"I attach result1.txt.", "file|not counted||The file holds no result, and no link to one."},
 		"empty":            {"\n", "file|not counted||The file can't be read: it is empty."},
-		"a picture":        {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", "file|not counted||The file can't be read: it is no text, spreadsheet or zip archive."},
+		"a picture":        {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", "file|not counted||The file can't be read: it is not a text file, a spreadsheet or a zip archive."},
 		"old Excel":        {"\xd0\xcf\x11\xe0", "file|not counted||The file can't be read: it is in an old or encrypted format of Office; save it as CSV or .xlsx."},
 		"a cut archive":    {zipOf(t, "a", h)[:50], "file|not counted||The file can't be read: it is a damaged archive"},
 	} {
@@ -216,10 +216,11 @@ func TestHostileFilesAreRefused(t *testing.T) {
 		many += fmt.Sprintf("#result1.%d.x ", i)
 	}
 	for name, row := range map[string]struct{ content, want string }{
-		"a bomb":           {zipOf(t, "a", strings.Repeat("a", 1<<20)), "it unpacks to far more than results do"},
+		"a bomb":           {zipOf(t, "a", strings.Repeat("a", 1<<20)), "it is too large when unpacked"},
 		"nested archives":  {zipOf(t, "a", zipOf(t, "b", zipOf(t, "c", h))), "an archive in an archive in an archive"},
 		"many small bombs": {"name,link\n" + strings.Repeat("A,"+padded+"\n", 20), "the links in this file unpack to far more than results do"},
 		"many links":       {many, "More than 100 links in one place"},
+		"many wide tables": {strings.Repeat(`<table><tr><td colspan="999998"><td>x</table>`, 1000) + "glassraft 1", "it has more than 1000000 cells"},
 		"a wide row":       {"a" + strings.Repeat(",", 1_100_000) + padded, "it has more than 1000000 cells"},
 	} {
 		got := graded(t, "a.csv", row.content, "z", resultOf(h, "Z", best))
@@ -269,7 +270,7 @@ func TestALinkToTheChallengeIsNoResult(t *testing.T) {
 	require.NoError(t, err)
 	quoted := "Your homework: https://example.org/#" + lesson.At(1) + "\n"
 	got := graded(t, "a", quoted, "b", quoted+linkTo(t, resultOf(homework(t), "B", best)))
-	require.Equal(t, []string{"not counted|This is a challenge, not a result: it has no moves of a player.", "yes|"}, lines(got, "solved", "note"))
+	require.Equal(t, []string{"not counted|This is a challenge, not a result: it contains no moves.", "yes|"}, lines(got, "solved", "note"))
 }
 
 // BenchmarkAThousandResults grades a spreadsheet in which no two results have the same moves.

@@ -2,6 +2,7 @@ package grade
 
 import (
 	"cmp"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -22,37 +23,39 @@ type checked struct {
 
 // gradebook gives each student of a class a score for each challenge that was set.
 type gradebook struct {
-	class      *class
-	challenges []*known
-	headings   []string
-	points     []float64    // what each challenge is worth
-	handedIn   [][]*checked // by student
-	seeds      map[solution][]int
+	class       *class
+	assignments []assignment
+	handedIn    [][]*checked // by student
+	seeds       map[solution][]int
+}
+
+// assignment is a challenge that was set.
+type assignment struct {
+	*known
+	heading string
+	points  float64
+	column  int // in the class list, or -1
 }
 
 // makeGradebook returns the gradebook of a class.
-func makeGradebook(k *class, set *challenges, results []checked) *table.Gradebook {
+func (r *reader) makeGradebook(k *class, set *challenges, results []checked) *table.Gradebook {
 	g := &gradebook{class: k, handedIn: make([][]*checked, len(k.students)), seeds: map[solution][]int{}}
 	for _, c := range set.list {
 		if !c.ofCourse {
 			g.addChallenge(c, set.label(c))
 		}
 	}
-	book := &table.Gradebook{Challenges: g.headings}
-	roster := newRoster(k.students)
+	book := &table.Gradebook{}
+	for _, a := range g.assignments {
+		book.Challenges = append(book.Challenges, a.heading)
+		if k.isCanvas && a.column < 0 {
+			r.note(table.AboutClass, false, say.Fill("Canvas has no assignment “{title}”, so its import will ask you for one.", a.heading))
+		}
+	}
+	roster := newRoster(k)
 	for i := range results {
-		r := &results[i]
-		if r.isBlank {
-			continue
-		}
-		r.match = roster.match(r.entry)
-		if r.match.index < 0 {
-			book.Unmatched = append(book.Unmatched, table.Unmatched{Who: r.row.Who, Source: r.row.Source, Why: r.match.doubt})
-			continue
-		}
-		g.handedIn[r.match.index] = append(g.handedIn[r.match.index], r)
-		if r.isQuiz() && !slices.Contains(g.seeds[r.outcome.solution], r.match.index) {
-			g.seeds[r.outcome.solution] = append(g.seeds[r.outcome.solution], r.match.index)
+		if result := &results[i]; !result.isBlank && !g.handIn(result, roster) {
+			book.Unmatched = append(book.Unmatched, table.Unmatched{Who: result.row.Who, Source: result.row.Source, Why: result.match.doubt})
 		}
 	}
 	for i := range k.students {
@@ -62,6 +65,20 @@ func makeGradebook(k *class, set *challenges, results []checked) *table.Gradeboo
 	return book
 }
 
+// handIn gives a result to its student, and reports whether there is one.
+func (g *gradebook) handIn(r *checked, roster *roster) bool {
+	r.match = roster.match(r.entry)
+	i := r.match.index
+	if i < 0 {
+		return false
+	}
+	g.handedIn[i] = append(g.handedIn[i], r)
+	if r.isQuiz() && !slices.Contains(g.seeds[r.outcome.solution], i) {
+		g.seeds[r.outcome.solution] = append(g.seeds[r.outcome.solution], i)
+	}
+	return true
+}
+
 func (r *checked) isQuiz() bool { return r.outcome != nil && r.outcome.hasSeed }
 
 // canvasAssignment matches the heading of an assignment in Canvas, such as "Homework 3 (8812)".
@@ -69,15 +86,25 @@ var canvasAssignment = regexp.MustCompile(`^(.*) \(\d+\)$`)
 
 // addChallenge adds a column. If Canvas has an assignment of that title, an import will write into it, so the column takes its heading and points.
 func (g *gradebook) addChallenge(c *known, title string) {
-	heading, points := title, 1.0
-	for i, each := range g.class.header {
-		if match := canvasAssignment.FindStringSubmatch(each); g.class.isCanvas && match != nil && match[1] == title {
-			heading = each
-			possible, _ := strconv.ParseFloat(strings.Replace(g.class.points.cell(i), ",", ".", 1), 64) // It is 0 after an error.
-			points = cmp.Or(possible, points)
+	added := assignment{known: c, heading: title, points: 1, column: -1}
+	for i, heading := range g.class.header {
+		if match := canvasAssignment.FindStringSubmatch(heading); g.class.isCanvas && match != nil && match[1] == title {
+			added = assignment{c, heading, cmp.Or(parsePoints(g.class.points.cell(i)), 1), i}
 		}
 	}
-	g.challenges, g.headings, g.points = append(g.challenges, c), append(g.headings, heading), append(g.points, points)
+	g.assignments = append(g.assignments, added)
+}
+
+// parsePoints returns a number such as 1,000.00 or 2,50, and 0 for any other text.
+func parsePoints(text string) float64 {
+	if strings.Contains(text, ".") {
+		text = strings.ReplaceAll(text, ",", "")
+	}
+	points, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	if err != nil || math.IsNaN(points) || math.IsInf(points, 0) {
+		return 0
+	}
+	return points
 }
 
 func formatPoints(points float64) string { return strconv.FormatFloat(points, 'f', -1, 32) }
@@ -88,31 +115,43 @@ func (g *gradebook) grade(i int) table.Student {
 	row := table.Student{Who: clean(cmp.Or(s.name, s.String()), nameLengthMax), ID: clean(cmp.Or(s.id(), s.mail), nameLengthMax)}
 	var notes []string
 	var total float64
-	for n, c := range g.challenges {
-		best, doubts := g.bestAttempt(i, c)
-		score := ""
-		switch {
-		case best == nil:
-		case best.row.Solved:
-			score = formatPoints(g.points[n])
-			total += g.points[n]
-		default:
-			score = "0"
-		}
-		row.Scores = append(row.Scores, score)
-		if len(doubts) > 0 {
-			notes = append(notes, say.Fill("{name}: {value}", c.title, say.Sentences(doubts...)))
+	hasSolvedAll := true
+	for _, a := range g.assignments {
+		best, doubts := g.bestAttempt(i, a.known)
+		score, remark := a.score(best, g.class.rows[i].cell(a.column))
+		row.Scores, total = append(row.Scores, score), total+parsePoints(score)
+		hasSolvedAll = hasSolvedAll && best != nil && best.row.Solved
+		if note := say.Sentences(append(doubts, remark)...); note != "" {
+			notes = append(notes, say.Fill("{name}: {value}", a.title, note))
 		}
 	}
-	if slices.Contains(row.Scores, "") {
+	if !hasSolvedAll {
 		notes = append(notes, g.describeOthers(i)...)
 	}
 	row.Total, row.NeedsLook, row.HasNothing = formatPoints(total), len(notes) > 0, len(g.handedIn[i]) == 0
-	row.Note = say.Sentences(notes...)
 	if row.HasNothing {
-		row.Note = say.Text("Handed in nothing.")
+		notes = slices.Insert(notes, 0, say.Text("Handed in nothing."))
 	}
+	row.Note = say.Sentences(notes...)
 	return row
+}
+
+// score returns the points for a student's best attempt, which may be nil. earlier is the grade that Canvas has. An import overwrites that even with
+// an empty cell, so it stays unless the student has solved the challenge.
+func (a assignment) score(best *checked, earlier string) (score string, remark say.Text) {
+	earlier = clean(earlier, nameLengthMax)
+	isSolved := best != nil && best.row.Solved
+	switch {
+	case isSolved && earlier != "" && parsePoints(earlier) != a.points:
+		return formatPoints(a.points), say.Fill("This replaces the grade {grade} in Canvas.", say.Verbatim(earlier))
+	case isSolved:
+		return formatPoints(a.points), ""
+	case earlier != "" && strings.Trim(earlier, "0.,") != "":
+		return earlier, say.Fill("The grade {grade} in Canvas stays.", say.Verbatim(earlier))
+	case best != nil || earlier != "":
+		return "0", ""
+	}
+	return "", ""
 }
 
 // bestAttempt returns a student's best result for a challenge, or nil, and what the teacher should know about it. Among equals, it takes the one
@@ -138,8 +177,13 @@ func (g *gradebook) doubtsAbout(r *checked) (doubts []string) {
 	if r.match.doubt != "" {
 		doubts = append(doubts, r.match.doubt)
 	}
-	s := g.class.students[r.match.index]
-	if !s.mayBeCalled(r.typedName()) && (r.student.name == "" || r.namesAnother()) && len(r.group) < 2 {
+	// If the platform has the student under that name, the match has already said so.
+	mayBeAnother := r.student.name == "" || r.student.isFromCanvas || r.namesAnother()
+	if len(r.group) > 1 {
+		doubts = append(doubts, describeGroupSize(len(r.group)))
+		mayBeAnother = r.namesAnother()
+	}
+	if mayBeAnother && !g.class.students[r.match.index].mayBeCalled(r.typedName()) {
 		doubts = append(doubts, describeTypedName(r.typedName()))
 	}
 	if r.row.Differences != "" {
@@ -174,11 +218,11 @@ func (g *gradebook) hasNamesake(best *checked) bool {
 	})
 }
 
-// describeOthers says what else a student has handed in, which may be meant for a challenge without a score.
+// describeOthers says what else a student has handed in, which may be meant for a challenge that they have not solved.
 func (g *gradebook) describeOthers(i int) (notes []string) {
 	const othersMax = 3
 	for _, r := range g.handedIn[i] {
-		isSet := r.isResult() && slices.Contains(g.challenges, r.challenge)
+		isSet := r.isResult() && r.challenge != nil && !r.challenge.ofCourse
 		switch {
 		case isSet || len(notes) == othersMax:
 		case r.isResult():
@@ -199,14 +243,14 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 	for _, i := range kept {
 		header = append(header, asText(cmp.Or(k.heading(i), defaultHeadings[k.roles[i]])))
 	}
-	for _, heading := range g.headings {
+	for _, heading := range book.Challenges {
 		header = append(header, asText(heading))
 	}
 	lines := [][]string{append(header, "total", "note")}
 	if k.isCanvas {
 		points := append([]string{"    Points Possible"}, make([]string, len(kept)-1)...)
-		for _, each := range g.points {
-			points = append(points, formatPoints(each))
+		for _, each := range g.assignments {
+			points = append(points, formatPoints(each.points))
 		}
 		lines = [][]string{append(header, "total (Current Points)"), append(points, "(read only)")}
 	}
@@ -219,7 +263,10 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 			}
 			cells = append(cells, cell)
 		}
-		cells = append(append(cells, s.Scores...), s.Total)
+		for _, score := range s.Scores {
+			cells = append(cells, asID(score)) // A grade from Canvas may be any text.
+		}
+		cells = append(cells, s.Total)
 		if !k.isCanvas {
 			cells = append(cells, asText(s.Note))
 		}

@@ -51,23 +51,26 @@ func TestAResultGoesToTheRightStudentOrGetsANote(t *testing.T) {
 		student int    // the index in moodleClass, or -1
 		note    string // "" if there is none
 	}{
-		"an address":                 {form("name,email", "Kim Lee,KLEE2@example.edu"), 1, ""},
-		"another's address":          {form("name,email", "Kim Lee,sroe@example.edu"), 2, "but under the name “Kim Lee”"},
-		"a private address":          {form("name,email", "Sam Jose Roe,sam@example.org"), 2, "the class list doesn't have sam@example.org"},
-		"an id without its zeros":    {form("name,student id", "Kim Lee,7"), 0, ""},
-		"a user name":                {form("username", "sroe"), 2, ""},
-		"another's id":               {form("name,student id", "Kim Lee,0103"), -1, "is that of Sam José Roe <sroe@example.edu>, but the name is that of Kim Lee"},
-		"an id with a strange name":  {form("name,student id", "Batman,0103"), 2, "but the name “Batman”"},
-		"a namesake":                 {form("name", "Kim Lee"), -1, "Several students have this name"},
-		"no middle name":             {form("name", "\"Roe, Sam\""), 2, "the similar name “Roe, Sam”"},
-		"only a first name":          {form("name", "Sam"), -1, "no such student"},
-		"Moodle's number is no id":   {[]string{"Kim Lee_17_assignsubmission_file_a.txt", resultOf(h, "", best)}, -1, "Several students have this name"},
-		"a friend's result":          {[]string{"Sam José Roe_7_assignsubmission_file_a.txt", resultOf(h, "Kim Lee", best)}, 2, "The result names “Kim Lee”"},
-		"the name in the result":     {[]string{"a.txt", resultOf(h, "Roe, Sam José", best)}, 2, ""},
-		"an id in the result":        {[]string{"a.txt", resultOf(h, "007", best)}, 0, ""},
-		"the name of the file":       {[]string{"0103.txt", resultOf(h, "", best)}, 2, "Only the name of the file"},
-		"a folder of somebody else":  {[]string{"007/a.txt", resultOf(h, "Sam José Roe", best)}, -1, "but its file names Kim Lee"},
-		"a result without any names": {[]string{"a.txt", resultOf(h, "", best)}, -1, "It has no name."},
+		"an address":                        {form("name,email", "Kim Lee,KLEE2@example.edu"), 1, ""},
+		"another's address":                 {form("name,email", "Kim Lee,sroe@example.edu"), 2, "but under the name “Kim Lee”"},
+		"an address with another's id":      {form("email,student id", "sroe@example.edu,007"), 2, "but with the id of Kim Lee"},
+		"an address on another domain":      {form("email", "sroe@example.org"), 2, "only by the first part of the address"},
+		"an attachment with another's name": {[]string{"a.eml", "From: sroe@example.edu\nContent-Disposition: attachment; filename=leekim_17_5001_a.txt\n\n" + resultOf(h, "", best)}, 2, ""},
+		"a private address":                 {form("name,email", "Sam Jose Roe,sam@example.org"), 2, "the class list doesn't have sam@example.org"},
+		"an id without its zeros":           {form("name,student id", "Kim Lee,7"), 0, ""},
+		"a user name":                       {form("username", "sroe"), 2, ""},
+		"another's id":                      {form("name,student id", "Kim Lee,0103"), -1, "is that of Sam José Roe <sroe@example.edu>, but the name is that of Kim Lee"},
+		"an id with a strange name":         {form("name,student id", "Batman,0103"), 2, "but the name “Batman”"},
+		"a namesake":                        {form("name", "Kim Lee"), -1, "Several students have this name"},
+		"no middle name":                    {form("name", "\"Roe, Sam\""), 2, "the similar name “Roe, Sam”"},
+		"only a first name":                 {form("name", "Sam"), -1, "no such student"},
+		"Moodle's number is no id":          {[]string{"Kim Lee_17_assignsubmission_file_a.txt", resultOf(h, "", best)}, -1, "Several students have this name"},
+		"a friend's result":                 {[]string{"Sam José Roe_7_assignsubmission_file_a.txt", resultOf(h, "Kim Lee", best)}, 2, "The result names “Kim Lee”"},
+		"the name in the result":            {[]string{"a.txt", resultOf(h, "Roe, Sam José", best)}, 2, ""},
+		"an id in the result":               {[]string{"a.txt", resultOf(h, "007", best)}, 0, ""},
+		"the name of the file":              {[]string{"0103.txt", resultOf(h, "", best)}, 2, "only by the file name"},
+		"a folder of somebody else":         {[]string{"007/a.txt", resultOf(h, "Sam José Roe", best)}, -1, "but its file names Kim Lee"},
+		"a result without any names":        {[]string{"a.txt", resultOf(h, "", best)}, -1, "It has no name."},
 	} {
 		book := bookOf(t, moodleClass, row.files...)
 		for i, s := range book.Students {
@@ -82,6 +85,41 @@ func TestAResultGoesToTheRightStudentOrGetsANote(t *testing.T) {
 		require.Contains(t, note, row.note, name)
 		require.Equal(t, row.note == "", note == "", "%s: %s", name, note)
 	}
+}
+
+func TestAnImportErasesNoGradeInCanvas(t *testing.T) {
+	t.Parallel()
+	class := strings.NewReplacer("18,,90", "18,EX,90", "klee2,001,,", "klee2,001,,1.50", "sroe,002,,", "sroe,002,,1.00").Replace(canvasClass)
+	book := bookOf(t, class, "leekim_102_5001_a.txt", resultOf(homework(t), "", "campaign 2"), "roesam_103_5002_a.txt", resultOf(homework(t), "", best))
+	require.Contains(t, book.CSV, "klee,001,EX,0\n")
+	require.Contains(t, book.CSV, "klee2,001,1.50,1.5\n")
+	require.Contains(t, book.Students[1].Note, "The grade 1.50 in Canvas stays.")
+	require.Contains(t, book.Students[2].Note, "This replaces the grade 1.00 in Canvas.")
+}
+
+func TestAccentsAndSpacesCanTellStudentsApart(t *testing.T) {
+	t.Parallel()
+	h := homework(t)
+	book := bookOf(t, "Văn Hùng\nVăn Hưng\nLi Na\n", "a", resultOf(h, "Văn Hưng", best), "b", resultOf(h, "Lina", best))
+	require.True(t, book.Students[0].HasNothing)
+	require.Equal(t, []string{"1", ""}, []string{book.Students[1].Total, book.Students[1].Note})
+	require.Contains(t, book.Students[2].Note, "the similar name “Lina”")
+}
+
+func TestCanvasKnowsANamesakeByTheID(t *testing.T) {
+	t.Parallel()
+	book := bookOf(t, canvasClass, "roesam_999_5001_a.txt", resultOf(homework(t), "Sam Roe", best))
+	require.True(t, book.Students[2].HasNothing)
+	require.Equal(t, "The class list has no student with this id.", book.Unmatched[0].Why)
+}
+
+func TestAnUnreadableAttemptIsNeverSilent(t *testing.T) {
+	t.Parallel()
+	failed, cut := linkTo(t, resultOf(homework(t), "", "campaign 2")), linkTo(t, resultOf(homework(t), "", best))[:99]
+	book := bookOf(t, "A B\nC D\nE F\n", "form.csv", "name,link\nA B,"+failed+"\nA B,"+cut+"\nC D,see my mail\nE F,-\n")
+	require.Contains(t, book.Students[0].Note, "cut short")
+	require.Contains(t, book.Students[1].Note, "The row has no link")
+	require.True(t, book.Students[2].HasNothing)
 }
 
 func TestOnlyTheChallengesThatWereSetCount(t *testing.T) {
@@ -113,10 +151,13 @@ func TestQuizzesWithOneSeedAreMarked(t *testing.T) {
 var classLists = map[string]string{
 	"Kim Lee\nSam Roe\n":   "name",
 	"Lee, Kim\nRoe, Sam\n": "name 1,name 2",
-	"Kim Lee <k@example.edu>;\n\"Roe, Sam\" <s@example.edu>\n":      "name,email",
-	"CS 425\n\nNo.,Student ID,Name\n1,007,Kim Lee\n2,008,Sam Roe\n": "Student ID,Name",
-	"Hópur;Nafn;Kt\nMon;Kim Lee;0071\nMon;Sam Roe;0072\n":           "Nafn,Kt",
-	"<table><tr><th>Name<tr><td>Kim Lee<tr><td>Sam Roe</table>":     "Name",
+	"Kim Lee <k@example.edu>;\n\"Roe, Sam\" <s@example.edu>\n":                                     "name,email",
+	"CS 425\n\nNo.,Student ID,Name\n1,007,Kim Lee\n2,008,Sam Roe\n":                                "Student ID,Name",
+	"Hópur;Nafn;Kt\nMon;Kim Lee;0071\nMon;Sam Roe;0072\n":                                          "Nafn,Kt",
+	"Kim Lee,Section 1\nSam Roe,Section 1\n":                                                       "name",
+	"Identifier,Full name,Group\nParticipant 17,Kim Lee,Group A\nParticipant 18,Sam Roe,Group A\n": "Identifier,Full name",
+	"Kim,Lee\nSid,Patel\n": "name 1,name 2",
+	"<table><tr><th>Name<tr><td>Kim Lee<tr><td>Sam Roe</table>": "Name",
 }
 
 func TestClassListsOfManyKinds(t *testing.T) {

@@ -100,7 +100,8 @@ func roleOf(heading string) role {
 		return roleNone
 	}
 	r := roleOfWords(words(heading))
-	if r == roleNone && !isAboutOthers(heading) {
+	const remarkWordsMax = 2 // as in "Name (required)"; a longer remark may change the question
+	if r == roleNone && !isAboutOthers(heading) && len(words(remark.FindString(heading))) <= remarkWordsMax {
 		r = roleOfWords(words(remark.ReplaceAllString(heading, "")))
 	}
 	return r
@@ -108,8 +109,10 @@ func roleOf(heading string) role {
 
 func roleOfWords(all []string) role {
 	var parts []string
-	for _, word := range all {
-		if !slices.Contains(fillerWords, word) && !questionNumber.MatchString(word) {
+	for i, word := range all {
+		isNumber := len(parts) == 0 && questionNumber.MatchString(word)
+		isLabel := i == len(all)-1 && len(word) == 1 && len(parts) == 1 // as in "Section A"
+		if isLabel || !slices.Contains(fillerWords, word) && !isNumber {
 			parts = append(parts, withoutFillers(word))
 		}
 	}

@@ -42,19 +42,19 @@ func (c *collector) addMessage(e entry, m *mail.Message, depth int) {
 			texts = append(texts, fromDamagedUTF8(part.Content))
 		}
 	}
-	hasResult := slices.ContainsFunc(attached, entry.isResult)
+	hasResult := slices.ContainsFunc(attached, entry.isResult) || slices.ContainsFunc(texts, isResultCell)
 	// A reply quotes the link to the challenge, which matters only if there is nothing else.
-	hasOwn := slices.ContainsFunc(texts, isResultCell)
-	if !hasResult || hasOwn {
-		hasResult = c.addTexts(e, texts...) || hasResult
+	hasEntry := false
+	if len(attached) == 0 || slices.ContainsFunc(texts, isResultCell) {
+		hasEntry = c.addTexts(e, texts...)
 	}
 	for _, each := range attached {
-		each.student = e.student
-		if each.isResult() || !hasResult {
+		each.student, each.mailPath = e.student, e.path
+		if each.isResult() || each.isDamaged || !hasResult {
 			c.entries = append(c.entries, each)
 		}
 	}
-	if !hasResult && len(attached) == 0 {
+	if !hasEntry && len(attached) == 0 {
 		c.addProblem(e, "The mail holds no result, and no link to one.")
 	}
 }

@@ -111,6 +111,7 @@ func htmlSheets(markup string) (sheets []sheet, err error) {
 		starts = []int{0}
 	}
 	starts[0] = 0
+	cells := 0
 	for i, end := range append(starts[1:len(starts):len(starts)], len(markup)) {
 		part := markup[starts[i]:end]
 		rows, err := markupRows(part, "tr", "td", "th")
@@ -118,6 +119,10 @@ func htmlSheets(markup string) (sheets []sheet, err error) {
 			return nil, err
 		}
 		sheets = append(sheets, rows)
+		cells += countCells(rows)
+		if cells > cellsMax {
+			return nil, tooManyCellsError()
+		}
 	}
 	return sheets, nil
 }
@@ -126,6 +131,7 @@ func htmlSheets(markup string) (sheets []sheet, err error) {
 func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 	var b sheetBuilder
 	var cell, outside strings.Builder
+	spannedUntil := map[int]int{} // for each column, the last row that a cell from above covers
 	row, nextRow, column, nextColumn, inCell := 0, 1, 0, 0, false
 	for t := range tags(markup + "<" + rowTag + ">") {
 		opensCell := slices.Contains(cellTags, t.name)
@@ -140,7 +146,13 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 		case t.name == rowTag:
 			row, nextRow, nextColumn = nextRow, nextRow+t.number("number-rows-repeated", 1), 0
 		case opensCell:
+			for row > 0 && spannedUntil[nextColumn] >= row {
+				nextColumn++
+			}
 			column, nextColumn = nextColumn, nextColumn+t.number("number-columns-repeated", t.number("colspan", 1))
+			for i := column; i < min(nextColumn, columnsMax); i++ {
+				spannedUntil[i] = row + t.number("rowspan", 1) - 1
+			}
 		}
 		if inCell {
 			cell.WriteString(t.content())

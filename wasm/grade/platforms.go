@@ -20,13 +20,14 @@ var (
 	// Sam Roe_17_assignsubmission_file/, or the same in front of the file's name
 	moodlePath = regexp.MustCompile(`^(.*?)_?(\d*)_assignsubmission_`)
 	// roesam_LATE_34093_20849023_hw.txt, roesam_34093_text.html, or roesam34093_question_12_345_hw.txt from a quiz
-	canvasPath     = regexp.MustCompile(`^([\p{Ll}\p{Lo}\pM\d_-]*?)(?:_LATE|_late)?_(\d+)_(?:\d{3,}_.*\.\w+|(?:text|link)\.html)$`)
+	canvasPath     = regexp.MustCompile(`^([\p{Ll}\p{Lo}\pM\d_-]*?)(?:_LATE|_late)?_(\d+)_(?:\d{3,}_.*|(?:text|link)\.html)$`)
 	canvasQuizPath = regexp.MustCompile(`^([\p{Ll}\p{Lo}\pM_-]+)(\d+)_question_\d+_\d+_`)
 	// HW3_sroe_attempt_2026-10-05-15-14-10_hw.txt; the word "attempt" may be translated
 	blackboardPath = regexp.MustCompile(`^.*?_([^_]+)_[\pL ]+_\d{4}(?:-\d\d){5}`)
 	// 34093-8812 - Sam Roe - Oct 5, 2026 314 PM
-	brightspacePath = regexp.MustCompile(`^(\d+)-\d+ - (.+?) ?- `)
-	// A teacher's own results_2026_1005_all.zip is no upload.
+	brightspacePath = regexp.MustCompile(`^(\d+)-\d{3,} - (.+?) ?- .*20\d\d`)
+	// A teacher's own results_2026_1005_all.zip or cs_425_2026_all.zip is no upload.
+	year       = regexp.MustCompile(`^20[2-9]\d$`)
 	yearOrDate = regexp.MustCompile(`^20[2-9]\d([01]\d[0-3]\d)?$`)
 
 	// Name: Sam Roe (sroe)
@@ -62,10 +63,12 @@ func (r *reader) uploadersAt(name string) (students []student, platform string) 
 }
 
 func studentOfCanvas(match []string) student {
-	if yearOrDate.MatchString(match[2]) {
+	_, upload, _ := strings.Cut(match[0], "_"+match[2]+"_")
+	upload, _, _ = strings.Cut(upload, "_")
+	if yearOrDate.MatchString(match[2]) && len(upload) <= len("1005") || year.MatchString(upload) {
 		return student{}
 	}
-	return student{name: match[1], ids: []string{match[2]}, isRunTogether: true}
+	return student{name: match[1], ids: []string{match[2]}, isFromCanvas: true}
 }
 
 // attribute gives each entry the student who uploaded it. An upload of a group gets an entry for each member.
@@ -73,16 +76,17 @@ func (r *reader) attribute(entries []entry) (attributed []entry) {
 	for _, e := range entries {
 		var students []student
 		var platform string
-		for end := 1; end <= len(e.path) && students == nil; end++ {
-			if end == len(e.path) || e.path[end] == '/' {
-				students, platform = r.uploadersAt(e.path[:end])
+		outer := cmp.Or(e.mailPath, e.path) // The sender of a mail chooses the names of its attachments.
+		for end := 1; end <= len(outer) && students == nil; end++ {
+			if end == len(outer) || outer[end] == '/' {
+				students, platform = r.uploadersAt(outer[:end])
 			}
 		}
 		if students == nil {
 			attributed = append(attributed, e)
 			continue
 		}
-		r.note(table.AboutPlatform, false, say.Fill("The students are those whom {platform} names for each upload.", platform))
+		r.note(table.AboutPlatform, false, say.Fill("The students' names come from {platform}.", platform))
 		e.group, e.platform = students, platform
 		for _, e.student = range students {
 			attributed = append(attributed, e)
@@ -129,40 +133,50 @@ func (r *reader) readReceipt(name, text string) bool {
 
 const gradescopeMetadata = "submission_metadata.yml"
 
-// readGradescope records the students of each submission next to Gradescope's metadata.
+// readGradescope records the students of each submission next to Gradescope's metadata. It walks the nodes itself, because decoding them into
+// maps takes quadratic time.
 func (r *reader) readGradescope(name, text string) error {
-	var submissions map[string]struct {
-		Submitters []struct {
-			Name  rubyString `yaml:":name"`
-			ID    rubyString `yaml:":sid"`
-			Email rubyString `yaml:":email"`
-		} `yaml:":submitters"`
-	}
-	if yaml.Unmarshal([]byte(text), &submissions) != nil {
+	var document yaml.Node
+	if yaml.Unmarshal([]byte(text), &document) != nil || len(document.Content) == 0 {
 		return say.Error("it is not Gradescope's list of submissions, so their students are unknown")
 	}
 	const groupMax = 50
 	folder, _ := path.Split(name)
-	for key, submission := range submissions {
-		for _, each := range submission.Submitters[:min(len(submission.Submitters), groupMax)] {
-			s := student{name: string(each.Name), mail: string(each.Email)}
-			if each.ID != "" {
-				s.ids = []string{string(each.ID)}
+	submissions := document.Content[0].Content // keys and values in turns
+	for i := 0; i+1 < len(submissions); i += 2 {
+		var students []student
+		submitters := fieldOf(submissions[i+1], ":submitters").Content
+		for _, each := range submitters[:min(len(submitters), groupMax)] {
+			s := student{name: textOf(fieldOf(each, ":name")), mail: textOf(fieldOf(each, ":email"))}
+			if id := textOf(fieldOf(each, ":sid")); id != "" {
+				s.ids = []string{id}
 			}
-			r.metadata[folder+key] = append(r.metadata[folder+key], s)
+			students = append(students, s)
+		}
+		if students != nil {
+			r.metadata[folder+submissions[i].Value] = students
 		}
 	}
 	return nil
 }
 
-// rubyString is a scalar as it was written. Ruby encodes some names in Base64.
-type rubyString string
-
-func (s *rubyString) UnmarshalYAML(node *yaml.Node) error {
-	var decoded []byte
-	if node.Tag == "!binary" {
-		decoded, _ = base64.StdEncoding.DecodeString(node.Value) // After an error, the text stays as it is.
+// fieldOf returns the value of a key in a mapping, or an empty node.
+func fieldOf(mapping *yaml.Node, key string) *yaml.Node {
+	for i := 0; i+1 < len(mapping.Content); i += 2 {
+		if mapping.Content[i].Value == key {
+			return mapping.Content[i+1]
+		}
 	}
-	*s = rubyString(cmp.Or(strings.ToValidUTF8(string(decoded), "\ufffd"), node.Value))
-	return nil
+	return &yaml.Node{}
+}
+
+// textOf returns a scalar as it was written. Ruby encodes some names in Base64.
+func textOf(node *yaml.Node) string {
+	if decoded, err := base64.StdEncoding.DecodeString(node.Value); err == nil && node.Tag == "!binary" {
+		return strings.ToValidUTF8(string(decoded), "\ufffd")
+	}
+	if node.Tag == "!!null" {
+		return ""
+	}
+	return node.Value
 }

@@ -44,7 +44,7 @@ func (r *reader) note(about table.Topic, asks bool, text string) {
 		}
 	}
 	if alike == notesMax && !slices.Contains(r.notes, note) {
-		note.Text = say.Text("Further files are like these.")
+		note.Text = say.Text("More files have similar notes, which are not shown.")
 	}
 	if alike <= notesMax && !slices.Contains(r.notes, note) {
 		r.notes = append(r.notes, note)

@@ -17,6 +17,13 @@ func tooManyCellsError() error { return say.Error("it has more than {limit} cell
 // sheet holds the rows of a table.
 type sheet = []sheetRow
 
+func countCells(rows sheet) (count int) {
+	for _, row := range rows {
+		count += len(row.cells)
+	}
+	return count
+}
+
 // sheetRow is a row that isn't empty.
 type sheetRow struct {
 	number int // as a spreadsheet program shows it
@@ -53,7 +60,7 @@ func (r sheetRow) nameInResult() string {
 }
 
 func isResultCell(cell string) bool {
-	return hasLink(cell, resultWord) || filekind.IsScript(cell) || pastedResult(cell) != ""
+	return hasLink(cell, resultWord) || filekind.IsScript(cell) || pastedResults(cell) != nil
 }
 
 // sheetBuilder collects cells, and leaves out empty rows.

@@ -16,8 +16,8 @@ type student struct {
 	ids  []string // student ids and user names
 	// number is a platform's number for a participant. It keeps namesakes apart, but may equal the id of another student.
 	number string
-	// isRunTogether is set if the name has no spaces or punctuation, as in Canvas's "lundcy".
-	isRunTogether bool
+	// isFromCanvas is set if the id is Canvas's own, and the name is run together, as in "lundcy".
+	isFromCanvas bool
 }
 
 func (s student) isZero() bool { return s.name == "" && s.mail == "" && s.id() == "" }
@@ -41,8 +41,9 @@ func (s student) String() string {
 func (s student) mayBeCalled(name string) bool {
 	known := words(s.name + " " + s.mail + " " + strings.Join(s.ids, " "))
 	isUnknown := func(word string) bool {
-		if s.isRunTogether {
-			return !strings.Contains(strings.Join(words(s.name), ""), word)
+		if s.isFromCanvas {
+			name := strings.Join(words(s.name), "")
+			return !strings.HasPrefix(name, word) && !strings.HasSuffix(name, word)
 		}
 		return !slices.Contains(known, word)
 	}
@@ -53,6 +54,19 @@ func (s student) mayBeCalled(name string) bool {
 func isSameName(a, b string) bool {
 	keys := nameKeys(a)
 	return slices.ContainsFunc(nameKeys(b), func(key string) bool { return slices.Contains(keys, key) })
+}
+
+// isSpeltAlike reports whether a name that isSameName as a listed one also has its words, with the same accents or with none.
+func isSpeltAlike(name, listed string) bool {
+	sorted := func(list []string) []string { return slices.Sorted(slices.Values(list)) }
+	exact := func(text string) []string { return sorted(splitWords(strings.ToLower(norm.NFC.String(text)))) }
+	if strings.ContainsFunc(name, isEastAsian) { // These scripts need no spaces.
+		return true
+	}
+	isPlain := func(text string) bool {
+		return !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsLetter(r) })
+	}
+	return slices.Equal(exact(name), exact(listed)) || (isPlain(name) || isPlain(listed)) && slices.Equal(sorted(words(name)), sorted(words(listed)))
 }
 
 // nameKeys returns the ways to write a name without spaces: beginning with each of its words, and in alphabetical order.

@@ -31,17 +31,18 @@ func uploads(t testing.TB) map[string][]string {
 	const receipt = "Name: Sam Roe (s_roe)\nAssignment: HW_3\n\nSubmission Field:\n"
 	pasted := "<p>" + strings.NewReplacer("\n", "<br>", "  ", "&nbsp; ", ">", "&gt;").Replace(result) + "</p>"
 	return map[string][]string{
-		"Canvas":               {"roesam_LATE_34093_20849023_hw.txt", result},
-		"Canvas, own result":   {"leekim_34094_20849024_hw-1.txt", result},
-		"Canvas, text entry":   {"roesam_34093_text.html", "<html><h1>HW: Sam Roe</h1>" + pasted},
-		"Canvas, quiz":         {"roesam34093_question_12_345_hw.txt", result},
-		"Blackboard":           {attempt + ".txt", receipt, attempt + "_hw.txt", result},
-		"Blackboard, text":     {attempt + ".txt", receipt + pasted + "\n\nComments:\n"},
-		"Blackboard, nothing":  {attempt + ".txt", receipt},
-		"Gradescope":           {"export/submission_1/hw.txt", result, "export/submission_metadata.yml", gradescopeList},
-		"Moodle":               {"Sam Roe_17_assignsubmission_file_hw.txt", result},
-		"Brightspace":          {"17-8812 - Sam Roe - Oct 5, 2026 314 PM/hw.txt", result, "index.html", "<p>Submissions</p>"},
-		"a teacher's own name": {"results_2026_1005_all.txt", result},
+		"Canvas":                 {"roesam_LATE_34093_20849023_hw.txt", result},
+		"Canvas, own result":     {"leekim_34094_20849024_hw-1.txt", result},
+		"Canvas, text entry":     {"roesam_34093_text.html", "<html><h1>HW: Sam Roe</h1>" + pasted},
+		"Canvas, id like a year": {"roesam_2045_20849023_result", result},
+		"Canvas, quiz":           {"roesam34093_question_12_345_hw.txt", result},
+		"Blackboard":             {attempt + ".txt", receipt, attempt + "_hw.txt", result},
+		"Blackboard, text":       {attempt + ".txt", receipt + pasted + "\n\nComments:\n"},
+		"Blackboard, nothing":    {attempt + ".txt", receipt},
+		"Gradescope":             {"export/submission_1/hw.txt", result, "export/submission_metadata.yml", gradescopeList},
+		"Moodle":                 {"Sam Roe_17_assignsubmission_file_hw.txt", result},
+		"Brightspace":            {"17-8812 - Sam Roe - Oct 5, 2026 314 PM/hw.txt", result, "index.html", "<p>Submissions</p>"},
+		"a teacher's own name":   {"results_2026_1005_all/cs_425_2026_all/2026-27 - Raft - 2026.txt", result},
 
 		"Moodle's name in Canvas":     {"roesam_34093_20849023_Kim Lee_18_assignsubmission_file_hw.txt", result},
 		"Canvas's name in Moodle":     {"Sam Roe_17_assignsubmission_file/leekim_34094_20849024_hw.txt", result},
@@ -55,17 +56,18 @@ func TestThePlatformSaysWhoHandedItIn(t *testing.T) {
 	t.Parallel()
 	const other = "|yes|The result names “Kim Lee”."
 	want := map[string][]string{
-		"Canvas":               {"roesam" + other + "|34093"},
-		"Canvas, own result":   {"leekim|yes||34094"},
-		"Canvas, text entry":   {"roesam" + other + "|34093"},
-		"Canvas, quiz":         {"roesam" + other + "|34093"},
-		"Blackboard":           {"Sam Roe" + other + "|s_roe"},
-		"Blackboard, text":     {"Sam Roe" + other + "|s_roe"},
-		"Blackboard, nothing":  {"Sam Roe|not counted|The file holds no result, and no link to one.|s_roe"},
-		"Gradescope":           {"Zoë <z@example.edu>|yes|Handed in by a group of 2.|007", "Kim Lee|yes|Handed in by a group of 2.|12"},
-		"Moodle":               {"Sam Roe" + other + "|17"},
-		"Brightspace":          {"Sam Roe" + other + "|17"},
-		"a teacher's own name": {"Kim Lee|yes||"},
+		"Canvas":                 {"roesam" + other + "|34093"},
+		"Canvas, own result":     {"leekim|yes||34094"},
+		"Canvas, text entry":     {"roesam" + other + "|34093"},
+		"Canvas, id like a year": {"roesam" + other + "|2045"},
+		"Canvas, quiz":           {"roesam" + other + "|34093"},
+		"Blackboard":             {"Sam Roe" + other + "|s_roe"},
+		"Blackboard, text":       {"Sam Roe" + other + "|s_roe"},
+		"Blackboard, nothing":    {"Sam Roe|not counted|The file holds no result, and no link to one.|s_roe"},
+		"Gradescope":             {"Zoë <z@example.edu>|yes|Handed in by a group of 2.|007", "Kim Lee|yes|Handed in by a group of 2.|12"},
+		"Moodle":                 {"Sam Roe" + other + "|17"},
+		"Brightspace":            {"Sam Roe" + other + "|17"},
+		"a teacher's own name":   {"Kim Lee|yes||"},
 
 		"Moodle's name in Canvas":     {"roesam" + other + "|34093"},
 		"Canvas's name in Moodle":     {"Sam Roe" + other + "|17"},
@@ -107,6 +109,9 @@ func TestColumnsAreNeverGuessedSilently(t *testing.T) {
 		{sheet: "Hópur,Nafn,Tengill\nTuesday,\"Lee, Kim\",$", who: "Lee, Kim|", note: "the name comes from “Nafn”"},
 		{sheet: "Hópur,Nafn,Kt,Tengill\nTuesday,Sam Roe,007,$", settings: table.Settings{NameColumn: "nafn", IDColumn: "C"}, who: "Sam Roe|007", note: "“Nafn”; the id comes from “Kt”"},
 		{sheet: "Name,X,Y,Link\nTuesday,Sam,Roe,$", settings: table.Settings{NameColumn: "B+Y"}, who: "Sam Roe|", note: "the name comes from “X” and “Y”."},
+		{sheet: "Name,Vorname,Link\nPetersen,Peter,$", who: "Peter Petersen|", note: "“Name” and “Vorname”"},
+		{sheet: "Email,X,Link\na@example.edu,b@example.edu,$", settings: table.Settings{IDColumn: "X"}, who: "b@example.edu|", note: "the address comes from “X”."},
+		{sheet: "Name (who did you work with?),Your name,Link\nA B,Sam Roe,$", who: "Sam Roe|", note: "from “Your name”."},
 		{sheet: "StartDate,Q1,Q2\nStart Date,Your name,Link\n\"{\"\"ImportId\"\":1}\",x,y\n2026,Sam Roe,$", who: "Sam Roe|", note: "from “Your name”"},
 	} {
 		got := gradedWith(t, row.settings, "a.csv", strings.Replace(row.sheet, "$", address, 1))
@@ -192,11 +197,12 @@ func TestHyperlinksOfCellsAreFollowed(t *testing.T) {
 	address := linkTo(t, resultOf(homework(t), "Kim", best))
 	_, fragment, _ := strings.Cut(address, "#")
 	got := graded(t, "a.xlsx", zipOf(t, "xl/workbook.xml", "",
+		"xl/styles.xml", `<numFmt numFmtId="164" formatCode="000"/><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs>`,
 		"xl/worksheets/_rels/sheet1.xml.rels", `<Relationship Target="`+address+`" Id="rId1"/>`,
 		"xl/worksheets/sheet1.xml", `<row><c t="str"><v>Student ID</v></c></row>`+
-			`<row><c><v>1.2345678E7</v></c><c r="B2" t="str"><v>mine</v></c></row><row><c><v>9</v></c><c r="B3" t="str"><v>mine</v></c></row>`+
+			`<row><c><v>1.2345678E7</v></c><c r="B2" t="str"><v>mine</v></c></row><row><c s="1"><v>9</v></c><c r="B3" t="str"><v>mine</v></c></row>`+
 			`<hyperlink ref="B2" r:id="rId1"/><hyperlink ref="B3" location="`+fragment[:255]+`"/>`))
-	require.Equal(t, []string{"yes|12345678", "not counted|9"}, lines(got, "solved", "id"))
+	require.Equal(t, []string{"yes|12345678", "not counted|009"}, lines(got, "solved", "id"))
 	require.Contains(t, got.Rows[1].Note, "LibreOffice cuts a hyperlink at 255 characters")
 }
 
@@ -204,6 +210,19 @@ func TestEachTableOfAWebPageHasItsOwnHeader(t *testing.T) {
 	t.Parallel()
 	section := "<table><tr><td>Homework 3<tr><td>Name<td>Link<tr><td>Kim<td>" + linkTo(t, resultOf(homework(t), "", best)) + "</table>"
 	require.Equal(t, []string{"Kim|a, sheet 1, row 3", "Kim|a, sheet 2, row 3"}, lines(graded(t, "a", section+"<h1>B</h1>"+section), "who", "source"))
+}
+
+func TestAMergedCellShiftsNoColumn(t *testing.T) {
+	t.Parallel()
+	address := linkTo(t, resultOf(homework(t), "", best))
+	page := `<table><tr><td>Section<td>Name<td>Partner<td>Link<tr><td rowspan="2">A<td>Kim<td>Sam<td>` + address + "<tr><td>Sam<td>Kim<td>" + address
+	require.Equal(t, []string{"Kim", "Sam"}, lines(graded(t, "a", page), "who"))
+}
+
+func TestEachPastedResultGetsARow(t *testing.T) {
+	t.Parallel()
+	text := "Here are both:\n" + resultOf(homework(t), "A", "campaign 2") + "\nAnd then:\n" + resultOf(homework(t), "A", best)
+	require.Equal(t, []string{"no", "yes"}, lines(graded(t, "a", text), "solved"))
 }
 
 func FuzzMail(f *testing.F) {

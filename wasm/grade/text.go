@@ -37,7 +37,7 @@ func decode(content []byte, charset func([]byte) string) (string, error) {
 	}
 	text = strings.TrimRight(text, "\x00\x1a")
 	if strings.Contains(text, "\x00") && !hasLink(text, resultWord) {
-		return "", say.Error("it is no text, spreadsheet or zip archive")
+		return "", say.Error("it is not a text file, a spreadsheet or a zip archive")
 	}
 	if !utf8.ValidString(text) {
 		text = charset([]byte(text))
@@ -66,15 +66,15 @@ func withoutFullStop(text string) string {
 // resultInText matches a script from its first line to the last move of its result.
 var resultInText = regexp.MustCompile(`(?m)^[ \t]*glassraft 1[ \t]*\n(?s:.*?)^result\b.*(\n+[ \t]+\S.*)+`)
 
-// pastedResult returns the result that a student has pasted into a longer text, such as a mail or a platform's editor, or "".
-func pastedResult(text string) string {
+// pastedResults returns the results that a student has pasted into a longer text, such as a mail or a platform's editor.
+func pastedResults(text string) []string {
 	start := strings.Index(text, "glassraft 1")
 	if start < 0 {
-		return ""
+		return nil
 	}
 	text = text[start:min(len(text), start+scriptBytesMax)]
 	if strings.Contains(text, "<br") || strings.Contains(text, "</p>") {
 		text = markupText("<p>" + text)
 	}
-	return resultInText.FindString(strings.NewReplacer("\u00a0", " ", "\r", "").Replace(text))
+	return resultInText.FindAllString(strings.NewReplacer("\u00a0", " ", "\r", "").Replace(text), linksMax)
 }

@@ -2,6 +2,7 @@ package grade
 
 import (
 	"cmp"
+	"fmt"
 	"html"
 	"math"
 	"path"
@@ -30,13 +31,16 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 	if err != nil || !strings.Contains(markup, "<office:spreadsheet") {
 		return nil, err
 	}
-	sheets := []sheet{}
+	sheets, cells := []sheet{}, 0
 	for _, part := range strings.Split(markup, "<table:table ")[1:] {
 		rows, err := markupRows(part, "table-row", "table-cell", "covered-table-cell")
 		if err != nil {
 			return nil, err
 		}
-		sheets = append(sheets, rows)
+		sheets, cells = append(sheets, rows), cells+countCells(rows)
+		if cells > cellsMax {
+			return nil, tooManyCellsError()
+		}
 	}
 	return sheets, nil
 }
@@ -47,10 +51,14 @@ func (a *archive) worksheets() ([]sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	shared := sharedStrings(markup)
+	styles, err := a.text("xl/styles.xml")
+	if err != nil {
+		return nil, err
+	}
+	book := workbook{sharedStrings(markup), paddedWidths(styles)}
 	files := slices.DeleteFunc(slices.Clone(a.files), func(f File) bool { return path.Dir(f.Name) != "xl/worksheets" })
 	slices.SortStableFunc(files, func(a, b File) int { return cmp.Compare(len(a.Name), len(b.Name)) }) // sheet2 before sheet10
-	sheets, textLeft := []sheet{}, FileBytesMax
+	sheets, cells, textLeft := []sheet{}, 0, FileBytesMax
 	for _, f := range files {
 		markup, err := readText(f)
 		if err != nil {
@@ -60,13 +68,41 @@ func (a *archive) worksheets() ([]sheet, error) {
 		if err != nil {
 			return nil, err
 		}
-		rows, err := worksheetRows(markup, shared, hyperlinks(markup, relationships), &textLeft)
+		rows, err := book.worksheetRows(markup, hyperlinks(markup, relationships), &textLeft)
 		if err != nil {
 			return nil, err
 		}
-		sheets = append(sheets, rows)
+		sheets, cells = append(sheets, rows), cells+countCells(rows)
+		if cells > cellsMax {
+			return nil, tooManyCellsError()
+		}
 	}
 	return sheets, nil
+}
+
+// workbook holds what the sheets of an .xlsx file share.
+type workbook struct {
+	shared []string
+	widths map[string]int // by the number of a style
+}
+
+// paddedWidths returns the number of digits for each style with a format such as 000000, which shows an id with its zeros.
+func paddedWidths(styles string) map[string]int {
+	const widthMax = 30
+	byFormat, byStyle := map[string]int{}, map[string]int{}
+	style, isInList := 0, false
+	for t := range tags(styles) {
+		switch code := t.attribute("formatCode"); {
+		case t.name == "numfmt" && strings.Trim(code, "0") == "":
+			byFormat[t.attribute("numFmtId")] = min(len(code), widthMax)
+		case t.name == "cellxfs" || t.name == "/cellxfs":
+			isInList = t.name == "cellxfs"
+		case t.name == "xf" && isInList:
+			byStyle[strconv.Itoa(style)] = byFormat[t.attribute("numFmtId")]
+			style++
+		}
+	}
+	return byStyle
 }
 
 // hyperlinks returns the link behind each cell of a sheet. Some programs put its fragment into the sheet, and others into the relationships.
@@ -88,11 +124,11 @@ func hyperlinks(markup, relationships string) map[string]string {
 	return links
 }
 
-// asInteger returns a number such as 1.2345678E7 as a student id is written. It leaves any other text as it is.
-func asInteger(value string) string {
+// asInteger returns a number such as 1.2345678E7 as a student id is written, with zeros in front up to a width. It leaves any other text as it is.
+func asInteger(value string, width int) string {
 	const exactMax = 1 << 53
 	if n, err := strconv.ParseFloat(value, 64); err == nil && n == math.Trunc(n) && n > 0 && n < exactMax {
-		return strconv.FormatFloat(n, 'f', 0, 64)
+		return fmt.Sprintf("%0*.0f", width, n)
 	}
 	return value
 }
@@ -120,7 +156,7 @@ func sharedStrings(markup string) (list []string) {
 
 // worksheetRows returns the rows of a sheet. It takes the length of each cell from textLeft, since many cells can refer to
 // one long text.
-func worksheetRows(markup string, shared []string, links map[string]string, textLeft *int) ([]sheetRow, error) {
+func (w workbook) worksheetRows(markup string, links map[string]string, textLeft *int) ([]sheetRow, error) {
 	var b sheetBuilder
 	var cell tag
 	var text strings.Builder
@@ -138,10 +174,10 @@ func worksheetRows(markup string, shared []string, links map[string]string, text
 			}
 		case "v", "t":
 			value := html.UnescapeString(t.text)
-			if i, err := strconv.Atoi(value); err == nil && cell.attribute("t") == "s" && i >= 0 && i < len(shared) {
-				value = shared[i]
+			if i, err := strconv.Atoi(value); err == nil && cell.attribute("t") == "s" && i >= 0 && i < len(w.shared) {
+				value = w.shared[i]
 			} else if cmp.Or(cell.attribute("t"), "n") == "n" {
-				value = asInteger(value)
+				value = asInteger(value, w.widths[cell.attribute("s")])
 			}
 			*textLeft -= len(value)
 			if *textLeft < 0 {

@@ -111,7 +111,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"home", "play-left",
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link",
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
-		"grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",
+		"grade-set", "grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster",
 		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch",
 	}

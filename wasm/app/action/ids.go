@@ -311,6 +311,7 @@ const (
 	GradeAgainstLink ID = "grade-link"
 	OpenGraded       ID = "grade-open"
 	SaveGrades       ID = "grade-save"
+	GradeAsSet       ID = "grade-set"
 	SaveGradebook    ID = "grade-save-book"
 	GradeNameColumn  ID = "grade-name-column"
 	GradeIDColumn    ID = "grade-id-column"

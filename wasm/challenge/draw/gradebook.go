@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/core/say"
@@ -21,8 +22,13 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 		b.Text("gradebook.headings", "gradebook.heading."+strconv.Itoa(i), "th", heading, "scope", "col")
 	}
 	b.Add("gradebook.table", "gradebook.body", "tbody")
-	for i := range min(len(book.Students), gradeRowsMax) {
-		s := &book.Students[i]
+	students := book.Students
+	if len(students) > gradeRowsMax { // A gradebook for Canvas has its notes only here.
+		students = slices.DeleteFunc(slices.Clone(students), func(s table.Student) bool { return !s.NeedsLook })
+	}
+	students = students[:min(len(students), gradeRowsMax)]
+	for i := range students {
+		s := &students[i]
 		class := ui.When(s.NeedsLook, "doubtful") + ui.When(s.HasNothing, "absent")
 		key := b.Add("gradebook.body", "gradebook."+strconv.Itoa(i), "tr", "class", class, "data-testid", "gradebook-row")
 		b.Text(key, key+".who", "th", "", "scope", "row", "translate", "no")
@@ -31,7 +37,7 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 			b.Text(key, key+"."+strconv.Itoa(column), "td", text)
 		}
 	}
-	if more := len(book.Students) - gradeRowsMax; more > 0 {
+	if more := len(book.Students) - len(students); more > 0 {
 		b.Text("card", "gradebook.more", "p", say.Count(more, "The CSV has {n} more row.", "The CSV has {n} more rows."), "class", "hint")
 	}
 }

@@ -28,7 +28,7 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 	link := m.Dialogs.Current.Values[grades.LinkField]
 	b.AddGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error, m.Dialogs.Current}, func() {
 		b.DialogHeader("Grade results", ui.When(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
-			"mail, or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. "+
+			"mail, or a spreadsheet with their links. If the challenge isn't one of the course, add its file or its link. "+
 			"For a gradebook, add your class list. Nothing leaves this browser."))
 		ways := b.Add("card", "grades.ways", "div", "class", "beside")
 		drawGradesButton(b, ways, action.ChooseGradeFiles, "", "Choose results …", "")
@@ -68,7 +68,7 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
 		}
 		if hasRows {
-			drawGradesButton(b, "card.ends", action.SaveGrades, "", "Save as CSV", ui.When(!hasBook, "primary"))
+			drawGradesButton(b, "card.ends", action.SaveGrades, "", ui.Either(hasBook, "Save the results", "Save as CSV"), ui.When(!hasBook, "primary"))
 		}
 		if hasBook {
 			drawGradesButton(b, "card.ends", action.SaveGradebook, "", "Save the gradebook", "primary")
@@ -84,11 +84,15 @@ func drawGradesButton(b *ui.Builder, parent string, id action.ID, arg string, la
 // drawGradedChallenges lists the challenges that were used, and asks about those that were not.
 func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 	list := b.Add("card", "grades.against", "ul", "class", "against", "aria-label", "Challenges")
+	hasClass := slices.ContainsFunc(t.Notes, func(n table.Note) bool { return n.About == table.AboutClass })
 	for i, c := range t.Challenges {
 		key := b.Add(list, "grades.used."+strconv.Itoa(i), "li", "data-testid", "grades-challenge")
 		b.Text(key, key+".title", "strong", say.Fill("Checked against “{title}”", c.Title))
 		b.Text(key, key+".source", "span", say.Fill("from {source}", c.Source))
 		b.Text(key, key+".code", "code", say.Shown(say.Fill("code {code}", c.Code)), "title", challengeCodeHelp)
+		if hasClass && c.Script != "" {
+			drawGradesButton(b, key, action.GradeAsSet, strconv.Itoa(i), "Add to the gradebook", "")
+		}
 	}
 	for i, c := range t.Offered {
 		key := b.Add(list, "grades.offered."+strconv.Itoa(i), "li", "class", "asks", "data-testid", "grades-offered")
@@ -96,7 +100,7 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 		drawGradesButton(b, key, action.GradeAgainst, strconv.Itoa(i), "This file is mine: use it", "")
 	}
 	if t.Unknown > 0 && len(t.Offered) == 0 {
-		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose your file of it, or give its link above.", "The challenge of {n} results is missing. Choose your file of it, or give its link above."),
+		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose its file, or give its link above.", "The challenge of {n} results is missing. Choose its file, or give its link above."),
 			"class", "asks", "data-testid", "grades-missing")
 	}
 	for i, note := range t.Notes {

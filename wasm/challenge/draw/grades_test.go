@@ -147,9 +147,10 @@ func TestTheGradebookAndTheMenusOfTheSettings(t *testing.T) {
 	require.Contains(t, p.click("grade-choose-class"), browser.ChooseFile{Kind: browser.ChooseClass})
 
 	p.show(table.Table{
-		Rows:    []table.Row{{Who: "A", ID: "007"}},
-		Columns: []string{"Nafn"},
-		Notes:   []table.Note{{About: table.AboutEncoding, Asks: true, Text: "It may be gbk."}},
+		Rows:       []table.Row{{Who: "A", ID: "007"}},
+		Columns:    []string{"Nafn"},
+		Notes:      []table.Note{{About: table.AboutEncoding, Asks: true, Text: "It may be gbk."}, {About: table.AboutClass, Text: "1 student"}},
+		Challenges: []table.Challenge{{Title: "Mine"}, {Title: "Elect S1", Source: "the course", Script: "text"}},
 		Gradebook: &table.Gradebook{
 			Challenges: []string{"Homework"},
 			Students:   []table.Student{{Who: "A", Scores: []string{"1"}, Total: "1"}},
@@ -158,6 +159,8 @@ func TestTheGradebookAndTheMenusOfTheSettings(t *testing.T) {
 		},
 	})
 	require.Len(t, p.has("gradebook-row"), 1)
+	require.Empty(t, p.has("grade-set-0"))
+	require.Contains(t, p.click("grade-set-1"), browser.GradeAgainst{Name: "the course", Script: "text"})
 	require.Equal(t, "B (b.txt) doesn’t count. It has no name.", p.has("gradebook-unmatched")[0].Text)
 	require.Contains(t, p.click("grade-save-book"), browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte("name\n")})
 	require.NoError(t, p.Update(app.Act{ID: action.GradeNameColumn, Arg: "Nafn"}))

@@ -146,6 +146,8 @@ func (m *Model) hasTable() bool { return m.Table != nil }
 
 func (m *Model) useOffered(index int) error { return m.use(m.Table.Offered, index) }
 
+func (m *Model) useAsSet(index int) error { return m.use(m.Table.Challenges, index) }
+
 func (m *Model) useOwn(index int) error { return m.use(m.Own, index) }
 
 func (m *Model) use(list []table.Challenge, index int) error {
@@ -196,6 +198,7 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.GradeResults, Label: "Grade results …", Help: "Check the results of challenges that your students have handed in as homework", Do: action.Simple(m.open)},
 		{ID: action.ChooseGradeFiles, Help: "Choose from your computer", Enabled: m.IsOpen, Do: m.choose},
 		{ID: action.GradeAgainst, Help: "Grade the results against this challenge", Enabled: m.hasTable, Do: action.IntArg(m.useOffered)},
+		{ID: action.GradeAsSet, Help: "Give this challenge a column in the gradebook", Enabled: m.hasTable, Do: action.IntArg(m.useAsSet)},
 		{ID: action.GradeAgainstOwn, Help: "Grade the results against this challenge", Enabled: m.IsOpen, Do: action.IntArg(m.useOwn)},
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},

@@ -31,7 +31,7 @@ type Table struct {
 type Challenge struct {
 	Title, Code, Source string // Code is "" for an offered challenge
 	Why                 string // for an offered challenge: why it was not used
-	Script              string // for an offered challenge: its text
+	Script              string // for an offered challenge, or one of the course that was not set: its text
 }
 
 // Row is one result, or something that should have been one.

@@ -55,8 +55,12 @@ func Read(content []byte) (messages []*Message, isWhole bool) {
 	}
 	r := &reader{}
 	for _, text := range texts {
-		if r.parts <= partsMax {
-			r.addMessage(strings.NewReader(text), 0)
+		if r.parts > partsMax || r.addMessage(strings.NewReader(text), 0) {
+			continue
+		}
+		if len(texts) > 1 && strings.TrimSpace(text) != "" { // A damaged message in an mbox is a text without a sender.
+			r.parts++
+			r.messages = append(r.messages, &Message{Parts: []Part{{Content: []byte(text)}}})
 		}
 	}
 	return r.messages, r.parts <= partsMax
@@ -67,10 +71,11 @@ type reader struct {
 	parts    int
 }
 
-func (r *reader) addMessage(text io.Reader, depth int) {
+// addMessage reports whether a text is a message.
+func (r *reader) addMessage(text io.Reader, depth int) bool {
 	parsed, err := mail.ReadMessage(text)
 	if err != nil || parsed.Header.Get("From") == "" {
-		return
+		return false
 	}
 	m := &Message{Name: decodeHeader(parsed.Header.Get("From"))}
 	if from, err := (&mail.AddressParser{WordDecoder: wordDecoder}).Parse(parsed.Header.Get("From")); err == nil {
@@ -78,6 +83,7 @@ func (r *reader) addMessage(text io.Reader, depth int) {
 	}
 	r.messages = append(r.messages, m)
 	r.addPart(m, textproto.MIMEHeader(parsed.Header), parsed.Body, depth)
+	return true
 }
 
 func decodeHeader(value string) string {
