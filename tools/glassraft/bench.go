@@ -30,7 +30,7 @@ var benchSubcommand = cli.Subcommand{
 
 func prepareBench(flags *flag.FlagSet) cli.RunFunc {
 	paper := flags.Bool("figure16", false, "repeat the experiment of the Raft paper's Figure 16 instead: how long a cluster has no leader after a crash")
-	pictures := flags.Bool("pictures", false, "repeat that experiment for the page's figures instead, and write them to web/lessons/figures")
+	pictures := flags.Bool("pictures", false, "for maintainers: repeat that experiment for the lessons' figures, and replace those in the sources")
 	return func(ctx context.Context, _ []string, stdout, stderr io.Writer) error {
 		switch {
 		case *pictures:

@@ -17,8 +17,8 @@ var buildSubcommand = cli.Subcommand{
 		{Command: "build -o dist", Description: "write the site into the folder dist"},
 		{Command: "build -single glassraft.html", Description: "write one file that opens without a server"},
 	},
-	FlagOrder: []string{"o", "single"},
-	Prepare:   prepareBuild,
+	FlagGroups: []cli.FlagGroup{{Names: []string{"o", "single"}}},
+	Prepare:    prepareBuild,
 }
 
 func prepareBuild(flags *flag.FlagSet) cli.RunFunc {

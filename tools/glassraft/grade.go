@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
 )
@@ -26,9 +27,13 @@ var gradeSubcommand = cli.Subcommand{
 		{Command: "grade -challenge homework.txt -class canvas.csv -o gradebook.csv submissions.zip", Description: "write a gradebook that Canvas can import"},
 		{Command: "grade results.zip", Description: "check results for the challenges of the course"},
 	},
-	FlagOrder: []string{"challenge", "class", "csv", "o", "name-column", "id-column", "encoding"},
-	Details:   gradeDetails,
-	Prepare:   prepareGrade,
+	FlagGroups: []cli.FlagGroup{
+		{Names: []string{"challenge", "class", "csv", "o"}},
+		{Title: "If a note asks you to choose", Names: []string{"name-column", "id-column", "encoding"}},
+	},
+	Names:   map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": func() []string { return table.Encodings }},
+	Details: gradeDetails,
+	Prepare: prepareGrade,
 }
 
 // gradeDetails is printed below the flags in the help of grade.

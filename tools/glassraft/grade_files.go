@@ -12,6 +12,7 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/grade"
 	"glassraft/web"
 )
@@ -161,11 +162,7 @@ func (g *gradeFiles) addChallenges(name string) error {
 		g.Challenges = append(g.Challenges, grade.Text("the course", "#challenge."+name))
 		return nil
 	}
-	var names []string
-	for _, c := range web.Challenges() {
-		names = append(names, c.Name)
-	}
-	if nearest, found := script.Nearest(name, names); found {
+	if nearest, found := script.Nearest(name, scriptfile.ChallengeNames()); found {
 		return cli.UsageError("-challenge %s: no such file, and no such challenge in the course (did you mean %s?)", name, nearest)
 	}
 	return cli.UsageError("-challenge %s: no such file, and no such challenge in the course", name)

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"io"
+	"os/exec"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -38,5 +40,50 @@ func TestEverySubcommandHasHelpWithAnExample(t *testing.T) {
 			require.Equal(t, help, printed(t, append(strings.Fields(e.Command), "-h")...), e.Command)
 		}
 	}
-	require.Contains(t, printed(t, "help", "play"), "Flags:\n  -why\n")
+	require.Contains(t, printed(t, "help", "play"), "Understand a run:\n  -why\n")
+}
+
+func TestHelpPointsToNothingInACheckout(t *testing.T) {
+	t.Parallel()
+	for _, s := range program.Subcommands {
+		require.NotRegexp(t, `\b(docs|web|core|wasm)/|release \d`, printed(t, "help", s.Name))
+	}
+}
+
+func TestNamesAreListedAndSuggested(t *testing.T) {
+	t.Parallel()
+	require.Regexp(t, `(?s)^first-election +lesson +The first election\n.*\nelect-s1 +challenge`, printed(t, "list"))
+	require.NotContains(t, printed(t, "list", "challenges"), "first-election")
+	for _, args := range [][]string{{"play", "first-electon"}, {"find", "-from", "first-electon", "safe"}} {
+		var out, errs strings.Builder
+		require.NotEqual(t, cli.StatusOK, program.Run(t.Context(), args, &out, &errs))
+		require.Contains(t, errs.String(), "(did you mean first-election?)")
+	}
+}
+
+func TestBashCompletesFlagsAndNames(t *testing.T) {
+	t.Parallel()
+	script := printed(t, "completion", "bash")
+	for line, want := range map[string]string{
+		"pl":                       "play",
+		"play -sou":                "-source -source-again -source-lines -source-small",
+		"play -why first-e":        "first-election",
+		"find -challenge elect-":   "elect-s1",
+		"find -challenge first-el": "",
+		"grade -encoding sh":       "shift_jis",
+		"logs main.g":              "main.go",
+		"help compl":               "completion",
+	} {
+		call := "COMP_WORDS=(glassraft " + line + `); COMP_CWORD=$((${#COMP_WORDS[@]}-1)); _glassraft; echo "${COMPREPLY[*]}"`
+		out, err := exec.CommandContext(t.Context(), "bash", "-c", script+call).CombinedOutput()
+		require.NoError(t, err, string(out))
+		require.Equal(t, want, strings.TrimSpace(string(out)), line)
+	}
+}
+
+func TestZshAndFishGetFlagsAndNames(t *testing.T) {
+	t.Parallel()
+	require.Regexp(t, `'\*-from\[continue[^]']*\]:value:\{compadd -- first-election [^']*; _files\}'`, printed(t, "completion", "zsh"))
+	require.Contains(t, printed(t, "completion", "fish"), "-n '__glassraft_is find' -o from -r -a 'first-election ")
+	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"completion", "csh"}, io.Discard, io.Discard))
 }

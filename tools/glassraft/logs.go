@@ -41,7 +41,7 @@ The report names the lines that prove each sentence. Nothing leaves this machine
 
 func prepareLogs(flags *flag.FlagSet) cli.RunFunc {
 	anonymous := flags.Bool("anonymous", false, "replace the names of members, hosts and files, to share the report")
-	asJSON := flags.Bool("json", false, "write the report as JSON, in the format that docs/formats.md describes")
+	asJSON := flags.Bool("json", false, "write the report as JSON, in a stable format (see Formats in the manual)")
 	play := flags.Bool("play", false, "instead of the report, print a script that repeats the election after the longest time without a leader")
 	term := flags.Uint64("term", 0, "with -play: repeat the election of the term with this `number`")
 	return func(ctx context.Context, files []string, stdout, stderr io.Writer) error {

@@ -12,7 +12,7 @@ import (
 	"glassraft/tools/glassraft/internal/playcmd"
 )
 
-// program lists all subcommands.
+// program lists all subcommands. init adds completion, which refers to the others.
 var program = cli.Program{
 	Invocation: programName(),
 	Subcommands: []cli.Subcommand{
@@ -22,10 +22,13 @@ var program = cli.Program{
 		findcmd.Subcommand,
 		gradeSubcommand,
 		logsSubcommand,
+		listSubcommand,
 		benchSubcommand,
 		versionSubcommand,
 	},
 }
+
+func init() { program.Subcommands = append(program.Subcommands, completionSubcommand(&program)) }
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -35,7 +35,7 @@ var serveSubcommand = cli.Subcommand{
 	Examples: []cli.Example{
 		{Command: "serve -open", Description: "open the page in your browser"},
 	},
-	FlagOrder:       []string{"open"},
+	FlagGroups:      []cli.FlagGroup{{Names: []string{"open"}}},
 	RunsUntilSignal: true,
 	Prepare:         prepareServe,
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io"
@@ -15,9 +16,9 @@ type Example struct{ Command, Description string }
 func (p Program) printHelp(w io.Writer) {
 	fmt.Fprintf(w, "Glassraft shows the real etcd/raft library at work.\n\nusage: %s SUBCOMMAND [flags]\n\n", p.Invocation)
 	for _, s := range p.Subcommands {
-		fmt.Fprintf(w, "  %-8s %s\n", s.Name, s.Summary)
+		fmt.Fprintf(w, "  %-10s %s\n", s.Name, s.Summary)
 	}
-	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags.\n", p.Invocation)
+	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags. The manual is under Help on the page.\n", p.Invocation)
 }
 
 func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagSet) {
@@ -27,15 +28,11 @@ func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagS
 	for _, e := range s.Examples {
 		fmt.Fprintf(&b, "  glassraft %s\n      %s\n", e.Command, e.Description)
 	}
-	for i, f := range s.orderedFlags(flags) {
-		if i == 0 {
-			b.WriteString("\nFlags:\n")
+	for _, group := range s.flagGroups(flags) {
+		fmt.Fprintf(&b, "\n%s:\n", cmp.Or(group.Title, "Flags"))
+		for _, name := range group.Names {
+			b.WriteString(describeFlag(flags.Lookup(name)))
 		}
-		value, usage := flag.UnquoteUsage(f)
-		if !slices.Contains([]string{"", "0", "false"}, f.DefValue) {
-			usage += " (default " + f.DefValue + ")"
-		}
-		fmt.Fprintf(&b, "  -%s\n      %s\n", strings.TrimSpace(f.Name+" "+value), usage)
 	}
 	if s.Details != "" {
 		for paragraph := range strings.SplitSeq(strings.TrimSpace(s.Details), "\n\n") {
@@ -45,18 +42,28 @@ func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagS
 	fmt.Fprint(w, WrapText(b.String()))
 }
 
-// orderedFlags returns the flags in the order of the help.
-func (s Subcommand) orderedFlags(flags *flag.FlagSet) []*flag.Flag {
-	var list []*flag.Flag
-	for _, name := range s.FlagOrder {
-		list = append(list, flags.Lookup(name))
+func describeFlag(f *flag.Flag) string {
+	value, usage := flag.UnquoteUsage(f)
+	if !slices.Contains([]string{"", "0", "false"}, f.DefValue) {
+		usage += " (default " + f.DefValue + ")"
 	}
+	return fmt.Sprintf("  -%s\n      %s\n", strings.TrimSpace(f.Name+" "+value), usage)
+}
+
+// flagGroups returns all flags in the order of the help. Those that are in no group join the last one.
+func (s Subcommand) flagGroups(flags *flag.FlagSet) []FlagGroup {
+	groups := slices.Clone(s.FlagGroups)
 	flags.VisitAll(func(f *flag.Flag) {
-		if !slices.Contains(s.FlagOrder, f.Name) {
-			list = append(list, f)
+		if slices.ContainsFunc(groups, func(g FlagGroup) bool { return slices.Contains(g.Names, f.Name) }) {
+			return
 		}
+		if len(groups) == 0 {
+			groups = []FlagGroup{{}}
+		}
+		last := &groups[len(groups)-1]
+		last.Names = append(slices.Clip(last.Names), f.Name)
 	})
-	return list
+	return groups
 }
 
 // ColumnsMax is the width of wrapped text.

@@ -14,12 +14,21 @@ type Subcommand struct {
 	Arguments string // the positional arguments as the usage line shows them; empty if the subcommand takes none
 	Summary   string // a one-line description for the help, without a full stop
 	Examples  []Example
-	FlagOrder []string // the flags that the help lists first; the others follow in alphabetical order
-	Details   string   // paragraphs that the subcommand's help wraps and prints below the flags; may be empty
+	// FlagGroups are the flags that the help lists first; the others follow in alphabetical order.
+	FlagGroups []FlagGroup
+	// Names lists what a shell offers besides files: by flag for its value, and under "" for the arguments.
+	Names   map[string]func() []string
+	Details string // paragraphs that the subcommand's help wraps and prints below the flags; may be empty
 	// RunsUntilSignal is true if a signal is the normal way to end the subcommand.
 	RunsUntilSignal bool
 	// Prepare declares the flags and returns the function to call once they are parsed.
 	Prepare func(flags *flag.FlagSet) RunFunc
+}
+
+// FlagGroup is a part of the help's list of flags.
+type FlagGroup struct {
+	Title string // "" means Flags
+	Names []string
 }
 
 // StatusAfterSignal returns the exit status for a subcommand that a signal has ended.

@@ -14,6 +14,7 @@ import (
 	"glassraft/core/find"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/english"
 )
 
@@ -29,10 +30,13 @@ var Subcommand = cli.Subcommand{
 		{Command: "find -challenge elect-s1", Description: "find the shortest solution of a challenge"},
 		{Command: "find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", Description: "do half of the runs here; -merge combines the saved files"},
 	},
-	FlagOrder: []string{
-		"config", "from", "nodes", "clients", "runs", "events", "weather", "surprises", "known-faults", "plain", "shortest", "page",
-		"challenge", "depth", "campaigns", "proposals", "crashes", "cores", "shard", "save", "resume", "merge",
+	FlagGroups: []cli.FlagGroup{
+		{Title: "The cluster", Names: []string{"config", "from", "nodes", "clients"}},
+		{Title: "Random runs", Names: []string{"runs", "events", "weather", "surprises", "known-faults", "plain", "shortest", "page"}},
+		{Title: "Try every order instead", Names: []string{"challenge", "depth", "campaigns", "proposals", "crashes"}},
+		{Title: "Cores, machines and interruptions", Names: []string{"cores", "shard", "save", "resume", "merge"}},
 	},
+	Names:   map[string]func() []string{"from": scriptfile.Names, "challenge": scriptfile.ChallengeNames},
 	Details: findDetails,
 	Prepare: prepareFind,
 }
@@ -92,7 +96,7 @@ func prepareFind(flags *flag.FlagSet) cli.RunFunc {
 	flags.StringVar(&f.config, "config", "", "`options` of the cluster, as in the config line of a script: 'prevote=true break=hard-state-first'")
 	flags.StringVar(&f.from, "from", "", "continue all runs from the end of this `file`: a script, a saved run or the name of a lesson; - reads standard input")
 	flags.BoolVar(&f.knownFaults, "known-faults", false, "steer most runs towards the library's known faults, and let those count, as they do with -from, -config or -nodes 2; otherwise a run ends at one, and a note names it")
-	flags.BoolVar(&f.plain, "plain", false, "give all runs the same nodes and options, aim no faults and check no single steps, like the searches that release 2 saved")
+	flags.BoolVar(&f.plain, "plain", false, "give all runs the same nodes and options, aim no faults and check no single steps")
 	flags.BoolVar(&f.search.Shortest, "shortest", false, "do all runs, and take the shortest for each condition instead of the first")
 	flags.IntVar(&f.search.Workers, "cores", 0, "highest `number` of cores to use (default all)")
 	flags.Func("shard", "split the runs between n machines and do only part `i/n`; for three machines, the parts are 0/3, 1/3 and 2/3", f.setShard)

@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/scriptfile"
 )
 
 // Subcommand is glassraft play.
@@ -23,9 +24,14 @@ var Subcommand = cli.Subcommand{
 		{Command: "play -lesson my-challenge.txt", Description: "check a challenge before you share it"},
 		{Command: "play -language crash", Description: "look up a verb of the script language"},
 	},
-	FlagOrder: []string{"why", "read", "rewrite", "language", "lesson", "words"},
-	Details:   playDetails,
-	Prepare:   preparePlay,
+	FlagGroups: []cli.FlagGroup{
+		{Title: "Understand a run", Names: []string{"why", "story", "read", "source", "source-lines", "source-small", "source-again"}},
+		{Title: "Write scripts, lessons and challenges", Names: []string{"language", "rewrite", "lesson", "words"}},
+		{Title: "Export a run", Names: []string{"trace", "history", "shiviz", "tla"}},
+	},
+	Names:   map[string]func() []string{"": scriptfile.Names},
+	Details: playDetails,
+	Prepare: preparePlay,
 }
 
 // playDetails is printed below the flags in the help of play.

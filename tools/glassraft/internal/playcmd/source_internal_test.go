@@ -85,7 +85,6 @@ func TestPlaySourceSaysWhatItLacks(t *testing.T) {
 	fails("split-vote", "no go command", "open split-vote in the course")
 }
 
-// This is the example of docs/source.md.
 func TestSlowPlaySourceShowsFigure8(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds the traced copy")

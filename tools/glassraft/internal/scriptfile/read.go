@@ -3,6 +3,7 @@ package scriptfile
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -103,6 +104,9 @@ func Content(name string, stdin io.Reader) (string, error) {
 			if text, found := builtInLesson(name); found {
 				return text, nil
 			}
+			if nearest, found := script.Nearest(name, Names()); found {
+				err = fmt.Errorf("%w (did you mean %s?)", err, nearest)
+			}
 		}
 		if err != nil {
 			return "", err
@@ -116,6 +120,22 @@ func Content(name string, stdin io.Reader) (string, error) {
 	}
 	rest, err := io.ReadAll(io.LimitReader(from, script.SaveBytesMax-script.BytesMax))
 	return string(text) + string(rest), err
+}
+
+// Names returns the names of the course's lessons and challenges.
+func Names() (names []string) {
+	for _, lesson := range web.Lessons() {
+		names = append(names, lesson.Name)
+	}
+	return append(names, ChallengeNames()...)
+}
+
+// ChallengeNames returns the names of the course's challenges.
+func ChallengeNames() (names []string) {
+	for _, c := range web.Challenges() {
+		names = append(names, c.Name)
+	}
+	return names
 }
 
 // IsBuiltIn reports whether a name stands for a lesson or a challenge of the course. A file with that name has precedence.
