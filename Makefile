@@ -67,7 +67,7 @@ PRINT_SUMMARY = sed -n 's/.*"=== ATTR  \(.*\)\\n".*/\1/p' $(EVENTS); tail -n 1 $
 
 .PHONY: help run install package gotestsum test-setup install-browsers test test-slow test-race test-a11y test-slides test-journeys \
 	test-browsers test-lighthouse test-etcd test-all cover build check check-js check-workflows bench bench-web find-breaks find-bugs \
-	screenshots figure16 golden fuzz translations
+	screenshots pictures figure16 golden fuzz translations
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -200,6 +200,9 @@ find-bugs: ## seed bugs into a copy of etcd/raft, and measure how soon find noti
 
 screenshots: ## take pictures of the page at interesting moments, light and dark, in four widths
 	@go run ./tools/screenshots
+
+pictures: ## renew the README's animation and the manual's picture from the real page
+	@go run ./tools/screenshots -docs
 
 figure16: ## repeat the experiment of the Raft paper's Figure 16 with the real library
 	@go run ./tools/glassraft bench -figure16

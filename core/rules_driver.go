@@ -8,7 +8,7 @@ import (
 )
 
 // This file switches off the rules of rules.go. Each switch works out what the library would decide. Only if it would decide
-// otherwise without the rule does the switch change a message or a field of raft, and emit RuleIgnored. docs/rules.md says
+// otherwise without the rule does the switch change a message or a field of raft, and emit RuleIgnored. doc.go says
 // where the result differs from a library that really lacks the rule.
 
 // lacks reports whether a rule is switched off on this node.

@@ -13,4 +13,14 @@
 // To work on the package, start with challenge.go, which reads a challenge from a script, and attempt.go, which plays it.
 // moves.go finds the moves that are possible, and labels.go puts them into words. quiz.go plays the challenges in which the
 // player is a node, on cases from quiz_draw.go.
+//
+// # Quizzes
+//
+// A round is right if all three of its answers are what the library did. A quiz has up to 20 rounds, in which the topics take
+// turns. Each case comes from a short seeded run. The first move is "seed N", which the page chooses again for each attempt. Each
+// further move is like "answer 1 3 2", with the place of one choice for each question.
+//
+// The cases leave out two in which the library and the paper decide differently: a vote request to a node that hasn't voted but
+// knows the term's leader, and an append that starts below the receiver's commit index. Where the library ignores a stale request
+// instead of refusing it, and where its heartbeat checks no entry, the reason says so.
 package challenge

@@ -33,4 +33,48 @@
 // is a good example of how guarantees are checked: it has Election Safety, Leader
 // Append-Only and Leader Completeness. linearizability.go looks for an order of the requests
 // that explains their answers; judge.go and window.go do that for the new answers alone.
+//
+// # Single steps
+//
+// A step is what one node does in one event. The checker keeps its own model of what the node knows: the messages that it has
+// received since it started, the writes that its disk has completed, and the ticks of its clock. From those it works out the
+// node's log, its configuration, and who has voted, acknowledged and confirmed. It reads from the library only what was decided:
+// term, vote, role, commit index, unsaved entries, unsent messages and each Ready. It uses none of the library's trackers,
+// quorums or comparisons of logs.
+//
+// A node is not blamed for what it can't know. After a disk is wiped or restored, or a cluster is forced, a guarantee may break
+// while every step is right.
+//
+// With a rule switched off or a break, the checks end at the first step that is wrong on purpose, so that the run can go on until
+// a guarantee breaks.
+//
+// With these checks, Durable Commit looks at the disks on two more occasions: when a snapshot replaces a node's log, and when the
+// voters change. It is violated if a majority then lacks a committed entry.
+//
+// The rules say what a node may do, and hardly ever what it must; package recovery checks progress. They allow these departures
+// of the library from its sources. Where one can do harm, which docs/library-faults.md describes, the checks of the guarantees
+// report it:
+//
+//   - Higher Term: a node ignores a response from outside its configuration, and with CheckQuorum a candidate while it knows a
+//     leader; no harm.
+//   - Pre-Vote First: a pre-vote that was granted for the node's previous campaign counts; harm: a needless election.
+//   - Eligible Candidate: a node campaigns with any number of changes in its log that it doesn't know to be committed; harm: a
+//     lost write.
+//   - Honest Vote Request, Majority Vote: a candidate asks for votes before its term and log are on disk, and can win with the
+//     votes of others alone; harm: a lost write.
+//   - Read Index, Read Majority: a leader whose configuration has one voter answers with its commit index at once; harm: stale
+//     reads after a removal and after a restart.
+//   - Leader Lease, Step Down, Read Majority: a leader with lease-based reads answers at once until it steps down, which can take
+//     two election timeouts; a follower votes inside the lease after a restart or in a hand-over; harm: a stale read.
+//   - Read Majority: a node that leads the same term a second time counts any confirmation; harm: a stale read, after a lost
+//     write or disk.
+//   - One Change: a new leader appends a change before it has committed an entry of its term; no known harm.
+//   - One Change: an empty change with any transition counts as leaving a joint configuration; harm: a panic.
+//   - One Change: any change, with disable-conf-change-validation; harm: that of the change.
+//   - Write Before Answer: a response of an earlier term leaves once a later term is on disk; no harm.
+//
+// # The cost of judging answers
+//
+// A check searches a key's whole history only if its latest requests don't explain a new answer, or if the key is undecided. It
+// searches all keys once two different commands have had the same client and sequence number.
 package check

@@ -1,6 +1,6 @@
 package check
 
-// The rules for single steps follow the properties. docs/steps.md lists them, and says where they allow what the library
+// The rules for single steps follow the properties. doc.go says where they allow what the library
 // does although the paper does not.
 const (
 	newTerm Property = propertyCount + iota

@@ -1,7 +1,6 @@
 package check_test
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -157,15 +156,12 @@ func TestStepsAreCheckedOnlyOnRequest(t *testing.T) {
 	require.Empty(t, r.play(300, breaksStepRule))
 }
 
-func TestTheDocsListEveryStepRule(t *testing.T) {
+func TestEveryStepRuleNamesItsSource(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../docs/steps.md")
-	require.NoError(t, err)
 	for _, rule := range check.StepRules() {
 		require.NotContains(t, check.Properties(), rule)
-		sentence, source, _ := strings.Cut(strings.TrimSuffix(rule.Meaning(), ")"), " (")
+		_, source, _ := strings.Cut(rule.Meaning(), " (")
 		require.Contains(t, source, "§")
-		require.Contains(t, string(page), "| "+rule.String()+" | "+sentence+" | "+source+" |")
 	}
 }
 

@@ -12,4 +12,19 @@
 // Read verdict.go (the answers), check.go, and then the steps of a phase: promises.go (when there is nothing to judge), heal.go,
 // rest.go and probes.go. phase.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
 // election timeouts, faults.go looks for a known fault of the library that explains it. At a known dead end, the phase waits no longer.
+//
+// # The two phases
+//
+// In the phase with only a majority, the nodes that are down, paused or isolated stay down, or else as many as possible, usually
+// the leader too; every configuration in use keeps a majority. The run's seed decides which of the two phases first loses the
+// messages in flight, and which compacts the logs. A removed node is stopped once all members know of its removal. With a custom
+// state machine, a phase writes nothing but a change of the membership.
+//
+// Nothing is promised if:
+//
+//   - a guarantee other than Linearizability is broken, or a node panics.
+//   - a disk was wiped or restored, a cluster was forced, or no majority can run.
+//   - a driver has a break, lacks a rule, or doesn't report snapshots.
+//   - the timeouts are too short for the network or the disks, or are not random.
+//   - the check can't be done, as when a timeout spans more than 200 heartbeats.
 package recovery

@@ -8,4 +8,26 @@
 // So a text can only be translated if it is a constant of type [Text], or was made here. Never cut it up, and never join it with +.
 //
 // Read fill.go, then join.go and catalogue.go.
+//
+// # Writing a text
+//
+// A template that a package's variable fills in, before the catalogue is loaded, stays in English, too. To write:
+//
+//   - a constant: a parameter, field, variable or result of type say.Text, or say.Text("leader").
+//   - a sentence with values: say.Fill("{node} votes for {candidate}.", voter, candidate), or say.Error.
+//   - a plural: say.Count(n, "{n} entry", "{n} entries"); a function that passes both on names them one and many.
+//   - a list, or several sentences: say.List, say.Join, say.Sentences.
+//   - a word with two meanings: say.ShownAs("free play", "Play") where it is drawn; the meaning becomes its msgctxt.
+//   - the user's own text as a value: say.Verbatim(key).
+//   - a note for translators: // Translators: … on the same line or the line above.
+//   - a text in JavaScript: say("Loading {name}", {name}), with the template in double quotes.
+//
+// Write whole sentences, and write out each variant instead of inserting “not” or “are”. The extractor looks through When,
+// Either, Choose and Or. The values of aria-label, aria-valuetext, placeholder and title count as texts. make translations fails
+// if a template is neither a constant nor a say.Text, or gets the wrong number of values. Use say.List for a slice.
+//
+// TestSlowThePageInChineseShowsNoEnglish in tools/translations plays every lesson, every challenge and twenty runs in cruel
+// weather, and opens the menus and dialogs. It fails if it sees two English words in a row outside code, references, requests and
+// terms in brackets. A missing translation gets a placeholder, so only a text that bypasses the catalogue fails it. It doesn't
+// read the tab Source or the texts that JavaScript writes.
 package say

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/check"
 )
 
 func TestLanguagePageIsUpToDate(t *testing.T) {
@@ -98,7 +99,8 @@ func referenceMarkdown() string {
 	m.paragraph("This page lists every command, option, subject of conditions and break. [Scripts](scripts.md) is the introduction.\n" +
 		"`glassraft play -language` prints the same reference, and `glassraft play -language crash` one topic of it.")
 	m.paragraph("[Events](#events) · [Many events](#many-events) · [Settings](#settings) · [Output](#output) · [Lessons](#lessons) ·\n" +
-		"[Options](#options-of-the-cluster) · [Conditions](#conditions) · [Breaks](#breaks) · [Rules of Raft](#rules-of-raft)")
+		"[Options](#options-of-the-cluster) · [Conditions](#conditions) · [Breaks](#breaks) · [Rules of Raft](#rules-of-raft) ·\n" +
+		"[Single steps](#checks-of-single-steps)")
 	m.paragraph(fmt.Sprintf("A script begins with the line `%s %s`, and then may have a line `%s name=value ...`.\n", versionVerb, version, configVerb) +
 		escapeMarkdown(referenceIntro))
 	for group, heading := range groupHeadings {
@@ -131,6 +133,13 @@ func referenceMarkdown() string {
 		rules = append(rules, []string{code(r.String()), r.Says(), r.Without(), r.Protects(), r.Source()})
 	}
 	m.table([]string{"rule", "it says", "without it", "it protects", "source"}, rules)
+	m.section("Checks of single steps: what [a search](find.md#wrong-steps) and `check-steps=true` demand of each decision of a node")
+	var steps [][]string
+	for _, rule := range check.StepRules() {
+		demand, source, _ := strings.Cut(strings.TrimSuffix(rule.Meaning(), ")"), " (")
+		steps = append(steps, []string{rule.String(), demand, source})
+	}
+	m.table([]string{"rule", "what it demands", "source"}, steps)
 	return strings.TrimSuffix(m.String(), "\n")
 }
 

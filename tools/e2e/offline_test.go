@@ -125,7 +125,12 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 	}
 	p.Navigate(t, p.URL+"teaching.html")
 	require.Contains(t, evaluate[string](p, "document.title"), "Teaching")
-	require.Equal(t, "rgb", evaluate[string](p, "getComputedStyle(document.querySelector('em')).color.slice(0, 3)"))
+	require.Equal(t, "sticky", evaluate[string](p, "getComputedStyle(document.querySelector('header')).position"))
+	evaluate[any](p, `(field => {
+		field.value = "Torn  write membership";
+		field.dispatchEvent(new Event("input"));
+	})(document.querySelector("#search-field"))`)
+	p.WaitUntil(t, `document.querySelector("#search-results a")?.href.endsWith("library-faults.html#a-torn-write-between-two-membership-changes")`)
 
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)

@@ -69,7 +69,7 @@ func newHostPage(t *testing.T, middleware func(files http.Handler) http.Handler,
 	return p
 }
 
-// examplesOfPlayer returns the HTML in the package's README, for a page and for reveal.js. docs/hosting.md has the first, too.
+// examplesOfPlayer returns the HTML in the package's README, for a page and for reveal.js. docs/hosting.md has both, too.
 func examplesOfPlayer(t *testing.T) (page, slides string) {
 	t.Helper()
 	text, err := web.Player.ReadFile("player/README.md")
@@ -79,6 +79,7 @@ func examplesOfPlayer(t *testing.T) (page, slides string) {
 	hosting, err := os.ReadFile("../../docs/hosting.md")
 	require.NoError(t, err)
 	require.Contains(t, string(hosting), parts[1])
+	require.Contains(t, string(hosting), parts[3])
 	return strings.TrimPrefix(parts[1], "html\n"), strings.TrimPrefix(parts[3], "html\n")
 }
 

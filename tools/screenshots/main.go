@@ -47,7 +47,6 @@ var viewports = []viewport{
 
 // docsPictures maps the scenarios that the documentation shows to their files, relative to the module's root.
 var docsPictures = map[string]string{
-	"refusal":     "tools/screenshots/lesson.png",
 	"replication": "tools/screenshots/page.png",
 }
 
@@ -117,6 +116,9 @@ func run() error {
 			return err
 		}
 		fmt.Println(s.file)
+	}
+	if *docs {
+		return recordAnimation(tab, url)
 	}
 	return nil
 }

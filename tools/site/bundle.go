@@ -22,7 +22,7 @@ const (
 
 // entryPoints are the sources that each become one file of the site, together with the modules that they import. The service
 // worker is bundled separately, because it lists all other files.
-var entryPoints = []string{"preload.js", "boot.js", "embed.js", "notes.js", "worker/task.js", "worker/source.js", "style.css", "source.css", "reading.css"}
+var entryPoints = []string{"preload.js", "boot.js", "embed.js", "notes.js", "worker/task.js", "worker/source.js", "style.css", "source.css", "reading.css", "reading.js"}
 
 // readSource returns a file of web/src.
 func readSource(name string) ([]byte, error) { return web.Files.ReadFile(path.Join(sourceDir, name)) }

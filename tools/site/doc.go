@@ -18,4 +18,11 @@
 //
 //	root, err := site.Root(ctx)
 //	report, err := site.Build(ctx, "dist", site.Options{Root: root, Brotli: site.BrotliDefault})
+//
+// While the first program loads, a link to a lesson or a challenge of the course already shows its first screen, from the folder
+// first. The last click on it takes effect once the program runs. A link to a later step shows only the title meanwhile, and a
+// quiz its title and task, because its messages are random.
+//
+// The build fails if a module of the programs has no licence, or a link in the manual leads to nothing in the site (docpages.go).
+// If it is interrupted, the folder holds either the old site or the new one.
 package site

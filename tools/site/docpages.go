@@ -2,10 +2,13 @@ package site
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
+	"html"
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
@@ -15,74 +18,161 @@ import (
 	"glassraft/tools/site/internal/textedit"
 )
 
-// docTemplate is the HTML around the text of each page from docs.
+// docTemplate is the HTML around the text of each page of the manual.
 const docTemplate = "reading.html"
 
-// docPage is a page that is rendered from a file in docs, such as teaching.html from docs/teaching.md.
-type docPage struct{ name, title string }
-
-// docPages must match [dist.DocPageNames].
-var docPages = []docPage{
-	{"teaching", "Teaching with Glassraft"},
-	{"lessons", "Writing lessons for Glassraft"},
-	{"scripts", "Writing scripts for Glassraft"},
-	{"language", "Glassraft's script language"},
-	{"differences", "Where the Raft paper, the library and etcd differ"},
-	{"challenges", "Writing challenges for Glassraft"},
-	{"library-faults", "Known faults of etcd/raft"},
+// docPage is a page of the manual, such as teaching.html from docs/teaching.md.
+type docPage struct {
+	dist.DocPage
+	title    string
+	body     string // in HTML
+	sections []docSection
 }
 
-func (p docPage) fileName() string { return p.name + ".html" }
+// docSection is a heading with its text, as the manual's search finds it.
+type docSection struct {
+	Address string `json:"address"`
+	Page    string `json:"page"`
+	Heading string `json:"heading"`
+	Text    string `json:"text"`
+	level   string
+}
 
 var (
-	lessonLink  = regexp.MustCompile(`"\.\./web/lessons/([a-z0-9-]+)\.txt"`)
-	docLink     = regexp.MustCompile(`<a href="[a-z-]+\.md(?:#[^"]*)?">((?s).*?)</a>`)
 	htmlComment = regexp.MustCompile(`<!--[^>]*-->\n?`)
+	htmlTag     = regexp.MustCompile(`<[^>]*>`)
+	headingTag  = regexp.MustCompile(`<h([1-3]) id="([^"]*)">(.*?)</h[1-3]>`)
 )
 
-// buildDocPages renders the docPages.
-func buildDocPages(root string, assets Report) (pages []dist.Asset, err error) {
+// buildDocPages returns the pages of the manual, with their picture and the index for their search.
+func buildDocPages(root string, assets Report) ([]dist.Asset, error) {
 	template, err := readSource(docTemplate)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	for _, p := range docPages {
-		text, err := os.ReadFile(filepath.Join(root, "docs", p.name+".md"))
+	var pages []docPage
+	var sections []docSection
+	for _, listed := range dist.DocPages {
+		p, err := readDocPage(root, listed)
 		if err != nil {
-			return nil, fmt.Errorf("site: %w", err)
+			return nil, fmt.Errorf("site: %s: %w", listed.FileName(), err)
 		}
-		page, err := p.render(template, text)
-		if err != nil {
-			return nil, fmt.Errorf("site: %s: %w", p.fileName(), err)
-		}
-		pages = append(pages, dist.Fixed(p.fileName(), fillFileNames(page, assets)))
+		pages, sections = append(pages, p), append(sections, p.sections...)
 	}
-	return pages, nil
-}
-
-// render converts Markdown to HTML and puts it into the template.
-func (p docPage) render(template, text []byte) ([]byte, error) {
-	var html bytes.Buffer
-	markdown := goldmark.New(
-		goldmark.WithExtensions(extension.Table),
-		goldmark.WithParserOptions(parser.WithAutoHeadingID()),
-	)
-	if err := markdown.Convert(htmlComment.ReplaceAll(text, nil), &html); err != nil {
-		return nil, err
-	}
-	page, err := textedit.ReplaceOnce(template, "<title></title>", "<title>"+p.title+"</title>")
+	index, err := json.Marshal(sections)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("site: %w", err)
 	}
-	return textedit.ReplaceOnce(page, "<!-- text -->", string(rewriteLinks(html.Bytes())))
+	picture, err := os.ReadFile(filepath.Join(root, "tools", "screenshots", dist.DocPictureSource))
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
+	files := []dist.Asset{dist.Hashed(dist.DocIndexSource, index), dist.Hashed(dist.DocPictureSource, picture)}
+	own := Report{Files: []File{{Name: files[0].Name, Source: files[0].Source}, {Name: files[1].Name, Source: files[1].Source}}}
+	for _, p := range pages {
+		page, err := p.fill(template, pages)
+		if err != nil {
+			return nil, fmt.Errorf("site: %s: %w", p.FileName(), err)
+		}
+		files = append(files, dist.Fixed(p.FileName(), fillFileNames(fillFileNames(page, own), assets)))
+	}
+	return files, nil
 }
 
-// rewriteLinks changes the links of a file in docs so that they work in the site. Links to the source files of lessons lead to the
-// lessons, and links to other files in docs to their rendered pages. If there is no such page, only the link's text stays.
-func rewriteLinks(html []byte) []byte {
-	html = lessonLink.ReplaceAll(html, []byte(`"index.html#lesson.$1"`))
-	for _, p := range docPages {
-		html = bytes.ReplaceAll(html, []byte(`<a href="`+p.name+`.md`), []byte(`<a href="`+p.fileName()))
+// readDocPage converts a page from Markdown.
+func readDocPage(root string, listed dist.DocPage) (docPage, error) {
+	text, err := readMarkdown(filepath.Join(root, "docs"), listed.Name)
+	if err != nil {
+		return docPage{}, err
 	}
-	return docLink.ReplaceAll(html, []byte("$1"))
+	var converted bytes.Buffer
+	markdown := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+	if err := markdown.Convert(htmlComment.ReplaceAll(text, nil), &converted); err != nil {
+		return docPage{}, err
+	}
+	p := docPage{DocPage: listed}
+	if p.body, err = rewriteLinks(converted.String()); err != nil {
+		return docPage{}, err
+	}
+	p.findSections()
+	// A table may be wider than a phone, and the keyboard must be able to scroll it.
+	p.body = strings.NewReplacer("<table>", `<div class="table" tabindex="0"><table>`, "</table>", "</table></div>").Replace(p.body)
+	return p, nil
+}
+
+// readMarkdown returns the text of a page. That of the example driver's source is made from its files.
+func readMarkdown(folder, name string) ([]byte, error) {
+	if name != dist.DriverSourcePage {
+		return os.ReadFile(filepath.Join(folder, name+".md"))
+	}
+	files, err := filepath.Glob(filepath.Join(folder, "driver", "*.go"))
+	text := []byte("# The example driver's source\n\n[Writing a driver](driver.md) explains these files.\n")
+	for _, file := range files {
+		if strings.HasSuffix(file, "_test.go") {
+			continue
+		}
+		source, err := os.ReadFile(file)
+		if err != nil {
+			return nil, err
+		}
+		text = fmt.Appendf(text, "\n## %s\n\n```go\n%s```\n", filepath.Base(file), source)
+	}
+	return text, err
+}
+
+func plainText(markup string) string {
+	return strings.Join(strings.Fields(html.UnescapeString(htmlTag.ReplaceAllString(markup, ""))), " ")
+}
+
+func (p *docPage) findSections() {
+	texts := headingTag.Split(p.body, -1)[1:]
+	for i, match := range headingTag.FindAllStringSubmatch(p.body, -1) {
+		s := docSection{Address: p.FileName() + "#" + match[2], Heading: plainText(match[3]), Text: plainText(texts[i]), level: match[1]}
+		if i == 0 {
+			p.title = s.Heading
+		}
+		s.Page = p.title
+		p.sections = append(p.sections, s)
+	}
+}
+
+// fill puts the page into the template.
+func (p docPage) fill(template []byte, all []docPage) (page []byte, err error) {
+	page = template
+	for _, part := range [][2]string{
+		{"<title></title>", "<title>" + html.EscapeString(p.title) + " · Glassraft</title>"},
+		{"<!-- navigation -->", p.navigation(all)},
+		{"<!-- text -->", p.body},
+	} {
+		if page, err = textedit.ReplaceOnce(page, part[0], part[1]); err != nil {
+			return nil, err
+		}
+	}
+	return page, nil
+}
+
+// navigation returns the list of all pages by their readers, with the sections of this one.
+func (p docPage) navigation(all []docPage) string {
+	var b strings.Builder
+	readers := ""
+	for _, other := range all {
+		if other.Readers == "" {
+			continue
+		}
+		if other.Readers != readers {
+			readers = other.Readers
+			fmt.Fprintf(&b, "<h2>%s</h2>\n", readers)
+		}
+		if other.Name != p.Name {
+			fmt.Fprintf(&b, "<a href=%q>%s</a>\n", other.FileName(), html.EscapeString(other.title))
+			continue
+		}
+		fmt.Fprintf(&b, "<a href=%q aria-current=\"page\">%s</a>\n", other.FileName(), html.EscapeString(other.title))
+		for _, s := range p.sections {
+			if s.level == "2" {
+				fmt.Fprintf(&b, "<a class=\"section\" href=%q>%s</a>\n", s.Address, html.EscapeString(s.Heading))
+			}
+		}
+	}
+	return b.String()
 }

@@ -1,54 +1,92 @@
 package site
 
 import (
-	"context"
+	"encoding/json"
+	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/site/internal/dist"
+	"glassraft/web"
 )
 
 func TestLinksOfDocPages(t *testing.T) {
 	t.Parallel()
-	for _, row := range []struct{ name, html, want string }{
-		{"a rendered page", `<a href="lessons.md">Writing lessons</a>`, `<a href="lessons.html">Writing lessons</a>`},
-		{"a heading of a rendered page", `<a href="lessons.md#translate">Translate</a>`, `<a href="lessons.html#translate">Translate</a>`},
-		{"a heading in docs", `It is <a href="hosting.md#put-it-on-the-web">on the web</a>.`, `It is on the web.`},
-		{"another file in docs", `See <a href="hosting.md">Hosting</a>.`, `See Hosting.`},
-		{"a link with markup", "<a href=\"driver.md#breaks\">the\n<code>break</code> options</a>", "the\n<code>break</code> options"},
-		{"a lesson", `<a href="../web/lessons/first-election.txt">One</a>`, `<a href="index.html#lesson.first-election">One</a>`},
-		{"another site", `<a href="https://raft.github.io">Raft</a>`, `<a href="https://raft.github.io">Raft</a>`},
+	for link, want := range map[string]string{
+		"lessons.md#translate":              "lessons.html#translate",
+		"../web/lessons/first-election.txt": "index.html#lesson.first-election",
+		"../web/challenges/elect-s1.txt":    "index.html#challenge.elect-s1",
+		"driver/loop.go":                    "driver-source.html#loopgo",
+		"https://raft.github.io":            "https://raft.github.io",
 	} {
-		require.Equal(t, row.want, string(rewriteLinks([]byte(row.html))), row.name)
+		got, err := rewriteLinks(`<a href="` + link + `">`)
+		require.NoError(t, err)
+		require.Equal(t, `<a href="`+want+`">`, got)
+	}
+	for _, link := range []string{"gone.md", "../README.md", "../core/doc.go"} {
+		_, err := rewriteLinks(`<a href="` + link + `">`)
+		require.EqualError(t, err, "the site has nothing for the link to "+link)
 	}
 }
 
-// Each link of the rendered pages leads to a page of the site, an address or a heading.
-func TestDocPagesAreComplete(t *testing.T) {
+// Each link and each result of the search leads to a heading, a lesson or a challenge that the site has.
+func TestEveryLinkOfTheManualWorks(t *testing.T) {
 	t.Parallel()
-	root, err := Root(context.Background())
+	root, err := Root(t.Context())
 	require.NoError(t, err)
-	pages, err := buildDocPages(root, Report{})
+	assets, err := buildDocPages(root, Report{})
 	require.NoError(t, err)
-	links := regexp.MustCompile(`<a href="([^"#]*)`)
-	found := map[string]bool{}
-	require.Len(t, pages, len(dist.DocPageNames))
-	for i, page := range pages {
-		require.Equal(t, dist.DocPageNames[i], page.Name)
-		require.Contains(t, string(page.Data), "<h1 ")
-		for _, anchor := range regexp.MustCompile(`<a href="#([^"]+)"`).FindAllSubmatch(page.Data, -1) {
-			require.Contains(t, string(page.Data), ` id="`+string(anchor[1])+`"`, page.Name)
-		}
-		for _, link := range links.FindAllSubmatch(page.Data, -1) {
-			address := string(link[1])
-			require.True(t, address == "" || regexp.MustCompile(`^https?://`).MatchString(address) || slices.Contains(dist.FixedNames, address), "%s links to %s", page.Name, address)
-			found[page.Name+" "+address] = true
+	files := map[string]string{}
+	for _, a := range assets {
+		files[a.Name] = string(a.Data)
+	}
+	places := []string{"", "course"}
+	for _, l := range web.Lessons() {
+		places = append(places, "lesson."+l.Name)
+	}
+	for _, c := range web.Challenges() {
+		places = append(places, "challenge."+c.Name)
+	}
+	requireWorks := func(from, address string) {
+		switch file, fragment, _ := strings.Cut(address, "#"); {
+		case strings.HasPrefix(address, "https://"):
+		case file == dist.IndexName:
+			require.Contains(t, places, fragment, from)
+		default:
+			page, exists := files[file]
+			if file == "" {
+				page, exists = files[from], true
+			}
+			require.True(t, exists && (fragment == "" || strings.Contains(page, ` id="`+fragment+`"`)), "%s links to %s", from, address)
 		}
 	}
-	for _, want := range []string{"teaching.html lessons.html", "lessons.html scripts.html", "scripts.html lessons.html", "scripts.html language.html", "differences.html language.html"} {
-		require.True(t, found[want], want)
+	for _, name := range dist.DocPageNames {
+		require.Contains(t, files[name], "<h1 ")
+		for _, link := range regexp.MustCompile(`(?:<a[^>]* href|<img src|data-index)="([^"]*)"`).FindAllStringSubmatch(files[name], -1) {
+			requireWorks(name, link[1])
+		}
+	}
+	var sections []docSection
+	require.NoError(t, json.Unmarshal(assets[0].Data, &sections))
+	require.Greater(t, len(sections), len(dist.DocPages))
+	for _, s := range sections {
+		requireWorks("the search", s.Address)
+	}
+}
+
+func TestTheManualHasEveryPageAndItsEarlierAddresses(t *testing.T) {
+	t.Parallel()
+	sources, err := filepath.Glob("../../docs/*.md")
+	require.NoError(t, err)
+	names := []string{"teaching", "lessons", "scripts", "language", "differences", "challenges", "library-faults"} // those of 73d6d2e9
+	for _, source := range slices.DeleteFunc(sources, func(name string) bool { return strings.Contains(name, "README") }) {
+		names = append(names, strings.TrimSuffix(filepath.Base(source), ".md"))
+	}
+	for _, name := range names {
+		require.Contains(t, dist.DocPageNames, name+".html")
 	}
 }

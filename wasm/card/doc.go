@@ -5,4 +5,12 @@
 //
 //	changed, err := cards.Update() // after the run has moved
 //	fmt.Println(cards.Shown().Outcome)
+//
+// The card is about:
+//
+//   - in free play, the current event, while the run is paused; for a heartbeat or a late message, only after a click on it.
+//   - in a lesson, the step's newest decision by the first node that the text names. A step without events keeps the card.
+//   - in a challenge, the move's newest refusal, or else its newest decision.
+//
+// It says "earlier" if the node's role, term, log or voters have changed since.
 package card

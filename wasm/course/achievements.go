@@ -9,7 +9,7 @@ import (
 )
 
 // An achievement is a word for something that the reader has done, such as first-election:answered:4. It is never taken back, so
-// the achievements of two tabs merge without conflicts. docs/formats.md lists the words.
+// the achievements of two tabs merge without conflicts. doc.go lists the words.
 const (
 	readSuffix     = ":read"
 	finishedSuffix = ":finished"

@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/ui"
 )
 
@@ -12,6 +13,10 @@ import (
 func drawHelpDialog(b *ui.Builder, m *app.Model) {
 	b.AddGroup("card", "help"+string(m.Session.Mode().Name()), func() {
 		b.DialogHeader("The picture", "")
+		if ui.IsEnabled(m, action.OpenManual) { // The single file has no manual.
+			row := b.Add("card", "help.manual", "div", "class", "beside")
+			b.Text(row, "help.manual.open", "button", "Help: open the manual", "type", "button", "data-act", string(action.OpenManual), "data-testid", "help-manual")
+		}
 		for i, text := range stageLegend {
 			b.Text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
 		}

@@ -9,6 +9,7 @@ import { interpolateStage } from "./stage-grid.js";
 import { hideProgress, showTitle } from "./status.js";
 import { finishAnimations, holdClicks, markHeldClick, takeOver } from "./takeover.js";
 import { translatePage } from "./translate.js";
+import { storedTheme } from "./stored-theme.js";
 
 /**
  * @typedef {{patch: string, logs: {width: number, patch: string}[], stage: import("./stage-grid.js").StageGrid}} Patches
@@ -40,15 +41,9 @@ export const measureFirstScreen = () => Array.from(
   (region) => ({ name: region.getAttribute("data-measure"), ...contentSize(region) }),
 );
 
-/** Applies the colours of a returning visitor, which wasm/app/settings has stored. */
 const applyStoredTheme = () => {
-  try {
-    const stored = localStorage.getItem("glassraft.settings") ?? "{}";
-    const { theme = "", contrast = false } = /** @type {{theme?: string, contrast?: boolean}} */ (JSON.parse(stored));
-    Object.assign(document.body.dataset, { theme, contrast: contrast ? "high" : "" });
-  } catch {
-    // The page may not use storage.
-  }
+  const { theme = "", contrast = false } = storedTheme();
+  Object.assign(document.body.dataset, { theme, contrast: contrast ? "high" : "" });
 };
 
 /**

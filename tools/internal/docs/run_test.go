@@ -19,12 +19,8 @@ import (
 
 // notRun lists the commands and the languages of blocks that can't run here, and why.
 var notRun = map[string]string{
-	"go run ./tools/glassraft build -o dist -brotli 11":              "takes minutes",
-	"glassraft build -o dist -brotli 11":                             "takes minutes",
-	"glassraft serve -open":                                          "opens a browser; tools/pack tests it",
-	"glassraft play -tla core/testdata/play/play_first_election.txt": "compiles everything; tools/glassraft tests it",
-	"glassraft play -source 128 figure-8-overwritten":                "compiles the traced copy; tools/glassraft tests it",
-	`go run ./tools/bench/web -only "9 nodes"`:                       "measures in a browser",
+	"go run ./tools/glassraft build -o dist -brotli 11": "takes minutes",
+	"glassraft serve -open":                             "opens a browser; tools/pack tests it",
 
 	"html": "is for a browser",
 	"js":   "is for a browser; tools/e2e tests the page's API",

@@ -1,8 +1,6 @@
 package lessons_test
 
 import (
-	"fmt"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -50,14 +48,12 @@ func TestSlowNoChallengeHasAShorterSolution(t *testing.T) {
 	}
 }
 
-// Each impossible challenge is searched to the end, without its budget. docs/challenges.md has the figures.
+// Each impossible challenge is searched to the end, without its budget.
 func TestSlowNoMovesSolveAnImpossibleChallenge(t *testing.T) {
 	if testing.Short() {
 		t.Skip("searches thousands of states")
 	}
 	t.Parallel()
-	doc, err := os.ReadFile("../../../docs/challenges.md")
-	require.NoError(t, err)
 	budget := regexp.MustCompile(`(?m)^budget .*\n`)
 	for _, c := range challengesWithMoves(t) {
 		if !c.parsed.IsImpossible() {
@@ -76,10 +72,7 @@ func TestSlowNoMovesSolveAnImpossibleChallenge(t *testing.T) {
 			weakened, err := find.Solve(t.Context(), parseChallenge(t, strings.ReplaceAll(c.Text, control.old, control.new)), bounds, nil)
 			require.NoError(t, err)
 			require.NotEmpty(t, weakened.Solution, control.words)
-
-			row := fmt.Sprintf("| `%s` | %s | %d | yes | %s | %d |", c.Name, strings.Join(c.parsed.Sources, "; "), searched.States,
-				control.words, len(weakened.Solution))
-			require.True(t, strings.Contains(string(doc), row), "docs/challenges.md lacks the row\n%s", row)
+			t.Logf("%d states; %s, %d moves solve it", searched.States, control.words, len(weakened.Solution))
 		})
 	}
 }

@@ -256,6 +256,7 @@ const (
 	TogglePresenting    ID = "present"
 	BlackScreen         ID = "blank"
 	OpenSpeakerNotes    ID = "notes"
+	OpenManual          ID = "manual"
 	OpenDifferences     ID = "differences"
 	OpenTeachingGuide   ID = "teaching"
 	OpenLicences        ID = "licences"

@@ -108,6 +108,7 @@ var Menus = []Menu{
 			{
 				"Everything",
 				[]MenuItem{
+					{ID: OpenManual},
 					{ID: OpenPalette},
 					{ID: StartIntro, Label: "The first minute again"},
 					{ID: OpenDifferences},

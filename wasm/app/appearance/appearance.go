@@ -68,6 +68,11 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenNotes{}) }),
 		},
 		{
+			ID: action.OpenManual, Label: "Help", MenuTestID: "View", Help: "The manual for students, teachers and engineers",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "help"}) }),
+		},
+		{
 			ID: action.OpenTeachingGuide, Label: "Teaching guide", MenuTestID: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),

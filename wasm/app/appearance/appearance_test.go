@@ -59,6 +59,7 @@ func TestOtherPagesAreLeftToTheBrowser(t *testing.T) {
 	page := apptest.New(t)
 	for id, want := range map[action.ID]browser.Request{
 		action.OpenSpeakerNotes:    browser.OpenNotes{},
+		action.OpenManual:          browser.OpenGuide{Name: "help"},
 		action.OpenDifferences:     browser.OpenGuide{Name: "differences"},
 		action.OpenTeachingGuide:   browser.OpenGuide{Name: "teaching"},
 		action.OpenLicences:        browser.OpenLicences{},

@@ -15,4 +15,12 @@
 //		a.Save() // the browser's answers go to OnStored and OnListed
 //	}
 //	a.EndRun() // before the next StartRun
+//
+// A run that grows is written every two seconds, or less often if writing takes long, and at once when the page is hidden or
+// closed. So a tab that crashes loses only the last events. A duplicated tab continues with a copy of the run.
+//
+// In a challenge, the saved run also has the key attempt: the challenge's script, the moves, how many of them are not undone, the
+// number of hints and the player's name. The page plays these moves again when it opens the run. For a challenge of the course,
+// it goes by the name and takes the course's current script. It keeps one run for each challenge. A result, and a challenge of
+// the course without a move or a hint, are kept only while they are open.
 package autosave

@@ -48,7 +48,7 @@ var courseActions = []action.ID{
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
 	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
 	action.ToggleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
-	action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenChallengeGuide,
+	action.OpenManual, action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenChallengeGuide,
 	action.OpenLicences, action.OpenOfflineSettings,
 }
 

@@ -187,6 +187,7 @@ func drawContents(b *ui.Builder, m *app.Model, page string) {
 	}
 	if ui.IsEnabled(m, action.OpenDifferences) { // The single file has no guide.
 		b.ActionButton(bar, m, action.OpenDifferences, "")
+		b.ActionButton(bar, m, action.OpenManual, "")
 	}
 	b.Control(bar, "course.query", "input", m.Course.Query, "type", "text", "role", "searchbox", "data-input", course.QueryField, "data-testid", course.QueryField,
 		"data-focus", ui.When(m.Course.QueryClears > 0, strconv.Itoa(m.Course.QueryClears)),

@@ -10,4 +10,27 @@
 // Read reports_test.go (what each report must say), then faults_test.go, refusals_test.go and recoveries_test.go (how each fault comes
 // about). operator_test.go then follows the report's advice, and fixes_test.go has the steps that
 // only a person can do, such as correcting a flag.
+//
+// # Faults
+//
+// The faults are real, with these exceptions:
+//
+//   - For a slow disk, SIGSTOP freezes a member inside fdatasync; etcd measures the same, but the whole process stands still.
+//   - For a failing liveness probe, the test sends the SIGTERMs.
+//   - DNS faults and clock drift are only written samples in core/logs/testdata/causes, which make test checks.
+//
+// After a repair, the report about the logs up to then may advise checks and prevention, but no further repair. A healthy cluster
+// goes through a rolling restart, a compaction and a defragmentation, and its report must name no cause.
+//
+// To add a fault, write a function in faults_test.go, refusals_test.go (a start that fails) or recoveries_test.go in
+// core/logs/internal/etcdtest, and a row in reports_test.go there. The logs stay in .build/etcd/logs, or in the folder that LOGS
+// names, as RELEASE/FAULT/MEMBER.log, and those from after the repair in repaired there. -replay checks them again without
+// servers:
+//
+//	go test -tags etcd ./core/logs/internal/etcdtest -run Faults/3.7/wal-damaged -replay
+//
+// The target also looks for each of etcd's own messages, from the table of causes and from core/logs/internal/fact/table.go, in
+// the string literals of etcd, raft and bbolt. It does so for each release that the message is listed for, except 2.2 and 3.0,
+// which the module proxy lacks. core/logs/internal/etcdtest/release.go pins a late patch release of each, and two of 3.4; to
+// support a new release, add it there, and to the ranges in the table of causes.
 package etcdtest

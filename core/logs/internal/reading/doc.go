@@ -10,4 +10,12 @@
 //	for f := range logs.Facts {
 //		fmt.Println(f.Kind, logs.ProcessOf(f).Name)
 //	}
+//
+// # Local times
+//
+// Some lines have a local time without a zone. If a log skips or repeats an hour on a day when North America, Europe, Australia
+// or New Zealand change their clocks, with at most ten minutes of silence around it, the report takes that for daylight saving
+// time and keeps to the old clock. After a longer silence it corrects nothing. It says so in both cases. The journal's short form
+// has no year either, so February has 28 days unless a line or another log shows otherwise. Its month names may be in most
+// European languages, Turkish, Chinese, Japanese or Korean.
 package reading

@@ -14,4 +14,27 @@
 //	for r.Next() {
 //		fmt.Println(r.Record.Line, r.Record.At, string(r.Record.Message))
 //	}
+//
+// # Archives and exports
+//
+//   - Each member of a zip or tar archive is a log of its own, cited as host1/etcd.log:82. Members that are not text are skipped,
+//     and so are etcd's database and write-ahead files, with a note.
+//   - A record in indented JSON is cited by the line of its message.
+//   - A log is reversed if the times at its beginning mostly go back. Stack traces stay with their record.
+//   - Exports as JSON or CSV are sorted by time. Pods and hosts are kept apart if a field names them.
+//
+// Line numbers are those of the file. If all entries are in one line, the numbers count entries instead.
+//
+// # Other programs
+//
+//   - PD writes brackets, JSON, or the text of PD 2, and etcd's own messages count, too. It has one raft group, and an election
+//     timeout of 3 s unless a line states another.
+//   - Docker swarm writes text or JSON. It has one group, and a timeout of 3 s.
+//   - Hyperledger Fabric writes old or new text, or JSON. It has a group for each channel, and a timeout of 5 s.
+//   - Dgraph writes glog. Its groups are the Zeros and the Alphas, with a timeout of 2 s. Older releases have 0.2 s, and their
+//     groups are told apart by their terms, so groups in the same term look like one.
+//   - CockroachDB writes crdb-v1, crdb-v2 or JSON. It has a group for each range, and a timeout of 2 s.
+//
+// If there are more than five groups, those with the most unsuccessful elections get a report. Lines beyond 20,000 pairs of node
+// and group are only counted.
 package record

@@ -24,9 +24,6 @@ const (
 	ServiceWorkerName = "offline.js"
 )
 
-// DocPageNames are the pages that the build renders from files in docs.
-var DocPageNames = []string{"teaching.html", "lessons.html", "scripts.html", "language.html", "differences.html", "challenges.html", "library-faults.html"}
-
 // FixedNames lists all files without a hash in their names. Every site has them.
 var FixedNames = append([]string{
 	IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, PlayerName,

@@ -164,6 +164,7 @@ func isExcluded(source string) bool {
 
 // excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.
 var excluded = append([]string{
-	dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css",
+	dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css", "reading.js",
+	dist.DocIndexSource, dist.DocPictureSource,
 	dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png",
 }, dist.DocPageNames...)

@@ -1,0 +1,159 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/gif"
+	"image/png"
+	"maps"
+	"os"
+	"slices"
+
+	"github.com/chromedp/chromedp"
+)
+
+// The README's animation shows some steps of a lesson.
+const (
+	animationFile  = "tools/screenshots/lesson.gif"
+	animationLink  = "lesson.who-may-lead.2"
+	animationSteps = 7
+
+	animationWidth, animationHeight = 1100, 620
+)
+
+// The delays are in hundredths of a second. The page's clock advances by frameDelay for each frame, so a busy machine gives the same film.
+const (
+	frameDelay = 12
+	restDelay  = 220
+	framesMax  = 60 // for one step
+)
+
+// filmJS lets the page draw only when advance is called, and at the time that it gives.
+const filmJS = `(async () => {
+	await glassraft.ready;
+	await new Promise((done) => setTimeout(done, 1500));
+	let now = performance.now(), waiting = [];
+	performance.now = () => now;
+	window.requestAnimationFrame = (draw) => waiting.push(draw);
+	window.advance = async (ms) => {
+		for (const end = now + ms; now < end;) {
+			now += 20;
+			waiting.splice(0).forEach((draw) => draw(now));
+			await new Promise((done) => setTimeout(done));
+		}
+		return true;
+	};
+	return true;
+})()`
+
+// recordAnimation plays the lesson with Page Down, and writes the film as a GIF.
+func recordAnimation(browser context.Context, url string) error {
+	tab, stop := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
+	defer stop()
+	run := func(script string) error {
+		_, err := chromedp.Run(tab, chromedp.Evaluate[bool](script, chromedp.EvalAwaitPromise))
+		return err
+	}
+	if err := chromedp.Do(tab, chromedp.EmulateViewport(animationWidth, animationHeight), chromedp.Navigate(url+"#"+animationLink)); err != nil {
+		return err
+	}
+	if err := run(filmJS); err != nil {
+		return err
+	}
+	var film film
+	for range animationSteps + 1 {
+		if err := film.recordUntilRest(tab, run); err != nil {
+			return err
+		}
+		if err := run(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true })), true`); err != nil {
+			return err
+		}
+	}
+	var out bytes.Buffer
+	if err := gif.EncodeAll(&out, film.toGIF()); err != nil {
+		return err
+	}
+	fmt.Println(animationFile)
+	return os.WriteFile(animationFile, out.Bytes(), 0o644)
+}
+
+// film holds frames that each differ from the one before.
+type film struct {
+	frames []*image.RGBA
+	delays []int
+}
+
+// recordUntilRest adds frames until the page has stood still for a while.
+func (f *film) recordUntilRest(tab context.Context, run func(script string) error) error {
+	const stillFrames = 6
+	for frames, still := 0, 0; frames < framesMax && still < stillFrames; frames++ {
+		if err := run(fmt.Sprintf("advance(%d)", 10*frameDelay)); err != nil {
+			return err
+		}
+		encoded, err := chromedp.Run(tab, chromedp.CaptureScreenshot())
+		if err != nil {
+			return err
+		}
+		picture, err := png.Decode(bytes.NewReader(encoded))
+		if err != nil {
+			return err
+		}
+		frame := image.NewRGBA(picture.Bounds())
+		draw.Draw(frame, frame.Rect, picture, image.Point{}, draw.Src)
+		if len(f.frames) > 0 && bytes.Equal(frame.Pix, f.frames[len(f.frames)-1].Pix) {
+			still++
+			continue
+		}
+		f.frames, f.delays, still = append(f.frames, frame), append(f.delays, frameDelay), 0
+	}
+	f.delays[len(f.delays)-1] = restDelay
+	return nil
+}
+
+// palette returns the transparent colour, and then the most frequent ones. Of similar colours it takes only one, which leaves room for rare ones.
+func (f *film) palette() color.Palette {
+	counts := map[color.RGBA]int{}
+	for _, frame := range f.frames {
+		for i := 0; i < len(frame.Pix); i += 4 {
+			counts[color.RGBA{frame.Pix[i], frame.Pix[i+1], frame.Pix[i+2], 0xff}]++
+		}
+	}
+	byCount := func(a, b color.RGBA) int {
+		return cmp.Or(counts[b]-counts[a], bytes.Compare([]byte{a.R, a.G, a.B}, []byte{b.R, b.G, b.B}))
+	}
+	palette, taken := color.Palette{color.Transparent}, map[color.RGBA]bool{}
+	for _, c := range slices.SortedFunc(maps.Keys(counts), byCount) {
+		similar := color.RGBA{c.R >> 3, c.G >> 3, c.B >> 3, 0}
+		if !taken[similar] && len(palette) < 256 {
+			palette, taken[similar] = append(palette, c), true
+		}
+	}
+	return palette
+}
+
+// toGIF leaves each pixel transparent that has not changed, which makes the file small.
+func (f *film) toGIF() *gif.GIF {
+	palette, indexes := f.palette(), map[color.RGBA]uint8{}
+	out := &gif.GIF{Delay: f.delays}
+	for n, frame := range f.frames {
+		changes := image.NewPaletted(frame.Rect, palette)
+		for i := range changes.Pix {
+			x, y := i%changes.Stride, i/changes.Stride
+			c := frame.RGBAAt(x, y)
+			if n > 0 && c == f.frames[n-1].RGBAAt(x, y) {
+				continue
+			}
+			if indexes[c] == 0 {
+				indexes[c] = uint8(1 + palette[1:].Index(c))
+			}
+			changes.Pix[i] = indexes[c]
+		}
+		out.Image, out.Disposal = append(out.Image, changes), append(out.Disposal, gif.DisposalNone)
+	}
+	return out
+}
