@@ -68,8 +68,8 @@
 //
 // # Switching off a rule
 //
-// The driver shows the library other values than the real ones, so that it decides as if it lacked a [Rule]. Whenever that
-// changes a decision, the event has the effect [RuleIgnored].
+// The driver shows the library false values, so that it decides as if it lacked a [Rule]. Whenever that changes a decision, the
+// event has the effect [RuleIgnored]. These are the switches, by their names in a script:
 //
 //   - one-vote hides the node's vote and leader during Step.
 //   - vote-log-check puts the voter's last index and term into the request, and last-term-first only its last term.

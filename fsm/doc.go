@@ -19,5 +19,7 @@
 //	response, err = kv.Apply(10, []byte("cas x 4 6"))        // differs: 5
 //	response, err = kv.Apply(10, []byte("set x 1"))          // ErrAlreadyApplied; nothing has changed
 //
+// # JSON
+//
 // To save Sessions as JSON, put them into a named field: a struct that embeds Sessions would be saved as its sessions alone.
 package fsm

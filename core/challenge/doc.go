@@ -20,7 +20,7 @@
 // turns. Each case comes from a short seeded run. The first move is "seed N", which the page chooses again for each attempt. Each
 // further move is like "answer 1 3 2", with the place of one choice for each question.
 //
-// The cases leave out two in which the library and the paper decide differently: a vote request to a node that hasn't voted but
+// Quizzes omit two situations in which the library and the paper decide differently: a vote request to a node that hasn't voted but
 // knows the term's leader, and an append that starts below the receiver's commit index. Where the library ignores a stale request
 // instead of refusing it, and where its heartbeat checks no entry, the reason says so.
 package challenge

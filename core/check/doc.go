@@ -55,23 +55,24 @@
 // of the library from its sources. Where one can do harm, which docs/library-faults.md describes, the checks of the guarantees
 // report it:
 //
-//   - Higher Term: a node ignores a response from outside its configuration, and with CheckQuorum a candidate while it knows a
-//     leader; no harm.
-//   - Pre-Vote First: a pre-vote that was granted for the node's previous campaign counts; harm: a needless election.
-//   - Eligible Candidate: a node campaigns with any number of changes in its log that it doesn't know to be committed; harm: a
-//     lost write.
-//   - Honest Vote Request, Majority Vote: a candidate asks for votes before its term and log are on disk, and can win with the
-//     votes of others alone; harm: a lost write.
-//   - Read Index, Read Majority: a leader whose configuration has one voter answers with its commit index at once; harm: stale
-//     reads after a removal and after a restart.
-//   - Leader Lease, Step Down, Read Majority: a leader with lease-based reads answers at once until it steps down, which can take
-//     two election timeouts; a follower votes inside the lease after a restart or in a hand-over; harm: a stale read.
-//   - Read Majority: a node that leads the same term a second time counts any confirmation; harm: a stale read, after a lost
-//     write or disk.
-//   - One Change: a new leader appends a change before it has committed an entry of its term; no known harm.
-//   - One Change: an empty change with any transition counts as leaving a joint configuration; harm: a panic.
-//   - One Change: any change, with disable-conf-change-validation; harm: that of the change.
-//   - Write Before Answer: a response of an earlier term leaves once a later term is on disk; no harm.
+//   - Higher Term lets a node ignore a response from outside its configuration. With CheckQuorum, it also lets it ignore a
+//     candidate while it knows a leader. That does no harm.
+//   - Pre-Vote First counts a pre-vote that was granted for the node's previous campaign. That can cause a needless election.
+//   - Eligible Candidate lets a node campaign with any number of changes in its log that it doesn't know to be committed. That
+//     can lose a write.
+//   - Honest Vote Request and Majority Vote let a candidate ask for votes before its term and log are on disk, and win with the
+//     votes of others alone. That can lose a write.
+//   - Read Index and Read Majority let a leader whose configuration has one voter answer with its commit index at once. That can
+//     give a stale read after a removal or a restart.
+//   - Leader Lease, Step Down and Read Majority let a leader with lease-based reads answer at once until it steps down, which can
+//     take two election timeouts. They also let a follower vote inside the lease after a restart or in a hand-over. That can give
+//     a stale read.
+//   - Read Majority lets a node that leads the same term a second time count any confirmation. That can give a stale read after a
+//     lost write or disk.
+//   - One Change lets a new leader append a change before it has committed an entry of its term, which does no known harm. It
+//     counts an empty change with any transition as leaving a joint configuration, which can cause a panic. With
+//     disable-conf-change-validation, it allows any change.
+//   - Write Before Answer lets a response of an earlier term leave once a later term is on disk. That does no harm.
 //
 // # The cost of judging answers
 //

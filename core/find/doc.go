@@ -39,8 +39,8 @@
 //
 // # Varied runs
 //
-// The first 15 runs have three nodes and the default options, because their scripts are the shortest. With a break, so do the
-// first 2,000, and they follow the clocks. The others draw these, by their number alone:
+// The first 15 runs have three nodes and the default options, because their scripts are the shortest. With a break, the first
+// 2,000 runs are like that, and none of them is aimed. The other runs derive these settings from their number:
 //
 //   - nodes: three to five: voters, learners, and spare nodes that a change adds later.
 //   - elections: prevote, checkquorum, step-down-on-removal.
@@ -69,14 +69,13 @@
 // # Gaps in the checks
 //
 // [Result.Gaps] and [Result.StepGaps] say which checks were off or undecided. Linearizability is undecided if the requests for
-// one key could have happened in too many orders to try them all. The results that ee4381f saved don't check it once a node has
-// seen a single voter.
+// one key could have happened in too many orders to try them all.
 //
 // # Your own state machine
 //
-// If snapshots differ in their bytes and the world has no State, the states are not compared, except in one case. It catches a
-// Restore that keeps deleted data, even if no answer tells; if your machine does that on purpose, set State. All of this must
-// hold, with the same bytes 200 times in a row:
+// If snapshots differ in their bytes and the world has no State, the states are not compared. One check still runs, for a Restore
+// that keeps deleted data although no answer shows it; if your machine does that on purpose, set State. The check fails if all of
+// this holds, with the same bytes 200 times in a row:
 //
 //   - A new machine that restores a snapshot gives back exactly that snapshot.
 //   - A machine that is one request behind gives back a longer one.
@@ -112,10 +111,10 @@
 // # Searching a challenge
 //
 // States are compared by a 64-bit hash of the nodes, the messages in flight, the requests, the goals and the moves that are left.
-// That hash leaves out timers, backups and random losses. If a challenge depends on those, as recovers does, no two states count
+// That hash leaves out timers, backups and random losses. If a challenge depends on those, as the condition "recovers" does, no two states count
 // as equal, and the search is far slower.
 //
 // [LosingMove] names a move only if it has found a solution from before it, and has tried every sequence of moves after it,
-// within the budget. A check of recovers counts as 500 events of its work. It tries the challenge's solution first, so a shared
+// within the budget. A check of "recovers" counts as 500 events of its work. It tries the challenge's solution first, so a shared
 // copy, which lacks that, can need more work.
 package find

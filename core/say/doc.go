@@ -11,7 +11,7 @@
 //
 // # Writing a text
 //
-// A template that a package's variable fills in, before the catalogue is loaded, stays in English, too. To write:
+// Don't fill in a template in a package-level variable: the catalogue isn't loaded yet. Use these forms:
 //
 //   - a constant: a parameter, field, variable or result of type say.Text, or say.Text("leader").
 //   - a sentence with values: say.Fill("{node} votes for {candidate}.", voter, candidate), or say.Error.

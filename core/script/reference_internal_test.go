@@ -97,7 +97,7 @@ func referenceMarkdown() string {
 	m.paragraph("<!-- Generated from the tables in core/script: go test ./core/script -run TestLanguagePage -rewrite -->")
 	m.paragraph("# The script language")
 	m.paragraph("This page lists every command, option, subject of conditions and break. [Scripts](scripts.md) is the introduction.\n" +
-		"`glassraft play -language` prints the same reference, and `glassraft play -language crash` one topic of it.")
+		"`glassraft play -language` prints the same, apart from the checks of single steps, and `glassraft play -language crash` one topic.")
 	m.paragraph("[Events](#events) · [Many events](#many-events) · [Settings](#settings) · [Output](#output) · [Lessons](#lessons) ·\n" +
 		"[Options](#options-of-the-cluster) · [Conditions](#conditions) · [Breaks](#breaks) · [Rules of Raft](#rules-of-raft) ·\n" +
 		"[Single steps](#checks-of-single-steps)")

@@ -26,7 +26,7 @@
 //
 // # Decisions
 //
-// These are the decisions and their checks, in the library's order:
+// These are the decisions with the short names of their checks, in the library's order:
 //
 //   - a heartbeat, or a message from an old term: term.
 //   - a vote or a pre-vote: term, vote free, last term, length; with CheckQuorum also the leader's lease.

@@ -8,7 +8,7 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 )
 
-// completionSubcommand returns glassraft completion for a program, which need not be complete until it runs.
+// completionSubcommand returns glassraft completion for a program. p is read only when the subcommand runs.
 func completionSubcommand(p *cli.Program) cli.Subcommand {
 	run := func(_ context.Context, shells []string, stdout, _ io.Writer) error {
 		if len(shells) != 1 {
@@ -21,13 +21,13 @@ func completionSubcommand(p *cli.Program) cli.Subcommand {
 		return err
 	}
 	return cli.Subcommand{
-		Name:      "completion",
-		Arguments: "SHELL",
-		Summary:   "print a script with which bash, zsh or fish completes flags, lessons and challenges",
-		Examples:  []cli.Example{{Command: "completion bash", Description: "print the script for bash"}},
-		Details:   completionDetails,
-		Names:     map[string]func() []string{"": func() []string { return cli.Shells }},
-		Prepare:   func(*flag.FlagSet) cli.RunFunc { return run },
+		Name:        "completion",
+		Arguments:   "SHELL",
+		Summary:     "print a script with which bash, zsh or fish completes flags, lessons and challenges",
+		Examples:    []cli.Example{{Command: "completion bash", Description: "print the script for bash"}},
+		Details:     completionDetails,
+		Completions: map[string]func() []string{"": func() []string { return cli.Shells }},
+		Prepare:     func(*flag.FlagSet) cli.RunFunc { return run },
 	}
 }
 

@@ -31,9 +31,9 @@ var gradeSubcommand = cli.Subcommand{
 		{Names: []string{"challenge", "class", "csv", "o"}},
 		{Title: "If a note asks you to choose", Names: []string{"name-column", "id-column", "encoding"}},
 	},
-	Names:   map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": func() []string { return table.Encodings }},
-	Details: gradeDetails,
-	Prepare: prepareGrade,
+	Completions: map[string]func() []string{"challenge": scriptfile.ChallengeNames, "encoding": func() []string { return table.Encodings }},
+	Details:     gradeDetails,
+	Prepare:     prepareGrade,
 }
 
 // gradeDetails is printed below the flags in the help of grade.

@@ -57,8 +57,13 @@ func TestNamesAreListedAndSuggested(t *testing.T) {
 	for _, args := range [][]string{{"play", "first-electon"}, {"find", "-from", "first-electon", "safe"}} {
 		var out, errs strings.Builder
 		require.NotEqual(t, cli.StatusOK, program.Run(t.Context(), args, &out, &errs))
-		require.Contains(t, errs.String(), "(did you mean first-election?)")
+		require.Contains(t, errs.String(), "(did you mean first-election? glassraft list prints all names)")
 	}
+	var errs strings.Builder
+	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"play", "figure-8"}, io.Discard, &errs))
+	require.Contains(t, errs.String(), "did you mean figure-8-overwritten or figure-8-committed?")
+	require.NotContains(t, printed(t, "list", "lessons"), "elect-s1")
+	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"list", "nonsense"}, io.Discard, io.Discard))
 }
 
 func TestBashCompletesFlagsAndNames(t *testing.T) {
@@ -68,11 +73,12 @@ func TestBashCompletesFlagsAndNames(t *testing.T) {
 		"pl":                       "play",
 		"play -sou":                "-source -source-again -source-lines -source-small",
 		"play -why first-e":        "first-election",
+		"find --challenge elect-":  "elect-s1",
 		"find -challenge elect-":   "elect-s1",
 		"find -challenge first-el": "",
 		"grade -encoding sh":       "shift_jis",
 		"logs main.g":              "main.go",
-		"help compl":               "completion",
+		"help fi":                  "find",
 	} {
 		call := "COMP_WORDS=(glassraft " + line + `); COMP_CWORD=$((${#COMP_WORDS[@]}-1)); _glassraft; echo "${COMPREPLY[*]}"`
 		out, err := exec.CommandContext(t.Context(), "bash", "-c", script+call).CombinedOutput()
@@ -85,5 +91,7 @@ func TestZshAndFishGetFlagsAndNames(t *testing.T) {
 	t.Parallel()
 	require.Regexp(t, `'\*-from\[continue[^]']*\]:value:\{compadd -- first-election [^']*; _files\}'`, printed(t, "completion", "zsh"))
 	require.Contains(t, printed(t, "completion", "fish"), "-n '__glassraft_is find' -o from -r -a 'first-election ")
+	require.Regexp(t, `-o campaigns -r -a '' -d 'with -depth: \w`, printed(t, "completion", "fish"))
+	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"completion"}, io.Discard, io.Discard))
 	require.Equal(t, cli.StatusUsage, program.Run(t.Context(), []string{"completion", "csh"}, io.Discard, io.Discard))
 }

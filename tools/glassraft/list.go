@@ -19,9 +19,9 @@ var listSubcommand = cli.Subcommand{
 		{Command: "list", Description: "print all names with their titles"},
 		{Command: "list challenges", Description: "print only the challenges"},
 	},
-	Details: "play, find and grade take these names, and links to the page contain them.",
-	Names:   map[string]func() []string{"": func() []string { return []string{"lessons", "challenges"} }},
-	Prepare: func(*flag.FlagSet) cli.RunFunc { return listCourse },
+	Details:     "play, find and grade take these names, and links to the page contain them.",
+	Completions: map[string]func() []string{"": func() []string { return []string{"lessons", "challenges"} }},
+	Prepare:     func(*flag.FlagSet) cli.RunFunc { return listCourse },
 }
 
 func listCourse(_ context.Context, args []string, stdout, _ io.Writer) error {

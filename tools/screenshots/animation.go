@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"image"
 	"image/color"
@@ -26,14 +27,14 @@ const (
 	animationWidth, animationHeight = 1100, 620
 )
 
-// The delays are in hundredths of a second. The page's clock advances by frameDelay for each frame, so a busy machine gives the same film.
+// The delays are in hundredths of a second. The page's clock advances by frameDelay for each frame, however long its screenshot takes.
 const (
 	frameDelay = 12
 	restDelay  = 220
 	framesMax  = 60 // for one step
 )
 
-// filmJS lets the page draw only when advance is called, and at the time that it gives.
+// filmJS replaces the page's clock and animation frames, so that only advance moves them.
 const filmJS = `(async () => {
 	await glassraft.ready;
 	await new Promise((done) => setTimeout(done, 1500));
@@ -65,17 +66,20 @@ func recordAnimation(browser context.Context, url string) error {
 	if err := run(filmJS); err != nil {
 		return err
 	}
-	var film film
-	for range animationSteps + 1 {
-		if err := film.recordUntilRest(tab, run); err != nil {
+	var recorded film
+	if err := recorded.recordUntilRest(tab, run); err != nil {
+		return err
+	}
+	for range animationSteps {
+		if err := run(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true })), true`); err != nil {
 			return err
 		}
-		if err := run(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true })), true`); err != nil {
+		if err := recorded.recordUntilRest(tab, run); err != nil {
 			return err
 		}
 	}
 	var out bytes.Buffer
-	if err := gif.EncodeAll(&out, film.toGIF()); err != nil {
+	if err := gif.EncodeAll(&out, recorded.toGIF()); err != nil {
 		return err
 	}
 	fmt.Println(animationFile)
@@ -91,7 +95,11 @@ type film struct {
 // recordUntilRest adds frames until the page has stood still for a while.
 func (f *film) recordUntilRest(tab context.Context, run func(script string) error) error {
 	const stillFrames = 6
-	for frames, still := 0, 0; frames < framesMax && still < stillFrames; frames++ {
+	before := len(f.frames)
+	for frames, still := 0, 0; still < stillFrames; frames++ {
+		if frames == framesMax {
+			return errors.New("the lesson doesn't come to rest")
+		}
 		if err := run(fmt.Sprintf("advance(%d)", 10*frameDelay)); err != nil {
 			return err
 		}
@@ -110,6 +118,9 @@ func (f *film) recordUntilRest(tab context.Context, run func(script string) erro
 			continue
 		}
 		f.frames, f.delays, still = append(f.frames, frame), append(f.delays, frameDelay), 0
+	}
+	if len(f.frames) == before {
+		return errors.New("the lesson doesn't go on")
 	}
 	f.delays[len(f.delays)-1] = restDelay
 	return nil

@@ -7,5 +7,5 @@
 //
 // It builds the site, serves it on a free port and drives a headless Chromium. It
 // doesn't compare pictures. Read scenarios.go for the list of names, main.go for how
-// the pictures are taken.
+// the pictures are taken, and animation.go for the film.
 package main

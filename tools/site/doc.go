@@ -19,10 +19,13 @@
 //	root, err := site.Root(ctx)
 //	report, err := site.Build(ctx, "dist", site.Options{Root: root, Brotli: site.BrotliDefault})
 //
-// While the first program loads, a link to a lesson or a challenge of the course already shows its first screen, from the folder
-// first. The last click on it takes effect once the program runs. A link to a later step shows only the title meanwhile, and a
-// quiz its title and task, because its messages are random.
+// # First screens and failures
 //
-// The build fails if a module of the programs has no licence, or a link in the manual leads to nothing in the site (docpages.go).
-// If it is interrupted, the folder holds either the old site or the new one.
+// While the first program loads, a link to a lesson or a challenge of the course already shows its first screen, from the folder
+// "first". A click on that screen takes effect once the program runs. A link to a later step shows only the title meanwhile, and
+// a quiz its title and task, because its messages are random.
+//
+// The build fails if a module of the programs has no licence, or if the manual (docpages.go) links to a page or a kind of file
+// that the site lacks (doclinks.go). A test checks the headings and lessons that links name. After an interrupted build, the
+// folder holds either the old site or the new one.
 package site

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"glassraft/tools/site/internal/dist"
 )
@@ -51,4 +52,25 @@ func siteAddress(link string) (address string, found bool) {
 		}
 	}
 	return link, false
+}
+
+// formerAnchors lists, for the address of a heading, the anchors of the sections that it has taken over. Other sites may link to them.
+var formerAnchors = map[string][]string{
+	"teaching.html#teaching-and-grading":     {"teaching-with-glassraft"},
+	"teaching.html#supported-formats":        {"what-you-can-hand-to-it"},
+	"lessons.html#writing-lessons":           {"lessons"},
+	"lessons.html#the-parts-of-a-lesson":     {"explain-wrong-answers"},
+	"challenges.html#writing-challenges":     {"challenges"},
+	"challenges.html#the-courses-challenges": {"the-impossible-ones"},
+}
+
+// keepFormerAnchors adds the former anchors to the page's headings.
+func (p *docPage) keepFormerAnchors() {
+	for _, s := range p.sections {
+		_, anchor, _ := strings.Cut(s.Address, "#")
+		start := ` id="` + anchor + `">`
+		for _, former := range formerAnchors[s.Address] {
+			p.body = strings.Replace(p.body, start, start+`<span id="`+former+`"></span>`, 1)
+		}
+	}
 }

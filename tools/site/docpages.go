@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark"
@@ -68,13 +69,16 @@ func buildDocPages(root string, assets Report) ([]dist.Asset, error) {
 		return nil, fmt.Errorf("site: %w", err)
 	}
 	files := []dist.Asset{dist.Hashed(dist.DocIndexSource, index), dist.Hashed(dist.DocPictureSource, picture)}
-	own := Report{Files: []File{{Name: files[0].Name, Source: files[0].Source}, {Name: files[1].Name, Source: files[1].Source}}}
+	assets.Files = slices.Clone(assets.Files)
+	for _, file := range files {
+		assets.Files = append(assets.Files, File{Name: file.Name, Source: file.Source})
+	}
 	for _, p := range pages {
 		page, err := p.fill(template, pages)
 		if err != nil {
 			return nil, fmt.Errorf("site: %s: %w", p.FileName(), err)
 		}
-		files = append(files, dist.Fixed(p.FileName(), fillFileNames(fillFileNames(page, own), assets)))
+		files = append(files, dist.Fixed(p.FileName(), fillFileNames(page, assets)))
 	}
 	return files, nil
 }
@@ -95,6 +99,7 @@ func readDocPage(root string, listed dist.DocPage) (docPage, error) {
 		return docPage{}, err
 	}
 	p.findSections()
+	p.keepFormerAnchors()
 	// A table may be wider than a phone, and the keyboard must be able to scroll it.
 	p.body = strings.NewReplacer("<table>", `<div class="table" tabindex="0"><table>`, "</table>", "</table></div>").Replace(p.body)
 	return p, nil
@@ -106,6 +111,9 @@ func readMarkdown(folder, name string) ([]byte, error) {
 		return os.ReadFile(filepath.Join(folder, name+".md"))
 	}
 	files, err := filepath.Glob(filepath.Join(folder, "driver", "*.go"))
+	if err != nil {
+		return nil, err
+	}
 	text := []byte("# The example driver's source\n\n[Writing a driver](driver.md) explains these files.\n")
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {
@@ -117,7 +125,7 @@ func readMarkdown(folder, name string) ([]byte, error) {
 		}
 		text = fmt.Appendf(text, "\n## %s\n\n```go\n%s```\n", filepath.Base(file), source)
 	}
-	return text, err
+	return text, nil
 }
 
 func plainText(markup string) string {
@@ -151,17 +159,17 @@ func (p docPage) fill(template []byte, all []docPage) (page []byte, err error) {
 	return page, nil
 }
 
-// navigation returns the list of all pages by their readers, with the sections of this one.
+// navigation returns the list of all pages in their groups, with the sections of this one.
 func (p docPage) navigation(all []docPage) string {
 	var b strings.Builder
-	readers := ""
+	group := ""
 	for _, other := range all {
-		if other.Readers == "" {
+		if other.Group == "" {
 			continue
 		}
-		if other.Readers != readers {
-			readers = other.Readers
-			fmt.Fprintf(&b, "<h2>%s</h2>\n", readers)
+		if other.Group != group {
+			group = other.Group
+			fmt.Fprintf(&b, "<h2>%s</h2>\n", group)
 		}
 		if other.Name != p.Name {
 			fmt.Fprintf(&b, "<a href=%q>%s</a>\n", other.FileName(), html.EscapeString(other.title))

@@ -2,6 +2,7 @@ package site
 
 import (
 	"encoding/json"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -33,7 +34,7 @@ func TestLinksOfDocPages(t *testing.T) {
 	}
 }
 
-// Each link and each result of the search leads to a heading, a lesson or a challenge that the site has.
+// Each link, each result of the search and each released address leads to a heading, a lesson or a challenge that the site has.
 func TestEveryLinkOfTheManualWorks(t *testing.T) {
 	t.Parallel()
 	root, err := Root(t.Context())
@@ -76,17 +77,18 @@ func TestEveryLinkOfTheManualWorks(t *testing.T) {
 	for _, s := range sections {
 		requireWorks("the search", s.Address)
 	}
+	released, err := os.ReadFile("testdata/released-addresses.txt")
+	require.NoError(t, err)
+	for address := range strings.FieldsSeq(string(released)) {
+		requireWorks("another site", address)
+	}
 }
 
-func TestTheManualHasEveryPageAndItsEarlierAddresses(t *testing.T) {
+func TestTheManualHasEveryPage(t *testing.T) {
 	t.Parallel()
 	sources, err := filepath.Glob("../../docs/*.md")
 	require.NoError(t, err)
-	names := []string{"teaching", "lessons", "scripts", "language", "differences", "challenges", "library-faults"} // those of 73d6d2e9
 	for _, source := range slices.DeleteFunc(sources, func(name string) bool { return strings.Contains(name, "README") }) {
-		names = append(names, strings.TrimSuffix(filepath.Base(source), ".md"))
-	}
-	for _, name := range names {
-		require.Contains(t, dist.DocPageNames, name+".html")
+		require.Contains(t, dist.DocPageNames, strings.TrimSuffix(filepath.Base(source), ".md")+".html")
 	}
 }

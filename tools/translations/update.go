@@ -93,8 +93,10 @@ func update(folder string, wanted map[string][]po.Message, report io.Writer) err
 		if len(missing) > 0 {
 			fmt.Fprintf(report, "%s: %d of %d missing or fuzzy\n", path, len(missing), len(wanted[file]))
 		}
-		for _, text := range missing {
-			fmt.Fprintf(report, "\t%q\n", text)
+		if isBegun := len(missing) < len(wanted[file]); isBegun { // Otherwise a new language would print thousands of lines.
+			for _, text := range missing {
+				fmt.Fprintf(report, "\t%q\n", text)
+			}
 		}
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 			return err

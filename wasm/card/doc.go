@@ -6,6 +6,8 @@
 //	changed, err := cards.Update() // after the run has moved
 //	fmt.Println(cards.Shown().Outcome)
 //
+// # Scopes
+//
 // The card is about:
 //
 //   - in free play, the current event, while the run is paused; for a heartbeat or a late message, only after a click on it.

@@ -53,7 +53,8 @@ const addSearch = () => {
     const scored = (sections ?? []).map((section) => ({ section, score: scoreOf(section, words) })).filter(({ score }) => score > 0);
     scored.sort((a, b) => b.score - a.score);
     list.replaceChildren(...scored.slice(0, RESULTS_MAX).map(({ section }) => resultFor(section, words[0])));
-    status.textContent = scored.length === 1 ? "1 section" : `${scored.length} sections`;
+    const count = scored.length === 1 ? "1 section" : `${scored.length} sections`;
+    status.textContent = scored.length > RESULTS_MAX ? `The best ${RESULTS_MAX} of ${count}` : count;
     if (sections === undefined) {
       index = undefined; // The next key tries again.
       status.textContent = "The search could not be loaded.";
@@ -61,13 +62,19 @@ const addSearch = () => {
     results.hidden = words.length === 0;
   };
   field.addEventListener("input", search);
-  field.addEventListener("keydown", (event) => {
-    if (event.key === "Enter") {
+  field.addEventListener("keydown", async (event) => {
+    if (event.key === "Enter" && field.value.trim() !== "") {
+      await search();
       list.querySelector("a")?.click();
     }
   });
   document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") {
+      results.hidden = true;
+    }
+  });
+  document.addEventListener("focusin", (event) => {
+    if (!field.parentElement?.contains(/** @type {Node} */ (event.target))) {
       results.hidden = true;
     }
   });

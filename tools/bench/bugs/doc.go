@@ -13,7 +13,7 @@
 // # Results
 //
 // Each search has one core, 1,000 runs and 20 seconds of processor time, which include shrinking. It looks for "not safe or
-// any.panic != none", and for "not recovers" if that finds nothing.
+// any.panic != none", and for "not recovers" if that finds nothing. Each row ends in one of these:
 //
 //   - A rule, a property or a panic: the printed script reaches this with the bug, and no violation without it.
 //   - MISSED: no run met the condition.
@@ -53,5 +53,5 @@
 //   - put: any Go code to put in their place, or nothing; it must leave no variable unused, and can use only the file's imports.
 //
 // A bug may have several pairs of find and put, which apply in order, and several in. If an entry doesn't fit the library or
-// doesn't compile, the target stops and names it.
+// doesn't compile, make find-bugs stops and names it.
 package main

@@ -89,6 +89,23 @@ func TestSpeakerNotesMeetWCAG(t *testing.T) {
 	}
 }
 
+// TestManualMeetsWCAG checks pages of the manual with a picture, tables and code, while the search shows its results.
+func TestManualMeetsWCAG(t *testing.T) {
+	t.Parallel()
+	for _, screen := range screens {
+		t.Run(screen.name, func(t *testing.T) {
+			tab := harness.NewTab(t, nil)
+			emulate(t, tab, screen, "light")
+			for _, page := range []string{"page.html", "scripts.html"} {
+				tab.Navigate(t, tab.URL+page)
+				e2e.Evaluate[bool](t, tab, `(field => (field.value = "gradebook", field.dispatchEvent(new Event("input"))))(document.querySelector("#search-field"))`)
+				tab.WaitUntil(t, `!document.querySelector("#search-results").hidden`)
+				auditBothSchemes(t, tab)
+			}
+		})
+	}
+}
+
 // openPage opens the page in a new tab.
 func openPage(t *testing.T, on screen, scheme string) *e2e.Tab {
 	t.Helper()

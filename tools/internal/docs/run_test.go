@@ -80,6 +80,9 @@ func (r *runner) faults(page string) []string {
 			file := filepath.Join(r.tree, "script.txt")
 			require.NoError(r.t, os.WriteFile(file, []byte(s.text), 0o644))
 			try(s.line, r.shell("glassraft play "+file))
+			if isLessonOrChallenge := strings.Contains(s.text, "\nlevel "); isLessonOrChallenge {
+				try(s.line, r.shell("glassraft play -lesson "+file))
+			}
 		case "flags":
 			try(s.line, r.shell("glassraft "+s.text+" -h"))
 		case "command":

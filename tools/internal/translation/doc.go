@@ -7,9 +7,11 @@
 //
 //	catalogues, faults := translation.Catalogues(os.DirFS("web"))
 //
+// # The files
+//
 // Each language has these files in web/translations:
 //
-//   - engine.po: those of core: explanations, the story, the checks and the moves of challenges.
+//   - engine.po: the texts of core: explanations, the story, the checks and the moves of challenges.
 //   - page.po: the rest of the page: buttons, panels, dialogs, chapters, figures, and the introductions to etcd/raft's scripts.
 //   - source.po: the tab Source, with the titles and descriptions of the scripts that it offers.
 //   - lessons/NAME.po, challenges/NAME.po: one lesson or challenge; the introduction is the lesson intro.

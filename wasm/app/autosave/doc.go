@@ -16,6 +16,8 @@
 //	}
 //	a.EndRun() // before the next StartRun
 //
+// # What is saved, and when
+//
 // A run that grows is written every two seconds, or less often if writing takes long, and at once when the page is hidden or
 // closed. So a tab that crashes loses only the last events. A duplicated tab continues with a copy of the run.
 //

@@ -9,6 +9,8 @@
 //	found := mention.Find("S1 sends x = 5 to S2 in an append request.", mention.Statement, frame)
 //	fmt.Println(found.Nodes, found.Entries, found.Messages)
 //
+// # Topics
+//
 // A lesson shows the same parts in every step: the logs if a text or an answer mentions a log, an entry, an index, a write,
 // appending, committing or a snapshot; the trays if it mentions applying, a state machine, a value, or what x, y or z is; and the
 // client if it mentions a client or a reply, and the lesson has a request.

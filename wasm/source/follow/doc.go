@@ -11,10 +11,12 @@
 //	f.Use(h, lastEvent)
 //	journey := f.Journey(event, 0, follow.Near) // of follow.Messages(event)[0]
 //
+// # Limits and Readys
+//
 // If a message stays in its sender for more than 256 events, as when a disk hangs, "Look further" searches 4,096. Beyond that,
 // its stop says "not found".
 //
-// An event that takes a Ready shows that one, and an event of the append or apply thread the Ready that asked for its work. Any
+// For an event that takes a Ready, the tab shows that one, and for an event of the append or apply thread the Ready that asked for its work. Any
 // other event shows the Ready that the node would hand out if its driver asked at once. The real one may hold more, because other
 // events can come first.
 package follow

@@ -13,10 +13,12 @@
 //		saved := script.Save(hit.History())
 //	}
 //
-// It plays the first 600 events of each run. It prefers lessons, short runs and early events, and offers a run with a break or
+// # The known runs
+//
+// The index plays the first 600 events of each run. It prefers lessons, short runs and early events, and offers a run with a break or
 // without a rule only if no other will do.
 //
-// To reach another line, add a script with a title, one say that tells what it shows, and an expect that checks it. This prints
+// To reach another line, add a script with a title, one "say" that tells what it shows, and an "expect" that checks it. This prints
 // the share of the library's statements that some run reaches, and lists the others:
 //
 //	go test ./wasm/source -run TestReachShare -v -unreached

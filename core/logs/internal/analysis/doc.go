@@ -47,13 +47,13 @@
 // If a file mixes members without naming the writer of each line, warnings that may only be symptoms count as unexplained, and
 // the end of a process is attributed to nobody.
 //
-// # Harmless lines
+// # Unexplained lines
 //
-// A line is understood if it is known to be harmless, or comes with an incident, such as a broken connection while that peer is
-// down.
+// A report lists the warnings and errors that it can't explain. A line is explained if it is known to be harmless, or comes with
+// an incident, such as a broken connection while that peer is down.
 //
 // Lines that differ only in numbers, ids, addresses, paths or quoted text count as one kind, with ... where they differ. Unknown
-// lines without a level count, too: a Go panic, plain text among JSON, and the journal's lines up to etcd 3.4. So do dropped
+// lines without a level are listed, too: a Go panic, plain text among JSON, and the journal's lines up to etcd 3.4. So are dropped
 // requests and rejected connections, which are logged at the level info. Slow requests below a second and slightly late
 // heartbeats are harmless as long as no stretch of time has more than ten of each, plus one for each of its minutes.
 package analysis

@@ -22,15 +22,13 @@
 // After a repair, the report about the logs up to then may advise checks and prevention, but no further repair. A healthy cluster
 // goes through a rolling restart, a compaction and a defragmentation, and its report must name no cause.
 //
-// To add a fault, write a function in faults_test.go, refusals_test.go (a start that fails) or recoveries_test.go in
-// core/logs/internal/etcdtest, and a row in reports_test.go there. The logs stay in .build/etcd/logs, or in the folder that LOGS
-// names, as RELEASE/FAULT/MEMBER.log, and those from after the repair in repaired there. -replay checks them again without
-// servers:
+// To add a fault, write a function in faults_test.go, refusals_test.go (a start that fails) or recoveries_test.go, and a row in
+// reports_test.go. The logs stay in .build/etcd/logs, or in the folder that LOGS names, as RELEASE/FAULT/MEMBER.log. Those from
+// after the repair are in the subfolder "repaired". -replay checks them again without servers:
 //
 //	go test -tags etcd ./core/logs/internal/etcdtest -run Faults/3.7/wal-damaged -replay
 //
-// The target also looks for each of etcd's own messages, from the table of causes and from core/logs/internal/fact/table.go, in
-// the string literals of etcd, raft and bbolt. It does so for each release that the message is listed for, except 2.2 and 3.0,
-// which the module proxy lacks. core/logs/internal/etcdtest/release.go pins a late patch release of each, and two of 3.4; to
-// support a new release, add it there, and to the ranges in the table of causes.
+// The search for known messages covers the string literals of etcd, raft and bbolt, in each release that a message is listed for,
+// except 2.2 and 3.0, which the module proxy lacks. release.go pins a late patch release of each, and two of 3.4. To support a
+// new release, add it there, and to the ranges in the table of causes.
 package etcdtest

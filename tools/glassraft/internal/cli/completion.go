@@ -15,9 +15,9 @@ type completion struct {
 	flags []*flag.Flag
 }
 
-// words returns the names for the value of a flag, or for the arguments if it is "". They need no quoting.
+// words returns the names for the value of a flag, or for the arguments if flagName is empty. They need no quoting.
 func (c completion) words(flagName string) string {
-	if names := c.Names[flagName]; names != nil {
+	if names := c.Completions[flagName]; names != nil {
 		return strings.Join(names(), " ")
 	}
 	return ""
@@ -25,7 +25,7 @@ func (c completion) words(flagName string) string {
 
 // Completion returns the script with which a shell completes the program's command lines.
 func (p Program) Completion(shell string) (string, error) {
-	help := Subcommand{Name: "help", Summary: "show the examples and flags of a subcommand", Names: map[string]func() []string{"": p.names}}
+	help := Subcommand{Name: "help", Summary: "show the examples and flags of a subcommand", Completions: map[string]func() []string{"": p.names}}
 	var all []completion
 	for _, s := range p.Subcommands {
 		flags := flag.NewFlagSet(s.Name, flag.ContinueOnError)
@@ -46,11 +46,10 @@ func (p Program) Completion(shell string) (string, error) {
 	return "", UsageError("unknown shell %q (legal: %s)", shell, strings.Join(Shells, ", "))
 }
 
-// summaryOf returns the first clause of a description, without the characters that mean something to a shell.
+// summaryOf returns a description up to its first semicolon or full stop, without the characters that mean something to a shell.
 func summaryOf(text string) string {
-	if end := strings.IndexAny(text, ":;"); end >= 0 {
-		text = text[:end]
-	}
+	text, _, _ = strings.Cut(text, "; ")
+	text, _, _ = strings.Cut(text, ". ")
 	return strings.NewReplacer("`", "", "'", "’", `"`, "", "[", "(", "]", ")", `\`, "", "$", "").Replace(text)
 }
 
@@ -76,10 +75,11 @@ func bashCompletion(all []completion) string {
 const bashScript = `_glassraft() {
   local current=${COMP_WORDS[COMP_CWORD]} words file
   if [[ $COMP_CWORD == 1 ]]; then
+    compopt +o filenames 2>/dev/null # A folder may have the name of a subcommand.
     COMPREPLY=($(compgen -W '%s' -- "$current"))
     return
   fi
-  case "${COMP_WORDS[1]} ${COMP_WORDS[COMP_CWORD-1]} $current" in
+  case "${COMP_WORDS[1]} ${COMP_WORDS[COMP_CWORD-1]/#--/-} $current" in
 %s  esac
   COMPREPLY=($(compgen -W "$words" -- "$current"))
   while IFS= read -r file; do

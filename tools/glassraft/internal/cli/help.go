@@ -18,7 +18,7 @@ func (p Program) printHelp(w io.Writer) {
 	for _, s := range p.Subcommands {
 		fmt.Fprintf(w, "  %-10s %s\n", s.Name, s.Summary)
 	}
-	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags. The manual is under Help on the page.\n", p.Invocation)
+	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags. The page has the manual, under View > Help.\n", p.Invocation)
 }
 
 func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagSet) {
@@ -50,19 +50,25 @@ func describeFlag(f *flag.Flag) string {
 	return fmt.Sprintf("  -%s\n      %s\n", strings.TrimSpace(f.Name+" "+value), usage)
 }
 
-// flagGroups returns all flags in the order of the help. Those that are in no group join the last one.
+// flagGroups returns all flags in the order of the help. Those that are in no group come last.
 func (s Subcommand) flagGroups(flags *flag.FlagSet) []FlagGroup {
 	groups := slices.Clone(s.FlagGroups)
+	var others []string
 	flags.VisitAll(func(f *flag.Flag) {
 		if slices.ContainsFunc(groups, func(g FlagGroup) bool { return slices.Contains(g.Names, f.Name) }) {
 			return
 		}
-		if len(groups) == 0 {
-			groups = []FlagGroup{{}}
-		}
-		last := &groups[len(groups)-1]
-		last.Names = append(slices.Clip(last.Names), f.Name)
+		others = append(others, f.Name)
 	})
+	switch last := len(groups) - 1; {
+	case len(others) == 0:
+	case last < 0:
+		groups = append(groups, FlagGroup{Names: others})
+	case groups[last].Title == "":
+		groups[last].Names = slices.Concat(groups[last].Names, others)
+	default:
+		groups = append(groups, FlagGroup{Title: "Other flags", Names: others})
+	}
 	return groups
 }
 

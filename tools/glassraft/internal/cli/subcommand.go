@@ -16,9 +16,9 @@ type Subcommand struct {
 	Examples  []Example
 	// FlagGroups are the flags that the help lists first; the others follow in alphabetical order.
 	FlagGroups []FlagGroup
-	// Names lists what a shell offers besides files: by flag for its value, and under "" for the arguments.
-	Names   map[string]func() []string
-	Details string // paragraphs that the subcommand's help wraps and prints below the flags; may be empty
+	// Completions lists what a shell offers besides files: by flag for its value, and under "" for the arguments.
+	Completions map[string]func() []string
+	Details     string // paragraphs that the subcommand's help wraps and prints below the flags; may be empty
 	// RunsUntilSignal is true if a signal is the normal way to end the subcommand.
 	RunsUntilSignal bool
 	// Prepare declares the flags and returns the function to call once they are parsed.

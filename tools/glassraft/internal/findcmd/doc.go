@@ -17,8 +17,8 @@
 //	glassraft find -runs 10000000 -shard "$SLURM_ARRAY_TASK_ID/100" -save "results-$SLURM_ARRAY_TASK_ID.ndjson" -resume 'not safe'
 //	test $? -le 1  # 1 means that a run was found
 //
-// This is the same as an indexed job of Kubernetes 1.33 or later. The image must contain the command and a shell, which that of
-// make package lacks. The claim of the volume must have the access mode ReadWriteMany.
+// This is the same as an indexed job of Kubernetes 1.33 or later. The image must contain the command and a shell; the image from
+// make package has no shell. The PersistentVolumeClaim must have the access mode ReadWriteMany.
 //
 //	apiVersion: batch/v1
 //	kind: Job

@@ -36,9 +36,9 @@ var Subcommand = cli.Subcommand{
 		{Title: "Try every order instead", Names: []string{"challenge", "depth", "campaigns", "proposals", "crashes"}},
 		{Title: "Cores, machines and interruptions", Names: []string{"cores", "shard", "save", "resume", "merge"}},
 	},
-	Names:   map[string]func() []string{"from": scriptfile.Names, "challenge": scriptfile.ChallengeNames},
-	Details: findDetails,
-	Prepare: prepareFind,
+	Completions: map[string]func() []string{"from": scriptfile.Names, "challenge": scriptfile.ChallengeNames},
+	Details:     findDetails,
+	Prepare:     prepareFind,
 }
 
 // findDetails is printed below the flags in the help of find.

@@ -40,7 +40,7 @@ func plainAdvice(a, b shardResults) string {
 	if strings.Contains(a.World, " vary=") == strings.Contains(b.World, " vary=") {
 		return ""
 	}
-	return "; only one of them varies its runs (do the missing shards with -plain)"
+	return "; only one of them varies its runs (the other was saved with -plain or by an earlier release: add shards to it with -plain)"
 }
 
 // combineShards returns the combined results of all shards. It warns about shards that are missing or unfinished.

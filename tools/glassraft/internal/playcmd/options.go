@@ -29,9 +29,9 @@ var Subcommand = cli.Subcommand{
 		{Title: "Write scripts, lessons and challenges", Names: []string{"language", "rewrite", "lesson", "words"}},
 		{Title: "Export a run", Names: []string{"trace", "history", "shiviz", "tla"}},
 	},
-	Names:   map[string]func() []string{"": scriptfile.Names},
-	Details: playDetails,
-	Prepare: preparePlay,
+	Completions: map[string]func() []string{"": scriptfile.Names},
+	Details:     playDetails,
+	Prepare:     preparePlay,
 }
 
 // playDetails is printed below the flags in the help of play.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"glassraft/core/challenge"
@@ -104,8 +105,8 @@ func Content(name string, stdin io.Reader) (string, error) {
 			if text, found := builtInLesson(name); found {
 				return text, nil
 			}
-			if nearest, found := script.Nearest(name, Names()); found {
-				err = fmt.Errorf("%w (did you mean %s?)", err, nearest)
+			if meant := namesLike(strings.TrimSuffix(name, ".txt")); len(meant) > 0 {
+				err = fmt.Errorf("%w (did you mean %s? glassraft list prints all names)", err, strings.Join(meant, " or "))
 			}
 		}
 		if err != nil {
@@ -120,6 +121,19 @@ func Content(name string, stdin io.Reader) (string, error) {
 	}
 	rest, err := io.ReadAll(io.LimitReader(from, script.SaveBytesMax-script.BytesMax))
 	return string(text) + string(rest), err
+}
+
+// namesLike returns the few lessons and challenges whose names begin with a name, or else the nearest one.
+func namesLike(name string) []string {
+	const namesMax = 3
+	longer := slices.DeleteFunc(Names(), func(each string) bool { return !strings.HasPrefix(each, name) })
+	if len(longer) > 0 && len(longer) <= namesMax {
+		return longer
+	}
+	if nearest, found := script.Nearest(name, Names()); found {
+		return []string{nearest}
+	}
+	return nil
 }
 
 // Names returns the names of the course's lessons and challenges.

@@ -2,8 +2,8 @@ package dist
 
 // DocPage is a page of the manual, which the build renders from a file in docs.
 type DocPage struct {
-	Name    string // of the file, without its extension
-	Readers string // its heading in the navigation; "" if it is not listed there
+	Name  string // of the file, without its extension
+	Group string // its heading in the navigation; "" if it is not listed there
 }
 
 // FileName returns the page's name in the site.
