@@ -47,7 +47,7 @@ const addSearch = () => {
   /** @type {Promise<Section[]> | undefined} */
   let index;
   const search = async () => {
-    index ??= fetch(String(field.dataset.index)).then((response) => response.json());
+    index ??= /** @type {Promise<Section[]>} */ (fetch(String(field.dataset.index)).then((response) => response.json()));
     const sections = await index.catch(() => undefined);
     const words = field.value.toLowerCase().split(/\s+/).filter(Boolean);
     const scored = (sections ?? []).map((section) => ({ section, score: scoreOf(section, words) })).filter(({ score }) => score > 0);
@@ -61,11 +61,10 @@ const addSearch = () => {
     }
     results.hidden = words.length === 0;
   };
-  field.addEventListener("input", search);
-  field.addEventListener("keydown", async (event) => {
+  field.addEventListener("input", () => void search());
+  field.addEventListener("keydown", (event) => {
     if (event.key === "Enter" && field.value.trim() !== "") {
-      await search();
-      list.querySelector("a")?.click();
+      void search().then(() => list.querySelector("a")?.click());
     }
   });
   document.addEventListener("keydown", (event) => {
