@@ -44,8 +44,8 @@ func (w World) hasChosenCluster() bool { return !w.hasDefaultOptions() || w.isPa
 // skipsKnownFaults reports whether a search of this world passes over the library's known faults.
 func (w World) skipsKnownFaults() bool { return w.SkipKnownFaults && !w.hasChosenCluster() }
 
-// skipsDeadEnd reports whether a search passes over the known fault at which a run is stuck, although the user has chosen the cluster. The
-// search brings these about itself, with ordinary changes of the membership. They count only if the cluster is stuck from the start.
+// skipsDeadEnd reports whether to ignore a run that is stuck because of a known fault, even in a cluster that the user chose. The search
+// causes these faults itself, with ordinary membership changes, so they count only if the cluster was stuck from the start.
 func (w World) skipsDeadEnd(r *Run) bool {
 	if !w.SkipKnownFaults || r.stuck().Fault == "" {
 		return false

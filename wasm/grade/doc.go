@@ -10,11 +10,8 @@
 // Read grade.go, and then:
 //
 //   - challenges.go (which challenges count), play.go and identical.go;
-//
 //   - reader.go and collect.go (where results are found), with a file for each format;
-//
 //   - platforms.go, columns.go and headings.go (who handed it in);
-//
 //   - class.go, match.go and gradebook.go.
 //
 // For example:

@@ -49,7 +49,7 @@ func TestAResultGoesToTheRightStudentOrGetsANote(t *testing.T) {
 	for name, row := range map[string]struct {
 		files   []string
 		student int    // the index in moodleClass, or -1
-		note    string // "" if there is none
+		note    string // empty for no note
 	}{
 		"an address":                        {form("name,email", "Kim Lee,KLEE2@example.edu"), 1, ""},
 		"another's address":                 {form("name,email", "Kim Lee,sroe@example.edu"), 2, "but under the name “Kim Lee”"},

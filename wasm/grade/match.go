@@ -62,7 +62,7 @@ func lookUp(index map[string][]int, keys ...string) (list []int) {
 	return slices.Compact(list)
 }
 
-// match is the student to whom an entry belongs.
+// match is the student that an entry belongs to.
 type match struct {
 	index int      // -1 if it belongs to nobody
 	doubt say.Text // why it belongs to nobody, or what the teacher should check
@@ -215,8 +215,8 @@ func (r *roster) matchByName(s student, i int, isExact bool) match {
 	return match{index: i}
 }
 
-// withName returns the students with a name. If there are none, it returns those who share at least two words with it, where one name has all
-// the words of the other.
+// withName returns the students with a name. Failing that, it returns those with a similar name: the two share at least two words, and
+// one contains all the words of the other.
 func (r *roster) withName(name string) (list []int, isExact bool) {
 	if list := lookUp(r.byName, nameKeys(name)...); len(list) > 0 {
 		return list, true

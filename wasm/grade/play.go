@@ -100,7 +100,7 @@ func (k *known) play(moves []string) *outcome {
 	return o
 }
 
-// nameGoal fills a template with the first goal that is broken or, without keep, not yet reached. If there is none, it returns plain.
+// nameGoal fills a template with the first goal that is broken or, without keep, not yet reached. Otherwise it returns plain.
 func nameGoal(goals challenge.Goals, keep bool, template, plain say.Text) string {
 	for _, g := range goals {
 		if g.Keep == keep && g.Decided == keep {
