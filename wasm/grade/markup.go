@@ -93,7 +93,7 @@ func markupText(markup string) string {
 var tableTag = regexp.MustCompile(`(?i)</?table\b`)
 
 // htmlSheets returns the outermost tables of a web page. It returns none if a link is outside of them.
-func htmlSheets(markup string) (sheets []sheet, err error) {
+func htmlSheets(markup string) ([]sheet, error) {
 	var starts []int
 	depth := 0
 	for _, at := range tableTag.FindAllStringIndex(markup, entriesMax) {
@@ -111,20 +111,18 @@ func htmlSheets(markup string) (sheets []sheet, err error) {
 		starts = []int{0}
 	}
 	starts[0] = 0
-	cells := 0
+	var list sheetList
 	for i, end := range append(starts[1:len(starts):len(starts)], len(markup)) {
 		part := markup[starts[i]:end]
 		rows, err := markupRows(part, "tr", "td", "th")
 		if err != nil || rows == nil && hasLink(markupText(part), resultWord) {
 			return nil, err
 		}
-		sheets = append(sheets, rows)
-		cells += countCells(rows)
-		if cells > cellsMax {
-			return nil, tooManyCellsError()
+		if err := list.add(rows); err != nil {
+			return nil, err
 		}
 	}
-	return sheets, nil
+	return list.sheets, nil
 }
 
 // markupRows returns the rows of a table in HTML or OpenDocument. It returns none if a link is outside of them.

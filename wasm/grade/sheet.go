@@ -17,11 +17,22 @@ func tooManyCellsError() error { return say.Error("it has more than {limit} cell
 // sheet holds the rows of a table.
 type sheet = []sheetRow
 
-func countCells(rows sheet) (count int) {
+// sheetList collects the sheets of one file.
+type sheetList struct {
+	sheets []sheet
+	cells  int
+}
+
+// add appends a sheet. It fails once all sheets together have more than cellsMax cells.
+func (l *sheetList) add(rows sheet) error {
+	l.sheets = append(l.sheets, rows)
 	for _, row := range rows {
-		count += len(row.cells)
+		l.cells += len(row.cells)
 	}
-	return count
+	if l.cells > cellsMax {
+		return tooManyCellsError()
+	}
+	return nil
 }
 
 // sheetRow is a row that isn't empty.

@@ -31,18 +31,17 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 	if err != nil || !strings.Contains(markup, "<office:spreadsheet") {
 		return nil, err
 	}
-	sheets, cells := []sheet{}, 0
+	list := sheetList{sheets: []sheet{}} // nil would mean that it is no spreadsheet
 	for _, part := range strings.Split(markup, "<table:table ")[1:] {
 		rows, err := markupRows(part, "table-row", "table-cell", "covered-table-cell")
 		if err != nil {
 			return nil, err
 		}
-		sheets, cells = append(sheets, rows), cells+countCells(rows)
-		if cells > cellsMax {
-			return nil, tooManyCellsError()
+		if err := list.add(rows); err != nil {
+			return nil, err
 		}
 	}
-	return sheets, nil
+	return list.sheets, nil
 }
 
 // worksheets returns the sheets of an .xlsx file.
@@ -58,7 +57,7 @@ func (a *archive) worksheets() ([]sheet, error) {
 	book := workbook{sharedStrings(markup), paddedWidths(styles)}
 	files := slices.DeleteFunc(slices.Clone(a.files), func(f File) bool { return path.Dir(f.Name) != "xl/worksheets" })
 	slices.SortStableFunc(files, func(a, b File) int { return cmp.Compare(len(a.Name), len(b.Name)) }) // sheet2 before sheet10
-	sheets, cells, textLeft := []sheet{}, 0, FileBytesMax
+	list, textLeft := sheetList{sheets: []sheet{}}, FileBytesMax
 	for _, f := range files {
 		markup, err := readText(f)
 		if err != nil {
@@ -72,12 +71,11 @@ func (a *archive) worksheets() ([]sheet, error) {
 		if err != nil {
 			return nil, err
 		}
-		sheets, cells = append(sheets, rows), cells+countCells(rows)
-		if cells > cellsMax {
-			return nil, tooManyCellsError()
+		if err := list.add(rows); err != nil {
+			return nil, err
 		}
 	}
-	return sheets, nil
+	return list.sheets, nil
 }
 
 // workbook holds what the sheets of an .xlsx file share.
