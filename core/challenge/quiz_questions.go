@@ -94,7 +94,7 @@ func (c *Case) askAboutAppend() {
 		from, previous, previousTerm)
 	decider := c.Decision.Decider()
 	switch {
-	case decider.Verdict == view.Passed:
+	case c.Decision.Outcome == view.Passed:
 	case decider.Kind == view.CheckTerm:
 		accept = rule(no, staleWhy, m.GetTerm(), uint64(r.Term))
 	case decider.Kind == view.CheckPrevious && decider.Right.Term == 0:
@@ -109,7 +109,7 @@ func (c *Case) askAboutAppend() {
 	switch conflict := int(decider.Left.Index); {
 	case accept.answer == no:
 		gone = rule(0, "An append that you don’t accept leaves your log as it is. Entries go only when an accepted one conflicts with them.")
-	case decider.Verdict == view.Failed:
+	case decider.Kind == view.CheckConflict && decider.Verdict == view.Failed:
 		gone = rule(span(conflict, last), "At index {index} you have term {own}, and {leader} sends term {term}. That entry goes, and so does everything after it.",
 			conflict, decider.Right.Term, from, decider.Left.Term)
 	case last > end:

@@ -255,6 +255,9 @@ func (v *Node) captureInternals(n *core.Node) {
 	}
 	r := raftstate.AccessorOf(n)
 	v.heldReads = r.HeldReads()
+	v.pendingChange, v.raftApplied = core.Index(r.PendingChange()), core.Index(r.Applied())
+	elapsed, _ := r.Elapsed()
+	v.inLease = v.checkQuorum && v.Leader != 0 && elapsed < n.Options().ElectionTick
 	if v.unconfirmedReads > 0 {
 		index, from, confirmers := r.OldestRead()
 		v.oldestRead = pendingRead{index: core.Index(index), forwarded: from != 0 && core.NodeID(from) != v.ID}

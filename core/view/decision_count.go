@@ -15,13 +15,6 @@ import (
 
 // This file has the decisions of candidates and leaders, which mostly count.
 
-// counts lists those decisions, the most important first. Each function gets the message that has arrived from another node, or
-// nil. It returns the decision and the outcome that its checks lead to, or nil if the
-// event brought no such decision.
-var counts = [...]func(nodeStep, *Message) (*Decision, Verdict){
-	decideElection, decideCommit, decideRead, decideSendSnapshot, decideQuorum,
-}
-
 // tallies returns a check for each list of voters, which waits for a majority.
 func (m Membership) tallies(kind CheckKind, counted nodeset.Set) (checks checklist) {
 	for i, voters := range [][]core.NodeID{m.Voters, m.Outgoing} {
@@ -42,6 +35,7 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 	pre := was.hasRole(core.PreCandidate)
 	hasWon := now.hasRole(core.Leader) || pre && now.hasRole(core.Candidate)
 	granted, refused := nodeset.Of(was.Campaign.Granted...), nodeset.Of(was.Campaign.Refused...)
+	answered := granted | refused
 	switch {
 	case m == nil: // The node's own vote counts once it is on disk.
 		hasOwnVote := hasWon || now.Campaign != nil && slices.Contains(now.Campaign.Granted, n.id)
@@ -49,7 +43,7 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 			return nil, NotReached
 		}
 		granted = granted.With(n.id)
-	case !m.isBallotFor(was) || (granted | refused).Has(m.From):
+	case !m.isBallotFor(was) || answered.Has(m.From):
 		return nil, NotReached
 	case m.Reject:
 		refused = refused.With(m.From)
@@ -70,14 +64,14 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 			checks[i].Verdict = Failed
 		}
 	}
-	d := &Decision{Kind: DecideElection, Node: n.id, Checks: checks, Term: was.Term, Outcome: passedIf(hasWon, NotYet)}
+	d := &Decision{Kind: DecideElection, Checks: checks, Term: was.Term, Outcome: passedIf(hasWon, NotYet)}
 	if pre {
 		d.Kind, d.Term = DecidePreElection, was.Term+1
 	}
 	if now.hasRole(core.Follower) {
 		d.Outcome = Failed
 	}
-	return d, checks.settle()
+	return d, checks.settleCount((granted | refused) &^ answered)
 }
 
 // isBallotFor reports whether a candidate or a pre-candidate counts the message.
@@ -117,7 +111,8 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 		return nil, NotReached
 	}
 
-	checks := now.Membership.tallies(CheckCopies, nodeset.Of(now.votersWithIndex(index)...))
+	holders := nodeset.Of(now.votersWithIndex(index)...)
+	checks := now.Membership.tallies(CheckCopies, holders)
 	for i := range checks {
 		checks[i].Left = entry.ID
 	}
@@ -128,16 +123,13 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 		Left:    entry.ID,
 		Right:   core.LogID{Term: now.Term},
 	})
-	expected := checks.settle()
-	d := &Decision{Kind: DecideCommit, Node: n.id, Checks: checks, Index: index, Outcome: Passed}
+	expected := checks.settleCount(holders &^ nodeset.Of(was.votersWithIndex(index)...))
+	d := &Decision{Kind: DecideCommit, Checks: checks, Index: index, Outcome: Passed}
 	if now.Commit < index { // The library only shows that it doesn't commit, not for how long.
 		d.Outcome = NotYet
 		if expected == Failed {
 			d.Outcome = Failed
 		}
-	}
-	if expected == Passed && len(checks) > 1 && checks[len(checks)-1].Decides { // The count has just become enough.
-		checks[len(checks)-1].Decides, checks[len(checks)-2].Decides = false, true
 	}
 	return d, expected
 }
@@ -150,44 +142,42 @@ func decideRead(n nodeStep, m *Message) (*Decision, Verdict) {
 	}
 	var read pendingRead
 	var isConfirmed bool
+	var news nodeset.Set
 	switch {
-	case n.event.Kind() == core.KindRead, m != nil && m.is(raftpb.MsgReadIndex):
+	case n.isAskedToRead(), m != nil && m.is(raftpb.MsgReadIndex):
 		read = pendingRead{index: was.Commit, forwarded: m != nil, confirmedBy: nodeset.Of(n.id)}
 		isConfirmed = now.unconfirmedReads == was.unconfirmedReads && now.heldReads == was.heldReads
 	case m != nil && m.is(raftpb.MsgHeartbeatResp) && m.LastRead > was.confirmedReads && was.unconfirmedReads > 0:
 		read, isConfirmed = was.oldestRead, now.confirmedReads > was.confirmedReads
-		read.confirmedBy = read.confirmedBy.With(m.From)
+		news = nodeset.Of(m.From) &^ read.confirmedBy
+		read.confirmedBy |= news
 	default:
 		return nil, NotReached
 	}
 
 	checks := readChecks(was, read)
 	isServed := isConfirmed && (read.forwarded || now.Applied >= read.index)
-	d := &Decision{Kind: DecideRead, Node: n.id, Checks: checks, Index: read.index, Outcome: passedIf(isServed, NotYet)}
-	return d, checks.settle()
+	d := &Decision{Kind: DecideRead, Checks: checks, Index: read.index, Outcome: passedIf(isServed, NotYet)}
+	expected := checks.settleCount(news)
+	if expected == Passed {
+		checks.frame(func(c Check) bool { return c.Kind == CheckReadLease || c.Kind == CheckSingleVoter })
+	}
+	return d, expected
 }
 
-// readChecks returns the checks of raft.stepLeader for a read. The only voter skips both of the library's checks.
-func readChecks(n *Node, read pendingRead) (checks checklist) {
-	confirmations := n.Membership.tallies(CheckConfirmed, read.confirmedBy)
-	isAlone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
-	for i := range confirmations {
-		confirmations[i].RuleOff = n.Lacks(core.RuleReadMajority) || isAlone && !n.isVoter(n.ID)
+// isAskedToRead reports whether the event is a read by the user or by a simulated client.
+func (n nodeStep) isAskedToRead() bool {
+	sent, _ := n.effects.First(core.KindClientSent).(core.ClientSent)
+	return n.event.Kind() == core.KindRead || sent.Read
+}
+
+// readChecks returns the checks of raft.stepLeader for a read, and then the driver's.
+func readChecks(n *Node, read pendingRead) checklist {
+	checks := leaderChecks(n, read.confirmedBy)
+	termCommit := checks.find(CheckTermCommit)
+	if termCommit.Verdict == NotYet && !termCommit.RuleOff { // The read gets its index only once it is released.
+		return checks
 	}
-	if !isAlone {
-		committed := core.LogID{Term: n.committedTerm(), Index: n.Commit}
-		checks = append(checks, Check{
-			Kind:    CheckTermCommit,
-			Verdict: passedIf(committed.Term == n.Term, NotYet),
-			RuleOff: n.Lacks(core.RuleReadAfterCommit),
-			Left:    committed,
-			Right:   core.LogID{Term: n.Term},
-		})
-	}
-	if n.LeaseReads && !isAlone {
-		confirmations = checklist{{Kind: CheckReadLease, Verdict: Passed}}
-	}
-	checks = append(checks, confirmations...)
 	if read.forwarded { // The node that was asked waits for its own state machine.
 		return checks
 	}
@@ -197,6 +187,30 @@ func readChecks(n *Node, read pendingRead) (checks checklist) {
 		Left:    core.LogID{Index: read.index},
 		Right:   core.LogID{Index: n.Applied},
 	})
+}
+
+// leaderChecks returns the checks by which a leader makes sure that its commit index is the cluster's.
+func leaderChecks(n *Node, confirmedBy nodeset.Set) checklist {
+	isAlone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
+	if isAlone {
+		return checklist{{Kind: CheckSingleVoter, Verdict: Passed, Holder: n.Membership.Voters[0]}}
+	}
+	committed := core.LogID{Term: n.committedTerm(), Index: n.Commit}
+	checks := checklist{{
+		Kind:    CheckTermCommit,
+		Verdict: passedIf(committed.Term == n.Term, NotYet),
+		RuleOff: n.Lacks(core.RuleReadAfterCommit),
+		Left:    committed,
+		Right:   core.LogID{Term: n.Term},
+	}}
+	if n.LeaseReads {
+		return append(checks, Check{Kind: CheckReadLease, Verdict: Passed})
+	}
+	for _, confirmed := range n.Membership.tallies(CheckConfirmed, confirmedBy) {
+		confirmed.RuleOff = n.Lacks(core.RuleReadMajority)
+		checks = append(checks, confirmed)
+	}
+	return checks
 }
 
 func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
@@ -217,7 +231,7 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 		{Kind: CheckKept, Verdict: passedIf(next >= first, Failed), Left: core.LogID{Index: next}, Right: core.LogID{Index: first}},
 	}
 	checks.settle()
-	d := &Decision{Kind: DecideSendSnapshot, Node: n.id, Peer: m.From, Checks: checks, Index: now.Pending, Outcome: Passed}
+	d := &Decision{Kind: DecideSendSnapshot, Peer: m.From, Checks: checks, Index: now.Pending, Outcome: Passed}
 	needsSnapshot := next < first
 	return d, passedIf(needsSnapshot, Failed)
 }
@@ -249,7 +263,7 @@ func decideQuorum(n nodeStep, _ *Message) (*Decision, Verdict) {
 	for i := range checks {
 		checks[i].Verdict = passedIf(checks[i].Verdict == Passed, Failed)
 	}
-	d := &Decision{Kind: DecideQuorum, Node: n.id, Checks: checks, Routine: !t.quorumLost}
+	d := &Decision{Kind: DecideQuorum, Checks: checks, Routine: !t.quorumLost}
 	d.Outcome = passedIf(!t.quorumLost, Failed)
-	return d, checks.settle()
+	return d, checks.settleCount(0)
 }

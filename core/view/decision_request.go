@@ -8,30 +8,51 @@ import (
 
 // This file has the decisions in which a node compares a message with its own state, in the order of raft.Step.
 
+// decideRequest is about a request, or about any message from an earlier term.
 func decideRequest(n nodeStep, m *Message) (*Decision, Verdict) {
-	isSecondLeader := m.isLeaderMessage() && n.was.hasRole(core.Leader) && m.Term == n.was.Term
-	if isSecondLeader || n.effects.First(core.KindTimerFired) != nil {
+	if m == nil {
 		return nil, NotReached
 	}
-	d := &Decision{Node: n.id, Message: m, Peer: m.From, Term: m.Term, Routine: m.Term < n.was.Term}
-	checks := checklist{termCheck(n.was, m)}
-	heeded := passedIf(n.now.Term <= m.Term, Failed)
+	isStale := m.Term != 0 && m.Term < n.was.Term
+	isSecondLeader := m.isLeaderMessage() && n.was.hasRole(core.Leader) && m.Term == n.was.Term
+	if !isStale && !m.isRequest() || isSecondLeader {
+		return nil, NotReached
+	}
+	d := newDecisionAbout(m, DecideStale)
+	d.Routine, d.Ignored = isStale, n.raftLogged("ignored a %s message with lower term", m.Type)
 	switch {
 	case m.is(raftpb.MsgVote), m.is(raftpb.MsgPreVote):
-		d.Kind, d.Outcome, checks = DecideVote, passedIf(n.grantedVote(m), Failed), voteChecks(n, m)
-		if m.is(raftpb.MsgPreVote) {
-			d.Kind = DecidePreVote
-		}
+		return decideVote(n, d)
 	case m.is(raftpb.MsgApp):
 		return decideAppend(n, d)
 	case m.is(raftpb.MsgSnap):
 		return decideInstall(n, d)
-	case m.is(raftpb.MsgHeartbeat):
-		d.Kind, d.Outcome, d.Routine = DecideHeartbeat, heeded, m.Term <= n.was.Term
-	default:
-		d.Kind, d.Outcome = DecideStale, heeded
 	}
-	d.Checks = checks
+	checks := checklist{termCheck(n.was, m)}
+	d.Checks, d.Outcome = checks, passedIf(n.now.Term <= m.Term, Failed)
+	expected := checks.settle()
+	if m.is(raftpb.MsgHeartbeat) {
+		d.Kind, d.Routine = DecideHeartbeat, m.Term <= n.was.Term
+		d.addFollowerCommit(n, m.Commit-m.commitExcess)
+	}
+	return d, expected
+}
+
+func newDecisionAbout(m *Message, kind DecisionKind) *Decision {
+	return &Decision{Kind: kind, Message: m, Peer: m.From, Term: m.Term}
+}
+
+// decideNewTerm is about a message from a later term that is no request. A granted pre-vote only names such a term.
+func decideNewTerm(n nodeStep, m *Message) (*Decision, Verdict) {
+	if m == nil || m.Term <= n.was.Term {
+		return nil, NotReached
+	}
+	isGrantedPreVote := m.is(raftpb.MsgPreVoteResp) && !m.Reject
+	if isGrantedPreVote || m.is(raftpb.MsgTimeoutNow) {
+		return nil, NotReached
+	}
+	d, checks := newDecisionAbout(m, DecideNewTerm), checklist{termCheck(n.was, m)}
+	d.Checks, d.Outcome = checks, passedIf(n.now.Term == m.Term, Failed)
 	return d, checks.settle()
 }
 
@@ -44,12 +65,35 @@ func termCheck(n *Node, m *Message) Check {
 	}
 }
 
-// voteChecks returns the checks of a vote or a pre-vote. Only the library knows whether a lease has expired.
-func voteChecks(n nodeStep, m *Message) checklist {
-	was := n.was
-	var checks checklist
-	if n.raftLogged("lease is not expired") {
-		checks = append(checks, Check{Kind: CheckLease, Verdict: Failed, Holder: was.Leader})
+func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
+	checks := voteChecks(n.was, d.Message)
+	expected := checks.settle()
+	d.Kind, d.Checks, d.Outcome = DecideVote, checks, passedIf(n.grantedVote(d.Message), Failed)
+	if d.Message.is(raftpb.MsgPreVote) {
+		d.Kind = DecidePreVote
+	}
+	d.Ignored = d.Ignored || n.raftLogged("lease is not expired")
+
+	lastTerm := checks.find(CheckLastTerm)
+	wouldWinByTerm := lastTerm.RuleOff && lastTerm.Left.Term > lastTerm.Right.Term
+	switch {
+	case expected == Passed:
+		checks.frameKind(CheckHandOver)
+	case wouldWinByTerm && checks.find(CheckLength).Decides:
+		checks.frameKind(CheckLastTerm)
+	}
+	return d, expected
+}
+
+// voteChecks returns the checks of a vote or a pre-vote.
+func voteChecks(was *Node, m *Message) checklist {
+	checks := checklist{termCheck(was, m)}
+	asksLease := m.Term > was.Term && was.checkQuorum && was.Leader != 0
+	switch {
+	case asksLease && was.inLease && m.handOver:
+		checks = append(checks, Check{Kind: CheckHandOver, Verdict: Passed, Holder: was.Leader})
+	case asksLease:
+		checks = append(checks, Check{Kind: CheckLease, Verdict: passedIf(!was.inLease, Failed), Holder: was.Leader})
 	}
 
 	free := Check{Kind: CheckVoteFree, Verdict: Passed, Left: core.LogID{Term: m.Term}}
@@ -68,7 +112,7 @@ func voteChecks(n nodeStep, m *Message) checklist {
 	if theirs.Term != own.Term && lastTerm.RuleOff == length.RuleOff {
 		length.Verdict = NotReached
 	}
-	return append(checks, termCheck(was, m), free, lastTerm, length)
+	return append(checks, free, lastTerm, length)
 }
 
 func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
@@ -85,8 +129,40 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	d.Kind, d.Checks = DecideAppend, checks
 	d.Outcome = passedIf(!isOld && !n.rejectedAppend(), Failed)
 	d.Appended, d.Deleted = len(addedEntries(&n.was.Log, &n.now.Log)), countDeleted(&n.was.Log, &n.now.Log)
-	d.Routine = isOld || m.Entries == 0 && d.Outcome == Passed
+	isEmpty := m.Entries == 0 && m.Term == n.was.Term
+	d.Routine = isOld || isEmpty && d.Outcome == Passed
+	switch {
+	case d.Deleted > 0:
+		checks.frameKind(CheckConflict) // also if nothing conflicts, and the rule is off
+	case d.Appended > 0 && !checks.find(CheckPrevious).RuleOff:
+		checks.frameKind(CheckPrevious)
+	}
+	d.addFollowerCommit(n, m.Index+core.Index(m.Entries))
 	return d, expected
+}
+
+// addFollowerCommit adds the checks by which a follower learns its leader's commit index from an accepted message (Figure 2,
+// AppendEntries, rule 5). They decide if the message changes nothing else. The logs are known to match up to matched.
+func (d *Decision) addFollowerCommit(n nodeStep, matched core.Index) {
+	m, own := d.Message, n.was.Commit
+	if d.Outcome != Passed || m.Commit <= own {
+		return
+	}
+	leaders := core.LogID{Index: m.Commit}
+	d.Checks = append(d.Checks, Check{Kind: CheckLeaderCommit, Verdict: Passed, Left: leaders, Right: core.LogID{Index: own}})
+	lacksRule := d.Kind == DecideHeartbeat && n.was.Lacks(core.RuleCommitWithinMatch)
+	ignoresRule := lacksRule && n.now.Commit > max(matched, own)
+	if ignoresRule || !lacksRule && matched < m.Commit {
+		d.Checks = append(d.Checks, Check{Kind: CheckMatched, Verdict: Failed, RuleOff: ignoresRule, Left: leaders, Right: core.LogID{Index: matched}})
+	}
+	if n.now.Commit == own {
+		return
+	}
+	d.Committed, d.Routine = n.now.Commit, d.Routine && !ignoresRule
+	keepsLog := d.Appended == 0 && d.Deleted == 0
+	if keepsLog && m.Term == n.was.Term {
+		checklist(d.Checks).frameKind(d.Checks[len(d.Checks)-1].Kind)
+	}
 }
 
 // appendChecks returns the checks of an append request. known is false if they concern entries that the frame doesn't show,
@@ -126,19 +202,27 @@ func appendChecks(n *Node, m *Message) (checks checklist, known bool) {
 	return append(checks, conflict), true
 }
 
-// decideInstall leaves out the rare snapshots that are new, but that the log already holds or whose configuration lacks the node.
+// decideInstall follows raft.restore.
 func decideInstall(n nodeStep, d *Decision) (*Decision, Verdict) {
-	m := d.Message
-	isNew, installs := m.Index > n.was.Commit, n.raftLogged("] restored snapshot [")
-	if isNew && !installs && m.Term >= n.was.Term {
-		return nil, NotReached
+	m, was := d.Message, n.was
+	end := core.LogID{Term: m.snapshotTerm, Index: m.Index}
+	own := core.LogID{Index: m.Index}
+	if m.Index <= was.lastEntry().Index {
+		own.Term = was.Log.termAt(m.Index)
+		if was.snapshotEnd.Index > 0 && m.Index > was.Commit { // The frame doesn't show the entries after an unsaved snapshot.
+			return nil, NotReached
+		}
 	}
-	checks := checklist{termCheck(n.was, m), {
-		Kind:    CheckUncommitted,
-		Verdict: passedIf(isNew, Failed),
-		Left:    core.LogID{Index: m.Index},
-		Right:   core.LogID{Index: n.was.Commit},
-	}}
-	d.Kind, d.Checks, d.Index, d.Outcome = DecideInstallSnapshot, checks, m.Index, passedIf(installs, Failed)
+	checks := checklist{
+		termCheck(was, m),
+		{Kind: CheckUncommitted, Verdict: passedIf(m.Index > was.Commit, Failed), Left: end, Right: core.LogID{Index: was.Commit}},
+		{Kind: CheckInSnapshot, Verdict: passedIf(m.hasReceiver, Failed)},
+		{Kind: CheckSnapshotEnd, Verdict: passedIf(own != end, Failed), Left: end, Right: own},
+	}
+	d.Kind, d.Checks, d.Index = DecideInstallSnapshot, checks, m.Index
+	d.Outcome = passedIf(n.raftLogged("] restored snapshot ["), Failed)
+	if d.Outcome == Failed && n.now.Commit > was.Commit {
+		d.Committed = n.now.Commit
+	}
 	return d, checks.settle()
 }

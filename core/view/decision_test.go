@@ -5,22 +5,22 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
-	"glassraft/core/internal/hooks"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/wasm/card"
 )
 
-// referee compares each decision of a run with what the node's raft holds afterwards.
+// referee compares each decision of a run, and the title of its card, with what the node's raft holds afterwards.
 type referee struct {
 	t       *testing.T
 	cluster *core.Cluster
 	frame   *view.Frame
-	seen    map[string]int // by the kind of decision and its outcome, and by the check that decided
+	seen    map[string]int // by the claim of the title, and by the check that decided
 }
 
 func (r *referee) start(config core.Config) *core.Cluster {
@@ -33,6 +33,10 @@ func (r *referee) start(config core.Config) *core.Cluster {
 
 // do ignores an event that is impossible.
 func (r *referee) do(e core.Event) {
+	var queues []queue
+	for _, n := range r.cluster.Nodes() {
+		queues = append(queues, queueOf(n))
+	}
 	effects, err := r.cluster.Do(e)
 	if err != nil {
 		return
@@ -49,11 +53,15 @@ func (r *referee) do(e core.Event) {
 		require.Nil(r.t, view.Decide(e, effects, before, r.frame))
 		return
 	}
-	if expected != d.Outcome || !r.agrees(d, before) {
-		require.Failf(r.t, "the card lies", "seed %d, event %d, %v: checks lead to %d in %+v\n%s", r.cluster.Config().Seed,
-			r.frame.Event, e, expected, d, view.Explain(e, effects, before, r.frame).Sentence)
+	o := newOutcome(e, effects, before, r.frame, r.cluster.Nodes()[d.Node-1], queues[d.Node-1])
+	claim, isTitleTrue := o.checkTitle(card.Title(d))
+	for part, isRight := range map[string]bool{"outcome": expected == d.Outcome, "title": isTitleTrue, "framed check": o.framesTheReason(d)} {
+		if !isRight {
+			require.Failf(r.t, "the card has the wrong "+part, "seed %d, event %d, %v: %q; checks lead to %d in %+v\n%s",
+				r.cluster.Config().Seed, r.frame.Event, e, card.Title(d), expected, d, view.Explain(e, effects, before, r.frame).Sentence)
+		}
 	}
-	r.seen[fmt.Sprint("decision ", d.Kind, d.Outcome)]++
+	r.seen[claim]++
 	r.seen[fmt.Sprint("check ", d.Decider().Kind)]++
 	for _, c := range d.Checks {
 		if c.Tally != nil && c.Tally.Outgoing {
@@ -62,57 +70,15 @@ func (r *referee) do(e core.Event) {
 	}
 }
 
-// agrees looks at the node's state and at the answer that it will send, which decisions are not made from.
-func (r *referee) agrees(d *view.Decision, before *view.Frame) bool {
-	n, was, passed := r.cluster.Nodes()[d.Node-1], &before.Nodes[d.Node-1], d.Outcome == view.Passed
-	atOnce, afterWrite, reads := hooks.Unsent(n)
-	newest := func(list []*raftpb.Message) *raftpb.Message {
-		if len(list) == 0 {
-			return &raftpb.Message{}
-		}
-		return list[len(list)-1]
-	}
-	answer, isOld := newest(afterWrite), d.Message != nil && d.Message.Term < was.Term
-	switch d.Kind {
-	case view.DecideVote, view.DecidePreVote:
-		if isOld || d.Decider().Kind == view.CheckLease {
-			return !passed && n.State().Vote == was.Vote && n.State().Term == was.Term
-		}
-		return core.NodeID(answer.GetTo()) == d.Peer && answer.GetReject() != passed
-	case view.DecideAppend:
-		end := d.Message.Index + core.Index(d.Message.Entries)
-		switch {
-		case isOld || d.Decider().Kind == view.CheckUncommitted:
-			return !passed && r.frame.Nodes[d.Node-1].Log.Last() == was.Log.Last()
-		case passed:
-			cuts := d.Decider().Verdict == view.Failed || was.Lacks(core.RuleConflictOnlyCut)
-			return !answer.GetReject() && core.Index(answer.GetIndex()) == end && (d.Deleted == 0 || cuts)
-		}
-		return answer.GetReject()
-	case view.DecideElection:
-		return passed == n.IsLeader() && (d.Outcome == view.Failed) == (n.State().Role == core.Follower)
-	case view.DecidePreElection:
-		return passed == (n.State().Term == d.Term)
-	case view.DecideCommit:
-		return passed == (n.State().Commit >= d.Index) && (!passed || n.State().Commit == d.Index)
-	case view.DecideRead:
-		isAnswer := func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgReadIndexResp }
-		return !passed || len(reads) > 0 || slices.ContainsFunc(atOnce, isAnswer)
-	case view.DecideSendSnapshot:
-		return slices.ContainsFunc(atOnce, func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgSnap })
-	case view.DecideInstallSnapshot:
-		return passed == (n.State().Commit > was.Commit)
-	case view.DecideQuorum:
-		return passed == n.IsLeader()
-	}
-	return passed == (n.State().Leader == d.Peer && !isOld)
-}
-
 func (r *referee) playWeather(hostility schedule.Hostility, seed uint64) {
 	config := core.Defaults()
 	o := &config.Options
 	config.Seed, o.AsyncStorageWrites, o.PreVote, o.CheckQuorum = seed, seed&1 != 0, seed&2 != 0, seed&4 != 0
 	o.LeaseReads, o.QueueResponses = seed&12 == 12, seed&17 == 17
+	o.DisableProposalForwarding = seed%7 == 0
+	if seed%5 == 0 {
+		o.MaxUncommittedEntriesSize = 32
+	}
 	r.start(config)
 	r.do(core.AddNodes{Count: 5, Voters: coretest.IDs(3 + int(seed%3))})
 	r.do(core.AddClients{Count: 2, Options: core.DefaultClient()})
@@ -137,17 +103,17 @@ func TestDecisionsAreTheLibrarys(t *testing.T) {
 func TestSlowDecisionsAreTheLibrarys(t *testing.T) {
 	t.Parallel()
 	seen := checkDecisions(t, 64)
-	for kind := view.DecideVote; kind <= view.DecideQuorum; kind++ {
-		if kind != view.DecideStale {
-			require.Positive(t, seen[fmt.Sprint("decision ", kind, view.Passed)], "decision %d", kind)
-		}
+	for claim := range claims {
+		assert.Positive(t, seen[claim], claim)
 	}
 	for _, kind := range []view.CheckKind{view.CheckVotes, view.CheckCopies, view.CheckConfirmed} {
 		require.Positive(t, seen[fmt.Sprint("joint ", kind)], "joint check %d", kind)
 	}
-	for kind := view.CheckLease; kind <= view.CheckActive; kind++ {
-		if kind != view.CheckBehind { // A follower that is not behind needs no decision.
-			require.Positive(t, seen[fmt.Sprint("check ", kind)], "check %d", kind)
+	// A follower that is not behind needs no decision. The others are too rare for random runs, so wasm/card has scripts for them.
+	unseen := []view.CheckKind{view.CheckBehind, view.CheckVoter, view.CheckNoSnapshot}
+	for kind := view.CheckLease; kind <= view.CheckNoSnapshot; kind++ {
+		if !slices.Contains(unseen, kind) {
+			assert.Positive(t, seen[fmt.Sprint("check ", kind)], "check %d", kind)
 		}
 	}
 }
@@ -165,6 +131,6 @@ func checkDecisions(t *testing.T, seeds uint64) map[string]int {
 			coretest.RunWithout(t, "..", rule, seed, 1000, r.start, r.do)
 		}
 	}
-	require.Positive(t, r.seen[fmt.Sprint("decision ", view.DecideVote, view.Failed)])
+	require.Positive(t, r.seen["refuses to vote for S#"])
 	return r.seen
 }

@@ -63,7 +63,7 @@ type voteExplainer struct {
 }
 
 func newVoteExplainer(d delivery) voteExplainer {
-	v := voteExplainer{d, d.m.is(raftpb.MsgPreVote), d.grantedVote(d.m), voteChecks(d.nodeStep, d.m)}
+	v := voteExplainer{d, d.m.is(raftpb.MsgPreVote), d.grantedVote(d.m), voteChecks(d.was, d.m)}
 	v.checks.settle()
 	return v
 }
@@ -81,7 +81,7 @@ func (v voteExplainer) explain() (say.Text, say.Text) {
 	case hasLease && v.was.hasRole(core.Leader):
 		return say.Fill("{receiver} is the leader, so it ignores {message} (CheckQuorum).", m.To, m.shortName()), "Raft dissertation §4.2.3"
 	case hasLease:
-		return say.Fill("{receiver} ignores {message}, because it has heard from {leader} within an election timeout (CheckQuorum).", m.To, m.shortName(), v.was.Leader), "Raft dissertation §4.2.3"
+		return say.Fill("{receiver} ignores {message}, because it still trusts {leader}: its election timer restarted less than an election timeout ago (CheckQuorum).", m.To, m.shortName(), v.was.Leader), "Raft dissertation §4.2.3"
 	case v.granted && v.pre:
 		return say.Fill("{receiver} would vote for {sender} in term {term}, because {sender}’s log is at least as up to date as its own. {receiver} doesn’t change its term or its vote yet.", m.To, m.From, m.Term), source
 	case v.granted:

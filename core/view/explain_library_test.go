@@ -168,7 +168,7 @@ func TestSentencesOfMembers(t *testing.T) {
 		{"a node that a snapshot makes a voter", empty, []string{"add-nodes 2 voters=(1)", "campaign 1", "settle", "propose-conf-change 1 v2", "process-ready 1", "process-ready 1", "snapshot 1", "send-snapshot 1 2", "arrive MsgSnap 1 2", "campaign 2"}, "S2 is told to campaign, but it has to install a snapshot first."},
 		{"a timeout of a pre-candidate", preVote, []string{"campaign 2", "set-randomized-election-timeout 2 timeout=7"}, "S2’s election timeout is now 7 ticks instead of 199, until it draws a new one."},
 		{"a heartbeat's answer after a wiped disk", three, []string{"propose 1 set x 1", "settle", "propose 1 set y 1", "tick 1 count=50", "process-ready 1", "arrive MsgHeartbeat 1 2", "process-ready 2", "crash 2", "wipe-disk 2", "arrive MsgHeartbeatResp 2 1"}, "S2’s response to S1’s heartbeat arrives. So far, S2 has acknowledged index 2 of 3."},
-		{"a quorum check", func(t *testing.T) *stage { return led(t, 3, "checkquorum=true election-tick=70") }, []string{"tick 1 count=50", "settle", "tick 1 count=20"}, "S1 has heard from a majority within an election timeout, so it stays the leader (CheckQuorum)."},
+		{"a quorum check", func(t *testing.T) *stage { return led(t, 3, "checkquorum=true election-tick=70") }, []string{"tick 1 count=50", "settle", "tick 1 count=20"}, "After an election timeout, S1 still counts a majority as active, so it stays the leader (CheckQuorum)."},
 	})
 }
 

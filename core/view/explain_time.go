@@ -35,7 +35,7 @@ func (t timerExplainer) explainTick(e core.Tick) (say.Text, say.Text) {
 	case len(t.fired) == 0 && describeAbortedTransfer(t.step) != "":
 		return "", "Raft dissertation §3.10" // Explain adds the sentence from describeAbortedTransfer
 	case len(t.fired) == 0 && t.passedQuorumCheck():
-		return say.Fill("{node} has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", t.id), "Raft dissertation §6.2"
+		return say.Fill("After an election timeout, {node} still counts a majority as active, so it stays the leader (CheckQuorum).", t.id), "Raft dissertation §6.2"
 	case len(t.fired) == 0:
 		return say.Count(e.Count, "{n} tick passes on {node}’s clock. Nothing else happens.", "{n} ticks pass on {node}’s clock. Nothing else happens.", t.id), ""
 	case !t.fired[0].(core.TimerFired).Election:

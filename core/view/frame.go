@@ -104,6 +104,10 @@ type Node struct {
 	heldReads        int  // the number of reads that wait for the leader's first commit
 	checkQuorum      bool // the value of core.Options.CheckQuorum
 
+	inLease       bool       // with CheckQuorum, the node still trusts its leader
+	pendingChange core.Index // the last index at which a leader's log may hold a membership change
+	raftApplied   core.Index // the applied index as raft knows it, which can lag behind Applied
+
 	oldestRead  pendingRead // the first of the unconfirmed reads
 	snapshotEnd core.LogID  // where raft's log ends, while it has a snapshot that is not on disk; otherwise zero
 
@@ -217,7 +221,7 @@ type Progress struct {
 	Next     core.Index  `json:"next"`
 	Inflight int         `json:"inflight"` // number of unacknowledged MsgApps
 	Paused   bool        `json:"paused"`   // true if the leader may not send entries to the follower now
-	Active   bool        `json:"active"`   // true if the leader has heard from the follower since the last quorum check
+	Active   bool        `json:"active"`   // true if the leader has heard from the follower, or added it, since the last quorum check
 	Learner  bool        `json:"learner"`
 	Pending  core.Index  `json:"pending,omitempty"` // index of the snapshot that is being sent to the follower; 0: none
 }
@@ -320,12 +324,15 @@ type Message struct {
 	Local    bool      `json:"local,omitempty"` // true for a thread's response to its own node
 	Raw      string    `json:"raw"`             // the message as raft.DescribeMessage prints it
 
-	description string         // replaces Label in Description, if it is not empty
-	identity    *core.Identity // identifies the core.Message, so that the next frame can reuse this value
-	entryTerms  *[]core.Term   // the terms of the entries in a MsgApp; a pointer keeps Message comparable
-	requestID   string         // the Request.ID that a MsgReadIndexResp answers
-	hasIndex    bool           // true for a MsgAppResp that accepts entries up to Index
-	handOver    bool           // true for the vote request of a candidate that a leader has ordered to campaign
+	description  string         // replaces Label in Description, if it is not empty
+	identity     *core.Identity // identifies the core.Message, so that the next frame can reuse this value
+	entryTerms   *[]core.Term   // the terms of the entries in a MsgApp; a pointer keeps Message comparable
+	requestID    string         // the Request.ID that a MsgReadIndexResp answers
+	hasIndex     bool           // true for a MsgAppResp that accepts entries up to Index
+	handOver     bool           // true for the vote request of a candidate that a leader has ordered to campaign
+	commitExcess core.Index     // how far a heartbeat's Commit exceeds what is known to match; 0 unless the sender lacks that rule
+	snapshotTerm core.Term      // the term of the last entry that the snapshot in a MsgSnap covers
+	hasReceiver  bool           // true for a MsgSnap whose configuration has the receiver
 }
 
 // Link describes the connection from one node to another, in that direction only.

@@ -17,6 +17,16 @@ import (
 // hasRole reports whether the node is up and has a role.
 func (n *Node) hasRole(r core.Role) bool { return n.Role == r.String() }
 
+// role returns the role of a node that is up.
+func (n *Node) role() core.Role {
+	for _, r := range []core.Role{core.Leader, core.Candidate, core.PreCandidate} {
+		if n.hasRole(r) {
+			return r
+		}
+	}
+	return core.Follower
+}
+
 // is reports whether the message is of a type.
 func (m *Message) is(t raftpb.MessageType) bool { return m.Type == t.String() }
 

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -147,6 +148,12 @@ func captureMessage(m *core.Message) Message {
 		v.entryTerms = &terms
 	case raftpb.MsgVote:
 		v.handOver = string(r.GetContext()) == "CampaignTransfer" // raft.campaignTransfer
+	case raftpb.MsgHeartbeat:
+		v.commitExcess = core.Index(r.GetRejectHint()) // see core.Node.outgoing
+	case raftpb.MsgSnap:
+		snapshot := r.GetSnapshot().GetMetadata()
+		v.snapshotTerm = core.Term(snapshot.GetTerm())
+		v.hasReceiver = membership.IsMember(core.MembershipOf(snapshot.GetConfState()), v.To)
 	case raftpb.MsgTransferLeader:
 		// The library sets From to the transferee.
 		v.Transferee = core.NodeID(r.GetFrom())

@@ -3,8 +3,6 @@ package card
 import (
 	"slices"
 
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
@@ -79,9 +77,6 @@ const (
 // Scoper is a session.Mode that says what its card is about. Any other mode shows that of the current event.
 type Scoper interface{ CardScope() Scope }
 
-// These limit the search for decisions: the events that are looked at, and those among them that are replayed.
-const eventsMax, replaysMax = 5000, 100
-
 // New returns a Model for a session. showSource opens the library's source at a rule of the event that the session explains.
 func New(session *session.Model, showSource func(rule string) error) Model {
 	return Model{session: session, showSource: showSource}
@@ -129,55 +124,10 @@ func (m *Model) Update() (changed bool, err error) {
 			m.decisions = []decided{newDecided(d, now.at, s.Frame)}
 		}
 	default:
-		m.decisions, err = replay(h, now.scope, s.Frame)
+		m.decisions, err = collect(h, now.scope, s.Frame)
 	}
 	m.shown = choose(m.decisions, now.scope, m.session.Frame)
 	return true, err
-}
-
-// replay returns the decisions of a scope up to the current event, to which the history then returns. frame is any recent one.
-func replay(h *history.History, scope Scope, frame *view.Frame) (list []decided, err error) {
-	at := h.At()
-	var events []history.EventID           // the newest first
-	first := max(h.Depth(at)-eventsMax, 0) // After "again", scope.From is on another branch.
-	for id := at; id != scope.From && h.Depth(id) > first && len(events) < replaysMax; id = h.Parent(id) {
-		if mayDecide(h, id, scope) {
-			events = append(events, id)
-		}
-	}
-	for _, id := range slices.Backward(events) {
-		if err := h.Seek(h.Parent(id)); err != nil {
-			return nil, err
-		}
-		before := view.CaptureAfter(frame, h.Cluster())
-		if err := h.Seek(id); err != nil {
-			return nil, err
-		}
-		frame = view.CaptureAfter(before, h.Cluster())
-		if d := view.Decide(h.Event(id), h.Effects(), before, frame); d != nil {
-			list = append(list, newDecided(d, id, frame))
-		}
-	}
-	return list, h.Seek(at)
-}
-
-// mayDecide reports whether an event is worth two frames. Most events of a step are ticks, heartbeats and the work of followers.
-func mayDecide(h *history.History, id history.EventID, scope Scope) bool {
-	mark := h.Mark(id)
-	isOfAnother := scope.Node != 0 && mark.Node != scope.Node
-	switch {
-	case mark.Node == 0 || isOfAnother || h.Silent(id):
-		return false
-	case mark.IsTurningPoint():
-		return true
-	case mark.Kind != core.KindDeliver:
-		return mark.Role != core.Follower
-	case mark.MsgType == raftpb.MsgHeartbeat:
-		return scope.Topic == topics[view.DecideHeartbeat]
-	case mark.MsgType == raftpb.MsgHeartbeatResp:
-		return mark.Role == core.Leader
-	}
-	return true
 }
 
 // IsOutdated reports whether the node that decided has changed its role, term, log or voters since. There must be a card.

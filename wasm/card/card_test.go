@@ -125,3 +125,19 @@ func TestTheListsOfVotersAppearWhenTheyDiffer(t *testing.T) {
 	}
 	require.Contains(t, seen, "S1 and S2 use | new | S1 | S2 | S3 | and old | S1 | S2 | S3 | S4 | S5 | S3, S4 and S5 use")
 }
+
+func TestACardThatALessonAsksForOutlastsAnyNumberOfHeartbeats(t *testing.T) {
+	t.Parallel()
+	const won = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Start.\ncampaign 1\nstabilize\nrun for 60s\nsay S1 has won.\n"
+	for asked, want := range map[string]string{
+		"card 1 election": "S1 wins term 1",
+		"card 1":          "S1 commits index 1",
+		"card 2 vote":     "S2 votes for S1",
+		"card 2 commit":   "S2 learns that index 1 is committed",
+	} {
+		m := pagetest.Opened(t, won+asked+"\n")
+		m.Appearance.ReducedMotion = true
+		pagetest.Act(t, m, action.LessonNext, "")
+		require.Equal(t, want, titleOf(m), asked)
+	}
+}

@@ -14,6 +14,7 @@ var topics = map[view.DecisionKind]string{
 	view.DecidePreVote:         "pre-vote",
 	view.DecideHeartbeat:       "term",
 	view.DecideStale:           "term",
+	view.DecideNewTerm:         "term",
 	view.DecideElection:        "election",
 	view.DecidePreElection:     "election",
 	view.DecideAppend:          "append",
@@ -22,23 +23,35 @@ var topics = map[view.DecisionKind]string{
 	view.DecideSendSnapshot:    "snapshot",
 	view.DecideInstallSnapshot: "snapshot",
 	view.DecideQuorum:          "quorum",
+	view.DecideProposal:        "request",
+	view.DecideChange:          "request",
+	view.DecideTakeOver:        "take-over",
+}
+
+// isAsked reports whether a decision is of the kind that a lesson asks for. The topic "commit" includes a follower's.
+func (s Scope) isAsked(d decided) bool {
+	isFollowersCommit := d.Committed > 0 && s.Topic == topics[view.DecideCommit]
+	return s.Topic == "" || topics[d.Kind] == s.Topic || isFollowersCommit
+}
+
+// isBest reports whether a decision is one that a lesson asks for, and no older one can be better.
+func (s Scope) isBest(d decided) bool {
+	return !d.Routine && (s.Topic == "" || topics[d.Kind] == s.Topic)
 }
 
 // choose returns the decision for the card; the zero value if there is none. f is the frame that the page shows.
 // If the scope has a node, all decisions are that node's.
 func choose(all []decided, scope Scope, f *view.Frame) decided {
 	if scope.Node != 0 {
-		isWanted := func(d decided) bool {
-			return scope.Topic == "" || topics[d.Kind] == scope.Topic
-		}
-		return firstFound(newest(all, func(d decided) bool { return isWanted(d) && !d.Routine }), newest(all, isWanted))
+		return firstFound(newest(all, scope.isBest), newest(all, scope.isAsked))
 	}
 
 	list := slices.DeleteFunc(slices.Clone(all), func(d decided) bool {
 		needsLogs := d.Kind == view.DecideAppend || d.Kind == view.DecideCommit
 		hasLogs := scope.WithLogs || scope.Kind == OfEvent
 		lacksItsPicture := !f.Nodes[d.Node-1].Up || needsLogs && !hasLogs
-		return d.Routine || lacksItsPicture
+		isNews := !d.Routine || d.Committed > 0 && scope.Kind == OfEvent
+		return !isNews || lacksItsPicture
 	})
 	latest := newest(list, func(decided) bool { return true })
 	if scope.Kind == OfMove {

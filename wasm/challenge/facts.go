@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/card"
 )
 
 // addState adds how a move has changed a node, apart from its log.
@@ -29,13 +30,13 @@ func (o *outcome) addState(was, now *view.Node) {
 	case isNew && now.Role == core.PreCandidate.String():
 		o.addDeed(id, weightNotable, "{nodes} asks for pre-votes", "{nodes} ask for pre-votes")
 	case was.Role == core.Leader.String() && now.Role != was.Role:
-		o.addDeed(id, weightUsual, "{nodes} steps down", "{nodes} step down")
+		o.addOf(id, weightUsual, card.StepsDown())
 	case now.Up && was.Commit < now.Commit:
-		o.addDeed(id, weightMinor, "{nodes} learns that index {index} is committed", "{nodes} learn that index {index} is committed", now.Commit)
+		o.addOf(id, weightMinor, card.LearnsCommit(now.Commit))
 	case now.Up && now.Leader != was.Leader && now.Leader != 0 && now.Leader != id:
-		o.addDeed(id, weightMinor, "{nodes} follows {leader}", "{nodes} follow {leader}", now.Leader)
+		o.addOf(id, weightMinor, card.Follows(now.Leader))
 	case was.Term < now.Term:
-		o.addDeed(id, weightMinor, "{nodes} enters term {term}", "{nodes} enter term {term}", now.Term)
+		o.addOf(id, weightMinor, card.EntersTerm(now.Term))
 	}
 }
 
@@ -68,48 +69,45 @@ func nameEntries(entries []view.Entry) any {
 	return say.Verbatim(entries[0].Words())
 }
 
-// addDecision adds what a node has decided. The card tells why.
+// addDecision adds what a node has decided, in the words of its card.
 func (o *outcome) addDecision(d *view.Decision) {
-	id, check := d.Node, d.Decider()
-	isVote := d.Kind == view.DecideVote || d.Kind == view.DecidePreVote
-	isElection := d.Kind == view.DecideElection || d.Kind == view.DecidePreElection
-	switch {
-	case check.Kind == view.CheckTerm && d.Outcome == view.Failed:
-		o.addDeed(id, weightMinor, "{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
-	case check.Kind == view.CheckLease:
-		o.addDeed(id, weightMinor, "{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
-	case isVote && d.Outcome == view.Failed:
-		o.addDeed(id, weightNotable, "{nodes} refuses {candidate}", "{nodes} refuse {candidate}", d.Peer)
-	case d.Kind == view.DecideVote:
-		o.addDeed(id, weightUsual, "{nodes} votes for {candidate}", "{nodes} vote for {candidate}", d.Peer)
-	case d.Kind == view.DecidePreVote:
-		o.addDeed(id, weightUsual, "{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", d.Peer)
-	case d.Kind == view.DecideElection && d.Outcome == view.Failed:
-		o.add(weightUsual, say.Fill("{node} loses term {term}", id, d.Term))
-	case isElection && d.Outcome == view.NotYet && check.Tally != nil:
-		o.add(weightMinor, say.Count(len(check.Tally.Counted), "{node} counts {n} vote, too few", "{node} counts {n} votes, too few", id))
-	case d.Kind == view.DecideAppend && d.Outcome == view.Failed && !d.Routine:
-		o.addDeed(id, weightMinor, "{nodes} refuses {sender}’s entries", "{nodes} refuse {sender}’s entries", d.Peer)
-	case d.Kind == view.DecideCommit && d.Outcome == view.Passed:
-		o.add(o.ofLogs(weightNotable), say.Fill("{node} commits index {index}", id, d.Index))
-	case d.Kind == view.DecideCommit && d.Outcome == view.Failed:
-		o.add(weightMinor, say.Fill("{node} doesn’t commit index {index}", id, d.Index))
-	case d.Kind == view.DecideCommit:
-		o.add(weightMinor, say.Fill("{node} can’t commit index {index} yet", id, d.Index))
-	case d.Kind == view.DecideRead && d.Outcome == view.NotYet:
-		o.add(weightMinor, say.Fill("{node} can’t serve the read yet", id))
-	case d.Kind == view.DecideSendSnapshot:
-		o.add(weightUsual, say.Fill("{node} sends {follower} its snapshot", id, d.Peer))
+	if w, isTold := o.weigh(d); isTold {
+		o.addOf(d.Node, w, card.DeedOf(d))
 	}
+}
+
+// weigh returns the weight of a decision; false if the node's new state or log tells it better.
+func (o *outcome) weigh(d *view.Decision) (w weight, isTold bool) {
+	agrees := d.Outcome == view.Passed
+	if d.Ignored || d.Decider().Kind == view.CheckTerm && !agrees {
+		return weightMinor, true
+	}
+	switch d.Kind {
+	case view.DecideVote, view.DecidePreVote:
+		if agrees {
+			return weightUsual, true
+		}
+		return weightNotable, true
+	case view.DecideElection:
+		return map[view.Verdict]weight{view.Passed: weightDecisive, view.Failed: weightUsual, view.NotYet: weightMinor}[d.Outcome], true
+	case view.DecideCommit:
+		if agrees {
+			return o.ofLogs(weightNotable), true
+		}
+		return weightMinor, true
+	case view.DecideSendSnapshot:
+		return weightUsual, true
+	case view.DecideChange, view.DecideTakeOver:
+		return weightUsual, !agrees
+	case view.DecideProposal:
+		return weightUsual, d.Message != nil // A client's own request has a result.
+	}
+	return weightMinor, !agrees
 }
 
 // addEffect adds what neither the state of the nodes nor a decision tells.
 func (o *outcome) addEffect(fx core.Effect) {
 	switch fx := fx.(type) {
-	case core.StateChanged:
-		if fx.After.Role == core.Leader && fx.Before.Role != core.Leader {
-			o.add(weightDecisive, say.Fill("{node} wins term {term}", fx.Node, fx.After.Term))
-		}
 	case core.RequestDone:
 		o.addResult(fx)
 	case core.MembershipChanged:

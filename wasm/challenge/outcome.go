@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/wasm/card"
 )
 
 // weight says how much a fact tells about a move.
@@ -25,7 +26,7 @@ const factsMax = 2
 // fact is something that happened in a move. Nodes that did the same share one fact.
 type fact struct {
 	weight weight
-	words  func(count int, nodes say.Text) say.Text
+	words  card.Deed
 	nodes  []core.NodeID
 }
 
@@ -89,7 +90,7 @@ func (o *outcome) add(w weight, text say.Text) {
 }
 
 // addOf adds a fact about a node, or adds the node to an equal fact about others.
-func (o *outcome) addOf(id core.NodeID, w weight, words func(count int, nodes say.Text) say.Text) {
+func (o *outcome) addOf(id core.NodeID, w weight, words card.Deed) {
 	text := words(1, "")
 	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words(1, "") == text })
 	switch {
@@ -102,9 +103,7 @@ func (o *outcome) addOf(id core.NodeID, w weight, words func(count int, nodes sa
 
 // addDeed adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
 func (o *outcome) addDeed(id core.NodeID, w weight, one, many say.Text, values ...any) {
-	o.addOf(id, w, func(count int, nodes say.Text) say.Text {
-		return say.Count(count, one, many, append([]any{nodes}, values...)...)
-	})
+	o.addOf(id, w, card.NewDeed(one, many, values...))
 }
 
 // ofLogs returns the weight of a fact about logs, which tells little if the picture doesn't show them.

@@ -25,7 +25,7 @@ func TestEachMoveSaysWhatItDid(t *testing.T) {
 			{"deliver 2>1", "S1 doesn’t commit index 2"},
 			{"deliver 1>2", "S2 appends an entry from term 3"},
 			{"campaign 3", "S3 asks for votes in term 4"},
-			{"stabilize", "S1 answers “ok”; S1 and S2 refuse S3"},
+			{"stabilize", "S1 answers “ok”; S1 and S2 refuse to vote for S3"},
 		},
 		"just-enough-votes": {
 			{"campaign 1", "S1 asks for votes in term 1"},

@@ -47,7 +47,7 @@ func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
 	b.Add(ui.RootCard, key, "div", "class", "decision"+ui.When(unfolded, " unfolded"), "role", "group",
 		"aria-labelledby", "decision-title", "data-testid", key)
 	head := b.Add(key, key+".head", "div", "class", "top")
-	b.Text(head, key+".title", "strong", title(d), "id", "decision-title", "data-testid", "decision-title")
+	b.Text(head, key+".title", "strong", card.Title(d), "id", "decision-title", "data-testid", "decision-title")
 	if cards.IsOutdated() {
 		// Translators: says that the decision on the card was made before the moment that the picture shows.
 		b.Text(head, key+".earlier", "span", "earlier", "class", "earlier", "data-testid", "decision-earlier")
@@ -75,7 +75,8 @@ func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
 // withoutLogChecks drops the comparisons of logs that stopped nothing, for a picture that has no logs.
 func withoutLogChecks(checks []view.Check) []view.Check {
 	kept := slices.DeleteFunc(slices.Clone(checks), func(c view.Check) bool {
-		return (c.Kind == view.CheckLastTerm || c.Kind == view.CheckLength) && c.Verdict != view.Failed
+		isIgnoredRule := c.Decides && c.RuleOff
+		return (c.Kind == view.CheckLastTerm || c.Kind == view.CheckLength) && c.Verdict != view.Failed && !isIgnoredRule
 	})
 	if !slices.ContainsFunc(kept, func(c view.Check) bool { return c.Decides }) {
 		kept[len(kept)-1].Decides = true

@@ -47,7 +47,7 @@ var landmarks = []struct {
 		{"What does a higher term do to a node?", "raft.Step: case m.GetTerm() >",
 			"The node takes that term and becomes a follower. The exceptions are pre-vote requests, granted pre-votes, and vote requests that it ignores."},
 		{"When does a node ignore a request for its vote?", "raft.Step: inLease :=",
-			"With CheckQuorum, if it has heard from its leader within the election timeout. This doesn’t apply to a request that is part of a leadership transfer."},
+			"With CheckQuorum, if the request has a higher term, the node knows a leader, and its election timer restarted less than an election timeout ago. This doesn’t apply to a request that is part of a leadership transfer."},
 		{"How does a leader notice that it is cut off?", "stepLeader: QuorumActive",
 			"With CheckQuorum, it checks once per election timeout that a majority has answered since the last check. If not, it steps down."},
 		{"How does a leader hand over to another node?", "stepLeader: r.leadTransferee = → pr.Match",

@@ -1,0 +1,93 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/internal/nodeset"
+)
+
+// This file finds the check that decided.
+
+// checklist holds checks, each with the verdict that it would have on its own.
+type checklist []Check
+
+// settle marks the first check that doesn't pass as the one that decides, or else the last one whose rule is on. The checks after
+// it become NotReached. It returns the outcome. The two tallies of a joint configuration count together.
+func (list checklist) settle() Verdict {
+	decider := -1
+	for i, c := range list {
+		if c.RuleOff || c.Verdict == NotReached {
+			continue
+		}
+		if decider < 0 || list[decider].Verdict == Passed {
+			decider = i
+		} else if c.Kind != list[decider].Kind {
+			list[i].Verdict = NotReached
+		} else if c.Verdict == Failed {
+			decider = i
+		}
+	}
+	if decider < 0 { // Every rule is off.
+		list[0].Decides = true
+		return Passed
+	}
+	list[decider].Decides = true
+	return list[decider].Verdict
+}
+
+// frame makes the first check that matches the one that decides. If none matches, nothing changes.
+func (list checklist) frame(matches func(Check) bool) {
+	if decider := slices.IndexFunc(list, matches); decider >= 0 {
+		for i := range list {
+			list[i].Decides = i == decider
+		}
+	}
+}
+
+func (list checklist) frameKind(kind CheckKind) {
+	list.frame(func(c Check) bool { return c.Kind == kind })
+}
+
+// frameIgnoredRule frames the first rule that would have stopped the node, but is off.
+func (list checklist) frameIgnoredRule() {
+	list.frame(func(c Check) bool { return c.RuleOff && (c.Verdict == Failed || c.Verdict == NotYet) })
+}
+
+// settleCount is settle for a decision that counts voters. news has the voters whose answers came with the event.
+// If all checks pass, the count decides, and of two lists the one that had the least to spare without the news.
+// If both lists are short, it is one that the news concerns.
+func (list checklist) settleCount(news nodeset.Set) Verdict {
+	outcome := list.settle()
+	counts := slices.DeleteFunc(slices.Clone(list), func(c Check) bool {
+		return c.Tally == nil || c.RuleOff || c.Verdict != outcome
+	})
+	if len(counts) == 0 {
+		return outcome
+	}
+	rank := func(t *Tally) int {
+		if outcome == Passed {
+			return (nodeset.Of(t.Counted...) &^ news).Len() - t.Needed
+		}
+		return -(nodeset.Of(t.Voters...) & news).Len()
+	}
+	decider := slices.MinFunc(counts, func(a, b Check) int { return cmp.Compare(rank(a.Tally), rank(b.Tally)) })
+	list.frame(func(c Check) bool { return c.Tally == decider.Tally })
+	return outcome
+}
+
+// find returns the check of a kind; the zero value if there is none.
+func (list checklist) find(kind CheckKind) Check {
+	if i := slices.IndexFunc(list, func(c Check) bool { return c.Kind == kind }); i >= 0 {
+		return list[i]
+	}
+	return Check{}
+}
+
+// passedIf returns Passed if a condition holds, and otherwise another verdict.
+func passedIf(holds bool, otherwise Verdict) Verdict {
+	if holds {
+		return Passed
+	}
+	return otherwise
+}

@@ -1,0 +1,170 @@
+package card
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+)
+
+// Deed says what some nodes did. count is their number, and nodes lists their names.
+type Deed func(count int, nodes say.Text) say.Text
+
+// NewDeed returns a deed whose first value is the list of nodes. one is for a single node, and many for several.
+func NewDeed(one, many say.Text, values ...any) Deed {
+	return func(count int, nodes say.Text) say.Text {
+		return say.Count(count, one, many, append([]any{nodes}, values...)...)
+	}
+}
+
+// Title says what came of a decision.
+func Title(d *view.Decision) say.Text { return DeedOf(d)(1, d.Node.String()) }
+
+// DeedOf puts a decision into words, for its card and for the list of moves, which names all nodes that decided the same.
+func DeedOf(d *view.Decision) Deed {
+	decider := d.Decider()
+	switch {
+	case d.Ignored:
+		return NewDeed("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
+	case decider.Kind == view.CheckTerm && d.Outcome == view.Failed:
+		return NewDeed("{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
+	case decider.Kind == view.CheckMatched && decider.RuleOff: // It can't know that its own entry is the committed one.
+		return commitDeed(view.Passed, d.Committed)
+	case decider.Kind == view.CheckMatched, decider.Kind == view.CheckLeaderCommit:
+		return LearnsCommit(d.Committed)
+	}
+	switch d.Kind {
+	case view.DecideVote, view.DecidePreVote:
+		return voteDeed(d)
+	case view.DecideElection, view.DecidePreElection:
+		return electionDeed(d)
+	case view.DecideAppend:
+		return appendDeed(d)
+	case view.DecideCommit:
+		return commitDeed(d.Outcome, d.Index)
+	case view.DecideRead, view.DecideProposal, view.DecideChange:
+		return requestDeed(d)
+	case view.DecideSendSnapshot, view.DecideInstallSnapshot:
+		return snapshotDeed(d)
+	}
+	return roleDeed(d)
+}
+
+// These deeds also come about without a decision.
+
+// LearnsCommit says that a follower's commit index has advanced.
+func LearnsCommit(index core.Index) Deed {
+	return NewDeed("{nodes} learns that index {index} is committed", "{nodes} learn that index {index} is committed", index)
+}
+
+// StepsDown says that a leader has become a follower.
+func StepsDown() Deed { return NewDeed("{nodes} steps down", "{nodes} step down") }
+
+// Follows says who a node's leader is.
+func Follows(leader core.NodeID) Deed {
+	return NewDeed("{nodes} follows {leader}", "{nodes} follow {leader}", leader)
+}
+
+// EntersTerm says that a node's term has advanced.
+func EntersTerm(term core.Term) Deed {
+	return NewDeed("{nodes} enters term {term}", "{nodes} enter term {term}", term)
+}
+
+func voteDeed(d *view.Decision) Deed {
+	switch isPre, grants := d.Kind == view.DecidePreVote, d.Outcome == view.Passed; {
+	case isPre && grants:
+		return NewDeed("{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", d.Peer)
+	case isPre:
+		return NewDeed("{nodes} wouldn’t vote for {candidate}", "{nodes} wouldn’t vote for {candidate}", d.Peer)
+	case grants:
+		return NewDeed("{nodes} votes for {candidate}", "{nodes} vote for {candidate}", d.Peer)
+	}
+	return NewDeed("{nodes} refuses to vote for {candidate}", "{nodes} refuse to vote for {candidate}", d.Peer)
+}
+
+func electionDeed(d *view.Decision) Deed {
+	switch isPre := d.Kind == view.DecidePreElection; {
+	case isPre && d.Outcome == view.Passed:
+		return NewDeed("{nodes} may campaign", "{nodes} may campaign")
+	case isPre && d.Outcome == view.Failed:
+		return NewDeed("{nodes} may not campaign", "{nodes} may not campaign")
+	case isPre:
+		return NewDeed("{nodes} may not campaign yet", "{nodes} may not campaign yet")
+	case d.Outcome == view.Passed:
+		return NewDeed("{nodes} wins term {term}", "{nodes} win term {term}", d.Term)
+	case d.Outcome == view.Failed:
+		return NewDeed("{nodes} loses term {term}", "{nodes} lose term {term}", d.Term)
+	}
+	return NewDeed("{nodes} hasn’t won term {term} yet", "{nodes} haven’t won term {term} yet", d.Term)
+}
+
+func appendDeed(d *view.Decision) Deed {
+	entries := func(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
+	switch {
+	case d.Decider().Kind == view.CheckUncommitted: // It only reports its own commit index.
+		return NewDeed("{nodes} ignores {sender}’s append request", "{nodes} ignore {sender}’s append request", d.Peer)
+	case d.Outcome == view.Failed:
+		return NewDeed("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", d.Peer)
+	case d.Deleted > 0 && d.Appended > 0:
+		return NewDeed("{nodes} deletes {entries} and appends {count}", "{nodes} delete {entries} and append {count}", entries(d.Deleted), d.Appended)
+	case d.Deleted > 0:
+		return NewDeed("{nodes} deletes {entries}", "{nodes} delete {entries}", entries(d.Deleted))
+	case d.Appended > 0:
+		return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(d.Appended))
+	}
+	return NewDeed("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
+}
+
+func commitDeed(outcome view.Verdict, index core.Index) Deed {
+	switch outcome {
+	case view.Passed:
+		return NewDeed("{nodes} commits index {index}", "{nodes} commit index {index}", index)
+	case view.Failed:
+		return NewDeed("{nodes} doesn’t commit index {index}", "{nodes} don’t commit index {index}", index)
+	}
+	return NewDeed("{nodes} can’t commit index {index} yet", "{nodes} can’t commit index {index} yet", index)
+}
+
+func requestDeed(d *view.Decision) Deed {
+	switch agrees := d.Outcome == view.Passed; {
+	case d.Kind == view.DecideRead && agrees:
+		return NewDeed("{nodes} may serve the read", "{nodes} may serve the read")
+	case d.Kind == view.DecideRead:
+		return NewDeed("{nodes} can’t serve the read yet", "{nodes} can’t serve the read yet")
+	case d.Kind == view.DecideChange && agrees:
+		return NewDeed("{nodes} starts the membership change", "{nodes} start the membership change")
+	case d.Kind == view.DecideChange:
+		return NewDeed("{nodes} refuses the membership change", "{nodes} refuse the membership change")
+	case d.Message != nil: // Nobody tells the client.
+		return NewDeed("{nodes} drops the forwarded request", "{nodes} drop the forwarded request")
+	}
+	return NewDeed("{nodes} refuses the request", "{nodes} refuse the request")
+}
+
+func snapshotDeed(d *view.Decision) Deed {
+	switch {
+	case d.Kind == view.DecideSendSnapshot:
+		return NewDeed("{nodes} sends {follower} its snapshot", "{nodes} send {follower} their snapshots", d.Peer)
+	case d.Outcome == view.Passed:
+		return NewDeed("{nodes} accepts {sender}’s snapshot", "{nodes} accept {sender}’s snapshot", d.Peer)
+	case d.Committed > 0:
+		return LearnsCommit(d.Committed)
+	}
+	return NewDeed("{nodes} ignores {sender}’s snapshot", "{nodes} ignore {sender}’s snapshot", d.Peer)
+}
+
+// roleDeed is for the decisions about who leads and who follows.
+func roleDeed(d *view.Decision) Deed {
+	switch {
+	case d.Kind == view.DecideHeartbeat:
+		return Follows(d.Peer)
+	case d.Kind == view.DecideTakeOver:
+		return NewDeed("{nodes} ignores the order to take over", "{nodes} ignore the order to take over")
+	case d.Kind == view.DecideQuorum && d.Outcome == view.Passed:
+		return NewDeed("{nodes} stays the leader", "{nodes} stay leaders")
+	case d.Role == core.Leader:
+		return StepsDown()
+	case d.Role == core.Follower:
+		return EntersTerm(d.Term)
+	}
+	return NewDeed("{nodes} stops campaigning", "{nodes} stop campaigning")
+}
