@@ -20,7 +20,7 @@ import (
 	"glassraft/web"
 )
 
-// frozen reads something that an earlier release wrote. Releases 1 to 3 are the commits 123a927, ee4381f and 73d6d2e9.
+// frozen reads something that an earlier release wrote. Releases 1 to 4 are the commits 123a927, ee4381f, 73d6d2e9 and 02a8bb3d.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)

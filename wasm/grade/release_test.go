@@ -53,3 +53,26 @@ func TestResultsOfRelease3StillCount(t *testing.T) {
 		})
 	}
 }
+
+// release4 holds a challenge, its results, three class lists, and the gradebook that release 4 (commit 02a8bb3d) wrote for each list.
+// These files must never change.
+const release4 = "testdata/release4/"
+
+func fileOfRelease4(t *testing.T, name string) string {
+	content, err := os.ReadFile(release4 + name)
+	require.NoError(t, err)
+	return string(content)
+}
+
+func TestGradebooksOfRelease4AreWrittenAgain(t *testing.T) {
+	t.Parallel()
+	for class, results := range map[string]string{"list": "form.csv", "moodle": "form.csv", "canvas": "submissions.zip"} {
+		got, err := grade.Grade(grade.Input{
+			Challenges: files("challenge.txt", fileOfRelease4(t, "challenge.txt")),
+			Class:      files("class.csv", fileOfRelease4(t, class+".csv")),
+			Results:    files(results, fileOfRelease4(t, results)),
+		})
+		require.NoError(t, err)
+		require.Equal(t, fileOfRelease4(t, class+"-gradebook.csv"), got.Gradebook.CSV, class)
+	}
+}

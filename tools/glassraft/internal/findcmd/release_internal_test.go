@@ -11,14 +11,15 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 )
 
-// These folders hold searches that release 2 (commit ee4381f) and release 3 (commit 73d6d2e9) saved. Every later release
+// These folders hold searches that releases 2 to 4 (the commits ee4381f, 73d6d2e9 and 02a8bb3d) saved. Every later release
 // must merge and resume them.
 const (
 	release2 = "testdata/release2/"
 	release3 = "testdata/release3/"
+	release4 = "testdata/release4/"
 )
 
-// shardOfRelease returns the arguments of the search that saved shard-0, shard-1 and interrupted in both folders.
+// shardOfRelease returns the arguments of the search that saved shard-0, shard-1 and interrupted in each folder.
 func shardOfRelease(shard string) []string {
 	return []string{"-runs", "60", "-events", "400", "-shard", shard, "leaders = 2", "term > 1000"}
 }
@@ -100,12 +101,12 @@ func TestSearchOfRelease2IsNoAllClear(t *testing.T) {
 	require.Contains(t, errs, "not safe: never, as far as it was checked\n")
 }
 
-// requireMergedAsInRelease3 requires that a first shard and the second one of release 3 give the result of that release.
-func requireMergedAsInRelease3(t *testing.T, firstShard string) {
+// requireMergedAsIn requires that a first shard and the second one of release 3 or 4 give the result of that release.
+func requireMergedAsIn(t *testing.T, release, firstShard string) {
 	t.Helper()
-	want, err := os.ReadFile(release3 + "merged.txt")
+	want, err := os.ReadFile(release + "merged.txt")
 	require.NoError(t, err)
-	status, out, errs := found(t, "-merge", firstShard, release3+"shard-1.ndjson")
+	status, out, errs := found(t, "-merge", firstShard, release+"shard-1.ndjson")
 	require.Equal(t, cli.StatusFailed, status, errs)
 	require.Equal(t, string(want), out)
 	require.Contains(t, errs, "60 runs with 24000 events")
@@ -113,9 +114,10 @@ func requireMergedAsInRelease3(t *testing.T, firstShard string) {
 	require.Contains(t, errs, "term > 1000: never\n")
 }
 
-func TestSearchesOfRelease3AreMerged(t *testing.T) {
+func TestSearchesOfReleases3And4AreMerged(t *testing.T) {
 	t.Parallel()
-	requireMergedAsInRelease3(t, release3+"shard-0.ndjson")
+	requireMergedAsIn(t, release3, release3+"shard-0.ndjson")
+	requireMergedAsIn(t, release4, release4+"shard-0.ndjson")
 }
 
 func TestANewShardCompletesASearchOfRelease3(t *testing.T) {
@@ -127,17 +129,20 @@ func TestANewShardCompletesASearchOfRelease3(t *testing.T) {
 	require.Contains(t, errs, "60 runs with 24000 events")
 }
 
-func TestInterruptedSearchOfRelease3IsResumedWithTheSameRuns(t *testing.T) {
+// Release 3 saved its searches with vary=1, and release 4 with vary=2.
+func TestInterruptedSearchesOfReleases3And4AreResumedWithTheSameRuns(t *testing.T) {
 	t.Parallel()
-	file, _ := resumed(t, release3+"interrupted.ndjson", shardOfRelease("0/2"))
-	requireMergedAsInRelease3(t, file)
+	for _, release := range []string{release3, release4} {
+		file, _ := resumed(t, release+"interrupted.ndjson", shardOfRelease("0/2"))
+		requireMergedAsIn(t, release, file)
 
-	got, err := readResults(file)
-	require.NoError(t, err)
-	want, err := readResults(release3 + "shard-0.ndjson")
-	require.NoError(t, err)
-	require.NotEmpty(t, want[0].Coverage)
-	require.Subset(t, got[0].Coverage, want[0].Coverage)
+		got, err := readResults(file)
+		require.NoError(t, err)
+		want, err := readResults(release + "shard-0.ndjson")
+		require.NoError(t, err)
+		require.NotEmpty(t, want[0].Coverage)
+		require.Subset(t, got[0].Coverage, want[0].Coverage, release)
+	}
 }
 
 func TestFinishedSearchOfRelease3WithOptionsIsResumed(t *testing.T) {

@@ -1,0 +1,69 @@
+package app_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
+	"glassraft/wasm/internal/pagetest"
+)
+
+// stopsOf plays the open lesson to its end. It returns a line for each move at which the lesson waits, and for each card that it chooses.
+func stopsOf(t *testing.T, m *app.Model) string {
+	m.Appearance.ReducedMotion = true
+	var stops strings.Builder
+	for {
+		p := m.Lessons.Player()
+		if scope := p.CardScope(); scope.Node != 0 {
+			require.NotNil(t, m.Cards.Shown(), "step %d", p.Step())
+			fmt.Fprintln(&stops, p.Step(), script.Card{Node: m.Cards.Shown().Node, Kind: scope.Topic})
+		} else if scope.Kind == card.None {
+			require.Nil(t, m.Cards.Shown(), "step %d", p.Step())
+			fmt.Fprintln(&stops, p.Step(), script.Card{})
+		}
+		if move := m.Lessons.Move(); move != nil && move.Event != nil {
+			fmt.Fprintln(&stops, p.Step(), "you", move.Event)
+		} else if move != nil {
+			fmt.Fprintln(&stops, p.Step(), "you deliver", move.Messages)
+		}
+		switch {
+		case p.Cursor() == p.Len():
+			return stops.String()
+		case m.Lessons.IsAsking():
+			pagetest.Act(t, m, action.LessonChoose, "0")
+		default:
+			pagetest.Act(t, m, action.LessonContinue, "")
+		}
+	}
+}
+
+// Each line of lesson-links.txt has a lesson's name and the link to its first step. NAME.stops has what stopsOf returned in release 4.
+func TestLessonsOfRelease4KeepTheirMovesAndCards(t *testing.T) {
+	t.Parallel()
+	links := strings.Split(strings.TrimSpace(frozen(t, "release4/lesson-links.txt")), "\n")
+	require.Len(t, links, 7)
+	for _, line := range links {
+		name, fragment, _ := strings.Cut(line, " ")
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			text, stops := frozen(t, "release4/lessons/"+name+".txt"), frozen(t, "release4/lessons/"+name+".stops")
+			file, err := script.Parse(text)
+			require.NoError(t, err)
+			result, err := script.Run(file)
+			require.NoError(t, err)
+			require.Empty(t, result.Differences)
+			require.Equal(t, stops, stopsOf(t, pagetest.Opened(t, text)))
+
+			x := pagetest.NewBrowser().Open(t, "", fragment)
+			require.Empty(t, x.Notices.Banner.Text)
+			require.Equal(t, text, x.Lessons.Player().Text())
+			require.Equal(t, stops, stopsOf(t, x.Model))
+		})
+	}
+}
