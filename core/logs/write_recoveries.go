@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
@@ -43,8 +44,14 @@ func (w findingWriter) describeLostMajority(absences analysis.LostMajority) desc
 
 // describeSplit describes servers that run as separate clusters. Only the report about the first of them has the details.
 func (w findingWriter) describeSplit(f *analysis.Finding, all analysis.Split) description {
-	if all[0] != w.Cluster {
+	strays, restored := all.Strays()
+	switch {
+	case slices.Contains(strays, w.Cluster):
+		return always(w.claim(f.Lines, "This report is about %s after the restore; the first report says what to do.", serversOf(w.Cluster)))
+	case all[0] != w.Cluster:
 		return always(w.claim(f.Lines, "%s ran as one of these separate clusters; the first report says what to do.", serversOf(w.Cluster)))
+	case len(strays) > 0:
+		return w.describeStrays(f, strays, restored)
 	}
 	var names []string
 	for _, cluster := range all {
@@ -62,6 +69,26 @@ func (w findingWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	return always(
 		w.claim(f.Lines, "%s%s.", who, reason),
 		w.risk(nil, "Each that has a majority accepts writes by itself, so clients can read different values for one key."),
+	)
+}
+
+// describeStrays describes members that were restored while the rest of their cluster went on.
+func (w findingWriter) describeStrays(f *analysis.Finding, strays []*analysis.Cluster, restored []*analysis.Member) description {
+	var starts []*fact.Fact
+	for _, m := range restored {
+		starts = append(starts, m.Facts[slices.IndexFunc(m.Facts, (*fact.Fact).IsRestoredStart)])
+	}
+	who := wording.NamesOf(restored) + english.Choose(len(restored), " was", " were")
+	if w.Anonymous { // Each cluster numbers its members by itself.
+		who = "A part of the cluster was"
+	}
+	risk := "The restored data lacks the writes that the cluster accepted after the snapshot."
+	if slices.ContainsFunc(strays, func(c *analysis.Cluster) bool { return len(c.Leaderships) > 0 }) {
+		risk = "The restored data has had a leader, too, so each side may have writes that the other lacks."
+	}
+	return always(
+		w.claim(slices.Concat(starts, f.Lines), "%s restored from a snapshot, but the other members kept their data and still have a leader.", who),
+		w.risk(nil, "%s", risk),
 	)
 }
 

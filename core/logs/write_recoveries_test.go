@@ -99,3 +99,27 @@ func TestAMemberThatMissedTheRestoreIsNamed(t *testing.T) {
 	require.Contains(t, now.Summary[0].Text, "c joined it with the data from before")
 	require.Contains(t, now.Next[0].Text, "keep every data folder")
 }
+
+func TestMembersThatStillHaveALeaderAreNotRestored(t *testing.T) {
+	t.Parallel()
+	all := plain(t, sample(t, "recoveries/one-member-restored-3.4/*"))
+	m1, m2, m3 := all[0], all[1], all[2]
+	sinceRestore := log{m3.name, m3.text[strings.LastIndex(m3.text, "[WARNING] Deprecated"):]}
+	for name, input := range map[string][]log{
+		"all logs":                       all,
+		"without the follower":           {m1, m3},
+		"without the leader":             {m2, m3},
+		"m3's log begins at the restore": {m1, m2, sinceRestore},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			reports, err := read(t, input).Explain(logs.Options{})
+			require.NoError(t, err)
+			for _, r := range reports {
+				require.NotRegexp(t, "(?i)finish the restore|Choose one|two separate clusters|without `--initial-cluster`|only needs a start", r.String())
+			}
+			require.Equal(t, "m3 was restored from a snapshot, but the other members kept their data and still have a leader.", reports[0].Summary[0].Text)
+			require.Regexp(t, `^Don't restore the other members\. `, reports[0].Next[0].Text)
+		})
+	}
+}

@@ -25,7 +25,7 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 			return nil
 		}
 		if others := w.MembersWithoutLog(); w.mayLackRestore(others) {
-			return []Step{finishRestore(wording.NamesOf(others))}
+			return []Step{checkRestore(wording.NamesOf(others))}
 		}
 		return w.campaignRemedy(details)
 	case analysis.IgnoredCandidate:
@@ -55,7 +55,8 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		return []Step{{
 			Text: "Stop the clients' writes, and keep every data folder. Each member may have writes that the others lack. " +
 				"Their data is the same only if `" + w.etcdctlForAll(w.members(), "endpoint hashkv") + " -w json` shows one revision and one hash for all. " +
-				"A restore needs the same snapshot on every member, and a new `--initial-cluster-token`.",
+				"Don't restore the other members from the old snapshot, which lacks the writes since then. " +
+				"A new restore needs the same snapshot on every member, and a new `--initial-cluster-token`.",
 			Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
 		}}
 	case analysis.IDNewCluster:

@@ -88,7 +88,7 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	text := fmt.Sprintf("Bring back %s. ", wording.NamesOf(missing))
 	switch {
 	case w.mayLackRestore(missing):
-		return finishRestore(wording.NamesOf(missing))
+		return checkRestore(wording.NamesOf(missing))
 	case voters == 1 && spare < 0:
 		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)), general: cause.AsItIs}
 	case voters == 0 || spare >= 0:

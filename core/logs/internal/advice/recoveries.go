@@ -13,12 +13,15 @@ func (w *adviser) splitRemedy(all analysis.Split) (steps []Step) {
 	if all[0] != w.Cluster {
 		return nil
 	}
+	if strays, _ := all.Strays(); len(strays) > 0 {
+		return w.keepSurvivors()
+	}
 	var members []*analysis.Member
 	for _, cluster := range all {
 		members = append(members, cluster.Members...)
 	}
 	if slices.ContainsFunc(all, isRestoredAsSeveral) {
-		steps = []Step{finishRestore("the others")}
+		steps = []Step{checkRestore("the others")}
 	}
 	command, _ := w.etcdctl(members...)
 	return append(steps, Step{
@@ -28,6 +31,19 @@ func (w *adviser) splitRemedy(all analysis.Split) (steps []Step) {
 			"Correct its peer URL with `etcdctl member update`. Then stop the others, and add each to it as a new member, with a new data folder.",
 		Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
 	})
+}
+
+// keepSurvivors returns the steps for a cluster that still has a leader after some of its members were restored.
+func (w *adviser) keepSurvivors() []Step {
+	return []Step{{
+		Text: "Don't restore the other members. They still have a leader, and a restore would lose every write since the snapshot. " +
+			w.statusOf(w.members()) + " changes nothing, and shows who leads.",
+		Link: etcdDocs + "tasks/operator/how-to-check-cluster-status/",
+	}, {
+		Text: "Stop each member that was restored, and keep its data folder. If it has accepted writes, copy them to the others. " +
+			"Then it can join them again as a new member, with a new data folder.",
+		Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine",
+	}}
 }
 
 func isRestoredAsSeveral(c *analysis.Cluster) bool {
@@ -40,9 +56,12 @@ func (w *adviser) mayLackRestore(members []*analysis.Member) bool {
 	return isRestoredAsSeveral(w.Cluster) && slices.ContainsFunc(members, hasNotRun)
 }
 
-func finishRestore(who string) Step {
+// checkRestore returns the step for members that a restore may not have reached. The logs don't show whether they still have a leader.
+func checkRestore(who string) Step {
 	return Step{
-		Text: "Finish the restore, if it has not reached " + who + ". Each member needs the same snapshot, `--initial-cluster` and token before it starts. " +
+		Text: "Check " + who + " before you go on with the restore. `etcdctl endpoint status -w table`, run on each member, changes nothing, and shows who leads. " +
+			"If a member that you would restore has a leader, stop here: a restore would lose every write since the snapshot. " +
+			"Otherwise each member needs the same snapshot, `--initial-cluster` and token before it starts. " +
 			"One that starts with its data from before can damage the cluster. Keep the old data.",
 		Link: etcdDocs + "op-guide/recovery/#restoring-a-cluster",
 	}

@@ -29,6 +29,7 @@ type Cluster struct {
 	Successor   *Cluster   // the cluster in which its members went on, so that this one no longer runs; may be nil
 	predecessor *Cluster   // the last cluster that this one has replaced; may be nil
 	siblings    []*Cluster // the clusters that run next to it, although they should be one
+	survivor    *Cluster   // the cluster that still has a leader, although some of its members were restored into this one; may be nil
 
 	GroupRank        int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
 	OmittedGroups    int // of the first group: the number of groups without a report

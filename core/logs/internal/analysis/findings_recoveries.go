@@ -109,6 +109,22 @@ func (d *Diagnosis) addMajorityLostBefore(start *fact.Fact, before Membership) {
 // Split has the clusters of a finding about servers that should be one, sorted by time.
 type Split []*Cluster
 
+// Strays returns the clusters that come from restoring some members of a cluster that still has a leader, and those members.
+func (s Split) Strays() (clusters []*Cluster, members []*Member) {
+	for _, an := range s {
+		if an.survivor == nil {
+			continue
+		}
+		clusters = append(clusters, an)
+		for _, m := range an.Members {
+			if slices.ContainsFunc(m.Facts, (*fact.Fact).IsRestoredStart) {
+				members = append(members, m)
+			}
+		}
+	}
+	return clusters, members
+}
+
 // addSplit adds a finding with a Split. Its lines are those in which the cluster's leaders were elected.
 func (d *Diagnosis) addSplit() {
 	if len(d.siblings) == 0 {

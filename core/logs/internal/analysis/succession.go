@@ -24,6 +24,13 @@ func (s *survey) findRelatives() {
 			}
 		}
 	}
+	for _, next := range all {
+		for _, old := range all {
+			if survivesRestore(old, next) {
+				next.survivor = old
+			}
+		}
+	}
 	for _, an := range all {
 		for _, other := range all {
 			if other != an && an.Successor == nil && other.Successor == nil && areSiblings(an, other) {
@@ -49,6 +56,19 @@ func isReplacedBy(old, next *Cluster) bool {
 	return moved > 0 && (staying == 0 || old.KnowsVoters && moved >= old.MembershipAt(old.End).Quorum())
 }
 
+// survivesRestore reports whether a cluster still has a leader and a majority after some of its members were restored into another.
+func survivesRestore(old, next *Cluster) bool {
+	wentOn := old.Successor == nil && old.Start < next.Start && next.Start < old.End
+	if !wentOn || old.Final == nil || old.Final.Ended != nil || old.SpareVotersAt(old.End) < 0 {
+		return false
+	}
+	keptID := func(f *fact.Fact) bool {
+		m := old.ByID[f.Member]
+		return f.IsRestoredStart() && m != nil && !m.HasLog && !old.WasRemoved(m)
+	}
+	return hasSplitOff(old, next) || slices.ContainsFunc(next.Facts, keptID)
+}
+
 // goesOnAs reports whether a member of another cluster is the same server, later.
 func (m *Member) goesOnAs(next *Member) bool {
 	if len(m.Processes) == 0 || len(next.Processes) == 0 || m.Processes[len(m.Processes)-1].To >= next.Processes[0].From {
@@ -66,6 +86,9 @@ func differ(a, b string) bool { return a != "" && b != "" && a != b }
 // areSiblings reports whether two clusters were one, or have a member with the same id under different names.
 func areSiblings(a, b *Cluster) bool {
 	if a.predecessor != nil && a.predecessor == b.predecessor {
+		return true
+	}
+	if a.survivor == b || b.survivor == a {
 		return true
 	}
 	if hasSplitOff(a, b) || hasSplitOff(b, a) {
