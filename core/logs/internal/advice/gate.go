@@ -145,7 +145,8 @@ func (g gate) planLostData() plan {
 	case len(p.lost) == 0:
 	case g.othersLead(p.lost):
 		p.permits = []permit{{Replace, Always}}
-	case voters != nil && countLost(voters, p.lost) > (len(voters)-1)/2:
+	case leavesNoMajority(voters, g.lostBeforeLastElection(p.lost)): // An election needs a majority, so some of them are back.
+	case leavesNoMajority(voters, p.lost):
 		p.permits = []permit{{Restore, Always}}
 	case g.showsNoMajority(): // The members that are only down come first, and may be enough.
 	case voters != nil || g.hasIntactMajority(p.lost):
@@ -204,13 +205,24 @@ func (g gate) hasIntactMajority(lost []analysis.Casualty) bool {
 	return size > 2*len(lost)
 }
 
-func countLost(members []*analysis.Member, lost []analysis.Casualty) (n int) {
-	for _, m := range members {
+// leavesNoMajority reports whether the voters are known, and too many of them are lost.
+func leavesNoMajority(voters []*analysis.Member, lost []analysis.Casualty) bool {
+	n := 0
+	for _, m := range voters {
 		if isLost(m, lost) {
 			n++
 		}
 	}
-	return n
+	return voters != nil && n > (len(voters)-1)/2
+}
+
+// lostBeforeLastElection returns the lost servers that had failed before the last leader began to lead.
+func (g gate) lostBeforeLastElection(lost []analysis.Casualty) []analysis.Casualty {
+	if len(g.Leaderships) == 0 {
+		return nil
+	}
+	elected := g.Leaderships[len(g.Leaderships)-1].From
+	return slices.DeleteFunc(slices.Clone(lost), func(c analysis.Casualty) bool { return c.Line.At == 0 || g.TimeOf(c.Line) >= elected })
 }
 
 func isLost(m *analysis.Member, lost []analysis.Casualty) bool {
