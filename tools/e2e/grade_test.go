@@ -56,6 +56,7 @@ func TestAGradebookIsMadeFromDroppedFiles(t *testing.T) {
 	p.WaitUntil(t, `document.body.innerText.includes("A gradebook also needs the challenges")`)
 	evaluate[any](p, `["https://example.org/#challenge.ghost-write"].forEach(`+pasteScript+`)`)
 	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent === 'Student A00711'")
+	p.WaitUntil(t, `document.querySelector(".before-import").innerText.includes("as a new column")`)
 	evaluate[any](p, `(menu => {
 		menu.value = "Nafn";
 		menu.dispatchEvent(new Event("change", { bubbles: true }));

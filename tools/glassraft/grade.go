@@ -43,6 +43,7 @@ RESULT is a result's file or link, a text, mail or web page with such links, a s
 
 The student is whoever Canvas, Blackboard, Gradescope, Moodle, Brightspace, a form or a mail says has handed it in.
 With -class, the table has a row for each student, and a column for each challenge that -challenge gives.
+An import can overwrite grades, so read the warnings on standard error first.
 
 Only the challenges that -challenge gives count, and those of the course; if it names some of the course, only
 these. A challenge among the results never counts. The moves are played again on your copy, and a result for an

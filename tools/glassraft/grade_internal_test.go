@@ -54,6 +54,7 @@ func TestGrade(t *testing.T) {
 		{[]string{"-challenge", course[0].Name + "x", results}, cli.StatusUsage, "", "(did you mean " + course[0].Name + "?)"},
 		{[]string{"-challenge", homework, "-class", class, results}, cli.StatusOK, "These match nobody, and don't count:\n", "2 students: 1 handed in nothing"},
 		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "\nStudent A,007,1,1,\n", "Student B (008): Handed in nothing."},
+		{[]string{"-challenge", homework, "-class", class, "-csv", results}, cli.StatusOK, "Student B,008,,0", "\nBefore you import the gradebook:\n  Import “"},
 		{[]string{"-challenge", homework, form}, cli.StatusOK, "\nStudent A ", "Choose the columns with -name-column"},
 		{[]string{"-challenge", homework, "-name-column", "B", form}, cli.StatusOK, "\nStudent B ", "the name comes from “Nafn”"},
 		{[]string{"-challenge", "https://example.org/#challenge." + course[0].Name, results}, cli.StatusOK, "Unknown challenge", "from the course."},

@@ -102,4 +102,7 @@ func printGradeSummary(w io.Writer, t *table.Table, isCSV bool) {
 		}
 		fmt.Fprintln(w, note.Text)
 	}
+	if book := t.Gradebook; book != nil {
+		fmt.Fprintf(w, "\n%s\n  %s\n", table.BeforeImport, strings.Join(book.Warnings, "\n  "))
+	}
 }

@@ -18,6 +18,7 @@ type class struct {
 	// isCanvas is set for a gradebook from Canvas. points is its row "Points Possible", if it has one.
 	isCanvas bool
 	points   sheetRow
+	isMoodle bool // it is a gradebook from Moodle
 }
 
 // readClass reads a class list. names are those that came with the results; they show in which encoding it is.
@@ -162,9 +163,39 @@ func isCanvasHeader(header []string) bool {
 	return id > 0 && id < section && section < columnsMax && (header[0] == "Student" || header[0] == "LastName")
 }
 
+// unixTime matches a time in seconds since 1970.
+var unixTime = regexp.MustCompile(`^[12]\d{9}$`)
+
+// isMoodleExport reports whether the last column has one Unix time in all rows. Moodle puts the time of the export there, in any language.
+func (k *class) isMoodleExport() bool {
+	last := len(k.header) - 1
+	differs := func(row sheetRow) bool { return row.cell(last) != k.rows[0].cell(last) }
+	return len(k.rows) > 0 && unixTime.MatchString(k.rows[0].cell(last)) && !slices.ContainsFunc(k.rows, differs)
+}
+
+// platform returns the name of the platform whose gradebook the list is, or "".
+func (k *class) platform() string {
+	switch {
+	case k.isCanvas:
+		return "Canvas"
+	case k.isMoodle:
+		return "Moodle"
+	}
+	return ""
+}
+
+// earlierGrade returns a student's grade in a column, or "". Moodle writes a dash for no grade.
+func (k *class) earlierGrade(student, column int) string {
+	if cell := k.rows[student].cell(column); cell != "-" {
+		return clean(cell, nameLengthMax)
+	}
+	return ""
+}
+
 // takeStudents leaves one row for each student.
 func (k *class) takeStudents() {
 	k.isCanvas = isCanvasHeader(k.header)
+	k.isMoodle = !k.isCanvas && k.isMoodleExport()
 	seen := map[string]bool{}
 	rows := k.rows
 	k.rows = nil

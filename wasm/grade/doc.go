@@ -12,7 +12,7 @@
 //   - challenges.go (which challenges count), play.go and identical.go;
 //   - reader.go and collect.go (where results are found), with a file for each format;
 //   - platforms.go, columns.go and headings.go (who handed it in);
-//   - class.go, match.go and gradebook.go.
+//   - class.go, match.go, gradebook.go and gradebook_import.go (what an import can overwrite).
 //
 // For example:
 //

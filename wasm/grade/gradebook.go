@@ -48,9 +48,6 @@ func (r *reader) makeGradebook(k *class, set *challenges, results []checked) *ta
 	book := &table.Gradebook{}
 	for _, a := range g.assignments {
 		book.Challenges = append(book.Challenges, a.heading)
-		if k.isCanvas && a.column < 0 {
-			r.note(table.AboutClass, false, say.Fill("Canvas has no assignment “{title}”, so its import will ask you for one.", a.heading))
-		}
 	}
 	roster := newRoster(k)
 	for i := range results {
@@ -62,6 +59,7 @@ func (r *reader) makeGradebook(k *class, set *challenges, results []checked) *ta
 		book.Students = append(book.Students, g.grade(i))
 	}
 	book.CSV = g.csv(book)
+	book.Warnings = g.warnings(book)
 	return book
 }
 
@@ -84,13 +82,23 @@ func (r *checked) isQuiz() bool { return r.outcome != nil && r.outcome.hasSeed }
 // canvasAssignment matches the heading of an assignment in Canvas, such as "Homework 3 (8812)".
 var canvasAssignment = regexp.MustCompile(`^(.*) \(\d+\)$`)
 
+// moodleGradeItem matches the heading of a grade item in Moodle, such as "Assignment: Homework 3 (Real)". Only an activity has the first part.
+var moodleGradeItem = regexp.MustCompile(`^([^:：]+[:：] ?)?(.*) \([^()]+\)$`)
+
 // addChallenge adds a column. If Canvas has an assignment of that title, an import will write into it, so the column takes its heading and points.
+// In Moodle, the teacher chooses where an import writes, and an export doesn't state the points.
 func (g *gradebook) addChallenge(c *known, title string) {
 	added := assignment{known: c, heading: title, points: 1, column: -1}
 	for i, heading := range g.class.header {
 		if match := canvasAssignment.FindStringSubmatch(heading); g.class.isCanvas && match != nil && match[1] == title {
 			added = assignment{c, heading, cmp.Or(parsePoints(g.class.points.cell(i)), 1), i}
 		}
+	}
+	if g.class.isMoodle {
+		added.column = slices.IndexFunc(g.class.header, func(heading string) bool {
+			match := moodleGradeItem.FindStringSubmatch(heading)
+			return match != nil && (match[2] == title || match[1]+match[2] == title)
+		})
 	}
 	g.assignments = append(g.assignments, added)
 }
@@ -118,7 +126,7 @@ func (g *gradebook) grade(i int) table.Student {
 	hasSolvedAll := true
 	for _, a := range g.assignments {
 		best, doubts := g.bestAttempt(i, a.known)
-		score, remark := a.score(best, g.class.rows[i].cell(a.column))
+		score, remark := g.score(a, best, g.class.earlierGrade(i, a.column))
 		row.Scores, total = append(row.Scores, score), total+parsePoints(score)
 		hasSolvedAll = hasSolvedAll && best != nil && best.row.Solved
 		if note := say.Sentences(append(doubts, remark)...); note != "" {
@@ -136,18 +144,21 @@ func (g *gradebook) grade(i int) table.Student {
 	return row
 }
 
-// score returns the points for a student's best attempt, which may be nil. earlier is the grade that Canvas has. An import overwrites that even with
-// an empty cell, so it stays unless the student has solved the challenge.
-func (a assignment) score(best *checked, earlier string) (score string, remark say.Text) {
-	earlier = clean(earlier, nameLengthMax)
+// score returns the points for a student's best attempt, which may be nil. earlier is the grade that the platform has. An import overwrites
+// that even with an empty cell, so it stays unless the student has solved the challenge, and that is worth as much.
+func (g *gradebook) score(a assignment, best *checked, earlier string) (score string, remark say.Text) {
 	isSolved := best != nil && best.row.Solved
+	hasGrade := strings.Trim(earlier, "0.,") != ""
+	isLetter := hasGrade && parsePoints(earlier) == 0
+	mayBeHigher := parsePoints(earlier) > a.points || isLetter && g.class.isMoodle // Only in Canvas does a solution get all points.
+	platform := say.Verbatim(g.class.platform())
 	switch {
+	case hasGrade && !isSolved, mayBeHigher:
+		return earlier, say.Fill("The grade {grade} in {platform} stays.", say.Verbatim(earlier), platform)
 	case isSolved && earlier != "" && parsePoints(earlier) != a.points:
-		return formatPoints(a.points), say.Fill("This replaces the grade {grade} in Canvas.", say.Verbatim(earlier))
+		return formatPoints(a.points), say.Fill("This replaces the grade {grade} in {platform}.", say.Verbatim(earlier), platform)
 	case isSolved:
 		return formatPoints(a.points), ""
-	case earlier != "" && strings.Trim(earlier, "0.,") != "":
-		return earlier, say.Fill("The grade {grade} in Canvas stays.", say.Verbatim(earlier))
 	case best != nil || earlier != "":
 		return "0", ""
 	}
@@ -255,6 +266,9 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 		lines = [][]string{append(header, "total (Current Points)"), append(points, "(read only)")}
 	}
 	for n, s := range book.Students {
+		if g.isLeftOut(s) {
+			continue
+		}
 		var cells []string
 		for _, i := range kept {
 			cell := asID(k.rows[n].cell(i))
@@ -264,7 +278,7 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 			cells = append(cells, cell)
 		}
 		for _, score := range s.Scores {
-			cells = append(cells, asID(score)) // A grade from Canvas may be any text.
+			cells = append(cells, asID(score)) // A grade from a platform may be any text.
 		}
 		cells = append(cells, s.Total)
 		if !k.isCanvas {

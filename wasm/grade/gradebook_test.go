@@ -2,6 +2,7 @@ package grade_test
 
 import (
 	"encoding/csv"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,7 +36,7 @@ func TestAGradebookForCanvasKeepsItsColumnsAndPoints(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Homework: a quiet election (12),Homework: a loud election,total (Current Points)\n"+
 		"    Points Possible,,,,,2.5,1,(read only)\n"+
-		"\"Lee, Kim\",101,007,klee,001,,,0\n\"Lee, Kim\",102,1e5,klee2,001,2.5,1,3.5\n\"Roe, Sam\",103,-4,sroe,002,,0,0\n", got.Gradebook.CSV)
+		"\"Lee, Kim\",102,1e5,klee2,001,2.5,1,3.5\n\"Roe, Sam\",103,-4,sroe,002,,0,0\n", got.Gradebook.CSV)
 	require.Equal(t, "Homework: a loud election: The result names “Sam Roe”.", got.Gradebook.Students[1].Note)
 	require.Equal(t, "3 students: 1 handed in nothing, 1 to check, 0 results match nobody", got.Gradebook.Summary())
 }
@@ -95,6 +96,77 @@ func TestAnImportErasesNoGradeInCanvas(t *testing.T) {
 	require.Contains(t, book.CSV, "klee2,001,1.50,1.5\n")
 	require.Contains(t, book.Students[1].Note, "The grade 1.50 in Canvas stays.")
 	require.Contains(t, book.Students[2].Note, "This replaces the grade 1.00 in Canvas.")
+}
+
+// moodleExport is a gradebook from Moodle, in which Kim Lee has a grade for the homework, and Ada Fox has none.
+const moodleExport = "First name,Last name,Email address,Assignment: Homework: a quiet election (Real),Course total (Real),Last downloaded from this course\n" +
+	"Kim,Lee,klee@example.edu,70.00,70.00,1798538000\nAda,Fox,afox@example.edu,-,-,1798538000\nSam,Roe,sroe@example.edu,-,-,1798538000\n"
+
+func TestAnImportErasesAndLowersNoGradeInMoodle(t *testing.T) {
+	t.Parallel()
+	h := homework(t)
+	for name, row := range map[string]struct {
+		earlier, moves string // no moves means that Kim Lee has handed in nothing
+		want, note     string
+	}{
+		"nothing handed in":         {"70.00", "", "70.00", "The grade 70.00 in Moodle stays."},
+		"a decimal comma":           {`"70,50"`, "", `"70,50"`, "The grade 70,50 in Moodle stays."},
+		"not solved":                {"70.00", "campaign 2", "70.00", "The grade 70.00 in Moodle stays."},
+		"solved, with more points":  {"70.00", best, "70.00", "The grade 70.00 in Moodle stays."},
+		"solved, with a letter":     {"B", best, "B", "The grade B in Moodle stays."},
+		"solved, with fewer points": {"0.50", best, "1", "This replaces the grade 0.50 in Moodle."},
+		"solved, without a grade":   {"-", best, "1", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			results := []string{"a.txt", resultOf(h, "Sam Roe", best)}
+			if row.moves != "" {
+				results = append(results, "b.txt", resultOf(h, "Kim Lee", row.moves))
+			}
+			book := bookOf(t, strings.Replace(moodleExport, "70.00", row.earlier, 1), results...)
+			require.Contains(t, book.CSV, "klee@example.edu,"+row.want+",")
+			require.Contains(t, book.Students[0].Note, row.note)
+			require.NotContains(t, book.CSV, "afox")
+		})
+	}
+}
+
+func TestASolutionLowersNoGradeInCanvas(t *testing.T) {
+	t.Parallel()
+	book := bookOf(t, strings.Replace(canvasClass, "sroe,002,,", "sroe,002,,3.00", 1), "roesam_103_5002_a.txt", resultOf(homework(t), "", best))
+	require.Contains(t, book.CSV, "sroe,002,3.00,3\n")
+}
+
+// The teacher may import the scores into any column, and an empty cell erases the grade there.
+func TestAnImportUnderAnotherTitleErasesNoGrade(t *testing.T) {
+	t.Parallel()
+	for _, class := range []string{strings.Replace(canvasClass, "18,,90", "18,EX,90", 1), moodleExport} {
+		book := bookOf(t, strings.Replace(class, "Homework: a quiet election", "HW 4", 1), "a.txt", resultOf(homework(t), "Sam Roe", best))
+		require.NotContains(t, book.CSV, "klee")
+		require.Contains(t, book.CSV, "sroe")
+		require.Len(t, book.Students, 3)
+	}
+}
+
+func TestAGradebookWarnsBeforeTheImport(t *testing.T) {
+	t.Parallel()
+	const leftOut = "The CSV leaves out 2 students without a score"
+	for name, row := range map[string]struct {
+		class string
+		want  []string
+	}{
+		"Canvas":                {canvasClass, []string{"export it again", leftOut}},
+		"Canvas, another title": {strings.Replace(canvasClass, "quiet", "loud", 1), []string{"Let it create a new one.", leftOut}},
+		"Moodle":                {moodleExport, []string{"only into “Assignment: Homework: a quiet election (Real)”", "export it again", "leaves out 1 student"}},
+		"Moodle, another title": {strings.Replace(moodleExport, "quiet", "loud", 1), []string{"as a new column", leftOut}},
+		"a list of names":       {"Kim Lee\nSam Roe\n", []string{"as a new column"}},
+	} {
+		warnings := bookOf(t, row.class, "a.txt", resultOf(homework(t), "Sam Roe", best)).Warnings
+		require.Len(t, warnings, len(row.want), name)
+		for i, want := range row.want {
+			require.Contains(t, warnings[i], want, name)
+		}
+	}
 }
 
 func TestAccentsAndSpacesCanTellStudentsApart(t *testing.T) {
@@ -209,10 +281,11 @@ func TestALinkToTheCourseSetsThatChallenge(t *testing.T) {
 	require.EqualError(t, err, "link: the course has no challenge “gone”")
 }
 
-// FuzzClassList checks that a gradebook has a row for each student, no formula, and at most one student with the point.
+// FuzzClassList checks that a gradebook has a row for each student unless it says otherwise, no formula, and at most one student with the point.
 func FuzzClassList(f *testing.F) {
 	f.Add(canvasClass)
 	f.Add(moodleClass)
+	f.Add(moodleExport)
 	for class := range classLists {
 		f.Add(class)
 	}
@@ -226,7 +299,11 @@ func FuzzClassList(f *testing.F) {
 		}
 		records, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(got.Gradebook.CSV, "\ufeff"))).ReadAll()
 		require.NoError(t, err)
-		require.Greater(t, len(records), len(got.Gradebook.Students))
+		rows := got.Gradebook.Students
+		if slices.ContainsFunc(got.Gradebook.Warnings, func(w string) bool { return strings.HasPrefix(w, "The CSV leaves out") }) {
+			rows = slices.DeleteFunc(slices.Clone(rows), func(s table.Student) bool { return s.Scores[0] == "" })
+		}
+		require.Greater(t, len(records), len(rows))
 		for _, record := range records {
 			for _, cell := range record {
 				require.NotEqual(t, 0, strings.IndexAny(cell, "=@"), cell)

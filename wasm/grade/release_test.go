@@ -73,6 +73,13 @@ func TestGradebooksOfRelease4AreWrittenAgain(t *testing.T) {
 			Results:    files(results, fileOfRelease4(t, results)),
 		})
 		require.NoError(t, err)
-		require.Equal(t, fileOfRelease4(t, class+"-gradebook.csv"), got.Gradebook.CSV, class)
+		want := fileOfRelease4(t, class+"-gradebook.csv")
+		if class == "moodle" { // These two rows have an empty score, which erases a grade. See docs/formats.md.
+			want = strings.NewReplacer(
+				"Wei,Chen,0052210,wchen8@uni.example,,0,Handed in nothing.\n", "",
+				"Oleh,Bondar,0090004,obondar@uni.example,,0,Handed in nothing.\n", "",
+			).Replace(want)
+		}
+		require.Equal(t, want, got.Gradebook.CSV, class)
 	}
 }

@@ -57,6 +57,9 @@ func translate(t *table.Table) {
 	if t.Gradebook == nil {
 		return
 	}
+	for i, warning := range t.Gradebook.Warnings {
+		t.Gradebook.Warnings[i] = say.Shown(warning)
+	}
 	for i := range t.Gradebook.Students {
 		s := &t.Gradebook.Students[i]
 		s.Note = say.Shown(s.Note)

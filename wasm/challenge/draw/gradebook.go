@@ -42,6 +42,15 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 	}
 }
 
+// drawImportWarnings draws what an import can overwrite. It comes first in the dialog, because the button that saves needs no scrolling.
+func drawImportWarnings(b *ui.Builder, warnings []string) {
+	box := b.Add("card", "gradebook.warnings", "div", "class", "before-import", "role", "note")
+	b.Text(box, box+".title", "strong", table.BeforeImport, "data-testid", "gradebook-warning")
+	for i, text := range warnings {
+		b.Text(box, box+"."+strconv.Itoa(i), "p", text, "data-testid", "gradebook-warning")
+	}
+}
+
 func drawUnmatched(b *ui.Builder, unmatched []table.Unmatched) {
 	list := b.Add("card", "gradebook.unmatched", "ul", "class", "against unmatched", "aria-label", "Results that match nobody", "tabindex", "0")
 	for i, u := range unmatched[:min(len(unmatched), gradeRowsMax)] {

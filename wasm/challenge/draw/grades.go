@@ -30,6 +30,9 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 		b.DialogHeader("Grade results", ui.When(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
 			"mail, or a spreadsheet with their links. If the challenge isn't one of the course, add its file or its link. "+
 			"For a gradebook, add your class list. Nothing leaves this browser."))
+		if hasBook {
+			drawImportWarnings(b, t.Gradebook.Warnings)
+		}
 		ways := b.Add("card", "grades.ways", "div", "class", "beside")
 		drawGradesButton(b, ways, action.ChooseGradeFiles, "", "Choose results …", "")
 		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseFolder, "Choose a folder …", "")

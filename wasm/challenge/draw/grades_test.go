@@ -156,8 +156,10 @@ func TestTheGradebookAndTheMenusOfTheSettings(t *testing.T) {
 			Students:   []table.Student{{Who: "A", Scores: []string{"1"}, Total: "1"}},
 			Unmatched:  []table.Unmatched{{Who: "B", Source: "b.txt", Why: "It has no name."}},
 			CSV:        "name\n",
+			Warnings:   []string{"Import it as a new column."},
 		},
 	})
+	require.Equal(t, []string{"Before you import the gradebook:", "Import it as a new column."}, scenetest.TextsOf(scene.Draw(p.Model), "gradebook-warning"))
 	require.Len(t, p.has("gradebook-row"), 1)
 	require.Empty(t, p.has("grade-set-0"))
 	require.Contains(t, p.click("grade-set-1"), browser.GradeAgainst{Name: "the course", Script: "text"})

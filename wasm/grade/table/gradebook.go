@@ -6,12 +6,16 @@ import (
 	"glassraft/core/say"
 )
 
+// BeforeImport introduces the warnings of a gradebook.
+const BeforeImport say.Text = "Before you import the gradebook:"
+
 // Gradebook has a row for each student of a class list.
 type Gradebook struct {
 	Challenges []string // the headings of the scores
 	Students   []Student
 	Unmatched  []Unmatched
-	CSV        string // with the identifying columns of the class list
+	CSV        string   // with the identifying columns of the class list
+	Warnings   []string // what the teacher must know before importing the CSV
 }
 
 // Student is a row of a gradebook.
