@@ -94,7 +94,7 @@ func nodeOptions(o core.Options) []optionDoc {
 		{"election-tick-top", unitTicks, o.ElectionTickTop, "The longest election timeout. It must be at least election-tick, and doesn't change with it."},
 		{"heartbeat-tick", unitTicks, o.HeartbeatTick, "The time between a leader's heartbeats."},
 		{"prevote", unitBool, o.PreVote, "Before a node starts an election in a new term, it asks whether a majority would vote for it (raft.Config.PreVote)."},
-		{"checkquorum", unitBool, o.CheckQuorum, "A leader steps down if it has not heard from a majority for election-tick ticks. A node that has heard from its leader within that time ignores requests for votes, except in a leadership transfer (raft.Config.CheckQuorum)."},
+		{"checkquorum", unitBool, o.CheckQuorum, "A leader steps down if it has not heard from a majority for election-tick ticks. A node that has heard from its leader within that time ignores vote requests with a higher term, except in a leadership transfer (raft.Config.CheckQuorum)."},
 		{readOnlyOption, legalWords(readOnlyOption), reads, "How a leader confirms a read. With safe, it waits until a majority answers a heartbeat. With lease-based, it relies on its lease, and a read can be stale even with correct clocks; that needs checkquorum (raft.Config.ReadOnlyOption)."},
 		{"disable-proposal-forwarding", unitBool, o.DisableProposalForwarding, "A follower drops proposals instead of forwarding them to the leader."},
 		{"step-down-on-removal", unitBool, o.StepDownOnRemoval, "A leader steps down when it is removed from the cluster or becomes a learner."},

@@ -117,6 +117,59 @@ read 1 x
 stabilize
 expect S2.answer = ok and S1.answer = 1 and violated(Linearizability) = 1 and mistakes = 0`},
 
+	{"remove-the-leader", "two lost messages can now leave a cluster of two without a leader forever", "expect leader = S3 and safe", `
+stabilize 3 4
+propose-conf-change 3 r3
+process-ready 3
+deliver-msgs 4
+process-ready 4
+propose 3 set x 5
+deliver-msgs 3
+process-ready 3
+expect in-flight = 2
+deliver-msgs drop=(4)
+run for 10s
+expect S3.up and S4.up and cut = 0 and leader = none and S4.voters = [3 4]`},
+
+	// The same write and the same losses do no harm after a hand-over.
+	{"remove-the-leader", "So let the leader hand over first", "expect leader = S3 and safe", `
+transfer-leadership from=3 to=4
+stabilize 3 4
+propose-conf-change 4 r3
+process-ready 4
+deliver-msgs 3
+process-ready 3
+propose 4 set x 5
+deliver-msgs 4
+process-ready 4
+deliver-msgs drop=(3)
+run for 10s
+expect leader = S4 and S4.voters = [4] and S4.answer = ok`},
+
+	{"checkquorum", "it ignores vote requests with a higher term, unless they are part of a hand-over", "you partition 1 | 2,3", `
+transfer-leadership from=1 to=2
+stabilize
+expect leader = S2 and S1.vote = S2 and S3.vote = S2
+campaign 1
+stabilize
+expect S1.term = 3 and S2.role = leader and S2.term = 2 and S3.term = 2`},
+
+	// S2 is a follower before any message of the leader has reached it.
+	{"first-election", "the Raft library that runs this page made it give up. In the paper, it stays a candidate",
+		"expect S2.role = follower and S2.leader = none", `
+expect S2.role = follower and S2.leader = none and S2.term = 1`},
+
+	// S4 has the promotion in its log. It wins as soon as it has applied it.
+	{"safe-but-stuck", "this library uses a change only once it's applied", "deliver-msgs 2 3 type=MsgHeartbeat", `
+expect S4.last > 5 and S4.applied < 5 and S4.standing = learner
+deliver-msgs 2 3 4 type=MsgHeartbeat
+process-ready 2 3 4
+deliver-msgs drop=(1,2,3,4)
+expect S4.applied = 5 and S4.standing = voter
+crash 1
+run for 5s
+expect leader = S4`},
+
 	{"joint-consensus", "Leave its transition at “auto”: with any other, this library panics on every node", "propose-conf-change 3", `
 propose-conf-change 3 transition=explicit
 run for 1s

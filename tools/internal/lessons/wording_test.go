@@ -21,6 +21,8 @@ var avoided = []struct{ pattern, example, instead string }{
 	{`\b(is|are) to (be|become|join|leave)\b`, "S4 is to leave", "we want to remove S4"},
 	{`\bRaft's (paper|dissertation)\b`, "in Raft's paper", "the Raft paper, Ongaro's dissertation"},
 	{`\bnotes? (the term|for)\b`, "it notes the term", "records"},
+	{`\bnever two majorities\b|\ba second majority\b`, "there are never two majorities", "any two majorities share a node"},
+	{`\bignores? every (candidate|request)\b`, "S2 ignores every candidate", "ignores candidates; a hand-over is an exception"},
 	{`\blonely\b`, "a lonely node", "isolated"},
 	{`\bcheated\b`, "the client was cheated", "misled"},
 	{`\bwith which\b`, "the entry with which it begins", "the entry that it begins with"},
