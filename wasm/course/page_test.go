@@ -202,6 +202,37 @@ func TestLinkToALessonThatIsNotHere(t *testing.T) {
 	}
 }
 
+// The page shows the right form of a mistyped link, and blames another version only if the link names one.
+func TestMistypedLinks(t *testing.T) {
+	t.Parallel()
+	const (
+		lesson    = "a link to a lesson must begin with “#lesson.”, as in #lesson.first-election"
+		challenge = "a link to a challenge must begin with “#challenge.”, as in #challenge.just-enough-votes"
+		unknown   = "the part after its # has an unknown beginning; links look like #course or #lesson.first-election"
+		version   = "it was made by another version of Glassraft"
+	)
+	for want, links := range map[string][]string{
+		lesson: {
+			"lesson=who-may-lead", "lesson/who-may-lead", "lesson:who-may-lead.3", "lesson-who-may-lead", "lesson%20who-may-lead",
+			"lessons.who-may-lead", "Lesson.who-may-lead", "lesson", "lessons", "lesson2", "lesson=1", "lesson=1.3", "lesson=2.3",
+		},
+		challenge: {"challenge=heckler", "challenge/heckler", "challenges.heckler", "Challenge.heckler", "challenge"},
+		unknown: {
+			"who-may-lead", "leson.who-may-lead", "courses", "run", "running", "run.4.AAAA", "run=3.4.AAAA", "runs2.4.AAAA", "results",
+			"result=2.4.AAAA",
+		},
+		version: {"lesson2.1.4.AAAA", "run3.4.AAAA", "run10%2E4%2EAAAA", "result2.4.AAAA"},
+	} {
+		for _, link := range links {
+			t.Run(link, func(t *testing.T) {
+				t.Parallel()
+				m := pagetest.StartedWith(t, "", link)
+				require.Equal(t, notice.Banner{Text: "This link cannot be opened: " + want + "."}, m.Notices.Banner)
+			})
+		}
+	}
+}
+
 // withoutLessons returns a page that has not loaded the lessons yet.
 func withoutLessons(t *testing.T, fragment string) *app.Model {
 	t.Helper()

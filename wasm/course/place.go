@@ -113,6 +113,18 @@ func (at Place) StepNumber(names []string) (step int, missing say.Text) {
 	return step, say.Sentences(missing, say.Fill("This is the nearest one, step {step}.", step))
 }
 
+// MistypedLinkError returns the error for a fragment that begins like none of our links. It wraps link.ErrBroken, and shows the
+// form that was probably meant.
+func MistypedLinkError(fragment string) error {
+	switch text := strings.ToLower(fragment); {
+	case strings.HasPrefix(text, linkPrefix):
+		return say.Error("{failure}: a link to a lesson must begin with “#lesson.”, as in #lesson.first-election", link.ErrBroken)
+	case strings.HasPrefix(text, strings.TrimSuffix(challengeLinkPrefix, ".")):
+		return say.Error("{failure}: a link to a challenge must begin with “#challenge.”, as in #challenge.just-enough-votes", link.ErrBroken)
+	}
+	return say.Error("{failure}: the part after its # has an unknown beginning; links look like #course or #lesson.first-election", link.ErrBroken)
+}
+
 // unknownLessonError returns the error for a link to a lesson that does not exist. It wraps link.ErrBroken, and suggests a
 // lesson with a similar name.
 func unknownLessonError(name string, lessons []web.Lesson) error {

@@ -97,6 +97,7 @@ func TestLinkToAnOwnLessonSurvivesChatAndMail(t *testing.T) {
 		"a full stop":     fragment + ".",
 		"a bracket":       fragment + ")",
 		"broken lines":    fragment[:70] + "\r\n> " + fragment[70:],
+		"an early break":  fragment[:3] + "\r\n> " + fragment[3:],
 		"percent-encoded": strings.ReplaceAll(fragment, ".", "%2E"),
 		"twice":           strings.ReplaceAll(fragment, ".", "%252E"),
 		"a parameter":     fragment + "?utm_source=mail",

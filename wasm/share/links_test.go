@@ -116,14 +116,14 @@ func TestHostileLinksAreRefused(t *testing.T) {
 	changed := []byte(good)
 	changed[len(good)/2] ^= 1
 	for _, row := range []struct{ name, fragment, want string }{
-		{"nothing of ours", "top", "it holds no run"},
+		{"nothing of ours", "top", "the part after its # has an unknown beginning"},
 		{"another version", "run3.4.AAAA", "it was made by another version of Glassraft"},
 		{"no length", "run1.", "it was damaged on its way"},
 		{"no number", "run1.x.AAAA", "it was damaged on its way"},
 		{"a huge length", "run1.99999999999999999999.AAAA", "it was damaged on its way"},
 		{"cut short", good[:len(good)-9], "it has been cut short ("},
 		{"a letter changed", string(changed), "it was damaged on its way"},
-		{"a script", "<script>alert(1)</script>", "it holds no run"},
+		{"a script", "<script>alert(1)</script>", "the part after its # has an unknown beginning"},
 		{"a script behind our word", "run1.<img src=x onerror=alert(1)>", "it was damaged on its way"},
 		{"a script as a run", bytesLink([]byte("<script>alert(1)</script>")), "it was damaged on its way"},
 		{"a script as an event", scriptLink(begin + "<script>alert(1)</script>\n"), "it was damaged on its way"},

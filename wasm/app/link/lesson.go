@@ -33,12 +33,12 @@ func (l Lesson) At(step int) string {
 }
 
 // IsLesson reports whether a fragment starts like a link with the text of a lesson.
-func IsLesson(fragment string) bool { return hasPrefix(fragment, lessonPrefix) }
+func IsLesson(fragment string) bool { return hasPrefix(fragment, lessonPrefix, lessonVersion) }
 
 // UnwrapLesson returns the text of the lesson in a fragment, and the link's step. It returns
 // ErrBroken if the link cannot be opened.
 func UnwrapLesson(fragment string) (text string, step int, err error) {
-	rest, err := cutPrefix(fragment, lessonPrefix+lessonVersion)
+	rest, err := cutPrefix(fragment, lessonPrefix, lessonVersion)
 	if err != nil {
 		return "", 0, err
 	}

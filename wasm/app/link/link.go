@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	runPrefix  = "run"
-	runVersion = "2" // Links of version 1 can still be opened: see docs/formats.md
+	runPrefix       = "run"
+	runVersion      = "2"
+	firstRunVersion = "1" // Such links can still be opened: see docs/formats.md
 	// lengthMax is the longest link that chat and mail programs pass on intact.
 	lengthMax = 16_000
 	// readLengthMax is the longest fragment that is parsed. Links are untrusted input.
@@ -23,7 +24,7 @@ var (
 	// ErrRunTooLong means that a run is too long for a link.
 	ErrRunTooLong = say.Error("the run is too long for a link; it can be saved as a file")
 	// ErrBroken means that a link holds no run or lesson that can be opened.
-	// Translators: this is the {failure} in "{failure}: it holds no run" and the like.
+	// Translators: this is the {failure} in "{failure}: it holds no lesson" and the like.
 	ErrBroken = say.Error("this link cannot be opened")
 )
 
@@ -57,18 +58,16 @@ func encodeWithLength(data []byte) string {
 	return strconv.Itoa(len(text)) + "." + text
 }
 
+// IsRun reports whether a fragment starts like a link to a run.
+func IsRun(fragment string) bool {
+	return hasPrefix(fragment, runPrefix, runVersion) || hasPrefix(fragment, runPrefix, firstRunVersion)
+}
+
 // Unwrap returns the run in a fragment. It returns ErrBroken if the link cannot be opened.
 func Unwrap(fragment string) ([]byte, error) {
-	if err := checkLength(fragment); err != nil {
+	rest, err := cutPrefix(fragment, runPrefix, runVersion, firstRunVersion)
+	if err != nil {
 		return nil, err
-	}
-	prefix, rest := normalise(fragment)
-	prefix, ours := strings.CutPrefix(prefix, runPrefix)
-	switch {
-	case !ours:
-		return nil, say.Error("{failure}: it holds no run", ErrBroken)
-	case prefix != "1" && prefix != runVersion:
-		return nil, errVersion()
 	}
 	return decodeWithLength(rest)
 }
@@ -84,11 +83,7 @@ func checkLength(fragment string) error {
 // normalise undoes what chat and mail programs did to a fragment. It returns the versioned prefix, such as "run2", and the text
 // after the first full stop.
 func normalise(fragment string) (prefix, rest string) {
-	text := fragment
-	for range encodingsMax {
-		text = percentDecode(text)
-	}
-	prefix, rest, _ = strings.Cut(stripInvalidChars(text), ".")
+	prefix, rest, _ = strings.Cut(stripInvalidChars(percentDecodeAll(fragment)), ".")
 	return prefix, rest
 }
 
@@ -108,6 +103,14 @@ func decodeWithLength(text string) ([]byte, error) {
 		return nil, errDamaged()
 	}
 	return saved, nil
+}
+
+// percentDecodeAll undoes up to encodingsMax percent-encodings.
+func percentDecodeAll(text string) string {
+	for range encodingsMax {
+		text = percentDecode(text)
+	}
+	return text
 }
 
 // percentDecode undoes one percent-encoding. It keeps a % that does not start a valid code.

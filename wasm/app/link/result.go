@@ -23,11 +23,11 @@ func WrapResult(text string) (string, error) {
 }
 
 // IsResult reports whether a fragment starts like a link to a result.
-func IsResult(fragment string) bool { return hasPrefix(fragment, resultPrefix) }
+func IsResult(fragment string) bool { return hasPrefix(fragment, resultPrefix, resultVersion) }
 
 // UnwrapResult returns the text of the result in a fragment. It returns ErrBroken if the link cannot be opened.
 func UnwrapResult(fragment string) (string, error) {
-	rest, err := cutPrefix(fragment, resultPrefix+resultVersion)
+	rest, err := cutPrefix(fragment, resultPrefix, resultVersion)
 	if err != nil {
 		return "", err
 	}

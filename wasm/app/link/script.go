@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -61,21 +62,34 @@ func unpackScript(text string, kind say.Text) (string, error) {
 	return string(content), nil
 }
 
-// hasPrefix reports whether a fragment starts with a prefix and a version, even one that we don't know.
-func hasPrefix(fragment, kind string) bool {
-	prefix, _ := normalise(fragment)
-	version, is := strings.CutPrefix(prefix, kind)
-	return is && version != ""
+// hasPrefix reports whether a fragment starts with a word and a version, even one that we don't know. It tolerates stray
+// characters in that beginning only if the version is the known one, and a length and data follow.
+func hasPrefix(fragment, word, version string) bool {
+	prefix, rest := normalise(fragment)
+	return namesVersion(fragment, word) || prefix == word+version && strings.Contains(rest, ".")
 }
 
-// cutPrefix returns the normalised text after a fragment's versioned prefix.
-func cutPrefix(fragment, wanted string) (string, error) {
+// namesVersion reports whether a fragment starts with a word, a number and a full stop, with nothing between them. So
+// "lesson2." names a version, but "lesson=2." and "lesson2" don't.
+func namesVersion(fragment, word string) bool {
+	rest, hasWord := strings.CutPrefix(percentDecodeAll(fragment), word)
+	_, hasNumber := cutNumber(rest)
+	return hasWord && hasNumber
+}
+
+// cutPrefix returns the normalised text after a fragment's word and version. It returns ErrBroken if the fragment has another
+// beginning.
+func cutPrefix(fragment, word string, versions ...string) (string, error) {
 	if err := checkLength(fragment); err != nil {
 		return "", err
 	}
 	prefix, rest := normalise(fragment)
-	if prefix != wanted {
+	version, hasWord := strings.CutPrefix(prefix, word)
+	switch {
+	case hasWord && slices.Contains(versions, version):
+		return rest, nil
+	case namesVersion(fragment, word):
 		return "", errVersion()
 	}
-	return rest, nil
+	return "", errDamaged()
 }

@@ -59,7 +59,7 @@ func TestWhatAVisitStartsWith(t *testing.T) {
 		"a first visit":           {navigation.Visit{First: true}, session.ModeIntro, 5, ""},
 		"a later visit":           {navigation.Visit{}, session.ModeFreePlay, 3, ""},
 		"a link on a first visit": {navigation.Visit{First: true, Fragment: fragment}, session.ModeFreePlay, 7, ""},
-		"a broken link":           {navigation.Visit{Fragment: "nonsense"}, session.ModeFreePlay, 3, "This link cannot be opened: it holds no run."},
+		"a broken link":           {navigation.Visit{Fragment: "nonsense"}, session.ModeFreePlay, 3, "This link cannot be opened: the part after its # has an unknown beginning; links look like #course or #lesson.first-election."},
 	} {
 		page, m := navigator(t)
 		require.NoError(t, m.Start(row.visit), name)
@@ -155,7 +155,7 @@ func TestOpeningTheCurrentRunChangesNothing(t *testing.T) {
 	require.Equal(t, 2, page.Session.Total())
 
 	require.Error(t, m.OpenLink("nonsense"))
-	require.Equal(t, notice.Banner{Text: "This link cannot be opened: it holds no run."}, page.Notices.Banner)
+	require.Equal(t, notice.Banner{Text: "This link cannot be opened: the part after its # has an unknown beginning; links look like #course or #lesson.first-election."}, page.Notices.Banner)
 	require.NoError(t, m.OpenLink("lesson.a.1"))
 	require.Zero(t, page.Notices.Banner)
 }

@@ -153,6 +153,9 @@ func (m *Model) LoadFragment(fragment string) error {
 	if link.IsResult(fragment) {
 		return m.openResult(fragment)
 	}
+	if !link.IsRun(fragment) {
+		return course.MistypedLinkError(fragment)
+	}
 	saved, err := link.Unwrap(fragment)
 	if err != nil {
 		return err
