@@ -38,6 +38,11 @@ const eventRecorder = `<script>
 	const shown = () => player.shadowRoot.querySelector("iframe").contentWindow;
 </script>`
 
+// edgesOf returns JavaScript for the left, top, right and bottom edges of an element.
+func edgesOf(element string) string {
+	return `(({ left, top, right, bottom }) => [left, top, right, bottom])(` + element + `.getBoundingClientRect())`
+}
+
 // openHostPage opens a page of another site, with the npm package unpacked in the same folder.
 func openHostPage(t *testing.T, body string, others ...string) *page {
 	t.Helper()
@@ -161,9 +166,11 @@ func TestSlowPlayerGivesUpOnASilentFrame(t *testing.T) {
 func TestPlayerInAPageOfItsOwn(t *testing.T) {
 	t.Parallel()
 	example, _ := examplesOfPlayer(t)
-	p := openHostPage(t, `<div style="width: 700px; height: 500px">`+example+`</div>`+eventRecorder)
+	p := openHostPage(t, `<div style="width: 700px; height: 500px; text-align: center">`+example+`</div>`+eventRecorder)
 	p.WaitUntil(t, `heard.at(-1) === "ready 1"`)
 	require.Equal(t, []float64{700, 500}, evaluate[[]float64](p, `[shown().innerWidth, shown().innerHeight]`))
+	frameEdges := evaluate[[]float64](p, edgesOf(`player.shadowRoot.querySelector("iframe")`))
+	require.Equal(t, evaluate[[]float64](p, edgesOf("player")), frameEdges, "centred text doesn't move the frame")
 	require.Equal(t, "Glassraft: "+evaluate[string](p, `player.place.title`), evaluate[string](p, `player.shadowRoot.querySelector("iframe").title`))
 
 	require.Equal(t, 2, evaluate[int](p, `player.next().then((place) => place.step)`))

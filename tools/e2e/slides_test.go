@@ -18,6 +18,7 @@ func TestPlayerInSlides(t *testing.T) {
 	t.Parallel()
 	_, example := examplesOfPlayer(t)
 	p := openHostPage(t, `<link rel="stylesheet" href="reveal.js/dist/reveal.css">
+		<link rel="stylesheet" href="reveal.js/dist/theme/white.css">
 		<div class="reveal"><div class="slides"><section>Before</section>`+example+`<section>After</section></div></div>
 		<script src="reveal.js/dist/reveal.js"></script><script>Reveal.initialize({ transition: "none" });</script>`+eventRecorder, revealPath)
 	slide := func() int { return evaluate[int](p, "Reveal.getIndices().h") }
@@ -27,6 +28,9 @@ func TestPlayerInSlides(t *testing.T) {
 	p.WaitUntil(t, "Reveal.getIndices().h === 1")
 	size := evaluate[[]float64](p, `[player.offsetWidth, player.offsetHeight]`)
 	require.Equal(t, []float64{960, 700}, size, "the player is as large as the slide")
+	slides := evaluate[[]float64](p, edgesOf(`document.querySelector(".slides")`))
+	frameEdges := evaluate[[]float64](p, edgesOf(`player.shadowRoot.querySelector("iframe")`))
+	require.InDeltaSlice(t, slides, frameEdges, 1, "the player's frame lies on the slide")
 
 	leads := func() bool { return hasLeader(evaluate[frame](p, "shown().glassraft.frame()")) }
 	require.False(t, leads())

@@ -9,7 +9,7 @@ const style = new CSSStyleSheet(); // A page's Content-Security-Policy may forbi
 style.replaceSync(`
   :host { display: block; position: relative; width: 100%; height: 100%; aspect-ratio: 4 / 3; }
   :host([hidden]) { display: none; }
-  iframe { position: absolute; width: 100%; height: 100%; border: 0; }
+  iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; }
 `);
 
 /**
