@@ -1,0 +1,43 @@
+package docs_test
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// sectionOf returns the text below a heading of the second level.
+func sectionOf(t *testing.T, page, heading string) string {
+	t.Helper()
+	_, text, found := strings.Cut(pages(t)["../../../"+page], "\n## "+heading+"\n")
+	require.True(t, found, "%s has no heading %q", page, heading)
+	text, _, _ = strings.Cut(text, "\n## ")
+	return text
+}
+
+// A reader takes a score in the README for a blind test, so it must be one.
+func TestTheReadmeQuotesScoresOnUnseenInput(t *testing.T) {
+	t.Parallel()
+	scores := regexp.MustCompile(`\b(\d+|all) of \d+\b`).FindAllString(sectionOf(t, "README.md", "Measurements"), -1)
+	require.NotEmpty(t, scores)
+	unseen := sectionOf(t, "docs/measurements.md", "On unseen input")
+	for _, score := range scores {
+		require.Contains(t, unseen, score)
+	}
+}
+
+func TestEachSetOfSeededBugsSaysWhetherTheSearchWasTunedOnIt(t *testing.T) {
+	t.Parallel()
+	sets, err := filepath.Glob("../../bench/bugs/sets/*.txt")
+	require.NoError(t, err)
+	require.NotEmpty(t, sets)
+	text := sectionOf(t, "docs/measurements.md", "Finding runs")
+	require.Contains(t, text, "| tuning |\n")
+	for _, set := range sets {
+		name := strings.TrimSuffix(filepath.Base(set), ".txt")
+		require.Regexp(t, "(?m)^\\| `"+name+"` \\|( [^|]+ \\|){4}$", text)
+	}
+}
