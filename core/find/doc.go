@@ -51,7 +51,7 @@
 //
 // A run goes on beyond its events while it reaches situations that are new to it.
 //
-// Two in seven aimed runs "hold" one thing back while several others happen, and few other faults strike meanwhile. Half of them
+// Two in seven aimed runs "hold" one thing back while several others happen, and few other faults occur meanwhile. Half of them
 // hold single messages of one type through writes, timeouts, changes and elections. The other half turn on async-storage-writes
 // and queue-responses, and hold one node's writes, applies or the responses to them while up to four leaders overwrite each
 // other's entries there.

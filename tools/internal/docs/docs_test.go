@@ -62,6 +62,25 @@ func TestSlowEveryCommandRuns(t *testing.T) {
 	}
 }
 
+// Each search that docs/find.md offers to try finds a run.
+func TestSlowTheSearchesToTryFindARun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the command")
+	}
+	t.Parallel()
+	_, table, found := strings.Cut(pages(t)["../../../docs/find.md"], " to try:\n\n")
+	require.True(t, found)
+	table, _, _ = strings.Cut(table, "\n\n")
+	rows := regexp.MustCompile("(?m)^\\| `(.+?)` \\|").FindAllStringSubmatch(table, -1)
+	require.NotEmpty(t, rows)
+	r := newRunner(t, install(t))
+	for _, row := range rows {
+		var exit *exec.ExitError
+		require.ErrorAs(t, r.shell(row[1]), &exit, "%s finds nothing", row[1])
+		require.Equal(t, 1, exit.ExitCode(), row[1])
+	}
+}
+
 // The test can fail.
 func TestSlowABadPageIsRefused(t *testing.T) {
 	if testing.Short() {

@@ -10,7 +10,7 @@ import (
 )
 
 // Some bugs show only if one message, or the response to one write, waits while several other things happen. Faults that each end
-// after a random time hardly ever bring that about. So some runs consist of holds, during which few other faults strike.
+// after a random time hardly ever bring that about. So some runs consist of holds, during which few other faults occur.
 
 // Holding says what the holds of a run keep back.
 type Holding uint8
