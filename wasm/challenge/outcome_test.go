@@ -30,7 +30,7 @@ func TestEachMoveSaysWhatItDid(t *testing.T) {
 		"just-enough-votes": {
 			{"campaign 1", "S1 asks for votes in term 1"},
 			{"deliver 1>2", "S2 votes for S1"},
-			{"deliver 2>1", "S1 counts 2 votes, too few"},
+			{"deliver 2>1", "S1 hasn’t won term 1 yet"},
 			{"deliver 1>3", "S3 votes for S1"},
 			{"deliver 3>1", "S1 wins term 1"},
 		},
