@@ -141,11 +141,12 @@ func (g gate) planCompaction(f *analysis.Finding) plan {
 func (g gate) planLostData() plan {
 	p := plan{lost: slices.DeleteFunc(g.Casualties(), func(c analysis.Casualty) bool { return !hasLostData(c) })}
 	voters := g.ProvenVoters()
+	wasElectedSince := leavesNoMajority(voters, g.lostBeforeLastElection(p.lost))
 	switch {
 	case len(p.lost) == 0:
 	case g.othersLead(p.lost):
 		p.permits = []permit{{Replace, Always}}
-	case leavesNoMajority(voters, g.lostBeforeLastElection(p.lost)): // An election needs a majority, so some of them are back.
+	case wasElectedSince: // That needs a majority, so some of the lost servers are back, and no repair is safe.
 	case leavesNoMajority(voters, p.lost):
 		p.permits = []permit{{Restore, Always}}
 	case g.showsNoMajority(): // The members that are only down come first, and may be enough.

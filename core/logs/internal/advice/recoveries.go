@@ -40,8 +40,8 @@ func (w *adviser) keepSurvivors() []Step {
 			w.statusOf(w.members()) + " changes nothing, and shows who leads.",
 		Link: etcdDocs + "tasks/operator/how-to-check-cluster-status/",
 	}, {
-		Text: "Stop each member that was restored, and keep its data folder. If it has accepted writes, copy them to the others. " +
-			"Then it can join them again as a new member, with a new data folder.",
+		Text: "Stop each member that was restored, and keep its data folder. If it has accepted writes, repeat those on the cluster. " +
+			"Then add it to the cluster as a new member, with a new data folder.",
 		Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine",
 	}}
 }
@@ -59,7 +59,7 @@ func (w *adviser) mayLackRestore(members []*analysis.Member) bool {
 // checkRestore returns the step for members that a restore may not have reached. The logs don't show whether they still have a leader.
 func checkRestore(who string) Step {
 	return Step{
-		Text: "Check " + who + " before you go on with the restore. `etcdctl endpoint status -w table`, run on each member, changes nothing, and shows who leads. " +
+		Text: "Before you go on with the restore, look for a leader among " + who + ". `etcdctl endpoint status -w table`, run on each member, changes nothing, and shows who leads. " +
 			"If a member that you would restore has a leader, stop here: a restore would lose every write since the snapshot. " +
 			"Otherwise each member needs the same snapshot, `--initial-cluster` and token before it starts. " +
 			"One that starts with its data from before can damage the cluster. Keep the old data.",
