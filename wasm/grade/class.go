@@ -166,11 +166,11 @@ func isCanvasHeader(header []string) bool {
 // unixTime matches a time in seconds since 1970.
 var unixTime = regexp.MustCompile(`^[12]\d{9}$`)
 
-// isMoodleExport reports whether the last column has one Unix time in all rows. Moodle puts the time of the export there, in any language.
+// isMoodleExport reports whether the last column has a Unix time in every row. Moodle puts the time at which it wrote the row there,
+// in any language.
 func (k *class) isMoodleExport() bool {
-	last := len(k.header) - 1
-	differs := func(row sheetRow) bool { return row.cell(last) != k.rows[0].cell(last) }
-	return len(k.rows) > 0 && unixTime.MatchString(k.rows[0].cell(last)) && !slices.ContainsFunc(k.rows, differs)
+	lacksTime := func(row sheetRow) bool { return !unixTime.MatchString(row.cell(len(k.header) - 1)) }
+	return len(k.rows) > 0 && !slices.ContainsFunc(k.rows, lacksTime)
 }
 
 // platform returns the name of the platform whose gradebook the list is, or "".
@@ -196,6 +196,9 @@ func (k *class) earlierGrade(student, column int) string {
 func (k *class) takeStudents() {
 	k.isCanvas = isCanvasHeader(k.header)
 	k.isMoodle = !k.isCanvas && k.isMoodleExport()
+	if k.isMoodle {
+		k.roles[len(k.header)-1] = roleNone // Times that differ look like ids.
+	}
 	seen := map[string]bool{}
 	rows := k.rows
 	k.rows = nil

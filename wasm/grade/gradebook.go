@@ -103,11 +103,13 @@ func (g *gradebook) addChallenge(c *known, title string) {
 	g.assignments = append(g.assignments, added)
 }
 
-// parsePoints returns a number such as 1,000.00 or 2,50, and 0 for any other text.
+// parsePoints returns a number such as 1,000.00, 1.000,00 or 2,50, and 0 for any other text.
 func parsePoints(text string) float64 {
-	if strings.Contains(text, ".") {
-		text = strings.ReplaceAll(text, ",", "")
+	thousands := "."
+	if strings.LastIndex(text, ".") > strings.LastIndex(text, ",") {
+		thousands = ","
 	}
+	text = strings.ReplaceAll(text, thousands, "")
 	points, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	if err != nil || math.IsNaN(points) || math.IsInf(points, 0) {
 		return 0
@@ -145,12 +147,13 @@ func (g *gradebook) grade(i int) table.Student {
 }
 
 // score returns the points for a student's best attempt, which may be nil. earlier is the grade that the platform has. An import overwrites
-// that even with an empty cell, so it stays unless the student has solved the challenge, and that is worth as much.
+// that even with an empty cell, so score keeps it unless the student has solved the challenge, and a solution is worth at least as much.
 func (g *gradebook) score(a assignment, best *checked, earlier string) (score string, remark say.Text) {
 	isSolved := best != nil && best.row.Solved
-	hasGrade := strings.Trim(earlier, "0.,") != ""
-	isLetter := hasGrade && parsePoints(earlier) == 0
-	mayBeHigher := parsePoints(earlier) > a.points || isLetter && g.class.isMoodle // Only in Canvas does a solution get all points.
+	hasGrade := strings.Trim(earlier, "0.,% ") != ""
+	// Moodle's export doesn't state the maximum, so a letter or a percentage can't be compared with our points.
+	isIncomparable := g.class.isMoodle && hasGrade && parsePoints(earlier) == 0
+	mayBeHigher := parsePoints(earlier) > a.points || isIncomparable
 	platform := say.Verbatim(g.class.platform())
 	switch {
 	case hasGrade && !isSolved, mayBeHigher:

@@ -100,7 +100,7 @@ func TestAnImportErasesNoGradeInCanvas(t *testing.T) {
 
 // moodleExport is a gradebook from Moodle, in which Kim Lee has a grade for the homework, and Ada Fox has none.
 const moodleExport = "First name,Last name,Email address,Assignment: Homework: a quiet election (Real),Course total (Real),Last downloaded from this course\n" +
-	"Kim,Lee,klee@example.edu,70.00,70.00,1798538000\nAda,Fox,afox@example.edu,-,-,1798538000\nSam,Roe,sroe@example.edu,-,-,1798538000\n"
+	"Kim,Lee,klee@example.edu,70.00,70.00,1798538000\nAda,Fox,afox@example.edu,-,-,1798538000\nSam,Roe,sroe@example.edu,-,-,1798538001\n"
 
 func TestAnImportErasesAndLowersNoGradeInMoodle(t *testing.T) {
 	t.Parallel()
@@ -115,6 +115,7 @@ func TestAnImportErasesAndLowersNoGradeInMoodle(t *testing.T) {
 		"solved, with more points":  {"70.00", best, "70.00", "The grade 70.00 in Moodle stays."},
 		"solved, with a letter":     {"B", best, "B", "The grade B in Moodle stays."},
 		"solved, with fewer points": {"0.50", best, "1", "This replaces the grade 0.50 in Moodle."},
+		"solved, with 0 percent":    {"0.00 %", best, "1", "This replaces the grade 0.00 % in Moodle."},
 		"solved, without a grade":   {"-", best, "1", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -135,6 +136,9 @@ func TestASolutionLowersNoGradeInCanvas(t *testing.T) {
 	t.Parallel()
 	book := bookOf(t, strings.Replace(canvasClass, "sroe,002,,", "sroe,002,,3.00", 1), "roesam_103_5002_a.txt", resultOf(homework(t), "", best))
 	require.Contains(t, book.CSV, "sroe,002,3.00,3\n")
+
+	book = bookOf(t, strings.Replace(canvasClass, "sroe,002,,", `sroe,002,,"1.000,00"`, 1), "roesam_103_5002_a.txt", resultOf(homework(t), "", best))
+	require.Contains(t, book.CSV, `sroe,002,"1.000,00",1000`)
 }
 
 // The teacher may import the scores into any column, and an empty cell erases the grade there.
