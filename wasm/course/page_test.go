@@ -215,6 +215,7 @@ func TestMistypedLinks(t *testing.T) {
 		lesson: {
 			"lesson=who-may-lead", "lesson/who-may-lead", "lesson:who-may-lead.3", "lesson-who-may-lead", "lesson%20who-may-lead",
 			"lessons.who-may-lead", "Lesson.who-may-lead", "lesson", "lessons", "lesson2", "lesson=1", "lesson=1.3", "lesson=2.3",
+			"lesson1.who-may-lead", "lesson2.who-may-lead", "lesson02.first-election", "lesson2.3", "lesson7.",
 		},
 		challenge: {"challenge=heckler", "challenge/heckler", "challenges.heckler", "Challenge.heckler", "challenge"},
 		unknown: {

@@ -62,19 +62,21 @@ func unpackScript(text string, kind say.Text) (string, error) {
 	return string(content), nil
 }
 
-// hasPrefix reports whether a fragment starts with a word and a version, even one that we don't know. It tolerates stray
-// characters in that beginning only if the version is the known one, and a length and data follow.
+// hasPrefix reports whether a fragment starts with a word and a version, even one that we don't know. A link of the known
+// version may have stray characters in that beginning, or be cut short.
 func hasPrefix(fragment, word, version string) bool {
 	prefix, rest := normalise(fragment)
-	return namesVersion(fragment, word) || prefix == word+version && strings.Contains(rest, ".")
+	isCutShort := strings.HasPrefix(percentDecodeAll(fragment), word+version+".") && strings.Trim(rest, "0123456789") == ""
+	return namesVersion(fragment, word) || prefix == word+version && strings.Contains(rest, ".") || isCutShort
 }
 
-// namesVersion reports whether a fragment starts with a word, a number and a full stop, with nothing between them. So
-// "lesson2." names a version, but "lesson=2." and "lesson2" don't.
+// namesVersion reports whether a fragment starts with a word, a version and another number, each number with a full stop after it.
+// So "lesson2.1." names a version, but "lesson=2.1." and "lesson2.who-may-lead" don't.
 func namesVersion(fragment, word string) bool {
 	rest, hasWord := strings.CutPrefix(percentDecodeAll(fragment), word)
+	rest, hasVersion := cutNumber(rest)
 	_, hasNumber := cutNumber(rest)
-	return hasWord && hasNumber
+	return hasWord && hasVersion && hasNumber
 }
 
 // cutPrefix returns the normalised text after a fragment's word and version. It returns ErrBroken if the fragment has another
