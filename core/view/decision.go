@@ -46,8 +46,8 @@ const (
 	DecideRead                                    // whether a leader may serve a read
 	DecideSendSnapshot                            // whether a follower needs a snapshot in place of entries
 	DecideInstallSnapshot                         // whether to install a snapshot
-	DecideQuorum                                  // whether a leader stays in office (CheckQuorum)
-	DecideNewTerm                                 // whether to enter the term of a message that is no request; only for a later term
+	DecideQuorum                                  // whether a leader stays the leader (CheckQuorum)
+	DecideNewTerm                                 // whether to enter the term of a message that is not a request; only for a later term
 	DecideProposal                                // whether to take a client's request; only if the node doesn't
 	DecideChange                                  // whether to start a membership change; only if the leader doesn't, or ignores a rule to do so
 	DecideTakeOver                                // whether to campaign on a leader's order; only if the node doesn't
@@ -98,10 +98,10 @@ const (
 	CheckApplied                            // the index that the read needs, and the applied index
 	CheckBehind                             // the index up to which the follower may match, and the leader's last index
 	CheckKept                               // the index that the follower needs next, and the first one in the leader's log
-	CheckActive                             // counts the voters that the leader takes to be active
+	CheckActive                             // counts the voters that the leader counts as active
 	CheckHandOver                           // in place of CheckLease: the node still trusts Holder, but the request is part of a hand-over
 	CheckLeaderCommit                       // the commit index in the message, and the node's
-	CheckMatched                            // the commit index in the message, and the index up to which the logs are known to match
+	CheckMatched                            // the commit index in the message, and the index up to which the logs are known to match; only if the node ignores that
 	CheckInSnapshot                         // the snapshot's configuration has the node
 	CheckSnapshotEnd                        // the snapshot's last entry, and the node's there; it passes if they differ
 	CheckSingleVoter                        // in place of CheckTermCommit and CheckConfirmed: Holder is the only voter
@@ -127,8 +127,12 @@ type Tally struct {
 	Joint, Outgoing  bool // there are two lists, and this is the old one
 }
 
-// Decider returns the check that decided: the first one that stopped the node. If none did, it is a rule that would have, but is
-// off, or else the check that explains what the event changed.
+// Decider returns the check that decided. That is the first of these that applies:
+//
+//  1. a rule that is off, if the outcome would be different with it;
+//  2. the first check that stopped the node;
+//  3. the check that explains what the event changed, such as the majority that has just become complete;
+//  4. the last check whose rule is on.
 func (d *Decision) Decider() Check {
 	return d.Checks[slices.IndexFunc(d.Checks, func(c Check) bool { return c.Decides })]
 }
@@ -149,22 +153,22 @@ func decide(s *step) (d *Decision, expected Verdict) {
 	if !isInput {
 		return nil, NotReached
 	}
-	for _, decide := range deciders {
+	for _, decide := range decisionFuncs {
 		if d, expected = decide(n, m); d == nil {
 			continue
 		}
 		d.Node, d.Role = n.id, n.was.role()
 		if d.Outcome == Passed {
-			checklist(d.Checks).frameIgnoredRule()
+			checklist(d.Checks).markIgnoredRule()
 		}
 		return d, expected
 	}
 	return nil, NotReached
 }
 
-// deciders has a function for each kind of decision, the most important first. It gets the message that has arrived from another
+// decisionFuncs has a function for each kind of decision, the most important first. It gets the message that has arrived from another
 // node, or nil. It returns the decision and the outcome that its checks lead to, or nil if the event brought no such decision.
-var deciders = [...]func(nodeStep, *Message) (*Decision, Verdict){
+var decisionFuncs = [...]func(nodeStep, *Message) (*Decision, Verdict){
 	decideRequest, decideTakeOver, decideNewTerm, decideProposal,
 	decideElection, decideCommit, decideRead, decideSendSnapshot, decideQuorum,
 }

@@ -36,8 +36,8 @@ func (list checklist) settle() Verdict {
 	return list[decider].Verdict
 }
 
-// frame makes the first check that matches the one that decides. If none matches, nothing changes.
-func (list checklist) frame(matches func(Check) bool) {
+// markDecider makes the first check that matches the one that decides. If none matches, nothing changes.
+func (list checklist) markDecider(matches func(Check) bool) {
 	if decider := slices.IndexFunc(list, matches); decider >= 0 {
 		for i := range list {
 			list[i].Decides = i == decider
@@ -45,13 +45,13 @@ func (list checklist) frame(matches func(Check) bool) {
 	}
 }
 
-func (list checklist) frameKind(kind CheckKind) {
-	list.frame(func(c Check) bool { return c.Kind == kind })
+func (list checklist) markKind(kind CheckKind) {
+	list.markDecider(func(c Check) bool { return c.Kind == kind })
 }
 
-// frameIgnoredRule frames the first rule that would have stopped the node, but is off.
-func (list checklist) frameIgnoredRule() {
-	list.frame(func(c Check) bool { return c.RuleOff && (c.Verdict == Failed || c.Verdict == NotYet) })
+// markIgnoredRule marks the first rule that would have stopped the node, but is off.
+func (list checklist) markIgnoredRule() {
+	list.markDecider(func(c Check) bool { return c.RuleOff && (c.Verdict == Failed || c.Verdict == NotYet) })
 }
 
 // settleCount is settle for a decision that counts voters. news has the voters whose answers came with the event.
@@ -72,7 +72,7 @@ func (list checklist) settleCount(news nodeset.Set) Verdict {
 		return -(nodeset.Of(t.Voters...) & news).Len()
 	}
 	decider := slices.MinFunc(counts, func(a, b Check) int { return cmp.Compare(rank(a.Tally), rank(b.Tally)) })
-	list.frame(func(c Check) bool { return c.Tally == decider.Tally })
+	list.markDecider(func(c Check) bool { return c.Tally == decider.Tally })
 	return outcome
 }
 

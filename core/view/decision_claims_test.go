@@ -110,9 +110,9 @@ var claims = map[string]func(o outcome, a, b int) bool{
 	`hasn’t won term # yet`: func(o outcome, a, _ int) bool {
 		return o.becomes(core.Candidate, core.Candidate) && int(o.now.Term) == a
 	},
-	`may campaign`:         func(o outcome, _, _ int) bool { return o.now.Term == o.was.Term+1 && o.now.Vote == o.now.ID },
-	`may not campaign`:     func(o outcome, _, _ int) bool { return o.becomes(core.PreCandidate, core.Follower) },
-	`may not campaign yet`: func(o outcome, _, _ int) bool { return o.becomes(core.PreCandidate, core.PreCandidate) },
+	`may campaign`:       func(o outcome, _, _ int) bool { return o.now.Term == o.was.Term+1 && o.now.Vote == o.now.ID },
+	`loses the pre-vote`: func(o outcome, _, _ int) bool { return o.becomes(core.PreCandidate, core.Follower) },
+	`can’t campaign yet`: func(o outcome, _, _ int) bool { return o.becomes(core.PreCandidate, core.PreCandidate) },
 	`stops campaigning`: func(o outcome, _, _ int) bool {
 		return o.becomes(core.Candidate, core.Follower) || o.becomes(core.PreCandidate, core.Follower)
 	},
@@ -202,7 +202,7 @@ func (o outcome) isWhatChanged(d *view.Decision, framed view.Check) bool {
 		}
 		return o.hasCompleted(d, framed)
 	case view.DecideAppend, view.DecideHeartbeat:
-		isAboutCommit := framed.Kind == view.CheckLeaderCommit || framed.Kind == view.CheckMatched
+		isAboutCommit := framed.Kind == view.CheckLeaderCommit
 		switch {
 		case missing(o.was, o.now) > 0:
 			return framed.Kind == view.CheckConflict

@@ -160,7 +160,7 @@ func decideRead(n nodeStep, m *Message) (*Decision, Verdict) {
 	d := &Decision{Kind: DecideRead, Checks: checks, Index: read.index, Outcome: passedIf(isServed, NotYet)}
 	expected := checks.settleCount(news)
 	if expected == Passed {
-		checks.frame(func(c Check) bool { return c.Kind == CheckReadLease || c.Kind == CheckSingleVoter })
+		checks.markDecider(func(c Check) bool { return c.Kind == CheckReadLease || c.Kind == CheckSingleVoter })
 	}
 	return d, expected
 }
@@ -230,9 +230,8 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 		{Kind: CheckBehind, Verdict: Passed, Left: core.LogID{Index: next - 1}, Right: last},
 		{Kind: CheckKept, Verdict: passedIf(next >= first, Failed), Left: core.LogID{Index: next}, Right: core.LogID{Index: first}},
 	}
-	checks.settle()
+	needsSnapshot := checks.settle() == Failed
 	d := &Decision{Kind: DecideSendSnapshot, Peer: m.From, Checks: checks, Index: now.Pending, Outcome: Passed}
-	needsSnapshot := next < first
 	return d, passedIf(needsSnapshot, Failed)
 }
 

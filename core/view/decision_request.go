@@ -42,7 +42,7 @@ func newDecisionAbout(m *Message, kind DecisionKind) *Decision {
 	return &Decision{Kind: kind, Message: m, Peer: m.From, Term: m.Term}
 }
 
-// decideNewTerm is about a message from a later term that is no request. A granted pre-vote only names such a term.
+// decideNewTerm is about a message from a later term that is not a request. A granted pre-vote only names such a term.
 func decideNewTerm(n nodeStep, m *Message) (*Decision, Verdict) {
 	if m == nil || m.Term <= n.was.Term {
 		return nil, NotReached
@@ -78,9 +78,9 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 	wouldWinByTerm := lastTerm.RuleOff && lastTerm.Left.Term > lastTerm.Right.Term
 	switch {
 	case expected == Passed:
-		checks.frameKind(CheckHandOver)
+		checks.markKind(CheckHandOver)
 	case wouldWinByTerm && checks.find(CheckLength).Decides:
-		checks.frameKind(CheckLastTerm)
+		checks.markKind(CheckLastTerm)
 	}
 	return d, expected
 }
@@ -133,9 +133,9 @@ func decideAppend(n nodeStep, d *Decision) (*Decision, Verdict) {
 	d.Routine = isOld || isEmpty && d.Outcome == Passed
 	switch {
 	case d.Deleted > 0:
-		checks.frameKind(CheckConflict) // also if nothing conflicts, and the rule is off
+		checks.markKind(CheckConflict) // also if nothing conflicts, and the rule is off
 	case d.Appended > 0 && !checks.find(CheckPrevious).RuleOff:
-		checks.frameKind(CheckPrevious)
+		checks.markKind(CheckPrevious)
 	}
 	d.addFollowerCommit(n, m.Index+core.Index(m.Entries))
 	return d, expected
@@ -150,18 +150,17 @@ func (d *Decision) addFollowerCommit(n nodeStep, matched core.Index) {
 	}
 	leaders := core.LogID{Index: m.Commit}
 	d.Checks = append(d.Checks, Check{Kind: CheckLeaderCommit, Verdict: Passed, Left: leaders, Right: core.LogID{Index: own}})
-	lacksRule := d.Kind == DecideHeartbeat && n.was.Lacks(core.RuleCommitWithinMatch)
-	ignoresRule := lacksRule && n.now.Commit > max(matched, own)
-	if ignoresRule || !lacksRule && matched < m.Commit {
-		d.Checks = append(d.Checks, Check{Kind: CheckMatched, Verdict: Failed, RuleOff: ignoresRule, Left: leaders, Right: core.LogID{Index: matched}})
-	}
 	if n.now.Commit == own {
 		return
 	}
-	d.Committed, d.Routine = n.now.Commit, d.Routine && !ignoresRule
+	d.Committed = n.now.Commit
+	if d.Committed > matched && n.was.Lacks(core.RuleCommitWithinMatch) {
+		ignored := Check{Kind: CheckMatched, Verdict: Failed, RuleOff: true, Left: leaders, Right: core.LogID{Index: matched}}
+		d.Checks, d.Routine = append(d.Checks, ignored), false
+	}
 	keepsLog := d.Appended == 0 && d.Deleted == 0
 	if keepsLog && m.Term == n.was.Term {
-		checklist(d.Checks).frameKind(d.Checks[len(d.Checks)-1].Kind)
+		checklist(d.Checks).markKind(CheckLeaderCommit)
 	}
 }
 

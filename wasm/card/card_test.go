@@ -128,9 +128,10 @@ func TestTheListsOfVotersAppearWhenTheyDiffer(t *testing.T) {
 
 func TestACardThatALessonAsksForOutlastsAnyNumberOfHeartbeats(t *testing.T) {
 	t.Parallel()
-	const won = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Start.\ncampaign 1\nstabilize\nrun for 60s\nsay S1 has won.\n"
+	const won = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Start.\ncampaign 1\nstabilize\nrun for 60s\nsay S1 has won, and committed its log.\n"
 	for asked, want := range map[string]string{
 		"card 1 election": "S1 wins term 1",
+		"":                "S1 commits index 1",
 		"card 1":          "S1 commits index 1",
 		"card 2 vote":     "S2 votes for S1",
 		"card 2 commit":   "S2 learns that index 1 is committed",

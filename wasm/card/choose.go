@@ -28,15 +28,18 @@ var topics = map[view.DecisionKind]string{
 	view.DecideTakeOver:        "take-over",
 }
 
-// isAsked reports whether a decision is of the kind that a lesson asks for. The topic "commit" includes a follower's.
+// isAsked reports whether a decision is of the kind that a lesson asks for.
 func (s Scope) isAsked(d decided) bool {
-	isFollowersCommit := d.Committed > 0 && s.Topic == topics[view.DecideCommit]
-	return s.Topic == "" || topics[d.Kind] == s.Topic || isFollowersCommit
+	return s.Topic == "" || topics[d.Kind] == s.Topic || s.asksForFollowersCommit(d)
 }
 
-// isBest reports whether a decision is one that a lesson asks for, and no older one can be better.
+// isBest reports whether a lesson asks for a decision, and no older one can be better.
 func (s Scope) isBest(d decided) bool {
-	return !d.Routine && (s.Topic == "" || topics[d.Kind] == s.Topic)
+	return s.isAsked(d) && !d.Routine || s.asksForFollowersCommit(d)
+}
+
+func (s Scope) asksForFollowersCommit(d decided) bool {
+	return s.Topic == topics[view.DecideCommit] && d.Committed > 0
 }
 
 // choose returns the decision for the card; the zero value if there is none. f is the frame that the page shows.

@@ -10,11 +10,11 @@ import (
 	"glassraft/core/view"
 )
 
-// These limit one search for decisions: the events that it looks at, and those among them that it replays.
-const eventsMax, replaysMax = 5000, 100
+// batchSize is the number of events that are replayed before the search looks whether it has a card.
+const batchSize = 100
 
-// collect returns the newest decisions of a scope up to the current event, to which the history then returns. If a lesson asks
-// for a card, it searches further and further back until it has the best one. frame is any recent one.
+// collect returns the newest decisions of a scope up to the current event, to which the history then returns. It searches further
+// and further back until it has a card, so that heartbeats can't push that out of sight. frame is the one that the page shows.
 func collect(h *history.History, scope Scope, frame *view.Frame) (list []decided, err error) {
 	at := h.At()
 	for end := at; ; {
@@ -25,7 +25,9 @@ func collect(h *history.History, scope Scope, frame *view.Frame) (list []decided
 			return nil, err
 		}
 		list = append(older, list...)
-		if scope.Node == 0 || end == history.Start || slices.ContainsFunc(older, scope.isBest) {
+		found := choose(list, scope, frame)
+		hasCard := found.Decision != nil && (scope.Node == 0 || scope.isBest(found))
+		if hasCard || end == scope.From || end == history.Start {
 			return list, h.Seek(at)
 		}
 	}
@@ -33,8 +35,8 @@ func collect(h *history.History, scope Scope, frame *view.Frame) (list []decided
 
 // candidates returns the newest events up to end that may hold a decision, the oldest first, and the event before those that it saw.
 func candidates(h *history.History, scope Scope, end history.EventID) (events []history.EventID, rest history.EventID) {
-	first := max(h.Depth(end)-eventsMax, 0) // After "again", scope.From is on another branch.
-	for rest = end; rest != scope.From && h.Depth(rest) > first && len(events) < replaysMax; rest = h.Parent(rest) {
+	// After "again", scope.From is on another branch, and the search ends at the start.
+	for rest = end; rest != scope.From && rest != history.Start && len(events) < batchSize; rest = h.Parent(rest) {
 		if mayDecide(h, rest, scope) {
 			events = append(events, rest)
 		}

@@ -27,9 +27,9 @@ func DeedOf(d *view.Decision) Deed {
 		return NewDeed("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", d.Peer)
 	case decider.Kind == view.CheckTerm && d.Outcome == view.Failed:
 		return NewDeed("{nodes} rejects {sender}’s message", "{nodes} reject {sender}’s message", d.Peer)
-	case decider.Kind == view.CheckMatched && decider.RuleOff: // It can't know that its own entry is the committed one.
+	case decider.Kind == view.CheckMatched: // It can't know that its own entry is the committed one.
 		return commitDeed(view.Passed, d.Committed)
-	case decider.Kind == view.CheckMatched, decider.Kind == view.CheckLeaderCommit:
+	case decider.Kind == view.CheckLeaderCommit:
 		return LearnsCommit(d.Committed)
 	}
 	switch d.Kind {
@@ -86,9 +86,9 @@ func electionDeed(d *view.Decision) Deed {
 	case isPre && d.Outcome == view.Passed:
 		return NewDeed("{nodes} may campaign", "{nodes} may campaign")
 	case isPre && d.Outcome == view.Failed:
-		return NewDeed("{nodes} may not campaign", "{nodes} may not campaign")
+		return NewDeed("{nodes} loses the pre-vote", "{nodes} lose the pre-vote")
 	case isPre:
-		return NewDeed("{nodes} may not campaign yet", "{nodes} may not campaign yet")
+		return NewDeed("{nodes} can’t campaign yet", "{nodes} can’t campaign yet")
 	case d.Outcome == view.Passed:
 		return NewDeed("{nodes} wins term {term}", "{nodes} win term {term}", d.Term)
 	case d.Outcome == view.Failed:

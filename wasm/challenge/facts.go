@@ -71,13 +71,13 @@ func nameEntries(entries []view.Entry) any {
 
 // addDecision adds what a node has decided, in the words of its card.
 func (o *outcome) addDecision(d *view.Decision) {
-	if w, isTold := o.weigh(d); isTold {
+	if w, isListed := o.weigh(d); isListed {
 		o.addOf(d.Node, w, card.DeedOf(d))
 	}
 }
 
 // weigh returns the weight of a decision; false if the node's new state or log tells it better.
-func (o *outcome) weigh(d *view.Decision) (w weight, isTold bool) {
+func (o *outcome) weigh(d *view.Decision) (w weight, isListed bool) {
 	agrees := d.Outcome == view.Passed
 	if d.Ignored || d.Decider().Kind == view.CheckTerm && !agrees {
 		return weightMinor, true
@@ -89,7 +89,12 @@ func (o *outcome) weigh(d *view.Decision) (w weight, isTold bool) {
 		}
 		return weightNotable, true
 	case view.DecideElection:
-		return map[view.Verdict]weight{view.Passed: weightDecisive, view.Failed: weightUsual, view.NotYet: weightMinor}[d.Outcome], true
+		if agrees {
+			return weightDecisive, true
+		}
+		if d.Outcome == view.Failed {
+			return weightUsual, true
+		}
 	case view.DecideCommit:
 		if agrees {
 			return o.ofLogs(weightNotable), true
@@ -100,7 +105,7 @@ func (o *outcome) weigh(d *view.Decision) (w weight, isTold bool) {
 	case view.DecideChange, view.DecideTakeOver:
 		return weightUsual, !agrees
 	case view.DecideProposal:
-		return weightUsual, d.Message != nil // A client's own request has a result.
+		return weightUsual, d.Message != nil // addResult reports the refusal of a request that was not forwarded.
 	}
 	return weightMinor, !agrees
 }

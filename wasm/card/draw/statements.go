@@ -27,7 +27,7 @@ func describeStatement(d *view.Decision, c view.Check) row {
 	case view.CheckNotJoint:
 		return row{question: "One list of voters?", statement: "the configuration is joint"}
 	case view.CheckJoint:
-		return row{question: "Anything to leave?", statement: "the configuration isn’t joint"}
+		return row{question: "In a joint configuration?", statement: "the configuration isn’t joint"}
 	case view.CheckRoom:
 		return row{question: "Within the size limit?", statement: "too much is uncommitted"}
 	case view.CheckNoSnapshot:
@@ -47,13 +47,13 @@ func describeYesOrNo(d *view.Decision, c view.Check) row {
 	}
 	switch c.Kind {
 	case view.CheckInSnapshot:
-		return answer("A member in it?", "is a member", "isn’t a member")
+		return answer("Listed in the snapshot?", "is a member", "isn’t a member")
 	case view.CheckMember:
 		return answer("Still a member?", "is a member", "isn’t a member")
 	case view.CheckLeaderKnown:
 		return answer("Knows a leader?", say.Fill("follows {leader}", c.Holder), "knows no leader")
 	case view.CheckNoHandOver:
-		return answer("Staying in office?", "no hand-over", say.Fill("handing over to {successor}", c.Holder))
+		return answer("No hand-over running?", "stays the leader", say.Fill("handing over to {successor}", c.Holder))
 	case view.CheckFollower:
 		return answer("A follower?", "is a follower", say.Text(ui.Either(d.Role == core.Leader, "is the leader", "is already campaigning")))
 	}

@@ -93,15 +93,17 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 		return compareIndexes("Log as long?", "", l.Index, r.Index)
 	case view.CheckUncommitted:
 		if d.Kind == view.DecideAppend {
-			return compareIndexes("Starts past its commit?", say.Fill("follows index {index}", l.Index), l.Index+1, r.Index)
+			return compareIndexes(say.Fill("Starts after {node}’s commit?", d.Node), say.Fill("follows index {index}", l.Index), l.Index+1, r.Index)
 		}
-		return compareIndexes("Ends past its commit?", "", l.Index, r.Index)
+		return compareIndexes(say.Fill("Ends after {node}’s commit?", d.Node), "", l.Index, r.Index)
 	case view.CheckLeaderCommit:
-		return compareIndexes("Commit index higher?", "", l.Index, r.Index)
+		reached := max(d.Committed, r.Index)
+		note := ui.When(reached < l.Index, say.Fill("it can commit only up to index {index}", reached))
+		return compareIndexes("Commit index higher?", note, l.Index, r.Index)
 	case view.CheckMatched:
-		return compareIndexes("Known to match that far?", say.Fill("only up to index {index}", r.Index), l.Index, r.Index)
+		return compareIndexes("Known to match that far?", "", l.Index, r.Index)
 	case view.CheckSnapshotEnd:
-		return compare("Lacks its last entry?", say.Fill("at index {index}", l.Index), entryValue(l), equality(l.Term, r.Term), entryValue(r))
+		return compare("Last entry missing?", say.Fill("at index {index}", l.Index), entryValue(l), equality(l.Term, r.Term), entryValue(r))
 	case view.CheckPrevious:
 		if l.Index == 0 {
 			return row{question: "Entry before matches?", statement: "the log starts here"}
@@ -134,9 +136,14 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 	case view.CheckApplied:
 		indexes.question, indexes.heads[0] = "Applied that far?", "needed"
 	case view.CheckChangeApplied:
-		indexes.question, indexes.heads[0] = "Every change applied?", "needed"
+		if l.Index == 0 {
+			return row{question: "Applied that far?", statement: "no earlier change"}
+		}
+		indexes.question, indexes.heads[0] = "Applied that far?", "needed"
+		indexes.note = say.Fill("a change may be as late as index {index}", l.Index)
 	case view.CheckBehind:
-		indexes.question = say.Fill("Is {follower} behind?", d.Peer)
+		// Translators: heads the index up to which the leader guesses that a follower's log matches.
+		indexes.question, indexes.heads[0] = say.Fill("Is {follower} behind?", d.Peer), "guess"
 	default:
 		indexes.question, indexes.note = "Next entry kept?", say.Fill("{node}’s log starts at {index}", d.Node, r.Index)
 	}
