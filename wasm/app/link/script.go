@@ -9,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"glassraft/core/say"
@@ -66,8 +67,9 @@ func unpackScript(text string, kind say.Text) (string, error) {
 // version may have stray characters in that beginning, or be cut short.
 func hasPrefix(fragment, word, version string) bool {
 	prefix, rest := normalise(fragment)
-	isCutShort := strings.HasPrefix(percentDecodeAll(fragment), word+version+".") && strings.Trim(rest, "0123456789") == ""
-	return namesVersion(fragment, word) || prefix == word+version && strings.Contains(rest, ".") || isCutShort
+	after, isKnown := strings.CutPrefix(percentDecodeAll(fragment), word+version+".")
+	hasName := strings.IndexFunc(after, unicode.IsLetter) == 0 // as in "lesson1.who-may-lead", which is mistyped
+	return namesVersion(fragment, word) || prefix == word+version && strings.Contains(rest, ".") || isKnown && !hasName
 }
 
 // namesVersion reports whether a fragment starts with a word, a version and another number, each number with a full stop after it.
