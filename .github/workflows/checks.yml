@@ -43,7 +43,7 @@ jobs:
         with:
           node-version: 24
       - name: Install the font that the layout tests are measured with
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-dejavu-core
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-dejavu-core fonts-inter
       - run: make ${{ matrix.targets }}
 
   journeys:

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/english"
+	"glassraft/wasm/stage"
 )
 
 // The functions that join texts leave out the empty ones, together with their punctuation.
@@ -65,15 +66,12 @@ func FirstSentence(text string) (first, rest string) {
 	return "", text
 }
 
-// IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width sign.
-func IsWide(r rune) bool { return r >= 0x2e80 && r <= 0xd7a3 || r >= 0xff00 && r <= 0xff60 }
-
 // LetterCount returns the width of a text in Latin letters. A wide character counts as 1.9 of them.
 func LetterCount(text string) int {
 	tenths := 0
 	for _, r := range text {
 		tenths += 10
-		if IsWide(r) {
+		if stage.IsWide(r) {
 			tenths += 9
 		}
 	}

@@ -12,7 +12,7 @@ const svgPrefix = "svg:";
 const tags = new Set((
   "div span p button table thead tbody tr th td caption dl dt dd ul ol li h2 h3 h4 i em small mark strong code pre label input " +
   "section u select option details summary b kbd textarea progress svg:svg svg:g svg:circle svg:path svg:line svg:rect svg:text " +
-  "svg:title svg:polygon"
+  "svg:tspan svg:title svg:polygon"
 ).split(" "));
 const attributeName = /^[a-z][a-z0-9-]*$/i; // No colon, so no xlink:href.
 const attributesRefused = new Set(["action", "formaction", "href", "src", "srcdoc", "srcset", "style"]);

@@ -98,7 +98,7 @@ func TestEnsure(t *testing.T) {
 		update  = "env DEBIAN_FRONTEND=noninteractive apt-get update"
 		install = "env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "
 	)
-	const advice = "install the Debian packages chromium-headless-shell, fonts-dejavu-core, or set CHROME_PATH to a Chromium or Chrome"
+	const advice = "install the Debian packages chromium-headless-shell, fonts-dejavu-core, fonts-inter, or set CHROME_PATH to a Chromium or Chrome"
 	tests := []struct {
 		name    string
 		fake    fake
@@ -114,19 +114,19 @@ func TestEnsure(t *testing.T) {
 		},
 		{
 			"root installs", fake{programs: []string{"apt-get"}, root: true, installs: true},
-			browser.Chromium, "/bin/chromium-headless-shell", "", []string{update, install + "chromium-headless-shell fonts-dejavu-core"},
+			browser.Chromium, "/bin/chromium-headless-shell", "", []string{update, install + "chromium-headless-shell fonts-dejavu-core fonts-inter"},
 		},
 		{
 			"sudo installs", fake{programs: []string{"apt-get", "sudo"}, installs: true}, browser.Chromium, "/bin/chromium-headless-shell", "",
-			[]string{"sudo -n true", "sudo -n " + update, "sudo -n " + install + "chromium-headless-shell fonts-dejavu-core"},
+			[]string{"sudo -n true", "sudo -n " + update, "sudo -n " + install + "chromium-headless-shell fonts-dejavu-core fonts-inter"},
 		},
 		{
 			"firefox", fake{programs: []string{"apt-get", "chromium"}, root: true, installs: true},
-			browser.Firefox, "/bin/firefox-esr", "", []string{update, install + "firefox-esr fonts-dejavu-core"},
+			browser.Firefox, "/bin/firefox-esr", "", []string{update, install + "firefox-esr fonts-dejavu-core fonts-inter"},
 		},
 		{
 			"webkit without a screen", fake{programs: []string{"apt-get", "WebKitWebDriver"}, root: true, installs: true}, browser.WebKit,
-			"/bin/WebKitWebDriver", "", []string{update, install + "webkit2gtk-driver xvfb xsettingsd fonts-dejavu-core"},
+			"/bin/WebKitWebDriver", "", []string{update, install + "webkit2gtk-driver xvfb xsettingsd fonts-dejavu-core fonts-inter"},
 		},
 		{
 			"sudo wants a password", fake{programs: []string{"apt-get", "sudo"}, failing: "sudo -n true"},
@@ -140,7 +140,7 @@ func TestEnsure(t *testing.T) {
 		},
 		{
 			"install brings nothing", fake{programs: []string{"apt-get"}, root: true},
-			browser.Chromium, "", "no Chromium or Chrome found", []string{update, install + "chromium-headless-shell fonts-dejavu-core"},
+			browser.Chromium, "", "no Chromium or Chrome found", []string{update, install + "chromium-headless-shell fonts-dejavu-core fonts-inter"},
 		},
 		{"an unknown browser", fake{programs: []string{"apt-get"}, root: true}, "opera", "", `unknown browser "opera"`, nil},
 	}

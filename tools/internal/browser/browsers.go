@@ -27,17 +27,17 @@ var requirements = map[Name]requirement{
 		variable: "CHROME_PATH",
 		// The headless shell is Chromium without windows and toolbars. The tests take a sixth less processor time in it.
 		programs: []string{"chromium-headless-shell", "headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"},
-		packages: []string{"chromium-headless-shell", "fonts-dejavu-core"},
+		packages: []string{"chromium-headless-shell", "fonts-dejavu-core", "fonts-inter"},
 	},
 	Firefox: {
 		title:    "Firefox",
 		programs: []string{"firefox-esr", "firefox"},
-		packages: []string{"firefox-esr", "fonts-dejavu-core"},
+		packages: []string{"firefox-esr", "fonts-dejavu-core", "fonts-inter"},
 	},
 	WebKit: {
 		title:    "WebKit's driver, Xvfb and xsettingsd", // WebKit needs a screen. Xvfb pretends to be one, and xsettingsd makes it dark.
 		programs: []string{"WebKitWebDriver"},
 		helpers:  []string{"Xvfb", "xsettingsd"},
-		packages: []string{"webkit2gtk-driver", "xvfb", "xsettingsd", "fonts-dejavu-core"},
+		packages: []string{"webkit2gtk-driver", "xvfb", "xsettingsd", "fonts-dejavu-core", "fonts-inter"},
 	},
 }

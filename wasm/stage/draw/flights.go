@@ -12,7 +12,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
-	"glassraft/wasm/ui"
 )
 
 // flight is a message on the stage, with the way that it takes.
@@ -48,7 +47,7 @@ func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
 	width := 20.0
 	for _, letter := range say.Shown(words) {
 		width += 7.6
-		if ui.IsWide(letter) {
+		if stage.IsWide(letter) {
 			width += 6.8
 		} else if letter > unicode.MaxASCII || strings.ContainsRune("mwMW", letter) {
 			width += 5

@@ -1,0 +1,37 @@
+package stage
+
+import (
+	"strings"
+	"unicode"
+)
+
+// IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width sign.
+func IsWide(r rune) bool { return r >= 0x2e80 && r <= 0xd7a3 || r >= 0xff00 && r <= 0xff60 }
+
+// TextWidth estimates the width of a bold text in a size of type. It does not translate. The page ships no font, so the widths
+// are those of Inter, the widest font that the style sheet names.
+func TextWidth(text string, size float64) (width float64) {
+	for _, r := range text {
+		width += size * letterWidth(r)
+	}
+	return width
+}
+
+// letterWidth returns the width of a character, as a fraction of the size of the type.
+func letterWidth(r rune) float64 {
+	switch {
+	case IsWide(r), strings.ContainsRune("MW@%…→←", r):
+		return 1
+	case r == 'm', r == 'w':
+		return 0.9
+	case strings.ContainsRune(" .,:;'’!|iIjl", r):
+		return 0.29
+	case strings.ContainsRune("frt()/-", r):
+		return 0.41
+	case unicode.IsUpper(r):
+		return 0.72
+	case unicode.IsLower(r):
+		return 0.61
+	}
+	return 0.67
+}

@@ -1,0 +1,84 @@
+package ui
+
+import (
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/stage"
+)
+
+// This file has the pieces that look the same wherever the picture shows them. pieces.css has their styles.
+
+// Label draws a line of text. at is the middle of its baseline, unless the class is "start" or "end".
+func (b *Builder) Label(parent, key string, text say.Text, at stage.Pixel, size float64, class string) string {
+	return b.Text(parent, key, "svg:text", text, "x", Coord(at.X), "y", Coord(at.Y), "font-size", Coord(size), "class", class)
+}
+
+// Tag draws a few words on a small plate, whose centre is at. The class "light" gives it the colour of the page.
+func (b *Builder) Tag(parent, key string, text say.Text, at stage.Pixel, size float64, class string) {
+	b.Add(parent, key, "svg:g", "class", "tag "+class)
+	b.RoundedBox(key, key+".plate", "", TagBox(text, at, size), size*0.4)
+	b.Label(key, key+".words", Spaced(text), at.Plus(stage.Pixel{Y: 0.35}, size), size, "")
+}
+
+// TagBox returns the room that a tag takes.
+func TagBox(text say.Text, at stage.Pixel, size float64) stage.Box {
+	return stage.BoxAround(at, stage.TextWidth(say.Shown(text), size)+size*1.2, size*1.64)
+}
+
+// Entry is an entry as a box shows it, in a log or in a message.
+type Entry struct {
+	Term  core.Term
+	Lines [2]say.Text // below the term: its write, and the write's session. Either may be empty
+	Class string      // such as "committed" or "unsaved"
+}
+
+// EntrySize is the size of the type in the lines below an entry's term.
+const EntrySize = 14
+
+// EntryBox draws an entry. It says "term 4", so that nobody takes the number for an index.
+func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
+	const pitch, wordSize = 17, 12.0
+	b.Add(parent, key, "svg:g", "class", "entry-box "+TermClass(e.Term)+" "+e.Class)
+	b.RoundedBox(key, key+".box", "", box, min(7, (box.Bottom-box.Top)/4))
+
+	lines := e.Lines[:]
+	for len(lines) > 0 && lines[len(lines)-1] == "" {
+		lines = lines[:len(lines)-1]
+	}
+	size := 17.0
+	if len(lines) == 0 {
+		size = min(24, (box.Bottom-box.Top)*0.6)
+	}
+	word, number := Spaced("term"), strconv.FormatUint(uint64(e.Term), 10)
+	wordWidth := stage.TextWidth(word, wordSize)
+	size = max(min(size, (box.Right-box.Left-wordWidth-4)/stage.TextWidth(number, 1)), wordSize)
+	at := stage.Pixel{X: (box.Left + box.Right) / 2, Y: (box.Top+box.Bottom-pitch*float64(len(lines)))/2 + size*0.35}
+
+	head := b.Label(key, key+".head", "", at, size, "term")
+	b.Text(head, key+".word", "svg:tspan", word, "font-size", Coord(wordSize), "class", "word")
+	b.Text(head, key+".term", "svg:tspan", number)
+	for i, line := range lines {
+		at.Y += pitch
+		b.Label(key, key+".line."+strconv.Itoa(i), line, at, EntrySize, Either(i == 0, "write", "session"))
+	}
+}
+
+// Slab draws a snapshot that has replaced entries. holds is what it holds, and may be empty. It keeps the term of its last
+// entry in a box of the width lastWidth.
+func (b *Builder) Slab(parent, key string, box stage.Box, holds say.Text, last core.Term, lastWidth float64) {
+	const inset = 5
+	b.Add(parent, key, "svg:g", "class", "slab")
+	b.RoundedBox(key, key+".box", "", box, 7)
+	at := stage.Pixel{X: box.Left + 11, Y: (box.Top+box.Bottom)/2 + 4.5}
+	if title := say.Text("snapshot"); at.X+stage.TextWidth(say.Shown(title), 13) <= box.Right-lastWidth-inset {
+		if holds != "" {
+			b.Label(key, key+".holds", holds, at.Plus(stage.Pixel{Y: 9}, 1), EntrySize, "start holds")
+			at.Y -= 9
+		}
+		b.Label(key, key+".title", title, at, 13, "start")
+	}
+	end := stage.Box{Left: box.Right - inset - lastWidth, Top: box.Top + inset, Right: box.Right - inset, Bottom: box.Bottom - inset}
+	b.EntryBox(key, key+".last", end, Entry{Term: last, Class: "committed"})
+}
