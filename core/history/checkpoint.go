@@ -6,6 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/votes"
 	"glassraft/core/story"
+	"glassraft/core/view"
 )
 
 // Going back in time replays events. To keep every replay short, the history stores
@@ -28,6 +29,7 @@ type checkpoint struct {
 	observer  core.Observer
 	narrator  *story.Narrator
 	elections votes.Tracker
+	bands     *view.BandTracker
 }
 
 // restore moves to a position that has a checkpoint, to Start, or to the current position.
@@ -41,6 +43,7 @@ func (h *History) restore(id EventID) error {
 	}
 	kept = kept.copy()
 	h.cluster, h.observer, h.narrator, h.elections = kept.cluster, kept.observer, kept.narrator, kept.elections
+	h.bands = kept.bands
 	h.at, h.effects = id, nil
 	return nil
 }
@@ -50,7 +53,7 @@ func (c checkpoint) copy() checkpoint {
 	if err != nil {
 		panic("invariant: the pinned library can be copied: " + err.Error())
 	}
-	copied := checkpoint{cluster: cluster, narrator: c.narrator.Clone(), elections: c.elections}
+	copied := checkpoint{cluster: cluster, narrator: c.narrator.Clone(), elections: c.elections, bands: c.bands.Clone()}
 	if c.observer != nil {
 		copied.observer = c.observer.Clone()
 	}
@@ -65,7 +68,7 @@ func (h *History) checkpointIfDue() {
 	if _, kept := h.checkpoints[h.at]; kept {
 		return
 	}
-	h.checkpoints[h.at] = checkpoint{h.cluster, h.observer, h.narrator, h.elections}.copy()
+	h.checkpoints[h.at] = checkpoint{h.cluster, h.observer, h.narrator, h.elections, h.bands}.copy()
 	if len(h.checkpoints) > checkpointsMax {
 		line := h.Line()
 		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return !h.isOnBranch(line, id) })

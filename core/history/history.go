@@ -9,6 +9,7 @@ import (
 	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 	"glassraft/core/story"
+	"glassraft/core/view"
 	"glassraft/fsm"
 )
 
@@ -46,12 +47,13 @@ type History struct {
 	tryDepth int          // the number of nested calls of Try in progress
 	undoLog  []undoRecord // the changes to treeNode.next during calls of Try, oldest first
 
-	// Invariant: cluster, observer, narrator and elections are the result of replaying the
+	// Invariant: cluster, observer, narrator, elections and bands are the result of replaying the
 	// events from Start to at on new ones.
 	cluster   *core.Cluster
 	observer  core.Observer
 	narrator  *story.Narrator
 	elections votes.Tracker
+	bands     *view.BandTracker
 	effects   core.Effects // the effects of the current event
 	split     votes.Split  // the split vote that the latest step completed
 }
@@ -101,6 +103,9 @@ func (h *History) Observer() core.Observer { return h.observer }
 // Effects returns the effects of the current event, or nil at Start. They are
 // valid until the next move.
 func (h *History) Effects() core.Effects { return h.effects }
+
+// Bands returns the bands at the current position; see view.BandTracker.Bands.
+func (h *History) Bands(ofElection bool) []view.Band { return h.bands.Bands(h.cluster, ofElection) }
 
 // Config returns the configuration that the run started with.
 func (h *History) Config() core.Config { return h.config }
@@ -218,6 +223,7 @@ func (h *History) step(e core.Event) error {
 	}
 	h.effects = fx
 	h.split = h.elections.Observe(h.cluster, fx)
+	h.bands.Observe(h.cluster, fx)
 	h.work++
 	if t, isTick := e.(core.Tick); isTick {
 		h.work += t.Count

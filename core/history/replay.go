@@ -7,6 +7,7 @@ import (
 	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 	"glassraft/core/story"
+	"glassraft/core/view"
 )
 
 // reset returns to Start with a new cluster.
@@ -16,7 +17,7 @@ func (h *History) reset() error {
 		return err
 	}
 	h.cluster, h.at, h.effects, h.observer = c, Start, nil, nil
-	h.narrator, h.elections = new(story.Narrator), votes.Tracker{}
+	h.narrator, h.elections, h.bands = new(story.Narrator), votes.Tracker{}, new(view.BandTracker)
 	if h.newObserver != nil {
 		h.observer = h.newObserver()
 	}

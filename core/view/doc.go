@@ -6,6 +6,7 @@
 //   - [Capture] returns the [Frame] of a cluster, with a [Node] for each node.
 //   - [Explain] returns the [Explanation] of an event, from the frames before and after it.
 //   - [Decide] returns the [Decision] of an event: what a node compared or counted, as values.
+//   - A [Band] holds the nodes that voted for a candidate or stored an entry. history.History.Bands returns those of a run.
 //   - [When] turns a predicate on frames into one for schedule.Run.
 //
 // The other functions serve the page: they capture frames faster, or label entries and messages.
@@ -22,7 +23,7 @@
 // Read frame.go first (the state), then capture.go (how a Frame is made from a cluster). Explanations start from the facts in
 // explain_step.go and frame_queries.go, and explain.go leads from an event to its sentences. Each of the other explain files
 // has one subject; explain_election.go is a good one to start with. Decisions begin in decision.go, and the sentences about
-// votes, appends and reads take their reasons from the same checks.
+// votes, appends and reads take their reasons from the same checks. Bands begin in band.go.
 //
 // # Decisions
 //

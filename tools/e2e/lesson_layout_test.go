@@ -62,7 +62,7 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	const clashes = `(() => {
-		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .voted text, .decided text, .group-size text, .client text")]
+		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .node-tag text, .band-caption text, .client text")]
 			.filter((e) => e.textContent.trim() !== "").map((e) => [e.textContent, ` + shapeOf + `(e)]);
 		return words.flatMap(([a, p], i) => words.slice(0, i)
 			.filter(([, q]) => p.left < q.right - 1 && q.left < p.right - 1 && p.top < q.bottom - 4 && q.top < p.bottom - 4).map(([b]) => a + " | " + b));

@@ -12,7 +12,7 @@ import (
 )
 
 // stagePositions is JavaScript that lists what is in the header, on the stage and in the lesson's text, with positions in the window.
-const stagePositions = `[...document.querySelectorAll(".tagline, .places button, .stage .body, .stage .name, .stage .net, .stage .timer, .lesson h2, .lesson p")]
+const stagePositions = `[...document.querySelectorAll(".tagline, .places button, .stage .body, .stage .name, .stage .timer, .lesson h2, .lesson p")]
 	.filter((element) => element.checkVisibility())
 	.map((element) => { const { x, y, width } = element.getBoundingClientRect(); return [element.textContent, x, y, width].map((v) => Math.round(v) || v).join(" "); })`
 

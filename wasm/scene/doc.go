@@ -42,7 +42,6 @@
 //	data-source    in the tab Source, which wasm/source/panel draws: a click sends this command to the panel, with data-arg.
 //	               source-client.js reads it, and data-source-keys (keys that the panel takes) and data-source-input (of its field)
 //
-//	data-level     of the place for the decision card: how far down the card stands
 //	data-smooth    of the stage: changes are animated
 //	data-form      of a message: "pill" or "dot"
 //

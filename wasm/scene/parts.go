@@ -67,7 +67,7 @@ var parts = [...]struct {
 	{name: "stage", draw: stagedraw.Ground, needs: ui.PartStage},
 	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true},
 	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},
-	{name: "decided", draw: stagedraw.Decided, needs: ui.PartStage | ui.PartCard},
+	{name: "labels", draw: stagedraw.Labels, needs: ui.PartStage},
 	{name: "overlay", draw: stagedraw.Overlay, needs: ui.PartStage},
 	{name: "card", draw: carddraw.Card, needs: ui.PartCard},
 	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},

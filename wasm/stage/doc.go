@@ -3,7 +3,7 @@
 //
 // It is geometry and does not draw (wasm/stage/draw does).
 //
-// Read stage.go, then ring.go (how large the nodes can be), seats.go (who sits where), walls.go, motion.go
+// Read stage.go, then ring.go (how large the nodes can be), seats.go (who sits where), walls.go, band.go, motion.go
 // and rows.go (the layout on a phone).
 //
 //	var m stage.Model

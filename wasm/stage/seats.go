@@ -10,9 +10,8 @@ import (
 
 // division says how cut links divide the cluster. The zero value is a network that is not divided.
 type division struct {
-	groups   int                      // the number of groups; 0 if the network is not divided
-	groupOf  [core.NodesMax + 1]uint8 // each node's index in Groups
-	majority int                      // the index of the group that can elect a leader, plus 1; 0 if none can
+	groups  int                      // the number of groups; 0 if the network is not divided
+	groupOf [core.NodesMax + 1]uint8 // each node's index in Groups
 }
 
 func newDivision(f *view.Frame) (d division) {
@@ -28,28 +27,9 @@ func newDivision(f *view.Frame) (d division) {
 		for _, id := range group {
 			d.groupOf[id] = uint8(i)
 		}
-		if d.majority == 0 && isMajority(f, group) {
-			d.majority = i + 1
-		}
 	}
 	return d
 }
-
-// isMajority reports whether the nodes of a group that can vote and write are a majority of the voters. That depends on
-// the configuration, so it asks the node of the group that has applied most.
-func isMajority(f *view.Frame, group []core.NodeID) bool {
-	var newest *view.Node
-	for _, id := range group {
-		if n := &f.Nodes[id-1]; n.Up && (newest == nil || n.Applied > newest.Applied) {
-			newest = n
-		}
-	}
-	return newest != nil && newest.Membership.IsQuorum(func(id core.NodeID) bool {
-		return slices.Contains(group, id) && canWrite(&f.Nodes[id-1])
-	})
-}
-
-func canWrite(n *view.Node) bool { return n.Up && !n.Paused && !n.DiskHangs }
 
 // sizes returns the number of nodes in each group.
 func (d division) sizes(count int) []int {

@@ -3,7 +3,6 @@ package stage
 import (
 	"math"
 	"slices"
-	"sort"
 
 	"glassraft/core"
 )
@@ -25,16 +24,8 @@ type Plan struct {
 	Client    ClientPlace
 	Walls     []Segment // between the groups of a divided network
 	WallScale float64
-	Captions  []Caption // only those for which there is room
 
 	division division
-}
-
-// Caption is the place for the words that describe a group of a divided network.
-type Caption struct {
-	Box
-	Nodes    int  // the size of the group
-	Majority bool // the group can elect a leader; the caption has room for a second line
 }
 
 // Divides reports whether a wall between groups stands between two nodes.
@@ -76,7 +67,6 @@ func newPlan(r ring, d division, moved map[core.NodeID]Point) *Plan {
 			p.Walls = append(p.Walls, wall)
 		}
 	}
-	p.placeCaptions()
 	return p
 }
 
@@ -149,84 +139,14 @@ func (p *Plan) wallsBetweenNeighbours() (walls []Segment) {
 	return walls
 }
 
-// captionedGroupsMax is the greatest number of groups that all get a caption. Of more, only the majority gets one.
-const captionedGroupsMax = 3
-
-// placeCaptions puts a caption for each group next to the end of a wall, on the right of the stage if possible.
-func (p *Plan) placeCaptions() {
-	var ends []Pixel
-	for _, wall := range p.Walls {
-		for _, end := range []Pixel{wall.From, wall.To} {
-			if end.Distance(p.Centre) >= p.Orbit*0.95 {
-				ends = append(ends, end)
-			}
-		}
-	}
-	sort.SliceStable(ends, func(i, j int) bool { return ends[i].X > ends[j].X })
-	for group, size := range p.division.sizes(len(p.Nodes)) {
-		c := Caption{Nodes: size, Majority: group+1 == p.division.majority}
-		width, height := 62.0, 18.0
-		if c.Majority {
-			width, height = 76, 34
-		}
-		if !c.Majority && p.division.groups > captionedGroupsMax {
-			continue
-		}
-		if at, ok := p.findCaptionPlace(group, ends, width, height); ok {
-			c.Box = BoxAround(at, width, height)
-			p.Captions = append(p.Captions, c)
-		}
-	}
-}
-
-// findCaptionPlace returns the free place on a group's side that is closest to one of the ends, or false if there is none.
-func (p *Plan) findCaptionPlace(group int, ends []Pixel, width, height float64) (Pixel, bool) {
-	around := ring{count: 16}
-	for _, end := range ends {
-		for distance := 24.0; distance <= 80; distance += 8 {
-			for i := range around.count {
-				at := end.Plus(around.direction(float64(i)), distance)
-				box := BoxAround(at, width, height)
-				if at.Distance(p.Centre) > p.Orbit && p.hasRoomForCaption(box) && p.isOnSideOf(group, at, box) {
-					return at, true
-				}
-			}
-		}
-	}
-	return Pixel{}, false
-}
-
-// isOnSideOf reports whether a box, whose centre is given, clearly belongs to a group: the nearest node is one of its
-// own, and no wall would stand between them or run through the box even if it were longer.
-func (p *Plan) isOnSideOf(group int, at Pixel, box Box) bool {
-	nearest := 0
-	for i, node := range p.Nodes {
-		if node.Distance(at) < p.Nodes[nearest].Distance(at) {
-			nearest = i
-		}
-	}
-	return int(p.division.groupOf[nearest+1]) == group && !slices.ContainsFunc(p.Walls, func(wall Segment) bool {
-		along := wall.From.Direction(wall.To)
-		longer := Segment{wall.From.Plus(along, -80), wall.To.Plus(along, 80)}
-		_, crosses := Segment{at, p.Nodes[nearest]}.Crossing(longer)
-		return crosses || longer.clipTo(box).length() > 0
-	})
-}
-
-func (p *Plan) hasRoomForCaption(b Box) bool {
-	return p.IsFree(b.grown(3), true) && !p.TouchesWall(b.grown(3)) &&
-		!slices.ContainsFunc(p.Nodes, func(node Pixel) bool { return b.Distance(node) < OuterRadius(p.Radius)+3 })
-}
-
 // TouchesWall reports whether a box touches a wall between groups.
 func (p *Plan) TouchesWall(b Box) bool {
 	grown := b.grown(WallWidth * p.WallScale / 2)
 	return slices.ContainsFunc(p.Walls, func(wall Segment) bool { return wall.clipTo(grown).length() > 0 })
 }
 
-// IsFree reports whether a box is on the stage, and covers neither a caption nor, if it is shown, the client.
+// IsFree reports whether a box is on the stage, and doesn't cover the client if that is shown.
 func (p *Plan) IsFree(b Box, withClient bool) bool {
-	overlaps := func(c Caption) bool { return b.Overlaps(c.Box) }
 	coversClient := withClient && b.Overlaps(p.Client.Box)
-	return b.Inside(p.Size) && !coversClient && !slices.ContainsFunc(p.Captions, overlaps)
+	return b.Inside(p.Size) && !coversClient
 }

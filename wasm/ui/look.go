@@ -51,7 +51,7 @@ const (
 	PartRequests         // the inspector's list of requests
 	PartTallButton       // the button that gives the panels the room of the logs
 	PartFooter           // the buttons, the clock and the strip
-	PartCard             // the decision card, its marks on the stage and in the logs, and the lists of voters
+	PartCard             // the decision card, its marks in the logs, and the lists of voters
 	PartLanes            // the timeline with a lane for each node
 
 	allParts = 1<<iota - 1
@@ -76,6 +76,7 @@ type StageLook struct {
 	Overlay  DrawFunc    // draws the top layer, in place of the usual one
 	IsSmooth func() bool // reports whether changes are animated
 	Node     func(*view.Node) NodeExtras
+	Bands    BandChoice
 
 	Rows        bool // the nodes stand in a column, each beside its log
 	NoTimers    bool
@@ -85,6 +86,16 @@ type StageLook struct {
 	NoHint     bool // the bar below the stage doesn't suggest a click
 	NoRequests bool // that bar is out of sight until something is selected
 }
+
+// BandChoice says which bands a mode shows.
+type BandChoice uint8
+
+const (
+	NewestBands     BandChoice = iota // the newest count and its rival
+	BandsOfElection                   // the newest election and its rival, even if entries were stored after it
+	BandsFaded                        // only a hand-over, which counts nothing
+	NoBands
+)
 
 // NodeExtras are a mode's additions to a node on the stage.
 type NodeExtras struct {

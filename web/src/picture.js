@@ -150,8 +150,7 @@ const drawHandout = () => {
   const cluster = addElement(picture, "g", {});
   drawSVG(stage, cluster, /** @type {DOMMatrix} */ (stage.getScreenCTM()).inverse());
   const bounds = hasRows() ? stage.viewBox.baseVal : stage.getBBox();
-  const hasTail = stage.querySelector(".card-tail path")?.checkVisibility();
-  const cardEnd = drawCard(cluster, bounds.x + bounds.width + (hasTail ? -1 : margin / 2));
+  const cardEnd = drawCard(cluster, bounds.x + bounds.width + margin / 2);
   const clusterWidth = cardEnd.y > 0 ? cardEnd.x - bounds.x : bounds.width;
   const clusterTop = cardEnd.y > 0 ? Math.min(bounds.y, 0) : bounds.y;
   let y = Math.max(bounds.y + bounds.height, cardEnd.y) - clusterTop + 2 * margin;

@@ -111,7 +111,7 @@ var engineRules = []rule{
 	{packages: "core/story", inside: with(clusterHelpers, "fsm", "core/check", "core/internal/past", "core/internal/votes"), outside: raftPackages, pure: true},
 	{
 		packages: "core/history",
-		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/internal/votes"),
+		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/view", "core/internal/votes"),
 		outside:  raftPackages,
 		pure:     true,
 	},

@@ -27,7 +27,6 @@ var marks = map[view.Verdict]struct {
 // Card draws the card of the decision that is shown, and the lists of voters.
 func Card(b *ui.Builder, m *app.Model) {
 	d := m.Cards.Shown()
-	b.SetRoot(ui.RootCard, "data-level", ui.When(d != nil, strconv.Itoa(b.Look.CardLevel(m))))
 	if d != nil {
 		hasSource := ui.IsEnabled(m, action.CardSource)
 		b.AddGroup("decision", [5]any{d, m.Cards.Unfolded, m.Cards.IsOutdated(), hasSource, b.Look.Topics.Logs}, func() {

@@ -29,7 +29,9 @@ func Look(m *app.Model) ui.Look {
 	}
 	look.Panels.RulesTitle = func(node string) say.Text { return say.Fill("The rules for {node} in this move", node) }
 	if s.Challenge.Quiz != nil {
-		look.Parts &^= ui.PartCard // It would give the answer away.
+		// The card and the bands would give the answer away.
+		look.Parts &^= ui.PartCard
+		look.Stage.Bands = ui.NoBands
 		return look
 	}
 	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))

@@ -72,8 +72,21 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Marks = ui.Marks(findInSlide(m, l))
 	if !looksCloser(m) {
 		look.Topics = p.Topics()
+		look.Stage.Bands = bandsOf(l, look.Topics)
 	}
 	return look
+}
+
+// bandsOf returns the bands that a lesson's text or question is about.
+func bandsOf(l player.Slide, topics mention.Topics) ui.BandChoice {
+	counts := mention.CountsOf(strings.Join(shownParagraphs(l), "\n") + "\n" + l.Question)
+	switch {
+	case counts == mention.Counts{}:
+		return ui.BandsFaded
+	case counts.Votes && !counts.Copies, !topics.Logs && !topics.Clients:
+		return ui.BandsOfElection
+	}
+	return ui.NewestBands
 }
 
 // findInSlide returns what a lesson's text or question names. The intro's question is answered by clicking a node, so there

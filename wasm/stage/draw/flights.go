@@ -262,7 +262,7 @@ func (l *Layout) planPill(fl *flight, isCrowded bool) bool {
 	if isCrowded {
 		pills = pills[len(pills)-1:]
 	}
-	detours := []float64{0, -12, 10}
+	detours := []float64{0, -12, 10, -24, 22}
 	if fl.rank >= rankSnapshot {
 		detours = append(detours, -26, 26, -44, 44, -64, 64, -88, 88)
 	}
@@ -281,9 +281,9 @@ func (l *Layout) planPill(fl *flight, isCrowded bool) bool {
 // pills would be too close together.
 func (l *Layout) fanFraction() float64 { return min(max(56/l.Orbit, 0.36), 0.47) }
 
-// wayOfPill returns the part of a lane, moved aside, on which a pill has room; false if there is none.
+// wayOfPill returns the first stretch of a lane, moved aside, on which a pill has room; false if there is none.
 func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segment, bool) {
-	const step = 3
+	const step = 4
 	start, along, length := l.Lane(v.From, v.To, v.ID.Copy)
 	start = start.Plus(along.Right(), aside)
 	first := min(l.Radius+p.Height/2, length/2)
@@ -299,13 +299,13 @@ func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segmen
 	for first <= last && !isFree(first) {
 		first += step
 	}
-	if first > last {
-		return stage.Segment{}, false
-	}
-	for last > first && !isFree(last) {
-		last = max(last-step, first)
+	end := last
+	for last = first; last < end && isFree(min(last+step, end)); {
+		last = min(last+step, end)
 	}
 	switch {
+	case first > end:
+		return stage.Segment{}, false
 	case first > 0.55*length || last < 0.45*length && !isCut: // It would seem to have arrived already, or never to leave.
 		return stage.Segment{}, false
 	case len(l.Nodes) <= 2 || v.Snapshot:
@@ -314,12 +314,7 @@ func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segmen
 	default:
 		first = max(first, min(l.fanFraction()*length, last))
 	}
-	way := stage.Segment{From: start.Plus(along, first), To: start.Plus(along, last)}
-	return way, !slices.ContainsFunc([]float64{
-		0.25,
-		0.5,
-		0.75,
-	}, func(part float64) bool { return !isFree(first + (last-first)*part) })
+	return stage.Segment{From: start.Plus(along, first), To: start.Plus(along, last)}, true
 }
 
 // position returns where a message is. During a lesson's playback, a message may arrive before it is due.

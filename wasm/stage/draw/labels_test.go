@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -38,7 +39,7 @@ func (a label) gap(b label) float64 {
 	return math.Hypot(max(dx, 0), max(dy, 0)) - corners
 }
 
-// labelsOf returns the labels in a scene: nodes, pills, the captions of walls, and the client with its requests. It
+// labelsOf returns the labels in a scene: nodes, pills, tags, the captions of bands, and the client with its requests. It
 // also checks that the words of each are inside it.
 func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	// wordsWidth estimates the width of a text in a wide typeface.
@@ -47,7 +48,8 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	}
 	for _, g := range s {
 		key := g.Key()
-		if !strings.HasPrefix(key, "node.") && !strings.HasPrefix(key, "msg.") && key != "walls" && key != "client" {
+		kind, _, _ := strings.Cut(key, ".")
+		if !slices.Contains([]string{"node", "msg", "band", "tag", "client"}, kind) {
 			continue
 		}
 		all := shape.Scene{g}.All()
@@ -65,12 +67,16 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 			case class == "body":
 				r := (value("r") + 2.5) * scale // with the timer
 				labels = append(labels, label{scenetest.Rect{Name: key, Left: x - r, Top: y - r, Right: x + r, Bottom: y + r}, r})
-			case class == "outer pill", class == "box", class == "hit" && key == "client":
+			case class == "outer pill", kind == "tag" && e.Tag == "svg:rect", class == "box", class == "hit" && key == "client":
 				left, top := x+value("x"), y+value("y")
 				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: left, Top: top, Right: left + value("width"), Bottom: top + value("height")}, value("rx")})
-			case e.Tag != "svg:text":
-			case key == "walls":
-				half := wordsWidth(e, 13) / 2
+			case e.Tag != "svg:text", kind == "tag":
+			case kind == "band":
+				half := stage.TextWidth(strings.TrimSpace(e.Text), value("font-size")) * 0.47
+				x := x
+				if strings.HasSuffix(class, " end") {
+					x -= half
+				}
 				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: x - half, Top: y + value("y") - 11, Right: x + half, Bottom: y + value("y") + 3}, 0})
 			case class == "label":
 				pill := labels[len(labels)-1]
@@ -96,7 +102,8 @@ func requireLabelsApart(t require.TestingT, m *app.Model, painter *scene.Painter
 			require.Fail(t, "a label leaves the stage", "%s at %v: %v", where, size, a)
 		}
 		for _, b := range labels[:i] {
-			if a.gap(b) < -rounding {
+			isOwnTag := strings.HasPrefix(a.Name, "tag.S"+strings.TrimPrefix(b.Name, "node.")+".")
+			if a.gap(b) < -rounding && !isOwnTag {
 				require.Fail(t, "a label covers another", "%s at %v: %v and %v", where, size, a, b)
 			}
 		}
@@ -124,7 +131,7 @@ func TestNoLabelCoversAnotherInLessons(t *testing.T) {
 			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 		}
 	}
-	for _, kind := range []string{"node", "msg", "caption", "client"} {
+	for _, kind := range []string{"node", "msg", "band", "tag", "client"} {
 		require.Greater(t, counts[kind], 100, kind)
 	}
 }
@@ -158,7 +165,7 @@ func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"node", "msg", "caption", "client"} {
+	for _, kind := range []string{"node", "msg", "band", "client"} {
 		require.Greater(t, counts[kind], 100, kind)
 	}
 }

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"glassraft/core"
+	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
@@ -24,8 +25,10 @@ type Layout struct {
 	*stage.Plan
 	showsClient bool
 	showsLogs   bool
-	taken       []stage.Box // what stands still besides the nodes, the captions and the client
-	decided     []decidedRequest
+	taken       []stage.Box // what stands still besides the nodes and the client
+	bands       bands
+	tags        []nodeTag
+	joint       view.Membership           // zero unless the configuration is joint
 	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
 }
 
@@ -41,14 +44,9 @@ func newLayout(look *ui.Look, m *app.Model) Layout {
 			l.cut[link.From] |= 1 << link.To
 		}
 	}
-	for i := range f.Nodes {
-		if words := l.voteTag(&f.Nodes[i]); words != "" {
-			l.taken = append(l.taken, l.voteTagBox(f.Nodes[i].ID, words))
-		}
-	}
-	if look.Parts.Has(ui.PartCard) && !l.HasRows() {
-		l.placeDecided(m.Cards.Requests(), m.Cards.Shown())
-	}
+	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
+	l.placeTags()
+	l.placeBands(m)
 	return l
 }
 

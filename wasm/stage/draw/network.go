@@ -13,16 +13,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawNetwork draws the network's disc, and whatever is unusual about it. A link that simply works is not drawn.
+// drawNetwork draws whatever is unusual about the network. A link that simply works is not drawn.
 func drawNetwork(b *Canvas, m *app.Model) {
 	l := &b.Layout
-	b.AddGroup("net", l.Plan, func() {
-		if l.HasRows() && len(l.Nodes) > 0 {
-			b.RoundedBox(ui.RootLinks, "net", "net", stage.Box{Right: l.Nodes[0].X, Bottom: l.Size.Height}, 0)
-			return
-		}
-		b.Add(ui.RootLinks, "net", "svg:circle", "cx", ui.Coord(l.Centre.X), "cy", ui.Coord(l.Centre.Y), "r", ui.Coord(l.Orbit), "class", "net")
-	})
 	if len(m.Session.Frame.Links) == 0 {
 		return
 	}
@@ -43,9 +36,6 @@ func drawNetwork(b *Canvas, m *app.Model) {
 		for i, wall := range l.Walls {
 			drawWall(b, "walls", "wall."+strconv.Itoa(i), "wall"+ui.When(grow, " growing"), wall)
 		}
-		for i, c := range l.Captions {
-			drawGroupCaption(b, "caption."+strconv.Itoa(i), c)
-		}
 	})
 }
 
@@ -55,16 +45,6 @@ func drawWall(b *Canvas, parent, key, class string, wall stage.Segment) {
 	length := ui.Coord(wall.From.Distance(wall.To) / scale)
 	b.Add(parent, key, "svg:g", "transform", ui.MoveTo(wall.From)+ui.TurnTo(wall.From.Direction(wall.To))+ui.ScaleBy(scale))
 	b.Add(key, key+".bricks", "svg:path", "d", "M0 -4H"+length+"M0 4h9M11 4H"+length, "class", class)
-}
-
-func drawGroupCaption(b *Canvas, key string, c stage.Caption) {
-	b.Add("walls", key, "svg:g", "class", "group-size"+ui.When(c.Majority, " majority"), "transform", ui.MoveTo(stage.Pixel{X: (c.Left + c.Right) / 2, Y: c.Top}))
-	// Translators: the size of a group of nodes; "a majority" follows on the next line.
-	majority := ui.Spaced(say.Count(c.Nodes, "{n} node:", "{n} nodes:"))
-	b.Text(key, key+".nodes", "svg:text", ui.Either(c.Majority, majority, say.Count(c.Nodes, "{n} node", "{n} nodes")), "y", "13")
-	if c.Majority {
-		b.Text(key, key+".majority", "svg:text", "a majority", "y", "29")
-	}
 }
 
 // drawPlannedWall draws the line with which the user is about to divide the network.

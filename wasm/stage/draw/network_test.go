@@ -28,18 +28,12 @@ func scaleOf(t require.TestingT, e shape.Element) float64 {
 	return scenetest.Number(t, factor)
 }
 
-func TestAWallSaysWhichSideHasAMajority(t *testing.T) {
+func TestAWallStandsForAllCutLinks(t *testing.T) {
 	t.Parallel()
-	for lines, want := range map[string]string{
-		"partition 1,2 | 3,4,5":          "2 nodes / 3 nodes: / a majority",
-		"partition 1,2 | 3,4,5\ncrash 4": "2 nodes / 3 nodes",
-		"partition 1,2 | 3,4,5\npause 4": "2 nodes / 3 nodes",
-		"partition 1 | 2 | 3 | 4 | 5":    "",
-	} {
-		s := scene.Draw(scenetest.AfterScript(t, ledBy1(5)+lines+"\n"))
-		require.Contains(t, scenetest.Elements(s), "wall.0")
-		require.NotContains(t, scenetest.Elements(s), "link.2.3", "the wall stands for all cut links")
-		require.Equal(t, want, scenetest.WordsIn(s, "walls"), lines)
+	for _, line := range []string{"partition 1,2 | 3,4,5", "partition 1 | 2 | 3 | 4 | 5"} {
+		s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(5)+line+"\n")))
+		require.Contains(t, s, "wall.0")
+		require.NotContains(t, s, "link.2.3")
 	}
 }
 

@@ -75,7 +75,6 @@ func Nodes(page *ui.Builder, m *app.Model) {
 		if hasTimers {
 			drawTimer(b, m, n, longest)
 		}
-		drawVoteTag(b, n)
 	}
 }
 
@@ -127,7 +126,8 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		s.condition = conditions[0]
 	}
 	s.votes, s.needed = countVotes(n)
-	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n))
+	tag, _ := l.tagWords(n.ID)
+	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
 		ui.When(s.detail >= detailNumber, " small") +
 		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +

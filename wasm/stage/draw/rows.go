@@ -1,6 +1,8 @@
 package draw
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -18,7 +20,10 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	node := l.NodePosition(to)
 	right := node.X - l.Radius - 7
 	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right-rowMargin/2 {
-		return stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}, true
+		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
+		if !slices.ContainsFunc(l.taken, stage.BoxAround(at, p.Width, p.Height).Overlaps) {
+			return at, true
+		}
 	}
 	const dotPitch = 25
 	lines := min(count, 2)

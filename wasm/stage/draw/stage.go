@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// Ground draws what lies below the nodes: the network with its walls. It also draws the summary of the cluster.
+// Ground draws what lies below the nodes: the bands, and the network with its walls. It also draws the summary of the cluster.
 func Ground(page *ui.Builder, m *app.Model) {
 	b := CanvasOf(page, m)
 	b.SetRoot(ui.RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", ui.When(isStageSmooth(b, m), "yes"))
@@ -26,8 +26,8 @@ func Ground(page *ui.Builder, m *app.Model) {
 		})
 	}
 	drawRulesOff(page, m)
+	drawBands(b)
 	drawNetwork(b, m)
-	drawCardTail(b, m)
 }
 
 // fastSpeed is the speed from which changes follow each other too quickly to be animated, in virtual milliseconds per second.

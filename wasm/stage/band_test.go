@@ -1,0 +1,105 @@
+package stage_test
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/stage"
+)
+
+var captionSize = stage.Size{Width: 100, Height: 38}
+
+func randomBand(random *rand.Rand, nodes int) stage.Band {
+	b := stage.Band{Words: captionSize}
+	for _, i := range random.Perm(nodes)[:2+random.IntN(nodes-1)] {
+		b.Members = append(b.Members, core.NodeID(i+1))
+	}
+	slices.Sort(b.Members)
+	return b
+}
+
+// ovalPlan returns nodes on an oval that fills a stage, as large as their distance allows.
+func ovalPlan(size stage.Size, nodes int) *stage.Plan {
+	p := &stage.Plan{Size: size, Radius: stage.RadiusMax}
+	for i := range nodes {
+		sin, cos := math.Sincos(2 * math.Pi * float64(i) / float64(nodes))
+		at := stage.Pixel{X: size.Width * (0.5 + 0.4*sin), Y: size.Height * (0.5 - 0.4*cos)}
+		for _, other := range p.Nodes {
+			p.Radius = min(p.Radius, at.Distance(other)/2.6)
+		}
+		p.Nodes = append(p.Nodes, at)
+	}
+	return p
+}
+
+func TestABandTouchesNoNodeOutsideIt(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(3, 4))
+	for run := range 1500 {
+		nodes := 2 + run%(core.NodesMax-1)
+		size := stage.Size{Width: float64(320 + random.IntN(900)), Height: float64(250 + random.IntN(600))}
+		var m stage.Model
+		m.Resize(size)
+		m.Show(cluster(nodes), nil)
+		plans := []*stage.Plan{m.Plan(), ovalPlan(size, nodes)}
+		if nodes <= stage.RowsMax && size.Height > 50*float64(nodes) {
+			plans = append(plans, stage.RowPlan(size, cluster(nodes), false))
+		}
+		for kind, p := range plans {
+			bands := []stage.Band{randomBand(random, nodes), randomBand(random, nodes)}[:1+random.IntN(2)]
+			p.PlaceBands(bands, stage.Obstacles{})
+			for _, b := range bands {
+				requireTruthful(t, p, b, fmt.Sprintf("run %d, plan %d: %v of %d at %v", run, kind, b.Members, nodes, size))
+			}
+			if len(bands) == 2 && bands[0].HasCaption && bands[1].HasCaption {
+				require.False(t, bands[0].Caption.Overlaps(bands[1].Caption), "run %d", run)
+			}
+		}
+	}
+}
+
+func requireTruthful(t *testing.T, p *stage.Plan, b stage.Band, where string) {
+	for i, node := range p.Nodes {
+		distance, isMember := b.Distance(node), slices.Contains(b.Members, core.NodeID(i+1))
+		switch {
+		case isMember && distance > -p.Radius*0.8:
+			require.Failf(t, "a member is not surrounded", "S%d in %s", i+1, where)
+		case !isMember && distance < p.Radius+stage.RimWidth:
+			require.Failf(t, "a band touches another node", "S%d in %s", i+1, where)
+		case b.HasCaption && b.Caption.Distance(node) < p.Radius:
+			require.Failf(t, "a caption covers a node", "S%d in %s", i+1, where)
+		}
+	}
+}
+
+func TestBandsFallIntoPartsOnlyIfTheyMust(t *testing.T) {
+	t.Parallel()
+	tests := []struct {
+		name    string
+		nodes   int
+		members [][]core.NodeID
+		isWhole bool
+	}{
+		{"a majority of five", 5, [][]core.NodeID{{1, 2, 3}}, true},
+		{"two that share a node", 5, [][]core.NodeID{{1, 2, 3}, {3, 4, 5}}, true},
+		{"two that would cross", 5, [][]core.NodeID{{1, 3, 5}, {2, 4}}, false},
+		{"every other node of many", 16, [][]core.NodeID{{1, 3, 5, 7, 9, 11, 13}}, false},
+	}
+	for _, test := range tests {
+		var bands []stage.Band
+		for _, members := range test.members {
+			bands = append(bands, stage.Band{Members: members, Words: captionSize})
+		}
+		ovalPlan(stage.Size{Width: 560, Height: 480}, test.nodes).PlaceBands(bands, stage.Obstacles{})
+		for _, b := range bands {
+			require.Equal(t, test.isWhole, len(b.Strokes) == 1, test.name)
+			require.True(t, b.HasCaption, test.name)
+		}
+	}
+}

@@ -1,0 +1,102 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
+)
+
+// nodeTag is a few words at the foot of a node.
+type nodeTag struct {
+	node   core.NodeID
+	words  say.Text
+	at     stage.Pixel
+	size   float64
+	inBoth bool
+}
+
+// jointMembership returns the configuration of the leader, or else of the node that has applied most, if it is joint.
+func jointMembership(f *view.Frame) (joint view.Membership) {
+	newest, hasLeader := f.Leader()
+	for i := range f.Nodes {
+		if n := &f.Nodes[i]; !hasLeader && n.Up && (newest == nil || n.Applied > newest.Applied) {
+			newest = n
+		}
+	}
+	if newest != nil && len(newest.Membership.Outgoing) > 0 {
+		return newest.Membership
+	}
+	return joint
+}
+
+// tagWords says whether a node is in both bands, and to which halves of a joint configuration it belongs.
+func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
+	list := l.bands.values
+	inBoth = len(list) == 2 && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
+	isOld, isNew := slices.Contains(l.joint.Outgoing, id), slices.Contains(l.joint.Voters, id)
+	switch {
+	case isOld && isNew:
+		words = "old + new" // Translators: a node that votes in both halves of a joint configuration.
+	case isOld:
+		words = "old" // Translators: a node that votes only in the old half of a joint configuration.
+	case isNew:
+		words = "new" // Translators: a node that votes only in the new half of a joint configuration.
+	}
+	if inBoth {
+		words = ui.Commas("in both", words) // Translators: a node that is in two bands, such as two majorities.
+	}
+	return words, inBoth
+}
+
+// placeTags finds room for the nodes' tags. Screen readers hear them in the nodes' names, also where there is no room.
+func (l *Layout) placeTags() {
+	size := max(13.5*l.nodeScale(), 11.5)
+	for i, node := range l.Nodes {
+		t := nodeTag{node: core.NodeID(i + 1), size: size}
+		if t.words, t.inBoth = l.tagWords(t.node); t.words == "" {
+			continue
+		}
+		box := ui.TagBox(t.words, stage.Pixel{}, size)
+		places := []stage.Pixel{
+			{X: min(max(node.X, box.Right), l.Size.Width-box.Right), Y: min(node.Y+l.Radius*0.8+box.Bottom, l.Size.Height-box.Bottom)},
+			{X: node.X - l.Radius*0.85 - box.Right, Y: node.Y},
+			{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
+		}
+		if l.HasRows() {
+			places = places[1:2]
+		}
+		for _, t.at = range places {
+			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {
+				l.tags, l.taken = append(l.tags, t), append(l.taken, box)
+				break
+			}
+		}
+	}
+}
+
+func (l *Layout) hasRoomForTag(box stage.Box, own stage.Pixel) bool {
+	touches := func(node stage.Pixel) bool { return node != own && box.Distance(node) < l.Radius+2 }
+	return l.IsFree(box, l.showsClient) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
+}
+
+func drawTags(b *Canvas) {
+	for _, t := range b.Layout.tags {
+		key := "tag." + t.node.String()
+		b.AddGroup(key, t, func() {
+			b.Add(ui.RootOverlay, key, "svg:g", "class", "node-tag", "aria-hidden", "true", "data-testid", key)
+			b.Tag(key, key+".tag", t.words, t.at, t.size, ui.When(!t.inBoth, "light"))
+		})
+	}
+}
+
+// Labels draws the captions of the bands and the tags of the nodes.
+func Labels(page *ui.Builder, m *app.Model) {
+	b := CanvasOf(page, m)
+	drawCaptions(b)
+	drawTags(b)
+}
