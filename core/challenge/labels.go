@@ -121,11 +121,15 @@ var messageNouns = map[raftpb.MessageType][2]say.Text{
 	raftpb.MsgTimeoutNow:    {"hand-over"},
 }
 
-func describeMessageMove(kind core.EventKind, m *core.Message) (label, words say.Text) {
+func messageNoun(m *core.Message) say.Text {
 	nouns := messageNouns[m.Raft.GetType()]
 	if m.Raft.GetReject() {
 		nouns[0] = nouns[1]
 	}
+	return cmp.Or(nouns[0], say.Text("message"))
+}
+
+func describeMessageMove(kind core.EventKind, m *core.Message) (label, words say.Text) {
 	switch kind {
 	case core.KindDeliver:
 		label, words = "Deliver", "Deliver {sender}’s {message} to {receiver}"
@@ -134,7 +138,7 @@ func describeMessageMove(kind core.EventKind, m *core.Message) (label, words say
 	default:
 		label, words = "Duplicate", "Duplicate {sender}’s {message} to {receiver}"
 	}
-	return label, say.Fill(words, m.From(), cmp.Or(nouns[0], say.Text("message")), m.To())
+	return label, say.Fill(words, m.From(), messageNoun(m), m.To())
 }
 
 // distinguishingDetail returns the words that distinguish a message from others of its type on its link, or "" if there are none.

@@ -17,6 +17,8 @@ type Move struct {
 	Text  string // the move in a script: "deliver 1>2"
 	Label string // the words on a button at its node or message: "Deliver"
 	Words string // the move in a list: "Deliver S1’s vote request to S2"
+	// Subject names the message of a move: "vote request". It is "" for other moves.
+	Subject string
 	// Node and Message say where the move belongs in the picture. Both are zero if it concerns the whole cluster.
 	Node    core.NodeID
 	Message core.MsgID
@@ -108,10 +110,12 @@ func (a *allowance) messageMoves(c *core.Cluster) []Move {
 			text += fmt.Sprintf(":%d", places[link])
 		}
 		label, words := describeMessageMove(e.Kind(), m)
+		detail := distinguishingDetail(m, c.InFlight())
 		moves = append(moves, Move{
 			Text:    text,
 			Label:   cmp.Or(a.Label, label),
-			Words:   say.Join("{what} ({detail})", words, distinguishingDetail(m, c.InFlight())),
+			Words:   say.Join("{what} ({detail})", words, detail),
+			Subject: say.Join("{what} ({detail})", messageNoun(m), detail),
 			Message: m.ID,
 			action:  script.Do{Event: e},
 		})
@@ -131,12 +135,7 @@ func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID)
 	if err != nil {
 		return nil // it is wrong for this node, as in cut 2 2
 	}
-	switch action := action.(type) {
-	case script.Do:
-		id = cmp.Or(id, core.NodeOf(action.Event))
-	case script.TickTimeout:
-		id = action.Node
-	}
+	id = cmp.Or(id, nodeOf(action))
 	if !isPossible(c, action, id) {
 		return nil
 	}

@@ -19,7 +19,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 		{testID("node.1"), "campaign 1"}, {testID("node.3"), "campaign 3"}, {`[data-link="1>2"]`, "deliver 1>2"},
 		{`[data-link="3>2"]`, "deliver 3>2"}, {`[data-link="2>1"]`, "deliver 2>1"}, {`[data-link="2>3"]`, "deliver 2>3"},
 	}
-	button := func(move string) string { return `.popover [data-arg="` + move + `"]` }
+	button := func(move string) string { return `.possible [data-arg="` + move + `"]` }
 	p := openPage(t)
 	p.callText("load", string(text))
 
@@ -31,14 +31,16 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 	}
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
 
-	p.clickOnly(testID("challenge-task")) // If the mouse rested on a message, its moves would be open already.
+	p.clickOnly(testID("challenge-task")) // If the mouse rested on a message, Enter would deliver it.
 	p.key(kb.Home)
+	p.key("m")
+	require.Equal(t, "challenge-row", evaluate[string](p, "document.activeElement.dataset.testid"))
 	for _, step := range solution {
 		p.focus(step[0])
-		p.key(kb.Enter)
+		p.key(" ") // chromedp would send Enter's keypress although the page cancels it, and so press the button that gets the focus.
 		require.Equal(t, step[1], evaluate[string](p, "document.activeElement.dataset.arg"))
 		p.key(kb.Enter)
-		require.True(t, evaluate[bool](p, `document.activeElement.matches(".node, .message, .won")`), "the focus after %s", step[1])
+		require.True(t, evaluate[bool](p, `document.activeElement.matches(".pick, .won")`), "the focus after %s", step[1])
 	}
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
 
@@ -48,7 +50,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 
 	phone := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	phone.callText("load", string(text))
-	phone.waitText("challenge-verdict", "Your moves")
+	phone.waitText("challenge-verdict", "Choose a move.")
 	const top = "document.querySelector('.stage').getBoundingClientRect().top + scrollY"
 	stageTop := evaluate[float64](phone, top)
 	for _, step := range solution {
@@ -89,14 +91,19 @@ func TestADeadEndLeadsBackToTheMoveThatLost(t *testing.T) {
 	p.callText("load", text)
 	play := func(moves ...string) {
 		for _, move := range moves {
-			p.click(`[data-testid="challenge-move"][data-arg="` + move + `"]`)
+			if link, delivers := strings.CutPrefix(move, "deliver "); delivers {
+				p.click(`[data-link="` + link + `"]`)
+				continue
+			}
+			p.click(testID("challenge-row") + `[data-arg="1"]`)
+			p.click(testID("challenge-move") + `[data-arg="` + move + `"]`)
 		}
 	}
-	p.key("m")
 	play("campaign 1", "crash 1", "deliver 1>2", "deliver 2>1")
 	p.waitText("challenge-go-back", "Go back to before move 2")
 	p.key(kb.Enter)
 	p.waitText("challenge-count", "1 move")
+	p.press("moves-unfold")
 	require.Equal(t, "S1 asks for votes in term 1", p.text("challenge-did"))
 	p.click(testID("challenge-step") + `[data-arg="3"]`)
 	p.waitText("challenge-count", "3 moves")
@@ -105,7 +112,7 @@ func TestADeadEndLeadsBackToTheMoveThatLost(t *testing.T) {
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
 }
 
-func TestAPhoneShowsAChallengesNodesLogsAndTaskTogether(t *testing.T) {
+func TestAPhoneShowsAChallengesNodesLogsAndMovesTogether(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../web/challenges/longest-log-loses.txt")
 	require.NoError(t, err)
@@ -116,10 +123,15 @@ func TestAPhoneShowsAChallengesNodesLogsAndTaskTogether(t *testing.T) {
 	}
 	p.waitText("challenge-count", "5 of 12")
 	require.Contains(t, p.text("logs"), "x=3")
-	for _, id := range []string{"node.1", "node.3", "logs", "challenge-task", "challenge-goal", "challenge-move", "move-undo"} {
+	for _, id := range []string{"node.1", "node.3", "logs", "challenge-move", "move-undo"} {
 		box := p.box(testID(id))
 		require.True(t, box.Height > 0 && box.Y >= 0 && box.Y+box.Height <= 844, "%s: %v", id, box)
 	}
+	require.True(t, p.visible(testID("challenge-goal")+":last-child"), "the open goal")
+	require.False(t, p.visible(testID("challenge-goal")+`[data-state="won"]`))
+	require.False(t, p.visible(testID("challenge-task")))
+	p.press("task-unfold")
+	require.True(t, p.visible(testID("challenge-task")))
 	p.press("move-undo")
 	p.waitText("challenge-count", "4 of 12")
 }

@@ -152,7 +152,7 @@ func (r *reader) solve() {
 	for range c.Hints {
 		r.do(action.ShowHint, "")
 	}
-	r.try(action.NextMessage, action.ToggleMoveList)
+	r.try(action.NextMessage, action.GoToMoveList)
 	for _, right := range []bool{false, true} {
 		for i, reason := range c.Reasons {
 			if reason.Right == right && r.can(action.ToggleReasons) {
@@ -171,7 +171,7 @@ func (r *reader) solve() {
 		if r.Challenges.Attempt().Verdict() == challenge.Solved {
 			break
 		}
-		r.try([]action.ID{action.ToggleMoveList, action.NextMessage}[i%2])
+		r.try([]action.ID{action.GoToMoveList, action.NextMessage}[i%2])
 		r.do(action.MakeMove, move)
 	}
 	require.Equal(r.t, challenge.Solved, r.Challenges.Attempt().Verdict(), r.place)

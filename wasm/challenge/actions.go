@@ -1,8 +1,6 @@
 package challenge
 
 import (
-	"cmp"
-
 	"glassraft/core/challenge"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
@@ -32,8 +30,23 @@ func (m *Model) Actions() []action.Action {
 		},
 		{ID: action.GoToMove, Help: "Go to this move", Enabled: m.IsOpen, Do: action.IntArg(m.goTo)},
 		{
-			ID: action.UnfoldMoves, Help: "Show all moves so far, or only the last few", Enabled: m.IsOpen,
+			ID: action.UnfoldMoves, Help: "Show or hide your moves so far", Enabled: m.IsOpen,
 			Do: action.Simple(func() { m.Mode().Unfolded = !m.Mode().Unfolded }),
+		},
+		{
+			ID: action.UnfoldTask, Help: "Show or hide the task", Enabled: m.IsOpen,
+			Do: action.Simple(func() {
+				s := m.Mode()
+				s.ShowsTask = !s.ShowsTask
+				s.focus(FocusTask, panels.Selection{})
+			}),
+		},
+		{
+			ID: action.ChooseRow, Help: "Open or close these moves", Enabled: isUnsolved,
+			Do: func(name string) error {
+				m.choosePiece(m.parsePiece(name))
+				return nil
+			},
 		},
 		{
 			ID: action.ToggleChallengeTools, Label: "Tools", Help: "Show or hide more tools, such as Figure 2 and the source",
@@ -52,18 +65,11 @@ func (m *Model) Actions() []action.Action {
 			}),
 		},
 		{
-			ID: action.ToggleMoveList, Label: "All moves", Help: "List every move that is possible now (M)", Enabled: isUnsolved,
+			ID: action.GoToMoveList, Label: "Possible moves", Help: "Go to the list of possible moves (M)", Enabled: isUnsolved,
 			Do: action.Simple(func() {
 				s := m.Mode()
-				s.focus(FocusListButton, panels.Selection{})
-				if !m.appearance.Tools { // They have the button.
-					s.focus(FocusPiece, panels.Selection{Node: 1})
-				}
-				s.Listing = !s.Listing
 				s.Claiming = false
-				if s.Listing && len(s.Moves) > 0 {
-					s.Focus.Place = FocusList
-				}
+				s.focus(FocusRow, panels.Selection{})
 			}),
 		},
 		{
@@ -94,7 +100,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.CopyResult, Label: "Copy your result", Help: "Copy a link to your moves",
 			Enabled: func() bool { return canHandIn() && m.ResultLink() != "" },
-			Do:      action.Simple(m.copyResult),
+			Do:      action.Simple(m.afterNameCheck(m.copyResult)),
 		},
 		{
 			ID: action.HandIn, Label: "Hand in as homework", Help: "Get your moves as a link or a file, solved or not",
@@ -114,7 +120,7 @@ func (m *Model) Actions() []action.Action {
 		},
 		{
 			ID: action.SaveResult, Label: "Save your result", Help: "Save your moves as a file that this page can open", Enabled: canHandIn,
-			Do: action.Simple(func() { m.saveFile(cmp.Or(m.Player, "result"), m.Attempt().Result(m.Player)) }),
+			Do: action.Simple(m.afterNameCheck(m.saveResult)),
 		},
 		{
 			ID: action.SaveChallenge, Label: "Save the challenge", Help: "Save the challenge as a file that this page can open", Enabled: m.IsOpen,

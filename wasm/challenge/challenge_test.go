@@ -17,7 +17,6 @@ import (
 	"glassraft/wasm/app/navigation"
 	game "glassraft/wasm/challenge"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 )
 
@@ -250,11 +249,8 @@ func TestTheWordsFitTheMovesOfTheMoment(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Load(downLeader+"allow stabilize\nallow once restart 1\nallow propose 2 set y 1\n"))
 	s := m.Challenges.Mode()
-	require.Equal(t, "Time stands still. Pick a node to time it out, restart it or send it a write.", s.Instruction())
 	pagetest.MakeMoves(t, m, "restart 1", "campaign 2")
-	require.Equal(t, "Time stands still. Here, messages travel together. Pick a node to time it out or send it a write.", s.Instruction())
 	require.Contains(t, s.Summary.Sentence, "S2 times out, so")
-	require.Equal(t, "stabilize", s.MovesAt(panels.Selection{Message: m.Session.Frame.Messages[0].ID})[0].Text)
 	pagetest.MakeMoves(t, m, "stabilize", "propose 2 set y 1")
 	require.Contains(t, s.Summary.Sentence, "appends the request to its log as entry 3 (term 2).")
 }

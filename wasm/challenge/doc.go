@@ -3,6 +3,7 @@
 // The player's moves, the best solution and the replay with every rule on are branches of that one history.
 //
 // Read mode.go (the state of an open challenge, and what it locks) first, then challenge.go, open.go, moves.go and actions.go.
+// rows.go has the list of possible moves, choosing.go how the player gets to a row, and details.go what an open row says.
 // replay.go and result.go have what follows the end, dead_end.go the search for the move that lost, and words.go what the player
 // is told. recorder.go, outcome.go and facts.go find the few words for what a move did.
 // quiz.go has the challenges in which the player is a node.

@@ -27,26 +27,28 @@ type Mode struct {
 
 	Replay  Replay           // what is shown instead of the player's moves
 	Moves   []challenge.Move // the moves that the player can make now
+	Rows    []Row            // the same moves, as the list has them
 	Summary Summary          // what the last move did
 	Before  *view.Frame      // the cluster before the last move if the page has just come from there; otherwise nil
 
-	Pointed  panels.Selection // the node or message under the pointer or with the focus
-	hovers   bool             // it is the pointer that is on Pointed
-	Focus    Focus
-	Hints    int  // how many hints the player has asked for
-	Listing  bool // the list of all moves is open
-	Unfolded bool // a phone lists all moves so far, and not only the last few
-	Claiming bool // the reasons why it is impossible are open
-	Reason   int  // the index of the chosen reason; -1 if there is none
-	Refuted  bool // the chosen reason was checked, and is wrong
+	Pointed   panels.Selection // the node or message under the pointer or with the focus
+	hovers    bool             // it is the pointer that is on Pointed
+	Focus     Focus
+	Hints     int  // how many hints the player has asked for
+	ShowsTask bool // a phone shows the whole task, although the player has moved
+	Unfolded  bool // the moves so far are listed, although the player can go on
+	Claiming  bool // the reasons why it is impossible are open
+	Reason    int  // the index of the chosen reason; -1 if there is none
+	Refuted   bool // the chosen reason was checked, and is wrong
 
 	Quiz Quiz // only if the player is a node
 
 	SawRules bool // the player has watched the replay with every rule on
 
-	HandingIn bool    // the fields of the player's result are open
-	Result    *Result // what is known about somebody's result; nil if the moves are the player's own
-	Copied    string  // what became of the last request to copy the player's result
+	HandingIn    bool    // the fields of the player's result are open
+	WarnedOfName bool    // the player has tried to hand in a result without a name
+	Result       *Result // what is known about somebody's result; nil if the moves are the player's own
+	Copied       string  // what became of the last request to copy the player's result
 
 	challenges *Model
 	source     Source
@@ -60,7 +62,7 @@ type Mode struct {
 // Focus says where the keyboard's focus goes next. The page moves it whenever Count changes.
 type Focus struct {
 	Place FocusPlace
-	Piece panels.Selection // for FocusPiece and FocusMoves
+	Piece panels.Selection // for FocusRow and FocusMoves
 	Count int
 }
 
@@ -68,19 +70,16 @@ type Focus struct {
 type FocusPlace uint8
 
 const (
-	FocusNowhere    FocusPlace = iota
-	FocusPiece                 // a node or a message
-	FocusMoves                 // the first move beside a node or a message
-	FocusList                  // the first move in the list of all moves
-	FocusPanel                 // the first move that concerns the whole cluster
-	FocusVerdict               // the heading that says that the challenge is solved
-	FocusOutcome               // the main button after a failure, or in a replay
-	FocusReasons               // the first reason why it is impossible
-	FocusHints                 // the hints, which are only scrolled into view
-	FocusListButton            // the button that opens the list of all moves
-	FocusTask                  // the heading, in a quiz
-	FocusName                  // the field for the player's name
-	FocusClaim                 // the button that opens the reasons
+	FocusNowhere FocusPlace = iota
+	FocusRow                // the row of a node or a message; without one, the first row
+	FocusMoves              // the first button in the open row
+	FocusVerdict            // the heading that says that the challenge is solved
+	FocusOutcome            // the main button after a failure, or in a replay
+	FocusReasons            // the first reason why it is impossible
+	FocusHints              // the hints, which are only scrolled into view
+	FocusTask               // the task, which gets the focus in a quiz, and is otherwise only scrolled into view
+	FocusName               // the field for the player's name
+	FocusClaim              // the button that opens the reasons
 )
 
 func (s *Mode) focus(place FocusPlace, piece panels.Selection) {
@@ -239,7 +238,7 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	case "i":
 		id = action.ToggleReasons
 	case "m":
-		id = action.ToggleMoveList
+		id = action.GoToMoveList
 	case "n":
 		id = action.NextMessage
 	case " ", "ArrowUp", "ArrowDown": // They scroll.
@@ -252,7 +251,7 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	return action.Invocation{ID: id}, true
 }
 
-// Intercept shows the moves of a node or message instead of the inspector.
+// Intercept opens the row of a node or message instead of the inspector.
 func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	m := s.challenges
 	switch a.ID {

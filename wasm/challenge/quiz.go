@@ -24,8 +24,9 @@ const ChoicesPerQuestion = 10
 
 // notInQuiz are the actions that would take an answer back, or that need a cluster.
 var notInQuiz = []action.ID{
-	action.UndoMove, action.RedoMove, action.GoToMove, action.RestartChallenge, action.MakeMove, action.ToggleMoveList,
+	action.UndoMove, action.RedoMove, action.GoToMove, action.RestartChallenge, action.MakeMove, action.GoToMoveList,
 	action.ToggleReasons, action.ChooseReason, action.CheckReason, action.WatchSolution, action.NextMessage,
+	action.ChooseRow, action.UnfoldTask,
 }
 
 // IsQuiz reports whether the page shows a challenge in which the player is a node.

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
 	"glassraft/wasm/english"
+	"glassraft/wasm/panels"
 )
 
 // PlayerField is the name of the text field for the player's name.
@@ -103,6 +104,27 @@ func (m *Model) ResultLink() string {
 		return ""
 	}
 	return m.window.Link(fragment)
+}
+
+// LacksName reports whether the player's result would have no name.
+func (m *Model) LacksName() bool { return strings.TrimSpace(m.Player) == "" }
+
+// afterNameCheck returns a function that hands in the result. If that has no name, the first call only warns.
+func (m *Model) afterNameCheck(handIn func()) func() {
+	return func() {
+		s := m.Mode()
+		if !m.LacksName() || s.WarnedOfName {
+			handIn()
+			return
+		}
+		s.WarnedOfName, s.Claiming = true, false
+		s.HandingIn = s.HandingIn || !m.dialogs.IsOpen()
+		s.focus(FocusName, panels.Selection{})
+	}
+}
+
+func (m *Model) saveResult() {
+	m.saveFile(cmp.Or(m.Player, "result"), m.Attempt().Result(m.Player))
 }
 
 func (m *Model) copyResult() {

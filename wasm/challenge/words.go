@@ -2,8 +2,6 @@ package challenge
 
 import (
 	"cmp"
-	"fmt"
-	"slices"
 	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -134,63 +132,14 @@ func verbOf(pattern string) string {
 	return verb
 }
 
-// nodeVerbs says what the usual moves do to a node.
-var nodeVerbs = [][2]string{
-	// Translators: each is one of the {moves} in "Pick a node to {moves}."
-	{"campaign", say.Text("time it out")}, {"crash", say.Text("crash it")}, {"restart", say.Text("restart it")}, {"propose", say.Text("send it a write")}, {"read", say.Text("read from it")},
-	// Translators: each is one of the {moves} in "Pick a node to {moves}."
-	{"pause", say.Text("pause it")}, {"tick-heartbeat", say.Text("let it send heartbeats")},
-}
-
-// The verbs of the moves that concern a message, which Instruction shows as words.
-//
-// Translators: each is one of the {verbs} in "Pick a message to {verbs} it."
-var _ = [...]say.Text{"deliver", "drop", "duplicate"}
-
-// Together explains why a message has no move that delivers it alone.
-const Together say.Text = "Here, messages travel together."
-
-// Instruction returns a few sentences about the moves that are possible now.
-func (s *Mode) Instruction() string {
-	var ofMessages, ofNodes []string
-	text, more, together := say.Text("Time stands still."), false, false
+// Instruction returns the heading of the possible moves.
+func (s *Mode) Instruction() say.Text {
 	for _, allow := range s.Challenge.Allowed {
 		if verbOf(allow.Pattern) == "run" {
-			text = say.Text("Time passes only when you let it.")
+			return "Time passes only when you let it. Choose a move."
 		}
 	}
-	for _, move := range s.Moves {
-		verb := verbOf(move.Text)
-		i := slices.IndexFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verb })
-		switch {
-		case move.Message != core.MsgID{}:
-			if !slices.Contains(ofMessages, verb) {
-				ofMessages = append(ofMessages, verb)
-			}
-		case move.Node == 0:
-			together = together || verb == "stabilize" && s.DeliversTogether()
-		case i < 0:
-			more = true
-		case !slices.Contains(ofNodes, nodeVerbs[i][1]):
-			ofNodes = append(ofNodes, nodeVerbs[i][1])
-		}
-	}
-	if together {
-		text = say.Sentences(text, Together)
-	}
-	switch {
-	case len(ofMessages) > 1 && ofMessages[0] == "deliver": // A click delivers at once; see pressPiece.
-		text = say.Sentences(text, say.Fill("Pick a message to deliver it, or point at it to {verbs} it.", say.Alternatives(ofMessages[1:])))
-	case len(ofMessages) > 0:
-		text = say.Sentences(text, say.Fill("Pick a message to {verbs} it.", say.Alternatives(ofMessages)))
-	}
-	switch {
-	case more || len(ofNodes) > 3:
-		text = say.Sentences(text, say.Text("Pick a node to see its moves."))
-	case len(ofNodes) > 0:
-		text = say.Sentences(text, say.Fill("Pick a node to {moves}.", say.Alternatives(ofNodes)))
-	}
-	return text
+	return "Time stands still. Choose a move."
 }
 
 // Best returns the number of moves in the best known solution, or 0 if there is none or it is kept back. The number tells that
@@ -204,67 +153,4 @@ func (m *Model) Best() int {
 		return 0
 	}
 	return len(c.Solution)
-}
-
-// Translators: a line about a node or a message, followed by its commit index.
-const withCommit say.Text = "{details}, commit {index}"
-
-// Details returns a few short lines about a node or a message: what the picture has no room for.
-func (m *Model) Details(piece panels.Selection) []string {
-	if n, ok := m.session.Frame.Node(piece.Node); ok {
-		line := say.Text("no vote in this term")
-		if n.Vote != 0 {
-			line = say.Fill("voted for {candidate}", n.Vote)
-		}
-		if m.Mode().Topics.Logs {
-			line = say.Fill(withCommit, line, n.Commit)
-		}
-		return []string{line}
-	}
-	for _, message := range m.session.History().Cluster().InFlight() {
-		if message.ID == piece.Message {
-			return describeMessage(message)
-		}
-	}
-	return nil
-}
-
-// entriesListedMax limits the entries of a message whose terms are listed.
-const entriesListedMax = 6
-
-func describeMessage(message *core.Message) []string {
-	r := message.Raft
-	lines := []string{say.Fill("{sender} to {receiver}", message.From(), message.To())}
-	if r.GetTerm() > 0 {
-		lines[0] = say.Fill("{details}, term {term}", lines[0], r.GetTerm())
-	}
-	place := say.Fill("index {index}, term {term}", r.GetIndex(), r.GetLogTerm())
-	switch r.GetType().String() {
-	case "MsgVote", "MsgPreVote":
-		if r.GetIndex() == 0 {
-			return append(lines, say.Text("its log is empty"))
-		}
-		return append(lines, say.Fill("last entry: {entry}", place))
-	case "MsgHeartbeat":
-		lines[0] = say.Fill(withCommit, lines[0], r.GetCommit())
-	case "MsgApp":
-		lines[0] = say.Fill(withCommit, lines[0], r.GetCommit())
-		entries := r.GetEntries()
-		terms := make([]string, min(len(entries), entriesListedMax))
-		for i := range terms {
-			terms[i] = fmt.Sprint(entries[i].GetTerm())
-		}
-		if len(entries) > len(terms) {
-			terms = append(terms, "…")
-		}
-		carried := say.Text("no entries")
-		switch {
-		case len(entries) == 1:
-			carried = say.Fill("entry {index}, of term {term}", r.GetIndex()+1, terms[0])
-		case len(entries) > 1:
-			carried = say.Fill("{count} entries, of terms {terms}", len(entries), say.Commas(terms))
-		}
-		return append(lines, say.Fill("previous: {entry}", place), carried)
-	}
-	return lines
 }

@@ -24,7 +24,7 @@
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
 //	data-snap      of a number on the strip: the event that a press on it goes to (app.Scrub)
 //	data-drag      "node": the element can be dragged; data-arg is the node
-//	data-point     in a challenge: the node or message whose moves are shown while the element has the pointer or the focus (app.PointAt)
+//	data-point     in a challenge: the node or message that is highlighted, with its row, while the element has the pointer or the focus (app.PointAt)
 //
 //	data-root      of a region of index.html: its key; see the Root constants of package ui
 //	data-open      of the dialog: it is shown

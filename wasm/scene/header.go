@@ -54,9 +54,16 @@ func drawNavigation(b *ui.Builder, m *app.Model) {
 
 // drawTitle draws the name of the lesson or challenge. That of a lesson opens its contents.
 func drawTitle(b *ui.Builder, m *app.Model) {
-	const key = "place.title"
 	header, isOpen := b.Look.Header, m.Panels.Tab == panels.TabParts
-	b.AddGroup(key, [3]any{header.Title, header.Contents, isOpen}, func() {
+	key := "place.title" + string(header.Unfolds)
+	b.AddGroup(key, [5]any{header.Title, header.Contents, isOpen, header.Unfolds, header.IsUnfolded}, func() {
+		if id := string(header.Unfolds); id != "" {
+			b.Add(ui.RootNavigation, key, "button", "type", "button", "class", "here", "aria-expanded", strconv.FormatBool(header.IsUnfolded),
+				"data-act", id, "data-testid", id)
+			b.Text(key, key+".name", "span", header.Title, "data-testid", "place-title")
+			b.LineIcon(key, ui.IconDown)
+			return
+		}
 		if !header.Contents {
 			b.Text(ui.RootNavigation, key, "span", header.Title, "class", "here", "data-testid", "place-title")
 			return

@@ -106,7 +106,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"challenge-edit", "challenge-keep-solution", "save-full-challenge",
 		"course-clear", "open-challenge",
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",
-		"message-next", "moves-unfold",
+		"message-next", "move-list",
 		"close", "select-client", "deselect", "mend",
 		"home", "play-left",
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link",

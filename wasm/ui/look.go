@@ -64,8 +64,10 @@ func (p Parts) Has(parts Parts) bool { return p&parts == parts }
 type HeaderLook struct {
 	Way         action.ID // the header's link that is marked as the current one; "" if none is
 	WaysAsCards bool
-	Title       say.Text // with Look.Column: the name of the lesson or challenge, after Way
-	Contents    bool     // the title opens the table of contents
+	Title       say.Text  // with Look.Column: the name of the lesson or challenge, after Way
+	Contents    bool      // the title opens the table of contents
+	Unfolds     action.ID // the title is the button of this action, unless it is empty
+	IsUnfolded  bool
 	Violated    say.Text // the text of the safety badge, if it is not empty
 	PastEvents  int      // violations in this many first events belong to an earlier part of a lesson, and are not red
 }
@@ -99,10 +101,10 @@ const (
 
 // NodeExtras are a mode's additions to a node on the stage.
 type NodeExtras struct {
-	Value        string // is shown in place of the term
-	Committed    bool   // Value is committed
-	Class        string // begins with a space
-	Point, Focus string // the values of data-point and data-focus
+	Value     string // is shown in place of the term
+	Committed bool   // Value is committed
+	Class     string // begins with a space
+	Point     string // the value of data-point
 }
 
 // PanelsLook is what a mode shows in the headline and the panels.

@@ -169,7 +169,7 @@ var views = []view{
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
 	{"list of challenges", "#challenges", "challenges-next", ``},
-	{"challenge", "#challenge.just-enough-votes", "challenge-popover", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await key("m"); await click("message");`},
+	{"challenge", "#challenge.just-enough-votes", "challenge-details", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await key("m"); await click("message");`},
 	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
 	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer + `await seen("hand-in"); if (!id("result-link")) await click("hand-in");`},
 	{"dead end", "#challenge.majority-and-gone", "challenge-go-back", `await seen("challenge"); if (!id("move-undo").ariaDisabled) await key("Home");

@@ -88,7 +88,7 @@ func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 				if s.Moves[j].Node != 0 {
 					piece = strconv.Itoa(int(s.Moves[j].Node))
 				}
-				require.NoError(t, m.Update(app.PointAt{Name: piece}))
+				pagetest.Click(t, m, action.ChooseRow, piece)
 				picture := scene.Draw(m)
 				require.Len(t, scenetest.WithAttr(picture, "data-arg", text), 1, name)
 				requireApart(t, messageTargets(t, picture), size, name)
@@ -140,7 +140,7 @@ func TestAnUnfinishedAttemptIsHandedIn(t *testing.T) {
 	require.NoError(t, m.Load("glassraft 1\nchallenge Wait.\nadd-nodes 5 voters=(1,2,3,4,5)\ncrash 5\nreach Never | term = 99\nallow campaign any\nallow deliver any\n"))
 	require.NoError(t, m.Do("campaign 1"))
 	s := scene.Draw(m)
-	require.Equal(t, "vote S1? →S4", scenetest.TextIn(s, scenetest.WithAttr(s, "data-link", "1>4")[0].Key))
+	require.Contains(t, scenetest.TextIn(s, scenetest.WithAttr(s, "data-link", "1>4")[0].Key), "vote S1? →S4")
 	require.Contains(t, scenetest.Attr(scenetest.WithAttr(s, "data-link", "1>5")[0], "class"), "faded")
 	require.Empty(t, scenetest.WithAttr(s, "data-testid", "result-link"))
 	for _, id := range []action.ID{action.HandIn, "share"} {

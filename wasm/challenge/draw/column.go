@@ -9,35 +9,29 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
-// drawColumn draws the column beside the picture. The task, the goals and the moves so far scroll. Below them, the buttons
-// stay in place.
+// drawColumn draws the column beside the picture. Its head and its foot stay in place, and the rest scrolls.
 func drawColumn(b *ui.Builder, m *app.Model, s *game.Mode) {
+	b.AddGroup("challenge.head", nil, func() { drawHead(b, m, s) })
 	key := "challenge." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
 	b.AddGroup(key, nil, func() {
-		flow := b.Add(ui.RootChallengePanel, key, "div", "class", "scroll flow", "tabindex", "0", "role", "group", "aria-label", "Task",
+		flow := b.Add(ui.RootChallengePanel, key, "div", "class", "attempt"+ui.When(isTaskFolded(m, s), " folded"),
 			"data-page", ui.When(s.Follows, "yes"), "data-testid", "challenge")
+		if s.Unfolded && isPlaying(s) {
+			drawHistory(b, b.Add(flow, "challenge.history", "div", "class", "history"), m, s)
+		}
 		top := b.Add(flow, "challenge.top", "div", "class", "top")
-		drawWhere(b, top, m, s)
-		drawTask(b, top, m, s)
+		drawTask(b, top, s)
 		drawGoals(b, top, s)
 		drawFaults(b, top, m, s)
 		if s.Claiming {
 			drawReasons(b, b.Add(flow, "challenge.claim", "div", "class", "body"), s)
 			return
 		}
-		drawStanding(b, top, m, s)
 		drawBody(b, b.Add(flow, "challenge.body", "div", "class", "body"), m, s)
 	})
-	if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 && !s.Claiming {
-		b.AddGroup("challenge.whole", nil, func() {
-			focus := focusAt(s, game.FocusPanel)
-			drawMoveButtons(b, m, ui.RootChallengePanel, "challenge.whole", "buttons whole", "Moves of the whole cluster", moves, focus)
-		})
-	}
 	if isHandingIn(m, s) {
 		b.AddGroup("challenge.result", [4]any{s.Shown(), m.Challenges.Player, s.Copied, s.Focus}, func() {
 			drawOwnResult(b, ui.RootChallengePanel, "challenge.result", m)
@@ -46,20 +40,7 @@ func drawColumn(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.AddGroup("challenge.footer", nil, func() { drawFooter(b, m, s) })
 }
 
-// drawWhere draws the line above the task. It shows only for a result, and where the page has no header.
-func drawWhere(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
-	row := b.Add(parent, "challenge.where", "p", "class", "where"+ui.When(s.Result != nil, " of-result"))
-	b.Text(row, "challenge.title", "strong", ui.Either(s.Result != nil, describeKind(m, s), cmp.Or(s.Challenge.Title, describeKind(m, s))),
-		"data-testid", "challenge-title")
-	if m.Appearance.Presenting {
-		b.ActionButton(row, m, action.TogglePresenting, "Leave (Esc)")
-		return
-	}
-	b.Text(row, "challenge.where.tools", "button", "Tools", "type", "button", "class", "if-embedded",
-		"data-act", string(action.ToggleChallengeTools), "aria-pressed", strconv.FormatBool(m.Appearance.Tools))
-}
-
-func drawTask(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+func drawTask(b *ui.Builder, parent string, s *game.Mode) {
 	task := s.Challenge.Task
 	switch {
 	case s.Replay.Kind == game.WithRules && s.Replay.Rules != 0:
@@ -67,40 +48,41 @@ func drawTask(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	case s.Replay.Kind == game.WithRules:
 		task = say.Text("The driver is correct again. Do the same moves still work?")
 	}
-	// On a phone, the end of an attempt scrolls the task away, and going back brings it into view again.
-	isPlaying := len(s.Moves) > 0 && !s.Claiming
-	b.Text(parent, "challenge.task", "h2", task, "data-testid", "challenge-task", "data-in-view", ui.When(m.Window.Narrow && isPlaying, "yes"))
+	b.Text(parent, "challenge.task", "h2", task, "data-testid", "challenge-task", "data-in-view", focusAt(s, game.FocusTask))
 }
 
-// drawBody draws the moves so far, and around them whatever the player can read or do next.
+// drawBody draws the possible moves or, if there are none, how the attempt has ended and the moves that led there.
 func drawBody(b *ui.Builder, body string, m *app.Model, s *game.Mode) {
 	drawViolations(b, body, m)
+	drawPieceWithoutRow(b, body, m, s)
+	drawNews(b, body, s)
+	drawVerdict(b, body, s)
 	switch {
+	case isPlaying(s):
+		drawRows(b, body, m, s)
+		if m.Appearance.Tools && !s.Unfolded {
+			drawExplanation(b, body, s, false)
+		}
 	case s.Result != nil && s.Replay.Kind == game.NoReplay:
 		drawCheckedResult(b, body, m, s)
 	case hasWon(s):
 		drawSolved(b, body, m, s)
 	}
-	drawMoveList(b, body, m, s)
+	if !isPlaying(s) {
+		drawHistory(b, body, m, s)
+	}
 	switch {
 	case s.Replay.Kind != game.NoReplay:
 		drawReplay(b, body, m, s)
 	case s.IsOwn() && !hasWon(s):
-		drawChoices(b, body, m, s)
+		drawHelp(b, body, m, s)
 	}
 }
 
-// instructedMovesMax is the number of moves after which the player knows how to make one.
-const instructedMovesMax = 2
-
-// drawChoices draws what helps the player while the challenge is not solved.
-func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
-	switch {
-	case s.IsDeadEnd() && s.LosingMove() == 0:
-		b.Text(parent, "challenge.stuck", "p", "Go back, and try another way.", "class", "how", "data-testid", "challenge-stuck",
-			"data-in-view", ui.When(!m.Window.Narrow, "yes"))
-	case !s.IsDeadEnd() && s.Shown().Count < instructedMovesMax:
-		b.Text(parent, "challenge.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
+// drawHelp draws what helps the player while the challenge is not solved.
+func drawHelp(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+	if s.IsDeadEnd() && s.LosingMove() == 0 {
+		b.Text(parent, "challenge.stuck", "p", "Go back, and try another way.", "class", "how", "data-testid", "challenge-stuck")
 	}
 	hints := b.Add(parent, "challenge.hints", "div", "class", "outcome", "aria-live", "polite")
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
@@ -112,10 +94,6 @@ func drawChoices(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	if len(next) > 0 && next[0].ID == action.OpenLesson {
 		b.Text(b.Add(parent, "challenge.more", "div", "class", "buttons links"), "challenge.skip", "button", "Skip to the next lesson",
 			"type", "button", "data-act", string(next[0].ID), "data-arg", next[0].Arg, "data-testid", "challenge-skip")
-	}
-	if s.Listing && len(s.Moves) > 0 {
-		b.Text(parent, "challenge.list.title", "h3", "All possible moves", "aria-hidden", "true")
-		drawMoveButtons(b, m, parent, "challenge.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
 	}
 }
 
@@ -139,7 +117,7 @@ func drawReasons(b *ui.Builder, parent string, s *game.Mode) {
 
 // drawFooter draws Undo and, beside it, the help while the challenge is open, or else the way on.
 func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
-	row := b.Add(ui.RootChallengePanel, "challenge.footer", "div", "class", "footer")
+	row := b.Add(ui.RootChallengeFoot, "challenge.footer", "div", "class", "footer")
 	if s.Claiming {
 		drawQuietButton(b, row, m, action.ToggleReasons, "Keep trying", "", "")
 		drawMainButton(b, row, m, s, action.CheckReason, "", "", "")

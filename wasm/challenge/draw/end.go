@@ -161,17 +161,33 @@ func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
 		"autofocus", ui.When(sharesResult(m) && m.Dialogs.IsOpen(), "autofocus"),
 		"autocomplete", "name",
 		"maxlength", "100",
+		"aria-describedby", "name-warning",
 		"data-testid", "result-name")
-	b.ActionButton(row, m, action.SaveResult, "Save as a file")
+	isWarned := m.Challenges.LacksName() && m.Challenges.Mode().WarnedOfName
+	b.ActionButton(row, m, action.SaveResult, ui.Either(isWarned, "Save anyway", "Save as a file"))
+	drawNameWarning(b, key, m, isWarned)
 	note := say.Text("It is too long for a link. Hand it in as a file.")
 	if address != "" {
 		row = b.Add(key, key+".where", "div", "class", "pair")
 		b.Control(row, key+".link", "input", address, "type", "text", "readonly", "readonly", "aria-label", "Link to your result", "data-testid", "result-link")
-		b.Text(row, key+".copy", "button", "Copy the link", "type", "button", "class", ui.When(!m.Dialogs.IsOpen() || sharesResult(m), "primary"),
+		b.Text(row, key+".copy", "button", ui.Either(isWarned, "Copy anyway", "Copy the link"), "type", "button", "class", ui.When(!m.Dialogs.IsOpen() || sharesResult(m), "primary"),
 			"data-act", string(main), "data-testid", string(main))
 		note = ui.Either(m.Window.IsLocal(), "This page runs on your computer, so hand in the file, or the link as text.", "Whoever opens it sees your moves, played and checked again.")
 	}
 	b.Text(key, key+".note", "p", cmp.Or(m.Challenges.Mode().Copied, note), "class", "how", "role", "status", "data-testid", "result-state")
+}
+
+// drawNameWarning warns of a result without a name. It does so from the start, since the link can be copied from its field.
+func drawNameWarning(b *ui.Builder, parent string, m *app.Model, isWarned bool) {
+	text := ""
+	switch {
+	case isWarned:
+		text = say.Text("This result has no name, so your teacher can’t tell that it is yours.")
+	case m.Challenges.LacksName():
+		text = say.Text("Type your name first, so that your teacher knows whose result this is.")
+	}
+	b.Text(parent, parent+".warning", "p", text, "id", "name-warning", "class", "how unnamed"+ui.When(isWarned, " warned"),
+		"role", "status", "data-testid", "result-warning")
 }
 
 // solvedHeading returns the heading of a solved attempt, and its class. Only a result whose challenge is genuine gets that of a win.

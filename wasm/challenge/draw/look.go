@@ -35,6 +35,9 @@ func Look(m *app.Model) ui.Look {
 		return look
 	}
 	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
+	if isTaskFoldable(m, s) {
+		look.Header.Unfolds, look.Header.IsUnfolded = action.UnfoldTask, s.ShowsTask
+	}
 	look.Panels.LogEndSince = s.LogEndSince
 	look.UseColumn(m, s.Topics.Logs)
 	return look

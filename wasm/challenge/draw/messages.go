@@ -26,6 +26,7 @@ import (
 type parked struct {
 	message *view.Message
 	pill    stagedraw.Pill
+	letter  string // of its row; "" if it has no move
 	isDot   bool
 	isFaded bool // its receiver is down
 	at      stage.Pixel
@@ -36,15 +37,23 @@ type parked struct {
 const (
 	// touchSize and pointerSize are the heights of a target that suits a finger, and of the smallest one.
 	touchSize, pointerSize = 44, 28
+	// parkedMax limits the messages on the stage. The list of possible moves has the others.
+	parkedMax = 60
 	// parkedPillsMax limits the messages that show their words. The older ones are dots.
 	parkedPillsMax = 18
 )
 
 // parkMessages finds a place for each message of a frame.
-func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
-	messages := f.Messages[:min(len(f.Messages), game.MessagesMax)]
+func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []parked) {
+	messages := f.Messages[:min(len(f.Messages), parkedMax)]
 	if l.HasRows() {
-		return parkInRows(l, f, messages)
+		return parkInRows(l, f, s, messages)
+	}
+	var taken []stage.Box
+	for _, row := range s.Rows {
+		if l.HasNode(row.Piece.Node) {
+			taken = append(taken, stage.BoxAround(nodeLetterPlace(l, row.Piece.Node), 2*letterRadius, 2*letterRadius))
+		}
 	}
 	for i := range messages {
 		v := &messages[i]
@@ -63,13 +72,13 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 				behind++
 			}
 		}
-		p := parked{message: v, pill: l.NewPill(v.Brief, v.Snapshot)}
+		p := parked{message: v, pill: l.NewPill(v.Brief, v.Snapshot), letter: letterOf(s, v)}
 		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
 		mayBePill := len(messages)-i <= parkedPillsMax
 		fits := func(words string, detours int) bool {
 			p.pill = l.NewPill(words, v.Snapshot)
-			return park(l, &p, list, wanted, opposite, touchSize, 2) ||
-				park(l, &p, list, wanted, opposite, pointerSize, detours)
+			return park(l, &p, taken, wanted, opposite, touchSize, 2) ||
+				park(l, &p, taken, wanted, opposite, pointerSize, detours)
 		}
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
@@ -78,33 +87,38 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame) (list []parked) {
 		isPill := mayBePill && (addsReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))
 		if !isPill {
 			p.isDot = true
-			_ = park(l, &p, list, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
+			_ = park(l, &p, taken, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
 		}
-		list = append(list, p)
+		list, taken = append(list, p), append(taken, p.target)
 	}
 	return list
+}
+
+func letterOf(s *game.Mode, v *view.Message) string {
+	return s.RowOf(panels.Selection{Message: v.ID}).Letter
 }
 
 // rowMessagesMax is the number of dots that fit to the left of a node.
 const rowMessagesMax = 8
 
 // parkInRows parks each message to the left of its receiver. If there are too many, it leaves out the newest.
-func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (list []parked) {
+func parkInRows(l *stagedraw.Layout, f *view.Frame, s *game.Mode, messages []view.Message) (list []parked) {
 	var counts, placed [core.NodesMax + 1]int // by receiver
 	for i := range messages {
 		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To && counts[v.To] < rowMessagesMax {
 			counts[v.To]++
 			pill := l.NewPill(v.ShortBrief(), false)
-			list = append(list, parked{message: v, pill: pill, isFaded: !f.Nodes[v.To-1].Up})
+			list = append(list, parked{message: v, pill: pill, letter: letterOf(s, v), isFaded: !f.Nodes[v.To-1].Up})
 		}
 	}
 	for i := range list {
 		p, to := &list[i], list[i].message.To
-		at, fits := l.RowPlace(to, p.pill, placed[to], counts[to])
+		shape := withLetter(p.pill, p.letter)
+		at, fits := l.RowPlace(to, shape, placed[to], counts[to])
 		placed[to]++
 		p.at, p.isDot, p.target = at, !fits, stage.BoxAround(at, 24, 24)
 		if fits {
-			p.target = stage.BoxAround(at, p.pill.Width+4, min(l.Pitch/float64(counts[to]), touchSize))
+			p.target = stage.BoxAround(at, max(shape.Width, touchSize), min(l.Pitch/float64(counts[to]), touchSize))
 		}
 	}
 	return list
@@ -115,7 +129,7 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (li
 func park(
 	l *stagedraw.Layout,
 	p *parked,
-	taken []parked,
+	taken []stage.Box,
 	wanted float64,
 	opposite bool,
 	height float64,
@@ -123,10 +137,12 @@ func park(
 ) (found bool) {
 	const sideStep, stops = 16, 12
 	start, along, length := l.Lane(p.message.From, p.message.To, 0)
-	shape, width := p.pill, max(p.pill.Width+4, height)
+	shape := withLetter(p.pill, p.letter)
+	width := max(shape.Width+4, height)
 	if p.isDot {
 		shape, width = stagedraw.Pill{Width: 16, Height: 16, Corner: 8}, height
 	}
+	height = max(height, shape.Height)
 	p.at, p.aside = start.Plus(along, length/2), 0
 	p.target = stage.BoxAround(p.at, width, height)
 	least := math.Inf(1)
@@ -146,7 +162,7 @@ func park(
 				Height: shape.Height + 10,
 				Corner: shape.Corner + 5,
 			}, at) &&
-				!slices.ContainsFunc(taken, func(other parked) bool { return other.target.Overlaps(box) }) {
+				!slices.ContainsFunc(taken, box.Overlaps) {
 				least, found, p.at, p.target, p.aside = cost, true, at, box, aside
 			}
 		}
@@ -196,7 +212,7 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 	})
 	list := b.parked
 	if s.Before != nil && !m.Appearance.ReducedMotion && len(s.Before.Nodes) <= len(l.Nodes) {
-		list = parkMessages(l, s.Before)
+		list = parkMessages(l, s.Before, s)
 		for i := range list {
 			isSame := func(p parked) bool { return p.message.ID == list[i].message.ID }
 			if j := slices.IndexFunc(b.parked, isSame); j >= 0 {
@@ -227,37 +243,45 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 		at = b.Layout.NodePosition(v.To)
 	}
 	isChosen := m.Panels.Selection == piece
+	isMarked := p.letter == "" && (isChosen || s.Pointed == piece) // A letter has its own outline.
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootMessages, key, "svg:g", "transform", ui.MoveTo(from), "aria-hidden", ui.When(!isHere, "true"))
 		class := "message parked " + ui.TermClass(v.Term) +
 			ui.When(v.Snapshot, " snapshot") +
 			ui.When(v.Response, " response") +
-			ui.When(isChosen || s.Pointed == piece, " selected") +
+			ui.When(isMarked, " selected") +
 			ui.When(p.isFaded, " faded") +
 			ui.When(isNew, " sent") +
 			ui.When(!isHere, " arriving")
 		pairs := []string{
 			"transform", ui.MoveTo(at.Plus(from, -1)),
-			"data-form", ui.Either(p.isDot && !isChosen, "dot", "pill"),
+			"data-form", ui.Either(p.isDot && !isMarked, "dot", "pill"),
 			"class", class,
 		}
 		if isHere {
-			description := ui.Semicolons(v.Description(), ui.Semicolons(m.Challenges.Details(piece)...))
+			description := ui.Semicolons(v.Description(), m.Challenges.Details(piece))
 			pairs = append(pairs,
 				"role", "button",
 				"tabindex", "0",
 				"aria-pressed", strconv.FormatBool(isChosen),
-				"aria-label", ui.Labelled(p.pill.Words, description),
+				"aria-label", ui.Labelled(strings.TrimSpace(p.letter+" "+say.Shown(p.pill.Words)), description),
 				"data-act", string(action.SelectMessage),
 				"data-arg", v.Name,
 				"data-point", v.Name,
 				"data-testid", "message",
-				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)),
-				"data-focus", ui.When(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
+				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)))
 		}
 		shape := b.Add(key, key+".shape", "svg:g", pairs...)
 		target := stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top)
 		b.RoundedBox(shape, key+".target", "target", target, 8)
-		stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isChosen || s.Pointed == piece)
+		if p.letter == "" {
+			stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isMarked)
+			return
+		}
+		drawMessageLetter(b, shape, letterClass(m, s, piece), p)
+		if !p.isDot {
+			beside := b.Add(shape, key+".beside", "svg:g", "transform", ui.MoveTo(stage.Pixel{X: letterRoom / 2}))
+			stagedraw.PlainMessage(b.Canvas, beside, p.pill, v.Snapshot, false)
+		}
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/challenge"
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
@@ -59,13 +58,13 @@ func drawFaults(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		key := "challenge.rule." + rule.String()
 		switch {
 		case off.Has(rule):
-			drawLead(b, parent, key, "fault", "challenge-rule", say.Fill("The rule “{rule}” is switched off.", rule.Title()), say.Fill("Here, {clause}.", rule.Without()))
+			drawLead(b, parent, key, "rule", "challenge-rule", say.Fill("The rule “{rule}” is switched off.", rule.Title()), say.Fill("Here, {clause}.", rule.Without()))
 		case s.Replay.Rules.Has(rule):
-			drawLead(b, parent, key, "fault mended", "challenge-rule", say.Fill("The rule “{rule}” is on again.", rule.Title()), say.Fill("In Raft, {clause}.", rule.Says()))
+			drawLead(b, parent, key, "rule mended", "challenge-rule", say.Fill("The rule “{rule}” is on again.", rule.Title()), say.Fill("In Raft, {clause}.", rule.Says()))
 		}
 	}
 	if breaks := m.Commands.DriverBreaks(); len(breaks) > 0 {
-		drawLead(b, parent, "challenge.breaks", "fault", "challenge-rule", "The driver is broken on purpose:", ui.WithFullStop(say.Commas(breaks)))
+		drawLead(b, parent, "challenge.breaks", "rule", "challenge-rule", "The driver is broken on purpose:", ui.WithFullStop(say.Commas(breaks)))
 	}
 }
 
@@ -110,35 +109,6 @@ func drawLead(b *ui.Builder, parent, key, class, testID string, lead, rest say.T
 	if rest != "" {
 		b.Text(key, key+".rest", "span", rest)
 	}
-}
-
-// drawMoveButtons draws moves as buttons with their whole words. The first one can get the focus.
-func drawMoveButtons(
-	b *ui.Builder,
-	m *app.Model,
-	parent, key, class string,
-	name say.Text,
-	moves []challenge.Move,
-	focus string,
-) {
-	b.Add(parent, key, "div", "class", class, "role", "group", "aria-label", name)
-	for i, move := range moves {
-		words := move.Words
-		if v, ok := m.Session.Frame.Message(move.Message); ok {
-			words = ui.WithDetail(words, ui.Commas(v.Brief, ui.When(v.Term > 0, ui.TermText(v.Term))))
-		}
-		b.Text(key, key+"."+strconv.Itoa(i), "button", withUsesLeft(words, move),
-			"type", "button",
-			"data-act", string(action.MakeMove),
-			"data-arg", move.Text,
-			"data-testid", "challenge-move",
-			"data-focus", ui.When(i == 0, focus))
-	}
-}
-
-// withUsesLeft adds to the label of a move that has a limit how often it can still be made.
-func withUsesLeft(label string, move challenge.Move) string {
-	return ui.Either(move.Left > 0, say.Count(move.Left, "{move} ({n} left)", "{move} ({n} left)", label), label)
 }
 
 // drawMainButton draws the button that gets the focus when an attempt has ended or a replay begins.

@@ -66,12 +66,8 @@ func drawQuizTask(b *ui.Builder, m *app.Model, s *game.Mode) {
 // taskLengthLong is the length above which the task of a quiz gets smaller type.
 const taskLengthLong = 80
 
-// SVG paths in a 16 by 16 view box, like IconArrow.
-const (
-	iconUndo  = "M6 2 2.5 5.5 6 9 M3 5.5h7a4 4 0 0 1 0 8H7"
-	iconClock = "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M8 5v3.5l2 1"
-	iconPower = "M8 2v6M4.5 4a5.5 5.5 0 1 0 7 0"
-)
+// iconUndo is an SVG path in a 16 by 16 view box, like IconArrow.
+const iconUndo = "M6 2 2.5 5.5 6 9 M3 5.5h7a4 4 0 0 1 0 8H7"
 
 // focusAt returns the value of data-focus for a place in a challenge.
 func focusAt(s *game.Mode, place game.FocusPlace) string {
@@ -84,13 +80,13 @@ func drawChallengeKeys(b *ui.Builder, m *app.Model, list string) {
 		key  string
 		does say.Text
 	}{
-		{"Tab", "Go to the next node or message"},
+		{"Tab", "Go to the next row, node or message"},
 		{"n", "Open the moves of the next message"},
 		{"Enter", "Open its moves, and make one"},
 		{say.Text("Left or z"), "Undo"},  // Translators: Left and Right are the arrow keys.
 		{say.Text("Right or y"), "Redo"}, // Translators: Left and Right are the arrow keys.
 		{"Home", "Start again"},
-		{"m", "List all moves"},
+		{"m", "Go to the possible moves"},
 		{"h", "Show the next hint"},
 		{"i", "Say why it is impossible"},
 	} {
@@ -106,3 +102,6 @@ func drawChallengeKeys(b *ui.Builder, m *app.Model, list string) {
 
 // hasWon reports whether the page shows the player's own moves at the point where they solve the challenge.
 func hasWon(s *game.Mode) bool { return s.IsOwn() && s.Shown().Verdict() == challenge.Solved }
+
+// isPlaying reports whether the player can make a move.
+func isPlaying(s *game.Mode) bool { return len(s.Rows) > 0 }

@@ -4,9 +4,7 @@ import (
 	"math"
 	"strconv"
 
-	"glassraft/core"
 	"glassraft/wasm/app"
-	game "glassraft/wasm/challenge"
 	stagedraw "glassraft/wasm/stage/draw"
 	"glassraft/wasm/ui"
 )
@@ -21,27 +19,18 @@ type board struct {
 func boardOf(b *ui.Builder, m *app.Model) *board {
 	return ui.Shared(b, func() *board {
 		c := stagedraw.CanvasOf(b, m)
-		return &board{c, parkMessages(&c.Layout, m.Session.Frame)}
+		return &board{c, parkMessages(&c.Layout, m.Session.Frame, m.Challenges.Mode())}
 	})
 }
 
-// nodeExtras lets a node show its moves, and take the focus.
-func nodeExtras(s *game.Mode, id core.NodeID) ui.NodeExtras {
-	return ui.NodeExtras{
-		Class: ui.When(s.IsHighlighted(id), " playable"),
-		Point: strconv.FormatUint(uint64(id), 10),
-		Focus: ui.When(s.Focus.Piece.Node == id, focusAt(s, game.FocusPiece)),
-	}
-}
-
-// drawChallengeOverlay draws the top layer of the stage: the client, the celebration and the popovers.
+// drawChallengeOverlay draws the top layer of the stage: the client, the celebration and the nodes' letters.
 func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
 	b, s := boardOf(page, m), m.Challenges.Mode()
 	stagedraw.Client(b.Canvas, m)
 	if hasWon(s) {
 		drawCelebration(b, m)
 	}
-	drawPopovers(b, m, s)
+	drawNodeLetters(b, m, s)
 }
 
 // drawCelebration draws sparks that fly from each running node, and a ring that stays around it.

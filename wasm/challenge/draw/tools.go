@@ -3,7 +3,6 @@ package draw
 import (
 	"strconv"
 
-	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
@@ -15,11 +14,6 @@ import (
 func drawTools(b *ui.Builder, m *app.Model, s *game.Mode) {
 	b.AddGroup("challenge.tools", nil, func() {
 		row := b.Add(ui.RootChallengeBar, "challenge.tools", "div", "class", "buttons")
-		if list, _ := m.Dispatcher.ByID(action.ToggleMoveList); list.Enabled() {
-			b.Text(row, "challenge.list-button", "button", say.Fill("All possible moves ({count})", len(s.Moves)), "type", "button",
-				"data-act", string(list.ID), "data-testid", string(list.ID), "title", list.Help,
-				"aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusListButton))
-		}
 		drawPanelToggles(b, row, m)
 		b.ActionButton(row, m, action.RestartChallenge, ui.When(!s.IsOwn(), "To the start"))
 		if !hasWon(s) { // Otherwise the column has these.

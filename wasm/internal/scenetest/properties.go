@@ -86,7 +86,9 @@ var RootKeys = []string{
 	ui.RootDialog,
 	ui.RootForm,
 	ui.RootTask,
+	ui.RootChallengeHead,
 	ui.RootChallengePanel,
+	ui.RootChallengeFoot,
 	ui.RootQuiz,
 	ui.RootChallengeBar,
 }
@@ -123,7 +125,7 @@ func WellFormed(t require.TestingT, l Lists, s shape.Scene) {
 var repeated = []string{"quiz-source", "source-at", "story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
 	"decision-check", "band", "band-caption", "lesson-previous",
 	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
-	"challenge-goal", "challenge-move", "challenge-step", "challenge-did", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
+	"challenge-goal", "challenge-move", "challenge-step", "challenge-did", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-row"}
 
 var knownActions = sync.OnceValue(func() map[action.ID]bool {
 	m, err := app.New(core.Defaults(), 1)
@@ -225,7 +227,7 @@ func wordless(e shape.Element) bool {
 	case "input", "textarea", "tbody", "select", "progress":
 		return true
 	case "i":
-		return e.Parent == "lesson.bar" // a piece of the bar of steps
+		return e.Parent == "lesson.bar" || e.Parent == "challenge.budget" // a piece of the bar of steps or moves
 	case "td":
 		return Attr(e, "class") == "none" || Attr(e, "class") == ""
 	case "span":

@@ -163,7 +163,7 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.Add(ui.RootNodes, key, "svg:g", "class", s.class, "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
-			"data-drag", ui.When(s.detail != detailName, "node"), "data-point", s.Point, "data-focus", s.Focus, "data-testid", key)
+			"data-drag", ui.When(s.detail != detailName, "node"), "data-point", s.Point, "data-testid", key)
 		if s.detail == detailNumber {
 			b.Text(key, key+".title", "svg:title", label)
 		}

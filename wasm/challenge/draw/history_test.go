@@ -53,19 +53,18 @@ func TestADeadEndLooksTheSameUntilAMoveIsNamed(t *testing.T) {
 	require.Len(t, scenetest.WithAttr(scene.Draw(m), "data-focus", ""), 1)
 
 	pagetest.Click(t, m, action.GoToMove, "1")
+	pagetest.Press(t, m, action.UnfoldMoves)
 	require.Empty(t, withTestID(m, "challenge-go-back"))
 	require.Equal(t, []string{"1", "2", "3", "4", "5"}, withTestID(m, "challenge-step"), "a click redoes a move")
 }
 
-func TestAPhoneListsTheLastMovesAndTheOneThatLost(t *testing.T) {
+func TestYourMovesOpensTheHistory(t *testing.T) {
 	t.Parallel()
-	m, answer := atDeadEnd(t)
-	m.Window.Narrow = true
-	require.Equal(t, []string{"3", "4", "5"}, withTestID(m, "challenge-step"))
-	answer(1)
-	require.Equal(t, []string{"1", "3", "4", "5"}, withTestID(m, "challenge-step"))
+	m := pagetest.InChallenge(t, "campaign 1", "deliver 1>2")
+	require.Empty(t, withTestID(m, "challenge-step"))
 	pagetest.Press(t, m, action.UnfoldMoves)
-	require.Len(t, withTestID(m, "challenge-step"), 5)
+	require.Equal(t, []string{"1", "2"}, withTestID(m, "challenge-step"))
+	require.NotEmpty(t, withTestID(m, "challenge-row"), "the player can go on")
 }
 
 func TestARefusalNamesTheMoveThatWroteTheEntry(t *testing.T) {

@@ -13,34 +13,18 @@ import (
 
 const outOfReach say.Text = "After this move, the goal was out of reach."
 
-// drawStanding draws the heading of the list of moves, which says how the attempt has ended, and their number.
-func drawStanding(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
-	row := b.Add(parent, "challenge.standing", "div", "class", "standing")
+// drawVerdict draws the heading of the possible moves, or says how the attempt has ended.
+func drawVerdict(b *ui.Builder, parent string, s *game.Mode) {
 	text, class := describeVerdict(s)
-	heading := b.Add(row, "challenge.verdict", "h3", "class", class, "aria-live", "polite", "tabindex", "-1", "data-testid", "challenge-verdict",
-		"data-focus", focusAt(s, game.FocusVerdict), "data-in-view", ui.When(hasWon(s) || m.Window.Narrow && s.IsDeadEnd(), "yes"))
+	heading := b.Add(parent, "challenge.verdict", "h3", "class", ui.Either(isPlaying(s), "instruction", class), "aria-live", "polite", "tabindex", "-1",
+		"data-testid", "challenge-verdict", "data-focus", focusAt(s, game.FocusVerdict), "data-in-view", ui.When(hasWon(s) || s.IsDeadEnd(), "yes"))
 	if class != "" {
 		drawTick(b, heading, heading+"."+class, class)
 	}
 	b.Text(heading, heading+".text", "span", text)
-
-	count, budget := s.Shown().Count, s.Challenge.Budget
-	made := ui.Either(budget > 0, say.Fill("{count} of {total}", count, budget), say.Count(count, "{n} move", "{n} moves"))
-	if best := m.Challenges.Best(); best > 0 && s.IsOwn() {
-		made = ui.Commas(made, say.Fill("best known: {moves}", best))
-	}
-	if !isFoldable(m, s) {
-		b.Text(row, "challenge.count", "span", made, "class", "note", "data-testid", "challenge-count")
-		return
-	}
-	a, _ := m.Dispatcher.ByID(action.UnfoldMoves)
-	button := b.Add(row, "challenge.unfold", "button", "type", "button", "class", "plain note", "title", a.Help,
-		"data-act", string(a.ID), "data-testid", string(a.ID), "aria-expanded", strconv.FormatBool(s.Unfolded))
-	b.Text(button, button+".count", "span", made, "data-testid", "challenge-count")
-	b.LineIcon(button, ui.IconDown)
 }
 
-// describeVerdict returns the heading of the list of moves, and its class.
+// describeVerdict returns the text and the class of that heading.
 func describeVerdict(s *game.Mode) (text say.Text, class string) {
 	a := s.Shown()
 	switch verdict := a.Verdict(); {
@@ -61,36 +45,28 @@ func describeVerdict(s *game.Mode) (text say.Text, class string) {
 	case s.IsDeadEnd():
 		return "Dead end: no move is left", ""
 	}
-	return "Your moves", ""
+	return s.Instruction(), ""
 }
 
-// foldedMoves is the number of moves that a phone lists until the player asks for all.
-const foldedMoves = 3
-
-func isFoldable(m *app.Model, s *game.Mode) bool {
-	return m.Window.Narrow && len(s.Steps())-1 > foldedMoves
-}
-
-// drawMoveList draws each move with what it did. The moves after the shown one can be made again with a click.
-func drawMoveList(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
-	at, steps := s.Shown().Count, s.Steps()
+// drawNews has screen readers announce what the shown move did.
+func drawNews(b *ui.Builder, parent string, s *game.Mode) {
+	at := s.Shown().Count
 	news := b.Add(b.Add(parent, "challenge.news", "div", "class", "aside"), "challenge.news.region", "div", "class", "outcome", "role", "status")
-	if steps[at].Outcome != "" { // Screen readers announce it.
-		b.Text(news, "challenge.news."+strconv.Itoa(at), "p", steps[at].Outcome)
+	if outcome := s.Steps()[at].Outcome; outcome != "" {
+		b.Text(news, "challenge.news."+strconv.Itoa(at), "p", outcome)
 	}
-	if len(steps) == 1 {
+}
+
+// drawHistory draws each move with what it did. The moves after the shown one can be made again with a click.
+func drawHistory(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+	steps := s.Steps()[1:]
+	if len(steps) == 0 {
+		b.Text(parent, "challenge.unmoved", "p", "No moves yet.", "class", "how", "data-in-view", "yes")
 		return
 	}
-	first, last := 1, len(steps)-1
-	if isFoldable(m, s) && !s.Unfolded {
-		last = min(max(at+1, foldedMoves), last)
-		first = last - foldedMoves + 1
-	}
 	list := b.Add(parent, "challenge.made", "ul", "class", "made", "aria-label", "Moves so far")
-	for _, step := range steps[1:] {
-		if step.Count >= first && step.Count <= last || step.Count == s.LosingMove() {
-			drawMadeMove(b, list, m, s, step)
-		}
+	for _, step := range steps {
+		drawMadeMove(b, list, m, s, step)
 	}
 }
 
@@ -107,8 +83,9 @@ func drawMadeMove(b *ui.Builder, list string, m *app.Model, s *game.Mode, step g
 	case step.Count > at || losing > 0 && step.Count > losing:
 		class = "later"
 	}
-	// A phone keeps the goals in view instead, and a win what it teaches.
-	isInView := isShown && !m.Window.Narrow && !hasWon(s) && (s.Result == nil || at < len(s.Steps())-1)
+	// At the end of an attempt, the verdict stays in view instead.
+	isAtEnd := hasWon(s) || s.IsDeadEnd() || s.Result != nil && at == len(s.Steps())-1
+	isInView := step.Count == max(at, 1) && !isAtEnd
 	item := b.Add(list, "challenge.made."+n, "li", "class", class,
 		"data-in-view", ui.When(isInView || isShown && isStop, ui.Either(m.Appearance.Tools, "explained", "yes")))
 	button := b.Add(item, item+".button", "button", "type", "button", "class", ui.When(isShown && at < len(s.Steps())-1, "shown"),

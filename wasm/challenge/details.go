@@ -1,0 +1,79 @@
+package challenge
+
+import (
+	"fmt"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/panels"
+)
+
+// Details says what the picture has no room for about a node or a message.
+func (m *Model) Details(piece panels.Selection) say.Text {
+	if n, ok := m.session.Frame.Node(piece.Node); ok {
+		text := say.Fill("{node} hasn’t voted in this term.", n.ID)
+		if n.Vote != 0 {
+			text = say.Fill("{node} voted for {candidate}.", n.ID, n.Vote)
+		}
+		if m.Mode().Topics.Logs {
+			text = say.Sentences(text, describeCommit(uint64(n.Commit)))
+		}
+		return text
+	}
+	for _, message := range m.session.History().Cluster().InFlight() {
+		if message.ID != piece.Message {
+			continue
+		}
+		text, term := describeContent(message), core.Term(message.Raft.GetTerm())
+		sender, exists := m.session.Frame.Node(message.From())
+		isTermPlain := text != "" && exists && sender.Term == term
+		if term == 0 || isTermPlain {
+			return text
+		}
+		return say.Sentences(say.Fill("It carries term {term}.", term), text)
+	}
+	return ""
+}
+
+func describeCommit(index uint64) say.Text { return say.Fill("Its commit index is {index}.", index) }
+
+// describeContent returns what the receiver of a message will check, or "".
+func describeContent(message *core.Message) say.Text {
+	r := message.Raft
+	switch r.GetType() {
+	case raftpb.MsgVote, raftpb.MsgPreVote:
+		if r.GetIndex() == 0 {
+			return say.Fill("{node}’s log is empty.", message.From())
+		}
+		return say.Fill("{node}’s log ends at index {index}, term {term}.", message.From(), r.GetIndex(), r.GetLogTerm())
+	case raftpb.MsgHeartbeat:
+		return describeCommit(r.GetCommit())
+	case raftpb.MsgApp:
+		previous := say.Fill("It follows index {index}, term {term}.", r.GetIndex(), r.GetLogTerm())
+		return say.Sentences(describeEntries(r.GetEntries()), previous, describeCommit(r.GetCommit()))
+	default:
+		return ""
+	}
+}
+
+// entriesListedMax limits the entries of a message whose terms are listed.
+const entriesListedMax = 6
+
+func describeEntries(entries []*raftpb.Entry) say.Text {
+	switch len(entries) {
+	case 0:
+		return "It brings no entries."
+	case 1:
+		return say.Fill("It brings index {index}, term {term}.", entries[0].GetIndex(), entries[0].GetTerm())
+	}
+	terms := make([]string, min(len(entries), entriesListedMax))
+	for i := range terms {
+		terms[i] = fmt.Sprint(entries[i].GetTerm())
+	}
+	if len(entries) > len(terms) {
+		terms = append(terms, "…")
+	}
+	return say.Fill("It brings {count} entries, of terms {terms}.", len(entries), say.Commas(terms))
+}

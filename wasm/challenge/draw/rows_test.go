@@ -1,0 +1,36 @@
+package draw_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+	"glassraft/web"
+)
+
+func TestThePictureAndTheListShareLettersAndOnlyTheListHasButtons(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Course.Challenges = web.Challenges()
+	pagetest.Click(t, m, action.OpenChallenge, "counting-copies")
+	pagetest.MakeMoves(t, m, "deliver 1>2", "deliver 2>1")
+	name, s := m.Session.Frame.Messages[0].Name, scene.Draw(m)
+	require.Regexp(t, `^A *$`, scenetest.TextIn(s, "parked."+name+".shape.lettered"))
+	require.Regexp(t, `^A +S1 to S2 +append request$`, scenetest.TextIn(s, "challenge.row."+name))
+	require.Regexp(t, `^B *$`, scenetest.TextIn(s, "letter.3"))
+	require.Regexp(t, `^B +Time out S3 +once$`, scenetest.TextIn(s, "challenge.row.3"))
+	require.Empty(t, withTestID(m, "challenge-move"))
+
+	pagetest.Click(t, m, action.SelectMessage, name)
+	require.Equal(t, []string{"deliver 1>2", "drop 1>2"}, withTestID(m, "challenge-move"))
+	require.Contains(t, scenetest.Outline(m, ui.RootChallengePanel), "Drop")
+
+	pagetest.Click(t, m, action.SelectNode, "2")
+	require.Empty(t, withTestID(m, "challenge-move"))
+	require.Contains(t, scenetest.TextIn(scene.Draw(m), "challenge.no-move"), "This challenge has no move for S2.")
+}

@@ -1,0 +1,108 @@
+package challenge
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/say"
+	"glassraft/wasm/panels"
+)
+
+// Row is a row in the list of possible moves. It has the moves of a node or a message, or one move of the whole cluster.
+type Row struct {
+	Piece  panels.Selection // the zero value for the whole cluster
+	Letter string           // marks the piece in the list and in the picture; "" for the whole cluster
+	Moves  []challenge.Move
+}
+
+// PieceOf returns the node or message at which a move is offered; the zero value if it concerns the whole cluster.
+func PieceOf(move challenge.Move) panels.Selection {
+	return panels.Selection{Node: move.Node, Message: move.Message}
+}
+
+// arrangeRows returns the rows for some moves. Those that deliver come first, then the nodes, and then the network.
+func arrangeRows(moves []challenge.Move) (rows []Row) {
+	places := map[panels.Selection]int{}
+	for _, move := range moves {
+		piece := PieceOf(move)
+		if i, exists := places[piece]; exists && piece != (panels.Selection{}) {
+			rows[i].Moves = append(rows[i].Moves, move)
+			continue
+		}
+		places[piece] = len(rows)
+		rows = append(rows, Row{Piece: piece, Moves: []challenge.Move{move}})
+	}
+	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(a.rank(), b.rank()) })
+	lettered := 0
+	for i := range rows {
+		if rows[i].Piece != (panels.Selection{}) {
+			rows[i].Letter = letterAt(lettered)
+			lettered++
+		}
+	}
+	return rows
+}
+
+func (r Row) rank() int {
+	switch {
+	case r.deliversMany():
+		return -1
+	case r.Piece.Message != core.MsgID{}:
+		return 0
+	case r.Piece.Node != 0:
+		return int(r.Piece.Node)
+	}
+	return core.NodesMax + 1
+}
+
+func (r Row) deliversMany() bool { return verbOf(r.Moves[0].Text) == "stabilize" }
+
+// letterAt returns A for 0, Z for 25, and AA for 26.
+func letterAt(index int) string {
+	const letters = 26
+	last := string(rune('A' + index%letters))
+	if index < letters {
+		return last
+	}
+	return letterAt(index/letters-1) + last
+}
+
+// RowOf returns the row of a node or a message, or the zero value if it has no move.
+func (s *Mode) RowOf(piece panels.Selection) Row {
+	for _, row := range s.Rows {
+		if row.Piece == piece && row.Letter != "" {
+			return row
+		}
+	}
+	return Row{}
+}
+
+// Obstacles says why a node or a message has no move, or lacks some that the challenge allows there.
+func (m *Model) Obstacles(piece panels.Selection) []say.Text {
+	s, h := m.Mode(), m.session.History()
+	switch {
+	case !s.IsOwn():
+		return []say.Text{"These moves are a replay, so you can only watch."}
+	case s.Shown().Verdict() == challenge.Solved:
+		return []say.Text{"The challenge is solved, so no move is left."}
+	case s.IsDeadEnd():
+		return []say.Text{"This is a dead end. Undo a move first."}
+	}
+	sentences, moves := s.Shown().Obstacles(h, piece.Node, piece.Message), s.RowOf(piece).Moves
+	isOfPiece := func(move challenge.Move) bool { return PieceOf(move) == piece }
+	switch {
+	case len(moves) > 0:
+	case piece.Node == 0 && slices.ContainsFunc(s.Rows, Row.deliversMany):
+		sentences = append(sentences, say.Text("Here, messages travel together."))
+	case slices.ContainsFunc(s.Shown().Moves(h), isOfPiece): // fitPartitions has left it out.
+		sentences = append(sentences, say.Fill("{node} is cut off already.", piece.Node))
+	case len(sentences) > 0:
+	case piece.Node == 0:
+		sentences = append(sentences, say.Text("This challenge has no move for this message."))
+	default:
+		sentences = append(sentences, say.Fill("This challenge has no move for {node}.", piece.Node))
+	}
+	return sentences
+}
