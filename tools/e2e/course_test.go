@@ -44,9 +44,9 @@ const clipped = `(() => {
 	].filter(Boolean);
 })()`
 
-// controlsOutsideThePicture is JavaScript for the visible controls that are not on the stage or in the logs.
+// controlsOutsideThePicture is JavaScript for the visible controls that are not on the stage or in the logs. The stops count as one.
 const controlsOutsideThePicture = `[...document.querySelectorAll("button, input, select, a[href]")]
-	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".stage, .log"))
+	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".stage, .log, .stops li + li"))
 	.map((e) => e.dataset.testid)`
 
 // checkStep checks what must hold in every step of every lesson.

@@ -50,3 +50,18 @@ func TestSlowTheCardLeadsToTheSourceAndIntoPictures(t *testing.T) {
 	p.press("decision-decider")
 	p.waitText("source-tab", "isUpToDate")
 }
+
+func TestAStopMovesThePictureAndKeepsTheText(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "two-leaders.3", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
+	end, step, strip := p.frame().Event, p.text("lesson-step"), p.box(testID("stops"))
+	require.True(t, evaluate[bool](p, `[...document.querySelectorAll(".stop")].every((stop) => {
+		const box = stop.getBoundingClientRect();
+		return box.width >= 44 && box.height >= 44 && box.right <= innerWidth;
+	})`))
+	p.tap(".stops li:first-child .stop")
+	require.Less(t, p.frameAfter(end).Event, end)
+	p.waitText("decision-title", "votes for S4")
+	require.Equal(t, step, p.text("lesson-step"))
+	require.Equal(t, strip, p.box(testID("stops")))
+}

@@ -128,6 +128,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Grades = grades.New(dialogs, window, &m.Challenges, &m.Editor, m.Navigation.OpenFile)
 	m.Source = source.New(run, &m.Panels, &m.Challenges, theme, window)
 	m.Cards = card.New(run, m.Source.ShowDecision)
+	m.Lessons.FindStops = m.Cards.Prepare
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(),

@@ -2,11 +2,14 @@ package app_test
 
 import (
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -21,9 +24,9 @@ func stopsOf(t *testing.T, m *app.Model) string {
 	for {
 		p := m.Lessons.Player()
 		if scope := p.CardScope(); scope.Node != 0 {
-			require.NotNil(t, m.Cards.Shown(), "step %d", p.Step())
-			fmt.Fprintln(&stops, p.Step(), script.Card{Node: m.Cards.Shown().Node, Kind: scope.Topic})
-		} else if scope.Kind == card.None {
+			require.True(t, reachesCard(t, m, scope.Node), "step %d", p.Step())
+			fmt.Fprintln(&stops, p.Step(), script.Card{Node: scope.Node, Kind: scope.Topic})
+		} else if scope.Kind == card.None || scope.NoCard {
 			require.Nil(t, m.Cards.Shown(), "step %d", p.Step())
 			fmt.Fprintln(&stops, p.Step(), script.Card{})
 		}
@@ -41,6 +44,18 @@ func stopsOf(t *testing.T, m *app.Model) string {
 			pagetest.Act(t, m, action.LessonContinue, "")
 		}
 	}
+}
+
+// reachesCard reports whether the step shows a card of a node, at its end or at one of its stops. It stays at that stop.
+func reachesCard(t *testing.T, m *app.Model, node core.NodeID) bool {
+	stops, _ := m.Cards.Stops()
+	for i := range slices.Backward(stops) {
+		pagetest.Act(t, m, action.GoToStop, strconv.Itoa(i))
+		if d := m.Cards.Shown(); d != nil && d.Node == node {
+			return true
+		}
+	}
+	return false
 }
 
 // Each line of lesson-links.txt has a lesson's name and the link to its first step. NAME.stops has what stopsOf returned in release 4.

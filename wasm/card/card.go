@@ -3,83 +3,36 @@ package card
 import (
 	"slices"
 
-	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 )
 
-// Model holds the decisions of the current step, move or event. A rollback may share its slice, so it is never written to.
+// Model holds the stops of the current step or move, and the card. A rollback may share its slices, so they are never written to.
 type Model struct {
 	Unfolded bool // where there is little room, the card shows all checks and not only the one that decided
 
-	decisions []decided // the oldest first
-	shown     decided
-	basis     basis
+	stretch Stretch
+	basis   basis
+	at      history.EventID // the event for which the fields below were set
+	playing bool            // a playback is on its way through the stretch
+	current int             // the index of the stop that is shown; -1 before the first
+	shown   decided
 
 	session    *session.Model
 	showSource func(rule string) error
 }
 
-// decided is a decision and its event.
-type decided struct {
-	*view.Decision
-	event history.EventID
-	after standing // of the node that decided
-}
-
-// standing is what the picture shows of a node, as far as a card could seem to contradict it.
-type standing struct {
-	role   string
-	term   core.Term
-	last   core.LogID
-	voters [2]int // the lengths of both lists
-}
-
-func newDecided(d *view.Decision, event history.EventID, f *view.Frame) decided {
-	return decided{d, event, standingOf(&f.Nodes[d.Node-1])}
-}
-
-func standingOf(n *view.Node) standing {
-	return standing{n.Role, n.Term, n.Log.Last(), [2]int{len(n.Membership.Voters), len(n.Membership.Outgoing)}}
-}
-
-// basis is everything that the decisions and the choice among them depend on.
+// basis is everything that a stretch depends on.
 type basis struct {
 	generation int
-	at         history.EventID
 	scope      Scope
 }
 
-// Scope says which events a card may be about, and how it is chosen.
-type Scope struct {
-	Kind ScopeKind
-	From history.EventID // the events after this one count, up to the current one
-
-	// These are for OfStep.
-	Text     string      // the lesson's text, which names nodes
-	Node     core.NodeID // the node that the lesson asks for; 0 leaves the choice to the text
-	Topic    string      // the kind of decision that it asks for, as in script.Card; "" for any
-	WithLogs bool        // the picture has the logs
-}
-
-// ScopeKind is a way to choose a card.
-type ScopeKind uint8
-
-const (
-	None    ScopeKind = iota
-	OfEvent           // the current event's decision, while the run is paused
-	OfStep            // the newest decision by the first node that the text names
-	OfMove            // the newest refusal, or else the newest decision
-)
-
-// Scoper is a session.Mode that says what its card is about. Any other mode shows that of the current event.
-type Scoper interface{ CardScope() Scope }
-
 // New returns a Model for a session. showSource opens the library's source at a rule of the event that the session explains.
 func New(session *session.Model, showSource func(rule string) error) Model {
-	return Model{session: session, showSource: showSource}
+	return Model{current: -1, session: session, showSource: showSource}
 }
 
 // Shown returns the decision on the card; nil if there is none.
@@ -90,9 +43,20 @@ func (m *Model) Shown() *view.Decision {
 	return m.shown.Decision
 }
 
-// isCurrent reports whether the session still shows the event for which the decisions were found.
+// Stops returns the stops to show, and the index of the current one. A playback hides those that it has not reached.
+func (m *Model) Stops() (stops []Stop, current int) {
+	switch {
+	case !m.isCurrent():
+		return nil, -1
+	case m.playing:
+		return m.stretch.Stops[:m.current+1], m.current
+	}
+	return m.stretch.Stops, m.current
+}
+
+// isCurrent reports whether the session still shows the event for which the card was chosen.
 func (m *Model) isCurrent() bool {
-	return m.basis.generation == m.session.Generation && m.basis.at == m.session.History().At()
+	return m.basis.generation == m.session.Generation && m.at == m.session.History().At()
 }
 
 func (m *Model) currentBasis() basis {
@@ -103,70 +67,101 @@ func (m *Model) currentBasis() basis {
 	if scope.Kind == None || s.Mode().Recording() != nil || scope.Kind == OfEvent && s.Playing {
 		return basis{}
 	}
-	return basis{s.Generation, s.History().At(), scope}
+	return basis{s.Generation, scope}
 }
 
-// Update finds the decisions if the run or the scope has changed, and reports whether one of them has.
+// Update finds the stops and the card if the run or the scope has changed, and reports whether one of them has.
 func (m *Model) Update() (changed bool, err error) {
-	now := m.currentBasis()
-	if now == m.basis {
+	now, at, playing := m.currentBasis(), m.session.History().At(), m.session.Mode().PlayingBack()
+	isSamePlace := at == m.at && playing == m.playing
+	if now == m.basis && (isSamePlace || now == basis{}) {
 		return false, nil
 	}
-	was := m.basis
-	m.basis, was.scope.Text = now, now.scope.Text
-	switch s, h := m.session, m.session.History(); {
-	case now == was: // Another text only chooses among the same decisions.
-	case now.scope.Kind == None:
-		m.decisions = nil
-	case now.scope.Kind == OfEvent:
-		m.decisions = nil
-		if d := view.Decide(h.Event(now.at), h.Effects(), s.Before, s.Frame); d != nil {
-			m.decisions = []decided{newDecided(d, now.at, s.Frame)}
-		}
-	default:
-		m.decisions, err = collect(h, now.scope, s.Frame)
+	if err := m.load(now); err != nil {
+		return true, err
 	}
-	m.shown = choose(m.decisions, now.scope, m.session.Frame)
-	return true, err
+	m.at, m.playing = at, playing
+	m.current = m.findCurrent()
+	m.shown = m.findShown()
+	return true, nil
 }
 
-// IsOutdated reports whether the node that decided has changed its role, term, log or voters since. There must be a card.
-func (m *Model) IsOutdated() bool {
-	return m.shown.after != standingOf(&m.session.Frame.Nodes[m.shown.Node-1])
+// Prepare finds the stops of a step before it plays, and returns their events.
+func (m *Model) Prepare() (events []history.EventID, err error) {
+	err = m.load(m.currentBasis())
+	for _, stop := range m.stretch.Stops {
+		events = append(events, stop.Event)
+	}
+	return events, err
 }
 
-// Requests returns the decided requests that stay on the stage: that of the card, and those of the same sender to other nodes.
-// Without a card, it is the latest request, so that a click can show its card. A lesson then leaves the stage to its text.
-func (m *Model) Requests() (list []*view.Decision) {
-	if !m.isCurrent() {
+// load sets the stretch. It replays events only if the decisions that it has are not enough.
+func (m *Model) load(now basis) (err error) {
+	was, h := m.basis, m.session.History()
+	switch {
+	case now == was:
 		return nil
+	case now.scope.Kind == None, now.scope.Kind == OfEvent:
+		m.stretch = Stretch{}
+	case now.generation == was.generation && now.scope.needsNoMoreThan(was.scope):
+		m.stretch = newStretch(h, now.scope, m.stretch.decisions, m.stretch.end)
+	default:
+		m.stretch, err = Find(h, now.scope, m.session.Frame)
 	}
-	like := m.shown.Decision
-	for _, d := range slices.Backward(m.decisions) {
-		if d.Message == nil || like == nil && m.basis.scope.Kind == OfStep {
-			continue
-		}
-		if like == nil {
-			return []*view.Decision{d.Decision}
-		}
-		isSameRequest := d.Kind == like.Kind && d.Peer == like.Peer && d.Term == like.Term
-		isAlike := isSameRequest && !d.Routine && d.Node != like.Node
-		isReplaced := slices.ContainsFunc(list, func(newer *view.Decision) bool { return newer.Node == d.Node })
-		if d.Decision == like || isAlike && !isReplaced {
-			list = append(list, d.Decision)
-		}
-	}
-	return list
+	m.basis, m.at = now, noEvent
+	return err
 }
 
-// show shows the card of the request with a name.
-func (m *Model) show(message string) error {
-	i := slices.IndexFunc(m.decisions, func(d decided) bool { return d.Message != nil && d.Message.Name == message })
-	if i < 0 {
-		return action.ErrGone
+// noEvent is not the id of any event.
+const noEvent history.EventID = -1
+
+// findCurrent returns the index of the newest stop that has happened, or -1.
+func (m *Model) findCurrent() int {
+	h := m.session.History()
+	for i, stop := range slices.Backward(m.stretch.Stops) {
+		if h.Depth(stop.Event) <= h.Depth(m.at) {
+			return i
+		}
 	}
-	m.shown = m.decisions[i]
-	return nil
+	return -1
+}
+
+// findShown returns the card: at the end the chosen one, and otherwise that of the current stop. It must fit the picture.
+func (m *Model) findShown() decided {
+	s, scope := m.session, m.basis.scope
+	isAtEnd := m.at == scope.To
+	switch {
+	case scope.Kind == OfEvent:
+		return decideCurrent(s.History(), s.Before, s.Frame)
+	case scope.NoCard, m.current < 0:
+		return decided{}
+	case isAtEnd && m.stretch.chosen.standsIn(s.Frame):
+		return m.stretch.chosen
+	case isAtEnd && scope.Node != 0: // Another card would not fit the text.
+		return decided{}
+	}
+	stop := m.stretch.Stops[m.current]
+	if stop.card.standsIn(s.Frame) {
+		return stop.card
+	}
+	if stop.Event == m.at { // In a long step, collect doesn't reach the early stops.
+		if d := decideCurrent(s.History(), s.Before, s.Frame); d.Decision != nil && scope.isNews(d) {
+			return d
+		}
+	}
+	return decided{}
+}
+
+// goToStop takes the picture to the stop with an index.
+func (m *Model) goToStop(index int) error {
+	stops := m.stretch.Stops
+	switch {
+	case index < 0 || index >= len(stops):
+		return action.ErrGone
+	case index == len(stops)-1:
+		return m.session.EndVisit()
+	}
+	return m.session.Visit(stops[index].Event)
 }
 
 // sourceRules has the rule of Figure 2 at whose line the library makes a check. For the other checks, the tab Source finds the
@@ -185,10 +180,14 @@ func (m *Model) openSource() error {
 	return m.session.ExplainEarlier(m.shown.event) // Opening the tab has gone back to the current event's explanation.
 }
 
-// Actions returns the actions of the card. hasSource reports whether the page can show the library's source.
+// Actions returns the actions of the stops and the card. hasSource reports whether the page can show the library's source.
 func (m *Model) Actions(hasSource func() bool) []action.Action {
 	return []action.Action{
-		{ID: action.ShowCard, Help: "Show what the receiver checked", Do: m.show},
+		{
+			ID: action.GoToStop, Help: "Show this moment",
+			Enabled: func() bool { return len(m.stretch.Stops) > 0 },
+			Do:      action.IntArg(m.goToStop),
+		},
 		{
 			ID: action.UnfoldCard, Help: "Show all checks, or only the one that decided",
 			Do: action.Simple(func() { m.Unfolded = !m.Unfolded }),

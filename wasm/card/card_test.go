@@ -48,7 +48,7 @@ func TestWhichCardAStepHas(t *testing.T) {
 		"say Both refuse.\n":                       "S2 refuses to vote for S3",
 		"say S1 refuses, like S2.\n":               "S1 refuses to vote for S3",
 		"say S1 refuses.\ncard 2\n":                "S2 refuses to vote for S3",
-		"say S2 has an entry.\ncard 2 append\n":    "S2 appends 1 entry",
+		"say S2 has an entry.\ncard 2 append\n":    "", // S2 has entered another term since.
 		"say S1 refuses.\ncard none\n":             "",
 		"crash 2\nsay S2 has refused, and died.\n": "",
 	} {
@@ -66,19 +66,13 @@ func TestAStepWithoutEventsKeepsTheCard(t *testing.T) {
 	require.Empty(t, titleOf(m))
 }
 
-func TestACardSaysIfItsNodeHasMovedOn(t *testing.T) {
-	t.Parallel()
-	require.False(t, secondStep(t, "say S2 refuses.\n").Cards.IsOutdated())
-	require.True(t, secondStep(t, "campaign 2\nsay S2 has refused.\ncard 2 vote\n").Cards.IsOutdated())
-}
-
 func TestAHeartbeatOfANewTermHasACard(t *testing.T) {
 	t.Parallel()
 	const rest = "crash 1\ncampaign 2\nrun for 1s\nrestart 1\nrun for 1s\nsay S1 is back.\n"
-	require.Equal(t, "S1 follows S2", titleOf(secondStep(t, rest+"card 1 term\n")))
+	require.Contains(t, titlesAtStops(t, secondStep(t, rest+"card 1 term\n")), "S1 follows S2")
 }
 
-func TestACardIsTiedToItsRequestsAndCells(t *testing.T) {
+func TestACardIsTiedToItsCells(t *testing.T) {
 	t.Parallel()
 	m := secondStep(t, "say S2 refuses.\n")
 	require.Equal(t, view.CheckLength, m.Cards.Shown().Decider().Kind)
@@ -87,11 +81,6 @@ func TestACardIsTiedToItsRequestsAndCells(t *testing.T) {
 		captions = append(captions, c.Caption)
 	}
 	require.ElementsMatch(t, []string{"S3’s log ends at index 1", "S2’s log ends at index 2"}, captions)
-
-	requests := m.Cards.Requests()
-	require.Len(t, requests, 2)
-	pagetest.Act(t, m, action.ShowCard, requests[1].Message.Name)
-	require.Equal(t, "S1 refuses to vote for S3", titleOf(m))
 }
 
 func TestTheCardOpensTheSourceAtItsOwnEvent(t *testing.T) {
@@ -139,6 +128,6 @@ func TestACardThatALessonAsksForOutlastsAnyNumberOfHeartbeats(t *testing.T) {
 		m := pagetest.Opened(t, won+asked+"\n")
 		m.Appearance.ReducedMotion = true
 		pagetest.Act(t, m, action.LessonNext, "")
-		require.Equal(t, want, titleOf(m), asked)
+		require.Contains(t, titlesAtStops(t, m), want, asked)
 	}
 }

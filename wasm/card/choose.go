@@ -42,20 +42,20 @@ func (s Scope) asksForFollowersCommit(d decided) bool {
 	return s.Topic == topics[view.DecideCommit] && d.Committed > 0
 }
 
-// choose returns the decision for the card; the zero value if there is none. f is the frame that the page shows.
-// If the scope has a node, all decisions are that node's.
+// isNews reports whether a decision may get a card without being asked for.
+func (s Scope) isNews(d decided) bool {
+	needsLogs := d.Kind == view.DecideAppend || d.Kind == view.DecideCommit
+	return !d.Routine && (s.WithLogs || !needsLogs)
+}
+
+// choose returns the decision for the card; the zero value if there is none. f is the frame at the scope's end.
 func choose(all []decided, scope Scope, f *view.Frame) decided {
 	if scope.Node != 0 {
-		return firstFound(newest(all, scope.isBest), newest(all, scope.isAsked))
+		own := slices.DeleteFunc(slices.Clone(all), func(d decided) bool { return d.Node != scope.Node })
+		return firstFound(newest(own, scope.isBest), newest(own, scope.isAsked))
 	}
 
-	list := slices.DeleteFunc(slices.Clone(all), func(d decided) bool {
-		needsLogs := d.Kind == view.DecideAppend || d.Kind == view.DecideCommit
-		hasLogs := scope.WithLogs || scope.Kind == OfEvent
-		lacksItsPicture := !f.Nodes[d.Node-1].Up || needsLogs && !hasLogs
-		isNews := !d.Routine || d.Committed > 0 && scope.Kind == OfEvent
-		return !isNews || lacksItsPicture
-	})
+	list := slices.DeleteFunc(slices.Clone(all), func(d decided) bool { return !scope.isNews(d) || !f.Nodes[d.Node-1].Up })
 	latest := newest(list, func(decided) bool { return true })
 	if scope.Kind == OfMove {
 		// A lost election only counts the refusals, which say why.

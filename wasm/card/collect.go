@@ -13,13 +13,21 @@ import (
 // batchSize is the number of events that are replayed before the search looks whether it has a card.
 const batchSize = 100
 
-// collect returns the newest decisions of a scope up to the current event, to which the history then returns. It searches further
-// and further back until it has a card, so that heartbeats can't push that out of sight. frame is the one that the page shows.
+// collect returns the newest decisions of a scope, and leaves the history anywhere. It searches further and further back until it
+// has a card, so that heartbeats can't push that out of sight. frame is the one at the scope's end.
 func collect(h *history.History, scope Scope, frame *view.Frame) (list []decided, err error) {
-	at := h.At()
-	for end := at; ; {
+	skipped := scope.eventsBefore(h)
+	limit := skipped
+	if scope.Node != 0 {
+		limit = 0
+	}
+	forCard := func(id history.EventID) bool { return mayDecide(h, id, scope) }
+	isWanted := func(id history.EventID) bool {
+		return forCard(id) || h.Depth(id) > skipped && mayDecide(h, id, Scope{})
+	}
+	for end := scope.To; ; isWanted = forCard {
 		var events []history.EventID
-		events, end = candidates(h, scope, end)
+		events, end = candidates(h, end, limit, isWanted)
 		older, err := replay(h, events, frame)
 		if err != nil {
 			return nil, err
@@ -27,17 +35,17 @@ func collect(h *history.History, scope Scope, frame *view.Frame) (list []decided
 		list = append(older, list...)
 		found := choose(list, scope, frame)
 		hasCard := found.Decision != nil && (scope.Node == 0 || scope.isBest(found))
-		if hasCard || end == scope.From || end == history.Start {
-			return list, h.Seek(at)
+		if hasCard || h.Depth(end) == limit {
+			return list, nil
 		}
 	}
 }
 
-// candidates returns the newest events up to end that may hold a decision, the oldest first, and the event before those that it saw.
-func candidates(h *history.History, scope Scope, end history.EventID) (events []history.EventID, rest history.EventID) {
-	// After "again", scope.From is on another branch, and the search ends at the start.
-	for rest = end; rest != scope.From && rest != history.Start && len(events) < batchSize; rest = h.Parent(rest) {
-		if mayDecide(h, rest, scope) {
+// candidates returns the newest wanted events up to end, the oldest first, and the event before those that it saw. It leaves out
+// the first limit events of the run.
+func candidates(h *history.History, end history.EventID, limit int, isWanted func(history.EventID) bool) (events []history.EventID, rest history.EventID) {
+	for rest = end; h.Depth(rest) > limit && len(events) < batchSize; rest = h.Parent(rest) {
+		if isWanted(rest) {
 			events = append(events, rest)
 		}
 	}
@@ -56,8 +64,8 @@ func replay(h *history.History, events []history.EventID, frame *view.Frame) (li
 			return nil, err
 		}
 		frame = view.CaptureAfter(before, h.Cluster())
-		if d := view.Decide(h.Event(id), h.Effects(), before, frame); d != nil {
-			list = append(list, newDecided(d, id, frame))
+		if d := decideCurrent(h, before, frame); d.Decision != nil {
+			list = append(list, d)
 		}
 	}
 	return list, nil

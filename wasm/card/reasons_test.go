@@ -35,7 +35,7 @@ func cardText(m *app.Model) string {
 	return strings.Join(lines, "\n")
 }
 
-// Each case is a script without its first line. Its output is the card of its last event, as free play shows it after a click.
+// Each case is a script without its first line. Its output is the card of its last event, as free play shows it.
 func TestTheCardsOfRareDecisions(t *testing.T) {
 	t.Parallel()
 	datadriven.RunTest(t, filepath.Join("testdata", "reasons"), func(t *testing.T, d *datadriven.TestData) string {
@@ -47,9 +47,6 @@ func lastCard(t *testing.T, script string) *app.Model {
 	m := pagetest.Scripted(t, script+"\n")
 	pagetest.Press(t, m, action.Back)
 	pagetest.Press(t, m, action.Next)
-	if requests := m.Cards.Requests(); m.Cards.Shown() == nil && len(requests) > 0 {
-		pagetest.Act(t, m, action.ShowCard, requests[0].Message.Name)
-	}
 	return m
 }
 

@@ -7,13 +7,13 @@ import (
 	"glassraft/wasm/card"
 )
 
-// CardScope implements card.Scoper: the card is about the move that is shown. A quiz asks for what a card would tell.
+// CardScope implements card.Scoper: the stops and the card are about the move that is shown. A quiz asks for what a card would tell.
 func (s *Mode) CardScope() card.Scope {
 	l := s.shown()
 	if s.Challenge.Quiz != nil || l.at == 0 {
 		return card.Scope{}
 	}
-	return card.Scope{Kind: card.OfMove, From: l.steps[l.at-1].event, WithLogs: s.Topics.Logs}
+	return card.Scope{Kind: card.OfMove, From: l.steps[l.at-1].event, To: l.steps[l.at].event, WithLogs: s.Topics.Logs}
 }
 
 // LogEndSince returns the number of the shown move since which a node's log ends as it does, or 0 if it has from the start.

@@ -135,6 +135,9 @@ func (s *Mode) Shown() *challenge.Attempt { return s.shown().attempt() }
 // Steps returns the start and all moves that the page shows, including those that were undone or are yet to be replayed.
 func (s *Mode) Steps() []Step { return s.shown().steps }
 
+// IsAtEarlierStop reports whether the picture shows an earlier moment of the last move, to which the possible moves don't apply.
+func (s *Mode) IsAtEarlierStop() bool { return s.challenges.session.IsVisiting() }
+
 // IsOwn reports whether the page shows the player's own moves.
 func (s *Mode) IsOwn() bool { return s.Replay.Kind == NoReplay && s.Result == nil }
 
@@ -255,7 +258,15 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	m := s.challenges
 	switch a.ID {
+	case action.GoToStop:
+		m.EndMotion()
+		m.panels.Restore(m.panels.Tab, panels.Selection{})
+	case action.ChooseRow, action.NextMessage:
+		return false, m.session.EndVisit()
 	case action.SelectNode, action.SelectMessage:
+		if s.IsAtEarlierStop() { // Moves are made in the present.
+			return true, m.session.EndVisit()
+		}
 		return true, m.pressPiece(m.parsePiece(arg))
 	case action.Deselect:
 		m.escape()

@@ -17,6 +17,9 @@ func (m *Model) Play(text string) error {
 	if !s.IsOwn() {
 		return say.Error("these moves are a replay, and can’t be changed")
 	}
+	if err := m.session.EndVisit(); err != nil {
+		return err
+	}
 	own := &s.own
 	if err := h.Seek(own.steps[own.at].event); err != nil {
 		return err
@@ -71,7 +74,7 @@ func (m *Model) show(count int) error {
 		return action.ErrGone
 	}
 	s.Before = nil
-	if count == l.at+1 {
+	if count == l.at+1 && !m.session.IsVisiting() {
 		s.Before = m.session.Frame
 	}
 	l.at, s.waitedMs = count, 0

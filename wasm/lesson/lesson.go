@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"glassraft/core/history"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
@@ -18,6 +19,8 @@ import (
 type Model struct {
 	// OpenChallenge opens a script if it is a challenge, and reports whether it is one. Such a script never reaches the player.
 	OpenChallenge func(text string) (is bool, err error)
+	// FindStops returns the events of the stops of the step that is about to play.
+	FindStops func() ([]history.EventID, error)
 	// Limits apply to each script that is opened.
 	Limits player.Limits
 
@@ -41,6 +44,7 @@ func New(
 ) Model {
 	return Model{
 		OpenChallenge: func(string) (bool, error) { return false, nil },
+		FindStops:     func() ([]history.EventID, error) { return nil, nil },
 		Limits:        player.DefaultLimits(),
 
 		session:    session,

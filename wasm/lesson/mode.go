@@ -56,6 +56,8 @@ func (s *Mode) Savepoint() func() {
 // CardScope implements card.Scoper. Away from the lesson's steps, the card is that of the current event.
 func (s *Mode) CardScope() card.Scope {
 	switch {
+	case s.PlayingBack() && s.HasLesson():
+		return s.afterPlayback.CardScope()
 	case s.PlayingBack():
 		return card.Scope{}
 	case !s.HasLesson() || s.player.AwayFromCursor():
@@ -95,6 +97,8 @@ func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	case s.lessons.missesMove(a.ID):
 		s.Nudges++
 		return true, nil
+	case a.ID == action.GoToStop && s.PlayingBack():
+		return false, s.lessons.finishPlayback()
 	case a.ID == action.Play && paused && scriptContinuesHere:
 		return true, s.lessons.playScript()
 	case a.ID == action.Next && paused && scriptContinuesHere && run.Frame.Event == run.Total():

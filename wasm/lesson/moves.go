@@ -23,7 +23,7 @@ func (m *Model) Move() *player.Move {
 	if !m.HasLesson() || m.Playback().Active() {
 		return nil
 	}
-	return m.Player().Move(m.session.Frame)
+	return m.Player().Move(m.session.HomeFrame())
 }
 
 // Focus returns the value of data-focus for the control that leads on. It is "" unless the reader has just gone forwards.
@@ -39,13 +39,13 @@ func (m *Model) pressContinue() error {
 	if m.isLatePress() {
 		return nil
 	}
-	return m.playToNextStop()
+	return m.playToNextWait()
 }
 
-func (m *Model) playToNextStop() error {
-	stop := m.Player().CursorAtNextStop()
-	m.Mode().focusAt, m.Mode().Nudges = stop, 0
-	return m.playOn(stop)
+func (m *Model) playToNextWait() error {
+	cursor := m.Player().CursorAtNextWait()
+	m.Mode().focusAt, m.Mode().Nudges = cursor, 0
+	return m.playOn(cursor)
 }
 
 // choose answers the question, and shows what happens. If a move comes first, the lesson waits for that.
@@ -60,7 +60,7 @@ func (m *Model) choose(choice int) error {
 		m.Mode().focusAt = m.Player().Cursor()
 		return nil
 	}
-	return m.playToNextStop()
+	return m.playToNextWait()
 }
 
 // selections are the actions of a click on the picture.
@@ -80,7 +80,7 @@ func (m *Model) TakesWall() bool {
 // DrawWall makes the move if it is a wall and the line is long enough. Otherwise it points at the move.
 func (m *Model) DrawWall(isLine bool) error {
 	if isLine && m.Move().IsWall() {
-		return m.playToNextStop()
+		return m.playToNextWait()
 	}
 	m.Mode().Nudges++
 	return nil

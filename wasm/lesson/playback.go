@@ -9,6 +9,9 @@ import (
 // playTo runs the script up to the place after the first n commands, and plays back the events on the way. It jumps there at
 // once if there is nothing to play back, if motion is reduced, or if stopOnError is set and the last command fails.
 func (m *Model) playTo(n int, stopOnError bool) error {
+	if err := m.session.EndVisit(); err != nil {
+		return err
+	}
 	mode, h := m.Mode(), m.session.History()
 	before, from, knownEvents := mode.player, h.At(), h.Len()
 	restoreExplanation := m.session.SaveExplanation() // It may be about the highlight of the last playback.
@@ -44,6 +47,11 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 	mode.player.SyncWithHistory()
 	p.StartAt(m.session.Clock)
 	mode.player, mode.afterPlayback, mode.playback = before, mode.player, p
+	stops, err := m.FindStops()
+	if err != nil {
+		return err
+	}
+	mode.playback.RestAt(stops)
 	if err := h.Seek(p.First()); err != nil {
 		return err
 	}

@@ -61,8 +61,14 @@ func (m *Model) nextCommand() error {
 }
 
 // Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way, the reader's
-// moves included. During that playback, it skips to its end.
-func (m *Model) Next() error { return m.playOn(m.Player().CursorAtNextStep()) }
+// moves included, and doesn't rest at stops. During that playback, it skips to its end.
+func (m *Model) Next() error {
+	err := m.playOn(m.Player().CursorAtNextStep())
+	if m.Playback().Active() {
+		m.Playback().RestAt(nil)
+	}
+	return err
+}
 
 func (m *Model) playOn(cursor int) error {
 	m.closePanel()

@@ -69,6 +69,7 @@ var parts = [...]struct {
 	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},
 	{name: "labels", draw: stagedraw.Labels, needs: ui.PartStage},
 	{name: "overlay", draw: stagedraw.Overlay, needs: ui.PartStage},
+	{name: "stops", draw: carddraw.Stops, needs: ui.PartCard},
 	{name: "card", draw: carddraw.Card, needs: ui.PartCard},
 	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},
 	{name: "logs", draw: panelsdraw.LogTable, needs: ui.PartLogs},

@@ -102,7 +102,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	// These appear only in states that the tests of their features bring about.
 	elsewhere := []action.ID{
 		"find-end", "quiet",
-		"lesson-hint", "lesson-choose", "lesson-explore", "lesson-leave", "card-show", "card-unfold", "card-source",
+		"lesson-replay", "lesson-hint", "lesson-choose", "lesson-explore", "lesson-leave", "card-unfold", "card-source",
 		"challenge-edit", "challenge-keep-solution", "save-full-challenge",
 		"course-clear", "open-challenge",
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",

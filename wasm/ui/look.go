@@ -51,7 +51,7 @@ const (
 	PartRequests         // the inspector's list of requests
 	PartTallButton       // the button that gives the panels the room of the logs
 	PartFooter           // the buttons, the clock and the strip
-	PartCard             // the decision card, its marks in the logs, and the lists of voters
+	PartCard             // the stops, the decision card, its marks in the logs, and the lists of voters
 	PartLanes            // the timeline with a lane for each node
 
 	allParts = 1<<iota - 1

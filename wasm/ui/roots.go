@@ -27,6 +27,7 @@ const (
 	RootMessages       = "stage.messages"
 	RootOverlay        = "stage.over"
 	RootContext        = "context"
+	RootStops          = "stops"
 	RootCard           = "card.slot"
 	RootLogs           = "logs" // the table; only its attributes are set
 	RootLogHead        = "logs.head"

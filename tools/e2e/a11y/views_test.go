@@ -158,6 +158,7 @@ var views = []view{
 	{"question", "#lesson.who-may-lead.3", "lesson-skip", ``},
 	{"card of a vote", "#lesson.who-may-lead.4", "decision", `await seen("decision");
 		if (id("decision-fold").checkVisibility() && id("decision-fold").ariaExpanded === "false") await click("decision-fold");`},
+	{"earlier stop", "#lesson.two-leaders.3", "stop", `await click("stop");`},
 	{"card of a joint majority", "#lesson.joint-consensus.9", "voter-lists", ``},
 	{"contents of a lesson", "#lesson.who-may-lead.5", "lesson-section", `if (id("lesson-contents").ariaExpanded === "false") await click("lesson-contents");`},
 	{"history to judge", "#lesson.histories.5", "figure", ``},

@@ -4,8 +4,8 @@
 // It doesn't understand English: it looks for names and numbers, and checks that the commands around a text show them. Whether
 // a sentence means what its conditions say is up to its author.
 //
-// Read lint.go first (all rules), then claims.go (what counts as a check), task.go (goals and their solution) and figures.go (values from graphs of measured
-// runs).
+// Read lint.go first (all rules), then claims.go (what counts as a check), task.go (goals and their solution), figures.go (values from graphs of measured
+// runs) and notes.go (advice that fails no lesson).
 //
 //	for _, problem := range lessons.Lint(text) {
 //		fmt.Println(problem)

@@ -144,9 +144,9 @@ const (
 	TimelinePNG   ID = "picture-timeline-png"
 )
 
-// The decision card.
+// The stops and the decision card.
 const (
-	ShowCard   ID = "card-show"
+	GoToStop   ID = "stop"
 	UnfoldCard ID = "card-unfold"
 	CardSource ID = "card-source"
 )

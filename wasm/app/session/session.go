@@ -42,6 +42,7 @@ type Model struct {
 	goal    goal
 	own     *ownEvents
 	stale   *staleAnswer
+	visit   visit
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -194,6 +195,7 @@ func (m *Model) doEvent(e core.Event) error {
 
 // showEvent shows the history's current event. before is the frame before it.
 func (m *Model) showEvent(before *view.Frame) {
+	m.visit = visit{}
 	m.mode.Moved()
 	m.showFrames(before, view.CaptureAfter(before, m.history.Cluster()))
 }

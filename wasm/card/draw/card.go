@@ -29,7 +29,7 @@ func Card(b *ui.Builder, m *app.Model) {
 	d := m.Cards.Shown()
 	if d != nil {
 		hasSource := ui.IsEnabled(m, action.CardSource)
-		b.AddGroup("decision", [5]any{d, m.Cards.Unfolded, m.Cards.IsOutdated(), hasSource, b.Look.Topics.Logs}, func() {
+		b.AddGroup("decision", [4]any{d, m.Cards.Unfolded, hasSource, b.Look.Topics.Logs}, func() {
 			drawDecision(b, &m.Cards, hasSource)
 		})
 	}
@@ -47,10 +47,6 @@ func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
 		"aria-labelledby", "decision-title", "data-testid", key)
 	head := b.Add(key, key+".head", "div", "class", "top")
 	b.Text(head, key+".title", "strong", card.Title(d), "id", "decision-title", "data-testid", "decision-title")
-	if cards.IsOutdated() {
-		// Translators: says that the decision on the card was made before the moment that the picture shows.
-		b.Text(head, key+".earlier", "span", "earlier", "class", "earlier", "data-testid", "decision-earlier")
-	}
 	if len(checks) > 1 {
 		fold := b.Add(head, key+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(unfolded),
 			"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")

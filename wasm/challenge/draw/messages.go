@@ -95,7 +95,7 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 }
 
 func letterOf(s *game.Mode, v *view.Message) string {
-	return s.RowOf(panels.Selection{Message: v.ID}).Letter
+	return ui.When(!s.IsAtEarlierStop(), s.RowOf(panels.Selection{Message: v.ID}).Letter)
 }
 
 // rowMessagesMax is the number of dots that fit to the left of a node.

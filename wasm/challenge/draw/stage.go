@@ -30,7 +30,9 @@ func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
 	if hasWon(s) {
 		drawCelebration(b, m)
 	}
-	drawNodeLetters(b, m, s)
+	if !s.IsAtEarlierStop() {
+		drawNodeLetters(b, m, s)
+	}
 }
 
 // drawCelebration draws sparks that fly from each running node, and a ring that stays around it.

@@ -57,7 +57,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	if b.Look.Page["data-figure"] != "" {
 		b.AddGroup("lesson.figure", l.Figure, func() { drawFigure(b, ui.RootFigure, "lesson.figure", l.Figure) })
 	}
-	if move != nil {
+	if move != nil && !m.Session.IsVisiting() {
 		drawMoveTarget(b, m, move)
 	}
 }
@@ -139,9 +139,9 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	if next == action.LessonContinue && p.Cursor() == p.Len() && !m.Lessons.Playback().Active() {
 		next = action.ScriptRestart // No lesson follows. Only the button restarts: the keys stop at the end, as in a slide show.
 	}
-	ids := []action.ID{action.LessonBack, action.LessonReplay}
+	ids := []action.ID{action.LessonBack}
 	if other := otherWayOn(m, next); other != nil {
-		ids = append(ids[:1], other...)
+		ids = append(ids, other...)
 	}
 	if p.LeftScript() {
 		drawPlayButton(b, m, row, "lesson-play")
@@ -177,7 +177,6 @@ var lessonButtons = map[action.ID]struct {
 	icon, testID string
 }{
 	action.LessonBack:     {label: "Back", icon: "M10 3 5 8l5 5"},
-	action.LessonReplay:   {label: "Replay", icon: "M3 3v3.5h3.5M3.4 6.5A5 5 0 1 1 3 9"},
 	action.LessonContinue: {label: "Continue", testID: "lesson-next"},
 	action.OpenNextLesson: {label: "Next lesson"},
 	action.OpenChallenge:  {label: "Challenge"},

@@ -142,7 +142,7 @@ func TestTheColumnOfALesson(t *testing.T) {
 		"section Second\nask Who leads?\n  - S2\n  + S1\nrun until leader = S1\nsay S1.\n")
 	words := func() string { return scenetest.Words(m, "lesson.") }
 	texts := func(testID string) []string { return scenetest.TextsOf(scene.Draw(m), testID) }
-	require.Contains(t, words(), "A <i>quiz | First | step 1 of 3 | One node. | Back | Replay | Continue")
+	require.Contains(t, words(), "A <i>quiz | First | step 1 of 3 | One node. | Back | Continue")
 	require.Equal(t, `div: .contents 
 p: A <i>quiz: basic
 button: data-arg=1 aria-current=true First

@@ -103,7 +103,7 @@ func findInSlide(m *app.Model, l player.Slide) mention.Found {
 		text, kind = l.Question, mention.Question
 	}
 	found := mention.Find(text, kind, m.Session.Frame)
-	if m.Lessons.IsUnderWay() || m.Lessons.Player().AwayFromCursor() {
+	if m.Lessons.IsUnderWay() || m.Session.IsVisiting() || m.Lessons.Player().AwayFromCursor() {
 		return mention.Found{Nodes: found.Nodes} // The entries and messages of another moment are not those that the text means.
 	}
 	return found

@@ -11,11 +11,12 @@ import (
 
 // Durations in milliseconds of playback time.
 const (
-	flightMs       = 800 // minimum flight time of an important message, whatever its virtual latency
-	arrivalGapMs   = 150 // minimum time between the arrivals of two important messages
-	writeMs        = 150 // minimum duration of a disk write
-	turningPointMs = 450 // minimum time from a turning point to the next event
-	finalPauseMs   = 600 // the pause at the end
+	flightMs       = 800  // minimum flight time of an important message, whatever its virtual latency
+	arrivalGapMs   = 150  // minimum time between the arrivals of two important messages
+	writeMs        = 150  // minimum duration of a disk write
+	turningPointMs = 450  // minimum time from a turning point to the next event
+	restMs         = 1000 // the rest at a stop
+	finalPauseMs   = 600  // the pause at the end
 
 	// Everything before the final pause takes between lengthMinMs and lengthMaxMs. But a very short playback is stretched at most by
 	// the factor stretchMax.

@@ -1,6 +1,7 @@
 package playback
 
 import (
+	"slices"
 	"sort"
 
 	"glassraft/core"
@@ -15,6 +16,8 @@ type Model struct {
 	highlight history.EventID
 
 	playedMs  float64
+	rests     []int   // the indexes of the keyframes at which the playback has yet to rest, in order
+	restedMs  float64 // how long it has rested at the first of them
 	readingMs float64 // remaining reading time, during which the playback is slow; see AllowReading
 	narrated  bool    // the viewer has read about the events before they happen
 }
@@ -38,7 +41,7 @@ func (p *Model) Active() bool { return len(p.keyframes) > 0 }
 // Ended reports whether the playback is over.
 func (p *Model) Ended() bool { return p.playedMs >= p.TotalMs() }
 
-// TotalMs returns the length of the playback.
+// TotalMs returns the length of the playback, without its rests.
 func (p *Model) TotalMs() float64 { return p.keyframes[len(p.keyframes)-1].atMs + finalPauseMs }
 
 // AllowReading gives the viewer time to read about the events. Meanwhile the playback moves very slowly, so that the picture
@@ -55,6 +58,30 @@ func (p *Model) Advance(ms float64) {
 		ms *= narratedSpeed
 	}
 	p.playedMs += slow*readingSpeed + ms
+	p.rest()
+}
+
+// RestAt makes the playback rest at some events. It ignores the last event, whose picture stays anyway.
+func (p *Model) RestAt(events []history.EventID) {
+	p.rests = nil
+	for i := 1; i < len(p.keyframes)-1; i++ {
+		if slices.Contains(events, p.keyframes[i].event) {
+			p.rests = append(p.rests, i)
+		}
+	}
+}
+
+// rest holds the playback at the next rest, once it has got there, until restMs have passed.
+func (p *Model) rest() {
+	if len(p.rests) == 0 {
+		return
+	}
+	atMs := p.keyframes[p.rests[0]].atMs
+	p.restedMs += max(p.playedMs-atMs, 0)
+	p.playedMs = min(p.playedMs, atMs)
+	if p.restedMs > restMs {
+		p.rests, p.restedMs = p.rests[1:], 0
+	}
 }
 
 // StartAt starts the playback at a time between two events. The page's clock already shows that time, and must not jump backwards.
@@ -65,11 +92,15 @@ func (p *Model) StartAt(at core.Time) {
 }
 
 // End goes to the end of the playback.
-func (p *Model) End() { p.playedMs, p.readingMs = p.TotalMs(), 0 }
+func (p *Model) End() { p.playedMs, p.readingMs, p.rests = p.TotalMs(), 0, nil }
 
 // next returns the index of the next keyframe.
 func (p *Model) next() int {
-	return sort.Search(len(p.keyframes), func(i int) bool { return p.keyframes[i].atMs > p.playedMs })
+	next := sort.Search(len(p.keyframes), func(i int) bool { return p.keyframes[i].atMs > p.playedMs })
+	if len(p.rests) > 0 { // Several keyframes can start at the time of a rest.
+		return min(next, p.rests[0]+1)
+	}
+	return next
 }
 
 // Event returns the last event that has happened.
@@ -85,7 +116,7 @@ func (p *Model) Highlight() history.EventID { return p.highlight }
 func (p *Model) Clock() core.Time {
 	next := p.next()
 	is := p.keyframes[next-1]
-	if next == len(p.keyframes) {
+	if next == len(p.keyframes) || p.playedMs == is.atMs {
 		return is.now
 	}
 	then := p.keyframes[next]

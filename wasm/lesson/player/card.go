@@ -1,41 +1,42 @@
 package player
 
 import (
-	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/card"
 )
 
-// CardScope says what the card of the current step is about. A step without events keeps the card of the one before.
+// CardScope says what the stops and the card of the current step are about. A step without events keeps those of the one before.
 func (p *Model) CardScope() card.Scope {
-	scope := card.Scope{Kind: card.OfStep, WithLogs: p.topics.Logs}
+	scope := card.Scope{Kind: card.OfStep, To: p.CursorEvent(), WithLogs: p.topics.Logs}
 	if p.IsBetweenSteps() {
 		scope.From = p.endEvent(p.CursorAtStep(p.Step()))
 		return scope
 	}
+	isChosen := false
 	for step := p.Step(); step > 0; step-- {
-		if chosen, has := p.chosenCard(step); has {
-			if chosen.Node == 0 { // card none
-				return card.Scope{}
-			}
-			scope.From, scope.Text = history.Start, ""
-			scope.Node, scope.Topic = chosen.Node, chosen.Kind
-			return scope
+		if chosen, has := p.CardCommand(step).Action.(script.Card); has && !isChosen {
+			isChosen = true
+			scope.Node, scope.Topic, scope.NoCard = chosen.Node, chosen.Kind, chosen.Node == 0
 		}
-		scope.From, scope.Text = p.endEvent(p.CursorAtStep(step-1)), p.results[p.steps[step-1]].outcome.Said
-		if scope.From != p.CursorEvent() && step > 1 { // The events before the first text only set the lesson up.
+		scope.From = p.endEvent(p.CursorAtStep(step - 1))
+		if scope.From != scope.To && step > 1 {
+			scope.Text = p.results[p.steps[step-1]].outcome.Said
 			return scope
 		}
 	}
-	return card.Scope{}
+	if scope.Node == 0 { // The events before the first text only set the lesson up.
+		return card.Scope{}
+	}
+	scope.From = scope.To
+	return scope
 }
 
-// chosenCard returns the command "card" below the text of a step; false if there is none.
-func (p *Model) chosenCard(step int) (script.Card, bool) {
+// CardCommand returns the line "card" below the text of a step; the zero value if there is none.
+func (p *Model) CardCommand(step int) script.Command {
 	for _, c := range p.file.Commands[p.steps[step-1]:p.CursorAtStep(step)] {
-		if chosen, is := c.Action.(script.Card); is {
-			return chosen, true
+		if _, is := c.Action.(script.Card); is {
+			return c
 		}
 	}
-	return script.Card{}, false
+	return script.Command{}
 }

@@ -93,9 +93,9 @@ func withLeader(action script.Action, f *view.Frame) script.Action {
 	return action
 }
 
-// CursorAtNextStop returns the cursor position at which the lesson next waits for the reader: before a move, or at the next step.
+// CursorAtNextWait returns the cursor position at which the lesson next waits for the reader: before a move, or at the next step.
 // A move that is due now is made on the way.
-func (p *Model) CursorAtNextStop() int {
+func (p *Model) CursorAtNextWait() int {
 	from, end := p.cursor, p.CursorAtNextStep()
 	if i, isDue := p.nextMove(); isDue {
 		from = i + 1

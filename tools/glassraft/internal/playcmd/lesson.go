@@ -28,16 +28,19 @@ func parseLesson(name, text string) (*script.File, error) {
 	return nil, scriptfile.ErrorIn(name, err)
 }
 
-// lintLessons prints the mistakes in lessons, for -lesson. It returns an error if there are any.
+// lintLessons prints the mistakes in lessons and the notes on them, for -lesson. It returns an error if there are any mistakes.
 func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*script.File) error {
 	found := 0
 	for i, name := range files {
-		list, err := lint(ctx, name, parsed[i])
+		list, notes, err := lint(ctx, name, parsed[i])
 		if err != nil {
 			return err
 		}
 		for _, fault := range list {
 			fmt.Fprintf(p.stderr, "%s: %s\n", name, fault)
+		}
+		for _, note := range notes {
+			fmt.Fprintf(p.stdout, "%s: %s\n", name, note)
 		}
 		found += len(list)
 	}
@@ -51,22 +54,22 @@ func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*
 	return err
 }
 
-// lint returns the mistakes in a lesson or a challenge. It fails only after an interrupt.
-func lint(ctx context.Context, name string, parsed *script.File) ([]string, error) {
+// lint returns the mistakes in a lesson or a challenge, and the notes on a lesson. It fails only after an interrupt.
+func lint(ctx context.Context, name string, parsed *script.File) ([]string, []string, error) {
 	if parsed.Interaction {
-		return []string{"line 1: " + script.WithoutVersion}, nil
+		return []string{"line 1: " + script.WithoutVersion}, nil, nil
 	}
-	var list []string
+	var list, notes []string
 	err := cli.RunInterruptibly(ctx, name, func() error {
 		if challenge.Is(parsed) {
 			list = lessons.LintChallenge(ctx, parsed, lintStatesMax)
 		} else {
-			list = lessons.Lint(parsed.Text())
+			list, notes = lessons.Lint(parsed.Text()), lessons.Notes(parsed.Text())
 		}
 		return nil
 	})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return list, nil
+	return list, notes, nil
 }

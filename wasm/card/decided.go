@@ -1,0 +1,46 @@
+package card
+
+import (
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/view"
+)
+
+// decided is a decision and its event. The zero value stands for no decision.
+type decided struct {
+	*view.Decision
+	event history.EventID
+	after standing // of the node that decided
+}
+
+// standing is what the picture shows of a node, as far as a card could seem to contradict it.
+type standing struct {
+	up     bool
+	role   string
+	term   core.Term
+	vote   core.NodeID
+	last   core.LogID
+	voters [2]int // the lengths of both lists
+}
+
+// decideCurrent returns the decision of a history's current event, given the frames around it.
+func decideCurrent(h *history.History, before, after *view.Frame) decided {
+	d := view.Decide(h.Event(h.At()), h.Effects(), before, after)
+	if d == nil {
+		return decided{}
+	}
+	return decided{d, h.At(), standingOf(&after.Nodes[d.Node-1])}
+}
+
+func standingOf(n *view.Node) standing {
+	return standing{n.Up, n.Role, n.Term, n.Vote, n.Log.Last(), [2]int{len(n.Membership.Voters), len(n.Membership.Outgoing)}}
+}
+
+// standsIn reports whether there is a decision, and a frame shows its node as the decision left it.
+func (d decided) standsIn(f *view.Frame) bool {
+	if d.Decision == nil {
+		return false
+	}
+	n, exists := f.Node(d.Node)
+	return exists && standingOf(n) == d.after
+}

@@ -1,0 +1,236 @@
+package card
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/story"
+	"glassraft/core/view"
+)
+
+// StopsMax limits the stops of a step or a move.
+const StopsMax = 5
+
+// Stop is a moment of a step or a move: a story item or a decision. The last stop also stands for the events after it.
+type Stop struct {
+	Label say.Text
+	Term  core.Term // gives it its colour; 0 for what is done to the cluster
+	Event history.EventID
+
+	card  decided
+	nodes []core.NodeID // the nodes that Label names, if it tells of decisions
+	rank  rank
+}
+
+// HasChosenCard reports whether the card of the step or the move belongs to this stop.
+func (s Stop) HasChosenCard() bool { return s.rank == rankChosen }
+
+// rank says which stops stay if there are too many.
+type rank uint8
+
+const (
+	rankPending  rank = iota // a count that isn't complete
+	rankUsual                // a node agrees
+	rankNotable              // a story item, a refusal or a deletion
+	rankElection             // an election is won or lost
+	rankBroken               // a guarantee is broken
+	rankChosen               // the card of the step or the move
+)
+
+// Stretch holds the stops and the card of a step or a move. It is immutable.
+type Stretch struct {
+	Stops []Stop // the oldest first
+
+	decisions []decided   // the oldest first
+	chosen    decided     // the card that the scope chooses
+	end       *view.Frame // the cluster after the last event
+}
+
+// Find returns the stretch of a scope. It moves the history, and moves it back. The frames that it captures share what they can with
+// previous, which may be nil.
+func Find(h *history.History, scope Scope, previous *view.Frame) (Stretch, error) {
+	at := h.At()
+	if err := h.Seek(scope.To); err != nil {
+		return Stretch{}, err
+	}
+	end := view.CaptureAfter(previous, h.Cluster())
+	decisions, err := collect(h, scope, end)
+	if err != nil {
+		return Stretch{}, err
+	}
+	return newStretch(h, scope, decisions, end), h.Seek(at)
+}
+
+// IsCardPast reports whether the chosen card's node has changed by the end, so that only its stop shows the card.
+func (s *Stretch) IsCardPast() bool { return s.chosen.Decision != nil && !s.chosen.standsIn(s.end) }
+
+func newStretch(h *history.History, scope Scope, decisions []decided, end *view.Frame) Stretch {
+	s := Stretch{decisions: decisions, end: end}
+	if !scope.NoCard {
+		s.chosen = choose(decisions, scope, end)
+	}
+	skipped := scope.eventsBefore(h)
+	stops := s.decisionStops(h, scope, skipped)
+	stops = addStory(stops, h, scope.To, skipped)
+	stops = s.mergeAlike(withoutRepetitions(stops))
+	s.Stops = trim(s.withEnd(stops, h, scope.To))
+	return s
+}
+
+// decisionStops returns a stop for each decision that is news, and for the chosen one.
+func (s *Stretch) decisionStops(h *history.History, scope Scope, skipped int) (stops []Stop) {
+	for i, d := range s.decisions {
+		isSettledLater := d.Outcome == view.NotYet && slices.ContainsFunc(s.decisions[i+1:], func(later decided) bool {
+			return later.Node == d.Node && later.Kind == d.Kind
+		})
+		stop := Stop{Label: labelOf(d.Decision), Term: d.after.term, Event: d.event, card: d, nodes: []core.NodeID{d.Node}, rank: rankOf(d)}
+		switch {
+		case d == s.chosen:
+			stop.rank = rankChosen
+		case h.Depth(d.event) <= skipped, !scope.isNews(d), isSettledLater:
+			continue
+		}
+		stops = append(stops, stop)
+	}
+	return stops
+}
+
+// labelOf returns the title of a decision's card, except for a candidate that has only counted its own vote.
+func labelOf(d *view.Decision) say.Text {
+	if t := d.Decider().Tally; d.Kind == view.DecideElection && d.Outcome == view.NotYet {
+		if len(t.Refused) == 0 && slices.Equal(t.Counted, []core.NodeID{d.Node}) {
+			return say.Fill("{node} asks for votes in term {term}", d.Node, d.Term)
+		}
+	}
+	return Title(d)
+}
+
+func rankOf(d decided) rank {
+	switch {
+	case d.Outcome == view.NotYet:
+		return rankPending
+	case d.Kind == view.DecideElection:
+		return rankElection
+	case d.Outcome == view.Failed, d.Deleted > 0:
+		return rankNotable
+	}
+	return rankUsual
+}
+
+// addStory adds the story's items after some events, and sorts the stops. An event has one stop, so its items and its decision share it.
+func addStory(stops []Stop, h *history.History, to history.EventID, skipped int) []Stop {
+	told := h.Story(to)
+	items := map[int]story.Item{} // by their last event, before which their text may be false
+	for i := range told.Len() {
+		if item := told.Item(i); item.LastEvent > skipped && !items[item.LastEvent].Broken {
+			items[item.LastEvent] = item
+		}
+	}
+	for id := to; h.Depth(id) > skipped; id = h.Parent(id) {
+		item, has := items[h.Depth(id)]
+		if !has {
+			continue
+		}
+		stop := storyStop(item, id, h.Mark(id))
+		switch i := slices.IndexFunc(stops, func(s Stop) bool { return s.Event == id }); {
+		case i < 0:
+			stops = append(stops, stop)
+		case item.Broken:
+			stops[i].Label, stops[i].nodes, stops[i].rank = stop.Label, nil, max(stops[i].rank, stop.rank)
+		default:
+			stops[i].rank = max(stops[i].rank, stop.rank)
+		}
+	}
+	slices.SortFunc(stops, func(a, b Stop) int { return cmp.Compare(h.Depth(a.Event), h.Depth(b.Event)) })
+	return stops
+}
+
+func storyStop(item story.Item, event history.EventID, mark history.Mark) Stop {
+	stop := Stop{Label: item.Text, Term: TermOf(item, mark), Event: event, rank: rankNotable}
+	switch {
+	case item.Broken:
+		stop.rank = rankBroken
+	case mark.Milestones.Has(history.BecameLeader), mark.Milestones.Has(history.VotesSplit):
+		stop.rank = rankElection
+	}
+	return stop
+}
+
+// TermOf returns the term whose colour a story item has, given the mark of its event. It is 0 for what is done to the cluster.
+func TermOf(item story.Item, mark history.Mark) core.Term {
+	if item.Deed != "" {
+		return 0
+	}
+	return cmp.Or(item.Term, mark.Term)
+}
+
+// withoutRepetitions drops each stop that the next one repeats, unless it has the chosen card.
+func withoutRepetitions(stops []Stop) (kept []Stop) {
+	for i, stop := range stops {
+		isRepeated := i+1 < len(stops) && stops[i+1].Label == stop.Label
+		if !isRepeated || stop.HasChosenCard() {
+			kept = append(kept, stop)
+		}
+	}
+	return kept
+}
+
+// mergeAlike joins neighbouring stops at which different nodes decide the same, such as "S2 and S3 vote for S1".
+func (s *Stretch) mergeAlike(stops []Stop) (merged []Stop) {
+	for _, stop := range stops {
+		if len(merged) == 0 || !s.canMerge(merged[len(merged)-1], stop) {
+			merged = append(merged, stop)
+			continue
+		}
+		first := &merged[len(merged)-1]
+		first.nodes = append(first.nodes, stop.card.Node)
+		var names []string
+		for _, id := range slices.Sorted(slices.Values(first.nodes)) {
+			names = append(names, id.String())
+		}
+		first.Label = DeedOf(stop.card.Decision)(len(names), say.List(names))
+		first.Event, first.rank = stop.Event, max(first.rank, stop.rank)
+		if first.card != s.chosen {
+			first.card = stop.card
+		}
+	}
+	return merged
+}
+
+func (s *Stretch) canMerge(first, next Stop) bool {
+	if first.nodes == nil || next.nodes == nil || slices.Contains(first.nodes, next.card.Node) {
+		return false
+	}
+	needsItsEvent := first.card == s.chosen && s.IsCardPast()
+	isSameDeed := DeedOf(first.card.Decision)(1, "") == DeedOf(next.card.Decision)(1, "")
+	return isSameDeed && first.Term == next.Term && !needsItsEvent
+}
+
+// withEnd adds a stop for the end if the last one can't stand for it, because its card would be false there.
+func (s *Stretch) withEnd(stops []Stop, h *history.History, to history.EventID) []Stop {
+	if len(stops) == 0 {
+		return nil
+	}
+	last := stops[len(stops)-1]
+	if last.card.Decision == nil || last.card.standsIn(s.end) {
+		return stops
+	}
+	// Translators: names the last moment of a lesson's step or of a move, after the moments that have names of their own.
+	end := Stop{Label: say.Text("Afterwards"), Event: to}
+	if ms := int64((h.Time(to) - h.Time(last.Event)) / core.Millisecond); ms > 0 {
+		end.Label = say.Fill("{time} ms later", ms)
+	}
+	return append(stops, end)
+}
+
+// trim drops stops until StopsMax are left: those of the lowest rank first, and of these the oldest. The last stop always stays.
+func trim(stops []Stop) []Stop {
+	for len(stops) > StopsMax {
+		lowest := slices.MinFunc(stops[:len(stops)-1], func(a, b Stop) int { return cmp.Compare(a.rank, b.rank) })
+		stops = slices.DeleteFunc(stops, func(s Stop) bool { return s.Event == lowest.Event })
+	}
+	return stops
+}

@@ -1,0 +1,179 @@
+package card_test
+
+import (
+	"slices"
+	"strconv"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/web"
+)
+
+// election is a lesson whose second step has an election and a crash.
+const election = `glassraft 1
+add-nodes 3 voters=(1,2,3)
+say Nobody leads.
+campaign 1
+stabilize
+crash 3
+say S1 has won.
+restart 3
+say The end.
+`
+
+var electionStops = []string{"S1 was told to campaign", "S2 and S3 vote for S1", "S1 wins term 1", "S3 crashed"}
+
+func labelsOf(m *app.Model) (labels []string) {
+	stops, _ := m.Cards.Stops()
+	for _, stop := range stops {
+		labels = append(labels, stop.Label)
+	}
+	return labels
+}
+
+func goToStop(t *testing.T, m *app.Model, index int) {
+	pagetest.Act(t, m, action.GoToStop, strconv.Itoa(index))
+}
+
+// titlesAtStops visits each stop, and returns the titles of the cards. It ends at the last stop.
+func titlesAtStops(t *testing.T, m *app.Model) (titles []string) {
+	for i := range labelsOf(m) {
+		goToStop(t, m, i)
+		titles = append(titles, titleOf(m))
+	}
+	return titles
+}
+
+func afterElection(t *testing.T) *app.Model {
+	m := pagetest.Opened(t, election)
+	m.Appearance.ReducedMotion = true
+	require.Empty(t, labelsOf(m), "the events before the first text have no stops")
+	pagetest.Act(t, m, action.LessonContinue, "")
+	return m
+}
+
+func TestAStopMovesThePictureButNotTheLesson(t *testing.T) {
+	t.Parallel()
+	m := afterElection(t)
+	end, explanation := m.Session.Frame.Event, m.Session.Explanation
+	require.Equal(t, electionStops, labelsOf(m))
+	require.Equal(t, []string{"", "S3 votes for S1", "S1 wins term 1", "S1 wins term 1"}, titlesAtStops(t, m))
+	require.Equal(t, end, m.Session.Frame.Event)
+	require.Equal(t, explanation, m.Session.Explanation)
+
+	goToStop(t, m, 1)
+	require.False(t, pagetest.HasLeader(m.Session.Frame))
+	require.Equal(t, electionStops, labelsOf(m))
+	require.Equal(t, 2, m.Lessons.Player().Step())
+	require.False(t, m.Lessons.Player().AwayFromCursor())
+	require.ErrorIs(t, m.Update(app.Act{ID: action.GoToStop, Arg: "4"}), action.ErrGone)
+}
+
+func TestContinueAndBackWorkFromAStop(t *testing.T) {
+	t.Parallel()
+	for id, step := range map[action.ID]int{action.LessonContinue: 3, action.LessonNext: 3, action.LessonBack: 1} {
+		direct, m := afterElection(t), afterElection(t)
+		goToStop(t, m, 0)
+		pagetest.Act(t, m, id, "")
+		pagetest.Act(t, direct, id, "")
+		require.Equal(t, step, m.Lessons.Player().Step(), id)
+		require.Equal(t, direct.Session.Frame, m.Session.Frame, id)
+		require.False(t, m.Session.IsVisiting(), id)
+	}
+}
+
+func TestPlayingRestsAtEachStopWithItsCard(t *testing.T) {
+	t.Parallel()
+	const frameMs = 50
+	play := func(id action.ID) (msAtStop []int, titles []string) {
+		m := pagetest.Opened(t, election)
+		m.Appearance.ReducedMotion = false
+		pagetest.Act(t, m, id, "")
+		msAtStop, titles = make([]int, len(electionStops)), make([]string, len(electionStops))
+		for m.Session.Playing {
+			stops, current := m.Cards.Stops()
+			require.Len(t, stops, current+1, "future stops are hidden")
+			if current >= 0 && stops[current].Event == m.Session.History().At() {
+				msAtStop[current] += frameMs
+				titles[current] = titleOf(m)
+			}
+			pagetest.Animate(t, m, frameMs)
+		}
+		require.Equal(t, electionStops, labelsOf(m))
+		return msAtStop[:3], titles[:3]
+	}
+	rests, titles := play(action.LessonContinue)
+	require.GreaterOrEqual(t, slices.Min(rests), 1000)
+	require.Equal(t, []string{"", "S3 votes for S1", "S1 wins term 1"}, titles)
+	rests, _ = play(action.LessonNext)
+	require.Less(t, slices.Max(rests), 1000, "the API doesn't rest")
+}
+
+func TestAClickOnAStopEndsThePlayback(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, election)
+	m.Appearance.ReducedMotion = false
+	pagetest.Act(t, m, action.LessonContinue, "")
+	for len(labelsOf(m)) < 2 {
+		pagetest.Animate(t, m, 50)
+	}
+	goToStop(t, m, 0)
+	_, current := m.Cards.Stops()
+	require.Equal(t, []any{0, 2, false}, []any{current, m.Lessons.Player().Step(), m.Session.Playing})
+}
+
+func TestACardWhoseNodeHasChangedIsOnlyAtItsStop(t *testing.T) {
+	t.Parallel()
+	m := secondStep(t, "say Both refuse.\ncampaign 2\nsay S2 has refused.\ncard 2 vote\n")
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, []string{"S2 refuses to vote for S3", "S2 was told to campaign"}, labelsOf(m))
+	require.Equal(t, []string{"S2 refuses to vote for S3", ""}, titlesAtStops(t, m))
+}
+
+func TestManyStopsGiveWayToElections(t *testing.T) {
+	t.Parallel()
+	m := secondStep(t, "say Both refuse.\nheal\ncampaign 1\nstabilize\ncampaign 2\nstabilize\ncampaign 3\nstabilize\ncrash 1\nsay Done.\n")
+	pagetest.Act(t, m, action.LessonNext, "")
+	labels := labelsOf(m)
+	require.Len(t, labels, card.StopsMax)
+	require.Subset(t, labels, []string{"S1 wins term 3", "S2 wins term 4", "S3 wins term 5"})
+	require.Equal(t, "S1 crashed", labels[card.StopsMax-1])
+}
+
+func TestAMoveHasStopsAndTheNextMoveIsMadeInThePresent(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nchallenge Let S2 lead.\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\n" +
+		"reach S2 leads | leader = S2\nallow stabilize\nallow campaign 2\nbudget 5\n"
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Load(text))
+	pagetest.MakeMoves(t, m, "stabilize")
+	require.Equal(t, []string{"S2 and S3 vote for S1", "S1 wins term 1"}, labelsOf(m))
+	goToStop(t, m, 0)
+	require.False(t, pagetest.HasLeader(m.Session.Frame))
+	require.Equal(t, 1, m.Challenges.Attempt().Count)
+	pagetest.MakeMoves(t, m, "campaign 2")
+	require.EqualValues(t, 2, m.Session.Frame.Nodes[1].Term)
+}
+
+func TestEveryCardOfTheCourseCanBeReached(t *testing.T) {
+	t.Parallel()
+	for _, lesson := range pagetest.Sample(web.Lessons()) {
+		m := pagetest.Page(t, 3)
+		m.Appearance.ReducedMotion = true
+		pagetest.Act(t, m, action.OpenLesson, lesson.Name)
+		for p := m.Lessons.Player(); p.Cursor() < p.Len(); {
+			pagetest.Act(t, m, action.LessonNext, "")
+			titles := titlesAtStops(t, m)
+			require.LessOrEqual(t, len(titles), card.StopsMax)
+			if node := p.CardScope().Node; node != 0 {
+				isOfNode := func(title string) bool { return len(title) > 2 && title[:2] == node.String() }
+				require.True(t, slices.ContainsFunc(titles, isOfNode), "%s, step %d", lesson.Name, p.Step())
+			}
+		}
+	}
+}
