@@ -36,6 +36,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		return // the browser handles the keys in a dialog
 	case tag == "SELECT", tag == "INPUT" && (isHorizontalArrow(name) || name == "Home" || name == "End"):
 		return // sliders and selects have keys of their own
+	case target.GetAttribute("role") == "slider" && sliderKeys[name] != "":
+		msg = app.Act{ID: action.ID(target.GetAttribute("data-slide")), Arg: sliderKeys[name]}
 	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
 		return // the browser turns these into clicks
 	case isHorizontalArrow(name) && scrollsWithArrows(target):
@@ -53,6 +55,18 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	}
 	e.PreventDefault()
 	p.update(msg)
+}
+
+// sliderKeys says by how many steps each key moves a slider that is drawn in a picture.
+var sliderKeys = map[string]string{
+	"ArrowLeft":  "-1",
+	"ArrowDown":  "-1",
+	"ArrowRight": "1",
+	"ArrowUp":    "1",
+	"PageDown":   "-10",
+	"PageUp":     "10",
+	"Home":       "-1000000",
+	"End":        "1000000",
 }
 
 // keyName returns the name of a key for app.Key, or "" if the key is left to the browser.

@@ -2,7 +2,6 @@ package e2e_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -32,7 +31,7 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 		require.Equal(t, "colour", n.Values[0].Key)
 		require.Equal(t, "blue", n.Values[0].Value)
 		p.requireEntry(n.ID, 2, "applied")
-		require.Equal(t, "colour=blue", strings.ReplaceAll(p.text(fmt.Sprintf("log.%d.values", n.ID)), "\n", ""))
+		require.Equal(t, []string{"colour=blue"}, p.texts(testID(fmt.Sprintf("log.%d.values", n.ID))+" text"))
 	}
 
 	p.clickNode(first.ID)
@@ -69,7 +68,7 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	require.False(t, p.exists(fmt.Sprintf("log.%d.snapshot", lagging)))
 	p.pressUntil(func(f frame) bool { return f.Nodes[lagging-1].Log.Snapshot.ID.Index >= last })
 	require.Contains(t, p.text(fmt.Sprintf("log.%d.snapshot", lagging)), "Snapshot")
-	require.Equal(t, "colour=blue\nk0=0\nk1=1\nk2=2", p.attribute(fmt.Sprintf("log.%d.values", lagging), "title"))
+	require.Equal(t, "colour=blue, k0=0, k1=1, k2=2", p.attribute(fmt.Sprintf("log.%d.values", lagging), "aria-label"))
 	require.Empty(t, p.frame().Violations)
 	require.Contains(t, p.text("safety"), "hold")
 

@@ -43,7 +43,7 @@ func TestSlowHostileTextStaysText(t *testing.T) {
 		leader := p.leader()
 		require.Equal(t, hostile, leader.Log.Entries[1].Text)
 		cell := "log." + strconv.Itoa(int(leader.ID)) + ".2"
-		require.Contains(t, p.attribute(cell, "title"), hostile)
+		require.Contains(t, p.attribute(cell, "aria-label"), hostile)
 		p.clickNode(leader.ID)
 		require.Equal(t, count, evaluate[int](p, `document.querySelectorAll("img, script, iframe, svg:not(.line-icon)").length`))
 		require.Zero(t, evaluate[int](p, `document.querySelectorAll("[onerror], [onload], [srcdoc]").length`))

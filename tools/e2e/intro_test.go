@@ -29,7 +29,7 @@ func (p *page) stepIntroUntil(button string) {
 func TestIntroOnTheFirstVisit(t *testing.T) {
 	t.Parallel()
 	p := startPage(t, viewport(1280, 720), frameClock(80))
-	hidden := []string{testID("menu.Run"), testID("logs"), testID("strip"), testID("play") + ".primary"}
+	hidden := []string{testID("menu.Run"), testID("strip"), testID("play") + ".primary"}
 	said := p.text("lesson-say")
 	require.Contains(t, said, "Five nodes")
 	for _, part := range hidden {
@@ -48,7 +48,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	require.Contains(t, p.text("lesson-say"), "It's S2")
 	require.Empty(t, evaluate[[]string](p, crampedButtons))
 	p.clickOnly(testID("tour-leave"))
-	p.WaitUntil(t, query(testID("logs"))+".checkVisibility()")
+	p.WaitUntil(t, query(testID("strip"))+".checkVisibility()")
 	for _, part := range []string{testID("menu.Run"), testID("strip"), testID("play") + ".primary"} {
 		require.True(t, p.visible(part), part)
 	}
@@ -98,7 +98,7 @@ func TestSlowIntroIsPausedAndSkipped(t *testing.T) {
 			p.waitText("minute-play", "Pause")
 			p.WaitUntil(t, stage+" !== "+quoted(t, still))
 			by.skip(p)
-			p.WaitUntil(t, query(testID("logs"))+"?.checkVisibility()")
+			p.WaitUntil(t, query(testID("strip"))+"?.checkVisibility()")
 			require.False(t, p.exists("tour-leave"))
 		})
 	}

@@ -28,7 +28,7 @@ func TestSlowTabReachesEverything(t *testing.T) {
 	}
 	for _, id := range []string{
 		"back", "play", "next", "speed", "timeline-lanes", "menu.Cluster", "share", "help", "node.1", "node.2", "node.3", "message", "request",
-		"logs-region", "log.index.1", "tab.story", "tab.inspector", "scrub",
+		"client", "log.index.1", "tab.story", "tab.inspector", "scrub",
 	} {
 		require.Contains(t, reached, id)
 	}

@@ -62,7 +62,7 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	const clashes = `(() => {
-		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .node-tag text, .band-caption text, .client text")]
+		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .node-tag text, .band-caption text, .log text")]
 			.filter((e) => e.textContent.trim() !== "").map((e) => [e.textContent, ` + shapeOf + `(e)]);
 		return words.flatMap(([a, p], i) => words.slice(0, i)
 			.filter(([, q]) => p.left < q.right - 1 && q.left < p.right - 1 && p.top < q.bottom - 4 && q.top < p.bottom - 4).map(([b]) => a + " | " + b));
@@ -132,7 +132,7 @@ func TestSlowButtonsStayWhereTheyAre(t *testing.T) {
 func TestSlowNothingMovesBetweenSteps(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
-	const places = `[...document.querySelectorAll(".node .body, .log tbody th, .log .index:nth-child(1 of .index)")].map((e) => {
+	const places = `[...document.querySelectorAll(".node .body, .log [role=rowheader] .hit, .log .rule")].map((e) => {
 		const { x, y, width } = ` + shapeOf + `(e);
 		return [x, y, width].map(Math.round).join(" ");
 	})`

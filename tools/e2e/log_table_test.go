@@ -11,23 +11,19 @@ import (
 	"glassraft/core"
 )
 
-// visibleCells counts the columns and rows of the logs that are completely visible, and lists texts that are cut off. The
-// browser rounds the sizes, so a difference of one pixel means nothing.
+// visibleCells counts the columns and rows of the table that are completely visible, and lists texts that are cut off or leave their
+// box or their tray.
 const visibleCells = `(() => {
-	const frame = document.querySelector('[data-testid="logs-region"]').getBoundingClientRect();
-	const whole = (e) => { const b = e.getBoundingClientRect(); return b.top >= frame.top && b.bottom <= frame.bottom + 0.5 && b.left >= frame.left && b.right <= frame.right; };
-	const leavesItsBox = (e) => {
-		const words = document.createRange();
-		words.selectNodeContents(e);
-		const [inner, outer] = [words.getBoundingClientRect(), e.closest(".box").getBoundingClientRect()];
-		return inner.left < outer.left - 1 || inner.right > outer.right + 1 || words.getClientRects().length > 1;
+	const inside = (e, around) => {
+		const [inner, outer] = [e.getBoundingClientRect(), around.getBoundingClientRect()];
+		return inner.left >= outer.left - 1 && inner.right <= outer.right + 1 && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
 	};
-	const isCut = (e) => e.checkVisibility() && getComputedStyle(e).position !== "absolute" && e.clientWidth > 0 &&
-		(e.scrollWidth > e.clientWidth + 1 || e.matches(".box > *") && leavesItsBox(e));
+	const whole = (e) => inside(e, document.querySelector(".stage"));
+	const isCut = (e) => e.textContent.endsWith("…") || !inside(e, e.parentElement.querySelector("rect"));
 	return {
 		Columns: [...document.querySelectorAll(".log .index")].filter(whole).length,
-		Rows: [...document.querySelectorAll(".log tbody tr")].filter(whole).length,
-		Cut: [...document.querySelectorAll(".log :is(.label, .term, .standing, .what, .index button)")].filter(isCut).map((e) => e.textContent),
+		Rows: [...document.querySelectorAll(".log > [role=row]:not(.heads, .replies)")].filter(whole).length,
+		Cut: [...document.querySelectorAll(".log :is(.write, .session, .pair)")].filter(isCut).map((e) => e.textContent),
 	};
 })()`
 
@@ -47,17 +43,21 @@ func TestSlowLogsPan(t *testing.T) {
 	newest := "log.1." + strconv.Itoa(int(last))
 	require.True(t, p.exists(newest), "the logs follow the newest entries")
 	require.False(t, p.exists("log.1.5"))
-	require.Less(t, evaluate[int](p, `document.querySelectorAll('[data-root="logs.body"] td').length`), 150, "only visible entries are drawn")
+	require.Less(t, evaluate[int](p, `document.querySelectorAll(".log [role=cell]").length`), 150, "only visible entries are drawn")
 	p.focus(testID("log-pan"))
 	p.key(kb.Home)
 	require.True(t, p.exists("log.1.1"))
 	require.False(t, p.exists(newest))
-	region := p.box(testID("logs-region")).at(0.5, 0.3)
+	region := p.box(testID("logs")).at(0.5, 0.3)
 	head := func() string { return p.text("logs") }
 	was := head()
 	p.wheel(region, 100, 0)
 	require.NotEqual(t, was, head(), "the wheel scrolls the columns")
 	require.True(t, strings.Contains(p.attribute("log-pan", "aria-valuetext"), "of 202"))
+	end := p.box(testID("log-pan")).at(0.999, 0.5)
+	p.Click(t, end.X, end.Y)
+	p.waitForFrames(2)
+	require.True(t, p.exists(newest), "a click moves the slider")
 }
 
 func TestSlowManyKeysPushNoLogOutOfSight(t *testing.T) {

@@ -97,15 +97,14 @@ func TestPicturesHaveTheirPartsInPlace(t *testing.T) {
 			return [...svg.children];
 		};
 		const showPage = (css, html = "") => show(
-			"<style>.logs { top: 200px; width: 200px; height: 100px } .log { left: 0; top: 0; width: 100%; height: 40px; background: blue }" + css + "</style>" +
-			'<svg data-root="stage"><rect x="10" y="30" width="100" height="50"/></svg><div class="logs"><div class="log"></div><p hidden></p></div>' + html);
-		// layout logs the size of the handout and the places of the stage and the logs.
+			"<style>" + css + '</style><svg data-root="stage"><rect x="10" y="30" width="100" height="50"/></svg>' + html);
+		// layout logs the size of the handout and the place of the stage.
 		const layout = async () => log(...(await draw("handout")).slice(1).map((part) => part.getAttribute("transform")));
 		const caption = async (html) => {
 			showPage("", '<div class="say">' + html + "</div>");
-			return (await draw("handout")).slice(3);
+			return (await draw("handout")).slice(2);
 		};
-		const lightLogs = "body:not([data-tab=logs]) .logs { display: none } svg { background: #000; transition: background 99s } [data-theme=light] svg { background: #eee }";`, []moduleTest{
+		const themed = "svg { background: #000; transition: background 99s } [data-theme=light] svg { background: #eee }";`, []moduleTest{
 		{"a region", `show('<svg data-root="a" style="background: red"></svg>'); logShapes(await draw("a"))`, "40 30 0 0 40 30 | rect x=0 y=0 width=40 height=30 fill=rgb(255,0,0)"},
 		{"a region with a view box", `show('<svg data-root="a" viewBox="1 2 80 60"><rect/></svg>'); logShapes(await draw("a"))`,
 			"40 30 1 2 80 60 | rect x=1 y=2 width=80 height=60 fill=rgb(255,255,255) | rect fill=rgb(0,0,0)"},
@@ -116,34 +115,29 @@ func TestPicturesHaveTheirPartsInPlace(t *testing.T) {
 			log(blob.type, image.width, image.height, ...[[0, 0], [38, 28], [42, 32], [79, 59]].map((at) => context.getImageData(...at, 1, 1).data.join()))`,
 			"image/png 80 60 255,0,0,255 255,0,0,255 0,0,255,255 0,0,255,255"},
 		{"a handout", `showPage(""); logShapes(await draw("handout")); log(document.body.dataset)`,
-			"480 160 0 0 480 160 | rect x=0 y=0 width=480 height=160 fill=rgb(255,255,255) | g transform=translate(180 -10) (rect x=10 y=30 width=100 height=50 fill=rgb(0,0,0)) | " +
-				"g transform=translate(140 90) (rect x=0 y=0 width=200 height=40 rx=0 fill=rgb(0,0,255)) | {}"},
-		{"a wide stage", `showPage(""); $("rect").setAttribute("width", 600); await layout()`, "640 160 0 0 640 160 | translate(10 -10) translate(220 90)"},
-		{"wide logs that are zoomed", `showPage(".logs { width: 600px; transform: scale(0.5) }"); logShapes((await draw("handout")).slice(2))`,
-			"600 160 0 0 600 160 | g transform=translate(0 90) (rect x=0 y=0 width=600 height=40 rx=0 fill=rgb(0,0,255))"},
-		{"logs that overflow", `showPage(".log { height: 300px }"); await layout()`, "480 220 0 0 480 220 | translate(180 -10) translate(140 90)"},
-		{"a table without a width", `showPage(".log { width: 0 }"); await layout()`, "480 160 0 0 480 160 | translate(180 -10) translate(140 90)"},
+			"480 110 0 0 480 110 | rect x=0 y=0 width=480 height=110 fill=rgb(255,255,255) | g transform=translate(180 -10) (rect x=10 y=30 width=100 height=50 fill=rgb(0,0,0)) | {}"},
+		{"a wide stage", `showPage(""); $("rect").setAttribute("width", 600); await layout()`, "640 110 0 0 640 110 | translate(10 -10)"},
 		{"a sentence, a question and an answer", `logShapes(await caption(
 			'<div class="said"><p>a \n b</p><p class="hint">x</p><p class="ending">y</p><p class="question">c</p></div><div class="answers"><button>d</button></div>'))`,
-			"480 238 0 0 480 238 | text x=20 y=162 font-size=16px font-weight=400 fill=rgb(0,0,17) 'a b' | text x=20 y=188 font-size=16px font-weight=600 fill=rgb(0,0,17) 'c' | " +
-				"circle cx=25 cy=208.5 r=4.5 fill=none stroke=rgb(0,0,17) | text x=38 y=214 font-size=16px font-weight=400 fill=rgb(0,0,17) 'd'"},
+			"480 188 0 0 480 188 | text x=20 y=112 font-size=16px font-weight=400 fill=rgb(0,0,17) 'a b' | text x=20 y=138 font-size=16px font-weight=600 fill=rgb(0,0,17) 'c' | " +
+				"circle cx=25 cy=158.5 r=4.5 fill=none stroke=rgb(0,0,17) | text x=38 y=164 font-size=16px font-weight=400 fill=rgb(0,0,17) 'd'"},
 		{"lines that fit the width", `
 			const words = (...lengths) => lengths.map((n) => "a".repeat(n)).join(" ");
 			const parts = await caption('<div class="said"><p>' + words(60, 53, 1, 54, 1) + '</p><p class="question">' + words(25, 1, 1) +
 				'</p></div><div class="answers"><button>' + words(50, 1, 51, 1) + "</button></div>");
 			log(...parts.map((part) => (part.getAttribute("y") ?? part.getAttribute("cy")) + ":" + part.textContent.length))`,
-			"480 370 0 0 480 370 | 162:60 184:55 206:54 228:1 254:27 276:1 296.5:0 302:52 324:51 346:1"},
+			"480 320 0 0 480 320 | 112:60 134:55 156:54 178:1 204:27 226:1 246.5:0 252:52 274:51 296:1"},
 		{"the printed look comes and goes at once", `
-			Object.assign(document.body.dataset, { theme: "dark", tab: "stage" });
-			showPage(lightLogs);
+			Object.assign(document.body.dataset, { theme: "dark" });
+			showPage(themed);
 			$("svg").getBoundingClientRect();
-			log((await draw("handout"))[0].getAttribute("fill"), document.body.dataset.theme, document.body.dataset.tab, getComputedStyle($("svg")).backgroundColor)`,
-			"480 160 0 0 480 160 | rgb(238,238,238) dark stage rgb(0, 0, 0)"},
-		{"visible logs need no tab, and animations go on", `
-			showPage("[data-tab=logs] svg { display: none }");
-			const animation = $(".log").animate({ color: "red" }, 1e6);
+			log((await draw("handout"))[0].getAttribute("fill"), document.body.dataset.theme, getComputedStyle($("svg")).backgroundColor)`,
+			"480 110 0 0 480 110 | rgb(238,238,238) dark rgb(0, 0, 0)"},
+		{"animations go on", `
+			showPage("");
+			const animation = $("svg").animate({ color: "red" }, 1e6);
 			await layout();
-			log(animation.playState)`, "480 160 0 0 480 160 | translate(180 -10) translate(140 90) | running"},
-		{"the look is restored after a failure", `showPage(lightLogs); $("svg").remove(); await draw("handout").catch(() => log("failed", document.body.dataset))`, "failed {}"},
+			log(animation.playState)`, "480 110 0 0 480 110 | translate(180 -10) | running"},
+		{"the look is restored after a failure", `showPage(themed); $("svg").remove(); await draw("handout").catch(() => log("failed", document.body.dataset))`, "failed {}"},
 	})
 }

@@ -15,20 +15,19 @@ const tooSmall = `[...document.querySelectorAll("button, input")].map((b) => [b,
 	.filter(([, box]) => box.width > 0 && (box.height < 44 || box.width < 44))
 	.map(([b, box]) => b.dataset.testid + " " + box.width + " x " + box.height)`
 
-// smallControls is JavaScript for the visible buttons and fields that are less than 44 px high or wide. It leaves out the
-// column headers of the logs, which are as wide as their columns.
+// smallControls is JavaScript for the visible buttons and fields that are less than 44 px high or wide.
 const smallControls = `[...document.querySelectorAll("button, input, select")].map((b) => [b, b.getBoundingClientRect()])
-	.filter(([b, box]) => box.width > 0 && !b.matches(".log .index button") && (box.height < 44 || box.width < 44))
+	.filter(([b, box]) => box.width > 0 && (box.height < 44 || box.width < 44))
 	.map(([b, box]) => b.dataset.testid + " " + box.width + " x " + box.height)`
 
 // longWord has no point where a line can break.
 const longWord = "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyz"
 
-const tabsOfPhone = "story why logs next inspector timeline"
+const tabsOfPhone = "story why next inspector timeline"
 
 // panelOf has the panel that each tab shows on a phone.
 var panelOf = map[string]string{
-	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "logs": ".panel.logs", "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
+	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
 }
 
 func openPhone(t *testing.T) *page {
@@ -98,7 +97,7 @@ func TestPhoneTabs(t *testing.T) {
 	// Errors are visible on every tab.
 	p.run("says what failed", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
-		for _, tab := range []string{"next", "inspector", "script", "logs", "why"} {
+		for _, tab := range []string{"next", "inspector", "script", "why"} {
 			if p.attribute("tab."+tab, "aria-current") != "true" {
 				p.tap(testID("tab." + tab))
 			}
@@ -113,7 +112,6 @@ func TestPhoneTabs(t *testing.T) {
 	// Phones have no Escape key, so a button ends presenting.
 	p.run("ends presenting", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
-		p.tap(testID("tab.logs"))
 		p.menu("present")
 		require.False(t, p.visible(`[data-root="menus"]`))
 		p.tap(testID("present"))

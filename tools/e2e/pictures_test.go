@@ -49,7 +49,7 @@ func shapesOf(t *testing.T, picture []byte) []shape {
 var (
 	plainColour = regexp.MustCompile(`^(none|rgb\(\d+,\d+,\d+\))$`)
 	// plainTags and plainAttributes are supported by every program that draws SVG.
-	plainTags       = []string{"svg", "g", "rect", "circle", "path", "line", "polygon", "text"}
+	plainTags       = []string{"svg", "g", "rect", "circle", "path", "line", "polygon", "text", "tspan"}
 	plainAttributes = strings.Fields(`xmlns viewBox width height x y x1 y1 x2 y2 cx cy r rx ry d points space transform opacity fill fill-opacity stroke stroke-opacity
 		stroke-width stroke-dasharray stroke-dashoffset stroke-linecap stroke-linejoin font-family font-size font-weight letter-spacing text-anchor text-decoration`)
 )
@@ -138,7 +138,9 @@ func TestSlowHandout(t *testing.T) {
 				}
 			}
 			require.Equal(t, 3, boxes["rgb(172,202,222)"], "the committed entry of each node")
-			require.Equal(t, 4, boxes["rgb(120,100,60)"], "the tray of each node, and that in the legend")
+			for _, words := range []string{"index 2", "x=7", "waits"} {
+				textShape(t, shapes, words)
+			}
 			last := textShape(t, shapes, said[len(said)-1])
 			require.Less(t, last.number(t, "y"), shapes[0].number(t, "height"))
 

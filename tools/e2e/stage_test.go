@@ -16,8 +16,7 @@ func TestLineAcrossTheStageDivides(t *testing.T) {
 	p.callText("load", "glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n")
 	p.waitForLayout() // until the start buttons are gone and the stage has its final size
 	stage := p.box(testID("stage"))
-	top := p.box(testID("node.1") + " .body")
-	y := top.Y + top.Height*2 // below S2 and S5, above S3 and S4
+	y := (p.box(testID("node.2")+" .body").at(0.5, 0.5).Y + p.box(testID("node.3")+" .body").at(0.5, 0.5).Y) / 2
 	from, to := point{stage.X + 8, y}, point{stage.X + stage.Width - 8, y}
 	before := p.frameText()
 	p.hold(from, point{stage.X + stage.Width/2, y}, to)

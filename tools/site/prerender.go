@@ -33,7 +33,7 @@ func prerender(index []byte) ([]byte, error) {
 			return nil, fmt.Errorf("the stage has another class than stage, which its first picture in index.html would lack")
 		}
 		stages[i] = `<svg class="` + class + `" width="100%" height="100%" viewBox="` + tree.attribute(ui.RootStage, "viewBox") + `"` + prerenderedAttribute + `>` +
-			tree.innerHTML(ui.RootLinks) + tree.innerHTML(ui.RootNodes) + `</svg>`
+			tree.innerHTML(ui.RootLinks) + tree.innerHTML(ui.RootNodes) + tree.tableHTML() + `</svg>`
 		if i == 0 {
 			lesson = strings.Replace(tree.innerHTML(ui.RootLesson), ">", prerenderedAttribute+">", 1)
 			ways = tree.waysHTML()
@@ -91,7 +91,7 @@ func (t sceneTree) attributes(key string, wanted func(name string) bool) string 
 	return text
 }
 
-// innerHTML returns the children of an element as HTML. It leaves out the attributes for interaction, since nothing reacts yet.
+// innerHTML returns the children of an element as HTML. It leaves out tooltips and the attributes for interaction, since nothing reacts yet.
 func (t sceneTree) innerHTML(key string) string {
 	isVisual := func(name string) bool {
 		isForInput := name == "tabindex" || strings.HasPrefix(name, "data-")
@@ -101,10 +101,19 @@ func (t sceneTree) innerHTML(key string) string {
 	text := ""
 	for _, e := range t.children[key] {
 		tag := strings.TrimPrefix(e.Tag, "svg:")
+		if tag == "title" {
+			continue
+		}
 		content := html.EscapeString(e.Text) + t.innerHTML(e.Key)
 		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + content + "</" + tag + ">"
 	}
 	return text
+}
+
+// tableHTML returns the table and its legend, in their place.
+func (t sceneTree) tableHTML() string {
+	return `<g class="log" transform="` + t.attribute(ui.RootLogs, "transform") + `" aria-hidden="true">` +
+		t.innerHTML(ui.RootLogs) + t.innerHTML(ui.RootLogPan) + `</g>`
 }
 
 // waysHTML returns the buttons of the ways into the page. Each names its action, so that prerender.js can pass a click on to the

@@ -67,6 +67,8 @@ type (
 	SourceRun struct{ Saved []byte }
 	// ScrollLogTable scrolls the nodes' logs by a number of columns.
 	ScrollLogTable struct{ By int }
+	// SlideLogTable drags the slider of the logs to a point of the stage.
+	SlideLogTable struct{ At stage.Point }
 )
 
 // Messages about user input on the stage. Their points are relative to the visible part of the stage.
@@ -202,6 +204,7 @@ func (RunFetched) kind() msgKind   { return userAction }
 
 func (Input) kind() msgKind          { return userInput }
 func (ScrollLogTable) kind() msgKind { return userInput }
+func (SlideLogTable) kind() msgKind  { return userInput }
 func (EditorCaret) kind() msgKind    { return userInput }
 func (MoveNode) kind() msgKind       { return userInput }
 func (ZoomAt) kind() msgKind         { return userInput }

@@ -29,6 +29,7 @@ import (
 	"glassraft/wasm/panels"
 	"glassraft/wasm/share"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
 	"glassraft/wasm/timeline"
 )
 
@@ -46,6 +47,7 @@ type Model struct {
 
 	Dispatcher dispatch.Model   // runs the actions of all parts
 	Panels     panels.Model     // the open tab and the selection
+	Table      table.Model      // the layout of the table, and what has just changed in it
 	Timeline   timeline.Model   // the visible part of the run
 	Commands   command.Model    // the actions that change the cluster
 	Editor     editor.Model     // the script being edited
@@ -91,6 +93,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Dispatcher = dispatch.New(run, dialogs, theme)
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
 	m.Panels = panels.New(run, dialogs, notices, theme, window)
+	m.Table = table.New(run, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
 	m.Editor = editor.New(run, &m.Panels, window)
@@ -150,6 +153,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.Editor.Actions(),
 		m.Author.Actions(),
 		theme.Actions(),
+		m.Table.Actions(),
 		m.Stage.Actions(),
 		dialogs.Actions(),
 		m.Panels.Actions(),
@@ -181,6 +185,7 @@ func (m *Model) runStarted() {
 	m.Stage.StartRun()
 	m.Timeline.Reset()
 	m.Panels.Reset()
+	m.Table.Reset()
 	m.Autosave.StartRun()
 	if m.Window.Started() {
 		m.Notices.Dismiss()
@@ -190,10 +195,9 @@ func (m *Model) runStarted() {
 func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
 	m.Timeline.FollowCursor()
-	m.Stage.LeaveRoomForClient(!m.Session.Traits().NoClient)
+	m.Table.Follow()
 	m.Stage.Show(m.Session.Frame, m.Session.Effects())
 	m.Panels.PruneSelection()
-	m.Panels.TrackLogs()
 }
 
 func (m *Model) beforeLogs() error {

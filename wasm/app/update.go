@@ -5,9 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"strconv"
 
-	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
@@ -91,6 +89,9 @@ func (m *Model) Atomically(do func() error) (err error) {
 		if err, reported = transaction.Split(do()); err != nil {
 			return err
 		}
+		if err := m.updateTable(); err != nil {
+			return err
+		}
 		return m.updateCard()
 	})
 	if err != nil {
@@ -140,7 +141,9 @@ func (m *Model) route(msg Msg) error {
 	case PanTimeline:
 		m.Timeline.Pan(msg.By)
 	case ScrollLogTable:
-		m.Panels.ScrollLogTable(msg.By)
+		m.Table.Scroll(msg.By)
+	case SlideLogTable:
+		m.Table.SlideTo(msg.At)
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
 		m.Challenges.EndMotion()
@@ -232,10 +235,7 @@ func (m *Model) followAction(id action.ID) {
 
 // routeInput passes the text of a field to the part that owns the field.
 func (m *Model) routeInput(msg Input) {
-	column, err := strconv.ParseUint(msg.Text, 10, 64)
 	switch {
-	case msg.Field == panels.LogScrollField && err == nil:
-		m.Panels.ScrollLogTableTo(core.Index(column))
 	case msg.Field == challenge.PlayerField:
 		m.Challenges.SetPlayer(msg.Text)
 	case m.Dialogs.IsOpen():
@@ -275,6 +275,15 @@ func (m *Model) animate(msg Animate) error {
 	m.Timeline.FollowCursor()
 	m.Autosave.RecordUnattendedPlay(from)
 	m.saveSettings() // A playback may have reached the lesson's next step.
+	return err
+}
+
+// updateTable fits the table to what the page shows now.
+func (m *Model) updateTable() error {
+	changed, err := m.Table.Update()
+	if changed {
+		m.revision++
+	}
 	return err
 }
 

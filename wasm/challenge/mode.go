@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/table"
 )
 
 // Mode is the session's mode while a challenge is open. Only this package changes its fields, and it replaces slices instead of
@@ -23,7 +24,8 @@ type Mode struct {
 
 	Challenge *challenge.Challenge
 	Topics    mention.Topics // what its texts and goals are about
-	Follows   bool           // it was opened from another challenge
+	need      *table.Need
+	Follows   bool // it was opened from another challenge
 
 	Replay  Replay           // what is shown instead of the player's moves
 	Moves   []challenge.Move // the moves that the player can make now
@@ -157,9 +159,7 @@ func (*Mode) Name() session.ModeName { return session.ModeChallenge }
 // Traits implements session.Mode.
 func (s *Mode) Traits() session.Traits {
 	return session.Traits{
-		NoClient:        !s.Topics.Clients,
 		PiecesHaveMoves: true,
-		AboutEntries:    true,
 		NoSource:        s.Challenge.Quiz != nil, // It would give the answers away.
 		InSetup:         s.shown().at == 0,
 		OwnLink:         true,

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
@@ -62,6 +63,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	s := &Mode{
 		Challenge:  c,
 		Topics:     topicsOf(c),
+		need:       tableNeedOf(c, view.Capture(h.Cluster())),
 		Follows:    m.IsOpen(),
 		Hints:      min(max(saved.Hints, 0), len(c.Hints)),
 		Reason:     -1,

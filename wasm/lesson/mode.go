@@ -44,9 +44,6 @@ func (s *Mode) Name() session.ModeName {
 	return session.ModeScript
 }
 
-// Traits implements session.Mode.
-func (s *Mode) Traits() session.Traits { return session.Traits{AboutEntries: s.HasLesson()} }
-
 // Savepoint implements session.Mode.
 func (s *Mode) Savepoint() func() {
 	saved := *s

@@ -103,8 +103,8 @@ func TestMovingInALessonPausesAndShowsItsTab(t *testing.T) {
 		id        action.ID
 		tab, want string
 	}{
-		{action.LessonNext, panels.TabLogs, panels.TabLesson},
-		{action.LessonBack, panels.TabLogs, panels.TabLesson},
+		{action.LessonNext, panels.TabWhy, panels.TabLesson},
+		{action.LessonBack, panels.TabWhy, panels.TabLesson},
 		{action.ReturnToScript, panels.TabNext, panels.TabLesson},
 		{action.ReturnToScript, panels.TabScript, panels.TabScript},
 	} {

@@ -4,6 +4,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/table"
 	"glassraft/wasm/timeline"
 )
 
@@ -28,6 +29,9 @@ func (*Mode) Name() session.ModeName { return session.ModeLogs }
 func (*Mode) Traits() session.Traits {
 	return session.Traits{LongTimes: true, HomeTab: panels.TabReport, NoSource: true, NoPreview: true}
 }
+
+// TableScope implements table.Scoper: the logs of a real cluster don't show its entries.
+func (*Mode) TableScope() table.Scope { return table.Scope{} }
 
 // Savepoint saves the covered mode, which can change once the logs are closed. The fields of Mode never change.
 func (l *Mode) Savepoint() func() { return l.coveredMode.Savepoint() }

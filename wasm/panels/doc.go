@@ -1,8 +1,6 @@
-// Package panels holds what the panels around the stage show: the open tab, the selected node, message, entry or client, and
-// the visible columns of the nodes' logs.
+// Package panels holds what the panels around the stage show: the open tab, and the selected node, message, entry or client.
 //
-// Read panels.go (tabs), selection.go, and then columns.go and logtable.go (the layout of the logs) and logmotion.go
-// (what has just changed in them).
+// Read panels.go (tabs), and then selection.go.
 //
 //	p.Select(panels.Selection{Node: 2}) // also opens the inspector
 package panels

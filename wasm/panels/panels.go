@@ -3,7 +3,6 @@ package panels
 import (
 	"maps"
 
-	"glassraft/core"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
@@ -24,7 +23,6 @@ const (
 	TabWhy       = "why"
 	TabReference = "figure-2"
 	TabSource    = "source"
-	TabLogs      = "logs"
 	TabTimeline  = "timeline"
 	TabReport    = "report" // the report on the open etcd logs
 )
@@ -36,9 +34,6 @@ const tabClients = "clients"
 type Model struct {
 	Tab       string // the open tab of the side panel
 	Selection Selection
-	// LastIndex is the last index that the logs show, or 0 if they follow the newest entry.
-	LastIndex core.Index
-	LogMotion LogMotion
 	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage
 
 	covered string // the tab in whose place a selection has opened the inspector; "" if the user opened it
@@ -98,7 +93,7 @@ func (m *Model) Resize(region string, size stage.Size) {
 
 // Reset prepares the panels for another run.
 func (m *Model) Reset() {
-	m.Selection, m.LastIndex, m.LogMotion = Selection{}, 0, LogMotion{}
+	m.Selection = Selection{}
 	if m.Tab == TabLesson || m.Tab == TabInspector {
 		m.Open(TabStory)
 	}

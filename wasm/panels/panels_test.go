@@ -8,9 +8,14 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/panels"
 )
+
+type lessonMode struct{ session.FreePlay }
+
+func (lessonMode) HasLesson() bool { return true }
 
 func TestSelectingOpensTheInspectorUntilTheSelectionIsGone(t *testing.T) {
 	t.Parallel()
@@ -117,19 +122,18 @@ func TestTheOpenTabLeadsBackToALesson(t *testing.T) {
 	page := apptest.New(t)
 	m := page.Panels
 	click := func() string {
-		require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, panels.TabLogs))
+		require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, panels.TabWhy))
 		return m.Tab
 	}
-	require.Equal(t, []string{panels.TabLogs, panels.TabLogs}, []string{click(), click()})
+	require.Equal(t, []string{panels.TabWhy, panels.TabWhy}, []string{click(), click()})
 	page.Session.SetMode(&lessonMode{})
-	require.Equal(t, []string{panels.TabLesson, panels.TabLogs}, []string{click(), click()})
+	require.Equal(t, []string{panels.TabLesson, panels.TabWhy}, []string{click(), click()})
 
-	for tab, want := range map[string]string{panels.TabLogs: panels.TabLogs, panels.TabLesson: panels.TabStory} {
-		m.Tab, m.Selection.Index, m.LastIndex = tab, 2, 3
+	for tab, want := range map[string]string{panels.TabWhy: panels.TabWhy, panels.TabLesson: panels.TabStory} {
+		m.Tab, m.Selection.Index = tab, 2
 		m.Reset()
 		require.Equal(t, want, m.Tab)
 		require.Zero(t, m.Selection)
-		require.Zero(t, m.LastIndex)
 	}
 }
 

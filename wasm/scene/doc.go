@@ -23,7 +23,8 @@
 //	data-input     of a control: the field of the model or the dialog that it fills in (app.Input)
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
 //	data-snap      of a number on the strip: the event that a press on it goes to (app.Scrub)
-//	data-drag      "node": the element can be dragged; data-arg is the node
+//	data-drag      "node": the element can be dragged; data-arg is the node. "logs": it is the table's slider
+//	data-slide     of a slider in a picture: its keys run this action, with a number of steps as the argument
 //	data-point     in a challenge: the node or message that is highlighted, with its row, while the element has the pointer or the focus (app.PointAt)
 //
 //	data-root      of a region of index.html: its key; see the Root constants of package ui
@@ -35,8 +36,8 @@
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows,
-//	data-column, data-unrolled, data-tools, data-figure
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-tall, data-new, data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows,
+//	data-column, data-tools, data-figure
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
 //	data-source    in the tab Source, which wasm/source/panel draws: a click sends this command to the panel, with data-arg.
@@ -45,7 +46,7 @@
 //	data-smooth    of the stage: changes are animated
 //	data-form      of a message: "pill" or "dot"
 //
-//	data-index     of a column's head in the logs: its text, where the style sheet hides the button
+//	data-table     of the stage: where the table stands, so that a first screen mixes only pictures that are arranged alike
 //
 //	data-link      of a message in a challenge: its link, as in "1>2"
 //	data-testid    a stable name for tests and for pages that embed this one; a menu item has the same name in every menu

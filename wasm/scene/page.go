@@ -8,7 +8,6 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 
@@ -23,14 +22,12 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-tab":      m.Panels.Tab,
 		"data-writing":  ui.When(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
 		"data-tall":     ui.When(isPanelTall(b.Look.Panels, m), "yes"),
-		"data-wide":     ui.When(!b.Look.Topics.Logs, "yes"),
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
 		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
 		"data-card":     ui.When(b.Look.Parts.Has(ui.PartCard) && m.Cards.Shown() != nil, "yes"),
 		"data-column":   ui.When(b.Look.Column, "yes"),
-		"data-unrolled": ui.When(b.Look.Stage.Rows, ui.Either(b.Look.Topics.Clients, "client", "yes")),
-		"data-rows":     strconv.Itoa(min(len(m.Session.Frame.Nodes), stage.RowsMax)),
+		"data-rows":     strconv.Itoa(len(m.Session.Frame.Nodes)),
 	}
 	maps.Copy(attributes, b.Look.Page)
 	var pairs []string

@@ -11,6 +11,7 @@ import (
 	logviewdraw "glassraft/wasm/logview/draw"
 	panelsdraw "glassraft/wasm/panels/draw"
 	stagedraw "glassraft/wasm/stage/draw"
+	tabledraw "glassraft/wasm/table/draw"
 	timelinedraw "glassraft/wasm/timeline/draw"
 	"glassraft/wasm/ui"
 )
@@ -72,7 +73,7 @@ var parts = [...]struct {
 	{name: "stops", draw: carddraw.Stops, needs: ui.PartCard},
 	{name: "card", draw: carddraw.Card, needs: ui.PartCard},
 	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},
-	{name: "logs", draw: panelsdraw.LogTable, needs: ui.PartLogs},
+	{name: "logs", draw: tabledraw.Table, needs: ui.PartLogs},
 	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels},
 	{name: "tabs", draw: panelsdraw.Tabs, needs: ui.PartPanels},
 	{name: "story", draw: panelsdraw.Story, needs: ui.PartStory},

@@ -97,7 +97,7 @@ var lines = []string{
 var inputs = []app.Input{
 	{Field: command.RequestField, Text: ""}, {Field: command.RequestField, Text: "set y 2"}, {Field: command.RequestField, Text: "<b>"},
 	{Field: dialog.QueryField, Text: "new"}, {Field: dialog.QueryField, Text: "crash 1"}, {Field: "node", Text: "99"}, {Field: "node", Text: "2"},
-	{Field: "speed", Text: "x"}, {Field: "group", Text: "1 | 2"}, {Field: "pan-logs", Text: "12"}, {Field: "pan-logs", Text: "1"},
+	{Field: "speed", Text: "x"}, {Field: "group", Text: "1 | 2"},
 }
 
 var kinds = []string{
@@ -185,7 +185,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 			_ = m.Do("propose " + strconv.Itoa(int(n.ID)) + " set k" + strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "key")) + " v")
 		}
 	case "resize":
-		root := rapid.SampledFrom([]string{"stage", "logs"}).Draw(t, "root")
+		root := rapid.SampledFrom([]string{"stage", "strip"}).Draw(t, "root")
 		_ = m.Update(app.Resize{Root: root, Size: stage.Size{Width: float64(rapid.IntRange(0, 1600).Draw(t, "width")), Height: float64(rapid.IntRange(0, 900).Draw(t, "height"))}})
 	case "drag":
 		if n := len(m.Session.Frame.Nodes); n > 0 {

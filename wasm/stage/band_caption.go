@@ -73,7 +73,7 @@ func (o Obstacles) cost(box Box) float64 {
 
 func (p *Plan) hasRoomForWords(box Box) bool {
 	isNear := func(node Pixel) bool { return box.Distance(node) < OuterRadius(p.Radius) }
-	return p.IsFree(box, false) && !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
+	return box.Inside(p.Size) && !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
 }
 
 // LeftOfBands returns where the room to the left of the rows' bands ends.

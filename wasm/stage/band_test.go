@@ -48,8 +48,14 @@ func TestABandTouchesNoNodeOutsideIt(t *testing.T) {
 		m.Resize(size)
 		m.Show(cluster(nodes), nil)
 		plans := []*stage.Plan{m.Plan(), ovalPlan(size, nodes)}
-		if nodes <= stage.RowsMax && size.Height > 50*float64(nodes) {
-			plans = append(plans, stage.RowPlan(size, cluster(nodes), false))
+		if size.Height > 50*float64(nodes) {
+			var unrolled stage.Model
+			pitch := size.Height / float64(nodes)
+			rows := stage.Rows{Scale: 1, Left: 118, Radius: min(24, pitch*0.36), First: pitch / 2, Pitch: pitch, Table: stage.Size{Height: size.Height}}
+			unrolled.SetContents(stage.Contents{Table: stage.Size{Width: 5000, Height: 5000}, Rows: rows})
+			unrolled.Resize(size)
+			unrolled.Show(cluster(nodes), nil)
+			plans = append(plans, unrolled.Plan())
 		}
 		for kind, p := range plans {
 			bands := []stage.Band{randomBand(random, nodes), randomBand(random, nodes)}[:1+random.IntN(2)]

@@ -2,7 +2,7 @@ package stage
 
 import "math"
 
-// Pixel is a position on the stage, or an offset, in CSS pixels.
+// Pixel is a position on the stage, or an offset, in the units of the picture.
 type Pixel struct{ X, Y float64 }
 
 // Plus returns the position that is a multiple of an offset away.
@@ -34,7 +34,7 @@ func (p Pixel) Right() Pixel { return Pixel{-p.Y, p.X} }
 // Dot returns the dot product of two offsets.
 func (p Pixel) Dot(q Pixel) float64 { return p.X*q.X + p.Y*q.Y }
 
-// Box is a rectangle on the stage, in CSS pixels.
+// Box is a rectangle on the stage.
 type Box struct{ Left, Top, Right, Bottom float64 }
 
 // BoxAround returns the box with a centre and a size.
@@ -50,6 +50,16 @@ func (a Box) Overlaps(b Box) bool {
 // Distance returns the distance to a position; 0 if it is inside the box.
 func (a Box) Distance(p Pixel) float64 {
 	return p.Distance(Pixel{min(max(p.X, a.Left), a.Right), min(max(p.Y, a.Top), a.Bottom)})
+}
+
+// At returns the position of a point, whose coordinates are fractions of the box.
+func (a Box) At(p Point) Pixel {
+	return Pixel{a.Left + p.X*(a.Right-a.Left), a.Top + p.Y*(a.Bottom-a.Top)}
+}
+
+// pointOf is the inverse of At.
+func (a Box) pointOf(p Pixel) Point {
+	return Point{(p.X - a.Left) / (a.Right - a.Left), (p.Y - a.Top) / (a.Bottom - a.Top)}
 }
 
 // Inside reports whether the whole box is on a stage of this size.

@@ -9,13 +9,24 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 )
+
+// ringPage returns a page whose picture is large enough for a ring.
+func ringPage(t *testing.T, nodes int) *app.Model {
+	m := pagetest.Page(t, nodes)
+	pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: 1000, Height: 500}})
+	return m
+}
+
+// onRing converts fractions of the ring's box to a point in the whole picture.
+func onRing(m *app.Model, p stage.Point) stage.Point {
+	size, view := m.Stage.Plan().Size, m.Stage.Plan().View
+	return stage.Point{X: (p.X*size.Width - view.Left) / (view.Right - view.Left), Y: (p.Y*size.Height - view.Top) / (view.Bottom - view.Top)}
+}
 
 // Five nodes are on a ring, the first at the top, the others clockwise: 2 and 3 are on
 // the right, 4 and 5 on the left.
@@ -29,13 +40,14 @@ func TestLineAcrossTheStageDividesTheCluster(t *testing.T) {
 		{"from top to bottom, right of the first", stage.Point{X: 0.55, Y: 0}, stage.Point{X: 0.55, Y: 1}, "partition 2,3 | 1,4,5"},
 		{"from bottom to top", stage.Point{X: 0.55, Y: 1}, stage.Point{X: 0.55, Y: 0}, "partition 1,4,5 | 2,3"},
 		{"below the first", stage.Point{X: 0, Y: 0.25}, stage.Point{X: 1, Y: 0.25}, "partition 1 | 2,3,4,5"},
-		{"a piece that the others lie beyond", stage.Point{X: 0.4, Y: 0.25}, stage.Point{X: 0.6, Y: 0.25}, "partition 1 | 2,3,4,5"},
+		{"a piece that the others lie beyond", stage.Point{X: 0.3, Y: 0.25}, stage.Point{X: 0.7, Y: 0.25}, "partition 1 | 2,3,4,5"},
 		{"too short to mean something", stage.Point{X: 0.5, Y: 0.5}, stage.Point{X: 0.55, Y: 0.55}, ""},
 		{"with everybody on one side", stage.Point{X: 0, Y: 0.999}, stage.Point{X: 1, Y: 0.999}, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			m := pagetest.Page(t, 5)
+			m := ringPage(t, 5)
+			row.from, row.to = onRing(m, row.from), onRing(m, row.to)
 			script := m.Session.Script()
 			pagetest.Send(t, m, app.DrawLine{From: row.from, To: row.to})
 			require.Equal(t, &[2]stage.Point{row.from, row.to}, m.Stage.Line, "the line is visible while the user draws it")
@@ -61,7 +73,7 @@ func swapped(line string) string {
 
 func TestLineOnAZoomedStageIsWhereItIsSeen(t *testing.T) {
 	t.Parallel()
-	m := pagetest.Page(t, 5)
+	m := ringPage(t, 5)
 	pagetest.Send(t, m, app.ZoomAt{At: stage.Point{X: 0.5, Y: 0}, Factor: 2}) // the upper half, in the middle
 	pagetest.Send(t, m, app.DrawLine{From: stage.Point{X: 0, Y: 0.5}, To: stage.Point{X: 1, Y: 0.5}, Done: true})
 	require.Contains(t, []string{"partition 1 | 2,3,4,5", "partition 2,3,4,5 | 1"}, pagetest.LastLine(m))
@@ -69,28 +81,30 @@ func TestLineOnAZoomedStageIsWhereItIsSeen(t *testing.T) {
 
 func TestNodesAreDragged(t *testing.T) {
 	t.Parallel()
-	m := pagetest.Page(t, 3)
-	pagetest.Send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 0.4, Y: 0.6}})
-	require.Equal(t, stage.Point{X: 0.4, Y: 0.6}, m.Stage.Position(2))
+	m := ringPage(t, 3)
+	home := m.Stage.Position(2)
+	pagetest.Send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 0.2, Y: 0.6}})
+	require.InDeltaSlice(t, []float64{0.2, 0.6}, []float64{m.Stage.Position(2).X, m.Stage.Position(2).Y}, 1e-9)
+	requireInside := func() {
+		plan := m.Stage.Plan()
+		width := 2 * stage.OuterRadius(plan.Radius)
+		require.True(t, stage.BoxAround(plan.Nodes[1], width, width).Inside(plan.Size), "the node stays in the ring's box")
+	}
 	for _, to := range []stage.Point{{X: -3, Y: 0.5}, {X: 4, Y: 0.5}, {X: 0.5, Y: -1}, {X: 0.5, Y: 9}} {
 		pagetest.Send(t, m, app.MoveNode{Node: 2, To: to})
-		p, size := m.Stage.Position(2), m.Stage.Size()
-		reach := stage.OuterRadius(m.Stage.Radius())
-		require.GreaterOrEqual(t, min(p.X*size.Width, p.Y*size.Height, (1-p.X)*size.Width, (1-p.Y)*size.Height), reach, "the node stays on the stage")
+		requireInside()
 	}
 	// On a smaller stage the node is still visible, and its place there decides on which
 	// side of a line it is.
-	pagetest.Send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 1, Y: 1}})
-	pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: 250, Height: 200}})
-	p := m.Stage.Position(2)
-	require.LessOrEqual(t, p.X*250, 250-stage.OuterRadius(m.Stage.Radius()))
-	require.LessOrEqual(t, p.Y*200, 200-stage.OuterRadius(m.Stage.Radius()))
-	pagetest.Send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 0.05, Y: 0.5}})
-	pagetest.Send(t, m, app.MoveNode{Node: 3, To: stage.Point{X: 0.9, Y: 0.5}})
-	pagetest.Send(t, m, app.DrawLine{From: stage.Point{X: 0.3, Y: 0}, To: stage.Point{X: 0.3, Y: 1}, Done: true})
+	pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: 1000, Height: 380}})
+	requireInside()
+	pagetest.Send(t, m, app.MoveNode{Node: 2, To: onRing(m, stage.Point{X: 0.05, Y: 0.5})})
+	pagetest.Send(t, m, app.MoveNode{Node: 3, To: onRing(m, stage.Point{X: 0.9, Y: 0.5})})
+	pagetest.Send(t, m, app.DrawLine{From: onRing(m, stage.Point{X: 0.3, Y: 0}), To: onRing(m, stage.Point{X: 0.3, Y: 1}), Done: true})
 	require.Contains(t, []string{"partition 2 | 1,3", "partition 1,3 | 2"}, pagetest.LastLine(m))
+	pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: 1000, Height: 500}})
 	pagetest.Press(t, m, action.FitStage)
-	require.Equal(t, pagetest.Page(t, 3).Stage.Position(2).X > 0.5, m.Stage.Position(2).X > 0.5, "it is back on the ring")
+	require.Equal(t, home, m.Stage.Position(2), "it is back on the ring")
 }
 
 // seenAt returns the edges of the visible part of the stage, as parts of the whole.
@@ -145,38 +159,4 @@ func TestZoomKeepsWhatIsUnderThePointer(t *testing.T) {
 	pagetest.Press(t, m, action.FitStage)
 	require.Equal(t, stage.Zoom{}, m.Stage.Zoom)
 	require.NotContains(t, pagetest.Enabled(m), action.ZoomOut)
-}
-
-// long returns a page whose logs are too long to be visible completely.
-func long(t testing.TB) *app.Model {
-	m := pagetest.Leading(t)
-	for range 30 {
-		require.NoError(t, m.Do("propose 1 set x 1"))
-	}
-	require.NoError(t, m.Do("stabilize log-level=none"))
-	require.Equal(t, core.Index(32), panels.LastIndex(m.Session.Frame))
-	return m
-}
-
-func TestLogsArePanned(t *testing.T) {
-	t.Parallel()
-	m := long(t)
-	require.Zero(t, m.Panels.LastIndex, "the logs follow the newest entry")
-	shown := int(m.Panels.LogColumns(true).Count)
-	for _, step := range []struct {
-		by   int
-		want core.Index
-	}{{1, 0}, {-1, 31}, {-6, 25}, {2, 27}, {-100, core.Index(shown)}, {1, core.Index(shown) + 1}, {100, 0}, {-1, 31}, {1, 0}} {
-		pagetest.Send(t, m, app.ScrollLogTable{By: step.by})
-		require.Equal(t, step.want, m.Panels.LastIndex, "by %d", step.by)
-	}
-	for _, row := range []struct {
-		text string
-		want core.Index
-	}{{"20", 20}, {"32", 0}, {"99", 0}, {"12", 12}, {"nonsense", 12}} {
-		pagetest.Send(t, m, app.Input{Field: "pan-logs", Text: row.text})
-		require.Equal(t, row.want, m.Panels.LastIndex, row.text)
-	}
-	pagetest.Press(t, m, action.NewClusterOf3)
-	require.Zero(t, m.Panels.LastIndex, "another run is followed from its start")
 }

@@ -1,42 +1,53 @@
 package stage
 
-import (
-	"glassraft/core"
-	"glassraft/core/view"
-)
+import "glassraft/core"
 
-// On a phone, the ring unrolls into rows: the waiting messages, the node, and then its log. The stage lies over the table of logs,
-// and column.css gives both the same rows.
+// Rows is the ring, unrolled: each node stands to the left of its row of the table. Further left are the bands' rail, their
+// captions and the messages that wait. The table decides these sizes.
+type Rows struct {
+	Scale  float64
+	Left   float64 // the room to the left of the nodes
+	Radius float64 // the radius of each node
+	First  float64 // the distance from the table's top to the centre of the first node
+	Pitch  float64 // the distance from one node to the next
+	Table  Size
+}
 
-// RowsMax is the greatest number of nodes that get a row each.
-const RowsMax = 7
+// RowsGap is the room between the nodes and the table, into which a band reaches.
+const RowsGap = 12
 
-// These sizes are also in column.css.
-const (
-	rowsHead, rowsHeadWithClient = 22, 50  // the room above the first row
-	rowsLeft, rowsLeftCrowded    = 148, 62 // the room to the left of the logs; from SeveralNodes on, messages are dots
-)
+// Width returns the width of everything to the left of the table.
+func (r Rows) Width() float64 { return r.Left + 2*r.Radius + RowsGap }
 
-// RowPlan returns the plan that has a row for each node.
-func RowPlan(size Size, f *view.Frame, hasClient bool) *Plan {
-	p := &Plan{Size: size, Radius: 21, WallScale: 0.4, division: newDivision(f)}
-	top, left := float64(rowsHead), float64(rowsLeft)
-	if hasClient {
-		top, p.Client = rowsHeadWithClient, ClientPlace{Box{10, 2, 138, 48}, 1, true, 18, 28}
+// arrange centres the rows in a picture.
+func (r Rows) arrange(size Size) arrangement {
+	width, height := size.Width/r.Scale, size.Height/r.Scale
+	left := (r.Width() + r.Table.Width - width) / 2
+	return arrangement{
+		scale: r.Scale,
+		view:  Box{left, 0, left + width, height},
+		ring:  Size{r.Width(), height},
+		table: Pixel{r.Width(), (height - r.Table.Height) / 2},
+		rows:  r,
 	}
-	if len(f.Nodes) >= SeveralNodes {
-		left, p.Radius = rowsLeftCrowded, 17
-	}
-	p.Pitch = (size.Height - top) / float64(max(len(f.Nodes), 1))
-	for i := range f.Nodes {
-		y := top + float64(i)*p.Pitch
-		p.Nodes = append(p.Nodes, Pixel{left - p.Radius - 4, y + p.Pitch/2})
+}
+
+// newRowPlan returns the plan that has a row for each node.
+func newRowPlan(a arrangement, nodes int, d division) *Plan {
+	r := a.rows
+	p := &Plan{Size: a.ring, Scale: a.scale, View: a.view, Table: a.table, Radius: r.Radius, Pitch: r.Pitch, WallScale: 0.4, division: d}
+	first := Pixel{r.Left + r.Radius, a.table.Y + r.First}
+	p.Centre = first.Plus(Pixel{Y: r.Pitch}, float64(nodes-1)/2)
+	for i := range nodes {
+		at := first.Plus(Pixel{Y: r.Pitch}, float64(i))
+		p.Nodes = append(p.Nodes, at)
 		if id := core.NodeID(i + 1); i > 0 && p.Divides(id-1, id) {
-			p.Walls = append(p.Walls, Segment{Pixel{0, y}, Pixel{size.Width, y}})
+			y := at.Y - r.Pitch/2
+			p.Walls = append(p.Walls, Segment{Pixel{0, y}, Pixel{a.table.X + r.Table.Width, y}})
 		}
 	}
 	return p
 }
 
-// HasRows reports whether the plan is one of RowPlan.
+// HasRows reports whether the ring is unrolled.
 func (p *Plan) HasRows() bool { return p.Pitch > 0 }

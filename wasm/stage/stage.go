@@ -8,10 +8,10 @@ import (
 	"glassraft/core"
 )
 
-// Size is the size of a part of the page, in CSS pixels.
+// Size is the size of a part of the page in CSS pixels, or of a part of the picture in its units.
 type Size struct{ Width, Height float64 }
 
-// Point is a point on the stage, as fractions of its width and height.
+// Point is a point in the whole picture, as fractions of its width and height.
 type Point struct{ X, Y float64 }
 
 // Model is the stage. The zero value is an empty stage that is completely visible.
@@ -20,11 +20,13 @@ type Model struct {
 	// Line is the line that the user is drawing across the stage; nil if there is none.
 	Line *[2]Point
 
-	size       Size
-	fixed      Size // overrides size unless it is zero; see SetFixedSize
-	ring       ring
-	clientless bool                  // the ring leaves no room for the client
-	moved      map[core.NodeID]Point // the positions of the nodes that the user has dragged
+	size     Size
+	fixed    Size // overrides size unless it is zero; see SetFixedSize
+	contents Contents
+	nodes    int
+	arranged arrangement
+	ring     ring
+	moved    map[core.NodeID]Point // the positions of the nodes that the user has dragged, as fractions of the ring's box
 
 	division division
 	plan     *Plan
@@ -38,20 +40,20 @@ type Model struct {
 // Resize sets the size of the stage.
 func (m *Model) Resize(size Size) {
 	m.size = size
-	m.arrange(m.ring.count)
+	m.arrange(m.nodes)
 }
 
 // SetFixedSize lays the stage out at a fixed size, which the page then scales to fit. The zero Size restores the actual size.
 func (m *Model) SetFixedSize(size Size) {
 	m.fixed = size
-	m.arrange(m.ring.count)
+	m.arrange(m.nodes)
 }
 
-// LeaveRoomForClient says whether the stage has a client. At first it has.
-func (m *Model) LeaveRoomForClient(room bool) {
-	if m.clientless == room {
-		m.clientless, m.ring.size = !room, Size{}
-		m.arrange(m.ring.count)
+// SetContents says what the picture must have room for.
+func (m *Model) SetContents(c Contents) {
+	if c != m.contents {
+		m.contents = c
+		m.arrange(m.nodes)
 	}
 }
 
@@ -63,10 +65,12 @@ func (m *Model) StartRun() {
 
 // arrange makes a new plan for a number of nodes.
 func (m *Model) arrange(nodes int) {
-	if m.ring.size != m.Size() || m.ring.count != nodes {
-		m.ring = newRing(m.Size(), nodes, !m.clientless)
+	seats := max(nodes, m.contents.Seats)
+	m.nodes, m.arranged = nodes, m.contents.arrange(m.Size(), seats)
+	if m.ring.size != m.arranged.ring || m.ring.seats != seats {
+		m.ring = newRing(m.arranged.ring, seats)
 	}
-	m.plan, m.smooth = newPlan(m.ring, m.division, m.moved), false
+	m.plan, m.smooth = m.newPlan(m.division), false
 }
 
 // Plan returns the positions of everything on the stage. It is nil until Show is called.
@@ -75,7 +79,7 @@ func (m *Model) Plan() *Plan { return m.plan }
 // WallsBetween returns the walls that a partition would build. It returns nil if nodes would have to change seats for them.
 func (m *Model) WallsBetween(groups [][]core.NodeID) []Segment {
 	var d division
-	rest := m.ring.count
+	rest := m.nodes
 	for _, group := range groups {
 		rest -= len(group)
 	}
@@ -86,16 +90,16 @@ func (m *Model) WallsBetween(groups [][]core.NodeID) []Segment {
 		}
 		d.groups++
 	}
-	if plan := newPlan(m.ring, d, m.moved); slices.Equal(plan.Nodes, m.plan.Nodes) {
+	if plan := m.newPlan(d); slices.Equal(plan.Nodes, m.plan.Nodes) {
 		return plan.Walls
 	}
 	return nil
 }
 
 // defaultSize is the size of the stage until the page has reported it.
-var defaultSize = Size{Width: 640, Height: 500}
+var defaultSize = Size{Width: 1000, Height: 680}
 
-// Size returns the size of the stage.
+// Size returns the size of the whole picture, in CSS pixels.
 func (m *Model) Size() Size {
 	if m.fixed != (Size{}) {
 		return m.fixed
@@ -106,39 +110,30 @@ func (m *Model) Size() Size {
 	return defaultSize
 }
 
-// Position returns the point of a node. That is where the user moved it, or else its seat on the ring. The whole node is
-// inside the stage.
-func (m *Model) Position(id core.NodeID) Point {
-	if p, ok := m.moved[id]; ok {
-		return m.ring.clamp(p)
-	}
-	p := m.plan.Nodes[id-1]
-	return Point{p.X / m.plan.Size.Width, p.Y / m.plan.Size.Height}
-}
-
-// Radius returns the radius of the nodes.
-func (m *Model) Radius() float64 { return m.ring.radius }
+// Position returns the point of a node.
+func (m *Model) Position(id core.NodeID) Point { return m.plan.View.pointOf(m.plan.Nodes[id-1]) }
 
 // Move moves a node. to is relative to the visible part of the stage.
 func (m *Model) Move(id core.NodeID, to Point) {
+	box := Box{Right: m.ring.size.Width, Bottom: m.ring.size.Height}
 	moved := maps.Clone(m.moved) // Copy on write: a rollback may restore a model that shares the old map.
 	if moved == nil {
 		moved = map[core.NodeID]Point{}
 		for i, p := range m.plan.Nodes {
 			if other := core.NodeID(i + 1); p != m.ring.position(i) { // It has changed seats, and must not jump back.
-				moved[other] = m.Position(other)
+				moved[other] = box.pointOf(p)
 			}
 		}
 	}
-	moved[id] = m.ring.clamp(m.Zoom.ToStage(to))
+	moved[id] = m.ring.clamp(box.pointOf(m.plan.View.At(m.Zoom.ToStage(to))))
 	m.moved = moved
-	m.arrange(m.ring.count)
+	m.arrange(m.nodes)
 }
 
 // Fit shows the whole stage, with every node on its seat.
 func (m *Model) Fit() {
 	m.Zoom, m.moved = Zoom{}, nil
-	m.arrange(m.ring.count)
+	m.arrange(m.nodes)
 }
 
 // ShowLine shows the line that the user is drawing. Its ends are relative to the visible part of the stage.
@@ -166,7 +161,7 @@ func (m *Model) Sides(from, to Point) (sides [2][]core.NodeID) {
 	}
 	from, to = m.Zoom.ToStage(from), m.Zoom.ToStage(to)
 	dx, dy := to.X-from.X, to.Y-from.Y
-	for i := range m.ring.count {
+	for i := range m.nodes {
 		id := core.NodeID(i + 1)
 		p := m.Position(id)
 		side := 0

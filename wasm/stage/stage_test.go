@@ -2,7 +2,6 @@ package stage_test
 
 import (
 	"fmt"
-	"math"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -37,8 +36,8 @@ func TestNodesNeverOverlap(t *testing.T) {
 			m.Resize(size)
 			m.Show(cluster(nodes), nil)
 			for a := 1; a < nodes; a++ {
-				p, q := m.Position(core.NodeID(a)), m.Position(core.NodeID(a+1))
-				require.GreaterOrEqual(t, math.Hypot((p.X-q.X)*size.Width, (p.Y-q.Y)*size.Height), 2*m.Radius(), "%d nodes in %v", nodes, size)
+				plan := m.Plan()
+				require.GreaterOrEqual(t, plan.Nodes[a-1].Distance(plan.Nodes[a]), 2*plan.Radius, "%d nodes in %v", nodes, size)
 			}
 		}
 	}
@@ -54,24 +53,29 @@ func TestALineSeparatesTheNodesOnItsSides(t *testing.T) {
 	require.Zero(t, m.Sides(stage.Point{X: 1}, stage.Point{}), "the same line, drawn backwards")
 }
 
-func TestTheRingFitsTheStage(t *testing.T) {
+func TestTheLayoutRule(t *testing.T) {
 	t.Parallel()
+	rows := stage.Rows{Scale: 1, Left: 118, Radius: 24, First: 50, Pitch: 60, Table: stage.Size{Width: 150, Height: 200}}
 	for _, row := range []struct {
-		width, height float64
-		nodes         int
-		want          string // the radius, the place of the last node in pixels, and the room for the client
+		picture, table stage.Size
+		nodes          int
+		projected      bool
+		want           string // the table's place, the scale and the ring's box
 	}{
-		{640, 500, 1, "48.0 at 320, 250, 3 requests"}, {640, 500, 3, "48.0 at 171, 369, 3 requests"}, {640, 500, 9, "40.0 at 261, 105, 3 requests"},
-		{640, 500, 25, "20.0 at 353, 61, 3 requests"}, {960, 480, 5, "48.0 at 299, 199, 3 requests"}, {1200, 300, 5, "36.0 at 487, 125, 3 requests"},
-		{1200, 330, 6, "36.5 at 496, 105, 3 requests"}, {800, 400, 12, "20.0 at 316, 54, 3 requests"}, {420, 440, 5, "46.0 at 66, 188, 3 requests"},
-		{380, 300, 7, "33.5 at 144, 90, 1 requests"}, {300, 200, 3, "30.0 at 105, 158, 1 requests"}, {100, 100, 25, "4.0 at 39, 9, 0 requests"},
-		{300, 900, 6, "34.5 at 51, 393, 3 requests"},
+		{stage.Size{Width: 1000, Height: 780}, stage.Size{}, 5, false, "none 1.60 605×468"},
+		{stage.Size{Width: 1400, Height: 1000}, stage.Size{}, 5, true, "none 2.30 594×420"},
+		{stage.Size{Width: 360, Height: 300}, stage.Size{}, 5, false, "none 1.00 356×296"},
+		{stage.Size{Width: 1000, Height: 780}, stage.Size{Width: 300, Height: 400}, 5, false, "beside 1.21 480×528"},
+		{stage.Size{Width: 1000, Height: 780}, stage.Size{Width: 900, Height: 388}, 3, false, "below 1.00 510×340"},
+		{stage.Size{Width: 390, Height: 412}, stage.Size{Width: 300, Height: 200}, 3, false, "rows 1.00 178×412"},
 	} {
 		var m stage.Model
+		m.SetContents(stage.Contents{Table: row.table, Rows: rows, Projected: row.projected})
 		m.Show(cluster(row.nodes), nil)
-		m.Resize(stage.Size{Width: row.width, Height: row.height})
-		p := m.Position(core.NodeID(row.nodes))
-		require.Equal(t, row.want, fmt.Sprintf("%.1f at %.0f, %.0f, %d requests", m.Radius(), p.X*row.width, p.Y*row.height, m.Plan().Client.Rows), "%v", row)
+		m.Resize(row.picture)
+		p := m.Plan()
+		require.Equal(t, row.want, fmt.Sprintf("%s %.2f %.0f×%.0f", p.TablePlace(), p.Scale, p.Size.Width, p.Size.Height))
+		require.InDelta(t, row.picture.Width, (p.View.Right-p.View.Left)*p.Scale, 1e-6)
 	}
 }
 
@@ -80,13 +84,13 @@ func TestAFixedSizeOverridesTheReportedOne(t *testing.T) {
 	var m, plain stage.Model
 	for _, tiny := range []stage.Size{{Width: 99, Height: 300}, {Width: 300, Height: 99}} {
 		m.Resize(tiny)
-		require.Equal(t, stage.Size{Width: 640, Height: 500}, m.Size())
+		require.Equal(t, stage.Size{Width: 1000, Height: 680}, m.Size())
 	}
 	fixed := stage.Size{Width: 300, Height: 200}
 	plain.Resize(fixed)
 	m.SetFixedSize(fixed)
 	require.Equal(t, fixed, m.Size())
-	require.Equal(t, plain.Radius(), m.Radius())
+	require.Equal(t, plain.Plan().View, m.Plan().View)
 }
 
 func TestADraggedNodeStaysOnTheStage(t *testing.T) {
@@ -98,8 +102,9 @@ func TestADraggedNodeStaysOnTheStage(t *testing.T) {
 	before := m
 	m.Move(2, stage.Point{X: 2, Y: -1})
 	require.Equal(t, home, before.Position(2), "a rollback restores the place")
-	p, q := m.Position(1), m.Position(2)
-	require.InDeltaSlice(t, []float64{55.72, 444.28, 584.28, 55.72}, []float64{p.X * 640, p.Y * 500, q.X * 640, q.Y * 500}, 1e-9)
+	plan, reach := m.Plan(), stage.OuterRadius(stage.RadiusMax)+1
+	require.InDelta(t, 0, plan.Nodes[0].Distance(stage.Pixel{X: reach, Y: plan.Size.Height - reach}), 1e-9)
+	require.InDelta(t, 0, plan.Nodes[1].Distance(stage.Pixel{X: plan.Size.Width - reach, Y: reach}), 1e-9)
 }
 
 func TestZoomAndPanTreatTheAxesSeparately(t *testing.T) {

@@ -7,21 +7,24 @@ import (
 	"glassraft/core"
 )
 
-// WallWidth is the width of a wall at a scale of 1, in CSS pixels.
+// WallWidth is the width of a wall at a WallScale of 1.
 const WallWidth = 14
 
-// Plan says where the things on the stage are, in CSS pixels. It must not be changed.
+// Plan says where the things on the stage are, in units from the upper left corner of the ring's box. It must not be changed.
 type Plan struct {
-	Size   Size
+	Scale float64 // the CSS pixels in a unit
+	View  Box     // the whole picture
+	Table Pixel   // the table's upper left corner
+
+	Size   Size    // of the ring's box; in rows, of all that is to the left of the table
 	Nodes  []Pixel // the centre of each node, in the order of their ids
 	Radius float64 // the radius of each node
 
-	// The nodes' seats are on the edge of the network's disc.
+	// The nodes' seats are on an oval.
 	Centre Pixel
-	Orbit  float64
+	Orbit  float64 // its shorter half axis
 	Pitch  float64 // the height of a row; 0 for a ring
 
-	Client    ClientPlace
 	Walls     []Segment // between the groups of a divided network
 	WallScale float64
 
@@ -32,37 +35,43 @@ type Plan struct {
 func (p *Plan) Divides(a, b core.NodeID) bool { return p.division.groupOf[a] != p.division.groupOf[b] }
 
 // newPlan seats the nodes, and builds the walls between them. Nodes don't change seats if the user has arranged some.
-func newPlan(r ring, d division, moved map[core.NodeID]Point) *Plan {
+func (m *Model) newPlan(d division) *Plan {
+	r, a := m.ring, m.arranged
+	if a.rows != (Rows{}) {
+		return newRowPlan(a, m.nodes, d)
+	}
 	p := &Plan{
+		Scale:     a.scale,
+		View:      a.view,
+		Table:     a.table,
 		Size:      r.size,
-		Nodes:     make([]Pixel, r.count),
+		Nodes:     make([]Pixel, m.nodes),
 		Radius:    r.radius,
 		Centre:    r.centre,
-		Orbit:     r.orbit,
-		Client:    r.client,
+		Orbit:     min(r.orbit.X, r.orbit.Y),
 		WallScale: min(max(r.radius/RadiusMax, 0.4), 1),
 		division:  d,
 	}
-	seating := division{}.seating(r.count)
-	if len(moved) == 0 {
-		seating = d.seating(r.count)
+	box := Box{Right: r.size.Width, Bottom: r.size.Height}
+	seating := division{}.seating(m.nodes)
+	if len(m.moved) == 0 && m.contents.Seats == 0 {
+		seating = d.seating(m.nodes)
 	}
 	for seat, id := range seating {
 		p.Nodes[id-1] = r.position(seat)
-		if to, ok := moved[id]; ok {
-			to = r.clamp(to)
-			p.Nodes[id-1] = Pixel{to.X * r.size.Width, to.Y * r.size.Height}
+		if to, ok := m.moved[id]; ok {
+			p.Nodes[id-1] = box.At(r.clamp(to))
 		}
 	}
 	if d.groups == 0 {
 		return p
 	}
 	walls := p.wallsBetweenNeighbours
-	if len(moved) == 0 {
+	if sitTogether := len(d.borders(seating)) <= d.groups; sitTogether && len(m.moved) == 0 && m.nodes == r.seats {
 		walls = func() []Segment { return p.wallsOnRing(r, seating) }
 	}
 	for _, wall := range walls() {
-		wall = p.trim(wall)
+		wall = wall.clipTo(box.grown(-WallWidth * p.WallScale / 2))
 		if wall.length() > 1 {
 			p.Walls = append(p.Walls, wall)
 		}
@@ -70,51 +79,46 @@ func newPlan(r ring, d division, moved map[core.NodeID]Point) *Plan {
 	return p
 }
 
-// trim shortens a wall that leaves the stage or runs into the client.
-func (p *Plan) trim(wall Segment) Segment {
-	margin := WallWidth * p.WallScale / 2
-	wall = wall.clipTo(Box{0, 0, p.Size.Width, p.Size.Height}.grown(-margin))
-	covered := wall.clipTo(p.Client.grown(margin + 2))
-	switch {
-	case p.Client.Rows == 0 || covered.length() == 0:
-		return wall
-	case wall.From.Distance(covered.From) > wall.To.Distance(covered.To):
-		return Segment{wall.From, covered.From}
-	}
-	return Segment{covered.To, wall.To}
-}
-
 // wallsOnRing returns the walls between groups that sit together. Two groups get a straight wall if it can pass between
 // the nodes. Otherwise a wall leads inwards at each border. These meet in the centre, unless one group has more than
 // half of the ring: its messages need the centre, so the other groups are closed off near the edge.
 func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
-	borders, sizes := p.division.borders(seating), p.division.sizes(r.count)
-	outside := r.orbit + max(r.radius*0.75, 18)
+	borders, sizes := p.division.borders(seating), p.division.sizes(r.seats)
+	outside := max(r.radius*0.75, 18)
 	if len(borders) == 2 {
-		between := func(seat int) Pixel { return r.position(seat-1).Towards(r.position(seat), 0.5) }
-		middle := between(borders[0]).Towards(between(borders[1]), 0.5)
-		across := r.direction(float64(borders[0]+borders[1]-1) / 2)
-		clearance := math.Abs(r.position(borders[0]).Plus(middle, -1).Dot(across))
-		if clearance >= r.radius+(WallWidth/2-1)*p.WallScale {
-			offCentre := middle.Distance(r.centre)
-			half := math.Sqrt(outside*outside - offCentre*offCentre)
-			return []Segment{{middle.Plus(across.Right(), -half), middle.Plus(across.Right(), half)}}
+		if wall, fits := p.straightWall(r, borders[0], borders[1], outside); fits {
+			return []Segment{wall}
 		}
 	}
-	inside := 0.0
-	if 2*slices.Max(sizes) > r.count {
-		inside = r.orbit - r.radius - WallWidth*p.WallScale/2
-	}
-	at := func(border int, distance float64) Pixel {
-		return r.centre.Plus(r.direction(float64(border)-0.5), distance)
+	inner := func(border int) Pixel {
+		if 2*slices.Max(sizes) <= r.seats {
+			return r.centre
+		}
+		return r.at(float64(border)-0.5, -r.radius-WallWidth*p.WallScale/2)
 	}
 	for i, border := range borders {
-		walls = append(walls, Segment{at(border, outside), at(border, inside)})
-		if 2*sizes[p.division.groupOf[seating[border]]] <= r.count {
-			walls = append(walls, Segment{at(border, inside), at(borders[(i+1)%len(borders)], inside)})
+		walls = append(walls, Segment{r.at(float64(border)-0.5, outside), inner(border)})
+		if 2*sizes[p.division.groupOf[seating[border]]] <= r.seats {
+			walls = append(walls, Segment{inner(border), inner(borders[(i+1)%len(borders)])})
 		}
 	}
 	return walls
+}
+
+// straightWall returns the wall through two borders, which ends some way outside the ring. It reports whether the wall passes
+// between the nodes.
+func (p *Plan) straightWall(r ring, first, second int, outside float64) (wall Segment, fits bool) {
+	between := func(seat int) Pixel { return r.position(seat-1).Towards(r.position(seat), 0.5) }
+	from, to := between(first), between(second)
+	along := Pixel{X: 1} // Two nodes have both borders in one place.
+	if r.seats > 2 {
+		along = from.Direction(to)
+	}
+	beyond := outside + from.Distance(r.at(float64(first)-0.5, 0))
+	touches := func(node Pixel) bool {
+		return math.Abs(node.Plus(from, -1).Dot(along.Right())) < r.radius+(WallWidth/2-1)*p.WallScale
+	}
+	return Segment{from.Plus(along, -beyond), to.Plus(along, beyond)}, !slices.ContainsFunc(p.Nodes, touches)
 }
 
 // wallsBetweenNeighbours returns walls for nodes at any positions: the edges of their Voronoi diagram that have
@@ -143,10 +147,4 @@ func (p *Plan) wallsBetweenNeighbours() (walls []Segment) {
 func (p *Plan) TouchesWall(b Box) bool {
 	grown := b.grown(WallWidth * p.WallScale / 2)
 	return slices.ContainsFunc(p.Walls, func(wall Segment) bool { return wall.clipTo(grown).length() > 0 })
-}
-
-// IsFree reports whether a box is on the stage, and doesn't cover the client if that is shown.
-func (p *Plan) IsFree(b Box, withClient bool) bool {
-	coversClient := withClient && b.Overlaps(p.Client.Box)
-	return b.Inside(p.Size) && !coversClient
 }

@@ -29,6 +29,17 @@ func TestNodesChangeSeatsOnlyIfAGroupIsScattered(t *testing.T) {
 	}
 }
 
+func TestNodesKeepTheirSeatsInALesson(t *testing.T) {
+	t.Parallel()
+	var m stage.Model
+	m.SetContents(stage.Contents{Seats: 5})
+	m.Show(cluster(3), nil)
+	seats := m.Plan().Nodes
+	m.Show(cluster(5, 0, 1, 0, 1, 1), nil)
+	require.Equal(t, seats, m.Plan().Nodes[:3])
+	require.NotEmpty(t, m.Plan().Walls)
+}
+
 func TestDraggingANodeLeavesTheOthersOnTheirSeats(t *testing.T) {
 	t.Parallel()
 	var m stage.Model
@@ -65,14 +76,13 @@ func TestWallsSeparateTheGroups(t *testing.T) {
 		m.Resize(stage.Size{Width: float64(340 + random.IntN(600)), Height: float64(260 + random.IntN(400))})
 		m.Show(cluster(len(groupOf), groupOf...), nil)
 		if run%5 == 0 {
-			m.Move(1, stage.Point{X: m.Plan().Centre.X / m.Size().Width, Y: m.Plan().Centre.Y / m.Size().Height})
+			m.Move(1, stage.Point{X: 0.5, Y: 0.5})
 		}
 		plan := m.Plan()
 		for i, a := range plan.Nodes {
 			for j, b := range plan.Nodes[:i] {
 				crosses := func(wall stage.Segment) bool { _, ok := stage.Segment{From: a, To: b}.Crossing(wall); return ok }
-				nearClient := plan.Client.Distance(a.Towards(b, 0.5)) < stage.WallWidth // A wall ends before the client.
-				if groupOf[i] != groupOf[j] && !nearClient && !slices.ContainsFunc(plan.Walls, crosses) {
+				if groupOf[i] != groupOf[j] && !slices.ContainsFunc(plan.Walls, crosses) {
 					require.Failf(t, "no wall", "run %d, between S%d and S%d of %v", run, i+1, j+1, groupOf)
 				}
 			}

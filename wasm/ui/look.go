@@ -80,10 +80,9 @@ type StageLook struct {
 	Node     func(*view.Node) NodeExtras
 	Bands    BandChoice
 
-	Rows        bool // the nodes stand in a column, each beside its log
 	NoTimers    bool
 	NoWrites    bool // nodes don't say that they are saving their term or vote
-	PlainClient bool // the client is not a button, and appears with its first request
+	PlainClient bool // the client is not a button
 
 	NoHint     bool // the bar below the stage doesn't suggest a click
 	NoRequests bool // that bar is out of sight until something is selected
@@ -138,10 +137,9 @@ type TimelineLook struct {
 	Clock      func() string // returns the time in place of the simulated one
 }
 
-// usualTabs are the tabs of free play. Only a phone shows those of the logs and the timeline, which otherwise have places of their own.
+// usualTabs are the tabs of free play. Only a phone shows that of the timeline, which otherwise has a place of its own.
 var usualTabs = []Tab{
 	{panels.TabStory, "Story"},
-	{panels.TabLogs, "Logs"},
 	{panels.TabNext, "Coming up"},
 	{panels.TabInspector, "Inspector"},
 	{panels.TabWhy, "What changed"},
@@ -155,7 +153,7 @@ var usualTabs = []Tab{
 func UsualLook(m *app.Model) Look {
 	look := Look{
 		Parts:    allParts,
-		Topics:   mention.Topics{Logs: true, StateMachines: true, Clients: true},
+		Topics:   m.Table.Topics(),
 		Panels:   PanelsLook{Tabs: usualTabs, RawTitle: "What raft says"},
 		Timeline: TimelineLook{LanesBelow: m.Timeline.LanesOpen},
 	}

@@ -29,10 +29,8 @@ const (
 	RootContext        = "context"
 	RootStops          = "stops"
 	RootCard           = "card.slot"
-	RootLogs           = "logs" // the table; only its attributes are set
-	RootLogHead        = "logs.head"
-	RootLogBody        = "logs.body"
-	RootLogPan         = "logs.pan"
+	RootLogs           = "logs"     // the table
+	RootLogPan         = "logs.pan" // what stands below the table
 	RootFigure         = "figure"
 	RootLessonContents = "parts"
 	RootWhy            = "why"

@@ -6,6 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/app"
 	"glassraft/wasm/english"
 	"glassraft/wasm/stage"
 )
@@ -35,6 +36,21 @@ func VoteText(n *view.Node) say.Text {
 		return "voted for itself"
 	}
 	return say.Fill("voted for {candidate}", n.Vote)
+}
+
+// UnreachableText names the nodes that a node can't send to, although no wall divides the network between them. It returns "" if
+// there are none.
+func UnreachableText(m *app.Model, id core.NodeID) say.Text {
+	var names []string
+	for _, link := range m.Session.Frame.Links {
+		if link.Cut && link.From == id && !m.Stage.Plan().Divides(id, link.To) {
+			names = append(names, NodeName(m, link.To))
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return say.Fill("can’t reach {nodes}", say.Commas(names))
 }
 
 func AndMore(count int) string { return say.Count(count, "and {n} more", "and {n} more") }

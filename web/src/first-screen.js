@@ -12,7 +12,7 @@ import { translatePage } from "./translate.js";
 import { storedTheme } from "./stored-theme.js";
 
 /**
- * @typedef {{patch: string, logs: {width: number, patch: string}[], stage: import("./stage-grid.js").StageGrid}} Patches
+ * @typedef {{patch: string, stage: import("./stage-grid.js").StageGrid}} Patches
  * @typedef {{link: string, page: string, wide: Patches, narrow: Patches}} Picture
  * @typedef {{title: string, task?: string, words?: Record<string, string>, picture?: Picture}} FirstScreen
  */
@@ -50,14 +50,12 @@ const applyStoredTheme = () => {
  * @param {string} page
  * @param {Patches} patches for the window's width
  */
-const draw = (page, { patch, logs, stage }) => {
+const draw = (page, { patch, stage }) => {
   resetPage();
   applyPatch(page);
   applyPatch(patch);
   applyStoredTheme();
   document.body.dataset.opening = "link"; // This takes the progress out of the layout, so it comes before the measuring.
-  const logsWidth = measure("logs").width;
-  applyPatch((logs.filter(({ width }) => width <= logsWidth).at(-1) ?? logs[0]).patch);
   applyPatch(interpolateStage(stage, measure("stage")));
   finishAnimations();
   markHeldClick();

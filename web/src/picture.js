@@ -2,9 +2,6 @@
 
 import { addElement, backgroundFill, colourAttributes, drawHTML, drawSVG, measureFont, round } from "./shapes.js";
 
-/** @param {string} selector */
-const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
-
 /**
  * Returns an SVG that is empty except for its background.
  * @param {import("./shapes.js").Box} view
@@ -116,23 +113,9 @@ const drawCard = (parent, x) => {
   return end;
 };
 
-/**
- * On a phone, the stage lies over the logs, and means nothing without them. This adds them.
- * @param {Element} parent
- */
-const drawLogsInRows = (parent) => {
-  const { left, top } = findStage().getBoundingClientRect();
-  drawHTML(find(".log"), parent, { left, top, zoom: 1 });
-};
-
-const hasRows = () => document.body.dataset.unrolled !== undefined;
-
 /** Returns a picture of the stage, with the card next to it. */
 const drawStage = () => {
   const { picture, width, height } = drawRegion(findStage());
-  if (hasRows()) {
-    drawLogsInRows(picture);
-  }
   const view = picture.viewBox.baseVal;
   const scale = width / view.width;
   const end = drawCard(picture, view.width);
@@ -143,46 +126,32 @@ const drawStage = () => {
   return { picture, width: whole.width * scale, height: whole.height * scale };
 };
 
-/** Returns a picture of the stage and the card, the logs below them, and the page's sentence at the bottom. */
+/** Returns a picture of the stage and the card, with the page's sentence at the bottom. */
 const drawHandout = () => {
   const stage = findStage();
   const picture = createPicture({ x: 0, y: 0, width: 0, height: 0 }, backgroundFill(stage));
   const cluster = addElement(picture, "g", {});
   drawSVG(stage, cluster, /** @type {DOMMatrix} */ (stage.getScreenCTM()).inverse());
-  const bounds = hasRows() ? stage.viewBox.baseVal : stage.getBBox();
+  const bounds = stage.getBBox();
   const cardEnd = drawCard(cluster, bounds.x + bounds.width + margin / 2);
   const clusterWidth = cardEnd.y > 0 ? cardEnd.x - bounds.x : bounds.width;
   const clusterTop = cardEnd.y > 0 ? Math.min(bounds.y, 0) : bounds.y;
   let y = Math.max(bounds.y + bounds.height, cardEnd.y) - clusterTop + 2 * margin;
 
-  const logs = find(".logs");
-  const table = find(".log");
-  const zoom = table.getBoundingClientRect().width / table.offsetWidth || 1;
-  const { left, top, width: logsWidth, bottom } = logs.getBoundingClientRect();
-  const width = Math.max(handoutWidthMin, clusterWidth + 2 * margin, logsWidth / zoom);
+  const width = Math.max(handoutWidthMin, clusterWidth + 2 * margin);
   cluster.setAttribute("transform", `translate(${round((width - clusterWidth) / 2 - bounds.x)} ${round(margin - clusterTop)})`);
-  if (hasRows()) {
-    drawLogsInRows(cluster);
-  } else {
-    const rows = addElement(picture, "g", { transform: `translate(${round((width - logsWidth / zoom) / 2)} ${round(y)})` });
-    for (const part of logs.children) {
-      drawHTML(part, rows, { left, top, zoom });
-    }
-    const ends = [...logs.children].map((part) => part.getBoundingClientRect().bottom).filter((end) => end > 0);
-    y += (Math.min(bottom, Math.max(top, ...ends)) - top) / zoom + margin / 2;
-  }
   y += drawCaption(picture, y, width) + margin;
   return resize(picture, width, y);
 };
 
 /**
- * Calls make while the page looks as it is printed: light, and with its logs, which a phone may show in another tab. The
- * user does not see the change, because the browser draws nothing in the meantime.
+ * Calls make while the page looks as it is printed, which is light. The user does not see the change, because the browser draws
+ * nothing in the meantime.
  * @template T
  * @param {() => T} make
  */
 const withPrintLook = (make) => {
-  const { theme, tab } = document.body.dataset;
+  const { theme } = document.body.dataset;
   /** @param {Record<string, string | undefined>} values */
   const set = (values) => {
     for (const [name, value] of Object.entries(values)) {
@@ -199,13 +168,10 @@ const withPrintLook = (make) => {
     }
   };
   set({ theme: "light" });
-  if (find(".logs").getClientRects().length === 0) {
-    set({ tab: "logs" });
-  }
   try {
     return make();
   } finally {
-    set({ theme, tab });
+    set({ theme });
   }
 };
 
@@ -222,7 +188,7 @@ const pixelRatio = 2;
 
 /**
  * Returns a picture of a region of the page.
- * @param {string} root the region's data-root, or "handout" for the stage, the logs and the sentence together
+ * @param {string} root the region's data-root, or "handout" for the stage and the sentence together
  * @param {boolean} png PNG instead of SVG
  * @returns {Promise<Blob>}
  */

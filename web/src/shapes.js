@@ -161,7 +161,10 @@ export const drawSVG = (element, parent, toPicture) => {
   if (stroke.stroke !== "none") { // A halo around the letters: not every program can paint it behind them.
     addElement(parent, "text", { ...shape, ...font, ...line, fill: "none" }, text);
   }
-  addElement(parent, "text", { ...shape, ...font, ...fill }, text);
+  const drawn = addElement(parent, "text", { ...shape, ...font, ...fill }, element.childElementCount > 0 ? "" : text);
+  for (const span of element.children) {
+    addElement(drawn, "tspan", fontAttributes(getComputedStyle(span)), span.textContent);
+  }
 };
 
 // --- HTML on the page ----------------------------------------------------------------------------------------------------

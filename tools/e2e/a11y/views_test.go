@@ -117,12 +117,12 @@ var views = []view{
 	{"busy cluster", "", "message", `await busy();`},
 	{"node", "", "crash", `await busy(); await click("node.2");`},
 	{"message", "", "drop", `await busy(); await key("m");`},
-	{"entry", "", "inspector-title", `await busy(); await panel("logs"); await click("log.index.1"); await panel("inspector");`},
+	{"entry", "", "inspector-title", `await busy(); await click("log.index.1"); await panel("inspector");`},
 	{"faults", "", "resume", `await busy(); glassraft.do("crash 2"); glassraft.do("partition 1,3 | 4,5"); glassraft.do("clock 3 50%"); glassraft.do("pause 5"); await click("node.5");`},
 	{"a rule that is off", "", "cluster-rules", `await busy(); glassraft.do("crash 2"); glassraft.do("restart 2 without=one-vote"); await click("node.2");`},
 	{"joint configuration", "", "inspector-title", `await busy(); glassraft.do("add-nodes 1"); const l = glassraft.frame().nodes.find((n) => n.role === "leader").id; glassraft.do("propose-conf-change " + l + " v6 r" + (l % 5 + 1) + " transition=explicit"); glassraft.do("run for 200ms"); await click("node." + l); await until(() => glassraft.frame().nodes.some((n) => n.membership.outgoing), "a joint configuration"); await panel("inspector");`},
 	{"logs with entries", "", "log.3.lid", splitLogs(5)},
-	{"logs with strips", "", "log.3.lid", splitLogs(10)},
+	{"logs of many nodes", "", "log.3.lid", splitLogs(10)},
 	{"coming up", "", "choices", `await busy(); await panel("next");`},
 	{"another branch", "", "fork", `await busy(); glassraft.back(20); glassraft.do("crash 1"); glassraft.step(10); glassraft.back(12); await panel("timeline");`},
 	{"events one after the other", fresh, "timeline-axis", `await busy(); await panel("timeline"); await click("timeline-axis"); await click("timeline-few"); await until(() => id("timeline-axis").ariaPressed === "true" && id("timeline-few").ariaPressed === "true", "both");`},
@@ -217,5 +217,5 @@ func splitLogs(nodes int) string {
 	}
 	run := fmt.Sprintf("glassraft 1\nadd-nodes %d voters=(1,2,%s)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\n"+
 		"snapshot 2\ncompact 2 2\nsnapshot 3\npartition 1,2 | %[2]s\npropose 1 set x 2\ncampaign 3\nstabilize\npropose 1 set y 3\n", nodes, majority)
-	return fmt.Sprintf(`await busy(); await drawn("loading", () => glassraft.load(%q)); await panel("logs");`, run)
+	return fmt.Sprintf(`await busy(); await drawn("loading", () => glassraft.load(%q));`, run)
 }

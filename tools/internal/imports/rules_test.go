@@ -45,7 +45,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
-	"wasm/stage/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
+	"wasm/stage/...", "wasm/table/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
 	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...",
 }
 
@@ -55,7 +55,7 @@ var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/en
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
 	"core", "core/check", "core/view", "core/history", "core/story",
-	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card",
+	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/table/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card",
 }
 
 // forModeDrawing is what the drawing of a mode may import.
@@ -170,6 +170,7 @@ var pageRules = []rule{
 
 	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/lesson/mention")},
 	{packages: "wasm/stage/draw", inside: forSharedDrawing},
+	{packages: "wasm/table/draw", inside: forSharedDrawing},
 	{packages: "wasm/timeline/draw", inside: forSharedDrawing},
 	{packages: "wasm/panels/draw", inside: forSharedDrawing},
 	{packages: "wasm/card/draw", inside: forSharedDrawing},
@@ -182,6 +183,7 @@ var pageRules = []rule{
 
 	{packages: "wasm/app/...", inside: forState},
 	{packages: "wasm/stage", inside: forState},
+	{packages: "wasm/table", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/timeline", inside: forState},
 	{packages: "wasm/panels", inside: forState},
 	{packages: "wasm/card", inside: forState, outside: []string{raftpb}},

@@ -104,6 +104,7 @@ const (
 const (
 	SelectNode    ID = "select"
 	SelectEntry   ID = "select-entry"
+	ScrollLogs    ID = "scroll-logs"
 	SelectClient  ID = "select-client"
 	SelectMessage ID = "select-message"
 	Deselect      ID = "deselect"
@@ -253,6 +254,7 @@ const (
 const (
 	ToggleTheme         ID = "theme"
 	ToggleContrast      ID = "contrast"
+	ToggleDisks         ID = "disks"
 	ToggleTallPanel     ID = "tall"
 	ToggleMotion        ID = "still"
 	TogglePresenting    ID = "present"

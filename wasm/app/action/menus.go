@@ -102,7 +102,7 @@ var Menus = []Menu{
 	{"View", [][]MenuGroup{
 		{
 			{"Appearance", []MenuItem{{ID: ToggleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
-			{"Stage", []MenuItem{{ID: ZoomIn}, {ID: ZoomOut}, {ID: FitStage, Label: "Show everything"}}},
+			{"Stage", []MenuItem{{ID: ToggleDisks}, {ID: ZoomIn}, {ID: ZoomOut}, {ID: FitStage, Label: "Show everything"}}},
 		},
 		{
 			{

@@ -54,9 +54,7 @@ type Mode interface {
 // Traits adapt the parts that all modes share to one mode, so that those parts need not know the modes. The zero value is that of
 // free play. The model reads the traits. What only the drawing needs is in the mode's ui.Look.
 type Traits struct {
-	NoClient        bool   // the stage leaves no room for the client
 	PiecesHaveMoves bool   // a press on a node or a message opens its moves, and one on the empty stage closes them
-	AboutEntries    bool   // single entries matter, so the logs keep their writes in view for as long as they can
 	LongTimes       bool   // the events cover far more time than the timeline shows by default
 	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
 

@@ -11,19 +11,19 @@ import (
 
 // Requests returns the latest requests of all clients and of the user, newest first. It also fills in the Reason of pending
 // requests.
-func (c Checks) Requests() []check.Operation { return c.LatestRequests(operationsMax) }
-
-// LatestRequests is like Requests, but returns at most limit of them.
-func (c Checks) LatestRequests(limit int) []check.Operation {
+func (c Checks) Requests() []check.Operation {
 	if c.session.mode.Recording() != nil {
 		return nil // The requests belong to the run behind the recording.
 	}
-	list := c.checker.Requests(limit)
+	list := c.PlainRequests()
 	for i := range list {
 		list[i].Reason = requestStatus(c.session.Frame, list[i])
 	}
 	return list
 }
+
+// PlainRequests is like Requests, but leaves out the reasons of pending requests, which take a search of the logs.
+func (c Checks) PlainRequests() []check.Operation { return c.checker.Requests(operationsMax) }
 
 // requestStatus says why a request was refused, is in doubt, or still waits.
 func requestStatus(f *view.Frame, o check.Operation) say.Text {
@@ -40,7 +40,7 @@ func requestStatus(f *view.Frame, o check.Operation) say.Text {
 	switch {
 	case holds(n.Applied) && !holds(n.Commit):
 		return "committed, but not applied yet"
-	case n.Role == core.Leader.String() && !reachesMajority(f, n):
+	case n.Role == core.Leader.String() && !ReachesMajority(f, n):
 		return say.Fill("{node} can't reach a majority", n.Name)
 	case o.Read:
 		return say.Fill("{node} must first make sure that it is up to date", n.Name)
@@ -50,8 +50,8 @@ func requestStatus(f *view.Frame, o check.Operation) say.Text {
 	return say.Fill("not in {node}'s log yet", n.Name)
 }
 
-// reachesMajority reports whether a majority of the voters is up and can exchange messages with a node.
-func reachesMajority(f *view.Frame, n *view.Node) bool {
+// ReachesMajority reports whether a majority of the voters is up and can exchange messages with a node.
+func ReachesMajority(f *view.Frame, n *view.Node) bool {
 	return n.Membership.IsQuorum(func(id core.NodeID) bool {
 		voter, exists := f.Node(id)
 		out, _ := f.Link(core.LinkID{From: n.ID, To: id})

@@ -11,7 +11,6 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/challenge/draw"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
@@ -53,20 +52,16 @@ func requireApart(t *testing.T, boxes []stage.Box, size stage.Size, name string)
 	}
 }
 
-// phoneStage is the size of a challenge's stage on a phone, unless it has rows.
-var phoneStage = stage.Size{Width: 390, Height: 320}
+// phoneStage is the size of a challenge's stage on a phone.
+var phoneStage = stage.Size{Width: 390, Height: 412}
 
-// fitPhone gives a challenge the stage that it has on a phone, and returns its size.
+// fitPhone gives a challenge the stage that it has on a phone, and returns how far it reaches in the picture's units.
 func fitPhone(t *testing.T, m *app.Model) stage.Size {
 	size := phoneStage
-	if m.Window.Narrow = true; draw.Look(m).Stage.Rows {
-		size.Height = float64(22 + 64*len(m.Session.Frame.Nodes))
-		if m.Challenges.Mode().Topics.Clients {
-			size.Height += 28
-		}
-	}
+	m.Window.Narrow = true
 	require.NoError(t, m.Update(app.Resize{Root: "stage", Size: size}))
-	return size
+	view := m.Stage.Plan().View
+	return stage.Size{Width: view.Right, Height: view.Bottom}
 }
 
 func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {

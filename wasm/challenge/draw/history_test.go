@@ -72,10 +72,10 @@ func TestARefusalNamesTheMoveThatWroteTheEntry(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	m.Course.Challenges = web.Challenges()
 	pagetest.Click(t, m, action.OpenChallenge, "majority-and-gone")
-	pagetest.Send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 900, Height: 300}})
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 1000, Height: 700}})
 	pagetest.MakeMoves(t, m, "deliver 1>2", "deliver 2>1", "deliver 1>2", "campaign 3", "stabilize")
-	logs := scenetest.Outline(m, ui.RootLogBody)
-	require.Regexp(t, `S2’s log ends in term 3\s+span: since move 3`, logs)
+	logs := scenetest.Outline(m, ui.RootLogs)
+	require.Contains(t, logs, "S2’s log ends in term 3, since move 3")
 	require.Contains(t, logs, "S3’s log ends in term 2")
 	require.Equal(t, 1, strings.Count(logs, "since move"), "S3’s entry is from the start")
 }

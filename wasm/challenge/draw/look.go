@@ -15,7 +15,7 @@ import (
 func Look(m *app.Model) ui.Look {
 	s, look := m.Challenges.Mode(), ui.UsualLook(m)
 	look.Parts = ui.PartMenus | ui.PartSafety | ui.PartStage | ui.PartLogs | ui.PartReference | ui.PartCard
-	look.Topics, look.Marks = s.Topics, ui.Marks{}
+	look.Marks = ui.Marks{}
 	look.Page = map[string]string{"data-challenge": ui.Either(s.Challenge.Quiz != nil, "quiz", "yes")}
 	look.Screen, look.Bar, look.HelpKeys = drawChallenge, drawAuthorBar, drawChallengeKeys
 	look.Dialogs = map[dialog.Kind]ui.DrawFunc{dialog.Share: drawChallengeShareDialog}
@@ -39,7 +39,7 @@ func Look(m *app.Model) ui.Look {
 		look.Header.Unfolds, look.Header.IsUnfolded = action.UnfoldTask, s.ShowsTask
 	}
 	look.Panels.LogEndSince = s.LogEndSince
-	look.UseColumn(m, s.Topics.Logs)
+	look.Column = true
 	return look
 }
 

@@ -23,10 +23,9 @@ func boardOf(b *ui.Builder, m *app.Model) *board {
 	})
 }
 
-// drawChallengeOverlay draws the top layer of the stage: the client, the celebration and the nodes' letters.
+// drawChallengeOverlay draws the top layer of the stage: the celebration and the nodes' letters.
 func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
 	b, s := boardOf(page, m), m.Challenges.Mode()
-	stagedraw.Client(b.Canvas, m)
 	if hasWon(s) {
 		drawCelebration(b, m)
 	}

@@ -56,7 +56,7 @@ func Seen(m *app.Model) VisibleState {
 		Menu:       m.Dialogs.Menu,
 		Request:    m.Commands.Request,
 		Selection:  p.Selection,
-		LastIndex:  p.LastIndex,
+		LastIndex:  m.Table.LastIndex,
 		Sizes:      p.Sizes,
 		Appearance: fmt.Sprint(a.Theme, a.HighContrast, a.ReducedMotion, a.Presenting, a.BlackScreen, a.TallPanel),
 		Stage:      *m.Stage.Plan(),

@@ -56,8 +56,6 @@ var RootKeys = []string{
 	ui.RootCard,
 	ui.RootContext,
 	ui.RootLogs,
-	ui.RootLogHead,
-	ui.RootLogBody,
 	ui.RootLogPan,
 	ui.RootWhy,
 	ui.RootTabs,
@@ -161,7 +159,7 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 			}
 		}
 		role := Attr(e, "role")
-		presses := e.Tag == "button" || role == "button" || role == "option" || e.Tag == "td"
+		presses := e.Tag == "button" || role == "button" || role == "option" || role == "cell"
 		for _, name := range []string{"data-act", "data-change"} {
 			if act := Attr(e, name); act != "" {
 				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
@@ -173,7 +171,7 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 		case e.Tag == "button":
 			require.True(t, submits || Attr(e, "type") == "button", e.Key)
 			require.True(t, submits || Attr(e, "data-act") != "", e.Key)
-		case role == "button":
+		case role == "button", role == "slider":
 			require.Equal(t, "0", Attr(e, "tabindex"), "%s is out of reach of the keyboard", e.Key)
 		case role == "option":
 			require.NotEmpty(t, Attr(e, "aria-selected"), e.Key)
@@ -184,7 +182,7 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 		if fills {
 			require.True(t, Attr(e, "data-input") != "" || Attr(e, "data-change") != "" || Attr(e, "readonly") != "", "%s fills in no field", e.Key)
 		}
-		if presses && e.Tag != "td" || fills {
+		if presses && role != "cell" || fills {
 			require.True(t, strings.ContainsFunc(nameOf(s, e), unicode.IsLetter) || Attr(e, "data-act") == "select-entry", "%s has no name for screen readers", e.Key)
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/ui"
 )
 
@@ -16,10 +15,9 @@ import (
 func IntroLook(m *app.Model) ui.Look {
 	look := textLook(m, m.Lessons.Player().Slide())
 	look.Screen = drawIntro
-	look.Parts, look.Topics = ui.PartStage|ui.PartRulesOff, mention.Topics{Clients: true}
+	look.Parts = ui.PartStage | ui.PartLogs | ui.PartRulesOff
 	waitsForUser := m.Intro.Turn() == intro.TurnCrash || m.Intro.Turn() == intro.TurnPredict
 	look.Page["data-minute"] = ui.Either(waitsForUser, "turn", "yes")
-	look.Page["data-wide"] = ""
 	look.Header = ui.HeaderLook{WaysAsCards: true}
 	look.Stage = ui.StageLook{Node: storedValue, NoWrites: true, PlainClient: true}
 	return look
@@ -80,7 +78,7 @@ func drawIntroButtons(b *ui.Builder, m *app.Model) {
 	}
 }
 
-// storedValue returns the last value in a node's log, which the introduction shows because it has no table of logs.
+// storedValue returns the last value in a node's log, which the introduction shows in the node.
 func storedValue(n *view.Node) ui.NodeExtras {
 	for _, e := range slices.Backward(n.Log.Entries) {
 		if e.Kind == view.KindRequest {

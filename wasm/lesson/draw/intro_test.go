@@ -24,10 +24,10 @@ func TestTheIntroHasAClient(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 		s := scene.Draw(m)
 		entry, _ := scenetest.Find(s, "node.3.entry")
-		seen = append(seen, scenetest.WordsIn(s, "client")+"|"+scenetest.Attr(entry, "class"))
+		seen = append(seen, scenetest.WordsIn(s, "log.client")+"|"+scenetest.Attr(entry, "class"))
 	}
-	const waiting, done = "Client / x=5 / waiting for S1|", "Client / x=5 / ok from S1|stored committed"
-	require.Equal(t, []string{"|", "|", waiting, waiting + "stored", done, done, done}, seen)
+	const waiting, done = "Client / waits|", "Client / ok|stored committed"
+	require.Equal(t, []string{"Client|", "Client|", waiting, waiting + "stored", done, done, done}, seen)
 	require.Equal(t, "S3 / follower / x=5", scenetest.WordsIn(scene.Draw(m), "node.3"))
 	require.NoError(t, m.Update(app.Act{ID: action.LeaveIntro}))
 	require.Equal(t, "S3 / follower / term 2", scenetest.WordsIn(scene.Draw(m), "node.3"))

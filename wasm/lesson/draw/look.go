@@ -39,7 +39,7 @@ func Look(m *app.Model) ui.Look {
 	p := m.Lessons.Player()
 	l := p.Slide()
 	look := textLook(m, l)
-	hasFigure := l.Figure != "" && !looksCloser(m)
+	hasFigure := l.Figure != "" && !m.Lessons.LooksCloser()
 	look.Page["data-tools"] = ui.When(m.Lessons.ShowsTools(), "yes")
 	look.Page["data-figure"] = ui.When(hasFigure, "yes")
 	look.Screen = drawLesson
@@ -48,14 +48,11 @@ func Look(m *app.Model) ui.Look {
 	}
 	look.Header.Title, look.Header.Contents = l.Title, true
 	look.Header.PastEvents = p.EventsBeforeSection()
-	look.UseColumn(m, look.Topics.Logs && !hasFigure)
+	look.Column = true
 	return look
 }
 
 // textLook returns what lessons and the introduction have in common. Their text takes the place of the headline.
-//
-// The picture has only the parts that the lesson talks about. They are the same in all its steps, so that nothing moves. A reader
-// who leaves the lesson's path, or opens a panel to look closer, gets all parts.
 func textLook(m *app.Model, l player.Slide) ui.Look {
 	p, look := m.Lessons.Player(), ScriptLook(m)
 	look.Parts &^= ui.PartHeadline | ui.PartTallButton
@@ -70,8 +67,7 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	}
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() // The script makes them.
 	look.Marks = ui.Marks(findInSlide(m, l))
-	if !looksCloser(m) {
-		look.Topics = p.Topics()
+	if !m.Lessons.LooksCloser() {
 		look.Stage.Bands = bandsOf(l, look.Topics)
 	}
 	return look
@@ -107,11 +103,4 @@ func findInSlide(m *app.Model, l player.Slide) mention.Found {
 		return mention.Found{Nodes: found.Nodes} // The entries and messages of another moment are not those that the text means.
 	}
 	return found
-}
-
-// looksCloser reports whether a panel is open next to a lesson.
-func looksCloser(m *app.Model) bool {
-	tab := m.Panels.Tab
-	isOverview := tab == panels.TabLesson || tab == panels.TabParts || tab == panels.TabTimeline
-	return !isOverview && !m.Appearance.Presenting
 }

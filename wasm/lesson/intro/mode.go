@@ -5,6 +5,8 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/card"
 	"glassraft/wasm/lesson"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/table"
 )
 
 // Mode is the session's mode during the introduction.
@@ -20,11 +22,18 @@ func (*Mode) Name() session.ModeName { return session.ModeIntro }
 
 // Traits implements session.Mode.
 func (*Mode) Traits() session.Traits {
-	return session.Traits{AboutEntries: true, NoSource: true, NoPreview: true, Unsaved: true}
+	return session.Traits{NoSource: true, NoPreview: true, Unsaved: true}
 }
 
 // CardScope implements card.Scoper: the introduction has no cards.
 func (*Mode) CardScope() card.Scope { return card.Scope{} }
+
+// TableScope implements table.Scoper. Running the script ahead would delay the first picture, so the table has a fixed size.
+func (*Mode) TableScope() table.Scope {
+	return table.Scope{Topics: mention.Topics{Logs: true, Clients: true}, Need: tableNeed}
+}
+
+var tableNeed = table.NeedOfWrites(5, 3)
 
 // Key switches off the usual shortcuts, except for the one that opens a file.
 func (i *Mode) Key(key string) (action.Invocation, bool) {

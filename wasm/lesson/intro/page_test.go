@@ -192,7 +192,7 @@ func TestSpacePausesAndResumesTheIntroBetweenPlaybacks(t *testing.T) {
 
 func TestTheIntroductionHasAStageOfItsOwn(t *testing.T) {
 	t.Parallel()
-	usual := stage.Size{Width: 640, Height: 500}
+	usual := stage.Size{Width: 1000, Height: 680}
 	for narrow, want := range map[bool]stage.Size{false: {Width: 960, Height: 480}, true: {Width: 420, Height: 440}} {
 		for _, leave := range []action.ID{action.LeaveIntro, action.NewClusterOf3} {
 			m := pagetest.Opened(t, "glassraft 1\nsay Hello.\n")

@@ -3,6 +3,7 @@ package player
 import (
 	"slices"
 	"sort"
+	"sync"
 
 	"glassraft/core"
 	"glassraft/core/history"
@@ -11,6 +12,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/table"
 )
 
 // Model plays a script. The zero value has no script.
@@ -37,6 +39,7 @@ type Model struct {
 	steps  []int    // the indexes of the lesson's texts and questions among the commands
 	names  []string // the steps' names in links
 	topics mention.Topics
+	need   func() *table.Need // see TableNeed
 
 	results []commandResult
 	// events are the events of the commands that were run, in the script's order. They are on two
@@ -105,6 +108,7 @@ func New(name, text string) (Model, error) {
 		}
 	}
 	if p.HasLesson() {
+		p.need = sync.OnceValue(func() *table.Need { return survey(f) })
 		p.topics, p.task = topicsOf(f), newTaskState(f.Commands[p.steps[len(p.steps)-1]:])
 	}
 	return p, nil

@@ -22,7 +22,6 @@ var logsTabs = []ui.Tab{
 func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartTallButton | ui.PartCard
-	look.Topics.Clients = false
 	look.Stage.Bands = ui.NoBands
 	look.Page = map[string]string{"data-logs": "yes"}
 	look.Header.Way = action.OpenLogs

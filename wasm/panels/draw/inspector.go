@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
+	logtable "glassraft/wasm/table"
 	"glassraft/wasm/ui"
 )
 
@@ -180,7 +181,7 @@ func isRequestWaiting(n *view.Node, id string) bool {
 // drawStateMachine lists the keys and values of a node's state machine, and marks those that the current event changed.
 func drawStateMachine(b *ui.Builder, m *app.Model, n *view.Node) {
 	if !n.Up || len(n.Values) == 0 {
-		b.Text("inspect", "machine.none", "p", emptyMachineText(n), "class", "hint")
+		b.Text("inspect", "machine.none", "p", logtable.EmptyMachineText(n), "class", "hint")
 		return
 	}
 	was := map[string]string{}
@@ -300,8 +301,8 @@ func drawEntryDetails(b *ui.Builder, m *app.Model) {
 			b.Text(row, key+".text", "td", "not there", "colspan", "3")
 		default:
 			b.Text(row, key+".term", "td", fmt.Sprint(e.ID.Term))
-			b.Text(row, key+".text", "td", entryText(e), "translate", "no")
-			b.Text(row, key+".state", "td", ui.Commas(entryState(n, e), ui.When(!e.OnDisk, "not on disk yet")))
+			b.Text(row, key+".text", "td", logtable.EntryText(e), "translate", "no")
+			b.Text(row, key+".state", "td", ui.Commas(logtable.EntryState(n, e), ui.When(!e.OnDisk, "not on disk yet")))
 		}
 	}
 	committed := say.Text("not yet")

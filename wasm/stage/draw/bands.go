@@ -65,9 +65,6 @@ func (l *Layout) placeBands(m *app.Model) {
 		l.bands.shapes = append(l.bands.shapes, stage.Band{Members: b.Members, IsMajority: b.IsMajority(), Words: room})
 	}
 	avoid := stage.Obstacles{Fixed: l.taken, Busy: l.busyPlaces(m)}
-	if l.showsClient {
-		avoid.Fixed = append(slices.Clip(avoid.Fixed), l.Client.Box)
-	}
 	l.PlaceBands(l.bands.shapes, avoid)
 	for _, s := range l.bands.shapes {
 		if s.HasCaption {

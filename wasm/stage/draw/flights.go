@@ -69,7 +69,7 @@ func (l *Layout) HasRoom(p Pill, at stage.Pixel) bool {
 		}
 	}
 	box := stage.BoxAround(at, p.Width, p.Height)
-	return l.IsFree(box, l.showsClient) && !slices.ContainsFunc(l.taken, box.Overlaps)
+	return box.Inside(l.Size) && !slices.ContainsFunc(l.taken, box.Overlaps)
 }
 
 const (

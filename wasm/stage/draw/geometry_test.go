@@ -11,11 +11,13 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
 )
 
@@ -33,9 +35,15 @@ func sizesToTest() []stage.Size {
 	return sizes
 }
 
-// sized returns a page whose stage has the given size.
+// ringAlone is free play without a table, so that the ring never unrolls.
+type ringAlone struct{ session.FreePlay }
+
+func (*ringAlone) TableScope() table.Scope { return table.Scope{} }
+
+// sized returns a page whose stage has the given size, and only a ring.
 func sized(t require.TestingT, nodes int, size stage.Size) *app.Model {
 	m := pagetest.Page(t, nodes)
+	m.Session.SetMode(&ringAlone{})
 	require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: size}))
 	return m
 }
@@ -58,7 +66,8 @@ func TestNodesStandApartAndInside(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			t.Parallel()
 			for n := 1; n <= core.NodesMax; n++ {
-				s := scenetest.Elements(scene.Draw(sized(t, n, size)))
+				m := sized(t, n, size)
+				s, size := scenetest.Elements(scene.Draw(m)), m.Stage.Plan().Size
 				var circles []circle
 				for id := 1; id <= n; id++ {
 					c := ground(t, s, core.NodeID(id))
@@ -81,7 +90,7 @@ func TestDraggedNodesStayInside(t *testing.T) {
 			require.NoError(t, m.Update(app.MoveNode{Node: core.NodeID(i + 1), To: to}))
 		}
 		require.NoError(t, m.Do("link 4 5 loss=1%"))
-		s := scenetest.Elements(scene.Draw(m))
+		s, size := scenetest.Elements(scene.Draw(m)), m.Stage.Plan().Size
 		for id := range core.NodeID(4) {
 			c := ground(t, s, id+1)
 			require.GreaterOrEqual(t, min(c.x-c.r, c.y-c.r, size.Width-c.x-c.r, size.Height-c.y-c.r), 0.0)
@@ -109,6 +118,7 @@ func TestMessagesGoFromSenderToReceiver(t *testing.T) {
 			t.Parallel()
 			for _, n := range []int{2, 3, 5, 9, 25} {
 				m := sized(t, n, size)
+				size := m.Stage.Plan().Size
 				scenetest.Until(t, m, pagetest.HasMessages(n-1))
 				require.NoError(t, m.Do("duplicate "+m.Session.Frame.Messages[0].Name))
 				for _, v := range m.Session.Frame.Messages {
@@ -203,11 +213,11 @@ func TestZoomIsAPartOfTheStage(t *testing.T) {
 	t.Parallel()
 	m := sized(t, 3, stage.Size{Width: 800, Height: 400})
 	box := func() string { return scenetest.Attr(scenetest.Elements(scene.Draw(m))[ui.RootStage], "viewBox") }
-	require.Equal(t, "0.0 0.0 800.0 400.0", box())
+	require.Equal(t, "-103.0 -2.0 800.0 400.0", box())
 	require.NoError(t, m.Update(app.ZoomAt{At: stage.Point{X: 0.5, Y: 0.5}, Factor: 2}))
-	require.Equal(t, "200.0 100.0 400.0 200.0", box())
+	require.Equal(t, "97.0 98.0 400.0 200.0", box())
 	require.NoError(t, m.Update(app.PanStage{By: stage.Point{X: 1, Y: 0.25}}))
-	require.Equal(t, "0.0 50.0 400.0 200.0", box(), "panning must stop at the edge of the stage")
+	require.Equal(t, "-103.0 48.0 400.0 200.0", box(), "panning must stop at the edge of the stage")
 	require.NoError(t, m.Update(app.Act{ID: action.FitStage}))
-	require.Equal(t, "0.0 0.0 800.0 400.0", box())
+	require.Equal(t, "-103.0 -2.0 800.0 400.0", box())
 }

@@ -14,7 +14,6 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
@@ -39,7 +38,7 @@ func (a label) gap(b label) float64 {
 	return math.Hypot(max(dx, 0), max(dy, 0)) - corners
 }
 
-// labelsOf returns the labels in a scene: nodes, pills, tags, the captions of bands, and the client with its requests. It
+// labelsOf returns the labels in a scene: nodes, pills, tags and the captions of bands. It
 // also checks that the words of each are inside it.
 func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	// wordsWidth estimates the width of a text in a wide typeface.
@@ -49,7 +48,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	for _, g := range s {
 		key := g.Key()
 		kind, _, _ := strings.Cut(key, ".")
-		if !slices.Contains([]string{"node", "msg", "band", "tag", "client"}, kind) {
+		if !slices.Contains([]string{"node", "msg", "band", "tag"}, kind) {
 			continue
 		}
 		all := shape.Scene{g}.All()
@@ -67,7 +66,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 			case class == "body":
 				r := (value("r") + 2.5) * scale // with the timer
 				labels = append(labels, label{scenetest.Rect{Name: key, Left: x - r, Top: y - r, Right: x + r, Bottom: y + r}, r})
-			case class == "outer pill", kind == "tag" && e.Tag == "svg:rect", class == "box", class == "hit" && key == "client":
+			case class == "outer pill", kind == "tag" && e.Tag == "svg:rect":
 				left, top := x+value("x"), y+value("y")
 				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: left, Top: top, Right: left + value("width"), Bottom: top + value("height")}, value("rx")})
 			case e.Tag != "svg:text", kind == "tag":
@@ -82,7 +81,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 				pill := labels[len(labels)-1]
 				require.LessOrEqual(t, utf8.RuneCountInString(e.Text), 12, e.Text)
 				require.Less(t, wordsWidth(e, value("font-size")), pill.Right-pill.Left, e.Text)
-			case key != "client":
+			default:
 				size := value("font-size")
 				require.Less(t, math.Hypot(wordsWidth(e, size)/2, max(value("y"), 0.6*size-value("y"))), 48.0, "%q leaves its node", e.Text)
 			}
@@ -94,11 +93,11 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 // requireLabelsApart checks that every label is on the stage and covers no other. It counts the labels by their kind.
 func requireLabelsApart(t require.TestingT, m *app.Model, painter *scene.Painter, where string, counts map[string]int) {
 	const rounding = 0.2
-	labels, size := labelsOf(t, painter.Draw(m)), m.Stage.Size()
+	labels, size, view := labelsOf(t, painter.Draw(m)), m.Stage.Size(), m.Stage.Plan().View
 	for i, a := range labels {
 		kind, _, _ := strings.Cut(a.Name, ".")
 		counts[kind]++
-		if min(a.Left, a.Top, size.Width-a.Right, size.Height-a.Bottom) < -rounding {
+		if min(a.Left-view.Left, a.Top-view.Top, view.Right-a.Right, view.Bottom-a.Bottom) < -rounding {
 			require.Fail(t, "a label leaves the stage", "%s at %v: %v", where, size, a)
 		}
 		for _, b := range labels[:i] {
@@ -111,7 +110,7 @@ func requireLabelsApart(t require.TestingT, m *app.Model, painter *scene.Painter
 }
 
 // The stage of a phone, of a lesson on a projector, and of a desktop.
-var labelSizes = []stage.Size{{Width: 372, Height: 286}, {Width: 430, Height: 340}, {Width: 666, Height: 510}}
+var labelSizes = []stage.Size{{Width: 372, Height: 286}, {Width: 430, Height: 340}, {Width: 1000, Height: 680}}
 
 func TestNoLabelCoversAnotherInLessons(t *testing.T) {
 	t.Parallel()
@@ -131,7 +130,7 @@ func TestNoLabelCoversAnotherInLessons(t *testing.T) {
 			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 		}
 	}
-	for _, kind := range []string{"node", "msg", "band", "tag", "client"} {
+	for _, kind := range []string{"node", "msg", "band", "tag"} {
 		require.Greater(t, counts[kind], 100, kind)
 	}
 }
@@ -141,7 +140,7 @@ func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
 	counts := map[string]int{}
 	for run, nodes := range []int{1, 2, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 8, 9, 10, 13, 18, 25} {
 		random := rand.New(rand.NewPCG(uint64(run), 0))
-		m := pagetest.Page(t, nodes)
+		m := sized(t, nodes, labelSizes[0])
 		var painter scene.Painter
 		for turn := range 30 {
 			node := 1 + random.IntN(nodes)
@@ -165,7 +164,7 @@ func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"node", "msg", "band", "client"} {
+	for _, kind := range []string{"node", "msg", "band"} {
 		require.Greater(t, counts[kind], 100, kind)
 	}
 }

@@ -25,7 +25,7 @@ type Layout struct {
 	*stage.Plan
 	showsClient bool
 	showsLogs   bool
-	taken       []stage.Box // what stands still besides the nodes and the client
+	taken       []stage.Box // what stands still besides the nodes
 	bands       bands
 	tags        []nodeTag
 	joint       view.Membership           // zero unless the configuration is joint
@@ -34,11 +34,7 @@ type Layout struct {
 
 func newLayout(look *ui.Look, m *app.Model) Layout {
 	f := m.Session.Frame
-	l := Layout{Plan: m.Stage.Plan(), showsLogs: look.Topics.Logs}
-	if look.Stage.Rows {
-		l.Plan = stage.RowPlan(m.Stage.Size(), f, look.Topics.Clients)
-	}
-	l.showsClient = look.Topics.Clients && l.Client.Rows > 0
+	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs}
 	for _, link := range f.Links {
 		if link.Cut {
 			l.cut[link.From] |= 1 << link.To

@@ -50,7 +50,11 @@ func TestAMessageIsAPillOrADot(t *testing.T) {
 		{"none among many nodes", 10, write, strings.Repeat("·, ", 8) + "·"},
 		{"a snapshot between close neighbours", 25, snapshot, "snapshot"},
 	} {
-		got := shownMessages(scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines))
+		m := scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines)
+		if row.nodes < stage.ManyNodes { // The ring becomes wide.
+			require.NoError(t, m.Update(app.Resize{Root: "stage", Size: stage.Size{Width: 1200, Height: 500}}))
+		}
+		got := shownMessages(m)
 		if !strings.Contains(row.want, ",") {
 			got = strings.Trim(got, "·, ")
 		}

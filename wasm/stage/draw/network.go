@@ -20,7 +20,9 @@ func drawNetwork(b *Canvas, m *app.Model) {
 		return
 	}
 	grow := m.Stage.WallsGrow()
-	if !l.HasRows() { // A row names the nodes that it can't reach.
+	if l.HasRows() {
+		drawRowLinks(b, m)
+	} else {
 		drawLinks(b, m, grow)
 	}
 	if len(l.Walls) == 0 {
@@ -49,8 +51,8 @@ func drawWall(b *Canvas, parent, key, class string, wall stage.Segment) {
 
 // drawPlannedWall draws the line with which the user is about to divide the network.
 func drawPlannedWall(b *Canvas, m *app.Model) {
-	if line, size := m.Stage.Line, b.Layout.Size; line != nil {
-		at := func(p stage.Point) stage.Pixel { return stage.Pixel{X: p.X * size.Width, Y: p.Y * size.Height} }
+	if line := m.Stage.Line; line != nil {
+		at := b.Layout.View.At
 		b.AddGroup("cutting", nil, func() {
 			drawWall(b, ui.RootOverlay, "cutting", "wall cutting", stage.Segment{From: at(line[0]), To: at(line[1])})
 		})

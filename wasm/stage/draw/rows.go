@@ -40,6 +40,23 @@ func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
 	return line + ui.PathThrough(tip.Plus(stage.Pixel{X: -4, Y: -4}, 1), tip, tip.Plus(stage.Pixel{X: -4, Y: 4}, 1))
 }
 
+// drawRowLinks draws a piece of wall beside each node that can't reach another on its side of the walls. Its row names those nodes.
+func drawRowLinks(b *Canvas, m *app.Model) {
+	l := &b.Layout
+	for i, at := range l.Nodes {
+		id := core.NodeID(i + 1)
+		if words := ui.UnreachableText(m, id); words != "" {
+			key, middle := "link."+id.String(), at.Plus(stage.Pixel{X: -1}, l.Radius+4)
+			b.AddGroup(key, [2]any{words, l.Plan}, func() {
+				b.Add(ui.RootLinks, key, "svg:g", "class", "link cut", "data-testid", key)
+				b.Text(key, key+".title", "svg:title", ui.Labelled(id.String(), words))
+				half := stage.Pixel{Y: l.Radius * 0.7}
+				drawWall(b, key, key+".wall", "wall", stage.Segment{From: middle.Plus(half, -1), To: middle.Plus(half, 1)})
+			})
+		}
+	}
+}
+
 // planRowFlights places the messages. Those that deserve a pill come first, and the dots share what room is left.
 func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	l := &b.Layout

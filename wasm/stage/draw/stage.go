@@ -6,13 +6,15 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 
 // Ground draws what lies below the nodes: the bands, and the network with its walls. It also draws the summary of the cluster.
 func Ground(page *ui.Builder, m *app.Model) {
 	b := CanvasOf(page, m)
-	b.SetRoot(ui.RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", ui.When(isStageSmooth(b, m), "yes"))
+	b.SetRoot(ui.RootStage, "viewBox", viewBox(m), "class", "stage", "data-table", b.Layout.TablePlace(),
+		"data-smooth", ui.When(isStageSmooth(b, m), "yes"))
 	if summary := clusterSummary(m.Session.Frame, m.Stage.CountCuts()); summary != "" {
 		b.AddGroup("cluster.summary", summary, func() {
 			b.Text(ui.RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
@@ -45,7 +47,7 @@ func isPlayingFast(m *app.Model) bool {
 	return m.Session.Playing && !m.Lessons.Playback().Active() && session.Speeds[m.Session.Speed] >= fastSpeed
 }
 
-// Overlay draws the top layer of the stage: lost messages, the client, and the wall that the user is drawing.
+// Overlay draws the top layer of the stage: lost messages, and the wall that the user is drawing.
 func Overlay(page *ui.Builder, m *app.Model) {
 	if own := page.Look.Stage.Overlay; own != nil {
 		own(page, m)
@@ -53,16 +55,14 @@ func Overlay(page *ui.Builder, m *app.Model) {
 	}
 	b := CanvasOf(page, m)
 	drawLosses(b, m)
-	Client(b, m)
 	drawPlannedWall(b, m)
 }
 
 // viewBox returns the visible part of the stage: all of it, or the part that the user has zoomed to.
 func viewBox(m *app.Model) string {
-	zoom, size := m.Stage.Zoom, m.Stage.Size()
-	z := max(zoom.Factor, 1)
-	corner := ui.Coord(zoom.X*size.Width) + " " + ui.Coord(zoom.Y*size.Height)
-	return corner + " " + ui.Coord(size.Width/z) + " " + ui.Coord(size.Height/z)
+	zoom, whole := m.Stage.Zoom, m.Stage.Plan().View
+	from, to := whole.At(zoom.ToStage(stage.Point{})), whole.At(zoom.ToStage(stage.Point{X: 1, Y: 1}))
+	return ui.Coord(from.X) + " " + ui.Coord(from.Y) + " " + ui.Coord(to.X-from.X) + " " + ui.Coord(to.Y-from.Y)
 }
 
 // clusterSummary describes the cluster's membership, and how many links are cut.

@@ -81,7 +81,7 @@ func (l *Layout) placeTags() {
 
 func (l *Layout) hasRoomForTag(box stage.Box, own stage.Pixel) bool {
 	touches := func(node stage.Pixel) bool { return node != own && box.Distance(node) < l.Radius+2 }
-	return l.IsFree(box, l.showsClient) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
+	return box.Inside(l.Size) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
 }
 
 func drawTags(b *Canvas) {

@@ -6,7 +6,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/course"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/ui"
 	"glassraft/web"
 )
 
@@ -27,18 +26,11 @@ type Picture struct {
 	Narrow Window `json:"narrow"`
 }
 
-// Window adapts Picture.Page to wide or to narrow windows. The program draws the logs and the stage for their sizes in pixels, which
-// only the browser knows. So the page applies Patch, measures these two regions, and applies another patch for each.
+// Window adapts Picture.Page to wide or to narrow windows. The program draws the stage for its size in pixels, which
+// only the browser knows. So the page applies Patch, measures the stage, and applies another patch.
 type Window struct {
 	Patch string `json:"patch"`
-	Logs  []Logs `json:"logs"` // by ascending width
 	Stage Stage  `json:"stage"`
-}
-
-// Logs holds the patch for logs that have at least this width.
-type Logs struct {
-	Width int    `json:"width"`
-	Patch string `json:"patch"`
 }
 
 // Stage holds patches for a grid of sizes. The page interpolates between them.
@@ -85,7 +77,7 @@ func (s Start) Draw() (Screen, error) {
 	if err != nil {
 		return screen, err
 	}
-	page := wide.drawResized(ui.RootStage, tinyStage)
+	page := wide.drawResized(tinyStage)
 	screen.Picture = &Picture{
 		Link:   cmp.Or(wide.model.Lessons.Link(), s.Link),
 		Page:   string(shape.Patch(nil, page)),

@@ -1,26 +1,26 @@
-package panels
+package table
 
 import (
 	"glassraft/core"
 	"glassraft/core/view"
 )
 
-// Column is a column of the log table. It shows one index, or folds a range of indexes that no log holds any more because of
+// Column is a column of the table. It shows one index, or folds a range of indexes that no log holds any more because of
 // compaction.
 type Column struct{ First, Last core.Index }
 
 // IsFolded reports whether the column stands for several indexes.
 func (c Column) IsFolded() bool { return c.First < c.Last }
 
-// LogTable holds the columns of all logs. They are numbered from 1 and continue after the last entry.
-type LogTable struct {
+// Columns holds the columns of all logs. They are numbered from 1 and continue after the last entry.
+type Columns struct {
 	Count core.Index // the number of the last entry's column
 	folds []Column   // the folded columns, in order
 }
 
-// NewLogTable returns the columns for the logs of a frame.
-func NewLogTable(f *view.Frame) LogTable {
-	t := LogTable{Count: LastIndex(f)}
+// NewColumns returns the columns for the logs of a frame.
+func NewColumns(f *view.Frame) Columns {
+	t := Columns{Count: LastIndex(f)}
 	end := t.Count
 	for from := core.Index(1); from <= end; {
 		// next is the next stretch of entries that a log still holds.
@@ -32,17 +32,22 @@ func NewLogTable(f *view.Frame) LogTable {
 				next = Column{first, last}
 			}
 		}
-		if gone := (Column{from, next.First - 1}); gone.IsFolded() {
-			t.folds = append(t.folds, gone)
-			t.Count -= gone.Last - gone.First
-		}
+		t.fold(Column{from, next.First - 1})
 		from = next.Last + 1
 	}
 	return t
 }
 
+// fold makes one column of a range of indexes, if it has several. The range must come after those that are already folded.
+func (t *Columns) fold(gone Column) {
+	if gone.IsFolded() {
+		t.folds = append(t.folds, gone)
+		t.Count -= gone.Last - gone.First
+	}
+}
+
 // Column returns the column with a number.
-func (t LogTable) Column(number core.Index) Column {
+func (t Columns) Column(number core.Index) Column {
 	for _, f := range t.folds {
 		if number == f.First {
 			return f
@@ -55,7 +60,7 @@ func (t LogTable) Column(number core.Index) Column {
 }
 
 // Number returns the number of the column that shows an index.
-func (t LogTable) Number(index core.Index) core.Index {
+func (t Columns) Number(index core.Index) core.Index {
 	number := index
 	for _, f := range t.folds {
 		if index > f.First {

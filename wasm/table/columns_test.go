@@ -1,4 +1,4 @@
-package panels_test
+package table_test
 
 import (
 	"fmt"
@@ -9,10 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/view"
-	"glassraft/wasm/app"
-	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
 )
 
 // Entries that only snapshots cover take one column, wherever they are in the log.
@@ -41,7 +38,7 @@ func TestSnapshotsFoldTheLogs(t *testing.T) {
 			}
 			f.Nodes = append(f.Nodes, view.Node{Log: log})
 		}
-		table := panels.NewLogTable(f)
+		table := table.NewColumns(f)
 		var got []string
 		for number := core.Index(1); number <= table.Count+1; number++ {
 			c := table.Column(number)
@@ -56,25 +53,4 @@ func TestSnapshotsFoldTheLogs(t *testing.T) {
 		}
 		require.Equal(t, row.want, strings.Join(got, " "), row.name)
 	}
-}
-
-// After all logs are compacted, there is room for values again, and the user scrolls by columns.
-func TestCompactionMakesRoomForValues(t *testing.T) {
-	t.Parallel()
-	m := filled(t, 40)
-	pagetest.Send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 674, Height: 100}})
-	require.Equal(t, panels.EntriesSmall, m.Panels.LogColumns(true).Size)
-	for id := 1; id <= 3; id++ {
-		require.NoError(t, m.Do(fmt.Sprintf("snapshot %d", id)))
-		require.NoError(t, m.Do(fmt.Sprintf("compact %d 36", id)))
-	}
-	require.Equal(t, panels.EntriesLarge, m.Panels.LogColumns(true).Size)
-	pagetest.Send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 280, Height: 100}})
-	require.Equal(t, core.Index(4), m.Panels.LogColumns(true).Count)
-	pagetest.Send(t, m, app.ScrollLogTable{By: -1})
-	require.Equal(t, core.Index(39), m.Panels.LastIndex)
-	pagetest.Send(t, m, app.Input{Field: "pan-logs", Text: "1"})
-	require.Equal(t, core.Index(36), m.Panels.LastIndex, "the first column")
-	pagetest.Send(t, m, app.Input{Field: "pan-logs", Text: "5"})
-	require.Zero(t, m.Panels.LastIndex, "the logs follow the newest entry")
 }

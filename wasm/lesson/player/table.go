@@ -1,0 +1,66 @@
+package player
+
+import (
+	"errors"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/table"
+)
+
+// surveyLimits bound the work of running a lesson ahead, which delays its first picture. The table scrolls if the rest of
+// the lesson needs more room.
+var surveyLimits = Limits{Events: 3000, Work: 200_000}
+
+var errSurveyed = errors.New("the survey has seen enough")
+
+// TableNeed returns what the table needs in the whole lesson. The script must be a lesson.
+func (p *Model) TableNeed() *table.Need { return p.need() }
+
+// survey runs a script in a history of its own, and returns what its frames need.
+func survey(f *script.File) *table.Need {
+	var s table.Survey
+	r, err := script.NewRunner(f)
+	if err != nil {
+		return s.Need()
+	}
+	h, events := r.History(), 0
+	var frame *view.Frame
+	r.Mute()
+	r.Watch(func(int) error {
+		events++
+		if h.At() != history.Start && mayChangeTable(h.Mark(h.At())) {
+			frame = view.CaptureAfter(frame, h.Cluster())
+			s.Add(frame)
+		}
+		if events > surveyLimits.Events || h.Work() > surveyLimits.Work {
+			return errSurveyed
+		}
+		return nil
+	})
+	for more := true; more; {
+		_, more = r.Step()
+	}
+	return s.Need()
+}
+
+// mayChangeTable reports whether an event is worth a frame. Most events are ticks and heartbeats.
+func mayChangeTable(mark history.Mark) bool {
+	isHeartbeat := mark.MsgType == raftpb.MsgHeartbeat || mark.MsgType == raftpb.MsgHeartbeatResp
+	return mark.Milestones != 0 || !isHeartbeat && mark.Kind != core.KindTick && mark.Kind != core.KindWait
+}
+
+// EventsBeforeStep returns the number of events before the latest step that has had any, up to the history's current place.
+func (p *Model) EventsBeforeStep() int {
+	h := p.History()
+	for step := p.Step(); step > 0; step-- {
+		if events := h.Depth(p.endEvent(p.steps[step-1])); events < h.Depth(h.At()) {
+			return events
+		}
+	}
+	return h.Depth(h.At()) // The events before the first text only set the scene.
+}

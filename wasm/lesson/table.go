@@ -1,0 +1,27 @@
+package lesson
+
+import (
+	"glassraft/wasm/panels"
+	"glassraft/wasm/table"
+)
+
+// TableScope implements table.Scoper. The table has only the parts that the lesson talks about. They are the same in all its steps,
+// so that nothing moves. A reader who leaves the lesson's path, or opens a panel to look closer, gets all parts.
+func (s *Mode) TableScope() table.Scope {
+	p := &s.player
+	if !p.HasLesson() {
+		return table.Scope{Topics: table.AllTopics}
+	}
+	scope := table.Scope{Topics: p.Topics(), Need: p.TableNeed(), Since: p.EventsBeforeStep()}
+	if p.LeftScript() || s.lessons.LooksCloser() {
+		scope.Topics = table.AllTopics
+	}
+	return scope
+}
+
+// LooksCloser reports whether a panel is open next to a lesson.
+func (m *Model) LooksCloser() bool {
+	tab := m.panels.Tab
+	isOverview := tab == panels.TabLesson || tab == panels.TabParts || tab == panels.TabTimeline
+	return !isOverview && !m.appearance.Presenting
+}

@@ -1,0 +1,96 @@
+package stage
+
+// The picture holds the ring and the table. Its sizes are in units, which the picture's scale turns into CSS pixels.
+const (
+	ringWidth, ringHeight = 480, 420 // the natural size of the ring
+	triangleHeight        = 340      // that of up to three nodes, if they stand above the table
+	tableGap              = 20       // between the ring and the table
+
+	// ScaleMin is the scale below which a ring with a table unrolls into rows.
+	ScaleMin = 0.75
+	// ScaleMax is the largest scale, except on a projector.
+	ScaleMax          = 1.6
+	scaleMaxProjected = 4
+)
+
+// Contents is what the picture must have room for. It describes a whole lesson or challenge, so that nothing moves between its steps.
+type Contents struct {
+	// Seats is the greatest number of nodes. If it is set, the nodes also keep their seats when the network is divided.
+	Seats     int
+	Table     Size // the table's natural size; zero if there is no table
+	Rows      Rows // the arrangement for a picture that is too small for the ring and the table
+	Projected bool // the picture is read from afar
+}
+
+// arrangement is the result of the layout rule. The ring's upper left corner is the origin.
+type arrangement struct {
+	scale float64
+	view  Box // the whole picture
+	ring  Size
+	table Pixel // the table's upper left corner
+	rows  Rows  // zero unless the ring is unrolled
+}
+
+// arrange puts the table beside the ring or below it, whichever allows the larger scale. The size is in CSS pixels.
+func (c Contents) arrange(size Size, seats int) arrangement {
+	margin := min(max((min(size.Width, size.Height)-380)/10, 2), 16)
+	largest, smallest := ScaleMax, ScaleMin
+	if c.Projected {
+		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, 1), ScaleMin)
+	}
+	fit := func(width, height float64) float64 {
+		return min(largest, (size.Width-2*margin)/width, (size.Height-2*margin)/height)
+	}
+	if c.Table == (Size{}) {
+		// In a small picture only the nodes shrink, and the words stay readable.
+		return centre(size, margin, max(fit(ringWidth, ringHeight), 1), Size{}, Pixel{})
+	}
+	above := float64(ringHeight)
+	if seats <= 3 {
+		above = triangleHeight
+	}
+	beside := fit(ringWidth+tableGap+c.Table.Width, max(ringHeight, c.Table.Height))
+	below := fit(max(ringWidth, c.Table.Width), above+tableGap+c.Table.Height)
+	switch {
+	case max(beside, below) < smallest:
+		return c.Rows.arrange(size)
+	case beside >= below:
+		return centre(size, margin, beside, c.Table, Pixel{X: tableGap + c.Table.Width})
+	}
+	return centre(size, margin, below, c.Table, Pixel{Y: tableGap + c.Table.Height})
+}
+
+// TablePlace returns "beside", "below" or "rows", or "none" if there is no table.
+func (p *Plan) TablePlace() string {
+	switch {
+	case p.HasRows():
+		return "rows"
+	case p.Table == Pixel{}:
+		return "none"
+	case p.Table.Y > p.Size.Height:
+		return "below"
+	}
+	return "beside"
+}
+
+// centre gives the ring what the table leaves, as an oval if need be, and centres both. taken is the width or the height that the
+// table takes.
+func centre(size Size, margin, scale float64, table Size, taken Pixel) arrangement {
+	const widest, tallest = 1.5, 1.1
+	width, height := size.Width/scale, size.Height/scale
+	left := Size{width - 2*margin/scale - taken.X, height - 2*margin/scale - taken.Y}
+	ring := Size{min(left.Width, left.Height*widest), min(left.Height, left.Width*tallest)}
+	corner := Pixel{(ring.Width + taken.X - width) / 2, (ring.Height + taken.Y - height) / 2}
+	a := arrangement{
+		scale: scale,
+		view:  Box{corner.X, corner.Y, corner.X + width, corner.Y + height},
+		ring:  ring,
+	}
+	switch {
+	case taken.X > 0:
+		a.table = Pixel{ring.Width + tableGap, (ring.Height - table.Height) / 2}
+	case taken.Y > 0:
+		a.table = Pixel{(ring.Width - table.Width) / 2, ring.Height + tableGap}
+	}
+	return a
+}

@@ -1,0 +1,196 @@
+package draw
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
+	"glassraft/wasm/ui"
+)
+
+// row holds everything that a node's row shows. Its places are relative to its own top.
+type row struct {
+	key        string
+	node       *view.Node
+	named      bool
+	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
+
+	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
+	compacted, covered int
+	cells              []cell
+	snapshot           string // what the snapshot holds; "" if that is unknown
+
+	remark   say.Text // about the entry that the card has framed, or about cut links
+	lost     table.Loss
+	values   string // the state machine's
+	sessions string
+	freshAt  int // see table.Motion.ValuesChangedAt
+}
+
+// fill sets the row to that of a node. It reuses the array of cells.
+func (r *row) fill(c *canvas, n *view.Node) {
+	t := &c.model.Table
+	*r = row{
+		key:       "log." + strconv.FormatUint(uint64(n.ID), 10),
+		node:      n,
+		named:     c.Look.Marks.HasNode(n.ID),
+		compacted: c.window.UpTo(n.Log.Compacted.Index),
+		cells:     r.cells[:0],
+		lost:      t.Trace(n.ID),
+	}
+	if n.ID > 1 && c.plan.Divides(n.ID-1, n.ID) {
+		r.cutOffFrom = ui.NodeName(c.model, n.ID-1)
+	}
+	if c.plan.HasRows() { // Rows have no lines between the nodes.
+		r.remark = ui.UnreachableText(c.model, n.ID)
+	}
+	for _, column := range c.window.Columns[r.compacted:] {
+		e, ok := n.Log.At(column.First)
+		if !ok {
+			break
+		}
+		r.addCell(c, e)
+	}
+	if c.StateWidth > 0 {
+		r.values, r.sessions, r.freshAt = table.JoinValues(n.Values), table.SessionsText(n.Sessions), t.Motion.ValuesChangedAt(n.ID)
+	}
+	if r.compacted+r.covered > 0 && c.EntryHeight >= twoLinesHeight {
+		values, _ := t.SnapshotContents(n)
+		r.snapshot = table.JoinValues(values)
+	}
+}
+
+// twoLinesHeight is the height from which an entry or a slab has room for two lines.
+const twoLinesHeight = 36
+
+func (r *row) hasUnsaved() bool {
+	return slices.ContainsFunc(r.cells, func(c cell) bool { return !c.OnDisk })
+}
+
+// role returns the word below a node's name. Followers and candidates have none.
+func (r *row) role() say.Text {
+	switch n := r.node; {
+	case !n.Up:
+		return "down"
+	case n.Role == core.Leader.String():
+		return n.Role
+	}
+	return ui.When(r.node.Standing == view.StandingLearner, view.StandingLearner)
+}
+
+// writeStamp writes everything that the row is drawn from.
+func (r *row) writeStamp(c *canvas) {
+	n, s := r.node, c.beginStamp()
+	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
+	s.AddBools(r.named, n.DurableMachine)
+	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
+	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
+		s.AddNumbers(uint64(id.Index), uint64(id.Term))
+	}
+	if c.DiskWidth > 0 || n.Role == core.Leader.String() {
+		for _, b := range [...]table.Ballot{{Term: n.Term, Vote: n.Vote}, {Term: n.Saved.Term, Vote: n.Saved.Vote}, r.lost.Memory, r.lost.Disk} {
+			s.AddNumbers(uint64(b.Term), uint64(b.Vote))
+		}
+	}
+	for i := range r.cells {
+		e := &r.cells[i]
+		s.AddNumbers(uint64(e.ID.Term), uint64(len(e.Text)))
+		s.AddText(e.Text, e.Kind, e.state)
+		s.AddBools(e.OnDisk, e.conflicts, e.selected, e.named, e.framed, e.skipped)
+	}
+	for _, e := range r.lost.Entries {
+		s.AddNumbers(uint64(e.ID.Index), uint64(e.ID.Term))
+		s.AddText(e.Label)
+		s.AddBools(e.OnDisk)
+	}
+}
+
+// draw draws the row: the node's name, its disk, its state machine, its snapshot and its entries.
+func (r *row) draw(c *canvas) {
+	r.writeStamp(c)
+	c.AddGroupWithTextStamp(r.key, func() {
+		c.Add(ui.RootLogs, r.key, "svg:g", "role", "row", "class", ui.When(!r.node.Up, "down"), "data-testid", r.key,
+			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.node.ID-1)*c.Pitch}))
+		r.drawHead(c)
+		if c.DiskWidth > 0 {
+			r.drawDisk(c)
+		}
+		if c.StateWidth > 0 {
+			r.drawTray(c)
+		}
+		if r.compacted > 0 {
+			r.drawSlab(c)
+		}
+		for i := range r.cells {
+			key := r.drawCell(c, c.window.Columns[r.compacted+i], &r.cells[i])
+			if i == 0 && r.covered > 0 {
+				r.drawLid(c, key)
+			}
+		}
+		r.drawRest(c)
+	})
+}
+
+// drawHead draws the node's name, and the wall above its row. In rows, the stage draws both.
+func (r *row) drawHead(c *canvas) {
+	n, role := r.node, r.role()
+	wall := ui.When(r.cutOffFrom != "", say.Fill("cut off from {node}", r.cutOffFrom))
+	head := c.Add(r.key, r.key+".node", "svg:g", "role", "rowheader", "aria-label", ui.Commas(n.Name, role, wall),
+		"class", ui.When(n.Role == core.Leader.String(), "leads "+ui.TermClass(n.Term)))
+	if c.NameWidth == 0 {
+		c.Text(head, r.key+".name", "svg:title", n.Name)
+		return
+	}
+	middle, size := c.RowHeight()/2, min(17, c.RowHeight()*0.6)
+	if role != "" && c.RowHeight() >= twoLinesHeight {
+		c.Label(head, r.key+".role", role, baseline(0, middle+10, smallSize), smallSize, "start role")
+		middle -= 7
+	}
+	c.Label(head, r.key+".name", n.Name, baseline(0, middle, size), size, "start name"+ui.When(r.named, " named"))
+	if wall != "" {
+		y, end := (c.RowHeight()-c.Pitch)/2, ui.Coord(c.Width)
+		if c.TraceLine || c.LidRoom {
+			y = -3.5
+		}
+		c.Add(head, r.key+".wall", "svg:path", "class", "bricks",
+			"d", fmt.Sprintf("M0 %sH%sM0 %sh5.5m1.5 0H%[2]s", ui.Coord(y-1.75), end, ui.Coord(y+1.75)))
+	}
+}
+
+// drawRest draws what stands after the entries and below them: that the log is out of sight, the traces, and the card's remark.
+func (r *row) drawRest(c *canvas) {
+	used, last := r.compacted+len(r.cells), r.node.Log.Last().Index
+	isOutOfSight := used == 0 && last > 0
+	traces := r.visibleTraces(c)
+	if !isOutOfSight && len(traces) == 0 && r.remark == "" {
+		return
+	}
+	key := c.cell(r.key, r.key+".rest", "cell", "")
+	left := c.window.Columns[0].Left
+	if isOutOfSight && c.Lines > 0 && len(traces) == 0 { // Such a log must not look empty.
+		words := say.Shown(say.Fill("← ends at index {index}", last))
+		if stage.TextWidth(words, smallSize) > c.Width-left {
+			words = "← " + say.Shown(say.Fill("index {index}", last))
+		}
+		c.Label(key, key+".end", words, baseline(left, c.LineHeight()/2, smallSize), smallSize, "start soft none")
+	}
+	r.drawTraces(c, key, traces)
+	if r.remark == "" || len(traces) > 0 || isOutOfSight || c.Lines == 0 {
+		return
+	}
+	width, end := stage.TextWidth(say.Shown(r.remark), smallSize)*0.94, c.ColumnsLeft()
+	if used > 0 {
+		end = c.window.Columns[used-1].Right
+	}
+	switch {
+	case end+table.ColumnGap+width <= c.Width:
+		c.Label(key, r.key+".caption", r.remark, baseline(end+table.ColumnGap+2, c.LineHeight()/2, smallSize), smallSize, "start remark")
+	case c.TraceLine && c.Lines < 3 && width <= c.Width:
+		c.Label(key, r.key+".caption", r.remark, baseline(max(end, width), c.RowHeight()+10, smallSize), smallSize, "end remark")
+	}
+}

@@ -1,0 +1,76 @@
+package draw
+
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
+	"glassraft/wasm/ui"
+)
+
+// drawLid draws the lid over the entries that a snapshot covers and that the log still holds.
+func (r *row) drawLid(c *canvas, cell string) {
+	const inset = 9
+	key, columns := r.key+".lid", c.window.Columns[r.compacted:]
+	box := stage.Box{Left: columns[0].Left, Top: c.Rim - 4, Right: columns[r.covered-1].Right, Bottom: c.Rim}
+	if c.LidRoom {
+		box.Top = c.Rim - table.LidHeight
+	}
+	c.Add(cell, key, "svg:g", "class", "lid", "data-testid", key)
+	c.Text(key, key+".title", "svg:title", r.describeSnapshot())
+	c.RoundedBox(key, key+".box", "", box, min(6, (box.Bottom-box.Top)/2))
+	word := say.Text("snapshot")
+	room := box.Right - box.Left - 2*inset - stage.TextWidth(say.Shown(word), smallSize)
+	if !c.LidRoom || room < -2*inset {
+		return
+	}
+	at := baseline(box.Left+inset+min(room/2, 0), middleOf(box).Y, smallSize)
+	c.Label(key, key+".word", word, at, smallSize, "start")
+	if r.snapshot != "" && stage.TextWidth(r.snapshot, smallSize)+inset <= room {
+		c.Label(key, key+".holds", r.snapshot, stage.Pixel{X: box.Right - room, Y: at.Y}, smallSize, "start strong")
+	}
+}
+
+// drawSlab draws one cell for all entries that a node has compacted.
+func (r *row) drawSlab(c *canvas) {
+	const lastWidth, textInset = 54, 16
+	key, end := r.key+".snapshot", r.node.Log.Compacted
+	last := c.window.Columns[r.compacted-1]
+	box := c.entryBox(last, true)
+	box.Left = c.window.Columns[0].Left
+	c.cell(r.key, key, "cell", r.describeSnapshot(), "aria-colspan", strconv.Itoa(r.compacted), "data-testid", key)
+	// Each snapshot gets a slab of its own, which arrives with an animation.
+	slab, room := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left-lastWidth-textInset
+	if c.EntryHeight >= twoLinesHeight && last.Last == end.Index && room >= stage.TextWidth(say.Shown(say.Text("snapshot")), smallSize) {
+		c.Slab(key, slab, box, table.Fit(r.snapshot, room, ui.EntrySize), end.Term, lastWidth)
+		return
+	}
+	c.Add(key, slab, "svg:g", "class", "slab")
+	c.RoundedBox(slab, slab+".box", "", box, min(7, c.EntryHeight/4))
+	at := middleOf(box)
+	if c.EntryHeight >= twoLinesHeight && last.Last == end.Index {
+		c.Label(slab, slab+".term", ui.TermText(end.Term), baseline(at.X, at.Y+8, smallSize), smallSize, "")
+		at.Y -= 8
+	}
+	if c.Lines > 0 {
+		c.Label(slab, slab+".title", "snapshot", baseline(at.X, at.Y, smallSize), smallSize, "")
+	}
+}
+
+// describeSnapshot describes a node's snapshot, and what it holds.
+func (r *row) describeSnapshot() say.Text {
+	return ui.Labelled(snapshotTitle(&r.node.Log), r.snapshot)
+}
+
+// snapshotTitle says how far a log's snapshot reaches. Usually it covers all compacted entries, but a driver may discard more.
+func snapshotTitle(log *view.Log) say.Text {
+	last, discarded := log.Snapshot.ID, log.Compacted.Index
+	if discarded > last.Index {
+		snapshot := ui.When(last.Index > 0, say.Fill("snapshot to index {index}, term {term}", last.Index, last.Term))
+		return ui.Semicolons(say.Fill("Discarded to index {index}", discarded), snapshot)
+	}
+	return ui.Commas(say.Fill("Snapshot to index {index}", last.Index), ui.TermText(last.Term))
+}

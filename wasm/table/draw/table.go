@@ -1,0 +1,180 @@
+package draw
+
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
+	"glassraft/wasm/ui"
+)
+
+// smallSize is the size of the type for heads and remarks.
+const smallSize = 13
+
+// canvas is the builder of the table, with what all of its rows have in common.
+type canvas struct {
+	*ui.Builder
+	*table.Layout
+	window table.Window
+	model  *app.Model
+	plan   *stage.Plan
+
+	columnsStamp string
+	framed       []card.Cell // the entries that the card is about
+	leader       *view.Node  // the leader of the highest term; nil if there is none
+	skipped      map[core.LogID]bool
+}
+
+// Table draws a table with a row for each node and a column for each visible index.
+func Table(b *ui.Builder, m *app.Model) {
+	if m.Table.Layout() == nil {
+		return
+	}
+	frame := m.Session.Frame
+	c := &canvas{Builder: b, Layout: m.Table.Layout(), model: m, plan: m.Stage.Plan()}
+	if b.Look.Parts.Has(ui.PartCard) {
+		c.framed = card.Cells(m.Cards.Shown(), frame)
+	}
+	c.leader, _ = frame.Leader()
+	c.window = m.Table.Window(c.wantedIndex())
+	c.Builder.Stamp.Reset()
+	for _, column := range c.window.Columns {
+		c.Builder.Stamp.AddNumbers(uint64(column.First), uint64(column.Last), uint64(column.Right))
+	}
+	c.columnsStamp = c.Layout.Stamp + string(c.Builder.Stamp)
+
+	place := ui.MoveTo(c.plan.Table)
+	moving := m.Table.Motion.Animated && m.Table.LastIndex == 0
+	b.SetRoot(ui.RootLogs, "transform", place, "class", "log"+ui.When(moving, " moving"), "role", "table",
+		"aria-label", "Logs: a row for each node, a column for each index")
+	b.SetRoot(ui.RootLogPan, "transform", place, "class", "below-log")
+	c.drawHeads()
+	if c.ClientHeight > 0 {
+		c.drawClient()
+	}
+	r := row{cells: make([]cell, 0, len(c.window.Columns))}
+	var unsaved bool
+	for i := range frame.Nodes {
+		r.fill(c, &frame.Nodes[i])
+		r.draw(c)
+		// With asynchronous writes, every entry is unsaved for a moment. The legend should not blink.
+		unsaved = unsaved || r.node.Async || r.hasUnsaved()
+	}
+	c.drawSlider()
+	c.drawLegend(unsaved)
+}
+
+// wantedIndex returns the lowest index that the card or else the sentence is about, or 0 if there is none.
+func (c *canvas) wantedIndex() (wanted core.Index) {
+	lower := func(index core.Index) {
+		if wanted == 0 || index < wanted {
+			wanted = index
+		}
+	}
+	for _, cell := range c.framed {
+		lower(cell.Index)
+	}
+	if wanted == 0 && c.Look.Column {
+		for _, e := range c.Look.Marks.Entries {
+			lower(e.Index)
+		}
+	}
+	return wanted
+}
+
+// beginStamp starts the stamp of a group that depends on the layout and the visible columns.
+func (c *canvas) beginStamp() *ui.StampBuffer {
+	s := &c.Builder.Stamp
+	s.Reset()
+	s.AddText(c.columnsStamp)
+	return s
+}
+
+// cell adds a cell to a row. The label is its name for screen readers, and its tooltip.
+func (c *canvas) cell(row, key, role string, label say.Text, pairs ...string) string {
+	c.Add(row, key, "svg:g", append(pairs, "role", role, "aria-label", label)...)
+	if label != "" {
+		c.Text(key, key+".title", "svg:title", label)
+	}
+	return key
+}
+
+// baseline returns the place of a line of text whose middle is at a height.
+func baseline(x, middle, size float64) stage.Pixel { return stage.Pixel{X: x, Y: middle + size*0.35} }
+
+func middleOf(box stage.Box) stage.Pixel {
+	return stage.Pixel{X: (box.Left + box.Right) / 2, Y: (box.Top + box.Bottom) / 2}
+}
+
+func grown(box stage.Box, by float64) stage.Box {
+	return stage.Box{Left: box.Left - by, Top: box.Top - by, Right: box.Right + by, Bottom: box.Bottom + by}
+}
+
+// drawHeads draws the heads of the columns.
+func (c *canvas) drawHeads() {
+	const key = "log.indexes"
+	s, selected := c.beginStamp(), c.model.Panels.Selection.Index
+	s.AddNumbers(uint64(selected))
+	s.AddBools(c.window.HidesNewer())
+	for _, column := range c.window.Columns {
+		s.AddBools(c.Look.Marks.HasColumn(column.Last))
+	}
+	c.AddGroupWithTextStamp(key, func() {
+		middle := c.HeadTop() + c.HeadHeight/2
+		c.Add(ui.RootLogs, key, "svg:g", "role", "row", "class", "heads")
+		c.cell(key, "log.corner", "columnheader", "node")
+		if c.DiskWidth > 0 {
+			c.cell(key, "log.ballot", "columnheader", "term and vote")
+		}
+		if c.StateWidth > 0 {
+			c.Add(key, "log.state", "svg:g", "role", "columnheader")
+			c.Label("log.state", "log.state.text", "state machine", baseline(c.StateLeft()+table.StateInset/2, middle, smallSize), smallSize, "start soft")
+		}
+		for _, column := range c.window.Columns {
+			c.drawHead(key, column, column.First <= selected && selected <= column.Last)
+		}
+		columns := c.window.Columns
+		if c.window.HidesOlder() {
+			c.drawHiddenMark("log.older", stage.Pixel{X: columns[0].Left - 4, Y: middle}, -1, "Older indexes are hidden")
+		}
+		if c.window.HidesNewer() {
+			c.drawHiddenMark("log.newer", stage.Pixel{X: columns[len(columns)-1].Right + 3, Y: middle}, 1, "Newer indexes are hidden")
+		}
+	})
+}
+
+// drawHead draws the head of a column, which selects its entries.
+func (c *canvas) drawHead(row string, column table.Placed, selected bool) {
+	key, number := fmt.Sprintf("log.index.%d", column.Last), fmt.Sprint(column.Last)
+	about := say.Fill("index {index} on every node", number)
+	if column.IsFolded() {
+		number = fmt.Sprintf("%d–%d", column.First, column.Last)
+		about = say.Fill("index {range}, in snapshots only", number)
+	}
+	words := say.Fill("index {index}", number)
+	if stage.TextWidth(say.Shown(words), smallSize) > column.Right-column.Left+table.ColumnGap {
+		words = number
+	}
+	box := stage.Box{Left: column.Left, Top: c.HeadTop(), Right: column.Right, Bottom: c.HeadTop() + c.HeadHeight}
+	c.Add(row, key, "svg:g", "role", "columnheader")
+	button := c.Add(key, key+".button", "svg:g", "role", "button", "tabindex", "0", "aria-label", about, "aria-pressed", strconv.FormatBool(selected),
+		"class", "index"+ui.When(c.Look.Marks.HasColumn(column.Last), " named"),
+		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(column.Last), "data-testid", key)
+	c.RoundedBox(button, key+".hit", "hit", box, 6)
+	c.Label(button, key+".text", words, baseline(middleOf(box).X, middleOf(box).Y, smallSize), smallSize, "soft")
+}
+
+// drawHiddenMark draws the arrowhead that points at hidden columns. Screen readers get the same from the slider.
+func (c *canvas) drawHiddenMark(key string, at stage.Pixel, direction float64, title say.Text) {
+	tip, back := at.Plus(stage.Pixel{X: 2.5}, direction), at.Plus(stage.Pixel{X: -2.5}, direction)
+	path := ui.PathThrough(back.Plus(stage.Pixel{Y: 5}, -1), tip, back.Plus(stage.Pixel{Y: 5}, 1))
+	c.Add("log.indexes", key, "svg:path", "d", path, "class", "hidden-mark", "aria-hidden", "true", "data-testid", key)
+	c.Text(key, key+".title", "svg:title", title)
+}

@@ -1,0 +1,186 @@
+package table
+
+import (
+	"fmt"
+
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/stage"
+)
+
+// Sizes, in the units of the picture.
+const (
+	ColumnGap  = 8
+	EntryInset = 5  // between an entry's edge and its write
+	StateInset = 10 // between a tray's edge and its values
+
+	TraceHeight  = 21
+	LidHeight    = 19
+	SliderHeight = 16
+	LegendHeight = 26
+	NoteHeight   = 20
+
+	// The widths of the term and the vote in a line of memory or disk, and of the line's name or only its icon.
+	DiskTermWidth, DiskVoteWidth = 54, 74
+	DiskNameWidth, diskIconWidth = 84, 22
+
+	columnWidthMin = 62
+	foldWidth      = 150 // A slab has room for its words.
+	stateWidthMin  = 104
+	textWidthMax   = 260 // of a column or a state machine
+	nameWidth      = 60
+	legendWidth    = 230
+	columnsMax     = 12 // Longer logs scroll.
+	thinHeight     = 21 // of an entry that shows only its term, among many nodes
+)
+
+// Layout holds the sizes of the table, from its upper left corner. It must not be changed.
+type Layout struct {
+	stage.Size
+	Stamp string // differs between layouts that look different
+
+	// The widths of the parts of a row before its entries. Each is 0 if the part is not shown.
+	NameWidth, DiskWidth, StateWidth float64
+
+	ClientHeight float64 // 0 if there is no client
+	NoteLine     bool    // the client's requests without an entry have a line of their own
+	HeadHeight   float64
+	Top, Pitch   float64 // the top of the first row, and the distance to the next
+	EntryHeight  float64
+	Rim          float64 // between an entry and the edge of its tray, or of its line of memory or disk
+
+	// Lines is how many of its term, its write and its session an entry shows.
+	Lines     int
+	TraceLine bool // there is room for traces below each row
+	LidRoom   bool // there is room for a lid with words above each row
+	Slider    bool // there is room for the slider below the rows
+	Legend    bool
+
+	need Need
+}
+
+// newLayout returns the natural layout of a table.
+func newLayout(need Need, topics mention.Topics) *Layout {
+	l := &Layout{
+		NameWidth:   nameWidth,
+		HeadHeight:  26,
+		EntryHeight: 46,
+		Rim:         5,
+		Lines:       1,
+		TraceLine:   need.traces,
+		LidRoom:     need.lids,
+		Slider:      need.open || need.columns.Count > columnsMax,
+		Legend:      true,
+		need:        need,
+	}
+	if hasValues := need.writes || need.columns.folds != nil; topics.StateMachines && hasValues || need.sessions {
+		l.StateWidth = need.state
+	}
+	if topics.Clients {
+		l.ClientHeight, l.NoteLine = 40, need.notes && l.StateWidth == 0 && !need.disks
+	}
+	if need.disks {
+		l.DiskWidth, l.EntryHeight, l.Rim = DiskNameWidth+DiskTermWidth+DiskVoteWidth, 38, 4
+	}
+	switch {
+	case need.thin, need.nodes >= stage.ManyNodes:
+		l.thin()
+	case need.sessions:
+		l.Lines, l.EntryHeight = 3, 66
+	case need.writes:
+		l.Lines = 2
+	}
+	l.Width = max(l.ColumnsLeft()+need.columnsWidth(columnsMax)+l.Rim, legendWidth)
+	l.stack(l.leastGap() + 6)
+	l.Stamp = l.stamp()
+	return l
+}
+
+// thin leaves each entry only the room for its term.
+func (l *Layout) thin() {
+	l.Lines, l.EntryHeight, l.Rim, l.TraceLine, l.LidRoom = 1, thinHeight, 1.5, false, false
+}
+
+// leastGap returns the room that must stay between two rows.
+func (l *Layout) leastGap() float64 {
+	var below, above float64
+	if l.Lines == 3 {
+		below = 10 // for the tag of a skipped entry
+	}
+	if l.TraceLine {
+		below += TraceHeight + 2
+	}
+	if l.LidRoom {
+		above = LidHeight - l.Rim
+	}
+	if l.need.open { // A trace and a lid rarely meet.
+		return 2 + max(below, above)
+	}
+	return 2 + below + above
+}
+
+// stack sets the places of the rows and the height, for a gap between the rows.
+func (l *Layout) stack(gap float64) {
+	if l.EntryHeight <= thinHeight {
+		gap = min(gap, 3)
+	}
+	l.Top, l.Pitch = l.HeadTop()+l.HeadHeight, l.RowHeight()+gap
+	if l.LidRoom {
+		l.Top += LidHeight - l.Rim
+	}
+	l.Height = l.RowsBottom()
+	if l.Slider {
+		l.Height += SliderHeight
+	}
+	if l.Legend {
+		l.Height += LegendHeight
+	}
+}
+
+func (l *Layout) stamp() string {
+	sizes := *l
+	sizes.need, sizes.Stamp = Need{}, ""
+	return fmt.Sprint(sizes)
+}
+
+// HeadTop returns the top of the heads of the columns, which is the bottom of the client's row.
+func (l *Layout) HeadTop() float64 {
+	if l.NoteLine {
+		return l.ClientHeight + NoteHeight
+	}
+	return l.ClientHeight
+}
+
+// LineHeight returns the height of an entry with its rim.
+func (l *Layout) LineHeight() float64 { return l.EntryHeight + 2*l.Rim }
+
+// RowHeight returns the height of a node's row: one line, or one for its memory and one for its disk.
+func (l *Layout) RowHeight() float64 {
+	if l.DiskWidth > 0 {
+		return 2 * l.LineHeight()
+	}
+	return l.LineHeight()
+}
+
+// RowsBottom returns the end of the last row, with whatever hangs below it.
+func (l *Layout) RowsBottom() float64 {
+	bottom := l.Top + float64(max(l.need.nodes-1, 0))*l.Pitch + l.RowHeight()
+	if l.Lines == 3 {
+		bottom += 10
+	}
+	if l.TraceLine {
+		bottom += TraceHeight + 2
+	}
+	return bottom
+}
+
+// StateLeft returns where the state machines begin.
+func (l *Layout) StateLeft() float64 { return l.NameWidth + l.DiskWidth }
+
+// ColumnsLeft returns where the gap before the first column begins.
+func (l *Layout) ColumnsLeft() float64 { return l.StateLeft() + l.StateWidth }
+
+// SliderBox returns the room of the slider.
+func (l *Layout) SliderBox() stage.Box {
+	top := l.RowsBottom()
+	return stage.Box{Left: l.ColumnsLeft() + ColumnGap, Top: top, Right: l.Width - l.Rim, Bottom: top + SliderHeight}
+}

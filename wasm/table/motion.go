@@ -1,0 +1,67 @@
+package table
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app/session"
+)
+
+// Motion remembers what has just changed in the table. An animation often outlasts the event that starts it, so the
+// frame before the current event is not enough.
+type Motion struct {
+	// Animated is set if the user is watching the events one after the other. It is false after a jump, during fast play and
+	// with reduced motion.
+	Animated bool
+
+	shown   *view.Frame
+	changes [core.NodesMax + 1]int // by node, the event in which its values changed; 0 unless that has just happened
+}
+
+const (
+	// fastSpeed is the speed from which the table is not animated, in virtual milliseconds per second.
+	fastSpeed = 250
+	// changeEventsMax is the number of events for which a change is remembered during play. Its animation is over by then.
+	changeEventsMax = 200
+)
+
+// ValuesChangedAt returns the event in which the values of a node's state machine changed, or 0 unless that has just happened.
+func (l *Motion) ValuesChangedAt(id core.NodeID) int { return l.changes[id] }
+
+// trackMotion updates Motion after the session has moved to another frame.
+func (m *Model) trackMotion() {
+	run, l := m.session, &m.Motion
+	shown, now := l.shown, run.Frame
+	l.shown = now
+	if shown != nil && shown.Event == now.Event && sameLogs(shown, now) {
+		return
+	}
+	watched := run.Mode().PlayingBack()
+	fast := run.Playing && !watched && session.Speeds[run.Speed] >= fastSpeed
+	canAnimate := !m.appearance.ReducedMotion && !fast
+	movedOn := shown != nil && shown.Event < now.Event
+	l.Animated = canAnimate && movedOn && (watched || sameLogs(shown, run.Before))
+	if !l.Animated {
+		shown = run.Before
+	}
+	for id, event := range l.changes {
+		if !l.Animated || !run.Playing || now.Event-event > changeEventsMax {
+			l.changes[id] = 0
+		}
+	}
+	for i := range min(len(shown.Nodes), len(now.Nodes)) {
+		was, is := &shown.Nodes[i], &now.Nodes[i]
+		if !fast && is.Applied > was.Applied && !slices.Equal(was.Values, is.Values) {
+			l.changes[is.ID] = now.Event
+		}
+	}
+}
+
+// sameLogs reports whether the logs of two frames begin and end alike, and are committed and applied equally far.
+func sameLogs(a, b *view.Frame) bool {
+	return a == b || slices.EqualFunc(a.Nodes, b.Nodes, func(x, y view.Node) bool {
+		return x.Log.Last() == y.Log.Last() && x.Log.Compacted == y.Log.Compacted && x.Log.Snapshot == y.Log.Snapshot &&
+			x.Commit == y.Commit && x.Applied == y.Applied
+	})
+}

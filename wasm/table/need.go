@@ -1,0 +1,74 @@
+package table
+
+import "glassraft/core"
+
+// Need is the room that the table needs, whichever of its parts are shown. It must not be changed.
+type Need struct {
+	nodes   int
+	columns Columns
+	widths  map[core.Index]float64 // of the columns that are wider than columnWidthMin
+	state   float64                // the width of the state machines' values
+
+	writes   bool // some entries are not empty
+	sessions bool
+	disks    bool // an unsaved value is lost, or a disk is replaced
+	traces   bool // entries are destroyed
+	lids     bool // a snapshot covers entries that the log still has
+	notes    bool // some requests get no entry
+
+	thin bool // entries show only their terms, even among few nodes
+	open bool // the run may go anywhere, so the columns are those of each frame
+}
+
+// openNeed returns the need of a run that may go anywhere, in a picture of some width. From afar, less of it can be read.
+func openNeed(nodes int, width float64, sessions, afar bool) Need {
+	const (
+		widthPerColumn        = 165
+		fewNodes, someNodes   = 5, 7
+		plainState, wideState = 114, 150
+	)
+	count := int(width / widthPerColumn)
+	if afar {
+		count = min(count, 4)
+	}
+	if nodes > someNodes {
+		count -= 2
+	}
+	n := Need{
+		nodes:    nodes,
+		columns:  Columns{Count: core.Index(max(count, 3))},
+		state:    plainState,
+		writes:   true,
+		sessions: sessions && nodes <= fewNodes,
+		traces:   nodes <= fewNodes,
+		lids:     nodes <= fewNodes,
+		notes:    true,
+		open:     true,
+		thin:     afar && nodes > fewNodes,
+	}
+	if n.sessions {
+		n.state = wideState
+	}
+	return n
+}
+
+// NeedOfWrites returns the need of a run with nothing but some short writes.
+func NeedOfWrites(nodes int, entries core.Index) *Need {
+	return &Need{nodes: nodes, columns: Columns{Count: entries}, state: stateWidthMin, writes: true}
+}
+
+// width returns the width that is set aside for a column.
+func (n *Need) width(c Column) float64 {
+	if c.IsFolded() {
+		return foldWidth
+	}
+	return max(n.widths[c.First], columnWidthMin)
+}
+
+// columnsWidth returns the width of the last columns, with the gap before each.
+func (n *Need) columnsWidth(count core.Index) (width float64) {
+	for i := range min(count, n.columns.Count) {
+		width += ColumnGap + n.width(n.columns.Column(n.columns.Count-i))
+	}
+	return width
+}

@@ -1,0 +1,109 @@
+package table
+
+import "glassraft/wasm/stage"
+
+// This file fits the table into a picture that has no room for the ring. The nodes then take the place of the rows' names.
+
+const (
+	rowsScale       = 0.92 // The smallest type is then 11 pixels high.
+	rowsScaleAfar   = 3    // the largest scale on a projector
+	rowsRadiusMax   = 24
+	rowsPitchMax    = 76 // Rows spread out up to this distance.
+	rowsMargin      = 4
+	railWidth       = 28  // the least room to the left of the nodes
+	captionWidth    = 118 // the room there for a band's caption, too
+	messagesWidth   = 190 // and for the messages' words
+	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
+	openStateFrom   = 560 // the width from which free play has room for the state machines
+	readableHeight  = 15  // of an entry that has room for its term
+	rowsColumnsWant = 4   // A larger scale must leave room for this many columns.
+)
+
+// unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
+func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
+	l.NameWidth, l.Legend, l.NoteLine, l.Slider = 0, false, false, true
+	l.stack(l.leastGap())
+	largest := 1.0
+	if afar {
+		largest = rowsScaleAfar
+	}
+	wanted := captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(rowsColumnsWant) + 2*rowsMargin
+	scale := max(min(largest, size.Width/wanted, size.Height/(l.Height+2*rowsMargin)), rowsScale)
+	scale = l.fitHeight(size.Height, scale)
+	left := l.fitWidth(size.Width/scale - 2*rowsMargin)
+
+	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
+	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
+	l.Stamp = l.stamp()
+	radius := min(rowsRadiusMax, l.Pitch*0.38)
+	return &l, stage.Rows{
+		Scale:  scale,
+		Left:   left + 2*(rowsRadiusMax-radius),
+		Radius: radius,
+		First:  l.Top + l.RowHeight()/2,
+		Pitch:  l.Pitch,
+		Table:  l.Size,
+	}
+}
+
+// fitHeight makes the rows simpler until they fit into a height in CSS pixels, and returns their scale. A lesson or a challenge would
+// rather have smaller type than lose what it is about.
+func (l *Layout) fitHeight(height, scale float64) float64 {
+	steps := []struct {
+		losesValues bool
+		simplify    func()
+	}{
+		{false, l.tighten},
+		{false, func() { l.LidRoom = false }},
+		{false, func() { l.TraceLine = false }},
+		{true, func() { l.DiskWidth = 0 }},
+		{true, func() { l.Lines, l.EntryHeight = min(l.Lines, 2), min(l.EntryHeight, 38) }},
+		{true, l.thin},
+	}
+	for _, step := range steps {
+		fitting := height / (l.Height + 2*rowsMargin)
+		if fitting >= scale || step.losesValues && !l.need.open && fitting >= stage.ScaleMin {
+			return min(fitting, scale)
+		}
+		step.simplify()
+		l.stack(l.leastGap())
+	}
+	if excess := l.Height + 2*rowsMargin - height/scale; excess > 0 {
+		l.EntryHeight = max(l.EntryHeight-excess/float64(max(l.need.nodes, 1)), 1)
+		l.stack(l.leastGap())
+	}
+	if l.EntryHeight < readableHeight {
+		l.Lines, l.StateWidth = 0, 0
+	}
+	return scale
+}
+
+// tighten takes the spare room out of the rows.
+func (l *Layout) tighten() {
+	heights := [...]float64{1: 30, 2: 38, 3: 56} // by the number of lines
+	l.EntryHeight, l.Rim = min(l.EntryHeight, heights[l.Lines]), min(l.Rim, 3)
+	l.ClientHeight, l.HeadHeight = min(l.ClientHeight, 32), 22
+}
+
+// fitWidth divides a width between the table and the room to the left of the nodes, which it returns.
+func (l *Layout) fitWidth(width float64) (left float64) {
+	room := width - nodesWidth
+	isCrowded := l.DiskWidth > 0 && room-railWidth < l.ColumnsLeft()+l.need.columnsWidth(2)
+	if isCrowded || l.need.open && width < openStateFrom {
+		l.StateWidth = 0
+	}
+	if l.DiskWidth > 0 && room-captionWidth < l.ColumnsLeft()+l.need.columnsWidth(2) {
+		l.DiskWidth -= DiskNameWidth - diskIconWidth
+	}
+	before := l.ColumnsLeft() + l.Rim
+	whole, least := before+l.need.columnsWidth(columnsMax), before+l.need.columnsWidth(2)
+	if l.need.open {
+		whole = room
+	}
+	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
+	left = max(min(left, room-least), railWidth)
+	l.Width = min(whole, room-left)
+	l.Slider = l.need.open || l.Width < whole || l.need.columns.Count > columnsMax
+	l.stack(l.leastGap())
+	return left
+}

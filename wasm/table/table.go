@@ -1,0 +1,153 @@
+package table
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/stage"
+)
+
+// Scope says what the table shows in a mode. The zero value means that there is no table.
+type Scope struct {
+	Topics mention.Topics
+	// Need is that of a whole lesson or challenge. Without one, the table shows the newest columns of a run that may go anywhere.
+	Need *Need
+	// Since is the number of events before the current step or move. It counts only with a Need. What the later events have destroyed
+	// leaves a trace.
+	Since int
+}
+
+// Scoper is a mode that has its own Scope. Other modes get that of free play.
+type Scoper interface{ TableScope() Scope }
+
+// AllTopics are those of free play.
+var AllTopics = mention.Topics{Logs: true, StateMachines: true, Clients: true}
+
+// Model is the state of the table.
+type Model struct {
+	// LastIndex is the last index that the table shows, or 0 if it follows the newest entry.
+	LastIndex core.Index
+	Motion    Motion
+
+	showsDisks  bool // the user has asked for them
+	hasSessions bool // a state machine of this run has had one
+
+	measured   measured
+	ring, rows *Layout // beside or below a ring, and in rows
+	traces     traces
+
+	session    *session.Model
+	stage      *stage.Model
+	appearance *appearance.Model
+}
+
+// measured holds everything that the layouts depend on.
+type measured struct {
+	topics                mention.Topics
+	need                  *Need
+	nodes                 int
+	size                  stage.Size
+	disks, sessions, afar bool
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(session *session.Model, stage *stage.Model, appearance *appearance.Model) Model {
+	return Model{session: session, stage: stage, appearance: appearance}
+}
+
+// Reset prepares the table for another run.
+func (m *Model) Reset() {
+	m.LastIndex, m.Motion, m.hasSessions, m.traces = 0, Motion{}, false, traces{}
+}
+
+func (m *Model) scope() Scope {
+	scoper, is := m.session.Mode().(Scoper)
+	if !is {
+		return Scope{Topics: AllTopics}
+	}
+	s := scoper.TableScope()
+	hasDisks := s.Need != nil && (s.Need.disks || m.showsDisks)
+	s.Topics.Logs = s.Topics.Logs || s.Topics.Clients || hasDisks // Both are parts of the table.
+	return s
+}
+
+// Topics returns which of the logs, their state machines and the client the page is about.
+func (m *Model) Topics() mention.Topics { return m.measured.topics }
+
+// Layout returns the sizes of the table, or nil if there is none.
+func (m *Model) Layout() *Layout {
+	if m.stage.Plan().HasRows() {
+		return m.rows
+	}
+	return m.ring
+}
+
+// Follow updates the table after the session has moved to another frame.
+func (m *Model) Follow() {
+	hasSession := func(n view.Node) bool { return len(n.Sessions) > 0 }
+	m.hasSessions = m.hasSessions || slices.ContainsFunc(m.session.Frame.Nodes, hasSession)
+	m.measure(m.scope())
+	m.trackMotion()
+}
+
+// Update fits the table to the mode and the picture, and finds the traces. It reports whether the table may look different. It may
+// seek in the history, and then returns to the current event.
+func (m *Model) Update() (changed bool, err error) {
+	scope, was := m.scope(), m.measured
+	m.measure(scope)
+	changed, err = m.findTraces(scope)
+	return changed || m.measured != was, err
+}
+
+// measure makes new layouts if anything has changed, and tells the stage about them.
+func (m *Model) measure(scope Scope) {
+	now := measured{
+		topics:   scope.Topics,
+		need:     scope.Need,
+		nodes:    len(m.session.Frame.Nodes),
+		size:     m.stage.Size(),
+		disks:    m.showsDisks,
+		sessions: m.hasSessions && scope.Need == nil,
+		afar:     m.appearance.Presenting,
+	}
+	if now == m.measured {
+		return
+	}
+	m.measured, m.ring, m.rows = now, nil, nil
+	contents := stage.Contents{Projected: now.afar}
+	need := openNeed(now.nodes, now.size.Width, now.sessions, now.afar)
+	if scope.Need != nil {
+		need, contents.Seats = *scope.Need, scope.Need.nodes
+	}
+	need.nodes, need.disks = max(need.nodes, now.nodes), need.disks || now.disks
+	if now.topics.Logs {
+		m.ring = newLayout(need, now.topics)
+		m.rows, contents.Rows = m.ring.unrolled(now.size, now.afar)
+		contents.Table = m.ring.Size
+	}
+	m.stage.SetContents(contents)
+}
+
+// Actions returns the actions that change what the table shows.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ToggleDisks, Label: "Show the disks", MenuTestID: "View", Help: "Show what each node has in memory, and what it has on disk",
+			On: func() bool { return m.showsDisks },
+			Do: action.Simple(func() { m.showsDisks = !m.showsDisks }),
+		},
+		{ID: action.ScrollLogs, Help: "Scroll the logs by this many columns", Do: func(text string) error {
+			by, err := strconv.Atoi(text)
+			if err == nil {
+				m.Scroll(by)
+			}
+			return err
+		}},
+	}
+}

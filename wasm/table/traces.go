@@ -1,0 +1,186 @@
+package table
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/view"
+)
+
+// Ballot is a node's term and its vote in that term. The zero value means that there is neither.
+type Ballot struct {
+	Term core.Term
+	Vote core.NodeID
+}
+
+// Loss is what a node has lost.
+type Loss struct {
+	Entries []view.Entry // that were overwritten, or lost with the memory or the disk
+	Memory  Ballot       // as it was before a crash
+	Disk    Ballot       // as it was before the disk was wiped or replaced
+}
+
+// lossBetween returns what a node has lost between two frames. Compaction loses nothing.
+func lossBetween(was, is *view.Node) (loss Loss) {
+	if was.Up && !is.Up {
+		loss.Memory = Ballot{was.Term, was.Vote}
+	}
+	forgotVote := is.Saved.Term == was.Saved.Term && was.Saved.Vote != 0 && is.Saved.Vote == 0
+	if is.Saved.Term < was.Saved.Term || forgotVote {
+		loss.Disk = Ballot{was.Saved.Term, was.Saved.Vote}
+	}
+	end := is.Log.Compacted
+	replaced := end.Index > was.Log.Compacted.Index && TermAt(&was.Log, end.Index) != end.Term
+	for _, e := range slices.Backward(was.Log.Entries) {
+		if TermAt(&is.Log, e.ID.Index) == e.ID.Term || e.ID.Index <= end.Index && !replaced {
+			break
+		}
+		loss.Entries = append(loss.Entries, e)
+	}
+	return loss
+}
+
+// TermAt returns the term at an index of a log, or 0 if the log doesn't know it.
+func TermAt(log *view.Log, index core.Index) core.Term {
+	if index == log.Compacted.Index {
+		return log.Compacted.Term
+	}
+	e, _ := log.At(index)
+	return e.ID.Term
+}
+
+// traces holds the recent losses up to a frame.
+type traces struct {
+	frame *view.Frame
+	place history.EventID
+	since int
+	list  []trace // the oldest first; copied on write, because a rollback may restore a model that shares it
+}
+
+type trace struct {
+	Loss
+	node  core.NodeID
+	event int
+}
+
+// Trace returns what a node has just lost. Its entries are the newest losses first.
+func (m *Model) Trace(id core.NodeID) (all Loss) {
+	if m.traces.frame != m.session.Frame {
+		return all
+	}
+	for _, t := range m.traces.list {
+		if t.node != id {
+			continue
+		}
+		all.Entries = slices.Concat(t.Entries, all.Entries)
+		if t.Memory != (Ballot{}) {
+			all.Memory = t.Memory
+		}
+		if t.Disk != (Ballot{}) {
+			all.Disk = t.Disk
+		}
+	}
+	return all
+}
+
+// traceEventsMax is the number of events after which a trace disappears even if nothing else has happened.
+const traceEventsMax = 400
+
+// findTraces updates the traces, and reports whether they may have changed.
+func (m *Model) findTraces(scope Scope) (changed bool, err error) {
+	run, old := m.session, m.traces
+	if m.ring == nil || run.Mode().Recording() != nil {
+		m.traces = traces{}
+		return len(old.list) > 0, nil
+	}
+	h, since := run.History(), scope.Since
+	if scope.Need == nil {
+		since = m.eventsBeforeStoryItem()
+	}
+	since = max(since, run.Frame.Event-traceEventsMax)
+	if old.frame == run.Frame && old.since == since {
+		return false, nil
+	}
+	now := traces{frame: run.Frame, place: h.At(), since: since}
+	if old.frame != nil && old.since <= since && m.followsOn(old) {
+		now.list = slices.DeleteFunc(slices.Clone(old.list), func(t trace) bool { return t.event <= since })
+		if since < run.Frame.Event {
+			now.add(old.frame, run.Frame)
+		}
+	} else {
+		err = now.replay(h)
+	}
+	m.traces = now
+	return len(old.list)+len(now.list) > 0, err
+}
+
+// followsOn reports whether the current frame comes right after that of some traces. While the run plays, a few events may lie
+// between them.
+func (m *Model) followsOn(old traces) bool {
+	h, distance := m.session.History(), m.session.Frame.Event-old.frame.Event
+	if distance < 0 || distance > 1 && !m.session.Playing {
+		return false
+	}
+	place := h.At()
+	for range distance {
+		place = h.Parent(place)
+	}
+	return place == old.place
+}
+
+// eventsBeforeStoryItem returns the number of events before the last but one event of the story. A loss often comes shortly before
+// the item that tells of it.
+func (m *Model) eventsBeforeStoryItem() int {
+	h := m.session.History()
+	s := h.Story(h.At())
+	for i := s.Len() - 2; i >= 0; i-- {
+		if event := s.Item(i).Event; event < s.Item(i+1).Event {
+			return event - 1
+		}
+	}
+	return 0
+}
+
+// add adds the losses between two frames.
+func (t *traces) add(before, after *view.Frame) {
+	for i := range min(len(before.Nodes), len(after.Nodes)) {
+		loss := lossBetween(&before.Nodes[i], &after.Nodes[i])
+		if len(loss.Entries) > 0 || loss.Memory != (Ballot{}) || loss.Disk != (Ballot{}) {
+			t.list = append(t.list, trace{loss, after.Nodes[i].ID, after.Event})
+		}
+	}
+}
+
+// replay finds the losses by doing again the few events that may have caused one.
+func (t *traces) replay(h *history.History) error {
+	const destructive = history.Crashed | history.Panicked | history.SnapshotInstalled | history.DiskWiped | history.DiskRestored
+	// An append overwrites entries in memory, some time before it does so on disk.
+	var overwrites [core.NodesMax + 1]bool
+	for i := range t.frame.Nodes {
+		log := &t.frame.Nodes[i].Log
+		last, has := log.At(log.Last().Index)
+		overwrites[i+1] = has && !last.OnDisk
+	}
+	var events []history.EventID
+	for id := t.place; h.Depth(id) > t.since; id = h.Parent(id) {
+		mark := h.Mark(id)
+		overwrites[mark.Node] = overwrites[mark.Node] || mark.Milestones.Has(history.LogOverwritten)
+		if mark.Milestones&destructive != 0 || mark.MsgType == raftpb.MsgApp && overwrites[mark.Node] {
+			events = append(events, id)
+		}
+	}
+	for _, id := range slices.Backward(events) {
+		if err := h.Seek(h.Parent(id)); err != nil {
+			return err
+		}
+		before := view.CaptureAfter(t.frame, h.Cluster())
+		if err := h.Seek(id); err != nil {
+			return err
+		}
+		t.add(before, view.CaptureAfter(before, h.Cluster()))
+	}
+	return h.Seek(t.place)
+}
