@@ -67,6 +67,8 @@ type positionGraph struct {
 	workLeft  int
 	// dropsStale is true if a message of an old term can never have an effect again; see dropStaleVotes.
 	dropsStale bool
+	// ignoresLinks is true if no goal can tell two positions apart that differ only in their cut links.
+	ignoresLinks bool
 }
 
 // position is a state of a challenge. Most hold only the events that lead to them, since a run takes far more memory.
@@ -80,6 +82,9 @@ type position struct {
 	wins       bool        // one of its moves meets the goals
 	isExpanded bool        // next is known, too
 	next       []*position // the positions after its moves, except those that break a goal
+	// relinked has the position after each move that sets all links, by its text. Positions that differ only in their
+	// links share it, because such a move takes them all to the same position.
+	relinked map[string]*position
 }
 
 func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, error) {
@@ -90,18 +95,25 @@ func newPositionGraph(c *challenge.Challenge, workMax int) (*positionGraph, erro
 	if err != nil {
 		return nil, err
 	}
-	s.start.isUnobserved = !slices.ContainsFunc(c.Goals, isAboutThePast)
+	s.start.isUnobserved = !needsThePast(first.attempt)
 	countsMessages := func(goal script.Reach) bool { return goal.Condition.Mentions("in-flight") }
 	dropsStale := !s.exact && !slices.ContainsFunc(c.Goals, countsMessages) &&
 		!slices.ContainsFunc(c.AllowedActions(), mayLowerTerm)
+	seesLinks := func(goal script.Reach) bool { return goal.Condition.Mentions("cut", "in-flight") }
 	return &positionGraph{
-		solver:     s,
-		first:      first.attempt,
-		positions:  map[uint64]*position{},
-		withRun:    map[int]*position{},
-		workLeft:   workMax,
-		dropsStale: dropsStale,
+		solver:       s,
+		first:        first.attempt,
+		positions:    map[uint64]*position{},
+		withRun:      map[int]*position{},
+		workLeft:     workMax,
+		dropsStale:   dropsStale,
+		ignoresLinks: !s.exact && !slices.ContainsFunc(c.Goals, seesLinks),
 	}, nil
+}
+
+// needsThePast reports whether a goal that is still open is about the past. A decided goal is never looked at again.
+func needsThePast(a *challenge.Attempt) bool {
+	return slices.ContainsFunc(a.Goals, func(goal challenge.Goal) bool { return !goal.Decided && isAboutThePast(goal.Reach) })
 }
 
 // isAboutThePast reports whether a goal depends on the checker or on requests, and not only on the nodes' state.
@@ -127,6 +139,7 @@ func (g *positionGraph) play(moves []string) ([]*position, error) {
 		if err != nil {
 			return nil, err
 		}
+		run.isUnobserved = !needsThePast(attempt)
 		played = append(played, &position{attempt: attempt, run: run})
 	}
 	return played, nil
@@ -189,6 +202,14 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 		if !g.deliversAll && isSilentDrop(from.Cluster(), move) {
 			continue
 		}
+		setsLinks := g.onlySetsLinks(p, move)
+		if setsLinks && isLastMove { // It can't meet a goal.
+			continue
+		}
+		if known := p.relinked[move.Text]; setsLinks && known != nil {
+			p.next = append(p.next, known)
+			continue
+		}
 		run := from.clone()
 		attempt, err := p.attempt.Make(run, move)
 		g.workLeft -= workOfMoves(p.attempt, cmp.Or(attempt, p.attempt), run)
@@ -200,10 +221,36 @@ func (g *positionGraph) expand(p *position, isLastMove bool) error {
 			p.wins = true
 			return nil
 		case attempt.Verdict() != challenge.Broken && !isLastMove:
-			p.next = append(p.next, g.positionAfter(p, attempt, run))
+			after := g.positionAfter(p, attempt, run)
+			p.next = append(p.next, after)
+			if setsLinks {
+				p.shareLinkMove(move, after)
+			}
 		}
 	}
 	return nil
+}
+
+// onlySetsLinks reports whether a move replaces all cuts, and changes nothing else that matters. The first move doesn't
+// count, since it also finishes the work that the start has left.
+func (g *positionGraph) onlySetsLinks(p *position, move challenge.Move) bool {
+	do, _ := move.Action().(script.Do)
+	heal, heals := do.Event.(core.Heal)
+	_, partitions := do.Event.(core.Partition)
+	setsAll := partitions || heals && heal == core.Heal{}
+	isUnlimited := move.Left == 0
+	return setsAll && isUnlimited && g.ignoresLinks && p.attempt.Count > 0
+}
+
+// shareLinkMove notes where a move that only sets the links leads, for p and for the position after it.
+func (p *position) shareLinkMove(move challenge.Move, after *position) {
+	if p.relinked == nil {
+		p.relinked = map[string]*position{}
+	}
+	p.relinked[move.Text] = after
+	if after.relinked == nil {
+		after.relinked = p.relinked
+	}
 }
 
 // workOfMoves returns the cost of the moves between two attempts, which were made on a new clone of a run.
@@ -217,6 +264,7 @@ func (g *positionGraph) positionAfter(before *position, attempt *challenge.Attem
 		dropStaleVotes(run)
 	}
 	g.workLeft -= digestWork
+	run.isUnobserved = !needsThePast(attempt)
 	digest := g.digest(run, attempt)
 	if g.positions[digest] == nil {
 		g.positions[digest] = &position{attempt: attempt, before: before, events: run.events}
@@ -244,6 +292,7 @@ func (g *positionGraph) runAt(p *position) *moveRun {
 	}
 	p.run = g.runAt(p.before).clone()
 	p.run.redo(p.events...)
+	p.run.isUnobserved = !needsThePast(p.attempt)
 	g.workLeft -= cloneWork + len(p.events)
 	if last := g.withRun[p.attempt.Count]; last != nil {
 		last.run = nil

@@ -109,6 +109,18 @@ func TestSlowTheObviousDeadEndsAreNamed(t *testing.T) {
 	}
 }
 
+// The player waits for this proof, so it must stay well below the page's limit.
+func TestSlowAWriteThatEverybodyHasIsNamedWithLittleWork(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it searches eight moves deep")
+	}
+	t.Parallel()
+	moves := append([]string{"propose 1 set x 5", "stabilize"}, slices.Repeat([]string{"campaign 2", "partition 1", "campaign 3", "heal"}, 2)...)
+	move, err := LosingMove(courseChallenge(t, "anyone-will-do"), moves, losingMoveWorkMax/2)
+	require.NoError(t, err)
+	require.Equal(t, 2, move)
+}
+
 // randomDeadEnd returns random moves after which the player can't go on, or nil if they solve the challenge.
 func randomDeadEnd(t *testing.T, c *challenge.Challenge, random *rand.Rand) []string {
 	s, first, err := newSolver(c)

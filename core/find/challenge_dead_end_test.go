@@ -1,6 +1,7 @@
 package find_test
 
 import (
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -25,6 +26,9 @@ func (b bruteForce) isSolvable(a *challenge.Attempt) bool {
 	at := b.h.At()
 	return a.Verdict() == challenge.Solved || slices.ContainsFunc(a.Moves(b.h), func(move challenge.Move) bool {
 		next, err := a.Play(b.h, move.Text)
+		if errors.Is(err, core.ErrNothingNew) { // The page leaves out the partition that is in place.
+			return false
+		}
 		require.NoError(b.t, err)
 		isSolvable := b.isSolvable(next)
 		require.NoError(b.t, b.h.Seek(at))
@@ -39,8 +43,12 @@ func playRandomly(t *testing.T, c *challenge.Challenge, random *rand.Rand) (move
 	a, err := c.Start(h)
 	require.NoError(t, err)
 	for choice := a.Moves(h); len(choice) > 0; choice = a.Moves(h) {
-		a, err = a.Play(h, choice[random.IntN(len(choice))].Text)
+		next, err := a.Play(h, choice[random.IntN(len(choice))].Text)
+		if errors.Is(err, core.ErrNothingNew) {
+			continue
+		}
 		require.NoError(t, err)
+		a = next
 		if losingMove == 0 && !(bruteForce{t, h}).isSolvable(a) {
 			losingMove = a.Count
 		}
@@ -58,6 +66,10 @@ func TestLosingMoveAgreesWithBruteForce(t *testing.T) {
 			"allow once campaign 2\nallow deliver any\nallow drop any\nbudget 4\n",
 		"a restart": nodes + "campaign 1\nstabilize\nreach Without S3 | S2.commit = 2 and S3.last = 1\n" +
 			"allow once propose 1 set x 5\nallow once crash (2,3)\nallow once restart any\nallow stabilize\nbudget 4\n",
+		"partitions": nodes + "campaign 1\nstabilize\nreach Confirmed | S1.answer = ok\nreach Without S3 | S3.last = 1 and S2.term = 2\n" +
+			"allow once propose 1 set x 5\nallow partition (1,3)\nallow heal\nallow once campaign 2\nallow stabilize\nbudget 5\n",
+		"a goal about links": nodes + "reach Lead | leader = S1\nreach Apart | cut > 0 and S3.term = 1\n" +
+			"allow once campaign (1,2)\nallow once crash 2\nallow partition (1,3)\nallow heal\nallow stabilize\nbudget 4\n",
 		"the checker": "config without=one-vote\n" + nodes + "campaign 1\nreach Two | violated(Election Safety) > 0\n" +
 			"allow once campaign 3\nallow deliver 1>2 3>2 2>any\nallow once drop 3>any\nbudget 6\n",
 	} {
