@@ -76,14 +76,17 @@ func (p *page) findLosingMove(result string) {
 		return
 	}
 	p.deadEndAborter = js.Global().Get("AbortController").New()
+	signal := p.deadEndAborter.Get("signal")
 	p.runWorkerTask("losing-move", bytesToJS([]byte(result)), js.Undefined(), func(answer js.Value, errText string) {
-		if errText != "" {
+		if signal.Get("aborted").Bool() {
 			return
 		}
-		if move, err := strconv.Atoi(string(bytesFromJS(answer))); err == nil {
-			p.update(app.LosingMoveFound{Result: result, Move: move})
+		move := 0
+		if errText == "" {
+			move, _ = strconv.Atoi(string(bytesFromJS(answer)))
 		}
-	}, p.deadEndAborter.Get("signal"))
+		p.update(app.LosingMoveFound{Result: result, Move: move})
+	}, signal)
 }
 
 // grade has the worker grade results. kind says whether the files are "results", or the teacher's "challenges", "class" or

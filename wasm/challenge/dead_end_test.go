@@ -56,6 +56,49 @@ func TestADeadEndIsSearchedOnceAndItsAnswerMarksOnlyItsMoves(t *testing.T) {
 	require.Zero(t, s.LosingMove())
 }
 
+// almostLost returns a page on which "Anyone will do" was lost at move 2, and four moves are left.
+func almostLost(t *testing.T) (m *app.Model, lastMoves []string) {
+	m = inChallenge(t, "anyone-will-do", "propose 1 set x 5", "stabilize", "campaign 2", "partition 1", "campaign 3")
+	require.Empty(t, searches(m))
+	pagetest.MakeMoves(t, m, "heal")
+	return m, []string{"campaign 2", "partition 1", "campaign 3", "heal"}
+}
+
+func TestTheLosingMoveIsSearchedEarlyAndNamedAfterTheLastMove(t *testing.T) {
+	t.Parallel()
+	m, lastMoves := almostLost(t)
+	s, sent := m.Challenges.Mode(), searches(m)
+	require.Len(t, sent, 1)
+	pagetest.MakeMoves(t, m, lastMoves[0])
+	pagetest.Send(t, m, app.LosingMoveFound{Result: sent[0], Move: 2})
+	for _, move := range lastMoves[1:] {
+		require.Zero(t, s.LosingMove(), "the player can still move")
+		pagetest.MakeMoves(t, m, move)
+	}
+	require.Equal(t, 2, s.LosingMove())
+
+	pagetest.Press(t, m, action.UndoMove)
+	pagetest.MakeMoves(t, m, "stabilize")
+	require.Equal(t, 2, s.LosingMove(), "another last move changes nothing")
+	require.Empty(t, searches(m))
+}
+
+func TestAnEarlySearchWithoutAnAnswerIsFollowedByAnother(t *testing.T) {
+	t.Parallel()
+	m, lastMoves := almostLost(t)
+	pagetest.MakeMoves(t, m, lastMoves...)
+	early := searches(m)
+	require.Len(t, early, 1)
+	pagetest.Send(t, m, app.LosingMoveFound{Result: early[0]})
+	last := searches(m)
+	require.Len(t, last, 1)
+	sent, err := challenge.Parse(last[0])
+	require.NoError(t, err)
+	require.Len(t, sent.Result.Lines, 10)
+	pagetest.Send(t, m, app.LosingMoveFound{Result: last[0]})
+	require.Empty(t, searches(m))
+}
+
 func TestLeavingAChallengeStopsItsSearch(t *testing.T) {
 	t.Parallel()
 	m := pagetest.InChallenge(t, "crash 2")

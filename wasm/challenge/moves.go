@@ -34,7 +34,7 @@ func (m *Model) Play(text string) error {
 	}
 	if own.at+1 == len(own.steps) || own.steps[own.at+1].Last.Text != next.Last.Text { // Otherwise the undone moves can still be redone.
 		own.steps = append(slices.Clone(own.steps[:own.at+1]), s.newStep(r, next, h.At()))
-		m.forgetDeadEnd()
+		m.reviseDeadEnd(own.at)
 	}
 	if next.Verdict() == challenge.Solved {
 		m.course.RecordSolved(s.source.Name, next.Count)
