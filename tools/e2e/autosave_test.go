@@ -253,7 +253,7 @@ func TestSlowSettingsOutliveTheRun(t *testing.T) {
 	require.Equal(t, speed, evaluate[string](p, query(testID("speed"))+".value"))
 	q := p.openSibling()
 	require.Equal(t, speed, evaluate[string](q, query(testID("speed"))+".value"))
-	q.press("menu.View")
+	q.press("menu.Menu")
 	require.Equal(t, "true", q.attribute("menu.View.contrast", "aria-pressed"))
 }
 

@@ -232,7 +232,7 @@ func TestTheCoursePageHasTheMenuForTeachers(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.press("lessons")
-	p.press("menu.Teach")
+	p.press("menu.Menu")
 	p.waitText("menu-list", "Grade results")
 	p.press("menu.Run.challenge-new")
 	require.True(t, p.exists("script-input"))

@@ -89,7 +89,7 @@ func TestALessonIsWrittenBesideItsPreview(t *testing.T) {
 	panel := p.box(`[data-root="script"]`)
 	require.Greater(t, panel.Height, 550.0)
 	require.Greater(t, panel.Width, 600.0)
-	require.Less(t, p.box(testID("script-preview")).at(1, 0).X, panel.X+1, "the step is next to the text")
+	require.Greater(t, p.box(testID("script-preview")).X, panel.X+panel.Width-1, "the step is next to the text")
 	p.focus(testID("script-input"))
 	evaluate[any](p, query(testID("script-input"))+".setSelectionRange(1e9, 1e9)")
 	p.keys("\nsay One more step.")

@@ -150,7 +150,7 @@ func TestSlowExportThatFails(t *testing.T) {
 			p := &page{tab, t}
 			p.WaitReady(t)
 			p.callText("load", exportable)
-			p.press("menu.Run")
+			p.press("menu.Menu")
 			p.clickOnly(testID("menu.Run.save-trace"))
 			p.WaitUntil(t, query(testID("error"))+" !== null")
 			require.Regexp(t, "^"+test.want+"$", p.text("error"))
@@ -180,7 +180,7 @@ func TestSlowExportAfterAFailure(t *testing.T) {
 	}}), t}
 	p.WaitReady(t)
 	p.callText("load", exportable)
-	p.press("menu.Run")
+	p.press("menu.Menu")
 	p.clickOnly(testID("menu.Run.save-trace"))
 	p.WaitUntil(t, query(testID("error"))+" !== null")
 	require.Contains(t, p.text("error"), "the server answered “503 Service Unavailable”")

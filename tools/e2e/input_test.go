@@ -50,6 +50,7 @@ func (p *page) clickOnly(selector string) (frames int) {
 		const element = `+query(selector)+`;
 		if (element === null) return { problem: "is not there" };
 		if (element.disabled || element.ariaDisabled === "true") return { problem: "is disabled" };
+		element.closest(".menu details:not([open])")?.querySelector("summary").click();
 		element.scrollIntoView({ block: "nearest", inline: "nearest" });
 		const box = `+boxOf+`(element);
 		const x = box.x + box.width / 2, y = box.y + box.height / 2;
@@ -215,23 +216,32 @@ func (p *page) speed(name string) {
 	p.choose("speed", evaluate[string](p, "[..."+query(testID("speed"))+".options].find((o) => o.text === "+quoted(p.t, name)+").value"))
 }
 
-// menu opens the menu that contains an action and clicks the action. On a phone, one menu contains all actions.
+// openTab opens a panel of free play, with its tab or from the list More.
+func (p *page) openTab(tab string) {
+	p.t.Helper()
+	if evaluate[string](p, query(testID("tab."+tab))+".localName") == "option" {
+		p.choose("tab.more", tab)
+	} else if p.attribute("tab."+tab, "aria-current") != "true" || !evaluate[bool](p, `"raised" in document.body.dataset`) {
+		p.press("tab." + tab)
+	}
+}
+
+// menu opens the menu or the panel that has an action, and clicks the action.
 func (p *page) menu(id string) {
 	p.t.Helper()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(p.t, err)
 	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(p.t, ok, id)
-	menu := "menu." + cmp.Or(action.MenuOf(a.ID), action.ClusterMenu)
-	if !p.exists(menu) || !p.visible(testID(menu)) {
-		menu = "menu.Menu"
+	menu := cmp.Or(action.MenuOf(a.ID), action.ClusterMenu)
+	if menu == action.MainMenu || !p.exists("cluster-actions") {
+		p.press("menu." + menu)
 	}
-	p.press(menu)
-	if item := "menu." + a.MenuTestID + "." + id; p.exists(item) {
+	if item := "menu." + cmp.Or(a.MenuTestID, menu) + "." + id; p.exists(item) {
 		p.press(item)
 		return
 	}
-	require.Contains(p.t, []string{"", action.ClusterMenu}, action.MenuOf(a.ID), "only the cluster's menu leaves actions to the palette")
+	require.Contains(p.t, []string{"", action.ClusterMenu}, action.MenuOf(a.ID), "only the cluster's panel leaves actions to the palette")
 	p.press("menu.View.palette")
 	p.WaitUntil(p.t, `document.activeElement?.dataset.testid === "palette-query"`)
 	label := strings.TrimSuffix(a.Label, " …")
@@ -280,12 +290,9 @@ func (p *page) enter(f field) {
 // saveFromMenu saves something from the menu and returns the file.
 func (p *page) saveFromMenu(id string) (name string, content []byte) {
 	p.t.Helper()
-	if p.exists("menu.Run") {
-		p.press("menu.Run")
-	} else {
-		p.press("menu.Menu")
-	}
+	p.press("menu.Menu")
 	item := testID("menu.Run." + id)
+	evaluate[any](p, query(item)+`.closest("details")?.querySelector("summary").click()`)
 	evaluate[any](p, query(item)+`.scrollIntoView({ block: "nearest" })`)
 	at := p.box(item).at(0.5, 0.5)
 	name, content = p.Download(p.t, func() { p.Click(p.t, at.X, at.Y) })

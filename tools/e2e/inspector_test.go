@@ -26,7 +26,7 @@ func TestInspector(t *testing.T) {
 			p := p.in(t)
 			p.click(row.selector)
 			if !p.visible(testID("inspector")) { // A node leaves the story in view.
-				p.press("tab.inspector")
+				p.openTab("inspector")
 			}
 			for _, want := range row.wants {
 				require.Contains(t, p.text("inspector"), want)
@@ -34,7 +34,7 @@ func TestInspector(t *testing.T) {
 			p.key(kb.Escape)
 		})
 	}
-	p.press("tab.inspector")
+	p.openTab("inspector")
 	p.press("client.c1")
 	require.Contains(t, p.text("inspector"), "Client c1")
 	require.Contains(t, p.text("inspector"), "operation")

@@ -29,7 +29,7 @@ func (p *page) stepIntroUntil(button string) {
 func TestIntroOnTheFirstVisit(t *testing.T) {
 	t.Parallel()
 	p := startPage(t, viewport(1280, 720), frameClock(80))
-	hidden := []string{testID("menu.Run"), testID("strip"), testID("play") + ".primary"}
+	hidden := []string{testID("menu.Menu"), testID("strip"), testID("play") + ".primary"}
 	said := p.text("lesson-say")
 	require.Contains(t, said, "Five nodes")
 	for _, part := range hidden {
@@ -49,7 +49,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	require.Empty(t, evaluate[[]string](p, crampedButtons))
 	p.clickOnly(testID("tour-leave"))
 	p.WaitUntil(t, query(testID("strip"))+".checkVisibility()")
-	for _, part := range []string{testID("menu.Run"), testID("strip"), testID("play") + ".primary"} {
+	for _, part := range []string{testID("menu.Menu"), testID("strip"), testID("play") + ".primary"} {
 		require.True(t, p.visible(part), part)
 	}
 	require.Contains(t, p.attribute("node.2", "aria-label"), "leader")

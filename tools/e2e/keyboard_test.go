@@ -27,8 +27,8 @@ func TestSlowTabReachesEverything(t *testing.T) {
 		seen[id] = true
 	}
 	for _, id := range []string{
-		"back", "play", "next", "speed", "timeline-lanes", "menu.Cluster", "share", "help", "node.1", "node.2", "node.3", "message", "request",
-		"client", "log.index.1", "tab.story", "tab.inspector", "scrub",
+		"back", "play", "next", "speed", "timeline-lanes", "menu.Cluster", "share", "menu.Menu", "node.1", "node.2", "node.3", "message", "request",
+		"client", "log.index.1", "tab.story", "tab.more", "scrub",
 	} {
 		require.Contains(t, reached, id)
 	}
@@ -294,9 +294,10 @@ func TestKeyboardAlone(t *testing.T) {
 		require.Equal(t, chosen, p.lastLine())
 	}
 
-	// Use a menu with Tab and Enter.
+	// Use the panel Cluster with Tab and Enter.
 	p.focus(testID("menu.Cluster"))
 	p.key(kb.Enter)
+	p.focus(testID("tab.more"))
 	p.keys(kb.Tab)
 	require.Equal(t, "menu.Client.propose-key", evaluate[string](p, "document.activeElement.dataset.testid"))
 	p.focus(testID("menu.Network.partition"))

@@ -16,35 +16,55 @@ func TestSlowDesktopLayout(t *testing.T) {
 		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollHeight"), 900)
 	})
 
-	p.run("the panel can have the room of the logs", func(t *testing.T, p *page) {
-		p.clickNode(2)
+	p.run("the panel stays where it is while the run goes on", func(t *testing.T, p *page) {
+		panel, picture := p.box(".side"), p.box(testID("stage"))
+		for range 30 {
+			p.press("next")
+			require.Equal(t, panel, p.box(".side"))
+			require.Equal(t, picture, p.box(testID("stage")))
+		}
+	})
+
+	p.run("the inspector also takes the room of the card", func(t *testing.T, p *page) {
 		small := p.box(".side")
-		p.press("tall")
-		require.Less(t, p.box(".side").Y, small.Y-200)
-		p.press("tall")
+		p.openTab("inspector")
+		require.Less(t, p.box(".side").Y, small.Y-150)
+		p.openTab("story")
 		require.Equal(t, small, p.box(".side"))
 	})
 }
 
-// In a low window, the panel below the logs has five lines, and some room even next to a banner or below many logs.
-func TestSlowPanelBelowTheLogsHasRoom(t *testing.T) {
+// On every screen and in every window, the words, the picture and the footer are in view, and none lies over another.
+func TestSlowOneFrameFitsEveryWindow(t *testing.T) {
 	t.Parallel()
-	const line = 19 // pixels
-	p := openPage(t, viewport(1280, 720))
-	for _, row := range []struct {
-		nodes  string
-		banner bool
-		lines  int
-	}{{"5 voters=(1,2,3,4,5)", false, 5}, {"5 voters=(1,2,3,4,5)", true, 3}, {"9 voters=(1,2,3,4,5,6,7,8,9)", true, 2}} {
-		p.callText("load", "glassraft 1\nadd-nodes "+row.nodes+"\n")
-		if row.banner {
-			p.reload()
-			require.True(t, p.exists("banner"))
-		}
-		p.waitForLayout()
-		panel, controls := p.box(testID("story")), p.box(".foot")
-		require.GreaterOrEqual(t, panel.Height, float64(row.lines*line), "%+v", row)
-		require.LessOrEqual(t, panel.Y+panel.Height, controls.Y+1, "%+v", row)
+	const faults = `(() => {
+		const parts = [".words-column", ".stage", ".stops", ".context", ".foot"].map((name) => [name, document.querySelector(name).getBoundingClientRect()])
+			.filter(([, box]) => box.width > 0);
+		const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+		const { scrollWidth, scrollHeight } = document.scrollingElement, stage = parts[1][1];
+		return [
+			...parts.flatMap(([name, box], i) => parts.slice(0, i).filter(([, other]) => overlap(box, other)).map(([other]) => name + " lies over " + other)),
+			...parts.filter(([, box]) => box.right > innerWidth + 1 || box.bottom > innerHeight + 1).map(([name]) => name + " is outside"),
+			...(scrollWidth > innerWidth || scrollHeight > innerHeight ? ["the page scrolls"] : []),
+			...(stage.width * stage.height < 0.25 * innerWidth * innerHeight ? ["the picture is small"] : []),
+			...[...document.querySelectorAll("button")].filter((b) => b.checkVisibility() && !b.closest(".say, .side") && overlap(b.getBoundingClientRect(), stage))
+				.map((b) => b.textContent + " lies on the picture"),
+		];
+	})()`
+	for name, link := range map[string]string{"free play": "", "lesson": "#lesson.who-may-lead.4", "challenge": "#challenge.counting-copies"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := startPageAt(t, nil, link, reducedMotion)
+			if link == "" {
+				p.callText("load", ledCluster)
+			}
+			p.WaitUntil(t, query(testID("node.3"))+" !== null")
+			for _, size := range [][2]int64{{360, 640}, {390, 844}, {844, 390}, {768, 1024}, {1024, 768}, {1280, 720}, {1920, 1080}} {
+				p.Resize(t, size[0], size[1], false)
+				p.waitForLayout()
+				require.Empty(t, evaluate[[]string](p, faults), "%v", size)
+			}
+		})
 	}
 }
 
@@ -54,9 +74,7 @@ func TestSlowZoomedBrowser(t *testing.T) {
 	p := openPage(t, viewport(320, 256))
 	p.callText("load", ledCluster)
 	for tab := range strings.FieldsSeq(tabsOfPhone) {
-		if p.attribute("tab."+tab, "aria-current") != "true" {
-			p.press("tab." + tab)
-		}
+		p.openTab(tab)
 		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 320, tab)
 		require.True(t, p.visible(panelOf[tab]), tab)
 	}

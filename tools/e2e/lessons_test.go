@@ -35,11 +35,11 @@ func (p *page) answer(choice int) {
 	step := p.text("lesson-step")
 	p.click(fmt.Sprintf(`[data-act="lesson-choose"][data-arg="%d"]`, choice))
 	for p.text("lesson-step") == step && !p.lessonEnds() {
-		p.press("lesson-do-it")
+		p.press("lesson-move")
 	}
 }
 
-// goOn presses whatever leads on: Continue, "Do it for me" or "Just show me".
+// goOn presses whatever leads on: Continue, a move or "Just show me".
 func (p *page) goOn() {
 	p.t.Helper()
 	p.click(`.lesson [data-act="lesson-continue"]`)

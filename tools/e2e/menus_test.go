@@ -137,47 +137,37 @@ func (row menuCase) test(p *page) {
 	require.Empty(p.t, f.Violations)
 }
 
-// Each menu opens and closes with the keyboard. A click elsewhere closes it, too.
-func TestSlowMenusOpenAndClose(t *testing.T) {
+// The menu opens and closes with the keyboard. A click elsewhere closes it, too.
+func TestSlowTheMenuOpensAndCloses(t *testing.T) {
 	t.Parallel()
+	const id = "menu.Menu"
 	p := openPage(t)
 	p.callText("load", ledCluster)
-	for _, menu := range []string{"Cluster", "Run", "View", "Teach"} {
-		t.Run(menu, func(t *testing.T) {
-			p := p.in(t)
-			id := "menu." + menu
-			before := p.frameText()
-			p.focus(testID(id))
-			p.key(kb.Enter)
-			require.True(t, p.exists("menu-list"))
-			require.Equal(t, "true", p.attribute(id, "aria-expanded"))
-			require.Equal(t, id, evaluate[string](p, "document.activeElement.dataset.testid"), "the focus stays")
-			p.keys(kb.Tab)
-			first := evaluate[string](p, `document.querySelector('[data-testid="menu-list"] button').dataset.testid`)
-			require.Equal(t, first, evaluate[string](p, "document.activeElement.dataset.testid"), "Tab leads to its first action")
-			p.key(kb.Escape)
-			require.False(t, p.exists("menu-list"))
-			require.Equal(t, "false", p.attribute(id, "aria-expanded"))
+	before := p.frameText()
+	p.focus(testID(id))
+	p.key(kb.Enter)
+	require.True(t, p.exists("menu-list"))
+	require.Equal(t, "true", p.attribute(id, "aria-expanded"))
+	require.Equal(t, id, evaluate[string](p, "document.activeElement.dataset.testid"), "the focus stays")
+	p.keys(kb.Tab)
+	first := evaluate[string](p, `document.querySelector('[data-testid="menu-list"] button').dataset.testid`)
+	require.Equal(t, first, evaluate[string](p, "document.activeElement.dataset.testid"), "Tab leads to its first action")
+	p.key(kb.Escape)
+	require.False(t, p.exists("menu-list"))
+	require.Equal(t, "false", p.attribute(id, "aria-expanded"))
 
-			p.press(id)
-			require.True(t, p.exists("menu-list"))
-			require.Equal(t, 1, p.count("menu-list"))
-			p.click("header")
-			require.False(t, p.exists("menu-list"), "a click elsewhere closes it")
-			require.Equal(t, before, p.frameText())
-		})
-	}
-	p.press("menu.Cluster")
-	p.press("menu.View")
-	require.Equal(t, 1, p.count("menu-list"), "only one is open")
-	p.press("menu.View")
-	require.Zero(t, p.count("menu-list"))
+	p.press(id)
+	require.True(t, p.exists("menu-list"))
+	p.click("header")
+	require.False(t, p.exists("menu-list"), "a click elsewhere closes it")
+	require.Equal(t, before, p.frameText())
 }
 
-func TestSlowMenusAreGrouped(t *testing.T) {
+func TestSlowTheMenuFoldsWhatFewReadersNeed(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
-	p.press("menu.Run")
-	require.Equal(t, []string{"New cluster", "Go on", "Find", "Open and keep", "Write", "Save for other tools", "Picture"}, p.texts(".columns h3"))
+	p.press("menu.Menu")
+	require.Equal(t, []string{"View", "Help", "Run", "Open and keep"}, p.texts(".columns h3"))
+	require.LessOrEqual(t, len(p.texts(".columns button")), 20)
 	require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
 }

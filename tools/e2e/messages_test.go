@@ -95,7 +95,7 @@ func TestSlowMessagesInFlight(t *testing.T) {
 		p.callText("load", votesInFlight)
 		offered := p.deliverable()
 		require.Len(t, offered, 3)
-		p.press("tab.next")
+		p.openTab("next")
 		p.click(`[data-act="choose"][data-arg="` + offered[1] + `"]`)
 		require.Equal(t, offered[1], p.lastLine())
 		require.Equal(t, []string{offered[0], offered[2]}, p.deliverable())

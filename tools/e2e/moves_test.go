@@ -15,7 +15,7 @@ func TestMovesByMouseKeyboardAndTouch(t *testing.T) {
 	require.False(t, p.exists("lesson-next"))
 	p.clickNode(2)
 	require.True(t, p.frame().Nodes[0].Up, "a click beside the target makes no move")
-	p.click(".your-move .face")
+	p.click(".your-move .outline")
 	p.waitText("lesson-yours", "Time out S3")
 	require.False(t, p.frame().Nodes[0].Up)
 	require.Equal(t, "lesson-move", evaluate[string](p, "document.activeElement.dataset.testid"))

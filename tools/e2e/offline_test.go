@@ -144,7 +144,7 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 	name, trace := p.Download(t, func() { p.menu("save-trace") })
 	require.Equal(t, "run.ndjson", name)
 	require.NotEmpty(t, trace)
-	p.press("tab.source")
+	p.openTab("source")
 	p.waitForSource()
 }
 

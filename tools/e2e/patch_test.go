@@ -123,7 +123,7 @@ func TestPatchEmptiesThePage(t *testing.T) {
 	e2e.Evaluate[any](t, tab, "void (globalThis.before = document.body.cloneNode(true))")
 	fill := []operation{
 		{"c", "k", "why", "div", nil}, {"c", "l", "k", "input", nil}, {"a", "why", "title", "x"}, {"d", "stage", "role"},
-		{"a", "dialog", "data-open", "x"}, {"t", "safety", "x"}, {"a", "page", "data-tab", "why"},
+		{"a", "dialog", "data-open", "x"}, {"t", "safety", "x"}, {"a", "page", "data-tab", "why"}, {"a", "page", "data-panel", "yes"},
 	}
 	for range 2 {
 		require.Contains(t, apply(t, tab, fill...), "<div><input></div>")
@@ -134,7 +134,7 @@ func TestPatchEmptiesThePage(t *testing.T) {
 	}
 	apply(t, tab, fill...)
 	e2e.Evaluate[any](t, tab, `document.querySelector("dialog").close(), document.querySelector('[data-root="why"] input').focus()`)
-	apply(t, tab, append([]operation{{"e"}, fill[6]}, fill[:2]...)...) // The field is visible only on its tab.
+	apply(t, tab, append([]operation{{"e"}, fill[6], fill[7]}, fill[:2]...)...) // The field is visible only on its tab.
 	require.Equal(t, "INPUT", e2e.Evaluate[string](t, tab, "document.activeElement.tagName"), "the focus is where it was")
 }
 

@@ -23,11 +23,11 @@ const smallControls = `[...document.querySelectorAll("button, input, select")].m
 // longWord has no point where a line can break.
 const longWord = "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyz"
 
-const tabsOfPhone = "story why next inspector timeline"
+const tabsOfPhone = "why story next inspector cluster"
 
 // panelOf has the panel that each tab shows on a phone.
 var panelOf = map[string]string{
-	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
+	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "cluster": `[data-root="actions"]`,
 }
 
 func openPhone(t *testing.T) *page {
@@ -59,18 +59,16 @@ func TestPhoneTabs(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
 
-	// If something else opens a tab, the tab scrolls into view.
-	p.run("shows which tab is open", func(t *testing.T, p *page) {
+	p.run("the story opens over the sentence, and closes again", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
-		const tab = `((tab, row) => tab.left >= row.left && tab.right <= row.right)(
-		...['[data-testid="tab.inspector"]', ".tabs"].map((part) => document.querySelector(part).getBoundingClientRect()))`
-		p.tap(testID("tab.timeline"))
-		require.False(t, evaluate[bool](p, tab))
-		p.tap(testID("node.1") + " .body")
-		require.True(t, evaluate[bool](p, tab))
+		for _, isOpen := range []bool{false, true, false} {
+			require.Equal(t, isOpen, p.visible(panelOf["story"]))
+			require.Equal(t, !isOpen, p.visible(testID("why")))
+			p.tap(testID("tab.story"))
+		}
 	})
 
-	// A tap on a tab shows one panel. The stage and the toolbar stay where they are.
+	// A tab shows one panel. The stage and the toolbar stay where they are.
 	p.run("tabs", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
 		stage, toolbar := p.box(testID("stage")), p.box(".toolbar")
@@ -78,14 +76,10 @@ func TestPhoneTabs(t *testing.T) {
 		for tab := range strings.FieldsSeq(tabsOfPhone) {
 			t.Run(tab, func(t *testing.T) {
 				p := p.in(t)
-				if p.attribute("tab."+tab, "aria-current") != "true" {
-					p.tap(testID("tab." + tab))
-				}
-				require.Equal(t, "true", p.attribute("tab."+tab, "aria-current"))
+				p.openTab(tab)
 				for other, panel := range panelOf {
 					require.Equal(t, other == tab, p.visible(panel), other)
 				}
-				require.Equal(t, tab == "story" || tab == "why", p.visible(".panel.say"))
 				require.Equal(t, stage, p.box(testID("stage")))
 				require.Equal(t, toolbar, p.box(".toolbar"))
 				require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
@@ -98,14 +92,11 @@ func TestPhoneTabs(t *testing.T) {
 	p.run("says what failed", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
 		for _, tab := range []string{"next", "inspector", "script", "why"} {
-			if p.attribute("tab."+tab, "aria-current") != "true" {
-				p.tap(testID("tab." + tab))
-			}
+			p.openTab(tab)
 			require.False(t, p.exists("error"), tab)
 			p.paste("glassraft 1\nnonsense\n")
 			p.waitText("error", "nonsense")
 			require.True(t, p.visible(testID("error")), tab)
-			require.Equal(t, tab == "why", p.visible(testID("why")), tab)
 		}
 	})
 
@@ -154,7 +145,7 @@ func TestSlowPhoneControlsAreLargeEnoughToTap(t *testing.T) {
 	event := p.frame().Event
 	p.tap(testID("next"))
 	require.Greater(t, p.frame().Event, event)
-	p.tap(testID("tab.next"))
+	p.openTab("next")
 	choice := p.deliverable()
 	if len(choice) > 0 {
 		p.tap(fmt.Sprintf(`[data-act="choose"][data-arg="%s"]`, choice[0]))

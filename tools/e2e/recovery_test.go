@@ -62,7 +62,7 @@ func TestSlowPageRecoversFromAPanic(t *testing.T) {
 	p := openPageThatMayFail(t)
 	p.callText("load", threeNodes)
 	was := p.position()
-	p.press("menu.Run")
+	p.press("menu.Menu")
 	// The clock breaks only with the click: autosave reads it, too, and its failure would move the menu.
 	evaluate[any](p, `(globalThis.now = Date.now, addEventListener("click", () => {
 		Date.now = () => { throw new Error("no clock"); };

@@ -123,7 +123,7 @@ func TestSlowAListOfScriptsThatIsNotThere(t *testing.T) {
 func TestAScriptIsWritten(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.press("tab.script")
+	p.openTab("script")
 	p.press("script-new")
 	const input = `[data-testid="script-input"]`
 	p.WaitUntil(t, "document.activeElement === "+query(input))

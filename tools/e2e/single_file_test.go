@@ -79,13 +79,13 @@ func TestSlowSingleFile(t *testing.T) {
 	require.Equal(t, "stage.svg", name)
 	require.Contains(t, string(picture), "<svg")
 
-	p.press("tab.source")
+	p.openTab("source")
 	p.waitForSource()
 
 	p.openShare()
 	p.waitText("share.file", "its links open only here")
 	p.press("dialog-close")
-	p.press("menu.View")
+	p.press("menu.Menu")
 	require.Equal(t, "true", p.attribute("menu.View.offline", "aria-disabled"))
 
 	for _, address := range asked() {

@@ -20,14 +20,14 @@ func TestSourceLoadsOnDemandAndFollowsTheSteps(t *testing.T) {
 	var asked func() []string
 	p := openPage(t, viewport(1440, 900), func(p *page) { asked = p.WatchRequests(t) })
 	p.callText("load", votesInFlight+"deliver-msgs 2 3\n")
-	p.press("tab.figure-2")
+	p.openTab("figure-2")
 	require.NotContains(t, strings.Join(asked(), " "), "/source.")
 
 	p.key("v")
 	p.waitForSource()
 	require.Contains(t, strings.Join(asked(), " "), "/source.")
 	stage, tab := p.box(testID("stage")), p.box(testID("source-tab"))
-	require.Greater(t, tab.X, stage.X+stage.Width)
+	require.LessOrEqual(t, tab.X+tab.Width, stage.X)
 	require.Greater(t, tab.Width*tab.Height, 700*500.0)
 	p.key(kb.ArrowLeft)
 	p.waitForSource()

@@ -75,7 +75,7 @@ func TestThemeAndContrast(t *testing.T) {
 	require.NotEqual(t, ground, p.style("body", "background-color"))
 	require.Equal(t, "rgb(0, 0, 0)", p.style("body", "color"))
 	require.Equal(t, "rgb(255, 255, 255)", p.style("body", "background-color"))
-	p.press("menu.View")
+	p.press("menu.Menu")
 	require.Equal(t, "true", p.attribute("menu.View.contrast", "aria-pressed"))
 	p.press("menu.View.contrast")
 	require.Equal(t, ink, p.style("body", "color"))

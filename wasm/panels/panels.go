@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/stage"
 )
 
-// The tabs of the side panel. On narrow screens, the panels next to it are tabs, too.
+// The tabs of the panel in the column of words.
 const (
 	TabStory     = "story"
 	TabNext      = "next"
@@ -23,6 +23,7 @@ const (
 	TabWhy       = "why"
 	TabReference = "figure-2"
 	TabSource    = "source"
+	TabCluster   = "cluster" // the actions that change the cluster
 	TabTimeline  = "timeline"
 	TabReport    = "report" // the report on the open etcd logs
 )
@@ -33,6 +34,7 @@ const tabClients = "clients"
 // Model is the state of the panels.
 type Model struct {
 	Tab       string // the open tab of the side panel
+	Raised    bool   // on a phone, the panel lies over the text
 	Selection Selection
 	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage
 
@@ -58,8 +60,8 @@ func New(
 	}
 }
 
-// Open opens a tab.
-func (m *Model) Open(tab string) { m.Tab, m.covered = tab, "" }
+// Open opens a tab. The story stays lowered until the user asks for it.
+func (m *Model) Open(tab string) { m.Tab, m.covered, m.Raised = tab, "", tab != TabStory }
 
 // Restore opens a tab, and replaces the selection.
 func (m *Model) Restore(tab string, selection Selection) {
@@ -99,15 +101,18 @@ func (m *Model) Reset() {
 	}
 }
 
-// showTab opens a tab. In a lesson, a click on the open tab goes back to the lesson.
+// showTab opens a tab. A click on the open tab goes back to the lesson, or else raises or lowers the panel.
 func (m *Model) showTab(tab string) error {
 	switch {
 	case tab == tabClients:
 		m.Restore(TabInspector, Selection{})
 	case m.Tab == tab && m.session.Mode().HasLesson():
 		m.Open(TabLesson)
+	case m.Tab == tab:
+		m.Raised = !m.Raised
 	default:
 		m.Open(tab)
+		m.Raised = true
 	}
 	return nil
 }

@@ -122,14 +122,14 @@ func TestTheOpenTabLeadsBackToALesson(t *testing.T) {
 	page := apptest.New(t)
 	m := page.Panels
 	click := func() string {
-		require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, panels.TabWhy))
+		require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, panels.TabCluster))
 		return m.Tab
 	}
-	require.Equal(t, []string{panels.TabWhy, panels.TabWhy}, []string{click(), click()})
+	require.Equal(t, []string{panels.TabCluster, panels.TabCluster}, []string{click(), click()})
 	page.Session.SetMode(&lessonMode{})
-	require.Equal(t, []string{panels.TabLesson, panels.TabWhy}, []string{click(), click()})
+	require.Equal(t, []string{panels.TabLesson, panels.TabCluster}, []string{click(), click()})
 
-	for tab, want := range map[string]string{panels.TabWhy: panels.TabWhy, panels.TabLesson: panels.TabStory} {
+	for tab, want := range map[string]string{panels.TabCluster: panels.TabCluster, panels.TabLesson: panels.TabStory} {
 		m.Tab, m.Selection.Index = tab, 2
 		m.Reset()
 		require.Equal(t, want, m.Tab)

@@ -36,9 +36,11 @@
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-tall, data-new, data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows,
-//	data-column, data-tools, data-figure
-//	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-new,
+//	data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows, data-column, data-tools, data-figure
+//	               of the body: how the page looks, which of its panels are shown, and how many nodes there are
+//	data-panel, data-tall, data-broad, data-raised
+//	               of the body: a panel is open; it also takes the card's room; it widens the column; on a phone, it covers the text
 //
 //	data-source    in the tab Source, which wasm/source/panel draws: a click sends this command to the panel, with data-arg.
 //	               source-client.js reads it, and data-source-keys (keys that the panel takes) and data-source-input (of its field)

@@ -9,121 +9,91 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
-// drawMenus draws the menus, the open one with its actions, and the buttons next to them.
+// drawMenus draws the menu, with its actions if it is open, and the button next to it.
 func drawMenus(b *ui.Builder, m *app.Model) {
-	menus := append(slices.Clip(action.Menus), phoneMenu)
+	buttons := []action.ID{action.Share}
 	if b.Look.Column {
-		for _, id := range []action.ID{action.ToggleTools, action.ToggleChallengeTools} {
-			if tools, _ := m.Dispatcher.ByID(id); tools.Enabled() {
-				b.ToolButton(ui.RootMenus, m, tools)
-			}
-		}
-		menus = []action.Menu{columnMenu}
+		buttons = []action.ID{action.ToggleTools, action.ToggleChallengeTools}
 	}
-	for _, menu := range menus {
-		open := m.Dialogs.Menu == menu.Name
-		key := "menu." + menu.Name
-		var stamp any
-		if !open {
-			stamp = menu.Name
-		}
-		b.AddGroup(key, stamp, func() {
-			b.Add(ui.RootMenus, key, "div", "class", "menu of-"+menu.Name+ui.When(open, " open"))
-			b.Text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain", "aria-expanded", fmt.Sprint(open),
-				"aria-haspopup", "true", "data-act", string(action.ToggleMenu), "data-arg", menu.Name, "data-testid", "menu."+menu.Name)
-			if open {
-				drawOpenMenu(b, m, key, menu)
-			}
-		})
-	}
-	for _, a := range m.Dispatcher.All() {
-		if a.Where == action.WhereBar && !b.Look.Column {
+	for _, id := range buttons {
+		if a, _ := m.Dispatcher.ByID(id); a.Enabled() || id == action.Share {
 			b.ToolButton(ui.RootMenus, m, a)
+		}
+	}
+	const key = "menu.Menu"
+	open := m.Dialogs.Menu != ""
+	var stamp any
+	if !open {
+		stamp = key
+	}
+	b.AddGroup(key, stamp, func() {
+		b.Add(ui.RootMenus, key, "div", "class", "menu"+ui.When(open, " open"))
+		b.Text(key, key+".button", "button", action.MainMenu, "type", "button", "class", "plain", "aria-expanded", fmt.Sprint(open),
+			"aria-haspopup", "true", "data-act", string(action.ToggleMenu), "data-arg", action.MainMenu, "data-testid", key)
+		if open {
+			drawOpenMenu(b, m, key)
+		}
+	})
+}
+
+// drawOpenMenu draws the columns and items of the menu.
+func drawOpenMenu(b *ui.Builder, m *app.Model, key string) {
+	list := b.Add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", action.MainMenu)
+	isOffered := func(id action.ID) bool {
+		belongsToOneMode := id == action.LeaveLesson || id == action.RestartChallenge
+		return !belongsToOneMode || ui.IsEnabled(m, id)
+	}
+	for i, groups := range action.Main.Columns {
+		column := b.Add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
+		for _, group := range groups {
+			drawMenuGroup(b, m, column, action.MainMenu, group, isOffered)
 		}
 	}
 }
 
-// phoneMenu combines all menus and the buttons next to them. It is the only menu on a phone.
-var phoneMenu = func() action.Menu {
-	all := action.Menu{
-		Name: say.Text("Menu"),
-		Columns: [][]action.MenuGroup{{{Items: []action.MenuItem{
-			{ID: action.OpenLogs},
-			{ID: action.Share},
-			{ID: action.ShowHelp, Label: say.Text("Keys, and what the picture means")},
-		}}}},
+// drawClusterPanel draws the actions that change the cluster, are possible now and fit the selection.
+func drawClusterPanel(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabCluster {
+		return
 	}
-	for _, menu := range action.Menus {
-		all.Columns = append(all.Columns, menu.Columns...)
-	}
-	return all
-}()
+	const key = "menu.Cluster"
+	b.AddGroup(key, nil, func() {
+		b.Add(ui.RootActions, key, "div", "data-testid", "cluster-actions")
+		about := say.Text("Select a node to see what you can do to it")
+		n, selected := m.Panels.SelectedNode()
+		if selected {
+			about = say.Fill("For {node}, which is selected", n.Name)
+		}
+		b.Text(key, key+".about", "p", about, "class", "about")
+		isOffered := func(id action.ID) bool { return ui.IsEnabled(m, id) && action.FitsSelection(id, selected) }
+		for _, group := range action.Cluster.Columns[0] {
+			drawMenuGroup(b, m, key, action.ClusterMenu, group, isOffered)
+		}
+		drawMenuItem(b, m, key, action.ClusterMenu, action.MenuItem{ID: action.OpenPalette, Label: say.Text("All other actions …")})
+	})
+}
 
-// columnMenu is the only menu of a lesson or a challenge. It also has the ways into the page.
-var columnMenu = func() action.Menu {
-	ways := []action.MenuItem{
-		{ID: action.ListLessons},
-		{ID: action.Challenges},
-		{ID: action.GoToFreePlay},
-		{ID: action.LeaveLesson},
-		{ID: action.RestartChallenge},
-		{ID: action.ShowSafety},
+// drawMenuGroup draws the items of a group that are offered, if there are any.
+func drawMenuGroup(b *ui.Builder, m *app.Model, parent, menu string, group action.MenuGroup, isOffered func(action.ID) bool) {
+	items := slices.DeleteFunc(slices.Clone(group.Items), func(item action.MenuItem) bool { return !isOffered(item.ID) })
+	if len(items) == 0 {
+		return
 	}
-	menu := action.Menu{Name: phoneMenu.Name, Columns: slices.Clone(phoneMenu.Columns)}
-	menu.Columns[0] = []action.MenuGroup{{Items: slices.Concat(ways, menu.Columns[0][0].Items)}}
-	return menu
-}()
-
-// drawOpenMenu draws the columns and items of an open menu.
-func drawOpenMenu(b *ui.Builder, m *app.Model, key string, menu action.Menu) {
-	list := b.Add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
-	changesCluster := menu.Name == action.ClusterMenu || menu.Name == phoneMenu.Name
-	n, selected := m.Panels.SelectedNode()
-	switch {
-	case changesCluster && selected:
-		b.Text(list, key+".about", "p", say.Fill("For {node}, which is selected", n.Name), "class", "about")
-	case changesCluster:
-		b.Text(list, key+".about", "p", "Select a node to see what you can do to it", "class", "about")
+	key := "menu." + menu + ".group." + group.Name
+	if group.Folded {
+		b.Text(b.Add(parent, key, "details"), key+".name", "summary", group.Name)
+	} else {
+		b.Add(parent, key, "div", "role", "group", "aria-label", group.Name)
+		if group.Name != "" {
+			b.Text(key, key+".name", "h3", group.Name, "aria-hidden", "true")
+		}
 	}
-	isLeftOut := func(item action.MenuItem) bool {
-		if item.ID == action.LeaveLesson || item.ID == action.RestartChallenge { // Each belongs to one mode.
-			return !ui.IsEnabled(m, item.ID)
-		}
-		if action.MenuOf(item.ID) != action.ClusterMenu {
-			return false
-		}
-		return !ui.IsEnabled(m, item.ID) || !action.FitsSelection(item.ID, selected)
-	}
-	for i, groups := range menu.Columns {
-		column := b.Add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
-		for _, group := range groups {
-			var items []action.MenuItem
-			for _, item := range group.Items {
-				if !isLeftOut(item) {
-					items = append(items, item)
-				}
-			}
-			if len(items) == 0 {
-				continue
-			}
-			name := key + ".group." + group.Name
-			b.Add(column, name, "div", "role", "group", "aria-label", group.Name)
-			if group.Name != "" {
-				b.Text(name, name+".name", "h3", group.Name, "aria-hidden", "true")
-			}
-			for _, item := range items {
-				drawMenuItem(b, m, name, menu.Name, item)
-			}
-		}
-		if menu.Name == action.ClusterMenu && i == len(menu.Columns)-1 {
-			drawMenuItem(b, m, b.Add(column, key+".more", "div"), menu.Name, action.MenuItem{
-				ID:    action.OpenPalette,
-				Label: say.Text("All other actions …"),
-			})
-		}
+	for _, item := range items {
+		drawMenuItem(b, m, key, menu, item)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 
 // setPageAttributes sets the attributes of the body that tell the style sheet the theme and which panels are shown.
 func setPageAttributes(b *ui.Builder, m *app.Model) {
+	hasPanel := showsPanel(b.Look, m)
 	attributes := map[string]string{
 		"data-theme":    m.Appearance.Theme,
 		"data-contrast": ui.When(m.Appearance.HighContrast, "high"),
@@ -21,11 +22,13 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-act":      ui.When(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
 		"data-tab":      m.Panels.Tab,
 		"data-writing":  ui.When(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
-		"data-tall":     ui.When(isPanelTall(b.Look.Panels, m), "yes"),
+		"data-panel":    ui.When(hasPanel, "yes"),
+		"data-raised":   ui.When(hasPanel && m.Panels.Raised, "yes"),
+		"data-tall":     ui.When(hasPanel && isPanelTall(b.Look, m), "yes"),
+		"data-broad":    ui.When(hasPanel && slices.Contains(broadTabs, m.Panels.Tab), "yes"),
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
 		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
-		"data-card":     ui.When(b.Look.Parts.Has(ui.PartCard) && m.Cards.Shown() != nil, "yes"),
 		"data-column":   ui.When(b.Look.Column, "yes"),
 		"data-rows":     strconv.Itoa(len(m.Session.Frame.Nodes)),
 	}
@@ -37,10 +40,27 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 	b.SetRoot(ui.RootPage, pairs...)
 }
 
-// isPanelTall reports whether the panel below the logs also takes their space: because the mode or the user asks for it.
-func isPanelTall(look ui.PanelsLook, m *app.Model) bool {
-	needsRoom := m.Source.IsOpen() || look.BesideText || m.Appearance.Presenting
-	return look.Tall || m.Appearance.TallPanel && !needsRoom
+// broadTabs are the panels that widen the column of words.
+var broadTabs = []string{panels.TabReference, panels.TabSource, panels.TabScript}
+
+// showsPanel reports whether a panel stands in the column of words.
+func showsPanel(look ui.Look, m *app.Model) bool {
+	tab := m.Panels.Tab
+	switch {
+	case m.Appearance.Presenting:
+		return false
+	case !look.Parts.Has(ui.PartPanels): // A challenge has only these two.
+		return look.Column && (tab == panels.TabReference || tab == panels.TabSource)
+	case look.Column:
+		return tab != panels.TabLesson && tab != panels.TabParts && tab != panels.TabTimeline
+	}
+	return true
+}
+
+// isPanelTall reports whether the open panel also takes the room of the card.
+func isPanelTall(look ui.Look, m *app.Model) bool {
+	leavesRoom := m.Panels.Tab == panels.TabStory || m.Panels.Tab == panels.TabWhy || m.Panels.Tab == panels.TabTimeline
+	return !leavesRoom || m.Appearance.TallPanel || look.Column || !look.Parts.Has(ui.PartCard)
 }
 
 // setMainInert makes the page behind an open menu ignore input.

@@ -76,6 +76,7 @@ var parts = [...]struct {
 	{name: "logs", draw: tabledraw.Table, needs: ui.PartLogs},
 	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels},
 	{name: "tabs", draw: panelsdraw.Tabs, needs: ui.PartPanels},
+	{name: "cluster", draw: drawClusterPanel, needs: ui.PartContextBar},
 	{name: "story", draw: panelsdraw.Story, needs: ui.PartStory},
 	{name: "next", draw: panelsdraw.NextEvents, needs: ui.PartPanels, animated: true},
 	{name: "inspector", draw: panelsdraw.Inspector, needs: ui.PartPanels, animated: true},

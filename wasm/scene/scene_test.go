@@ -60,20 +60,19 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	require.NoError(t, m.Do("add-clients 1"))
 	scenetest.Until(t, m, pagetest.HasLeader)
 	scenetest.Until(t, m, pagetest.HasMessages(2))
-	for _, menu := range action.Menus {
-		require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: menu.Name}))
-		look(m)
-		for _, a := range m.Dispatcher.All() {
-			if action.MenuOf(a.ID) == menu.Name && menu.Name != action.ClusterMenu { // menus_test.go has that menu.
-				e, ok := scenetest.Find(scene.Draw(m), "menu."+menu.Name+"."+string(a.ID))
-				require.True(t, ok, "%s is not in its menu", a.ID)
-				if a.MenuTestID != "" {
-					require.Equal(t, "menu."+a.MenuTestID+"."+string(a.ID), scenetest.Attr(e, "data-testid"))
-				}
+	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: action.MainMenu}))
+	look(m)
+	for _, a := range m.Dispatcher.All() {
+		belongsToAnotherMode := a.ID == action.LeaveLesson || a.ID == action.RestartChallenge
+		if action.MenuOf(a.ID) == action.MainMenu && !belongsToAnotherMode { // menus_test.go has the cluster's actions.
+			e, ok := scenetest.Find(scene.Draw(m), "menu.Menu."+string(a.ID))
+			require.True(t, ok, "%s is not in the menu", a.ID)
+			if a.MenuTestID != "" {
+				require.Equal(t, "menu."+a.MenuTestID+"."+string(a.ID), scenetest.Attr(e, "data-testid"))
 			}
 		}
 	}
-	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: "View"})) // closes it
+	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: action.MainMenu})) // closes it
 	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "tab", Arg: "figure-2"}, {ID: "source"}, {ID: "source"}, {ID: "palette"}} {
 		require.NoError(t, m.Update(act))
 		look(m)

@@ -199,7 +199,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "pan":
 		_ = m.Update(app.ScrollLogTable{By: rapid.IntRange(-5, 5).Draw(t, "by")})
 	case "menu":
-		act(action.ToggleMenu, rapid.SampledFrom(action.Menus).Draw(t, "menu").Name)
+		act(action.ToggleMenu, action.MainMenu)
 	}
 }
 

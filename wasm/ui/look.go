@@ -20,7 +20,7 @@ type Look struct {
 	Parts  Parts             // the shared parts that are drawn
 	Topics mention.Topics    // which of the logs, their state machines and the client are drawn
 	Marks  Marks             // what the picture marks
-	Column bool              // a column of text stands beside the picture, and the card has a place of its own
+	Column bool              // the column has a lesson's or a challenge's text, and the header its title
 	Page   map[string]string // attributes of the body, which add to the usual ones or replace them
 
 	Screen   DrawFunc                                    // draws the mode's own parts
@@ -49,7 +49,6 @@ const (
 	PartStory            // the panel Story
 	PartReference        // the panel Figure 2
 	PartRequests         // the inspector's list of requests
-	PartTallButton       // the button that gives the panels the room of the logs
 	PartFooter           // the buttons, the clock and the strip
 	PartCard             // the stops, the decision card, its marks in the logs, and the lists of voters
 	PartLanes            // the timeline with a lane for each node
@@ -113,7 +112,6 @@ type PanelsLook struct {
 	RunTitle    string // heads the headline
 	BesideText  bool   // a text has the headline's place, so one panel at most is open
 	WhyExplains bool   // the tab Why has the explanation, because nothing else shows it
-	Tall        bool   // the panel takes the room of the logs, whatever the user has chosen
 
 	LogEndSince func(core.NodeID) int // the move since which a log ends as it does; 0 if there is none. It may be nil.
 
@@ -137,12 +135,13 @@ type TimelineLook struct {
 	Clock      func() string // returns the time in place of the simulated one
 }
 
-// usualTabs are the tabs of free play. Only a phone shows that of the timeline, which otherwise has a place of its own.
+// usualTabs are the tabs of free play, the most important first.
 var usualTabs = []Tab{
 	{panels.TabStory, "Story"},
+	{panels.TabWhy, "Why"},
 	{panels.TabNext, "Coming up"},
 	{panels.TabInspector, "Inspector"},
-	{panels.TabWhy, "What changed"},
+	{panels.TabCluster, "Cluster"},
 	{panels.TabReference, "Figure 2"},
 	{panels.TabSource, "Source"},
 	{panels.TabScript, "Script"},

@@ -40,9 +40,12 @@ const (
 	RootStoryLater     = "story.later"
 	RootNext           = "next"
 	RootInspector      = "inspector"
+	RootActions        = "actions" // the panel Cluster
 	RootReference      = "reference"
 	RootScript         = "script"
 	RootLesson         = "lesson"
+	RootLessonHead     = "lesson-head"
+	RootLessonFoot     = "lesson-foot"
 	RootReport         = "report"    // the verdict and the advice
 	RootCloser         = "closer"    // next to the report's picture of the cluster
 	RootChart          = "chart"     // the SVG of the report's timeline

@@ -4,6 +4,7 @@
 // wasm/scene/doc.go has a table of all data- attributes. Text is only ever set as text, and everything that could run or load
 // something is refused. So no text from a link or a file becomes code, whatever the Go program does with it.
 
+import { foldChangedWords } from "./fold.js";
 import { hasMarkedNames, markNames } from "./names.js";
 import { removePrerendered } from "./prerender.js";
 
@@ -436,6 +437,7 @@ export const applyPatch = (text) => {
   }
   pendingNames.forEach(markNames);
   pendingNames.clear();
+  foldChangedWords();
   flushPageChange();
   flushScrollAndFocus();
   flushDialogs();

@@ -88,22 +88,20 @@ const resize = (picture, width, height) => {
 const findStage = () => /** @type {SVGSVGElement} */ (document.querySelector('[data-root="stage"]'));
 
 /**
- * Adds the decision card and the lists of voters to a drawing of the stage, as near to their height on the page as they fit.
+ * Adds the decision card and the lists of voters to a drawing of the stage.
  * Returns the corner at which they end, in the stage's coordinates.
  * @param {Element} parent
  * @param {number} x where they begin
  */
 const drawCard = (parent, x) => {
-  const { a: zoom, f: stageTop } = /** @type {DOMMatrix} */ (findStage().getScreenCTM());
+  const { a: zoom } = /** @type {DOMMatrix} */ (findStage().getScreenCTM());
   document.body.dataset.exporting = "yes"; // This unfolds the card.
   const parts = [...document.querySelectorAll(".card-slot > *")]
     .map((part) => ({ part, box: part.getBoundingClientRect() }))
-    .filter(({ box }) => box.height > 0)
-    .sort((a, b) => a.box.top - b.box.top);
-  const isBeside = parts.every(({ box }) => box.left >= findStage().getBoundingClientRect().right - 1);
+    .filter(({ box }) => box.height > 0);
   const end = { x, y: 0 };
   for (const { part, box } of parts) {
-    const y = Math.max(end.y, isBeside ? (box.top - stageTop) / zoom : 0, margin / 2);
+    const y = Math.max(end.y, margin / 2);
     const group = addElement(parent, "g", { transform: `translate(${round(x)} ${round(y)}) scale(${1 / zoom})` });
     drawHTML(part, group, { left: box.left, top: box.top, zoom: 1 });
     end.x = Math.max(end.x, x + box.width / zoom + margin / 2);

@@ -315,7 +315,7 @@ var measurements = []measurement{
 			await frame();
 			await frame();
 		};
-		await click("menu.Run");
+		await click("menu.Menu");
 		await click("menu.Run.find");
 		const field = document.querySelector('[data-testid="field.condition"]');
 		field.value = "leaders = 3";

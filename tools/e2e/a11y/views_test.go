@@ -63,17 +63,24 @@ func inPage(steps string) string {
 		});
 		const panel = async (name) => { // It may be behind a tab, which a lesson has among its tools.
 			if (id("tools")?.ariaPressed === "false") await click("tools");
-			for (const tab of [id("tab." + name), id("look." + name)]) {
-				if (tab?.checkVisibility() && tab.ariaCurrent !== "true") await click(tab.dataset.testid);
+			const option = id("tab." + name), tab = id("look." + name) ?? option;
+			if (option?.localName === "option") {
+				await drawn(name, () => {
+					option.parentElement.value = name;
+					option.parentElement.dispatchEvent(new Event("change", { bubbles: true }));
+				});
+			} else if (tab?.checkVisibility() && tab.ariaCurrent !== "true") {
+				await click(tab.dataset.testid);
 			}
 			if (name === "timeline" && id("timeline-lanes").checkVisibility() && id("timeline-lanes").ariaPressed !== "true") await click("timeline-lanes");
 		};
-		const menu = async (name) => { // On a phone, all menus are in one.
-			await click(id("menu." + name)?.checkVisibility() ? "menu." + name : "menu.Menu");
+		const menu = async () => {
+			await click("menu.Menu");
+			for (const group of document.querySelectorAll(".menu details")) group.open = true;
 		};
 		const share = async () => {
 			if (id("share")?.checkVisibility()) return click("share");
-			await menu("Run");
+			await menu();
 			return click("menu.Menu.share");
 		};
 		const tour = async () => {
@@ -87,7 +94,9 @@ func inPage(steps string) string {
 			for (let i = 0; i < 3; i++) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
 			id("dialog-close")?.click();
 			await until(() => id("tab.story"), "the tabs"); // The course may have covered them.
-			id("tab.story").click();
+			if (id("tab.story").ariaCurrent !== "true") id("tab.story").click();
+			await picture();
+			if (document.body.dataset.raised) id("tab.story").click();
 			if (id("timeline-lanes")?.ariaPressed === "true") id("timeline-lanes").click();
 			glassraft.load("glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 5 voters=(1,2,3,4,5)\nrun until leader != none within 5s log-level=none\nadd-clients 2\nrun for 90ms log-level=none\n");
 			await rest(); // A dialog's close event comes later, and would close the next dialog, too.
@@ -129,15 +138,13 @@ var views = []view{
 	{"what raft says", "", "raft-lines", `await busy(); glassraft.do("campaign 1"); await panel("why"); for (const d of document.querySelectorAll("details")) d.open = true;`},
 	{"an error", "", "error", `await busy(); await panel("why"); await paste("<b> is no script");`},
 	{"a refused request", "", "request-error", `await busy(); await enter(id("request"), "bogus nonsense"); await click("propose");`},
-	{"menu Cluster", "", "menu.Network.partition", `await busy(); await menu("Cluster");`},
-	{"menu Run", "", "menu.Run.new", `await busy(); await menu("Run");`},
-	{"menu Teach", "", "menu.Run.lesson-new", `await busy(); await menu("Teach");`},
-	{"menu View", "", "menu.View.contrast", `await busy(); await menu("View");`},
+	{"panel Cluster", "", "menu.Network.partition", `await busy(); await panel("cluster");`},
+	{"menu", "", "menu.Run.new", `await busy(); await menu();`},
 	{"new cluster", "", "field.nodes", `await busy(); await key("n");`},
 	{"propose", "", "field.value", `await busy(); await key("p");`},
 	{"a wrong answer", "", "dialog-error", `await busy(); await key("k"); await enter(id("field.groups"), "nonsense"); await click("dialog-submit");`},
 	{"a link's quality", "", "field.loss", `await busy(); await key("k", { ctrlKey: true }); await enter(id("palette-query"), "A link's quality"); await click("match");`},
-	{"weather", "", "field.level", `await busy(); await menu("Cluster"); await click("menu.Network.hostility");`},
+	{"weather", "", "field.level", `await busy(); await panel("cluster"); await click("menu.Network.hostility");`},
 	{"run until", "", "field.condition", `await busy(); await key("u");`},
 	{"help", "", "dialog", `await busy(); await key("?"); await seen("dialog", "Play or pause");`},
 	{"what is checked", "", "dialog", `await busy(); await click("safety"); await seen("dialog", "Election Safety");`},
@@ -145,8 +152,8 @@ var views = []view{
 	{"share", "", "share-link", `await busy(); await share();`},
 	{"frame for a link", "", "share-embed", `await busy(); await share(); await click("share-way-embed");`},
 	{"QR code of a link", fresh, "share-code", `await tour(); await share(); await click("share-way-code"); `},
-	{"presenting", fresh, "node.1", `await busy(); await key("P", { shiftKey: true }); await until(() => !id("menu.Run").checkVisibility(), "a page without menus");`},
-	{"high contrast", fresh, "stage", `await busy(); await menu("View"); await click("menu.View.contrast"); await until(() => document.body.dataset.contrast === "high", "high contrast");`},
+	{"presenting", fresh, "node.1", `await busy(); await key("P", { shiftKey: true }); await until(() => !id("menu.Menu").checkVisibility(), "a page without menus");`},
+	{"high contrast", fresh, "stage", `await busy(); await menu(); await click("menu.View.contrast"); await until(() => document.body.dataset.contrast === "high", "high contrast");`},
 	{"inspector without anything", "", "inspector", `await busy(); await panel("inspector"); await seen("inspector", "Click a node");`},
 	{"Figure 2", "", "reference", `await busy(); await panel("figure-2");`},
 	{"source", fresh, "source-tab", `await busy(); glassraft.do("campaign 1"); await panel("source");` + sourceIsShown},
@@ -179,10 +186,10 @@ var views = []view{
 	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},
 	{"score of a quiz", "#challenge.be-a-voter", "quiz-score", `await seen("challenge"); while (!id("quiz-score")) {` + answerQuiz + `await click("quiz-next"); await until(() => !id("quiz-next"), "the next round"); }`},
-	{"challenge that is written", fresh, "script-input", `await busy(); await menu("Teach"); await click("menu.Run.challenge-new");
+	{"challenge that is written", fresh, "script-input", `await busy(); await menu(); await click("menu.Run.challenge-new");
 		await until(() => id("challenge-check"), "the preview, which a phone hides");`},
-	{"scripts", "", "site-script", `await busy(); await menu("Run"); await click("menu.Run.scripts");`},
-	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
+	{"scripts", "", "site-script", `await busy(); await menu(); await click("menu.Run.scripts");`},
+	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu(); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},
 }
 

@@ -10,8 +10,9 @@ type Menu struct {
 
 // MenuGroup is a group of related actions in a menu.
 type MenuGroup struct {
-	Name  say.Text
-	Items []MenuItem
+	Name   say.Text
+	Items  []MenuItem
+	Folded bool // few readers need it, so it opens on a click
 }
 
 // MenuItem is an action in a menu.
@@ -20,11 +21,14 @@ type MenuItem struct {
 	Label say.Text // a shorter label that doesn't repeat the group's name; "" to use the action's label
 }
 
-// ClusterMenu is the name of the menu that changes the cluster. It offers only what is possible and fits the selection. The
+// ClusterMenu is the name of the panel that changes the cluster. It offers only what is possible and fits the selection. The
 // palette has the rest.
-const ClusterMenu = "Cluster"
+const ClusterMenu say.Text = "Cluster"
 
-// FitsSelection reports whether the cluster's menu offers an action while a node is selected, or while none is.
+// MainMenu is the name of the menu in the header.
+const MainMenu say.Text = "Menu"
+
+// FitsSelection reports whether the cluster's panel offers an action while a node is selected, or while none is.
 func FitsSelection(id ID, nodeSelected bool) bool {
 	switch id {
 	case ProposeValue, Read, CutLink, Heal, LeaveJoint:
@@ -35,113 +39,66 @@ func FitsSelection(id ID, nodeSelected bool) bool {
 	return nodeSelected
 }
 
-// Menus are the menus in display order.
-var Menus = []Menu{
-	{ClusterMenu, [][]MenuGroup{
-		{
-			{"Clients", []MenuItem{{ID: ProposeValue}, {ID: Read}, {ID: ReadLocal}, {ID: AddClients}}},
-			{"Leader", []MenuItem{{ID: Campaign}, {ID: TransferLeadership}}},
-			{
-				"Members",
-				[]MenuItem{
-					{ID: AddVoter},
-					{ID: AddLearner},
-					{ID: Promote},
-					{ID: Demote},
-					{ID: RemoveNode},
-					{ID: LeaveJoint},
-				},
-			},
-			{"Network", []MenuItem{{ID: Partition}, {ID: Isolate}, {ID: CutLink}, {ID: Heal}, {ID: SetWeather}}},
-		},
-		{
-			{
-				"Stop and start",
-				[]MenuItem{
-					{ID: Crash},
-					{ID: CrashTorn},
-					{ID: PowerCut},
-					{ID: Restart},
-					{ID: RestartAll},
-					{ID: FreezeNode},
-					{ID: UnfreezeNode},
-				},
-			},
-			{"Disk", []MenuItem{{ID: Snapshot}, {ID: Compact}, {ID: HangDisk}, {ID: ResumeDisk}, {ID: WipeDisk}}},
-			{"Clock", []MenuItem{{ID: SetClockSpeed}, {ID: SetElectionTimeout}, {ID: AlignTimers}}},
-		},
-	}},
-	// Translators: the name of a menu; a noun.
-	{"Run", [][]MenuGroup{
-		{
-			{"New cluster", []MenuItem{{NewClusterOf3, "Of 3 nodes"}, {NewClusterOf5, "Of 5 nodes"}, {NewCluster, "With options …"}}},
-			// Translators: a group in a menu, and its items: run until a condition holds, or for some time.
-			{"Go on", []MenuItem{{RunUntil, "Until …"}, {RunFor, "For …"}}},
-			{"Find", []MenuItem{{Find, "A moment …"}, {ID: FindShortest}, {ID: AskRecovery}}},
-		},
-		{
-			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
-			// Translators: a group in a menu, for writing scripts.
-			{"Write", []MenuItem{{ID: NewScript}, {ID: RunToScript}, {ID: ResumeDraft}}},
-		},
-		{
-			{
-				"Save for other tools",
-				[]MenuItem{
-					{SaveScript, "Script"},
-					{ExportTrace, "Trace (lines of JSON)"},
-					{ExportShiViz, "ShiViz"},
-					{ExportTLA, "TLA+ trace"},
-					{ExportHistory, "Clients' history"},
-				},
-			},
-			{"Picture", []MenuItem{{StageSVG, "Stage (SVG)"}, {StagePNG, "Stage (PNG)"}, {TimelineSVG, "Timeline (SVG)"}, {TimelinePNG, "Timeline (PNG)"}}},
-		},
-	}},
-	// Translators: the name of a menu; a noun.
-	{"View", [][]MenuGroup{
-		{
-			{"Appearance", []MenuItem{{ID: ToggleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
-			{"Stage", []MenuItem{{ID: ToggleDisks}, {ID: ZoomIn}, {ID: ZoomOut}, {ID: FitStage, Label: "Show everything"}}},
-		},
-		{
-			{
-				"Everything",
-				[]MenuItem{
-					{ID: OpenManual},
-					{ID: OpenPalette},
-					{ID: StartIntro, Label: "The first minute again"},
-					{ID: OpenDifferences},
-					{ID: OpenOfflineSettings},
-					{ID: OpenLicences},
-				},
-			},
-		},
-	}},
-	// Translators: the name of the menu with everything that only teachers need.
-	{"Teach", [][]MenuGroup{
-		{
-			{
-				"For teachers",
-				[]MenuItem{
-					{ID: OpenTeachingGuide},
-					{ID: TogglePresenting},
-					{ID: OpenSpeakerNotes},
-					{ID: NewLesson},
-					{ID: NewChallenge},
-					{ID: EditChallenge},
-					{ID: GradeResults},
-					{ID: OpenLessonGuide},
-					{ID: OpenChallengeGuide},
-				},
-			},
-		},
-	}},
+func group(name say.Text, ids ...ID) MenuGroup {
+	g := MenuGroup{Name: name}
+	for _, id := range ids {
+		g.Items = append(g.Items, MenuItem{ID: id})
+	}
+	return g
 }
+
+func folded(g MenuGroup) MenuGroup {
+	g.Folded = true
+	return g
+}
+
+// Cluster has the actions of the panel Cluster.
+var Cluster = Menu{ClusterMenu, [][]MenuGroup{{
+	group("Clients", ProposeValue, Read, ReadLocal, AddClients),
+	group("Leader", Campaign, TransferLeadership),
+	group("Network", Partition, Isolate, CutLink, Heal, SetWeather),
+	group("Stop and start", Crash, CrashTorn, PowerCut, Restart, RestartAll, FreezeNode, UnfreezeNode),
+	group("Members", AddVoter, AddLearner, Promote, Demote, RemoveNode, LeaveJoint),
+	group("Disk", Snapshot, Compact, HangDisk, ResumeDisk, WipeDisk),
+	group("Clock", SetClockSpeed, SetElectionTimeout, AlignTimers),
+}}}
+
+// Main is the menu in the header. A phone shows its columns one below the other, so what a reader needs comes first.
+var Main = Menu{MainMenu, [][]MenuGroup{
+	{
+		group("", LeaveLesson, RestartChallenge, OpenLogs, Share),
+		// Translators: a group in the menu; a noun.
+		group("View", ToggleTheme, ToggleContrast, ToggleMotion, ToggleDisks, TogglePresenting),
+		{Name: "Help", Items: []MenuItem{{ShowHelp, "Keys, and what the picture means"}, {ID: OpenManual}, {ID: OpenPalette}}},
+		folded(group("Go to", ListLessons, Challenges, GoToFreePlay, StartIntro)),
+		folded(group("Zoom", ZoomIn, ZoomOut, FitStage, ToggleTallPanel)),
+		folded(group("About", ShowSafety, OpenDifferences, OpenOfflineSettings, OpenLicences)),
+	},
+	{
+		// Translators: a group in the menu; a noun.
+		{Name: "Run", Items: []MenuItem{{NewCluster, "New cluster …"}, {ID: RunUntil}, {ID: RunFor}, {ID: Find}, {ID: AskRecovery}}},
+		{Name: "Open and keep", Items: []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
+		folded(group("More runs", NewClusterOf3, NewClusterOf5, FindShortest)),
+		folded(group("Write a script", NewScript, RunToScript, ResumeDraft)),
+		{Name: "Export", Folded: true, Items: []MenuItem{
+			{SaveScript, "Script"},
+			{ExportTrace, "Trace (lines of JSON)"},
+			{ExportShiViz, "ShiViz"},
+			{ExportTLA, "TLA+ trace"},
+			{ExportHistory, "Clients' history"},
+			{StageSVG, "Stage (SVG)"},
+			{StagePNG, "Stage (PNG)"},
+			{TimelineSVG, "Timeline (SVG)"},
+			{TimelinePNG, "Timeline (PNG)"},
+		}},
+		folded(group("For teachers",
+			OpenTeachingGuide, OpenSpeakerNotes, NewLesson, NewChallenge, EditChallenge, GradeResults, OpenLessonGuide, OpenChallengeGuide)),
+	},
+}}
 
 // MenuOf returns the name of the menu that contains an action, or "" if there is none.
 func MenuOf(id ID) string {
-	for _, menu := range Menus {
+	for _, menu := range []Menu{Cluster, Main} {
 		for _, column := range menu.Columns {
 			for _, group := range column {
 				for _, item := range group.Items {

@@ -12,7 +12,7 @@ type Model struct {
 	ReducedMotion bool // show each step at once, without animation
 	Presenting    bool // for a projector: only the stage, logs, explanation and timeline, in larger type
 	BlackScreen   bool // the screen is blanked during a presentation, until the next action
-	TallPanel     bool // hide the nodes' logs to enlarge the panel below them; ignored in lessons
+	TallPanel     bool // the story and the tab Why also take the room of the card
 	Tools         bool // a lesson shows the playback controls and the tabs
 
 	window *browser.Window
@@ -43,7 +43,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.HighContrast = !m.HighContrast }),
 		},
 		{
-			ID: action.ToggleTallPanel, Label: "Larger panel", Help: "Hide the logs to enlarge the panel, or show them again",
+			ID: action.ToggleTallPanel, Label: "Larger panel", Help: "Hide the card to enlarge the panel, or show it again",
 			On: func() bool { return m.TallPanel },
 			Do: action.Simple(func() { m.TallPanel = !m.TallPanel }),
 		},

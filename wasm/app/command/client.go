@@ -16,13 +16,13 @@ import (
 func (m *Model) clientActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.Propose, Label: "Propose", Where: action.WhereCluster, Repeatable: true,
+			ID: action.Propose, Label: "Write", Where: action.WhereCluster, Repeatable: true,
 			Help:     "Send this request to the selected node, or to the leader",
 			Enabled:  func() bool { _, ok := m.Recipient(); return ok },
 			Commands: m.propose,
 		},
 		{
-			ID: action.ProposeValue, Label: "Propose a value …", Key: "p", MenuTestID: "Client", Help: "Ask the cluster to set a key",
+			ID: action.ProposeValue, Label: "Write a value …", Key: "p", MenuTestID: "Client", Help: "Ask the cluster to set a key",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
 				m.recipientField(),

@@ -12,7 +12,7 @@ import (
 func (m *Model) nodeActions() []action.Action {
 	return []action.Action{
 		m.nodeAction(
-			action.Action{ID: action.Campaign, Label: "Campaign", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"},
+			action.Action{ID: action.Campaign, Label: "Time out", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"},
 			isUp,
 			action.Command("campaign"),
 		),

@@ -158,7 +158,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.Open(Safety) }),
 		},
 		{
-			ID: action.ShowHelp, Label: "?", Key: "?", Where: action.WhereBar, Help: "All keys, and what the picture means",
+			ID: action.ShowHelp, Label: "?", Key: "?", Help: "All keys, and what the picture means",
 			Do: action.Simple(func() { m.Open(Help) }),
 		},
 	}

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -47,12 +46,10 @@ func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
 		"aria-labelledby", "decision-title", "data-testid", key)
 	head := b.Add(key, key+".head", "div", "class", "top")
 	b.Text(head, key+".title", "strong", card.Title(d), "id", "decision-title", "data-testid", "decision-title")
-	if len(checks) > 1 {
-		fold := b.Add(head, key+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(unfolded),
-			"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")
-		b.Text(fold, fold+".count", "span", say.Count(len(checks), "{n} check", "{n} checks"))
-		b.LineIcon(fold, ui.IconDown)
-	}
+	fold := b.Add(head, key+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(unfolded),
+		"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")
+	b.Text(fold, fold+".count", "span", say.Count(len(checks), "{n} check", "{n} checks"))
+	b.LineIcon(fold, ui.IconDown)
 	var heads [2]say.Text
 	for i, c := range checks {
 		r, rowKey := describe(d, c), key+"."+strconv.Itoa(i)
@@ -112,5 +109,5 @@ func drawCheck(b *ui.Builder, key string, c view.Check, r row, isButton bool) {
 // drawValue draws a compared value. Screen readers also hear whose it is.
 func drawValue(b *ui.Builder, parent, suffix string, head say.Text, v value) {
 	b.Text(parent, parent+suffix, "span", v.text, "class", "value "+v.class,
-		"role", "img", "aria-label", ui.Labelled(head, cmp.Or(v.spoken, v.text)))
+		"role", "img", "aria-label", ui.Labelled(head, v.text))
 }

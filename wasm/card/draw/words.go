@@ -2,7 +2,6 @@ package draw
 
 import (
 	"cmp"
-	"strconv"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -20,10 +19,7 @@ type row struct {
 }
 
 // value is a compared value.
-type value struct {
-	text, class string
-	spoken      say.Text // replaces text for screen readers, if it is not empty
-}
+type value struct{ text, class string }
 
 func termValue(t core.Term) value {
 	return value{text: ui.TermText(t), class: "term " + ui.TermClass(t)}
@@ -31,13 +27,12 @@ func termValue(t core.Term) value {
 
 func indexValue(i core.Index) value { return value{text: say.Fill("index {index}", i), class: "index"} }
 
-// entryValue returns an entry as a box with its term, as in the logs.
+// entryValue returns an entry as a box with its term, as in the table.
 func entryValue(id core.LogID) value {
 	if id.Term == 0 {
 		return value{text: say.Text("none"), class: "absent"}
 	}
-	term := strconv.FormatUint(uint64(id.Term), 10)
-	return value{term, "entry " + ui.TermClass(id.Term), ui.TermText(id.Term)}
+	return value{ui.TermText(id.Term), "entry " + ui.TermClass(id.Term)}
 }
 
 func order[T cmp.Ordered](a, b T) string { return [...]string{"<", "=", ">"}[cmp.Compare(a, b)+1] }

@@ -17,12 +17,12 @@ import (
 func drawLesson(b *ui.Builder, m *app.Model) {
 	p, move := m.Lessons.Player(), m.Lessons.Move()
 	type stamp struct {
-		script                         any
-		version, nodes                 int
-		focus                          string
-		next, back, present, early     bool
-		playback, waits, tools, narrow bool
-		branch                         any // the model's stamp while the user is on their own branch; otherwise nil
+		script                     any
+		version, nodes             int
+		focus                      string
+		next, back, present, early bool
+		playback, waits, tools     bool
+		branch                     any // the model's stamp while the user is on their own branch; otherwise nil
 	}
 	now := stamp{
 		script:   p.ID(),
@@ -36,23 +36,21 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		playback: m.Lessons.Playback().Active(),
 		waits:    move != nil,
 		tools:    m.Lessons.ShowsTools(),
-		narrow:   m.Window.Narrow,
 	}
 	if p.LeftScript() {
 		now.branch = [2]any{m.Stamp(false), m.Session.Playing}
 	}
 	l := p.Slide()
+	b.AddGroup("lesson.progress", now, func() { drawProgress(b, m, l) })
 	b.AddGroup("lesson.text", now, func() {
-		b.Add(ui.RootLesson, "lesson.text", "div", "class", "lesson-column", "data-testid", "lesson")
-		drawProgress(b, m, l)
-		flow := b.Add("lesson.text", "lesson.flow", "div", "class", "scroll flow", "tabindex", "0", "role", "region", "aria-label", "Lesson")
+		flow := b.Add(ui.RootLesson, "lesson.text", "div", "class", "lesson-column flow", "data-testid", "lesson")
 		if l.LeftScript {
 			drawOwnBranch(b, m, flow, l)
 		} else {
 			drawStep(b, m, flow, l, move)
 		}
-		drawLessonButtons(b, m, move)
 	})
+	b.AddGroup("lesson.moves", now, func() { drawLessonButtons(b, m, move) })
 	b.AddGroup("lesson.parts", stamp{script: p.ID(), version: p.Version()}, func() { drawLessonContents(b, l) })
 	if b.Look.Page["data-figure"] != "" {
 		b.AddGroup("lesson.figure", l.Figure, func() { drawFigure(b, ui.RootFigure, "lesson.figure", l.Figure) })
@@ -64,7 +62,8 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 
 // drawProgress draws the section, the number of the step, and a bar with a piece for each step.
 func drawProgress(b *ui.Builder, m *app.Model, l player.Slide) {
-	head := b.Add("lesson.text", "lesson.head", "div", "class", "where")
+	top := b.Add(ui.RootLessonHead, "lesson.progress", "div", "class", "lesson-column")
+	head := b.Add(top, "lesson.where", "div", "class", "where")
 	b.Text(head, "lesson.heading", "h2", l.Title, "data-testid", "lesson-heading") // in view only where the page has no header
 	b.Text(head, "lesson.section", "span", l.Section, "class", "section")
 	b.Text(head, "lesson.step", "span", say.Fill("step {number} of {total}", l.Step, l.Steps), "data-testid", "lesson-step")
@@ -73,7 +72,7 @@ func drawProgress(b *ui.Builder, m *app.Model, l player.Slide) {
 	}
 	const piecesMax = 60
 	pieces := min(l.Steps, piecesMax)
-	bar := b.Add("lesson.text", "lesson.bar", "div", "class", "steps", "aria-hidden", "true")
+	bar := b.Add(top, "lesson.bar", "div", "class", "steps", "aria-hidden", "true")
 	for i := range pieces {
 		b.Add(bar, bar+"."+strconv.Itoa(i), "i", "class", ui.When(i*l.Steps < l.Step*pieces, "done"))
 	}
@@ -101,11 +100,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	if l.Question != "" {
 		drawQuestion(b, m, body, l, action.LessonChoose)
 	}
-	if m.Lessons.IsAsking() {
-		b.Text(body, "lesson.skip", "button", "Just show me", "type", "button", "class", "link",
-			"data-act", string(action.LessonContinue), "data-testid", "lesson-skip")
-	}
-	if move != nil && !m.Window.Narrow {
+	if move != nil {
 		drawMovePrompt(b, m, body, move)
 	}
 	if len(l.Paragraphs) == 0 && l.Question == "" {
@@ -131,10 +126,10 @@ func drawParagraphs(b *ui.Builder, m *app.Model, parent string, l player.Slide) 
 	}
 }
 
-// drawLessonButtons draws the foot of the column. While the lesson waits for an answer or a move, the place of Continue stays
-// empty, so that habit can't skip them.
+// drawLessonButtons draws the foot of the column. A move's button takes the place of Continue. While the lesson waits for an
+// answer, only a small link is there, so that habit can't skip the question.
 func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
-	row := b.Add("lesson.text", "lesson.moves", "div", "class", "onward", "role", "group", "aria-label", "Lesson navigation")
+	row := b.Add(ui.RootLessonFoot, "lesson.moves", "div", "class", "lesson-column onward", "role", "group", "aria-label", "Lesson navigation")
 	p, next := m.Lessons.Player(), m.Lessons.ForwardAction()
 	if next == action.LessonContinue && p.Cursor() == p.Len() && !m.Lessons.Playback().Active() {
 		next = action.ScriptRestart // No lesson follows. Only the button restarts: the keys stop at the end, as in a slide show.
@@ -167,8 +162,13 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 		}
 		b.Text(key, key+".label", "span", button.label)
 	}
-	if move != nil && m.Window.Narrow {
-		drawShortMovePrompt(b, row, move)
+	switch {
+	case move != nil:
+		b.Text(row, "lesson.moves.yours", "button", move.Words, "type", "button", "class", "primary",
+			"data-act", string(action.LessonContinue), "data-focus", m.Lessons.Focus(), "data-testid", "lesson-move")
+	case m.Lessons.IsAsking():
+		b.Text(row, "lesson.skip", "button", "Just show me", "type", "button", "class", "link",
+			"data-act", string(action.LessonContinue), "data-testid", "lesson-skip")
 	}
 }
 

@@ -27,9 +27,7 @@ var lessonTabs = []ui.Tab{
 // ScriptLook returns what a script without texts shows: the usual parts, under its title.
 func ScriptLook(m *app.Model) ui.Look {
 	p, look := m.Lessons.Player(), ui.UsualLook(m)
-	showsScript := m.Panels.Tab == panels.TabScript && !m.Editor.Open
 	look.Panels.RunTitle = p.Title()
-	look.Panels.Tall = showsScript && p.ScrolledToDifference()
 	look.Stage.NoHint = true
 	return look
 }
@@ -55,7 +53,7 @@ func Look(m *app.Model) ui.Look {
 // textLook returns what lessons and the introduction have in common. Their text takes the place of the headline.
 func textLook(m *app.Model, l player.Slide) ui.Look {
 	p, look := m.Lessons.Player(), ScriptLook(m)
-	look.Parts &^= ui.PartHeadline | ui.PartTallButton
+	look.Parts &^= ui.PartHeadline
 	look.Page = map[string]string{"data-lesson": "yes"}
 	look.Header.Way = action.ListLessons
 	look.Panels.Tabs = lessonTabs

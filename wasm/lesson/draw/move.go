@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"math"
 	"slices"
 	"strconv"
 
@@ -16,21 +15,9 @@ import (
 
 // drawMovePrompt asks for the reader's move, in the column.
 func drawMovePrompt(b *ui.Builder, m *app.Model, parent string, move *player.Move) {
-	box := b.Add(parent, "lesson.yours", "div", "class", "yours", "data-testid", "lesson-yours")
-	b.LineIcon(box, "M3 2l10 5.5-4.5 1.2L7 13.5z")
-	line := b.Add(box, box+".line", "p")
+	line := b.Add(parent, "lesson.yours", "p", "data-testid", "lesson-yours")
 	b.Text(line, line+".label", "strong", ui.Spaced("Your move:"))
 	b.Text(line, line+".words", "span", move.Words, "data-names", ui.NamesIn(m, move.Words))
-	b.Text(box, box+".auto", "button", "Do it for me", "type", "button", "class", "link",
-		"data-act", string(action.LessonContinue), "data-testid", "lesson-do-it")
-}
-
-// drawShortMovePrompt asks for the move on a phone, where the text needs all the room. A tap on the prompt makes the move, too.
-func drawShortMovePrompt(b *ui.Builder, parent string, move *player.Move) {
-	key := b.Add(parent, "lesson.yours.short", "button", "type", "button", "class", "yours",
-		"data-act", string(action.LessonContinue), "data-testid", "lesson-do-it")
-	b.Text(key, key+".label", "strong", ui.Spaced("Your move:"))
-	b.Text(key, key+".words", "span", move.Words)
 }
 
 // outline is a dashed shape around the target of a move: a box with round ends, along a segment.
@@ -101,14 +88,14 @@ func outlines(c *stagedraw.Canvas, m *app.Model, move *player.Move) (list []outl
 	return list
 }
 
-// drawMoveTarget draws the outlines of a move and its button, which are one control. A phone has no room for the button.
+// drawMoveTarget draws the outlines of a move. A click on them makes the move, like its button in the column.
 func drawMoveTarget(page *ui.Builder, m *app.Model, move *player.Move) {
 	const key = "lesson.target"
 	b := stagedraw.CanvasOf(page, m)
 	shapes := outlines(b, m, move)
 	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootOverlay, key, "svg:g", "class", "your-move", "role", "button", "tabindex", "0", "aria-label", move.Words,
-			"data-act", string(action.LessonContinue), "data-focus", m.Lessons.Focus(), "data-testid", "lesson-move")
+		b.Add(ui.RootOverlay, key, "svg:g", "class", "your-move", "aria-hidden", "true",
+			"data-act", string(action.LessonContinue), "data-testid", "lesson-target")
 		nudges := m.Lessons.Mode().Nudges
 		for i, o := range shapes {
 			// Each nudge makes a new element, so that its animation starts again.
@@ -117,45 +104,5 @@ func drawMoveTarget(page *ui.Builder, m *app.Model, move *player.Move) {
 			box := stage.Box{Left: -o.radius, Top: -o.radius, Right: o.From.Distance(o.To) + o.radius, Bottom: o.radius}
 			b.RoundedBox(shape, shape+".box", "outline"+ui.When(nudges > 0, " nudged"), box, o.radius)
 		}
-		if b.Layout.HasRows() {
-			return
-		}
-		size := stage.Size{Width: float64(ui.ShownLength(move.Words))*8.4 + 26, Height: 40}
-		at := placeButton(b, m, shapes[0], size)
-		b.RoundedBox(key, key+".face", "face", stage.BoxAround(at, size.Width, size.Height), 8)
-		b.Text(key, key+".label", "svg:text", move.Words, "x", ui.Coord(at.X), "y", ui.Coord(at.Y+5))
 	})
-}
-
-// placeButton returns the centre for a button that is next to an outline, and covers as little as it can.
-func placeButton(b *stagedraw.Canvas, m *app.Model, o outline, size stage.Size) (best stage.Pixel) {
-	const gap, directions = 6, 16
-	l, least := &b.Layout, math.Inf(1)
-	obstacles := b.MessageBoxes(m, nil)
-	for _, anchor := range []stage.Pixel{o.From.Towards(o.To, 0.5), o.From, o.To} {
-		for i := range directions {
-			y, x := math.Sincos(2 * math.Pi * float64(i) / directions)
-			at := stage.Pixel{X: anchor.X + x*(o.radius+gap+size.Width/2), Y: anchor.Y + y*(o.radius+gap+size.Height/2)}
-			at.X = max(min(at.X, l.Size.Width-size.Width/2-2), size.Width/2+2)
-			at.Y = max(min(at.Y, l.Size.Height-size.Height/2-2), size.Height/2+2)
-			box := stage.BoxAround(at, size.Width, size.Height)
-			cost := math.Abs(y) // Beside is better than above.
-			for _, node := range l.Nodes {
-				cost += 4 * max(l.Radius+gap-box.Distance(node), 0)
-			}
-			for _, part := range []float64{0, 0.25, 0.5, 0.75, 1} {
-				cost += max(o.radius-box.Distance(o.From.Towards(o.To, part)), 0)
-			}
-			if !l.HasRoom(stagedraw.Pill{Width: size.Width, Height: size.Height}, at) {
-				cost += 20
-			}
-			if slices.ContainsFunc(obstacles, box.Overlaps) {
-				cost += 120
-			}
-			if cost < least {
-				least, best = cost, at
-			}
-		}
-	}
-	return best
 }

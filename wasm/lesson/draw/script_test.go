@@ -79,20 +79,13 @@ func TestADifferenceIsShownBesideItsCommand(t *testing.T) {
 	require.Contains(t, scenetest.Outline(m, ui.RootScript), "You left the script here.")
 }
 
-// The user sees a wrong output next to its command, also if most of its lines are right. Meanwhile, the panel has the room of
-// the logs.
-func TestADifferenceHasRoom(t *testing.T) {
+// The user sees a wrong output next to its command, also if most of its lines are right.
+func TestADifferenceStandsNextToItsCommand(t *testing.T) {
 	t.Parallel()
 	m := scenetest.WithScript(t, "glassraft 1\nadd-nodes 9 voters=(1,2,3,4,5,6,7,8,9)\ncampaign 1\nraft-state\n----\n"+
 		strings.ReplaceAll("1: StateCandidate (Voter) Term:1 Lead:0\n2*3*4*5*6*7: StateLeader (Voter) Term:0 Lead:0\n8*9*", "*", ": StateFollower (Voter) Term:0 Lead:0\n")+"\ntick 1\n")
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
-	differs := func() string {
-		page, _ := scenetest.Find(scene.Draw(m), ui.RootPage)
-		return scenetest.Attr(page, "data-tall")
-	}
-	require.Empty(t, differs(), "the last command is in view")
 	require.NoError(t, m.Update(app.Act{ID: action.ScrollScript, Arg: "4"}))
-	require.Equal(t, "yes", differs())
 	require.Contains(t, scenetest.Outline(m, ui.RootScript), "code:   … 4 lines as expected\ncode:   5: StateFollower (Voter) Term:0 Lead:0\ncode:   6: StateFollower (Voter) Term:0 Lead:0\n"+
 		"code: − 7: StateLeader (Voter) Term:0 Lead:0\ncode: + 7: StateFollower (Voter) Term:0 Lead:0\ncode:   8: StateFollower (Voter) Term:0 Lead:0\ncode:   9: StateFollower (Voter) Term:0 Lead:0\n")
 }

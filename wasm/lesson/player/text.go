@@ -92,17 +92,6 @@ func (p *Model) DifferingLines() []int {
 	return lines
 }
 
-// ScrolledToDifference reports whether the line to scroll to belongs to a command that failed, or whose
-// output is not as stated.
-func (p *Model) ScrolledToDifference() bool {
-	for i := range p.results {
-		if p.ScrollLine() < p.parts[i+1].First {
-			return p.ScrollLine() >= p.parts[i].First && p.results[i].outcome.Differs
-		}
-	}
-	return false
-}
-
 // CountMatches returns how many commands with a stated output were run, and how many of them
 // had that output.
 func (p *Model) CountMatches() (same, stated int) {

@@ -55,12 +55,11 @@ func TestScrollingLastsUntilThePlayerMoves(t *testing.T) {
 	p := open(t, outputs, 0)
 	require.Equal(t, 1, p.ScrollLine())
 	goTo(t, p, p.Len())
-	for line, want := range map[int]bool{0: false, 3: false, 4: true, 10: true, 11: false, 14: false} {
+	for _, line := range []int{0, 4, 14} {
 		version := p.Version()
 		p.ScrollTo(line)
 		require.NotEqual(t, version, p.Version())
 		require.True(t, p.Scrolled())
-		require.Equal(t, want, p.ScrolledToDifference(), "line %d", line)
 	}
 	goTo(t, p, p.CursorAfterLine(5))
 	require.False(t, p.Scrolled())

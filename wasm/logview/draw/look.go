@@ -21,7 +21,7 @@ var logsTabs = []ui.Tab{
 // Look returns what the logs of a real cluster show. The report fills the page, and the other tabs look closer at one moment.
 func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
-	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartTallButton | ui.PartCard
+	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartCard
 	look.Stage.Bands = ui.NoBands
 	look.Page = map[string]string{"data-logs": "yes"}
 	look.Header.Way = action.OpenLogs

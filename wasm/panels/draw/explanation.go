@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// Headline explains the current event at the top of the page. In a lesson, the lesson's text takes that place, and
+// Headline explains the current event at the top of the column of words. In a lesson, the lesson's text takes that place, and
 // the explanation is in a panel.
 func Headline(b *ui.Builder, m *app.Model) {
 	title := b.Look.Panels.RunTitle
@@ -19,7 +19,7 @@ func Headline(b *ui.Builder, m *app.Model) {
 		b.Add(ui.RootHeadline, "headline.text", "div", "class", "words")
 		head := b.Add("headline.text", "headline.head", "div", "class", "head")
 		if title != "" {
-			b.Text(head, "headline.run", "strong", title, "data-testid", "run")
+			b.Text(head, "headline.run", "strong", title, "class", "run", "data-testid", "run")
 		}
 		b.Text(head, "headline.event", "strong", momentName(b, m))
 		if m.Session.Explanation.Source != "" {
@@ -30,7 +30,7 @@ func Headline(b *ui.Builder, m *app.Model) {
 		}
 		letters := ExplanationLength(m)
 		body := b.Add("headline.text", "headline.said", "div",
-			"class", "said"+ui.When(letters > HeadlineLengthLong, " long")+ui.When(letters > headlineLengthBroad, " broad"))
+			"class", "said"+ui.When(letters > HeadlineLengthLong, " long"))
 		Explanation(b, m, body)
 		if m.Navigation.OffersIntro() {
 			buttons := b.Add("headline.text", "headline.moves", "div", "class", "moves")
@@ -56,12 +56,8 @@ func momentName(b *ui.Builder, m *app.Model) say.Text {
 	}
 }
 
-// A headline with more letters than HeadlineLengthLong gets smaller type. Above headlineLengthBroad it also gets longer
-// lines, because a short window has room for only three.
-const (
-	HeadlineLengthLong  = 150
-	headlineLengthBroad = 280
-)
+// HeadlineLengthLong is the number of letters above which a headline gets smaller type.
+const HeadlineLengthLong = 150
 
 // ExplanationLength returns the number of letters that Explanation draws.
 func ExplanationLength(m *app.Model) int {

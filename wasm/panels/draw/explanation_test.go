@@ -1,7 +1,6 @@
 package draw_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,13 +21,4 @@ func TestLongExplanationsAreSmaller(t *testing.T) {
 	require.Greater(t, len(m.Session.Explanation.Sentence), 200)
 	said, _ = scenetest.Find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said long", scenetest.Attr(said, "class"))
-}
-
-// One that would still need more than three lines is set in longer lines.
-func TestVeryLongExplanationsAreBroader(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	m.Session.Explanation.Sentence = strings.Repeat("A word. ", 40)
-	said, _ := scenetest.Find(scene.Draw(m), "headline.said")
-	require.Equal(t, "said long broad", scenetest.Attr(said, "class"))
 }

@@ -2,33 +2,52 @@ package draw
 
 import (
 	"fmt"
+	"slices"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/ui"
 )
 
+// tabsShown is the number of tabs that the column has room for. The others are in the list More.
+const tabsShown = 2
+
 // Tabs draws the mode's tabs.
 func Tabs(b *ui.Builder, m *app.Model) {
-	root, prefix := ui.RootTabs, "tab."
+	tabs := b.Look.Panels.Tabs
 	if b.Look.Panels.BesideText { // A lesson has them among its tools, and no panel is open until the user chooses one.
-		root, prefix = ui.RootLessonTabs, "look."
+		for _, t := range tabs {
+			drawTab(b, ui.RootLessonTabs, "look.", t, m.Panels.Tab == t.ID)
+		}
+		return
 	}
-	for _, t := range b.Look.Panels.Tabs {
-		drawTab(b, root, prefix, t.ID, t.Label, m.Panels.Tab == t.ID)
+	for _, t := range tabs[:tabsShown] {
+		drawTab(b, ui.RootTabs, "tab.", t, m.Panels.Tab == t.ID)
 	}
-	if b.Look.Parts.Has(ui.PartTallButton) && !m.Source.IsOpen() {
-		b.AddGroup("tab.tall", m.Appearance.TallPanel, func() {
-			a, _ := m.Dispatcher.ByID(action.ToggleTallPanel)
-			b.Text(ui.RootTabs, "tab.tall", "button", ui.Either(m.Appearance.TallPanel, "↓", "↑"), "type", "button", "class", "tab tall",
-				"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "aria-label", a.Label, "aria-pressed", fmt.Sprint(m.Appearance.TallPanel))
-		})
-	}
+	drawMoreTabs(b, tabs[tabsShown:], m.Panels.Tab)
 }
 
-func drawTab(b *ui.Builder, root, prefix, id, label string, on bool) {
-	b.AddGroup(prefix+id, [2]any{on, label}, func() {
-		b.Text(root, prefix+id, "button", label, "type", "button", "class", "tab of-"+id,
-			"aria-current", fmt.Sprint(on), "data-act", string(action.ShowTab), "data-arg", id, "data-testid", prefix+id, "data-in-view", ui.When(on, "tab"))
+func drawTab(b *ui.Builder, root, prefix string, t ui.Tab, on bool) {
+	key := prefix + t.ID
+	b.AddGroup(key, [2]any{on, t}, func() {
+		b.Text(root, key, "button", t.Label, "type", "button", "class", "tab", "aria-current", fmt.Sprint(on),
+			"data-act", string(action.ShowTab), "data-arg", t.ID, "data-testid", key, "data-in-view", ui.When(on, "tab"))
+	})
+}
+
+// drawMoreTabs draws a list of tabs, which shows the name of the open one if that is among them.
+func drawMoreTabs(b *ui.Builder, tabs []ui.Tab, open string) {
+	const key = "tab.more"
+	chosen := "none"
+	if slices.ContainsFunc(tabs, func(t ui.Tab) bool { return t.ID == open }) {
+		chosen = open
+	}
+	b.AddGroup(key, [2]any{chosen, &tabs[0]}, func() {
+		b.Add(ui.RootTabs, key, "div", "class", "choice-of")
+		list := b.Control(key, key+".select", "select", chosen, "aria-label", "More panels", "data-change", string(action.ShowTab), "data-testid", key)
+		b.Text(list, key+".none", "option", "More", "value", "none", "disabled", "disabled")
+		for _, t := range tabs {
+			b.Text(list, "tab."+t.ID, "option", t.Label, "value", t.ID, "data-testid", "tab."+t.ID)
+		}
 	})
 }

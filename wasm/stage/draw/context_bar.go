@@ -7,10 +7,12 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
-// ContextBar draws the bar below the stage: the request field, Heal, and the actions for the selected node or message.
+// ContextBar draws the bar below the stage: the request field, the repair of the latest fault, the actions for the selected node
+// or message, and the way to all other actions.
 func ContextBar(b *ui.Builder, m *app.Model) {
 	where, about := action.Where(""), ""
 	if v, ok := m.Panels.SelectedMessage(); ok {
@@ -26,6 +28,9 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 		b.AddGroup("context.heal", label, func() {
 			b.Text(ui.RootContext, "context.heal", "button", label, "type", "button", "data-act", string(heal.ID), "data-testid", "cluster-heal", "title", ui.ActionTitle(heal))
 		})
+	}
+	if about == "" {
+		drawRestart(b, m)
 	}
 	if about != "" {
 		b.AddGroup("context.about", about, func() {
@@ -48,9 +53,36 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 			b.Text(ui.RootContext, "context.down", "p", say.Fill("{node} is down, and there is no leader yet.", about), "class", "hint", "data-testid", "nobody-to-ask")
 		})
 	}
+	isOpen := m.Panels.Tab == panels.TabCluster
+	b.AddGroup("context.cluster", isOpen, func() {
+		b.Text(ui.RootContext, "context.cluster", "button", action.ClusterMenu, "type", "button", "class", "to-cluster", "aria-current", fmt.Sprint(isOpen),
+			"data-act", string(action.ShowTab), "data-arg", panels.TabCluster, "data-testid", "menu.Cluster", "title", "Everything that you can do to the cluster")
+	})
 }
 
-// drawRequestField draws the text field for a client request, and the Propose button.
+// drawRestart offers to restart the nodes that are down.
+func drawRestart(b *ui.Builder, m *app.Model) {
+	const namesMax = 3
+	var down []string
+	for i := range m.Session.Frame.Nodes {
+		if n := &m.Session.Frame.Nodes[i]; !n.Up {
+			down = append(down, n.Name)
+		}
+	}
+	restart, _ := m.Dispatcher.ByID(action.RestartAll)
+	if !restart.Enabled() {
+		return
+	}
+	label := restart.Label
+	if len(down) <= namesMax {
+		label = say.Fill("Restart {nodes}", say.List(down))
+	}
+	b.AddGroup("context.restart", label, func() {
+		b.Text(ui.RootContext, "context.restart", "button", label, "type", "button", "data-act", string(restart.ID), "data-testid", "cluster-restart", "title", restart.Help)
+	})
+}
+
+// drawRequestField draws the text field for a client request, and the button Write.
 func drawRequestField(b *ui.Builder, m *app.Model) {
 	propose, _ := m.Dispatcher.ByID(action.Propose)
 	to := say.Text("the leader")
