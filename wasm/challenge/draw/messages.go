@@ -37,6 +37,8 @@ type parked struct {
 const (
 	// touchSize and pointerSize are the heights of a target that suits a finger, and of the smallest one.
 	touchSize, pointerSize = 44, 28
+	// dotSize is the size of the smallest target, that of a dot.
+	dotSize = 24
 	// parkedMax limits the messages on the stage. The list of possible moves has the others.
 	parkedMax = 60
 	// parkedPillsMax limits the messages that show their words. The older ones are dots.
@@ -87,7 +89,7 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 		isPill := mayBePill && (addsReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))
 		if !isPill {
 			p.isDot = true
-			_ = park(l, &p, taken, wanted, opposite, 24, 14) || park(l, &p, nil, wanted, opposite, 24, 14)
+			_ = park(l, &p, taken, wanted, opposite, dotSize, 14) || park(l, &p, nil, wanted, opposite, dotSize, 14)
 		}
 		list, taken = append(list, p), append(taken, p.target)
 	}
@@ -115,13 +117,43 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, s *game.Mode, messages []vie
 		p, to := &list[i], list[i].message.To
 		shape := withLetter(p.pill, p.letter)
 		at, fits := l.RowPlace(to, shape, placed[to], counts[to])
+		p.isDot = !fits
+		if p.isDot && counts[to] <= 2 { // So few dots may have room for a finger's target.
+			shape = stagedraw.Pill{Width: touchSize, Height: dotSize}
+			at, fits = l.RowPlace(to, shape, placed[to], counts[to])
+		}
 		placed[to]++
-		p.at, p.isDot, p.target = at, !fits, stage.BoxAround(at, 24, 24)
+		p.at, p.target = at, stage.BoxAround(at, dotSize, dotSize)
 		if fits {
 			p.target = stage.BoxAround(at, max(shape.Width, touchSize), min(l.Pitch/float64(counts[to]), touchSize))
 		}
 	}
+	for i := range list {
+		if list[i].isDot {
+			dodgeCaption(l, &list[i], list)
+		}
+	}
 	return list
+}
+
+// dodgeCaption moves a dot in a row up or down if something covers it, such as the caption of a band.
+func dodgeCaption(l *stagedraw.Layout, p *parked, all []parked) {
+	const step = 4
+	isFree := func(at stage.Pixel) bool { return l.IsUncovered(stage.BoxAround(at, dotSize, dotSize)) }
+	if isFree(p.at) {
+		return
+	}
+	for distance := float64(step); distance <= l.Pitch/2; distance += step {
+		for _, side := range []float64{-1, 1} {
+			at := p.at.Plus(stage.Pixel{Y: side}, distance)
+			target := stage.BoxAround(at, dotSize, dotSize)
+			isInTheWay := func(other parked) bool { return other.message != p.message && other.target.Overlaps(target) }
+			if target.Top >= 0 && isFree(at) && !slices.ContainsFunc(all, isInTheWay) {
+				p.at, p.target = at, target
+				return
+			}
+		}
+	}
 }
 
 // park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets

@@ -21,7 +21,7 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	right := node.X - l.Radius - 7
 	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right-rowMargin/2 {
 		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
-		if !slices.ContainsFunc(l.taken, stage.BoxAround(at, p.Width, p.Height).Overlaps) {
+		if l.IsUncovered(stage.BoxAround(at, p.Width, p.Height)) {
 			return at, true
 		}
 	}
@@ -30,6 +30,9 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	x := max(right-6-float64(number/lines)*dotPitch, rowMargin)
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
+
+// IsUncovered reports whether a box keeps clear of the tags and the captions of bands.
+func (l *Layout) IsUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
 
 // RowArrow returns the path from a message's sender to its receiver, through its place.
 func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
