@@ -327,6 +327,7 @@ type Message struct {
 	description  string         // replaces Label in Description, if it is not empty
 	identity     *core.Identity // identifies the core.Message, so that the next frame can reuse this value
 	entryTerms   *[]core.Term   // the terms of the entries in a MsgApp; a pointer keeps Message comparable
+	firstEntry   *Entry         // of a MsgApp; nil if it has none
 	requestID    string         // the Request.ID that a MsgReadIndexResp answers
 	hasIndex     bool           // true for a MsgAppResp that accepts entries up to Index
 	handOver     bool           // true for the vote request of a candidate that a leader has ordered to campaign
@@ -334,6 +335,17 @@ type Message struct {
 	snapshotTerm core.Term      // the term of the last entry that the snapshot in a MsgSnap covers
 	hasReceiver  bool           // true for a MsgSnap whose configuration has the receiver
 }
+
+// FirstEntry returns the first entry of an append request; false if the message is of another type or has no entries.
+func (m Message) FirstEntry() (Entry, bool) {
+	if m.firstEntry == nil {
+		return Entry{}, false
+	}
+	return *m.firstEntry, true
+}
+
+// SnapshotTerm returns the term of the last entry that the message's snapshot covers; 0 if it has no snapshot.
+func (m Message) SnapshotTerm() core.Term { return m.snapshotTerm }
 
 // Link describes the connection from one node to another, in that direction only.
 type Link struct {

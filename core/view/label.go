@@ -146,6 +146,9 @@ func captureMessage(m *core.Message) Message {
 			terms[i] = core.Term(e.GetTerm())
 		}
 		v.entryTerms = &terms
+		if len(r.Entries) > 0 {
+			v.firstEntry = new(EntryOf(r.Entries[0]))
+		}
 	case raftpb.MsgVote:
 		v.handOver = string(r.GetContext()) == "CampaignTransfer" // raft.campaignTransfer
 	case raftpb.MsgHeartbeat:

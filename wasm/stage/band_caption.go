@@ -32,10 +32,13 @@ func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) 
 }
 
 func rivalCost(bands []Band, number int, at Pixel) float64 {
-	if len(bands) == 2 && bands[1-number].Distance(at) < bands[number].Words.Height/2 {
-		return costInRival
+	words, cost := bands[number].Words, 0.0
+	for _, side := range []float64{-0.4, 0, 0.4} {
+		if len(bands) == 2 && bands[1-number].Distance(at.Plus(Pixel{X: words.Width}, side)) < words.Height/2 {
+			cost += costInRival / 3
+		}
 	}
-	return 0
+	return cost
 }
 
 // placeCaption searches in growing circles around the caption's home, and reports whether it found room. extraCost must not be
@@ -76,12 +79,13 @@ func (p *Plan) hasRoomForWords(box Box) bool {
 	return box.Inside(p.Size) && !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
 }
 
-// LeftOfBands returns where the room to the left of the rows' bands ends.
+// LeftOfBands returns where the room to the left of the rows' nodes and bands ends. PlaceBands must have shaped the bands.
 func (p *Plan) LeftOfBands(bands []Band) float64 {
-	x := p.Nodes[0].X - p.Radius - p.margin(0) - RimWidth
+	x := p.Nodes[0].X - p.Radius
 	for i := range bands {
+		x = min(x, p.Nodes[0].X-p.Radius-p.margin(i)-RimWidth)
 		if len(bands[i].Strokes) > 1 {
-			x = p.railX(i) - railReach - RimWidth
+			x = min(x, p.railX(i)-railReach-RimWidth)
 		}
 	}
 	return x - 3
@@ -91,15 +95,25 @@ func (p *Plan) LeftOfBands(bands []Band) float64 {
 func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	b, least := &bands[number], math.Inf(1)
 	x := p.LeftOfBands(bands) - b.Words.Width/2
-	for _, id := range b.Members {
-		y := min(max(p.Nodes[id-1].Y, b.Words.Height/2), p.Size.Height-b.Words.Height/2)
-		box := BoxAround(Pixel{x, y}, b.Words.Width, b.Words.Height)
-		cost := avoid.cost(box)
-		if len(bands) == 2 && bands[1-number].has(int(id-1)) {
-			cost += costInRival
-		}
-		if cost < least && box.Inside(p.Size) {
-			least, b.Caption, b.HasCaption = cost, box, true
+	for _, offset := range []float64{0, 0.5, -0.5} { // Between two rows, it passes their tags and messages.
+		for _, id := range b.Members {
+			y := min(max(p.Nodes[id-1].Y+offset*p.Pitch, b.Words.Height/2), p.Size.Height-b.Words.Height/2)
+			box, cost := BoxAround(Pixel{x, y}, b.Words.Width, b.Words.Height), 0.0
+			for _, other := range avoid.Fixed {
+				if shift := box.Right - other.Left + 3; box.Overlaps(other) {
+					box.Left, box.Right, cost = box.Left-shift, box.Right-shift, cost+shift
+				}
+			}
+			cost += avoid.cost(box)
+			if len(bands) == 2 && bands[1-number].has(int(id-1)) {
+				cost += costInRival
+			}
+			if offset != 0 && !b.has(int(id)-1+int(2*offset)) {
+				cost += costOutside
+			}
+			if cost < least && box.Inside(p.Size) && !p.TouchesWall(box) {
+				least, b.Caption, b.HasCaption = cost, box, true
+			}
 		}
 	}
 }

@@ -21,16 +21,26 @@ func (p *Plan) splitIntoParts(bands []Band, number int, avoid Obstacles) {
 		half := Pixel{X: max(b.Words.Width-b.Words.Height/2, 0) / 2}
 		return Stroke{Points: []Pixel{at.Plus(half, -1), at.Plus(half, 1)}, Reach: b.Words.Height/2 + padding}
 	}
+	isWithin := func(at Pixel) bool { // A caption that fits into a part needs no plate.
+		inner, s := Band{Strokes: parts}, plate(at)
+		return max(inner.Distance(s.Points[0]), inner.Distance(s.Points[1])) < -b.Words.Height/2
+	}
 	cost := func(at Pixel) float64 {
-		if s := plate(at); p.room(b, s) < s.Reach || p.necks(b, parts, at) == nil {
+		s := plate(at)
+		switch {
+		case p.necks(b, parts, at) == nil, !isWithin(at) && p.room(b, s) < s.Reach:
 			return math.Inf(1)
+		case len(parts) == 1 && !isWithin(at):
+			return rivalCost(bands, number, at) + 2*costOutside
 		}
 		return rivalCost(bands, number, at)
 	}
 	hub := centre
 	if p.placeCaption(b, home, avoid, cost) {
 		hub = b.Caption.centre()
-		b.Strokes = append(b.Strokes, plate(hub))
+		if !isWithin(hub) {
+			b.Strokes = append(b.Strokes, plate(hub))
+		}
 	} else {
 		p.placeCaption(b, centre, avoid, func(Pixel) float64 { return 0 })
 	}

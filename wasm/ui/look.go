@@ -79,6 +79,7 @@ type StageLook struct {
 	Node     func(*view.Node) NodeExtras
 	Bands    BandChoice
 
+	FollowsText bool // only the messages that the text or the card concerns show their words
 	NoTimers    bool
 	NoWrites    bool // nodes don't say that they are saving their term or vote
 	PlainClient bool // the client is not a button

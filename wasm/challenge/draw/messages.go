@@ -74,7 +74,8 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 				behind++
 			}
 		}
-		p := parked{message: v, pill: l.NewPill(v.Brief, v.Snapshot), letter: letterOf(s, v)}
+		label := l.Labels(v)[0]
+		p := parked{message: v, pill: l.NewPill(label, v.Snapshot), letter: letterOf(s, v)}
 		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
 		mayBePill := len(messages)-i <= parkedPillsMax
 		fits := func(words string, detours int) bool {
@@ -85,8 +86,8 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
 		namesReceiver := len(f.Nodes) > 3 && !p.isFaded                                            // Arrows cross, so they don't tell it.
-		addsReceiver := namesReceiver && !strings.HasSuffix(say.Shown(v.Brief), " "+v.To.String()) // "for S1" names it already.
-		isPill := mayBePill && (addsReceiver && fits(say.Shown(v.Brief)+" →"+v.To.String(), 5) || fits(v.Brief, 7))
+		addsReceiver := namesReceiver && !strings.HasSuffix(say.Shown(label), " "+v.To.String()) // "for S1" names it already.
+		isPill := mayBePill && (addsReceiver && fits(say.Shown(label)+" →"+v.To.String(), 5) || fits(label, 7))
 		if !isPill {
 			p.isDot = true
 			_ = park(l, &p, taken, wanted, opposite, dotSize, 14) || park(l, &p, nil, wanted, opposite, dotSize, 14)
@@ -109,7 +110,8 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, s *game.Mode, messages []vie
 	for i := range messages {
 		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To && counts[v.To] < rowMessagesMax {
 			counts[v.To]++
-			pill := l.NewPill(v.ShortBrief(), false)
+			labels := l.Labels(v)
+			pill := l.NewPill(labels[len(labels)-1], false)
 			list = append(list, parked{message: v, pill: pill, letter: letterOf(s, v), isFaded: !f.Nodes[v.To-1].Up})
 		}
 	}

@@ -66,7 +66,7 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() // The script makes them.
 	look.Marks = ui.Marks(findInSlide(m, l))
 	if !m.Lessons.LooksCloser() {
-		look.Stage.Bands = bandsOf(l, look.Topics)
+		look.Stage.Bands, look.Stage.FollowsText = bandsOf(l, look.Topics), true
 	}
 	return look
 }

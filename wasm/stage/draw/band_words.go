@@ -9,25 +9,75 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// captionLinesMax allows for a title, two counts and "not committed".
-const captionLinesMax = 4
+// captionLinesMax allows for two counts, and two lines each for the title and for "not committed".
+const captionLinesMax = 6
 
 // bandWords is what a band says.
 type bandWords struct {
-	lines    [captionLinesMax]say.Text // of its caption; the first is the title, and the unused ones are empty
-	sentence say.Text                  // for screen readers
+	lines      [captionLinesMax]say.Text // of its caption; the unused ones are empty
+	titleLines int
+	sentence   say.Text // for screen readers
 }
+
+// captionForm says how much room a caption may take.
+type captionForm uint8
+
+const (
+	fullCaption    captionForm = iota
+	narrowCaption              // the counts that name their voters are shorter
+	wrappedCaption             // all counts are shorter, and the other lines are broken
+)
 
 // entryWordsMax is the length of the longest write that a caption names. It calls other entries by their index.
 const entryWordsMax = 14
 
-func wordsOfBand(b *view.Band) (w bandWords) {
+func wordsOfBand(b *view.Band, form captionForm) (w bandWords) {
+	title, deed := describeDeed(b)
+	var verdict say.Text
+	switch {
+	case b.Kind == view.BandStored && b.IsMajority() && !b.Committed:
+		verdict = "not committed"
+	case b.Committed && !b.IsMajority():
+		verdict = "committed anyway"
+	}
+	lines := breakLine(title, form)
+	w.titleLines = len(lines)
+	var counts []say.Text
+	for _, t := range slices.Backward(b.Tallies) {
+		line := countText(b, t)
+		counts = append(counts, line)
+		if form == wrappedCaption || form == narrowCaption && (t.Joint || hasNonVoters(b, t)) {
+			line = shortCountText(b, t)
+		}
+		lines = append(lines, line)
+	}
+	copy(w.lines[:], append(lines, breakLine(verdict, form)...))
+	w.sentence = ui.WithFullStop(ui.WithDetail(deed, ui.Semicolons(append(counts, verdict)...)))
+	return w
+}
+
+// breakLine returns the lines that a text takes in a caption. A wrapped one breaks at the space that leaves it narrowest.
+func breakLine(text say.Text, form captionForm) []say.Text {
+	lines, shown := []say.Text{text}, say.Shown(text)
+	least := ui.LetterCount(shown)
+	for i, letter := range shown {
+		if letter != ' ' || form != wrappedCaption {
+			continue
+		}
+		if width := max(ui.LetterCount(shown[:i]), ui.LetterCount(shown[i+1:])); width < least {
+			lines, least = []say.Text{shown[:i], shown[i+1:]}, width
+		}
+	}
+	return lines
+}
+
+// describeDeed says what a band's members did: in a few words, and as a sentence without its full stop.
+func describeDeed(b *view.Band) (title, deed say.Text) {
 	names := make([]string, len(b.Members))
 	for i, id := range b.Members {
 		names[i] = id.String()
 	}
 	members, write := say.List(names), b.Entry.Words()
-	var title, deed say.Text
 	switch {
 	case b.Kind == view.BandHandOver:
 		leader := b.Members[1-slices.Index(b.Members, b.Candidate)]
@@ -44,33 +94,19 @@ func wordsOfBand(b *view.Band) (w bandWords) {
 		title = say.Fill("stored index {index}", b.Entry.ID.Index)
 		deed = say.Fill("{nodes} stored the entry from term {term} at index {index}", members, b.Term, b.Entry.ID.Index)
 	}
-	var details []say.Text
-	for _, t := range slices.Backward(b.Tallies) {
-		details = append(details, countText(b, t))
-	}
-	switch {
-	case b.Kind == view.BandStored && b.IsMajority() && !b.Committed:
-		details = append(details, "not committed")
-	case b.Committed && !b.IsMajority():
-		details = append(details, "committed anyway")
-	}
-	w.lines[0] = title
-	copy(w.lines[1:], details)
-	w.sentence = ui.WithFullStop(ui.WithDetail(deed, ui.Semicolons(details...)))
-	return w
+	return title, deed
 }
 
 // countText says how many of a list of voters are in a band.
 func countText(b *view.Band, t view.Tally) say.Text {
 	has, of := len(t.Counted), len(t.Voters)
 	isMajority := has >= t.Needed
-	hasOthers := slices.ContainsFunc(b.Members, func(id core.NodeID) bool { return !slices.Contains(t.Voters, id) })
 	switch {
 	case t.Outgoing:
 		return say.Fill(say.Text(ui.Either(isMajority, "majority: {count} of {all} old voters", "only {count} of {all} old voters")), has, of)
 	case t.Joint:
 		return say.Fill(say.Text(ui.Either(isMajority, "majority: {count} of {all} new voters", "only {count} of {all} new voters")), has, of)
-	case hasOthers:
+	case hasNonVoters(b, t):
 		return say.Fill(say.Text(ui.Either(isMajority, "majority: {count} of {all} voters", "only {count} of {all} voters")), has, of)
 	case b.Kind == view.BandVoted:
 		// Translators: these count votes.
@@ -78,4 +114,22 @@ func countText(b *view.Band, t view.Tally) say.Text {
 	}
 	// Translators: these count the nodes that have an entry.
 	return say.Fill(say.Text(ui.Either(isMajority, "majority: {copies} of {all}", "only {copies} of {all}")), has, of)
+}
+
+// shortCountText is countText without the verdict, which the rim also gives.
+func shortCountText(b *view.Band, t view.Tally) say.Text {
+	has, of := len(t.Counted), len(t.Voters)
+	switch {
+	case t.Outgoing:
+		return say.Fill("old: {count} of {all}", has, of)
+	case t.Joint:
+		return say.Fill("new: {count} of {all}", has, of)
+	case hasNonVoters(b, t):
+		return say.Fill("voters: {count} of {all}", has, of)
+	}
+	return say.Fill("{members} of {all}", has, of)
+}
+
+func hasNonVoters(b *view.Band, t view.Tally) bool {
+	return slices.ContainsFunc(b.Members, func(id core.NodeID) bool { return !slices.Contains(t.Voters, id) })
 }

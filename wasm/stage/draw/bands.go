@@ -5,97 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"glassraft/core/say"
-	"glassraft/core/view"
-	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
-
-// bands are the bands on the stage. The slices have the same order.
-type bands struct {
-	values []view.Band
-	words  []bandWords
-	shapes []stage.Band
-}
-
-// shownBands returns the bands that a look asks for. The oldest term comes first, so that two bands don't swap their looks
-// whenever the other one grows.
-func shownBands(look *ui.Look, m *app.Model) []view.Band {
-	choice := look.Stage.Bands
-	if choice == ui.NoBands {
-		return nil
-	}
-	list := m.Session.History().Bands(choice == ui.BandsOfElection)
-	if choice == ui.BandsFaded {
-		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
-	}
-	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {
-		slices.Reverse(list)
-	}
-	return list
-}
-
-// captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.
-func (l *Layout) captionSizes() (title, detail, pitch float64) {
-	k := max(l.nodeScale(), 0.89)
-	return 15 * k, 13 * k, 17 * k
-}
-
-// placeBands shapes the bands. Their captions keep clear of the tags and, if they can, of the messages.
-func (l *Layout) placeBands(m *app.Model) {
-	if len(l.bands.values) == 0 {
-		return
-	}
-	size, detail, pitch := l.captionSizes()
-	for i := range l.bands.values {
-		b := &l.bands.values[i]
-		words, room := wordsOfBand(b), stage.Size{Height: 4}
-		for j, line := range words.lines {
-			if line == "" {
-				break
-			}
-			width := stage.TextWidth(say.Shown(line), size)
-			if j > 0 {
-				width = stage.TextWidth(say.Shown(line), detail) * 0.94 // It is not bold.
-			}
-			room = stage.Size{Width: max(room.Width, width+4), Height: room.Height + pitch}
-		}
-		l.bands.words = append(l.bands.words, words)
-		l.bands.shapes = append(l.bands.shapes, stage.Band{Members: b.Members, IsMajority: b.IsMajority(), Words: room})
-	}
-	avoid := stage.Obstacles{Fixed: l.taken, Busy: l.busyPlaces(m)}
-	l.PlaceBands(l.bands.shapes, avoid)
-	for _, s := range l.bands.shapes {
-		if s.HasCaption {
-			l.taken = append(l.taken, s.Caption)
-		}
-	}
-}
-
-// busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions
-// that gave way would only jump about.
-func (l *Layout) busyPlaces(m *app.Model) (boxes []stage.Box) {
-	if isPlayingFast(m) || len(l.Nodes) >= stage.ManyNodes {
-		return nil
-	}
-	messages := m.Session.Frame.Messages
-	for i := range messages[:min(len(messages), 2*pillsMax)] {
-		v := &messages[i]
-		if !l.IsOnStage(v) || isHeartbeat(v) || l.IsCut(v.From, v.To) {
-			continue
-		}
-		from, to := l.NodePosition(v.From), l.NodePosition(v.To)
-		if l.HasRows() {
-			boxes = append(boxes, stage.Box{Top: to.Y - 8, Right: to.X, Bottom: to.Y + 8})
-			continue
-		}
-		for _, fraction := range []float64{0.38, 0.46, 0.54, 0.62} {
-			boxes = append(boxes, stage.BoxAround(from.Towards(to, fraction), 90, 50))
-		}
-	}
-	return boxes
-}
 
 // drawBands draws the bands, below everything else. A band in parts is opaque, so it comes before one that has an outline.
 func drawBands(b *Canvas) {
@@ -126,6 +38,9 @@ func drawBands(b *Canvas) {
 	})
 }
 
+// thinReach is the reach below which a stroke needs a stronger colour to be seen.
+const thinReach = 5
+
 func drawBand(b *Canvas, number int) {
 	all := &b.Layout.bands
 	key, s := "band."+strconv.Itoa(number), &all.shapes[number]
@@ -137,13 +52,14 @@ func drawBand(b *Canvas, number int) {
 	}
 	// The strokes are drawn twice. The wider ones show only around the union, where they form its rim.
 	for _, layer := range []string{"rim", "body"} {
-		for i, stroke := range s.Strokes {
+		for i, stroke := range slices.Backward(s.Strokes) { // The parts cover the ends of their necks.
 			width := 2 * stroke.Reach
 			if layer == "rim" {
 				width += 2 * stage.RimWidth
 			}
 			d := ui.PathThrough(stroke.Points...) + "h0.01" // A single point needs a length to get its round ends.
-			b.Add(key, key+"."+layer+"."+strconv.Itoa(i), "svg:path", "d", d, "stroke-width", ui.Coord(width), "class", layer)
+			b.Add(key, key+"."+layer+"."+strconv.Itoa(i), "svg:path", "d", d, "stroke-width", ui.Coord(width),
+				"class", layer+ui.When(stroke.Reach < thinReach, " thin"))
 		}
 	}
 }
@@ -171,18 +87,23 @@ func drawCaptions(b *Canvas) {
 		if !s.HasCaption {
 			continue
 		}
-		key, lines := "band."+strconv.Itoa(i)+".caption", l.bands.words[i].lines
+		key, words := "band."+strconv.Itoa(i)+".caption", l.bands.words[i]
 		at := stage.Pixel{X: (s.Caption.Left + s.Caption.Right) / 2, Y: s.Caption.Top}
 		class := "band-caption " + ui.TermClass(l.bands.values[i].Term) + ui.When(s.Distance(at.Plus(stage.Pixel{Y: 0.5}, s.Words.Height)) < 0, " inside")
 		if l.HasRows() {
 			at.X = s.Caption.Right
 		}
-		b.AddGroup(key, [5]any{lines, at, class, size, l.HasRows()}, func() {
+		b.AddGroup(key, [5]any{words, at, class, size, l.HasRows()}, func() {
 			b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(at), "aria-hidden", "true", "data-testid", "band-caption")
 			anchor := ui.When(l.HasRows(), " end")
-			b.Label(key, key+".title", ui.Spaced(lines[0]), stage.Pixel{Y: size}, size, "title"+anchor)
-			for j := 1; j < len(lines) && lines[j] != ""; j++ {
-				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(lines[j]), stage.Pixel{Y: size + pitch*float64(j)}, detail, "count"+anchor)
+			for j, line := range words.lines {
+				at := stage.Pixel{Y: size + pitch*float64(j)}
+				switch {
+				case j < words.titleLines:
+					b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, size, "title"+anchor)
+				case line != "":
+					b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, detail, "count"+anchor)
+				}
 			}
 		})
 	}

@@ -1,14 +1,10 @@
 package draw
 
 import (
-	"math"
 	"slices"
 	"sort"
-	"strings"
-	"unicode"
 
 	"glassraft/core"
-	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
@@ -18,6 +14,7 @@ import (
 type flight struct {
 	message  *view.Message
 	arriving bool // the message has arrived or is lost, and the clock is catching up
+	isAside  bool // the lesson is not about the message
 	way      stage.Segment
 	pill     Pill
 	rank     pillRank
@@ -34,74 +31,60 @@ const (
 	rankSelected
 )
 
-// Pill is the shape of a message that shows its words.
-type Pill struct {
-	Words                 string
-	Width, Height, Corner float64
-	typeSize              float64
-}
-
-// NewPill returns the pill for some words. That of a snapshot is a slab, as in the logs.
-func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
-	k := min(max(l.Radius/42, 0.86), 1)
-	width := 20.0
-	for _, letter := range say.Shown(words) {
-		width += 7.6
-		if stage.IsWide(letter) {
-			width += 6.8
-		} else if letter > unicode.MaxASCII || strings.ContainsRune("mwMW", letter) {
-			width += 5
-		}
-	}
-	p := Pill{words, width * k, 26 * k, 13 * k, 13.5 * k}
-	if isSnapshot {
-		p.Width, p.Height, p.Corner, p.typeSize = p.Width+10*k, 34*k, 6*k, 15*k
-	}
-	return p
-}
-
-// HasRoom reports whether a pill at a position is on the stage and covers nothing that stands still.
-func (l *Layout) HasRoom(p Pill, at stage.Pixel) bool {
-	inner := stage.BoxAround(at, p.Width-2*p.Corner, p.Height-2*p.Corner)
-	for _, node := range l.Nodes {
-		if inner.Distance(node) < l.Radius*1.06+p.Corner+2 {
-			return false
-		}
-	}
-	box := stage.BoxAround(at, p.Width, p.Height)
-	return box.Inside(l.Size) && !slices.ContainsFunc(l.taken, box.Overlaps)
-}
-
 const (
 	// MessagesDrawnMax limits the messages that are drawn. Viewers cannot tell more apart, and drawing more would take
 	// longer than an animation frame.
 	MessagesDrawnMax = 300
 	// pillsMax limits the messages that may be pills, because no stage has room for more.
 	pillsMax = 12
+	// heartbeatNodesMax is the size of the largest cluster whose heartbeats are drawn.
+	heartbeatNodesMax = 7
 )
 
 // planFlights returns the messages on the stage, from the bottom to the top: heartbeats, the others by age, and snapshots.
 func planFlights(b *Canvas, m *app.Model) []flight {
 	l, f := &b.Layout, m.Session.Frame
 	var flights []flight
+	isDrawn := func(v *view.Message) bool {
+		isWanted := m.Panels.Selection.Message == v.ID || v.Held || b.Look.Stage.FollowsText && b.Look.Marks.HasMessage(v)
+		return l.IsOnStage(v) && (isWanted || !isHeartbeat(v) || len(l.Nodes) <= heartbeatNodesMax)
+	}
 	// While the clock is animated towards the last step, the messages that the step delivered or lost are still in flight.
 	if m.Session.Gliding() && m.Session.Glide.To > m.Session.Glide.From {
 		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), MessagesDrawnMax)] {
 			v := &m.Session.Before.Messages[i]
-			if _, still := f.Message(v.ID); !still && l.IsOnStage(v) {
+			if _, still := f.Message(v.ID); !still && isDrawn(v) {
 				flights = append(flights, flight{message: v, arriving: true})
 			}
 		}
 	}
 	for i := range f.Messages[:min(len(f.Messages), MessagesDrawnMax)] {
-		if v := &f.Messages[i]; l.IsOnStage(v) {
+		if v := &f.Messages[i]; isDrawn(v) {
 			flights = append(flights, flight{message: v})
 		}
 	}
 	sort.SliceStable(flights, func(i, j int) bool {
 		return messageLayer(flights[i].message) < messageLayer(flights[j].message)
 	})
+	markAsides(b, m, flights)
+	if l.HasRows() {
+		planRowFlights(b, m, flights)
+		return flights
+	}
+	apart := planRingFlights(b, m, flights, true)
+	if !slices.ContainsFunc(flights, func(fl flight) bool { return fl.pill.cargo != noCargo }) {
+		return flights
+	}
+	// Cargo takes room, and must not cost another message its words.
+	if plain := slices.Clone(flights); planRingFlights(b, m, plain, false) > apart {
+		return plain
+	}
+	return flights
+}
 
+// planRingFlights gives each message its shape and its way. It returns how many pills stand apart at the time of the frame.
+func planRingFlights(b *Canvas, m *app.Model, flights []flight, withCargo bool) int {
+	l := &b.Layout
 	var answers [core.NodesMax + 1]int // by receiver
 	named := 0
 	for _, fl := range flights {
@@ -112,24 +95,29 @@ func planFlights(b *Canvas, m *app.Model) []flight {
 			answers[fl.message.To]++
 		}
 	}
-	if l.HasRows() {
-		planRowFlights(b, m, flights)
-		return flights
-	}
-	current, pills := l.currentMessage(m, flights), 0
+	var placed []stage.Box
+	current, pills, now := l.currentMessage(m, flights), 0, m.Session.Frame.Now
 	for i := len(flights) - 1; i >= 0; i-- {
 		fl := &flights[i]
 		v := fl.message
-		isCurrent := v == current || named <= 2 && b.Look.Marks.HasMessage(v)
-		fl.pill = l.NewPill(l.briefs(v)[0], v.Snapshot)
-		fl.rank = rankOf(b, m, v, isCurrent)
-		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) && l.planPill(fl, answers[v.To] > 2) {
-			pills++
-			continue
+		fl.rank = rankOf(b, m, fl, v == current || named <= 2 && b.Look.Marks.HasMessage(v))
+		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) {
+			shapes := l.pillsOf(m, v, withCargo || v.Snapshot)
+			if v.Response && answers[v.To] > 2 {
+				shapes = shapes[len(shapes)-1:]
+			}
+			if l.planPill(fl, shapes, now, placed) {
+				if box := fl.boxAt(now); !slices.ContainsFunc(placed, box.Overlaps) {
+					placed = append(placed, box)
+				}
+				pills++
+				continue
+			}
 		}
+		fl.pill = l.NewPill(l.Labels(v)[0], v.Snapshot)
 		fl.way, fl.rank = l.wayOfDot(v.From, v.To, v.ID.Copy), rankDot
 	}
-	return flights
+	return len(placed)
 }
 
 // IsOnStage reports whether a message is drawn on the stage. A message that never leaves
@@ -169,15 +157,15 @@ func (l *Layout) currentMessage(m *app.Model, flights []flight) (current *view.M
 
 // rankOf returns how much a message deserves a pill. Among several nodes, only the current messages get one, and a
 // message that will run into a wall gets one only if the sentence is about it.
-func rankOf(b *Canvas, m *app.Model, v *view.Message, isCurrent bool) pillRank {
-	nodes := len(b.Layout.Nodes)
+func rankOf(b *Canvas, m *app.Model, fl *flight, isCurrent bool) pillRank {
+	v, nodes := fl.message, len(b.Layout.Nodes)
 	isCrowded := nodes >= stage.ManyNodes || nodes >= stage.SeveralNodes && !isCurrent
 	switch {
 	case m.Panels.Selection.Message == v.ID:
 		return rankSelected
 	case v.Snapshot:
 		return rankSnapshot
-	case isCrowded || isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID):
+	case isCrowded || isHeartbeat(v) || fl.isAside:
 		return rankDot
 	case !b.Layout.showsLogs && b.Layout.needsLogs(v):
 		return rankDot
@@ -189,132 +177,11 @@ func rankOf(b *Canvas, m *app.Model, v *view.Message, isCurrent bool) pillRank {
 	return rankUsual
 }
 
-// Lane returns the line along which messages fly from the centre of one node to that of another. Each direction has its
-// own side of the link, and a duplicate flies next to its original.
-func (l *Layout) Lane(from, to core.NodeID, copy uint8) (start, along stage.Pixel, length float64) {
-	a, b := l.NodePosition(from), l.NodePosition(to)
-	along = a.Direction(b)
-	return a.Plus(along.Right(), (5+22*float64(min(copy, 2)))*l.WallScale), along, a.Distance(b)
-}
-
-// distanceToWall returns how far a message can fly from the centre of its sender until it meets a wall, or false if
-// the link is not cut.
-func (l *Layout) distanceToWall(from, to core.NodeID) (float64, bool) {
-	if !l.IsCut(from, to) {
-		return 0, false
-	}
-	start, along, length := l.Lane(from, to, 0)
-	if !l.Divides(from, to) {
-		return length/2 - stage.WallWidth/2*l.WallScale, true
-	}
-	way, nearest := stage.Segment{From: start, To: start.Plus(along, length)}, length
-	for _, wall := range l.Walls {
-		if fraction, crosses := way.Crossing(wall); crosses {
-			steepness := math.Abs(along.Dot(wall.From.Direction(wall.To).Right()))
-			nearest = min(nearest, fraction*length-stage.WallWidth/2*l.WallScale/max(steepness, 0.4))
-		}
-	}
-	return min(nearest, length-l.Radius), true
-}
-
-// wayOfDot returns the way of a dot: from its sender to its receiver, or to the wall in between.
-func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
-	if l.HasRows() {
-		at := l.NodePosition(to).Plus(stage.Pixel{X: -1}, l.Radius+9)
-		return stage.Segment{From: at, To: at}
-	}
-	start, along, length := l.Lane(from, to, copy)
-	gap := 14 * l.WallScale
-	first := min(l.Radius+max(gap, (length-2*l.Radius)*0.12), length/2) // The dots of a broadcast must not pile up.
-	last := length - first
-	if wall, isCut := l.distanceToWall(from, to); isCut {
-		last = min(last, max(wall-gap, l.Radius+gap/2))
-	}
-	return stage.Segment{From: start.Plus(along, min(first, last)), To: start.Plus(along, last)}
-}
-
-// briefs returns the words for a message's pill, the best first. A picture without logs has no indexes.
-func (l *Layout) briefs(v *view.Message) []say.Text {
-	switch short := v.ShortBrief(); {
-	case short == v.Brief:
-		return []say.Text{v.Brief}
-	case !l.showsLogs:
-		return []say.Text{"got it"} // Translators: A message in flight, in at most 12 letters.
-	default:
-		return []say.Text{v.Brief, short}
-	}
-}
-
 // needsLogs reports whether a message means nothing without the logs: an append request that carries no write, or an
 // acknowledgement where there is no client to write anything.
 func (l *Layout) needsLogs(v *view.Message) bool {
-	return v.Type == "MsgApp" && !strings.Contains(v.Brief, "=") || v.Type == "MsgAppResp" && !l.showsClient
-}
-
-// planPill looks for a path along which a message's label fits, and reports whether it found one. If necessary, it
-// shortens the label or moves it off its lane: a little for any message, and further for the important ones.
-func (l *Layout) planPill(fl *flight, isCrowded bool) bool {
-	v := fl.message
-	var pills []Pill
-	for _, words := range l.briefs(v) {
-		pills = append(pills, l.NewPill(words, v.Snapshot))
-	}
-	if isCrowded {
-		pills = pills[len(pills)-1:]
-	}
-	detours := []float64{0, -12, 10, -24, 22}
-	if fl.rank >= rankSnapshot {
-		detours = append(detours, -26, 26, -44, 44, -64, 64, -88, 88)
-	}
-	for _, p := range pills {
-		for _, aside := range detours {
-			if way, ok := l.wayOfPill(v, p, aside); ok {
-				fl.way, fl.pill = way, p
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// fanFraction returns the part of its link that a pill leaves out at the node that talks to all the others, where their
-// pills would be too close together.
-func (l *Layout) fanFraction() float64 { return min(max(56/l.Orbit, 0.36), 0.47) }
-
-// wayOfPill returns the first stretch of a lane, moved aside, on which a pill has room; false if there is none.
-func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segment, bool) {
-	const step = 4
-	start, along, length := l.Lane(v.From, v.To, v.ID.Copy)
-	start = start.Plus(along.Right(), aside)
-	first := min(l.Radius+p.Height/2, length/2)
-	last := length - first
-	wall, isCut := l.distanceToWall(v.From, v.To)
-	if isCut {
-		last = min(last, wall-math.Abs(along.X)*(p.Width-p.Height)/2-p.Height/2-2)
-	}
-	isFree := func(distance float64) bool {
-		at := start.Plus(along, distance)
-		return l.HasRoom(p, at) && !(isCut && l.TouchesWall(stage.BoxAround(at, p.Width-p.Corner, p.Height-p.Corner/2)))
-	}
-	for first <= last && !isFree(first) {
-		first += step
-	}
-	end := last
-	for last = first; last < end && isFree(min(last+step, end)); {
-		last = min(last+step, end)
-	}
-	switch {
-	case first > end:
-		return stage.Segment{}, false
-	case first > 0.55*length || last < 0.45*length && !isCut: // It would seem to have arrived already, or never to leave.
-		return stage.Segment{}, false
-	case len(l.Nodes) <= 2 || v.Snapshot:
-	case v.Response:
-		last = min(last, max((1-l.fanFraction())*length, first))
-	default:
-		first = max(first, min(l.fanFraction()*length, last))
-	}
-	return stage.Segment{From: start.Plus(along, first), To: start.Plus(along, last)}, true
+	first, _ := v.FirstEntry()
+	return v.Type == "MsgApp" && first.Kind != view.KindRequest || v.Type == "MsgAppResp" && !l.showsClient
 }
 
 // position returns where a message is. During a lesson's playback, a message may arrive before it is due.

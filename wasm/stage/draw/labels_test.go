@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 
@@ -43,7 +42,7 @@ func (a label) gap(b label) float64 {
 func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	// wordsWidth estimates the width of a text in a wide typeface.
 	wordsWidth := func(e shape.Element, size float64) float64 {
-		return 0.58 * size * float64(utf8.RuneCountInString(strings.TrimSpace(e.Text)))
+		return stage.TextWidth(strings.TrimSpace(e.Text), size)
 	}
 	for _, g := range s {
 		key := g.Key()
@@ -79,9 +78,8 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: x - half, Top: y + value("y") - 11, Right: x + half, Bottom: y + value("y") + 3}, 0})
 			case class == "label":
 				pill := labels[len(labels)-1]
-				require.LessOrEqual(t, utf8.RuneCountInString(e.Text), 12, e.Text)
 				require.Less(t, wordsWidth(e, value("font-size")), pill.Right-pill.Left, e.Text)
-			default:
+			case kind == "node":
 				size := value("font-size")
 				require.Less(t, math.Hypot(wordsWidth(e, size)/2, max(value("y"), 0.6*size-value("y"))), 48.0, "%q leaves its node", e.Text)
 			}

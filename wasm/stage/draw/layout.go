@@ -25,6 +25,7 @@ type Layout struct {
 	*stage.Plan
 	showsClient bool
 	showsLogs   bool
+	isDistant   bool        // the picture is small, or is read from afar
 	taken       []stage.Box // what stands still besides the nodes
 	bands       bands
 	tags        []nodeTag
@@ -32,17 +33,20 @@ type Layout struct {
 	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
 }
 
+// distantScale is the scale below which nodes have fewer and larger words.
+const distantScale = 0.85
+
 func newLayout(look *ui.Look, m *app.Model) Layout {
 	f := m.Session.Frame
 	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs}
+	l.isDistant = l.Scale < distantScale || m.Appearance.Presenting
 	for _, link := range f.Links {
 		if link.Cut {
 			l.cut[link.From] |= 1 << link.To
 		}
 	}
 	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
-	l.placeTags()
-	l.placeBands(m)
+	l.placeBandsAndTags(look, m)
 	return l
 }
 
@@ -55,3 +59,9 @@ func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) !
 
 // nodeScale returns the size of the nodes as a fraction of their full size.
 func (l *Layout) nodeScale() float64 { return l.Radius / stage.RadiusMax }
+
+// wordScale returns the factor for the sizes of pills, captions and tags. They shrink with the nodes, but stay readable in a small picture.
+func (l *Layout) wordScale() float64 {
+	const readable = 0.88 // on the screen, as a fraction of the full size
+	return min(max(min(l.Radius/42, 1), readable/l.Scale, readable), 1.4)
+}

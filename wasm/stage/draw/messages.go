@@ -77,8 +77,8 @@ func drawArrows(b *Canvas, m *app.Model) {
 				continue
 			}
 			drawn[v.From][v.To] = true
-			isFaint := isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID)
-			class := "wire " + ui.TermClass(v.Term) + ui.When(v.Snapshot, " heavy") + ui.When(isFaint, " faint")
+			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
+			class := "wire " + ui.TermClass(v.Term) + ui.When(isFaint, " faint")
 			start, along, length := l.Lane(v.From, v.To, 0)
 			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
 			switch {
@@ -122,18 +122,19 @@ func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 		held:     v.Held,
 		selected: m.Panels.Selection.Message == v.ID && !fl.arriving,
 		named:    b.Look.Marks.HasMessage(v),
-		faint:    m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot,
+		faint:    fl.isAside && !v.Snapshot,
 		small:    len(b.Layout.Nodes) >= stage.ManyNodes,
 		arriving: fl.arriving,
 	}
 	key := "msg." + v.Name
 	b.AddAnimatedGroup(key, s, animated, func() {
 		// The accessible name includes the visible words, for those who control the page by voice.
+		isInLabel := s.pill.cargo == noCargo && strings.HasSuffix(" "+s.label, " "+s.pill.Words)
 		// Translators: the name of a message for screen readers, to which "says …" and "held" (it does not arrive by itself) may be added.
 		words := ui.Commas(say.Fill("message from {sender} to {receiver}: {description}", s.from, s.to, s.label),
-			ui.When(!strings.HasSuffix(" "+s.label, " "+s.pill.Words), say.Fill("says “{label}”", s.pill.Words)), ui.When(s.held, "held"))
+			ui.When(!isInLabel, say.Fill("says “{label}”", s.pill.shownWords())), ui.When(s.held, "held"))
 		class := "message " + ui.TermClass(s.term) +
-			ui.When(s.snapshot, " snapshot") +
+			ui.When(s.snapshot && s.pill.cargo == noCargo, " snapshot") +
 			ui.When(s.response, " response") +
 			ui.When(s.selected, " selected") +
 			ui.When(s.held, " held") +
@@ -168,8 +169,7 @@ func drawMessageShapes(b *Canvas, key string, s messageState) {
 	if s.selected || s.held {
 		b.RoundedBox(key, key+".ring", "ring", stage.BoxAround(stage.Pixel{}, p.Width+8, p.Height+8), p.Corner+4)
 	}
-	b.RoundedBox(key, key+".pill", "outer pill", stage.BoxAround(stage.Pixel{}, p.Width, p.Height), p.Corner)
-	b.Text(key, key+".label", "svg:text", p.Words, "y", ui.Coord(p.typeSize/3), "font-size", ui.Coord(p.typeSize), "class", "label")
+	drawPill(b, key, p)
 }
 
 // drawLosses draws a cross where a message was lost: before a wall, before a crashed node, or wherever it was dropped. The

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
@@ -21,7 +22,7 @@ func shownMessages(m *app.Model) string {
 	for _, e := range s.All() {
 		switch scenetest.Attr(e, "data-form") {
 		case "pill":
-			shown = append(shown, scenetest.WordsIn(s, e.Key))
+			shown = append(shown, wordsOnPill(s, e.Key))
 		case "dot":
 			shown = append(shown, "·")
 		}
@@ -29,11 +30,23 @@ func shownMessages(m *app.Model) string {
 	return strings.Join(shown, ", ")
 }
 
+func wordsOnPill(s shape.Scene, key string) string {
+	var words []string
+	for _, e := range s.All() {
+		if strings.HasPrefix(e.Key, key+".") && e.Tag != "svg:title" {
+			words = append(words, strings.Fields(e.Text)...)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
 func TestAMessageIsAPillOrADot(t *testing.T) {
 	t.Parallel()
 	const (
 		write    = "propose 1 set x 5\nprocess-ready 1\n"
 		answers  = write + "deliver-msgs 2 3\nprocess-ready 2 3\n"
+		round    = "process-ready 1\ndeliver-msgs 2\nprocess-ready 2\ndeliver-msgs 1\n"
+		catchUp  = "cut 1 2\n" + write + "propose 1 set x 6\nstabilize\nheal\ntick-heartbeat 1\n" + round + round + "process-ready 1\n"
 		snapshot = "crash 2\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nrestart 2\nrun until in-flight(MsgSnap) = 1\n"
 	)
 	for _, row := range []struct {
@@ -43,12 +56,15 @@ func TestAMessageIsAPillOrADot(t *testing.T) {
 	}{
 		{"votes", 5, "campaign 1\nstabilize\ncampaign 2\nprocess-ready 2\n", "vote S2?, vote S2?, vote S2?, vote S2?"},
 		{"answers", 3, answers, "have index 3, have index 3"},
-		{"many answers are shorter", 5, write + "deliver-msgs 2 3 4 5\nprocess-ready 2 3 4 5\n", "have 3, have 3, have 3, have 3"},
+		{"many answers are shorter", 5, write + "deliver-msgs 2 3 4 5\nprocess-ready 2 3 4 5\n", "got it, got it, got it, got it"},
+		{"an empty entry has its index", 2, "campaign 2\nrun until S2.role = leader\nprocess-ready 2\n", "index 3 term 2"},
+		{"several entries", 2, catchUp, "index 3 +1 term 1 x=5"},
+		{"no heartbeats above seven nodes", 8, "tick-heartbeat 1\nprocess-ready 1\n", ""},
 		{"heartbeats", 3, "tick-heartbeat 1\nprocess-ready 1\n", "·, ·"},
-		{"the older of two that touch", 2, write + "propose 1 set x 6\nprocess-ready 1\nclock 2 50%\n", "·, x=6"},
-		{"only the current one among several nodes", 6, write, "x=5"},
+		{"the older of two that touch", 2, write + "propose 1 set x 6\nprocess-ready 1\nclock 2 50%\n", "·, index 4 term 1 x=6"},
+		{"only the current one among several nodes", 6, write, "index 3 term 1 x=5"},
 		{"none among many nodes", 10, write, strings.Repeat("·, ", 8) + "·"},
-		{"a snapshot between close neighbours", 25, snapshot, "snapshot"},
+		{"a snapshot between close neighbours", 25, snapshot, "up to index 3 x=2 snapshot term 1"},
 	} {
 		m := scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines)
 		if row.nodes < stage.ManyNodes { // The ring becomes wide.
@@ -59,6 +75,20 @@ func TestAMessageIsAPillOrADot(t *testing.T) {
 			got = strings.Trim(got, "·, ")
 		}
 		require.Equal(t, row.want, got, row.name)
+	}
+}
+
+func TestInALessonOnlyTheMessagesOfTheTextHaveWords(t *testing.T) {
+	t.Parallel()
+	const run = "glassraft 1\nadd-nodes 4 voters=(1,2,3,4)\ncampaign 1\ncampaign 2\nprocess-ready 1 2\n"
+	for text, want := range map[string]string{
+		"Nothing is decided yet.": "",
+		"S1 is a candidate.":      "vote S1?",
+	} {
+		m := pagetest.Opened(t, run+"say "+text+"\ncard none\n")
+		require.Len(t, m.Session.Frame.Messages, 6)
+		require.Contains(t, shownMessages(m), want, text)
+		require.Equal(t, want != "", strings.Contains(shownMessages(m), "vote"), text)
 	}
 }
 

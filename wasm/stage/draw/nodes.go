@@ -31,22 +31,26 @@ const (
 	detailFull   nodeDetail = iota // name, role and term
 	detailTerm                     // name and term
 	detailNumber                   // only a number
-	detailName                     // only the name, because its row says the rest
+	detailRow                      // in a row: the name, and the term or a sign
+	detailName                     // in a low row: the name, and perhaps a sign
 )
 
-// The smallest radii at which a node's role, and its term, can be read.
+// The smallest radii at which a node's role and its term can be read. Those for a term are in CSS pixels.
 const (
-	radiusForRole = 38
-	radiusForTerm = 20
+	radiusForRole      = 38
+	radiusForTerm      = 20
+	radiusForTermInRow = 21
 )
 
 func (l *Layout) nodeDetail() nodeDetail {
 	switch {
+	case l.HasRows() && l.Radius*l.Scale >= radiusForTermInRow:
+		return detailRow
 	case l.HasRows():
 		return detailName
-	case len(l.Nodes) >= stage.ManyNodes || l.Radius < radiusForTerm:
+	case len(l.Nodes) >= stage.ManyNodes || l.Radius*l.Scale < radiusForTerm:
 		return detailNumber
-	case len(l.Nodes) >= stage.SeveralNodes || l.Radius < radiusForRole:
+	case len(l.Nodes) >= stage.SeveralNodes || l.Radius < radiusForRole || l.isDistant:
 		return detailTerm
 	}
 	return detailFull
@@ -122,8 +126,9 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		}
 	}
 	conditions := conditionsOf(n, !m.Session.Playing && !b.Look.Stage.NoWrites)
-	if len(conditions) > 0 {
-		s.condition = conditions[0]
+	isTagged := slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.isJoint })
+	if i := slices.IndexFunc(conditions, func(c condition) bool { return c.sign != signJoint || !isTagged }); i >= 0 {
+		s.condition = conditions[i]
 	}
 	s.votes, s.needed = countVotes(n)
 	tag, _ := l.tagWords(n.ID)
@@ -163,7 +168,7 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.Add(ui.RootNodes, key, "svg:g", "class", s.class, "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
-			"data-drag", ui.When(s.detail != detailName, "node"), "data-point", s.Point, "data-testid", key)
+			"data-drag", ui.When(s.detail < detailRow, "node"), "data-point", s.Point, "data-testid", key)
 		if s.detail == detailNumber {
 			b.Text(key, key+".title", "svg:title", label)
 		}
@@ -178,7 +183,7 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),
 				"class", line.part+ui.When(line.part == "name" && s.named, " named"))
 		}
-		if s.detail == detailNumber && s.condition.sign != "" {
+		if s.detail >= detailNumber && s.condition.sign != "" {
 			b.Add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
 		}
 		drawVotes(b, key, s)
@@ -202,10 +207,14 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 			number.y, number.size = 4, 38
 		}
 		return []nodeLine{number}
+	case s.detail >= detailRow && s.condition.sign != "":
+		return []nodeLine{{"name", s.name, 2, 34}}
 	case s.detail == detailName:
 		return []nodeLine{{"name", s.name, 12, 36}}
+	case s.detail == detailRow:
+		lines = []nodeLine{{"name", s.name, -3, 31}, {"term", s.term, 20, 23}}
 	case s.detail == detailTerm && note == "":
-		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 19}}
+		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 20}}
 	case note == "":
 		lines = []nodeLine{{"name", s.name, -10, 25}, {"role", s.role, 9, 14}, {"term", s.term, 27, 15}}
 	case s.detail == detailTerm || isCandidate: // The dots or the fill still show the role.
@@ -228,9 +237,9 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 
 // largestSize returns the largest size of type at which a line stays inside the node.
 func (line nodeLine) largestSize() float64 {
-	const letterWidth, capitalHeight, innerRadius = 0.59, 0.6, stage.RadiusMax - 3
+	const capitalHeight, innerRadius = 0.6, stage.RadiusMax - 3
 	farthest := max(line.y, capitalHeight*line.size-line.y)
-	return 2 * math.Sqrt(innerRadius*innerRadius-farthest*farthest) / (letterWidth * float64(ui.ShownLength(line.text)))
+	return 2 * math.Sqrt(innerRadius*innerRadius-farthest*farthest) / stage.TextWidth(say.Shown(line.text), 1)
 }
 
 // accessibleName returns the visible text of a node in reading order, and then whatever the node has no room for.

@@ -19,6 +19,9 @@ const rowMargin = 14
 func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
 	node := l.NodePosition(to)
 	right := node.X - l.Radius - 7
+	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == to }); i >= 0 {
+		right = ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left - 2
+	}
 	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right-rowMargin/2 {
 		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
 		if l.IsUncovered(stage.BoxAround(at, p.Width, p.Height)) {
@@ -72,18 +75,23 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	}
 	for i := range flights {
 		fl := &flights[i]
-		fl.rank = rankOf(b, m, fl.message, true)
+		fl.rank = rankOf(b, m, fl, true)
 		counts[kindOf(fl)][fl.message.To]++
 	}
 	for i := range flights {
 		fl := &flights[i]
-		kind, to, briefs := kindOf(fl), fl.message.To, l.briefs(fl.message)
-		fl.pill = l.NewPill(briefs[len(briefs)-1], false)
-		size := fl.pill
-		if fl.rank == rankDot {
-			size.Width = l.Size.Width // so that it gets the place of a dot
+		kind, to := kindOf(fl), fl.message.To
+		var at stage.Pixel
+		var fits bool
+		for _, fl.pill = range l.pillsOf(m, fl.message, fl.rank != rankDot) {
+			size := fl.pill
+			if fl.rank == rankDot {
+				size.Width = l.Size.Width // so that it gets the place of a dot
+			}
+			if at, fits = l.RowPlace(to, size, placed[kind][to], counts[kind][to]); fits {
+				break
+			}
 		}
-		at, fits := l.RowPlace(to, size, placed[kind][to], counts[kind][to])
 		placed[kind][to]++
 		if !fits {
 			fl.rank = rankDot

@@ -13,11 +13,12 @@ import (
 
 // nodeTag is a few words at the foot of a node.
 type nodeTag struct {
-	node   core.NodeID
-	words  say.Text
-	at     stage.Pixel
-	size   float64
-	inBoth bool
+	node    core.NodeID
+	words   say.Text
+	at      stage.Pixel
+	size    float64
+	inBoth  bool
+	isJoint bool // it names the halves of a joint configuration
 }
 
 // jointMembership returns the configuration of the leader, or else of the node that has applied most, if it is joint.
@@ -53,12 +54,26 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	return words, inBoth
 }
 
-// placeTags finds room for the nodes' tags. Screen readers hear them in the nodes' names, also where there is no room.
-func (l *Layout) placeTags() {
-	size := max(13.5*l.nodeScale(), 11.5)
+// tagChoice says which tags are drawn. Screen readers hear all of them in the nodes' names.
+type tagChoice uint8
+
+const (
+	allTags tagChoice = iota
+	onlyInBoth
+	noTags
+)
+
+// placeTags finds room for the nodes' tags. In rows, they stand to the left of the bands, which must have their shapes.
+func (l *Layout) placeTags(choice tagChoice) {
+	l.tags, l.taken = nil, nil
+	size := 13 * l.wordScale()
 	for i, node := range l.Nodes {
-		t := nodeTag{node: core.NodeID(i + 1), size: size}
-		if t.words, t.inBoth = l.tagWords(t.node); t.words == "" {
+		t := nodeTag{node: core.NodeID(i + 1), size: size, isJoint: choice == allTags && len(l.joint.Outgoing) > 0}
+		t.words, t.inBoth = l.tagWords(t.node)
+		if choice == onlyInBoth {
+			t.words = ui.When(t.inBoth, say.Text("in both"))
+		}
+		if t.words == "" || choice == noTags {
 			continue
 		}
 		box := ui.TagBox(t.words, stage.Pixel{}, size)
@@ -68,7 +83,7 @@ func (l *Layout) placeTags() {
 			{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
 		}
 		if l.HasRows() {
-			places = places[1:2]
+			places = []stage.Pixel{{X: max(l.LeftOfBands(l.bands.shapes), box.Right*2) - box.Right, Y: node.Y}}
 		}
 		for _, t.at = range places {
 			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {
@@ -80,7 +95,12 @@ func (l *Layout) placeTags() {
 }
 
 func (l *Layout) hasRoomForTag(box stage.Box, own stage.Pixel) bool {
-	touches := func(node stage.Pixel) bool { return node != own && box.Distance(node) < l.Radius+2 }
+	touches := func(node stage.Pixel) bool {
+		if node == own {
+			return box.Distance(node) < l.Radius*0.6 // It would cover the node's words.
+		}
+		return box.Distance(node) < l.Radius+2
+	}
 	return box.Inside(l.Size) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
 }
 

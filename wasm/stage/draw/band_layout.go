@@ -1,0 +1,131 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
+)
+
+// bands are the bands on the stage. The slices have the same order.
+type bands struct {
+	values []view.Band
+	words  []bandWords
+	shapes []stage.Band
+}
+
+// shownBands returns the bands that a look asks for. The oldest term comes first, so that two bands don't swap their looks
+// whenever the other one grows.
+func shownBands(look *ui.Look, m *app.Model) []view.Band {
+	choice := look.Stage.Bands
+	if choice == ui.NoBands {
+		return nil
+	}
+	list := m.Session.History().Bands(choice == ui.BandsOfElection)
+	if choice == ui.BandsFaded {
+		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
+	}
+	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {
+		slices.Reverse(list)
+	}
+	return list
+}
+
+// captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.
+func (l *Layout) captionSizes() (title, detail, pitch float64) {
+	k := l.wordScale()
+	if l.HasRows() {
+		return 13.5 * k, 12.5 * k, 16 * k
+	}
+	return 15 * k, 13 * k, 17 * k
+}
+
+// placeBandsAndTags lays out both. Rows have little room for them, so there captions get shorter, and then tags give way.
+func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
+	busy := l.busyPlaces(m)
+	if !l.HasRows() {
+		l.placeTags(allTags)
+		l.placeBands(fullCaption, busy)
+		return
+	}
+	l.placeBands(narrowCaption, nil) // The tags need the shapes.
+	choices := []tagChoice{allTags, onlyInBoth, noTags}
+	if look.Stage.Messages != nil { // The mode's messages are its controls, and need the room more.
+		choices = choices[2:]
+	}
+	for _, tags := range choices {
+		for _, form := range []captionForm{narrowCaption, wrappedCaption} {
+			l.placeTags(tags)
+			if l.placeBands(form, busy) {
+				return
+			}
+		}
+	}
+	l.placeTags(choices[0])
+	l.placeBands(wrappedCaption, busy)
+}
+
+// placeBands shapes the bands, and reports whether all their captions have room. These keep clear of the tags and, if they can, of
+// the busy places.
+func (l *Layout) placeBands(form captionForm, busy []stage.Box) (haveRoom bool) {
+	l.bands.words, l.bands.shapes = nil, nil
+	for i := range l.bands.values {
+		b := &l.bands.values[i]
+		words := wordsOfBand(b, form)
+		l.bands.words = append(l.bands.words, words)
+		l.bands.shapes = append(l.bands.shapes, stage.Band{Members: b.Members, IsMajority: b.IsMajority(), Words: l.captionSize(words)})
+	}
+	l.PlaceBands(l.bands.shapes, stage.Obstacles{Fixed: l.taken, Busy: busy})
+	haveRoom = true
+	for _, s := range l.bands.shapes {
+		haveRoom = haveRoom && s.HasCaption
+		if s.HasCaption {
+			l.taken = append(l.taken, s.Caption)
+		}
+	}
+	return haveRoom
+}
+
+func (l *Layout) captionSize(words bandWords) stage.Size {
+	const regular = 0.94 // the width of type that is not bold
+	title, detail, pitch := l.captionSizes()
+	room := stage.Size{Height: 4}
+	for i, line := range words.lines {
+		if line == "" {
+			break
+		}
+		size := title
+		if i >= words.titleLines {
+			size = detail * regular
+		}
+		room = stage.Size{Width: max(room.Width, stage.TextWidth(say.Shown(line), size)+4), Height: room.Height + pitch}
+	}
+	return room
+}
+
+// busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions
+// that gave way would only jump about.
+func (l *Layout) busyPlaces(m *app.Model) (boxes []stage.Box) {
+	if len(l.bands.values) == 0 || isPlayingFast(m) || len(l.Nodes) >= stage.ManyNodes {
+		return nil
+	}
+	messages := m.Session.Frame.Messages
+	for i := range messages[:min(len(messages), 2*pillsMax)] {
+		v := &messages[i]
+		if !l.IsOnStage(v) || isHeartbeat(v) || l.IsCut(v.From, v.To) {
+			continue
+		}
+		from, to := l.NodePosition(v.From), l.NodePosition(v.To)
+		if l.HasRows() {
+			boxes = append(boxes, stage.Box{Top: to.Y - 8, Right: to.X, Bottom: to.Y + 8})
+			continue
+		}
+		for _, fraction := range []float64{0.38, 0.46, 0.54, 0.62} {
+			boxes = append(boxes, stage.BoxAround(from.Towards(to, fraction), 90, 50))
+		}
+	}
+	return boxes
+}

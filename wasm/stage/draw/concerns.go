@@ -1,0 +1,40 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+)
+
+// markAsides marks the messages that a lesson is not about at the moment. It is about those that its text names, that go to a node
+// that it names or come from the only one, and that follow from its card. The other messages of the same broadcast go with them,
+// unless their receiver is down.
+func markAsides(b *Canvas, m *app.Model, flights []flight) {
+	if !b.Look.Stage.FollowsText || m.Lessons.Playback().Active() {
+		for i := range flights {
+			flights[i].isAside = m.Lessons.Playback().Unimportant(flights[i].message.ID)
+		}
+		return
+	}
+	marks, card := b.Look.Marks, m.Cards.Shown()
+	isConcerned := func(v *view.Message) bool {
+		isAnswer := card != nil && v.From == card.Node && (card.Peer == 0 || v.To == card.Peer)
+		namesNode := marks.HasNode(v.To) || marks.HasNode(v.From) && len(marks.Nodes) == 1
+		return marks.HasMessage(v) || isAnswer || namesNode
+	}
+	var concerned []*view.Message
+	for _, fl := range flights {
+		if m.Session.Frame.Nodes[fl.message.To-1].Up && isConcerned(fl.message) {
+			concerned = append(concerned, fl.message)
+		}
+	}
+	for i := range flights {
+		v := flights[i].message
+		isAlike := func(other *view.Message) bool {
+			return other.Type == v.Type && other.Term == v.Term && (other.From == v.From || v.Response && other.To == v.To)
+		}
+		arrives := m.Session.Frame.Nodes[v.To-1].Up
+		flights[i].isAside = !marks.HasMessage(v) && !(arrives && slices.ContainsFunc(concerned, isAlike))
+	}
+}

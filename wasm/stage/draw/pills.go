@@ -1,0 +1,178 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/table"
+	"glassraft/wasm/ui"
+)
+
+// Pill is the shape of a message that shows its words. Below them, it may carry the box or the slab that will land in a log.
+type Pill struct {
+	Words                 string
+	Width, Height, Corner float64
+	typeSize              float64
+
+	cargo cargo
+	entry ui.Entry // of a slab, it has the last term and what the snapshot holds
+}
+
+// cargo is what a pill carries.
+type cargo uint8
+
+const (
+	noCargo cargo = iota
+	cargoEntry
+	cargoSlab
+)
+
+// These are the sizes of a pill with cargo.
+const (
+	cargoHead, cargoInset = 22, 3
+	cargoTypeSize         = 13
+	cargoWordsMax         = 12 // the letters of a write
+	slabTermWidth         = 56
+	slabValuesWidth       = 90
+)
+
+// NewPill returns the pill for some words. That of a snapshot is a slab, as in the logs.
+func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
+	k := l.wordScale()
+	p := Pill{Words: words, Height: 26 * k, Corner: 13 * k, typeSize: 13.5 * k}
+	if isSnapshot {
+		p.Height, p.Corner, p.typeSize = 34*k, 6*k, 15*k
+	}
+	p.Width = stage.TextWidth(say.Shown(words), p.typeSize) + p.Height*0.75
+	return p
+}
+
+// pillWithCargo returns the pill that carries a message's first entry or its snapshot, or false if it has neither. A small
+// picture has no room for entries.
+func (l *Layout) pillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
+	p := Pill{Corner: 10, typeSize: cargoTypeSize}
+	var inner stage.Size
+	switch first, hasEntry := v.FirstEntry(); {
+	case !l.showsLogs, l.Scale < distantScale && !v.Snapshot:
+		return p, false
+	case v.Snapshot:
+		p.Words, p.cargo = say.Fill("up to index {index}", v.Index), cargoSlab
+		p.entry = ui.Entry{Term: v.SnapshotTerm(), Lines: [2]say.Text{valuesInSnapshot(m, v)}}
+		words := max(stage.TextWidth(say.Shown(say.Text("snapshot")), cargoTypeSize), stage.TextWidth(p.entry.Lines[0], ui.EntrySize))
+		inner = stage.Size{Width: words + slabTermWidth + 24, Height: 42}
+	case hasEntry:
+		p.Words, p.cargo = andMore(say.Fill("index {index}", first.ID.Index), v), cargoEntry
+		write := ui.Clip(say.Shown(first.Words()), cargoWordsMax)
+		p.entry = ui.Entry{Term: first.ID.Term, Lines: [2]say.Text{write}, Class: "carried"}
+		inner = stage.Size{Width: max(stage.TextWidth(write, ui.EntrySize)+12, 62), Height: 31}
+		if write != "" {
+			inner.Height = 42
+		}
+	default:
+		return p, false
+	}
+	p.Width = max(inner.Width, stage.TextWidth(say.Shown(p.Words), cargoTypeSize)+6) + 2*cargoInset
+	p.Height = cargoHead + inner.Height + cargoInset
+	return p, true
+}
+
+// valuesInSnapshot returns what a message's snapshot holds, if it is the one on the sender's disk.
+func valuesInSnapshot(m *app.Model, v *view.Message) string {
+	sender := &m.Session.Frame.Nodes[v.From-1]
+	if sender.Log.Snapshot.ID.Index != v.Index {
+		return ""
+	}
+	values, _ := m.Table.SnapshotContents(sender)
+	return table.Fit(table.JoinValues(values), slabValuesWidth, ui.EntrySize)
+}
+
+// andMore adds to the words for a message's first entry how many others follow.
+func andMore(words say.Text, v *view.Message) say.Text {
+	if v.Entries <= 1 {
+		return words
+	}
+	return say.Shown(words) + " +" + strconv.Itoa(v.Entries-1)
+}
+
+// Labels returns the words for a message's pill, the longest first. Unlike in Message.Brief, every index is called one, so that nobody
+// takes it for a term. A picture without logs has no indexes.
+func (l *Layout) Labels(v *view.Message) []say.Text {
+	first, hasEntry := v.FirstEntry()
+	switch {
+	case hasEntry && first.Kind == view.KindNoOp:
+		return []say.Text{andMore(say.Fill("index {index}", first.ID.Index), v)}
+	case hasEntry:
+		return []say.Text{andMore(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)}
+	case v.Type == "MsgApp":
+		return []say.Text{say.Fill("commit index {index}", v.Commit), say.Text("commit")}
+	case v.Type == "MsgReadIndexResp":
+		return []say.Text{say.Fill("read index {index}", v.Index), say.Text("read index")}
+	case v.ShortBrief() == v.Brief && (v.Type != "MsgAppResp" || v.Reject || v.Index == 0):
+		return []say.Text{v.Brief}
+	case l.showsLogs:
+		return []say.Text{say.Fill("have index {index}", v.Index), say.Text("got it")}
+	}
+	return []say.Text{"got it"} // Translators: A message in flight, in at most 12 letters.
+}
+
+// pillsOf returns the shapes that a message may take, the largest first.
+func (l *Layout) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {
+	if withCargo {
+		if p, hasCargo := l.pillWithCargo(m, v); hasCargo {
+			pills = append(pills, p)
+		}
+	}
+	for _, words := range l.Labels(v) {
+		pills = append(pills, l.NewPill(words, v.Snapshot))
+	}
+	return pills
+}
+
+// HasRoom reports whether a pill at a position is on the stage and covers nothing that stands still.
+func (l *Layout) HasRoom(p Pill, at stage.Pixel) bool {
+	inner := stage.BoxAround(at, p.Width-2*p.Corner, p.Height-2*p.Corner)
+	for _, node := range l.Nodes {
+		if inner.Distance(node) < l.Radius*1.06+p.Corner+2 {
+			return false
+		}
+	}
+	box := stage.BoxAround(at, p.Width, p.Height)
+	return box.Inside(l.Size) && !slices.ContainsFunc(l.taken, box.Overlaps)
+}
+
+// drawPill draws a pill around the origin.
+func drawPill(b *Canvas, key string, p Pill) {
+	box := stage.BoxAround(stage.Pixel{}, p.Width, p.Height)
+	b.RoundedBox(key, key+".pill", "outer pill", box, p.Corner)
+	if p.cargo == noCargo {
+		b.Text(key, key+".label", "svg:text", p.Words, "y", ui.Coord(p.typeSize/3), "font-size", ui.Coord(p.typeSize), "class", "label")
+		return
+	}
+	b.Text(key, key+".label", "svg:text", ui.Spaced(p.Words), "y", ui.Coord(box.Top+cargoHead-6), "font-size", ui.Coord(p.typeSize), "class", "label")
+	inner := stage.Box{Left: box.Left + cargoInset, Top: box.Top + cargoHead, Right: box.Right - cargoInset, Bottom: box.Bottom - cargoInset}
+	hold := b.Add(key, key+".cargo", "svg:g", "class", "cargo")
+	if p.cargo == cargoSlab {
+		b.Slab(hold, key+".slab", inner, p.entry.Lines[0], p.entry.Term, slabTermWidth)
+		return
+	}
+	b.EntryBox(hold, key+".entry", inner, p.entry)
+}
+
+// shownWords returns all the text on a pill, in the reader's language and in reading order.
+func (p Pill) shownWords() string {
+	words := []string{say.Shown(p.Words)}
+	term := ui.Spaced("term") + strconv.FormatUint(uint64(p.entry.Term), 10)
+	switch p.cargo {
+	case cargoEntry:
+		words = append(words, term, p.entry.Lines[0])
+	case cargoSlab:
+		words = append(words, p.entry.Lines[0], say.Shown(say.Text("snapshot")), term)
+	case noCargo:
+	}
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), " ")
+}
