@@ -85,7 +85,7 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 		}
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
-		namesReceiver := len(f.Nodes) > 3 && !p.isFaded                                            // Arrows cross, so they don't tell it.
+		namesReceiver := len(f.Nodes) > 3 && !p.isFaded                                          // Arrows cross, so they don't tell it.
 		addsReceiver := namesReceiver && !strings.HasSuffix(say.Shown(label), " "+v.To.String()) // "for S1" names it already.
 		isPill := mayBePill && (addsReceiver && fits(say.Shown(label)+" →"+v.To.String(), 5) || fits(label, 7))
 		if !isPill {
