@@ -31,12 +31,16 @@ type arrangement struct {
 	rows  Rows  // zero unless the ring is unrolled
 }
 
+// ReadableScale returns the scale from which the back row can read a projected picture: its lines are then about 2.2% of the
+// window's height.
+func ReadableScale(size Size) float64 { return max(size.Height/725, 1.01) }
+
 // arrange puts the table beside the ring or below it, whichever allows the larger scale. The size is in CSS pixels.
 func (c Contents) arrange(size Size, seats int) arrangement {
 	margin := min(max((min(size.Width, size.Height)-380)/10, 2), 16)
 	largest, smallest := ScaleMax, ScaleMin
 	if c.Projected {
-		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, 1), ScaleMin)
+		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, ReadableScale(size)), ScaleMin)
 	}
 	fit := func(width, height float64) float64 {
 		return min(largest, (size.Width-2*margin)/width, (size.Height-2*margin)/height)

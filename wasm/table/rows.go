@@ -1,6 +1,9 @@
 package table
 
-import "glassraft/wasm/stage"
+import (
+	"glassraft/core"
+	"glassraft/wasm/stage"
+)
 
 // This file fits the table into a picture that has no room for the ring. The nodes then take the place of the rows' names.
 
@@ -16,19 +19,27 @@ const (
 	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
 	openStateFrom   = 560 // the width from which free play has room for the state machines
 	readableHeight  = 15  // of an entry that has room for its term
-	rowsColumnsWant = 4   // A larger scale must leave room for this many columns.
+	rowsColumnsWant = 4   // The wanted scale must leave room for this many columns.
 )
 
 // unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
 func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	l.NameWidth, l.Legend, l.NoteLine, l.Slider = 0, false, false, true
 	l.stack(l.leastGap())
-	largest := 1.0
+	wanted, largest := 1.0, 1.0
 	if afar {
-		largest = rowsScaleAfar
+		wanted, largest = stage.ReadableScale(size), rowsScaleAfar
 	}
-	wanted := captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(rowsColumnsWant) + 2*rowsMargin
-	scale := max(min(largest, size.Width/wanted, size.Height/(l.Height+2*rowsMargin)), rowsScale)
+	scaleFor := func(columns core.Index) float64 {
+		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.Rim + 2*rowsMargin)
+	}
+	// Columns scroll away only as far as it takes to reach the wanted scale.
+	scale := max(scaleFor(columnsMax), min(wanted, scaleFor(rowsColumnsWant)))
+	if afar && size.Height/(l.Height+2*rowsMargin) < wanted {
+		l.tighten()
+		l.stack(l.leastGap())
+	}
+	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), rowsScale)
 	scale = l.fitHeight(size.Height, scale)
 	left := l.fitWidth(size.Width/scale - 2*rowsMargin)
 

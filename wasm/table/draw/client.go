@@ -87,7 +87,8 @@ func (c *canvas) drawReply(row string, column table.Placed, r table.Reply, middl
 func (c *canvas) drawOutcome(parent string, r table.Reply, words string, at stage.Pixel, class string) {
 	if !r.Trouble {
 		class += ui.Either(r.Outcome == core.Answered, " strong", " soft")
-		c.Label(parent, parent+".word", words, baseline(at.X, at.Y, smallSize), smallSize, class)
+		c.Label(parent, parent+".word", "", baseline(at.X, at.Y, smallSize), smallSize, class)
+		c.LastElement().Text = words // An answer is the user's own text, which must not be translated.
 		return
 	}
 	if class == "start" {

@@ -147,11 +147,14 @@ func (r *row) drawHead(c *canvas) {
 		return
 	}
 	middle, size := c.RowHeight()/2, min(17, c.RowHeight()*0.6)
+	class := "start name" + ui.When(r.named, " named")
 	if role != "" && c.RowHeight() >= twoLinesHeight {
 		c.Label(head, r.key+".role", role, baseline(0, middle+10, smallSize), smallSize, "start role")
 		middle -= 7
+	} else if role == core.Leader.String() {
+		class += " coloured"
 	}
-	c.Label(head, r.key+".name", n.Name, baseline(0, middle, size), size, "start name"+ui.When(r.named, " named"))
+	c.Label(head, r.key+".name", n.Name, baseline(0, middle, size), size, class)
 	if wall != "" {
 		y, end := (c.RowHeight()-c.Pitch)/2, ui.Coord(c.Width)
 		if c.TraceLine || c.LidRoom {
