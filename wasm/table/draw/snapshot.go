@@ -43,21 +43,33 @@ func (r *row) drawSlab(c *canvas) {
 	box.Left = c.window.Columns[0].Left
 	c.cell(r.key, key, "cell", r.describeSnapshot(), "aria-colspan", strconv.Itoa(r.compacted), "data-testid", key)
 	// Each snapshot gets a slab of its own, which arrives with an animation.
-	slab, room := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left-lastWidth-textInset
-	if c.EntryHeight >= twoLinesHeight && last.Last == end.Index && room >= stage.TextWidth(say.Shown(say.Text("snapshot")), smallSize) {
-		c.Slab(key, slab, box, table.Fit(r.snapshot, room, ui.EntrySize), end.Term, lastWidth)
+	slab, width := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left
+	showsEnd := c.EntryHeight >= twoLinesHeight && last.Last == end.Index
+	title, contentsWidth := say.Text("snapshot"), stage.TextWidth(r.snapshot, ui.EntrySize)
+	room := width - lastWidth - textInset
+	fitsOnlyAlone := contentsWidth > room && contentsWidth <= width-2*table.EntryInset
+	if showsEnd && !fitsOnlyAlone && room >= stage.TextWidth(say.Shown(title), smallSize) {
+		c.Slab(key, slab, box, ui.When(contentsWidth <= room, r.snapshot), end.Term, lastWidth)
 		return
 	}
 	c.Add(key, slab, "svg:g", "class", "slab")
 	c.RoundedBox(slab, slab+".box", "", box, min(7, c.EntryHeight/4))
+	if c.Lines == 0 {
+		return
+	}
+	second := ui.When(showsEnd, ui.TermText(end.Term))
+	if r.snapshot != "" && fitsOnlyAlone {
+		if both := ui.Commas(title, second); stage.TextWidth(say.Shown(both), smallSize) <= width {
+			title = both
+		}
+		second = r.snapshot
+	}
 	at := middleOf(box)
-	if c.EntryHeight >= twoLinesHeight && last.Last == end.Index {
-		c.Label(slab, slab+".term", ui.TermText(end.Term), baseline(at.X, at.Y+8, smallSize), smallSize, "")
+	if second != "" {
+		c.Label(slab, slab+".second", second, baseline(at.X, at.Y+8, smallSize), smallSize, "")
 		at.Y -= 8
 	}
-	if c.Lines > 0 {
-		c.Label(slab, slab+".title", "snapshot", baseline(at.X, at.Y, smallSize), smallSize, "")
-	}
+	c.Label(slab, slab+".title", title, baseline(at.X, at.Y, smallSize), smallSize, "")
 }
 
 // describeSnapshot describes a node's snapshot, and what it holds.

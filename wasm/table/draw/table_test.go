@@ -91,6 +91,7 @@ func TestWhatTheTableSays(t *testing.T) {
 		"no wall inside a group":              {3, split, "log.3.wall", "-"},
 		"a lid":                               {3, "snapshot 2\npropose 1 set x 2\nstabilize\n", "log.2.lid", "snapshot x=1"},
 		"a slab":                              {3, "snapshot 2\ncompact 2 2\npropose 1 set x 2\nstabilize\n", "log.2.snapshot", "x=1 snapshot term 1"},
+		"a slab with many values":             {3, "propose 1 set y 2\npropose 1 set z 3\nstabilize\nsnapshot 2\ncompact 2 2\n", "log.2.snapshot", "x=1, y=2, z=3 snapshot, term 1"},
 		"a log that is out of sight":          {3, long, "log.3.rest", "← ends at index 2"},
 
 		"a reply":                                {3, "", "log.client.2", "ok"},
