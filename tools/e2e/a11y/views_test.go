@@ -126,7 +126,7 @@ var views = []view{
 	{"busy cluster", "", "message", `await busy();`},
 	{"node", "", "crash", `await busy(); await click("node.2");`},
 	{"message", "", "drop", `await busy(); await key("m");`},
-	{"entry", "", "inspector-title", `await busy(); await click("log.index.1"); await panel("inspector");`},
+	{"entry", "", "inspector-title", `await busy(); await click(document.querySelector(".log .index").dataset.testid); await panel("inspector");`},
 	{"faults", "", "resume", `await busy(); glassraft.do("crash 2"); glassraft.do("partition 1,3 | 4,5"); glassraft.do("clock 3 50%"); glassraft.do("pause 5"); await click("node.5");`},
 	{"a rule that is off", "", "cluster-rules", `await busy(); glassraft.do("crash 2"); glassraft.do("restart 2 without=one-vote"); await click("node.2");`},
 	{"joint configuration", "", "inspector-title", `await busy(); glassraft.do("add-nodes 1"); const l = glassraft.frame().nodes.find((n) => n.role === "leader").id; glassraft.do("propose-conf-change " + l + " v6 r" + (l % 5 + 1) + " transition=explicit"); glassraft.do("run for 200ms"); await click("node." + l); await until(() => glassraft.frame().nodes.some((n) => n.membership.outgoing), "a joint configuration"); await panel("inspector");`},

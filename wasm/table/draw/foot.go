@@ -42,7 +42,7 @@ func (c *canvas) drawSlider() {
 
 // drawLegend explains the looks of the entries. Screen readers get those from each entry's name.
 func (c *canvas) drawLegend(unsaved bool) {
-	const key, sampleWidth, gap = "log.legend", 18, 14
+	const key, sampleWidth, gap = "log.legend", 18, 20
 	if !c.Legend {
 		return
 	}
