@@ -115,7 +115,8 @@ func (l *Layout) busyPlaces(m *app.Model) (boxes []stage.Box) {
 	messages := m.Session.Frame.Messages
 	for i := range messages[:min(len(messages), 2*pillsMax)] {
 		v := &messages[i]
-		if !l.IsOnStage(v) || isHeartbeat(v) || l.IsCut(v.From, v.To) {
+		isDot := isHeartbeat(v) || l.IsOnStage(v) && l.IsCut(v.From, v.To)
+		if !l.IsOnStage(v) || isDot && !l.HasRows() { // In rows, dots stand still, so a caption would hide them.
 			continue
 		}
 		from, to := l.NodePosition(v.From), l.NodePosition(v.To)
