@@ -116,7 +116,7 @@ type Card struct {
 
 const cardNone = "none"
 
-var cardKinds = []string{"term", "vote", "pre-vote", "election", "append", "commit", "read", "snapshot", "quorum", "request", "take-over"}
+var cardKinds = []string{"term", "vote", "pre-vote", "election", "append", "commit", "apply", "read", "snapshot", "quorum", "request", "take-over"}
 
 func (a Card) String() string {
 	if a.Node == 0 {

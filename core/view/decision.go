@@ -21,7 +21,7 @@ type Decision struct {
 	Message *Message    // the message that the node decided about; nil for a count, a client's request, and a snapshot that it sends
 	Peer    core.NodeID // the sender of Message, or the receiver of the snapshot
 	Term    core.Term   // the term of a vote or an election
-	Index   core.Index  // the index to commit, or the last one of a snapshot
+	Index   core.Index  // the index to commit or to skip, or the last one of a snapshot
 
 	Appended, Deleted int        // the numbers of entries that an append request added and removed
 	Committed         core.Index // the commit index that a follower has learned from Message; 0 if it has learned none
@@ -51,6 +51,7 @@ const (
 	DecideProposal                                // whether to take a client's request; only if the node doesn't
 	DecideChange                                  // whether to start a membership change; only if the leader doesn't, or ignores a rule to do so
 	DecideTakeOver                                // whether to campaign on a leader's order; only if the node doesn't
+	DecideApply                                   // whether the state machine carries out a request; only if its session makes it skip that
 )
 
 // Verdict is the result of a Check or a Decision.
@@ -74,6 +75,7 @@ type Check struct {
 	Left, Right core.LogID
 	Holder      core.NodeID // the node that has the vote or the lease, or that the CheckKind names
 	Tally       *Tally      // nil unless the check counts
+	Repeat      *Repeat     // nil unless the check is CheckNewRequest
 }
 
 // CheckKind says what a Check compares or counts.
@@ -116,6 +118,7 @@ const (
 	CheckFollower                           // the node is a follower
 	CheckVoter                              // the node is a voter in its own configuration
 	CheckNoSnapshot                         // the node has no snapshot that still has to reach its disk
+	CheckNewRequest                         // the request in the entry Left is newer than its client's session; see Check.Repeat
 )
 
 // Tally counts the voters of one list. A joint configuration has two lists, and so two checks.
@@ -125,6 +128,12 @@ type Tally struct {
 	Needed           int
 	Lowered          bool // Needed is less than a majority, because that rule is off
 	Joint, Outgoing  bool // there are two lists, and this is the old one
+}
+
+// Repeat has the sequence numbers by which a session recognises a request.
+type Repeat struct {
+	Client             string
+	InEntry, InSession uint64
 }
 
 // Decider returns the check that decided. That is the first of these that applies:
@@ -169,7 +178,7 @@ func decide(s *step) (d *Decision, expected Verdict) {
 // decisionFuncs has a function for each kind of decision, the most important first. It gets the message that has arrived from another
 // node, or nil. It returns the decision and the outcome that its checks lead to, or nil if the event brought no such decision.
 var decisionFuncs = [...]func(nodeStep, *Message) (*Decision, Verdict){
-	decideRequest, decideTakeOver, decideNewTerm, decideProposal,
+	decideRequest, decideTakeOver, decideNewTerm, decideProposal, decideApply,
 	decideElection, decideCommit, decideRead, decideSendSnapshot, decideQuorum,
 }
 

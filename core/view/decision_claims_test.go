@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/view"
+	"glassraft/fsm"
 )
 
 // outcome is what an event did to the node that decided. None of it comes from the decision.
@@ -89,6 +90,28 @@ func (o outcome) drops() bool {
 	return o.effects.First(core.KindRequestDropped) != nil && o.keepsEverything()
 }
 
+// skips reports whether the event applied an entry to no effect: a real state machine that repeats the event's entries doesn't run it.
+func (o outcome) skips(index core.Index) (skipped bool) {
+	var sessions fsm.Sessions
+	for _, s := range o.was.Sessions {
+		sessions.Once(fsm.Request{Client: s.Client, Sequence: s.Sequence}, func(string) fsm.Response { return fsm.Response{} })
+	}
+	for _, fx := range o.effects {
+		applied, is := fx.(core.Applied)
+		if !is {
+			continue
+		}
+		request, err := fsm.ParseRequest(applied.Entry.GetData())
+		runs := err != nil
+		sessions.Once(request, func(string) fsm.Response {
+			runs = true
+			return fsm.Response{}
+		})
+		skipped = skipped || !runs && applied.Entry.GetIndex() == uint64(index)
+	}
+	return skipped && o.was.Applied < index && index <= o.now.Applied
+}
+
 // claims has what each title claims, after the node's name. a and b are the numbers in it.
 var claims = map[string]func(o outcome, a, b int) bool{
 	`ignores S#’s message`: func(o outcome, _, _ int) bool { return o.keepsEverything() && len(o.responses) == 0 },
@@ -151,6 +174,7 @@ var claims = map[string]func(o outcome, a, b int) bool{
 	`starts the membership change`: func(o outcome, _, _ int) bool {
 		return o.changesLog(0, 1) && o.newestKind() == view.KindConfiguration
 	},
+	`skips the entries at index #`:   func(o outcome, a, _ int) bool { return o.skips(core.Index(a)) },
 	`ignores the order to take over`: func(o outcome, _, _ int) bool { return o.now.Term == o.message.Term && len(o.responses) == 0 },
 }
 

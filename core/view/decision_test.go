@@ -111,7 +111,7 @@ func TestSlowDecisionsAreTheLibrarys(t *testing.T) {
 	}
 	// A follower that is not behind needs no decision. The others are too rare for random runs, so wasm/card has scripts for them.
 	unseen := []view.CheckKind{view.CheckBehind, view.CheckVoter, view.CheckNoSnapshot}
-	for kind := view.CheckLease; kind <= view.CheckNoSnapshot; kind++ {
+	for kind := view.CheckLease; kind <= view.CheckNewRequest; kind++ {
 		if !slices.Contains(unseen, kind) {
 			assert.Positive(t, seen[fmt.Sprint("check ", kind)], "check %d", kind)
 		}

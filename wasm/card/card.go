@@ -173,6 +173,9 @@ var sourceRules = map[view.CheckKind]string{
 	view.CheckOwnTerm:  "commit",
 }
 
+// isByLibrary reports whether there is a card, and etcd/raft made its decision. The library knows nothing of sessions.
+func (m *Model) isByLibrary() bool { return m.Shown() != nil && m.shown.Kind != view.DecideApply }
+
 func (m *Model) openSource() error {
 	if err := m.showSource(sourceRules[m.shown.Decider().Kind]); err != nil {
 		return err
@@ -194,7 +197,7 @@ func (m *Model) Actions(hasSource func() bool) []action.Action {
 		},
 		{
 			ID: action.CardSource, Help: "See the line of etcd/raft that decided",
-			Enabled: func() bool { return m.Shown() != nil && hasSource() },
+			Enabled: func() bool { return m.isByLibrary() && hasSource() },
 			Do:      action.NoArg(m.openSource),
 		},
 	}

@@ -54,7 +54,7 @@ func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 		} else {
 			add(d.Node, c.Right, "")
 		}
-	case view.CheckTermCommit:
+	case view.CheckTermCommit, view.CheckNewRequest:
 		add(d.Node, c.Left, "")
 	case view.CheckCopies, view.CheckOwnTerm:
 		holders := countedNodes(d)

@@ -19,6 +19,7 @@ var topics = map[view.DecisionKind]string{
 	view.DecidePreElection:     "election",
 	view.DecideAppend:          "append",
 	view.DecideCommit:          "commit",
+	view.DecideApply:           "apply",
 	view.DecideRead:            "read",
 	view.DecideSendSnapshot:    "snapshot",
 	view.DecideInstallSnapshot: "snapshot",

@@ -84,7 +84,7 @@ func mayDecide(h *history.History, id history.EventID, scope Scope) bool {
 	case mark.Kind == core.KindTick:
 		return mark.Role == core.Leader && wants(view.DecideQuorum)
 	case mark.Kind != core.KindDeliver:
-		return mark.Role != core.Follower
+		return mark.Role != core.Follower || scope.Topic == topics[view.DecideApply]
 	case mark.MsgType == raftpb.MsgHeartbeat:
 		return scope.Topic == topics[view.DecideHeartbeat] || mark.Milestones.Has(history.CommitAdvanced)
 	case mark.MsgType == raftpb.MsgHeartbeatResp:

@@ -177,3 +177,13 @@ func TestEveryCardOfTheCourseCanBeReached(t *testing.T) {
 		}
 	}
 }
+
+func TestASkippedEntryHasACard(t *testing.T) {
+	t.Parallel()
+	const twice = "heal\ncampaign 1\nstabilize\npropose 1 @anna/2 set y 1\nstabilize\npropose 1 @anna/1 set y 2\nstabilize\nsay It is skipped.\n"
+	for _, node := range []string{"1", "2"} {
+		m := secondStep(t, twice+"card "+node+" apply\n")
+		require.Equal(t, "S"+node+" skips the entry at index 5\n-> no: entry | session | A new request? | anna #1 | < | anna #2", cardText(m))
+		require.NotContains(t, pagetest.Enabled(m), action.CardSource)
+	}
+}

@@ -41,6 +41,8 @@ func DeedOf(d *view.Decision) Deed {
 		return appendDeed(d)
 	case view.DecideCommit:
 		return commitDeed(d.Outcome, d.Index)
+	case view.DecideApply:
+		return NewDeed("{nodes} skips the entry at index {index}", "{nodes} skip the entry at index {index}", d.Index)
 	case view.DecideRead, view.DecideProposal, view.DecideChange:
 		return requestDeed(d)
 	case view.DecideSendSnapshot, view.DecideInstallSnapshot:

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"cmp"
+	"strconv"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -50,6 +51,8 @@ func describe(d *view.Decision, c view.Check) row {
 		r = describeMessageCheck(d, c)
 	case view.CheckOwnTerm, view.CheckTermCommit, view.CheckApplied, view.CheckChangeApplied, view.CheckBehind, view.CheckKept:
 		r = describeLogCheck(d, c)
+	case view.CheckNewRequest:
+		r = describeRepeat(c.Repeat)
 	default:
 		r = describeStatement(d, c)
 	}
@@ -143,6 +146,20 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 		indexes.question, indexes.note = "Next entry kept?", say.Fill("{node}’s log starts at {index}", d.Node, r.Index)
 	}
 	return indexes
+}
+
+// describeRepeat compares the request in an entry with the last one of its session.
+func describeRepeat(r *view.Repeat) row {
+	request := func(sequence uint64) value {
+		return value{text: r.Client + " #" + strconv.FormatUint(sequence, 10), class: "index"}
+	}
+	return row{
+		question: "A new request?",
+		heads:    [2]say.Text{"entry", "session"},
+		left:     request(r.InEntry),
+		sign:     order(r.InEntry, r.InSession),
+		right:    request(r.InSession),
+	}
 }
 
 // tallyQuestions has the question of each count: for a single list of voters, and for the new and the old one of two.
