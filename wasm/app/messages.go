@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/course"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 )
 
 // Msg is something that happened on the page. All implementations are in this file, and each needs a case in route.
@@ -88,6 +89,8 @@ type (
 		At     stage.Point
 		Factor float64
 	}
+	// PointAtStop names the items of the story whose stop is under the pointer; the zero value if none is.
+	PointAtStop timeline.Items
 	// PointAt names the node or message that has the pointer or the focus in a challenge, as in data-point; "" if none has.
 	PointAt struct {
 		Name   string
@@ -231,10 +234,11 @@ func (Grading) kind() msgKind         { return browserInput }
 func (Unpacking) kind() msgKind       { return browserInput }
 func (ReadingLogs) kind() msgKind     { return browserInput }
 
-func (Animate) kind() msgKind    { return background }
-func (SaveNow) kind() msgKind    { return background }
-func (RunStored) kind() msgKind  { return background }
-func (RunsListed) kind() msgKind { return background }
+func (Animate) kind() msgKind     { return background }
+func (PointAtStop) kind() msgKind { return background }
+func (SaveNow) kind() msgKind     { return background }
+func (RunStored) kind() msgKind   { return background }
+func (RunsListed) kind() msgKind  { return background }
 
 func (msg DrawLine) kind() msgKind {
 	if msg.Done {

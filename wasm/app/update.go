@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/course"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 )
 
 // Update applies a message to the model, completely or not at all. It returns the error of a refused action, and the
@@ -151,6 +152,8 @@ func (m *Model) route(msg Msg) error {
 		m.Stage.ZoomAt(msg.At, msg.Factor)
 	case PanStage:
 		m.Stage.Pan(msg.By)
+	case PointAtStop:
+		m.Timeline.Pointed = timeline.Items(msg)
 	case PointAt:
 		m.Challenges.Point(msg.Name, msg.Hovers)
 	case DrawLine:

@@ -22,9 +22,10 @@
 //	data-change    of a select: choosing an option runs this action, with the option as its argument
 //	data-input     of a control: the field of the model or the dialog that it fills in (app.Input)
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
-//	data-snap      of a number on the strip: the event that a press on it goes to (app.Scrub)
+//	data-snap      of a stop on the strip: the event that a press on it goes to (app.Scrub)
 //	data-drag      "node": the element can be dragged; data-arg is the node. "logs": it is the table's slider
 //	data-slide     of a slider in a picture: its keys run this action, with a number of steps as the argument
+//	data-items     the items of the story that are highlighted while the element has the pointer (app.PointAtStop)
 //	data-point     in a challenge: the node or message that is highlighted, with its row, while the element has the pointer or the focus (app.PointAt)
 //
 //	data-root      of a region of index.html: its key; see the Root constants of package ui

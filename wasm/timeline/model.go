@@ -15,7 +15,8 @@ import (
 // Model is the timeline of the session.
 type Model struct {
 	View
-	LanesOpen bool // the user has opened the lanes below the strip
+	LanesOpen bool  // the user has opened the lanes below the strip
+	Pointed   Items // the stops under the pointer, in the story or on the strip
 
 	session *session.Model
 	dialogs *dialog.Model

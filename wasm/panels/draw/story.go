@@ -11,8 +11,10 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/card"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 	"glassraft/wasm/ui"
 )
 
@@ -31,10 +33,10 @@ const (
 	itemLater
 )
 
-var StoryPlaceClasses = [...]string{itemPast: "", itemNow: " now", itemLater: " later"}
+var storyPlaceClasses = [...]string{itemPast: "", itemNow: " now", itemLater: " later"}
 
-// StoryPlaceOf returns the place of an item. current is the event of the latest item that has happened, or 0.
-func StoryPlaceOf(item *story.Item, current int) storyPlace {
+// storyPlaceOf returns the place of an item. current is the event of the latest item that has happened, or 0.
+func storyPlaceOf(item *story.Item, current int) storyPlace {
 	switch {
 	case item.Event > current:
 		return itemLater
@@ -52,6 +54,12 @@ func StoryPosition(m *app.Model) (happened, current int) {
 		current = s.Item(happened - 1).Event
 	}
 	return happened, current
+}
+
+// StoryTermClass returns the class that gives the stop of an item its colour.
+func StoryTermClass(m *app.Model, item *story.Item) string {
+	h := m.Session.History()
+	return ui.TermClass(card.TermOf(*item, h.Mark(h.Line()[item.Event-1])))
 }
 
 // Story draws the story of the branch as a list. A click on an item goes to its event, and so do Up and Down.
@@ -81,7 +89,7 @@ func Story(b *ui.Builder, m *app.Model) {
 	for i := from; i < to; i++ {
 		row := newStoryRow(m, s, i, current)
 		event := row.item.Event
-		row.selected = row.number == happened
+		row.selected, row.pointed = row.number == happened, m.Timeline.Pointed.Has(row.number)
 		if row.number == max(happened, 1) {
 			row.frame = m.Panels.Sizes[ui.RootStory]
 		}
@@ -89,7 +97,8 @@ func Story(b *ui.Builder, m *app.Model) {
 		b.AddGroup(key, row, func() {
 			b.Add(ui.RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
 				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(event, row.frame)),
-				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(event), "data-testid", "story-item")
+				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(event), "data-testid", "story-item",
+				"data-items", timeline.Items{First: row.number, Last: row.number}.String())
 			row.drawCells(b, key)
 		})
 	}
@@ -126,32 +135,34 @@ type storyRow struct {
 	item     story.Item
 	number   int
 	place    storyPlace
-	byEvent  bool // hardly any time passes in the run, so the row names its event instead
+	colour   string // the class of its stop
+	byEvent  bool   // hardly any time passes in the run, so the row names its event instead
 	selected bool
+	pointed  bool // the pointer is on its stop, here or on the strip
 	own      bool // the user caused the item
 	// If frame is not zero, the row scrolls into view, and again whenever the panel changes its size.
 	frame stage.Size
 }
 
-// newStoryRow returns the row of the item with index i. current is as in StoryPlaceOf.
+// newStoryRow returns the row of the item with index i. current is as in storyPlaceOf.
 func newStoryRow(m *app.Model, s session.Story, i, current int) storyRow {
 	item := m.Session.ItemSoFar(s, i)
 	return storyRow{
 		item:    item,
 		number:  i + 1,
-		place:   StoryPlaceOf(&item, current),
+		place:   storyPlaceOf(&item, current),
+		colour:  StoryTermClass(m, &item),
 		byEvent: m.Timeline.ByEvent,
 		own:     s.IsOwn(item),
 	}
 }
 
 func (r *storyRow) class() string {
-	return "item" + StoryPlaceClasses[r.place] + ui.When(r.item.Broken, " bad")
+	return "item " + r.colour + storyPlaceClasses[r.place] + ui.When(r.pointed, " pointed") + ui.When(r.item.Broken, " bad")
 }
 
-// drawCells draws the number, text, cause and time of a row.
+// drawCells draws the text, cause and time of a row.
 func (r *storyRow) drawCells(b *ui.Builder, key string) {
-	b.Text(key, key+".number", "span", strconv.Itoa(r.number), "class", "n")
 	drawStoryText(b, b.Add(key, key+".text", "span", "class", "text"), &r.item, r.own)
 	if r.item.Cause != "" {
 		b.Text(key, key+".cause", "span", r.item.Cause, "class", "cause")

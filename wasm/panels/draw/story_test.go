@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 	"glassraft/wasm/ui"
 )
 
@@ -60,6 +61,28 @@ func TestALongStoryIsDrawnInWindows(t *testing.T) {
 		}
 		require.Len(t, seen, m.Session.Story().Len())
 	}
+}
+
+func TestPointingAtAStopHighlightsItInTheStoryAndOnTheStrip(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	for _, line := range []string{"run for 1s", "crash 1", "restart 1", "run for 1s"} {
+		require.NoError(t, m.Do(line))
+	}
+	pointed := func(testID string) (items []string) {
+		for _, e := range withTestID(scene.Draw(m), testID) {
+			if strings.Contains(scenetest.Attr(e, "class"), "pointed") {
+				items = append(items, scenetest.Attr(e, "data-items"))
+			}
+		}
+		return items
+	}
+	require.Empty(t, pointed("story-item"))
+	require.NoError(t, m.Update(app.PointAtStop(timeline.ParseItems("2-2"))))
+	require.Equal(t, []string{"2-2"}, pointed("story-item"))
+	require.Equal(t, []string{"2-3"}, pointed("strip.number"), "the crash and the restart share a stop")
+	require.NoError(t, m.Update(app.PointAtStop(timeline.ParseItems("2-3"))))
+	require.Equal(t, []string{"2-2", "3-3"}, pointed("story-item"))
 }
 
 func TestTheStripShowsViolations(t *testing.T) {

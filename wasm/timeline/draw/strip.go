@@ -17,7 +17,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// StripMargin is the room at each end of the strip, for half a number, in CSS pixels.
+// StripMargin is the room at each end of the strip, for half a stop, in CSS pixels.
 const StripMargin = 14
 
 // defaultStripSize is the size of the strip until the page reports the real one.
@@ -40,7 +40,7 @@ func newStripAxis(m *app.Model) stripAxis {
 
 func (a stripAxis) x(at float64) float64 { return StripMargin + at*a.scale }
 
-// line returns the y coordinate of the line with the walls and the numbers. Leaders are above it, and forks below.
+// line returns the y coordinate of the line with the walls and the stops. Leaders are above it, and forks below.
 func (a stripAxis) line() float64 { return a.size.Height - 21 }
 
 // extent returns the pixels that a span covers. end is where the branch ends.
@@ -57,7 +57,7 @@ func (a stripAxis) extent(s *story.Span, end float64) interval {
 	return r
 }
 
-// Strip draws the whole branch in the footer: who led, when links were cut, the numbers of the story, violations,
+// Strip draws the whole branch in the footer: who led, when links were cut, the stops of the story, violations,
 // forks and the cursor.
 func Strip(b *ui.Builder, m *app.Model) {
 	a, s := newStripAxis(m), m.Session.Story()
@@ -81,7 +81,7 @@ func Strip(b *ui.Builder, m *app.Model) {
 	b.AddAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: transform}}, func() {
 		b.Add(ui.RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+ui.Coord(a.line()+6), "data-testid", "strip-cursor")
 	})
-	drawStripNumbers(b, m, a)
+	drawStripStops(b, m, a)
 	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
 	b.AddGroup("scrub", place, func() { // The keyboard and screen readers move the cursor with this slider.
 		b.Control(ui.RootScrub, "scrub", "input", strconv.Itoa(place[0]),
@@ -113,7 +113,7 @@ func drawStripLeaders(b *ui.Builder, a stripAxis, leaders []story.Span, end floa
 		}
 		rowOf[i], ends[row] = row, l.ToEvent
 	}
-	room := a.line() - numberRadius - 1 - barTop
+	room := a.line() - haloRadius - 1 - barTop
 	pitch := min(barPitchMax, room/float64(max(len(ends), 1)))
 	height, top := pitch*0.88, barTop+(room-pitch*float64(len(ends)))/2
 	var narrow ui.PathSet
