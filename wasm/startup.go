@@ -100,7 +100,7 @@ func (p *page) awaitList(path string, waitMax time.Duration) {
 	}
 }
 
-// measureFirstScreen returns the sizes of the regions if the page shows a link's first screen (web/src/first-screen.js). With
+// measureFirstScreen returns the sizes of the regions if the page shows a first screen (web/src/first-screen.js). With
 // them, the program's first picture has everything in the same places.
 func measureFirstScreen() (sizes []app.Resize) {
 	regions := host.Call("measureFirstScreen")

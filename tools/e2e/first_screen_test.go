@@ -115,10 +115,10 @@ func TestSlowFirstScreenFollowsATurnedPhone(t *testing.T) {
 	require.Equal(t, texts, evaluate[[]string](p, screenTexts))
 }
 
-func TestSlowLinksWithoutAFirstScreenShowTheTitle(t *testing.T) {
+func TestSlowLinksWithoutAFirstScreenShowTheirText(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string][2]string{
-		"#lesson.a-write.3":     {"A write", ""},
+		"#lesson.a-write.3).":   {"A write", "Let's stop as soon as a second node has the entry on disk. Does the client have its “ok” by then?"},
 		"#challenge.be-a-voter": {"Be a voter", "Answer eight requests for your vote."},
 	} {
 		t.Run(link, func(t *testing.T) {

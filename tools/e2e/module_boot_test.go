@@ -10,7 +10,7 @@ func TestPreloaderRequestsTheProgramAndHidesThePicture(t *testing.T) {
 			globalThis: scope, location: { protocol: "https:", hash: "" }, localStorage: storage({}), sessionStorage: storage({}),
 			"./config.js": { config: { preload: "a.wasm" } },
 			"./download.js": { requestProgram: spy("request", Promise.resolve("response")) },
-			"./prerender.js": { hidePrerendered: spy("hide"), listenForEarlyClicks: () => {} },
+			"./opening.js": { hideHomePage: spy("hide"), holdClicks: () => {} },
 			...fakes,
 		});`, []moduleTest{
 		{"a new visitor", `start(); log(await scope.glassraftPreload)`, "request a.wasm | response"},

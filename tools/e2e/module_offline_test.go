@@ -94,7 +94,7 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 				await reload()`, "waiting takeOver | no notice",
 			},
 			{"a run that is saved in part", `total = 1; saved["glassraft.run.7"] = '{"total":0}'; await reload(); await press("Reload")`, warned + " | waiting takeOver"},
-			{"the introduction is no loss", `total = 5; document.body.dataset.minute = "yes"; await reload()`, "waiting takeOver | no notice"},
+			{"the introduction is no loss", `total = 5; document.body.dataset.home = "yes"; await reload()`, "waiting takeOver | no notice"},
 			{"a run without storage", `await reload({ sessionStorage: forbidden })`, warned},
 		})
 }

@@ -14,11 +14,6 @@ func TestPatchSetsTextsValuesAndTheFocus(t *testing.T) {
 	t.Parallel()
 	runModuleTests(t, patchSetup, []moduleTest{
 		{
-			"the first patch removes the prerendered picture", `Object.assign(document.body.dataset, { opening: "", lesson: "", minute: "", tab: "x" });
-			for (const _ of [1, 2]) { $("#a").innerHTML = "<i data-early></i><i data-early></i>"; patch(); log($("#a").children.length); } log({ ...document.body.dataset })`,
-			"0 | 2 | {tab:x}",
-		},
-		{
 			"a text node is used again, and an empty one removed", `const node = $("#b").firstChild; patch(["t", "b", "x"]); log(node.data);
 			$("#b").append("y"); patch(["t", "b", "z"]); log($("#b").textContent); patch(["t", "b", ""]); log($("#b").firstChild)`, "x | z | null",
 		},

@@ -11,18 +11,21 @@ import (
 	"glassraft/tools/e2e"
 )
 
-// stagePositions is JavaScript that lists what is in the header, on the stage and in the lesson's text, with positions in the window.
-const stagePositions = `[...document.querySelectorAll(".tagline, .places button, .stage .body, .stage .name, .stage .timer, .lesson h2, .lesson p")]
+// stagePositions is JavaScript that lists what is on the home page, with positions in the window.
+const stagePositions = `[...document.querySelectorAll(".tagline > *, .ways button, .stage :is(.body, text, .timer), .lesson :is(p, button)")]
 	.filter((element) => element.checkVisibility())
 	.map((element) => { const { x, y, width } = element.getBoundingClientRect(); return [element.textContent, x, y, width].map((v) => Math.round(v) || v).join(" "); })`
 
 // The page shows its first picture before the program has loaded. When the program takes over, nothing moves.
 func TestSlowPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
 	t.Parallel()
-	for name, set := range map[string]func(*page){"wide": viewport(1440, 900), "narrow": viewport(390, 844)} {
+	for name, set := range map[string]func(*page){"wide": viewport(1440, 900), "narrow": viewport(390, 844), "sideways": viewport(844, 390)} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p, release := openWithDelayedProgram(t, set)
+			p, release := openWithDelayedProgram(t, func(p *page) {
+				set(p)
+				p.Preload(p.t, `globalThis.requestAnimationFrame = () => 0`) // The write would be on its way.
+			})
 			before := evaluate[[]string](p, stagePositions)
 			require.Greater(t, len(before), 20)
 			release()
@@ -44,7 +47,9 @@ func TestSlowPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
 func TestAnEarlyClickOpensTheCoursePage(t *testing.T) {
 	t.Parallel()
 	p, release := openWithDelayedProgram(t, viewport(1440, 900))
-	evaluate[any](p, `["etcd-logs", "lessons"].forEach((way) => document.querySelector("[data-early=" + way + "]").click())`)
+	p.clickOnly(testID("etcd-logs"))
+	p.clickOnly(testID("lessons"))
+	require.Equal(t, "true", p.attribute("lessons", "aria-busy"))
 	release()
 	p.WaitReady(t)
 	p.waitText("course-next", "Start: ")
@@ -53,6 +58,15 @@ func TestAnEarlyClickOpensTheCoursePage(t *testing.T) {
 	p.keys(kb.Tab + kb.Enter)
 	p.waitText("lesson-step", "step 1 of ")
 	require.Equal(t, "MAIN", evaluate[string](p, `location.hash + document.activeElement.tagName`))
+}
+
+func TestSlowTheFocusSurvivesTheStartOfTheProgram(t *testing.T) {
+	t.Parallel()
+	p, release := openWithDelayedProgram(t, viewport(1440, 900))
+	evaluate[any](p, query(testID("challenges"))+".focus()")
+	release()
+	p.WaitReady(t)
+	require.Equal(t, "challenges", evaluate[string](p, `document.activeElement.dataset.testid`))
 }
 
 // openWithDelayedProgram opens the page, but holds back its program until release is called.

@@ -66,7 +66,7 @@ var scenarios = []scenario{
 	{name: "intro", script: clickJS + `
 		glassraft.pause();
 		click("tour");
-		await new Promise((done) => setTimeout(done, 16_000));`},
+		while (!document.querySelector('[data-testid="home-crash"]')) await soon();`},
 	{name: "report", logs: "slow-disk"},
 	{name: "report-no-start", logs: "troubles/wal-damaged-3.4"},
 	{name: "report-moment", logs: "leader-killed", script: clickJS + `click("passage"); await soon(); click("logs-closer");`},

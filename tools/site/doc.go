@@ -13,7 +13,7 @@
 //	internal/single  puts a whole site into one HTML file
 //
 // Read build.go (the entry point), assets.go (the list of files), compile.go (the compiler flags), bundle.go (esbuild),
-// pages.go (how file names get into the pages), prerender.go (the picture that index.html shows while the program loads) and
+// pages.go (how file names get into the pages), prerender.go (the home page, which index.html shows while the program loads) and
 // firstscreens.go (what a link to a lesson or a challenge shows meanwhile).
 //
 //	root, err := site.Root(ctx)
@@ -22,8 +22,8 @@
 // # First screens and failures
 //
 // While the first program loads, a link to a lesson or a challenge of the course already shows its first screen, from the folder
-// "first". A click on that screen takes effect once the program runs. A link to a later step shows only the title meanwhile, and
-// a quiz its title and task, because its messages are random.
+// "first". A click on that screen takes effect once the program runs. A link to a later step shows the title and the step's text
+// meanwhile, and a quiz its title and task, because its messages are random.
 //
 // The build fails if a module of the programs has no licence, or if the manual (docpages.go) links to a page or a kind of file
 // that the site lacks (doclinks.go). A test checks the headings and lessons that links name. After an interrupted build, the

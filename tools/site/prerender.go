@@ -1,8 +1,9 @@
 package site
 
 import (
-	"fmt"
+	"cmp"
 	"html"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,48 +13,39 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// New visitors see the introduction. The build renders its first frame into index.html, using the
-// program's own code, so that the picture appears before any script has run. preload.js hides that picture from all other
-// visitors. When the program draws its first picture, which looks the same, patch.js removes the one in index.html.
+// New visitors see the home page. The build renders its first screen into index.html, so that it appears before any script has run.
+// preload.js hides it from all other visitors. The program takes it over like a link's first screen: see web/src/first-screen.js.
 
-// prerenderedAttribute marks elements that are removed once the program runs.
-const prerenderedAttribute = ` data-early=""`
+// early marks the elements that are removed once the program runs.
+const early = ` data-early=""`
 
-// prerender renders the first frame into index.html.
+var (
+	// rootTag matches the opening tag of a region of the page. Its submatches are the attributes before data-root, and the region's key.
+	rootTag = regexp.MustCompile(`<\w+([^<>]*) data-root="([^"]+)"[^<>]*>`)
+	// stageTag's submatch is the layers of the stage.
+	stageTag = regexp.MustCompile(`(?s)<svg class="stage"[^>]*>(.*?)</svg>`)
+)
+
+// prerender renders the home page into index.html. It has two pictures, of which the style sheet shows one.
 func prerender(index []byte) ([]byte, error) {
-	var stages [2]string // the stage's SVG for a wide and for a narrow window
-	var lesson, page, ways string
-	for i, class := range []string{"wide", "narrow"} {
-		elements, err := first.Draw(class == "narrow")
-		if err != nil {
-			return nil, err
-		}
-		tree := newSceneTree(elements)
-		if tree.attribute(ui.RootStage, "class") != "stage" {
-			return nil, fmt.Errorf("the stage has another class than stage, which its first picture in index.html would lack")
-		}
-		stages[i] = `<svg class="` + class + `" width="100%" height="100%" viewBox="` + tree.attribute(ui.RootStage, "viewBox") + `"` + prerenderedAttribute + `>` +
-			tree.innerHTML(ui.RootLinks) + tree.innerHTML(ui.RootNodes) + tree.tableHTML() + `</svg>`
-		if i == 0 {
-			lesson = strings.Replace(tree.innerHTML(ui.RootLesson), ">", prerenderedAttribute+">", 1)
-			ways = tree.waysHTML()
-			page = tree.attributes(ui.RootPage, func(name string) bool {
-				return strings.HasPrefix(name, "data-") && name != "data-tab" && name != "data-rows"
-			})
-		}
+	wide, errWide := first.Home(false)
+	narrow, errNarrow := first.Home(true)
+	if err := cmp.Or(errWide, errNarrow); err != nil {
+		return nil, err
 	}
-	for _, change := range [][2]string{
-		{`<body data-root="page"`, `<body data-root="page" data-opening=""` + page},
-		{`aria-label="What to open">`, `aria-label="What to open">` + ways},
-		{`data-root="lesson">`, `data-root="lesson">` + lesson},
-		{`<g class="links" data-root="stage.links">`, stages[0] + stages[1] + `<g class="links" data-root="stage.links">`},
-	} {
-		var err error
-		if index, err = textedit.ReplaceOnce(index, change[0], change[1]); err != nil {
-			return nil, err
+	tree, layers := newSceneTree(wide), string(stageTag.FindSubmatch(index)[1])
+	index = rootTag.ReplaceAllFunc(index, func(tag []byte) []byte {
+		if strings.Contains(layers, string(tag)) {
+			return tag
 		}
+		return slices.Concat(tag, []byte(tree.innerHTML(string(rootTag.FindSubmatch(tag)[2]), early, func(string) bool { return true })))
+	})
+	index, err := textedit.ReplaceOnce(index, layers, tree.pictureHTML("wide", layers)+newSceneTree(narrow).pictureHTML("narrow", layers)+layers)
+	if err != nil {
+		return nil, err
 	}
-	return index, nil
+	// hideHomePage in web/src/opening.js removes these attributes.
+	return textedit.ReplaceOnce(index, `<body data-root="page"`, `<body data-root="page" data-opening="home" data-lesson="yes" data-home="yes"`)
 }
 
 // sceneTree finds the elements of a scene by key and by parent.
@@ -71,15 +63,6 @@ func newSceneTree(elements []shape.Element) sceneTree {
 	return t
 }
 
-func (t sceneTree) attribute(key, name string) string {
-	attrs := t.byKey[key].Attrs
-	i := slices.IndexFunc(attrs, func(a shape.Attr) bool { return a.Name == name })
-	if i < 0 {
-		return ""
-	}
-	return attrs[i].Value
-}
-
 // attributes returns the wanted attributes of an element as HTML.
 func (t sceneTree) attributes(key string, wanted func(name string) bool) string {
 	text := ""
@@ -91,37 +74,29 @@ func (t sceneTree) attributes(key string, wanted func(name string) bool) string 
 	return text
 }
 
-// innerHTML returns the children of an element as HTML. It leaves out tooltips and the attributes for interaction, since nothing reacts yet.
-func (t sceneTree) innerHTML(key string) string {
-	isVisual := func(name string) bool {
-		isForInput := name == "tabindex" || strings.HasPrefix(name, "data-")
-		isDescription := name == "role" || name == "title" || strings.HasPrefix(name, "aria-")
-		return !isForInput && !isDescription
-	}
+// innerHTML returns the children of an element as HTML, with their wanted attributes. Each child also gets those in mark.
+func (t sceneTree) innerHTML(key, mark string, wanted func(name string) bool) string {
 	text := ""
 	for _, e := range t.children[key] {
-		tag := strings.TrimPrefix(e.Tag, "svg:")
-		if tag == "title" {
-			continue
+		if tag := strings.TrimPrefix(e.Tag, "svg:"); tag != "title" {
+			content := html.EscapeString(e.Text) + t.innerHTML(e.Key, "", wanted)
+			text += "<" + tag + mark + t.attributes(e.Key, wanted) + ">" + content + "</" + tag + ">"
 		}
-		content := html.EscapeString(e.Text) + t.innerHTML(e.Key)
-		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + content + "</" + tag + ">"
 	}
 	return text
 }
 
-// tableHTML returns the table and its legend, in their place.
-func (t sceneTree) tableHTML() string {
-	return `<g class="log" transform="` + t.attribute(ui.RootLogs, "transform") + `" aria-hidden="true">` +
-		t.innerHTML(ui.RootLogs) + t.innerHTML(ui.RootLogPan) + `</g>`
-}
-
-// waysHTML returns the buttons of the ways into the page. Each names its action, so that prerender.js can pass a click on to the
-// program.
-func (t sceneTree) waysHTML() string {
-	text := ""
-	for _, e := range t.children[ui.RootNavigation] {
-		text += `<button type="button" data-early="` + t.attribute(e.Key, "data-act") + `">` + t.innerHTML(e.Key) + `</button>`
+// pictureHTML returns the stage as an SVG of its own, with a group for each of the layers in index.html. Nothing in it can be used
+// yet, so it has only what it needs to be seen.
+func (t sceneTree) pictureHTML(class, layers string) string {
+	isVisual := func(name string) bool {
+		isForInput := slices.Contains([]string{"tabindex", "data-act", "data-arg", "data-drag", "data-testid"}, name)
+		return !isForInput && name != "role" && !strings.HasPrefix(name, "aria-")
 	}
-	return text
+	viewBox := t.attributes(ui.RootStage, func(name string) bool { return name == "viewBox" })
+	text := `<svg class="` + class + `" width="100%" height="100%" aria-hidden="true"` + viewBox + early + `>`
+	for _, layer := range rootTag.FindAllStringSubmatch(layers, -1) {
+		text += "<g" + layer[1] + t.attributes(layer[2], isVisual) + ">" + t.innerHTML(layer[2], "", isVisual) + "</g>"
+	}
+	return text + "</svg>"
 }

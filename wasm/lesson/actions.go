@@ -33,7 +33,7 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressContinue),
 		},
-		{ // for the API and the introduction, which don't wait for moves
+		{ // for the API, which doesn't wait for moves
 			ID: action.LessonNext, Help: "Go to the next step, and make the moves on the way",
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressNext),
@@ -64,7 +64,7 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.HasLesson,
 			Do:      action.IntArg(m.goToStep),
 		},
-		{ // for the API and the introduction, where an answer runs nothing
+		{ // for the API, where an answer runs nothing
 			ID: action.LessonAnswer, Help: "Choose this answer",
 			Enabled: m.HasLesson,
 			Do:      action.IntArg(m.Answer),

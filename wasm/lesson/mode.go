@@ -18,9 +18,6 @@ import (
 type Mode struct {
 	session.FreePlay
 
-	// AfterStep, if it is not nil, is called when a playback has ended or the reader has answered a question.
-	AfterStep func() error
-
 	// Nudges counts the clicks that have missed the move that is due. Each makes its outline pulse.
 	Nudges int
 

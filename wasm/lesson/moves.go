@@ -34,18 +34,20 @@ func (m *Model) Focus() string {
 	return ""
 }
 
-// pressContinue makes the move that is due, if there is one, and plays on until the lesson waits again.
 func (m *Model) pressContinue() error {
 	if m.isLatePress() {
 		return nil
 	}
-	return m.playToNextWait()
+	return m.Continue()
 }
 
-func (m *Model) playToNextWait() error {
-	cursor := m.Player().CursorAtNextWait()
-	m.Mode().focusAt, m.Mode().Nudges = cursor, 0
-	return m.playOn(cursor)
+// PlayOn makes the move that is due, if there is one, and plays on until the lesson waits again.
+func (m *Model) PlayOn() error { return m.playOn(m.Player().CursorAtNextWait()) }
+
+// Continue is like PlayOn, and then gives the focus to the control that leads on.
+func (m *Model) Continue() error {
+	m.Mode().focusAt, m.Mode().Nudges = m.Player().CursorAtNextWait(), 0
+	return m.PlayOn()
 }
 
 // choose answers the question, and shows what happens. If a move comes first, the lesson waits for that.
@@ -60,15 +62,17 @@ func (m *Model) choose(choice int) error {
 		m.Mode().focusAt = m.Player().Cursor()
 		return nil
 	}
-	return m.playToNextWait()
+	return m.Continue()
 }
 
-// selections are the actions of a click on the picture.
-var selections = []action.ID{action.SelectNode, action.SelectMessage, action.SelectEntry, action.SelectClient}
+// IsSelection reports whether an action is that of a click on the picture.
+func IsSelection(id action.ID) bool {
+	return slices.Contains([]action.ID{action.SelectNode, action.SelectMessage, action.SelectEntry, action.SelectClient}, id)
+}
 
 // missesMove reports whether an action is a click beside the move that is due. With the tools open, any click does what it says.
 func (m *Model) missesMove(id action.ID) bool {
-	return slices.Contains(selections, id) && !m.ShowsTools() && m.Move() != nil
+	return IsSelection(id) && !m.ShowsTools() && m.Move() != nil
 }
 
 // TakesWall reports whether a line across the stage is for the lesson, and not the user's own wall.
@@ -80,7 +84,7 @@ func (m *Model) TakesWall() bool {
 // DrawWall makes the move if it is a wall and the line is long enough. Otherwise it points at the move.
 func (m *Model) DrawWall(isLine bool) error {
 	if isLine && m.Move().IsWall() {
-		return m.playToNextWait()
+		return m.Continue()
 	}
 	m.Mode().Nudges++
 	return nil

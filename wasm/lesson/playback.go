@@ -97,7 +97,7 @@ func (m *Model) finishPlayback() error {
 	if playsOn {
 		return m.playScript()
 	}
-	return m.afterStep()
+	return nil
 }
 
 // CancelPlayback drops the playback, if there is one, and leaves the run at the event that is shown.

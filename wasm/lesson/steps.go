@@ -137,13 +137,6 @@ func (m *Model) Answer(choice int) error {
 	}
 	p := m.Player()
 	m.course.RecordAnswer(p.Lesson, p.StepNames()[p.Step()-1])
-	return m.afterStep()
-}
-
-func (m *Model) afterStep() error {
-	if hook := m.Mode().AfterStep; hook != nil {
-		return hook()
-	}
 	return nil
 }
 

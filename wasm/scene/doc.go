@@ -37,7 +37,7 @@
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-new,
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-home, data-writing, data-new,
 //	data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows, data-column, data-tools, data-figure
 //	               of the body: how the page looks, which of its panels are shown, and how many nodes there are
 //	data-panel, data-tall, data-broad, data-raised

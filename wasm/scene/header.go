@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// ways are the ways into the page. The introduction shows them as cards, and all other screens as the header's navigation.
+// ways are the ways into the page. The home page has them at its foot, and all other screens in the header.
 var ways = []struct {
 	action      action.ID
 	name, about say.Text
@@ -25,23 +25,23 @@ var ways = []struct {
 
 // drawNavigation draws the ways into the page.
 func drawNavigation(b *ui.Builder, m *app.Model) {
-	current, asCards := b.Look.Header.Way, b.Look.Header.WaysAsCards
+	current, isBelow := b.Look.Header.Way, b.Look.Header.WaysBelow
 	for _, way := range ways {
 		if b.Look.Column && way.action != current { // The menu has the others.
 			continue
 		}
 		id := string(way.action)
-		key := "place." + id
-		b.AddGroup(key, [2]any{current, asCards}, func() {
+		key := ui.Either(isBelow, "way.", "place.") + id
+		b.AddGroup(key, current, func() {
 			a, _ := m.Dispatcher.ByID(way.action)
-			b.Add(ui.RootNavigation, key, "button", "type", "button", "data-act", id, "data-testid", id,
-				"title", ui.When(!asCards, ui.ActionTitle(a)), "aria-current", ui.When(way.action == current, "true"))
+			b.Add(ui.Either(isBelow, ui.RootWays, ui.RootNavigation), key, "button", "type", "button", "data-act", id, "data-testid", id,
+				"title", ui.When(!isBelow, ui.ActionTitle(a)), "aria-current", ui.When(way.action == current, "true"))
 			name := way.name
 			if way.action == action.GoToFreePlay {
 				name = say.ShownAs("free play", "Play")
 			}
 			b.Text(key, key+".name", "span", name, "class", "name")
-			if asCards {
+			if isBelow {
 				b.LineIcon(key, ui.IconArrow)
 				b.Text(key, key+".about", "span", way.about, "class", "about")
 			}

@@ -77,8 +77,9 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		require.NoError(t, m.Update(act))
 		look(m)
 	}
-	for _, a := range m.Dispatcher.All() { // The palette offers each action of the cluster by its label, whenever it is possible.
-		if slices.ContainsFunc(m.Commands.Actions(), func(c action.Action) bool { return c.ID == a.ID }) && a.Label != "" {
+	for _, a := range m.Dispatcher.All() { // The palette offers the first lesson and each action of the cluster by its label, whenever it is possible.
+		isOfCluster := slices.ContainsFunc(m.Commands.Actions(), func(c action.Action) bool { return c.ID == a.ID })
+		if isOfCluster && a.Label != "" || a.ID == action.OpenFirstLesson {
 			require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: a.Label}))
 			reached[a.ID] = true
 			require.Equal(t, a.Enabled(), slices.ContainsFunc(m.Dispatcher.Matches(), func(o dispatch.Match) bool { return o.Action.ID == a.ID }), a.ID)
@@ -112,7 +113,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
 		"grade-set", "grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster",
-		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch",
+		"open-script", "lesson-next", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch",
 	}
 	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)

@@ -21,7 +21,7 @@ type Model struct {
 	Line *[2]Point
 
 	size     Size
-	fixed    Size // overrides size unless it is zero; see SetFixedSize
+	fixed    func(room Size) Size // see FixSize
 	contents Contents
 	nodes    int
 	arranged arrangement
@@ -43,9 +43,10 @@ func (m *Model) Resize(size Size) {
 	m.arrange(m.nodes)
 }
 
-// SetFixedSize lays the stage out at a fixed size, which the page then scales to fit. The zero Size restores the actual size.
-func (m *Model) SetFixedSize(size Size) {
-	m.fixed = size
+// FixSize lays the stage out at the size that choose returns for its room, and the page then scales it to fit. nil restores the
+// actual size.
+func (m *Model) FixSize(choose func(room Size) Size) {
+	m.fixed = choose
 	m.arrange(m.nodes)
 }
 
@@ -60,7 +61,7 @@ func (m *Model) SetContents(c Contents) {
 // StartRun prepares the stage for another run, whose first frame does not follow from the last one.
 func (m *Model) StartRun() {
 	m.event = 0
-	m.SetFixedSize(Size{})
+	m.FixSize(nil)
 }
 
 // arrange makes a new plan for a number of nodes.
@@ -101,13 +102,14 @@ var defaultSize = Size{Width: 1000, Height: 680}
 
 // Size returns the size of the whole picture, in CSS pixels.
 func (m *Model) Size() Size {
-	if m.fixed != (Size{}) {
-		return m.fixed
-	}
+	room := defaultSize
 	if m.size.Width >= 100 && m.size.Height >= 100 {
-		return m.size
+		room = m.size
 	}
-	return defaultSize
+	if m.fixed != nil {
+		return m.fixed(room)
+	}
+	return room
 }
 
 // Position returns the point of a node.

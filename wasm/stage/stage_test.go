@@ -88,7 +88,7 @@ func TestAFixedSizeOverridesTheReportedOne(t *testing.T) {
 	}
 	fixed := stage.Size{Width: 300, Height: 200}
 	plain.Resize(fixed)
-	m.SetFixedSize(fixed)
+	m.FixSize(func(stage.Size) stage.Size { return fixed })
 	require.Equal(t, fixed, m.Size())
 	require.Equal(t, plain.Plan().View, m.Plan().View)
 }

@@ -61,14 +61,14 @@ func (p Parts) Has(parts Parts) bool { return p&parts == parts }
 
 // HeaderLook is what a mode shows in the header.
 type HeaderLook struct {
-	Way         action.ID // the header's link that is marked as the current one; "" if none is
-	WaysAsCards bool
-	Title       say.Text  // with Look.Column: the name of the lesson or challenge, after Way
-	Contents    bool      // the title opens the table of contents
-	Unfolds     action.ID // the title is the button of this action, unless it is empty
-	IsUnfolded  bool
-	Violated    say.Text // the text of the safety badge, if it is not empty
-	PastEvents  int      // violations in this many first events belong to an earlier part of a lesson, and are not red
+	Way        action.ID // the header's link that is marked as the current one; "" if none is
+	WaysBelow  bool      // the ways into the page stand at its foot, each with a description
+	Title      say.Text  // with Look.Column: the name of the lesson or challenge, after Way
+	Contents   bool      // the title opens the table of contents
+	Unfolds    action.ID // the title is the button of this action, unless it is empty
+	IsUnfolded bool
+	Violated   say.Text // the text of the safety badge, if it is not empty
+	PastEvents int      // violations in this many first events belong to an earlier part of a lesson, and are not red
 }
 
 // StageLook is what a mode shows on the stage.
@@ -81,7 +81,6 @@ type StageLook struct {
 
 	FollowsText bool // only the messages that the text or the card concerns show their words
 	NoTimers    bool
-	NoWrites    bool // nodes don't say that they are saving their term or vote
 	PlainClient bool // the client is not a button
 
 	NoHint     bool // the bar below the stage doesn't suggest a click
@@ -100,10 +99,8 @@ const (
 
 // NodeExtras are a mode's additions to a node on the stage.
 type NodeExtras struct {
-	Value     string // is shown in place of the term
-	Committed bool   // Value is committed
-	Class     string // begins with a space
-	Point     string // the value of data-point
+	Class string // begins with a space
+	Point string // the value of data-point
 }
 
 // PanelsLook is what a mode shows in the headline and the panels.

@@ -5,6 +5,7 @@ const (
 	RootPage           = "page" // the body; only its attributes are set
 	RootMain           = "main" // everything below the header; only its attributes are set
 	RootNavigation     = "places"
+	RootWays           = "ways" // the navigation at the foot of the home page
 	RootSafety         = "safety"
 	RootToolbar        = "toolbar"
 	RootClock          = "clock"

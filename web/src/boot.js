@@ -10,7 +10,6 @@ import { showFirstScreen } from "./first-screen.js";
 import { createHost } from "./host.js";
 import { startLanguageMenu } from "./language-menu.js";
 import { startOfflineClient } from "./offline-client.js";
-import { resumeEarlyInput } from "./prerender.js";
 import { fetchInline, isSingleFile } from "./single-file.js";
 import { hideProgress, showFailure, showProgress } from "./status.js";
 import { loadTranslation, say } from "./translate.js";
@@ -96,7 +95,6 @@ const enableInstallation = async () => {
 globalThis.glassraft = /** @type {Glassraft} */ ({ ready }); // Go adds the rest before it calls started.
 globalThis.glassraftHost = createHost(() => {
   hideProgress();
-  queueMicrotask(resumeEarlyInput); // The program is calling this function, and handles the click afterwards.
   resolveReady();
 });
 

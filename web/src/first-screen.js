@@ -1,24 +1,36 @@
-// first-screen.js shows the first screen of a lesson or a challenge of the course while the program loads, if a link leads there.
-// The build draws each screen with the program's own code: tools/site/internal/first/screen.go describes the files.
+// first-screen.js shows a first screen while the program loads. That of the home page is in index.html (tools/site/prerender.go).
+// A link to a lesson or a challenge of the course loads its own (tools/site/internal/first/screen.go). The build draws them all with
+// the program's code.
 
 import { chosenLanguage } from "./language.js";
 import { isKeptOffline } from "./offline-client.js";
+import { hideHomePage } from "./opening.js";
 import { applyPatch, resetPage } from "./patch.js";
 import { isSingleFile } from "./single-file.js";
 import { interpolateStage } from "./stage-grid.js";
 import { hideProgress, showTitle } from "./status.js";
-import { finishAnimations, holdClicks, markHeldClick, takeOver } from "./takeover.js";
+import { finishAnimations, keepInput, takeOver } from "./takeover.js";
 import { translatePage } from "./translate.js";
 import { storedTheme } from "./stored-theme.js";
 
 /**
  * @typedef {{patch: string, stage: import("./stage-grid.js").StageGrid}} Patches
  * @typedef {{link: string, page: string, wide: Patches, narrow: Patches}} Picture
- * @typedef {{title: string, task?: string, words?: Record<string, string>, picture?: Picture}} FirstScreen
+ * @typedef {{title: string, texts?: Record<string, string>, words?: Record<string, string>, picture?: Picture}} FirstScreen
  */
 
-/** @type {"index.html" | "first screen" | "program"} */
-let drawnBy = "index.html";
+let hasProgramDrawn = false;
+
+const showsFirstScreen = () => document.body.dataset.opening !== undefined;
+
+/** Removes the home page of index.html, or a link's screen. */
+const emptyPage = () => {
+  hideHomePage();
+  for (const element of document.querySelectorAll("[data-early]")) {
+    element.remove();
+  }
+  resetPage();
+};
 
 /**
  * Returns the size that a ResizeObserver reports for an element.
@@ -37,7 +49,7 @@ const measure = (name) => contentSize(/** @type {Element} */ (document.querySele
 
 /** Returns the sizes of the regions in the first screen, so that the program can start with them. It is empty without a screen. */
 export const measureFirstScreen = () => Array.from(
-  drawnBy === "first screen" ? document.querySelectorAll("[data-measure]") : [],
+  showsFirstScreen() ? document.querySelectorAll("[data-measure]") : [],
   (region) => ({ name: region.getAttribute("data-measure"), ...contentSize(region) }),
 );
 
@@ -51,33 +63,30 @@ const applyStoredTheme = () => {
  * @param {Patches} patches for the window's width
  */
 const draw = (page, { patch, stage }) => {
-  resetPage();
+  emptyPage();
   applyPatch(page);
   applyPatch(patch);
   applyStoredTheme();
   document.body.dataset.opening = "link"; // This takes the progress out of the layout, so it comes before the measuring.
   applyPatch(interpolateStage(stage, measure("stage")));
   finishAnimations();
-  markHeldClick();
 };
 
 /** @param {Picture} picture */
 const showPicture = ({ page, wide, narrow }) => {
   const narrowWindow = matchMedia("(max-width: 640px)");
   const redraw = () => {
-    if (drawnBy !== "program") {
-      draw(page, narrowWindow.matches ? narrow : wide);
+    if (!hasProgramDrawn) {
+      keepInput(() => draw(page, narrowWindow.matches ? narrow : wide));
     }
   };
-  drawnBy = "first screen";
-  holdClicks();
   narrowWindow.addEventListener("change", redraw); // The reader has turned the phone.
   redraw();
 };
 
 /**
- * Shows the screen that the page's address links to, if there is one. For a later step or a quiz, whose text and picture differ,
- * it shows only the title and the quiz's task. It rejects if the file does not arrive.
+ * Shows the screen that the page's address links to, if there is one. For a later step it shows only the title and the step's
+ * text, and for a quiz its title and task. It rejects if the file does not arrive.
  */
 export const showFirstScreen = async () => {
   const link = location.hash.slice(1).replace(/[.,;:!?)\]}>'"]+$/, ""); // A chat program may have added punctuation.
@@ -91,8 +100,8 @@ export const showFirstScreen = async () => {
     return;
   }
   const response = await fetch(`first/${name}.${language}.${hash}.json`);
-  const { title, task = "", words, picture } = /** @type {FirstScreen} */ (await response.json());
-  if (drawnBy === "program") {
+  const { title, texts = {}, words, picture } = /** @type {FirstScreen} */ (await response.json());
+  if (hasProgramDrawn) {
     return;
   }
   if (words !== undefined) { // The whole catalogue takes seconds on a slow connection.
@@ -101,7 +110,7 @@ export const showFirstScreen = async () => {
   if (picture !== undefined && [name, picture.link].includes(link)) {
     showPicture(picture);
   } else {
-    showTitle(title, task);
+    showTitle(title, texts[link] ?? "");
   }
 };
 
@@ -110,15 +119,19 @@ export const showFirstScreen = async () => {
  * @param {string} patch
  */
 export const applyProgramPatch = (patch) => {
-  const replacesScreen = drawnBy === "first screen";
-  drawnBy = "program";
-  if (!replacesScreen) {
+  if (hasProgramDrawn) {
     applyPatch(patch);
     return;
   }
-  takeOver(() => {
+  hasProgramDrawn = true;
+  const replace = () => {
     hideProgress(); // Without data-opening, it would push the picture down.
-    resetPage();
+    emptyPage();
     applyPatch(patch);
-  });
+  };
+  if (showsFirstScreen()) {
+    takeOver(replace);
+  } else {
+    replace();
+  }
 };

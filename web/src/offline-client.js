@@ -115,8 +115,8 @@ const activateUpdate = async () => {
 
 /** Reports whether a reload would lose the run, because the browser's storage is full or forbidden. */
 const reloadLosesRun = () => {
-  if (!Object.hasOwn(glassraft, "frame") || document.body.dataset.minute !== undefined) {
-    return false; // The program has not started, or shows the introduction, which is never saved.
+  if (!Object.hasOwn(glassraft, "frame") || document.body.dataset.home !== undefined) {
+    return false; // The program has not started, or shows the home page, whose run is never saved.
   }
   dispatchEvent(new Event("pagehide")); // The program saves the run now.
   try {

@@ -6,7 +6,6 @@
 
 import { foldChangedWords } from "./fold.js";
 import { hasMarkedNames, markNames } from "./names.js";
-import { removePrerendered } from "./prerender.js";
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 const svgPrefix = "svg:";
@@ -406,8 +405,6 @@ export const emptyRegion = (root) => {
   elementByKey(root).replaceChildren();
 };
 
-let isFirstPatch = true;
-
 /** The number of patches that were applied without an error. The browser tests wait for it to grow. */
 export let patchCount = 0;
 
@@ -419,10 +416,6 @@ export let patchCount = 0;
 export const applyPatch = (text) => {
   /** @type {Error | null} */
   let firstError = null;
-  if (isFirstPatch) {
-    isFirstPatch = false;
-    removePrerendered();
-  }
   for (const [index, operation] of /** @type {[string, ...unknown[]][]} */ (JSON.parse(text)).entries()) {
     const [name, ...operands] = operation;
     try {

@@ -1,9 +1,9 @@
 // preload.js is the entry point of the small script at the top of index.html, which runs before the first paint. It requests
-// the Go program, and hides the prerendered picture from returning visitors and from those who follow a link.
+// the Go program, and hides the home page from returning visitors and from those who follow a link.
 
 import { config } from "./config.js";
 import { requestProgram } from "./download.js";
-import { hidePrerendered, listenForEarlyClicks } from "./prerender.js";
+import { hideHomePage, holdClicks } from "./opening.js";
 
 const isReturningVisitor = () => {
   try {
@@ -21,7 +21,6 @@ if (config.preload !== undefined && location.protocol !== "file:" && typeof WebA
 }
 
 if (top !== self || location.hash.length > 1 || isReturningVisitor()) {
-  hidePrerendered();
-} else {
-  listenForEarlyClicks();
+  hideHomePage();
 }
+holdClicks();

@@ -28,11 +28,11 @@ export const showProgress = (received, total) => {
 /**
  * Says which lesson or challenge is loading.
  * @param {string} title
- * @param {string} task
+ * @param {string} text of the step, or the task of a quiz
  */
-export const showTitle = (title, task) => {
+export const showTitle = (title, text) => {
   byId("loading-title").textContent = title;
-  byId("loading-task").textContent = task;
+  byId("loading-task").textContent = text;
 };
 
 export const hideProgress = () => {

@@ -1,61 +1,32 @@
-// takeover.js hands the page from a link's first screen (first-screen.js) to the program, without a lost click or a jump. The two
-// pictures have the same elements, but on the stage some are a few pixels apart, because the screen's places are interpolated.
+// takeover.js hands the page from a first screen (first-screen.js) to the program, without a lost click or a jump. The two
+// pictures have the same elements, but on a link's stage some are a few pixels apart, because the screen's places are interpolated.
 
+import { heldControl } from "./opening.js";
 import { keyOf } from "./patch.js";
 
-// --- Clicks ----------------------------------------------------------------------------------------------------------
+// --- Clicks and the focus --------------------------------------------------------------------------------------------
 
-/** @type {string | null} */
-let heldName = null; // of the control that was clicked last
+/** @param {Element | null} control */
+const nameOf = (control) => ["data-act", "data-arg", "data-testid"].map((name) => control?.getAttribute(name)).join();
 
-const controls = () => [...document.querySelectorAll("[data-act]")];
-
-/** @param {Element} control */
-const nameOf = (control) => keyOf(control) ?? control.getAttribute("data-act"); // Those in index.html have no key.
-
-/** @param {Element} control */
-const isHeld = (control) => nameOf(control) === heldName;
-
-/** Marks the control that was clicked last as busy. */
-export const markHeldClick = () => {
-  for (const control of controls()) {
-    control.ariaBusy = isHeld(control) ? "true" : null;
-  }
-};
-
-/** @param {Event} event */
-const holdClick = (event) => {
-  const control = event.target instanceof Element ? event.target.closest("[data-act]") : null;
-  if (control === null || control.ariaDisabled === "true") {
-    return;
-  }
-  event.stopPropagation(); // The program listens before it has opened the link.
-  heldName = nameOf(control);
-  markHeldClick();
-};
+/** @param {string} name */
+const controlNamed = (name) => /** @type {HTMLElement | undefined} */ (
+  [...document.querySelectorAll("[data-act]")].find((control) => nameOf(control) === name)
+);
 
 /**
- * Treats Enter and Space as a click. The browser does that only for buttons, and not for the controls on the stage.
- * @param {KeyboardEvent} event
+ * Calls replace, and gives the held click and the focus to the controls that take the place of those that had them.
+ * @param {() => void} replace
  */
-const holdKey = (event) => {
-  if (event.key === "Enter" || event.key === " ") {
-    holdClick(event);
-  }
-};
-
-const holding = new AbortController();
-
-/** Keeps the last click on a control until the program takes over. */
-export const holdClicks = () => {
-  const options = { capture: true, signal: holding.signal };
-  addEventListener("click", holdClick, options);
-  addEventListener("keydown", holdKey, options);
+export const keepInput = (replace) => {
+  const [held, focused] = [heldControl(), document.activeElement].map(nameOf);
+  replace();
+  controlNamed(held)?.setAttribute("aria-busy", "true");
+  controlNamed(focused)?.focus({ preventScroll: true });
 };
 
 const releaseClick = () => {
-  holding.abort();
-  const control = controls().find(isHeld);
+  const control = heldControl();
   control?.removeAttribute("aria-busy");
   control?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
 };
@@ -98,7 +69,7 @@ export const finishAnimations = () => {
 export const takeOver = (replace) => {
   const places = new Map(stageElements().map((element) => [keyOf(element), centreOf(element)]));
   queueMicrotask(releaseClick); // The program is calling this function, and handles the click afterwards.
-  replace();
+  keepInput(replace);
   finishAnimations();
   if (document.body.dataset.motion === "none") {
     return;

@@ -101,7 +101,7 @@ func inPage(steps string) string {
 			glassraft.load("glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 5 voters=(1,2,3,4,5)\nrun until leader != none within 5s log-level=none\nadd-clients 2\nrun for 90ms log-level=none\n");
 			await rest(); // A dialog's close event comes later, and would close the next dialog, too.
 		};
-		if (document.body.dataset.minute) glassraft.pause(); // ends the intro
+		if (document.body.dataset.home) glassraft.pause(); // ends the intro
 		` + steps + `
 		await rest();
 		return true;
@@ -113,7 +113,8 @@ func (v view) script() string { return v.steps + ` await seen("` + v.marker + `"
 
 var views = []view{
 	{"start", fresh, "tour", `glassraft.pause();`},
-	{"intro", fresh, "tour-leave", `glassraft.pause(); await click("tour");`},
+	{"home", fresh, "home-crash", `glassraft.pause(); await click("tour");`},
+	{"home after the crash", fresh, "tour-leave", `glassraft.pause(); await click("tour"); await click("home-crash");`},
 	{"embed", "embed.html", "node.1", `glassraft.pause();`},
 	{"grades", fresh, "grades-row", `glassraft.pause();
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();

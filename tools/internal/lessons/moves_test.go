@@ -34,7 +34,7 @@ func TestEachLessonOfTheOneHourPathHasThreeMoves(t *testing.T) {
 		}
 	}
 	require.Positive(t, checked)
-	require.Zero(t, countMoves(t, web.Intro), "the first minute plays by itself")
+	require.Equal(t, 1, countMoves(t, web.Intro), "on the home page, the visitor only crashes the leader")
 }
 
 func TestAMoveWithNothingToDeliverIsRefused(t *testing.T) {

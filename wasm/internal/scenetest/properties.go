@@ -35,6 +35,7 @@ var RootKeys = []string{
 	ui.RootPage,
 	ui.RootMain,
 	ui.RootNavigation,
+	ui.RootWays,
 	ui.RootSafety,
 	ui.RootMenus,
 	ui.RootNotice,

@@ -1,89 +1,90 @@
 package draw
 
 import (
-	"slices"
+	"fmt"
 
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/ui"
 )
 
-// IntroLook returns what the introduction shows: only its text and the stage, so that the page also starts faster.
+// IntroLook returns what the home page shows: only its words and the picture, so that it also starts faster.
 func IntroLook(m *app.Model) ui.Look {
 	look := textLook(m, m.Lessons.Player().Slide())
 	look.Screen = drawIntro
-	look.Parts = ui.PartStage | ui.PartLogs | ui.PartRulesOff
-	waitsForUser := m.Intro.Turn() == intro.TurnCrash || m.Intro.Turn() == intro.TurnPredict
-	look.Page["data-minute"] = ui.Either(waitsForUser, "turn", "yes")
-	look.Header = ui.HeaderLook{WaysAsCards: true}
-	look.Stage = ui.StageLook{Node: storedValue, NoWrites: true, PlainClient: true}
+	look.Parts, look.Marks = ui.PartStage|ui.PartLogs|ui.PartCard, ui.Marks{}
+	look.Topics = mention.Topics{Clients: true} // A message that only concerns the logs, such as "commit 2", stays a dot.
+	look.Page["data-home"] = "yes"
+	look.Header = ui.HeaderLook{WaysBelow: true}
+	look.Stage = ui.StageLook{PlainClient: true, Bands: introBands(m.Session.Frame)}
 	return look
 }
 
-// drawIntro draws the introduction's sentence or question, above the stage.
+// introBands returns the bands of the write and of the second election, and never those of a leader's empty entry.
+func introBands(f *view.Frame) ui.BandChoice {
+	const writeIndex = 2
+	leader, leads := f.Leader()
+	if leads && leader.Term > 1 {
+		return ui.BandsOfElection
+	}
+	for i := range f.Nodes {
+		if n := &f.Nodes[i]; n != leader {
+			if _, has := n.Log.At(writeIndex); has {
+				return ui.NewestBands
+			}
+		}
+	}
+	return ui.NoBands
+}
+
+// drawIntro draws the home page's text and buttons, and the outline around the leader.
 func drawIntro(b *ui.Builder, m *app.Model) {
-	p, isPlayingBack := m.Lessons.Player(), m.Lessons.Playback().Active()
-	stamp := [6]any{p.ID(), p.Version(), m.Intro.Turn(), m.Session.Playing, isPlayingBack, m.Appearance.ReducedMotion}
+	p, turn := m.Lessons.Player(), m.Intro.Turn()
+	stamp := [6]any{p.ID(), p.Version(), turn, m.Session.Playing, m.Lessons.Focus(), m.Appearance.ReducedMotion}
 	b.AddGroup("lesson.text", stamp, func() {
 		l := p.Slide()
-		b.Add(ui.RootLesson, "lesson.text", "div", "class", "words", "data-testid", "lesson")
-		head := b.Add("lesson.text", "lesson.head", "div", "class", "head")
-		b.Text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
-		drawIntroControls(b, m, head)
-		isPast := isPlayingBack && !m.Intro.NarratesPlayback()
-		body := b.Add("lesson.text", "lesson.said", "div", "class", "said"+ui.When(l.Question != "", " asks")+ui.When(isPast, " past"), "aria-live", "polite")
-		drawParagraphs(b, m, body, l)
-		if l.Question != "" {
-			drawQuestion(b, m, body, l, action.LessonAnswer)
+		flow := b.Add(ui.RootLesson, "lesson.text", "div", "class", "lesson-column flow", "data-testid", "lesson")
+		const body = "lesson.said"
+		if l.Step > 0 { // The run's history goes back further than its first text.
+			b.Add(flow, body, "div", "class", "said"+ui.When(turn == intro.TurnLeave, " verdict"), "aria-live", "polite")
 		}
-		drawIntroButtons(b, m)
+		for i, text := range l.Paragraphs {
+			b.Text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "data-testid", "lesson-say")
+		}
+		drawIntroButtons(b, m, b.Add(flow, "home.buttons", "div", "class", "buttons", "role", "group", "aria-label", "What comes next"))
 	})
+	if move := m.Lessons.Move(); move != nil {
+		drawMoveTarget(b, m, move)
+	}
 }
 
-// drawIntroControls draws the name of the intro's current part, and the buttons that pause and skip the intro.
-func drawIntroControls(b *ui.Builder, m *app.Model, head string) {
-	if section := m.Lessons.Player().Slide().Section; section != "" {
-		b.Text(head, "lesson.section", "span", section, "class", "part")
+// drawIntroButtons draws a button and a link. Each keeps its key when its meaning changes, and so it keeps the focus.
+func drawIntroButtons(b *ui.Builder, m *app.Model, row string) {
+	button := func(id action.ID, testID, icon string, label say.Text) {
+		key := b.Add(row, "home.button", "button", "type", "button", "class", "primary",
+			"data-act", string(id), "data-focus", m.Lessons.Focus(), "data-testid", testID)
+		if icon != "" {
+			b.LineIcon(key, icon)
+		}
+		b.Text(key, key+".label", "span", label)
 	}
-	if m.Intro.Turn() == intro.TurnLeave {
-		return
-	}
-	if m.Intro.AdvancesAutomatically() || m.Intro.Turn() == intro.TurnCrash && !m.Appearance.ReducedMotion {
-		drawPlayButton(b, m, head, "minute-play")
-	}
-	b.ActionButton(head, m, action.LeaveIntro, "Skip")
-}
-
-// drawIntroButtons draws the buttons that continue from the current step of the intro.
-func drawIntroButtons(b *ui.Builder, m *app.Model) {
-	row := "lesson.moves"
-	primary := func(id action.ID, label say.Text) {
-		b.Add("lesson.text", row, "div", "class", "moves", "role", "group", "aria-label", "What comes next")
-		a, _ := m.Dispatcher.ByID(id)
-		b.Text(row, "lesson.moves."+string(id), "button", label, "type", "button", "class", "primary", "data-act", string(id), "data-testid", string(id), "title", a.Help)
+	link := func(id action.ID, testID string, label say.Text) {
+		b.Text(row, "home.link", "button", label, "type", "button", "class", "link", "data-act", string(id), "data-testid", testID)
 	}
 	switch m.Intro.Turn() {
+	case intro.TurnWatch:
+		link(action.Play, "home-play", ui.Either(m.Session.Playing, say.Text("Pause"), say.Text("Play")))
 	case intro.TurnCrash:
-		primary(action.LessonNext, "Crash S1")
+		button(action.LessonContinue, "home-crash", ui.IconPower, "Crash the leader")
+		if !m.Appearance.ReducedMotion {
+			link(action.StartIntro, "home-again", "Watch again")
+		}
 	case intro.TurnLeave:
-		primary(action.OpenFirstLesson, "Start lesson 1")
-		b.ActionButton(row, m, action.LeaveIntro, "")
-	case intro.TurnAuto:
-		if m.Appearance.ReducedMotion {
-			primary(action.LessonNext, "Continue")
-		}
+		button(action.ListLessons, "home-learn", "", "Learn why")
+		link(action.LeaveIntro, "tour-leave", "Keep playing")
 	}
-}
-
-// storedValue returns the last value in a node's log, which the introduction shows in the node.
-func storedValue(n *view.Node) ui.NodeExtras {
-	for _, e := range slices.Backward(n.Log.Entries) {
-		if e.Kind == view.KindRequest {
-			return ui.NodeExtras{Value: e.Label, Committed: n.Commit >= e.ID.Index}
-		}
-	}
-	return ui.NodeExtras{}
 }

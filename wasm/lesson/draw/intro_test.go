@@ -9,26 +9,25 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 )
 
-// In the first minute, the client appears with its request, and the nodes show the value, because there are no logs.
-func TestTheIntroHasAClient(t *testing.T) {
+// The picture shows the majorities that each text talks about, and no others.
+func TestTheHomePageDrawsItsMajorities(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return 0 }}, Visit: navigation.Visit{First: true, ReducedMotion: true}}))
-	var seen []string
-	for range 7 {
-		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return 0 }}, Visit: navigation.Visit{First: true}}))
+	m.Appearance.ReducedMotion = true
+	bands := func() []string {
 		s := scene.Draw(m)
-		entry, _ := scenetest.Find(s, "node.3.entry")
-		seen = append(seen, scenetest.WordsIn(s, "log.client")+"|"+scenetest.Attr(entry, "class"))
+		return []string{scenetest.WordsIn(s, "band.0.caption"), scenetest.WordsIn(s, "band.1.caption")}
 	}
-	const waiting, done = "Client / waits|", "Client / ok|stored committed"
-	require.Equal(t, []string{"Client|", "Client|", waiting, waiting + "stored", done, done, done}, seen)
-	require.Equal(t, "S3 / follower / x=5", scenetest.WordsIn(scene.Draw(m), "node.3"))
-	require.NoError(t, m.Update(app.Act{ID: action.LeaveIntro}))
-	require.Equal(t, "S3 / follower / term 2", scenetest.WordsIn(scene.Draw(m), "node.3"))
+	require.Equal(t, []string{"", ""}, bands())
+	pagetest.Press(t, m, action.LessonContinue)
+	require.Equal(t, []string{"stored x=5 / majority: 3 of 5", ""}, bands())
+	pagetest.Press(t, m, action.LessonContinue)
+	require.Equal(t, []string{"stored x=5 / majority: 3 of 5", "voted for S3 / majority: 3 of 5"}, bands())
 }

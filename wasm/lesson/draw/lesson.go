@@ -98,7 +98,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	drawParagraphs(b, m, body, l)
 	drawTask(b, body, l.Task)
 	if l.Question != "" {
-		drawQuestion(b, m, body, l, action.LessonChoose)
+		drawQuestion(b, m, body, l)
 	}
 	if move != nil {
 		drawMovePrompt(b, m, body, move)

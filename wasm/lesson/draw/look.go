@@ -5,7 +5,6 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
@@ -83,17 +82,10 @@ func bandsOf(l player.Slide, topics mention.Topics) ui.BandChoice {
 	return ui.NewestBands
 }
 
-// findInSlide returns what a lesson's text or question names. The intro's question is answered by clicking a node, so there
-// it returns the answers.
+// findInSlide returns what a lesson's text or question names.
 func findInSlide(m *app.Model, l player.Slide) mention.Found {
 	text, kind := strings.Join(shownParagraphs(l), "\n"), mention.Statement
-	switch {
-	case m.Intro.IsOpen() && m.Intro.Turn() == intro.TurnPredict:
-		text, kind = "", mention.Question
-		for _, c := range l.Choices {
-			text += c.Text + " "
-		}
-	case l.Question != "" && !showsOnlyExercise(l):
+	if l.Question != "" && !showsOnlyExercise(l) {
 		text, kind = l.Question, mention.Question
 	}
 	found := mention.Find(text, kind, m.Session.Frame)

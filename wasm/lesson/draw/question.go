@@ -12,9 +12,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawQuestion draws a question and its answers, on which a click runs an action. The chosen answer and, once the outcome has been
+// drawQuestion draws a question and its answers. The chosen answer and, once the outcome has been
 // seen, the correct one are marked with a sign as well as a colour.
-func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide, choose action.ID) {
+func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	// The question gets the focus, and not an answer, so that Enter and Space can't answer by accident.
 	b.Text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question",
 		"tabindex", "-1", "data-focus", ui.When(!l.Answered, m.Lessons.Focus()),
@@ -23,12 +23,11 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide, ch
 	if isUnderWay && !l.Answered {
 		return
 	}
-	isFinal := choose == action.LessonChoose // In the introduction, an answer can be changed.
 	revealed := l.Answered && l.Revealed && !isUnderWay
 	list := b.Add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
 	why := ""
 	for i, c := range l.Choices {
-		if l.Answered && !revealed && !c.Chosen && isFinal {
+		if l.Answered && !revealed && !c.Chosen {
 			continue // Only the reader's own answer stays, until the outcome is seen.
 		}
 		mark, class := "", ""
@@ -44,12 +43,12 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide, ch
 		b.Text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+say.Shown(c.Text),
 			"type", "button",
 			"class", class,
-			"data-act", string(choose),
+			"data-act", string(action.LessonChoose),
 			"data-arg", strconv.Itoa(i),
 			"data-testid", "lesson-choice",
-			"aria-keyshortcuts", ui.When(isFinal && i < 9, strconv.Itoa(i+1)),
+			"aria-keyshortcuts", ui.When(i < 9, strconv.Itoa(i+1)),
 			"aria-pressed", ui.When(l.Answered, strconv.FormatBool(c.Chosen)),
-			"aria-disabled", ui.When(l.Answered && (revealed || isFinal), "true"))
+			"aria-disabled", ui.When(l.Answered, "true"))
 	}
 	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
 }

@@ -1,6 +1,5 @@
-// Package intro is the introduction that a first visit starts with; the page calls it the first minute. It is a lesson that
-// continues by itself: the reader gets time for each sentence, and then the page plays what it describes. Only the nodes are
-// visible. At the end, the rest of the page appears around the same run.
+// Package intro is the home page, which a first visit starts with. It is a lesson of three steps that starts by itself: a write
+// reaches a majority, the visitor crashes the leader, and the write survives. Afterwards the visitor can keep the run in free play.
 //
 // Its Mode embeds lesson.Mode, and is the example to follow for a new mode that builds on a script.
 package intro

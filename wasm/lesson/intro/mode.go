@@ -1,6 +1,7 @@
 package intro
 
 import (
+	"glassraft/core"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/card"
@@ -25,11 +26,18 @@ func (*Mode) Traits() session.Traits {
 	return session.Traits{NoSource: true, NoPreview: true, Unsaved: true}
 }
 
-// CardScope implements card.Scoper: the introduction has no cards.
-func (*Mode) CardScope() card.Scope { return card.Scope{} }
+// CardScope implements card.Scoper: the introduction has stops, but no cards. After the crash, its stops are only about the election.
+func (i *Mode) CardScope() card.Scope {
+	scope := i.Mode.CardScope()
+	scope.NoCard, scope.WithLogs = true, i.intro.session.Frame.Nodes[0].Up
+	return scope
+}
 
 // TableScope implements table.Scoper. Running the script ahead would delay the first picture, so the table has a fixed size.
-func (*Mode) TableScope() table.Scope {
+func (i *Mode) TableScope() table.Scope {
+	if i.intro.stage.Size() == narrowStage {
+		return table.Scope{}
+	}
 	return table.Scope{Topics: mention.Topics{Logs: true, Clients: true}, Need: tableNeed}
 }
 
@@ -40,37 +48,36 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {
 	case key == "Escape":
 		return action.Invocation{ID: action.LeaveIntro}, true
-	case key == " " && i.intro.AdvancesAutomatically():
+	case key == " " && i.intro.Turn() == TurnWatch:
 		return action.Invocation{ID: action.Play}, true
 	}
 	act, handled := i.Mode.Key(key)
-	if act.ID == action.LessonChoose { // Its answers are nodes, and a digit stands for a node.
-		act = action.Invocation{}
-	}
 	return act, handled || key != "o"
 }
 
-// Intercept treats a click on a node as the visitor's crash or prediction, instead of selecting the node.
+// Intercept treats choosing the leader as the visitor's move. Nothing can be selected, because no panel would show it.
 func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
-	if a.ID == action.SelectNode {
-		return true, i.intro.clickNode(arg)
+	if !lesson.IsSelection(a.ID) {
+		return i.Mode.Intercept(a, arg)
 	}
-	return i.Mode.Intercept(a, arg)
+	move := i.intro.lessons.Move()
+	if move != nil && a.ID == action.SelectNode && "S"+arg == core.NodeOf(move.Event).String() {
+		return true, i.intro.lessons.Continue()
+	}
+	i.Nudges++
+	return true, nil
 }
 
-// Animate starts the next playback if none is running: at the start, or after the visitor went back.
+// writeSpeed slows the write down, because the visitor is still reading.
+const writeSpeed = 0.6
+
+// Animate starts the playback if none is running: at the start, or after the visitor went back.
 func (i *Mode) Animate(elapsedMs float64) (bool, error) {
-	if !i.PlayingBack() && i.intro.AdvancesAutomatically() {
-		return true, i.intro.next()
+	if !i.PlayingBack() && i.intro.Turn() == TurnWatch {
+		return true, i.intro.lessons.PlayOn()
+	}
+	if i.intro.lessons.Player().Step() == 1 {
+		elapsedMs *= writeSpeed
 	}
 	return i.Mode.Animate(elapsedMs)
-}
-
-// Moved adds events that happen while the introduction waits for the visitor to the current command, so that they don't count as
-// leaving the script.
-func (i *Mode) Moved() {
-	if i.intro.session.Playing && !i.MovedByPlayback() {
-		i.intro.lessons.Player().ExtendCommand()
-	}
-	i.Mode.Moved()
 }

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/panels"
@@ -26,82 +26,59 @@ func firstVisit(t *testing.T, begin app.Start) *app.Model {
 	return m
 }
 
-// watch plays the first minute until it is the visitor's turn. It returns how many seconds that takes, and
-// the texts.
-func watch(t *testing.T, m *app.Model) (seconds float64, said []string) {
+// watch plays until it is the visitor's turn, and returns how many seconds that takes.
+func watch(t *testing.T, m *app.Model) (seconds float64) {
 	t.Helper()
 	const pictureMs = 1000.0 / 60
-	for m.Intro.Turn() == intro.TurnAuto && seconds < 60 {
-		if l := m.Lessons.Player().Slide(); len(l.Paragraphs) > 0 && (len(said) == 0 || said[len(said)-1] != l.Paragraphs[0]) {
-			said = append(said, l.Paragraphs[0])
-		}
+	for ; m.Intro.Turn() == intro.TurnWatch && seconds < 60; seconds += pictureMs / 1000 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: pictureMs}))
-		seconds += pictureMs / 1000
 	}
-	return seconds, said
+	require.Empty(t, m.Lessons.Player().Slide().Errors)
+	return seconds
 }
 
-func TestTheIntro(t *testing.T) {
+func stops(m *app.Model) (labels []string) {
+	list, _ := m.Cards.Stops()
+	for _, stop := range list {
+		labels = append(labels, stop.Label)
+	}
+	return labels
+}
+
+func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{})
-	require.True(t, m.Intro.IsOpen())
-	seconds, said := watch(t, m)
-	require.Equal(t, intro.TurnCrash, m.Intro.Turn())
-	require.Len(t, said, 5, "then it is the visitor's turn")
-	require.InDelta(t, 21.4, seconds, 3, "as in the storyboard")
-	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "3"}))
-	require.Equal(t, intro.TurnCrash, m.Intro.Turn(), "S3 is not the leader")
-
+	pagetest.Act(t, m, action.SelectNode, "1") // too early
+	require.InDelta(t, 7, watch(t, m), 1)
+	require.False(t, m.Moving(), "the page waits")
+	require.Equal(t, []string{"S2 and S3 append 1 entry", "S1 commits index 2", "x = 5 is done"}, stops(m))
+	pagetest.Act(t, m, action.SelectNode, "3")
+	pagetest.Act(t, m, action.SelectEntry, "1")
+	require.Equal(t, intro.TurnCrash, m.Intro.Turn(), "only S1 is the leader")
+	require.Zero(t, m.Panels.Selection)
 	require.False(t, m.Dispatcher.Handles("n"), "the page would not show its effect")
 
-	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
-	watch(t, m)
-	require.Equal(t, intro.TurnPredict, m.Intro.Turn())
-	require.False(t, m.Session.Frame.Nodes[0].Up)
-	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "4"}))
-	require.True(t, m.Lessons.Playback().Active(), "the election continues after the answer")
-	watch(t, m)
+	pagetest.Act(t, m, action.SelectNode, "1")
+	require.Less(t, watch(t, m), 10.0)
 	require.Equal(t, intro.TurnLeave, m.Intro.Turn())
-	require.Empty(t, m.Lessons.Player().Slide().Errors)
-	leader, ok := m.Session.Frame.Leader()
-	require.True(t, ok)
-	require.Equal(t, "S2", leader.Name)
+	require.Equal(t, []string{"S1 crashed", "S4 and S5 vote for S3", "S3 wins term 2"}, stops(m))
 
-	event := m.Session.Frame.Event
-	require.NoError(t, m.Update(app.Act{ID: action.LeaveIntro}))
-	require.False(t, m.Intro.IsOpen())
-	require.False(t, m.Lessons.IsOpen())
-	require.Equal(t, event, m.Session.Frame.Event, "the run stays the same")
+	run, event := m.Session.History(), m.Session.Frame.Event
+	pagetest.Press(t, m, action.LeaveIntro)
+	require.True(t, m.Session.InMode(session.ModeFreePlay))
+	require.Same(t, run, m.Session.History())
+	require.Equal(t, event, m.Session.Frame.Event)
 	require.True(t, m.Session.Playing)
 }
 
-// The cluster keeps running until the visitor crashes its leader, and the rest of the minute is the same
-// whenever that happens.
-func TestTheClusterWaitsForTheVisitor(t *testing.T) {
+func TestLeavingRestoresTheTab(t *testing.T) {
 	t.Parallel()
-	for _, seconds := range []int{1, 2, 3, 5, 8, 13} {
-		m := firstVisit(t, app.Start{})
-		watch(t, m)
-		began, step := m.Session.Clock, m.Lessons.Player().Step()
-		for range seconds * 60 {
-			require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000.0 / 60}))
-		}
-		require.Greater(t, m.Session.Clock, began+core.Time(seconds)*5*core.Millisecond, "time stands still")
-		require.Equal(t, intro.TurnCrash, m.Intro.Turn())
-		require.Equal(t, step, m.Lessons.Player().Step())
-		require.False(t, m.Lessons.Player().LeftScript())
-
-		crashed := m.Session.Clock
-		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
-		require.NoError(t, m.Update(app.Animate{ElapsedMs: 1}))
-		require.GreaterOrEqual(t, m.Session.Clock, crashed, "time went back")
-		watch(t, m)
-		require.Equal(t, intro.TurnPredict, m.Intro.Turn())
-		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "2"}))
-		watch(t, m)
-		require.Equal(t, intro.TurnLeave, m.Intro.Turn())
-		require.Empty(t, m.Lessons.Player().Slide().Errors)
-	}
+	m := firstVisit(t, app.Start{})
+	require.NoError(t, m.Navigation.SkipIntro())
+	pagetest.Act(t, m, action.ShowTab, panels.TabWhy)
+	pagetest.Press(t, m, action.StartIntro)
+	pagetest.Press(t, m, action.LeaveIntro)
+	require.Equal(t, panels.TabWhy, m.Panels.Tab)
 }
 
 // A visitor who wants to open a file can do so without watching the first minute.
@@ -116,17 +93,14 @@ func TestAFileCanBeOpenedInTheIntro(t *testing.T) {
 	require.False(t, m.Intro.IsOpen())
 }
 
-// Without animation, the visitor continues by hand, from one still picture to the next.
-func TestTheIntroWithoutMotion(t *testing.T) {
+func TestWithoutMotionTheIntroStartsAtTheCrash(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{Visit: navigation.Visit{ReducedMotion: true}})
-	for step := 1; step <= 5; step++ {
-		require.Equal(t, step, m.Lessons.Player().Step())
+	for _, turn := range []intro.Turn{intro.TurnCrash, intro.TurnLeave} {
 		require.False(t, m.Moving())
-		require.Equal(t, intro.TurnAuto, m.Intro.Turn())
-		require.NoError(t, m.Update(app.Key{Key: " "}))
+		require.Equal(t, turn, m.Intro.Turn())
+		_ = m.Update(app.Key{Key: " "}) // Nothing follows the last turn.
 	}
-	require.Equal(t, intro.TurnCrash, m.Intro.Turn())
 }
 
 // The first minute appears only once, even if the visitor changes no settings. Until it is over, no run is
@@ -182,7 +156,7 @@ func TestSpacePausesAndResumesTheIntroBetweenPlaybacks(t *testing.T) {
 
 	watch(t, m)
 	press("ArrowLeft")
-	require.Equal(t, intro.TurnAuto, m.Intro.Turn())
+	require.Equal(t, intro.TurnWatch, m.Intro.Turn())
 	require.False(t, m.Session.Playing, "after going back")
 	press(" ")
 	watch(t, m)
@@ -192,22 +166,18 @@ func TestSpacePausesAndResumesTheIntroBetweenPlaybacks(t *testing.T) {
 
 func TestTheIntroductionHasAStageOfItsOwn(t *testing.T) {
 	t.Parallel()
-	usual := stage.Size{Width: 1000, Height: 680}
-	for narrow, want := range map[bool]stage.Size{false: {Width: 960, Height: 480}, true: {Width: 420, Height: 440}} {
+	for width, want := range map[float64]stage.Size{600: {Width: 810, Height: 540}, 599: {Width: 420, Height: 440}} {
+		usual := stage.Size{Width: width, Height: 500}
 		for _, leave := range []action.ID{action.LeaveIntro, action.NewClusterOf3} {
 			m := pagetest.Opened(t, "glassraft 1\nsay Hello.\n")
-			m.Window.Narrow = narrow
+			require.NoError(t, m.Update(app.Resize{Root: "stage", Size: usual}))
 			pagetest.Press(t, m, action.ShowHelp)
 			pagetest.Press(t, m, action.StartIntro)
 			require.False(t, m.Dialogs.IsOpen())
 			require.Equal(t, want, m.Stage.Size())
-			require.True(t, m.Intro.NarratesPlayback())
 			pagetest.Press(t, m, leave)
 			require.Equal(t, usual, m.Stage.Size())
 			require.Equal(t, panels.TabStory, m.Panels.Tab)
 		}
 	}
-	m := pagetest.Opened(t, "glassraft 1\nsay Hello.\n")
-	m.Appearance.ReducedMotion = false
-	require.False(t, m.Intro.NarratesPlayback() || m.Intro.AdvancesAutomatically(), "another lesson is open")
 }

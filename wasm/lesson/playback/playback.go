@@ -15,11 +15,9 @@ type Model struct {
 	flights   map[core.MsgID]flight
 	highlight history.EventID
 
-	playedMs  float64
-	rests     []int   // the indexes of the keyframes at which the playback has yet to rest, in order
-	restedMs  float64 // how long it has rested at the first of them
-	readingMs float64 // remaining reading time, during which the playback is slow; see AllowReading
-	narrated  bool    // the viewer has read about the events before they happen
+	playedMs float64
+	rests    []int   // the indexes of the keyframes at which the playback has yet to rest, in order
+	restedMs float64 // how long it has rested at the first of them
 }
 
 // keyframe says when the playback starts to show an event. It lasts until the next keyframe.
@@ -44,20 +42,9 @@ func (p *Model) Ended() bool { return p.playedMs >= p.TotalMs() }
 // TotalMs returns the length of the playback, without its rests.
 func (p *Model) TotalMs() float64 { return p.keyframes[len(p.keyframes)-1].atMs + finalPauseMs }
 
-// AllowReading gives the viewer time to read about the events. Meanwhile the playback moves very slowly, so that the picture
-// doesn't freeze but the viewer misses nothing. Afterwards it plays faster, because the viewer knows what to expect.
-func (p *Model) AllowReading(ms float64) { p.readingMs, p.narrated = ms, true }
-
 // Advance moves the playback forward by ms of real time.
 func (p *Model) Advance(ms float64) {
-	const readingSpeed, narratedSpeed = 0.125, 1.5
-	slow := min(ms, p.readingMs)
-	p.readingMs -= slow
-	ms -= slow
-	if p.narrated {
-		ms *= narratedSpeed
-	}
-	p.playedMs += slow*readingSpeed + ms
+	p.playedMs += ms
 	p.rest()
 }
 
@@ -92,7 +79,7 @@ func (p *Model) StartAt(at core.Time) {
 }
 
 // End goes to the end of the playback.
-func (p *Model) End() { p.playedMs, p.readingMs, p.rests = p.TotalMs(), 0, nil }
+func (p *Model) End() { p.playedMs, p.rests = p.TotalMs(), nil }
 
 // next returns the index of the next keyframe.
 func (p *Model) next() int {

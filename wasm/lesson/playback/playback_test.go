@@ -165,22 +165,3 @@ func TestAnyPlaybackGoesForward(t *testing.T) {
 		require.Equal(t, h.Time(h.At()), before.clock)
 	})
 }
-
-func TestReadingSlowsAPlaybackAndThenSpeedsItUp(t *testing.T) {
-	t.Parallel()
-	h := newRun(t, 3)
-	from := h.At()
-	until(t, h, leads)
-	plain := playback.New(h, from, h.At())
-	read := plain
-	read.AllowReading(800)
-	read.Advance(400)
-	read.Advance(600)
-	plain.Advance(800/8 + 200*1.5)
-	require.Equal(t, plain.Clock(), read.Clock())
-
-	read.AllowReading(800)
-	read.End()
-	require.True(t, read.Ended())
-	require.Equal(t, h.At(), read.Event())
-}

@@ -247,16 +247,6 @@ func (p *Model) step() script.Outcome {
 	return o
 }
 
-// ExtendCommand adds the events since the last command to that command, so that the script continues after
-// them. The current command must be the last that was run.
-func (p *Model) ExtendCommand() {
-	before := p.results[: p.cursor-1 : p.cursor-1] // Cap the slice, so that append doesn't overwrite a result that copies of the player share.
-	last := p.results[p.cursor-1]
-	last.end = p.adoptEvents()
-	last.events = len(p.events)
-	p.results = append(before, last)
-}
-
 // adoptEvents adds the events on the way to the current place to those of the script, and returns that place.
 func (p *Model) adoptEvents() history.EventID {
 	h := p.History()

@@ -100,18 +100,6 @@ func TestAnErrorThatTheScriptStatesIsNoMistake(t *testing.T) {
 	require.Empty(t, p.Slide().Errors)
 }
 
-func TestAnExtendedCommandOwnsItsNewEvents(t *testing.T) {
-	t.Parallel()
-	p := open(t, text, 1)
-	_, err := p.History().Do(core.Crash{Node: 3})
-	require.NoError(t, err)
-	p.ExtendCommand()
-	p.SyncWithHistory()
-	require.False(t, p.AwayFromCursor())
-	seek(t, p, 1)
-	require.Zero(t, p.Cursor(), "this is within the command")
-}
-
 func TestAnUndoneEventIsNotTakenForTheScripts(t *testing.T) {
 	t.Parallel()
 	p := open(t, text, 2)

@@ -125,7 +125,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 			s.term = ui.TermText("?")
 		}
 	}
-	conditions := conditionsOf(n, !m.Session.Playing && !b.Look.Stage.NoWrites)
+	conditions := conditionsOf(n, !m.Session.Playing)
 	isTagged := slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.isJoint })
 	if i := slices.IndexFunc(conditions, func(c condition) bool { return c.sign != signJoint || !isTagged }); i >= 0 {
 		s.condition = conditions[i]
@@ -175,10 +175,6 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.Add(key, key+".ground", "svg:circle", "r", nodeMarkerRadius, "class", "ground")
 		b.Add(key, key+".body", "svg:circle", "r", nodeRadius, "class", "body")
 		for _, line := range lines {
-			if line.part == "value" {
-				box := stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17)
-				b.RoundedBox(key, key+".entry", "stored"+ui.When(s.Committed, " committed"), box, 5)
-			}
 			// The space keeps the words apart when the text is read without its layout.
 			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),
 				"class", line.part+ui.When(line.part == "name" && s.named, " named"))
@@ -221,9 +217,6 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 		lines = []nodeLine{{"name", s.name, -11, 25}, {"note", note, 8, 16}, {"term", s.term, 27, 16}}
 	default:
 		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, 14}, {"note", note, 15, 14}, {"term", s.term, 31, 14}}
-	}
-	if last := &lines[len(lines)-1]; s.Value != "" {
-		*last = nodeLine{"value", s.Value, last.y + 1, 13}
 	}
 	for i := range lines {
 		line := &lines[i]

@@ -1,11 +1,11 @@
 // Package first draws what a visitor sees while the program loads, with the program's own code.
 //
-// [Draw] returns the first frame of the introduction. The build renders it into index.html, and the command in the folder texts
+// [Home] returns the first screen of the home page. The build renders it into index.html, and the command in the folder texts
 // adds its texts to a catalogue. [Start.Draw] returns the first screen of a lesson or a challenge. The command in the folder
 // screens prints all of those, and web/src/first-screen.js shows the one that a link asks for.
 //
 // The package knows the names of two regions, the stage and the logs, and nothing else about the picture.
 //
-//	elements, err := first.Draw(false)
+//	elements, err := first.Home(false)
 //	screen, err := first.Starts()[0].Draw()
 package first

@@ -2,6 +2,7 @@ package first
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -37,6 +38,22 @@ func TestScreensShowOnlyWhatEveryVisitStartsWith(t *testing.T) {
 		}
 		require.Equal(t, wantStep, screen.Picture.Link)
 		require.Contains(t, screen.Picture.Page, screen.Title)
+	}
+}
+
+func TestScreensHaveTheTextsOfLaterSteps(t *testing.T) {
+	starts := Starts()
+	start := starts[slices.IndexFunc(starts, func(s Start) bool { return s.Link == "lesson.two-leaders" })]
+	screen, err := start.Draw()
+	require.NoError(t, err)
+	require.Greater(t, len(screen.Texts), 3)
+	for link, text := range screen.Texts {
+		start.Link = link
+		c, err := start.open(false)
+		require.NoError(t, err)
+		l := c.model.Lessons.Player().Slide()
+		require.Greater(t, l.Step, 1)
+		require.Equal(t, l.Question+strings.Join(l.Paragraphs, "\n"), text, link)
 	}
 }
 

@@ -5,15 +5,18 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/wasm/course"
+	"glassraft/wasm/lesson"
+	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/shape"
 	"glassraft/web"
 )
 
 // Screen is the first screen of a lesson or a challenge, in the form that web/src/first-screen.js reads.
 type Screen struct {
-	Title string        `json:"title"`
-	Task  string        `json:"task,omitempty"`  // of a quiz
-	Words say.Catalogue `json:"words,omitempty"` // the translations of the texts in index.html
+	Title string `json:"title"`
+	// Texts holds, by the fragment of each link that Picture doesn't serve, the text of a later step or the task of a quiz.
+	Texts map[string]string `json:"texts,omitempty"`
+	Words say.Catalogue     `json:"words,omitempty"` // the translations of the texts in index.html
 	// Picture is nil for a quiz, which starts with a random message.
 	Picture *Picture `json:"picture,omitempty"`
 }
@@ -70,7 +73,7 @@ func (s Start) Draw() (Screen, error) {
 		return screen, err
 	}
 	if challenges := wide.model.Challenges; challenges.IsQuiz() {
-		screen.Task = say.Shown(challenges.Mode().Challenge.Task)
+		screen.Texts = map[string]string{s.Link: say.Shown(challenges.Mode().Challenge.Task)}
 		return screen, nil
 	}
 	narrow, err := s.open(true)
@@ -84,5 +87,19 @@ func (s Start) Draw() (Screen, error) {
 		Wide:   wide.drawWindow(page, wideSizes),
 		Narrow: narrow.drawWindow(page, narrowSizes),
 	}
-	return screen, cmp.Or(wide.err, narrow.err)
+	screen.Texts, err = laterTexts(&wide.model.Lessons)
+	return screen, cmp.Or(err, wide.err, narrow.err)
+}
+
+// laterTexts runs the open lesson, if there is one, and returns the text or the question of each step after the first, by its link.
+func laterTexts(lessons *lesson.Model) (map[string]string, error) {
+	texts, p := map[string]string{}, lessons.Player()
+	for step := 2; step <= p.Steps(); step++ {
+		if err := lessons.GoToCommand(p.CursorAtStep(step)); err != nil {
+			return nil, err
+		}
+		l := p.Slide()
+		texts[lessons.Link()] = cmp.Or(say.Shown(l.Question), player.ShownLines(l.Paragraphs))
+	}
+	return texts, nil
 }

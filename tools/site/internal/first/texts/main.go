@@ -39,7 +39,7 @@ type elementText struct{ key, text string }
 // firstTexts returns the texts of the first picture in the language of a catalogue, as web/src/translate.js looks them up.
 func firstTexts(catalogue say.Catalogue, narrow bool) (texts []elementText) {
 	say.Use(catalogue)
-	elements, err := first.Draw(narrow)
+	elements, err := first.Home(narrow)
 	if err != nil {
 		log.Fatal(err)
 	}

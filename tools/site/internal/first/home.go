@@ -1,0 +1,20 @@
+package first
+
+import (
+	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
+)
+
+// Home returns the first screen of the home page. A narrow picture has no table.
+func Home(narrow bool) ([]shape.Element, error) {
+	c, err := Start{}.open(narrow)
+	if err != nil {
+		return nil, err
+	}
+	room := stage.Size{Width: intro.TableFrom, Height: intro.TableFrom}
+	if narrow {
+		room.Width--
+	}
+	return c.drawResized(room).All(), c.err
+}
