@@ -72,7 +72,7 @@ func TestSlowTwentyFiveNodes(t *testing.T) {
 	p.press("campaign")
 	p.stepUntil(hasLeader)
 	require.Equal(t, core.NodeID(25), p.leader().ID)
-	require.Equal(t, 25, evaluate[int](p, `document.querySelectorAll('[data-root="logs.body"] > tr').length`))
+	require.Equal(t, 25, evaluate[int](p, `document.querySelectorAll('.log [role="rowheader"][aria-label]').length`))
 }
 
 func TestSlowStage(t *testing.T) {
