@@ -234,6 +234,9 @@ func (p *page) menu(id string) {
 	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(p.t, ok, id)
 	menu := cmp.Or(action.MenuOf(a.ID), action.ClusterMenu)
+	if menu == action.ClusterMenu && !p.visible(testID("menu.Cluster")) {
+		p.press("tools")
+	}
 	if menu == action.MainMenu || !p.exists("cluster-actions") {
 		p.press("menu." + menu)
 	}

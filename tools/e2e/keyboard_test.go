@@ -211,7 +211,7 @@ func TestSlowFocusedElementsGetTheirKeys(t *testing.T) {
 // A finger that drags a node causes no click, so the next click, by a key, counts.
 func TestSlowKeysWorkAfterADrag(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openPage(t, viewport(1280, 720))
 	p.waitForDraw(func() {
 		evaluate[any](p, `(() => {
 			const node = document.querySelector('[data-drag="node"]');

@@ -173,6 +173,9 @@ func (l *Layout) RowsBottom() float64 {
 	return bottom
 }
 
+// HasNarrowColumns reports whether the columns have room only for a number as their head.
+func (l *Layout) HasNarrowColumns() bool { return l.need.narrow > 0 }
+
 // StateLeft returns where the state machines begin.
 func (l *Layout) StateLeft() float64 { return l.NameWidth + l.DiskWidth }
 

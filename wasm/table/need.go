@@ -1,6 +1,10 @@
 package table
 
-import "glassraft/core"
+import (
+	"cmp"
+
+	"glassraft/core"
+)
 
 // Need is the room that the table needs, whichever of its parts are shown. It must not be changed.
 type Need struct {
@@ -15,6 +19,8 @@ type Need struct {
 	traces   bool // entries are destroyed
 	lids     bool // a snapshot covers entries that the log still has
 	notes    bool // some requests get no entry
+
+	narrow float64 // if it is set, the width of every column
 
 	thin bool // entries show only their terms, even among few nodes
 	open bool // the run may go anywhere, so the columns are those of each frame
@@ -62,7 +68,7 @@ func (n *Need) width(c Column) float64 {
 	if c.IsFolded() {
 		return foldWidth
 	}
-	return max(n.widths[c.First], columnWidthMin)
+	return cmp.Or(n.narrow, max(n.widths[c.First], columnWidthMin))
 }
 
 // columnsWidth returns the width of the last columns, with the gap before each.

@@ -41,7 +41,11 @@ func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	}
 	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), rowsScale)
 	scale = l.fitHeight(size.Height, scale)
-	left := l.fitWidth(size.Width/scale - 2*rowsMargin)
+	width := size.Width/scale - 2*rowsMargin
+	left, isNarrow := l.narrowColumns(width)
+	if !isNarrow {
+		left = l.fitWidth(width)
+	}
 
 	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
@@ -94,6 +98,26 @@ func (l *Layout) tighten() {
 	heights := [...]float64{1: 30, 2: 38, 3: 56} // by the number of lines
 	l.EntryHeight, l.Rim = min(l.EntryHeight, heights[l.Lines]), min(l.Rim, 3)
 	l.ClientHeight, l.HeadHeight = min(l.ClientHeight, 32), 22
+}
+
+// narrowColumns leaves the entries only their terms if that lets a width hold the whole logs of many nodes, which a lesson such as
+// Figure 7 compares. It returns the room to the left of the nodes.
+func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
+	const manyNodes, narrowest = 6, 16
+	left = captionWidth
+	if width < openStateFrom {
+		left = railWidth
+	}
+	room := width - nodesWidth - left
+	each := (room-l.Rim)/float64(min(max(l.need.columns.Count, 1), columnsMax)) - ColumnGap
+	hasOnlyLogs := !l.need.open && l.ColumnsLeft() == 0 && l.need.columns.folds == nil
+	if !hasOnlyLogs || l.need.nodes < manyNodes || each < narrowest || each >= columnWidthMin {
+		return 0, false
+	}
+	l.need.narrow, l.Width, l.Slider = each, room, l.need.columns.Count > columnsMax
+	l.Lines, l.EntryHeight, l.TraceLine = min(l.Lines, 1), min(l.EntryHeight, 34), false
+	l.stack(l.leastGap())
+	return left, true
 }
 
 // fitWidth divides a width between the table and the room to the left of the nodes, which it returns.

@@ -37,7 +37,7 @@ type Entry struct {
 // EntrySize is the size of the type in the lines below an entry's term.
 const EntrySize = 14
 
-// EntryBox draws an entry. It says "term 4", so that nobody takes the number for an index.
+// EntryBox draws an entry. If there is room, it says "term 4", so that nobody takes the number for an index.
 func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
 	const pitch, wordSize = 17, 12.0
 	b.Add(parent, key, "svg:g", "class", "entry-box "+TermClass(e.Term)+" "+e.Class)
@@ -53,11 +53,18 @@ func (b *Builder) EntryBox(parent, key string, box stage.Box, e Entry) {
 	}
 	word, number := Spaced("term"), strconv.FormatUint(uint64(e.Term), 10)
 	wordWidth := stage.TextWidth(word, wordSize)
-	size = max(min(size, (box.Right-box.Left-wordWidth-4)/stage.TextWidth(number, 1)), wordSize)
+	room := box.Right - box.Left - 2
+	hasWord := wordWidth+stage.TextWidth(number, wordSize) <= room+4
+	if hasWord {
+		room -= wordWidth + 2
+	}
+	size = max(min(size, room/stage.TextWidth(number, 1)), wordSize)
 	at := stage.Pixel{X: (box.Left + box.Right) / 2, Y: (box.Top+box.Bottom-pitch*float64(len(lines)))/2 + size*0.35}
 
 	head := b.Label(key, key+".head", "", at, size, "term")
-	b.Text(head, key+".word", "svg:tspan", word, "font-size", Coord(wordSize), "class", "word")
+	if hasWord {
+		b.Text(head, key+".word", "svg:tspan", word, "font-size", Coord(wordSize), "class", "word")
+	}
 	b.Text(head, key+".term", "svg:tspan", number)
 	for i, line := range lines {
 		at.Y += pitch

@@ -129,7 +129,10 @@ func (c *canvas) drawHeads() {
 	c.AddGroupWithTextStamp(key, func() {
 		middle := c.HeadTop() + c.HeadHeight/2
 		c.Add(ui.RootLogs, key, "svg:g", "role", "row", "class", "heads")
-		c.cell(key, "log.corner", "columnheader", "node")
+		corner := c.cell(key, "log.corner", "columnheader", "node")
+		if c.HasNarrowColumns() {
+			c.Label(corner, "log.corner.text", "index", baseline(-2, middle, smallSize), smallSize, "end soft")
+		}
 		if c.DiskWidth > 0 {
 			c.cell(key, "log.ballot", "columnheader", "term and vote")
 		}
@@ -159,7 +162,7 @@ func (c *canvas) drawHead(row string, column table.Placed, selected bool) {
 		about = say.Fill("index {range}, in snapshots only", number)
 	}
 	words := say.Fill("index {index}", number)
-	if stage.TextWidth(say.Shown(words), smallSize) > column.Right-column.Left+table.ColumnGap {
+	if c.HasNarrowColumns() || stage.TextWidth(say.Shown(words), smallSize) > column.Right-column.Left+table.ColumnGap {
 		words = number
 	}
 	box := stage.Box{Left: column.Left, Top: c.HeadTop(), Right: column.Right, Bottom: c.HeadTop() + c.HeadHeight}
