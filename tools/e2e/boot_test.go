@@ -70,7 +70,7 @@ func TestSlowEmbedInAFrame(t *testing.T) {
 	visible := func(selector string) bool {
 		return e2e.Evaluate[bool](t, tab, "frames[0]."+query(selector)+".checkVisibility()")
 	}
-	for _, shown := range []string{testID("stage"), `[data-root="logs.body"]`, testID("why"), testID("next"), testID("back")} {
+	for _, shown := range []string{testID("stage"), testID("logs"), testID("why"), testID("next"), testID("back")} {
 		require.True(t, visible(shown), shown)
 	}
 	for _, hidden := range []string{"h1", `[data-root="context"]`, testID("story"), `[data-root="inspector"]`, testID("strip")} {

@@ -37,8 +37,8 @@ const clipped = `(() => {
 	const find = (selector) => document.querySelector(selector);
 	const overflows = (e) => e.scrollHeight - e.clientHeight > 2 || e.scrollWidth - e.clientWidth > 2;
 	return [
-		find(".said").offsetHeight > find(".flow").clientHeight && "the text",
-		overflows(find(".card-slot")) && "the card",
+		find(".said").offsetHeight > find(".say").clientHeight && "the text",
+		find(".decision") !== null && overflows(find(".say")) && "the card",
 		...[...document.querySelectorAll(".decision .test")].filter(overflows).map((e) => e.textContent),
 		...` + visibleCells + `.Cut,
 	].filter(Boolean);
@@ -92,7 +92,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	}
 	require.True(p.t, p.lessonEnds())
 	require.GreaterOrEqual(p.t, steps, 5)
-	if !p.exists("figure") && !evaluate[bool](p, `"wide" in document.body.dataset`) { // The logs, if the lesson shows them, are longest at the end.
+	if !p.exists("figure") && evaluate[bool](p, query(".log .heads")+" !== null") { // The logs, if the lesson shows them, are longest at the end.
 		require.Equal(p.t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, "every log is visible")
 		require.LessOrEqual(p.t, p.box(".log").at(0, 1).Y, 720.0)
 	}
@@ -178,7 +178,7 @@ func (p *page) requireInView(element string) {
 		const look = () => {
 			const element = `+element+`;
 			const box = element.getBoundingClientRect();
-			const { top, bottom } = document.querySelector(".flow").getBoundingClientRect();
+			const { top, bottom } = document.querySelector(".say").getBoundingClientRect();
 			if (bottom - top < 180 || bottom > innerHeight) return "only " + top + " to " + bottom + " is free";
 			if (box.top < top - 1 || (box.bottom > bottom + 1 && box.height < bottom - top - 20) || box.top > bottom + 1 - Math.min(60, box.height)) {
 				return element.textContent + ": " + box.top + " to " + box.bottom + " of " + top + " to " + bottom;

@@ -163,7 +163,7 @@ func TestSlowDialogContents(t *testing.T) {
 	p := openPage(t)
 
 	p.run("help lists every key", func(t *testing.T, p *page) {
-		p.press("help")
+		p.menu("help")
 		keys := evaluate[[]string](p, `[...document.querySelectorAll(".keys dt")].map((k) => k.textContent)`)
 		for _, key := range []string{"Space", "Left", "Right", "Shift + Right", "Shift + Left", ".", "?", "Ctrl + K", "1 to 9", "Shift + P", "w"} {
 			require.Contains(t, keys, key)
@@ -223,8 +223,8 @@ func TestSlowWeather(t *testing.T) {
 func TestSlowLongDialogsOpenAtTheTop(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 480))
-	for _, id := range []string{"safety", "help"} {
-		p.press(id)
+	for id, open := range map[string]func(string){"safety": p.press, "help": p.menu} {
+		open(id)
 		require.Greater(t, evaluate[int](p, query("dialog")+".scrollHeight"), 480, id)
 		require.Zero(t, evaluate[float64](p, query("dialog")+".scrollTop"), id)
 		if id == "help" {

@@ -47,7 +47,7 @@ func TestSlowOneFrameFitsEveryWindow(t *testing.T) {
 			...parts.filter(([, box]) => box.right > innerWidth + 1 || box.bottom > innerHeight + 1).map(([name]) => name + " is outside"),
 			...(scrollWidth > innerWidth || scrollHeight > innerHeight ? ["the page scrolls"] : []),
 			...(stage.width * stage.height < 0.25 * innerWidth * innerHeight ? ["the picture is small"] : []),
-			...[...document.querySelectorAll("button")].filter((b) => b.checkVisibility() && !b.closest(".say, .side") && overlap(b.getBoundingClientRect(), stage))
+			...[...document.querySelectorAll("button")].filter((b) => b.checkVisibility({ visibilityProperty: true }) && !b.closest(".say, .side") && overlap(b.getBoundingClientRect(), stage))
 				.map((b) => b.textContent + " lies on the picture"),
 		];
 	})()`

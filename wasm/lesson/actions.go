@@ -72,7 +72,10 @@ func (m *Model) lessonActions() []action.Action {
 		{
 			ID: action.LessonExplore, Label: "Try it yourself", Help: "Try anything you like. The lesson will wait for you here",
 			Enabled: m.HasLesson,
-			Do:      action.Simple(func() { m.panels.Open(panels.TabNext) }),
+			Do: action.Simple(func() {
+				m.panels.Open(panels.TabNext)
+				m.panels.Raised = false // A phone keeps the task in view.
+			}),
 		},
 		{
 			ID: action.LessonHint, Label: "Hint for the task", Help: "Show a hint for the task at the end of the lesson, or hide it",

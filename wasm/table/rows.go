@@ -137,7 +137,7 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 	}
 	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
 	left = max(min(left, room-least), railWidth)
-	l.Width = min(whole, room-left)
+	l.Width = max(min(whole, room-left), before+ColumnGap+columnWidthMin)
 	l.Slider = l.need.open || l.Width < whole || l.need.columns.Count > columnsMax
 	l.stack(l.leastGap())
 	return left

@@ -108,12 +108,14 @@ func countText(b *view.Band, t view.Tally) say.Text {
 		return say.Fill(say.Text(ui.Either(isMajority, "majority: {count} of {all} new voters", "only {count} of {all} new voters")), has, of)
 	case hasNonVoters(b, t):
 		return say.Fill(say.Text(ui.Either(isMajority, "majority: {count} of {all} voters", "only {count} of {all} voters")), has, of)
-	case b.Kind == view.BandVoted:
+	}
+	// These two are the same in English, so say could not tell them apart later.
+	if b.Kind == view.BandVoted {
 		// Translators: these count votes.
-		return say.Fill(say.Text(ui.Either(isMajority, "majority: {votes} of {all}", "only {votes} of {all}")), has, of)
+		return say.Shown(say.Fill(say.Text(ui.Either(isMajority, "majority: {votes} of {all}", "only {votes} of {all}")), has, of))
 	}
 	// Translators: these count the nodes that have an entry.
-	return say.Fill(say.Text(ui.Either(isMajority, "majority: {copies} of {all}", "only {copies} of {all}")), has, of)
+	return say.Shown(say.Fill(say.Text(ui.Either(isMajority, "majority: {copies} of {all}", "only {copies} of {all}")), has, of))
 }
 
 // shortCountText is countText without the verdict, which the rim also gives.
