@@ -81,10 +81,10 @@ func (b *Builder) Slab(parent, key string, box stage.Box, holds say.Text, last c
 	at := stage.Pixel{X: box.Left + 11, Y: (box.Top+box.Bottom)/2 + 4.5}
 	if title := say.Text("snapshot"); at.X+stage.TextWidth(say.Shown(title), 13) <= box.Right-lastWidth-inset {
 		if holds != "" {
-			b.Label(key, key+".holds", holds, at.Plus(stage.Pixel{Y: 9}, 1), EntrySize, "start holds")
+			b.Label(key, key+".holds", Spaced(holds), at.Plus(stage.Pixel{Y: 9}, 1), EntrySize, "start holds")
 			at.Y -= 9
 		}
-		b.Label(key, key+".title", title, at, 13, "start")
+		b.Label(key, key+".title", Spaced(title), at, 13, "start")
 	}
 	end := stage.Box{Left: box.Right - inset - lastWidth, Top: box.Top + inset, Right: box.Right - inset, Bottom: box.Bottom - inset}
 	b.EntryBox(key, key+".last", end, Entry{Term: last, Class: "committed"})

@@ -167,7 +167,8 @@ var views = []view{
 	{"card of a vote", "#lesson.who-may-lead.4", "decision", `await seen("decision");
 		if (id("decision-fold").checkVisibility() && id("decision-fold").ariaExpanded === "false") await click("decision-fold");`},
 	{"earlier stop", "#lesson.two-leaders.3", "stop", `await click("stop");`},
-	{"card of a joint majority", "#lesson.joint-consensus.9", "voter-lists", ``},
+	{"card of a joint majority", "#lesson.joint-consensus.9", "voter-lists", `await seen("decision");
+		if (id("decision-fold").checkVisibility() && id("decision-fold").ariaExpanded === "false") await click("decision-fold");`},
 	{"contents of a lesson", "#lesson.who-may-lead.5", "lesson-section", `if (id("lesson-contents").ariaExpanded === "false") await click("lesson-contents");`},
 	{"history to judge", "#lesson.histories.5", "figure", ``},
 	{"wrong answer explained", "#lesson.one-copy.2", "lesson-why", `if (id("lesson-choice")) await click("lesson-choice"); await until(() => id("lesson-why"), "the verdict");`},

@@ -160,6 +160,9 @@ func drawPill(b *Canvas, key string, p Pill) {
 		b.Slab(hold, key+".slab", inner, p.entry.Lines[0], p.entry.Term, slabTermWidth)
 		return
 	}
+	if write := &p.entry.Lines[0]; *write != "" {
+		*write = " " + say.Shown(*write) // Otherwise voice control reads the term and the write as one word.
+	}
 	b.EntryBox(hold, key+".entry", inner, p.entry)
 }
 
