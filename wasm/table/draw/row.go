@@ -87,6 +87,7 @@ func (r *row) role() say.Text {
 func (r *row) writeStamp(c *canvas) {
 	n, s := r.node, c.beginStamp()
 	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
+	s.AddNumbers(uint64(c.rightEdge()))
 	s.AddBools(r.named, n.DurableMachine)
 	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
 	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
@@ -191,9 +192,15 @@ func (r *row) drawRest(c *canvas) {
 		end = c.window.Columns[used-1].Right
 	}
 	switch {
-	case end+table.ColumnGap+width <= c.Width:
+	case end+table.ColumnGap+width <= c.rightEdge():
 		c.Label(key, r.key+".caption", r.remark, baseline(end+table.ColumnGap+2, c.LineHeight()/2, smallSize), smallSize, "start remark")
 	case c.TraceLine && c.Lines < 3 && width <= c.Width:
 		c.Label(key, r.key+".caption", r.remark, baseline(max(end, width), c.RowHeight()+10, smallSize), smallSize, "end remark")
 	}
+}
+
+// rightEdge returns where a remark must end. It may use the picture's spare room beside the table.
+func (c *canvas) rightEdge() float64 {
+	const margin = 24 // for fonts that are wider than expected
+	return max(c.Width, c.plan.View.Right-c.plan.Table.X-margin)
 }
