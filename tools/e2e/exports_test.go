@@ -213,7 +213,10 @@ func TestSlowExports(t *testing.T) {
 			require.Contains(t, string(content), "c1")
 		}},
 		{"picture-svg", "stage.svg", requireSVG("S1", 20)},
-		{"picture-timeline", "timeline.svg", requireSVG("leads term", 10)},
+		{"picture-timeline", "timeline.svg", func(t *testing.T, content []byte) {
+			requireSVG("leads term", 7)(t, content)
+			require.Contains(t, string(content), "<circle", "the story's stop")
+		}},
 		{"picture-png", "stage.png", func(t *testing.T, content []byte) {
 			require.True(t, bytes.HasPrefix(content, []byte("\x89PNG\r\n\x1a\n")))
 			require.Greater(t, len(content), 5_000)
