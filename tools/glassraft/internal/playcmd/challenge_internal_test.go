@@ -83,7 +83,24 @@ func TestSlowTheCoursePassesPlayLesson(t *testing.T) {
 			t.Parallel()
 			var out, errs strings.Builder
 			require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-lesson", name}, &out, &errs), &errs)
-			require.Equal(t, "nothing wrong\n", out.String())
+			note := name + `: line \d+: note: S\d+ has changed since this decision, so only its stop shows the card; .*\n`
+			require.Regexp(t, "^"+strings.Repeat(note, cardsAtStops[name])+"nothing wrong\n$", out.String())
 		})
 	}
+}
+
+// cardsAtStops counts the card lines of each lesson whose card only a stop shows. Split such a step instead of adding to this list.
+var cardsAtStops = map[string]int{
+	"added-before-removed": 1,
+	"broken-triangle":      1,
+	"figure-8-overwritten": 3,
+	"joint-consensus":      2,
+	"leader-completeness":  1,
+	"leader-crash":         2,
+	"one-way-link":         1,
+	"prevote":              1,
+	"quiz":                 1,
+	"too-new-to-read":      1,
+	"two-copies":           1,
+	"wiped-and-asked":      1,
 }
