@@ -38,7 +38,7 @@ func decideApply(n nodeStep, _ *Message) (*Decision, Verdict) {
 	return d, Failed
 }
 
-// sessionRequest returns the request that a state machine was given; false if there is none, or if it has no session.
+// sessionRequest returns the request that a state machine was given, and reports whether it was given one with a session.
 func sessionRequest(applied core.Applied) (fsm.Request, bool) {
 	if applied.Err != nil || applied.Entry.GetType() != raftpb.EntryNormal {
 		return fsm.Request{}, false

@@ -76,7 +76,7 @@ func (list checklist) settleCount(news nodeset.Set) Verdict {
 	return outcome
 }
 
-// find returns the check of a kind; the zero value if there is none.
+// find returns the check of a kind, or the zero value if it isn't in the list.
 func (list checklist) find(kind CheckKind) Check {
 	if i := slices.IndexFunc(list, func(c Check) bool { return c.Kind == kind }); i >= 0 {
 		return list[i]

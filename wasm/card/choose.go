@@ -49,7 +49,7 @@ func (s Scope) isNews(d decided) bool {
 	return !d.Routine && (s.WithLogs || !needsLogs)
 }
 
-// choose returns the decision for the card; the zero value if there is none. f is the frame at the scope's end.
+// choose returns the decision for the card, or the zero value if no decision fits. f is the frame at the scope's end.
 func choose(all []decided, scope Scope, f *view.Frame) decided {
 	if scope.Node != 0 {
 		own := slices.DeleteFunc(slices.Clone(all), func(d decided) bool { return d.Node != scope.Node })

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/panels"
 )
 
-// parsePiece returns the message or node with a name such as 1.17 or 2, or the zero value if there is none.
+// parsePiece returns the message or node with a name such as 1.17 or 2. An unknown name gives the zero value.
 func (m *Model) parsePiece(name string) panels.Selection {
 	if id, err := core.ParseMsgID(name); err == nil {
 		if _, ok := m.session.HomeFrame().Message(id); ok {

@@ -40,7 +40,7 @@ type Mode struct {
 	ShowsTask bool // a phone shows the whole task, although the player has moved
 	Unfolded  bool // the moves so far are listed, although the player can go on
 	Claiming  bool // the reasons why it is impossible are open
-	Reason    int  // the index of the chosen reason; -1 if there is none
+	Reason    int  // the index of the chosen reason, or -1 until one is chosen
 	Refuted   bool // the chosen reason was checked, and is wrong
 
 	Quiz Quiz // only if the player is a node

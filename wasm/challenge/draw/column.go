@@ -51,7 +51,7 @@ func drawTask(b *ui.Builder, parent string, s *game.Mode) {
 	b.Text(parent, "challenge.task", "h2", task, "data-testid", "challenge-task", "data-in-view", focusAt(s, game.FocusTask))
 }
 
-// drawBody draws the possible moves or, if there are none, how the attempt has ended and the moves that led there.
+// drawBody draws the possible moves. Once the attempt is over, it draws the outcome and the moves that led to it.
 func drawBody(b *ui.Builder, body string, m *app.Model, s *game.Mode) {
 	drawViolations(b, body, m)
 	drawPieceWithoutRow(b, body, m, s)

@@ -31,7 +31,7 @@ func (p *Model) CardScope() card.Scope {
 	return scope
 }
 
-// CardCommand returns the line "card" below the text of a step; the zero value if there is none.
+// CardCommand returns the "card" line below a step's text, or the zero value if the step has no such line.
 func (p *Model) CardCommand(step int) script.Command {
 	for _, c := range p.file.Commands[p.steps[step-1]:p.CursorAtStep(step)] {
 		if _, is := c.Action.(script.Card); is {

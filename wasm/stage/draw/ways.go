@@ -95,7 +95,7 @@ func (fl *flight) boxAt(now core.Time) stage.Box {
 // pills would be too close together.
 func (l *Layout) fanFraction() float64 { return min(max(56/l.Orbit, 0.36), 0.47) }
 
-// wayOfPill returns the first stretch of a lane, moved aside, on which a pill has room; false if there is none.
+// wayOfPill returns the first stretch of a lane, moved aside, on which a pill has room, and reports whether it found one.
 func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segment, bool) {
 	const step = 4
 	start, along, length := l.Lane(v.From, v.To, v.ID.Copy)

@@ -28,7 +28,7 @@ type canvas struct {
 
 	columnsStamp string
 	framed       []card.Cell // the entries that the card is about
-	leader       *view.Node  // the leader of the highest term; nil if there is none
+	leader       *view.Node  // the leader of the highest term, or nil if no node leads
 	skipped      map[core.LogID]bool
 }
 
@@ -71,7 +71,7 @@ func Table(b *ui.Builder, m *app.Model) {
 	c.drawLegend(unsaved)
 }
 
-// wantedIndex returns the lowest index that the card or else the sentence is about, or 0 if there is none.
+// wantedIndex returns the lowest index that the card mentions, or else the sentence. It returns 0 if neither mentions one.
 func (c *canvas) wantedIndex() (wanted core.Index) {
 	lower := func(index core.Index) {
 		if wanted == 0 || index < wanted {
