@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
+	"glassraft/wasm/app/session"
 )
 
 // batchSize is the number of events that are replayed before the search looks whether it has a card.
@@ -56,11 +57,8 @@ func candidates(h *history.History, end history.EventID, limit int, isWanted fun
 // replay returns the decisions of some events.
 func replay(h *history.History, events []history.EventID, frame *view.Frame) (list []decided, err error) {
 	for _, id := range events {
-		if err := h.Seek(h.Parent(id)); err != nil {
-			return nil, err
-		}
-		before := view.CaptureAfter(frame, h.Cluster())
-		if err := h.Seek(id); err != nil {
+		before, err := session.FrameBefore(h, id, frame)
+		if err != nil {
 			return nil, err
 		}
 		frame = view.CaptureAfter(before, h.Cluster())

@@ -69,7 +69,7 @@ func (p *Plan) PlaceBands(bands []Band, avoid Obstacles) {
 			p.placeCaptionInOutline(bands, i, avoid)
 		}
 		if b.HasCaption {
-			avoid.Fixed = append(avoid.Fixed, b.Caption.grown(8))
+			avoid.Fixed = append(avoid.Fixed, b.Caption.Grown(8))
 		}
 	}
 }
@@ -116,8 +116,6 @@ func (s Segment) turn(at Pixel) float64 {
 	return s.To.Plus(s.From, -1).Right().Dot(at.Plus(s.From, -1))
 }
 
-func (p *Plan) bandScale() float64 { return p.Radius / RadiusMax }
-
 // room returns the greatest reach with which a line keeps clear of the nodes outside a band.
 func (p *Plan) room(b *Band, line Stroke) float64 {
 	line.Reach = 0
@@ -127,15 +125,15 @@ func (p *Plan) room(b *Band, line Stroke) float64 {
 			least = min(least, line.distance(node))
 		}
 	}
-	return least - p.Radius - RimWidth - bandClearance*p.bandScale()
+	return least - p.Radius - RimWidth - bandClearance*p.NodeScale()
 }
 
 // margin returns how far a band reaches beyond its members if nothing is in the way.
 func (p *Plan) margin(number int) float64 {
 	if number == 0 {
-		return max(wideMargin*p.bandScale(), 6)
+		return max(wideMargin*p.NodeScale(), 6)
 	}
-	return max(narrowMargin*p.bandScale(), 3)
+	return max(narrowMargin*p.NodeScale(), 3)
 }
 
 // outline returns one stroke around all members, or nil if that would touch another node.

@@ -117,5 +117,3 @@ func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 		}
 	}
 }
-
-func (a Box) centre() Pixel { return Pixel{(a.Left + a.Right) / 2, (a.Top + a.Bottom) / 2} }

@@ -37,7 +37,7 @@ func (p *Plan) splitIntoParts(bands []Band, number int, avoid Obstacles) {
 	}
 	hub := centre
 	if p.placeCaption(b, home, avoid, cost) {
-		hub = b.Caption.centre()
+		hub = b.Caption.Centre()
 		if !isWithin(hub) {
 			b.Strokes = append(b.Strokes, plate(hub))
 		}
@@ -84,7 +84,7 @@ func (p *Plan) parts(b *Band, number int, order []int, wraps bool) (parts []Stro
 
 // necks returns a stroke from each part to a hub. It returns nil if a node is in the way of one.
 func (p *Plan) necks(b *Band, parts []Stroke, hub Pixel) (necks []Stroke) {
-	widest := max(neckReach*p.bandScale(), 3)
+	widest := max(neckReach*p.NodeScale(), 3)
 	for _, part := range parts {
 		var best Stroke
 		count := len(part.Points)

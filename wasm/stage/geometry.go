@@ -106,7 +106,10 @@ func (s Segment) clipTo(b Box) Segment {
 
 func (s Segment) length() float64 { return s.From.Distance(s.To) }
 
-// grown returns the box with a margin on every side.
-func (a Box) grown(margin float64) Box {
+// Grown returns the box with a margin on every side.
+func (a Box) Grown(margin float64) Box {
 	return Box{a.Left - margin, a.Top - margin, a.Right + margin, a.Bottom + margin}
 }
+
+// Centre returns the middle of the box.
+func (a Box) Centre() Pixel { return Pixel{(a.Left + a.Right) / 2, (a.Top + a.Bottom) / 2} }

@@ -37,7 +37,6 @@ func newRowPlan(a arrangement, nodes int, d division) *Plan {
 	r := a.rows
 	p := &Plan{Size: a.ring, Scale: a.scale, View: a.view, Table: a.table, Radius: r.Radius, Pitch: r.Pitch, WallScale: 0.4, division: d}
 	first := Pixel{r.Left + r.Radius, a.table.Y + r.First}
-	p.Centre = first.Plus(Pixel{Y: r.Pitch}, float64(nodes-1)/2)
 	for i := range nodes {
 		at := first.Plus(Pixel{Y: r.Pitch}, float64(i))
 		p.Nodes = append(p.Nodes, at)

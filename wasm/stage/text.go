@@ -8,6 +8,9 @@ import (
 // IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width sign.
 func IsWide(r rune) bool { return r >= 0x2e80 && r <= 0xd7a3 || r >= 0xff00 && r <= 0xff60 }
 
+// RegularWidth is the width of regular type, as a fraction of that of bold type.
+const RegularWidth = 0.94
+
 // TextWidth estimates the width of a bold text in a size of type. It does not translate. The page ships no font, so the widths
 // are those of Inter, the widest font that the style sheet names.
 func TextWidth(text string, size float64) (width float64) {

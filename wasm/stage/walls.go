@@ -20,16 +20,17 @@ type Plan struct {
 	Nodes  []Pixel // the centre of each node, in the order of their ids
 	Radius float64 // the radius of each node
 
-	// The nodes' seats are on an oval.
-	Centre Pixel
-	Orbit  float64 // its shorter half axis
-	Pitch  float64 // the height of a row; 0 for a ring
+	Orbit float64 // the shorter half axis of the oval of seats
+	Pitch float64 // the height of a row; 0 for a ring
 
 	Walls     []Segment // between the groups of a divided network
 	WallScale float64
 
 	division division
 }
+
+// NodeScale returns the size of the nodes as a fraction of their full size.
+func (p *Plan) NodeScale() float64 { return p.Radius / RadiusMax }
 
 // Divides reports whether a wall between groups stands between two nodes.
 func (p *Plan) Divides(a, b core.NodeID) bool { return p.division.groupOf[a] != p.division.groupOf[b] }
@@ -47,7 +48,6 @@ func (m *Model) newPlan(d division) *Plan {
 		Size:      r.size,
 		Nodes:     make([]Pixel, m.nodes),
 		Radius:    r.radius,
-		Centre:    r.centre,
 		Orbit:     min(r.orbit.X, r.orbit.Y),
 		WallScale: min(max(r.radius/RadiusMax, 0.4), 1),
 		division:  d,
@@ -71,7 +71,7 @@ func (m *Model) newPlan(d division) *Plan {
 		walls = func() []Segment { return p.wallsOnRing(r, seating) }
 	}
 	for _, wall := range walls() {
-		wall = wall.clipTo(box.grown(-WallWidth * p.WallScale / 2))
+		wall = wall.clipTo(box.Grown(-WallWidth * p.WallScale / 2))
 		if wall.length() > 1 {
 			p.Walls = append(p.Walls, wall)
 		}
@@ -145,6 +145,6 @@ func (p *Plan) wallsBetweenNeighbours() (walls []Segment) {
 
 // TouchesWall reports whether a box touches a wall between groups.
 func (p *Plan) TouchesWall(b Box) bool {
-	grown := b.grown(WallWidth * p.WallScale / 2)
+	grown := b.Grown(WallWidth * p.WallScale / 2)
 	return slices.ContainsFunc(p.Walls, func(wall Segment) bool { return wall.clipTo(grown).length() > 0 })
 }

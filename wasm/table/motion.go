@@ -5,7 +5,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/view"
-	"glassraft/wasm/app/session"
 )
 
 // Motion remembers what has just changed in the table. An animation often outlasts the event that starts it, so the
@@ -19,12 +18,8 @@ type Motion struct {
 	changes [core.NodesMax + 1]int // by node, the event in which its values changed; 0 unless that has just happened
 }
 
-const (
-	// fastSpeed is the speed from which the table is not animated, in virtual milliseconds per second.
-	fastSpeed = 250
-	// changeEventsMax is the number of events for which a change is remembered during play. Its animation is over by then.
-	changeEventsMax = 200
-)
+// changeEventsMax is the number of events for which a change is remembered during play. Its animation is over by then.
+const changeEventsMax = 200
 
 // ValuesChangedAt returns the event in which the values of a node's state machine changed, or 0 unless that has just happened.
 func (l *Motion) ValuesChangedAt(id core.NodeID) int { return l.changes[id] }
@@ -37,8 +32,7 @@ func (m *Model) trackMotion() {
 	if shown != nil && shown.Event == now.Event && sameLogs(shown, now) {
 		return
 	}
-	watched := run.Mode().PlayingBack()
-	fast := run.Playing && !watched && session.Speeds[run.Speed] >= fastSpeed
+	watched, fast := run.Mode().PlayingBack(), run.IsPlayingFast()
 	canAnimate := !m.appearance.ReducedMotion && !fast
 	movedOn := shown != nil && shown.Event < now.Event
 	l.Animated = canAnimate && movedOn && (watched || sameLogs(shown, run.Before))

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
+	"glassraft/wasm/app/session"
 )
 
 // Ballot is a node's term and its vote in that term. The zero value means that there is neither.
@@ -173,11 +174,8 @@ func (t *traces) replay(h *history.History) error {
 		}
 	}
 	for _, id := range slices.Backward(events) {
-		if err := h.Seek(h.Parent(id)); err != nil {
-			return err
-		}
-		before := view.CaptureAfter(t.frame, h.Cluster())
-		if err := h.Seek(id); err != nil {
+		before, err := session.FrameBefore(h, id, t.frame)
+		if err != nil {
 			return err
 		}
 		t.add(before, view.CaptureAfter(before, h.Cluster()))

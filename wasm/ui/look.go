@@ -93,7 +93,7 @@ type BandChoice uint8
 const (
 	NewestBands     BandChoice = iota // the newest count and its rival
 	BandsOfElection                   // the newest election and its rival, even if entries were stored after it
-	BandsFaded                        // only a hand-over, which counts nothing
+	OnlyHandOver                      // no band that counts
 	NoBands
 )
 

@@ -213,6 +213,12 @@ func (m *Model) FastForwarding() bool {
 	return m.Playing && slow && !m.mode.PlayingBack() && m.mode.Recording() == nil && isQuiet(m.Frame)
 }
 
+// IsPlayingFast reports whether changes follow each other too quickly to be animated.
+func (m *Model) IsPlayingFast() bool {
+	const fast = 250 // virtual milliseconds per second
+	return m.Playing && !m.mode.PlayingBack() && Speeds[m.Speed] >= fast
+}
+
 // isQuiet reports whether a cluster has nothing to do but exchange heartbeats.
 func isQuiet(f *view.Frame) bool {
 	for i := range f.Messages {

@@ -11,7 +11,7 @@ import (
 
 // Seek goes to a place in the history.
 func (m *Model) Seek(id history.EventID) error {
-	before, err := frameBefore(m.history, id, m.Frame)
+	before, err := FrameBefore(m.history, id, m.Frame)
 	if err != nil {
 		return err
 	}
@@ -61,9 +61,9 @@ func (m *Model) firstIndex() int {
 	return max(slices.IndexFunc(line, visible), 0) + 1
 }
 
-// frameBefore moves a history to an event, and returns the frame before that event. The frame shares what has not
+// FrameBefore moves a history to an event, and returns the frame before that event. The frame shares what has not
 // changed with previous, which may be nil.
-func frameBefore(h *history.History, id history.EventID, previous *view.Frame) (*view.Frame, error) {
+func FrameBefore(h *history.History, id history.EventID, previous *view.Frame) (*view.Frame, error) {
 	if err := h.Seek(h.Parent(id)); err != nil {
 		return nil, err
 	}

@@ -94,7 +94,7 @@ func (m *Model) NewCluster(config core.Config, nodes core.AddNodes) error {
 // Start replaces the run with that of a runner, at its current place and in free play.
 func (m *Model) Start(r *script.Runner) error {
 	h := r.History()
-	before, err := frameBefore(h, h.At(), nil)
+	before, err := FrameBefore(h, h.At(), nil)
 	if err != nil {
 		return err
 	}
@@ -250,7 +250,7 @@ func (m *Model) ExplainEarlier(event history.EventID) error {
 	if m.ExplainedEvent == h.Depth(event) {
 		return nil
 	}
-	before, err := frameBefore(h, event, m.Frame)
+	before, err := FrameBefore(h, event, m.Frame)
 	if err != nil {
 		return err
 	}

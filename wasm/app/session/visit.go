@@ -48,7 +48,7 @@ func (m *Model) HomeFrame() *view.Frame {
 }
 
 func (m *Model) showUnnoticed(event history.EventID) error {
-	before, err := frameBefore(m.history, event, m.Frame)
+	before, err := FrameBefore(m.history, event, m.Frame)
 	if err != nil {
 		return err
 	}

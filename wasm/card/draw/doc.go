@@ -1,5 +1,5 @@
-// Package draw draws the decision card, and the lists of voters below it. Package card chooses the decision. The card's tail and
-// its request are part of the stage (wasm/stage/draw), and the frames around its entries part of the logs (wasm/panels/draw).
+// Package draw draws the stops, the decision card, and the lists of voters below it. Package card chooses them, and wasm/table/draw
+// frames the card's entries.
 //
-// Read card.go, then words.go and statements.go (what each check is called), and voters.go.
+// Read card.go, then words.go and statements.go (what each check is called), voters.go and stops.go.
 package draw

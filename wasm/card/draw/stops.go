@@ -20,9 +20,6 @@ const (
 	roomMax   = 100
 )
 
-// regularWidth is the width of regular type, as a fraction of that of bold type.
-const regularWidth = 0.94
-
 // Stops draws the stops of the step or the move.
 func Stops(b *ui.Builder, m *app.Model) {
 	stops, current := m.Cards.Stops()
@@ -54,9 +51,9 @@ func labelRooms(stops []card.Stop, current int) []int {
 		}
 	}
 	add(current, 1)
-	add(slices.IndexFunc(stops, card.Stop.HasChosenCard), regularWidth)
+	add(slices.IndexFunc(stops, card.Stop.HasChosenCard), stage.RegularWidth)
 	for i := range slices.Backward(stops) {
-		add(i, regularWidth)
+		add(i, stage.RegularWidth)
 	}
 	return rooms
 }

@@ -31,7 +31,6 @@ type parked struct {
 	isFaded bool // its receiver is down
 	at      stage.Pixel
 	target  stage.Box // where a click or a tap reaches it; it overlaps no other, unless the stage is full
-	aside   float64   // its distance from the lane
 }
 
 const (
@@ -177,7 +176,7 @@ func park(
 		shape, width = stagedraw.Pill{Width: 16, Height: 16, Corner: 8}, height
 	}
 	height = max(height, shape.Height)
-	p.at, p.aside = start.Plus(along, length/2), 0
+	p.at = start.Plus(along, length/2)
 	p.target = stage.BoxAround(p.at, width, height)
 	least := math.Inf(1)
 	for side := -detours; side <= detours; side++ {
@@ -197,7 +196,7 @@ func park(
 				Corner: shape.Corner + 5,
 			}, at) &&
 				!slices.ContainsFunc(taken, box.Overlaps) {
-				least, found, p.at, p.target, p.aside = cost, true, at, box, aside
+				least, found, p.at, p.target = cost, true, at, box
 			}
 		}
 	}
@@ -214,13 +213,10 @@ func arrow(l *stagedraw.Layout, p *parked) string {
 	tail, tip := start.Plus(start.Direction(p.at), l.Radius+6), end.Plus(end.Direction(p.at), l.Radius+7)
 	bend := min(tail.Distance(p.at), tip.Distance(p.at)) / 2
 	before, after := p.at.Plus(along, -bend), p.at.Plus(along, bend)
-	heading := after.Direction(tip)
-	back := tip.Plus(heading, -8)
 	curve := func(control, to stage.Pixel) string {
 		return "Q" + ui.PathThrough(control)[1:] + " " + ui.PathThrough(to)[1:]
 	}
-	head := ui.PathThrough(back.Plus(heading.Right(), -5), tip, back.Plus(heading.Right(), 5))
-	return ui.PathThrough(tail) + curve(before, p.at) + curve(after, tip) + head
+	return ui.PathThrough(tail) + curve(before, p.at) + curve(after, tip) + stagedraw.ArrowHead(tip, after.Direction(tip))
 }
 
 // drawParkedMessages draws the messages of a challenge. One that the last move took away stays for the style sheet, which lets it fly

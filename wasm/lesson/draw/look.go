@@ -75,7 +75,7 @@ func bandsOf(l player.Slide, topics mention.Topics) ui.BandChoice {
 	counts := mention.CountsOf(strings.Join(shownParagraphs(l), "\n") + "\n" + l.Question)
 	switch {
 	case counts == mention.Counts{}:
-		return ui.BandsFaded
+		return ui.OnlyHandOver
 	case counts.Votes && !counts.Copies, !topics.Logs && !topics.Clients:
 		return ui.BandsOfElection
 	}

@@ -25,7 +25,7 @@ func shownBands(look *ui.Look, m *app.Model) []view.Band {
 		return nil
 	}
 	list := m.Session.History().Bands(choice == ui.BandsOfElection)
-	if choice == ui.BandsFaded {
+	if choice == ui.OnlyHandOver {
 		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
 	}
 	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {
@@ -90,7 +90,6 @@ func (l *Layout) placeBands(form captionForm, busy []stage.Box) (haveRoom bool) 
 }
 
 func (l *Layout) captionSize(words bandWords) stage.Size {
-	const regular = 0.94 // the width of type that is not bold
 	title, detail, pitch := l.captionSizes()
 	room := stage.Size{Height: 4}
 	for i, line := range words.lines {
@@ -99,7 +98,7 @@ func (l *Layout) captionSize(words bandWords) stage.Size {
 		}
 		size := title
 		if i >= words.titleLines {
-			size = detail * regular
+			size = detail * stage.RegularWidth
 		}
 		room = stage.Size{Width: max(room.Width, stage.TextWidth(say.Shown(line), size)+4), Height: room.Height + pitch}
 	}
@@ -109,7 +108,7 @@ func (l *Layout) captionSize(words bandWords) stage.Size {
 // busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions
 // that gave way would only jump about.
 func (l *Layout) busyPlaces(m *app.Model) (boxes []stage.Box) {
-	if len(l.bands.values) == 0 || isPlayingFast(m) || len(l.Nodes) >= stage.ManyNodes {
+	if len(l.bands.values) == 0 || m.Session.IsPlayingFast() || len(l.Nodes) >= stage.ManyNodes {
 		return nil
 	}
 	messages := m.Session.Frame.Messages

@@ -44,7 +44,7 @@ const thinReach = 5
 func drawBand(b *Canvas, number int) {
 	all := &b.Layout.bands
 	key, s := "band."+strconv.Itoa(number), &all.shapes[number]
-	class := "quorum " + ui.TermClass(all.values[number].Term) + ui.When(s.IsMajority, " majority")
+	class := "node-band " + ui.TermClass(all.values[number].Term) + ui.When(s.IsMajority, " majority")
 	b.Add("bands", key, "svg:g", "class", class, "role", "img", "aria-label", all.words[number].sentence, "data-testid", "band")
 	if s.Strokes[0].Closed {
 		b.Add(key, key+".outline", "svg:path", "d", outlinePath(s.Strokes[0]), "class", "outline")

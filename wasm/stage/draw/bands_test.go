@@ -48,7 +48,7 @@ func TestABandSaysWhatItsMembersDid(t *testing.T) {
 		s := scene.Draw(scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines))
 		require.Equal(t, row.caption, scenetest.WordsIn(s, "band.0.caption"))
 		require.Equal(t, []string{row.sentence}, bandSentences(s))
-		require.Equal(t, row.hasRim, scenetest.Attr(scenetest.Elements(s)["band.0"], "class") == "quorum t1 majority", row.caption)
+		require.Equal(t, row.hasRim, scenetest.Attr(scenetest.Elements(s)["band.0"], "class") == "node-band t1 majority", row.caption)
 	}
 }
 

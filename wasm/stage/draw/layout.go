@@ -57,9 +57,6 @@ func (l *Layout) HasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(
 
 func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) != 0 }
 
-// nodeScale returns the size of the nodes as a fraction of their full size.
-func (l *Layout) nodeScale() float64 { return l.Radius / stage.RadiusMax }
-
 // wordScale returns the factor for the sizes of pills, captions and tags. They shrink with the nodes, but stay readable in a small picture.
 func (l *Layout) wordScale() float64 {
 	const readable = 0.88 // on the screen, as a fraction of the full size

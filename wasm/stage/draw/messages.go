@@ -88,13 +88,17 @@ func drawArrows(b *Canvas, m *app.Model) {
 			case l.IsCut(v.From, v.To):
 				paths.ForClass(class + " dotted").WriteString(ui.PathThrough(tail, l.wayOfDot(v.From, v.To, 0).To))
 			default:
-				back := tip.Plus(along, -8)
-				head := ui.PathThrough(back.Plus(along.Right(), -5), tip, back.Plus(along.Right(), 5))
-				paths.ForClass(class).WriteString(ui.PathThrough(tail, tip) + head)
+				paths.ForClass(class).WriteString(ui.PathThrough(tail, tip) + ArrowHead(tip, along))
 			}
 		}
 		b.Paths(b.Add(ui.RootMessages, "arrows", "svg:g"), "arrows.", paths)
 	})
+}
+
+// ArrowHead returns the path of the head of an arrow that points in a direction.
+func ArrowHead(tip, direction stage.Pixel) string {
+	back := tip.Plus(direction, -8)
+	return ui.PathThrough(back.Plus(direction.Right(), -5), tip, back.Plus(direction.Right(), 5))
 }
 
 // messageState holds everything that the stage shows of a message, except its position and its form.
@@ -176,7 +180,7 @@ func drawMessageShapes(b *Canvas, key string, s messageState) {
 // cross stays for as long as its event is shown, and then fades.
 func drawLosses(b *Canvas, m *app.Model) {
 	l := &b.Layout
-	if isPlayingFast(m) {
+	if m.Session.IsPlayingFast() {
 		return
 	}
 	for _, loss := range m.Stage.Losses() {

@@ -105,7 +105,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 	l := &b.Layout
 	s := nodeState{
 		at:       l.NodePosition(n.ID),
-		scale:    l.nodeScale(),
+		scale:    l.NodeScale(),
 		detail:   l.nodeDetail(),
 		name:     english.ClipStart(n.Name, nodeNameLengthMax),
 		role:     n.Role,
@@ -286,7 +286,7 @@ func drawTimer(b *Canvas, m *app.Model, n *view.Node, longest core.Time) {
 		scale float64
 		term  core.Term
 	}
-	s := stamp{b.Layout.NodePosition(n.ID), b.Layout.nodeScale(), n.Term}
+	s := stamp{b.Layout.NodePosition(n.ID), b.Layout.NodeScale(), n.Term}
 	dash := []shape.Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
 	b.AddAnimatedGroup(key, s, dash, func() {
 		b.Add(ui.RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+ui.TermClass(n.Term),

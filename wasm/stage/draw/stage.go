@@ -5,7 +5,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/session"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
@@ -32,19 +31,12 @@ func Ground(page *ui.Builder, m *app.Model) {
 	drawNetwork(b, m)
 }
 
-// fastSpeed is the speed from which changes follow each other too quickly to be animated, in virtual milliseconds per second.
-const fastSpeed = 250
-
 // isStageSmooth reports whether changes on the stage are animated.
 func isStageSmooth(b *Canvas, m *app.Model) bool {
 	if own := b.Look.Stage.IsSmooth; own != nil {
 		return own()
 	}
-	return m.Stage.IsSmooth() && !isPlayingFast(m)
-}
-
-func isPlayingFast(m *app.Model) bool {
-	return m.Session.Playing && !m.Lessons.Playback().Active() && session.Speeds[m.Session.Speed] >= fastSpeed
+	return m.Stage.IsSmooth() && !m.Session.IsPlayingFast()
 }
 
 // Overlay draws the top layer of the stage: lost messages, and the wall that the user is drawing.

@@ -114,10 +114,10 @@ func (r *row) drawCell(c *canvas, column table.Placed, e *cell) string {
 		c.drawEntry(key, boxKey+".saved", saved, e)
 	}
 	if e.named || e.framed || e.selected {
-		c.RoundedBox(key, key+".frame", "frame", grown(around, min(c.Rim, 3)), 9)
+		c.RoundedBox(key, key+".frame", "frame", around.Grown(min(c.Rim, 3)), 9)
 	}
 	if e.skipped && c.Lines == 3 {
-		c.Tag(key, key+".skipped", "skipped", stage.Pixel{X: middleOf(box).X, Y: around.Bottom + 5}, 12, "light")
+		c.Tag(key, key+".skipped", "skipped", stage.Pixel{X: box.Centre().X, Y: around.Bottom + 5}, 12, "light")
 	}
 	if e.conflicts {
 		c.drawConflict(key, stage.Pixel{X: box.Right - 3, Y: box.Top + 3})
@@ -141,7 +141,7 @@ func (c *canvas) drawEntry(parent, key string, box stage.Box, e *cell) {
 	if c.Lines > 2 {
 		shown.Lines[1] = table.Fit(table.SessionOf(e.Entry), room, ui.EntrySize)
 	}
-	c.EntryBox(parent, key, grown(box, -1), shown)
+	c.EntryBox(parent, key, box.Grown(-1), shown)
 }
 
 // drawConflict draws the sign ≠ on a disc.

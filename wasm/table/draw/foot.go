@@ -29,7 +29,7 @@ func (c *canvas) drawSlider() {
 			"aria-valuetext", say.Fill("indexes {first} to {last} of {total}", w.Columns[0].First, w.All.Column(last).Last, w.All.Column(total).Last),
 			"data-drag", "logs", "data-slide", string(action.ScrollLogs), "data-testid", "log-pan")
 		c.RoundedBox(key, key+".hit", "hit", stage.Box{Left: box.Left, Top: box.Top - 2, Right: box.Right, Bottom: box.Bottom + 8}, 6)
-		y, length := middleOf(box).Y, box.Right-box.Left
+		y, length := box.Centre().Y, box.Right-box.Left
 		track := stage.Box{Left: box.Left, Top: y - 2.5, Right: box.Right, Bottom: y + 2.5}
 		c.RoundedBox(key, key+".track", "track", track, 2.5)
 		thumb, shown := track, float64(last-w.First+1)
@@ -72,7 +72,7 @@ func (c *canvas) drawLegend(unsaved bool) {
 			name, x := key+"."+strconv.Itoa(i), left+start
 			sample := stage.Box{Left: x, Top: middle - 6, Right: x + sampleWidth, Bottom: middle + 6}
 			if items[i].words == "applied" {
-				c.RoundedBox(key, name+".tray", "tray", grown(sample, 2), 5)
+				c.RoundedBox(key, name+".tray", "tray", sample.Grown(2), 5)
 				sample = stage.Box{Left: x + 8, Top: middle - 4, Right: sample.Right - 2, Bottom: middle + 4}
 			}
 			c.Add(key, name, "svg:g", "class", "entry-box t0 "+items[i].class)

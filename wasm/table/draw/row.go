@@ -187,7 +187,7 @@ func (r *row) drawRest(c *canvas) {
 	if r.remark == "" || len(traces) > 0 || isOutOfSight || c.Lines == 0 {
 		return
 	}
-	width, end := stage.TextWidth(say.Shown(r.remark), smallSize)*0.94, c.ColumnsLeft()
+	width, end := stage.TextWidth(say.Shown(r.remark), smallSize)*stage.RegularWidth, c.ColumnsLeft()
 	if used > 0 {
 		end = c.window.Columns[used-1].Right
 	}

@@ -27,7 +27,7 @@ func (r *row) drawLid(c *canvas, cell string) {
 	if !c.LidRoom || room < -2*inset {
 		return
 	}
-	at := baseline(box.Left+inset+min(room/2, 0), middleOf(box).Y, smallSize)
+	at := baseline(box.Left+inset+min(room/2, 0), box.Centre().Y, smallSize)
 	c.Label(key, key+".word", word, at, smallSize, "start")
 	if r.snapshot != "" && stage.TextWidth(r.snapshot, smallSize)+inset <= room {
 		c.Label(key, key+".holds", r.snapshot, stage.Pixel{X: box.Right - room, Y: at.Y}, smallSize, "start strong")
@@ -64,7 +64,7 @@ func (r *row) drawSlab(c *canvas) {
 		}
 		second = r.snapshot
 	}
-	at := middleOf(box)
+	at := box.Centre()
 	if second != "" {
 		c.Label(slab, slab+".second", second, baseline(at.X, at.Y+8, smallSize), smallSize, "")
 		at.Y -= 8

@@ -109,14 +109,6 @@ func (c *canvas) cell(row, key, role string, label say.Text, pairs ...string) st
 // baseline returns the place of a line of text whose middle is at a height.
 func baseline(x, middle, size float64) stage.Pixel { return stage.Pixel{X: x, Y: middle + size*0.35} }
 
-func middleOf(box stage.Box) stage.Pixel {
-	return stage.Pixel{X: (box.Left + box.Right) / 2, Y: (box.Top + box.Bottom) / 2}
-}
-
-func grown(box stage.Box, by float64) stage.Box {
-	return stage.Box{Left: box.Left - by, Top: box.Top - by, Right: box.Right + by, Bottom: box.Bottom + by}
-}
-
 // drawHeads draws the heads of the columns.
 func (c *canvas) drawHeads() {
 	const key = "log.indexes"
@@ -171,7 +163,7 @@ func (c *canvas) drawHead(row string, column table.Placed, selected bool) {
 		"class", "index"+ui.When(c.Look.Marks.HasColumn(column.Last), " named"),
 		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(column.Last), "data-testid", key)
 	c.RoundedBox(button, key+".hit", "hit", box, 6)
-	c.Label(button, key+".text", words, baseline(middleOf(box).X, middleOf(box).Y, smallSize), smallSize, "soft")
+	c.Label(button, key+".text", words, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "soft")
 }
 
 // drawHiddenMark draws the arrowhead that points at hidden columns. Screen readers get the same from the slider.

@@ -51,11 +51,11 @@ func (r *row) visibleTraces(c *canvas) (traces []trace) {
 // drawTraces draws lost entries, struck through.
 func (r *row) drawTraces(c *canvas, parent string, traces []trace) {
 	for _, t := range traces {
-		key, at := r.key+".lost."+strconv.FormatUint(uint64(t.ID.Index), 10), middleOf(t.box)
+		key, at := r.key+".lost."+strconv.FormatUint(uint64(t.ID.Index), 10), t.box.Centre()
 		about := say.Fill("deleted: {entry}", describeEntry(t.Entry))
 		c.Add(parent, key, "svg:g", "class", "gone "+ui.TermClass(t.ID.Term), "role", "img", "aria-label", about, "data-testid", key)
 		c.Text(key, key+".title", "svg:title", about)
-		c.RoundedBox(key, key+".box", "", grown(t.box, -1), 6)
+		c.RoundedBox(key, key+".box", "", t.box.Grown(-1), 6)
 		if t.box.Bottom-t.box.Top >= twoLinesHeight && c.Lines > 1 {
 			write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left-2*table.EntryInset, table.TextSize)
 			c.Label(key, key+".write", write, baseline(at.X, at.Y+8, smallSize), smallSize, "struck soft")
@@ -69,6 +69,6 @@ func (r *row) drawTraces(c *canvas, parent string, traces []trace) {
 	// Translators: stands before the entries that a node has just removed from its log.
 	word, box := say.Text("deleted"), traces[0].box
 	if box.Left-table.ColumnGap >= stage.TextWidth(say.Shown(word), smallSize) {
-		c.Label(parent, r.key+".deleted", word, baseline(box.Left-6, middleOf(box).Y, smallSize), smallSize, "end soft")
+		c.Label(parent, r.key+".deleted", word, baseline(box.Left-6, box.Centre().Y, smallSize), smallSize, "end soft")
 	}
 }
