@@ -39,7 +39,7 @@ func (b *Band) IsMajority() bool {
 }
 
 // Bands returns the newest band and its rival, if there is one. That is another candidate of the same term, an entry that
-// conflicts with the newest one or, for an election, the last committed write. A hand-over has no rival. If ofElection is set, the
+// conflicts with the newest one or, for an election, the last committed write of an earlier term. A hand-over has no rival. If ofElection is set, the
 // newest election counts as the newest band, even if entries were stored after it. c is the cluster that the tracker has observed.
 func (t *BandTracker) Bands(c *core.Cluster, ofElection bool) []Band {
 	if band, ok := handOver(c); ok {
@@ -86,7 +86,7 @@ func (t *BandTracker) rivalOfElection(election *count) *count {
 	if other := newestCount(t.elections, func(k *count) bool { return k != election && k.term == election.term }); other != nil {
 		return other
 	}
-	return newestCount(t.entries, func(k *count) bool { return k.committed && k.isWrite() })
+	return newestCount(t.entries, func(k *count) bool { return k.committed && k.isWrite() && k.term < election.term })
 }
 
 // rivalOfEntry returns another leader's entry: one that is still on a disk, but on none together with the given entry. An entry

@@ -17,6 +17,7 @@ const StopsMax = 5
 // Stop is a moment of a step or a move: a story item or a decision. The last stop also stands for the events after it.
 type Stop struct {
 	Label say.Text
+	Cause say.Text  // why it happened, if no card says so; it may be empty
 	Term  core.Term // gives it its colour; 0 for what is done to the cluster
 	Event history.EventID
 
@@ -34,7 +35,8 @@ type rank uint8
 const (
 	rankPending  rank = iota // a count that isn't complete
 	rankUsual                // a node agrees
-	rankNotable              // a story item, a refusal or a deletion
+	rankNotable              // a refusal, a deletion, or a small intervention such as a dropped message
+	rankTold                 // any other story item
 	rankElection             // an election is won or lost
 	rankBroken               // a guarantee is broken
 	rankChosen               // the card of the step or the move
@@ -75,8 +77,12 @@ func newStretch(h *history.History, scope Scope, decisions []decided, end *view.
 	skipped := scope.eventsBefore(h)
 	stops := s.decisionStops(h, scope, skipped)
 	stops = addStory(stops, h, scope.To, skipped)
-	stops = s.mergeAlike(withoutRepetitions(stops))
+	if len(stops) == 0 {
+		stops = s.quietStops(h, scope, skipped)
+	}
+	stops = withoutRepetitions(s.mergeAlike(withoutRepetitions(stops)))
 	s.Stops = trim(s.withEnd(stops, h, scope.To))
+	s.moveToWrites(h)
 	return s
 }
 
@@ -86,7 +92,7 @@ func (s *Stretch) decisionStops(h *history.History, scope Scope, skipped int) (s
 		isSettledLater := d.Outcome == view.NotYet && slices.ContainsFunc(s.decisions[i+1:], func(later decided) bool {
 			return later.Node == d.Node && later.Kind == d.Kind
 		})
-		stop := Stop{Label: labelOf(d.Decision), Term: d.after.term, Event: d.event, card: d, nodes: []core.NodeID{d.Node}, rank: rankOf(d)}
+		stop := stopOf(d)
 		switch {
 		case d == s.chosen:
 			stop.rank = rankChosen
@@ -96,6 +102,10 @@ func (s *Stretch) decisionStops(h *history.History, scope Scope, skipped int) (s
 		stops = append(stops, stop)
 	}
 	return stops
+}
+
+func stopOf(d decided) Stop {
+	return Stop{Label: labelOf(d.Decision), Term: d.after.term, Event: d.event, card: d, nodes: []core.NodeID{d.Node}, rank: rankOf(d)}
 }
 
 // labelOf returns the title of a decision's card, except for a candidate that has only counted its own vote.
@@ -139,7 +149,7 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 		case i < 0:
 			stops = append(stops, stop)
 		case item.Broken:
-			stops[i].Label, stops[i].nodes, stops[i].rank = stop.Label, nil, max(stops[i].rank, stop.rank)
+			stops[i].Label, stops[i].Cause, stops[i].nodes, stops[i].rank = stop.Label, stop.Cause, nil, max(stops[i].rank, stop.rank)
 		default:
 			stops[i].rank = max(stops[i].rank, stop.rank)
 		}
@@ -148,13 +158,20 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 	return stops
 }
 
+// smallInterventions are the events with which scripts mostly prepare what they are about.
+var smallInterventions = []core.EventKind{core.KindCampaign, core.KindDrop, core.KindSetTimeout, core.KindSetLink}
+
 func storyStop(item story.Item, event history.EventID, mark history.Mark) Stop {
-	stop := Stop{Label: item.Text, Term: TermOf(item, mark), Event: event, rank: rankNotable}
+	stop := Stop{Label: item.Text, Cause: item.Cause, Term: TermOf(item, mark), Event: event, rank: rankTold}
 	switch {
 	case item.Broken:
 		stop.rank = rankBroken
 	case mark.Milestones.Has(history.BecameLeader), mark.Milestones.Has(history.VotesSplit):
 		stop.rank = rankElection
+	case mark.Kind == core.KindCampaign && item.Event == item.LastEvent: // Lessons and buttons call it that.
+		stop.Label, stop.rank = say.Fill("{node} times out", mark.Node), rankNotable
+	case slices.Contains(smallInterventions, mark.Kind):
+		stop.rank = rankNotable
 	}
 	return stop
 }
@@ -214,16 +231,24 @@ func (s *Stretch) withEnd(stops []Stop, h *history.History, to history.EventID) 
 	if len(stops) == 0 {
 		return nil
 	}
-	last := stops[len(stops)-1]
+	last := &stops[len(stops)-1]
+	if last.Event != to && h.Mark(last.Event).Milestones.Has(history.RequestDone) {
+		last.Cause = "" // It counts the copies of that moment.
+	}
 	if last.card.Decision == nil || last.card.standsIn(s.end) {
 		return stops
 	}
+	return append(stops, laterStop(h, last.Event, to))
+}
+
+// laterStop returns a stop that only says how much time has passed since an earlier event.
+func laterStop(h *history.History, earlier, event history.EventID) Stop {
 	// Translators: names the last moment of a lesson's step or of a move, after the moments that have names of their own.
-	end := Stop{Label: say.Text("Afterwards"), Event: to}
-	if ms := int64((h.Time(to) - h.Time(last.Event)) / core.Millisecond); ms > 0 {
-		end.Label = say.Fill("{time} ms later", ms)
+	stop := Stop{Label: say.Text("Afterwards"), Event: event}
+	if ms := int64((h.Time(event) - h.Time(earlier)) / core.Millisecond); ms > 0 {
+		stop.Label = say.Fill("{time} ms later", ms)
 	}
-	return append(stops, end)
+	return stop
 }
 
 // trim drops stops until StopsMax are left: those of the lowest rank first, and of these the oldest. The last stop always stays.
@@ -233,4 +258,26 @@ func trim(stops []Stop) []Stop {
 		stops = slices.DeleteFunc(stops, func(s Stop) bool { return s.Event == lowest.Event })
 	}
 	return stops
+}
+
+// moveToWrites moves each stop of a vote on until the voters have saved and sent it, but not as far as the next stop. Only then are
+// they in the candidate's band.
+func (s *Stretch) moveToWrites(h *history.History) {
+	for i := range len(s.Stops) - 1 {
+		stop := &s.Stops[i]
+		if d := stop.card; d.Decision == nil || d.Kind != view.DecideVote || d.Outcome != view.Passed {
+			continue
+		}
+		firstReady := map[core.NodeID]history.EventID{}
+		for id := h.Parent(s.Stops[i+1].Event); h.Depth(id) > h.Depth(stop.Event); id = h.Parent(id) {
+			if mark := h.Mark(id); mark.Kind == core.KindReady {
+				firstReady[mark.Node] = id
+			}
+		}
+		for _, voter := range stop.nodes {
+			if id, has := firstReady[voter]; has && h.Depth(id) > h.Depth(stop.Event) {
+				stop.Event = id
+			}
+		}
+	}
 }

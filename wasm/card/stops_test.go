@@ -26,7 +26,7 @@ restart 3
 say The end.
 `
 
-var electionStops = []string{"S1 was told to campaign", "S2 and S3 vote for S1", "S1 wins term 1", "S3 crashed"}
+var electionStops = []string{"S1 times out", "S2 and S3 vote for S1", "S1 wins term 1", "S3 crashed"}
 
 func labelsOf(m *app.Model) (labels []string) {
 	stops, _ := m.Cards.Stops()
@@ -131,7 +131,7 @@ func TestACardWhoseNodeHasChangedIsOnlyAtItsStop(t *testing.T) {
 	t.Parallel()
 	m := secondStep(t, "say Both refuse.\ncampaign 2\nsay S2 has refused.\ncard 2 vote\n")
 	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, []string{"S2 refuses to vote for S3", "S2 was told to campaign"}, labelsOf(m))
+	require.Equal(t, []string{"S2 refuses to vote for S3", "S2 times out"}, labelsOf(m))
 	require.Equal(t, []string{"S2 refuses to vote for S3", ""}, titlesAtStops(t, m))
 }
 
@@ -186,4 +186,29 @@ func TestASkippedEntryHasACard(t *testing.T) {
 		require.Equal(t, "S"+node+" skips the entry at index 5\n-> no: entry | session | A new request? | anna #1 | < | anna #2", cardText(m))
 		require.NotContains(t, pagetest.Enabled(m), action.CardSource)
 	}
+}
+
+func TestAStopWithoutACardHasACause(t *testing.T) {
+	t.Parallel()
+	const led = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
+	for _, row := range []struct{ before, step, label, cause string }{
+		{"", "crash 1", "S1 crashed", "it was the leader of term 1"},
+		{"", "run for 100ms", "100 ms later", "each heartbeat restarts a follower’s election timer"},
+		{"crash 1", "run for 100ms", "100 ms later", "no leader sends heartbeats, so the election timers run down"},
+		{"propose 1 set x 1\nrun until S1.applied = 2", "stabilize", "S2 and S3 learn that index 2 is committed", ""},
+	} {
+		m := pagetest.Opened(t, led+row.before+"\nsay Look at the logs.\n"+row.step+"\nsay Again.\n")
+		m.Appearance.ReducedMotion = true
+		pagetest.Act(t, m, action.LessonNext, "")
+		stops, _ := m.Cards.Stops()
+		require.Len(t, stops, 1, row.step)
+		require.Equal(t, []string{row.label, row.cause}, []string{stops[0].Label, stops[0].Cause})
+	}
+}
+
+func TestAtTheStopOfAVoteTheVoterIsInTheBand(t *testing.T) {
+	t.Parallel()
+	m := afterElection(t)
+	goToStop(t, m, slices.Index(electionStops, "S2 and S3 vote for S1"))
+	require.Len(t, m.Session.History().Bands(true)[0].Members, 3)
 }

@@ -64,6 +64,9 @@ func (c Contents) arrange(size Size, seats int) arrangement {
 	return centre(size, margin, below, c.Table, Pixel{Y: tableGap + c.Table.Height})
 }
 
+// NeedsRows reports whether a picture of a size in CSS pixels has no room for the ring and the table.
+func (c Contents) NeedsRows(size Size, seats int) bool { return c.arrange(size, seats).rows != Rows{} }
+
 // TablePlace returns "beside", "below" or "rows", or "none" if there is no table.
 func (p *Plan) TablePlace() string {
 	switch {

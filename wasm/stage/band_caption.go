@@ -108,7 +108,7 @@ func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 			if len(bands) == 2 && bands[1-number].has(int(id-1)) {
 				cost += costInRival
 			}
-			if offset != 0 && !b.has(int(id)-1+int(2*offset)) {
+			if offset != 0 && !p.hasMemberInRow(b, slices.Index(p.Order, id)+int(2*offset)) {
 				cost += costOutside
 			}
 			if cost < least && box.Inside(p.Size) && !p.TouchesWall(box) {
@@ -116,4 +116,8 @@ func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 			}
 		}
 	}
+}
+
+func (p *Plan) hasMemberInRow(b *Band, row int) bool {
+	return row >= 0 && row < len(p.Order) && slices.Contains(b.Members, p.Order[row])
 }

@@ -116,8 +116,8 @@ func (p *Plan) railX(number int) float64 {
 // railStrokes shapes a band in rows.
 func (p *Plan) railStrokes(b *Band, number int) []Stroke {
 	order := make([]int, len(p.Nodes))
-	for i := range order {
-		order[i] = i
+	for row, id := range p.Order {
+		order[row] = int(id - 1)
 	}
 	parts := p.parts(b, number, order, false)
 	if len(parts) == 1 {

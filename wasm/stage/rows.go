@@ -1,6 +1,10 @@
 package stage
 
-import "glassraft/core"
+import (
+	"slices"
+
+	"glassraft/core"
+)
 
 // Rows is the ring, unrolled: each node stands to the left of its row of the table. Further left are the bands' rail, their
 // captions and the messages that wait. The table decides these sizes.
@@ -15,6 +19,9 @@ type Rows struct {
 
 // RowsGap is the room between the nodes and the table, into which a band reaches.
 const RowsGap = 12
+
+// SideWallGap is the room between a node that is walled in and the wall at its side.
+const SideWallGap = 10
 
 // Width returns the width of everything to the left of the table.
 func (r Rows) Width() float64 { return r.Left + 2*r.Radius + RowsGap }
@@ -33,19 +40,44 @@ func (r Rows) arrange(size Size) arrangement {
 }
 
 // newRowPlan returns the plan that has a row for each node.
-func newRowPlan(a arrangement, nodes int, d division) *Plan {
+func newRowPlan(a arrangement, order []core.NodeID, d division) *Plan {
 	r := a.rows
-	p := &Plan{Size: a.ring, Scale: a.scale, View: a.view, Table: a.table, Radius: r.Radius, Pitch: r.Pitch, WallScale: 0.4, division: d}
+	p := &Plan{
+		Scale:     a.scale,
+		View:      a.view,
+		Table:     a.table,
+		Size:      a.ring,
+		Nodes:     make([]Pixel, len(order)),
+		Radius:    r.Radius,
+		Pitch:     r.Pitch,
+		Order:     order,
+		WallScale: 0.4,
+		division:  d,
+	}
 	first := Pixel{r.Left + r.Radius, a.table.Y + r.First}
-	for i := range nodes {
-		at := first.Plus(Pixel{Y: r.Pitch}, float64(i))
-		p.Nodes = append(p.Nodes, at)
-		if id := core.NodeID(i + 1); i > 0 && p.Divides(id-1, id) {
-			y := at.Y - r.Pitch/2
-			p.Walls = append(p.Walls, Segment{Pixel{0, y}, Pixel{a.table.X + r.Table.Width, y}})
+	left, right := 0.0, a.table.X+r.Table.Width
+	if slices.ContainsFunc(order, p.IsWalledIn) {
+		left = r.Left - SideWallGap
+	}
+	for row, id := range order {
+		at := first.Plus(Pixel{Y: r.Pitch}, float64(row))
+		p.Nodes[id-1] = at
+		top := at.Y - r.Pitch/2
+		if row > 0 && p.Divides(order[row-1], id) {
+			p.Walls = append(p.Walls, Segment{Pixel{left, top}, Pixel{right, top}})
+		}
+		if p.IsWalledIn(id) {
+			p.Walls = append(p.Walls, Segment{Pixel{left, max(top, 0)}, Pixel{left, top + r.Pitch}})
 		}
 	}
 	return p
+}
+
+// IsWalledIn reports whether a node's row needs a wall at its side, because another group has rows on both sides of some wall. Walls
+// across the whole table would seem to divide that group.
+func (p *Plan) IsWalledIn(id core.NodeID) bool {
+	scattered := p.division.scattered(p.Order)
+	return len(scattered) > 0 && p.division.groupOf[id] != scattered[0]
 }
 
 // HasRows reports whether the ring is unrolled.

@@ -50,7 +50,7 @@ func (d division) seating(count int) []core.NodeID {
 	if len(d.borders(order)) <= d.groups {
 		return order
 	}
-	slices.SortStableFunc(order, func(a, b core.NodeID) int { return cmp.Compare(d.groupOf[a], d.groupOf[b]) })
+	d.sortByGroup(order)
 	best, mostKept := order, -1
 	for turn := range order {
 		turned, kept := slices.Concat(order[turn:], order[:turn]), 0
@@ -64,6 +64,34 @@ func (d division) seating(count int) []core.NodeID {
 		}
 	}
 	return best
+}
+
+// rowOrder returns the nodes in the order of their rows. That is the order of their ids, unless several groups would be scattered.
+// Then each group's rows stand together.
+func (d division) rowOrder(count int) []core.NodeID {
+	order := division{}.seating(count)
+	if len(d.scattered(order)) > 1 {
+		d.sortByGroup(order)
+	}
+	return order
+}
+
+// scattered returns the groups whose rows are not all neighbours.
+func (d division) scattered(order []core.NodeID) (groups []uint8) {
+	var seen [core.NodesMax]bool
+	for row, id := range order {
+		group := d.groupOf[id]
+		returns := seen[group] && d.groupOf[order[row-1]] != group
+		if returns && !slices.Contains(groups, group) {
+			groups = append(groups, group)
+		}
+		seen[group] = true
+	}
+	return groups
+}
+
+func (d division) sortByGroup(order []core.NodeID) {
+	slices.SortStableFunc(order, func(a, b core.NodeID) int { return cmp.Compare(d.groupOf[a], d.groupOf[b]) })
 }
 
 // borders returns the seats at which another group begins, clockwise.

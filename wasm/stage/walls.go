@@ -23,6 +23,8 @@ type Plan struct {
 	Orbit float64 // the shorter half axis of the oval of seats
 	Pitch float64 // the height of a row; 0 for a ring
 
+	Order []core.NodeID // the nodes in the order of the table's rows
+
 	Walls     []Segment // between the groups of a divided network
 	WallScale float64
 
@@ -38,8 +40,12 @@ func (p *Plan) Divides(a, b core.NodeID) bool { return p.division.groupOf[a] != 
 // newPlan seats the nodes, and builds the walls between them. Nodes don't change seats if the user has arranged some.
 func (m *Model) newPlan(d division) *Plan {
 	r, a := m.ring, m.arranged
+	order := division{}.rowOrder(m.nodes)
+	if m.contents.Seats == 0 {
+		order = d.rowOrder(m.nodes)
+	}
 	if a.rows != (Rows{}) {
-		return newRowPlan(a, m.nodes, d)
+		return newRowPlan(a, order, d)
 	}
 	p := &Plan{
 		Scale:     a.scale,
@@ -50,6 +56,7 @@ func (m *Model) newPlan(d division) *Plan {
 		Radius:    r.radius,
 		Orbit:     min(r.orbit.X, r.orbit.Y),
 		WallScale: min(max(r.radius/RadiusMax, 0.4), 1),
+		Order:     order,
 		division:  d,
 	}
 	box := Box{Right: r.size.Width, Bottom: r.size.Height}

@@ -96,3 +96,32 @@ func TestWallsSeparateTheGroups(t *testing.T) {
 		}
 	}
 }
+
+func TestRowsShowWhichNodesAreOnOneSide(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		groupOf         []int
+		seats           int
+		order, walledIn []core.NodeID
+	}{
+		{[]int{0, 0, 1, 1, 1}, 0, []core.NodeID{1, 2, 3, 4, 5}, nil},
+		{[]int{0, 1, 1, 0, 0}, 0, []core.NodeID{1, 2, 3, 4, 5}, []core.NodeID{2, 3}},
+		{[]int{0, 1, 0, 1, 1}, 0, []core.NodeID{1, 3, 2, 4, 5}, nil},
+		{[]int{0, 1, 0, 1, 1}, 5, []core.NodeID{1, 2, 3, 4, 5}, []core.NodeID{2, 4, 5}},
+	} {
+		var m stage.Model
+		table := stage.Size{Width: 2000, Height: 300}
+		m.SetContents(stage.Contents{Seats: row.seats, Table: table, Rows: stage.Rows{Scale: 1, Left: 30, Radius: 20, Pitch: 60, Table: table}})
+		m.Show(cluster(5, row.groupOf...), nil)
+		plan := m.Plan()
+		require.Equal(t, row.order, plan.Order, row.groupOf)
+		var walledIn []core.NodeID
+		for i, id := range plan.Order {
+			require.InDelta(t, float64(i)*60, plan.Nodes[id-1].Y-plan.Nodes[plan.Order[0]-1].Y, 1e-6)
+			if at := plan.Nodes[id-1]; plan.TouchesWall(stage.Box{Top: at.Y - 1, Right: at.X, Bottom: at.Y + 1}) {
+				walledIn = append(walledIn, id)
+			}
+		}
+		require.Equal(t, row.walledIn, walledIn, row.groupOf)
+	}
+}

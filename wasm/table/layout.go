@@ -95,6 +95,22 @@ func newLayout(need Need, topics mention.Topics) *Layout {
 	return l
 }
 
+// tight returns the layout without its spare room and its legend.
+func (l Layout) tight() *Layout {
+	l.Legend = false
+	l.tighten()
+	l.stack(l.leastGap())
+	l.Stamp = l.stamp()
+	return &l
+}
+
+// tighten takes the spare room out of the rows.
+func (l *Layout) tighten() {
+	heights := [...]float64{1: 30, 2: 38, 3: 56} // by the number of lines
+	l.EntryHeight, l.Rim = min(l.EntryHeight, heights[l.Lines]), min(l.Rim, 3)
+	l.ClientHeight, l.HeadHeight = min(l.ClientHeight, 32), 22
+}
+
 // thin leaves each entry only the room for its term.
 func (l *Layout) thin() {
 	l.Lines, l.EntryHeight, l.Rim, l.TraceLine, l.LidRoom = 1, thinHeight, 1.5, false, false

@@ -11,6 +11,7 @@ const (
 	rowsScale       = 0.92 // The smallest type is then 11 pixels high.
 	rowsScaleAfar   = 3    // the largest scale on a projector
 	rowsRadiusMax   = 24
+	rowsRadiusAfar  = 29 // A node's term is then as large as a write.
 	rowsPitchMax    = 76 // Rows spread out up to this distance.
 	rowsMargin      = 4
 	railWidth       = 28  // the least room to the left of the nodes
@@ -26,9 +27,9 @@ const (
 func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	l.NameWidth, l.Legend, l.NoteLine, l.Slider = 0, false, false, true
 	l.stack(l.leastGap())
-	wanted, largest := 1.0, 1.0
+	wanted, largest, radiusMax := 1.0, 1.0, float64(rowsRadiusMax)
 	if afar {
-		wanted, largest = stage.ReadableScale(size), rowsScaleAfar
+		wanted, largest, radiusMax = stage.ReadableScale(size), rowsScaleAfar, rowsRadiusAfar
 	}
 	scaleFor := func(columns core.Index) float64 {
 		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.Rim + 2*rowsMargin)
@@ -45,12 +46,15 @@ func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	left, isNarrow := l.narrowColumns(width)
 	if !isNarrow {
 		left = l.fitWidth(width)
+	} else if size.Height/scale-2*rowsMargin-l.Height >= LegendHeight {
+		l.Legend = true
+		l.stack(l.leastGap())
 	}
 
 	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
 	l.Stamp = l.stamp()
-	radius := min(rowsRadiusMax, l.Pitch*0.38)
+	radius := min(radiusMax, l.Pitch*0.38)
 	return &l, stage.Rows{
 		Scale:  scale,
 		Left:   left + 2*(rowsRadiusMax-radius),
@@ -91,13 +95,6 @@ func (l *Layout) fitHeight(height, scale float64) float64 {
 		l.Lines, l.StateWidth = 0, 0
 	}
 	return scale
-}
-
-// tighten takes the spare room out of the rows.
-func (l *Layout) tighten() {
-	heights := [...]float64{1: 30, 2: 38, 3: 56} // by the number of lines
-	l.EntryHeight, l.Rim = min(l.EntryHeight, heights[l.Lines]), min(l.Rim, 3)
-	l.ClientHeight, l.HeadHeight = min(l.ClientHeight, 32), 22
 }
 
 // narrowColumns leaves the entries only their terms if that lets a width hold the whole logs of many nodes, which a lesson such as

@@ -130,6 +130,10 @@ func (m *Model) measure(scope Scope) {
 		m.ring = newLayout(need, now.topics)
 		m.rows, contents.Rows = m.ring.unrolled(now.size, now.afar)
 		contents.Table = m.ring.Size
+		if contents.NeedsRows(now.size, need.nodes) { // The ring is worth more than the table's spare room.
+			m.ring = m.ring.tight()
+			contents.Table = m.ring.Size
+		}
 	}
 	m.stage.SetContents(contents)
 }

@@ -1,5 +1,5 @@
 // fold.js makes the text and the decision card fit into the column of words. It adds one class after the other until they do, and
-// the style sheets say what each hides: the previous text, all checks but one, and then that one. Whatever is left scrolls.
+// the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, and then that one. Whatever is left scrolls.
 
 const steps = ["snug", "tight", "tightest"];
 
@@ -10,7 +10,7 @@ const fold = () => {
     return;
   }
   words.classList.remove(...steps);
-  if (words.querySelector(".previous, .decision") === null) { // While a run plays, this saves a layout in every frame.
+  if (words.querySelector(".previous, .yours, .decision") === null) { // While a run plays, this saves a layout in every frame.
     return;
   }
   for (const step of steps) {

@@ -34,6 +34,9 @@ func Look(m *app.Model) ui.Look {
 		look.Stage.Bands = ui.NoBands
 		return look
 	}
+	if !look.Topics.Logs {
+		look.Stage.Bands = ui.BandsOfElection
+	}
 	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
 	if isTaskFoldable(m, s) {
 		look.Header.Unfolds, look.Header.IsUnfolded = action.UnfoldTask, s.ShowsTask

@@ -42,10 +42,13 @@ const (
 	parkedMax = 60
 	// parkedPillsMax limits the messages that show their words. The older ones are dots.
 	parkedPillsMax = 18
+	// parkedCargoMax is the number of messages up to which they may carry their entries.
+	parkedCargoMax = 4
 )
 
 // parkMessages finds a place for each message of a frame.
-func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []parked) {
+func parkMessages(l *stagedraw.Layout, m *app.Model, f *view.Frame) (list []parked) {
+	s := m.Challenges.Mode()
 	messages := f.Messages[:min(len(f.Messages), parkedMax)]
 	if l.HasRows() {
 		return parkInRows(l, f, s, messages)
@@ -77,8 +80,8 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 		p := parked{message: v, pill: l.NewPill(label, v.Snapshot), letter: letterOf(s, v)}
 		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
 		mayBePill := len(messages)-i <= parkedPillsMax
-		fits := func(words string, detours int) bool {
-			p.pill = l.NewPill(words, v.Snapshot)
+		fits := func(pill stagedraw.Pill, detours int) bool {
+			p.pill = pill
 			return park(l, &p, taken, wanted, opposite, touchSize, 2) ||
 				park(l, &p, taken, wanted, opposite, pointerSize, detours)
 		}
@@ -86,7 +89,11 @@ func parkMessages(l *stagedraw.Layout, f *view.Frame, s *game.Mode) (list []park
 		p.isFaded = ok && !to.Up
 		namesReceiver := len(f.Nodes) > 3 && !p.isFaded                                          // Arrows cross, so they don't tell it.
 		addsReceiver := namesReceiver && !strings.HasSuffix(say.Shown(label), " "+v.To.String()) // "for S1" names it already.
-		isPill := mayBePill && (addsReceiver && fits(say.Shown(label)+" →"+v.To.String(), 5) || fits(label, 7))
+		receiver := ui.When(addsReceiver, " →"+v.To.String())
+		loaded, hasCargo := l.PillWithCargo(m, v, receiver)
+		showsCargo := hasCargo && !p.isFaded && len(messages) <= parkedCargoMax && fits(loaded, 2)
+		isPill := showsCargo || mayBePill &&
+			(addsReceiver && fits(l.NewPill(say.Shown(label)+receiver, v.Snapshot), 5) || fits(l.NewPill(label, v.Snapshot), 7))
 		if !isPill {
 			p.isDot = true
 			_ = park(l, &p, taken, wanted, opposite, dotSize, 14) || park(l, &p, nil, wanted, opposite, dotSize, 14)
@@ -242,7 +249,7 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 	})
 	list := b.parked
 	if s.Before != nil && !m.Appearance.ReducedMotion && len(s.Before.Nodes) <= len(l.Nodes) {
-		list = parkMessages(l, s.Before, s)
+		list = parkMessages(l, m, s.Before)
 		for i := range list {
 			isSame := func(p parked) bool { return p.message.ID == list[i].message.ID }
 			if j := slices.IndexFunc(b.parked, isSame); j >= 0 {
@@ -277,7 +284,7 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootMessages, key, "svg:g", "transform", ui.MoveTo(from), "aria-hidden", ui.When(!isHere, "true"))
 		class := "message parked " + ui.TermClass(v.Term) +
-			ui.When(v.Snapshot, " snapshot") +
+			ui.When(v.Snapshot && !p.pill.HasCargo(), " snapshot") +
 			ui.When(v.Response, " response") +
 			ui.When(isMarked, " selected") +
 			ui.When(p.isFaded, " faded") +
@@ -294,7 +301,7 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 				"role", "button",
 				"tabindex", "0",
 				"aria-pressed", strconv.FormatBool(isChosen),
-				"aria-label", ui.Labelled(strings.TrimSpace(p.letter+" "+say.Shown(p.pill.Words)), description),
+				"aria-label", ui.Labelled(strings.TrimSpace(p.letter+" "+p.pill.ShownWords()), description),
 				"data-act", string(action.SelectMessage),
 				"data-arg", v.Name,
 				"data-point", v.Name,

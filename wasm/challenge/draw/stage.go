@@ -19,7 +19,7 @@ type board struct {
 func boardOf(b *ui.Builder, m *app.Model) *board {
 	return ui.Shared(b, func() *board {
 		c := stagedraw.CanvasOf(b, m)
-		return &board{c, parkMessages(&c.Layout, m.Session.Frame, m.Challenges.Mode())}
+		return &board{c, parkMessages(&c.Layout, m, m.Session.Frame)}
 	})
 }
 

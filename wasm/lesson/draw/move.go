@@ -15,7 +15,7 @@ import (
 
 // drawMovePrompt asks for the reader's move, in the column.
 func drawMovePrompt(b *ui.Builder, m *app.Model, parent string, move *player.Move) {
-	line := b.Add(parent, "lesson.yours", "p", "data-testid", "lesson-yours")
+	line := b.Add(parent, "lesson.yours", "p", "class", "yours", "data-testid", "lesson-yours")
 	b.Text(line, line+".label", "strong", ui.Spaced("Your move:"))
 	b.Text(line, line+".words", "span", move.Words, "data-names", ui.NamesIn(m, move.Words))
 }

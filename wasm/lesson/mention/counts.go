@@ -15,7 +15,7 @@ func CountsOf(text string) Counts {
 	}
 	c := Counts{
 		Votes:   w.has("vote", "votes", "voted", "voting", "elect", "elects", "elected", "wins", "won", "witness"),
-		Copies:  w.has("commit", "commits", "committed", "committing", "copies"),
+		Copies:  w.has("commit", "commits", "committed", "committing", "copies", "stored"),
 		General: w.has("majority", "majorities", "minority", "quorum"),
 	}
 	numbers := []string{"two", "three", "four", "five"}

@@ -3,6 +3,7 @@ package draw
 import (
 	"slices"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -28,10 +29,17 @@ func shownBands(look *ui.Look, m *app.Model) []view.Band {
 	if choice == ui.OnlyHandOver {
 		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
 	}
+	if choice == ui.BandsOfElection { // The text is about a candidate that is still alone, and not about the election before.
+		list = slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind == view.BandVoted && hasCandidateAfter(m.Session.Frame, b.Term) })
+	}
 	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {
 		slices.Reverse(list)
 	}
 	return list
+}
+
+func hasCandidateAfter(f *view.Frame, term core.Term) bool {
+	return slices.ContainsFunc(f.Nodes, func(n view.Node) bool { return n.Campaign != nil && n.Term > term })
 }
 
 // captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.
@@ -45,13 +53,13 @@ func (l *Layout) captionSizes() (title, detail, pitch float64) {
 
 // placeBandsAndTags lays out both. Rows have little room for them, so there captions get shorter, and then tags give way.
 func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
-	busy := l.busyPlaces(m)
+	f, busy := m.Session.Frame, l.busyPlaces(look, m)
 	if !l.HasRows() {
 		l.placeTags(allTags)
-		l.placeBands(fullCaption, busy)
+		l.placeBands(f, fullCaption, busy)
 		return
 	}
-	l.placeBands(narrowCaption, nil) // The tags need the shapes.
+	l.placeBands(f, narrowCaption, nil) // The tags need the shapes.
 	choices := []tagChoice{allTags, onlyInBoth, noTags}
 	if look.Stage.Messages != nil { // The mode's messages are its controls, and need the room more.
 		choices = choices[2:]
@@ -59,22 +67,22 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	for _, tags := range choices {
 		for _, form := range []captionForm{narrowCaption, wrappedCaption} {
 			l.placeTags(tags)
-			if l.placeBands(form, busy) {
+			if l.placeBands(f, form, busy) {
 				return
 			}
 		}
 	}
 	l.placeTags(choices[0])
-	l.placeBands(wrappedCaption, busy)
+	l.placeBands(f, wrappedCaption, busy)
 }
 
 // placeBands shapes the bands, and reports whether all their captions have room. These keep clear of the tags and, if they can, of
 // the busy places.
-func (l *Layout) placeBands(form captionForm, busy []stage.Box) (haveRoom bool) {
+func (l *Layout) placeBands(f *view.Frame, form captionForm, busy []stage.Box) (haveRoom bool) {
 	l.bands.words, l.bands.shapes = nil, nil
 	for i := range l.bands.values {
 		b := &l.bands.values[i]
-		words := wordsOfBand(b, form)
+		words := wordsOfBand(b, f, form)
 		l.bands.words = append(l.bands.words, words)
 		l.bands.shapes = append(l.bands.shapes, stage.Band{Members: b.Members, IsMajority: b.IsMajority(), Words: l.captionSize(words)})
 	}
@@ -107,7 +115,7 @@ func (l *Layout) captionSize(words bandWords) stage.Size {
 
 // busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions
 // that gave way would only jump about.
-func (l *Layout) busyPlaces(m *app.Model) (boxes []stage.Box) {
+func (l *Layout) busyPlaces(look *ui.Look, m *app.Model) (boxes []stage.Box) {
 	if len(l.bands.values) == 0 || m.Session.IsPlayingFast() || len(l.Nodes) >= stage.ManyNodes {
 		return nil
 	}
@@ -115,7 +123,14 @@ func (l *Layout) busyPlaces(m *app.Model) (boxes []stage.Box) {
 	for i := range messages[:min(len(messages), 2*pillsMax)] {
 		v := &messages[i]
 		isDot := isHeartbeat(v) || l.IsOnStage(v) && l.IsCut(v.From, v.To)
-		if !l.IsOnStage(v) || isDot && !l.HasRows() { // In rows, dots stand still, so a caption would hide them.
+		if !l.IsOnStage(v) {
+			continue
+		}
+		if isDot && !l.HasRows() {
+			if look.Stage.FollowsText && !m.Session.Playing { // The dot stands still for as long as the text does.
+				way := l.wayOfDot(v.From, v.To, v.ID.Copy)
+				boxes = append(boxes, stage.BoxAround(way.From.Towards(way.To, FlightProgress(v, m.Session.Frame.Now)), 12, 12))
+			}
 			continue
 		}
 		from, to := l.NodePosition(v.From), l.NodePosition(v.To)

@@ -43,6 +43,10 @@ func TestABandSaysWhatItsMembersDid(t *testing.T) {
 			"stored x=7 / only 1 of 3 old voters / majority: 2 of 3 new voters",
 			"S1 and S4 stored x=7 at index 4 (only 1 of 3 old voters; majority: 2 of 3 new voters).", false,
 		},
+		{
+			3, "partition 1,2\npropose 1 set x 5\nstabilize\nheal\nrun until S3.commit = 3\nstabilize\n",
+			"stored x=5 first / majority: 2 of 3", "S1 and S2 stored x=5 at index 3 (majority: 2 of 3).", true,
+		},
 		{3, "transfer-leadership from=1 to=2\n", "S1 hands over to S2", "S1 hands over to S2.", false},
 	} {
 		s := scene.Draw(scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines))
@@ -67,6 +71,7 @@ func TestALessonShowsTheBandsOfItsText(t *testing.T) {
 	for link, want := range map[string]string{
 		"figure-8-overwritten.8":                "stored index 2 / majority: 3 of 5 / not committed",
 		"figure-8-overwritten.three-are-enough": "",
+		"prevote.2":                             "",
 		"vote-not-on-disk.5":                    "voted for S1 / majority: 2 of 3",
 	} {
 		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, link, labelSizes[2])), "band.0.caption"), link)

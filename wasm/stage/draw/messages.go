@@ -73,11 +73,12 @@ func drawArrows(b *Canvas, m *app.Model) {
 		var drawn [stage.ManyNodes][stage.ManyNodes]bool
 		for _, fl := range slices.Backward(b.flights) {
 			v := fl.message
-			if drawn[v.From][v.To] {
+			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
+			isClutter := l.HasRows() && fl.rank == rankDot // All lines share one narrow margin.
+			if drawn[v.From][v.To] || isClutter {
 				continue
 			}
 			drawn[v.From][v.To] = true
-			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
 			class := "wire " + ui.TermClass(v.Term) + ui.When(isFaint, " faint")
 			start, along, length := l.Lane(v.From, v.To, 0)
 			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
@@ -136,7 +137,7 @@ func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 		isInLabel := s.pill.cargo == noCargo && strings.HasSuffix(" "+s.label, " "+s.pill.Words)
 		// Translators: the name of a message for screen readers, to which "says …" and "held" (it does not arrive by itself) may be added.
 		words := ui.Commas(say.Fill("message from {sender} to {receiver}: {description}", s.from, s.to, s.label),
-			ui.When(!isInLabel, say.Fill("says “{label}”", s.pill.shownWords())), ui.When(s.held, "held"))
+			ui.When(!isInLabel, say.Fill("says “{label}”", s.pill.ShownWords())), ui.When(s.held, "held"))
 		class := "message " + ui.TermClass(s.term) +
 			ui.When(s.snapshot && s.pill.cargo == noCargo, " snapshot") +
 			ui.When(s.response, " response") +

@@ -35,11 +35,14 @@ const (
 // These are the sizes of a pill with cargo.
 const (
 	cargoHead, cargoInset = 22, 3
-	cargoTypeSize         = 13
+	cargoTypeSize         = 14
 	cargoWordsMax         = 12 // the letters of a write
 	slabTermWidth         = 56
 	slabValuesWidth       = 90
 )
+
+// HasCargo reports whether the pill carries a box or a slab.
+func (p Pill) HasCargo() bool { return p.cargo != noCargo }
 
 // NewPill returns the pill for some words. That of a snapshot is a slab, as in the logs.
 func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
@@ -52,9 +55,9 @@ func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
 	return p
 }
 
-// pillWithCargo returns the pill that carries a message's first entry or its snapshot, or false if it has neither. A small
-// picture has no room for entries.
-func (l *Layout) pillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
+// PillWithCargo returns the pill that carries a message's first entry or its snapshot, or false if it has neither. A small
+// picture has no room for entries. The suffix follows the words above the cargo.
+func (l *Layout) PillWithCargo(m *app.Model, v *view.Message, suffix string) (Pill, bool) {
 	p := Pill{Corner: 10, typeSize: cargoTypeSize}
 	var inner stage.Size
 	switch first, hasEntry := v.FirstEntry(); {
@@ -76,7 +79,8 @@ func (l *Layout) pillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
 	default:
 		return p, false
 	}
-	p.Width = max(inner.Width, stage.TextWidth(say.Shown(p.Words), cargoTypeSize)+6) + 2*cargoInset
+	p.Words = say.Shown(p.Words) + suffix
+	p.Width = max(inner.Width, stage.TextWidth(p.Words, cargoTypeSize)+6) + 2*cargoInset
 	p.Height = cargoHead + inner.Height + cargoInset
 	return p, true
 }
@@ -123,7 +127,7 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 // pillsOf returns the shapes that a message may take, the largest first.
 func (l *Layout) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {
 	if withCargo {
-		if p, hasCargo := l.pillWithCargo(m, v); hasCargo {
+		if p, hasCargo := l.PillWithCargo(m, v, ""); hasCargo {
 			pills = append(pills, p)
 		}
 	}
@@ -166,8 +170,8 @@ func drawPill(b *Canvas, key string, p Pill) {
 	b.EntryBox(hold, key+".entry", inner, p.entry)
 }
 
-// shownWords returns all the text on a pill, in the reader's language and in reading order.
-func (p Pill) shownWords() string {
+// ShownWords returns all the text on a pill, in the reader's language and in reading order.
+func (p Pill) ShownWords() string {
 	words := []string{say.Shown(p.Words)}
 	term := ui.Spaced("term") + strconv.FormatUint(uint64(p.entry.Term), 10)
 	switch p.cargo {

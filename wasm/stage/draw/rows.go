@@ -19,6 +19,9 @@ const rowMargin = 14
 func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
 	node := l.NodePosition(to)
 	right := node.X - l.Radius - 7
+	if l.IsWalledIn(to) {
+		right -= stage.SideWallGap
+	}
 	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == to }); i >= 0 {
 		right = ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left - 2
 	}

@@ -2,6 +2,7 @@ package draw_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -68,7 +69,7 @@ func requireApart(t *testing.T, m *app.Model, s shape.Scene, where string) {
 			}
 			number := func(name string) float64 { return scenetest.Number(t, scenetest.Attr(e, name)) }
 			l := m.Table.Layout()
-			x, y := plan.Table.X+number("x"), plan.Table.Y+l.Top+float64(i)*l.Pitch+number("y")
+			x, y := plan.Table.X+number("x"), plan.Table.Y+l.Top+float64(slices.Index(plan.Order, core.NodeID(i+1)))*l.Pitch+number("y")
 			boxes[e.Key] = stage.Box{Left: x + 0.2, Top: y + 0.2, Right: x + number("width") - 0.2, Bottom: y + number("height") - 0.2}
 		}
 	}

@@ -47,6 +47,12 @@ func (c *canvas) drawLegend(unsaved bool) {
 		return
 	}
 	c.AddGroup(key, [2]any{c.Layout, unsaved}, func() {
+		if c.HasNarrowColumns() {
+			c.Add(ui.RootLogPan, key, "svg:g", "class", "legend", "aria-hidden", "true")
+			at := baseline(table.ColumnGap, c.Height-table.LegendHeight/2, smallSize)
+			c.Label(key, key+".words", "each box shows its entry’s term", at, smallSize, "start soft")
+			return
+		}
 		type item struct {
 			words say.Text
 			class string

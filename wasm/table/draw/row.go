@@ -17,7 +17,9 @@ import (
 type row struct {
 	key        string
 	node       *view.Node
+	place      int // the number of rows above it
 	named      bool
+	walledIn   bool   // see stage.Plan.IsWalledIn
 	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
 
 	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
@@ -38,13 +40,15 @@ func (r *row) fill(c *canvas, n *view.Node) {
 	*r = row{
 		key:       "log." + strconv.FormatUint(uint64(n.ID), 10),
 		node:      n,
+		place:     slices.Index(c.plan.Order, n.ID),
+		walledIn:  c.plan.IsWalledIn(n.ID),
 		named:     c.Look.Marks.HasNode(n.ID),
 		compacted: c.window.UpTo(n.Log.Compacted.Index),
 		cells:     r.cells[:0],
 		lost:      t.Trace(n.ID),
 	}
-	if n.ID > 1 && c.plan.Divides(n.ID-1, n.ID) {
-		r.cutOffFrom = ui.NodeName(c.model, n.ID-1)
+	if above := c.plan.Order[max(r.place-1, 0)]; c.plan.Divides(above, n.ID) {
+		r.cutOffFrom = ui.NodeName(c.model, above)
 	}
 	if c.plan.HasRows() { // Rows have no lines between the nodes.
 		r.remark = ui.UnreachableText(c.model, n.ID)
@@ -87,8 +91,8 @@ func (r *row) role() say.Text {
 func (r *row) writeStamp(c *canvas) {
 	n, s := r.node, c.beginStamp()
 	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
-	s.AddNumbers(uint64(c.rightEdge()))
-	s.AddBools(r.named, n.DurableMachine)
+	s.AddNumbers(uint64(c.rightEdge()), uint64(r.place))
+	s.AddBools(r.named, r.walledIn, n.DurableMachine)
 	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
 	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
 		s.AddNumbers(uint64(id.Index), uint64(id.Term))
@@ -116,7 +120,7 @@ func (r *row) draw(c *canvas) {
 	r.writeStamp(c)
 	c.AddGroupWithTextStamp(r.key, func() {
 		c.Add(ui.RootLogs, r.key, "svg:g", "role", "row", "class", ui.When(!r.node.Up, "down"), "data-testid", r.key,
-			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.node.ID-1)*c.Pitch}))
+			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch}))
 		r.drawHead(c)
 		if c.DiskWidth > 0 {
 			r.drawDisk(c)
@@ -156,13 +160,24 @@ func (r *row) drawHead(c *canvas) {
 		class += " coloured"
 	}
 	c.Label(head, r.key+".name", n.Name, baseline(0, middle, size), size, class)
-	if wall != "" {
-		y, end := (c.RowHeight()-c.Pitch)/2, ui.Coord(c.Width)
-		if c.TraceLine || c.LidRoom {
-			y = -3.5
-		}
-		c.Add(head, r.key+".wall", "svg:path", "class", "bricks",
-			"d", fmt.Sprintf("M0 %sH%sM0 %sh5.5m1.5 0H%[2]s", ui.Coord(y-1.75), end, ui.Coord(y+1.75)))
+	r.drawWalls(c, head)
+}
+
+// drawWalls draws two courses of bricks above the row, and at its side if it is walled in.
+func (r *row) drawWalls(c *canvas, parent string) {
+	const left, course = -8, 1.75
+	top, path := (c.RowHeight()-c.Pitch)/2, ""
+	if c.TraceLine || c.LidRoom {
+		top = -2 * course
+	}
+	if r.cutOffFrom != "" {
+		path = fmt.Sprintf("M%d %sH%sM%[1]d %[4]sh5.5m1.5 0H%[3]s", left, ui.Coord(top-course), ui.Coord(c.Width), ui.Coord(top+course))
+	}
+	if r.walledIn {
+		path += fmt.Sprintf("M%s %sV%sM%s %[2]sv5.5m0 1.5V%[3]s", ui.Coord(left-course), ui.Coord(top), ui.Coord(top+c.Pitch), ui.Coord(left+course))
+	}
+	if path != "" {
+		c.Add(parent, r.key+".wall", "svg:path", "class", "bricks", "d", path)
 	}
 }
 
