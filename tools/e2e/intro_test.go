@@ -49,6 +49,21 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	require.False(t, p.visible(".tagline"), "a second visit does not show the home page")
 }
 
+func TestSlowBackReturnsToTheHomePage(t *testing.T) {
+	t.Parallel()
+	p := startPage(t, viewport(1280, 720), reducedMotion)
+	p.WaitReady(t)
+	for _, way := range [][]string{{"home-crash", "home-learn"}, {"free-play"}} {
+		for _, button := range way {
+			p.WaitUntil(t, query(testID(button))+" !== null")
+			p.clickOnly(testID(button))
+		}
+		p.WaitUntil(t, `!document.body.dataset.home`)
+		evaluate[any](p, "history.back()")
+		p.WaitUntil(t, query(testID("home-crash"))+" !== null")
+	}
+}
+
 // The texts differ in length, and so could push the nodes around or the buttons out of sight.
 func TestSlowIntroFitsIntoSmallWindows(t *testing.T) {
 	t.Parallel()

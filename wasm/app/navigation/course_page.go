@@ -88,12 +88,12 @@ func (m *Model) coursePageLink() string {
 }
 
 // openCourse shows the course page with its lessons or its challenges, and loads the lists that are missing.
-func (m *Model) openCourse(challenges bool) {
+func (m *Model) openCourse(challenges bool) error {
 	if m.session.InMode(session.ModeFreePlay) {
 		m.autosave.SaveIfTouched() // However short the run is, Play returns to it after a lesson.
 	}
-	if m.intro.IsOpen() {
-		m.intro.Leave()
+	if err := m.SkipIntro(); err != nil {
+		return err
 	}
 	if !m.ShowsCourse() {
 		m.course.ResetPage(m.lessons.Position().Name)
@@ -110,6 +110,7 @@ func (m *Model) openCourse(challenges bool) {
 		m.window.Send(browser.SetFragment{Fragment: m.coursePageLink()})
 		m.window.Send(browser.ListRuns{}) // The page also lists the user's own lessons, which are in saved runs.
 	}
+	return nil
 }
 
 // CloseCourse closes the course page, if it is open, and shows the run as it was.

@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/course"
 	"glassraft/wasm/english"
+	"glassraft/wasm/lesson/intro"
 )
 
 // OpenFile opens a saved run, or a script, which then plays from its beginning. The run gets the file's name.
@@ -58,8 +59,7 @@ func (m *Model) OpenExample(saved []byte) error {
 // OpenLink saves the current run, and opens the run or the lesson of a link, or the course page.
 func (m *Model) OpenLink(fragment string) error {
 	if course.IsPageLink(fragment) {
-		m.openCourse(course.IsChallengesLink(fragment))
-		return nil
+		return m.openCourse(course.IsChallengesLink(fragment))
 	}
 	m.CloseCourse()
 	previous := m.autosave.SaveIfTouched()
@@ -79,6 +79,9 @@ func (m *Model) openLink(fragment, previous string) error {
 		m.window.Send(browser.DropFragment{})
 	}
 	m.notices.Dismiss()
+	if fragment == intro.Link {
+		return m.intro.Start()
+	}
 	err := m.atomically(func() error {
 		if name, is := course.ParseChallengeLink(fragment); is {
 			m.course.SetLeadingLesson("")

@@ -17,22 +17,23 @@ type leftCluster struct {
 	label say.Text // of the button that opens it
 }
 
-// goToFreePlay leaves a lesson or a challenge for the user's own run, or for a fresh cluster if there is none. Elsewhere it
-// keeps the run.
+// goToFreePlay leaves the introduction, a lesson or a challenge for the user's own run, or for a fresh cluster if there is none.
+// Elsewhere it keeps the run.
 func (m *Model) goToFreePlay() error {
 	isAuthor := m.lessons.IsEditing()
 	if err := m.showRun(); err != nil { // The logs may cover a lesson.
 		return err
 	}
 	inLesson := m.session.InMode(session.ModeLesson)
-	if isAuthor || !inLesson && !m.challenges.IsOpen() {
+	isGuided := inLesson || m.challenges.IsOpen() || m.intro.IsOpen()
+	if isAuthor || !isGuided {
 		return m.playHere()
 	}
 	m.left = leftCluster{}
 	switch {
 	case inLesson:
 		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the lesson’s cluster"}
-	case !m.challenges.IsQuiz():
+	case m.challenges.IsOpen() && !m.challenges.IsQuiz():
 		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the challenge’s cluster"}
 	}
 	// The list may still call a run open whose lock this tab has just released, so only the request for the lock can tell.
@@ -98,14 +99,12 @@ func (m *Model) playLeftCluster() error {
 	return nil
 }
 
-// playHere closes the logs, the editor, the introduction, the lesson, the script or the challenge, and keeps the run.
+// playHere closes the logs, the editor, the lesson, the script or the challenge, and keeps the run.
 func (m *Model) playHere() error {
 	if err := m.showRun(); err != nil {
 		return err
 	}
 	switch {
-	case m.intro.IsOpen():
-		m.intro.Leave()
 	case m.lessons.IsOpen():
 		m.lessons.Close()
 	case m.challenges.IsOpen():

@@ -62,8 +62,7 @@ func (m *Model) Start(v Visit) error {
 	if m.autosave.ID() == v.Run {
 		m.notices.Dismiss() // The banner says that the run is back, but the run is out of sight.
 	}
-	m.openCourse(challenges)
-	return nil
+	return m.openCourse(challenges)
 }
 
 func (m *Model) startRun(v Visit) error {

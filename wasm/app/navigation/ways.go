@@ -12,11 +12,11 @@ func (m *Model) WayActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ListLessons, Label: "Lessons", Key: "g", Help: "Learn Raft in short guided runs, from the first election to famous failures",
-			Do: action.Simple(func() { m.openCourse(false) }),
+			Do: func(string) error { return m.openCourse(false) },
 		},
 		{
 			ID: action.Challenges, Label: "All challenges", Help: "Try to break Raft with your own hands: you make the moves",
-			Do: action.Simple(func() { m.openCourse(true) }),
+			Do: func(string) error { return m.openCourse(true) },
 		},
 		{ID: action.OpenChallenge, Help: "Try it with your own hands: you make the moves", Do: m.chooseChallenge},
 		{

@@ -184,6 +184,14 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 	return o.Output, m.SeekTracked(frames, m.history.At())
 }
 
+// RestoreLinks gives every link the usual settings, if any has its own. The story doesn't count that as the user's deed.
+func (m *Model) RestoreLinks() error {
+	if len(m.Frame.Links) == 0 {
+		return nil
+	}
+	return m.doEvent(core.SetLink{Link: m.history.Cluster().UsualLink()})
+}
+
 // doEvent runs an event at the current place. If that place is in the past, this starts a new branch.
 func (m *Model) doEvent(e core.Event) error {
 	if _, err := m.history.Do(e); err != nil {

@@ -84,7 +84,7 @@ func drawIntroButtons(b *ui.Builder, m *app.Model, row string) {
 			link(action.StartIntro, "home-again", "Watch again")
 		}
 	case intro.TurnLeave:
-		button(action.ListLessons, "home-learn", "", "Learn why")
+		button(action.OpenFirstLesson, "home-learn", "", "Learn why")
 		link(action.LeaveIntro, "tour-leave", "Keep playing")
 	}
 }

@@ -3,6 +3,7 @@ package intro
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
@@ -22,18 +23,22 @@ type Model struct {
 	dialogs    *dialog.Model
 	settings   *settings.Model
 	appearance *appearance.Model
+	window     *browser.Window
 }
 
 // New returns a Model that works with the given parts of the page.
 func New(
 	lessons *lesson.Model, session *session.Model, panels *panels.Model, stage *stage.Model, dialogs *dialog.Model,
-	settings *settings.Model, appearance *appearance.Model,
+	settings *settings.Model, appearance *appearance.Model, window *browser.Window,
 ) Model {
 	return Model{
 		lessons: lessons, session: session, panels: panels, stage: stage, dialogs: dialogs, settings: settings,
-		appearance: appearance,
+		appearance: appearance, window: window,
 	}
 }
+
+// Link is the fragment with which the browser's Back returns to the introduction.
+const Link = "home"
 
 // Turn says what the introduction is waiting for.
 type Turn int
@@ -84,14 +89,14 @@ func (m *Model) Start() error {
 	return nil
 }
 
-// Leave ends the introduction and reveals the rest of the page. The run continues.
-func (m *Model) Leave() {
+// keepPlaying ends the introduction and reveals the rest of the page. The run continues, but without the script's slow links.
+func (m *Model) keepPlaying() error {
 	tab := m.TabOnExit()
 	m.stage.FixSize(nil)
-	m.settings.MarkDirty() // Stored settings mark the visitor as returning, so the introduction won't start again.
 	m.lessons.Close()
 	m.panels.Open(tab)
 	m.session.Autoplay()
+	return m.session.RestoreLinks()
 }
 
 // TabOnExit returns the tab to show after the introduction, which must be open.
@@ -118,7 +123,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.LeaveIntro, Label: "Keep playing", Help: "Go on in free play, with this run",
 			Enabled: m.IsOpen,
-			Do:      action.Simple(m.Leave),
+			Do:      action.NoArg(m.keepPlaying),
 		},
 	}
 }

@@ -67,8 +67,36 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	pagetest.Press(t, m, action.LeaveIntro)
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
 	require.Same(t, run, m.Session.History())
-	require.Equal(t, event, m.Session.Frame.Event)
+	require.Equal(t, event+1, m.Session.Frame.Event, "one event restores the links")
+	require.Empty(t, m.Session.Frame.Links)
 	require.True(t, m.Session.Playing)
+}
+
+func TestPlayStartsWithAnOrdinaryCluster(t *testing.T) {
+	t.Parallel()
+	for _, way := range [][]action.ID{{action.GoToFreePlay}, {action.ListLessons, action.GoToFreePlay}} {
+		m := firstVisit(t, app.Start{})
+		watch(t, m)
+		for _, id := range way {
+			pagetest.Press(t, m, id)
+		}
+		require.True(t, m.Session.InMode(session.ModeFreePlay), way)
+		require.Equal(t, 1, m.Session.Total(), way)
+		require.Empty(t, m.Notices.Banner, way)
+	}
+}
+
+func TestTheBrowsersBackReturnsToTheHomePage(t *testing.T) {
+	t.Parallel()
+	for _, exit := range []action.ID{action.LeaveIntro, action.OpenFirstLesson, action.ListLessons, action.GoToFreePlay} {
+		m := firstVisit(t, app.Start{})
+		m.Course.Lessons = pagetest.CourseLessons
+		pagetest.Press(t, m, exit)
+		require.False(t, m.Intro.IsOpen(), exit)
+		require.Contains(t, m.Window.TakeRequests(), browser.AllowBack{Fragment: intro.Link}, exit)
+		pagetest.Send(t, m, app.OpenLink{Fragment: intro.Link})
+		require.True(t, m.Intro.IsOpen(), exit)
+	}
 }
 
 func TestLeavingRestoresTheTab(t *testing.T) {
