@@ -68,6 +68,26 @@ func TestSlowOneFrameFitsEveryWindow(t *testing.T) {
 	}
 }
 
+func TestSlowANodeAndALinkCanBeHandledOnASmallPhone(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(360, 640))
+	p.callText("load", ledCluster+"cut 2 3\n")
+	p.clickNode(1)
+	for _, id := range []string{"crash", "inspect"} {
+		require.LessOrEqual(t, evaluate[float64](p, query(testID(id))+".getBoundingClientRect().right"), 360.0, id)
+	}
+	p.press("inspect")
+	const brokenWords = `[...document.querySelectorAll(".peers :is(th, td)")].filter((cell) => {
+		const range = document.createRange();
+		range.selectNodeContents(cell);
+		return !cell.textContent.includes(" ") && new Set([...range.getClientRects()].map((r) => r.top)).size > 1;
+	}).map((cell) => cell.textContent)`
+	evaluate[any](p, `document.querySelector(".peers").style.width = "150px"`)
+	require.Empty(t, evaluate[[]string](p, brokenWords))
+	p.menu("link")
+	require.LessOrEqual(t, evaluate[float64](p, query(testID("dialog-submit"))+".getBoundingClientRect().bottom"), 640.0)
+}
+
 // At 400 % zoom, a window of 1280 px is 320 px wide. Nothing disappears, and the page scrolls in one direction only.
 func TestSlowZoomedBrowser(t *testing.T) {
 	t.Parallel()

@@ -253,7 +253,7 @@ func TestErrorShowsUntilSomethingIsDone(t *testing.T) {
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "put x 1"}))
 	before := pagetest.Seen(m)
 	err := m.Update(app.Act{ID: action.Propose})
-	require.ErrorContains(t, err, `unknown verb "put"`)
+	require.ErrorContains(t, err, "Write it like this")
 	require.Equal(t, err.Error(), m.Notices.Error)
 	before.Error = m.Notices.Error
 	require.Equal(t, before, pagetest.Seen(m))

@@ -73,7 +73,7 @@ func drawFormDialog(b *ui.Builder, m *app.Model) {
 		if d.Action.Commands != nil {
 			b.Text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
-		b.DialogFooter(trimEllipsis(d.Action.Label))
+		b.DialogFooter(cmp.Or(d.Action.SubmitLabel, trimEllipsis(d.Action.Label)))
 		if a, is := m.Dispatcher.ByID(d.Action.Alternative); is {
 			b.Text("card.ends", "card.instead", "button", trimEllipsis(a.Label), "type", "button", "title", a.Help,
 				"data-act", string(a.ID), "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")

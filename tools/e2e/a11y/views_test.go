@@ -144,7 +144,7 @@ var views = []view{
 	{"new cluster", "", "field.nodes", `await busy(); await key("n");`},
 	{"propose", "", "field.value", `await busy(); await key("p");`},
 	{"a wrong answer", "", "dialog-error", `await busy(); await key("k"); await enter(id("field.groups"), "nonsense"); await click("dialog-submit");`},
-	{"a link's quality", "", "field.loss", `await busy(); await key("k", { ctrlKey: true }); await enter(id("palette-query"), "A link's quality"); await click("match");`},
+	{"a link's quality", "", "field.loss", `await busy(); await key("k", { ctrlKey: true }); await enter(id("palette-query"), "Slow or lossy link"); await click("match");`},
 	{"weather", "", "field.level", `await busy(); await panel("cluster"); await click("menu.Network.hostility");`},
 	{"run until", "", "field.condition", `await busy(); await key("u");`},
 	{"help", "", "dialog", `await busy(); await key("?"); await seen("dialog", "Play or pause");`},

@@ -5,5 +5,5 @@
 //
 // Read action.go, then ids.go (the name of every action), field.go (the arguments that a form asks for) and menus.go.
 //
-//	action.Action{ID: action.Heal, Label: "Heal", Key: "h", Help: "Repair every link", Commands: action.Command("heal")}
+//	action.Action{ID: action.PowerCut, Label: "Cut the power", Help: "Crash all nodes at once", Commands: action.Command("power-cut")}
 package action

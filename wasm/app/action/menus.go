@@ -31,7 +31,7 @@ const MainMenu say.Text = "Menu"
 // FitsSelection reports whether the cluster's panel offers an action while a node is selected, or while none is.
 func FitsSelection(id ID, nodeSelected bool) bool {
 	switch id {
-	case ProposeValue, Read, CutLink, Heal, LeaveJoint:
+	case ProposeValue, Read, CutLink, SetLinkQuality, Heal, LeaveJoint:
 		return true
 	case AddClients, AddVoter, AddLearner, Partition, SetWeather, PowerCut, RestartAll, AlignTimers:
 		return !nodeSelected
@@ -56,7 +56,7 @@ func folded(g MenuGroup) MenuGroup {
 var Cluster = Menu{ClusterMenu, [][]MenuGroup{{
 	group("Clients", ProposeValue, Read, ReadLocal, AddClients),
 	group("Leader", Campaign, TransferLeadership),
-	group("Network", Partition, Isolate, CutLink, Heal, SetWeather),
+	group("Network", Partition, Isolate, CutLink, SetLinkQuality, Heal, SetWeather),
 	group("Stop and start", Crash, CrashTorn, PowerCut, Restart, RestartAll, FreezeNode, UnfreezeNode),
 	group("Members", AddVoter, AddLearner, Promote, Demote, RemoveNode, LeaveJoint),
 	group("Disk", Snapshot, Compact, HangDisk, ResumeDisk, WipeDisk),

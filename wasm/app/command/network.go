@@ -46,9 +46,9 @@ func (m *Model) networkActions() []action.Action {
 			},
 		},
 		{
-			ID: action.Heal, Label: "Heal", Key: "h", MenuTestID: "Network", Help: "Repair every link",
+			ID: action.Heal, Label: "Heal", Key: "h", MenuTestID: "Network", Help: "Repair the cut links, or else those that are slow or lossy",
 			Enabled:  func() bool { return len(m.session.Frame.Links) > 0 },
-			Commands: action.Command("heal"),
+			Commands: m.heal,
 		},
 		{
 			ID: action.CutLink, Label: "Cut a link …", MenuTestID: "Network", Help: "Cut the link from one node to another, one way or both",
@@ -57,15 +57,15 @@ func (m *Model) networkActions() []action.Action {
 			Commands: linkCommands("cut"),
 		},
 		{
-			ID: action.SetLinkQuality, Label: "A link's quality …", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
+			ID: action.SetLinkQuality, Label: "Slow or lossy link …", SubmitLabel: "Set", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
 			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields:   append([]action.Field{m.fromField(), m.toField(), directionField}, linkFields...),
-			Commands: linkCommands("link"),
+			Commands: withPercentSigns(linkCommands("link")),
 		},
 		{
-			ID: action.SetNetworkQuality, Label: "Every link's quality …", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering for the whole network",
+			ID: action.SetNetworkQuality, Label: "Slow or lossy network …", SubmitLabel: "Set", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering for the whole network",
 			Fields:   linkFields,
-			Commands: action.Command("link"),
+			Commands: withPercentSigns(action.Command("link")),
 		},
 		{
 			ID: action.SetWeather, Label: "Weather …", MenuTestID: "Network", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
@@ -95,6 +95,19 @@ func (m *Model) networkActions() []action.Action {
 			},
 		},
 	}
+}
+
+// HasCutLink reports whether a link is cut.
+func (m *Model) HasCutLink() bool {
+	return slices.ContainsFunc(m.session.Frame.Links, func(l view.Link) bool { return l.Cut })
+}
+
+// heal repairs the cut links. If there are none, it gives the usual settings to the links that have their own.
+func (m *Model) heal(action.Values) ([]script.Action, error) {
+	if m.HasCutLink() {
+		return action.Events(core.Heal{})
+	}
+	return action.Events(core.SetLink{Link: m.session.History().Cluster().UsualLink()})
 }
 
 // partitionEvents returns the events that cut every link between two sides, which together have all nodes. Links that are cut
@@ -185,6 +198,18 @@ func linkCommands(verb string) func(action.Values) ([]script.Action, error) {
 		}
 		back, err := script.NewAction(verb, there.With("from", v["to"]).With("to", v["from"]))
 		return append(commands, back), err
+	}
+}
+
+// withPercentSigns wraps a Commands function, so that a share in linkFields may be a bare number.
+func withPercentSigns(commands func(action.Values) ([]script.Action, error)) func(action.Values) ([]script.Action, error) {
+	return func(v action.Values) ([]script.Action, error) {
+		for _, name := range []string{"loss", "duplicate", "reorder"} {
+			if share := strings.TrimSpace(v[name]); share != "" && !strings.HasSuffix(share, "%") {
+				v = v.With(name, share+"%")
+			}
+		}
+		return commands(v)
 	}
 }
 

@@ -12,6 +12,16 @@ import (
 func (m *Model) nodeActions() []action.Action {
 	return []action.Action{
 		m.nodeAction(
+			action.Action{ID: action.Crash, Label: "Crash", Key: "x", Where: action.WhereNode, Help: "Crash the node now; writes that are not on disk yet are lost"},
+			isUp,
+			action.Command("crash"),
+		),
+		m.nodeAction(
+			action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"},
+			isDown,
+			action.Command("restart"),
+		),
+		m.nodeAction(
 			action.Action{ID: action.Campaign, Label: "Time out", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"},
 			isUp,
 			action.Command("campaign"),
@@ -25,20 +35,10 @@ func (m *Model) nodeActions() []action.Action {
 		m.nodeAction(action.Action{ID: action.ForgetLeader, Label: "Forget the leader", Help: "Make the follower forget its leader"}, func(n *view.Node) bool {
 			return n.Up && n.Leader != 0 && n.Leader != n.ID
 		}, action.Command("forget-leader")),
-		m.nodeAction(
-			action.Action{ID: action.Crash, Label: "Crash", Key: "x", Where: action.WhereNode, Help: "Crash the node now; writes that are not on disk yet are lost"},
-			isUp,
-			action.Command("crash"),
-		),
 		m.nodeAction(action.Action{ID: action.CrashClean, Label: "Crash, writes done", Help: "Crash the node once its pending writes are on disk"}, isUp,
 			action.Command("crash", "how", "clean")),
 		m.nodeAction(action.Action{ID: action.CrashTorn, Label: "Crash, tearing a write", Help: "Crash the node halfway through a write, so that only the first record survives"}, isUp,
 			action.Command("crash", "how", "torn", "keep", "1")),
-		m.nodeAction(
-			action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"},
-			isDown,
-			action.Command("restart"),
-		),
 		{
 			ID: action.RestartAll, Label: "Restart all nodes", MenuTestID: "Node", Help: "Restart every node that is down",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },

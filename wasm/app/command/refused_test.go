@@ -11,13 +11,13 @@ import (
 	"glassraft/wasm/internal/pagetest"
 )
 
-// The error for a request in the field below the stage appears there, and stays until the user types.
+// The error for a request in the field below the picture appears there, and stays until the user types.
 func TestRequestIsRefusedBesideItsField(t *testing.T) {
 	t.Parallel()
 	m, _ := pagetest.Led(t, 3)
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "bogus nonsense"}))
 	require.Error(t, m.Update(app.Act{ID: action.Propose}))
-	require.Contains(t, m.Commands.RequestError, "bogus")
+	require.Equal(t, "Write it like this: x=5, get x or del x.", m.Commands.RequestError)
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "set x 2"}))
 	require.Empty(t, m.Commands.RequestError)
 	require.NoError(t, m.Update(app.Act{ID: action.Propose}))
@@ -86,6 +86,7 @@ func TestFieldsHoldAnyText(t *testing.T) {
 		{"read", map[string]string{"key": `"x`}, `read 1 "\"x"`},
 		{"propose-key", map[string]string{"key": "first name", "value": `Ann "A" Lee`}, `propose 1 "set \"first name\" \"Ann \\\"A\\\" Lee\""`},
 		{"propose-key", map[string]string{"value": ""}, `propose 1 "set x \"\""`},
+		{"link", map[string]string{"loss": " 60", "reorder": "5%"}, "link 1 2 loss=60% reorder=5%"},
 		{"clock", map[string]string{"speed": " 200% "}, "clock 1 200%"},
 	} {
 		m := pagetest.Leading(t)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
 )
@@ -11,14 +12,13 @@ import (
 // parseRequest returns the request that the user has typed: a command of the key-value machine, or its short form as the
 // page shows it in an entry.
 func parseRequest(text string) (string, error) {
-	err := view.CheckRequest(text)
-	if err == nil {
+	if view.CheckRequest(text) == nil {
 		return text, nil
 	}
 	if command, ok := parseShortForm(strings.TrimSpace(text)); ok && view.CheckRequest(command.String()) == nil {
 		return command.String(), nil
 	}
-	return "", err
+	return "", say.Error("Write it like this: x=5, get x or del x.")
 }
 
 // parseShortForm reads x=5, x+abc, x:5→6 and del x. It is the inverse of view.RequestLabel for keys without spaces or operators.

@@ -238,7 +238,7 @@ func snapshotText(n *view.Node) say.Text {
 
 // drawProgressTable draws a leader's replication progress for each peer.
 func drawProgressTable(b *ui.Builder, n *view.Node) {
-	table := b.Add("inspect", "progress", "table", "class", "progress")
+	table := b.Add("inspect", "progress", "table", "class", "progress peers")
 	b.Text(table, "progress.caption", "caption", say.Fill("What {node} knows about the others", n.Name), "class", "aside")
 	head := b.Add(b.Add(table, "progress.head", "thead"), "progress.names", "tr")
 	// Translators: the columns of what a leader knows about each follower; "match" and "next" are indexes.

@@ -23,13 +23,8 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	isUnused := b.Look.Stage.NoRequests && about == ""
 	b.SetRoot(ui.RootContext, "class", "context"+ui.When(isUnused, " unused"))
 	drawRequestField(b, m)
-	if heal, _ := m.Dispatcher.ByID(action.Heal); heal.Enabled() {
-		label := say.Text(ui.Either(about == "", "Heal the network", heal.Label)) // The actions for the selection need the room.
-		b.AddGroup("context.heal", label, func() {
-			b.Text(ui.RootContext, "context.heal", "button", label, "type", "button", "data-act", string(heal.ID), "data-testid", "cluster-heal", "title", ui.ActionTitle(heal))
-		})
-	}
 	if about == "" {
+		drawHeal(b, m, false)
 		drawRestart(b, m)
 	}
 	if about != "" {
@@ -48,6 +43,15 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 			b.ToolButton(ui.RootContext, m, a)
 		}
 	}
+	if where == action.WhereNode && !m.Appearance.Presenting {
+		b.AddGroup("context.inspect", true, func() {
+			b.Text(ui.RootContext, "context.inspect", "button", "Inspect", "type", "button",
+				"data-act", string(action.ShowTab), "data-arg", panels.TabInspector, "data-testid", "inspect", "title", "Show the details of this node")
+		})
+	}
+	if about != "" {
+		drawHeal(b, m, true)
+	}
 	if where == action.WhereNode && !ui.IsEnabled(m, action.Propose) {
 		b.AddGroup("context.down", about, func() {
 			b.Text(ui.RootContext, "context.down", "p", say.Fill("{node} is down, and there is no leader yet.", about), "class", "hint", "data-testid", "nobody-to-ask")
@@ -56,7 +60,22 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	isOpen := m.Panels.Tab == panels.TabCluster
 	b.AddGroup("context.cluster", isOpen, func() {
 		b.Text(ui.RootContext, "context.cluster", "button", action.ClusterMenu, "type", "button", "class", "to-cluster", "aria-current", fmt.Sprint(isOpen),
-			"data-act", string(action.ShowTab), "data-arg", panels.TabCluster, "data-testid", "menu.Cluster", "title", "Everything that you can do to the cluster")
+			"data-act", string(action.ShowTab), "data-arg", panels.TabCluster, "data-testid", "menu.Cluster", "title", "Change the members, the network and the nodes")
+	})
+}
+
+// drawHeal offers to repair the links. Its label is short if the actions for a selection need the room.
+func drawHeal(b *ui.Builder, m *app.Model, isShort bool) {
+	heal, _ := m.Dispatcher.ByID(action.Heal)
+	if !heal.Enabled() {
+		return
+	}
+	label := heal.Label
+	if !isShort {
+		label = ui.Either(m.Commands.HasCutLink(), say.Text("Heal the network"), say.Text("Restore the links"))
+	}
+	b.AddGroup("context.heal", label, func() {
+		b.Text(ui.RootContext, "context.heal", "button", label, "type", "button", "data-act", string(heal.ID), "data-testid", "cluster-heal", "title", ui.ActionTitle(heal))
 	})
 }
 
@@ -99,7 +118,7 @@ func drawRequestField(b *ui.Builder, m *app.Model) {
 			"type", "text", "data-input", command.RequestField, "data-enter", string(action.Propose), "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
 			"aria-invalid", ui.When(problem != "", "true"), "aria-describedby", ui.When(problem != "", "request-error"))
 		if problem != "" {
-			b.Text("request", "request.error", "span", say.Fill("Write it like this: x=5, get x or del x. {problem}", problem), "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
+			b.Text("request", "request.error", "span", problem, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
 		}
 	})
 	b.ToolButton(ui.RootContext, m, propose)

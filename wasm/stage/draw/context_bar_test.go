@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
 )
 
 // After a crash, a request goes to the leader. If there is none, the page says why Propose is grey.
@@ -67,4 +68,21 @@ func TestAPresenterCanWriteHealAndCrash(t *testing.T) {
 		_, found := scenetest.Find(s, key)
 		require.True(t, found, key)
 	}
+}
+
+func TestEveryRepairInTheBarRepairsSomething(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster+"cut 1 2\nlink 1 3 loss=50%\n")
+	for _, label := range []string{"Heal the network", "Restore the links"} {
+		require.Equal(t, []string{label}, scenetest.TextsOf(scene.Draw(m), "cluster-heal"))
+		pagetest.Press(t, m, action.Heal)
+	}
+	require.Empty(t, m.Session.Frame.Links)
+	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "cluster-heal"))
+}
+
+func TestTheButtonsOfANodeBeginWithCrashAndEndWithInspect(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster+"cut 1 2\n", app.Act{ID: action.SelectNode, Arg: "2"})
+	require.Regexp(t, `(?s)S2.*Crash.*Time out.*Freeze.*Inspect.*Heal`, scenetest.Outline(m, ui.RootContext))
 }
