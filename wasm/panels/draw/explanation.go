@@ -8,6 +8,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/source"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
@@ -85,14 +86,22 @@ func Explanation(b *ui.Builder, m *app.Model, parent string) {
 		"aria-live", ui.When(!m.Session.Playing, "polite"))
 }
 
-// WhyPanel draws the details of the current event: the changes, raft's log lines and the way to the Ready.
+// WhyPanel draws the details of the current event: its items of the story with their causes, the changes, raft's log lines and
+// the way to the Ready.
 func WhyPanel(b *ui.Builder, m *app.Model) {
-	b.AddGroup("why.text", [2]any{m.Stamp(false), b.Look.Panels.WhyExplains}, func() {
+	isOpen := m.Panels.Tab == panels.TabWhy
+	b.AddGroup("why.text", [3]any{m.Stamp(false), b.Look.Panels.WhyExplains, isOpen}, func() {
 		b.Add(ui.RootWhy, "why.text", "div")
+		if isOpen {
+			s, event := m.Session.Story(), m.Session.Frame.Event
+			StoryTail(b, m, "why.text", s.CountUpTo(event)-s.CountUpTo(event-1))
+		}
 		if b.Look.Panels.WhyExplains {
 			Explanation(b, m, "why.text")
 			place := ui.Dotted(say.Fill("event {event}", m.Session.ExplainedEvent), m.Session.Explanation.Source)
 			b.Text("why.text", "why.source", "p", place, "class", "source")
+		} else if isOpen { // On a phone, the panel covers the headline.
+			b.Text("why.text", "why.covered", "p", m.Session.Explanation.Sentence, "class", "covered", "translate", ui.When(b.Look.Panels.Untranslated, "no"))
 		}
 		if len(m.Session.Explanation.Changes) > 0 {
 			drawChanges(b, m)

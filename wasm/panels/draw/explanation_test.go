@@ -1,12 +1,16 @@
 package draw_test
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 )
 
@@ -21,4 +25,20 @@ func TestLongExplanationsAreSmaller(t *testing.T) {
 	require.Greater(t, len(m.Session.Explanation.Sentence), 200)
 	said, _ = scenetest.Find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said long", scenetest.Attr(said, "class"))
+}
+
+func TestWhyGivesTheCauseOfAStoryItemAndLeadsBack(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.ShowTab, Arg: panels.TabWhy})
+	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "story-tail"), "the last event has no item")
+	item := m.Session.Story().Item(m.Session.Story().Len() - 1)
+	require.NotEmpty(t, item.Cause)
+	pagetest.Act(t, m, action.GoToEvent, strconv.Itoa(item.Event))
+	why := scenetest.TextIn(scene.Draw(m), "why.text")
+	for _, text := range []string{item.Text, item.Cause, m.Session.Explanation.Sentence} {
+		require.Contains(t, why, text)
+	}
+	button, _ := scenetest.Find(scene.Draw(m), "tab.lower")
+	pagetest.Act(t, m, action.ID(scenetest.Attr(button, "data-act")), scenetest.Attr(button, "data-arg"))
+	require.False(t, m.Panels.Raised)
 }

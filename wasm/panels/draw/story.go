@@ -119,7 +119,7 @@ func drawStoryMore(b *ui.Builder, root, label string, event int) {
 // change with m.Session.Story() and the current event. It reports whether there were any items.
 func StoryTail(b *ui.Builder, m *app.Model, parent string, count int) bool {
 	happened, current := StoryPosition(m)
-	if happened == 0 {
+	if happened == 0 || count == 0 {
 		return false
 	}
 	list := b.Add(parent, parent+".story", "ul", "class", "story tail", "data-testid", "story-tail")

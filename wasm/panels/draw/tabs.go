@@ -25,6 +25,12 @@ func Tabs(b *ui.Builder, m *app.Model) {
 		drawTab(b, ui.RootTabs, "tab.", t, m.Panels.Tab == t.ID)
 	}
 	drawMoreTabs(b, tabs[tabsShown:], m.Panels.Tab)
+	if m.Panels.Raised { // Only a phone shows it.
+		b.AddGroup("tab.lower", m.Panels.Tab, func() {
+			b.LineIcon(b.Add(ui.RootTabs, "tab.lower", "button", "type", "button", "class", "lower", "aria-label", "Close the panel",
+				"data-act", string(action.ShowTab), "data-arg", m.Panels.Tab, "data-testid", "panel-close"), ui.IconCross)
+		})
+	}
 }
 
 func drawTab(b *ui.Builder, root, prefix string, t ui.Tab, on bool) {
