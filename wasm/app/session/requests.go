@@ -47,7 +47,7 @@ func requestStatus(f *view.Frame, o check.Operation) say.Text {
 	case holds(n.Commit):
 		return say.Fill("in {node}'s log, but not committed yet", n.Name)
 	}
-	return say.Fill("not in {node}'s log yet", n.Name)
+	return say.Fill("not in {node}'s log", n.Name) // It may be on its way, or overwritten.
 }
 
 // ReachesMajority reports whether a majority of the voters is up and can exchange messages with a node.

@@ -80,7 +80,7 @@ func TestWhyARequestWaits(t *testing.T) {
 	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabInspector}))
 	for _, row := range [][2]string{
-		{"propose 2 set x 1", "not in S2's log yet"},
+		{"propose 2 set x 1", "not in S2's log"},
 		{"run until S2.last = 2", "in S2's log, but not committed yet"},
 		{"run until S2.commit = 2", "committed, but not applied yet"},
 		{"read 3 x", "S3 must first make sure that it is up to date"},
