@@ -130,3 +130,11 @@ func TestSlowLinksWithoutAFirstScreenShowTheirText(t *testing.T) {
 		})
 	}
 }
+
+func TestSlowTheHomePagesFirstScreenTellsTheMeaningsOfPlayApart(t *testing.T) {
+	t.Parallel()
+	p, release := openLinkWithDelayedProgram(t, "?lang=zh", viewport(1440, 900))
+	defer release()
+	p.WaitUntil(t, `document.documentElement.lang === "zh-Hans"`)
+	require.Equal(t, "探索", evaluate[string](p, query(testID("free-play")+" .name")+".textContent"))
+}

@@ -34,6 +34,7 @@
 //	data-reveal    when this value changes, the page and every frame around the element scroll as far as needed to show it
 //	data-focus     when this value changes, the element gets the focus and is scrolled into view
 //	data-names     of a text: phrases in it and their classes, as in "S1=who,term 2=t2"; each is wrapped in a b element
+//	data-meaning   of a word in the home page's first screen: the meaning with which translate.js looks it up; see say.ShownAs
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //

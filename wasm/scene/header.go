@@ -36,11 +36,11 @@ func drawNavigation(b *ui.Builder, m *app.Model) {
 			a, _ := m.Dispatcher.ByID(way.action)
 			b.Add(ui.Either(isBelow, ui.RootWays, ui.RootNavigation), key, "button", "type", "button", "data-act", id, "data-testid", id,
 				"title", ui.When(!isBelow, ui.ActionTitle(a)), "aria-current", ui.When(way.action == current, "true"))
-			name := way.name
+			name, meaning := way.name, ""
 			if way.action == action.GoToFreePlay {
-				name = say.ShownAs("free play", "Play")
+				name, meaning = say.ShownAs("free play", "Play"), "free play"
 			}
-			b.Text(key, key+".name", "span", name, "class", "name")
+			b.Text(key, key+".name", "span", name, "class", "name", "data-meaning", ui.When(isBelow, meaning))
 			if isBelow {
 				b.LineIcon(key, ui.IconArrow)
 				b.Text(key, key+".about", "span", way.about, "class", "about")

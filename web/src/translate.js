@@ -27,14 +27,18 @@ export const packCatalogue = () => [...catalogue ?? []].flat().join("\0");
  * @param {Map<string, string>} translations
  */
 export const translatePage = (language, translations) => {
-  /** @param {string} text which keeps the white space around it */
-  const lookUp = (text) => text.replace(text.trim(), (words) => translations.get(words) ?? words);
+  /**
+   * @param {string} text which keeps the white space around it
+   * @param {string} meaning of a word that has several
+   */
+  const lookUp = (text, meaning = "") => text.replace(text.trim(),
+    (words) => translations.get(meaning === "" ? words : `${meaning}\u0004${words}`) ?? words);
   document.documentElement.lang = language;
   const texts = document.createTreeWalker(document.documentElement, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
     const text = /** @type {Text} */ (texts.currentNode);
     if (!text.parentElement?.closest("script, style, code, kbd, [translate=no]")) {
-      text.data = lookUp(text.data);
+      text.data = lookUp(text.data, text.parentElement?.dataset.meaning);
     }
   }
   for (const name of ["aria-label", "aria-valuetext", "placeholder", "title"]) {
