@@ -73,8 +73,11 @@ func (m *Model) lessonActions() []action.Action {
 			ID: action.LessonExplore, Label: "Try it yourself", Help: "Try anything you like. The lesson will wait for you here",
 			Enabled: m.HasLesson,
 			Do: action.Simple(func() {
+				if m.window.Narrow { // A panel would cover the task.
+					m.appearance.Tools = true
+					return
+				}
 				m.panels.Open(panels.TabNext)
-				m.panels.Raised = false // A phone keeps the task in view.
 			}),
 		},
 		{

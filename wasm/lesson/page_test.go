@@ -190,3 +190,12 @@ func TestAQuestionIsAnsweredWhoeverWasAsked(t *testing.T) {
 	pagetest.Act(t, m, action.LessonNext, "")
 	require.Equal(t, &player.Prediction{Right: "S1"}, m.Lessons.Player().Slide().Prediction)
 }
+
+func TestTryingItOnAPhoneShowsTheToolsButNoPanel(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\nsay Try it yourself: crash S1.\n")
+	pagetest.Send(t, m, app.Narrow(true))
+	pagetest.Press(t, m, action.LessonExplore)
+	require.True(t, m.Lessons.ShowsTools())
+	require.Equal(t, panels.TabLesson, m.Panels.Tab)
+}
