@@ -34,7 +34,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 	p.clickOnly(testID("challenge-task")) // If the mouse rested on a message, Enter would deliver it.
 	p.key(kb.Home)
 	p.key("m")
-	require.Equal(t, "challenge-row", evaluate[string](p, "document.activeElement.dataset.testid"))
+	require.True(t, evaluate[bool](p, `document.activeElement.matches(".possible > :first-child > .pick")`))
 	for _, step := range solution {
 		p.focus(step[0])
 		p.key(" ") // chromedp would send Enter's keypress although the page cancels it, and so press the button that gets the focus.
@@ -95,7 +95,9 @@ func TestADeadEndLeadsBackToTheMoveThatLost(t *testing.T) {
 				p.click(`[data-link="` + link + `"]`)
 				continue
 			}
-			p.click(testID("challenge-row") + `[data-arg="1"]`)
+			if row := testID("challenge-row") + `[data-arg="1"]`; evaluate[bool](p, query(row)+" !== null") { // A row with one move needs no opening.
+				p.click(row)
+			}
 			p.click(testID("challenge-move") + `[data-arg="` + move + `"]`)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/challenge"
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/wasm/app"
@@ -23,11 +24,17 @@ func drawTick(b *ui.Builder, parent, key, state string) {
 	}
 }
 
-// drawGoals draws each goal with its mark, and the move that reached or broke it.
+// drawGoals draws each goal with its mark, and the move that reached or broke it. Goals count in their order, so open ones
+// have numbers.
 func drawGoals(b *ui.Builder, parent string, s *game.Mode) {
 	a := s.Shown()
 	list := b.Add(parent, "challenge.goals", "ul", "class", "wants")
+	toReach := slices.DeleteFunc(slices.Clone(a.Goals), func(g challenge.Goal) bool { return g.Keep })
+	number, isBlocked := 0, false
 	for i, g := range a.Goals {
+		if !g.Keep {
+			number++
+		}
 		// Translators: this and the next few texts are notes on the state of a challenge's goal.
 		state, note := "", say.Text(ui.Either(g.Move == 0, "at the start", say.Fill("move {number}", g.Move)))
 		switch {
@@ -38,10 +45,13 @@ func drawGoals(b *ui.Builder, parent string, s *game.Mode) {
 		case g.Decided:
 			state = "won"
 		default:
-			note = "not yet"
+			note, isBlocked = ui.Either(isBlocked, say.Text("after the goal before it"), say.Text("not yet")), true
 		}
 		key := b.Add(list, "challenge.goal."+strconv.Itoa(i), "li", "data-testid", "challenge-goal", "data-state", state)
 		drawTick(b, key, key+".tick", state)
+		if state == "" && len(toReach) > 1 {
+			b.Text(key+".tick", key+".number", "small", strconv.Itoa(number)+" ", "title", "The goals count in this order")
+		}
 		text := b.Add(key, key+".what", "span", "class", "what")
 		b.Text(text, key+".text", "span", ui.Spaced(g.Text))
 		if s.Result != nil && !s.Result.Genuine { // Its words may say anything.

@@ -45,8 +45,12 @@ func drawPieceRow(b *ui.Builder, list string, m *app.Model, s *game.Mode, row ga
 	focusOfMoves := ui.When(isOpen, focusAt(s, game.FocusMoves))
 	item := b.Add(list, "challenge.row."+name, "li", "class", ui.Either(isOpen, "open", ui.When(s.Pointed == row.Piece, "lit")),
 		"data-point", name, "data-in-view", focusOfMoves)
-	button := b.Add(item, item+".button", "button", "type", "button", "class", "pick", "aria-expanded", strconv.FormatBool(isOpen),
-		"data-act", string(action.ChooseRow), "data-arg", name, "data-testid", "challenge-row", "data-focus", focus)
+	act, arg, testID, expanded := action.ChooseRow, name, "challenge-row", strconv.FormatBool(isOpen)
+	if row.Piece.Node != 0 && len(row.Moves) == 1 && !isOpen { // The row names its only move.
+		act, arg, testID, expanded = action.MakeMove, row.Moves[0].Text, "challenge-move", ""
+	}
+	button := b.Add(item, item+".button", "button", "type", "button", "class", "pick", "aria-expanded", expanded,
+		"data-act", string(act), "data-arg", arg, "data-testid", testID, "data-focus", focus)
 	b.Text(button, item+".letter", "span", row.Letter+" ", "class", "letter")
 	title, note := describeRow(m, row, isOpen)
 	drawRowWords(b, button, title, note)
