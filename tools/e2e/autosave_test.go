@@ -254,7 +254,7 @@ func TestSlowSettingsOutliveTheRun(t *testing.T) {
 	q := p.openSibling()
 	require.Equal(t, speed, evaluate[string](q, query(testID("speed"))+".value"))
 	q.press("menu.Menu")
-	require.Equal(t, "true", q.attribute("menu.View.contrast", "aria-pressed"))
+	require.Equal(t, "true", q.attribute("menu.Menu.contrast", "aria-pressed"))
 }
 
 // Safari deletes saved data after a week without a visit. The page warns about that, but only in Safari.

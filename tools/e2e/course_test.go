@@ -234,6 +234,6 @@ func TestTheCoursePageHasTheMenuForTeachers(t *testing.T) {
 	p.press("lessons")
 	p.press("menu.Menu")
 	p.waitText("menu-list", "Grade results")
-	p.press("menu.Run.challenge-new")
+	p.press("menu.Menu.challenge-new")
 	require.True(t, p.exists("script-input"))
 }

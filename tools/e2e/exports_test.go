@@ -151,7 +151,7 @@ func TestSlowExportThatFails(t *testing.T) {
 			p.WaitReady(t)
 			p.callText("load", exportable)
 			p.press("menu.Menu")
-			p.clickOnly(testID("menu.Run.save-trace"))
+			p.clickOnly(testID("menu.Menu.save-trace"))
 			p.WaitUntil(t, query(testID("error"))+" !== null")
 			require.Regexp(t, "^"+test.want+"$", p.text("error"))
 
@@ -181,7 +181,7 @@ func TestSlowExportAfterAFailure(t *testing.T) {
 	p.WaitReady(t)
 	p.callText("load", exportable)
 	p.press("menu.Menu")
-	p.clickOnly(testID("menu.Run.save-trace"))
+	p.clickOnly(testID("menu.Menu.save-trace"))
 	p.WaitUntil(t, query(testID("error"))+" !== null")
 	require.Contains(t, p.text("error"), "the server answered “503 Service Unavailable”")
 	<-broken

@@ -240,12 +240,12 @@ func (p *page) menu(id string) {
 	if menu == action.MainMenu || !p.exists("cluster-actions") {
 		p.press("menu." + menu)
 	}
-	if item := "menu." + cmp.Or(a.MenuTestID, menu) + "." + id; p.exists(item) {
+	if item := "menu." + menu + "." + id; p.exists(item) {
 		p.press(item)
 		return
 	}
 	require.Contains(p.t, []string{"", action.ClusterMenu}, action.MenuOf(a.ID), "only the cluster's panel leaves actions to the palette")
-	p.press("menu.View.palette")
+	p.press("menu.Cluster.palette")
 	p.WaitUntil(p.t, `document.activeElement?.dataset.testid === "palette-query"`)
 	label := strings.TrimSuffix(a.Label, " …")
 	p.keys(label)
@@ -294,7 +294,7 @@ func (p *page) enter(f field) {
 func (p *page) saveFromMenu(id string) (name string, content []byte) {
 	p.t.Helper()
 	p.press("menu.Menu")
-	item := testID("menu.Run." + id)
+	item := testID("menu.Menu." + id)
 	evaluate[any](p, query(item)+`.closest("details")?.querySelector("summary").click()`)
 	evaluate[any](p, query(item)+`.scrollIntoView({ block: "nearest" })`)
 	at := p.box(item).at(0.5, 0.5)

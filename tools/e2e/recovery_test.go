@@ -67,7 +67,7 @@ func TestSlowPageRecoversFromAPanic(t *testing.T) {
 	evaluate[any](p, `(globalThis.now = Date.now, addEventListener("click", () => {
 		Date.now = () => { throw new Error("no clock"); };
 	}, { capture: true, once: true }))`)
-	p.press("menu.Run.new3") // This reads the clock, to record when the run began.
+	p.press("menu.Menu.new3") // This reads the clock, to record when the run began.
 	p.waitText("banner-text", sentenceFault)
 	require.Equal(t, was, p.position(), "the run is unchanged")
 	require.Contains(t, evaluate[string](p, `(() => { try { glassraft.load(`+quoted(t, threeNodes)+`); } catch (error) { return error.message; } })()`),

@@ -86,7 +86,7 @@ func TestSlowSingleFile(t *testing.T) {
 	p.waitText("share.file", "its links open only here")
 	p.press("dialog-close")
 	p.press("menu.Menu")
-	require.Equal(t, "true", p.attribute("menu.View.offline", "aria-disabled"))
+	require.Equal(t, "true", p.attribute("menu.Menu.offline", "aria-disabled"))
 
 	for _, address := range asked() {
 		require.Regexp(t, "^(blob|data):", address)

@@ -76,8 +76,8 @@ func TestThemeAndContrast(t *testing.T) {
 	require.Equal(t, "rgb(0, 0, 0)", p.style("body", "color"))
 	require.Equal(t, "rgb(255, 255, 255)", p.style("body", "background-color"))
 	p.press("menu.Menu")
-	require.Equal(t, "true", p.attribute("menu.View.contrast", "aria-pressed"))
-	p.press("menu.View.contrast")
+	require.Equal(t, "true", p.attribute("menu.Menu.contrast", "aria-pressed"))
+	p.press("menu.Menu.contrast")
 	require.Equal(t, ink, p.style("body", "color"))
 	require.Equal(t, before, p.frameText())
 }

@@ -97,7 +97,7 @@ var scenarios = []scenario{
 		glassraft.step(40);
 		click("menu.Cluster");
 		await soon();
-		click("menu.Network.partition");`},
+		click("menu.Cluster.partition");`},
 	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); press({ key: "k", ctrlKey: true });`},
 	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); press({ key: "P", shiftKey: true });`},
 	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `
@@ -120,7 +120,7 @@ var scenarios = []scenario{
 		await soon();
 		for (const id of ["quiz-choice.0", "quiz-choice.10", "quiz-choice.20", "quiz-ask"]) { click(id); await soon(); }`},
 	{name: "challenges", link: "challenges"},
-	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("menu.Menu"); await soon(); click("menu.Run.challenge-new");`},
+	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("menu.Menu"); await soon(); click("menu.Menu.challenge-new");`},
 	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},
 	{name: "grades", script: clickJS + `glassraft.pause();
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n";

@@ -28,7 +28,7 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 		require.Contains(t, wheres, a.Where, a.ID)
 		require.False(t, ids[string(a.ID)], "id %q is there twice", a.ID)
 		ids[string(a.ID)] = true
-		if a.Where != "" || a.MenuTestID != "" {
+		if a.Where != "" || action.MenuOf(a.ID) != "" {
 			require.NotEmpty(t, a.Label, a.ID)
 		}
 		for _, key := range []string{a.Key, a.AltKey} {

@@ -17,7 +17,7 @@ func (m *Model) lessonActions() []action.Action {
 			Do: func(string) error { return m.Open("") },
 		},
 		{
-			ID: action.ListScripts, Label: "Scripts", MenuTestID: "Run", Help: "etcd/raft's own scripts, your own file, or a new one",
+			ID: action.ListScripts, Label: "Scripts", Help: "etcd/raft's own scripts, your own file, or a new one",
 			Do: action.Simple(m.listScripts),
 		},
 		{

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -110,7 +109,7 @@ func drawMenuItem(b *ui.Builder, m *app.Model, group, menu string, item action.M
 	if a.NeedsForm("") && !strings.HasSuffix(label, "…") {
 		label = say.Shown(label) + " …"
 	}
-	b.Add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.MenuTestID, menu)+"."+string(a.ID), "title", a.Help,
+	b.Add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", key, "title", a.Help,
 		"aria-disabled", ui.When(!a.Enabled(), "true"), "aria-pressed", on)
 	b.Text(key, key+".label", "span", label)
 	if a.Key != "" {

@@ -67,9 +67,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		if action.MenuOf(a.ID) == action.MainMenu && !belongsToAnotherMode { // menus_test.go has the cluster's actions.
 			e, ok := scenetest.Find(scene.Draw(m), "menu.Menu."+string(a.ID))
 			require.True(t, ok, "%s is not in the menu", a.ID)
-			if a.MenuTestID != "" {
-				require.Equal(t, "menu."+a.MenuTestID+"."+string(a.ID), scenetest.Attr(e, "data-testid"))
-			}
+			require.Equal(t, e.Key, scenetest.Attr(e, "data-testid"))
 		}
 	}
 	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: action.MainMenu})) // closes it

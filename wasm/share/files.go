@@ -18,13 +18,13 @@ func (m *Model) FileActions() []action.Action {
 			Do:      action.Simple(m.saveLesson),
 		},
 		{
-			ID: action.SaveRun, Label: "Save the run", MenuTestID: "Run", Help: "Save the run and all its branches as a file",
+			ID: action.SaveRun, Label: "Save the run", Help: "Save the run and all its branches as a file",
 			Do: action.Simple(func() {
 				m.window.Send(browser.Download{Name: "run.graft", Type: "application/octet-stream", Bytes: m.autosave.Bytes()})
 			}),
 		},
 		{
-			ID: action.SaveScript, Label: "Save as a script", MenuTestID: "Run", Help: "Save the events up to here as a script for the command line",
+			ID: action.SaveScript, Label: "Save as a script", Help: "Save the events up to here as a script for the command line",
 			NeedsRun: true,
 			Do: action.Simple(func() {
 				m.window.Send(browser.Download{Name: "run.txt", Type: "text/plain", Bytes: []byte(m.session.CheckedScript())})
@@ -34,12 +34,12 @@ func (m *Model) FileActions() []action.Action {
 		m.exportAction(action.ExportShiViz, "shiviz", "Save for ShiViz", "The run as a log with vector clocks, for ShiViz", "run.shiviz.txt", "text/plain"),
 		m.exportAction(action.ExportTLA, "tla", "Save the TLA+ trace", "The library's own trace, for the checker of etcd/raft's TLA+ specification", "run.tla.ndjson", "application/x-ndjson"),
 		m.exportAction(action.ExportHistory, "history", "Save the clients' history", "All requests and their replies, as an HTML page by Porcupine", "history.html", "text/html"),
-		m.pictureAction(action.HandoutSVG, "", "Handout (SVG)", handoutHelp, "handout.svg"),
-		m.pictureAction(action.HandoutPNG, "", "Handout (PNG)", handoutHelp, "handout.png"),
-		m.pictureAction(action.StageSVG, "Run", "Picture of the stage (SVG)", "Save the nodes as an SVG picture", "stage.svg"),
-		m.pictureAction(action.StagePNG, "Run", "Picture of the stage (PNG)", "Save the nodes as a PNG picture", "stage.png"),
-		m.pictureAction(action.TimelineSVG, "Run", "Picture of the timeline (SVG)", "Save the timeline as an SVG picture", "timeline.svg"),
-		m.pictureAction(action.TimelinePNG, "Run", "Picture of the timeline (PNG)", "Save the timeline as a PNG picture", "timeline.png"),
+		m.pictureAction(action.HandoutSVG, "Handout (SVG)", handoutHelp, "handout.svg"),
+		m.pictureAction(action.HandoutPNG, "Handout (PNG)", handoutHelp, "handout.png"),
+		m.pictureAction(action.StageSVG, "Picture of the stage (SVG)", "Save the nodes as an SVG picture", "stage.svg"),
+		m.pictureAction(action.StagePNG, "Picture of the stage (PNG)", "Save the nodes as a PNG picture", "stage.png"),
+		m.pictureAction(action.TimelineSVG, "Picture of the timeline (SVG)", "Save the timeline as an SVG picture", "timeline.svg"),
+		m.pictureAction(action.TimelinePNG, "Picture of the timeline (PNG)", "Save the timeline as a PNG picture", "timeline.png"),
 	}
 }
 
@@ -48,15 +48,15 @@ const handoutHelp say.Text = "Save one picture of the nodes, the logs and the te
 // exportAction returns an action that saves the run up to the current event in a format of core/export. The worker
 // writes it, because all the formats together would make the page a tenth larger.
 func (m *Model) exportAction(id action.ID, kind string, label, help say.Text, file, mediaType string) action.Action {
-	return action.Action{ID: id, Label: label, Help: help, MenuTestID: "Run", NeedsRun: true, Do: action.Simple(func() {
+	return action.Action{ID: id, Label: label, Help: help, NeedsRun: true, Do: action.Simple(func() {
 		m.window.Send(browser.Export{Kind: kind, Name: file, Type: mediaType, Saved: m.autosave.Bytes()})
 	})}
 }
 
 // pictureAction returns an action that saves a picture. The file name selects the part of the page and the format, as in stage.png.
-func (m *Model) pictureAction(id action.ID, menu string, label, help say.Text, file string) action.Action {
+func (m *Model) pictureAction(id action.ID, label, help say.Text, file string) action.Action {
 	root, format, _ := strings.Cut(file, ".")
-	return action.Action{ID: id, Label: label, Help: help, MenuTestID: menu, Do: action.Simple(func() {
+	return action.Action{ID: id, Label: label, Help: help, Do: action.Simple(func() {
 		m.window.Send(browser.SavePicture{Root: root, Name: file, PNG: format == "png"})
 	})}
 }

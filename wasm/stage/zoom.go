@@ -44,17 +44,17 @@ func (m *Model) Pan(by Point) { m.Zoom = m.Zoom.Panned(by) }
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.ZoomIn, Label: "Zoom in", Key: "]", MenuTestID: "View", Help: "Zoom in on the nodes",
+			ID: action.ZoomIn, Label: "Zoom in", Key: "]", Help: "Zoom in on the nodes",
 			Enabled: func() bool { return m.Zoom.Factor < ZoomMax },
 			Do:      action.Simple(func() { m.ZoomAt(Point{X: 0.5, Y: 0.5}, 1.4) }),
 		},
 		{
-			ID: action.ZoomOut, Label: "Zoom out", Key: "[", MenuTestID: "View", Help: "Zoom out",
+			ID: action.ZoomOut, Label: "Zoom out", Key: "[", Help: "Zoom out",
 			Enabled: func() bool { return m.Zoom.Factor > 1 },
 			Do:      action.Simple(func() { m.ZoomAt(Point{X: 0.5, Y: 0.5}, 1/1.4) }),
 		},
 		{
-			ID: action.FitStage, Label: "Fit the stage", Key: "0", MenuTestID: "View", Help: "Show all nodes, each in its original place",
+			ID: action.FitStage, Label: "Fit the stage", Key: "0", Help: "Show all nodes, each in its original place",
 			Do: action.Simple(m.Fit),
 		},
 	}

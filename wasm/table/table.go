@@ -142,7 +142,7 @@ func (m *Model) measure(scope Scope) {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.ToggleDisks, Label: "Show the disks", MenuTestID: "View", Help: "Show what each node has in memory, and what it has on disk",
+			ID: action.ToggleDisks, Label: "Show the disks", Help: "Show what each node has in memory, and what it has on disk",
 			On: func() bool { return m.showsDisks },
 			Do: action.Simple(func() { m.showsDisks = !m.showsDisks }),
 		},

@@ -316,7 +316,7 @@ var measurements = []measurement{
 			await frame();
 		};
 		await click("menu.Menu");
-		await click("menu.Run.find");
+		await click("menu.Menu.find");
 		const field = document.querySelector('[data-testid="field.condition"]');
 		field.value = "leaders = 3";
 		field.dispatchEvent(new Event("input", { bubbles: true }));

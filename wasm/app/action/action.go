@@ -11,13 +11,12 @@ import (
 
 // Action is something the user can do on the page.
 type Action struct {
-	ID         ID
-	Label      say.Text // the text on the action's button and in the command palette
-	Key        string   // the keyboard shortcut, in the format of app.Key; "" if there is none
-	AltKey     string   // an alternative keyboard shortcut; "" if there is none
-	Help       say.Text // a description for the help dialog and the tooltip
-	MenuTestID string   // part of the menu item's data-testid, menu.<MenuTestID>.<ID>; unaffected by the item's position in Menus
-	Where      Where
+	ID     ID
+	Label  say.Text // the text on the action's button and in the command palette
+	Key    string   // the keyboard shortcut, in the format of app.Key; "" if there is none
+	AltKey string   // an alternative keyboard shortcut; "" if there is none
+	Help   say.Text // a description for the help dialog and the tooltip
+	Where  Where
 
 	// Enabled reports whether the action is possible now. If it is nil, the action is always possible.
 	Enabled func() bool

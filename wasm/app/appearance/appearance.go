@@ -34,11 +34,11 @@ func New(window *browser.Window) Model { return Model{window: window} }
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.ToggleTheme, Label: "Light or dark", MenuTestID: "View", Help: "Switch between light and dark",
+			ID: action.ToggleTheme, Label: "Light or dark", Help: "Switch between light and dark",
 			Do: action.Simple(m.switchTheme),
 		},
 		{
-			ID: action.ToggleContrast, Label: "High contrast", MenuTestID: "View", Help: "Use stronger lines and text",
+			ID: action.ToggleContrast, Label: "High contrast", Help: "Use stronger lines and text",
 			On: func() bool { return m.HighContrast },
 			Do: action.Simple(func() { m.HighContrast = !m.HighContrast }),
 		},
@@ -48,12 +48,12 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.TallPanel = !m.TallPanel }),
 		},
 		{
-			ID: action.ToggleMotion, Label: "No motion", MenuTestID: "View", Help: "Show each step at once, without animation",
+			ID: action.ToggleMotion, Label: "No motion", Help: "Show each step at once, without animation",
 			On: func() bool { return m.ReducedMotion },
 			Do: action.Simple(func() { m.ReducedMotion = !m.ReducedMotion }),
 		},
 		{
-			ID: action.TogglePresenting, Label: "Present", Key: "P", AltKey: "Shift+P", MenuTestID: "View", Help: "Show only the cluster and one sentence, in large type, for a projector",
+			ID: action.TogglePresenting, Label: "Present", Key: "P", AltKey: "Shift+P", Help: "Show only the cluster and one sentence, in large type, for a projector",
 			On: func() bool { return m.Presenting },
 			Do: action.Simple(func() { m.Presenting = !m.Presenting }),
 		},
@@ -63,31 +63,31 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.BlackScreen = true }),
 		},
 		{
-			ID: action.OpenSpeakerNotes, Label: "Speaker's notes …", MenuTestID: "View", Help: "A second window for the presenter: the current text, your notes and the next step",
+			ID: action.OpenSpeakerNotes, Label: "Speaker's notes …", Help: "A second window for the presenter: the current text, your notes and the next step",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenNotes{}) }),
 		},
 		{
-			ID: action.OpenManual, Label: "Help", MenuTestID: "View", Help: "The manual for students, teachers and engineers",
+			ID: action.OpenManual, Label: "Help", Help: "The manual for students, teachers and engineers",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "help"}) }),
 		},
 		{
-			ID: action.OpenTeachingGuide, Label: "Teaching guide", MenuTestID: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
+			ID: action.OpenTeachingGuide, Label: "Teaching guide", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),
 		},
 		{
-			ID: action.OpenDifferences, Label: "Paper, library and etcd", MenuTestID: "View", Help: "A table of where the Raft paper, the library and etcd differ",
+			ID: action.OpenDifferences, Label: "Paper, library and etcd", Help: "A table of where the Raft paper, the library and etcd differ",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "differences"}) }),
 		},
 		{
-			ID: action.OpenLicences, Label: "Licences", MenuTestID: "View", Help: "The licences of Glassraft and of the software that it contains",
+			ID: action.OpenLicences, Label: "Licences", Help: "The licences of Glassraft and of the software that it contains",
 			Do: action.Simple(func() { m.window.Send(browser.OpenLicences{}) }),
 		},
 		{
-			ID: action.OpenOfflineSettings, Label: "Without a network …", MenuTestID: "View", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
+			ID: action.OpenOfflineSettings, Label: "Without a network …", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenOffline{}) }),
 		},

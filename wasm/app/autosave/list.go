@@ -232,7 +232,7 @@ func (m *Model) FormatAge(ms int64) say.Text {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.ListSavedRuns, Label: "Saved runs …", MenuTestID: "Run", Help: "Open or delete the runs that this browser has saved",
+			ID: action.ListSavedRuns, Label: "Saved runs …", Help: "Open or delete the runs that this browser has saved",
 			Do: action.Simple(func() { m.dialogs.Open(dialog.SavedRuns); m.window.Send(browser.ListRuns{}) }),
 		},
 		{

@@ -22,7 +22,7 @@ func (m *Model) clientActions() []action.Action {
 			Commands: m.propose,
 		},
 		{
-			ID: action.ProposeValue, Label: "Write a value …", Key: "p", MenuTestID: "Client", Help: "Ask the cluster to set a key",
+			ID: action.ProposeValue, Label: "Write a value …", Key: "p", Help: "Ask the cluster to set a key",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
 				m.recipientField(),
@@ -34,7 +34,7 @@ func (m *Model) clientActions() []action.Action {
 			Commands: proposeBurst,
 		},
 		{
-			ID: action.Read, Label: "Read a key …", MenuTestID: "Client", Help: "Read a key from the cluster; the reply is never out of date (ReadIndex)",
+			ID: action.Read, Label: "Read a key …", Help: "Read a key from the cluster; the reply is never out of date (ReadIndex)",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
 				m.recipientField(),
@@ -43,7 +43,7 @@ func (m *Model) clientActions() []action.Action {
 			Commands: action.Command("read"),
 		},
 		{
-			ID: action.ReadLocal, Label: "Look at a node's own value …", MenuTestID: "Client", Help: "Read a node's own copy without asking anybody; it may be out of date",
+			ID: action.ReadLocal, Label: "Look at a node's own value …", Help: "Read a node's own copy without asking anybody; it may be out of date",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
 				{
@@ -58,7 +58,7 @@ func (m *Model) clientActions() []action.Action {
 			Submit: func(v action.Values) error { return m.readLocal(v["node"], v["key"]) },
 		},
 		{
-			ID: action.AddClients, Label: "Simulated clients …", MenuTestID: "Client", Help: "Add clients that write, read, time out and try again on their own",
+			ID: action.AddClients, Label: "Simulated clients …", Help: "Add clients that write, read, time out and try again on their own",
 			Fields: []action.Field{
 				{Name: "count", Label: "How many", Kind: action.NumberField, Default: action.Fixed("2")},
 				{Name: "operations", Label: "Requests per client", Kind: action.NumberField, Default: action.Fixed("20"), Hint: "0: no limit"},

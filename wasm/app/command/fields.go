@@ -27,7 +27,7 @@ func (m *Model) nodeAction(
 	applies nodeFilter,
 	commands func(action.Values) ([]script.Action, error),
 ) action.Action {
-	a.MenuTestID, a.Repeatable = "Node", true
+	a.Repeatable = true
 	a.Enabled = func() bool {
 		if n, selected := m.panels.SelectedNode(); selected {
 			return applies(n)

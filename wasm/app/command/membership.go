@@ -15,12 +15,12 @@ import (
 func (m *Model) memberActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.AddVoter, Label: "Add a voter", MenuTestID: "Members", Help: "Start a new node and ask the leader to make it a voter",
+			ID: action.AddVoter, Label: "Add a voter", Help: "Start a new node and ask the leader to make it a voter",
 			Enabled:  func() bool { return m.leaderID() != 0 && len(m.session.Frame.Nodes) < core.NodesMax },
 			Commands: m.addNodeCommands("v"),
 		},
 		{
-			ID: action.AddLearner, Label: "Add a learner", MenuTestID: "Members", Help: "Start a new node and ask the leader to make it a learner: it gets the log but has no vote",
+			ID: action.AddLearner, Label: "Add a learner", Help: "Start a new node and ask the leader to make it a learner: it gets the log but has no vote",
 			Enabled:  func() bool { return m.leaderID() != 0 && len(m.session.Frame.Nodes) < core.NodesMax },
 			Commands: m.addNodeCommands("l"),
 		},
@@ -36,7 +36,7 @@ func (m *Model) memberActions() []action.Action {
 		),
 		m.memberAction(action.Action{ID: action.RemoveNode, Label: "Remove it", Help: "Ask the leader to remove this node from the cluster"}, "r", m.isMemberForLeader),
 		{
-			ID: action.ChangeMembers, Label: "Change several …", MenuTestID: "Members", Help: "Change several members at once, through a joint configuration",
+			ID: action.ChangeMembers, Label: "Change several …", Help: "Change several members at once, through a joint configuration",
 			Enabled: func() bool { return m.leaderID() != 0 },
 			Fields: []action.Field{
 				{
@@ -58,7 +58,7 @@ func (m *Model) memberActions() []action.Action {
 			Commands: action.Command("propose-conf-change"),
 		},
 		{
-			ID: action.LeaveJoint, Label: "Leave the joint configuration", MenuTestID: "Members", Help: "Ask the leader to finish the change and keep only the new voters",
+			ID: action.LeaveJoint, Label: "Leave the joint configuration", Help: "Ask the leader to finish the change and keep only the new voters",
 			Enabled: func() bool {
 				n, ok := m.session.Frame.Leader()
 				return ok && len(n.Membership.Outgoing) > 0
@@ -79,11 +79,9 @@ func (m *Model) isMemberForLeader(n *view.Node) bool {
 // memberAction returns an action that changes the membership of one node.
 func (m *Model) memberAction(a action.Action, letter string, filter nodeFilter) action.Action {
 	applies := func(n *view.Node) bool { return filter(n) && m.leaderID() != 0 }
-	a = m.nodeAction(a, applies, func(v action.Values) ([]script.Action, error) {
+	return m.nodeAction(a, applies, func(v action.Values) ([]script.Action, error) {
 		return action.NewCommand("propose-conf-change", action.Values{"node": m.leaderValue(), "changes": letter + v["node"]})
 	})
-	a.MenuTestID = "Members"
-	return a
 }
 
 // addNodeCommands returns a Commands function that starts a node and asks the leader to add it.

@@ -20,7 +20,7 @@ import (
 func (m *Model) networkActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.Partition, Label: "Partition …", Key: "k", MenuTestID: "Network", Help: "Cut every link between groups of nodes",
+			ID: action.Partition, Label: "Partition …", Key: "k", Help: "Cut every link between groups of nodes",
 			Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields: []action.Field{{
 				Name: "group", TestID: "groups", Label: "Groups", Default: m.defaultPartition,
@@ -29,7 +29,7 @@ func (m *Model) networkActions() []action.Action {
 			Commands: action.Command("partition"),
 		},
 		{
-			ID: action.Isolate, Label: "Cut it off", MenuTestID: "Network", Help: "Cut every link of the selected node, or of the leader",
+			ID: action.Isolate, Label: "Cut it off", Help: "Cut every link of the selected node, or of the leader",
 			Enabled: func() bool {
 				return len(m.session.Frame.Nodes) > 1 && (m.panels.Selection.Node != 0 || m.leaderID() != 0)
 			},
@@ -46,29 +46,29 @@ func (m *Model) networkActions() []action.Action {
 			},
 		},
 		{
-			ID: action.Heal, Label: "Heal", Key: "h", MenuTestID: "Network", Help: "Repair the cut links, or else those that are slow or lossy",
+			ID: action.Heal, Label: "Heal", Key: "h", Help: "Repair the cut links, or else those that are slow or lossy",
 			Enabled:  func() bool { return len(m.session.Frame.Links) > 0 },
 			Commands: m.heal,
 		},
 		{
-			ID: action.CutLink, Label: "Cut a link …", MenuTestID: "Network", Help: "Cut the link from one node to another, one way or both",
+			ID: action.CutLink, Label: "Cut a link …", Help: "Cut the link from one node to another, one way or both",
 			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields:   []action.Field{m.fromField(), m.toField(), directionField},
 			Commands: linkCommands("cut"),
 		},
 		{
-			ID: action.SetLinkQuality, Label: "Slow or lossy link …", SubmitLabel: "Set", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
+			ID: action.SetLinkQuality, Label: "Slow or lossy link …", SubmitLabel: "Set", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
 			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields:   append([]action.Field{m.fromField(), m.toField(), directionField}, linkFields...),
 			Commands: withPercentSigns(linkCommands("link")),
 		},
 		{
-			ID: action.SetNetworkQuality, Label: "Slow or lossy network …", SubmitLabel: "Set", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering for the whole network",
+			ID: action.SetNetworkQuality, Label: "Slow or lossy network …", SubmitLabel: "Set", Help: "Set latency, loss, duplicates and reordering for the whole network",
 			Fields:   linkFields,
 			Commands: withPercentSigns(action.Command("link")),
 		},
 		{
-			ID: action.SetWeather, Label: "Weather …", MenuTestID: "Network", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
+			ID: action.SetWeather, Label: "Weather …", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
 			Fields: []action.Field{
 				{
 					Name:   "hostility",

@@ -40,7 +40,7 @@ func (m *Model) nodeActions() []action.Action {
 		m.nodeAction(action.Action{ID: action.CrashTorn, Label: "Crash, tearing a write", Help: "Crash the node halfway through a write, so that only the first record survives"}, isUp,
 			action.Command("crash", "how", "torn", "keep", "1")),
 		{
-			ID: action.RestartAll, Label: "Restart all nodes", MenuTestID: "Node", Help: "Restart every node that is down",
+			ID: action.RestartAll, Label: "Restart all nodes", Help: "Restart every node that is down",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
 			Commands: func(action.Values) ([]script.Action, error) {
 				var restarts []core.Event
@@ -53,7 +53,7 @@ func (m *Model) nodeActions() []action.Action {
 			},
 		},
 		{
-			ID: action.PowerCut, Label: "Cut the power", MenuTestID: "Node", Help: "Crash all nodes at once",
+			ID: action.PowerCut, Label: "Cut the power", Help: "Crash all nodes at once",
 			Enabled:  func() bool { return len(m.nodeOptions(isUp)) > 0 },
 			Commands: action.Command("power-cut"),
 		},
@@ -103,19 +103,19 @@ func (m *Model) nodeActions() []action.Action {
 			},
 		),
 		{
-			ID: action.SetClockSpeed, Label: "Clock speed …", MenuTestID: "Node", Help: "Set how fast the node's clock runs",
+			ID: action.SetClockSpeed, Label: "Clock speed …", Help: "Set how fast the node's clock runs",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("50%"), Hint: "100% is the normal speed; 1% to 1000%"}},
 			Commands: action.Command("clock"),
 		},
 		{
-			ID: action.SetDiskSpeed, Label: "Disk speed …", MenuTestID: "Node", Help: "Set how fast the node writes and applies (with asynchronous storage writes)",
+			ID: action.SetDiskSpeed, Label: "Disk speed …", Help: "Set how fast the node writes and applies (with asynchronous storage writes)",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("10%"), Hint: "100% is the usual speed; 1% to 1000%, or hang"}},
 			Commands: action.Command("disk"),
 		},
 		{
-			ID: action.SetElectionTimeout, Label: "Election timeout …", MenuTestID: "Node", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
+			ID: action.SetElectionTimeout, Label: "Election timeout …", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
 			Enabled: m.hasNode,
 			Fields: []action.Field{
 				m.anyNodeField(),
@@ -124,12 +124,12 @@ func (m *Model) nodeActions() []action.Action {
 			Commands: action.Command("set-randomized-election-timeout"),
 		},
 		{
-			ID: action.AlignTimers, Label: "Align the timers", Key: "a", MenuTestID: "Node", Help: "Let all followers time out together, which forces a split vote",
+			ID: action.AlignTimers, Label: "Align the timers", Key: "a", Help: "Let all followers time out together, which forces a split vote",
 			Enabled:  m.hasNodeUp,
 			Commands: m.staggerTimers(func(int) int { return 0 }),
 		},
 		{
-			ID: action.SpreadTimers, Label: "Spread the timers", Key: "t", MenuTestID: "Node", Help: "Let one node time out long before the others, which avoids a split vote",
+			ID: action.SpreadTimers, Label: "Spread the timers", Key: "t", Help: "Let one node time out long before the others, which avoids a split vote",
 			Enabled:  m.hasNodeUp,
 			Commands: m.staggerTimers(func(i int) int { return i }),
 		},

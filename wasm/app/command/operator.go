@@ -15,7 +15,7 @@ import (
 func (m *Model) operatorActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.RestartWithOptions, Label: "Restart with other options …", MenuTestID: "Node", Help: "Restart the node with other options, as in a rolling upgrade",
+			ID: action.RestartWithOptions, Label: "Restart with other options …", Help: "Restart the node with other options, as in a rolling upgrade",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
 			Fields: []action.Field{
 				m.nodeField("Node", isDown),
@@ -33,7 +33,7 @@ func (m *Model) operatorActions() []action.Action {
 			anyNode, action.Command("copy-disk")),
 		m.nodeAction(action.Action{ID: action.ForceNewCluster, Label: "Start a new cluster from it", Help: "Make this node the only member after a majority is lost for good; writes may be lost"}, isDown, action.Command("force-new-cluster")),
 		{
-			ID: action.RestoreDisk, Label: "Restore a disk …", MenuTestID: "Node", Help: "Replace the node's disk with an older copy. This breaks Raft if the node has voted or acknowledged entries since",
+			ID: action.RestoreDisk, Label: "Restore a disk …", Help: "Replace the node's disk with an older copy. This breaks Raft if the node has voted or acknowledged entries since",
 			Enabled: func() bool { return len(m.session.Frame.DiskCopies) > 0 && len(m.nodeOptions(isDown)) > 0 },
 			Fields: []action.Field{
 				m.nodeField("Node", isDown),
@@ -43,7 +43,7 @@ func (m *Model) operatorActions() []action.Action {
 			Commands: action.Command("restore-disk"),
 		},
 		{
-			ID: action.FixDriver, Label: "Fix the driver", MenuTestID: "Run", Help: "Replay the events up to here with the driver's bug fixed and every rule on",
+			ID: action.FixDriver, Label: "Fix the driver", Help: "Replay the events up to here with the driver's bug fixed and every rule on",
 			Enabled:  func() bool { return len(m.DriverBreaks()) > 0 || m.session.RulesOff() != 0 },
 			Commands: action.Command("again"),
 		},

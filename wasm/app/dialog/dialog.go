@@ -136,7 +136,7 @@ func (d *Dialog) Preview() string {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.OpenPalette, Label: "Find an action", Key: "Ctrl+k", MenuTestID: "View", Help: "Find any action by name, or type a command of the script language",
+			ID: action.OpenPalette, Label: "Find an action", Key: "Ctrl+k", Help: "Find any action by name, or type a command of the script language",
 			Do: action.Simple(func() { m.Open(Palette) }),
 		},
 		{

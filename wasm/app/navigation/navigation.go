@@ -146,15 +146,15 @@ func (m *Model) goHome() error {
 func (m *Model) NewClusterActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.NewClusterOf3, Label: "New cluster of 3", MenuTestID: "Run", Help: "Start over with three nodes",
+			ID: action.NewClusterOf3, Label: "New cluster of 3", Help: "Start over with three nodes",
 			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(3)) },
 		},
 		{
-			ID: action.NewClusterOf5, Label: "New cluster of 5", MenuTestID: "Run", Help: "Start over with five nodes",
+			ID: action.NewClusterOf5, Label: "New cluster of 5", Help: "Start over with five nodes",
 			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(5)) },
 		},
 		{
-			ID: action.NewCluster, Label: "New cluster …", Key: "n", MenuTestID: "Run", Help: "Start over with other options, another seed or more nodes",
+			ID: action.NewCluster, Label: "New cluster …", Key: "n", Help: "Start over with other options, another seed or more nodes",
 			Fields: m.newClusterFields(),
 			Submit: m.newCluster,
 		},
@@ -165,7 +165,7 @@ func (m *Model) NewClusterActions() []action.Action {
 func (m *Model) OpenActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.OpenFile, Label: "Open a file …", Key: "o", MenuTestID: "Run", Help: "Open a saved run, a script, or the logs of an etcd cluster; you can also drop the files on the page",
+			ID: action.OpenFile, Label: "Open a file …", Key: "o", Help: "Open a saved run, a script, or the logs of an etcd cluster; you can also drop the files on the page",
 			Do: action.Simple(func() { m.window.Send(browser.ChooseFile{}) }),
 		},
 		{ID: action.StartOver, Help: "Start over with the usual first cluster; this run stays saved", Do: action.NoArg(m.startOver)},

@@ -143,20 +143,20 @@ func (m *Model) Actions() []action.Action {
 	hasNodes := func() bool { return m.session.Frame.Event > 0 && len(m.session.Frame.Nodes) > 0 }
 	return []action.Action{
 		{
-			ID: action.Find, Label: "Find …", Key: "f", MenuTestID: "Run", Help: "Search thousands of runs that continue from here for one in which a condition holds",
+			ID: action.Find, Label: "Find …", Key: "f", Help: "Search thousands of runs that continue from here for one in which a condition holds",
 			Fields:   []action.Field{action.ConditionField("leaders = 2")},
 			Enabled:  hasNodes,
 			Do:       m.find,
 			NeedsRun: true,
 		},
 		{
-			ID: action.FindShortest, Label: "The shortest way here", MenuTestID: "Run", Help: "Leave out everything that is not necessary for this event",
+			ID: action.FindShortest, Label: "The shortest way here", Help: "Leave out everything that is not necessary for this event",
 			Enabled:  func() bool { return m.session.Frame.Event > 0 },
 			Do:       action.Simple(func() { m.start(m.Simplify(m.autosave.Bytes())) }),
 			NeedsRun: true,
 		},
 		{
-			ID: action.AskRecovery, Label: "Will it recover?", MenuTestID: "Run", Help: "Try on a copy whether the cluster would work again if the faults stopped now",
+			ID: action.AskRecovery, Label: "Will it recover?", Help: "Try on a copy whether the cluster would work again if the faults stopped now",
 			Enabled:  hasNodes,
 			Do:       action.Simple(m.askRecovery),
 			NeedsRun: true,

@@ -62,7 +62,7 @@ func (m *Model) PaceActions() []action.Action {
 			Do:      action.Simple(func() { m.Speed++ }),
 		},
 		{
-			ID: action.SetSpeed, Label: "Speed …", MenuTestID: "Run", Help: "Set how fast the run plays",
+			ID: action.SetSpeed, Label: "Speed …", Help: "Set how fast the run plays",
 			Fields: []action.Field{{
 				Name: "speed", Label: "Speed", Kind: action.SelectField,
 				Options: SpeedOptions, Default: func() string { return strconv.Itoa(m.Speed) },
@@ -76,7 +76,7 @@ func (m *Model) PaceActions() []action.Action {
 			}),
 		},
 		{
-			ID: action.SetStepSize, Label: "Step …", MenuTestID: "Run", Help: "Choose the step size for Next and Back",
+			ID: action.SetStepSize, Label: "Step …", Help: "Choose the step size for Next and Back",
 			Fields: []action.Field{{
 				Name: "step", Label: "Step", Kind: action.SelectField,
 				Options: StepOptions, Default: func() string { return StepSizes[m.Step].ID },
@@ -88,7 +88,7 @@ func (m *Model) PaceActions() []action.Action {
 			Do: action.Simple(func() { m.Step = (m.Step + 1) % len(StepSizes) }),
 		},
 		{
-			ID: action.RunUntil, Label: "Run until …", Key: "u", MenuTestID: "Run", Help: "Run until a condition holds",
+			ID: action.RunUntil, Label: "Run until …", Key: "u", Help: "Run until a condition holds",
 			Alternative: action.Find,
 			Fields: []action.Field{
 				action.ConditionField("leader != none"),
@@ -97,7 +97,7 @@ func (m *Model) PaceActions() []action.Action {
 			Commands: action.Command("run"),
 		},
 		{
-			ID: action.RunFor, Label: "Run for …", MenuTestID: "Run", Help: "Let the run play for some virtual time",
+			ID: action.RunFor, Label: "Run for …", Help: "Let the run play for some virtual time",
 			Fields: []action.Field{{
 				Name:     "time",
 				TestID:   "span",

@@ -74,7 +74,7 @@ func (m Model) OpenDraft() error {
 func (m Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.EditChallenge, Label: "Edit the challenge", MenuTestID: "Run", Help: "Open the text of this challenge in the editor",
+			ID: action.EditChallenge, Label: "Edit the challenge", Help: "Open the text of this challenge in the editor",
 			Enabled: m.canEdit,
 			Do:      action.Simple(func() { m.edit(m.challenges.Source().Text) }),
 		},
