@@ -98,13 +98,13 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		require.Equal(t, "partition 1 | 2,3", p.lastLine())
 		p.key(kb.ArrowUp)
 		require.Equal(t, done, p.frame().Event)
-		p.click(testID("strip.number") + ":last-child")
+		p.click(testID("strip.stop") + ":last-child")
 		require.Equal(t, "heal", p.lastLine())
 		require.Equal(t, []string{"The network was healed"}, p.texts(".story .pointed .text"))
 
 		// A drag may begin on a stop.
 		healed, strip := p.frame().Event, p.box(testID("strip"))
-		p.hold(p.box(testID("strip.number")+":last-child .ring").at(0.5, 0.5))
+		p.hold(p.box(testID("strip.stop")+":last-child .ring").at(0.5, 0.5))
 		to := strip.at(0.45, 0.3)
 		p.mouse(input.DispatchMouseEventTypeMouseMoved, to, chromedp.ButtonLeft, pressed)
 		require.Less(t, p.frameAfter(healed).Event, healed)

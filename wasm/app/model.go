@@ -92,7 +92,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	})
 	m.Dispatcher = dispatch.New(run, dialogs, theme)
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
-	m.Panels = panels.New(run, dialogs, notices, theme, window)
+	m.Panels = panels.New(run, dialogs, notices, theme)
 	m.Table = table.New(run, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)

@@ -5,7 +5,6 @@ import (
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
@@ -28,9 +27,6 @@ const (
 	TabReport    = "report" // the report on the open etcd logs
 )
 
-// tabClients is another name for the inspector without a selection, which lists the requests.
-const tabClients = "clients"
-
 // Model is the state of the panels.
 type Model struct {
 	Tab       string // the open tab of the side panel
@@ -44,7 +40,6 @@ type Model struct {
 	dialogs    *dialog.Model
 	notices    *notice.Model
 	appearance *appearance.Model
-	window     *browser.Window
 }
 
 // New returns a Model that works with the given parts of the page.
@@ -53,10 +48,9 @@ func New(
 	dialogs *dialog.Model,
 	notices *notice.Model,
 	appearance *appearance.Model,
-	window *browser.Window,
 ) Model {
 	return Model{
-		Tab: TabStory, session: session, dialogs: dialogs, notices: notices, appearance: appearance, window: window,
+		Tab: TabStory, session: session, dialogs: dialogs, notices: notices, appearance: appearance,
 	}
 }
 
@@ -104,8 +98,6 @@ func (m *Model) Reset() {
 // showTab opens a tab. A click on the open tab goes back to the lesson, or else raises or lowers the panel.
 func (m *Model) showTab(tab string) error {
 	switch {
-	case tab == tabClients:
-		m.Restore(TabInspector, Selection{})
 	case m.Tab == tab && m.session.Mode().HasLesson():
 		m.Open(TabLesson)
 	case m.Tab == tab:

@@ -137,13 +137,10 @@ func TestTheOpenTabLeadsBackToALesson(t *testing.T) {
 	}
 }
 
-func TestTheTabOfTheClientsIsTheInspectorWithoutASelection(t *testing.T) {
+func TestTheInspectorStaysOpenWithoutASelection(t *testing.T) {
 	t.Parallel()
-	page := apptest.New(t)
-	m := page.Panels
-	m.Select(panels.Selection{Node: 1})
-	require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, "clients"))
+	m := apptest.New(t).Panels
+	m.Open(panels.TabInspector)
 	m.PruneSelection()
-	require.Equal(t, panels.TabInspector, m.Tab, "it stays open at the next event")
-	require.Zero(t, m.Selection)
+	require.Equal(t, panels.TabInspector, m.Tab)
 }

@@ -39,8 +39,8 @@
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
 //	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-home, data-writing, data-new,
-//	data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-rows, data-column, data-tools, data-figure
-//	               of the body: how the page looks, which of its panels are shown, and how many nodes there are
+//	data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-column, data-tools, data-figure
+//	               of the body: how the page looks, and which of its panels are shown
 //	data-panel, data-tall, data-broad, data-raised
 //	               of the body: a panel is open; it also takes the card's room; it widens the column; on a phone, it covers the text
 //

@@ -3,7 +3,6 @@ package scene
 import (
 	"maps"
 	"slices"
-	"strconv"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -30,7 +29,6 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
 		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
 		"data-column":   ui.When(b.Look.Column, "yes"),
-		"data-rows":     strconv.Itoa(len(m.Session.Frame.Nodes)),
 	}
 	maps.Copy(attributes, b.Look.Page)
 	var pairs []string

@@ -47,7 +47,7 @@ func drawSavedRun(b *ui.Builder, m *app.Model, r autosave.Summary) {
 		about = ui.Commas(about, "open in another tab")
 	}
 	name := ui.Commas(title, about)
-	b.Add("kept", key, "li", "data-testid", "kept-run", "data-run", r.ID)
+	b.Add("kept", key, "li", "data-testid", "kept-run")
 	b.Text(key, key+".title", "strong", title)
 	b.Text(key, key+".about", "span", about, "class", "about")
 	if r.Current {

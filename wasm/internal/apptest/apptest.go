@@ -43,7 +43,7 @@ func New(t testing.TB) *Page {
 		RunStarted:   func() {},
 		FrameChanged: func() {},
 	}))
-	p.Panels = new(panels.New(p.Session, p.Dialogs, p.Notices, p.Appearance, p.Window))
+	p.Panels = new(panels.New(p.Session, p.Dialogs, p.Notices, p.Appearance))
 	require.NoError(t, p.Session.NewCluster(core.Defaults(), session.Voters(3)))
 	return p
 }

@@ -132,14 +132,6 @@ func (p *Model) Cursor() int { return p.cursor }
 // Len returns the number of commands in the script.
 func (p *Model) Len() int { return len(p.file.Commands) }
 
-// Upcoming returns the action of the next command, or nil at the end.
-func (p *Model) Upcoming() script.Action {
-	if p.cursor == p.Len() {
-		return nil
-	}
-	return p.file.Commands[p.cursor].Action
-}
-
 // CommandsRun returns the number of commands that were run so far, even if the user has gone back since.
 func (p *Model) CommandsRun() int { return len(p.results) }
 

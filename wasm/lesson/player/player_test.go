@@ -80,7 +80,7 @@ func TestTheCursorStaysWithinTheScript(t *testing.T) {
 	for events := 1; events <= p.History().Len(); events++ {
 		require.True(t, seen[events], "no call after event %d", events)
 	}
-	require.Nil(t, p.Upcoming())
+	require.Equal(t, p.Len(), p.Cursor())
 
 	_, err := p.History().Do(core.Crash{Node: 2})
 	require.NoError(t, err)

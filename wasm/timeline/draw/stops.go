@@ -81,7 +81,7 @@ func drawStripStop(b *ui.Builder, m *app.Model, s session.Story, stop stripStop,
 		"transform", ui.MoveTo(stage.Pixel{X: stop.x}),
 		"data-snap", strconv.Itoa(last.Event),
 		"data-items", stop.items.String(),
-		"data-testid", "strip.number")
+		"data-testid", "strip.stop")
 	b.Text(key, key+".title", "svg:title", say.Join("{first}; {second}", texts...))
 	b.Add(key, key+".halo", "svg:circle", "class", "halo", "r", ui.Coord(haloRadius))
 	b.Add(key, key+".ring", "svg:circle", "class", "ring", "r", ui.Coord(stopRadius))
