@@ -1,4 +1,4 @@
-// Package panels holds what the panels around the stage show: the open tab, and the selected node, message, entry or client.
+// Package panels holds what the panels in the column of words show: the open tab, and the selected node, message, entry or client.
 //
 // Read panels.go (tabs), and then selection.go.
 //

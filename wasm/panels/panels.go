@@ -29,7 +29,7 @@ const (
 
 // Model is the state of the panels.
 type Model struct {
-	Tab       string // the open tab of the side panel
+	Tab       string // the open tab
 	Raised    bool   // on a phone, the panel lies over the text
 	Selection Selection
 	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage

@@ -40,7 +40,7 @@ type Parts uint16
 const (
 	PartMenus      Parts = 1 << iota
 	PartSafety           // the badge in the header
-	PartHeadline         // the explanation of the current event, above the stage
+	PartHeadline         // the explanation of the current event, at the top of the column of words
 	PartStage            // the network, the nodes and the messages
 	PartRulesOff         // the stage's note about rules that are switched off
 	PartContextBar       // the bar below the stage

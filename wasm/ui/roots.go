@@ -9,7 +9,7 @@ const (
 	RootSafety         = "safety"
 	RootToolbar        = "toolbar"
 	RootClock          = "clock"
-	RootLessonTabs     = "tools" // the tabs below the logs in a lesson
+	RootLessonTabs     = "tools" // the tabs among a lesson's tools
 	RootMenus          = "menus"
 	RootNotice         = "notice"
 	RootError          = "error"

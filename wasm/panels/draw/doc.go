@@ -1,4 +1,4 @@
-// Package draw draws the panels next to the stage: the explanation, the story, the inspector, what comes next and
+// Package draw draws the panels in the column of words: the explanation, the story, the inspector, what comes next and
 // Figure 2. Package panels decides which tab is open and what is selected. A mode changes what is drawn through
 // ui.PanelsLook.
 //
