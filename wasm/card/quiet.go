@@ -1,6 +1,9 @@
 package card
 
 import (
+	"cmp"
+	"slices"
+
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
@@ -8,26 +11,48 @@ import (
 	"glassraft/core/say"
 )
 
-// quietStops returns the stops of a stretch that has no news: the followers that learn of a commit, or else the time that passes.
+// quietStops returns the stops of a stretch that has no news: the followers that learn of a commit and the latest write of a client,
+// or else the time that passes.
 func (s *Stretch) quietStops(h *history.History, scope Scope, skipped int) (stops []Stop) {
 	for _, d := range s.decisions {
 		if scope.WithLogs && d.Committed > 0 && h.Depth(d.event) > skipped {
 			stops = append(stops, stopOf(d))
 		}
 	}
-	start, hasHeartbeats := scope.To, false
+	var write *Stop
+	var arrived []history.Mark
+	start := scope.To
 	for ; h.Depth(start) > skipped; start = h.Parent(start) {
 		mark := h.Mark(start)
-		hasHeartbeats = hasHeartbeats || mark.Kind == core.KindDeliver && mark.MsgType == raftpb.MsgHeartbeat && !mark.Lost
+		if mark.Kind == core.KindDeliver && !mark.Lost {
+			arrived = append(arrived, mark)
+		}
+		if e, writes := h.Event(start).(core.Propose); writes && write == nil {
+			write = &Stop{Label: say.Fill("A client sends “{request}” to {node}", say.Verbatim(e.Request), e.Node), Event: start}
+		}
+	}
+	if write != nil {
+		stops = append(stops, *write)
+		slices.SortFunc(stops, func(a, b Stop) int { return cmp.Compare(h.Depth(a.Event), h.Depth(b.Event)) })
 	}
 	if len(stops) > 0 || skipped == 0 || h.Time(scope.To)-h.Time(start) < core.Millisecond {
 		return stops
 	}
 	stop := laterStop(h, start, scope.To)
-	if _, hasLeader := s.end.Leader(); !hasLeader {
-		stop.Cause = say.Text("no leader sends heartbeats, so the election timers run down")
-	} else if hasHeartbeats {
-		stop.Cause = say.Text("each heartbeat restarts a follower’s election timer")
-	}
+	stop.Cause = s.describeQuiet(arrived)
 	return []Stop{stop}
+}
+
+// describeQuiet says what goes on while time passes, given the messages that have arrived. It returns "" if that is hard to say.
+func (s *Stretch) describeQuiet(arrived []history.Mark) say.Text {
+	_, hasLeader := s.end.Leader()
+	switch {
+	case !hasLeader:
+		return "no leader sends heartbeats, so the election timers run down"
+	case slices.ContainsFunc(arrived, func(m history.Mark) bool { return m.MsgType == raftpb.MsgHeartbeat }):
+		return "each heartbeat restarts a follower’s election timer"
+	case len(arrived) > 0 && !slices.ContainsFunc(arrived, func(m history.Mark) bool { return !m.Response }):
+		return "only the remaining responses arrive"
+	}
+	return ""
 }

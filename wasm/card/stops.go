@@ -3,6 +3,7 @@ package card
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/history"
@@ -144,7 +145,7 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 		if !has {
 			continue
 		}
-		stop := storyStop(item, id, h.Mark(id))
+		stop := storyStop(h, item, id)
 		switch i := slices.IndexFunc(stops, func(s Stop) bool { return s.Event == id }); {
 		case i < 0:
 			stops = append(stops, stop)
@@ -161,8 +162,12 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 // smallInterventions are the events with which scripts mostly prepare what they are about.
 var smallInterventions = []core.EventKind{core.KindCampaign, core.KindDrop, core.KindSetTimeout, core.KindSetLink}
 
-func storyStop(item story.Item, event history.EventID, mark history.Mark) Stop {
+func storyStop(h *history.History, item story.Item, event history.EventID) Stop {
+	mark := h.Mark(event)
 	stop := Stop{Label: item.Text, Cause: item.Cause, Term: TermOf(item, mark), Event: event, rank: rankTold}
+	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && !item.Broken {
+		stop.Cause = say.Fill("with {options}", say.Verbatim(strings.TrimSpace(e.Options.String())))
+	}
 	switch {
 	case item.Broken:
 		stop.rank = rankBroken

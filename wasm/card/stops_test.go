@@ -11,6 +11,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/card"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
 	"glassraft/web"
 )
 
@@ -194,6 +196,8 @@ func TestAStopWithoutACardHasACause(t *testing.T) {
 	for _, row := range []struct{ before, step, label, cause string }{
 		{"", "crash 1", "S1 crashed", "it was the leader of term 1"},
 		{"", "run for 100ms", "100 ms later", "each heartbeat restarts a follower’s election timer"},
+		{"crash 2", "restart 2 prevote=true", "S2 restarted", "with prevote=true"},
+		{"", "propose 1 set x 1", "A client sends “set x 1” to S1", ""},
 		{"crash 1", "run for 100ms", "100 ms later", "no leader sends heartbeats, so the election timers run down"},
 		{"propose 1 set x 1\nrun until S1.applied = 2", "stabilize", "S2 and S3 learn that index 2 is committed", ""},
 	} {
@@ -211,4 +215,16 @@ func TestAtTheStopOfAVoteTheVoterIsInTheBand(t *testing.T) {
 	m := afterElection(t)
 	goToStop(t, m, slices.Index(electionStops, "S2 and S3 vote for S1"))
 	require.Len(t, m.Session.History().Bands(true)[0].Members, 3)
+}
+
+func TestWithoutACardAStopNamesTheCheckThatDecided(t *testing.T) {
+	t.Parallel()
+	const refusal = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Two ask.\ncampaign 1\ncampaign 2\nprocess-ready 1 2\ndeliver-msgs 2\nsay S2 refuses.\n"
+	for lines, want := range map[string]string{"": "", "card none\n": "S2: Vote free? voted for itself"} {
+		m := pagetest.Opened(t, refusal+lines)
+		m.Appearance.ReducedMotion = true
+		pagetest.Act(t, m, action.LessonNext, "")
+		key := "stops." + strconv.Itoa(len(labelsOf(m))-1) + ".button.cause.text"
+		require.Equal(t, want, scenetest.Elements(scene.Draw(m))[key].Text)
+	}
 }

@@ -67,6 +67,12 @@ func (c Contents) arrange(size Size, seats int) arrangement {
 // NeedsRows reports whether a picture of a size in CSS pixels has no room for the ring and the table.
 func (c Contents) NeedsRows(size Size, seats int) bool { return c.arrange(size, seats).rows != Rows{} }
 
+// FitsBeside reports whether such a picture has the table beside the ring.
+func (c Contents) FitsBeside(size Size, seats int) bool {
+	a := c.arrange(size, seats)
+	return a.rows == Rows{} && a.table.X > a.ring.Width
+}
+
 // TablePlace returns "beside", "below" or "rows", or "none" if there is no table.
 func (p *Plan) TablePlace() string {
 	switch {

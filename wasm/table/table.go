@@ -131,8 +131,11 @@ func (m *Model) measure(scope Scope) {
 		m.rows, contents.Rows = m.ring.unrolled(now.size, now.afar)
 		contents.Table = m.ring.Size
 		if contents.NeedsRows(now.size, need.nodes) { // The ring is worth more than the table's spare room.
-			m.ring = m.ring.tight()
-			contents.Table = m.ring.Size
+			tight, tighter := m.ring.tight(), contents
+			tighter.Table = tight.Size
+			if tighter.FitsBeside(now.size, need.nodes) {
+				m.ring, contents = tight, tighter
+			}
 		}
 	}
 	m.stage.SetContents(contents)

@@ -172,10 +172,16 @@ var tallyQuestions = map[view.CheckKind][3]say.Text{
 
 func describeTally(c view.Check) row {
 	t, questions := c.Tally, tallyQuestions[c.Kind]
-	r := row{question: questions[0], note: say.Fill("{count} of {total}, needs {needed}", len(t.Counted), len(t.Voters), t.Needed)}
-	if t.Lowered {
-		r.note = say.Fill("{count} of {total}, needs only {needed}: the majority rule is off", len(t.Counted), len(t.Voters), t.Needed)
+	count := say.Text("{count} of {total}, needs {needed}")
+	switch {
+	case t.Lowered:
+		count = "{count} of {total}, needs only {needed}: the majority rule is off"
+	case c.Kind == view.CheckVotes:
+		count = "{count} of {total} votes, needs {needed}"
+	case c.Kind == view.CheckCopies && c.Verdict == view.NotYet: // More nodes may have it, without the leader knowing.
+		count = "{count} of {total} confirmed, needs {needed}"
 	}
+	r := row{question: questions[0], note: say.Fill(count, len(t.Counted), len(t.Voters), t.Needed)}
 	if t.Joint {
 		r.question = ui.Either(t.Outgoing, questions[2], questions[1])
 	}
