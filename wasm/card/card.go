@@ -43,19 +43,16 @@ func (m *Model) Shown() *view.Decision {
 	return m.shown.Decision
 }
 
-// Unexplained returns the decision of the current stop if no card shows it, and the node didn't simply agree. Otherwise it returns nil.
+// Unexplained returns the decision of the current stop if no card shows it, and its node didn't agree. Otherwise it returns nil.
 func (m *Model) Unexplained() *view.Decision {
 	if !m.isCurrent() || m.current < 0 || m.shown.Decision != nil {
 		return nil
 	}
 	stop := m.stretch.Stops[m.current]
-	if stop.nodes == nil || !stop.card.standsIn(m.session.Frame) {
+	if stop.nodes == nil || !stop.card.standsIn(m.session.Frame) || stop.card.Outcome == view.Passed {
 		return nil
 	}
-	if d := stop.card.Decision; d.Outcome != view.Passed || d.Decider().Tally != nil {
-		return d
-	}
-	return nil
+	return stop.card.Decision
 }
 
 // Stops returns the stops to show, and the index of the current one. A playback hides those that it has not reached.

@@ -165,7 +165,7 @@ var smallInterventions = []core.EventKind{core.KindCampaign, core.KindDrop, core
 func storyStop(h *history.History, item story.Item, event history.EventID) Stop {
 	mark := h.Mark(event)
 	stop := Stop{Label: item.Text, Cause: item.Cause, Term: TermOf(item, mark), Event: event, rank: rankTold}
-	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && !item.Broken {
+	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && item.Deed != "" {
 		stop.Cause = say.Fill("with {options}", say.Verbatim(strings.TrimSpace(e.Options.String())))
 	}
 	switch {
@@ -173,6 +173,7 @@ func storyStop(h *history.History, item story.Item, event history.EventID) Stop 
 		stop.rank = rankBroken
 	case mark.Milestones.Has(history.BecameLeader), mark.Milestones.Has(history.VotesSplit):
 		stop.rank = rankElection
+	case item.Deed == "": // It tells what came of the event.
 	case mark.Kind == core.KindCampaign && item.Event == item.LastEvent: // Lessons and buttons call it that.
 		stop.Label, stop.rank = say.Fill("{node} times out", mark.Node), rankNotable
 	case slices.Contains(smallInterventions, mark.Kind):

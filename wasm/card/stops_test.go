@@ -228,3 +228,11 @@ func TestWithoutACardAStopNamesTheCheckThatDecided(t *testing.T) {
 		require.Equal(t, want, scenetest.Elements(scene.Draw(m))[key].Text)
 	}
 }
+
+func TestALostElectionIsNotCalledATimeout(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\npartition 1\ncampaign 1\nstabilize\nsay Alone.\ncampaign 1\nsay Again.\n")
+	m.Appearance.ReducedMotion = true
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, []string{"S1 lost term 1"}, labelsOf(m))
+}
