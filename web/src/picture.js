@@ -73,13 +73,14 @@ const drawCaption = (picture, top, width) => {
 };
 
 /**
- * Changes the size of a picture and its background.
- * @param {Element} picture
+ * Changes the size of a picture and its background. Their upper left corner stays.
+ * @param {SVGSVGElement} picture
  * @param {number} width
  * @param {number} height
  */
 const resize = (picture, width, height) => {
-  picture.setAttribute("viewBox", `0 0 ${round(width)} ${round(height)}`);
+  const { x, y } = picture.viewBox.baseVal;
+  picture.setAttribute("viewBox", [x, y, width, height].map(round).join(" "));
   picture.firstElementChild?.setAttribute("width", String(round(width)));
   picture.firstElementChild?.setAttribute("height", String(round(height)));
   return { picture, width, height };
@@ -116,11 +117,11 @@ const drawStage = () => {
   const { picture, width, height } = drawRegion(findStage());
   const view = picture.viewBox.baseVal;
   const scale = width / view.width;
-  const end = drawCard(picture, view.width);
+  const end = drawCard(picture, view.x + view.width);
   if (end.y === 0) {
     return { picture, width, height };
   }
-  const whole = resize(picture, end.x, Math.max(view.height, end.y + margin / 2));
+  const whole = resize(picture, end.x - view.x, Math.max(view.height, end.y + margin / 2 - view.y));
   return { picture, width: whole.width * scale, height: whole.height * scale };
 };
 
