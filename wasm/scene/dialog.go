@@ -46,17 +46,19 @@ func drawDialog(b *ui.Builder, m *app.Model) {
 	}
 }
 
-// dialogClass returns the class of a dialog that has a size of its own, or "".
+// dialogClass returns the class of a dialog that has a size or a place of its own, or "".
 func dialogClass(d *dialog.Dialog) string {
 	switch d.Kind {
 	case dialog.Palette:
 		return "palette"
+	case dialog.Safety:
+		return "docked"
 	case dialog.Grades:
 		return "grading"
 	case dialog.Share:
 		return ui.When(d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code")
 	}
-	return ""
+	return ui.When(d.Action.Commands != nil, "docked")
 }
 
 // drawFormDialog draws the form that asks for the arguments of an action.

@@ -7,6 +7,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 
@@ -25,6 +26,7 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-raised":   ui.When(hasPanel && m.Panels.Raised, "yes"),
 		"data-tall":     ui.When(hasPanel && isPanelTall(b.Look, m), "yes"),
 		"data-broad":    ui.When(hasPanel && slices.Contains(broadTabs, m.Panels.Tab), "yes"),
+		"data-crowded":  ui.When(len(m.Session.Frame.Nodes) >= stage.SeveralNodes && !b.Look.Column, "yes"),
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
 		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),

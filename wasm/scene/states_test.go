@@ -67,15 +67,15 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 	for name, row := range map[string]struct{ script, want, release string }{
 		"nobody answers": {
 			scenetest.ThreeNodes + "crash 3\ncampaign 1\nstabilize log-level=none\n",
-			"S3Probe, nothing more is sent until it responds to the last message, or to a heartbeat", "restart 3",
+			"S3: nothing more is sent until it responds to the last message, or to a heartbeat", "restart 3",
 		},
 		"too much is under way": {
 			"glassraft 1\nconfig seed=1 inflight=1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nprocess-ready 1\n",
-			"S3Replicate, nothing more is sent until one of 1 messages is acknowledged", "run for 1ms",
+			"S3: nothing more is sent until one of 1 messages is acknowledged", "run for 1ms",
 		},
 		"a snapshot": {
 			scenetest.LedCluster + "crash 3\npropose 1 set x 2\nstabilize log-level=none\nsnapshot 1\ncompact 1 3\nrestart 3\nrun until in-flight(MsgSnap) = 1 log-level=none\n",
-			"S3Snapshot, nothing more is sent until the snapshot has arrived or failed", "run for 1ms",
+			"S3: nothing more is sent until the snapshot has arrived or failed", "run for 1ms",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

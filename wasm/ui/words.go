@@ -13,7 +13,8 @@ import (
 
 // The functions that join texts leave out the empty ones, together with their punctuation.
 
-func Commas(items ...say.Text) string { return say.Commas(items) }
+// Commas joins clauses. Some languages separate those with another sign than the items of a list, which say.Commas joins.
+func Commas(items ...say.Text) string { return say.Join("{clauses}, {clause}", items...) }
 
 func Semicolons(items ...string) string { return say.Join("{items}; {item}", items...) }
 

@@ -68,15 +68,14 @@ var Main = Menu{MainMenu, [][]MenuGroup{
 	{
 		group("", LeaveLesson, RestartChallenge, OpenLogs, Share),
 		// Translators: a group in the menu; a noun.
+		{Name: "Run", Items: []MenuItem{{NewCluster, "New cluster …"}, {ID: SetSpeed}, {ID: RunUntil}, {ID: RunFor}, {ID: Find}, {ID: AskRecovery}}},
+		// Translators: a group in the menu; a noun.
 		group("View", ToggleTheme, ToggleContrast, ToggleMotion, ToggleDisks, TogglePresenting),
-		{Name: "Help", Items: []MenuItem{{ShowHelp, "Keys, and what the picture means"}, {ID: OpenManual}, {ID: OpenPalette}}},
-		folded(group("Go to", ListLessons, Challenges, GoToFreePlay, StartIntro)),
 		folded(group("Zoom", ZoomIn, ZoomOut, FitStage, ToggleTallPanel)),
-		folded(group("About", ShowSafety, OpenDifferences, OpenOfflineSettings, OpenLicences)),
+		folded(group("Go to", ListLessons, Challenges, GoToFreePlay, StartIntro)),
 	},
 	{
-		// Translators: a group in the menu; a noun.
-		{Name: "Run", Items: []MenuItem{{NewCluster, "New cluster …"}, {ID: RunUntil}, {ID: RunFor}, {ID: Find}, {ID: AskRecovery}}},
+		{Name: "Help", Items: []MenuItem{{ShowHelp, "Keys, and what the picture means"}, {OpenManual, "Manual"}, {ID: OpenPalette}}},
 		{Name: "Open and keep", Items: []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
 		folded(group("More runs", NewClusterOf3, NewClusterOf5, FindShortest)),
 		folded(group("Write a script", NewScript, RunToScript, ResumeDraft)),
@@ -93,6 +92,7 @@ var Main = Menu{MainMenu, [][]MenuGroup{
 		}},
 		folded(group("For teachers",
 			OpenTeachingGuide, OpenSpeakerNotes, NewLesson, NewChallenge, EditChallenge, GradeResults, OpenLessonGuide, OpenChallengeGuide)),
+		folded(group("About", ShowSafety, OpenDifferences, OpenOfflineSettings, OpenLicences)),
 	},
 }}
 

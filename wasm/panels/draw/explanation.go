@@ -94,7 +94,7 @@ func WhyPanel(b *ui.Builder, m *app.Model) {
 		b.Add(ui.RootWhy, "why.text", "div")
 		if isOpen {
 			s, event := m.Session.Story(), m.Session.Frame.Event
-			StoryTail(b, m, "why.text", s.CountUpTo(event)-s.CountUpTo(event-1))
+			StoryTail(b, m, "why.text", s.CountUpTo(event)-s.CountUpTo(min(m.Session.ExplainedEvent, event)-1))
 		}
 		if b.Look.Panels.WhyExplains {
 			Explanation(b, m, "why.text")

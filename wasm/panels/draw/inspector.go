@@ -255,7 +255,7 @@ func drawProgressTable(b *ui.Builder, n *view.Node) {
 		b.Text(row, key+".node", "th", p.Node.String(), "scope", "row")
 		state := ui.Commas(
 			strings.TrimPrefix(p.State, "State"),
-			pausedText(p),
+			ui.When(p.Paused, "paused"),
 			ui.When(p.Learner, "learner"),
 			ui.When(p.Pending > 0, say.Fill("snapshot {index}", p.Pending)),
 		)
@@ -264,13 +264,17 @@ func drawProgressTable(b *ui.Builder, n *view.Node) {
 		b.Text(row, key+".next", "td", fmt.Sprint(p.Next))
 		b.Text(row, key+".inflight", "td", fmt.Sprint(p.Inflight))
 	}
+	b.Text("inspect", "progress.legend", "p", "Match: the logs are known to agree up to this index. Next: the index to send next.", "class", "hint")
+	for _, p := range n.Progress {
+		if p.Paused && p.Node != n.ID {
+			b.Text("inspect", fmt.Sprintf("progress.%d.pause", p.Node), "p", ui.Labelled(p.Node.String(), pausedText(p)), "class", "hint")
+		}
+	}
 }
 
 // pausedText explains why replication to a peer is paused (tracker.Progress.IsPaused), and what resumes it.
 func pausedText(p view.Progress) say.Text {
 	switch {
-	case !p.Paused:
-		return ""
 	case p.State == "StateSnapshot":
 		return "nothing more is sent until the snapshot has arrived or failed"
 	case p.State == "StateReplicate":

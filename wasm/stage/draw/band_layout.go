@@ -56,7 +56,7 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	f, busy := m.Session.Frame, l.busyPlaces(look, m)
 	if !l.HasRows() {
 		l.placeTags(allTags)
-		l.placeBands(f, fullCaption, busy)
+		l.placeBands(f, fullCaption, append(busy, l.cutLinkBoxes(f)...))
 		return
 	}
 	l.placeBands(f, narrowCaption, nil) // The tags need the shapes.
@@ -111,6 +111,18 @@ func (l *Layout) captionSize(words bandWords) stage.Size {
 		room = stage.Size{Width: max(room.Width, stage.TextWidth(say.Shown(line), size)+4), Height: room.Height + pitch}
 	}
 	return room
+}
+
+// cutLinkBoxes returns the places of the walls across single links.
+func (l *Layout) cutLinkBoxes(f *view.Frame) (boxes []stage.Box) {
+	for _, link := range f.Links {
+		isOnStage := l.HasNode(link.From) && l.HasNode(link.To) && len(l.Nodes) < stage.ManyNodes
+		if link.Cut && isOnStage && !l.Divides(link.From, link.To) {
+			middle, size := l.NodePosition(link.From).Towards(l.NodePosition(link.To), 0.5), cutLength*l.WallScale
+			boxes = append(boxes, stage.BoxAround(middle, size, size))
+		}
+	}
+	return boxes
 }
 
 // busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions

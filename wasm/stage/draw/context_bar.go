@@ -24,13 +24,11 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	b.SetRoot(ui.RootContext, "class", "context"+ui.When(isUnused, " unused"))
 	drawRequestField(b, m)
 	if about == "" {
-		drawHeal(b, m, false)
+		drawHeal(b, m, m.Window.Narrow)
 		drawRestart(b, m)
 	}
 	if about != "" {
-		b.AddGroup("context.about", about, func() {
-			b.Text(ui.RootContext, "context.about", "strong", about, "class", "about")
-		})
+		drawSelection(b, m, about)
 	} else if !b.Look.Stage.NoHint {
 		b.AddGroup("context.hint", true, func() {
 			b.Text(ui.RootContext, "context.hint", "p", "Click a node, or draw a wall.", "class", "hint")
@@ -64,7 +62,21 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// drawHeal offers to repair the links. Its label is short if the actions for a selection need the room.
+// drawSelection names what is selected. For a node, that is a button which ends the selection.
+func drawSelection(b *ui.Builder, m *app.Model, about string) {
+	const key = "context.about"
+	b.AddGroup(key, about, func() {
+		id := m.Panels.Selection.Node
+		if id == 0 {
+			b.Text(ui.RootContext, key, "strong", about, "class", "about")
+			return
+		}
+		b.Text(ui.RootContext, key, "button", about, "type", "button", "class", "about", "aria-label", say.Fill("Deselect {node}", about),
+			"data-act", string(action.SelectNode), "data-arg", fmt.Sprint(uint64(id)), "data-testid", "deselect-node")
+	})
+}
+
+// drawHeal offers to repair the links. Its label is short if room is scarce.
 func drawHeal(b *ui.Builder, m *app.Model, isShort bool) {
 	heal, _ := m.Dispatcher.ByID(action.Heal)
 	if !heal.Enabled() {
@@ -93,7 +105,9 @@ func drawRestart(b *ui.Builder, m *app.Model) {
 		return
 	}
 	label := restart.Label
-	if len(down) <= namesMax {
+	if m.Window.Narrow && len(down) > 1 {
+		label = say.Text("Restart")
+	} else if len(down) <= namesMax {
 		label = say.Fill("Restart {nodes}", say.List(down))
 	}
 	b.AddGroup("context.restart", label, func() {

@@ -74,7 +74,7 @@ func drawArrows(b *Canvas, m *app.Model) {
 		for _, fl := range slices.Backward(b.flights) {
 			v := fl.message
 			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
-			isClutter := l.HasRows() && fl.rank == rankDot // All lines share one narrow margin.
+			isClutter := l.HasRows() && (isFaint || fl.rank == rankDot && l.Divides(v.From, v.To)) // All lines share one narrow margin.
 			if drawn[v.From][v.To] || isClutter {
 				continue
 			}

@@ -33,12 +33,25 @@ func drawNetwork(b *Canvas, m *app.Model) {
 		grow bool
 	}
 	b.AddGroup("walls", stamp{l.Plan, grow}, func() {
-		b.Add(ui.RootLinks, "walls", "svg:g", "data-testid", "walls")
+		b.Add(ui.RootLinks, "walls", "svg:g", "role", "img", "aria-label", describeWalls(m.Session.Frame), "data-testid", "walls")
 		b.Text("walls", "walls.title", "svg:title", "No message can pass this wall")
 		for i, wall := range l.Walls {
 			drawWall(b, "walls", "wall."+strconv.Itoa(i), "wall"+ui.When(grow, " growing"), wall)
 		}
 	})
+}
+
+// describeWalls names the groups that the walls divide.
+func describeWalls(f *view.Frame) say.Text {
+	var groups []string
+	for _, group := range stage.Groups(f) {
+		var names []string
+		for _, id := range group {
+			names = append(names, f.Nodes[id-1].Name)
+		}
+		groups = append(groups, say.List(names))
+	}
+	return say.Fill("A wall divides the network: {groups}", ui.Semicolons(groups...))
 }
 
 // drawWall draws two courses of bricks. The style sheet's dashes are the bricks; the second course begins with half of one.
@@ -100,7 +113,7 @@ func drawLink(b *Canvas, f *view.Frame, from, to *view.Node, grow bool) {
 	}
 	key := "link." + strconv.FormatUint(uint64(from.ID), 10) + "." + strconv.FormatUint(uint64(to.ID), 10)
 	begin := func(class, tooltip string) {
-		b.Add("links", key, "svg:g", "class", class, "data-testid", key)
+		b.Add("links", key, "svg:g", "class", class, "role", "img", "aria-label", tooltip, "data-testid", key)
 		b.Text(key, key+".title", "svg:title", tooltip)
 	}
 	if back.Cut && !there.Cut {

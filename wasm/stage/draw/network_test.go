@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
@@ -85,4 +86,24 @@ func TestOnlyAStepIsAnimated(t *testing.T) {
 	require.NoError(t, m.Seek(1))
 	require.NoError(t, m.Seek(end))
 	require.Equal(t, [2]string{"", "wall"}, look())
+}
+
+func TestScreenReadersHearOfWallsAndLinks(t *testing.T) {
+	t.Parallel()
+	s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(5)+"partition 1,2 | 3,4,5\ncut 3 4\n")))
+	require.Equal(t, "A wall divides the network: S1 and S2; S3, S4 and S5", scenetest.Attr(s["walls"], "aria-label"))
+	require.Equal(t, "S3 cannot reach S4", scenetest.Attr(s["link.3.4"], "aria-label"))
+}
+
+func TestInRowsADotStopsAtTheWall(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(5)+"partition 1,2 | 3,4,5\ntick-heartbeat 1\nprocess-ready 1\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: 412}})
+	plan, dots := m.Stage.Plan(), scenetest.WithAttr(scene.Draw(m), "data-testid", "message")
+	require.True(t, plan.HasRows())
+	require.Len(t, dots, 4)
+	for _, dot := range dots {
+		_, y := scenetest.Place(t, dot)
+		require.Less(t, y, plan.Walls[0].From.Y)
+	}
 }

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,7 +39,7 @@ const (
 	cargoTypeSize         = 14
 	cargoWordsMax         = 12 // the letters of a write
 	slabTermWidth         = 56
-	slabValuesWidth       = 90
+	slabValuesWidth       = 110
 )
 
 // HasCargo reports whether the pill carries a box or a slab.
@@ -69,7 +70,7 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message, suffix string) (Pi
 		words := max(stage.TextWidth(say.Shown(say.Text("snapshot")), cargoTypeSize), stage.TextWidth(p.entry.Lines[0], ui.EntrySize))
 		inner = stage.Size{Width: words + slabTermWidth + 24, Height: 42}
 	case hasEntry:
-		p.Words, p.cargo = andMore(say.Fill("index {index}", first.ID.Index), v), cargoEntry
+		p.Words, p.cargo = indexesIn(v, first), cargoEntry
 		write := ui.Clip(say.Shown(first.Words()), cargoWordsMax)
 		p.entry = ui.Entry{Term: first.ID.Term, Lines: [2]say.Text{write}, Class: "carried"}
 		inner = stage.Size{Width: max(stage.TextWidth(write, ui.EntrySize)+12, 62), Height: 31}
@@ -92,7 +93,16 @@ func valuesInSnapshot(m *app.Model, v *view.Message) string {
 		return ""
 	}
 	values, _ := m.Table.SnapshotContents(sender)
-	return table.Fit(table.JoinValues(values), slabValuesWidth, ui.EntrySize)
+	lines, _ := table.ValueLines(values, slabValuesWidth, 1)
+	return strings.Join(lines, "")
+}
+
+// indexesIn names the indexes of a message's entries.
+func indexesIn(v *view.Message, first view.Entry) say.Text {
+	if v.Entries <= 1 {
+		return say.Fill("index {index}", first.ID.Index)
+	}
+	return say.Fill("index {index}", fmt.Sprintf("%d–%d", first.ID.Index, int(first.ID.Index)+v.Entries-1))
 }
 
 // andMore adds to the words for a message's first entry how many others follow.
@@ -109,7 +119,7 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 	first, hasEntry := v.FirstEntry()
 	switch {
 	case hasEntry && first.Kind == view.KindNoOp:
-		return []say.Text{andMore(say.Fill("index {index}", first.ID.Index), v)}
+		return []say.Text{indexesIn(v, first)}
 	case hasEntry:
 		return []say.Text{andMore(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)}
 	case v.Type == "MsgApp":

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core"
@@ -37,6 +38,19 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
 
+// placeAtWall returns where a dot waits that a wall will stop: on its sender's side, and further left for each row that it would go on.
+func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
+	const dotPitch, gap = 13, 10
+	row, end := slices.Index(l.Order, from), slices.Index(l.Order, to)
+	step := cmp.Compare(end, row)
+	for !l.Divides(from, l.Order[row+step]) {
+		row += step
+	}
+	last := l.NodePosition(l.Order[row])
+	x := last.X - l.Radius - dotPitch*float64((end-row)*step)
+	return stage.Pixel{X: max(x, rowMargin), Y: last.Y + float64(step)*(l.Pitch/2-gap)}
+}
+
 // IsUncovered reports whether a box keeps clear of the tags and the captions of bands.
 func (l *Layout) IsUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
 
@@ -57,7 +71,7 @@ func drawRowLinks(b *Canvas, m *app.Model) {
 		if words := ui.UnreachableText(m, id); words != "" {
 			key, middle := "link."+id.String(), at.Plus(stage.Pixel{X: -1}, l.Radius+4)
 			b.AddGroup(key, [2]any{words, l.Plan}, func() {
-				b.Add(ui.RootLinks, key, "svg:g", "class", "link cut", "data-testid", key)
+				b.Add(ui.RootLinks, key, "svg:g", "class", "link cut", "role", "img", "aria-label", ui.Labelled(id.String(), words), "data-testid", key)
 				b.Text(key, key+".title", "svg:title", ui.Labelled(id.String(), words))
 				half := stage.Pixel{Y: l.Radius * 0.7}
 				drawWall(b, key, key+".wall", "wall", stage.Segment{From: middle.Plus(half, -1), To: middle.Plus(half, 1)})
@@ -70,6 +84,7 @@ func drawRowLinks(b *Canvas, m *app.Model) {
 func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	l := &b.Layout
 	var counts, placed [2][core.NodesMax + 1]int // of pills and of dots, by receiver
+	isAtWall := func(fl *flight) bool { return fl.rank == rankDot && l.Divides(fl.message.From, fl.message.To) }
 	kindOf := func(fl *flight) int {
 		if fl.rank == rankDot {
 			return 1
@@ -79,11 +94,17 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	for i := range flights {
 		fl := &flights[i]
 		fl.rank = rankOf(b, m, fl, true)
-		counts[kindOf(fl)][fl.message.To]++
+		if !isAtWall(fl) {
+			counts[kindOf(fl)][fl.message.To]++
+		}
 	}
 	for i := range flights {
 		fl := &flights[i]
 		kind, to := kindOf(fl), fl.message.To
+		if isAtWall(fl) {
+			fl.pill, fl.way = l.NewPill(l.Labels(fl.message)[0], false), l.wayOfDot(fl.message.From, to, 0)
+			continue
+		}
 		var at stage.Pixel
 		var fits bool
 		for _, fl.pill = range l.pillsOf(m, fl.message, fl.rank != rankDot) {

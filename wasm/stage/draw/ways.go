@@ -43,6 +43,9 @@ func (l *Layout) distanceToWall(from, to core.NodeID) (float64, bool) {
 func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 	if l.HasRows() {
 		at := l.NodePosition(to).Plus(stage.Pixel{X: -1}, l.Radius+9)
+		if l.Divides(from, to) {
+			at = l.placeAtWall(from, to)
+		}
 		return stage.Segment{From: at, To: at}
 	}
 	start, along, length := l.Lane(from, to, copy)

@@ -17,6 +17,12 @@ func (r *row) drawDisk(c *canvas) {
 	if n.Up {
 		about = say.Fill("in memory: {current}; on disk: {saved}", describeBallot(memory), describeBallot(disk))
 	}
+	if was := r.lost.Memory; was != (table.Ballot{}) && (was != memory || !n.Up) {
+		about = ui.Semicolons(about, say.Fill("in memory before the crash: {ballot}", describeBallot(was)))
+	}
+	if was := r.lost.Disk; was != (table.Ballot{}) {
+		about = ui.Semicolons(about, say.Fill("on the old disk: {ballot}", describeBallot(was)))
+	}
 	c.cell(r.key, key, "cell", about, "data-testid", key)
 	whole := stage.Box{Left: c.NameWidth, Right: c.Width, Bottom: c.RowHeight()}
 	lower := whole

@@ -124,7 +124,7 @@ func TestDisksStandBelowTheMemory(t *testing.T) {
 	require.Equal(t, "memory disk term 2 voted S2 term 1 voted S1", wordsOf(m, "log.2.disk"))
 	require.Equal(t, "term 1 x=1 term 1 x=1", wordsOf(m, "log.2.2"))
 	require.NoError(t, m.Do("crash 2"))
-	require.Equal(t, "memory lost; on disk: term 1, voted S1", attribute(m, "log.2.disk", "aria-label"))
+	require.Equal(t, "memory lost; on disk: term 1, voted S1; in memory before the crash: term 2, voted S2", attribute(m, "log.2.disk", "aria-label"))
 	require.Contains(t, attribute(m, "log.2.disk.was.vote", "class"), "struck")
 	require.Equal(t, "term 1 x=1", wordsOf(m, "log.2.2"))
 }

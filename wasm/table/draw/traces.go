@@ -61,7 +61,8 @@ func (r *row) drawTraces(c *canvas, parent string, traces []trace) {
 			c.Label(key, key+".write", write, baseline(at.X, at.Y+8, smallSize), smallSize, "struck soft")
 			at.Y -= 8
 		}
-		c.Label(key, key+".term", ui.TermText(t.ID.Term), baseline(at.X, at.Y, smallSize), smallSize, "struck coloured")
+		term := ui.Either(c.HasNarrowColumns(), strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
+		c.Label(key, key+".term", term, baseline(at.X, at.Y, smallSize), smallSize, "struck coloured")
 	}
 	if len(traces) == 0 || !traces[0].isBelow {
 		return
