@@ -16,7 +16,7 @@ import (
 const (
 	// strideMin is the smallest number of events between two checkpoints. A
 	// copy costs about as much as a hundred events.
-	strideMin = 512
+	strideMin = 128
 	// checkpointsMax limits the memory for checkpoints. When there are more, the checkpoints
 	// on other branches are dropped. If that is not enough, the stride doubles and every other
 	// checkpoint is dropped.
