@@ -28,6 +28,7 @@ import (
 //	step N           steps N times
 //	until WHAT       steps until a condition holds; see conditions
 //	act ID [arg=ARG] runs an action, as a click does
+//	panel NAME       opens a panel
 //	field NAME       fills in a field with the input
 //	submit           submits the open dialog
 //	input            fills in the request with the input
@@ -79,6 +80,10 @@ func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
 	case "do":
 		for line := range strings.SplitSeq(d.Input, "\n") {
 			require.NoError(t, m.Do(line), d.Pos)
+		}
+	case "panel":
+		if tab := d.CmdArgs[0].Key; m.Panels.Tab != tab {
+			err = m.Update(app.Act{ID: action.ShowTab, Arg: tab})
 		}
 	case "step":
 		n, errNumber := strconv.Atoi(d.CmdArgs[0].Key)

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
@@ -45,12 +46,19 @@ func without(s shape.Scene, keys []string) shape.Scene {
 // During playback, the groups in late are out of date for at most one beat.
 func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 	t.Parallel()
+	requireFollows(t, panels.TabNext, "next.list")
+	requireFollows(t, panels.TabInspector, "inspect")
+}
+
+// requireFollows checks that a group of a panel is never out of date for long while the run plays.
+func requireFollows(t *testing.T, tab, key string) {
 	const beatMs = 150
 	m := pagetest.Page(t, 5)
 	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
+	m.Panels.Open(tab)
 	require.NoError(t, m.Update(app.Act{ID: action.Play}))
 	var painter scene.Painter
-	stood := map[string]float64{} // how long each group has been out of date, in ms
+	stood := 0.0 // how long the group has been out of date, in ms
 	pictures := 500
 	if testing.Short() {
 		pictures = 100
@@ -59,15 +67,13 @@ func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 		const pictureMs = 16
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: pictureMs}))
 		now, anew := painter.Draw(m), scene.Draw(m)
-		for _, key := range late {
-			a, _ := group(now, key)
-			b, _ := group(anew, key)
-			stood[key] += pictureMs
-			if fmt.Sprint(shape.Scene{a}.All()) == fmt.Sprint(shape.Scene{b}.All()) {
-				stood[key] = 0
-			}
-			require.LessOrEqual(t, stood[key], beatMs+pictureMs+0.0, key)
+		a, _ := group(now, key)
+		b, _ := group(anew, key)
+		stood += pictureMs
+		if fmt.Sprint(shape.Scene{a}.All()) == fmt.Sprint(shape.Scene{b}.All()) {
+			stood = 0
 		}
+		require.LessOrEqual(t, stood, beatMs+pictureMs+0.0, key)
 	}
 	m.Session.Pause()
 	require.Equal(t, scene.Draw(m).All(), painter.Draw(m).All(), "after a pause, everything must be up to date")

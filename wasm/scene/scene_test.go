@@ -17,6 +17,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/share"
 	"glassraft/wasm/ui"
@@ -180,6 +181,7 @@ func TestChangeThatIsOnNoNode(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Do("link loss=5%"))
+	m.Panels.Open(panels.TabWhy)
 	e, ok := scenetest.Find(scene.Draw(m), "why.change.0")
 	require.True(t, ok)
 	require.Equal(t, "every link", e.Text)

@@ -79,7 +79,7 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := scenetest.AfterScript(t, row.script, app.Act{ID: action.SelectNode, Arg: "1"})
+			m := scenetest.AfterScript(t, row.script, app.Act{ID: action.SelectNode, Arg: "1"}, app.Act{ID: action.ShowTab, Arg: panels.TabInspector})
 			inspector := func() string { return scenetest.TextIn(scene.Draw(m), ui.RootInspector) }
 			require.Contains(t, inspector(), row.want)
 			require.NoError(t, m.Do(row.release))

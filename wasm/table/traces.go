@@ -155,15 +155,24 @@ func (t *traces) add(before, after *view.Frame) {
 	}
 }
 
+// mayBeOverwriting reports whether a node's unsaved entries may have replaced others. Once an entry of its current term is on
+// disk, its log agrees with the leader's.
+func mayBeOverwriting(n *view.Node) bool {
+	entries := n.Log.Entries
+	saved := len(entries)
+	for saved > 0 && !entries[saved-1].OnDisk {
+		saved--
+	}
+	return saved < len(entries) && (saved == 0 || entries[saved-1].ID.Term < n.Term)
+}
+
 // replay finds the losses by doing again the few events that may have caused one.
 func (t *traces) replay(h *history.History) error {
 	const destructive = history.Crashed | history.Panicked | history.SnapshotInstalled | history.DiskWiped | history.DiskRestored
 	// An append overwrites entries in memory, some time before it does so on disk.
 	var overwrites [core.NodesMax + 1]bool
 	for i := range t.frame.Nodes {
-		log := &t.frame.Nodes[i].Log
-		last, has := log.At(log.Last().Index)
-		overwrites[i+1] = has && !last.OnDisk
+		overwrites[i+1] = mayBeOverwriting(&t.frame.Nodes[i])
 	}
 	var events []history.EventID
 	for id := t.place; h.Depth(id) > t.since; id = h.Parent(id) {

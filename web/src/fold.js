@@ -9,14 +9,17 @@ const fold = () => {
   if (words === null) {
     return;
   }
-  words.classList.remove(...steps);
+  if (words.classList.contains(steps[0])) {
+    words.classList.remove(...steps);
+  }
   if (words.querySelector(".previous, .yours, .decision") === null) { // While a run plays, this saves a layout in every frame.
     return;
   }
   for (const step of steps) {
-    if (words.scrollHeight > words.clientHeight + 1) {
-      words.classList.add(step);
+    if (words.scrollHeight <= words.clientHeight + 1) {
+      return;
     }
+    words.classList.add(step);
   }
 };
 

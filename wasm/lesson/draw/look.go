@@ -38,7 +38,7 @@ func Look(m *app.Model) ui.Look {
 	look := textLook(m, l)
 	hasFigure := l.Figure != "" && !m.Lessons.LooksCloser()
 	look.Page["data-tools"] = ui.When(m.Lessons.ShowsTools(), "yes")
-	look.Page["data-figure"] = ui.When(hasFigure, "yes")
+	look.Page["data-figure"] = ui.When(hasFigure, ui.Either(l.Figure == p.Listing, "listing", "yes"))
 	look.Screen = drawLesson
 	if move := m.Lessons.Move(); move != nil && move.Event == nil {
 		look.Marks.Messages = move.Messages

@@ -72,6 +72,7 @@ func (m *Model) Start() error {
 	if err != nil {
 		return err
 	}
+	p.FixTableNeed(tableNeed)
 	tab := m.panels.Tab
 	if m.lessons.HasLesson() {
 		tab = panels.TabStory // the tabs of a lesson close with it

@@ -21,6 +21,9 @@ var errSurveyed = errors.New("the survey has seen enough")
 // TableNeed returns what the table needs in the whole lesson. The script must be a lesson.
 func (p *Model) TableNeed() *table.Need { return p.need() }
 
+// FixTableNeed sets what the table needs, so that the script is not run ahead.
+func (p *Model) FixTableNeed(need *table.Need) { p.need = func() *table.Need { return need } }
+
 // survey runs a script in a history of its own, and returns what its frames need.
 func survey(f *script.File) *table.Need {
 	var s table.Survey

@@ -90,6 +90,9 @@ func Explanation(b *ui.Builder, m *app.Model, parent string) {
 // the way to the Ready.
 func WhyPanel(b *ui.Builder, m *app.Model) {
 	isOpen := m.Panels.Tab == panels.TabWhy
+	if !isOpen && !b.Look.Panels.WhyExplains {
+		return
+	}
 	b.AddGroup("why.text", [3]any{m.Stamp(false), b.Look.Panels.WhyExplains, isOpen}, func() {
 		b.Add(ui.RootWhy, "why.text", "div")
 		if isOpen {
@@ -100,7 +103,7 @@ func WhyPanel(b *ui.Builder, m *app.Model) {
 			Explanation(b, m, "why.text")
 			place := ui.Dotted(say.Fill("event {event}", m.Session.ExplainedEvent), m.Session.Explanation.Source)
 			b.Text("why.text", "why.source", "p", place, "class", "source")
-		} else if isOpen { // On a phone, the panel covers the headline.
+		} else { // On a phone, the panel covers the headline.
 			b.Text("why.text", "why.covered", "p", m.Session.Explanation.Sentence, "class", "covered", "translate", ui.When(b.Look.Panels.Untranslated, "no"))
 		}
 		if len(m.Session.Explanation.Changes) > 0 {

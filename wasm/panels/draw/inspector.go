@@ -10,12 +10,16 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
+	"glassraft/wasm/panels"
 	logtable "glassraft/wasm/table"
 	"glassraft/wasm/ui"
 )
 
 // Inspector shows the details of the selected message, node, log index or client.
 func Inspector(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabInspector {
+		return
+	}
 	b.AddGroup("inspect", m.Stamp(true), func() {
 		b.Add(ui.RootInspector, "inspect", "div", "data-testid", "inspector")
 		n, isNode := m.Panels.SelectedNode()

@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 )
 
@@ -39,12 +40,14 @@ func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
 	leader, _ = m.Session.Frame.Leader()
 	require.NoError(t, m.Update(app.Act{ID: action.Deselect}))
 	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: leader.Name[1:]}))
+	m.Panels.Open(panels.TabInspector)
 	require.Regexp(t, `c1 \| last request [1-9] · reply: `, scenetest.Words(m, "session"))
 }
 
 func TestAReadyLinksToItsPicture(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
+	m.Panels.Open(panels.TabWhy)
 	scenetest.Until(t, m, func(f *view.Frame) bool { _, shown := scenetest.Find(scene.Draw(m), "why.ready"); return shown })
 	require.Len(t, scenetest.WithAttr(scene.Draw(m), "data-arg", "ready"), 1)
 }
@@ -61,6 +64,7 @@ func TestInspectorNamesARequestByItsKind(t *testing.T) {
 			require.NoError(t, m.Do(line))
 		}
 		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
+		m.Panels.Open(panels.TabInspector)
 		require.Contains(t, scenetest.Words(m, "request.1#"), want+" · waiting")
 		require.NoError(t, m.Do("stabilize"))
 		require.Contains(t, scenetest.Words(m, "request.1#"), want+" · answered")

@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
@@ -17,6 +18,9 @@ const choicesMax = 120
 
 // NextEvents lists the events that can happen next.
 func NextEvents(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabNext {
+		return
+	}
 	b.AddGroup("next.list", m.Stamp(true), func() {
 		list := m.Session.Choices()
 		chosen, _ := m.Session.Chosen()

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
@@ -55,7 +56,7 @@ func TestArrowOfAHalfCutLink(t *testing.T) {
 func TestOnlyUnusualLinksAreDrawn(t *testing.T) {
 	t.Parallel()
 	const paced = scenetest.ThreeNodes + "link 1 3 latency-min-us=5000 latency-max-us=5000\n"
-	s := scene.Draw(scenetest.AfterScript(t, paced, app.Act{ID: action.SelectNode, Arg: "1"}))
+	s := scene.Draw(scenetest.AfterScript(t, paced, app.Act{ID: action.SelectNode, Arg: "1"}, app.Act{ID: action.ShowTab, Arg: panels.TabInspector}))
 	require.Equal(t, "S1 to S3: takes 5 ms; back: as usual", scenetest.Elements(s)["link.1.3.title"].Text)
 	require.Contains(t, scenetest.TextIn(s, ui.RootInspector), "to S3takes 5 ms")
 	require.NotContains(t, scenetest.Elements(s), "link.1.2")
