@@ -236,3 +236,11 @@ func TestALostElectionIsNotCalledATimeout(t *testing.T) {
 	pagetest.Act(t, m, action.LessonNext, "")
 	require.Equal(t, []string{"S1 lost term 1"}, labelsOf(m))
 }
+
+func TestAStopLeavesOutTheCrashesOfEarlierSteps(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncrash 2\nrestart 2\nsay S2 is back.\ncrash 1\nsay S1 is down.\n")
+	m.Appearance.ReducedMotion = true
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, []string{"S1 crashed"}, labelsOf(m))
+}

@@ -3,7 +3,6 @@ package draw
 import (
 	"slices"
 
-	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -29,8 +28,8 @@ func shownBands(look *ui.Look, m *app.Model) []view.Band {
 	if choice == ui.OnlyHandOver {
 		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
 	}
-	if choice == ui.BandsOfElection { // The text is about a candidate that is still alone, and not about the election before.
-		list = slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind == view.BandVoted && hasCandidateAfter(m.Session.Frame, b.Term) })
+	if choice == ui.BandsOfElection { // The text is about a candidate that got no votes, and not about the election before.
+		list = slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind == view.BandVoted && isOvertaken(m.Session.Frame, &b) })
 	}
 	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {
 		slices.Reverse(list)
@@ -38,8 +37,9 @@ func shownBands(look *ui.Look, m *app.Model) []view.Band {
 	return list
 }
 
-func hasCandidateAfter(f *view.Frame, term core.Term) bool {
-	return slices.ContainsFunc(f.Nodes, func(n view.Node) bool { return n.Campaign != nil && n.Term > term })
+// isOvertaken reports whether some node campaigns in a later term than a band's, or its candidate has itself entered one.
+func isOvertaken(f *view.Frame, b *view.Band) bool {
+	return slices.ContainsFunc(f.Nodes, func(n view.Node) bool { return n.Term > b.Term && (n.Campaign != nil || n.ID == b.Candidate) })
 }
 
 // captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.

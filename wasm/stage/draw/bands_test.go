@@ -71,6 +71,7 @@ func TestALessonShowsTheBandsOfItsText(t *testing.T) {
 	for link, want := range map[string]string{
 		"figure-8-overwritten.8":                "stored index 2 / majority: 3 of 5 / not committed",
 		"figure-8-overwritten.three-are-enough": "",
+		"prevote.4":                             "",
 		"prevote.2":                             "",
 		"vote-not-on-disk.5":                    "voted for S1 / majority: 2 of 3",
 	} {
