@@ -25,7 +25,7 @@ func TestInspector(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
 			p.click(row.selector)
-			if !p.visible(testID("inspector")) { // A node leaves the story in view.
+			if !p.exists("inspector") { // A node leaves the story in view.
 				p.openTab("inspector")
 			}
 			for _, want := range row.wants {

@@ -93,9 +93,9 @@ func TestSlowMessagesInFlight(t *testing.T) {
 
 	p.run("second of three messages", func(t *testing.T, p *page) {
 		p.callText("load", votesInFlight)
+		p.openTab("next")
 		offered := p.deliverable()
 		require.Len(t, offered, 3)
-		p.openTab("next")
 		p.click(`[data-act="choose"][data-arg="` + offered[1] + `"]`)
 		require.Equal(t, offered[1], p.lastLine())
 		require.Equal(t, []string{offered[0], offered[2]}, p.deliverable())

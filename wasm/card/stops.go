@@ -147,7 +147,7 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 		}
 		stop := storyStop(h, item, id)
 		if mark := h.Mark(id); mark.Kind == core.KindCrash && item.Deed != "" && item.Event <= skipped { // It also tells of earlier steps.
-			stop.Label, stop.Cause = say.Count(1, "{nodes} crashed", "{nodes} crashed", mark.Node), ""
+			stop.Label, stop.Cause = say.Fill("{nodes} crashed", mark.Node), ""
 		}
 		switch i := slices.IndexFunc(stops, func(s Stop) bool { return s.Event == id }); {
 		case i < 0:
