@@ -25,11 +25,11 @@ func uncheckedClaims(text string, commands []script.Action) []string {
 	var list []string
 	for _, p := range check.Properties() {
 		if name := p.String(); strings.Contains(text, name) && !anyCommandMentions("violated("+name+")", commands) {
-			list = append(list, fmt.Sprintf("%q is not checked", name))
+			list = append(list, fmt.Sprintf("%q is not checked; name it in a condition: violated(%[1]s) = 0", name))
 		}
 	}
 	for _, word := range slices.Concat(nodePattern.FindAllString(text, -1), numberPattern.FindAllString(text, -1)) {
-		complaint := fmt.Sprintf("%q is not checked", word)
+		complaint := fmt.Sprintf("%q is not checked; name it in a condition next to the text, or put its value in braces", word)
 		if !anyCommandMentions(word, commands) && !slices.Contains(list, complaint) {
 			list = append(list, complaint)
 		}

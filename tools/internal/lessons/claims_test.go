@@ -33,7 +33,9 @@ func TestNamesAndNumbersAreChecked(t *testing.T) {
 			if row.missing != "" {
 				want = "line 2: " + row.missing + " is not checked"
 			}
-			require.Equal(t, want, unchecked(t, row.say, row.check))
+			finding, advice, _ := strings.Cut(unchecked(t, row.say, row.check), "; ")
+			require.Equal(t, want, finding)
+			require.Equal(t, want != "", strings.HasPrefix(advice, "name it in a condition"))
 		})
 	}
 }
