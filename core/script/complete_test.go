@@ -58,7 +58,11 @@ func TestEveryConditionCompletes(t *testing.T) {
 		if !strings.Contains(v.Usage, "CONDITION") {
 			continue
 		}
-		last := v.Example[strings.LastIndexByte(v.Example, '\n')+1:]
+		example := v.Example
+		if v.Name == "try" { // Its options end with other lines.
+			example = example[:strings.Index(example, "\n    ")]
+		}
+		last := example[strings.LastIndexByte(example, '\n')+1:]
 		before, _, found := strings.Cut(last, "leader")
 		require.True(t, found, "the example of %s has a condition about the leader", v.Name)
 		_, words := script.Complete(before + "lea")

@@ -47,7 +47,7 @@
 //   - verbs_: the rows of the table of verbs.
 //   - parse_: from text to commands, with suggestions in errors.
 //   - run_: compound commands, expectations, results and explanations.
-//   - lesson_: steps, questions, placeholders and translations.
+//   - lesson_: steps, questions, tries, placeholders and translations.
 //   - saved_: the separate format of saved histories, which docs/formats.md describes.
 //   - reference: the reference of the language, which is also docs/language.md.
 //

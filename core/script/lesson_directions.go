@@ -54,16 +54,19 @@ type stepState struct {
 	started   bool // a text or a question has been parsed
 	belowText bool // all commands since then only describe the text
 	hasCard   bool
+	hasTry    bool
 	moves     int
 }
 
-// add records the next command. It returns an error if the command is a move or a card that is not legal here.
+// add records the next command. It returns an error if the command is a move, a card or a try that is not legal here.
 func (s *stepState) add(c Command) error {
-	switch c.Action.(type) {
+	switch a := c.Action.(type) {
 	case Say, Ask:
 		*s = stepState{started: true, belowText: true}
 	case Card:
 		return s.addCard()
+	case Try:
+		return s.addTry(a)
 	case Expect, See, Reach, Hint, Moves:
 	default:
 		s.belowText = false
@@ -88,11 +91,29 @@ func (s *stepState) addCard() error {
 	return nil
 }
 
+func (s *stepState) addTry(try Try) error {
+	switch {
+	case !s.belowText:
+		return errors.New("try: must be directly below a text or a question (legal between them: expect, see and card)")
+	case s.hasTry:
+		return errors.New("try: given twice for one text")
+	}
+	s.hasTry = true
+	for _, o := range try.Options {
+		if err := o.checkCommands(); err != nil {
+			return fmt.Errorf("try: %w", err)
+		}
+	}
+	return nil
+}
+
 func (s *stepState) addMove(action Action) error {
 	s.moves++
 	switch {
 	case !s.started:
 		return errMoveOutsideLesson
+	case s.hasTry:
+		return errors.New("a step has a try or moves, not both")
 	case s.moves > movesPerStepMax:
 		return fmt.Errorf("%d moves in one step (legal: up to %d)", s.moves, movesPerStepMax)
 	}

@@ -107,6 +107,9 @@ func sourceTexts(lesson *File) []sourceText {
 		case Ask:
 			add("ask", a.Question)
 			choices = a.Choices
+		case Try:
+			add("try", a.Question)
+			choices = a.choices()
 		case Impossible:
 			choices = a.Reasons
 		case Challenge:

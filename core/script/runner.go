@@ -63,7 +63,7 @@ type Outcome struct {
 	Differs bool
 	// Events is the number of events done.
 	Events int
-	// Said is the text of a say command or the question of an ask command, with its placeholders filled in.
+	// Said is the text of a say command or the question of an ask or try command, with its placeholders filled in.
 	Said string
 	// Whys has a line for each answer of an ask command: its Choice.Why, with the placeholders filled in.
 	Whys string
@@ -310,6 +310,8 @@ func (r *Runner) dispatch(action Action) error {
 		for _, c := range a.Choices {
 			r.whys += strings.ReplaceAll(r.withValues(c.Why), "\n", " ") + "\n"
 		}
+	case Try:
+		r.said = r.withValues(a.Question)
 	case Answer:
 		if a.Refused {
 			return upstreamOutput{errors.New(a.Text)}

@@ -184,6 +184,15 @@ var commandVerbs = []Verb{
 		parse:     parseAsk,
 	},
 	{
+		Name: "try", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
+		condition: isInAnswerCondition,
+		Usage:     "QUESTION, then for each of two to four options: - TEXT | CONDITION, its commands, and a line: why TEXT",
+		Meaning:   "Lets the reader choose what happens next. It stands directly below a text or a question. The page plays the chosen option on a branch, and then shows its line with why; the lesson itself goes on from where it was. play -lesson plays every option, and checks its condition.",
+		Before:    setupElected + "say S1 leads.\n",
+		Example:   "try Who crashes?\n  - S1 | leader != S1\n    crash 1\n    run for 1s\n    why The others elect {leader}.\n  - S2 | leader = S1\n    crash 2\n    run for 1s\n    why S1 goes on.",
+		parse:     parseTry,
+	},
+	{
 		Name: "expect", Group: GroupTeaching, text: textAfterVerb, condition: startsWith("expect"),
 		Usage:   "CONDITION",
 		Meaning: "Checks that a condition holds at this point.",

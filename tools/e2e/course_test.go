@@ -133,6 +133,10 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 			switch {
 			case p.lessonEnds():
 				p.requireInView(query(".said"))
+			case p.exists("lesson-option"):
+				p.key("1")
+				p.requireInView(query(testID("lesson-why")))
+				p.key("l")
 			case p.exists("lesson-skip"):
 				questions++
 				p.answerByKeyboard(questions)

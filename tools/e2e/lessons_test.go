@@ -29,13 +29,13 @@ func rightAnswers(t testing.TB, lesson web.Lesson) map[string]int {
 	return right
 }
 
-// answer chooses an answer, and makes the moves that show what happens.
+// answer chooses an answer, and goes on past the moves or the try that follow.
 func (p *page) answer(choice int) {
 	p.t.Helper()
 	step := p.text("lesson-step")
 	p.click(fmt.Sprintf(`[data-act="lesson-choose"][data-arg="%d"]`, choice))
 	for p.text("lesson-step") == step && !p.lessonEnds() {
-		p.press("lesson-move")
+		p.goOn()
 	}
 }
 

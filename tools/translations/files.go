@@ -50,7 +50,8 @@ func unquote(literal string) string {
 // kinds explains the kinds of text in script.Words.
 var kinds = map[string]string{
 	"goal": "continues “You can”", "section": "a heading", "see": "a reference", "say": "a paragraph", "ask": "a question",
-	"+": "a right answer", "-": "a wrong answer", "why": "explains the answer above", "challenge": "the task",
+	"+": "a right answer", "-": "a wrong answer, or an option of a try", "why": "explains the answer above",
+	"try": "a question whose options the reader can try", "challenge": "the task",
 	"teaches": "shown after the challenge is solved", "as": "the label of a move", "reach": "a goal", "keep": "a rule to keep",
 }
 

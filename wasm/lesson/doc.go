@@ -4,7 +4,7 @@
 // played back (see package playback): the history moves through the same events again while the page still shows the old text,
 // and nothing reveals what comes next. If the user does something else, the run continues from the event that is shown.
 //
-// Read mode.go (the state of an open script), steps.go (moving through it), moves.go (waiting for the reader), playback.go,
+// Read mode.go (the state of an open script), steps.go (moving through it), moves.go and tries.go (waiting for the reader), playback.go,
 // and then open.go and actions.go.
 //
 //	err := lessons.Open("first-election")

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/wasm/app/action"
@@ -20,6 +21,9 @@ type Mode struct {
 
 	// Nudges counts the clicks that have missed the move that is due. Each makes its outline pulse.
 	Nudges int
+
+	// Picked holds the nodes that the reader has clicked to choose an option.
+	Picked []core.NodeID
 
 	lessons *Model
 	player  player.Model
@@ -69,21 +73,27 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	return action.Invocation{ID: id}, isTaken
 }
 
-// answerKey returns the answer that a digit stands for. In a presentation, a letter does, too.
+// answerKey returns the answer or the option that a digit stands for. In a presentation, a letter does, too.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
 	name := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
-	if len(name) != 1 || !s.lessons.IsAsking() {
+	count := 0
+	if try := s.lessons.Try(); try != nil {
+		count = len(try.Options)
+	} else if s.lessons.IsAsking() {
+		count = len(s.player.Slide().Choices)
+	}
+	if len(name) != 1 {
 		return 0, false
 	}
 	choice = int(name[0]) - '1'
 	if s.lessons.appearance.Presenting && name[0] >= 'a' {
 		choice = int(name[0]) - 'a'
 	}
-	return choice, choice >= 0 && choice < len(s.player.Slide().Choices)
+	return choice, choice >= 0 && choice < count
 }
 
 // Intercept makes action.Play play the rest of a script and action.Next step through it, and action.First show a lesson's first text.
-func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
+func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	p, run := &s.player, s.lessons.session
 	paused := !run.Playing && !s.PlayingBack()
 	scriptContinuesHere := !p.HasLesson() && !p.AwayFromCursor() && p.Cursor() < p.Len()
@@ -91,6 +101,8 @@ func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	case s.lessons.missesMove(a.ID):
 		s.Nudges++
 		return true, nil
+	case IsSelection(a.ID) && !s.lessons.ShowsTools() && s.lessons.Targets() != nil:
+		return true, s.lessons.pick(a.ID, arg)
 	case a.ID == action.GoToStop && s.PlayingBack():
 		return false, s.lessons.finishPlayback()
 	case a.ID == action.Play && paused && scriptContinuesHere:
@@ -154,7 +166,8 @@ func (s *Mode) Bookmark() session.Bookmark {
 	p := &s.player
 	b := session.Bookmark{Step: p.Step(), Link: linkTo(p, p.Step())}
 	if b.Link != "" {
-		b.Title, b.OwnEvents = p.Title(), p.History().Len() > s.latestPlayer().Events()
+		latest := s.latestPlayer()
+		b.Title, b.OwnEvents = p.Title(), p.History().Len() > latest.Events()+latest.OptionEvents()
 	}
 	return b
 }

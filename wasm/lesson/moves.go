@@ -38,6 +38,12 @@ func (m *Model) pressContinue() error {
 	if m.isLatePress() {
 		return nil
 	}
+	if m.openTry() {
+		return nil
+	}
+	if next, has := m.NextOption(); has {
+		return m.playOption(next)
+	}
 	return m.Continue()
 }
 
@@ -46,19 +52,24 @@ func (m *Model) PlayOn() error { return m.playOn(m.Player().CursorAtNextWait()) 
 
 // Continue is like PlayOn, and then gives the focus to the control that leads on.
 func (m *Model) Continue() error {
-	m.Mode().focusAt, m.Mode().Nudges = m.Player().CursorAtNextWait(), 0
-	return m.PlayOn()
+	mode, next := m.Mode(), m.Player().CursorAtNextWait()
+	err := m.PlayOn()
+	mode.focusAt, mode.Nudges = next, 0
+	return err
 }
 
-// choose answers the question, and shows what happens. If a move comes first, the lesson waits for that.
+// choose plays an option of the try. Before that, it answers the question and shows what happens, unless a move or a try comes first.
 func (m *Model) choose(choice int) error {
+	if m.Try() != nil {
+		return m.playOption(choice)
+	}
 	if m.Player().IsBetweenSteps() {
 		return action.ErrGone
 	}
 	if err := m.Answer(choice); err != nil {
 		return err
 	}
-	if m.Move() != nil {
+	if m.openTry() || m.Move() != nil {
 		m.Mode().focusAt = m.Player().Cursor()
 		return nil
 	}

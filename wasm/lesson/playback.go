@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/lesson/playback"
 	"glassraft/wasm/lesson/player"
@@ -9,13 +10,18 @@ import (
 // playTo runs the script up to the place after the first n commands, and plays back the events on the way. It jumps there at
 // once if there is nothing to play back, if motion is reduced, or if stopOnError is set and the last command fails.
 func (m *Model) playTo(n int, stopOnError bool) error {
+	return m.play(stopOnError, func() (*session.FrameTracker, error) { return m.advance(n) })
+}
+
+// play is like playTo, for any function that advances the player.
+func (m *Model) play(stopOnError bool, advance func() (*session.FrameTracker, error)) error {
 	if err := m.session.EndVisit(); err != nil {
 		return err
 	}
 	mode, h := m.Mode(), m.session.History()
 	before, from, knownEvents := mode.player, h.At(), h.Len()
 	restoreExplanation := m.session.SaveExplanation() // It may be about the highlight of the last playback.
-	frames, err := m.advance(n)
+	frames, err := advance()
 	to := mode.player.CursorEvent()
 	p := playback.New(h, from, to)
 	failed := stopOnError && mode.player.Err() != nil

@@ -23,6 +23,7 @@ func (m *Model) GoToCommand(n int) error {
 func (m *Model) advance(n int) (*session.FrameTracker, error) {
 	m.session.Pause()
 	m.CancelPlayback()
+	m.Mode().Picked = nil
 	frames := m.session.TrackFrames()
 	return frames, m.Player().RunTo(n, frames.Capture)
 }
@@ -75,6 +76,11 @@ func (m *Model) playOn(cursor int) error {
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
+	if m.Player().ShowsOption() { // The lesson goes on from the moment of the try.
+		if err := m.GoToCommand(m.Player().Cursor()); err != nil {
+			return err
+		}
+	}
 	m.session.Pause()
 	return m.playTo(cursor, false)
 }
@@ -97,6 +103,9 @@ func (m *Model) pressNext() error {
 // replay plays the current step again.
 func (m *Model) replay() error {
 	p := m.Player()
+	if try := m.Try(); try != nil && try.Shown >= 0 {
+		return m.playOption(try.Shown)
+	}
 	to, from := p.Cursor(), p.CursorAtStep(p.Step()-1)
 	if p.IsBetweenSteps() {
 		from = p.CursorAtStep(p.Step())
@@ -180,7 +189,7 @@ func (m *Model) endsInChallenge() bool {
 
 // SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through
 // the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning. Only
-// Page Down skips a question, unless the lesson is being presented; the other keys are then taken, but have no action.
+// Page Down skips a question or a try, unless the lesson is being presented; the other keys are then taken, but have no action.
 func (m *Model) SlideAction(key string) (id action.ID, isTaken bool) {
 	if !m.Player().HasLesson() {
 		return "", false
@@ -188,7 +197,7 @@ func (m *Model) SlideAction(key string) (id action.ID, isTaken bool) {
 	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
 	entersStep := key == "Enter" && (!m.ShowsTools() || m.Move() != nil) // With the tools, Enter picks what comes up next.
 	switch goesOn := onTrack && (key == " " || key == "ArrowRight" || entersStep); {
-	case goesOn && m.IsAsking() && !m.appearance.Presenting:
+	case goesOn && (m.IsAsking() || m.WaitsForOption()) && !m.appearance.Presenting:
 		return "", true
 	case key == "PageDown", goesOn:
 		return m.ForwardAction(), true

@@ -80,6 +80,7 @@ type StageLook struct {
 	Bands    BandChoice
 
 	FollowsText bool // only the messages that the text or the card concerns show their words
+	OnlyMarked  bool // with FollowsText: only the marked messages do
 	NoTimers    bool
 	PlainClient bool // the client is not a button
 

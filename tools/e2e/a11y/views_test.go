@@ -163,6 +163,7 @@ var views = []view{
 		if (!document.body.dataset.code) await click("challenge-source");` + sourceIsShown},
 	{"script panel", "", "script-new", `await busy(); await panel("script");`},
 	{"move of a lesson", "#lesson.who-may-lead.1", "lesson-move", ``},
+	{"try", "#lesson.leader-completeness.the-promise", "lesson-why", `if (!id("lesson-option")) await click("lesson-next"); await click("lesson-option");`},
 	{"question", "#lesson.who-may-lead.3", "lesson-skip", ``},
 	{"card of a vote", "#lesson.who-may-lead.4", "decision", `await seen("decision");
 		if (id("decision-fold").checkVisibility() && id("decision-fold").ariaExpanded === "false") await click("decision-fold");`},

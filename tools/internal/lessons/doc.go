@@ -4,7 +4,7 @@
 // It doesn't understand English: it looks for names and numbers, and checks that the commands around a text show them. Whether
 // a sentence means what its conditions say is up to its author.
 //
-// Read lint.go first (all rules), then claims.go (what counts as a check), task.go (goals and their solution), figures.go (values from graphs of measured
+// Read lint.go first (all rules), then claims.go (what counts as a check), tries.go, task.go (goals and their solution), figures.go (values from graphs of measured
 // runs) and notes.go (advice that fails no lesson).
 //
 //	for _, problem := range lessons.Lint(text) {
@@ -17,7 +17,7 @@
 //
 //   - Texts fit on the page. A text has at most 290 characters, a question 130, an answer 50, its explanation 120, a goal 45 and
 //     a hint 160.
-//   - The reader makes at least three moves in each lesson of the one-hour path.
+//   - A lesson has at least eight steps, and each one of the one-hour path has a try.
 //   - Every wrong answer has its own explanation. It uses only numbers that appear elsewhere in the lesson.
 //   - Every “Try it yourself” has goals, a solution and a shortcut. A lesson of the one-hour path ends in a challenge instead. If
 //     the task depends on what a control does, add a row to wasm/lesson/exercise_test.go, which does it with the page's controls.

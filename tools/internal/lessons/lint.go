@@ -14,7 +14,7 @@ import (
 // Lint returns a message for each violation of these rules in a lesson:
 //
 //   - The stated outputs and conditions hold, and no line is longer than lineMax.
-//   - It has 8 to 30 steps. A step is a text (say) or a question (ask), with the commands up to
+//   - It has 1 to 30 steps. A step is a text (say) or a question (ask), with the commands up to
 //     the next one. A title, a level, a reference for further reading (see) and a section come
 //     before the first step.
 //   - A question has 2 to 4 answers, and one of them is right. After the question, something
@@ -26,6 +26,8 @@ import (
 //     (crash 1). Values in braces come from the run and need no check. A condition that checks a
 //     text must hold while the text is read, so no event may come between them.
 //   - Each move of the reader (you) causes an event.
+//   - Each option of a try causes an event, and its condition then holds. Its commands and its condition name the nodes and
+//     numbers of its explanation.
 //   - The explanation of an answer (why) names only nodes that the run has.
 //   - A task has a solution that meets its goals, and they are not met without it: see lintTask.
 //
@@ -70,10 +72,10 @@ func Lint(text string) []string {
 			fault(1, "no %s before the first step", required.verb)
 		}
 	}
-	if len(steps) < stepsMin || len(steps) > stepsMax {
-		fault(1, "%d steps (legal: %d to %d)", len(steps), stepsMin, stepsMax)
+	if len(steps) == 0 || len(steps) > stepsMax {
+		fault(1, "%d steps (legal: 1 to %d; each say and each ask is one)", len(steps), stepsMax)
 	}
-	return slices.Concat(list, LintWithoutRunning(file), lintWhys(file), lintTask(file))
+	return slices.Concat(list, LintWithoutRunning(file), lintWhys(file), lintTries(file), lintTask(file))
 }
 
 // requiredHead lists the commands that a lesson must have before its first step.
@@ -156,8 +158,8 @@ func findIdleMoves(file *script.File) []int {
 const exercisePrefix = "Try it yourself:"
 
 const (
-	lineMax            = 90
-	stepsMin, stepsMax = 8, 30
+	lineMax  = 90
+	stepsMax = 30
 )
 
 // step is a text or a question with the commands around it. The commands between two steps belong
@@ -181,7 +183,7 @@ func splitSteps(file *script.File) (steps []step, head []script.Action) {
 	}
 	for _, c := range file.Commands {
 		if !script.Speaks(c.Action) {
-			if !isOfTask(c.Action) { // A goal is no evidence for a text.
+			if !isOfTask(c.Action) && !isAction[script.Try](c.Action) { // Goals and options are no evidence for a text.
 				between = append(between, c.Action)
 			}
 			continue

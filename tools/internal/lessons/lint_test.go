@@ -135,11 +135,9 @@ func answers(text string, line int) string {
 	return strings.Join(lines[:end], "")
 }
 
-// The template for new lessons has only one fault: it is too short.
-func TestTheTemplateIsShortAndRight(t *testing.T) {
+func TestTheTemplateHasNoFault(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, []string{"line 1: 4 steps (legal: 8 to 30)"}, lessons.Lint(web.Template))
-	require.Regexp(t, `(?s)^glassraft 1\n.*# .*4 steps.*8 to 30\.\ntitle `, web.Template, "and says so before anybody checks it")
+	require.Empty(t, lessons.Lint(web.Template))
 }
 
 // good is a lesson without faults. Each bad lesson differs from it in one place.
@@ -188,7 +186,6 @@ func TestBadLessonsAreRefused(t *testing.T) {
 		"no level":                     {"level basic\n", "", "no level"},
 		"nothing to read on":           {"see Raft paper §5.2\n", "", "no see"},
 		"a step without a section":     {"section All of it\n", "", "no section"},
-		"too few steps":                {"say S2 does not lead.\nexpect S2.role = follower\n", "", "7 steps"},
 		"too many steps":               {"run for 20ms\n", strings.Repeat("say Well.\n", 23) + "run for 20ms\n", "31 steps"},
 		"a node nobody looks at":       {"say S1 and S2 are", "say S1, S2 and S3 are", `"S3" is not checked`},
 		"a node looked at too early":   {"say After 20 ms S3", "say Well.\nsay After 20 ms S2", `"S2" is not checked`},

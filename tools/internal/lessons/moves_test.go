@@ -11,30 +11,42 @@ import (
 	"glassraft/web"
 )
 
-func countMoves(t *testing.T, text string) int {
-	t.Helper()
-	file, err := script.Parse(text)
-	require.NoError(t, err)
-	moves := 0
-	for _, c := range file.Commands {
-		if c.You {
-			moves++
-		}
-	}
-	return moves
-}
-
-func TestEachLessonOfTheOneHourPathHasThreeMoves(t *testing.T) {
+func TestEachLessonOfTheOneHourPathHasATry(t *testing.T) {
 	t.Parallel()
 	checked := 0
 	for _, l := range web.Lessons() {
 		if l.IsShort {
 			checked++
-			require.GreaterOrEqual(t, countMoves(t, l.Text), 3, l.Name)
+			require.Contains(t, l.Text, "\ntry ", l.Name)
 		}
 	}
 	require.Positive(t, checked)
-	require.Equal(t, 1, countMoves(t, web.Intro), "on the home page, the visitor only crashes the leader")
+	require.Equal(t, 1, strings.Count(web.Intro, "\nyou "), "on the home page, the visitor only crashes the leader")
+}
+
+func TestEachLessonOfTheCourseHasEightSteps(t *testing.T) {
+	t.Parallel()
+	for _, l := range web.Lessons() {
+		file, err := script.Parse(l.Text)
+		require.NoError(t, err)
+		require.GreaterOrEqual(t, len(file.StepNames()), 8, l.Name)
+	}
+}
+
+func TestEveryOptionOfATryIsPlayed(t *testing.T) {
+	t.Parallel()
+	text := lessonText(t, "two-copies")
+	for _, row := range []struct{ old, new, want string }{
+		{"Repair the link | every.value(x) = 7", "Repair the link | every.value(x) = 6", `option "Repair the link": `},
+		{"Repair the link | every.value(x) = 7 and leader = S1", "Repair the link", "it has no condition"},
+		{"write, and x is 7", "write, and x is 8", `"8" is not checked`},
+		{"    crash 2\n    run for 500ms", "    restart 2", "restart 2: "},
+	} {
+		require.Contains(t, text, row.old)
+		faults := lessons.Lint(strings.Replace(text, row.old, row.new, 1))
+		require.Len(t, faults, 1, row.new)
+		require.Contains(t, faults[0], row.want)
+	}
 }
 
 func TestAMoveWithNothingToDeliverIsRefused(t *testing.T) {

@@ -19,6 +19,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	type stamp struct {
 		script                     any
 		version, nodes             int
+		option                     int // the one that is shown; -1 for none, and -2 without a try
 		focus                      string
 		next, back, present, early bool
 		playback, waits, tools     bool
@@ -27,6 +28,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	now := stamp{
 		script:   p.ID(),
 		version:  p.Version(),
+		option:   -2,
 		nodes:    len(m.Session.Frame.Nodes),
 		focus:    m.Lessons.Focus(),
 		next:     ui.IsEnabled(m, action.LessonContinue),
@@ -36,6 +38,9 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		playback: m.Lessons.Playback().Active(),
 		waits:    move != nil,
 		tools:    m.Lessons.ShowsTools(),
+	}
+	if try := m.Lessons.Try(); try != nil {
+		now.option = try.Shown
 	}
 	if p.LeftScript() {
 		now.branch = [2]any{m.Stamp(false), m.Session.Playing}
@@ -57,6 +62,9 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	}
 	if move != nil && !m.Session.IsVisiting() {
 		drawMoveTarget(b, m, move)
+	}
+	if targets := m.Lessons.Targets(); targets != nil {
+		drawTargets(b, m, targets)
 	}
 }
 
@@ -85,10 +93,15 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	} else if !slices.Contains(l.Paragraphs, l.Exercise) {
 		l.Task = player.Task{} // The reader has moved along the timeline to an earlier text.
 	}
+	try := m.Lessons.Try()
+	if try != nil { // It takes the place of the text.
+		l.Previous, l.Paragraphs, l.Prediction = append(l.Paragraphs, l.Question), nil, nil
+		l.Previous = slices.DeleteFunc(l.Previous, func(text string) bool { return text == "" })
+	}
 	for i, text := range l.Previous {
 		b.Text(flow, "lesson.previous."+strconv.Itoa(i), "p", text, "class", "previous", "data-testid", "lesson-previous")
 	}
-	isPast := m.Lessons.IsUnderWay()
+	isPast := m.Lessons.IsUnderWay() && try == nil
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
@@ -97,13 +110,16 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	}
 	drawParagraphs(b, m, body, l)
 	drawTask(b, body, l.Task)
-	if l.Question != "" {
+	if try != nil {
+		drawOwnAnswer(b, body, l)
+		drawTry(b, m, body, l.Step, try)
+	} else if l.Question != "" {
 		drawQuestion(b, m, body, l)
 	}
 	if move != nil {
 		drawMovePrompt(b, m, body, move)
 	}
-	if len(l.Paragraphs) == 0 && l.Question == "" {
+	if len(l.Paragraphs) == 0 && l.Question == "" && try == nil {
 		b.Text(body, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
 	for i, text := range l.Errors {
@@ -127,7 +143,7 @@ func drawParagraphs(b *ui.Builder, m *app.Model, parent string, l player.Slide) 
 }
 
 // drawLessonButtons draws the foot of the column. A move's button takes the place of Continue. While the lesson waits for an
-// answer, only a small link is there, so that habit can't skip the question.
+// answer or an option, only a small link is there, so that habit can't skip the question.
 func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	row := b.Add(ui.RootLessonFoot, "lesson.moves", "div", "class", "lesson-column onward", "role", "group", "aria-label", "Lesson navigation")
 	p, next := m.Lessons.Player(), m.Lessons.ForwardAction()
@@ -142,12 +158,16 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 		drawPlayButton(b, m, row, "lesson-play")
 		ids = otherWayOn(m, next)
 	}
-	if move == nil && !m.Lessons.IsAsking() {
+	waits := m.Lessons.IsAsking() || m.Lessons.WaitsForOption() && !m.Appearance.Presenting
+	if move == nil && !waits {
 		ids = append(ids, next)
 	}
 	for _, id := range ids {
 		a, _ := m.Dispatcher.ByID(id)
 		button := lessonButtons[id]
+		if id == action.LessonContinue {
+			button.label = cmp.Or(continueLabel(m), button.label)
+		}
 		key := b.Add(row, "lesson.moves."+string(id), "button",
 			"type", "button",
 			"class", ui.Either(id == next, "primary", "plain"),
@@ -166,7 +186,7 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	case move != nil:
 		b.Text(row, "lesson.moves.yours", "button", move.Words, "type", "button", "class", "primary",
 			"data-act", string(action.LessonContinue), "data-focus", m.Lessons.Focus(), "data-testid", "lesson-move")
-	case m.Lessons.IsAsking():
+	case waits:
 		b.Text(row, "lesson.skip", "button", "Just show me", "type", "button", "class", "link",
 			"data-act", string(action.LessonContinue), "data-testid", "lesson-skip")
 	}

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"strings"
 
 	"glassraft/wasm/app"
@@ -43,6 +44,9 @@ func Look(m *app.Model) ui.Look {
 	if move := m.Lessons.Move(); move != nil && move.Event == nil {
 		look.Marks.Messages = move.Messages
 	}
+	if ids := messagesOf(m.Lessons.Targets()); ids != nil {
+		look.Marks.Messages, look.Stage.OnlyMarked = ids, true
+	}
 	look.Header.Title, look.Header.Contents = l.Title, true
 	look.Header.PastEvents = p.EventsBeforeSection()
 	look.Column = true
@@ -63,6 +67,9 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 		return look
 	}
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() // The script makes them.
+	if try := m.Lessons.Try(); try != nil {         // The picture is about the try, or its option.
+		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(try.Why, try.Question)}, "", ""
+	}
 	look.Marks = ui.Marks(findInSlide(m, l))
 	if !m.Lessons.LooksCloser() {
 		look.Stage.Bands, look.Stage.FollowsText = bandsOf(l, look.Topics), true

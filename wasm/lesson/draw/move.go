@@ -32,6 +32,10 @@ func outlineOf(box stage.Box) outline {
 	return outline{stage.Segment{From: stage.Pixel{X: box.Left + radius, Y: y}, To: stage.Pixel{X: box.Right - radius, Y: y}}, radius + 5}
 }
 
+func nodeOutline(l *stagedraw.Layout, id core.NodeID) outline {
+	return outline{stage.Segment{From: l.NodePosition(id), To: l.NodePosition(id)}, l.Radius*1.12 + 3}
+}
+
 // outlines returns the shapes around the target of a move. There is at least one.
 func outlines(c *stagedraw.Canvas, m *app.Model, move *player.Move) (list []outline) {
 	const wallRadius = 15
@@ -78,7 +82,7 @@ func outlines(c *stagedraw.Canvas, m *app.Model, move *player.Move) (list []outl
 	}
 	for _, id := range nodes {
 		if l.HasNode(id) {
-			list = append(list, outline{stage.Segment{From: l.NodePosition(id), To: l.NodePosition(id)}, l.Radius*1.12 + 3})
+			list = append(list, nodeOutline(l, id))
 		}
 	}
 	if len(list) == 0 { // The command names a node that doesn't exist.
@@ -96,13 +100,15 @@ func drawMoveTarget(page *ui.Builder, m *app.Model, move *player.Move) {
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootOverlay, key, "svg:g", "class", "your-move", "aria-hidden", "true",
 			"data-act", string(action.LessonContinue), "data-testid", "lesson-target")
-		nudges := m.Lessons.Mode().Nudges
 		for i, o := range shapes {
-			// Each nudge makes a new element, so that its animation starts again.
-			shape := b.Add(key, key+"."+strconv.Itoa(i)+"."+strconv.Itoa(nudges), "svg:g",
-				"transform", ui.MoveTo(o.From)+ui.TurnTo(o.From.Direction(o.To)))
-			box := stage.Box{Left: -o.radius, Top: -o.radius, Right: o.From.Distance(o.To) + o.radius, Bottom: o.radius}
-			b.RoundedBox(shape, shape+".box", "outline"+ui.When(nudges > 0, " nudged"), box, o.radius)
+			drawOutline(b, key, key+"."+strconv.Itoa(i), o, m.Lessons.Mode().Nudges, "")
 		}
 	})
+}
+
+// drawOutline draws an outline. Each nudge makes a new element, so that its animation starts again.
+func drawOutline(b *stagedraw.Canvas, parent, key string, o outline, nudges int, class string) {
+	shape := b.Add(parent, key+"."+strconv.Itoa(nudges), "svg:g", "transform", ui.MoveTo(o.From)+ui.TurnTo(o.From.Direction(o.To)))
+	box := stage.Box{Left: -o.radius, Top: -o.radius, Right: o.From.Distance(o.To) + o.radius, Bottom: o.radius}
+	b.RoundedBox(shape, shape+".box", "outline"+ui.When(nudges > 0, " nudged")+class, box, o.radius)
 }

@@ -44,11 +44,17 @@ func drawPreviewText(b *ui.Builder, v editor.Preview, invalid bool) {
 		b.Text("script.preview", "script.preview.values", "p", "The reader sees the run's own values in place of the braces.", "class", "hint")
 	}
 	drawFigure(b, "script.preview", "script.preview.figure", v.Figure)
+	drawPreviewChoices(b, "script.preview", v)
+	drawPreviewChoices(b, "script.preview.try", editor.Preview{Question: v.Try, Choices: v.Options})
+}
+
+// drawPreviewChoices draws a question with its answers, or a try with its options.
+func drawPreviewChoices(b *ui.Builder, name string, v editor.Preview) {
 	if v.Question == "" {
 		return
 	}
-	b.Text("script.preview", "script.preview.question", "p", v.Question, "class", "question")
-	list := b.Add("script.preview", "script.preview.choices", "ul")
+	b.Text("script.preview", name+".question", "p", v.Question, "class", "question")
+	list := b.Add("script.preview", name+".choices", "ul")
 	for i, c := range v.Choices {
 		key := fmt.Sprintf("%s.%d", list, i)
 		b.Text(list, key, "li", say.Shown(c.Text)+ui.When(c.Right, " ✓"))

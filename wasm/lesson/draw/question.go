@@ -53,6 +53,15 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
 }
 
+// drawOwnAnswer reminds the reader of their answer to the step's question, if it has one.
+func drawOwnAnswer(b *ui.Builder, parent string, l player.Slide) {
+	for _, c := range l.Choices {
+		if c.Chosen {
+			b.Text(parent, "lesson.answered", "p", say.Fill("You said “{answer}”", c.Text), "class", "hint answered")
+		}
+	}
+}
+
 // drawFeedback shows the reader's answer to the previous question with its explanation, and the correct one.
 func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player.Prediction) {
 	key := b.Add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div",

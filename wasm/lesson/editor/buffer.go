@@ -43,8 +43,11 @@ type Preview struct {
 	Paragraphs []string
 	Question   string
 	Choices    []script.Choice
-	Goals      []string // of a challenge, or of the task below a lesson's text
-	Figure     string   // a chart in the format of web.Figure; "" if there is none
+	// These are the question and the options of the step's try.
+	Try     string
+	Options []script.Choice
+	Goals   []string // of a challenge, or of the task below a lesson's text
+	Figure  string   // a chart in the format of web.Figure; "" if there is none
 
 	// The rest is about a challenge, whose task is in Paragraphs.
 	IsChallenge bool
@@ -156,6 +159,11 @@ func (e *Buffer) updatePreview(f *script.File) {
 		case script.Ask:
 			e.Preview, e.Setup = Preview{Question: a.Question, Choices: a.Choices, Figure: figure}, setup.String()
 			figure = ""
+		case script.Try:
+			e.Preview.Try = a.Question
+			for _, o := range a.Options {
+				e.Preview.Options = append(e.Preview.Options, o.Choice)
+			}
 		default:
 			setup.WriteString(a.String() + "\n")
 		}

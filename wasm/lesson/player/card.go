@@ -8,6 +8,13 @@ import (
 // CardScope says what the stops and the card of the current step are about. A step without events keeps those of the one before.
 func (p *Model) CardScope() card.Scope {
 	scope := card.Scope{Kind: card.OfStep, To: p.CursorEvent(), WithLogs: p.topics.Logs}
+	if p.ShowsOption() {
+		scope.From, scope.Text = p.endEvent(p.cursor), p.tried[p.option].outcome.Said
+		return scope
+	}
+	if p.hasOpenTry() { // The options need the room.
+		return card.Scope{}
+	}
 	if p.IsBetweenSteps() {
 		scope.From = p.endEvent(p.CursorAtStep(p.Step()))
 		return scope

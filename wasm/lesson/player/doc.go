@@ -6,7 +6,7 @@
 // moves the history while it runs commands. Afterwards the caller must seek CursorEvent, the end of the
 // current command. It knows nothing of the page.
 //
-// Read player.go first, then lesson.go (what a lesson says), moves.go (where it waits for the reader) and text.go (the script's lines and
+// Read player.go first, then lesson.go (what a lesson says), moves.go and try.go (where it waits for the reader) and text.go (the script's lines and
 // their outputs).
 //
 //	p, err := player.New("election.txt", text)

@@ -2,6 +2,7 @@ package player
 
 import (
 	"maps"
+	"slices"
 	"sort"
 	"strings"
 
@@ -83,7 +84,7 @@ func (p *Model) CursorAtStep(step int) int {
 	n := p.steps[step-1] + 1
 	for ; n < len(commands); n++ {
 		switch commands[n].Action.(type) {
-		case script.Expect, script.See, script.Card, script.Reach, script.Hint, script.Moves:
+		case script.Expect, script.See, script.Card, script.Try, script.Reach, script.Hint, script.Moves:
 			continue
 		}
 		break
@@ -107,14 +108,23 @@ func topicsOf(f *script.File) mention.Topics {
 			for _, choice := range a.Choices {
 				texts.WriteString(choice.Text + "\n")
 			}
+		case script.Try:
+			for _, o := range a.Options {
+				texts.WriteString(o.Text + "\n" + o.Why + "\n")
+				requests = requests || slices.ContainsFunc(o.Commands, isRequest)
+			}
 		default:
-			verb, _, _ := strings.Cut(a.String(), " ")
-			requests = requests || verb == "propose" || verb == "read" || verb == "add-clients"
+			requests = requests || isRequest(a.String())
 		}
 	}
 	topics := mention.TopicsOf(texts.String())
 	topics.Clients = topics.Clients && requests
 	return topics
+}
+
+func isRequest(command string) bool {
+	verb, _, _ := strings.Cut(command, " ")
+	return verb == "propose" || verb == "read" || verb == "add-clients"
 }
 
 // Slide returns what the lesson shows at the current place.
@@ -262,16 +272,21 @@ func (p *Model) CursorAtNextStep() int {
 // appeared or, if the history is there already, to the previous text.
 func (p *Model) CursorAtPreviousStep() int {
 	step := p.Step()
-	if p.AwayFromCursor() || p.cursor > p.CursorAtStep(step) {
+	if p.hasLeftText() {
 		return p.CursorAtStep(step)
 	}
 	return p.CursorAtStep(step - 1)
 }
 
+// hasLeftText reports whether the page has moved on from where the current text first appeared.
+func (p *Model) hasLeftText() bool {
+	return p.AwayFromCursor() || p.hasOpenTry() || p.cursor > p.CursorAtStep(p.Step())
+}
+
 // HasPreviousStep reports whether CursorAtPreviousStep leads anywhere.
 func (p *Model) HasPreviousStep() bool {
 	step := p.Step()
-	return step > 1 || step == 1 && (p.AwayFromCursor() || p.cursor > p.CursorAtStep(1))
+	return step > 1 || step == 1 && p.hasLeftText()
 }
 
 // Preview describes the next step of a lesson, for the speaker's notes.

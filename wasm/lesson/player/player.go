@@ -56,9 +56,11 @@ type Model struct {
 	depth  int
 	branch history.EventID
 
-	answers    map[int]int // the chosen answers, by the index of the question's command
-	scrollLine int         // the line that the user scrolled to; 0 for the current one
-	version    int         // incremented whenever the player may look different
+	answers    map[int]int               // the chosen answers, by the index of the question's command
+	tried      map[optionID]optionResult // the options that were played
+	option     optionID                  // the try that is open, and the option whose branch is shown
+	scrollLine int                       // the line that the user scrolled to; 0 for the current one
+	version    int                       // incremented whenever the player may look different
 }
 
 // Limits say how much one call of RunTo may do. Without them, a few lines in a link could block the page for an hour. A single
@@ -190,12 +192,17 @@ func (p *Model) endEvent(n int) history.EventID {
 	return p.results[n-1].end
 }
 
-// CursorEvent returns the place where the current command ended.
-func (p *Model) CursorEvent() history.EventID { return p.endEvent(p.cursor) }
+// CursorEvent returns the place where the current command ended, or the option that is shown.
+func (p *Model) CursorEvent() history.EventID {
+	if p.ShowsOption() {
+		return p.tried[p.option].end
+	}
+	return p.endEvent(p.cursor)
+}
 
 // AwayFromCursor reports whether the history is not at CursorEvent. Either the user has left the script (see LeftScript), or has
 // only moved back or forth in time.
-func (p *Model) AwayFromCursor() bool { return p.place != p.endEvent(p.cursor) }
+func (p *Model) AwayFromCursor() bool { return p.place != p.CursorEvent() }
 
 // RunTo moves the player to the place after the first n commands. It runs those that were not run
 // before, starting where the script stopped, and calls afterEvent after each event. It can leave the
@@ -219,7 +226,7 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 		}
 		n = len(p.results)
 	}
-	p.cursor, p.scrollLine = n, 0
+	p.cursor, p.scrollLine, p.option = n, 0, optionID{}
 	p.inExercise = p.HasLesson() && p.Step() == p.Steps()
 	p.task.hintsShown = 0
 	p.version++
@@ -268,6 +275,13 @@ func (p *Model) SyncWithHistory() {
 	place := h.At()
 	p.branch = p.lastScriptEvent(h, place)
 	p.place, p.depth = place, h.Depth(place)
+	if p.hasOpenTry() {
+		if place == p.CursorEvent() {
+			return
+		}
+		p.option = optionID{}
+		p.version++
+	}
 	at := p.cursor
 	// If the user is on an unrelated branch, the script stays where they left it.
 	low, high := p.commandRange(p.eventNumber(p.branch))
@@ -358,7 +372,7 @@ func (p *Model) InitialEvent() history.EventID {
 // Rewind moves the cursor to the lesson's first text. Seeking alone is not enough, because later texts may be at the same event.
 // The caller moves the history to InitialEvent. Unlike RunTo, Rewind keeps the Exercise.
 func (p *Model) Rewind() {
-	p.cursor = min(p.InitialCursor(), len(p.results))
+	p.cursor, p.option = min(p.InitialCursor(), len(p.results)), optionID{}
 	p.version++
 }
 

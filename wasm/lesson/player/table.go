@@ -33,20 +33,31 @@ func survey(f *script.File) *table.Need {
 	}
 	h, events := r.History(), 0
 	var frame *view.Frame
+	capture := func() {
+		frame = view.CaptureAfter(frame, h.Cluster())
+		s.Add(frame)
+	}
 	r.Mute()
 	r.Watch(func(int) error {
 		events++
 		if h.At() != history.Start && mayChangeTable(h.Mark(h.At())) {
-			frame = view.CaptureAfter(frame, h.Cluster())
-			s.Add(frame)
+			capture()
 		}
 		if events > surveyLimits.Events || h.Work() > surveyLimits.Work {
 			return errSurveyed
 		}
 		return nil
 	})
-	for more := true; more; {
-		_, more = r.Step()
+	for o, more := r.Step(); more; o, more = r.Step() {
+		try, _ := o.Command.Action.(script.Try)
+		start := h.At()
+		for _, option := range try.Options {
+			r.PlayOption(option, r.Weather())
+			if h.Seek(start) != nil {
+				return s.Need()
+			}
+			capture()
+		}
 	}
 	return s.Need()
 }

@@ -35,6 +35,7 @@ func markAsides(b *Canvas, m *app.Model, flights []flight) {
 			return other.Type == v.Type && other.Term == v.Term && (other.From == v.From || v.Response && other.To == v.To)
 		}
 		arrives := m.Session.Frame.Nodes[v.To-1].Up
-		flights[i].isAside = !marks.HasMessage(v) && !(arrives && slices.ContainsFunc(concerned, isAlike))
+		goesWithOne := arrives && !b.Look.Stage.OnlyMarked && slices.ContainsFunc(concerned, isAlike)
+		flights[i].isAside = !marks.HasMessage(v) && !goesWithOne
 	}
 }

@@ -78,6 +78,12 @@ func readerText(o script.Outcome) string {
 			}
 		}
 		return text
+	case script.Try:
+		text := o.Said
+		for _, option := range a.Options {
+			text += strings.TrimRight(fmt.Sprintf("\n  - %s\n    %s", option.Text, option.Why), " \n")
+		}
+		return text
 	}
 	return ""
 }

@@ -1,0 +1,120 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"glassraft/core/internal/syntax"
+	"glassraft/core/schedule"
+)
+
+// Try lets the reader of a lesson choose what happens next. Running it does nothing: the page and the checker of lessons play its
+// options with Runner.PlayOption, each on a branch of its own.
+type Try struct {
+	Question string
+	Options  []Option
+}
+
+// Option is something that a reader can try. Its condition must hold after its commands, and Why says what came of them.
+type Option struct {
+	Choice
+	Commands []string // one line each
+}
+
+const optionsMin, optionsMax = 2, 4
+
+func (a Try) String() string {
+	s := "try " + a.Question
+	for _, o := range a.Options {
+		s += formatChoices([]Choice{{Text: o.Text, So: o.So}})
+		for _, line := range o.Commands {
+			s += "\n    " + line
+		}
+		if o.Why != "" {
+			s += "\n    " + whyPrefix + o.Why
+		}
+	}
+	return s
+}
+
+func (a Try) choices() (list []Choice) {
+	for _, o := range a.Options {
+		list = append(list, o.Choice)
+	}
+	return list
+}
+
+// parseTry takes the commands out of the options. The rest reads like the answers of a question.
+func parseTry(a *args) Action {
+	try := Try{Question: a.oneLine("question")}
+	var rest []string
+	var commands [][]string
+	isInWhy := false
+	for _, line := range a.continuation {
+		line = strings.TrimSpace(line)
+		switch first, _ := firstWord(line); {
+		case first == "+":
+			a.fail("option", errors.New("an option is neither right nor wrong (legal: - and its words)"))
+		case first == "-":
+			commands, isInWhy = append(commands, nil), false
+		case first+" " == whyPrefix:
+			isInWhy = true
+		case !isInWhy && len(commands) > 0:
+			commands[len(commands)-1] = append(commands[len(commands)-1], line)
+			continue
+		}
+		rest = append(rest, line)
+	}
+	a.continuation = rest
+	choices := parseChoices(a)
+	if len(choices) < optionsMin || len(choices) > optionsMax {
+		a.fail("option", fmt.Errorf("%d options (legal: %d to %d; their lines begin with a space and -)", len(choices), optionsMin, optionsMax))
+	}
+	if !a.ok() || len(choices) != len(commands) {
+		return try
+	}
+	for i, c := range choices {
+		try.Options = append(try.Options, Option{c, commands[i]})
+	}
+	return try
+}
+
+// checkCommands returns an error if an option has no commands, or one that can't be played on a branch.
+func (o Option) checkCommands() error {
+	if len(o.Commands) == 0 {
+		return fmt.Errorf("option %q has no commands (legal: one on each line below it)", syntax.Clip(o.Text))
+	}
+	for _, line := range o.Commands {
+		action, err := ParseCommand(line)
+		if err != nil {
+			return fmt.Errorf("option %q: %w", syntax.Clip(o.Text), err)
+		}
+		if _, replays := action.(Again); replays || Eventless(action) {
+			return fmt.Errorf("option %q: %q (legal: commands that make something happen, and then why)", syntax.Clip(o.Text), syntax.Clip(line))
+		}
+	}
+	return nil
+}
+
+// PlayOption does an option's commands from the history's current place and in some weather, and checks its condition. It prints
+// nothing, and leaves the history at their end. The outcome's Said is the option's Why, with its placeholders filled in.
+func (r *Runner) PlayOption(o Option, weather schedule.Options) (outcome Outcome) {
+	branch := NewRunnerIn(r.history, r.file)
+	branch.weather, branch.watch, branch.muted = weather, r.watch, true
+	for _, line := range o.Commands {
+		action, err := ParseCommand(line)
+		if err == nil {
+			err = branch.Do(action).Err
+		}
+		if err != nil {
+			outcome.Err = fmt.Errorf("%s: %w", line, err)
+			break
+		}
+	}
+	if outcome.Err == nil && o.So.Stated() {
+		outcome.Err = branch.expect(o.So)
+	}
+	outcome.Events, outcome.Said, outcome.Differs = branch.events, branch.withValues(o.Why), outcome.Err != nil
+	return outcome
+}

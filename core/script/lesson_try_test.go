@@ -1,0 +1,56 @@
+package script_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+)
+
+const (
+	beforeTry  = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads.\n"
+	twoOptions = "try Who crashes?\n  - S1 | up = 2\n    crash 1\n    run for 1s\n    why Now {leader}\n      leads.\n  - S2 | up = 3\n    crash 2\n"
+)
+
+func TestATryDoesNothingUntilAnOptionIsPlayed(t *testing.T) {
+	t.Parallel()
+	f, err := script.Parse(beforeTry + twoOptions + "expect up = 3\n")
+	require.NoError(t, err)
+	try := f.Commands[4].Action.(script.Try)
+	again, err := script.ParseCommand(try.String())
+	require.NoError(t, err)
+	require.Equal(t, try.String(), again.String())
+
+	r, err := script.NewRunner(f)
+	require.NoError(t, err)
+	for o, more := r.Step(); more; o, more = r.Step() {
+		require.NoError(t, o.Err)
+	}
+	start := r.History().At()
+	first := r.PlayOption(try.Options[0], r.Weather())
+	require.NoError(t, first.Err)
+	require.Regexp(t, `^Now S[23] leads\.$`, first.Said)
+	require.NoError(t, r.History().Seek(start))
+	require.ErrorIs(t, r.PlayOption(try.Options[1], r.Weather()).Err, script.ErrExpectation)
+}
+
+func TestMistakesInATry(t *testing.T) {
+	t.Parallel()
+	const second = "  - b\n    crash 2\n"
+	for text, want := range map[string]string{
+		"try Who?\n" + second:                          "1 options (legal: 2 to 4",
+		"try Who?\n  + a\n    crash 1\n" + second:      "neither right nor wrong",
+		"try Who?\n  - a\n" + second:                   `option "a" has no commands`,
+		"try Who?\n  - a\n    crsh 1\n" + second:       "did you mean crash",
+		"try Who?\n  - a\n    expect safe\n" + second:  "commands that make something happen",
+		"try Who?\n  - a\n    again\n" + second:        "commands that make something happen",
+		"try Who?\n    crash 1\n" + second + "  - c\n": `"crash 1"`,
+		"crash 3\n" + twoOptions:                       "directly below a text",
+		twoOptions + twoOptions:                        "given twice",
+		twoOptions + "you crash 3\n":                   "a try or moves, not both",
+	} {
+		_, err := script.Parse(beforeTry + text)
+		require.ErrorContains(t, err, want, text)
+	}
+}

@@ -1,0 +1,158 @@
+package player
+
+import (
+	"maps"
+
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/card"
+)
+
+// Try is what a step lets its reader choose.
+type Try struct {
+	Question string
+	Options  []Option
+	Shown    int    // the index of the option whose branch is shown; -1 if there is none
+	Why      string // what came of that option
+	Error    string // why that option has failed: a mistake in the lesson
+	// GoesOnWith is the index of the only option that begins as the lesson itself goes on; -1 if there is none.
+	GoesOnWith int
+}
+
+// Option is an option of a Try.
+type Option struct {
+	script.Option
+	IsTried bool
+	Result  say.Text // the label of its last stop, once it was tried
+}
+
+// optionID identifies an option by the indexes of its command and of itself. The zero value is none, because a try follows a text.
+type optionID struct{ command, option int }
+
+// noOption is the index in an optionID while a try is open, and the picture is at its moment.
+const noOption = -1
+
+// optionResult records how an option has ended.
+type optionResult struct {
+	end     history.EventID
+	outcome script.Outcome
+	label   say.Text
+}
+
+// tryOfStep returns the current step's try and the index of its command, if the cursor is at that step's text.
+func (p *Model) tryOfStep() (try script.Try, command int, has bool) {
+	step := p.Step()
+	if step == 0 || p.cursor != p.CursorAtStep(step) {
+		return try, 0, false
+	}
+	for command = p.steps[step-1]; command < p.cursor; command++ {
+		if try, has = p.file.Commands[command].Action.(script.Try); has {
+			break
+		}
+	}
+	return try, command, has
+}
+
+// OpenTry opens the try below the current text, and reports whether there is one that was not open.
+func (p *Model) OpenTry() bool {
+	_, command, has := p.tryOfStep()
+	if !has || p.AwayFromCursor() || p.option.command == command {
+		return false
+	}
+	p.option = optionID{command, noOption}
+	p.version++
+	return true
+}
+
+// Try returns the try that is open, or nil.
+func (p *Model) Try() *Try {
+	try, command, has := p.tryOfStep()
+	if !has || p.option.command != command {
+		return nil
+	}
+	t := &Try{Question: p.results[command].outcome.Said, Shown: noOption, GoesOnWith: p.optionLikeLesson(try)}
+	for i, o := range try.Options {
+		id := optionID{command, i}
+		result, isTried := p.tried[id]
+		t.Options = append(t.Options, Option{o, isTried, result.label})
+		if id != p.option {
+			continue
+		}
+		t.Shown, t.Why = i, result.outcome.Said
+		if err := result.outcome.Err; err != nil {
+			t.Error = say.Fill("line {line}: {error}", p.file.Commands[command].Line, err.Error())
+		}
+	}
+	return t
+}
+
+// optionLikeLesson returns the index of the only option whose first command is the lesson's next one, or -1.
+func (p *Model) optionLikeLesson(try script.Try) int {
+	next := p.cursor
+	for next < p.Len() && script.Eventless(p.file.Commands[next].Action) && !script.Speaks(p.file.Commands[next].Action) {
+		next++
+	}
+	found := -1
+	for i, o := range try.Options {
+		first, err := script.ParseCommand(o.Commands[0])
+		if err != nil || next == p.Len() || first.String() != p.file.Commands[next].Action.String() {
+			continue
+		}
+		if found >= 0 {
+			return -1
+		}
+		found = i
+	}
+	return found
+}
+
+// ShowsOption reports whether the player is on the branch of an option.
+func (p *Model) ShowsOption() bool { return p.hasOpenTry() && p.option.option != noOption }
+
+func (p *Model) hasOpenTry() bool { return p.option != optionID{} }
+
+// PlayOption moves the player to the end of an option of Try, which must exist. It plays the option if that has not happened yet. Like
+// RunTo, it can leave the history at another place than CursorEvent.
+func (p *Model) PlayOption(index int) error {
+	try, command, _ := p.tryOfStep()
+	p.option = optionID{command, index}
+	p.version++
+	if _, isTried := p.tried[p.option]; isTried {
+		return nil
+	}
+	h := p.History()
+	if err := h.Seek(p.endEvent(p.cursor)); err != nil {
+		return err
+	}
+	runner, events, work := p.runner, 0, h.Work()
+	runner.Watch(func(int) error {
+		if events++; events > p.Limits.Events || h.Work()-work > p.Limits.Work {
+			return ErrLimit
+		}
+		return nil
+	})
+	result := optionResult{outcome: runner.PlayOption(try.Options[index], p.Weather())}
+	result.end = h.At()
+	tried := map[optionID]optionResult{}
+	maps.Copy(tried, p.tried) // Copy on write: copies of the player share the old map.
+	tried[p.option], p.tried = result, tried
+
+	stretch, err := card.Find(h, p.CardScope(), nil)
+	if stops := stretch.Stops; len(stops) > 0 {
+		result.label = stops[len(stops)-1].Label
+	}
+	tried[p.option] = result
+	return err
+}
+
+// OptionEvents returns the number of events that only the options of tries have caused.
+func (p *Model) OptionEvents() int {
+	seen := map[history.EventID]bool{}
+	for _, result := range p.tried {
+		for id := result.end; id != history.Start && p.eventNumber(id) == 0; id = p.History().Parent(id) {
+			seen[id] = true
+		}
+	}
+	return len(seen)
+}

@@ -1,0 +1,165 @@
+package lesson_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
+)
+
+// race is a lesson whose second step has a try.
+const race = `glassraft 1
+add-nodes 3 voters=(1,2,3)
+say Nobody leads.
+campaign 1
+campaign 2
+process-ready 1 2
+say Two nodes ask.
+try Which request reaches S3 first?
+  - S1's request | leader = S1
+    deliver 1.2 now
+    stabilize
+    why S3 elects {leader}.
+  - S2's request | leader = S2
+    deliver 2.2 now
+    process-ready 3
+    deliver-msgs 2
+    why S3 elects {leader} instead.
+deliver 1.2 now
+stabilize
+say S1 has won.
+try Who crashes?
+  - S1 | up = 2
+    crash 1
+  - S1 and S2 | up = 1
+    crash 1
+    crash 2
+  - S2 and S3 | up = 9
+    crash 2
+    crash 3
+say The end.
+`
+
+func atRace(t *testing.T) *app.Model {
+	m := pagetest.Opened(t, race)
+	m.Appearance.ReducedMotion = true
+	toNextTry(t, m)
+	return m
+}
+
+func toNextTry(t *testing.T, m *app.Model) {
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Nil(t, m.Lessons.Try(), "the text comes first")
+	pagetest.Act(t, m, action.LessonContinue, "")
+}
+
+func shownLeader(m *app.Model) core.NodeID {
+	if n, leads := m.Session.Frame.Leader(); leads {
+		return n.ID
+	}
+	return 0
+}
+
+func TestEachOptionPlaysOnItsOwnBranchAndReportsItsResult(t *testing.T) {
+	t.Parallel()
+	for _, withMotion := range []bool{false, true} {
+		m := atRace(t)
+		m.Appearance.ReducedMotion = !withMotion
+		require.True(t, m.Lessons.WaitsForOption())
+		for _, row := range []struct {
+			option, why string
+			leader      core.NodeID
+		}{{"1", "S3 elects S2 instead.", 2}, {"0", "S3 elects S1.", 1}, {"1", "S3 elects S2 instead.", 2}} {
+			pagetest.Act(t, m, action.LessonChoose, row.option)
+			for m.Session.Playing {
+				require.Empty(t, scenetest.TextsOf(scene.Draw(m), "lesson-why"), "the result is not given away")
+				pagetest.Animate(t, m, 500)
+			}
+			require.Equal(t, row.leader, shownLeader(m))
+			require.Equal(t, []string{row.why}, scenetest.TextsOf(scene.Draw(m), "lesson-why"))
+			require.Equal(t, 2, m.Lessons.Player().Step())
+			require.False(t, m.Lessons.Player().LeftScript())
+			require.False(t, m.Session.Mode().Bookmark().OwnEvents, "an option is not the reader's own work")
+		}
+		require.Equal(t, "S2 wins term 1", m.Lessons.Try().Options[1].Result)
+		require.ErrorIs(t, m.Update(app.Act{ID: action.LessonChoose, Arg: "2"}), action.ErrGone)
+	}
+}
+
+func TestTheLessonGoesOnFromTheMomentOfTheTry(t *testing.T) {
+	t.Parallel()
+	for _, id := range []action.ID{action.LessonContinue, action.LessonNext} {
+		direct, m := atRace(t), atRace(t)
+		pagetest.Act(t, m, action.LessonChoose, "1")
+		require.Contains(t, scenetest.Words(m, "lesson.moves"), "Go on with A")
+		pagetest.Act(t, m, id, "")
+		pagetest.Act(t, direct, id, "")
+		require.Equal(t, direct.Session.Frame, m.Session.Frame)
+		require.Equal(t, 3, m.Lessons.Player().Step())
+	}
+}
+
+func TestBackLeavesAnOptionBeforeItLeavesTheStep(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	pagetest.Act(t, m, action.LessonNext, "")
+	pagetest.Act(t, m, action.LessonBack, "")
+	pagetest.Act(t, m, action.LessonContinue, "")
+	start := m.Session.Frame
+	pagetest.Act(t, m, action.LessonChoose, "0") // It has the same events as the next step.
+	require.Equal(t, 2, m.Lessons.Player().Step())
+	pagetest.Act(t, m, action.LessonBack, "")
+	require.Equal(t, start, m.Session.Frame)
+	require.Nil(t, m.Lessons.Try())
+	pagetest.Act(t, m, action.LessonBack, "")
+	require.Equal(t, 1, m.Lessons.Player().Step())
+}
+
+func TestActingOnAnOptionsBranchLeavesTheLesson(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	pagetest.Act(t, m, action.LessonChoose, "1")
+	require.NoError(t, m.Do("crash 2"))
+	require.True(t, m.Lessons.Player().LeftScript())
+	require.True(t, m.Session.Mode().Bookmark().OwnEvents)
+	pagetest.Act(t, m, action.ReturnToScript, "")
+	require.Zero(t, shownLeader(m))
+	require.Equal(t, 2, m.Lessons.Player().Step())
+}
+
+func TestClicksInThePictureNarrowTheOptions(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	pagetest.Act(t, m, action.SelectMessage, "2.1")
+	require.Equal(t, -1, m.Lessons.Try().Shown)
+	pagetest.Act(t, m, action.SelectMessage, "2.2")
+	require.EqualValues(t, 2, shownLeader(m))
+
+	for want, clicks := range [][]string{{"1", "1"}, {"2", "1"}, {"1", "3"}} {
+		m := atRace(t)
+		toNextTry(t, m)
+		pagetest.Act(t, m, action.SelectNode, clicks[0])
+		require.Equal(t, -1, m.Lessons.Try().Shown)
+		pagetest.Act(t, m, action.SelectNode, clicks[1])
+		require.Equal(t, want, m.Lessons.Try().Shown)
+		require.Equal(t, want == 2, m.Lessons.Try().Error != "", "a false condition is shown as a mistake")
+	}
+}
+
+func TestAPresentationPlaysEachOptionAndThenGoesOn(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	pagetest.Press(t, m, action.TogglePresenting)
+	for i, label := range []string{"Next: S1's request", "Next: S2's request", "Go on with A"} {
+		require.Equal(t, i-1, m.Lessons.Try().Shown)
+		require.Contains(t, scenetest.Words(m, "lesson.moves"), label)
+		pagetest.Act(t, m, m.Lessons.ForwardAction(), "")
+	}
+	require.Equal(t, 3, m.Lessons.Player().Step())
+}
