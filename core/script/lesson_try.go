@@ -53,7 +53,7 @@ func parseTry(a *args) Action {
 	isInWhy := false
 	for _, line := range a.continuation {
 		line = strings.TrimSpace(line)
-		switch first, _ := firstWord(line); {
+		switch first, _ := firstWord(strings.Join(strings.Fields(line), " ")); {
 		case first == "+":
 			a.fail("option", errors.New("an option is neither right nor wrong (legal: - and its words)"))
 		case first == "-":
@@ -98,7 +98,8 @@ func (o Option) checkCommands() error {
 }
 
 // PlayOption does an option's commands from the history's current place and in some weather, and checks its condition. It prints
-// nothing, and leaves the history at their end. The outcome's Said is the option's Why, with its placeholders filled in.
+// nothing, and leaves the history at their end. The outcome's Said is the option's Why, with its placeholders filled in, unless
+// the option has failed.
 func (r *Runner) PlayOption(o Option, weather schedule.Options) (outcome Outcome) {
 	branch := NewRunnerIn(r.history, r.file)
 	branch.weather, branch.watch, branch.muted = weather, r.watch, true
@@ -115,6 +116,9 @@ func (r *Runner) PlayOption(o Option, weather schedule.Options) (outcome Outcome
 	if outcome.Err == nil && o.So.Stated() {
 		outcome.Err = branch.expect(o.So)
 	}
-	outcome.Events, outcome.Said, outcome.Differs = branch.events, branch.withValues(o.Why), outcome.Err != nil
+	if outcome.Err == nil {
+		outcome.Said = branch.withValues(o.Why)
+	}
+	outcome.Events, outcome.Differs = branch.events, outcome.Err != nil
 	return outcome
 }

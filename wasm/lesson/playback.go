@@ -52,6 +52,7 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 	}
 	mode.player.SyncWithHistory()
 	p.StartAt(m.session.Clock)
+	before.KeepOptionsOf(&mode.player)
 	mode.player, mode.afterPlayback, mode.playback = before, mode.player, p
 	stops, err := m.FindStops()
 	if err != nil {

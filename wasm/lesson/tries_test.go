@@ -163,3 +163,22 @@ func TestAPresentationPlaysEachOptionAndThenGoesOn(t *testing.T) {
 	}
 	require.Equal(t, 3, m.Lessons.Player().Step())
 }
+
+func TestAnInterruptedOptionIsNotTheReadersOwnWork(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	m.Appearance.ReducedMotion = false
+	pagetest.Act(t, m, action.LessonChoose, "1")
+	require.True(t, m.Session.Playing)
+	pagetest.Act(t, m, action.LessonBack, "")
+	require.False(t, m.Session.Mode().Bookmark().OwnEvents)
+}
+
+func TestSteppingBackOnAnOptionsBranchKeepsTheTry(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	pagetest.Act(t, m, action.LessonChoose, "1")
+	pagetest.Press(t, m, action.Back)
+	require.False(t, m.Lessons.Player().LeftScript())
+	require.Equal(t, 1, m.Lessons.Try().Shown)
+}

@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"fmt"
+	"slices"
 
 	"glassraft/core/script"
 )
@@ -16,6 +17,10 @@ func lintTries(file *script.File) (list []string) {
 	for o, more := runner.Step(); more; o, more = runner.Step() {
 		try, _ := o.Command.Action.(script.Try)
 		start := runner.History().At()
+		isLaterText := func(c script.Command) bool { return c.Line > o.Command.Line && script.Speaks(c.Action) }
+		if try.Options != nil && !slices.ContainsFunc(file.Commands, isLaterText) {
+			list = append(list, fmt.Sprintf("line %d: the lesson ends before its try; add a text after it", o.Command.Line))
+		}
 		for _, option := range try.Options {
 			for _, fault := range lintOption(option, runner.PlayOption(option, runner.Weather())) {
 				list = append(list, fmt.Sprintf("line %d: option %q: %s", o.Command.Line, option.Text, fault))

@@ -68,7 +68,8 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	}
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() // The script makes them.
 	if try := m.Lessons.Try(); try != nil {         // The picture is about the try, or its option.
-		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(try.Why, try.Question)}, "", ""
+		why := ui.When(!m.Lessons.Playback().Active(), try.Why)
+		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(why, try.Question)}, "", ""
 	}
 	look.Marks = ui.Marks(findInSlide(m, l))
 	if !m.Lessons.LooksCloser() {

@@ -276,7 +276,7 @@ func (p *Model) SyncWithHistory() {
 	p.branch = p.lastScriptEvent(h, place)
 	p.place, p.depth = place, h.Depth(place)
 	if p.hasOpenTry() {
-		if place == p.CursorEvent() {
+		if p.isOnOptionsWay(place) {
 			return
 		}
 		p.option = optionID{}

@@ -40,10 +40,10 @@ type optionResult struct {
 	label   say.Text
 }
 
-// tryOfStep returns the current step's try and the index of its command, if the cursor is at that step's text.
+// tryOfStep returns the current step's try and the index of its command, unless events have happened since that step's text.
 func (p *Model) tryOfStep() (try script.Try, command int, has bool) {
 	step := p.Step()
-	if step == 0 || p.cursor != p.CursorAtStep(step) {
+	if step == 0 || p.IsBetweenSteps() {
 		return try, 0, false
 	}
 	for command = p.steps[step-1]; command < p.cursor; command++ {
@@ -60,7 +60,7 @@ func (p *Model) OpenTry() bool {
 	if !has || p.AwayFromCursor() || p.option.command == command {
 		return false
 	}
-	p.option = optionID{command, noOption}
+	p.cursor, p.option = min(p.CursorAtStep(p.Step()), len(p.results)), optionID{command, noOption}
 	p.version++
 	return true
 }
@@ -145,6 +145,18 @@ func (p *Model) PlayOption(index int) error {
 	tried[p.option] = result
 	return err
 }
+
+// isOnOptionsWay reports whether a place lies between the moment of the open try and the end of the option that is shown.
+func (p *Model) isOnOptionsWay(place history.EventID) bool {
+	h, id := p.History(), p.CursorEvent()
+	for id != place && id != p.endEvent(p.cursor) {
+		id = h.Parent(id)
+	}
+	return id == place
+}
+
+// KeepOptionsOf records the options that a later copy of the player has played, because their events stay in the history.
+func (p *Model) KeepOptionsOf(later *Model) { p.tried = later.tried }
 
 // OptionEvents returns the number of events that only the options of tries have caused.
 func (p *Model) OptionEvents() int {
