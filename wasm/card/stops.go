@@ -168,6 +168,9 @@ var smallInterventions = []core.EventKind{core.KindCampaign, core.KindDrop, core
 func storyStop(h *history.History, item story.Item, event history.EventID) Stop {
 	mark := h.Mark(event)
 	stop := Stop{Label: item.Text, Cause: item.Cause, Term: TermOf(item, mark), Event: event, rank: rankTold}
+	if mark.Milestones.Has(history.Panicked) {
+		stop.Cause = "" // It is the library's own text, which means little without the source.
+	}
 	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && item.Deed != "" {
 		stop.Cause = say.Fill("with {options}", say.Verbatim(strings.TrimSpace(e.Options.String())))
 	}
