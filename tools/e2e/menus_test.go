@@ -167,7 +167,7 @@ func TestSlowTheMenuFoldsWhatFewReadersNeed(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
 	p.press("menu.Menu")
-	require.Equal(t, []string{"View", "Help", "Run", "Open and keep"}, p.texts(".columns h3"))
+	require.Equal(t, []string{"Run", "View", "Help", "Open and keep"}, p.texts(".columns h3"))
 	require.LessOrEqual(t, len(p.texts(".columns button")), 20)
 	require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
 }

@@ -174,10 +174,10 @@ func TestSlowWhyTellsWhatChanged(t *testing.T) {
 	p.callText("do", "campaign 1")
 	require.Contains(t, p.text("why"), "S1")
 	const changes = `[...document.querySelectorAll(".changes dt")].map((dt) => dt.textContent + ": " + dt.nextElementSibling.textContent)`
+	p.press("tab.why")
 	require.Contains(t, evaluate[[]string](p, changes), "S1 term: 0 → 1")
 	const open = `document.querySelector("details.raw").open`
 	require.False(t, evaluate[bool](p, open))
-	p.press("tab.why")
 	p.clickOnly("details.raw summary")
 	p.WaitUntil(t, open)
 	require.Contains(t, p.text("raft-lines"), "became candidate at term 1")

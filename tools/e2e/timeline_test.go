@@ -268,8 +268,8 @@ func TestSlowBranchingAndSwitchingBranches(t *testing.T) {
 	}
 	require.Equal(t, there, p.traceHash())
 	again := `[data-act="choose"][data-arg="crash 2"]`
-	require.Contains(t, evaluate[string](p, query(again)+".textContent"), "happened here before")
 	p.openTab("next")
+	require.Contains(t, evaluate[string](p, query(again)+".textContent"), "happened here before")
 	p.click(again)
 	require.Equal(t, "crash 2", p.lastLine())
 	p.press("end")
