@@ -66,9 +66,9 @@ func requireFollows(t *testing.T, tab, key string) {
 	for range pictures {
 		const pictureMs = 16
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: pictureMs}))
-		now, anew := painter.Draw(m), scene.Draw(m)
+		now, fresh := painter.Draw(m), scene.Draw(m)
 		a, _ := group(now, key)
-		b, _ := group(anew, key)
+		b, _ := group(fresh, key)
 		stood += pictureMs
 		if fmt.Sprint(shape.Scene{a}.All()) == fmt.Sprint(shape.Scene{b}.All()) {
 			stood = 0

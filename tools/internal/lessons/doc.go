@@ -17,7 +17,7 @@
 //
 //   - Texts fit on the page. A text has at most 290 characters, a question 130, an answer 50, its explanation 120, a goal 45 and
 //     a hint 160.
-//   - A lesson has at least eight steps, and each one of the one-hour path has a try.
+//   - A lesson has at least eight steps, and every lesson of the one-hour path has a try.
 //   - Every wrong answer has its own explanation. It uses only numbers that appear elsewhere in the lesson.
 //   - Every “Try it yourself” has goals, a solution and a shortcut. A lesson of the one-hour path ends in a challenge instead. If
 //     the task depends on what a control does, add a row to wasm/lesson/exercise_test.go, which does it with the page's controls.

@@ -13,8 +13,8 @@ import (
 type Action struct {
 	ID     ID
 	Label  say.Text // the text on the action's button and in the command palette
-	Key    string   // the keyboard shortcut, in the format of app.Key; "" if there is none
-	AltKey string   // an alternative keyboard shortcut; "" if there is none
+	Key    string   // an optional keyboard shortcut, in the format of app.Key
+	AltKey string   // an optional second shortcut
 	Help   say.Text // a description for the help dialog and the tooltip
 	Where  Where
 

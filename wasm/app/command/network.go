@@ -102,7 +102,7 @@ func (m *Model) HasCutLink() bool {
 	return slices.ContainsFunc(m.session.Frame.Links, func(l view.Link) bool { return l.Cut })
 }
 
-// heal repairs the cut links. If there are none, it gives the usual settings to the links that have their own.
+// heal repairs the cut links. If no link is cut, it resets the links that have their own settings.
 func (m *Model) heal(action.Values) ([]script.Action, error) {
 	if m.HasCutLink() {
 		return action.Events(core.Heal{})

@@ -17,8 +17,8 @@ type leftCluster struct {
 	label say.Text // of the button that opens it
 }
 
-// goToFreePlay leaves the introduction, a lesson or a challenge for the user's own run, or for a fresh cluster if there is none.
-// Elsewhere it keeps the run.
+// goToFreePlay leaves the introduction, a lesson or a challenge and returns to the user's own run. A user without a run gets a
+// fresh cluster. Elsewhere it keeps the run.
 func (m *Model) goToFreePlay() error {
 	isAuthor := m.lessons.IsEditing()
 	if err := m.showRun(); err != nil { // The logs may cover a lesson.

@@ -47,7 +47,7 @@ type Preview struct {
 	Try     string
 	Options []script.Choice
 	Goals   []string // of a challenge, or of the task below a lesson's text
-	Figure  string   // a chart in the format of web.Figure; "" if there is none
+	Figure  string   // an optional chart, in the format of web.Figure
 
 	// The rest is about a challenge, whose task is in Paragraphs.
 	IsChallenge bool

@@ -13,10 +13,10 @@ import (
 type Try struct {
 	Question string
 	Options  []Option
-	Shown    int    // the index of the option whose branch is shown; -1 if there is none
+	Shown    int    // the index of the option whose branch is shown, or -1
 	Why      string // what came of that option
 	Error    string // why that option has failed: a mistake in the lesson
-	// GoesOnWith is the index of the only option that begins as the lesson itself goes on; -1 if there is none.
+	// GoesOnWith is the index of the only option that begins as the lesson itself goes on, or -1.
 	GoesOnWith int
 }
 
@@ -27,7 +27,7 @@ type Option struct {
 	Result  say.Text // the label of its last stop, once it was tried
 }
 
-// optionID identifies an option by the indexes of its command and of itself. The zero value is none, because a try follows a text.
+// optionID identifies an option by its command's index and its own. A try is never the first command, so the zero value means no try.
 type optionID struct{ command, option int }
 
 // noOption is the index in an optionID while a try is open, and the picture is at its moment.
