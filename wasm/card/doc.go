@@ -2,7 +2,7 @@
 // words its title. It computes no decision itself: view.Decide does, and wasm/card/draw draws its checks. Each mode says which
 // events count, with a Scope.
 //
-// Read card.go, collect.go (finding the decisions), choose.go (which one is the card), stops.go, quiet.go, and then title.go and cells.go
+// Read card.go, collect.go (finding the decisions), choose.go (which one is the card), stops.go, story.go, quiet.go, and then title.go and cells.go
 // (the entries that a card points at).
 //
 //	changed, err := cards.Update() // after the run has moved

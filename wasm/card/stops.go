@@ -3,12 +3,10 @@ package card
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/core/story"
 	"glassraft/core/view"
 )
 
@@ -129,71 +127,6 @@ func rankOf(d decided) rank {
 		return rankNotable
 	}
 	return rankUsual
-}
-
-// addStory adds the story's items after some events, and sorts the stops. An event has one stop, so its items and its decision share it.
-func addStory(stops []Stop, h *history.History, to history.EventID, skipped int) []Stop {
-	told := h.Story(to)
-	items := map[int]story.Item{} // by their last event, before which their text may be false
-	for i := range told.Len() {
-		if item := told.Item(i); item.LastEvent > skipped && !items[item.LastEvent].Broken {
-			items[item.LastEvent] = item
-		}
-	}
-	for id := to; h.Depth(id) > skipped; id = h.Parent(id) {
-		item, has := items[h.Depth(id)]
-		if !has {
-			continue
-		}
-		stop := storyStop(h, item, id)
-		if mark := h.Mark(id); mark.Kind == core.KindCrash && item.Deed != "" && item.Event <= skipped { // It also tells of earlier steps.
-			stop.Label, stop.Cause = say.Fill("{nodes} crashed", mark.Node), ""
-		}
-		switch i := slices.IndexFunc(stops, func(s Stop) bool { return s.Event == id }); {
-		case i < 0:
-			stops = append(stops, stop)
-		case item.Broken:
-			stops[i].Label, stops[i].Cause, stops[i].nodes, stops[i].rank = stop.Label, stop.Cause, nil, max(stops[i].rank, stop.rank)
-		default:
-			stops[i].rank = max(stops[i].rank, stop.rank)
-		}
-	}
-	slices.SortFunc(stops, func(a, b Stop) int { return cmp.Compare(h.Depth(a.Event), h.Depth(b.Event)) })
-	return stops
-}
-
-// smallInterventions are the events with which scripts mostly prepare what they are about.
-var smallInterventions = []core.EventKind{core.KindCampaign, core.KindDrop, core.KindSetTimeout, core.KindSetLink}
-
-func storyStop(h *history.History, item story.Item, event history.EventID) Stop {
-	mark := h.Mark(event)
-	stop := Stop{Label: item.Text, Cause: item.Cause, Term: TermOf(item, mark), Event: event, rank: rankTold}
-	if mark.Milestones.Has(history.Panicked) {
-		stop.Cause = "" // It is the library's own text, which means little without the source.
-	}
-	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && item.Deed != "" {
-		stop.Cause = say.Fill("with {options}", say.Verbatim(strings.TrimSpace(e.Options.String())))
-	}
-	switch {
-	case item.Broken:
-		stop.rank = rankBroken
-	case mark.Milestones.Has(history.BecameLeader), mark.Milestones.Has(history.VotesSplit):
-		stop.rank = rankElection
-	case item.Deed == "": // It tells what came of the event.
-	case mark.Kind == core.KindCampaign && item.Event == item.LastEvent: // Lessons and buttons call it that.
-		stop.Label, stop.rank = say.Fill("{node} times out", mark.Node), rankNotable
-	case slices.Contains(smallInterventions, mark.Kind):
-		stop.rank = rankNotable
-	}
-	return stop
-}
-
-// TermOf returns the term whose colour a story item has, given the mark of its event. It is 0 for what is done to the cluster.
-func TermOf(item story.Item, mark history.Mark) core.Term {
-	if item.Deed != "" {
-		return 0
-	}
-	return cmp.Or(item.Term, mark.Term)
 }
 
 // withoutRepetitions drops each stop that the next one repeats, unless it has the chosen card.
