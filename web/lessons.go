@@ -34,16 +34,18 @@ const LessonsIndex = "lessons/index.json"
 // Lesson is one of the page's own lessons. tools/site writes them all to LessonsIndex, and the
 // page reads that list when the user wants a lesson.
 type Lesson struct {
-	Name      string `json:"name"`    // its file's name, without the extension
-	Number    int    `json:"number"`  // its position in the course, from 1
-	Chapter   string `json:"chapter"` // the chapter's title
-	Topics    string `json:"topics"`  // what the chapter is about, in one short line
-	Title     string `json:"title"`
-	Goal      string `json:"goal"`    // what the reader can do afterwards; continues "You can"
-	Minutes   int    `json:"minutes"` // without its challenge
-	Questions int    `json:"questions"`
-	Challenge string `json:"challenge"` // the name of the challenge in which it ends; "" if there is none
-	IsShort   bool   `json:"short"`     // the lesson is on the one-hour path
+	Name       string `json:"name"`    // its file's name, without the extension
+	Number     int    `json:"number"`  // its position in the course, from 1
+	Chapter    string `json:"chapter"` // the chapter's title
+	Topics     string `json:"topics"`  // what the chapter is about, in one short line
+	Title      string `json:"title"`
+	Goal       string `json:"goal"`    // what the reader can do afterwards; continues "You can"
+	Minutes    int    `json:"minutes"` // without its challenge
+	Questions  int    `json:"questions"`
+	Challenge  string `json:"challenge"`          // the name of the challenge in which it ends; "" if there is none
+	IsShort    bool   `json:"short"`              // the lesson is on the one-hour path
+	IsAppendix bool   `json:"appendix,omitempty"` // its chapter is one
+	Recap      Recap  `json:"recap,omitzero"`
 	// Was lists the lesson's former names, such as "02a-election", so that old links keep working. An entry of the form
 	// NAME=STEP redirects a removed lesson, or one of its steps, to a step of this lesson: "08e-two-nodes=two
 	// 08e-two-nodes.7=three".
@@ -51,6 +53,14 @@ type Lesson struct {
 	Text string `json:"text"` // the script
 	// Listing is the part of the example driver that the lesson is about, in the format of Figure; "" if there is none.
 	Listing string `json:"listing,omitempty"`
+}
+
+// Recap is a moment of a lesson, with which the ending of the one-hour path recalls it.
+type Recap struct {
+	Step   string `json:"step"`   // the step's name; "" if the ending doesn't recall the lesson
+	Option int    `json:"option"` // the option of that step's try, from 1; 0 for the step itself
+	Title  string `json:"title"`
+	Reason string `json:"reason"`
 }
 
 // Lessons lists the lessons in the order of the course. The page's program must not call it:
@@ -79,7 +89,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 			first = fmt.Errorf("web/course.txt: "+format, a...)
 		}
 	}
-	chapter, topics := "", ""
+	chapter, topics, isAppendix := "", "", false
 	for line := range strings.Lines(course) {
 		words := strings.Fields(line)
 		switch {
@@ -87,7 +97,14 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 		case strings.HasPrefix(line, " ") && len(list) > 0:
 			l := &list[len(list)-1]
 			l.Was = strings.TrimSpace(l.Was + " " + strings.Join(words, " "))
-		case words[0] == "chapter":
+		case words[0] == "recap" && len(list) > 0:
+			recap, ok := parseRecap(strings.Join(words[1:], " "))
+			if !ok {
+				fail("want recap STEP [LETTER]: TITLE: REASON, not %q", strings.TrimSpace(line))
+			}
+			list[len(list)-1].Recap = recap
+		case words[0] == "chapter" || words[0] == "appendix":
+			isAppendix = words[0] == "appendix"
 			chapter, topics, _ = strings.Cut(strings.Join(words[1:], " "), ": ")
 		case len(words) > 1 && (words[0] == "lesson" || words[0] == "short"):
 			text, err := fs.ReadFile(files, "lessons/"+words[1]+".txt")
@@ -101,7 +118,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 				Title: headerValue(script, "title"), Goal: headerValue(script, "goal"),
 				Minutes: estimateMinutes(script), Questions: strings.Count(script, "\nask "),
 				IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
-				Listing: listing(words[1]),
+				Listing: listing(words[1]), IsAppendix: isAppendix,
 			})
 		default:
 			fail("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))
@@ -113,6 +130,16 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 		}
 	}
 	return list, first
+}
+
+func parseRecap(text string) (r Recap, ok bool) {
+	parts := strings.SplitN(text, ": ", 3)
+	if len(parts) < 3 {
+		return r, false
+	}
+	step, letter, _ := strings.Cut(parts[0], " ")
+	option := slices.Index([]string{"", "A", "B", "C", "D"}, letter)
+	return Recap{step, option, parts[1], parts[2]}, option >= 0
 }
 
 // scriptNames returns the names of the scripts in a folder, without their extension.

@@ -31,7 +31,7 @@ var dataFiles = []struct {
 	{"web/src/notes.html", htmlText, html.UnescapeString},
 	{"tools/site/pages.go", `embedTitle = (".*")`, unquote},
 	{"web/src/*.js", `\bsay\(\s*("(?:[^"\\]|\\.)*")`, unquote},
-	{"web/course.txt", `(?m)^chapter (.*?): (.*)`, strings.TrimSpace},
+	{"web/course.txt", `(?m)^(?:chapter|appendix|recap .*?:) (.*?): (.*)`, strings.TrimSpace},
 	{"web/challenges.txt", `(?m)^chapter (.*)`, strings.TrimSpace},
 	{"tools/site/scripts.txt", `(?m)^group (.*)|^\S+\n((?:.+\n)+)`, func(s string) string { return strings.Join(strings.Fields(s), " ") }},
 	{"web/lessons/figures/*.txt", `(?m)^ *[\w:]+\|([^|\n]*)|` + figureLabel, strings.TrimSpace},

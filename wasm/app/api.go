@@ -82,10 +82,10 @@ func (m *Model) withdrawIntroOffer() {
 	}
 }
 
-// LessonNext does what Page Down does in a lesson, but makes the reader's moves on the way, and skips the challenge at its end.
+// LessonNext does what Page Down does in a lesson, but only from step to step, and from lesson to lesson.
 func (m *Model) LessonNext() error { return m.pressSlideKey("PageDown") }
 
-// LessonBack does what Page Up does in a lesson.
+// LessonBack does the same for Page Up.
 func (m *Model) LessonBack() error { return m.pressSlideKey("PageUp") }
 
 func (m *Model) pressSlideKey(key string) error {
@@ -95,8 +95,12 @@ func (m *Model) pressSlideKey(key string) error {
 		return errors.New("no lesson is open")
 	}
 	switch id {
-	case action.OpenChallenge: // A program steps through lessons only.
+	case action.OpenChallenge, action.ShowEnding:
 		id = action.OpenNextLesson
+	case action.PlayConsequence:
+		id = action.ReturnToScript
+	case action.LessonBack:
+		id = action.LessonPrevious
 	case action.LessonContinue:
 		id = action.LessonNext
 	}

@@ -107,12 +107,13 @@ func stopOf(d decided) Stop {
 	return Stop{Label: labelOf(d.Decision), Term: d.after.term, Event: d.event, card: d, nodes: []core.NodeID{d.Node}, rank: rankOf(d)}
 }
 
-// labelOf returns the title of a decision's card, except for a candidate that has only counted its own vote.
+// labelOf returns the title of a decision's card, except for an election that is still open.
 func labelOf(d *view.Decision) say.Text {
 	if t := d.Decider().Tally; d.Kind == view.DecideElection && d.Outcome == view.NotYet {
 		if len(t.Refused) == 0 && slices.Equal(t.Counted, []core.NodeID{d.Node}) {
 			return say.Fill("{node} asks for votes in term {term}", d.Node, d.Term)
 		}
+		return say.Count(len(t.Counted), "{node} has only {n} vote", "{node} has only {n} votes", d.Node)
 	}
 	return Title(d)
 }

@@ -186,6 +186,8 @@ func (*Mode) Lock() error { return errLocked }
 var lockedActions = []action.ID{
 	action.PreviousMilestone,
 	action.NextMilestone,
+	action.PreviousStop,
+	action.NextStop,
 	action.Repeat,
 	action.Slower,
 	action.Faster,

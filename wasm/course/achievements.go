@@ -15,6 +15,8 @@ const (
 	finishedSuffix = ":finished"
 	taskSuffix     = ":task"
 	answeredInfix  = ":answered:" // followed by the name of the question's step
+	rightInfix     = ":right:"    // the same
+	wrongInfix     = ":wrong:"    // the same
 	solvedInfix    = ":solved:"   // follows the challenge's link, and is followed by the number of moves
 )
 
@@ -66,10 +68,14 @@ func (m *Model) RecordRead(lesson string) {
 	}
 }
 
-// RecordAnswer records that the reader has answered the question at a step of a lesson, rightly or not. step is the step's name.
+// RecordAnswer records that the reader has answered the question at a step of a lesson. step is the step's name.
 // It ignores the lesson "".
-func (m *Model) RecordAnswer(lesson, step string) {
-	if lesson != "" && m.achieve(lesson+answeredInfix+step) {
+func (m *Model) RecordAnswer(lesson, step string, isRight bool) {
+	result := wrongInfix
+	if isRight {
+		result = rightInfix
+	}
+	if lesson != "" && m.achieve(lesson+answeredInfix+step, lesson+result+step) {
 		m.finishIfComplete(lesson)
 	}
 }
@@ -88,8 +94,14 @@ func (m *Model) finishIfComplete(lesson string) {
 	}
 }
 
-// Unanswered returns the numbers of the steps, from 1, whose questions the reader has never answered. It parses the lesson.
-func (m *Model) Unanswered(lesson string) (steps []int) {
+// question is a step that asks one.
+type question struct {
+	number int // from 1
+	name   string
+}
+
+// questions parses a lesson, and returns its questions.
+func (m *Model) questions(lesson string) (list []question) {
 	f, err := script.Parse(m.Lesson(lesson).Text)
 	if err != nil {
 		return nil
@@ -101,9 +113,17 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 			step++
 		case script.Ask:
 			step++
-			if !m.hasAchieved(lesson + answeredInfix + names[step-1]) {
-				steps = append(steps, step)
-			}
+			list = append(list, question{step, names[step-1]})
+		}
+	}
+	return list
+}
+
+// Unanswered returns the numbers of the steps, from 1, whose questions the reader has never answered. It parses the lesson.
+func (m *Model) Unanswered(lesson string) (steps []int) {
+	for _, q := range m.questions(lesson) {
+		if !m.hasAchieved(lesson + answeredInfix + q.name) {
+			steps = append(steps, q.number)
 		}
 	}
 	return steps

@@ -15,7 +15,7 @@ func TestALessonIsFinishedOnceItIsReadAndAnswered(t *testing.T) {
 	t.Parallel()
 	m := course.Model{Lessons: []web.Lesson{{Name: "a", Text: twoQuestions, Questions: 2, IsShort: true}, {Name: "b", IsShort: true}}}
 	m.RecordProgress("a", course.Progress{Step: 4, Steps: 4})
-	m.RecordAnswer("a", "2")
+	m.RecordAnswer("a", "2", true)
 	m.RecordRead("a")
 	m.RecordTask("a")
 	require.Equal(t, course.Totals{Read: 1, Answered: 1, Tasks: 1}, m.Totals())
@@ -23,11 +23,11 @@ func TestALessonIsFinishedOnceItIsReadAndAnswered(t *testing.T) {
 	require.Equal(t, "b", m.Path().Next.Name, "the path goes on")
 
 	before := m
-	m.RecordAnswer("a", "3")
+	m.RecordAnswer("a", "3", false)
 	require.Equal(t, 1, m.Chapters()[0].Done)
 	require.Equal(t, 1, m.ResumeStep("a"))
 	require.Equal(t, "a:4/4*", m.EncodeProgress())
-	require.Equal(t, "glassraft progress 1\na:answered:2\na:answered:3\na:finished\na:read\na:task", m.EncodeAchievements())
+	require.Equal(t, "glassraft progress 1\na:answered:2\na:answered:3\na:finished\na:read\na:right:2\na:task\na:wrong:3", m.EncodeAchievements())
 	require.Zero(t, before.Chapters()[0].Done, "a rollback restores the progress")
 }
 

@@ -104,7 +104,11 @@ type NextLink struct {
 // NextLinks returns the links that follow a challenge, the main one first. If a lesson led to the challenge, that is the next lesson, which
 // should also be offered before the challenge is solved. The other way is the next challenge. The list may be empty.
 func (m *Model) NextLinks(name string) (links []NextLink) {
-	if next := m.NextLesson(m.leadingLesson); next.Name != "" && m.Challenge(name).After == m.leadingLesson {
+	switch next := m.NextLesson(m.leadingLesson); {
+	case next.Name == "" || m.Challenge(name).After != m.leadingLesson:
+	case m.EndsPath(m.leadingLesson):
+		links = append(links, NextLink{action.Invocation{ID: action.ShowEnding}, "Finish the hour", "That was Raft."})
+	default:
 		links = append(links, NextLink{action.Invocation{ID: action.OpenLesson, Arg: next.Name}, "Next lesson", next.Title})
 	}
 	if next := m.NextChallenge(name); next.Name != "" {

@@ -9,26 +9,29 @@ import (
 	"glassraft/web"
 )
 
-// The fragments of the links to the two views of the course page.
+// View is a view of the course page. Its value is the fragment of the link to it.
+type View string
+
 const (
-	PageLink       = "course"
-	ChallengesLink = "challenges"
+	ViewLessons    View = "course"
+	ViewChallenges View = "challenges"
+	ViewEnding     View = "ending" // of the one-hour path
 )
 
-// IsPageLink reports whether a fragment is a link to the course page, with its lessons or its challenges.
-func IsPageLink(fragment string) bool {
-	return trimPunctuation(fragment) == PageLink || IsChallengesLink(fragment)
+// ParseView returns the view to which a fragment links, or "" if it is another link.
+func ParseView(fragment string) View {
+	if view := View(trimPunctuation(fragment)); slices.Contains([]View{ViewLessons, ViewChallenges, ViewEnding}, view) {
+		return view
+	}
+	return ""
 }
-
-// IsChallengesLink reports whether a fragment is the link to the list of challenges.
-func IsChallengesLink(fragment string) bool { return trimPunctuation(fragment) == ChallengesLink }
 
 // QueryField is the name of the field that finds a lesson.
 const QueryField = "lesson-query"
 
 // page is the state of the course page.
 type page struct {
-	ListsChallenges bool // the page lists all challenges instead of the lessons
+	View View
 
 	Query       string // the text in the field that finds a lesson
 	QueryClears int    // the number of calls of ClearQuery; the field gets the focus after each
@@ -69,6 +72,7 @@ func (m *Model) items() []Item {
 // Chapter is a chapter of the course.
 type Chapter struct {
 	Title, Topics string
+	IsAppendix    bool
 	Lessons       []Item
 	Done          int  // the number of finished lessons
 	Open          bool // the course page lists its lessons
@@ -84,6 +88,7 @@ func (m *Model) Chapters() []Chapter {
 			chapters = append(chapters, Chapter{
 				Title:      l.Chapter,
 				Topics:     l.Topics,
+				IsAppendix: l.IsAppendix,
 				Open:       l.Chapter == open,
 				JustOpened: l.Chapter == open && m.justToggled,
 			})

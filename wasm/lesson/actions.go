@@ -56,8 +56,18 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.LessonBack, Label: "Back one step", Key: "L", AltKey: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
-			Enabled: func() bool { return m.Player().HasPreviousStep() || m.Player().PreviousLesson != "" },
+			Enabled: m.hasPrevious,
+			Do:      action.NoArg(m.pressBack),
+		},
+		{ // for the API, which doesn't wait at stops
+			ID: action.LessonPrevious, Help: "Go back to the previous step",
+			Enabled: m.hasPrevious,
 			Do:      action.NoArg(m.back),
+		},
+		{
+			ID: action.PlayConsequence, Help: "Let the cluster run on from your change; Page Down does the same",
+			Enabled: m.awaitsConsequence,
+			Do:      action.NoArg(m.playConsequence),
 		},
 		{
 			ID: action.LessonGoTo, Help: "Go to this part of the lesson",
@@ -99,6 +109,10 @@ func (m *Model) lessonActions() []action.Action {
 }
 
 func (m *Model) hasMore() bool { return m.HasLesson() && m.Player().Cursor() < m.Player().Len() }
+
+func (m *Model) hasPrevious() bool {
+	return m.Player().HasPreviousStep() || m.Player().PreviousLesson != "" || m.waitsAtStops() && m.Playback().Active()
+}
 
 // ShowsTools reports whether the playback controls and the tabs are in view: because the reader has asked for them, or needs them
 // for a panel or a branch of their own.

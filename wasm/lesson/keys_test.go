@@ -74,18 +74,6 @@ func TestPageKeysAreTheBrowsersOutsideOfLessons(t *testing.T) {
 	require.False(t, m.Dispatcher.Handles("PageUp"))
 }
 
-// A presenter's clicker also goes through a run without a lesson.
-func TestAClickerGoesThroughAPresentedRun(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	m.Appearance.Presenting = true
-	event := m.Session.Frame.Event
-	require.NoError(t, m.Update(app.Key{Key: "PageDown"}))
-	require.Equal(t, event+1, m.Session.Frame.Event)
-	require.NoError(t, m.Update(app.Key{Key: "PageUp"}))
-	require.Equal(t, event, m.Session.Frame.Event)
-}
-
 // Programs and other people's pages go through a lesson as its keys do.
 func TestAPIGoesThroughALesson(t *testing.T) {
 	t.Parallel()

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/playback"
 	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/panels"
 )
 
 // Mode is the session's mode while a script or a lesson is open. Other modes can embed it.
@@ -28,6 +29,8 @@ type Mode struct {
 	lessons *Model
 	player  player.Model
 	focusAt int // the cursor position to which the reader has last gone forwards
+
+	consequence consequence
 
 	playback        playback.Model
 	afterPlayback   player.Model // the state that player gets when the playback ends
@@ -54,6 +57,8 @@ func (s *Mode) Savepoint() func() {
 // CardScope implements card.Scoper. Away from the lesson's steps, the card is that of the current event.
 func (s *Mode) CardScope() card.Scope {
 	switch {
+	case s.showsConsequence():
+		return s.latestPlayer().OwnCardScope()
 	case s.PlayingBack() && s.HasLesson():
 		return s.afterPlayback.CardScope()
 	case s.PlayingBack():
@@ -69,9 +74,15 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
 		return action.Invocation{ID: action.LessonChoose, Arg: strconv.Itoa(choice)}, true
 	}
+	if id, is := scriptKeys[key]; is && !s.HasLesson() && s.lessons.appearance.Presenting {
+		return action.Invocation{ID: id}, true
+	}
 	id, isTaken := s.lessons.SlideAction(key)
 	return action.Invocation{ID: id}, isTaken
 }
+
+// scriptKeys make a clicker follow a script without texts. Going to the next stop would leave it.
+var scriptKeys = map[string]action.ID{"PageDown": action.Next, "PageUp": action.Back}
 
 // answerKey returns the answer or the option that a digit stands for. In a presentation, a letter does, too.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
@@ -97,11 +108,14 @@ func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	p, run := &s.player, s.lessons.session
 	paused := !run.Playing && !s.PlayingBack()
 	scriptContinuesHere := !p.HasLesson() && !p.AwayFromCursor() && p.Cursor() < p.Len()
+	if s.lessons.waitsAtStops() && slices.Contains(clickerActions, a.ID) { // The bar of a selection covers the stops.
+		s.lessons.panels.Select(panels.Selection{})
+	}
 	switch {
 	case s.lessons.missesMove(a.ID):
 		s.Nudges++
 		return true, nil
-	case IsSelection(a.ID) && !s.lessons.ShowsTools() && s.lessons.Targets() != nil:
+	case s.lessons.picksOption(a.ID):
 		return true, s.lessons.pick(a.ID, arg)
 	case a.ID == action.GoToStop && s.PlayingBack():
 		return false, s.lessons.finishPlayback()

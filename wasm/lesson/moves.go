@@ -38,6 +38,9 @@ func (m *Model) pressContinue() error {
 	if m.isLatePress() {
 		return nil
 	}
+	if m.waitsAtStops() && m.Playback().Active() {
+		return m.nextStop()
+	}
 	if m.openTry() {
 		return nil
 	}
@@ -81,15 +84,18 @@ func IsSelection(id action.ID) bool {
 	return slices.Contains([]action.ID{action.SelectNode, action.SelectMessage, action.SelectEntry, action.SelectClient}, id)
 }
 
-// missesMove reports whether an action is a click beside the move that is due. With the tools open, any click does what it says.
+// missesMove reports whether an action is a click beside the move that is due.
 func (m *Model) missesMove(id action.ID) bool {
-	return IsSelection(id) && !m.ShowsTools() && m.Move() != nil
+	return IsSelection(id) && !m.mayImprovise() && m.Move() != nil
 }
+
+// mayImprovise reports whether a click or a line in the picture does what it does in free play.
+func (m *Model) mayImprovise() bool { return m.ShowsTools() || m.appearance.Presenting }
 
 // TakesWall reports whether a line across the stage is for the lesson, and not the user's own wall.
 func (m *Model) TakesWall() bool {
 	move := m.Move()
-	return move != nil && (move.IsWall() || !m.ShowsTools())
+	return move != nil && (move.IsWall() || !m.mayImprovise())
 }
 
 // DrawWall makes the move if it is a wall and the line is long enough. Otherwise it points at the move.

@@ -25,7 +25,8 @@ func (m *Model) play(stopOnError bool, advance func() (*session.FrameTracker, er
 	to := mode.player.CursorEvent()
 	p := playback.New(h, from, to)
 	failed := stopOnError && mode.player.Err() != nil
-	if err == nil && !failed && p.Active() && !m.appearance.ReducedMotion {
+	isShown := !m.appearance.ReducedMotion || m.waitsAtStops()
+	if err == nil && !failed && p.Active() && isShown {
 		restoreExplanation()
 		return m.startPlayback(p, before, h.Len() > knownEvents)
 	}
@@ -46,7 +47,7 @@ func (m *Model) play(stopOnError bool, advance func() (*session.FrameTracker, er
 // startPlayback returns the history and the player to where they were before the step, and starts its playback. With
 // hideEvents, the timeline does not show the events until they are played back.
 func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents bool) error {
-	mode, h, to := m.Mode(), m.session.History(), m.Player().CursorEvent()
+	mode, h, to := m.Mode(), m.session.History(), p.Last()
 	if err := h.Seek(to); err != nil {
 		return err
 	}
@@ -57,6 +58,9 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 	stops, err := m.FindStops()
 	if err != nil {
 		return err
+	}
+	if m.waitsAtStops() && len(stops) > 0 { // The last stop comes with the next text.
+		stops = stops[:len(stops)-1]
 	}
 	mode.playback.RestAt(stops)
 	if err := h.Seek(p.First()); err != nil {
@@ -72,16 +76,32 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 // continuePlayback advances the playback by elapsedMs of real time.
 func (m *Model) continuePlayback(elapsedMs float64) error {
 	p := m.Playback()
+	if m.appearance.ReducedMotion {
+		p.SkipToRest()
+		return m.showPlayback()
+	}
 	p.Advance(elapsedMs)
-	if p.Ended() {
-		err := m.finishPlayback()
+	hasEnded := p.Ended()
+	err := m.showPlayback()
+	if hasEnded {
 		m.Mode().playbackEndedMs = m.window.Now()
-		return err
+	}
+	return err
+}
+
+// showPlayback shows the moment that the playback has reached.
+func (m *Model) showPlayback() error {
+	p := m.Playback()
+	if p.Ended() {
+		return m.finishPlayback()
 	}
 	if place := p.Event(); place != m.session.History().At() {
 		if err := m.session.Seek(place); err != nil {
 			return err
 		}
+	}
+	if m.IsAtStop() {
+		m.session.Pause()
 	}
 	m.session.SetPlaybackClock(p.Clock())
 	return nil

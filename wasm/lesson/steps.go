@@ -65,8 +65,12 @@ func (m *Model) nextCommand() error {
 // moves included, and doesn't rest at stops. During that playback, it skips to its end.
 func (m *Model) Next() error {
 	err := m.playOn(m.Player().CursorAtNextStep())
-	if m.Playback().Active() {
-		m.Playback().RestAt(nil)
+	if !m.Playback().Active() {
+		return err
+	}
+	m.Playback().RestAt(nil)
+	if m.appearance.ReducedMotion {
+		return m.finishPlayback()
 	}
 	return err
 }
@@ -116,6 +120,13 @@ func (m *Model) replay() error {
 	return m.playOn(to)
 }
 
+func (m *Model) pressBack() error {
+	if m.waitsAtStops() {
+		return m.previousStop()
+	}
+	return m.back()
+}
+
 // back goes back to where the current text first appeared, or to the previous text if the page
 // is there already. From the first text, it returns to the lesson from which the user went on to this one.
 func (m *Model) back() error {
@@ -145,7 +156,7 @@ func (m *Model) Answer(choice int) error {
 		return action.ErrGone
 	}
 	p := m.Player()
-	m.course.RecordAnswer(p.Lesson, p.StepNames()[p.Step()-1])
+	m.course.RecordAnswer(p.Lesson, p.StepNames()[p.Step()-1], p.Slide().Choices[choice].Right)
 	return nil
 }
 
@@ -162,14 +173,18 @@ func (m *Model) returnToScript() error {
 	return err
 }
 
-// ForwardAction returns the action that continues the lesson: it goes to the next text, back to the
-// lesson if the user has left it and not done its task, to the challenge in which the lesson ends, or to the next lesson.
+// ForwardAction returns the action that continues the lesson: it goes to the next text, on with a teacher's change, back to the
+// lesson if the user has left it and not done its task, to the hour's ending, to the challenge in which the lesson ends, or to the next lesson.
 func (m *Model) ForwardAction() action.ID {
 	switch l := m.Player().Slide(); {
 	case l.Task.Done() && l.Next != "":
 		return action.OpenNextLesson
+	case m.awaitsConsequence():
+		return action.PlayConsequence
 	case l.LeftScript:
 		return action.ReturnToScript
+	case l.Finished && m.course.EndsPath(m.Player().Lesson):
+		return action.ShowEnding
 	case l.Finished && m.endsInChallenge():
 		return action.OpenChallenge
 	case l.Finished && l.Next != "":

@@ -61,10 +61,10 @@ func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 		"before the first command": {0, nil, forward + "tools script-edit"},
 		"off the script there":     {0, func(p *apptest.Page, _ *lesson.Model) { p.Run(t, "add-nodes 1") }, forward + "script-edit script-back script-return"},
 		"at the first text":        {2, nil, forward + "tools script-edit script-back"},
-		"at the end":               {6, nil, "tools script-edit script-back lesson-back lesson-replay"},
+		"at the end":               {6, nil, "tools script-edit script-back lesson-back lesson-previous lesson-replay"},
 		"while editing": {6, func(p *apptest.Page, m *lesson.Model) {
 			require.NoError(t, p.Do(t, m.Actions(), action.EditScript, ""))
-		}, "tools script-load script-back lesson-back lesson-replay"},
+		}, "tools script-load script-back lesson-back lesson-previous lesson-replay"},
 	} {
 		page, m := opened(t, quiz)
 		require.NoError(t, m.GoToCommand(row.cursor))

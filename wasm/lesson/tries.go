@@ -83,12 +83,29 @@ func (m *Model) Targets() (targets []Target) {
 		first, _ := script.ParseLine(o.Commands[0])
 		if deliver, delivers := first.(core.Deliver); delivers {
 			target.Message = deliver.Msg
-		} else {
+		} else if !m.appearance.Presenting { // There, a click on a node lets the teacher crash it.
 			target.Nodes, _ = mention.Names(o.Text, m.session.Frame)
 		}
 		targets = append(targets, target)
 	}
 	return targets
+}
+
+// picksOption reports whether an action is a click that chooses among the options.
+func (m *Model) picksOption(id action.ID) bool {
+	isPick := id == action.SelectMessage || !m.appearance.Presenting
+	return IsSelection(id) && isPick && !m.ShowsTools() && m.Targets() != nil
+}
+
+// ChosenNodes returns the nodes that the shown option brings together, if its words are only a list of them: those, and the ones in the
+// question.
+func (m *Model) ChosenNodes() []core.NodeID {
+	try := m.Try()
+	if try == nil || try.Shown < 0 || !mention.IsListOfNodes(try.Options[try.Shown].Text) {
+		return nil
+	}
+	nodes, _ := mention.Names(try.Question+" "+try.Options[try.Shown].Text, m.session.Frame)
+	return nodes
 }
 
 // pick narrows the options to those whose target has the node or the message that was clicked, and plays the last one that is left.

@@ -159,7 +159,10 @@ func TestAPresentationPlaysEachOptionAndThenGoesOn(t *testing.T) {
 	for i, label := range []string{"Next: S1's request", "Next: S2's request", "Go on with A"} {
 		require.Equal(t, i-1, m.Lessons.Try().Shown)
 		require.Contains(t, scenetest.Words(m, "lesson.moves"), label)
-		pagetest.Act(t, m, m.Lessons.ForwardAction(), "")
+		click(t, m, "PageDown")
+		for m.Lessons.IsAtStop() {
+			click(t, m, "PageDown")
+		}
 	}
 	require.Equal(t, 3, m.Lessons.Player().Step())
 }

@@ -21,6 +21,7 @@ type Look struct {
 	Topics mention.Topics    // which of the logs, their state machines and the client are drawn
 	Marks  Marks             // what the picture marks
 	Column bool              // the column has a lesson's or a challenge's text, and the header its title
+	Branch string            // the letter of the option whose stops are shown; "" if there is none
 	Page   map[string]string // attributes of the body, which add to the usual ones or replace them
 
 	Screen   DrawFunc                                    // draws the mode's own parts
@@ -78,6 +79,7 @@ type StageLook struct {
 	IsSmooth func() bool // reports whether changes are animated
 	Node     func(*view.Node) NodeExtras
 	Bands    BandChoice
+	Choice   []core.NodeID // the nodes that the reader has chosen in a try, which get a dashed outline
 
 	FollowsText bool // only the messages that the text or the card concerns show their words
 	OnlyMarked  bool // with FollowsText: only the marked messages do

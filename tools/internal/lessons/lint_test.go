@@ -70,7 +70,7 @@ func TestTextsFit(t *testing.T) {
 // begins with a small letter or “I”, ends with a full stop, or is listed here.
 func TestLessonsNameOneAnother(t *testing.T) {
 	t.Parallel()
-	titles := map[string]bool{"There is one leader": true, "Usage with Asynchronous Storage Writes": true, "Not found": true, "Back to it": true}
+	titles := map[string]bool{"There is one leader": true, "Usage with Asynchronous Storage Writes": true, "Not found": true, "Start the task over": true}
 	for _, l := range web.Lessons() {
 		titles[l.Title], titles[l.Chapter] = true, true
 	}

@@ -46,9 +46,9 @@ func (m *Model) ActionFor(key string) action.Invocation {
 	case handled:
 		return act
 	case presenting && key == "PageDown":
-		return action.Invocation{ID: action.Next}
+		return action.Invocation{ID: action.NextStop}
 	case presenting && key == "PageUp":
-		return action.Invocation{ID: action.Back}
+		return action.Invocation{ID: action.PreviousStop}
 	}
 	for _, a := range m.table {
 		if key != "" && (a.Key == key || a.AltKey == key) {

@@ -16,7 +16,7 @@ func (m *Model) chooseChallenge(name string) error {
 	from, leading := "", ""
 	switch {
 	case m.ShowsCourse():
-		from = m.coursePageLink()
+		from = string(m.course.View)
 	case m.lessons.Challenge() != "" && (name == "" || name == m.lessons.Challenge()):
 		name, from, leading = m.lessons.Challenge(), m.lessons.Link(), m.lessons.Player().Lesson
 	}

@@ -29,11 +29,13 @@ func (p *coursePage) Traits() session.Traits {
 func (p *coursePage) Key(key string) (action.Invocation, bool) {
 	m := p.navigation
 	switch {
+	case key == "PageUp" && m.course.View == course.ViewEnding && m.CoveredMode() == session.ModeLesson: // for a clicker
+		return action.Invocation{ID: action.CloseCourse}, true
 	case key != "Escape":
 		return action.Invocation{}, key != "?" && key != "o" && key != "Ctrl+k"
 	case m.dialogs.Menu != "":
 		return action.Invocation{ID: action.ToggleMenu, Arg: m.dialogs.Menu}, true
-	case m.course.Query != "" && !m.course.ListsChallenges:
+	case m.course.Query != "" && m.course.View == course.ViewLessons:
 		return action.Invocation{ID: action.ClearLessonQuery}, true
 	}
 	return action.Invocation{ID: action.CloseCourse}, true
@@ -42,7 +44,7 @@ func (p *coursePage) Key(key string) (action.Invocation, bool) {
 // courseActions are the actions that leave the course page open. Some of them open another run later, which closes it.
 var courseActions = []action.ID{
 	action.ListLessons, action.ToggleChapter, action.ClearLessonQuery, action.OpenLesson, action.OpenFirstLesson,
-	action.Challenges, action.OpenChallenge,
+	action.Challenges, action.OpenChallenge, action.ShowEnding,
 	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
 	action.GradeResults, action.ChooseGradeFiles, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
@@ -77,18 +79,12 @@ func (m *Model) ShowsCourse() bool { return m.session.InMode(session.ModeCourse)
 func (m *Model) CoveredMode() session.ModeName { return m.session.Mode().(*coursePage).Mode.Name() }
 
 // ShowsChallenges reports whether the course page is open, and lists the challenges.
-func (m *Model) ShowsChallenges() bool { return m.ShowsCourse() && m.course.ListsChallenges }
-
-// coursePageLink returns the fragment of the link to what the course page shows.
-func (m *Model) coursePageLink() string {
-	if m.course.ListsChallenges {
-		return course.ChallengesLink
-	}
-	return course.PageLink
+func (m *Model) ShowsChallenges() bool {
+	return m.ShowsCourse() && m.course.View == course.ViewChallenges
 }
 
-// openCourse shows the course page with its lessons or its challenges, and loads the lists that are missing.
-func (m *Model) openCourse(challenges bool) error {
+// openCourse shows a view of the course page, and loads the lists that are missing.
+func (m *Model) openCourse(view course.View) error {
 	if m.session.InMode(session.ModeFreePlay) {
 		m.autosave.SaveIfTouched() // However short the run is, Play returns to it after a lesson.
 	}
@@ -102,12 +98,12 @@ func (m *Model) openCourse(challenges bool) error {
 	}
 	m.dialogs.Close()
 	m.dialogs.CloseMenu()
-	m.course.ListsChallenges = challenges
+	m.course.View = view
 	m.course.FetchAll(m.window)
 	m.course.FetchChallenges(m.window)
 	m.settings.ReadAchievements()
 	if m.window.Started() {
-		m.window.Send(browser.SetFragment{Fragment: m.coursePageLink()})
+		m.window.Send(browser.SetFragment{Fragment: string(view)})
 		m.window.Send(browser.ListRuns{}) // The page also lists the user's own lessons, which are in saved runs.
 	}
 	return nil

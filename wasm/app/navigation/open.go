@@ -58,8 +58,8 @@ func (m *Model) OpenExample(saved []byte) error {
 
 // OpenLink saves the current run, and opens the run or the lesson of a link, or the course page.
 func (m *Model) OpenLink(fragment string) error {
-	if course.IsPageLink(fragment) {
-		return m.openCourse(course.IsChallengesLink(fragment))
+	if view := course.ParseView(fragment); view != "" {
+		return m.openCourse(view)
 	}
 	m.CloseCourse()
 	previous := m.autosave.SaveIfTouched()

@@ -21,7 +21,7 @@ type Visit struct {
 // NeedsLessons reports whether the page starts on the course page or in one of its lessons. If so, it is best to load the
 // lessons first.
 func (v Visit) NeedsLessons() bool {
-	if course.IsLink(v.Fragment) || course.IsPageLink(v.Fragment) {
+	if course.IsLink(v.Fragment) || course.ParseView(v.Fragment) != "" {
 		return true
 	}
 	record, err := v.lastRun().Read()
@@ -30,7 +30,7 @@ func (v Visit) NeedsLessons() bool {
 
 // NeedsChallenges reports whether the page starts in a challenge of the course, or with the list of them.
 func (v Visit) NeedsChallenges() bool {
-	if _, is := course.ParseChallengeLink(v.Fragment); is || course.IsChallengesLink(v.Fragment) {
+	if _, is := course.ParseChallengeLink(v.Fragment); is || course.ParseView(v.Fragment) == course.ViewChallenges {
 		return true
 	}
 	record, err := v.lastRun().Read()
@@ -51,10 +51,10 @@ func (v Visit) lastRun() autosave.Entry {
 // start page. If a link cannot be opened, it returns no error: a banner says so, which is visible on every screen. The link
 // to the course page opens that page in front of the run.
 func (m *Model) Start(v Visit) error {
-	if !course.IsPageLink(v.Fragment) {
+	view := course.ParseView(v.Fragment)
+	if view == "" {
 		return m.startRun(v)
 	}
-	challenges := course.IsChallengesLink(v.Fragment)
 	v.Fragment, v.First = "", false
 	if err := m.startRun(v); err != nil {
 		return err
@@ -62,7 +62,7 @@ func (m *Model) Start(v Visit) error {
 	if m.autosave.ID() == v.Run {
 		m.notices.Dismiss() // The banner says that the run is back, but the run is out of sight.
 	}
-	return m.openCourse(challenges)
+	return m.openCourse(view)
 }
 
 func (m *Model) startRun(v Visit) error {

@@ -3,6 +3,7 @@ package navigation
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/course"
 	"glassraft/wasm/mirror"
 	"glassraft/wasm/panels"
 )
@@ -12,11 +13,15 @@ func (m *Model) WayActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ListLessons, Label: "Lessons", Key: "g", Help: "Learn Raft in short guided runs, from the first election to famous failures",
-			Do: func(string) error { return m.openCourse(false) },
+			Do: func(string) error { return m.openCourse(course.ViewLessons) },
 		},
 		{
 			ID: action.Challenges, Label: "All challenges", Help: "Try to break Raft with your own hands: you make the moves",
-			Do: func(string) error { return m.openCourse(true) },
+			Do: func(string) error { return m.openCourse(course.ViewChallenges) },
+		},
+		{
+			ID: action.ShowEnding, Help: "See what the hour has shown, and where to go from here",
+			Do: func(string) error { return m.openCourse(course.ViewEnding) },
 		},
 		{ID: action.OpenChallenge, Help: "Try it with your own hands: you make the moves", Do: m.chooseChallenge},
 		{

@@ -80,7 +80,7 @@ func TestAReloadKeepsTheCoursePageAndTheLessonBehindIt(t *testing.T) {
 	x.Act(action.ListLessons)
 	id := x.Autosave.ID()
 	x.Close()
-	x = b.Open(t, id, course.PageLink)
+	x = b.Open(t, id, string(course.ViewLessons))
 	require.True(t, x.Navigation.ShowsCourse())
 	require.Empty(t, x.Notices.Banner)
 	x.Act(action.CloseCourse)
@@ -98,7 +98,7 @@ func TestTheWaysLeadOutOfTheIntroduction(t *testing.T) {
 		require.NoError(t, x.Update(app.Key{Key: "Escape"}))
 		require.Equal(t, []any{session.ModeFreePlay, hash}, []any{x.Session.Mode().Name(), x.TraceHash()})
 	}
-	require.True(t, pagetest.NewBrowser().Open(t, "", course.PageLink, first).Navigation.ShowsCourse())
+	require.True(t, pagetest.NewBrowser().Open(t, "", string(course.ViewLessons), first).Navigation.ShowsCourse())
 }
 
 func TestTheWaysKeepTheLessonThatIsBeingWritten(t *testing.T) {

@@ -45,6 +45,16 @@ func (m *Model) StepActions() []action.Action {
 			Enabled: m.hasNext, Repeatable: true,
 			Do: func(string) error { m.Pause(); return m.Forward(StepMilestone, 1) },
 		},
+		{
+			ID: action.PreviousStop, Help: "Go back to the previous stop of the story",
+			Enabled: func() bool { return m.appearance.Presenting && m.Frame.Event > 0 },
+			Do:      action.NoArg(m.previousStop),
+		},
+		{
+			ID: action.NextStop, Help: "Play on to the next stop of the story",
+			Enabled: func() bool { return m.appearance.Presenting && m.hasNext() },
+			Do:      action.NoArg(m.nextStop),
+		},
 	}
 }
 

@@ -18,6 +18,7 @@ type Pace struct {
 	Glide   Glide     // the animation of Clock after a single step
 
 	eventAgeMs float64 // how long the current event has been shown, at one event a second
+	untilStop  bool    // the run pauses at the next stop
 	streaming  bool    // playTime is running events, too quickly to explain each one
 }
 
@@ -109,7 +110,7 @@ func (m *Model) SetPlaying(on bool) {
 	if m.Gliding() {
 		m.Clock = m.Frame.Now // after a step back, Clock would still be ahead of the event
 	}
-	m.Playing, m.Glide, m.eventAgeMs = on, Glide{}, 0
+	m.Playing, m.Glide, m.eventAgeMs, m.untilStop = on, Glide{}, 0, false
 	if on {
 		return
 	}
@@ -196,6 +197,10 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 			return err
 		}
 		m.Clock = max(clock, m.Frame.Now)
+		if m.untilStop && isStop(m.history, m.history.At()) {
+			m.Pause()
+			return nil
+		}
 		if late != nil && late() {
 			break // Check only after an event, so that the run always advances.
 		}

@@ -230,7 +230,7 @@ func (m *Model) isWorthExplaining() bool {
 	if mark.IsTurningPoint() {
 		return true
 	}
-	return !mark.Milestones.Has(history.LogOverwritten) && h.Story(at).Len() > h.Story(h.Parent(at)).Len()
+	return !mark.Milestones.Has(history.LogOverwritten) && isStop(h, at)
 }
 
 // explain explains the current event.

@@ -28,9 +28,9 @@ func Stops(b *ui.Builder, m *app.Model) {
 		return
 	}
 	cause := causeOf(m, stops, current)
-	b.AddGroup("stops.list", [4]any{&stops[0], len(stops), current, cause}, func() {
-		list := b.Add(ui.RootStops, "stops.list", "ol")
-		rooms, causeRoom := labelRooms(stops, current, cause)
+	b.AddGroup("stops.list", [5]any{&stops[0], len(stops), current, cause, b.Look.Branch}, func() {
+		list := b.Add(ui.RootStops, "stops.list", "ol", "data-branch", b.Look.Branch)
+		rooms, causeRoom := labelRooms(stops, current, cause, b.Look.Branch != "")
 		for i, stop := range stops {
 			index := strconv.Itoa(i)
 			item := b.Add(list, "stops."+index, "li", "data-room", ui.When(i != current, strconv.Itoa(rooms[i])))
@@ -71,9 +71,12 @@ func isLong(cause say.Text) bool { return stage.TextWidth(say.Shown(cause), 1) >
 
 // labelRooms returns, for each stop, the width in em that the strip needs to show its label, and the width that it needs for the
 // current stop's cause. The current stop comes first, then the one with the step's card, and then the others from the newest to the oldest.
-func labelRooms(stops []card.Stop, current int, cause say.Text) (rooms []int, causeRoom int) {
+func labelRooms(stops []card.Stop, current int, cause say.Text, hasLetter bool) (rooms []int, causeRoom int) {
 	rooms = make([]int, len(stops))
 	width := float64(len(stops)) * stopWidth
+	if hasLetter {
+		width += stopWidth
+	}
 	room := func() int { return min(int(math.Ceil(width/roomStep))*roomStep, roomMax) }
 	if current >= 0 {
 		first, second := stage.TextWidth(say.Shown(stops[current].Label), 1), stage.TextWidth(say.Shown(cause), stage.RegularWidth)

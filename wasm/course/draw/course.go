@@ -26,10 +26,14 @@ func Look(m *app.Model) ui.Look {
 }
 
 // drawCoursePage draws the course: the one-hour path, the chapters, some challenges, the user's own lessons, and the ways to
-// scripts. Its other view lists all challenges.
+// scripts. Its other views are the list of all challenges, and the ending.
 func drawCoursePage(b *ui.Builder, m *app.Model) {
 	if m.Navigation.ShowsChallenges() {
 		b.AddGroup("challenges.page", nil, func() { drawChallengesPage(b, m) })
+		return
+	}
+	if m.Course.View == course.ViewEnding && len(m.Course.Lessons) > 0 {
+		drawEnding(b, m)
 		return
 	}
 	b.AddGroup("course.page", nil, func() {
@@ -64,6 +68,10 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 	}
 
 	drawCourseBack(b, m, head)
+	if count := len(path.Lessons); count > 0 && path.Lessons[count-1].Read {
+		b.Text(head, "course.ending", "button", "Look back at the hour", "type", "button", "class", "back",
+			"data-act", string(action.ShowEnding), "data-testid", string(action.ShowEnding))
+	}
 	switch {
 	case failed:
 		b.Text(head, "course.retry", "button", "Try again", "type", "button", "class", "primary", "data-act", string(action.ListLessons), "data-testid", "course-retry")
@@ -218,7 +226,7 @@ func drawChapter(b *ui.Builder, parent string, number int, c course.Chapter) {
 		"data-act", string(action.ToggleChapter), "data-arg", c.Title, "data-testid", fmt.Sprintf("chapter.%d", number))
 	b.LineIcon(button, ui.IconChevron)
 	title := b.Add(button, key+".title", "span", "class", "name")
-	b.Text(title, title+".number", "span", fmt.Sprintf("%d. ", number))
+	b.Text(title, title+".number", "span", ui.Either(c.IsAppendix, ui.Spaced("Appendix:"), fmt.Sprintf("%d. ", number)))
 	b.Text(title, title+".text", "span", c.Title)
 	count := say.Count(len(c.Lessons), "{n} lesson", "{n} lessons")
 	if c.Done > 0 {

@@ -16,12 +16,16 @@ const branchItemsMax = 3
 func drawOwnBranch(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	hasGoals := l.Task.Goals != nil
 	body := b.Add(parent, "lesson.own", "div", "class", "said own")
-	b.Text(body, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint left")
+	if m.Appearance.Presenting {
+		b.Text(body, "lesson.left", "p", "What if …?", "class", "question")
+	} else {
+		b.Text(body, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint left")
+	}
 	if l.Exercise != "" {
 		b.Text(body, "lesson.task", "p", l.Exercise, "class", "task", "data-testid", "lesson-say")
 	}
 	drawTask(b, body, l.Task)
-	if taskNote(l.Task) == "" {
+	if taskNote(l.Task) == "" && !m.Lessons.ShowsConsequence() { // A consequence has stops and cards instead.
 		panelsdraw.Explanation(b, m, body)
 	}
 

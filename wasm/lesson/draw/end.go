@@ -9,25 +9,48 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawLessonEnd says that the lesson is finished, or only read: then a button leads to the first question that was skipped.
+// drawLessonEnd says what the reader can now do, and what comes next. If they have skipped questions, a button leads to the first.
 func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
-	head := b.Add(parent, "lesson.ending", "p", "class", "ending")
-	name := m.Lessons.Player().Lesson
-	var skipped []int
-	if r, _ := m.Course.ProgressIn(name); !r.Done {
-		skipped = m.Course.Unanswered(name)
+	p := m.Lessons.Player()
+	box := b.Add(parent, "lesson.ending", "div", "class", "ending", "data-testid", "lesson-end")
+	learned := say.Text("That’s the end of this lesson.")
+	if p.Goal() != "" {
+		learned = say.Fill("You can now {goal}.", p.Goal())
 	}
-	// Translators: the state of a lesson; "read" is a past participle.
-	b.Text(head, "lesson.end", "span", ui.Either(len(skipped) == 0, "finished", "read"), "data-testid", "lesson-end")
-	if len(skipped) > 0 && !m.Appearance.Presenting {
-		b.Text(head, "lesson.unanswered", "button", say.Count(len(skipped), "{n} question to go", "{n} questions to go"), "type", "button", "class", "unanswered",
-			"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
-			"title", "Answer every question to finish the lesson")
+	b.Text(box, "lesson.learned", "p", learned, "class", "learned")
+	if next := whatComesNext(m); next != "" {
+		b.Text(box, "lesson.coming", "p", next, "data-testid", "lesson-coming")
 	}
-	if next := m.Course.SkippedLesson(name); next.Name != "" {
-		b.Text(head, "lesson.skipped", "button", say.Fill("Next in this chapter: “{lesson}”", next.Title), "type", "button",
+	if m.Appearance.Presenting {
+		return
+	}
+	if r, _ := m.Course.ProgressIn(p.Lesson); !r.Done {
+		if skipped := m.Course.Unanswered(p.Lesson); len(skipped) > 0 {
+			b.Text(box, "lesson.unanswered", "button", say.Count(len(skipped), "{n} question to go", "{n} questions to go"), "type", "button", "class", "link",
+				"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
+				"title", "Answer every question to finish the lesson")
+		}
+	}
+	if next := m.Course.SkippedLesson(p.Lesson); next.Name != "" {
+		b.Text(box, "lesson.skipped", "button", say.Fill("More on this: “{lesson}”", next.Title), "type", "button", "class", "link",
 			"data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-skipped")
 	}
+}
+
+// whatComesNext names what follows a lesson of the course. For any other lesson, it returns "".
+func whatComesNext(m *app.Model) say.Text {
+	p := m.Lessons.Player()
+	switch {
+	case p.Lesson == "":
+		return ""
+	case m.Course.EndsPath(p.Lesson):
+		return "This was the last lesson of the hour."
+	case p.NextTitle == "":
+		return "This was the last lesson. What’s left are the challenges and free play."
+	case m.Lessons.ForwardAction() == action.OpenChallenge:
+		return say.Fill("Next: a challenge, and then “{lesson}”.", p.NextTitle)
+	}
+	return say.Fill("Next: “{lesson}”.", p.NextTitle)
 }
 
 // otherWayOn returns the action next to the big button, which is main, at the end of a lesson that has a challenge: one of them
@@ -36,7 +59,7 @@ func otherWayOn(m *app.Model, main action.ID) []action.ID {
 	switch {
 	case main == action.OpenChallenge && ui.IsEnabled(m, action.OpenNextLesson):
 		return []action.ID{action.OpenNextLesson}
-	case main == action.OpenNextLesson && m.Lessons.Challenge() != "" && !m.Appearance.Presenting:
+	case (main == action.OpenNextLesson || main == action.ShowEnding) && m.Lessons.Challenge() != "" && !m.Appearance.Presenting:
 		return []action.ID{action.OpenChallenge}
 	}
 	return nil

@@ -19,7 +19,9 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	type stamp struct {
 		script                     any
 		version, nodes             int
-		option                     int // the one that is shown; -1 for none, and -2 without a try
+		option                     int // the one that is shown, or -1
+		hasTry, isAtStop           bool
+		forward                    action.ID
 		focus                      string
 		next, back, present, early bool
 		playback, waits, tools     bool
@@ -28,7 +30,8 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	now := stamp{
 		script:   p.ID(),
 		version:  p.Version(),
-		option:   -2,
+		isAtStop: m.Lessons.IsAtStop(),
+		forward:  m.Lessons.ForwardAction(),
 		nodes:    len(m.Session.Frame.Nodes),
 		focus:    m.Lessons.Focus(),
 		next:     ui.IsEnabled(m, action.LessonContinue),
@@ -40,7 +43,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		tools:    m.Lessons.ShowsTools(),
 	}
 	if try := m.Lessons.Try(); try != nil {
-		now.option = try.Shown
+		now.option, now.hasTry = try.Shown, true
 	}
 	if p.LeftScript() {
 		now.branch = [2]any{m.Stamp(false), m.Session.Playing}
@@ -154,7 +157,7 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	if other := otherWayOn(m, next); other != nil {
 		ids = append(ids, other...)
 	}
-	if p.LeftScript() {
+	if p.LeftScript() && !m.Appearance.Presenting {
 		drawPlayButton(b, m, row, "lesson-play")
 		ids = otherWayOn(m, next)
 	}
@@ -165,9 +168,7 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	for _, id := range ids {
 		a, _ := m.Dispatcher.ByID(id)
 		button := lessonButtons[id]
-		if id == action.LessonContinue {
-			button.label = cmp.Or(continueLabel(m), button.label)
-		}
+		button.label = cmp.Or(ownLabel(m, id), button.label)
 		key := b.Add(row, "lesson.moves."+string(id), "button",
 			"type", "button",
 			"class", ui.Either(id == next, "primary", "plain"),
@@ -196,13 +197,14 @@ var lessonButtons = map[action.ID]struct {
 	label        say.Text
 	icon, testID string
 }{
-	action.LessonBack:     {label: "Back", icon: "M10 3 5 8l5 5"},
-	action.LessonContinue: {label: "Continue", testID: "lesson-next"},
-	action.OpenNextLesson: {label: "Next lesson"},
-	action.OpenChallenge:  {label: "Challenge"},
-	action.ScriptRestart:  {label: "Start over", testID: "lesson-restart"},
-	// Translators: "Back to it" returns from the reader's own branch to the lesson or the script.
-	action.ReturnToScript: {label: "Back to it"},
+	action.LessonBack:      {label: "Back", icon: "M10 3 5 8l5 5"},
+	action.LessonContinue:  {label: "Continue", testID: "lesson-next"},
+	action.OpenNextLesson:  {label: "Next lesson"},
+	action.OpenChallenge:   {label: "Challenge"},
+	action.ScriptRestart:   {label: "Start over", testID: "lesson-restart"},
+	action.ReturnToScript:  {label: "Go on with the lesson"},
+	action.PlayConsequence: {label: "Next: what happens"},
+	action.ShowEnding:      {label: "Finish the hour"},
 }
 
 // showsOnlyExercise reports whether the lesson's exercise takes the place of the text: the reader has gone back to the start to

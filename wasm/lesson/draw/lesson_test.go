@@ -72,7 +72,7 @@ func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
 		said := scenetest.Words(m, "lesson.")
 		require.NotContains(t, said, text)
 		require.NotContains(t, said, answer)
-		require.Contains(t, said, "Back to it")
+		require.Contains(t, said, map[bool]string{false: "Go on with the lesson", true: "Next: what happens"}[presenting])
 		require.Contains(t, scenetest.Words(m, "lesson.own.story"), "crashed S2")
 		require.NotContains(t, scenetest.Words(m, "lesson.own.story"), "term 1", "that happened before the reader left")
 		require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
@@ -167,9 +167,9 @@ span: the paper
 	require.Equal(t, []string{"✗ S2", "✓ S1"}, texts("lesson-choice"))
 
 	require.NoError(t, m.Do("crash 1"))
-	require.Contains(t, words(), "Back to it")
+	require.Contains(t, words(), "Go on with the lesson")
 	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, []string{"finished"}, texts("lesson-end"))
+	require.Contains(t, words(), "That’s the end of this lesson.")
 }
 
 func TestAViolationIsRedOnlyInItsOwnSection(t *testing.T) {

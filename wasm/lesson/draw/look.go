@@ -47,6 +47,12 @@ func Look(m *app.Model) ui.Look {
 	if ids := messagesOf(m.Lessons.Targets()); ids != nil {
 		look.Marks.Messages, look.Stage.OnlyMarked = ids, true
 	}
+	if try := m.Lessons.Try(); try != nil && try.Shown >= 0 {
+		look.Branch = optionLetter(try.Shown)
+	}
+	if nodes := m.Lessons.ChosenNodes(); nodes != nil {
+		look.Stage.Choice, look.Stage.Bands = nodes, ui.BandsOfElection
+	}
 	look.Header.Title, look.Header.Contents = l.Title, true
 	look.Header.PastEvents = p.EventsBeforeSection()
 	look.Column = true
@@ -63,10 +69,10 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Panels.BesideText = true
 	look.Panels.WhyExplains = !p.LeftScript() || taskNote(l.Task) != ""
 	look.Timeline.LanesBelow = false
+	look.Stage.NoRequests = !m.Lessons.ShowsTools() || m.Appearance.Presenting // The script makes them.
 	if p.LeftScript() {
 		return look
 	}
-	look.Stage.NoRequests = !m.Lessons.ShowsTools() // The script makes them.
 	if try := m.Lessons.Try(); try != nil {         // The picture is about the try, or its option.
 		why := ui.When(!m.Lessons.Playback().Active(), try.Why)
 		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(why, try.Question)}, "", ""

@@ -96,7 +96,7 @@ func drawScriptToolbar(b *ui.Builder, m *app.Model, p *player.Model) {
 		if p.LeftScript() {
 			note := b.Add("script.bar", "script.left", "p", "class", "left")
 			b.Text(note, "script.left.text", "span", "You left the script here.")
-			b.ActionButton(note, m, action.ReturnToScript, "Back to it")
+			b.ActionButton(note, m, action.ReturnToScript, "")
 		}
 	})
 }

@@ -48,7 +48,7 @@ func taskNote(t player.Task) say.Text {
 	case t.TooEarly:
 		return "The task begins where the lesson ends. What you do before that doesn't count."
 	case t.Goals.Broken():
-		return "Step back in time, or press “Back to it”, and try another way."
+		return "Step back in time, or press “Start the task over”, and try another way."
 	case t.Done():
 		return ""
 	}

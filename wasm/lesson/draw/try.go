@@ -49,13 +49,20 @@ func drawTry(b *ui.Builder, m *app.Model, parent string, step int, try *player.T
 	}
 }
 
-// continueLabel returns the words of the button that leads on, if a try changes them; otherwise "".
-func continueLabel(m *app.Model) say.Text {
+// ownLabel returns the words of a button that leads on, if they differ from its usual ones; otherwise "".
+func ownLabel(m *app.Model, id action.ID) say.Text {
 	try := m.Lessons.Try()
-	if next, has := m.Lessons.NextOption(); has {
+	next, hasNext := m.Lessons.NextOption()
+	switch {
+	case id == action.ReturnToScript && m.Lessons.Player().Exercise() != "":
+		return "Start the task over"
+	case id != action.LessonContinue && id != action.PlayConsequence:
+		return ""
+	case m.Lessons.IsAtStop():
+		return "Next stop"
+	case hasNext:
 		return say.Fill("Next: {option}", try.Options[next].Text)
-	}
-	if try != nil && try.GoesOnWith >= 0 && !m.Lessons.Playback().Active() {
+	case try != nil && try.GoesOnWith >= 0 && !m.Lessons.Playback().Active():
 		return say.Fill("Go on with {letter}", optionLetter(try.GoesOnWith))
 	}
 	return ""

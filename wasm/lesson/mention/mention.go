@@ -52,6 +52,19 @@ func Names(text string, f *view.Frame) (nodes []core.NodeID, terms []core.Term) 
 	return w.nodes(f), terms
 }
 
+// IsListOfNodes reports whether a text names several nodes and nothing else, as in "S2 and S5".
+func IsListOfNodes(text string) bool {
+	w, count := split(text), 0
+	for i := range w {
+		if _, isNode := w.node(i); isNode {
+			count++
+		} else if !w.is(i, "and", ",") {
+			return false
+		}
+	}
+	return count > 1
+}
+
 func (w words) nodes(f *view.Frame) []core.NodeID {
 	var ids []core.NodeID
 	for i := range w {

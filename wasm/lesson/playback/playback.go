@@ -16,8 +16,9 @@ type Model struct {
 	highlight history.EventID
 
 	playedMs float64
-	rests    []int   // the indexes of the keyframes at which the playback has yet to rest, in order
-	restedMs float64 // how long it has rested at the first of them
+	rests    []int   // the indexes of the keyframes at which the playback rests, in order
+	passed   int     // the number of rests that it has left behind
+	restedMs float64 // how long it has rested at the next one
 }
 
 // keyframe says when the playback starts to show an event. It lasts until the next keyframe.
@@ -50,7 +51,7 @@ func (p *Model) Advance(ms float64) {
 
 // RestAt makes the playback rest at some events. It ignores the last event, whose picture stays anyway.
 func (p *Model) RestAt(events []history.EventID) {
-	p.rests = nil
+	p.rests, p.passed = nil, 0
 	for i := 1; i < len(p.keyframes)-1; i++ {
 		if slices.Contains(events, p.keyframes[i].event) {
 			p.rests = append(p.rests, i)
@@ -60,15 +61,41 @@ func (p *Model) RestAt(events []history.EventID) {
 
 // rest holds the playback at the next rest, once it has got there, until restMs have passed.
 func (p *Model) rest() {
-	if len(p.rests) == 0 {
+	if !p.IsResting() {
 		return
 	}
-	atMs := p.keyframes[p.rests[0]].atMs
-	p.restedMs += max(p.playedMs-atMs, 0)
-	p.playedMs = min(p.playedMs, atMs)
+	p.restedMs += p.playedMs - p.nextRestMs()
+	p.playedMs = p.nextRestMs()
 	if p.restedMs > restMs {
-		p.rests, p.restedMs = p.rests[1:], 0
+		p.LeaveRest()
 	}
+}
+
+// nextRestMs returns the time of the next rest, or of the end.
+func (p *Model) nextRestMs() float64 {
+	if p.passed == len(p.rests) {
+		return p.TotalMs()
+	}
+	return p.keyframes[p.rests[p.passed]].atMs
+}
+
+// IsResting reports whether the playback is at a rest.
+func (p *Model) IsResting() bool { return p.passed < len(p.rests) && p.playedMs >= p.nextRestMs() }
+
+// LeaveRest ends the rest at which the playback is.
+func (p *Model) LeaveRest() { p.passed, p.restedMs = p.passed+1, 0 }
+
+// SkipToRest goes to the next rest, or to the end.
+func (p *Model) SkipToRest() { p.playedMs = p.nextRestMs() }
+
+// BackToRest goes back to the last rest that the playback has left, and reports whether there is one.
+func (p *Model) BackToRest() bool {
+	if p.passed == 0 {
+		return false
+	}
+	p.passed, p.restedMs = p.passed-1, 0
+	p.SkipToRest()
+	return true
 }
 
 // StartAt starts the playback at a time between two events. The page's clock already shows that time, and must not jump backwards.
@@ -79,13 +106,13 @@ func (p *Model) StartAt(at core.Time) {
 }
 
 // End goes to the end of the playback.
-func (p *Model) End() { p.playedMs, p.rests = p.TotalMs(), nil }
+func (p *Model) End() { p.playedMs, p.passed = p.TotalMs(), len(p.rests) }
 
 // next returns the index of the next keyframe.
 func (p *Model) next() int {
 	next := sort.Search(len(p.keyframes), func(i int) bool { return p.keyframes[i].atMs > p.playedMs })
-	if len(p.rests) > 0 { // Several keyframes can start at the time of a rest.
-		return min(next, p.rests[0]+1)
+	if p.passed < len(p.rests) { // Several keyframes can start at the time of a rest.
+		return min(next, p.rests[p.passed]+1)
 	}
 	return next
 }
@@ -95,6 +122,9 @@ func (p *Model) Event() history.EventID { return p.keyframes[p.next()-1].event }
 
 // First returns the place at which the playback begins.
 func (p *Model) First() history.EventID { return p.keyframes[0].event }
+
+// Last returns the place at which it ends.
+func (p *Model) Last() history.EventID { return p.keyframes[len(p.keyframes)-1].event }
 
 // Highlight returns the most important event of the playback.
 func (p *Model) Highlight() history.EventID { return p.highlight }

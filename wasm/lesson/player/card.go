@@ -38,6 +38,11 @@ func (p *Model) CardScope() card.Scope {
 	return scope
 }
 
+// OwnCardScope is like CardScope, for the events since the user left the script.
+func (p *Model) OwnCardScope() card.Scope {
+	return card.Scope{Kind: card.OfStep, From: p.branch, To: p.place, WithLogs: p.topics.Logs}
+}
+
 // CardCommand returns the "card" line below a step's text, or the zero value if the step has no such line.
 func (p *Model) CardCommand(step int) script.Command {
 	for _, c := range p.file.Commands[p.steps[step-1]:p.CursorAtStep(step)] {

@@ -107,3 +107,13 @@ func (p *Model) CursorAtNextWait() int {
 	}
 	return end
 }
+
+// CursorAtPreviousWait returns the cursor position from which CursorAtNextWait has led to the current one.
+func (p *Model) CursorAtPreviousWait() int {
+	earlier := *p
+	earlier.cursor = p.CursorAtStep(max(p.Step()-1, 1))
+	for earlier.CursorAtNextWait() < p.cursor {
+		earlier.cursor = earlier.CursorAtNextWait()
+	}
+	return earlier.cursor
+}

@@ -169,6 +169,16 @@ func (p *Model) Title() string {
 	return p.Name
 }
 
+// Goal returns what the reader can do after the lesson, in words that continue "You can", or "".
+func (p *Model) Goal() string {
+	for _, c := range p.file.Commands {
+		if g, is := c.Action.(script.Goal); is {
+			return g.Text
+		}
+	}
+	return ""
+}
+
 // ScrollLine returns the number of the line to scroll to: the one that the user scrolled to, or else
 // that of the current command.
 func (p *Model) ScrollLine() int {
@@ -199,6 +209,9 @@ func (p *Model) CursorEvent() history.EventID {
 	}
 	return p.endEvent(p.cursor)
 }
+
+// Place returns the history's place as of the last SyncWithHistory.
+func (p *Model) Place() history.EventID { return p.place }
 
 // AwayFromCursor reports whether the history is not at CursorEvent. Either the user has left the script (see LeftScript), or has
 // only moved back or forth in time.

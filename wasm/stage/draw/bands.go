@@ -81,30 +81,36 @@ func outlinePath(s stage.Stroke) (d string) {
 
 // drawCaptions draws the captions of the bands, above the messages' arrows. Screen readers hear the bands' sentences instead.
 func drawCaptions(b *Canvas) {
+	all := &b.Layout.bands
+	for i := range all.shapes {
+		s := &all.shapes[i]
+		middle := stage.Pixel{X: (s.Caption.Left + s.Caption.Right) / 2, Y: s.Caption.Top + s.Words.Height/2}
+		class := "band-caption " + ui.TermClass(all.values[i].Term) + ui.When(s.Distance(middle) < 0, " inside")
+		drawCaption(b, "band."+strconv.Itoa(i)+".caption", s, all.words[i], class)
+	}
+}
+
+func drawCaption(b *Canvas, key string, s *stage.Band, words bandWords, class string) {
+	if !s.HasCaption {
+		return
+	}
 	l := &b.Layout
 	size, detail, pitch := l.captionSizes()
-	for i, s := range l.bands.shapes {
-		if !s.HasCaption {
-			continue
-		}
-		key, words := "band."+strconv.Itoa(i)+".caption", l.bands.words[i]
-		at := stage.Pixel{X: (s.Caption.Left + s.Caption.Right) / 2, Y: s.Caption.Top}
-		class := "band-caption " + ui.TermClass(l.bands.values[i].Term) + ui.When(s.Distance(at.Plus(stage.Pixel{Y: 0.5}, s.Words.Height)) < 0, " inside")
-		if l.HasRows() {
-			at.X = s.Caption.Right
-		}
-		b.AddGroup(key, [5]any{words, at, class, size, l.HasRows()}, func() {
-			b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(at), "aria-hidden", "true", "data-testid", "band-caption")
-			anchor := ui.When(l.HasRows(), " end")
-			for j, line := range words.lines {
-				at := stage.Pixel{Y: size + pitch*float64(j)}
-				switch {
-				case j < words.titleLines:
-					b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, size, "title"+anchor)
-				case line != "":
-					b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, detail, "count"+anchor)
-				}
-			}
-		})
+	at := stage.Pixel{X: (s.Caption.Left + s.Caption.Right) / 2, Y: s.Caption.Top}
+	if l.HasRows() {
+		at.X = s.Caption.Right
 	}
+	b.AddGroup(key, [5]any{words, at, class, size, l.HasRows()}, func() {
+		b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(at), "aria-hidden", "true", "data-testid", "band-caption")
+		anchor := ui.When(l.HasRows(), " end")
+		for j, line := range words.lines {
+			at := stage.Pixel{Y: size + pitch*float64(j)}
+			switch {
+			case j < words.titleLines:
+				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, size, "title"+anchor)
+			case line != "":
+				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, detail, "count"+anchor)
+			}
+		}
+	})
 }

@@ -28,6 +28,7 @@ type Layout struct {
 	isDistant   bool        // the picture is small, or is read from afar
 	taken       []stage.Box // what stands still besides the nodes
 	bands       bands
+	choice      stage.Band // the nodes that the reader has chosen; it has strokes only if one outline can surround them
 	tags        []nodeTag
 	joint       view.Membership           // zero unless the configuration is joint
 	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
@@ -46,7 +47,9 @@ func newLayout(look *ui.Look, m *app.Model) Layout {
 		}
 	}
 	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
+	l.choice.Members = look.Stage.Choice
 	l.placeBandsAndTags(look, m)
+	l.placeChoice()
 	return l
 }
 

@@ -39,6 +39,8 @@ func jointMembership(f *view.Frame) (joint view.Membership) {
 func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	list := l.bands.values
 	inBoth = len(list) == 2 && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
+	hasStored := func(b view.Band) bool { return b.Kind == view.BandStored && slices.Contains(b.Members, id) }
+	inBoth = inBoth || slices.Contains(l.choice.Members, id) && slices.ContainsFunc(list, hasStored)
 	isOld, isNew := slices.Contains(l.joint.Outgoing, id), slices.Contains(l.joint.Voters, id)
 	switch {
 	case isOld && isNew:
@@ -117,6 +119,7 @@ func drawTags(b *Canvas) {
 // Labels draws the captions of the bands and the tags of the nodes.
 func Labels(page *ui.Builder, m *app.Model) {
 	b := CanvasOf(page, m)
+	drawChoice(b)
 	drawCaptions(b)
 	drawTags(b)
 }

@@ -1,0 +1,43 @@
+package app
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/stage"
+	"glassraft/web"
+)
+
+// NewStill returns a model whose stage has a size, and shows only the ring at the moment with which a lesson is recalled.
+func NewStill(l web.Lesson, size stage.Size) (*Model, error) {
+	p, err := player.New(l.Title, l.Text)
+	if err != nil {
+		return nil, err
+	}
+	step := slices.Index(p.StepNames(), l.Recap.Step) + 1
+	if err := p.RunTo(p.CursorAtStep(step), func() {}); err != nil {
+		return nil, err
+	}
+	p.SyncWithHistory()
+	hasOption := l.Recap.Option > 0 && p.OpenTry() && l.Recap.Option <= len(p.Try().Options)
+	if step == 0 || l.Recap.Option > 0 && !hasOption {
+		return nil, say.Error("This lesson has no such step.")
+	}
+	if hasOption {
+		if err := p.PlayOption(l.Recap.Option - 1); err != nil {
+			return nil, err
+		}
+	}
+	m, err := New(DefaultCluster())
+	if err != nil {
+		return nil, err
+	}
+	if err := m.Session.Start(script.NewRunnerIn(p.History(), &script.File{})); err != nil {
+		return nil, err
+	}
+	m.Stage.SetContents(stage.Contents{Seats: len(m.Session.Frame.Nodes)})
+	m.Stage.Resize(size)
+	return m, nil
+}

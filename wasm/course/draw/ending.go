@@ -1,0 +1,106 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/course"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
+	stagedraw "glassraft/wasm/stage/draw"
+	"glassraft/wasm/ui"
+)
+
+// drawEnding draws the end of the one-hour path: three pictures from its lessons, and three ways on.
+func drawEnding(b *ui.Builder, m *app.Model) {
+	const page = "ending.page"
+	e := m.Course.Ending()
+	b.AddGroup(page, nil, func() {
+		b.Add(ui.RootCourse, page, "div", "class", "course-page course-ending", "data-page", "course", "data-testid", "ending")
+		head := b.Add(page, "ending.head", "div", "class", "course-head")
+		words := b.Add(head, "ending.words", "div")
+		b.Text(words, "ending.title", "h2", "That was Raft.", "tabindex", "-1", "data-focus", "yes")
+		b.Text(words, "ending.idea", "p", say.Fill("{count} lessons, and one idea behind them: any two majorities share a node.", e.Lessons))
+		drawCourseBack(b, m, head)
+		b.Add(page, "ending.recaps", "div", "class", "recaps")
+		drawWaysOn(b, b.Add(page, "ending.ways", "div", "class", "ways-on"), e)
+	})
+	for _, l := range e.Recaps {
+		key := "ending.recap." + l.Name
+		b.AddGroup(key, l.Name, func() {
+			b.Add("ending.recaps", key, "div", "data-testid", "recap")
+			if still, err := app.NewStill(l, ringSize); err == nil { // Without its picture, the ending still has its words.
+				drawRing(b, key, still)
+			}
+			b.Text(key, key+".title", "h3", l.Recap.Title)
+			b.Text(key, key+".reason", "p", l.Recap.Reason)
+		})
+	}
+}
+
+var ringSize = stage.Size{Width: 484, Height: 424}
+
+// drawRing draws the nodes, bands and walls of another model, as a picture that nobody can operate.
+func drawRing(b *ui.Builder, parent string, still *app.Model) {
+	var own ui.Builder
+	var look ui.Look
+	if len(still.Session.History().Bands(false)) < 2 { // The point of a recap is how two bands meet.
+		look.Stage.Bands = ui.BandsOfElection
+	}
+	own.BeginPicture(look)
+	for _, draw := range []ui.DrawFunc{stagedraw.Ground, stagedraw.Nodes, stagedraw.Labels} {
+		own.BeginPart()
+		draw(&own, still)
+	}
+	elements := own.EndPicture().All()
+	view := still.Stage.Plan().View
+	box := ui.Coord(view.Left) + " " + ui.Coord(view.Top) + " " + ui.Coord(view.Right-view.Left) + " " + ui.Coord(view.Bottom-view.Top)
+	svg := b.Add(parent, parent+".ring", "svg:svg", "class", "stage", "viewBox", box, "aria-hidden", "true")
+	copies := map[string]string{ui.RootLinks: svg, ui.RootNodes: svg, ui.RootOverlay: svg} // by the key of the original
+	for _, e := range elements {
+		if to, isOnStage := copies[e.Parent]; isOnStage {
+			copies[e.Key] = b.Add(to, svg+"."+e.Key, e.Tag)
+			b.LastElement().Text = e.Text
+			b.LastElement().Attrs = slices.DeleteFunc(slices.Clone(e.Attrs), isOfControl)
+		}
+	}
+}
+
+// isOfControl reports whether an attribute lets the user or a test operate an element.
+func isOfControl(a shape.Attr) bool {
+	return a.Name == "role" || a.Name == "tabindex" || strings.HasPrefix(a.Name, "aria-") || strings.HasPrefix(a.Name, "data-")
+}
+
+// missedMax limits the buttons that lead to missed questions.
+const missedMax = 3
+
+func drawWaysOn(b *ui.Builder, parent string, e course.Ending) {
+	way := func(name string, title, text say.Text) (buttons string) {
+		key := b.Add(parent, "ending."+name, "div")
+		b.Text(key, key+".title", "h3", title)
+		b.Text(key, key+".text", "p", text)
+		return b.Add(key, key+".buttons", "div", "class", "buttons")
+	}
+	button := func(row, name string, label say.Text, id action.ID, arg string, pairs ...string) {
+		b.Text(row, row+"."+name, "button", label,
+			append(pairs, "type", "button", "data-act", string(id), "data-arg", arg, "data-testid", "ending-"+name)...)
+	}
+	if c := e.Challenge; c.Name != "" {
+		text := say.Fill("You make the moves, and the real library answers. Begin with “{challenge}”.", c.Title)
+		button(way("challenge", "Now try to break it", text), "challenge", "Play a challenge", action.OpenChallenge, c.Name, "class", "primary")
+	}
+	if missed := len(e.Missed); e.Right+missed > 0 {
+		text := say.Count(missed, "{n} question surprised you. Try it again:", "{n} questions surprised you. Try them again:")
+		title := say.Count(e.Right+missed, "You predicted {right} of {n} outcome", "You predicted {right} of {n} outcomes", e.Right)
+		row := way("questions", title, ui.Either(missed > 0, text, say.Text("Nothing surprised you.")))
+		for i, q := range e.Missed[:min(missed, missedMax)] {
+			button(row, "missed-"+strconv.Itoa(i), q.Lesson, action.OpenLesson, q.Link)
+		}
+	}
+	rest := way("course", "What the hour left out", "Changing members, disks that fail, leases, and runs that surprise experts.")
+	button(rest, "course", "See the whole course", action.ListLessons, "")
+}

@@ -1,0 +1,56 @@
+package course
+
+import (
+	"slices"
+
+	"glassraft/web"
+)
+
+// EndsPath reports whether a lesson is the last one of the one-hour path.
+func (m *Model) EndsPath(name string) bool {
+	from := m.startingAt(name)
+	return from != nil && from[0].IsShort && !slices.ContainsFunc(from[1:], func(l web.Lesson) bool { return l.IsShort })
+}
+
+// Ending is what the page shows at the end of the one-hour path.
+type Ending struct {
+	Lessons   int
+	Recaps    []web.Lesson  // the lessons that it recalls with a picture
+	Challenge web.Challenge // the first unsolved one in which a lesson of the path ends, or else any; zero if all are solved
+
+	Right  int        // the path's questions that the reader has answered rightly
+	Missed []Question // those that they have only answered wrongly
+}
+
+// Question leads to a question of a lesson.
+type Question struct{ Link, Lesson string }
+
+// Ending returns the end of the path, as far as the lessons and challenges are loaded.
+func (m *Model) Ending() (e Ending) {
+	var challenges []web.Challenge
+	for _, l := range m.Lessons {
+		if !l.IsShort {
+			continue
+		}
+		e.Lessons++
+		if l.Recap.Step != "" {
+			e.Recaps = append(e.Recaps, l)
+		}
+		challenges = append(challenges, m.Challenge(l.Challenge))
+		for _, q := range m.questions(l.Name) {
+			switch {
+			case m.hasAchieved(l.Name + rightInfix + q.name):
+				e.Right++
+			case m.hasAchieved(l.Name + wrongInfix + q.name):
+				e.Missed = append(e.Missed, Question{Link(l.Name, q.name), l.Title})
+			}
+		}
+	}
+	for _, c := range append(challenges, m.Challenges...) {
+		if _, solved := m.SolvedIn(c.Name); c.Name != "" && !solved {
+			e.Challenge = c
+			break
+		}
+	}
+	return e
+}

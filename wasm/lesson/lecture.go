@@ -1,0 +1,153 @@
+package lesson
+
+import (
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
+	"glassraft/wasm/lesson/playback"
+)
+
+// This file has what a presentation does differently. A playback waits at each stop until the teacher goes on, going back retraces
+// the same way, and a change that the teacher improvises plays on like an option of a try.
+
+var clickerActions = []action.ID{action.LessonContinue, action.LessonBack, action.PlayConsequence, action.ReturnToScript}
+
+// waitsAtStops reports whether playbacks wait for the teacher.
+func (m *Model) waitsAtStops() bool { return m.appearance.Presenting && m.HasLesson() }
+
+// IsAtStop reports whether a playback is waiting for the teacher.
+func (m *Model) IsAtStop() bool { return m.waitsAtStops() && m.Playback().IsResting() }
+
+// nextStop plays on from the stop at which the playback waits. On the way to a stop, it skips there.
+func (m *Model) nextStop() error {
+	p := m.Playback()
+	if p.IsResting() {
+		p.LeaveRest()
+		if !m.appearance.ReducedMotion {
+			m.session.Play()
+			return nil
+		}
+	}
+	p.SkipToRest()
+	return m.showPlayback()
+}
+
+// previousStop undoes what the last press of Continue has shown.
+func (m *Model) previousStop() error {
+	if !m.Playback().Active() {
+		if !m.canReplay() {
+			return m.back()
+		}
+		if err := m.replayToEnd(); err != nil {
+			return err
+		}
+	}
+	if m.Playback().BackToRest() {
+		return m.showPlayback()
+	}
+	return m.leavePlayback()
+}
+
+// canReplay reports whether a playback has led to what the page shows.
+func (m *Model) canReplay() bool {
+	p := m.Player()
+	switch {
+	case p.LeftScript():
+		return m.ShowsConsequence()
+	case p.AwayFromCursor():
+		return false
+	case m.Try() != nil:
+		return p.ShowsOption()
+	}
+	return p.Step() > 1 || p.IsBetweenSteps()
+}
+
+// replayToEnd starts the playback that has led here, and takes it to its end. After a step without events, it only goes back.
+func (m *Model) replayToEnd() (err error) {
+	switch p, try := m.Player(), m.Try(); {
+	case p.LeftScript():
+		err = m.playBackConsequence()
+	case try != nil:
+		err = m.playOption(try.Shown)
+	default:
+		err = m.replayFrom(p.CursorAtPreviousWait())
+	}
+	if m.Playback().Active() {
+		m.Playback().End()
+	}
+	return err
+}
+
+// replayFrom goes back to a cursor position, and plays back the events since, if there are any.
+func (m *Model) replayFrom(cursor int) error {
+	to, end := m.Player().Cursor(), m.Player().CursorEvent()
+	if err := m.GoToCommand(cursor); err != nil || m.Player().CursorEvent() == end {
+		return err
+	}
+	return m.playTo(to, false)
+}
+
+// leavePlayback shows what the page showed before the playback: a text, an option of its try, or the teacher's change.
+func (m *Model) leavePlayback() error {
+	p, playing := m.Player(), m.Try()
+	if p.LeftScript() {
+		m.CancelPlayback()
+		m.session.Pause()
+		return m.session.Seek(m.Mode().consequence.start)
+	}
+	if err := m.GoToCommand(p.Cursor()); err != nil || !m.openTry() {
+		return err
+	}
+	option := len(m.Try().Options) - 1
+	if playing != nil {
+		option = playing.Shown - 1
+	}
+	if option < 0 {
+		return nil
+	}
+	return m.showPlayer(m.session.TrackFrames(), p.PlayOption(option))
+}
+
+// consequence is what has come of the teacher's own change: the events after start, up to and including end.
+type consequence struct{ start, end history.EventID }
+
+// consequenceTimeMax ends a consequence that has too few stops.
+const consequenceTimeMax = 2000 * core.Millisecond
+
+// showsConsequence reports whether the consequence is playing, or has just played.
+func (s *Mode) showsConsequence() bool {
+	return s.player.LeftScript() && s.latestPlayer().Place() == s.consequence.end
+}
+
+// ShowsConsequence reports whether the stops and the card are those of a teacher's change.
+func (m *Model) ShowsConsequence() bool { return m.Mode().showsConsequence() }
+
+// awaitsConsequence reports whether the teacher has changed the run, and has yet to see all that comes of it.
+func (m *Model) awaitsConsequence() bool {
+	isOver := m.ShowsConsequence() && !m.Playback().Active()
+	return m.waitsAtStops() && m.Player().LeftScript() && !isOver
+}
+
+// playConsequence lets the cluster run on from the teacher's change, or goes on to the next stop of that run.
+func (m *Model) playConsequence() error {
+	if m.Playback().Active() {
+		return m.nextStop()
+	}
+	m.session.Pause()
+	start := m.session.History().At()
+	end, err := m.session.LookAhead(card.StopsMax-1, consequenceTimeMax, m.Limits.Events)
+	if err != nil {
+		return err
+	}
+	m.Mode().consequence = consequence{start, end}
+	return m.playBackConsequence()
+}
+
+func (m *Model) playBackConsequence() error {
+	c := m.Mode().consequence
+	if err := m.session.Seek(c.start); err != nil || c.start == c.end {
+		return err
+	}
+	return m.startPlayback(playback.New(m.session.History(), c.start, c.end), *m.Player(), true)
+}

@@ -1,0 +1,149 @@
+package lesson_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+)
+
+func presenting(t *testing.T, text string, withMotion bool) *app.Model {
+	m := pagetest.Opened(t, text)
+	m.Appearance.ReducedMotion = !withMotion
+	pagetest.Press(t, m, action.TogglePresenting)
+	return m
+}
+
+// click presses a key of the clicker, and waits until the picture stands still.
+func click(t *testing.T, m *app.Model, key string) {
+	require.NoError(t, m.Update(app.Key{Key: key}))
+	for m.Session.Playing {
+		pagetest.Animate(t, m, 100)
+	}
+	now := m.Window.Now()
+	m.Window.Clock = func() int64 { return now + 1000 }
+}
+
+func screenOf(m *app.Model) string {
+	screen := fmt.Sprint("step ", m.Lessons.Player().Step(), ", event ", m.Session.History().At())
+	if try := m.Lessons.Try(); try != nil {
+		screen += fmt.Sprint(", option ", try.Shown)
+	}
+	return screen
+}
+
+func TestPageUpRetracesPageDownThroughEveryLessonOfThePath(t *testing.T) {
+	t.Parallel()
+	for i, l := range pagetest.CourseLessons {
+		if !l.IsShort {
+			continue
+		}
+		t.Run(l.Name, func(t *testing.T) {
+			t.Parallel()
+			m := presenting(t, l.Text, i == 0)
+			var seen []string
+			atStops := 0
+			for p := m.Lessons.Player(); p.Cursor() < p.Len(); click(t, m, "PageDown") {
+				require.NotContains(t, seen, screenOf(m), "each press shows something new")
+				seen = append(seen, screenOf(m))
+				if m.Lessons.IsAtStop() {
+					atStops++
+					stops, current := m.Cards.Stops()
+					require.Equal(t, stops[current].Event, m.Session.History().At())
+				}
+			}
+			require.Positive(t, atStops)
+			for _, want := range slices.Backward(seen) {
+				click(t, m, "PageUp")
+				require.Equal(t, want, screenOf(m))
+			}
+		})
+	}
+}
+
+const led = `glassraft 1
+add-nodes 3 voters=(1,2,3)
+campaign 1
+stabilize
+say S1 leads.
+propose 1 set x 1
+stabilize
+crash 3
+say S3 is down.
+`
+
+func TestAPressOnTheWaySkipsToTheStop(t *testing.T) {
+	t.Parallel()
+	patient, hasty := presenting(t, led, true), presenting(t, led, true)
+	click(t, patient, "PageDown")
+	require.NoError(t, hasty.Update(app.Key{Key: "PageDown"}))
+	require.NoError(t, hasty.Update(app.Key{Key: "PageDown"}))
+	require.True(t, hasty.Lessons.IsAtStop())
+	require.Equal(t, screenOf(patient), screenOf(hasty))
+	require.Contains(t, scenetest.Words(hasty, "lesson.moves"), "Next stop")
+}
+
+func TestTheAPIDoesNotWaitAtStopsInAPresentation(t *testing.T) {
+	t.Parallel()
+	for _, withMotion := range []bool{false, true} {
+		m := presenting(t, led, withMotion)
+		first := screenOf(m)
+		require.NoError(t, m.LessonNext())
+		require.Equal(t, withMotion, m.Session.Playing)
+		for m.Session.Playing {
+			pagetest.Animate(t, m, 100)
+		}
+		require.Equal(t, 2, m.Lessons.Player().Step())
+		require.NoError(t, m.LessonBack())
+		require.Equal(t, first, screenOf(m))
+		require.NoError(t, m.Do("crash 1"))
+		require.NoError(t, m.LessonNext())
+		require.Equal(t, first, screenOf(m))
+	}
+}
+
+func TestAnImprovisedCrashPlaysOnBeforeTheLessonResumes(t *testing.T) {
+	t.Parallel()
+	for _, withMotion := range []bool{false, true} {
+		m := presenting(t, led, withMotion)
+		first := screenOf(m)
+		require.NoError(t, m.Do("crash 1"))
+		var seen []string
+		for ; m.Lessons.ForwardAction() == action.PlayConsequence; click(t, m, "PageDown") {
+			seen = append(seen, screenOf(m))
+		}
+		require.Greater(t, len(seen), 2)
+		require.NotZero(t, shownLeader(m))
+		require.Contains(t, scenetest.Words(m, "stops."), "S1 crashed")
+		require.Contains(t, scenetest.Words(m, "lesson.moves"), "Go on with the lesson")
+
+		for _, want := range slices.Backward(seen) {
+			click(t, m, "PageUp")
+			require.Equal(t, want, screenOf(m))
+		}
+		for range len(seen) + 1 {
+			click(t, m, "PageDown")
+		}
+		require.Equal(t, first, screenOf(m))
+	}
+}
+
+func TestInFreePlayTheClickerGoesFromStopToStop(t *testing.T) {
+	t.Parallel()
+	for _, withMotion := range []bool{false, true} {
+		m := presenting(t, led, withMotion)
+		pagetest.Press(t, m, action.LeaveLesson)
+		require.NoError(t, m.Do("crash 1"))
+		crashed := m.Session.Frame.Event
+		click(t, m, "PageDown")
+		require.NotZero(t, shownLeader(m))
+		click(t, m, "PageUp")
+		require.Equal(t, crashed, m.Session.Frame.Event)
+	}
+}
