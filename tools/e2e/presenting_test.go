@@ -98,7 +98,7 @@ func TestSlowLettersChooseTheAnswersOfAPresentation(t *testing.T) {
 	p := presentLesson(t, "figure-8-overwritten.9")
 	second := p.texts(".answers button")[1]
 	p.key("b")
-	for p.exists("lesson-move") {
+	for step := p.text("lesson-step"); p.text("lesson-step") == step; {
 		p.key(kb.PageDown)
 	}
 	p.waitText("lesson-foretold", second)
@@ -120,6 +120,35 @@ func TestSlowPresentedStageHasNoSmallText(t *testing.T) {
 	})()`)
 	require.Empty(t, small)
 	require.True(t, p.visible(testID("cluster-breaks")), "one of the texts is on the stage, next to the nodes")
+}
+
+func TestAClickerPlaysAnImprovisedCrashAndReturnsToTheLesson(t *testing.T) {
+	t.Parallel()
+	p := presentLesson(t, "leader-crash.1")
+	text, height := p.text("lesson-say"), p.box(".stage").at(0, 1).Y
+	p.key("1")
+	require.Equal(t, height, p.box(".stage").at(0, 1).Y, "the picture keeps its size")
+	p.key("x")
+	for p.exists("lesson-what-if") {
+		p.key(kb.PageDown)
+	}
+	require.Len(t, p.texts(".node.leader"), 1)
+	p.key(kb.PageDown)
+	p.waitText("lesson-say", text)
+}
+
+func TestTheHourEndsWithThreeRings(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "snapshot.14", 1280, 720)
+	p.blur()
+	for !p.lessonEnds() {
+		p.key(kb.PageDown)
+	}
+	p.press("course-ending")
+	p.waitText("ending", "That was Raft.")
+	require.Len(t, p.texts(".recaps .node-band"), 6)
+	p.press("ending-course")
+	p.waitText("course", "Raft in one hour")
 }
 
 // A presenter's clicker and the keys for slides go through a lesson.

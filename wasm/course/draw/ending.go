@@ -19,27 +19,25 @@ import (
 func drawEnding(b *ui.Builder, m *app.Model) {
 	const page = "ending.page"
 	e := m.Course.Ending()
-	b.AddGroup(page, nil, func() {
+	stamp := [4]any{e.Right, len(e.Missed), e.Challenge.Name, m.Navigation.CoveredMode()} // Each ring has to play its lesson.
+	b.AddGroup(page, stamp, func() {
 		b.Add(ui.RootCourse, page, "div", "class", "course-page course-ending", "data-page", "course", "data-testid", "ending")
 		head := b.Add(page, "ending.head", "div", "class", "course-head")
 		words := b.Add(head, "ending.words", "div")
 		b.Text(words, "ending.title", "h2", "That was Raft.", "tabindex", "-1", "data-focus", "yes")
 		b.Text(words, "ending.idea", "p", say.Fill("{count} lessons, and one idea behind them: any two majorities share a node.", e.Lessons))
 		drawCourseBack(b, m, head)
-		b.Add(page, "ending.recaps", "div", "class", "recaps")
-		drawWaysOn(b, b.Add(page, "ending.ways", "div", "class", "ways-on"), e)
-	})
-	for _, l := range e.Recaps {
-		key := "ending.recap." + l.Name
-		b.AddGroup(key, l.Name, func() {
-			b.Add("ending.recaps", key, "div", "data-testid", "recap")
+		recaps := b.Add(page, "ending.recaps", "div", "class", "recaps")
+		for _, l := range e.Recaps {
+			key := b.Add(recaps, "ending.recap."+l.Name, "div", "data-testid", "recap")
 			if still, err := app.NewStill(l, ringSize); err == nil { // Without its picture, the ending still has its words.
 				drawRing(b, key, still)
 			}
 			b.Text(key, key+".title", "h3", l.Recap.Title)
 			b.Text(key, key+".reason", "p", l.Recap.Reason)
-		})
-	}
+		}
+		drawWaysOn(b, b.Add(page, "ending.ways", "div", "class", "ways-on"), e)
+	})
 }
 
 var ringSize = stage.Size{Width: 484, Height: 424}
