@@ -1,29 +1,28 @@
-          0 ms  S1 was told to campaign
-         27 ms  S1 won term 1                        the first leader
-         80 ms  The network was cut                  S1 S2 S3 | S4
-         80 ms  S1 was asked to remove S4
-        115 ms  S4 was removed                       the voters are S1, S2 and S3
-    497–961 ms  S4 lost 3 elections                  it reached only 1 of 4
-       1132 ms  The network was healed
-       1243 ms  S1 stepped down                      it heard of term 6 from S4
-       1255 ms  S4 lost term 6                       its log was not up to date
-       1424 ms  S3 won term 7                        S2 voted for it
-       1427 ms  S1 lost term 7                       S3 won it
-  1535–1783 ms  S4 lost 2 elections                  its log was not up to date
-       1767 ms  S3 stepped down                      it heard of term 8 from S4
-       1949 ms  S2 won term 9                        S1 and S3 voted for it
-  1999–2240 ms  S4 lost 2 elections                  its log was not up to date
-       2228 ms  S2 stepped down                      it heard of term 10 from S4
-       2426 ms  S3 won term 11                       S1 voted for it
-       2438 ms  S2 lost term 11                      S3 won it
- 2456–11033 ms  S4 lost 35 elections                 its log was not up to date
- 2653–11018 ms  Leaders stepped down 17 more times   they heard of later terms from S4
- 2876–11237 ms  S1, S2 and S3 won 17 more elections  the last: S2 won term 46
- 8228–11245 ms  S2 and S3 lost 3 elections
-      11255 ms  S4 crashed
-      11315 ms  x = 1 is done                        S1 forwarded it to S2; it is on 3 of 3
-      13255 ms  S1, S2 and S3 crashed
-      13255 ms  S1, S2 and S3 restarted              with other options
-      13469 ms  S3 won term 47                       S1 and S2 voted for it
-      13969 ms  S4 restarted
-14482–23930 ms  S4 lost 43 elections                 the others still heard from their leader
+        0 ms  S1 was told to campaign
+       27 ms  S1 won term 1                       the first leader
+       80 ms  The network was cut                 S1 S2 S3 | S4
+       80 ms  S1 was asked to remove S4
+      115 ms  S4 was removed                      the voters are S1, S2 and S3
+  497–961 ms  S4 lost 3 elections                 it reached only 1 of 4
+     1132 ms  The network was healed
+     1243 ms  S1 stepped down                     it heard of term 6 from S4
+     1255 ms  S4 lost term 6                      its log was not up to date
+     1424 ms  S3 won term 7                       S2 voted for it
+     1427 ms  S1 lost term 7                      S3 won it
+1535–1783 ms  S4 lost 2 elections                 its log was not up to date
+     1767 ms  S3 stepped down                     it heard of term 8 from S4
+     1949 ms  S2 won term 9                       S1 and S3 voted for it
+1999–2240 ms  S4 lost 2 elections                 its log was not up to date
+     2228 ms  S2 stepped down                     it heard of term 10 from S4
+     2426 ms  S3 won term 11                      S1 voted for it
+     2438 ms  S2 lost term 11                     S3 won it
+2456–4173 ms  S4 lost 8 elections                 its log was not up to date
+2653–4155 ms  Leaders stepped down 4 more times   they heard of later terms from S4
+2876–4351 ms  S1, S2 and S3 won 4 more elections  the last: S3 won term 19
+     4351 ms  S4 crashed
+     4418 ms  x = 1 is done                       S1 forwarded it to S3; it is on 3 of 3
+     6351 ms  S1, S2 and S3 crashed
+     6351 ms  S1, S2 and S3 restarted             with other options
+     6561 ms  S1 won term 20                      S2 and S3 voted for it
+     6561 ms  S4 restarted
+7001–9458 ms  S4 lost 12 elections                the others still heard from their leader
