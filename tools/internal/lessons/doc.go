@@ -39,6 +39,7 @@
 //     to other_runs_test.go.
 //   - A broken contract is shown, then fixed. Each lesson of “Break the contract” has a row in broken_contract_test.go, which
 //     names what breaks. Before the line "again", only that may break. After it, nothing may.
+//     An option of a try may break more, and its condition says what.
 //   - The contract is quoted. In each of those lessons, one text quotes the library's rule. End a line with the file's name and a
 //     colon. Put the rule on the next line, in quotation marks.
 //   - The correct code is shown. A comment in docs/driver links to each of those lessons, and one step names that comment's file

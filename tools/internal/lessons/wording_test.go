@@ -40,7 +40,7 @@ var avoidedPatterns = func() (list []*regexp.Regexp) {
 
 // allowed matches what looks like an avoided word but isn't one: values, quotations from the library, and the
 // answers of the quiz.
-var allowed = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|We won't answer them|If an answer surprises you`)
+var allowed = regexp.MustCompile(`\{[^{}]*\}|"[^"]*"|If an answer surprises you`)
 
 // wordsToAvoid lists the avoided words in the texts of a lesson.
 func wordsToAvoid(t *testing.T, text string) []string {

@@ -91,16 +91,8 @@ func TestSlowTheCoursePassesPlayLesson(t *testing.T) {
 
 // cardsAtStops counts the card lines of each lesson whose card only a stop shows. Split such a step instead of adding to this list.
 var cardsAtStops = map[string]int{
-	"added-before-removed": 1,
-	"broken-triangle":      1,
 	"figure-8-overwritten": 3,
-	"joint-consensus":      2,
 	"leader-completeness":  1,
 	"leader-crash":         2,
-	"one-way-link":         1,
-	"prevote":              1,
-	"quiz":                 1,
-	"too-new-to-read":      1,
 	"two-copies":           1,
-	"wiped-and-asked":      1,
 }
