@@ -18,3 +18,8 @@ func Figure(name string) string {
 	}
 	return string(text)
 }
+
+// Downtimes holds the measurements behind the charts of Figure 16. Its first lines describe the format.
+//
+//go:embed lessons/figures/16.measured
+var Downtimes string

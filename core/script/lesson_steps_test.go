@@ -33,7 +33,7 @@ func TestNamesOfStepsThatNoLinkCanHold(t *testing.T) {
 	}
 	f, err := script.Parse("glassraft 1\nsay a\nstep 1\nsay b\n")
 	require.NoError(t, err)
-	require.Equal(t, []script.Note{{Line: 4, Text: `another step is called "1", too: links lead to the first one`}}, f.Notes())
+	require.Equal(t, []script.Note{{Line: 4, Text: `another step is called "1", too: links lead to the first one; give this one its own name with step`}}, f.Notes())
 }
 
 func TestStepNamesHaveOneToFortyCharacters(t *testing.T) {

@@ -26,12 +26,14 @@ func (f *File) Notes() []Note {
 	for _, command := range f.Commands {
 		texts := f.eventWarnings(command.Action)
 		for _, c := range command.conditions() {
-			texts = append(texts, c.Fixed()...)
+			for _, text := range c.Fixed() {
+				texts = append(texts, text+"; correct or remove this comparison")
+			}
 		}
 		if Speaks(command.Action) {
 			name := names[step]
 			if named[name] {
-				texts = append(texts, fmt.Sprintf("another step is called %q, too: links lead to the first one", name))
+				texts = append(texts, fmt.Sprintf("another step is called %q, too: links lead to the first one; give this one its own name with step", name))
 			}
 			named[name] = true
 			step++
@@ -51,7 +53,7 @@ func (f *File) headNotes() []Note {
 		for line < len(f.lines)-1 && !strings.HasPrefix(strings.TrimSpace(f.lines[line]), configVerb) {
 			line++
 		}
-		notes = append(notes, Note{line + 1, text})
+		notes = append(notes, Note{line + 1, text + "; remove one of the two"})
 	}
 	stated := func(c Command) bool { return c.Expected != nil } // etcd/raft's own scripts always have expected outputs
 	if f.Interaction && f.hasGlassraftVerbs() && !slices.ContainsFunc(f.Commands, stated) {
@@ -77,7 +79,7 @@ func (f *File) eventWarnings(action Action) []string {
 	case core.AddNodes:
 		hasEveryRule := e.Options != nil && e.Options.Without == 0
 		if hasEveryRule && f.Config.Options.Without != 0 {
-			return []string{"these nodes have every rule: with options of their own, they ignore without= in the config line"}
+			return []string{"these nodes have every rule: with options of their own, they ignore without= in the config line; add it to their options"}
 		}
 	}
 	return nil

@@ -95,7 +95,7 @@ func repeatFigure16(ctx context.Context, stdout io.Writer) error {
 	return err
 }
 
-// drawFigure16 regenerates measured.txt and the graphs in web/lessons/figures.
+// drawFigure16 regenerates the measurements and the graphs in web/lessons/figures.
 func drawFigure16(ctx context.Context) error {
 	root, err := site.Root(ctx)
 	if err != nil {
@@ -105,7 +105,7 @@ func drawFigure16(ctx context.Context) error {
 	if err := figure16.Remeasure(ctx, &text, figure16.Defaults()); err != nil {
 		return err
 	}
-	if err := cli.ReplaceFile(filepath.Join(root, "tools", "bench", "figure16", "measured.txt"), text.String()); err != nil {
+	if err := cli.ReplaceFile(filepath.Join(root, "web", "lessons", "figures", "16.measured"), text.String()); err != nil {
 		return err
 	}
 	for name, picture := range figure16.Pictures(figure16.ParseCurves(text.String())) {

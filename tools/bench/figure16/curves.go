@@ -2,7 +2,6 @@ package figure16
 
 import (
 	"context"
-	_ "embed"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/web"
 )
 
 // PictureTrials is how many crashes the page's figures show for each range of timeouts: enough for smooth
@@ -26,11 +26,8 @@ type Curve struct {
 // Median returns the time that half of the crashes do not exceed.
 func (c Curve) Median() int { return c.Downtimes[len(c.Downtimes)/2] }
 
-//go:embed measured.txt
-var measuredText string
-
 // MeasuredCurves returns the curves in the page's figures, in the order of TimeoutRanges.
-func MeasuredCurves() []Curve { return ParseCurves(measuredText) }
+func MeasuredCurves() []Curve { return ParseCurves(web.Downtimes) }
 
 // ParseCurves parses the output of Remeasure.
 func ParseCurves(text string) []Curve {
@@ -53,13 +50,13 @@ func ParseCurves(text string) []Curve {
 	return curves
 }
 
-// measuredHeader is the comment at the start of measured.txt.
+// measuredHeader is the comment at the start of web.Downtimes.
 const measuredHeader = `# By go run ./tools/glassraft bench -pictures; a test measures it again.
 # For each range of election timeouts the ms without a leader that 0, 5, 10, ... 100 % of the crashes do not exceed.
 `
 
 // Remeasure runs the measurements for the page's figures and writes them in the format of
-// measured.txt. It returns the errors of Measure.
+// web.Downtimes. It returns the errors of Measure.
 func Remeasure(ctx context.Context, w io.Writer, o Options) error {
 	o.Trials = PictureTrials
 	lines := measuredHeader

@@ -276,11 +276,9 @@ func TestSlowPicturesAreMeasured(t *testing.T) {
 		t.Skip("simulates 3,700 elections")
 	}
 	t.Parallel()
-	want, err := os.ReadFile("measured.txt")
-	require.NoError(t, err)
 	var text strings.Builder
 	require.NoError(t, figure16.Remeasure(t.Context(), &text, figure16.Defaults()))
-	require.Equal(t, string(want), text.String())
+	require.Equal(t, web.Downtimes, text.String())
 }
 
 func TestPicturesShowTheMeasurements(t *testing.T) {

@@ -16,7 +16,6 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/script"
-	"glassraft/tools/internal/lessons"
 	"glassraft/web"
 )
 
@@ -137,7 +136,7 @@ func (e experiment) wrong(t *testing.T, text string) []string {
 	return wrong
 }
 
-// The test and lessons.Lint can both fail. If a disk is wiped, not even the correct driver
+// The test and lint.Lesson can both fail. If a disk is wiped, not even the correct driver
 // helps.
 func TestABadExperimentIsRefused(t *testing.T) {
 	t.Parallel()
@@ -159,7 +158,7 @@ func TestABadExperimentIsRefused(t *testing.T) {
 			require.Equal(t, 1, strings.Count(text, row.from))
 			text = strings.Replace(text, row.from, row.to, 1)
 			require.Contains(t, strings.Join(e.wrong(t, text), "\n"), row.wrong)
-			require.NotEmpty(t, lessons.Lint(text))
+			require.NotEmpty(t, mistakes(t, text))
 		})
 	}
 }

@@ -12,6 +12,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/script"
+	"glassraft/wasm/lesson/lint"
 	"glassraft/web"
 )
 
@@ -53,7 +55,9 @@ func TestEveryChallengeDoesWhatItSays(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, challenge.Open, idle.Verdict(), "doing nothing")
 			require.NotEmpty(t, parsed.Shortcuts)
-			require.Empty(t, lintChallenge(t, c.Text, 0))
+			file, err := script.Parse(c.Text)
+			require.NoError(t, err)
+			require.Empty(t, lint.Challenge(t.Context(), file, 0))
 		})
 	}
 }

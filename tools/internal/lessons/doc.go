@@ -1,19 +1,9 @@
-// Package lessons checks a lesson against its own run: does everything that it says really happen? A lesson is a script of
-// core/script with texts and questions for a reader; web/lessons has the page's own, and docs/lessons.md says how to write one.
-//
-// It doesn't understand English: it looks for names and numbers, and checks that the commands around a text show them. Whether
-// a sentence means what its conditions say is up to its author.
-//
-// Read lint.go first (all rules), then claims.go (what counts as a check), tries.go, task.go (goals and their solution), figures.go (values from graphs of measured
-// runs) and notes.go (advice that fails no lesson).
-//
-//	for _, problem := range lessons.Lint(text) {
-//		fmt.Println(problem)
-//	}
+// Package lessons consists of tests, which hold the course's lessons and challenges to the rules below. The rules for every lesson
+// are in wasm/lesson/lint, and docs/lessons.md says how to write one.
 //
 // # The course's lessons
 //
-// The tests of this package check further rules. Lessons describe the picture in the words of docs/page.md.
+// Lessons describe the picture in the words of docs/page.md.
 //
 //   - Texts fit on the page. A text has at most 290 characters, a question 130, an answer 50, its explanation 120, a goal 45 and
 //     a hint 160.

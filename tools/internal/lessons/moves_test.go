@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/tools/internal/lessons"
 	"glassraft/web"
 )
 
@@ -44,7 +43,7 @@ func TestEveryOptionOfATryIsPlayed(t *testing.T) {
 		{"    crash 2\n    run for 500ms", "    restart 2", "restart 2: "},
 	} {
 		require.Contains(t, text, row.old)
-		faults := lessons.Lint(strings.Replace(text, row.old, row.new, 1))
+		faults := mistakes(t, strings.Replace(text, row.old, row.new, 1))
 		require.Len(t, faults, 1, row.new)
 		require.Contains(t, faults[0], row.want)
 	}
@@ -54,7 +53,7 @@ func TestAMoveWithNothingToDeliverIsRefused(t *testing.T) {
 	t.Parallel()
 	const move = "you deliver-msgs 2\n"
 	text := strings.Replace(lessonText(t, "two-copies"), move, move+move, 1)
-	faults := lessons.Lint(text)
+	faults := mistakes(t, text)
 	require.Len(t, faults, 1)
 	require.Contains(t, faults[0], "the reader's move does nothing")
 }

@@ -275,7 +275,7 @@ func TestPlayNotesConditionsThatCheckNothing(t *testing.T) {
 	file := written(t, "glassraft 1\nlog-level none\nadd-nodes 3 voters=(1,2,3)\nexpect every.up and up = 3\n")
 	var out, errs strings.Builder
 	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", file}, &out, &errs))
-	require.Equal(t, file+":4: note: every.up is false only if no node is up: every means the nodes that are up (up = 3 counts them)\n", errs.String())
+	require.Equal(t, file+":4: note: every.up is false only if no node is up: every means the nodes that are up (up = 3 counts them); correct or remove this comparison\n", errs.String())
 }
 
 // The scripts in core/testdata/play produce exactly the outputs that they state.
@@ -413,7 +413,7 @@ func TestPlayOfLessons(t *testing.T) {
 	out.Reset()
 	require.Equal(t, cli.StatusFailed, run(t.Context(), []string{"play", "-lesson", good, bad}, &out, &errs))
 	require.Empty(t, out.String())
-	require.Contains(t, errs.String(), bad+": line 1: no title before the first step\n")
+	require.Contains(t, errs.String(), bad+": line 1: no title before the first step; add a line such as: title Who leads?\n")
 
 	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-words", good}, &out, &errs))
 	require.Contains(t, out.String(), "\ntitle One copy\n= \n")

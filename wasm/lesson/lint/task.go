@@ -1,10 +1,11 @@
-package lessons
+package lint
 
 import (
 	"fmt"
 	"slices"
 
 	"glassraft/core/challenge"
+	"glassraft/core/history"
 	"glassraft/core/script"
 )
 
@@ -20,13 +21,9 @@ func isOfTask(a script.Action) bool {
 	return false
 }
 
-// lintTask checks the task of a lesson, if it has one. Its commands stand below the last text. From the lesson's end, each solution
-// meets the goals, and neither waiting nor a shortcut does.
-func lintTask(file *script.File) []string {
-	var list []string
-	fault := func(line int, format string, a ...any) {
-		list = append(list, fmt.Sprintf("line %d: ", line)+fmt.Sprintf(format, a...))
-	}
+// checkTask checks the task of a lesson, if it has one. Its commands stand below the last text. From the lesson's end, where h is,
+// each solution meets the goals, and neither waiting nor a shortcut does.
+func (f *findings) checkTask(file *script.File, h *history.History) {
 	var goals []script.Reach
 	var attempts []script.Command
 	first, solved := 0, false // the task's first line, and whether it has a solution
@@ -34,10 +31,9 @@ func lintTask(file *script.File) []string {
 		if !isOfTask(c.Action) {
 			continue
 		}
-		speaks := func(later script.Command) bool { return script.Speaks(later.Action) }
-		if slices.ContainsFunc(file.Commands[i:], speaks) {
-			fault(c.Line, "a task belongs below the lesson's last text")
-			return list
+		if hasTextAfter(file, i) {
+			f.add(c.Line, "a task belongs below the lesson's last text; move this line there")
+			return
 		}
 		if first == 0 {
 			first = c.Line
@@ -50,60 +46,48 @@ func lintTask(file *script.File) []string {
 		}
 	}
 	if first == 0 {
-		return nil
+		return
 	}
 	if !slices.ContainsFunc(goals, func(g script.Reach) bool { return !g.Keep }) {
-		fault(first, "the task has nothing to reach: reach TEXT | CONDITION")
-		return list
+		f.add(first, "the task has nothing to reach; add a goal: reach TEXT | CONDITION")
+		return
 	}
 	if !solved {
-		fault(first, "the task has no solution")
+		f.add(first, "the task has no solution; add a line solution, and indent its commands below it")
 	}
 
-	play, err := taskPlayer(file, goals)
-	if err != nil {
-		return list // Lint reports this error.
-	}
+	play := taskPlayer(h, goals)
 	switch atStart, _ := play(nil); {
 	case atStart.Met():
-		fault(first, "the goals are met before the reader does anything")
+		f.add(first, "the goals are met before the reader does anything; choose a goal that doesn't hold at the end of the lesson")
 	case atStart.Broken():
-		fault(first, "a goal that must be kept doesn't hold at the start")
+		f.add(first, "a goal that must be kept doesn't hold at the start; correct its condition, or make it a goal to reach")
 	default:
 		if later, _ := play([]string{waiting}); later.Met() {
-			fault(first, "the goals are met by just letting the cluster run")
+			f.add(first, "the goals are met by just letting the cluster run; add a goal that needs the reader")
 		}
 	}
 	for _, c := range attempts {
 		moves := c.Action.(script.Moves)
 		switch result, err := play(moves.Lines); {
 		case err != nil:
-			fault(c.Line, "the %s fails: %v", moves.Verb, err)
+			f.add(c.Line, "the %s fails: %v; correct that command", moves.Verb, err)
 		case moves.Verb != "solution":
 			if result.Met() {
-				fault(c.Line, "the %s meets the goals", moves.Verb)
+				f.add(c.Line, "the %s meets the goals; add a goal that it misses", moves.Verb)
 			}
 		case !result.Met():
 			missed := slices.IndexFunc(result, func(g challenge.Goal) bool { return g.Keep && g.Decided })
 			if missed < 0 {
 				missed = slices.IndexFunc(result, func(g challenge.Goal) bool { return !g.Keep && !g.Decided })
 			}
-			fault(c.Line, "the solution misses the goal %q", result[missed].Text)
+			f.add(c.Line, "the solution misses the goal %q; correct the goal or the commands (time only passes with run)", result[missed].Text)
 		}
 	}
-	return list
 }
 
-// taskPlayer runs a lesson. It returns a function that runs commands from the lesson's end, and tracks the goals as the page does.
-func taskPlayer(file *script.File, list []script.Reach) (func(commands []string) (challenge.Goals, error), error) {
-	lesson, err := script.NewRunner(file)
-	if err != nil {
-		return nil, err
-	}
-	lesson.Mute()
-	for _, more := lesson.Step(); more; _, more = lesson.Step() {
-	}
-	h := lesson.History()
+// taskPlayer returns a function that runs commands from the history's current place, and tracks the goals as the page does.
+func taskPlayer(h *history.History, list []script.Reach) func(commands []string) (challenge.Goals, error) {
 	end := h.At()
 	return func(commands []string) (challenge.Goals, error) {
 		if err := h.Seek(end); err != nil {
@@ -131,5 +115,5 @@ func taskPlayer(file *script.File, list []script.Reach) (func(commands []string)
 			}
 		}
 		return goals, nil
-	}, nil
+	}
 }

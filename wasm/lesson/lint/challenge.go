@@ -1,4 +1,4 @@
-package lessons
+package lint
 
 import (
 	"context"
@@ -15,7 +15,7 @@ import (
 	"glassraft/core/script"
 )
 
-// LintChallenge returns a message for each violation of these rules in a challenge:
+// Challenge returns a finding for each violation of these rules in a challenge:
 //
 //   - Its start runs, and neither solves it nor breaks a goal. Some move is possible. No node has unsent work.
 //   - Each shortcut can be played to its end, and doesn't solve it.
@@ -25,20 +25,18 @@ import (
 //   - If a rule is off or a driver has a bug, the start doesn't make use of that, and the solution fails without it.
 //
 // A search stops soon after it has seen statesMax states. With 0 there is none.
-func LintChallenge(ctx context.Context, file *script.File, statesMax int) []string {
+func Challenge(ctx context.Context, file *script.File, statesMax int) []Finding {
 	c, err := challenge.Of(file)
-	if at, is := errors.AsType[script.LineError](err); is {
-		return []string{fmt.Sprintf("line %d: %v", at.Line, at.Err)}
-	}
-	if err != nil {
-		return []string{err.Error()}
-	}
 	l := &challengeLint{challenge: c, file: file, statesMax: statesMax}
+	if err != nil {
+		l.addError(err)
+		return l.findings
+	}
 	for _, note := range file.Notes() {
-		l.fault(note.Line, "%s", note.Text)
+		l.add(note.Line, "%s", note.Text)
 	}
 	if !l.checkStart() {
-		return l.faults
+		return l.findings
 	}
 	for _, command := range file.Commands {
 		switch a := command.Action.(type) {
@@ -49,21 +47,26 @@ func LintChallenge(ctx context.Context, file *script.File, statesMax int) []stri
 		}
 	}
 	if c.Solution == nil && !c.IsImpossible() && c.Quiz == nil {
-		l.fault(l.lineOf("challenge"), "no solution shows that this can be done: add one (glassraft find -challenge looks for the "+
-			"shortest), or mark the reason why it is impossible with +")
+		l.add(l.lineOf("challenge"), "no solution shows that this can be done; in the editor, press Load, solve it and keep your "+
+			"moves (glassraft find -challenge looks for the shortest), or mark the reason why it is impossible with +")
 	}
-	return l.faults
+	return l.findings
 }
 
 type challengeLint struct {
 	challenge *challenge.Challenge
 	file      *script.File
 	statesMax int
-	faults    []string
+	findings
 }
 
-func (l *challengeLint) fault(line int, format string, a ...any) {
-	l.faults = append(l.faults, fmt.Sprintf("line %d: ", line)+fmt.Sprintf(format, a...))
+// addError adds an error about the challenge's own lines or its start.
+func (l *challengeLint) addError(err error) {
+	line := l.lineOf("challenge")
+	if at, is := errors.AsType[script.LineError](err); is {
+		line, err = at.Line, at.Err
+	}
+	l.add(line, "%v; correct this line, or those that lead up to it", err)
 }
 
 // lineOf returns the line of the first command that starts with some words.
@@ -89,30 +92,30 @@ func (l *challengeLint) checkStart() bool {
 	h := l.newRun()
 	a, err := l.challenge.Start(h)
 	if err != nil {
-		l.fault(1, "%v", err)
+		l.addError(err)
 		return false
 	}
 	for _, g := range a.Goals {
 		switch {
 		case g.Decided && g.Keep:
-			l.fault(l.lineOf(g.Reach.String()), "the goal %q is broken before the first move", g.Text)
+			l.add(l.lineOf(g.Reach.String()), "the goal %q is broken before the first move; correct its condition or the start", g.Text)
 		case g.Decided:
-			l.fault(l.lineOf(g.Reach.String()), "the goal %q is reached before the first move", g.Text)
+			l.add(l.lineOf(g.Reach.String()), "the goal %q is reached before the first move; correct its condition, or end the start earlier", g.Text)
 		}
 	}
 	if h.Observer().(*check.Checker).Mistakes() > 0 {
-		l.fault(l.lineOf("challenge"), "the start already relies on a rule that is off or on a driver's bug, so the page can't "+
+		l.add(l.lineOf("challenge"), "the start already relies on a rule that is off or on a driver's bug, so the page can't "+
 			"show the player where Raft would stop them: end the start earlier, and leave that step to the player")
 	}
 	for _, n := range h.Cluster().Nodes() {
 		processesReady := func(m challenge.Move) bool { return m.Text == core.Ready{Node: n.ID()}.String() }
 		if n.HasReady() && !slices.ContainsFunc(a.Moves(h), processesReady) {
-			l.fault(l.lineOf("challenge"), "the start ends before %v has written and sent its work, so the player sees none of it until "+
+			l.add(l.lineOf("challenge"), "the start ends before %v has written and sent its work, so the player sees none of it until "+
 				"the first move: add process-ready %d or stabilize", n.ID(), uint64(n.ID()))
 		}
 	}
 	if a.Verdict() == challenge.Open && len(a.Moves(h)) == 0 {
-		l.fault(l.lineOf("allow"), "none of the allowed moves is possible at the start")
+		l.add(l.lineOf("allow"), "none of the allowed moves is possible at the start; allow one that is, such as: allow campaign 1")
 		return false
 	}
 	return a.Verdict() == challenge.Open
@@ -122,20 +125,21 @@ func (l *challengeLint) checkReasons(ctx context.Context, line int) {
 	right := 0
 	for _, reason := range l.challenge.Reasons {
 		if reason.Why == "" {
-			l.fault(line, "the reason %q has no explanation: add a line with why below it", reason.Text)
+			l.add(line, "the reason %q has no explanation: add a line with why below it", reason.Text)
 		}
 		if reason.Right {
 			right++
 		}
 	}
 	if right > 1 {
-		l.fault(line, "%d reasons are right (legal: one if the challenge is impossible, otherwise none)", right)
+		l.add(line, "%d reasons are right (legal: one if the challenge is impossible, otherwise none); mark the others with -", right)
 	}
 	if right == 0 {
 		return
 	}
 	if found := l.search(ctx, line, 0); found != nil {
-		l.fault(line, "a reason is marked as right, but these moves solve the challenge: %s", strings.Join(found, "; "))
+		l.add(line, "a reason is marked as right, but these moves solve the challenge: %s. Mark it with -, or allow fewer moves",
+			strings.Join(found, "; "))
 	}
 }
 
@@ -146,7 +150,7 @@ func (l *challengeLint) search(ctx context.Context, line, moves int) []string {
 	}
 	found, err := find.Solve(ctx, l.challenge, find.ChallengeBounds{Moves: moves, States: l.statesMax}, nil)
 	if err != nil {
-		l.fault(line, "%v", err)
+		l.add(line, "the search failed: %v; allow fewer moves", err)
 	}
 	return found.Solution
 }
@@ -156,32 +160,33 @@ func (l *challengeLint) checkMoves(ctx context.Context, line int, moves script.M
 	isSolution := moves.Verb == "solution"
 	switch {
 	case moves.Verb == "result":
-		l.fault(line, "this is a player's result: remove it from the challenge, or check it with glassraft grade")
+		l.add(line, "this is a player's result: remove it from the challenge, or check it with glassraft grade")
 		return
 	case isSolution && l.challenge.IsImpossible():
-		l.fault(line, "the challenge has a solution, but a reason why it is impossible is marked as right: remove one of the two")
+		l.add(line, "the challenge has a solution, but a reason why it is impossible is marked as right: remove one of the two")
 		return
 	}
 	a, err := l.challenge.Replay(moves.Lines)
 	switch {
 	case err != nil:
-		l.fault(line, "%s: %v", moves.Verb, err)
+		l.add(line, "%s: %v; correct that move, or the lines with allow and budget", moves.Verb, err)
 	case !isSolution && a.Verdict() == challenge.Solved:
-		l.fault(line, "the shortcut solves the challenge: add a goal that it misses, or allow fewer moves")
+		l.add(line, "the shortcut solves the challenge: add a goal that it misses, or allow fewer moves")
 	case isSolution && a.Verdict() != challenge.Solved:
-		l.fault(line, "the solution doesn't solve the challenge: %s", describeMiss(a))
+		l.add(line, "the solution doesn't solve the challenge: %s; correct its moves or that goal", describeMiss(a))
 	case isSolution && l.hasDefect():
 		if again, err := a.Again(l.newRun()); err != nil {
-			l.fault(line, "solution, with every rule on and every driver correct: %v", err)
+			l.add(line, "solution, with every rule on and every driver correct: %v; choose moves that are possible then, too", err)
 		} else if again.Verdict() == challenge.Solved {
-			l.fault(line, "the solution also works with every rule on and every driver correct, so it shows nothing about them")
+			l.add(line, "the solution also works with every rule on and every driver correct, so it shows nothing about them; "+
+				"add a goal that needs the defect")
 		}
 	}
 	if !isSolution || err != nil || a.Verdict() != challenge.Solved || a.Count < 2 {
 		return
 	}
 	if found := l.search(ctx, line, a.Count-1); found != nil {
-		l.fault(line, "the solution has %d moves, but %d would do: %s. Make that the solution or, if it misses your point, add a goal or "+
+		l.add(line, "the solution has %d moves, but %d would do: %s. Make that the solution or, if it misses your point, add a goal or "+
 			"allow fewer moves", a.Count, len(found), strings.Join(found, "; "))
 	}
 }

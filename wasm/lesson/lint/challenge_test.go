@@ -1,4 +1,4 @@
-package lessons_test
+package lint_test
 
 import (
 	"strings"
@@ -7,14 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/tools/internal/lessons"
+	"glassraft/wasm/lesson/lint"
 )
 
-func lintChallenge(t *testing.T, text string, statesMax int) []string {
+func lintChallenge(t *testing.T, text string, statesMax int) string {
 	t.Helper()
 	file, err := script.Parse(text)
 	require.NoError(t, err)
-	return lessons.LintChallenge(t.Context(), file, statesMax)
+	return withAdvice(t, lint.Challenge(t.Context(), file, statesMax))
 }
 
 func TestMistakesInAChallengeAreFound(t *testing.T) {
@@ -68,6 +68,6 @@ shortcut
 		"a spoilt start":        {[]string{"seed=1", "without=majority-vote", "budget 4", "campaign 2\nprocess-ready 2"}, "line 3: the start already relies on a rule that is off"},
 	} {
 		faults := lintChallenge(t, strings.NewReplacer(row.edits...).Replace(good), 500)
-		require.Contains(t, strings.Join(faults, "\n"), row.want, name)
+		require.Contains(t, faults, row.want, name)
 	}
 }

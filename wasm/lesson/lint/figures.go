@@ -1,4 +1,4 @@
-package lessons
+package lint
 
 import (
 	"regexp"
@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core/script"
-	"glassraft/tools/bench/figure16"
+	"glassraft/web"
 )
 
 // removeMeasuredValues removes from a text the values that the figures among the commands show. A range
@@ -20,21 +20,17 @@ func removeMeasuredValues(text string, commands []script.Action) string {
 	}
 	var out []string
 	for sentence := range strings.SplitSeq(strings.Join(strings.Fields(text), " "), ". ") {
-		var times []int
+		var times []string
 		sentence = rangePattern.ReplaceAllStringFunc(sentence, func(name string) string {
-			for _, c := range figure16.MeasuredCurves() {
-				if c.Range == name {
-					from, to, _ := strings.Cut(name, "-")
-					low, _ := parseNumber(from) // The bounds of a measured range always parse.
-					high, _ := parseNumber(to)
-					times = append(times, low, high-low, c.Downtimes[0], c.Median(), c.Downtimes[len(c.Downtimes)-1])
-					return "…"
-				}
+			shown := timesOfRange(name)
+			if shown == nil {
+				return name
 			}
-			return name
+			times = append(times, shown...)
+			return "…"
 		})
 		out = append(out, millisPattern.ReplaceAllStringFunc(sentence, func(ms string) string {
-			if n, ok := parseNumber(strings.TrimSuffix(ms, " ms")); ok && slices.Contains(times, n) {
+			if slices.Contains(times, strings.TrimSuffix(ms, " ms")) {
 				return "…"
 			}
 			return ms
@@ -50,11 +46,19 @@ var (
 
 // showsFigure reports whether there is a figure among the commands.
 func showsFigure(commands []script.Action) bool {
-	return slices.ContainsFunc(commands, func(a script.Action) bool { _, is := a.(script.Figure); return is })
+	return slices.ContainsFunc(commands, isAction[script.Figure])
 }
 
-// parseNumber parses digits. It returns false if the number is too large.
-func parseNumber(digits string) (int, bool) {
-	n, err := strconv.Atoi(digits)
-	return n, err == nil
+// timesOfRange returns the times that a text may name together with a range of timeouts, or nil if that range was not measured.
+func timesOfRange(name string) []string {
+	for line := range strings.Lines(web.Downtimes) {
+		if rest, is := strings.CutPrefix(line, name+" "); is {
+			from, to, _ := strings.Cut(name, "-")
+			low, _ := strconv.Atoi(from) // The bounds of a measured range always parse.
+			high, _ := strconv.Atoi(to)
+			times := strings.Fields(rest)
+			return []string{from, strconv.Itoa(high - low), times[0], times[len(times)/2], times[len(times)-1]}
+		}
+	}
+	return nil
 }

@@ -1,4 +1,4 @@
-package lessons
+package lint
 
 import (
 	"fmt"
@@ -17,11 +17,13 @@ var (
 	citationPattern = regexp.MustCompile(`(?i)(?:figures?|chapter|lesson) \d+|§[\d.]*\d`)
 	nodePattern     = regexp.MustCompile(`\bS\d+\b`)
 	numberPattern   = regexp.MustCompile(`\b\d+\b`)
+	writePattern    = regexp.MustCompile(`\b(\w+) = (\d+)\b`)
 )
 
-// uncheckedClaims lists the properties, nodes and numbers of a text that appear in none of the commands around it.
-func uncheckedClaims(text string, commands []script.Action) []string {
-	text = citationPattern.ReplaceAllString(text, "…")
+// uncheckedClaims lists the properties, nodes and numbers of a text that appear in none of the commands around it. earlier are
+// all commands above the text.
+func uncheckedClaims(text string, commands, earlier []script.Action) []string {
+	text = removeWrites(citationPattern.ReplaceAllString(text, "…"), commands, earlier)
 	var list []string
 	for _, p := range check.Properties() {
 		if name := p.String(); strings.Contains(text, name) && !anyCommandMentions("violated("+name+")", commands) {
@@ -29,12 +31,31 @@ func uncheckedClaims(text string, commands []script.Action) []string {
 		}
 	}
 	for _, word := range slices.Concat(nodePattern.FindAllString(text, -1), numberPattern.FindAllString(text, -1)) {
-		complaint := fmt.Sprintf("%q is not checked; name it in a condition next to the text, or put its value in braces", word)
+		advice := fmt.Sprintf("such as S1.term = %s, or let the run fill it in, as in {S1.term}", word)
+		if word[0] == 'S' {
+			advice = fmt.Sprintf("such as %s.role = follower, or let the run fill it in, as in {leader}", word)
+		}
+		complaint := fmt.Sprintf("%q is not checked; name it in a condition next to the text, %s", word, advice)
 		if !anyCommandMentions(word, commands) && !slices.Contains(list, complaint) {
 			list = append(list, complaint)
 		}
 	}
 	return list
+}
+
+// removeWrites removes from a text each "x = 1" that names a write: an earlier command has proposed it, and a condition among the
+// commands is about the value of x. That condition can't name the number if the write is pending, lost or overwritten.
+func removeWrites(text string, commands, earlier []script.Action) string {
+	return writePattern.ReplaceAllStringFunc(text, func(write string) string {
+		key, value, _ := strings.Cut(write, " = ")
+		proposes := func(a script.Action) bool {
+			return strings.HasPrefix(a.String(), "propose ") && strings.HasSuffix(a.String(), " set "+key+" "+value)
+		}
+		if slices.ContainsFunc(earlier, proposes) && anyCommandMentions("value("+key+")", commands) {
+			return "…"
+		}
+		return write
+	})
 }
 
 // anyCommandMentions reports whether one of the commands contains a word. In a condition, only the comparisons that

@@ -1,4 +1,4 @@
-package lessons_test
+package lint_test
 
 import (
 	"strings"
@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/tools/internal/lessons"
+	"glassraft/wasm/lesson/lint"
 )
 
 // Each name and number in a text must appear in the commands around it.
@@ -47,10 +47,36 @@ func TestValuesFromTheRunNeedNoCheck(t *testing.T) {
 	require.NotEmpty(t, unchecked(t, "S1 leads term 2.", "expect S1.role = leader"))
 }
 
+// "x = 1" may name a write that has not taken effect.
+func TestAnEarlierWriteCanBeNamed(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		request, say, check string
+		passes              bool
+	}{
+		"it is lost":           {"set x 7", "x = 7 is gone.", "expect S1.value(x) = none", true},
+		"it is overwritten":    {"set x 7", "x = 7 is gone.", "expect every.value(x) = 8", true},
+		"another value":        {"set x 17", "x = 7 is gone.", "expect S1.value(x) = none", false},
+		"another key":          {"set y 7", "x = 7 is gone.", "expect S1.value(x) = none", false},
+		"nothing looks at x":   {"set x 7", "x = 7 is gone.", "expect S1.value(y) = none", false},
+		"it is proposed later": {"set y 8", "x = 7 is gone.", "expect S1.value(x) = none\nsay Well.\npropose 1 set x 7", false},
+		"the number elsewhere": {"set x 7", "x = 7 is gone from term 7.", "expect S1.value(x) = none", false},
+	} {
+		complaints := unchecked(t, "Well.\npropose 1 "+row.request+"\nsay Then.\nsay "+row.say, row.check)
+		require.Equal(t, row.passes, complaints == "", name)
+	}
+}
+
 // unchecked returns the complaints about a sentence that is followed by the commands in check.
 func unchecked(t *testing.T, say, check string) string {
 	t.Helper()
 	file, err := script.Parse("glassraft 1\nsay " + say + "\n" + check + "\n")
 	require.NoError(t, err)
-	return strings.Join(lessons.LintWithoutRunning(file), "\n")
+	var list []string
+	for _, f := range lint.Lesson(file) {
+		if strings.Contains(f.Text, "is not checked") {
+			list = append(list, f.String())
+		}
+	}
+	return strings.Join(list, "\n")
 }

@@ -1,0 +1,125 @@
+package lint
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/challenge"
+	"glassraft/core/script"
+)
+
+// Finding is a mistake in a lesson or a challenge, or a note on it.
+type Finding struct {
+	Line   int    // from 1
+	Text   string // what is wrong and, after a semicolon, how to fix it
+	IsNote bool   // it is only advice
+}
+
+func (f Finding) String() string {
+	if f.IsNote {
+		return fmt.Sprintf("line %d: note: %s", f.Line, f.Text)
+	}
+	return fmt.Sprintf("line %d: %s", f.Line, f.Text)
+}
+
+type findings []Finding
+
+func (f *findings) add(line int, format string, a ...any) {
+	*f = append(*f, Finding{Line: line, Text: fmt.Sprintf(format, a...)})
+}
+
+const (
+	lineMax  = 90
+	stepsMax = 30
+	// searchStatesMax limits each search in a challenge, so that it takes a few seconds at most.
+	searchStatesMax = 3000
+)
+
+// Check returns the mistakes in a lesson or a challenge, in the order of their lines, and then the notes.
+func Check(ctx context.Context, file *script.File) []Finding {
+	var mistakes, notes []Finding
+	switch {
+	case file.Interaction: // Every other finding would have this cause.
+		return []Finding{{Line: 1, Text: script.WithoutVersion + "; add that line"}}
+	case challenge.Is(file):
+		mistakes = Challenge(ctx, file, searchStatesMax)
+	default:
+		mistakes, notes = Lesson(file), pastCards(file)
+	}
+	slices.SortStableFunc(mistakes, func(a, b Finding) int { return a.Line - b.Line })
+	return append(mistakes, notes...)
+}
+
+// Lesson returns a finding for each violation of these rules in a lesson:
+//
+//   - The stated outputs and conditions hold, and no line is longer than lineMax.
+//   - It has 1 to 30 steps. A step is a text (say) or a question (ask), with the commands up to
+//     the next one. A title, a level, a reference for further reading (see) and a section come
+//     before the first step.
+//   - A question has 2 to 4 answers, and one of them is right. After the question, something
+//     happens or a figure is shown. Unless a figure answers the question, each answer has a
+//     condition. When the step ends, only the condition of the right answer holds. It must not
+//     hold yet when the question is asked.
+//   - The properties, nodes and numbers in a text, a question or a right answer appear in the
+//     commands around it: in an expect, a run until, the condition of a right answer, or an event
+//     (crash 1). Values in braces come from the run and need no check. A condition that checks a
+//     text must hold while the text is read, so no event may come between them. "x = 1" may also name
+//     an earlier write: see removeWrites.
+//   - Each move of the reader (you) causes an event.
+//   - Each option of a try causes an event, and its condition then holds. Its commands and its condition name the nodes and
+//     numbers of its explanation.
+//   - The explanation of an answer (why) names only nodes that the run has.
+//   - A task has a solution that meets its goals, and they are not met without it: see checkTask.
+//
+// Measured values count as checked if a figure shows them: see removeMeasuredValues. Numbers written as words
+// need no check, and neither do the numbers of figures, chapters and sections. Whether a sentence
+// means what its conditions say is up to its author.
+func Lesson(file *script.File) []Finding {
+	var f findings
+	f.checkRun(file)
+	for _, note := range file.Notes() {
+		f.add(note.Line, "%s", note.Text)
+	}
+	for i, line := range strings.Split(file.Text(), "\n") {
+		if len([]rune(strings.TrimRight(line, " \t"))) > lineMax {
+			f.add(i+1, `longer than %d characters; shorten it, or break it: indent the rest of a say or a why, and end a command's line with \`, lineMax)
+		}
+	}
+	steps, head := splitSteps(file)
+	for _, required := range requiredHead {
+		if !slices.ContainsFunc(head, required.is) {
+			f.add(1, "no %s before the first step; add a line such as: %[1]s %s", required.verb, required.example)
+		}
+	}
+	switch {
+	case len(steps) == 0:
+		f.add(1, "the lesson has no steps; add a text: say TEXT")
+	case len(steps) > stepsMax:
+		f.add(steps[stepsMax].line, "%d steps (legal: up to %d; each say and each ask is one); split the lesson in two", len(steps), stepsMax)
+	}
+	for _, s := range steps {
+		for _, text := range s.lint() {
+			f.add(s.line, "%s", text)
+		}
+	}
+	f.checkWhys(file)
+	return f
+}
+
+// requiredHead lists the commands that a lesson must have before its first step.
+var requiredHead = []struct {
+	verb, example string
+	is            func(script.Action) bool
+}{
+	{"title", "Who leads?", isAction[script.Title]},
+	{"level", "basic", isAction[script.Grade]},
+	{"see", "Raft paper §5.2", isAction[script.See]},
+	{"section", "An election", isAction[script.Section]},
+}
+
+func isAction[T script.Action](a script.Action) bool {
+	_, is := a.(T)
+	return is
+}
