@@ -25,7 +25,7 @@ var moveVerbs = []string{
 	"campaign", "crash", "restart", "deliver-msgs", "partition", "cut", "heal", "propose", "read",
 }
 
-var errMoveOutsideLesson = errors.New("only a lesson has moves, after its first text or question")
+var errMoveOutsideLesson = errors.New("only a lesson has moves, after its first text or question; remove the word you")
 
 // parseYou rejects "you" in a single command. In a file, cutYou has removed the word before.
 func parseYou(a *args) Action {
@@ -43,7 +43,10 @@ func cutYou(line string) (command string, isMove bool, err error) {
 	switch verb, _ := firstWord(command); {
 	case verb == "":
 		err = fmt.Errorf("%s: command is missing (legal: %s)", youVerb, strings.Join(moveVerbs, ", "))
-	case !slices.Contains(moveVerbs, verb):
+	case slices.Contains(moveVerbs, verb):
+	case slices.Contains(verbNames(), verb):
+		err = fmt.Errorf("%s: %s can't be a move (legal: %s); remove the word you", youVerb, verb, strings.Join(moveVerbs, ", "))
+	default:
 		err = fmt.Errorf("%s: move %s", youVerb, syntax.DescribeUnknown(verb, moveVerbs))
 	}
 	return command, true, err
@@ -85,7 +88,7 @@ func (s *stepState) addCard() error {
 	case !s.belowText:
 		return errors.New("card: must be directly below a text or a question (legal between them: expect and see)")
 	case s.hasCard:
-		return errors.New("card: given twice for one text")
+		return errors.New("card: given twice for one text; remove one")
 	}
 	s.hasCard = true
 	return nil
@@ -96,7 +99,7 @@ func (s *stepState) addTry(try Try) error {
 	case !s.belowText:
 		return errors.New("try: must be directly below a text or a question (legal between them: expect, see and card)")
 	case s.hasTry:
-		return errors.New("try: given twice for one text")
+		return errors.New("try: given twice for one text; add a text between them")
 	}
 	s.hasTry = true
 	for _, o := range try.Options {
@@ -113,9 +116,9 @@ func (s *stepState) addMove(action Action) error {
 	case !s.started:
 		return errMoveOutsideLesson
 	case s.hasTry:
-		return errors.New("a step has a try or moves, not both")
+		return errors.New("a step has a try or moves, not both; remove the word you, or add a text above this line")
 	case s.moves > movesPerStepMax:
-		return fmt.Errorf("%d moves in one step (legal: up to %d)", s.moves, movesPerStepMax)
+		return fmt.Errorf("%d moves in one step (legal: up to %d); remove the word you, or add a text above this line", s.moves, movesPerStepMax)
 	}
 	if _, is := action.(Answer); is { // an invalid command in one of etcd/raft's scripts
 		return errMoveOutsideLesson

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,8 +43,11 @@ func parseAsk(a *args) Action {
 			right++
 		}
 	}
-	if len(ask.Choices) < 2 || right == 0 {
-		a.fail("answer", fmt.Errorf("%d answers, %d of them right (legal: two or more, one or more right; their lines begin with a space, and follow without an empty line)", len(ask.Choices), right))
+	switch {
+	case len(ask.Choices) < 2:
+		a.fail("answer", errors.New("fewer than two answers; begin each answer and each why with a space, and leave no empty line between them"))
+	case right == 0:
+		a.fail("answer", errors.New("no answer is right; begin the right one with + instead of -"))
 	}
 	return ask
 }
@@ -63,7 +67,7 @@ func parseChoices(a *args) []Choice {
 			choices[last].Why = text
 			continue
 		case !isAnswer:
-			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", syntax.Clip(line)))
+			a.fail("answer", fmt.Errorf("%q is no answer; begin it with -, + or why, and keep the question on one line", syntax.Clip(line)))
 		case text == "":
 			a.fail("answer", fmt.Errorf("answer without words"))
 		}
@@ -71,12 +75,12 @@ func parseChoices(a *args) []Choice {
 		if words, condition, is := strings.Cut(text, answerSeparator); is {
 			var err error
 			if choice.So, err = ParseCondition(condition); err != nil {
-				a.fail("answer", err)
+				a.fail("answer", fmt.Errorf("the condition of %q: %w", syntax.Clip(strings.TrimSpace(words)), err))
 			}
 			choice.Text = strings.TrimSpace(words)
 		}
 		if slices.ContainsFunc(choices, func(other Choice) bool { return other.Text == choice.Text }) {
-			a.fail("answer", fmt.Errorf("answer %q twice", syntax.Clip(choice.Text)))
+			a.fail("answer", fmt.Errorf("answer %q twice; reword one of them", syntax.Clip(choice.Text)))
 		}
 		choices = append(choices, choice)
 	}

@@ -87,19 +87,23 @@ func lookUpVerb(line string) (Verb, error) {
 		return Verb{}, err
 	}
 	name, _ := firstWord(line)
-	first, _ := utf8.DecodeRuneInString(name)
-	// Verbs are lower case, so a capital letter suggests stray prose.
-	looksLikeProse := isAnswerMark(name) || name == "*" || unicode.ToLower(first) != first
 	i, known := verbIndex[name]
 	switch {
 	case known:
 		return verbs[i], nil
 	case name == configVerb || name == versionVerb:
 		return Verb{}, fmt.Errorf("%q stands in a file only, before the first command", name)
-	case looksLikeProse:
-		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", syntax.Clip(name))
+	case looksLikeProse(name):
+		return Verb{}, fmt.Errorf("unknown verb %q (to go on with a say, an ask or a try, begin this line with a space, and leave no empty line above it)", syntax.Clip(name))
 	}
 	return Verb{}, fmt.Errorf("unknown verb %s", syntax.DescribeUnknown(name, append(verbNames(), configVerb, versionVerb)))
+}
+
+// looksLikeProse reports whether the first word of a line suggests a part of a text or a question. Verbs are lower case.
+func looksLikeProse(word string) bool {
+	first, _ := utf8.DecodeRuneInString(word)
+	beginsChoice := isAnswerMark(word) || word == "*" || word+" " == whyPrefix
+	return beginsChoice || unicode.ToLower(first) != first
 }
 
 // parseCommand parses a line that starts with a verb, and its continuation lines.

@@ -121,3 +121,21 @@ func TestArgumentsAreNamedAsInErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestCommonSlipsInALessonComeWithTheirCure(t *testing.T) {
+	t.Parallel()
+	for text, cure := range map[string]string{
+		"say It is\nnow over.":                    "to go on with the text above, begin this line with a space",
+		"ask Who?\n  + a\n  - b\nwhy So.":         "begin this line with a space",
+		"ask Who?\n- a\n+ b":                      "begin each answer and each why with a space",
+		"ask Who?\n  - a\n  - b":                  "begin the right one with +",
+		"ask Who\n  leads?\n  + a\n  - b":         "keep the question on one line",
+		"ask Who?\n  + a\n  - b | leaders == 2":   `the condition of "b": column 9`,
+		"you campaign 1\nsay Well.":               "remove the word you",
+		"say Well.\nyou run for 1s":               "remove the word you",
+		"say Well.\nyou heal\nyou heal\nyou heal": "add a text above this line",
+	} {
+		_, err := script.Parse("glassraft 1\n" + text)
+		require.ErrorContains(t, err, cure, text)
+	}
+}

@@ -186,7 +186,7 @@ func (p *fileParser) parseStatement() error {
 	}
 	v, err := lookUpVerb(line)
 	if err != nil {
-		return err
+		return p.adviseIndenting(start, verb, err)
 	}
 	action, err := parser{interaction: p.file.Interaction}.parseCommand(v, line, p.readBody(v))
 	if err != nil {
@@ -202,6 +202,18 @@ func (p *fileParser) parseStatement() error {
 	}
 	p.file.Commands = append(p.file.Commands, c)
 	return nil
+}
+
+// adviseIndenting adds advice to the error about an unknown verb directly below a text, which may be the rest of a sentence.
+func (p *fileParser) adviseIndenting(start int, verb string, err error) error {
+	if len(p.file.Commands) == 0 || looksLikeProse(verb) {
+		return err
+	}
+	above := p.file.Commands[len(p.file.Commands)-1]
+	if _, isText := above.Action.(Say); !isText || above.end != start {
+		return err
+	}
+	return fmt.Errorf("%w; to go on with the text above, begin this line with a space", err)
 }
 
 // readJoinedLine reads a line and its continuation lines.

@@ -204,7 +204,7 @@ func TestCharactersThatCommandsDoNotHave(t *testing.T) {
 		{"capital letters", "glassraft 1\nADD-NODES 3 VOTERS=(1,2,3)\n", `script:2: "ADD-NODES" must be in small letters: add-nodes`},
 		{"capital letters in an argument", "glassraft 1\nadd-nodes 3 VOTERS=(1,2,3)\n", `script:2: add-nodes: unknown argument "VOTERS" (did you mean voters?) (usage: ` + usageOf("add-nodes") + ")"},
 		{"a cell of a spreadsheet", "glassraft 1\n\"add-nodes 3 voters=(1,2,3)\"\n", "script:2: the line is in quotes, as spreadsheets save text with commas (save the script as plain text)"},
-		{"a sentence", "glassraft 1\nsay One.\nRead what S1’s log says.\n", `script:3: unknown verb "Read" (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)`},
+		{"a sentence", "glassraft 1\nsay One.\nRead what S1’s log says.\n", `script:3: unknown verb "Read" (to go on with a say, an ask or a try, begin this line with a space, and leave no empty line above it)`},
 		{"a code page", "glassraft 1\n# Z\xfcrich\n", "script:2: column 4: byte 0xfc is not UTF-8 (save the file as UTF-8)"},
 		{"a picture", "\x89PNG\r\n\x1a\n\x00\x00", "binary data, not text"},
 		{"bytes", "\x00\x01", "binary data, not text"},
