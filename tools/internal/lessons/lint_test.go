@@ -135,7 +135,7 @@ func answers(text string, line int) string {
 	return strings.Join(lines[:end], "")
 }
 
-// mistakes returns what is wrong with a lesson.
+// mistakes returns what is wrong with a lesson. In the course, the script's warnings count, too.
 func mistakes(t *testing.T, text string) (list []string) {
 	t.Helper()
 	file, err := script.Parse(text)

@@ -37,19 +37,19 @@ const (
 	searchStatesMax = 3000
 )
 
-// Check returns the mistakes in a lesson or a challenge, in the order of their lines, and then the notes.
+// Check returns the mistakes in a lesson or a challenge and the notes on it, in the order of their lines.
 func Check(ctx context.Context, file *script.File) []Finding {
-	var mistakes, notes []Finding
+	var list []Finding
 	switch {
 	case file.Interaction: // Every other finding would have this cause.
 		return []Finding{{Line: 1, Text: script.WithoutVersion + "; add that line"}}
 	case challenge.Is(file):
-		mistakes = Challenge(ctx, file, searchStatesMax)
+		list = Challenge(ctx, file, searchStatesMax)
 	default:
-		mistakes, notes = Lesson(file), pastCards(file)
+		list = append(Lesson(file), pastCards(file)...)
 	}
-	slices.SortStableFunc(mistakes, func(a, b Finding) int { return a.Line - b.Line })
-	return append(mistakes, notes...)
+	slices.SortStableFunc(list, func(a, b Finding) int { return a.Line - b.Line })
+	return list
 }
 
 // Lesson returns a finding for each violation of these rules in a lesson:
@@ -73,6 +73,8 @@ func Check(ctx context.Context, file *script.File) []Finding {
 //   - The explanation of an answer (why) names only nodes that the run has.
 //   - A task has a solution that meets its goals, and they are not met without it: see checkTask.
 //
+// The script's own warnings are notes, because the first release accepted lessons that have some.
+//
 // Measured values count as checked if a figure shows them: see removeMeasuredValues. Numbers written as words
 // need no check, and neither do the numbers of figures, chapters and sections. Whether a sentence
 // means what its conditions say is up to its author.
@@ -80,7 +82,7 @@ func Lesson(file *script.File) []Finding {
 	var f findings
 	f.checkRun(file)
 	for _, note := range file.Notes() {
-		f.add(note.Line, "%s", note.Text)
+		f = append(f, Finding{Line: note.Line, Text: note.Text, IsNote: true})
 	}
 	for i, line := range strings.Split(file.Text(), "\n") {
 		if len([]rune(strings.TrimRight(line, " \t"))) > lineMax {

@@ -82,7 +82,7 @@ func TestBadLessonsAreRefused(t *testing.T) {
 		"two steps with one name":      {"say S2 does not", "step 1\nsay S2 does not", `another step is called "1"`},
 		"no first line":                {"glassraft 1\n", "", "line 1: without a first line"},
 		"a long line":                  {"section All of it", "section " + strings.Repeat("all ", 21), "line 5: longer than 90 characters"},
-		"a check that cannot fail":     {"expect every.value(x) = 5", "expect every.value(x) = 5 and every.up", "every.up is false only if no node is up"},
+		"a check that cannot fail":     {"expect every.value(x) = 5", "expect every.value(x) = 5 and every.up", "note: every.up is false only if no node is up"},
 		"no title":                     {"title Small\n", "", "no title"},
 		"no level":                     {"level basic\n", "", "no level"},
 		"nothing to read on":           {"see Raft paper §5.2\n", "", "no see"},
