@@ -168,11 +168,11 @@ func (m *Model) FrameJSON() ([]byte, error) {
 }
 
 // Trace returns the run up to the current event as text.
-func (m *Model) Trace() string { return string(m.Session.History().Trace()) }
+func (m *Model) Trace() string { return string(m.Session.Run().Trace()) }
 
 // TraceHash returns the SHA-256 of Trace in hexadecimal.
 func (m *Model) TraceHash() string {
-	sum := sha256.Sum256(m.Session.History().Trace())
+	sum := sha256.Sum256(m.Session.Run().Trace())
 	return hex.EncodeToString(sum[:])
 }
 

@@ -70,8 +70,8 @@ type State struct {
 
 // State returns the current state of the run.
 func (m *Model) State() State {
-	h := m.session.History()
-	return State{h.Len(), h.At(), m.session.Mode().Bookmark().Step}
+	h := m.session.Run()
+	return State{h.Len(), h.At(), m.session.RunMode().Bookmark().Step}
 }
 
 // ID returns the ID of the current run.
@@ -86,7 +86,7 @@ func (m *Model) CanSave() bool { return m.window.Started() && m.problem == Probl
 // Bytes returns the run with all its branches and the current place. It reuses the work of earlier calls.
 func (m *Model) Bytes() []byte {
 	if m.saver == nil {
-		m.saver = script.NewSaver(m.session.History())
+		m.saver = script.NewSaver(m.session.Run())
 	}
 	m.saves++
 	return m.saver.Bytes()
@@ -123,7 +123,7 @@ func (m *Model) EndRun() {
 }
 
 // attempt returns the attempt at the open challenge, or nil.
-func (m *Model) attempt() *session.SavedAttempt { return m.session.Mode().Bookmark().Attempt }
+func (m *Model) attempt() *session.SavedAttempt { return m.session.RunMode().Bookmark().Attempt }
 
 // StartUntouchedRun is like StartRun, for a run that is written so that a reload finds it, but kept only if the user changes it.
 func (m *Model) StartUntouchedRun() {
@@ -197,7 +197,7 @@ func (m *Model) Save() {
 		m.takeNewID()
 	}
 	m.writeStartMs = m.window.Now()
-	h, lesson := m.session.History(), m.session.Mode().Bookmark()
+	h, lesson := m.session.Run(), m.session.RunMode().Bookmark()
 	record := Record{
 		Version: recordVersion, Written: m.writeStartMs, Event: h.Depth(h.At()), Total: len(h.Line()),
 		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Run: m.Bytes(),

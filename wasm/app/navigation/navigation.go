@@ -121,12 +121,12 @@ func (m *Model) startOver() error {
 
 // goHome shows the start page. The current run stays saved, and a banner leads back to it.
 func (m *Model) goHome() error {
-	bookmark := m.session.Mode().Bookmark()
+	bookmark := m.session.RunMode().Bookmark()
 	left := autosave.Summary{
 		ID:      m.autosave.SaveIfTouched(),
 		Title:   bookmark.Title,
 		Lesson:  bookmark.Link,
-		Total:   m.session.Total(),
+		Total:   len(m.session.Run().Line()),
 		Written: m.window.Now(),
 	}
 	left.Attempt = bookmark.Attempt

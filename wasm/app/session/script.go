@@ -19,7 +19,7 @@ type goal struct {
 func (m *Model) MarkGoal(condition string) { m.goal = goal{m.history.At(), condition} }
 
 // Script returns the run up to the current event as a script.
-func (m *Model) Script() string { return script.Format(m.history.Config(), m.history.Events()) }
+func (m *Model) Script() string { return script.Format(m.Run().Config(), m.Run().Events()) }
 
 // CheckedScript returns Script with an expect command at its end.
 func (m *Model) CheckedScript() string { return m.Script() + m.expectation() }

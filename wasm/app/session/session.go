@@ -43,6 +43,7 @@ type Model struct {
 	own     *ownEvents
 	stale   *staleAnswer
 	visit   visit
+	covered coveredRun
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -51,9 +52,10 @@ type Model struct {
 
 // Hooks tell the rest of the page what happens in the session.
 type Hooks struct {
-	RunEnding    func() // called before another run replaces the current one
-	RunStarted   func() // called after the run has been replaced, before FrameChanged
-	FrameChanged func()
+	RunEnding      func() // called before another run replaces the current one
+	RunStarted     func() // called after the run has been replaced, before FrameChanged
+	HistoryChanged func() // called after Cover and Uncover, before FrameChanged
+	FrameChanged   func()
 }
 
 // New returns a session without a run. The caller must start one with NewCluster or Start.

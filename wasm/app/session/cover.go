@@ -1,0 +1,62 @@
+package session
+
+import (
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/core/view"
+)
+
+// coveredRun is what Cover has set aside. The zero value means that the page shows the run.
+type coveredRun struct {
+	history *history.History
+	runner  script.Runner
+	mode    Mode
+	frame   *view.Frame
+	goal    goal
+	own     *ownEvents
+	stale   *staleAnswer
+}
+
+// Cover shows another history at its current place, in a mode that must Lock it. The run waits until Uncover.
+func (m *Model) Cover(h *history.History, mode Mode) error {
+	if m.covered.history == nil {
+		m.Pause()
+		if err := m.EndVisit(); err != nil {
+			return err
+		}
+		m.covered = coveredRun{m.history, m.runner, m.mode, m.Frame, m.goal, m.own, m.stale}
+	}
+	m.switchTo(coveredRun{history: h, runner: *script.NewRunnerIn(h, &script.File{}), mode: mode, stale: new(staleAnswer)})
+	return m.Seek(h.At())
+}
+
+// Uncover brings back the run and its mode, if they are covered. The caller must seek or start another run next.
+func (m *Model) Uncover() {
+	if run := m.covered; run.history != nil {
+		m.covered = coveredRun{}
+		m.switchTo(run)
+	}
+}
+
+func (m *Model) switchTo(r coveredRun) {
+	m.Generation++
+	m.history, m.runner, m.mode, m.Frame = r.history, r.runner, r.mode, r.frame
+	m.goal, m.own, m.stale = r.goal, r.own, r.stale
+	m.hooks.HistoryChanged()
+}
+
+// Run returns the history of the user's run, even while another one covers it.
+func (m *Model) Run() *history.History {
+	if m.covered.history != nil {
+		return m.covered.history
+	}
+	return m.history
+}
+
+// RunMode returns the mode of the user's run, even while another one covers it.
+func (m *Model) RunMode() Mode {
+	if m.covered.history != nil {
+		return m.covered.mode
+	}
+	return m.mode
+}
