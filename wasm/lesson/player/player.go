@@ -32,6 +32,7 @@ type Model struct {
 	Link link.Lesson
 
 	Limits Limits
+	late   func() error // see GiveUpWhen
 
 	file   *script.File
 	runner script.Runner
@@ -109,11 +110,18 @@ func New(name, text string) (Model, error) {
 			p.steps = append(p.steps, i)
 		}
 	}
+	p.GiveUpWhen(func() error { return nil })
 	if p.HasLesson() {
-		p.need = sync.OnceValue(func() *table.Need { return survey(f) })
 		p.topics, p.task = topicsOf(f), newTaskState(f.Commands[p.steps[len(p.steps)-1]:])
 	}
 	return p, nil
+}
+
+// GiveUpWhen sets a function that is called before each command and after each event. If it returns an error, the script ends
+// there for good, even within a command, and RunTo returns that error. It also ends an option, and the work for TableNeed.
+func (p *Model) GiveUpWhen(late func() error) {
+	file := p.file
+	p.late, p.need = late, sync.OnceValue(func() *table.Need { return survey(file, late) })
 }
 
 // IsOpen reports whether there is a script.
@@ -227,12 +235,15 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 		if err := p.History().Seek(p.endEvent(len(p.results))); err != nil {
 			return err
 		}
-		p.runner.Watch(func(int) error { afterEvent(); return nil })
+		p.runner.Watch(func(int) error { afterEvent(); return p.late() })
 		defer p.runner.Watch(nil)
 		events, work := 0, p.History().Work()
 		for len(p.results) < n && stopped == nil {
 			o := p.step()
 			events += o.Events
+			if stopped = p.runner.Stopped(); stopped != nil {
+				break
+			}
 			if events > p.Limits.Events || p.History().Work()-work > p.Limits.Work {
 				stopped = say.Error("{failure}: line {line} is the last that was done", ErrLimit, o.Command.Line)
 			}
@@ -252,7 +263,10 @@ func (p *Model) step() script.Outcome {
 	if h.At() != p.endEvent(len(p.results)) {
 		panic("invariant: a script goes on where it stopped")
 	}
-	o, _ := p.runner.Step()
+	o, ran := p.runner.Step()
+	if !ran {
+		return o
+	}
 	end := p.adoptEvents()
 	p.results = append(p.results, commandResult{end, len(p.events), o, p.runner.Weather()})
 	p.version++

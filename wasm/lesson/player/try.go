@@ -130,7 +130,7 @@ func (p *Model) PlayOption(index int) error {
 		if events++; events > p.Limits.Events || h.Work()-work > p.Limits.Work {
 			return ErrLimit
 		}
-		return nil
+		return p.late()
 	})
 	result := optionResult{outcome: runner.PlayOption(try.Options[index], p.Weather())}
 	result.end = h.At()
