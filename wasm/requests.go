@@ -73,6 +73,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 		p.startSearch(e)
 	case browser.FindLosingMove:
 		p.findLosingMove(e.Result)
+	case browser.CheckDraft:
+		p.checkDraft(e.Text)
 	case browser.TellSource:
 		p.source.sender.Command = mirror.Command(e)
 	case browser.StoreRun:

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"syscall/js"
 
+	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 )
@@ -87,6 +88,40 @@ func (p *page) findLosingMove(result string) {
 		}
 		p.update(app.LosingMoveFound{Result: result, Move: move})
 	}, signal)
+}
+
+// checkTimeMaxMs ends the check of a script that would run for hours.
+const checkTimeMaxMs = 60_000
+
+// checkDraft implements browser.CheckDraft.
+func (p *page) checkDraft(text string) {
+	if p.checkAborter.Truthy() {
+		p.checkAborter.Call("abort")
+	}
+	if text == "" {
+		return
+	}
+	aborter := js.Global().Get("AbortController").New()
+	p.checkAborter = aborter
+	finish := func(answer []byte, errText say.Text) {
+		if !aborter.Get("signal").Get("aborted").Bool() {
+			aborter.Call("abort")
+			p.update(app.DraftChecked{Text: text, Answer: answer, Error: errText})
+		}
+	}
+	timer := p.window.SetTimeout(func() {
+		p.guard(func() {
+			finish(nil, "The check takes too long. Shorten the runs, or check the file with glassraft play -lesson.")
+		})
+	}, checkTimeMaxMs)
+	p.runWorkerTask("lint", bytesToJS([]byte(text)), js.Undefined(), func(answer js.Value, errText string) {
+		p.window.ClearTimeout(timer)
+		if errText != "" {
+			finish(nil, errText)
+			return
+		}
+		finish(bytesFromJS(answer), "")
+	}, aborter.Get("signal"))
 }
 
 // grade has the worker grade results. kind says whether the files are "results", or the teacher's "challenges", "class" or

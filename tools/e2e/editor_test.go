@@ -92,8 +92,17 @@ func TestALessonIsWrittenBesideItsPreview(t *testing.T) {
 	require.Greater(t, p.box(testID("script-preview")).X, panel.X+panel.Width-1, "the step is next to the text")
 	p.focus(testID("script-input"))
 	evaluate[any](p, query(testID("script-input"))+".setSelectionRange(1e9, 1e9)")
+	p.waitText("stops", "S1")
+	require.True(t, p.visible(testID("stops")))
 	p.keys("\nsay One more step.")
-	p.waitText("script-preview", "One more step.")
+	p.waitText("lesson-say", "One more step.")
+
+	p.waitText("script-error", "a task belongs below the lesson's last text")
+	p.press("script-finding")
+	p.waitText("lesson-say", "S1 is the leader")
+	p.keys("say One step before the task.\n")
+	p.waitText("lesson-say", "One step before the task.")
+	require.Contains(t, evaluate[string](p, query(testID("script-input"))+".value"), "task.\nreach ", "the finding has led to its line")
 	p.press("script-cancel")
 	require.True(t, p.visible(testID("logs")))
 }
@@ -102,12 +111,12 @@ func TestAChallengeIsWrittenAndTried(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.menu("challenge-new")
-	p.waitText("challenge-check", "It has no solution yet")
+	p.waitText("script-error", "no solution shows")
 	p.press("script-load")
 	p.waitText("author-bar", "You are playing your own challenge")
 	for _, move := range []string{"campaign 2", "deliver 2>3", "deliver 3>2"} {
 		p.waitForDraw(func() { p.callText("do", move) })
 	}
 	p.press("challenge-keep-solution")
-	p.waitText("challenge-check", "Your solution takes 3 moves")
+	p.waitText("script-error", "To share the challenge")
 }

@@ -45,6 +45,8 @@ type (
 	}
 	// EditorCaret is the new offset of the caret in the editor, in UTF-16 code units.
 	EditorCaret struct{ Caret int }
+	// EditorPause says that the user has stopped typing in the editor for a moment.
+	EditorPause struct{}
 	// FileOpened is the content of a file that was chosen, dropped or pasted.
 	FileOpened struct {
 		Name    string
@@ -169,6 +171,12 @@ type (
 		Result string
 		Move   int
 	}
+	// DraftChecked carries the worker's findings in Text, or an error.
+	DraftChecked struct {
+		Text   string
+		Answer []byte
+		Error  string
+	}
 	// Unpacking reports that the worker has begun to look into archives, or is done with that.
 	Unpacking struct{ Done bool }
 	// ReadingLogs reports how much of the logs the worker has read. Fraction is from 0 to 1.
@@ -230,6 +238,8 @@ func (Copied) kind() msgKind          { return browserInput }
 func (RunClaimed) kind() msgKind      { return browserInput }
 func (SearchProgress) kind() msgKind  { return browserInput }
 func (LosingMoveFound) kind() msgKind { return browserInput }
+func (EditorPause) kind() msgKind     { return browserInput }
+func (DraftChecked) kind() msgKind    { return browserInput }
 func (Grading) kind() msgKind         { return browserInput }
 func (Unpacking) kind() msgKind       { return browserInput }
 func (ReadingLogs) kind() msgKind     { return browserInput }

@@ -51,11 +51,11 @@ type Model struct {
 	Timeline   timeline.Model   // the visible part of the run
 	Commands   command.Model    // the actions that change the cluster
 	Editor     editor.Model     // the script being edited
-	Preview    preview.Model    // shows the step of the lesson that is being edited
 	Settings   settings.Model   // saves the user's choices
 	Autosave   autosave.Model   // saves the run
 	Search     search.Model     // searches for a run
 	Lessons    lesson.Model     // plays scripts and lessons
+	Preview    preview.Model    // shows the step of the lesson that is being edited
 	Challenges challenge.Model  // plays challenges
 	Author     author.Model     // leads from a challenge back to its text
 	Intro      intro.Model      // plays the introduction
@@ -86,9 +86,10 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Appearance = appearance.New(window)
 	m.Dialogs = dialog.New(window)
 	m.Session = session.New(notices, theme, session.Hooks{
-		RunEnding:    m.runEnding,
-		RunStarted:   m.runStarted,
-		FrameChanged: m.frameChanged,
+		RunEnding:      m.runEnding,
+		RunStarted:     m.runStarted,
+		HistoryChanged: m.historyChanged,
+		FrameChanged:   m.frameChanged,
 	})
 	m.Dispatcher = dispatch.New(run, dialogs, theme)
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
@@ -97,11 +98,11 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
 	m.Editor = editor.New(run, &m.Panels, window)
-	m.Preview = preview.New(run, &m.Editor, &m.Panels, dialogs)
 	m.Settings = settings.New(window, theme, run, &m.Course)
 	m.Autosave = autosave.New(run, window, notices, dialogs)
 	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)
 	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, theme, window)
+	m.Preview = preview.New(run, &m.Editor, &m.Lessons, &m.Panels, dialogs, window)
 	m.Challenges = challenge.New(run, &m.Course, &m.Lessons, &m.Autosave, &m.Panels, dialogs, notices, theme, window)
 	m.Lessons.OpenChallenge = m.Challenges.OpenText
 	m.Author = author.New(&m.Challenges, &m.Editor, notices)
@@ -170,26 +171,30 @@ func New(config core.Config, nodes int) (*Model, error) {
 	return m, nil
 }
 
-// The next four methods implement session.Hooks and logview.Hooks by notifying the affected parts.
+// The next five methods implement session.Hooks and logview.Hooks by notifying the affected parts.
 
 func (m *Model) runEnding() {
 	m.Challenges.Remember()
 	m.Navigation.CloseCourse()
 	m.LogView.UncoverRun()
-	m.Preview.UncoverRun()
+	m.Session.Uncover()
 	m.Autosave.EndRun()
 	m.Search.Cancel()
 }
 
 func (m *Model) runStarted() {
-	m.Stage.StartRun()
-	m.Timeline.Reset()
+	m.historyChanged()
 	m.Panels.Reset()
-	m.Table.Reset()
 	m.Autosave.StartRun()
 	if m.Window.Started() {
 		m.Notices.Dismiss()
 	}
+}
+
+func (m *Model) historyChanged() {
+	m.Stage.StartRun()
+	m.Timeline.Reset()
+	m.Table.Reset()
 }
 
 func (m *Model) frameChanged() {

@@ -55,6 +55,7 @@ func (m *Model) Update(msg Msg) error {
 		m.updatePreview()
 		m.saveSettings()
 		m.Editor.SaveDraft()
+		m.Editor.Check()
 	}
 	m.Autosave.WarnIfUnsaved()
 	return err
@@ -124,6 +125,10 @@ func (m *Model) route(msg Msg) error {
 		m.Editor.Input(msg.Text, msg.Caret)
 	case EditorCaret:
 		m.Editor.MoveCaret(msg.Caret)
+	case EditorPause:
+		m.Editor.Pause()
+	case DraftChecked:
+		return m.Editor.ShowFindings(msg.Text, msg.Answer, msg.Error)
 	case RestoreDraft:
 		m.Editor.RestoreDraft(msg.Draft, msg.Background)
 
@@ -192,6 +197,9 @@ func (m *Model) route(msg Msg) error {
 	case SearchProgress:
 		m.Search.OnProgress(search.Progress(msg))
 	case SearchResult:
+		if err := m.Preview.Close(); err != nil { // The result is a branch of the run.
+			return err
+		}
 		return m.Search.OnResult(search.Result(msg))
 	case LosingMoveFound:
 		m.Challenges.OnLosingMove(msg.Result, msg.Move)

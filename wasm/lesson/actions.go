@@ -117,7 +117,7 @@ func (m *Model) hasPrevious() bool {
 // ShowsTools reports whether the playback controls and the tabs are in view: because the reader has asked for them, or needs them
 // for a panel or a branch of their own.
 func (m *Model) ShowsTools() bool {
-	hasPanel := m.panels.Tab != panels.TabLesson && m.panels.Tab != panels.TabParts
+	hasPanel := m.panels.Tab != panels.TabLesson && m.panels.Tab != panels.TabParts && !m.isPreview()
 	return m.appearance.Tools || hasPanel || m.Player().LeftScript()
 }
 

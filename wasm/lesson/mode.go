@@ -38,6 +38,9 @@ type Mode struct {
 	playbackEndedMs int64        // when the last playback ended by itself, in real time
 }
 
+// NewMode returns a mode with a player, for other modes to embed.
+func (m *Model) NewMode(p player.Model) *Mode { return &Mode{lessons: m, player: p} }
+
 func (s *Mode) scriptMode() *Mode { return s }
 
 // Name returns ModeLesson if the script has texts or questions, and otherwise ModeScript.

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/table"
 )
@@ -23,5 +24,8 @@ func (s *Mode) TableScope() table.Scope {
 func (m *Model) LooksCloser() bool {
 	tab := m.panels.Tab
 	isOverview := tab == panels.TabLesson || tab == panels.TabParts || tab == panels.TabTimeline
-	return !isOverview && !m.appearance.Presenting
+	return !isOverview && !m.appearance.Presenting && !m.isPreview()
 }
+
+// isPreview reports whether the lesson stands beside the editor, and must look as if no panel were open.
+func (m *Model) isPreview() bool { return m.session.InMode(session.ModePreview) }

@@ -36,7 +36,7 @@
 //	data-names     of a text: phrases in it and their classes, as in "S1=who,term 2=t2"; each is wrapped in a b element
 //	data-meaning   of a word in the home page's first screen: the meaning with which translate.js looks it up; see say.ShownAs
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
-//	data-caret     of a field whose text was set: the caret's position, counted from 0
+//	data-caret     of a field whose text was set, or whose data-focus has changed: the caret's position, counted from 0
 //
 //	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-home, data-writing, data-new,
 //	data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-column, data-tools, data-figure

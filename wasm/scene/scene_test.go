@@ -113,7 +113,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",
 		"grade-set", "grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster",
-		"open-script", "lesson-next", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch",
+		"open-script", "lesson-next", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-line", "script-load", "script-look", "branch",
 	}
 	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)

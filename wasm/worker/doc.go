@@ -1,6 +1,6 @@
 // Command worker runs the page's slow or rarely needed tasks: it exports a run in the formats of other tools, encodes links as
-// QR codes, explains the logs of a real cluster, grades results, looks into archives, and searches for runs and for the
-// move that lost a challenge.
+// QR codes, explains the logs of a real cluster, grades results, checks lessons, looks into archives, and searches for runs
+// and for the move that lost a challenge.
 //
 // It is a program of its own so that the page starts faster, and it is loaded on demand. The exporters alone, with the part of the
 // raft library that writes its own trace (build tag with_tla), would make up a tenth of the page.

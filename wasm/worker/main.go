@@ -12,6 +12,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/catalogue"
 	"glassraft/wasm/grade"
+	"glassraft/wasm/lesson/lint"
 )
 
 // main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It answers by setting either
@@ -46,6 +47,8 @@ func runTask(kind string, input js.Value) ([]byte, error) {
 	case "losing-move":
 		debug.SetGCPercent(400) // The search makes much garbage, and keeps little.
 		return findLosingMove(string(bytesFromJS(input)))
+	case "lint":
+		return lint.JSON(string(bytesFromJS(input)))
 	case "qr":
 		return encodeQRCode(string(bytesFromJS(input)))
 	default:

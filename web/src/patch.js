@@ -136,8 +136,12 @@ const flushPageChange = () => {
 const flushScrollAndFocus = () => {
   if (pendingFocus !== null) {
     pendingFocus.focus({ preventScroll: true });
-    pendingScrolls.delete(pendingFocus);
-    pendingScrolls.add(pendingFocus); // moves it to the end
+    if (pendingFocus instanceof HTMLTextAreaElement && pendingFocus.dataset.caret !== undefined) {
+      pendingFocus.setSelectionRange(Number(pendingFocus.dataset.caret), Number(pendingFocus.dataset.caret));
+    } else {
+      pendingScrolls.delete(pendingFocus);
+      pendingScrolls.add(pendingFocus); // moves it to the end
+    }
     pendingFocus = null;
   }
   for (const element of pendingScrolls) {

@@ -1,6 +1,6 @@
-// worker-client.js runs long tasks in the Go program wasm/worker: exports, QR codes, searches, grading, looking into archives, and
-// reading the logs of real clusters. The program is downloaded when the user first needs it. Each task gets a Web Worker of its own
-// (worker/task.js), so that the page stays responsive.
+// worker-client.js runs long tasks in the Go program wasm/worker: exports, QR codes, searches, grading, checking lessons, looking
+// into archives, and reading the logs of real clusters. The program is downloaded when the user first needs it. Each task gets a Web
+// Worker of its own (worker/task.js), so that the page stays responsive.
 
 import { config } from "./config.js";
 import { downloadProgram } from "./download.js";
@@ -54,6 +54,7 @@ const errorTexts = (kind, reason) => ({
   logs: [say("The program that reads logs could not be loaded: {reason}", { reason }), say("These logs can't be explained: {reason}.", { reason })],
   grade: [say("The program that grades could not be loaded: {reason}", { reason }), say("This can't be used: {reason}.", { reason })],
   archives: [say("The program that reads archives could not be loaded: {reason}", { reason }), say("The archive cannot be read: {reason}.", { reason })],
+  lint: [say("The program that checks lessons could not be loaded: {reason}", { reason }), say("The check failed: {reason}.", { reason })],
   find: [say("The program that searches could not be loaded: {reason}", { reason }), say("The search failed: {reason}.", { reason })],
 })[kind] ?? [say("The export could not be loaded: {reason}", { reason }), say("This run cannot be exported: {reason}.", { reason })];
 

@@ -191,7 +191,9 @@ var views = []view{
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},
 	{"score of a quiz", "#challenge.be-a-voter", "quiz-score", `await seen("challenge"); while (!id("quiz-score")) {` + answerQuiz + `await click("quiz-next"); await until(() => !id("quiz-next"), "the next round"); }`},
 	{"challenge that is written", fresh, "script-input", `await busy(); await menu(); await click("menu.Menu.challenge-new");
-		await until(() => id("challenge-check"), "the preview, which a phone hides");`},
+		await until(() => id("script-finding"), "the check");`},
+	{"lesson that is written", fresh, "script-input", `await busy(); await menu(); await click("menu.Menu.lesson-new");
+		await until(() => id("script-preview"), "the preview, which a phone hides");`},
 	{"scripts", "", "site-script", `await busy(); await menu(); await click("menu.Menu.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu(); await click("menu.Menu.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},

@@ -205,7 +205,7 @@ var pageRules = []rule{
 	},
 	{
 		packages: "wasm/worker",
-		inside:   []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/..."},
+		inside:   []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/...", "wasm/lesson/lint"},
 		outside:  []string{"rsc.io/qr"},
 		browser:  true,
 	},

@@ -248,6 +248,7 @@ const (
 	DiscardDraft       ID = "script-cancel"
 	ResumeDraft        ID = "script-resume"
 	CompleteWord       ID = "script-complete"
+	GoToDraftLine      ID = "script-line"
 	NewScript          ID = "script-new"
 	NewLesson          ID = "lesson-new"
 	OpenLessonGuide    ID = "lesson-help"

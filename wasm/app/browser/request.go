@@ -72,6 +72,9 @@ type (
 	// FindLosingMove stops the last such search and, unless Result is "", starts one for that result of a challenge. The
 	// answer is app.LosingMoveFound.
 	FindLosingMove struct{ Result string }
+	// CheckDraft stops the last such check and, unless Text is "", starts one of that lesson or challenge. The answer is
+	// app.DraftChecked.
+	CheckDraft struct{ Text string }
 )
 
 // TellSource passes a command on to the tab Source, once that shows the page's event.
@@ -123,6 +126,7 @@ func (GradeWith) isRequest()      {}
 func (ForgetResults) isRequest()  {}
 func (StartSearch) isRequest()    {}
 func (FindLosingMove) isRequest() {}
+func (CheckDraft) isRequest()     {}
 func (TellSource) isRequest()     {}
 func (StoreRun) isRequest()       {}
 func (LockRun) isRequest()        {}

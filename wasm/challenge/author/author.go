@@ -58,7 +58,7 @@ func (m Model) edit(text string) {
 
 // OpenDraft opens the challenge in the editor, if there is one. The run behind the editor may show its solution.
 func (m Model) OpenDraft() error {
-	if !m.editor.Open || !m.editor.Preview.IsChallenge {
+	if !m.editor.Open || !m.editor.IsChallenge {
 		return nil
 	}
 	text := m.editor.Text

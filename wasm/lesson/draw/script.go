@@ -48,7 +48,7 @@ func drawScriptToolbar(b *ui.Builder, m *app.Model, p *player.Model) {
 	case m.Editor.Open:
 		ids = []action.ID{action.LoadDraft, action.DiscardDraft}
 		guide := action.OpenLessonGuide
-		if m.Editor.Preview.IsChallenge {
+		if m.Editor.IsChallenge {
 			guide = action.OpenChallengeGuide
 		}
 		if ui.IsEnabled(m, guide) {

@@ -2,6 +2,7 @@ package editor
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf16"
@@ -10,7 +11,6 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/web"
 )
 
 // Buffer is a script that is being edited. The zero value is a closed editor.
@@ -25,34 +25,27 @@ type Buffer struct {
 	Completions []string
 	PartialWord string
 
-	// Preview is what the reader of the lesson sees at the caret.
-	Preview Preview
-
-	// Setup is a script with the commands that lead to the step in Preview. It is "" if there is no such step.
-	Setup string
+	// Settled is the script and the caret's line at the last moment at which the text was valid and the user was not typing.
+	Settled Place
+	// IsChallenge reports whether the last valid text was a challenge.
+	IsChallenge bool
 
 	// CaretTarget is where to put the caret after the program, rather than the user, has changed the text. It is an offset in
 	// UTF-16 code units, as browsers count them.
 	CaretTarget int
 
-	caret int // the caret's offset in Text, in bytes
+	// Jumps counts the calls of GoToLine.
+	Jumps int
+
+	caret    int          // the caret's offset in Text, in bytes
+	file     *script.File // Text as a script; nil if it is invalid or too long to check
+	isTyping bool
 }
 
-// Preview holds the lesson's text or question at the caret, or a challenge's task. It is the zero value for any other script.
-type Preview struct {
-	Paragraphs []string
-	Question   string
-	Choices    []script.Choice
-	// These are the question and the options of the step's try.
-	Try     string
-	Options []script.Choice
-	Goals   []string // of a challenge, or of the task below a lesson's text
-	Figure  string   // an optional chart, in the format of web.Figure
-
-	// The rest is about a challenge, whose task is in Paragraphs.
-	IsChallenge bool
-	Check       string // what became of the script's solution and shortcuts, or that there is no solution
-	CheckFailed bool
+// Place is a line of a lesson or a challenge. File is nil for any other script.
+type Place struct {
+	File *script.File
+	Line int
 }
 
 const (
@@ -100,9 +93,9 @@ func OpenAtEnd(text string) Buffer {
 	return e
 }
 
-// Type records a change by the user. caret is an offset in UTF-16 code units.
+// Type records a change by the user. caret is an offset in UTF-16 code units. Settled stays as it is until Pause.
 func (e *Buffer) Type(text string, caret int) {
-	e.Text, e.caret, e.Changed = text, byteOffset(text, caret), true
+	e.Text, e.caret, e.Changed, e.isTyping = text, byteOffset(text, caret), true, true
 	e.Completions, e.PartialWord = nil, "" // The completions are for the old text.
 	e.parse()
 	e.findCompletions()
@@ -112,61 +105,54 @@ func (e *Buffer) Type(text string, caret int) {
 func (e *Buffer) MoveCaret(caret int) {
 	if at := byteOffset(e.Text, caret); e.Open && at != e.caret {
 		e.caret, e.Completions, e.PartialWord = at, nil, ""
-		if !e.Preview.IsChallenge { // Its preview is the same everywhere.
-			e.parse()
-		}
+		e.settle()
 	}
 }
 
-// parse parses the text, and updates the error and the preview.
+// GoToLine puts the caret at the beginning of a line, or of the last one.
+func (e *Buffer) GoToLine(line int) {
+	lines := strings.SplitAfter(e.Text, "\n")
+	e.CaretTarget = utf16Len(strings.Join(lines[:min(max(line, 1), len(lines))-1], ""))
+	e.Jumps++
+	e.MoveCaret(e.CaretTarget)
+}
+
+// Pause records that the user has stopped typing.
+func (e *Buffer) Pause() {
+	e.isTyping = false
+	e.settle()
+}
+
+// parse parses the text, and updates the error.
 func (e *Buffer) parse() {
-	e.Error, e.ErrorLine = "", 0
-	if len(e.Text) < parseBytesMax {
-		f, err := script.Parse(e.Text)
-		e.ShowError(err)
-		switch {
-		case err != nil:
-		case challenge.Is(f):
-			e.previewChallenge(f)
-		default:
-			e.updatePreview(f)
-		}
+	e.Error, e.ErrorLine, e.file = "", 0, nil
+	if len(e.Text) >= parseBytesMax {
+		return
 	}
+	f, err := script.Parse(e.Text)
+	if err != nil {
+		e.ShowError(err)
+		if script.IsInteraction(e.Text) {
+			e.Error = fmt.Sprintf("%s (%s)", e.Error, script.WithoutVersion)
+		}
+		return
+	}
+	e.file, e.IsChallenge = f, challenge.Is(f)
+	e.settle()
 }
 
-// updatePreview finds the text or question at the caret, or else the last one before it. While
-// the script is invalid, the previous preview stays.
-func (e *Buffer) updatePreview(f *script.File) {
-	e.Preview, e.Setup = Preview{}, ""
-	line := e.Line()
-	figure := ""
-	var setup strings.Builder
-	setup.WriteString(script.Format(f.Config, nil))
-	for _, c := range f.Commands {
-		if goal, is := c.Action.(script.Reach); is && len(e.Preview.Paragraphs) > 0 {
-			e.Preview.Goals = append(e.Preview.Goals, goal.Text)
-			continue
-		}
-		if c.Line > line && script.Speaks(c.Action) && (e.Preview.Question != "" || len(e.Preview.Paragraphs) > 0) {
-			return // This is past the caret. If the caret is before the first text, that text is the preview.
-		}
-		switch a := c.Action.(type) {
-		case script.Figure:
-			figure = web.Figure(a.Name)
-		case script.Say:
-			e.Preview, e.Setup = Preview{Paragraphs: a.Paragraphs(), Figure: figure}, setup.String()
-			figure = ""
-		case script.Ask:
-			e.Preview, e.Setup = Preview{Question: a.Question, Choices: a.Choices, Figure: figure}, setup.String()
-			figure = ""
-		case script.Try:
-			e.Preview.Try = a.Question
-			for _, o := range a.Options {
-				e.Preview.Options = append(e.Preview.Options, o.Choice)
-			}
-		default:
-			setup.WriteString(a.String() + "\n")
-		}
+// teaches reports whether the text is a valid lesson or challenge.
+func (e *Buffer) teaches() bool {
+	return e.file != nil && (e.IsChallenge || len(e.file.StepNames()) > 0)
+}
+
+func (e *Buffer) settle() {
+	switch {
+	case e.isTyping, e.file == nil:
+	case e.teaches():
+		e.Settled = Place{e.file, e.Line()}
+	default:
+		e.Settled = Place{}
 	}
 }
 

@@ -8,11 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/script"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/panels"
-	"glassraft/web"
 )
 
 // typed returns a buffer in which the user has typed a text. The caret is at the ^.
@@ -48,26 +46,28 @@ func TestCompletingLeadsOnToTheNextWord(t *testing.T) {
 	}
 }
 
-func TestThePreviewIsTheLastTextAtOrBeforeTheCaret(t *testing.T) {
+func TestALessonSettlesWhenItIsValidAndTheUserPauses(t *testing.T) {
 	t.Parallel()
-	lines := []string{"glassraft 1", "figure 16-bottom", "say One.", "figure 16-bottom", "ask Two?", "  + yes", "  - no", "say Three.", "heal"}
-	figure := web.Figure("16-bottom")
-	one, three := editor.Preview{Paragraphs: []string{"One."}, Figure: figure}, editor.Preview{Paragraphs: []string{"Three."}}
-	two := editor.Preview{Question: "Two?", Choices: []script.Choice{{Text: "yes", Right: true}, {Text: "no"}}, Figure: figure}
-	for i, want := range []editor.Preview{one, one, one, one, two, two, two, three, three} {
-		b := typed(strings.Join(lines[:i+1], "\n") + "^\n" + strings.Join(lines[i+1:], "\n"))
-		require.Equal(t, want, b.Preview, lines[i])
-		require.Equal(t, i+1, b.Line())
-	}
-
-	b := editor.OpenAtEnd("glassraft 1\nsay Three.")
+	b := editor.OpenAtEnd("glassraft 1\nsay One.")
+	first := b.Settled
+	require.Equal(t, 2, first.Line)
+	b.Type("glassraft 1\nsay One more.", 0)
+	require.Equal(t, first, b.Settled)
 	b.Type("glassraft 1\nnonsense", 0)
-	require.Equal(t, three, b.Preview, "it stays while the script is invalid")
-	require.Equal(t, 2, b.Lines())
+	b.Pause()
+	require.Equal(t, first, b.Settled)
 	b.Type("glassraft 1\n", 0)
-	require.Zero(t, b.Preview)
-	require.Zero(t, b.ErrorLine)
-	require.Empty(t, b.Error)
+	b.Pause()
+	require.Zero(t, b.Settled)
+}
+
+func TestGoToLineCountsAsBrowsersDo(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[int]int{0: 0, 1: 0, 2: 5, 3: 10, 99: 10} {
+		b := editor.OpenAtEnd("# 🙂\nheal\nheal")
+		b.GoToLine(line)
+		require.Equal(t, []int{want, min(max(line, 1), 3)}, []int{b.CaretTarget, b.Line()}, line)
+	}
 }
 
 func TestLongTextsAreNotCheckedOrNotOpened(t *testing.T) {

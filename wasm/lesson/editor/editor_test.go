@@ -72,9 +72,40 @@ func TestTheEditorsActionsDependOnWhetherItIsOpen(t *testing.T) {
 	m.Input("late", 0)
 	require.Equal(t, []action.ID{action.NewScript, action.NewLesson, action.NewChallenge, action.OpenLessonGuide, action.OpenChallengeGuide, action.RunToScript}, apptest.Enabled(m.Actions()))
 	require.NoError(t, page.Do(t, m.Actions(), action.NewScript, ""))
-	require.Equal(t, []action.ID{action.DiscardDraft, action.CompleteWord, action.OpenLessonGuide, action.OpenChallengeGuide}, apptest.Enabled(m.Actions()))
+	require.Equal(t, []action.ID{action.DiscardDraft, action.CompleteWord, action.GoToDraftLine, action.OpenLessonGuide, action.OpenChallengeGuide}, apptest.Enabled(m.Actions()))
 	require.Equal(t, len(m.Text), m.CaretTarget)
 	require.ErrorIs(t, page.Do(t, m.Actions(), action.CompleteWord, "nonsense"), action.ErrGone)
 	require.NoError(t, page.Do(t, m.Actions(), action.OpenLessonGuide, ""))
 	require.Equal(t, []browser.Request{browser.OpenGuide{Name: "lessons"}}, page.Window.TakeRequests())
+}
+
+func TestOnlyTheTextAtAPauseIsChecked(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	m := editor.New(page.Session, page.Panels, page.Window)
+	requireAsked := func(want ...browser.CheckDraft) {
+		t.Helper()
+		m.Check()
+		require.Equal(t, want, apptest.Requests[browser.CheckDraft](page))
+	}
+	const one, two, answer = "glassraft 1\nsay One.", "glassraft 1\nsay Two.", `[{"Line":2,"Text":"no"}]`
+	require.NoError(t, m.Edit(one))
+	requireAsked(browser.CheckDraft{Text: one})
+	m.Input(two, 0)
+	requireAsked(browser.CheckDraft{})
+	require.NoError(t, m.ShowFindings(one, []byte(answer), ""))
+	require.Empty(t, m.Report.Findings, "the answer is about an older text")
+
+	m.Pause()
+	requireAsked(browser.CheckDraft{Text: two})
+	require.True(t, m.IsChecking())
+	require.NoError(t, m.ShowFindings(two, []byte(answer), ""))
+	requireAsked()
+	require.False(t, m.IsChecking())
+	require.Equal(t, []editor.Finding{{Line: 2, Text: "no"}}, m.Report.Findings)
+
+	m.Input("glassraft 1\nheal", 0)
+	m.Pause()
+	requireAsked()
+	require.Zero(t, m.Report, "the rules are not for a script without texts")
 }

@@ -12,8 +12,10 @@ import (
 // Model is the editor on the page.
 type Model struct {
 	Buffer
+	Report Report
 
-	saved browser.SaveDraft // the draft as last written to the storage
+	checking string            // the text that the worker is checking, or ""
+	saved    browser.SaveDraft // the draft as last written to the storage
 
 	session *session.Model
 	panels  *panels.Model
@@ -111,6 +113,11 @@ func (m *Model) Actions() []action.Action {
 			ID: action.CompleteWord, Help: "Insert this word",
 			Enabled: func() bool { return m.Open },
 			Do:      m.complete,
+		},
+		{
+			ID: action.GoToDraftLine, Help: "Go to this line",
+			Enabled: func() bool { return m.Open },
+			Do:      action.IntArg(func(line int) error { m.GoToLine(line); return nil }),
 		},
 		{
 			ID: action.NewScript, Label: "New script", Help: "Start an empty script with this run's configuration",

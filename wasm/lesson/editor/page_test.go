@@ -12,11 +12,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/lesson/editor"
-	"glassraft/wasm/panels"
-	"glassraft/web"
 )
 
 func TestTheEditorTakesAllOrNothing(t *testing.T) {
@@ -87,38 +83,6 @@ func TestCompletionStandsAtTheCaret(t *testing.T) {
 	require.NoError(t, m.Update(app.EditorInput{Text: "x", Caret: 99})) // a caret outside the text
 }
 
-// The preview next to the editor shows the text at the caret.
-func TestPreviewFollowsTheCaret(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	pagetest.Press(t, m, action.NewLesson)
-	text := m.Editor.Text
-	require.Equal(t, web.Template, text)
-	require.Equal(t, panels.TabScript, m.Panels.Tab)
-	at := func(part string) editor.Preview {
-		caret := strings.Index(text, part)
-		require.GreaterOrEqual(t, caret, 0)
-		require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: caret + len(part)}))
-		return m.Editor.Preview
-	}
-	first := editor.Preview{Paragraphs: []string{"Three nodes have started, and none of them leads.", "Say here what to look at."}}
-	require.Equal(t, first, at("glassraft 1"), "before the first text, the preview shows that text")
-	require.Equal(t, first, at("say Three"))
-	require.Equal(t, first, at("expect leader = none"))
-	question := at("+ become")
-	require.Equal(t, "S1 has the shortest timeout. What will it do?", question.Question)
-	require.Len(t, question.Choices, 3)
-	require.Equal(t, "become a candidate", question.Choices[1].Text)
-	require.True(t, question.Choices[1].Right)
-	require.Equal(t, question, at("run until S1.role"))
-	broken := strings.Replace(text, "run until S1.role", "rum until S1.role", 1)
-	require.NoError(t, m.Update(app.EditorInput{Text: broken, Caret: 0}))
-	require.NotEmpty(t, m.Editor.Error)
-	require.Equal(t, question, m.Editor.Preview, "an invalid script leaves the last preview")
-	require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\nadd-nodes 1\n", Caret: 3}))
-	require.Equal(t, editor.Preview{}, m.Editor.Preview)
-}
-
 // The template plays without changes.
 func TestTemplatePlays(t *testing.T) {
 	t.Parallel()
@@ -131,43 +95,6 @@ func TestTemplatePlays(t *testing.T) {
 		require.Empty(t, m.Lessons.Player().Slide().Errors)
 	}
 	require.Equal(t, 4, m.Lessons.Player().Slide().Steps)
-}
-
-func TestTheStepAtTheCaretIsShownInsteadOfTheRun(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\npropose 1 set x 1\nsay Old.\n")
-	trace := m.Trace()
-	moveTo := func(words string) {
-		require.NoError(t, m.Update(app.EditorCaret{Caret: strings.Index(m.Editor.Text, words) + 5}))
-	}
-	requireRun := func() {
-		t.Helper()
-		require.Equal(t, session.ModeLesson, m.Session.Mode().Name())
-		require.Len(t, m.Session.Frame.Nodes, 5)
-		require.Equal(t, trace, m.Trace())
-	}
-	pagetest.Press(t, m, action.NewLesson)
-	require.Len(t, m.Session.Frame.Nodes, 3)
-	require.Empty(t, m.Session.Checks().Requests())
-	for words, role := range map[string]string{"say Three nodes": "follower", "say S1 asks first": "candidate", "say S1 is the leader": "leader"} {
-		moveTo(words)
-		require.Equal(t, role, m.Session.Frame.Nodes[0].Role, words)
-	}
-	require.ErrorContains(t, m.Update(app.Act{ID: action.PowerCut}), "press Load")
-
-	pagetest.Press(t, m, action.Share) // It is about the run.
-	requireRun()
-	pagetest.Press(t, m, action.CloseDialog)
-	require.True(t, m.Preview.IsOpen())
-	pagetest.Click(t, m, action.ShowTab, panels.TabInspector)
-	requireRun()
-	pagetest.Click(t, m, action.ShowTab, panels.TabScript)
-	pagetest.Press(t, m, action.DiscardDraft)
-	requireRun()
-
-	pagetest.Press(t, m, action.NewLesson)
-	pagetest.Press(t, m, action.LoadDraft)
-	require.Equal(t, "My lesson", m.Lessons.Player().Title())
 }
 
 func TestARefusedRequestIsForgottenWithTheNextAction(t *testing.T) {

@@ -2,6 +2,7 @@ package lint
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -50,6 +51,15 @@ func Check(ctx context.Context, file *script.File) []Finding {
 	}
 	slices.SortStableFunc(list, func(a, b Finding) int { return a.Line - b.Line })
 	return list
+}
+
+// JSON returns the result of Check for the editor, which only asks about texts that it can parse.
+func JSON(text string) ([]byte, error) {
+	file, err := script.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(Check(context.Background(), file))
 }
 
 // Lesson returns a finding for each violation of these rules in a lesson:

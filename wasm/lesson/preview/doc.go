@@ -1,5 +1,8 @@
-// Package preview shows the cluster at the step of a lesson that the user is writing. The picture is a session.Recording of one
-// frame, so the run behind it stays as it is. Package editor has the text.
+// Package preview shows the step of a lesson that the user is writing, as its reader will see it. It plays the editor's text in
+// a history of its own, which covers the run (session.Model.Cover), and its mode embeds that of a lesson. So the lesson's own
+// code chooses and draws the text, the card and the picture. Of a challenge, it shows the start.
+//
+// Read preview.go, then target.go (which step the caret means).
 //
 //	if preview.IsStale() {
 //		err = preview.Update()

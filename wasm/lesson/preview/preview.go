@@ -1,11 +1,15 @@
 package preview
 
 import (
+	"slices"
+
 	"glassraft/core/say"
-	"glassraft/core/view"
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/lesson"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
@@ -13,113 +17,146 @@ import (
 
 // Model keeps the session's mode in line with the editor.
 type Model struct {
+	deadlineMs int64 // the real time at which the current update gives up
+
 	session *session.Model
 	editor  *editor.Model
+	lessons *lesson.Model
 	panels  *panels.Model
 	dialogs *dialog.Model
+	window  *browser.Window
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model, editor *editor.Model, panels *panels.Model, dialogs *dialog.Model) Model {
-	return Model{session, editor, panels, dialogs}
+func New(
+	session *session.Model, editor *editor.Model, lessons *lesson.Model, panels *panels.Model, dialogs *dialog.Model, window *browser.Window,
+) Model {
+	return Model{session: session, editor: editor, lessons: lessons, panels: panels, dialogs: dialogs, window: window}
 }
 
 // IsOpen reports whether the page shows a preview instead of the run.
 func (m *Model) IsOpen() bool { return m.session.InMode(session.ModePreview) }
 
-// wanted returns the script that leads to the step at the caret, or "" if the page should show the run. A dialog
-// that has got the run back keeps it.
-func (m *Model) wanted() string {
+// IsCutShort reports whether the preview has given up on the way to its step.
+func (m *Model) IsCutShort() bool { return m.IsOpen() && m.session.Mode().(*mode).isCutShort }
+
+// Challenge returns the task and the goals of the challenge that is shown. The task is "" if it is a lesson.
+func (m *Model) Challenge() (task string, goals []script.Reach) {
+	for _, c := range m.shown().file.Commands {
+		switch a := c.Action.(type) {
+		case script.Challenge:
+			task = a.Task
+		case script.Reach:
+			goals = append(goals, a)
+		}
+	}
+	return task, goals
+}
+
+func (m *Model) shown() target {
+	if shown, open := m.session.Mode().(*mode); open {
+		return shown.target
+	}
+	return target{}
+}
+
+// wanted returns what the page should show. A dialog that has got the run back keeps it.
+func (m *Model) wanted() target {
 	isWriting := m.editor.Open && m.panels.Tab == panels.TabScript
 	dialogHasRun := m.dialogs.IsOpen() && !m.IsOpen()
 	if !isWriting || dialogHasRun || m.session.Traits().NoPreview {
-		return ""
+		return target{}
 	}
-	return m.editor.Setup
+	return targetOf(m.editor.Settled)
 }
 
 // IsStale reports whether Update has anything to do.
-func (m *Model) IsStale() bool {
-	if shown, open := m.session.Mode().(*mode); open {
-		return shown.setup != m.wanted()
-	}
-	return m.wanted() != ""
-}
+func (m *Model) IsStale() bool { return m.shown() != m.wanted() }
 
-// Update shows the step at the caret, or else the run.
-func (m *Model) Update() error {
-	if err := m.Close(); err != nil || m.wanted() == "" {
+// playTimeMaxMs limits how long an update plays the script. The course's longest lessons need a fraction of that. The
+// player's own limits allow ten seconds and any single command, which is too much after each pause in typing.
+const playTimeMaxMs = 2000
+
+var errLate = say.Error("this takes too long for a preview")
+
+// Update shows the step at the caret, or else the run. While the text is the same, it plays no command twice.
+func (m *Model) Update() (err error) {
+	wanted, p := m.wanted(), *m.lessons.Player()
+	if wanted.file == nil {
+		return m.Close()
+	}
+	m.deadlineMs = m.window.Now() + playTimeMaxMs
+	if wanted.file != m.shown().file {
+		if p, err = player.New("", wanted.file.Text()); err != nil {
+			return m.Close() // The editor's findings have this error.
+		}
+		p.GiveUpWhen(m.checkTime)
+		if old := m.shown().file; old != nil && runOf(old) == runOf(wanted.file) {
+			p.FixTableNeed(m.lessons.Player().TableNeed()) // Finding it is more than half of the work.
+		}
+	}
+	reached, err := wanted.reach(&p)
+	if err != nil {
 		return err
 	}
-	frame, err := lastFrame(m.wanted())
-	m.editor.ShowError(err)
-	m.session.Pause()
-	m.session.SetMode(&mode{preview: m, covered: m.session.Mode(), setup: m.wanted(), frame: frame})
-	return m.session.SeekIndex(0)
+	return m.session.Cover(p.History(), &mode{Mode: m.lessons.NewMode(p), preview: m, target: wanted, isCutShort: !reached})
 }
 
-// lastFrame runs a script, and returns the cluster as far as it got.
-func lastFrame(text string) (*view.Frame, error) {
-	p, err := player.New("", text)
-	if err != nil {
-		return &view.Frame{}, errNotShown
-	}
-	if p.RunTo(p.Len(), func() {}) != nil {
-		err = errNotShown
-	}
-	frame := view.Capture(p.History().Cluster())
-	frame.Event = 0 // It is the recording's only frame.
-	return frame, err
+// runOf returns the part of a script that decides what happens: everything but its texts and questions.
+func runOf(f *script.File) string {
+	run := script.File{Config: f.Config, Commands: slices.Clone(f.Commands)}
+	run.Commands = slices.DeleteFunc(run.Commands, func(c script.Command) bool { return script.Speaks(c.Action) })
+	return run.String()
 }
 
-var errNotShown = say.Error("the preview could not run all commands before this step")
+func (m *Model) checkTime() error {
+	if m.window.Now() > m.deadlineMs {
+		return errLate
+	}
+	return nil
+}
 
 // Close shows the run again.
 func (m *Model) Close() error {
 	if !m.IsOpen() {
 		return nil
 	}
-	m.UncoverRun()
+	m.session.Uncover()
 	return m.session.Seek(m.session.History().At())
 }
 
-// UncoverRun restores the run's mode, if a preview covers it. The caller must seek or start another run next.
-func (m *Model) UncoverRun() {
-	if shown, open := m.session.Mode().(*mode); open {
-		m.session.SetMode(shown.covered)
-	}
-}
-
-// mode is the session's mode during a preview, and its recording. Its fields never change.
+// mode is the session's mode during a preview. Its own fields never change.
 type mode struct {
-	session.FreePlay
+	*lesson.Mode
 
-	preview *Model
-	covered session.Mode
-	setup   string
-	frame   *view.Frame
+	preview    *Model
+	target     target
+	isCutShort bool
 }
-
-func (*mode) Name() session.ModeName         { return session.ModePreview }
-func (*mode) Traits() session.Traits         { return session.Traits{NoSource: true} }
-func (p *mode) Savepoint() func()            { return p.covered.Savepoint() }
-func (p *mode) Bookmark() session.Bookmark   { return p.covered.Bookmark() }
-func (p *mode) Recording() session.Recording { return p }
 
 var errPreview = say.Error("this is a preview of the step that you are writing: press Load to play the lesson")
 
-// Intercept refuses to play or change the cluster. Actions that work on the run behind the preview, such as saving it, get it back.
+func (*mode) Name() session.ModeName               { return session.ModePreview }
+func (*mode) Traits() session.Traits               { return session.Traits{NoSource: true} }
+func (*mode) Lock() error                          { return errPreview }
+func (*mode) Animate(float64) (bool, error)        { return true, errPreview }
+func (*mode) Key(string) (action.Invocation, bool) { return action.Invocation{}, false }
+
+// Savepoint also covers the run's mode, which an action can get back.
+func (p *mode) Savepoint() func() {
+	restoreOwn, restoreRun := p.Mode.Savepoint(), p.preview.session.RunMode().Savepoint()
+	return func() { restoreOwn(); restoreRun() }
+}
+
+// Intercept refuses to play the lesson or to change the cluster. Actions that work on the run behind the preview, such as saving
+// it, get it back.
 func (p *mode) Intercept(a *action.Action, _ string) (bool, error) {
+	needsScript := func(own action.Action) bool { return own.ID == a.ID && own.Enabled != nil } // The others open a script.
 	switch {
-	case a.Commands != nil, a.ID == action.Play:
-		return true, errPreview
-	case a.NeedsRun, a.ID == action.LoadDraft:
+	case a.NeedsRun && a.Commands == nil, a.ID == action.LoadDraft:
 		return false, p.preview.Close()
+	case a.Commands != nil, a.ID == action.Play, slices.ContainsFunc(p.preview.lessons.Actions(), needsScript):
+		return true, errPreview
 	}
 	return false, nil
 }
-
-func (*mode) Total() int                   { return 0 }
-func (p *mode) Frame(int) *view.Frame      { return p.frame }
-func (*mode) Explain(int) view.Explanation { return view.Explanation{} }
-func (*mode) Step(int, int, bool) int      { return 0 }

@@ -52,4 +52,3 @@ func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*
 	_, err := fmt.Fprintln(p.stdout, "nothing wrong")
 	return err
 }
-

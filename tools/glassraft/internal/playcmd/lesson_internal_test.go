@@ -1,0 +1,86 @@
+package playcmd
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/lesson/lint"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/shape"
+	"glassraft/web"
+)
+
+// editorFindings returns the findings that the page's editor shows for a text.
+func editorFindings(t *testing.T, text string) (list []string) {
+	t.Helper()
+	m, err := app.New(core.Defaults(), 3)
+	require.NoError(t, err)
+	m.Window.Clock = func() int64 { return 1 }
+	for _, msg := range []app.Msg{app.Act{ID: action.NewScript}, app.EditorInput{Text: text}, app.EditorPause{}} {
+		require.NoError(t, m.Update(msg))
+	}
+	for _, request := range m.Window.TakeRequests() {
+		if check, is := request.(browser.CheckDraft); is {
+			answer, err := lint.JSON(check.Text) // as the worker does
+			require.NoError(t, err)
+			require.NoError(t, m.Update(app.DraftChecked{Text: check.Text, Answer: answer}))
+		}
+	}
+	for _, e := range scene.Draw(m).All() {
+		if slices.Contains(e.Attrs, shape.Attr{Name: "data-testid", Value: "script-finding"}) {
+			list = append(list, e.Text)
+		}
+	}
+	return list
+}
+
+func TestTheEditorHasTheSameFindings(t *testing.T) {
+	t.Parallel()
+	const lesson = `glassraft 1
+title Mine
+level basic
+add-nodes 3 voters=(1,2,3)
+say S2 waits.
+campaign 1
+stabilize
+say S2 has voted.
+card 2 vote
+expect S2.vote = S3
+try Who crashes?
+  - S1 | up = 2
+    crash 1
+    why S1 is down.
+  - S2 | up = 1
+    crash 2
+    why S2 is down.
+say The end.
+`
+	for name, row := range map[string]struct {
+		text  string
+		count int
+	}{
+		"no mistake":            {web.Template, 0},
+		"mistakes and a note":   {lesson, 6},
+		"no first line":         {strings.TrimPrefix(lesson, "glassraft 1\n"), 1},
+		"an unsolved challenge": {web.ChallengeTemplate, 1},
+	} {
+		file := written(t, row.text)
+		var out strings.Builder
+		run(t.Context(), []string{"play", "-lesson", file}, &out, &out)
+		var printed []string
+		for line := range strings.SplitSeq(out.String(), "\n") {
+			if finding, is := strings.CutPrefix(line, file+": "); is {
+				printed = append(printed, finding)
+			}
+		}
+		require.Len(t, printed, row.count, name)
+		require.Equal(t, printed, editorFindings(t, row.text), name)
+	}
+}
