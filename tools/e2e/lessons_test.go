@@ -64,10 +64,10 @@ func TestSlowHomeLeadsBackToTheLesson(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion)
 	p.press("home")
-	p.waitText("banner-text", "You were in “The first election”, step 3 of 14.")
+	p.waitText("banner-text", "You were in “The first election”, step 3 of 13.")
 	require.False(t, p.exists("lesson"))
 	p.press("banner-open-kept")
-	p.waitText("lesson-step", "step 3 of 14")
+	p.waitText("lesson-step", "step 3 of 13")
 }
 
 // A learner goes through a lesson with the keyboard, leaves it to try something else, and returns.
@@ -173,6 +173,8 @@ func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900), frameClock(40))
 	p.waitText("lesson-question", "Who will win?")
+	p.press("lesson-skip")
+	p.waitText("lesson-try", "Which request reaches S4 first?")
 	p.press("tools")
 	p.press("look.timeline")
 	const told = `(document.querySelector('[data-testid="mark.lead"]') !== null || /is the leader for term/.test(document.querySelector('[data-testid="why"]').textContent))`
@@ -185,7 +187,7 @@ func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 		};
 		look();
 	})())`)
-	p.clickOnly(testID("lesson-skip"))
+	p.clickOnly(`.lesson [data-act="lesson-continue"]`)
 	p.waitText("lesson-step", "step 9 of")
 	require.True(t, evaluate[bool](p, told))
 	pictures := evaluate[[]string](p, "pictures")

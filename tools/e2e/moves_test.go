@@ -68,15 +68,15 @@ func TestAStopMovesThePictureAndKeepsTheText(t *testing.T) {
 
 func TestTheReaderChoosesWhichRequestArrivesFirst(t *testing.T) {
 	t.Parallel()
-	p := lessonAt(t, "first-election.6", 1440, 900)
-	p.key("2")
-	p.waitText("lesson-try", "Which request reaches S3 first?")
-	p.click(testID("message") + `[data-arg="2.2"] .hit`)
+	p := lessonAt(t, "first-election.8", 1440, 900)
+	p.key("3")
+	p.waitText("lesson-try", "Which request reaches S4 first?")
+	p.click(testID("message") + `[data-arg="2.3"] .hit`)
 	p.waitText("lesson-why", "makes S2 the leader")
 	require.Equal(t, "leader", p.frame().Nodes[1].Role)
 	p.key("1")
-	p.waitText("lesson-why", "no vote left")
+	p.waitText("lesson-why", "makes S1 the leader")
 	p.waitText("lesson-next", "Go on with A")
 	p.press("lesson-next")
-	p.waitText("lesson-step", "step 7 of")
+	p.waitText("lesson-step", "step 9 of")
 }

@@ -235,7 +235,7 @@ func TestPanelKeepsItsPlaceInTheSameEvent(t *testing.T) {
 
 func TestPanelShowsSkippedConditionsAndInterventions(t *testing.T) {
 	u := newPanelUser(t, playLesson(t, "first-election"))
-	u.show(u.viewOf(u.events[11]))
+	u.show(u.viewOf(u.events[14]))
 	u.do(mirror.CommandRule, "one-vote")
 	for range 5 {
 		if !strings.Contains(u.text("source-listing"), "not evaluated") {

@@ -22,7 +22,7 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.Close()
 	y := b.Open(t, "", "")
-	require.Equal(t, "You were in “The first election”, step 9 of 14.", y.Notices.Banner.Text)
+	require.Equal(t, "You were in “The first election”, step 9 of 13.", y.Notices.Banner.Text)
 	require.Equal(t, "Continue", y.Notices.Banner.Buttons[0].Label)
 	y.Act(y.Notices.Banner.Buttons[0].Act.ID, y.Notices.Banner.Buttons[0].Act.Arg)
 	require.Equal(t, 9, y.Lessons.Player().Slide().Step)
@@ -38,8 +38,8 @@ func TestHomeLosesNothing(t *testing.T) {
 		do   func(x *pagetest.Tab)
 		want string
 	}{
-		"a lesson": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.LessonNext) }, "You were in “The first election”, step 4 of 14."},
-		"a branch": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.Crash, "1") }, "You were in “The first election”, step 3 of 14."},
+		"a lesson": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.LessonNext) }, "You were in “The first election”, step 4 of 13."},
+		"a branch": {"lesson.first-election.3", func(x *pagetest.Tab) { x.Act(action.Crash, "1") }, "You were in “The first election”, step 3 of 13."},
 		"a run":    {"", func(x *pagetest.Tab) { require.NoError(t, x.Forward(30)) }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
