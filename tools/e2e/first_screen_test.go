@@ -95,7 +95,7 @@ func TestSlowAMoveOnAFirstScreenWaitsForTheProgram(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p, release := openFirstScreen(t, "#lesson.a-write", viewport(390, 844))
+			p, release := openFirstScreen(t, "#lesson.leader-crash", viewport(390, 844))
 			move(p)
 			release()
 			p.WaitReady(t)
@@ -118,7 +118,7 @@ func TestSlowFirstScreenFollowsATurnedPhone(t *testing.T) {
 func TestSlowLinksWithoutAFirstScreenShowTheirText(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string][2]string{
-		"#lesson.a-write.3).":   {"A write", "Let's stop as soon as a second node has the entry on disk. Does the client have its “ok” by then?"},
+		"#lesson.a-write.3).":   {"A write", "S1 stays up, and S2 is about to save the entry to its disk. Does the client have its “ok” at that moment?"},
 		"#challenge.be-a-voter": {"Be a voter", "Answer eight requests for your vote."},
 	} {
 		t.Run(link, func(t *testing.T) {

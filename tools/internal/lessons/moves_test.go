@@ -39,7 +39,7 @@ func TestEveryOptionOfATryIsPlayed(t *testing.T) {
 	for _, row := range []struct{ old, new, want string }{
 		{"Repair the link | every.value(x) = 7", "Repair the link | every.value(x) = 6", `option "Repair the link": `},
 		{"Repair the link | every.value(x) = 7 and leader = S1", "Repair the link", "it has no condition"},
-		{"write, and x is 7", "write, and x is 8", `"8" is not checked`},
+		{"store x = 7", "store x = 8", `"8" is not checked`},
 		{"expect leader = S1 and up = 2\n", "expect leader = S1 and up = 2\ntry Who?\n  - a | up = 1\n    crash 1\n    why So.\n  - b | up = 1\n    crash 2\n    why So.\n", "add a text after it"},
 		{"    crash 2\n    run for 500ms", "    restart 2", "restart 2: "},
 	} {
@@ -52,8 +52,8 @@ func TestEveryOptionOfATryIsPlayed(t *testing.T) {
 
 func TestAMoveWithNothingToDeliverIsRefused(t *testing.T) {
 	t.Parallel()
-	const move = "you deliver-msgs 2\n"
-	text := strings.Replace(lessonText(t, "two-copies"), move, move+move, 1)
+	const command = "\ndeliver-msgs 2\n"
+	text := strings.Replace(lessonText(t, "two-copies"), command, command+"you deliver-msgs 2\n", 1)
 	faults := lessons.Lint(text)
 	require.Len(t, faults, 1)
 	require.Contains(t, faults[0], "the reader's move does nothing")
