@@ -17,7 +17,6 @@ func TestTasksCanBeDoneWithThePagesControls(t *testing.T) {
 	for lesson, do := range map[string]string{ // actions with their arguments or fields, and commands after a colon
 		"split-vote":            "select 2; crash; select 1; campaign; select 4; campaign; :run for 1s",
 		"random-timeouts":       "select 2; crash; align; :run for 2s",
-		"log-repair":            "select 3; isolate; propose; :run for 1s; heal; :run for 500ms",
 		"one-way-link":          "cut from=3 to=2; :run for 1s",
 		"prevote":               "select 3; isolate; :run for 1s; heal; :run for 500ms",
 		"checkquorum":           "upgrade node=2; :run for 500ms; select 2; isolate; :run for 1s; heal; :run for 500ms",

@@ -14,15 +14,13 @@ import (
 
 // lessonsByRule names the lessons that teach each rule of Raft.
 var lessonsByRule = map[core.Rule][]string{
-	core.RuleOneVote:          {"first-election", "split-vote", "five-properties", "vote-not-on-disk"},
-	core.RuleVoteLogCheck:     {"three-copies", "who-may-lead", "leader-completeness", "figure-8-committed", "five-properties", "quiz"},
-	core.RuleLastTermFirst:    {"who-may-lead"},
-	core.RuleOwnTermCommit:    {"figure-8-overwritten", "figure-8-committed", "quiz"},
-	core.RuleConsistencyCheck: {"log-repair", "figure-7", "five-properties"},
-	core.RuleConflictOnlyCut:  {"late-append"},
-	// No lesson is about this rule, because the library keeps it out of sight: it limits the commit index in a heartbeat. In
-	// this one, a heartbeat reaches nodes whose entries are wrong, and the lesson relies on their not committing them.
-	core.RuleCommitWithinMatch: {"five-properties"},
+	core.RuleOneVote:           {"first-election", "split-vote", "five-properties", "vote-not-on-disk"},
+	core.RuleVoteLogCheck:      {"three-copies", "who-may-lead", "leader-completeness", "figure-8-committed", "five-properties", "quiz"},
+	core.RuleLastTermFirst:     {"who-may-lead"},
+	core.RuleOwnTermCommit:     {"figure-8-overwritten", "figure-8-committed", "quiz"},
+	core.RuleConsistencyCheck:  {"log-repair", "figure-7", "five-properties"},
+	core.RuleConflictOnlyCut:   {"late-append"},
+	core.RuleCommitWithinMatch: {"log-repair", "five-properties"},
 	core.RuleReadMajority:      {"read-index", "quiz"},
 	core.RuleReadAfterCommit:   {"too-new-to-read"},
 	core.RuleOneChange:         {"one-at-a-time"},
