@@ -21,7 +21,7 @@ func TestSlowFigureSevenIsOnTheScreen(t *testing.T) {
 	}
 	p.Resize(t, 1280, 720, false)
 	p.openLesson("log-repair.3")
-	require.Equal(t, cells{5, 3, []string{}}, evaluate[cells](p, visibleCells), "with words in every entry")
+	require.Equal(t, cells{6, 3, []string{}}, evaluate[cells](p, visibleCells), "with words in every entry")
 
 	p = lessonAt(t, "figure-7.5", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells))
@@ -31,7 +31,7 @@ func TestSlowFigureSevenIsOnTheScreen(t *testing.T) {
 func TestSlowAQuestionIsInViewWithItsLogsOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.figure-8-overwritten.9", reducedMotion, viewport(390, 844, chromedp.EmulateMobile))
-	p.waitText("lesson-question", "Does S5 win?")
+	p.waitText("lesson-question", "Who votes for S5?")
 	p.waitForLayout()
 	require.GreaterOrEqual(t, p.box(".log").Y, 0.0)
 	p.requireInView(query(testID("lesson-question")))

@@ -170,10 +170,10 @@ var views = []view{
 	{"earlier stop", "#lesson.two-leaders.3", "stop", `await click("stop");`},
 	{"card of a joint majority", "#lesson.joint-consensus.9", "voter-lists", `await seen("decision");
 		if (id("decision-fold").checkVisibility() && id("decision-fold").ariaExpanded === "false") await click("decision-fold");`},
-	{"contents of a lesson", "#lesson.who-may-lead.5", "lesson-section", `if (id("lesson-contents").ariaExpanded === "false") await click("lesson-contents");`},
+	{"contents of a lesson", "#lesson.who-may-lead.6", "lesson-section", `if (id("lesson-contents").ariaExpanded === "false") await click("lesson-contents");`},
 	{"history to judge", "#lesson.histories.5", "figure", ``},
 	{"wrong answer explained", "#lesson.one-copy.2", "lesson-why", `if (id("lesson-choice")) await click("lesson-choice"); await until(() => id("lesson-why"), "the verdict");`},
-	{"task with a hint", "#lesson.log-repair.999", "lesson-task-note", `await click("lesson-hint");`},
+	{"task with a hint", "#lesson.one-copy.999", "lesson-task-note", `await click("lesson-hint");`},
 	{"listing of a lesson", "#lesson.acknowledged-too-early.plain-loop", "figure", ``},
 	{"figure of a lesson", "#lesson.random-timeouts.10", "figure", ``},
 	{"script of a lesson", fresh, "script-current", `await tour(); await panel("script"); await click("script-next");`},

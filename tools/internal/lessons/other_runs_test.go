@@ -43,13 +43,6 @@ crash 1
 run for 10s
 expect leader = none and up = 3 and S2.voters = [1 2 3 4] and S4.standing = learner`},
 
-	{"a-write", "If a client asks it for x, S2 checks with S1 and catches up before it replies", "run until every.value(x) = 5", `
-read 2 x
-process-ready 2
-expect S2.outcome = pending and S2.value(x) = none and in-flight(MsgReadIndex) = 1
-stabilize
-expect S2.answer = 5`},
-
 	{"lease", "won't vote for anyone else, unless they restart", "section A clock that is right", `
 partition 1 | 2,3
 campaign 3
@@ -75,7 +68,7 @@ propose-conf-change 1 r2
 run for 1s
 expect S1.voters = [1 2] and S2.voters = [1 2] and S2.role != leader`},
 
-	{"three-copies", "“The voter that forgot” shows what happens when a disk does", "", `
+	{"three-copies", "no disk loses what it has saved", "", `
 add-nodes 3 voters=(1,2,3)
 campaign 1
 stabilize
@@ -154,10 +147,25 @@ campaign 1
 stabilize
 expect S1.term = 3 and S2.role = leader and S2.term = 2 and S3.term = 2`},
 
-	// S2 is a follower before any message of the leader has reached it.
-	{"first-election", "the Raft library that runs this page made it give up. In the paper, it stays a candidate",
-		"expect S2.role = follower and S2.leader = none", `
-expect S2.role = follower and S2.leader = none and S2.term = 1`},
+	// The write has no more copies than in the lesson's own run.
+	{"figure-8-overwritten", "One more copy of S1's own entry, from term 4", "section Three copies, and gone", `
+process-ready 1
+deliver-msgs 3
+process-ready 3
+crash 1
+heal
+campaign 5
+stabilize
+expect S3.log = [2 2 4] and S4.log = [2] and commit = 1 and leader = none and S5.votes = 2`},
+
+	// Without CheckQuorum or PreVote, no follower responds to the old leader.
+	{"two-leaders", "Here S3 just ignores them", "section One cluster again", `
+heal
+tick-heartbeat 1
+process-ready 1
+deliver-msgs 3 drop=(2,4,5)
+process-ready 3
+expect in-flight = 0 and S3.leader = S4`},
 
 	// S4 has the promotion in its log. It wins as soon as it has applied it.
 	{"safe-but-stuck", "this library uses a change only once it's applied", "deliver-msgs 2 3 type=MsgHeartbeat", `

@@ -47,8 +47,8 @@ func TestALessonMarksWhatItsTextNames(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string]string{
 		"a-write.2": "S1 S2 S3 #2 MsgApp:1>2 MsgApp:1>3",
-		"a-write.3": "#2",          // a question: nothing that only its answers name
-		"a-write.9": "S2 S3 S1 #2", // "the entry", although the expectations are about commit index 1
+		"a-write.8": "S1 #2",                             // a question: nothing that only its answers name
+		"a-write.9": "S2 S3 S1 #2 MsgApp:1>2 MsgApp:1>3", // "the entry", although the expectations are about commit index 1
 	} {
 		require.Equal(t, want, describeMarks(pageWithLesson(t, link)), link)
 	}
@@ -85,7 +85,7 @@ func TestALessonShowsOnlyThePartsThatItTalksAbout(t *testing.T) {
 	t.Parallel()
 	all := mention.Topics{Logs: true, StateMachines: true, Clients: true}
 	for name, want := range map[string]mention.Topics{
-		"first-election": {}, "leader-crash": {}, "figure-8-overwritten": {Logs: true}, "a-write": all,
+		"first-election": {}, "leader-crash": {}, "figure-8-overwritten": {Logs: true, Clients: true}, "a-write": all,
 	} {
 		m := pageWithLesson(t, name+".1")
 		for range 3 {

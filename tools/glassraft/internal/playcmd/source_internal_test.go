@@ -91,8 +91,8 @@ func TestSlowPlaySourceShowsFigure8(t *testing.T) {
 	}
 	t.Parallel()
 	var out, errs strings.Builder
-	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-source", "128", "figure-8-overwritten"}, &out, &errs), errs.String())
-	for _, want := range []string{"a changed copy", "Event 128: deliver", "MaybeUpdate  S3: 0 → 2", "raftLog.maybeCommit  false  ← decides", "2 = 4  That entry is from this term"} {
+	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-source", "109", "figure-8-overwritten"}, &out, &errs), errs.String())
+	for _, want := range []string{"a changed copy", "Event 109: deliver", "MaybeUpdate  S3: 0 → 2", "raftLog.maybeCommit  false  ← decides", "2 = 4  That entry is from this term"} {
 		require.Contains(t, out.String(), want)
 	}
 	require.Empty(t, errs.String())
