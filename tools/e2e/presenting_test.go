@@ -65,7 +65,7 @@ func presentLesson(t *testing.T, link string) *page {
 func TestSlowPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "exactly-once.1")
-	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=teatea"}, {"The log does hold the order twice", "cart=tea"}} {
+	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=teatea"}, {"keeps a session for each client", "cart=tea"}} {
 		for !p.exists("lesson-say") || !strings.Contains(p.text("lesson-say"), row.text) {
 			require.False(t, p.lessonEnds(), "no text says %q", row.text)
 			p.key(kb.PageDown)

@@ -6,8 +6,8 @@
      0 ms  S2 won term 2               S1 still thinks that it leads
      0 ms  x = 2 is done               S2 answered; it is on 2 of 3
      0 ms  A read of x is stuck at S1  S1 reaches only 1 of 3: S2 and S3 are cut off
-   238 ms  A read of x returned 2      S2 answered
-   365 ms  A read of x returned 2      S3 answered
-   400 ms  The network was healed
-   419 ms  S1 stepped down             it heard of term 2 from S2
-   430 ms  A read of x got no answer   S1 stopped leading before a majority confirmed it
+   200 ms  A read of x returned 2      S2 answered
+   200 ms  A read of x returned 2      S3 answered
+   200 ms  The network was healed
+   226 ms  S1 stepped down             it heard of term 2 from S2
+   226 ms  A read of x got no answer   S1 stopped leading before a majority confirmed it
