@@ -140,9 +140,10 @@ func headerValue(script, word string) string {
 	return strings.TrimSpace(text)
 }
 
-// estimateMinutes estimates how long a lesson takes: readers need about 20 seconds for a step.
+// estimateMinutes estimates how long a lesson takes, rounded up to whole minutes.
 func estimateMinutes(script string) int {
-	const stepsPerMinute = 3
+	const secondsPerStep, secondsPerTry, secondsPerMinute = 20, 30, 60
 	steps := strings.Count(script, "\nsay ") + strings.Count(script, "\nask ")
-	return (steps + stepsPerMinute - 1) / stepsPerMinute
+	seconds := steps*secondsPerStep + strings.Count(script, "\ntry ")*secondsPerTry
+	return (seconds + secondsPerMinute - 1) / secondsPerMinute
 }

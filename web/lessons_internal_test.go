@@ -17,6 +17,24 @@ func TestTheCourseListsEveryLesson(t *testing.T) {
 	}
 }
 
+func TestThePathTakesAnHour(t *testing.T) {
+	t.Parallel()
+	minutes := 0
+	for _, l := range Lessons() {
+		if l.IsShort {
+			minutes += l.Minutes
+		}
+	}
+	require.InDelta(t, 61, minutes, 1)
+}
+
+func TestATryCountsTowardsTheMinutes(t *testing.T) {
+	t.Parallel()
+	const twoSteps = "glassraft 1\nsay 1\nask 2?\n"
+	require.Equal(t, 1, estimateMinutes(twoSteps))
+	require.Equal(t, 2, estimateMinutes(twoSteps+"try Who?\n"))
+}
+
 func TestCourse(t *testing.T) {
 	t.Parallel()
 	one := "glassraft 1\ntitle One\ngoal count to one\nsay 1\nsay 2\nask 3?\nsay 4\n"

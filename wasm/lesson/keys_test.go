@@ -45,7 +45,7 @@ func TestAPressTooManyCanBeUndone(t *testing.T) {
 		}
 		end := m.Lessons.Position()
 		require.NoError(t, m.Update(app.Key{Key: "PageDown"}))
-		require.Equal(t, "two-copies", m.Lessons.Position().Name, "the next lesson on the path")
+		require.Equal(t, "a-write", m.Lessons.Position().Name, "the next lesson on the path")
 		require.NoError(t, m.Update(app.Key{Key: key}))
 		require.Equal(t, end, m.Lessons.Position(), key)
 	}
