@@ -53,13 +53,23 @@ func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, erro
 			step, was = matchesOldName(l, at)
 		}
 		if was {
-			return &m.Lessons[i], Place{l.Name, step, at.Link}, nil
+			return &m.Lessons[i], Place{l.Name, successor(l, step), at.Link}, nil
 		}
 	}
 	if at.Link {
 		return nil, at, unknownLessonError(at.Name, m.Lessons)
 	}
 	return nil, at, ErrGone
+}
+
+// successor returns the step that has taken over from one that a lesson no longer has. It returns any other step as it is.
+func successor(l web.Lesson, step string) string {
+	for _, word := range strings.Fields(l.Was) {
+		if now, is := strings.CutPrefix(word, "."+step+"="); is {
+			return now
+		}
+	}
+	return step
 }
 
 // matchesOldName reports whether a place from an earlier version of the course is in this lesson, and at which
