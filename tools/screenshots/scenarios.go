@@ -79,7 +79,7 @@ var scenarios = []scenario{
 	{name: "move", link: "lesson.who-may-lead.1"},
 	{name: "refusal", link: "lesson.who-may-lead.4"},
 	{name: "joint", link: "lesson.joint-consensus.9"},
-	{name: "task", link: "lesson.log-repair.999"},
+	{name: "task", link: "lesson.one-copy.999"},
 	{name: "figure", link: "lesson.random-timeouts.10"},
 	{name: "history", link: "lesson.histories.5"},
 	{name: "figure-2", link: "lesson.a-write.6", script: clickJS + `await soon(); click("look.figure-2");`},

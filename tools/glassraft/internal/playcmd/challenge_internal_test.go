@@ -83,16 +83,7 @@ func TestSlowTheCoursePassesPlayLesson(t *testing.T) {
 			t.Parallel()
 			var out, errs strings.Builder
 			require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-lesson", name}, &out, &errs), &errs)
-			note := name + `: line \d+: note: S\d+ has changed since this decision, so only its stop shows the card; .*\n`
-			require.Regexp(t, "^"+strings.Repeat(note, cardsAtStops[name])+"nothing wrong\n$", out.String())
+			require.Equal(t, "nothing wrong\n", out.String())
 		})
 	}
-}
-
-// cardsAtStops counts the card lines of each lesson whose card only a stop shows. Split such a step instead of adding to this list.
-var cardsAtStops = map[string]int{
-	"figure-8-overwritten": 3,
-	"leader-completeness":  1,
-	"leader-crash":         2,
-	"two-copies":           1,
 }
