@@ -96,6 +96,8 @@ type BandChoice uint8
 const (
 	NewestBands     BandChoice = iota // the newest count and its rival
 	BandsOfElection                   // the newest election and its rival, even if entries were stored after it
+	OnlyVotes                         // the same, without a rival that stored an entry
+	BandsOfEntries                    // like NewestBands, but never an election alone
 	OnlyHandOver                      // no band that counts
 	NoBands
 )

@@ -73,13 +73,13 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	if p.LeftScript() {
 		return look
 	}
-	if try := m.Lessons.Try(); try != nil {         // The picture is about the try, or its option.
+	if try := m.Lessons.Try(); try != nil { // The picture is about the try, or its option.
 		why := ui.When(!m.Lessons.Playback().Active(), try.Why)
 		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(why, try.Question)}, "", ""
 	}
 	look.Marks = ui.Marks(findInSlide(m, l))
 	if !m.Lessons.LooksCloser() {
-		look.Stage.Bands, look.Stage.FollowsText = bandsOf(l, look.Topics), true
+		look.Stage.Bands, look.Stage.FollowsText = bandsOf(l, p.Topics()), true
 	}
 	return look
 }
@@ -88,10 +88,16 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 func bandsOf(l player.Slide, topics mention.Topics) ui.BandChoice {
 	counts := mention.CountsOf(strings.Join(shownParagraphs(l), "\n") + "\n" + l.Question)
 	switch {
+	case topics.Foreign:
+		return ui.NewestBands
 	case counts == mention.Counts{}:
 		return ui.OnlyHandOver
+	case counts.Votes && !counts.Copies && !counts.Witness:
+		return ui.OnlyVotes
 	case counts.Votes && !counts.Copies, !topics.Logs && !topics.Clients:
 		return ui.BandsOfElection
+	case counts.Copies && !counts.Votes:
+		return ui.BandsOfEntries
 	}
 	return ui.NewestBands
 }

@@ -5,6 +5,7 @@ type Topics struct {
 	Logs          bool
 	StateMachines bool // implies Logs
 	Clients       bool
+	Foreign       bool // it does not seem to be in English, so its texts may be about anything
 }
 
 // TopicsOf returns the topics of all texts of a lesson, whose placeholders are not filled in. A lesson that does not seem to be
@@ -12,7 +13,7 @@ type Topics struct {
 func TopicsOf(text string) Topics {
 	w := split(text)
 	if !w.has("the") {
-		return Topics{true, true, true}
+		return Topics{true, true, true, true}
 	}
 	var t Topics
 	t.Clients = w.has("client", "clients", "customer", "ok", "reply", "replies")

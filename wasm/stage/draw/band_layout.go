@@ -24,11 +24,16 @@ func shownBands(look *ui.Look, m *app.Model) []view.Band {
 	if choice == ui.NoBands {
 		return nil
 	}
-	list := m.Session.History().Bands(choice == ui.BandsOfElection)
-	if choice == ui.OnlyHandOver {
+	ofElection := choice == ui.BandsOfElection || choice == ui.OnlyVotes
+	list := m.Session.History().Bands(ofElection)
+	isStored := func(b view.Band) bool { return b.Kind == view.BandStored }
+	switch {
+	case choice == ui.OnlyHandOver, choice == ui.BandsOfEntries && !slices.ContainsFunc(list, isStored):
 		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
+	case choice == ui.OnlyVotes:
+		list = slices.DeleteFunc(list, isStored)
 	}
-	if choice == ui.BandsOfElection { // The text is about a candidate that got no votes, and not about the election before.
+	if ofElection { // The text is about a candidate that got no votes, and not about the election before.
 		list = slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind == view.BandVoted && isOvertaken(m.Session.Frame, &b) })
 	}
 	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {

@@ -69,11 +69,13 @@ func TestTheWitnessIsInBoth(t *testing.T) {
 func TestALessonShowsTheBandsOfItsText(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string]string{
-		"figure-8-overwritten.7":  "stored x=5 / majority: 3 of 5 / not committed",
-		"figure-8-overwritten.12": "",
-		"prevote.4":               "",
-		"prevote.2":               "",
-		"vote-not-on-disk.5":      "voted for S1 / majority: 2 of 3",
+		"figure-8-overwritten.7":    "stored x=5 / majority: 3 of 5 / not committed",
+		"figure-8-overwritten.12":   "",
+		"prevote.4":                 "",
+		"prevote.2":                 "",
+		"vote-not-on-disk.5":        "voted for S1 / majority: 2 of 3",
+		"prevote.what-prevote-does": "voted for S1 / majority: 2 of 3",
+		"acknowledged-too-early.4":  "",
 	} {
 		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, link, labelSizes[2])), "band.0.caption"), link)
 	}
