@@ -48,7 +48,10 @@ func (m *Model) Replies(w *Window) (above []Reply, latest Reply) {
 	}
 	for _, o := range requests {
 		if o.Read || !m.hasColumn(o) {
-			return above, newReply(f, o)
+			if !m.hasFailedEarlier(o) {
+				latest = newReply(f, o)
+			}
+			break
 		}
 		if m.Layout().need.open {
 			break // Newer writes take its place.
@@ -57,16 +60,26 @@ func (m *Model) Replies(w *Window) (above []Reply, latest Reply) {
 	return above, latest
 }
 
+// hasFailedEarlier reports whether a write was refused or left in doubt before the current step or move.
+func (m *Model) hasFailedEarlier(o check.Operation) bool {
+	scope, hasFailed := m.scope(), o.Outcome == core.Refused || o.Outcome == core.InDoubt
+	return !o.Read && hasFailed && scope.Need != nil && o.Event <= scope.Since
+}
+
 // isRequestOf reports whether an operation is the manual request that has an answer.
 func isRequestOf(o check.Operation, a check.Answer) bool {
 	return o.Client == 0 && o.Node == a.Handle.Node && o.Number == a.Handle.Seq
 }
 
-// hasColumn reports whether the reply to a recent write stands above some column. That is assumed for a simulated client's, unless
-// it was refused.
+// hasColumn reports whether a recent write has an entry, or its reply stands above some column. That is assumed for a simulated
+// client's, unless it was refused.
 func (m *Model) hasColumn(o check.Operation) bool {
 	if o.Client != 0 {
 		return o.Outcome != core.Refused
+	}
+	isLogged := func(r view.Request) bool { return r.Text == o.Request && r.Entry.Index > 0 }
+	if n, exists := m.session.Frame.Node(o.Node); exists && o.Outcome == core.Pending && slices.ContainsFunc(n.Waiting, isLogged) {
+		return true // The reply above its column may be that to another leader's entry.
 	}
 	const recent = 64
 	last := LastIndex(m.session.Frame) + recent/8 // The entry may be lost.

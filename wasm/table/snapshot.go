@@ -15,8 +15,26 @@ func (m *Model) SnapshotContents(n *view.Node) ([]view.Pair, []view.Session) {
 	if err != nil || m.session.Mode().Recording() != nil || n.Log.Snapshot.Bytes > snapshotBytesMax {
 		return nil, nil
 	}
+	snapshot, err := node.Disk().Snapshot()
+	if err != nil {
+		return nil, nil
+	}
+	return decodeSnapshot(snapshot.GetData())
+}
+
+// ValuesInMessage returns the values in the snapshot that a message carries, with the same limits.
+func (m *Model) ValuesInMessage(v *view.Message) []view.Pair {
+	message, err := m.session.History().Cluster().Message(v.ID)
+	if err != nil || m.session.Mode().Recording() != nil {
+		return nil
+	}
+	values, _ := decodeSnapshot(message.Raft.GetSnapshot().GetData())
+	return values
+}
+
+func decodeSnapshot(data []byte) ([]view.Pair, []view.Session) {
 	kv := fsm.NewKV()
-	if snapshot, err := node.Disk().Snapshot(); err != nil || kv.Restore(snapshot.GetData()) != nil {
+	if len(data) > snapshotBytesMax || kv.Restore(data) != nil {
 		return nil, nil
 	}
 	return contentsOf(kv)

@@ -1,11 +1,13 @@
 package draw_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -13,6 +15,7 @@ import (
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/stage/draw"
 )
 
 // shownMessages returns the words of each message that is a pill, and "·" for each dot.
@@ -135,4 +138,21 @@ func TestAPillPutsAMembershipChangeIntoWords(t *testing.T) {
 	require.Contains(t, scenetest.Attr(pill, "aria-label"), "remove S3")
 	require.NotContains(t, scenetest.Attr(pill, "aria-label"), "r3")
 	require.Contains(t, text, "remove S3")
+}
+
+func TestASnapshotInFlightKeepsItsValues(t *testing.T) {
+	t.Parallel()
+	const lines = "partition 3\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nheal\nsend-snapshot 1 3\n" +
+		"propose 1 set x 3\nstabilize 1 2\nsnapshot 1\n"
+	m := scenetest.AfterScript(t, ledBy1(3)+lines)
+	require.EqualValues(t, 4, m.Session.Frame.Nodes[0].Log.Snapshot.ID.Index)
+	i := slices.IndexFunc(m.Session.Frame.Messages, func(v view.Message) bool { return v.Snapshot })
+	require.Equal(t, []view.Pair{{Key: "x", Value: "2"}}, m.Table.ValuesInMessage(&m.Session.Frame.Messages[i]))
+}
+
+func TestAnEmptyAppendRequestThatCannotCommitIsAQuestion(t *testing.T) {
+	t.Parallel()
+	var l draw.Layout
+	require.Equal(t, "have index 2?", l.Labels(&view.Message{Type: "MsgApp", Index: 2, Commit: 5})[0])
+	require.Equal(t, "commit index 5", l.Labels(&view.Message{Type: "MsgApp", Index: 5, Commit: 5})[0])
 }

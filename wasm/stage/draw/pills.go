@@ -86,14 +86,9 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message, suffix string) (Pi
 	return p, true
 }
 
-// valuesInSnapshot returns what a message's snapshot holds, if it is the one on the sender's disk.
+// valuesInSnapshot returns what a message's snapshot holds, in one line.
 func valuesInSnapshot(m *app.Model, v *view.Message) string {
-	sender := &m.Session.Frame.Nodes[v.From-1]
-	if sender.Log.Snapshot.ID.Index != v.Index {
-		return ""
-	}
-	values, _ := m.Table.SnapshotContents(sender)
-	lines, _ := table.ValueLines(values, slabValuesWidth, 1)
+	lines, _ := table.ValueLines(m.Table.ValuesInMessage(v), slabValuesWidth, 1)
 	return strings.Join(lines, "")
 }
 
@@ -122,6 +117,9 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 		return []say.Text{indexesIn(v, first)}
 	case hasEntry:
 		return []say.Text{andMore(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)}
+	case v.Type == "MsgApp" && v.Index < v.Commit: // It can't commit that far, and only asks whether the logs match.
+		// Translators: A message in flight: an append request without entries, which asks whether the follower has an entry.
+		return []say.Text{say.Fill("have index {index}?", v.Index), say.Fill("index {index}?", v.Index)}
 	case v.Type == "MsgApp":
 		return []say.Text{say.Fill("commit index {index}", v.Commit), say.Text("commit")}
 	case v.Type == "MsgReadIndexResp":

@@ -1,6 +1,8 @@
 package draw
 
 import (
+	"strconv"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/stage"
@@ -52,6 +54,19 @@ func (r *row) drawDisk(c *canvas) {
 			frame.Left -= table.DiskTermWidth
 		}
 		c.RoundedBox(key, key+".frame", "frame", frame, 8)
+	}
+}
+
+// drawReplaced draws the entries that are left only in the line of the disk.
+func (r *row) drawReplaced(c *canvas, parent string) {
+	for _, e := range r.replaced {
+		key := r.key + ".replaced." + strconv.FormatUint(uint64(e.ID.Index), 10)
+		about := say.Fill("only on disk: {entry}", describeEntry(e))
+		c.Add(parent, key, "svg:g", "role", "img", "aria-label", about, "data-testid", key)
+		c.Text(key, key+".title", "svg:title", about)
+		e.OnDisk = true
+		column := c.window.Columns[c.window.UpTo(e.ID.Index)-1]
+		c.drawEntry(key, key+".entry", c.entryBox(column, true), &cell{Entry: e, state: "uncommitted"})
 	}
 }
 

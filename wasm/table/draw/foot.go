@@ -43,7 +43,8 @@ func (c *canvas) drawSlider() {
 // drawLegend explains the looks of the entries. Screen readers get those from each entry's name.
 func (c *canvas) drawLegend(unsaved bool) {
 	const key, sampleWidth, gap = "log.legend", 18, 20
-	if !c.Legend {
+	hasLostItsPlace := !c.Slider && (c.window.HidesOlder() || c.window.HidesNewer()) // to a slider that the layout didn't expect
+	if !c.Legend || hasLostItsPlace {
 		return
 	}
 	c.AddGroup(key, [2]any{c.Layout, unsaved}, func() {

@@ -20,6 +20,7 @@ type row struct {
 	place      int // the number of rows above it
 	named      bool
 	walledIn   bool   // see stage.Plan.IsWalledIn
+	wallBelow  bool   // the stage draws a wall between this row and the next
 	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
 
 	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
@@ -29,7 +30,8 @@ type row struct {
 
 	remark   say.Text // about the entry that the card has framed, or about cut links
 	lost     table.Loss
-	values   string // the state machine's
+	replaced []view.Entry // in memory, but not yet on disk
+	values   string       // the state machine's
 	sessions string
 	freshAt  int // see table.Motion.ValuesChangedAt
 }
@@ -52,6 +54,7 @@ func (r *row) fill(c *canvas, n *view.Node) {
 	}
 	if c.plan.HasRows() { // Rows have no lines between the nodes.
 		r.remark = ui.UnreachableText(c.model, n.ID)
+		r.wallBelow = c.plan.Divides(n.ID, c.plan.Order[min(r.place+1, len(c.plan.Order)-1)])
 	}
 	for _, column := range c.window.Columns[r.compacted:] {
 		e, ok := n.Log.At(column.First)
@@ -59,6 +62,9 @@ func (r *row) fill(c *canvas, n *view.Node) {
 			break
 		}
 		r.addCell(c, e)
+	}
+	if c.DiskWidth > 0 {
+		r.replaced = t.OnlyOnDisk(n, &c.window)
 	}
 	if c.StateWidth > 0 {
 		r.values, r.sessions, r.freshAt = table.JoinValues(n.Values), table.SessionsText(n.Sessions), t.Motion.ValuesChangedAt(n.ID)
@@ -92,7 +98,7 @@ func (r *row) writeStamp(c *canvas) {
 	n, s := r.node, c.beginStamp()
 	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
 	s.AddNumbers(uint64(c.rightEdge()), uint64(r.place))
-	s.AddBools(r.named, r.walledIn, n.DurableMachine)
+	s.AddBools(r.named, r.walledIn, r.wallBelow, n.DurableMachine)
 	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
 	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
 		s.AddNumbers(uint64(id.Index), uint64(id.Term))
@@ -108,7 +114,8 @@ func (r *row) writeStamp(c *canvas) {
 		s.AddText(e.Text, e.Kind, e.state)
 		s.AddBools(e.OnDisk, e.conflicts, e.selected, e.named, e.framed, e.skipped)
 	}
-	for _, e := range r.lost.Entries {
+	s.AddNumbers(uint64(len(r.replaced)))
+	for _, e := range slices.Concat(r.replaced, r.lost.Entries) {
 		s.AddNumbers(uint64(e.ID.Index), uint64(e.ID.Term))
 		s.AddText(e.Label)
 		s.AddBools(e.OnDisk)
@@ -129,7 +136,7 @@ func (r *row) draw(c *canvas) {
 			r.drawTray(c)
 		}
 		if r.compacted > 0 {
-			r.drawSlab(c)
+			r.drawCompacted(c)
 		}
 		for i := range r.cells {
 			key := r.drawCell(c, c.window.Columns[r.compacted+i], &r.cells[i])
@@ -181,12 +188,13 @@ func (r *row) drawWalls(c *canvas, parent string) {
 	}
 }
 
-// drawRest draws what stands after the entries and below them: that the log is out of sight, the traces, and the card's remark.
+// drawRest draws what stands after the entries and below them: that the log is out of sight, what only the disk has, the traces, and
+// the card's remark.
 func (r *row) drawRest(c *canvas) {
 	used, last := r.compacted+len(r.cells), r.node.Log.Last().Index
 	isOutOfSight := used == 0 && last > 0
 	traces := r.visibleTraces(c)
-	if !isOutOfSight && len(traces) == 0 && r.remark == "" {
+	if !isOutOfSight && len(traces)+len(r.replaced) == 0 && r.remark == "" {
 		return
 	}
 	key := c.cell(r.key, r.key+".rest", "cell", "")
@@ -198,6 +206,7 @@ func (r *row) drawRest(c *canvas) {
 		}
 		c.Label(key, key+".end", words, baseline(left, c.LineHeight()/2, smallSize), smallSize, "start soft none")
 	}
+	r.drawReplaced(c, key)
 	r.drawTraces(c, key, traces)
 	if r.remark == "" || len(traces) > 0 || isOutOfSight || c.Lines == 0 {
 		return
@@ -206,10 +215,15 @@ func (r *row) drawRest(c *canvas) {
 	if used > 0 {
 		end = c.window.Columns[used-1].Right
 	}
+	start := end + table.ColumnGap
+	if c.DiskWidth > 0 && start+width > c.Width-c.Rim { // The edge of the disk's case would run through the words.
+		start = c.Width + table.ColumnGap/2
+	}
+	hasLineBelow := c.TraceLine && c.Lines < 3 && !r.wallBelow
 	switch {
-	case end+table.ColumnGap+width <= c.rightEdge():
-		c.Label(key, r.key+".caption", r.remark, baseline(end+table.ColumnGap+2, c.LineHeight()/2, smallSize), smallSize, "start remark")
-	case c.TraceLine && c.Lines < 3 && width <= c.Width:
+	case start+width <= c.rightEdge():
+		c.Label(key, r.key+".caption", r.remark, baseline(start+2, c.LineHeight()/2, smallSize), smallSize, "start remark")
+	case hasLineBelow && width <= c.Width:
 		c.Label(key, r.key+".caption", r.remark, baseline(max(end, width), c.RowHeight()+10, smallSize), smallSize, "end remark")
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/stage"
@@ -34,14 +35,36 @@ func (r *row) drawLid(c *canvas, cell string) {
 	}
 }
 
-// drawSlab draws one cell for all entries that a node has compacted.
-func (r *row) drawSlab(c *canvas) {
-	const lastWidth, textInset = 54, 16
+// drawCompacted draws one cell for all entries that a node has compacted: a slab as far as its snapshot covers them, and then a gap.
+func (r *row) drawCompacted(c *canvas) {
 	key, end := r.key+".snapshot", r.node.Log.Compacted
-	last := c.window.Columns[r.compacted-1]
+	c.cell(r.key, key, "cell", r.describeSnapshot(), "aria-colspan", strconv.Itoa(r.compacted), "data-testid", key)
+	if snapshot := r.node.Log.Snapshot.ID; snapshot.Index < end.Index {
+		end = snapshot
+	}
+	covered := c.window.UpTo(end.Index)
+	if covered > 0 {
+		r.drawSlab(c, key, c.window.Columns[covered-1], end)
+	}
+	if covered == r.compacted {
+		return
+	}
+	box := c.entryBox(c.window.Columns[covered], true)
+	box.Right = c.window.Columns[r.compacted-1].Right
+	gap := c.Add(key, key+".gap", "svg:g", "class", "gone t0")
+	c.RoundedBox(gap, gap+".box", "", box.Grown(-1), 6)
+	// Translators: stands in the place of entries that are neither in the log nor in a snapshot.
+	word := say.Text("discarded")
+	if c.Lines > 0 && stage.TextWidth(say.Shown(word), smallSize)*stage.RegularWidth <= box.Right-box.Left {
+		c.Label(gap, gap+".word", word, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "soft")
+	}
+}
+
+// drawSlab draws a snapshot from the first visible column to the column last. end is the last entry that it stands for.
+func (r *row) drawSlab(c *canvas, key string, last table.Placed, end core.LogID) {
+	const lastWidth, textInset = 54, 16
 	box := c.entryBox(last, true)
 	box.Left = c.window.Columns[0].Left
-	c.cell(r.key, key, "cell", r.describeSnapshot(), "aria-colspan", strconv.Itoa(r.compacted), "data-testid", key)
 	// Each snapshot gets a slab of its own, which arrives with an animation.
 	slab, width := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left
 	showsEnd := c.EntryHeight >= twoLinesHeight && last.Last == end.Index

@@ -78,7 +78,7 @@ func TestWhatTheTableSays(t *testing.T) {
 		"an empty entry":                      {3, "", "log.2.1", "term 1 empty"},
 		"a head":                              {3, "", "log.index.2", "index 2"},
 		"a membership change":                 {3, "propose-conf-change 1 r3\n", "log.1.3", "term 1 remove S3"},
-		"several changes":                     {5, "propose-conf-change 1 r3 r4 l5\n", "log.1.3", "term 1 −S3 −S4 +S5"},
+		"several changes":                     {5, "propose-conf-change 1 r3 r4 v5\n", "log.1.3", "term 1 −S3 −S4 +S5"},
 		"a long write widens its column":      {3, "propose 1 set favourite tea\n", "log.1.3", "term 1 favourite=tea"},
 		"ten nodes have only terms":           {10, "", "log.2.2", "term 1"},
 		"a state machine":                     {3, "propose 1 set y 2\nstabilize\n", "log.2.values", "x=1, y=2"},
@@ -136,7 +136,49 @@ func TestALessonShowsTheDisksIfItLosesAnUnsavedValue(t *testing.T) {
 	require.Equal(t, "voted S1", wordsOf(scenetest.LessonAt(t, "vote-not-on-disk.5", desktop), "log.2.disk.now.vote.was"))
 }
 
-// The slab covers all discarded entries, even if the node's snapshot covers fewer.
+func TestWhatALessonsTableSays(t *testing.T) {
+	t.Parallel()
+	small := stage.Size{Width: 880, Height: 616} // in a window of 1280 × 720
+	for name, row := range map[string]struct{ link, key, want string }{
+		"the disk keeps what the memory has replaced":    {"stale-write.11", "log.1.rest", "term 1 x=1"},
+		"a slab ends with its snapshot":                  {"compacted-past-snapshot.4", "log.2.snapshot", "x=1 snapshot term 1 discarded"},
+		"no remark lies on a wall":                       {"joint-consensus.5", "log.2.caption", "-"},
+		"no remark crosses a disk's edge":                {"one-copy.12", "log.1.caption", "-"},
+		"a demotion is no promotion":                     {"change-after-snapshot.both-in-the-snapshot", "log.1.2", "term 1 learner S4, learner S5"},
+		"a write with an entry is not beside the client": {"quiz.two-of-five", "log.client.latest", "-"},
+	} {
+		require.Equal(t, row.want, wordsOf(scenetest.LessonAt(t, row.link, small), row.key), name)
+	}
+}
+
+// lessonAfter returns the second step of a lesson in which S1 leads three nodes.
+func lessonAfter(t *testing.T, size stage.Size, steps string) *app.Model {
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay The client looks at the logs.\n"+steps)
+	m.Appearance.ReducedMotion = true
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+	pagetest.Act(t, m, action.LessonNext, "")
+	return m
+}
+
+func TestAnErrorGoesWithTheNextStep(t *testing.T) {
+	t.Parallel()
+	m := lessonAfter(t, desktop, "campaign 2\npropose 2 set x 1\nsay It is refused.\nstabilize\nsay S2 leads.\n")
+	require.Equal(t, "x=1 at S2 error", wordsOf(m, "log.client.latest"))
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, "-", wordsOf(m, "log.client.latest"))
+}
+
+func TestAnUnexpectedSliderTakesTheLegendsPlace(t *testing.T) {
+	t.Parallel()
+	m := lessonAfter(t, desktop, "propose 1 set x 1\nstabilize\nsay Done.\n")
+	require.NotEqual(t, "-", wordsOf(m, "log.legend"))
+	for range 3 {
+		require.NoError(t, m.Do("propose 1 set x 2"))
+	}
+	require.NotEqual(t, "-", wordsOf(m, "log.pan"))
+	require.Equal(t, "-", wordsOf(m, "log.legend"))
+}
+
 func TestACompactedLogSaysHowFarItIsDiscarded(t *testing.T) {
 	t.Parallel()
 	// Only etcd/raft's scripts discard more than the snapshot covers.

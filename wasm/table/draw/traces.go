@@ -31,6 +31,9 @@ func (r *row) visibleTraces(c *canvas) (traces []trace) {
 		if table.TermAt(&n.Log, t.ID.Index) == t.ID.Term && t.ID.Index > n.Log.Compacted.Index {
 			continue // The node has got it back.
 		}
+		if slices.ContainsFunc(r.replaced, func(e view.Entry) bool { return e.ID == t.ID }) {
+			continue // It isn't gone yet.
+		}
 		isFree := i >= r.compacted+len(r.cells)
 		switch t.box = c.entryBox(column, t.OnDisk); {
 		case isFree && (c.DiskWidth > 0 || !c.TraceLine):
