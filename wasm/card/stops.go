@@ -23,6 +23,8 @@ type Stop struct {
 	card  decided
 	nodes []core.NodeID // the nodes that Label names, if it tells of decisions
 	rank  rank
+
+	appended int // the entries that each of the nodes has appended, if it has deleted none
 }
 
 // HasChosenCard reports whether the card of the step or the move belongs to this stop.
@@ -75,6 +77,7 @@ func newStretch(h *history.History, scope Scope, decisions []decided, end *view.
 	}
 	skipped := scope.eventsBefore(h)
 	stops := s.decisionStops(h, scope, skipped)
+	moveToSending(stops, h, scope.To)
 	stops = addStory(stops, h, scope.To, skipped)
 	if len(stops) == 0 {
 		stops = s.quietStops(h, scope, skipped)
@@ -104,18 +107,58 @@ func (s *Stretch) decisionStops(h *history.History, scope Scope, skipped int) (s
 }
 
 func stopOf(d decided) Stop {
-	return Stop{Label: labelOf(d.Decision), Term: d.after.term, Event: d.event, card: d, nodes: []core.NodeID{d.Node}, rank: rankOf(d)}
+	stop := Stop{Term: d.after.term, Event: d.event, card: d, nodes: []core.NodeID{d.Node}, rank: rankOf(d)}
+	if d.Kind == view.DecideAppend && d.Deleted == 0 {
+		stop.appended = d.Appended
+	}
+	stop.setLabel()
+	return stop
 }
 
-// labelOf returns the title of a decision's card, except for an election that is still open.
-func labelOf(d *view.Decision) say.Text {
-	if t := d.Decider().Tally; d.Kind == view.DecideElection && d.Outcome == view.NotYet {
-		if len(t.Refused) == 0 && slices.Equal(t.Counted, []core.NodeID{d.Node}) {
-			return say.Fill("{node} asks for votes in term {term}", d.Node, d.Term)
-		}
-		return say.Count(len(t.Counted), "{node} has only {n} vote", "{node} has only {n} votes", d.Node)
+// setLabel names a stop after its nodes and their deed.
+func (s *Stop) setLabel() {
+	var names []string
+	for _, id := range slices.Sorted(slices.Values(s.nodes)) {
+		names = append(names, id.String())
 	}
-	return Title(d)
+	s.Label = s.deed()(len(names), say.List(names))
+}
+
+// deed returns what a stop's nodes did. That is the title of its card, unless there is more to say.
+func (s *Stop) deed() Deed {
+	d := s.card
+	deposesLeader := d.Kind == view.DecideVote && d.Role == core.Leader && d.after.role != core.Leader.String()
+	switch t := d.Decider().Tally; {
+	case s.appended > 0:
+		return appends(s.appended)
+	case deposesLeader && d.Outcome == view.Failed: // The refusal alone would suggest that nothing has changed.
+		return NewDeed("{nodes} steps down, but refuses to vote for {candidate}", "{nodes} step down, but refuse to vote for {candidate}", d.Peer)
+	case d.Kind != view.DecideElection || d.Outcome != view.NotYet:
+		return DeedOf(d.Decision)
+	case len(t.Refused) == 0 && slices.Equal(t.Counted, []core.NodeID{d.Node}):
+		return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", d.Term)
+	default:
+		return NewDeed("{nodes} has only {votes}", "{nodes} have only {votes} each", say.Count(len(t.Counted), "{n} vote", "{n} votes"))
+	}
+}
+
+// moveToSending moves the stop of each decision to send a snapshot on to the event that sends it. The story tells of that event, so
+// both then share a stop.
+func moveToSending(stops []Stop, h *history.History, to history.EventID) {
+	for i, stop := range stops {
+		if stop.card.Kind != view.DecideSendSnapshot {
+			continue
+		}
+		sending := stop.Event
+		for id := to; h.Depth(id) > h.Depth(stop.Event); id = h.Parent(id) {
+			if mark := h.Mark(id); mark.Kind == core.KindReady && mark.Node == stop.card.Node {
+				sending = id
+			}
+		}
+		if !slices.ContainsFunc(stops, func(other Stop) bool { return other.Event == sending }) {
+			stops[i].Event = sending
+		}
+	}
 }
 
 func rankOf(d decided) rank {
@@ -130,15 +173,24 @@ func rankOf(d decided) rank {
 	return rankUsual
 }
 
-// withoutRepetitions drops each stop that the next one repeats, unless it has the chosen card.
+// withoutRepetitions drops each stop that the next one repeats, unless it has the chosen card. Appended entries add up.
 func withoutRepetitions(stops []Stop) (kept []Stop) {
 	for i, stop := range stops {
-		isRepeated := i+1 < len(stops) && stops[i+1].Label == stop.Label
-		if !isRepeated || stop.HasChosenCard() {
+		switch {
+		case i+1 == len(stops), stop.HasChosenCard():
+			kept = append(kept, stop)
+		case stop.appendsAgainAt(stops[i+1]):
+			stops[i+1].appended += stop.appended
+			stops[i+1].setLabel()
+		case stops[i+1].Label != stop.Label:
 			kept = append(kept, stop)
 		}
 	}
 	return kept
+}
+
+func (s *Stop) appendsAgainAt(next Stop) bool {
+	return s.appended > 0 && next.appended > 0 && s.nodes != nil && slices.Equal(s.nodes, next.nodes)
 }
 
 // mergeAlike joins neighbouring stops at which different nodes decide the same, such as "S2 and S3 vote for S1".
@@ -150,11 +202,7 @@ func (s *Stretch) mergeAlike(stops []Stop) (merged []Stop) {
 		}
 		first := &merged[len(merged)-1]
 		first.nodes = append(first.nodes, stop.card.Node)
-		var names []string
-		for _, id := range slices.Sorted(slices.Values(first.nodes)) {
-			names = append(names, id.String())
-		}
-		first.Label = DeedOf(stop.card.Decision)(len(names), say.List(names))
+		first.setLabel()
 		first.Event, first.rank = stop.Event, max(first.rank, stop.rank)
 		if first.card != s.chosen {
 			first.card = stop.card
@@ -168,7 +216,7 @@ func (s *Stretch) canMerge(first, next Stop) bool {
 		return false
 	}
 	needsItsEvent := first.card == s.chosen && s.IsCardPast()
-	isSameDeed := DeedOf(first.card.Decision)(1, "") == DeedOf(next.card.Decision)(1, "")
+	isSameDeed := first.deed()(1, "") == next.deed()(1, "")
 	return isSameDeed && first.Term == next.Term && !needsItsEvent
 }
 
@@ -183,6 +231,9 @@ func (s *Stretch) withEnd(stops []Stop, h *history.History, to history.EventID) 
 	}
 	if last.card.Decision == nil || last.card.standsIn(s.end) {
 		return stops
+	}
+	if write, has := latestWrite(h, h.Depth(last.Event), to); has {
+		return append(stops, write)
 	}
 	return append(stops, laterStop(h, last.Event, to))
 }

@@ -244,3 +244,40 @@ func TestAStopLeavesOutTheCrashesOfEarlierSteps(t *testing.T) {
 	pagetest.Act(t, m, action.LessonNext, "")
 	require.Equal(t, []string{"S1 crashed"}, labelsOf(m))
 }
+
+func TestStopsSayWhatHappened(t *testing.T) {
+	t.Parallel()
+	const (
+		three  = "add-nodes 3 voters=(1,2,3)\n"
+		led    = three + "campaign 1\nstabilize\n"
+		async  = "config async-storage-writes=true\n"
+		behind = led + "partition 3\npropose 1 set x 1\nstabilize\n"
+		writes = "propose 1 set x 1\nprocess-ready 1\npropose 1 set x 2\nprocess-ready 1\n"
+	)
+	for name, row := range map[string]struct {
+		before, step string
+		want         []string
+	}{
+		"a leader steps down": {behind + "heal\ncampaign 3\nprocess-ready 3", "deliver-msgs 1", []string{"S1 steps down, but refuses to vote for S3"}},
+		"a snapshot is sent once": {
+			behind + "snapshot 1\ncompact 1 2\nheal\ntick-heartbeat 1\nstabilize 1\nstabilize 3\nstabilize 1\nstabilize 3",
+			"stabilize 1", []string{"S1 sends S3 its snapshot"},
+		},
+		"appended entries add up": {led + writes, "deliver-msgs 2", []string{"S2 appends 2 entries"}},
+		"a disk finishes":         {async + led + "propose 1 set x 1\nprocess-ready 1\ndeliver-msgs 2\nprocess-ready 2", "process-append-thread 2", []string{"S2’s disk finishes a write"}},
+		"a write follows a card": {
+			three + "campaign 1\nrun until leader = S1", "stabilize\npropose 1 set x 1",
+			[]string{"S2 and S3 append 1 entry", "S1 commits index 1", "A client sends “set x 1” to S1"},
+		},
+		"two candidates":                {three + "campaign 1\ncampaign 2", "process-ready 1 2", []string{"S1 and S2 ask for votes in term 1"}},
+		"a broken rule ends in a panic": {"config durable-machine=true break=applied-too-high\n" + led + "crash 2", "restart 2", []string{"S2 panicked"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := pagetest.Opened(t, "glassraft 1\n"+row.before+"\nsay Look at the logs.\n"+row.step+"\nsay Again.\n")
+			m.Appearance.ReducedMotion = true
+			pagetest.Act(t, m, action.LessonNext, "")
+			require.Equal(t, row.want, labelsOf(m))
+		})
+	}
+}

@@ -49,7 +49,11 @@ func storyStop(h *history.History, item story.Item, event history.EventID) Stop 
 	mark := h.Mark(event)
 	stop := Stop{Label: item.Text, Cause: item.Cause, Term: TermOf(item, mark), Event: event, rank: rankTold}
 	if mark.Milestones.Has(history.Panicked) {
-		stop.Cause = "" // It is the library's own text, which means little without the source.
+		// The panic's own cause is the library's text, which means little without the source.
+		stop.Label, stop.Cause = say.Fill("{node} panicked", mark.Node), ""
+		if item.Text != stop.Label { // The same event has broken something else first.
+			stop.Cause = item.Text
+		}
 	}
 	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && item.Deed != "" {
 		stop.Cause = say.Fill("with {options}", say.Verbatim(strings.TrimSpace(e.Options.String())))

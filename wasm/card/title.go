@@ -99,8 +99,13 @@ func electionDeed(d *view.Decision) Deed {
 	return NewDeed("{nodes} hasn’t won term {term} yet", "{nodes} haven’t won term {term} yet", d.Term)
 }
 
+func entries(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
+
+func appends(n int) Deed {
+	return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(n))
+}
+
 func appendDeed(d *view.Decision) Deed {
-	entries := func(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
 	switch {
 	case d.Decider().Kind == view.CheckUncommitted: // It only reports its own commit index.
 		return NewDeed("{nodes} ignores {sender}’s append request", "{nodes} ignore {sender}’s append request", d.Peer)
@@ -111,7 +116,7 @@ func appendDeed(d *view.Decision) Deed {
 	case d.Deleted > 0:
 		return NewDeed("{nodes} deletes {entries}", "{nodes} delete {entries}", entries(d.Deleted))
 	case d.Appended > 0:
-		return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(d.Appended))
+		return appends(d.Appended)
 	}
 	return NewDeed("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
 }
