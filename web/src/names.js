@@ -16,6 +16,8 @@ export const hasMarkedNames = (element) => marked.has(element);
  */
 const patternOf = (phrase) => phrase.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/^\w/, "\\b$&").replace(/\w$/, "$&\\b");
 
+const assignment = /\b[a-z] = \d+/; // "x = 5" must stay on one line.
+
 /**
  * Wraps the phrases that an element lists in its attribute data-names: "S1=who,term 2=t2" gives each phrase a class.
  * @param {Element} element
@@ -24,9 +26,12 @@ export const markNames = (element) => {
   const names = element.getAttribute("data-names")?.split(",") ?? [];
   const classes = new Map(names.map((name) => /** @type {[string, string]} */ (name.toLowerCase().split("="))));
   const phrases = [...classes.keys()].filter(Boolean).sort((a, b) => b.length - a.length);
-  const anyPhrase = new RegExp(`(${phrases.map(patternOf).join("|") || "$"})`, "i");
+  const anyPhrase = new RegExp(`(${[...phrases.map(patternOf), assignment.source].join("|")})`, "i");
   const parts = (element.textContent ?? "").split(anyPhrase).filter((text) => text !== "").map((text) => {
     const className = classes.get(text.toLowerCase());
+    if (className === undefined && assignment.test(text)) {
+      return Object.assign(document.createElement("span"), { className: "unbroken", textContent: text });
+    }
     return className === undefined ? text : Object.assign(document.createElement("b"), { className, textContent: text });
   });
   const whole = document.createElement("span"); // A live region reads each node that is added, so only one is.

@@ -33,7 +33,7 @@ func drawChoice(b *Canvas) {
 		return
 	}
 	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootLinks, key, "svg:path", "d", outlinePath(s.Strokes[0]), "class", "choice", "data-testid", "choice")
+		b.Add(ui.RootLinks, key, "svg:path", "d", outlinePath(s.Strokes[0]), "class", "chosen-nodes", "data-testid", "choice")
 	})
 	drawCaption(b, key+".caption", s, b.Layout.choiceWords(), "band-caption of-choice")
 }

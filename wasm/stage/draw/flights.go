@@ -160,9 +160,12 @@ func (l *Layout) currentMessage(m *app.Model, flights []flight) (current *view.M
 func rankOf(b *Canvas, m *app.Model, fl *flight, isCurrent bool) pillRank {
 	v, nodes := fl.message, len(b.Layout.Nodes)
 	isCrowded := nodes >= stage.ManyNodes || nodes >= stage.SeveralNodes && !isCurrent
+	isAlone := b.Look.Stage.FollowsText && !m.Session.Playing && len(m.Session.Frame.Messages) == 1
 	switch {
 	case m.Panels.Selection.Message == v.ID:
 		return rankSelected
+	case isAlone && isHeartbeat(v) && !fl.isAside:
+		return rankNamed
 	case v.Snapshot:
 		return rankSnapshot
 	case isCrowded || isHeartbeat(v) || fl.isAside:

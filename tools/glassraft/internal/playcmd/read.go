@@ -1,7 +1,9 @@
 package playcmd
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core/script"
@@ -20,6 +22,9 @@ func runTextsOnly(runner *script.Runner) script.Result {
 		for line := range strings.Lines(o.Explanations) {
 			b.WriteString("    " + line)
 		}
+		if try, is := o.Command.Action.(script.Try); is {
+			o.Command.Action = withResults(runner, try)
+		}
 		if text := readerText(o); text != "" {
 			if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n\n") {
 				b.WriteString("\n")
@@ -31,6 +36,19 @@ func runTextsOnly(runner *script.Runner) script.Result {
 		result.Text = cli.WrapText(strings.TrimRight(b.String(), "\n") + "\n")
 	}
 	return result
+}
+
+// withResults plays the options of the try that a runner has just passed, and fills in the values of their explanations.
+func withResults(runner *script.Runner, try script.Try) script.Try {
+	start := runner.History().At()
+	try.Options = slices.Clone(try.Options)
+	for i, option := range try.Options {
+		try.Options[i].Why = cmp.Or(runner.PlayOption(option, runner.Weather()).Said, option.Why)
+		if err := runner.History().Seek(start); err != nil {
+			panic("invariant: the run has passed its try: " + err.Error())
+		}
+	}
+	return try
 }
 
 // readerText returns the text that a command shows to the reader of a lesson, or "" if there is none.

@@ -33,3 +33,22 @@ ask Is term {S1.term} its first?
 	require.NotContains(t, explained, "INFO")
 	require.NotContains(t, explained, "{")
 }
+
+func TestPlayReadsEachOptionWithItsOwnValues(t *testing.T) {
+	t.Parallel()
+	name := written(t, `glassraft 1
+add-nodes 3 voters=(1,2,3)
+say Nobody leads.
+try Who asks?
+  - S1 | leader = S1
+    campaign 1
+    stabilize
+    why {leader} wins.
+  - S2 | leader = S2
+    campaign 2
+    stabilize
+    why {leader} wins.
+say Now {leader} leads.
+`)
+	require.Equal(t, "Nobody leads.\n\nWho asks?\n  - S1\n    S1 wins.\n  - S2\n    S2 wins.\n\nNow none leads.\n", printed(t, "play", "-read", name))
+}
