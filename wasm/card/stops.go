@@ -265,14 +265,17 @@ func (s *Stretch) moveToWrites(h *history.History) {
 		if d := stop.card; d.Decision == nil || d.Kind != view.DecideVote || d.Outcome != view.Passed {
 			continue
 		}
-		firstReady := map[core.NodeID]history.EventID{}
+		firstReady, firstWrite := map[core.NodeID]history.EventID{}, map[core.NodeID]history.EventID{}
 		for id := h.Parent(s.Stops[i+1].Event); h.Depth(id) > h.Depth(stop.Event); id = h.Parent(id) {
-			if mark := h.Mark(id); mark.Kind == core.KindReady {
+			switch mark := h.Mark(id); mark.Kind {
+			case core.KindReady:
 				firstReady[mark.Node] = id
+			case core.KindAppendThread:
+				firstWrite[mark.Node] = id
 			}
 		}
 		for _, voter := range stop.nodes {
-			if id, has := firstReady[voter]; has && h.Depth(id) > h.Depth(stop.Event) {
+			if id := cmp.Or(firstWrite[voter], firstReady[voter]); h.Depth(id) > h.Depth(stop.Event) {
 				stop.Event = id
 			}
 		}

@@ -20,9 +20,9 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 			items[item.LastEvent] = item
 		}
 	}
-	for id := to; h.Depth(id) > skipped; id = h.Parent(id) {
+	for id, next := to, to; h.Depth(id) > skipped; id, next = h.Parent(id), id {
 		item, has := items[h.Depth(id)]
-		if !has {
+		if !has || isReboot(h.Mark(id), h.Mark(next)) && !item.Broken {
 			continue
 		}
 		stop := storyStop(h, item, id)
@@ -42,6 +42,11 @@ func addStory(stops []Stop, h *history.History, to history.EventID, skipped int)
 	return stops
 }
 
+// isReboot reports whether an event is a crash, and the next one restarts that node. The restart's stop stands for both.
+func isReboot(event, next history.Mark) bool {
+	return event.Kind == core.KindCrash && next.Kind == core.KindRestart && event.Node == next.Node
+}
+
 // smallInterventions are the events with which scripts mostly prepare what they are about.
 var smallInterventions = []core.EventKind{core.KindCampaign, core.KindDrop, core.KindSetTimeout, core.KindSetLink}
 
@@ -56,7 +61,11 @@ func storyStop(h *history.History, item story.Item, event history.EventID) Stop 
 		}
 	}
 	if e, restarts := h.Event(event).(core.Restart); restarts && e.Options != (core.OptionChanges{}) && item.Deed != "" {
-		stop.Cause = say.Fill("with {options}", say.Verbatim(strings.TrimSpace(e.Options.String())))
+		options := strings.TrimSpace(e.Options.String())
+		stop.Cause = say.Fill("with {options}", say.Verbatim(options))
+		if strings.HasPrefix(options, "without=") { // The note about the broken rule says which one it is.
+			stop.Cause = "with other rules than before"
+		}
 	}
 	switch {
 	case item.Broken:

@@ -1,7 +1,8 @@
 package lesson
 
 import (
-	"glassraft/core"
+	"slices"
+
 	"glassraft/core/history"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/card"
@@ -15,6 +16,17 @@ var clickerActions = []action.ID{action.LessonContinue, action.LessonBack, actio
 
 // waitsAtStops reports whether playbacks wait for the teacher.
 func (m *Model) waitsAtStops() bool { return m.appearance.Presenting && m.HasLesson() }
+
+// stopsToWaitAt returns the stops that are worth a press. The last one comes with the next text, and the lesson needn't wait again
+// where an option of its try has waited.
+func (m *Model) stopsToWaitAt(stops []history.EventID) []history.EventID {
+	p := m.Mode().latestPlayer()
+	stops = stops[:max(len(stops)-1, 0)]
+	if p.ShowsOption() {
+		return stops
+	}
+	return slices.DeleteFunc(stops, p.IsOfAnOption)
+}
 
 // IsAtStop reports whether a playback is waiting for the teacher.
 func (m *Model) IsAtStop() bool { return m.waitsAtStops() && m.Playback().IsResting() }
@@ -112,9 +124,6 @@ func (m *Model) leavePlayback() error {
 // consequence is what has come of the teacher's own change: the events after start, up to and including end.
 type consequence struct{ start, end history.EventID }
 
-// consequenceTimeMax ends a consequence that has too few stops.
-const consequenceTimeMax = 2000 * core.Millisecond
-
 // showsConsequence reports whether the consequence is playing, or has just played.
 func (s *Mode) showsConsequence() bool {
 	return s.player.LeftScript() && s.latestPlayer().Place() == s.consequence.end
@@ -136,7 +145,7 @@ func (m *Model) playConsequence() error {
 	}
 	m.session.Pause()
 	start := m.session.History().At()
-	end, err := m.session.LookAhead(card.StopsMax-1, consequenceTimeMax, m.Limits.Events)
+	end, err := m.session.LookAhead(card.StopsMax-1, m.Limits.Events)
 	if err != nil {
 		return err
 	}

@@ -55,6 +55,7 @@ func TestPageUpRetracesPageDownThroughEveryLessonOfThePath(t *testing.T) {
 				if m.Lessons.IsAtStop() {
 					atStops++
 					stops, current := m.Cards.Stops()
+					require.NotEmpty(t, scenetest.Words(m, "lesson.stop"))
 					require.Equal(t, stops[current].Event, m.Session.History().At())
 				}
 			}
@@ -143,6 +144,10 @@ func TestInFreePlayTheClickerGoesFromStopToStop(t *testing.T) {
 		crashed := m.Session.Frame.Event
 		click(t, m, "PageDown")
 		require.NotZero(t, shownLeader(m))
+		elected := m.Session.Frame.Event
+		click(t, m, "PageDown")
+		require.Equal(t, elected, m.Session.Frame.Event)
+		require.Contains(t, scenetest.Words(m, ""), "Nothing new will happen")
 		click(t, m, "PageUp")
 		require.Equal(t, crashed, m.Session.Frame.Event)
 	}

@@ -59,8 +59,8 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 	if err != nil {
 		return err
 	}
-	if m.waitsAtStops() && len(stops) > 0 { // The last stop comes with the next text.
-		stops = stops[:len(stops)-1]
+	if m.waitsAtStops() {
+		stops = m.stopsToWaitAt(stops)
 	}
 	mode.playback.RestAt(stops)
 	if err := h.Seek(p.First()); err != nil {

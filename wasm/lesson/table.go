@@ -7,14 +7,14 @@ import (
 )
 
 // TableScope implements table.Scoper. The table has only the parts that the lesson talks about. They are the same in all its steps,
-// so that nothing moves. A reader who leaves the lesson's path, or opens a panel to look closer, gets all parts.
+// so that nothing moves. A reader who leaves the lesson's path, or opens a panel to look closer, gets all parts; an audience doesn't.
 func (s *Mode) TableScope() table.Scope {
 	p := &s.player
 	if !p.HasLesson() {
 		return table.Scope{Topics: table.AllTopics}
 	}
 	scope := table.Scope{Topics: p.Topics(), Need: p.TableNeed(), Since: p.EventsBeforeStep()}
-	if p.LeftScript() || s.lessons.LooksCloser() {
+	if p.LeftScript() && !s.lessons.appearance.Presenting || s.lessons.LooksCloser() {
 		scope.Topics = table.AllTopics
 	}
 	return scope

@@ -232,7 +232,7 @@ func (m *Model) isWorthExplaining() bool {
 	if mark.IsTurningPoint() {
 		return true
 	}
-	return !mark.Milestones.Has(history.LogOverwritten) && isStop(h, at)
+	return !mark.Milestones.Has(history.LogOverwritten) && h.Story(at).Len() > h.Story(h.Parent(at)).Len()
 }
 
 // explain explains the current event.

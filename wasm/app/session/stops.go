@@ -5,20 +5,31 @@ import (
 	"glassraft/core/history"
 )
 
-// stepStop goes from one item of the story to the next. In a Recording, it goes to milestones.
-var stepStop = StepSize{ID: StepMilestone.ID, endsAt: func(h *history.History, _, event history.EventID) bool { return isStop(h, event) }}
+// lookAheadTime is how far the page looks for what comes of a change.
+const lookAheadTime = 2000 * core.Millisecond
 
-// isStop reports whether an event adds an item to the story.
+// isStop reports whether an event adds an item to the story, or repeats its last one.
 func isStop(h *history.History, event history.EventID) bool {
-	return h.Story(event).Len() > h.Story(h.Parent(event)).Len()
+	now, before := h.Story(event), h.Story(h.Parent(event))
+	return now.Len() > before.Len() || now != before && now.Len() > 0 && now.Item(now.Len()-1).LastEvent == h.Depth(event)
 }
 
-// nextStop plays the run until the next stop. If it is playing already, it skips there.
+// nextStop plays the run until the next stop. If it is playing already, it skips there. In a Recording, it goes to a milestone.
 func (m *Model) nextStop() error {
-	isSlow := Speeds[m.Speed] == 0 || m.mode.Recording() != nil
-	if m.Playing || isSlow || m.appearance.ReducedMotion {
-		m.Pause()
-		return m.Forward(stepStop, 1)
+	skips := m.Playing || Speeds[m.Speed] == 0 || m.appearance.ReducedMotion
+	m.Pause()
+	if m.mode.Recording() != nil {
+		return m.Forward(StepMilestone, 1)
+	}
+	end, err := m.LookAhead(1, stepEventsMax)
+	switch {
+	case err != nil:
+		return err
+	case end == m.history.At() || !isStop(m.history, end):
+		m.notices.Print("Nothing new will happen on its own. Write something, or crash or restart a node.")
+		return nil
+	case skips:
+		return m.Seek(end)
 	}
 	m.Play()
 	m.untilStop = true
@@ -28,36 +39,45 @@ func (m *Model) nextStop() error {
 // previousStop goes back to the previous stop, or else to the first event.
 func (m *Model) previousStop() error {
 	m.Pause()
-	if m.mode.Recording() == nil && stepStop.previous(m.history, m.history.At()) == history.Start {
-		return m.SeekIndex(m.firstIndex())
+	if m.mode.Recording() != nil {
+		return m.Backward(StepMilestone, 1)
 	}
-	return m.Backward(stepStop, 1)
+	h := m.history
+	at := h.Parent(h.At())
+	for at != history.Start && !isStop(h, at) {
+		at = h.Parent(at)
+	}
+	return m.SeekIndex(max(h.Depth(at), m.firstIndex()))
 }
 
-// LookAhead runs the cluster out of sight, until it has passed a number of stops, some virtual time or a number of events. It returns
-// the last event that mattered, or else the last of all.
-func (m *Model) LookAhead(stops int, span core.Time, events int) (end history.EventID, err error) {
+// LookAhead runs the cluster out of sight, for a number of stops or of events, and at most for two virtual seconds. It returns the last
+// event that mattered, or else the last of all.
+func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
 	h := m.history
-	start := h.At()
+	start, known := h.At(), h.Len()
 	end = start
 	for ; stops > 0 && events > 0; events-- {
 		e, due, ok := m.peek()
-		if !ok || due > h.Time(start)+span {
+		if !ok || due > h.Time(start)+lookAheadTime {
 			break
 		}
 		if _, err := h.Do(e); err != nil {
 			return end, err
 		}
-		isNews := h.Story(h.At()) != h.Story(h.Parent(h.At())) // An item that repeats itself counts again.
-		if isNews {
+		if isStop(h, h.At()) {
 			stops--
 		}
-		if isNews || h.Mark(h.At()).Matters() {
+		if isStop(h, h.At()) || h.Mark(h.At()).Matters() {
 			end = h.At()
 		}
 	}
+	last := h.At()
 	if end == start {
-		end = h.At()
+		end = last
 	}
-	return end, h.Seek(start)
+	err = h.Seek(start)
+	if h.Len() > known {
+		h.Unvisit(last)
+	}
+	return end, err
 }

@@ -177,7 +177,7 @@ func describeTally(c view.Check) row {
 	case t.Lowered:
 		count = "{count} of {total}, needs only {needed}: the majority rule is off"
 	case c.Kind == view.CheckVotes:
-		count = "{count} of {total} votes, needs {needed}"
+		count = "received {count} of {total}, needs {needed}"
 	case c.Kind == view.CheckCopies && c.Verdict == view.NotYet: // More nodes may have it, without the leader knowing.
 		count = "{count} of {total} confirmed, needs {needed}"
 	}

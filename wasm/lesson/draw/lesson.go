@@ -19,7 +19,8 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 	type stamp struct {
 		script                     any
 		version, nodes             int
-		option                     int // the one that is shown, or -1
+		option                     int      // the one that is shown, or -1
+		stop                       say.Text // the label of the stop that a presentation has reached
 		hasTry, isAtStop           bool
 		forward                    action.ID
 		focus                      string
@@ -41,6 +42,9 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		playback: m.Lessons.Playback().Active(),
 		waits:    move != nil,
 		tools:    m.Lessons.ShowsTools(),
+	}
+	if stop, has := presentedStop(m); has {
+		now.stop = stop.Label
 	}
 	if try := m.Lessons.Try(); try != nil {
 		now.option, now.hasTry = try.Shown, true
@@ -101,10 +105,14 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 		l.Previous, l.Paragraphs, l.Prediction = append(l.Paragraphs, l.Question), nil, nil
 		l.Previous = slices.DeleteFunc(l.Previous, func(text string) bool { return text == "" })
 	}
+	stop, isAtStop := presentedStop(m)
+	if isAtStop { // The text is about the moment before.
+		l.Paragraphs, l.Prediction = nil, nil
+	}
 	for i, text := range l.Previous {
 		b.Text(flow, "lesson.previous."+strconv.Itoa(i), "p", text, "class", "previous", "data-testid", "lesson-previous")
 	}
-	isPast := m.Lessons.IsUnderWay() && try == nil
+	isPast := m.Lessons.IsUnderWay() && try == nil && !isAtStop
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
@@ -119,10 +127,13 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	} else if l.Question != "" {
 		drawQuestion(b, m, body, l)
 	}
+	if isAtStop {
+		drawPresentedStop(b, m, body, stop)
+	}
 	if move != nil {
 		drawMovePrompt(b, m, body, move)
 	}
-	if len(l.Paragraphs) == 0 && l.Question == "" && try == nil {
+	if len(l.Paragraphs) == 0 && l.Question == "" && try == nil && !isAtStop {
 		b.Text(body, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
 	for i, text := range l.Errors {

@@ -155,6 +155,19 @@ func (p *Model) isOnOptionsWay(place history.EventID) bool {
 	return id == place
 }
 
+// IsOfAnOption reports whether an option that was played has an event, too.
+func (p *Model) IsOfAnOption(event history.EventID) bool {
+	h := p.History()
+	for option, result := range p.tried {
+		for id := result.end; h.Depth(id) > h.Depth(p.endEvent(option.command)); id = h.Parent(id) {
+			if id == event {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // KeepOptionsOf records the options that a later copy of the player has played, because their events stay in the history.
 func (p *Model) KeepOptionsOf(later *Model) { p.tried = later.tried }
 

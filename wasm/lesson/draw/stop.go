@@ -1,0 +1,22 @@
+package draw
+
+import (
+	"glassraft/wasm/app"
+	"glassraft/wasm/card"
+	"glassraft/wasm/ui"
+)
+
+// presentedStop returns the stop that the playback of a presentation has reached, or false.
+func presentedStop(m *app.Model) (card.Stop, bool) {
+	stops, current := m.Cards.Stops()
+	if !m.Appearance.Presenting || !m.Lessons.Playback().Active() || current < 0 {
+		return card.Stop{}, false
+	}
+	return stops[current], true
+}
+
+// drawPresentedStop says in large type what has just happened, because the back row can't read the stops.
+func drawPresentedStop(b *ui.Builder, m *app.Model, parent string, stop card.Stop) {
+	text := ui.WithFullStop(ui.Labelled(stop.Label, stop.Cause))
+	b.Text(parent, "lesson.stop", "p", text, "data-names", ui.NamesIn(m, text), "data-testid", "lesson-stop")
+}
