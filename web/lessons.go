@@ -48,7 +48,7 @@ type Lesson struct {
 	Recap      Recap  `json:"recap,omitzero"`
 	// Was lists the lesson's former names, such as "02a-election", so that old links keep working. An entry of the form
 	// NAME=STEP redirects a removed lesson, or one of its steps, to a step of this lesson: "08e-two-nodes=two
-	// 08e-two-nodes.7=three".
+	// 08e-two-nodes.7=three". ".5=6" redirects a step that this lesson no longer has.
 	Was  string `json:"was"`
 	Text string `json:"text"` // the script
 	// Listing is the part of the example driver that the lesson is about, in the format of Figure; "" if there is none.
@@ -121,7 +121,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 				Listing: listing(words[1]), IsAppendix: isAppendix,
 			})
 		default:
-			fail("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))
+			fail("want chapter, appendix, lesson, short or recap with its words, not %q", strings.TrimSpace(line))
 		}
 	}
 	for _, name := range scriptNames(files, "lessons") {

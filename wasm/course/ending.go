@@ -18,8 +18,9 @@ type Ending struct {
 	Recaps    []web.Lesson  // the lessons that it recalls with a picture
 	Challenge web.Challenge // the first unsolved one in which a lesson of the path ends, or else any; zero if all are solved
 
-	Right  int        // the path's questions that the reader has answered rightly
-	Missed []Question // those that they have only answered wrongly
+	Answered int        // the path's questions for which the reader's answer is known
+	Right    int        // those that they have never answered wrongly
+	Missed   []Question // those that they have never answered rightly
 }
 
 // Question leads to a question of a lesson.
@@ -38,12 +39,16 @@ func (m *Model) Ending() (e Ending) {
 		}
 		challenges = append(challenges, m.Challenge(l.Challenge))
 		for _, q := range m.questions(l.Name) {
+			wasRight, wasWrong := m.hasAchieved(l.Name+rightInfix+q.name), m.hasAchieved(l.Name+wrongInfix+q.name)
 			switch {
-			case m.hasAchieved(l.Name + rightInfix + q.name):
+			case !wasRight && !wasWrong:
+				continue
+			case !wasWrong:
 				e.Right++
-			case m.hasAchieved(l.Name + wrongInfix + q.name):
+			case !wasRight:
 				e.Missed = append(e.Missed, Question{Link(l.Name, q.name), l.Title})
 			}
+			e.Answered++
 		}
 	}
 	for _, c := range append(challenges, m.Challenges...) {

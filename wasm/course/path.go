@@ -79,9 +79,6 @@ func (m *Model) Path() Path {
 		}
 		p.Lessons = append(p.Lessons, l)
 	}
-	if p.Done == len(p.Lessons)-1 && m.hasFinishedTheFormerPath() {
-		p.Done, p.MinutesLeft = len(p.Lessons), 0
-	}
 	// Lessons that the reader has skipped, or whose questions they have, come after the rest of the path.
 	for _, l := range slices.Concat(p.Lessons[onward:], p.Lessons, all) {
 		if !l.Done {
@@ -90,12 +87,4 @@ func (m *Model) Path() Path {
 		}
 	}
 	return p
-}
-
-// hasFinishedTheFormerPath reports whether a reader who lacks one lesson of the path has finished it in its released form. That
-// had “Two copies” in place of “A log is repaired”.
-func (m *Model) hasFinishedTheFormerPath() bool {
-	left, _ := m.ProgressIn("two-copies")
-	joined, _ := m.ProgressIn("log-repair")
-	return left.Done && !joined.Done
 }

@@ -1,7 +1,6 @@
 package course_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -53,15 +52,4 @@ func TestThePathKnowsWhatIsNextAndHowLongTheRestTakes(t *testing.T) {
 		require.Equal(t, []int{3, 15}, []int{len(p.Lessons), p.Minutes})
 	}
 	require.Zero(t, new(course.Model).Path())
-}
-
-func TestTheFormerPathStaysFinished(t *testing.T) {
-	t.Parallel()
-	const both = "first-election leader-crash three-copies a-write who-may-lead two-leaders figure-8-overwritten leader-completeness " +
-		"exactly-once read-index snapshot "
-	for finished, want := range map[string]int{both: 11, both + "two-copies ": 12, both + "log-repair ": 12, "two-copies a-write ": 1} {
-		m := course.Model{Lessons: web.Lessons()}
-		m.DecodeProgress(strings.ReplaceAll(finished, " ", ":1/1* "))
-		require.Equal(t, want, m.Path().Done, finished)
-	}
 }

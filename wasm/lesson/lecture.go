@@ -10,7 +10,8 @@ import (
 )
 
 // This file has what a presentation does differently. A playback waits at each stop until the teacher goes on, going back retraces
-// the same way, and a change that the teacher improvises plays on like an option of a try.
+// the same way, and a change that the teacher improvises plays on like an option of a try. To wait, showPlayback pauses the run at
+// one of the playback's rests.
 
 var clickerActions = []action.ID{action.LessonContinue, action.LessonBack, action.PlayConsequence, action.ReturnToScript}
 
@@ -25,7 +26,7 @@ func (m *Model) stopsToWaitAt(stops []history.EventID) []history.EventID {
 	if p.ShowsOption() {
 		return stops
 	}
-	return slices.DeleteFunc(stops, p.IsOfAnOption)
+	return slices.DeleteFunc(stops, p.WasPlayedInOption)
 }
 
 // IsAtStop reports whether a playback is waiting for the teacher.

@@ -146,8 +146,9 @@ func TestInFreePlayTheClickerGoesFromStopToStop(t *testing.T) {
 		require.NotZero(t, shownLeader(m))
 		elected := m.Session.Frame.Event
 		click(t, m, "PageDown")
+		require.Contains(t, scenetest.Words(m, ""), "nothing new has happened")
+		click(t, m, "PageUp")
 		require.Equal(t, elected, m.Session.Frame.Event)
-		require.Contains(t, scenetest.Words(m, ""), "Nothing new will happen")
 		click(t, m, "PageUp")
 		require.Equal(t, crashed, m.Session.Frame.Event)
 	}

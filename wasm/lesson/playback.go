@@ -8,7 +8,7 @@ import (
 )
 
 // playTo runs the script up to the place after the first n commands, and plays back the events on the way. It jumps there at
-// once if there is nothing to play back, if motion is reduced, or if stopOnError is set and the last command fails.
+// once if there is nothing to play back, if motion is reduced outside a presentation, or if stopOnError is set and the last command fails.
 func (m *Model) playTo(n int, stopOnError bool) error {
 	return m.play(stopOnError, func() (*session.FrameTracker, error) { return m.advance(n) })
 }

@@ -45,7 +45,7 @@ func (m *Model) ActionFor(key string) action.Invocation {
 		return action.Invocation{ID: action.SelectNode, Arg: key}
 	case handled:
 		return act
-	case presenting && key == "PageDown":
+	case presenting && key == "PageDown": // Lessons and challenges have taken the clicker's keys above.
 		return action.Invocation{ID: action.NextStop}
 	case presenting && key == "PageUp":
 		return action.Invocation{ID: action.PreviousStop}

@@ -197,7 +197,7 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 			return err
 		}
 		m.Clock = max(clock, m.Frame.Now)
-		if m.untilStop && isStop(m.history, m.history.At()) {
+		if m.untilStop && advancesStory(m.history, m.history.At()) {
 			m.Pause()
 			return nil
 		}

@@ -8,8 +8,8 @@ import (
 // lookAheadTime is how far the page looks for what comes of a change.
 const lookAheadTime = 2000 * core.Millisecond
 
-// isStop reports whether an event adds an item to the story, or repeats its last one.
-func isStop(h *history.History, event history.EventID) bool {
+// advancesStory reports whether an event adds an item to the story, or repeats its last one.
+func advancesStory(h *history.History, event history.EventID) bool {
 	now, before := h.Story(event), h.Story(h.Parent(event))
 	return now.Len() > before.Len() || now != before && now.Len() > 0 && now.Item(now.Len()-1).LastEvent == h.Depth(event)
 }
@@ -25,9 +25,10 @@ func (m *Model) nextStop() error {
 	switch {
 	case err != nil:
 		return err
-	case end == m.history.At() || !isStop(m.history, end):
-		m.notices.Print("Nothing new will happen on its own. Write something, or crash or restart a node.")
-		return nil
+	case end == m.history.At() || !advancesStory(m.history, end):
+		err := m.Seek(end)
+		m.notices.Print("Time has passed, but nothing new has happened. Write something, or crash or restart a node.")
+		return err
 	case skips:
 		return m.Seek(end)
 	}
@@ -44,7 +45,7 @@ func (m *Model) previousStop() error {
 	}
 	h := m.history
 	at := h.Parent(h.At())
-	for at != history.Start && !isStop(h, at) {
+	for at != history.Start && !advancesStory(h, at) {
 		at = h.Parent(at)
 	}
 	return m.SeekIndex(max(h.Depth(at), m.firstIndex()))
@@ -54,7 +55,7 @@ func (m *Model) previousStop() error {
 // event that mattered, or else the last of all.
 func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
 	h := m.history
-	start, known := h.At(), h.Len()
+	start, visited := h.At(), h.End(h.At())
 	end = start
 	for ; stops > 0 && events > 0; events-- {
 		e, due, ok := m.peek()
@@ -64,10 +65,10 @@ func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
 		if _, err := h.Do(e); err != nil {
 			return end, err
 		}
-		if isStop(h, h.At()) {
+		if advancesStory(h, h.At()) {
 			stops--
 		}
-		if isStop(h, h.At()) || h.Mark(h.At()).Matters() {
+		if advancesStory(h, h.At()) || h.Mark(h.At()).Matters() {
 			end = h.At()
 		}
 	}
@@ -75,9 +76,11 @@ func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
 	if end == start {
 		end = last
 	}
-	err = h.Seek(start)
-	if h.Len() > known {
+	if h.Depth(last) > h.Depth(visited) { // The timeline must not show the new events yet.
+		if err := h.Seek(visited); err != nil {
+			return end, err
+		}
 		h.Unvisit(last)
 	}
-	return end, err
+	return end, h.Seek(start)
 }

@@ -18,9 +18,9 @@ import (
 // drawEnding draws the end of the one-hour path: three pictures from its lessons, and three ways on.
 func drawEnding(b *ui.Builder, m *app.Model) {
 	const page = "ending.page"
-	e := m.Course.Ending()
-	stamp := [4]any{e.Right, len(e.Missed), e.Challenge.Name, m.Navigation.CoveredMode()} // Each ring has to play its lesson.
+	stamp := [3]any{m.Course.EncodeAchievements(), len(m.Course.Challenges), m.Navigation.CoveredMode()} // Each ring has to play its lesson.
 	b.AddGroup(page, stamp, func() {
+		e := m.Course.Ending()
 		b.Add(ui.RootCourse, page, "div", "class", "course-page course-ending", "data-page", "course", "data-testid", "ending")
 		head := b.Add(page, "ending.head", "div", "class", "course-head")
 		words := b.Add(head, "ending.words", "div")
@@ -91,10 +91,13 @@ func drawWaysOn(b *ui.Builder, parent string, e course.Ending) {
 		text := say.Fill("You make the moves, and the real library answers. Begin with “{challenge}”.", c.Title)
 		button(way("challenge", "Now try to break it", text), "challenge", "Play a challenge", action.OpenChallenge, c.Name, "class", "primary")
 	}
-	if missed := len(e.Missed); e.Right+missed > 0 {
+	if missed := len(e.Missed); e.Answered > 0 {
 		text := say.Count(missed, "{n} question surprised you. Try it again:", "{n} questions surprised you. Try them again:")
-		title := say.Count(e.Right+missed, "You predicted {right} of {n} outcome", "You predicted {right} of {n} outcomes", e.Right)
-		row := way("questions", title, ui.Either(missed > 0, text, say.Text("Nothing surprised you.")))
+		if missed == 0 {
+			text = ui.Either(e.Right == e.Answered, say.Text("Nothing surprised you."), say.Text("You have since got the others right, too."))
+		}
+		title := say.Count(e.Answered, "You predicted {right} of {n} outcome", "You predicted {right} of {n} outcomes", e.Right)
+		row := way("questions", title, text)
 		for i, q := range e.Missed[:min(missed, missedMax)] {
 			button(row, "missed-"+strconv.Itoa(i), q.Lesson, action.OpenLesson, q.Link)
 		}

@@ -59,6 +59,7 @@ func TestTheHourEndsWithThreeRingsAndThreeWaysOn(t *testing.T) {
 	pagetest.Act(t, m, action.OpenLesson, missed)
 	require.Equal(t, missed, answer(t, m, true))
 	require.Empty(t, m.Course.Ending().Missed)
+	require.Equal(t, 1, m.Course.Ending().Right, "a second attempt is no prediction")
 }
 
 func TestTheAPIGoesPastTheEndingToTheNextLesson(t *testing.T) {

@@ -31,8 +31,14 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 				"title", "Answer every question to finish the lesson")
 		}
 	}
-	if next := m.Course.SkippedLesson(p.Lesson); next.Name != "" {
-		b.Text(box, "lesson.skipped", "button", say.Fill("More on this: “{lesson}”", next.Title), "type", "button", "class", "link",
+	next := m.Course.SkippedLesson(p.Lesson)
+	label := say.Fill("More on this: “{lesson}”", next.Title)
+	if m.Course.EndsPath(p.Lesson) {
+		next = m.Course.NextLesson(p.Lesson)
+		label = say.Fill("Next in the course: “{lesson}”", next.Title)
+	}
+	if next.Name != "" {
+		b.Text(box, "lesson.skipped", "button", label, "type", "button", "class", "link",
 			"data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-skipped")
 	}
 }

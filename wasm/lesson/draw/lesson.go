@@ -105,14 +105,14 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 		l.Previous, l.Paragraphs, l.Prediction = append(l.Paragraphs, l.Question), nil, nil
 		l.Previous = slices.DeleteFunc(l.Previous, func(text string) bool { return text == "" })
 	}
-	stop, isAtStop := presentedStop(m)
-	if isAtStop { // The text is about the moment before.
+	stop, hasReachedStop := presentedStop(m)
+	if hasReachedStop { // The text is about the moment before.
 		l.Paragraphs, l.Prediction = nil, nil
 	}
 	for i, text := range l.Previous {
 		b.Text(flow, "lesson.previous."+strconv.Itoa(i), "p", text, "class", "previous", "data-testid", "lesson-previous")
 	}
-	isPast := m.Lessons.IsUnderWay() && try == nil && !isAtStop
+	isPast := m.Lessons.IsUnderWay() && try == nil && !hasReachedStop
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
@@ -127,13 +127,13 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	} else if l.Question != "" {
 		drawQuestion(b, m, body, l)
 	}
-	if isAtStop {
+	if hasReachedStop {
 		drawPresentedStop(b, m, body, stop)
 	}
 	if move != nil {
 		drawMovePrompt(b, m, body, move)
 	}
-	if len(l.Paragraphs) == 0 && l.Question == "" && try == nil && !isAtStop {
+	if len(l.Paragraphs) == 0 && l.Question == "" && try == nil && !hasReachedStop {
 		b.Text(body, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
 	for i, text := range l.Errors {

@@ -92,7 +92,7 @@ func bandsOf(l player.Slide, topics mention.Topics) ui.BandChoice {
 		return ui.NewestBands
 	case counts == mention.Counts{}:
 		return ui.OnlyHandOver
-	case counts.Votes && !counts.Copies && !counts.Witness:
+	case counts.Votes && !counts.Copies && !counts.AlsoLogs:
 		return ui.OnlyVotes
 	case counts.Votes && !counts.Copies, !topics.Logs && !topics.Clients:
 		return ui.BandsOfElection

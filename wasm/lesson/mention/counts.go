@@ -7,10 +7,10 @@ import (
 
 // Counts says which kinds of majorities a text talks about.
 type Counts struct {
-	Votes   bool
-	Copies  bool // entries that are stored or committed
-	General bool // a majority of either kind
-	Witness bool // it talks about one of these, and also about logs, writes or several majorities
+	Votes    bool
+	Copies   bool // entries that are stored or committed
+	General  bool // a majority of either kind
+	AlsoLogs bool // it talks about one of these, and also about logs, writes or several majorities
 }
 
 // CountsOf returns what one English text of a lesson counts.
@@ -26,7 +26,7 @@ func CountsOf(text string) Counts {
 		c.Votes = c.Votes || w.is(i, "won") && !w.is(i+1, "'")
 		c.General = c.General || w.is(i-1, numbers...) && w.is(i, "of") && w.is(i+1, numbers...)
 	}
-	c.Witness = c != Counts{} && w.has("witness", "majorities", "entry", "entries", "write", "writes", "log", "logs", "=")
+	c.AlsoLogs = c != Counts{} && w.has("witness", "majorities", "entry", "entries", "write", "writes", "log", "logs", "=")
 	return c
 }
 

@@ -147,7 +147,7 @@ func TestCounts(t *testing.T) {
 		"See “A vote for a lost log”.": {},
 		"It asks: “Will you vote?”":    {Votes: true},
 		"An open “Vote":                {Votes: true},
-		"S2 has x = 1, and votes.":     {Votes: true, Witness: true},
+		"S2 has x = 1, and votes.":     {Votes: true, AlsoLogs: true},
 		"S2 has x = 1.":                {},
 		"Two of three have committed.": {Copies: true, General: true},
 	} {

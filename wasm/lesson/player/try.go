@@ -155,8 +155,8 @@ func (p *Model) isOnOptionsWay(place history.EventID) bool {
 	return id == place
 }
 
-// IsOfAnOption reports whether an option that was played has an event, too.
-func (p *Model) IsOfAnOption(event history.EventID) bool {
+// WasPlayedInOption reports whether an event lies on the branch of an option that was played.
+func (p *Model) WasPlayedInOption(event history.EventID) bool {
 	h := p.History()
 	for option, result := range p.tried {
 		for id := result.end; h.Depth(id) > h.Depth(p.endEvent(option.command)); id = h.Parent(id) {
