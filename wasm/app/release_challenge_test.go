@@ -70,7 +70,7 @@ func TestProgressOfRelease3Applies(t *testing.T) {
 	finished, _ := x.Course.ProgressIn("two-copies")
 	require.True(t, finished.Done)
 	require.Equal(t, []int{4}, x.Course.Unanswered("quiz"))
-	require.Equal(t, 4, x.Course.ResumeStep("quiz"))
+	require.Equal(t, 4, x.Course.ResumeStep("quiz", 0))
 }
 
 // The kept attempt holds the challenge's text of its day. The player goes on with the course's current text.

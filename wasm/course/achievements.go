@@ -130,8 +130,9 @@ func (m *Model) Unanswered(lesson string) (steps []int) {
 }
 
 // ResumeStep returns the step at which a lesson opens: the first one if it is new or finished, the first skipped question if it
-// is read, and otherwise the step where the reader left it.
-func (m *Model) ResumeStep(lesson string) int {
+// is read, and otherwise the step where the reader left it. If the lesson has another length than it had then, that step's number
+// means nothing, and it opens at the last question that they have answered.
+func (m *Model) ResumeStep(lesson string, steps int) int {
 	r, opened := m.ProgressIn(lesson)
 	if !opened || r.Done {
 		return 1
@@ -141,7 +142,16 @@ func (m *Model) ResumeStep(lesson string) int {
 			return skipped[0]
 		}
 	}
-	return r.Step
+	if r.Steps == steps {
+		return r.Step
+	}
+	step := 1
+	for _, q := range m.questions(lesson) {
+		if m.hasAchieved(lesson + answeredInfix + q.name) {
+			step = q.number
+		}
+	}
+	return step
 }
 
 // RecordSolved records that the reader has solved a challenge of the course. The fewest moves count. It ignores the name "".

@@ -19,13 +19,13 @@ func TestALessonIsFinishedOnceItIsReadAndAnswered(t *testing.T) {
 	m.RecordRead("a")
 	m.RecordTask("a")
 	require.Equal(t, course.Totals{Read: 1, Answered: 1, Tasks: 1}, m.Totals())
-	require.Equal(t, 3, m.ResumeStep("a"), "the question that was skipped")
+	require.Equal(t, 3, m.ResumeStep("a", 4), "the question that was skipped")
 	require.Equal(t, "b", m.Path().Next.Name, "the path goes on")
 
 	before := m
 	m.RecordAnswer("a", "3", false)
 	require.Equal(t, 1, m.Chapters()[0].Done)
-	require.Equal(t, 1, m.ResumeStep("a"))
+	require.Equal(t, 1, m.ResumeStep("a", 4))
 	require.Equal(t, "a:4/4*", m.EncodeProgress())
 	require.Equal(t, "glassraft progress 1\na:answered:2\na:answered:3\na:finished\na:read\na:right:2\na:task\na:wrong:3", m.EncodeAchievements())
 	require.Zero(t, before.Chapters()[0].Done, "a rollback restores the progress")
@@ -62,4 +62,15 @@ func FuzzAchievements(f *testing.F) {
 		again.MergeAchievements(m.EncodeAchievements())
 		require.Equal(t, m.EncodeAchievements(), again.EncodeAchievements())
 	})
+}
+
+func TestALessonOfAnotherLengthResumesAtTheLastAnswer(t *testing.T) {
+	t.Parallel()
+	const question = "ask ?\n  + yes\n  - no\n"
+	m := course.Model{Lessons: []web.Lesson{{Name: "a", Text: "glassraft 1\nsay 1\n" + question + question + "say 4\n"}}}
+	m.RecordProgress("a", course.Progress{Step: 5, Steps: 9})
+	require.Equal(t, 1, m.ResumeStep("a", 4))
+	m.RecordAnswer("a", "2", true)
+	require.Equal(t, 2, m.ResumeStep("a", 4))
+	require.Equal(t, 5, m.ResumeStep("a", 9))
 }

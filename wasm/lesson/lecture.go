@@ -119,7 +119,7 @@ func (m *Model) leavePlayback() error {
 	if option < 0 {
 		return nil
 	}
-	return m.showPlayer(m.session.TrackFrames(), p.PlayOption(option))
+	return m.ShowOption(option)
 }
 
 // consequence is what has come of the teacher's own change: the events after start, up to and including end.

@@ -153,3 +153,16 @@ func TestInFreePlayTheClickerGoesFromStopToStop(t *testing.T) {
 		require.Equal(t, crashed, m.Session.Frame.Event)
 	}
 }
+
+func TestAfterAnImprovisedCrashThePresentationReturnsToItsOption(t *testing.T) {
+	t.Parallel()
+	m := presenting(t, race, false)
+	for m.Lessons.Try() == nil || m.Lessons.Try().Shown < 1 {
+		click(t, m, "PageDown")
+	}
+	require.NoError(t, m.Do("crash 1"))
+	for m.Lessons.Player().LeftScript() {
+		click(t, m, "PageDown")
+	}
+	require.Equal(t, 1, m.Lessons.Try().Shown)
+}

@@ -31,6 +31,7 @@ type Mode struct {
 	focusAt int // the cursor position to which the reader has last gone forwards
 
 	consequence consequence
+	optionLeft  int // the option that was shown when the user left the script, from 1; 0 if none was
 
 	playback        playback.Model
 	afterPlayback   player.Model // the state that player gets when the playback ends
@@ -143,6 +144,9 @@ func (s *Mode) Animate(elapsedMs float64) (bool, error) {
 // Moved makes the player follow the history, unless a playback has moved it.
 func (s *Mode) Moved() {
 	if !s.MovedByPlayback() {
+		if !s.player.LeftScript() {
+			s.optionLeft = s.shownOption()
+		}
 		s.cancelPlayback() // The user has moved elsewhere, which ends any playback.
 		s.player.SyncWithHistory()
 		s.player.TrackGoals()
@@ -181,12 +185,20 @@ func (s *Mode) FirstEvent() history.EventID {
 // Bookmark implements session.Mode.
 func (s *Mode) Bookmark() session.Bookmark {
 	p := &s.player
-	b := session.Bookmark{Step: p.Step(), Link: linkTo(p, p.Step())}
+	b := session.Bookmark{Step: p.Step(), Link: linkTo(p, p.Step()), Option: s.shownOption()}
 	if b.Link != "" {
 		latest := s.latestPlayer()
 		b.Title, b.OwnEvents = p.Title(), p.History().Len() > latest.Events()+latest.OptionEvents()
 	}
 	return b
+}
+
+// shownOption returns the option that is shown or playing, from 1, or 0.
+func (s *Mode) shownOption() int {
+	if p := s.latestPlayer(); p.ShowsOption() {
+		return p.Try().Shown + 1
+	}
+	return 0
 }
 
 // latestPlayer returns the player's most advanced state. During a playback, that is ahead of the text that the page shows.

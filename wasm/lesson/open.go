@@ -139,7 +139,7 @@ func (m *Model) OpenAt(at course.Place) error {
 	if missing != "" {
 		m.notices.Show(missing)
 	}
-	if resumed := m.course.ResumeStep(lesson.Name); !at.Link && resumed > 1 {
+	if resumed := m.course.ResumeStep(lesson.Name, p.Steps()); !at.Link && resumed > 1 {
 		step = min(resumed, p.Steps())
 	}
 	if step <= 1 {

@@ -166,7 +166,11 @@ func (m *Model) returnToScript() error {
 	if m.Player().Exercise() != "" {
 		n = m.Player().CommandsRun() // The user went back only for the exercise.
 	}
+	option := m.Mode().optionLeft
 	err := m.GoToCommand(n)
+	if err == nil && option > 0 && m.waitsAtStops() {
+		return m.ShowOption(option - 1)
+	}
 	if m.panels.Tab == panels.TabNext && m.Player().HasLesson() {
 		m.panels.Open(panels.TabLesson)
 	}

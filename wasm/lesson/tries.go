@@ -57,6 +57,15 @@ func (m *Model) playOption(index int) error {
 	})
 }
 
+// ShowOption opens the try of the current step, and shows the end of an option without a playback.
+func (m *Model) ShowOption(index int) error {
+	m.openTry()
+	if try := m.Try(); try == nil || index >= len(try.Options) {
+		return action.ErrGone
+	}
+	return m.showPlayer(m.session.TrackFrames(), m.Player().PlayOption(index))
+}
+
 // NextOption returns the option that a presentation plays next, or false if it goes on with the lesson.
 func (m *Model) NextOption() (index int, has bool) {
 	try := m.Try()

@@ -102,6 +102,8 @@ func TestTheLessonGoesOnFromTheMomentOfTheTry(t *testing.T) {
 		pagetest.Act(t, direct, id, "")
 		require.Equal(t, direct.Session.Frame, m.Session.Frame)
 		require.Equal(t, 3, m.Lessons.Player().Step())
+		require.NotEmpty(t, scenetest.Words(m, "lesson.rewound"))
+		require.Empty(t, scenetest.Words(direct, "lesson.rewound"))
 	}
 }
 

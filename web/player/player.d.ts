@@ -63,9 +63,9 @@ export interface PlayerEvents {
 export class GlassraftPlayer extends HTMLElement {
   /** The current position; null until it is ready. */
   readonly place: Place | null;
-  /** Goes to the next step, as Page Down does in the lesson; after the last one, it stays. Without a lesson, it goes to the next event. */
+  /** Goes to the next step; after the last one, it stays. Without a lesson, it goes to the next event. */
   next(): Promise<Place>;
-  /** Goes back one step, as Page Up does. */
+  /** Goes back one step. */
   back(): Promise<Place>;
   /** Lets time pass in the cluster. */
   play(): Promise<Place>;

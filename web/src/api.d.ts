@@ -20,9 +20,9 @@ interface Glassraft {
   seek(event: number): void;
   /** Returns where the page is in a lesson, or null if none is open. */
   lesson(): LessonPlace | null;
-  /** Advances the lesson, as Page Down does: to the next step or, from the last one, to the next lesson, never to a challenge. */
+  /** Goes to the next step or, from the last one, to the next lesson. It waits at no stop, move or try, and opens no challenge. */
   lessonNext(): void;
-  /** Goes back one step in the lesson, as Page Up does. */
+  /** Goes back one step in the lesson. */
   lessonBack(): void;
   /** Returns how the open challenge stands, or null if none is open. */
   challenge(): ChallengeState | null;

@@ -203,7 +203,7 @@ func (m *Model) Save() {
 		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Run: m.Bytes(),
 	}
 	if lesson.Link != "" {
-		record.OwnEvents, record.Title = lesson.OwnEvents, lesson.Title
+		record.OwnEvents, record.Title, record.Option = lesson.OwnEvents, lesson.Title, lesson.Option
 	}
 	value, err := json.Marshal(record)
 	if err != nil {

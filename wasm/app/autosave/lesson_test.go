@@ -162,3 +162,15 @@ func TestOwnLessonStaysInTheList(t *testing.T) {
 		})
 	}
 }
+
+func TestReloadBringsTheOptionOfATryBack(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "lesson."+web.Lessons()[0].Name+".1", pagetest.WithoutMotion)
+	for x.Lessons.Try() == nil {
+		x.Act(action.LessonContinue)
+	}
+	x.Act(action.LessonChoose, "1")
+	again := x.Again().Again()
+	require.Equal(t, 1, again.Lessons.Try().Shown)
+	require.Equal(t, x.Session.Frame.Event, again.Session.Frame.Event)
+}

@@ -39,6 +39,7 @@ type Record struct {
 	// that the run also has events that are not from the lesson.
 	Lesson    string `json:"lesson,omitempty"`
 	OwnEvents bool   `json:"own,omitempty"`
+	Option    int    `json:"option,omitempty"` // the option of that step's try that was shown, from 1
 	// Attempt is the challenge that was being played; nil if there was none.
 	Attempt *session.SavedAttempt `json:"attempt,omitempty"`
 	Run     []byte                `json:"saved"` // the run, serialised by script.Save

@@ -142,6 +142,9 @@ func (m *Model) reopenLesson(run autosave.Record) error {
 	if err := m.lessons.Open(run.Lesson); err != nil {
 		return err
 	}
+	if run.Option > 0 {
+		return m.lessons.ShowOption(run.Option - 1)
+	}
 	if run.Event > m.session.Total() { // The saved event comes after this step, so run the lesson up to the next one.
 		if err := m.lessons.GoToCommand(m.lessons.Player().CursorAtNextStep()); err != nil {
 			return err

@@ -86,6 +86,7 @@ type Bookmark struct {
 	Step      int    // the lesson's step, which the event alone doesn't determine
 	Link      string // the fragment of a link to that step; "" if the lesson has no link, and then the fields below are empty
 	Title     string
+	Option    int  // the option of that step's try that is shown, from 1; 0 if none is
 	OwnEvents bool // the run also has events that are not from the lesson
 
 	Attempt *SavedAttempt // the open challenge, for which Step only counts changes; nil if there is none

@@ -115,6 +115,9 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	isPast := m.Lessons.IsUnderWay() && try == nil && !hasReachedStop
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
+	if l.Rewound && try == nil && !m.Lessons.IsUnderWay() {
+		b.Text(body, "lesson.rewound", "p", "Back on the lesson’s own run: what you tried is undone.", "class", "hint", "data-testid", "lesson-rewound")
+	}
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
 	if l.Prediction != nil && !hasMovedOn {
 		drawFeedback(b, m, body, l.Step, *l.Prediction)

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"glassraft/wasm/app"
@@ -73,13 +74,18 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	if p.LeftScript() {
 		return look
 	}
-	if try := m.Lessons.Try(); try != nil { // The picture is about the try, or its option.
+	banded := l
+	if try := m.Lessons.Try(); try != nil { // The picture is about the try, or its option. It keeps the bands of the text.
 		why := ui.When(!m.Lessons.Playback().Active(), try.Why)
 		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(why, try.Question)}, "", ""
+		banded.Paragraphs = slices.Concat(banded.Paragraphs, l.Paragraphs)
+		if why != "" {
+			banded = l
+		}
 	}
 	look.Marks = ui.Marks(findInSlide(m, l))
 	if !m.Lessons.LooksCloser() {
-		look.Stage.Bands, look.Stage.FollowsText = bandsOf(l, p.Topics()), true
+		look.Stage.Bands, look.Stage.FollowsText = bandsOf(banded, p.Topics()), true
 	}
 	return look
 }

@@ -34,7 +34,8 @@ func drawTry(b *ui.Builder, m *app.Model, parent string, step int, try *player.T
 			"aria-keyshortcuts", strconv.Itoa(i+1),
 			"aria-pressed", strconv.FormatBool(i == try.Shown))
 		b.Text(button, button+".text", "span", ui.Spaced(o.Text))
-		if o.Result != "" && !(isPlaying && i == try.Shown) {
+		isToCome := i == try.Shown && isPlaying || i > try.Shown && m.Appearance.Presenting
+		if o.Result != "" && !isToCome {
 			b.Text(button, button+".result", "small", o.Result, "data-testid", "lesson-result")
 		}
 	}
