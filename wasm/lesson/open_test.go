@@ -43,7 +43,7 @@ func TestALessonOpensAtItsLinksStepOrWhereItWasLeft(t *testing.T) {
 		step           int
 		banner         string
 	}{
-		{"a", "", 1, ""}, {"a", "a:2/3", 2, ""}, {"a", "a:2/3*", 1, ""}, {"a", "a:9/9", 3, ""},
+		{"a", "", 1, ""}, {"a", "a:2/3", 2, ""}, {"a", "a:2/3*", 1, ""}, {"a", "a:8/9", 1, ""},
 		{"lesson.a.1", "a:2/3", 1, ""}, {"lesson.a.9", "", 3, "This lesson has no step “9”. This is its last one, step 3."},
 		{own.At(1), "", 1, ""}, {own.At(2), "", 2, ""}, {own.At(9), "", 3, ""},
 	} {

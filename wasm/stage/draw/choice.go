@@ -22,7 +22,7 @@ func (l *Layout) placeChoice() {
 	shapes := []stage.Band{{Members: l.choice.Members, Words: l.captionSize(l.choiceWords())}}
 	l.PlaceBands(shapes, stage.Obstacles{Fixed: l.taken})
 	if shapes[0].Strokes[0].Closed {
-		l.choice = shapes[0]
+		l.choice, l.taken = shapes[0], append(l.taken, shapes[0].Caption)
 	}
 }
 

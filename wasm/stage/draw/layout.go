@@ -26,6 +26,7 @@ type Layout struct {
 	showsClient bool
 	showsLogs   bool
 	isDistant   bool        // the picture is small, or is read from afar
+	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
 	taken       []stage.Box // what stands still besides the nodes
 	bands       bands
 	choice      stage.Band // the nodes that the reader has chosen; it has strokes only if one outline can surround them
@@ -37,10 +38,17 @@ type Layout struct {
 // distantScale is the scale below which nodes have fewer and larger words.
 const distantScale = 0.85
 
+// smallWords is the smallest size of words, as a fraction of their full size.
+const smallWords = 0.88
+
 func newLayout(look *ui.Look, m *app.Model) Layout {
 	f := m.Session.Frame
 	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs}
 	l.isDistant = l.Scale < distantScale || m.Appearance.Presenting
+	l.readable = smallWords
+	if m.Appearance.Presenting {
+		l.readable = 1.08 * stage.ReadableScale(m.Stage.Size()) // Pills have smaller type than the table.
+	}
 	for _, link := range f.Links {
 		if link.Cut {
 			l.cut[link.From] |= 1 << link.To
@@ -62,6 +70,5 @@ func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) !
 
 // wordScale returns the factor for the sizes of pills, captions and tags. They shrink with the nodes, but stay readable in a small picture.
 func (l *Layout) wordScale() float64 {
-	const readable = 0.88 // on the screen, as a fraction of the full size
-	return min(max(min(l.Radius/42, 1), readable/l.Scale, readable), 1.4)
+	return min(max(min(l.Radius/42, 1), l.readable/l.Scale, smallWords), 1.4)
 }
