@@ -102,7 +102,7 @@ func planRingFlights(b *Canvas, m *app.Model, flights []flight, withCargo bool) 
 		v := fl.message
 		fl.rank = rankOf(b, m, fl, v == current || named <= 2 && b.Look.Marks.HasMessage(v))
 		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) {
-			shapes := l.pillsOf(m, v, withCargo || v.Snapshot)
+			shapes := b.pillsOf(m, v, withCargo || v.Snapshot)
 			if v.Response && answers[v.To] > 2 {
 				shapes = shapes[len(shapes)-1:]
 			}

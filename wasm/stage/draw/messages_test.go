@@ -95,6 +95,31 @@ func TestInALessonOnlyTheMessagesOfTheTextHaveWords(t *testing.T) {
 	}
 }
 
+func TestAnAppendRequestNamesTheEntryBeforeIfTheTextDoes(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"The append request names index 2.": "index 3 term 1 x=5 after index 2, term 1",
+		"The append request has index 3.":   "index 3 term 1 x=5",
+	} {
+		m := pagetest.Opened(t, ledBy1(2)+"propose 1 set x 5\nprocess-ready 1\nsay "+text+"\ncard none\n")
+		require.Equal(t, want, shownMessages(m), text)
+	}
+}
+
+func TestInRowsAResponseKeepsAwayFromItsReceiver(t *testing.T) {
+	t.Parallel()
+	const lines = "propose 1 set x 5\nprocess-ready 1\ndeliver-msgs 2 drop=(3)\nprocess-ready 2\n" +
+		"say S2 acknowledges the entry, and will apply it to its state machine.\ncard none\n"
+	m := pagetest.Opened(t, ledBy1(3)+lines)
+	pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: 390, Height: 330}})
+	s, plan := scenetest.Elements(scene.Draw(m)), m.Stage.Plan()
+	require.True(t, plan.HasRows())
+	key := "msg." + m.Session.Frame.Messages[0].Name
+	x, _ := scenetest.Place(t, s[key])
+	right := x + scenetest.Number(t, scenetest.Attr(s[key+".pill"], "width"))/2
+	require.Greater(t, plan.Nodes[0].X-plan.Radius-right, 25.0)
+}
+
 func TestASelectedMessageShowsItsWords(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, ledBy1(10)+"tick-heartbeat 1\nprocess-ready 1\n", app.Act{ID: action.SelectMessage})

@@ -22,6 +22,7 @@ type Pill struct {
 
 	cargo cargo
 	entry ui.Entry // of a slab, it has the last term and what the snapshot holds
+	after string   // below the cargo, names the entry before it; usually empty
 }
 
 // cargo is what a pill carries.
@@ -35,11 +36,12 @@ const (
 
 // These are the sizes of a pill with cargo.
 const (
-	cargoHead, cargoInset = 22, 3
-	cargoTypeSize         = 14
-	cargoWordsMax         = 12 // the letters of a write
-	slabTermWidth         = 56
-	slabValuesWidth       = 110
+	cargoHead, cargoInset      = 22, 3
+	afterHeight, afterTypeSize = 18, 13
+	cargoTypeSize              = 14
+	cargoWordsMax              = 12 // the letters of a write
+	slabTermWidth              = 56
+	slabValuesWidth            = 110
 )
 
 // HasCargo reports whether the pill carries a box or a slab.
@@ -133,9 +135,13 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 }
 
 // pillsOf returns the shapes that a message may take, the largest first.
-func (l *Layout) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {
+func (b *Canvas) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {
+	l := &b.Layout
 	if withCargo {
 		if p, hasCargo := l.PillWithCargo(m, v, ""); hasCargo {
+			if p.cargo == cargoEntry && b.Look.Stage.FollowsText && b.Look.Marks.HasColumn(v.Index) {
+				pills = append(pills, p.withEntryBefore(v))
+			}
 			pills = append(pills, p)
 		}
 	}
@@ -143,6 +149,14 @@ func (l *Layout) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills [
 		pills = append(pills, l.NewPill(words, v.Snapshot))
 	}
 	return pills
+}
+
+// withEntryBefore returns a larger pill, which also names the entry before those of an append request.
+func (p Pill) withEntryBefore(v *view.Message) Pill {
+	// Translators: on an append request; the entry that comes before the new one.
+	p.after = say.Shown(say.Fill("after index {index}, term {term}", v.Index, v.LogTerm))
+	p.Width, p.Height = max(p.Width, stage.TextWidth(p.after, afterTypeSize)+4*cargoInset), p.Height+afterHeight
+	return p
 }
 
 // HasRoom reports whether a pill at a position is on the stage and covers nothing that stands still.
@@ -167,6 +181,9 @@ func drawPill(b *Canvas, key string, p Pill) {
 	}
 	b.Text(key, key+".label", "svg:text", ui.Spaced(p.Words), "y", ui.Coord(box.Top+cargoHead-6), "font-size", ui.Coord(p.typeSize), "class", "label")
 	inner := stage.Box{Left: box.Left + cargoInset, Top: box.Top + cargoHead, Right: box.Right - cargoInset, Bottom: box.Bottom - cargoInset}
+	if p.after != "" {
+		inner.Bottom -= afterHeight
+	}
 	hold := b.Add(key, key+".cargo", "svg:g", "class", "cargo")
 	if p.cargo == cargoSlab {
 		b.Slab(hold, key+".slab", inner, p.entry.Lines[0], p.entry.Term, slabTermWidth)
@@ -176,6 +193,9 @@ func drawPill(b *Canvas, key string, p Pill) {
 		*write = " " + say.Shown(*write) // Otherwise voice control reads the term and the write as one word.
 	}
 	b.EntryBox(hold, key+".entry", inner, p.entry)
+	if p.after != "" {
+		b.Label(key, key+".after", " "+p.after, stage.Pixel{Y: box.Bottom - 7}, afterTypeSize, "label")
+	}
 }
 
 // ShownWords returns all the text on a pill, in the reader's language and in reading order.
@@ -184,7 +204,7 @@ func (p Pill) ShownWords() string {
 	term := ui.Spaced("term") + strconv.FormatUint(uint64(p.entry.Term), 10)
 	switch p.cargo {
 	case cargoEntry:
-		words = append(words, term, p.entry.Lines[0])
+		words = append(words, term, p.entry.Lines[0], p.after)
 	case cargoSlab:
 		words = append(words, p.entry.Lines[0], say.Shown(say.Text("snapshot")), term)
 	case noCargo:

@@ -16,6 +16,9 @@ import (
 // rowMargin is the room at the left edge for the lines, in CSS pixels.
 const rowMargin = 14
 
+// responseGap is the distance from its receiver for which a response takes shorter words.
+const responseGap = 28
+
 // RowPlace returns the place of one of count messages that wait for a node. If they don't all fit as pills, they are dots.
 func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
 	node := l.NodePosition(to)
@@ -36,6 +39,15 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	lines := min(count, 2)
 	x := max(right-6-float64(number/lines)*dotPitch, rowMargin)
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
+}
+
+// awayFromReceiver moves a pill to the left margin if that is free, so that it doesn't seem to have arrived.
+func (l *Layout) awayFromReceiver(p Pill, at stage.Pixel) stage.Pixel {
+	away := stage.Pixel{X: min(rowMargin+p.Width/2, at.X), Y: at.Y}
+	if l.IsUncovered(stage.BoxAround(away, p.Width, p.Height)) {
+		return away
+	}
+	return at
 }
 
 // placeAtWall returns where a dot waits that a wall will stop: on its sender's side, and further left for each row that it would go on.
@@ -107,8 +119,12 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 		}
 		var at stage.Pixel
 		var fits bool
-		for _, fl.pill = range l.pillsOf(m, fl.message, fl.rank != rankDot) {
+		pills := b.pillsOf(m, fl.message, fl.rank != rankDot)
+		for _, fl.pill = range pills {
 			size := fl.pill
+			if fl.message.Response && fl.pill != pills[len(pills)-1] {
+				size.Width += responseGap
+			}
 			if fl.rank == rankDot {
 				size.Width = l.Size.Width // so that it gets the place of a dot
 			}
@@ -119,6 +135,8 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 		placed[kind][to]++
 		if !fits {
 			fl.rank = rankDot
+		} else if fl.message.Response {
+			at = l.awayFromReceiver(fl.pill, at)
 		}
 		fl.way = stage.Segment{From: at, To: at}
 	}
