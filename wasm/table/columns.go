@@ -1,6 +1,8 @@
 package table
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/view"
 )
@@ -76,4 +78,20 @@ func LastIndex(f *view.Frame) (last core.Index) {
 		last = max(last, f.Nodes[i].Log.Last().Index)
 	}
 	return last
+}
+
+// FirstConflict returns the lowest index at which two logs have entries of different terms, or 0 if there is none.
+func FirstConflict(f *view.Frame) (first core.Index) {
+	for i := range f.Nodes {
+		for _, e := range f.Nodes[i].Log.Entries {
+			differs := func(n view.Node) bool {
+				other, has := n.Log.At(e.ID.Index)
+				return has && other.ID != e.ID
+			}
+			if (first == 0 || e.ID.Index < first) && slices.ContainsFunc(f.Nodes[i+1:], differs) {
+				first = e.ID.Index
+			}
+		}
+	}
+	return first
 }

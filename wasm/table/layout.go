@@ -24,6 +24,7 @@ const (
 	DiskNameWidth, diskIconWidth = 84, 22
 
 	columnWidthMin = 62
+	slimWidthMin   = 54  // of a column in rows that must scroll
 	foldWidth      = 150 // A slab has room for its words.
 	stateWidthMin  = 104
 	textWidthMax   = 260 // of a column or a state machine

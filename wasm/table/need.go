@@ -10,7 +10,7 @@ import (
 type Need struct {
 	nodes   int
 	columns Columns
-	widths  map[core.Index]float64 // of the columns that are wider than columnWidthMin
+	widths  map[core.Index]float64 // that the entries of each column need
 	state   float64                // the width of the state machines' values
 
 	writes   bool // some entries are not empty
@@ -22,6 +22,7 @@ type Need struct {
 
 	narrow float64 // if it is set, the width of every column
 
+	slim bool // columns have no spare room
 	thin bool // entries show only their terms, even among few nodes
 	open bool // the run may go anywhere, so the columns are those of each frame
 }
@@ -67,6 +68,9 @@ func NeedOfWrites(nodes int, entries core.Index) *Need {
 func (n *Need) width(c Column) float64 {
 	if c.IsFolded() {
 		return foldWidth
+	}
+	if n.slim {
+		return max(n.widths[c.First], slimWidthMin)
 	}
 	return cmp.Or(n.narrow, max(n.widths[c.First], columnWidthMin))
 }

@@ -20,7 +20,7 @@ type Reply struct {
 	Word    string // the outcome or the answer, in the reader's language
 	Trouble bool   // the request is stuck or has failed
 	Reason  say.Text
-	// Named is set if the column also holds other entries, so that the reply must say which write it means.
+	// Named is set if the column also holds other entries or their traces, so that the reply must say which write it means.
 	Named bool
 }
 
@@ -44,7 +44,7 @@ func (m *Model) Replies(w *Window) (above []Reply, latest Reply) {
 			continue
 		}
 		above[i] = newReply(f, o)
-		above[i].Named = !holdsOnly(f, c.Last, o.Request)
+		above[i].Named = !holdsOnly(f, c.Last, o.Request) || m.hasLostOther(c.Last, o.Request)
 	}
 	for _, o := range requests {
 		if o.Read || !m.hasColumn(o) {
@@ -116,6 +116,12 @@ func holdsOnly(f *view.Frame, index core.Index, request string) (held bool) {
 		}
 	}
 	return held
+}
+
+// hasLostOther reports whether some node has just lost anything but a request at an index.
+func (m *Model) hasLostOther(index core.Index, request string) bool {
+	isOther := func(e view.Entry) bool { return e.ID.Index == index && e.Text != request }
+	return slices.ContainsFunc(m.traces.list, func(t trace) bool { return slices.ContainsFunc(t.Entries, isOther) })
 }
 
 func newReply(f *view.Frame, o check.Operation) Reply {

@@ -16,6 +16,7 @@ const (
 	rowsMargin      = 4
 	railWidth       = 28  // the least room to the left of the nodes
 	captionWidth    = 118 // the room there for a band's caption, too
+	captionWidthMin = 102 // if that makes room for another column
 	messagesWidth   = 190 // and for the messages' words
 	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
 	openStateFrom   = 560 // the width from which free play has room for the state machines
@@ -128,11 +129,17 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 		l.DiskWidth -= DiskNameWidth - diskIconWidth
 	}
 	before := l.ColumnsLeft() + l.Rim
+	l.need.slim = !l.need.open && room-captionWidth < before+l.need.columnsWidth(columnsMax)
 	whole, least := before+l.need.columnsWidth(columnsMax), before+l.need.columnsWidth(2)
 	if l.need.open {
 		whole = room
 	}
 	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
+	for count := core.Index(1); l.need.slim && count <= columnsMax; count++ {
+		if rest := room - before - l.need.columnsWidth(count); rest >= captionWidthMin {
+			left = min(left, rest)
+		}
+	}
 	left = max(min(left, room-least), railWidth)
 	l.Width = max(min(whole, room-left), before+ColumnGap+columnWidthMin)
 	l.Slider = l.need.open || l.Width < whole || l.need.columns.Count > columnsMax

@@ -31,13 +31,14 @@ var AllTopics = mention.Topics{Logs: true, StateMachines: true, Clients: true}
 
 // Model is the state of the table.
 type Model struct {
-	// LastIndex is the last index that the table shows, or 0 if it follows the newest entry.
+	// LastIndex is the last index that the table shows, or 0 if it chooses its columns by itself.
 	LastIndex core.Index
 	Motion    Motion
 
 	showsDisks  bool // the user has asked for them
 	hasSessions bool // a state machine of this run has had one
 
+	since      int // Scope.Since, to notice the next step or move
 	measured   measured
 	ring, rows *Layout // beside or below a ring, and in rows
 	traces     traces
@@ -101,8 +102,13 @@ func (m *Model) Follow() {
 func (m *Model) Update() (changed bool, err error) {
 	scope, was := m.scope(), m.measured
 	m.measure(scope)
+	scrollsBack := scope.Since != m.since && m.LastIndex > 0
+	m.since = scope.Since
+	if scrollsBack {
+		m.LastIndex = 0
+	}
 	changed, err = m.findTraces(scope)
-	return changed || m.measured != was, err
+	return changed || scrollsBack || m.measured != was, err
 }
 
 // measure makes new layouts if anything has changed, and tells the stage about them.

@@ -40,9 +40,9 @@ func (w *Window) UpTo(index core.Index) (count int) {
 // openColumnWidthMax limits a column for which no room was set aside.
 const openColumnWidthMax = 132
 
-// Window returns the columns that the user has scrolled to, or else the newest ones that include the index wanted, unless that
-// is 0. There must be a Layout.
-func (m *Model) Window(wanted core.Index) Window {
+// Window returns the columns that the user has scrolled to, or else the newest ones that include the wanted indexes. If those
+// don't all fit, the first ones win. There must be a Layout.
+func (m *Model) Window(wanted ...core.Index) Window {
 	l, f := m.Layout(), m.session.Frame
 	w := Window{All: NewColumns(f)}
 	if !l.need.open {
@@ -65,14 +65,24 @@ func (m *Model) Window(wanted core.Index) Window {
 	}
 	anchor := max(w.All.Count, 1)
 	if m.LastIndex > 0 {
-		anchor = min(w.All.Number(m.LastIndex), anchor)
-	} else if wanted > 0 {
-		anchor = min(w.All.Number(wanted), anchor)
+		wanted = []core.Index{m.LastIndex}
+	}
+	if len(wanted) > 0 {
+		anchor = max(min(w.All.Number(wanted[0]), anchor), 1)
 	}
 	w.First, w.Last = anchor+1, anchor
 	addOlder := func() bool { return w.First > 1 && add(w.First-1, 0) }
 	if addOlder() {
 		w.First--
+	}
+	for _, index := range wanted {
+		number := min(w.All.Number(index), w.All.Count)
+		for w.First > number && addOlder() {
+			w.First--
+		}
+		for w.Last < number && add(w.Last+1, len(widths)) {
+			w.Last++
+		}
 	}
 	for m.LastIndex == 0 && w.Last < w.All.Count && add(w.Last+1, len(widths)) {
 		w.Last++
@@ -105,7 +115,7 @@ func (l *Layout) columnWidth(c Column, f *view.Frame) float64 {
 // Scroll scrolls the table by a number of columns.
 func (m *Model) Scroll(by int) {
 	if m.Layout() != nil {
-		w := m.Window(0)
+		w := m.Window()
 		m.scrollTo(w, int(w.Last)+by)
 	}
 }
@@ -115,7 +125,7 @@ func (m *Model) SlideTo(at stage.Point) {
 	if m.Layout() == nil {
 		return
 	}
-	w, plan, track := m.Window(0), m.stage.Plan(), m.Layout().SliderBox()
+	w, plan, track := m.Window(), m.stage.Plan(), m.Layout().SliderBox()
 	fraction := (plan.View.At(m.stage.Zoom.ToStage(at)).X - plan.Table.X - track.Left) / (track.Right - track.Left)
 	m.scrollTo(w, int(math.Round(fraction*float64(w.All.Count)+float64(len(w.Columns))/2)))
 }
@@ -125,5 +135,7 @@ func (m *Model) scrollTo(w Window, number int) {
 	m.LastIndex = 0
 	if last := core.Index(max(number, 1)); last < w.All.Count && (w.HidesOlder() || w.HidesNewer()) {
 		m.LastIndex = w.All.Column(last).Last
+	} else if !m.Layout().need.open {
+		m.LastIndex = math.MaxUint64 // With 0, the table would return to the wanted indexes.
 	}
 }

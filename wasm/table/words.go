@@ -35,7 +35,7 @@ func entryWidth(e view.Entry, withSession bool) float64 {
 	if withSession {
 		width = max(width, stage.TextWidth(SessionOf(e), TextSize))
 	}
-	return max(math.Ceil(width)+2*EntryInset, columnWidthMin)
+	return math.Ceil(width) + 2*EntryInset
 }
 
 // Fit shortens a text to a width, if it is wider. It does not translate.

@@ -62,9 +62,13 @@ func (c *canvas) drawClient() {
 
 // describe returns a request and its reply in full.
 func describe(r table.Reply) say.Text {
+	return ui.Commas(requestAndReply(r), r.Reason)
+}
+
+func requestAndReply(r table.Reply) say.Text {
 	request := say.Verbatim(ui.RequestText(r.Request, r.IsRead))
 	// Translators: {reply} is an answer, or a word like "waits" or "error".
-	return ui.Commas(say.Fill("{request} at {node}: {reply}", request, r.Node, say.Verbatim(r.Word)), r.Reason)
+	return say.Fill("{request} at {node}: {reply}", request, r.Node, say.Verbatim(r.Word))
 }
 
 // drawReply draws the reply above a column.
@@ -105,9 +109,7 @@ func (c *canvas) drawLatest(parent string, r table.Reply, middle float64) {
 	first, second := stage.Pixel{X: left, Y: middle - 9}, stage.Pixel{X: left, Y: middle + 8}
 	switch {
 	case c.NoteLine:
-		room = c.Width * 0.6
-		first = stage.Pixel{Y: table.NoteHeight / 2}
-		second = first.Plus(stage.Pixel{X: min(stage.TextWidth(request, smallSize), room) + 8}, 1)
+		room = c.Width - 2*smallSize
 	case room == 0 && c.plan.HasRows():
 		first.X, second.X, room = -c.plan.Table.X, -c.plan.Table.X, c.plan.Table.X-66
 	}
@@ -116,6 +118,10 @@ func (c *canvas) drawLatest(parent string, r table.Reply, middle float64) {
 	}
 	c.Add(parent, key, "svg:g", "role", "img", "aria-label", describe(r), "data-testid", key)
 	c.Text(key, key+".title", "svg:title", describe(r))
+	if c.NoteLine { // A reply on its own would seem to belong to the column below it.
+		c.drawOutcome(key, r, table.Fit(say.Shown(requestAndReply(r)), room, smallSize), stage.Pixel{Y: table.NoteHeight / 2}, "start")
+		return
+	}
 	c.Label(key, key+".request", table.Fit(request, room, smallSize), baseline(first.X, first.Y, smallSize), smallSize, "start")
 	c.drawOutcome(key, r, table.Fit(r.Word, room, smallSize), second, "start")
 }

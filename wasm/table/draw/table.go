@@ -2,6 +2,7 @@ package draw
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"glassraft/core"
@@ -43,7 +44,7 @@ func Table(b *ui.Builder, m *app.Model) {
 		c.framed = card.Cells(m.Cards.Shown(), frame)
 	}
 	c.leader, _ = frame.Leader()
-	c.window = m.Table.Window(c.wantedIndex())
+	c.window = m.Table.Window(c.wantedIndexes()...)
 	c.Builder.Stamp.Reset()
 	for _, column := range c.window.Columns {
 		c.Builder.Stamp.AddNumbers(uint64(column.First), uint64(column.Last), uint64(column.Right))
@@ -71,20 +72,26 @@ func Table(b *ui.Builder, m *app.Model) {
 	c.drawLegend(unsaved)
 }
 
-// wantedIndex returns the lowest index that the card mentions, or else the sentence. It returns 0 if neither mentions one.
-func (c *canvas) wantedIndex() (wanted core.Index) {
-	lower := func(index core.Index) {
-		if wanted == 0 || index < wanted {
-			wanted = index
-		}
-	}
+// wantedIndexes returns the indexes that should be in sight, the most important first: the card's highest, the sentence's, the card's
+// others and, in a lesson, the first conflict. None of them depends on the answer to a question.
+func (c *canvas) wantedIndexes() (wanted []core.Index) {
 	for _, cell := range c.framed {
-		lower(cell.Index)
+		wanted = append(wanted, cell.Index)
 	}
-	if wanted == 0 && c.Look.Column {
+	slices.Sort(wanted)
+	slices.Reverse(wanted)
+	if c.Look.Column {
+		var named []core.Index
 		for _, e := range c.Look.Marks.Entries {
-			lower(e.Index)
+			named = append(named, e.Index)
 		}
+		wanted = slices.Insert(wanted, min(len(wanted), 1), named...)
+	}
+	if !c.Look.Stage.FollowsText {
+		return wanted
+	}
+	if index := table.FirstConflict(c.model.Session.Frame); index > 0 {
+		wanted = append(wanted, index)
 	}
 	return wanted
 }

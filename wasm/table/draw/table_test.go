@@ -104,8 +104,9 @@ func TestWhatTheTableSays(t *testing.T) {
 		"its retry":                              {3, retry, "log.2.4", "term 1 x+a anna #1 skipped"},
 		"a retry of what only a snapshot has":    {1, retry + "snapshot 1\ncompact 1 4\npropose 1 @anna/1 append x a\nstabilize\n", "log.1.5", "term 1 x+a anna #1 skipped"},
 		"a session in the state machine":         {3, retry, "log.2.values", "x=1a session: anna #1"},
-		"an overwritten entry leaves a trace":    {3, overwrite, "log.1.rest", "term 1 deleted"},
-		"an unsaved entry that a crash has lost": {3, "propose 1 set x 2\ncrash 1\n", "log.1.lost.3", "term 1"},
+		"an overwritten entry leaves a trace":    {3, overwrite, "log.1.rest", "x=2 deleted"},
+		"an unsaved entry that a crash has lost": {3, "propose 1 set x 2\ncrash 1\n", "log.1.lost.3", "x=2"},
+		"a reply above another entry's trace":    {3, split + "propose 1 set x 3\npropose 2 set y 1\nstabilize\nheal\ntick-heartbeat 2\nstabilize\n", "log.client.4", "y=1 ok"},
 		"compaction leaves no trace":             {3, "snapshot 2\ncompact 2 2\n", "log.2.rest", "-"},
 		"a trace goes as the story goes on":      {3, overwrite + "crash 3\nrestart 3\npropose 2 set y 1\nstabilize\n", "log.1.rest", "-"},
 	} {
@@ -160,10 +161,34 @@ func lessonAfter(t *testing.T, size stage.Size, steps string) *app.Model {
 	return m
 }
 
+func TestAPhoneShowsTheColumnsThatMatter(t *testing.T) {
+	t.Parallel()
+	phone := stage.Size{Width: 390, Height: 412}
+	writes := strings.Repeat("propose 2 set y 1\n", 6) + "stabilize\n"
+	conflict := "propose 1 set x 1\nstabilize\n" + split + writes
+	for name, row := range map[string]struct{ steps, want string }{
+		"the newest":                  {"campaign 2\nstabilize\n" + writes + "say Look.\ncard none\n", "5 to 8 of 8"},
+		"the first conflict":          {conflict + "say Look.\ncard none\n", "3 to 6 of 9"},
+		"the text's, then towards it": {conflict + "say Look at index 8.\ncard none\n", "5 to 8 of 9"},
+	} {
+		require.Equal(t, "indexes "+row.want, attribute(lessonAfter(t, phone, row.steps), "log.pan", "aria-valuetext"), name)
+	}
+
+	const overtaken = "propose 1 set x 5\nstabilize\npropose 1 set x 6\nprocess-ready 1\ndeliver-msgs drop=(2)\npropose 1 set x 7\nprocess-ready 1\n" +
+		"deliver-msgs 2\nsay S2 refuses x = 7, so its state machine stays as it is.\ncard 2 append\n"
+	require.Equal(t, "indexes 3 to 4 of 4", attribute(lessonAfter(t, phone, overtaken), "log.pan", "aria-valuetext"), "the card's and the text's")
+
+	m := lessonAfter(t, phone, conflict+"say Look.\ncard none\ntick-heartbeat 2\nsay Look again.\ncard none\n")
+	pagetest.Send(t, m, app.ScrollLogTable{By: 100})
+	require.Equal(t, "indexes 6 to 9 of 9", attribute(m, "log.pan", "aria-valuetext"), "the reader can reach the end")
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Equal(t, "indexes 3 to 6 of 9", attribute(m, "log.pan", "aria-valuetext"), "the next step chooses again")
+}
+
 func TestAnErrorGoesWithTheNextStep(t *testing.T) {
 	t.Parallel()
 	m := lessonAfter(t, desktop, "campaign 2\npropose 2 set x 1\nsay It is refused.\nstabilize\nsay S2 leads.\n")
-	require.Equal(t, "x=1 at S2 error", wordsOf(m, "log.client.latest"))
+	require.Equal(t, "x=1 at S2: error", wordsOf(m, "log.client.latest"))
 	pagetest.Act(t, m, action.LessonNext, "")
 	require.Equal(t, "-", wordsOf(m, "log.client.latest"))
 }
@@ -244,14 +269,14 @@ func TestOnlyStepsMoveTheTable(t *testing.T) {
 	began := m.Session.Frame.Event
 	scenetest.Until(t, m, func(f *view.Frame) bool { return f.Nodes[0].Log.Last().Term == 2 })
 	require.True(t, isMoving(m))
-	require.Equal(t, "term 1", wordsOf(m, "log.1.lost.3"))
+	require.Equal(t, "x=2", wordsOf(m, "log.1.lost.3"))
 	overwritten := m.Session.Frame.Event
 
 	pagetest.Send(t, m, app.Scrub{Index: began})
 	require.False(t, isMoving(m), "after a jump")
 	require.Equal(t, "-", wordsOf(m, "log.1.lost.3"))
 	pagetest.Send(t, m, app.Scrub{Index: overwritten})
-	require.Equal(t, "term 1", wordsOf(m, "log.1.lost.3"), "a jump finds the same trace")
+	require.Equal(t, "x=2", wordsOf(m, "log.1.lost.3"), "a jump finds the same trace")
 }
 
 func TestFastPlayDoesNotMoveTheTable(t *testing.T) {

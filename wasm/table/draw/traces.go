@@ -59,13 +59,15 @@ func (r *row) drawTraces(c *canvas, parent string, traces []trace) {
 		c.Add(parent, key, "svg:g", "class", "gone "+ui.TermClass(t.ID.Term), "role", "img", "aria-label", about, "data-testid", key)
 		c.Text(key, key+".title", "svg:title", about)
 		c.RoundedBox(key, key+".box", "", t.box.Grown(-1), 6)
+		write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left-2*table.EntryInset, table.TextSize)
+		words := ui.Either(c.HasNarrowColumns(), strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
 		if t.box.Bottom-t.box.Top >= twoLinesHeight && c.Lines > 1 {
-			write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left-2*table.EntryInset, table.TextSize)
 			c.Label(key, key+".write", write, baseline(at.X, at.Y+8, smallSize), smallSize, "struck soft")
 			at.Y -= 8
+		} else if t.Kind == view.KindRequest && c.Lines > 1 {
+			words = write // The colour still tells the term.
 		}
-		term := ui.Either(c.HasNarrowColumns(), strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
-		c.Label(key, key+".term", term, baseline(at.X, at.Y, smallSize), smallSize, "struck coloured")
+		c.Label(key, key+".term", words, baseline(at.X, at.Y, smallSize), smallSize, "struck coloured")
 	}
 	if len(traces) == 0 || !traces[0].isBelow {
 		return
