@@ -167,7 +167,9 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 		for _, name := range []string{"data-act", "data-change"} {
 			if act := Attr(e, name); act != "" {
 				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
-				require.True(t, presses || e.Tag == "select", "%s can only be pressed with the mouse", e.Key)
+				isButton := func(b shape.Element) bool { return b.Tag == "button" && Attr(b, name) == act }
+				isShortcut := Attr(e, "aria-hidden") == "true" && Attr(e, "data-arg") == "" && slices.ContainsFunc(all, isButton)
+				require.True(t, presses || e.Tag == "select" || isShortcut, "%s can only be pressed with the mouse", e.Key)
 			}
 		}
 		submits := Attr(e, "type") == "submit"
