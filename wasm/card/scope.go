@@ -12,10 +12,11 @@ type Scope struct {
 	WithLogs bool            // the picture has the logs
 
 	// These are for OfStep.
-	Text   string      // the lesson's text, which names nodes
-	Node   core.NodeID // the node whose decision the lesson asks for, even if it was before From; 0 leaves the choice to the text
-	Topic  string      // the kind of decision that it asks for, as in script.Card; "" for any
-	NoCard bool        // the step has stops, but no cards
+	Text         string      // the lesson's text, which names nodes
+	Node         core.NodeID // the node whose decision the lesson asks for, even if it was before From; 0 leaves the choice to the text
+	Topic        string      // the kind of decision that it asks for, as in script.Card; "" for any
+	WithTimeouts bool        // a candidate's first moment is a stop, even if its election is decided later
+	NoCard       bool        // the step has stops, but no cards
 }
 
 // ScopeKind is a way to choose a card.

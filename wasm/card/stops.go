@@ -98,6 +98,8 @@ func (s *Stretch) decisionStops(h *history.History, scope Scope, skipped int) (s
 		switch {
 		case d == s.chosen:
 			stop.rank = rankChosen
+		case scope.WithTimeouts && h.Depth(d.event) > skipped && isCampaignStart(d.Decision):
+			stop.rank = rankElection
 		case h.Depth(d.event) <= skipped, !scope.isNews(d), isSettledLater:
 			continue
 		}
@@ -135,11 +137,18 @@ func (s *Stop) deed() Deed {
 		return NewDeed("{nodes} steps down, but refuses to vote for {candidate}", "{nodes} step down, but refuse to vote for {candidate}", d.Peer)
 	case d.Kind != view.DecideElection || d.Outcome != view.NotYet:
 		return DeedOf(d.Decision)
-	case len(t.Refused) == 0 && slices.Equal(t.Counted, []core.NodeID{d.Node}):
+	case isCampaignStart(d.Decision):
 		return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", d.Term)
 	default:
 		return NewDeed("{nodes} has only {votes}", "{nodes} have only {votes} each", say.Count(len(t.Counted), "{n} vote", "{n} votes"))
 	}
+}
+
+// isCampaignStart reports whether a decision is that of a candidate that has only counted its own vote.
+func isCampaignStart(d *view.Decision) bool {
+	t := d.Decider().Tally
+	isOpen := d.Kind == view.DecideElection && d.Outcome == view.NotYet
+	return isOpen && len(t.Refused) == 0 && slices.Equal(t.Counted, []core.NodeID{d.Node})
 }
 
 // moveToSending moves the stop of each decision to send a snapshot on to the event that sends it. The story tells of that event, so

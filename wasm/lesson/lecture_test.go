@@ -121,7 +121,7 @@ func TestAnImprovisedCrashPlaysOnBeforeTheLessonResumes(t *testing.T) {
 		}
 		require.Greater(t, len(seen), 2)
 		require.NotZero(t, shownLeader(m))
-		require.Contains(t, scenetest.Words(m, "stops."), "S1 crashed")
+		require.Regexp(t, `S1 crashed.*asks for votes.*wins`, scenetest.Words(m, "stops."))
 		require.Contains(t, scenetest.Words(m, "lesson.moves"), "Go on with the lesson")
 
 		for _, want := range slices.Backward(seen) {

@@ -72,6 +72,9 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Timeline.LanesBelow = false
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() || m.Appearance.Presenting // The script makes them.
 	if p.LeftScript() {
+		if !look.Topics.Logs {
+			look.Stage.Bands = ui.OnlyVotes
+		}
 		return look
 	}
 	banded := l

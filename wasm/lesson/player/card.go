@@ -40,7 +40,7 @@ func (p *Model) CardScope() card.Scope {
 
 // OwnCardScope is like CardScope, for the events since the user left the script.
 func (p *Model) OwnCardScope() card.Scope {
-	return card.Scope{Kind: card.OfStep, From: p.branch, To: p.place, WithLogs: p.topics.Logs}
+	return card.Scope{Kind: card.OfStep, From: p.branch, To: p.place, WithLogs: p.topics.Logs, WithTimeouts: true}
 }
 
 // CardCommand returns the "card" line below a step's text, or the zero value if the step has no such line.
