@@ -37,7 +37,7 @@ const (
 // These are the sizes of a pill with cargo.
 const (
 	cargoHead, cargoInset      = 22, 3
-	afterHeight, afterTypeSize = 18, 13
+	afterHeight, afterTypeSize = 18, 14
 	cargoTypeSize              = 14
 	cargoWordsMax              = 12 // the letters of a write
 	slabTermWidth              = 56
