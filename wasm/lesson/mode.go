@@ -88,12 +88,12 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 // scriptKeys make a clicker follow a script without texts. Going to the next stop would leave it.
 var scriptKeys = map[string]action.ID{"PageDown": action.Next, "PageUp": action.Back}
 
-// answerKey returns the answer or the option that a digit stands for. In a presentation, a letter does, too.
+// answerKey returns the answer or the option that a digit stands for. Where they have letters, these do, too.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
 	name := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
-	count := 0
+	count, hasLetters := 0, s.lessons.appearance.Presenting
 	if try := s.lessons.Try(); try != nil {
-		count = len(try.Options)
+		count, hasLetters = len(try.Options), true
 	} else if s.lessons.IsAsking() {
 		count = len(s.player.Slide().Choices)
 	}
@@ -101,7 +101,7 @@ func (s *Mode) answerKey(key string) (choice int, is bool) {
 		return 0, false
 	}
 	choice = int(name[0]) - '1'
-	if s.lessons.appearance.Presenting && name[0] >= 'a' {
+	if hasLetters && name[0] >= 'a' {
 		choice = int(name[0]) - 'a'
 	}
 	return choice, choice >= 0 && choice < count

@@ -187,3 +187,10 @@ func TestSteppingBackOnAnOptionsBranchKeepsTheTry(t *testing.T) {
 	require.False(t, m.Lessons.Player().LeftScript())
 	require.Equal(t, 1, m.Lessons.Try().Shown)
 }
+
+func TestAnOptionsLetterChoosesIt(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	require.NoError(t, m.Update(app.Key{Key: "b"}))
+	require.Equal(t, 1, m.Lessons.Try().Shown)
+}

@@ -148,7 +148,7 @@ stabilize
 expect S1.term = 3 and S2.role = leader and S2.term = 2 and S3.term = 2`},
 
 	// The write has no more copies than in the lesson's own run.
-	{"figure-8-overwritten", "three logs ended in term 4", "section S5 comes back", `
+	{"figure-8-overwritten", "three logs would have ended in term 4", "section S5 comes back", `
 process-ready 1
 deliver-msgs 3
 process-ready 3

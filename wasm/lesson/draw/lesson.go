@@ -101,9 +101,11 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 		l.Task = player.Task{} // The reader has moved along the timeline to an earlier text.
 	}
 	try := m.Lessons.Try()
-	if try != nil { // It takes the place of the text.
-		l.Previous, l.Paragraphs, l.Prediction = append(l.Paragraphs, l.Question), nil, nil
-		l.Previous = slices.DeleteFunc(l.Previous, func(text string) bool { return text == "" })
+	if try != nil { // It takes the place of the text, which would give way later and move the options.
+		l.Previous, l.Paragraphs, l.Prediction = nil, nil, nil
+		if l.Question != "" {
+			l.Previous = []string{l.Question}
+		}
 	}
 	stop, hasReachedStop := presentedStop(m)
 	if hasReachedStop { // The text is about the moment before.
