@@ -19,7 +19,7 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-var placeholder = regexp.MustCompile(`<(\*|peer|me|took)>`)
+var placeholder = regexp.MustCompile(`<(\*|peer|peercluster|me|took)>`)
 
 // Line N of a row's log shows its Nth message. Further lines may show the same messages in other forms.
 func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
@@ -58,6 +58,23 @@ func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
 			anonymous := explain(t, read(t, []log{{"a.log", string(text)}}), logs.Options{Anonymous: true})
 			require.NotRegexp(t, `192\.0\.2|example\.org|b27e90d1|\{(member|peer|took)\}|text left out`, anonymous)
 		})
+	}
+}
+
+func TestCausesAreNamedWithoutTimeAndLevel(t *testing.T) {
+	t.Parallel()
+	header := regexp.MustCompile(`^[-0-9]+ [0-9:.]+ [A-Z] \| `)
+	for _, row := range cause.Rows {
+		for line := range strings.Lines(sample(t, "causes/"+row.ID+".log")[0].text) {
+			if bare := header.ReplaceAllString(line, ""); bare != line && !row.Ends {
+				reports, err := read(t, []log{{"a.log", bare}}).Explain(logs.Options{})
+				require.NoError(t, err, bare)
+				timed, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})
+				require.NoError(t, err, line)
+				require.Subset(t, append(timed[0].Causes, row.ID), reports[0].Causes, bare)
+				require.NotEmpty(t, reports[0].Causes, bare)
+			}
+		}
 	}
 }
 

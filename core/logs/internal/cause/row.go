@@ -6,7 +6,7 @@ import (
 )
 
 // Row describes one known trouble. A line shows it if it has one of Messages and, unless With is empty, one of With. They may be
-// in its message or in the fields error, alarm and reason.
+// in its message or in the fields error, alarm, reason and output.
 type Row struct {
 	ID         string // names the cause in Report.Causes, and so never changes
 	Label      string // a few words for the chart and for the title of the incident

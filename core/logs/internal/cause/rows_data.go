@@ -150,6 +150,13 @@ var dataRows = []Row{
 		Remedy:   []Step{{Text: "Save a snapshot, and move to the latest patch release. Leave the data folder as it is. `etcdctl endpoint status` then shows whether the member knows its storage version.", Docs: "upgrades/upgrade_3_6/"}},
 	},
 	{
+		ID: "auth-revision-old", Label: "write skipped", Rank: Degraded,
+		Messages: []Message{{"3.3-3.7", "failed to apply request"}},
+		With:     []string{"auth: revision in header is old"},
+		Says:     "{member} skipped a request because of an old revision of the users and roles; if another member applied it, their data differs.",
+		Remedy:   []Step{{Text: "Compare the members when no client writes. `etcdctl endpoint status --cluster -w json` must show one revision for all, and `etcdctl endpoint hashkv --cluster` one hash. If they do, all members refused the request. If not, stop the writes and copy every data folder.", Docs: "op-guide/data_corruption/"}},
+	},
+	{
 		ID: "data-differs", Label: "members' data differs", Rank: Blocking, Topic: corruption,
 		Messages: []Message{
 			{"3.3-3.7", "etcdserver: corrupt cluster"}, {"3.3-3.7", "found data inconsistency with peers"},
@@ -162,7 +169,7 @@ var dataRows = []Row{
 	},
 	{
 		ID: "corruption-alarm", Label: "CORRUPT alarm", Rank: Blocking, Topic: corruption,
-		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
+		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}, {"3.2-3.7", "health error"}}),
 		With:     []string{"CORRUPT"},
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
 		Neutral:  "The alarm CORRUPT was on: a check had found that the members' data differed.",

@@ -100,6 +100,13 @@ var hostRows = []Row{
 		},
 	},
 	{
+		ID: "data-folder-mode", Label: "mode of the data folder", Rank: Fatal, Topic: files,
+		Messages: []Message{{"3.3-3.4", "cannot access data directory"}},
+		With:     []string{"without desired file permission"},
+		Says:     "{member} could not start, because the data folder did not have the mode 700.",
+		Remedy:   []Step{{Text: "Run `chmod 700` on the folder that the error names. etcd's user must own it. Later patch releases only warn about the mode.", Docs: "op-guide/configuration/#member", General: "Run `chmod 700` on the folder that the error names."}},
+	},
+	{
 		ID: "permission-denied", Label: "permission denied", Rank: Fatal, Topic: files,
 		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "permission denied"}}),
 		With:     []string{"permission denied", "operation not permitted"},

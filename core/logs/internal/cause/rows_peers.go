@@ -13,6 +13,7 @@ var peerFailures = []Message{
 	{"3.2-3.7", "failed to write <peer> on "},
 	{"3.4-3.7", "failed to get cluster response"},
 	{"3.0-3.4", "could not get cluster response from"},
+	{"3.2-3.4", "ROUND_TRIPPER_"}, // It ends the prober's line, and so survives where only the error was pasted.
 }
 
 // These steps belong to several remedies.

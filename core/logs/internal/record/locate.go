@@ -50,14 +50,16 @@ func locate(line []byte) (format, int) {
 	if program, message := splitJournalLine(line); contains(program, "etcd") { // syslog's tag, without the id of the process
 		return formatBare, len(line) - len(message)
 	}
+	name, message, is := bytes.Cut(line, []byte(": "))
+	isSlowRequest := string(name) == "etcdserver" && contains(message, " took too long ") // No error of a client says that.
+	if is && isTextLogPackage(name) || isSlowRequest {
+		return formatGoLog, 0
+	}
 	if i := prefixEnd(head); looksLikeRaft(line[i:]) {
 		return formatBare, i
 	}
 	if _, caller, _ := cutCallerHeader(line); caller != nil {
 		return formatCaller, 0
-	}
-	if name, _, is := bytes.Cut(head, []byte(": ")); is && isTextLogPackage(name) {
-		return formatGoLog, 0
 	}
 	return formatNone, 0
 }
@@ -85,7 +87,11 @@ var oldPackages = []string{"etcd:", "raft:", "raft.node:", "wal:", "snap:", "dis
 // isTextLogPackage reports whether a name is that of one of etcd's packages, which its text logs put before each message. It leaves
 // out "etcdserver", with which the errors that clients print begin too.
 func isTextLogPackage(name []byte) bool {
-	return string(name) == "etcdmain" || string(name) == "rafthttp" || string(name) == "etcdhttp" || hasPrefix(name, "etcdserver/") && !contains(name, " ")
+	switch string(name) {
+	case "etcdmain", "rafthttp", "etcdhttp", "embed", "mvcc/backend", "pkg/flags", "pkg/netutil", "pkg/osutil", "pkg/fileutil":
+		return true
+	}
+	return hasPrefix(name, "etcdserver/") && !contains(name, " ")
 }
 
 // formatAt returns the format of the record that b begins with. first says that b is a whole line.

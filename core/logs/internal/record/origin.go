@@ -37,7 +37,7 @@ func (rec *Record) FromEtcd() bool {
 		return false
 	}
 	switch {
-	case rec.etcdFormat, rec.Program.HasOwnServer(), isEtcdCaller(rec.caller):
+	case rec.etcdFormat, rec.Program.HasOwnServer(), isEtcdCaller(rec.caller), hasPrefix(rec.Message, "etcdserver: "):
 		return true
 	case hasPrefix(rec.Message, `rejected connection from "`) && contains(rec.Message, `, ServerName "`):
 		return true
