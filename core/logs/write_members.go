@@ -51,7 +51,7 @@ func (w *reportWriter) otherCandidates(r *analysis.Leadership) (names []string) 
 
 // writeMembers lists the members with their ids, and says whose log is missing.
 func (w *reportWriter) writeMembers() {
-	last := w.Memberships[len(w.Memberships)-1]
+	last, withoutLog := w.Memberships[len(w.Memberships)-1], w.MembersWithoutLog()
 	for _, m := range w.Members {
 		text := m.Name
 		if !w.Anonymous && w.GroupRank == 0 { // A numbered member has its id in its name.
@@ -63,7 +63,7 @@ func (w *reportWriter) writeMembers() {
 		case w.WasRemoved(m):
 			text += ", no longer a member"
 		}
-		if !m.HasLog {
+		if slices.Contains(withoutLog, m) {
 			text += ": its log is missing"
 		}
 		w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))

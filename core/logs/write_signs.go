@@ -49,6 +49,8 @@ func (w findingWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	switch m := known.Founder; {
 	case m != nil:
 		verdict = w.claim(slices.Concat(w.Logs.OwnClusterStarts[m.ID], f.Lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers", m.Name)
+	case known.Moved != nil:
+		verdict = w.claim(f.Lines, "%s started with another peer URL than the cluster had for it, so its peers called the old one in vain", known.Moved.Name)
 	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
 		verdict = w.claim(f.Lines, "A process with another cluster id called this cluster, and was turned away")
 	case known.IsStranger:

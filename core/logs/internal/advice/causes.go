@@ -3,6 +3,7 @@ package advice
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
@@ -24,8 +25,12 @@ func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (
 		return nil
 	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
 		remedy = []cause.Step{cause.StopStranger}
+	case known.Moved != nil:
+		remedy = []cause.Step{cause.UpdatePeerURL}
 	case known.Founder != nil && w.plan.finding == f:
 		return nil
+	case slices.ContainsFunc(w.LastAbsences(), func(a *analysis.Absence) bool { return a.Member == known.Founder && w.NeverJoined(a) }):
+		return []Step{fromTable(cause.JoinInstead, strings.NewReplacer("{member}", known.Founder.Name).Replace)}
 	default:
 		all = w.insteadOfRepair(f, f.Row.MayNeed)
 	}

@@ -3,6 +3,7 @@ package analysis
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -156,7 +157,9 @@ func (an absenceFinder) findAbsencesAfterLog(m *Member) {
 	}
 	a := an.absenceAfter(m, p, an.End)
 	if a.Exit == nil {
-		an.findAbsencesFromPeers(m, p.To-clockNoise, an.End+1)
+		if m.hasMoved = an.isDialledElsewhere(m, p); !m.hasMoved {
+			an.findAbsencesFromPeers(m, p.To-clockNoise, an.End+1)
+		}
 		return
 	}
 	an.Absences = append(an.Absences, a)
@@ -164,6 +167,25 @@ func (an absenceFinder) findAbsencesAfterLog(m *Member) {
 		a.To, a.Returned, a.Contact, a.EndedEarlier = f.At, true, f, !an.showsReturn(f, a.From)
 		an.findAbsencesFromPeers(m, f.At, an.End+1)
 	}
+}
+
+// isDialledElsewhere reports whether a process calls its peers, while they are refused at an address that it doesn't advertise. The
+// flag alone proves nothing, because etcd ignores it after the first start. If the process had stopped, its streams would have broken.
+func (an absenceFinder) isDialledElsewhere(m *Member, p reading.Process) bool {
+	isAdvertised := func(address string) bool { return strings.Contains(p.Settings.PeerURLs+",", "//"+address+",") }
+	reports := FactsBetween(m.peerReports, p.From, an.End)
+	contact := slices.IndexFunc(reports, isContact)
+	if contact < 0 || p.Settings.PeerURLs == "" || m.Address == "" || isAdvertised(m.Address) {
+		return false
+	}
+	refused := false
+	for _, f := range reports[contact:] {
+		if f.Kind == fact.Disconnected && f.Fault != fact.FaultRefused || isAdvertised(dialledAddress(f.Quote)) {
+			return false
+		}
+		refused = refused || f.Fault == fact.FaultRefused && f.At < p.To+clockNoise
+	}
+	return refused
 }
 
 // reconnection returns the first line up to a time in which a peer has a new connection to an absent member, or nil.

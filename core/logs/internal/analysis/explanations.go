@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -46,6 +47,7 @@ type explanationKind uint8
 const (
 	knownAbsence      explanationKind = iota // the member is down, frozen or cut off
 	knownMemberChange                        // the member is about to start for the first time, or has just been removed
+	knownStart                               // the member has just started, and still reads the list of its peers from its disk
 	knownShutdown                            // the member is shutting down after a stop signal
 	knownSnapshot                            // the member has just got a snapshot
 	knownSlowDisk                            // the member is waiting for a slow disk write
@@ -71,7 +73,11 @@ func (an warningExplainer) explanations() explanations {
 	}
 	grace := an.GracePeriod()
 	for _, a := range an.Absences {
-		add(knownAbsence, a.Member.ID, a.From-grace, a.To+grace)
+		to := a.To + grace
+		if m := a.Member; m.hasMoved { // Calls to its last process fail for that reason.
+			to = min(to, m.Processes[len(m.Processes)-1].From)
+		}
+		add(knownAbsence, a.Member.ID, a.From-grace, to)
 		if a.Ending == EndSignal {
 			add(knownShutdown, a.Member.ID, a.Exit.At, a.From)
 		}
@@ -107,6 +113,8 @@ func (an warningExplainer) explanations() explanations {
 		switch {
 		case f.Kind == fact.SlowDisk && f.Member != 0 && f.At > f.Took:
 			add(knownSlowDisk, f.Member, f.At-f.Took, f.At+grace)
+		case f.Kind == fact.Started:
+			add(knownStart, f.Member, f.At, f.At+startupMax)
 		case f.Kind == fact.RestoredSnapshot: // The member then replaces all its connections.
 			add(knownSnapshot, f.Member, f.At, f.At+grace)
 		case f.Kind == fact.RemovedMember && f.Peer != 0 && an.WasRemoved(an.ByID[f.Peer]):
@@ -126,7 +134,9 @@ func (r explanations) explain(f *fact.Fact, at record.Time) bool {
 	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
 		closed := f.Fault == fact.FaultNone || f.Fault == fact.FaultEnded || f.Fault == fact.FaultCancelled || f.Fault == fact.FaultUnknown
 		atEitherEnd := func(kind explanationKind) bool { return is(kind, f.Member) || is(kind, f.Peer) }
-		return atEitherEnd(knownAbsence) || is(knownMemberChange, f.Peer) || closed && atEitherEnd(knownSnapshot)
+		isUnknown := f.Fault == fact.FaultUnknown || f.Sign > 0 && f.Cause().ID == cause.PeerUnknown
+		isPassing := closed && atEitherEnd(knownSnapshot) || isUnknown && atEitherEnd(knownStart)
+		return atEitherEnd(knownAbsence) || is(knownMemberChange, f.Peer) || isPassing
 	case fact.StopSymptom:
 		return is(knownShutdown, f.Member)
 	case fact.LeaderlessSymptom, fact.SlowRequest, fact.SlowResponse, fact.LateHeartbeat:

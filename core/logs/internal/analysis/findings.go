@@ -83,11 +83,26 @@ func diagnose(an *Cluster) *Diagnosis {
 	d.addFailedRequests()
 	d.addIgnoredCandidates()
 	d.addSkippedTerms()
+	d.demoteStrayLines()
 	d.rankFindings()
 	return d
 }
 
 func (d *Diagnosis) addFinding(f *Finding) { d.Findings = append(d.Findings, f) }
+
+// demoteStrayLines makes a symptom of each lesser trouble that only one line shows, if all members work again after a greater one.
+func (d *Diagnosis) demoteStrayLines() {
+	isRepaired := func(f *Finding) bool { return f.Over && f.Rank <= cause.NoMajority }
+	if !slices.ContainsFunc(d.Findings, isRepaired) || !d.allMembersWork() {
+		return
+	}
+	for _, f := range d.Findings {
+		isStray := f.Row != nil && f.Rank == cause.Degraded && len(f.Lines) == 1
+		if isStray && (!f.Over || f.Row.Peers == cause.Silent) { // An earlier slow write or the like may have been the reason.
+			f.Rank = cause.Symptom
+		}
+	}
+}
 
 // rankFindings puts the most important findings first, and chooses the main ones.
 func (d *Diagnosis) rankFindings() {
@@ -110,6 +125,9 @@ func (d *Diagnosis) rankFindings() {
 func (f *Finding) weight() int {
 	if (f.Over || f.Vague) && f.Rank <= cause.Degraded {
 		return 2*int(cause.Degraded) + 1
+	}
+	if f.Rank == cause.Fatal && f.Row != nil && f.Row.Rank == cause.Symptom { // It shows that a process ended, and another may say why.
+		return 2*int(f.Rank) + 1
 	}
 	return 2 * int(f.Rank)
 }

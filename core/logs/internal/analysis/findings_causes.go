@@ -21,6 +21,7 @@ type KnownCause struct {
 	Settled    *Membership // the later change that did away with the obstacle to a refused one; may be nil
 
 	Founder    *Member // the member that has founded a cluster of its own; may be nil
+	Moved      *Member // the member that runs at another peer URL than the cluster has; may be nil
 	IsStranger bool    // the failed connections came from outside the cluster
 
 	Blocked         []*Campaign // the campaigns that fail because of it
@@ -71,6 +72,9 @@ func (d *Diagnosis) causeFinding(lines []*fact.Fact) *Finding {
 	hasFounded := func(m *Member) bool { return len(d.Logs.OwnClusterStarts[m.ID]) > 0 }
 	if i := slices.IndexFunc(d.Members, hasFounded); i >= 0 && row.ID == cause.ClusterIDMismatch {
 		known.Founder = d.Members[i]
+	}
+	if last := lines[len(lines)-1]; row.ID == cause.PeerRefused && d.ByID[last.Peer] != nil && d.ByID[last.Peer].hasMoved {
+		known.Moved, found.Over = d.ByID[last.Peer], d.logEnd(last)-d.TimeOf(last) > d.GracePeriod() // Its own calls prove no repair.
 	}
 	if known.IsStranger = !found.Over && d.isFromStranger(lines); known.IsStranger {
 		found.Rank = cause.Client

@@ -25,6 +25,8 @@ type Member struct {
 
 	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
 
+	hasMoved bool // its last process advertises another peer URL than the one that its peers dial
+
 	isNew  bool        // the logs show the member's first start, and that it joined its peers
 	joined record.Time // the time of that start
 
@@ -108,9 +110,9 @@ func (an *Cluster) TimeOf(f *fact.Fact) record.Time {
 	return f.At
 }
 
-// MembersWithoutLog returns the members whose logs are missing.
+// MembersWithoutLog returns the members whose logs are missing. The log of one that founded a cluster of its own counts.
 func (an *Cluster) MembersWithoutLog() []*Member {
-	return slices.DeleteFunc(slices.Clone(an.Members), func(m *Member) bool { return m.HasLog })
+	return slices.DeleteFunc(slices.Clone(an.Members), func(m *Member) bool { return m.HasLog || len(an.Logs.OwnClusterStarts[m.ID]) > 0 })
 }
 
 // joinProcesses joins the parts of each member's processes.

@@ -43,6 +43,9 @@ func (an namer) nameMembers(orphans []*fact.Fact) {
 		}
 	}
 	for _, m := range an.Members {
+		if starts := an.Logs.OwnClusterStarts[m.ID]; m.Name == "" && len(starts) > 0 {
+			an.setName(m.ID, an.Logs.ProcessOf(starts[0]).Name)
+		}
 		if m.Name == "" {
 			an.setName(m.ID, hosts[urls[m.ID]])
 		}

@@ -43,6 +43,8 @@ const (
 	ChangeRefused     = "reconfiguration-refused"
 	TooManyLearners   = "too-many-learners"
 	MemberRemoved     = "member-removed"
+	PeerRefused       = "peer-refused"
+	PeerUnknown       = "peer-unknown"
 	RemovedPeerCalls  = "removed-peer-calls"
 	SlowDisk          = "slow-disk"
 	SlowRequests      = "slow-requests"
@@ -81,8 +83,9 @@ const (
 const TornRecord = "max entry size limit exceeded"
 
 // Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
-// <me> for members' ids, and <took> for a duration. Each fixed part must be one piece of text in etcd's source. Where etcd puts a
-// message together from several, write <*> at the seam, which also matches nothing, or leave the other pieces to Row.With.
+// <me> for members' ids, <peercluster> for the id of the peer's cluster, and <took> for a duration. Each fixed part must be one piece
+// of text in etcd's source. Where etcd puts a message together from several, write <*> at the seam, which also matches nothing, or
+// leave the other pieces to Row.With.
 //
 // Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd or
 // the data store of k3s, is in one of etcd's own lines, or begins a line without a level.

@@ -3,6 +3,8 @@ package cause
 // These steps belong to several remedies.
 var (
 	StopStranger   = Step{Text: "Stop the process that calls, or correct its `--initial-cluster`. It belongs to an old cluster, or was never added. These calls are no reason to change a member.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Stop the process that calls, or correct its list of peers. These calls are no reason to change a member."}
+	JoinInstead    = Step{Text: "Stop {member}, and start it with a new data folder and `--initial-cluster-state=existing`. The flag alone changes nothing, because the present folder has the other cluster id. Keep that folder. Take the other flags from what `etcdctl member add` printed.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}
+	UpdatePeerURL  = Step{Text: "Tell the cluster the new peer URL, or go back to the old one. `etcdctl member list` shows the id and the old URL, and `etcdctl member update ID --peer-urls URL` changes it. To go back, put the old one into `--listen-peer-urls`.", Docs: "op-guide/runtime-configuration/#update-advertise-peer-urls"}
 	compareMembers = Step{Text: "Compare `--initial-cluster` with `etcdctl member list`. A new member must first be added (`etcdctl member add NAME --peer-urls URL`), and then started with exactly the values that this command prints.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-members"}
 )
 
@@ -37,6 +39,7 @@ var memberRows = []Row{
 	{
 		ID: ClusterIDMismatch, Label: "cluster ids differ", Rank: Blocking, Peers: Obstructed,
 		Messages: []Message{
+			{"3.2-3.4", "request sent was ignored (cluster ID mismatch: <*>[<peer>]=<peercluster>, local"},
 			{"3.0-3.7", "request cluster ID mismatch"}, {"3.0-3.7", "request sent was ignored<*>cluster ID mismatch"},
 			{"3.0-3.7", "cluster ID mismatch"},
 		},

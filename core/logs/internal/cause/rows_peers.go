@@ -39,7 +39,7 @@ var peerRows = []Row{
 		Remedy:   []Step{checkDNS},
 	},
 	{
-		ID: "peer-refused", Label: "connection refused", Rank: Degraded, Peers: Silent,
+		ID: PeerRefused, Label: "connection refused", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"connection refused", "actively refused"},
 		Says:     "{member} could not reach {peer}: the connection was refused, so probably no etcd listened there.",

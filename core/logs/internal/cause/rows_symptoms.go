@@ -115,7 +115,7 @@ var symptomRows = []Row{
 		Remedy:   []Step{checkDisk, checkProcessor},
 	},
 	{
-		ID: "peer-unknown", Label: "unknown peer", Rank: Symptom,
+		ID: PeerUnknown, Label: "unknown peer", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "failed to find remote peer in cluster"}, {"3.0-3.4", "failed to find member <peer> in cluster"}},
 		Says:     "{member} got a call from a peer that was not in the local list of members.",
 		Remedy:   []Step{{Text: "Compare `etcdctl member list` on each member. A few such lines are normal while a member starts or is added.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}},

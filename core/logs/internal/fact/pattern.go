@@ -47,7 +47,7 @@ var slots = map[string]slot{
 	"*": slotAny, "me": slotSelf, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
-	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "applied": slotAppliedIndex,
+	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "peercluster": slotPeerClusterID, "applied": slotAppliedIndex,
 }
 
 // segment is a literal text and the slot after it.

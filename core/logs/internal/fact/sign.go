@@ -111,7 +111,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	}
 	f.Sign = uint16(best.row + 1)
 	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
-	f.Quote = quoteOf(r)
+	f.PeerCluster, f.Quote = cmp.Or(f.PeerCluster, slots.PeerCluster), quoteOf(r)
 	return max(verdict, NeedsExplanation), best.ofEtcd && !best.common
 }
 

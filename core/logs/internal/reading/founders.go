@@ -1,6 +1,8 @@
 package reading
 
 import (
+	"cmp"
+
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -12,9 +14,10 @@ type clusterTraces struct {
 	mentioned map[fact.ID]bool   // the members that its lines name
 	byName    map[string]fact.ID // the writers with known names
 	byFile    map[int]fact.ID
-	rejected  map[fact.ID]bool // the other clusters with which its members have exchanged requests
-	restored  bool             // one of its members has started from a restored snapshot, and so has not lost its data
-	agreed    bool             // one of its members has had a vote or a leader from another
+	rejected  map[fact.ID]bool    // the other clusters with which its members have exchanged requests
+	calledAs  map[fact.ID]fact.ID // for such a cluster, the member at whose address it has answered
+	restored  bool                // one of its members has started from a restored snapshot, and so has not lost its data
+	agreed    bool                // one of its members has had a vote or a leader from another
 }
 
 // setAsideFounders finds the members that lost their data and founded a cluster of their own next to their old one. Such a member
@@ -77,7 +80,7 @@ func (c *clusterTraces) lost(p *Process, file int, own *clusterTraces, rejects b
 	case c.mentioned[p.Member]:
 		member, is = p.Member, true
 	case rejects:
-		is = true
+		member, is = cmp.Or(member, c.calledAs[p.cluster]), true
 	default:
 		is = member != 0 && member == c.byFile[file] && older
 	}
@@ -95,7 +98,7 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 			}
 			c := clusters[p.cluster]
 			if c == nil {
-				c = &clusterTraces{from: p.From, writers: map[fact.ID]bool{}, mentioned: map[fact.ID]bool{}, byName: map[string]fact.ID{}, byFile: map[int]fact.ID{}, rejected: map[fact.ID]bool{}}
+				c = &clusterTraces{from: p.From, writers: map[fact.ID]bool{}, mentioned: map[fact.ID]bool{}, byName: map[string]fact.ID{}, byFile: map[int]fact.ID{}, rejected: map[fact.ID]bool{}, calledAs: map[fact.ID]fact.ID{}}
 				clusters[p.cluster], order = c, append(order, p.cluster)
 			}
 			c.to, c.restored = max(c.to, p.To), c.restored || p.restored
@@ -114,6 +117,7 @@ func (r *Logs) traceClusters() (clusters map[fact.ID]*clusterTraces, order []fac
 			continue
 		}
 		c.mentioned[f.Member], c.mentioned[f.Peer], c.rejected[f.PeerCluster] = true, true, true
+		c.calledAs[f.PeerCluster] = cmp.Or(f.Peer, c.calledAs[f.PeerCluster])
 		for _, id := range f.Voters {
 			c.mentioned[id] = true
 		}
