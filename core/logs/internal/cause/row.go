@@ -6,7 +6,7 @@ import (
 )
 
 // Row describes one known trouble. A line shows it if it has one of Messages and, unless With is empty, one of With. They may be
-// in its message or in the fields error, alarm and reason.
+// in its message or in the fields error, alarm, reason and output.
 type Row struct {
 	ID         string // names the cause in Report.Causes, and so never changes
 	Label      string // a few words for the chart and for the title of the incident
@@ -43,6 +43,8 @@ const (
 	ChangeRefused     = "reconfiguration-refused"
 	TooManyLearners   = "too-many-learners"
 	MemberRemoved     = "member-removed"
+	PeerRefused       = "peer-refused"
+	PeerUnknown       = "peer-unknown"
 	RemovedPeerCalls  = "removed-peer-calls"
 	SlowDisk          = "slow-disk"
 	SlowRequests      = "slow-requests"
@@ -81,8 +83,9 @@ const (
 const TornRecord = "max entry size limit exceeded"
 
 // Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
-// <me> for members' ids, and <took> for a duration. Each fixed part must be one piece of text in etcd's source. Where etcd puts a
-// message together from several, write <*> at the seam, which also matches nothing, or leave the other pieces to Row.With.
+// <me> for members' ids, <peercluster> for the id of the peer's cluster, and <took> for a duration. Each fixed part must be one piece
+// of text in etcd's source. Where etcd puts a message together from several, write <*> at the seam, which also matches nothing, or
+// leave the other pieces to Row.With.
 //
 // Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd or
 // the data store of k3s, is in one of etcd's own lines, or begins a line without a level.

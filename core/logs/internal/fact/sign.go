@@ -111,7 +111,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	}
 	f.Sign = uint16(best.row + 1)
 	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
-	f.Quote = quoteOf(r)
+	f.PeerCluster, f.Quote = cmp.Or(f.PeerCluster, slots.PeerCluster), quoteOf(r)
 	return max(verdict, NeedsExplanation), best.ofEtcd && !best.common
 }
 
@@ -127,9 +127,9 @@ func isProse(line []byte, at int) bool {
 
 // alarmOf returns the field in which a record about an alarm or a health check names the alarm, or nil.
 func alarmOf(r *record.Record) []byte {
-	if containsAny(r.Message, "alarm", "Health check") {
+	if containsAny(r.Message, "alarm", "Health check", "/health error") {
 		for name, value := range r.Fields.All {
-			if string(name) == "alarm" || string(name) == "reason" {
+			if string(name) == "alarm" || string(name) == "reason" || string(name) == "output" {
 				return value
 			}
 		}
