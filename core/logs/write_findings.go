@@ -59,6 +59,8 @@ func (w findingWriter) describe(f *analysis.Finding) description {
 		return w.describeIsolation(details)
 	case *analysis.ForcedCluster:
 		return w.describeForcedCluster(details)
+	case *analysis.Rollback:
+		return describeRollback(w, f, details)
 	case analysis.LostMajority:
 		return w.describeLostMajority(details)
 	case analysis.Split:

@@ -110,16 +110,42 @@ func TestMembersThatStillHaveALeaderAreNotRestored(t *testing.T) {
 		"without the follower":           {m1, m3},
 		"without the leader":             {m2, m3},
 		"m3's log begins at the restore": {m1, m2, sinceRestore},
+		"only m3's log":                  {m3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			reports, err := read(t, input).Explain(logs.Options{})
 			require.NoError(t, err)
-			for _, r := range reports {
-				require.NotRegexp(t, "(?i)finish the restore|Choose one|two separate clusters|without `--initial-cluster`|only needs a start", r.String())
-			}
-			require.Equal(t, "m3 was restored from a snapshot, but the other members kept their data and still have a leader.", reports[0].Summary[0].Text)
-			require.Regexp(t, `^Don't restore the other members\. `, reports[0].Next[0].Text)
+			require.Len(t, reports, 1)
+			require.NotRegexp(t, "(?i)finish the restore|Choose one|two separate clusters|without `--initial-cluster`|only needs a start", reports[0].String())
+			require.Equal(t, []string{"raft-log-lost", "member-rolled-back"}, reports[0].Causes[:2])
+			require.Regexp(t, `(?s)m3 came back with the data of a restored snapshot.*Don't restore the other members.*Replace m3`, reports[0].String())
+		})
+	}
+}
+
+func TestAVoteWithoutDataPutsWritesAtRisk(t *testing.T) {
+	t.Parallel()
+	all := plain(t, sample(t, "recoveries/wiped-voter-elects-stale-3.4/*"))
+	m1, m2, m3 := all[0], all[1], all[2]
+	restart := strings.LastIndex(m2.text[:strings.LastIndex(m2.text, "starting an etcd server")], "\n") + 1
+	before, after := log{"m2.log.1", m2.text[:restart]}, log{m2.name, m2.text[restart:]}
+	const atRisk = `(?s)^m2 came back without its data.*may now exist only on m3\..*start no member.*Copy every data folder\. On m3`
+	for name, row := range map[string]struct {
+		input []log
+		says  string
+	}{
+		"all logs":                     {all, atRisk},
+		"without m3":                   {[]log{m1, m2}, atRisk},
+		"rotated, the newest first":    {[]log{m3, after, before, m1}, atRisk},
+		"m2's log begins at its start": {[]log{m1, after, m3}, atRisk},
+		"without m2":                   {[]log{m1, m3}, "cannot rule out that another member has come back empty"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			report := explain(t, read(t, row.input), logs.Options{})
+			require.Regexp(t, row.says, report)
+			require.NotRegexp(t, "only needs a start|loses nothing|member remove|Cluster 1 of", report)
 		})
 	}
 }

@@ -43,11 +43,15 @@ func For(v *wording.Voice) []Step {
 	if v.Successor != nil {
 		return nil // Its data folders now belong to another cluster.
 	}
-	w := &adviser{Voice: v, plan: gate{v.Diagnosis}.decide()}
-	check, repair := w.repairSteps()
+	w := &adviser{Voice: v}
 	if w.IsMixed() {
 		w.add(separateLogs)
 	}
+	if r := writesAtRisk(v.Diagnosis); r != nil {
+		return slices.Concat(preserveData(w, r), w.steps, w.collectAdvice())
+	}
+	w.plan = gate{v.Diagnosis}.decide()
+	check, repair := w.repairSteps()
 	w.add(check...)
 	w.addRemedies(isUrgent)
 	w.offer(w.missingMemberAdvice()...)

@@ -2,6 +2,7 @@
 //
 // Read advice.go first, which puts the steps in order. gate.go alone decides whether a step that can destroy data may be given, and whether
 // a report may say that all is well. repairs.go and restore.go have those steps for plain etcd, and distributions.go for k3s and the like.
+// rollbacks.go stops everything if a member that came back with less data puts writes at risk.
 // The other files have the harmless steps. Package etcdtest carries out the repairs with real etcd.
 //
 //	for _, step := range advice.For(voice) {

@@ -36,6 +36,8 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 		return []Step{findCut}
 	case analysis.Split:
 		return w.splitRemedy(details)
+	case *analysis.Rollback:
+		return rollbackRemedy(w, f, details)
 	case *analysis.ForcedCluster:
 		return w.forcedRemedy(details)
 	}

@@ -95,6 +95,8 @@ func (g gate) planFor(f *analysis.Finding) plan {
 		return plan{} // The report cannot know whose data a step would destroy.
 	case f.ID == analysis.IDAddedMember:
 		return g.planForce(f)
+	case f.ID == analysis.IDRolledBack:
+		return planRollback(g, f)
 	case known == nil:
 		return plan{}
 	case known.Founder != nil:
@@ -243,6 +245,22 @@ func (g gate) planFounder(m *analysis.Member, f *analysis.Finding) plan {
 	isRecent := g.End-g.TimeOf(f.Lines[len(f.Lines)-1]) < g.GracePeriod() // The two sides call each other all the time.
 	isMissingVoter := slices.Contains(g.ProvenVoters(), m) && slices.Contains(g.MissingMembers(), m)
 	if !isRecent || !isMissingVoter || !g.othersLead(lost) {
+		return plan{}
+	}
+	return plan{permits: []permit{{Replace, Always}}, lost: lost}
+}
+
+// planRollback allows replacing the members that were restored, or are down without their data, while all others work. One that runs
+// may only need time to catch up, and one that has crashed is a casualty.
+func planRollback(g gate, f *analysis.Finding) plan {
+	var lost []analysis.Casualty
+	for i, m := range f.Members {
+		if !g.CannotRun(m) && (f.Lines[i].IsRestoredStart() || slices.Contains(g.MissingMembers(), m)) {
+			lost = append(lost, analysis.Casualty{Member: m, Name: m.OwnName, Line: f.Lines[i], Settings: m.Settings})
+		}
+	}
+	isAnotherMissing := slices.ContainsFunc(g.MissingMembers(), func(m *analysis.Member) bool { return !isLost(m, lost) })
+	if len(lost) < len(f.Members) || isAnotherMissing || !g.othersLead(lost) {
 		return plan{}
 	}
 	return plan{permits: []permit{{Replace, Always}}, lost: lost}

@@ -70,9 +70,10 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	isTold := w.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })
 	for _, a := range w.LastAbsences() {
 		isNews := !isTold || a.Last != nil && !a.TimedOut()
+		canStart := !w.CannotRun(a.Member) && !hasRolledBack(w.Diagnosis, a.Member)
 		if w.NeverJoined(a) && !w.mayLackRestore([]*analysis.Member{a.Member}) {
 			all = append(all, w.startAdded(a.Member))
-		} else if isNews && slices.Contains(w.MissingMembers(), a.Member) && !w.CannotRun(a.Member) {
+		} else if isNews && canStart && slices.Contains(w.MissingMembers(), a.Member) {
 			missing = append(missing, a.Member)
 		}
 	}
@@ -82,17 +83,23 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	return append(all, w.bringBack(missing))
 }
 
-// bringBack returns the step for members that are down. No line shows that their data is lost, so they only need a start.
+// bringBack returns the step for members that are down. No line shows that their data is lost.
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.MembershipAt(w.End).Voters), w.SpareVotersAt(w.End)
 	text := fmt.Sprintf("Bring back %s. ", wording.NamesOf(missing))
+	catchesUp, losesNothing := "A member that still has its data only needs a start, and catches up by itself.", "A start loses nothing."
+	if !allowsPlainStart(w.Diagnosis, missing) {
+		const doubt = "These logs cannot rule out that another member has come back empty or with older data. " +
+			"In that case, copy every data folder and start nothing. Otherwise go ahead."
+		catchesUp, losesNothing = doubt, doubt
+	}
 	switch {
 	case w.mayLackRestore(missing):
 		return checkRestore(wording.NamesOf(missing))
 	case voters == 1 && spare < 0:
 		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)), general: cause.AsItIs}
 	case voters == 0 || spare >= 0:
-		text += "A member that still has its data only needs a start, and catches up by itself."
+		text += catchesUp
 		more := " If it does not start, run this report on its log. If its disk is gone, etcd's guide says how to replace it."
 		return Step{Text: text + more, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine", Lesson: "lesson.add-a-node", general: text}
 	case -spare < len(missing):
@@ -100,6 +107,6 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	default:
 		text += "The cluster has no majority until then."
 	}
-	more := " A start loses nothing. If one fails, run this report on its log. Use disaster recovery only if the disks are gone."
+	more := " " + losesNothing + " If one fails, run this report on its log. Use disaster recovery only if the disks are gone."
 	return Step{Text: text + more, Link: etcdDocs + "op-guide/recovery/", general: text}
 }

@@ -27,6 +27,7 @@ const (
 	IDSeparateClusters  = "separate-clusters"
 	IDRestored          = "restored-from-snapshot"
 	IDPartlyRestored    = "partly-restored"
+	IDRolledBack        = "member-rolled-back"
 	IDNewCluster        = "new-cluster"
 	idMemberCutOff      = "member-cut-off"
 	IDTermsSkipped      = "terms-skipped"
@@ -83,6 +84,7 @@ func diagnose(an *Cluster) *Diagnosis {
 	d.addFailedRequests()
 	d.addIgnoredCandidates()
 	d.addSkippedTerms()
+	addRollback(d)
 	d.rankFindings()
 	return d
 }

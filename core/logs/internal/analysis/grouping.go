@@ -188,6 +188,9 @@ func (g *grouping) findEras() {
 	for key, all := range lines {
 		slices.SortStableFunc(all, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
 		for _, starts := range refoundings(all) {
+			if isRestoredIntoOldCluster(g.logs, starts, all) {
+				continue
+			}
 			at := g.launchOf(starts[0])
 			for _, start := range starts[1:] { // The first to set up raft need not be the first that was launched.
 				at = min(at, g.launchOf(start))
@@ -229,6 +232,36 @@ func refoundings(lines []*fact.Fact) (groups [][]*fact.Fact) {
 		}
 	}
 	return groups
+}
+
+// isRestoredIntoOldCluster reports whether a group of starts founds no cluster, because it is only the restore of a few members of one
+// that goes on: they never lead, and they crash at its leader's call, or more members run through the restore and stay up.
+func isRestoredIntoOldCluster(logs *reading.Logs, starts, lines []*fact.Fact) bool {
+	restored, ranBefore, ranThrough := map[fact.ID]bool{}, map[fact.ID]bool{}, map[fact.ID]bool{}
+	for _, f := range starts {
+		restored[f.Member] = true
+	}
+	latest := map[fact.ID]*reading.Process{}
+	for _, f := range lines {
+		p := logs.ProcessOf(f)
+		latest[f.Member] = p
+		switch {
+		case f.At < starts[0].At:
+			ranBefore[f.Member], ranThrough[f.Member] = true, p.To > starts[len(starts)-1].At
+		case f.Kind == fact.BecameLeader && restored[f.Member] || f.ShowsLeader() && restored[f.Peer]:
+			return false
+		}
+	}
+	staying := 0
+	for id, p := range latest {
+		if !restored[id] && ranThrough[id] && p.LastWords() == nil {
+			staying++
+		}
+	}
+	return !slices.ContainsFunc(starts, func(f *fact.Fact) bool {
+		isOutnumbered := ranBefore[f.Member] && len(restored) < staying
+		return !f.IsRestoredStart() || !isOutnumbered && crashAfter(logs, f) == nil
+	})
 }
 
 // keyOf returns the cluster of a line. Its root is 0 if that is unknown.

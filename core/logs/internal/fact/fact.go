@@ -41,6 +41,7 @@ type Fact struct {
 	PeerTerm uint64 // the peer's term
 	Last     Entry  // the last entry in Member's Raft log
 	PeerLast Entry  // the last entry in Peer's Raft log
+	Commit   uint64 // the commit index with which Member starts
 	Took     record.Time
 	Bytes    uint64 // the size of the database or of its quota
 

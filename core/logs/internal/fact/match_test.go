@@ -15,7 +15,7 @@ var examples = strings.NewReplacer(
 	"<me>", "8e9e05c52164694d", "<peer>", "74371838e9adf62", "<other>", "91bc3c398fb3c146", "<term>", "7", "<theirs>", "8",
 	"<logterm>", "6", "<index>", "1234", "<peerlogterm>", "5", "<peerindex>", "1200",
 	"<took>", "1.313374021s", "<vote>", "MsgVote", "<voters>", "(1 2 3) learners=(4)", "<fault>", "read tcp: i/o timeout",
-	"<text>", "etcd-1", "<*>", "anything",
+	"<commit>", "1230", "<text>", "etcd-1", "<*>", "anything",
 )
 
 func TestEveryRowFindsItsOwnMessage(t *testing.T) {

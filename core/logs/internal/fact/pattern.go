@@ -30,6 +30,7 @@ const (
 	slotText
 	slotClusterID
 	slotAppliedIndex
+	slotCommitIndex
 
 	slotPeerClusterID // the JSON field "remote-peer-cluster-id"
 	slotAttributes    // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
@@ -47,7 +48,7 @@ var slots = map[string]slot{
 	"*": slotAny, "me": slotSelf, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
-	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "applied": slotAppliedIndex,
+	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "applied": slotAppliedIndex, "commit": slotCommitIndex,
 }
 
 // segment is a literal text and the slot after it.
@@ -133,6 +134,8 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 		f.PeerCluster, ok = parseID(text)
 	case slotAppliedIndex:
 		f.HasSnapshot, ok = string(text) != "0", true
+	case slotCommitIndex:
+		f.Commit, ok = parseNumber(text)
 	case slotBytes:
 		f.Bytes, ok = parseNumber(text)
 	case slotTerm:

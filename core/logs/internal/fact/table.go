@@ -16,7 +16,7 @@ const bySystemd = "systemd"
 
 // raftRows are the messages of the raft library. <me> is the member that writes the line.
 var raftRows = []row{
-	{"2.2", Started, "newRaft <me> [peers: [<*>], term: <term>, commit: <*>, applied: <applied>, lastindex: <index>, lastterm: <logterm>]", ""},
+	{"2.2", Started, "newRaft <me> [peers: [<*>], term: <term>, commit: <commit>, applied: <applied>, lastindex: <index>, lastterm: <logterm>]", ""},
 	{"2.2", BecameFollower, "<me> became follower at term <term>", ""},
 	{"2.2", StartedElection, "<me> is starting a new election at term <term>", ""},
 	{"3.1", BecamePreCandidate, "<me> became pre-candidate at term <term>", ""},

@@ -1,0 +1,47 @@
+package logs
+
+import (
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/wording"
+)
+
+// describeRollback describes members that came back empty or with older data, and what has become of the writes that they had.
+func describeRollback(w findingWriter, f *analysis.Finding, r *analysis.Rollback) description {
+	var claims []Claim
+	state := w.risk
+	if f.Over {
+		state = w.claim
+	}
+	for i, start := range f.Lines {
+		how := "with older data"
+		if start.IsRestoredStart() {
+			how = "with the data of a restored snapshot"
+		} else if start.Last.Index == 0 {
+			how = "without its data"
+		}
+		claims = append(claims, state([]*fact.Fact{r.Proofs[i], start}, "%s came back %s%s, under its old id.", f.Members[i].Name, how, w.Span(f.Lines[i:i+1])))
+	}
+	who, holders := wording.NamesOf(f.Members), "the other members"
+	if len(r.Holders) > 0 && w.KnowsVoters {
+		holders = wording.NamesOf(r.Holders)
+	}
+	switch {
+	case r.Outcome == analysis.WritesGone:
+		claims = append(claims, w.claim(nil, "The cluster may lack the writes that only the earlier data had."))
+	case f.Over:
+		claims = append(claims, w.claim(nil, "Only the copies of the writes on %s were lost: these logs show no leader that was elected without them.", who))
+	case r.Outcome == analysis.WritesKept:
+		claims = append(claims, w.claim(nil, "The other members have a leader, and the writes that %s lost. In a new election, a vote of %[1]s could choose a leader without them.", who))
+	case r.Outcome == analysis.WritesUnknown:
+		claims = append(claims, w.risk(nil, "These logs do not show whether the others still have a leader. If not, acknowledged writes may be lost in the next election."))
+	default:
+		if l := r.Elected; l != nil {
+			claims = append(claims, w.claim([]*fact.Fact{l.Began}, "%s then won term %d with a vote from a member that had lost data.", l.Leader.Name, l.Term))
+		} else {
+			claims = append(claims, w.claim(nil, "These logs do not show that the others have kept a leader."))
+		}
+		claims = append(claims, w.risk(nil, "Acknowledged writes may be lost: the last ones that %s had before may now exist only on %s.", who, holders))
+	}
+	return always(claims...)
+}
