@@ -30,6 +30,7 @@ const (
 	slotText
 	slotClusterID
 	slotAppliedIndex
+	slotCommitIndex
 
 	slotPeerClusterID // the JSON field "remote-peer-cluster-id"
 	slotAttributes    // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
@@ -48,6 +49,7 @@ var slots = map[string]slot{
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
 	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "peercluster": slotPeerClusterID, "applied": slotAppliedIndex,
+	"commit": slotCommitIndex,
 }
 
 // segment is a literal text and the slot after it.
@@ -133,6 +135,8 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 		f.PeerCluster, ok = parseID(text)
 	case slotAppliedIndex:
 		f.HasSnapshot, ok = string(text) != "0", true
+	case slotCommitIndex:
+		f.Commit, ok = parseNumber(text)
 	case slotBytes:
 		f.Bytes, ok = parseNumber(text)
 	case slotTerm:
