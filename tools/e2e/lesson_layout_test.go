@@ -31,7 +31,7 @@ func TestSlowFigureSevenIsOnTheScreen(t *testing.T) {
 func TestSlowAQuestionIsInViewWithItsLogsOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.figure-8-overwritten.9", reducedMotion, viewport(390, 844, chromedp.EmulateMobile))
-	p.waitText("lesson-question", "Who votes for S5?")
+	p.waitText("lesson-question", "Who votes for it?")
 	p.waitForLayout()
 	require.GreaterOrEqual(t, p.box(".log").Y, 0.0)
 	p.requireInView(query(testID("lesson-question")))
