@@ -42,7 +42,7 @@ type Lesson struct {
 	Goal       string `json:"goal"`    // what the reader can do afterwards; continues "You can"
 	Minutes    int    `json:"minutes"` // without its challenge
 	Questions  int    `json:"questions"`
-	Challenge  string `json:"challenge"`          // the name of the challenge in which it ends; "" if there is none
+	Challenge  string `json:"challenge"`          // the name of the challenge in which it ends, if it has one
 	IsShort    bool   `json:"short"`              // the lesson is on the one-hour path
 	IsAppendix bool   `json:"appendix,omitempty"` // its chapter is one
 	Recap      Recap  `json:"recap,omitzero"`

@@ -80,7 +80,7 @@ func LastIndex(f *view.Frame) (last core.Index) {
 	return last
 }
 
-// FirstConflict returns the lowest index at which two logs have entries of different terms, or 0 if there is none.
+// FirstConflict returns the lowest index at which two logs have entries of different terms. It returns 0 if the logs agree.
 func FirstConflict(f *view.Frame) (first core.Index) {
 	for i := range f.Nodes {
 		for _, e := range f.Nodes[i].Log.Entries {

@@ -21,7 +21,7 @@ type Look struct {
 	Topics mention.Topics    // which of the logs, their state machines and the client are drawn
 	Marks  Marks             // what the picture marks
 	Column bool              // the column has a lesson's or a challenge's text, and the header its title
-	Branch string            // the letter of the option whose stops are shown; "" if there is none
+	Branch string            // the letter of the option whose stops are shown; empty outside a try
 	Page   map[string]string // attributes of the body, which add to the usual ones or replace them
 
 	Screen   DrawFunc                                    // draws the mode's own parts

@@ -39,7 +39,7 @@ func (m *Model) Check() {
 	}
 }
 
-// ShowFindings takes the worker's answer about a text, or the reason why there is none.
+// ShowFindings takes the worker's findings about a text, or the error that kept it from checking.
 func (m *Model) ShowFindings(text string, answer []byte, failure string) error {
 	if text != m.checking {
 		return nil

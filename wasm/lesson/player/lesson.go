@@ -33,7 +33,7 @@ type Slide struct {
 	Prediction *Prediction
 	// Rewound means that the reader has played an option of the previous step, which the lesson has undone.
 	Rewound bool
-	Figure  string // the picture next to the text, in the format of web.Figure; "" if there is none
+	Figure  string // the picture next to the text, in the format of web.Figure; empty for most steps
 
 	// Errors are the step's failed expectations and commands: mistakes in the lesson or in Glassraft.
 	Errors     []string
