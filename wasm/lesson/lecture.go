@@ -5,13 +5,10 @@ import (
 
 	"glassraft/core/history"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
-	"glassraft/wasm/lesson/playback"
 )
 
-// This file has what a presentation does differently. A playback waits at each stop until the teacher goes on, going back retraces
-// the same way, and a change that the teacher improvises plays on like an option of a try. To wait, showPlayback pauses the run at
-// one of the playback's rests.
+// This file has the clicker. In a presentation, a playback waits at each stop until the teacher goes on, and going back retraces the
+// same way. To wait, showPlayback pauses the run at one of the playback's rests.
 
 var clickerActions = []action.ID{action.LessonContinue, action.LessonBack, action.PlayConsequence, action.ReturnToScript}
 
@@ -120,44 +117,4 @@ func (m *Model) leavePlayback() error {
 		return nil
 	}
 	return m.ShowOption(option)
-}
-
-// consequence is what has come of the teacher's own change: the events after start, up to and including end.
-type consequence struct{ start, end history.EventID }
-
-// showsConsequence reports whether the consequence is playing, or has just played.
-func (s *Mode) showsConsequence() bool {
-	return s.player.LeftScript() && s.latestPlayer().Place() == s.consequence.end
-}
-
-// ShowsConsequence reports whether the stops and the card are those of a teacher's change.
-func (m *Model) ShowsConsequence() bool { return m.Mode().showsConsequence() }
-
-// awaitsConsequence reports whether the teacher has changed the run, and has yet to see all that comes of it.
-func (m *Model) awaitsConsequence() bool {
-	isOver := m.ShowsConsequence() && !m.Playback().Active()
-	return m.waitsAtStops() && m.Player().LeftScript() && !isOver
-}
-
-// playConsequence lets the cluster run on from the teacher's change, or goes on to the next stop of that run.
-func (m *Model) playConsequence() error {
-	if m.Playback().Active() {
-		return m.nextStop()
-	}
-	m.session.Pause()
-	start := m.session.History().At()
-	end, err := m.session.LookAhead(card.StopsMax-1, m.Limits.Events)
-	if err != nil {
-		return err
-	}
-	m.Mode().consequence = consequence{start, end}
-	return m.playBackConsequence()
-}
-
-func (m *Model) playBackConsequence() error {
-	c := m.Mode().consequence
-	if err := m.session.Seek(c.start); err != nil || c.start == c.end {
-		return err
-	}
-	return m.startPlayback(playback.New(m.session.History(), c.start, c.end), *m.Player(), true)
 }
