@@ -114,6 +114,7 @@ const recoveryGap = "recovery: "
 func addRecoveryGap(c Coverage, r *Run) {
 	switch v := r.recovery.verdict; {
 	case !r.hasRecoveryVerdict():
+	case len(v.ShutDown()) > 0: // The check has taken that step, and left nothing open.
 	case v.Outcome == recovery.NotPromised:
 		c[recoveryGap+"recovery was not promised: "+v.Reason] = 1
 	case v.Outcome == recovery.Slow:

@@ -23,7 +23,7 @@ func machineFailure(err error) *core.MachineFailure {
 // failingScript shrinks the run with the given seed, in which a state machine failed. It returns a script
 // whose last command makes the same method of the machine fail.
 func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
-	events, last, err := w.replayEvents(Found{Seed: seed, Events: math.MaxInt})
+	events, last, err := w.replayEvents(Found{Seed: seed, Events: math.MaxInt}, nil)
 	if last == nil || last.refused == nil {
 		return "", errors.Join(errNotReproducible, err)
 	}

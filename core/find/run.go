@@ -33,7 +33,7 @@ type Run struct {
 }
 
 // Goal is the predicate that a search tries to satisfy. It is called after each event, and must not
-// change anything. If it comes from a condition about recovery, it is called once more at the end of the run.
+// change anything. If it comes from a condition about recovery, it is called again at the end of the run.
 type Goal func(*Run) bool
 
 // newRun returns a run without events. spec may be nil.

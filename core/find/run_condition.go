@@ -1,6 +1,7 @@
 package find
 
 import (
+	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/condition"
 	"glassraft/core/internal/hooks"
@@ -90,6 +91,39 @@ type recoveryCheck struct {
 	verdict recovery.Verdict
 	isKnown bool // there is a verdict
 	events  int  // the cluster's event count at the verdict
+}
+
+// waitsForRecovery reports whether a goal doesn't hold yet, but depends on the check at the end of the run.
+func (r *Run) waitsForRecovery(goal Goal) bool {
+	before := r.recovery.wasAsked
+	r.recovery.wasAsked = false
+	waits := !goal(r) && r.recovery.wasAsked
+	r.recovery.wasAsked = r.recovery.wasAsked || before
+	return waits
+}
+
+// provokeRecovery ends the run with a seed, and returns the events that it adds. The check of recovery adds no fault and takes no
+// operator's step, so the search does both. Found.Events doesn't count these events, and so keeps its meaning in saved searches.
+func (r *Run) provokeRecovery(seed uint64) []core.Event {
+	end := ending{run: r}
+	hooks.ProvokeRecovery(&end, r.Checker, seed)
+	return end.events
+}
+
+// ending is a recovery.Run that records its events.
+type ending struct {
+	run    *Run
+	events []core.Event
+}
+
+func (e *ending) Cluster() *core.Cluster { return e.run.Cluster }
+
+func (e *ending) Do(event core.Event) (core.Effects, error) {
+	if err := e.run.do(event); err != nil {
+		return nil, err
+	}
+	e.events = append(e.events, event)
+	return e.run.Effects, nil
 }
 
 // endForRecovery lets the next goal check the recovery, as at the end of a run. quickPhase may be nil.

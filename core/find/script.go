@@ -62,7 +62,7 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 
 // writeQuietPhase writes the commands that play the phase in which a cluster is stuck, and say what it lacks.
 func writeQuietPhase(b *strings.Builder, v recovery.Verdict) {
-	fmt.Fprintf(b, "\n%v\n", script.Quiet{Healing: v.Healing})
+	fmt.Fprintf(b, "\n%v\n", script.Quiet{Healing: v.Healing, Faultless: true})
 	if v.Fault != "" {
 		fmt.Fprintf(b, knownFaultComment, knownfault.Fault(v.Fault).Link())
 	}

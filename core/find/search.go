@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -53,7 +54,7 @@ func (r Result) copyFor(goals int) Result {
 // Found identifies the run that a search has found for a goal.
 type Found struct {
 	Seed   uint64 // the run's seed; 0 if no run was found
-	Events int    // the number of events until the run reaches the goal
+	Events int    // the number of events until the run reaches the goal, without the faults added for a check of recovery
 }
 
 // Better reports whether a search prefers this run to another. If shortest is set, the shorter run wins.
@@ -211,10 +212,11 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	var last *Run
 	var known knownfault.Fault // the fault that has ended the run
 	left, skips := len(s.Goals), s.World.skipsKnownFaults()
-	checkGoals := func(r *Run) {
+	waits := make([]bool, len(s.Goals)) // the goal waits for the check of recovery
+	checkGoals := func(r *Run, waiting bool) {
 		var reached []int
 		for i, goal := range s.Goals {
-			if o.reached[i] == 0 && goal(r) {
+			if o.reached[i] == 0 && waits[i] == waiting && goal(r) {
 				reached = append(reached, i)
 			}
 		}
@@ -234,15 +236,22 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	o.err = s.World.play(uint64(seed), func(r *Run) bool {
 		last, o.events = r, r.Cluster.Events()
 		covered.observe(r)
-		checkGoals(r)
+		checkGoals(r, false)
 		o.cancelled = ctx.Err() != nil
 		return !o.cancelled && known == "" && (left > 0 || len(s.Goals) == 0)
 	})
 	if o.err != nil || o.cancelled {
 		return o
 	}
+	for i, goal := range s.Goals {
+		waits[i] = last.recovery.wasAsked && o.reached[i] == 0 && last.waitsForRecovery(goal)
+	}
 	if known == "" && last.finish() {
-		checkGoals(last)
+		checkGoals(last, false)
+	}
+	if known == "" && slices.Contains(waits, true) {
+		last.provokeRecovery(uint64(seed))
+		checkGoals(last, true)
 	}
 	o.coverage = covered.coverage()
 	s.World.addGaps(o.coverage, last)

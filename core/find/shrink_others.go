@@ -100,7 +100,7 @@ func (s *shrinker) soonestStuck(w World, found Found) Found {
 }
 
 func (s *shrinker) endsStuck(w World, run Found) bool {
-	_, last, err := w.replayEvents(run)
+	_, last, err := w.replayEvents(run, s.goal)
 	if err != nil {
 		return false
 	}

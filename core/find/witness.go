@@ -42,7 +42,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err := w.validateShrinking(goal, found); err != nil {
 		return Witness{}, err
 	}
-	_, last, err := w.replayEvents(found)
+	_, last, err := w.replayEvents(found, goal)
 	if err != nil {
 		return Witness{}, err
 	}
@@ -78,7 +78,7 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	events, last, err := w.replayEvents(found)
+	events, last, err := w.replayEvents(found, goal)
 	if err != nil {
 		return nil, err
 	}
@@ -89,8 +89,8 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 }
 
 // replayEvents replays a run until it reaches its goal, and returns its events without those of Begin, and
-// its end.
-func (w World) replayEvents(found Found) (events []core.Event, last *Run, err error) {
+// its end. The goal may be nil.
+func (w World) replayEvents(found Found, goal Goal) (events []core.Event, last *Run, err error) {
 	err = w.play(found.Seed, func(r *Run) bool {
 		last = r
 		if r.Event != nil {
@@ -98,12 +98,15 @@ func (w World) replayEvents(found Found) (events []core.Event, last *Run, err er
 		}
 		return r.Cluster.Events() < found.Events
 	})
+	if err == nil && goal != nil && last.waitsForRecovery(goal) {
+		events = append(events, last.provokeRecovery(found.Seed)...)
+	}
 	return events, last, err
 }
 
 // minimiseRun finds the simplest run for the goal, starting from one of a world's.
 func (s *shrinker) minimiseRun(w World, run Found) error {
-	events, _, err := w.replayEvents(run)
+	events, _, err := w.replayEvents(run, s.goal)
 	if err != nil {
 		return err
 	}

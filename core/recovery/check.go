@@ -12,73 +12,114 @@ func init() {
 		if reason := whyNotPromised(c, observer); reason != "" {
 			return Verdict{Outcome: NotPromised, Reason: reason}
 		}
-		return playOnCopy(c, observer, healing.(Healing), shortWait, nil)
+		return playOnCopy(c, observer, healing.(Healing), shortWait, nil).Verdict
+	}
+	hooks.ProvokeRecovery = func(run, checker any, seed uint64) {
+		r, observer := run.(Run), checker.(*check.Checker)
+		if whyNotPromised(r.Cluster(), observer) == "" {
+			newPhase(r, observer, Majority, shortWait).provoke(seed)
+		}
 	}
 }
 
 // Check says whether a cluster would work again if the faults stopped now. The checker must have seen the whole run. Check changes
 // nothing in the run, but like Cluster.Clone it must not be called while anything else uses the cluster.
-//
-// The verdict depends only on the run. Its seed chooses which of the two phases loses the messages that are in flight, which compacts
-// the logs first, and which nodes stay down.
-func Check(cluster *core.Cluster, checker *check.Checker) (worst Verdict) {
+func Check(cluster *core.Cluster, checker *check.Checker) Verdict {
 	if reason := whyNotPromised(cluster, checker); reason != "" {
 		return Verdict{Outcome: NotPromised, Reason: reason}
 	}
-	for _, healing := range []Healing{All, Majority} {
-		v := try(cluster, checker, healing)
-		if v.Reason == lacksMajority && healing == Majority {
-			continue // The check chose these nodes itself, so a missing majority says nothing about the run.
-		}
-		if v.isWorse(worst) {
-			worst = v
-		}
-		if worst.Outcome == Stuck && worst.Fault == "" {
-			break
-		}
+	return Explain(cluster, checker).Verdict
+}
+
+// Explain is like Check, with the details of the phase that decides. It plays a phase even if nothing is promised.
+func Explain(cluster *core.Cluster, checker *check.Checker) Report {
+	if whyNotPromised(cluster, checker) != "" {
+		return playOnCopy(cluster, checker, All, shortWait, nil)
 	}
-	return worst
+	all := try(cluster, checker, All)
+	isAccused := all.Outcome == Stuck && all.Fault == ""
+	if isAccused || newPhase(&trial{cluster: cluster}, checker, Majority, fullWait).minority() == 0 {
+		return all
+	}
+	majority := try(cluster, checker, Majority)
+	// The check chose to leave these nodes out, so a missing majority says nothing about the run.
+	if majority.Reason != lacksMajority && majority.isWorse(all.Verdict) {
+		return majority
+	}
+	return all
 }
 
 // try does one of Check's phases.
-func try(cluster *core.Cluster, checker *check.Checker, healing Healing) Verdict {
-	v := playOnCopy(cluster, checker, healing, fullWait, nil)
-	if v.Outcome != Stuck {
-		return v
+func try(cluster *core.Cluster, checker *check.Checker, healing Healing) Report {
+	report := playOnCopy(cluster, checker, healing, fullWait, nil)
+	if report.Outcome != Stuck {
+		return report
 	}
 	// The checks of safety cost as much as the events, so they only run before the library is accused.
 	observer := checker.Clone().(*check.Checker)
 	playOnCopy(cluster, checker, healing, fullWait, observer)
 	if len(observer.Violations()) > 0 {
-		return Verdict{Outcome: NotPromised, Reason: isUnsafe, Healing: healing}
+		report.Verdict = Verdict{Outcome: NotPromised, Reason: isUnsafe, Healing: healing}
 	}
-	return v
+	return report
 }
 
-// playOnCopy does a quiet phase on a copy of a cluster. The observer, which may be nil, sees its events.
-func playOnCopy(cluster *core.Cluster, checker *check.Checker, healing Healing, wait patience, observer *check.Checker) Verdict {
+// playOnCopy does a phase on a copy of a cluster. The observer, which may be nil, sees its events.
+func playOnCopy(cluster *core.Cluster, checker *check.Checker, healing Healing, wait patience, observer *check.Checker) Report {
 	copied, err := cluster.Clone()
 	if err != nil {
-		return Verdict{Outcome: NotPromised, Reason: cannotGoOn}
+		return Report{Verdict: Verdict{Outcome: NotPromised, Reason: cannotGoOn}}
 	}
-	v, _ := newPhase(&trial{copied, observer}, checker, healing, wait).play() // An error shows up in the verdict as NotPromised.
-	return v
+	report, _ := playIn(&trial{copied, observer}, checker, healing, wait) // An error shows up in the verdict as NotPromised.
+	return report
 }
 
-// Run is a run in which a quiet phase can be played, such as a history.History.
+// playIn does a phase in a run.
+func playIn(r Run, checker *check.Checker, healing Healing, wait patience) (Report, error) {
+	reason := whyNotPromised(r.Cluster(), checker)
+	unpromised := Verdict{Outcome: NotPromised, Reason: reason, Healing: healing}
+	if !canPlay(r.Cluster()) {
+		return Report{Verdict: unpromised}, nil
+	}
+	open := openWrites(r.Cluster())
+	p := newPhase(r, checker, healing, wait)
+	p.onlyLooks = reason != ""
+	p.play()
+	report := Report{Verdict: p.verdict, Repairs: p.repairs, Writes: p.fatesOf(open)}
+	if p.onlyLooks {
+		report.Verdict, report.Seen = unpromised, &p.verdict
+	}
+	return report, p.err
+}
+
+func canPlay(c *core.Cluster) bool {
+	return len(c.Nodes()) > 0 && heartbeatsPerTimeout(c) <= heartbeatsPerTimeoutMax
+}
+
+// Run is a run in which a phase can be played, such as a history.History.
 type Run interface {
 	Cluster() *core.Cluster
 	Do(core.Event) (core.Effects, error)
 }
 
-// Play does the events of one of Check's phases in a run itself, which the checker has seen. It waits only 40 election timeouts for each
-// requirement, so it says Stuck where Check may say Slow. If nothing is promised from the start, it does no event. It returns the
-// error of an event that the run refuses.
-func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
-	if reason := whyNotPromised(r.Cluster(), checker); reason != "" {
-		return Verdict{Outcome: NotPromised, Reason: reason, Healing: healing}, nil
+// HealAndAsk does the events of one of Check's phases in a run itself, which the checker has seen. It waits only 40 election timeouts for
+// each requirement, so it says Stuck where Check may say Slow. It returns the error of an event that the run refuses.
+func HealAndAsk(r Run, checker *check.Checker, healing Healing) (Report, error) {
+	return playIn(r, checker, healing, shortWait)
+}
+
+// Heal is like HealAndAsk, but the run gets only the repairs and the wait for the cluster to come to rest. The requests, and any step
+// of an operator, are tried on a copy.
+func Heal(r Run, checker *check.Checker, healing Healing) (Report, error) {
+	report := playOnCopy(r.Cluster(), checker, healing, shortWait, nil)
+	if !canPlay(r.Cluster()) {
+		return report, nil
 	}
-	return newPhase(r, checker, healing, shortWait).play()
+	p := newPhase(r, checker, healing, shortWait)
+	p.onlyLooks = true
+	p.heal()
+	p.comeToRest()
+	return report, p.err
 }
 
 // trial is the copy of a run.

@@ -52,7 +52,7 @@ func TestEveryKindOfFaultIsHealed(t *testing.T) {
 		"paused nodes":     elected + "pause 1\npause 2\nrun for 1s\n",
 		"slow clocks":      elected + "clock 2 1%\nclock 3 1%\ncrash 1\n",
 		"slow disks":       "config async-storage-writes=true\n" + elected + "disk 1 1%\ndisk 2 1%\npropose 1 set x 2\nrun for 100ms\n",
-		"a removed leader": elected + "propose-conf-change 1 r1\nstabilize\n",
+		"a removed leader": elected + "propose-conf-change 1 r1\nstabilize\ncrash 1\n",
 		"a joint one":      elected + "propose-conf-change 1 l3 transition=explicit\nstabilize\n",
 		"an outgoing leader": "config async-storage-writes=true apply-max-us=200000 seed=1531\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\n" +
 			"propose-conf-change 1 r2 transition=explicit\nprocess-ready 1\ndeliver-msgs 2\ncampaign 2\n",
@@ -142,18 +142,18 @@ func TestAPhaseInTheRunEndsAsTheCheckSays(t *testing.T) {
 	t.Parallel()
 	h, checker := play(t, faultScript(t, "read-waits-at-last-voter", 1))
 	want, before := recovery.Check(h.Cluster(), checker), h.Cluster().Now()
-	got, err := recovery.Play(h, checker, want.Healing)
+	got, err := recovery.HealAndAsk(h, checker, want.Healing)
 	require.NoError(t, err)
-	require.Equal(t, want, got)
+	require.Equal(t, want, got.Verdict)
 	require.Greater(t, h.Cluster().Now(), before)
 }
 
-// With timeouts from a narrow range, seven nodes split their votes many times before one wins.
+// With timeouts from a narrow range, four nodes of seven split their votes many times before one wins.
 func TestALongWaitIsNotStuck(t *testing.T) {
 	t.Parallel()
 	seen := map[recovery.Outcome]bool{}
 	for seed := 1; seed <= 20 && !seen[recovery.Slow]; seed++ {
-		v := verdictAfter(t, fmt.Sprintf("config seed=%d latency-min-us=40000 latency-max-us=40000 election-tick-top=190\nadd-nodes 7 voters=(1,2,3,4,5,6,7)\n", seed))
+		v := verdictAfter(t, fmt.Sprintf("config seed=%d latency-min-us=40000 latency-max-us=40000 election-tick-top=190\nadd-nodes 7 voters=(1,2,3,4,5,6,7)\ncrash 5\ncrash 6\ncrash 7\n", seed))
 		seen[v.Outcome] = true
 		require.NotEqual(t, recovery.Stuck, v.Outcome, v.Reason)
 	}

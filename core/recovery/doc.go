@@ -1,29 +1,32 @@
 // Package recovery answers one question about a moment of a run: if the faults stopped now, would the cluster work again?
 //
-// [Check] tries that on copies of the cluster, in a quiet phase. It heals all faults, lets the cluster come to rest, and then asks it
-// for a read, a write, a change of the membership and a hand-over. It does so twice: with all nodes, and with only a majority. Each
-// [Requirement] is something that the Raft paper or the library's documentation promises. [Play] does the same events in a run itself.
+// [Check] tries that on a copy of the cluster. It heals the faults, waits for the cluster to come to rest, and then asks it for a read, a
+// write, a change of the membership and a hand-over, with retries. It adds no fault, and chooses nothing by the seed. Each
+// [Requirement] is something that the Raft paper or the library's documentation promises.
 //
 //	verdict := recovery.Check(cluster, checker)
 //	if verdict.Outcome == recovery.Stuck {
-//		fmt.Println(verdict.Reason) // S3 still lacks entry 4 after 12 s without faults
+//		fmt.Println(verdict.Reason) // S3 still lacks entry 4 after 120 s without faults
 //	}
 //
-// Read verdict.go (the answers), check.go, and then the steps of a phase: promises.go (when there is nothing to judge), heal.go,
-// rest.go and probes.go. phase.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
+// [Explain] adds what was repaired, and what became of open writes. [Heal] and [HealAndAsk] do the events in a run itself.
+//
+// Read verdict.go (the answers), check.go, phase.go, and then the steps of a phase: promises.go (when there is nothing to judge),
+// heal.go, rest.go and probes.go. await.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
 // election timeouts, faults.go looks for a known fault of the library that explains it. At a known dead end, the phase waits no longer.
+// provoke.go and quiet.go are no part of the check: they have the faults that a search and the command quiet add.
 //
 // # The two phases
 //
-// In the phase with only a majority, the nodes that are down, paused or isolated stay down, or else as many as possible, usually
-// the leader too; every configuration in use keeps a majority. The run's seed decides which of the two phases first loses the
-// messages in flight, and which compacts the logs. A removed node is stopped once all members know of its removal. With a custom
-// state machine, a phase writes nothing but a change of the membership.
+// In the first phase, all nodes run. If the cluster can spare nodes that are down, paused or cut off, a second phase leaves them so. In
+// both, a removed node that is down stays down unless a member still counts on it. With a custom state machine, a phase writes nothing
+// but a change of the membership.
 //
 // Nothing is promised if:
 //
+//   - the cluster works only after a removed node is shut down (removed.go).
 //   - a guarantee other than Linearizability is broken, or a node panics.
-//   - a disk was wiped or restored, a cluster was forced, or no majority can run.
+//   - the disk of a node that still counts as a member was wiped or restored, a cluster was forced, or no majority can run.
 //   - a driver has a break, lacks a rule, or doesn't report snapshots.
 //   - the timeouts are too short for the network or the disks, or are not random.
 //   - the check can't be done, as when a timeout spans more than 200 heartbeats.

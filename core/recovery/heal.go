@@ -8,49 +8,87 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// These keep the draws of a phase independent of each other.
-const (
-	drawLoss uint64 = iota
-	drawCompaction
-	drawKeptLeader
-	drawKeptLearners
-	drawHeir
-	drawFirstDown
-)
-
 const fullSpeed core.Permille = 1000
 
-// heal ends all faults. The two phases of a check end them in opposite ways: one loses the messages that are in flight, and one
-// compacts the logs, so that a member that is behind needs a snapshot.
+// heal ends the faults, apart from those of the nodes that stay out. A node that is down and no member has been shut down, which is
+// no fault.
 func (p *phase) heal() {
-	isTurnOf := func(purpose uint64) bool { return Healing(p.draw(purpose)%2) == p.healing }
-	// The user may be looking at a dead end, so the nodes that are out of reach stay down if the cluster can spare them.
-	wereOut := slices.DeleteFunc(p.healthy.IDs(), p.takesPart)
-	for id := range p.healthy.All() {
+	if p.healing == Majority {
+		p.healthy &^= p.minority()
+	}
+	p.retired = p.shutDownBefore()
+	for id := range (p.healthy &^ p.retired).All() {
 		p.healNode(id)
 	}
-	p.healNetwork(isTurnOf(drawLoss))
-	if isTurnOf(drawCompaction) {
-		for id := range p.healthy.All() {
-			p.compact(id)
+	p.healLinks()
+	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
+		switch {
+		case !p.healthy.Has(m.To()):
+		case p.isLate(m):
+			p.repair(core.Deliver{Msg: m.ID, Now: true})
+		case m.Held:
+			p.repair(core.Release{Msg: m.ID})
 		}
-	}
-	if p.healing == Majority && !p.crashSpare(wereOut) {
-		p.crashSpare(p.drawSpares())
 	}
 }
 
-// takesPart reports whether a node runs, and can talk with another.
-func (p *phase) takesPart(id core.NodeID) bool {
-	if n := p.node(id); !n.Up() || n.Frozen() {
-		return false
-	}
-	for peer := range p.healthy.Without(id).All() {
-		if !p.isCut(core.LinkID{From: id, To: peer}) && !p.isCut(core.LinkID{From: peer, To: id}) {
-			return true
+func (p *phase) repair(e core.Event) {
+	p.repairs = append(p.repairs, e)
+	p.do(e)
+}
+
+// isLate reports whether a slow link would keep a message for longer than an election timeout.
+func (p *phase) isLate(m *core.Message) bool { return !m.Local() && m.Due > p.now()+p.timeout }
+
+// minority returns the nodes that are down, paused or cut off, as far as the cluster can do without them.
+func (p *phase) minority() nodeset.Set {
+	out := nodeset.Of(p.spare((p.healthy &^ p.largestGroup() &^ p.shutDownBefore()).IDs())...)
+	for range out.Len() { // A node is no longer cut off if it can reach one that comes back.
+		for id := range (out & p.awake()).All() {
+			if p.neighbours(id)&^out != 0 {
+				out = out.Without(id)
+			}
 		}
 	}
-	return false
+	return out
+}
+
+// awake returns the nodes that are up and take input.
+func (p *phase) awake() (awake nodeset.Set) {
+	for _, n := range p.nodes() {
+		if n.Up() && !n.Frozen() {
+			awake = awake.With(n.ID())
+		}
+	}
+	return awake
+}
+
+// neighbours returns the nodes with which a node has a link in at least one direction.
+func (p *phase) neighbours(id core.NodeID) (linked nodeset.Set) {
+	for peer := range p.healthy.Without(id).All() {
+		if !p.isCut(core.LinkID{From: id, To: peer}) || !p.isCut(core.LinkID{From: peer, To: id}) {
+			linked = linked.With(peer)
+		}
+	}
+	return linked
+}
+
+// largestGroup returns the nodes that are awake on the side of a partition that has the most voters.
+func (p *phase) largestGroup() (largest nodeset.Set) {
+	awake, voters := p.awake(), membership.VotersOf(p.past.Newest).All()
+	for left := awake; left != 0; {
+		group := nodeset.Of(left.IDs()[0])
+		for visited := nodeset.Set(0); visited != group; {
+			id := (group &^ visited).IDs()[0]
+			visited = visited.With(id)
+			group |= p.neighbours(id) & awake
+		}
+		if (group & voters).Len() > (largest & voters).Len() {
+			largest = group
+		}
+		left &^= group
+	}
+	return largest
 }
 
 func (p *phase) isCut(id core.LinkID) bool {
@@ -58,45 +96,43 @@ func (p *phase) isCut(id core.LinkID) bool {
 	return cut
 }
 
-func (p *phase) healNetwork(losesMessages bool) {
-	c := p.run.Cluster()
-	if slices.ContainsFunc(c.LinksApart(), p.isCut) {
-		p.do(core.Heal{})
+func (p *phase) healLinks() {
+	cuts := slices.DeleteFunc(slices.Clone(p.run.Cluster().LinksApart()), func(id core.LinkID) bool { return !p.isCut(id) })
+	if len(cuts) > 0 && p.awake()&^p.healthy == 0 {
+		p.repair(core.Heal{})
 	}
-	c = p.run.Cluster()
-	link := core.Link{LatencyMin: c.Config().Link.LatencyMin, LatencyMax: c.Config().Link.LatencyMax}
-	if c.UsualLink() != link || len(c.LinksApart()) > 0 {
-		p.do(core.SetLink{Link: link})
-	}
-	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
-		switch isLate := m.Due > p.now()+p.timeout; {
-		case !m.Local() && (losesMessages || isLate):
-			p.do(core.Drop{Msg: m.ID})
-		case m.Held:
-			p.do(core.Release{Msg: m.ID})
+	for _, id := range cuts {
+		if p.isCut(id) && p.healthy.Has(id.From) && p.healthy.Has(id.To) {
+			p.repair(core.Heal{From: id.From, To: id.To})
 		}
+	}
+	c := p.run.Cluster()
+	good := core.Link{LatencyMin: c.Config().Link.LatencyMin, LatencyMax: c.Config().Link.LatencyMax}
+	hasOwnSettings := func(id core.LinkID) bool { return !p.isCut(id) }
+	if c.UsualLink() != good || slices.ContainsFunc(c.LinksApart(), hasOwnSettings) {
+		p.repair(core.SetLink{Link: good})
 	}
 }
 
 func (p *phase) healNode(id core.NodeID) {
 	if p.node(id).Paused() {
-		p.do(core.Resume{Node: id})
+		p.repair(core.Resume{Node: id})
 	}
 	if p.node(id).DiskSpeed() != fullSpeed {
-		p.do(core.SetDisk{Node: id, Speed: fullSpeed})
+		p.repair(core.SetDisk{Node: id, Speed: fullSpeed})
 	}
 	for e := p.lateOperation(id); e != nil && !p.isOver(); e = p.lateOperation(id) {
-		p.do(e)
+		p.repair(e)
 	}
 	if !p.node(id).Up() {
-		p.do(core.Restart{Node: id})
+		p.repair(core.Restart{Node: id})
 	}
 	if p.node(id).ClockSpeed() != fullSpeed {
-		p.do(core.SetClock{Node: id, Speed: fullSpeed})
+		p.repair(core.SetClock{Node: id, Speed: fullSpeed})
 	}
 	top := p.node(id).Options().ElectionTickTop
 	if timer, runs := p.node(id).Timer(); runs && timer.Election && timer.Total > top {
-		p.do(core.SetTimeout{Node: id, Ticks: top})
+		p.repair(core.SetTimeout{Node: id, Ticks: top})
 	}
 }
 
@@ -113,46 +149,17 @@ func (p *phase) lateOperation(id core.NodeID) core.Event {
 	return nil
 }
 
-func (p *phase) compact(id core.NodeID) {
-	if !p.node(id).Up() {
-		return
-	}
-	if p.node(id).CheckSnapshot() == nil {
-		p.do(core.TakeSnapshot{Node: id})
-	}
-	if purged, _ := p.node(id).Disk().LogState(); p.node(id).Compactable() > purged.Index {
-		p.do(core.Compact{Node: id, Index: p.node(id).Compactable()})
-	}
-}
-
-// drawSpares returns the nodes that may stay down, in the order in which they are crashed. It usually begins with the leader, and
-// sometimes leaves out the leader or the learners.
-func (p *phase) drawSpares() []core.NodeID {
-	order := p.healthy.IDs()
-	first := int(p.draw(drawFirstDown) % uint64(len(order)))
-	var kept nodeset.Set
-	if p.draw(drawKeptLearners)%2 == 0 {
-		kept = nodeset.Of(p.past.Newest.Learners...)
-	}
-	if leader := p.leader(); leader != nil && p.draw(drawKeptLeader)%3 == 0 {
-		kept = kept.With(leader.ID())
-	} else if leader != nil {
-		first = slices.Index(order, leader.ID())
-	}
-	return slices.DeleteFunc(slices.Concat(order[first:], order[:first]), kept.Has)
-}
-
-// crashSpare crashes nodes for as long as the rest is a majority of the newest configuration, and of each that one of them uses. It
-// reports whether it crashed any.
-func (p *phase) crashSpare(nodes []core.NodeID) bool {
-	before := p.healthy
+// spare returns the nodes that the cluster can do without, of some that it tries in order. The rest is a majority of the newest
+// configuration, and of each that one of them uses.
+func (p *phase) spare(nodes []core.NodeID) (spared []core.NodeID) {
+	rest := p.healthy
 	for _, id := range nodes {
-		if rest := p.healthy.Without(id); p.isMajorityEverywhere(rest) {
-			p.healthy = rest
-			p.do(core.Crash{Node: id})
+		if p.isMajorityEverywhere(rest.Without(id)) {
+			rest = rest.Without(id)
+			spared = append(spared, id)
 		}
 	}
-	return p.healthy != before
+	return spared
 }
 
 func (p *phase) isMajorityEverywhere(nodes nodeset.Set) bool {

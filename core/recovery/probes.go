@@ -2,11 +2,11 @@ package recovery
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/internal/membership"
-	"glassraft/core/say"
 )
 
 // probeKey is the key that a phase reads and writes.
@@ -14,32 +14,82 @@ const probeKey = "quiet"
 
 // probe asks a cluster at rest for each thing that it should be able to do, one after another.
 func (p *phase) probe() {
-	for _, probe := range []func(leader *core.Node) bool{p.probeReads, p.probeWrites, p.probeChange, p.probeHandOver} {
-		if !probe(p.leader()) || !p.await(p.unrest) {
-			return
+	passes := func(probe func(leader *core.Node) bool) bool { return probe(p.leader()) && p.await(p.unrest) }
+	if !passes(p.probeReads) || !passes(p.probeWrites) {
+		return
+	}
+	if p.leader().Membership().Joint() && !p.isQuiet {
+		// Leaving may remove nodes. What they do then is not the run's doing, so this comes last.
+		if passes(p.probeHandOver) {
+			p.probeChange(p.leader())
 		}
+	} else if passes(p.probeChange) {
+		passes(p.probeHandOver)
 	}
 }
 
-// awaitAnswers waits until some requests are answered.
-func (p *phase) awaitAnswers(r Requirement, unanswered say.Text, handles []*core.Handle) bool {
+// request is something that a phase asks for.
+type request struct {
+	lack // what is missing until it succeeds
+	send func() attempt
+}
+
+// An attempt reports whether it has succeeded.
+type attempt func() bool
+
+// insist sends some requests, and waits until each has succeeded. Like a client, it sends one again after a pause that doubles.
+func (p *phase) insist(requests ...request) bool {
+	attempts := make([][]attempt, len(requests))
+	isOpen := func(i int) bool { return !slices.ContainsFunc(attempts[i], func(a attempt) bool { return a() }) }
+	sendOpen := func() {
+		for i, r := range requests {
+			if isOpen(i) {
+				attempts[i] = append(attempts[i], r.send())
+			}
+		}
+	}
+	sendOpen()
+	sentAt, pause := p.now(), 2*p.timeout
 	return p.await(func() lack {
-		for _, h := range handles {
-			removedItself := p.retired.Has(h.ID.Node) // A leader that leaves a joint configuration may be stopped before it answers.
-			if h.Result().Outcome != core.Answered && !removedItself {
-				return lacks(r, h.ID.Node, unanswered, h.ID.Node)
+		isDue := !p.isQuiet && p.now()-sentAt >= pause
+		if isDue && p.leader() != nil {
+			sendOpen()
+			sentAt, pause = p.now(), 2*pause
+		}
+		for i, r := range requests {
+			if isOpen(i) {
+				return r.lack
 			}
 		}
 		return lack{}
 	})
 }
 
-func (p *phase) probeReads(leader *core.Node) bool {
-	var handles []*core.Handle
-	for id := range p.membersUnder(leader).All() {
-		handles = append(handles, p.ask(core.Read{Node: id, Key: probeKey}, id)...)
+// ask sends a request to a node, and returns its handle, or nil if the phase is over.
+func (p *phase) ask(e core.Event, id core.NodeID) *core.Handle {
+	p.do(e)
+	if p.isOver() {
+		return nil
 	}
-	return p.awaitAnswers(reads, "{node} has still not answered a read", handles)
+	return p.node(id).Asked()
+}
+
+// attemptAt sends a request to a node.
+func (p *phase) attemptAt(id core.NodeID, e core.Event) attempt {
+	h := p.ask(e, id)
+	return func() bool {
+		removedItself := p.retired.Has(id) // Play may stop a leader that leaves a joint configuration before it answers.
+		return h == nil || h.Result().Outcome == core.Answered || removedItself
+	}
+}
+
+func (p *phase) probeReads(leader *core.Node) bool {
+	var requests []request
+	for id := range p.membersUnder(leader).All() {
+		send := func() attempt { return p.attemptAt(id, core.Read{Node: id, Key: probeKey}) }
+		requests = append(requests, request{lacks(reads, id, "{node} has still not answered a read", id), send})
+	}
+	return p.insist(requests...)
 }
 
 // probeWrites writes at one follower, and then at the leader more than its limits allow for several entries. It cannot know the
@@ -49,7 +99,14 @@ func (p *phase) probeWrites(leader *core.Node) bool {
 		return true
 	}
 	write := func(id core.NodeID, value string) bool {
-		return p.awaitAnswers(writes, "a write at {node} has still not succeeded", p.ask(core.Propose{Node: id, Request: "set " + probeKey + " " + value}, id))
+		send := func() attempt {
+			to := id
+			if p.node(id).Options().DisableProposalForwarding {
+				to = p.leader().ID()
+			}
+			return p.attemptAt(to, core.Propose{Node: to, Request: "set " + probeKey + " " + value})
+		}
+		return p.insist(request{lacks(writes, id, "a write at {node} has still not succeeded", id), send})
 	}
 	writer := leader.ID()
 	for id := range p.membersUnder(leader).All() {
@@ -74,27 +131,43 @@ func largeValue(o core.Options) string {
 
 // probeChange leaves a joint configuration that waits for that, or else proposes a change that changes nothing.
 func (p *phase) probeChange(leader *core.Node) bool {
-	m := leader.Membership()
-	change := core.ConfChange{Changes: fmt.Sprintf("v%d", uint64(m.Voters[0]))}
-	if m.Joint() {
-		change.Changes = ""
+	send := func() attempt {
+		id, m := p.leader().ID(), p.leader().Membership()
+		change := core.ConfChange{Changes: fmt.Sprintf("v%d", uint64(m.Voters[0]))}
+		if m.Joint() {
+			change.Changes = ""
+		}
+		return p.attemptAt(id, core.ProposeConfChange{Node: id, Change: change})
 	}
-	handles := p.ask(core.ProposeConfChange{Node: leader.ID(), Change: change}, leader.ID())
-	return p.awaitAnswers(changes, "a change of the membership at {node} has still not succeeded", handles)
+	id := leader.ID()
+	return p.insist(request{lacks(changes, id, "a change of the membership at {node} has still not succeeded", id), send})
 }
 
 func (p *phase) probeHandOver(leader *core.Node) bool {
-	from, term := leader.ID(), leader.State().Term
-	heirs := (membership.VotersOf(leader.Membership()).All() & p.healthy).Without(from).IDs()
-	if len(heirs) == 0 {
+	heir := p.heirOf(leader)
+	if heir == 0 {
 		return true
 	}
-	heir := heirs[p.draw(drawHeir)%uint64(len(heirs))]
-	p.do(core.TransferLeader{Node: from, To: heir})
-	return p.await(func() lack {
-		if n := p.node(heir); !n.IsLeader() || n.State().Term != term+1 {
-			return lacks(handsOver, heir, "a hand-over from {leader} to {successor} has still not succeeded", from, heir)
+	send := func() attempt {
+		from := p.leader()
+		to, term := p.heirOf(from), from.State().Term
+		if to == 0 { // The only voter has taken over from a leader that is a learner.
+			return func() bool { return true }
 		}
-		return lack{}
-	})
+		p.do(core.TransferLeader{Node: from.ID(), To: to})
+		return func() bool { return p.node(to).IsLeader() && p.node(to).State().Term == term+1 }
+	}
+	return p.insist(request{lacks(handsOver, heir, "a hand-over from {leader} to {successor} has still not succeeded", leader.ID(), heir), send})
+}
+
+// heirOf returns the voter to which a leader should hand over, or 0 if there is none.
+func (p *phase) heirOf(leader *core.Node) core.NodeID {
+	heirs := (membership.VotersOf(leader.Membership()).All() & p.healthy).Without(leader.ID()).IDs()
+	switch {
+	case len(heirs) == 0:
+		return 0
+	case p.isQuiet:
+		return heirs[draw(p.seed(), drawHeir)%uint64(len(heirs))]
+	}
+	return heirs[0]
 }

@@ -30,7 +30,7 @@ func pastOf(checker *check.Checker) past.Past { return hooks.Past(checker).(past
 func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 	before := pastOf(checker)
 	switch {
-	case before.LostDisk:
+	case before.Forced || nodeset.Of(before.LostDisks...)&countedNodes(c, before.Newest, 0) != 0:
 		return lostDisk
 	case len(checker.Violations()) > 0:
 		return isUnsafe
@@ -52,6 +52,20 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 		}
 	}
 	return ""
+}
+
+// countedNodes returns the members of the newest configuration, and the nodes that one of them or a leader still takes for members.
+// It doesn't ask the ignored nodes.
+func countedNodes(c *core.Cluster, newest core.Membership, ignored nodeset.Set) nodeset.Set {
+	members := membersOf(newest)
+	counted := members
+	for _, n := range c.Nodes() {
+		hasSay := members.Has(n.ID()) || n.IsLeader()
+		if hasSay && !ignored.Has(n.ID()) {
+			counted |= membersOf(n.Membership())
+		}
+	}
+	return counted
 }
 
 // heartbeatsPerTimeoutMax limits the cost of a phase. The defaults have 6, and etcd has 20.
@@ -86,6 +100,9 @@ func hasTime(config core.Config, o core.Options) bool {
 func (p *phase) hasNoMajority() bool {
 	if !membership.VotersOf(p.past.Newest).IsQuorum(p.healthy) {
 		return true
+	}
+	if leader := p.leader(); leader != nil && !p.isQuiet {
+		return !membership.VotersOf(leader.Membership()).IsQuorum(p.healthy)
 	}
 	best := p.longestLog()
 	return p.leader() == nil && len(p.contenders()) == 0 && isVoter(best) && !votersOf(best).IsQuorum(p.healthy)

@@ -27,7 +27,8 @@ func (p *phase) comeToRest() bool {
 
 // leader returns the node that runs and leads the highest term, or nil.
 func (p *phase) leader() (leader *core.Node) {
-	for _, n := range p.nodes() {
+	for id := range p.healthy.All() {
+		n := p.node(id)
 		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
 			leader = n
 		}
@@ -86,7 +87,14 @@ func (p *phase) leadersUnrest(leader *core.Node, members nodeset.Set) lack {
 		return lacks(leaves, id, "{leader} has still not left the joint configuration", id)
 	}
 	if !members.Has(id) {
-		return lacks(elects, id, "{leader} still leads although it is no member", id)
+		l := lacks(elects, id, "{leader} still leads although it is no member", id)
+		l.isFinal, l.grace = !p.isQuiet, p.timeout // A follower's timer may be about to run out.
+		return l
+	}
+	if !p.isQuiet && !p.onlyLooks && p.hasDisrupter(members) {
+		l := lacks(elects, id, "no leader lasts")
+		l.isFinal = true
+		return l
 	}
 	for peer, progress := range leader.Progress() {
 		knowsAll := progress.Match == uint64(past.LastID(leader).Index)
@@ -95,8 +103,8 @@ func (p *phase) leadersUnrest(leader *core.Node, members nodeset.Set) lack {
 			return lacks(replicates, peer, "{leader} still holds back entries from {node}", id, peer)
 		}
 	}
-	waits := func(h *core.Handle) bool { return h.ID.Node == id && !h.Done() }
-	if leader.UnconfirmedReads() > 0 || slices.ContainsFunc(p.firstReads, waits) {
+	holdsFirstRead := p.firstRead != nil && p.firstRead.ID.Node == id && !p.firstRead.Done()
+	if leader.UnconfirmedReads() > 0 || holdsFirstRead {
 		return lacks(reads, id, "{node} has still not answered a read", id)
 	}
 	return lack{}

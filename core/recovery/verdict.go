@@ -1,5 +1,10 @@
 package recovery
 
+import (
+	"glassraft/core"
+	"glassraft/core/internal/nodeset"
+)
+
 // Outcome says whether a cluster would work again.
 type Outcome uint8
 
@@ -7,8 +12,8 @@ type Outcome uint8
 const (
 	Works       Outcome = iota // it meets every requirement
 	Slow                       // it does, but one takes longer than 40 election timeouts
-	NotPromised                // Raft promises nothing in this situation, or the check cannot tell
-	Stuck                      // it misses a requirement, also after 400 election timeouts, or after 40 at a known dead end
+	NotPromised                // Raft promises nothing in this situation, an operator has to step in, or the check cannot tell
+	Stuck                      // it misses a requirement and makes no progress, after 400 election timeouts, or 40 at a known dead end
 )
 
 var outcomeNames = [...]string{Works: "works", Slow: "slow", NotPromised: "not-promised", Stuck: "stuck"}
@@ -20,8 +25,8 @@ func (o Outcome) String() string { return outcomeNames[o] }
 type Healing uint8
 
 const (
-	All      Healing = iota // every node runs
-	Majority                // the nodes that are down, paused or isolated stay down, or else as many as the cluster can spare
+	All      Healing = iota // every node runs, apart from removed ones that were shut down
+	Majority                // the nodes that are down, paused or cut off stay so, as far as the cluster can spare them
 )
 
 // String returns the healing's name in scripts.
@@ -37,7 +42,37 @@ type Verdict struct {
 	// Fault is the known fault of the library that explains why the cluster is stuck, as its heading in docs/library-faults.md. It is
 	// empty if there is none.
 	Fault string
+
+	shutDown nodeset.Set
 }
+
+// ShutDown returns the removed nodes that an operator has to shut down before the cluster works. If there are any, the outcome is
+// NotPromised.
+func (v Verdict) ShutDown() []core.NodeID { return v.shutDown.IDs() }
+
+// Report is a verdict with the details of its phase.
+type Report struct {
+	Verdict
+	// Seen is how the phase ended although nothing was promised from the start. Otherwise, or if it couldn't be played, it is nil.
+	Seen    *Verdict
+	Repairs []core.Event // the events that ended the faults
+	Writes  []Write      // the writes that were open at the start, without those of simulated clients
+}
+
+// Write is what became of a write in a phase.
+type Write struct {
+	Request string
+	Fate    Fate
+}
+
+// Fate says whether a write took effect.
+type Fate uint8
+
+const (
+	Open      Fate = iota // it has no answer, and its entry is neither committed nor replaced
+	Committed             // it took effect
+	Lost                  // it was refused, or its entry was replaced
+)
 
 // IsUndecided reports whether the outcome is NotPromised only because the check could not be done.
 func (v Verdict) IsUndecided() bool { return v.Reason == cannotGoOn || v.Reason == takesTooLong }

@@ -100,8 +100,11 @@ type (
 		CompactAfter core.Index // see schedule.Options
 	}
 
-	// Quiet plays a quiet phase, as the condition recovers does on a copy, and prints its result.
-	Quiet struct{ Healing recovery.Healing }
+	// Quiet heals a run, tests whether it works again, and prints the result.
+	Quiet struct {
+		Healing   recovery.Healing
+		Faultless bool // it adds no fault, like the condition recovers
+	}
 
 	// Again replays the current run on a new branch, with all breaks (deliberate driver bugs) switched off.
 	Again struct{}
@@ -291,7 +294,6 @@ func (a SetWeather) String() string {
 	return s
 }
 
-func (a Quiet) String() string   { return "quiet " + a.Healing.String() }
 func (Again) String() string     { return "again" }
 func (a Title) String() string   { return "title " + a.Text }
 func (a Goal) String() string    { return "goal " + a.Text }
@@ -312,4 +314,11 @@ func formatNodes(ids []core.NodeID) string {
 		s += fmt.Sprintf(" %d", uint64(id))
 	}
 	return s
+}
+
+func (a Quiet) String() string {
+	if a.Faultless {
+		return "quiet " + a.Healing.String() + " faultless=true"
+	}
+	return "quiet " + a.Healing.String()
 }

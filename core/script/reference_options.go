@@ -159,6 +159,7 @@ func verbOptions() map[string][]optionDoc {
 			{"how", legalWords("how"), core.Crash{}.How, "Whether pending writes are lost, completed, or written in part."},
 			{"keep", "records", core.Crash{}.Keep, "How much of a torn write the disk keeps. Its records are the entries in order, then the hard state."},
 		},
+		"quiet":           {{"faultless", unitBool, Quiet{}.Faultless, "Whether it adds no fault, like the check behind `recovers`."}},
 		"report-snapshot": {{"delivered", unitBool, core.ReportSnapshot{}.Delivered, "Whether the snapshot arrived."}},
 		"wait":            {{"until-us", unitMicroseconds, noDefault, "The time since the run began. It must not be later than any node's next timer."}},
 		"restore-disk":    {{"copy", unitNumber, core.RestoreDisk{}.Copy, "The number of a copy of any node's disk. 0 means the latest copy of this node's disk."}},

@@ -271,15 +271,23 @@ func (r *Runner) quiet(a Quiet) error {
 	if !ok {
 		return errors.New("a quiet phase needs a run that is checked")
 	}
-	var verdict recovery.Verdict
+	var report recovery.Report
 	err := r.runWithBriefOutput(new(false), func(func(core.Event) error) (err error) {
-		verdict, err = recovery.Play(runnerRun{r}, checker, a.Healing)
+		if a.Faultless {
+			report, err = recovery.HealAndAsk(runnerRun{r}, checker, a.Healing)
+		} else {
+			report.Verdict, err = recovery.Play(runnerRun{r}, checker, a.Healing)
+		}
 		return err
 	})
-	if err == nil {
-		r.printer.Printf("%s\n", describeRecovery(verdict))
+	if err != nil {
+		return err
 	}
-	return err
+	r.printer.Printf("%s\n", describeRecovery(report.Verdict))
+	if report.Seen != nil {
+		r.printer.Printf("%s\n", describeRecovery(*report.Seen))
+	}
+	return nil
 }
 
 func describeRecovery(v recovery.Verdict) string {

@@ -25,6 +25,8 @@ func TestScriptsAskAboutRecovery(t *testing.T) {
 		{wiped, "expect recovery = works", "or a new cluster was forced\n", true},
 		{stuck, "expect recovers", "recovers is false: S1 has still not answered a read after 12 s without faults\n", true},
 		{stuck, "quiet all", "the cluster has not recovered: S1 has still not answered a read after 12 s without faults\n", false},
+		{wiped, "quiet all faultless=true", "or a new cluster was forced\nthe cluster works again\n", false},
+		{healthy + "quiet majority faultless=true\n", "expect up = 3 and cut > 0 and leader != none", "", false},
 		{stuck, "run until not recovers within 1s", "", false},
 	} {
 		outcomes := outcomesOf(t, row.start+row.command+"\n")

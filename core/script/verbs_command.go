@@ -72,13 +72,14 @@ var commandVerbs = []Verb{
 		parse:   parseHostility,
 	},
 	{
-		Name: "quiet", Group: GroupMany, words: healings,
-		Usage:   strings.Join(healings, "|"),
-		Meaning: "Plays one of the two quiet phases with which `recovers` is judged, and says how it ended; it gives up on a slow cluster. It heals all faults, or all but those of a minority, and then asks the cluster to read, write, change its members and hand over.",
+		Name: "quiet", Group: GroupMany, words: healings, named: []string{"faultless"},
+		Usage:   strings.Join(healings, "|") + " [faultless=true]",
+		Meaning: "Heals all faults, or all but those of a minority, asks the cluster to read, write, change its members and hand over, and says how that ended; it gives up on a slow cluster. By the seed, it also loses messages, compacts logs and crashes a minority, and it shuts down removed nodes. With faultless=true, it plays one of the two phases with which `recovers` is judged instead, even where Raft promises nothing.",
 		Before:  setupElected + "partition 1 | 2,3\n",
 		Example: "quiet all",
 		parse: func(a *args) Action {
-			return Quiet{recovery.Healing(max(slices.Index(healings, a.oneOf("healing", healings)), 0))}
+			healing := recovery.Healing(max(slices.Index(healings, a.oneOf("healing", healings)), 0))
+			return Quiet{Healing: healing, Faultless: a.flag("faultless")}
 		},
 	},
 	{

@@ -308,7 +308,7 @@ var subjects = []subject{
 	},
 	{
 		word: "recovers", kind: boolKind,
-		meaning: "If the faults stopped now, the cluster would not be stuck. That is tried on a copy. It also holds where Raft promises nothing, as after a wiped disk. A search asks whether it fails only at the end of each run, and so does a script that runs until it fails.",
+		meaning: "If the faults stopped now, the cluster would not be stuck. That is tried on a copy, without any new fault. It also holds where Raft promises nothing, as after a wiped disk, or until a removed node is shut down. A search asks whether it fails only at the end of each run, and so does a script that runs until it fails.",
 		example: "not recovers",
 		read: func(p scope) value {
 			return p.recovery(func(o recovery.Outcome) value { return boolValue(o != recovery.Stuck) })
@@ -316,7 +316,7 @@ var subjects = []subject{
 	},
 	{
 		word: "recovery", kind: nameKind, names: syntax.Names(recovery.Works, recovery.Slow, recovery.NotPromised, recovery.Stuck),
-		meaning: "The whole answer behind `recovers`. A cluster is slow if it needs more than 40 election timeouts, and stuck if 400 are not enough.",
+		meaning: "The whole answer behind `recovers`. A cluster is slow if it needs more than 40 election timeouts, and stuck if it makes no progress after 400.",
 		example: "recovery = works",
 		read: func(p scope) value {
 			return p.recovery(func(o recovery.Outcome) value { return value{word: o.String()} })

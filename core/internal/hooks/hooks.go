@@ -29,3 +29,7 @@ var (
 // CheckRecoveryQuickly is like recovery.Check, but does only the phase with one recovery.Healing, checks no safety in it, and takes a slow
 // cluster for a stuck one. Package recovery sets it.
 var CheckRecoveryQuickly func(cluster, checker, healing any) any
+
+// ProvokeRecovery does the last events of a search's run in a recovery.Run: faults that make a recovery hard, and the steps that
+// Raft leaves to an operator. Package recovery sets it.
+var ProvokeRecovery func(run, checker any, seed uint64)

@@ -1,14 +1,19 @@
 package past
 
-import "glassraft/core"
+import (
+	"slices"
+
+	"glassraft/core"
+)
 
 // Past is a value, so an assignment copies it. The zero value is that of a run without events.
 type Past struct {
 	Newest   core.Membership // the configuration at the highest index that any node has applied
 	newestAt core.Index
 
-	LostDisk bool // a disk was wiped or restored, or a new cluster was forced
-	Panicked bool
+	LostDisks []core.NodeID // the nodes whose disks were wiped or restored; copies share it, so it is never changed in place
+	Forced    bool          // a new cluster was forced
+	Panicked  bool
 
 	// LeaveBlocked is the latest entry that a leader applied as its last one in a joint configuration that should end by itself, but
 	// during a transfer.
@@ -23,8 +28,12 @@ func (p *Past) Observe(c *core.Cluster, effects core.Effects) {
 			p.noteConfiguration(fx.Membership, 0)
 		case core.MembershipChanged:
 			p.noteConfiguration(fx.Membership, fx.ID.Index)
-		case core.DiskWiped, core.DiskRestored, core.ClusterForced:
-			p.LostDisk = true
+		case core.DiskWiped:
+			p.LostDisks = append(slices.Clip(p.LostDisks), fx.Node)
+		case core.DiskRestored:
+			p.LostDisks = append(slices.Clip(p.LostDisks), fx.Node)
+		case core.ClusterForced:
+			p.Forced = true
 		case core.NodePanicked:
 			p.Panicked = true
 		}

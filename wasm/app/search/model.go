@@ -162,7 +162,7 @@ func (m *Model) Actions() []action.Action {
 			NeedsRun: true,
 		},
 		{
-			ID: action.PlayQuiet, Label: "Stop the faults and watch", Help: "Heal all faults, and let the cluster read, write, change its members and hand over",
+			ID: action.PlayQuiet, Label: "Stop the faults and watch", Help: "Heal all faults, and let the cluster come to rest",
 			Enabled:  hasNodes,
 			Do:       m.playQuiet,
 			NeedsRun: true,

@@ -2,7 +2,9 @@ package search
 
 import (
 	"fmt"
+	"slices"
 
+	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/recovery"
 	"glassraft/core/say"
@@ -15,32 +17,125 @@ func (m *Model) checker() *check.Checker { return m.session.History().Observer()
 // askRecovery says in the banner whether the cluster would work again, and offers to show it.
 func (m *Model) askRecovery() {
 	m.session.Pause()
-	v := recovery.Check(m.session.History().Cluster(), m.checker())
-	show := notice.NewButton("Show me", action.PlayQuiet, v.Healing.String())
-	switch v.Outcome {
+	r := recovery.Explain(m.session.History().Cluster(), m.checker())
+	text := say.Sentences(slices.Concat([]string{describeVerdict(r)}, describeRepairs(r.Repairs), describeWrites(r.Writes))...)
+	if r.IsUndecided() {
+		m.notices.Show(text)
+		return
+	}
+	m.notices.Show(text, notice.NewButton("Show me", action.PlayQuiet, r.Healing.String()))
+}
+
+func describeVerdict(r recovery.Report) string {
+	switch r.Outcome {
 	case recovery.Works:
-		m.notices.Show("Yes. If the faults stopped now, the cluster would work again.", show)
+		return say.Text("Yes. If the faults stopped now, the cluster would work again.")
 	case recovery.Slow:
-		m.notices.Show(say.Fill("Yes, but slowly: {reason}.", v.Reason), show)
+		return say.Fill("Yes, but slowly: {reason}.", r.Reason)
 	case recovery.NotPromised:
-		m.notices.Show(describeNoPromise(v))
-	case recovery.Stuck:
-		text := say.Fill("No: {reason}.", v.Reason)
-		if v.Fault != "" {
-			text = say.Sentences(text, say.Text("This is a known fault of etcd/raft."))
+		return describeNoPromise(r)
+	}
+	text := say.Fill("No: {reason}.", r.Reason)
+	if r.Fault != "" {
+		return say.Sentences(text, say.Text("This is a known fault of etcd/raft."))
+	}
+	return text
+}
+
+func describeNoPromise(r recovery.Report) string {
+	if r.IsUndecided() {
+		return say.Fill("The check can’t tell: {reason}.", r.Reason)
+	}
+	if len(r.ShutDown()) > 0 {
+		return say.Fill("Not by itself: {reason}.", r.Reason)
+	}
+	text := say.Fill("Raft doesn’t promise that here: {reason}.", r.Reason)
+	switch {
+	case r.Seen == nil:
+		return text
+	case r.Seen.Outcome == recovery.Works:
+		return say.Sentences(text, say.Text("In this trial, the cluster worked again anyway."))
+	}
+	return say.Sentences(text, say.Fill("In this trial, {reason}.", r.Seen.Reason))
+}
+
+// describeRepairs returns a sentence that lists some repairs, or none.
+func describeRepairs(repairs []core.Event) []string {
+	var restarted, resumed, others, list []string
+	for _, e := range repairs {
+		switch e := e.(type) {
+		case core.Restart:
+			restarted = append(restarted, e.Node.String())
+		case core.Resume:
+			resumed = append(resumed, e.Node.String())
+		default:
+			if text := describeRepair(e); !slices.Contains(others, text) {
+				others = append(others, text)
+			}
 		}
-		m.notices.Show(text, show)
 	}
+	if restarted != nil {
+		list = append(list, say.Fill("restarted {nodes}", say.List(restarted)))
+	}
+	if resumed != nil {
+		list = append(list, say.Fill("resumed {nodes}", say.List(resumed)))
+	}
+	list = append(list, others...)
+	if list == nil {
+		return nil
+	}
+	// Translators: {repairs} is a list such as "restarted S1 and healed the links".
+	return []string{say.Fill("The check {repairs}.", say.List(list))}
 }
 
-func describeNoPromise(v recovery.Verdict) string {
-	if v.IsUndecided() {
-		return say.Fill("The check can’t tell: {reason}.", v.Reason)
+func describeRepair(e core.Event) string {
+	switch e.(type) {
+	case core.SetDisk, core.AppendThread, core.ApplyThread:
+		return say.Text("repaired the disks")
+	case core.SetClock, core.SetTimeout:
+		return say.Text("reset the clocks")
+	case core.Deliver, core.Release:
+		return say.Text("let delayed messages through")
 	}
-	return say.Fill("Raft doesn’t promise that here: {reason}.", v.Reason)
+	return say.Text("healed the links")
 }
 
-// playQuiet plays a quiet phase from the current event, and goes to its end. Its argument is the name of a healing; "" means all.
+// describeWrites returns sentences about the fates of the reader's writes.
+func describeWrites(writes []recovery.Write) (sentences []string) {
+	committed, lost := listWrites(writes, recovery.Committed), listWrites(writes, recovery.Lost)
+	switch {
+	case committed != "" && lost != "":
+		sentences = append(sentences, say.Fill("Of your open writes, the cluster committed {committed} and lost {lost}.", committed, lost))
+	case committed != "":
+		sentences = append(sentences, say.Fill("Of your open writes, the cluster committed {committed}.", committed))
+	case lost != "":
+		sentences = append(sentences, say.Fill("Of your open writes, the cluster lost {lost}.", lost))
+	}
+	if open := listWrites(writes, recovery.Open); open != "" {
+		sentences = append(sentences, say.Fill("You got no answer to {writes}.", open))
+	}
+	return sentences
+}
+
+// listWrites names the first few writes with a fate, and counts the rest. It returns "" if there are none.
+func listWrites(writes []recovery.Write, fate recovery.Fate) string {
+	const namedMax = 3
+	var list []string
+	for _, w := range writes {
+		if w.Fate == fate {
+			list = append(list, fmt.Sprintf("“%.40s”", w.Request))
+		}
+	}
+	if list == nil {
+		return ""
+	}
+	if len(list) > namedMax {
+		list = append(list[:namedMax-1], say.Fill("{count} more", len(list)-namedMax+1))
+	}
+	return say.List(list)
+}
+
+// playQuiet heals the run from the current event, and goes to where it comes to rest. Its argument is the name of a healing; "" means all.
 func (m *Model) playQuiet(name string) error {
 	healing := recovery.All
 	if name == recovery.Majority.String() {
@@ -50,7 +145,7 @@ func (m *Model) playQuiet(name string) error {
 	h := m.session.History()
 	first := h.Depth(h.At()) + 1
 	return h.Try(func() error {
-		v, err := recovery.Play(h, m.checker(), healing)
+		v, err := recovery.Heal(h, m.checker(), healing)
 		if err == nil {
 			err = m.session.Seek(h.At())
 		}
@@ -62,7 +157,7 @@ func (m *Model) playQuiet(name string) error {
 		case recovery.Works:
 			m.notices.Show("The faults have stopped, and the cluster works again.", beginning)
 		case recovery.NotPromised:
-			m.notices.Show(describeNoPromise(v))
+			m.notices.Show(describeNoPromise(v), beginning)
 		default: // A slow cluster needs longer than the phase waits.
 			m.notices.Show(say.Fill("The cluster hasn’t recovered: {reason}.", v.Reason), beginning)
 		}

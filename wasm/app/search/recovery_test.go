@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/wasm/app/action"
 )
 
@@ -16,13 +17,25 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		"propose-conf-change 1 r2", "process-ready 1", "deliver-msgs 2", "process-ready 2", "read 1 x", "stabilize",
 	}
 	const unanswered = "S1 has still not answered a read after 12 s without faults."
+	const (
+		yes      = "Yes. If the faults stopped now, the cluster would work again."
+		works    = "The faults have stopped, and the cluster works again."
+		shutDown = "Not by itself: it works only if you shut down S1."
+		wiped    = "Raft doesn’t promise that here: a disk was wiped or restored, or a new cluster was forced. In this trial, the cluster worked again anyway."
+	)
 	for _, row := range []struct {
 		commands      []string
 		answer, shown string
 	}{
-		{nil, "Yes. If the faults stopped now, the cluster would work again.", "The faults have stopped, and the cluster works again."},
+		{nil, yes + " The check restarted S1 and S2.", works},
+		{
+			[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "partition 1", "propose 1 set x 1", "run for 1s", "propose leader set x 2"},
+			yes + " The check healed the links. Of your open writes, the cluster committed “set x 2” and lost “set x 1”.",
+			works,
+		},
+		{[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r1", "stabilize"}, shutDown, shutDown},
 		{deadEnd, "No: " + unanswered + " This is a known fault of etcd/raft.", "The cluster hasn’t recovered: " + unanswered},
-		{[]string{"wipe-disk 1"}, "Raft doesn’t promise that here: a disk was wiped or restored, or a new cluster was forced.", ""},
+		{[]string{"wipe-disk 1"}, wiped + " The check restarted S1 and S2.", wiped},
 	} {
 		page, _, m := searching(t)
 		page.Run(t, row.commands...)
@@ -30,12 +43,11 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		require.NoError(t, page.Do(t, m.Actions(), action.AskRecovery, ""))
 		require.Equal(t, row.answer, page.Notices.Banner.Text)
 		require.Equal(t, events, page.Session.History().Len(), "the question changes nothing")
-		if row.shown == "" {
-			require.Empty(t, page.Notices.Banner.Buttons)
-			continue
-		}
 		require.NoError(t, page.Do(t, m.Actions(), action.PlayQuiet, page.Notices.Banner.Buttons[0].Act.Arg))
 		require.Equal(t, row.shown, page.Notices.Banner.Text)
 		require.Greater(t, page.Session.Frame.Event, events)
+		for _, e := range page.Session.History().Events()[events:] {
+			require.NotContains(t, []core.EventKind{core.KindPropose, core.KindRead, core.KindTakeSnapshot, core.KindTransferLeader}, e.Kind())
+		}
 	}
 }

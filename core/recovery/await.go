@@ -1,0 +1,166 @@
+package recovery
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
+	"glassraft/core/say"
+)
+
+// patience says how many of the longest election timeouts a phase waits for each requirement, until the cluster is slow and until it
+// is stuck.
+type patience struct{ slow, stuck int }
+
+var (
+	fullWait  = patience{40, 400} // Elections are random, and one in a thousand takes 12 timeouts.
+	shortWait = patience{40, 40}
+)
+
+// eventsPerHeartbeatMax ends a wait in which messages go back and forth without end. An idle node causes about five events for each heartbeat.
+const eventsPerHeartbeatMax = 35
+
+// await lets time pass until nothing is missing. If that takes too long, it gives the verdict and returns false.
+func (p *phase) await(missing func() lack) bool {
+	target := p.highestIndex()
+	l := p.wait(missing)
+	if l.isZero() || p.isOver() {
+		return !p.isOver()
+	}
+	late := p.judge(l)
+	isDeadEnd := l.isFinal || late.Fault != "" && late.Fault != aheadInTerms // That one ends by chance.
+	if late.Outcome == Stuck && !isDeadEnd && p.patience.stuck > p.patience.slow {
+		l = p.waitLonger(missing, target)
+		switch {
+		case p.isOver():
+			return false
+		case l.isZero():
+			late.Outcome, late.Fault = Slow, ""
+		default:
+			first := late
+			late = p.judge(l)
+			if late.Unmet == first.Unmet {
+				late.Fault = cmp.Or(first.Fault, late.Fault)
+			}
+		}
+	}
+	p.verdict = late
+	return !p.isOver()
+}
+
+// wait lets time pass until nothing is missing, or the cluster counts as slow. It returns what is missing then.
+func (p *phase) wait(missing func() lack) lack {
+	end := p.now() + core.Time(p.patience.slow)*p.timeout
+	eventsMax := p.run.Cluster().Events() + p.patience.slow*p.heartbeats*eventsPerHeartbeatMax*len(p.nodes())
+	for hopefulAt, wasFinal := p.now(), false; ; p.step() {
+		l := missing()
+		if !wasFinal {
+			hopefulAt = p.now()
+		}
+		wasFinal = l.isFinal
+		isHopeless := l.isFinal && p.now()-hopefulAt >= l.grace
+		isLate := p.now() >= end || p.run.Cluster().Events() > eventsMax
+		if l.isZero() || p.isOver() {
+			return l
+		}
+		if isLate || isHopeless {
+			return l
+		}
+	}
+}
+
+// waitLonger goes on after wait until the cluster counts as stuck, and beyond that for as long as nodes store or apply entries up to
+// a target. Later entries don't count, because elections without end also append some.
+func (p *phase) waitLonger(missing func() lack, target core.Index) lack {
+	best := p.progress(target)
+	for waited := 2 * p.patience.slow; ; waited += p.patience.slow {
+		l := p.wait(missing)
+		if l.isZero() || l.isFinal || p.isOver() {
+			return l
+		}
+		progress := p.progress(target)
+		if waited >= p.patience.stuck && progress <= best {
+			return l
+		}
+		best = max(best, progress)
+	}
+}
+
+func (p *phase) highestIndex() (highest core.Index) {
+	for id := range p.healthy.All() {
+		highest = max(highest, past.LastID(p.node(id)).Index)
+	}
+	return highest
+}
+
+// progress returns how many entries up to a target the nodes have stored and applied, in total.
+func (p *phase) progress(target core.Index) (sum core.Index) {
+	for id := range p.healthy.All() {
+		sum += min(past.LastID(p.node(id)).Index, target) + min(p.node(id).Applied(), target)
+	}
+	return sum
+}
+
+// judge returns the verdict about a requirement that is still missed.
+func (p *phase) judge(l lack) Verdict {
+	v := Verdict{Outcome: Stuck, Reason: p.describe(l), Healing: p.healing, Unmet: l.Requirement}
+	if p.onlyLooks {
+		return v
+	}
+	rest := p.withoutMinority()
+	if rest.hasNoMajority() {
+		return Verdict{Outcome: NotPromised, Reason: lacksMajority, Healing: p.healing}
+	}
+	v.Fault = rest.faultBehind(l)
+	return v
+}
+
+// withoutMinority returns the phase with a copy of the cluster in which the nodes that stay paused or cut off are down. To the others
+// that is the same, and the search for a cause then needs to tell only up from down.
+func (p *phase) withoutMinority() *phase {
+	up := slices.DeleteFunc(p.left().IDs(), func(id core.NodeID) bool { return !p.node(id).Up() })
+	if len(up) == 0 {
+		return p
+	}
+	copied, err := p.run.Cluster().Clone()
+	if err != nil {
+		return p
+	}
+	rest := *p
+	rest.run = &trial{cluster: copied}
+	for _, id := range up {
+		rest.do(core.Crash{Node: id})
+	}
+	return &rest
+}
+
+func (p *phase) describe(l lack) string {
+	span, out := formatSpan(p.now()-p.began), p.left()&^p.shutDown
+	// Translators: {lack} is a clause such as "S3 still lacks entry 4".
+	text := say.Fill("{lack} after {span} without faults", l.describe(), span)
+	isUp := func(id core.NodeID) bool { return p.node(id).Up() }
+	switch {
+	case slices.ContainsFunc(out.IDs(), isUp):
+		text = say.Fill("{lack} after {span} without faults, with only {nodes} out of reach", l.describe(), span, listNodes(out))
+	case out != 0:
+		text = say.Fill("{lack} after {span} without faults, with only {nodes} down", l.describe(), span, listNodes(out))
+	}
+	if p.shutDown != 0 {
+		return say.Fill("{reason}, even if you shut down {nodes}", text, listNodes(p.shutDown))
+	}
+	return text
+}
+
+func listNodes(nodes nodeset.Set) string { return english.ListValues(nodes.IDs()) }
+
+func formatSpan(t core.Time) string {
+	const second = 1000 * core.Millisecond
+	if t < 2*second {
+		return fmt.Sprintf("%d ms", t/core.Millisecond)
+	}
+	return fmt.Sprintf("%d s", t/second)
+}

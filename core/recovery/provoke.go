@@ -1,0 +1,81 @@
+package recovery
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/nodeset"
+)
+
+// This file has the faults that make a recovery hard. The check makes none of them. A search adds them to its run, and so does Play.
+
+// These keep the draws of a phase independent of each other.
+const (
+	drawLoss uint64 = iota
+	drawCompaction
+	drawKeptLeader
+	drawKeptLearners
+	drawHeir
+	drawFirstDown
+)
+
+// draw returns a pseudo-random number that depends only on a seed and a purpose.
+func draw(seed, purpose uint64) uint64 {
+	const stream = 7000
+	return core.Draw(seed, stream, purpose, 0)
+}
+
+// provoke ends a run of a search. It shuts down the removed nodes that are in the way, as an operator would. The seed decides whether
+// it loses the messages in flight, and whether it compacts the logs, so that a member that is behind needs a snapshot. Unless a
+// minority is out already, it pauses one: a crash would also clear a leader's memory in the phase with all nodes.
+func (p *phase) provoke(seed uint64) {
+	for id := range p.intruders().All() {
+		p.do(core.Crash{Node: id})
+	}
+	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
+		if !m.Local() && draw(seed, drawLoss)%2 == 0 {
+			p.do(core.Drop{Msg: m.ID})
+		}
+	}
+	for id := range p.awake().All() {
+		if draw(seed, drawCompaction)%2 == 0 && !p.node(id).DiskHangs() {
+			p.compact(id)
+		}
+	}
+	if p.minority() != 0 {
+		return
+	}
+	idle := ^(p.awake() & membersOf(p.past.Newest))
+	for _, id := range p.spare(slices.DeleteFunc(p.drawSpares(seed), idle.Has)) {
+		p.do(core.Pause{Node: id})
+	}
+}
+
+func (p *phase) compact(id core.NodeID) {
+	if !p.node(id).Up() {
+		return
+	}
+	if p.node(id).CheckSnapshot() == nil {
+		p.do(core.TakeSnapshot{Node: id})
+	}
+	if purged, _ := p.node(id).Disk().LogState(); p.node(id).Compactable() > purged.Index {
+		p.do(core.Compact{Node: id, Index: p.node(id).Compactable()})
+	}
+}
+
+// drawSpares returns the nodes that may be taken out, in order. It usually begins with the leader, and
+// sometimes leaves out the leader or the learners.
+func (p *phase) drawSpares(seed uint64) []core.NodeID {
+	order := p.healthy.IDs()
+	first := int(draw(seed, drawFirstDown) % uint64(len(order)))
+	var kept nodeset.Set
+	if draw(seed, drawKeptLearners)%2 == 0 {
+		kept = nodeset.Of(p.past.Newest.Learners...)
+	}
+	if leader := p.leader(); leader != nil && draw(seed, drawKeptLeader)%3 == 0 {
+		kept = kept.With(leader.ID())
+	} else if leader != nil {
+		first = slices.Index(order, leader.ID())
+	}
+	return slices.DeleteFunc(slices.Concat(order[first:], order[:first]), kept.Has)
+}

@@ -1,0 +1,104 @@
+package recovery
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+)
+
+// Saved scripts state what the command quiet prints, so no change may alter the events of Play.
+
+// Play does the events of the command quiet in a run, which the checker has seen. Unlike [HealAndAsk], it adds faults by the run's
+// seed: it may lose the messages in flight and compact the logs, and for Majority it crashes a minority. It also shuts down removed
+// nodes, and sends each request only once.
+//
+// It waits only 40 election timeouts for each requirement. If nothing is promised from the start, or any disk was lost, it does no
+// event. It returns the error of an event that the run refuses.
+func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
+	p := newPhase(r, checker, healing, shortWait)
+	if len(p.past.LostDisks) > 0 {
+		p.giveUp(lostDisk)
+	} else if reason := whyNotPromised(r.Cluster(), checker); reason != "" {
+		p.giveUp(reason)
+	} else {
+		p.isQuiet = true
+		p.healWithFaults()
+		p.test()
+	}
+	return p.verdict, p.err
+}
+
+func (p *phase) seed() uint64 { return p.run.Cluster().Config().Seed }
+
+// healWithFaults ends all faults, and adds others. One healing loses the messages that are in flight, and one compacts the logs.
+func (p *phase) healWithFaults() {
+	isTurnOf := func(purpose uint64) bool { return Healing(draw(p.seed(), purpose)%2) == p.healing }
+	wereOut := slices.DeleteFunc(p.healthy.IDs(), p.takesPart)
+	for id := range p.healthy.All() {
+		p.healNode(id)
+	}
+	p.healLinks()
+	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
+		if p.isLate(m) || !m.Local() && isTurnOf(drawLoss) {
+			p.do(core.Drop{Msg: m.ID})
+		} else if m.Held {
+			p.do(core.Release{Msg: m.ID})
+		}
+	}
+	if isTurnOf(drawCompaction) {
+		for id := range p.healthy.All() {
+			p.compact(id)
+		}
+	}
+	if p.healing == All {
+		return
+	}
+	spared := p.spare(wereOut)
+	if len(spared) == 0 {
+		spared = p.spare(p.drawSpares(p.seed()))
+	}
+	for _, id := range spared {
+		p.healthy = p.healthy.Without(id)
+		p.do(core.Crash{Node: id})
+	}
+}
+
+// takesPart reports whether a node runs, and can talk with another.
+func (p *phase) takesPart(id core.NodeID) bool {
+	talks := func(peer core.NodeID) bool {
+		return !p.isCut(core.LinkID{From: id, To: peer}) && !p.isCut(core.LinkID{From: peer, To: id})
+	}
+	return p.awake().Has(id) && slices.ContainsFunc(p.healthy.Without(id).IDs(), talks)
+}
+
+// readAtNewLeader sends a read to a node that has just been elected. The library has to hold it back until an entry is committed.
+func (p *phase) readAtNewLeader(effects core.Effects) {
+	for _, fx := range effects {
+		if fx, is := fx.(core.StateChanged); is && fx.After.Role == core.Leader && fx.Before.Role != core.Leader {
+			p.firstRead = p.ask(core.Read{Node: fx.Node, Key: probeKey}, fx.Node)
+		}
+	}
+}
+
+// retire stops each removed node once all members know of its removal, as an operator would, and starts it if it is added again. The
+// library leaves that to the program (dissertation §4.2.3).
+func (p *phase) retire() {
+	members := membersOf(p.past.Newest)
+	if p.healthy&^members == p.retired {
+		return
+	}
+	for id := range (p.retired & members).All() {
+		p.retired = p.retired.Without(id)
+		p.do(core.Restart{Node: id})
+	}
+	for id := range (p.healthy & members).All() {
+		if !p.node(id).Membership().Equal(p.past.Newest) {
+			return
+		}
+	}
+	for id := range (p.healthy &^ members &^ p.retired).All() {
+		p.retired = p.retired.With(id)
+		p.do(core.Crash{Node: id})
+	}
+}

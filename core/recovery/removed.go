@@ -1,0 +1,88 @@
+package recovery
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/say"
+)
+
+// The library leaves it to the operator to shut down a removed node (dissertation §4.2.3).
+
+// shutDownBefore returns the nodes that are down and no members.
+func (p *phase) shutDownBefore() (down nodeset.Set) {
+	for id := range (p.healthy &^ membersOf(p.past.Newest)).All() {
+		if !p.node(id).Up() {
+			down = down.With(id)
+		}
+	}
+	return down
+}
+
+// recallTimeouts is how many election timeouts the members get to learn of a removal without the removed node.
+const recallTimeouts = 5
+
+// recall restarts a node that was shut down if it becomes a member, or if a member still counts on it after a while.
+func (p *phase) recall() {
+	if p.retired == 0 {
+		return
+	}
+	wanted := membersOf(p.past.Newest)
+	if p.now()-p.began >= recallTimeouts*p.timeout {
+		wanted = countedNodes(p.run.Cluster(), p.past.Newest, p.left())
+	}
+	for id := range (p.retired & wanted).All() {
+		p.retired = p.retired.Without(id)
+		p.healNode(id)
+	}
+}
+
+// intruders returns the removed nodes that are up, and still lead or campaign.
+func (p *phase) intruders() (all nodeset.Set) {
+	for id := range (p.healthy &^ membersOf(p.past.Newest)).All() {
+		n := p.node(id)
+		if n.IsLeader() || n.Up() && membership.IsVoter(n.Membership(), id) {
+			all = all.With(id)
+		}
+	}
+	return all
+}
+
+// hasDisrupter reports whether an intruder will depose every leader of some members that are at rest. It raises its term forever, and
+// asks a member that doesn't ignore it. Waiting for that is no test, because its term may be far behind at first.
+func (p *phase) hasDisrupter(members nodeset.Set) bool {
+	listens := func(id core.NodeID) bool { return !p.node(id).Options().CheckQuorum }
+	for id := range p.intruders().All() {
+		n := p.node(id)
+		campaigns := n.State().Role == core.Candidate && !n.Options().PreVote
+		mayLearn := slices.ContainsFunc(p.run.Cluster().InFlight(), func(m *core.Message) bool { return m.To() == id })
+		asked := membership.VotersOf(n.Membership()).All() & members
+		if campaigns && !mayLearn && slices.ContainsFunc(asked.IDs(), listens) {
+			return true
+		}
+	}
+	return false
+}
+
+// tryShutDown shuts down the intruders of a stuck cluster, and tests it again. It reports whether that has changed the verdict.
+func (p *phase) tryShutDown() bool {
+	before, intruders := p.verdict, p.intruders()
+	p.verdict = Verdict{Healing: p.healing}
+	p.healthy &^= intruders
+	p.shutDown |= intruders
+	for id := range intruders.All() {
+		p.do(core.Crash{Node: id})
+	}
+	p.test()
+	switch {
+	case !p.isOver():
+		p.giveUp(say.Fill("it works only if you shut down {nodes}", listNodes(p.shutDown)))
+		p.verdict.shutDown = p.shutDown
+	case before.Fault != "": // The intruders were not the cause.
+		p.verdict = before
+		return false
+	}
+	return true
+}
