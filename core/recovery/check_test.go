@@ -104,6 +104,9 @@ func TestKnownFaultsAreRecognised(t *testing.T) {
 		{"leave-dropped-during-transfer", "S1 has still not left the joint configuration"},
 		{"learner-with-later-term", "S3 still doesn’t follow S1"},
 		{"old-voter-stays-ahead-in-terms", "there is still no leader"},
+		{"checkquorum-on-some-nodes", "S3 still doesn’t follow S1"},
+		{"uneven-election-timeouts", "there is still no leader"},
+		{"dropped-change-keeps-it-joint", "S1 has still not left the joint configuration"},
 	}
 	require.Len(t, rows, len(recovery.Faults()))
 	for i, fault := range recovery.Faults() {

@@ -1,11 +1,7 @@
 package recovery
 
 import (
-	"cmp"
-
-	"glassraft/core"
-	"glassraft/core/internal/membership"
-	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/past"
 )
 
@@ -18,107 +14,50 @@ const (
 	droppedLeave     = "A transfer keeps the configuration joint"
 	laterTerm        = "A member with a later term ignores the leader"
 	aheadInTerms     = "A voter with an old configuration stays ahead in terms"
+	mixedCheckQuorum = "Only some nodes have CheckQuorum"
+	unevenTimeouts   = "A node with a shorter timeout keeps the others from campaigning"
+	droppedChange    = "A dropped change blocks the next one"
 )
 
 // Faults returns the values that Verdict.Fault can have.
 func Faults() []string {
-	return []string{longestAtRemoved, longestAtLearner, readAtLastVoter, droppedLeave, laterTerm, aheadInTerms}
+	return []string{
+		longestAtRemoved, longestAtLearner, readAtLastVoter, droppedLeave, laterTerm, aheadInTerms,
+		mixedCheckQuorum, unevenTimeouts, droppedChange,
+	}
 }
 
-// faultBehind returns the known fault that explains why a requirement is missed, or "". A symptom is never enough, because a new bug
-// can have the same one. So it asks whether the logs, terms and configurations leave a correct node no way out.
+var faultOfDeadEnd = map[deadend.Kind]string{
+	deadend.LongestAtRemoved: longestAtRemoved,
+	deadend.LongestAtLearner: longestAtLearner,
+	deadend.AheadInTerms:     aheadInTerms,
+	deadend.UnevenTimeouts:   unevenTimeouts,
+	deadend.LaterTerm:        laterTerm,
+	deadend.MixedCheckQuorum: mixedCheckQuorum,
+}
+
+// faultBehind returns the known fault that explains why a requirement is missed, or "".
 func (p *phase) faultBehind(l lack) string {
-	leader := p.leader()
-	switch {
-	case leader == nil:
-		return p.whyNobodyWins()
-	case l.Requirement == leaves && p.past.LeaveBlocked == past.LastID(leader):
-		return droppedLeave
-	case l.Requirement == follows && p.ignoresLeader(p.node(l.node), leader):
-		return laterTerm
-	case l.Requirement == reads && leader.UnconfirmedReads() > 0 && p.membersUnder(leader) == nodeset.Of(leader.ID()):
-		return readAtLastVoter
+	c := p.run.Cluster()
+	leader := deadend.Leader(c)
+	if leader == nil {
+		return faultOfDeadEnd[deadend.InElection(c).Kind]
+	}
+	switch l.Requirement {
+	case follows:
+		return faultOfDeadEnd[deadend.IgnoredLeader(c, leader, c.Nodes()[l.node-1]).Kind]
+	case reads:
+		if deadend.ReadAwaitsNobody(c, leader) {
+			return readAtLastVoter
+		}
+	case leaves:
+		// A new bug could leave the same state behind, so the run must have had the transfer.
+		if deadend.StaysJoint(leader) && p.past.LeaveBlocked == past.LastID(leader) {
+			return droppedLeave
+		}
+		if deadend.AwaitsDroppedChange(leader) {
+			return droppedChange
+		}
 	}
 	return ""
-}
-
-// ignoresLeader reports whether a member has a later term than the leader, and tells no member: it neither answers the leader nor asks
-// one of them for a vote.
-func (p *phase) ignoresLeader(n, leader *core.Node) bool {
-	answers := n.Options().PreVote || n.Options().CheckQuorum
-	asksMember := isVoter(n) && votersOf(n).All().Without(n.ID())&p.membersUnder(leader) != 0
-	return n.State().Term > leader.State().Term && !answers && !asksMember
-}
-
-func votersOf(n *core.Node) membership.Voters { return membership.VotersOf(n.Membership()) }
-
-func isVoter(n *core.Node) bool { return votersOf(n).All().Has(n.ID()) }
-
-func compareLogs(a, b *core.Node) int {
-	x, y := past.LastID(a), past.LastID(b)
-	return cmp.Or(cmp.Compare(x.Term, y.Term), cmp.Compare(x.Index, y.Index))
-}
-
-func (p *phase) running() nodeset.Set { return p.healthy &^ p.retired }
-
-// supportersOf returns the nodes that run and whose logs let them vote for a node.
-func (p *phase) supportersOf(n *core.Node) (supporters nodeset.Set) {
-	for id := range p.running().All() {
-		if compareLogs(p.node(id), n) <= 0 {
-			supporters = supporters.With(id)
-		}
-	}
-	return supporters
-}
-
-// contenders returns the nodes that could win an election, judged by the logs and by their own configurations.
-func (p *phase) contenders() (all []*core.Node) {
-	for id := range p.running().All() {
-		if n := p.node(id); isVoter(n) && votersOf(n).IsQuorum(p.supportersOf(n)) {
-			all = append(all, n)
-		}
-	}
-	return all
-}
-
-// isOutrun reports whether a contender needs votes from nodes that don't know it, and keep campaigning in terms at least as high.
-func (p *phase) isOutrun(n *core.Node) bool {
-	supporters := p.supportersOf(n)
-	for id := range supporters.All() {
-		other := p.node(id)
-		campaignsElsewhere := isVoter(other) && !other.Options().PreVote && !votersOf(other).All().Has(n.ID())
-		if campaignsElsewhere && other.State().Term >= n.State().Term {
-			supporters = supporters.Without(id)
-		}
-	}
-	return !votersOf(n).IsQuorum(supporters)
-}
-
-// longestLog returns the node that runs and has the most recent log, and among those has applied the most.
-func (p *phase) longestLog() (best *core.Node) {
-	for id := range p.running().All() {
-		if n := p.node(id); best == nil || cmp.Or(compareLogs(n, best), cmp.Compare(n.Applied(), best.Applied())) > 0 {
-			best = n
-		}
-	}
-	return best
-}
-
-// whyNobodyWins returns the known fault that keeps every node from being elected, or "".
-func (p *phase) whyNobodyWins() string {
-	if contenders := p.contenders(); len(contenders) > 0 {
-		for _, n := range contenders {
-			if !p.isOutrun(n) {
-				return ""
-			}
-		}
-		return aheadInTerms
-	}
-	switch best := p.longestLog(); {
-	case isVoter(best):
-		return ""
-	case membership.IsVoter(p.past.Newest, best.ID()):
-		return longestAtLearner
-	}
-	return longestAtRemoved
 }

@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
@@ -87,6 +88,11 @@ func (p *phase) hasNoMajority() bool {
 	if !membership.VotersOf(p.past.Newest).IsQuorum(p.healthy) {
 		return true
 	}
-	best := p.longestLog()
-	return p.leader() == nil && len(p.contenders()) == 0 && isVoter(best) && !votersOf(best).IsQuorum(p.healthy)
+	c := p.run.Cluster()
+	if p.leader() != nil || deadend.Contenders(c) != 0 {
+		return false
+	}
+	best := deadend.LongestLog(c)
+	voters := membership.VotersOf(best.Membership())
+	return voters.All().Has(best.ID()) && !voters.IsQuorum(p.healthy)
 }

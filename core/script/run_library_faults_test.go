@@ -49,6 +49,7 @@ var (
 var libraryOptions = map[string]string{
 	"async-storage-writes=true": "`AsyncStorageWrites`",
 	"checkquorum=true":          "`CheckQuorum`",
+	"max-uncommitted-size=10":   "`MaxUncommittedEntriesSize`",
 	"prevote=true":              "`PreVote`",
 	"read-only=lease-based":     "`ReadOnlyLeaseBased`",
 	"step-down-on-removal=true": "`StepDownOnRemoval`",

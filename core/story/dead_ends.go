@@ -2,14 +2,12 @@ package story
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/membership"
-	"glassraft/core/internal/nodeset"
-	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
 
-// This file tells why a cluster makes no progress although a majority can talk. docs/library-faults.md has these dead ends.
-// Package recovery recognises them too, but in a healed cluster and to excuse a failure. The story sees the cut links, and says only what holds now.
+// This file tells why a cluster makes no progress although a majority can talk. Package deadend recognises that.
 
 // tellDeadEnd tells why a node's timer fires in vain, unless that was the last dead end that the story has told since the last election.
 func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
@@ -20,11 +18,9 @@ func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	switch {
 	case !node.Up() || node.Options().Without != 0:
 	case node.IsLeader():
-		item = n.ignoredLeader(node)
+		item = n.whyHeartbeatIsIgnored(node)
 	case fx.Election && hasFailed:
-		if item = n.ignoredCandidate(node); item.Text == "" {
-			item = n.longestLogWithoutVote()
-		}
+		item = n.whyCampaignIsInVain(node)
 	}
 	if item.Text != "" && item.Text != n.elections.deadEnd {
 		n.elections.deadEnd = item.Text
@@ -32,39 +28,41 @@ func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	}
 }
 
-// answersOldTerms reports whether a node tells the leader of an earlier term about its own.
-func answersOldTerms(node *core.Node) bool {
-	return node.Options().PreVote || node.Options().CheckQuorum
-}
-
-func countsAsVoter(node *core.Node, id core.NodeID) bool {
-	return membership.IsVoter(node.Membership(), id)
-}
-
-// ignoredLeader tells of a member that will never pass its later term on to a leader.
-func (n *Narrator) ignoredLeader(leader *core.Node) Item {
+// whyHeartbeatIsIgnored tells of a member that ignores a leader, and has no timer of its own that would make the story look at it.
+func (n *Narrator) whyHeartbeatIsIgnored(leader *core.Node) Item {
 	for _, peer := range n.cluster.Nodes() {
-		isSilent := peer.State().Term > leader.State().Term && !answersOldTerms(peer) && !countsAsVoter(peer, peer.ID())
-		if isSilent && membership.IsMember(leader.Membership(), peer.ID()) && n.reachOf(leader, false).movedOn.Has(peer.ID()) {
-			return Item{
-				Text:  say.Fill("{node} ignores the leader, {leader}", peer.ID(), leader.ID()),
-				Cause: "it is in a later term, but neither answers nor campaigns",
-			}
+		end := deadend.IgnoredLeader(n.cluster, leader, peer)
+		if end.Kind != deadend.None && !membership.IsVoter(peer.Membership(), peer.ID()) {
+			return describeIgnoredLeader(end, leader.ID())
 		}
 	}
 	return Item{}
 }
 
-// ignoredCandidate tells of a voter whose vote a candidate needs, and that is ahead of it without knowing it.
-func (n *Narrator) ignoredCandidate(candidate *core.Node) Item {
-	r := n.reachOf(candidate, true)
-	for id := range r.able.Without(candidate.ID()).All() {
-		peer := n.node(id)
-		isAhead := peer.State().Term > candidate.State().Term && !peer.Options().PreVote && countsAsVoter(peer, id)
-		isNeeded := r.majority() && !r.suffice(r.able.Without(id))
-		if isAhead && isNeeded && !countsAsVoter(peer, candidate.ID()) {
+// whyCampaignIsInVain tells of the dead end that a candidate is in, if any.
+func (n *Narrator) whyCampaignIsInVain(candidate *core.Node) Item {
+	if leader := deadend.Leader(n.cluster); leader != nil {
+		return describeIgnoredLeader(deadend.IgnoredLeader(n.cluster, leader, candidate), leader.ID())
+	}
+	end := deadend.InElection(n.cluster)
+	if end.Others == 0 {
+		return Item{}
+	}
+	switch end.Kind {
+	case deadend.LongestAtRemoved, deadend.LongestAtLearner:
+		return Item{
+			Text:  "No node can win an election",
+			Cause: say.Fill("{node} refuses shorter logs, but doesn’t campaign: it doesn’t count itself as a voter", end.Node),
+		}
+	case deadend.UnevenTimeouts:
+		return Item{
+			Text:  say.Fill("{node} keeps {nodes} from campaigning", end.Node, listOf(end.Others)),
+			Cause: "it can’t win, but it always times out first, and each new term restarts the election timers",
+		}
+	case deadend.AheadInTerms:
+		if end.Others.Has(candidate.ID()) && n.node(end.Node).State().Term > candidate.State().Term {
 			return Item{
-				Text:  say.Fill("{node} ignores the vote requests of {candidate}", id, candidate.ID()),
+				Text:  say.Fill("{node} ignores the vote requests of {candidate}", end.Node, candidate.ID()),
 				Cause: say.Fill("it is in a later term, and doesn’t know that {candidate} is a voter", candidate.ID()),
 			}
 		}
@@ -72,58 +70,28 @@ func (n *Narrator) ignoredCandidate(candidate *core.Node) Item {
 	return Item{}
 }
 
-// longestLogWithoutVote tells that no node can win, because a node that doesn't campaign refuses them all.
-func (n *Narrator) longestLogWithoutVote() Item {
-	var obstacle *core.Node
-	for _, node := range n.cluster.Nodes() {
-		if node.IsLeader() {
-			return Item{}
-		}
-		if !node.Up() || !countsAsVoter(node, node.ID()) {
-			continue
-		}
-		r := n.reachOf(node, true)
-		var refusing nodeset.Set
-		for id := range (r.able & r.voters.All()).All() {
-			if refusesLog(n.node(id), past.LastID(node)) {
-				refusing = refusing.With(id)
-			}
-		}
-		if r.suffice(r.able &^ refusing) {
-			return Item{}
-		}
-		for id := range refusing.All() {
-			if r.majority() && !countsAsVoter(n.node(id), id) {
-				obstacle = n.node(id)
-			}
-		}
-	}
-	if obstacle == nil {
+// describeIgnoredLeader returns the item for a result of deadend.IgnoredLeader, which is empty if there is no dead end.
+func describeIgnoredLeader(end deadend.DeadEnd, leader core.NodeID) Item {
+	var cause string
+	switch {
+	case end.Kind == deadend.None:
 		return Item{}
+	case end.Kind == deadend.MixedCheckQuorum:
+		cause = say.Fill("without CheckQuorum it doesn’t answer an earlier term, and CheckQuorum makes {nodes} ignore its vote requests", listOf(end.Others))
+	case end.Others != 0:
+		cause = say.Fill("it is in a later term, doesn’t answer, and asks only {nodes} for votes", listOf(end.Others))
+	default:
+		cause = say.Text("it is in a later term, but neither answers nor campaigns")
 	}
-	return Item{
-		Text:  "No node can win an election",
-		Cause: say.Fill("{node} refuses shorter logs, but doesn’t campaign: it doesn’t count itself as a voter", obstacle.ID()),
-	}
+	return Item{Text: say.Fill("{node} ignores the leader, {leader}", end.Node, leader), Cause: cause}
 }
 
 // tellStaysJoint tells that a leader whose hand-over has failed has no reason left to leave a joint configuration.
 func (n *Narrator) tellStaysJoint(id core.NodeID) {
-	if leader := n.node(id); leader.IsLeader() && leader.Membership().AutoLeave && leader.Applied() == past.LastID(leader).Index {
+	if deadend.StaysJoint(n.node(id)) {
 		n.tell(Item{
 			Text:  "The configuration stays joint",
 			Cause: say.Fill("{leader} dropped its proposal to leave it during the hand-over, and retries only after its next entry", id),
 		})
 	}
-}
-
-// awaitsNobody reports whether a read waits at a leader that is a majority by itself, and that no other member can answer.
-func (n *Narrator) awaitsNobody(read *request) bool {
-	leader := n.node(read.id.Node)
-	if !leader.IsLeader() || leader.UnconfirmedReads() == 0 {
-		return false
-	}
-	r, m := n.reachOf(leader, false), leader.Membership()
-	members := r.voters.All() | nodeset.Of(m.Learners...)
-	return r.able&members == nodeset.Of(leader.ID()) && r.majority()
 }

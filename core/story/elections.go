@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
@@ -29,13 +30,16 @@ type contender struct {
 	span int // for a leader: the index of its span
 	// voteless reports that the story has told that this leader is no voter.
 	voteless bool
+	order    order // for a leader
 
 	// These describe a campaign, as things stood when it began.
 	began    int // the event
 	motive   string
 	obstacle obstacle
-	share    string   // for noMajority: "only 2 of 5"
+	detail   string   // for noMajority: "only 2 of 5"; for leaseLeft: the cause
 	toldLoss obstacle // the obstacle of the previous campaign, if the story told its loss
+
+	canvass canvass
 }
 
 // obstacle is the reason why a campaign can't succeed.
@@ -46,7 +50,8 @@ const (
 	noMajority
 	oldLog
 	leaderAlive
-	shortLog // like oldLog, if voters lack core.RuleLastTermFirst
+	shortLog  // like oldLog, if voters lack core.RuleLastTermFirst
+	leaseLeft // like leaderAlive, if the voters have only just lost their leader
 )
 
 // winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
@@ -108,36 +113,43 @@ func (n *Narrator) onNodeDown(id core.NodeID) {
 // beginCampaign records what stands in the way of a campaign.
 func (n *Narrator) beginCampaign(id core.NodeID, isHandOver bool) {
 	c, node := &n.elections.nodes[id], n.node(id)
-	c.began, c.obstacle, c.share = n.cluster.Events(), noObstacle, ""
+	c.began, c.obstacle, c.detail = n.cluster.Events(), noObstacle, ""
+	c.canvass = canvass{isHandOver: isHandOver}
 	if !node.Up() {
 		return
 	}
 	r := n.reachOf(node, c.role == core.Candidate)
 	if !r.elects(node, r.able) {
-		c.obstacle, c.share = noMajority, pick(r.cutOff|r.lossy == 0, r.shortage(), r.share())
+		c.obstacle, c.detail = noMajority, pick(r.cutOff|r.lossy == 0, r.shortage(), r.share())
+		c.canvass.reached = nodeset.Of(id)
 		return
 	}
+	c.obstacle = n.objectionTo(node, r, isHandOver)
+}
+
+// objectionTo returns why the voters won't elect a candidate that reaches enough of them.
+func (n *Narrator) objectionTo(candidate *core.Node, r reach, isHandOver bool) obstacle {
 	var ahead, leased nodeset.Set
-	own := past.LastID(node)
-	for peer := range r.able.Without(id).All() {
+	own := past.LastID(candidate)
+	for peer := range r.able.Without(candidate.ID()).All() {
 		voter := n.node(peer)
-		if refusesLog(voter, own) {
+		if deadend.RefusesLog(voter, own) {
 			ahead = ahead.With(peer)
 		}
 		if n.holdsLease(voter) {
 			leased = leased.With(peer)
 		}
 	}
+	comparesLengths := func(id core.NodeID) bool { return lacks(n.node(id), core.RuleLastTermFirst) }
 	switch {
-	case !r.elects(node, r.able&^leased) && !isHandOver:
-		c.obstacle = leaderAlive // such voters don't even compare the logs
-	case !r.elects(node, r.able&^ahead):
-		c.obstacle = oldLog
-		comparesLengths := func(id core.NodeID) bool { return lacks(n.node(id), core.RuleLastTermFirst) }
-		if slices.ContainsFunc(ahead.IDs(), comparesLengths) {
-			c.obstacle = shortLog
-		}
+	case !r.elects(candidate, r.able&^leased) && !isHandOver:
+		return leaderAlive // such voters don't even compare the logs
+	case r.elects(candidate, r.able&^ahead):
+		return noObstacle
+	case slices.ContainsFunc(ahead.IDs(), comparesLengths):
+		return shortLog
 	}
+	return oldLog
 }
 
 // holdsLease reports whether a voter ignores candidates, because it is in touch with its leader (CheckQuorum).
@@ -148,18 +160,6 @@ func (n *Narrator) holdsLease(voter *core.Node) bool {
 	}
 	isActive := leader.IsLeader() && !leader.Frozen()
 	return isActive && !n.isBlocked(leader.ID(), voter.ID()) && !n.isBlocked(voter.ID(), leader.ID())
-}
-
-// refusesLog reports whether a voter refuses a candidate whose log ends with this entry.
-func refusesLog(voter *core.Node, candidate core.LogID) bool {
-	last := past.LastID(voter)
-	switch {
-	case lacks(voter, core.RuleVoteLogCheck):
-		return false
-	case lacks(voter, core.RuleLastTermFirst), last.Term == candidate.Term:
-		return last.Index > candidate.Index
-	}
-	return last.Term > candidate.Term
 }
 
 func lacks(node *core.Node, r core.Rule) bool { return node.Options().Without.Has(r) }
@@ -212,6 +212,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	s.wins++
 	if s.wins <= winsMax {
 		n.closeFolds()
+		n.tellVotesForStranger(id, voters)
 		n.tell(item)
 	} else {
 		f := n.repeat(foldKey{subject: "won"}, id)
@@ -225,7 +226,24 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	}
 	s.leader = id
 	c.span, c.toldLoss, c.voteless = n.story.leaders.len(), noObstacle, false
+	c.order = order{}
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
+}
+
+// tellVotesForStranger tells of voters that have helped to elect a node that is not in their configuration.
+func (n *Narrator) tellVotesForStranger(winner core.NodeID, voters nodeset.Set) {
+	var unaware nodeset.Set
+	for id := range voters.All() {
+		if m := n.node(id).Membership(); len(m.Voters) > 0 && !membership.IsMember(m, winner) {
+			unaware = unaware.With(id)
+		}
+	}
+	if unaware != 0 {
+		n.tell(Item{
+			Text:  say.Fill("{nodes} voted for an unknown node, {candidate}", listOf(unaware), winner),
+			Cause: "the library doesn’t check that a candidate is in the voter’s configuration",
+		})
+	}
 }
 
 func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.State) {
@@ -262,7 +280,7 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 	case after.Term > term || !node.Up():
 		return ""
 	case n.had(core.KindMembershipChanged) && !membership.IsVoter(node.Membership(), id):
-		return pick(several, "each is no longer a voter", "it is no longer a voter")
+		return pick(several, "each is no longer a voter (StepDownOnRemoval)", "it is no longer a voter (StepDownOnRemoval)")
 	case !delivered && node.Options().CheckQuorum:
 		return pick(several, "each hadn’t heard from a majority (CheckQuorum)", "it hadn’t heard from a majority (CheckQuorum)")
 	}
@@ -303,7 +321,7 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 		return // the last of a series; after the action, its cause would read as if it still held
 	}
 	c.toldLoss = c.obstacle
-	f := n.repeat(foldKey{subject: "campaign", detail: c.share, role: role, obstacle: c.obstacle}, id)
+	f := n.repeat(foldKey{subject: "campaign", detail: c.detail, role: role, obstacle: c.obstacle}, id)
 	var item Item
 	switch {
 	case f.count > 1:
@@ -316,9 +334,9 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	switch c.obstacle {
 	case noMajority:
 		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
-		item.Cause = say.Fill(pick(f.nodes.Len() == 1, "it reached {share}", "each reached {share}"), c.share)
+		item.Cause = say.Fill(pick(f.nodes.Len() == 1, "it reached {share}", "each reached {share}"), c.detail)
 		if f.count == 1 && c.began < n.actions.event {
-			item.Cause = say.Fill("when it began, it reached {share}", c.share)
+			item.Cause = say.Fill("when it began, it reached {share}", c.detail)
 		}
 	case oldLog:
 		item.Cause = fillFor(f.nodes, "its log was not up to date", "their logs were not up to date")
@@ -326,6 +344,8 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 		item.Cause = fillFor(f.nodes, "its log was too short", "their logs were too short")
 	case leaderAlive:
 		item.Cause = "the others still heard from their leader"
+	case leaseLeft:
+		item.Cause = c.detail
 	}
 	n.retell(f, item)
 }

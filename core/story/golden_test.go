@@ -28,7 +28,8 @@ func TestGoldenStories(t *testing.T) {
 	}
 	for _, name := range []string{
 		"removed-voter-has-longest-log", "promoted-learner-has-longest-log", "joint-single-voter-answers-no-read",
-		"learner-with-later-term", "old-voter-stays-ahead-in-terms",
+		"learner-with-later-term", "old-voter-stays-ahead-in-terms", "checkquorum-on-some-nodes", "uneven-election-timeouts",
+		"dropped-change-blocks-the-next",
 	} {
 		files = append(files, "../testdata/faults/"+name+".txt")
 	}

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
@@ -70,6 +71,8 @@ func (n *Narrator) checkChangeAccepted(r *request) {
 		cause = say.Text("the cluster is still in a joint configuration")
 	case !joint && r.text == "":
 		cause = say.Text("the configuration isn’t joint")
+	case deadend.AwaitsDroppedChange(leader):
+		cause = say.Fill("{leader} still counts a change as pending that its size limit dropped", leader.ID())
 	}
 	r.toldFate = true
 	n.tellRequest(r, refused, cause)
@@ -120,7 +123,7 @@ func (n *Narrator) tellVotelessLeader(fx core.MembershipChanged) {
 		return
 	}
 	text := pick(membership.IsMember(fx.Membership, fx.Node), "{node} still leads, as a learner", "{node} still leads, as a non-member")
-	n.tell(Item{Text: say.Fill(text, fx.Node), Cause: "it is no longer a voter, but doesn’t step down"})
+	n.tell(Item{Text: say.Fill(text, fx.Node), Cause: "it is no longer a voter, but doesn’t step down without StepDownOnRemoval"})
 }
 
 func votersText(voters []core.NodeID) string {

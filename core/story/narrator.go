@@ -51,6 +51,10 @@ func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, 
 	for _, fx := range effects {
 		n.observeEffect(fx)
 	}
+	if d, delivered := e.(core.Deliver); delivered && !n.had(core.KindMessageLost) {
+		n.followVoteRequest(d.Msg)
+		n.followOrder(d.Msg)
+	}
 	n.settleRequests()
 	// Faults often come several at a time, and only the state after the last one matters.
 	if !acted {
@@ -132,6 +136,10 @@ func (n *Narrator) onMessageSent(m *core.Message) {
 		return // the network made it, not the node
 	}
 	switch m.Raft.GetType() {
+	case raftpb.MsgVote, raftpb.MsgPreVote:
+		n.onVoteRequestSent(m)
+	case raftpb.MsgTimeoutNow:
+		n.elections.nodes[m.From()].order = order{id: m.ID, to: m.To()}
 	case raftpb.MsgSnap:
 		n.tellSnapshotSent(m)
 	case raftpb.MsgReadIndex, raftpb.MsgReadIndexResp:

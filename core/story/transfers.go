@@ -6,6 +6,28 @@ import (
 	"glassraft/core/say"
 )
 
+// order is a leader's latest order to campaign (MsgTimeoutNow).
+type order struct {
+	id core.MsgID
+	to core.NodeID
+	// metChange reports that the receiver has ignored it, because it had a membership change to apply.
+	metChange bool
+}
+
+// followOrder notes why the receiver of a message didn't campaign, if the message is an order to do so.
+func (n *Narrator) followOrder(delivered core.MsgID) {
+	c := &n.elections.nodes[delivered.From]
+	heir := n.node(c.order.to)
+	if delivered != c.order.id || heir == nil {
+		return
+	}
+	// A follower whose election timer runs has only one reason not to campaign (raft.hup).
+	_, hasTimer := heir.Timer()
+	stillFollows := heir.State().Role == core.Follower && heir.State().Term == c.term
+	_, isWanted := n.node(delivered.From).Transferee()
+	c.order.metChange = hasTimer && stillFollows && isWanted
+}
+
 // senderOfOrder returns the leader whose order to campaign (MsgTimeoutNow) has caused a change of state, or 0. The only
 // other message that makes a node a candidate is a pre-vote, which takes a pre-candidate to its next term.
 func (n *Narrator) senderOfOrder(fx core.StateChanged) core.NodeID {
@@ -38,5 +60,10 @@ func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
 		r := n.reachOf(node, true)
 		cause = r.absences(nodeset.Of(fx.To))
 	}
+	c := &n.elections.nodes[fx.Node]
+	if c.order.to == fx.To && c.order.metChange {
+		cause = say.Fill("{successor} ignored the order to campaign, because it had a membership change to apply", fx.To)
+	}
+	c.order = order{}
 	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: cause})
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/deadend"
 	"glassraft/core/say"
 )
 
@@ -30,7 +31,7 @@ func (n *Narrator) tellOverdueRequests() {
 			r.toldOverdue = true
 			waits := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
 			cause := say.Fill("no answer after {time} ms", int64((now-r.sent)/core.Millisecond))
-			if r.kind == core.KindRead && n.awaitsNobody(r) {
+			if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
 				cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
 			}
 			n.tellRequest(r, waits, cause)

@@ -12,4 +12,4 @@
   1112 ms  S1 sent S2 a snapshot                 S2 needs index 1, which S1 has compacted
   1124 ms  S2 installed a snapshot               it now has the state as of index 4, without the entries
   1176 ms  The joint configuration ended         S2 is the only voter
-  1176 ms  S1 still leads, as a learner          it is no longer a voter, but doesn’t step down
+  1176 ms  S1 still leads, as a learner          it is no longer a voter, but doesn’t step down without StepDownOnRemoval

@@ -93,6 +93,7 @@ var engineRules = []rule{
 	{packages: "core/internal/nodeset", inside: []string{"core"}, pure: true},
 	{packages: "core/internal/membership", inside: []string{"core", "core/internal/nodeset"}, outside: []string{raftpb}, pure: true},
 	{packages: "core/internal/past", inside: []string{"core"}, pure: true},
+	{packages: "core/internal/deadend", inside: with(clusterHelpers, "core/internal/past", "core/internal/raftstate"), outside: []string{raftpb}, pure: true},
 	{packages: "core/internal/votes", inside: clusterHelpers, pure: true},
 	{packages: "core/internal/syntax", inside: clusterHelpers, outside: raftPackages, pure: true},
 	{
@@ -104,11 +105,16 @@ var engineRules = []rule{
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
 	{
 		packages: "core/recovery",
-		inside:   with(clusterHelpers, "core/check", "core/schedule", "core/internal/hooks", "core/internal/past"),
+		inside:   with(clusterHelpers, "core/check", "core/schedule", "core/internal/deadend", "core/internal/hooks", "core/internal/past"),
 		outside:  raftPackages,
 		pure:     true,
 	},
-	{packages: "core/story", inside: with(clusterHelpers, "fsm", "core/check", "core/internal/past", "core/internal/votes"), outside: raftPackages, pure: true},
+	{
+		packages: "core/story",
+		inside:   with(clusterHelpers, "fsm", "core/check", "core/internal/deadend", "core/internal/past", "core/internal/votes"),
+		outside:  raftPackages,
+		pure:     true,
+	},
 	{
 		packages: "core/history",
 		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/view", "core/internal/votes"),

@@ -3,7 +3,7 @@
 //
 // fault.go lists the faults. tracker.go follows a run, with one file for each kind of harm: leader.go for a wrong leader,
 // read.go for a stale read, and panic.go for the rest. routes.go leads a run to a fault.
-// Package recovery recognises the faults that cost only progress, and routes_stuck.go leads to them.
+// Package deadend recognises the faults that cost only progress, package recovery names them, and routes_stuck.go leads to six of them.
 //
 // To add a fault:
 //
@@ -42,8 +42,13 @@
 //   - A read waits at the last voter: an unconfirmed read at a leader that is the only member that runs. This explains that read.
 //   - A transfer keeps the configuration joint: a leader that applied its last entry during a transfer, in this term. This
 //     explains why the configuration stays joint.
-//   - A member with a later term ignores the leader: a member with a later term, without PreVote and CheckQuorum, that asks no
-//     member for a vote. This explains why it doesn't follow.
+//   - A member with a later term ignores the leader: a member with a later term, without PreVote and CheckQuorum, whose vote
+//     requests reach no node that would pass that term on to the leader. This explains why it doesn't follow.
+//   - Only some nodes have CheckQuorum: the same, where members get those requests but ignore them because of their leases.
+//   - A node with a shorter timeout keeps the others from campaigning: for each node that could win, a node without PreVote that
+//     can't win, asks it for its vote, and always times out first. This explains the lack of a leader.
+//   - A dropped change blocks the next one: a leader with a size limit whose pending change is not in its log. This explains why
+//     the configuration stays joint.
 //
 // The harm of a wrong leader is its own panic in that term, or a violation of Election Safety, Log Matching, Leader Completeness,
 // State Machine Safety, Durable Commit or Linearizability. It ends when a later leader has committed an entry and no earlier one
@@ -52,5 +57,5 @@
 // step or a broken Exactly Once.
 //
 // Most of these faults need a dozen unlikely events in the right order, so a search that seeks them steers three in four runs.
-// None is steered towards a stale lease.
+// None is steered towards a stale lease, a dropped change, or the two faults that need nodes with different options.
 package knownfault

@@ -1,0 +1,133 @@
+package deadend
+
+import (
+	"cmp"
+
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
+)
+
+// InElection returns the dead end that keeps every node of a cluster without a leader from being elected.
+func InElection(c *core.Cluster) (end DeadEnd) {
+	contenders := Contenders(c)
+	if contenders == 0 {
+		return longestLogWithoutVote(c)
+	}
+	for id := range contenders.All() {
+		n := nodeOf(c, id)
+		own := cmp.Or(outrun(c, n), interrupted(c, n, contenders))
+		switch {
+		case own.Kind == None:
+			return DeadEnd{}
+		case own.Kind == end.Kind && own.Node == end.Node:
+			end.Others |= own.Others
+		case end.Kind == None || own.Kind == AheadInTerms: // If chance can free one contender, it can free the cluster.
+			end = own
+		}
+	}
+	return end
+}
+
+// Contenders returns the nodes that could win an election, judged by the logs and by their own configurations.
+func Contenders(c *core.Cluster) nodeset.Set {
+	return nodesWhere(c, func(n *core.Node) bool { return isVoter(n) && votersOf(n).IsQuorum(supportersOf(c, n)) })
+}
+
+// supportersOf returns the nodes that a candidate reaches, and whose logs let them vote for it.
+func supportersOf(c *core.Cluster, candidate *core.Node) nodeset.Set {
+	last := past.LastID(candidate)
+	return reachOf(c, candidate) & nodesWhere(c, func(n *core.Node) bool { return !n.DiskHangs() && !RefusesLog(n, last) })
+}
+
+// RefusesLog reports whether a voter refuses a candidate whose log ends with this entry.
+func RefusesLog(voter *core.Node, candidate core.LogID) bool {
+	last, without := past.LastID(voter), voter.Options().Without
+	switch {
+	case without.Has(core.RuleVoteLogCheck):
+		return false
+	case without.Has(core.RuleLastTermFirst), last.Term == candidate.Term:
+		return last.Index > candidate.Index
+	}
+	return last.Term > candidate.Term
+}
+
+// raisesTerms reports whether a node starts a new term each time it times out.
+func raisesTerms(n *core.Node) bool { return isVoter(n) && !n.Options().PreVote }
+
+// outrun returns AheadInTerms if a contender needs votes from nodes that don't know it, and keep campaigning in terms at least as high.
+func outrun(c *core.Cluster, n *core.Node) DeadEnd {
+	supporters := supportersOf(c, n) & votersOf(n).All()
+	ahead := supporters & nodesWhere(c, func(other *core.Node) bool {
+		campaignsElsewhere := raisesTerms(other) && !votersOf(other).All().Has(n.ID())
+		return campaignsElsewhere && other.State().Term >= n.State().Term
+	})
+	if votersOf(n).IsQuorum(supporters &^ ahead) {
+		return DeadEnd{}
+	}
+	return DeadEnd{AheadInTerms, ahead.IDs()[0], nodeset.Of(n.ID())}
+}
+
+// interrupted returns UnevenTimeouts if a node that can't win always times out before a contender does. Its vote request brings a new
+// term, and the library restarts the timer in each new term, even if it refuses the vote.
+func interrupted(c *core.Cluster, n *core.Node, contenders nodeset.Set) DeadEnd {
+	if state := n.State(); state.Role != core.Follower || state.Leader != 0 {
+		return DeadEnd{}
+	}
+	shortest := core.Time(n.Options().ElectionTick) * n.TickLength()
+	for id := range (reachOf(c, n) &^ contenders).All() {
+		other := nodeOf(c, id)
+		asks := raisesTerms(other) && !other.DiskHangs() && votersOf(other).All().Has(n.ID())
+		isFaster := core.Time(other.Options().ElectionTickTop)*other.TickLength() < shortest
+		if asks && isFaster && other.State().Term >= n.State().Term {
+			return DeadEnd{UnevenTimeouts, id, nodeset.Of(n.ID())}
+		}
+	}
+	return DeadEnd{}
+}
+
+// longestLogWithoutVote returns the dead end of a cluster without contenders, if a node that doesn't campaign has the log that could win.
+func longestLogWithoutVote(c *core.Cluster) DeadEnd {
+	best := LongestLog(c)
+	if inTheWay := nodesWhere(c, func(n *core.Node) bool { return !isVoter(n) && refusedBy(c, n) != 0 }); inTheWay != 0 {
+		best = greatest(c, inTheWay, compareLogs)
+	}
+	if best == nil || isVoter(best) {
+		return DeadEnd{}
+	}
+	end := DeadEnd{LongestAtRemoved, best.ID(), refusedBy(c, best)}
+	if newest := greatest(c, nodesWhere(c, runs), compareApplied); membership.IsVoter(newest.Membership(), best.ID()) {
+		end.Kind = LongestAtLearner
+	}
+	return end
+}
+
+// refusedBy returns the voters that reach a majority, ask a node for its vote, and have too short a log to get it.
+func refusedBy(c *core.Cluster, n *core.Node) nodeset.Set {
+	return reachOf(c, n) & nodesWhere(c, func(candidate *core.Node) bool {
+		voters := votersOf(candidate)
+		asks := isVoter(candidate) && voters.All().Has(n.ID())
+		return asks && RefusesLog(n, past.LastID(candidate)) && voters.IsQuorum(reachOf(c, candidate))
+	})
+}
+
+// LongestLog returns the node that runs and has the most recent log, and among those has applied the most. It returns nil if none runs.
+func LongestLog(c *core.Cluster) *core.Node { return greatest(c, nodesWhere(c, runs), compareLogs) }
+
+// greatest returns the first of the nodes that no other one exceeds, or nil.
+func greatest(c *core.Cluster, nodes nodeset.Set, compare func(a, b *core.Node) int) (best *core.Node) {
+	for id := range nodes.All() {
+		if n := nodeOf(c, id); best == nil || compare(n, best) > 0 {
+			best = n
+		}
+	}
+	return best
+}
+
+func compareLogs(a, b *core.Node) int {
+	x, y := past.LastID(a), past.LastID(b)
+	return cmp.Or(cmp.Compare(x.Term, y.Term), cmp.Compare(x.Index, y.Index), compareApplied(a, b))
+}
+
+func compareApplied(a, b *core.Node) int { return cmp.Compare(a.Applied(), b.Applied()) }

@@ -1,0 +1,123 @@
+package deadend
+
+import (
+	"cmp"
+	"math"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/past"
+	"glassraft/core/internal/raftstate"
+)
+
+// Leader returns the node that runs and leads the highest term, or nil. A leader that is alone and needs others doesn't count.
+func Leader(c *core.Cluster) *core.Node {
+	leaders := nodesWhere(c, func(n *core.Node) bool {
+		if !n.IsLeader() {
+			return false
+		}
+		reach := reachOf(c, n)
+		return reach.Len() > 1 || votersOf(n).IsQuorum(reach)
+	})
+	return greatest(c, leaders, func(a, b *core.Node) int { return cmp.Compare(a.State().Term, b.State().Term) })
+}
+
+// HoldsLease reports whether a node ignores the vote requests of later terms, because it has just heard from its leader (CheckQuorum).
+func HoldsLease(n *core.Node) bool {
+	if !n.Options().CheckQuorum || n.State().Leader == 0 {
+		return false
+	}
+	elapsed, _ := raftstate.AccessorOf(n).Elapsed()
+	return elapsed < n.Options().ElectionTick
+}
+
+// IgnoredLeader returns the dead end of a member that has a later term than the leader, if the leader will never hear of that term.
+func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
+	term := leader.State().Term
+	if member.State().Term <= term {
+		return DeadEnd{}
+	}
+	followers := reachOf(c, leader) & membersOf(leader)
+	if !followers.Has(member.ID()) {
+		return DeadEnd{}
+	}
+	// Follow the term from the member to each node that will learn it from a vote request.
+	var visited, leased nodeset.Set
+	for waiting := nodeset.Of(member.ID()); waiting != 0; waiting &^= visited {
+		n := nodeOf(c, waiting.IDs()[0])
+		visited = visited.With(n.ID())
+		isAhead := n.State().Term > term
+		answers := followers.Has(n.ID()) && (n.Options().PreVote || n.Options().CheckQuorum)
+		hasLaterLeader := isAhead && isVoter(n) && n.State().Leader != 0
+		switch {
+		case !isAhead && n.State().Leader == leader.ID() && HoldsLease(n):
+			leased = leased.With(n.ID())
+		case n == leader, answers, hasLaterLeader:
+			return DeadEnd{}
+		case raisesTerms(n):
+			waiting |= votersOf(n).All() & reachOf(c, n)
+		}
+	}
+	switch {
+	case leased&followers != 0:
+		return DeadEnd{MixedCheckQuorum, member.ID(), leased & followers}
+	case isVoter(member):
+		return DeadEnd{LaterTerm, member.ID(), votersOf(member).All().Without(member.ID())}
+	}
+	return DeadEnd{Kind: LaterTerm, Node: member.ID()}
+}
+
+func membersOf(n *core.Node) nodeset.Set {
+	m := n.Membership()
+	return membership.VotersOf(m).All() | nodeset.Of(m.Learners...)
+}
+
+// ReadAwaitsNobody reports whether a read waits at a leader that is a majority by itself, and that no other member can answer.
+func ReadAwaitsNobody(c *core.Cluster, leader *core.Node) bool {
+	if leader.UnconfirmedReads() == 0 {
+		return false
+	}
+	heeding := nodesWhere(c, func(n *core.Node) bool { return n.State().Term <= leader.State().Term })
+	answering := heeding & reachOf(c, leader) & membersOf(leader)
+	return answering == nodeset.Of(leader.ID()) && votersOf(leader).IsQuorum(answering)
+}
+
+// StaysJoint reports whether a leader should leave a joint configuration, but has no entry left to apply that would make it try.
+func StaysJoint(leader *core.Node) bool {
+	return leader.IsLeader() && leader.Membership().AutoLeave && leader.Applied() == past.LastID(leader).Index
+}
+
+// AwaitsDroppedChange reports whether a leader counts a membership change as pending that the size limit has dropped. The library
+// notes the change's index before it checks the limit, so that index is beyond the log, or another entry of this term has taken it.
+func AwaitsDroppedChange(leader *core.Node) bool {
+	if !leader.IsLeader() || leader.Options().MaxUncommittedEntriesSize == 0 {
+		return false
+	}
+	raft := raftstate.AccessorOf(leader)
+	pending := raft.PendingChange()
+	if pending <= raft.Applied() {
+		return false
+	}
+	if pending > raft.LastIndex() {
+		return true
+	}
+	e := entryAt(leader, pending)
+	return e != nil && e.GetType() == raftpb.EntryNormal && core.Term(e.GetTerm()) == leader.State().Term
+}
+
+// entryAt returns an entry of a node's log, or nil if it is compacted.
+func entryAt(n *core.Node, index uint64) *raftpb.Entry {
+	for _, e := range n.Unsaved() {
+		if e.GetIndex() == index {
+			return e
+		}
+	}
+	entries, err := n.Disk().Entries(index, index+1, math.MaxUint64)
+	if err != nil {
+		return nil
+	}
+	return entries[0]
+}
