@@ -139,7 +139,28 @@ func sharedClues(results []checked) (shared []clue) {
 			shared = slices.DeleteFunc(shared, func(c clue) bool { return !c.isAmong(each.clues) })
 		}
 	}
-	return slices.DeleteFunc(shared, func(c clue) bool { return !c.mayBeShared() })
+	shared = slices.DeleteFunc(shared, func(c clue) bool { return !c.mayBeShared() })
+	return slices.DeleteFunc(slices.Clone(shared), func(c clue) bool { return c.kind == kindNumber && c.leadsOnlySome(results, shared) })
+}
+
+// leadsOnlySome reports whether a shared number comes before the other clues in some paths, and after them in others. Then it may be the id
+// of one uploader, after whom another has named a file.
+func (c clue) leadsOnlySome(results []checked, shared []clue) bool {
+	leads, follows := false, false
+	for _, each := range results {
+		before, _, _ := strings.Cut(each.path, c.text)
+		isBefore := func(other clue) bool {
+			return len(other.students) > 0 && !other.isAmong(shared) && strings.Contains(before, other.text)
+		}
+		switch {
+		case !each.isResult():
+		case slices.ContainsFunc(each.clues, isBefore):
+			follows = true
+		default:
+			leads = true
+		}
+	}
+	return leads && follows
 }
 
 // isAmong reports whether another result has the same clue. Namesakes who each have a folder don't share their name.

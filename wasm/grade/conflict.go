@@ -16,6 +16,7 @@ var (
 	idWord     = regexp.MustCompile(`[\p{Latin}\d]+([.@][\p{Latin}\d]+)*`)
 	idStart    = regexp.MustCompile(`([\p{Latin}\d]+[.@])+$`)
 	idEnd      = regexp.MustCompile(`^([.@][\p{Latin}\d-]+)+`)
+	inBrackets = regexp.MustCompile(`^ ?[(\[](\p{Latin}[\p{Latin}\d._-]+)[)\]]`)
 )
 
 // withConflicts adds a conflict to each clue that its text contradicts. All clues are from one text.
@@ -55,15 +56,21 @@ func (r *roster) longerID(c clue, text string) string {
 	return start + c.text + end
 }
 
-// otherID returns a word that the class list lacks, and that looks like an id or the address of a named student. Otherwise it returns "".
+// otherID returns a word that the class list lacks, and that looks like an id or the address of a named student, or stands in brackets
+// after the name. Otherwise it returns "".
 func (r *roster) otherID(name clue, text string) string {
+	_, after, _ := strings.Cut(text, name.text)
+	bracketed := inBrackets.FindString(after)
 	for _, word := range idWord.FindAllString(text, -1) {
 		key := idKey(word)
 		isListed := r.byID[key] != nil || r.byMail[key] != nil
 		if isListed || len(word) < lengthMin || strings.Contains(name.text, word) {
 			continue
 		}
-		isAlike := func(id string) bool { return id != "" && shapeOf(id) == shapeOf(word) }
+		isAlike := func(id string) bool {
+			mayBeLogin := strings.ContainsFunc(id, unicode.IsLetter) && strings.Contains(bracketed, word)
+			return mayBeLogin || id != "" && shapeOf(id) == shapeOf(word)
+		}
 		for _, i := range name.students[:min(len(name.students), teamSizeMax)] {
 			s := r.students[i]
 			ids := slices.Concat(s.ids, idKeys(s), r.rows[i].filled(r.logins))

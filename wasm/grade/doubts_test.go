@@ -25,6 +25,8 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		"another domain":          {ann, []string{"sroe3@other.example/a"}, "-Y"},
 		"one name, two logins":    {"Name\nAnn Lee\nSam Roe\n", []string{"Ann Lee (al)/a", "Ann Lee (annl)/a", "Sam Roe/a"}, "Yy"},
 		"a short id in a folder":  {ann, []string{"1042/ann.lee.txt"}, "Y?"},
+		"a short id in the file":  {ann, []string{"1042_ann.lee.txt"}, "Y?"},
+		"an unlike login":         {ann, []string{"Sam Roe (samr)/a"}, "-Y"},
 		"the number of a course":  {chens, []string{"Wei Chen CS 101/a"}, "Y?"},
 		"rounded ids":             {"Name,Student ID\nAnn Lee,2.02302E+11\nAnn Lee,2.02302E+11\n", []string{"Ann Lee/a"}, "NN"},
 		"grades are not teams":    {"Name,Login,HW\nA B,abe,4\nC D,cde,4\nE F,efg,5\n", []string{"efg_hw4.txt"}, "--y"},

@@ -91,9 +91,12 @@ func (g *gradebook) csv(book *table.Gradebook) string {
 var defaultHeadings = [roleOther + 1]string{roleName: "name", roleFirstName: "name 1", roleLastName: "name 2", roleMail: "email", roleID: "id"}
 
 // isLeftOut reports whether the CSV has no row for a student. In Canvas and Moodle, an empty cell erases a grade, while a missing row
-// changes nothing.
+// changes nothing. A row with a note to read stays if the class list shows that there is no grade to erase. Canvas takes no notes.
 func (g *gradebook) isLeftOut(s table.Student) bool {
-	return g.class.platform() != "" && !slices.ContainsFunc(s.Scores, func(score string) bool { return score != "" })
+	hasScore := slices.ContainsFunc(s.Scores, func(score string) bool { return score != "" })
+	knowsGrades := !slices.ContainsFunc(g.assignments, func(a assignment) bool { return a.column < 0 })
+	keepsNote := s.NeedsLook && g.class.isMoodle && knowsGrades
+	return g.class.platform() != "" && !hasScore && !keepsNote
 }
 
 const exportAgain say.Text = "If you have changed a grade since you exported the class list, export it again. Otherwise the import undoes your change."

@@ -154,6 +154,17 @@ func TestAnImportUnderAnotherTitleErasesNoGrade(t *testing.T) {
 	}
 }
 
+func TestMoodlesCSVKeepsARowWithANoteOnlyIfItErasesNoGrade(t *testing.T) {
+	t.Parallel()
+	const class = "First name,Last name,ID number,Assignment: Homework: a quiet election (Real),Last downloaded from this course\n" +
+		"Wei,Chen,0041901,-,1798538000\nWei,Chen,0052210,-,1798538000\nSam,Roe,0060013,-,1798538000\n"
+	upload := solvedBy(t, "Wei Chen_12_assignsubmission_file/a.txt", "Wei Chen")
+	book := bookOf(t, class, upload...)
+	require.Equal(t, 2, strings.Count(book.CSV, "may be this student's"))
+	require.NotContains(t, book.CSV, "Roe")
+	require.NotContains(t, bookOf(t, strings.Replace(class, "quiet", "loud", 1), upload...).CSV, "Chen")
+}
+
 func TestAGradebookWarnsBeforeTheImport(t *testing.T) {
 	t.Parallel()
 	const leftOut = "The CSV leaves out 2 students without a score"

@@ -66,8 +66,9 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 	shared := sharedClues(results)
 	matchWithout(shared)
 	if len(shared) > 0 && haveOneAuthor(results) {
-		shared = nil
 		matchWithout(nil)
+		doubtSharedFolders(results, shared)
+		shared = nil
 	}
 	sharesName := slices.ContainsFunc(shared, func(c clue) bool { return c.kind == kindName || c.kind == kindLogin })
 	doubtWeakMatches(results, sharesName)
@@ -89,6 +90,26 @@ func haveOneAuthor(results []checked) bool {
 	}
 	differs := func(students []int) bool { return len(students) == 0 || !slices.Equal(students, authors[0]) }
 	return len(authors) == 1 || !slices.ContainsFunc(authors, differs)
+}
+
+// doubtSharedFolders adds a doubt if a folder around all results has decided, and the rest of a path fits somebody else, too. It may be a tutor's.
+func doubtSharedFolders(results []checked, shared []clue) {
+	for i := range results {
+		m := &results[i].match
+		if len(m.students) != 1 || !m.first.isAmong(shared) {
+			continue
+		}
+		for _, c := range results[i].clues {
+			switch {
+			case c.isGroup() || c.place == m.first.place || len(c.students) == 0:
+			case !slices.Contains(c.students, m.students[0]):
+				m.disagree(c)
+			case len(c.students) > 1:
+				m.others = union(m.others, c.students)
+				m.doubt(describeTellingDetail(c, m.first))
+			}
+		}
+	}
 }
 
 // weigh returns the match that some clues and the name in the result support.
@@ -156,7 +177,7 @@ func (r *roster) follow(clues []clue) match {
 		agreed := intersection(m.students, c.students)
 		disagrees := len(agreed) == 0
 		switch {
-		case disagrees && c.isWeak(): // It fits by chance.
+		case disagrees && c.isWeak() && (first.isWeak() || c.context != first.context): // It fits by chance.
 		case disagrees && first.isWeak():
 			why := say.Fill("The result names {student}, but its file names {other}.", r.nameOf(c.students[0]), r.nameOf(first.students[0]))
 			return match{others: union(first.students, c.students), doubts: []string{why}}
@@ -181,7 +202,7 @@ func (r *roster) follow(clues []clue) match {
 		if first.kind == kindSender {
 			why = first.doubt
 		}
-		return match{others: union(m.students, m.others), doubts: []string{why}}
+		return match{others: union(m.others, studentsOf(clues)), doubts: []string{why}}
 	}
 	if first.isGroup() {
 		doubt = say.Fill("It counts for each member of “{group}”.", quoted(first.text))
@@ -201,9 +222,13 @@ func (m *match) narrow(later clue, agreed []int) {
 	isWholeID := later.kind != kindName && !later.isWeak() && later.conflict == ""
 	if !isWholeID || later.place != m.first.place {
 		m.others = union(m.others, slices.DeleteFunc(slices.Clone(m.students), func(i int) bool { return slices.Contains(agreed, i) }))
-		m.doubt(say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(m.first.text), quoted(later.text)))
+		m.doubt(describeTellingDetail(m.first, later))
 	}
 	m.students = agreed
+}
+
+func describeTellingDetail(name, detail clue) string {
+	return say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(name.text), quoted(detail.text))
 }
 
 func basisOf(c clue) basis {

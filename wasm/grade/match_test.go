@@ -66,7 +66,8 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		"a stranger's upload":   {uploads: []string{"Max Muster(mm)/a", zoe, "wchen3/a", ""}, want: "Yy---", note: "only by the name “Zoë Ødegård” in the result"},
 		"a teacher's folder":    {uploads: []string{"roe/zodeg.txt", "", "roe/wchen3.txt", ""}, want: "yy---"},
 		"the only uploader":     {uploads: []string{"roe/a.txt", zoe, "roe/b.txt", zoe}, want: "?---Y"},
-		"an assignment's id":    {uploads: []string{"zodeg 88120.txt", "", "88120 wchen3.txt", ""}, want: "yy---"},
+		"an assignment's id":    {uploads: []string{"zodeg 88120.txt", "", "wchen3-88120.txt", ""}, want: "yy---"},
+		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "Y?--Y"},
 		"a login with a bar":    {uploads: []string{"HW3_sam_roe" + attempt, ""}, want: "---y-"},
 		"a late upload":         {uploads: []string{"roesam_LATE_11_5001_a.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},
 		"a team":                {uploads: []string{"Team Blue_305_assignsubmission_file/a.txt", zoe}, want: "YY---", note: "each member of “Team Blue”"},
@@ -260,18 +261,20 @@ var uploadNames = []func(p person, n int) string{
 	},
 	func(p person, _ int) string { return "HW 4_" + p.login + "_attempt_2026-10-01-15-14-10_" },
 	func(p person, _ int) string { return p.id + "-" + p.name() + "/" },
+	func(p person, _ int) string { return p.id + "_" },
 	func(p person, _ int) string { return strings.ToUpper(p.login) + "@uni.example " },
 	func(p person, n int) string { return fmt.Sprintf("%s (%d)/", p.name(), n) },
 }
 
 func drawClass(t *rapid.T) (people []person, list string) {
 	list = "First name,Last name,Username,Student ID\n"
+	firstID := rapid.SampledFrom([]int{88118, 1040}).Draw(t, "first id")
 	for i := range rapid.IntRange(2, 7).Draw(t, "students") {
 		p := person{
 			first: rapid.SampledFrom([]string{"Wei", "Zoë", "Ana", "Ana Maria", "Sam"}).Draw(t, "first name"),
 			last:  rapid.SampledFrom([]string{"Chen", "Silva", "Roe"}).Draw(t, "last name"),
 			login: "user" + strings.Repeat("1", i+1),
-			id:    fmt.Sprint(88118 + i),
+			id:    fmt.Sprint(firstID + i),
 		}
 		people, list = append(people, p), list+strings.Join([]string{p.first, p.last, p.login, p.id}, ",")+"\n"
 	}
@@ -301,11 +304,7 @@ func TestNobodyGetsAnothersCreditWithoutANote(outer *testing.T) {
 			uploads = append(uploads, rapid.SampledFrom([]string{"", "", "checked/"}).Draw(t, "folder")+nameUpload(p, i)+file, content)
 		}
 		tutor := anybody.Draw(t, "tutor")
-		names := []string{"all", "cs_425_001_hw3", "book_CS4_Raft_2026-10-12-09-30-05"}
-		if len(uploads) > 2 { // Around a single upload, nothing tells a tutor's folder from the uploader's own.
-			names = append(names, tutor.login, tutor.name())
-		}
-		teachers := rapid.SampledFrom(names)
+		teachers := rapid.SampledFrom([]string{"all", "cs_425_001_hw3", "book_CS4_Raft_2026-10-12-09-30-05", tutor.login, tutor.name()})
 		folder := teachers.Draw(t, "teacher's folder") + "/"
 		for i := 0; i < len(uploads); i += 2 {
 			uploads[i] = folder + uploads[i]

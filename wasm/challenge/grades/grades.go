@@ -213,7 +213,7 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},
 		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.hasTable, Do: action.Simple(m.save)},
 		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.hasGradebook, Do: action.Simple(m.saveGradebook)},
-		{ID: action.SaveAssigned, Help: "Save which result you gave to whom", Enabled: m.hasAssigned, Do: action.Simple(m.saveAssigned)},
+		{ID: action.SaveAssigned, Help: "Save the matches that you made by hand", Enabled: m.hasAssigned, Do: action.Simple(m.saveAssigned)},
 		{ID: action.SaveFilled, Help: "Save your class list with the scores in it", Enabled: m.CanSaveFilled, Do: action.Simple(m.saveFilled)},
 		{ID: action.ClearGrades, Help: "Forget these results and challenges", Enabled: m.IsOpen, Do: action.Simple(m.clear)},
 	}, m.choiceActions()...)

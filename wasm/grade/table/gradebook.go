@@ -19,7 +19,7 @@ type Gradebook struct {
 	Unreadable int      // the length of Table.Unreadable
 
 	Uploads  []Upload
-	Assigned string // Settings.Assigned as a file for the command; "" if there are none
+	Assigned string // Settings.Assigned as a file for the command
 
 	Titles  []string // of the challenges, in the order of Settings.Fills
 	Columns []Column // those of the class list that can be filled
