@@ -75,6 +75,7 @@ func TestDocumentedDefaultsChangeNothing(t *testing.T) {
 
 	commands := map[string]string{
 		"add-nodes": "1", "tick": "1", "propose-conf-change": "1 v2", "crash": "1", "report-snapshot": "1 2", "restore-disk": "1", "hostility": "rough",
+		"quiet": "all",
 	}
 	for verb, options := range verbOptions() {
 		for _, o := range options {

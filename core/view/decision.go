@@ -26,6 +26,7 @@ type Decision struct {
 	Appended, Deleted int        // the numbers of entries that an append request added and removed
 	Committed         core.Index // the commit index that a follower has learned from Message; 0 if it has learned none
 	Ignored           bool       // the node does nothing about Message, and sends no response
+	UnknownCandidate  bool       // Peer asks for a vote, and is not in the node's configuration; the library doesn't check that
 
 	// Routine is set for what happens all the time and changes little, such as a heartbeat or a late message.
 	Routine bool

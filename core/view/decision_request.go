@@ -73,6 +73,7 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 		d.Kind = DecidePreVote
 	}
 	d.Ignored = d.Ignored || n.raftLogged("lease is not expired")
+	d.UnknownCandidate = n.was.isUnknownCandidate(d.Peer)
 
 	lastTerm := checks.find(CheckLastTerm)
 	wouldWinByTerm := lastTerm.RuleOff && lastTerm.Left.Term > lastTerm.Right.Term

@@ -83,17 +83,28 @@ func (v voteExplainer) explain() (say.Text, say.Text) {
 	case hasLease:
 		return say.Fill("{receiver} ignores {message}, because it still trusts {leader}: its election timer restarted less than an election timeout ago (CheckQuorum).", m.To, m.shortName(), v.was.Leader), "Raft dissertation §4.2.3"
 	case v.granted && v.pre:
-		return say.Fill("{receiver} would vote for {sender} in term {term}, because {sender}’s log is at least as up to date as its own. {receiver} doesn’t change its term or its vote yet.", m.To, m.From, m.Term), source
+		grants := say.Fill("{receiver} would vote for {sender} in term {term}, because {sender}’s log is at least as up to date as its own. {receiver} doesn’t change its term or its vote yet.", m.To, m.From, m.Term)
+		return say.Sentences(grants, v.describeUnknownCandidate()), source
 	case v.granted:
-		return say.Fill("{receiver} votes for {sender}: it remembers no other vote in term {term}, and {sender}’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term), source
+		grants := say.Fill("{receiver} votes for {sender}: it remembers no other vote in term {term}, and {sender}’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term)
+		return say.Sentences(grants, v.describeUnknownCandidate()), source
 	case rejected && v.pre:
 		refuses := say.Fill("{receiver} wouldn’t vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason())
 		return say.Sentences(refuses, v.describeSilentRefuser()), source
 	case rejected:
 		refuses := say.Fill("{receiver} refuses to vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, v.rejectionReason())
-		return say.Sentences(refuses, v.describeSilentRefuser()), source
+		return say.Sentences(refuses, v.describeSilentRefuser(), v.describeRestartedTimer()), source
 	}
 	return say.Fill("{message} arrives.", m.fullName()), source
+}
+
+// describeRestartedTimer explains why a voter that has already refused in the last term still doesn't campaign.
+func (v voteExplainer) describeRestartedTimer() string {
+	wasLeftOut := v.was.Term > 0 && v.was.Vote == 0 && v.was.Leader == 0
+	if !wasLeftOut || v.m.Term <= v.was.Term || !v.now.isVoter(v.id) {
+		return ""
+	}
+	return say.Fill("Each new term restarts the election timer of {node}, which puts off its own campaign.", v.id)
 }
 
 // explainWithoutRule explains a vote that a rule would have prevented; "" for any other answer.

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,6 +22,8 @@ func TestSentencesOfLeadersThatComeAndGo(t *testing.T) {
 	}
 	handOver := []string{"transfer-leadership from=1 to=2", "process-ready 1", "arrive MsgTimeoutNow 1 2"}
 	vote := append(handOver[:3:3], "process-ready 2", "arrive MsgVote 2 3")
+	behind := []string{"partition 3", "propose 1 set x 1", "settle", "heal"}
+	ask := []string{"campaign 3", "process-ready 3", "arrive MsgVote 3 2"}
 	for _, row := range []struct {
 		name, options string
 		lines         []string
@@ -55,6 +58,15 @@ func TestSentencesOfLeadersThatComeAndGo(t *testing.T) {
 			"The request is part of a hand-over, which overrides S3’s lease: it doesn’t matter how recently S3 has heard from S1 (CheckQuorum).", "ignores",
 		},
 		{"a vote without leases", "", vote, "S3 votes for S2", "lease"},
+		{"a first refusal", "", slices.Concat(behind, ask), "S2 refuses to vote for S3", "timer"},
+		{"a second refusal", "", slices.Concat(behind, ask, ask), "Each new term restarts the election timer of S2", "votes for"},
+		{
+			"a vote for an unknown node", "",
+			[]string{
+				"add-nodes 1", "partition 2 | 1,3,4", "propose-conf-change 1 v4", "settle", "heal", "campaign 4", "process-ready 4", "arrive MsgVote 4 2",
+			},
+			"S4 isn’t in the configuration of S2, but the library doesn’t check that.", "refuses",
+		},
 		{
 			"a commit in a joint configuration", "",
 			change("r3 transition=explicit", append([]string{"settle", "propose 1 set x 1"}, commit...)...),

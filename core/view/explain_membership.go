@@ -58,6 +58,14 @@ func (v voteExplainer) describeSilentRefuser() string {
 	return say.Fill("{node} won’t campaign with that log, because it doesn’t count itself as a voter.", v.id)
 }
 
+// describeUnknownCandidate explains a vote for a node that the voter doesn't know.
+func (v voteExplainer) describeUnknownCandidate() string {
+	if !v.was.isUnknownCandidate(v.m.From) {
+		return ""
+	}
+	return say.Fill("{sender} isn’t in the configuration of {receiver}, but the library doesn’t check that.", v.m.From, v.m.To)
+}
+
 // describeUnheardTerm explains why a node that ignores an earlier term won't tell the sender of its own by asking for a vote; "" if it may.
 func (d delivery) describeUnheardTerm() string {
 	switch {

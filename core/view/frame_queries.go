@@ -51,6 +51,11 @@ func (n *Node) isVoter(id core.NodeID) bool {
 	return membership.IsVoter(core.Membership(n.Membership), id)
 }
 
+// isUnknownCandidate reports whether the node has a configuration, and that lacks a candidate.
+func (n *Node) isUnknownCandidate(id core.NodeID) bool {
+	return len(n.Membership.Voters) > 0 && !n.Membership.has(id)
+}
+
 // has reports whether a node belongs to the configuration.
 func (m Membership) has(id core.NodeID) bool { return membership.IsMember(core.Membership(m), id) }
 

@@ -11,7 +11,11 @@ import (
 func describeStatement(d *view.Decision, c view.Check) row {
 	switch c.Kind {
 	case view.CheckVoteFree:
-		return row{question: "Vote free?", statement: describeVote(d, c)}
+		r := row{question: "Vote free?", statement: describeVote(d, c)}
+		if d.UnknownCandidate {
+			r.note = say.Fill("{candidate} isn’t in its configuration; that isn’t checked", d.Peer)
+		}
+		return r
 	case view.CheckNoLeader:
 		return row{question: "No leader yet?", statement: say.Fill("{leader} leads term {term}", c.Holder, c.Left.Term)}
 	case view.CheckLease:
