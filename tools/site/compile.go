@@ -93,6 +93,9 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("site: %w", err)
 		}
+		if text, err = joinSegments(text); err != nil {
+			return nil, err
+		}
 		compiled = append(compiled, text)
 	}
 	return compiled, nil
