@@ -102,7 +102,7 @@ func (r *Run) waitsForRecovery(goal Goal) bool {
 	return waits
 }
 
-// provokeRecovery ends the run with a seed, and returns the events that it adds. The check of recovery adds no fault and takes no
+// provokeRecovery adds the run's final faults, chosen by the seed, and returns those events. The check adds no fault and takes no
 // operator's step, so the search does both. Found.Events doesn't count these events, and so keeps its meaning in saved searches.
 func (r *Run) provokeRecovery(seed uint64) []core.Event {
 	end := ending{run: r}

@@ -32,8 +32,10 @@ func (p *phase) await(missing func() lack) bool {
 		return !p.isOver()
 	}
 	late := p.judge(l)
-	isDeadEnd := l.isFinal || late.Fault != "" && late.Fault != aheadInTerms // That one ends by chance.
-	if late.Outcome == Stuck && !isDeadEnd && p.patience.stuck > p.patience.slow {
+	isDeadEnd := l.isFinal || late.Fault != "" && late.Fault != aheadInTerms // Chance can still end that one.
+	hasMorePatience := p.patience.stuck > p.patience.slow
+	p.mayBeSlow = !isDeadEnd && !hasMorePatience
+	if late.Outcome == Stuck && !isDeadEnd && hasMorePatience {
 		l = p.waitLonger(missing, target)
 		switch {
 		case p.isOver():
@@ -64,10 +66,7 @@ func (p *phase) wait(missing func() lack) lack {
 		wasFinal = l.isFinal
 		isHopeless := l.isFinal && p.now()-hopefulAt >= l.grace
 		isLate := p.now() >= end || p.run.Cluster().Events() > eventsMax
-		if l.isZero() || p.isOver() {
-			return l
-		}
-		if isLate || isHopeless {
+		if l.isZero() || p.isOver() || isLate || isHopeless {
 			return l
 		}
 	}
@@ -91,7 +90,7 @@ func (p *phase) waitLonger(missing func() lack, target core.Index) lack {
 }
 
 func (p *phase) highestIndex() (highest core.Index) {
-	for id := range p.healthy.All() {
+	for id := range p.allowed.All() {
 		highest = max(highest, past.LastID(p.node(id)).Index)
 	}
 	return highest
@@ -99,7 +98,7 @@ func (p *phase) highestIndex() (highest core.Index) {
 
 // progress returns how many entries up to a target the nodes have stored and applied, in total.
 func (p *phase) progress(target core.Index) (sum core.Index) {
-	for id := range p.healthy.All() {
+	for id := range p.allowed.All() {
 		sum += min(past.LastID(p.node(id)).Index, target) + min(p.node(id).Applied(), target)
 	}
 	return sum
@@ -122,7 +121,7 @@ func (p *phase) judge(l lack) Verdict {
 // withoutMinority returns the phase with a copy of the cluster in which the nodes that stay paused or cut off are down. To the others
 // that is the same, and the search for a cause then needs to tell only up from down.
 func (p *phase) withoutMinority() *phase {
-	up := slices.DeleteFunc(p.left().IDs(), func(id core.NodeID) bool { return !p.node(id).Up() })
+	up := slices.DeleteFunc(p.excluded().IDs(), func(id core.NodeID) bool { return !p.node(id).Up() })
 	if len(up) == 0 {
 		return p
 	}
@@ -139,7 +138,7 @@ func (p *phase) withoutMinority() *phase {
 }
 
 func (p *phase) describe(l lack) string {
-	span, out := formatSpan(p.now()-p.began), p.left()&^p.shutDown
+	span, out := formatSpan(p.now()-p.began), p.excluded()&^p.shutDown
 	// Translators: {lack} is a clause such as "S3 still lacks entry 4".
 	text := say.Fill("{lack} after {span} without faults", l.describe(), span)
 	isUp := func(id core.NodeID) bool { return p.node(id).Up() }

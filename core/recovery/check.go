@@ -84,8 +84,11 @@ func playIn(r Run, checker *check.Checker, healing Healing, wait patience) (Repo
 	open := openWrites(r.Cluster())
 	p := newPhase(r, checker, healing, wait)
 	p.onlyLooks = reason != ""
-	p.play()
-	report := Report{Verdict: p.verdict, Repairs: p.repairs, Writes: p.fatesOf(open)}
+	p.heal()
+	p.test()
+	report := Report{Repairs: p.repairs, Writes: p.fatesOf(open)}
+	p.tryOperatorsStep()
+	report.Verdict = p.verdict
 	if p.onlyLooks {
 		report.Verdict, report.Seen = unpromised, &p.verdict
 	}
@@ -111,7 +114,7 @@ func HealAndAsk(r Run, checker *check.Checker, healing Healing) (Report, error) 
 // Heal is like HealAndAsk, but the run gets only the repairs and the wait for the cluster to come to rest. The requests, and any step
 // of an operator, are tried on a copy.
 func Heal(r Run, checker *check.Checker, healing Healing) (Report, error) {
-	report := playOnCopy(r.Cluster(), checker, healing, shortWait, nil)
+	report := playOnCopy(r.Cluster(), checker, healing, patienceFor(r.Cluster(), checker), nil)
 	if !canPlay(r.Cluster()) {
 		return report, nil
 	}
@@ -120,6 +123,14 @@ func Heal(r Run, checker *check.Checker, healing Healing) (Report, error) {
 	p.heal()
 	p.comeToRest()
 	return report, p.err
+}
+
+// patienceFor returns how long Explain waits.
+func patienceFor(c *core.Cluster, checker *check.Checker) patience {
+	if whyNotPromised(c, checker) != "" {
+		return shortWait
+	}
+	return fullWait
 }
 
 // trial is the copy of a run.

@@ -14,7 +14,7 @@
 // Read verdict.go (the answers), check.go, phase.go, and then the steps of a phase: promises.go (when there is nothing to judge),
 // heal.go, rest.go and probes.go. await.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
 // election timeouts, faults.go looks for a known fault of the library that explains it. At a known dead end, the phase waits no longer.
-// provoke.go and quiet.go are no part of the check: they have the faults that a search and the command quiet add.
+// provoke.go and quiet.go are not part of the check: they hold the faults that a search and the command quiet add.
 //
 // # The two phases
 //
@@ -25,9 +25,9 @@
 // Nothing is promised if:
 //
 //   - the cluster works only after a removed node is shut down (removed.go).
-//   - a guarantee other than Linearizability is broken, or a node panics.
+//   - a guarantee other than Linearizability is broken, or a node that still matters has panicked.
 //   - the disk of a node that still counts as a member was wiped or restored, a cluster was forced, or no majority can run.
 //   - a driver has a break, lacks a rule, or doesn't report snapshots.
-//   - the timeouts are too short for the network or the disks, or are not random.
+//   - the timeouts are too short for the network, the disks or the heartbeats, or are not random.
 //   - the check can't be done, as when a timeout spans more than 200 heartbeats.
 package recovery

@@ -10,20 +10,20 @@ import (
 
 const fullSpeed core.Permille = 1000
 
-// heal ends the faults, apart from those of the nodes that stay out. A node that is down and no member has been shut down, which is
-// no fault.
+// heal ends the faults, apart from those of the nodes that stay out. A removed node that is down was shut down on purpose, so it
+// stays down.
 func (p *phase) heal() {
 	if p.healing == Majority {
-		p.healthy &^= p.minority()
+		p.allowed &^= p.minority()
 	}
 	p.retired = p.shutDownBefore()
-	for id := range (p.healthy &^ p.retired).All() {
+	for id := range (p.allowed &^ p.retired).All() {
 		p.healNode(id)
 	}
 	p.healLinks()
 	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
 		switch {
-		case !p.healthy.Has(m.To()):
+		case !p.allowed.Has(m.To()):
 		case p.isLate(m):
 			p.repair(core.Deliver{Msg: m.ID, Now: true})
 		case m.Held:
@@ -42,7 +42,7 @@ func (p *phase) isLate(m *core.Message) bool { return !m.Local() && m.Due > p.no
 
 // minority returns the nodes that are down, paused or cut off, as far as the cluster can do without them.
 func (p *phase) minority() nodeset.Set {
-	out := nodeset.Of(p.spare((p.healthy &^ p.largestGroup() &^ p.shutDownBefore()).IDs())...)
+	out := nodeset.Of(p.spare((p.allowed &^ p.largestGroup() &^ p.shutDownBefore()).IDs())...)
 	for range out.Len() { // A node is no longer cut off if it can reach one that comes back.
 		for id := range (out & p.awake()).All() {
 			if p.neighbours(id)&^out != 0 {
@@ -65,7 +65,7 @@ func (p *phase) awake() (awake nodeset.Set) {
 
 // neighbours returns the nodes with which a node has a link in at least one direction.
 func (p *phase) neighbours(id core.NodeID) (linked nodeset.Set) {
-	for peer := range p.healthy.Without(id).All() {
+	for peer := range p.allowed.Without(id).All() {
 		if !p.isCut(core.LinkID{From: id, To: peer}) || !p.isCut(core.LinkID{From: peer, To: id}) {
 			linked = linked.With(peer)
 		}
@@ -98,11 +98,11 @@ func (p *phase) isCut(id core.LinkID) bool {
 
 func (p *phase) healLinks() {
 	cuts := slices.DeleteFunc(slices.Clone(p.run.Cluster().LinksApart()), func(id core.LinkID) bool { return !p.isCut(id) })
-	if len(cuts) > 0 && p.awake()&^p.healthy == 0 {
+	if len(cuts) > 0 && p.awake()&^p.allowed == 0 {
 		p.repair(core.Heal{})
 	}
 	for _, id := range cuts {
-		if p.isCut(id) && p.healthy.Has(id.From) && p.healthy.Has(id.To) {
+		if p.isCut(id) && p.allowed.Has(id.From) && p.allowed.Has(id.To) {
 			p.repair(core.Heal{From: id.From, To: id.To})
 		}
 	}
@@ -149,10 +149,10 @@ func (p *phase) lateOperation(id core.NodeID) core.Event {
 	return nil
 }
 
-// spare returns the nodes that the cluster can do without, of some that it tries in order. The rest is a majority of the newest
-// configuration, and of each that one of them uses.
+// spare tries some nodes in order, and returns those that the cluster can do without. The remaining nodes form a majority of the newest
+// configuration, and of every configuration that they use.
 func (p *phase) spare(nodes []core.NodeID) (spared []core.NodeID) {
-	rest := p.healthy
+	rest := p.allowed
 	for _, id := range nodes {
 		if p.isMajorityEverywhere(rest.Without(id)) {
 			rest = rest.Without(id)

@@ -5,7 +5,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
 	"glassraft/core/say"
@@ -25,13 +24,16 @@ type phase struct {
 	began      core.Time
 	timeout    core.Time   // the longest election timeout
 	heartbeats int         // the most heartbeats that a node sends in that time
-	healthy    nodeset.Set // the nodes that may run
-	retired    nodeset.Set // those of them that are down because they are no members
+	allowed    nodeset.Set // the nodes that may run
+	retired    nodeset.Set // those of them that are down because they are not members
 	shutDown   nodeset.Set // the nodes that tryShutDown has stopped
+
+	countedAtStart nodeset.Set // see countedNodes
 
 	repairs   []core.Event
 	firstRead *core.Handle // the read that Play sent to the latest leader when it was elected
 	verdict   Verdict
+	mayBeSlow bool // the verdict is Stuck, but a longer wait could change that
 	err       error
 }
 
@@ -40,7 +42,7 @@ type lack struct {
 	Requirement
 	node     core.NodeID
 	describe func() string // says what is missing
-	isFinal  bool          // waiting is in vain once it has lasted for the grace
+	isFinal  bool          // waiting can't fix it, so the phase gives up once it has lasted for grace
 	grace    core.Time
 }
 
@@ -56,21 +58,11 @@ func newPhase(r Run, checker *check.Checker, healing Healing, wait patience) *ph
 	for _, n := range c.Nodes() {
 		p.timeout = max(p.timeout, core.Time(n.Options().ElectionTickTop+1)*c.Config().TickInterval)
 	}
-	p.past.Panicked = false // Only a new panic ends the phase.
+	p.past.Panicked = 0 // Only a new panic ends the phase.
 	p.heartbeats = heartbeatsPerTimeout(c)
-	p.healthy, p.verdict.Healing = nodeset.UpTo(len(c.Nodes())), healing
+	p.countedAtStart = countedNodes(c, p.past.Newest, 0)
+	p.allowed, p.verdict.Healing = nodeset.UpTo(len(c.Nodes())), healing
 	return p
-}
-
-// play heals, waits and asks. If the cluster is stuck, it tries whether an operator could help.
-func (p *phase) play() {
-	p.heal()
-	p.test()
-	for p.verdict.Outcome == Stuck && p.intruders() != 0 {
-		if !p.tryShutDown() {
-			return
-		}
-	}
 }
 
 // test tests all requirements.
@@ -107,7 +99,7 @@ func (p *phase) do(e core.Event) core.Effects {
 		return nil
 	}
 	p.past.Observe(p.run.Cluster(), effects)
-	if p.past.Panicked {
+	if p.past.Panicked != 0 {
 		p.giveUp(hasPanicked)
 	}
 	return effects
@@ -146,12 +138,8 @@ func (p *phase) discardUnread(effects core.Effects) {
 }
 
 func (p *phase) staysPaused(id core.NodeID) bool {
-	return p.left().Has(id) && p.node(id).Frozen()
+	return p.excluded().Has(id) && p.node(id).Frozen()
 }
 
-// left returns the nodes that stay down, paused or cut off.
-func (p *phase) left() nodeset.Set { return nodeset.UpTo(len(p.nodes())) &^ p.healthy }
-
-func membersOf(m core.Membership) nodeset.Set {
-	return membership.VotersOf(m).All() | nodeset.Of(m.Learners...)
-}
+// excluded returns the nodes that stay down, paused or cut off.
+func (p *phase) excluded() nodeset.Set { return nodeset.UpTo(len(p.nodes())) &^ p.allowed }

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/membership"
+	"glassraft/core/say"
 )
 
 // probeKey is the key that a phase reads and writes.
@@ -92,7 +93,7 @@ func (p *phase) probeReads(leader *core.Node) bool {
 	return p.insist(requests...)
 }
 
-// probeWrites writes at one follower, and then at the leader more than its limits allow for several entries. It cannot know the
+// probeWrites writes at one follower, and then sends the leader a value that exceeds its size limits. It cannot know the
 // requests of other state machines than fsm.KV, so for those the change of the membership is the only write.
 func (p *phase) probeWrites(leader *core.Node) bool {
 	if !p.isKV {
@@ -131,16 +132,18 @@ func largeValue(o core.Options) string {
 
 // probeChange leaves a joint configuration that waits for that, or else proposes a change that changes nothing.
 func (p *phase) probeChange(leader *core.Node) bool {
+	id := leader.ID()
 	send := func() attempt {
-		id, m := p.leader().ID(), p.leader().Membership()
+		id = p.leader().ID()
+		m := p.leader().Membership()
 		change := core.ConfChange{Changes: fmt.Sprintf("v%d", uint64(m.Voters[0]))}
 		if m.Joint() {
 			change.Changes = ""
 		}
 		return p.attemptAt(id, core.ProposeConfChange{Node: id, Change: change})
 	}
-	id := leader.ID()
-	return p.insist(request{lacks(changes, id, "a change of the membership at {node} has still not succeeded", id), send})
+	describe := func() string { return say.Fill("a change of the membership at {node} has still not succeeded", id) }
+	return p.insist(request{lack{Requirement: changes, node: id, describe: describe}, send})
 }
 
 func (p *phase) probeHandOver(leader *core.Node) bool {
@@ -154,15 +157,19 @@ func (p *phase) probeHandOver(leader *core.Node) bool {
 		if to == 0 { // The only voter has taken over from a leader that is a learner.
 			return func() bool { return true }
 		}
+		leader, heir = from, to
 		p.do(core.TransferLeader{Node: from.ID(), To: to})
 		return func() bool { return p.node(to).IsLeader() && p.node(to).State().Term == term+1 }
 	}
-	return p.insist(request{lacks(handsOver, heir, "a hand-over from {leader} to {successor} has still not succeeded", leader.ID(), heir), send})
+	describe := func() string {
+		return say.Fill("a hand-over from {leader} to {successor} has still not succeeded", leader.ID(), heir)
+	}
+	return p.insist(request{lack{Requirement: handsOver, node: heir, describe: describe}, send})
 }
 
 // heirOf returns the voter to which a leader should hand over, or 0 if there is none.
 func (p *phase) heirOf(leader *core.Node) core.NodeID {
-	heirs := (membership.VotersOf(leader.Membership()).All() & p.healthy).Without(leader.ID()).IDs()
+	heirs := (membership.VotersOf(leader.Membership()).All() & p.allowed).Without(leader.ID()).IDs()
 	switch {
 	case len(heirs) == 0:
 		return 0

@@ -21,21 +21,37 @@ const (
 	breaksContract say.Text = "a driver breaks its contract, or lacks a rule"
 	lacksMajority  say.Text = "the nodes that can run are no majority of a configuration in use"
 	timesOutEarly  say.Text = "the election timeout is too short for the network and the disks, or is not random"
+	beatsTooRarely say.Text = "one node’s election timeout is too short for another’s heartbeats"
 	takesTooLong   say.Text = "an election timeout spans too many heartbeats to simulate"
 	cannotGoOn     say.Text = "the simulation cannot go on"
 )
 
 func pastOf(checker *check.Checker) past.Past { return hooks.Past(checker).(past.Past) }
 
-// whyNotPromised returns the reason why Raft promises a cluster no progress, or "".
+// whyNotPromised returns the reason why Raft promises a cluster no progress, or "". A removed node that is down doesn't matter.
 func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
+	concerned := countedNodes(c, pastOf(checker).Newest, 0)
+	for _, n := range c.Nodes() {
+		if n.Up() {
+			concerned = concerned.With(n.ID())
+		}
+	}
+	reason := whyNotPromisedTo(c, checker, concerned)
+	if reason == "" && missesHeartbeats(c, concerned) {
+		return beatsTooRarely
+	}
+	return reason
+}
+
+// whyNotPromisedTo is like whyNotPromised, for the panics and the options of some nodes.
+func whyNotPromisedTo(c *core.Cluster, checker *check.Checker, concerned nodeset.Set) string {
 	before := pastOf(checker)
 	switch {
 	case before.Forced || nodeset.Of(before.LostDisks...)&countedNodes(c, before.Newest, 0) != 0:
 		return lostDisk
 	case len(checker.Violations()) > 0:
 		return isUnsafe
-	case before.Panicked:
+	case before.Panicked&concerned != 0:
 		return hasPanicked
 	case !membership.VotersOf(before.Newest).IsQuorum(nodeset.UpTo(len(c.Nodes()))):
 		return lacksMajority
@@ -44,8 +60,8 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 	case heartbeatsPerTimeout(c) > heartbeatsPerTimeoutMax:
 		return takesTooLong
 	}
-	for _, n := range c.Nodes() {
-		switch o := n.Options(); {
+	for id := range concerned.All() {
+		switch o := c.Nodes()[id-1].Options(); {
 		case o.Breaks != 0 || o.Without != 0 || !o.ReportSnapshots:
 			return breaksContract
 		case !hasTime(c.Config(), o):
@@ -55,18 +71,18 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 	return ""
 }
 
-// countedNodes returns the members of the newest configuration, and the nodes that one of them or a leader still takes for members.
+// countedNodes returns the members of the newest configuration, and the nodes that one of them or a leader still treats as members.
 // It doesn't ask the ignored nodes.
 func countedNodes(c *core.Cluster, newest core.Membership, ignored nodeset.Set) nodeset.Set {
-	members := membersOf(newest)
+	members := membership.Members(newest)
 	counted := members
 	for _, n := range c.Nodes() {
 		hasSay := members.Has(n.ID()) || n.IsLeader()
 		if hasSay && !ignored.Has(n.ID()) {
-			counted |= membersOf(n.Membership())
+			counted |= membership.Members(n.Membership())
 		}
 	}
-	return counted
+	return counted & nodeset.UpTo(len(c.Nodes()))
 }
 
 // heartbeatsPerTimeoutMax limits the cost of a phase. The defaults have 6, and etcd has 20.
@@ -96,14 +112,24 @@ func hasTime(config core.Config, o core.Options) bool {
 	return round+ticks(o.HeartbeatTick) < ticks(o.ElectionTick) && isRandom && appliesInTime
 }
 
+// missesHeartbeats reports whether one of some nodes could time out between two heartbeats of another.
+func missesHeartbeats(c *core.Cluster, nodes nodeset.Set) bool {
+	timeout, heartbeat := math.MaxInt, 0
+	for id := range nodes.All() {
+		o := c.Nodes()[id-1].Options()
+		timeout, heartbeat = min(timeout, o.ElectionTick), max(heartbeat, o.HeartbeatTick)
+	}
+	return heartbeat >= timeout
+}
+
 // hasNoMajority reports whether a change that was pending at the start has left too few nodes, or the one node that could win needs
 // more votes than there are. Neither is the library's fault.
 func (p *phase) hasNoMajority() bool {
-	if !membership.VotersOf(p.past.Newest).IsQuorum(p.healthy) {
+	if !membership.VotersOf(p.past.Newest).IsQuorum(p.allowed) {
 		return true
 	}
 	if leader := p.leader(); leader != nil && !p.isQuiet {
-		return !membership.VotersOf(leader.Membership()).IsQuorum(p.healthy)
+		return !membership.VotersOf(leader.Membership()).IsQuorum(p.allowed)
 	}
 	c := p.run.Cluster()
 	if p.leader() != nil || deadend.Contenders(c) != 0 {
@@ -111,5 +137,5 @@ func (p *phase) hasNoMajority() bool {
 	}
 	best := deadend.LongestLog(c)
 	voters := membership.VotersOf(best.Membership())
-	return voters.All().Has(best.ID()) && !voters.IsQuorum(p.healthy)
+	return voters.All().Has(best.ID()) && !voters.IsQuorum(p.allowed)
 }

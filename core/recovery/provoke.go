@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 )
 
@@ -45,7 +46,7 @@ func (p *phase) provoke(seed uint64) {
 	if p.minority() != 0 {
 		return
 	}
-	idle := ^(p.awake() & membersOf(p.past.Newest))
+	idle := ^(p.awake() & membership.Members(p.past.Newest))
 	for _, id := range p.spare(slices.DeleteFunc(p.drawSpares(seed), idle.Has)) {
 		p.do(core.Pause{Node: id})
 	}
@@ -66,7 +67,7 @@ func (p *phase) compact(id core.NodeID) {
 // drawSpares returns the nodes that may be taken out, in order. It usually begins with the leader, and
 // sometimes leaves out the leader or the learners.
 func (p *phase) drawSpares(seed uint64) []core.NodeID {
-	order := p.healthy.IDs()
+	order := p.allowed.IDs()
 	first := int(draw(seed, drawFirstDown) % uint64(len(order)))
 	var kept nodeset.Set
 	if draw(seed, drawKeptLearners)%2 == 0 {

@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/membership"
 )
 
 // Saved scripts state what the command quiet prints, so no change may alter the events of Play.
@@ -19,7 +20,7 @@ func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
 	p := newPhase(r, checker, healing, shortWait)
 	if len(p.past.LostDisks) > 0 {
 		p.giveUp(lostDisk)
-	} else if reason := whyNotPromised(r.Cluster(), checker); reason != "" {
+	} else if reason := whyNotPromisedTo(r.Cluster(), checker, p.allowed); reason != "" {
 		p.giveUp(reason)
 	} else {
 		p.isQuiet = true
@@ -34,8 +35,8 @@ func (p *phase) seed() uint64 { return p.run.Cluster().Config().Seed }
 // healWithFaults ends all faults, and adds others. One healing loses the messages that are in flight, and one compacts the logs.
 func (p *phase) healWithFaults() {
 	isTurnOf := func(purpose uint64) bool { return Healing(draw(p.seed(), purpose)%2) == p.healing }
-	wereOut := slices.DeleteFunc(p.healthy.IDs(), p.takesPart)
-	for id := range p.healthy.All() {
+	wereOut := slices.DeleteFunc(p.allowed.IDs(), p.takesPart)
+	for id := range p.allowed.All() {
 		p.healNode(id)
 	}
 	p.healLinks()
@@ -47,7 +48,7 @@ func (p *phase) healWithFaults() {
 		}
 	}
 	if isTurnOf(drawCompaction) {
-		for id := range p.healthy.All() {
+		for id := range p.allowed.All() {
 			p.compact(id)
 		}
 	}
@@ -59,7 +60,7 @@ func (p *phase) healWithFaults() {
 		spared = p.spare(p.drawSpares(p.seed()))
 	}
 	for _, id := range spared {
-		p.healthy = p.healthy.Without(id)
+		p.allowed = p.allowed.Without(id)
 		p.do(core.Crash{Node: id})
 	}
 }
@@ -69,7 +70,7 @@ func (p *phase) takesPart(id core.NodeID) bool {
 	talks := func(peer core.NodeID) bool {
 		return !p.isCut(core.LinkID{From: id, To: peer}) && !p.isCut(core.LinkID{From: peer, To: id})
 	}
-	return p.awake().Has(id) && slices.ContainsFunc(p.healthy.Without(id).IDs(), talks)
+	return p.awake().Has(id) && slices.ContainsFunc(p.allowed.Without(id).IDs(), talks)
 }
 
 // readAtNewLeader sends a read to a node that has just been elected. The library has to hold it back until an entry is committed.
@@ -84,20 +85,20 @@ func (p *phase) readAtNewLeader(effects core.Effects) {
 // retire stops each removed node once all members know of its removal, as an operator would, and starts it if it is added again. The
 // library leaves that to the program (dissertation §4.2.3).
 func (p *phase) retire() {
-	members := membersOf(p.past.Newest)
-	if p.healthy&^members == p.retired {
+	members := membership.Members(p.past.Newest)
+	if p.allowed&^members == p.retired {
 		return
 	}
 	for id := range (p.retired & members).All() {
 		p.retired = p.retired.Without(id)
 		p.do(core.Restart{Node: id})
 	}
-	for id := range (p.healthy & members).All() {
+	for id := range (p.allowed & members).All() {
 		if !p.node(id).Membership().Equal(p.past.Newest) {
 			return
 		}
 	}
-	for id := range (p.healthy &^ members &^ p.retired).All() {
+	for id := range (p.allowed &^ members &^ p.retired).All() {
 		p.retired = p.retired.With(id)
 		p.do(core.Crash{Node: id})
 	}

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core"
@@ -11,9 +12,9 @@ import (
 
 // The library leaves it to the operator to shut down a removed node (dissertation §4.2.3).
 
-// shutDownBefore returns the nodes that are down and no members.
+// shutDownBefore returns the nodes that are down and are not members.
 func (p *phase) shutDownBefore() (down nodeset.Set) {
-	for id := range (p.healthy &^ membersOf(p.past.Newest)).All() {
+	for id := range (p.allowed &^ membership.Members(p.past.Newest)).All() {
 		if !p.node(id).Up() {
 			down = down.With(id)
 		}
@@ -29,9 +30,9 @@ func (p *phase) recall() {
 	if p.retired == 0 {
 		return
 	}
-	wanted := membersOf(p.past.Newest)
+	wanted := membership.Members(p.past.Newest)
 	if p.now()-p.began >= recallTimeouts*p.timeout {
-		wanted = countedNodes(p.run.Cluster(), p.past.Newest, p.left())
+		wanted = countedNodes(p.run.Cluster(), p.past.Newest, p.excluded())
 	}
 	for id := range (p.retired & wanted).All() {
 		p.retired = p.retired.Without(id)
@@ -41,7 +42,7 @@ func (p *phase) recall() {
 
 // intruders returns the removed nodes that are up, and still lead or campaign.
 func (p *phase) intruders() (all nodeset.Set) {
-	for id := range (p.healthy &^ membersOf(p.past.Newest)).All() {
+	for id := range (p.allowed &^ membership.Members(p.past.Newest)).All() {
 		n := p.node(id)
 		if n.IsLeader() || n.Up() && membership.IsVoter(n.Membership(), id) {
 			all = all.With(id)
@@ -51,7 +52,7 @@ func (p *phase) intruders() (all nodeset.Set) {
 }
 
 // hasDisrupter reports whether an intruder will depose every leader of some members that are at rest. It raises its term forever, and
-// asks a member that doesn't ignore it. Waiting for that is no test, because its term may be far behind at first.
+// asks a member that doesn't ignore it. Waiting would not reliably show that, because its term may be far behind at first.
 func (p *phase) hasDisrupter(members nodeset.Set) bool {
 	listens := func(id core.NodeID) bool { return !p.node(id).Options().CheckQuorum }
 	for id := range p.intruders().All() {
@@ -66,11 +67,31 @@ func (p *phase) hasDisrupter(members nodeset.Set) bool {
 	return false
 }
 
-// tryShutDown shuts down the intruders of a stuck cluster, and tests it again. It reports whether that has changed the verdict.
-func (p *phase) tryShutDown() bool {
-	before, intruders := p.verdict, p.intruders()
+// tryOperatorsStep checks whether a stuck cluster works once removed nodes are shut down.
+func (p *phase) tryOperatorsStep() {
+	for p.verdict.Outcome == Stuck && !p.mayBeSlow && p.intruders() != 0 {
+		if !p.tryShutDown(p.worstIntruders()) {
+			return
+		}
+	}
+}
+
+// worstIntruders returns the intruders that lead or raise the term. Those with PreVote rarely do harm, so they only come after these.
+func (p *phase) worstIntruders() nodeset.Set {
+	worst := p.intruders()
+	for id := range worst.All() {
+		if n := p.node(id); !n.IsLeader() && n.Options().PreVote {
+			worst = worst.Without(id)
+		}
+	}
+	return cmp.Or(worst, p.intruders())
+}
+
+// tryShutDown shuts down some intruders of a stuck cluster, and tests it again. It reports whether that has changed the verdict.
+func (p *phase) tryShutDown(intruders nodeset.Set) bool {
+	before := p.verdict
 	p.verdict = Verdict{Healing: p.healing}
-	p.healthy &^= intruders
+	p.allowed &^= intruders
 	p.shutDown |= intruders
 	for id := range intruders.All() {
 		p.do(core.Crash{Node: id})
@@ -78,11 +99,19 @@ func (p *phase) tryShutDown() bool {
 	p.test()
 	switch {
 	case !p.isOver():
-		p.giveUp(say.Fill("it works only if you shut down {nodes}", listNodes(p.shutDown)))
+		p.giveUp(p.describeShutDown())
 		p.verdict.shutDown = p.shutDown
-	case before.Fault != "": // The intruders were not the cause.
+	case before.Fault != "", p.verdict.Reason == lacksMajority: // The intruders were not the cause.
 		p.verdict = before
 		return false
 	}
 	return true
+}
+
+// describeShutDown names the operator's step. Taken too early, it could leave the members without a majority.
+func (p *phase) describeShutDown() string {
+	if p.shutDown&p.countedAtStart != 0 {
+		return say.Fill("it works only if you shut down {nodes}, once all members know of the removal", listNodes(p.shutDown))
+	}
+	return say.Fill("it works only if you shut down {nodes}", listNodes(p.shutDown))
 }

@@ -37,6 +37,21 @@ func TestTheVerdictNamesTheOperatorsStep(t *testing.T) {
 	require.Equal(t, recovery.Verdict{}, verdictAfter(t, removed+"crash 1\n"))
 }
 
+func TestTheStepLeavesOutAHarmlessNode(t *testing.T) {
+	t.Parallel()
+	const removed = "config prevote=true\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize\ncrash 5\n" +
+		"propose-conf-change 1 r5\nrun for 300ms\nrestart 5\npropose-conf-change 1 r1\nrun for 100ms\n"
+	require.Equal(t, []core.NodeID{1}, verdictAfter(t, removed).ShutDown())
+}
+
+func TestTheStepSaysWhenToTakeIt(t *testing.T) {
+	t.Parallel()
+	const early = "add-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\npropose-conf-change 1 r1\nprocess-ready 1\ndeliver-msgs 2\n" +
+		"process-ready 2\ncut 1 2\ndeliver-msgs 1\nstabilize\nheal\n"
+	require.Equal(t, "it works only if you shut down S1, once all members know of the removal", verdictAfter(t, early).Reason)
+	play(t, early+"run until S2.voters = [2] within 1s\ncrash 1\nrun until leader = S2 within 2s\n")
+}
+
 func TestThePhasesAddNoFault(t *testing.T) {
 	t.Parallel()
 	for _, fault := range []string{"", "crash 1", "pause 1", "partition 1", "cut 1 2"} {

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
 )
@@ -27,7 +28,7 @@ func (p *phase) comeToRest() bool {
 
 // leader returns the node that runs and leads the highest term, or nil.
 func (p *phase) leader() (leader *core.Node) {
-	for id := range p.healthy.All() {
+	for id := range p.allowed.All() {
 		n := p.node(id)
 		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
 			leader = n
@@ -38,7 +39,7 @@ func (p *phase) leader() (leader *core.Node) {
 
 // membersUnder returns the nodes that may run, and that a leader counts as members.
 func (p *phase) membersUnder(leader *core.Node) nodeset.Set {
-	return membersOf(leader.Membership()) & p.healthy
+	return membership.Members(leader.Membership()) & p.allowed
 }
 
 // unrest returns the first requirement that the cluster misses, or the zero value.

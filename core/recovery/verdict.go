@@ -21,7 +21,7 @@ var outcomeNames = [...]string{Works: "works", Slow: "slow", NotPromised: "not-p
 // String returns the outcome's name in conditions.
 func (o Outcome) String() string { return outcomeNames[o] }
 
-// Healing says which nodes take part in a quiet phase.
+// Healing says which nodes take part in a phase.
 type Healing uint8
 
 const (
@@ -106,7 +106,8 @@ var (
 	handsOver    = Requirement{"hand-over", "A hand-over to a voter that has caught up succeeds (dissertation §3.10)."}
 )
 
-// Requirements returns all requirements, in the order in which a quiet phase tests them.
+// Requirements returns all requirements, in the order in which a phase tests them. In a joint configuration, the hand-over
+// comes before the change.
 func Requirements() []Requirement {
 	return []Requirement{elects, follows, endsTransfer, catchesUp, commits, applies, leaves, replicates, reads, writes, changes, handsOver}
 }

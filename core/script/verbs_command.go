@@ -74,7 +74,7 @@ var commandVerbs = []Verb{
 	{
 		Name: "quiet", Group: GroupMany, words: healings, named: []string{"faultless"},
 		Usage:   strings.Join(healings, "|") + " [faultless=true]",
-		Meaning: "Heals all faults, or all but those of a minority, asks the cluster to read, write, change its members and hand over, and says how that ended; it gives up on a slow cluster. By the seed, it also loses messages, compacts logs and crashes a minority, and it shuts down removed nodes. With faultless=true, it plays one of the two phases with which `recovers` is judged instead, even where Raft promises nothing.",
+		Meaning: "Heals all faults, or all but those of a minority. Then it asks the cluster to read, write, change its members and hand over, and reports the result. It doesn't wait for a slow cluster. Depending on the seed, it also loses messages and compacts logs. It shuts down removed nodes, and with `majority` it crashes a minority. With faultless=true, it plays one phase of the check behind `recovers` instead, even where Raft promises nothing.",
 		Before:  setupElected + "partition 1 | 2,3\n",
 		Example: "quiet all",
 		parse: func(a *args) Action {

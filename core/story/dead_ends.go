@@ -9,7 +9,7 @@ import (
 
 // This file tells why a cluster makes no progress although a majority can talk. Package deadend recognises that.
 
-// tellDeadEnd tells why a node's timer fires in vain, unless that was the last dead end that the story has told since the last election.
+// tellDeadEnd explains why a node's timeout achieves nothing. It skips the dead end that it told last, unless there has been an election since.
 func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	node := n.node(fx.Node)
 	c := &n.elections.nodes[fx.Node]
@@ -28,7 +28,7 @@ func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	}
 }
 
-// whyHeartbeatIsIgnored tells of a member that ignores a leader, and has no timer of its own that would make the story look at it.
+// whyHeartbeatIsIgnored describes a non-voter that ignores the leader. It has no election timer, so the leader's timer triggers the check.
 func (n *Narrator) whyHeartbeatIsIgnored(leader *core.Node) Item {
 	for _, peer := range n.cluster.Nodes() {
 		end := deadend.IgnoredLeader(n.cluster, leader, peer)

@@ -10,8 +10,8 @@ import (
 type order struct {
 	id core.MsgID
 	to core.NodeID
-	// metChange reports that the receiver has ignored it, because it had a membership change to apply.
-	metChange bool
+	// wasBlockedByChange reports that the receiver has ignored it, because it had a membership change to apply.
+	wasBlockedByChange bool
 }
 
 // followOrder notes why the receiver of a message didn't campaign, if the message is an order to do so.
@@ -25,7 +25,7 @@ func (n *Narrator) followOrder(delivered core.MsgID) {
 	_, hasTimer := heir.Timer()
 	stillFollows := heir.State().Role == core.Follower && heir.State().Term == c.term
 	_, isWanted := n.node(delivered.From).Transferee()
-	c.order.metChange = hasTimer && stillFollows && isWanted
+	c.order.wasBlockedByChange = hasTimer && stillFollows && isWanted
 }
 
 // senderOfOrder returns the leader whose order to campaign (MsgTimeoutNow) has caused a change of state, or 0. The only
@@ -61,7 +61,7 @@ func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
 		cause = r.absences(nodeset.Of(fx.To))
 	}
 	c := &n.elections.nodes[fx.Node]
-	if c.order.to == fx.To && c.order.metChange {
+	if c.order.to == fx.To && c.order.wasBlockedByChange {
 		cause = say.Fill("{successor} ignored the order to campaign, because it had a membership change to apply", fx.To)
 	}
 	c.order = order{}

@@ -316,7 +316,7 @@ var subjects = []subject{
 	},
 	{
 		word: "recovery", kind: nameKind, names: syntax.Names(recovery.Works, recovery.Slow, recovery.NotPromised, recovery.Stuck),
-		meaning: "The whole answer behind `recovers`. A cluster is slow if it needs more than 40 election timeouts, and stuck if it makes no progress after 400.",
+		meaning: "The whole answer behind `recovers`. A cluster is slow if it needs more than 40 election timeouts, and stuck if it makes no progress after 400, or after 40 at a known dead end.",
 		example: "recovery = works",
 		read: func(p scope) value {
 			return p.recovery(func(o recovery.Outcome) value { return value{word: o.String()} })

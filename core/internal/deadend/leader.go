@@ -40,7 +40,7 @@ func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 	if member.State().Term <= term {
 		return DeadEnd{}
 	}
-	followers := reachOf(c, leader) & membersOf(leader)
+	followers := reachOf(c, leader) & membership.Members(leader.Membership())
 	if !followers.Has(member.ID()) {
 		return DeadEnd{}
 	}
@@ -70,18 +70,13 @@ func IgnoredLeader(c *core.Cluster, leader, member *core.Node) DeadEnd {
 	return DeadEnd{Kind: LaterTerm, Node: member.ID()}
 }
 
-func membersOf(n *core.Node) nodeset.Set {
-	m := n.Membership()
-	return membership.VotersOf(m).All() | nodeset.Of(m.Learners...)
-}
-
 // ReadAwaitsNobody reports whether a read waits at a leader that is a majority by itself, and that no other member can answer.
 func ReadAwaitsNobody(c *core.Cluster, leader *core.Node) bool {
 	if leader.UnconfirmedReads() == 0 {
 		return false
 	}
 	heeding := nodesWhere(c, func(n *core.Node) bool { return n.State().Term <= leader.State().Term })
-	answering := heeding & reachOf(c, leader) & membersOf(leader)
+	answering := heeding & reachOf(c, leader) & membership.Members(leader.Membership())
 	return answering == nodeset.Of(leader.ID()) && votersOf(leader).IsQuorum(answering)
 }
 

@@ -20,6 +20,9 @@ func IsMember(m core.Membership, id core.NodeID) bool {
 // Majority returns the size of the smallest majority of a number of voters.
 func Majority(voters int) int { return voters/2 + 1 }
 
+// Members returns the voters and the learners.
+func Members(m core.Membership) nodeset.Set { return VotersOf(m).All() | nodeset.Of(m.Learners...) }
+
 // IsMajority reports whether the nodes include more than half of one list of voters. An empty list has no majority.
 func IsMajority(nodes, voters nodeset.Set) bool {
 	return (nodes & voters).Len() >= Majority(voters.Len())

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 )
 
 // Past is a value, so an assignment copies it. The zero value is that of a run without events.
@@ -13,7 +14,7 @@ type Past struct {
 
 	LostDisks []core.NodeID // the nodes whose disks were wiped or restored; copies share it, so it is never changed in place
 	Forced    bool          // a new cluster was forced
-	Panicked  bool
+	Panicked  nodeset.Set
 
 	// LeaveBlocked is the latest entry that a leader applied as its last one in a joint configuration that should end by itself, but
 	// during a transfer.
@@ -35,7 +36,7 @@ func (p *Past) Observe(c *core.Cluster, effects core.Effects) {
 		case core.ClusterForced:
 			p.Forced = true
 		case core.NodePanicked:
-			p.Panicked = true
+			p.Panicked = p.Panicked.With(fx.Node)
 		}
 	}
 	if p.Newest.AutoLeave {

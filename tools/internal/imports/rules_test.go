@@ -92,7 +92,7 @@ var engineRules = []rule{
 	},
 	{packages: "core/internal/nodeset", inside: []string{"core"}, pure: true},
 	{packages: "core/internal/membership", inside: []string{"core", "core/internal/nodeset"}, outside: []string{raftpb}, pure: true},
-	{packages: "core/internal/past", inside: []string{"core"}, pure: true},
+	{packages: "core/internal/past", inside: []string{"core", "core/internal/nodeset"}, pure: true},
 	{packages: "core/internal/deadend", inside: with(clusterHelpers, "core/internal/past", "core/internal/raftstate"), outside: []string{raftpb}, pure: true},
 	{packages: "core/internal/votes", inside: clusterHelpers, pure: true},
 	{packages: "core/internal/syntax", inside: clusterHelpers, outside: raftPackages, pure: true},

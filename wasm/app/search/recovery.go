@@ -19,7 +19,8 @@ func (m *Model) askRecovery() {
 	m.session.Pause()
 	r := recovery.Explain(m.session.History().Cluster(), m.checker())
 	text := say.Sentences(slices.Concat([]string{describeVerdict(r)}, describeRepairs(r.Repairs), describeWrites(r.Writes))...)
-	if r.IsUndecided() {
+	wasPlayed := r.Outcome != recovery.NotPromised || r.Seen != nil || len(r.Repairs)+len(r.ShutDown()) > 0
+	if r.IsUndecided() || !wasPlayed {
 		m.notices.Show(text)
 		return
 	}
@@ -49,14 +50,14 @@ func describeNoPromise(r recovery.Report) string {
 	if len(r.ShutDown()) > 0 {
 		return say.Fill("Not by itself: {reason}.", r.Reason)
 	}
-	text := say.Fill("Raft doesn’t promise that here: {reason}.", r.Reason)
+	text := say.Fill("Raft doesn’t promise recovery here: {reason}.", r.Reason)
 	switch {
 	case r.Seen == nil:
 		return text
 	case r.Seen.Outcome == recovery.Works:
-		return say.Sentences(text, say.Text("In this trial, the cluster worked again anyway."))
+		return say.Sentences(text, say.Text("The check tried anyway, and the cluster worked again."))
 	}
-	return say.Sentences(text, say.Fill("In this trial, {reason}.", r.Seen.Reason))
+	return say.Sentences(text, say.Fill("The check tried anyway: {reason}.", r.Seen.Reason))
 }
 
 // describeRepairs returns a sentence that lists some repairs, or none.
@@ -85,7 +86,7 @@ func describeRepairs(repairs []core.Event) []string {
 		return nil
 	}
 	// Translators: {repairs} is a list such as "restarted S1 and healed the links".
-	return []string{say.Fill("The check {repairs}.", say.List(list))}
+	return []string{say.Fill("On a copy of your run, the check {repairs}.", say.List(list))}
 }
 
 func describeRepair(e core.Event) string {
@@ -112,7 +113,7 @@ func describeWrites(writes []recovery.Write) (sentences []string) {
 		sentences = append(sentences, say.Fill("Of your open writes, the cluster lost {lost}.", lost))
 	}
 	if open := listWrites(writes, recovery.Open); open != "" {
-		sentences = append(sentences, say.Fill("You got no answer to {writes}.", open))
+		sentences = append(sentences, say.Fill("The cluster still hadn’t answered {writes}.", open))
 	}
 	return sentences
 }

@@ -21,21 +21,21 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		yes      = "Yes. If the faults stopped now, the cluster would work again."
 		works    = "The faults have stopped, and the cluster works again."
 		shutDown = "Not by itself: it works only if you shut down S1."
-		wiped    = "Raft doesn’t promise that here: a disk was wiped or restored, or a new cluster was forced. In this trial, the cluster worked again anyway."
+		wiped    = "Raft doesn’t promise recovery here: a disk was wiped or restored, or a new cluster was forced. The check tried anyway, and the cluster worked again."
 	)
 	for _, row := range []struct {
 		commands      []string
 		answer, shown string
 	}{
-		{nil, yes + " The check restarted S1 and S2.", works},
+		{nil, yes + " On a copy of your run, the check restarted S1 and S2.", works},
 		{
 			[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "partition 1", "propose 1 set x 1", "run for 1s", "propose leader set x 2"},
-			yes + " The check healed the links. Of your open writes, the cluster committed “set x 2” and lost “set x 1”.",
+			yes + " On a copy of your run, the check healed the links. Of your open writes, the cluster committed “set x 2” and lost “set x 1”.",
 			works,
 		},
 		{[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r1", "stabilize"}, shutDown, shutDown},
 		{deadEnd, "No: " + unanswered + " This is a known fault of etcd/raft.", "The cluster hasn’t recovered: " + unanswered},
-		{[]string{"wipe-disk 1"}, wiped + " The check restarted S1 and S2.", wiped},
+		{[]string{"wipe-disk 1"}, wiped + " On a copy of your run, the check restarted S1 and S2.", wiped},
 	} {
 		page, _, m := searching(t)
 		page.Run(t, row.commands...)

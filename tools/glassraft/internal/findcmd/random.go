@@ -77,6 +77,9 @@ func (f *findCommand) shrink(ctx context.Context, list []foundRun, bar *cli.Prog
 		w, failed := f.world.ShrinkContext(ctx, find.When(f.conditions[i]), each.toFound(), func(events int) {
 			bar.Update("run %d, shrunk from %d events to %d", each.Seed, each.Events, min(events, each.Events))
 		})
+		if failed != nil && hasEarlierVerdict(each.Script) {
+			continue // Today's check may not confirm the run, so its saved script stays.
+		}
 		if failed != nil {
 			err = errors.Join(err, fmt.Errorf("run %d: %w", each.Seed, failed))
 			continue

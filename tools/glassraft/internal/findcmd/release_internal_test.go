@@ -4,10 +4,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 )
 
@@ -152,4 +154,18 @@ func TestFinishedSearchOfRelease3WithOptionsIsResumed(t *testing.T) {
 	})
 	require.Contains(t, errs, "any.panic != none: in run 2 after 119 events")
 	require.Contains(t, errs, "this is a known fault of the library")
+}
+
+// Release 4 called this run stuck only because its check crashed a node.
+func TestAFindThatTheCheckNoLongerConfirmsKeepsItsScript(t *testing.T) {
+	t.Parallel()
+	file, errs := resumed(t, release4+"stuck.ndjson", []string{"-runs", "600", "-shard", "8/24", "-known-faults", "not recovers"})
+	require.Contains(t, errs, "If the script's last expect fails, delete it")
+
+	_, out, _ := found(t, "-merge", file)
+	parsed, err := script.Parse(strings.Replace(out, "expect not recovers\n", "", 1))
+	require.NoError(t, err)
+	played, err := script.Run(parsed)
+	require.NoError(t, err)
+	require.Contains(t, played.Text, "there is still no leader")
 }

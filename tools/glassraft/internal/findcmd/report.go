@@ -79,6 +79,10 @@ func (f *findCommand) report(r shardResults) error {
 		if err := f.printScript(each.Script); err != nil {
 			return err
 		}
+		if hasEarlierVerdict(each.Script) {
+			fmt.Fprintln(f.stderr, "note: an earlier release found this run, and its check of recovery added faults. "+
+				"If the script's last expect fails, delete it: quiet still plays those faults")
+		}
 		if path := knownFaultPath.FindString(each.Script); path != "" {
 			fmt.Fprintf(f.stderr, "note: this is a known fault of the library: %s\n", f.docLink(path))
 		}
@@ -104,6 +108,11 @@ func (f *findCommand) reportKnownFaults(known []find.KnownFault, runs int) {
 		fmt.Fprintf(f.stderr, "note: the search passed over %d of %s; with -known-faults, they count\n", passedOver, english.Count(runs, "run"))
 	}
 }
+
+// quietWithFaults matches the command with which earlier releases ended the script of a stuck cluster.
+var quietWithFaults = regexp.MustCompile(`\nexpect .*\n\nquiet (all|majority)\n`)
+
+func hasEarlierVerdict(script string) bool { return quietWithFaults.MatchString(script) }
 
 // knownFaultPath matches the section that a script's comment names if the run fails because of a known fault.
 var knownFaultPath = regexp.MustCompile(`docs/library-faults\.md#[a-z-]+`)
