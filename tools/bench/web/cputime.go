@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/chromedp/cdproto/cdp"
@@ -32,13 +33,48 @@ func readCounters(tab context.Context) (map[string]float64, error) {
 	return values, nil
 }
 
-// addCPUTime adds the processor time between two readings of the counters to the result.
-func (r *result) addCPUTime(before, after map[string]float64) {
-	ms := func(counter string) float64 { return 1000 * (after[counter] - before[counter]) }
+// addCPUTime adds the processor time between two readings of the counters to the result, in total or for each frame.
+func (r *result) addCPUTime(before, after map[string]float64, perFrame bool) {
+	name, count := "processor time", 1
+	if perFrame {
+		name, count = "processor time for a frame", r.Frames
+	}
+	ms := func(counter string) float64 { return 1000 * (after[counter] - before[counter]) / float64(count) }
 	var parts []string
 	for _, s := range threadCounters {
-		parts = append(parts, fmt.Sprintf("%s %.0f ms", s.name, ms(s.counter)))
+		parts = append(parts, fmt.Sprintf("%s %.1f ms", s.name, ms(s.counter)))
 	}
-	r.Text += "\nprocessor: " + strings.Join(parts, ", ")
-	r.Timings = append(r.Timings, timing{"processor time of the main thread", ms("ThreadTime")})
+	r.Text += "\n" + name + ": " + strings.Join(parts, ", ")
+	r.Timings = append(r.Timings, timing{name, ms("ThreadTime")})
+}
+
+const stepCount = 150
+
+// addStepTimes runs a step again and again, and adds the main thread's time for one to the result.
+func (r *result) addStepTimes(tab context.Context, step string) error {
+	if _, err := evaluate(tab, "globalThis.measuredStep = async (i) => { "+step+" return i; };"); err != nil {
+		return err
+	}
+	before, err := readCounters(tab)
+	if err != nil {
+		return err
+	}
+	var times []float64
+	for i := range stepCount {
+		if _, err := chromedp.Run(tab, chromedp.Evaluate[int](fmt.Sprintf("measuredStep(%d)", i), chromedp.EvalAwaitPromise)); err != nil {
+			return err
+		}
+		after, err := readCounters(tab)
+		if err != nil {
+			return err
+		}
+		times = append(times, 1000*(after["ThreadTime"]-before["ThreadTime"]))
+		before = after
+	}
+	slices.Sort(times)
+	const name = "processor time for a step"
+	middle, high := median(times), times[stepCount*95/100]
+	r.Text += fmt.Sprintf("\n%s: median %.1f, 95th percentile %.1f ms", name, middle, high)
+	r.Timings = append(r.Timings, timing{name + ", median", middle}, timing{name + ", 95th percentile", high})
+	return nil
 }

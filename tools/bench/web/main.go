@@ -95,6 +95,7 @@ func measureAndPrint(allocator context.Context, url string, chosen []measurement
 type result struct {
 	Text    string   `json:"text"`
 	Timings []timing `json:"figures"`
+	Frames  int      `json:"frameCount"`
 }
 
 type timing struct {
@@ -129,7 +130,13 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 		return result{}, err
 	}
 	after, err := readCounters(tab)
-	r.addCPUTime(before, after)
+	if err != nil {
+		return result{}, err
+	}
+	r.addCPUTime(before, after, m.onlyPlays)
+	if m.step != "" {
+		err = r.addStepTimes(tab, m.step)
+	}
 	return r, err
 }
 
@@ -154,7 +161,7 @@ func openPage(tab context.Context, url string, v visit) error {
 
 // evaluate runs a script in the tab and returns its result.
 func evaluate(tab context.Context, script string) (result, error) {
-	whole := "(async () => { " + helpersJS + "return { text: await (async () => { " + script + " })(), figures }; })()"
+	whole := "(async () => { " + helpersJS + "return { text: await (async () => { " + script + " })(), figures, frameCount }; })()"
 	return chromedp.Run(tab, chromedp.Evaluate[result](whole, chromedp.EvalAwaitPromise))
 }
 

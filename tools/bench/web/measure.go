@@ -5,6 +5,9 @@ type measurement struct {
 	name   string
 	setup  string // JavaScript that runs before the measurement
 	script string
+	// step is the body of a JavaScript function of i. After the script, it runs stepCount times, each for a processor time of its own.
+	step      string
+	onlyPlays bool // the script only counts frames, so its processor time is also given for one frame
 	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
 	duringLoad       bool
@@ -25,6 +28,18 @@ func slowLink(name string, v visit) measurement {
 	return measurement{name: name, visit: v, script: linkJS, duringLoad: true, skipInComparison: true}
 }
 
+// stepJS goes two steps forwards and one back.
+const stepJS = `await painted(() => key(i % 3 === 2 ? "ArrowLeft" : "ArrowRight"));`
+
+// crowdJS puts 216 messages in flight between nine nodes.
+const crowdJS = `
+		glassraft.load(busy(9));
+		const leader = () => glassraft.frame().nodes.find((n) => n.role === "leader");
+		for (let i = 0; i < 400 && glassraft.frame().messages.length < 210; i++) {
+			glassraft.do("propose " + leader().id + " set k" + (i % 7) + " " + i);
+			glassraft.do("process-ready " + leader().id);
+		}`
+
 var measurements = []measurement{
 	{name: "the first picture", script: startupJS, duringLoad: true},
 	{name: "the first picture, again", script: startupJS, duringLoad: true, skipInComparison: true},
@@ -35,9 +50,14 @@ var measurements = []measurement{
 	{name: "an input at a step", setup: `
 		glassraft.load(busy(5));
 		glassraft.do("run for 200ms log-level=none");`, script: `
-		const steps = [];
+		const steps = [],
+			floor = [];
+		for (let i = 0; i < 30; i++) floor.push(await painted(() => {}));
 		for (let i = 0; i < 150; i++) steps.push(await painted(() => key(i % 3 === 2 ? "ArrowLeft" : "ArrowRight")));
-		return describeTimes("input to picture", steps) + "; " + longTasks();`},
+		return [
+			describeTimes("input to picture", steps) + "; " + longTasks(),
+			describeTimes("the floor, without any input", floor),
+		].join("\n");`, step: stepJS},
 	{name: "a jump in 10,000 events", script: `
 		glassraft.load(busy(5) + "add-clients 3 operations=0\n");
 		await until(10000, 60000);
@@ -106,7 +126,7 @@ var measurements = []measurement{
 			describeTimes("from a move to its picture", late),
 			moves + " moves, " + pictures + " pictures, " + describeFrames("they came", gaps) + "; " + longTasks(),
 		].join("\n");`},
-	{name: "5 nodes at normal activity", setup: `
+	{name: "5 nodes at normal activity", onlyPlays: true, setup: `
 		glassraft.load(busy(5) + "add-clients 2 operations=0\n");
 		await setSpeed(3);
 		glassraft.play();
@@ -115,13 +135,7 @@ var measurements = []measurement{
 		const gaps = await frames(8000);
 		glassraft.pause();
 		return describeFrames("with 2 clients at 1/50 speed", gaps) + "; " + longTasks();`},
-	{name: "9 nodes and 200 messages", setup: `
-		glassraft.load(busy(9));
-		const leader = () => glassraft.frame().nodes.find((n) => n.role === "leader");
-		for (let i = 0; i < 400 && glassraft.frame().messages.length < 210; i++) {
-			glassraft.do("propose " + leader().id + " set k" + (i % 7) + " " + i);
-			glassraft.do("process-ready " + leader().id);
-		}
+	{name: "9 nodes and 200 messages", onlyPlays: true, setup: crowdJS + `
 		await setSpeed(1);
 		await sleep(500);
 		glassraft.play();
@@ -137,6 +151,7 @@ var measurements = []measurement{
 		glassraft.pause();
 		const name = most + ", then " + left.join(", ") + " messages in flight, at 1/200 speed";
 		return describeFrames(name, gaps) + "; " + longTasks();`},
+	{name: "a step among 200 messages", setup: crowdJS, script: `return glassraft.frame().messages.length + " messages in flight";`, step: stepJS},
 	{name: "25 nodes", setup: `
 		glassraft.load(busy(25) + "add-clients 2 operations=0\n");
 		await setSpeed(2);

@@ -52,7 +52,8 @@ const spread = (name, list) => {
 	return "median " + median + ", 95th percentile " + high + ", most " + Math.max(...list).toFixed(1) + " ms";
 };
 const describeTimes = (name, list) => name + ": " + spread(name, list);
-// painted calls act and returns how many ms pass until the next picture is drawn.
+// painted calls act and returns how many ms pass until the next picture is drawn. It acts just after a frame, so it waits for the next
+// one even if act does nothing.
 const painted = async (act) => {
 	await frame();
 	await sleep(3);
@@ -74,6 +75,7 @@ const busy = (nodes) => {
 	].join("\n");
 };
 // frames waits for the given time and returns the ms between pictures.
+let frameCount = 0;
 const frames = async (ms) => {
 	const gaps = [];
 	let last = await frame();
@@ -83,6 +85,7 @@ const frames = async (ms) => {
 		gaps.push(now - last);
 		last = now;
 	}
+	frameCount += gaps.length + 1;
 	return gaps;
 };
 const describeFrames = (name, gaps) => {
