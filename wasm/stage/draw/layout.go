@@ -13,6 +13,7 @@ type Canvas struct {
 	*ui.Builder
 	Layout  Layout
 	flights []flight // the messages on the stage, in the order of their groups
+	crowd   []flight // the messages that share one group: see splitCrowd
 }
 
 // CanvasOf returns the canvas of the current picture.

@@ -26,9 +26,12 @@ func Messages(page *ui.Builder, m *app.Model) {
 	if !b.OnlyTimeChanged {
 		b.flights = planFlights(b, m)
 		drawArrows(b, m)
+		b.flights, b.crowd = splitCrowd(b, m)
 	} else {
-		b.Reuse(b.Previous[:len(b.Previous)-len(b.flights)]...)
+		moving := len(b.flights) + min(len(b.crowd), 1)
+		b.Reuse(b.Previous[:len(b.Previous)-moving]...)
 	}
+	drawCrowd(b, m)
 	pills := b.Layout.choosePills(m, b.flights)
 	for i := range b.flights {
 		fl, form := &b.flights[i], "dot"

@@ -181,3 +181,21 @@ func TestAnEmptyAppendRequestThatCannotCommitIsAQuestion(t *testing.T) {
 	require.Equal(t, "have index 2?", l.Labels(&view.Message{Type: "MsgApp", Index: 2, Commit: 5})[0])
 	require.Equal(t, "commit index 5", l.Labels(&view.Message{Type: "MsgApp", Index: 5, Commit: 5})[0])
 }
+
+func TestACrowdSharesOneGroupOnlyWhileTheRunPlays(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(9)+strings.Repeat("propose 1 set x 1\nprocess-ready 1\n", 6))
+	messages := func() int { return len(scenetest.WithAttr(scene.Draw(m), "data-testid", "message")) }
+	require.Equal(t, 48, messages())
+
+	pagetest.Click(t, m, action.SelectMessage, m.Session.Frame.Messages[0].Name)
+	pagetest.Press(t, m, action.Play)
+	require.Equal(t, 1, messages(), "the selected one")
+	dots := scenetest.Drawn(scene.Draw(m), "crowd.")
+	require.Len(t, dots, 1)
+	require.GreaterOrEqual(t, strings.Count(scenetest.Attr(dots[0], "d"), "M"), 8, "at least one for each follower")
+
+	m.Session.Pause()
+	require.Equal(t, 48, messages())
+	require.Empty(t, scenetest.Drawn(scene.Draw(m), "crowd"))
+}
