@@ -46,6 +46,9 @@ TAGGED_PACKAGES = ./core ./core/export ./core/logs/internal/etcdtest ./core/logs
 # The site is compiled with inlining only in these.
 INLINED_PACKAGES = runtime internal/runtime/... internal/abi internal/goarch sync/atomic cmp iter maps slices go.etcd.io/raft/...
 
+# make run optimises only these packages of the command.
+COMPRESSORS = compress/flate github.com/andybalholm/brotli
+
 # vet and Staticcheck check the browser's packages with the site's settings, so that they find them already compiled.
 FOR_BROWSER = GOOS=js GOARCH=wasm GOWASM=, GOFLAGS="$(GOFLAGS) -gcflags=all=-l $(INLINED_PACKAGES:%=-gcflags=%=)"
 
@@ -72,7 +75,10 @@ PRINT_SUMMARY = sed -n 's/.*"=== ATTR  \(.*\)\\n".*/\1/p' $(EVENTS); tail -n 1 $
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
+# Optimising the command would take longer than it saves here. The page's programs have flags of their own.
+run: GOFLAGS += '-gcflags=all=-N -l -dwarf=false' $(COMPRESSORS:%=-gcflags=%=-dwarf=false)
 run: ## build the page and serve it on this machine
+	@echo "Compiling the command. The first time, the page is ready after a minute or two." >&2
 	@go run ./tools/glassraft serve
 
 install: ## install the program glassraft, which contains the page, where go install puts programs

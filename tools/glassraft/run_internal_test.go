@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -134,6 +135,14 @@ func testServe(t *testing.T, dir string) {
 	require.NoError(t, err)
 	require.NoError(t, response.Body.Close())
 	require.Contains(t, string(text), "<title>Glassraft</title>")
+
+	// The page is served before the worker's program is built, so this waits.
+	response, err = http.Get(url + regexp.MustCompile(`worker\.\w+\.wasm`).FindString(string(text)))
+	require.NoError(t, err)
+	text, err = io.ReadAll(response.Body)
+	require.NoError(t, err)
+	require.NoError(t, response.Body.Close())
+	require.True(t, strings.HasPrefix(string(text), "\x00asm"))
 
 	interrupt()
 	require.Equal(t, cli.StatusOK, <-status, errs.String())

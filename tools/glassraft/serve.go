@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -73,16 +74,26 @@ func (s serveCommand) serve(ctx context.Context, stdout, stderr io.Writer) error
 	}
 	defer listener.Close()
 
-	handler, err := s.handler(ctx, stderr)
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	ended := make(chan error, 1)
+	start := func(handler http.Handler) {
+		url := pageURL(listener.Addr())
+		fmt.Fprintf(stdout, "Glassraft is at %s\n", url)
+		if s.open {
+			go openBrowser(url, stderr)
+		}
+		go func() { ended <- serveUntilCancelled(ctx, listener, handler) }()
+	}
+	if embeddedSite != nil {
+		err = s.startEmbedded(ctx, start)
+	} else {
+		err = s.buildAndStart(ctx, start, stderr)
+	}
 	if err != nil {
 		return err
 	}
-	url := pageURL(listener.Addr())
-	fmt.Fprintf(stdout, "Glassraft is at %s\n", url)
-	if s.open {
-		go openBrowser(url, stderr)
-	}
-	return serveUntilCancelled(ctx, listener, handler)
+	return <-ended
 }
 
 // serveUntilCancelled answers requests until ctx is cancelled.
@@ -109,25 +120,44 @@ func serveUntilCancelled(ctx context.Context, listener net.Listener, handler htt
 	return nil // A download was still in progress; server.Close has cut it off.
 }
 
-// handler returns the HTTP handler for the site. It builds the site first if necessary.
-func (s serveCommand) handler(ctx context.Context, stderr io.Writer) (http.Handler, error) {
-	if embeddedSite != nil && s.dir == "" {
-		return embeddedSite.Handler()
-	}
-	quality := defaultQuality()
-	if embeddedSite == nil {
-		fmt.Fprintln(stderr, "Building the page; the first time can take a few minutes.")
-		quality = site.BrotliQuick // Whoever serves from the sources waits for the build, not for the download.
-	}
-	if s.dir == "" {
-		root, err := site.Root(ctx)
-		if err != nil {
-			return nil, err
+// startEmbedded starts serving the page inside this program.
+func (s serveCommand) startEmbedded(ctx context.Context, start func(http.Handler)) error {
+	open := embeddedSite.Handler
+	if s.dir != "" {
+		if _, err := writeSite(ctx, s.dir, defaultQuality()); err != nil {
+			return err
 		}
-		s.dir = filepath.Join(root, filepath.FromSlash(serveFolder))
+		open = func() (http.Handler, error) { return serve.Handler(s.dir) }
 	}
-	if _, err := writeSite(ctx, s.dir, quality); err != nil {
-		return nil, err
+	handler, err := open()
+	if err == nil {
+		start(handler)
 	}
-	return serve.Handler(s.dir)
+	return err
+}
+
+// buildAndStart builds the site from the sources, and starts serving as soon as the page works. It returns when the build has ended.
+func (s serveCommand) buildAndStart(ctx context.Context, start func(http.Handler), stderr io.Writer) error {
+	root, err := site.Root(ctx)
+	if err != nil {
+		return err
+	}
+	dir := cmp.Or(s.dir, filepath.Join(root, filepath.FromSlash(serveFolder)))
+	var handler *serve.DraftHandler
+	onDraft := func(draft site.Draft) {
+		handler = serve.NewDraftHandler(draft)
+		start(handler)
+		fmt.Fprintln(stderr, "Building the rest. Exports, searches, logs, grading and Source wait for it.")
+	}
+	fmt.Fprintln(stderr, "Building the page.")
+	// Whoever serves from the sources waits for the build, not for the download.
+	report, err := site.Build(ctx, dir, site.Options{Root: root, Brotli: site.BrotliQuick, OnDraft: onDraft})
+	if err != nil {
+		return err
+	}
+	if err := handler.Finish(dir, report); err != nil {
+		return err
+	}
+	fmt.Fprintln(stderr, "Everything is built. Ctrl-C stops the server.")
+	return nil
 }

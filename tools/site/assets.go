@@ -23,8 +23,8 @@ const (
 )
 
 // buildAssets returns all files of the site except those that refer to them: the pages, the manifest and the service worker.
-func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
-	compiled, err := compile(ctx, root)
+func buildAssets(ctx context.Context, root string, isDraft bool) ([]dist.Asset, error) {
+	compiled, err := compile(ctx, root, isDraft)
 	if err != nil {
 		return nil, err
 	}
@@ -53,9 +53,11 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	screens, err := buildFirstScreens(ctx, root, append([]string{"en"}, languages...))
-	if err != nil {
-		return nil, err
+	var screens firstScreens
+	if !isDraft {
+		if screens, err = buildFirstScreens(ctx, root, append([]string{"en"}, languages...)); err != nil {
+			return nil, err
+		}
 	}
 	constants, err := screens.constants()
 	if err != nil {

@@ -20,6 +20,8 @@ const (
 type Options struct {
 	Root   string // the folder of this module's go.mod; see [Root]
 	Brotli int    // quality, from 0 to [BrotliMax]
+	// OnDraft, unless it is nil, is called as soon as the page works, and before the rest is built.
+	OnDraft func(Draft)
 }
 
 type (
@@ -27,6 +29,8 @@ type (
 	Report = dist.Report
 	// File is an entry of a [Report], with the file's name, hash and sizes.
 	File = dist.File
+	// Draft is a site in memory that lacks the first screens, and has empty files for the programs that load on demand.
+	Draft = dist.Draft
 )
 
 // ReadReport returns the report of the build that wrote the site in dir.
@@ -44,7 +48,14 @@ func Build(ctx context.Context, dir string, options Options) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	if err := addFiles(ctx, builder, options.Root); err != nil {
+	if options.OnDraft != nil {
+		draft := dist.NewMemoryBuilder(BrotliQuick)
+		if err := addFiles(ctx, draft, options.Root, true); err != nil {
+			return Report{}, err
+		}
+		options.OnDraft(Draft{Report: draft.Report(), Contents: draft.Contents()})
+	}
+	if err := addFiles(ctx, builder, options.Root, false); err != nil {
 		return Report{}, err
 	}
 	return builder.Commit(ctx)
@@ -57,7 +68,7 @@ func Single(ctx context.Context, file, root string) (size int, err error) {
 		return 0, err
 	}
 	builder := dist.NewMemoryBuilder(BrotliQuick + 1) // Only the gzip variants are used. This is the lowest brotli quality that selects gzip's best level.
-	if err := addFiles(ctx, builder, root); err != nil {
+	if err := addFiles(ctx, builder, root, false); err != nil {
 		return 0, err
 	}
 	return single.Write(file, builder.Report(), builder.Contents())
@@ -65,8 +76,8 @@ func Single(ctx context.Context, file, root string) (size int, err error) {
 
 // addFiles builds all files of the site, in three rounds: the pages need the names and sizes of the assets, and the service
 // worker lists both.
-func addFiles(ctx context.Context, builder *dist.Builder, root string) error {
-	assets, err := buildAssets(ctx, root)
+func addFiles(ctx context.Context, builder *dist.Builder, root string, isDraft bool) error {
+	assets, err := buildAssets(ctx, root, isDraft)
 	if err != nil {
 		return err
 	}

@@ -69,8 +69,8 @@ func Root(ctx context.Context) (string, error) {
 	return filepath.Dir(file), nil
 }
 
-// compile returns the programs, compiled for js/wasm, in the order of the variable programs.
-func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
+// compile returns the programs, compiled for js/wasm, in the order of the variable programs. For a draft, all but the page's are empty.
+func compile(ctx context.Context, root string, isDraft bool) (compiled [][]byte, err error) {
 	work, err := os.MkdirTemp("", "glassraft-build-")
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
@@ -78,6 +78,10 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 
 	for _, p := range programs {
+		if isDraft && p.name != dist.ProgramSource {
+			compiled = append(compiled, nil)
+			continue
+		}
 		out := filepath.Join(work, p.name)
 		var library []string
 		if p.traced {

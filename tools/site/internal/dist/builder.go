@@ -68,6 +68,12 @@ func (b *Builder) Report() Report {
 // Contents holds the bytes of a site's files by name. The compressed variants have entries of their own, such as index.html.gz.
 type Contents map[string][]byte
 
+// Draft is an unfinished site.
+type Draft struct {
+	Report   Report
+	Contents Contents
+}
+
 // Contents returns the files that have been added so far, except those that the folder already holds.
 func (b *Builder) Contents() Contents {
 	contents := make(Contents)
