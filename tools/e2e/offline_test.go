@@ -5,9 +5,11 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -112,11 +114,52 @@ func nextBuild(t *testing.T, harness *e2e.Harness) string {
 	return dir
 }
 
-// Once the browser keeps the page, everything works without a network.
+// pressOffline presses a button of the notice about offline use, and waits for the next notice.
+func (p *page) pressOffline(button, then string) {
+	p.t.Helper()
+	p.WaitUntil(p.t, query(testID("offline-"+button))+" !== null")
+	evaluate[any](p, query(testID("offline-"+button))+".click()")
+	p.waitText("offline", then)
+}
+
+// The two large programs travel only when they are used, and the page says so if one is missing.
+func TestProgramsAreKeptFromTheirFirstUse(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	p := s.openCached(t)
+	worker, source := s.file(t, "worker.wasm").Name, s.file(t, "source.wasm").Name
+	unasked := 0
+	for _, file := range s.harness.Report.Files {
+		if slices.Contains(s.requests(), file.Name) && !file.IsLoadedAtStart() {
+			unasked += file.Gzip
+		}
+	}
+	t.Attr("unasked", fmt.Sprintf("%d bytes with gzip", unasked))
+	require.Positive(t, unasked)
+	require.Less(t, unasked, 1_000_000)
+	require.NotContains(t, strings.Join(s.requests(), " "), worker)
+	require.NotContains(t, strings.Join(s.requests(), " "), source)
+
+	p.callText("load", threeNodes)
+	p.Download(t, func() { p.menu("save-trace") })
+	p.WaitUntil(t, "(caches.match('"+worker+"').then((found) => { globalThis.isKept = Boolean(found) }), globalThis.isKept)")
+	s.setResponder(down)
+	p.reload()
+	p.call("pause()")
+	p.callText("load", threeNodes)
+	_, trace := p.Download(t, func() { p.menu("save-trace") })
+	require.NotEmpty(t, trace)
+	p.openTab("source")
+	p.waitText("source-status", "its first use needs a network")
+}
+
+// Once the browser keeps everything, everything works without a network.
 func TestPageWorksWithoutANetwork(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	p := s.openCached(t)
+	p.menu("offline")
+	p.pressOffline("Keep everything", "now keeps the page")
 	s.setResponder(down)
 	for _, address := range []string{p.URL, p.URL + "index.html#lesson.first-election.3", p.URL + "embed.html"} {
 		p.Navigate(t, "about:blank")
@@ -230,19 +273,14 @@ func TestSlowOfflineIsSwitchedOnThePage(t *testing.T) {
 	}
 	override(&quota)
 	p.menu("offline")
-	keep := func(button, then string) {
-		p.WaitUntil(t, query(testID("offline-"+button))+" !== null")
-		evaluate[any](p, query(testID("offline-"+button))+".click()")
-		p.waitText("offline", then)
-	}
-	keep("Keep it", "how much room the browser has")
+	p.pressOffline("Keep it", "how much room the browser has")
 	override(nil)
 	p.menu("offline")
-	keep("Stop keeping it", "no longer keeps the page")
+	p.pressOffline("Stop keeping it", "no longer keeps the page")
 	p.menu("offline")
-	keep("Keep it", "now keeps the page")
+	p.pressOffline("Keep it", "now keeps the page")
 	p.menu("offline")
-	keep("Stop keeping it", "no longer keeps the page")
+	p.pressOffline("Stop keeping it", "no longer keeps the page")
 	require.Equal(t, "off", evaluate[string](p, `localStorage["glassraft-offline"]`))
 }
 

@@ -18,8 +18,13 @@ import { say } from "./translate.js";
  * @typedef {(received: number, total: number) => void} Progress
  */
 
+class ConnectionError extends Error {}
+
 /** @param {string} problem */
-const connectionError = (problem) => new Error(say("{problem}. Please check the connection and reload the page.", { problem }));
+const connectionError = (problem) => new ConnectionError(say("{problem}. Please check the connection and reload the page.", { problem }));
+
+/** @param {unknown} error */
+export const isConnectionError = (error) => error instanceof ConnectionError;
 
 /** @param {string} problem */
 const siteError = (problem) => new Error(

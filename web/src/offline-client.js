@@ -1,6 +1,8 @@
 // offline-client.js is the page's side of offline use: it installs or removes the service worker (worker/offline.js), as the
 // user has chosen, and offers a new version when one is ready.
 
+import { config } from "./config.js";
+import { downloadProgram, isConnectionError } from "./download.js";
 import { catalogueFile, say } from "./translate.js";
 import { workerURL } from "./worker-url.js";
 
@@ -97,10 +99,13 @@ const findRegistration = async () => {
   return found?.scope === new URL(".", location.href).href ? found : undefined; // not that of another site above this one
 };
 
-/** @param {string} task in worker/offline.js, or a catalogue that it should keep */
-const send = async (task) => {
+/**
+ * @param {string} task in worker/offline.js, or an extra that it should keep
+ * @param {MessagePort[]} ports one that gets a message when the task has ended, or none
+ */
+const send = async (task, ports = []) => {
   const found = await findRegistration();
-  (found?.active ?? found?.waiting ?? found?.installing)?.postMessage(task);
+  (found?.active ?? found?.waiting ?? found?.installing)?.postMessage(task, ports);
 };
 
 const activateUpdate = async () => {
@@ -152,7 +157,7 @@ const offerUpdate = () => showNotice(say("A new version of Glassraft is ready. Y
   Reload: [say("Reload"), () => confirmReload(activateUpdate)],
 });
 
-/** Installs the service worker, and resolves when it has cached the whole site, apart from the catalogues. */
+/** Installs the service worker, and resolves when it has cached the whole site, apart from the extras. */
 const install = async () => {
   const found = await navigator.serviceWorker.register(workerURL("offline"));
   const offerIfWaiting = () => {
@@ -174,17 +179,66 @@ const install = async () => {
       }
     }));
   }
-  if (catalogueFile) {
-    await send(catalogueFile);
+  for (const extra of [catalogueFile, ...usedPrograms]) {
+    if (extra) {
+      await send(extra);
+    }
   }
   await send("tidy");
+};
+
+// --- The programs that load on demand ------------------------------------------------------------------------------
+
+/** @type {Set<string>} */
+const usedPrograms = new Set();
+
+const programsOnDemand = () => [String(config.worker), String(config.traced)];
+
+/** @param {string} url */
+const isCached = async (url) => await caches.match(url) !== undefined;
+
+const hasAllPrograms = async () => (await Promise.all(programsOnDemand().map(isCached))).every(Boolean);
+
+/**
+ * Like downloadProgram, for a program that the browser keeps only from its first use.
+ * @type {typeof downloadProgram}
+ */
+export const downloadOnDemand = async (program, onProgress) => {
+  try {
+    const module = await downloadProgram(program, onProgress);
+    usedPrograms.add(program.url);
+    send(program.url).catch(() => {}); // The next use tries again.
+    return module;
+  } catch (error) {
+    if (isKeptOffline() && isConnectionError(error) && !await isCached(program.url)) {
+      throw new Error(say("its first use needs a network. After that, it also works offline."), { cause: error });
+    }
+    throw error;
+  }
+};
+
+/** Installs the service worker, and resolves when it has also cached the programs. */
+const keepEverything = async () => {
+  await install();
+  for (const url of programsOnDemand()) {
+    const { port1, port2 } = new MessageChannel();
+    const ended = new Promise((resolve) => {
+      port1.onmessage = resolve;
+    });
+    await send(url, [port2]);
+    await ended;
+  }
+  if (!await hasAllPrograms()) {
+    throw new Error("the programs did not arrive, or there is no room for them");
+  }
 };
 
 // --- What the user sees --------------------------------------------------------------------------------------------
 
 const enable = () => {
   saveSetting("on");
-  install().then(
+  showNotice(say("Downloading the page …"));
+  keepEverything().then(
     () => showNotice(say("This browser now keeps the page. It also opens without a network.")),
     () => showNotice(say("The page could not be kept. Please check the connection and how much room the browser has.")),
   );
@@ -197,14 +251,19 @@ const disable = () => {
 };
 
 /** Tells the user whether the page works offline, and offers to change that. */
-export const showOfflineStatus = () => {
+export const showOfflineStatus = async () => {
   attachRegion();
+  /** @type {Parameters<typeof showNotice>[1]} */
+  const stop = { "Stop keeping it": [say("Stop keeping it"), disable] };
   if (!serviceWorkers()) {
     showNotice(say("This browser can't keep the page here. Most browsers allow it only over HTTPS."));
-  } else if (readSetting() === "on") {
-    showNotice(say("This browser keeps the page, so it also opens without a network."), { "Stop keeping it": [say("Stop keeping it"), disable] });
-  } else {
+  } else if (readSetting() !== "on") {
     showNotice(say("This browser doesn't keep the page, so it needs a network to open."), { "Keep it": [say("Keep it"), enable] });
+  } else if (await hasAllPrograms()) {
+    showNotice(say("This browser keeps the page, so it also opens without a network."), stop);
+  } else {
+    showNotice(say("The page opens without a network. Exports, searches, logs, grading and Source need one for their first use."),
+      { "Keep everything": [say("Keep everything"), enable], ...stop });
   }
 };
 
@@ -212,7 +271,9 @@ export const showOfflineStatus = () => {
 export const startOfflineClient = async () => {
   attachRegion();
   if (readSetting() === "on" && serviceWorkers()) {
-    await install();
+    addEventListener("appinstalled", () => void keepEverything().catch(() => {})); // The app tries again when it opens.
+    const isApp = matchMedia("(display-mode: standalone)").matches;
+    await (isApp ? keepEverything() : install());
   } else if (readSetting() === "off") {
     await send("leave");
   }

@@ -3,7 +3,8 @@
 // writes an update only when that can be sent, so a slow worker skips events instead of falling behind.
 
 import { config } from "./config.js";
-import { downloadProgram, fetchOrThrow } from "./download.js";
+import { fetchOrThrow } from "./download.js";
+import { downloadOnDemand } from "./offline-client.js";
 import { applyPatch, emptyRegion } from "./patch.js";
 import { packCatalogue, say } from "./translate.js";
 import { workerURL } from "./worker-url.js";
@@ -124,7 +125,7 @@ const receive = ({ data }) => {
 // The sheet is constructed, because the single file's policy allows no link to one, and no further style element.
 const download = async () => {
   const [module, styles] = await Promise.all([
-    downloadProgram({
+    downloadOnDemand({
       name: say("the program that shows the source"),
       url: String(config.traced),
       bytes: Number(config.tracedBytes),

@@ -3,7 +3,7 @@
 // Worker of its own (worker/task.js), so that the page stays responsive.
 
 import { config } from "./config.js";
-import { downloadProgram } from "./download.js";
+import { downloadOnDemand } from "./offline-client.js";
 import { packCatalogue, say } from "./translate.js";
 import { workerURL } from "./worker-url.js";
 
@@ -13,7 +13,7 @@ import { workerURL } from "./worker-url.js";
 let compiled;
 
 const loadProgram = () => {
-  compiled ??= downloadProgram({
+  compiled ??= downloadOnDemand({
     name: say("the program that writes exports"),
     url: String(config.worker),
     bytes: Number(config.workerBytes),

@@ -1,5 +1,6 @@
 // offline.js is the entry point of the service worker. It caches the files of one build, so that the page also opens without a
-// network. Of the catalogues, it caches only those that the user reads. ../offline-client.js registers it and sends it its tasks.
+// network. It caches an extra, which is a catalogue or a program that loads on demand, only once the user has needed it.
+// ../offline-client.js registers it and sends it its tasks.
 //
 // The script contains the list of files, so browsers notice each new build. They download it in the background, and it
 // waits until the user presses Reload or has closed the page. An open page gets all its files from the build that it came from.
@@ -66,21 +67,21 @@ const download = async (name) => {
 const listCache = async (cache) => (await (await caches.open(cache)).keys()).map(({ url }) => url.slice(registration.scope.length));
 
 /**
- * Returns the language of a catalogue, or undefined for any other file.
+ * Returns the name that an extra has in every build, such as "words/de" or "worker", or undefined for any other file.
  * @param {string} name
  */
-const languageOf = (name) => /^words\/([^.]+)/.exec(name)?.[1];
+const extraOf = (name) => /^(?:words\/[^.]+|(?:worker|source)(?=\.\w+\.wasm$))/.exec(name)?.[0];
 
-/** Returns the names of this build's files that are not cached yet. A catalogue counts only if some build has cached its language. */
+/** Returns the names of this build's files that are not cached yet. An extra counts only if some build has cached it. */
 const missingFiles = async () => {
   const cached = new Set(await listCache(buildCache));
   const builds = await Promise.all((await caches.keys()).filter((name) => name.startsWith(cachePrefix)).map(listCache));
-  const languages = new Set([undefined, ...builds.flat().map(languageOf)]);
-  return Object.keys(files).filter((name) => !cached.has(name) && languages.has(languageOf(name)));
+  const extras = new Set([undefined, ...builds.flat().map(extraOf)]);
+  return Object.keys(files).filter((name) => !cached.has(name) && extras.has(extraOf(name)));
 };
 
-/** @param {string} name of a catalogue that a page uses */
-const keepCatalogue = async (name) => {
+/** @param {string} name */
+const keepExtra = async (name) => {
   if (Object.hasOwn(files, name) && !(await listCache(buildCache)).includes(name)) {
     await (await caches.open(buildCache)).put(registration.scope + name, await download(name));
   }
@@ -139,9 +140,8 @@ const respond = async ({ request, clientId, resultingClientId }) => {
   const [address] = request.url.split(/[?#]/);
   const url = address === registration.scope ? `${address}index.html` : address;
   const from = isNavigation ? buildCache : await (await caches.match(`?${clientId}`, { cacheName: pagesCache }))?.text();
-  if (from !== undefined && request.cache === "reload") {
-    await (await caches.open(from)).delete(url); // The page sends such a request if a file is damaged.
-  } else if (from !== undefined) {
+  const mayBeDamaged = request.cache === "reload"; // The page sends such a request after a download has failed.
+  if (from !== undefined && !mayBeDamaged) {
     const cached = await caches.match(url, { cacheName: from });
     if (cached !== undefined && isNavigation) {
       await (await caches.open(pagesCache)).put(`?${resultingClientId}`, new Response(from));
@@ -151,7 +151,11 @@ const respond = async ({ request, clientId, resultingClientId }) => {
     }
   }
   try {
-    return await fetch(request);
+    const response = await fetch(request);
+    if (from !== undefined && mayBeDamaged) {
+      await (await caches.open(from)).delete(url); // Not before: without a network, it is the only copy.
+    }
+    return response;
   } catch (error) {
     const cached = await caches.match(url, { cacheName: buildCache });
     if (cached === undefined) {
@@ -189,7 +193,8 @@ worker.addEventListener("install", (event) => event.waitUntil(precache()));
 worker.addEventListener("activate", (event) => event.waitUntil(deleteUnusedBuilds().then(() => clients.claim())));
 worker.addEventListener("message", (event) => {
   const name = String(event.data);
-  event.waitUntil((tasks[name]?.() ?? keepCatalogue(name)).catch(() => {})); // The next page tries again.
+  const done = (tasks[name]?.() ?? keepExtra(name)).catch(() => {}); // The next page tries again.
+  event.waitUntil(done.then(() => event.ports[0]?.postMessage("done")));
 });
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
