@@ -16,8 +16,13 @@ import (
 // crashTheLeader clicks the outline around S1 while the home page waits for that. The page ignores a click that comes just as the playback ends.
 func (p *page) crashTheLeader() {
 	p.t.Helper()
-	for deadline := time.Now().Add(time.Minute); p.exists("home-crash"); p.clickOnly(testID("lesson-target") + " .outline") {
+	const watchClick = `globalThis.isClickDrawn = false;
+		addEventListener("click", () => requestAnimationFrame(() => setTimeout(() => { isClickDrawn = true })), { once: true })`
+	for deadline := time.Now().Add(time.Minute); p.exists("home-crash"); {
 		require.True(p.t, time.Now().Before(deadline), "the leader does not crash")
+		evaluate[any](p, watchClick)
+		p.clickOnly(testID("lesson-target") + " .outline")
+		p.WaitUntil(p.t, "isClickDrawn")
 	}
 }
 
@@ -33,6 +38,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 		require.True(t, evaluate[bool](p, query(way)+".checkVisibility()"), way)
 	}
 	p.waitText("lesson-say", "Three of five servers have x = 5") // by itself
+	p.WaitUntil(t, query(testID("home-crash"))+" !== null")
 	p.crashTheLeader()
 	p.waitText("lesson-say", "It survives.")
 	require.Contains(t, p.attribute("node.1", "aria-label"), "down")
