@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// releasesDir is the folder with the export data.
+// releasesDir is the folder with a file for each release.
 const releasesDir = "tools/internal/api/releases"
 
 func main() {
@@ -21,17 +21,13 @@ func run(args []string, stdout, stderr io.Writer) (status int) {
 	if err := flags.Parse(args); err != nil || flags.NArg() > 0 {
 		return 2
 	}
-	var buildFlags []string
-	if *commit != "" {
-		buildFlags = []string{"-trimpath"} // Export data contains source paths, which must not depend on this machine.
-	}
-	now, err := loadPackages(buildFlags, "./memstore", "./fsm", "./core/...")
+	now, err := loadFeatures("./memstore", "./fsm", "./core/...")
 	if err == nil && *commit != "" {
 		err = recordRelease(releasesDir, *commit, now)
 	}
 	var missing []string
 	if err == nil {
-		missing, err = incompatibleChanges(releasesDir, now)
+		missing, err = missingFeatures(releasesDir, now)
 	}
 	if err != nil {
 		fmt.Fprintln(stderr, "api:", err)
