@@ -26,9 +26,9 @@ type T interface {
 // It also reports an error if nothing was tested: the world is invalid, runs is less than 1, the test's context ends
 // first, the condition can never hold, or it names a node that no run had.
 //
-// Never logs the coverage of the runs. If it finds nothing, it logs their depth, and warns if they tested next to
-// nothing. It also logs which checks were off or undecided: for a state machine of your own, linearizability is
-// checked only with World.Model.
+// Never logs the coverage of the runs, after any error. If it finds nothing, it logs their depth, and warns if they
+// tested next to nothing. It also logs which checks were off or undecided: for a state machine of your own,
+// linearizability is checked only with World.Model.
 // NeverAgain makes a regression test of the script.
 //
 // If the library panics, its node only goes down, which breaks no guarantee. To catch that too, use
@@ -59,7 +59,6 @@ func Never(t T, w World, runs int, condition string) {
 		t.Errorf("%v", err)
 		return
 	}
-	w.logResult(t, result, c)
 	if result.Found[0].Seed != 0 {
 		w.reportFound(t, result.Found[0], c, &failures)
 	} else if result.Runs < runs {
@@ -67,6 +66,7 @@ func Never(t T, w World, runs int, condition string) {
 	} else if err := watched.checkNodes(); err != nil {
 		t.Errorf("%v", err)
 	}
+	w.logResult(t, result, c)
 }
 
 // logResult logs what the runs of a search have covered, and what they have left unchecked.

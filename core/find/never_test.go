@@ -75,3 +75,28 @@ func TestNeverReportsWhatWentWrong(t *testing.T) {
 		})
 	}
 }
+
+// transcript collects logs and errors in one text, as go test prints them.
+type transcript struct {
+	*testing.T
+	text string
+}
+
+func (t *transcript) Logf(format string, args ...any)   { t.text += fmt.Sprintf(format+"\n", args...) }
+func (t *transcript) Errorf(format string, args ...any) { t.Logf(format, args...) }
+
+func TestNeverPrintsTheFailureBeforeTheStatistics(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct{ condition, want string }{
+		"the condition holds": {"S1.role = leader", `^S1.role = leader in run 1\. (?s:.*)\nexpect S1.role = leader\n+1 runs with `},
+		"no run has the node": {"S7.term > 1000", `^.*S7.*\n1 runs with `},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := find.Usual()
+			w.Nodes, w.Events = 1, 60
+			test := &transcript{T: t}
+			find.Never(test, w, 1, row.condition)
+			require.Regexp(t, row.want, test.text)
+		})
+	}
+}
