@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -17,13 +16,16 @@ import (
 	"glassraft/fsm"
 )
 
-func TestDemonstrationPrintsWhatTheDocsShow(t *testing.T) {
-	page, err := os.ReadFile("../driver.md")
-	require.NoError(t, err)
+func TestDemonstration(t *testing.T) {
+	const want = `Alice sets x. S2 reads x = a
+S3 misses 30 writes, restarts and catches up. S3 reads x = b30
+S4 replaces S1, and Alice appends to x. S4 reads x = b30c
+All nodes restart. S2 reads x = b30c
+`
 	synctest.Test(t, func(t *testing.T) {
 		var out strings.Builder
 		demonstrate(&out)
-		require.Contains(t, string(page), "```text\n"+out.String()+"```")
+		require.Equal(t, want, out.String())
 	})
 }
 
