@@ -16,7 +16,7 @@ import (
 // crashTheLeader clicks the outline around S1 while the home page waits for that. The page ignores a click that comes just as the playback ends.
 func (p *page) crashTheLeader() {
 	p.t.Helper()
-	const watchClick = `globalThis.isClickDrawn = false;
+	const watchClick = `globalThis.isClickDrawn = false,
 		addEventListener("click", () => requestAnimationFrame(() => setTimeout(() => { isClickDrawn = true })), { once: true })`
 	for deadline := time.Now().Add(time.Minute); p.exists("home-crash"); {
 		require.True(p.t, time.Now().Before(deadline), "the leader does not crash")
