@@ -196,6 +196,9 @@ func (w *walker) walkPointer(path string, a, b reflect.Value) {
 	if a.Type() == reflect.TypeFor[*raftpb.Message]() {
 		one, two := (*raftpb.Message)(a.UnsafePointer()), (*raftpb.Message)(b.UnsafePointer())
 		w.same(path, proto.Equal(one, two), true)
+		if one.GetType() == raftpb.MsgApp {
+			path += ".MsgApp"
+		}
 		w.walkSlice(path+".Entries", reflect.ValueOf(one.Entries), reflect.ValueOf(two.Entries))
 		return
 	}
@@ -209,8 +212,10 @@ func (w *walker) walkSlice(path string, a, b reflect.Value) {
 	}
 	// Disks share the array of their log on purpose. Clusters that deliver the same
 	// message share the array of its entries, which is full, so appending to it allocates
-	// a new one.
-	known := strings.HasSuffix(path, ".store.entries") || strings.HasSuffix(path, ".unstable.entries") && a.Cap() == a.Len() && b.Cap() == b.Len()
+	// a new one. A node that becomes the leader sends parts of that array on.
+	mayBeDelivered := strings.HasSuffix(path, ".unstable.entries") || strings.HasSuffix(path, ".MsgApp.Entries")
+	isFull := a.Cap() == a.Len() && b.Cap() == b.Len()
+	known := strings.HasSuffix(path, ".store.entries") || mayBeDelivered && isFull
 	if b.Cap() > 0 && a.Pointer() == b.Pointer() && !known {
 		w.report(path, "shares its array")
 	}
