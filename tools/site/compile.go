@@ -97,9 +97,6 @@ func compile(ctx context.Context, root string, isDraft bool) (compiled [][]byte,
 		if err != nil {
 			return nil, fmt.Errorf("site: %w", err)
 		}
-		if text, err = joinSegments(text); err != nil {
-			return nil, err
-		}
 		compiled = append(compiled, text)
 	}
 	return compiled, nil

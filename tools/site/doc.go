@@ -12,9 +12,9 @@
 //	internal/dist    names and compresses the files, and writes them to a folder
 //	internal/single  puts a whole site into one HTML file
 //
-// Read build.go (the entry point), assets.go (the list of files), compile.go (the compiler flags) with segments.go,
-// bundle.go (esbuild), pages.go (how file names get into the pages), prerender.go (the home page, which index.html shows while the
-// program loads) and firstscreens.go (what a link to a lesson or a challenge shows meanwhile).
+// Read build.go (the entry point), assets.go (the list of files), compile.go (the compiler flags), bundle.go (esbuild),
+// pages.go (how file names get into the pages), prerender.go (the home page, which index.html shows while the program loads) and
+// firstscreens.go (what a link to a lesson or a challenge shows meanwhile).
 //
 //	root, err := site.Root(ctx)
 //	report, err := site.Build(ctx, "dist", site.Options{Root: root, Brotli: site.BrotliDefault})
