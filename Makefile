@@ -39,7 +39,7 @@ SLOW_PACKAGES = ./tools/e2e ./tools/pack ./tools/internal/docs ./tools/site ./to
 	./wasm/app/session ./wasm/lesson ./wasm/scene ./wasm/share
 # These have goroutines, channels or locks outside their tests.
 CONCURRENT_PACKAGES = ./core/find/... ./core ./tools/glassraft/... ./docs/driver ./memstore ./tools/bench \
-	./tools/internal/browser/driver ./tools/site ./tools/site/internal/dist ./wasm/lesson/player
+	./tools/internal/browser/driver ./tools/site ./tools/site/internal/dist ./tools/site/serve ./wasm/lesson/player
 # The build tags that name no platform, and the packages that have them.
 TAGS = a11y,etcd,lighthouse,npm,slides,with_tla
 TAGGED_PACKAGES = ./core ./core/export ./core/logs/internal/etcdtest ./core/logs/internal/fact ./tools/e2e/... ./tools/pack

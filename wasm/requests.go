@@ -72,7 +72,7 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.StartSearch:
 		p.startSearch(e)
 	case browser.FindLosingMove:
-		p.findLosingMove(e.Result)
+		p.findLosingMove(e)
 	case browser.CheckDraft:
 		p.checkDraft(e.Text)
 	case browser.TellSource:

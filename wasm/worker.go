@@ -68,26 +68,36 @@ func (p *page) startSearch(request browser.StartSearch) {
 	}
 }
 
-// findLosingMove implements browser.FindLosingMove. The player has not asked for this search, so its failure is not shown.
-func (p *page) findLosingMove(result string) {
+// findLosingMove implements browser.FindLosingMove. Unless the player has asked for the search, it downloads nothing and shows no failure.
+func (p *page) findLosingMove(e browser.FindLosingMove) {
 	if p.deadEndAborter.Truthy() {
 		p.deadEndAborter.Call("abort")
 	}
-	if result == "" {
+	if e.Result == "" {
 		return
 	}
 	p.deadEndAborter = js.Global().Get("AbortController").New()
 	signal := p.deadEndAborter.Get("signal")
-	p.runWorkerTask("losing-move", bytesToJS([]byte(result)), js.Undefined(), func(answer js.Value, errText string) {
+	done := func(answer js.Value, errText string) {
 		if signal.Get("aborted").Bool() {
 			return
 		}
-		move := 0
+		found := app.LosingMoveFound{Result: e.Result}
 		if errText == "" {
-			move, _ = strconv.Atoi(string(bytesFromJS(answer)))
+			found.Move, _ = strconv.Atoi(string(bytesFromJS(answer)))
+		} else if e.IsAsked {
+			found.DidNotRun = true
+			p.update(app.Failed{Text: errText})
 		}
-		p.update(app.LosingMoveFound{Result: result, Move: move})
-	}, signal)
+		p.update(found)
+	}
+	p.whenSettled(host.Call("hasTaskProgram"), func(has js.Value, ok bool) {
+		if e.IsAsked || ok && has.Bool() {
+			p.runWorkerTask("losing-move", bytesToJS([]byte(e.Result)), js.Undefined(), done, signal)
+		} else {
+			p.update(app.LosingMoveFound{Result: e.Result, DidNotRun: true})
+		}
+	})
 }
 
 // checkTimeMaxMs ends the check of a script that would run for hours.

@@ -102,8 +102,8 @@ func (r *Run) waitsForRecovery(goal Goal) bool {
 	return waits
 }
 
-// provokeRecovery adds the run's final faults, chosen by the seed, and returns those events. The check adds no fault and takes no
-// operator's step, so the search does both. Found.Events doesn't count these events, and so keeps its meaning in saved searches.
+// provokeRecovery adds the run's final faults, chosen by the seed, and returns those events. The recovery check adds no fault and never
+// acts as an operator, so the search does both. Found.Events doesn't count these events, and so keeps its meaning in saved searches.
 func (r *Run) provokeRecovery(seed uint64) []core.Event {
 	end := ending{run: r}
 	hooks.ProvokeRecovery(&end, r.Checker, seed)

@@ -102,6 +102,8 @@ func TestADeadEndLeadsBackToTheMoveThatLost(t *testing.T) {
 		}
 	}
 	play("campaign 1", "crash 1", "deliver 1>2", "deliver 2>1")
+	p.waitText("losing-move", "Find the move that went wrong") // The worker's program is not downloaded unasked.
+	p.press("losing-move")
 	p.waitText("challenge-go-back", "Go back to before move 2")
 	p.key(kb.Enter)
 	p.waitText("challenge-count", "1 move")

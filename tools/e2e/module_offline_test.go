@@ -5,13 +5,16 @@ import "testing"
 func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 	t.Parallel()
 	const (
-		installed = "register offline | active tidy"
-		offered   = "A NEW VERSION OF GLASSRAFT IS READY. YOUR RUN STAYS.,RELOAD,CLOSE"
-		warned    = "THIS RUN CAN'T BE SAVED HERE, AND A RELOAD WOULD LOSE IT. SAVE IT AS A FILE FIRST.,RELOAD,CLOSE"
+		installed  = "register offline | active tidy"
+		everything = installed + " | active tidy | active worker.wasm | active source.wasm"
+		offered    = "A NEW VERSION OF GLASSRAFT IS READY. YOUR RUN STAYS.,RELOAD,CLOSE"
+		warned     = "THIS RUN CAN'T BE SAVED HERE, AND A RELOAD WOULD LOSE IT. SAVE IT AS A FILE FIRST.,RELOAD,CLOSE"
 	)
 	runModuleTests(t, `
 		document.body.innerHTML = '<div class="notices" id="page"></div>';
-		const worker = (name) => ({ ...listeners(), postMessage: spy(name) });
+		let succeeds = true; // the answer of a service worker
+		const worker = (name) => ({ ...listeners(), postMessage: (task, ports) => (log(name, task), ports?.[0]?.postMessage(succeeds)) });
+		const cached = new Set(["index.html", "worker.wasm", "source.wasm"]);
 		const found = { ...listeners(), scope: "https://site.test/a/", active: worker("active") };
 		const location = { href: "https://site.test/a/index.html", hostname: "site.test", search: "", reload: spy("reload") };
 		const saved = storage({});
@@ -21,11 +24,13 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 		const client = (fakes) => load("offline-client.js", {
 			location, localStorage: saved, sessionStorage: storage({ "glassraft.tab": "7" }), glassraft: { frame: () => ({ total }) },
 			navigator: { serviceWorker, connection: { saveData: false } },
+			caches: { match: async (name) => cached.has(name) }, "./config.js": { config: { worker: "worker.wasm", traced: "source.wasm" } },
 			"./translate.js": shouting, "./worker-url.js": { workerURL: (name) => name }, ...fakes,
 		});
 		const start = (fakes) => (void logOutcome(client(fakes).startOfflineClient().then(() => new Promise(() => {}))), settle());
 		const notice = () => log([...document.querySelectorAll("[role=status]:has(+ #page) .banner > *")].map((part) => part.textContent).join() || "no notice");
 		const press = (label) => ($('[data-testid="offline-' + label + '"]').click(), settle());
+		const keep = async () => { await press("Keep it"); while ($("[data-testid=offline]").textContent.startsWith("DOWNLOADING")) await settle(); };
 		const become = (worker, state) => ((worker.state = state), fire(worker, "statechange"), settle());
 		const reload = async (fakes) => { found.waiting = worker("waiting"); await start(fakes); entries.length = 0; await press("Reload"); notice(); };`,
 		[]moduleTest{
@@ -37,8 +42,8 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			{"not if the browser saves data", `await start(savingData)`, "active leave"},
 			{"saving data, but switched on", `saved["glassraft-offline"] = "on"; await start(savingData)`, installed},
 			{
-				"saving data, and asked for", `client(savingData).showOfflineStatus(); await press("Keep it")`,
-				"store glassraft-offline on | " + installed,
+				"saving data, and asked for", `client(savingData).showOfflineStatus(); await keep()`,
+				"store glassraft-offline on | " + everything,
 			},
 			{"switched off", `saved["glassraft-offline"] = "off"; await start()`, "active leave"},
 			{"the address before the setting", `saved["glassraft-offline"] = "on"; location.search = "?offline=off"; await start()`, "active leave"},
@@ -54,18 +59,27 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 				"THIS BROWSER CAN'T KEEP THE PAGE HERE. MOST BROWSERS ALLOW IT ONLY OVER HTTPS.,CLOSE",
 			},
 			{
-				"switching off", `client().showOfflineStatus(); notice(); await press("Stop keeping it"); notice(); await press("Close"); notice()`,
+				"switching off", `await client().showOfflineStatus(); notice(); await press("Stop keeping it"); notice(); await press("Close"); notice()`,
 				"THIS BROWSER KEEPS THE PAGE, SO IT ALSO OPENS WITHOUT A NETWORK.,STOP KEEPING IT,CLOSE | store glassraft-offline off | active leave | " +
 					"THIS BROWSER NO LONGER KEEPS THE PAGE. IT NEEDS A NETWORK TO OPEN.,CLOSE | no notice",
 			},
 			{
-				"switching on", `client({ top: {} }).showOfflineStatus(); await press("Keep it"); log($("[data-testid=offline] button").type)`,
-				"store glassraft-offline on | " + installed + " | button",
+				"switching on", `client({ top: {} }).showOfflineStatus(); await keep(); log($("[data-testid=offline] button").type)`,
+				"store glassraft-offline on | " + everything + " | button",
 			},
 			{
-				"switching on without storage", `client({ top: {}, localStorage: forbidden }).showOfflineStatus(); notice(); await press("Keep it"); notice()`,
-				"THIS BROWSER DOESN'T KEEP THE PAGE, SO IT NEEDS A NETWORK TO OPEN.,KEEP IT,CLOSE | " + installed +
-					" | THIS BROWSER NOW KEEPS THE PAGE. IT ALSO OPENS WITHOUT A NETWORK.,CLOSE",
+				"switching on without storage", `client({ top: {}, localStorage: forbidden }).showOfflineStatus(); notice(); await keep(); notice()`,
+				"THIS BROWSER DOESN'T KEEP THE PAGE, SO IT NEEDS A NETWORK TO OPEN.,KEEP IT,CLOSE | " + everything +
+					" | THIS BROWSER NOW KEEPS THE PAGE, AND ALL ITS FEATURES WORK WITHOUT A NETWORK.,CLOSE",
+			},
+			{
+				"switching on fails", `succeeds = false; client({ top: {}, localStorage: forbidden }).showOfflineStatus(); await keep(); notice()`,
+				installed + " | active tidy | NOT EVERYTHING COULD BE KEPT. PLEASE CHECK THE CONNECTION AND HOW MUCH ROOM THE BROWSER HAS.,CLOSE",
+			},
+			{"an installed app", `await client({ matchMedia: () => ({ matches: true }) }).startOfflineClient()`, everything},
+			{
+				"an app that is being installed", `await start(); entries.length = 0; fire(fakeWindow, "appinstalled");
+				while (entries.length < 5) await settle()`, everything,
 			},
 			{
 				"the first installation is no update", `found.active = null; const first = found.installing = worker("first"); await start();
@@ -135,7 +149,7 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 				fetch: async (request, options) => (log("fetch", address(request).replace(scope, ""), ...Object.values(options ?? {})), network(request, options)),
 			});
 			let reaction;
-			fire(self, type, { ...fields, waitUntil: (promise) => (reaction = promise), respondWith: (promise) => (reaction = promise) });
+			fire(self, type, { ports: [], ...fields, waitUntil: (promise) => (reaction = promise), respondWith: (promise) => (reaction = promise) });
 			return reaction;
 		};
 		const install = (...files) => send("install", {}, ...files).then(list, (error) => log("error:", error.message));
@@ -167,7 +181,7 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 				"only files with a hash are taken from other builds", `await keep("old", "a", ""); await keep("old", hash, ""); await keep("new", "b", ""); await install("a", "b", hash)`,
 				"fetch a | old:a,2689367b205c new:b,a,2689367b205c",
 			},
-			{"no catalogue unasked", `await install("a", "words/de.1.json")`, "fetch a | new:a"},
+			{"no extra unasked", `await install("a", "words/de.1.json", "worker.1.wasm", "source.1.wasm")`, "fetch a | new:a"},
 			{
 				"the catalogue that a page uses", `for (const data of ["words/de.1.json", "words/de.1.json", "b"]) await send("message", { data }, "words/de.1.json"); list()`,
 				"fetch words/de.1.json | new:words/de.1.json",
@@ -201,6 +215,10 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 			{"and the new build without one", `await twoBuilds(); network = () => raise("down"); await ask("a")`, "fetch a | new a"},
 			{"a file that is nowhere", `network = () => raise("down"); await ask("a")`, "fetch a | error: down"},
 			{"a damaged file is dropped", `await twoBuilds(); await ask("a", { cache: "reload" }, "open"); list()`, "fetch a | ok | old: new:a pages:?open"},
+			{
+				"but not the only copy", `await twoBuilds(); network = () => raise("down"); await ask("a", { cache: "reload" }, "open"); list()`,
+				"fetch a | new a | old:a new:a pages:?open",
+			},
 			{"another method", `await ask("a", { method: "HEAD" })`, "not answered"},
 			{"another site", `await ask("../b/")`, "not answered"},
 			{"switched off in the address", `await ask("a?lang=de&offline=off")`, "not answered"},

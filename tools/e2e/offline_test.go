@@ -225,6 +225,25 @@ func TestSlowNewBuildIsOffered(t *testing.T) {
 	require.Equal(t, 2, evaluate[int](other, "build"))
 }
 
+// The host no longer has the program that the cached build would load on demand.
+func TestSlowAMissingProgramLeadsToTheNewBuild(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	p := s.openCached(t)
+	next, source := from(nextBuild(t, s.harness)), s.file(t, "source.wasm").Name
+	s.setResponder(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+		if strings.Contains(r.URL.Path, source) {
+			http.NotFound(w, r)
+			return
+		}
+		next(w, r, files)
+	})
+	p.callText("load", threeNodes)
+	p.openTab("source")
+	p.waitText("source-status", "there is a new version")
+	p.waitText("offline", "A new version of Glassraft is ready")
+}
+
 // A cache in front of the server may still deliver the old worker after an update. Even then, no page mixes files of two builds:
 // browsers that keep the page show the old build, and others the new one.
 func TestSlowStaleWorkerMixesNoBuilds(t *testing.T) {
@@ -276,9 +295,15 @@ func TestSlowOfflineIsSwitchedOnThePage(t *testing.T) {
 	p.pressOffline("Keep it", "how much room the browser has")
 	override(nil)
 	p.menu("offline")
+	p.waitText("offline", "hasn't kept the page yet")
 	p.pressOffline("Stop keeping it", "no longer keeps the page")
 	p.menu("offline")
 	p.pressOffline("Keep it", "now keeps the page")
+	p.menu("offline")
+	p.pressOffline("Stop keeping it", "no longer keeps the page")
+	p.menu("offline")
+	p.pressOffline("Keep it", "now keeps the page")
+	require.True(t, evaluate[bool](p, `caches.match("teaching.html").then(Boolean)`))
 	p.menu("offline")
 	p.pressOffline("Stop keeping it", "no longer keeps the page")
 	require.Equal(t, "off", evaluate[string](p, `localStorage["glassraft-offline"]`))

@@ -168,8 +168,9 @@ type (
 	SearchResult search.Result
 	// LosingMoveFound names the move after which the goals of Result were out of reach. Move is 0 if none was found.
 	LosingMoveFound struct {
-		Result string
-		Move   int
+		Result    string
+		Move      int
+		DidNotRun bool // the worker's program is missing
 	}
 	// DraftChecked carries the worker's findings in Text, or an error.
 	DraftChecked struct {

@@ -202,7 +202,7 @@ func (m *Model) route(msg Msg) error {
 		}
 		return m.Search.OnResult(search.Result(msg))
 	case LosingMoveFound:
-		m.Challenges.OnLosingMove(msg.Result, msg.Move)
+		m.Challenges.OnLosingMove(msg.Result, msg.Move, msg.DidNotRun)
 	case Grading:
 		m.Grades.ShowProgress(msg.Fraction)
 	case Graded:

@@ -30,6 +30,11 @@ func (m *Model) Actions() []action.Action {
 		},
 		{ID: action.GoToMove, Help: "Go to this move", Enabled: m.IsOpen, Do: action.IntArg(m.goTo)},
 		{
+			ID: action.FindLosingMove, Help: "Download the program that searches, and look for the move that went wrong",
+			Enabled: func() bool { return m.IsOpen() && m.Mode().OffersSearch() },
+			Do:      action.Simple(func() { m.startSearch(true) }),
+		},
+		{
 			ID: action.UnfoldMoves, Help: "Show or hide your moves so far", Enabled: m.IsOpen,
 			Do: action.Simple(func() { m.Mode().Unfolded = !m.Mode().Unfolded }),
 		},

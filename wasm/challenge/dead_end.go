@@ -16,6 +16,7 @@ type deadEnd struct {
 	isPending  bool   // the worker has not answered yet
 	losingMove int    // the move after which the goals were out of reach; 0 if that is not known
 	isReached  bool   // the player has come to the dead end; until then, the page keeps losingMove to itself
+	didNotRun  bool   // the worker's program is missing, and only the player can have it downloaded
 }
 
 // headStartMoves is the number of moves before the end of the budget at which the search begins. Proving that an early
@@ -37,6 +38,9 @@ func (s *Mode) LosingMove() int {
 	return s.challenges.deadEnd.losingMove
 }
 
+// OffersSearch reports whether the player has to ask for the search for the losing move.
+func (s *Mode) OffersSearch() bool { return s.IsDeadEnd() && s.challenges.deadEnd.didNotRun }
+
 // searchDeadEnd asks the worker for the losing move, if the player is at a dead end or near the end of the budget. A
 // search for fewer of the same moves goes on instead: if it finds a losing move, that is also the one of all moves.
 func (m *Model) searchDeadEnd() {
@@ -49,11 +53,17 @@ func (m *Model) searchDeadEnd() {
 	if !isDue || isCovered {
 		return
 	}
-	d.result, d.moves, d.isPending = a.Result(""), a.Count, true
+	m.startSearch(false)
+}
+
+func (m *Model) startSearch(isAsked bool) {
+	s, d := m.Mode(), &m.deadEnd
+	a := s.Shown()
+	d.result, d.moves, d.isPending, d.didNotRun = a.Result(""), a.Count, true, false
 	if solution := s.Challenge.Solution; solution != nil {
 		d.result += script.Moves{Verb: "solution", Lines: solution}.String() + "\n"
 	}
-	m.window.Send(browser.FindLosingMove{Result: d.result})
+	m.window.Send(browser.FindLosingMove{Result: d.result, IsAsked: isAsked})
 }
 
 // reviseDeadEnd keeps what still holds when the player makes a new move after a number of the old ones.
@@ -73,10 +83,10 @@ func (m *Model) forgetDeadEnd() {
 }
 
 // OnLosingMove takes the worker's answer about a result. It ignores one about other moves or another challenge.
-func (m *Model) OnLosingMove(result string, move int) {
+func (m *Model) OnLosingMove(result string, move int, didNotRun bool) {
 	if result != m.deadEnd.result || !m.IsOpen() {
 		return
 	}
-	m.deadEnd.losingMove, m.deadEnd.isPending = move, false
+	m.deadEnd.losingMove, m.deadEnd.isPending, m.deadEnd.didNotRun = move, false, didNotRun
 	m.searchDeadEnd() // The player may have moved since.
 }

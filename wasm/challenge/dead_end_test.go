@@ -107,3 +107,17 @@ func TestLeavingAChallengeStopsItsSearch(t *testing.T) {
 	require.Equal(t, []string{""}, searches(m))
 	pagetest.Send(t, m, app.LosingMoveFound{Result: result, Move: 1})
 }
+
+func TestWithoutTheWorkerThePlayerAsksForTheSearch(t *testing.T) {
+	t.Parallel()
+	m := pagetest.InChallenge(t, "campaign 1", "crash 2")
+	s, sent := m.Challenges.Mode(), searches(m)
+	require.False(t, s.OffersSearch())
+	pagetest.Send(t, m, app.LosingMoveFound{Result: sent[0], DidNotRun: true})
+	require.True(t, s.OffersSearch())
+	require.Empty(t, searches(m))
+
+	pagetest.Press(t, m, action.FindLosingMove)
+	require.Contains(t, m.Window.TakeRequests(), browser.FindLosingMove{Result: sent[0], IsAsked: true})
+	require.False(t, s.OffersSearch())
+}

@@ -143,8 +143,8 @@ func sharedClues(results []checked) (shared []clue) {
 	return slices.DeleteFunc(slices.Clone(shared), func(c clue) bool { return c.kind == kindNumber && c.leadsOnlySome(results, shared) })
 }
 
-// leadsOnlySome reports whether a shared number comes before the other clues in some paths, and after them in others. Then it may be the id
-// of one uploader, after whom another has named a file.
+// leadsOnlySome reports whether a shared number follows a student's clue in some paths, but not in others. It may then be one student's id,
+// which another student has used in a file name.
 func (c clue) leadsOnlySome(results []checked, shared []clue) bool {
 	leads, follows := false, false
 	for _, each := range results {

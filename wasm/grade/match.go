@@ -92,7 +92,8 @@ func haveOneAuthor(results []checked) bool {
 	return len(authors) == 1 || !slices.ContainsFunc(authors, differs)
 }
 
-// doubtSharedFolders adds a doubt if a folder around all results has decided, and the rest of a path fits somebody else, too. It may be a tutor's.
+// doubtSharedFolders adds a doubt if a match rests on a folder that contains all results, and the rest of the path also fits another
+// student. The folder may be a tutor's.
 func doubtSharedFolders(results []checked, shared []clue) {
 	for i := range results {
 		m := &results[i].match

@@ -57,6 +57,11 @@ func showsPanel(look ui.Look, m *app.Model) bool {
 	return true
 }
 
+// isPanelVisible reports whether more of a panel is shown than its tabs, which are all that a phone shows of a lowered one.
+func isPanelVisible(look ui.Look, m *app.Model) bool {
+	return showsPanel(look, m) && (m.Panels.Raised || !m.Window.Narrow)
+}
+
 // isPanelTall reports whether the open panel also takes the room of the card.
 func isPanelTall(look ui.Look, m *app.Model) bool {
 	leavesRoom := m.Panels.Tab == panels.TabStory || m.Panels.Tab == panels.TabWhy || m.Panels.Tab == panels.TabTimeline

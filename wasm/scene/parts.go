@@ -50,6 +50,7 @@ var parts = [...]struct {
 	draw     ui.DrawFunc
 	needs    ui.Parts // it is drawn only if the mode's look has these
 	animated bool     // it is drawn in every picture; other parts only when the model's Revision has changed
+	inPanel  bool     // it is drawn only while the panel can be seen
 }{
 	{name: "page", draw: setPageAttributes},
 	{name: "navigation", draw: drawNavigation},
@@ -74,13 +75,13 @@ var parts = [...]struct {
 	{name: "card", draw: carddraw.Card, needs: ui.PartCard},
 	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},
 	{name: "logs", draw: tabledraw.Table, needs: ui.PartLogs},
-	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels},
+	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels, inPanel: true},
 	{name: "tabs", draw: panelsdraw.Tabs, needs: ui.PartPanels},
 	{name: "cluster", draw: drawClusterPanel, needs: ui.PartContextBar},
-	{name: "story", draw: panelsdraw.Story, needs: ui.PartStory},
-	{name: "next", draw: panelsdraw.NextEvents, needs: ui.PartPanels, animated: true},
-	{name: "inspector", draw: panelsdraw.Inspector, needs: ui.PartPanels, animated: true},
-	{name: "reference", draw: panelsdraw.Reference, needs: ui.PartReference, animated: true},
+	{name: "story", draw: panelsdraw.Story, needs: ui.PartStory, inPanel: true},
+	{name: "next", draw: panelsdraw.NextEvents, needs: ui.PartPanels, animated: true, inPanel: true},
+	{name: "inspector", draw: panelsdraw.Inspector, needs: ui.PartPanels, animated: true, inPanel: true},
+	{name: "reference", draw: panelsdraw.Reference, needs: ui.PartReference, animated: true, inPanel: true},
 	{name: "mode's screen", draw: drawModeScreen},
 	{name: "script", draw: lessondraw.ScriptPanel, needs: ui.PartPanels},
 	{name: "strip", draw: timelinedraw.Strip, needs: ui.PartFooter, animated: true},

@@ -102,6 +102,7 @@ func (p *Painter) Draw(m *app.Model) shape.Scene {
 		switch {
 		case b.OnlyTimeChanged && !part.animated:
 			b.KeepPart()
+		case part.inPanel && !isPanelVisible(b.Look, m):
 		case b.Look.Parts.Has(part.needs):
 			p.drawPart(b, i, m)
 		}

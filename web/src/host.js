@@ -9,7 +9,7 @@ import { saveFile } from "./save-file.js";
 import { inlineBlob, isSingleFile } from "./single-file.js";
 import { showSource } from "./source-client.js";
 import { packCatalogue } from "./translate.js";
-import { runTask } from "./worker-client.js";
+import { hasTaskProgram, runTask } from "./worker-client.js";
 import { workerURL } from "./worker-url.js";
 
 /**
@@ -56,6 +56,7 @@ export const createHost = (started) => ({
   applyPatch: applyProgramPatch,
   forgetResults,
   gradeFiles,
+  hasTaskProgram,
   listFiles,
   measureFirstScreen,
   openLicences,

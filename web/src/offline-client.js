@@ -101,7 +101,7 @@ const findRegistration = async () => {
 
 /**
  * @param {string} task in worker/offline.js, or an extra that it should keep
- * @param {MessagePort[]} ports one that gets a message when the task has ended, or none
+ * @param {MessagePort[]} ports one that is told whether the task has succeeded, or none
  */
 const send = async (task, ports = []) => {
   const found = await findRegistration();
@@ -189,15 +189,28 @@ const install = async () => {
 
 // --- The programs that load on demand ------------------------------------------------------------------------------
 
+const answerTimeoutMs = 5 * 60_000; // A service worker that is gone, or from an earlier release, never answers.
+
 /** @type {Set<string>} */
 const usedPrograms = new Set();
 
 const programsOnDemand = () => [String(config.worker), String(config.traced)];
 
 /** @param {string} url */
-const isCached = async (url) => await caches.match(url) !== undefined;
+export const isCached = async (url) => isKeptOffline() && await areCached([url]);
 
-const hasAllPrograms = async () => (await Promise.all(programsOnDemand().map(isCached))).every(Boolean);
+/** @param {string[]} urls */
+const areCached = async (urls) => (await Promise.all(urls.map((url) => caches.match(url)))).every(Boolean);
+
+/** Asks the host for a new build, and reports whether there is one. The page offers it once it has arrived. */
+const findNewBuild = async () => {
+  const found = await findRegistration();
+  await found?.update().catch(() => {});
+  if (found?.waiting) {
+    offerUpdate();
+  }
+  return Boolean(found?.waiting ?? found?.installing);
+};
 
 /**
  * Like downloadProgram, for a program that the browser keeps only from its first use.
@@ -210,26 +223,39 @@ export const downloadOnDemand = async (program, onProgress) => {
     send(program.url).catch(() => {}); // The next use tries again.
     return module;
   } catch (error) {
-    if (isKeptOffline() && isConnectionError(error) && !await isCached(program.url)) {
+    if (!isKeptOffline() || await isCached(program.url)) {
+      throw error;
+    }
+    if (isConnectionError(error)) {
       throw new Error(say("its first use needs a network. After that, it also works offline."), { cause: error });
+    }
+    if (await findNewBuild()) { // The host no longer has the programs of this one.
+      throw new Error(say("there is a new version of Glassraft. Press Reload when the page offers it, and try again."), { cause: error });
     }
     throw error;
   }
 };
 
-/** Installs the service worker, and resolves when it has also cached the programs. */
+/**
+ * Sends a task, and reports whether it has succeeded.
+ * @param {string} task
+ * @returns {Promise<boolean>}
+ */
+const succeeds = (task) => new Promise((resolve, reject) => {
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = ({ data }) => resolve(data === true);
+  setTimeout(() => resolve(false), answerTimeoutMs);
+  send(task, [port2]).catch(reject);
+});
+
+/** Installs the service worker, and resolves when it has cached the site and the programs. */
 const keepEverything = async () => {
   await install();
-  for (const url of programsOnDemand()) {
-    const { port1, port2 } = new MessageChannel();
-    const ended = new Promise((resolve) => {
-      port1.onmessage = resolve;
-    });
-    await send(url, [port2]);
-    await ended;
-  }
-  if (!await hasAllPrograms()) {
-    throw new Error("the programs did not arrive, or there is no room for them");
+  // A service worker that was removed a moment ago comes back with an empty cache, which only "tidy" fills.
+  for (const task of ["tidy", ...programsOnDemand()]) {
+    if (!await succeeds(task)) {
+      throw new Error("the files did not arrive, or there is no room for them");
+    }
   }
 };
 
@@ -237,10 +263,10 @@ const keepEverything = async () => {
 
 const enable = () => {
   saveSetting("on");
-  showNotice(say("Downloading the page …"));
+  showNotice(say("Downloading everything for offline use …"));
   keepEverything().then(
-    () => showNotice(say("This browser now keeps the page. It also opens without a network.")),
-    () => showNotice(say("The page could not be kept. Please check the connection and how much room the browser has.")),
+    () => showNotice(say("This browser now keeps the page, and all its features work without a network.")),
+    () => showNotice(say("Not everything could be kept. Please check the connection and how much room the browser has.")),
   );
 };
 
@@ -259,7 +285,9 @@ export const showOfflineStatus = async () => {
     showNotice(say("This browser can't keep the page here. Most browsers allow it only over HTTPS."));
   } else if (readSetting() !== "on") {
     showNotice(say("This browser doesn't keep the page, so it needs a network to open."), { "Keep it": [say("Keep it"), enable] });
-  } else if (await hasAllPrograms()) {
+  } else if (!(await findRegistration())?.active || !await areCached(["index.html"])) {
+    showNotice(say("This browser hasn't kept the page yet, so it needs a network to open."), { "Keep it": [say("Keep it"), enable], ...stop });
+  } else if (await areCached(programsOnDemand())) {
     showNotice(say("This browser keeps the page, so it also opens without a network."), stop);
   } else {
     showNotice(say("The page opens without a network. Exports, searches, logs, grading and Source need one for their first use."),

@@ -3,7 +3,8 @@
 // Worker of its own (worker/task.js), so that the page stays responsive.
 
 import { config } from "./config.js";
-import { downloadOnDemand } from "./offline-client.js";
+import { downloadOnDemand, isCached } from "./offline-client.js";
+import { isSingleFile } from "./single-file.js";
 import { packCatalogue, say } from "./translate.js";
 import { workerURL } from "./worker-url.js";
 
@@ -11,6 +12,9 @@ import { workerURL } from "./worker-url.js";
 
 /** @type {Promise<WebAssembly.Module> | undefined} */
 let compiled;
+
+/** Reports whether a task can start without a download. */
+export const hasTaskProgram = async () => compiled !== undefined || isSingleFile || await isCached(String(config.worker));
 
 const loadProgram = () => {
   compiled ??= downloadOnDemand({
@@ -55,6 +59,8 @@ const errorTexts = (kind, reason) => ({
   grade: [say("The program that grades could not be loaded: {reason}", { reason }), say("This can't be used: {reason}.", { reason })],
   archives: [say("The program that reads archives could not be loaded: {reason}", { reason }), say("The archive cannot be read: {reason}.", { reason })],
   lint: [say("The program that checks lessons could not be loaded: {reason}", { reason }), say("The check failed: {reason}.", { reason })],
+  qr: [say("The program that draws QR codes could not be loaded: {reason}", { reason }), say("This can't be used: {reason}.", { reason })],
+  "losing-move": [say("The program that searches could not be loaded: {reason}", { reason }), say("The search failed: {reason}.", { reason })],
   find: [say("The program that searches could not be loaded: {reason}", { reason }), say("The search failed: {reason}.", { reason })],
 })[kind] ?? [say("The export could not be loaded: {reason}", { reason }), say("This run cannot be exported: {reason}.", { reason })];
 

@@ -5,9 +5,9 @@ type measurement struct {
 	name   string
 	setup  string // JavaScript that runs before the measurement
 	script string
-	// step is the body of a JavaScript function of i. After the script, it runs stepCount times, each for a processor time of its own.
+	// step is the body of a JavaScript function of i. It runs stepCount times after the script, and each run is timed separately.
 	step      string
-	onlyPlays bool // the script only counts frames, so its processor time is also given for one frame
+	onlyPlays bool // the script only plays, so its processor time is reported per frame
 	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
 	duringLoad       bool

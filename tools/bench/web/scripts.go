@@ -74,8 +74,8 @@ const busy = (nodes) => {
 		"run for 100ms log-level=none\n",
 	].join("\n");
 };
-// frames waits for the given time and returns the ms between pictures.
 let frameCount = 0;
+// frames waits for the given time and returns the ms between pictures.
 const frames = async (ms) => {
 	const gaps = [];
 	let last = await frame();

@@ -192,7 +192,9 @@ var views = []view{
 	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
 	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer + `await seen("hand-in"); if (!id("result-link")) await click("hand-in");`},
 	{"dead end", "#challenge.majority-and-gone", "challenge-go-back", `await seen("challenge"); if (!id("move-undo").ariaDisabled) await key("Home");
-		for (const move of ["deliver 1>2", "deliver 2>1", "deliver 1>2", "campaign 3", "stabilize"]) glassraft.do(move);`},
+		for (const move of ["deliver 1>2", "deliver 2>1", "deliver 1>2", "campaign 3", "stabilize"]) glassraft.do(move);
+		await until(() => id("losing-move") ?? id("challenge-go-back"), "the search");
+		id("losing-move")?.click();`},
 	{"replay with a rule on", "#challenge.two-timer", "replay-end", solveTwoTimer + `await click("replay-rules"); await until(() => id("challenge-told")?.matches(".good"), "the stop");`},
 	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},

@@ -4,7 +4,8 @@
 //	go run ./tools/internal/api                   # lists the released features that are gone or changed; exit status 1 if there are any
 //	go run ./tools/internal/api -record 123a927   # records the new features as a release, named by its commit
 //
-// It doesn't check what functions do: the packages' own tests do that.
+// It doesn't check what functions do: the packages' own tests do that. Like Go's own records, it ignores the order of fields, their tags,
+// and unexported fields and methods.
 //
 // The folder releases has a file for each release, with a line for each feature that the release added:
 //

@@ -51,7 +51,7 @@ func (h *DraftHandler) isFinished() bool {
 
 // ServeHTTP answers GET and HEAD.
 func (h *DraftHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	// A page that came from the draft can still ask for the draft's scripts. A hash in a name fixes the content.
+	// A page from the draft may still request its scripts. Hashed files never change, so keep serving them.
 	_, isInDraft := h.files[r.URL.Path]
 	if isInDraft && (dist.IsHashed(r.URL.Path) || !h.isFinished()) {
 		h.files.ServeHTTP(w, r)
@@ -63,7 +63,7 @@ func (h *DraftHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case <-h.finished:
 	}
 	if file, found := h.report.Of(h.missing[r.URL.Path]); found {
-		// Browsers would cache the program itself forever, under a name that every draft has.
+		// Every draft uses this name. If we served the program under it, browsers would cache this build's program forever.
 		http.Redirect(w, r, "/"+file.Name, http.StatusTemporaryRedirect)
 		return
 	}

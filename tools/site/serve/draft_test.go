@@ -8,7 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/tools/site"
 	"glassraft/tools/site/internal/dist"
 	"glassraft/tools/site/internal/fakesite"
 	"glassraft/tools/site/serve"
@@ -17,14 +16,14 @@ import (
 func TestADraftIsServedUntilTheSiteIsBuilt(t *testing.T) {
 	t.Parallel()
 	whole := fakesite.New(t)
-	report, err := site.ReadReport(whole.Dir)
+	report, err := dist.ReadReport(whole.Dir)
 	require.NoError(t, err)
 	script, program := dist.Hashed("boot.js", []byte("draft")), dist.Hashed("glassraft.wasm", nil)
 	builder := dist.NewMemoryBuilder(dist.BrotliQuick)
 	require.NoError(t, builder.Add(t.Context(), script, program, dist.Fixed(dist.IndexName, []byte("draft"))))
 
 	synctest.Test(t, func(t *testing.T) {
-		handler := serve.NewDraftHandler(site.Draft{Report: builder.Report(), Contents: builder.Contents()})
+		handler := serve.NewDraftHandler(dist.Draft{Report: builder.Report(), Contents: builder.Contents()})
 		get := func(name string) *httptest.ResponseRecorder {
 			answer := httptest.NewRecorder()
 			handler.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/"+name, nil))

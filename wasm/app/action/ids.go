@@ -212,6 +212,7 @@ const (
 	UnfoldTask           ID = "task-unfold"
 	UnfoldMoves          ID = "moves-unfold"
 	ToggleChallengeTools ID = "challenge-tools"
+	FindLosingMove       ID = "losing-move"
 	GoToMoveList         ID = "move-list"
 	RestartChallenge     ID = "challenge-restart"
 	LeaveChallenge       ID = "challenge-leave"

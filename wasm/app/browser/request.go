@@ -71,7 +71,10 @@ type (
 	StartSearch struct{ Tasks [][]byte }
 	// FindLosingMove stops the last such search and, unless Result is "", starts one for that result of a challenge. The
 	// answer is app.LosingMoveFound.
-	FindLosingMove struct{ Result string }
+	FindLosingMove struct {
+		Result  string
+		IsAsked bool // the player has asked for it, so the worker's program may be downloaded
+	}
 	// CheckDraft stops the last such check and, unless Text is "", starts one of that lesson or challenge. The answer is
 	// app.DraftChecked.
 	CheckDraft struct{ Text string }

@@ -81,7 +81,11 @@ func drawBody(b *ui.Builder, body string, m *app.Model, s *game.Mode) {
 
 // drawHelp draws what helps the player while the challenge is not solved.
 func drawHelp(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
-	if s.IsDeadEnd() && s.LosingMove() == 0 {
+	if s.OffersSearch() {
+		b.Text(parent, "challenge.stuck", "p", "Go back, and try another way.", "class", "how", "data-testid", "challenge-stuck")
+		b.Text(parent, "challenge.search", "button", "Find the move that went wrong", "type", "button",
+			"data-act", string(action.FindLosingMove), "data-testid", string(action.FindLosingMove))
+	} else if s.IsDeadEnd() && s.LosingMove() == 0 {
 		// It says the same during the search and after it, so that it gives no impossible challenge away.
 		advice := say.Text("Go back, and try another way. If the page finds the move that went wrong, it will mark it; that can take a minute.")
 		b.Text(parent, "challenge.stuck", "p", advice, "class", "how", "data-testid", "challenge-stuck")

@@ -15,6 +15,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
@@ -41,7 +42,14 @@ func VisitChallengeScreens(t *testing.T, look func(*app.Model)) {
 	}
 	do("select 1", "move campaign 1", "message-next", "deselect", "challenge-tools", "hand-in", "challenge-hint", "move-list", "moves-unfold", "challenge-tools", "move-row 3", "select 1",
 		"impossible", "impossible-reason 1", "impossible-check", "deselect",
-		"move crash 2", "move-undo", "share", "close", "move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1",
+		"move crash 2")
+	for _, request := range m.Window.TakeRequests() {
+		if search, is := request.(browser.FindLosingMove); is {
+			require.NoError(t, m.Update(app.LosingMoveFound{Result: search.Result, DidNotRun: true}))
+			look(m)
+		}
+	}
+	do("move-undo", "share", "close", "move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1",
 		"move deliver 2>3", "replay-best", "move-redo", "replay-end", "replay-rules", "move-to 5", "move-to 7", "replay-end")
 	m.Window.Narrow = true
 	do("move-undo", "task-unfold", "move-redo")

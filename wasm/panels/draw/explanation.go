@@ -89,16 +89,13 @@ func Explanation(b *ui.Builder, m *app.Model, parent string) {
 // WhyPanel draws the details of the current event: its items of the story with their causes, the changes, raft's log lines and
 // the way to the Ready.
 func WhyPanel(b *ui.Builder, m *app.Model) {
-	isOpen := m.Panels.Tab == panels.TabWhy
-	if !isOpen && !b.Look.Panels.WhyExplains {
+	if m.Panels.Tab != panels.TabWhy {
 		return
 	}
-	b.AddGroup("why.text", [3]any{m.Stamp(false), b.Look.Panels.WhyExplains, isOpen}, func() {
+	b.AddGroup("why.text", [2]any{m.Stamp(false), b.Look.Panels.WhyExplains}, func() {
 		b.Add(ui.RootWhy, "why.text", "div")
-		if isOpen {
-			s, event := m.Session.Story(), m.Session.Frame.Event
-			StoryTail(b, m, "why.text", s.CountUpTo(event)-s.CountUpTo(min(m.Session.ExplainedEvent, event)-1))
-		}
+		s, event := m.Session.Story(), m.Session.Frame.Event
+		StoryTail(b, m, "why.text", s.CountUpTo(event)-s.CountUpTo(min(m.Session.ExplainedEvent, event)-1))
 		if b.Look.Panels.WhyExplains {
 			Explanation(b, m, "why.text")
 			place := ui.Dotted(say.Fill("event {event}", m.Session.ExplainedEvent), m.Session.Explanation.Source)

@@ -64,7 +64,7 @@ func StoryTermClass(m *app.Model, item *story.Item) string {
 
 // Story draws the story of the branch as a list. A click on an item goes to its event, and so do Up and Down.
 func Story(b *ui.Builder, m *app.Model) {
-	if m.Panels.Tab == panels.TabLesson {
+	if m.Panels.Tab != panels.TabStory && m.Panels.Tab != panels.TabTimeline {
 		b.SetRoot(ui.RootStory)
 		return
 	}

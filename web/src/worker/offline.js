@@ -3,7 +3,7 @@
 // ../offline-client.js registers it and sends it its tasks.
 //
 // The script contains the list of files, so browsers notice each new build. They download it in the background, and it
-// waits until the user presses Reload or has closed the page. An open page gets all its files from the build that it came from.
+// waits until the user presses Reload or has closed the page. An open page gets its files from the build that it came from.
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 const { clients, registration } = worker;
@@ -82,7 +82,10 @@ const missingFiles = async () => {
 
 /** @param {string} name */
 const keepExtra = async (name) => {
-  if (Object.hasOwn(files, name) && !(await listCache(buildCache)).includes(name)) {
+  if (!Object.hasOwn(files, name)) {
+    throw new Error(`${name} belongs to another build`);
+  }
+  if (!(await listCache(buildCache)).includes(name)) {
     await (await caches.open(buildCache)).put(registration.scope + name, await download(name));
   }
 };
@@ -152,7 +155,7 @@ const respond = async ({ request, clientId, resultingClientId }) => {
   }
   try {
     const response = await fetch(request);
-    if (from !== undefined && mayBeDamaged) {
+    if (from !== undefined && mayBeDamaged && response.ok) {
       await (await caches.open(from)).delete(url); // Not before: without a network, it is the only copy.
     }
     return response;
@@ -193,8 +196,8 @@ worker.addEventListener("install", (event) => event.waitUntil(precache()));
 worker.addEventListener("activate", (event) => event.waitUntil(deleteUnusedBuilds().then(() => clients.claim())));
 worker.addEventListener("message", (event) => {
   const name = String(event.data);
-  const done = (tasks[name]?.() ?? keepExtra(name)).catch(() => {}); // The next page tries again.
-  event.waitUntil(done.then(() => event.ports[0]?.postMessage("done")));
+  const succeeded = (tasks[name]?.() ?? keepExtra(name)).then(() => true, () => false); // The next page tries again.
+  event.waitUntil(succeeded.then((answer) => event.ports[0]?.postMessage(answer)));
 });
 worker.addEventListener("fetch", (event) => {
   const { request } = event;

@@ -18,7 +18,7 @@ func (p Program) printHelp(w io.Writer) {
 	for _, s := range p.Subcommands {
 		fmt.Fprintf(w, "  %-10s %s\n", s.Name, s.Summary)
 	}
-	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags. The page has the manual, under Menu > Help.\n", p.Invocation)
+	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags. The page has the manual, under Menu > Manual.\n", p.Invocation)
 }
 
 func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagSet) {

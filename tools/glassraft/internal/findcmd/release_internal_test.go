@@ -160,7 +160,7 @@ func TestFinishedSearchOfRelease3WithOptionsIsResumed(t *testing.T) {
 func TestAFindThatTheCheckNoLongerConfirmsKeepsItsScript(t *testing.T) {
 	t.Parallel()
 	file, errs := resumed(t, release4+"stuck.ndjson", []string{"-runs", "600", "-shard", "8/24", "-known-faults", "not recovers"})
-	require.Contains(t, errs, "If the script's last expect fails, delete it")
+	require.Contains(t, errs, "If the script's last expect fails, delete that line")
 
 	_, out, _ := found(t, "-merge", file)
 	parsed, err := script.Parse(strings.Replace(out, "expect not recovers\n", "", 1))

@@ -80,8 +80,8 @@ func (f *findCommand) report(r shardResults) error {
 			return err
 		}
 		if hasEarlierVerdict(each.Script) {
-			fmt.Fprintln(f.stderr, "note: an earlier release found this run, and its check of recovery added faults. "+
-				"If the script's last expect fails, delete it: quiet still plays those faults")
+			fmt.Fprintln(f.stderr, "note: an earlier release found this run, with a recovery check that added faults. "+
+				"If the script's last expect fails, delete that line; quiet still plays those faults")
 		}
 		if path := knownFaultPath.FindString(each.Script); path != "" {
 			fmt.Fprintf(f.stderr, "note: this is a known fault of the library: %s\n", f.docLink(path))
