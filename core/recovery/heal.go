@@ -103,7 +103,7 @@ func (p *phase) healLinks() {
 	}
 	for _, id := range cuts {
 		if p.isCut(id) && p.allowed.Has(id.From) && p.allowed.Has(id.To) {
-			p.repair(core.Heal{From: id.From, To: id.To})
+			p.repair(core.Heal(id))
 		}
 	}
 	c := p.run.Cluster()
