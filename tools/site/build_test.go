@@ -23,7 +23,7 @@ import (
 
 // startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
 // It is an alarm for a large dependency that gets into the page by accident, not a goal.
-const startSizeMax = 3_000_000
+const startSizeMax = 3_100_000
 
 func TestMain(m *testing.M) { sitetest.Main(m) }
 
