@@ -171,13 +171,22 @@ func TestSlowContinuePlaysTheStep(t *testing.T) {
 // The answer to a question appears nowhere before it has happened, neither in Why nor on the timeline.
 func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	t.Parallel()
+	for look, told := range map[string]string{
+		"look.timeline": query(testID("mark.lead")) + " !== null",
+		"look.why":      "/is the leader for term|S1 won term/.test(" + query(`[data-root="why"]`) + ".textContent)",
+	} {
+		t.Run(look, func(t *testing.T) { requireHiddenAnswer(t, look, told) })
+	}
+}
+
+// requireHiddenAnswer plays an election with a panel open. told is JavaScript that says whether the panel names the winner.
+func requireHiddenAnswer(t *testing.T, look, told string) {
 	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900), frameClock(40))
 	p.waitText("lesson-question", "Who will win?")
 	p.press("lesson-skip")
 	p.waitText("lesson-try", "Which request reaches S4 first?")
 	p.press("tools")
-	p.press("look.timeline")
-	const told = `(document.querySelector('[data-testid="mark.lead"]') !== null || /is the leader for term/.test(document.querySelector('[data-testid="why"]').textContent))`
+	p.press(look)
 	require.False(t, evaluate[bool](p, told))
 	evaluate[any](p, `void (globalThis.pictures = [], (() => {
 		const look = () => {
@@ -187,8 +196,10 @@ func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 		};
 		look();
 	})())`)
-	p.clickOnly(`.lesson [data-act="lesson-continue"]`)
+	// Continue closes the panel, so open it again before the first frame.
+	evaluate[any](p, query(`.lesson [data-act="lesson-continue"]`)+".click(), "+query(testID(look))+".click()")
 	p.waitText("lesson-step", "step 9 of")
+	p.WaitUntil(t, "!glassraft.frame().playing")
 	require.True(t, evaluate[bool](p, told))
 	pictures := evaluate[[]string](p, "pictures")
 	require.Contains(t, pictures, "false,false", "the playback takes a while")

@@ -123,9 +123,10 @@ func TestSlowDamagedCacheIsRepaired(t *testing.T) {
 	require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
 	whole := e2e.Evaluate[[]string](t, tab, cachedFiles)
 	files := slices.DeleteFunc(slices.Clone(s.harness.Report.Files), func(f site.File) bool {
-		return strings.HasPrefix(f.Name, "words/") || strings.HasPrefix(f.Name, "first/")
+		loadsOnDemand := f.Source == "worker.wasm" || f.Source == "source.wasm"
+		return loadsOnDemand || strings.HasPrefix(f.Name, "words/") || strings.HasPrefix(f.Name, "first/")
 	})
-	require.Len(t, whole, len(files)-1, "all but the catalogues, the first screens and the service worker itself")
+	require.Len(t, whole, len(files)-1, "all but the extras, the first screens and the service worker itself")
 
 	tab.Navigate(t, s.url+"notes.html") // a page of the build that starts no program
 	style := s.file(t, "style.css").Name
