@@ -76,10 +76,12 @@ help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 # Optimising the command would take longer than it saves here. The page's programs have flags of their own.
+# It doesn't use go run, which reports Ctrl-C as an error.
 run: GOFLAGS += '-gcflags=all=-N -l -dwarf=false' $(COMPRESSORS:%=-gcflags=%=-dwarf=false)
 run: ## build the page and serve it on this machine
 	@echo "Compiling the command. The first time, the page is ready after a minute or two." >&2
-	@go run ./tools/glassraft serve
+	@go build -o .build/glassraft ./tools/glassraft
+	@exec .build/glassraft serve
 
 install: ## install the program glassraft, which contains the page, where go install puts programs
 	@go run ./tools/pack -install
