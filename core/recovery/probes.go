@@ -167,7 +167,7 @@ func (p *phase) probeHandOver(leader *core.Node) bool {
 	return p.insist(request{lack{Requirement: handsOver, node: heir, describe: describe}, send})
 }
 
-// heirOf returns the voter to which a leader should hand over, or 0 if there is none.
+// heirOf returns the voter to which a leader should hand over. It returns 0 unless another voter runs.
 func (p *phase) heirOf(leader *core.Node) core.NodeID {
 	heirs := (membership.VotersOf(leader.Membership()).All() & p.allowed).Without(leader.ID()).IDs()
 	switch {

@@ -118,7 +118,7 @@ func describeWrites(writes []recovery.Write) (sentences []string) {
 	return sentences
 }
 
-// listWrites names the first few writes with a fate, and counts the rest. It returns "" if there are none.
+// listWrites names the first few writes with a fate, and counts the rest.
 func listWrites(writes []recovery.Write, fate recovery.Fate) string {
 	const namedMax = 3
 	var list []string
