@@ -16,8 +16,8 @@ import (
 )
 
 // releases lists the folders in testdata with the runs, links and scripts that each release wrote, and their results.
-// They must open in every later release. Releases 1 to 3 are the commits 123a927, ee4381f and 73d6d2e9. Release 4 (02a8bb3d)
-// saves runs as release 3 does, and its lessons are in wasm/app/testdata/release4.
+// They must open in every later release. Releases 1 to 3 are the commits 123a927, ee4381f and 73d6d2e9. Releases 4 and 5
+// (02a8bb3d and 7ad89ac1) save runs as release 3 does, and their lessons are in wasm/app/testdata.
 var releases = []string{"release1", "release2", "release3"}
 
 // summary describes a run in the format of the tables in testdata.

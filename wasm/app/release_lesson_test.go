@@ -58,27 +58,63 @@ func reachesCard(t *testing.T, m *app.Model, node core.NodeID) bool {
 	return false
 }
 
-// Each line of lesson-links.txt has a lesson's name and the link to its first step. NAME.stops has what stopsOf returned in release 4.
+// NAME.stops has what stopsOf returned in release 4.
 func TestLessonsOfRelease4KeepTheirMovesAndCards(t *testing.T) {
 	t.Parallel()
-	links := strings.Split(strings.TrimSpace(frozen(t, "release4/lesson-links.txt")), "\n")
-	require.Len(t, links, 7)
+	requireLessonsPlayAsBefore(t, "release4", 7, ".stops", stopsOf)
+}
+
+// requireLessonsPlayAsBefore opens each lesson of a release from its text and from its link, and compares what play returns with the
+// lesson's file that has the given extension. Each line of lesson-links.txt has a lesson's name and the link to its first step.
+func requireLessonsPlayAsBefore(t *testing.T, release string, count int, extension string, play func(*testing.T, *app.Model) string) {
+	links := strings.Split(strings.TrimSpace(frozen(t, release+"/lesson-links.txt")), "\n")
+	require.Len(t, links, count)
 	for _, line := range links {
 		name, fragment, _ := strings.Cut(line, " ")
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			text, stops := frozen(t, "release4/lessons/"+name+".txt"), frozen(t, "release4/lessons/"+name+".stops")
+			text, want := frozen(t, release+"/lessons/"+name+".txt"), frozen(t, release+"/lessons/"+name+extension)
 			file, err := script.Parse(text)
 			require.NoError(t, err)
 			result, err := script.Run(file)
 			require.NoError(t, err)
 			require.Empty(t, result.Differences)
-			require.Equal(t, stops, stopsOf(t, pagetest.Opened(t, text)))
+			require.Equal(t, want, play(t, pagetest.Opened(t, text)))
 
 			x := pagetest.NewBrowser().Open(t, "", fragment)
 			require.Empty(t, x.Notices.Banner.Text)
 			require.Equal(t, text, x.Lessons.Player().Text())
-			require.Equal(t, stops, stopsOf(t, x.Model))
+			require.Equal(t, want, play(t, x.Model))
 		})
 	}
+}
+
+// triesOf plays the open lesson to its end, with every option of every try. It returns the questions, and how each option ends.
+func triesOf(t *testing.T, m *app.Model) string {
+	m.Appearance.ReducedMotion = true
+	var tries strings.Builder
+	for {
+		switch p := m.Lessons.Player(); {
+		case m.Lessons.WaitsForOption():
+			fmt.Fprintln(&tries, p.Step(), m.Lessons.Try().Question)
+			for i, option := range m.Lessons.Try().Options {
+				pagetest.Act(t, m, action.LessonChoose, strconv.Itoa(i))
+				require.Empty(t, m.Lessons.Try().Error)
+				fmt.Fprintf(&tries, "  %s | event %d | %s\n", option.Text, m.Session.Frame.Event, m.Lessons.Try().Why)
+			}
+		case p.Cursor() == p.Len():
+			fmt.Fprintln(&tries, p.Step(), "ends at event", m.Session.Frame.Event)
+			return tries.String()
+		case m.Lessons.IsAsking():
+			pagetest.Act(t, m, action.LessonChoose, "0")
+		default:
+			pagetest.Act(t, m, action.LessonContinue, "")
+		}
+	}
+}
+
+// NAME.tries has what triesOf returned in release 5.
+func TestLessonsOfRelease5KeepTheirTries(t *testing.T) {
+	t.Parallel()
+	requireLessonsPlayAsBefore(t, "release5", 6, ".tries", triesOf)
 }

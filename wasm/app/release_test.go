@@ -20,7 +20,8 @@ import (
 	"glassraft/web"
 )
 
-// frozen reads something that an earlier release wrote. Releases 1 to 4 are the commits 123a927, ee4381f, 73d6d2e9 and 02a8bb3d.
+// frozen reads something that an earlier release wrote. Releases 1 to 5 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d and
+// 7ad89ac1.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
