@@ -56,6 +56,7 @@ func TestEveryReportIsSafeAndShort(t *testing.T) {
 	for r, name := range everyReport(t, logs.Options{}) {
 		text := r.String()
 		about := name + ":\n" + text
+		requireCopyBeforeStart(t, r)
 		backup := slices.IndexFunc(r.Next, func(a logs.Advice) bool { return strings.HasPrefix(a.Text, "Make a backup first.") })
 		for i, a := range r.Next {
 			require.True(t, a.Destructive || !destructiveCommand.MatchString(a.Text), "not marked: %s", a.Text)

@@ -84,6 +84,7 @@ func explain(t testing.TB, r *logs.Reader, o logs.Options) string {
 	}
 	var b bytes.Buffer
 	for _, report := range reports {
+		requireCopyBeforeStart(t, report)
 		b.WriteString(report.String())
 	}
 	return b.String()
@@ -96,6 +97,7 @@ func summaryOf(t testing.TB, r *logs.Reader, o logs.Options) (text string) {
 	if err != nil {
 		return err.Error() + "\n"
 	}
+	requireCopyBeforeStart(t, reports...)
 	for _, c := range reports[0].Summary {
 		text += c.Text + "\n"
 	}

@@ -68,6 +68,7 @@ func adviceOf(t *testing.T, r *logs.Reader, o logs.Options, full bool) string {
 	t.Helper()
 	reports, err := r.Explain(o)
 	require.NoError(t, err)
+	requireCopyBeforeStart(t, reports...)
 	var b strings.Builder
 	for _, report := range reports {
 		fmt.Fprintln(&b, "causes:", report.Causes)

@@ -139,7 +139,7 @@ func TestAVoteWithoutDataPutsWritesAtRisk(t *testing.T) {
 		"without m3":                   {[]log{m1, m2}, atRisk},
 		"rotated, the newest first":    {[]log{m3, after, before, m1}, atRisk},
 		"m2's log begins at its start": {[]log{m1, after, m3}, atRisk},
-		"without m2":                   {[]log{m1, m3}, "cannot rule out that another member has come back empty"},
+		"without m2":                   {[]log{m1, m3}, "Bring back.*copy its data folder.*If another member has come back empty"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -100,10 +100,17 @@ func (w *adviser) offer(remedy ...Step) {
 	}
 }
 
-// add adds the steps that fit the program and are new.
+// add adds the steps that fit the program and are new. Only the first that starts a member says to copy the data.
 func (w *adviser) add(steps ...Step) {
 	for _, s := range steps {
-		if s, fits := w.fitToProgram(s); fits && !slices.Contains(w.steps, s) {
+		s, fits := w.fitToProgram(s)
+		if !fits || slices.Contains(w.steps, s) {
+			continue
+		}
+		if slices.ContainsFunc(w.steps, func(earlier Step) bool { return strings.Contains(earlier.Text, cause.CopyFirst) }) {
+			s.Text = strings.Replace(s.Text, cause.CopyFirst, "", 1)
+		}
+		if !slices.Contains(w.steps, s) {
 			w.steps = append(w.steps, s)
 		}
 	}

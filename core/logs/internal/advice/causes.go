@@ -81,13 +81,13 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 			note = " If a distribution such as k3s contains this etcd, upgrade that."
 		}
 		return []Step{{
-			Text: fmt.Sprintf("Start %s with the latest patch release of 3.5.%s From 3.5.7 on, etcd cuts off a torn last record by itself, and no acknowledged write is lost. "+
+			Text: fmt.Sprintf("Start %s with the latest patch release of 3.5.%s From 3.5.7 on, etcd cuts off a torn last record by itself. "+
 				"Copy the data folder first: `%s`. Only if it still fails, run this report on the new log, which then says whether to replace it.", name, note, w.copyData(s)),
 			Link: "https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md",
 		}}
 	case need == cause.ReplaceIfAgain:
 		return []Step{{Text: fmt.Sprintf("Start %s once more. One such crash doesn't prove that its data is damaged; `dmesg` may show a fault of the memory or disk. "+
-			"If it fails in the same way, run this report on the log of both starts.", name)}}
+			"If it fails in the same way, run this report on the log of both starts.", name) + cause.CopyFirst}}
 	case w.Cluster.RemovedAt(w.Cluster.WriterOf(last)) > 0:
 		return []Step{{Text: fmt.Sprintf("Give %s a new, empty data folder. It still starts with the data of a member that has been removed. "+
 			"Keep the old folder, and start it only after `etcdctl member add`.", name)}}

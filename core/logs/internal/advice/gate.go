@@ -188,27 +188,6 @@ func planForce(an *analysis.Cluster, added *analysis.Member) plan {
 	return plan{repair: Force, only: IfNeverRuns}
 }
 
-// allowsPlainStart reports whether the logs show that no member has come back empty or with older data while some were away: the
-// leader is from before, or the logs of all the others show no such start.
-func allowsPlainStart(an *analysis.Cluster, missing []*analysis.Member) bool {
-	since := an.End
-	for _, a := range an.LastAbsences() {
-		if slices.Contains(missing, a.Member) {
-			since = min(since, a.From)
-		}
-	}
-	if r := an.WorkingLeadership(); r != nil && r.From <= since {
-		return true
-	}
-	if len(an.Leaderships) > 0 { // The founders start empty, too.
-		since = max(since, an.Leaderships[0].From+1)
-	}
-	return !slices.ContainsFunc(membersBesides(an, nil), func(m *analysis.Member) bool {
-		isUnseen := !m.HasLog && !slices.Contains(an.MissingMembers(), m)
-		return isUnseen || hasRolledBack(an, m) || slices.ContainsFunc(analysis.FactsBetween(m.Facts, since, an.End), analysis.IsFirstStart)
-	})
-}
-
 // AllowsAllClear reports whether a report may say that nothing needs repair: all logs were read, none is mixed, there was a leader,
 // every warning is explained, and no other cluster has taken the members' place.
 func AllowsAllClear(an *analysis.Cluster) bool {

@@ -90,10 +90,6 @@ func needsPatch(line *fact.Fact, release fact.Release) bool {
 	return 3_05_000 <= release && release < 3_05_007
 }
 
-func hasRolledBack(an *analysis.Cluster, m *analysis.Member) bool {
-	return an.Has(func(f *analysis.Finding) bool { return f.ID == analysis.IDRolledBack && slices.Contains(f.Members, m) })
-}
-
 func isLost(m *analysis.Member, lost []analysis.Casualty) bool {
 	return slices.ContainsFunc(lost, func(c analysis.Casualty) bool { return c.Member == m })
 }

@@ -48,7 +48,7 @@ func (w *adviser) startAdded(m *analysis.Member) Step {
 	if address := w.AddressOf(m); address != "" {
 		at = address
 	}
-	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it runs already, that address is wrong or blocked."
+	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it runs already, that address is wrong or blocked."+cause.CopyFirst
 	flags := fmt.Sprintf("It needs `--initial-cluster-state=existing`, `--initial-advertise-peer-urls %s`, and all members in `--initial-cluster`. ", w.memberServer(m).peerURLs)
 	return Step{Text: start + flags + doubt, Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node", general: start + doubt}
 }
@@ -88,27 +88,22 @@ const startWithCare = "Start none whose data folder has been emptied or replaced
 // bringBack returns the step for members that are down. No line shows that their data is lost.
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
-	text := fmt.Sprintf("Bring back %s. ", wording.NamesOf(missing))
-	catchesUp, losesNothing := "A member that still has its data only needs a start, and catches up by itself.", "A start with the same data loses nothing."
-	if !allowsPlainStart(w.Cluster, missing) {
-		const doubt = "These logs cannot rule out that another member has come back empty or with older data. " +
-			"In that case, copy every data folder and start nothing. Otherwise go ahead."
-		catchesUp, losesNothing = doubt, doubt
-	}
+	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing)) + cause.CopyFirst
+	const unlessRolledBack = " If another member has come back empty or with older data, copy every data folder and start nothing."
 	switch {
 	case w.mayLackRestore(missing):
 		return w.checkRestore(missing)
 	case voters == 1 && spare < 0:
-		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)), general: cause.AsItIs}
+		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)) + cause.CopyFirst, general: cause.AsItIs}
 	case voters == 0 || spare >= 0:
-		text += catchesUp
-		more := " If it does not start, run this report on its log. If its disk is gone, etcd's guide says how to replace it."
+		text += unlessRolledBack
+		more := " If a start fails, run this report on that member's log. If its disk is gone, etcd's guide says how to replace it."
 		return Step{Text: text + more, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine", Lesson: "lesson.add-a-node", general: text}
 	case -spare < len(missing):
-		text += say.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
+		text += " " + say.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
 	default:
-		text += "The cluster has no majority until then."
+		text += " The cluster has no majority until then."
 	}
-	more := " " + losesNothing + " " + startWithCare + " If one fails, run this report on its log."
+	more := " " + startWithCare + " If one fails, run this report on its log." + unlessRolledBack
 	return Step{Text: text + more, Link: recoveryLink, general: text}
 }

@@ -140,18 +140,18 @@ func splitOf(an *analysis.Cluster) analysis.Split {
 // they have every committed write, so whoever they elect has it, too.
 func (w *adviser) leaderSteps() []Step {
 	intact := membersBesides(w.Cluster, w.plan.lost)
-	text := "See that the other members run. "
+	text := "See that the other members run."
 	isDown := func(m *analysis.Member) bool {
 		return m.HasLog && !w.Cluster.IsRunning(m) || slices.Contains(w.Cluster.MissingMembers(), m)
 	}
 	if down := analysis.Filter(w.intact(), isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
-		text = fmt.Sprintf("Start %s. ", wording.NamesOf(down))
+		text = fmt.Sprintf("Start %s.", wording.NamesOf(down))
 	}
 	return []Step{{
 		Text: fmt.Sprintf("Stop %s, and leave the data as it is. A member that has lost data must not vote, "+
 			"because it could elect a leader that lacks acknowledged writes.", labelsOf(w.lostServers())),
 	}, {
-		Text: text + startWithCare + " If " + w.statusOf(intact) + " then shows a leader, run this report on the latest logs of all members. " +
+		Text: text + cause.CopyFirst + " " + startWithCare + " If " + w.statusOf(intact) + " then shows a leader, run this report on the latest logs of all members. " +
 			"If too few of them can run with intact data, copy every data folder, and follow " + w.recovery() + ".",
 		Link: recoveryLink,
 	}}

@@ -185,7 +185,7 @@ func (w *adviser) replace(only Condition) (all []Step) {
 	case IfHashDiffers:
 		last.Text += " Then clear the alarm with `" + ask + " alarm disarm`."
 	case IfWantedBack:
-		last.Text += " If `" + ask + " member list` shows it as unstarted, it has been added already, and only needs the start."
+		last.Text += " If `" + ask + " member list` shows it as unstarted, it has been added already, so skip `member add`."
 	}
 	return all
 }

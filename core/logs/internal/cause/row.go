@@ -114,6 +114,10 @@ type Step struct {
 	General string // replaces Text for other programs, which don't get the step if this is empty
 }
 
+// CopyFirst is part of each step that leads to starting a member. No log can prove that a start is safe: a leader that lacks a write
+// overwrites it on the member that comes back.
+const CopyFirst = " Before you start any member, copy its data folder, which may have the only copy of a write."
+
 // Special values of Step.General.
 const (
 	AsItIs       = "="                                                               // the step's own text fits any program

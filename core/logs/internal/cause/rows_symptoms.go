@@ -88,7 +88,7 @@ var symptomRows = []Row{
 		},
 		Says:    "The server got no answer from its own etcd, which usually means that too few servers were running.",
 		Neutral: "The server got no answer from its own store, which usually means that too few servers were running.",
-		Remedy:  []Step{{Text: "Start the other servers, and check that they reach each other on port 2380. A few such lines are normal during a start. If they go on, etcd's own lines say what it waits for."}},
+		Remedy:  []Step{{Text: "Start the other servers, and check that they reach each other on port 2380. A few such lines are normal during a start. If they go on, etcd's own lines say what it waits for." + CopyFirst}},
 	},
 	{
 		ID: "handover-failed", Label: "handover failed", Rank: Symptom,

@@ -1,0 +1,55 @@
+package logs_test
+
+import (
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs"
+	"glassraft/core/logs/internal/cause"
+)
+
+var (
+	callsStartSafe = regexp.MustCompile(`(?i)(only needs|needs only) (a|the) (re)?start|catches up by itself|loses nothing|nothing else is necessary|no acknowledged write is lost`)
+	startsMember   = regexp.MustCompile(`(?i)(^|[.,:] |and |then )((re)?start|bring|go back to (3|the previous)|see that|check that etcd runs on)\b`)
+	// These forbid a start, are about clients or about future maintenance, or start a member without its old data, which is kept.
+	risksNoData = regexp.MustCompile("(?i)start (nothing|none|no member)|restart the clients|Restart members one at a time|" +
+		"start [^,]* with the settings that this prints|start it with a new data folder|Keep the old folder, and start")
+	copiesData = regexp.MustCompile("Before you start any member, copy its data folder|Copy the data folder|^Make a backup first.*(`cp |copy `)")
+)
+
+// requireCopyBeforeStart checks that no report calls a start safe, or advises one without a copy of the data. The functions that make
+// reports for the other tests call it.
+func requireCopyBeforeStart(t testing.TB, reports ...*logs.Report) {
+	t.Helper()
+	for _, r := range reports {
+		require.NotRegexp(t, callsStartSafe, r.String())
+		hasCopied := false
+		for _, a := range r.Next {
+			hasCopied = hasCopied || copiesData.MatchString(a.Text)
+			starts := startsMember.MatchString(risksNoData.ReplaceAllString(a.Text, ""))
+			assert.False(t, starts && !hasCopied, "a start without a copy: %s", a.Text)
+		}
+	}
+}
+
+func TestNoCauseAdvisesAStartWithoutACopy(t *testing.T) {
+	t.Parallel()
+	for _, row := range cause.Rows {
+		var forEtcd, forOthers logs.Report
+		for _, step := range row.Remedy {
+			forEtcd.Next = append(forEtcd.Next, logs.Advice{Text: step.Text})
+			forOthers.Next = append(forOthers.Next, logs.Advice{Text: step.General})
+		}
+		requireCopyBeforeStart(t, &forEtcd, &forOthers)
+	}
+}
+
+// When kv-a was started, the leader's snapshot replaced the only copy of 20 acknowledged keys.
+func TestTheOnlyCopyOfAWriteIsCopiedBeforeAStart(t *testing.T) {
+	t.Parallel()
+	report := explain(t, read(t, sample(t, "recoveries/start-overwrites-only-copy-3.5/*")), logs.Options{})
+	require.Contains(t, report, "Bring back kv-a. Before you start any member, copy its data folder")
+}
