@@ -57,6 +57,25 @@ stabilize
 read 1 x
 stabilize
 expect S3.answer = ok and S1.answer = 1 and violated(Linearizability) = 1`},
+	{"lease", "Fast clocks on the followers", "section A clock that is right", `
+clock 2 400%
+clock 3 400%
+partition 1 | 2,3
+run until leader != S1
+propose leader set x 2
+stabilize
+read 1 x
+stabilize
+expect S1.answer = 1 and violated(Linearizability) = 1`},
+	{"remove-the-leader", "nobody would lead until the next election", "", `
+add-nodes 3 voters=(1,2,3) step-down-on-removal=true
+campaign 1
+stabilize
+propose-conf-change 1 r1
+stabilize
+expect leader = none and term = 1
+run until leader != none
+expect leader != S1 and term > 1`},
 
 	// Every node has the entry, so no leader could overwrite it. The commit index stays all the same.
 	{"quiz", "even where that would be safe", "step own-term-only", `
