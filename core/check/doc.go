@@ -39,8 +39,8 @@
 // A step is what one node does in one event. The checker keeps its own model of what the node knows: the messages that it has
 // received since it started, the writes that its disk has completed, and the ticks of its clock. From those it works out the
 // node's log, its configuration, and who has voted, acknowledged and confirmed. It reads from the library only what was decided:
-// term, vote, role, commit index, unsaved entries, unsent messages and each Ready. It uses none of the library's trackers,
-// quorums or comparisons of logs.
+// term, vote, role, commit index, unsaved entries, unsent messages, each Ready and the number of reads that wait. It uses none of
+// the library's trackers, quorums or comparisons of logs.
 //
 // A node is not blamed for what it can't know. After a disk is wiped or restored, or a cluster is forced, a guarantee may break
 // while every step is right.
@@ -72,6 +72,8 @@
 //   - One Change lets a new leader append a change before it has committed an entry of its term, which does no known harm. It
 //     counts an empty change with any transition as leaving a joint configuration, which can cause a panic. With
 //     disable-conf-change-validation, it allows any change.
+//   - Kept Read lets a node drop a read if it knows no leader or steps down, and an answer if it campaigns or the sender is outside
+//     its configuration. The client must retry.
 //   - Write Before Answer lets a response of an earlier term leave once a later term is on disk. That does no harm.
 //
 // # The cost of judging answers

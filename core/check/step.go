@@ -14,8 +14,8 @@ import (
 
 // The files step*.go check the StepRules. A step is what one node does in one event. It is judged by what the node knew:
 // the messages that it has received since it started, and the writes that its disk has completed. The library is asked only
-// what it decided: its State, its unsaved entries and its unsent messages. Its trackers, its quorums and its comparisons of
-// logs are what is being tested, so none of them is used.
+// what it decided: its State, its unsaved entries, its unsent messages and how many reads it holds. Its trackers, its quorums
+// and its comparisons of logs are what is being tested, so none of them is used.
 //
 // Messages are judged in the step that creates them, because the node may know more by the time that a Ready hands them out.
 
@@ -42,6 +42,7 @@ type knowledge struct {
 
 	lastRequest core.HandleID
 	reads       map[core.HandleID]waitingRead
+	heldReads   int            // how many reads raft held after the last step; core.Cluster.Digest covers them
 	heartbeats  map[string]int // for each context, the first event of this leadership in which a heartbeat carried it
 	highestLed  core.Term      // the highest term that the node has led; a restart keeps it
 	ledBefore   bool           // true if the node may have led its term before it lost its disk or its last writes
@@ -173,6 +174,9 @@ type step struct {
 
 	led      core.Term  // the term that the node led at some moment of the step; 0: none
 	verified core.Index // the index up to which the input shows that the log matches the leader's
+
+	readsIn  int // the reads, and answers to reads, that the node must keep or pass on
+	readsOut int // the reads that it answered, forwarded or handed out in a Ready
 }
 
 // check checks the step, and updates the node's knowledge.
@@ -218,6 +222,7 @@ func (s *step) check(e core.Event, effects core.Effects) {
 		}
 	}
 	s.checkUnsent()
+	s.checkReadsAreKept()
 	s.checkStepDown()
 }
 
@@ -271,6 +276,8 @@ func (s *step) receive(refused bool) {
 	case kind == raftpb.MsgVoteResp && granted && current && s.before.Role == core.Candidate,
 		kind == raftpb.MsgPreVoteResp && granted && s.before.Role == core.PreCandidate:
 		s.votes = s.votes.With(from)
+	case kind == raftpb.MsgReadIndexResp && !refused && s.state.Role == core.Follower:
+		s.readsIn++
 	case kind == raftpb.MsgTransferLeader:
 		s.quorumSince = s.ticks
 	case kind == raftpb.MsgAppResp && current:
@@ -319,6 +326,8 @@ func (s *step) checkMessage(m *raftpb.Message) {
 		s.checkAcknowledgement(m)
 	case raftpb.MsgHeartbeatResp:
 		s.checkConfirmation(m)
+	case raftpb.MsgReadIndex:
+		s.readsOut++
 	case raftpb.MsgReadIndexResp:
 		s.checkRead(m.GetEntries(), core.Index(m.GetIndex()))
 	}

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/hooks"
 )
 
 // This file checks reads through ReadIndex. A follower confirms a heartbeat by returning its context. The context is taken as
@@ -25,7 +26,7 @@ func readID(entries []*raftpb.Entry) core.HandleID {
 	return id
 }
 
-// recordRead records a read that reaches a leader in this step, from a client or from another node.
+// recordRead records a read that reaches the node in this step, from a client or from another node.
 func (s *step) recordRead() {
 	var id core.HandleID
 	if h := s.actual.Asked(); h != nil && h.ID != s.lastRequest {
@@ -36,7 +37,11 @@ func (s *step) recordRead() {
 	} else if s.received(raftpb.MsgReadIndex) {
 		id = readID(s.input.GetEntries())
 	}
-	if id.Node == 0 || s.before.Role != core.Leader {
+	if id.Node == 0 || s.before.Leader == 0 {
+		return
+	}
+	s.readsIn++
+	if s.before.Role != core.Leader {
 		return
 	}
 	read, known := s.reads[id]
@@ -45,6 +50,19 @@ func (s *step) recordRead() {
 	}
 	read.copies++
 	s.reads[id] = read
+}
+
+// checkReadsAreKept checks that no read disappears in the step. A client's retry would hide that from the check of recovery. Counting is
+// enough, because checkRead reports an answer to a read that isn't pending.
+func (s *step) checkReadsAreKept() {
+	due, kept, held := s.readsIn, s.readsOut, hooks.HeldReads(s.actual)
+	if s.before.Role == core.Leader && s.state.Role == core.Leader && s.state.Term == s.before.Term {
+		due, kept = due+s.heldReads, kept+held
+	}
+	s.heldReads = held
+	if kept < due {
+		s.report(keptRead, "{node} drops a read as a {role} in term {term}: it answers, forwards or keeps only {kept} of {total}.", s.state.Role, s.state.Term, kept, due)
+	}
 }
 
 // checkConfirmation checks a follower's response to a heartbeat.
@@ -56,6 +74,7 @@ func (s *step) checkConfirmation(m *raftpb.Message) {
 
 // checkRead checks the decision that a read may be served once index is applied. entries name the read.
 func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
+	s.readsOut++
 	id := readID(entries)
 	if s.heeds(raftpb.MsgReadIndexResp) && id == readID(s.input.GetEntries()) {
 		if told := core.Index(s.input.GetIndex()); index < told {

@@ -32,6 +32,7 @@ const (
 	writeBeforeAnswer
 	durableWrite
 	applyInOrder
+	keptRead
 	stepRulesEnd
 )
 
@@ -65,6 +66,7 @@ var stepRuleTexts = [stepRulesEnd - propertyCount]propertyText{
 	writeBeforeAnswer - propertyCount:     {"Write Before Answer", "a vote or an acknowledgement leaves a node only when the term, and the vote or the entries, are on its disk (Raft paper figure 2; dissertation §3.8)"},
 	durableWrite - propertyCount:          {"Durable Write", "a node asks for a synced write of each new term, vote and entry, and keeps entries and snapshots in memory until its disk has them (dissertation §3.8, §10.2.1; the rule for memory is the library's)"},
 	applyInOrder - propertyCount:          {"Apply in Order", "a node hands out only committed entries of its log to apply, each once and in order; with asynchronous writes, only those on its disk (Raft paper §5.3, figure 2; the rule for the disk is the library's)"},
+	keptRead - propertyCount:              {"Kept Read", "a leader keeps each read until it answers it or steps down; a follower forwards a read to the leader that it knows, and hands out the answer (dissertation §6.4)"},
 }
 
 // StepRules returns Raft's rules for the single steps of a node. Observe checks them if the run's configuration has

@@ -126,6 +126,10 @@ func TestEveryStepRuleCanFire(t *testing.T) {
 		{"Apply in Order", `to apply after index`, edit(func(fx *core.ReadyTaken) {
 			fx.Ready.CommittedEntries = slices.Concat(fx.Ready.CommittedEntries, fx.Ready.CommittedEntries)
 		}), nil},
+		{"Kept Read", `drops a read as a leader`, misdecide(disguise, raftpb.MsgReadIndexResp), []string{"read-only", "safe"}},
+		{"Kept Read", `drops a read as a follower in term \d+: it answers, forwards or keeps only 0 of 1`, misdecide(disguise, raftpb.MsgReadIndex), nil},
+		{"Kept Read", `drops a read as a follower`, forge(func(m *raftpb.Message) { m.Type = raftpb.MsgReadIndexResp.Enum() }, raftpb.MsgHeartbeat), nil},
+		{"Kept Read", `drops a read`, edit(func(fx *core.ReadyTaken) { fx.Ready.ReadStates = nil }), nil},
 	}
 	var fired, all []string
 	for _, row := range rows {

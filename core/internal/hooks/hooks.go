@@ -12,6 +12,13 @@ func Unsent(node any) (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadSt
 	return raftstate.AccessorOf(node).Unsent()
 }
 
+// HeldReads returns how many reads wait in the raft of a *core.Node, for a commit in its term or for a majority's confirmation.
+func HeldReads(node any) int {
+	a := raftstate.AccessorOf(node)
+	_, unconfirmed := a.Reads()
+	return a.HeldReads() + unconfirmed
+}
+
 // UnsavedSnapshot returns a snapshot that the raft of a *core.Node does not know to be on disk, or nil.
 func UnsavedSnapshot(node any) *raftpb.Snapshot { return raftstate.AccessorOf(node).UnstableSnapshot() }
 
