@@ -115,6 +115,7 @@ func addRecoveryGap(c Coverage, r *Run) {
 	switch v := r.recovery.verdict; {
 	case !r.hasRecoveryVerdict():
 	case len(v.ShutDown()) > 0: // The check has taken that step, and left nothing open.
+	case v.DependsOnWinner(): // The run's own future was checked in full.
 	case v.Outcome == recovery.NotPromised:
 		c[recoveryGap+"recovery was not promised: "+v.Reason] = 1
 	case v.Outcome == recovery.Slow:

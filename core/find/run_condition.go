@@ -13,6 +13,7 @@ import (
 // When returns the goal that a condition holds.
 func When(c script.Condition) Goal {
 	q := &query{reads: condition.Condition(c).Reads(), aboutSafety: c.AboutSafety(), aboutPanics: c.Mentions("panic")}
+	q.aboutOutcome = c.Mentions("recovery")
 	return func(r *Run) bool {
 		// The full checks cost much, so they are done only if the condition seems to hold.
 		return c.Holds(r.situation(q, false)) && c.Holds(r.situation(q, true))
@@ -23,6 +24,7 @@ func When(c script.Condition) Goal {
 type query struct {
 	reads                    hooks.Parts
 	aboutSafety, aboutPanics bool
+	aboutOutcome             bool // it asks more of the recovery than whether the cluster is stuck
 }
 
 // viewer shows a run to conditions. A whole frame costs several times as much as an event, so it refreshes
@@ -78,13 +80,18 @@ func (v *viewer) recovers() recovery.Verdict {
 	if !v.isFull && !r.recovery.isDue {
 		return recovery.Verdict{}
 	}
+	if v.query.aboutOutcome && !r.recovery.needsOutcome {
+		r.recovery.needsOutcome = true
+		r.recovery.isKnown = false
+	}
 	return r.checkRecovery()
 }
 
 // recoveryCheck is what a run knows about its recovery. A check costs as much as a whole run, so it waits for the end.
 type recoveryCheck struct {
-	wasAsked bool // a goal depends on it
-	isDue    bool // the run has ended
+	wasAsked     bool // a goal depends on it
+	isDue        bool // the run has ended
+	needsOutcome bool // see query.aboutOutcome
 	// quickPhase is the one phase that a quick check does, or nil for the full check. A quick one may take a slow cluster for a stuck one.
 	quickPhase *recovery.Healing
 
@@ -134,10 +141,13 @@ func (r *Run) endForRecovery(quickPhase *recovery.Healing) {
 func (r *Run) checkRecovery() recovery.Verdict {
 	if !r.hasRecoveryVerdict() {
 		r.recovery.isKnown, r.recovery.events = true, r.Cluster.Events()
-		if r.recovery.quickPhase != nil {
+		switch {
+		case r.recovery.quickPhase != nil:
 			r.recovery.verdict = hooks.CheckRecoveryQuickly(r.Cluster, r.Checker, *r.recovery.quickPhase).(recovery.Verdict)
-		} else {
+		case r.recovery.needsOutcome:
 			r.recovery.verdict = recovery.Check(r.Cluster, r.Checker)
+		default:
+			r.recovery.verdict = hooks.CheckStuck(r.Cluster, r.Checker).(recovery.Verdict)
 		}
 	}
 	return r.recovery.verdict

@@ -57,7 +57,7 @@ func (p *phase) await(missing func() lack) bool {
 // wait lets time pass until nothing is missing, or the cluster counts as slow. It returns what is missing then.
 func (p *phase) wait(missing func() lack) lack {
 	end := p.now() + core.Time(p.patience.slow)*p.timeout
-	eventsMax := p.run.Cluster().Events() + p.patience.slow*p.heartbeats*eventsPerHeartbeatMax*len(p.nodes())
+	eventsMax := p.eventsAfter(p.patience.slow)
 	for hopefulAt, wasFinal := p.now(), false; ; p.step() {
 		l := missing()
 		if !wasFinal {
@@ -70,6 +70,11 @@ func (p *phase) wait(missing func() lack) lack {
 			return l
 		}
 	}
+}
+
+// eventsAfter returns the cluster's event count at which a wait of some election timeouts ends early.
+func (p *phase) eventsAfter(timeouts int) int {
+	return p.run.Cluster().Events() + timeouts*p.heartbeats*eventsPerHeartbeatMax*len(p.nodes())
 }
 
 // waitLonger goes on after wait until the cluster counts as stuck, and beyond that for as long as nodes store or apply entries up to

@@ -4,6 +4,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/say"
 )
 
 func init() {
@@ -13,6 +15,13 @@ func init() {
 			return Verdict{Outcome: NotPromised, Reason: reason}
 		}
 		return playOnCopy(c, observer, healing.(Healing), shortWait, nil).Verdict
+	}
+	hooks.CheckStuck = func(cluster, checker any) any {
+		c, observer := cluster.(*core.Cluster), checker.(*check.Checker)
+		if reason := whyNotPromised(c, observer); reason != "" {
+			return Verdict{Outcome: NotPromised, Reason: reason}
+		}
+		return worstOf(tryPhases(c, observer)).Verdict
 	}
 	hooks.ProvokeRecovery = func(run, checker any, seed uint64) {
 		r, observer := run.(Run), checker.(*check.Checker)
@@ -36,17 +45,56 @@ func Explain(cluster *core.Cluster, checker *check.Checker) Report {
 	if whyNotPromised(cluster, checker) != "" {
 		return playOnCopy(cluster, checker, All, shortWait, nil)
 	}
+	reports := tryPhases(cluster, checker)
+	if worst := worstOf(reports); worst.Outcome == Stuck {
+		return worst
+	}
+	for i, report := range reports {
+		reports[i] = compareWinners(cluster, checker, report)
+		if !reports[i].works() {
+			break
+		}
+	}
+	return withCondition(worstOf(reports))
+}
+
+// tryPhases does the phase with all nodes, and the one with a majority if that adds something.
+func tryPhases(cluster *core.Cluster, checker *check.Checker) []Report {
 	all := try(cluster, checker, All)
 	isAccused := all.Outcome == Stuck && all.Fault == ""
 	if isAccused || newPhase(&trial{cluster: cluster}, checker, Majority, fullWait).minority() == 0 {
-		return all
+		return []Report{all}
 	}
 	majority := try(cluster, checker, Majority)
-	// The check chose to leave these nodes out, so a missing majority says nothing about the run.
-	if majority.Reason != lacksMajority && majority.isWorse(all.Verdict) {
-		return majority
+	if majority.sparedTooMany() {
+		return []Report{all}
 	}
-	return all
+	return []Report{all, majority}
+}
+
+// worstOf returns the first of the reports that matter most.
+func worstOf(reports []Report) Report {
+	worst := reports[0]
+	for _, report := range reports[1:] {
+		if report.isWorse(worst.Verdict) {
+			worst = report
+		}
+	}
+	return worst
+}
+
+// withCondition makes a verdict about a removal name the nodes that its phase left out. With those, the cluster may work by itself.
+func withCondition(r Report) Report {
+	isAboutRemoval := r.shutDown != 0 || r.dependsOnWinner
+	out := nodeset.Of(r.Down...) | nodeset.Of(r.OutOfReach...)
+	switch {
+	case r.Healing == All || !isAboutRemoval || out == 0:
+	case len(r.OutOfReach) > 0:
+		r.Reason = say.Count(out.Len(), "if {nodes} stays out of reach, {reason}", "if {nodes} stay out of reach, {reason}", listNodes(out), r.Reason)
+	default:
+		r.Reason = say.Count(out.Len(), "if {nodes} stays down, {reason}", "if {nodes} stay down, {reason}", listNodes(out), r.Reason)
+	}
+	return r
 }
 
 // try does one of Check's phases.
@@ -87,6 +135,9 @@ func playIn(r Run, checker *check.Checker, healing Healing, wait patience) (Repo
 	p.heal()
 	p.test()
 	report := Report{Repairs: p.repairs, Writes: p.fatesOf(open)}
+	report.Winner = p.winner
+	report.Down, report.OutOfReach = p.absent()
+	report.AbandonedReads = p.abandonedReads()
 	p.tryOperatorsStep()
 	report.Verdict = p.verdict
 	if p.onlyLooks {
@@ -122,7 +173,7 @@ func Heal(r Run, checker *check.Checker, healing Healing) (Report, error) {
 	p.onlyLooks = true
 	p.heal()
 	p.comeToRest()
-	return report, p.err
+	return withCondition(report), p.err
 }
 
 // patienceFor returns how long Explain waits.

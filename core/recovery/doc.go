@@ -9,10 +9,11 @@
 //		fmt.Println(verdict.Reason) // S3 still lacks entry 4 after 120 s without faults
 //	}
 //
-// [Explain] adds what was repaired, and what became of open writes. [Heal] and [HealAndAsk] do the events in a run itself.
+// That is one possible future. [Explain] adds what was repaired, who won, who stayed out, and what became of open writes.
+// [Heal] and [HealAndAsk] do the events in a run itself.
 //
 // Read verdict.go (the answers), check.go, phase.go, and then the steps of a phase: promises.go (when there is nothing to judge),
-// heal.go, rest.go and probes.go. await.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
+// heal.go, links.go, rest.go and probes.go. await.go lets the time pass. The requirements know no particular bug. Once one has been missed for 40
 // election timeouts, faults.go looks for a known fault of the library that explains it. At a known dead end, the phase waits no longer.
 // provoke.go and quiet.go are not part of the check: they hold the faults that a search and the command quiet add.
 //
@@ -25,6 +26,7 @@
 // Nothing is promised if:
 //
 //   - the cluster works only after a removed node is shut down (removed.go).
+//   - a removal is pending, and the cluster works with one winner of the next election but not with another (winner.go).
 //   - a guarantee other than Linearizability is broken, or a node that still matters has panicked.
 //   - the disk of a node that still counts as a member was wiped or restored, a cluster was forced, or no majority can run.
 //   - a driver has a break, lacks a rule, or doesn't report snapshots.

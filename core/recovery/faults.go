@@ -3,20 +3,21 @@ package recovery
 import (
 	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/past"
+	"glassraft/core/say"
 )
 
 // These are the library's known faults that cost progress, by their headings in docs/library-faults.md. Saved searches count runs
 // under keys that are made from them.
 const (
-	longestAtRemoved = "The longest log is at a removed voter"
-	longestAtLearner = "The longest log is at a promoted learner"
-	readAtLastVoter  = "A read waits at the last voter"
-	droppedLeave     = "A transfer keeps the configuration joint"
-	laterTerm        = "A member with a later term ignores the leader"
-	aheadInTerms     = "A voter with an old configuration stays ahead in terms"
-	mixedCheckQuorum = "Only some nodes have CheckQuorum"
-	unevenTimeouts   = "A node with a shorter timeout keeps the others from campaigning"
-	droppedChange    = "A dropped change blocks the next one"
+	longestAtRemoved say.Text = "The longest log is at a removed voter"
+	longestAtLearner say.Text = "The longest log is at a promoted learner"
+	readAtLastVoter  say.Text = "A read waits at the last voter"
+	droppedLeave     say.Text = "A transfer keeps the configuration joint"
+	laterTerm        say.Text = "A member with a later term ignores the leader"
+	aheadInTerms     say.Text = "A voter with an old configuration stays ahead in terms"
+	mixedCheckQuorum say.Text = "Only some nodes have CheckQuorum"
+	unevenTimeouts   say.Text = "A node with a shorter timeout keeps the others from campaigning"
+	droppedChange    say.Text = "A dropped change blocks the next one"
 )
 
 // Faults returns the values that Verdict.Fault can have.
@@ -60,4 +61,25 @@ func (p *phase) faultBehind(l lack) string {
 		}
 	}
 	return ""
+}
+
+// abandonedReads returns how many reads wait at the last voter, if a copy of the cluster meets every other requirement. Otherwise it
+// returns 0.
+func (p *phase) abandonedReads() int {
+	if p.verdict.Fault != readAtLastVoter || p.leader() == nil {
+		return 0
+	}
+	copied, err := p.run.Cluster().Clone()
+	if err != nil {
+		return 0
+	}
+	rest := *p
+	rest.run = &trial{cluster: copied}
+	rest.verdict = Verdict{Healing: p.healing}
+	rest.ignoresOldReads = true
+	rest.test()
+	if rest.isOver() {
+		return 0
+	}
+	return p.leader().UnconfirmedReads()
 }

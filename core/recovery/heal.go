@@ -20,6 +20,7 @@ func (p *phase) heal() {
 	for id := range (p.allowed &^ p.retired).All() {
 		p.healNode(id)
 	}
+	p.healCuts()
 	p.healLinks()
 	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
 		switch {
@@ -89,29 +90,6 @@ func (p *phase) largestGroup() (largest nodeset.Set) {
 		left &^= group
 	}
 	return largest
-}
-
-func (p *phase) isCut(id core.LinkID) bool {
-	_, cut, _ := p.run.Cluster().Link(id) // Both nodes exist.
-	return cut
-}
-
-func (p *phase) healLinks() {
-	cuts := slices.DeleteFunc(slices.Clone(p.run.Cluster().LinksApart()), func(id core.LinkID) bool { return !p.isCut(id) })
-	if len(cuts) > 0 && p.awake()&^p.allowed == 0 {
-		p.repair(core.Heal{})
-	}
-	for _, id := range cuts {
-		if p.isCut(id) && p.allowed.Has(id.From) && p.allowed.Has(id.To) {
-			p.repair(core.Heal(id))
-		}
-	}
-	c := p.run.Cluster()
-	good := core.Link{LatencyMin: c.Config().Link.LatencyMin, LatencyMax: c.Config().Link.LatencyMax}
-	hasOwnSettings := func(id core.LinkID) bool { return !p.isCut(id) }
-	if c.UsualLink() != good || slices.ContainsFunc(c.LinksApart(), hasOwnSettings) {
-		p.repair(core.SetLink{Link: good})
-	}
 }
 
 func (p *phase) healNode(id core.NodeID) {

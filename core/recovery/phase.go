@@ -20,6 +20,8 @@ type phase struct {
 	isQuiet   bool // the phase is that of Play
 	onlyLooks bool // nothing is promised, so it blames nobody
 
+	ignoresOldReads bool // see abandonedReads
+
 	past       past.Past
 	began      core.Time
 	timeout    core.Time   // the longest election timeout
@@ -29,6 +31,9 @@ type phase struct {
 	shutDown   nodeset.Set // the nodes that tryShutDown has stopped
 
 	countedAtStart nodeset.Set // see countedNodes
+
+	winner    core.NodeID // of the first election before the cluster came to rest
+	hasRested bool        // the first wait for that has ended
 
 	repairs   []core.Event
 	firstRead *core.Handle // the read that Play sent to the latest leader when it was elected
@@ -67,7 +72,9 @@ func newPhase(r Run, checker *check.Checker, healing Healing, wait patience) *ph
 
 // test tests all requirements.
 func (p *phase) test() {
-	if p.comeToRest() {
+	isAtRest := p.comeToRest()
+	p.hasRested = true
+	if isAtRest {
 		p.probe()
 	}
 }
@@ -99,6 +106,7 @@ func (p *phase) do(e core.Event) core.Effects {
 		return nil
 	}
 	p.past.Observe(p.run.Cluster(), effects)
+	p.noteWinner(effects)
 	if p.past.Panicked != 0 {
 		p.giveUp(hasPanicked)
 	}
@@ -139,6 +147,18 @@ func (p *phase) discardUnread(effects core.Effects) {
 
 func (p *phase) staysPaused(id core.NodeID) bool {
 	return p.excluded().Has(id) && p.node(id).Frozen()
+}
+
+// absent returns the nodes that the phase has left down, and those that it has left paused or cut off.
+func (p *phase) absent() (down, outOfReach []core.NodeID) {
+	for id := range (p.excluded() | p.retired).All() {
+		if p.node(id).Up() {
+			outOfReach = append(outOfReach, id)
+		} else {
+			down = append(down, id)
+		}
+	}
+	return down, outOfReach
 }
 
 // excluded returns the nodes that stay down, paused or cut off.

@@ -36,15 +36,15 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 			concerned = concerned.With(n.ID())
 		}
 	}
-	reason := whyNotPromisedTo(c, checker, concerned)
+	reason := whyNotPromisedTo(c, checker, concerned, healedLatencyMax(c, concerned))
 	if reason == "" && missesHeartbeats(c, concerned) {
 		return beatsTooRarely
 	}
 	return reason
 }
 
-// whyNotPromisedTo is like whyNotPromised, for the panics and the options of some nodes.
-func whyNotPromisedTo(c *core.Cluster, checker *check.Checker, concerned nodeset.Set) string {
+// whyNotPromisedTo is like whyNotPromised, for the panics and the options of some nodes, and a given latency.
+func whyNotPromisedTo(c *core.Cluster, checker *check.Checker, concerned nodeset.Set, latencyMax core.Time) string {
 	before := pastOf(checker)
 	switch {
 	case before.Forced || nodeset.Of(before.LostDisks...)&countedNodes(c, before.Newest, 0) != 0:
@@ -64,7 +64,7 @@ func whyNotPromisedTo(c *core.Cluster, checker *check.Checker, concerned nodeset
 		switch o := c.Nodes()[id-1].Options(); {
 		case o.Breaks != 0 || o.Without != 0 || !o.ReportSnapshots:
 			return breaksContract
-		case !hasTime(c.Config(), o):
+		case !hasTime(c.Config(), o, latencyMax):
 			return timesOutEarly
 		}
 	}
@@ -100,8 +100,8 @@ func heartbeatsPerTimeout(c *core.Cluster) int {
 
 // hasTime reports whether a node's timeouts meet the paper's requirement (§5.6): a round of messages takes less time than the
 // shortest one, and their range is wide enough for one candidate to be ahead (§9.3).
-func hasTime(config core.Config, o core.Options) bool {
-	round := 2 * config.Link.LatencyMax
+func hasTime(config core.Config, o core.Options, latencyMax core.Time) bool {
+	round := 2 * latencyMax
 	if o.AsyncStorageWrites {
 		round += 2 * config.Disk.WriteMax
 	}

@@ -20,7 +20,7 @@ func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
 	p := newPhase(r, checker, healing, shortWait)
 	if len(p.past.LostDisks) > 0 {
 		p.giveUp(lostDisk)
-	} else if reason := whyNotPromisedTo(r.Cluster(), checker, p.allowed); reason != "" {
+	} else if reason := whyNotPromisedTo(r.Cluster(), checker, p.allowed, r.Cluster().Config().Link.LatencyMax); reason != "" {
 		p.giveUp(reason)
 	} else {
 		p.isQuiet = true
@@ -39,7 +39,8 @@ func (p *phase) healWithFaults() {
 	for id := range p.allowed.All() {
 		p.healNode(id)
 	}
-	p.healLinks()
+	p.healCuts()
+	p.resetLinks()
 	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
 		if p.isLate(m) || !m.Local() && isTurnOf(drawLoss) {
 			p.do(core.Drop{Msg: m.ID})
@@ -65,6 +66,15 @@ func (p *phase) healWithFaults() {
 	}
 }
 
+// resetLinks gives every link the latency of the configuration, even one that is faster.
+func (p *phase) resetLinks() {
+	c := p.run.Cluster()
+	good := core.Link{LatencyMin: c.Config().Link.LatencyMin, LatencyMax: c.Config().Link.LatencyMax}
+	if c.UsualLink() != good || len(c.LinksApart()) > 0 {
+		p.do(core.SetLink{Link: good})
+	}
+}
+
 // takesPart reports whether a node runs, and can talk with another.
 func (p *phase) takesPart(id core.NodeID) bool {
 	talks := func(peer core.NodeID) bool {
@@ -75,10 +85,8 @@ func (p *phase) takesPart(id core.NodeID) bool {
 
 // readAtNewLeader sends a read to a node that has just been elected. The library has to hold it back until an entry is committed.
 func (p *phase) readAtNewLeader(effects core.Effects) {
-	for _, fx := range effects {
-		if fx, is := fx.(core.StateChanged); is && fx.After.Role == core.Leader && fx.Before.Role != core.Leader {
-			p.firstRead = p.ask(core.Read{Node: fx.Node, Key: probeKey}, fx.Node)
-		}
+	if id := electedIn(effects); id != 0 {
+		p.firstRead = p.ask(core.Read{Node: id, Key: probeKey}, id)
 	}
 }
 

@@ -105,7 +105,8 @@ func (p *phase) leadersUnrest(leader *core.Node, members nodeset.Set) lack {
 		}
 	}
 	holdsFirstRead := p.firstRead != nil && p.firstRead.ID.Node == id && !p.firstRead.Done()
-	if leader.UnconfirmedReads() > 0 || holdsFirstRead {
+	holdsOldRead := leader.UnconfirmedReads() > 0 && !p.ignoresOldReads
+	if holdsOldRead || holdsFirstRead {
 		return lacks(reads, id, "{node} has still not answered a read", id)
 	}
 	return lack{}

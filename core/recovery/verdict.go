@@ -43,16 +43,28 @@ type Verdict struct {
 	// empty if there is none.
 	Fault string
 
-	shutDown nodeset.Set
+	shutDown        nodeset.Set
+	dependsOnWinner bool
 }
+
+// DependsOnWinner reports whether the outcome is NotPromised because a removal is pending, and the cluster works with one winner of the
+// next election but not with another.
+func (v Verdict) DependsOnWinner() bool { return v.dependsOnWinner }
 
 // ShutDown returns the removed nodes that an operator has to shut down before the cluster works. If there are any, the outcome is
 // NotPromised.
 func (v Verdict) ShutDown() []core.NodeID { return v.shutDown.IDs() }
 
-// Report is a verdict with the details of its phase.
+// Report is a verdict with the details of its phase, which is one of many possible futures.
 type Report struct {
 	Verdict
+
+	Winner     core.NodeID   // the node that won the next election; 0 if none did before the check's requests
+	Down       []core.NodeID // the nodes that stayed down
+	OutOfReach []core.NodeID // the nodes that stayed paused or cut off
+	// AbandonedReads counts the earlier reads that the leader doesn't answer, if the cluster is Stuck for no other reason.
+	AbandonedReads int
+
 	// Seen is how the phase ended although nothing was promised from the start. Otherwise, or if it couldn't be played, it is nil.
 	Seen    *Verdict
 	Repairs []core.Event // the events that ended the faults
@@ -76,6 +88,11 @@ const (
 
 // IsUndecided reports whether the outcome is NotPromised only because the check could not be done.
 func (v Verdict) IsUndecided() bool { return v.Reason == cannotGoOn || v.Reason == takesTooLong }
+
+func (v Verdict) works() bool { return v.Outcome <= Slow }
+
+// sparedTooMany reports whether a majority is missing in a phase that chose to leave nodes out. That says nothing about the run.
+func (v Verdict) sparedTooMany() bool { return v.Healing == Majority && v.Reason == lacksMajority }
 
 // isWorse reports whether a verdict matters more than another. A known fault must not hide an unknown one.
 func (v Verdict) isWorse(than Verdict) bool {

@@ -73,7 +73,19 @@ func (r *Runner) explainFailure(c Condition) string {
 	if r.undecided != nil {
 		text += fmt.Sprintf(" (undecided: %v)", r.undecided)
 	}
+	if r.recovery != nil && r.recovery.Fault != "" {
+		text += r.explainKnownFault()
+	}
 	return text
+}
+
+// explainKnownFault returns a note about the known fault at which the cluster is stuck.
+func (r *Runner) explainKnownFault() string {
+	report := recovery.Explain(r.cluster(), r.history.Observer().(*check.Checker))
+	if report.AbandonedReads > 0 {
+		return fmt.Sprintf(" (known fault: %s; new reads and writes succeed)", report.Fault)
+	}
+	return fmt.Sprintf(" (known fault: %s)", report.Fault)
 }
 
 // printUndecided prints a note if a condition holds only because the linearizability check was

@@ -37,6 +37,9 @@ var (
 // cluster for a stuck one. Package recovery sets it.
 var CheckRecoveryQuickly func(cluster, checker, healing any) any
 
+// CheckStuck is like recovery.Check, but tries no other winners of an election, which can't make the outcome Stuck. Package recovery sets it.
+var CheckStuck func(cluster, checker any) any
+
 // ProvokeRecovery does the last events of a search's run in a recovery.Run: faults that make a recovery hard, and the steps that
 // Raft leaves to an operator. Package recovery sets it.
 var ProvokeRecovery func(run, checker any, seed uint64)

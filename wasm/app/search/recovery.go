@@ -18,34 +18,51 @@ func (m *Model) checker() *check.Checker { return m.session.History().Observer()
 func (m *Model) askRecovery() {
 	m.session.Pause()
 	r := recovery.Explain(m.session.History().Cluster(), m.checker())
-	text := say.Sentences(slices.Concat([]string{describeVerdict(r)}, describeRepairs(r.Repairs), describeWrites(r.Writes))...)
-	wasPlayed := r.Outcome != recovery.NotPromised || r.Seen != nil || len(r.Repairs)+len(r.ShutDown()) > 0
+	hasEvents := r.Winner != 0 || len(r.Repairs)+len(r.ShutDown()) > 0
+	wasPlayed := r.Outcome != recovery.NotPromised || r.Seen != nil || hasEvents
 	if r.IsUndecided() || !wasPlayed {
-		m.notices.Show(text)
+		m.notices.Show(describeVerdict(r))
 		return
 	}
+	text := say.Sentences(slices.Concat([]string{describeVerdict(r)}, describeFuture(r), describeWrites(r.Writes))...)
 	m.notices.Show(text, notice.NewButton("Show me", action.PlayQuiet, r.Healing.String()))
 }
 
 func describeVerdict(r recovery.Report) string {
 	switch r.Outcome {
 	case recovery.Works:
-		return say.Text("Yes. If the faults stopped now, the cluster would work again.")
+		return say.Text("Yes. Once the faults stopped, the cluster worked again.")
 	case recovery.Slow:
 		return say.Fill("Yes, but slowly: {reason}.", r.Reason)
 	case recovery.NotPromised:
 		return describeNoPromise(r)
 	}
-	text := say.Fill("No: {reason}.", r.Reason)
-	if r.Fault != "" {
-		return say.Sentences(text, say.Text("This is a known fault of etcd/raft."))
+	return describeStuck(r, say.Fill("No: {reason}.", r.Reason))
+}
+
+// describeStuck adds the known fault to the text about a stuck cluster. If only old reads are stuck, it replaces the text.
+func describeStuck(r recovery.Report, text string) string {
+	switch {
+	case r.Fault == "":
+		return text
+	case r.AbandonedReads > 0 && r.Healing == recovery.Majority:
+		text = say.Count(r.AbandonedReads,
+			"The cluster works, but {n} earlier read won’t be answered until another member is back.",
+			"The cluster works, but {n} earlier reads won’t be answered until another member is back.")
+	case r.AbandonedReads > 0:
+		text = say.Count(r.AbandonedReads,
+			"The cluster works, but {n} earlier read will never be answered.",
+			"The cluster works, but {n} earlier reads will never be answered.")
 	}
-	return text
+	return say.Sentences(text, say.Fill("This is a known fault of etcd/raft: “{fault}”.", r.Fault))
 }
 
 func describeNoPromise(r recovery.Report) string {
 	if r.IsUndecided() {
 		return say.Fill("The check can’t tell: {reason}.", r.Reason)
+	}
+	if r.DependsOnWinner() {
+		return say.Fill("Nothing is promised while this removal is pending. {reason}.", say.Capitalise(r.Reason))
 	}
 	if len(r.ShutDown()) > 0 {
 		return say.Fill("Not by itself: {reason}.", r.Reason)
@@ -58,6 +75,30 @@ func describeNoPromise(r recovery.Report) string {
 		return say.Sentences(text, say.Text("The check tried anyway, and the cluster worked again."))
 	}
 	return say.Sentences(text, say.Fill("The check tried anyway: {reason}.", r.Seen.Reason))
+}
+
+// describeFuture returns sentences about the one future that the check played.
+func describeFuture(r recovery.Report) []string {
+	sentences := []string{say.Text("The check played one possible future on a copy of your run.")}
+	sentences = append(sentences, describeRepairs(r.Repairs)...)
+	if len(r.Down) > 0 {
+		sentences = append(sentences, say.Fill("{nodes} stayed down.", listNodes(r.Down)))
+	}
+	if len(r.OutOfReach) > 0 {
+		sentences = append(sentences, say.Fill("{nodes} stayed out of reach.", listNodes(r.OutOfReach)))
+	}
+	if r.Winner == 0 {
+		return append(sentences, say.Text("No new leader was elected."))
+	}
+	return append(sentences, say.Fill("{node} won the next election.", r.Winner))
+}
+
+func listNodes(nodes []core.NodeID) string {
+	var names []string
+	for _, id := range nodes {
+		names = append(names, id.String())
+	}
+	return say.List(names)
 }
 
 // describeRepairs returns a sentence that lists some repairs, or none.
@@ -85,8 +126,8 @@ func describeRepairs(repairs []core.Event) []string {
 	if list == nil {
 		return nil
 	}
-	// Translators: {repairs} is a list such as "restarted S1 and healed the links".
-	return []string{say.Fill("On a copy of your run, the check {repairs}.", say.List(list))}
+	// Translators: "It" is the check, and {repairs} is a list such as "restarted S1 and healed the links".
+	return []string{say.Fill("It {repairs}.", say.List(list))}
 }
 
 func describeRepair(e core.Event) string {
@@ -160,7 +201,7 @@ func (m *Model) playQuiet(name string) error {
 		case recovery.NotPromised:
 			m.notices.Show(describeNoPromise(v), beginning)
 		default: // A slow cluster needs longer than the phase waits.
-			m.notices.Show(say.Fill("The cluster hasn’t recovered: {reason}.", v.Reason), beginning)
+			m.notices.Show(describeStuck(v, say.Fill("The cluster hasn’t recovered: {reason}.", v.Reason)), beginning)
 		}
 		return nil
 	})

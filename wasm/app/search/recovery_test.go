@@ -16,9 +16,13 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r3", "stabilize",
 		"propose-conf-change 1 r2", "process-ready 1", "deliver-msgs 2", "process-ready 2", "read 1 x", "stabilize",
 	}
-	const unanswered = "S1 has still not answered a read after 12 s without faults."
+	const unanswered = "S1 has still not answered a read after 12 s without faults, with only S2 down."
 	const (
-		yes      = "Yes. If the faults stopped now, the cluster would work again."
+		future   = " The check played one possible future on a copy of your run."
+		yes      = "Yes. Once the faults stopped, the cluster worked again." + future
+		nobody   = " No new leader was elected."
+		fault    = " This is a known fault of etcd/raft: “A read waits at the last voter”."
+		oldRead  = "The cluster works, but 1 earlier read will never be answered." + fault
 		works    = "The faults have stopped, and the cluster works again."
 		shutDown = "Not by itself: it works only if you shut down S1."
 		wiped    = "Raft doesn’t promise recovery here: a disk was wiped or restored, or a new cluster was forced. The check tried anyway, and the cluster worked again."
@@ -27,15 +31,29 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		commands      []string
 		answer, shown string
 	}{
-		{nil, yes + " On a copy of your run, the check restarted S1 and S2.", works},
+		{nil, yes + " It restarted S1 and S2. S2 won the next election.", works},
 		{
 			[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "partition 1", "propose 1 set x 1", "run for 1s", "propose leader set x 2"},
-			yes + " On a copy of your run, the check healed the links. Of your open writes, the cluster committed “set x 2” and lost “set x 1”.",
+			yes + " It healed the links." + nobody + " Of your open writes, the cluster committed “set x 2” and lost “set x 1”.",
 			works,
 		},
-		{[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r1", "stabilize"}, shutDown, shutDown},
-		{deadEnd, "No: " + unanswered + " This is a known fault of etcd/raft.", "The cluster hasn’t recovered: " + unanswered},
-		{[]string{"wipe-disk 1"}, wiped + " On a copy of your run, the check restarted S1 and S2.", wiped},
+		{[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r1", "stabilize"}, shutDown + future + nobody, shutDown},
+		{deadEnd, oldRead + future + nobody, oldRead},
+		{
+			[]string{
+				"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 l2", "stabilize", "propose-conf-change 1 r3", "stabilize",
+				"propose-conf-change 1 l2 transition=explicit", "stabilize", "crash 2",
+			},
+			"No: " + unanswered + fault + future + " S2 stayed down." + nobody,
+			"The cluster hasn’t recovered: " + unanswered + fault,
+		},
+		{
+			[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r2", "run until S2.last = S1.last and S3.last = S1.last", "crash 1"},
+			"Nothing is promised while this removal is pending. It depends on who wins the election: with S1 the cluster can work, " +
+				"but with S2 it works only if you shut down S2, once all members know of the removal." + future + " It restarted S1. S2 won the next election.",
+			"Not by itself: it works only if you shut down S2, once all members know of the removal.",
+		},
+		{[]string{"wipe-disk 1"}, wiped + future + " It restarted S1 and S2. S2 won the next election.", wiped},
 	} {
 		page, _, m := searching(t)
 		page.Run(t, row.commands...)

@@ -1,0 +1,191 @@
+package recovery
+
+import (
+	"math"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/say"
+)
+
+// A phase plays one future, in which the run's seed decides who wins. That matters while a removal is pending: a node that commits its
+// own removal may keep leading, and drop every write.
+
+// compareWinners plays a report's phase again with each node that can win. If the cluster works with one winner and not with
+// another, it returns the report with a verdict that says so.
+func compareWinners(cluster *core.Cluster, checker *check.Checker, played Report) Report {
+	isComparable := played.works() || played.shutDown != 0
+	if !isComparable || played.Winner == 0 {
+		return played
+	}
+	leaving := leavingVoters(cluster, pastOf(checker).Newest)
+	if leaving == 0 {
+		return played
+	}
+	var good, bad []Report
+	for _, n := range cluster.Nodes() {
+		if n.ID() == played.Winner && played.works() {
+			good = append(good, played)
+			continue
+		}
+		other, counts := playWithWinner(cluster, checker, played.Healing, n.ID(), leaving)
+		switch {
+		case !counts:
+		case other.works():
+			good = append(good, other)
+		default:
+			bad = append(bad, other)
+		}
+	}
+	if len(good) > 0 && len(bad) > 0 {
+		played.Verdict = Verdict{
+			Outcome:         NotPromised,
+			Reason:          describeWinners(good[0], bad[0]),
+			Healing:         played.Healing,
+			shutDown:        played.shutDown,
+			dependsOnWinner: true,
+		}
+	}
+	return played
+}
+
+func describeWinners(good, bad Report) string {
+	reason := bad.Reason
+	if bad.Fault != "" {
+		reason = say.Fill("{reason} (the known fault “{fault}”)", reason, bad.Fault)
+	}
+	return say.Fill("it depends on who wins the election: with {good} the cluster can work, but with {bad} {reason}", good.Winner, bad.Winner, reason)
+}
+
+// playWithWinner lets a copy of a cluster come to rest, with a certain winner of the next election. It returns false if that node doesn't
+// win, or the verdict says nothing about the run.
+func playWithWinner(cluster *core.Cluster, checker *check.Checker, healing Healing, winner core.NodeID, leaving nodeset.Set) (Report, bool) {
+	copied, err := cluster.Clone()
+	if err != nil {
+		return Report{}, false
+	}
+	p := newPhase(&trial{cluster: copied}, checker, healing, fullWait)
+	p.heal()
+	if !p.awake().Has(winner) || !p.allowed.Has(winner) {
+		return Report{}, false
+	}
+	p.hurryMessages(leaving)
+	p.favour(winner)
+	if p.winner != winner {
+		return Report{}, false
+	}
+	p.comeToRest()
+	p.tryOperatorsStep()
+	return Report{Verdict: p.verdict, Winner: winner}, !p.verdict.IsUndecided() && !p.verdict.sparedTooMany()
+}
+
+// hurryMessages gives the messages from and to some nodes the shortest latency of their range. A node that answers last may never hear of
+// its removal, whoever wins, and that bad luck must not be blamed on the winner.
+func (p *phase) hurryMessages(nodes nodeset.Set) {
+	for from := range p.allowed.All() {
+		for to := range p.allowed.Without(from).All() {
+			if nodes.Has(from) || nodes.Has(to) {
+				link, _, _ := p.run.Cluster().Link(core.LinkID{From: from, To: to}) // Both nodes exist.
+				link.LatencyMax = link.LatencyMin
+				p.do(core.SetLink{From: from, To: to, Link: link})
+			}
+		}
+	}
+}
+
+// favourTimeouts is for how many election timeouts a node is favoured. It may need one campaign to learn the term, and one to wait
+// out a lease.
+const favourTimeouts = 4
+
+// favour gives a node the shortest timeout of its range, and the others their longest, until somebody wins. Chance could do the same.
+func (p *phase) favour(favourite core.NodeID) {
+	end := p.now() + favourTimeouts*p.timeout
+	eventsMax := p.eventsAfter(favourTimeouts)
+	for p.winner == 0 && !p.isOver() {
+		if p.now() >= end || p.run.Cluster().Events() > eventsMax {
+			return
+		}
+		for id := range p.allowed.All() {
+			ticks := p.node(id).Options().ElectionTickTop
+			if id == favourite {
+				ticks = p.node(id).Options().ElectionTick
+			}
+			timer, runs := p.node(id).Timer()
+			if runs && timer.Election && timer.Total != ticks {
+				p.do(core.SetTimeout{Node: id, Ticks: ticks})
+			}
+		}
+		p.step()
+	}
+}
+
+// noteWinner records the winner of a phase's first election.
+func (p *phase) noteWinner(effects core.Effects) {
+	if p.winner == 0 && !p.hasRested {
+		p.winner = electedIn(effects)
+	}
+}
+
+// electedIn returns the node that an event has made the leader, or 0.
+func electedIn(effects core.Effects) core.NodeID {
+	for _, fx := range effects {
+		fx, is := fx.(core.StateChanged)
+		if is && fx.After.Role == core.Leader && fx.Before.Role != core.Leader {
+			return fx.Node
+		}
+	}
+	return 0
+}
+
+// leavingVoters returns the voters whose removal or demotion has been proposed, but not yet applied by every node.
+func leavingVoters(c *core.Cluster, newest core.Membership) (leaving nodeset.Set) {
+	voters := membership.VotersOf(newest)
+	var entries []*raftpb.Entry
+	for _, n := range c.Nodes() {
+		if n.Up() || membership.IsMember(newest, n.ID()) {
+			leaving |= membership.VotersOf(n.Membership()).All() &^ voters.Incoming
+			entries = append(entries, unappliedEntries(n)...)
+		}
+	}
+	for _, m := range c.InFlight() {
+		entries = append(entries, m.Raft.GetEntries()...)
+	}
+	for _, e := range entries {
+		leaving |= removedBy(e) & voters.All()
+	}
+	return leaving
+}
+
+func unappliedEntries(n *core.Node) []*raftpb.Entry {
+	purged, last := n.Disk().LogState()
+	applied := max(n.Applied(), purged.Index)
+	if applied >= last.Index {
+		return n.Unsaved()
+	}
+	stored, _ := n.Disk().SharedEntries(uint64(applied)+1, uint64(last.Index)+1, math.MaxUint64) // The disk has this range.
+	return slices.Concat(stored, n.Unsaved())
+}
+
+// removedBy returns the nodes that an entry removes or makes learners.
+func removedBy(raw *raftpb.Entry) (removed nodeset.Set) {
+	entry, err := core.LogEntryOf(raw)
+	if err != nil || entry.Kind == core.EntryNormal {
+		return 0
+	}
+	change, err := core.ConfChangeOf(entry)
+	if err != nil {
+		return 0
+	}
+	operations, _ := membership.Parse(change.Changes) // It accepts whatever ConfChangeOf returns.
+	for _, o := range operations {
+		if o.Kind == membership.Remove || o.Kind == membership.AddLearner {
+			removed = removed.With(o.Node)
+		}
+	}
+	return removed
+}
