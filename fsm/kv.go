@@ -39,18 +39,26 @@ func NewKV() *KV {
 // it with the same sequence number. Apply returns an error only if the index is at or below LastApplied:
 // ErrAlreadyApplied.
 func (kv *KV) Apply(index uint64, request []byte) (Response, error) {
+	response, _, err := kv.ApplyOrSkip(index, request)
+	return response, err
+}
+
+// ApplyOrSkip is like Apply, and also says whether the client's session made the machine skip the request. Then skippedAt is
+// the sequence number that the session had reached, and otherwise 0.
+func (kv *KV) ApplyOrSkip(index uint64, request []byte) (response Response, skippedAt uint64, err error) {
 	if index <= kv.lastApplied {
-		return Response{}, fmt.Errorf("index %d: %w: last applied is %d", index, ErrAlreadyApplied, kv.lastApplied)
+		return Response{}, 0, fmt.Errorf("index %d: %w: last applied is %d", index, ErrAlreadyApplied, kv.lastApplied)
 	}
 	kv.lastApplied = index
 	parsed, err := ParseRequest(request)
 	if err != nil {
-		return errorResponse(err), nil
+		return errorResponse(err), 0, nil
 	}
 	if parsed.Client != "" {
 		kv.version = new(Version)
 	}
-	return kv.sessions.Once(parsed, kv.execute), nil
+	response, skippedAt = kv.sessions.once(parsed, kv.execute)
+	return response, skippedAt, nil
 }
 
 // Clone returns an independent copy of the machine.

@@ -42,24 +42,30 @@ type Sessions struct {
 //   - for a new client when there are SessionsMax sessions, or an invalid client or sequence, it returns a
 //     StatusError.
 func (s *Sessions) Once(request Request, apply func(command string) Response) Response {
+	response, _ := s.once(request, apply)
+	return response
+}
+
+// once is like Once. If it skips the request as repeated or stale, it also returns the client's last sequence number.
+func (s *Sessions) once(request Request, apply func(command string) Response) (response Response, skippedAt uint64) {
 	if request.Client == "" && request.Sequence == 0 {
-		return apply(request.Command)
+		return apply(request.Command), 0
 	}
 	if err := request.checkSession(); err != nil {
-		return errorResponse(err)
+		return errorResponse(err), 0
 	}
 	session, known := s.byClient[request.Client]
 	switch {
 	case !known && len(s.byClient) >= SessionsMax:
-		return errorResponse(fmt.Errorf("client %q: no room for its session: at most %d are kept", request.Client, SessionsMax))
+		return errorResponse(fmt.Errorf("client %q: no room for its session: at most %d are kept", request.Client, SessionsMax)), 0
 	case !known:
 		// Copy the name: it may be a substring of a large request, which it would otherwise keep in memory.
 		session.Client = strings.Clone(request.Client)
 	case request.Sequence == session.Sequence:
-		return session.Response
+		return session.Response, session.Sequence
 	case request.Sequence < session.Sequence:
 		return errorResponse(fmt.Errorf("stale sequence %d of client %q: %d is answered already, so legal is %d or a higher one",
-			request.Sequence, request.Client, session.Sequence, session.Sequence))
+			request.Sequence, request.Client, session.Sequence, session.Sequence)), session.Sequence
 	}
 	session.Sequence = request.Sequence
 	session.Response = apply(request.Command)
@@ -67,7 +73,7 @@ func (s *Sessions) Once(request Request, apply func(command string) Response) Re
 		s.byClient = map[string]Session{}
 	}
 	s.byClient[session.Client] = session
-	return session.Response
+	return session.Response, 0
 }
 
 // Clone returns an independent copy.

@@ -1,6 +1,13 @@
 package check
 
-import "glassraft/core"
+import (
+	"iter"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/ledger"
+	"glassraft/core/say"
+)
 
 // Answer is the result of the request in a log entry, as known to the node that received
 // the request.
@@ -10,74 +17,124 @@ type Answer struct {
 	Outcome  core.Outcome  // Pending: no result yet
 	Response core.Response // the state machine's response; set only if Outcome is Answered
 	Event    int           // number of the event that ended the request, from 1; 0 while Pending
-
-	firstIndex core.Index // index at which a leader first appended the request; only that entry can answer it
-	entry      core.LogID // the latest log entry that a leader created for the request; zero if there is none yet
-}
-
-// answerIndex maps log entries to the results of their requests. A request may end before a
-// leader appends it, and still take effect.
-type answerIndex struct {
-	byIndex  pagedArray[core.HandleID] // for each log index, the request that was answered there or, failing that, the last one appended there
-	byHandle []pagedArray[Answer]      // indexed by core.HandleID.Node, then by Seq
 }
 
 // Answer returns the result of the request at an index of the log; false if there
 // never was one. If the network duplicated a request, its second entry has no result,
 // because only the first is answered.
 func (c *Checker) Answer(index core.Index) (Answer, bool) {
-	handle := c.answers.byIndex.get(uint64(index))
-	if handle == (core.HandleID{}) {
+	a, found := ownerOf(index, c.ledger.At(index))
+	if !found {
 		return Answer{}, false
 	}
-	answer := *c.answers.lookup(handle)
-	if answer.Outcome == core.Answered && answer.firstIndex != index {
-		return Answer{}, false
-	}
-	return answer, true
+	return Answer{Handle: a.Handle, Client: a.Client, Outcome: a.Result.Outcome, Response: a.Result.Response, Event: a.Ended}, true
 }
 
-func (a *answerIndex) lookup(handle core.HandleID) *Answer {
-	for int(handle.Node) >= len(a.byHandle) {
-		a.byHandle = append(a.byHandle, pagedArray[Answer]{})
+// ownerOf returns the attempt that was applied at an index or, failing that, the last one that was appended there.
+func ownerOf(index core.Index, attempts []ledger.Attempt) (owner ledger.Attempt, found bool) {
+	for _, a := range attempts {
+		isAnswered, isFirst := a.Result.Outcome == core.Answered, a.Entry().Index == index
+		if isFirst && (isAnswered || a.Entry().Applied) {
+			return a, true
+		}
+		owner, found = a, !isAnswered
 	}
-	answer := a.byHandle[handle.Node].at(uint64(handle.Seq))
-	answer.Handle = handle
-	return answer
+	return owner, found
 }
 
-// recordAppend records which request is at an index. It replaces an earlier request at that
-// index, unless that request was answered.
-func (a *answerIndex) recordAppend(fx core.RequestAppended) {
-	answer := a.lookup(fx.Handle)
-	answer.entry = fx.ID
-	if answer.firstIndex == 0 {
-		answer.firstIndex = fx.ID.Index
+// Status is where a request stands. Attempts with the same session, number and command are one request: those without an answer
+// of their own have the outcome of the one that got furthest. The Reason of a pending request says what it waits for.
+type Status struct {
+	Operation
+	HasEntry bool // a leader has appended this attempt
+	Stuck    bool // it is pending until a fault is repaired or another leader takes over
+	Dropped  bool // it is a pending read that no node keeps, so no answer will come
+}
+
+// StatusAt returns the status of the write at an index of the log, as Answer chooses it. The cluster must be the observed one.
+func (c *Checker) StatusAt(cluster *core.Cluster, index core.Index) (Status, bool) {
+	isNoWrite := func(a ledger.Attempt) bool { return a.Kind != core.KindPropose }
+	a, found := ownerOf(index, slices.DeleteFunc(c.ledger.At(index), isNoWrite))
+	if !found {
+		return Status{}, false
 	}
-	at := a.byIndex.at(uint64(fx.ID.Index))
-	if *at == (core.HandleID{}) || a.lookup(*at).Outcome != core.Answered {
-		*at = fx.Handle
+	return c.statusOf(cluster, a), true
+}
+
+// Statuses returns the status of each operation that Requests would return. The cluster must be the observed one.
+func (c *Checker) Statuses(cluster *core.Cluster, limit int) iter.Seq[Status] {
+	return func(yield func(Status) bool) {
+		for _, o := range c.latestOperations(limit, operationID.isRequest) {
+			if !yield(c.statusOfOperation(cluster, o)) {
+				return
+			}
+		}
 	}
 }
 
-func (a *answerIndex) recordSend(fx core.ClientSent) {
-	if fx.Handle != (core.HandleID{}) {
-		a.lookup(fx.Handle).Client = fx.Client
+func (c *Checker) statusOfOperation(cluster *core.Cluster, o operation) Status {
+	if o.handle == (core.HandleID{}) { // No node has taken it.
+		return Status{Operation: o.public()}
 	}
+	s := c.statusOf(cluster, c.ledger.Attempt(o.handle))
+	if o.id.client != 0 && (s.Outcome != core.Pending || s.Dropped) { // A simulated client may try again.
+		return Status{Operation: o.public(), HasEntry: s.HasEntry}
+	}
+	s.Number = o.id.number
+	return s
 }
 
-func (a *answerIndex) recordResult(fx core.RequestDone, event int) {
-	answer := a.lookup(fx.Handle)
-	answer.Outcome, answer.Response, answer.Event = fx.Result.Outcome, fx.Result.Response, event
-	if fx.Result.Outcome == core.Answered && answer.firstIndex > 0 {
-		*a.byIndex.at(uint64(answer.firstIndex)) = fx.Handle
+func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
+	reply := c.ledger.Reply(a)
+	s := Status{
+		Operation: Operation{
+			Client:  a.Client,
+			Number:  a.Handle.Seq,
+			Node:    a.Handle.Node,
+			Read:    a.Kind == core.KindRead,
+			Request: a.Text,
+			Outcome: reply.Result.Outcome,
+			Answer:  reply.Result.Response,
+			Reason:  reply.Result.Reason,
+			Event:   reply.Ended,
+		},
+		HasEntry: len(a.Entries) > 0,
 	}
+	switch {
+	case s.Outcome == core.Answered && reply.Handle != a.Handle:
+		s.Reason = say.Fill("{node} answered another copy", reply.Handle.Node)
+	case s.Outcome != core.Pending:
+	case s.Read && c.ledger.Fate(cluster, a) == ledger.Lost:
+		s.Dropped, s.Reason = true, say.Text("raft has dropped the read, and doesn’t retry")
+	default:
+		obstacle := c.ledger.Obstacle(cluster, reply)
+		s.Stuck, s.Reason = obstacle.At != 0, describeWait(cluster, reply, obstacle)
+	}
+	return s
 }
 
-func (a *answerIndex) clone() answerIndex {
-	copies := make([]pagedArray[Answer], len(a.byHandle))
-	for i := range a.byHandle {
-		copies[i] = a.byHandle[i].clone()
+// describeWait says what a pending attempt waits for.
+func describeWait(cluster *core.Cluster, a ledger.Attempt, obstacle ledger.Obstacle) say.Text {
+	asked := cluster.Nodes()[a.Handle.Node-1]
+	switch {
+	case obstacle.Kind == ledger.NoMajority:
+		return say.Fill("{node} gets no answers from a majority", obstacle.At)
+	case obstacle.At != 0:
+		return say.Fill("stuck at {node}", obstacle.At)
+	case a.Kind == core.KindRead:
+		return say.Fill("{node} must first make sure that it is up to date", asked.ID())
+	case !a.Entry().IsInLog(asked):
+		return say.Fill("not in {node}'s log", asked.ID()) // It may be on its way, or overwritten.
+	case asked.State().Commit < a.Entry().Index:
+		return say.Fill("in {node}'s log, but not committed yet", asked.ID())
 	}
-	return answerIndex{a.byIndex.clone(), copies}
+	return "committed, but not applied yet"
 }
+
+// Skipped reports whether a node's state machine skipped the entry that it has applied at an index; see core.Applied.
+func (c *Checker) Skipped(node core.NodeID, index core.Index) bool {
+	return c.ledger.Skipped(node, index)
+}
+
+// Replaced reports whether another entry was applied in the place of an entry.
+func (c *Checker) Replaced(entry core.LogID) bool { return c.ledger.Replaced(entry) }

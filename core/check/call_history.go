@@ -1,9 +1,11 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/paged"
 	"glassraft/fsm"
 )
 
@@ -11,7 +13,7 @@ import (
 // uses a logical clock that follows the order of the effects: in virtual time, operations
 // of the same instant would count as concurrent.
 type callHistory struct {
-	operations pagedArray[operation]
+	operations paged.Array[operation]
 	count      int        // number of operations
 	open       []openCall // the operations that have not ended, oldest first
 	clock      int64      // logical time of the last call or return, from 1
@@ -37,8 +39,9 @@ type openCall struct {
 // operation is an operation of a simulated client, with all its attempts, or a manual request.
 type operation struct {
 	id             operationID
-	node           core.NodeID // the node that received the last attempt
-	read           bool        // true for a read; request then holds the key
+	node           core.NodeID   // the node that received the last attempt
+	handle         core.HandleID // of the last attempt that a node has taken; may be zero
+	read           bool          // true for a read; request then holds the key
 	request        string
 	call, returned int64 // logical times; invariant: call < returned, or returned is 0 while it is pending
 	event          int   // number of the event that ended the operation
@@ -54,7 +57,7 @@ func (h *callHistory) recordInitialContent(request string, event int) {
 	if err != nil {
 		return
 	}
-	*h.operations.at(uint64(h.count)) = operation{
+	*h.operations.At(uint64(h.count)) = operation{
 		request:  request,
 		call:     h.clock + 1,
 		returned: h.clock + 2,
@@ -71,17 +74,18 @@ func (h *callHistory) recordAttempt(fx core.ClientSent) {
 	id := operationID{client: fx.Client, number: fx.Op}
 	if i := h.findOpen(id); i >= 0 { // a retry of the same request
 		h.clock++
-		h.operations.at(h.open[i].at).node = fx.Node
+		o := h.operations.At(h.open[i].at)
+		o.node, o.handle = fx.Node, cmp.Or(fx.Handle, o.handle)
 		return
 	}
-	h.recordCall(&operation{id: id, node: fx.Node, read: fx.Read, request: fx.Request})
+	h.recordCall(&operation{id: id, node: fx.Node, handle: fx.Handle, read: fx.Read, request: fx.Request})
 }
 
 // recordCall records a new operation.
 func (h *callHistory) recordCall(o *operation) {
 	h.clock++
 	o.call = h.clock
-	*h.operations.at(uint64(h.count)) = *o
+	*h.operations.At(uint64(h.count)) = *o
 	h.open = append(h.open, openCall{o.id, uint64(h.count)})
 	h.count++
 }
@@ -99,7 +103,7 @@ func (h *callHistory) recordReturn(id operationID, result core.Result, event int
 		return
 	}
 	h.clock++
-	o := h.operations.at(h.open[i].at)
+	o := h.operations.At(h.open[i].at)
 	h.open = slices.Delete(h.open, i, i+1)
 	o.returned, o.event = h.clock, event
 	o.outcome, o.response, o.reason = result.Outcome, result.Response, result.Reason
@@ -128,35 +132,46 @@ type Operation struct {
 
 // Operations returns the latest operations of a client, the newest first, at most limit of them.
 func (c *Checker) Operations(client core.ClientID, limit int) []Operation {
-	return c.latestOperations(limit, func(id operationID) bool { return id.client == client })
+	return publish(c.latestOperations(limit, func(id operationID) bool { return id.client == client }))
 }
 
 // Requests returns the latest operations of all clients and the latest manual requests, the
 // newest first, at most limit of them.
 func (c *Checker) Requests(limit int) []Operation {
-	return c.latestOperations(limit, func(id operationID) bool { return id != operationID{} })
+	return publish(c.latestOperations(limit, operationID.isRequest))
 }
 
-func (c *Checker) latestOperations(limit int, wanted func(operationID) bool) []Operation {
-	var list []Operation
+// isRequest reports whether an operation is more than the initial content of the state machines.
+func (id operationID) isRequest() bool { return id != operationID{} }
+
+func (c *Checker) latestOperations(limit int, wanted func(operationID) bool) (list []operation) {
 	for i := c.history.count - 1; i >= 0 && len(list) < limit; i-- {
-		o := c.history.operations.get(uint64(i))
-		if !wanted(o.id) {
-			continue
+		if o := c.history.operations.Get(uint64(i)); wanted(o.id) {
+			list = append(list, o)
 		}
-		list = append(list, Operation{
-			Client:  o.id.client,
-			Number:  o.id.number,
-			Node:    o.node,
-			Read:    o.read,
-			Request: o.request,
-			Outcome: o.outcome,
-			Answer:  o.response,
-			Reason:  o.reason,
-			Event:   o.event,
-		})
 	}
 	return list
+}
+
+func publish(operations []operation) (list []Operation) {
+	for i := range operations {
+		list = append(list, operations[i].public())
+	}
+	return list
+}
+
+func (o *operation) public() Operation {
+	return Operation{
+		Client:  o.id.client,
+		Number:  o.id.number,
+		Node:    o.node,
+		Read:    o.read,
+		Request: o.request,
+		Outcome: o.outcome,
+		Answer:  o.response,
+		Reason:  o.reason,
+		Event:   o.event,
+	}
 }
 
 // keyOperation is an operation with its parsed command. It is the input of the sequential specification
@@ -233,7 +248,7 @@ func withoutRefused(list []keyOperation) []keyOperation {
 
 // parse returns the operation with an index, or false if the machine cannot parse it.
 func (h *callHistory) parse(at uint64) (keyOperation, bool) {
-	a, ok := h.operations.at(at).parse()
+	a, ok := h.operations.At(at).parse()
 	a.at = at
 	return a, ok
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/ledger"
+	"glassraft/core/internal/paged"
 	"glassraft/core/internal/past"
 	"glassraft/core/internal/votes"
 )
@@ -15,14 +17,14 @@ type Checker struct {
 	event   int           // number of the event being checked, from 1
 
 	nodes        []*nodeModel // by NodeID; nil if the node is unknown
-	slots        pagedArray[logSlot]
+	slots        paged.Array[logSlot]
 	leaders      map[core.Term]core.NodeID
 	committed    []commitRecord // one record for each term in which the highest commit index advanced, oldest first
 	newestConfig appliedConfig
 	sessions     map[string]*sessionRecord
 	history      callHistory
 	judge        judge
-	answers      answerIndex
+	ledger       ledger.Ledger
 	elections    votes.Tracker
 	past         past.Past
 	breakCount   int          // how often deliberate driver bugs have taken effect
@@ -81,7 +83,7 @@ func (c *Checker) Clone() core.Observer {
 			c2.nodes[i] = &copied
 		}
 	}
-	c2.slots = c.slots.clone()
+	c2.slots = c.slots.Clone()
 	c2.leaders = maps.Clone(c.leaders)
 	c2.committed = slices.Clone(c.committed)
 	c2.backups = slices.Clone(c.backups)
@@ -90,10 +92,10 @@ func (c *Checker) Clone() core.Observer {
 		copied := *s
 		c2.sessions[client] = &copied
 	}
-	c2.history.operations = c.history.operations.clone()
+	c2.history.operations = c.history.operations.Clone()
 	c2.history.open = slices.Clone(c.history.open)
 	c2.judge = c.judge.clone()
-	c2.answers = c.answers.clone()
+	c2.ledger = c.ledger.Clone()
 	c2.steps = c.steps.clone()
 	c2.violations = slices.Clip(c.violations)
 	c.violations = slices.Clip(c.violations)
@@ -109,6 +111,7 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 	c.recordRequest(e)
 	c.elections.Observe(cluster, effects)
 	c.past.Observe(cluster, effects)
+	c.ledger.Observe(cluster, e, effects)
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.StateChanged:
@@ -121,9 +124,7 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 			c.onApplied(&fx)
 		case core.RequestAppended:
 			c.onRequestAppended(fx)
-			c.answers.recordAppend(fx)
 		case core.RequestDone:
-			c.answers.recordResult(fx, c.event)
 			c.history.recordReturn(manualOperationID(fx.Handle), fx.Result, c.event)
 		case core.SnapshotInstalled:
 			c.onSnapshotInstalled(fx)
@@ -156,7 +157,6 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 			c.breakCount++
 		case core.ClientSent:
 			c.history.recordAttempt(fx)
-			c.answers.recordSend(fx)
 		case core.ClientDone:
 			c.history.recordReturn(operationID{client: fx.Client, number: fx.Op}, fx.Result, c.event)
 		}
@@ -242,7 +242,7 @@ func (c *Checker) onSnapshotInstalled(fx core.SnapshotInstalled) {
 	}
 	n.machine = machineProgress{applied: fx.ID.Index, inState: fx.ID.Index, restored: fx.ID.Index}
 	n.membership = fx.Membership
-	if first := &c.slots.at(uint64(fx.ID.Index)).applied; first.node != 0 && first.id.Term != fx.ID.Term {
+	if first := &c.slots.At(uint64(fx.ID.Index)).applied; first.node != 0 && first.id.Term != fx.ID.Term {
 		c.reportViolation(StateMachineSafety, distinctNodes(first.node, n.id),
 			"{node} installs a snapshot up to entry {last}; at index {index} {peer} applied entry {entry}.", n.id, fx.ID, fx.ID.Index, first.node, first.id)
 	}

@@ -18,17 +18,12 @@ func (c *Checker) SplitVotes() int { return c.elections.Stalemates() }
 // AppliedInDoubt returns how many requests took effect although they ended in doubt.
 func (c *Checker) AppliedInDoubt() int {
 	count := 0
-	for i := range c.answers.byHandle {
-		for _, p := range c.answers.byHandle[i].pages {
-			if p.elements == nil {
-				continue
-			}
-			for _, a := range p.elements {
-				isInDoubt := a.Outcome == core.InDoubt && a.entry.Index > 0
-				if isInDoubt && c.slots.get(uint64(a.entry.Index)).applied.id == a.entry {
-					count++
-				}
-			}
+	for a := range c.ledger.All() {
+		if a.Result.Outcome != core.InDoubt || len(a.Entries) == 0 {
+			continue
+		}
+		if last := a.Entries[len(a.Entries)-1]; c.slots.Get(uint64(last.Index)).applied.id == last.LogID {
+			count++
 		}
 	}
 	return count

@@ -115,7 +115,7 @@ func (c *Checker) writeEntries(n *nodeModel, entries []*raftpb.Entry) {
 // with the same index and term. It also compares the terms of their previous entries. If
 // those agree for every entry, all logs with an entry also agree on everything before it.
 func (c *Checker) checkLogMatching(index core.Index, entry *writtenEntry) {
-	p := c.slots.at(uint64(index))
+	p := c.slots.At(uint64(index))
 	first := p.findTerm(entry.term)
 	if first == nil {
 		p.add(entry)

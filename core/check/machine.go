@@ -46,7 +46,7 @@ func (c *Checker) onApplied(fx *core.Applied) {
 	if entry.answered {
 		c.checkAppliedOnce(n, entry)
 	}
-	first := &c.slots.at(uint64(entry.id.Index)).applied
+	first := &c.slots.At(uint64(entry.id.Index)).applied
 	switch {
 	case first.node == 0:
 		*first = *entry

@@ -37,7 +37,8 @@ func (c *Checker) recordManualRequest(o *operation) {
 	if err != nil || n.Asked() == nil || c.history.isNotKV {
 		return
 	}
-	o.id = manualOperationID(n.Asked().ID)
+	o.handle = n.Asked().ID
+	o.id = manualOperationID(o.handle)
 	c.history.recordCall(o)
 }
 

@@ -87,7 +87,7 @@ func (h *callHistory) visualizableRegister(keyOps []keyOperation, stepsMax int) 
 func maxClientID(h *callHistory) int {
 	last := 0
 	for i := range h.count {
-		last = max(last, int(h.operations.at(uint64(i)).id.client))
+		last = max(last, int(h.operations.At(uint64(i)).id.client))
 	}
 	return last
 }

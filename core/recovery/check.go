@@ -129,12 +129,12 @@ func playIn(r Run, checker *check.Checker, healing Healing, wait patience) (Repo
 	if !canPlay(r.Cluster()) {
 		return Report{Verdict: unpromised}, nil
 	}
-	open := openWrites(r.Cluster())
-	p := newPhase(r, checker, healing, wait)
+	watched := watchWrites(r, checker)
+	p := newPhase(watched, checker, healing, wait)
 	p.onlyLooks = reason != ""
 	p.heal()
 	p.test()
-	report := Report{Repairs: p.repairs, Writes: p.fatesOf(open)}
+	report := Report{Repairs: p.repairs, Writes: watched.writes()}
 	report.Winner = p.winner
 	report.Down, report.OutOfReach = p.absent()
 	report.AbandonedReads = p.abandonedReads()

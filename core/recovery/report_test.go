@@ -3,6 +3,8 @@ package recovery_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -100,6 +102,21 @@ func TestTheFateOfOpenWrites(t *testing.T) {
 	} {
 		h, checker := play(t, elected+text)
 		require.Equal(t, []recovery.Write{{Request: "set x 2", Fate: fate}}, recovery.Explain(h.Cluster(), checker).Writes, text)
+	}
+}
+
+func TestTheFateOfAWriteIsThatOfItsRequest(t *testing.T) {
+	t.Parallel()
+	const request, takeOver = "@a/1 append x a", "stabilize\ncampaign 2\nstabilize\n"
+	const retried = "partition 1\npropose 1 " + request + "\n" + takeOver + "propose 2 " + request + "\n"
+	beyondTheNewLog := "partition 1\n" + strings.Repeat("propose 1 set x 2\n", 8) + takeOver
+	for text, want := range map[string][]recovery.Write{
+		retried:                 {{Request: request, Fate: recovery.Committed}},
+		retried + "stabilize\n": nil,
+		beyondTheNewLog:         slices.Repeat([]recovery.Write{{Request: "set x 2", Fate: recovery.Lost}}, 8),
+	} {
+		h, checker := play(t, elected+text)
+		require.Equal(t, want, recovery.Explain(h.Cluster(), checker).Writes, text)
 	}
 }
 

@@ -81,9 +81,9 @@ type Write struct {
 type Fate uint8
 
 const (
-	Open      Fate = iota // it has no answer, and its entry is neither committed nor replaced
+	Open      Fate = iota // it hasn't taken effect, but still may
 	Committed             // it took effect
-	Lost                  // it was refused, or its entry was replaced
+	Lost                  // none of its attempts took effect, and none will
 )
 
 // IsUndecided reports whether the outcome is NotPromised only because the check could not be done.

@@ -1,100 +1,61 @@
 package recovery
 
 import (
-	"math"
 	"slices"
-	"strings"
 
 	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/ledger"
 )
 
-// openWrite is a write whose fate is not settled when a phase begins.
-type openWrite struct {
-	request string
-	entry   core.LogID   // zero if no leader has appended it
-	handle  *core.Handle // nil if nobody waits for the answer any more, as after a crash
+// watchedRun is a run that follows some writes.
+type watchedRun struct {
+	Run
+	open   []core.HandleID // an attempt at each write
+	ledger ledger.Ledger
 }
 
-// openWrites returns the writes that wait for an answer, or are in a log but not committed. It leaves out those of simulated clients.
-func openWrites(c *core.Cluster) (open []openWrite) {
-	var commit core.Index
-	for _, n := range c.Nodes() {
-		commit = max(commit, commitOf(n))
-		for h := range n.Waiting() {
-			if h.Kind() == core.KindPropose {
-				entry, _ := h.Entry()
-				open = append(open, openWrite{h.Request, entry, h})
-			}
+// watchWrites follows the writes that are open in a run, which the checker has seen. It leaves out those of simulated clients.
+func watchWrites(r Run, checker *check.Checker) *watchedRun {
+	w, l := &watchedRun{Run: r}, hooks.Ledger(checker).(*ledger.Ledger)
+	isListed := func(a ledger.Attempt) bool { return slices.Contains(w.open, a.Handle) }
+	for a := range l.All() {
+		isOwnWrite := a.Kind == core.KindPropose && a.Client == 0
+		if isOwnWrite && looksOpen(r.Cluster(), l, a) && !slices.ContainsFunc(l.Request(a), isListed) {
+			w.open = append(w.open, a.Handle)
 		}
 	}
-	for _, n := range c.Nodes() {
-		for _, e := range entriesAfter(n, commitOf(n)) {
-			isWrite := e.Kind == core.EntryNormal && len(e.Data) > 0
-			isListed := slices.ContainsFunc(open, func(w openWrite) bool { return w.entry == e.ID })
-			isOpen := e.ID.Index > commit || fateOfEntry(c, e.ID) == Lost
-			if isWrite && isOpen && !isListed {
-				open = append(open, openWrite{request: string(e.Data), entry: e.ID})
-			}
-		}
+	if len(w.open) > 0 {
+		w.ledger = l.Clone()
 	}
-	return slices.DeleteFunc(open, func(w openWrite) bool { return isFromClient(c, w.request) })
+	return w
 }
 
-func commitOf(n *core.Node) core.Index { return max(n.State().Commit, n.Saved().Commit) }
-
-// entriesAfter returns the entries on a node's disk that follow an index.
-func entriesAfter(n *core.Node, index core.Index) (entries []core.LogEntry) {
-	purged, last := n.Disk().LogState()
-	index = max(index, purged.Index)
-	if index >= last.Index {
-		return nil
+// looksOpen reports whether a write's client waits, the write may still take effect, or it is lost although a log shows it.
+func looksOpen(c *core.Cluster, l *ledger.Ledger, a ledger.Attempt) bool {
+	if outcome := l.Reply(a).Result.Outcome; outcome != core.InDoubt {
+		return outcome == core.Pending
 	}
-	stored, _ := n.Disk().SharedEntries(uint64(index)+1, uint64(last.Index)+1, math.MaxUint64) // The disk has this range.
-	for _, raw := range stored {
-		if e, err := core.LogEntryOf(raw); err == nil {
-			entries = append(entries, e)
-		}
-	}
-	return entries
+	fate := l.Fate(c, a)
+	isShown := l.IsDoomed(a.Entry()) && slices.ContainsFunc(c.Nodes(), a.Entry().IsOnDisk)
+	return fate == ledger.Open || fate == ledger.Lost && isShown
 }
 
-func isFromClient(c *core.Cluster, request string) bool {
-	return slices.ContainsFunc(c.Clients(), func(client *core.Client) bool {
-		return strings.HasPrefix(request, "@"+client.ID().String()+"/")
-	})
+func (w *watchedRun) Do(e core.Event) (core.Effects, error) {
+	effects, err := w.Run.Do(e)
+	if err == nil && len(w.open) > 0 {
+		w.ledger.Observe(w.Cluster(), e, effects)
+	}
+	return effects, err
 }
 
-func (p *phase) fatesOf(open []openWrite) (all []Write) {
-	for _, w := range open {
-		all = append(all, Write{Request: w.request, Fate: p.fateOf(w)})
+// writes returns what has become of the writes so far.
+func (w *watchedRun) writes() (all []Write) {
+	fates := [...]Fate{ledger.Open: Open, ledger.TookEffect: Committed, ledger.Lost: Lost}
+	for _, id := range w.open {
+		a := w.ledger.Attempt(id)
+		all = append(all, Write{Request: a.Text, Fate: fates[w.ledger.Fate(w.Cluster(), a)]})
 	}
 	return all
-}
-
-func (p *phase) fateOf(w openWrite) Fate {
-	if w.handle != nil {
-		switch w.handle.Result().Outcome {
-		case core.Answered:
-			return Committed
-		case core.Refused:
-			return Lost
-		}
-		w.entry, _ = w.handle.Entry()
-	}
-	return fateOfEntry(p.run.Cluster(), w.entry)
-}
-
-// fateOfEntry compares an entry with the one that is committed at its index.
-func fateOfEntry(c *core.Cluster, id core.LogID) Fate {
-	for _, n := range c.Nodes() {
-		term, err := n.Disk().Term(uint64(id.Index))
-		isSettled := id.Index != 0 && err == nil && n.Saved().Commit >= id.Index
-		if isSettled && core.Term(term) == id.Term {
-			return Committed
-		}
-		if isSettled {
-			return Lost
-		}
-	}
-	return Open
 }

@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/internal/membership"
@@ -107,7 +108,7 @@ func (w *actionWriter) tellNodeAction() bool {
 			w.tellVerb(verbCrash, e.Node, w.crashDetail(e))
 		}
 	case core.Restart:
-		w.tellVerb(verbRestart, e.Node, pick(w.had(core.KindOptionsChanged), "with other options", ""))
+		w.tellVerb(verbRestart, e.Node, w.restartDetail())
 	case core.Pause:
 		if w.node(e.Node).Paused() {
 			w.tellVerb(verbPause, e.Node, "")
@@ -152,6 +153,15 @@ func (w *actionWriter) tellDiskSet(fx core.DiskSet) {
 func speedText(speed core.Permille) string {
 	// Translators: follows "{node}’s clock changed speed".
 	return pick(speed == 1000, "back to normal", say.Fill("to {speed}", speed))
+}
+
+func (w *actionWriter) restartDetail() say.Text {
+	changed, has := w.effects.First(core.KindOptionsChanged).(core.OptionsChanged)
+	if !has {
+		return ""
+	}
+	// Translators: follows "{nodes} restarted".
+	return say.Fill("with “{options}”", say.Verbatim(strings.TrimSpace(changed.Changes())))
 }
 
 func (w *actionWriter) crashDetail(e core.Crash) say.Text {

@@ -1,54 +1,217 @@
 package story
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
-	"glassraft/core/internal/deadend"
+	"glassraft/core/internal/logged"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
-// canvass follows the vote requests of a campaign that began without a majority in reach. They may arrive after a repair, and then the
-// campaign fails for another reason, if at all.
+// canvass follows the vote requests of one campaign.
 type canvass struct {
-	isHandOver bool
-	requests   [core.NodesMax + 1]uint32 // the sequence numbers, by receiver
-	reached    nodeset.Set               // the candidate and the nodes that got a request; empty if the campaign is not followed
-	leased     nodeset.Set               // those that ignored it, because they had just heard from the leader
-	leader     core.NodeID
+	requests [core.NodesMax + 1]uint32 // their sequence numbers, by voter
+	reached  nodeset.Set               // the voters that got a request
+	voted    nodeset.Set               // those that have sent their votes
+	setbacks setbacks
+}
+
+// setback is a reason why a candidate didn't get a vote.
+type setback uint8
+
+const (
+	oldLog   setback = iota
+	shortLog         // like oldLog, if the voter lacks core.RuleLastTermFirst
+	leased
+	voterDown
+	voterPaused
+	diskHung
+	requestLost
+	voteLost
+	laterTerm
+	voteTaken
+	setbackCount
+)
+
+// setbacks holds the voters for each setback.
+type setbacks [setbackCount]nodeset.Set
+
+// set replaces what was known about a voter, because the network may deliver a request twice.
+func (s *setbacks) set(voter core.NodeID, why setback) {
+	s.clear(voter)
+	s[why] = s[why].With(voter)
+}
+
+func (s *setbacks) clear(voter core.NodeID) {
+	for why := range s {
+		s[why] = s[why].Without(voter)
+	}
+}
+
+// kinds says which setbacks there are, without their voters.
+func (s setbacks) kinds() (has [setbackCount]bool) {
+	for why, voters := range s {
+		has[why] = voters != 0
+	}
+	return has
+}
+
+func (s setbacks) isEmpty() bool { return s == setbacks{} }
+
+// describe returns why some candidates lost.
+func (s setbacks) describe(candidates nodeset.Set) string {
+	texts := [setbackCount]struct{ singular, plural say.Text }{
+		oldLog:      {"its log was not up to date", "their logs were not up to date"},
+		shortLog:    {"its log was too short", "their logs were too short"},
+		leased:      {"{nodes} ignored the request during a lease (CheckQuorum)", "{nodes} ignored the request during a lease (CheckQuorum)"},
+		voterDown:   {"{node} was down", "{nodes} were down"},
+		voterPaused: {"{node} was paused", "{nodes} were paused"},
+		diskHung:    {"{node}’s disk hung", "the disks of {nodes} hung"},
+		requestLost: {"the request to {node} was lost", "requests to {nodes} were lost"},
+		voteLost:    {"{node}’s vote was lost", "the votes of {nodes} were lost"},
+		laterTerm:   {"{node} was in a later term", "{nodes} were in a later term"},
+		voteTaken:   {"{nodes} had chosen another node", "{nodes} had chosen another node"},
+	}
+	var parts []string
+	for why, nodes := range s {
+		if nodes == 0 {
+			continue
+		}
+		if setback(why) <= shortLog {
+			nodes = candidates
+		}
+		parts = append(parts, fillFor(nodes, texts[why].singular, texts[why].plural))
+	}
+	return say.Join("{first}; {second}", parts...)
+}
+
+// isAbout reports whether a vote request or a granted vote belongs to a node's current campaign.
+func (c *contender) isAbout(m *core.Message) bool {
+	switch term := core.Term(m.Raft.GetTerm()); m.Raft.GetType() {
+	case raftpb.MsgVote, raftpb.MsgVoteResp:
+		return c.role == core.Candidate && term == c.term && !m.Raft.GetReject()
+	case raftpb.MsgPreVote, raftpb.MsgPreVoteResp:
+		return c.role == core.PreCandidate && term == c.term+1 && !m.Raft.GetReject()
+	}
+	return false
 }
 
 func (n *Narrator) onVoteRequestSent(m *core.Message) {
-	if v := &n.elections.nodes[m.From()].canvass; v.reached != 0 && n.node(m.To()) != nil {
-		v.requests[m.To()] = m.ID.Seq
+	if c := &n.elections.nodes[m.From()]; c.isAbout(m) && n.node(m.To()) != nil {
+		c.canvass.requests[m.To()] = m.ID.Seq
 	}
 }
 
-// followVoteRequest corrects the obstacle of a campaign, if a delivered message is a request that has reached a majority after all.
+func (n *Narrator) onVoteSent(m *core.Message) {
+	if c := &n.elections.nodes[m.To()]; c.isAbout(m) {
+		c.canvass.voted = c.canvass.voted.With(m.From())
+	}
+}
+
+func (n *Narrator) onVoteMessageLost(fx core.MessageLost) {
+	m := fx.Message
+	if n.node(m.To()) == nil {
+		return
+	}
+	switch m.Raft.GetType() {
+	case raftpb.MsgVote, raftpb.MsgPreVote:
+		v := &n.elections.nodes[m.From()].canvass
+		switch {
+		case v.requests[m.To()] != m.ID.Seq, v.reached.Has(m.To()):
+		case fx.Reason == core.LostReceiverDown:
+			v.setbacks.set(m.To(), voterDown)
+		default:
+			v.setbacks.set(m.To(), requestLost)
+		}
+	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
+		c := &n.elections.nodes[m.To()]
+		if c.isAbout(m) && !maps.Collect(n.node(m.To()).Votes())[m.From()] && !n.hasCopyInFlight(m) {
+			c.canvass.setbacks.set(m.From(), voteLost)
+		}
+	}
+}
+
+// followVoteRequest records the voter's decision, if a delivered message is a request of a current campaign.
 func (n *Narrator) followVoteRequest(delivered core.MsgID) {
 	c := &n.elections.nodes[delivered.From]
+	if c.role != core.Candidate && c.role != core.PreCandidate {
+		return
+	}
 	v := &c.canvass
-	campaigns := c.role == core.Candidate || c.role == core.PreCandidate
-	receiver := slices.Index(v.requests[:], delivered.Seq)
-	if !campaigns || receiver <= 0 {
+	voter := n.node(core.NodeID(max(slices.Index(v.requests[:], delivered.Seq), 0)))
+	if voter == nil || v.voted.Has(voter.ID()) {
 		return
 	}
-	candidate, voter := n.node(delivered.From), n.node(core.NodeID(receiver))
 	v.reached = v.reached.With(voter.ID())
-	isLater := c.term > voter.State().Term || c.role == core.PreCandidate && c.term == voter.State().Term
-	hasSameLeader := v.leased == 0 || v.leader == voter.State().Leader
-	isIgnored := isLater && deadend.HoldsLease(voter)
-	if isIgnored && hasSameLeader && !voter.IsLeader() {
-		v.leased, v.leader = v.leased.With(voter.ID()), voter.State().Leader
+	switch {
+	case !voter.Up():
+		v.setbacks.set(voter.ID(), voterDown)
+	case logged.Contains(n.effects, "] cast Msg"):
+		v.setbacks.clear(voter.ID())
+	case logged.Contains(n.effects, "lease is not expired"):
+		v.setbacks.set(voter.ID(), leased)
+	default:
+		v.setbacks.set(voter.ID(), c.whyRefused(delivered.From, voter))
 	}
-	r := n.reachOf(candidate, c.role == core.Candidate)
-	if !r.elects(candidate, v.reached&r.able) {
-		return
+}
+
+// whyRefused returns the first of its checks that made a voter refuse a candidate just now.
+func (c *contender) whyRefused(candidate core.NodeID, voter *core.Node) setback {
+	term, state := c.term, voter.State()
+	if c.role == core.PreCandidate {
+		term++
 	}
-	c.obstacle, c.detail = n.objectionTo(candidate, r, v.isHandOver), ""
-	if c.obstacle != leaderAlive && !r.elects(candidate, r.able&^v.leased) {
-		c.obstacle = leaseLeft
-		c.detail = say.Fill("{nodes} had just heard from {leader}, and ignored the request", listOf(v.leased), v.leader)
+	hasChosen := state.Term == term && state.Vote != candidate && cmp.Or(state.Vote, state.Leader) != 0
+	switch {
+	case state.Term > term:
+		return laterTerm
+	case hasChosen && !lacks(voter, core.RuleOneVote):
+		return voteTaken
+	case lacks(voter, core.RuleLastTermFirst):
+		return shortLog
 	}
+	return oldLog
+}
+
+// decisiveSetbacks returns the setbacks that were enough to make a node's campaign fail. It returns none if they were not.
+func (n *Narrator) decisiveSetbacks(id core.NodeID) setbacks {
+	c, candidate := &n.elections.nodes[id], n.node(id)
+	if !candidate.Up() {
+		return setbacks{}
+	}
+	all := c.canvass.setbacks
+	for voter := range (nodeset.UpTo(len(n.cluster.Nodes())) &^ all.voters() &^ c.canvass.voted).All() {
+		node := n.node(voter)
+		isAsked := c.canvass.requests[voter] != 0
+		mustSave := c.role == core.Candidate && (voter == id || c.canvass.reached.Has(voter))
+		switch {
+		case isAsked && node.Paused():
+			all.set(voter, voterPaused)
+		case isAsked && node.Stuck(), mustSave && node.DiskHangs() && node.Saved().Vote.Term < c.term:
+			all.set(voter, diskHung)
+		}
+	}
+	if elects(candidate, ^all.voters()) {
+		return setbacks{}
+	}
+	for why := range slices.Backward(all[:]) { // Leave out what made no difference.
+		rest := all
+		rest[why] = 0
+		if !elects(candidate, ^rest.voters()) {
+			all = rest
+		}
+	}
+	return all
+}
+
+func (s setbacks) voters() (all nodeset.Set) {
+	for _, voters := range s {
+		all |= voters
+	}
+	return all
 }

@@ -13,7 +13,7 @@ import (
 func (n *Narrator) tellDeadEnd(fx core.TimerFired) {
 	node := n.node(fx.Node)
 	c := &n.elections.nodes[fx.Node]
-	hasFailed := c.role != core.Follower || c.obstacle == oldLog // in its previous campaign
+	hasFailed := c.role != core.Follower || c.canvass.setbacks[oldLog] != 0 // in its previous campaign
 	var item Item
 	switch {
 	case !node.Up() || node.Options().Without != 0:

@@ -10,7 +10,8 @@
 //	fmt.Print(narrator.Story())
 //
 // The package only reads effects and the cluster, and the work for an event does not depend on the length of the run.
-// It states only what it has seen, and leaves a cause empty rather than guess. It does not know who caused an event, so
+// The fate of a request comes from core/internal/ledger. A cause is a node's decision, a lost message, or a node that doesn't run.
+// The story leaves a cause empty rather than guess. It does not know who caused an event, so
 // its texts are neutral; see Item.Deed. It does not explain single events: core/view does that.
 //
 // Read story.go (the result), narrator.go (the way of an event) and writer.go (how items are added) first. Each other file tells one subject.

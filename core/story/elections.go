@@ -2,13 +2,10 @@ package story
 
 import (
 	"fmt"
-	"slices"
 
 	"glassraft/core"
-	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
-	"glassraft/core/internal/past"
 	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 )
@@ -32,27 +29,15 @@ type contender struct {
 	voteless bool
 	order    order // for a leader
 
-	// These describe a campaign, as things stood when it began.
+	// withheld holds the followers of which the story has told that this leader sends them no snapshot.
+	withheld nodeset.Set
+
+	// These describe a campaign.
 	began    int // the event
 	motive   string
-	obstacle obstacle
-	detail   string   // for noMajority: "only 2 of 5"; for leaseLeft: the cause
-	toldLoss obstacle // the obstacle of the previous campaign, if the story told its loss
-
-	canvass canvass
+	canvass  canvass
+	toldLoss setbacks // those of the previous campaign, if the story told its loss
 }
-
-// obstacle is the reason why a campaign can't succeed.
-type obstacle uint8
-
-const (
-	noObstacle obstacle = iota
-	noMajority
-	oldLog
-	leaderAlive
-	shortLog  // like oldLog, if voters lack core.RuleLastTermFirst
-	leaseLeft // like leaderAlive, if the voters have only just lost their leader
-)
 
 // winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
 // anything, the later ones are repetitions.
@@ -72,7 +57,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 		n.tellSteppedDown(id, c.term, after)
 	case c.role == core.Candidate && after.Role != core.Leader:
 		n.tellElectionLost(id)
-	case c.role == core.PreCandidate && after.Role == core.Follower && c.obstacle != noObstacle:
+	case c.role == core.PreCandidate && after.Role == core.Follower && !n.decisiveSetbacks(id).isEmpty():
 		n.tellCampaignFailed(id, core.PreCandidate)
 	}
 	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
@@ -90,7 +75,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 		n.tellElectionWon(id)
 	case core.Candidate, core.PreCandidate:
 		n.tellLateOrder(id, orderedBy)
-		n.beginCampaign(id, orderedBy != 0)
+		n.beginCampaign(id)
 	}
 }
 
@@ -99,7 +84,7 @@ func (n *Narrator) onTimerFired(fx core.TimerFired) {
 	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate {
 		n.tellCampaignFailed(fx.Node, core.PreCandidate)
 		n.elections.nodes[fx.Node].motive = n.whyCampaigning(fx.Node, 0)
-		n.beginCampaign(fx.Node, false)
+		n.beginCampaign(fx.Node)
 	}
 }
 
@@ -108,58 +93,12 @@ func (n *Narrator) onNodeDown(id core.NodeID) {
 		n.story.leaders = n.endSpan(n.story.leaders, c.span)
 	}
 	n.elections.nodes[id], n.recheck = contender{}, true
+	n.losses.missed[id] = 0
 }
 
-// beginCampaign records what stands in the way of a campaign.
-func (n *Narrator) beginCampaign(id core.NodeID, isHandOver bool) {
-	c, node := &n.elections.nodes[id], n.node(id)
-	c.began, c.obstacle, c.detail = n.cluster.Events(), noObstacle, ""
-	c.canvass = canvass{isHandOver: isHandOver}
-	if !node.Up() {
-		return
-	}
-	r := n.reachOf(node, c.role == core.Candidate)
-	if !r.elects(node, r.able) {
-		c.obstacle, c.detail = noMajority, pick(r.cutOff|r.lossy == 0, r.shortage(), r.share())
-		c.canvass.reached = nodeset.Of(id)
-		return
-	}
-	c.obstacle = n.objectionTo(node, r, isHandOver)
-}
-
-// objectionTo returns why the voters won't elect a candidate that reaches enough of them.
-func (n *Narrator) objectionTo(candidate *core.Node, r reach, isHandOver bool) obstacle {
-	var ahead, leased nodeset.Set
-	own := past.LastID(candidate)
-	for peer := range r.able.Without(candidate.ID()).All() {
-		voter := n.node(peer)
-		if deadend.RefusesLog(voter, own) {
-			ahead = ahead.With(peer)
-		}
-		if n.holdsLease(voter) {
-			leased = leased.With(peer)
-		}
-	}
-	comparesLengths := func(id core.NodeID) bool { return lacks(n.node(id), core.RuleLastTermFirst) }
-	switch {
-	case !r.elects(candidate, r.able&^leased) && !isHandOver:
-		return leaderAlive // such voters don't even compare the logs
-	case r.elects(candidate, r.able&^ahead):
-		return noObstacle
-	case slices.ContainsFunc(ahead.IDs(), comparesLengths):
-		return shortLog
-	}
-	return oldLog
-}
-
-// holdsLease reports whether a voter ignores candidates, because it is in touch with its leader (CheckQuorum).
-func (n *Narrator) holdsLease(voter *core.Node) bool {
-	leader := n.node(voter.State().Leader)
-	if !voter.Options().CheckQuorum || leader == nil {
-		return false
-	}
-	isActive := leader.IsLeader() && !leader.Frozen()
-	return isActive && !n.isBlocked(leader.ID(), voter.ID()) && !n.isBlocked(voter.ID(), leader.ID())
+func (n *Narrator) beginCampaign(id core.NodeID) {
+	c := &n.elections.nodes[id]
+	c.began, c.canvass = n.cluster.Events(), canvass{}
 }
 
 func lacks(node *core.Node, r core.Rule) bool { return node.Options().Without.Has(r) }
@@ -172,16 +111,22 @@ func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
 		return say.Fill("{leader} handed over to it", orderedBy)
 	case old == nil || old.ID() == id || !n.had(core.KindTimerFired):
 		return ""
-	case !old.Up():
-		return say.Fill("it timed out, because {leader} was down", old.ID())
-	case old.Paused():
-		return say.Fill("it timed out, because {leader} was paused", old.ID())
-	case old.Stuck():
-		return say.Fill("it timed out, because {leader} was stuck", old.ID())
-	case old.IsLeader() && n.isBlocked(old.ID(), id):
-		return say.Fill("it timed out, because {leader} couldn’t reach it", old.ID())
 	}
-	return ""
+	var reasons []string
+	if n.losses.missed[id].Has(old.ID()) {
+		reasons = append(reasons, say.Fill("messages from {leader} were lost", old.ID()))
+	}
+	switch {
+	case !old.Up():
+		reasons = append(reasons, say.Fill("{node} was down", old.ID()))
+	case old.Paused():
+		reasons = append(reasons, say.Fill("{node} was paused", old.ID()))
+	case old.Stuck():
+		reasons = append(reasons, say.Fill("{node}’s disk hung", old.ID()))
+	case !old.IsLeader(), reasons == nil:
+		return ""
+	}
+	return say.Fill("it timed out, because {reason}", say.Join("{clause} and {next}", reasons...))
 }
 
 func (n *Narrator) tellElectionWon(id core.NodeID) {
@@ -225,8 +170,8 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		n.retell(f, item)
 	}
 	s.leader = id
-	c.span, c.toldLoss, c.voteless = n.story.leaders.len(), noObstacle, false
-	c.order = order{}
+	c.span, c.toldLoss, c.voteless = n.story.leaders.len(), setbacks{}, false
+	c.order, c.withheld = order{}, 0
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
 
@@ -290,8 +235,9 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 func (n *Narrator) tellElectionLost(id core.NodeID) {
 	s := &n.elections
 	c := &s.nodes[id]
+	why := n.decisiveSetbacks(id)
 	switch winner := s.votes.Winner(c.term); {
-	case c.obstacle != noObstacle:
+	case !why.isEmpty() && why[voteTaken] == 0:
 		n.tellCampaignFailed(id, core.Candidate)
 	case s.split.Last == id:
 		f := n.repeat(foldKey{subject: "split"}, 0)
@@ -317,12 +263,16 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 // pre-vote.
 func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	c := &n.elections.nodes[id]
-	if c.obstacle != noObstacle && c.obstacle == c.toldLoss && c.began < n.actions.event {
+	why := n.decisiveSetbacks(id)
+	if !why.isEmpty() && why == c.toldLoss && c.began < n.actions.event {
 		return // the last of a series; after the action, its cause would read as if it still held
 	}
-	c.toldLoss = c.obstacle
-	f := n.repeat(foldKey{subject: "campaign", detail: c.detail, role: role, obstacle: c.obstacle}, id)
-	var item Item
+	c.toldLoss = why
+	f := n.repeat(foldKey{subject: "campaign", role: role, setbacks: why.kinds()}, id)
+	for i := range why {
+		f.setbacks[i] |= why[i]
+	}
+	item := Item{Cause: f.setbacks.describe(f.nodes)}
 	switch {
 	case f.count > 1:
 		item.Text = say.Fill(pick(role == core.Candidate, "{nodes} lost {count} elections", "{nodes} lost {count} pre-votes"), listOf(f.nodes), f.count)
@@ -330,22 +280,6 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 		item.Text, item.Term = say.Fill("{nodes} lost term {term}", id, c.term), c.term
 	default:
 		item.Text = say.Fill("{node} lost a pre-vote", id)
-	}
-	switch c.obstacle {
-	case noMajority:
-		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
-		item.Cause = say.Fill(pick(f.nodes.Len() == 1, "it reached {share}", "each reached {share}"), c.detail)
-		if f.count == 1 && c.began < n.actions.event {
-			item.Cause = say.Fill("when it began, it reached {share}", c.detail)
-		}
-	case oldLog:
-		item.Cause = fillFor(f.nodes, "its log was not up to date", "their logs were not up to date")
-	case shortLog:
-		item.Cause = fillFor(f.nodes, "its log was too short", "their logs were too short")
-	case leaderAlive:
-		item.Cause = "the others still heard from their leader"
-	case leaseLeft:
-		item.Cause = c.detail
 	}
 	n.retell(f, item)
 }

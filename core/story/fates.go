@@ -1,17 +1,19 @@
 package story
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
 	"glassraft/core"
-	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
 
-const nobodyTold say.Text = "nobody was told “ok”"
+const (
+	nobodyTold    say.Text = "nobody was told “ok”"
+	sessionKnewIt say.Text = "its session had already reached that number"
+)
 
 // join joins two parts of a cause, of which either may be empty.
 func join(first, second string) string { return say.Join("{first}; {second}", first, second) }
@@ -25,53 +27,70 @@ func (n *Narrator) settleRequests() {
 	s.changed = false
 	for i := range s.open {
 		r := &s.open[i]
-		ended := r.result.Outcome != core.Pending && !r.toldResult
+		a := n.ledger.Attempt(r.id)
+		ended := a.Result.Outcome != core.Pending && !r.toldResult
 		switch {
-		case ended && r.result.Outcome == core.Answered:
-			n.tellAnswer(r)
+		case ended && a.Result.Outcome == core.Answered:
+			n.tellAnswer(r, a)
+			r.toldFate = true
 		case r.toldFate:
-		case r.kind != core.KindRead && n.tellFateOfEntry(r):
+		case n.tellFateOfEntries(r, a):
 			r.toldFate = true
 		case ended:
-			n.tellNoAnswer(r)
+			n.tellNoAnswer(r, a)
+		case r.kind == core.KindRead && r.mishap.cause != "":
+			n.tellDroppedRead(r, a)
 		}
-		r.toldResult, r.mishap = r.result.Outcome != core.Pending, mishap{}
+		if ended && !r.toldFate {
+			r.toldFate = a.Result.Outcome == core.Refused || n.ledger.Fate(n.cluster, a) == ledger.Lost
+		}
+		r.toldResult, r.mishap = a.Result.Outcome != core.Pending, mishap{}
 	}
-	s.open = slices.DeleteFunc(s.open, func(r request) bool {
-		leftNoEntry := r.vanished && !r.appended()
-		awaitsFate := r.result.Outcome == core.InDoubt && !r.toldFate && !leftNoEntry
-		return r.toldResult && !awaitsFate
-	})
+	s.open = slices.DeleteFunc(s.open, func(r request) bool { return r.toldResult && r.toldFate })
 }
 
-func (n *Narrator) tellAnswer(r *request) {
-	asked, response := r.id.Node.String(), r.result.Response
-	switch r.kind {
-	case core.KindProposeConfChange:
-		return // tellMembership has told it
+func (n *Narrator) tellAnswer(r *request, a ledger.Attempt) {
+	switch r.kind { // tellMembership tells of changes
 	case core.KindRead:
-		f := fate{one: "{request} returned nothing", many: wereAnswered, hasResult: true}
-		if response.Status == fsm.StatusValue {
-			f = returned(response)
-		}
-		n.tellRequest(r, f, join(say.Fill("{node} answered", asked), n.describeOvertakenRead(r)))
-		return
+		n.tellAnswerToRead(r, a.Result.Response)
+	case core.KindPropose:
+		n.tellAnswerToWrite(r, a)
 	}
-	for i := range n.requests.committed {
-		if w := &n.requests.committed[i]; w.id == r.id {
-			w.answered = response.Status == fsm.StatusOK
-		}
+}
+
+func (n *Narrator) tellAnswerToRead(r *request, response core.Response) {
+	f := fate{one: "{request} returned nothing", many: wereAnswered, hasResult: true}
+	if response.Status == fsm.StatusValue {
+		f = returned(response)
 	}
-	cause := say.Fill(pick(r.forwarded(), "{node} forwarded it to {leader}", "{node} answered"), asked, r.leader)
-	state := n.node(r.id.Node).State()
-	hasNewLeader := state.Leader != 0 && state.Term > r.entry.Term
+	cause := say.Fill("{node} answered", r.id.Node)
+	if r.leaseOf != 0 {
+		cause = say.Fill("{node} answered from {leader}’s lease, and no majority was asked", r.id.Node, r.leaseOf)
+	}
+	if r.leaseOf == r.id.Node {
+		cause = say.Fill("{node} answered from its lease, without asking a majority", r.id.Node)
+	}
+	n.tellRequest(r, f, join(cause, n.describeOvertakenRead(r)))
+}
+
+func (n *Narrator) tellAnswerToWrite(r *request, a ledger.Attempt) {
+	asked, response, entry := r.id.Node, a.Result.Response, a.Entry()
+	if s := &n.requests; response.Status == fsm.StatusOK {
+		s.acknowledged[s.answers%acknowledgedMax] = acknowledgedWrite{entry.Index, r.text}
+		s.answers++
+	}
+	cause := say.Fill(pick(entry.Leader != asked, "{node} forwarded it to {leader}", "{node} answered"), asked, entry.Leader)
+	state := n.node(asked).State()
+	hasNewLeader := state.Leader != 0 && state.Term > entry.Term
 	switch {
-	case r.repeated:
+	case entry.Void && response.Status != fsm.StatusError && n.ledger.Fate(n.cluster, a) == ledger.TookEffect:
 		n.tellRequest(r, fate{one: "{request} was answered", many: wereAnswered}, "its session shows that it is a retry")
-	case response.Status == fsm.StatusOK && r.toldStuck && hasNewLeader:
+	case entry.Void:
+		n.tellFailure(r, a, skipped, sessionKnewIt)
+	case response.Status == fsm.StatusOK && r.toldObstacle != 0 && hasNewLeader:
 		n.tellRequest(r, done, say.Fill("it survived in the new leader’s log, so {node} answered", asked))
 	case response.Status == fsm.StatusOK:
-		n.tellRequest(r, done, join(cause, n.copiesText(r)))
+		n.tellRequest(r, done, join(cause, n.copiesText(a)))
 	case response.Status == fsm.StatusValue:
 		n.tellRequest(r, returned(response), cause)
 	case response.Status == fsm.StatusNotFound:
@@ -81,16 +100,15 @@ func (n *Narrator) tellAnswer(r *request) {
 	}
 }
 
-// copiesText returns "it is on 3 of 5". It gives no count for a request with several entries, because only the first is
-// followed.
-func (n *Narrator) copiesText(r *request) string {
-	m := n.node(r.id.Node).Membership()
-	if r.copied || m.Joint() || len(m.Voters) < 2 {
+// copiesText returns "it is on 3 of 5". It gives no count unless the attempt has just one entry.
+func (n *Narrator) copiesText(a ledger.Attempt) string {
+	m := n.node(a.Handle.Node).Membership()
+	if len(a.Entries) != 1 || m.Joint() || len(m.Voters) < 2 {
 		return ""
 	}
 	copies := 0
 	for _, id := range m.Voters {
-		if node := n.node(id); node != nil && r.isOnDisk(node) {
+		if node := n.node(id); node != nil && a.Entry().IsOnDisk(node) {
 			copies++
 		}
 	}
@@ -98,195 +116,86 @@ func (n *Narrator) copiesText(r *request) string {
 	return say.Fill("it is on {copies} of {total}", copies, len(m.Voters))
 }
 
-// tellFateOfEntry tells that an entry without an answer was committed, or never will be, and reports whether it did. While
-// the client waits, it says nothing until the entry is overwritten where the client would look for it.
-func (n *Narrator) tellFateOfEntry(r *request) bool {
-	waiting := r.result.Outcome == core.Pending
-	switch doomed := n.requests.isDoomed(r); {
-	case r.committed && !waiting && r.toldResult:
-		// Translators: follows "{request} was committed".
-		n.tellRequest(r, fate{one: "{request} was committed after all", many: "{requests} were committed after all"}, say.Fill("but {reason}", nobodyTold))
-	case r.committed && !waiting:
-		n.tellRequest(r, fate{one: "{request} was committed", many: "{requests} were committed"}, say.Fill("but {reason}", join(n.whyNoAnswer(r), nobodyTold)))
-	case !doomed || waiting && !r.erased.Has(r.leader) && !r.erased.Has(r.id.Node):
+// tellFateOfEntries tells that an attempt without an answer was committed, or never will be, and reports whether that is settled.
+// While the client waits, it says nothing until the entry is overwritten where the client would look for it.
+func (n *Narrator) tellFateOfEntries(r *request, a ledger.Attempt) bool {
+	waiting := a.Result.Outcome == core.Pending
+	isErased := r.erased.Has(a.Entry().Leader) || r.erased.Has(r.id.Node)
+	isApplied := slices.ContainsFunc(a.Entries, func(e ledger.Entry) bool { return e.Applied })
+	isDoomed := len(a.Entries) > 0 && !slices.ContainsFunc(a.Entries, func(e ledger.Entry) bool { return !n.ledger.IsDoomed(e) })
+	switch {
+	case isApplied && !waiting:
+		n.tellCommitted(r, a)
+	case !isDoomed, waiting && !isErased:
 		return false
 	case r.erased != 0:
 		// Translators: {source} is, for example, "S3’s log".
-		n.tellRequest(r, fate{one: "{request} was overwritten", many: "{requests} were overwritten"}, join(say.Fill("{source} replaced it", r.erasedBy), nobodyTold))
+		n.tellFailure(r, a, fate{one: "{request} was overwritten", many: "{requests} were overwritten"}, say.Fill("{source} replaced it", r.erasedBy))
 	default:
-		f := fate{one: "{request} is lost", many: "{requests} are lost", isLost: true}
-		if r.forwarded() { // A copy of it may still get another entry.
-			f = fate{one: "{request} lost its place in the log", many: "{requests} lost their place in the log"}
-		}
-		n.tellRequest(r, f, join(say.Text("a newer leader committed without it"), nobodyTold))
+		n.tellFailure(r, a, fate{one: "{request} is lost", many: "{requests} are lost", isLost: true}, "a newer leader committed without it")
 	}
 	return true
 }
 
-// tellNoAnswer tells that a request was refused or is in doubt.
-func (n *Narrator) tellNoAnswer(r *request) {
+// tellCommitted tells that an entry was applied, although its attempt has ended without an answer.
+func (n *Narrator) tellCommitted(r *request, a ledger.Attempt) {
 	switch {
-	case r.mishap.fate.one != "" && (r.result.Outcome == core.Refused || r.mishap.fate != refused):
-		n.tellRequest(r, r.mishap.fate, r.mishap.cause)
-	case r.result.Outcome == core.InDoubt:
-		n.tellRequest(r, fate{one: "{request} is in doubt", many: "{requests} are in doubt"}, n.whyNoAnswer(r))
-	case r.kind == core.KindRead:
-		n.tellRequest(r, fate{one: "{request} failed", many: "{requests} failed"}, n.whyNoAnswer(r))
+	case !a.TookEffect() && r.kind == core.KindPropose:
+		n.tellFailure(r, a, skipped, sessionKnewIt)
+	case !a.TookEffect(), n.ledger.Reply(a).Result.Outcome == core.Answered:
+	case r.toldResult:
+		// Translators: follows "{request} was committed".
+		n.tellRequest(r, fate{one: "{request} was committed after all", many: "{requests} were committed after all"}, say.Fill("but {reason}", nobodyTold))
 	default:
-		n.tellRequest(r, refused, n.whyNoAnswer(r))
+		n.tellRequest(r, fate{one: "{request} was committed", many: "{requests} were committed"}, say.Fill("but {reason}", join(n.whyNoAnswer(a), nobodyTold)))
 	}
 }
 
-// whyNoAnswer says why a request has ended without an answer in the current event.
-func (n *Narrator) whyNoAnswer(r *request) string {
-	switch asked := r.id.Node.String(); {
-	case !n.node(r.id.Node).Up():
+// tellNoAnswer tells that an attempt was refused or is in doubt.
+func (n *Narrator) tellNoAnswer(r *request, a ledger.Attempt) {
+	switch {
+	case r.mishap.fate.one != "" && (a.Result.Outcome == core.Refused || r.mishap.fate != refused):
+		n.tellFailure(r, a, r.mishap.fate, r.mishap.cause)
+	case a.Result.Outcome == core.InDoubt:
+		inDoubt := fate{one: "{request} is in doubt", many: "{requests} are in doubt"}
+		inDoubt.ofCopy = n.ledger.Reply(a).Result.Outcome != core.InDoubt
+		n.tellRequest(r, inDoubt, n.whyNoAnswer(a))
+	case r.kind == core.KindRead:
+		n.tellRequest(r, fate{one: "{request} failed", many: "{requests} failed"}, n.whyNoAnswer(a))
+	default:
+		n.tellFailure(r, a, refused, n.whyNoAnswer(a))
+	}
+}
+
+// tellFailure tells that an attempt has come to nothing. Unless that loses its request, it speaks of one copy.
+func (n *Narrator) tellFailure(r *request, a ledger.Attempt, what fate, cause say.Text) {
+	var rest say.Text
+	switch n.ledger.Fate(n.cluster, a) {
+	case ledger.TookEffect:
+		what.ofCopy, rest = true, say.Text("another copy took effect")
+	case ledger.Open:
+		what.ofCopy, rest = true, say.Text("another copy is still under way")
+	case ledger.Lost:
+		rest = pick(what == refused || n.ledger.Reply(a).Result.Outcome == core.Answered, "", nobodyTold)
+	}
+	n.tellRequest(r, what, join(cause, rest))
+}
+
+// whyNoAnswer says why an attempt has ended without an answer in the current event.
+func (n *Narrator) whyNoAnswer(a ledger.Attempt) string {
+	switch asked := a.Handle.Node; {
+	case !n.node(asked).Up():
 		return say.Fill("{node} went down before it answered", asked)
-	case r.appended() && n.had(core.KindSnapshotInstalled):
+	case len(a.Entries) > 0 && n.had(core.KindSnapshotInstalled):
 		return say.Fill("{node} got a snapshot instead of the entry", asked)
 	}
-	return say.Edit(r.result.Reason, oneLine)
+	return say.Edit(a.Result.Reason, oneLine)
 }
 
 func (n *Narrator) tellAppendedAgain(name string) {
 	f := n.repeat(foldKey{subject: "appended again"}, 0)
 	text := pick(f.count == 1, say.Fill("{request} was appended again", name), say.Fill("Forwarded requests were appended again {count} times", f.count))
 	n.retell(f, Item{Text: text, Cause: "the network duplicated the forwarded message"})
-}
-
-// tellStuckRequests tells once for each waiting request that it can't continue.
-func (n *Narrator) tellStuckRequests() {
-	var known leaderReach
-	for i := range n.requests.open {
-		r := &n.requests.open[i]
-		if r.toldResult || r.toldFate {
-			continue
-		}
-		if n.isAbandonedRead(r) {
-			r.toldFate = true
-			n.tellRequest(r, fate{one: "{request} got no answer", many: "{requests} got no answer"}, say.Fill("{leader} stopped leading before a majority confirmed it", r.leader))
-			continue
-		}
-		if r.toldStuck {
-			continue
-		}
-		if at, cause := n.whyStuck(r, &known); at != 0 {
-			r.toldStuck = true
-			n.tellRequest(r, stuckAt(at), cause)
-		}
-	}
-}
-
-// isAbandonedRead reports whether a read waits at a node that no longer leads.
-func (n *Narrator) isAbandonedRead(r *request) bool {
-	leader := n.node(r.leader)
-	if r.kind != core.KindRead || r.committed || leader == nil {
-		return false
-	}
-	if leader.IsLeader() && leader.State().Term >= r.term {
-		return false
-	}
-	carries := func(m *core.Message) bool {
-		id, _ := m.ReadOf()
-		return id == r.id
-	}
-	mayStillSend := slices.ContainsFunc(n.cluster.Nodes(), (*core.Node).HasReady)
-	return !mayStillSend && !slices.ContainsFunc(n.cluster.InFlight(), carries)
-}
-
-// leaderReach caches the reach of a leader, which many waiting requests share.
-type leaderReach struct {
-	leader  core.NodeID
-	writing bool
-	reach
-}
-
-// whyStuck returns the node at which a waiting request is stuck, and why; or 0 if it may continue.
-func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string) {
-	asked, leader, writing := n.node(r.id.Node), n.node(r.leader), r.kind != core.KindRead
-	committed := pick(writing && r.committed, "it is committed", "")
-	const but say.Text = "{clause}, but {reason}"
-	switch {
-	case asked.Frozen():
-		return asked.ID(), say.Join(but, committed, frozenText(asked))
-	case asked.DiskHangs() && r.appended() && !r.isOnDisk(asked):
-		return asked.ID(), say.Join(but, committed, say.Fill("{node}’s disk hangs", asked.ID()))
-	case leader == nil || !leader.IsLeader() || leader.State().Term != cmp.Or(r.entry.Term, r.term):
-		return 0, ""
-	case r.appended() && asked.State().Term > r.entry.Term:
-		return 0, "" // a newer leader decides
-	case r.committed:
-		if writing && asked.State().Commit < r.entry.Index && n.actions.links.cut[r.leader].Has(asked.ID()) {
-			return asked.ID(), say.Join(but, committed, say.Fill("{node} is cut off from {leader}", asked.ID(), r.leader))
-		}
-		return 0, ""
-	case r.forwarded() && !r.appended() && n.isBlocked(asked.ID(), r.leader):
-		return 0, "" // the story will tell that it is lost
-	case r.appended() && leader.State().Commit >= r.entry.Index:
-		return 0, "" // the news may be on its way
-	case leader.Frozen():
-		return r.leader, frozenText(leader)
-	case writing && !r.appended():
-		return 0, ""
-	case !writing && (needsNoConfirmation(leader) || leader.HasReady()):
-		return 0, ""
-	}
-	if known.leader != r.leader || known.writing != writing {
-		*known = leaderReach{r.leader, writing, n.reachOf(leader, writing)}
-	}
-	if known.majority() || known.suffice(known.able|n.alreadyAnswered(r, leader)) {
-		return 0, ""
-	}
-	if r.forwarded() {
-		return r.leader, say.Fill("{node} forwarded it, but {leader} reaches {share}", asked.ID(), r.leader, known.share())
-	}
-	// Translators: {share} is, for example, "only 2 of 5", which counts voters.
-	return r.leader, say.Fill("{leader} reaches {share}", r.leader, known.shortage())
-}
-
-// needsNoConfirmation reports whether a leader serves reads without asking a majority.
-func needsNoConfirmation(leader *core.Node) bool {
-	return leader.Options().LeaseReads || lacks(leader, core.RuleReadMajority)
-}
-
-// alreadyAnswered returns the nodes that may count for a request even if the leader can no longer reach them, because their
-// answer has arrived or is on its way.
-func (n *Narrator) alreadyAnswered(r *request, leader *core.Node) (nodes nodeset.Set) {
-	for _, m := range n.cluster.InFlight() {
-		if m.Lost() {
-			continue
-		}
-		reachesLeader := m.To() == r.leader && !n.actions.links.cut[m.From()].Has(r.leader)
-		if reachesLeader && (r.kind == core.KindRead || r.holders.Has(m.From())) {
-			nodes = nodes.With(m.From())
-		}
-		if m.From() == r.leader && n.losesAll(r.leader, m.To()) && !n.isBlocked(m.To(), r.leader) {
-			nodes = nodes.With(m.To()) // it was sent while the link still worked
-		}
-	}
-	for _, node := range n.cluster.Nodes() {
-		// A node that is in a later term, or hears no more from the leader, still sends the answers that it has queued.
-		isOutOfReach := node.State().Term > leader.State().Term || n.losesAll(r.leader, node.ID())
-		if isOutOfReach && willSendQueuedWork(node) && !n.isBlocked(node.ID(), r.leader) {
-			nodes = nodes.With(node.ID())
-		}
-	}
-	for id, progress := range leader.Progress() {
-		if r.appended() && core.Index(progress.Match) >= r.entry.Index {
-			nodes = nodes.With(id)
-		}
-	}
-	return nodes
-}
-
-// willSendQueuedWork reports whether a node has a write or a Ready waiting, and is able to finish it.
-func willSendQueuedWork(node *core.Node) bool {
-	writes, _ := node.Pending()
-	return !node.Frozen() && !node.DiskHangs() && (len(writes) > 0 || node.HasReady())
-}
-
-func frozenText(node *core.Node) string {
-	return say.Fill(pick(node.Paused(), "{node} is paused", "{node}’s disk hangs"), node.ID())
 }
 
 // separateMax is the number of requests with the same fate that get an item each, between two turning points.
@@ -299,6 +208,7 @@ type fate struct {
 
 	hasResult bool // one names the answer. Such fates fold whatever the answer is.
 	isLost    bool // see Item.Lost
+	ofCopy    bool // it is the fate of one attempt or one message, and not of the request
 }
 
 // Translators: in the fates of requests, {request} is, for example, "x = 2" or "A read of x", and {requests} is "3 more writes".
@@ -306,6 +216,7 @@ const wereAnswered say.Text = "{requests} were answered"
 
 var (
 	done    = fate{one: "{request} is done", many: "{requests} are done"}
+	skipped = fate{one: "{request} was skipped", many: "{requests} were skipped"}
 	refused = fate{one: "{request} was refused", many: "{requests} were refused"}
 )
 
@@ -325,6 +236,12 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 	case core.KindProposeConfChange:
 		counted, further = "{count} changes", "{count} more changes"
 	}
+	subject := r.subject()
+	if what.ofCopy {
+		// Translators: a client's retry makes a copy of its request, and so can the network.
+		subject = say.Fill("One copy of {request}", r.name)
+		counted, further = "{count} copies", "{count} more copies"
+	}
 	value, key := say.Verbatim(what.value), foldKey{subject: counted, detail: what.many}
 	if !what.hasResult {
 		key.detail += what.value
@@ -339,9 +256,9 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 		n.retell(f, item)
 		return
 	}
-	item.Text = say.Fill(what.one, r.subject(), value)
-	if what.isLost {
-		item.Lost = r.subject()
+	item.Text = say.Fill(what.one, subject, value)
+	if what.isLost && !what.ofCopy {
+		item.Lost = subject
 	}
 	if f.count <= separateMax {
 		f = n.repeat(foldKey{subject: item.Text, detail: cause}, 0)

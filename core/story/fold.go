@@ -15,7 +15,8 @@ type fold struct {
 	count int         // number of occurrences, including the current one
 	nodes nodeset.Set // the nodes of all occurrences
 
-	doubts int // for clients: how many of the occurrences are in doubt
+	setbacks setbacks // for failed campaigns: those of all occurrences
+	doubts   int      // for clients: how many of the occurrences are in doubt
 }
 
 // foldKey says which occurrences are repetitions of each other.
@@ -25,7 +26,7 @@ type foldKey struct {
 
 	// These are set only for failed campaigns.
 	role     core.Role
-	obstacle obstacle
+	setbacks [setbackCount]bool
 }
 
 // foldReach is the number of later items after which a fold closes. It bounds the cost of replacing an item.

@@ -26,6 +26,7 @@ type version struct {
 //	{nodes}, {peers}   the nodes, or the peers, of all facts
 //	{peer}, {value}    the peer, or the value, that each fact has
 //	{last}, {lastNode} the value, or the node, of the last fact
+//	{senders}, {receivers}   the first, or the last, nodes of all facts
 //	{count}, {sum}     the number of facts, and the sum of their values
 //
 // A form without {count} has one fact for each node, unless it repeats.
@@ -78,6 +79,8 @@ var forms = []form{
 	{kind: core.KindHold.String(), pattern: `(A message was|{count} messages were) held back \| (from {peer} )?to {nodes}`},
 	{kind: core.KindRelease.String(), pattern: `(A message was|{count} messages were) released \| (from {peer} )?to {nodes}`},
 	{kind: core.KindCut.String(), pattern: `(The link between|{count} one-way links were cut \| among) {nodes}( was cut \| .*)?`, repeats: true},
+	{kind: core.KindCut.String(), pattern: `{count} one-way links were cut \| from {senders} to {receivers}`},
+	{kind: core.KindHeal.String(), pattern: `{count} one-way links were repaired \| from {senders} to {receivers}`},
 	{kind: core.KindHeal.String(), pattern: `(The link between|{count} one-way links were repaired \| among) {nodes}( was repaired \| .*)?`, repeats: true},
 }
 
@@ -92,6 +95,7 @@ var formPatterns = func() []*regexp.Regexp {
 	placeholders := strings.NewReplacer(
 		"{nodes}", "(?P<nodes>"+list+")", "{peers}", "(?P<peers>"+list+")", "{peer}", `S(?P<peer>\d+)`,
 		"{lastNode}", `S(?P<lastNode>\d+)`, "{value}", `(?P<value>\d+)`, "{last}", `(?P<last>\d+)`,
+		"{senders}", "(?P<senders>"+list+")", "{receivers}", "(?P<receivers>"+list+")",
 		"{count}", `(?P<count>\d+)`, "{sum}", `(?P<sum>\d+)`,
 	)
 	var patterns []*regexp.Regexp
@@ -154,6 +158,8 @@ func (w *witness) checkFolds(safe bool, seen map[string]int) {
 			told[telling{name, v.LastEvent}] = true
 		case countedRequests.MatchString(line):
 			name, problem = "requests", w.requestsContradiction(v, safe)
+		case countedCopies.MatchString(line):
+			problem = w.copiesContradiction(v)
 		case len(v.events) > 1 && !strings.HasPrefix(line, "The network was"):
 			problem = "no form checks this line"
 		}
@@ -198,10 +204,11 @@ func (l *ledger) contradiction(v version, form int, facts []fact, events []int) 
 
 // compare returns which placeholder of a line contradicts the facts that it stands for, or "".
 func compare(v version, form int, facts []fact) string {
-	var nodes, peers []core.NodeID
+	var nodes, peers, senders, receivers []core.NodeID
 	var sum uint64
 	for _, f := range facts {
 		nodes, peers, sum = append(nodes, f.nodes...), append(peers, f.peer), sum+f.value
+		senders, receivers = append(senders, f.nodes[0]), append(receivers, f.nodes[len(f.nodes)-1])
 	}
 	pattern, last := formPatterns[form], facts[len(facts)-1]
 	match := pattern.FindStringSubmatch(v.Text + " | " + v.Cause)
@@ -212,14 +219,16 @@ func compare(v version, form int, facts []fact) string {
 		}
 		number, _ := strconv.ParseUint(match[i], 10, 64)
 		holds := map[string]bool{
-			"nodes":    names(match[i], distinct(nodes)),
-			"peers":    names(match[i], distinct(peers)),
-			"peer":     slices.Equal(distinct(peers), []core.NodeID{core.NodeID(number)}),
-			"value":    !slices.ContainsFunc(facts, func(f fact) bool { return f.value != number }),
-			"last":     last.value == number,
-			"lastNode": last.nodes[0] == core.NodeID(number),
-			"count":    len(facts) == int(number),
-			"sum":      sum == number,
+			"nodes":     names(match[i], distinct(nodes)),
+			"peers":     names(match[i], distinct(peers)),
+			"senders":   names(match[i], distinct(senders)),
+			"receivers": names(match[i], distinct(receivers)),
+			"peer":      slices.Equal(distinct(peers), []core.NodeID{core.NodeID(number)}),
+			"value":     !slices.ContainsFunc(facts, func(f fact) bool { return f.value != number }),
+			"last":      last.value == number,
+			"lastNode":  last.nodes[0] == core.NodeID(number),
+			"count":     len(facts) == int(number),
+			"sum":       sum == number,
 		}
 		if !holds[name] {
 			return fmt.Sprintf("{%s} contradicts %+v", name, facts)
@@ -244,6 +253,7 @@ func names(text string, ids []core.NodeID) bool {
 
 var (
 	countedRequests = regexp.MustCompile(`^\d+ more (write|read|change)s |\(\d+ (write|read|change)s\) \| `)
+	countedCopies   = regexp.MustCompile(`(\d+) (?:more )?copies`)
 	moreRequests    = regexp.MustCompile(`^(?P<count>\d+) more (?P<kind>\w+)s (?P<fate>.*)$`)
 	equalRequests   = regexp.MustCompile(`^(?:A read of \w+|The request to .*?) (?P<fate>(?:is|was|returned|failed|got|lost) ?.*) \((?P<count>\d+) (?P<kind>\w+)s\)$`)
 	singular        = strings.NewReplacer("are ", "is ", "were ", "was ", "their ", "its ")
@@ -281,6 +291,22 @@ func (w *witness) requestsContradiction(v version, safe bool) string {
 	return ""
 }
 
+// copiesContradiction returns what is false in a line that counts failed copies, or "". These runs have no retries, so only the
+// network makes copies.
+func (w *witness) copiesContradiction(v version) string {
+	count, _ := strconv.Atoi(countedCopies.FindStringSubmatch(v.Text)[1])
+	possible := 0
+	for _, r := range w.requests {
+		if r.duplicated && r.asked <= v.LastEvent && r.result.Outcome != core.Answered {
+			possible++
+		}
+	}
+	if count < len(v.events) || count > possible {
+		return fmt.Sprint("the count is wrong: ", possible, " requests can have such a copy")
+	}
+	return ""
+}
+
 // hasFate reports whether the story may tell this fate of a request at an event.
 func (w *witness) hasFate(r *request, fate string, event int, safe bool) bool {
 	endsWith := func(outcome core.Outcome) bool { return r.ended == event && r.result.Outcome == outcome }
@@ -292,7 +318,7 @@ func (w *witness) hasFate(r *request, fate string, event int, safe bool) bool {
 	case fate == "failed":
 		return endsWith(core.Refused)
 	case fate == "got no answer":
-		return r.ended == 0 || r.ended >= event
+		return r.result.Outcome != core.Answered
 	case fate == "was refused" && r.kind == "change":
 		// Raft refuses it with an empty entry, long before it ends.
 		return r.result.Outcome != core.Answered || r.appended > 1

@@ -16,26 +16,10 @@ type linkState struct {
 // takes two events.
 type linkBurst struct {
 	fold
-	kind   core.EventKind
-	first  core.LinkID
-	twoWay bool // the second link is the reverse of the first
-}
-
-// connected reports whether two nodes can exchange messages in both directions.
-func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].Has(b) && !l.cut[b].Has(a) }
-
-// losesAll reports whether a link drops every message that is sent on it. Unlike a cut, that spares those in flight.
-func (n *Narrator) losesAll(from, to core.NodeID) bool {
-	if from == to {
-		return false
-	}
-	link, _, err := n.cluster.Link(core.LinkID{From: from, To: to})
-	return err == nil && link.Loss == 1000
-}
-
-// isBlocked reports whether no message that is sent on a link can arrive.
-func (n *Narrator) isBlocked(from, to core.NodeID) bool {
-	return n.actions.links.cut[from].Has(to) || n.losesAll(from, to)
+	kind               core.EventKind
+	first              core.LinkID
+	senders, receivers nodeset.Set
+	twoWay             bool // the second link is the reverse of the first
 }
 
 func (l *linkState) anyCut() bool { return l.cut != [core.NodesMax + 1]nodeset.Set{} }
@@ -96,6 +80,7 @@ func (w *actionWriter) tellLinksChanged() {
 	b.twoWay = b.count == 2 && changed[0] == core.LinkID{From: b.first.To, To: b.first.From}
 	for _, id := range changed {
 		b.nodes = b.nodes.With(id.From).With(id.To)
+		b.senders, b.receivers = b.senders.With(id.From), b.receivers.With(id.To)
 	}
 	w.retell(&b.fold, l.describe(len(w.cluster.Nodes())))
 }
@@ -122,9 +107,12 @@ func (l *linkState) describe(nodes int) Item {
 	case b.count > 1:
 		// Translators: the second text says which nodes the links connect.
 		what, cause = say.Fill("{count} one-way links", b.count), say.Fill("among {nodes}", listOf(b.nodes))
+		if b.count == b.senders.Len()*b.receivers.Len() {
+			cause = say.Fill("from {sender} to {receiver}", listOf(b.senders), listOf(b.receivers))
+		}
 		text = pick(heals, "{links} were repaired", "{links} were cut")
 	case !l.cut[b.first.To].Has(b.first.From) && b.kind == core.KindCut:
-		cause = say.Text("the other direction still works")
+		cause = say.Text("the other direction isn’t cut")
 	}
 	// Translators: {deed} in "You {deed}".
 	deed := say.Fill(pick(heals, "repaired {links}", "cut {links}"), what)

@@ -2,73 +2,35 @@ package story
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
-// reach says which nodes can do work for one node, and why the others can't.
-type reach struct {
-	voters                        membership.Voters
-	able                          nodeset.Set
-	down, paused, hanging, cutOff nodeset.Set
-	lossy                         nodeset.Set // the nodes whose link drops every message, in at least one direction
-	movedOn                       nodeset.Set // for a leader: the nodes in a later term, which ignore it
-}
-
-// reachOf returns the reach of a node that is up. If writing is true, the work includes a write to disk, as a vote or an
-// entry does.
-func (n *Narrator) reachOf(node *core.Node, writing bool) reach {
-	r := reach{voters: membership.VotersOf(node.Membership())}
-	for _, peer := range n.cluster.Nodes() {
-		set := &r.able
-		switch {
-		case !peer.Up():
-			set = &r.down
-		case peer.Paused():
-			set = &r.paused
-		case peer.Stuck() || writing && peer.DiskHangs():
-			set = &r.hanging
-		case !n.actions.links.connected(node.ID(), peer.ID()):
-			set = &r.cutOff
-		case n.losesAll(node.ID(), peer.ID()) || n.losesAll(peer.ID(), node.ID()):
-			set = &r.lossy
-		case node.IsLeader() && peer.State().Term > node.State().Term:
-			set = &r.movedOn
-		}
-		*set = set.With(peer.ID())
-	}
-	return r
-}
-
-// majority reports whether the nodes that can work are a majority of each list of voters.
-func (r *reach) majority() bool { return r.suffice(r.able) }
-
-// suffice reports whether the nodes are a majority of each list of voters. A node that knows no voters lacks none.
-func (r *reach) suffice(nodes nodeset.Set) bool { return r.voters.WithoutMajority(nodes) == 0 }
-
-// elects reports whether the votes of these nodes are enough for the node whose reach this is.
-func (r *reach) elects(candidate *core.Node, nodes nodeset.Set) bool {
+// elects reports whether the votes of some nodes are enough for a candidate.
+func elects(candidate *core.Node, nodes nodeset.Set) bool {
+	voters := membership.VotersOf(candidate.Membership())
 	if !lacks(candidate, core.RuleMajorityVote) {
-		return r.suffice(nodes)
+		return voters.WithoutMajority(nodes) == 0
 	}
 	enough := func(voters nodeset.Set) bool { return (voters & nodes).Len() >= membership.Majority(voters.Len())-1 }
-	return enough(r.voters.Incoming) && enough(r.voters.Outgoing)
+	return enough(voters.Incoming) && enough(voters.Outgoing)
 }
 
 // share returns "only 2 of 5" for a reach without a majority.
-func (r *reach) share() string {
-	voters := r.voters.WithoutMajority(r.able)
-	// Translators: this and the next texts count the voters that a node reaches. They are {share} in "it reaches {share}".
+func share(r ledger.Reach) string {
+	voters := r.Lacking()
+	// Translators: this and the next texts count voters. They are {share} in "it can count on {share}".
 	var some, none, single say.Text = "only {count} of {total}", "none of {total}", "no voter"
 	switch {
-	case !r.voters.Joint():
-	case voters == r.voters.Incoming:
+	case !r.Voters.Joint():
+	case voters == r.Voters.Incoming:
 		some, none, single = "only {count} of {total} new voters", "none of {total} new voters", "no new voter"
 	default:
 		some, none, single = "only {count} of {total} old voters", "none of {total} old voters", "no old voter"
 	}
-	if count := (voters & r.able).Len(); count > 0 {
+	if count := (voters & r.Able).Len(); count > 0 {
 		return say.Fill(some, count, voters.Len())
 	}
 	if voters.Len() == 1 {
@@ -77,31 +39,26 @@ func (r *reach) share() string {
 	return say.Fill(none, voters.Len())
 }
 
-// shortage returns "only 1 of 3: S2 and S3 are down" for a reach without a majority.
-func (r *reach) shortage() string {
-	return say.Join("{name}: {value}", r.share(), r.absences(r.voters.WithoutMajority(r.able)))
-}
-
-// absences says why some of the given nodes can't work: "S2 is down, S3 is paused".
-func (r *reach) absences(among nodeset.Set) string {
+// shortage returns "only 1 of 3: S2 and S3 are down" for a reach without a majority. The losses must confirm it.
+func shortage(r ledger.Reach) string {
 	reasons := []struct {
 		nodes            nodeset.Set
 		singular, plural say.Text
 	}{
-		{r.down, "{node} is down", "{nodes} are down"},
-		{r.paused, "{node} is paused", "{nodes} are paused"},
-		{r.hanging, "{node}’s disk hangs", "the disks of {nodes} hang"},
-		{r.cutOff, "{node} is cut off", "{nodes} are cut off"},
-		{r.lossy, "the link with {node} loses everything", "the links with {nodes} lose everything"},
-		{r.movedOn, "{node} is in a later term", "{nodes} are in a later term"},
+		{r.Down, "{node} is down", "{nodes} are down"},
+		{r.Paused, "{node} is paused", "{nodes} are paused"},
+		{r.Hanging, "{node}’s disk hangs", "the disks of {nodes} hang"},
+		{r.Unreached, "its messages to {nodes} were lost", "its messages to {nodes} were lost"},
+		{r.Unheard, "the answers of {nodes} were lost", "the answers of {nodes} were lost"},
+		{r.MovedOn, "{node} is in a later term", "{nodes} are in a later term"},
 	}
 	var parts []string
 	for _, reason := range reasons {
-		if absent := reason.nodes & among; absent != 0 {
+		if absent := reason.nodes & r.Lacking(); absent != 0 {
 			parts = append(parts, fillFor(absent, reason.singular, reason.plural))
 		}
 	}
-	return clauses(parts...)
+	return say.Join("{name}: {value}", share(r), clauses(parts...))
 }
 
 // tellWhatIsStuck tells what can't continue, if that may have changed.
@@ -115,45 +72,72 @@ func (n *Narrator) tellWhatIsStuck() {
 	n.recheck, n.requests.recheck = false, false
 }
 
-// tellHalt tells that no node reaches a majority, once each time that begins.
+// tellHalt tells that the cluster lacks a majority, once each time that begins.
 func (n *Narrator) tellHalt() {
+	item, isKnown := n.describeDeafLeader(), true
+	if item.Text == "" {
+		item, isKnown = n.describeHalt()
+	}
+	if !isKnown || n.halt == item.Text {
+		return
+	}
+	n.halt = item.Text
+	if item.Text != "" {
+		n.tell(item)
+	}
+}
+
+// describeDeafLeader describes a leader that keeps its followers, but hears too few of them. Without one, the item is empty.
+func (n *Narrator) describeDeafLeader() Item {
+	leader := n.node(n.elections.leader)
+	if leader == nil || !leader.IsLeader() || leader.Frozen() {
+		return Item{}
+	}
+	r := ledger.ReachOf(n.cluster, leader, true)
+	unheard := r.Unheard & r.Lacking()
+	if unheard == 0 || !n.losses.confirms(leader.ID(), r) {
+		return Item{}
+	}
+	return Item{
+		Text:  say.Fill("{leader} reaches {nodes}, but hears nothing back", leader.ID(), listOf(unheard)),
+		Cause: say.Fill("the answers were lost, and the heartbeats keep {nodes} from campaigning", listOf(unheard)),
+	}
+}
+
+// describeHalt describes a cluster in which no node can count on a majority. For any other, the item is empty.
+func (n *Narrator) describeHalt() (item Item, isKnown bool) {
 	var best *core.Node // the newest leader, or else the voter that reaches the most nodes
-	var bestReach reach
+	var bestReach ledger.Reach
 	electable := false // a node needs no majority to win
 	for _, node := range n.cluster.Nodes() {
 		mayLead := node.IsLeader() || membership.IsVoter(node.Membership(), node.ID())
 		if !node.Up() || node.Frozen() || !mayLead {
 			continue
 		}
-		r := n.reachOf(node, true)
-		if r.majority() {
-			n.halt = ""
-			return
+		r := ledger.ReachOf(n.cluster, node, true)
+		if r.Lacking() == 0 {
+			return Item{}, true
 		}
-		electable = electable || r.elects(node, r.able)
-		c := &n.elections.nodes[node.ID()]
-		if c.role == core.Candidate && (c.obstacle != noMajority || c.began < n.actions.event) {
-			return // the votes that it needs may be on their way
+		electable = electable || elects(node, r.Able)
+		if c := &n.elections.nodes[node.ID()]; c.role == core.Candidate && c.began < n.actions.event {
+			return Item{}, false // the votes that it needs may be on their way
 		}
-		if best == nil || isNewerLeader(node, best) || !best.IsLeader() && r.able.Len() > bestReach.able.Len() {
+		if best == nil || isNewerLeader(node, best) || !best.IsLeader() && r.Able.Len() > bestReach.Able.Len() {
 			best, bestReach = node, r
 		}
 	}
-	if best == nil || electable && !best.IsLeader() {
-		return
-	}
-	item := Item{Text: "No leader can be elected", Cause: say.Fill("a candidate reaches {share}", bestReach.shortage())}
 	switch {
+	case best == nil:
+		return Item{}, false
 	case best.IsLeader():
 		item.Text = say.Fill("{leader} leads without a majority", best.ID())
-		item.Cause = say.Fill("it reaches {share}", bestReach.shortage())
-	case bestReach.cutOff|bestReach.lossy != 0:
-		item.Cause = "no node reaches a majority"
+		item.Cause = say.Fill("it can count on {share}", shortage(bestReach))
+		return item, n.losses.confirms(best.ID(), bestReach)
+	case bestReach.Unreached|bestReach.Unheard == 0:
+		item.Cause = say.Fill("a candidate can count on {share}", shortage(bestReach))
 	}
-	if n.halt != item.Text {
-		n.halt = item.Text
-		n.tell(item)
-	}
+	item.Text = "No leader can be elected"
+	return item, !electable
 }
 
 // isNewerLeader reports whether a node leads, while the other one doesn't, or leads an earlier term.

@@ -56,13 +56,13 @@ func changeWords(change core.ConfChange, from core.Membership) say.Text {
 }
 
 // checkChangeAccepted tells if the leader has appended an empty entry instead of a change.
-func (n *Narrator) checkChangeAccepted(r *request) {
-	leader := n.node(r.leader)
+func (n *Narrator) checkChangeAccepted(r *request, fx core.RequestAppended) {
+	leader := n.node(fx.Leader)
 	unsaved := leader.Unsaved()
 	if len(unsaved) == 0 {
 		return
 	}
-	if last := unsaved[len(unsaved)-1]; entryID(last) != r.entry || last.GetType() != raftpb.EntryNormal {
+	if last := unsaved[len(unsaved)-1]; entryID(last) != fx.ID || last.GetType() != raftpb.EntryNormal {
 		return
 	}
 	cause := say.Text("an earlier change may still be pending")

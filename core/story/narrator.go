@@ -7,7 +7,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/say"
 )
 
@@ -20,8 +21,12 @@ type Narrator struct {
 	requests   requestState
 	membership membershipState
 	broken     brokenState
+	losses     lossState
 
-	halt string // the text that said that no node reaches a majority, while that is so
+	ledger    *ledger.Ledger // set only during Observe
+	ownLedger *ledger.Ledger // nil unless the run has no checker
+
+	halt string // the text that said that the cluster lacks a majority, while that is so
 }
 
 // Story returns the story up to the last observed event.
@@ -32,13 +37,18 @@ func (n *Narrator) Clone() *Narrator {
 	c := *n
 	c.folds = slices.Clone(n.folds)
 	c.requests.open = slices.Clone(n.requests.open)
+	if n.ownLedger != nil {
+		c.ownLedger = new(n.ownLedger.Clone())
+	}
 	return &c
 }
 
 // Observe must be called after every event of a run, from the first one on, before the next event happens. The story
-// includes the violations that checker finds, which must have observed the event already. checker may be nil.
+// includes the violations that checker finds, which must have observed the event already. checker may be nil,
+// but then for the whole run.
 func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, checker *check.Checker) {
 	n.cluster, n.event, n.effects = c, e, effects
+	n.ledger = n.ledgerFor(checker)
 	n.elections.split = n.elections.votes.Observe(c, effects)
 	actions := actionWriter{
 		writer:    &n.writer,
@@ -54,7 +64,9 @@ func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, 
 	if d, delivered := e.(core.Deliver); delivered && !n.had(core.KindMessageLost) {
 		n.followVoteRequest(d.Msg)
 		n.followOrder(d.Msg)
+		n.followRead(d.Msg)
 	}
+	n.tellSnapshotsWithheld()
 	n.settleRequests()
 	// Faults often come several at a time, and only the state after the last one matters.
 	if !acted {
@@ -64,7 +76,19 @@ func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, 
 	if checker != nil {
 		n.tellViolations(checker.Violations())
 	}
-	n.cluster, n.event, n.effects = nil, nil, nil
+	n.cluster, n.event, n.effects, n.ledger = nil, nil, nil, nil
+}
+
+// ledgerFor returns a ledger that has seen the current event.
+func (n *Narrator) ledgerFor(checker *check.Checker) *ledger.Ledger {
+	if checker != nil {
+		return hooks.Ledger(checker).(*ledger.Ledger)
+	}
+	if n.ownLedger == nil {
+		n.ownLedger = new(ledger.Ledger)
+	}
+	n.ownLedger.Observe(n.cluster, n.event, n.effects)
+	return n.ownLedger
 }
 
 func (n *Narrator) observeEffect(fx core.Effect) {
@@ -91,16 +115,19 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 	case core.MessageSent:
 		n.onMessageSent(fx.Message)
 	case core.MessageLost:
+		n.onMessageLost(fx)
+		n.onVoteMessageLost(fx)
+		n.onTransferMessageLost(fx)
 		n.onRequestMessageLost(fx)
 		n.tellSnapshotLost(fx)
 	case core.ReadyTaken:
-		n.onReadyTaken(fx.Node, fx.Ready.ReadStates)
+		n.requests.recheck = n.requests.recheck || n.node(fx.Node).IsLeader()
 	case core.RequestAppended:
 		n.onRequestAppended(fx)
 	case core.RequestDropped:
 		n.onRequestDropped(fx)
 	case core.RequestDone:
-		n.onRequestDone(fx)
+		n.requests.changed = true
 	case core.ClientDone:
 		n.tellClientDone(fx)
 	case core.EntriesAppended:
@@ -119,14 +146,11 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.tellSnapshotInstalled(fx)
 		n.onLogWritten(fx.Node, "{leader}’s snapshot", "a newer leader’s snapshot")
 	case core.DiskWiped:
-		n.requests.abandoned = n.requests.abandoned.Without(fx.Node)
 		n.onDiskReplaced(fx.Node)
 	case core.DiskRestored:
 		n.onDiskReplaced(fx.Node)
 	case core.ClusterForced:
 		n.onDiskReplaced(fx.Node)
-		n.requests.applied = core.LogID{}
-		n.requests.abandoned = nodeset.UpTo(len(n.cluster.Nodes())).Without(fx.Node)
 		n.membership = membershipState{index: fx.Committed, latest: fx.Membership}
 	}
 }
@@ -135,9 +159,12 @@ func (n *Narrator) onMessageSent(m *core.Message) {
 	if m.ID.Copy > 0 {
 		return // the network made it, not the node
 	}
+	n.followLosses(m)
 	switch m.Raft.GetType() {
 	case raftpb.MsgVote, raftpb.MsgPreVote:
 		n.onVoteRequestSent(m)
+	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
+		n.onVoteSent(m)
 	case raftpb.MsgTimeoutNow:
 		n.elections.nodes[m.From()].order = order{id: m.ID, to: m.To()}
 	case raftpb.MsgSnap:

@@ -48,6 +48,8 @@ type request struct {
 	ended    int // the event that ended it
 	appended int // how often
 	applied  int // the first event that applied it
+
+	duplicated bool // by the network
 }
 
 func newWitness(t *testing.T, config core.Config) *witness {
@@ -97,6 +99,10 @@ func (w *witness) do(e core.Event) {
 func (w *witness) record(fx core.Effect, event int) {
 	find := func(id core.HandleID) *request { return cmp.Or(w.requests[id], &request{}) }
 	switch fx := fx.(type) {
+	case core.MessageSent:
+		for _, id := range fx.Message.Handles {
+			find(id).duplicated = find(id).duplicated || fx.Message.ID.Copy > 0
+		}
 	case core.RequestAppended:
 		find(fx.Handle).appended++
 	case core.RequestDone:
@@ -193,8 +199,8 @@ func (w *witness) checkWrite(item story.Item, wr *request, fate string, safe boo
 		return wr.result.Outcome == core.InDoubt && wr.ended == item.Event
 	case strings.HasPrefix(fate, "was committed"):
 		return wr.applied > 0 && wr.applied <= item.Event
-	case fate == "is lost", fate == "was overwritten", fate == "lost its place in the log":
-		return wr.appended > 0 && (wr.applied == 0 || !safe || wr.appended > 1 && fate != "is lost")
+	case fate == "is lost", fate == "was overwritten":
+		return wr.appended > 0 && (wr.applied == 0 || !safe)
 	case fate == "was appended again":
 		return wr.appended > 1
 	case strings.HasPrefix(fate, "is lost on"):
@@ -219,7 +225,10 @@ func (w *witness) checkStory(fates map[string]int) {
 	for i := range s.Len() {
 		item, ok, count := s.Item(i), true, 0
 		led := func(node string) bool {
-			return slices.ContainsFunc(w.leaders, func(l story.Span) bool { return l.Term == item.Term && (node == "" || l.Node.String() == node) })
+			return slices.ContainsFunc(w.leaders, func(l story.Span) bool {
+				// A node that loses a term before it has saved it can campaign for it again after a crash.
+				return l.Term == item.Term && (node == "" || l.Node.String() == node && l.FromEvent <= item.Event)
+			})
 		}
 		scan := func(format string) bool { _, err := fmt.Sscanf(item.Text, format, &count); return err == nil }
 		if m := writeItem.FindStringSubmatch(item.Text); m != nil {

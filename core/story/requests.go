@@ -4,26 +4,24 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
 
-// This file gathers the evidence about each request that an event sent to a node. fates.go tells it.
+// The ledger knows what became of each request. This file notes what happened on the way, and fates.go tells both.
 
-// requestState tracks the requests whose fate is open, and the latest writes that were committed.
+// requestState tracks the requests that have more to tell, and the latest writes that were acknowledged.
 type requestState struct {
-	open      []request // oldest first
-	committed [committedMax]committedWrite
-	commits   int         // number of writes that were ever put into committed
-	applied   core.LogID  // the highest entry that any node has applied, except for the abandoned ones
-	abandoned nodeset.Set // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
+	open         []request // oldest first
+	acknowledged [acknowledgedMax]acknowledgedWrite
+	answers      int // number of writes that were ever put into acknowledged
 
 	due core.Time // no request becomes overdue before this time
 
@@ -34,11 +32,11 @@ type requestState struct {
 const (
 	// openMax limits the requests that are followed: the fate of one that is in doubt may stay open forever.
 	openMax = core.PendingMax
-	// committedMax is the number of committed writes that are remembered, in case a broken cluster loses one.
-	committedMax = 16
+	// acknowledgedMax is the number of acknowledged writes that are remembered, in case a broken cluster loses one.
+	acknowledgedMax = 16
 )
 
-// request is a write, a read or a membership change.
+// request is one attempt at a write, a read or a membership change.
 type request struct {
 	id   core.HandleID // its Node is the node that was asked
 	kind core.EventKind
@@ -46,22 +44,20 @@ type request struct {
 	name string // what its items call it: "x = 2", "a read of x"
 	sent core.Time
 
-	leader   core.NodeID // the leader that appended it; before that, the one that the asked node knew
-	term     core.Term   // the term of the node that sent it to leader
-	entry    core.LogID  // zero until it is appended
-	vanished bool        // its message was lost, and no copy was in flight
-	copied   bool        // it was appended more than once
+	holders  nodeset.Set // the nodes that have its first entry on disk
+	erased   nodeset.Set // the nodes on whose disk that was overwritten
+	erasedBy string      // what overwrote it last: "S3’s log"
 
-	holders   nodeset.Set // the nodes that have the entry on disk
-	erased    nodeset.Set // the nodes on whose disk it was overwritten
-	erasedBy  string      // what overwrote it last: "S3’s log"
-	committed bool        // a node has applied the entry; for a read: the leader has confirmed it
-	repeated  bool        // an equal request of the same session was committed before
+	// These are for reads.
+	message core.MsgID  // the latest one about it
+	holder  core.NodeID // the node that keeps it for a majority or a commit, if any
+	leaseOf core.NodeID // the leader that has it, or had it last, if that one trusts its lease
 
-	result core.Result
 	mishap mishap // what happened to it in the current event
 
-	toldStuck, toldOverdue, toldResult, toldFate bool
+	toldObstacle ledger.ObstacleKind // 0 unless the story has called it stuck
+
+	toldOverdue, toldResult, toldFate bool
 }
 
 // mishap is the reason why a request can't get an answer.
@@ -70,12 +66,10 @@ type mishap struct {
 	cause string
 }
 
-// committedWrite is a write that a node has applied.
-type committedWrite struct {
-	id         core.HandleID
-	entry      core.LogID
-	text, name string
-	answered   bool
+// acknowledgedWrite is a write whose client was told "ok".
+type acknowledgedWrite struct {
+	index core.Index
+	text  string
 }
 
 // followNewRequest starts to follow the request that the current event sends, if any.
@@ -93,7 +87,8 @@ func (n *Narrator) followNewRequest() {
 		return
 	}
 	node, s := n.node(r.id.Node), &n.requests
-	r.id, r.kind, r.leader, r.term = node.Asked().ID, n.event.Kind(), node.State().Leader, node.State().Term
+	r.id, r.kind = node.Asked().ID, n.event.Kind()
+	r.leaseOf = leaseHolder(node)
 	r.sent = n.cluster.Now()
 	s.due = min(s.due, r.sent+overdueAfter)
 	if len(s.open) == openMax {
@@ -151,44 +146,28 @@ func entryID(e *raftpb.Entry) core.LogID {
 	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
 }
 
-// isOnDisk reports whether a node's disk has the request's entry, in its log or in its snapshot.
-func (r *request) isOnDisk(node *core.Node) bool {
-	if term, err := node.Disk().Term(uint64(r.entry.Index)); err == nil {
-		return core.Term(term) == r.entry.Term
+// leaseHolder returns a node's id if it would confirm a read from its lease, and otherwise 0. The only voter needs no lease.
+func leaseHolder(node *core.Node) core.NodeID {
+	if node.Options().LeaseReads && membership.VotersOf(node.Membership()).All().Len() > 1 {
+		return node.ID()
 	}
-	purged, _ := node.Disk().LogState()
-	return r.committed && r.entry.Index <= purged.Index
-}
-
-func (r *request) appended() bool { return r.entry.Index > 0 }
-
-func (r *request) forwarded() bool { return r.leader != r.id.Node }
-
-// isDoomed reports whether the request's entry can never be committed: another entry was applied at its index, or one of a
-// later term before it.
-func (s *requestState) isDoomed(r *request) bool {
-	isUndecided := r.appended() && !r.committed && !r.copied
-	isOvertaken := s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term
-	return isUndecided && isOvertaken && !s.abandoned.Has(r.leader)
+	return 0
 }
 
 func (n *Narrator) onRequestAppended(fx core.RequestAppended) {
-	s := &n.requests
-	r := s.find(fx.Handle)
+	a, r := n.ledger.Attempt(fx.Handle), n.requests.find(fx.Handle)
+	isAgain := len(a.Entries) > 1
 	switch {
+	case a.Client != 0:
+	case isAgain && a.Kind == core.KindPropose:
+		n.tellAppendedAgain(writeName(a.Text))
 	case r == nil:
-		if i := slices.IndexFunc(s.committed[:], func(w committedWrite) bool { return w.id == fx.Handle }); i >= 0 {
-			n.tellAppendedAgain(s.committed[i].name)
-		}
-	case r.appended():
-		r.copied = true
+	case isAgain:
 		n.tellAppendedAgain(r.subject())
-	default:
-		r.leader, r.entry, s.recheck = fx.Leader, fx.ID, true
-		if r.kind == core.KindProposeConfChange {
-			n.checkChangeAccepted(r)
-		}
+	case r.kind == core.KindProposeConfChange:
+		n.checkChangeAccepted(r, fx)
 	}
+	n.requests.recheck = true
 }
 
 func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
@@ -214,7 +193,7 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	r.mishap = mishap{refused, cause}
 	if fx.Node != r.id.Node {
 		dropped := fate{one: "{request} was dropped by {node}", many: "{requests} were dropped by {node}", value: fx.Node.String()}
-		r.mishap = mishap{dropped, join(cause, nobodyTold)}
+		r.mishap = mishap{dropped, cause}
 	}
 }
 
@@ -223,19 +202,12 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	for _, id := range m.Handles {
 		if r := n.requests.find(id); r != nil {
 			r.mishap.fate = fate{one: "{request} was lost on its way to {node}", many: "{requests} were lost on their way to {node}", value: m.To().String()}
-			r.mishap.cause = join(say.Fill("{node} forwarded it, but {reason}", m.From(), lossText(fx)), nobodyTold)
-			carries := func(o *core.Message) bool { return slices.Contains(o.Handles, id) }
-			r.vanished = !slices.ContainsFunc(n.cluster.InFlight(), carries)
+			r.mishap.cause = say.Fill("{node} forwarded it, but {reason}", m.From(), lossText(fx))
 		}
 	}
-	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
-		if r := n.requests.find(id); r != nil && r.result.Outcome == core.Pending && !r.toldFate {
-			stuck := stuckAt(id.Node)
-			if r.toldStuck { // The same fate would count the read twice.
-				stuck.one, stuck.many = "{request} is still stuck at {node}", "{requests} are still stuck at {node}"
-			}
-			r.toldStuck, r.toldFate = true, true
-			n.tellRequest(r, stuck, say.Fill("a message about it to {node} was lost, and raft doesn’t retry", m.To()))
+	if id, isRead := m.ReadOf(); isRead {
+		if r := n.requests.find(id); r != nil {
+			r.mishap.cause = say.Fill("a message about it to {node} was lost, and raft doesn’t retry", m.To())
 		}
 	}
 }
@@ -245,50 +217,19 @@ func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
 	return slices.ContainsFunc(n.cluster.InFlight(), isCopy)
 }
 
-func lossText(fx core.MessageLost) say.Text {
-	switch fx.Reason {
-	case core.LostReceiverDown:
-		return say.Fill("{node} was down", fx.Message.To())
-	case core.LostNoReceiver:
-		return say.Fill("{node} doesn’t exist", fx.Message.To())
-	case core.LostLinkCut:
-		return "the link was cut"
-	}
-	return "the network dropped it"
-}
-
-func (n *Narrator) onRequestDone(fx core.RequestDone) {
-	if r := n.requests.find(fx.Handle); r != nil {
-		r.result = fx.Result
-	}
-}
-
-func (n *Narrator) onReadyTaken(id core.NodeID, confirmed []raft.ReadState) {
-	s := &n.requests
-	if len(s.open) == 0 {
-		return
-	}
-	s.recheck = s.recheck || n.node(id).IsLeader()
-	for _, read := range confirmed {
-		for i := range s.open {
-			r := &s.open[i]
-			readsHere := r.kind == core.KindRead && r.id.Node == id
-			if readsHere && strings.HasSuffix(string(read.RequestCtx), " "+r.id.String()) {
-				r.committed = true
-			}
-		}
-	}
-}
-
 // onReadMessageSent follows a read that is forwarded, or confirmed by the leader.
 func (n *Narrator) onReadMessageSent(m *core.Message) {
 	id, _ := m.ReadOf()
-	switch r := n.requests.find(id); {
-	case r == nil:
-	case m.Raft.GetType() == raftpb.MsgReadIndexResp:
-		r.committed = true
-	default:
-		r.leader, r.term = m.To(), n.node(m.From()).State().Term
+	if r := n.requests.find(id); r != nil {
+		r.message, r.holder, r.leaseOf = m.ID, 0, leaseHolder(n.node(m.From()))
+	}
+}
+
+// followRead notices that a delivered message is about a read. Its receiver may keep that, or drop it without a word.
+func (n *Narrator) followRead(delivered core.MsgID) {
+	delivered.Copy = 0
+	for i := range n.requests.open {
+		n.requests.recheck = n.requests.recheck || n.requests.open[i].message == delivered
 	}
 }
 
@@ -297,9 +238,10 @@ func (n *Narrator) onReadMessageSent(m *core.Message) {
 func (n *Narrator) onLogWritten(id core.NodeID, known, unknown say.Text) {
 	s, node := &n.requests, n.node(id)
 	for i := range s.open {
-		switch r := &s.open[i]; {
-		case !r.appended():
-		case r.isOnDisk(node):
+		r := &s.open[i]
+		switch entry := n.ledger.Attempt(r.id).Entry(); {
+		case entry.Index == 0:
+		case entry.IsOnDisk(node):
 			r.holders, r.erased = r.holders.With(id), r.erased.Without(id)
 		case r.holders.Has(id):
 			r.holders, r.erased = r.holders.Without(id), r.erased.With(id)
@@ -330,27 +272,16 @@ func (n *Narrator) onDiskReplaced(id core.NodeID) {
 }
 
 func (n *Narrator) onApplied(fx core.Applied) {
-	s, id := &n.requests, entryID(fx.Entry)
-	if id.Index > s.applied.Index && !s.abandoned.Has(fx.Node) {
-		s.applied, s.changed = id, true
-	}
-	for i := range min(s.commits, committedMax) {
-		if w := &s.committed[i]; w.entry.Index == id.Index && w.answered && string(fx.Entry.GetData()) != w.text {
-			w.answered = false
-			n.tell(Item{Broken: true, Text: say.Fill("{request} is lost on {node}", w.name, fx.Node), Cause: "it applied another entry instead, although the client was told “ok”"})
-		}
-	}
-	for i := range s.open {
-		r := &s.open[i]
-		if r.entry != id || r.committed || r.kind == core.KindPropose && string(fx.Entry.GetData()) != r.text {
-			continue
-		}
-		r.committed, s.changed, s.recheck = true, true, true
-		if r.kind == core.KindPropose {
-			isSame := func(w committedWrite) bool { return w.text == r.text }
-			r.repeated = strings.HasPrefix(r.text, "@") && slices.ContainsFunc(s.committed[:], isSame)
-			s.committed[s.commits%committedMax] = committedWrite{id: r.id, entry: id, text: r.text, name: r.name}
-			s.commits++
+	s := &n.requests
+	s.changed = true
+	for i := range min(s.answers, acknowledgedMax) {
+		if w := &s.acknowledged[i]; w.index == core.Index(fx.Entry.GetIndex()) && string(fx.Entry.GetData()) != w.text {
+			w.index = 0
+			n.tell(Item{
+				Broken: true,
+				Text:   say.Fill("{request} is lost on {node}", writeName(w.text), fx.Node),
+				Cause:  "it applied another entry instead, although the client was told “ok”",
+			})
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
@@ -47,6 +48,8 @@ func (n *Narrator) tellCompacted(fx core.Compacted) {
 }
 
 func (n *Narrator) tellSnapshotSent(m *core.Message) {
+	leader := &n.elections.nodes[m.From()]
+	leader.withheld = leader.withheld.Without(m.To())
 	from, to := m.From().String(), m.To().String()
 	item := Item{Text: say.Fill("{leader} sent {follower} a snapshot", from, to)}
 	if n.event.Kind() == core.KindSendSnapshot {
@@ -67,6 +70,21 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 		}
 	}
 	n.retell(f, item)
+}
+
+// tellSnapshotsWithheld tells once for each follower that it needs a snapshot and gets none.
+func (n *Narrator) tellSnapshotsWithheld() {
+	id, followers := logged.WithheldSnapshots(n.effects)
+	leader := &n.elections.nodes[id]
+	followers &^= leader.withheld
+	if followers == 0 {
+		return
+	}
+	leader.withheld |= followers
+	n.tell(Item{
+		Text:  say.Fill("{leader} withheld a snapshot from {followers}", id, listOf(followers)),
+		Cause: fillFor(followers, "{node} needs one, but hasn’t answered lately", "{nodes} need one, but haven’t answered lately"),
+	})
 }
 
 func (n *Narrator) tellSnapshotLost(fx core.MessageLost) {

@@ -2,7 +2,7 @@ package story
 
 import (
 	"glassraft/core"
-	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -10,22 +10,40 @@ import (
 type order struct {
 	id core.MsgID
 	to core.NodeID
-	// wasBlockedByChange reports that the receiver has ignored it, because it had a membership change to apply.
-	wasBlockedByChange bool
+	// mishap is the latest thing that has held up the transfer, also before the order was sent.
+	mishap string
 }
 
 // followOrder notes why the receiver of a message didn't campaign, if the message is an order to do so.
 func (n *Narrator) followOrder(delivered core.MsgID) {
-	c := &n.elections.nodes[delivered.From]
-	heir := n.node(c.order.to)
-	if delivered != c.order.id || heir == nil {
+	o := &n.elections.nodes[delivered.From].order
+	if delivered.Seq != o.id.Seq {
 		return
 	}
-	// A follower whose election timer runs has only one reason not to campaign (raft.hup).
-	_, hasTimer := heir.Timer()
-	stillFollows := heir.State().Role == core.Follower && heir.State().Term == c.term
-	_, isWanted := n.node(delivered.From).Transferee()
-	c.order.wasBlockedByChange = hasTimer && stillFollows && isWanted
+	o.mishap = ""
+	if logged.Contains(n.effects, "still pending configuration changes to apply") {
+		o.mishap = say.Fill("{successor} ignored the order to campaign, because it had a membership change to apply", o.to)
+	}
+}
+
+// onTransferMessageLost notes the loss of a message that a hand-over needs.
+func (n *Narrator) onTransferMessageLost(fx core.MessageLost) {
+	m := fx.Message
+	if o := &n.elections.nodes[m.From()].order; m.ID == o.id {
+		o.mishap = say.Fill("the order to campaign was lost, because {reason}", lossText(fx))
+	}
+	for _, pair := range [][2]core.NodeID{{m.From(), m.To()}, {m.To(), m.From()}} {
+		leader, heir := n.node(pair[0]), pair[1]
+		if leader == nil {
+			continue
+		}
+		o := &n.elections.nodes[leader.ID()].order
+		if to, _ := leader.Transferee(); to == heir && o.id.Seq == 0 {
+			o.to = heir
+			o.mishap = say.Fill("{leader} never heard that {successor} had caught up; a message to {receiver} was lost, because {reason}",
+				leader.ID(), heir, m.To(), lossText(fx))
+		}
+	}
 }
 
 // senderOfOrder returns the leader whose order to campaign (MsgTimeoutNow) has caused a change of state, or 0. The only
@@ -55,15 +73,21 @@ func (n *Narrator) tellLateOrder(id, orderedBy core.NodeID) {
 }
 
 func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
-	cause := ""
-	if node := n.node(fx.Node); node.Up() {
-		r := n.reachOf(node, true)
-		cause = r.absences(nodeset.Of(fx.To))
+	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: n.whyTransferAborted(fx)})
+	n.elections.nodes[fx.Node].order = order{}
+}
+
+func (n *Narrator) whyTransferAborted(fx core.TransferAborted) say.Text {
+	o, heir := n.elections.nodes[fx.Node].order, n.node(fx.To)
+	switch {
+	case n.had(core.KindMembershipChanged):
+		return say.Fill("{node} is no longer a voter", fx.To)
+	case logged.Contains(n.effects, "abort previous transferring leadership"):
+		return "it was asked to make another node the leader"
+	case o.to == fx.To && o.mishap != "":
+		return o.mishap
+	case heir != nil && heir.Frozen():
+		return frozenText(heir)
 	}
-	c := &n.elections.nodes[fx.Node]
-	if c.order.to == fx.To && c.order.wasBlockedByChange {
-		cause = say.Fill("{successor} ignored the order to campaign, because it had a membership change to apply", fx.To)
-	}
-	c.order = order{}
-	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: cause})
+	return ""
 }

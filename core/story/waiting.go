@@ -5,10 +5,106 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/deadend"
+	"glassraft/core/internal/ledger"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
-// This file tells of requests that wait although the story knows no reason. fates.go tells of those that are stuck.
+// This file tells of requests that wait.
+
+// tellStuckRequests tells once for each waiting request that it can't continue, as soon as the run has shown why.
+func (n *Narrator) tellStuckRequests() {
+	for i := range n.requests.open {
+		r := &n.requests.open[i]
+		mayBeDropped := r.kind == core.KindRead && (n.recheck || r.holder == 0)
+		mayHaveNews := r.toldObstacle == 0 || mayBeDropped
+		if r.toldResult || r.toldFate || !mayHaveNews {
+			continue
+		}
+		a := n.ledger.Attempt(r.id)
+		if r.kind == core.KindRead && n.tellDroppedRead(r, a) {
+			continue
+		}
+		obstacle := n.ledger.Obstacle(n.cluster, a)
+		what := stuckAt(obstacle.At)
+		if r.toldObstacle != 0 {
+			if obstacle.Kind != ledger.Deposed || r.toldObstacle == ledger.Deposed {
+				continue
+			}
+			what.one, what.many = "{request} is still stuck at {node}", "{requests} are still stuck at {node}"
+		}
+		if cause := n.whyStuck(a, obstacle); cause != "" {
+			r.toldObstacle = obstacle.Kind
+			n.tellRequest(r, what, cause)
+		}
+	}
+}
+
+// tellDroppedRead tells that no node and no message has a waiting read any more, and reports whether that is so.
+func (n *Narrator) tellDroppedRead(r *request, a ledger.Attempt) bool {
+	if holder := a.Holder(n.cluster); holder != nil {
+		r.holder = holder.ID()
+		return false
+	}
+	if n.ledger.Fate(n.cluster, a) != ledger.Lost {
+		r.holder = 0
+		return false
+	}
+	cause := r.mishap.cause
+	if r.holder != 0 {
+		cause = say.Fill("{leader} stopped leading before a majority confirmed it", r.holder)
+	}
+	r.toldFate = true
+	n.tellRequest(r, fate{one: "{request} got no answer", many: "{requests} got no answer"}, cause)
+	return true
+}
+
+// whyStuck describes an obstacle. It returns "" if there is none, or if it is a link that hasn't lost a message yet.
+func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
+	const but say.Text = "{clause}, but {reason}"
+	at, entry := n.node(obstacle.At), a.Entry()
+	switch obstacle.Kind {
+	case ledger.Frozen:
+		return say.Join(but, pick(entry.Applied, "it is committed", ""), frozenText(at))
+	case ledger.Deposed:
+		return say.Fill("it came before {node}’s first commit, so the library keeps it until {node} leads again", at.ID())
+	case ledger.NoNews:
+		if n.losses.lost[entry.Leader].Has(at.ID()) {
+			return say.Join(but, say.Text("it is committed"), say.Fill("messages from {leader} were lost", entry.Leader))
+		}
+	case ledger.NoMajority:
+		r := ledger.ReachOf(n.cluster, at, a.Kind != core.KindRead)
+		if !n.losses.confirms(at.ID(), r) || n.isBeingStored(entry, r.Unheard) {
+			return ""
+		}
+		before := pick(at.ID() == a.Handle.Node, "", say.Fill("{node} forwarded it", a.Handle.Node))
+		if r.Unheard != 0 {
+			before = n.copiesText(a)
+		}
+		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
+		return say.Join(but, before, say.Fill("{leader} can count on {share}", at.ID(), shortage(r)))
+	}
+	return ""
+}
+
+// isBeingStored reports whether an entry is on its way to the disk of one of some nodes.
+func (n *Narrator) isBeingStored(entry ledger.Entry, nodes nodeset.Set) bool {
+	for id := range nodes.All() {
+		node := n.node(id)
+		if entry.Index == 0 || entry.IsOnDisk(node) {
+			continue
+		}
+		bringsEntries := func(m *core.Message) bool { return m.To() == id && len(m.Raft.Entries) > 0 }
+		if n.node(entry.Leader).HasReady() || slices.ContainsFunc(n.cluster.InFlight(), bringsEntries) || entry.IsInLog(node) {
+			return true
+		}
+	}
+	return false
+}
+
+func frozenText(node *core.Node) string {
+	return say.Fill(pick(node.Paused(), "{node} is paused", "{node}’s disk hangs"), node.ID())
+}
 
 // overdueAfter is how long a request may wait before the story mentions it. By default, several elections fit into it.
 const overdueAfter = 1000 * core.Millisecond
@@ -22,21 +118,31 @@ func (n *Narrator) tellOverdueRequests() {
 	s.due = core.Never
 	for i := range s.open {
 		r := &s.open[i]
-		isExplained := r.toldStuck || r.toldResult || r.toldFate
+		isExplained := r.toldObstacle != 0 || r.toldResult || r.toldFate
 		switch {
 		case isExplained || r.toldOverdue:
 		case now < r.sent+overdueAfter:
 			s.due = min(s.due, r.sent+overdueAfter)
 		default:
 			r.toldOverdue = true
-			waits := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
-			cause := say.Fill("no answer after {time} ms", int64((now-r.sent)/core.Millisecond))
-			if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
-				cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
-			}
-			n.tellRequest(r, waits, cause)
+			n.tellOverdue(r, n.ledger.Attempt(r.id))
 		}
 	}
+}
+
+func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
+	if n.ledger.Reply(a).Result.Outcome != core.Pending {
+		return
+	}
+	what := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
+	if obstacle := n.ledger.Obstacle(n.cluster, a); obstacle.At != 0 {
+		what, r.toldObstacle = stuckAt(obstacle.At), obstacle.Kind
+	}
+	cause := say.Fill("no answer after {time} ms", int64((n.cluster.Now()-r.sent)/core.Millisecond))
+	if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
+		cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
+	}
+	n.tellRequest(r, what, cause)
 }
 
 // describeOvertakenRead says that an answer is not the one to an earlier read with the same name; "" if no such read waits
@@ -44,7 +150,7 @@ func (n *Narrator) tellOverdueRequests() {
 func (n *Narrator) describeOvertakenRead(answered *request) string {
 	isOvertaken := func(r request) bool {
 		isEarlier := r.id.Node == answered.id.Node && r.id.Seq < answered.id.Seq
-		return isEarlier && r.name == answered.name && r.result.Outcome == core.Pending
+		return isEarlier && r.name == answered.name && !r.toldResult
 	}
 	if !slices.ContainsFunc(n.requests.open, isOvertaken) {
 		return ""

@@ -266,6 +266,7 @@ func (v *Node) captureInternals(n *core.Node) {
 		}
 	}
 	if r.UnstableSnapshot() != nil {
+		v.unsavedSnapshot = core.Index(r.UnstableSnapshot().GetMetadata().GetIndex())
 		v.snapshotEnd = core.LogID{Term: core.Term(r.Term(r.LastIndex())), Index: core.Index(r.LastIndex())}
 	}
 }

@@ -72,6 +72,7 @@ func explain(s *step) (sentence, source string) {
 		sentence,
 		describeStaleConfiguration(s),
 		describeAbortedTransfer(s),
+		describeWithheldSnapshots(s),
 		describeDriverActions(s),
 		describeStuckNode(s),
 		describeDuplicates(s),

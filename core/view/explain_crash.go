@@ -38,6 +38,7 @@ func (c crashExplainer) explain(e core.Crash) string {
 	return say.Sentences(
 		c.describeShutdown(e),
 		c.describeLostVolatileState(),
+		c.describeKeptCommit(),
 		c.describeLostWork(),
 		describeRequestResults(c.step),
 	)
@@ -98,6 +99,14 @@ func (c crashExplainer) describeLostVolatileState() string {
 		return say.Fill("Its role and its timers were only in memory, so they’re gone. Its disk keeps the state machine, {contents}.", contents)
 	}
 	return say.Fill("Its role, its timers and its state machine were only in memory, so they’re gone. Its disk keeps {contents}.", contents)
+}
+
+// describeKeptCommit names the commit index on disk, which lets the node apply entries before it hears from a leader.
+func (c crashExplainer) describeKeptCommit() string {
+	if c.now.Saved.Commit == 0 {
+		return ""
+	}
+	return say.Fill("Unlike in the paper, it also keeps the commit index, {index}.", c.now.Saved.Commit)
 }
 
 // describeLostWork names the operations that a crash prevented, and the entries that were

@@ -50,12 +50,15 @@ func TestSentencesOfWhatADriverDoesUnasked(t *testing.T) {
 			"S1 restarts as a follower in term 1, with the log on its disk, up to index 2. Its state machine starts from the snapshot up to index 2. The commit index on disk was only 1. S1’s driver raises it to 2, because a snapshot covers only committed entries."},
 		{"a report on a snapshot from an earlier term", behind, []string{"campaign 3", "arrive MsgSnap 1 3"},
 			"S1’s snapshot is from term 1, but S3 is already in term 2, so S3 ignores it. The transport tells S1 that its snapshot to S3 arrived. So S1 stops waiting for it."},
+		{"a snapshot that is withheld", with("checkquorum=true"), []string{
+			"crash 3", "tick 1 count=150", "propose 1 set x 1", "settle", "snapshot 1", "compact 1 2", "report-unreachable 1 3", "propose 1 set x 2"},
+			"A client asks S1 to “set x 2”. S1 is the leader, so it appends the request to its log as entry 3 (term 1), for now only in memory. S3 needs a snapshot, but hasn’t answered lately, so S1 sends it nothing."},
 		{"a clock that catches up", three, []string{"tick 1 count=1000", "pause 2"},
 			"First, S2’s clock catches up with the others: its election timeout expires 5 times. Now it’s a candidate in term 6. S2 freezes: it takes no messages, its clock stops, and its disk does nothing. For the others, time goes on."},
 		{"entries that a snapshot covers, in a clean shutdown", with("async-storage-writes=true"), []string{
 			"propose 1 set x 1", "process-ready 1", "process-append-thread 1", "arrive MsgApp 1 3", "process-ready 3", "process-append-thread 3", "arrive MsgAppResp 3 1",
 			"process-ready 1", "arrive MsgApp 1 3", "process-ready 3", "pause 3", "propose 1 set x 2", "settle", "snapshot 1", "send-snapshot 1 3", "resume 3", "arrive MsgSnap 1 3", "process-ready 3", "crash 3 how=clean"},
-			"S3 shuts down cleanly: first it writes commit index 2, a snapshot up to index 3, which replaces its log, and commit index 3 to disk. But it sends no more messages. Its driver skips the queued entries that the snapshot covers. Its role, its timers and its state machine were only in memory, so they’re gone. Its disk keeps term 1, a vote for S1 and the log up to index 3."},
+			"S3 shuts down cleanly: first it writes commit index 2, a snapshot up to index 3, which replaces its log, and commit index 3 to disk. But it sends no more messages. Its driver skips the queued entries that the snapshot covers. Its role, its timers and its state machine were only in memory, so they’re gone. Its disk keeps term 1, a vote for S1 and the log up to index 3. Unlike in the paper, it also keeps the commit index, 3."},
 	})
 }
 

@@ -2,6 +2,7 @@ package view
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -58,4 +59,16 @@ func explainSnapshot(d delivery) (say.Text, say.Text) {
 		text = say.Sentences(text, say.Fill("{receiver} has already committed index {index}, so it ignores the snapshot.", m.To, d.was.Commit))
 	}
 	return text, "Raft paper §7"
+}
+
+// describeWithheldSnapshots says why a leader sends nothing to followers that need a snapshot; "" if there are none.
+func describeWithheldSnapshots(s *step) string {
+	leader, followers := logged.WithheldSnapshots(s.effects)
+	if followers == 0 {
+		return ""
+	}
+	return say.Count(followers.Len(),
+		"{followers} needs a snapshot, but hasn’t answered lately, so {leader} sends it nothing.",
+		"{followers} need a snapshot, but haven’t answered lately, so {leader} sends them nothing.",
+		listNodes(followers.IDs()), leader)
 }

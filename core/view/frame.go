@@ -108,8 +108,9 @@ type Node struct {
 	pendingChange core.Index // the last index at which a leader's log may hold a membership change
 	raftApplied   core.Index // the applied index as raft knows it, which can lag behind Applied
 
-	oldestRead  pendingRead // the first of the unconfirmed reads
-	snapshotEnd core.LogID  // where raft's log ends, while it has a snapshot that is not on disk; otherwise zero
+	oldestRead      pendingRead // the first of the unconfirmed reads
+	unsavedSnapshot core.Index  // the last index of a snapshot that is not on disk; otherwise 0
+	snapshotEnd     core.LogID  // where raft's log ends, while it has a snapshot that is not on disk; otherwise zero
 
 	version *fsm.Version // changes whenever Values or Sessions change; nil if the machine is not an fsm.KV, or the node is down
 }

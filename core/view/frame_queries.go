@@ -208,3 +208,7 @@ func countDeleted(was, now *Log) int {
 func (n *Node) isOnlyVoter() bool {
 	return n.Membership.IsQuorum(func(id core.NodeID) bool { return id == n.ID })
 }
+
+// CoveredIndex returns the index up to which the node has given up its log: by compaction, or for a leader's snapshot, which
+// may not be on disk yet.
+func (n *Node) CoveredIndex() core.Index { return max(n.Log.Compacted.Index, n.unsavedSnapshot) }

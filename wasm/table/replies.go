@@ -8,7 +8,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
-	"glassraft/wasm/app/session"
 )
 
 // Reply is what the client knows about a request. The zero value means that there is no request.
@@ -31,25 +30,16 @@ func (m *Model) Replies(w *Window) (above []Reply, latest Reply) {
 		return above, latest
 	}
 	f, checks := m.session.Frame, m.session.Checks()
-	requests := checks.PlainRequests()
 	for i, c := range w.Columns {
-		answer, has := checks.Answer(c.Last)
-		if !has {
-			continue
+		if write, has := checks.WriteAt(c.Last); has {
+			above[i] = newReply(write)
+			above[i].Named = !holdsOnly(f, c.Last, write.Request) || m.hasLostOther(c.Last, write.Request)
 		}
-		o := check.Operation{Node: answer.Handle.Node, Outcome: answer.Outcome, Answer: answer.Response}
-		if at := slices.IndexFunc(requests, func(o check.Operation) bool { return isRequestOf(o, answer) }); at >= 0 {
-			o = requests[at]
-		} else if o.Request = loggedRequest(f, answer, c.Last); o.Request == "" {
-			continue
-		}
-		above[i] = newReply(f, o)
-		above[i].Named = !holdsOnly(f, c.Last, o.Request) || m.hasLostOther(c.Last, o.Request)
 	}
-	for _, o := range requests {
-		if o.Read || !m.hasColumn(o) {
-			if !m.hasFailedEarlier(o) {
-				latest = newReply(f, o)
+	for o := range checks.Requests() {
+		if !hasColumn(o) {
+			if !m.hasFailedEarlier(o.Operation) {
+				latest = newReply(o)
 			}
 			break
 		}
@@ -66,43 +56,12 @@ func (m *Model) hasFailedEarlier(o check.Operation) bool {
 	return !o.Read && hasFailed && scope.Need != nil && o.Event <= scope.Since
 }
 
-// isRequestOf reports whether an operation is the manual request that has an answer.
-func isRequestOf(o check.Operation, a check.Answer) bool {
-	return o.Client == 0 && o.Node == a.Handle.Node && o.Number == a.Handle.Seq
-}
-
-// hasColumn reports whether a recent write has an entry, or its reply stands above some column. That is assumed for a simulated
-// client's, unless it was refused.
-func (m *Model) hasColumn(o check.Operation) bool {
+// hasColumn reports whether a request has an entry. A simulated client's write will soon have one, unless it was refused.
+func hasColumn(o check.Status) bool {
 	if o.Client != 0 {
-		return o.Outcome != core.Refused
+		return !o.Read && o.Outcome != core.Refused
 	}
-	isLogged := func(r view.Request) bool { return r.Text == o.Request && r.Entry.Index > 0 }
-	if n, exists := m.session.Frame.Node(o.Node); exists && o.Outcome == core.Pending && slices.ContainsFunc(n.Waiting, isLogged) {
-		return true // The reply above its column may be that to another leader's entry.
-	}
-	const recent = 64
-	last := LastIndex(m.session.Frame) + recent/8 // The entry may be lost.
-	for index := last; index > 0 && last-index < recent; index-- {
-		if answer, has := m.session.Checks().Answer(index); has && isRequestOf(o, answer) {
-			return true
-		}
-	}
-	return false
-}
-
-// loggedRequest returns the request at an index that an answer belongs to: the committed one if it was answered, and otherwise the
-// newest. It returns "" if no log holds one.
-func loggedRequest(f *view.Frame, a check.Answer, index core.Index) string {
-	var newest view.Entry
-	for i := range f.Nodes {
-		n := &f.Nodes[i]
-		e, _ := n.Log.At(index)
-		if e.Kind == view.KindRequest && e.ID.Term > newest.ID.Term && (a.Outcome != core.Answered || index <= n.Commit) {
-			newest = e
-		}
-	}
-	return newest.Text
+	return o.HasEntry
 }
 
 // holdsOnly reports whether some log holds a request at an index, and none holds anything else there.
@@ -124,22 +83,22 @@ func (m *Model) hasLostOther(index core.Index, request string) bool {
 	return slices.ContainsFunc(m.traces.list, func(t trace) bool { return slices.ContainsFunc(t.Entries, isOther) })
 }
 
-func newReply(f *view.Frame, o check.Operation) Reply {
+func newReply(o check.Status) Reply {
 	r := Reply{Request: o.Request, IsRead: o.Read, Node: o.Node, Outcome: o.Outcome, Reason: o.Reason}
 	if !o.Read {
 		r.Request = view.RequestLabel(o.Request)
 	}
 	var word say.Text
-	switch n, exists := f.Node(o.Node); {
+	switch {
 	case o.Outcome == core.Refused, o.Outcome == core.Answered && o.Answer.Status == fsm.StatusError:
 		word, r.Trouble = "error", true // Translators: the reply to a client's request.
 	case o.Outcome == core.Answered:
 		r.Word = o.Answer.String()
 		return r
-	case o.Outcome == core.InDoubt:
+	case o.Outcome == core.InDoubt, o.Dropped:
 		word = "no reply" // Translators: the client will never learn what became of its request.
-	case exists && n.Role == core.Leader.String() && !session.ReachesMajority(f, n):
-		word, r.Trouble = "stuck", true // Translators: a client's request waits at a leader without a majority.
+	case o.Stuck:
+		word, r.Trouble = "stuck", true // Translators: a client's request waits until a fault is repaired.
 	default:
 		word = "waits" // Translators: the client waits for the reply to its request.
 	}

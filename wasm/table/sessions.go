@@ -1,7 +1,6 @@
 package table
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -41,29 +40,4 @@ func SessionsText(sessions []view.Session) string {
 		return say.Shown(say.Fill("session: {request}", say.Verbatim(sessionName(sessions[0].Client, sessions[0].Sequence))))
 	}
 	return say.Shown(say.Count(len(sessions), "{n} session", "{n} sessions"))
-}
-
-// lookBackMax is how many earlier entries IsSkipped reads. A retry follows its request far sooner.
-const lookBackMax = 500
-
-// IsSkipped reports whether a node has applied an entry without effect, because its session already knew the request.
-func (m *Model) IsSkipped(n *view.Node, e view.Entry) bool {
-	r, has := requestOf(e)
-	if !has || e.ID.Index > n.Applied {
-		return false
-	}
-	prefix, earlier := "@"+r.Client+"/", n.Log.Entries[:e.ID.Index-n.Log.Compacted.Index-1]
-	for _, other := range earlier[max(len(earlier)-lookBackMax, 0):] {
-		if rest, is := strings.CutPrefix(other.Text, prefix); is {
-			number, _, _ := strings.Cut(rest, " ")
-			if sequence, _ := strconv.ParseUint(number, 10, 64); sequence >= r.Sequence {
-				return true
-			}
-		}
-	}
-	if n.Log.Compacted.Index == 0 || n.Log.Snapshot.ID.Index >= e.ID.Index {
-		return false
-	}
-	_, sessions := m.SnapshotContents(n)
-	return slices.ContainsFunc(sessions, func(s view.Session) bool { return s.Client == r.Client && s.Sequence >= r.Sequence })
 }

@@ -8,16 +8,16 @@ import (
 // snapshotBytesMax limits the snapshots that are decoded for each picture. The table has room for only a few values.
 const snapshotBytesMax = 1024
 
-// SnapshotContents returns the values and sessions in the snapshot on a node's disk. It returns none if the snapshot is large, or
+// SnapshotValues returns the values in the snapshot on a node's disk. It returns none if the snapshot is large, or
 // if it is not that of a key-value machine.
-func (m *Model) SnapshotContents(n *view.Node) ([]view.Pair, []view.Session) {
+func (m *Model) SnapshotValues(n *view.Node) []view.Pair {
 	node, err := m.session.History().Cluster().Node(n.ID)
 	if err != nil || m.session.Mode().Recording() != nil || n.Log.Snapshot.Bytes > snapshotBytesMax {
-		return nil, nil
+		return nil
 	}
 	snapshot, err := node.Disk().Snapshot()
 	if err != nil {
-		return nil, nil
+		return nil
 	}
 	return decodeSnapshot(snapshot.GetData())
 }
@@ -28,16 +28,16 @@ func (m *Model) ValuesInMessage(v *view.Message) []view.Pair {
 	if err != nil || m.session.Mode().Recording() != nil {
 		return nil
 	}
-	values, _ := decodeSnapshot(message.Raft.GetSnapshot().GetData())
-	return values
+	return decodeSnapshot(message.Raft.GetSnapshot().GetData())
 }
 
-func decodeSnapshot(data []byte) ([]view.Pair, []view.Session) {
+func decodeSnapshot(data []byte) []view.Pair {
 	kv := fsm.NewKV()
 	if len(data) > snapshotBytesMax || kv.Restore(data) != nil {
-		return nil, nil
+		return nil
 	}
-	return contentsOf(kv)
+	values, _ := contentsOf(kv)
+	return values
 }
 
 func contentsOf(kv *fsm.KV) (values []view.Pair, sessions []view.Session) {

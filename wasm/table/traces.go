@@ -24,7 +24,8 @@ type Loss struct {
 	Disk    Ballot       // as it was before the disk was wiped or replaced
 }
 
-// lossBetween returns what a node has lost between two frames. Compaction loses nothing.
+// lossBetween returns what a node has lost between two frames. Compaction loses nothing. The frames don't show which of the
+// other entries a snapshot includes, so Trace takes those out.
 func lossBetween(was, is *view.Node) (loss Loss) {
 	if was.Up && !is.Up {
 		loss.Memory = Ballot{was.Term, was.Vote}
@@ -33,10 +34,9 @@ func lossBetween(was, is *view.Node) (loss Loss) {
 	if is.Saved.Term < was.Saved.Term || forgotVote {
 		loss.Disk = Ballot{was.Saved.Term, was.Saved.Vote}
 	}
-	end := is.Log.Compacted
-	replaced := end.Index > was.Log.Compacted.Index && TermAt(&was.Log, end.Index) != end.Term
+	kept := min(is.CoveredIndex(), was.Applied)
 	for _, e := range slices.Backward(was.Log.Entries) {
-		if TermAt(&is.Log, e.ID.Index) == e.ID.Term || e.ID.Index <= end.Index && !replaced {
+		if e.ID.Index <= kept || TermAt(&is.Log, e.ID.Index) == e.ID.Term {
 			break
 		}
 		loss.Entries = append(loss.Entries, e)
@@ -67,7 +67,7 @@ type trace struct {
 	event int
 }
 
-// Trace returns what a node has just lost. Its entries are the newest losses first.
+// Trace returns what a node has just lost. Its entries are the newest losses first, without those that its snapshot includes.
 func (m *Model) Trace(id core.NodeID) (all Loss) {
 	if m.traces.frame != m.session.Frame {
 		return all
@@ -84,6 +84,10 @@ func (m *Model) Trace(id core.NodeID) (all Loss) {
 			all.Disk = t.Disk
 		}
 	}
+	n, _ := m.session.Frame.Node(id)
+	all.Entries = slices.DeleteFunc(all.Entries, func(e view.Entry) bool {
+		return e.ID.Index <= n.CoveredIndex() && !m.session.Checks().Replaced(e.ID)
+	})
 	return all
 }
 
@@ -178,7 +182,8 @@ func (t *traces) replay(h *history.History) error {
 	for id := t.place; h.Depth(id) > t.since; id = h.Parent(id) {
 		mark := h.Mark(id)
 		overwrites[mark.Node] = overwrites[mark.Node] || mark.Milestones.Has(history.LogOverwritten)
-		if mark.Milestones&destructive != 0 || mark.MsgType == raftpb.MsgApp && overwrites[mark.Node] {
+		mayOverwrite := mark.MsgType == raftpb.MsgSnap || mark.MsgType == raftpb.MsgApp && overwrites[mark.Node]
+		if mark.Milestones&destructive != 0 || mayOverwrite {
 			events = append(events, id)
 		}
 	}

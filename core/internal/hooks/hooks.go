@@ -29,6 +29,8 @@ var (
 	Report func(checker, violation any)
 	// StepDigest returns a hash of what the checks of single steps remember; 0 if they are off.
 	StepDigest func(checker any) uint64
+	// Ledger returns the checker's *ledger.Ledger.
+	Ledger func(checker any) any
 	// Past returns the checker's past.Past.
 	Past func(checker any) any
 )

@@ -82,8 +82,13 @@ func (a Accessor) Unsent() (atOnce, afterWrite []*raftpb.Message, reads []raft.R
 // Retains reports whether raft still refers to a message that was passed to Step: a read that is not confirmed yet, or a
 // message that it will forward.
 func (a Accessor) Retains(m *raftpb.Message) bool {
-	return slices.Contains(a.raft.msgs, m) || slices.Contains(a.raft.pendingReadIndexMessages, m) ||
-		slices.ContainsFunc(a.raft.readOnly.unconfirmedReads, func(r *readIndexRequest) bool { return r.req == m })
+	return slices.Contains(a.raft.msgs, m) || a.KeepsRead(func(read *raftpb.Message) bool { return read == m })
+}
+
+// KeepsRead reports whether a matching read waits for a majority, or for a leader's first commit.
+func (a Accessor) KeepsRead(matches func(*raftpb.Message) bool) bool {
+	return slices.ContainsFunc(a.raft.pendingReadIndexMessages, matches) ||
+		slices.ContainsFunc(a.raft.readOnly.unconfirmedReads, func(r *readIndexRequest) bool { return matches(r.req) })
 }
 
 // UnstableEntries returns the entries at the end of the log that raft does not know to be on disk.

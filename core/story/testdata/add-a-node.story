@@ -9,7 +9,7 @@
      0 ms  S1 was asked to promote S4
      0 ms  S4 became a voter                    the voters are S1, S2, S3 and S4
      0 ms  S2 crashed
-     0 ms  S1 leads without a majority          it reaches only 2 of 4: S2 and S3 are down
-     0 ms  x = 3 is stuck at S1                 S1 reaches only 2 of 4: S2 and S3 are down
+     0 ms  S1 leads without a majority          it can count on only 2 of 4: S2 and S3 are down
+     0 ms  x = 3 is stuck at S1                 S1 can count on only 2 of 4: S2 and S3 are down
      0 ms  S3 restarted
     50 ms  x = 3 is done                        S1 answered; it is on 3 of 4

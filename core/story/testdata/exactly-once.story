@@ -16,4 +16,4 @@
     50 ms  “@anna/1 append cart tea” was committed after all  but nobody was told “ok”
     50 ms  “@anna/1 append cart tea” was answered        its session shows that it is a retry
     50 ms  “@anna/2 append cart milk” is done            S3 answered; it is on 2 of 3
-    50 ms  “@anna/1 append cart tea” was answered        its session shows that it is a retry
+    50 ms  One copy of “@anna/1 append cart tea” was skipped  its session had already reached that number; another copy took effect

@@ -10,4 +10,4 @@
    250 ms  The network was cut                  S1 | S2 S3
    250 ms  S2 won term 2                        S1 still thinks that it leads
    250 ms  x = new is done                      S2 answered; it is on 2 of 3
-   250 ms  A read of x returned old             S1 answered
+   250 ms  A read of x returned old             S1 answered from its lease, without asking a majority

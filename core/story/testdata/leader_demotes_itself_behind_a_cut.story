@@ -3,10 +3,10 @@
      0 ms  The network was cut                   S1 | S2
      0 ms  S1 was asked to demote S1 and add S2
      0 ms  A joint configuration began           it needs the only old voter (S1) and the only new voter (S2)
-     0 ms  S1 leads without a majority           it reaches no new voter: S2 is cut off
+     0 ms  S1 leads without a majority           it can count on no new voter: its messages to S2 were lost
    300 ms  S1 stepped down                       it hadn’t heard from a majority (CheckQuorum)
-   300 ms  No leader can be elected              no node reaches a majority
-   786 ms  S1 lost term 2                        it reached no new voter
+   300 ms  No leader can be elected
+   786 ms  S1 lost term 2                        the request to S2 was lost
   1000 ms  The network was healed
   1089 ms  S1 won term 4                         S2 voted for it
   1112 ms  S1 sent S2 a snapshot                 S2 needs index 1, which S1 has compacted

@@ -14,7 +14,7 @@
 3153–3429 ms  The clients got 12 answers
 3183–3200 ms  S1 and S3 took 2 snapshots          the last up to index 100
 3183–3200 ms  S1 and S3 compacted their logs      S3 did so last, up to index 50
-     3609 ms  S2 lost term 2                      its log was not up to date
+     3609 ms  S2 lost term 2                      its log was not up to date; the request to S1 was lost
      3613 ms  S1 stepped down                     it heard of term 3 from S3
      3620 ms  S3 won term 3                       S2 voted for it
      3632 ms  S1 discarded 1 entry                a conflict with S3’s log
@@ -22,5 +22,5 @@
      3663 ms  S2 compacted its log                its entries up to index 55 are gone
 3677–4148 ms  The clients got 15 answers
      4150 ms  S3 crashed                          it was the leader of term 3
-     4151 ms  No leader can be elected            no node reaches a majority
-4577–7092 ms  S1 and S2 lost 23 elections         each reached only 1 of 3
+     4151 ms  No leader can be elected
+4577–7092 ms  S1 and S2 lost 23 elections         S3 was down; requests to S1 and S2 were lost

@@ -1,11 +1,11 @@
        0 ms  S1 was told to campaign
       24 ms  S1 won term 1                      the first leader
      106 ms  x = 1 is done                      S1 answered; it is on 3 of 3
-     142 ms  The link from S1 to S3 was cut     the other direction still works
+     142 ms  The link from S1 to S3 was cut     the other direction isn’t cut
      155 ms  x = 2 is done                      S1 answered; it is on 3 of 3
      155 ms  S1 and S2 crashed
-     157 ms  No leader can be elected           a candidate reaches only 1 of 3: S1 and S2 are down
-624–1058 ms  S3 lost 3 elections                it reached only 1 of 3: S1 and S2 are down
+     157 ms  No leader can be elected           a candidate can count on only 1 of 3: S1 and S2 are down
+624–1058 ms  S3 lost 3 elections                S1 and S2 were down
     1155 ms  S3 crashed
     1155 ms  S3 was forced into a new cluster   it is the only voter, and discards 1 entry
     1155 ms  Durable Commit was violated        S3 loses entry 1/3, which is committed, and now a majority of the voters (S3) does not have it on disk

@@ -6,6 +6,6 @@
    107 ms  The joint configuration ended         the voters are S1, S2 and S4
    122 ms  S1 and S3 crashed
    122 ms  The network was healed
-   346 ms  S2 lost a pre-vote                    it reached only 1 of 3: S1 and S3 are down
+   346 ms  S2 lost a pre-vote                    S1 and S3 were down
    357 ms  S2 voted for an unknown node, S4      the library doesn’t check that a candidate is in the voter’s configuration
    357 ms  S4 won term 2                         it timed out, because S1 was down

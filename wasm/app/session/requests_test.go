@@ -1,6 +1,7 @@
 package session_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -10,7 +11,7 @@ import (
 
 func TestAPendingRequestSaysWhatItWaitsFor(t *testing.T) {
 	t.Parallel()
-	const write, lonely, waiting = "propose 1 set x 1\n", "S1 can't reach a majority", "in S1's log, but not committed yet"
+	const write, lonely, waiting = "propose 1 set x 1\n", "S1 gets no answers from a majority", "in S1's log, but not committed yet"
 	const joint = "propose-conf-change 1 r3 r4 transition=explicit\nstabilize\n"
 	for name, row := range map[string]struct{ script, want string }{
 		"in the leader's log":           {write, waiting},
@@ -34,6 +35,6 @@ func TestAPendingRequestSaysWhatItWaitsFor(t *testing.T) {
 	} {
 		s := apptest.New(t).Session
 		require.NoError(t, s.Load("glassraft 1\nadd-nodes 4 voters=(1,2,3,4)\ncampaign 1\nstabilize\n"+row.script+"\n"), name)
-		require.Equal(t, row.want, s.Checks().Requests()[0].Reason, name)
+		require.Equal(t, row.want, slices.Collect(s.Checks().Requests())[0].Reason, name)
 	}
 }

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"fmt"
+	"slices"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -16,7 +17,7 @@ func drawRequests(b *ui.Builder, m *app.Model) {
 		return
 	}
 	drawInspectorHeading(b, "requests", "Requests")
-	list := m.Session.Checks().Requests()
+	list := slices.Collect(m.Session.Checks().Requests())
 	if len(list) == 0 {
 		b.Text("inspect", "requests.none", "p", "No client has asked for anything yet. Write a value, or add simulated clients.", "class", "hint")
 		return

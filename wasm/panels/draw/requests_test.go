@@ -1,6 +1,7 @@
 package draw_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -42,7 +43,7 @@ read 1 x
 td: read x
 td: to S1
 td: ○ waiting
-td: S1 can't reach a majority
+td: S1 gets no answers from a majority
 tr: .done 
 td: set x 3
 td: to S3
@@ -52,7 +53,7 @@ tr: .waiting
 td: set x 2
 td: to S1
 td: ○ waiting
-td: S1 can't reach a majority
+td: S1 gets no answers from a majority
 tr: .done 
 td: set x 1
 td: to S1
@@ -69,7 +70,7 @@ td: raft dropped the proposal
 	require.Contains(t, scenetest.Outline(m, "requests"), "td: set x 2\ntd: to S1\ntd: ✗ refused\ntd: another entry was committed in its place\n")
 
 	require.NoError(t, m.Do("add-clients 1"))
-	scenetest.Until(t, m, func(*view.Frame) bool { return m.Session.Checks().Requests()[0].Client != 0 })
+	scenetest.Until(t, m, func(*view.Frame) bool { return slices.Collect(m.Session.Checks().Requests())[0].Client != 0 })
 	require.Contains(t, scenetest.Outline(m, "requests"), "td: c1 to S")
 }
 

@@ -3,7 +3,6 @@ package draw
 import (
 	"strconv"
 
-	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -33,7 +32,7 @@ func (r *row) addCell(c *canvas, e view.Entry) {
 		conflicts: conflictsWithLeader(n, e, c.leader),
 		selected:  e.ID.Index == c.model.Panels.Selection.Index,
 		named:     c.Look.Marks.HasEntry(n.ID, e.ID.Index),
-		skipped:   e.ID.Index <= n.Applied && c.isSkipped(n, e),
+		skipped:   c.model.Session.Checks().Skipped(n, e.ID.Index),
 	}
 	if added.covered {
 		r.covered++
@@ -48,20 +47,6 @@ func (r *row) addCell(c *canvas, e view.Entry) {
 		}
 	}
 	r.cells = append(r.cells, added)
-}
-
-// isSkipped is table.Model.IsSkipped for an applied entry. All nodes that have applied it agree, so it asks only once.
-func (c *canvas) isSkipped(n *view.Node, e view.Entry) bool {
-	if len(n.Sessions) == 0 {
-		return false
-	}
-	if c.skipped == nil {
-		c.skipped = map[core.LogID]bool{}
-	}
-	if _, known := c.skipped[e.ID]; !known {
-		c.skipped[e.ID] = c.model.Table.IsSkipped(n, e)
-	}
-	return c.skipped[e.ID]
 }
 
 // conflictsWithLeader reports whether a leader, which may be nil, has another entry in the place of a node's entry or

@@ -70,8 +70,7 @@ func (r *row) fill(c *canvas, n *view.Node) {
 		r.values, r.sessions, r.freshAt = table.JoinValues(n.Values), table.SessionsText(n.Sessions), t.Motion.ValuesChangedAt(n.ID)
 	}
 	if r.compacted+r.covered > 0 && c.EntryHeight >= twoLinesHeight {
-		values, _ := t.SnapshotContents(n)
-		r.snapshot = table.JoinValues(values)
+		r.snapshot = table.JoinValues(t.SnapshotValues(n))
 	}
 }
 

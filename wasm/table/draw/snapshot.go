@@ -68,11 +68,12 @@ func (r *row) drawSlab(c *canvas, key string, last table.Placed, end core.LogID)
 	// Each snapshot gets a slab of its own, which arrives with an animation.
 	slab, width := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left
 	showsEnd := c.EntryHeight >= twoLinesHeight && last.Last == end.Index
-	title, contentsWidth := say.Text("snapshot"), stage.TextWidth(r.snapshot, ui.EntrySize)
+	contents := ui.When(last.Last == r.node.Log.Snapshot.ID.Index, r.snapshot) // The values are those at the snapshot's end.
+	title, contentsWidth := say.Text("snapshot"), stage.TextWidth(contents, ui.EntrySize)
 	room := width - lastWidth - textInset
 	fitsOnlyAlone := contentsWidth > room && contentsWidth <= width-2*table.EntryInset
 	if showsEnd && !fitsOnlyAlone && room >= stage.TextWidth(say.Shown(title), smallSize) {
-		c.Slab(key, slab, box, ui.When(contentsWidth <= room, r.snapshot), end.Term, lastWidth)
+		c.Slab(key, slab, box, ui.When(contentsWidth <= room, contents), end.Term, lastWidth)
 		return
 	}
 	c.Add(key, slab, "svg:g", "class", "slab")
@@ -81,11 +82,11 @@ func (r *row) drawSlab(c *canvas, key string, last table.Placed, end core.LogID)
 		return
 	}
 	second := ui.When(showsEnd, ui.TermText(end.Term))
-	if r.snapshot != "" && fitsOnlyAlone {
+	if contents != "" && fitsOnlyAlone {
 		if both := ui.Commas(title, second); stage.TextWidth(say.Shown(both), smallSize) <= width {
 			title = both
 		}
-		second = r.snapshot
+		second = contents
 	}
 	at := box.Centre()
 	if second != "" {

@@ -30,7 +30,6 @@ type canvas struct {
 	columnsStamp string
 	framed       []card.Cell // the entries that the card is about
 	leader       *view.Node  // the leader of the highest term, or nil if no node leads
-	skipped      map[core.LogID]bool
 }
 
 // Table draws a table with a row for each node and a column for each visible index.

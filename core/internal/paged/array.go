@@ -1,22 +1,23 @@
-package check
+package paged
 
 import "slices"
 
 // pageSize is the number of elements in a page. It is small because searches do thousands
-// of short runs, and each run allocates the first page of every pagedArray.
+// of short runs, and each run allocates the first page of every Array.
 const pageSize = 64
 
-// pagedArray is a copy-on-write array that grows on demand; new elements are zero. It grows by
+// Array is a copy-on-write array that grows on demand; new elements are zero. It grows by
 // pages, so appending never copies existing elements. A clone shares each page with the
-// original until one of the two calls at for an element on that page.
-type pagedArray[T any] struct{ pages []page[T] }
+// original until one of the two calls At for an element on that page.
+type Array[T any] struct{ pages []page[T] }
 
 type page[T any] struct {
 	elements []T // pageSize elements, or nil if all are zero
 	shared   bool
 }
 
-func (t *pagedArray[T]) at(i uint64) *T {
+// At returns an element that the caller may change.
+func (t *Array[T]) At(i uint64) *T {
 	for i/pageSize >= uint64(len(t.pages)) {
 		t.pages = append(t.pages, page[T]{})
 	}
@@ -29,19 +30,19 @@ func (t *pagedArray[T]) at(i uint64) *T {
 	return &p.elements[i%pageSize]
 }
 
-// get returns an element, zero if it does not exist yet. It never grows the array.
-func (t *pagedArray[T]) get(i uint64) (element T) {
+// Get returns an element, zero if it does not exist yet. It never grows the array.
+func (t *Array[T]) Get(i uint64) (element T) {
 	if i/pageSize < uint64(len(t.pages)) && t.pages[i/pageSize].elements != nil {
 		element = t.pages[i/pageSize].elements[i%pageSize]
 	}
 	return element
 }
 
-// clone returns an independent array with the same elements. The elements are copied
+// Clone returns an independent array with the same elements. The elements are copied
 // shallowly.
-func (t *pagedArray[T]) clone() pagedArray[T] {
+func (t *Array[T]) Clone() Array[T] {
 	for i := range t.pages {
 		t.pages[i].shared = true
 	}
-	return pagedArray[T]{slices.Clone(t.pages)}
+	return Array[T]{slices.Clone(t.pages)}
 }

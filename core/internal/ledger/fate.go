@@ -1,0 +1,161 @@
+package ledger
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/raftstate"
+	"glassraft/fsm"
+)
+
+// Fate says whether a request has taken effect. Its client may not know that.
+type Fate uint8
+
+const (
+	Lost       Fate = iota // it hasn't, and won't unless the client sends it again
+	Open                   // it hasn't, but still may
+	TookEffect             // a state machine has executed it, or the read was answered
+)
+
+// Request returns all attempts at the request of an attempt, beginning with that one.
+func (l *Ledger) Request(a Attempt) []Attempt {
+	all := []Attempt{a}
+	for next := a; next.sibling != a.serial; {
+		next = l.attempts.Get(next.sibling)
+		all = append(all, next)
+	}
+	return all
+}
+
+// Fate returns the fate of an attempt's request.
+func (l *Ledger) Fate(c *core.Cluster, a Attempt) (fate Fate) {
+	for _, each := range l.Request(a) {
+		fate = max(fate, l.fateOfAttempt(c, &each))
+	}
+	return fate
+}
+
+func (l *Ledger) fateOfAttempt(c *core.Cluster, a *Attempt) Fate {
+	isUndecided := func(e Entry) bool { return !e.Applied && !l.IsDoomed(e) }
+	switch {
+	case a.Kind == core.KindRead:
+		return fateOfRead(c, a)
+	case a.TookEffect():
+		return TookEffect
+	case a.Result.Outcome == core.Refused:
+		return Lost
+	case slices.ContainsFunc(a.Entries, isUndecided), a.destination(c) != 0:
+		return Open
+	}
+	return Lost
+}
+
+// TookEffect reports whether a state machine has executed an entry of this very attempt.
+func (a *Attempt) TookEffect() bool {
+	return slices.ContainsFunc(a.Entries, func(e Entry) bool { return e.Applied && !e.Void })
+}
+
+func fateOfRead(c *core.Cluster, a *Attempt) Fate {
+	switch {
+	case a.Result.Outcome == core.Answered:
+		return TookEffect
+	case a.Result.Outcome != core.Pending:
+		return Lost
+	case a.isConfirmed(c), a.Holder(c) != nil, a.destination(c) != 0:
+		return Open
+	}
+	return Lost
+}
+
+// IsDoomed reports whether an entry can never be committed: another entry was applied at its index, or one of a later term before it.
+func (l *Ledger) IsDoomed(e Entry) bool {
+	isOvertaken := l.applied.Index >= e.Index || l.applied.Term > e.Term
+	isUndecided := e.Index > 0 && !e.Applied
+	return isUndecided && isOvertaken && !l.abandoned.Has(e.Leader)
+}
+
+// Reply returns the attempt that tells a client most about the request of an attempt. That is the attempt itself if it was answered.
+func (l *Ledger) Reply(a Attempt) Attempt {
+	if a.Result.Outcome == core.Answered {
+		return a
+	}
+	return slices.MaxFunc(l.Request(a), func(x, y Attempt) int { return x.weight() - y.weight() })
+}
+
+// weight says how much an attempt's result tells about its request.
+func (a *Attempt) weight() int {
+	isStale := a.Entry().Void && a.Result.Response.Status == fsm.StatusError // The session has forgotten the request's answer.
+	if isStale {
+		return 1
+	}
+	return [...]int{core.Refused: 0, core.InDoubt: 2, core.Pending: 3, core.Answered: 4}[a.Result.Outcome]
+}
+
+// isConfirmed reports whether a read only waits for its own node.
+func (a *Attempt) isConfirmed(c *core.Cluster) bool {
+	_, _, reads := raftstate.AccessorOf(c.Nodes()[a.Handle.Node-1]).Unsent()
+	return a.Confirmed || slices.ContainsFunc(reads, func(r raft.ReadState) bool { return readWith(r.RequestCtx) == a.Handle })
+}
+
+// Holder returns the node whose raft keeps a read for later, or nil. That need not be a leader: a read that came before a
+// leader's first commit stays until the node leads again.
+func (a *Attempt) Holder(c *core.Cluster) *core.Node {
+	for _, n := range c.Nodes() {
+		if n.Up() && raftstate.AccessorOf(n).KeepsRead(a.isIn) {
+			return n
+		}
+	}
+	return nil
+}
+
+// destination returns the receiver of a message about an attempt that is in flight or about to be sent, or 0.
+func (a *Attempt) destination(c *core.Cluster) core.NodeID {
+	for _, m := range c.InFlight() {
+		if slices.Contains(m.Handles, a.Handle) || a.Kind == core.KindRead && a.isIn(m.Raft) {
+			return m.To()
+		}
+	}
+	for _, n := range c.Nodes() {
+		if !n.Up() {
+			continue
+		}
+		unsent, _, _ := raftstate.AccessorOf(n).Unsent()
+		if i := slices.IndexFunc(unsent, a.isIn); i >= 0 {
+			return core.NodeID(unsent[i].GetTo())
+		}
+	}
+	return 0
+}
+
+// isIn reports whether a message may be about an attempt. Inside raft, equal proposals from one node look the same.
+func (a *Attempt) isIn(m *raftpb.Message) bool {
+	if a.Kind == core.KindRead {
+		return readIn(m) == a.Handle
+	}
+	if m.GetType() != raftpb.MsgProp || core.NodeID(m.GetFrom()) != a.Handle.Node {
+		return false
+	}
+	return slices.ContainsFunc(m.Entries, func(e *raftpb.Entry) bool {
+		if a.Kind == core.KindProposeConfChange {
+			return e.GetType() != raftpb.EntryNormal
+		}
+		return string(e.GetData()) == a.Text
+	})
+}
+
+// IsOnDisk reports whether a node's disk has the entry, in its log or in its snapshot.
+func (e Entry) IsOnDisk(node *core.Node) bool {
+	if term, err := node.Disk().Term(uint64(e.Index)); err == nil {
+		return core.Term(term) == e.Term
+	}
+	purged, _ := node.Disk().LogState()
+	return e.Applied && e.Index <= purged.Index
+}
+
+// IsInLog reports whether the log of a node that is up has the entry, on disk or not.
+func (e Entry) IsInLog(node *core.Node) bool {
+	return e.Index > 0 && core.Term(raftstate.AccessorOf(node).Term(uint64(e.Index))) == e.Term
+}

@@ -1,0 +1,272 @@
+package ledger
+
+import (
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/paged"
+	"glassraft/fsm"
+)
+
+// Ledger records the requests of a run. The zero value is that of a run without events.
+type Ledger struct {
+	attempts paged.Array[Attempt] // by serial
+	latest   serial
+	serials  [core.NodesMax + 1]paged.Array[serial] // by the node and the number of a handle
+	sessions map[string]session                     // by client
+	slots    paged.Array[slot]                      // by log index
+
+	applied   core.LogID  // the highest entry that any node has applied, except for the abandoned nodes
+	abandoned nodeset.Set // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
+}
+
+// serial numbers the attempts of a run from 1.
+type serial = uint64
+
+// Attempt is a write, a read or a membership change as one node received it.
+type Attempt struct {
+	Handle core.HandleID // its Node is the node that was asked
+	Client core.ClientID // 0 unless a simulated client sent it
+	Kind   core.EventKind
+	Text   string // as in core.Handle.Request
+
+	Result core.Result
+	Ended  int // the event that brought the result
+
+	Entries []Entry // in the order in which leaders appended them; only the first is answered
+	// Confirmed reports that the node knows which index a read needs.
+	Confirmed bool
+
+	serial  serial
+	sibling serial // the next in the ring of all attempts at the same request
+	earlier serial // the previous attempt with the same session, if any
+}
+
+// Entry is a log entry that a leader has made for an attempt.
+type Entry struct {
+	core.LogID
+	Leader  core.NodeID
+	Applied bool // by any node
+	Void    bool // it was applied without effect: the session skipped it, or raft had emptied the change
+}
+
+// Entry returns the attempt's first entry, or zero.
+func (a Attempt) Entry() Entry {
+	if len(a.Entries) == 0 {
+		return Entry{}
+	}
+	return a.Entries[0]
+}
+
+// session finds the earlier attempts of a client.
+type session struct {
+	latest  serial
+	highest uint64 // sequence number
+}
+
+// slot is what happened at one index of the log.
+type slot struct {
+	attempts             []serial  // those with an entry here, oldest first
+	term                 core.Term // of the entry that was applied here last
+	appliedBy, skippedBy nodeset.Set
+}
+
+// Clone returns an independent ledger that has seen the same events. The two share the slices in attempts and slots, so those are
+// never changed in place.
+func (l *Ledger) Clone() Ledger {
+	c := *l
+	c.attempts = l.attempts.Clone()
+	c.slots = l.slots.Clone()
+	c.sessions = maps.Clone(l.sessions)
+	for node := range l.serials {
+		c.serials[node] = l.serials[node].Clone()
+	}
+	return c
+}
+
+// Observe must be called after every event of a run.
+func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
+	switch e.(type) {
+	case core.Propose, core.Read, core.ProposeConfChange:
+		l.begin(c, core.NodeOf(e), 0)
+	}
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.ClientSent:
+			if fx.Handle != (core.HandleID{}) {
+				l.begin(c, fx.Node, fx.Client)
+			}
+		case core.RequestAppended:
+			l.onAppended(fx)
+		case core.Applied:
+			l.onApplied(&fx)
+		case core.ReadyTaken:
+			for _, read := range fx.Ready.ReadStates {
+				l.onReadConfirmed(c.Nodes()[fx.Node-1], read.RequestCtx)
+			}
+		case core.RequestDone:
+			a := l.edit(fx.Handle)
+			a.Result, a.Ended = fx.Result, c.Events()
+		case core.DiskWiped:
+			l.abandoned = l.abandoned.Without(fx.Node)
+		case core.ClusterForced:
+			l.applied = core.LogID{}
+			l.abandoned = nodeset.UpTo(len(c.Nodes())).Without(fx.Node)
+		}
+	}
+}
+
+// edit returns the attempt with a handle, and adds it if it is new.
+func (l *Ledger) edit(id core.HandleID) *Attempt {
+	s := l.serials[id.Node].At(uint64(id.Seq))
+	if *s == 0 {
+		l.latest++
+		*s = l.latest
+		*l.attempts.At(*s) = Attempt{Handle: id, serial: *s, sibling: *s}
+	}
+	return l.attempts.At(*s)
+}
+
+// begin records the attempt that a node has just received.
+func (l *Ledger) begin(c *core.Cluster, id core.NodeID, client core.ClientID) {
+	node, err := c.Node(id)
+	if err != nil || node.Asked() == nil {
+		return
+	}
+	h := node.Asked()
+	a := l.edit(h.ID)
+	a.Client, a.Kind, a.Text = client, h.Kind(), h.Request
+	_, isKV := node.Machine().(*fsm.KV) // To another machine, "@" may mean anything.
+	if isKV && a.Kind == core.KindPropose && strings.HasPrefix(a.Text, "@") {
+		l.joinSession(a)
+	}
+}
+
+// joinSession links an attempt to the earlier ones with the same client, sequence number and command.
+func (l *Ledger) joinSession(a *Attempt) {
+	request, err := fsm.ParseRequest([]byte(a.Text))
+	if err != nil {
+		return
+	}
+	if l.sessions == nil {
+		l.sessions = map[string]session{}
+	}
+	known := l.sessions[request.Client]
+	l.sessions[request.Client] = session{latest: a.serial, highest: max(known.highest, request.Sequence)}
+	a.earlier = known.latest
+	if request.Sequence > known.highest {
+		return
+	}
+	for s := a.earlier; s != 0; s = l.attempts.Get(s).earlier {
+		if l.attempts.Get(s).Text == a.Text {
+			other := l.attempts.At(s)
+			a.sibling, other.sibling = other.sibling, a.serial
+			return
+		}
+	}
+}
+
+func (l *Ledger) onAppended(fx core.RequestAppended) {
+	a, at := l.edit(fx.Handle), l.slots.At(uint64(fx.ID.Index))
+	a.Entries = append(slices.Clip(a.Entries), Entry{LogID: fx.ID, Leader: fx.Leader})
+	at.attempts = append(slices.Clip(at.attempts), a.serial)
+}
+
+func (l *Ledger) onApplied(fx *core.Applied) {
+	id := core.LogID{Term: core.Term(fx.Entry.GetTerm()), Index: core.Index(fx.Entry.GetIndex())}
+	if id.Index > l.applied.Index && !l.abandoned.Has(fx.Node) {
+		l.applied = id
+	}
+	if fx.Err != nil { // The machine had this entry already.
+		return
+	}
+	at := l.slots.At(uint64(id.Index))
+	isNews := at.term != id.Term || len(at.attempts) > 1 // With a rule switched off, two entries can have one id.
+	at.term = id.Term
+	at.appliedBy = at.appliedBy.With(fx.Node)
+	at.skippedBy = at.skippedBy.Without(fx.Node)
+	if fx.SkippedAt > 0 {
+		at.skippedBy = at.skippedBy.With(fx.Node)
+	}
+	if isNews {
+		for _, s := range at.attempts {
+			l.attempts.At(s).markApplied(id, fx)
+		}
+	}
+}
+
+// markApplied records that an entry was applied, if it is one of the attempt's.
+func (a *Attempt) markApplied(id core.LogID, fx *core.Applied) {
+	i := slices.IndexFunc(a.Entries, func(e Entry) bool { return e.LogID == id && !e.Applied })
+	isOtherWrite := a.Kind == core.KindPropose && string(fx.Entry.GetData()) != a.Text
+	if i < 0 || isOtherWrite {
+		return
+	}
+	isEmptied := a.Kind == core.KindProposeConfChange && fx.Entry.GetType() == raftpb.EntryNormal
+	a.Entries = slices.Clone(a.Entries)
+	a.Entries[i].Applied = true
+	a.Entries[i].Void = isEmptied || fx.SkippedAt > 0
+}
+
+func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
+	if id := readWith(context); id.Node == node.ID() {
+		l.edit(id).Confirmed = true
+	}
+}
+
+// readWith returns the read that a context identifies, or zero.
+func readWith(context []byte) core.HandleID {
+	return readIn(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: context}}})
+}
+
+// readIn returns the read that a message is about, or zero.
+func readIn(m *raftpb.Message) core.HandleID {
+	id, _ := (&core.Message{Raft: m}).ReadOf()
+	return id
+}
+
+// Attempt returns the attempt with a handle, or zero.
+func (l *Ledger) Attempt(id core.HandleID) Attempt {
+	return l.attempts.Get(l.serials[id.Node].Get(uint64(id.Seq)))
+}
+
+// All returns all attempts, oldest first.
+func (l *Ledger) All() iter.Seq[Attempt] {
+	return func(yield func(Attempt) bool) {
+		for s := serial(1); s <= l.latest; s++ {
+			if !yield(l.attempts.Get(s)) {
+				return
+			}
+		}
+	}
+}
+
+// At returns the attempts that have had an entry at an index, oldest first.
+func (l *Ledger) At(index core.Index) (list []Attempt) {
+	for _, s := range l.slots.Get(uint64(index)).attempts {
+		list = append(list, l.attempts.Get(s))
+	}
+	return list
+}
+
+// Skipped reports whether a node's state machine skipped the entry at an index. If the node only has the entry's effects from
+// another node's disk, that one's machine counts.
+func (l *Ledger) Skipped(node core.NodeID, index core.Index) bool {
+	at := l.slots.Get(uint64(index))
+	if at.appliedBy.Has(node) {
+		return at.skippedBy.Has(node)
+	}
+	return at.skippedBy != 0
+}
+
+// Replaced reports whether the entry that was applied last at an entry's index is another one.
+func (l *Ledger) Replaced(id core.LogID) bool {
+	term := l.slots.Get(uint64(id.Index)).term
+	return term != 0 && term != id.Term
+}

@@ -1,0 +1,143 @@
+package ledger
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/raftstate"
+)
+
+// Obstacle keeps a request from being answered until a fault is repaired or another leader takes over. The zero value means
+// that there is none.
+type Obstacle struct {
+	Kind ObstacleKind
+	At   core.NodeID // where the request is stuck
+}
+
+// ObstacleKind says what is wrong with the node at which a request is stuck.
+type ObstacleKind uint8
+
+const (
+	Frozen     ObstacleKind = iota + 1 // it is paused, or its disk hangs
+	NoMajority                         // it leads, but see its Reach
+	NoNews                             // the entry is committed, but the leader can't tell it
+	Deposed                            // it keeps a read, but no longer leads
+)
+
+// Obstacle returns the obstacle of an attempt, provided that no other attempt at its request is answered or may be.
+func (l *Ledger) Obstacle(c *core.Cluster, a Attempt) Obstacle {
+	own := a.obstacle(c)
+	if own.At == 0 {
+		return own
+	}
+	mayContinue := func(other Attempt) bool { return other.Result.Outcome == core.Pending && other.obstacle(c).At == 0 }
+	if l.Reply(a).Result.Outcome != core.Pending || slices.ContainsFunc(l.Request(a)[1:], mayContinue) {
+		return Obstacle{}
+	}
+	return own
+}
+
+func (a *Attempt) obstacle(c *core.Cluster) Obstacle {
+	if a.Result.Outcome != core.Pending {
+		return Obstacle{}
+	}
+	asked := c.Nodes()[a.Handle.Node-1]
+	if asked.Frozen() {
+		return Obstacle{Frozen, asked.ID()}
+	}
+	if len(a.Entries) > 0 {
+		return a.obstacleOfEntry(c, asked)
+	}
+	if to := a.destination(c); to != 0 {
+		if next, err := c.Node(to); err == nil && next.Frozen() {
+			return Obstacle{Frozen, to}
+		}
+		return Obstacle{}
+	}
+	if a.Kind == core.KindRead && !a.isConfirmed(c) {
+		return a.obstacleOfRead(c)
+	}
+	return Obstacle{}
+}
+
+func (a *Attempt) obstacleOfEntry(c *core.Cluster, asked *core.Node) Obstacle {
+	entry := a.Entry()
+	leader := c.Nodes()[entry.Leader-1]
+	stillDecides := leader.IsLeader() && leader.State().Term == entry.Term && asked.State().Term <= entry.Term
+	bringsNews := func(m *core.Message) bool { return m.From() == leader.ID() && m.To() == asked.ID() && mayArrive(c, m) }
+	switch {
+	case asked.DiskHangs() && !entry.IsOnDisk(asked):
+		return Obstacle{Frozen, asked.ID()}
+	case !stillDecides, asked.State().Commit >= entry.Index:
+	case leader.State().Commit >= entry.Index:
+		if IsBlocked(c, leader.ID(), asked.ID()) && !slices.ContainsFunc(c.InFlight(), bringsNews) {
+			return Obstacle{NoNews, asked.ID()}
+		}
+	case leader.Frozen():
+		return Obstacle{Frozen, leader.ID()}
+	case a.lacksMajority(c, leader):
+		return Obstacle{NoMajority, leader.ID()}
+	}
+	return Obstacle{}
+}
+
+func (a *Attempt) obstacleOfRead(c *core.Cluster) Obstacle {
+	switch holder := a.Holder(c); {
+	case holder == nil:
+	case holder.Frozen():
+		return Obstacle{Frozen, holder.ID()}
+	case !holder.IsLeader():
+		return Obstacle{Deposed, holder.ID()}
+	case a.lacksMajority(c, holder):
+		return Obstacle{NoMajority, holder.ID()}
+	}
+	return Obstacle{}
+}
+
+func (a *Attempt) lacksMajority(c *core.Cluster, leader *core.Node) bool {
+	reach := ReachOf(c, leader, a.Kind != core.KindRead)
+	return reach.Lacking() != 0 && reach.Voters.WithoutMajority(reach.Able|a.counted(leader)|a.answering(c, leader, reach)) != 0
+}
+
+// counted returns the nodes whose answers a leader may have counted for an attempt.
+func (a *Attempt) counted(leader *core.Node) (nodes nodeset.Set) {
+	if a.Kind == core.KindRead {
+		if leader.UnconfirmedReads() > 0 {
+			_, _, confirmers := raftstate.AccessorOf(leader).OldestRead()
+			for _, id := range confirmers {
+				nodes = nodes.With(core.NodeID(id))
+			}
+		}
+		return nodes
+	}
+	for id, progress := range leader.Progress() {
+		if core.Index(progress.Match) >= a.Entry().Index {
+			nodes = nodes.With(id)
+		}
+	}
+	return nodes
+}
+
+// answering returns the nodes whose answers may be on their way to a leader, even if they are out of its reach.
+func (a *Attempt) answering(c *core.Cluster, leader *core.Node, reach Reach) (nodes nodeset.Set) {
+	term := leader.State().Term
+	for _, m := range c.InFlight() {
+		switch {
+		case !mayArrive(c, m), !m.Local() && core.Term(m.Raft.GetTerm()) != term:
+		case m.To() == leader.ID() && (a.Kind == core.KindRead || core.Index(m.Raft.GetIndex()) >= a.Entry().Index):
+			nodes = nodes.With(m.From())
+		case m.From() == leader.ID() && reach.Unreached.Has(m.To()) && !IsBlocked(c, m.To(), leader.ID()):
+			nodes = nodes.With(m.To()) // It was sent while the link still worked.
+		}
+	}
+	for id := range (reach.Unreached | reach.MovedOn).All() { // These still send the answers that they have queued.
+		node := c.Nodes()[id-1]
+		writes, _ := node.Pending()
+		hasWork := len(writes) > 0 || node.HasReady()
+		if hasWork && !IsBlocked(c, id, leader.ID()) {
+			nodes = nodes.With(id)
+		}
+	}
+	return nodes
+}

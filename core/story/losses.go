@@ -1,0 +1,73 @@
+package story
+
+import (
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/ledger"
+	"glassraft/core/internal/nodeset"
+	"glassraft/core/say"
+)
+
+// lossState remembers lost messages. The story blames no link that hasn't lost one.
+type lossState struct {
+	lost   [core.NodesMax + 1]nodeset.Set // by sender: the receivers to which its latest messages were lost
+	missed [core.NodesMax + 1]nodeset.Set // by follower: the leaders whose messages to it were lost since it last answered one
+}
+
+func (n *Narrator) onMessageLost(fx core.MessageLost) {
+	from, to := fx.Message.From(), fx.Message.To()
+	receiver := n.node(to)
+	if receiver == nil {
+		return
+	}
+	s := &n.losses
+	if kind := fx.Message.Raft.GetType(); receiver.Up() && (kind == raftpb.MsgHeartbeat || kind == raftpb.MsgApp) {
+		s.missed[to] = s.missed[to].With(from)
+	}
+	n.noteLoss(from, to)
+}
+
+func (n *Narrator) noteLoss(from, to core.NodeID) {
+	s := &n.losses
+	if ledger.IsBlocked(n.cluster, from, to) {
+		n.recheck = n.recheck || !s.lost[from].Has(to)
+		n.requests.recheck = true
+	}
+	s.lost[from] = s.lost[from].With(to)
+}
+
+// followLosses notes a new message. One that is sent into a cut is lost at once, whenever it would have arrived.
+func (n *Narrator) followLosses(m *core.Message) {
+	s := &n.losses
+	if m.Lost() {
+		n.noteLoss(m.From(), m.To())
+	} else {
+		s.lost[m.From()] = s.lost[m.From()].Without(m.To())
+	}
+	if kind := m.Raft.GetType(); kind == raftpb.MsgHeartbeatResp || kind == raftpb.MsgAppResp {
+		s.missed[m.From()] = 0
+	}
+}
+
+// confirms reports whether each link that costs a node its majority has lost a message.
+func (s *lossState) confirms(id core.NodeID, r ledger.Reach) bool {
+	for peer := range (r.Unheard & r.Lacking()).All() {
+		if !s.lost[peer].Has(id) {
+			return false
+		}
+	}
+	return r.Unreached&r.Lacking()&^s.lost[id] == 0
+}
+
+func lossText(fx core.MessageLost) say.Text {
+	switch fx.Reason {
+	case core.LostReceiverDown:
+		return say.Fill("{node} was down", fx.Message.To())
+	case core.LostNoReceiver:
+		return say.Fill("{node} doesn’t exist", fx.Message.To())
+	case core.LostLinkCut:
+		return "the link was cut"
+	}
+	return "the network dropped it"
+}
