@@ -118,20 +118,20 @@ func playOnCopy(cluster *core.Cluster, checker *check.Checker, healing Healing, 
 	if err != nil {
 		return Report{Verdict: Verdict{Outcome: NotPromised, Reason: cannotGoOn}}
 	}
-	report, _ := playIn(&trial{copied, observer}, checker, healing, wait) // An error shows up in the verdict as NotPromised.
+	report, _ := playIn(&trial{copied, observer}, checker, healing, wait, keepFastLinks) // An error shows up in the verdict as NotPromised.
 	return report
 }
 
 // playIn does a phase in a run.
-func playIn(r Run, checker *check.Checker, healing Healing, wait patience) (Report, error) {
-	reason := whyNotPromised(r.Cluster(), checker)
+func playIn(r Run, checker *check.Checker, healing Healing, wait patience, links linkHealing) (Report, error) {
+	reason := whyNotPromisedWith(r.Cluster(), checker, links)
 	unpromised := Verdict{Outcome: NotPromised, Reason: reason, Healing: healing}
 	if !canPlay(r.Cluster()) {
 		return Report{Verdict: unpromised}, nil
 	}
 	watched := watchWrites(r, checker)
 	p := newPhase(watched, checker, healing, wait)
-	p.onlyLooks = reason != ""
+	p.onlyLooks, p.links = reason != "", links
 	p.heal()
 	p.test()
 	report := Report{Repairs: p.repairs, Writes: watched.writes()}
@@ -158,8 +158,11 @@ type Run interface {
 
 // HealAndAsk does the events of one of Check's phases in a run itself, which the checker has seen. It waits only 40 election timeouts for
 // each requirement, so it says Stuck where Check may say Slow. It returns the error of an event that the run refuses.
+//
+// Saved scripts state its events, as those of quiet faultless=true. So unlike Check, it gives every link the latency of the
+// configuration, even one that is faster.
 func HealAndAsk(r Run, checker *check.Checker, healing Healing) (Report, error) {
-	return playIn(r, checker, healing, shortWait)
+	return playIn(r, checker, healing, shortWait, resetAllLinks)
 }
 
 // Heal is like HealAndAsk, but the run gets only the repairs and the wait for the cluster to come to rest. The requests, and any step

@@ -7,6 +7,22 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
+// linkHealing says what becomes of a link that is faster than the configuration's.
+type linkHealing uint8
+
+const (
+	keepFastLinks linkHealing = iota
+	resetAllLinks             // for the command quiet, whose events must not change
+)
+
+// healed returns a link without faults that is at least as fast as the usual one.
+func (h linkHealing) healed(link, usual core.Link) core.Link {
+	if h == resetAllLinks {
+		link = usual
+	}
+	return core.Link{LatencyMin: min(link.LatencyMin, usual.LatencyMin), LatencyMax: min(link.LatencyMax, usual.LatencyMax)}
+}
+
 func (p *phase) isCut(id core.LinkID) bool {
 	_, cut, _ := p.run.Cluster().Link(id) // Both nodes exist.
 	return cut
@@ -24,15 +40,15 @@ func (p *phase) healCuts() {
 	}
 }
 
-// healLinks ends the losses and the delays of all links. It leaves none slower than it was.
+// healLinks ends the losses and the delays of all links.
 func (p *phase) healLinks() {
 	c := p.run.Cluster()
-	usual := healedUsualLink(c)
+	usual := p.links.healed(c.UsualLink(), c.Config().Link)
 	needsRepair := c.UsualLink() != usual
 	repairs := []core.SetLink{{Link: usual}} // This resets every link, so the faster ones must follow.
 	for _, id := range c.LinksApart() {
 		link, isCut, _ := c.Link(id) // Both nodes exist.
-		healed := fasterOf(link, usual)
+		healed := p.links.healed(link, usual)
 		if healed != usual {
 			repairs = append(repairs, core.SetLink{From: id.From, To: id.To, Link: healed})
 		}
@@ -48,16 +64,9 @@ func (p *phase) healLinks() {
 	}
 }
 
-func healedUsualLink(c *core.Cluster) core.Link { return fasterOf(c.UsualLink(), c.Config().Link) }
-
-// fasterOf returns a link without faults that is at least as fast as two others.
-func fasterOf(a, b core.Link) core.Link {
-	return core.Link{LatencyMin: min(a.LatencyMin, b.LatencyMin), LatencyMax: min(a.LatencyMax, b.LatencyMax)}
-}
-
-// healedLatencyMax returns the longest time that a message between some nodes takes once the links are healed.
-func healedLatencyMax(c *core.Cluster, nodes nodeset.Set) core.Time {
-	usual := healedUsualLink(c)
+// latencyMax returns the longest time that a message between some nodes takes once the links are healed.
+func (h linkHealing) latencyMax(c *core.Cluster, nodes nodeset.Set) core.Time {
+	usual := h.healed(c.UsualLink(), c.Config().Link)
 	if nodes.Len() < 2 {
 		return usual.LatencyMax
 	}
@@ -65,7 +74,7 @@ func healedLatencyMax(c *core.Cluster, nodes nodeset.Set) core.Time {
 	for from := range nodes.All() {
 		for to := range nodes.Without(from).All() {
 			link, _, _ := c.Link(core.LinkID{From: from, To: to}) // Both nodes exist.
-			longest = max(longest, fasterOf(link, usual).LatencyMax)
+			longest = max(longest, h.healed(link, usual).LatencyMax)
 		}
 	}
 	return longest

@@ -16,6 +16,7 @@ type phase struct {
 	run       Run
 	healing   Healing
 	patience  patience
+	links     linkHealing
 	isKV      bool // the state machines take the requests of fsm.KV
 	isQuiet   bool // the phase is that of Play
 	onlyLooks bool // nothing is promised, so it blames nobody

@@ -30,13 +30,17 @@ func pastOf(checker *check.Checker) past.Past { return hooks.Past(checker).(past
 
 // whyNotPromised returns the reason why Raft promises a cluster no progress, or "". A removed node that is down doesn't matter.
 func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
+	return whyNotPromisedWith(c, checker, keepFastLinks)
+}
+
+func whyNotPromisedWith(c *core.Cluster, checker *check.Checker, links linkHealing) string {
 	concerned := countedNodes(c, pastOf(checker).Newest, 0)
 	for _, n := range c.Nodes() {
 		if n.Up() {
 			concerned = concerned.With(n.ID())
 		}
 	}
-	reason := whyNotPromisedTo(c, checker, concerned, healedLatencyMax(c, concerned))
+	reason := whyNotPromisedTo(c, checker, concerned, links.latencyMax(c, concerned))
 	if reason == "" && missesHeartbeats(c, concerned) {
 		return beatsTooRarely
 	}

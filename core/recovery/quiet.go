@@ -23,7 +23,7 @@ func Play(r Run, checker *check.Checker, healing Healing) (Verdict, error) {
 	} else if reason := whyNotPromisedTo(r.Cluster(), checker, p.allowed, r.Cluster().Config().Link.LatencyMax); reason != "" {
 		p.giveUp(reason)
 	} else {
-		p.isQuiet = true
+		p.isQuiet, p.links = true, resetAllLinks
 		p.healWithFaults()
 		p.test()
 	}
@@ -40,7 +40,7 @@ func (p *phase) healWithFaults() {
 		p.healNode(id)
 	}
 	p.healCuts()
-	p.resetLinks()
+	p.healLinks()
 	for _, m := range slices.Clone(p.run.Cluster().InFlight()) {
 		if p.isLate(m) || !m.Local() && isTurnOf(drawLoss) {
 			p.do(core.Drop{Msg: m.ID})
@@ -63,15 +63,6 @@ func (p *phase) healWithFaults() {
 	for _, id := range spared {
 		p.allowed = p.allowed.Without(id)
 		p.do(core.Crash{Node: id})
-	}
-}
-
-// resetLinks gives every link the latency of the configuration, even one that is faster.
-func (p *phase) resetLinks() {
-	c := p.run.Cluster()
-	good := core.Link{LatencyMin: c.Config().Link.LatencyMin, LatencyMax: c.Config().Link.LatencyMax}
-	if c.UsualLink() != good || len(c.LinksApart()) > 0 {
-		p.do(core.SetLink{Link: good})
 	}
 }
 

@@ -132,3 +132,11 @@ func TestAPhaseIsPlayedWhereNothingIsPromised(t *testing.T) {
 		require.Equal(t, seen, report.Seen.Reason)
 	}
 }
+
+func TestTheCommandQuietResetsFastLinks(t *testing.T) {
+	t.Parallel()
+	for _, command := range []string{"quiet all\n", "quiet all faultless=true\n"} {
+		h, _ := play(t, elected+"link latency-min-us=100 latency-max-us=200\n"+command)
+		require.Equal(t, h.Config().Link, h.Cluster().UsualLink(), command)
+	}
+}
