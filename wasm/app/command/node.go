@@ -160,7 +160,7 @@ func (m *Model) staggerTimers(rank func(i int) int) func(action.Values) ([]scrip
 		least := shortest
 		for i := range m.session.Frame.Nodes {
 			if n := &m.session.Frame.Nodes[i]; n.Up && n.Timer != nil && n.Timer.Election {
-				ran := int((n.Timer.Total - (n.Timer.Due - m.session.Frame.Now)) / tick)
+				ran := int((n.Timer.Total - (n.Timer.Due - m.session.ActionTime())) / tick)
 				timers = append(timers, core.SetTimeout{Node: n.ID, Ticks: ran})
 				least = min(least, ran)
 			}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
@@ -27,6 +28,8 @@ type Choice struct {
 	Auto         bool      // the scheduler picks this event unless the user chooses another
 	Fault        bool      // the event is a crash or a restart, which the user can inject
 	Done         bool      // the event has been run from this place before, so a branch already begins with it
+
+	branch history.EventID // the event on that branch
 }
 
 // Groups of choices that belong to no node.
@@ -78,13 +81,11 @@ func (m *Model) listChoices() []Choice {
 	if m.mode.PlayingBack() {
 		return list // Listing the events that were run here before would give away the playback.
 	}
-	for _, id := range m.history.Children(m.history.At()) {
+	for _, id := range m.doneHere() {
 		text := m.history.Event(id).String()
-		if m.history.Silent(id) {
-			continue
-		}
 		if i := slices.IndexFunc(list, func(c Choice) bool { return c.Event.String() == text }); i >= 0 {
 			list[i].Done = true
+			list[i].branch = id
 			continue
 		}
 		list = append(list, Choice{
@@ -93,6 +94,7 @@ func (m *Model) listChoices() []Choice {
 			Description: text,
 			Auto:        text == auto,
 			Done:        true,
+			branch:      id,
 		})
 	}
 	return list
@@ -143,15 +145,27 @@ func (m *Model) choose(text string) error {
 		return action.ErrGone
 	}
 	now := m.Clock
-	if err := m.doEvent(m.Choices()[at].Event); err != nil {
+	if err := m.doChoice(m.Choices()[at]); err != nil {
 		return err
 	}
 	if m.Playing && m.Frame.Now <= now {
-		m.Clock = now // no time has passed, such as for a crash, so the run keeps playing
-		return nil
+		return nil // No time has passed, such as for a crash, so the run keeps playing.
 	}
 	m.Pause()
 	return nil
+}
+
+// doChoice runs the event of a choice. A new fault happens at the time on the clock, and the other events have their own times.
+func (m *Model) doChoice(c Choice) error {
+	if c.Done {
+		return m.Seek(c.branch)
+	}
+	if c.Fault {
+		if err := m.waitForClock(); err != nil {
+			return err
+		}
+	}
+	return m.doEvent(c.Event)
 }
 
 // nextVisible returns the event that Next will show, after any silent ticks. It returns

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"slices"
 	"strings"
 
 	"glassraft/core"
@@ -130,10 +131,20 @@ func (m *Model) Total() int {
 	return len(m.history.Line())
 }
 
-// Execute runs commands for the user, and shows the last line of their output. The library's log lines appear in the panel "What
-// changed" instead.
+// Execute runs commands for the user at the time on the clock, and shows the last line of their output. The library's log lines
+// appear in the panel "What changed" instead.
 func (m *Model) Execute(commands ...script.Action) error {
-	began, printed := m.Clock, ""
+	if err := m.checkChangeable(); err != nil {
+		return err
+	}
+	hasEvents := func(c script.Action) bool { return !script.Eventless(c) }
+	if slices.ContainsFunc(commands, hasEvents) {
+		if err := m.waitForClock(); err != nil {
+			return err
+		}
+	}
+	began := m.Frame.Now
+	printed := ""
 	for _, c := range commands {
 		output, err := m.Command(c)
 		if err != nil {
@@ -143,9 +154,8 @@ func (m *Model) Execute(commands ...script.Action) error {
 	}
 	printed = strings.TrimSpace(printed)
 	m.notices.Print(printed[strings.LastIndexByte(printed, '\n')+1:])
-	if m.Frame.Now <= began {
-		m.Clock = began // No time has passed, so the run keeps playing.
-		return nil
+	if m.Frame.Now == began {
+		return nil // No time has passed, so the run keeps playing.
 	}
 	m.Pause() // so that the user sees the result
 	m.GlideFrom(began)
@@ -156,10 +166,7 @@ func (m *Model) Execute(commands ...script.Action) error {
 // event has no output, because the page shows its effects. Settings for later commands (the log level, the weather) belong to
 // the page, not to a place in the history.
 func (m *Model) Command(command script.Action) (output string, err error) {
-	if m.mode.Recording() != nil {
-		return "", ErrRecorded
-	}
-	if err := m.mode.Lock(); err != nil {
+	if err := m.checkChangeable(); err != nil {
 		return "", err
 	}
 	from := m.history.At()
@@ -184,6 +191,14 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 	}
 	m.claimEvents(command, from)
 	return o.Output, m.SeekTracked(frames, m.history.At())
+}
+
+// checkChangeable returns an error if the user may not change the run.
+func (m *Model) checkChangeable() error {
+	if m.mode.Recording() != nil {
+		return ErrRecorded
+	}
+	return m.mode.Lock()
 }
 
 // RestoreLinks gives every link the usual settings, if any has its own. The story doesn't count that as the user's deed.
