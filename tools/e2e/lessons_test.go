@@ -257,8 +257,8 @@ func TestSlowReloadInTheMiddleOfALesson(t *testing.T) {
 	was = p.traceHash()
 	p.reload()
 	require.Equal(t, was, p.traceHash())
-	require.False(t, p.exists("lesson"))
-	p.press("banner-open-lesson")
+	p.waitText("lesson", "You left the lesson")
+	p.press("script-return")
 	p.waitText("lesson-step", "step 5 of ")
 	require.Equal(t, said, p.text("lesson"))
 }

@@ -67,6 +67,15 @@ func TestKeysOfSlidesWhereTheLessonWasLeft(t *testing.T) {
 	require.Equal(t, 1, m.Lessons.Player().Step())
 }
 
+func TestTheKeyAAlignsTheTimersOnlyOnTheReadersBranch(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, pagetest.QuizLesson)
+	pagetest.Send(t, m, app.Key{Key: "a"})
+	require.False(t, m.Lessons.Player().LeftScript())
+	require.NoError(t, m.Do("crash 1"))
+	require.Equal(t, action.AlignTimers, m.Dispatcher.ActionFor("a").ID)
+}
+
 func TestPageKeysAreTheBrowsersOutsideOfLessons(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)

@@ -78,6 +78,10 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
 		return action.Invocation{ID: action.LessonChoose, Arg: strconv.Itoa(choice)}, true
 	}
+	// A reader who presses A a screen too early means the first option, and not the shortcut of free play.
+	if key == "a" && s.HasLesson() && !s.player.LeftScript() {
+		return action.Invocation{}, true
+	}
 	if id, is := scriptKeys[key]; is && !s.HasLesson() && s.lessons.appearance.Presenting {
 		return action.Invocation{ID: id}, true
 	}
@@ -189,6 +193,7 @@ func (s *Mode) Bookmark() session.Bookmark {
 	if b.Link != "" {
 		latest := s.latestPlayer()
 		b.Title, b.OwnEvents = p.Title(), p.History().Len() > latest.Events()+latest.OptionEvents()
+		b.Commands = latest.CommandsRun()
 	}
 	return b
 }

@@ -204,6 +204,7 @@ func (m *Model) Save() {
 	}
 	if lesson.Link != "" {
 		record.OwnEvents, record.Title, record.Option = lesson.OwnEvents, lesson.Title, lesson.Option
+		record.Commands = lesson.Commands
 	}
 	value, err := json.Marshal(record)
 	if err != nil {
@@ -237,6 +238,12 @@ func (m *Model) OnStored(id string, problem Problem) {
 
 // giveUp stops saving this run.
 func (m *Model) giveUp(problem Problem) { m.problem, m.needsRoom, m.saved = problem, false, State{} }
+
+// ReloadLosesRun reports whether the user has worked on the run, and the storage has refused it. Call Flush first.
+func (m *Model) ReloadLosesRun() bool {
+	isRefused := m.problem != ProblemNone || m.needsRoom
+	return isRefused && !m.isUntouched()
+}
 
 // WarnIfUnsaved shows a one-time warning if the run cannot be saved and the user has worked on it.
 func (m *Model) WarnIfUnsaved() {

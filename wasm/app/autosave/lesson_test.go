@@ -74,20 +74,65 @@ func TestReloadKnowsTheStepWithoutAnEvent(t *testing.T) {
 	require.Equal(t, x.Lessons.Player().Slide().Step, x.Again().Lessons.Player().Slide().Step)
 }
 
-// If the user had left the lesson, a reload brings back their own run, with a button that
-// leads back to the lesson's step.
-func TestReloadOfABranchOfOnesOwnOffersTheLesson(t *testing.T) {
+func TestReloadKeepsTheLessonAndTheReadersBranch(t *testing.T) {
 	t.Parallel()
-	x := pagetest.NewBrowser().Open(t, "", "lesson."+web.Lessons()[3].Name+".3")
-	require.NoError(t, x.Do("crash 1"))
-	hash, event, total, run := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Run
+	for name, actions := range map[string][]action.ID{
+		"on that branch":      {action.Campaign, action.Next},
+		"earlier on it":       {action.Campaign, action.Next, action.Back},
+		"back in the lesson":  {action.Campaign, action.ReturnToScript, action.LessonNext},
+		"within a step":       {action.Campaign, action.ReturnToScript, action.LessonNext, action.LessonNext, action.LessonNext, action.Back},
+		"at the lesson's end": {action.ScriptRunToEnd, action.PowerCut},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			x := pagetest.NewBrowser().Open(t, "", "lesson.split-vote.1", pagetest.WithoutMotion)
+			x.Act(action.ToggleTools)
+			x.Act(action.SelectNode, "3")
+			for _, id := range actions {
+				x.Act(id)
+			}
+			require.True(t, x.Session.Mode().Bookmark().OwnEvents)
+			y := x.Again()
+			y.Same(x.TraceHash(), x.Session.Frame.Event, x.Session.Total())
+			require.Equal(t, x.Lessons.Position(), y.Lessons.Position())
+			require.Equal(t, x.Lessons.Player().LeftScript(), y.Lessons.Player().LeftScript())
+			require.Equal(t, x.Session.History().Len(), y.Session.History().Len())
+			require.Equal(t, x.Run, y.Run, "it is the same run")
+		})
+	}
+}
+
+func TestReloadKeepsAnOptionBesideTheReadersBranch(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "lesson.split-vote.1", pagetest.WithoutMotion)
+	require.NoError(t, x.Do("crash 3"))
+	x.Act(action.ReturnToScript)
+	for x.Lessons.Try() == nil {
+		x.Act(action.LessonContinue)
+	}
+	x.Act(action.LessonChoose, "1")
 	y := x.Again()
+	require.Equal(t, 1, y.Lessons.Try().Shown)
+	require.Equal(t, x.TraceHash(), y.TraceHash())
+	require.Equal(t, x.Session.History().Len(), y.Session.History().Len())
+}
+
+// If the user's branch no longer fits the lesson, a reload brings back their run, with a button that leads to the lesson's step.
+func TestReloadOfABranchOfAChangedLessonOffersTheLesson(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "lesson.two-leaders.4")
+	require.NoError(t, x.Do("crash 1"))
+	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
+	x.Close()
+	run := x.Run
+	x.Browser.Runs[run] = replaceOnce(t, x.Browser.Runs[run], "two-leaders", "late-append")
+	y := x.Browser.Open(t, run, "")
 	y.Same(hash, event, total)
 	require.False(t, y.Lessons.IsOpen())
 	require.Equal(t, []string{"open-lesson", "start-anew"}, pagetest.Buttons(y.Notices.Banner))
 	back := y.Notices.Banner.Buttons[0].Act
 	y.Act(back.ID, back.Arg)
-	require.Equal(t, 3, y.Lessons.Player().Slide().Step)
+	require.Equal(t, 4, y.Lessons.Player().Slide().Step)
 	y.Send(app.SaveNow{})
 	require.Contains(t, y.Browser.Runs, run, "the user's run stays saved")
 	require.NotEqual(t, run, y.Run)

@@ -462,3 +462,33 @@ func TestAReloadDoesNotBringASkippedIntroductionBack(t *testing.T) {
 	require.Len(t, x.Browser.StoredRuns(x), 1, "a visit is the first only if nothing is stored")
 	require.Equal(t, x.Autosave.ID(), x.Run, "the tab knows its run")
 }
+
+func TestAReloadLosesOnlyWorkThatTheStorageRefuses(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		fragment string
+		denied   bool
+		room     int
+		acts     bool
+		want     bool
+	}{
+		"a first visit to the course": {fragment: "course"},
+		"a saved run":                 {acts: true},
+		"no storage, and no work":     {denied: true},
+		"no storage":                  {denied: true, acts: true, want: true},
+		"full storage":                {room: 1, acts: true, want: true},
+	} {
+		b := pagetest.NewBrowser()
+		b.Denied = row.denied
+		b.Room = row.room
+		x := b.Open(t, "", row.fragment)
+		for range 100 {
+			x.Send(app.Animate{ElapsedMs: 100})
+		}
+		if row.acts {
+			require.NoError(t, x.Do("crash 1"))
+		}
+		x.Send(app.SaveNow{})
+		require.Equal(t, row.want, x.Autosave.ReloadLosesRun(), name)
+	}
+}

@@ -40,12 +40,17 @@ type Record struct {
 	Lesson    string `json:"lesson,omitempty"`
 	OwnEvents bool   `json:"own,omitempty"`
 	Option    int    `json:"option,omitempty"` // the option of that step's try that was shown, from 1
+	// Commands is how many of the lesson's commands had run. It tells the lesson's events from the reader's own.
+	Commands int `json:"commands,omitempty"`
 	// Attempt is the challenge that was being played; nil if there was none.
 	Attempt *session.SavedAttempt `json:"attempt,omitempty"`
 	Run     []byte                `json:"saved"` // the run, serialised by script.Save
 }
 
 const recordVersion = 1
+
+// KnowsLessonEvents reports whether the lesson's events can be told from the reader's own. Earlier releases saved no Commands.
+func (r Record) KnowsLessonEvents() bool { return !r.OwnEvents || r.Commands > 0 }
 
 // Read parses the value. It returns an error if the value is damaged or from another version.
 func (e Entry) Read() (Record, error) {

@@ -103,7 +103,8 @@ func TestLessonsAreNeededOnlyToStartInOne(t *testing.T) {
 		"the course page":      {navigation.Visit{Fragment: "course"}, true},
 		"a link to a lesson":   {navigation.Visit{Fragment: "lesson.a.1"}, true},
 		"a reload of a lesson": {reload(savedRun(t, autosave.Record{Lesson: "lesson.a.1"})), true},
-		"with own events":      {reload(savedRun(t, autosave.Record{Lesson: "lesson.a.1", OwnEvents: true})), false},
+		"with own events":      {reload(savedRun(t, autosave.Record{Lesson: "lesson.a.1", OwnEvents: true, Commands: 2})), true},
+		"of an older release":  {reload(savedRun(t, autosave.Record{Lesson: "lesson.a.1", OwnEvents: true})), false},
 		"a reload of a run":    {reload(savedRun(t, autosave.Record{})), false},
 		"another version":      {reload(autosave.Entry{ID: "old", Value: `{"lesson":"lesson.a.1"}`}), false},
 	} {
@@ -128,7 +129,7 @@ func TestABannerLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
 		"a link over an untouched run": {linked(savedRun(t, autosave.Record{Untouched: true})), notice.Banner{}},
 		"a link over a damaged run":    {linked(autosave.Entry{ID: "old", Value: "{"}), notice.Banner{}},
 		"a failed run that is gone":    {navigation.Visit{Run: "old", RunFailed: true}, notice.Banner{}},
-		"a lesson with own events":     {reload(savedRun(t, autosave.Record{Event: 1, Lesson: own.At(1), OwnEvents: true})), back(own.At(1))},
+		"own events, older release":    {reload(savedRun(t, autosave.Record{Event: 1, Lesson: own.At(1), OwnEvents: true})), back(own.At(1))},
 		"a lesson that is not loaded":  {reload(savedRun(t, autosave.Record{Event: 1, Lesson: "lesson.a.1"})), back("lesson.a.1")},
 	} {
 		page, m := navigator(t)

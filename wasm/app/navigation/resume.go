@@ -8,6 +8,7 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/course"
+	"glassraft/wasm/lesson"
 )
 
 func openButton(label say.Text, id string) notice.Button {
@@ -102,7 +103,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	var divergence *script.Divergence
 	if err == nil && record.Attempt != nil {
 		inLesson = m.atomically(func() error { return m.challenges.Resume(record.Attempt) }) == nil
-	} else if err == nil && !record.OwnEvents && m.canReopen(record.Lesson) {
+	} else if err == nil && record.KnowsLessonEvents() && m.canReopen(record.Lesson) {
 		inLesson = m.atomically(func() error { return m.reopenLesson(record) }) == nil
 	}
 	if err == nil && !inLesson {
@@ -131,16 +132,18 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 }
 
 // canReopen reports whether the lesson of a link can be opened at once, without loading anything.
-func (m *Model) canReopen(lesson string) bool {
-	return course.IsLink(lesson) && len(m.course.Lessons) > 0 || link.IsLesson(lesson)
+func (m *Model) canReopen(fragment string) bool {
+	return course.IsLink(fragment) && len(m.course.Lessons) > 0 || link.IsLesson(fragment)
 }
 
-// reopenLesson opens the lesson of a run that has no events of its own, at the same step and
-// event. It returns an error if the lesson's events have changed since; the caller then opens
-// the run instead.
+// reopenLesson opens the lesson of a run at the same step and event. It returns an error if the lesson's events have changed
+// since; the caller then opens the run instead.
 func (m *Model) reopenLesson(run autosave.Record) error {
 	if err := m.lessons.Open(run.Lesson); err != nil {
 		return err
+	}
+	if run.OwnEvents {
+		return m.lessons.RestoreBranches(run)
 	}
 	if run.Option > 0 {
 		return m.lessons.ShowOption(run.Option - 1)
@@ -157,7 +160,7 @@ func (m *Model) reopenLesson(run autosave.Record) error {
 	}
 	saved, err := script.Load(run.Run, nil) // If the run doesn't load completely, stay in the lesson.
 	if err == nil && saved.Fingerprint(saved.At()) != m.session.History().Fingerprint(m.session.History().At()) {
-		return say.Error("the lesson has other events now")
+		return lesson.ErrChanged
 	}
 	return nil
 }

@@ -25,7 +25,7 @@ func (v Visit) NeedsLessons() bool {
 		return true
 	}
 	record, err := v.lastRun().Read()
-	return err == nil && course.IsLink(record.Lesson) && !record.OwnEvents
+	return err == nil && course.IsLink(record.Lesson) && record.KnowsLessonEvents()
 }
 
 // NeedsChallenges reports whether the page starts in a challenge of the course, or with the list of them.

@@ -88,6 +88,7 @@ type Bookmark struct {
 	Title     string
 	Option    int  // the option of that step's try that is shown, from 1; 0 if none is
 	OwnEvents bool // the run also has events that are not from the lesson
+	Commands  int  // how many of the lesson's commands have run, even if the reader has gone back since
 
 	Attempt *SavedAttempt // the open challenge, for which Step only counts changes; nil if there is none
 }

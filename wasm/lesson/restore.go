@@ -1,0 +1,64 @@
+package lesson
+
+import (
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/app/autosave"
+)
+
+// ErrChanged means that a saved run no longer fits its lesson.
+var ErrChanged = say.Error("the lesson has other events now")
+
+// RestoreBranches adds the reader's own events from a saved run to its lesson, and goes to the run's place. The lesson must have
+// just been opened at the run's step. It returns ErrChanged if the lesson has events that the run lacks.
+func (m *Model) RestoreBranches(run autosave.Record) error {
+	saved, err := script.Load(run.Run, nil)
+	if err != nil {
+		return err
+	}
+	cursor := m.Player().Cursor()
+	if _, err := m.advance(run.Commands); err != nil {
+		return err
+	}
+	if err := m.GoToCommand(cursor); err != nil {
+		return err
+	}
+	h := m.session.History()
+	places, err := copyEvents(h, saved)
+	if err != nil {
+		return err
+	}
+	if h.Len() != saved.Len() {
+		return ErrChanged
+	}
+	if run.Option > 0 {
+		if err := m.session.Seek(m.Player().CursorEvent()); err != nil {
+			return err
+		}
+		return m.ShowOption(run.Option - 1)
+	}
+	if err := h.Seek(places[saved.End(saved.At())]); err != nil { // The timeline shows the branch that was visited last.
+		return err
+	}
+	return m.session.Seek(places[saved.At()])
+}
+
+// copyEvents does the events of all branches of one history in another. It returns their new IDs, indexed by the old ones, or
+// ErrChanged if an event has other effects there.
+func copyEvents(to, from *history.History) ([]history.EventID, error) {
+	places := make([]history.EventID, from.Len()+1)
+	for id := history.Start + 1; int(id) <= from.Len(); id++ {
+		if err := to.Seek(places[from.Parent(id)]); err != nil {
+			return nil, err
+		}
+		if _, err := to.Do(from.Event(id)); err != nil {
+			return nil, err
+		}
+		if to.Fingerprint(to.At()) != from.Fingerprint(id) {
+			return nil, ErrChanged
+		}
+		places[id] = to.At()
+	}
+	return places, nil
+}
