@@ -40,11 +40,11 @@ func TestBootStartsThingsInOrder(t *testing.T) {
 			"./download.js": { downloadProgram: async (...all) => (scope.downloaded = all) },
 			"./first-screen.js": { showFirstScreen: async () => raise("no screen") },
 			"./host.js": { createHost: (started) => ({ started }) },
-			"./offline-client.js": { startOfflineClient: spy("offline") },
+			"./offline-client.js": { startOfflineClient: spy("offline"), setSaveForReload: () => {} },
 			"./single-file.js": { isSingleFile, fetchInline: "inline" },
 			"./status.js": { hideProgress: spy("hide"), showFailure: spy("failure"), showProgress: "progress" },
 			"./translate.js": { say: String, loadTranslation: () => translation.promise },
-			"./language-menu.js": { startLanguageMenu: () => {} },
+			"./language-menu.js": { startLanguageMenu: () => {}, showMissingLanguage: spy("missing") },
 		});`, []moduleTest{
 		{"the download", `start(); translation.resolve(); await settle(); log(...scope.downloaded)`, "run instance | {name:the Raft library,url:a.wasm,bytes:5,gzipBytes:2} progress early"},
 		{"the translation before the program", `start(); await settle(); log("translated"); translation.resolve()`, "translated | run instance"},
@@ -52,6 +52,7 @@ func TestBootStartsThingsInOrder(t *testing.T) {
 			"offline use after the program", `start(); fire(fakeWindow, "load"); await settle(); scope.glassraftHost.started()`,
 			"hide | link {rel:manifest,href:m.json} | offline",
 		},
+		{"a translation that fails", `start(); translation.reject(); await settle(); scope.glassraftHost.started()`, "run instance | hide | missing"},
 		{"a single file is not installed", `start(true); fire(fakeWindow, "load"); scope.glassraftHost.started(); log(scope.fetch)`, "hide | inline"},
 		{"an error that is no trap", `start(); fire(fakeWindow, "error", { error: new Error("x") })`, ""},
 	})

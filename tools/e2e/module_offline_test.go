@@ -8,6 +8,7 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 		installed  = "register offline | active tidy"
 		everything = installed + " | active tidy | active worker.wasm | active source.wasm"
 		offered    = "A NEW VERSION OF GLASSRAFT IS READY. YOUR RUN STAYS.,RELOAD,CLOSE"
+		kept       = everything + " | THIS BROWSER NOW KEEPS THE PAGE, AND ALL ITS FEATURES WORK WITHOUT A NETWORK.,CLOSE"
 		warned     = "THIS RUN CAN'T BE SAVED HERE, AND A RELOAD WOULD LOSE IT. SAVE IT AS A FILE FIRST.,RELOAD,CLOSE"
 	)
 	runModuleTests(t, `
@@ -18,11 +19,10 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 		const found = { ...listeners(), scope: "https://site.test/a/", active: worker("active") };
 		const location = { href: "https://site.test/a/index.html", hostname: "site.test", search: "", reload: spy("reload") };
 		const saved = storage({});
-		let total = 0;
 		const serviceWorker = { register: spy("register", found), getRegistration: async () => found };
 		const savingData = { navigator: { serviceWorker, connection: { saveData: true } } };
 		const client = (fakes) => load("offline-client.js", {
-			location, localStorage: saved, sessionStorage: storage({ "glassraft.tab": "7" }), glassraft: { frame: () => ({ total }) },
+			location, localStorage: saved,
 			navigator: { serviceWorker, connection: { saveData: false } },
 			caches: { match: async (name) => cached.has(name) }, "./config.js": { config: { worker: "worker.wasm", traced: "source.wasm" } },
 			"./translate.js": shouting, "./worker-url.js": { workerURL: (name) => name }, ...fakes,
@@ -32,7 +32,20 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 		const press = (label) => ($('[data-testid="offline-' + label + '"]').click(), settle());
 		const keep = async () => { await press("Keep it"); while ($("[data-testid=offline]").textContent.startsWith("DOWNLOADING")) await settle(); };
 		const become = (worker, state) => ((worker.state = state), fire(worker, "statechange"), settle());
-		const reload = async (fakes) => { found.waiting = worker("waiting"); await start(fakes); entries.length = 0; await press("Reload"); notice(); };`,
+		const reload = async (save = () => true) => {
+			found.waiting = worker("waiting");
+			const module = client();
+			module.setSaveForReload(save);
+			await module.startOfflineClient();
+			entries.length = 0;
+			await press("Reload");
+			notice();
+		};
+		const keepWith = async (persist) => {
+			await client({ top: {}, localStorage: forbidden, navigator: { serviceWorker, storage: { persist } } }).showOfflineStatus();
+			await keep();
+			notice();
+		};`,
 		[]moduleTest{
 			{"on by default", `await start(); notice(); log($("#page").previousSibling.className)`, installed + " | no notice | notices"},
 			{"the reader's language", `await start({ "./translate.js": { catalogueFile: "de.json" } })`, "register offline | active de.json | active tidy"},
@@ -69,13 +82,14 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			},
 			{
 				"switching on without storage", `client({ top: {}, localStorage: forbidden }).showOfflineStatus(); notice(); await keep(); notice()`,
-				"THIS BROWSER DOESN'T KEEP THE PAGE, SO IT NEEDS A NETWORK TO OPEN.,KEEP IT,CLOSE | " + everything +
-					" | THIS BROWSER NOW KEEPS THE PAGE, AND ALL ITS FEATURES WORK WITHOUT A NETWORK.,CLOSE",
+				"THIS BROWSER DOESN'T KEEP THE PAGE, SO IT NEEDS A NETWORK TO OPEN.,KEEP IT,CLOSE | " + kept,
 			},
 			{
 				"switching on fails", `succeeds = false; client({ top: {}, localStorage: forbidden }).showOfflineStatus(); await keep(); notice()`,
 				installed + " | active tidy | NOT EVERYTHING COULD BE KEPT. PLEASE CHECK THE CONNECTION AND HOW MUCH ROOM THE BROWSER HAS.,CLOSE",
 			},
+			{"persistence is refused", `await keepWith(spy("persist", Promise.resolve(false)))`, "persist | " + kept},
+			{"persistence is never answered", `await keepWith(spy("persist", new Promise(() => {})))`, "persist | " + kept},
 			{"an installed app", `await client({ matchMedia: () => ({ matches: true }) }).startOfflineClient()`, everything},
 			{
 				"an app that is being installed", `await start(); entries.length = 0; fire(fakeWindow, "appinstalled");
@@ -103,13 +117,9 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 				"an update that another tab has taken", `found.waiting = worker(); await start(); found.waiting = null; await press("Reload")`,
 				installed + " | reload",
 			},
-			{
-				"a run that is saved just in time", `total = 5; fakeWindow.addEventListener("pagehide", () => { saved["glassraft.run.7"] = '{"total":5}'; });
-				await reload()`, "waiting takeOver | no notice",
-			},
-			{"a run that is saved in part", `total = 1; saved["glassraft.run.7"] = '{"total":0}'; await reload(); await press("Reload")`, warned + " | waiting takeOver"},
-			{"the introduction is no loss", `total = 5; document.body.dataset.home = "yes"; await reload()`, "waiting takeOver | no notice"},
-			{"a run without storage", `await reload({ sessionStorage: forbidden })`, warned},
+			{"a run that is saved just in time", `await reload(spy("save", true))`, "save | waiting takeOver | no notice"},
+			{"a run that can't be saved", `await reload(() => false); await press("Reload")`, warned + " | waiting takeOver"},
+			{"a program that has stopped", `await reload(() => raise("exited"))`, warned},
 		})
 }
 
@@ -153,7 +163,7 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 			return reaction;
 		};
 		const install = (...files) => send("install", {}, ...files).then(list, (error) => log("error:", error.message));
-		const ask = (url, fields, clientId) => logOutcome(send("fetch", { request: { method: "GET", url: address(url), ...fields }, clientId, resultingClientId: "tab" })
+		const ask = (url, fields, clientId) => logOutcome(send("fetch", { request: { method: "GET", url: address(url), ...fields }, clientId, resultingClientId: "tab" }, "a", hash)
 			.then((response) => response?.text() ?? "not answered"));
 		const headers = async (file) => log(...(await caches.match(file)).headers.values());
 		const packed = () => new Response(new Blob(["ok"]).stream().pipeThrough(new CompressionStream("gzip")));
@@ -204,6 +214,23 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 				"fetch offline.js HEAD no-store | unregister | other:",
 			},
 			{"a server in trouble", `network = () => ({ status: 503 }); await send("message", { data: "tidy" })`, "fetch offline.js HEAD no-store"},
+			{
+				"a failed update marks the old pages", `self.registration.active = {}; await keep("old", "a.html", ""); await keep("old", "b", "");
+				network = () => new Response("edited"); await install("a.html"); entries.length = 0; list()`, "old:b,a.html?outdated new:",
+			},
+			{
+				"but not if the network is down", `self.registration.active = {}; await keep("old", "a.html", "");
+				network = () => raise("down"); await install("a.html"); entries.length = 0; list()`, "old:a.html new:",
+			},
+			{"an outdated page comes from the network", `await keep("new", "a.html?outdated", "kept"); await ask("a.html", { mode: "navigate" })`, "fetch a.html | ok"},
+			{
+				"or from its build without one", `await keep("new", "a.html?outdated", "kept"); network = () => raise("down");
+				await ask("a.html", { mode: "navigate" }); list()`, "fetch a.html | kept | new:a.html?outdated pages:?tab",
+			},
+			{
+				"tidying keeps that mark", `await keep("new", "a.html?outdated", ""); await send("message", { data: "tidy" }, "a.html"); list()`,
+				"fetch offline.js HEAD no-store | new:a.html?outdated pages:",
+			},
 			{"taking over", `await send("message", { data: "takeOver" })`, "skip"},
 			{"a page gets the files of its build", `await twoBuilds(); await ask("a?b", {}, "open"); list()`, "old a | old:a new:a pages:?open"},
 			{
@@ -212,6 +239,7 @@ func TestServiceWorkerKeepsBuildsApart(t *testing.T) {
 			},
 			{"a page from the network is not noted", `await ask("b", { mode: "navigate" }); log(kept.size)`, "fetch b | ok | 0"},
 			{"an unknown page uses the network", `await twoBuilds(); await ask("a")`, "fetch a | ok"},
+			{"except for a file with a hash", `await keep("new", hash, "kept"); await ask(hash)`, "kept"},
 			{"and the new build without one", `await twoBuilds(); network = () => raise("down"); await ask("a")`, "fetch a | new a"},
 			{"a file that is nowhere", `network = () => raise("down"); await ask("a")`, "fetch a | error: down"},
 			{"a damaged file is dropped", `await twoBuilds(); await ask("a", { cache: "reload" }, "open"); list()`, "fetch a | ok | old: new:a pages:?open"},

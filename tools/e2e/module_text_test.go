@@ -14,7 +14,7 @@ func TestLanguageIsMatchedAndLoaded(t *testing.T) {
 		const choose = (...all) => log(load("language.js", fakes(...all)).chosenLanguage());
 		const start = async (respond = () => Response.json({ e: "乙", "{a} and {b}": "{b}和{a}" })) => {
 			const module = load("translate.js", { ...fakes("zh"), document: page, fetch: async () => respond() });
-			await module.loadTranslation();
+			await module.loadTranslation().catch(() => log("failed"));
 			return module;
 		};
 		const fail = async (respond) => { const { say, packCatalogue } = await start(respond); log(page.documentElement.lang, say("e"), packCatalogue().length); };`, []moduleTest{
@@ -40,7 +40,7 @@ func TestLanguageIsMatchedAndLoaded(t *testing.T) {
 		},
 		{
 			"a catalogue that does not arrive", `for (const respond of [() => raise("down"), () => new Response("<p>"), () => Response.json({ e: "x" }, { status: 404 })]) await fail(respond)`,
-			"en e 0 | en e 0 | en e 0",
+			"failed | en e 0 | failed | en e 0 | failed | en e 0",
 		},
 	})
 }
@@ -50,7 +50,7 @@ func TestNotesShowTextsAndPassKeysOn(t *testing.T) {
 	runModuleTests(t, `
 		document.body.innerHTML = '<p id="where">-</p><p id="now"></p><p id="notes"></p><p id="next"></p>';
 		const [channel, page] = [{ ...listeners(), postMessage: log }, { ...listeners(), getElementById: (id) => $("#" + id) }];
-		load("notes.js", { document: page, BroadcastChannel: function () { return channel; }, "./translate.js": { loadTranslation: spy("translate") } });
+		load("notes.js", { document: page, BroadcastChannel: function () { return channel; }, "./translate.js": { loadTranslation: spy("translate", Promise.resolve()) } });
 		const show = (data) => (fire(channel, "message", { data }), log(document.body.textContent));
 		const press = (key, modifier) => fire(page, "keydown", { key, [modifier]: true }) && log("default");`, []moduleTest{
 		{"notes", `show({ where: "a", now: "b", notes: "c", next: "d" })`, "translate | here | abcd"},

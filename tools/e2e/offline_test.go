@@ -230,17 +230,74 @@ func TestSlowAMissingProgramLeadsToTheNewBuild(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	p := s.openCached(t)
-	next, source := from(nextBuild(t, s.harness)), s.file(t, "source.wasm").Name
-	s.setResponder(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+	s.setResponder(s.withoutSource(t, from(nextBuild(t, s.harness))))
+	p.callText("load", threeNodes)
+	p.openTab("source")
+	p.waitText("source-status", "there is a new version")
+	p.waitText("offline", "A new version of Glassraft is ready")
+}
+
+// withoutSource answers like h, as a host that no longer has the program of the tab Source.
+func (s *changingHost) withoutSource(t *testing.T, h responder) responder {
+	source := s.file(t, "source.wasm").Name
+	return func(w http.ResponseWriter, r *http.Request, files http.Handler) {
 		if strings.Contains(r.URL.Path, source) {
 			http.NotFound(w, r)
 			return
 		}
-		next(w, r, files)
-	})
+		h(w, r, files)
+	}
+}
+
+// withoutHTTPCache keeps the browser's own cache from hiding what the service worker does.
+func withoutHTTPCache(h responder) responder {
+	return func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+		w.Header().Set("Cache-Control", "no-store")
+		h(w, r, files)
+	}
+}
+
+func TestSlowTheFirstTabUsesWhatItHasKept(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	s.setResponder(withoutHTTPCache(asBuilt))
+	p := s.openCached(t)
+	p.menu("offline")
+	p.pressOffline("Keep everything", "now keeps the page")
+	s.setResponder(s.withoutSource(t, asBuilt))
 	p.callText("load", threeNodes)
 	p.openTab("source")
-	p.waitText("source-status", "there is a new version")
+	p.waitForSource()
+}
+
+// A build with an edited file can't be installed, because its hash is wrong.
+func TestSlowAnEditedBuildComesFromTheNetwork(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	s.setResponder(withoutHTTPCache(asBuilt))
+	p := s.openCached(t)
+	next := nextBuild(t, s.harness)
+	index := filepath.Join(next, "index.html")
+	text, err := os.ReadFile(index)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(index, append(text, "<!-- edited -->"...), 0o644))
+	s.setResponder(withoutHTTPCache(s.withoutSource(t, from(next))))
+	p.callText("load", threeNodes)
+	p.openTab("source")
+	p.waitText("source-status", "Please reload the page")
+	for range 2 {
+		p.reload()
+		require.Equal(t, 2, evaluate[int](p, "build"))
+	}
+
+	s.setResponder(down)
+	p.reload()
+	require.False(t, evaluate[bool](p, "'build' in globalThis"), "the old build still opens without a network")
+
+	require.NoError(t, os.WriteFile(index, text, 0o644))
+	s.setResponder(from(next))
+	evaluate[any](p, "navigator.serviceWorker.getRegistration().then((found) => found.update()).catch(() => {})")
+	p.reload()
 	p.waitText("offline", "A new version of Glassraft is ready")
 }
 

@@ -8,8 +8,8 @@ import { config } from "./config.js";
 import { downloadProgram } from "./download.js";
 import { showFirstScreen } from "./first-screen.js";
 import { createHost } from "./host.js";
-import { startLanguageMenu } from "./language-menu.js";
-import { startOfflineClient } from "./offline-client.js";
+import { showMissingLanguage, startLanguageMenu } from "./language-menu.js";
+import { setSaveForReload, startOfflineClient } from "./offline-client.js";
 import { fetchInline, isSingleFile } from "./single-file.js";
 import { hideProgress, showFailure, showProgress } from "./status.js";
 import { loadTranslation, say } from "./translate.js";
@@ -48,7 +48,11 @@ const isWebAssemblyBlocked = () => {
 };
 
 const runProgram = async () => {
-  await loadTranslation(); // Every text needs it, also that of a failure. preload.js has requested the program already.
+  try {
+    await loadTranslation(); // Every text needs it, also that of a failure. preload.js has requested the program already.
+  } catch {
+    ready.then(() => showMissingLanguage(), () => {});
+  }
   if (location.protocol === "file:" && !isSingleFile) {
     fail(say("Glassraft needs a web server, because browsers won't load a program from a local file. In the folder of this page, run “python3 -m http.server”, and open the address that it prints."));
     return;
@@ -93,7 +97,8 @@ const enableInstallation = async () => {
 };
 
 globalThis.glassraft = /** @type {Glassraft} */ ({ ready }); // Go adds the rest before it calls started.
-globalThis.glassraftHost = createHost(() => {
+globalThis.glassraftHost = createHost((saveForReload) => {
+  setSaveForReload(saveForReload);
   hideProgress();
   resolveReady();
 });

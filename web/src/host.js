@@ -51,7 +51,10 @@ const openLicences = () => {
   }
 };
 
-/** @param {() => void} started is called once, when the page's API is complete and the first frame is drawn */
+/**
+ * @param {(saveForReload: () => boolean) => void} started is called once, when the page's API is complete and the first frame is
+ *   drawn
+ */
 export const createHost = (started) => ({
   applyPatch: applyProgramPatch,
   forgetResults,

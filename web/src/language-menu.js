@@ -1,8 +1,8 @@
 // language-menu.js fills the language menu of index.html. It needs neither the Go program nor a catalogue, because it must work for
 // those who can't read the page.
 
-import { listLanguages, rememberLanguage } from "./language.js";
-import { confirmReload } from "./offline-client.js";
+import { chosenLanguage, listCatalogues, listLanguages, rememberLanguage } from "./language.js";
+import { confirmReload, showNotice } from "./offline-client.js";
 
 /**
  * Where each translation comes from and how to correct it, in its own language and in English.
@@ -14,6 +14,43 @@ const credits = {
     "The Chinese translation was made by a model, and has not yet been checked by a native speaker. To send a correction, edit the PO " +
       "files in web/translations, or open an issue where this copy's source is hosted.",
   ],
+};
+
+/**
+ * What each language says when its catalogue does not arrive. For that reason, the text can't be in the catalogue.
+ * @type {Record<string, string | undefined>}
+ */
+const missingTexts = {
+  "en": "The translation did not load. Its first use needs a network and the latest version of this page.",
+  "zh-Hans": "中文翻译未能加载。首次使用需要联网，并且页面须为最新版本。",
+};
+
+/**
+ * Says that a language did not load, in that language and in English.
+ * @param {string} language
+ */
+export const showMissingLanguage = (language = chosenLanguage()) => {
+  showNotice([missingTexts[language], missingTexts.en].filter(Boolean).join(" "));
+};
+
+/**
+ * Reloads the page in another language, unless its catalogue needs a network and there is none.
+ * @param {string} language
+ */
+const switchTo = async (language) => {
+  const file = listCatalogues().get(language);
+  if (file !== undefined) {
+    try {
+      await fetch(file); // Any answer will do: if the host has a new build, the reload leads to it.
+    } catch {
+      showMissingLanguage(language);
+      return;
+    }
+  }
+  confirmReload(() => {
+    rememberLanguage(language);
+    location.reload(); // The program restores its state, as after any reload.
+  });
 };
 
 /** @param {HTMLElement} menu */
@@ -29,10 +66,7 @@ const fill = (menu) => {
       if (isCurrent) {
         rememberLanguage(lang);
       } else {
-        confirmReload(() => {
-          rememberLanguage(lang);
-          location.reload(); // The program restores its state, as after any reload.
-        });
+        void switchTo(lang);
       }
     });
     return button;

@@ -18,7 +18,7 @@ import { loadTranslation } from "./translate.js";
  * @typedef {Notes | "here" | {key: string}} NotesMessage
  */
 
-void loadTranslation();
+loadTranslation().catch(() => {}); // The main window reports a missing translation.
 
 const channel = new BroadcastChannel("glassraft.notes");
 const clickerKeys = new Set(["PageDown", "PageUp", " ", "ArrowRight", "ArrowLeft", "b", "."]);

@@ -67,7 +67,8 @@ const attachRegion = () => {
  * @param {string} text
  * @param {Record<string, [string, () => unknown]>} buttons their labels and actions, by the names that tests know them by
  */
-const showNotice = (text, buttons = {}) => {
+export const showNotice = (text, buttons = {}) => {
+  attachRegion();
   const notice = document.createElement("p");
   notice.className = "banner";
   notice.dataset.testid = "offline";
@@ -118,19 +119,19 @@ const activateUpdate = async () => {
   waiting.postMessage("takeOver");
 };
 
+let saveForReload = () => true; // Until the program has started, there is no run to lose.
+
+/** @param {() => boolean} save makes the program save the run, and reports whether a reload is safe */
+export const setSaveForReload = (save) => {
+  saveForReload = save;
+};
+
 /** Reports whether a reload would lose the run, because the browser's storage is full or forbidden. */
 const reloadLosesRun = () => {
-  if (!Object.hasOwn(glassraft, "frame") || document.body.dataset.home !== undefined) {
-    return false; // The program has not started, or shows the home page, whose run is never saved.
-  }
-  dispatchEvent(new Event("pagehide")); // The program saves the run now.
   try {
-    const run = sessionStorage.getItem("glassraft.tab"); // null if nothing could ever be saved
-    const saved = /** @type {{total?: number}} */ (JSON.parse(localStorage.getItem(`glassraft.run.${run}`) ?? "{}"));
-    const { total } = glassraft.frame();
-    return total > 0 && saved.total !== total;
+    return !saveForReload();
   } catch {
-    return true;
+    return true; // The program has stopped.
   }
 };
 
@@ -148,7 +149,6 @@ export const confirmReload = (reload) => {
   if (warning === "") {
     reload();
   } else {
-    attachRegion();
     showNotice(warning, { Reload: [say("Reload"), reload] });
   }
 };
@@ -199,17 +199,21 @@ const programsOnDemand = () => [String(config.worker), String(config.traced)];
 /** @param {string} url */
 export const isCached = async (url) => isKeptOffline() && await areCached([url]);
 
-/** @param {string[]} urls */
-const areCached = async (urls) => (await Promise.all(urls.map((url) => caches.match(url)))).every(Boolean);
+/** @param {string[]} urls which also count if the service worker has marked them as outdated, with a query */
+const areCached = async (urls) => (await Promise.all(urls.map((url) => caches.match(url, { ignoreSearch: true })))).every(Boolean);
 
-/** Asks the host for a new build, and reports whether there is one. The page offers it once it has arrived. */
+/** Asks the host for a new build, and reports whether one has arrived. If so, the page offers it. */
 const findNewBuild = async () => {
   const found = await findRegistration();
   await found?.update().catch(() => {});
+  const installing = found?.installing;
+  if (installing) {
+    await new Promise((resolve) => installing.addEventListener("statechange", resolve));
+  }
   if (found?.waiting) {
     offerUpdate();
   }
-  return Boolean(found?.waiting ?? found?.installing);
+  return Boolean(found?.waiting);
 };
 
 /**
@@ -261,8 +265,18 @@ const keepEverything = async () => {
 
 // --- What the user sees --------------------------------------------------------------------------------------------
 
+/** Asks the browser not to evict the site's files, runs and progress when it runs short of room. */
+const requestPersistence = async () => {
+  try {
+    await navigator.storage.persist();
+  } catch {
+    // As after a refusal, the browser keeps them for as long as it has room.
+  }
+};
+
 const enable = () => {
   saveSetting("on");
+  void requestPersistence(); // Firefox asks the user, who may never answer.
   showNotice(say("Downloading everything for offline use …"));
   keepEverything().then(
     () => showNotice(say("This browser now keeps the page, and all its features work without a network.")),

@@ -48,22 +48,18 @@ export const translatePage = (language, translations) => {
   }
 };
 
-/** Loads the catalogue of the reader's language, and translates what is on the page. If that fails, the page stays in English. */
+/** Loads the catalogue of the reader's language, and translates what is on the page. It rejects if the catalogue does not arrive. */
 export const loadTranslation = async () => {
   const language = chosenLanguage();
   const file = listCatalogues().get(language);
   if (file === undefined) {
     return;
   }
-  try {
-    const response = await fetch(file);
-    if (!response.ok) {
-      return;
-    }
-    catalogue = new Map(Object.entries(/** @type {Record<string, string>} */ (await response.json())));
-  } catch {
-    return;
+  const response = await fetch(file);
+  if (!response.ok) {
+    throw new Error(`the server answered ${response.status} for ${file}`);
   }
+  catalogue = new Map(Object.entries(/** @type {Record<string, string>} */ (await response.json())));
   catalogueFile = file;
   translatePage(language, catalogue);
 };

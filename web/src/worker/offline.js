@@ -4,6 +4,7 @@
 //
 // The script contains the list of files, so browsers notice each new build. They download it in the background, and it
 // waits until the user presses Reload or has closed the page. An open page gets its files from the build that it came from.
+// If a new build can't be installed, pages come from the network, and the old build only serves when that is down.
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 const { clients, registration } = worker;
@@ -14,6 +15,7 @@ const files = BUILD_FILES;
 const cachePrefix = `glassraft ${registration.scope} `; // The same host may have other sites, with caches of their own.
 const buildCache = cachePrefix + version;
 const pagesCache = `${cachePrefix}pages`; // It maps the client ID of each open page to the cache of its build.
+const outdated = "?outdated"; // It follows the name of a cached page if the host has a newer build: see markPagesOutdated.
 
 // --- Caching a build -----------------------------------------------------------------------------------------------
 
@@ -63,6 +65,12 @@ const download = async (name) => {
   throw new Error(`${name} did not arrive, or belongs to another build`);
 };
 
+/**
+ * Reports whether a file of this build has its hash in its name, and so is the same in every build that has it.
+ * @param {string} name
+ */
+const hasHash = (name) => Object.hasOwn(files, name) && name.includes(files[name]);
+
 /** @param {string} cache */
 const listCache = async (cache) => (await (await caches.open(cache)).keys()).map(({ url }) => url.slice(registration.scope.length));
 
@@ -74,7 +82,7 @@ const extraOf = (name) => /^(?:words\/[^.]+|(?:worker|source)(?=\.\w+\.wasm$))/.
 
 /** Returns the names of this build's files that are not cached yet. An extra counts only if some build has cached it. */
 const missingFiles = async () => {
-  const cached = new Set(await listCache(buildCache));
+  const cached = new Set((await listCache(buildCache)).map((name) => name.replace(outdated, "")));
   const builds = await Promise.all((await caches.keys()).filter((name) => name.startsWith(cachePrefix)).map(listCache));
   const extras = new Set([undefined, ...builds.flat().map(extraOf)]);
   return Object.keys(files).filter((name) => !cached.has(name) && extras.has(extraOf(name)));
@@ -95,7 +103,7 @@ const precache = async () => {
   for (let attempt = 1; attempt <= 2; attempt++) {
     for (const name of await missingFiles()) {
       const url = registration.scope + name;
-      const same = name.includes(files[name]) ? await caches.match(url) : undefined;
+      const same = hasHash(name) ? await caches.match(url) : undefined;
       await (await caches.open(buildCache)).put(url, same ?? await download(name));
     }
     if ((await missingFiles()).length === 0) {
@@ -104,6 +112,40 @@ const precache = async () => {
     await caches.delete(buildCache); // After a broken download, WebKit stores nothing more in the same cache.
   }
   throw new Error("the browser did not keep all files");
+};
+
+/**
+ * Renames the pages of a cached build. Its service worker then misses them and asks the network, even if it is from a release
+ * that knows nothing of this mark.
+ * @param {string} build
+ */
+const markPagesOutdated = async (build) => {
+  const cache = await caches.open(build);
+  const pages = (await cache.keys()).filter(({ url }) => url.endsWith(".html"));
+  for (const { url } of pages) {
+    const page = await cache.match(url);
+    if (page !== undefined) {
+      await cache.put(url + outdated, page).catch(() => {}); // Without room for the copy, the page needs a network.
+      await cache.delete(url);
+    }
+  }
+};
+
+/** Asks the host whether it has a service worker. It rejects if the host can't be reached. */
+const askHost = () => fetch(worker.location.href, { method: "HEAD", cache: "no-store" });
+
+/** Caches this build. That fails on every visit if the host has changed a file, which must not hold visitors on an old build. */
+const install = async () => {
+  try {
+    await precache();
+  } catch (error) {
+    if (registration.active) {
+      await askHost(); // If only the network has failed, the old build stays as it is.
+      const others = (await caches.keys()).filter((name) => name.startsWith(cachePrefix) && name !== buildCache);
+      await Promise.all(others.map(markPagesOutdated));
+    }
+    throw error;
+  }
 };
 
 /** Deletes the builds that no open page needs. */
@@ -134,6 +176,26 @@ const deleteCaches = async (matches) => {
 // --- Requests ------------------------------------------------------------------------------------------------------
 
 /**
+ * Returns the cache from which a page gets a file, or undefined. A page that came from the network, as on the first visit, may be
+ * of any build, so it only gets files with a hash.
+ * @param {string} clientId
+ * @param {string} url
+ */
+const cacheFor = async (clientId, url) => {
+  const noted = await caches.match(`?${clientId}`, { cacheName: pagesCache });
+  if (noted !== undefined) {
+    return noted.text();
+  }
+  return hasHash(url.slice(registration.scope.length)) ? buildCache : undefined;
+};
+
+/**
+ * Notes that a page came from this build.
+ * @param {string} clientId
+ */
+const notePage = async (clientId) => (await caches.open(pagesCache)).put(`?${clientId}`, new Response(buildCache));
+
+/**
  * Answers a request from the cache of the build that its page came from. Other requests go to the network, and fall back on
  * this build if it is down.
  * @param {FetchEvent} event
@@ -142,12 +204,12 @@ const respond = async ({ request, clientId, resultingClientId }) => {
   const isNavigation = request.mode === "navigate";
   const [address] = request.url.split(/[?#]/);
   const url = address === registration.scope ? `${address}index.html` : address;
-  const from = isNavigation ? buildCache : await (await caches.match(`?${clientId}`, { cacheName: pagesCache }))?.text();
+  const from = isNavigation ? buildCache : await cacheFor(clientId, url);
   const mayBeDamaged = request.cache === "reload"; // The page sends such a request after a download has failed.
   if (from !== undefined && !mayBeDamaged) {
     const cached = await caches.match(url, { cacheName: from });
     if (cached !== undefined && isNavigation) {
-      await (await caches.open(pagesCache)).put(`?${resultingClientId}`, new Response(from));
+      await notePage(resultingClientId);
     }
     if (cached !== undefined) {
       return cached;
@@ -160,9 +222,12 @@ const respond = async ({ request, clientId, resultingClientId }) => {
     }
     return response;
   } catch (error) {
-    const cached = await caches.match(url, { cacheName: buildCache });
+    const cached = await caches.match(url, { cacheName: buildCache }) ?? await caches.match(url + outdated, { cacheName: buildCache });
     if (cached === undefined) {
       throw error;
+    }
+    if (isNavigation) {
+      await notePage(resultingClientId);
     }
     return cached;
   }
@@ -182,7 +247,7 @@ const tasks = {
   takeOver: () => worker.skipWaiting(),
   // A page that is ready sends this. If the site has no service worker any more, its visitors must not get this build forever.
   tidy: async () => {
-    const { status } = await fetch(worker.location.href, { method: "HEAD", cache: "no-store" });
+    const { status } = await askHost();
     if (status === 404 || status === 410) {
       await uninstall();
       return;
@@ -192,7 +257,7 @@ const tasks = {
   },
 };
 
-worker.addEventListener("install", (event) => event.waitUntil(precache()));
+worker.addEventListener("install", (event) => event.waitUntil(install()));
 worker.addEventListener("activate", (event) => event.waitUntil(deleteUnusedBuilds().then(() => clients.claim())));
 worker.addEventListener("message", (event) => {
   const name = String(event.data);
