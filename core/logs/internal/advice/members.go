@@ -88,15 +88,15 @@ const startWithCare = "Start none whose data folder has been emptied or replaced
 // bringBack returns the step for members that are down. No line shows that their data is lost.
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
-	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing)) + cause.CopyFirst
-	const unlessRolledBack = " If another member has come back empty or with older data, copy every data folder and start nothing."
+	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing))
+	const caution = cause.CopyFirst + " If another member has come back empty or with older data, copy every data folder and start nothing."
 	switch {
 	case w.mayLackRestore(missing):
 		return w.checkRestore(missing)
 	case voters == 1 && spare < 0:
 		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)) + cause.CopyFirst, general: cause.AsItIs}
 	case voters == 0 || spare >= 0:
-		text += unlessRolledBack
+		text += caution
 		more := " If a start fails, run this report on that member's log. If its disk is gone, etcd's guide says how to replace it."
 		return Step{Text: text + more, Link: etcdDocs + "op-guide/runtime-configuration/#replace-a-failed-machine", Lesson: "lesson.add-a-node", general: text}
 	case -spare < len(missing):
@@ -104,6 +104,7 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	default:
 		text += " The cluster has no majority until then."
 	}
-	more := " " + startWithCare + " If one fails, run this report on its log." + unlessRolledBack
+	text += caution
+	more := " " + startWithCare + " If one fails, run this report on its log."
 	return Step{Text: text + more, Link: recoveryLink, general: text}
 }

@@ -2,6 +2,7 @@ package advice
 
 import (
 	"slices"
+	"strings"
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
@@ -18,8 +19,8 @@ func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
 	switch status := analysis.Programs[w.Program].Status; {
 	case text == cause.AsItIs:
 		text = a.Text
-	case text == cause.CheckMembers && status != "":
-		text += " " + status
+	case text == cause.CheckMembers:
+		text = strings.TrimSpace(text+" "+status) + cause.CopyFirst
 	}
 	return Step{Text: text, Lesson: a.Lesson}, text != ""
 }
