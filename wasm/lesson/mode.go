@@ -78,7 +78,7 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
 		return action.Invocation{ID: action.LessonChoose, Arg: strconv.Itoa(choice)}, true
 	}
-	// A reader who presses A a screen too early means the first option, and not the shortcut of free play.
+	// Ignore A: a reader who presses it a screen too early doesn't mean the shortcut of free play.
 	if key == "a" && s.HasLesson() && !s.player.LeftScript() {
 		return action.Invocation{}, true
 	}

@@ -157,7 +157,8 @@ func (m *Model) choose(text string) error {
 
 // doChoice runs the event of a choice. A new fault happens at the time on the clock, and the other events have their own times.
 func (m *Model) doChoice(c Choice) error {
-	if c.Done {
+	isLaterFault := c.Fault && m.history.Time(c.branch) < m.ActionTime()
+	if c.Done && !isLaterFault {
 		return m.Seek(c.branch)
 	}
 	if c.Fault {
