@@ -286,9 +286,9 @@ type (
 		Entry    *raftpb.Entry
 		Response Response // the machine's response to a request; zero for no-ops and configuration changes
 		Err      error    // non-nil if the state machine refused the entry (fsm.ErrAlreadyApplied)
-		// SkippedAt is 0 unless an fsm.KV skipped the request as repeated or stale. Then it is the sequence number that the
+		// SkippedBySequence is 0 unless an fsm.KV skipped the request as repeated or stale. Then it is the sequence number that the
 		// client's session had reached.
-		SkippedAt uint64
+		SkippedBySequence uint64
 	}
 
 	// MembershipChanged: the node applied a committed configuration change.

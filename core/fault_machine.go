@@ -77,17 +77,17 @@ func (n *Node) MachineFailure() *MachineFailure { return n.failure }
 
 // applyToMachine applies a request to the state machine. If the machine fails, the node goes
 // down, with a reason that does not blame the library.
-func (n *Node) applyToMachine(e LogEntry) (response Response, skippedAt uint64, err error) {
+func (n *Node) applyToMachine(e LogEntry) (response Response, skippedBy uint64, err error) {
 	failure := callMachine(func() error {
 		if kv, isKV := n.machine.(*fsm.KV); isKV {
-			response, skippedAt, err = kv.ApplyOrSkip(n.applyIndex(e.ID.Index), e.Data)
+			response, skippedBy, err = kv.ApplyOrSkip(n.applyIndex(e.ID.Index), e.Data)
 		} else {
 			response, err = n.machine.Apply(n.applyIndex(e.ID.Index), e.Data)
 		}
 		return err
 	})
 	if failure == nil || errors.Is(err, fsm.ErrAlreadyApplied) {
-		return response, skippedAt, err
+		return response, skippedBy, err
 	}
 	failure.Node, failure.Method, failure.Entry, failure.Request = n.id, MachineApply, e.ID, string(e.Data)
 	panic(failure)

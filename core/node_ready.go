@@ -158,7 +158,7 @@ func (n *Node) apply(raw *raftpb.Entry) {
 		n.emit(fx)
 		n.emit(changed)
 	case len(e.Data) > 0:
-		fx.Response, fx.SkippedAt, fx.Err = n.applyToMachine(e)
+		fx.Response, fx.SkippedBySequence, fx.Err = n.applyToMachine(e)
 		answer = fx.Response
 		n.emit(fx)
 	default:

@@ -43,9 +43,9 @@ func (kv *KV) Apply(index uint64, request []byte) (Response, error) {
 	return response, err
 }
 
-// ApplyOrSkip is like Apply, and also says whether the client's session made the machine skip the request. Then skippedAt is
+// ApplyOrSkip is like Apply, and also says whether the client's session made the machine skip the request. Then skippedBy is
 // the sequence number that the session had reached, and otherwise 0.
-func (kv *KV) ApplyOrSkip(index uint64, request []byte) (response Response, skippedAt uint64, err error) {
+func (kv *KV) ApplyOrSkip(index uint64, request []byte) (response Response, skippedBy uint64, err error) {
 	if index <= kv.lastApplied {
 		return Response{}, 0, fmt.Errorf("index %d: %w: last applied is %d", index, ErrAlreadyApplied, kv.lastApplied)
 	}
@@ -57,8 +57,8 @@ func (kv *KV) ApplyOrSkip(index uint64, request []byte) (response Response, skip
 	if parsed.Client != "" {
 		kv.version = new(Version)
 	}
-	response, skippedAt = kv.sessions.once(parsed, kv.execute)
-	return response, skippedAt, nil
+	response, skippedBy = kv.sessions.once(parsed, kv.execute)
+	return response, skippedBy, nil
 }
 
 // Clone returns an independent copy of the machine.

@@ -47,7 +47,7 @@ func (s *Sessions) Once(request Request, apply func(command string) Response) Re
 }
 
 // once is like Once. If it skips the request as repeated or stale, it also returns the client's last sequence number.
-func (s *Sessions) once(request Request, apply func(command string) Response) (response Response, skippedAt uint64) {
+func (s *Sessions) once(request Request, apply func(command string) Response) (response Response, skippedBy uint64) {
 	if request.Client == "" && request.Sequence == 0 {
 		return apply(request.Command), 0
 	}

@@ -109,6 +109,9 @@ func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
 	default:
 		obstacle := c.ledger.Obstacle(cluster, reply)
 		s.Stuck, s.Reason = obstacle.At != 0, describeWait(cluster, reply, obstacle)
+		if !s.Stuck && c.ledger.Fate(cluster, a) == ledger.Lost {
+			s.Reason = say.Text("it will never take effect")
+		}
 	}
 	return s
 }

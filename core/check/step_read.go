@@ -55,7 +55,7 @@ func (s *step) recordRead() {
 // checkReadsAreKept checks that no read disappears in the step. A client's retry would hide that from the check of recovery. Counting is
 // enough, because checkRead reports an answer to a read that isn't pending.
 func (s *step) checkReadsAreKept() {
-	due, kept, held := s.readsIn, s.readsOut, hooks.HeldReads(s.actual)
+	due, kept, held := s.readsIn, s.readsOut, hooks.WaitingReads(s.actual)
 	if s.before.Role == core.Leader && s.state.Role == core.Leader && s.state.Term == s.before.Term {
 		due, kept = due+s.heldReads, kept+held
 	}

@@ -66,7 +66,7 @@ func tryPhases(cluster *core.Cluster, checker *check.Checker) []Report {
 		return []Report{all}
 	}
 	majority := try(cluster, checker, Majority)
-	if majority.sparedTooMany() {
+	if majority.excludedTooMany() {
 		return []Report{all}
 	}
 	return []Report{all, majority}

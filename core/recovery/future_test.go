@@ -50,7 +50,8 @@ func TestNoSeedHidesThatTheWinnerMatters(t *testing.T) {
 		"the winner steps down":          {five + etcdLike + " step-down-on-removal=true", "r2", "crash 1", false},
 		"it steps down, without PreVote": {three + " step-down-on-removal=true", "r2", "crash 1", false},
 		"no election":                    {three + etcdLike, "r2", "", false},
-		"a learner's removal":            {"4 voters=(1,2,3) learners=(4)", "r4", "crash 1", false},
+		"a timeout that may come before the next heartbeat": {three, "r2", "partition 1\nrun for 145ms", true},
+		"a learner's removal":                               {"4 voters=(1,2,3) learners=(4)", "r4", "crash 1", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -87,8 +88,8 @@ func TestTheVerdictNamesItsCondition(t *testing.T) {
 	// With S1 back, S1 goes on leading, and nobody is elected.
 	const pending = "config prevote=true\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize\npropose-conf-change 1 r2\nrun until every.last = 2\n"
 	for text, reason := range map[string]string{
-		untilVerdict(t, "winner-decides"):            "the cluster can work, but with S2 it works only if you shut down S2",
-		untilVerdict(t, "only-if-a-node-stays-down"): "but with S2 it works only if you shut down S2",
+		untilVerdict(t, "winner-decides"):            "the cluster can work, but if S2 wins, it works only if you shut down S2",
+		untilVerdict(t, "only-if-a-node-stays-down"): "but if S2 wins, it works only if you shut down S2",
 		pending + "pause 1\n":                        "if S1 stays out of reach, it depends on who wins the election",
 	} {
 		require.Contains(t, verdictAfter(t, text).Reason, reason)

@@ -33,6 +33,7 @@ func whyNotPromised(c *core.Cluster, checker *check.Checker) string {
 	return whyNotPromisedWith(c, checker, keepFastLinks)
 }
 
+// whyNotPromisedWith is like whyNotPromised, for either way to heal the links.
 func whyNotPromisedWith(c *core.Cluster, checker *check.Checker, links linkHealing) string {
 	concerned := countedNodes(c, pastOf(checker).Newest, 0)
 	for _, n := range c.Nodes() {

@@ -113,7 +113,9 @@ func TestTheFateOfAWriteIsThatOfItsRequest(t *testing.T) {
 	for text, want := range map[string][]recovery.Write{
 		retried:                 {{Request: request, Fate: recovery.Committed}},
 		retried + "stabilize\n": nil,
-		beyondTheNewLog:         slices.Repeat([]recovery.Write{{Request: "set x 2", Fate: recovery.Lost}}, 8),
+		"propose 1 @a/2 set x 2\nstabilize\npropose 1 " + request + "\n": {{Request: request, Fate: recovery.Skipped}},
+		strings.Replace(retried, "x a", "x  a", 1) + "stabilize\n":       nil,
+		beyondTheNewLog: slices.Repeat([]recovery.Write{{Request: "set x 2", Fate: recovery.Lost}}, 8),
 	} {
 		h, checker := play(t, elected+text)
 		require.Equal(t, want, recovery.Explain(h.Cluster(), checker).Writes, text)

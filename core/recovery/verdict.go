@@ -84,6 +84,7 @@ const (
 	Open      Fate = iota // it hasn't taken effect, but still may
 	Committed             // it took effect
 	Lost                  // none of its attempts took effect, and none will
+	Skipped               // it was committed without effect, because its session had already reached its number
 )
 
 // IsUndecided reports whether the outcome is NotPromised only because the check could not be done.
@@ -91,8 +92,8 @@ func (v Verdict) IsUndecided() bool { return v.Reason == cannotGoOn || v.Reason 
 
 func (v Verdict) works() bool { return v.Outcome <= Slow }
 
-// sparedTooMany reports whether a majority is missing in a phase that chose to leave nodes out. That says nothing about the run.
-func (v Verdict) sparedTooMany() bool { return v.Healing == Majority && v.Reason == lacksMajority }
+// excludedTooMany reports whether a majority is missing in a phase that chose to leave nodes out. That says nothing about the run.
+func (v Verdict) excludedTooMany() bool { return v.Healing == Majority && v.Reason == lacksMajority }
 
 // isWorse reports whether a verdict matters more than another. A known fault must not hide an unknown one.
 func (v Verdict) isWorse(than Verdict) bool {

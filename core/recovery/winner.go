@@ -20,7 +20,7 @@ import (
 // another, it returns the report with a verdict that says so.
 func compareWinners(cluster *core.Cluster, checker *check.Checker, played Report) Report {
 	isComparable := played.works() || played.shutDown != 0
-	if !isComparable || played.Winner == 0 {
+	if !isComparable {
 		return played
 	}
 	leaving := leavingVoters(cluster, pastOf(checker).Newest)
@@ -28,6 +28,9 @@ func compareWinners(cluster *core.Cluster, checker *check.Checker, played Report
 		return played
 	}
 	var good, bad []Report
+	if played.Winner == 0 && played.works() { // The leader kept leading, but a timeout could have come first.
+		good = append(good, played)
+	}
 	for _, n := range cluster.Nodes() {
 		if n.ID() == played.Winner && played.works() {
 			good = append(good, played)
@@ -59,7 +62,10 @@ func describeWinners(good, bad Report) string {
 	if bad.Fault != "" {
 		reason = say.Fill("{reason} (the known fault “{fault}”)", reason, bad.Fault)
 	}
-	return say.Fill("it depends on who wins the election: with {good} the cluster can work, but with {bad} {reason}", good.Winner, bad.Winner, reason)
+	if good.Winner == 0 {
+		return say.Fill("the cluster can work if it keeps its leader, but if {bad} times out first and wins, {reason}", bad.Winner, reason)
+	}
+	return say.Fill("it depends on who wins the election: with {good} the cluster can work, but if {bad} wins, {reason}", good.Winner, bad.Winner, reason)
 }
 
 // playWithWinner lets a copy of a cluster come to rest, with a certain winner of the next election. It returns false if that node doesn't
@@ -81,7 +87,7 @@ func playWithWinner(cluster *core.Cluster, checker *check.Checker, healing Heali
 	}
 	p.comeToRest()
 	p.tryOperatorsStep()
-	return Report{Verdict: p.verdict, Winner: winner}, !p.verdict.IsUndecided() && !p.verdict.sparedTooMany()
+	return Report{Verdict: p.verdict, Winner: winner}, !p.verdict.IsUndecided() && !p.verdict.excludedTooMany()
 }
 
 // hurryMessages gives the messages from and to some nodes the shortest latency of their range. A node that answers last may never hear of

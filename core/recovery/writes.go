@@ -22,7 +22,7 @@ func watchWrites(r Run, checker *check.Checker) *watchedRun {
 	isListed := func(a ledger.Attempt) bool { return slices.Contains(w.open, a.Handle) }
 	for a := range l.All() {
 		isOwnWrite := a.Kind == core.KindPropose && a.Client == 0
-		if isOwnWrite && looksOpen(r.Cluster(), l, a) && !slices.ContainsFunc(l.Request(a), isListed) {
+		if isOwnWrite && looksOpen(r.Cluster(), l, a) && !slices.ContainsFunc(l.Siblings(a), isListed) {
 			w.open = append(w.open, a.Handle)
 		}
 	}
@@ -38,7 +38,7 @@ func looksOpen(c *core.Cluster, l *ledger.Ledger, a ledger.Attempt) bool {
 		return outcome == core.Pending
 	}
 	fate := l.Fate(c, a)
-	isShown := l.IsDoomed(a.Entry()) && slices.ContainsFunc(c.Nodes(), a.Entry().IsOnDisk)
+	isShown := l.IsDoomed(a) && slices.ContainsFunc(c.Nodes(), a.Entry().IsOnDisk)
 	return fate == ledger.Open || fate == ledger.Lost && isShown
 }
 
@@ -55,7 +55,11 @@ func (w *watchedRun) writes() (all []Write) {
 	fates := [...]Fate{ledger.Open: Open, ledger.TookEffect: Committed, ledger.Lost: Lost}
 	for _, id := range w.open {
 		a := w.ledger.Attempt(id)
-		all = append(all, Write{Request: a.Text, Fate: fates[w.ledger.Fate(w.Cluster(), a)]})
+		fate := fates[w.ledger.Fate(w.Cluster(), a)]
+		if fate == Lost && slices.ContainsFunc(w.ledger.Siblings(a), ledger.Attempt.IsApplied) {
+			fate = Skipped
+		}
+		all = append(all, Write{Request: a.Text, Fate: fate})
 	}
 	return all
 }

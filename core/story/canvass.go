@@ -151,16 +151,17 @@ func (n *Narrator) followVoteRequest(delivered core.MsgID) {
 	switch {
 	case !voter.Up():
 		v.setbacks.set(voter.ID(), voterDown)
-	case logged.Contains(n.effects, "] cast Msg"):
+	case logged.Contains(n.effects, logged.CastVote):
 		v.setbacks.clear(voter.ID())
-	case logged.Contains(n.effects, "lease is not expired"):
+	case logged.Contains(n.effects, logged.InLease):
 		v.setbacks.set(voter.ID(), leased)
 	default:
 		v.setbacks.set(voter.ID(), c.whyRefused(delivered.From, voter))
 	}
 }
 
-// whyRefused returns the first of its checks that made a voter refuse a candidate just now.
+// whyRefused returns the first of its checks that made a voter refuse a candidate just now. The library logs no reason, but it
+// checks only the term, its vote and the logs, in this order.
 func (c *contender) whyRefused(candidate core.NodeID, voter *core.Node) setback {
 	term, state := c.term, voter.State()
 	if c.role == core.PreCandidate {

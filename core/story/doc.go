@@ -21,8 +21,8 @@
 // Repetitions share a line, such as "S4 and S5 lost 14 elections". It stands where the first one happened, and has the times of
 // the first and the last. An action or a new leader starts new lines. Four requests with the same fate get a line each, and so do
 // three new leaders in a row; further ones are counted. For simulated clients, the story only counts the requests that were
-// answered or given up. A split vote is a term in which a majority voted for nodes that campaigned at the same time, and nobody
-// won.
+// answered or given up. A split vote is a term in which a majority voted for nodes that campaigned at the same time, but no
+// majority for one of them.
 //
 // A story is immutable and shares its beginning with earlier ones.
 package story

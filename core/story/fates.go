@@ -121,12 +121,13 @@ func (n *Narrator) copiesText(a ledger.Attempt) string {
 func (n *Narrator) tellFateOfEntries(r *request, a ledger.Attempt) bool {
 	waiting := a.Result.Outcome == core.Pending
 	isErased := r.erased.Has(a.Entry().Leader) || r.erased.Has(r.id.Node)
-	isApplied := slices.ContainsFunc(a.Entries, func(e ledger.Entry) bool { return e.Applied })
-	isDoomed := len(a.Entries) > 0 && !slices.ContainsFunc(a.Entries, func(e ledger.Entry) bool { return !n.ledger.IsDoomed(e) })
 	switch {
-	case isApplied && !waiting:
+	case a.IsApplied() && !waiting:
 		n.tellCommitted(r, a)
-	case !isDoomed, waiting && !isErased:
+	case a.TookEffect():
+		n.tellCommittedElsewhere(r, a)
+		return false
+	case !n.ledger.IsDoomed(a), waiting && !isErased:
 		return false
 	case r.erased != 0:
 		// Translators: {source} is, for example, "S3’s log".
@@ -135,6 +136,15 @@ func (n *Narrator) tellFateOfEntries(r *request, a ledger.Attempt) bool {
 		n.tellFailure(r, a, fate{one: "{request} is lost", many: "{requests} are lost", isLost: true}, "a newer leader committed without it")
 	}
 	return true
+}
+
+// tellCommittedElsewhere tells that a request which the story has called stuck is committed, if its client remains stuck.
+func (n *Narrator) tellCommittedElsewhere(r *request, a ledger.Attempt) {
+	isNews := !r.sawCommit && r.toldObstacle != 0 && r.toldObstacle != ledger.NoNews
+	r.sawCommit = true
+	if isNews && n.ledger.Obstacle(n.cluster, a).At != 0 {
+		n.tellRequest(r, committed, say.Fill("but its client still waits at {node}", r.id.Node))
+	}
 }
 
 // tellCommitted tells that an entry was applied, although its attempt has ended without an answer.
@@ -147,14 +157,15 @@ func (n *Narrator) tellCommitted(r *request, a ledger.Attempt) {
 		// Translators: follows "{request} was committed".
 		n.tellRequest(r, fate{one: "{request} was committed after all", many: "{requests} were committed after all"}, say.Fill("but {reason}", nobodyTold))
 	default:
-		n.tellRequest(r, fate{one: "{request} was committed", many: "{requests} were committed"}, say.Fill("but {reason}", join(n.whyNoAnswer(a), nobodyTold)))
+		n.tellRequest(r, committed, say.Fill("but {reason}", join(n.whyNoAnswer(a), nobodyTold)))
 	}
 }
 
 // tellNoAnswer tells that an attempt was refused or is in doubt.
 func (n *Narrator) tellNoAnswer(r *request, a ledger.Attempt) {
+	refusesOnlyDuplicate := r.mishap.fate == refused && a.Result.Outcome != core.Refused
 	switch {
-	case r.mishap.fate.one != "" && (a.Result.Outcome == core.Refused || r.mishap.fate != refused):
+	case r.mishap.fate != fate{} && !refusesOnlyDuplicate:
 		n.tellFailure(r, a, r.mishap.fate, r.mishap.cause)
 	case a.Result.Outcome == core.InDoubt:
 		inDoubt := fate{one: "{request} is in doubt", many: "{requests} are in doubt"}
@@ -215,9 +226,10 @@ type fate struct {
 const wereAnswered say.Text = "{requests} were answered"
 
 var (
-	done    = fate{one: "{request} is done", many: "{requests} are done"}
-	skipped = fate{one: "{request} was skipped", many: "{requests} were skipped"}
-	refused = fate{one: "{request} was refused", many: "{requests} were refused"}
+	done      = fate{one: "{request} is done", many: "{requests} are done"}
+	committed = fate{one: "{request} was committed", many: "{requests} were committed"}
+	skipped   = fate{one: "{request} was skipped", many: "{requests} were skipped"}
+	refused   = fate{one: "{request} was refused", many: "{requests} were refused"}
 )
 
 func returned(response core.Response) fate {

@@ -49,7 +49,7 @@ func shortage(r ledger.Reach) string {
 		{r.Paused, "{node} is paused", "{nodes} are paused"},
 		{r.Hanging, "{node}’s disk hangs", "the disks of {nodes} hang"},
 		{r.Unreached, "its messages to {nodes} were lost", "its messages to {nodes} were lost"},
-		{r.Unheard, "the answers of {nodes} were lost", "the answers of {nodes} were lost"},
+		{r.Unheard, "the replies from {nodes} were lost", "the replies from {nodes} were lost"},
 		{r.MovedOn, "{node} is in a later term", "{nodes} are in a later term"},
 	}
 	var parts []string
@@ -95,12 +95,12 @@ func (n *Narrator) describeDeafLeader() Item {
 	}
 	r := ledger.ReachOf(n.cluster, leader, true)
 	unheard := r.Unheard & r.Lacking()
-	if unheard == 0 || !n.losses.confirms(leader.ID(), r) {
+	if unheard == 0 || r.MovedOn != 0 || !n.losses.confirms(leader.ID(), r) {
 		return Item{}
 	}
 	return Item{
 		Text:  say.Fill("{leader} reaches {nodes}, but hears nothing back", leader.ID(), listOf(unheard)),
-		Cause: say.Fill("the answers were lost, and the heartbeats keep {nodes} from campaigning", listOf(unheard)),
+		Cause: say.Fill("the replies were lost, and {nodes} won’t campaign as long as its heartbeats come in time", listOf(unheard)),
 	}
 }
 

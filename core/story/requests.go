@@ -55,6 +55,8 @@ type request struct {
 
 	mishap mishap // what happened to it in the current event
 
+	hasMoved     bool // it has reached another node or a log since the story last looked for an obstacle
+	sawCommit    bool
 	toldObstacle ledger.ObstacleKind // 0 unless the story has called it stuck
 
 	toldOverdue, toldResult, toldFate bool
@@ -95,6 +97,7 @@ func (n *Narrator) followNewRequest() {
 		i := max(slices.IndexFunc(s.open, func(r request) bool { return r.toldResult }), 0)
 		s.open = append(s.open[:i], s.open[i+1:]...)
 	}
+	r.hasMoved = true
 	s.open = append(s.open, r)
 	s.recheck = true
 	n.elections.wins = 0
@@ -135,7 +138,7 @@ func oneLine(text string) string {
 func (s *requestState) find(id core.HandleID) *request {
 	for i := len(s.open) - 1; i >= 0; i-- {
 		if s.open[i].id == id {
-			s.changed = true
+			s.changed, s.recheck, s.open[i].hasMoved = true, true, true
 			return &s.open[i]
 		}
 	}
@@ -167,7 +170,6 @@ func (n *Narrator) onRequestAppended(fx core.RequestAppended) {
 	case r.kind == core.KindProposeConfChange:
 		n.checkChangeAccepted(r, fx)
 	}
-	n.requests.recheck = true
 }
 
 func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
@@ -229,7 +231,9 @@ func (n *Narrator) onReadMessageSent(m *core.Message) {
 func (n *Narrator) followRead(delivered core.MsgID) {
 	delivered.Copy = 0
 	for i := range n.requests.open {
-		n.requests.recheck = n.requests.recheck || n.requests.open[i].message == delivered
+		if r := &n.requests.open[i]; r.message == delivered {
+			r.hasMoved, n.requests.recheck = true, true
+		}
 	}
 }
 

@@ -1,8 +1,11 @@
 package story
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/internal/logged"
+	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
 
@@ -10,7 +13,7 @@ import (
 type order struct {
 	id core.MsgID
 	to core.NodeID
-	// mishap is the latest thing that has held up the transfer, also before the order was sent.
+	// mishap says why the order had no effect, if the story knows.
 	mishap string
 }
 
@@ -21,28 +24,16 @@ func (n *Narrator) followOrder(delivered core.MsgID) {
 		return
 	}
 	o.mishap = ""
-	if logged.Contains(n.effects, "still pending configuration changes to apply") {
+	if logged.Contains(n.effects, logged.ChangePending) {
 		o.mishap = say.Fill("{successor} ignored the order to campaign, because it had a membership change to apply", o.to)
 	}
 }
 
-// onTransferMessageLost notes the loss of a message that a hand-over needs.
+// onTransferMessageLost notes the loss of an order to campaign.
 func (n *Narrator) onTransferMessageLost(fx core.MessageLost) {
 	m := fx.Message
 	if o := &n.elections.nodes[m.From()].order; m.ID == o.id {
 		o.mishap = say.Fill("the order to campaign was lost, because {reason}", lossText(fx))
-	}
-	for _, pair := range [][2]core.NodeID{{m.From(), m.To()}, {m.To(), m.From()}} {
-		leader, heir := n.node(pair[0]), pair[1]
-		if leader == nil {
-			continue
-		}
-		o := &n.elections.nodes[leader.ID()].order
-		if to, _ := leader.Transferee(); to == heir && o.id.Seq == 0 {
-			o.to = heir
-			o.mishap = say.Fill("{leader} never heard that {successor} had caught up; a message to {receiver} was lost, because {reason}",
-				leader.ID(), heir, m.To(), lossText(fx))
-		}
 	}
 }
 
@@ -79,15 +70,26 @@ func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
 
 func (n *Narrator) whyTransferAborted(fx core.TransferAborted) say.Text {
 	o, heir := n.elections.nodes[fx.Node].order, n.node(fx.To)
+	waitsForHeir := func(m *core.Message) bool { return m.To() == fx.To && (m.ID == o.id || len(m.Raft.Entries) > 0) }
 	switch {
 	case n.had(core.KindMembershipChanged):
 		return say.Fill("{node} is no longer a voter", fx.To)
-	case logged.Contains(n.effects, "abort previous transferring leadership"):
+	case logged.Contains(n.effects, logged.TransferReplaced):
 		return "it was asked to make another node the leader"
 	case o.to == fx.To && o.mishap != "":
 		return o.mishap
-	case heir != nil && heir.Frozen():
+	case heir == nil:
+	case heir.Frozen() && slices.ContainsFunc(n.cluster.InFlight(), waitsForHeir):
 		return frozenText(heir)
+	case o.to == fx.To: // The order was sent, so nothing that follows made a difference.
+	case !heir.Up() && past.LastID(heir) != past.LastID(n.node(fx.Node)):
+		return say.Fill("{node} is down", fx.To)
+	case heir.DiskHangs() && len(heir.Unsaved()) > 0:
+		return frozenText(heir)
+	case n.losses.lost[fx.Node].Has(fx.To):
+		return say.Fill("its messages to {nodes} were lost", fx.To)
+	case n.losses.lost[fx.To].Has(fx.Node):
+		return say.Fill("the replies from {nodes} were lost", fx.To)
 	}
 	return ""
 }

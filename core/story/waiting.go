@@ -14,29 +14,52 @@ import (
 
 // tellStuckRequests tells once for each waiting request that it can't continue, as soon as the run has shown why.
 func (n *Narrator) tellStuckRequests() {
+	stuck := n.nodesWithStuckRequests()
 	for i := range n.requests.open {
 		r := &n.requests.open[i]
-		mayBeDropped := r.kind == core.KindRead && (n.recheck || r.holder == 0)
-		mayHaveNews := r.toldObstacle == 0 || mayBeDropped
-		if r.toldResult || r.toldFate || !mayHaveNews {
+		mayHaveNews := n.recheck || r.hasMoved || r.isUnexplained() && stuck.Has(r.id.Node)
+		r.hasMoved = false
+		if mayHaveNews && !r.toldResult && !r.toldFate {
+			n.tellIfStuck(r, n.ledger.Attempt(r.id))
+		}
+	}
+}
+
+func (r *request) isUnexplained() bool { return r.toldObstacle == 0 && !r.toldResult && !r.toldFate }
+
+// nodesWithStuckRequests returns the nodes whose latest unexplained request is stuck. To try all requests after each event would
+// take too long, and those at one node get stuck together.
+func (n *Narrator) nodesWithStuckRequests() (stuck nodeset.Set) {
+	var tried nodeset.Set
+	for i := len(n.requests.open) - 1; i >= 0; i-- {
+		r := &n.requests.open[i]
+		if !r.isUnexplained() || tried.Has(r.id.Node) {
 			continue
 		}
-		a := n.ledger.Attempt(r.id)
-		if r.kind == core.KindRead && n.tellDroppedRead(r, a) {
-			continue
+		tried = tried.With(r.id.Node)
+		if a := n.ledger.Attempt(r.id); n.whyStuck(a, n.ledger.Obstacle(n.cluster, a)) != "" {
+			stuck = stuck.With(r.id.Node)
 		}
-		obstacle := n.ledger.Obstacle(n.cluster, a)
-		what := stuckAt(obstacle.At)
-		if r.toldObstacle != 0 {
-			if obstacle.Kind != ledger.Deposed || r.toldObstacle == ledger.Deposed {
-				continue
-			}
-			what.one, what.many = "{request} is still stuck at {node}", "{requests} are still stuck at {node}"
+	}
+	return stuck
+}
+
+func (n *Narrator) tellIfStuck(r *request, a ledger.Attempt) {
+	isRead := r.kind == core.KindRead
+	if isRead && n.tellDroppedRead(r, a) || !isRead && r.toldObstacle != 0 {
+		return
+	}
+	obstacle := n.ledger.Obstacle(n.cluster, a)
+	what := stuckAt(obstacle.At)
+	if r.toldObstacle != 0 {
+		if obstacle.Kind != ledger.Deposed || r.toldObstacle == ledger.Deposed {
+			return
 		}
-		if cause := n.whyStuck(a, obstacle); cause != "" {
-			r.toldObstacle = obstacle.Kind
-			n.tellRequest(r, what, cause)
-		}
+		what.one, what.many = "{request} is still stuck at {node}", "{requests} are still stuck at {node}"
+	}
+	if cause := n.whyStuck(a, obstacle); cause != "" {
+		r.toldObstacle = obstacle.Kind
+		n.tellRequest(r, what, cause)
 	}
 }
 
@@ -81,6 +104,7 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 		if r.Unheard != 0 {
 			before = n.copiesText(a)
 		}
+		before = pick(entry.Applied, "it is committed", before)
 		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
 		return say.Join(but, before, say.Fill("{leader} can count on {share}", at.ID(), shortage(r)))
 	}
@@ -118,9 +142,8 @@ func (n *Narrator) tellOverdueRequests() {
 	s.due = core.Never
 	for i := range s.open {
 		r := &s.open[i]
-		isExplained := r.toldObstacle != 0 || r.toldResult || r.toldFate
 		switch {
-		case isExplained || r.toldOverdue:
+		case !r.isUnexplained() || r.toldOverdue:
 		case now < r.sent+overdueAfter:
 			s.due = min(s.due, r.sent+overdueAfter)
 		default:
@@ -142,7 +165,7 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 	if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
 		cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
 	}
-	n.tellRequest(r, what, cause)
+	n.tellRequest(r, what, join(pick(a.TookEffect(), "it is committed", ""), cause))
 }
 
 // describeOvertakenRead says that an answer is not the one to an earlier read with the same name; "" if no such read waits

@@ -11,12 +11,12 @@ import (
 func decideApply(n nodeStep, _ *Message) (*Decision, Verdict) {
 	for _, fx := range slices.Backward(n.effects) {
 		applied, is := fx.(core.Applied)
-		if !is || applied.Node != n.id || applied.SkippedAt == 0 {
+		if !is || applied.Node != n.id || applied.SkippedBySequence == 0 {
 			continue
 		}
 		request, _ := fsm.ParseRequest(applied.Entry.GetData()) // The machine has parsed it.
 		entry := entryID(applied.Entry)
-		repeat := &Repeat{Client: request.Client, InEntry: request.Sequence, InSession: applied.SkippedAt}
+		repeat := &Repeat{Client: request.Client, InEntry: request.Sequence, InSession: applied.SkippedBySequence}
 		check := Check{Kind: CheckNewRequest, Verdict: Failed, Decides: true, Left: entry, Repeat: repeat}
 		return &Decision{Kind: DecideApply, Outcome: Failed, Index: entry.Index, Checks: []Check{check}}, Failed
 	}

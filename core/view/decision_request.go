@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 )
 
 // This file has the decisions in which a node compares a message with its own state, in the order of raft.Step.
@@ -72,7 +73,7 @@ func decideVote(n nodeStep, d *Decision) (*Decision, Verdict) {
 	if d.Message.is(raftpb.MsgPreVote) {
 		d.Kind = DecidePreVote
 	}
-	d.Ignored = d.Ignored || n.raftLogged("lease is not expired")
+	d.Ignored = d.Ignored || logged.Contains(n.effects, logged.InLease)
 	d.UnknownCandidate = n.was.isUnknownCandidate(d.Peer)
 
 	lastTerm := checks.find(CheckLastTerm)

@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -42,7 +43,7 @@ func explainCampaign(s nodeStep, reason string) string {
 // follows "it". It returns "" if nothing kept the node from campaigning.
 func campaignObstacle(s nodeStep) say.Text {
 	switch {
-	case s.raftLogged("there are still pending configuration changes to apply"):
+	case logged.Contains(s.effects, logged.ChangePending):
 		return "has to apply a committed configuration change first" // Translators: An {obstacle}, after "but it" or "but S2".
 	case !s.raftLogged("is unpromotable and can not campaign"):
 		return ""

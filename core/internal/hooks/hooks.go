@@ -12,8 +12,8 @@ func Unsent(node any) (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadSt
 	return raftstate.AccessorOf(node).Unsent()
 }
 
-// HeldReads returns how many reads wait in the raft of a *core.Node, for a commit in its term or for a majority's confirmation.
-func HeldReads(node any) int {
+// WaitingReads returns how many reads wait in the raft of a *core.Node, for a commit in its term or for a majority's confirmation.
+func WaitingReads(node any) int {
 	a := raftstate.AccessorOf(node)
 	_, unconfirmed := a.Reads()
 	return a.HeldReads() + unconfirmed

@@ -20,8 +20,8 @@ const (
 	TookEffect             // a state machine has executed it, or the read was answered
 )
 
-// Request returns all attempts at the request of an attempt, beginning with that one.
-func (l *Ledger) Request(a Attempt) []Attempt {
+// Siblings returns all attempts at the request of an attempt, beginning with that one.
+func (l *Ledger) Siblings(a Attempt) []Attempt {
 	all := []Attempt{a}
 	for next := a; next.sibling != a.serial; {
 		next = l.attempts.Get(next.sibling)
@@ -32,14 +32,14 @@ func (l *Ledger) Request(a Attempt) []Attempt {
 
 // Fate returns the fate of an attempt's request.
 func (l *Ledger) Fate(c *core.Cluster, a Attempt) (fate Fate) {
-	for _, each := range l.Request(a) {
+	for _, each := range l.Siblings(a) {
 		fate = max(fate, l.fateOfAttempt(c, &each))
 	}
 	return fate
 }
 
 func (l *Ledger) fateOfAttempt(c *core.Cluster, a *Attempt) Fate {
-	isUndecided := func(e Entry) bool { return !e.Applied && !l.IsDoomed(e) }
+	isUndecided := func(e Entry) bool { return !e.Applied && !l.isDoomed(e) }
 	switch {
 	case a.Kind == core.KindRead:
 		return fateOfRead(c, a)
@@ -58,6 +58,16 @@ func (a *Attempt) TookEffect() bool {
 	return slices.ContainsFunc(a.Entries, func(e Entry) bool { return e.Applied && !e.Void })
 }
 
+// IsApplied reports whether a node has applied an entry of this very attempt, with or without effect.
+func (a Attempt) IsApplied() bool {
+	return slices.ContainsFunc(a.Entries, func(e Entry) bool { return e.Applied })
+}
+
+// IsDoomed reports whether an attempt has entries, of which none can ever be committed.
+func (l *Ledger) IsDoomed(a Attempt) bool {
+	return len(a.Entries) > 0 && !slices.ContainsFunc(a.Entries, func(e Entry) bool { return !l.isDoomed(e) })
+}
+
 func fateOfRead(c *core.Cluster, a *Attempt) Fate {
 	switch {
 	case a.Result.Outcome == core.Answered:
@@ -70,11 +80,10 @@ func fateOfRead(c *core.Cluster, a *Attempt) Fate {
 	return Lost
 }
 
-// IsDoomed reports whether an entry can never be committed: another entry was applied at its index, or one of a later term before it.
-func (l *Ledger) IsDoomed(e Entry) bool {
+// isDoomed reports whether an entry can never be committed: another entry was applied at its index, or one of a later term before it.
+func (l *Ledger) isDoomed(e Entry) bool {
 	isOvertaken := l.applied.Index >= e.Index || l.applied.Term > e.Term
-	isUndecided := e.Index > 0 && !e.Applied
-	return isUndecided && isOvertaken && !l.abandoned.Has(e.Leader)
+	return !e.Applied && isOvertaken && !l.abandoned.Has(e.Leader)
 }
 
 // Reply returns the attempt that tells a client most about the request of an attempt. That is the attempt itself if it was answered.
@@ -82,16 +91,22 @@ func (l *Ledger) Reply(a Attempt) Attempt {
 	if a.Result.Outcome == core.Answered {
 		return a
 	}
-	return slices.MaxFunc(l.Request(a), func(x, y Attempt) int { return x.weight() - y.weight() })
+	return slices.MaxFunc(l.Siblings(a), func(x, y Attempt) int { return x.weight() - y.weight() })
 }
 
 // weight says how much an attempt's result tells about its request.
 func (a *Attempt) weight() int {
-	isStale := a.Entry().Void && a.Result.Response.Status == fsm.StatusError // The session has forgotten the request's answer.
-	if isStale {
-		return 1
+	const (
+		refused = iota
+		stale   // the session has forgotten the request's answer
+		inDoubt
+		pending
+		answered
+	)
+	if a.Entry().Void && a.Result.Response.Status == fsm.StatusError {
+		return stale
 	}
-	return [...]int{core.Refused: 0, core.InDoubt: 2, core.Pending: 3, core.Answered: 4}[a.Result.Outcome]
+	return [...]int{core.Refused: refused, core.InDoubt: inDoubt, core.Pending: pending, core.Answered: answered}[a.Result.Outcome]
 }
 
 // isConfirmed reports whether a read only waits for its own node.

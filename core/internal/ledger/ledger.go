@@ -164,12 +164,23 @@ func (l *Ledger) joinSession(a *Attempt) {
 		return
 	}
 	for s := a.earlier; s != 0; s = l.attempts.Get(s).earlier {
-		if l.attempts.Get(s).Text == a.Text {
+		if isSameRequest(request, l.attempts.Get(s).Text) {
 			other := l.attempts.At(s)
 			a.sibling, other.sibling = other.sibling, a.serial
 			return
 		}
 	}
+}
+
+// isSameRequest reports whether the text of a request from the same client has the same number and command, however it is spelt.
+func isSameRequest(request fsm.Request, text string) bool {
+	other, _ := fsm.ParseRequest([]byte(text)) // Only valid requests have a session.
+	if other == request || other.Sequence != request.Sequence {
+		return other == request
+	}
+	command, err := fsm.ParseCommand(request.Command)
+	otherCommand, otherErr := fsm.ParseCommand(other.Command)
+	return err == nil && otherErr == nil && command == otherCommand
 }
 
 func (l *Ledger) onAppended(fx core.RequestAppended) {
@@ -191,7 +202,7 @@ func (l *Ledger) onApplied(fx *core.Applied) {
 	at.term = id.Term
 	at.appliedBy = at.appliedBy.With(fx.Node)
 	at.skippedBy = at.skippedBy.Without(fx.Node)
-	if fx.SkippedAt > 0 {
+	if fx.SkippedBySequence > 0 {
 		at.skippedBy = at.skippedBy.With(fx.Node)
 	}
 	if isNews {
@@ -211,7 +222,7 @@ func (a *Attempt) markApplied(id core.LogID, fx *core.Applied) {
 	isEmptied := a.Kind == core.KindProposeConfChange && fx.Entry.GetType() == raftpb.EntryNormal
 	a.Entries = slices.Clone(a.Entries)
 	a.Entries[i].Applied = true
-	a.Entries[i].Void = isEmptied || fx.SkippedAt > 0
+	a.Entries[i].Void = isEmptied || fx.SkippedBySequence > 0
 }
 
 func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
@@ -220,7 +231,7 @@ func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
 	}
 }
 
-// readWith returns the read that a context identifies, or zero.
+// readWith returns the read that a context identifies, or zero. Package core only parses the contexts of messages.
 func readWith(context []byte) core.HandleID {
 	return readIn(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: context}}})
 }

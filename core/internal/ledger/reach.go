@@ -6,8 +6,8 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// Reach says which nodes can work for one node while the faults last, and what keeps the others from it. It looks ahead, so it
-// explains nothing that has happened.
+// Reach says which nodes can answer a node while the faults last, and why the others can't. It looks ahead: a link that it
+// blames may not have lost a message yet.
 type Reach struct {
 	Voters                membership.Voters
 	Able                  nodeset.Set
@@ -56,9 +56,9 @@ func IsBlocked(c *core.Cluster, from, to core.NodeID) bool {
 
 // mayArrive reports whether a message in flight will arrive, if nothing is done to it.
 func mayArrive(c *core.Cluster, m *core.Message) bool {
-	if m.Local() {
-		return true
+	if m.Local() || m.Lost() {
+		return m.Local()
 	}
 	_, isCut, _ := c.Link(core.LinkID{From: m.From(), To: m.To()})
-	return !isCut && !m.Lost()
+	return !isCut
 }

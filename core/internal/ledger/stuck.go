@@ -20,7 +20,7 @@ type ObstacleKind uint8
 
 const (
 	Frozen     ObstacleKind = iota + 1 // it is paused, or its disk hangs
-	NoMajority                         // it leads, but see its Reach
+	NoMajority                         // it leads, but too few voters can answer it
 	NoNews                             // the entry is committed, but the leader can't tell it
 	Deposed                            // it keeps a read, but no longer leads
 )
@@ -31,9 +31,13 @@ func (l *Ledger) Obstacle(c *core.Cluster, a Attempt) Obstacle {
 	if own.At == 0 {
 		return own
 	}
-	mayContinue := func(other Attempt) bool { return other.Result.Outcome == core.Pending && other.obstacle(c).At == 0 }
-	if l.Reply(a).Result.Outcome != core.Pending || slices.ContainsFunc(l.Request(a)[1:], mayContinue) {
+	if l.Reply(a).Result.Outcome != core.Pending {
 		return Obstacle{}
+	}
+	for _, other := range l.Siblings(a)[1:] {
+		if other.Result.Outcome == core.Pending && other.obstacle(c).At == 0 {
+			return Obstacle{}
+		}
 	}
 	return own
 }
@@ -97,7 +101,11 @@ func (a *Attempt) obstacleOfRead(c *core.Cluster) Obstacle {
 
 func (a *Attempt) lacksMajority(c *core.Cluster, leader *core.Node) bool {
 	reach := ReachOf(c, leader, a.Kind != core.KindRead)
-	return reach.Lacking() != 0 && reach.Voters.WithoutMajority(reach.Able|a.counted(leader)|a.answering(c, leader, reach)) != 0
+	if reach.Lacking() == 0 {
+		return false
+	}
+	mayCount := reach.Able | a.counted(leader) | a.answering(c, leader, reach)
+	return reach.Voters.WithoutMajority(mayCount) != 0
 }
 
 // counted returns the nodes whose answers a leader may have counted for an attempt.

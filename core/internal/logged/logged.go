@@ -9,6 +9,14 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
+// These are parts of the library's lines.
+const (
+	CastVote         = "] cast Msg"
+	InLease          = "lease is not expired"
+	ChangePending    = "there are still pending configuration changes to apply"
+	TransferReplaced = "abort previous transferring leadership"
+)
+
 // Contains reports whether the library logged a line with a text.
 func Contains(effects core.Effects, text string) bool {
 	return slices.ContainsFunc(effects, func(fx core.Effect) bool {

@@ -1,6 +1,8 @@
 package votes
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/internal/nodeset"
 )
@@ -70,11 +72,16 @@ func (e *election) isSplit(c *core.Cluster, candidate core.NodeID) bool {
 		return false
 	}
 	var forRivals nodeset.Set
+	var forEach [core.NodesMax + 1]nodeset.Set
 	for voter, choice := range e.votes {
 		if e.rivals.Has(core.NodeID(choice)) {
 			forRivals = forRivals.With(core.NodeID(voter))
+			forEach[choice] = forEach[choice].With(core.NodeID(voter))
 		}
 	}
 	voters, free := votersOf(c, candidate), undecided(c, e.term)
+	if slices.ContainsFunc(forEach[:], voters.IsQuorum) { // One had enough votes, but they didn't arrive.
+		return false
+	}
 	return voters.IsQuorum(forRivals&^free) && !voters.IsQuorum(free)
 }

@@ -6,6 +6,7 @@
       134 ms  x = 4 was lost on its way to S1  S4 forwarded it, but the link was cut; nobody was told “ok”
       135 ms  x = 3 is stuck at S1             S2 forwarded it, but S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
       314 ms  S4 won term 2                    S1 still thinks that it leads
+      353 ms  x = 1 was committed              but its client still waits at S1
       791 ms  x = 5 is done                    S3 forwarded it to S4; it is on 3 of 5
       802 ms  x = 6 is done                    S4 answered; it is on 3 of 5
       820 ms  x = 7 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost

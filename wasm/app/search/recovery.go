@@ -88,7 +88,7 @@ func describeFuture(r recovery.Report) []string {
 		sentences = append(sentences, say.Fill("{nodes} stayed out of reach.", listNodes(r.OutOfReach)))
 	}
 	if r.Winner == 0 {
-		return append(sentences, say.Text("No new leader was elected."))
+		return append(sentences, say.Text("No new leader took over by itself."))
 	}
 	return append(sentences, say.Fill("{node} won the next election.", r.Winner))
 }
@@ -152,6 +152,9 @@ func describeWrites(writes []recovery.Write) (sentences []string) {
 		sentences = append(sentences, say.Fill("Of your open writes, the cluster committed {committed}.", committed))
 	case lost != "":
 		sentences = append(sentences, say.Fill("Of your open writes, the cluster lost {lost}.", lost))
+	}
+	if skipped := listWrites(writes, recovery.Skipped); skipped != "" {
+		sentences = append(sentences, say.Fill("The cluster skipped {writes}, because the session had moved on.", skipped))
 	}
 	if open := listWrites(writes, recovery.Open); open != "" {
 		sentences = append(sentences, say.Fill("The cluster still hadn’t answered {writes}.", open))

@@ -20,7 +20,7 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 	const (
 		future   = " The check played one possible future on a copy of your run."
 		yes      = "Yes. Once the faults stopped, the cluster worked again." + future
-		nobody   = " No new leader was elected."
+		nobody   = " No new leader took over by itself."
 		fault    = " This is a known fault of etcd/raft: “A read waits at the last voter”."
 		oldRead  = "The cluster works, but 1 earlier read will never be answered." + fault
 		works    = "The faults have stopped, and the cluster works again."
@@ -50,7 +50,7 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		{
 			[]string{"restart 1", "restart 2", "campaign 1", "stabilize", "propose-conf-change 1 r2", "run until S2.last = S1.last and S3.last = S1.last", "crash 1"},
 			"Nothing is promised while this removal is pending. It depends on who wins the election: with S1 the cluster can work, " +
-				"but with S2 it works only if you shut down S2, once all members know of the removal." + future + " It restarted S1. S2 won the next election.",
+				"but if S2 wins, it works only if you shut down S2, once all members know of the removal." + future + " It restarted S1. S2 won the next election.",
 			"Not by itself: it works only if you shut down S2, once all members know of the removal.",
 		},
 		{[]string{"wipe-disk 1"}, wiped + future + " It restarted S1 and S2. S2 won the next election.", wiped},

@@ -30,7 +30,7 @@ func TestAPendingRequestSaysWhatItWaitsFor(t *testing.T) {
 		"other links are cut":           {"cut 2 3\ncut 3 4\ncut 4 2\n" + write, waiting},
 		"slow links":                    {"link 1 2 loss=5%\nlink 3 1 loss=5%\n" + write, waiting},
 		"a follower that is cut off":    {"partition 2\npropose 2 set x 1", "not in S2's log"},
-		"overwritten":                   {"partition 1\n" + write + "stabilize\ncampaign 2\nstabilize 3 4 2\nheal\ncut 2 1\ncampaign 3\nrun until S1.last-term = 3", "not in S1's log"},
+		"overwritten":                   {"partition 1\n" + write + "stabilize\ncampaign 2\nstabilize 3 4 2\nheal\ncut 2 1\ncampaign 3\nrun until S1.last-term = 3", "it will never take effect"},
 		"answered":                      {write + "stabilize", ""},
 	} {
 		s := apptest.New(t).Session

@@ -331,6 +331,10 @@ func replyText(m *app.Model) string {
 	if a.Client != 0 {
 		who = say.Fill("{client}, which asked {node}", a.Client, a.Handle.Node)
 	}
+	write, _ := m.Session.Checks().WriteAt(m.Panels.Selection.Index)
+	if write.Node == a.Handle.Node && write.Number == a.Handle.Seq { // A retry may have got further.
+		a.Outcome, a.Response, a.Event = write.Outcome, write.Answer, write.Event
+	}
 	switch a.Outcome {
 	case core.Pending:
 		return say.Fill("not yet: {client} waits (request {request})", who, a.Handle)

@@ -28,9 +28,15 @@ func (r *row) drawLid(c *canvas, cell string) {
 	if !c.LidRoom || room < -2*inset {
 		return
 	}
+	valuesWidth := stage.TextWidth(r.snapshot, smallSize) + inset
+	fitsOnlyAlone := valuesWidth > room && valuesWidth <= box.Right-box.Left
+	if r.compacted > 0 && r.snapshot != "" && fitsOnlyAlone { // The slab has the word.
+		c.Label(key, key+".holds", r.snapshot, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "strong")
+		return
+	}
 	at := baseline(box.Left+inset+min(room/2, 0), box.Centre().Y, smallSize)
 	c.Label(key, key+".word", word, at, smallSize, "start")
-	if r.snapshot != "" && stage.TextWidth(r.snapshot, smallSize)+inset <= room {
+	if r.snapshot != "" && valuesWidth <= room {
 		c.Label(key, key+".holds", r.snapshot, stage.Pixel{X: box.Right - room, Y: at.Y}, smallSize, "start strong")
 	}
 }

@@ -109,7 +109,7 @@ func TestWhatTheTableSays(t *testing.T) {
 		"an unsaved entry that a crash has lost":  {3, "propose 1 set x 2\ncrash 1\n", "log.1.lost.3", "x=2"},
 		"a reply above another entry's trace":     {3, split + "propose 1 set x 3\npropose 2 set y 1\nstabilize\nheal\ntick-heartbeat 2\nstabilize\n", "log.client.4", "y=1 ok"},
 		"a retry after another node's compaction": {3, retry + "snapshot 1\ncompact 1 3\n", "log.2.4", "term 1 x+a anna #1 skipped"},
-		"a retry after its node's compaction":     {3, retry + "snapshot 1\ncompact 1 3\n", "log.1.4", "term 1 x+a anna #1 skipped snapshot"},
+		"a retry after its node's compaction":     {3, retry + "snapshot 1\ncompact 1 3\n", "log.1.4", "term 1 x+a anna #1 skipped x=1a"},
 		"a snapshot deletes no committed write":   {3, "partition 3\npropose 1 set y 2\nstabilize\nsnapshot 1\ncompact 1 3\nheal\ntick-heartbeat 1\nstabilize\n", "log.3.lost.2", "-"},
 		"a snapshot deletes a conflicting write":  {3, split + "snapshot 2\ncompact 2 3\nheal\ntick-heartbeat 2\nstabilize\n", "log.1.lost.3", "x=2"},
 		"a forwarded write is stuck too":          {5, "partition 1,2\npropose 2 set x 2\nstabilize\n", "log.client.3", "stuck"},
