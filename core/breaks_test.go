@@ -12,6 +12,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 func TestEachBreakSaysWhatItIs(t *testing.T) {
@@ -79,9 +80,7 @@ func TestBreaksThatCannotActAreRefused(t *testing.T) {
 
 // Clones are also exact if a driver makes mistakes, at every moment of every play.
 func TestClustersThatBreakTheContractAreCopied(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compares whole clusters after every event")
-	}
+	suite.FullOnly(t, "compares whole clusters after every event")
 	t.Parallel()
 	files, err := filepath.Glob(filepath.Join("testdata", "play", "play_break_*.txt"))
 	require.NoError(t, err)

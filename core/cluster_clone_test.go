@@ -13,6 +13,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
+	"glassraft/tools/suite"
 )
 
 // clone returns a world with a clone of the cluster and the trace so far.
@@ -159,11 +160,11 @@ func TestCloneAnswersLikeTheOriginalAndSharesNothingWithIt(t *testing.T) {
 	const eventsAfter = 60
 	met := situations{}
 	roundsMax := 8 // Some situations are rare.
-	if testing.Short() {
+	if !suite.IsFull() {
 		roundsMax = 1
 	}
 	for round := 0; round < roundsMax && !met.all(); round++ {
-		rapid.Check(t, func(t *rapid.T) {
+		suite.Check(t, func(t *rapid.T) {
 			rapid.SliceOfN(rapid.Uint64(), round, round).Draw(t, "skipped") // so that rounds differ even with a fixed seed
 			options := cloneOptions(t)
 			w := cloneWorld(t, options)
@@ -189,7 +190,7 @@ func TestCloneAnswersLikeTheOriginalAndSharesNothingWithIt(t *testing.T) {
 			other.requireReplay(options)
 		})
 	}
-	if !testing.Short() {
+	if suite.IsFull() {
 		requireAll(t, met)
 	}
 }
@@ -198,7 +199,7 @@ func TestCloneAnswersLikeTheOriginalAndSharesNothingWithIt(t *testing.T) {
 func TestRunThatChangesToACopyAtAnyMomentIsTheSame(t *testing.T) {
 	t.Parallel()
 	const events = 60
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		options := cloneOptions(t)
 		w := cloneWorld(t, options)
 		var left []*world

@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 // someOptions draws options that change how a run looks.
@@ -47,7 +48,7 @@ func randomRun(t *rapid.T, options []option) *world {
 // A run is a configuration and a list of events, and nothing else.
 func TestSameConfigAndEventsGiveTheSameTrace(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		for range 2 {
 			options := someOptions(t)
 			w := randomRun(t, options)
@@ -63,7 +64,7 @@ func TestSameConfigAndEventsGiveTheSameTrace(t *testing.T) {
 
 func TestMessagesNeverChangeAfterTheyAreSentAndHaveIDsOfTheirOwn(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		w := randomRun(t, someOptions(t))
 		seen := map[core.MsgID]bool{}
 		for m, then := range w.sent {
@@ -83,7 +84,7 @@ func TestTimeoutsDependOnNothingThatHappened(t *testing.T) {
 		role core.Role
 	}
 	seen := map[key]int{}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		w := newWorld(t, 5, seed(7))
 		for _, choice := range rapid.SliceOfN(rapid.Uint64(), eventsPerRun, eventsPerRun).Draw(t, "choices") {
 			const wild = 4
@@ -197,7 +198,7 @@ func TestEventOnOneNodeChangesNoChanceOfOthers(t *testing.T) {
 
 func TestLatenciesLieInTheRangeAndALinkKeepsItsOrder(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		w := randomRun(t, someOptions(t))
 		latest := map[[2]core.NodeID]core.Time{}
 		set := map[core.LinkID]bool{}
@@ -260,7 +261,7 @@ func anyEvent(t *rapid.T) core.Event {
 func TestEventThatFailsNeverChangesTheCluster(t *testing.T) {
 	t.Parallel()
 	checks, failures := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		checks++
 		w := newWorld(t, 3)
 		for range 60 {

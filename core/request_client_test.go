@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
+	"glassraft/tools/suite"
 )
 
 // calls returns the attempts that clients sent, in order.
@@ -242,7 +243,7 @@ func keys(set map[string]bool) []string {
 // Every operation ends exactly once, whatever happens.
 func TestEveryOperationEndsOnce(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		w := newWorld(t, 3, someOptions(t)...)
 		if rapid.Bool().Draw(t, "no answers to reads") {
 			w.Lose = ofType(raftpb.MsgReadIndexResp)

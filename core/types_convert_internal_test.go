@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -12,7 +14,7 @@ import (
 func TestMembershipAfterAChangeIsRafts(t *testing.T) {
 	t.Parallel()
 	checks, changed := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		checks++
 		n, err := NewNode(NodeConfig{ID: 1, Membership: Membership{Voters: []NodeID{1, 2, 3}}})
 		require.NoError(t, err)

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
+	"glassraft/tools/suite"
 )
 
 // world is a cluster with its trace and the encoding of each message when it was sent.
@@ -139,7 +140,7 @@ func marshal(t require.TestingT, m proto.Message) []byte {
 
 // checkMany checks a property on 1000 inputs, ten times as many as rapid does by default.
 func checkMany(t *testing.T, property func(*rapid.T)) {
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		for range 10 {
 			property(t)
 		}

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 func TestCloneIsInTheSameState(t *testing.T) {
@@ -28,7 +29,7 @@ func TestCloneAndOriginalGoTheirOwnWays(t *testing.T) {
 	t.Parallel()
 	requests := rapid.SampledFrom([]string{"set x 1", "set y 2", "append x a", "delete x", "cas y 2 3", "@alice/1 append x b",
 		"@alice/2 append x b", "@bob/1 delete y", "@bob/3 set z 1", "nonsense"})
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		before := rapid.SliceOf(requests).Draw(t, "before")
 		after := [2][]string{rapid.SliceOf(requests).Draw(t, "original's"), rapid.SliceOf(requests).Draw(t, "clone's")}
 		original := replayed(t, before)

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 func TestCommandsAnswerAsTheTableSays(t *testing.T) {
@@ -320,7 +321,7 @@ func content(kv *fsm.KV) map[string]string {
 // checkMany checks a property on a thousand inputs instead of rapid's default of a hundred.
 func checkMany(t *testing.T, property func(t *rapid.T)) {
 	t.Helper()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		for range 10 {
 			property(t)
 		}

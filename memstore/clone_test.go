@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/memstore"
+	"glassraft/tools/suite"
 )
 
 // write is one change to a disk.
@@ -53,7 +54,7 @@ func someWrite(t *rapid.T, store *memstore.Store) write {
 
 func TestClonesNeverSeeEachOthersWrites(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		for range 5 {
 			all := []cloned{{store: memstore.New(nil)}}
 			for range 60 {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/memstore"
+	"glassraft/tools/suite"
 )
 
 // heldLog is a log's content at some point.
@@ -34,7 +35,7 @@ func holdLog(t require.TestingT, s *memstore.Store) heldLog {
 // lineage, one is a prefix of the other.
 func TestLogsOfOneLineageContinueOneAnother(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		stores := []*memstore.Store{memstore.New(nil)}
 		var held []heldLog
 		for range rapid.IntRange(0, 80).Draw(t, "steps") {

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/memstore"
+	"glassraft/tools/suite"
 )
 
 // storage holds the methods that Store and raft.MemoryStorage share.
@@ -181,7 +182,7 @@ func (w *twins) agree(t *rapid.T) {
 
 func TestStoreAnswersLikeMemoryStorage(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		w := &twins{ours: memstore.New(nil), theirs: raft.NewMemoryStorage()}
 		t.Repeat(map[string]func(*rapid.T){
 			"Entries":        w.entries,
@@ -207,7 +208,7 @@ func someStore(t *rapid.T) *memstore.Store {
 
 func TestPurgeToWithinTheLogIsCompact(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		purging := someStore(t)
 		purged, last := purging.LogState()
 		compacting := memstore.New(nil)
@@ -229,7 +230,7 @@ func TestPurgeToWithinTheLogIsCompact(t *testing.T) {
 
 func TestTruncatedEntriesAppendedAgainRestoreTheLog(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		store := someStore(t)
 		purged, last := store.LogState()
 		if last == purged {

@@ -6,15 +6,15 @@ import (
 	"path/filepath"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/packages"
 )
 
 // An untyped string converts to action.ID silently, so the compiler would accept a misspelt ID.
-func TestSlowActionIDsAreNeverStringLiterals(t *testing.T) {
-	if testing.Short() {
-		t.Skip("type-checks the whole browser program")
-	}
+func TestActionIDsAreNeverStringLiterals(t *testing.T) {
+	suite.FullOnly(t, "type-checks the whole browser program")
 	pkgs, err := packages.Load(&packages.Config{
 		// With NeedDeps, the imported packages are type-checked from their sources, which is far quicker than compiling them.
 		Mode: packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps,

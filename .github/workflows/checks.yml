@@ -25,7 +25,7 @@ jobs:
         targets:
           - test
           - check
-          - test-slow
+          - test-full
           - test-race
           - check-js test-a11y check-workflows
     env:

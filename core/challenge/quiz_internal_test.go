@@ -13,6 +13,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/tools/suite"
 )
 
 // drawDecks returns the cases of a topic for some seeds, one whole deck for each.
@@ -61,15 +62,7 @@ func checkCases(t *testing.T, seeds int) {
 // Each reason's rule gives the library's answer, every class occurs, and no constant answer scores well.
 func TestCasesFollowTheirRules(t *testing.T) {
 	t.Parallel()
-	checkCases(t, 8)
-}
-
-func TestSlowCasesFollowTheirRules(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
-	t.Parallel()
-	checkCases(t, 60)
+	checkCases(t, suite.Size(8, 60))
 }
 
 func TestACaseIsPartOfASafeRun(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 // Answer returns the same as a simple search through all effects of the run,
@@ -17,7 +18,7 @@ import (
 func TestAnswersAreWhatTheEffectsSaid(t *testing.T) {
 	t.Parallel()
 	answered, others := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		config := core.Defaults()
 		config.Seed = rapid.Uint64().Draw(t, "seed")
 		config.Options.AsyncStorageWrites = rapid.Bool().Draw(t, "async")

@@ -9,8 +9,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 // honest is a run of the real library, with clients and without deliberate bugs.
@@ -93,8 +93,7 @@ func drawHonest(t *rapid.T, events int) *honest {
 	return h
 }
 
-func TestHonestRunsBreakNothing(t *testing.T)     { sample.Quarter(t, honestRunsBreakNothing) }
-func TestSlowHonestRunsBreakNothing(t *testing.T) { sample.All(t, honestRunsBreakNothing) }
+func TestHonestRunsBreakNothing(t *testing.T) { suite.CheckCostly(t, honestRunsBreakNothing) }
 
 func honestRunsBreakNothing(t *rapid.T) {
 	for range 4 {
@@ -103,8 +102,7 @@ func honestRunsBreakNothing(t *rapid.T) {
 }
 
 // A clone continues like the original, and neither sees what the other observes.
-func TestCloneHasSeenTheSame(t *testing.T)     { sample.Quarter(t, cloneHasSeenTheSame) }
-func TestSlowCloneHasSeenTheSame(t *testing.T) { sample.All(t, cloneHasSeenTheSame) }
+func TestCloneHasSeenTheSame(t *testing.T) { suite.CheckCostly(t, cloneHasSeenTheSame) }
 
 func cloneHasSeenTheSame(t *rapid.T) {
 	h := drawHonest(t, 200)

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 // A cluster that starts from a snapshot elects, replicates and crashes like any
@@ -86,7 +87,7 @@ func TestContentOfASnapshotExplainsWhatIsRead(t *testing.T) {
 // Random runs of such a cluster break no guarantee.
 func TestRandomRunsFromASnapshotBreakNothing(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		config := core.Defaults()
 		config.Seed = rapid.Uint64().Draw(t, "seed")
 		for _, option := range []string{"async-storage-writes", "durable-machine", "queue-responses", "fresh-snapshots"} {

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // service is a key-value store that takes overlapping requests, and tells a checker about them.
@@ -116,6 +117,7 @@ func lie(random *rand.Rand, kv *fsm.KV, request string) fsm.Response {
 
 // Whenever Judge is asked, on whichever branch, it says what a search of the whole history says.
 func TestJudgeAgreesWithASearchOfEverything(t *testing.T) {
+	suite.FullOnly(t, "needs many histories to meet every case")
 	t.Parallel()
 	const seeds, steps = 120, 400
 	seen := map[string]int{}

@@ -12,6 +12,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 var (
@@ -299,7 +300,7 @@ func TestAWriteInDoubtThatOnlyALengthShows(t *testing.T) {
 // single client, and no others.
 func TestTheSpecificationIsTheMachine(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		kv, checker := fsm.NewKV(), check.New()
 		cluster := coretest.New(t, core.Defaults()).C
 		ops := rapid.IntRange(1, 12).Draw(t, "ops")

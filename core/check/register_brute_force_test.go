@@ -11,6 +11,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // asked is an operation in a random history of a single key.
@@ -93,7 +94,7 @@ func drawHistory(t *rapid.T) []asked {
 func TestWhatIsLeftOutOfTheSearchIsOfNoUse(t *testing.T) {
 	t.Parallel()
 	verdicts := map[bool]int{}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		history := drawHistory(t)
 		checker, cluster := check.New(), coretest.New(t, core.Defaults()).C
 		for moment := range momentsMax + 1 {

@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // anyAccesses draws overlapping operations on one key. Their answers match some
@@ -43,7 +44,7 @@ func anyAccesses(t *rapid.T) []keyOperation {
 func TestUnseenValuesNeedNoText(t *testing.T) {
 	t.Parallel()
 	explained, all := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		for range 20 {
 			list := anyAccesses(t)
 			const moment, stepsMax = 1_000_000, 1_000_000

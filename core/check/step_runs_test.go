@@ -15,6 +15,7 @@ import (
 	"glassraft/core/internal/coretest"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 // stepRun is a random run whose steps are checked.
@@ -133,22 +134,12 @@ func requireLawfulSteps(t *testing.T, firstSeed, runs uint64) {
 
 func TestTheLibraryBreaksNoStepRule(t *testing.T) {
 	t.Parallel()
-	requireLawfulSteps(t, 1, 20)
-}
-
-func TestSlowTheLibraryBreaksNoStepRule(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays 120 random runs")
-	}
-	t.Parallel()
-	requireLawfulSteps(t, 100, 120)
+	requireLawfulSteps(t, 1, suite.Size[uint64](10, 220))
 }
 
 // The scripts reach corners that random runs seldom do, among them the library's known faults.
-func TestSlowNoScriptBreaksAStepRule(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays the scripts of package core")
-	}
+func TestNoScriptBreaksAStepRule(t *testing.T) {
+	suite.FullOnly(t, "plays the scripts of package core")
 	t.Parallel()
 	var names []string
 	for _, folder := range []string{"faults", "play", "rules"} {

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core/check"
+	"glassraft/tools/suite"
 )
 
 // shown checks that porcupine comes to the same result as Linearizable, and can
@@ -80,5 +81,5 @@ func TestHistoryThatTakesTooManySteps(t *testing.T) {
 // If Linearizable can judge a run within the limit, History can return it.
 func TestHistoryOfHonestRuns(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) { shown(t, drawHonest(t, 300).checker) })
+	suite.Check(t, func(t *rapid.T) { shown(t, drawHonest(t, 300).checker) })
 }

@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 // run is a run to export.
@@ -75,7 +76,7 @@ func everyWeather(t *testing.T, test func(*testing.T, run)) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for seed, oneIn := range []uint64{1, 4, 10, 40, 10, 40} {
-				if testing.Short() && seed != 2 {
+				if !suite.IsFull() && seed != 2 {
 					continue
 				}
 				test(t, chaos(t, uint64(seed), oneIn, async, 700))

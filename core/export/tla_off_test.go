@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/export"
+	"glassraft/tools/suite"
 )
 
 func TestWithoutTheTagThereIsNoLibraryTrace(t *testing.T) {
@@ -26,10 +27,8 @@ func TestWithoutTheTagThereIsNoLibraryTrace(t *testing.T) {
 
 // The trace needs a build with the library's tag, and so does the check that the engine
 // knows the library's fields in such a build. So their tests run in a separate process.
-func TestSlowTLAIsWrittenByTheLibraryItself(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the engine again, with the tag with_tla")
-	}
+func TestTLAIsWrittenByTheLibraryItself(t *testing.T) {
+	suite.FullOnly(t, "builds the engine again, with the tag with_tla")
 	t.Parallel()
 	cmd := exec.CommandContext(t.Context(), "go", "test", "-tags", "with_tla", "-vet=off", "-count=1", "-v", "-run", "TestTLA|Layout|Clone", ".", "../internal/raftstate")
 	out, err := cmd.CombinedOutput()

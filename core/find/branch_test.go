@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find"
+	"glassraft/tools/suite"
 )
 
 // until returns the events of a run up to the first for which last is true.
@@ -115,9 +116,7 @@ func TestWayEndsWithTheSameChange(t *testing.T) {
 
 // People ask for the way to a moment because of what is rare about it, even if its last event is an ordinary one.
 func TestWayKeepsWhatIsRare(t *testing.T) {
-	if testing.Short() {
-		t.Skip("searches and shrinks two rare runs")
-	}
+	suite.FullOnly(t, "searches and shrinks two rare runs")
 	t.Parallel()
 	for _, condition := range []string{"leaders = 2", "violated(Election Safety) > 0"} {
 		w := find.Usual()

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/tools/suite"
 	"glassraft/web"
 )
 
@@ -94,10 +95,8 @@ func TestAGoalAboutRecoveryIsSearchedWithDropsAndTheChecker(t *testing.T) {
 }
 
 // After these moves, most of the budget is left, so the proof needs the most work.
-func TestSlowTheObviousDeadEndsAreNamed(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it searches many challenges of the course")
-	}
+func TestTheObviousDeadEndsAreNamed(t *testing.T) {
+	suite.FullOnly(t, "it searches many challenges of the course")
 	t.Parallel()
 	for name, moves := range map[string][]string{
 		"longest-log-loses": {"heal", "campaign 1", "stabilize"},
@@ -110,10 +109,8 @@ func TestSlowTheObviousDeadEndsAreNamed(t *testing.T) {
 }
 
 // The player waits for this proof, so it must stay well below the page's limit.
-func TestSlowAWriteThatEverybodyHasIsNamedWithLittleWork(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it searches eight moves deep")
-	}
+func TestAWriteThatEverybodyHasIsNamedWithLittleWork(t *testing.T) {
+	suite.FullOnly(t, "it searches eight moves deep")
 	t.Parallel()
 	moves := append([]string{"propose 1 set x 5", "stabilize"}, slices.Repeat([]string{"campaign 2", "partition 1", "campaign 3", "heal"}, 2)...)
 	move, err := LosingMove(courseChallenge(t, "anyone-will-do"), moves, losingMoveWorkMax/2)
@@ -157,10 +154,8 @@ func isSolvableAfter(t *testing.T, c *challenge.Challenge, moves []string, state
 	return a.Verdict() == challenge.Solved
 }
 
-func TestSlowGoingBackBeforeTheLosingMoveLeadsToASolution(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it searches many challenges of the course")
-	}
+func TestGoingBackBeforeTheLosingMoveLeadsToASolution(t *testing.T) {
+	suite.FullOnly(t, "it searches many challenges of the course")
 	t.Parallel()
 	named, total := 0, 0
 	for _, listed := range web.Challenges() {

@@ -13,6 +13,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/find"
 	"glassraft/core/history"
+	"glassraft/tools/suite"
 )
 
 // bruteForce plays a challenge as the page does. It shares nothing with the searches: it skips no move and merges no states.
@@ -78,7 +79,7 @@ func TestLosingMoveAgreesWithBruteForce(t *testing.T) {
 			c, err := challenge.Parse("glassraft 1\n" + text)
 			require.NoError(t, err)
 			random, named := rand.New(rand.NewPCG(1, 2)), map[int]bool{}
-			for range 25 {
+			for range suite.Size(6, 25) {
 				moves, want := playRandomly(t, c, random)
 				got, err := find.LosingMove(c, moves, 0)
 				require.NoError(t, err)

@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/find"
+	"glassraft/tools/suite"
 )
 
 func TestExploreSaysWhenThatWasAll(t *testing.T) {
@@ -66,14 +67,12 @@ func earlyAcknowledgements() find.Small {
 	return small
 }
 
-// violationEventsMin is the length of that world's shortest run with a violation. TestSlowNoViolationIsShorter proves it.
+// violationEventsMin is the length of that world's shortest run with a violation. TestNoViolationIsShorter proves it.
 const violationEventsMin = 10
 
 // The shortest way to a violation must be found without trying anything at random.
 func TestExploreFindsTheShortestViolation(t *testing.T) {
-	if testing.Short() {
-		t.Skip("explores thousands of states")
-	}
+	suite.FullOnly(t, "explores thousands of states")
 	t.Parallel()
 	small := earlyAcknowledgements()
 	const condition = "violated > 0"
@@ -85,10 +84,8 @@ func TestExploreFindsTheShortestViolation(t *testing.T) {
 	require.Len(t, explored.Witness.Events, violationEventsMin)
 }
 
-func TestSlowNoViolationIsShorter(t *testing.T) {
-	if testing.Short() {
-		t.Skip("tries every order of events")
-	}
+func TestNoViolationIsShorter(t *testing.T) {
+	suite.FullOnly(t, "tries every order of events")
 	t.Parallel()
 	config := earlyAcknowledgements().Config
 	// Only a campaign can come first, and the nodes are alike.

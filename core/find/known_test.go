@@ -11,6 +11,7 @@ import (
 	"glassraft/core/find"
 	"glassraft/core/recovery"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 func seekKnownFaults(t *testing.T, s find.Search, from find.Result) find.Result {
@@ -20,20 +21,16 @@ func seekKnownFaults(t *testing.T, s find.Search, from find.Result) find.Result 
 	return result
 }
 
-func TestSlowEveryKnownFaultIsFoundAndPassedOver(t *testing.T) {
-	if testing.Short() {
-		t.Skip("does hundreds of runs")
-	}
+func TestEveryKnownFaultIsFoundAndPassedOver(t *testing.T) {
+	suite.FullOnly(t, "does hundreds of runs")
 	t.Parallel()
 	result := seekKnownFaults(t, find.Search{World: find.Usual(), Runs: 300}, find.Result{})
 	require.Zero(t, result.Found[0])
 	require.Len(t, result.KnownFaults(), 7, "%v", result.KnownFaults())
 }
 
-func TestSlowEveryFaultThatCostsProgressIsFoundAndPassedOver(t *testing.T) {
-	if testing.Short() {
-		t.Skip("does hundreds of runs")
-	}
+func TestEveryFaultThatCostsProgressIsFoundAndPassedOver(t *testing.T) {
+	suite.FullOnly(t, "does hundreds of runs")
 	t.Parallel()
 	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, "not recovers")}, Runs: 500}
 	s.World.SeekKnownFaults = true
@@ -84,9 +81,7 @@ func TestASearchOfTwoNodesFindsTheirKnownFault(t *testing.T) {
 }
 
 func TestASearchPassesOverADeadEndOrPrintsIt(t *testing.T) {
-	if testing.Short() {
-		t.Skip("shrinks a run")
-	}
+	suite.FullOnly(t, "shrinks a run")
 	t.Parallel()
 	const condition = "not recovers"
 	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, condition)}, Runs: 30}
@@ -112,9 +107,7 @@ func TestASearchPassesOverADeadEndOrPrintsIt(t *testing.T) {
 }
 
 func TestAChosenClusterPassesOverDeadEndsUnlessItBeginsInOne(t *testing.T) {
-	if testing.Short() {
-		t.Skip("does dozens of runs")
-	}
+	suite.FullOnly(t, "does dozens of runs")
 	t.Parallel()
 	s := find.Search{World: find.Usual(), Goals: []find.Goal{goal(t, "not recovers")}, Runs: 30}
 	s.World.Config.Options.PreVote, s.World.SeekKnownFaults = true, true

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core/find"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // tallyState is what a tally saves, as JSON.
@@ -90,6 +91,7 @@ var restoreMistakes = map[string]func(old tallyState, s *tallyState) error{
 }
 
 func TestAWrongRestoreIsReportedAsSuch(t *testing.T) {
+	suite.FullOnly(t, "searches and shrinks a run for each mistake")
 	t.Parallel()
 	for name, mistake := range restoreMistakes {
 		for _, retries := range []bool{false, true} {

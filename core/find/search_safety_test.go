@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find"
+	"glassraft/tools/suite"
 )
 
 // everyOption returns all combinations of the options that change how the library and its driver
@@ -31,9 +32,9 @@ func everyOption() []core.Options {
 	return list
 }
 
-// runCount returns the number of random runs: a tenth of the usual one with -short.
+// runCount returns the number of random runs: a tenth of the usual one in the quick suite.
 func runCount(usual int) int {
-	if testing.Short() {
+	if !suite.IsFull() {
 		return usual / 10
 	}
 	return usual

@@ -11,6 +11,7 @@ import (
 	"glassraft/core/find"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 func goal(t *testing.T, condition string) find.Goal {
@@ -80,7 +81,7 @@ func TestNothingCanGo(t *testing.T) {
 		{"mistakes > 0 and any.panic != none", core.BreakChangeAfterSnapshot, 40}, // only runs with slow state machines get there
 	} {
 		t.Run(row.condition, func(t *testing.T) {
-			if testing.Short() && row.eventsMax > 12 {
+			if !suite.IsFull() && row.eventsMax > 12 {
 				t.Skip("takes long to find and to shrink")
 			}
 			t.Parallel()
@@ -142,9 +143,7 @@ func TestNoCommandCanGo(t *testing.T) {
 
 // People propose to the leader, need no more nodes than the condition does, and let time pass in one line.
 func TestScriptsAreAsShortAsAPersons(t *testing.T) {
-	if testing.Short() {
-		t.Skip("shrinks runs of several seconds")
-	}
+	suite.FullOnly(t, "shrinks runs of several seconds")
 	t.Parallel()
 	for condition, linesMax := range map[string]int{"commit >= 5": 8, "time > 2s": 2} {
 		text := scriptFor(t, condition)
@@ -155,10 +154,8 @@ func TestScriptsAreAsShortAsAPersons(t *testing.T) {
 }
 
 // Without shrinkSettled, this run keeps 44 events.
-func TestSlowTangledRunsShrink(t *testing.T) {
-	if testing.Short() {
-		t.Skip("shrinks a run of 323 events")
-	}
+func TestTangledRunsShrink(t *testing.T) {
+	suite.FullOnly(t, "shrinks a run of 323 events")
 	t.Parallel()
 	w := plain()
 	w.Config.Options.Breaks = core.BreaksOf(core.BreakSnapshotOfOldMembership)
@@ -190,9 +187,7 @@ func playsWell(t *testing.T, text string) {
 
 // A run of thousands of events must not take minutes to shrink, nor ignore an interrupt.
 func TestLongRunsShrink(t *testing.T) {
-	if testing.Short() {
-		t.Skip("shrinks a run of over 2,000 events")
-	}
+	suite.FullOnly(t, "shrinks a run of over 2,000 events")
 	t.Parallel()
 	const condition = "S1.commit >= 40"
 	w := plain()

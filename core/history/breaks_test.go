@@ -10,24 +10,17 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/find"
 	"glassraft/core/history"
-	"glassraft/core/internal/sample"
+	"glassraft/tools/suite"
 )
 
 // A broken driver in bad weather must not break the engine itself: the events that
 // happen by themselves stay possible, and a replay gives the same run.
 func TestBrokenDriversInHostileWeather(t *testing.T) {
-	checkBrokenDriversInHostileWeather(t, sample.Quarter)
-}
-func TestSlowBrokenDriversInHostileWeather(t *testing.T) {
-	checkBrokenDriversInHostileWeather(t, sample.All)
-}
-
-func checkBrokenDriversInHostileWeather(t *testing.T, run func(*testing.T, func(*rapid.T))) {
 	t.Parallel()
-	for _, b := range core.AllBreaks() {
+	for _, b := range suite.Sample(core.AllBreaks(), 4) {
 		t.Run(b.String(), func(t *testing.T) {
 			acted := 0
-			run(t, func(t *rapid.T) {
+			suite.CheckCostly(t, func(t *rapid.T) {
 				config := anyConfig(t)
 				config.Options.Breaks = core.BreaksOf(b)
 				if config.Validate() != nil {

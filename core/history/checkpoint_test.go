@@ -9,9 +9,9 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 // long returns a history of the given length, with clients at work.
@@ -30,10 +30,7 @@ func long(t require.TestingT, events, stride int) *history.History {
 
 // The state at a place must not depend on the checkpoints.
 func TestCheckpointsChangeNothingThatIsSeen(t *testing.T) {
-	sample.Quarter(t, checkpointsChangeNothing(t))
-}
-func TestSlowCheckpointsChangeNothingThatIsSeen(t *testing.T) {
-	sample.All(t, checkpointsChangeNothing(t))
+	suite.CheckCostly(t, checkpointsChangeNothing(t))
 }
 
 // checkpointsChangeNothing returns a property that compares histories with one that has no checkpoints.
@@ -91,7 +88,7 @@ func TestCheckpointsAreBoundedAndSpread(t *testing.T) {
 
 func TestLineFollowsWhereOneGoes(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		h := newHistory(t)
 		do(t, h, add)
 		for range 40 {

@@ -12,6 +12,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 var (
@@ -383,7 +384,7 @@ func walk(t *rapid.T, visit func(*history.History)) {
 
 func TestAPlaceIsAlwaysWhatItsEventsMakeOfAnEmptyCluster(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		walk(t, func(h *history.History) {
 			fresh, err := core.NewCluster(h.Config())
 			require.NoError(t, err)
@@ -405,7 +406,7 @@ func TestAPlaceIsAlwaysWhatItsEventsMakeOfAnEmptyCluster(t *testing.T) {
 
 func TestTheTreeIsConsistentWhereverOneWalks(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		length := 0
 		walk(t, func(h *history.History) {
 			require.GreaterOrEqual(t, h.Len(), length, "events must never be removed")
@@ -428,7 +429,7 @@ func TestTheTreeIsConsistentWhereverOneWalks(t *testing.T) {
 
 func TestTheLiveRunEqualsItsReplayAtEveryPrefix(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		config := core.Defaults()
 		config.Seed = rapid.Uint64().Draw(t, "seed")
 		h, err := history.New(config, nil)

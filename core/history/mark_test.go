@@ -13,10 +13,10 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 // marked is a run whose marks are compared with its frames and effects.
@@ -200,10 +200,6 @@ func milestonesOf(t *testing.T, path string) (bits history.Milestones) {
 	return bits
 }
 
-func TestMarksAreWhatHappened(t *testing.T) {
-	sample.Quarter(t, func(t *rapid.T) { checkMarksOfRandomRun(t) })
-}
-
 func checkMarksOfRandomRun(t *rapid.T) *marked {
 	m := newMarked(t)
 	choices, oneIn := drawChoices(t)
@@ -213,11 +209,10 @@ func checkMarksOfRandomRun(t *rapid.T) *marked {
 	return m
 }
 
-// With enough runs, the test also sees every milestone and every way to lose a message.
-func TestSlowMarksAreWhatHappened(t *testing.T) {
+func TestMarksAreWhatHappened(t *testing.T) {
 	var bits history.Milestones
 	lost := map[core.LossReason]int{}
-	sample.All(t, func(t *rapid.T) {
+	suite.CheckCostly(t, func(t *rapid.T) {
 		for range 2 {
 			m := checkMarksOfRandomRun(t)
 			bits |= m.bits
@@ -226,6 +221,9 @@ func TestSlowMarksAreWhatHappened(t *testing.T) {
 			}
 		}
 	})
+	if !suite.IsFull() {
+		return // It takes more runs to see every milestone and every way to lose a message.
+	}
 	bits |= milestonesOf(t, "../testdata/play/play_snapshot_install.txt") // few random runs install a snapshot
 	for bit := history.RoleChanged; bit <= history.LogOverwritten; bit <<= 1 {
 		switch bit {
@@ -258,8 +256,7 @@ func requireSameMarks(t require.TestingT, want, got []history.Mark) {
 
 // A mark must never change: not by moving, new branches, failed tries, saving
 // and loading, nor by repeating the branch in a new history.
-func TestMarksStay(t *testing.T)     { sample.Quarter(t, marksStay) }
-func TestSlowMarksStay(t *testing.T) { sample.All(t, marksStay) }
+func TestMarksStay(t *testing.T) { suite.CheckCostly(t, marksStay) }
 
 func marksStay(t *rapid.T) {
 	failed := errors.New("failed")

@@ -13,9 +13,9 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/find"
 	"glassraft/core/history"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 // eventsMax is the maximum number of events in a random run.
@@ -239,16 +239,10 @@ func (l *live) requireProgress(o schedule.Options) {
 // broken guarantees of Raft.
 func TestAnythingAtAll(t *testing.T) {
 	t.Parallel()
-	checkRandomRuns(t, 0, 1)
-}
-
-// This test does five times as many runs, which is enough for every kind of effect.
-func TestSlowAnythingAtAll(t *testing.T) {
-	if testing.Short() {
-		t.Skip("does 2,000 random runs")
+	met := checkRandomRuns(t, suite.Size(1, 21))
+	if !suite.IsFull() {
+		return // It takes more runs to see every kind of effect.
 	}
-	t.Parallel()
-	met := checkRandomRuns(t, 1, 20)
 	for _, kind := range core.EffectKinds() {
 		switch kind {
 		case core.KindNodePanicked, core.KindDiskWiped, core.KindDiskRestored, core.KindClusterForced, core.KindLogged, core.KindContractBroken, core.KindRuleIgnored:
@@ -260,14 +254,11 @@ func TestSlowAnythingAtAll(t *testing.T) {
 	}
 }
 
-// checkRandomRuns does a number of runs for each of rapid's checks, of which there are a
-// hundred by default. Calls with different streams do different runs, even if rapid's seed
-// is fixed. It returns how often each kind of effect occurred.
-func checkRandomRuns(t *testing.T, stream, runs int) map[core.EffectKind]int {
+// checkRandomRuns does a number of runs for each of rapid's checks. It returns how often each kind of effect occurred.
+func checkRandomRuns(t *testing.T, runs int) map[core.EffectKind]int {
 	all, events, progressed := 0, 0, 0
 	met := map[core.EffectKind]int{}
-	rapid.Check(t, func(t *rapid.T) {
-		rapid.SliceOfN(rapid.Uint64(), stream, stream).Draw(t, "skipped")
+	suite.Check(t, func(t *rapid.T) {
 		for range runs {
 			w := find.World{
 				Config:    anyConfig(t),
@@ -317,14 +308,11 @@ func checkRandomRuns(t *testing.T, stream, runs int) map[core.EffectKind]int {
 
 // The weather is bad for a few seconds while clients are at work. Once it clears,
 // every client must get its answers.
-func TestEveryWeather(t *testing.T)     { checkEveryWeather(t, sample.Quarter) }
-func TestSlowEveryWeather(t *testing.T) { checkEveryWeather(t, sample.All) }
-
-func checkEveryWeather(t *testing.T, run func(*testing.T, func(*rapid.T))) {
+func TestEveryWeather(t *testing.T) {
 	t.Parallel()
 	for hostility := schedule.Calm; hostility <= schedule.Cruel; hostility++ {
 		t.Run(hostility.String(), func(t *testing.T) {
-			run(t, func(t *rapid.T) {
+			suite.CheckCostly(t, func(t *rapid.T) {
 				l := newLive(t)
 				storm := core.Time(rapid.Int64Range(0, 4000).Draw(t, "ms")) * core.Millisecond
 				o := schedule.Options{

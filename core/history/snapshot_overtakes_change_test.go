@@ -9,22 +9,16 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 // Here a node with a slow state machine is cut off while configuration changes are queued
 // for it. It comes back so late that it gets a snapshot. Raft then switches to the
 // snapshot's configuration before the machine has applied the changes.
 func TestSnapshotsOvertakeQueuedChanges(t *testing.T) {
-	overtaken := false
-	sample.Quarter(t, func(t *rapid.T) { overtaken = runWithSlowDisks(t) || overtaken })
-	require.True(t, overtaken || testing.Short(), "no snapshot overtook a change")
-}
-
-func TestSlowSnapshotsOvertakeQueuedChanges(t *testing.T) {
 	overtaken, all := 0, 0
-	sample.All(t, func(t *rapid.T) {
+	suite.CheckCostly(t, func(t *rapid.T) {
 		for range 2 {
 			if runWithSlowDisks(t) {
 				overtaken++
@@ -33,7 +27,7 @@ func TestSlowSnapshotsOvertakeQueuedChanges(t *testing.T) {
 		}
 	})
 	t.Attr("runs-in-which-a-snapshot-overtook-a-queued-change", fmt.Sprintf("%d of %d", overtaken, all))
-	require.Greater(t, overtaken, all/2)
+	require.Greater(t, overtaken, suite.Size(0, all/2))
 }
 
 // runWithSlowDisks checks a run in which nodes fall behind, and reports whether a snapshot overtook a queued change.

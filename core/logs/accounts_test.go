@@ -14,6 +14,7 @@ import (
 	"glassraft/core/logs"
 	"glassraft/core/logs/recording"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 func sources(all []log) (list []logs.Source) {
@@ -131,9 +132,7 @@ func TestAccountsOfBrokenFiles(t *testing.T) {
 
 // Of an endless series of elections, an account keeps the last moments.
 func TestAccountOfAVeryLongLog(t *testing.T) {
-	if testing.Short() {
-		t.Skip("analyses more moments than an account keeps")
-	}
+	suite.FullOnly(t, "analyses more moments than an account keeps")
 	t.Parallel()
 	files := flapping(60_000, 0)
 	whole := read(t, files).Recordings(logs.Options{})[0]

@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
+	"glassraft/tools/suite"
 )
 
 // People give a log twice, or a part of it and the whole.
 func TestACopyChangesNothing(t *testing.T) {
 	t.Parallel()
 	for _, folder := range []string{"healthy-start", "leader-killed", "cut-off-no-prevote", "cut-off-no-prevote-3.6", "two-of-three-down", "restarted-too-fast", "slow-disk"} {
-		if testing.Short() && folder != "leader-killed" {
+		if !suite.IsFull() && folder != "leader-killed" {
 			continue
 		}
 		t.Run(folder, func(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
+	"glassraft/tools/suite"
 )
 
 // endless is a log without an end, whose parts a function makes. It gives up long after a reader should have stopped.
@@ -41,10 +42,8 @@ func lineAt(second int, format string, args ...any) string {
 	return fmt.Sprintf(`{"level":"info","ts":%q,"msg":%s}`+"\n", at, fmt.Sprintf(format, args...))
 }
 
-func TestSlowEndlessLogsAreRefused(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reads several gigabytes")
-	}
+func TestEndlessLogsAreRefused(t *testing.T) {
+	suite.FullOnly(t, "reads several gigabytes")
 	t.Parallel()
 	const id = "aaaaaaaaaaaaaaa1"
 	always := func(text string) func(int) string { return func(int) string { return text } }
@@ -77,6 +76,7 @@ func TestSlowEndlessLogsAreRefused(t *testing.T) {
 }
 
 func TestTooManyFilesAreRefused(t *testing.T) {
+	suite.FullOnly(t, "reads thousands of files")
 	t.Parallel()
 	sources := make([]logs.Source, 10_020)
 	for i := range sources {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
+	"glassraft/tools/suite"
 )
 
 // The tests cut each log after each of its first lines, with which a process starts, and at some other places.
@@ -25,7 +26,7 @@ func TestARotatedLogGivesTheSameReport(t *testing.T) {
 		"healthy-start", "leader-killed", "leader-paused", "cut-off-no-prevote", "cut-off-no-prevote-3.6", "cut-off-prevote",
 		"two-of-three-down", "member-replaced", "restarted-too-fast", "slow-disk",
 	} {
-		if testing.Short() && folder != "leader-killed" && folder != "restarted-too-fast" {
+		if !suite.IsFull() && folder != "leader-killed" && folder != "restarted-too-fast" {
 			continue
 		}
 		t.Run(folder, func(t *testing.T) {

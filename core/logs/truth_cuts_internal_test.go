@@ -18,6 +18,7 @@ import (
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/logs/recording"
+	"glassraft/tools/suite"
 )
 
 var (
@@ -29,7 +30,7 @@ var (
 func TestCutLogsSayNothingFalse(t *testing.T) {
 	t.Parallel()
 	cuts := *cutsFlag
-	if testing.Short() {
+	if !suite.IsFull() {
 		cuts /= 4
 	}
 	for i, tr := range readTruths(t) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs/internal/analysis"
+	"glassraft/tools/suite"
 )
 
 const mixedNote = "has the lines of several members"
@@ -119,6 +120,7 @@ func TestMixingIsNoticedFromFewLines(t *testing.T) {
 
 // A cut in which only one member names itself looks like that member's log, so it does not count here.
 func TestCutMixedLogsSayNothingFalse(t *testing.T) {
+	suite.FullOnly(t, "analyses hundreds of cut logs")
 	t.Parallel()
 	for i, tr := range readTruths(t) {
 		if !tr.hasSeveralWriters() {

@@ -17,6 +17,7 @@ import (
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
+	"glassraft/tools/suite"
 )
 
 // situation is a folder of real logs, with the repairs that its cluster really needed.
@@ -188,7 +189,7 @@ func TestCombinedLogsGetNoNeedlessRepair(t *testing.T) {
 	all := readSituations(t)
 	needy := slices.DeleteFunc(slices.Clone(all), func(s *situation) bool { return len(s.needs) == 0 })
 	count, repairs := *combinationsFlag, 0
-	if testing.Short() {
+	if !suite.IsFull() {
 		count /= 4
 	}
 	seeds := slices.Clone(failedSeeds)

@@ -22,6 +22,7 @@ import (
 
 	"glassraft/core/logs"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 // secret is a part of every hostile text, so that a test can find it again.
@@ -176,16 +177,14 @@ func requireStaysText(t require.TestingT, evil string, raw bool) {
 }
 
 func TestTextFromLogsStaysText(t *testing.T) {
-	if testing.Short() {
-		t.Skip("the seeds of FuzzTextFromLogs try each piece")
-	}
+	suite.FullOnly(t, "the seeds of FuzzTextFromLogs try each piece")
 	t.Parallel()
 	for _, piece := range hostile {
 		for _, evil := range []string{piece + secret + piece, secret + piece + secret} {
 			requireStaysText(t, evil, false)
 		}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		pieces := rapid.SliceOfN(rapid.SampledFrom(hostile), 0, 4)
 		evil := strings.Join(pieces.Draw(t, "before"), "") + secret + strings.Join(pieces.Draw(t, "after"), "")
 		requireStaysText(t, evil, rapid.Bool().Draw(t, "raw"))

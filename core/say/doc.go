@@ -26,7 +26,7 @@
 // Either, Choose and Or. The values of aria-label, aria-valuetext, placeholder and title count as texts. make translations fails
 // if a template is neither a constant nor a say.Text, or gets the wrong number of values. Use say.List for a slice.
 //
-// TestSlowThePageInChineseShowsNoEnglish in tools/translations plays every lesson, every challenge and twenty runs in cruel
+// TestThePageInChineseShowsNoEnglish in tools/translations plays every lesson, every challenge and twenty runs in cruel
 // weather, and opens the menus and dialogs. It fails if it sees two English words in a row outside code, references, requests and
 // terms in brackets. A missing translation gets a placeholder, so only a text that bypasses the catalogue fails it. It doesn't
 // read the tab Source or the texts that JavaScript writes.

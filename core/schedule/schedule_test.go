@@ -12,8 +12,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 const eventsMax = 20_000
@@ -71,7 +71,7 @@ func state(c *core.Cluster) string {
 
 func TestNextChangesNothingAndSaysTheSameTwice(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		c := newCluster(t, rapid.IntRange(1, 5).Draw(t, "nodes"), func(config *core.Config) { config.Seed = rapid.Uint64().Draw(t, "seed") })
 		for range rapid.IntRange(1, 200).Draw(t, "events") {
 			before := state(c)
@@ -105,10 +105,7 @@ func due(t require.TestingT, c *core.Cluster, e core.Event) core.Time {
 
 // Time never goes back by itself, and no event is skipped.
 func TestEventsComeInTheOrderInWhichTheyAreDue(t *testing.T) {
-	sample.Quarter(t, eventsComeInTheOrderInWhichTheyAreDue)
-}
-func TestSlowEventsComeInTheOrderInWhichTheyAreDue(t *testing.T) {
-	sample.All(t, eventsComeInTheOrderInWhichTheyAreDue)
+	suite.CheckCostly(t, eventsComeInTheOrderInWhichTheyAreDue)
 }
 
 func eventsComeInTheOrderInWhichTheyAreDue(t *rapid.T) {
@@ -151,7 +148,7 @@ func TestReadyComesBeforeEverythingElse(t *testing.T) {
 // Raft doesn't need this order, but it makes a link easier to watch.
 func TestMessagesOfOneLinkArriveInTheOrderInWhichTheyWereSent(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		c := newCluster(t, 3, func(config *core.Config) {
 			config.Seed = rapid.Uint64().Draw(t, "seed")
 			config.Link = core.Link{LatencyMax: 60 * core.Millisecond}
@@ -364,7 +361,7 @@ func TestEnabledListsEverythingThatCouldHappenGroupByGroup(t *testing.T) {
 // At any point of any run, every event that Enabled returns must be possible.
 func TestEveryEnabledEventIsPossible(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		c := newCluster(t, 3, func(config *core.Config) { config.Seed = rapid.Uint64().Draw(t, "seed") })
 		for _, choice := range rapid.SliceOfN(rapid.Uint32(), 100, 100).Draw(t, "choices") {
 			choices := schedule.Enabled(c)

@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 const storm = 5_000 * core.Millisecond
@@ -59,7 +59,7 @@ func TestEachHostilityBringsItsFaults(t *testing.T) {
 // After the storm everything must be repaired, whatever its state.
 func TestEverythingIsMendedAfterTheStorm(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		o := weather(schedule.Cruel)
 		o.Weather.Seed = rapid.Uint64().Draw(t, "weather")
 		o.Weather.Until = core.Time(rapid.Int64Range(0, 3000).Draw(t, "until")) * core.Millisecond
@@ -267,10 +267,7 @@ func TestChaosDoesEveryKindOfEventAndIsAlwaysPossible(t *testing.T) {
 // The weather must repair a hanging disk, and never choose an event that is
 // impossible on such a node.
 func TestWeatherGetsAlongWithDisksThatHang(t *testing.T) {
-	sample.Quarter(t, weatherGetsAlongWithDisksThatHang)
-}
-func TestSlowWeatherGetsAlongWithDisksThatHang(t *testing.T) {
-	sample.All(t, weatherGetsAlongWithDisksThatHang)
+	suite.CheckCostly(t, weatherGetsAlongWithDisksThatHang)
 }
 
 func weatherGetsAlongWithDisksThatHang(t *rapid.T) {

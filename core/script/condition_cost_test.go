@@ -9,11 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
-func TestConditionsCostTheSameInLongRuns(t *testing.T) { requireLinearCost(t, 20) }
-
-func TestSlowConditionsCostTheSameInVeryLongRuns(t *testing.T) { requireLinearCost(t, 100) }
+func TestConditionsCostTheSameInLongRuns(t *testing.T) { requireLinearCost(t, suite.Size(20, 100)) }
 
 // requireLinearCost compares scripts of some rounds with scripts that are ten times as long. The work for a condition
 // must not grow with the logs or with the number of keys. Allocated bytes stand in for time. They are counted for the

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 const lessonWithMoves = `glassraft 1
@@ -73,7 +74,7 @@ func TestAnyEventOfAMoveSurvivesFormatting(t *testing.T) {
 		core.KindCampaign, core.KindCrash, core.KindRestart, core.KindPartition,
 		core.KindCut, core.KindHeal, core.KindPropose, core.KindRead,
 	})
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		event := eventOf(kinds.Draw(t, "kind")).Draw(t, "event")
 		f := script.File{Config: core.BaseConfig(), Commands: []script.Command{
 			{Action: script.Say{Text: "Now."}},

@@ -9,17 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 func TestOutputsHaveAnEnd(t *testing.T) {
 	t.Parallel()
-	requireLimitedOutputs(t, 16)
-}
-
-// This test prints about 100 MB.
-func TestSlowOutputsEndAtTheRealLimits(t *testing.T) {
-	t.Parallel()
-	requireLimitedOutputs(t, 1)
+	requireLimitedOutputs(t, suite.Size(16, 1)) // At the real limits, it prints about 100 MB.
 }
 
 // requireLimitedOutputs checks that the output of a command, and of a script, is limited. The limits and the sizes of

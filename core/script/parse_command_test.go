@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 func parseLine(t *testing.T, line string) core.Event {
@@ -195,7 +196,7 @@ func TestALineIsReadBackAsTheEventThatWroteIt(t *testing.T) {
 	for _, kind := range core.EventKinds() {
 		t.Run(kind.String(), func(t *testing.T) {
 			t.Parallel()
-			rapid.Check(t, func(t *rapid.T) {
+			suite.Check(t, func(t *rapid.T) {
 				e := eventOf(kind).Draw(t, "event")
 				require.NotContains(t, e.String(), "\n")
 				back, err := script.ParseLine(e.String())
@@ -208,7 +209,7 @@ func TestALineIsReadBackAsTheEventThatWroteIt(t *testing.T) {
 
 func TestAFileIsReadBackAsTheRunThatWroteIt(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		events := rapid.SliceOfN(anyEvent(), 0, 12).Draw(t, "events")
 		config := core.Config{
 			Seed:         rapid.Uint64().Draw(t, "seed"),

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core/internal/upstream"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 // withoutSentences removes the explanations from an output and counts the events that they
@@ -34,9 +35,7 @@ func withoutSentences(text string) (plain string, sentences int) {
 // Every event must be explained if it isn't silent or is a command by itself. The
 // outputs must stay the same, both in our scripts and in etcd/raft's.
 func TestExplainingChangesNoOutput(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays every script twice")
-	}
+	suite.FullOnly(t, "plays every script twice")
 	t.Parallel()
 	files, err := filepath.Glob("../testdata/play/*.txt")
 	require.NoError(t, err)

@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 // run runs a whole script.
@@ -183,9 +184,7 @@ func TestCommandsThatCannotEndAreCapped(t *testing.T) {
 
 // The number of events in one command is limited.
 func TestCommandsOfTooManyEventsEnd(t *testing.T) {
-	if testing.Short() {
-		t.Skip("does 200,000 events")
-	}
+	suite.FullOnly(t, "does 200,000 events")
 	t.Parallel()
 	for _, row := range []struct{ name, text, want string }{
 		{"a long time", "add-nodes 5 voters=(1,2,3,4,5)\nrun for 100000s log-level=NONE", "too many events: 200000 (legal: up to 200000 in one command)"},

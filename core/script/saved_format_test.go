@@ -17,6 +17,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 func observer() core.Observer { return check.New() }
@@ -55,7 +56,7 @@ func outline(h *history.History) string {
 
 func TestWhatWasSavedIsLoaded(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		h := grown(t)
 		before := outline(h)
 		saved := script.Save(h)

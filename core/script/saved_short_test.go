@@ -15,6 +15,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 // short returns lines that are already in short form as a saved run with this
@@ -38,7 +39,7 @@ func texts(text string) []byte {
 
 func TestShortFormIsTheSameHistory(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		h := grown(t)
 		saved := script.SaveShort(h)
 		back, err := script.LoadShort(saved, observer)
@@ -56,7 +57,7 @@ func TestShortFormIsTheSameHistory(t *testing.T) {
 // A changed or missing byte must be detected.
 func TestDamagedShortFormIsRefused(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		h := grown(t)
 		saved := script.SaveShort(h)
 		at := rapid.IntRange(0, len(saved)-1).Draw(t, "at")

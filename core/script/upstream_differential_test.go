@@ -16,6 +16,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/raftstate"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 // pair runs a random interaction script command by command, both here and with
@@ -340,12 +341,7 @@ const againstCommands = 80
 
 func TestRandomScriptsAgainstRafttest(t *testing.T) {
 	t.Parallel()
-	compareRandomScripts(t, 60)
-}
-
-func TestSlowManyRandomScriptsAgainstRafttest(t *testing.T) {
-	t.Parallel()
-	compareRandomScripts(t, 400)
+	compareRandomScripts(t, suite.Size[uint64](30, 400))
 }
 
 // compareRandomScripts checks that random scripts print the same here as in etcd/raft's own test driver, and that they use

@@ -13,6 +13,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 type ballot struct {
@@ -75,7 +76,7 @@ func (d deeds) requireMatch(t *testing.T, b view.Band, event int) {
 // In every weather, a band has exactly the nodes that the events name, and is the same when one returns to its event.
 func TestBandsOfRandomRunsMatchTheEvents(t *testing.T) {
 	t.Parallel()
-	for run := range 16 {
+	for run := range suite.Size(3, 16) {
 		hostility, isAsync := schedule.Hostility(run%4), run/4%2 == 1
 		t.Run(fmt.Sprint(hostility, run), func(t *testing.T) {
 			t.Parallel()

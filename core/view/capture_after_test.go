@@ -13,9 +13,9 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/internal/coretest"
-	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 // shown is a frame with its JSON text at the time of its capture.
@@ -32,8 +32,7 @@ func asText(t require.TestingT, f *view.Frame) string {
 
 // The previous frame may come from the same event, another event, another branch or
 // another run: the new frame is always the same, and no frame changes afterwards.
-func TestCaptureAfterIsCapture(t *testing.T)     { sample.Quarter(t, captureAfterIsCapture) }
-func TestSlowCaptureAfterIsCapture(t *testing.T) { sample.All(t, captureAfterIsCapture) }
+func TestCaptureAfterIsCapture(t *testing.T) { suite.CheckCostly(t, captureAfterIsCapture) }
 
 func captureAfterIsCapture(t *rapid.T) {
 	var frames []shown
@@ -60,8 +59,7 @@ func captureAfterIsCapture(t *rapid.T) {
 
 // Recapture returns the same frame as Capture, wherever the cluster has moved since.
 // The term runs of its logs are the same as well.
-func TestRecaptureIsCapture(t *testing.T)     { sample.Quarter(t, recaptureIsCapture) }
-func TestSlowRecaptureIsCapture(t *testing.T) { sample.All(t, recaptureIsCapture) }
+func TestRecaptureIsCapture(t *testing.T) { suite.CheckCostly(t, recaptureIsCapture) }
 
 func recaptureIsCapture(t *rapid.T) {
 	var last *view.Frame

@@ -12,6 +12,7 @@ import (
 	"glassraft/core/internal/coretest"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 	"glassraft/wasm/card"
 )
 
@@ -97,12 +98,10 @@ func (r *referee) playWeather(hostility schedule.Hostility, seed uint64) {
 
 func TestDecisionsAreTheLibrarys(t *testing.T) {
 	t.Parallel()
-	checkDecisions(t, 8)
-}
-
-func TestSlowDecisionsAreTheLibrarys(t *testing.T) {
-	t.Parallel()
-	seen := checkDecisions(t, 64)
+	seen := checkDecisions(t, suite.Size[uint64](3, 64))
+	if !suite.IsFull() {
+		return // It takes more runs to see every claim and every check.
+	}
 	for claim := range claims {
 		assert.Positive(t, seen[claim], claim)
 	}

@@ -19,14 +19,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
-
-// The runs here are full of configuration changes, snapshots, reads and transfers. What their
-// sentences claim is compared with the library's status and with the disks.
-func TestClaimsOfRandomRunsAreTrue(t *testing.T) {
-	t.Parallel()
-	require.NotEmpty(t, auditRandomRuns(t, 12))
-}
 
 // auditRandomRuns checks the claims of some runs, and returns the sentences that it has seen.
 func auditRandomRuns(t *testing.T, runs uint64) map[string]bool {
@@ -40,13 +34,15 @@ func auditRandomRuns(t *testing.T, runs uint64) map[string]bool {
 	return seen
 }
 
-// With enough runs, the test also sees every claim.
-func TestSlowClaimsOfRandomRunsAreTrue(t *testing.T) {
-	if testing.Short() {
-		t.Skip("does many random runs")
-	}
+// The runs here are full of configuration changes, snapshots, reads and transfers. What their
+// sentences claim is compared with the library's status and with the disks.
+func TestClaimsOfRandomRunsAreTrue(t *testing.T) {
 	t.Parallel()
-	seen := auditRandomRuns(t, 48)
+	seen := auditRandomRuns(t, suite.Size[uint64](4, 48))
+	require.NotEmpty(t, seen)
+	if !suite.IsFull() {
+		return // It takes more runs to see every claim.
+	}
 	for _, claim := range []string{
 		"is committed, but", "doesn’t know whether it’s committed", "doesn’t have that entry. So",
 		"it has no snapshot on disk", "the configuration has changed since", "(fresh-snapshots)",

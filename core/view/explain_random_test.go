@@ -9,18 +9,19 @@ import (
 	"glassraft/core"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 // Every event of a random run has a well-formed sentence.
 func TestSentencesOfRandomRuns(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) { sentencesOfRandomRun(t, 0) })
+	suite.Check(t, func(t *rapid.T) { sentencesOfRandomRun(t, 0) })
 }
 
 // The same is true if the driver has one or more deliberate bugs.
 func TestSentencesOfRandomRunsWithABrokenDriver(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOfN(rapid.SampledFrom(core.AllBreaks()), 1, 3).Draw(t, "breaks")
 		sentencesOfRandomRun(t, core.BreaksOf(list...))
 	})

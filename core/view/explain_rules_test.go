@@ -13,9 +13,10 @@ import (
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
-var ruleSeeds = flag.Uint64("rule-seeds", 3, "the number of random runs without each rule")
+var ruleSeeds = flag.Uint64("rule-seeds", 3, "the number of random runs without each rule, in the full suite")
 
 // The first decision that a rule would have changed in its script, and the same event in a replay with the rule.
 func TestSentencesWithoutAndWithARule(t *testing.T) {
@@ -95,7 +96,7 @@ func TestSentencesStayTrueWithoutARule(t *testing.T) {
 	for _, r := range core.AllRules() {
 		t.Run(r.String(), func(t *testing.T) {
 			t.Parallel()
-			for seed := range *ruleSeeds {
+			for seed := range suite.Size(1, *ruleSeeds) {
 				var c *core.Cluster
 				var after *view.Frame
 				start := func(config core.Config) *core.Cluster {

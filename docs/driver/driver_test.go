@@ -30,10 +30,7 @@ All nodes restart. S2 reads x = b30c
 }
 
 func TestLinearizableInStorms(t *testing.T) {
-	seeds := uint64(10)
-	if testing.Short() {
-		seeds = 5
-	}
+	const seeds uint64 = 10
 	seen := tally{}
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

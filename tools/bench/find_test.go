@@ -10,13 +10,12 @@ import (
 
 	"glassraft/core/find"
 	"glassraft/tools/bench"
+	"glassraft/tools/suite"
 )
 
 // The measurement reads what the command saves, so this test fails if they no longer fit.
-func TestSlowFindCountsTheEventsOfTheRealCommand(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the command")
-	}
+func TestFindCountsTheEventsOfTheRealCommand(t *testing.T) {
+	suite.FullOnly(t, "builds the command")
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "glassraft")
 	said, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, "glassraft/tools/glassraft").CombinedOutput()

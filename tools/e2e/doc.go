@@ -12,7 +12,7 @@
 //   - A journey uses one feature as a user would. Together, the journeys execute every module of web/src.
 //   - All other tests are named TestSlow...: special cases, failures, and every lesson, window size or row of a table.
 //
-// make test runs the first two kinds in Chromium, and make test-journeys in Firefox and WebKit. A new feature gets one journey.
+// make test-full runs all in Chromium, and make test-journeys the first two kinds in Firefox and WebKit. A new feature gets one journey.
 //
 // Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the
 // differences, and unsupported_test.go lists what a browser can't do.

@@ -18,6 +18,7 @@ import (
 	"glassraft/tools/e2e"
 	"glassraft/tools/internal/browser"
 	"glassraft/tools/site/sitetest"
+	"glassraft/tools/suite"
 )
 
 // started is the harness, once a test has needed it.
@@ -37,8 +38,8 @@ var startOnce = sync.OnceValues(func() (*e2e.Harness, error) {
 
 func TestMain(m *testing.M) {
 	flag.Parse()
-	if testing.Short() {
-		fmt.Println("skipped: every test needs a browser")
+	if !suite.IsFull() {
+		fmt.Println("skipped without GLASSRAFT_TESTS=full: every test needs a browser")
 		return
 	}
 	if err := skipUnsupported(browser.Name(*browserName)); err != nil {

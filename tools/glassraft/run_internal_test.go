@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 func TestRunWithoutWork(t *testing.T) {
@@ -57,10 +58,8 @@ func TestRunWithoutWork(t *testing.T) {
 }
 
 // build reuses the files that serve has compressed.
-func TestSlowServeAndBuild(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the site")
-	}
+func TestServeAndBuild(t *testing.T) {
+	suite.FullOnly(t, "builds the site")
 	t.Parallel()
 	dir := t.TempDir()
 	t.Run("serve serves until it is interrupted", func(t *testing.T) { testServe(t, dir) })

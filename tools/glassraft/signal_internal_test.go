@@ -13,13 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 // Each command reads a pipe that never ends.
 func TestASignalEndsEveryWait(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for child processes to give up")
-	}
+	suite.FullOnly(t, "waits for child processes to give up")
 	t.Parallel()
 	const variable = "GLASSRAFT_TEST_ARGUMENTS"
 	if args := os.Getenv(variable); args != "" { // This is the child process.

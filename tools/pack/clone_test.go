@@ -21,16 +21,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/e2e"
+	"glassraft/tools/suite"
 )
 
 const script = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nrun until leader = S1\n"
 
 // The program is installed from a fresh clone and then runs in an empty folder with an empty environment: without the
 // sources, without Go, and without anything else on PATH.
-func TestSlowInstalledFromAClone(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the site and the command, and needs a browser")
-	}
+func TestInstalledFromAClone(t *testing.T) {
+	suite.FullOnly(t, "builds the site and the command, and needs a browser")
 	t.Parallel()
 	clone := cloned(t)
 	bin := t.TempDir()

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/site"
+	"glassraft/tools/suite"
 )
 
 var (
@@ -95,9 +96,7 @@ func TestOnlyPackagesAreDeleted(t *testing.T) {
 
 // The page contains modules that the program doesn't use.
 func TestLicencesCoverTheProgramAndThePage(t *testing.T) {
-	if testing.Short() {
-		t.Skip("lists the packages of seven programs")
-	}
+	suite.FullOnly(t, "lists the packages of seven programs")
 	t.Parallel()
 	root, err := site.Root(t.Context())
 	require.NoError(t, err)

@@ -48,7 +48,7 @@ func TestOnlyTheSourceTabHasTheTracedCopy(t *testing.T) {
 
 // Releases use the highest quality, which takes minutes. Lower qualities give larger files, so the first one that stays below the
 // limit settles the question.
-func TestSlowPageStartsSmall(t *testing.T) {
+func TestPageStartsSmall(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
 	for quality := site.BrotliMax - 2; quality <= site.BrotliMax; quality++ {
@@ -184,7 +184,7 @@ func TestBuildReportsWhatItWrote(t *testing.T) {
 	require.IsIncreasing(t, names)
 }
 
-func TestSlowBuildTwiceGivesTheSameBytes(t *testing.T) {
+func TestBuildTwiceGivesTheSameBytes(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
 	root, err := site.Root(t.Context())

@@ -5,14 +5,14 @@ import (
 	"path/filepath"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/require"
 )
 
 // A package's build ID changes if anything that goes into the package changes.
-func TestSlowStoredGoEnvChangesNoProgram(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compiles a package")
-	}
+func TestStoredGoEnvChangesNoProgram(t *testing.T) {
+	suite.FullOnly(t, "compiles a package")
 	buildID := func(settings string) string {
 		file := filepath.Join(t.TempDir(), "env")
 		require.NoError(t, os.WriteFile(file, []byte(settings), 0o600))

@@ -17,14 +17,16 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/tools/internal/translation"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/web"
 )
 
-// TestSlowThePageInChineseShowsNoEnglish finds texts that bypass the catalogue. Texts that merely lack a translation don't fail it.
-func TestSlowThePageInChineseShowsNoEnglish(t *testing.T) {
+// TestThePageInChineseShowsNoEnglish finds texts that bypass the catalogue. Texts that merely lack a translation don't fail it.
+func TestThePageInChineseShowsNoEnglish(t *testing.T) {
+	suite.FullOnly(t, "draws the whole course")
 	var all texts
 	faults := all.addCode("../..")
 	require.NoError(t, faults, "every template must fit its values")

@@ -12,6 +12,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/tools/internal/translation"
+	"glassraft/tools/suite"
 	"glassraft/wasm/source/reach"
 	"glassraft/web"
 )
@@ -54,7 +55,7 @@ func TestLessonsShowTheExtractedTexts(t *testing.T) {
 	}
 	for _, l := range web.Lessons() {
 		check(l.Chapter, l.Topics, l.Title, l.Goal)
-		if l.Name != "quiz" && testing.Short() {
+		if l.Name != "quiz" && !suite.IsFull() {
 			continue
 		}
 		file, err := script.Parse(l.Text)

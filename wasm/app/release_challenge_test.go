@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/settings"
@@ -40,7 +41,7 @@ func TestAttemptsOfRelease3AreRestored(t *testing.T) {
 func TestResultLinksOfRelease3OpenAsGenuine(t *testing.T) {
 	t.Parallel()
 	course := web.Challenges()
-	for _, line := range pagetest.Sample(strings.Split(strings.TrimSpace(frozen(t, "../../grade/testdata/release3/links.txt")), "\n")) {
+	for _, line := range suite.Sample(strings.Split(strings.TrimSpace(frozen(t, "../../grade/testdata/release3/links.txt")), "\n"), 6) {
 		name, fragment, _ := strings.Cut(line, " ")
 		m := pagetest.Page(t, 3)
 		m.Course.Challenges = course

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -49,7 +50,7 @@ func TestAThrottledStampChangesRarelyWhileItPlays(t *testing.T) {
 // As long as Revision stays the same, only the clock can look different.
 func TestRevisionTellsOfEveryChange(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		m := pagetest.RandomRun(t)
 		m.Appearance.ReducedMotion = false
 		last, revision := pagetest.Seen(m), m.Revision()

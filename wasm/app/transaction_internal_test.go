@@ -12,10 +12,10 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dispatch"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/web"
 )
 
@@ -33,11 +33,7 @@ func printed(m *Model) []string {
 }
 
 func TestWhatIsRefusedChangesNothing(t *testing.T) {
-	apptest.CheckSome(t, 8, whatIsRefusedChangesNothing)
-}
-
-func TestSlowWhatIsRefusedChangesNothing(t *testing.T) {
-	apptest.CheckAll(t, whatIsRefusedChangesNothing)
+	suite.CheckCostly(t, whatIsRefusedChangesNothing)
 }
 
 // A refused action changes nothing in the model, even if it is refused at the end. That
@@ -101,9 +97,7 @@ func TestALessonDoesNotNoticeWhatIsRefused(t *testing.T) {
 // and must not replay any, unless they ask for the card of an earlier decision.
 func TestContinueDoesNotReplayTheRun(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("it plays every lesson")
-	}
+	suite.FullOnly(t, "it plays every lesson")
 	m, err := New(core.Defaults(), 3)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()

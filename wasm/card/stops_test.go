@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/card"
@@ -164,7 +165,7 @@ func TestAMoveHasStopsAndTheNextMoveIsMadeInThePresent(t *testing.T) {
 
 func TestEveryCardOfTheCourseCanBeReached(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range pagetest.Sample(web.Lessons()) {
+	for _, lesson := range suite.Sample(web.Lessons(), 6) {
 		m := pagetest.Page(t, 3)
 		m.Appearance.ReducedMotion = true
 		pagetest.Act(t, m, action.OpenLesson, lesson.Name)

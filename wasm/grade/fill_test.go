@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
 )
@@ -116,7 +117,7 @@ func TestAWorkbookComesBackAsCSVWithoutFormulas(t *testing.T) {
 // The file is written from its cells twice: before grading, and with the listed changes. The second must be the output, byte for byte.
 func TestTheOutputDiffersOnlyInTheListedCells(outer *testing.T) {
 	outer.Parallel()
-	rapid.Check(outer, func(t *rapid.T) {
+	suite.Check(outer, func(t *rapid.T) {
 		separator := rapid.SampledFrom([]string{",", ";", "\t"}).Draw(t, "separator")
 		end := rapid.SampledFrom([]string{"\n", "\r\n", "\r"}).Draw(t, "line end")
 		last := rapid.SampledFrom([]string{"", end, end + end}).Draw(t, "last line end")

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/grade"
 	"glassraft/web"
@@ -190,7 +191,7 @@ func TestResultsForTheCourseCount(t *testing.T) {
 	t.Parallel()
 	var in grade.Input
 	for i, listed := range web.Challenges() {
-		if in.Course = append(in.Course, listed.Text); testing.Short() && i%4 != 0 {
+		if in.Course = append(in.Course, listed.Text); !suite.IsFull() && i%4 != 0 {
 			continue
 		}
 		c, err := challenge.Parse(listed.Text)

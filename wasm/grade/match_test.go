@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
 )
@@ -284,7 +285,7 @@ func drawClass(t *rapid.T) (people []person, list string) {
 // Students hand in their own results and those of others, under file names that they choose. The teacher nests, packs and renames the uploads.
 func TestNobodyGetsAnothersCreditWithoutANote(outer *testing.T) {
 	outer.Parallel()
-	rapid.Check(outer, func(t *rapid.T) {
+	suite.Check(outer, func(t *rapid.T) {
 		people, list := drawClass(t)
 		anybody := rapid.SampledFrom(people)
 		nameUpload := rapid.SampledFrom(uploadNames).Draw(t, "platform")

@@ -12,9 +12,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
 )
@@ -147,11 +147,7 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 }
 
 func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
-	apptest.CheckSome(t, 2, anyWayThroughALessonThatDoesAllAgain(t))
-}
-
-func TestSlowAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
-	apptest.CheckAll(t, anyWayThroughALessonThatDoesAllAgain(t))
+	suite.CheckCostly(t, anyWayThroughALessonThatDoesAllAgain(t))
 }
 
 // Wherever the user goes in such a lesson, returning to a command leads to the place

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
@@ -100,7 +101,7 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 	t.Parallel()
 	require.NotEmpty(t, web.Lessons())
 	for i, lesson := range web.Lessons() {
-		if testing.Short() && i%6 != 0 {
+		if !suite.IsFull() && i%6 != 0 {
 			continue
 		}
 		t.Run(lesson.Name, func(t *testing.T) {

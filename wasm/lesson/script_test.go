@@ -13,9 +13,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
@@ -274,11 +274,7 @@ func TestPartsAreTheWholeText(t *testing.T) {
 }
 
 func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
-	apptest.CheckSome(t, 2, anyWayThroughAScriptLeadsToTheSameEnd(t))
-}
-
-func TestSlowAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
-	apptest.CheckAll(t, anyWayThroughAScriptLeadsToTheSameEnd(t))
+	suite.CheckCostly(t, anyWayThroughAScriptLeadsToTheSameEnd(t))
 }
 
 // Wherever the user goes, the player is consistent, and at its end the script has the same run as when

@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/mirror"
 	"glassraft/web"
 )
@@ -78,11 +79,11 @@ func TestACopyFollowsBranchesAndOtherRuns(t *testing.T) {
 }
 
 // The lessons have nearly every kind of event and option.
-func TestSlowLessonsCanBeCopied(t *testing.T) {
+func TestLessonsCanBeCopied(t *testing.T) {
 	t.Parallel()
 	var s mirror.Sender
 	var c mirror.Copy
-	for _, lesson := range web.Lessons() {
+	for _, lesson := range suite.Sample(web.Lessons(), 12) {
 		t.Run(lesson.Name, func(t *testing.T) { catchUp(t, &s, &c, play(t, lesson.Text), mirror.View{}) })
 	}
 }

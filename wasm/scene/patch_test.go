@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -60,7 +61,7 @@ func requireFollows(t *testing.T, tab, key string) {
 	var painter scene.Painter
 	stood := 0.0 // how long the group has been out of date, in ms
 	pictures := 500
-	if testing.Short() {
+	if !suite.IsFull() {
 		pictures = 100
 	}
 	for range pictures {
@@ -91,7 +92,7 @@ func group(s shape.Scene, key string) (*shape.Group, bool) {
 func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 	t.Parallel()
 	l := scenetest.ListsOfPatch(t)
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		d := newTree(l)
 		var drawn shape.Scene
 		parents := rapid.SliceOfN(rapid.IntRange(-3, 11), 12, 12).Draw(t, "parents")
@@ -212,7 +213,7 @@ func scenes(elements ...shape.Element) shape.Scene {
 
 func TestTextIsWrittenAsJSON(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		text := string(rapid.SliceOfN(rapid.Byte(), 1, 30).Draw(t, "text"))
 		s := scenes(shape.Element{Key: "k", Parent: ui.RootWhy, Tag: "p", Text: text})
 		var operations [][]any

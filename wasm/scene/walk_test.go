@@ -8,12 +8,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
@@ -22,11 +22,7 @@ import (
 )
 
 func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
-	apptest.CheckSome(t, 4, propertiesOfScenesOnRandomWalks(t))
-}
-
-func TestSlowPropertiesOfScenesOnRandomWalks(t *testing.T) {
-	apptest.CheckAll(t, propertiesOfScenesOnRandomWalks(t))
+	suite.CheckCostly(t, propertiesOfScenesOnRandomWalks(t))
 }
 
 // The properties share each random walk and each drawing from scratch, which are the expensive parts.

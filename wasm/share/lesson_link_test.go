@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
@@ -158,8 +158,9 @@ func TestLinkToALessonForEverStops(t *testing.T) {
 	}
 }
 
-func TestSlowLinkToALessonForEverStopsAtTheRealLimits(t *testing.T) {
-	apptest.Slow(t)
+func TestLinkToALessonForEverStopsAtTheRealLimits(t *testing.T) {
+	suite.FullOnly(t, "takes seconds")
+	t.Parallel()
 	requireLessonStops(t, pagetest.Animated(t), "tick 1 count=1000000\n")
 }
 
@@ -220,9 +221,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	require.NoError(t, y.Do("crash 1"))
 	z := y.Again()
 	require.Equal(t, y.TraceHash(), z.TraceHash())
-	require.Equal(t, []string{"open-lesson", "start-anew"}, pagetest.Buttons(z.Notices.Banner))
-	back := z.Notices.Banner.Buttons[0].Act
-	z.Act(back.ID, back.Arg)
+	require.True(t, z.Lessons.Player().LeftScript(), "the reader is still on their own branch")
 	require.Equal(t, 3, z.Lessons.Player().Slide().Step)
 	require.Equal(t, web.Template, z.Lessons.Player().Text())
 }

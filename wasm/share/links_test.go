@@ -12,12 +12,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/share"
 )
@@ -147,8 +147,9 @@ func TestHostileLinksAreRefused(t *testing.T) {
 	}
 }
 
-func TestSlowLinkToARunForEverIsRefused(t *testing.T) {
-	apptest.Slow(t)
+func TestLinkToARunForEverIsRefused(t *testing.T) {
+	suite.FullOnly(t, "takes seconds")
+	t.Parallel()
 	m := pagetest.Animated(t)
 	hash := m.TraceHash()
 	text := "config seed=1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1 count=1000000\n", 400)

@@ -23,7 +23,7 @@
 // entries. The recorder keeps at most 100,000 steps of an event, and says when there were more; no line is then marked as
 // deciding. If an event has several outcomes, the most important one in guide/outcomes.go decides.
 //
-// TestSlowBothLibrariesGiveTheSameTraces plays all lessons and 21 random runs with faults in two programs: one with the traced
+// TestBothLibrariesGiveTheSameTraces plays all lessons and 21 random runs with faults in two programs: one with the traced
 // copy and the recorder on, and one with the unmodified library. Their fingerprints and whole traces must be equal, down to the
 // library's log.
 //

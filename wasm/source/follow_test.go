@@ -108,10 +108,7 @@ func TestEveryMessageLeadsBackToItsLineAndForwardAgain(t *testing.T) {
 	checkAllJourneys(t, playStrictly(t, followSync+forwarded))
 }
 
-func TestSlowEveryMessageOfAsynchronousRunsCanBeFollowed(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+func TestEveryMessageOfAsynchronousRunsCanBeFollowed(t *testing.T) {
 	checkAllJourneys(t, playStrictly(t, strings.Replace(followAsync, "=true", "=true queue-responses=true", 1)+followAppended+followFinished))
 	checkAllJourneys(t, playStrictly(t, followSync+"snapshot 1\nsend-snapshot 1 2\nread 2 x\nrun for 60ms\n"))
 	checkAllJourneys(t, playLesson(t, "acknowledged-too-early"))

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -8,12 +9,19 @@ import (
 
 	"glassraft/core/history"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/tools/traced/tracedtest"
 	"glassraft/wasm/source/replay"
 	"glassraft/web"
 )
 
-func TestMain(m *testing.M) { tracedtest.Main(m) }
+func TestMain(m *testing.M) {
+	if !suite.IsFull() {
+		fmt.Println("skipped without GLASSRAFT_TESTS=full: the tests compile the engine again, with the traced library")
+		return
+	}
+	tracedtest.Main(m)
+}
 
 // play plays a script and returns its run.
 func play(t *testing.T, text string) *history.History {

@@ -55,9 +55,6 @@ func TestReachScriptsDoWhatTheySay(t *testing.T) {
 }
 
 func TestReachShare(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays all lessons")
-	}
 	index := knownRuns()
 	var reached, all, notCalled, panics int
 	for _, file := range probe.Library().Files {
@@ -101,10 +98,7 @@ func isForEngine(file *probe.File) bool {
 }
 
 // The index watches a bare cluster and keeps few values, and the panel records a copy of a cluster, within a limit. Both must see the same.
-func TestSlowReachedLinesAreShown(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays all lessons")
-	}
+func TestReachedLinesAreShown(t *testing.T) {
 	index := knownRuns()
 	type visit struct {
 		site  *probe.Site

@@ -74,10 +74,7 @@ func (r eventList) redo(t *testing.T, see func(e *replay.Event, steps []probe.St
 }
 
 // The expected values come from this same test, in the program that go test has compiled with the unmodified library.
-func TestSlowBothLibrariesGiveTheSameTraces(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays all lessons twice")
-	}
+func TestBothLibrariesGiveTheSameTraces(t *testing.T) {
 	runs := runsWithFaults(t, 21)
 	for _, lesson := range web.Lessons() {
 		runs = append(runs, runsOf(t, lesson.Name, play(t, lesson.Text))...)

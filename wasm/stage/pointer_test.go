@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -115,7 +116,7 @@ func seenAt(z stage.Zoom) (left, top, right, bottom float64) {
 
 func TestZoomStaysWithinTheStage(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		m := pagetest.Page(t, 3)
 		part := rapid.Float64Range(0, 1)
 		for range rapid.IntRange(1, 20).Draw(t, "moves") {

@@ -13,6 +13,7 @@ import (
 	"glassraft/core/internal/condition"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 )
 
 func parseCondition(t require.TestingT, text string) condition.Condition {
@@ -411,7 +412,7 @@ func TestWhatAConditionRequires(t *testing.T) {
 		require.Equal(t, want, parseCondition(t, text).Required(), text)
 	}
 	require.Empty(t, condition.Condition{}.Required())
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		c, err := condition.Parse(anyCondition().Draw(t, "condition"))
 		if err != nil || !c.Holds(quarrel()) {
 			return
@@ -505,7 +506,7 @@ func anyCondition() *rapid.Generator[string] {
 func TestAConditionIsReadBackAsItWasWritten(t *testing.T) {
 	t.Parallel()
 	parsed := 0
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		text := anyCondition().Draw(t, "condition")
 		c, err := condition.Parse(text)
 		if err != nil {

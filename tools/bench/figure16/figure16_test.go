@@ -16,6 +16,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/script"
 	"glassraft/tools/bench/figure16"
+	"glassraft/tools/suite"
 	"glassraft/web"
 )
 
@@ -122,9 +123,7 @@ func TestEachSetting(t *testing.T) {
 }
 
 func TestSameOptionsSameResult(t *testing.T) {
-	if testing.Short() {
-		t.Skip("repeats several experiments")
-	}
+	suite.FullOnly(t, "repeats several experiments")
 	t.Parallel()
 	for _, s := range figure16.TimeoutRanges() {
 		t.Run(s.String(), func(t *testing.T) {
@@ -268,13 +267,11 @@ func TestPrint(t *testing.T) {
 	require.Contains(t, first.String(), "no leader lasts")
 }
 
-// TestSlowPicturesAreMeasured repeats the measurements in the page's figures (Raft paper §9.3, Figure
+// TestPicturesAreMeasured repeats the measurements in the page's figures (Raft paper §9.3, Figure
 // 16). If it fails, run go run ./tools/glassraft bench -pictures, which measures and draws all
 // figures again, and check what the lesson random-timeouts says about them.
-func TestSlowPicturesAreMeasured(t *testing.T) {
-	if testing.Short() {
-		t.Skip("simulates 3,700 elections")
-	}
+func TestPicturesAreMeasured(t *testing.T) {
+	suite.FullOnly(t, "simulates 3,700 elections")
 	t.Parallel()
 	var text strings.Builder
 	require.NoError(t, figure16.Remeasure(t.Context(), &text, figure16.Defaults()))

@@ -12,6 +12,7 @@ import (
 
 	"glassraft/tools/e2e"
 	"glassraft/tools/site/sitetest"
+	"glassraft/tools/suite"
 )
 
 // harness holds the site and the browser that all tests share.
@@ -19,8 +20,8 @@ var harness *e2e.Harness
 
 func TestMain(m *testing.M) {
 	flag.Parse()
-	if testing.Short() {
-		fmt.Println("skipped: every test needs a browser")
+	if !suite.IsFull() {
+		fmt.Println("skipped without GLASSRAFT_TESTS=full: every test needs a browser")
 		return
 	}
 	var err error

@@ -6,7 +6,7 @@
 // in notRun with its reason.
 //
 // Commands run in a copy of the source tree, so that they can't change it. That takes a while, so make test only checks links
-// and file names, and make test-slow runs the commands.
+// and file names, and make test-full runs the commands.
 //
 // Read docs_test.go (the tests), then snippets_test.go (what is in a page) and run_test.go (how it runs).
 package docs

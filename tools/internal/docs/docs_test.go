@@ -9,6 +9,8 @@ import (
 	"sync"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -37,10 +39,8 @@ func install(t *testing.T) string {
 	return dir
 }
 
-func TestSlowEveryCommandRuns(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs every command of the documentation")
-	}
+func TestEveryCommandRuns(t *testing.T) {
+	suite.FullOnly(t, "runs every command of the documentation")
 	t.Parallel()
 	programs := install(t)
 	var skipped sync.Map
@@ -66,10 +66,8 @@ func TestSlowEveryCommandRuns(t *testing.T) {
 }
 
 // Each search that docs/find.md offers to try finds a run.
-func TestSlowTheSearchesToTryFindARun(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the command")
-	}
+func TestTheSearchesToTryFindARun(t *testing.T) {
+	suite.FullOnly(t, "builds the command")
 	t.Parallel()
 	_, table, found := strings.Cut(pages(t)["../../../docs/find.md"], " to try:\n\n")
 	require.True(t, found)
@@ -85,10 +83,8 @@ func TestSlowTheSearchesToTryFindARun(t *testing.T) {
 }
 
 // The test can fail.
-func TestSlowABadPageIsRefused(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the command")
-	}
+func TestABadPageIsRefused(t *testing.T) {
+	suite.FullOnly(t, "builds the command")
 	t.Parallel()
 	programs := install(t)
 	for name, row := range map[string]struct{ page, fault string }{

@@ -8,14 +8,14 @@ import (
 	"strings"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/require"
 )
 
-// A workspace needs no replace directive, as docs/library.md says. TestSlowEveryCommandRuns can't tell, because it adds both.
-func TestSlowLibraryInAWorkspace(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds a test in another module")
-	}
+// A workspace needs no replace directive, as docs/library.md says. TestEveryCommandRuns can't tell, because it adds both.
+func TestLibraryInAWorkspace(t *testing.T) {
+	suite.FullOnly(t, "builds a test in another module")
 	t.Parallel()
 	root, err := filepath.Abs("../../..")
 	require.NoError(t, err)

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -19,20 +21,16 @@ func TestTheDriversOutputIsQuotedCorrectly(t *testing.T) {
 	require.Contains(t, string(test), "const want = `"+block(t, "driver.md", "reads x =")+"`")
 }
 
-func TestSlowACopyOfTheDriverPassesItsTests(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs the driver's tests in another module")
-	}
+func TestACopyOfTheDriverPassesItsTests(t *testing.T) {
+	suite.FullOnly(t, "runs the driver's tests in another module")
 	t.Parallel()
 	r := newRunner(t, t.TempDir())
 	out := bash(t, r.tree, os.Environ(), block(t, "driver.md", "go mod init"))
 	require.Regexp(t, `(?m)^ok\s+mydriver\s`, out)
 }
 
-func TestSlowLibraryFromALocalGitRepository(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds a test in another module")
-	}
+func TestLibraryFromALocalGitRepository(t *testing.T) {
+	suite.FullOnly(t, "builds a test in another module")
 	t.Parallel()
 	r := newRunner(t, t.TempDir())
 	bash(t, r.root, os.Environ(), "go mod why -m glassraft") // This downloads all that go mod tidy needs.

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"glassraft/tools/suite"
+
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/packages"
 )
@@ -92,6 +94,7 @@ func f(in <-chan int, out chan<- int) {
 }
 
 func TestModuleFollowsRules(t *testing.T) {
+	suite.FullOnly(t, "loads the module for each platform")
 	t.Parallel()
 	for name, env := range map[string][]string{"native": nil, "browser": browser} {
 		t.Run(name, func(t *testing.T) {
@@ -130,6 +133,7 @@ func load(t *testing.T, env ...string) []packageInfo {
 
 // If load found nothing, TestModuleFollowsRules would pass.
 func TestLoadSeesImportsAndConstructs(t *testing.T) {
+	suite.FullOnly(t, "loads a module for each platform")
 	t.Parallel()
 	pkgs := load(t)
 	command := pkgs[slices.IndexFunc(pkgs, func(p packageInfo) bool { return p.Path == "glassraft/tools/glassraft" })]
@@ -159,9 +163,7 @@ func TestBrowserProgramHoldsOneProtobufRuntime(t *testing.T) {
 // make package builds the command for Windows, which has files of its own. Checking their types from source is ten times as quick as
 // go vet, which compiles every dependency first.
 func TestToolsHaveNoTypeErrorsOnWindows(t *testing.T) {
-	if testing.Short() {
-		t.Skip("checks the types of all dependencies")
-	}
+	suite.FullOnly(t, "checks the types of all dependencies")
 	t.Parallel()
 	tools, err := packages.Load(&packages.Config{
 		Mode: packages.LoadAllSyntax, Tests: true, Dir: root, Env: append(os.Environ(), "GOOS=windows"),

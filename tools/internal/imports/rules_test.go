@@ -169,7 +169,6 @@ var engineRules = []rule{
 
 	// These are only for tests.
 	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule", "core/script"}, outside: []string{testify}},
-	{packages: "core/internal/sample", outside: []string{rapid}},
 	{packages: "core/internal/upstream", outside: []string{testify}},
 	{packages: "core/paper", pure: true},
 }

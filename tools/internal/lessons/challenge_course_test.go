@@ -13,6 +13,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/lesson/lint"
 	"glassraft/web"
 )
@@ -43,7 +44,7 @@ func challengesWithMoves(t *testing.T) []courseChallenge {
 	return list
 }
 
-// The lint plays the solution and the shortcuts. Its searches are left to the command's TestSlowTheCoursePassesPlayLesson.
+// The lint plays the solution and the shortcuts. Its searches are left to the command's TestTheCoursePassesPlayLesson.
 func TestEveryChallengeDoesWhatItSays(t *testing.T) {
 	t.Parallel()
 	require.NoError(t, web.CheckChallenges())
@@ -122,9 +123,7 @@ func TestEveryChallengeHasAllItsParts(t *testing.T) {
 }
 
 func TestChallengesUseTheCoursesWordsAndSources(t *testing.T) {
-	if testing.Short() {
-		t.Skip("matches many patterns against all challenges")
-	}
+	suite.FullOnly(t, "matches many patterns against all challenges")
 	t.Parallel()
 	places := regexp.MustCompile(`§[\d.]*\d|Figure \d+`)
 	for _, c := range challengesWithMoves(t) {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/find"
+	"glassraft/tools/suite"
 )
 
 // controls has an edit for each impossible challenge that takes away what makes it impossible. The same search must then find a
@@ -29,10 +30,8 @@ func withoutRule(name string) struct{ old, new, words string } {
 }
 
 // Teachers are told to let find look further than play -lesson does.
-func TestSlowNoChallengeHasAShorterSolution(t *testing.T) {
-	if testing.Short() {
-		t.Skip("searches thousands of states")
-	}
+func TestNoChallengeHasAShorterSolution(t *testing.T) {
+	suite.FullOnly(t, "searches thousands of states")
 	t.Parallel()
 	for _, c := range challengesWithMoves(t) {
 		if c.parsed.IsImpossible() {
@@ -49,10 +48,8 @@ func TestSlowNoChallengeHasAShorterSolution(t *testing.T) {
 }
 
 // Each impossible challenge is searched to the end, without its budget.
-func TestSlowNoMovesSolveAnImpossibleChallenge(t *testing.T) {
-	if testing.Short() {
-		t.Skip("searches thousands of states")
-	}
+func TestNoMovesSolveAnImpossibleChallenge(t *testing.T) {
+	suite.FullOnly(t, "searches thousands of states")
 	t.Parallel()
 	budget := regexp.MustCompile(`(?m)^budget .*\n`)
 	for _, c := range challengesWithMoves(t) {

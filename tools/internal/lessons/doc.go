@@ -41,7 +41,7 @@
 //
 // # The course's challenges
 //
-// make test-slow looks for a shorter solution of each challenge in 10,000 states. A challenge of the course also keeps these rules:
+// make test-full looks for a shorter solution of each challenge in 10,000 states. A challenge of the course also keeps these rules:
 //
 //   - It has a title, a level, a source, a task of up to 160 characters, two or three hints, three reasons, a line "teaches" and a
 //     shortcut. Its budget is larger than its solution. It uses the course's words.

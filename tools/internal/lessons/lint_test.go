@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/lesson/lint"
 	"glassraft/web"
@@ -30,9 +31,7 @@ func TestLessonsAgreeWithTheirRuns(t *testing.T) {
 
 // The run has every value that a text shows in braces, and no text is too long for its place on the page.
 func TestTextsFit(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays every lesson again")
-	}
+	suite.FullOnly(t, "plays every lesson again")
 	t.Parallel()
 	const textMax, questionMax, answerMax, whyMax, goalMax, hintMax = 290, 130, 50, 120, 45, 160
 	for _, l := range web.Lessons() {
@@ -89,10 +88,8 @@ func TestLessonsNameOneAnother(t *testing.T) {
 }
 
 // Every question has exactly one defensible answer.
-func TestSlowNoOtherAnswerIsRight(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays each lesson once for every wrong answer")
-	}
+func TestNoOtherAnswerIsRight(t *testing.T) {
+	suite.FullOnly(t, "plays each lesson once for every wrong answer")
 	t.Parallel()
 	questions := 0
 	for _, l := range web.Lessons() {

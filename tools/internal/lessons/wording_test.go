@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/web"
 )
 
@@ -78,9 +79,7 @@ func textOf(a script.Action) string {
 }
 
 func TestTheCourseUsesTheUsualWords(t *testing.T) {
-	if testing.Short() {
-		t.Skip("matches many patterns against the whole course")
-	}
+	suite.FullOnly(t, "matches many patterns against the whole course")
 	t.Parallel()
 	texts := map[string]string{"minute": web.Intro, "template": web.Template}
 	for _, l := range web.Lessons() {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/site"
+	"glassraft/tools/suite"
 )
 
 // Env is the environment variable that names a site that is already built.
@@ -48,19 +49,17 @@ var loadOnce = sync.OnceValues(func() (Site, error) {
 // Load returns the shared site, which callers must not change. It is for code that has no [testing.TB]; tests use [Shared].
 func Load() (Site, error) { return loadOnce() }
 
-// Shared returns the shared site, which tests must not change. It skips the test under -short.
+// Shared returns the shared site, which tests must not change. It skips the test in the quick suite.
 func Shared(t testing.TB) Site {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("needs the built site")
-	}
+	suite.FullOnly(t, "needs the built site")
 	shared, err := Load()
 	require.NoError(t, err)
 	return shared
 }
 
 // Copy returns a copy of the shared site that the test may change. A build into that folder with [site.BrotliQuick] has
-// nothing to compress. Copy skips the test under -short.
+// nothing to compress. Copy skips the test in the quick suite.
 func Copy(t testing.TB) Site {
 	t.Helper()
 	shared := Shared(t)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
@@ -15,7 +16,7 @@ import (
 
 func TestKeysDoWhatTheirActionsDo(t *testing.T) {
 	t.Parallel()
-	for _, row := range pagetest.Sample(pagetest.Moments) {
+	for _, row := range suite.Sample(pagetest.Moments, 6) {
 		t.Run(row.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, a := range pagetest.Page(t, 1).Dispatcher.All() {

@@ -9,9 +9,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/internal/pagetest"
 )
 
@@ -35,11 +35,7 @@ func TestNextLeavesOutWhatNobodySees(t *testing.T) {
 }
 
 func TestBackIsExact(t *testing.T) {
-	apptest.CheckSome(t, 4, backIsExact)
-}
-
-func TestSlowBackIsExact(t *testing.T) {
-	apptest.CheckAll(t, backIsExact)
+	suite.CheckCostly(t, backIsExact)
 }
 
 func backIsExact(t *rapid.T) {

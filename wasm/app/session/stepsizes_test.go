@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -27,7 +28,7 @@ func TestStepsForwardAndBackAreInverse(t *testing.T) {
 	for _, size := range []string{"event", "message", "ready", "happening"} {
 		t.Run(size, func(t *testing.T) {
 			t.Parallel()
-			rapid.Check(t, func(t *rapid.T) {
+			suite.Check(t, func(t *rapid.T) {
 				m := pagetest.RandomRun(t)
 				total := m.Session.Total()
 				stepOf(t, m, size)
@@ -64,7 +65,7 @@ func TestStepsForwardAndBackAreInverse(t *testing.T) {
 // the events in between.
 func TestStepsOfTime(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		m := pagetest.RandomRun(t)
 		stepOf(t, m, "10ms")
 		from := rapid.IntRange(0, m.Session.Total()).Draw(t, "from")

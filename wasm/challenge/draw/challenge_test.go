@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -67,7 +68,7 @@ func fitPhone(t *testing.T, m *app.Model) stage.Size {
 func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 	t.Parallel()
 	for i, c := range web.Challenges() {
-		if testing.Short() && i%5 != 0 {
+		if !suite.IsFull() && i%5 != 0 {
 			continue
 		}
 		m := pagetest.Page(t, 3)

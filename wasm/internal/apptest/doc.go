@@ -1,5 +1,5 @@
 // Package apptest sets up the parts that every other part of the page builds on, so that each part can be tested without
-// app.Model. sample.go divides costly tests between make test and make test-slow.
+// app.Model.
 //
 //	page := apptest.New(t)
 //	line := timeline.New(page.Session, page.Dialogs, page.Notices)

@@ -27,18 +27,6 @@ const Three = "add-nodes 3 voters=(1,2,3)\n"
 // CourseLessons is parsed only once.
 var CourseLessons = web.Lessons()
 
-// Sample returns all rows, or with -short every sixth.
-func Sample[T any](rows []T) []T {
-	if !testing.Short() {
-		return rows
-	}
-	var some []T
-	for chunk := range slices.Chunk(rows, 6) {
-		some = append(some, chunk[0])
-	}
-	return some
-}
-
 // Page returns a page with a new cluster, without animation.
 func Page(t require.TestingT, nodes int) *app.Model {
 	m, err := app.New(core.Defaults(), nodes)

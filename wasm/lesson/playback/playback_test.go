@@ -11,6 +11,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 	"glassraft/wasm/lesson/playback"
 )
 
@@ -142,7 +143,7 @@ func TestNoPlaybackLeadsBackOrElsewhere(t *testing.T) {
 // Any playback shows the events in their order, never goes back in time, and takes a few seconds at most.
 func TestAnyPlaybackGoesForward(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	suite.Check(t, func(t *rapid.T) {
 		h := newRun(t, rapid.IntRange(1, 5).Draw(t, "nodes"))
 		for _, choice := range rapid.SliceOfN(rapid.Uint64(), 60, 60).Draw(t, "choices") {
 			e, ok := schedule.Chaos(h.Cluster(), choice, 20)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -27,9 +28,9 @@ var sizes = []stage.Size{
 	{Width: 820, Height: 420}, {Width: 1024, Height: 768}, {Width: 1600, Height: 900},
 }
 
-// sizesToTest returns all sizes or, under -short, only the first and the last.
+// sizesToTest returns all sizes or, in the quick suite, only the first and the last.
 func sizesToTest() []stage.Size {
-	if testing.Short() {
+	if !suite.IsFull() {
 		return []stage.Size{sizes[0], sizes[len(sizes)-1]}
 	}
 	return sizes

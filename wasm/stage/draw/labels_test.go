@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/scenetest"
@@ -113,7 +114,7 @@ var labelSizes = []stage.Size{{Width: 372, Height: 286}, {Width: 430, Height: 34
 func TestNoLabelCoversAnotherInLessons(t *testing.T) {
 	t.Parallel()
 	counts := map[string]int{}
-	for _, lesson := range web.Lessons() {
+	for _, lesson := range suite.Sample(web.Lessons(), 4) {
 		m := scenetest.LessonAt(t, lesson.Name, labelSizes[0])
 		var painter scene.Painter
 		for step := 1; ; step++ {

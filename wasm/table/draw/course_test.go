@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -88,12 +89,14 @@ func requireApart(t *testing.T, m *app.Model, s shape.Scene, where string) {
 
 func TestEveryStepOfTheCourseFitsItsPicture(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range pagetest.Sample(pagetest.CourseLessons) {
+	for _, lesson := range suite.Sample(pagetest.CourseLessons, 6) {
 		t.Run(lesson.Name, func(t *testing.T) {
 			t.Parallel()
 			m, c := scenetest.LessonAt(t, lesson.Name, desktop), placeChecker{t, map[stage.Size][]stage.Pixel{}}
-			for i, name := range m.Lessons.Player().StepNames() {
-				pagetest.Send(t, m, app.OpenLink{Fragment: "lesson." + lesson.Name + "." + name})
+			for i := range m.Lessons.Player().StepNames() {
+				if i > 0 { // A link to the step would play the whole lesson again, to measure its table.
+					require.NoError(t, m.Lessons.GoToCommand(m.Lessons.Player().CursorAtStep(i+1)))
+				}
 				c.check(m, i+1)
 			}
 		})
@@ -103,7 +106,7 @@ func TestEveryStepOfTheCourseFitsItsPicture(t *testing.T) {
 func TestEveryMoveOfTheSolutionsFitsItsPicture(t *testing.T) {
 	t.Parallel()
 	challenges := web.Challenges()
-	for _, challenge := range pagetest.Sample(challenges) {
+	for _, challenge := range suite.Sample(challenges, 6) {
 		t.Run(challenge.Name, func(t *testing.T) {
 			t.Parallel()
 			m, c := pagetest.Page(t, 3), placeChecker{t, map[stage.Size][]stage.Pixel{}}
@@ -137,7 +140,7 @@ func TestEveryClusterFitsItsPicture(t *testing.T) {
 
 func TestPresentingNeverLowersTheScale(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range pagetest.Sample(pagetest.CourseLessons) {
+	for _, lesson := range suite.Sample(pagetest.CourseLessons, 6) {
 		m := scenetest.LessonAt(t, lesson.Name, desktop)
 		for _, size := range pictures[3:] {
 			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 // These folders hold searches that releases 2 to 4 (the commits ee4381f, 73d6d2e9 and 02a8bb3d) saved. Every later release
@@ -57,9 +58,7 @@ func TestSearchesOfRelease2AreMerged(t *testing.T) {
 }
 
 func TestInterruptedSearchOfRelease2IsResumed(t *testing.T) {
-	if testing.Short() {
-		t.Skip("repeats a search")
-	}
+	suite.FullOnly(t, "repeats a search")
 	t.Parallel()
 	_, _, errs := found(t, "-merge", release2+"interrupted.ndjson", release2+"shard-1.ndjson")
 	require.Contains(t, errs, "term > 1000: not yet")
@@ -70,9 +69,7 @@ func TestInterruptedSearchOfRelease2IsResumed(t *testing.T) {
 
 // A shard that release 2 never started has no file that could tell which runs it has.
 func TestMissingShardOfRelease2IsDoneWithPlain(t *testing.T) {
-	if testing.Short() {
-		t.Skip("repeats a search")
-	}
+	suite.FullOnly(t, "repeats a search")
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "shard-1.ndjson")
 	status, _, errs := found(t, append([]string{"-plain", "-save", file}, shardOfRelease("1/2")...)...)

@@ -8,12 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 func TestFindRefusesHugeResults(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reads 128 MiB")
-	}
+	suite.FullOnly(t, "reads 128 MiB")
 	t.Parallel()
 	name := written(t, "")
 	require.NoError(t, os.Truncate(name, resultsBytesMax+1))

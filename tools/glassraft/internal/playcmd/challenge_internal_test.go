@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 	"glassraft/web"
 )
 
@@ -66,10 +67,8 @@ func TestPlayPlaysAChallenge(t *testing.T) {
 }
 
 // The course must pass the check that teachers are told to run, with its searches.
-func TestSlowTheCoursePassesPlayLesson(t *testing.T) {
-	if testing.Short() {
-		t.Skip("searches thousands of states for each challenge")
-	}
+func TestTheCoursePassesPlayLesson(t *testing.T) {
+	suite.FullOnly(t, "searches thousands of states for each challenge")
 	t.Parallel()
 	var names []string
 	for _, l := range web.Lessons() {

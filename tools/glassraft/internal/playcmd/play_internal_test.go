@@ -15,6 +15,7 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 func TestPlayPrintsWhatEachCommandDid(t *testing.T) {
@@ -186,10 +187,8 @@ func TestPlayExports(t *testing.T) {
 }
 
 // A child process does the work of -tla, but errors and exit statuses are those of the other exports.
-func TestSlowPlayExportsTLA(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compiles the program again")
-	}
+func TestPlayExportsTLA(t *testing.T) {
+	suite.FullOnly(t, "compiles the program again")
 	t.Parallel()
 	bad := written(t, "glassraft 1\ncamapign 1\n")
 	wrong := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\nexpect S1.role = leader\n")
@@ -280,9 +279,7 @@ func TestPlayNotesConditionsThatCheckNothing(t *testing.T) {
 
 // The scripts in core/testdata/play produce exactly the outputs that they state.
 func TestPlayOfTheReleasedScripts(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays every example script")
-	}
+	suite.FullOnly(t, "plays every example script")
 	t.Parallel()
 	files, err := filepath.Glob(filepath.FromSlash("../../../../core/testdata/play/play_*.txt"))
 	require.NoError(t, err)
@@ -346,7 +343,7 @@ func TestPlayIsInterrupted(t *testing.T) {
 		{"in the check of a lesson", []string{"-lesson", oneCommand}, 2}, // The first poll is for reading the file.
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			if testing.Short() && row.args[0] == "-lesson" {
+			if !suite.IsFull() && row.args[0] == "-lesson" {
 				t.Skip("the check continues in the background")
 			}
 			t.Parallel()

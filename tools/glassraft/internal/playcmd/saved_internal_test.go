@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 // A saved run gives the same trace as its script, also if it was saved in the middle.
@@ -41,10 +42,8 @@ func TestPlayOpensSavedRuns(t *testing.T) {
 }
 
 // A saved run may be longer than a script that somebody writes.
-func TestSlowPlayOpensLongSavedRuns(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays a run of several megabytes")
-	}
+func TestPlayOpensLongSavedRuns(t *testing.T) {
+	suite.FullOnly(t, "plays a run of several megabytes")
 	t.Parallel()
 	parsed, err := script.Parse("glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n")
 	require.NoError(t, err)
@@ -84,10 +83,8 @@ func TestPlayOfOtherSavedRuns(t *testing.T) {
 }
 
 // Two programs read a run for -tla, but only one of them says what is special about it.
-func TestSlowPlayNotesADifferenceOnce(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compiles the program again")
-	}
+func TestPlayNotesADifferenceOnce(t *testing.T) {
+	suite.FullOnly(t, "compiles the program again")
 	t.Parallel()
 	var out, errs strings.Builder
 	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-tla", "../../../../core/script/testdata/differs-later.run"}, &out, &errs), errs.String())

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 const electionScript = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 2\nstabilize\n"
@@ -85,10 +86,8 @@ func TestPlaySourceSaysWhatItLacks(t *testing.T) {
 	fails("split-vote", "no go command", "open split-vote in the course")
 }
 
-func TestSlowPlaySourceShowsFigure8(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the traced copy")
-	}
+func TestPlaySourceShowsFigure8(t *testing.T) {
+	suite.FullOnly(t, "builds the traced copy")
 	t.Parallel()
 	var out, errs strings.Builder
 	require.Equal(t, cli.StatusOK, run(t.Context(), []string{"play", "-source", "109", "figure-8-overwritten"}, &out, &errs), errs.String())

@@ -20,6 +20,7 @@ import (
 
 	"glassraft/tools/internal/browser"
 	"glassraft/tools/internal/browser/driver"
+	"glassraft/tools/suite"
 )
 
 // browserName is the browser that runs the tests.
@@ -92,9 +93,7 @@ func (p testTab) wait(condition string) {
 
 // TestTab tries everything that a tab can do, in a single browser, because starting one takes longest.
 func TestTab(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs a browser")
-	}
+	suite.FullOnly(t, "needs a browser")
 	p := open(t)
 	do := func(name string, part func(p testTab)) {
 		t.Run(name, func(t *testing.T) { part(testTab{p.Tab, t, p.url}) })

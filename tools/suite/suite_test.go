@@ -1,0 +1,46 @@
+package suite_test
+
+import (
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"glassraft/tools/suite"
+)
+
+func TestTheVariableChoosesTheSuite(t *testing.T) {
+	rows := []int{1, 2, 3}
+	for value, want := range map[string][]int{"": {1, 3}, "full": rows} {
+		t.Setenv("GLASSRAFT_TESTS", value)
+		require.Equal(t, want, suite.Sample(rows, 2))
+		ran := false
+		t.Run("costly", func(t *testing.T) {
+			suite.FullOnly(t, "it is an example")
+			ran = true
+		})
+		require.Equal(t, value == "full", ran)
+	}
+	t.Setenv("GLASSRAFT_TESTS", "ful")
+	require.Panics(t, func() { suite.IsFull() })
+}
+
+func TestChecksAreSeeded(t *testing.T) {
+	var draws [2][]uint64
+	for i := range draws {
+		suite.Check(t, func(t *rapid.T) { draws[i] = append(draws[i], rapid.Uint64().Draw(t, "number")) })
+	}
+	require.Equal(t, os.Getenv("RAPID_SEED") != "0", slices.Equal(draws[0], draws[1]))
+}
+
+// If CheckCostly never called its property, the tests that use it would pass whatever the code does.
+func TestCheckCostlyCallsItsProperty(t *testing.T) {
+	all, some := 0, 0
+	suite.Check(t, func(*rapid.T) { all++ })
+	suite.CheckCostly(t, func(*rapid.T) { some++ })
+	t.Logf("%d of %d", some, all)
+	require.Positive(t, some)
+	require.Equal(t, suite.IsFull(), some == all)
+}
