@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/suite"
 )
 
 // printed runs a command line that must succeed, and returns its standard output.
@@ -67,6 +68,7 @@ func TestNamesAreListedAndSuggested(t *testing.T) {
 }
 
 func TestBashCompletesFlagsAndNames(t *testing.T) {
+	suite.FullOnly(t, "needs bash")
 	t.Parallel()
 	script := printed(t, "completion", "bash")
 	for line, want := range map[string]string{

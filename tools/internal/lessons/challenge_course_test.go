@@ -13,7 +13,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/script"
-	"glassraft/tools/suite"
 	"glassraft/wasm/lesson/lint"
 	"glassraft/web"
 )
@@ -123,7 +122,6 @@ func TestEveryChallengeHasAllItsParts(t *testing.T) {
 }
 
 func TestChallengesUseTheCoursesWordsAndSources(t *testing.T) {
-	suite.FullOnly(t, "matches many patterns against all challenges")
 	t.Parallel()
 	places := regexp.MustCompile(`§[\d.]*\d|Figure \d+`)
 	for _, c := range challengesWithMoves(t) {

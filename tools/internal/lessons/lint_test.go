@@ -31,7 +31,6 @@ func TestLessonsAgreeWithTheirRuns(t *testing.T) {
 
 // The run has every value that a text shows in braces, and no text is too long for its place on the page.
 func TestTextsFit(t *testing.T) {
-	suite.FullOnly(t, "plays every lesson again")
 	t.Parallel()
 	const textMax, questionMax, answerMax, whyMax, goalMax, hintMax = 290, 130, 50, 120, 45, 160
 	for _, l := range web.Lessons() {

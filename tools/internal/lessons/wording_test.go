@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/tools/suite"
 	"glassraft/web"
 )
 
@@ -79,7 +78,6 @@ func textOf(a script.Action) string {
 }
 
 func TestTheCourseUsesTheUsualWords(t *testing.T) {
-	suite.FullOnly(t, "matches many patterns against the whole course")
 	t.Parallel()
 	texts := map[string]string{"minute": web.Intro, "template": web.Template}
 	for _, l := range web.Lessons() {

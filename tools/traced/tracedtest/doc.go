@@ -1,4 +1,4 @@
-// Package tracedtest runs a package's tests with the traced copy of etcd/raft, so that a plain go test is enough for them.
+// Package tracedtest runs a package's tests with the traced copy of etcd/raft, so that go test needs no flags for them.
 //
 // The recorder is a global variable, so these tests must not call t.Parallel.
 //

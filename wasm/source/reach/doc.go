@@ -21,5 +21,5 @@
 // To reach another line, add a script with a title, one "say" that tells what it shows, and an "expect" that checks it. This prints
 // the share of the library's statements that some run reaches, and lists the others:
 //
-//	go test ./wasm/source -run TestReachShare -v -unreached
+//	GLASSRAFT_TESTS=full go test ./wasm/source -run TestReachShare -v -unreached
 package reach

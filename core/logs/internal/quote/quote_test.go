@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs/internal/quote"
+	"glassraft/tools/suite"
 )
 
 func TestUsualNamesOfFilesStayAsTheyAre(t *testing.T) {
@@ -28,6 +29,7 @@ func TestCode(t *testing.T) {
 
 // The shell must see exactly the text, as one word.
 func FuzzShell(f *testing.F) {
+	suite.FullOnly(f, "needs a shell")
 	for _, text := range []string{"plain", "a b", "it's", `$(id) "x" \`, "*", "~", "=a", "a;b|c&d", "#a", "é"} {
 		f.Add(text)
 	}
