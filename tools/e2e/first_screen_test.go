@@ -47,6 +47,7 @@ func TestSlowFirstScreenMatchesTheProgram(t *testing.T) {
 		want       string
 	}{
 		{"a lesson", "#lesson.a-write", wide, "A write"},
+		{"on a laptop", "#lesson.a-write", viewport(1366, 650), "A write"},
 		{"its first step, from a chat", "#lesson.a-write.1).", phone, "A write"},
 		{"in Chinese", "?lang=zh#lesson.a-write", phone, "客户端"},
 		{"a challenge", "#challenge.elect-s1", wide, "S1"},
@@ -59,11 +60,14 @@ func TestSlowFirstScreenMatchesTheProgram(t *testing.T) {
 			texts, centres := evaluate[[]string](p, screenTexts), evaluate[[]float64](p, nodeCentres)
 			require.Contains(t, strings.Join(texts, "\n"), test.want)
 			require.NotEmpty(t, centres)
+			const tablePlace = `document.querySelector(".stage").dataset.table`
+			place := evaluate[string](p, tablePlace)
 
 			evaluate[any](p, pauseAnimations)
 			release()
 			p.WaitReady(t)
 			require.Equal(t, texts, evaluate[[]string](p, screenTexts))
+			require.Equal(t, place, evaluate[string](p, tablePlace))
 			require.InDeltaSlice(t, centres, evaluate[[]float64](p, nodeCentres), 1, "the nodes start where they were")
 			evaluate[any](p, `document.querySelector(".stage").getAnimations({ subtree: true }).forEach((a) => a.cancel())`)
 			require.InDeltaSlice(t, centres, evaluate[[]float64](p, nodeCentres), 20, "and have not far to go")

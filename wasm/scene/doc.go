@@ -51,7 +51,7 @@
 //	data-smooth    of the stage: changes are animated
 //	data-form      of a message: "pill" or "dot"
 //
-//	data-table     of the stage: where the table stands, so that a first screen mixes only pictures that are arranged alike
+//	data-table     of the stage: where the table stands; tests compare it between a first screen and the program
 //
 //	data-link      of a message in a challenge: its link, as in "1>2"
 //	data-testid    a stable name for tests and for pages that embed this one; a menu item has the same name in every menu

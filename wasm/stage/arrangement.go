@@ -35,26 +35,38 @@ type arrangement struct {
 // window's height.
 func ReadableScale(size Size) float64 { return max(size.Height/725, 1.01) }
 
+// Room is the natural size of the ring with a table beside it, and with the table below it.
+type Room struct{ Beside, Below Size }
+
+// RoomFor returns the room that a table and a ring with a number of seats need.
+func RoomFor(table Size, seats int) Room {
+	above := float64(ringHeight)
+	if seats <= 3 {
+		above = triangleHeight
+	}
+	return Room{
+		Beside: Size{ringWidth + tableGap + table.Width, max(ringHeight, table.Height)},
+		Below:  Size{max(ringWidth, table.Width), above + tableGap + table.Height},
+	}
+}
+
 // arrange puts the table beside the ring or below it, whichever allows the larger scale. The size is in CSS pixels.
+// web/src/first-stage.js makes the same choice while the program loads.
 func (c Contents) arrange(size Size, seats int) arrangement {
 	margin := min(max((min(size.Width, size.Height)-380)/10, 2), 16)
 	largest, smallest := ScaleMax, ScaleMin
 	if c.Projected {
 		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, ReadableScale(size)), ScaleMin)
 	}
-	fit := func(width, height float64) float64 {
-		return min(largest, (size.Width-2*margin)/width, (size.Height-2*margin)/height)
+	fit := func(natural Size) float64 {
+		return min(largest, (size.Width-2*margin)/natural.Width, (size.Height-2*margin)/natural.Height)
 	}
 	if c.Table == (Size{}) {
 		// In a small picture only the nodes shrink, and the words stay readable.
-		return centre(size, margin, max(fit(ringWidth, ringHeight), 1), Size{}, Pixel{})
+		return centre(size, margin, max(fit(Size{ringWidth, ringHeight}), 1), Size{}, Pixel{})
 	}
-	above := float64(ringHeight)
-	if seats <= 3 {
-		above = triangleHeight
-	}
-	beside := fit(ringWidth+tableGap+c.Table.Width, max(ringHeight, c.Table.Height))
-	below := fit(max(ringWidth, c.Table.Width), above+tableGap+c.Table.Height)
+	room := RoomFor(c.Table, seats)
+	beside, below := fit(room.Beside), fit(room.Below)
 	switch {
 	case max(beside, below) < smallest:
 		return c.Rows.arrange(size)

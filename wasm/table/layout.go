@@ -105,6 +105,11 @@ func (l Layout) tight() *Layout {
 	return &l
 }
 
+// Rooms returns the room that the ring needs with this table, and with its tight form.
+func (l *Layout) Rooms() []stage.Room {
+	return []stage.Room{stage.RoomFor(l.Size, l.need.nodes), stage.RoomFor(l.tight().Size, l.need.nodes)}
+}
+
 // tighten takes the spare room out of the rows.
 func (l *Layout) tighten() {
 	heights := [...]float64{1: 30, 2: 38, 3: 56} // by the number of lines
