@@ -23,8 +23,8 @@ const (
 )
 
 // buildAssets returns all files of the site except those that refer to them: the pages, the manifest and the service worker.
-func buildAssets(ctx context.Context, root string, isDraft bool) ([]dist.Asset, error) {
-	compiled, err := compile(ctx, root, isDraft)
+func buildAssets(ctx context.Context, root string, use purpose) ([]dist.Asset, error) {
+	compiled, err := compile(ctx, root, use == forDraft)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func buildAssets(ctx context.Context, root string, isDraft bool) ([]dist.Asset, 
 		return nil, fmt.Errorf("site: %w", err)
 	}
 	var screens firstScreens
-	if !isDraft {
+	if use == forFolder {
 		if screens, err = buildFirstScreens(ctx, root, append([]string{"en"}, languages...)); err != nil {
 			return nil, err
 		}

@@ -50,12 +50,12 @@ func Build(ctx context.Context, dir string, options Options) (Report, error) {
 	}
 	if options.OnDraft != nil {
 		draft := dist.NewMemoryBuilder(BrotliQuick)
-		if err := addFiles(ctx, draft, options.Root, true); err != nil {
+		if err := addFiles(ctx, draft, options.Root, forDraft); err != nil {
 			return Report{}, err
 		}
 		options.OnDraft(Draft{Report: draft.Report(), Contents: draft.Contents()})
 	}
-	if err := addFiles(ctx, builder, options.Root, false); err != nil {
+	if err := addFiles(ctx, builder, options.Root, forFolder); err != nil {
 		return Report{}, err
 	}
 	return builder.Commit(ctx)
@@ -68,16 +68,25 @@ func Single(ctx context.Context, file, root string) (size int, err error) {
 		return 0, err
 	}
 	builder := dist.NewMemoryBuilder(BrotliQuick + 1) // Only the gzip variants are used. This is the lowest brotli quality that selects gzip's best level.
-	if err := addFiles(ctx, builder, root, false); err != nil {
+	if err := addFiles(ctx, builder, root, forSingleFile); err != nil {
 		return 0, err
 	}
 	return single.Write(file, builder.Report(), builder.Contents())
 }
 
+// purpose says what the files are built for. Only a folder has first screens.
+type purpose int
+
+const (
+	forFolder purpose = iota
+	forSingleFile
+	forDraft
+)
+
 // addFiles builds all files of the site, in three rounds: the pages need the names and sizes of the assets, and the service
 // worker lists both.
-func addFiles(ctx context.Context, builder *dist.Builder, root string, isDraft bool) error {
-	assets, err := buildAssets(ctx, root, isDraft)
+func addFiles(ctx context.Context, builder *dist.Builder, root string, use purpose) error {
+	assets, err := buildAssets(ctx, root, use)
 	if err != nil {
 		return err
 	}
