@@ -14,16 +14,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/site"
-	"glassraft/tools/site/internal/dist"
 	"glassraft/tools/site/internal/filetest"
 	"glassraft/tools/site/serve"
 	"glassraft/tools/site/sitetest"
 	"glassraft/web"
 )
 
-// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
-// It is an alarm for a large dependency that gets into the page by accident, not a goal.
-const startSizeMax = 3_100_000
+// startSizeMax is the limit for what index.html loads when it opens, in bytes after gzip's fastest level. It is an alarm for a large
+// dependency that gets into the page by accident. If the page has grown on purpose, set it 10% above the new size: don't bend code for it.
+const startSizeMax = 6_220_000
 
 func TestMain(m *testing.M) { sitetest.Main(m) }
 
@@ -46,33 +45,11 @@ func TestOnlyTheSourceTabHasTheTracedCopy(t *testing.T) {
 	}
 }
 
-// Releases use the highest quality, which takes minutes. Lower qualities give larger files, so the first one that stays below the
-// limit settles the question.
 func TestPageStartsSmall(t *testing.T) {
 	t.Parallel()
-	b := sitetest.Shared(t)
-	for quality := site.BrotliMax - 2; quality <= site.BrotliMax; quality++ {
-		size := startSize(t, b, quality)
-		t.Attr("start", fmt.Sprintf("%d bytes with brotli %d", size, quality))
-		if size < startSizeMax {
-			return
-		}
-	}
-	t.Errorf("the page loads %d bytes or more when it opens", startSizeMax)
-}
-
-// startSize compresses the files that the page loads when it opens, and returns their total size.
-func startSize(t *testing.T, b sitetest.Site, quality int) int {
-	t.Helper()
-	builder := dist.NewMemoryBuilder(quality)
-	for _, file := range b.Report.Files {
-		if file.IsLoadedAtStart() {
-			require.NoError(t, builder.Add(t.Context(), dist.Asset{Source: file.Source, Name: file.Name, Data: b.Read(t, file.Source)}))
-		}
-	}
-	start := builder.Report().AtStart()
-	require.Equal(t, b.Report.AtStart().Raw, start.Raw)
-	return start.Brotli
+	report := sitetest.Shared(t).Report
+	require.Equal(t, site.BrotliQuick, report.Brotli, "the limit is for a site built with -brotli 1")
+	require.Less(t, report.AtStart().Gzip, startSizeMax)
 }
 
 func TestAtStartIsWhatThePageRefersTo(t *testing.T) {
