@@ -10,13 +10,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site"
 )
 
 // singleFileDir is the temporary folder of singlePage, which TestMain removes.
 var singleFileDir string
 
-// singlePage builds the page as a single file and returns its path.
+// singlePage builds the page as a single file, from the sources, and returns its path.
 var singlePage = sync.OnceValues(func() (string, error) {
 	if _, err := startOnce(); err != nil {
 		return "", err
@@ -29,7 +30,7 @@ var singlePage = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	file := filepath.Join(singleFileDir, "single.html")
-	_, err = site.Single(context.Background(), file, root)
+	_, err = gocommand.Output(context.Background(), root, nil, "run", "./tools/glassraft", "build", "-single", file)
 	return file, err
 })
 

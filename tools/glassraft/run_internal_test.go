@@ -69,7 +69,7 @@ func TestServeAndBuild(t *testing.T) {
 
 func testBuild(t *testing.T, dir string) {
 	var out, errs strings.Builder
-	status := program.Run(t.Context(), []string{"build", "-o", dir}, &out, &errs)
+	status := program.Run(t.Context(), []string{"build", "-brotli", "1", "-o", dir}, &out, &errs)
 	require.Equal(t, cli.StatusOK, status, errs.String())
 	require.Regexp(t, `(?m)^ +bytes +raw +brotli +gzip$`, out.String())
 	require.Regexp(t, `(?m)^ *glassraft\.[0-9a-f]{12}\.wasm +\d+ +\d+ +\d+$`, out.String())

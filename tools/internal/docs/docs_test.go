@@ -1,14 +1,19 @@
 package docs_test
 
 import (
+	"bytes"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"glassraft/tools/site/serve"
+	"glassraft/tools/site/sitetest"
 	"glassraft/tools/suite"
 
 	"github.com/stretchr/testify/assert"
@@ -30,11 +35,26 @@ func pages(t *testing.T) map[string]string {
 	return all
 }
 
+func TestMain(m *testing.M) { sitetest.Main(m) }
+
+// withSharedSite returns the flag of go build that puts the shared site into the command, as make install does with its own.
+// Otherwise each glassraft build and glassraft serve of the manual would build the site again.
+func withSharedSite(t *testing.T) string {
+	t.Helper()
+	var text bytes.Buffer
+	require.NoError(t, serve.WriteArchive(&text, os.DirFS(sitetest.Shared(t).Dir)))
+	archive, overlay := filepath.Join(t.TempDir(), "site.zip"), filepath.Join(t.TempDir(), "overlay.json")
+	require.NoError(t, os.WriteFile(archive, text.Bytes(), 0o644))
+	require.NoError(t, os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {"../../glassraft/site.zip": %q}}`, archive), 0o644))
+	return "-overlay=" + overlay
+}
+
 // install builds the command glassraft and returns its folder.
-func install(t *testing.T) string {
+func install(t *testing.T, flags ...string) string {
 	t.Helper()
 	dir := t.TempDir()
-	out, err := exec.Command("go", "build", "-o", dir+"/", "../../glassraft").CombinedOutput()
+	args := slices.Concat([]string{"build", "-o", dir + "/"}, flags, []string{"../../glassraft"})
+	out, err := exec.Command("go", args...).CombinedOutput()
 	require.NoError(t, err, string(out))
 	return dir
 }
@@ -42,7 +62,7 @@ func install(t *testing.T) string {
 func TestEveryCommandRuns(t *testing.T) {
 	suite.FullOnly(t, "runs every command of the documentation")
 	t.Parallel()
-	programs := install(t)
+	programs := install(t, withSharedSite(t))
 	var skipped sync.Map
 	t.Run("pages", func(t *testing.T) {
 		for file, text := range pages(t) {
