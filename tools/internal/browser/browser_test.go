@@ -33,6 +33,7 @@ var brought = map[string][]string{
 
 func (f *fake) machine() browser.Machine {
 	return browser.Machine{
+		OS: "linux",
 		Getenv: func(name string) string {
 			if name == "CHROME_PATH" {
 				return f.chromePath
@@ -92,13 +93,70 @@ func TestPath(t *testing.T) {
 	}
 }
 
+func TestPathLooksInChromesUsualPlaces(t *testing.T) {
+	t.Parallel()
+	const (
+		app = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"
+		exe = `\Google\Chrome\Application\chrome.exe`
+	)
+	env := map[string]string{"HOME": "/Users/ada", "ProgramFiles": `D:\Program Files`, "LocalAppData": `C:\Users\ada\AppData\Local`}
+	for _, test := range []struct {
+		name, os string
+		programs []string
+		want     string
+		wantErr  error
+	}{
+		{"macOS", "darwin", []string{app}, app, nil},
+		{"macOS, for one user", "darwin", []string{"/Users/ada" + app}, "/Users/ada" + app, nil},
+		{"Windows", "windows", []string{env["ProgramFiles"] + exe}, env["ProgramFiles"] + exe, nil},
+		{"Windows, for one user", "windows", []string{env["LocalAppData"] + exe}, env["LocalAppData"] + exe, nil},
+		{"PATH comes first", "darwin", []string{app, "chrome"}, "chrome", nil},
+		{"a variable that is not set", "windows", []string{exe}, "", browser.ErrNotInstalled},
+		{"another system's place", "linux", []string{app}, "", browser.ErrNotInstalled},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			machine := browser.Machine{
+				OS:     test.os,
+				Getenv: func(name string) string { return env[name] },
+				LookPath: func(name string) (string, error) {
+					if slices.Contains(test.programs, name) {
+						return name, nil
+					}
+					return "", fs.ErrNotExist
+				},
+			}
+			got, err := machine.Path(browser.Chromium)
+			require.ErrorIs(t, err, test.wantErr)
+			require.Equal(t, test.want, got)
+		})
+	}
+}
+
+func TestEnsureGivesAdviceForMacOSAndWindows(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[browser.Name]string{
+		browser.Chromium: "; install Chromium or Chrome, or set CHROME_PATH to the browser's path",
+		browser.Firefox:  "; install Firefox and add its folder to PATH",
+		browser.WebKit:   "; the tests in WebKit need Linux",
+	} {
+		for _, system := range []string{"darwin", "windows"} {
+			machine := new(fake).machine()
+			machine.OS = system
+			_, err := machine.Ensure(io.Discard, name)
+			require.ErrorIs(t, err, browser.ErrNotInstalled, system)
+			require.ErrorContains(t, err, want, system)
+		}
+	}
+}
+
 func TestEnsure(t *testing.T) {
 	t.Parallel()
 	const (
 		update  = "env DEBIAN_FRONTEND=noninteractive apt-get update"
 		install = "env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "
 	)
-	const advice = "install the Debian packages chromium-headless-shell, fonts-dejavu-core, fonts-inter, or set CHROME_PATH to a Chromium or Chrome"
+	const advice = "install the Debian packages chromium-headless-shell, fonts-dejavu-core, fonts-inter, or set CHROME_PATH to the browser's path"
 	tests := []struct {
 		name    string
 		fake    fake

@@ -19,7 +19,12 @@ type requirement struct {
 	programs []string // The programs to look for on PATH, in this order.
 	helpers  []string // Programs that must be on PATH, too.
 	packages []string // The Debian packages that contain these programs.
+	// places lists where installers put the program, for each system on which they don't add it to PATH.
+	places map[string][]place
 }
+
+// place is the path of a program. It follows the value of an environment variable, unless variable is "".
+type place struct{ variable, path string }
 
 var requirements = map[Name]requirement{
 	Chromium: {
@@ -28,6 +33,20 @@ var requirements = map[Name]requirement{
 		// The headless shell is Chromium without windows and toolbars. The tests take a sixth less processor time in it.
 		programs: []string{"chromium-headless-shell", "headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"},
 		packages: []string{"chromium-headless-shell", "fonts-dejavu-core", "fonts-inter"},
+		places: map[string][]place{
+			"darwin": {
+				{"", "/Applications/Chromium.app/Contents/MacOS/Chromium"},
+				{"", "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"},
+				{"HOME", "/Applications/Chromium.app/Contents/MacOS/Chromium"},
+				{"HOME", "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome"},
+			},
+			"windows": {
+				{"LocalAppData", `\Chromium\Application\chrome.exe`},
+				{"ProgramFiles", `\Google\Chrome\Application\chrome.exe`},
+				{"ProgramFiles(x86)", `\Google\Chrome\Application\chrome.exe`},
+				{"LocalAppData", `\Google\Chrome\Application\chrome.exe`},
+			},
+		},
 	},
 	Firefox: {
 		title:    "Firefox",

@@ -21,11 +21,7 @@ func (m Machine) Ensure(w io.Writer, name Name) (string, error) {
 	needs := requirements[name]
 	asRoot, ok := m.rootCommandPrefix()
 	if !ok {
-		advice := "install the Debian packages " + strings.Join(needs.packages, ", ")
-		if needs.variable != "" {
-			advice += ", or set " + needs.variable + " to a " + needs.title
-		}
-		return "", fmt.Errorf("%w; %s", err, advice)
+		return "", fmt.Errorf("%w; %s", err, m.advice(name))
 	}
 	for _, command := range [][]string{
 		{"apt-get", "update"},
@@ -39,6 +35,26 @@ func (m Machine) Ensure(w io.Writer, name Name) (string, error) {
 		}
 	}
 	return m.Path(name)
+}
+
+// advice tells the user how to get a missing browser.
+func (m Machine) advice(name Name) string {
+	needs := requirements[name]
+	var advice string
+	switch {
+	case m.OS == "linux":
+		advice = "install the Debian packages " + strings.Join(needs.packages, ", ")
+	case name == WebKit:
+		advice = "the tests in WebKit need Linux"
+	case len(needs.places[m.OS]) > 0:
+		advice = "install " + needs.title
+	default:
+		advice = "install " + needs.title + " and add its folder to PATH"
+	}
+	if needs.variable != "" {
+		advice += ", or set " + needs.variable + " to the browser's path"
+	}
+	return advice
 }
 
 // rootCommandPrefix returns the prefix that runs a command as root: none if we are root, otherwise sudo if it needs no password. It

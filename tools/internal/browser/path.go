@@ -6,6 +6,8 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"runtime"
+	"slices"
 )
 
 // ErrNotInstalled means that the browser is not installed.
@@ -13,6 +15,7 @@ var ErrNotInstalled = errors.New("the browser is not installed")
 
 // Machine holds the functions through which the package uses the machine, so that tests can replace them.
 type Machine struct {
+	OS       string // The operating system, as in runtime.GOOS.
 	Getenv   func(name string) string
 	LookPath func(name string) (string, error) // Returns the path of a program.
 	IsRoot   func() bool
@@ -22,6 +25,7 @@ type Machine struct {
 // LocalMachine returns the Machine that uses the real environment and runs real programs.
 func LocalMachine() Machine {
 	return Machine{
+		OS:       runtime.GOOS,
 		Getenv:   os.Getenv,
 		LookPath: exec.LookPath,
 		IsRoot:   func() bool { return os.Geteuid() == 0 },
@@ -33,8 +37,8 @@ func LocalMachine() Machine {
 	}
 }
 
-// Path returns the path of a browser or, for WebKit, of its driver: the first on PATH, unless CHROME_PATH names the Chromium to
-// use. It returns ErrNotInstalled if the browser is not installed.
+// Path returns the path of a browser or, for WebKit, of its driver: the first on PATH or, failing that, in Chrome's usual places
+// on macOS and Windows. CHROME_PATH overrides both for Chromium. It returns ErrNotInstalled if the browser is not installed.
 func Path(name Name) (string, error) { return LocalMachine().Path(name) }
 
 // Path is like the function Path, for the given machine.
@@ -57,10 +61,21 @@ func (m Machine) Path(name Name) (string, error) {
 			return "", fmt.Errorf("%w: no %s found", ErrNotInstalled, helper)
 		}
 	}
-	for _, program := range needs.programs {
+	for _, program := range slices.Concat(needs.programs, m.usualPaths(needs)) {
 		if path, err := m.LookPath(program); err == nil {
 			return path, nil
 		}
 	}
 	return "", fmt.Errorf("%w: no %s found", ErrNotInstalled, needs.title)
+}
+
+// usualPaths returns the paths of a browser's places on this machine. It leaves out those whose variable is not set.
+func (m Machine) usualPaths(needs requirement) []string {
+	var paths []string
+	for _, p := range needs.places[m.OS] {
+		if folder := m.Getenv(p.variable); folder != "" || p.variable == "" {
+			paths = append(paths, folder+p.path)
+		}
+	}
+	return paths
 }
