@@ -2,20 +2,22 @@ package bench
 
 import (
 	"fmt"
+	"runtime"
 	"strings"
 	"time"
 
 	"glassraft/core/script"
 )
 
-// ConditionResult is the cost of a script that waits for conditions, with short and with long logs. If
+// These are the lengths of the short and the long logs.
+const shortEntries, longEntries = 400, 4000
+
+// conditionResult is the cost of a script that waits for conditions, with short and with long logs. If
 // the cost depends only on what an event changes, ten times as many entries take ten times as
 // long.
-type ConditionResult struct {
-	Name                      string
-	ShortEntries, LongEntries int
-	ShortMs, LongMs           float64 // median times for the short and the long log, in milliseconds
-	Ratio                     float64 // median of the ratios of all repetitions
+type conditionResult struct {
+	Name            string
+	ShortMs, LongMs float64 // times for the short and the long log
 }
 
 // conditionScript is a script that makes the logs of three nodes grow.
@@ -56,22 +58,14 @@ var conditionScripts = []conditionScript{
 	}},
 }
 
-// MeasureConditions measures each script with short and long logs alternately, so that other load affects both equally.
-func MeasureConditions() []ConditionResult {
-	const turns, entries = 5, 400
-	var list []ConditionResult
-	for _, s := range conditionScripts {
-		u := ConditionResult{Name: s.name, ShortEntries: entries, LongEntries: 10 * entries}
-		var short, long, ratios []float64
-		s.measureMillis(u.ShortEntries) // The first round is only a warm-up.
-		for range turns {
-			shortMs, longMs := s.measureMillis(u.ShortEntries), s.measureMillis(u.LongEntries)
-			short, long, ratios = append(short, shortMs), append(long, longMs), append(ratios, longMs/shortMs)
-		}
-		u.ShortMs, u.LongMs, u.Ratio = median(short), median(long), median(ratios)
-		list = append(list, u)
-	}
-	return list
+// measure plays the long script only once, because that takes seconds. It plays the short one before and after, so that other
+// load affects both alike.
+func (s conditionScript) measure() conditionResult {
+	s.measureMillis(shortEntries) // The first round is only a warm-up.
+	beforeMs := s.measureMillis(shortEntries)
+	longMs := s.measureMillis(longEntries)
+	afterMs := s.measureMillis(shortEntries)
+	return conditionResult{Name: s.name, ShortMs: (beforeMs + afterMs) / 2, LongMs: longMs}
 }
 
 // measureMillis returns how long it takes to play the script up to a number of entries.
@@ -86,6 +80,7 @@ func (s conditionScript) measureMillis(entries int) float64 {
 	runner, err := script.NewRunner(file)
 	must(err)
 	runner.Mute()
+	runtime.GC() // The garbage of the previous script must not count.
 	start := time.Now()
 	for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
 		must(outcome.Err)

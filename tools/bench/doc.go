@@ -9,7 +9,7 @@
 // It only prints numbers, and a missed goal is no error: nothing here is a test.
 //
 // Read workload.go (what is measured), measure.go (how often), history.go (virtual time and histories), conditions.go
-// (conditions in scripts), find.go (searches) and print.go (the tables). The folder figure16 repeats an experiment of the Raft
+// (conditions in scripts), find.go (searches) and print.go (the report). The folder figure16 repeats an experiment of the Raft
 // paper. The folder program has the program that is compiled for the browser. The folder run has the command that
 // measures natively and in a browser and prints both results.
 package bench

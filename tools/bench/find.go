@@ -22,10 +22,10 @@ type FindBenchmark struct {
 	Repetitions int
 }
 
-// DefaultFindBenchmark returns a measurement that takes about two minutes. A search must be long enough
+// DefaultFindBenchmark returns a measurement that takes about half a minute. A search must be long enough
 // that starting the program does not count.
 func DefaultFindBenchmark(program string) FindBenchmark {
-	return FindBenchmark{Program: program, Runs: 1500, Repetitions: 21}
+	return FindBenchmark{Program: program, Runs: 500, Repetitions: 5}
 }
 
 // FindSample holds the times of the same search on one core, on two cores, and split between two processes.
@@ -108,7 +108,7 @@ func PrintFind(out io.Writer, turns []FindSample) {
 		cores = append(cores, t.OneCoreSeconds/t.TwoCoresSeconds)
 		shards = append(shards, t.OneCoreSeconds/t.TwoProgramsSeconds)
 	}
-	fmt.Fprintf(out, "\nfind 'not safe' does %.0f events a second on one core. These are its speed-ups in %d turns:\n", median(rates), len(turns))
+	fmt.Fprintf(out, "find 'not safe' does %.0f events a second on one core. These are its speed-ups in %d turns:\n", median(rates), len(turns))
 	w := newTable(out)
 	fmt.Fprintln(w, "\tmedian\tmiddle half\tgoal\t")
 	fmt.Fprintf(w, "on two cores\t%s\tat least 1.8\t\n", formatQuartiles(cores))

@@ -12,8 +12,8 @@ import (
 	"glassraft/core/script"
 )
 
-// HistoryResult holds the speed of virtual time, and the time and memory that a history needs.
-type HistoryResult struct {
+// historyResult holds the speed of virtual time, and the time and memory that a history needs.
+type historyResult struct {
 	// IdleSpeed is how many virtual seconds pass in a real second, in a cluster of five
 	// nodes with a leader and no requests. It includes the checks. IdleSpeedAsync is the
 	// same with asynchronous storage writes.
@@ -38,9 +38,9 @@ const (
 	seekCount         = 400
 )
 
-// MeasureHistory measures on five nodes; the histories also have three active clients.
-func MeasureHistory() HistoryResult {
-	t := HistoryResult{
+// measureHistory measures on five nodes; the histories also have three active clients.
+func measureHistory() historyResult {
+	t := historyResult{
 		Events:         seekHistoryEvents,
 		LongEvents:     longHistoryEvents,
 		IdleSpeed:      measureIdleSpeed(false),

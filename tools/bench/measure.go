@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// WorkloadResult holds the results of one workload.
-type WorkloadResult struct {
+// workloadResult holds the results of one workload.
+type workloadResult struct {
 	Name            string
 	Nodes           int
 	EventsPerSecond float64
@@ -15,28 +15,11 @@ type WorkloadResult struct {
 	Ratio float64
 }
 
-// Report holds all results on one platform.
-type Report struct {
-	Workloads  []WorkloadResult
-	History    HistoryResult
-	Conditions []ConditionResult
-	States     int // number of distinct states that the exhaustive search visits; see CountStates
-}
-
-func MeasureAll() Report {
-	return Report{
-		Workloads:  slices.Concat(measureWorkloads(3), measureWorkloads(5)),
-		History:    MeasureHistory(),
-		Conditions: MeasureConditions(),
-		States:     CountStates(),
-	}
-}
-
 // repetitions is how many times each workload is measured. The results are medians.
-const repetitions = 61
+const repetitions = 21
 
 // measureWorkloads interleaves all workloads on clusters with the given number of nodes.
-func measureWorkloads(nodes int) []WorkloadResult {
+func measureWorkloads(nodes int) []workloadResult {
 	names := []string{"bare loop", "and proto.Clone", "and fsm.KV", "Cluster.Do", "and checks"}
 	workloads := []workload{
 		newBareWorkload(nodes, false, false), newBareWorkload(nodes, true, false), newBareWorkload(nodes, true, true),
@@ -56,14 +39,14 @@ func measureWorkloads(nodes int) []WorkloadResult {
 			totals[i].Messages += done.Messages
 		}
 	}
-	rows := make([]WorkloadResult, len(workloads))
+	rows := make([]workloadResult, len(workloads))
 	for i := range workloads {
 		ratios := make([]float64, repetitions)
 		for turn := range ratios {
 			ratios[turn] = seconds[i][turn] / seconds[0][turn]
 		}
 		perBatch := median(seconds[i])
-		rows[i] = WorkloadResult{
+		rows[i] = workloadResult{
 			Name:            names[i],
 			Nodes:           nodes,
 			EventsPerSecond: float64(totals[i].Events) / repetitions / perBatch,

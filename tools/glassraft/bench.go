@@ -51,7 +51,7 @@ func benchEngine(ctx context.Context, stdout, stderr io.Writer) error {
 	if embeddedSite != nil {
 		fmt.Fprintln(stderr, "This takes a few minutes. The figures for a browser need the sources: there, make bench measures both.")
 		return cli.RunInterruptibly(ctx, "the measurements", func() error {
-			bench.Print(stdout, bench.Platform{Name: "native", Report: bench.MeasureAll()})
+			bench.Run(stdout, "native")
 			return nil
 		})
 	}

@@ -1,5 +1,5 @@
-// Command program runs all measurements of package bench and prints the results as
-// JSON. tools/bench/run compiles it for js/wasm and starts it in a browser.
+// Command program runs all measurements of package bench and prints the results.
+// tools/bench/run compiles it for js/wasm and starts it in a browser.
 //
 // Read main.go.
 package main

@@ -2,8 +2,8 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -12,54 +12,62 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"glassraft/tools/bench"
 	"glassraft/tools/internal/browser"
 	"glassraft/tools/site"
 )
 
-// benchHTML runs the program. The promise finished resolves to everything that the program prints.
+// benchHTML defines run, which runs the program and resolves to its exit status. It posts what the program prints with
+// synchronous requests, because the program doesn't return to the event loop while it measures.
 const benchHTML = `<!doctype html><title>bench</title><script src="wasm_exec.js"></script><script>
-globalThis.printed = [];
-console.log = (line) => printed.push(line);
-globalThis.finished = (async () => {
+console.log = (line) => {
+  const request = new XMLHttpRequest();
+  request.open("POST", "print", false);
+  request.send(line + "\n");
+};
+async function run() {
   const go = new Go();
+  let status;
+  go.exit = (code) => { status = code; };
   const program = await WebAssembly.instantiateStreaming(fetch("program.wasm"), go.importObject);
   await go.run(program.instance);
-  return printed.join("\n");
-})();
+  return status;
+}
 </script>`
 
-// measureInBrowser runs bench.MeasureAll in a headless Chromium.
-func measureInBrowser(ctx context.Context, root string) (report bench.Report, err error) {
+// measureInBrowser runs bench.Run in a headless Chromium, and copies its output to out.
+func measureInBrowser(ctx context.Context, out io.Writer, root string) error {
 	allocator, stopAllocator, err := browser.Allocator(ctx)
 	if err != nil {
-		return report, err
+		return err
 	}
 	defer stopAllocator()
 	dir, err := os.MkdirTemp("", "glassraft-bench-")
 	if err != nil {
-		return report, err
+		return err
 	}
 	defer os.RemoveAll(dir)
 	if err := buildProgram(ctx, root, dir); err != nil {
-		return report, err
+		return err
 	}
-	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
+	mux := http.NewServeMux()
+	mux.Handle("GET /", http.FileServer(http.Dir(dir)))
+	mux.HandleFunc("POST /print", func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(out, r.Body) })
+	server := httptest.NewServer(mux)
 	defer server.Close()
 
 	tab, stopTab := chromedp.NewContext(allocator)
 	defer stopTab()
 	if err := chromedp.Do(tab, chromedp.Navigate(server.URL)); err != nil {
-		return report, err
+		return err
 	}
-	printed, err := chromedp.Run(tab, chromedp.Evaluate[string]("finished", chromedp.EvalAwaitPromise))
+	status, err := chromedp.Run(tab, chromedp.Evaluate[int]("run()", chromedp.EvalAwaitPromise))
 	if err != nil {
-		return report, err
+		return err
 	}
-	if err := json.Unmarshal([]byte(printed), &report); err != nil {
-		return report, fmt.Errorf("the program in the browser printed %q: %w", printed, err)
+	if status != 0 {
+		return fmt.Errorf("the program in the browser ended with status %d", status)
 	}
-	return report, nil
+	return nil
 }
 
 // buildProgram writes the page, the program and Go's wasm_exec.js into dir.

@@ -25,29 +25,9 @@ func run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	native := bench.MeasureAll()
-	browser, err := measureInBrowser(ctx, root)
-	if err != nil {
-		return err
-	}
-	bench.Print(out, bench.Platform{Name: "native", Report: native}, bench.Platform{Name: "wasm", Report: browser})
-	return printSiteSize(ctx, out, root)
-}
-
-// printSiteSize builds the site as for a release, into a temporary folder, and prints the sizes
-// of its files.
-func printSiteSize(ctx context.Context, out io.Writer, root string) (err error) {
+	bench.Run(out, "native")
+	// From here on, an interrupt has a browser to stop and a folder to remove.
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
-	dir, err := os.MkdirTemp("", "glassraft-bench-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	report, err := site.Build(ctx, dir, site.Options{Root: root, Brotli: site.BrotliMax})
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(out, "\nThe page, with brotli quality %d:\n", site.BrotliMax)
-	return report.Print(out)
+	return measureInBrowser(ctx, out, root)
 }
