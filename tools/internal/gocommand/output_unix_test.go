@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/internal/gocommand"
+	"glassraft/tools/suite"
 )
 
 func TestFailureContainsWhatTheCommandPrinted(t *testing.T) {
@@ -25,6 +26,7 @@ func TestFailureContainsWhatTheCommandPrinted(t *testing.T) {
 
 // A script takes the place of the compiler. It keeps a pipe open while it lives, and reports if it lives to its end.
 func TestCancellingEndsTheCompilerAndRemovesItsFiles(t *testing.T) {
+	suite.FullOnly(t, "needs a shell and sleep")
 	dir, temporary := t.TempDir(), t.TempDir()
 	t.Setenv("GOTMPDIR", temporary)
 	pipe, compiler := filepath.Join(dir, "pipe"), filepath.Join(dir, "compiler")

@@ -112,9 +112,10 @@ func requireLabelsApart(t require.TestingT, m *app.Model, painter *scene.Painter
 var labelSizes = []stage.Size{{Width: 372, Height: 286}, {Width: 430, Height: 340}, {Width: 1000, Height: 680}}
 
 func TestNoLabelCoversAnotherInLessons(t *testing.T) {
+	suite.FullOnly(t, "draws the whole course in several sizes")
 	t.Parallel()
 	counts := map[string]int{}
-	for _, lesson := range suite.Sample(web.Lessons(), 4) {
+	for _, lesson := range web.Lessons() {
 		m := scenetest.LessonAt(t, lesson.Name, labelSizes[0])
 		var painter scene.Painter
 		for step := 1; ; step++ {
