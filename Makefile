@@ -2,12 +2,12 @@
 .DEFAULT_GOAL := help
 .SILENT:
 
-# These save about a third of the time for compiling: no debugger reads the programs, and the compiler makes much garbage.
+# These save about a third of the time for compiling: no debugger reads the programs, and the compiler allocates heavily.
 export GOFLAGS = -mod=readonly -buildvcs=false -trimpath -gcflags=all=-dwarf=false -ldflags=-w
 export CGO_ENABLED = 0
 export GOGC = 400
 
-# make check runs vet. The full suite shares one site, and starts programs that Go's test cache can't see.
+# -vet=off leaves vet to make check. The full suite needs -count=1, because it starts programs that Go's test cache can't see.
 GO_TEST = go tool gotestsum --format-hide-empty-pkg --hide-summary skipped -- -vet=off
 SITE = .build/test-site
 FULL = GLASSRAFT_TESTS=full GLASSRAFT_SITE="$(CURDIR)/$(SITE)"
@@ -17,7 +17,7 @@ NPM_TOOLS = web/node_modules/.package-lock.json
 
 ## Every day
 
-# Optimising more of the command than its compressors would take longer than it saves. go run would report Ctrl-C as an error.
+# Optimise only the compressors: for the rest, that takes longer than it saves. go run would report Ctrl-C as an error.
 run: GOFLAGS += '-gcflags=all=-N -l -dwarf=false' -gcflags=compress/flate=-dwarf=false -gcflags=github.com/andybalholm/brotli=-dwarf=false
 run: ## build the page and serve it on this machine
 	echo "Compiling the command. The first time, the page is ready after a minute or two." >&2
@@ -28,6 +28,7 @@ test: ## run the quick suite, like go test ./...
 	$(GO_TEST) ./...
 	echo "That was the quick suite. make test-full runs the skipped tests too, and the page in a real browser."
 
+# The browser tests take longest, so they start first.
 test-full: test-setup ## run the full suite, with the page in Chromium, which it installs if necessary
 	$(FULL) $(FULL_TEST) ./tools/e2e ./...
 
@@ -35,7 +36,7 @@ check: ## run the Go linters, and check the imports, the translations and the AP
 	tools/scripts/lint
 
 golden: ## rewrite the golden files; read the diff before you commit it
-	GLASSRAFT_TESTS=full go test $$(go list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | awk '/datadriven/ { print $$1 }') -rewrite
+	tools/scripts/golden
 
 # LANG is also the shell's locale, so it only counts on the command line.
 translations: ## update the PO files, and list what is missing; LANG=de starts a language
@@ -52,7 +53,7 @@ build: ## build the page into dist, for any web server
 install: ## install the program glassraft, which contains the page
 	go run ./tools/pack -install
 
-package: ## write archives and a container image definition into .build/package; PLATFORMS=linux/amd64 chooses
+package: ## write archives and a container image definition into .build/package; PLATFORMS=linux/amd64 makes only that
 	go run ./tools/pack -platforms "$(PLATFORMS)"
 
 pictures: ## renew the README's animation and the manual's picture
@@ -61,7 +62,7 @@ pictures: ## renew the README's animation and the manual's picture
 ## More checks, which .ci/run includes
 
 check-js: $(NPM_TOOLS) ## check the page's scripts with tsc and ESLint, and the player's package with Node.js
-	cd web && npx tsc && npx tsc -p src/worker && npx eslint --max-warnings 0 .
+	cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p src/worker && node_modules/.bin/eslint --max-warnings 0 .
 	$(FULL) $(FULL_TEST) -tags npm -run NodeResolvesThePlayer ./tools/pack
 
 # The version keeps actionlint out of go.mod.
@@ -90,6 +91,7 @@ test-lighthouse: test-setup ## require 100 points from Lighthouse for accessibil
 
 # The clusters mostly wait, so more of them run at once than there are cores.
 LOGS = .build/etcd/logs
+test-etcd: GOGC = 100
 test-etcd: ## check the reports about faults in real etcd; LOGS=FOLDER keeps the logs there
 	test "$$(uname)" = Linux || { echo "make test-etcd needs Linux" >&2; exit 1; }
 	$(FULL) $(FULL_TEST) -tags etcd -run Source ./core/logs/internal/fact
@@ -103,7 +105,8 @@ screenshots: ## take pictures of the page, light and dark, in four widths
 
 ## Measure
 
-bench bench-web find-breaks find-bugs figure16 test-etcd: GOGC = 100
+# Measure with Go's default.
+bench bench-web find-breaks find-bugs figure16: GOGC = 100
 
 cover: ## print how much of the engine its quick tests cover, and write .build/coverage.out
 	mkdir -p .build
@@ -113,10 +116,10 @@ cover: ## print how much of the engine its quick tests cover, and write .build/c
 bench: ## measure the engine
 	go run ./tools/glassraft bench
 
-bench-web: ## measure the page; AGAINST=COMMIT compares, ONLY=TEXT chooses by name
+bench-web: ## measure the page; AGAINST=COMMIT compares, ONLY=TEXT selects measurements
 	go run ./tools/bench/web -against "$(AGAINST)" -only "$(ONLY)"
 
-find-bugs: ## measure how soon find notices seeded bugs; BUGS=PATTERN chooses, SCRIPTS=FOLDER keeps the scripts
+find-bugs: ## measure how soon find notices seeded bugs; BUGS=PATTERN selects bugs, SCRIPTS=FOLDER keeps the scripts
 	go run ./tools/bench/bugs -run '$(value BUGS)' -keep "$(SCRIPTS)"
 
 find-breaks: ## find a run for each mistake of a driver and each missing rule
@@ -137,4 +140,5 @@ install-browsers:
 $(NPM_TOOLS): web/package-lock.json
 	cd web && npm ci --loglevel=error
 
+# All targets with plain names are commands.
 .PHONY: $(shell sed -n 's/^\([a-z0-9-]*\):.*/\1/p' Makefile)

@@ -138,7 +138,7 @@ func marshal(t require.TestingT, m proto.Message) []byte {
 	return b
 }
 
-// checkMany checks a property on 1000 inputs, ten times as many as rapid does by default.
+// checkMany checks a property on ten times as many inputs as usual.
 func checkMany(t *testing.T, property func(*rapid.T)) {
 	suite.Check(t, func(t *rapid.T) {
 		for range 10 {

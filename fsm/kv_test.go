@@ -318,7 +318,7 @@ func content(kv *fsm.KV) map[string]string {
 	return values
 }
 
-// checkMany checks a property on a thousand inputs instead of rapid's default of a hundred.
+// checkMany checks a property on ten times as many inputs as usual.
 func checkMany(t *testing.T, property func(t *rapid.T)) {
 	t.Helper()
 	suite.Check(t, func(t *rapid.T) {

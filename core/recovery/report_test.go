@@ -16,11 +16,12 @@ import (
 
 // Each script states a verdict, and then lets the cluster show that it is true.
 func TestVerdictsComeTrue(t *testing.T) {
+	suite.FullOnly(t, "lets minutes of virtual time pass after each verdict")
 	t.Parallel()
 	files, err := filepath.Glob("testdata/*.txt")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	for _, file := range suite.Sample(files, 5) {
+	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			text, err := os.ReadFile(file)

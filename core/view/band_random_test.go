@@ -76,7 +76,7 @@ func (d deeds) requireMatch(t *testing.T, b view.Band, event int) {
 // In every weather, a band has exactly the nodes that the events name, and is the same when one returns to its event.
 func TestBandsOfRandomRunsMatchTheEvents(t *testing.T) {
 	t.Parallel()
-	for run := range suite.Size(3, 16) {
+	for run := 0; run < 16; run += suite.Size(7, 1) {
 		hostility, isAsync := schedule.Hostility(run%4), run/4%2 == 1
 		t.Run(fmt.Sprint(hostility, run), func(t *testing.T) {
 			t.Parallel()

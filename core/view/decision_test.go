@@ -98,7 +98,7 @@ func (r *referee) playWeather(hostility schedule.Hostility, seed uint64) {
 
 func TestDecisionsAreTheLibrarys(t *testing.T) {
 	t.Parallel()
-	seen := checkDecisions(t, suite.Size[uint64](3, 64))
+	seen := checkDecisions(t, suite.Size[uint64](4, 64))
 	if !suite.IsFull() {
 		return // It takes more runs to see every claim and every check.
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// make check-js runs this test, because make test needs no Node.js.
+// make check-js runs this test, because make test-full needs no Node.js.
 func TestNodeResolvesThePlayer(t *testing.T) {
 	t.Parallel()
 	name, archive, err := playerArchive(fstest.MapFS{"embed.html": {}}, "v1.2.3", nil)

@@ -14,7 +14,7 @@ import (
 	"glassraft/tools/traced"
 )
 
-// inlinedPackages are the packages that are compiled with inlining. The Makefile has the same list.
+// inlinedPackages are the packages that are compiled with inlining.
 //
 // Inlining makes code faster but larger, and a browser must download the whole program before the page works. Without inlining in
 // the raft library, 100,000 events would take up to half as long again. Inlining in our own packages would add 300 kB and bring

@@ -15,13 +15,14 @@ import (
 const variable = "GLASSRAFT_TESTS"
 
 // IsFull reports whether the full suite runs. Call it while a test runs: Go's test cache doesn't notice a variable that is read earlier.
+// TestMain may call it to return without running the tests, because Go doesn't cache that result.
 func IsFull() bool {
 	switch value := os.Getenv(variable); value {
 	case "", "quick":
 		return false
 	case "full":
 		return true
-	default: // A typing error must not pass for the full suite.
+	default: // A typo must not silently select the quick suite.
 		panic(fmt.Sprintf("%s=%s (want quick or full)", variable, value))
 	}
 }
@@ -57,13 +58,14 @@ func Check(t *testing.T, property func(*rapid.T)) {
 	rapid.Check(t, property)
 }
 
-// CheckCostly is like Check, but the quick suite leaves out about three in four checks, because rapid has only one number for all tests
-// of a package. rapid draws which, so that it can still shrink a failure. The test runs in parallel with others.
+// CheckCostly is like Check, and calls t.Parallel. rapid has one number of checks for a whole package, so the quick suite tosses two
+// coins, and leaves out about three in four. The tosses are rapid's own draws, so that it can still shrink a failure.
 func CheckCostly(t *testing.T, property func(*rapid.T)) {
 	t.Helper()
 	t.Parallel()
 	Check(t, func(t *rapid.T) {
-		if IsFull() || !rapid.Bool().Draw(t, "left out") && !rapid.Bool().Draw(t, "left out") {
+		isLeftOut := !IsFull() && (rapid.Bool().Draw(t, "first coin") || rapid.Bool().Draw(t, "second coin"))
+		if !isLeftOut {
 			property(t)
 		}
 	})

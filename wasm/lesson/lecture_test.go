@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -39,6 +40,7 @@ func screenOf(m *app.Model) string {
 }
 
 func TestPageUpRetracesPageDownThroughEveryLessonOfThePath(t *testing.T) {
+	suite.FullOnly(t, "plays the path forwards and backwards")
 	t.Parallel()
 	for i, l := range pagetest.CourseLessons {
 		if !l.IsShort {

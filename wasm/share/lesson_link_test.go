@@ -156,12 +156,9 @@ func TestLinkToALessonForEverStops(t *testing.T) {
 			requireLessonStops(t, m, "tick 1 count=1000\n")
 		})
 	}
-}
-
-func TestLinkToALessonForEverStopsAtTheRealLimits(t *testing.T) {
-	suite.FullOnly(t, "takes seconds")
-	t.Parallel()
-	requireLessonStops(t, pagetest.Animated(t), "tick 1 count=1000000\n")
+	if suite.IsFull() { // The real limits take seconds to reach.
+		requireLessonStops(t, pagetest.Animated(t), "tick 1 count=1000000\n")
+	}
 }
 
 // requireLessonStops opens a lesson that repeats a line a thousand times, and requires that it stops within the first few.

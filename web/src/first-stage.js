@@ -41,5 +41,6 @@ export const chooseStage = ({ stages, rooms }, { width, height }) => {
   const place = tablePlace(rooms, Math.floor(width), Math.floor(height));
   /** @param {Stage} stage */
   const distance = ({ size }) => Math.hypot(Math.log(size.Width / width), Math.log(size.Height / height));
-  return stages.filter((stage) => stage.place === place).sort((a, b) => distance(a) - distance(b))[0];
+  const nearest = [...stages].sort((a, b) => distance(a) - distance(b));
+  return nearest.find((stage) => stage.place === place) ?? nearest[0];
 };

@@ -3,7 +3,7 @@
 // If the environment variable GLASSRAFT_SITE is set, it is the absolute path of a site that is already built:
 //
 //	go run ./tools/glassraft build -brotli 1 -o .build/test-site
-//	GLASSRAFT_TESTS=full GLASSRAFT_SITE=$PWD/.build/test-site go test ./tools/...
+//	GLASSRAFT_TESTS=full GLASSRAFT_SITE=$PWD/.build/test-site go test -count=1 -timeout 1h ./tools/...
 //
 // Otherwise the package builds the site once per test binary, in a temporary folder, which TestMain must remove:
 //

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -189,6 +190,7 @@ func TestTheRunWaitsBehindThePreview(t *testing.T) {
 
 // Whatever the user does beside a preview, its history must not become the run.
 func TestNoActionTakesThePreviewForTheRun(t *testing.T) {
+	suite.FullOnly(t, "tries every action")
 	t.Parallel()
 	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
 		m := writing(t, "glassraft 1\nadd-nodes 1 voters=(1)\nsay One.\ncampaign 1\nsay Two.\nsay Three.")
