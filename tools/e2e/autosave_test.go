@@ -187,16 +187,16 @@ func TestSlowFullStorageIsReportedOnce(t *testing.T) {
 			}
 		}
 		glassraft.load(`+quoted(t, threeNodes)+`);
-		glassraft.step(30); // In one go: if the run were written in between, the step would close the notice.
+		glassraft.step(30);
 	})()`)
-	p.WaitUntil(t, query(testID("banner"))+" !== null")
-	require.Contains(t, p.text("banner-text"), "This browser's storage is full")
-	require.True(t, p.exists("banner-save"))
-	p.press("banner-dismiss")
+	p.WaitUntil(t, query(testID("warning"))+" !== null")
+	require.Contains(t, p.text("warning-text"), "This browser's storage is full")
+	require.True(t, p.exists("warning-save"))
+	p.press("warning-dismiss")
 	event := p.frame().Event
 	p.press("next")
 	require.Greater(t, p.frame().Event, event, "the page keeps working")
-	require.False(t, p.exists("banner"))
+	require.False(t, p.exists("warning"))
 }
 
 // To make room, the page deletes the oldest saved run that is not open in any tab, and says so.
@@ -219,7 +219,7 @@ func TestSlowFullStorageEvictsTheOldestRun(t *testing.T) {
 	})()`)
 	p.WaitUntil(t, autosavedEvents+" > 5")
 	require.Equal(t, []bool{false, true}, evaluate[[]bool](p, `["older", "newer"].map((id) => "glassraft.run." + id in localStorage)`))
-	require.Contains(t, p.text("banner-text"), "the page deleted your oldest one")
+	require.Contains(t, p.text("warning-text"), "the page deleted your oldest one")
 }
 
 func TestSlowForbiddenStorageIsReportedOnce(t *testing.T) {
@@ -234,11 +234,11 @@ func TestSlowForbiddenStorageIsReportedOnce(t *testing.T) {
 			p := openPage(t, func(p *page) { p.Preload(p.t, forbid) })
 			p.callText("load", threeNodes)
 			p.call("step(30)")
-			p.WaitUntil(t, query(testID("banner"))+" !== null")
-			require.Contains(t, p.text("banner-text"), "This browser doesn't let the page save anything")
-			p.press("banner-dismiss")
+			p.WaitUntil(t, query(testID("warning"))+" !== null")
+			require.Contains(t, p.text("warning-text"), "This browser doesn't let the page save anything")
+			p.press("warning-dismiss")
 			p.press("next")
-			require.False(t, p.exists("banner"))
+			require.False(t, p.exists("warning"))
 		})
 	}
 }

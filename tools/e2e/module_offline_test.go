@@ -28,7 +28,7 @@ func TestOfflineClientFollowsTheSettingAndOffersUpdates(t *testing.T) {
 			"./translate.js": shouting, "./worker-url.js": { workerURL: (name) => name }, ...fakes,
 		});
 		const start = (fakes) => (void logOutcome(client(fakes).startOfflineClient().then(() => new Promise(() => {}))), settle());
-		const notice = () => log([...document.querySelectorAll("[role=status]:has(+ #page) .banner > *")].map((part) => part.textContent).join() || "no notice");
+		const notice = () => log([...document.querySelectorAll("[role=status]:has(+ #page) p > *")].map((part) => part.textContent).join() || "no notice");
 		const press = (label) => ($('[data-testid="offline-' + label + '"]').click(), settle());
 		const keep = async () => { await press("Keep it"); while ($("[data-testid=offline]").textContent.startsWith("DOWNLOADING")) await settle(); };
 		const become = (worker, state) => ((worker.state = state), fire(worker, "statechange"), settle());

@@ -14,7 +14,7 @@ const sentenceFault = "Something went wrong inside Glassraft, but your run and y
 func openPageThatMayFail(t *testing.T) *page {
 	t.Helper()
 	p := &page{open(t, nil), t}
-	p.Resize(t, 1440, 900, false) // In a small window, the banner would change the picture by taking its room.
+	p.Resize(t, 1440, 900, false)
 	p.WaitReady(t)
 	p.call("pause()")
 	return p

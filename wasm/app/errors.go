@@ -19,7 +19,7 @@ func (m *Model) showError(msg Msg, err error) {
 	about, _ := errors.AsType[core.ArgumentError](err)
 	switch {
 	case panicked, errors.Is(err, link.ErrBroken):
-		return // A banner already shows this error.
+		return // A notice already shows this error.
 	case m.Dialogs.IsOpen() && submitsDialog(msg):
 		m.Dialogs.ShowError(err)
 		return
@@ -43,8 +43,8 @@ func (m *Model) showPanic() {
 	const text say.Text = "Something went wrong inside Glassraft, but your run and your script are safe."
 	m.revision++
 	m.Dialogs.CloseMenu()
-	m.Notices.Show(text, notice.NewButton("Save the run as a file", action.SaveRun, ""))
-	if m.Dialogs.IsOpen() { // The dialog covers the banner.
+	m.Notices.Pin(text, notice.NewButton("Save the run as a file", action.SaveRun, ""))
+	if m.Dialogs.IsOpen() { // The dialog covers the notice.
 		m.Dialogs.ShowMessage(text)
 	}
 }

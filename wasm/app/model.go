@@ -37,7 +37,7 @@ import (
 // The parts point into the original Model, so a copy can't be used in any other way.
 type Model struct {
 	Window     browser.Window   // the browser, and the requests to it
-	Notices    notice.Model     // the banner, the last error and the last output
+	Notices    notice.Model     // answers, notices, warnings and the last error
 	Appearance appearance.Model // theme, contrast, motion and the view for a projector
 	Dialogs    dialog.Model     // the open dialog or menu
 	Stage      stage.Model      // the positions of the nodes
@@ -95,7 +95,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
 	m.Panels = panels.New(run, dialogs, notices, theme)
 	m.Table = table.New(run, &m.Stage, theme)
-	m.Timeline = timeline.New(run, dialogs, notices)
+	m.Timeline = timeline.New(run, dialogs)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
 	m.Editor = editor.New(run, &m.Panels, window)
 	m.Settings = settings.New(window, theme, run, &m.Course)
@@ -122,7 +122,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		dialogs,
 		notices,
 		window,
-		m.Atomically,
+		m.transact,
 		m.showRun,
 	)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{

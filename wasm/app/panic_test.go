@@ -16,7 +16,7 @@ import (
 // survive requires that do panics and that the page reports the fault.
 func survive(t *testing.T, m *app.Model, do func() error) {
 	t.Helper()
-	m.Notices.Banner = notice.Banner{}
+	m.Notices.Current = notice.Notice{}
 	requireFault(t, m, m.Atomically(do))
 }
 
@@ -26,7 +26,7 @@ func requireFault(t *testing.T, m *app.Model, err error) {
 	require.ErrorAs(t, err, &fault)
 	require.Equal(t, "a fault", fault.Cause)
 	require.Contains(t, fault.Stack, "panic_test.go")
-	require.Equal(t, "Something went wrong inside Glassraft, but your run and your script are safe.", m.Notices.Banner.Text)
+	require.Equal(t, "Something went wrong inside Glassraft, but your run and your script are safe.", m.Notices.Current.Text)
 }
 
 // A panic undoes the action, wherever it happens, and the next action works.
@@ -69,7 +69,7 @@ func TestFaultOfADialog(t *testing.T) {
 	broken := action.Field{Name: "x", Kind: action.SelectField, Options: func() []action.Option { panic("a fault") }}
 	m.Dialogs.Current = &dialog.Dialog{Action: action.Action{ID: "x", Fields: []action.Field{broken}}, Values: action.Values{"x": "typed"}}
 	requireFault(t, m, m.Update(app.Submit{}))
-	require.Equal(t, m.Notices.Banner.Text, m.Dialogs.Current.Error)
+	require.Equal(t, m.Notices.Current.Text, m.Dialogs.Current.Error)
 	require.Equal(t, "typed", m.Dialogs.Current.Values["x"])
 	require.NoError(t, m.Update(app.Act{ID: action.CloseDialog}))
 	require.Nil(t, m.Dialogs.Current)

@@ -29,7 +29,7 @@ func TestAttemptsOfRelease3AreRestored(t *testing.T) {
 	} {
 		x := reopened(t, "release3/"+name)
 		require.NoError(t, pagetest.ChallengesArrive(t, x.Model), name)
-		require.Empty(t, x.Notices.Banner.Text, name)
+		require.Empty(t, x.Notices.Current.Text, name)
 		require.Equal(t, want.challenge, x.Challenges.Source().Name, name)
 		require.Equal(t, want.moves, x.Challenges.Attempt().Count, name)
 		require.Equal(t, want.event, x.Session.Frame.Event, name)

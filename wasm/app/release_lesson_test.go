@@ -82,7 +82,7 @@ func requireLessonsPlayAsBefore(t *testing.T, release string, count int, extensi
 			require.Equal(t, want, play(t, pagetest.Opened(t, text)))
 
 			x := pagetest.NewBrowser().Open(t, "", fragment)
-			require.Empty(t, x.Notices.Banner.Text)
+			require.Empty(t, x.Notices.Current.Text)
 			require.Equal(t, text, x.Lessons.Player().Text())
 			require.Equal(t, want, play(t, x.Model))
 		})

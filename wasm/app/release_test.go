@@ -50,14 +50,14 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 		"release3/kept-lesson.json":      {282, 282, 11, "6"},
 	} {
 		x := reopened(t, name)
-		require.Equal(t, "Your run is back, as you left it.", x.Notices.Banner.Text, name)
+		require.Equal(t, "Your run is back, as you left it.", x.Notices.Current.Text, name)
 		require.Equal(t, []int{want.event, want.total, want.step}, []int{x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Step()}, name)
 		if want.x != "" {
 			require.Equal(t, "x", x.Session.Frame.Nodes[0].Values[0].Key, name)
 			require.Equal(t, want.x, x.Session.Frame.Nodes[0].Values[0].Value, name)
 		}
 	}
-	require.Contains(t, pagetest.Buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Banner), "open-lesson")
+	require.Contains(t, pagetest.Buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Current), "open-lesson")
 	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Lessons.Player().Text())
 }
 
@@ -111,7 +111,7 @@ func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
 	t.Parallel()
 	x := pagetest.NewBrowser().Open(t, "", strings.TrimSpace(frozen(t, "release2/lesson-link.txt")))
-	require.Empty(t, x.Notices.Banner.Text)
+	require.Empty(t, x.Notices.Current.Text)
 	require.Equal(t, frozen(t, "release2/lesson.txt"), x.Lessons.Player().Text())
 	require.Equal(t, 2, x.Lessons.Player().Step())
 }
@@ -155,12 +155,12 @@ func TestSavedRunThatDiffersIsNotOverwritten(t *testing.T) {
 	b := pagetest.NewBrowser()
 	b.Runs["old-1"] = string(value)
 	x := b.Open(t, "old-1", "")
-	require.Contains(t, x.Notices.Banner.Text, "This run opens only up to event 2.")
+	require.Contains(t, x.Notices.Current.Text, "This run opens only up to event 2.")
 	require.NoError(t, x.Do("tick 1"))
 	x.Close()
 	require.Equal(t, string(value), b.Runs["old-1"])
 	require.Len(t, b.Runs, 2)
-	require.Contains(t, b.Open(t, x.Run, "").Notices.Banner.Text, "Your run is back")
+	require.Contains(t, b.Open(t, x.Run, "").Notices.Current.Text, "Your run is back")
 }
 
 // If this release behaves differently from a saved run, the page says up to which event it opens.
@@ -174,7 +174,7 @@ func TestFileThatDiffersSaysHowFarItOpens(t *testing.T) {
 		require.NoError(t, err)
 		m := pagetest.Animated(t)
 		require.NoError(t, m.Navigation.OpenFile(name, saved))
-		require.Equal(t, want, m.Notices.Banner.Text)
+		require.Equal(t, want, m.Notices.Current.Text)
 	}
 	saved, err := os.ReadFile("../../core/script/testdata/differs-first.run")
 	require.NoError(t, err)

@@ -41,7 +41,7 @@ func (m *Model) Update(msg Msg) error {
 		if kind == userAction || kind == userInput {
 			m.Navigation.WithdrawOffer()
 		}
-		return m.route(msg)
+		return m.announcingBranch(func() error { return m.route(msg) })
 	})
 	say.Within(m.openName())
 	switch {
@@ -69,7 +69,13 @@ func (m *Model) openName() string {
 // Atomically runs do completely or not at all, so that a refused action changes nothing, and a bug in Glassraft costs the
 // user only the action that caused it. After an error it restores the model, unless transaction.NoRollback has marked the
 // error. It does the same after a panic, which it returns as a *transaction.Panic, and the page says that something went wrong.
-func (m *Model) Atomically(do func() error) (err error) {
+// If do changes the moment, the notices about the old one go.
+func (m *Model) Atomically(do func() error) error {
+	return m.transact(func() error { return m.expiringNotices(do) })
+}
+
+// transact is like Atomically, but keeps the notices. It is for the changes that the page makes by itself.
+func (m *Model) transact(do func() error) (err error) {
 	saved, restoreMode := *m, m.Session.Mode().Savepoint()
 	rollBack := func() {
 		saved.Autosave.OnRollback(&m.Autosave)
@@ -107,7 +113,6 @@ func (m *Model) Atomically(do func() error) (err error) {
 func (m *Model) route(msg Msg) error {
 	switch msg := msg.(type) {
 	case Act:
-		m.Notices.ClearOutput() // The output belongs to the previous action.
 		m.followAction(msg.ID)
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
@@ -278,7 +283,10 @@ func (m *Model) routeResize(msg Resize) {
 func (m *Model) animate(msg Animate) error {
 	from := m.Autosave.State()
 	m.movingMs += msg.ElapsedMs
-	err := m.Atomically(func() error { return m.Session.Animate(msg.ElapsedMs, m.runIsCovered(), msg.Late) })
+	if m.Session.Playing && m.Notices.Age(msg.ElapsedMs) {
+		m.revision++
+	}
+	err := m.transact(func() error { return m.Session.Animate(msg.ElapsedMs, m.runIsCovered(), msg.Late) })
 	if err != nil {
 		m.Session.Pause()
 		m.Notices.Fail(err)
@@ -313,7 +321,7 @@ func (m *Model) updatePreview() {
 		m.Author.MakeRoomForEditor()
 	}
 	if m.Preview.IsStale() && !m.Session.Traits().CoversRun {
-		_ = m.Atomically(m.Preview.Update) // The editor shows what is wrong with its text.
+		_ = m.transact(m.Preview.Update) // The editor shows what is wrong with its text.
 	}
 }
 

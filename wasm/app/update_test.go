@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/editor"
@@ -28,7 +29,7 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 	done.Done = true
 	type effects struct{ withdrawsOffer, clearsError, redrawsText bool }
 	for want, messages := range map[effects][]app.Msg{
-		{true, true, true}:    {app.Act{ID: action.Faster}, app.Key{Key: "+"}, app.Submit{}, app.EditorInput{}, app.PanTimeline{}, app.ZoomTimeline{Factor: 1}, done},
+		{true, true, true}:    {app.Act{ID: action.DismissNotice, Arg: notice.ArgOutput}, app.Key{Key: "+"}, app.Submit{}, app.EditorInput{}, app.PanTimeline{}, app.ZoomTimeline{Factor: 1}, done},
 		{true, false, true}:   {app.Input{}, app.ScrollLogTable{}, app.MoveNode{Node: 1}, app.ZoomAt{Factor: 1}, app.PanStage{}, line},
 		{false, true, true}:   {app.FileFetched{Path: web.ScriptsIndex}},
 		{false, false, true}:  {app.RestoreDraft{}, app.Resize{}, app.Copied{}, app.SearchProgress{}, app.ReadingLogs{}},
@@ -70,11 +71,12 @@ func TestErrorsAppearWhereTheyBelong(t *testing.T) {
 	require.Error(t, m.Update(app.Act{ID: action.LoadDraft}))
 	require.Equal(t, 2, m.Editor.ErrorLine)
 
-	m.Dialogs.Menu, m.Notices.Output = "Run", "earlier"
+	m.Dialogs.Menu = "Run"
 	pagetest.Send(t, m, app.DrawFailed{})
-	require.Empty(t, m.Dialogs.Menu, "it would cover the banner")
-	pagetest.Press(t, m, action.DismissBanner)
-	require.Zero(t, m.Notices)
+	require.Empty(t, m.Dialogs.Menu, "it would cover the notice")
+	pagetest.Press(t, m, action.DismissNotice)
+	require.Zero(t, m.Notices.Current)
+	require.Empty(t, m.Notices.Error)
 }
 
 // failingMode cannot play.
@@ -173,10 +175,10 @@ func TestTextIsRedrawnSoonWhilePlayingAndAtOnceOtherwise(t *testing.T) {
 	require.NotEqual(t, stamp, m.Stamp(true))
 }
 
-func TestAnOutputLastsUntilTheNextActionOrEscape(t *testing.T) {
+func TestAnOutputLastsUntilItIsClosedOrEscape(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 1)
-	for _, msg := range []app.Msg{app.Act{ID: action.Faster}, app.Key{Key: "Escape"}} {
+	for _, msg := range []app.Msg{app.Act{ID: action.DismissNotice, Arg: notice.ArgOutput}, app.Key{Key: "Escape"}} {
 		m.Notices.Output = "earlier"
 		pagetest.Send(t, m, msg)
 		require.Empty(t, m.Notices.Output)

@@ -144,7 +144,7 @@ func (m *Model) Leave() error {
 	return nil
 }
 
-// Close returns to free play with the cluster as it is. The attempt stays saved, and a banner leads back to it.
+// Close returns to free play with the cluster as it is. The attempt stays saved, and a notice leads back to it.
 func (m *Model) Close() {
 	m.Remember()
 	m.session.Pause()

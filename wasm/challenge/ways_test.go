@@ -42,7 +42,7 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 
 	require.NoError(t, m.Update(app.OpenLink{Fragment: end}))
 	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")
-	require.Empty(t, m.Notices.Banner.Text)
+	require.Empty(t, m.Notices.Current.Text)
 }
 
 func TestTheAPIAndAPresentationSkipALessonsChallenge(t *testing.T) {
@@ -155,5 +155,5 @@ func TestAnAttemptThatIsCutShortSaysSo(t *testing.T) {
 	m := pagetest.InChallenge(t)
 	require.NoError(t, m.Challenges.Resume(&session.SavedAttempt{Text: pagetest.TwoLeaders(t), Moves: []string{"campaign 1", "crash 9"}, At: 2}))
 	require.Equal(t, 1, m.Challenges.Attempt().Count)
-	require.Contains(t, m.Notices.Banner.Text, "move 2 is not possible")
+	require.Contains(t, m.Notices.Current.Text, "move 2 is not possible")
 }

@@ -94,19 +94,19 @@ func TestLinkToAStepOfALesson(t *testing.T) {
 
 	for _, link := range []string{fragment, fragment + ".", fragment + ")", "lesson.02b-" + name + ".2", "lesson.2b.2", "lesson.02b.2"} {
 		m = pagetest.StartedWith(t, "", link)
-		require.Empty(t, m.Notices.Banner.Text)
+		require.Empty(t, m.Notices.Current.Text)
 		require.Equal(t, 2, m.Lessons.Player().Slide().Step, link)
 		require.Equal(t, want, m.Trace())
 	}
 	for _, link := range []string{"lesson." + name, "lesson." + name + ")", "lesson.2b", "lesson.02b."} {
 		m = pagetest.StartedWith(t, "", link)
-		require.Empty(t, m.Notices.Banner.Text, link)
+		require.Empty(t, m.Notices.Current.Text, link)
 		require.Equal(t, web.Lessons()[1].Title, m.Lessons.Player().Title(), link)
 		require.Equal(t, 1, m.Lessons.Player().Slide().Step, link)
 	}
 	for step, want := range map[string]int{"": 1, "1": 1, "002": 2, "2.5": 2, "2%22": 2} {
 		m = pagetest.StartedWith(t, "", "lesson."+name+"."+step)
-		require.Empty(t, m.Notices.Banner.Text)
+		require.Empty(t, m.Notices.Current.Text)
 		require.Equal(t, want, m.Lessons.Player().Slide().Step, "step %q", step)
 	}
 
@@ -142,29 +142,29 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 		{strings.Repeat("x", 41), 1, "This lesson has no such step. This is its first one."},
 	} {
 		m = pagetest.StartedWith(t, "", "lesson."+name+"."+row.step)
-		require.Equal(t, notice.Banner{Text: row.want}, m.Notices.Banner)
+		require.Equal(t, notice.Notice{Text: row.want}, m.Notices.Current)
 		require.Equal(t, row.at, m.Lessons.Player().Slide().Step, "step %q", row.step)
 	}
 
 	// on a page that is already open, and on one that has not loaded the lessons yet
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".0"}))
-	require.Equal(t, "This lesson has no step “0”. This is its first one. This run came from a link. Your earlier run is saved.", m.Notices.Banner.Text)
-	require.Len(t, m.Notices.Banner.Buttons, 1)
+	require.Equal(t, "This lesson has no step “0”. This is its first one. This run came from a link. Your earlier run is saved.", m.Notices.Current.Text)
+	require.Len(t, m.Notices.Current.Buttons, 1)
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".1"}))
-	require.NotContains(t, m.Notices.Banner.Text, "no step")
+	require.NotContains(t, m.Notices.Current.Text, "no step")
 	content, err := json.Marshal(web.Lessons())
 	require.NoError(t, err)
 	m = withoutLessons(t, "")
 	require.NoError(t, m.Update(app.Act{ID: action.Next}))
 	require.Error(t, m.Update(app.OpenLink{Fragment: "nothing"}))
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".999"}))
-	require.Empty(t, m.Notices.Banner, "the earlier message is gone, and the lesson is not there yet")
+	require.Empty(t, m.Notices.Current, "the earlier message is gone, and the lesson is not there yet")
 	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
-	require.Equal(t, "This lesson has no step “999”."+last+" This run came from a link. Your earlier run is saved.", m.Notices.Banner.Text)
-	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(m.Notices.Banner))
+	require.Equal(t, "This lesson has no step “999”."+last+" This run came from a link. Your earlier run is saved.", m.Notices.Current.Text)
+	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(m.Notices.Current))
 	m = withoutLessons(t, "lesson."+name+".999")
 	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
-	require.Equal(t, "This lesson has no step “999”."+last, m.Notices.Banner.Text)
+	require.Equal(t, "This lesson has no step “999”."+last, m.Notices.Current.Text)
 }
 
 // A link to a step that was removed leads to the step before it.
@@ -197,8 +197,8 @@ func TestLinkToALessonThatIsNotHere(t *testing.T) {
 	} {
 		m := pagetest.StartedWith(t, "", link)
 		require.False(t, m.Lessons.IsOpen(), link)
-		require.Equal(t, notice.Banner{Text: "This link cannot be opened: " + want + "."}, m.Notices.Banner)
-		require.Less(t, len(m.Notices.Banner.Text), 160)
+		require.Equal(t, notice.Notice{Text: "This link cannot be opened: " + want + "."}, m.Notices.Current)
+		require.Less(t, len(m.Notices.Current.Text), 160)
 	}
 }
 
@@ -228,7 +228,7 @@ func TestMistypedLinks(t *testing.T) {
 			t.Run(link, func(t *testing.T) {
 				t.Parallel()
 				m := pagetest.StartedWith(t, "", link)
-				require.Equal(t, notice.Banner{Text: "This link cannot be opened: " + want + "."}, m.Notices.Banner)
+				require.Equal(t, notice.Notice{Text: "This link cannot be opened: " + want + "."}, m.Notices.Current)
 			})
 		}
 	}
@@ -280,7 +280,7 @@ func TestTheLessonsAreFetched(t *testing.T) {
 	m := withoutLessons(t, "lesson.nothing.3")
 	require.ErrorIs(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}), link.ErrBroken)
 	require.False(t, m.Lessons.IsOpen())
-	require.Contains(t, m.Notices.Banner.Text, "there is no lesson “nothing” here")
+	require.Contains(t, m.Notices.Current.Text, "there is no lesson “nothing” here")
 
 	m = withoutLessons(t, "")
 	pagetest.Act(t, m, action.OpenFirstLesson, "")

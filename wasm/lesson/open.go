@@ -56,7 +56,7 @@ func (m *Model) Start(p player.Model) error {
 	return err
 }
 
-// CloseEditor closes the editor. If the user has changed its text, a banner leads back to it.
+// CloseEditor closes the editor. If the user has changed its text, a notice leads back to it.
 func (m *Model) CloseEditor() {
 	if m.editor.Open && m.editor.Changed {
 		m.notices.Show("The text from your editor is kept.", notice.NewButton("Back to it", action.ResumeDraft, ""))

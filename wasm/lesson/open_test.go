@@ -52,7 +52,7 @@ func TestALessonOpensAtItsLinksStepOrWhereItWasLeft(t *testing.T) {
 		require.NoError(t, p.Do(t, p.lessons.Actions(), action.ListScripts, ""))
 		require.Equal(t, []browser.Request{browser.FetchFile{Path: web.ScriptsIndex}}, p.Window.TakeRequests())
 		require.NoError(t, p.lessons.Open(row.name))
-		require.Equal(t, []any{row.step, row.banner, false}, []any{p.lessons.Player().Step(), p.Notices.Banner.Text, p.Dialogs.IsOpen()}, "%+v", row)
+		require.Equal(t, []any{row.step, row.banner, false}, []any{p.lessons.Player().Step(), p.Notices.Current.Text, p.Dialogs.IsOpen()}, "%+v", row)
 	}
 }
 
@@ -82,7 +82,7 @@ func TestClosingAnOwnLessonKeepsItsRunAndItsDraft(t *testing.T) {
 	p.editor.Input(text, 0)
 	require.NoError(t, p.Do(t, p.lessons.Actions(), action.LoadDraft, ""))
 	require.NoError(t, p.lessons.OpenScript("", text))
-	require.Zero(t, p.Notices.Banner, "the editor was not open")
+	require.Zero(t, p.Notices.Current, "the editor was not open")
 	p.autosave.Save()
 	require.NoError(t, p.lessons.Next())
 	require.NoError(t, p.Do(t, p.editor.Actions(), action.ResumeDraft, ""))

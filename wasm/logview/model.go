@@ -194,7 +194,7 @@ func (m *Model) simulateElection(text string) error {
 	if err := m.hooks.OpenScript(say.Text("An election from your logs"), p.Script); err != nil {
 		return err
 	}
-	m.notices.Show("This is a simulation: the real library repeats the election of your logs, with S1, S2 and so on in place of your members. At its end, the script says what would have helped.",
+	m.notices.Pin("This is a simulation: the real library repeats the election of your logs, with S1, S2 and so on in place of your members. At its end, the script says what would have helped.",
 		notice.NewButton("Back to the report", action.ReopenLogs, ""))
 	return nil
 }

@@ -27,7 +27,7 @@ func withLogs(t *testing.T) (*apptest.Page, *logview.Model) {
 	page := apptest.New(t)
 	page.Run(t, "campaign 1", "stabilize")
 	page.Panels.Select(panels.Selection{Node: 2})
-	line := timeline.New(page.Session, page.Dialogs, page.Notices)
+	line := timeline.New(page.Session, page.Dialogs)
 	line.Reset()
 	m := logview.New(page.Session, page.Panels, &line, page.Dialogs, page.Notices, page.Window, logview.Hooks{
 		BeforeOpen: func() error { return nil },
@@ -72,7 +72,7 @@ func TestClosingLogsBringsTheRunBack(t *testing.T) {
 func TestOpeningAndClosingLogsPausesAndClearsTheView(t *testing.T) {
 	t.Parallel()
 	page := apptest.New(t)
-	line := timeline.New(page.Session, page.Dialogs, page.Notices)
+	line := timeline.New(page.Session, page.Dialogs)
 	m := logview.New(page.Session, page.Panels, &line, page.Dialogs, page.Notices, page.Window, logview.Hooks{BeforeOpen: func() error { return nil }})
 	require.Equal(t, []action.ID{action.OpenLogs}, apptest.Enabled(m.Actions()))
 	for fraction, open := range map[float64]bool{0: false, 0.5: true} {

@@ -176,10 +176,10 @@ func TestPlayingAnElectionOfLogsAgain(t *testing.T) {
 	require.False(t, m.LogView.IsOpen())
 	require.True(t, m.Lessons.IsOpen())
 	require.Contains(t, m.Lessons.Player().Text(), "title S1 wins, as etcd-1 won term 3")
-	require.Equal(t, action.ReopenLogs, m.Notices.Banner.Buttons[0].Act.ID)
+	require.Equal(t, action.ReopenLogs, m.Notices.Current.Buttons[0].Act.ID)
 	pagetest.Press(t, m, action.ReopenLogs)
 	require.True(t, m.LogView.IsOpen())
-	require.Empty(t, m.Notices.Banner.Text)
+	require.Empty(t, m.Notices.Current.Text)
 	pagetest.Press(t, m, action.CloseLogs)
 	require.True(t, m.Lessons.IsOpen(), "the script is still there")
 }

@@ -2,41 +2,40 @@ package scene
 
 import (
 	"fmt"
-	"slices"
 
-	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/ui"
 )
 
-// drawBanner draws a message about the page, with buttons to respond to it.
-func drawBanner(b *ui.Builder, m *app.Model) {
-	if m.Notices.Banner.Text == "" {
-		return
-	}
-	b.AddGroup("banner", fmt.Sprint(m.Notices.Banner), func() {
-		b.Add(ui.RootNotice, "banner", "p", "class", "banner", "data-testid", "banner")
-		b.Text("banner", "banner.text", "span", m.Notices.Banner.Text, "data-testid", "banner-text")
-		buttons := append(slices.Clip(m.Notices.Banner.Buttons), notice.Button{
-			Label: say.Text("Close"),
-			Act:   action.Invocation{ID: action.DismissBanner},
-		})
-		for i, button := range buttons {
-			b.Text("banner", fmt.Sprintf("banner.%d", i), "button", button.Label, "type", "button",
-				"data-act", string(button.Act.ID), "data-arg", button.Act.Arg, "data-testid", "banner-"+string(button.Act.ID))
-		}
-	})
+// drawNotices draws the messages at the foot of the column of words.
+func drawNotices(b *ui.Builder, m *app.Model) {
+	drawNotice(b, "output", "notice", notice.ArgOutput, notice.Notice{Text: m.Notices.Output})
+	drawNotice(b, "banner", "banner-text", "", m.Notices.Current)
+	drawNotice(b, "warning", "warning-text", notice.ArgWarning, m.Notices.Warning)
 }
 
-// drawNotice draws a status message about the page rather than the run.
-func drawNotice(b *ui.Builder, m *app.Model) {
-	if m.Notices.Output == "" {
+// drawNotice draws a message and its buttons. The key is also its test id, and textID that of its text.
+func drawNotice(b *ui.Builder, key, textID, closeArg string, n notice.Notice) {
+	if n.Text == "" {
 		return
 	}
-	b.AddGroup("notice.text", m.Notices.Output, func() {
-		b.Text(ui.RootNotice, "notice.text", "p", m.Notices.Output, "data-testid", "notice")
+	b.AddGroup(key, fmt.Sprint(n), func() {
+		// The live region is inert while a question is chosen from the menu, so screen readers would miss an answer that is no alert.
+		b.Add(ui.RootNotice, key, "p", "class", "closable", "role", ui.When(n.Question != "", "alert"), "data-testid", key)
+		words := b.Add(key, key+".words", "span", "tabindex", "0") // A long text scrolls.
+		if n.Question != "" {
+			b.Text(words, key+".question", "strong", ui.Spaced(n.Question))
+		}
+		b.Text(words, key+".text", "span", n.Text, "data-testid", textID)
+		for i, button := range n.Buttons {
+			b.Text(key, fmt.Sprintf("%s.%d", key, i), "button", button.Label, "type", "button",
+				"data-act", string(button.Act.ID), "data-arg", button.Act.Arg, "data-testid", key+"-"+string(button.Act.ID))
+		}
+		cross := b.Add(key, key+".close", "button", "type", "button", "class", "dismiss plain", "aria-label", "Close",
+			"data-act", string(action.DismissNotice), "data-arg", closeArg, "data-testid", key+"-dismiss")
+		b.LineIcon(cross, ui.IconCross)
 	})
 }
 

@@ -25,7 +25,7 @@ func drawSearchProgress(b *ui.Builder, m *app.Model) {
 		text = say.Text("Leaving out everything that is not necessary for this event …")
 	}
 	b.AddGroup("searching", [2]string{text, fraction}, func() {
-		b.Add(ui.RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
+		b.Add(ui.RootNotice, "searching", "p", "data-testid", "searching")
 		b.Text("searching", "searching.text", "span", text)
 		if s.Phase == search.Searching { // Hide the count from screen readers, which would read out each new number.
 			done := say.Fill("{count} of {total} runs", fmt.Sprintf("%.0f", s.Fraction()*search.RunsMax), search.RunsMax)

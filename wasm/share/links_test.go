@@ -105,7 +105,7 @@ func TestLinkOpensUpToWhatDiffers(t *testing.T) {
 	link := scriptLink("config seed=1\nadd-nodes 1 voters=(1)\ncampaign 1\ndeliver 9.9\nprocess-ready 1\n")
 	require.NoError(t, m.Update(app.OpenLink{Fragment: link}))
 	require.Equal(t, 2, m.Session.Total())
-	require.Equal(t, "This run opens only up to event 2. From the next one on, “deliver 9.9”, this release of Glassraft behaves differently. The saved run itself hasn't changed.", m.Notices.Banner.Text)
+	require.Equal(t, "This run opens only up to event 2. From the next one on, “deliver 9.9”, this release of Glassraft behaves differently. The saved run itself hasn't changed.", m.Notices.Current.Text)
 }
 
 // Whatever a link contains, the page answers with one plain sentence and does not change.
@@ -137,10 +137,10 @@ func TestHostileLinksAreRefused(t *testing.T) {
 			m := pagetest.Animated(t)
 			hash := m.TraceHash()
 			require.ErrorIs(t, m.Update(app.OpenLink{Fragment: row.fragment}), link.ErrBroken)
-			require.Contains(t, m.Notices.Banner.Text, "This link cannot be opened: "+row.want)
-			require.Less(t, len(m.Notices.Banner.Text), 160)
-			require.NotContains(t, m.Notices.Banner.Text, "\n")
-			require.NotContains(t, m.Notices.Banner.Text, "<", "the message has no text from the link")
+			require.Contains(t, m.Notices.Current.Text, "This link cannot be opened: "+row.want)
+			require.Less(t, len(m.Notices.Current.Text), 160)
+			require.NotContains(t, m.Notices.Current.Text, "\n")
+			require.NotContains(t, m.Notices.Current.Text, "<", "the message has no text from the link")
 			require.Empty(t, m.Notices.Error, "the error appears only once")
 			require.Equal(t, hash, m.TraceHash())
 		})
@@ -154,7 +154,7 @@ func TestLinkToARunForEverIsRefused(t *testing.T) {
 	hash := m.TraceHash()
 	text := "config seed=1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1 count=1000000\n", 400)
 	require.ErrorIs(t, m.Update(app.OpenLink{Fragment: scriptLink(text)}), link.ErrBroken)
-	require.Contains(t, m.Notices.Banner.Text, "its run would take too long to do again")
+	require.Contains(t, m.Notices.Current.Text, "its run would take too long to do again")
 	require.Equal(t, hash, m.TraceHash())
 }
 

@@ -8,7 +8,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 )
 
@@ -20,12 +19,11 @@ type Model struct {
 
 	session *session.Model
 	dialogs *dialog.Model
-	notices *notice.Model
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model, dialogs *dialog.Model, notices *notice.Model) Model {
-	return Model{session: session, dialogs: dialogs, notices: notices}
+func New(session *session.Model, dialogs *dialog.Model) Model {
+	return Model{session: session, dialogs: dialogs}
 }
 
 // panStep is how far a button moves the timeline, as a fraction of its width.
@@ -90,7 +88,6 @@ func (m *Model) goToBranch(text string) error {
 		return say.Error("branch {branch}: {failure}", action.Quote(text), action.ErrGone)
 	}
 	m.session.Pause()
-	m.notices.DismissIf(func(a action.Invocation) bool { return a.ID == action.GoToBranch }) // That banner refers to the branch being left.
 	if err := m.session.Seek(history.EventID(id)); err != nil {
 		return err
 	}

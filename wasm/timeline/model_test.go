@@ -9,7 +9,6 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/timeline"
@@ -19,7 +18,7 @@ import (
 func played(t *testing.T) (*apptest.Page, *timeline.Model) {
 	page := apptest.New(t)
 	page.Run(t, "run for 2s")
-	m := timeline.New(page.Session, page.Dialogs, page.Notices)
+	m := timeline.New(page.Session, page.Dialogs)
 	m.Reset()
 	return page, &m
 }
@@ -100,7 +99,7 @@ func TestGoingElsewherePausesAndClearsTheWay(t *testing.T) {
 	t.Parallel()
 	page := apptest.New(t)
 	page.Run(t, "crash 1", "crash 2")
-	s, m := page.Session, timeline.New(page.Session, page.Dialogs, page.Notices)
+	s, m := page.Session, timeline.New(page.Session, page.Dialogs)
 	m.Reset()
 	m.ToggleAxis()
 	page.Dialogs.Open(dialog.Safety)
@@ -111,9 +110,7 @@ func TestGoingElsewherePausesAndClearsTheWay(t *testing.T) {
 	for _, id := range []string{"0", "4", "x"} {
 		require.ErrorIs(t, page.Do(t, m.Actions(), action.GoToBranch, id), action.ErrGone)
 	}
-	page.Notices.Show("Another branch.", notice.NewButton("Back", action.GoToBranch, "3"))
 	require.NoError(t, page.Do(t, m.Actions(), action.GoToBranch, "3"))
-	require.Zero(t, page.Notices.Banner)
 
 	for range 2 { // to another event, and then to the same one
 		s.Play()

@@ -53,9 +53,9 @@ func TestPageFindsABranch(t *testing.T) {
 	require.Empty(t, m.Notices.Error)
 	require.NoError(t, m.Do("expect leaders = 2"))
 	require.LessOrEqual(t, m.Session.Frame.Event, from+12)
-	require.Contains(t, m.Notices.Banner.Text, "Found: leaders = 2.")
+	require.Contains(t, m.Notices.Current.Text, "Found: leaders = 2.")
 
-	require.NoError(t, m.Update(app.Act(m.Notices.Banner.Buttons[0].Act)))
+	require.NoError(t, m.Update(app.Act(m.Notices.Current.Buttons[0].Act)))
 	require.Equal(t, from+1, m.Session.Frame.Event)
 	require.NoError(t, m.Seek(from))
 	require.Equal(t, trace, m.Trace())
@@ -64,7 +64,7 @@ func TestPageFindsABranch(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.Find, Arg: "leaders = 1"}))
 	serve(t, m)
 	require.Equal(t, from, m.Session.Frame.Event)
-	require.Equal(t, "This holds here already: leaders = 1.", m.Notices.Banner.Text)
+	require.Equal(t, "This holds here already: leaders = 1.", m.Notices.Current.Text)
 }
 
 func TestPageFindsTheShortestWay(t *testing.T) {
@@ -78,11 +78,11 @@ func TestPageFindsTheShortestWay(t *testing.T) {
 	serve(t, m)
 	require.Less(t, m.Session.Frame.Event, 10)
 	require.Contains(t, leader, "leader")
-	require.Contains(t, m.Notices.Banner.Text, "The same happens here after only")
+	require.Contains(t, m.Notices.Current.Text, "The same happens here after only")
 
 	require.NoError(t, m.Update(app.Act{ID: action.FindShortest}))
 	serve(t, m)
-	require.Equal(t, "No shorter way leads here.", m.Notices.Banner.Text)
+	require.Equal(t, "No shorter way leads here.", m.Notices.Current.Text)
 	require.NoError(t, m.Update(app.Act{ID: action.GoToEvent, Arg: "1"}))
 	require.Greater(t, before, m.Session.Total())
 }

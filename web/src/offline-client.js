@@ -70,7 +70,6 @@ const attachRegion = () => {
 export const showNotice = (text, buttons = {}) => {
   attachRegion();
   const notice = document.createElement("p");
-  notice.className = "banner";
   notice.dataset.testid = "offline";
   const words = document.createElement("span");
   words.textContent = text;

@@ -284,7 +284,7 @@ const (
 	ToggleMenu    ID = "menu"
 	ShowTab       ID = "tab"
 	CloseDialog   ID = "close"
-	DismissBanner ID = "dismiss"
+	DismissNotice ID = "dismiss"
 	ShowSafety    ID = "safety"
 	ShowHelp      ID = "help"
 )

@@ -255,7 +255,7 @@ func (m *Model) WarnIfUnsaved() {
 	if m.problem == ProblemDenied {
 		text = say.Text("This browser doesn't let the page save anything. Save this run as a file if you want it back later.")
 	}
-	m.notices.Show(text, saveAsFile)
+	m.notices.Warn(text, saveAsFile)
 }
 
 var saveAsFile = notice.NewButton("Save as a file", action.SaveRun, "")

@@ -78,7 +78,7 @@ func TestAFullStorageCostsTheOldestRun(t *testing.T) {
 	require.Len(t, requests, 2)
 	require.Equal(t, browser.DeleteRun{ID: "old"}, requests[0])
 	require.IsType(t, browser.StoreRun{}, requests[1])
-	require.Contains(t, page.Notices.Banner.Text, "deleted your oldest one")
+	require.Contains(t, page.Notices.Warning.Text, "deleted your oldest one")
 }
 
 func TestADeniedStorageIsReportedOnce(t *testing.T) {
@@ -86,13 +86,13 @@ func TestADeniedStorageIsReportedOnce(t *testing.T) {
 	page, m := started(t)
 	m.OnStored(m.ID(), autosave.ProblemDenied)
 	m.WarnIfUnsaved()
-	require.Empty(t, page.Notices.Banner.Text, "there is nothing to lose yet")
+	require.Empty(t, page.Notices.Warning.Text, "there is nothing to lose yet")
 	page.Run(t, "crash 1")
 	m.WarnIfUnsaved()
-	require.Contains(t, page.Notices.Banner.Text, "doesn't let the page save")
-	page.Notices.Dismiss()
+	require.Contains(t, page.Notices.Warning.Text, "doesn't let the page save")
+	page.Notices.Warning.Text = ""
 	m.WarnIfUnsaved()
-	require.Empty(t, page.Notices.Banner.Text)
+	require.Empty(t, page.Notices.Warning.Text)
 	require.False(t, m.CanSave())
 }
 

@@ -49,8 +49,8 @@ func TestReloadBringsTheLessonBack(t *testing.T) {
 			y := x.Again()
 			require.Equal(t, hash, y.TraceHash())
 			require.Equal(t, event, y.Session.Frame.Event)
-			require.Equal(t, "Your run is back, as you left it.", y.Notices.Banner.Text)
-			require.Equal(t, []string{"start-anew"}, pagetest.Buttons(y.Notices.Banner))
+			require.Equal(t, "Your run is back, as you left it.", y.Notices.Current.Text)
+			require.Equal(t, []string{"start-anew"}, pagetest.Buttons(y.Notices.Current))
 			require.Equal(t, panels.TabLesson, y.Panels.Tab)
 			require.Equal(t, l.Paragraphs, y.Lessons.Player().Slide().Paragraphs)
 			require.Equal(t, row.step, y.Lessons.Player().Slide().Step)
@@ -129,8 +129,8 @@ func TestReloadOfABranchOfAChangedLessonOffersTheLesson(t *testing.T) {
 	y := x.Browser.Open(t, run, "")
 	y.Same(hash, event, total)
 	require.False(t, y.Lessons.IsOpen())
-	require.Equal(t, []string{"open-lesson", "start-anew"}, pagetest.Buttons(y.Notices.Banner))
-	back := y.Notices.Banner.Buttons[0].Act
+	require.Equal(t, []string{"open-lesson", "start-anew"}, pagetest.Buttons(y.Notices.Current))
+	back := y.Notices.Current.Buttons[0].Act
 	y.Act(back.ID, back.Arg)
 	require.Equal(t, 4, y.Lessons.Player().Slide().Step)
 	y.Send(app.SaveNow{})
@@ -160,7 +160,7 @@ func TestReloadOfALessonWhoseRunHasChanged(t *testing.T) {
 	x.Browser.Runs[x.Run] = replaceOnce(t, x.Browser.Runs[x.Run], "two-leaders", "late-append")
 	y := x.Browser.Open(t, x.Run, "")
 	y.Same(hash, event, total)
-	back := y.Notices.Banner.Buttons[0].Act
+	back := y.Notices.Current.Buttons[0].Act
 	y.Act(back.ID, back.Arg)
 	require.Equal(t, "An old message arrives late", y.Lessons.Player().Title())
 	require.Equal(t, 4, y.Lessons.Player().Slide().Step)

@@ -103,7 +103,7 @@ func (m *Model) OnListed(entries []Entry) {
 	}
 	m.deleteEarlierAttempts()
 	if r := m.makeRoom(); r != nil {
-		m.notices.Show(say.Fill("This browser's storage is full. To save this run, the page deleted your oldest one, from {ago}.", m.FormatAge(r.Written)),
+		m.notices.Warn(say.Fill("This browser's storage is full. To save this run, the page deleted your oldest one, from {ago}.", m.FormatAge(r.Written)),
 			saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
 	}
 }

@@ -76,7 +76,7 @@ func TestRunsAndOwnLessonsHaveSeparateLimits(t *testing.T) {
 	m.OnListed(entries)
 	require.Equal(t, "delete untouched, delete run0, delete lesson0", requests(page))
 	require.Len(t, m.Runs(), 1+7+24)
-	require.Zero(t, page.Notices.Banner)
+	require.Zero(t, page.Notices.Warning)
 }
 
 func TestRunsAreDeletedOnlyIfThatMakesEnoughRoom(t *testing.T) {
@@ -94,7 +94,7 @@ func TestRunsAreDeletedOnlyIfThatMakesEnoughRoom(t *testing.T) {
 			require.Equal(t, "list", requests(page))
 			m.OnListed(entries[:len(entries)-i])
 			require.Equal(t, want, requests(page))
-			require.Equal(t, i > 0, page.Notices.Banner.Text != "", "nobody misses an untouched run")
+			require.Equal(t, i > 0, page.Notices.Warning.Text != "", "nobody misses an untouched run")
 		}
 		require.False(t, m.CanSave())
 		m.StartRun()

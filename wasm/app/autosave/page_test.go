@@ -12,6 +12,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/panels"
@@ -21,22 +22,22 @@ func TestRunIsThereAgainAfterAReload(t *testing.T) {
 	t.Parallel()
 	x := pagetest.NewBrowser().Open(t, "", "")
 	require.True(t, x.Session.Playing, "the first cluster is playing")
-	require.Empty(t, x.Notices.Banner)
+	require.Empty(t, x.Notices.Current)
 	require.NoError(t, x.Forward(40))
 	require.NoError(t, x.Back(5))
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x = x.Again()
 	x.Same(hash, event, total)
 	require.False(t, x.Session.Playing)
-	require.Equal(t, "Your run is back, as you left it.", x.Notices.Banner.Text)
-	require.Equal(t, []string{"start-anew"}, pagetest.Buttons(x.Notices.Banner))
+	require.Equal(t, "Your run is back, as you left it.", x.Notices.Current.Text)
+	require.Equal(t, []string{"start-anew"}, pagetest.Buttons(x.Notices.Current))
 	_, due := x.Autosave.DueIn()
 	require.False(t, due, "nothing has changed")
 
 	kept := x.Run
 	x.Act(action.StartOver)
 	require.Equal(t, 1, x.Session.Frame.Event)
-	require.Empty(t, x.Notices.Banner)
+	require.Empty(t, x.Notices.Current)
 	require.Contains(t, x.Browser.Runs, kept, "the previous run is saved")
 	x.Act(action.OpenSavedRun, kept)
 	x.Same(hash, event, total)
@@ -105,7 +106,7 @@ func TestDuplicatedTabGoesItsOwnWay(t *testing.T) {
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	y := x.Browser.Open(t, x.Run, "")
 	y.Same(hash, event, total)
-	require.Contains(t, y.Notices.Banner.Text, "another tab")
+	require.Contains(t, y.Notices.Current.Text, "another tab")
 	require.NotEqual(t, x.Run, y.Run)
 	require.NoError(t, y.Forward(7))
 	require.NoError(t, x.Forward(3))
@@ -129,18 +130,18 @@ func TestNewWindowIsOfferedTheLastRun(t *testing.T) {
 	b.NowMs += 120_000
 
 	z := b.Open(t, "", "")
-	require.Equal(t, "A run of "+pagetest.EventCount(total)+" from 3 minutes ago is kept.", z.Notices.Banner.Text, "the newer run is open in a tab")
-	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(z.Notices.Banner))
+	require.Equal(t, "A run of "+pagetest.EventCount(total)+" from 3 minutes ago is kept.", z.Notices.Current.Text, "the newer run is open in a tab")
+	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(z.Notices.Current))
 	require.Equal(t, 1, z.Session.Frame.Event, "the saved run does not open by itself")
-	z.Act(action.OpenSavedRun, z.Notices.Banner.Buttons[0].Act.Arg)
+	z.Act(action.OpenSavedRun, z.Notices.Current.Buttons[0].Act.Arg)
 	z.Same(hash, event, total)
 	z.Close()
 
 	z = b.Open(t, "", "")
-	z.Act(action.DeleteSavedRun, z.Notices.Banner.Buttons[1].Act.Arg)
-	require.Empty(t, z.Notices.Banner)
+	z.Act(action.DeleteSavedRun, z.Notices.Current.Buttons[1].Act.Arg)
+	require.Empty(t, z.Notices.Current)
 	require.Len(t, b.Runs, 1)
-	require.Empty(t, b.Open(t, "", "").Notices.Banner)
+	require.Empty(t, b.Open(t, "", "").Notices.Current)
 }
 
 // A run that the user has not touched comes back after a reload, but the page does not
@@ -159,13 +160,13 @@ func TestUntouchedRunIsNotOffered(t *testing.T) {
 	x = x.Again()
 	x.Same(hash, event, total)
 	x.Close()
-	require.Empty(t, b.Open(t, "", "").Notices.Banner)
+	require.Empty(t, b.Open(t, "", "").Notices.Current)
 	x = b.Open(t, x.Run, "")
 	x.Act(action.NewClusterOf3)
 	x.Send(app.SaveNow{})
 	require.Len(t, b.Runs, 1, "the previous run was deleted")
 	x.Close()
-	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(b.Open(t, "", "").Notices.Banner), "a cluster that the user asked for counts as touched")
+	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(b.Open(t, "", "").Notices.Current), "a cluster that the user asked for counts as touched")
 }
 
 func TestLastEightRunsAreSaved(t *testing.T) {
@@ -224,7 +225,7 @@ func TestHugeRunCostsNoOthers(t *testing.T) {
 	require.NoError(t, x.Forward(3000))
 	x.Send(app.SaveNow{})
 	require.Len(t, b.Runs, 3)
-	require.Contains(t, x.Notices.Banner.Text, "storage is full")
+	require.Contains(t, x.Notices.Warning.Text, "storage is full")
 }
 
 func TestFullStorageCostsTheOldest(t *testing.T) {
@@ -249,19 +250,19 @@ func TestFullStorageCostsTheOldest(t *testing.T) {
 	require.NotContains(t, b.Runs, runs[0])
 	require.Contains(t, b.Runs, x.Run)
 	require.Contains(t, b.Runs, runs[2])
-	require.Contains(t, x.Notices.Banner.Text, "deleted your oldest one, from just now")
-	x.Act(action.DismissBanner)
+	require.Contains(t, x.Notices.Warning.Text, "deleted your oldest one, from just now")
+	pagetest.Act(t, x.Model, action.DismissNotice, notice.ArgWarning)
 
 	b.Room = 10
 	b.NowMs += 10_000
 	require.NoError(t, x.Forward(5))
 	x.Pass(10_000)
-	require.Contains(t, x.Notices.Banner.Text, "storage is full")
-	require.Equal(t, []string{"save"}, pagetest.Buttons(x.Notices.Banner))
-	x.Act(action.DismissBanner)
+	require.Contains(t, x.Notices.Warning.Text, "storage is full")
+	require.Equal(t, []string{"save"}, pagetest.Buttons(x.Notices.Warning))
+	pagetest.Act(t, x.Model, action.DismissNotice, notice.ArgWarning)
 	require.NoError(t, x.Forward(5))
 	x.Pass(10_000)
-	require.Empty(t, x.Notices.Banner, "the message appears only once")
+	require.Empty(t, x.Notices.Warning, "the message appears only once")
 	x.Send(app.Act{ID: action.Next})
 	require.Empty(t, x.Notices.Error, "the page still works")
 }
@@ -276,13 +277,13 @@ func TestForbiddenStorageIsSaidOnce(t *testing.T) {
 		x.Send(app.Animate{ElapsedMs: 50})
 		x.Pass(50)
 	}
-	require.Empty(t, x.Notices.Banner, "the user has not done anything yet")
+	require.Empty(t, x.Notices.Warning, "the user has not done anything yet")
 	x.Send(app.Act{ID: action.Next})
-	require.Contains(t, x.Notices.Banner.Text, "doesn't let the page save")
-	x.Act(action.DismissBanner)
+	require.Contains(t, x.Notices.Warning.Text, "doesn't let the page save")
+	pagetest.Act(t, x.Model, action.DismissNotice, notice.ArgWarning)
 	x.Act(action.NewClusterOf5)
 	x.Pass(10_000)
-	require.Empty(t, x.Notices.Banner)
+	require.Empty(t, x.Notices.Warning)
 	require.Empty(t, b.Runs)
 }
 
@@ -301,8 +302,8 @@ func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.Send(app.OpenLink{Fragment: fragment}) // less than two seconds later
 	require.Equal(t, linkHash, x.TraceHash())
-	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(x.Notices.Banner))
-	x.Act(action.OpenSavedRun, x.Notices.Banner.Buttons[0].Act.Arg)
+	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(x.Notices.Current))
+	x.Act(action.OpenSavedRun, x.Notices.Current.Buttons[0].Act.Arg)
 	x.Same(hash, event, total)
 
 	x.Close()
@@ -310,7 +311,7 @@ func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	require.Empty(t, x.Notices.Error)
 	require.Equal(t, linkHash, x.TraceHash())
 	require.Empty(t, x.Fragment, "the link was removed from the address")
-	kept := x.Notices.Banner.Buttons[0].Act.Arg
+	kept := x.Notices.Current.Buttons[0].Act.Arg
 	require.NoError(t, x.Forward(3))
 	after := x.TraceHash()
 	x = x.Again()
@@ -327,14 +328,14 @@ func TestBrokenLinkLeavesTheUsualCluster(t *testing.T) {
 	x.Close()
 	hash := x.TraceHash()
 	y := b.Open(t, x.Run, "run1.<script>alert(1)</script>")
-	require.Contains(t, y.Notices.Banner.Text, "This link cannot be opened: ")
-	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(y.Notices.Banner))
+	require.Contains(t, y.Notices.Current.Text, "This link cannot be opened: ")
+	require.Equal(t, []string{"open-kept"}, pagetest.Buttons(y.Notices.Current))
 	require.Empty(t, y.Fragment)
 	require.Equal(t, 1, y.Session.Frame.Event)
 	require.Len(t, y.Session.Frame.Nodes, 3)
 	require.True(t, y.Session.Playing)
 	y.Send(app.Animate{ElapsedMs: 50})
-	require.NotEmpty(t, y.Notices.Banner, "the message stays")
+	require.NotEmpty(t, y.Notices.Current, "the message stays")
 	y = y.Again()
 	require.Equal(t, hash, y.TraceHash(), "the run of this tab was not touched")
 }
@@ -346,7 +347,7 @@ func TestRunThatDoesNotOpenIsNotTriedAgain(t *testing.T) {
 	x.Close()
 	y := x.Browser.Open(t, x.Run, "", func(b *app.Start) { b.Visit.RunFailed = true })
 	require.Equal(t, 1, y.Session.Frame.Event)
-	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(y.Notices.Banner))
+	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(y.Notices.Current))
 }
 
 func TestDamagedSavedRunsDoNoHarm(t *testing.T) {
@@ -355,7 +356,7 @@ func TestDamagedSavedRunsDoNoHarm(t *testing.T) {
 		b := pagetest.NewBrowser()
 		b.Runs["old"] = value
 		x := b.Open(t, "old", "")
-		require.Contains(t, x.Notices.Banner.Text, "cannot be opened again", value)
+		require.Contains(t, x.Notices.Current.Text, "cannot be opened again", value)
 		require.Equal(t, 1, x.Session.Frame.Event)
 		x.Act(action.DeleteSavedRun, "old")
 		require.Empty(t, b.Runs)
@@ -441,7 +442,7 @@ func TestThePageBeginsWithTheStory(t *testing.T) {
 	x.Act(action.Next)
 	x.Close()
 	again := b.Open(t, x.Run, "")
-	require.Contains(t, again.Notices.Banner.Text, "Your run is back")
+	require.Contains(t, again.Notices.Current.Text, "Your run is back")
 	require.Equal(t, panels.TabStory, again.Panels.Tab)
 }
 
@@ -451,7 +452,7 @@ func TestTheClusterAfterASkippedIntroductionIsNotKept(t *testing.T) {
 	require.NoError(t, x.Navigation.SkipIntro())
 	x.Pass(3_000)
 	x.Close()
-	require.Empty(t, x.Browser.Open(t, "", "").Notices.Banner, "nobody has touched it")
+	require.Empty(t, x.Browser.Open(t, "", "").Notices.Current, "nobody has touched it")
 }
 
 func TestAReloadDoesNotBringASkippedIntroductionBack(t *testing.T) {

@@ -48,7 +48,7 @@ var courseActions = []action.ID{
 	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
 	action.GradeResults, action.ChooseGradeFiles, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
-	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
+	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissNotice, action.ShowHelp,
 	action.ToggleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
 	action.OpenManual, action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenChallengeGuide,
 	action.OpenLicences, action.OpenOfflineSettings,

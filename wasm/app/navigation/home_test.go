@@ -22,11 +22,11 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.Close()
 	y := b.Open(t, "", "")
-	require.Equal(t, "You were in “The first election”, step 9 of 13.", y.Notices.Banner.Text)
-	require.Equal(t, "Continue", y.Notices.Banner.Buttons[0].Label)
-	y.Act(y.Notices.Banner.Buttons[0].Act.ID, y.Notices.Banner.Buttons[0].Act.Arg)
+	require.Equal(t, "You were in “The first election”, step 9 of 13.", y.Notices.Current.Text)
+	require.Equal(t, "Continue", y.Notices.Current.Buttons[0].Label)
+	y.Act(y.Notices.Current.Buttons[0].Act.ID, y.Notices.Current.Buttons[0].Act.Arg)
 	require.Equal(t, 9, y.Lessons.Player().Slide().Step)
-	require.Empty(t, y.Notices.Banner)
+	require.Empty(t, y.Notices.Current)
 	y.Same(hash, event, total)
 }
 
@@ -51,15 +51,15 @@ func TestHomeLosesNothing(t *testing.T) {
 			require.True(t, x.Navigation.OffersIntro())
 			require.False(t, x.Lessons.IsOpen())
 			require.Equal(t, 1, x.Session.Frame.Event)
-			require.Equal(t, cmp.Or(row.want, "A run of "+pagetest.EventCount(total)+" from just now is kept."), x.Notices.Banner.Text)
-			back := x.Notices.Banner.Buttons[0].Act
+			require.Equal(t, cmp.Or(row.want, "A run of "+pagetest.EventCount(total)+" from just now is kept."), x.Notices.Current.Text)
+			back := x.Notices.Current.Buttons[0].Act
 			x.Act(back.ID, back.Arg)
 			x.Same(hash, event, total)
 		})
 	}
 	x := pagetest.NewBrowser().Open(t, "", "")
 	x.Act(action.GoHome)
-	require.Empty(t, x.Notices.Banner, "there is nothing to go back to")
+	require.Empty(t, x.Notices.Current, "there is nothing to go back to")
 }
 
 // If the browser saves nothing, the page's name does not end the run.

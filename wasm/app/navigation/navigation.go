@@ -119,7 +119,7 @@ func (m *Model) startOver() error {
 	return nil
 }
 
-// goHome shows the start page. The current run stays saved, and a banner leads back to it.
+// goHome shows the start page. The current run stays saved, and a notice leads back to it.
 func (m *Model) goHome() error {
 	bookmark := m.session.RunMode().Bookmark()
 	left := autosave.Summary{

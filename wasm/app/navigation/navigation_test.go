@@ -65,7 +65,7 @@ func TestWhatAVisitStartsWith(t *testing.T) {
 		require.NoError(t, m.Start(row.visit), name)
 		require.Equal(t, row.mode, page.Session.Mode().Name(), name)
 		require.Len(t, page.Session.Frame.Nodes, row.nodes, name)
-		require.Equal(t, row.banner, page.Notices.Banner.Text, name)
+		require.Equal(t, row.banner, page.Notices.Current.Text, name)
 	}
 }
 
@@ -112,36 +112,36 @@ func TestLessonsAreNeededOnlyToStartInOne(t *testing.T) {
 	}
 }
 
-func TestABannerLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
+func TestANoticeLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
 	t.Parallel()
 	own, err := link.WrapLesson("glassraft 1\nadd-nodes 7 voters=(1,2,3,4,5,6,7)\nsay Hello.\n")
 	require.NoError(t, err)
 	linked := func(e autosave.Entry) navigation.Visit { v := reload(e); v.Fragment = own.At(1); return v }
-	back := func(lesson string) notice.Banner {
-		return notice.Banner{Text: "Your run is back, as you left it.", Buttons: []notice.Button{
+	back := func(lesson string) notice.Notice {
+		return notice.Notice{Text: "Your run is back, as you left it.", Buttons: []notice.Button{
 			notice.NewButton("Back to the lesson", action.OpenLesson, lesson), notice.NewButton("Start over", action.StartOver, ""),
 		}}
 	}
 	for name, row := range map[string]struct {
 		visit navigation.Visit
-		want  notice.Banner
+		want  notice.Notice
 	}{
-		"a link over an untouched run": {linked(savedRun(t, autosave.Record{Untouched: true})), notice.Banner{}},
-		"a link over a damaged run":    {linked(autosave.Entry{ID: "old", Value: "{"}), notice.Banner{}},
-		"a failed run that is gone":    {navigation.Visit{Run: "old", RunFailed: true}, notice.Banner{}},
+		"a link over an untouched run": {linked(savedRun(t, autosave.Record{Untouched: true})), notice.Notice{}},
+		"a link over a damaged run":    {linked(autosave.Entry{ID: "old", Value: "{"}), notice.Notice{}},
+		"a failed run that is gone":    {navigation.Visit{Run: "old", RunFailed: true}, notice.Notice{}},
 		"own events, older release":    {reload(savedRun(t, autosave.Record{Event: 1, Lesson: own.At(1), OwnEvents: true})), back(own.At(1))},
 		"a lesson that is not loaded":  {reload(savedRun(t, autosave.Record{Event: 1, Lesson: "lesson.a.1"})), back("lesson.a.1")},
 	} {
 		page, m := navigator(t)
 		require.NoError(t, m.Start(row.visit), name)
-		require.Equal(t, row.want, page.Notices.Banner, name)
+		require.Equal(t, row.want, page.Notices.Current, name)
 		require.Empty(t, apptest.Requests[browser.FetchFile](page), name)
 	}
 
 	page, m := navigator(t)
 	require.NoError(t, m.Start(navigation.Visit{SavedRuns: []autosave.Entry{savedRun(t, autosave.Record{Title: "A", Lesson: "lesson.a.1"})}}))
 	m.OfferLatestRun()
-	require.Equal(t, "You were in “A”.", page.Notices.Banner.Text)
+	require.Equal(t, "You were in “A”.", page.Notices.Current.Text)
 	require.Equal(t, []browser.FetchFile{{Path: web.LessonsIndex}}, apptest.Requests[browser.FetchFile](page))
 }
 
@@ -150,15 +150,15 @@ func TestOpeningTheCurrentRunChangesNothing(t *testing.T) {
 	page, m := navigator(t)
 	e := savedRun(t, autosave.Record{})
 	require.NoError(t, m.OpenSaved(e, true))
-	require.Equal(t, "Your run is back, as you left it.", page.Notices.Banner.Text)
+	require.Equal(t, "Your run is back, as you left it.", page.Notices.Current.Text)
 	page.Run(t, "crash 1")
 	require.NoError(t, m.OpenSaved(e, false))
 	require.Equal(t, 2, page.Session.Total())
 
 	require.Error(t, m.OpenLink("nonsense"))
-	require.Equal(t, notice.Banner{Text: "This link cannot be opened: the part after its # has an unknown beginning; links look like #course or #lesson.first-election."}, page.Notices.Banner)
+	require.Equal(t, notice.Notice{Text: "This link cannot be opened: the part after its # has an unknown beginning; links look like #course or #lesson.first-election."}, page.Notices.Current)
 	require.NoError(t, m.OpenLink("lesson.a.1"))
-	require.Zero(t, page.Notices.Banner)
+	require.Zero(t, page.Notices.Current)
 }
 
 func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
@@ -184,7 +184,7 @@ func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
 
 	page.Notices.Dismiss()
 	require.NoError(t, page.Do(t, m.OpenActions(), action.GoHome, ""))
-	require.Zero(t, page.Notices.Banner, "nothing was done in that run")
+	require.Zero(t, page.Notices.Current, "nothing was done in that run")
 	page.Window.Clock = nil
 	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
 }
@@ -227,13 +227,13 @@ func TestASavedLessonOpensAsACopyOrNotAtAll(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, m.OpenSaved(savedRun(t, autosave.Record{Event: 1, Lesson: own.At(1)}), false))
 	require.True(t, page.Session.InMode(session.ModeLesson))
-	require.Contains(t, page.Notices.Banner.Text, "This is a copy")
+	require.Contains(t, page.Notices.Current.Text, "This is a copy")
 
 	future := savedRun(t, autosave.Record{Lesson: own.At(1)})
 	future.Value = strings.Replace(future.Value, `"version":1`, `"version":2`, 1)
 	run := page.Session.History()
 	require.NoError(t, m.OpenSaved(future, true))
-	require.Equal(t, "A run that was kept cannot be opened again: it was saved by another version of Glassraft.", page.Notices.Banner.Text)
+	require.Equal(t, "A run that was kept cannot be opened again: it was saved by another version of Glassraft.", page.Notices.Current.Text)
 	require.Same(t, run, page.Session.History())
 }
 

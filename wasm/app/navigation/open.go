@@ -108,8 +108,8 @@ func (m *Model) openLink(fragment, previous string) error {
 // finishLink saves the run of a link that was just opened, and offers the way back to the previous run, if there was one.
 func (m *Model) finishLink(previous string) {
 	if previous != "" {
-		// The banner may already have a message about the lesson's step.
-		text := say.Sentences(m.notices.Banner.Text, say.Text("This run came from a link. Your earlier run is saved."))
+		// The notice may already have a message about the lesson's step.
+		text := say.Sentences(m.notices.Current.Text, say.Text("This run came from a link. Your earlier run is saved."))
 		m.notices.Show(text, openButton("Open that one", previous))
 	}
 	m.autosave.Save()

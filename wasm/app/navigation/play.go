@@ -79,7 +79,7 @@ func (m *Model) playFresh() error {
 	return nil
 }
 
-// offerLeftCluster shows a banner whose last button opens the cluster that the user has left.
+// offerLeftCluster shows a notice whose last button opens the cluster that the user has left.
 func (m *Model) offerLeftCluster(text say.Text, buttons ...notice.Button) {
 	if m.left.run != nil {
 		buttons = append(buttons, notice.NewButton(m.left.label, action.PlayLeftCluster, ""))

@@ -26,7 +26,7 @@ func TestPlayReturnsToTheUsersOwnRun(t *testing.T) {
 		require.Equal(t, session.ModeFreePlay, x.Session.Mode().Name(), name)
 		x.Same(hash, event, total)
 
-		buttons := x.Notices.Banner.Buttons
+		buttons := x.Notices.Current.Buttons
 		require.Equal(t, action.StartOver, buttons[0].Act.ID, name)
 		x.Act(buttons[1].Act.ID)
 		require.Equal(t, []any{session.ModeFreePlay, left}, []any{x.Session.Mode().Name(), x.TraceHash()}, name)
@@ -55,7 +55,7 @@ func TestPlayStartsAFreshClusterIfTheUserHasNoRun(t *testing.T) {
 		x.Act(action.GoToFreePlay)
 		require.Equal(t, session.ModeFreePlay, x.Session.Mode().Name())
 		require.Equal(t, []int{nodes, 1}, []int{len(x.Session.Frame.Nodes), x.Session.Total()})
-		require.Equal(t, "This is a fresh cluster.", x.Notices.Banner.Text)
+		require.Equal(t, "This is a fresh cluster.", x.Notices.Current.Text)
 	}
 }
 

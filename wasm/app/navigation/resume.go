@@ -22,7 +22,7 @@ func deleteButton(id string) notice.Button {
 // OfferLatestRun offers the newest saved run that the user has worked on and that no tab has open. It is called whenever the
 // browser has listed the runs, but acts only the first time, and only if the page still shows the new cluster that it started with.
 func (m *Model) OfferLatestRun() {
-	isDue := m.offerDuring == m.autosave.ID() && m.notices.Banner.Text == ""
+	isDue := m.offerDuring == m.autosave.ID() && m.notices.Current.Text == ""
 	m.offerDuring = ""
 	if !isDue {
 		return
@@ -35,7 +35,7 @@ func (m *Model) OfferLatestRun() {
 	}
 }
 
-// offerRun shows a banner that leads back to a saved run. A lesson or challenge continues with the course's current
+// offerRun shows a notice that leads back to a saved run. A lesson or challenge continues with the course's current
 // script, so it requests those.
 func (m *Model) offerRun(r autosave.Summary) {
 	if r.Attempt != nil {
@@ -75,7 +75,7 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	}
 	m.resume(e, lock)
 	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
-		m.notices.Dismiss() // The reopened lesson is obvious without a banner.
+		m.notices.Dismiss() // The reopened lesson is obvious without a notice.
 	}
 	return nil
 }

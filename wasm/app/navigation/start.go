@@ -48,7 +48,7 @@ func (v Visit) lastRun() autosave.Entry {
 }
 
 // Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the cluster of the
-// start page. If a link cannot be opened, it returns no error: a banner says so, which is visible on every screen. The link
+// start page. If a link cannot be opened, it returns no error: a notice says so, which is visible on every screen. The link
 // to the course page opens that page in front of the run.
 func (m *Model) Start(v Visit) error {
 	view := course.ParseView(v.Fragment)
@@ -60,7 +60,7 @@ func (m *Model) Start(v Visit) error {
 		return err
 	}
 	if m.autosave.ID() == v.Run {
-		m.notices.Dismiss() // The banner says that the run is back, but the run is out of sight.
+		m.notices.Dismiss() // The notice says that the run is back, but the run is out of sight.
 	}
 	return m.openCourse(view)
 }

@@ -82,7 +82,7 @@ func TestAReloadKeepsTheCoursePageAndTheLessonBehindIt(t *testing.T) {
 	x.Close()
 	x = b.Open(t, id, string(course.ViewLessons))
 	require.True(t, x.Navigation.ShowsCourse())
-	require.Empty(t, x.Notices.Banner)
+	require.Empty(t, x.Notices.Current)
 	x.Act(action.CloseCourse)
 	require.Equal(t, []any{"first-election", 3}, []any{x.Lessons.Position().Name, x.Lessons.Position().Step})
 }
@@ -115,6 +115,6 @@ func TestTheWaysKeepTheLessonThatIsBeingWritten(t *testing.T) {
 
 	pagetest.Act(t, m, action.GoToFreePlay, "")
 	require.Equal(t, []any{session.ModeFreePlay, false}, []any{m.Session.Mode().Name(), m.Editor.Open})
-	pagetest.Act(t, m, m.Notices.Banner.Buttons[0].Act.ID, "")
+	pagetest.Act(t, m, m.Notices.Current.Buttons[0].Act.ID, "")
 	require.Equal(t, []any{true, text}, []any{m.Editor.Open, m.Editor.Text})
 }

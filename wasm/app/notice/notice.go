@@ -9,19 +9,33 @@ import (
 
 // Model holds the messages that are shown. The zero value shows none.
 type Model struct {
-	Error  string // why the last action failed; "" if it succeeded
-	Output string // the output of the last action; "" if it had none
-	Banner Banner
+	Error   string // why the last action failed; "" if it succeeded
+	Output  string // the output of the last action; "" if it had none
+	Current Notice // an answer, or a way back
+	Warning Notice // about losing work; it stays until the user closes it
+
+	prints, shows int     // how often Output and Current were set, which tells a repeated text from an old one
+	isPinned      bool    // Current outlasts the moment
+	outputAgeMs   float64 // how long the run has played since Output was set, in real time
 }
 
-// Banner is a message about the page itself, shown above everything else, with buttons for what the user can do
-// about it. The zero value shows nothing.
-type Banner struct {
-	Text    string
-	Buttons []Button
+// Notice is a message with buttons for what the user can do about it. The zero value shows nothing.
+type Notice struct {
+	Question string // what the user has asked, if this is an answer
+	Text     string
+	Buttons  []Button
 }
 
-// Button is a button in the banner. It runs an action, but has its own label.
+// The arguments with which action.DismissNotice closes another message than Current.
+const (
+	ArgOutput  = "output"
+	ArgWarning = "warning"
+)
+
+// readingMs is how long an output stays while the run plays.
+const readingMs = 12_000
+
+// Button is a button in the notice. It runs an action, but has its own label.
 type Button struct {
 	Label say.Text
 	Act   action.Invocation
@@ -33,7 +47,10 @@ func NewButton(label say.Text, id action.ID, arg string) Button {
 }
 
 // Print shows the output of an action.
-func (m *Model) Print(output say.Text) { m.Output = output }
+func (m *Model) Print(output say.Text) {
+	m.Output, m.outputAgeMs = output, 0
+	m.prints++
+}
 
 // ClearOutput removes the output.
 func (m *Model) ClearOutput() { m.Output = "" }
@@ -44,30 +61,80 @@ func (m *Model) Fail(err error) { m.Error = err.Error() }
 // ClearError removes the error.
 func (m *Model) ClearError() { m.Error = "" }
 
-// RemoveButtons removes the banner's buttons, and leaves its text.
-func (m *Model) RemoveButtons() { m.Banner.Buttons = nil }
+// RemoveButtons removes the notice's buttons, and leaves its text.
+func (m *Model) RemoveButtons() { m.Current.Buttons = nil }
 
-// Show replaces the banner.
-func (m *Model) Show(text say.Text, buttons ...Button) { m.Banner = Banner{text, buttons} }
+// Show replaces the notice.
+func (m *Model) Show(text say.Text, buttons ...Button) { m.Answer("", text, buttons...) }
 
-// ShowError shows an error in the banner, as a sentence.
+// Answer is like Show, with the user's question as a heading.
+func (m *Model) Answer(question, text say.Text, buttons ...Button) {
+	m.Current, m.isPinned = Notice{question, text, buttons}, false
+	m.shows++
+}
+
+// Pin is like Show, for a notice about the whole run. Expire leaves it.
+func (m *Model) Pin(text say.Text, buttons ...Button) {
+	m.Show(text, buttons...)
+	m.isPinned = true
+}
+
+// Warn replaces the warning.
+func (m *Model) Warn(text say.Text, buttons ...Button) {
+	m.Warning = Notice{Text: text, Buttons: buttons}
+}
+
+// ShowError shows an error in the notice, as a sentence.
 func (m *Model) ShowError(err error, buttons ...Button) {
 	m.Show(say.Fill("{text}.", say.Capitalise(err.Error())), buttons...)
 }
 
-// Dismiss removes the banner.
-func (m *Model) Dismiss() { m.Banner = Banner{} }
+// Dismiss removes the notice.
+func (m *Model) Dismiss() { m.Current = Notice{} }
 
-// DismissIf removes the banner if one of its buttons matches the predicate.
+// DismissIf removes the notice if one of its buttons matches the predicate.
 func (m *Model) DismissIf(matches func(action.Invocation) bool) {
-	if slices.ContainsFunc(m.Banner.Buttons, func(b Button) bool { return matches(b.Act) }) {
+	if slices.ContainsFunc(m.Current.Buttons, func(b Button) bool { return matches(b.Act) }) {
 		m.Dismiss()
 	}
 }
 
-// Actions returns the action that closes the banner.
-func (m *Model) Actions() []action.Action {
-	return []action.Action{
-		{ID: action.DismissBanner, Help: "Close this message", Do: action.Simple(m.Dismiss)},
+// Expire removes the output and the notice, unless they are newer than an earlier copy of the model.
+func (m *Model) Expire(earlier *Model) {
+	if m.prints == earlier.prints {
+		m.ClearOutput()
 	}
+	if !m.HasNoticeSince(earlier) && !m.isPinned {
+		m.Dismiss()
+	}
+}
+
+// HasNoticeSince reports whether a notice was shown after an earlier copy of the model was made.
+func (m *Model) HasNoticeSince(earlier *Model) bool { return m.shows != earlier.shows }
+
+// Age records that the run has played for some real time, and reports whether that has removed the output.
+func (m *Model) Age(elapsedMs float64) bool {
+	m.outputAgeMs += elapsedMs
+	if m.Output == "" || m.outputAgeMs < readingMs {
+		return false
+	}
+	m.ClearOutput()
+	return true
+}
+
+// Actions returns the action that closes a message.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{{ID: action.DismissNotice, Help: "Close this message", Do: m.closeMessage}}
+}
+
+func (m *Model) closeMessage(arg string) error {
+	switch arg {
+	case ArgOutput:
+		m.ClearOutput()
+	case ArgWarning:
+		m.Warning = Notice{}
+	default:
+		m.Dismiss()
+	}
+	return nil
 }

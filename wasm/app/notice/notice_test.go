@@ -10,13 +10,13 @@ import (
 	"glassraft/wasm/app/notice"
 )
 
-func TestABannerGoesWithWhatItsButtonsReferTo(t *testing.T) {
+func TestANoticeGoesWithWhatItsButtonsReferTo(t *testing.T) {
 	t.Parallel()
 	var m notice.Model
 	buttons := []notice.Button{notice.NewButton("Save", action.SaveRun, ""), notice.NewButton("Open", action.OpenSavedRun, "a")}
 	m.ShowError(errors.New("it failed"), buttons...)
 	m.DismissIf(func(a action.Invocation) bool { return a.Arg == "b" })
-	require.Equal(t, notice.Banner{Text: "It failed.", Buttons: buttons}, m.Banner)
+	require.Equal(t, notice.Notice{Text: "It failed.", Buttons: buttons}, m.Current)
 	m.DismissIf(func(a action.Invocation) bool { return a == action.Invocation{ID: action.OpenSavedRun, Arg: "a"} })
-	require.Zero(t, m.Banner)
+	require.Zero(t, m.Current)
 }

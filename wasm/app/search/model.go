@@ -120,7 +120,7 @@ func (m *Model) openBranch(job Job, events string) error {
 	return nil
 }
 
-// announce shows a search's result in the banner. origin is the place that was current before, and grew means that the search
+// announce shows a search's result in the notice. origin is the place that was current before, and grew means that the search
 // added events to the history.
 func (m *Model) announce(job Job, origin history.EventID, grew bool) {
 	h := m.session.History()

@@ -23,7 +23,7 @@ import (
 func searching(t *testing.T) (*apptest.Page, *timeline.Model, *search.Model) {
 	page := apptest.New(t)
 	page.Run(t, "crash 1", "crash 2")
-	saver, line := autosave.New(page.Session, page.Window, page.Notices, page.Dialogs), timeline.New(page.Session, page.Dialogs, page.Notices)
+	saver, line := autosave.New(page.Session, page.Window, page.Notices, page.Dialogs), timeline.New(page.Session, page.Dialogs)
 	line.Reset()
 	return page, &line, new(search.New(page.Session, &saver, &line, page.Dialogs, page.Notices, page.Window))
 }
@@ -41,7 +41,7 @@ func TestASearchClearsThePageAndLeavesItOneCore(t *testing.T) {
 	require.Empty(t, page.Window.TakeRequests())
 
 	require.NoError(t, page.Do(t, m.Actions(), action.Find, "up = 3"))
-	require.Equal(t, []any{false, false, ""}, []any{page.Session.Playing, page.Dialogs.IsOpen(), page.Notices.Banner.Text})
+	require.Equal(t, []any{false, false, ""}, []any{page.Session.Playing, page.Dialogs.IsOpen(), page.Notices.Current.Text})
 	require.NoError(t, m.OnResult(search.Result{Worker: 1, Answer: "12 40"}))
 	m.OnProgress(search.Progress{Run: 12})
 	m.OnProgress(search.Progress{Run: 13}) // too late
@@ -59,13 +59,13 @@ func TestASearchClearsThePageAndLeavesItOneCore(t *testing.T) {
 	require.Empty(t, apptest.Enabled(m.Actions()))
 }
 
-func TestAResultOpensAsABranchWithABanner(t *testing.T) {
+func TestAResultOpensAsABranchWithANotice(t *testing.T) {
 	t.Parallel()
 	const start = "add-nodes 3 voters=(1,2,3)\n"
-	banner := func(text string, buttons ...notice.Button) notice.Banner {
-		return notice.Banner{Text: text, Buttons: buttons}
+	banner := func(text string, buttons ...notice.Button) notice.Notice {
+		return notice.Notice{Text: text, Buttons: buttons}
 	}
-	found := func(events string) notice.Banner {
+	found := func(events string) notice.Notice {
 		return banner("Found: up = 1. It takes "+events+" on a new branch.", notice.NewButton("Go to its beginning", action.GoToEvent, "4"))
 	}
 	shorter := banner("The same happens here after only 2 events. The run that you came from is another branch.", notice.NewButton("Back to it", action.GoToBranch, "3"))
@@ -73,7 +73,7 @@ func TestAResultOpensAsABranchWithABanner(t *testing.T) {
 	for name, row := range map[string]struct {
 		job     search.Job
 		answer  string
-		want    notice.Banner
+		want    notice.Notice
 		event   int
 		byEvent bool
 	}{
@@ -87,7 +87,7 @@ func TestAResultOpensAsABranchWithABanner(t *testing.T) {
 		page, line, m := searching(t)
 		m.Job = row.job
 		require.NoError(t, m.OnResult(search.Result{Answer: row.answer}), name)
-		require.Equal(t, []any{row.want, row.event, row.byEvent}, []any{page.Notices.Banner, page.Session.Frame.Event, line.ByEvent}, name)
+		require.Equal(t, []any{row.want, row.event, row.byEvent}, []any{page.Notices.Current, page.Session.Frame.Event, line.ByEvent}, name)
 		require.Equal(t, row.job.Condition != "", strings.HasSuffix(page.Session.CheckedScript(), "expect up = 1\n"), name)
 		require.Equal(t, []browser.Request{browser.StartSearch{}}, page.Window.TakeRequests(), name)
 	}

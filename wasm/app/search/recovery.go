@@ -14,18 +14,19 @@ import (
 
 func (m *Model) checker() *check.Checker { return m.session.History().Observer().(*check.Checker) }
 
-// askRecovery says in the banner whether the cluster would work again, and offers to show it.
+// askRecovery says whether the cluster would work again, and offers to show it.
 func (m *Model) askRecovery() {
+	const question say.Text = "Will it recover?"
 	m.session.Pause()
 	r := recovery.Explain(m.session.History().Cluster(), m.checker())
 	hasEvents := r.Winner != 0 || len(r.Repairs)+len(r.ShutDown()) > 0
 	wasPlayed := r.Outcome != recovery.NotPromised || r.Seen != nil || hasEvents
 	if r.IsUndecided() || !wasPlayed {
-		m.notices.Show(describeVerdict(r))
+		m.notices.Answer(question, describeVerdict(r))
 		return
 	}
 	text := say.Sentences(slices.Concat([]string{describeVerdict(r)}, describeFuture(r), describeWrites(r.Writes))...)
-	m.notices.Show(text, notice.NewButton("Show me", action.PlayQuiet, r.Healing.String()))
+	m.notices.Answer(question, text, notice.NewButton("Show me", action.PlayQuiet, r.Healing.String()))
 }
 
 func describeVerdict(r recovery.Report) string {

@@ -59,10 +59,10 @@ func TestWillItRecoverAnswersAndShows(t *testing.T) {
 		page.Run(t, row.commands...)
 		events := page.Session.History().Len()
 		require.NoError(t, page.Do(t, m.Actions(), action.AskRecovery, ""))
-		require.Equal(t, row.answer, page.Notices.Banner.Text)
+		require.Equal(t, row.answer, page.Notices.Current.Text)
 		require.Equal(t, events, page.Session.History().Len(), "the question changes nothing")
-		require.NoError(t, page.Do(t, m.Actions(), action.PlayQuiet, page.Notices.Banner.Buttons[0].Act.Arg))
-		require.Equal(t, row.shown, page.Notices.Banner.Text)
+		require.NoError(t, page.Do(t, m.Actions(), action.PlayQuiet, page.Notices.Current.Buttons[0].Act.Arg))
+		require.Equal(t, row.shown, page.Notices.Current.Text)
 		require.Greater(t, page.Session.Frame.Event, events)
 		for _, e := range page.Session.History().Events()[events:] {
 			require.NotContains(t, []core.EventKind{core.KindPropose, core.KindRead, core.KindTakeSnapshot, core.KindTransferLeader}, e.Kind())

@@ -155,14 +155,14 @@ func TestARunFromTheSourceKeepsTheUsersOwn(t *testing.T) {
 	require.NoError(t, m.Update(app.SourceRun{Saved: script.Save(other.Session.History())}))
 	require.True(t, m.Source.IsOpen())
 	require.Equal(t, other.Source.View(), m.Source.View())
-	require.Contains(t, m.Notices.Banner.Text, "Your earlier run is saved.")
+	require.Contains(t, m.Notices.Current.Text, "Your earlier run is saved.")
 
 	// Examples that the user only steps through don't push that run out of the saved ones.
-	banner := m.Notices.Banner
+	banner := m.Notices.Current
 	require.NoError(t, m.Session.SeekIndex(1))
 	require.Empty(t, m.Autosave.SaveIfTouched())
 	require.NoError(t, m.Update(app.SourceRun{Saved: script.Save(other.Session.History())}))
-	require.Equal(t, banner, m.Notices.Banner)
+	require.Equal(t, banner, m.Notices.Current)
 	pagetest.Press(t, m, action.Next)
 	require.NotEmpty(t, m.Autosave.SaveIfTouched())
 }

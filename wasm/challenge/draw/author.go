@@ -13,7 +13,7 @@ func drawAuthorBar(b *ui.Builder, m *app.Model) {
 	}
 	solved := ui.IsEnabled(m, action.KeepSolution)
 	b.AddGroup("author", solved, func() {
-		bar := b.Add(ui.RootNotice, "author", "p", "class", "banner", "data-testid", "author-bar")
+		bar := b.Add(ui.RootNotice, "author", "p", "data-testid", "author-bar")
 		b.Text(bar, "author.text", "span", ui.Either(solved, "Your challenge can be solved.", "You are playing your own challenge, as your students will."))
 		if solved {
 			b.ActionButton(bar, m, action.KeepSolution, "")

@@ -2,6 +2,6 @@
 // app.Model.
 //
 //	page := apptest.New(t)
-//	line := timeline.New(page.Session, page.Dialogs, page.Notices)
+//	line := timeline.New(page.Session, page.Dialogs)
 //	err := page.Do(t, line.Actions(), action.TimelineZoomIn, "")
 package apptest

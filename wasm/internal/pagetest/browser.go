@@ -200,8 +200,8 @@ func (x *Tab) Same(hash string, event, total int) {
 	require.Equal(x.t, total, x.Session.Total())
 }
 
-// Buttons returns the actions of a banner's buttons.
-func Buttons(b notice.Banner) (ids []string) {
+// Buttons returns the actions of a notice's buttons.
+func Buttons(b notice.Notice) (ids []string) {
 	for _, button := range b.Buttons {
 		ids = append(ids, string(button.Act.ID))
 	}

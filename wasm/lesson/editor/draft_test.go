@@ -89,7 +89,7 @@ func TestOpeningSomethingElseKeepsTheText(t *testing.T) {
 			require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
 			require.NoError(t, m.Update(tt.open))
 			require.False(t, m.Editor.Open)
-			require.NotEmpty(t, m.Notices.Banner.Text)
+			require.NotEmpty(t, m.Notices.Current.Text)
 			require.Equal(t, text, draftOf(m, ""))
 			pagetest.Press(t, m, action.ResumeDraft)
 			require.Equal(t, text, m.Editor.Text)
@@ -136,5 +136,5 @@ func TestUnchangedTextIsNoDraft(t *testing.T) {
 	pagetest.Press(t, m, action.NewScript)
 	pagetest.Click(t, m, action.OpenLesson, "first-election")
 	require.Empty(t, draftOf(m, "was"))
-	require.Empty(t, m.Notices.Banner.Text)
+	require.Empty(t, m.Notices.Current.Text)
 }

@@ -82,7 +82,7 @@ func TestPlayStartsWithAnOrdinaryCluster(t *testing.T) {
 		}
 		require.True(t, m.Session.InMode(session.ModeFreePlay), way)
 		require.Equal(t, 1, m.Session.Total(), way)
-		require.Empty(t, m.Notices.Banner, way)
+		require.Empty(t, m.Notices.Current, way)
 	}
 }
 

@@ -151,7 +151,7 @@ func TestThePreviewGivesUpOnAnEndlessScript(t *testing.T) {
 		require.Less(t, nowMs, int64(2400), name)
 		require.Less(t, m.Session.History().Len(), 200, name)
 		require.Equal(t, name != "in the lesson ahead", strings.Contains(scenetest.Words(m, ""), "takes too long for a preview"), name)
-		require.Empty(t, m.Notices.Banner.Text, name)
+		require.Empty(t, m.Notices.Current.Text, name)
 	}
 }
 
@@ -197,7 +197,7 @@ func TestNoActionTakesThePreviewForTheRun(t *testing.T) {
 		moveTo(t, m, "say Two")
 		shown := m.Session.History()
 		_ = m.Update(app.Act{ID: a.ID, Arg: ui.When(a.Label == "", "1")})
-		require.NotContains(t, m.Notices.Banner.Text, "went wrong", a.ID)
+		require.NotContains(t, m.Notices.Current.Text, "went wrong", a.ID)
 		scene.Draw(m)
 		m.Navigation.CloseCourse()
 		require.NotSame(t, shown, m.Session.Run(), a.ID)
