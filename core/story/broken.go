@@ -57,7 +57,11 @@ func (n *Narrator) tellDriverBug(fx core.ContractBroken) {
 func (n *Narrator) tellRuleIgnored(fx core.RuleIgnored) {
 	if s := &n.broken; !s.rules.Has(fx.Rule) {
 		s.rules |= core.RulesOf(fx.Rule)
-		n.tell(Item{Broken: true, Text: say.Fill("{node} ignored the rule “{rule}”", fx.Node, fx.Rule.Title()), Cause: say.Fill("it is off, so {consequence}", fx.Rule.Without())})
+		n.tell(Item{
+			Broken: true,
+			Text:   say.Fill("{node} ignored the rule “{rule}”", fx.Node, fx.Rule.Title()),
+			Cause:  say.Fill("it is off, so {consequence}", fx.Rule.Without()),
+		}.as(KindIgnoredRule))
 	}
 }
 

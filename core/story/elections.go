@@ -158,7 +158,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	if s.wins <= winsMax {
 		n.closeFolds()
 		n.tellVotesForStranger(id, voters)
-		n.tell(item)
+		n.tell(item.as(KindPlain))
 	} else {
 		f := n.repeat(foldKey{subject: "won"}, id)
 		if f.count > 1 {
@@ -167,7 +167,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 				Cause: say.Fill("the last: {event}", item.Text),
 			}
 		}
-		n.retell(f, item)
+		n.retell(f, item.as(KindPlain))
 	}
 	s.leader = id
 	c.span, c.toldLoss, c.voteless = n.story.leaders.len(), setbacks{}, false
@@ -202,7 +202,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 			item.Text = say.Fill("Leaders stepped down {count} more times", f.count)
 			item.Cause = say.Fill("they heard of later terms from {nodes}", listOf(f.nodes))
 		}
-		n.retell(f, item)
+		n.retell(f, item.as(KindPlain))
 		return
 	}
 	f := n.repeat(foldKey{subject: "stepped down", detail: cause}, id)
@@ -213,7 +213,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	if f.nodes.Len() > 1 {
 		item.Cause = n.whySteppedDown(id, term, after, true)
 	}
-	n.retell(f, item)
+	n.retell(f, item.as(KindPlain))
 }
 
 // whySteppedDown says why a leader steps down. If several is true, the same holds for other leaders.
@@ -247,13 +247,13 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 		if f.count > 1 {
 			item.Text, item.Term = say.Fill("The votes were split {count} times", f.count), 0
 		}
-		n.retell(f, item)
+		n.retell(f, item.as(KindSplitVote))
 	case winner != 0 && s.wins <= winsMax:
 		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
 		// Translators: to lose the election of that term.
 		text := say.Fill("{nodes} lost term {term}", listOf(f.nodes), c.term)
 		// Translators: "it" is the election.
-		n.retell(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)})
+		n.retell(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)}.as(KindPlain))
 	case !votes.HasCandidate(n.cluster, c.term): // otherwise that candidate may still win, or it reports the split
 		n.tellCampaignFailed(id, core.Candidate)
 	}
@@ -281,5 +281,5 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	default:
 		item.Text = say.Fill("{node} lost a pre-vote", id)
 	}
-	n.retell(f, item)
+	n.retell(f, item.as(KindPlain))
 }

@@ -219,6 +219,7 @@ type fate struct {
 
 	hasResult bool // one names the answer. Such fates fold whatever the answer is.
 	isLost    bool // see Item.Lost
+	stuckAt   core.NodeID
 	ofCopy    bool // it is the fate of one attempt or one message, and not of the request
 }
 
@@ -237,7 +238,7 @@ func returned(response core.Response) fate {
 }
 
 func stuckAt(id core.NodeID) fate {
-	return fate{one: "{request} is stuck at {node}", many: "{requests} are stuck at {node}", value: id.String()}
+	return fate{one: "{request} is stuck at {node}", many: "{requests} are stuck at {node}", value: id.String(), stuckAt: id}
 }
 
 func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
@@ -258,7 +259,7 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 	if !what.hasResult {
 		key.detail += what.value
 	}
-	f, item := n.repeat(key, 0), Item{Cause: cause}
+	f, item := n.repeat(key, 0), Item{Cause: cause, Last: n.occurrenceOf(r, what, cause)}
 	if more := f.count - separateMax; more > 1 {
 		last := r.name
 		if what.hasResult {
@@ -284,12 +285,28 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 	n.retell(f, item)
 }
 
+func (n *Narrator) occurrenceOf(r *request, what fate, cause say.Text) Occurrence {
+	name, subject := r.name, r.subject()
+	if r.kind == core.KindPropose {
+		name = commandName(r.text)
+		subject = name
+	}
+	if what.ofCopy {
+		subject = say.Fill("One copy of {request}", name)
+	}
+	o := Occurrence{Request: r.id, StuckAt: what.stuckAt, Text: say.Fill(what.one, subject, say.Verbatim(what.value)), Cause: cause}
+	if n.ledger.Attempt(r.id).Result.Outcome == core.Answered {
+		o.Kind = KindPlain
+	}
+	return o
+}
+
 // tellClientDone counts the operations of the simulated clients.
 func (n *Narrator) tellClientDone(fx core.ClientDone) {
 	answered := fx.Result.Outcome == core.Answered
 	f := n.repeat(foldKey{subject: "clients", detail: strconv.FormatBool(answered)}, 0)
 	if answered {
-		n.retell(f, Item{Text: say.Count(f.count, "The clients got {n} answer", "The clients got {n} answers")})
+		n.retell(f, Item{Text: say.Count(f.count, "The clients got {n} answer", "The clients got {n} answers")}.as(KindPlain))
 		return
 	}
 	if fx.Result.Outcome == core.InDoubt {
@@ -323,5 +340,5 @@ func (n *Narrator) tellLogRepair(fx core.EntriesAppended) {
 	if f.count == 1 {
 		text = say.Count(fx.Replaced, "{node} discarded {n} entry", "{node} discarded {n} entries", listOf(f.nodes))
 	}
-	n.retell(f, Item{Text: text, Cause: cause})
+	n.retell(f, Item{Text: text, Cause: cause}.as(KindPlain))
 }

@@ -1,6 +1,8 @@
 package story
 
 import (
+	"cmp"
+
 	"glassraft/core"
 	"glassraft/core/internal/ledger"
 	"glassraft/core/internal/membership"
@@ -137,6 +139,7 @@ func (n *Narrator) describeHalt() (item Item, isKnown bool) {
 		item.Cause = say.Fill("a candidate can count on {share}", shortage(bestReach))
 	}
 	item.Text = "No leader can be elected"
+	item.Last.Cause = cmp.Or(item.Cause, say.Text("no node can exchange messages with a majority of the voters"))
 	return item, !electable
 }
 

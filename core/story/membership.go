@@ -98,7 +98,7 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 		item.Text = differenceText(before, m)
 	}
 	s.index, s.latest = fx.ID.Index, m
-	n.tell(item)
+	n.tell(item.as(KindPlain))
 }
 
 // jointMajorityText says whose agreement a joint configuration needs.

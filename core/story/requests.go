@@ -119,6 +119,17 @@ func writeName(request string) string {
 	return "“" + clip(request) + "”"
 }
 
+// commandName is like writeName, but leaves out the session, and writes "x=2" as a log does.
+func commandName(request string) string {
+	if r, err := fsm.ParseRequest([]byte(request)); err == nil {
+		request = r.Command
+	}
+	if c, err := fsm.ParseCommand(request); err == nil && c.Verb == fsm.Set {
+		return clip(c.Key) + "=" + clip(c.Value)
+	}
+	return writeName(request)
+}
+
 // clip makes a user's text fit into a line.
 func clip(text string) string {
 	const runesMax = 24

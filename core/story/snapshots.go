@@ -21,7 +21,7 @@ func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 	if n.event.Kind() != core.KindTakeSnapshot || f.count > f.nodes.Len() {
 		item.Deed = ""
 	}
-	n.retell(f, item)
+	n.retell(f, item.as(KindPlain))
 }
 
 func (n *Narrator) tellCompacted(fx core.Compacted) {
@@ -44,7 +44,7 @@ func (n *Narrator) tellCompacted(fx core.Compacted) {
 		// Translators: follows "{node} compacted its log {count} times".
 		item.Cause = say.Fill("the last time up to index {index}", fx.ID.Index)
 	}
-	n.retell(f, item)
+	n.retell(f, item.as(KindPlain))
 }
 
 func (n *Narrator) tellSnapshotSent(m *core.Message) {
@@ -69,7 +69,7 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 			item.Cause = say.Fill("{follower} needs index {index}, which {leader} has compacted", to, past.LastID(follower).Index+1, from)
 		}
 	}
-	n.retell(f, item)
+	n.retell(f, item.as(KindPlain))
 }
 
 // tellSnapshotsWithheld tells once for each follower that it needs a snapshot and gets none.
@@ -109,5 +109,5 @@ func (n *Narrator) tellSnapshotInstalled(fx core.SnapshotInstalled) {
 	if f.count > 1 {
 		item.Text, item.Cause = say.Fill("{nodes} installed {count} snapshots", listOf(f.nodes), f.count), say.Fill("the last up to index {index}", fx.ID.Index)
 	}
-	n.retell(f, item)
+	n.retell(f, item.as(KindPlain))
 }

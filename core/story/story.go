@@ -37,6 +37,33 @@ type Item struct {
 	Broken bool
 	// VoteChanged reports that the broken guarantee is that of one vote in each term; see check.VoteChange.
 	VoteChanged bool
+
+	Last Occurrence
+}
+
+// Occurrence is what happened at an item's LastEvent, without the repetitions before it.
+type Occurrence struct {
+	Kind Kind
+
+	// These are set for the fate of a request. Cause is also set if the item leaves out one that goes without saying.
+	Request     core.HandleID
+	StuckAt     core.NodeID // the node at which it can't go on, or 0
+	Text, Cause say.Text    // like the item's, but about this request alone, and without its session
+}
+
+// Kind says what an Occurrence adds to the effects of its event.
+type Kind uint8
+
+const (
+	KindFinding     Kind = iota // an action, a fate or an obstacle
+	KindPlain                   // nothing: it only puts an effect into words, such as a new role, an answer or a snapshot
+	KindSplitVote               // nobody can win the term any more
+	KindIgnoredRule             // a rule that is off has made its first difference
+)
+
+func (item Item) as(kind Kind) Item {
+	item.Last.Kind = kind
+	return item
 }
 
 // Span is a period in which a node acted as leader, or in which links were cut.

@@ -51,12 +51,22 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 		granted = granted.With(m.From)
 	}
 
-	checks := was.Membership.tallies(CheckVotes, granted)
+	d := was.countVotes(granted, refused)
+	d.Outcome = passedIf(hasWon, NotYet)
+	if now.hasRole(core.Follower) {
+		d.Outcome = Failed
+	}
+	return d, checklist(d.Checks).settleCount((granted | refused) &^ answered)
+}
+
+// countVotes returns the count of a candidate or a pre-candidate, without an outcome.
+func (n *Node) countVotes(granted, refused nodeset.Set) *Decision {
+	checks := n.Membership.tallies(CheckVotes, granted)
 	for i := range checks {
 		t := checks[i].Tally
 		t.Refused = (refused & nodeset.Of(t.Voters...)).IDs()
 		isLost := len(t.Voters)-len(t.Refused) < t.Needed
-		if was.Lacks(core.RuleMajorityVote) {
+		if n.Lacks(core.RuleMajorityVote) {
 			t.Needed, t.Lowered = max(t.Needed-1, min(len(t.Counted), 1)), true
 			checks[i].Verdict = passedIf(len(t.Counted) >= t.Needed && granted != 0, NotYet)
 		}
@@ -64,14 +74,10 @@ func decideElection(n nodeStep, m *Message) (*Decision, Verdict) {
 			checks[i].Verdict = Failed
 		}
 	}
-	d := &Decision{Kind: DecideElection, Checks: checks, Term: was.Term, Outcome: passedIf(hasWon, NotYet)}
-	if pre {
-		d.Kind, d.Term = DecidePreElection, was.Term+1
+	if n.hasRole(core.PreCandidate) {
+		return &Decision{Kind: DecidePreElection, Checks: checks, Term: n.Term + 1}
 	}
-	if now.hasRole(core.Follower) {
-		d.Outcome = Failed
-	}
-	return d, checks.settleCount((granted | refused) &^ answered)
+	return &Decision{Kind: DecideElection, Checks: checks, Term: n.Term}
 }
 
 // isBallotFor reports whether a candidate or a pre-candidate counts the message.
@@ -112,17 +118,7 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 	}
 
 	holders := nodeset.Of(now.votersWithIndex(index)...)
-	checks := now.Membership.tallies(CheckCopies, holders)
-	for i := range checks {
-		checks[i].Left = entry.ID
-	}
-	checks = append(checks, Check{
-		Kind:    CheckOwnTerm,
-		Verdict: passedIf(entry.ID.Term == now.Term, Failed),
-		RuleOff: now.Lacks(core.RuleOwnTermCommit),
-		Left:    entry.ID,
-		Right:   core.LogID{Term: now.Term},
-	})
+	checks := commitChecks(now, entry.ID, holders)
 	expected := checks.settleCount(holders &^ nodeset.Of(was.votersWithIndex(index)...))
 	d := &Decision{Kind: DecideCommit, Checks: checks, Index: index, Outcome: Passed}
 	if now.Commit < index { // The library only shows that it doesn't commit, not for how long.
@@ -132,6 +128,20 @@ func decideCommit(n nodeStep, _ *Message) (*Decision, Verdict) {
 		}
 	}
 	return d, expected
+}
+
+func commitChecks(n *Node, entry core.LogID, holders nodeset.Set) checklist {
+	checks := n.Membership.tallies(CheckCopies, holders)
+	for i := range checks {
+		checks[i].Left = entry
+	}
+	return append(checks, Check{
+		Kind:    CheckOwnTerm,
+		Verdict: passedIf(entry.Term == n.Term, Failed),
+		RuleOff: n.Lacks(core.RuleOwnTermCommit),
+		Left:    entry,
+		Right:   core.LogID{Term: n.Term},
+	})
 }
 
 // decideRead is about a read that has just reached the leader, or about the oldest one that waits for confirmations.

@@ -13,7 +13,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/app/session"
 )
 
 // This file implements the page's API (globalThis.glassraft). Package wasm runs each call in a transaction.
@@ -48,19 +47,19 @@ func (m *Model) Load(text string) error {
 	return m.Session.Load(text)
 }
 
-// Forward takes n steps of one event, like the button Next.
+// Forward takes n steps of one event.
 func (m *Model) Forward(n int) error { return m.step(m.Session.Forward, n) }
 
-// Back takes n steps of one event back, like the button Back.
+// Back takes n steps of one event back.
 func (m *Model) Back(n int) error { return m.step(m.Session.Backward, n) }
 
-func (m *Model) step(move func(session.StepSize, int) error, n int) error {
+func (m *Model) step(move func(int) error, n int) error {
 	if n < 0 || n > StepsMax {
 		return fmt.Errorf("%d steps (legal: 0 to %d)", n, StepsMax)
 	}
 	m.withdrawIntroOffer()
 	m.Session.Pause()
-	err := move(session.StepEvent, n)
+	err := move(n)
 	m.Session.EndGlide() // Steps made through the API are not animated.
 	return err
 }
@@ -70,6 +69,7 @@ func (m *Model) Seek(index int) error {
 	if err := m.Session.SeekIndex(index); err != nil {
 		return err
 	}
+	m.Session.TellEvent()
 	m.withdrawIntroOffer()
 	return nil
 }
@@ -164,7 +164,7 @@ func (m *Model) FrameJSON() ([]byte, error) {
 		Sentence   string   `json:"sentence"`
 		Playing    bool     `json:"playing"`
 		Violations []string `json:"violations"`
-	}{m.Session.Frame, m.Session.Total(), m.Session.Explanation.Sentence, m.Session.Playing, violations})
+	}{m.Session.Frame, m.Session.Total(), m.Session.Explanation.Sentence, m.Session.IsRunning(), violations})
 }
 
 // Trace returns the run up to the current event as text.

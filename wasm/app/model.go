@@ -229,7 +229,10 @@ func (m *Model) showRun() error {
 }
 
 // Moving reports whether the page changes as real time passes.
-func (m *Model) Moving() bool { return m.Session.Playing && !m.runIsCovered() || m.Session.Gliding() }
+func (m *Model) Moving() bool {
+	s := &m.Session
+	return s.Playing && !m.runIsCovered() || s.Gliding() || s.Travelling()
+}
 
 // runIsCovered reports whether a dialog or the course page is in front of the run, which then does not play.
 func (m *Model) runIsCovered() bool { return m.Dialogs.IsOpen() || m.Session.Traits().CoversRun }
@@ -245,7 +248,7 @@ const textIntervalMs = 150
 // textIntervalMs while the run plays: that is enough for text.
 func (m *Model) Stamp(throttled bool) any {
 	type stamp struct{ revision, updates, interval int }
-	if m.Session.Playing && throttled {
+	if m.Session.IsRunning() && throttled {
 		return stamp{-1, m.updates, int(m.movingMs / textIntervalMs)}
 	}
 	return stamp{revision: m.Revision()}

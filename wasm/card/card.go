@@ -20,6 +20,8 @@ type Model struct {
 	current int             // the index of the stop that is shown; -1 before the first
 	shown   decided
 
+	counts counts
+
 	session    *session.Model
 	showSource func(rule string) error
 }
@@ -37,6 +39,9 @@ func New(session *session.Model, showSource func(rule string) error) Model {
 
 // Shown returns the decision on the card; nil if there is none.
 func (m *Model) Shown() *view.Decision {
+	if m.session.Subject() != nil {
+		return m.counts.card
+	}
 	if !m.isCurrent() {
 		return nil
 	}
@@ -76,7 +81,8 @@ func (m *Model) currentBasis() basis {
 	if mode, ok := s.Mode().(Scoper); ok {
 		scope = mode.CardScope()
 	}
-	if scope.Kind == None || s.Mode().Recording() != nil || scope.Kind == OfEvent && s.Playing {
+	tellsNoEvent := s.IsRunning() || s.Subject() != nil
+	if scope.Kind == None || s.Mode().Recording() != nil || scope.Kind == OfEvent && tellsNoEvent {
 		return basis{}
 	}
 	return basis{s.Generation, scope}
@@ -84,6 +90,16 @@ func (m *Model) currentBasis() basis {
 
 // Update finds the stops and the card if the run or the scope has changed, and reports whether one of them has.
 func (m *Model) Update() (changed bool, err error) {
+	if err := m.session.UpdateSubject(); err != nil {
+		return false, err
+	}
+	if changed, err = m.updateStretch(); err != nil {
+		return changed, err
+	}
+	return changed, m.updateCounts()
+}
+
+func (m *Model) updateStretch() (changed bool, err error) {
 	now, at, playing := m.currentBasis(), m.session.History().At(), m.session.Mode().PlayingBack()
 	isSamePlace := at == m.at && playing == m.playing
 	if now == m.basis && (isSamePlace || now == basis{}) {
@@ -186,10 +202,13 @@ var sourceRules = map[view.CheckKind]string{
 }
 
 // isByLibrary reports whether there is a card, and etcd/raft made its decision. The library knows nothing of sessions.
-func (m *Model) isByLibrary() bool { return m.Shown() != nil && m.shown.Kind != view.DecideApply }
+func (m *Model) isByLibrary() bool {
+	isOpenCount := m.Subject() != nil && m.Subject().Decision == nil // No line has decided yet.
+	return m.Shown() != nil && m.Shown().Kind != view.DecideApply && !isOpenCount
+}
 
 func (m *Model) openSource() error {
-	if err := m.showSource(sourceRules[m.shown.Decider().Kind]); err != nil {
+	if err := m.showSource(sourceRules[m.Shown().Decider().Kind]); err != nil || m.session.Subject() != nil {
 		return err
 	}
 	return m.session.ExplainEarlier(m.shown.event) // Opening the tab has gone back to the current event's explanation.

@@ -8,6 +8,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/subject"
 )
 
 // StopsMax limits the stops of a step or a move.
@@ -127,20 +128,20 @@ func (s *Stop) setLabel() {
 }
 
 // deed returns what a stop's nodes did. That is the title of its card, unless there is more to say.
-func (s *Stop) deed() Deed {
+func (s *Stop) deed() subject.Deed {
 	d := s.card
 	deposesLeader := d.Kind == view.DecideVote && d.Role == core.Leader && d.after.role != core.Leader.String()
 	switch t := d.Decider().Tally; {
 	case s.appended > 0:
-		return appends(s.appended)
+		return subject.Appends(s.appended)
 	case deposesLeader && d.Outcome == view.Failed: // The refusal alone would suggest that nothing has changed.
-		return NewDeed("{nodes} steps down, but refuses to vote for {candidate}", "{nodes} step down, but refuse to vote for {candidate}", d.Peer)
+		return subject.NewDeed("{nodes} steps down, but refuses to vote for {candidate}", "{nodes} step down, but refuse to vote for {candidate}", d.Peer)
 	case d.Kind != view.DecideElection || d.Outcome != view.NotYet:
-		return DeedOf(d.Decision)
+		return subject.DeedOf(d.Decision)
 	case isCampaignStart(d.Decision):
-		return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", d.Term)
+		return subject.NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", d.Term)
 	default:
-		return NewDeed("{nodes} has only {votes}", "{nodes} have only {votes} each", say.Count(len(t.Counted), "{n} vote", "{n} votes"))
+		return subject.NewDeed("{nodes} has only {votes}", "{nodes} have only {votes} each", say.Count(len(t.Counted), "{n} vote", "{n} votes"))
 	}
 }
 

@@ -184,16 +184,13 @@ func (*Mode) Lock() error { return errLocked }
 
 // lockedActions are the actions on the run that have neither commands nor a place of their own on the page.
 var lockedActions = []action.ID{
-	action.PreviousMilestone,
-	action.NextMilestone,
-	action.PreviousStop,
-	action.NextStop,
+	action.PreviousEvent,
+	action.NextEvent,
 	action.Repeat,
 	action.Slower,
 	action.Faster,
 	action.SetSpeed,
-	action.SetStepSize,
-	action.CycleStepSize,
+	action.SetStepping,
 	action.ChoiceUp,
 	action.ChoiceDown,
 	action.ChooseEvent,

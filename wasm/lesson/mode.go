@@ -82,15 +82,9 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if key == "a" && s.HasLesson() && !s.player.LeftScript() {
 		return action.Invocation{}, true
 	}
-	if id, is := scriptKeys[key]; is && !s.HasLesson() && s.lessons.appearance.Presenting {
-		return action.Invocation{ID: id}, true
-	}
 	id, isTaken := s.lessons.SlideAction(key)
 	return action.Invocation{ID: id}, isTaken
 }
-
-// scriptKeys make a clicker follow a script without texts. Going to the next stop would leave it.
-var scriptKeys = map[string]action.ID{"PageDown": action.Next, "PageUp": action.Back}
 
 // answerKey returns the answer or the option that a digit stands for. Where they have letters, these do, too.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
@@ -129,7 +123,9 @@ func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 		return false, s.lessons.finishPlayback()
 	case a.ID == action.Play && paused && scriptContinuesHere:
 		return true, s.lessons.playScript()
-	case a.ID == action.Next && paused && scriptContinuesHere && run.Frame.Event == run.Total():
+	case a.ID == action.Next && run.ByStops() && !p.LeftScript():
+		return false, s.lessons.runToStop()
+	case (a.ID == action.Next || a.ID == action.NextEvent) && paused && scriptContinuesHere && run.Frame.Event == run.Total():
 		return false, s.lessons.runAhead()
 	case a.ID == action.First && slices.Contains(run.History().Line(), s.FirstEvent()):
 		p.Rewind()

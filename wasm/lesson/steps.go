@@ -8,6 +8,7 @@ import (
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/stop"
 )
 
 // GoToCommand brings the player and the session to the place after the first n commands. If the player stops on the way,
@@ -51,6 +52,24 @@ func (m *Model) runAhead() error {
 		}
 	}
 	return m.session.Seek(from)
+}
+
+// runToStop is like runAhead, until the script has made a stop or has ended.
+func (m *Model) runToStop() error {
+	if err := m.session.Arrive(); err != nil {
+		return err
+	}
+	p, h := m.Player(), m.session.History()
+	from := h.At()
+	for n := p.Cursor(); n <= p.Len() && stop.Next(h) == nil; n++ {
+		if err := m.GoToCommand(n); err != nil {
+			return err
+		}
+		if err := m.session.Seek(from); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.

@@ -36,6 +36,17 @@ func (*Mode) TableScope() table.Scope { return table.Scope{} }
 // Savepoint saves the covered mode, which can change once the logs are closed. The fields of Mode never change.
 func (l *Mode) Savepoint() func() { return l.coveredMode.Savepoint() }
 
+// Key makes Shift and a clicker skip to the moments that matter. Logs have no effects, and so no stops.
+func (*Mode) Key(key string) (action.Invocation, bool) {
+	switch key {
+	case "Shift+ArrowRight", "PageDown":
+		return action.Invocation{ID: action.SkipInLogs, Arg: "1"}, true
+	case "Shift+ArrowLeft", "PageUp":
+		return action.Invocation{ID: action.SkipInLogs, Arg: "-1"}, true
+	}
+	return action.Invocation{}, false
+}
+
 // Intercept refuses the actions that need a simulated cluster. At the end of the logs, where a report opens, Play goes back to
 // the trouble first or, if there was none, to the start.
 func (l *Mode) Intercept(a *action.Action, _ string) (bool, error) {

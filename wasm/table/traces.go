@@ -126,7 +126,7 @@ func (m *Model) findTraces(scope Scope) (changed bool, err error) {
 // between them.
 func (m *Model) followsOn(old traces) bool {
 	h, distance := m.session.History(), m.session.Frame.Event-old.frame.Event
-	if distance < 0 || distance > 1 && !m.session.Playing {
+	if distance < 0 || distance > 1 && !m.session.IsRunning() {
 		return false
 	}
 	place := h.At()

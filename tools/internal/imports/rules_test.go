@@ -50,12 +50,13 @@ var features = []string{
 }
 
 // forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
-var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/mirror", "wasm/grade/table")
+var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/mirror", "wasm/grade/table", "wasm/stop", "wasm/subject")
 
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
 	"core", "core/check", "core/view", "core/history", "core/story",
 	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/table/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card",
+	"wasm/subject",
 }
 
 // forModeDrawing is what the drawing of a mode may import.
@@ -179,6 +180,8 @@ var pageRules = []rule{
 	{packages: "wasm/shape", pure: true},
 	{packages: "wasm/catalogue", pure: true},
 	{packages: "wasm/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
+	{packages: "wasm/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
+	{packages: "wasm/subject", inside: []string{"fsm", "core/...", "wasm/english", "wasm/stop"}, outside: []string{raftpb}, pure: true},
 	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
 

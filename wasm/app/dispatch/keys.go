@@ -39,16 +39,15 @@ func (m *Model) ActionFor(key string) action.Invocation {
 		return action.Invocation{ID: action.BlackScreen}
 	}
 	act, handled := m.session.Mode().Key(key)
+	isPageKey := key == "PageDown" || key == "PageUp"
 	isDigit := len(key) == 1 && key[0] >= '1' && key[0] <= '9'
 	switch {
 	case isDigit && act.ID == "":
 		return action.Invocation{ID: action.SelectNode, Arg: key}
+	case isPageKey && !presenting && m.session.Mode().Recording() != nil: // They scroll the report.
+		return action.Invocation{}
 	case handled:
 		return act
-	case presenting && key == "PageDown": // Lessons and challenges have taken the clicker's keys above.
-		return action.Invocation{ID: action.NextStop}
-	case presenting && key == "PageUp":
-		return action.Invocation{ID: action.PreviousStop}
 	}
 	for _, a := range m.table {
 		if key != "" && (a.Key == key || a.AltKey == key) {

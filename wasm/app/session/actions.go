@@ -15,18 +15,18 @@ func (m *Model) StepActions() []action.Action {
 			Do:      func(string) error { return m.SeekIndex(m.firstIndex()) },
 		},
 		{
-			ID: action.Back, Label: "Back", Key: "ArrowLeft", Where: action.WhereToolbar, Help: "Go back one step",
+			ID: action.Back, Label: "Back", Key: "ArrowLeft", AltKey: "PageUp", Where: action.WhereToolbar, Help: "Go back one step",
 			Enabled: func() bool { return m.Frame.Event > 0 }, Repeatable: true,
-			Do: func(string) error { m.Pause(); return m.Backward(StepSizes[m.Step], 1) },
+			Do: action.NoArg(m.stepBack),
 		},
 		{
 			ID: action.Play, Label: "Play", Key: " ", Where: action.WhereToolbar, Help: "Play or pause",
 			Do: action.Simple(func() { m.SetPlaying(!m.Playing) }),
 		},
 		{
-			ID: action.Next, Label: "Next", Key: "ArrowRight", Where: action.WhereToolbar, Help: "Go forward one step",
-			Enabled: m.hasNext, Repeatable: true,
-			Do: func(string) error { m.Pause(); return m.Forward(StepSizes[m.Step], 1) },
+			ID: action.Next, Label: "Next", Key: "ArrowRight", AltKey: "PageDown", Where: action.WhereToolbar, Help: "Go forward one step",
+			Enabled: func() bool { return m.ByStops() || m.hasNext() }, Repeatable: true,
+			Do: action.NoArg(m.stepOn),
 		},
 		{
 			ID: action.Last, Label: "Last event", Key: "End", Where: action.WhereToolbar, Help: "Go to the last event of this branch",
@@ -34,26 +34,19 @@ func (m *Model) StepActions() []action.Action {
 			Do:      func(string) error { return m.SeekIndex(m.Total()) },
 		},
 		{
-			ID: action.PreviousMilestone, Label: "Previous milestone", Key: "Shift+ArrowLeft",
-			Help:    "Go back to the previous change of a role, term, commit index, snapshot or configuration",
+			ID: action.PreviousEvent, Label: "Previous event", Key: "Shift+ArrowLeft", Help: "Go back one event",
 			Enabled: func() bool { return m.Frame.Event > 0 }, Repeatable: true,
-			Do: func(string) error { m.Pause(); return m.Backward(StepMilestone, 1) },
+			Do: func(string) error { m.Pause(); return m.Backward(1) },
 		},
 		{
-			ID: action.NextMilestone, Label: "Next milestone", Key: "Shift+ArrowRight",
-			Help:    "Go to the next change of a role, term, commit index, snapshot or configuration",
+			ID: action.NextEvent, Label: "Next event", Key: "Shift+ArrowRight", Help: "Go forward one event",
 			Enabled: m.hasNext, Repeatable: true,
-			Do: func(string) error { m.Pause(); return m.Forward(StepMilestone, 1) },
+			Do: func(string) error { m.Pause(); return m.Forward(1) },
 		},
 		{
-			ID: action.PreviousStop, Help: "Go back to the previous stop of the story",
-			Enabled: func() bool { return m.appearance.Presenting && m.Frame.Event > 0 },
-			Do:      action.NoArg(m.previousStop),
-		},
-		{
-			ID: action.NextStop, Help: "Play on to the next stop of the story",
-			Enabled: func() bool { return m.appearance.Presenting && m.hasNext() },
-			Do:      action.NoArg(m.nextStop),
+			ID: action.SkipInLogs, Help: "Go to the previous or the next change of a role, a term or the members",
+			Enabled: func() bool { return m.mode.Recording() != nil }, Repeatable: true,
+			Do: action.IntArg(func(by int) error { return m.SeekIndex(m.mode.Recording().Step(m.Frame.Event, by, true)) }),
 		},
 	}
 }
@@ -86,16 +79,10 @@ func (m *Model) PaceActions() []action.Action {
 			}),
 		},
 		{
-			ID: action.SetStepSize, Label: "Step …", Help: "Choose the step size for Next and Back",
-			Fields: []action.Field{{
-				Name: "step", Label: "Step", Kind: action.SelectField,
-				Options: StepOptions, Default: func() string { return StepSizes[m.Step].ID },
-			}},
-			Do: m.SetStepSize,
-		},
-		{
-			ID: action.CycleStepSize, Label: "Change the step size", Key: "w", Help: "Step size for Next and Back",
-			Do: action.Simple(func() { m.Step = (m.Step + 1) % len(StepSizes) }),
+			ID: action.SetStepping, Label: "Step by …", Help: "Make Next and Back go from stop to stop, or from event to event",
+			Fields:  []action.Field{{Name: "step", Label: "Step", Kind: action.SelectField, Options: SteppingOptions, Default: m.Stepping}},
+			Enabled: m.HasStops,
+			Do:      m.setStepping,
 		},
 		{
 			ID: action.RunUntil, Label: "Run until …", Key: "u", Help: "Run until a condition holds",
@@ -138,4 +125,32 @@ func (m *Model) ChoiceActions() []action.Action {
 			Do:      m.choose,
 		},
 	}
+}
+
+// The positions of the switch beside Next.
+const (
+	SteppingStops  = "stops"
+	SteppingEvents = "events"
+)
+
+// SteppingOptions returns the positions of the switch.
+func SteppingOptions() []action.Option {
+	// Translators: the two positions of the switch that says how far Next goes.
+	return []action.Option{{Value: SteppingStops, Label: "stops"}, {Value: SteppingEvents, Label: "events"}}
+}
+
+// Stepping returns the position of the switch.
+func (m *Model) Stepping() string {
+	if m.ByEvents {
+		return SteppingEvents
+	}
+	return SteppingStops
+}
+
+func (m *Model) setStepping(position string) error {
+	if position != SteppingStops && position != SteppingEvents {
+		return action.ErrGone
+	}
+	m.ByEvents, m.telling.isEvent = position == SteppingEvents, false
+	return m.Arrive()
 }

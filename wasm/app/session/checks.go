@@ -21,7 +21,7 @@ func (m *Model) Checks() Checks { return Checks{m, m.history.Observer().(*check.
 
 // verdict returns the result of the linearizability check. While the run plays, that is the last cached result.
 func (c Checks) verdict() check.Verdict {
-	if c.session.Playing {
+	if c.session.IsRunning() {
 		return c.checker.Judged()
 	}
 	return c.checker.Judge()

@@ -148,6 +148,7 @@ func (m *Model) choose(text string) error {
 	if err := m.doChoice(m.Choices()[at]); err != nil {
 		return err
 	}
+	m.TellEvent()
 	if m.Playing && m.Frame.Now <= now {
 		return nil // No time has passed, such as for a crash, so the run keeps playing.
 	}

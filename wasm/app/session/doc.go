@@ -3,12 +3,13 @@
 // Every change to the cluster and every move through time goes through it. It does not know the other parts of the page. It
 // tells them about changes through Hooks, and the Mode lets a lesson or a set of logs take control.
 //
-// Read session.go (how a command becomes a new frame) and mode.go first. Then pace.go (playing), steps.go (Next and Back),
+// Read session.go (how a command becomes a new frame) and mode.go first. Then pace.go (playing), stops.go and steps.go (Next and Back),
+// telling.go (what the left column says),
 // choices.go (what can happen next), checks.go (what the checker has found) and story.go (what mattered).
 //
 //	s := session.New(notices, appearance, hooks)
 //	err := s.NewCluster(core.Defaults(), session.Voters(3))
-//	err = s.Forward(session.StepMilestone, 1)
+//	err = s.Forward(1)
 //	fmt.Println(s.Explanation.Sentence)
 //
 // # Adding a mode

@@ -7,19 +7,21 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/stop"
 )
 
 // Pace holds the state of the play controls and of the displayed clock.
 type Pace struct {
-	Playing bool
-	Speed   int       // index into Speeds
-	Step    int       // index into StepSizes
-	Clock   core.Time // the virtual time that is shown
-	Glide   Glide     // the animation of Clock after a single step
+	Playing  bool
+	Speed    int       // index into Speeds
+	ByEvents bool      // the switch: Next and Back go from event to event, and not from stop to stop
+	Clock    core.Time // the virtual time that is shown
+	Glide    Glide     // the animation of Clock after a single step
 
 	eventAgeMs float64 // how long the current event has been shown, at one event a second
-	untilStop  bool    // the run pauses at the next stop
-	streaming  bool    // playTime is running events, too quickly to explain each one
+	restMs     float64 // how much longer a slow run rests at its stop
+	travel     travel
+	streaming  bool // playTime is running events, too quickly to explain each one
 }
 
 const defaultSpeed = 2
@@ -110,7 +112,8 @@ func (m *Model) SetPlaying(on bool) {
 	if m.Gliding() {
 		m.Clock = m.Frame.Now // after a step back, Clock would still be ahead of the event
 	}
-	m.Playing, m.Glide, m.eventAgeMs, m.untilStop = on, Glide{}, 0, false
+	m.Playing, m.Glide, m.travel = on, Glide{}, travel{}
+	m.eventAgeMs, m.restMs = 0, 0
 	if on {
 		return
 	}
@@ -127,15 +130,24 @@ func (m *Model) Animate(elapsedMs float64, suspended bool, late func() bool) err
 	if m.Gliding() {
 		m.continueGlide(elapsedMs)
 	}
+	if m.Travelling() {
+		return m.continueTravel(elapsedMs, late)
+	}
 	if suspended || !m.Playing {
 		return nil
 	}
+	m.telling.ageMs += elapsedMs
 	if handled, err := m.mode.Animate(elapsedMs); handled {
 		return err
 	}
 	switch {
 	case Speeds[m.Speed] == 0 || m.mode.Recording() != nil: // the events of real logs can be hours apart
 		return m.playEvents(elapsedMs)
+	case m.restMs > 0:
+		m.restMs = max(m.restMs-elapsedMs, 0)
+		if m.restMs == 0 {
+			m.Revision++ // The stop's marks go.
+		}
 	case !m.Gliding():
 		return m.playTime(elapsedMs, late)
 	}
@@ -162,7 +174,7 @@ func (m *Model) playEvents(elapsedMs float64) error {
 		m.stopAtEnd()
 		return nil
 	}
-	return m.Forward(StepEvent, 1)
+	return m.Forward(1)
 }
 
 // stopAtEnd pauses because nothing more can happen by itself.
@@ -181,6 +193,21 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 	}
 	// Real ms times virtual ms per real second are virtual µs.
 	target := m.Clock + core.Time(elapsedMs*speed)
+	rests, err := m.playUntil(target, late, func() bool { return m.restsAtStops() && stop.IsAt(m.history, m.history.At()) })
+	if rests {
+		m.restMs = readingMs
+	}
+	return err
+}
+
+// restsAtStops reports whether the run is slow enough to wait for the reader at each stop.
+func (m *Model) restsAtStops() bool {
+	const slow = 50 // virtual milliseconds per second
+	return m.ByStops() && Speeds[m.Speed] <= slow
+}
+
+// playUntil runs the events that are due by a time, as far as one picture allows, or until isDone holds after one of them.
+func (m *Model) playUntil(target core.Time, late, isDone func() bool) (done bool, err error) {
 	m.streaming = true
 	defer func() { m.streaming = false }()
 	for range eventsPerAnimationFrame {
@@ -194,12 +221,11 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 		}
 		clock := m.Clock
 		if err := m.doEvent(e); err != nil {
-			return err
+			return false, err
 		}
 		m.Clock = max(clock, m.Frame.Now)
-		if m.untilStop && advancesStory(m.history, m.history.At()) {
-			m.Pause()
-			return nil
+		if isDone() {
+			return true, nil
 		}
 		if late != nil && late() {
 			break // Check only after an event, so that the run always advances.
@@ -209,13 +235,13 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 		target = min(target, due) // that event has to wait for the next picture
 	}
 	m.Clock = max(m.Clock, target)
-	return nil
+	return false, nil
 }
 
 // FastForwarding reports whether time runs faster than the chosen speed, because only heartbeats are in flight.
 func (m *Model) FastForwarding() bool {
 	slow := Speeds[m.Speed] > 0 && Speeds[m.Speed] < 1000
-	return m.Playing && slow && !m.mode.PlayingBack() && m.mode.Recording() == nil && isQuiet(m.Frame)
+	return m.Playing && m.restMs == 0 && slow && !m.mode.PlayingBack() && m.mode.Recording() == nil && isQuiet(m.Frame)
 }
 
 // IsPlayingFast reports whether changes follow each other too quickly to be animated.

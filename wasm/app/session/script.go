@@ -52,7 +52,7 @@ func (m *Model) Load(text string) error {
 	if err != nil {
 		return err
 	}
-	r, err := script.NewRunner(f)
+	r, err := NewRunner(f)
 	if err != nil {
 		return err
 	}

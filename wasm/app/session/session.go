@@ -14,6 +14,7 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/reference"
+	"glassraft/wasm/stop"
 )
 
 // Model holds the run on the page, and its current event.
@@ -45,6 +46,7 @@ type Model struct {
 	stale   *staleAnswer
 	visit   visit
 	covered coveredRun
+	telling telling
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -79,8 +81,20 @@ func Voters(n int) core.AddNodes {
 	return core.AddNodes{Count: n, Voters: voters}
 }
 
-// NewChecker returns the observer that the history of every run on the page must have.
-func NewChecker() core.Observer { return check.New() }
+// NewChecker returns the observer that the history of every run on the page must have: it checks the run, and cuts it into stops.
+func NewChecker() core.Observer { return stop.Observe(check.New()) }
+
+// NewRunner is like script.NewRunner, with a history that the page can show.
+func NewRunner(f *script.File) (*script.Runner, error) {
+	if err := f.CheckVersion(); err != nil {
+		return nil, err
+	}
+	h, err := history.New(f.Config, NewChecker)
+	if err != nil {
+		return nil, err
+	}
+	return script.NewRunnerIn(h, f), nil
+}
 
 // NewCluster replaces the run with a new one.
 func (m *Model) NewCluster(config core.Config, nodes core.AddNodes) error {
@@ -143,7 +157,7 @@ func (m *Model) Execute(commands ...script.Action) error {
 			return err
 		}
 	}
-	began := m.Frame.Now
+	began, from := m.Frame.Now, m.history.At()
 	printed := ""
 	for _, c := range commands {
 		output, err := m.Command(c)
@@ -155,7 +169,7 @@ func (m *Model) Execute(commands ...script.Action) error {
 	printed = strings.TrimSpace(printed)
 	m.notices.Print(printed[strings.LastIndexByte(printed, '\n')+1:])
 	if m.Frame.Now == began {
-		return nil // No time has passed, so the run keeps playing.
+		return m.finishAction(from) // No time has passed, so the run keeps playing.
 	}
 	m.Pause() // so that the user sees the result
 	m.GlideFrom(began)
@@ -186,7 +200,7 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 	}
 	if o.Events == 0 {
 		m.Revision++ // The command may have changed the weather, and so the possible next events.
-		m.next.valid = false
+		m.next.valid, m.travel = false, travel{}
 		return o.Output, nil
 	}
 	m.claimEvents(command, from)
@@ -223,6 +237,7 @@ func (m *Model) showEvent(before *view.Frame) {
 	m.visit = visit{}
 	m.mode.Moved()
 	m.showFrames(before, view.CaptureAfter(before, m.history.Cluster()))
+	m.Moments().Add(m.history, m.Before, m.Frame)
 }
 
 // showFrames sets the frames, and updates everything that depends on them.
@@ -231,6 +246,13 @@ func (m *Model) showFrames(before, after *view.Frame) {
 	m.Before, m.Frame = before, after
 	m.Clock, m.Glide = after.Now, Glide{}
 	m.next = choiceList{cursor: -1}
+	m.telling.isEvent = false
+	if !m.streaming { // Somebody else has moved the run.
+		m.travel, m.restMs = travel{}, 0
+		if !m.mode.PlayingBack() {
+			m.telling.ageMs = readingMs // The user sees at once what they did.
+		}
+	}
 	m.notices.ClearError()
 	// When events pass too quickly to read about each, only the important ones are explained.
 	if !m.streaming && !m.mode.PlayingBack() || m.isWorthExplaining() {

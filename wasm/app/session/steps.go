@@ -2,76 +2,14 @@ package session
 
 import (
 	"fmt"
-	"slices"
 
 	"glassraft/core"
-	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/schedule"
-	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/transaction"
 )
 
-// StepSize is how far Next and Back go.
-type StepSize struct {
-	ID    string
-	Label say.Text
-	// endsAt reports whether a step that began at from may end at an event. It may move the history to that event.
-	endsAt func(h *history.History, from, event history.EventID) bool
-}
-
-// The step sizes.
-var (
-	StepEvent     = StepSize{"event", "event", func(*history.History, history.EventID, history.EventID) bool { return true }}
-	StepMessage   = StepSize{"message", "message", deliversMessage}
-	StepReady     = StepSize{"ready", "the node's whole Ready", completesReady}
-	StepMilestone = StepSize{"happening", "milestone", isMilestone}
-	StepTime      = StepSize{"10ms", "10 ms", isTenMsAway}
-)
-
-// StepSizes are the step sizes that the user can choose.
-var StepSizes = []StepSize{StepEvent, StepMessage, StepReady, StepMilestone, StepTime}
-
-// stepEventsMax limits the events of one step: an idle cluster continues forever without a milestone. In a browser,
-// that many events take half a second.
-const stepEventsMax = 2_000
-
-func isMilestone(h *history.History, _, event history.EventID) bool { return h.Mark(event).Matters() }
-
-func isTenMsAway(h *history.History, from, event history.EventID) bool {
-	distance := h.Time(event) - h.Time(from)
-	return max(distance, -distance) >= 10*core.Millisecond
-}
-
-func deliversMessage(h *history.History, _, event history.EventID) bool {
-	_, is := h.Event(event).(core.Deliver)
-	return is
-}
-
-// completesReady reports whether nothing of a node's Ready is left after an event, except for operations on a hanging
-// disk. It seeks to the event, because it has to inspect the cluster there.
-func completesReady(h *history.History, _, event history.EventID) bool {
-	var id core.NodeID
-	switch e := h.Event(event).(type) {
-	case core.Ready:
-		id = e.Node
-	case core.AppendThread:
-		id = e.Node
-	case core.ApplyThread:
-		id = e.Node
-	default:
-		return false
-	}
-	if h.At() != event && h.Seek(event) != nil {
-		return false
-	}
-	n, err := h.Cluster().Node(id)
-	if err != nil {
-		return false
-	}
-	write, apply := n.NextOperations()
-	return !n.HasReady() && write == nil && apply == nil
-}
+// This file steps from event to event.
 
 // hasNext reports whether anything can happen next.
 func (m *Model) hasNext() bool {
@@ -95,13 +33,13 @@ func (m *Model) peek() (core.Event, core.Time, bool) {
 	return e, schedule.Due(m.history.Cluster(), e), true
 }
 
-// Forward takes steps, and shows only the result. If a step fails, the steps before it stay done.
-func (m *Model) Forward(size StepSize, steps int) error {
+// Forward takes steps of one event, and shows only the result. If a step fails, the steps before it stay done.
+func (m *Model) Forward(steps int) error {
 	if err := m.mode.Lock(); err != nil {
 		return err
 	}
 	if r := m.mode.Recording(); r != nil {
-		m.showRecorded(r.Step(m.Frame.Event, steps, size.ID == StepMilestone.ID))
+		m.showRecorded(r.Step(m.Frame.Event, steps, false))
 		return nil
 	}
 	from, began, frames := m.history.At(), m.Clock, m.TrackFrames()
@@ -112,7 +50,7 @@ func (m *Model) Forward(size StepSize, steps int) error {
 			capture = frames.Capture
 			capture() // the frame before this step
 		}
-		failed = m.history.Try(func() error { return m.doStep(size, capture) })
+		failed = m.history.Try(func() error { return m.doStep(capture) })
 		if failed != nil || m.history.At() == at {
 			break
 		}
@@ -120,18 +58,20 @@ func (m *Model) Forward(size StepSize, steps int) error {
 	}
 	at := m.history.At()
 	if at == from {
+		m.TellEvent()
 		return failed
 	}
 	if err := m.SeekTracked(frames, at); err != nil {
 		return err
 	}
+	m.TellEvent()
 	m.GlideFrom(began)
 	return transaction.NoRollback(failed)
 }
 
 // doStep runs the events of a step, and calls afterEvent after each. A silent tick never ends a step, because there is
 // nothing to see.
-func (m *Model) doStep(size StepSize, afterEvent func()) error {
+func (m *Model) doStep(afterEvent func()) error {
 	h, from := m.history, m.history.At()
 	for known := h.Len(); h.Len()-known < stepEventsMax; {
 		e, _, ok := m.peek()
@@ -142,7 +82,7 @@ func (m *Model) doStep(size StepSize, afterEvent func()) error {
 			return err
 		}
 		afterEvent()
-		if !h.Silent(h.At()) && size.endsAt(h, from, h.At()) {
+		if !h.Silent(h.At()) {
 			return nil
 		}
 	}
@@ -150,50 +90,26 @@ func (m *Model) doStep(size StepSize, afterEvent func()) error {
 	return say.Error("nothing of that kind happens within the next {seconds} s of the run, if nobody does anything", fmt.Sprintf("%.1f", seconds))
 }
 
-// Backward takes steps back.
-func (m *Model) Backward(size StepSize, steps int) error {
+// Backward takes steps of one event back.
+func (m *Model) Backward(steps int) error {
 	if err := m.mode.Lock(); err != nil {
 		return err
 	}
 	if r := m.mode.Recording(); r != nil {
-		m.showRecorded(r.Step(m.Frame.Event, -steps, size.ID == StepMilestone.ID))
+		m.showRecorded(r.Step(m.Frame.Event, -steps, false))
 		return nil
 	}
 	at, began := m.history.At(), m.Clock
 	for range steps {
-		at = size.previous(m.history, at)
+		at = m.history.Parent(at)
+		for m.history.Silent(at) {
+			at = m.history.Parent(at)
+		}
 	}
 	if err := m.Seek(at); err != nil {
 		return err
 	}
+	m.TellEvent()
 	m.GlideFrom(began)
-	return nil
-}
-
-// previous returns the place that a step back leads to, or history.Start if there is none.
-func (s StepSize) previous(h *history.History, from history.EventID) history.EventID {
-	at := h.Parent(from)
-	for at != history.Start && (h.Silent(at) || !s.endsAt(h, from, at)) {
-		at = h.Parent(at)
-	}
-	return at
-}
-
-// StepOptions returns the step sizes for a select element.
-func StepOptions() []action.Option {
-	list := make([]action.Option, len(StepSizes))
-	for i, s := range StepSizes {
-		list[i] = action.Option{Value: s.ID, Label: s.Label}
-	}
-	return list
-}
-
-// SetStepSize chooses a step size by its ID.
-func (m *Model) SetStepSize(id string) error {
-	i := slices.IndexFunc(StepSizes, func(s StepSize) bool { return s.ID == id })
-	if i < 0 {
-		return fmt.Errorf("unknown step size %q", id)
-	}
-	m.Step = i
 	return nil
 }

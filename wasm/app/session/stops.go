@@ -1,86 +1,232 @@
 package session
 
 import (
+	"errors"
+
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/schedule"
+	"glassraft/wasm/stop"
 )
 
-// lookAheadTime is how far the page looks for what comes of a change.
-const lookAheadTime = 2000 * core.Millisecond
+// This file steps from stop to stop.
 
-// advancesStory reports whether an event adds an item to the story, or repeats its last one.
-func advancesStory(h *history.History, event history.EventID) bool {
-	now, before := h.Story(event), h.Story(h.Parent(event))
-	return now.Len() > before.Len() || now != before && now.Len() > 0 && now.Item(now.Len()-1).LastEvent == h.Depth(event)
+// stepEventsMax limits the new events of one step, because an idle cluster goes on forever. In a browser, that many take a tenth of a second.
+const stepEventsMax = 2_000
+
+// travel is the motion to the next stop. The zero value means that there is none.
+type travel struct {
+	to                 int // the event, counted from 1
+	start, end         core.Time
+	elapsedMs, totalMs float64
 }
 
-// nextStop plays the run until the next stop. If it is playing already, it skips there. In a Recording, it goes to a milestone.
-func (m *Model) nextStop() error {
-	skips := m.Playing || Speeds[m.Speed] == 0 || m.appearance.ReducedMotion
-	m.Pause()
-	if m.mode.Recording() != nil {
-		return m.Forward(StepMilestone, 1)
+const (
+	travelMsPerMs            = 40 // real time for each virtual millisecond
+	travelMinMs, travelMaxMs = 200, 1000
+	// travelEventsMax is the number of events that a motion shows. It skips those before them.
+	travelEventsMax = 200
+)
+
+// HasStops reports whether the mode steps by stops at all. A lesson has its own, and the logs of a real cluster have no effects.
+func (m *Model) HasStops() bool { return !m.mode.HasLesson() && m.mode.Recording() == nil }
+
+// ByStops reports whether Next and Back go from stop to stop.
+func (m *Model) ByStops() bool { return m.HasStops() && !m.ByEvents }
+
+// Travelling reports whether the motion to the next stop is playing.
+func (m *Model) Travelling() bool { return m.travel.to > 0 }
+
+// IsRunning reports whether events happen as time passes.
+func (m *Model) IsRunning() bool { return m.Playing || m.Travelling() }
+
+// stepOn does what Next does.
+func (m *Model) stepOn() error {
+	if !m.ByStops() {
+		m.Pause()
+		return m.Forward(1)
 	}
-	end, err := m.LookAhead(1, stepEventsMax)
+	if err := m.Arrive(); err != nil {
+		return err
+	}
+	m.Pause()
+	to, at, err := m.findNextStop()
 	switch {
+	case errors.Is(err, errAtRest):
+		m.telling.isEvent = false
+		m.notices.Print("The cluster is at rest: nothing new will happen by itself. Write something, or crash or restart a node.")
+		return nil
+	case errors.Is(err, errNoStopYet):
+		err = m.skipTo(to)
+		m.notices.Print(say.Fill("Nothing new has happened up to {time} ms, but it still might. Press Next to look further.", int64(at/core.Millisecond)))
+		return err
 	case err != nil:
 		return err
-	case end == m.history.At() || !advancesStory(m.history, end):
-		err := m.Seek(end)
-		m.notices.Print("Time has passed, but nothing new has happened. Write something, or crash or restart a node.")
-		return err
-	case skips:
-		return m.Seek(end)
+	case m.appearance.ReducedMotion:
+		return m.skipTo(to)
 	}
-	m.Play()
-	m.untilStop = true
+	if err := m.skipTo(to - travelEventsMax); err != nil {
+		return err
+	}
+	realMs := float64(at-m.Clock) / float64(core.Millisecond) * travelMsPerMs
+	m.travel = travel{to: to, start: m.Clock, end: at, totalMs: min(max(realMs, travelMinMs), travelMaxMs)}
 	return nil
 }
 
-// previousStop goes back to the previous stop, or else to the first event.
-func (m *Model) previousStop() error {
-	m.Pause()
-	if m.mode.Recording() != nil {
-		return m.Backward(StepMilestone, 1)
-	}
+// These end a look ahead. Being errors, they make the history forget its events.
+var (
+	errFound     = errors.New("found a stop")
+	errAtRest    = errors.New("at rest")
+	errNoStopYet = errors.New("no stop yet")
+)
+
+// findNextStop returns the event of the next stop, counted from 1, and its time. With errNoStopYet, these say how far it has
+// looked. The history stays as it is.
+func (m *Model) findNextStop() (event int, at core.Time, err error) {
 	h := m.history
-	at := h.Parent(h.At())
-	for at != history.Start && !advancesStory(h, at) {
-		at = h.Parent(at)
+	if s := stop.Next(h); s != nil {
+		return h.Depth(s.Event), h.Time(s.Event), nil
 	}
-	return m.SeekIndex(max(h.Depth(at), m.firstIndex()))
+	err = h.Try(func() error {
+		err := m.runToStop()
+		event, at = h.Depth(h.At()), h.Time(h.At())
+		return err
+	})
+	if errors.Is(err, errFound) {
+		err = nil
+	}
+	return event, at, err
 }
 
-// LookAhead runs the cluster out of sight, for a number of stops or of events, and at most for two virtual seconds. It returns the last
-// event that mattered, or else the last of all.
-func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
+// runToStop runs on from the end of the branch, out of sight. It returns why it has ended.
+func (m *Model) runToStop() error {
+	const checkEvery = 32 // events
 	h := m.history
-	start, visited := h.At(), h.End(h.At())
-	end = start
-	for ; stops > 0 && events > 0; events-- {
-		e, due, ok := m.peek()
-		if !ok || due > h.Time(start)+lookAheadTime {
-			break
+	if err := h.Seek(h.End(h.At())); err != nil {
+		return err
+	}
+	start, quietSince := h.Cluster().Now(), core.Time(0)
+	if s := stop.Latest(h, h.At()); s != nil {
+		quietSince = h.Time(s.Event)
+	}
+	if w := m.Weather().Weather; w.Hostility != schedule.Calm {
+		quietSince = max(quietSince, w.Until)
+	}
+	for i := 1; i <= stepEventsMax && h.Cluster().Now() <= start+lookAheadTime; i++ {
+		e, _, ok := m.peek()
+		if !ok || i%checkEvery == 0 && stop.IsAtRest(h, quietSince) {
+			return errAtRest
 		}
 		if _, err := h.Do(e); err != nil {
-			return end, err
+			return err
 		}
-		if advancesStory(h, h.At()) {
-			stops--
-		}
-		if advancesStory(h, h.At()) || h.Mark(h.At()).Matters() {
-			end = h.At()
+		if stop.IsAt(h, h.At()) {
+			m.completeAction()
+			return errFound
 		}
 	}
-	last := h.At()
-	if end == start {
-		end = last
-	}
-	if h.Depth(last) > h.Depth(visited) { // The timeline must not show the new events yet.
-		if err := h.Seek(visited); err != nil {
-			return end, err
+	return errNoStopYet
+}
+
+// completeAction runs on while the weather adds to the action of the current stop, such as the next cut of a wall.
+func (m *Model) completeAction() {
+	h := m.history
+	for s := stop.Latest(h, h.At()); s.Subject.Kind == stop.Action; {
+		e, due, ok := m.peek()
+		if !ok || due > h.Time(s.Event) {
+			return
 		}
-		h.Unvisit(last)
+		err := h.Try(func() error {
+			if _, err := h.Do(e); err != nil || !s.IsReplacedAt(h, h.At()) {
+				return errFound
+			}
+			return nil
+		})
+		if err != nil {
+			return
+		}
 	}
-	return end, h.Seek(start)
+}
+
+// skipTo goes on to a later event, counted from 1, without showing those on the way.
+func (m *Model) skipTo(event int) error {
+	h := m.history
+	switch line := h.Line(); {
+	case event <= m.Frame.Event:
+		return nil
+	case event <= len(line):
+		return m.Seek(line[event-1])
+	}
+	frames := m.TrackFrames()
+	for left := event - m.Frame.Event; left > 0; left-- {
+		e, _, _ := m.peek()
+		if _, err := h.Do(e); err != nil {
+			return err
+		}
+		if left <= 2 {
+			frames.Capture()
+		}
+	}
+	return m.SeekTracked(frames, h.At())
+}
+
+// Arrive ends the motion to the next stop at once, if one is playing.
+func (m *Model) Arrive() error { return m.skipTo(m.travel.to) }
+
+// continueTravel plays a part of the motion. It slows down towards the end, where the cause of the stop arrives.
+func (m *Model) continueTravel(elapsedMs float64, late func() bool) error {
+	t := &m.travel
+	t.elapsedMs += elapsedMs
+	left := 1 - min(t.elapsedMs/t.totalMs, 1)
+	target := t.end - core.Time(float64(t.end-t.start)*left*left)
+	hasArrived, err := m.playUntil(target, late, func() bool { return m.Frame.Event >= t.to })
+	if hasArrived {
+		m.Pause()
+	}
+	return err
+}
+
+// stepBack does what Back does.
+func (m *Model) stepBack() error {
+	h, isAhead := m.history, m.Travelling()
+	m.Pause()
+	if !m.ByStops() {
+		return m.Backward(1)
+	}
+	s, began := stop.Latest(h, h.At()), m.Clock
+	if s != nil && s.Event == h.At() && !isAhead {
+		s = s.Previous
+	}
+	event := m.firstIndex()
+	if s != nil {
+		event = h.Depth(s.Event)
+	}
+	if err := m.SeekIndex(min(event, m.Frame.Event)); err != nil {
+		return err
+	}
+	m.GlideFrom(began)
+	return nil
+}
+
+// finishAction lets a node finish what the user has made it do since an event, so that the page stands at that stop.
+func (m *Model) finishAction(since history.EventID) error {
+	h, began := m.history, m.Clock
+	if m.Playing && m.restsAtStops() && stop.IsAt(h, h.At()) {
+		m.restMs = readingMs
+	}
+	if m.Playing || !m.ByStops() || h.At() == since {
+		return nil
+	}
+	for range travelEventsMax {
+		e, _, ok := m.peek()
+		if s := stop.Unfinished(h, h.At()); !ok || s == nil || !s.Subject.Kind.IsHeadline() {
+			break
+		}
+		if err := m.doEvent(e); err != nil {
+			return err
+		}
+	}
+	m.GlideFrom(began)
+	return nil
 }

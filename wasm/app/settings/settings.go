@@ -23,10 +23,10 @@ type storedSettings struct {
 	Version  int    `json:"version"`
 	Theme    string `json:"theme"` // one of appearance.Themes
 	Contrast bool   `json:"contrast"`
-	Motion   string `json:"motion"`  // "on", "off", or "" to follow the system's preference
-	Speed    int    `json:"speed"`   // one of session.Speeds
-	Step     string `json:"step"`    // the ID of one of session.StepSizes
-	Lessons  string `json:"lessons"` // the progress in each lesson: see course.Model.EncodeProgress
+	Motion   string `json:"motion"`             // "on", "off", or "" to follow the system's preference
+	Speed    int    `json:"speed"`              // one of session.Speeds
+	ByEvents bool   `json:"byEvents,omitempty"` // stored copies may also have "step", which is ignored
+	Lessons  string `json:"lessons"`            // the progress in each lesson: see course.Model.EncodeProgress
 	Tools    bool   `json:"tools,omitempty"`
 }
 
@@ -64,7 +64,7 @@ func (m *Model) Load(text string, systemReducedMotion bool) {
 			m.session.Speed = i
 		}
 		m.course.DecodeProgress(s.Lessons)
-		_ = m.session.SetStepSize(s.Step)
+		m.session.ByEvents = s.ByEvents
 	}
 	m.saved = m.current()
 	m.ReadAchievements()
@@ -132,8 +132,8 @@ func (m *Model) merge(stored storedSettings) storedSettings {
 	if now.Speed != was.Speed {
 		stored.Speed = now.Speed
 	}
-	if now.Step != was.Step {
-		stored.Step = now.Step
+	if now.ByEvents != was.ByEvents {
+		stored.ByEvents = now.ByEvents
 	}
 	return stored
 }
@@ -148,7 +148,7 @@ func (m *Model) current() storedSettings {
 		Contrast: m.appearance.HighContrast,
 		Tools:    m.appearance.Tools,
 		Speed:    session.Speeds[m.session.Speed],
-		Step:     session.StepSizes[m.session.Step].ID,
+		ByEvents: m.session.ByEvents,
 		Lessons:  m.course.EncodeProgress(),
 	}
 	switch {

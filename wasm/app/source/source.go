@@ -47,13 +47,15 @@ func (m *Model) IsOpen() bool { return m.panels.Tab == panels.TabSource && m.IsA
 func (m *Model) IsAvailable() bool { return !m.appearance.Presenting && !m.session.Traits().NoSource }
 
 // Event returns the number of the event whose rules and lines are marked, or 0 if there is none. After a step of a lesson or a
-// move of a challenge, that is the event that the page explains.
+// move of a challenge, that is the event that the page explains, and at a stop the one that decided.
 func (m *Model) Event() int {
 	switch s := m.session; {
-	case s.Playing: // Marks would only flicker.
+	case s.IsRunning(): // Marks would only flicker.
 		return 0
 	case s.Traits().InSetup:
 		return 0
+	case s.Subject() != nil:
+		return s.History().Depth(s.Subject().Event)
 	case s.EarlierStep != nil && s.ExplainedEvent <= s.Frame.Event:
 		return s.ExplainedEvent
 	default:
@@ -64,7 +66,7 @@ func (m *Model) Event() int {
 // View returns what the tab must show.
 func (m *Model) View() mirror.View {
 	h := m.session.History()
-	v, line := mirror.View{Playing: m.session.Playing, Locked: m.session.Mode().Lock() != nil}, h.Line()
+	v, line := mirror.View{Playing: m.session.IsRunning(), Locked: m.session.Mode().Lock() != nil}, h.Line()
 	if len(line) > 0 {
 		v.End = line[len(line)-1]
 	}
@@ -85,6 +87,7 @@ func (m *Model) Seek(id history.EventID) error {
 	if line := h.Line(); !m.IsOpen() || index == 0 || index > len(line) || line[index-1] != id {
 		return action.ErrGone
 	}
+	defer m.session.TellEvent()
 	return m.session.SeekIndex(index)
 }
 
@@ -106,7 +109,7 @@ func (m *Model) showAt(arg string) error {
 	m.panels.Open(panels.TabSource)
 	name, argument, _ := strings.Cut(arg, " ")
 	m.window.Send(browser.TellSource{Name: name, Argument: argument})
-	if arg == AtReady && explained != m.Event() { // The run has played on since that Ready.
+	if arg == AtReady && m.session.Subject() == nil && explained != m.Event() { // The run has played on since that Ready.
 		return m.session.SeekIndex(explained)
 	}
 	return nil

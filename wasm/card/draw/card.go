@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/card"
+	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
 
@@ -45,7 +46,7 @@ func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
 	b.Add(ui.RootCard, key, "div", "class", "decision"+ui.When(unfolded, " unfolded"), "role", "group",
 		"aria-labelledby", "decision-title", "data-testid", key)
 	head := b.Add(key, key+".head", "div", "class", "top")
-	b.Text(head, key+".title", "strong", card.Title(d), "id", "decision-title", "data-testid", "decision-title")
+	b.Text(head, key+".title", "strong", subject.Title(d), "id", "decision-title", "data-testid", "decision-title")
 	fold := b.Add(head, key+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(unfolded),
 		"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")
 	b.Text(fold, fold+".count", "span", say.Count(len(checks), "{n} check", "{n} checks"))

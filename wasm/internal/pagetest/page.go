@@ -58,13 +58,13 @@ func Enabled(m *app.Model) []action.ID {
 	return ids
 }
 
-// Until presses Next until the predicate holds.
+// Until steps by events until the predicate holds.
 func Until(t require.TestingT, m *app.Model, holds func(*view.Frame) bool) {
 	for range StepsMax {
 		if holds(m.Session.Frame) {
 			return
 		}
-		Press(t, m, action.Next)
+		Press(t, m, action.NextEvent)
 	}
 	require.Fail(t, "the condition did not become true", "within %d events", StepsMax)
 }

@@ -46,7 +46,7 @@ func Seen(m *app.Model) VisibleState {
 		Before:     s.Before,
 		Why:        s.Explanation,
 		WhyAt:      s.ExplainedEvent,
-		Pace:       session.Pace{Playing: s.Playing, Speed: s.Speed, Step: s.Step, Clock: s.Clock},
+		Pace:       session.Pace{Playing: s.Playing, Speed: s.Speed, ByEvents: s.ByEvents, Clock: s.Clock},
 		Choices:    s.Choices(),
 		Cursor:     s.Cursor(),
 		Weather:    s.Weather(),

@@ -11,6 +11,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/table"
 )
@@ -92,7 +93,7 @@ func New(name, text string) (Model, error) {
 	if err != nil {
 		return Model{}, err
 	}
-	r, err := script.NewRunner(f)
+	r, err := session.NewRunner(f)
 	if err != nil {
 		return Model{}, err
 	}

@@ -55,6 +55,9 @@ func markedStep(m *app.Model) (step reference.Step, event int) {
 	switch h := s.History(); {
 	case event == 0:
 		return step, 0
+	case s.Subject() != nil:
+		at := s.Subject().Moment
+		return reference.StepOf(at.Event, at.Effects, at.Before, at.After), event
 	case s.EarlierStep != nil && s.ExplainedEvent == event:
 		return *s.EarlierStep, event
 	default:

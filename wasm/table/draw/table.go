@@ -10,8 +10,8 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/subject"
 	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
 )
@@ -28,8 +28,8 @@ type canvas struct {
 	plan   *stage.Plan
 
 	columnsStamp string
-	framed       []card.Cell // the entries that the card is about
-	leader       *view.Node  // the leader of the highest term, or nil if no node leads
+	framed       []subject.Cell // the entries that the card is about
+	leader       *view.Node     // the leader of the highest term, or nil if no node leads
 }
 
 // Table draws a table with a row for each node and a column for each visible index.
@@ -40,7 +40,7 @@ func Table(b *ui.Builder, m *app.Model) {
 	frame := m.Session.Frame
 	c := &canvas{Builder: b, Layout: m.Table.Layout(), model: m, plan: m.Stage.Plan()}
 	if b.Look.Parts.Has(ui.PartCard) {
-		c.framed = card.Cells(m.Cards.Shown(), frame)
+		c.framed = subject.Cells(m.Cards.Shown(), frame)
 	}
 	c.leader, _ = frame.Leader()
 	c.window = m.Table.Window(c.wantedIndexes()...)

@@ -12,7 +12,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/session"
 	"glassraft/wasm/english"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/shape"
@@ -88,11 +87,6 @@ func Lanes(b *ui.Builder, m *app.Model) {
 
 // Tools draws the row above the lanes.
 func Tools(b *ui.Builder, m *app.Model) {
-	sizes := session.StepOptions()
-	for i := range sizes {
-		sizes[i].Label = say.Fill("step: {size}", sizes[i].Label)
-	}
-	b.Select(ui.RootTimelineTools, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
 	for _, act := range m.Dispatcher.All() {
 		if act.Where == action.WhereTimeline {
 			b.ToolButton(ui.RootTimelineTools, m, act)

@@ -1,4 +1,4 @@
-package card
+package subject
 
 import (
 	"slices"
@@ -57,7 +57,7 @@ func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 	case view.CheckTermCommit, view.CheckNewRequest:
 		add(d.Node, c.Left, "")
 	case view.CheckCopies, view.CheckOwnTerm:
-		holders := countedNodes(d)
+		holders := Counted(d)
 		for _, id := range holders {
 			add(id, c.Left, "")
 		}
@@ -68,8 +68,8 @@ func Cells(d *view.Decision, f *view.Frame) (cells []Cell) {
 	return cells
 }
 
-// countedNodes returns the nodes that count in any of a decision's tallies, by id.
-func countedNodes(d *view.Decision) (nodes []core.NodeID) {
+// Counted returns the nodes that count in any of a decision's tallies, by id.
+func Counted(d *view.Decision) (nodes []core.NodeID) {
 	for _, c := range d.Checks {
 		if c.Tally != nil {
 			nodes = append(nodes, c.Tally.Counted...)

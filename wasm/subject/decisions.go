@@ -1,4 +1,4 @@
-package card
+package subject
 
 import (
 	"glassraft/core"
@@ -34,7 +34,7 @@ func DeedOf(d *view.Decision) Deed {
 	}
 	switch d.Kind {
 	case view.DecideVote, view.DecidePreVote:
-		return voteDeed(d)
+		return voteDeed(d.Kind == view.DecidePreVote, d.Outcome == view.Passed, d.Peer)
 	case view.DecideElection, view.DecidePreElection:
 		return electionDeed(d)
 	case view.DecideAppend:
@@ -71,16 +71,16 @@ func EntersTerm(term core.Term) Deed {
 	return NewDeed("{nodes} enters term {term}", "{nodes} enter term {term}", term)
 }
 
-func voteDeed(d *view.Decision) Deed {
-	switch isPre, grants := d.Kind == view.DecidePreVote, d.Outcome == view.Passed; {
+func voteDeed(isPre, grants bool, candidate core.NodeID) Deed {
+	switch {
 	case isPre && grants:
-		return NewDeed("{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", d.Peer)
+		return NewDeed("{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", candidate)
 	case isPre:
-		return NewDeed("{nodes} wouldn’t vote for {candidate}", "{nodes} wouldn’t vote for {candidate}", d.Peer)
+		return NewDeed("{nodes} wouldn’t vote for {candidate}", "{nodes} wouldn’t vote for {candidate}", candidate)
 	case grants:
-		return NewDeed("{nodes} votes for {candidate}", "{nodes} vote for {candidate}", d.Peer)
+		return NewDeed("{nodes} votes for {candidate}", "{nodes} vote for {candidate}", candidate)
 	}
-	return NewDeed("{nodes} refuses to vote for {candidate}", "{nodes} refuse to vote for {candidate}", d.Peer)
+	return NewDeed("{nodes} refuses to vote for {candidate}", "{nodes} refuse to vote for {candidate}", candidate)
 }
 
 func electionDeed(d *view.Decision) Deed {
@@ -101,7 +101,8 @@ func electionDeed(d *view.Decision) Deed {
 
 func entries(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
 
-func appends(n int) Deed {
+// Appends says that a follower has accepted a number of entries.
+func Appends(n int) Deed {
 	return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(n))
 }
 
@@ -116,7 +117,7 @@ func appendDeed(d *view.Decision) Deed {
 	case d.Deleted > 0:
 		return NewDeed("{nodes} deletes {entries}", "{nodes} delete {entries}", entries(d.Deleted))
 	case d.Appended > 0:
-		return appends(d.Appended)
+		return Appends(d.Appended)
 	}
 	return NewDeed("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
 }

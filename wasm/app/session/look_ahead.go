@@ -1,0 +1,49 @@
+package session
+
+import (
+	"glassraft/core"
+	"glassraft/core/history"
+)
+
+// lookAheadTime is how far the page looks for what comes of a change.
+const lookAheadTime = 2000 * core.Millisecond
+
+// advancesStory reports whether an event adds an item to the story, or repeats its last one.
+func advancesStory(h *history.History, event history.EventID) bool {
+	now, before := h.Story(event), h.Story(h.Parent(event))
+	return now.Len() > before.Len() || now != before && now.Len() > 0 && now.Item(now.Len()-1).LastEvent == h.Depth(event)
+}
+
+// LookAhead runs the cluster out of sight, for a number of stops or of events, and at most for two virtual seconds. It returns the last
+// event that mattered, or else the last of all.
+func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
+	h := m.history
+	start, visited := h.At(), h.End(h.At())
+	end = start
+	for ; stops > 0 && events > 0; events-- {
+		e, due, ok := m.peek()
+		if !ok || due > h.Time(start)+lookAheadTime {
+			break
+		}
+		if _, err := h.Do(e); err != nil {
+			return end, err
+		}
+		if advancesStory(h, h.At()) {
+			stops--
+		}
+		if advancesStory(h, h.At()) || h.Mark(h.At()).Matters() {
+			end = h.At()
+		}
+	}
+	last := h.At()
+	if end == start {
+		end = last
+	}
+	if h.Depth(last) > h.Depth(visited) { // The timeline must not show the new events yet.
+		if err := h.Seek(visited); err != nil {
+			return end, err
+		}
+		h.Unvisit(last)
+	}
+	return end, h.Seek(start)
+}

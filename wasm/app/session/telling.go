@@ -1,0 +1,97 @@
+package session
+
+import (
+	"glassraft/wasm/stop"
+	"glassraft/wasm/subject"
+)
+
+// This file chooses what the left column tells.
+
+// telling is the stop that the page tells.
+type telling struct {
+	subject *subject.Subject
+	ageMs   float64 // how long the run has played since the subject changed
+	isEvent bool    // the user has stepped to this very event, so the column tells that instead
+
+	moments    *subject.Moments // a cache, which a rollback need not restore
+	generation int              // that of moments
+}
+
+// readingMs is how long a stop stays in the column while the run plays.
+const readingMs = 2000
+
+// Subject returns the stop that the page tells. It returns nil if the page tells a single event, or has another text.
+func (m *Model) Subject() *subject.Subject { return m.telling.subject }
+
+// TellEvent makes the page tell the current event instead of the latest stop, until the run moves.
+func (m *Model) TellEvent() { m.telling.isEvent = true }
+
+// IsSubjectCurrent reports whether there is a subject, and no stop has followed it. A fast run outpaces the reader.
+func (m *Model) IsSubjectCurrent() bool {
+	told, latest := m.telling.subject, m.stopToTell()
+	return told != nil && latest != nil && told.Stop.Subject == latest.Subject && told.Stop.Event == latest.Event
+}
+
+// IsAtStop reports whether the picture stands still at the subject's stop.
+func (m *Model) IsAtStop() bool {
+	isStill := !m.IsRunning() || m.restMs > 0
+	return isStill && m.Subject() != nil && m.Subject().Stop.Event == m.history.At()
+}
+
+// Moments returns the cache of the latest events of the history that is shown.
+func (m *Model) Moments() *subject.Moments {
+	if t := &m.telling; t.moments == nil || t.generation != m.Generation {
+		*t = telling{moments: new(subject.Moments), generation: m.Generation}
+	}
+	return m.telling.moments
+}
+
+// stopToTell returns the latest stop, or nil if the page tells none. A paused run doesn't keep a headline waiting.
+func (m *Model) stopToTell() *stop.Stop {
+	h := m.history
+	showsEachEvent := !m.Playing || Speeds[m.Speed] == 0
+	tellsEvent := showsEachEvent && (m.ByEvents || m.telling.isEvent)
+	if tellsEvent || !m.HasStops() || m.mode.Lock() != nil {
+		return nil
+	}
+	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && !m.IsRunning() {
+		return s
+	}
+	return stop.Latest(h, h.At())
+}
+
+// UpdateSubject tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
+// returns to the current event.
+func (m *Model) UpdateSubject() (err error) {
+	moments, t, s := m.Moments(), &m.telling, m.stopToTell()
+	was := t.subject
+	isBeingRead := was != nil && (m.Travelling() || m.Playing && m.restMs == 0 && t.ageMs < readingMs)
+	switch {
+	case s == nil:
+		t.subject = nil
+	case !isBeingRead && !m.IsSubjectCurrent():
+		t.subject, err = subject.Tell(m.history, s, moments)
+		t.ageMs = 0
+	}
+	m.addStaleAnswer()
+	if t.subject != was {
+		m.Revision++
+	}
+	return err
+}
+
+// addStaleAnswer makes the subject say so if its answer has violated Linearizability.
+func (m *Model) addStaleAnswer() {
+	told := m.telling.subject
+	if told == nil || told.Broken || m.Playing && m.restMs == 0 {
+		return
+	}
+	if kind := told.Stop.Subject.Kind; kind != stop.AnswersRead && kind != stop.Answers {
+		return
+	}
+	for _, v := range m.Checks().checker.Judge().Violations {
+		if v.Event == m.history.Depth(told.Stop.Subject.Event) {
+			m.telling.subject = told.WithViolation(v)
+		}
+	}
+}

@@ -1,0 +1,186 @@
+package card
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+	"glassraft/wasm/subject"
+)
+
+// This file finds the card of a stop, and the counts that the picture draws as bands. A band and its card are the same value, so
+// they can't disagree.
+
+// counts holds the card of the subject and the bands, for one frame.
+type counts struct {
+	card  *view.Decision
+	bands []*view.Decision
+
+	of   countsBasis
+	kept keptCount
+}
+
+// countsBasis is everything that the counts depend on.
+type countsBasis struct {
+	frame   *view.Frame
+	subject *subject.Subject
+	shown   *view.Decision
+	isFast  bool
+}
+
+// keptCount caches the last decided count of the newer of two leaders.
+type keptCount struct {
+	place core.Fingerprint
+	count *view.Decision
+}
+
+// Subject returns the stop that the left column tells, or nil.
+func (m *Model) Subject() *subject.Subject { return m.session.Subject() }
+
+// Marks returns what the subject points at, while the picture stands at its stop. Otherwise it returns nil.
+func (m *Model) Marks() *subject.Marks {
+	if !m.session.IsAtStop() {
+		return nil
+	}
+	return &m.Subject().Marks
+}
+
+// Counts returns the bands: the count of the card or the subject, and at most one rival's.
+func (m *Model) Counts() []*view.Decision { return m.counts.bands }
+
+// Rival returns the second card of a split vote, or nil.
+func (m *Model) Rival() *view.Decision {
+	c := &m.counts
+	isSplit := m.Subject() != nil && m.Subject().IsSplit && c.card != nil
+	if isSplit && len(c.bands) == 2 && c.bands[1].Kind == view.DecideElection {
+		return c.bands[1]
+	}
+	return nil
+}
+
+func (m *Model) updateCounts() error {
+	s, c := m.session, &m.counts
+	now := countsBasis{frame: s.Frame, isFast: s.IsPlayingFast()}
+	switch {
+	case s.Subject() == nil:
+		now.shown = m.Shown()
+	case s.IsSubjectCurrent():
+		now.subject = s.Subject()
+	}
+	if now == c.of {
+		return nil
+	}
+	was := *c
+	c.of, c.card, c.bands = now, nil, nil
+	if !s.HasStops() || now.isFast { // A fast run would only make them flicker.
+		return nil
+	}
+	own, side := now.shown, core.NodeID(0)
+	if told := now.subject; told != nil {
+		open := was.reuse(told.Count.In(s.Frame))
+		c.card, own, side = cmp.Or(told.Decision, open), cmp.Or(open, told.Decision), told.Count.Node
+		if isCount(c.card) {
+			own = c.card
+		}
+	}
+	if isCount(own) {
+		c.bands, side = []*view.Decision{own}, own.Node
+	}
+	return m.addRivals(side, was)
+}
+
+// addRivals fills the bands with the counts of other nodes than the subject's, the latest term first.
+func (m *Model) addRivals(side core.NodeID, was counts) error {
+	const bandsMax = 2
+	c, f := &m.counts, m.session.Frame
+	var rivals []*view.Decision
+	for i := range f.Nodes {
+		n := &f.Nodes[i]
+		if len(c.bands) > 0 && n.ID == side {
+			continue
+		}
+		count := was.reuse(openCount(n))
+		if count != nil && n.ID == side { // It is about another entry than the headline.
+			continue
+		}
+		if count == nil && hasOlderRival(n, f) {
+			if err := m.loadKeptCount(n); err != nil {
+				return err
+			}
+			count = stillReached(c.kept.count, f)
+		}
+		if isCount(count) {
+			rivals = append(rivals, count)
+		}
+	}
+	slices.SortStableFunc(rivals, func(a, b *view.Decision) int {
+		byTerm := cmp.Compare(f.Nodes[b.Node-1].Term, f.Nodes[a.Node-1].Term)
+		return cmp.Or(byTerm, cmp.Compare(len(subject.Counted(b)), len(subject.Counted(a))))
+	})
+	c.bands = append(c.bands, rivals[:min(len(rivals), bandsMax-len(c.bands))]...)
+	return nil
+}
+
+// reuse returns an equal count from before if there is one, so that it isn't drawn again.
+func (c counts) reuse(count *view.Decision) *view.Decision {
+	for _, old := range c.bands {
+		if count != nil && reflect.DeepEqual(old, count) {
+			return old
+		}
+	}
+	return count
+}
+
+// openCount returns what a node waits for: votes, copies of its newest entry, or the confirmation of a read.
+func openCount(n *view.Node) *view.Decision {
+	for _, kind := range [...]view.DecisionKind{view.DecideElection, view.DecideCommit, view.DecideRead} {
+		if count := n.OpenCount(kind, n.Log.Last().Index); count != nil {
+			return count
+		}
+	}
+	return nil
+}
+
+// isCount reports whether a decision, which may be nil, rests on counting nodes.
+func isCount(d *view.Decision) bool {
+	return d != nil && slices.ContainsFunc(d.Checks, func(c view.Check) bool { return c.Tally != nil && c.Verdict != view.NotReached && !c.RuleOff })
+}
+
+// hasOlderRival reports whether a node leads while another one leads the same term or an earlier one.
+func hasOlderRival(n *view.Node, f *view.Frame) bool {
+	newest, _ := f.Leader()
+	return n == newest && slices.ContainsFunc(f.Nodes, func(o view.Node) bool { return o.ID != n.ID && o.Role == n.Role })
+}
+
+func (m *Model) loadKeptCount(leader *view.Node) (err error) {
+	h, kept := m.session.History(), &m.counts.kept
+	switch event := stop.LastDecided(h, h.At(), leader.ID); {
+	case event == history.Start:
+		*kept = keptCount{}
+	case h.Fingerprint(event) != kept.place:
+		kept.place = h.Fingerprint(event)
+		kept.count, err = m.session.Moments().Decision(h, event)
+	}
+	return err
+}
+
+// stillReached returns a decided count if its node can still talk to all of its members, and otherwise nil.
+func stillReached(count *view.Decision, f *view.Frame) *view.Decision {
+	if count == nil {
+		return nil
+	}
+	for _, id := range subject.Counted(count) {
+		n := &f.Nodes[id-1]
+		out, _ := f.Link(core.LinkID{From: count.Node, To: id})
+		back, _ := f.Link(core.LinkID{From: id, To: count.Node})
+		follows := n.Up && !n.Paused && n.Term == f.Nodes[count.Node-1].Term
+		if !follows || out.Cut || back.Cut {
+			return nil
+		}
+	}
+	return count
+}

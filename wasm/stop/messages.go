@@ -1,0 +1,183 @@
+package stop
+
+import (
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/view"
+)
+
+// This file finds what a node makes of a message. A refusal changes nothing, so only the library's log shows it.
+
+// These are parts of the library's lines.
+const (
+	loggedVote     = "] cast Msg"
+	loggedRefusal  = "rejected MsgApp ["
+	loggedStepBack = "decreased progress of"
+)
+
+func (f *fold) hasLogged(text string) bool {
+	return slices.ContainsFunc(f.effects, func(fx core.Effect) bool {
+		l, is := fx.(core.Logged)
+		return is && strings.Contains(l.Line, text)
+	})
+}
+
+func (f *fold) collectMessage(n *core.Node, m *raftpb.Message) {
+	c := Change{Node: n.ID(), Peer: f.sender(), Term: core.Term(m.GetTerm())}
+	switch m.GetType() {
+	case raftpb.MsgVote, raftpb.MsgPreVote:
+		c.Kind = f.ballotOf(n, m)
+		c.Again = c.Kind >= RefusesPreVote && f.hasRefused(c)
+		f.add(c)
+	case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgSnap:
+		f.collectFromLeader(c, n, m)
+	case raftpb.MsgAppResp:
+		f.collectAcknowledgement(c, n, m)
+	case raftpb.MsgHeartbeatResp:
+		if len(m.GetContext()) > 0 && n.ConfirmedReads() > 0 && c.Term == n.State().Term {
+			f.addOnce(Change{Kind: ConfirmsRead, Node: c.Node, Term: c.Term, Last: core.Index(n.ConfirmedReads())})
+		}
+	case raftpb.MsgReadIndex:
+		if id, isRead := f.arrived.ReadOf(); isRead && n.IsLeader() {
+			c.Kind, c.Request, c.Key = StartsRead, id, f.origin(id).Key
+			f.add(c)
+		}
+	case raftpb.MsgTimeoutNow:
+		if f.effects.First(core.KindStateChanged) == nil {
+			c.Kind = Ignores
+			f.addOnce(c)
+		}
+	}
+}
+
+// ballotOf returns what a voter has made of a request for its vote or pre-vote.
+func (f *fold) ballotOf(voter *core.Node, m *raftpb.Message) Kind {
+	candidate, own, term := f.node(f.sender()).State(), voter.State(), core.Term(m.GetTerm())
+	isPre, grants := m.GetType() == raftpb.MsgPreVote, f.hasLogged(loggedVote)
+	isOpen := candidate.Role == core.Candidate && candidate.Term == term
+	switch {
+	case isPre && grants:
+		return PreVotes
+	case isPre:
+		return RefusesPreVote
+	case grants && isOpen:
+		return Votes
+	case grants:
+		return VotesLate
+	case !isOpen:
+		return RefusesLate
+	case own.Term == term && own.Vote != 0:
+		return RefusesSecondVote
+	}
+	return RefusesVote
+}
+
+// hasRefused reports whether a voter has refused the same candidate since the last win.
+func (f *fold) hasRefused(c Change) bool {
+	last := f.newest.Earlier(func(o *Change) bool {
+		isSame := o.Kind == c.Kind && o.Node == c.Node && o.Peer == c.Peer
+		return isSame || o.Kind == Wins
+	})
+	return last != nil && last.Kind != Wins
+}
+
+func (f *fold) collectFromLeader(c Change, n *core.Node, m *raftpb.Message) {
+	switch entries := m.GetEntries(); {
+	case c.Term < n.State().Term, n.IsLeader():
+		c.Kind = Ignores
+		f.addOnce(c)
+	case m.GetType() == raftpb.MsgSnap:
+		c.Kind, c.Last = GetsSnapshot, core.Index(m.GetSnapshot().GetMetadata().GetIndex())
+		f.add(c)
+	case m.GetType() == raftpb.MsgHeartbeat:
+		if context := m.GetContext(); len(context) == 8 { // raft.readOnly.heartbeatCtx
+			c.Kind, c.Last = ConfirmsLeader, core.Index(binary.LittleEndian.Uint64(context))
+			if int(c.Last) > f.node(c.Peer).ConfirmedReads() {
+				f.addOnce(c)
+			}
+		}
+	case f.hasLogged(loggedRefusal):
+		c.Kind, c.Last = RefusesAppend, core.Index(m.GetIndex())
+		f.addOnce(c)
+	case len(entries) > 0 && endsWith(n.Unsaved(), entries[len(entries)-1]):
+		accepted := ofEntries(Accepts, c.Node, entries...)
+		accepted.Peer, accepted.Term = c.Peer, c.Term
+		if !f.isUnsaved(accepted) {
+			f.add(accepted)
+		}
+	}
+}
+
+func endsWith(entries []*raftpb.Entry, e *raftpb.Entry) bool {
+	last := len(entries) - 1
+	return last >= 0 && entries[last].GetIndex() == e.GetIndex() && entries[last].GetTerm() == e.GetTerm()
+}
+
+// isUnsaved reports whether a node had already accepted the same entries, and still waits for its disk.
+func (f *fold) isUnsaved(c Change) bool {
+	last := f.newest.Earlier(func(o *Change) bool { return o.Node == c.Node && (o.Kind == Accepts || o.Kind == Action) })
+	return last != nil && last.Last == c.Last && last.Term == c.Term
+}
+
+func (f *fold) collectAcknowledgement(c Change, leader *core.Node, m *raftpb.Message) {
+	index := core.Index(m.GetIndex())
+	switch {
+	case !leader.IsLeader() || c.Term != leader.State().Term:
+	case m.GetReject():
+		if f.hasLogged(loggedStepBack) && f.effects.First(core.KindSnapshotProvided) == nil {
+			c.Kind, c.Last = StepsBack, index
+			f.addOnce(c)
+		}
+	case index > leader.State().Commit:
+		entry := entryAt(leader, index)
+		isOld := entry != nil && core.Term(entry.GetTerm()) < c.Term
+		if isOld && hasMajority(leader, index, 0) {
+			f.addOnce(Change{Kind: WithholdsCommit, Node: c.Node, Term: c.Term, First: index, Last: index, Entry: entry})
+		}
+	}
+}
+
+// hasMajority reports whether a leader has counted a majority for an index, with one more node if that is not 0.
+func hasMajority(leader *core.Node, index core.Index, with core.NodeID) bool {
+	var has [core.NodesMax + 1]bool
+	for id, p := range leader.Progress() {
+		has[id] = id == with || core.Index(p.Match) >= index
+	}
+	return view.Membership(leader.Membership()).IsQuorum(func(id core.NodeID) bool { return has[id] })
+}
+
+func isAboutVotes(m *core.Message) bool {
+	switch m.Raft.GetType() {
+	case raftpb.MsgVote, raftpb.MsgVoteResp, raftpb.MsgPreVote, raftpb.MsgPreVoteResp:
+		return true
+	}
+	return false
+}
+
+// collectLackOfVotes notices that the last message of an election has arrived or is lost, and that nobody has won. The story
+// tells of that only when the candidates give up, and then their counts are gone.
+func (f *fold) collectLackOfVotes(last *core.Message) {
+	if slices.ContainsFunc(f.cluster.InFlight(), func(m *core.Message) bool { return isAboutVotes(m) && !f.isParked(m) }) {
+		return
+	}
+	candidate := f.node(last.From())
+	if raft.IsResponseMsg(last.Raft.GetType()) {
+		candidate = f.node(last.To())
+	}
+	own := candidate.State()
+	mayChange := func(n *core.Node) bool {
+		isAsked := own.Role == core.PreCandidate || n.State().Term == own.Term
+		hasWon := n.IsLeader() && own.Role == core.Candidate
+		return isAsked && (hasWon || isWriting(n, core.Never-1))
+	}
+	isCandidate := own.Role == core.Candidate || own.Role == core.PreCandidate
+	if isCandidate && !slices.ContainsFunc(f.cluster.Nodes(), mayChange) {
+		f.add(Change{Kind: LacksVotes, Node: candidate.ID(), Again: f.hasTried(candidate.ID(), LacksVotes)})
+	}
+}

@@ -1,0 +1,75 @@
+package stop
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+)
+
+// overdueAfter is a little longer than the story lets a request wait before it says so.
+const overdueAfter = 1100 * core.Millisecond
+
+// IsAtRest reports whether no stop will come by itself. The cluster has run without one since a time, and there is no weather.
+// If it can't tell, it returns false.
+func IsAtRest(h *history.History, since core.Time) bool {
+	f := fold{state: *stateAt(h, h.At()), cluster: h.Cluster()}
+	isActive := func(c *core.Client) bool { _, is := c.Due(); return is }
+	if f.subject != nil || f.stuck != nil || slices.ContainsFunc(f.cluster.Clients(), isActive) {
+		return false
+	}
+	quiet := f.cluster.Now() - since
+	if quiet <= 0 {
+		return false
+	}
+	for _, n := range f.cluster.Nodes() {
+		if !f.isNodeAtRest(n, quiet) {
+			return false
+		}
+	}
+	// A message that takes long may still bring news, or be the answer to one that did.
+	return !f.awaitsMessage(core.Never, func(m *core.Message) bool { return 4*(m.Due-m.Sent) > quiet })
+}
+
+func (f *fold) isNodeAtRest(n *core.Node, quiet core.Time) bool {
+	write, apply := n.NextOperations()
+	if write != nil && write.Due < core.Never || apply != nil {
+		return false
+	}
+	for range n.Waiting() {
+		if quiet < overdueAfter {
+			return false
+		}
+	}
+	timer, runs := n.Timer()
+	timeout := core.Time(timer.Total) * n.TickLength()
+	switch {
+	case !runs:
+		return true
+	case quiet <= max(timeout, 2*core.Time(n.Options().ElectionTick)*n.TickLength()): // CheckQuorum takes two timeouts.
+		return false
+	case n.IsLeader():
+		return f.hasSteadyLinks(n)
+	}
+	leader, follows := n.Leader()
+	if !follows {
+		return true // It has timed out without campaigning.
+	}
+	link, _, _ := f.cluster.Link(core.LinkID{From: leader, To: n.ID()})
+	interval := core.Time(f.node(leader).Options().HeartbeatTick) * f.node(leader).TickLength()
+	return interval+link.LatencyMax-link.LatencyMin < timeout
+}
+
+// hasSteadyLinks reports whether chance can neither lose nor hold up a leader's messages, or the answers to them.
+func (f *fold) hasSteadyLinks(leader *core.Node) bool {
+	for _, n := range f.cluster.Nodes() {
+		for _, id := range []core.LinkID{{From: leader.ID(), To: n.ID()}, {From: n.ID(), To: leader.ID()}} {
+			link, isCut, err := f.cluster.Link(id)
+			isErratic := link.Loss > 0 || link.Reorder > 0 || link.LongTail
+			if err == nil && !isCut && isErratic {
+				return false
+			}
+		}
+	}
+	return true
+}

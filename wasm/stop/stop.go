@@ -1,0 +1,187 @@
+package stop
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+)
+
+// Stop is a place at which the page pauses, with all changes since the previous one. It is immutable.
+type Stop struct {
+	Event    history.EventID
+	Previous *Stop // nil for the first
+	Subject  *Change
+
+	// Unsound reports that Raft's promises may not hold: a disk has lost what it had, or something is already broken.
+	Unsound bool
+
+	newest *Change
+}
+
+// Changes returns the stop's changes, the oldest first.
+func (s *Stop) Changes() []*Change {
+	list := slices.Collect(s.newest.backTo(s.Previous.lastChange()))
+	slices.Reverse(list)
+	return list
+}
+
+func (s *Stop) lastChange() *Change {
+	if s == nil {
+		return nil
+	}
+	return s.newest
+}
+
+// state is the fold's state after an event. It is immutable, and events that change nothing share it.
+type state struct {
+	latest  *Stop
+	newest  *Change
+	subject *Change   // that of the untold changes; nil if there are none
+	since   core.Time // when the first untold change of the subject's kind happened
+	stuck   *heldBack
+	unsound bool
+}
+
+// Observe returns the observer for a history that is to have stops. inner watches the run as usual.
+func Observe(inner core.Observer) core.Observer {
+	return history.Annotated{Observer: inner, Annotate: advance}
+}
+
+var initial = &state{}
+
+func stateAt(h *history.History, id history.EventID) *state {
+	if s, has := h.Note(id).(*state); has {
+		return s
+	}
+	return initial
+}
+
+// Latest returns the last stop up to and including an event, or nil.
+func Latest(h *history.History, id history.EventID) *Stop { return stateAt(h, id).latest }
+
+// IsAt reports whether an event ends a stop.
+func IsAt(h *history.History, id history.EventID) bool {
+	s := Latest(h, id)
+	return s != nil && s.Event == id
+}
+
+// Unfinished returns the stop that the untold changes would make if the run ended at an event. It is nil if there are none.
+func Unfinished(h *history.History, id history.EventID) *Stop { return stateAt(h, id).cut(id) }
+
+// Next returns the first stop after the current event that the branch already has, or nil.
+func Next(h *history.History) (next *Stop) {
+	for _, id := range h.Line()[h.Depth(h.At()):] {
+		if next != nil && !next.IsReplacedAt(h, id) {
+			break
+		}
+		if IsAt(h, id) {
+			next = Latest(h, id)
+		}
+	}
+	return next
+}
+
+// IsReplacedAt reports whether a later event continues the stop's action, and has a stop for all of it.
+func (s *Stop) IsReplacedAt(h *history.History, id history.EventID) bool {
+	return IsAt(h, id) && Latest(h, id).Previous == s.Previous
+}
+
+// LastDecided returns the event in which a node last won or committed, up to an event. It returns history.Start if that is long ago.
+func LastDecided(h *history.History, id history.EventID, node core.NodeID) history.EventID {
+	c := stateAt(h, id).newest.Earlier(func(c *Change) bool { return c.Node == node && (c.Kind == Wins || c.Kind == Commits) })
+	if c == nil {
+		return history.Start
+	}
+	return c.Event
+}
+
+func (s *state) cut(at history.EventID) *Stop {
+	if s.subject == nil {
+		return nil
+	}
+	return &Stop{Event: at, Previous: s.latest, Subject: s.subject, Unsound: s.unsound, newest: s.newest}
+}
+
+// fold takes the state across one event.
+type fold struct {
+	state
+	history *history.History
+	cluster *core.Cluster
+	event   core.Event
+	effects core.Effects
+	arrived *core.Message // the message that a node got from another one; nil if none did
+}
+
+// advance returns the state after a history's current event.
+func advance(h *history.History, message *core.Message) any {
+	before := stateAt(h, h.Parent(h.At()))
+	f := fold{state: *before, history: h, cluster: h.Cluster(), event: h.Event(h.At()), effects: h.Effects()}
+	f.collect(message)
+	if f.subject != nil && !f.waits() {
+		s := f.cut(h.At())
+		if f.continuesAction() {
+			s.Previous = f.latest.Previous
+		}
+		f.latest, f.subject = s, nil
+	}
+	if f.state == *before {
+		return before
+	}
+	return new(f.state)
+}
+
+// continuesAction reports whether the story tells this event and the one before it as one action, such as the cuts that make a
+// wall. The new stop then replaces the old one.
+func (f *fold) continuesAction() bool {
+	if f.subject.Kind != Action || !IsAt(f.history, f.history.Parent(f.history.At())) {
+		return false
+	}
+	previous := f.latest.Subject
+	return previous.Kind == Action && previous.Item.Event == f.subject.Item.Event
+}
+
+// add records a change of the current event.
+func (f *fold) add(c Change) {
+	c.Event, c.older = f.history.At(), f.newest
+	if c.Term == 0 && c.Node != 0 {
+		c.Term = f.node(c.Node).State().Term
+	}
+	f.newest = &c
+	if f.subject == nil || c.Kind > f.subject.Kind {
+		f.since = f.cluster.Now()
+	}
+	if f.subject == nil || c.Kind >= f.subject.Kind {
+		f.subject = &c
+	}
+}
+
+// addOnce records a change that every heartbeat may repeat. Only a refusal is news again, and only after an action.
+func (f *fold) addOnce(c Change) {
+	isSame := func(o *Change) bool {
+		hasSameNodes := o.Node == c.Node && o.Peer == c.Peer
+		hasSameNumbers := o.Term == c.Term && o.Last == c.Last
+		return o.Kind == c.Kind && hasSameNodes && hasSameNumbers
+	}
+	same := f.newest.Earlier(isSame)
+	c.Again = same != nil
+	if same == nil || c.Kind == RefusesAppend && f.hasActedSince(same) {
+		f.add(c)
+	}
+}
+
+func (f *fold) hasActedSince(c *Change) bool {
+	return f.newest.Earlier(func(o *Change) bool { return o == c || o.Kind == Action }) != c
+}
+
+// hasAdded reports whether the current event has brought a change of a kind.
+func (f *fold) hasAdded(kind Kind) bool {
+	for c := f.newest; c != nil && c.Event == f.history.At(); c = c.older {
+		if c.Kind == kind {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *fold) node(id core.NodeID) *core.Node { return f.cluster.Nodes()[id-1] }

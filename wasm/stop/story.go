@@ -1,0 +1,110 @@
+package stop
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/story"
+)
+
+// This file takes from the story what no effect shows: actions, the fates of requests, obstacles and broken guarantees.
+
+// retoldMax is how far from its end the story may rewrite an item for a repetition.
+const retoldMax = 17
+
+// heldBack holds the requests that the story has called stuck, until the answers that can still come are counted.
+type heldBack struct {
+	changes []Change
+	since   core.Time
+}
+
+func (f *fold) collectStory(mark history.Mark) {
+	h := f.history
+	if now, before := h.Story(h.At()), h.Story(h.Parent(h.At())); now != before {
+		for i := max(before.Len()-retoldMax, 0); i < now.Len(); i++ {
+			if item := now.Item(i); item.LastEvent == f.cluster.Events() && item.Last.Kind != story.KindPlain {
+				f.collectItem(item, mark)
+			}
+		}
+	}
+	if f.stuck != nil && !f.isStillCounting() {
+		f.releaseStuck()
+	}
+}
+
+func (f *fold) collectItem(item story.Item, mark history.Mark) {
+	c := Change{Kind: Finding, Item: &item, Request: item.Last.Request}
+	f.unsound = f.unsound || item.Broken
+	switch {
+	case item.Last.Kind == story.KindIgnoredRule:
+		c.Kind = IgnoresRule
+	case item.Broken:
+		c.Kind = Broken
+	case item.Last.Kind == story.KindSplitVote:
+		c.Kind, c.Node, c.Again = Split, mark.Node, f.hasTried(0, Split)
+	case item.Last.StuckAt != 0:
+		f.holdBack(c)
+		return
+	case item.Deed != "" && f.speaksForItself():
+		return
+	case item.Deed != "":
+		f.releaseStuck() // The action may remove the obstacle.
+		c.Kind, c.Node = Action, mark.Node
+	case f.hasAdded(Overwrites), f.hasAdded(Installs), f.hasAdded(ReportsFailure):
+		c.Kind = Aside
+	}
+	f.add(c)
+}
+
+// speaksForItself reports whether an action needs no change of its own.
+func (f *fold) speaksForItself() bool {
+	switch e := f.event.(type) {
+	case core.ProposeConfChange:
+		return true
+	case core.Campaign:
+		return f.hasAdded(Campaigns) || f.hasAdded(AsksForPreVotes)
+	case core.SetLink: // The usual state of affairs is no news.
+		return e.From == 0 && e.Link == f.cluster.Config().Link
+	}
+	return false
+}
+
+func (f *fold) holdBack(c Change) {
+	origin := f.origin(c.Request)
+	c.Kind, c.Node = Stuck, c.Item.Last.StuckAt
+	c.First, c.Last, c.Entry, c.Key = origin.First, origin.Last, origin.Entry, origin.Key
+	held := heldBack{since: f.cluster.Now()}
+	if f.stuck != nil {
+		held = *f.stuck
+	}
+	held.changes = append(slices.Clip(held.changes), c)
+	f.stuck = &held
+}
+
+// isStillCounting reports whether the counts of the stuck requests may soon rise.
+func (f *fold) isStillCounting() bool {
+	limit := f.stuck.since + 2*f.roundTrip()
+	mayCount := func(m *core.Message) bool {
+		isAcknowledgement := m.Raft.GetType() == raftpb.MsgAppResp
+		return isAcknowledgement || len(m.Raft.GetEntries()) > 0 || len(m.Raft.GetContext()) > 0
+	}
+	return f.cluster.Now() <= limit && (f.awaitsMessage(limit, mayCount) || f.awaitsNode(limit, isWriting))
+}
+
+// releaseStuck adds the requests that were held back, if they still wait.
+func (f *fold) releaseStuck() {
+	if f.stuck == nil {
+		return
+	}
+	for _, c := range f.stuck.changes {
+		for waiting := range f.node(c.Request.Node).Waiting() {
+			if waiting.ID == c.Request {
+				f.add(c)
+			}
+		}
+	}
+	f.stuck = nil
+}

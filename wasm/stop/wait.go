@@ -1,0 +1,181 @@
+package stop
+
+import (
+	"maps"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/view"
+)
+
+// waits reports whether the subject has something to wait for before its stop. Nothing waits for longer than a round trip.
+func (f *fold) waits() bool {
+	limit := f.since + f.roundTrip()
+	switch {
+	case f.cluster.Now() > limit, f.hasAdded(IgnoresRule):
+		return false
+	case f.subject.Kind.IsHeadline():
+		return f.headlineWaits(limit)
+	case f.subject.Kind < LearnsCommit: // Whatever comes next will tell it, too.
+		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.bringsNews)
+	}
+	return f.waveWaits(limit) && f.waveWaits(f.beforeNextDecision(limit))
+}
+
+func (f *fold) roundTrip() core.Time {
+	return 2 * (f.cluster.UsualLink().LatencyMax + f.cluster.Config().Disk.WriteMax)
+}
+
+// headlineWaits lets a node finish what the headline says, and lets a burst share one stop.
+func (f *fold) headlineWaits(limit core.Time) bool {
+	s := f.subject
+	beforeArrival := f.since + f.cluster.UsualLink().LatencyMin - 1
+	switch s.Kind {
+	case Campaigns, AsksForPreVotes: // Rivals that can't hear of each other in time go together.
+		return f.awaitsNode(beforeArrival, func(n *core.Node, limit core.Time) bool {
+			isRival := n.State().Role == core.Candidate || n.State().Role == core.PreCandidate
+			return isRival && isWriting(n, limit) || f.timeoutOf(n) <= limit
+		})
+	case Appends:
+		return isWriting(f.node(s.Node), beforeArrival)
+	case Forwards, StartsRead, ConfirmsRead, SendsSnapshot:
+		return hasReady(f.node(s.Node))
+	case Answers, ReportsFailure:
+		return isApplying(f.node(s.Node), limit)
+	case Commits:
+		return f.awaitsMessage(beforeArrival, func(m *core.Message) bool { return m.To() == s.Node && f.isNewCopy(m) })
+	case Loses:
+		return f.awaitsMessage(f.beforeNextDecision(limit), func(m *core.Message) bool {
+			return isAboutVotes(m) && m.Raft.GetReject() && f.node(m.To()).State().Role == core.Candidate
+		})
+	}
+	return false
+}
+
+// waveWaits reports whether another node is about to do what the subject has done, or the subject's node has yet to finish.
+func (f *fold) waveWaits(limit core.Time) bool {
+	s := f.subject
+	switch s.Kind {
+	case LearnsCommit, Applies, Skips, Reconfigures:
+		return f.awaitsNode(limit, isApplying) || f.awaitsMessage(limit, f.bringsCommit)
+	case Accepts, Stores, Overwrites:
+		return f.awaitsNode(limit, isStoring) || f.awaitsMessage(limit, bringsEntries)
+	case ConfirmsLeader:
+		return hasReady(f.node(s.Node)) || f.awaitsMessage(limit, func(m *core.Message) bool {
+			return m.From() == s.Peer && len(m.Raft.GetContext()) > 0
+		})
+	case Ignores:
+		return f.awaitsMessage(limit, func(m *core.Message) bool {
+			return m.From() == s.Peer && core.Term(m.Raft.GetTerm()) < f.node(m.To()).State().Term
+		})
+	case RefusesAppend, GetsSnapshot:
+		return isWriting(f.node(s.Node), limit)
+	case Installs:
+		return false
+	}
+	return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, asksForVote)
+}
+
+// beforeNextDecision returns the last moment before a timer fires or an answer completes a majority, but at most limit.
+func (f *fold) beforeNextDecision(limit core.Time) core.Time {
+	for _, n := range f.cluster.Nodes() {
+		limit = min(limit, f.timeoutOf(n)-1)
+	}
+	var first *core.Message // This is asked again after each answer, so only the next one matters.
+	for _, m := range f.cluster.InFlight() {
+		isEarlier := m.Due <= limit && (first == nil || m.Due < first.Due)
+		if isEarlier && f.arrives(m) && (f.isNewCopy(m) || isGrantedVote(m)) {
+			first = m
+		}
+	}
+	if first != nil && f.completesMajority(first) {
+		return first.Due - 1
+	}
+	return limit
+}
+
+func (f *fold) completesMajority(m *core.Message) bool {
+	n := f.node(m.To())
+	if !isGrantedVote(m) {
+		return hasMajority(n, n.State().Commit+1, m.From())
+	}
+	votes := maps.Collect(n.Votes())
+	return view.Membership(n.Membership()).IsQuorum(func(id core.NodeID) bool { return votes[id] || id == m.From() })
+}
+
+// timeoutOf returns when a node's election timer fires. That is never if a script has let the time pass without it.
+func (f *fold) timeoutOf(n *core.Node) core.Time {
+	if t, runs := n.Timer(); runs && t.Election && t.Due >= f.cluster.Now() {
+		return t.Due
+	}
+	return core.Never
+}
+
+func (f *fold) awaitsNode(limit core.Time, isBusy func(*core.Node, core.Time) bool) bool {
+	return slices.ContainsFunc(f.cluster.Nodes(), func(n *core.Node) bool { return isBusy(n, limit) })
+}
+
+func hasReady(n *core.Node) bool { return !n.Frozen() && n.HasReady() }
+
+// isWriting reports whether a node has a Ready, or a write that is done by a time.
+func isWriting(n *core.Node, limit core.Time) bool {
+	write, _ := n.NextOperations()
+	return write != nil && write.Due <= limit || hasReady(n)
+}
+
+func isStoring(n *core.Node, limit core.Time) bool {
+	return len(n.Unsaved()) > 0 && isWriting(n, limit)
+}
+
+func isApplying(n *core.Node, limit core.Time) bool {
+	if n.Applied() >= n.State().Commit {
+		return false
+	}
+	_, apply := n.NextOperations()
+	return apply != nil && apply.Due <= limit || hasReady(n)
+}
+
+// awaitsMessage reports whether a message that matches reaches its node by a time.
+func (f *fold) awaitsMessage(limit core.Time, matches func(*core.Message) bool) bool {
+	return slices.ContainsFunc(f.cluster.InFlight(), func(m *core.Message) bool { return m.Due <= limit && f.arrives(m) && matches(m) })
+}
+
+// arrives reports whether a message will reach its node, if nobody interferes.
+func (f *fold) arrives(m *core.Message) bool {
+	return int(m.To()) <= len(f.cluster.Nodes()) && f.node(m.To()).Up() && !m.Lost() && !f.isParked(m)
+}
+
+// isParked reports whether a message stays in the network until somebody acts.
+func (f *fold) isParked(m *core.Message) bool {
+	return m.Held || int(m.To()) <= len(f.cluster.Nodes()) && f.node(m.To()).Frozen()
+}
+
+func (f *fold) bringsNews(m *core.Message) bool {
+	hasLaterTerm := core.Term(m.Raft.GetTerm()) > f.node(m.To()).State().Term
+	return hasLaterTerm || bringsEntries(m) || f.bringsCommit(m)
+}
+
+func bringsEntries(m *core.Message) bool {
+	return m.Raft.GetType() == raftpb.MsgApp && len(m.Raft.GetEntries()) > 0
+}
+
+func (f *fold) bringsCommit(m *core.Message) bool {
+	return core.Index(m.Raft.GetCommit()) > f.node(m.To()).State().Commit
+}
+
+// isNewCopy reports whether a message acknowledges an entry that its leader has yet to commit.
+func (f *fold) isNewCopy(m *core.Message) bool {
+	isAcknowledgement := m.Raft.GetType() == raftpb.MsgAppResp && !m.Raft.GetReject()
+	return isAcknowledgement && core.Index(m.Raft.GetIndex()) > f.node(m.To()).State().Commit
+}
+
+func isGrantedVote(m *core.Message) bool {
+	t := m.Raft.GetType()
+	return (t == raftpb.MsgVoteResp || t == raftpb.MsgPreVoteResp) && !m.Raft.GetReject()
+}
+
+func asksForVote(m *core.Message) bool {
+	return m.Raft.GetType() == raftpb.MsgVote || m.Raft.GetType() == raftpb.MsgPreVote
+}

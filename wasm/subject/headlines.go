@@ -1,0 +1,204 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/fsm"
+	"glassraft/wasm/stop"
+)
+
+// headline says what some nodes did, which is the same for all of them.
+func (t *teller) headline(group []*act) say.Text {
+	nodes := nodesOf(group)
+	text := t.deed(group[0])(len(nodes), t.who(nodes))
+	if slices.ContainsFunc(group, func(a *act) bool { return !a.Again }) {
+		return text
+	}
+	// Translators: {event} is a headline, such as "S2 times out and asks for votes".
+	return say.Fill("{event} again", text)
+}
+
+// fixed returns a deed that reads the same for any nodes.
+func fixed(template say.Text, values ...any) Deed { return told(say.Fill(template, values...)) }
+
+// told is like fixed, for a finished text.
+func told(text string) Deed { return func(int, say.Text) say.Text { return text } }
+
+// deed returns what an act is. It must do without the act's cause, which only the subject has.
+func (t *teller) deed(a *act) Deed {
+	for _, describe := range [...]func(*act) Deed{t.electionDeed, t.logDeed, t.requestDeed} {
+		if deed := describe(a); deed != nil {
+			return deed
+		}
+	}
+	return told(cmp.Or(a.Item.Last.Text, a.Item.Text))
+}
+
+func (t *teller) electionDeed(a *act) Deed {
+	switch a.Kind {
+	case stop.Begins:
+		return told(say.Count(len(t.frame.Nodes), "{n} node starts", "{n} nodes start"))
+	case stop.Campaigns:
+		if kind := t.history.Mark(a.Event).Kind; kind != core.KindTick && kind != core.KindCampaign {
+			return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", a.Term)
+		}
+		return NewDeed("{nodes} times out and asks for votes", "{nodes} time out and ask for votes")
+	case stop.AsksForPreVotes:
+		return NewDeed("{nodes} times out and asks for pre-votes", "{nodes} time out and ask for pre-votes")
+	case stop.Votes, stop.VotesLate:
+		return voteDeed(false, true, a.Peer)
+	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote:
+		if a.decision != nil && a.decision.Ignored {
+			return NewDeed("{nodes} ignores {candidate}’s request for a vote", "{nodes} ignore {candidate}’s request for a vote", a.Peer)
+		}
+		return voteDeed(a.Kind == stop.RefusesPreVote, false, a.Peer)
+	case stop.PreVotes:
+		return voteDeed(true, true, a.Peer)
+	case stop.Wins:
+		return NewDeed("{nodes} wins term {term}", "{nodes} win term {term}", a.Term)
+	case stop.Loses:
+		return NewDeed("{nodes} gives up", "{nodes} give up")
+	case stop.Yields:
+		return NewDeed("{nodes} gives up and follows {leader}", "{nodes} give up and follow {leader}", a.Peer)
+	case stop.LacksVotes, stop.Split:
+		if a.Kind == stop.Split || t.rivalsOf(a) != nil {
+			return fixed("The votes are split")
+		}
+		return NewDeed("{nodes} falls short of a majority", "{nodes} fall short of a majority")
+	case stop.StepsDown:
+		return StepsDown()
+	case stop.EntersTerm:
+		return EntersTerm(a.Term)
+	case stop.Ignores:
+		if a.decision != nil {
+			return DeedOf(a.decision)
+		}
+		return NewDeed("{nodes} ignores {sender}’s message", "{nodes} ignore {sender}’s message", a.Peer)
+	}
+	return nil
+}
+
+func (t *teller) logDeed(a *act) Deed {
+	switch a.Kind {
+	case stop.Accepts:
+		return NewDeed("{nodes} receives {entries}", "{nodes} receive {entries}", a.entries())
+	case stop.Stores, stop.StoresOwn:
+		return NewDeed("{nodes} stores {entries}", "{nodes} store {entries}", a.entries())
+	case stop.Overwrites:
+		return NewDeed("{nodes} overwrites its log from index {index}", "{nodes} overwrite their logs from index {index}", a.First)
+	case stop.RefusesAppend:
+		return NewDeed("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", a.Peer)
+	case stop.StepsBack:
+		if a.moment != nil {
+			return fixed("{leader} steps back to index {index} for {follower}", a.Node, a.nextIndex(), a.Peer)
+		}
+		return fixed("{leader} steps back in {follower}’s log", a.Node, a.Peer)
+	case stop.Commits:
+		return fixed("{leader} commits {entries}", a.Node, a.entries())
+	case stop.WithholdsCommit:
+		return fixed("{leader} doesn’t commit {entries} yet", a.Node, a.entries())
+	case stop.LearnsCommit:
+		return LearnsCommit(a.Last)
+	case stop.Applies, stop.Reconfigures:
+		return NewDeed("{nodes} applies {entries}", "{nodes} apply {entries}", a.entries())
+	case stop.Skips:
+		return NewDeed("{nodes} skips {entries}", "{nodes} skip {entries}", a.entries())
+	case stop.TakesSnapshot:
+		return fixed("{node} takes a snapshot", a.Node)
+	case stop.Compacts:
+		return fixed("{node} compacts its log", a.Node)
+	case stop.SendsSnapshot:
+		return fixed("{leader} sends {follower} a snapshot", a.Node, a.Peer)
+	case stop.GetsSnapshot:
+		if a.decision != nil {
+			return DeedOf(a.decision)
+		}
+		return fixed("{node} receives {leader}’s snapshot", a.Node, a.Peer)
+	case stop.Installs:
+		return fixed("{node} installs the snapshot", a.Node)
+	}
+	return nil
+}
+
+func (t *teller) requestDeed(a *act) Deed {
+	switch a.Kind {
+	case stop.Appends:
+		if t.hasSent(a) {
+			return fixed("{leader} appends and sends {entries}", a.Node, a.entries())
+		}
+		return fixed("{leader} appends {entries}", a.Node, a.entries())
+	case stop.Forwards:
+		if a.Key != "" {
+			return fixed("{node} asks {leader} before it reads {key}", a.Node, a.Peer, userText(a.Key))
+		}
+		return fixed("{node} forwards a request to {leader}", a.Node, a.Peer)
+	case stop.DropsRequest:
+		return fixed("{node} drops a request", a.Node)
+	case stop.StartsRead:
+		return fixed("{leader} gets a read of {key}", a.Node, userText(a.Key))
+	case stop.ConfirmsLeader:
+		return NewDeed("{nodes} confirms that {leader} leads", "{nodes} confirm that {leader} leads", a.Peer)
+	case stop.ConfirmsRead:
+		return fixed("{leader} confirms the read", a.Node)
+	case stop.AnswersRead:
+		return t.readDeed(a)
+	case stop.Answers:
+		switch {
+		case a.count > 1:
+			return fixed("{node} answers {count} requests", a.Node, a.count)
+		case t.isSkipped(a):
+			return fixed("{node} skips {request} and answers", a.Node, a.lastEntry())
+		}
+		return fixed("{node} applies {request} and answers", a.Node, a.lastEntry())
+	case stop.ReportsFailure:
+		if a.count > 1 {
+			return fixed("{node} reports that {count} requests failed", a.Node, a.count)
+		}
+		return fixed("{node} tells the client that its request failed", a.Node)
+	case stop.Stuck:
+		if a.count > 1 {
+			return fixed("{count} requests are stuck at {node}", a.count, a.Node)
+		}
+	}
+	return nil
+}
+
+func (t *teller) readDeed(a *act) Deed {
+	if a.count > 1 {
+		return fixed("{node} answers {count} reads", a.Node, a.count)
+	}
+	if m := t.moments[a.Event]; m != nil {
+		for _, fx := range m.Effects {
+			done, _ := fx.(core.RequestDone)
+			if answer := done.Result.Response; done.Handle == a.Request && answer.Status == fsm.StatusValue {
+				return fixed("{node} answers the read: {key}={value}", a.Node, userText(a.Key), userText(answer.Value))
+			}
+		}
+	}
+	return fixed("{node} answers the read of {key}", a.Node, userText(a.Key))
+}
+
+// isSkipped reports whether the request that an act answers had no effect this time.
+func (t *teller) isSkipped(a *act) bool {
+	skip := t.find(stop.Skips, a.Node)
+	return skip != nil && skip.Last == a.Last
+}
+
+// hasSent reports whether the last entry of an act is on its way to a follower.
+func (t *teller) hasSent(a *act) bool {
+	return slices.ContainsFunc(t.frame.Messages, func(m view.Message) bool { return m.From == a.Node && carries(&m, a.Last) })
+}
+
+// nextIndex returns the index that a leader tries next after it has stepped back.
+func (a *act) nextIndex() core.Index {
+	for _, p := range a.moment.After.Nodes[a.Node-1].Progress {
+		if p.Node == a.Peer {
+			return p.Next
+		}
+	}
+	return 0
+}

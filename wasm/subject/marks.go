@@ -1,0 +1,228 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+// Marks is what the picture points at while it stands at a stop.
+type Marks struct {
+	Causes []Cause       // the messages that have led to the subject
+	Sent   []core.MsgID  // what the headline sends, and what its count waits for
+	Lost   []core.LinkID // the count's messages that never arrived
+	Cells  []Cell        // the entries that are stored, counted or compared
+	Trays  []core.NodeID // the state machines that apply, install or read
+}
+
+// Cause is a message that has arrived.
+type Cause struct {
+	Message view.Message
+	Refused bool
+}
+
+// countOf returns the count that an act feeds, or else only the node on whose behalf it happens.
+func (t *teller) countOf(a *act) Count {
+	own := Count{Node: a.Node, Term: a.Term}
+	peers := Count{Node: cmp.Or(a.cause.Peer, a.Node), Term: a.cause.Term}
+	switch a.Kind {
+	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes:
+		return own.of(view.DecideElection, 0)
+	case stop.Votes, stop.RefusesVote, stop.RefusesSecondVote:
+		return peers.of(view.DecideElection, 0)
+	case stop.PreVotes, stop.RefusesPreVote:
+		peers.Term-- // A pre-candidate asks about its next term.
+		return peers.of(view.DecideElection, 0)
+	case stop.Appends, stop.StoresOwn, stop.WithholdsCommit:
+		return own.of(view.DecideCommit, a.Last)
+	case stop.Accepts, stop.Stores:
+		return peers.of(view.DecideCommit, a.Last)
+	case stop.StartsRead:
+		return own.of(view.DecideRead, 0)
+	case stop.ConfirmsLeader:
+		return peers.of(view.DecideRead, 0)
+	case stop.Stuck:
+		if a.Key != "" {
+			return own.of(view.DecideRead, 0)
+		}
+		return own.of(view.DecideCommit, a.Last)
+	case stop.Begins, stop.Action, stop.Finding, stop.Broken, stop.Aside, stop.IgnoresRule:
+		return Count{}
+	}
+	return Count{Node: t.node(a.Node).Leader}
+}
+
+func (c Count) of(kind view.DecisionKind, index core.Index) Count {
+	c.Kind, c.Index = kind, index
+	return c
+}
+
+// cardOf returns the decision that explains an act. It returns nil if the act's count says more, or if the event has decided
+// something else.
+func (t *teller) cardOf(a *act) *view.Decision {
+	d := a.decision
+	only := func(fits bool) *view.Decision {
+		if fits {
+			return d
+		}
+		return nil
+	}
+	if d == nil {
+		return nil
+	}
+	switch a.Kind {
+	case stop.Accepts, stop.Stores, stop.StartsRead:
+		return only(d.Decider().RuleOff || t.countOf(a).In(t.frame) == nil)
+	case stop.Applies, stop.Reconfigures, stop.LearnsCommit:
+		return learnedCommit(d)
+	case stop.AnswersRead:
+		return only(d.Kind == view.DecideRead && d.Outcome == view.Passed)
+	case stop.Answers, stop.Skips:
+		return only(d.Kind == view.DecideApply && d.Index == a.Last)
+	case stop.Finding:
+		return only(d.Kind == view.DecideProposal || d.Kind == view.DecideChange)
+	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes, stop.Appends, stop.StoresOwn, stop.WithholdsCommit, stop.ConfirmsLeader, stop.Stuck, stop.Aside:
+		return nil
+	}
+	return d
+}
+
+// learnedCommit returns the part of a follower's decision that is about the commit index, or nil.
+func learnedCommit(d *view.Decision) *view.Decision {
+	first := slices.IndexFunc(d.Checks, func(c view.Check) bool { return c.Kind == view.CheckLeaderCommit })
+	if first < 0 {
+		return nil
+	}
+	part := *d
+	part.Checks = slices.Clone(d.Checks[first:])
+	for i := range part.Checks {
+		part.Checks[i].Decides = i == len(part.Checks)-1
+	}
+	return &part
+}
+
+func (t *teller) marks(s *Subject, lead *act, group []*act) (marks Marks) {
+	count := s.Count.In(t.frame)
+	for _, a := range group {
+		if cause, has := t.arrowOf(a); has {
+			marks.Causes = append(marks.Causes, cause)
+		}
+		marks.frame(a, t.frame)
+	}
+	if lead.Kind == stop.Stuck || lead.Kind == stop.WithholdsCommit {
+		marks.Cells = Cells(count, t.frame)
+	}
+	for i := range t.frame.Messages {
+		if m := &t.frame.Messages[i]; feeds(m, count) || slices.ContainsFunc(group, func(a *act) bool { return sends(a, m) }) {
+			marks.Sent = append(marks.Sent, m.ID)
+		}
+	}
+	if count != nil {
+		marks.Lost = t.lossesOf(count, lead.Kind)
+	}
+	return marks
+}
+
+// arrowOf returns the message that has caused an act, if there is one.
+func (t *teller) arrowOf(a *act) (Cause, bool) {
+	m := a.moment.message()
+	isCoincidence := a.Item != nil && a.Kind != stop.Split && t.cardOf(a) == nil
+	isTold := a.Kind != stop.Commits && a.cause.Kind == stop.Commits
+	if m == nil || t.history.Mark(a.moment.id).Lost || isCoincidence || isTold {
+		return Cause{}, false
+	}
+	isRefused := a.decision != nil && a.decision.Message != nil && a.decision.Outcome == view.Failed
+	return Cause{*m, isRefused}, true
+}
+
+// frame adds the cells or the tray of an act.
+func (marks *Marks) frame(a *act, f *view.Frame) {
+	switch a.Kind {
+	case stop.Appends, stop.Accepts, stop.Stores, stop.StoresOwn, stop.LearnsCommit:
+		marks.Cells = append(marks.Cells, Cell{Node: a.Node, Index: a.Last})
+	case stop.Wins:
+		marks.Cells = append(marks.Cells, Cell{Node: a.Node, Index: f.Nodes[a.Node-1].Log.Last().Index})
+	case stop.Overwrites:
+		marks.Cells = append(marks.Cells, Cell{Node: a.Node, Index: a.First})
+	case stop.StepsBack:
+		marks.Cells = append(marks.Cells, Cell{Node: a.Node, Index: a.Last}, Cell{Node: a.Peer, Index: a.Last})
+	case stop.Applies, stop.Skips, stop.Reconfigures, stop.Answers, stop.AnswersRead, stop.Installs, stop.TakesSnapshot:
+		marks.Trays = append(marks.Trays, a.Node)
+	case stop.Commits, stop.RefusesAppend, stop.RefusesVote, stop.RefusesPreVote, stop.Broken:
+		for _, c := range Cells(a.decision, f) {
+			if c = (Cell{Node: c.Node, Index: c.Index}); !slices.Contains(marks.Cells, c) {
+				marks.Cells = append(marks.Cells, c)
+			}
+		}
+	}
+}
+
+func is(m *view.Message, types ...raftpb.MessageType) bool {
+	return slices.ContainsFunc(types, func(t raftpb.MessageType) bool { return m.Type == t.String() })
+}
+
+func carries(m *view.Message, index core.Index) bool {
+	return is(m, raftpb.MsgApp) && m.Index < index && index <= m.Index+core.Index(m.Entries)
+}
+
+// sent has the types of the messages that an act sends.
+var sent = map[stop.Kind][]raftpb.MessageType{
+	stop.Campaigns:       {raftpb.MsgVote},
+	stop.AsksForPreVotes: {raftpb.MsgPreVote},
+	stop.Forwards:        {raftpb.MsgProp, raftpb.MsgReadIndex},
+	stop.StartsRead:      {raftpb.MsgReadIndexResp},
+	stop.ConfirmsRead:    {raftpb.MsgReadIndexResp},
+	stop.SendsSnapshot:   {raftpb.MsgSnap},
+}
+
+func sends(a *act, m *view.Message) bool {
+	isVote := a.Kind == stop.Votes && m.To == a.Peer && is(m, raftpb.MsgVoteResp)
+	return m.From == a.Node && (isVote || is(m, sent[a.Kind]...))
+}
+
+// exchanges has the request and the response that feed each kind of count.
+var exchanges = map[view.DecisionKind][2]raftpb.MessageType{
+	view.DecideElection:    {raftpb.MsgVote, raftpb.MsgVoteResp},
+	view.DecidePreElection: {raftpb.MsgPreVote, raftpb.MsgPreVoteResp},
+	view.DecideCommit:      {raftpb.MsgApp, raftpb.MsgAppResp},
+	view.DecideRead:        {raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp},
+}
+
+// feeds reports whether a count, which may be nil, waits for a message or for the answer to it.
+func feeds(m *view.Message, count *view.Decision) bool {
+	if count == nil || m.Reject {
+		return false
+	}
+	asks := m.From == count.Node && is(m, exchanges[count.Kind][0])
+	answers := m.To == count.Node && is(m, exchanges[count.Kind][1]) && !slices.Contains(Counted(count), m.From)
+	switch count.Kind {
+	case view.DecideCommit:
+		return asks && carries(m, count.Index) || answers && m.Index >= count.Index
+	case view.DecideRead:
+		return (asks || answers) && m.LastRead > 0
+	}
+	return (asks || answers) && m.Term == count.Term
+}
+
+// lossesOf returns the links on which a count that has come to a halt has lately lost a request or an answer.
+func (t *teller) lossesOf(count *view.Decision, kind stop.Kind) (links []core.LinkID) {
+	const lately, eventsMax = 100 * core.Millisecond, 1000
+	if kind != stop.Stuck && kind != stop.LacksVotes {
+		return nil
+	}
+	h, types, id := t.history, exchanges[count.Kind], t.stop.Event
+	for left := eventsMax; left > 0 && h.Time(id)+lately > t.frame.Now; left-- {
+		m := h.Mark(id)
+		isOwn := m.From() == count.Node && m.MsgType == types[0] || m.To == count.Node && m.MsgType == types[1]
+		if link := (core.LinkID{From: m.From(), To: m.To}); m.Lost && isOwn && !slices.Contains(links, link) {
+			links = append(links, link)
+		}
+		id = h.Parent(id)
+	}
+	return links
+}

@@ -1,0 +1,84 @@
+package subject
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/view"
+)
+
+// Moment is an event with the frames around it.
+type Moment struct {
+	Event         core.Event
+	Effects       core.Effects
+	Before, After *view.Frame
+
+	id          history.EventID
+	fingerprint core.Fingerprint // A rollback gives the id to another event.
+}
+
+func (m *Moment) decide() *view.Decision { return view.Decide(m.Event, m.Effects, m.Before, m.After) }
+
+// message returns the message that the event has delivered, or nil.
+func (m *Moment) message() *view.Message {
+	e, delivers := m.Event.(core.Deliver)
+	if v, _ := m.Before.Message(e.Msg); delivers && v != nil && !v.Local {
+		return v
+	}
+	return nil
+}
+
+// Moments caches the latest moments of one history, so that a run that goes forward is told without a replay. The zero value is
+// ready to use.
+type Moments struct {
+	ring [128]*Moment
+	next int
+}
+
+// Add keeps the current event of a history, given the frames around it.
+func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
+	at := h.At()
+	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at)}
+	c.ring[c.next], c.next = m, (c.next+1)%len(c.ring)
+	return m
+}
+
+// load returns the moments of some events of the branch. It may move the history, and then moves it back.
+func (c *Moments) load(h *history.History, events ...history.EventID) (map[history.EventID]*Moment, error) {
+	home, loaded := h.At(), map[history.EventID]*Moment{}
+	var frame *view.Frame // New frames share what they can with it.
+	for _, m := range c.ring {
+		if m == nil {
+			break
+		}
+		frame = m.After
+		if slices.Contains(events, m.id) && m.fingerprint == h.Fingerprint(m.id) {
+			loaded[m.id] = m
+		}
+	}
+	for _, id := range slices.Sorted(slices.Values(events)) { // Along a branch, the ids rise.
+		if loaded[id] != nil {
+			continue
+		}
+		if err := h.Seek(h.Parent(id)); err != nil {
+			return nil, err
+		}
+		before := view.CaptureAfter(frame, h.Cluster())
+		if err := h.Seek(id); err != nil {
+			return nil, err
+		}
+		frame = view.CaptureAfter(before, h.Cluster())
+		loaded[id] = c.Add(h, before, frame)
+	}
+	return loaded, h.Seek(home)
+}
+
+// Decision returns the decision in an event of the branch, or nil.
+func (c *Moments) Decision(h *history.History, event history.EventID) (*view.Decision, error) {
+	loaded, err := c.load(h, event)
+	if err != nil {
+		return nil, err
+	}
+	return loaded[event].decide(), nil
+}

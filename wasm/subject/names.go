@@ -1,0 +1,157 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/fsm"
+	"glassraft/wasm/english"
+	"glassraft/wasm/stop"
+)
+
+// This file names nodes, entries and topics as a lecturer would.
+
+// namesMax is the number of nodes that a text names. More are only counted.
+const namesMax = 5
+
+func names(nodes []core.NodeID) say.Text {
+	if len(nodes) > namesMax {
+		return say.Count(len(nodes), "{n} node", "{n} nodes")
+	}
+	list := make([]string, len(nodes))
+	for i, id := range nodes {
+		list[i] = id.String()
+	}
+	return say.List(list)
+}
+
+var followers = map[int]say.Text{
+	4: "Four followers", 5: "Five followers", 6: "Six followers", 7: "Seven followers", 8: "Eight followers",
+}
+
+// who names some nodes at the start of a headline.
+func (t *teller) who(nodes []core.NodeID) say.Text {
+	isNoFollower := func(id core.NodeID) bool { return id == 0 || t.node(id).Leader == 0 || leads(t.node(id)) }
+	if slices.ContainsFunc(nodes, isNoFollower) {
+		return names(nodes)
+	}
+	return cmp.Or(followers[len(nodes)], names(nodes))
+}
+
+func userText(text string) say.Verbatim {
+	const runesMax = 20
+	return say.Verbatim(english.Clip(text, runesMax))
+}
+
+// entries names the entries of an act.
+func (a *act) entries() say.Text {
+	if a.First < a.Last {
+		return entries(int(a.Last - a.First + 1))
+	}
+	return a.lastEntry()
+}
+
+func (a *act) lastEntry() say.Text {
+	if a.Entry == nil {
+		return say.Fill("index {index}", a.Last)
+	}
+	return entryName(view.EntryOf(a.Entry))
+}
+
+func entryName(e view.Entry) say.Text {
+	switch e.Kind {
+	case view.KindNoOp:
+		return "the empty entry"
+	case view.KindConfiguration:
+		return say.Fill("“{change}”", e.Words())
+	}
+	return requestName(e.Text)
+}
+
+// requestName returns "x=5" or "an append to x". It leaves out the session.
+func requestName(text string) say.Text {
+	if r, err := fsm.ParseRequest([]byte(text)); err == nil {
+		text = r.Command
+	}
+	switch c, err := fsm.ParseCommand(text); {
+	case err != nil, c.Verb == fsm.Get, c.Verb == fsm.Delete:
+		return say.Fill("“{change}”", userText(text))
+	case c.Verb == fsm.Append:
+		return say.Fill("an addition to {key}", userText(c.Key))
+	case c.Verb == fsm.CAS:
+		return say.Fill("a compare-and-swap on {key}", userText(c.Key))
+	default:
+		return string(userText(c.Key) + "=" + userText(c.Value))
+	}
+}
+
+// Where the rules stand.
+const (
+	onElections  say.Text = "Raft paper §5.2"
+	onLogs       say.Text = "Raft paper §5.3"
+	onOldTerms   say.Text = "Raft paper §5.4.2"
+	onMembership say.Text = "Raft paper §6"
+	onSnapshots  say.Text = "Raft paper §7"
+	onReads      say.Text = "Raft dissertation §6.4"
+)
+
+// topic returns what an act is a part of, and where to read about that. If the source is empty, that of the event is better.
+func (t *teller) topic(a *act) (topic, source say.Text) {
+	switch a.Kind {
+	case stop.Campaigns, stop.Wins, stop.Yields:
+		return say.Fill("The election of term {term}", a.Term), onElections
+	case stop.Votes, stop.VotesLate, stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate:
+		return say.Fill("The election of term {term}", a.Term), ""
+	case stop.LacksVotes, stop.Loses, stop.Split:
+		return "An election", onElections
+	case stop.AsksForPreVotes, stop.PreVotes, stop.RefusesPreVote:
+		return "A pre-vote", ""
+	case stop.StepsDown, stop.EntersTerm, stop.Ignores:
+		return "Terms and leaders", ""
+	case stop.RefusesAppend, stop.Overwrites:
+		return say.Fill("The repair of {node}’s log", a.Node), onLogs
+	case stop.StepsBack:
+		return say.Fill("The repair of {node}’s log", a.Peer), onLogs
+	case stop.WithholdsCommit:
+		return "An entry of an earlier term", onOldTerms
+	case stop.TakesSnapshot, stop.Compacts, stop.SendsSnapshot, stop.GetsSnapshot, stop.Installs:
+		return "Snapshots", onSnapshots
+	case stop.ConfirmsLeader, stop.ConfirmsRead:
+		return "A read", onReads
+	case stop.Begins:
+		return "A new cluster", onElections
+	case stop.Action:
+		return "Faults and repairs", ""
+	case stop.Broken, stop.IgnoresRule:
+		return "Safety", ""
+	}
+	switch {
+	case a.Key != "":
+		return say.Fill("The read of {key}", userText(a.Key)), onReads
+	case a.First < a.Last:
+		return say.Fill("Indexes {first} to {last}", a.First, a.Last), onLogs
+	case a.Entry != nil:
+		return topicOfEntry(a.Entry)
+	case a.Request.Node != 0, a.Kind == stop.DropsRequest:
+		return "A client’s request", ""
+	}
+	return "The cluster", ""
+}
+
+func topicOfEntry(raw *raftpb.Entry) (topic, source say.Text) {
+	switch e := view.EntryOf(raw); {
+	case e.Kind == view.KindNoOp:
+		return say.Fill("The empty entry of term {term}", e.ID.Term), onLogs
+	case e.Kind == view.KindConfiguration:
+		return "A membership change", onMembership
+	case entryName(e) == e.Label:
+		return say.Fill("The write {request}", say.Verbatim(e.Label)), onLogs
+	default:
+		return say.Fill("The request at index {index}", e.ID.Index), onLogs
+	}
+}

@@ -1,0 +1,192 @@
+package subject
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+// reason returns the sentence that says why an act happened. An empty one leaves that to the event's own explanation.
+func (t *teller) reason(a *act) Deed {
+	if a.Item != nil && a.Kind != stop.Split {
+		return t.storyReason(a)
+	}
+	ignored, ignoresRule := a.moment.Effects.First(core.KindRuleIgnored).(core.RuleIgnored)
+	if ignoresRule && a.Kind != stop.Applies { // The stop before has told that.
+		return ruleIsOff(ignored.Rule)
+	}
+	for _, explain := range [...]func(*act) Deed{t.electionReason, t.logReason, t.snapshotReason, t.requestReason} {
+		if reason := explain(a); reason != nil {
+			return reason
+		}
+	}
+	return told("")
+}
+
+// because returns a reason for one node and for several, which it doesn't name.
+func because(one, many say.Text, values ...any) Deed {
+	return func(count int, _ say.Text) say.Text { return say.Count(count, one, many, values...) }
+}
+
+func asSentence(clause say.Text) Deed {
+	if clause == "" {
+		return told("")
+	}
+	return fixed("{text}.", say.Capitalise(clause))
+}
+
+func (t *teller) storyReason(a *act) Deed {
+	switch {
+	case a.Kind == stop.Action:
+		return t.actionReason(a)
+	case a.Item.Last.Cause != "":
+		return asSentence(a.Item.Last.Cause)
+	case a.Request.Node != 0:
+		return fixed("Its client has had no answer.")
+	}
+	return asSentence(a.Item.Cause)
+}
+
+// actionReason says what the most common actions mean for the cluster.
+func (t *teller) actionReason(a *act) Deed {
+	counted := func(one, many say.Text) Deed { return told(say.Count(a.count, one, many)) }
+	switch e := a.moment.Event.(type) {
+	case core.Crash:
+		switch {
+		case e.How == core.CrashTorn:
+			return fixed("It was in the middle of a write, so its disk may hold only a part of that.")
+		case a.count == 1 && leads(a.was()) && len(t.frame.Nodes) > 1:
+			return fixed("It led term {term}, and its followers can only notice when the heartbeats stop coming.", a.was().Term)
+		}
+		return counted("It loses what it had in memory, but keeps what is on its disk.", "They lose what they had in memory, but keep what is on their disks.")
+	case core.Restart:
+		if a.Item.Cause == "" {
+			return counted("It comes back as a follower, and knows only what is on its disk.", "They come back as followers, and know only what is on their disks.")
+		}
+	case core.Pause:
+		return counted("It keeps its memory, but its clock stands still and its messages wait.", "They keep their memory, but their clocks stand still and their messages wait.")
+	case core.Resume:
+		return counted("It carries on where it stopped, unaware that time has passed.", "They carry on where they stopped, unaware that time has passed.")
+	case core.Cut, core.Partition:
+		return fixed("Messages on a cut link are lost, so the nodes on the other side just hear nothing.")
+	case core.Heal:
+		return fixed("Messages get through there again, but the nodes only find out when one arrives.")
+	case core.SetTimeout:
+		if _, hasLeader := t.frame.Leader(); hasLeader {
+			return fixed("Every heartbeat restarts a follower’s timer, so this matters only when no heartbeat comes in time.")
+		}
+		return fixed("The node whose timer runs out first gets to ask for votes first.")
+	}
+	return told("")
+}
+
+func (t *teller) requestReason(a *act) Deed {
+	switch a.Kind {
+	case stop.Appends:
+		return t.appendReason(a)
+	case stop.Forwards:
+		if a.Key != "" {
+			return fixed("Its own copy may be out of date, so it first asks the leader how much is committed.")
+		}
+		return fixed("Only a leader may add entries to the log, and {leader} is the one that {node} follows.", a.Peer, a.Node)
+	case stop.DropsRequest:
+		return dropReason(a.decider())
+	case stop.StartsRead:
+		return startReason(a)
+	case stop.ConfirmsLeader:
+		return because("It is still in term {term}, so it answers the heartbeat that {leader} sent for the read.",
+			"They are still in term {term}, so they answer the heartbeat that {leader} sent for the read.", a.Term, a.Peer)
+	case stop.ConfirmsRead:
+		return fixed("A majority has answered its heartbeat, so it was still their leader after the read came in.")
+	case stop.AnswersRead:
+		switch a.cause.Kind {
+		case stop.ConfirmsRead:
+			return fixed("A majority has confirmed that {leader} still leads, so it can answer from its own state machine.", a.Node)
+		case stop.StartsRead:
+			return startReason(a)
+		}
+		return fixed("It has applied as much as the leader had committed when it was asked.")
+	case stop.Answers:
+		return t.answerReason(a)
+	case stop.ReportsFailure:
+		return fixed("Something else was committed at index {index}, so the request will never take effect.", a.Last)
+	}
+	return nil
+}
+
+func (t *teller) appendReason(a *act) Deed {
+	switch {
+	case isAlone(t.node(a.Node)):
+		return fixed("It is the only voter, so the client waits only for its disk.")
+	case a.Entry != nil && view.EntryOf(a.Entry).Kind == view.KindConfiguration:
+		return fixed("A membership change goes through the log like a write, and takes effect only when it is applied.")
+	}
+	return fixed("One copy could be lost with {leader}, so the client waits until a majority has the entry.", a.Node)
+}
+
+func isAlone(n *view.Node) bool {
+	return n.Membership.IsQuorum(func(id core.NodeID) bool { return id == n.ID })
+}
+
+func dropReason(c view.Check) Deed {
+	switch c.Kind {
+	case view.CheckLeaderKnown:
+		return fixed("It knows no leader that it could pass the request on to.")
+	case view.CheckMember:
+		return fixed("It still leads, but it is no longer a member.")
+	case view.CheckNoHandOver:
+		return fixed("It is handing over to {successor}, and takes no requests meanwhile.", c.Holder)
+	case view.CheckRoom:
+		return fixed("It already has as many uncommitted entries as its options allow.")
+	case view.CheckForwarding:
+		return fixed("It isn’t the leader, and its options forbid forwarding.")
+	}
+	return nil
+}
+
+// startReason says what a leader makes of a read that has just come in.
+func startReason(a *act) Deed {
+	switch n := a.was(); {
+	case len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0:
+		return fixed("There is only one voter, so it needn’t ask anybody whether it still leads.")
+	case a.Kind == stop.StartsRead && a.decider().Kind == view.CheckTermCommit:
+		return fixed("It has yet to commit an entry of its own term, so it can’t know how much is committed, and the read waits.")
+	case n.LeaseReads:
+		return fixed("It trusts its lease, so it asks nobody whether it still leads.")
+	case n.Lacks(core.RuleReadMajority):
+		return ruleIsOff(core.RuleReadMajority)
+	}
+	return fixed("Another node might lead by now, so {leader} first asks a majority whether they still follow it.", a.Node)
+}
+
+func ruleIsOff(r core.Rule) Deed {
+	return fixed("The rule “{rule}” is off, so {consequence}.", r.Title(), r.Without())
+}
+
+func (t *teller) answerReason(a *act) Deed {
+	switch n := t.node(a.Node); {
+	case a.count == 1 && t.isSkipped(a):
+		return skipReason()
+	case t.find(stop.Reconfigures, a.Node) != nil:
+		return membershipReason(n.Membership)
+	case !leads(n):
+		return fixed("The client asked {node}, so it had to wait until {node} had heard of the commit and applied the entry.", a.Node)
+	case t.isSound() && !isAlone(n):
+		return fixed("A committed entry can’t be lost, so {leader} needn’t wait for the followers to apply it.", a.Node)
+	}
+	return fixed("It has committed the entry, so its state machine may carry out the request.")
+}
+
+func skipReason() Deed {
+	return fixed("The client’s session is already that far, so the state machine doesn’t carry out the request.")
+}
+
+func membershipReason(m view.Membership) Deed {
+	if len(m.Outgoing) > 0 {
+		return fixed("A node that has applied this change needs two majorities: one of the old voters, and one of the new.")
+	}
+	return told(say.Count(len(m.Voters),
+		"The change takes effect on each node as it applies it, and leaves {n} voter.",
+		"The change takes effect on each node as it applies it, and then there are {n} voters."))
+}

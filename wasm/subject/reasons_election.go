@@ -1,0 +1,159 @@
+package subject
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+func (t *teller) electionReason(a *act) Deed {
+	switch a.Kind {
+	case stop.Begins:
+		return fixed("Every node starts as a follower, and nobody leads until an election timer has run out.")
+	case stop.Campaigns:
+		return t.campaignReason(a)
+	case stop.AsksForPreVotes:
+		return because("It first asks whether it could win, so that a hopeless election doesn’t raise anybody’s term.",
+			"They first ask whether they could win, so that a hopeless election doesn’t raise anybody’s term.")
+	case stop.Votes, stop.VotesLate, stop.PreVotes:
+		return grantReason(a)
+	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote, stop.Ignores:
+		return refusalReason(a)
+	case stop.Wins:
+		if a.Peer == 0 {
+			return fixed("Its own vote is on disk and makes a majority, so it leads, and starts its term with an empty entry.")
+		}
+		return fixed("{voter}’s vote makes a majority, so {leader} leads, and starts its term with an empty entry.", a.Peer, a.Node)
+	case stop.Loses:
+		return because("So many voters have refused that it can’t get a majority any more.", "So many voters have refused that they can’t get a majority any more.")
+	case stop.Split:
+		return fixed("Each node has only one vote, and no candidate got a majority, so it takes another election.")
+	case stop.LacksVotes:
+		return t.lackReason(a)
+	case stop.Yields:
+		return fixed("A message from {leader} shows that term {term} already has a leader.", a.Peer, a.Term)
+	case stop.StepsDown:
+		return t.stepDownReason(a)
+	case stop.EntersTerm:
+		return fixed("A message from {sender} carries that term, and a node always moves on to the later one.", a.Peer)
+	}
+	return nil
+}
+
+func (t *teller) campaignReason(a *act) Deed {
+	switch was, m := a.was(), a.moment.message(); {
+	case m != nil && is(m, raftpb.MsgTimeoutNow):
+		return fixed("{leader} is handing over, and has told it not to wait for its timer.", a.Peer)
+	case was.Role == core.PreCandidate.String():
+		return fixed("Enough nodes said that they would vote for it, so it starts the real election.")
+	case a.moment.Event.Kind() == core.KindCampaign:
+		return because("It was told not to wait for its timer, so it starts term {term} and votes for itself.",
+			"They were told not to wait for their timers, so each starts term {term} and votes for itself.", a.Term)
+	case t.find(stop.Split, 0) != nil:
+		return fixed("The votes of the last election were split, so it takes another one, in term {term}.", a.Term)
+	case was.Leader != 0:
+		return because("No heartbeat from {leader} came in time, so it starts term {term} and votes for itself.",
+			"No heartbeat from {leader} came in time, so each starts term {term} and votes for itself.", was.Leader, a.Term)
+	}
+	return because("Its timer ran out while it knew no leader, so it starts term {term} and votes for itself.",
+		"Their timers ran out while they knew no leader, so each starts term {term} and votes for itself.", a.Term)
+}
+
+func grantReason(a *act) Deed {
+	switch was := a.was(); {
+	case a.decision == nil:
+		return nil
+	case a.Kind == stop.PreVotes:
+		return because("{candidate}’s log is at least as up to date as its own, and a pre-vote promises nothing.",
+			"{candidate}’s log is at least as up to date as theirs, and a pre-vote promises nothing.", a.Peer)
+	case was.Term == a.Term && was.Vote == a.Peer:
+		return fixed("The request has arrived twice, and gets the same answer as before.")
+	case was.Lacks(core.RuleVoteLogCheck):
+		return ruleIsOff(core.RuleVoteLogCheck)
+	}
+	return because("It hadn’t voted in term {term} yet, and the candidate’s log is at least as up to date as its own.",
+		"They hadn’t voted in term {term} yet, and the candidate’s log is at least as up to date as theirs.", a.Term)
+}
+
+func refusalReason(a *act) Deed {
+	switch c := a.decider(); c.Kind {
+	case view.CheckTerm:
+		return NewDeed("{nodes} is already in term {term}, and the message is from term {earlier}.",
+			"{nodes} are already in term {term}, and the message is from term {earlier}.", c.Right.Term, c.Left.Term)
+	case view.CheckVoteFree:
+		return NewDeed("{nodes} has already voted in term {term}, and a node has only one vote in each term.",
+			"{nodes} have already voted in term {term}, and a node has only one vote in each term.", c.Left.Term)
+	case view.CheckNoLeader:
+		return fixed("{leader} already leads term {term}.", c.Holder, c.Left.Term)
+	case view.CheckLease:
+		return fixed("With CheckQuorum, a node doesn’t listen to candidates while it still trusts its leader, {leader}.", c.Holder)
+	case view.CheckLastTerm:
+		return NewDeed("{nodes} has an entry of a later term than any in {candidate}’s log, so {candidate} might lack a committed one.",
+			"{nodes} have entries of a later term than any in {candidate}’s log, so {candidate} might lack a committed one.", a.Peer)
+	case view.CheckLength:
+		return NewDeed("{nodes} has a longer log than {candidate}, so {candidate} might lack a committed entry.",
+			"{nodes} have longer logs than {candidate}, so {candidate} might lack a committed entry.", a.Peer)
+	}
+	return nil
+}
+
+// rivalsOf returns the candidates of an election without a winner, if they would have had a majority together, and none of them
+// was given one alone. Otherwise it returns nil.
+func (t *teller) rivalsOf(a *act) (rivals []core.NodeID) {
+	if a.Kind != stop.LacksVotes {
+		return nil
+	}
+	areChosen := func(candidates ...core.NodeID) bool {
+		return t.node(a.Node).Membership.IsQuorum(func(id core.NodeID) bool {
+			n, exists := t.frame.Node(id)
+			return exists && n.Term == a.Term && slices.Contains(candidates, n.Vote)
+		})
+	}
+	for i := range t.frame.Nodes {
+		if n := &t.frame.Nodes[i]; n.Term == a.Term && n.Vote == n.ID {
+			rivals = append(rivals, n.ID)
+		}
+	}
+	isCandidate := t.node(a.Node).Role == core.Candidate.String()
+	if !isCandidate || !areChosen(rivals...) || slices.ContainsFunc(rivals, func(id core.NodeID) bool { return areChosen(id) }) {
+		return nil
+	}
+	return rivals
+}
+
+func (t *teller) lackReason(a *act) Deed {
+	if rivals := t.rivalsOf(a); rivals != nil {
+		return fixed("{candidates} share the votes of term {term}, so nobody wins until a timer runs out again.", names(rivals), a.Term)
+	}
+	count := t.countOf(a).In(t.frame)
+	if count == nil {
+		return nil
+	}
+	tally := count.Decider().Tally
+	silent := slices.DeleteFunc(slices.Clone(tally.Voters), func(id core.NodeID) bool {
+		return slices.Contains(tally.Counted, id) || slices.Contains(tally.Refused, id)
+	})
+	switch {
+	case slices.Contains(silent, a.Node):
+		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
+	case len(tally.Refused) > 0:
+		return fixed("{refusers} said no, and no answer has come from {others}, so it can only wait.", names(tally.Refused), names(silent))
+	}
+	return fixed("No answer has come from {others}, so it can only wait.", names(silent))
+}
+
+func (t *teller) stepDownReason(a *act) Deed {
+	switch {
+	case a.Term > a.was().Term:
+		return fixed("A message from {sender} carries term {term}, so its own term {earlier} is over.", a.Peer, a.Term, a.was().Term)
+	case a.decider().Kind == view.CheckActive:
+		return fixed("It hasn’t heard from a majority for a whole election timeout, so CheckQuorum makes it give up.")
+	case t.node(a.Node).Standing != view.StandingVoter:
+		return fixed("It has applied a change that takes away its vote, and StepDownOnRemoval is on.")
+	}
+	return nil
+}

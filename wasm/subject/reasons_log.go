@@ -1,0 +1,120 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+func (t *teller) logReason(a *act) Deed {
+	switch a.Kind {
+	case stop.Accepts:
+		return fixed("The log has grown only in memory so far, and a copy counts once it is on disk.")
+	case stop.StoresOwn:
+		return fixed("Even a leader’s own copy counts only once it is on disk.")
+	case stop.Stores:
+		return t.storeReason(a)
+	case stop.Overwrites:
+		if c := a.decider(); c.Kind == view.CheckConflict {
+			return fixed("The entry there was from term {old}, but {leader} has one from term {term}, and the leader’s log wins.", c.Right.Term, a.cause.Peer, c.Left.Term)
+		}
+	case stop.RefusesAppend:
+		return mismatchReason(a)
+	case stop.StepsBack:
+		return fixed("{follower} has no matching entry at index {index}, so {leader} tries again where the two logs may still agree.", a.Peer, a.Last, a.Node)
+	case stop.Commits:
+		return t.commitReason(a)
+	case stop.WithholdsCommit:
+		return fixed("A majority has it, but it is from term {old}, so it is only safe once an entry of term {term} is committed after it.", a.Entry.GetTerm(), a.Term)
+	case stop.LearnsCommit:
+		return fixed("{leader}’s message carries its commit index, and applying comes afterwards.", a.Peer)
+	case stop.Applies:
+		return applyReason(a)
+	case stop.Skips:
+		return skipReason()
+	case stop.Reconfigures:
+		return membershipReason(t.node(a.Node).Membership)
+	}
+	return nil
+}
+
+func (t *teller) storeReason(a *act) Deed {
+	if a.cause.Kind != stop.Accepts {
+		return fixed("Its disk has finished a write that began earlier.")
+	}
+	switch leader := t.node(a.cause.Peer); {
+	case !leads(leader) || leader.Term != a.cause.Term:
+		return fixed("{leader} sent the request while it still led, but it can’t count the copy any more.", leader.ID)
+	case leader.Commit >= a.Last:
+		return because("{leader} has already committed that far, so this follower is only catching up.",
+			"{leader} has already committed that far, so these followers are only catching up.", leader.ID)
+	case !slices.Contains(leader.Membership.Voters, a.Node) && !slices.Contains(leader.Membership.Outgoing, a.Node):
+		return fixed("A node without a vote gets the log too, but its copy doesn’t count towards a majority.")
+	default:
+		return because("The request fits its log, but {leader} can count a copy only when the acknowledgement arrives.",
+			"The request fits their logs, but {leader} can count a copy only when the acknowledgement arrives.", leader.ID)
+	}
+}
+
+func mismatchReason(a *act) Deed {
+	switch c := a.decider(); {
+	case c.Kind != view.CheckPrevious:
+		return nil
+	case c.Right.Index == 0:
+		return because("The request continues after index {index}, but its log is empty.", "The request continues after index {index}, but their logs are empty.", c.Left.Index)
+	case c.Right.Term == 0:
+		return because("The request continues after index {index}, but its log ends at index {last}.",
+			"The request continues after index {index}, but their logs end at index {last}.", c.Left.Index, c.Right.Index)
+	default:
+		return because("The request continues after index {index}, where it has a different entry from {leader}’s.",
+			"The request continues after index {index}, where they have a different entry from {leader}’s.", c.Left.Index, a.Peer)
+	}
+}
+
+func (t *teller) commitReason(a *act) Deed {
+	switch holder := cmp.Or(a.Peer, a.Node); {
+	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
+		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
+	case a.First < a.Last:
+		return fixed("{node}’s copy makes a majority for index {index}, and that commits everything before it, too.", holder, a.Last)
+	case t.isSound():
+		return fixed("{node}’s copy makes a majority, so every future leader will have this entry.", holder)
+	default:
+		return fixed("With {node}’s acknowledgement, it has counted a majority.", holder)
+	}
+}
+
+func applyReason(a *act) Deed {
+	switch {
+	case a.moment.Event.Kind() == core.KindRestart:
+		return fixed("The crash cost its state machine what was only in memory, so it applies its committed entries.")
+	case a.cause.Kind != stop.LearnsCommit:
+		return fixed("The log is committed up to index {index}, so the state machine may apply it that far.", a.Last)
+	}
+	return because("{leader} has told it that index {index} is committed, so it may apply the log that far.",
+		"{leader} has told them that index {index} is committed, so they may apply the log that far.", a.cause.Peer, a.Last)
+}
+
+func (t *teller) snapshotReason(a *act) Deed {
+	switch c := a.decider(); a.Kind {
+	case stop.TakesSnapshot:
+		return fixed("It saves its state machine as of index {index}, so it no longer needs the entries up to there.", a.Last)
+	case stop.Compacts:
+		return fixed("It discards the entries up to index {index}, so it can only pass them on as a snapshot.", a.Last)
+	case stop.SendsSnapshot:
+		if c.Kind == view.CheckKept {
+			return fixed("It would have to send index {index} next, but it has compacted its log beyond that.", c.Left.Index)
+		}
+		return fixed("It has compacted the entries that it would have to send next.")
+	case stop.GetsSnapshot:
+		if a.decision != nil && a.decision.Outcome == view.Passed {
+			return fixed("Its log lacks the snapshot’s last entry, so the snapshot will replace the log once it is on disk.")
+		}
+	case stop.Installs:
+		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the log and the state machine.", a.Last)
+	}
+	return nil
+}

@@ -1,0 +1,269 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+// Subject is a stop as the page tells it. It is immutable.
+type Subject struct {
+	Stop *stop.Stop
+
+	Topic, Source      say.Text // "The write x=5", and where to read about it; both may be empty
+	Headline, Sentence say.Text
+	Others             []say.Text // the stop's other changes
+	Broken             bool       // it tells of a broken guarantee
+
+	Event       history.EventID // the event that decided
+	Moment      *Moment         // that event
+	Explanation view.Explanation
+
+	Decision *view.Decision // the card; if it is nil, Count is the card
+	Count    Count
+	IsSplit  bool // the rival's count is part of the subject
+	Marks    Marks
+}
+
+// Count names a count that may still be open. Without a Kind, it only names the leader or candidate that the subject is about.
+type Count struct {
+	Node  core.NodeID
+	Term  core.Term // the node's
+	Kind  view.DecisionKind
+	Index core.Index
+}
+
+// In returns the count as it stands in a frame, or nil if it isn't open there.
+func (c Count) In(f *view.Frame) *view.Decision {
+	if n, exists := f.Node(c.Node); exists && n.Term == c.Term {
+		return n.OpenCount(c.Kind, c.Index)
+	}
+	return nil
+}
+
+// act is what one node did in a stop: a change, or several of a kind in a row.
+type act struct {
+	stop.Change
+	count int
+
+	// These are set only for the acts of the subject's kind.
+	cause    *stop.Change // the change in whose event the node decided; it may be the act itself
+	moment   *Moment      // that event
+	decision *view.Decision
+}
+
+// teller holds what it takes to tell one stop.
+type teller struct {
+	history *history.History
+	stop    *stop.Stop
+	acts    []*act
+	moments map[history.EventID]*Moment
+	frame   *view.Frame // at the stop
+}
+
+// Tell returns the subject of a stop on the history's branch. It may move the history, and then moves it back.
+func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
+	t := &teller{history: h, stop: s}
+	lead := t.mergeChanges()
+	if err := t.loadCauses(lead, cache); err != nil {
+		return nil, err
+	}
+	group, m := t.groupOf(lead), lead.moment
+	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Moment: m}
+	told.Explanation = view.Explain(m.Event, m.Effects, m.Before, m.After)
+	told.Topic, told.Source = t.topic(lead)
+	told.Source = cmp.Or(told.Source, told.Explanation.Source)
+	told.Headline = t.headline(group)
+	told.Sentence = cmp.Or(t.reason(lead)(len(group), names(nodesOf(group))), told.Explanation.Sentence)
+	told.Count, told.Decision, told.IsSplit = t.countOf(lead), t.cardOf(lead), t.rivalsOf(lead) != nil
+	if others := t.otherVoters(group); others != nil {
+		told.Headline = say.Fill("{first}; {second}", told.Headline, t.headline(others))
+		group = append(group, others...)
+	}
+	told.Others = t.describeOthers(group)
+	told.Marks = t.marks(told, lead, group)
+	return told, nil
+}
+
+// WithViolation returns the subject with a broken guarantee in the place of its words. It is for Linearizability, which is judged
+// only on demand, and so is unknown to the fold.
+func (s Subject) WithViolation(v check.Violation) *Subject {
+	s.Others = append([]say.Text{s.Sentence}, s.Others...)
+	s.Sentence, s.Broken = say.Fill("{property} is violated: {reason}", v.Property, v.Reason), true
+	return &s
+}
+
+// foldable lists the kinds whose repetitions on one node are told as one.
+var foldable = []stop.Kind{
+	stop.Appends, stop.Accepts, stop.Stores, stop.StoresOwn, stop.Commits, stop.LearnsCommit, stop.Applies, stop.Answers, stop.AnswersRead,
+	stop.ReportsFailure, stop.Stuck, stop.Action,
+}
+
+// mergeChanges sets the acts, and returns that of the subject.
+func (t *teller) mergeChanges() (lead *act) {
+	for _, c := range t.stop.Changes() {
+		a := &act{Change: *c, count: 1}
+		i := slices.IndexFunc(t.acts, func(o *act) bool { return o.Kind == c.Kind && (o.Node == c.Node || c.Kind == stop.Action) })
+		if i >= 0 && slices.Contains(foldable, c.Kind) {
+			a.First, a.count = min(a.First, t.acts[i].First), t.acts[i].count+1
+			t.acts = slices.Delete(t.acts, i, i+1)
+		}
+		t.acts = append(t.acts, a)
+		if c == t.stop.Subject {
+			lead = a
+		}
+	}
+	return lead
+}
+
+// find returns the stop's last act of a kind on a node, or nil. For the node 0, any node counts.
+func (t *teller) find(kind stop.Kind, node core.NodeID) *act {
+	for _, a := range slices.Backward(t.acts) {
+		if a.Kind == kind && (node == 0 || a.Node == node) {
+			return a
+		}
+	}
+	return nil
+}
+
+func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
+	events := []history.EventID{t.stop.Event, lead.Event}
+	for _, a := range t.acts {
+		if a.Kind == lead.Kind || a.Kind.IsBallot() && lead.Kind.IsBallot() {
+			a.cause = cmp.Or(t.causeOf(&a.Change), &a.Change)
+			events = append(events, a.cause.Event)
+		}
+	}
+	if t.moments, err = cache.load(t.history, events...); err != nil {
+		return err
+	}
+	t.frame = t.moments[t.stop.Event].After
+	for _, a := range t.acts {
+		if a.cause != nil {
+			a.moment = t.moments[a.cause.Event]
+			a.decision = a.moment.decide()
+		}
+	}
+	return nil
+}
+
+// causeOf returns the earlier change that a change only carries out, or nil.
+func (t *teller) causeOf(c *stop.Change) *stop.Change {
+	covers := func(o *stop.Change, i core.Index) bool { return o.Node == c.Node && o.First <= i && i <= o.Last }
+	switch c.Kind {
+	case stop.Stores:
+		return c.Earlier(func(o *stop.Change) bool {
+			return (o.Kind == stop.Accepts || o.Kind == stop.Appends) && covers(o, c.Last)
+		})
+	case stop.Overwrites:
+		return c.Earlier(func(o *stop.Change) bool { return o.Kind == stop.Accepts && covers(o, min(c.First, c.Last)) })
+	case stop.Applies, stop.Reconfigures:
+		return c.Earlier(func(o *stop.Change) bool {
+			isRestart := o.Node == c.Node && t.history.Mark(o.Event).Kind == core.KindRestart
+			return isRestart || (o.Kind == stop.LearnsCommit || o.Kind == stop.Commits) && covers(o, c.Last)
+		})
+	case stop.Installs:
+		return c.Earlier(func(o *stop.Change) bool { return o.Kind == stop.GetsSnapshot && o.Node == c.Node && o.Last == c.Last })
+	case stop.AnswersRead:
+		return c.Earlier(func(o *stop.Change) bool {
+			return o.Node == c.Node && (o.Kind == stop.ConfirmsRead || o.Kind == stop.StartsRead && o.Request == c.Request)
+		})
+	}
+	return nil
+}
+
+// groupOf returns an act, and those of other nodes that did the same for the same reason.
+func (t *teller) groupOf(lead *act) []*act {
+	group := []*act{lead}
+	words := func(a *act) string { return t.deed(a)(1, "") + t.reason(a)(1, "") }
+	own := words(lead)
+	for _, a := range t.acts {
+		if a.Kind == lead.Kind && !slices.Contains(nodesOf(group), a.Node) && words(a) == own {
+			group = append(group, a)
+		}
+	}
+	return group
+}
+
+// otherVoters returns the nodes that gave a vote in the same wave as a group of voters, but are not in it. A headline without
+// them would suggest another result.
+func (t *teller) otherVoters(group []*act) (others []*act) {
+	for _, a := range t.acts {
+		grants := a.Kind == stop.Votes || a.Kind == stop.PreVotes
+		isNew := !slices.Contains(nodesOf(group), a.Node) && !slices.Contains(nodesOf(others), a.Node)
+		isAlike := others == nil || a.Kind == others[0].Kind && a.Peer == others[0].Peer
+		if group[0].Kind.IsBallot() && grants && isNew && isAlike {
+			others = append(others, a)
+		}
+	}
+	return others
+}
+
+// describeOthers returns a line for each thing that the headline leaves out.
+func (t *teller) describeOthers(told []*act) (lines []say.Text) {
+	var order []string
+	groups := map[string][]*act{}
+	for _, a := range t.acts {
+		if slices.Contains(told, a) || t.isImplied(a) {
+			continue
+		}
+		key := t.deed(a)(1, "")
+		if groups[key] == nil {
+			order = append(order, key)
+		}
+		groups[key] = append(groups[key], a)
+	}
+	for _, key := range order {
+		lines = append(lines, t.headline(groups[key]))
+	}
+	return lines
+}
+
+// impliedBy has, for a kind, the kinds that say the same and more.
+var impliedBy = map[stop.Kind][]stop.Kind{
+	stop.Accepts:      {stop.Stores, stop.Overwrites},
+	stop.GetsSnapshot: {stop.Installs},
+	stop.Applies:      {stop.Answers, stop.Reconfigures},
+}
+
+func (t *teller) isImplied(a *act) bool {
+	return slices.ContainsFunc(impliedBy[a.Kind], func(kind stop.Kind) bool {
+		other := t.find(kind, a.Node)
+		return other != nil && other.First == a.First && other.Last == a.Last
+	})
+}
+
+func nodesOf(acts []*act) (nodes []core.NodeID) {
+	for _, a := range acts {
+		nodes = append(nodes, a.Node)
+	}
+	slices.Sort(nodes)
+	return slices.Compact(nodes)
+}
+
+// node returns a node as it is at the stop.
+func (t *teller) node(id core.NodeID) *view.Node { return &t.frame.Nodes[id-1] }
+
+// was returns the act's node as it was before it decided.
+func (a *act) was() *view.Node { return &a.moment.Before.Nodes[a.Node-1] }
+
+// decider returns the check that decided an act, or the zero value.
+func (a *act) decider() view.Check {
+	if a.decision == nil {
+		return view.Check{}
+	}
+	return a.decision.Decider()
+}
+
+// isSound reports whether Raft's promises hold in this run.
+func (t *teller) isSound() bool {
+	return !t.stop.Unsound && !slices.ContainsFunc(t.frame.Nodes, func(n view.Node) bool { return len(n.Without)+len(n.Breaks) > 0 })
+}
+
+func leads(n *view.Node) bool { return n.Role == core.Leader.String() }
