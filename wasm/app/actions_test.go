@@ -55,7 +55,7 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 }
 
 // always are the actions that are possible at any time.
-var always = pagetest.Words(`play speed step-size step-cycle run-until run-for choice-up choice-down add-clients select-client select select-entry
+var always = pagetest.Words(`play speed next stepping run-until run-for choice-up choice-down add-clients select-client select select-entry
 	deselect links hostility new3 new5 new share open save save-script save-trace save-shiviz save-tla save-history
 	kept open-kept forget-kept start-anew dismiss copy-link tour first-lesson lessons course-ending scripts open-lesson open-script script-new lesson-new challenge-new challenges open-challenge lesson-help challenge-help script-take
 	etcd-logs grade free-play notes manual teaching differences timeline-lanes story-previous story-next timeline-axis timeline-few timeline-node timeline-out timeline-in timeline-all timeline-earlier timeline-later go-to branch picture-svg picture-png picture-timeline picture-timeline-png theme

@@ -75,7 +75,7 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 	require.True(t, x.Appearance.HighContrast)
 	require.True(t, x.Appearance.ReducedMotion)
 	require.Equal(t, 20, session.Speeds[x.Session.Speed])
-	require.Equal(t, "message", session.StepSizes[x.Session.Step].ID)
+	require.True(t, x.Session.ByStops(), "whatever step size is stored")
 	begun, _ := x.Course.ProgressIn("first-election")
 	require.Equal(t, course.Progress{Step: 3, Steps: 14}, begun)
 	finished, _ := x.Course.ProgressIn("one-copy")

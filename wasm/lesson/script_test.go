@@ -307,7 +307,7 @@ func anyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) func(*rapid.T) {
 func walkScript(t *rapid.T, m *app.Model, last int) {
 	moves := []string{
 		"script-next", "script-next", "script-back", "script-return", "script-restart", "script-run", "lesson-next", "lesson-next", "lesson-back",
-		"next", "next", "back", "next-happening", "last-happening", "start", "end", "choose", "play",
+		"next", "next", "back", "next-event", "previous-event", "start", "end", "choose", "play",
 	}
 	switch kind := rapid.SampledFrom(append(moves, "to", "lesson-to", "scrub", "do", "animate", "answer")).Draw(t, "kind"); kind {
 	case "to":

@@ -48,7 +48,7 @@ func TestTheSessionStepsThroughLogsButCannotChangeThem(t *testing.T) {
 	require.True(t, s.InMode(session.ModeLogs))
 	require.Equal(t, m.Total(), s.Total())
 	require.NoError(t, s.SeekIndex(2))
-	require.NoError(t, s.Backward(session.StepEvent, 1))
+	require.NoError(t, s.Backward(1))
 	require.Equal(t, "etcd-1 starts for the first time.", s.Explanation.Sentence)
 	require.ErrorIs(t, s.Execute(script.Do{Event: core.Crash{Node: 1}}), session.ErrRecorded)
 	require.Empty(t, s.Choices())

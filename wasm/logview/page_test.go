@@ -103,7 +103,7 @@ func TestSteppingThroughLogs(t *testing.T) {
 	require.NotContains(t, pagetest.Enabled(m), action.Next)
 	for range m.Session.Total() {
 		if m.Session.Frame.Event > crash {
-			pagetest.Press(t, m, action.PreviousMilestone)
+			pagetest.Send(t, m, app.Key{Key: "Shift+ArrowLeft"})
 		}
 	}
 	require.Equal(t, crash, m.Session.Frame.Event, "a crash is a milestone")

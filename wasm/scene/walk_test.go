@@ -159,7 +159,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 		if m.Appearance.ReducedMotion {
 			act(action.ToggleMotion, "")
 		}
-		act(rapid.SampledFrom([]action.ID{action.Next, action.Back, action.NextMilestone}).Draw(t, "step"), "")
+		act(rapid.SampledFrom([]action.ID{action.Next, action.Back, action.NextEvent}).Draw(t, "step"), "")
 		for range rapid.IntRange(0, 12).Draw(t, "pictures") {
 			look()
 			_ = m.Update(app.Animate{ElapsedMs: 30})

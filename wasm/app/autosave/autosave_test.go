@@ -56,7 +56,7 @@ func TestARunThatOnlyPlayedByItselfIsDeletedAtItsEnd(t *testing.T) {
 	t.Parallel()
 	page, m := started(t)
 	from := m.State()
-	require.NoError(t, page.Session.Forward(session.StepEvent, 5))
+	require.NoError(t, page.Session.Forward(5))
 	m.RecordUnattendedPlay(from)
 	m.Flush()
 	require.Empty(t, m.SaveIfTouched())

@@ -399,12 +399,14 @@ func TestSettingsAreSaved(t *testing.T) {
 	x.Act(action.ToggleContrast)
 	x.Act(action.ToggleMotion)
 	x.Act(action.Faster)
-	x.Act(action.SetStepSize, "message")
+	x.Act(action.SetStepping, session.SteppingEvents)
 	y := b.Open(t, "", "")
 	require.Equal(t, pagetest.Seen(x.Model).Appearance, pagetest.Seen(y.Model).Appearance)
 	require.True(t, y.Appearance.ReducedMotion)
 	require.Equal(t, x.Session.Speed, y.Session.Speed)
-	require.Equal(t, x.Session.Step, y.Session.Step)
+	require.True(t, y.Session.ByEvents)
+	y.Act(action.SetStepping, session.SteppingStops)
+	require.False(t, b.Open(t, "", "").Session.ByEvents)
 	y.Act(action.ToggleMotion)
 	require.False(t, b.Open(t, "", "").Appearance.ReducedMotion)
 	less := b.Open(t, "", "", func(b *app.Start) { b.Visit.ReducedMotion = true })
@@ -412,11 +414,11 @@ func TestSettingsAreSaved(t *testing.T) {
 	less.Act(action.ToggleMotion)
 	require.False(t, b.Open(t, "", "", func(b *app.Start) { b.Visit.ReducedMotion = true }).Appearance.ReducedMotion)
 
-	for _, hostile := range []string{"{", "7", `{"version":1,"theme":"<b>","speed":-4,"step":"x"}`, `{"version":9,"theme":"dark"}`} {
+	for _, hostile := range []string{"{", "7", `{"version":1,"theme":"<b>","speed":-4,"step":"event"}`, `{"version":9,"theme":"dark"}`} {
 		b.Settings = hostile
 		z := b.Open(t, "", "")
 		require.Empty(t, z.Appearance.Theme)
-		require.Equal(t, "event", session.StepSizes[z.Session.Step].ID)
+		require.False(t, z.Session.ByEvents)
 	}
 }
 

@@ -85,7 +85,7 @@ var asking = []struct {
 	{"links", pagetest.Leading, []string{"link"}},
 	{"hostility", pagetest.Leading, []string{}},
 	{"speed", formed, []string{}},
-	{"step-size", formed, []string{}},
+	{"stepping", formed, []string{}},
 	{"run-until", formed, nil},
 	{"find", formed, nil},
 	{"run-for", formed, nil},
@@ -159,10 +159,10 @@ func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	require.NoError(t, m.Update(app.Input{Field: "speed", Text: "7"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, 7, m.Session.Speed)
-	pagetest.Press(t, m, action.SetStepSize)
-	require.NoError(t, m.Update(app.Input{Field: "step", Text: "happening"}))
+	pagetest.Press(t, m, action.SetStepping)
+	require.NoError(t, m.Update(app.Input{Field: "step", Text: session.SteppingEvents}))
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, "happening", session.StepSizes[m.Session.Step].ID)
+	require.True(t, m.Session.ByEvents)
 
 	pagetest.Press(t, m, action.SetWeather)
 	require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "rough"}))

@@ -26,9 +26,8 @@ func TestStepGlidesToItsMoment(t *testing.T) {
 		name string
 		do   func(t require.TestingT, m *app.Model)
 	}{
-		{"on", func(t require.TestingT, m *app.Model) { pagetest.Press(t, m, action.Next) }},
-		{"back", func(t require.TestingT, m *app.Model) { pagetest.Press(t, m, action.Back) }},
-		{"to the next happening", func(t require.TestingT, m *app.Model) { pagetest.Press(t, m, action.NextMilestone) }},
+		{"on", func(t require.TestingT, m *app.Model) { pagetest.Press(t, m, action.NextEvent) }},
+		{"back", func(t require.TestingT, m *app.Model) { pagetest.Press(t, m, action.PreviousEvent) }},
 		{"by a command", func(t require.TestingT, m *app.Model) {
 			pagetest.Press(t, m, action.RunFor)
 			require.NoError(t, m.Update(app.Submit{}))
@@ -96,7 +95,7 @@ func TestWhatIsDoneMeanwhileEndsAGlide(t *testing.T) {
 			t.Parallel()
 			m := gliding(t)
 			for !m.Session.Gliding() {
-				pagetest.Press(t, m, action.Next)
+				pagetest.Press(t, m, action.NextEvent)
 			}
 			pagetest.Animate(t, m, 50)
 			require.NoError(t, row.do(m))
@@ -113,7 +112,6 @@ func TestPlayingFromAGlideBack(t *testing.T) {
 	t.Parallel()
 	m := gliding(t)
 	require.NoError(t, m.Do("run for 50ms"))
-	stepOf(t, m, "10ms")
 	pagetest.Press(t, m, action.Back)
 	require.True(t, m.Session.Gliding())
 	require.Greater(t, m.Session.Clock, m.Session.Frame.Now)

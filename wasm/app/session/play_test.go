@@ -214,10 +214,7 @@ func TestAnAbortedTransferIsNotSkipped(t *testing.T) {
 				pagetest.Animate(t, m, pagetest.PictureMs)
 			}
 		},
-		"by a step to the next milestone": func(t *testing.T, m *app.Model) {
-			for session.StepSizes[m.Session.Step].ID != "happening" {
-				pagetest.Press(t, m, action.CycleStepSize)
-			}
+		"by a step to the next stop": func(t *testing.T, m *app.Model) {
 			pagetest.Press(t, m, action.Next)
 		},
 	} {

@@ -43,20 +43,6 @@ func TestActingInThePastBeginsABranch(t *testing.T) {
 	require.ErrorContains(t, s.SeekIndex(3), "legal: 0 to 2")
 }
 
-func TestBackUndoesNextForEveryStepSize(t *testing.T) {
-	t.Parallel()
-	for _, size := range []session.StepSize{session.StepEvent, session.StepMessage, session.StepReady, session.StepMilestone} {
-		s := apptest.New(t).Session
-		require.NoError(t, s.Forward(size, 2))
-		frame, why := s.Frame, s.Explanation
-		require.NoError(t, s.Forward(size, 1))
-		require.Greater(t, s.Frame.Event, frame.Event, size.ID)
-		require.NoError(t, s.Backward(size, 1))
-		require.Equal(t, frame, s.Frame, size.ID)
-		require.Equal(t, why, s.Explanation, size.ID)
-	}
-}
-
 func TestTimePassesOnlyWhileTheRunPlays(t *testing.T) {
 	t.Parallel()
 	s := apptest.New(t).Session
@@ -143,9 +129,9 @@ func TestWhichStepsArePossible(t *testing.T) {
 	page := apptest.New(t)
 	page.Run(t, "power-cut")
 	for event, want := range [][]action.ID{
-		{action.Play, action.Next, action.Last, action.NextMilestone},
-		{action.Back, action.Play, action.Next, action.Last, action.PreviousMilestone, action.NextMilestone},
-		{action.First, action.Back, action.Play, action.PreviousMilestone},
+		{action.Play, action.Next, action.Last, action.NextEvent},
+		{action.Back, action.Play, action.Next, action.Last, action.PreviousEvent, action.NextEvent},
+		{action.First, action.Back, action.Play, action.Next, action.PreviousEvent},
 	} {
 		require.NoError(t, page.Session.SeekIndex(event))
 		require.Equal(t, want, apptest.Enabled(page.Session.StepActions()), "event %d", event)
@@ -155,7 +141,7 @@ func TestWhichStepsArePossible(t *testing.T) {
 func TestEveryStepPausesTheRun(t *testing.T) {
 	t.Parallel()
 	page := apptest.New(t)
-	for _, id := range []action.ID{action.NextMilestone, action.Next, action.Back, action.PreviousMilestone, action.Last, action.First} {
+	for _, id := range []action.ID{action.NextEvent, action.Next, action.Back, action.PreviousEvent, action.Last, action.First} {
 		page.Session.Play()
 		require.NoError(t, page.Do(t, page.Session.StepActions(), id, ""))
 		require.False(t, page.Session.Playing, id)
@@ -258,23 +244,6 @@ func TestATrackerNeverShowsTheWrongFrames(t *testing.T) {
 	}
 }
 
-func TestStepsEndExactlyAtTheirSize(t *testing.T) {
-	t.Parallel()
-	page := apptest.New(t)
-	s := page.Session
-	page.Run(t, "power-cut", "wait until-us=9999", "copy-disk 1", "wait until-us=10000", "copy-disk 1", "wait until-us=10001", "copy-disk 1")
-	require.NoError(t, s.SeekIndex(0))
-	require.Equal(t, "Nothing has happened yet.", s.Explanation.Sentence)
-	page.Notices.Error = "earlier"
-	require.NoError(t, s.Forward(session.StepTime, 1))
-	require.EqualValues(t, 10_000, s.Frame.Now)
-	require.Empty(t, page.Notices.Error)
-
-	require.NoError(t, s.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 1 voters=(1)\ncampaign 1\n"))
-	require.NoError(t, s.Forward(session.StepReady, 1))
-	require.Equal(t, []any{"leader", core.Index(1)}, []any{s.Frame.Nodes[0].Role, s.Frame.Nodes[0].Applied}, "one Ready leads to the next")
-}
-
 func TestOnlyLinearizabilityDependsOnTheStateMachine(t *testing.T) {
 	t.Parallel()
 	s, config := apptest.New(t).Session, core.Defaults()
@@ -289,14 +258,6 @@ func TestTheModeMayChangeTheWeatherBetweenSteps(t *testing.T) {
 	t.Parallel()
 	s, mode := apptest.New(t).Session, &countingMode{}
 	s.SetMode(mode)
-	require.NoError(t, s.Forward(session.StepEvent, 3))
+	require.NoError(t, s.Forward(3))
 	require.Equal(t, 3+1, mode.moves, "after each step, and when the result is shown")
-}
-
-func TestAStepBackSkipsAnUnfinishedReady(t *testing.T) {
-	t.Parallel()
-	s := apptest.New(t).Session
-	require.NoError(t, s.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n"))
-	require.NoError(t, s.Backward(session.StepReady, 1))
-	require.Zero(t, s.Frame.Event)
 }

@@ -23,7 +23,7 @@ func TestNextLeavesOutWhatNobodySees(t *testing.T) {
 	silent := 0
 	for range 100 {
 		event, before := m.Session.Frame.Event, m.Session.Frame
-		pagetest.Press(t, m, action.Next)
+		pagetest.Press(t, m, action.NextEvent)
 		silent += m.Session.Frame.Event - event - 1
 		require.NotEmpty(t, m.Session.Explanation.Sentence)
 		if isTick(pagetest.LastLine(m)) {
@@ -44,6 +44,7 @@ func backIsExact(t *rapid.T) {
 	m, err := app.New(config, rapid.IntRange(1, 5).Draw(t, "nodes"))
 	require.NoError(t, err)
 	m.Appearance.ReducedMotion = true
+	m.Session.ByEvents = true
 	type place struct {
 		frame *view.Frame
 		trace string
@@ -102,11 +103,11 @@ func TestNextAndBackAreInverse(t *testing.T) {
 	m, _ := pagetest.Led(t, 5)
 	for range 100 {
 		before := m.Session.Frame
-		pagetest.Press(t, m, action.Next)
+		pagetest.Press(t, m, action.NextEvent)
 		after, sentence := m.Session.Frame, m.Session.Explanation
-		pagetest.Press(t, m, action.Back)
+		pagetest.Press(t, m, action.PreviousEvent)
 		require.Equal(t, before, m.Session.Frame)
-		pagetest.Press(t, m, action.Next)
+		pagetest.Press(t, m, action.NextEvent)
 		require.Equal(t, after, m.Session.Frame)
 		require.Equal(t, sentence, m.Session.Explanation)
 	}
@@ -195,24 +196,28 @@ func TestScrubGoesToAnyEvent(t *testing.T) {
 	require.NotContains(t, pagetest.Enabled(m), action.Back)
 }
 
-// An idle cluster has no further milestone to step to: nothing changes, and the page says so.
-func TestAStepThatLeadsNowhereDoesNothing(t *testing.T) {
+func TestAgainRepeatsTheLastStepOrDeed(t *testing.T) {
 	t.Parallel()
-	m, _ := pagetest.Led(t, 3)
-	require.NoError(t, m.Do("run for 300ms"))
-	before := pagetest.Seen(m)
-	err := m.Update(app.Act{ID: action.NextMilestone})
-	require.ErrorContains(t, err, "nothing of that kind happens within the next ")
-	require.Equal(t, err.Error(), m.Notices.Error)
-	m.Notices.Error = ""
-	after := pagetest.Seen(m)
-	require.Equal(t, before, after)
+	m := pagetest.Page(t, 3)
+	require.NotContains(t, pagetest.Enabled(m), action.Repeat, "there is nothing to repeat")
+	pagetest.Press(t, m, action.Next)
+	event := m.Session.Frame.Event
+	require.NoError(t, m.Update(app.Key{Key: "."}))
+	require.Greater(t, m.Session.Frame.Event, event)
+	pagetest.Press(t, m, action.Back)
+	require.NoError(t, m.Update(app.Key{Key: "."}))
+	require.Less(t, m.Session.Frame.Event, event+1)
 
-	// A step reaches events that have already happened, however far away they are.
-	require.NoError(t, m.Do("run for 60s"))
-	require.NoError(t, m.Do("crash 1"))
-	total := m.Session.Total()
-	require.NoError(t, m.Seek(before.Frame.Event))
-	pagetest.Press(t, m, action.NextMilestone)
-	require.Equal(t, total, m.Session.Frame.Event)
+	m = pagetest.Page(t, 3)
+	m.Session.ByEvents = true
+	pagetest.Click(t, m, action.SelectNode, "2")
+	pagetest.Press(t, m, action.Campaign)
+	require.Equal(t, "campaign 2", pagetest.LastLine(m))
+	pagetest.Click(t, m, action.SelectNode, "3")
+	pagetest.Press(t, m, action.ToggleContrast) // this action does not count for Repeat
+	require.NoError(t, m.Update(app.Key{Key: "."}))
+	require.Equal(t, "campaign 3", pagetest.LastLine(m), "on the node that is selected now")
+	pagetest.Click(t, m, action.SelectNode, "3")
+	require.NoError(t, m.Update(app.Key{Key: "."}))
+	require.Equal(t, action.Campaign, m.Dialogs.Current.Action.ID, "a dialog opens if nothing is selected")
 }

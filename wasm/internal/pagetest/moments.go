@@ -20,8 +20,8 @@ var (
 	withUp     = Words("propose-key read read-local campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
 	withTwo    = Words("partition cut link")
 	withLeader = Words("propose transfer forget-leader add-node add-learner demote remove change-members isolate")
-	moving     = Words("slower faster next next-happening choose")
-	inRun      = Words("back last-happening find way recovers quiet")
+	moving     = Words("slower faster next-event choose")
+	inRun      = Words("back previous-event find way recovers quiet")
 	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun)
 )
 
