@@ -38,9 +38,9 @@ func drawHelpDialog(b *ui.Builder, m *app.Model) {
 
 // stageLegend explains the shapes and colours on the stage.
 var stageLegend = []say.Text{
-	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout. A candidate has a dot for each vote that it needs.",
+	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout.",
 	"Pills are messages: solid for a request, hollow for an answer. Dots are heartbeats, or messages that have no room for their words. No message gets through a wall, and a cross marks one that was lost.",
-	"A band surrounds the nodes that voted for a candidate or stored an entry. It gets a rim once they are a majority.",
+	"A band or halos mark the nodes that a candidate or a leader has counted, and a majority gets a rim. At a stop, a faint arrow is the message that caused it, and a solid one is on its way.",
 	"A card shows what a node has just compared or counted. The check that decided is framed, and a click on it leads to that line of etcd/raft.",
 	"The table has a row for each node, and the client's replies above their entries. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is. ≠ marks a conflict with the newest leader's log.",
 	"The tray is the state machine, and it encloses the entries that are applied. A lid covers the entries in a snapshot, and compaction turns them into one slab.",

@@ -10,21 +10,20 @@ import (
 
 // Band is the shape that surrounds some nodes, with the place of its caption.
 type Band struct {
-	Members    []core.NodeID
-	IsMajority bool
-	Words      Size // the size of the caption
+	Members []core.NodeID
+	Counter core.NodeID // the node that counts the members; 0 if the band shows what they did in the past
+	Words   Size        // the size of the caption
 
-	// PlaceBands sets the other fields.
-	Strokes    []Stroke // the band is their union
+	// ShapeBands and PlaceCaptions set the other fields.
+	Strokes    []Stroke // one outline around all members, or a halo for each
 	Caption    Box
 	HasCaption bool // there is room for the caption
 }
 
-// Stroke is the area within a distance of a line.
+// Stroke is the area within a distance of a convex polygon.
 type Stroke struct {
-	Points []Pixel
+	Points []Pixel // the corners, clockwise; a halo has one
 	Reach  float64
-	Closed bool // the points are the corners of a convex polygon, clockwise, and the area includes its inside
 }
 
 // Obstacles are the things that the caption of a band must not cover, besides nodes and walls.
@@ -39,40 +38,40 @@ const RimWidth = 2
 // These are the sizes of a band around nodes of RadiusMax.
 const (
 	wideMargin, narrowMargin = 15, 9 // how far it reaches beyond its members
-	bandClearance            = 5     // how far it stays from other nodes
-	neckReach                = 14
+	haloMargin               = 12
+	bandClearance            = 5 // how far it stays from other nodes
 )
 
-// PlaceBands gives up to two bands their shapes. No band touches a node outside it, unless that node was dragged against a member.
-// The first band is the wider one, so that both can be seen around a node that is in both.
-func (p *Plan) PlaceBands(bands []Band, avoid Obstacles) {
-	for i := range bands {
-		b := &bands[i]
-		if p.HasRows() {
-			b.Strokes = p.railStrokes(b, i)
-		} else {
-			b.Strokes = p.outline(b, i)
-		}
+// ShapeBands gives up to two bands their shapes. No band touches a node outside it, unless that node was dragged against a member.
+// Two outlines meet only if both bands are of the past and share a node.
+func (p *Plan) ShapeBands(bands []Band) {
+	shares := len(bands) == 2 && slices.ContainsFunc(bands[0].Members, func(id core.NodeID) bool { return slices.Contains(bands[1].Members, id) })
+	mayMeet := shares && bands[0].Counter == 0
+	reachMax := math.Inf(1)
+	if len(bands) == 2 && !mayMeet {
+		reachMax = p.hull(bands[0].Members).gap(p.hull(bands[1].Members))/2 - RimWidth
 	}
-	if len(bands) == 2 && !p.HasRows() && wouldCross(&bands[0], &bands[1]) {
-		bands[0].Strokes, bands[1].Strokes = nil, nil
-	}
-	avoid.Fixed = slices.Clip(avoid.Fixed)
 	for i := range bands {
-		b := &bands[i]
-		switch {
-		case p.HasRows():
-			p.placeCaptionInRows(bands, i, avoid)
-		case b.Strokes == nil:
-			p.splitIntoParts(bands, i, avoid)
-		default:
-			p.placeCaptionInOutline(bands, i, avoid)
+		b, width := &bands[i], 1.0
+		if shares && i == 1 { // Both must be seen around a node that they share.
+			width = float64(narrowMargin) / wideMargin
 		}
-		if b.HasCaption {
-			avoid.Fixed = append(avoid.Fixed, b.Caption.Grown(8))
+		outline := p.hull(b.Members)
+		margin := min(p.margin(), min(reachMax, p.room(b, outline))-p.Radius)
+		if len(b.Members) > 1 && margin >= p.margin()*0.4 {
+			outline.Reach = p.Radius + margin*width
+			b.Strokes = []Stroke{outline}
+			continue
 		}
+		if !shares {
+			width = float64(haloMargin) / wideMargin
+		}
+		b.Strokes = p.halos(b, width)
 	}
 }
+
+// HasOutline reports whether one shape surrounds several members.
+func (b *Band) HasOutline() bool { return len(b.Strokes) == 1 && len(b.Strokes[0].Points) > 1 }
 
 func (b *Band) has(index int) bool { return slices.Contains(b.Members, core.NodeID(index+1)) }
 
@@ -86,7 +85,7 @@ func (b *Band) Distance(at Pixel) float64 {
 }
 
 func (s Stroke) distance(at Pixel) float64 {
-	least, isInside := math.Inf(1), s.Closed && len(s.Points) > 2
+	least, isInside := math.Inf(1), len(s.Points) > 2
 	for i := range s.Points {
 		edge := s.edge(i)
 		least = min(least, edge.distance(at))
@@ -98,12 +97,21 @@ func (s Stroke) distance(at Pixel) float64 {
 	return least - s.Reach
 }
 
-// edge returns the line that starts at a point. The last one of an open stroke has no length.
-func (s Stroke) edge(i int) Segment {
-	if s.Closed {
-		return Segment{s.Points[i], s.Points[(i+1)%len(s.Points)]}
+// edge returns the side that starts at a corner.
+func (s Stroke) edge(i int) Segment { return Segment{s.Points[i], s.Points[(i+1)%len(s.Points)]} }
+
+// gap returns the distance between two polygons without reach. It is 0 if their sides cross.
+func (s Stroke) gap(other Stroke) float64 {
+	least := math.Inf(1)
+	for i, own := range s.Points {
+		for j, corner := range other.Points {
+			if _, crosses := s.edge(i).Crossing(other.edge(j)); crosses {
+				return 0
+			}
+			least = min(least, other.edge(j).distance(own), s.edge(i).distance(corner))
+		}
 	}
-	return Segment{s.Points[i], s.Points[min(i+1, len(s.Points)-1)]}
+	return least
 }
 
 func (s Segment) distance(at Pixel) float64 {
@@ -116,35 +124,36 @@ func (s Segment) turn(at Pixel) float64 {
 	return s.To.Plus(s.From, -1).Right().Dot(at.Plus(s.From, -1))
 }
 
-// room returns the greatest reach with which a line keeps clear of the nodes outside a band.
-func (p *Plan) room(b *Band, line Stroke) float64 {
-	line.Reach = 0
+// room returns the greatest reach with which a polygon keeps clear of the nodes outside a band.
+func (p *Plan) room(b *Band, polygon Stroke) float64 {
 	least := math.Inf(1)
 	for i, node := range p.Nodes {
 		if !b.has(i) {
-			least = min(least, line.distance(node))
+			least = min(least, polygon.distance(node))
 		}
 	}
 	return least - p.Radius - RimWidth - bandClearance*p.NodeScale()
 }
 
 // margin returns how far a band reaches beyond its members if nothing is in the way.
-func (p *Plan) margin(number int) float64 {
-	if number == 0 {
-		return max(wideMargin*p.NodeScale(), 6)
+func (p *Plan) margin() float64 { return max(wideMargin*p.NodeScale(), 7) }
+
+// halos returns a circle around each member. width is the fraction of the room around a node that they take.
+func (p *Plan) halos(b *Band, width float64) (halos []Stroke) {
+	for _, at := range p.positions(b.Members) {
+		margin := p.margin()
+		for _, other := range p.Nodes {
+			if other != at {
+				margin = min(margin, at.Distance(other)/2-p.Radius)
+			}
+		}
+		halos = append(halos, Stroke{Points: []Pixel{at}, Reach: p.Radius + max(margin, RimWidth)*width})
 	}
-	return max(narrowMargin*p.NodeScale(), 3)
+	return halos
 }
 
-// outline returns one stroke around all members, or nil if that would touch another node.
-func (p *Plan) outline(b *Band, number int) []Stroke {
-	s := Stroke{Points: convexHull(p.positions(b.Members)), Closed: true}
-	s.Reach = min(p.Radius+p.margin(number), p.room(b, s))
-	if s.Reach < p.Radius+p.margin(1)*2/3 {
-		return nil
-	}
-	return []Stroke{s}
-}
+// hull returns the smallest convex polygon around the centres of some nodes.
+func (p *Plan) hull(ids []core.NodeID) Stroke { return Stroke{Points: convexHull(p.positions(ids))} }
 
 func (p *Plan) positions(ids []core.NodeID) []Pixel {
 	list := make([]Pixel, len(ids))
@@ -154,8 +163,11 @@ func (p *Plan) positions(ids []core.NodeID) []Pixel {
 	return list
 }
 
-// convexHull returns the corners of the smallest convex polygon around two or more points, clockwise. It reorders the points.
+// convexHull returns the corners of the smallest convex polygon around some points, clockwise. It reorders the points.
 func convexHull(points []Pixel) (hull []Pixel) {
+	if len(points) < 2 {
+		return points
+	}
 	slices.SortFunc(points, func(a, b Pixel) int { return cmp.Or(cmp.Compare(a.X, b.X), cmp.Compare(a.Y, b.Y)) })
 	for range 2 { // the upper half, then the lower one
 		start := len(hull)
@@ -169,22 +181,6 @@ func convexHull(points []Pixel) (hull []Pixel) {
 		slices.Reverse(points)
 	}
 	return hull
-}
-
-// wouldCross reports whether the outlines of two bands cross although they share no node.
-func wouldCross(a, b *Band) bool {
-	shares := slices.ContainsFunc(a.Members, func(id core.NodeID) bool { return slices.Contains(b.Members, id) })
-	if shares || a.Strokes == nil || b.Strokes == nil {
-		return false
-	}
-	for i := range a.Strokes[0].Points {
-		for j := range b.Strokes[0].Points {
-			if _, crosses := a.Strokes[0].edge(i).Crossing(b.Strokes[0].edge(j)); crosses {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 func centroid(points []Pixel) (centre Pixel) {

@@ -7,10 +7,67 @@ import (
 
 // A caption goes to the place that costs least. Each pixel of distance from its home costs 1.
 const (
-	costOutside = 70  // of its band
-	costInRival = 150 // where it would seem to describe the other band
-	costBusy    = 170 // in the way of a message
+	costOutside  = 70  // of its band
+	costInRival  = 150 // where it would seem to describe the other band
+	costBusy     = 170 // in the way of a message
+	costInRing   = 10  // for each pixel by which a count's caption reaches into the ring
+	costNoCorner = 320 // for a count's caption that stands wholly inside the ring
 )
+
+// PlaceCaptions finds room for the captions of bands that have their shapes.
+func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
+	avoid.Fixed = slices.Clip(avoid.Fixed)
+	for i := range bands {
+		b := &bands[i]
+		b.HasCaption = false
+		switch {
+		case p.HasRows():
+			if b.Counter == 0 || !p.placeCaptionBelowRows(bands, i) {
+				p.placeCaptionInRows(bands, i, avoid)
+			}
+		case b.Counter != 0:
+			p.placeCaptionOutsideRing(bands, i, avoid)
+		case b.HasOutline():
+			p.placeCaptionInOutline(bands, i, avoid)
+		default:
+			p.placeCaption(b, centroid(p.positions(b.Members)), avoid, func(at Pixel) float64 { return rivalCost(bands, i, at) })
+		}
+		if b.HasCaption {
+			avoid.Fixed = append(avoid.Fixed, b.Caption.Grown(8))
+		}
+	}
+}
+
+// placeCaptionOutsideRing puts the caption near the counting node. It keeps clear of an outline around all nodes, so that it stays in
+// its place while the count grows.
+func (p *Plan) placeCaptionOutsideRing(bands []Band, number int, avoid Obstacles) {
+	b, ring := &bands[number], p.hull(p.Order)
+	ring.Reach = p.Radius + p.margin() + bandClearance
+	home, centre := p.Nodes[b.Counter-1], centroid(p.Nodes)
+	p.placeCaption(b, home, avoid, func(at Pixel) float64 {
+		box := BoxAround(at, b.Words.Width, b.Words.Height)
+		depth := max(-ring.distance(box.nearest(centre)), 0)
+		for _, node := range p.Nodes {
+			depth = max(depth, ring.Reach-box.Distance(node))
+		}
+		cost := depth * costInRing
+		if cost > costNoCorner && !b.rimCrosses(box.Grown(bandClearance)) {
+			cost = costNoCorner + rivalCost(bands, number, at)
+		}
+		if len(bands) == 2 && at.Distance(p.Nodes[bands[1-number].Counter-1]) < at.Distance(home) {
+			cost += costInRival
+		}
+		return cost
+	})
+}
+
+// rimCrosses reports whether a box lies partly inside the band, and partly outside.
+func (b *Band) rimCrosses(box Box) bool {
+	isInside := b.Distance(box.Centre()) < 0
+	return slices.ContainsFunc([]Point{{0, 0}, {0, 1}, {1, 0}, {1, 1}}, func(corner Point) bool {
+		return (b.Distance(box.At(corner)) < 0) != isInside
+	})
+}
 
 // placeCaptionInOutline puts the caption between the members.
 func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) {
@@ -41,18 +98,17 @@ func rivalCost(bands []Band, number int, at Pixel) float64 {
 	return cost
 }
 
-// placeCaption searches in growing circles around the caption's home, and reports whether it found room. extraCost must not be
-// negative, and is infinite for a place that won't do.
-func (p *Plan) placeCaption(b *Band, home Pixel, avoid Obstacles, extraCost func(Pixel) float64) bool {
-	const step, directions, distanceMax = 12, 16, 260
-	least := math.Inf(1)
+// placeCaption searches in growing circles around the caption's home. extraCost must not be negative.
+func (p *Plan) placeCaption(b *Band, home Pixel, avoid Obstacles, extraCost func(Pixel) float64) {
+	const step, directions, distanceMax = 12, 16, 420
+	least, centres := math.Inf(1), p.captionCentres(b.Words)
 	for distance := 0.0; distance < min(least, distanceMax); distance += step {
 		for i := range directions {
-			y, x := math.Sincos(2 * math.Pi * float64(i) / directions)
-			at := home.Plus(Pixel{x, y}, distance)
+			y, x := math.Sincos(-2 * math.Pi * float64(i) / directions)
+			at := centres.nearest(home.Plus(Pixel{x, y}, distance))
 			box := BoxAround(at, b.Words.Width, b.Words.Height)
 			if cost := distance + avoid.cost(box); cost < least && p.hasRoomForWords(box) {
-				if cost += extraCost(at); cost < least {
+				if cost += extraCost(at); cost < least-0.01 { // Rounding must not decide between two equal sides.
 					least, b.Caption, b.HasCaption = cost, box, true
 				}
 			}
@@ -61,7 +117,17 @@ func (p *Plan) placeCaption(b *Band, home Pixel, avoid Obstacles, extraCost func
 			}
 		}
 	}
-	return b.HasCaption
+}
+
+// captionCentres returns where the centre of a caption may be: anywhere in the picture on the ring's side of the table.
+func (p *Plan) captionCentres(words Size) Box {
+	room := p.View.Grown(-8)
+	if p.Table.X > p.Size.Width {
+		room.Right = p.Size.Width
+	} else if p.Table.Y > p.Size.Height {
+		room.Bottom = p.Size.Height
+	}
+	return Box{room.Left + words.Width/2, room.Top + words.Height/2, room.Right - words.Width/2, room.Bottom - words.Height/2}
 }
 
 func (o Obstacles) cost(box Box) float64 {
@@ -76,25 +142,31 @@ func (o Obstacles) cost(box Box) float64 {
 
 func (p *Plan) hasRoomForWords(box Box) bool {
 	isNear := func(node Pixel) bool { return box.Distance(node) < OuterRadius(p.Radius) }
-	return box.Inside(p.Size) && !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
+	return !slices.ContainsFunc(p.Nodes, isNear) && !p.TouchesWall(box)
 }
 
-// LeftOfBands returns where the room to the left of the rows' nodes and bands ends. PlaceBands must have shaped the bands.
-func (p *Plan) LeftOfBands(bands []Band) float64 {
-	x := p.Nodes[0].X - p.Radius
-	for i := range bands {
-		x = min(x, p.Nodes[0].X-p.Radius-p.margin(i)-RimWidth)
-		if len(bands[i].Strokes) > 1 {
-			x = min(x, p.railX(i)-railReach-RimWidth)
-		}
+// LeftOfBands returns where the room to the left of the rows' nodes and bands ends.
+func (p *Plan) LeftOfBands() float64 { return p.Nodes[0].X - p.Radius - p.margin() - RimWidth - 3 }
+
+// placeCaptionBelowRows puts the first caption below the nodes and the second beside it, and reports whether there is room.
+func (p *Plan) placeCaptionBelowRows(bands []Band, number int) bool {
+	const gap = 24
+	b, last := &bands[number], p.Nodes[p.Order[len(p.Order)-1]-1]
+	left, top := max(min(last.X-b.Words.Width/2, p.Size.Width-b.Words.Width), 0), p.TableBottom
+	if number == 1 {
+		left = max(p.Size.Width, bands[0].Words.Width) + gap
+	} else if b.Words.Width <= p.Size.Width { // It may stand beside the table's foot.
+		top = max(min(top, p.View.Bottom-b.Words.Height), last.Y+p.Radius+p.margin())
 	}
-	return x - 3
+	b.Caption = Box{left, top, left + b.Words.Width, top + b.Words.Height}
+	b.HasCaption = b.Caption.Inside(Size{p.View.Right, p.View.Bottom + 1})
+	return b.HasCaption
 }
 
 // placeCaptionInRows puts the caption to the left of a member, if possible of one that is not in the other band.
 func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	b, least := &bands[number], math.Inf(1)
-	x := p.LeftOfBands(bands) - b.Words.Width/2
+	x := p.LeftOfBands() - b.Words.Width/2
 	for _, offset := range []float64{0, 0.5, -0.5} { // Between two rows, it passes their tags and messages.
 		for _, id := range b.Members {
 			y := min(max(p.Nodes[id-1].Y+offset*p.Pitch, b.Words.Height/2), p.Size.Height-b.Words.Height/2)

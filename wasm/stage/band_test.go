@@ -17,7 +17,7 @@ var captionSize = stage.Size{Width: 100, Height: 38}
 
 func randomBand(random *rand.Rand, nodes int) stage.Band {
 	b := stage.Band{Words: captionSize}
-	for _, i := range random.Perm(nodes)[:2+random.IntN(nodes-1)] {
+	for _, i := range random.Perm(nodes)[:1+random.IntN(nodes)] {
 		b.Members = append(b.Members, core.NodeID(i+1))
 	}
 	slices.Sort(b.Members)
@@ -26,14 +26,14 @@ func randomBand(random *rand.Rand, nodes int) stage.Band {
 
 // ovalPlan returns nodes on an oval that fills a stage, as large as their distance allows.
 func ovalPlan(size stage.Size, nodes int) *stage.Plan {
-	p := &stage.Plan{Size: size, Radius: stage.RadiusMax}
+	p := &stage.Plan{Size: size, View: stage.Box{Right: size.Width, Bottom: size.Height}, Radius: stage.RadiusMax}
 	for i := range nodes {
 		sin, cos := math.Sincos(2 * math.Pi * float64(i) / float64(nodes))
 		at := stage.Pixel{X: size.Width * (0.5 + 0.4*sin), Y: size.Height * (0.5 - 0.4*cos)}
 		for _, other := range p.Nodes {
 			p.Radius = min(p.Radius, at.Distance(other)/2.6)
 		}
-		p.Nodes = append(p.Nodes, at)
+		p.Nodes, p.Order = append(p.Nodes, at), append(p.Order, core.NodeID(i+1))
 	}
 	return p
 }
@@ -59,7 +59,13 @@ func TestABandTouchesNoNodeOutsideIt(t *testing.T) {
 		}
 		for kind, p := range plans {
 			bands := []stage.Band{randomBand(random, nodes), randomBand(random, nodes)}[:1+random.IntN(2)]
-			p.PlaceBands(bands, stage.Obstacles{})
+			if random.IntN(2) == 0 {
+				for i := range bands {
+					bands[i].Counter = bands[i].Members[0]
+				}
+			}
+			p.ShapeBands(bands)
+			p.PlaceCaptions(bands, stage.Obstacles{})
 			for _, b := range bands {
 				requireTruthful(t, p, b, fmt.Sprintf("run %d, plan %d: %v of %d at %v", run, kind, b.Members, nodes, size))
 			}
@@ -84,28 +90,58 @@ func requireTruthful(t *testing.T, p *stage.Plan, b stage.Band, where string) {
 	}
 }
 
-func TestBandsFallIntoPartsOnlyIfTheyMust(t *testing.T) {
+func TestMembersGetHalosOnlyIfTheyMust(t *testing.T) {
 	t.Parallel()
 	tests := []struct {
-		name    string
-		nodes   int
-		members [][]core.NodeID
-		isWhole bool
+		name                  string
+		nodes                 int
+		members               [][]core.NodeID
+		areCounts, hasOutline bool
 	}{
-		{"a majority of five", 5, [][]core.NodeID{{1, 2, 3}}, true},
-		{"two that share a node", 5, [][]core.NodeID{{1, 2, 3}, {3, 4, 5}}, true},
-		{"two that would cross", 5, [][]core.NodeID{{1, 3, 5}, {2, 4}}, false},
-		{"every other node of many", 16, [][]core.NodeID{{1, 3, 5, 7, 9, 11, 13}}, false},
+		{"a majority of five", 5, [][]core.NodeID{{1, 2, 3}}, true, true},
+		{"one member", 5, [][]core.NodeID{{2}}, true, false},
+		{"two counts side by side", 5, [][]core.NodeID{{2, 3}, {4, 5}}, true, true},
+		{"two past majorities that share a node", 5, [][]core.NodeID{{1, 2, 3}, {3, 4, 5}}, false, true},
+		{"two counts that share a node", 5, [][]core.NodeID{{1, 3}, {4, 3}}, true, false},
+		{"two that would cross", 5, [][]core.NodeID{{1, 3, 5}, {2, 4}}, false, false},
+		{"every other node of many", 16, [][]core.NodeID{{1, 3, 5, 7, 9, 11, 13}}, false, false},
 	}
 	for _, test := range tests {
-		var bands []stage.Band
-		for _, members := range test.members {
-			bands = append(bands, stage.Band{Members: members, Words: captionSize})
+		bands := make([]stage.Band, len(test.members))
+		for i, members := range test.members {
+			bands[i] = stage.Band{Members: members, Words: captionSize}
+			if test.areCounts {
+				bands[i].Counter = members[0]
+			}
 		}
-		ovalPlan(stage.Size{Width: 560, Height: 480}, test.nodes).PlaceBands(bands, stage.Obstacles{})
+		p := ovalPlan(stage.Size{Width: 560, Height: 480}, test.nodes)
+		p.ShapeBands(bands)
+		p.PlaceCaptions(bands, stage.Obstacles{})
 		for _, b := range bands {
-			require.Equal(t, test.isWhole, len(b.Strokes) == 1, test.name)
+			require.Equal(t, test.hasOutline, b.HasOutline(), test.name)
 			require.True(t, b.HasCaption, test.name)
+		}
+	}
+}
+
+func TestTheCaptionOfACountStaysOutsideTheRing(t *testing.T) {
+	t.Parallel()
+	for nodes := 3; nodes <= 9; nodes++ {
+		var m stage.Model
+		m.Resize(stage.Size{Width: 600, Height: 460})
+		m.Show(cluster(nodes), nil)
+		p := m.Plan()
+		for _, counter := range p.Order {
+			place := func(members ...core.NodeID) stage.Band {
+				bands := []stage.Band{{Members: members, Counter: counter, Words: captionSize}}
+				p.ShapeBands(bands)
+				p.PlaceCaptions(bands, stage.Obstacles{})
+				require.True(t, bands[0].HasCaption)
+				return bands[0]
+			}
+			all := place(p.Order...)
+			require.Equal(t, place().Caption, all.Caption, "%v of %d", counter, nodes)
+			require.Greater(t, all.Distance(all.Caption.Centre()), captionSize.Height/2, "%v of %d", counter, nodes)
 		}
 	}
 }

@@ -48,8 +48,11 @@ func (a Box) Overlaps(b Box) bool {
 }
 
 // Distance returns the distance to a position; 0 if it is inside the box.
-func (a Box) Distance(p Pixel) float64 {
-	return p.Distance(Pixel{min(max(p.X, a.Left), a.Right), min(max(p.Y, a.Top), a.Bottom)})
+func (a Box) Distance(p Pixel) float64 { return p.Distance(a.nearest(p)) }
+
+// nearest returns the position in the box that is nearest to another.
+func (a Box) nearest(p Pixel) Pixel {
+	return Pixel{min(max(p.X, a.Left), a.Right), min(max(p.Y, a.Top), a.Bottom)}
 }
 
 // At returns the position of a point, whose coordinates are fractions of the box.
@@ -103,6 +106,9 @@ func (s Segment) clipTo(b Box) Segment {
 		clip(Pixel{X: 1}, b.Right).
 		clip(Pixel{Y: 1}, b.Bottom)
 }
+
+// Touches reports whether the segment runs through a box.
+func (s Segment) Touches(b Box) bool { return s.clipTo(b).length() > 0 }
 
 func (s Segment) length() float64 { return s.From.Distance(s.To) }
 

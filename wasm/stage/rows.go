@@ -6,8 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// Rows is the ring, unrolled: each node stands to the left of its row of the table. Further left are the bands' rail, their
-// captions and the messages that wait. The table decides these sizes.
+// Rows is the ring, unrolled: each node stands to the left of its row of the table. Further left are the messages that
+// wait, and the captions of a lesson's bands. The table decides these sizes.
 type Rows struct {
 	Scale  float64
 	Left   float64 // the room to the left of the nodes
@@ -15,6 +15,7 @@ type Rows struct {
 	First  float64 // the distance from the table's top to the centre of the first node
 	Pitch  float64 // the distance from one node to the next
 	Table  Size
+	Foot   float64 // the part of the table's height that stays empty for the captions of counts
 }
 
 // RowsGap is the room between the nodes and the table, into which a band reaches.
@@ -43,16 +44,17 @@ func (r Rows) arrange(size Size) arrangement {
 func newRowPlan(a arrangement, order []core.NodeID, d division) *Plan {
 	r := a.rows
 	p := &Plan{
-		Scale:     a.scale,
-		View:      a.view,
-		Table:     a.table,
-		Size:      a.ring,
-		Nodes:     make([]Pixel, len(order)),
-		Radius:    r.Radius,
-		Pitch:     r.Pitch,
-		Order:     order,
-		WallScale: 0.4,
-		division:  d,
+		Scale:       a.scale,
+		View:        a.view,
+		Table:       a.table,
+		Size:        a.ring,
+		Nodes:       make([]Pixel, len(order)),
+		Radius:      r.Radius,
+		Pitch:       r.Pitch,
+		TableBottom: a.table.Y + r.Table.Height - r.Foot,
+		Order:       order,
+		WallScale:   0.4,
+		division:    d,
 	}
 	first := Pixel{r.Left + r.Radius, a.table.Y + r.First}
 	left, right := 0.0, a.table.X+r.Table.Width

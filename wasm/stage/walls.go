@@ -20,8 +20,9 @@ type Plan struct {
 	Nodes  []Pixel // the centre of each node, in the order of their ids
 	Radius float64 // the radius of each node
 
-	Orbit float64 // the shorter half axis of the oval of seats
-	Pitch float64 // the height of a row; 0 for a ring
+	Orbit       float64 // the shorter half axis of the oval of seats
+	Pitch       float64 // the height of a row; 0 for a ring
+	TableBottom float64 // where the room below the rows begins
 
 	Order []core.NodeID // the nodes in the order of the table's rows
 

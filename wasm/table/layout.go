@@ -56,6 +56,7 @@ type Layout struct {
 	Slider    bool // there is room for the slider below the rows
 	Legend    bool
 
+	foot float64 // see stage.Rows.Foot
 	need Need
 }
 
@@ -149,7 +150,7 @@ func (l *Layout) stack(gap float64) {
 	if l.LidRoom {
 		l.Top += LidHeight - l.Rim
 	}
-	l.Height = l.RowsBottom()
+	l.Height = l.RowsBottom() + l.foot
 	if l.Slider {
 		l.Height += SliderHeight
 	}

@@ -14,10 +14,11 @@ const (
 	rowsRadiusAfar  = 29 // A node's term is then as large as a write.
 	rowsPitchMax    = 76 // Rows spread out up to this distance.
 	rowsMargin      = 4
-	railWidth       = 28  // the least room to the left of the nodes
+	leftWidthMin    = 28  // the least room to the left of the nodes
 	captionWidth    = 118 // the room there for a band's caption, too
 	captionWidthMin = 102 // if that makes room for another column
 	messagesWidth   = 190 // and for the messages' words
+	captionHeight   = 32  // the room below the rows of free play for the captions of counts
 	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
 	openStateFrom   = 560 // the width from which free play has room for the state machines
 	readableHeight  = 15  // of an entry that has room for its term
@@ -27,6 +28,9 @@ const (
 // unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
 func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	l.NameWidth, l.Legend, l.NoteLine, l.Slider = 0, false, false, true
+	if l.need.open {
+		l.foot = captionHeight
+	}
 	l.stack(l.leastGap())
 	wanted, largest, radiusMax := 1.0, 1.0, float64(rowsRadiusMax)
 	if afar {
@@ -63,6 +67,7 @@ func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 		First:  l.Top + l.RowHeight()/2,
 		Pitch:  l.Pitch,
 		Table:  l.Size,
+		Foot:   l.foot,
 	}
 }
 
@@ -104,7 +109,7 @@ func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
 	const manyNodes, narrowest = 6, 16
 	left = captionWidth
 	if width < openStateFrom {
-		left = railWidth
+		left = leftWidthMin
 	}
 	room := width - nodesWidth - left
 	each := (room-l.Rim)/float64(min(max(l.need.columns.Count, 1), columnsMax)) - ColumnGap
@@ -121,7 +126,7 @@ func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
 // fitWidth divides a width between the table and the room to the left of the nodes, which it returns.
 func (l *Layout) fitWidth(width float64) (left float64) {
 	room := width - nodesWidth
-	isCrowded := l.DiskWidth > 0 && room-railWidth < l.ColumnsLeft()+l.need.columnsWidth(2)
+	isCrowded := l.DiskWidth > 0 && room-leftWidthMin < l.ColumnsLeft()+l.need.columnsWidth(2)
 	if isCrowded || l.need.open && width < openStateFrom {
 		l.StateWidth = 0
 	}
@@ -140,7 +145,7 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 			left = min(left, rest)
 		}
 	}
-	left = max(min(left, room-least), railWidth)
+	left = max(min(left, room-least), leftWidthMin)
 	l.Width = max(min(whole, room-left), before+ColumnGap+columnWidthMin)
 	l.Slider = l.need.open || l.Width < whole || l.need.columns.Count > columnsMax
 	l.stack(l.leastGap())

@@ -100,6 +100,7 @@ const (
 	BandsOfEntries                    // like NewestBands, but never an election alone
 	OnlyHandOver                      // no band that counts
 	NoBands
+	CountedBands // whom the deciding nodes have counted, as on the card; the other choices show the past
 )
 
 // NodeExtras are a mode's additions to a node on the stage.
@@ -153,14 +154,11 @@ var usualTabs = []Tab{
 
 // UsualLook returns the look of a run that the user controls, with every shared part.
 func UsualLook(m *app.Model) Look {
-	look := Look{
+	return Look{
 		Parts:    allParts,
 		Topics:   m.Table.Topics(),
+		Stage:    StageLook{Bands: CountedBands},
 		Panels:   PanelsLook{Tabs: usualTabs, RawTitle: "What raft says"},
 		Timeline: TimelineLook{LanesBelow: m.Timeline.LanesOpen},
 	}
-	if !m.Session.Playing { // Otherwise the marks would only flicker.
-		look.Marks = Marks(mention.Find(m.Session.Explanation.Sentence, mention.Explanation, m.Session.Frame))
-	}
-	return look
 }

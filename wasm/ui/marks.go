@@ -14,6 +14,14 @@ import (
 // Marks holds what the sentence on the page names, which the picture marks.
 type Marks mention.Found
 
+// MarksOfEvent returns what the explanation of the current event names. While the run plays, the marks would only flicker.
+func MarksOfEvent(m *app.Model) Marks {
+	if m.Session.Playing {
+		return Marks{}
+	}
+	return Marks(mention.Find(m.Session.Explanation.Sentence, mention.Explanation, m.Session.Frame))
+}
+
 // HasNode reports whether the sentence names a node.
 func (k Marks) HasNode(id core.NodeID) bool { return slices.Contains(k.Nodes, id) }
 

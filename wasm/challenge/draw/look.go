@@ -15,7 +15,6 @@ import (
 func Look(m *app.Model) ui.Look {
 	s, look := m.Challenges.Mode(), ui.UsualLook(m)
 	look.Parts = ui.PartMenus | ui.PartSafety | ui.PartStage | ui.PartLogs | ui.PartReference | ui.PartCard
-	look.Marks = ui.Marks{}
 	look.Page = map[string]string{"data-challenge": ui.Either(s.Challenge.Quiz != nil, "quiz", "yes")}
 	look.Screen, look.Bar, look.HelpKeys = drawChallenge, drawAuthorBar, drawChallengeKeys
 	look.Dialogs = map[dialog.Kind]ui.DrawFunc{dialog.Share: drawChallengeShareDialog}
@@ -25,6 +24,7 @@ func Look(m *app.Model) ui.Look {
 		Overlay:  drawChallengeOverlay,
 		IsSmooth: func() bool { return s.Before != nil },
 		Node:     func(n *view.Node) ui.NodeExtras { return nodeExtras(s, n.ID) },
+		Bands:    ui.CountedBands,
 		NoTimers: true, // Time stands still.
 	}
 	look.Panels.RulesTitle = func(node string) say.Text { return say.Fill("The rules for {node} in this move", node) }
@@ -33,9 +33,6 @@ func Look(m *app.Model) ui.Look {
 		look.Parts &^= ui.PartCard
 		look.Stage.Bands = ui.NoBands
 		return look
-	}
-	if !look.Topics.Logs {
-		look.Stage.Bands = ui.BandsOfElection
 	}
 	look.Header.Title = cmp.Or(s.Challenge.Title, describeKind(m, s))
 	if isTaskFoldable(m, s) {

@@ -71,7 +71,9 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Panels.WhyExplains = !p.LeftScript() || taskNote(l.Task) != ""
 	look.Timeline.LanesBelow = false
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() || m.Appearance.Presenting // The script makes them.
+	look.Stage.Bands = ui.NewestBands
 	if p.LeftScript() {
+		look.Marks = ui.MarksOfEvent(m)
 		if !look.Topics.Logs {
 			look.Stage.Bands = ui.OnlyVotes
 		}

@@ -23,6 +23,7 @@ func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
 	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartCard
 	look.Stage.Bands = ui.NoBands
+	look.Marks = ui.MarksOfEvent(m)
 	look.Page = map[string]string{"data-logs": "yes"}
 	look.Header.Way = action.OpenLogs
 	look.Panels = ui.PanelsLook{

@@ -1,29 +1,61 @@
 package draw
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
 
 // bands are the bands on the stage. The slices have the same order.
 type bands struct {
-	values []view.Band
+	values []band
 	words  []bandWords
 	shapes []stage.Band
 }
 
-// shownBands returns the bands that a look asks for. The oldest term comes first, so that two bands don't swap their looks
-// whenever the other one grows.
-func shownBands(look *ui.Look, m *app.Model) []view.Band {
-	choice := look.Stage.Bands
-	if choice == ui.NoBands {
-		return nil
+// band is a node's count or, in a lesson, what some nodes did in the past.
+type band struct {
+	view.Band
+	count *view.Decision // nil for a band of the past; a count has only a term, members and tallies
+}
+
+// shownBands returns the bands that a look asks for.
+func shownBands(look *ui.Look, m *app.Model) (list []band) {
+	switch choice := look.Stage.Bands; choice {
+	case ui.NoBands:
+	case ui.CountedBands:
+		for _, d := range m.Cards.Counts() {
+			list = append(list, bandOfCount(d, m.Session.Frame))
+		}
+		// Two counts must not swap their places whenever the other one becomes the subject.
+		slices.SortFunc(list, func(a, b band) int { return cmp.Compare(a.count.Node, b.count.Node) })
+	default:
+		for _, past := range pastBands(choice, m) {
+			list = append(list, band{Band: past})
+		}
 	}
+	return list
+}
+
+func bandOfCount(d *view.Decision, f *view.Frame) band {
+	b := band{Band: view.Band{Term: f.Nodes[d.Node-1].Term, Members: subject.Counted(d)}, count: d}
+	for _, c := range d.Checks {
+		if c.Tally != nil {
+			b.Tallies = append(b.Tallies, *c.Tally)
+		}
+	}
+	return b
+}
+
+// pastBands returns the bands of a lesson. The oldest term comes first, so that two bands don't swap their looks
+// whenever the other one grows.
+func pastBands(choice ui.BandChoice, m *app.Model) []view.Band {
 	ofElection := choice == ui.BandsOfElection || choice == ui.OnlyVotes
 	list := m.Session.History().Bands(ofElection)
 	isStored := func(b view.Band) bool { return b.Kind == view.BandStored }
@@ -59,12 +91,19 @@ func (l *Layout) captionSizes() (title, detail, pitch float64) {
 // placeBandsAndTags lays out both. Rows have little room for them, so there captions get shorter, and then tags give way.
 func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	f, busy := m.Session.Frame, l.busyPlaces(look, m)
+	for _, b := range l.bands.values {
+		shape := stage.Band{Members: b.Members}
+		if b.count != nil {
+			shape.Counter = b.count.Node
+		}
+		l.bands.shapes = append(l.bands.shapes, shape)
+	}
+	l.ShapeBands(l.bands.shapes)
 	if !l.HasRows() {
 		l.placeTags(allTags)
-		l.placeBands(f, fullCaption, append(busy, l.cutLinkBoxes(f)...))
+		l.placeCaptions(f, fullCaption, append(busy, l.cutLinkBoxes(f)...))
 		return
 	}
-	l.placeBands(f, narrowCaption, nil) // The tags need the shapes.
 	choices := []tagChoice{allTags, onlyInBoth, noTags}
 	if look.Stage.Messages != nil { // The mode's messages are its controls, and need the room more.
 		choices = choices[2:]
@@ -72,26 +111,27 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	for _, tags := range choices {
 		for _, form := range []captionForm{narrowCaption, wrappedCaption} {
 			l.placeTags(tags)
-			if l.placeBands(f, form, busy) {
+			if l.placeCaptions(f, form, busy) {
 				return
 			}
 		}
 	}
 	l.placeTags(choices[0])
-	l.placeBands(f, wrappedCaption, busy)
+	l.placeCaptions(f, wrappedCaption, busy)
 }
 
-// placeBands shapes the bands, and reports whether all their captions have room. These keep clear of the tags and, if they can, of
-// the busy places.
-func (l *Layout) placeBands(f *view.Frame, form captionForm, busy []stage.Box) (haveRoom bool) {
-	l.bands.words, l.bands.shapes = nil, nil
+// placeCaptions reports whether the captions of all bands have room. They keep clear of the tags and, if they can, of the busy places.
+func (l *Layout) placeCaptions(f *view.Frame, form captionForm, busy []stage.Box) (haveRoom bool) {
+	l.bands.words = make([]bandWords, len(l.bands.values))
 	for i := range l.bands.values {
-		b := &l.bands.values[i]
-		words := wordsOfBand(b, f, form)
-		l.bands.words = append(l.bands.words, words)
-		l.bands.shapes = append(l.bands.shapes, stage.Band{Members: b.Members, IsMajority: b.IsMajority(), Words: l.captionSize(words)})
+		if b := &l.bands.values[i]; b.count != nil {
+			l.bands.words[i] = wordsOfCount(b, f, form)
+		} else {
+			l.bands.words[i] = wordsOfBand(&b.Band, form)
+		}
+		l.bands.shapes[i].Words = l.captionSize(l.bands.words[i])
 	}
-	l.PlaceBands(l.bands.shapes, stage.Obstacles{Fixed: l.taken, Busy: busy})
+	l.PlaceCaptions(l.bands.shapes, stage.Obstacles{Fixed: l.taken, Busy: busy})
 	haveRoom = true
 	for _, s := range l.bands.shapes {
 		haveRoom = haveRoom && s.HasCaption
@@ -133,7 +173,11 @@ func (l *Layout) cutLinkBoxes(f *view.Frame) (boxes []stage.Box) {
 // busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions
 // that gave way would only jump about.
 func (l *Layout) busyPlaces(look *ui.Look, m *app.Model) (boxes []stage.Box) {
-	if len(l.bands.values) == 0 || m.Session.IsPlayingFast() || len(l.Nodes) >= stage.ManyNodes {
+	standsAside := look.Stage.Bands == ui.CountedBands && !l.HasRows()
+	if len(l.bands.values) == 0 || standsAside {
+		return nil
+	}
+	if m.Session.IsPlayingFast() || len(l.Nodes) >= stage.ManyNodes {
 		return nil
 	}
 	messages := m.Session.Frame.Messages

@@ -31,8 +31,8 @@ const (
 // entryWordsMax is the length of the longest write that a caption names. It calls other entries by their index.
 const entryWordsMax = 14
 
-func wordsOfBand(b *view.Band, f *view.Frame, form captionForm) (w bandWords) {
-	title, deed := describeDeed(b, hasLaterCopies(b, f))
+func wordsOfBand(b *view.Band, form captionForm) (w bandWords) {
+	title, deed := describeDeed(b)
 	var verdict say.Text
 	switch {
 	case b.Kind == view.BandStored && b.IsMajority() && !b.Committed:
@@ -71,24 +71,17 @@ func breakLine(text say.Text, form captionForm) []say.Text {
 	return lines
 }
 
-// hasLaterCopies reports whether nodes outside a band have stored its entry since it was committed.
-func hasLaterCopies(b *view.Band, f *view.Frame) bool {
-	for i := range f.Nodes {
-		e, _ := f.Nodes[i].Log.At(b.Entry.ID.Index)
-		if b.Committed && e.ID == b.Entry.ID && e.OnDisk && !slices.Contains(b.Members, f.Nodes[i].ID) {
-			return true
-		}
+func listNodes(ids []core.NodeID) say.Text {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = id.String()
 	}
-	return false
+	return say.List(names)
 }
 
 // describeDeed says what a band's members did: in a few words, and as a sentence without its full stop.
-func describeDeed(b *view.Band, wereFirst bool) (title, deed say.Text) {
-	names := make([]string, len(b.Members))
-	for i, id := range b.Members {
-		names[i] = id.String()
-	}
-	members, write := say.List(names), b.Entry.Words()
+func describeDeed(b *view.Band) (title, deed say.Text) {
+	members, write := listNodes(b.Members), b.Entry.Words()
 	switch {
 	case b.Kind == view.BandHandOver:
 		leader := b.Members[1-slices.Index(b.Members, b.Candidate)]
@@ -99,10 +92,10 @@ func describeDeed(b *view.Band, wereFirst bool) (title, deed say.Text) {
 		deed = say.Fill("{nodes} voted for {candidate} in term {term}", members, b.Candidate, b.Term)
 	case b.Entry.Kind == view.KindRequest && ui.LetterCount(write) <= entryWordsMax:
 		// Translators: the caption of a band around the nodes that have written an entry, such as x=5, to disk.
-		title = say.Fill(say.Text(ui.Either(wereFirst, "stored {write} first", "stored {write}")), say.Verbatim(write))
+		title = say.Fill("stored {write}", say.Verbatim(write))
 		deed = say.Fill("{nodes} stored {write} at index {index}", members, say.Verbatim(write), b.Entry.ID.Index)
 	default:
-		title = say.Fill(say.Text(ui.Either(wereFirst, "stored index {index} first", "stored index {index}")), b.Entry.ID.Index)
+		title = say.Fill("stored index {index}", b.Entry.ID.Index)
 		deed = say.Fill("{nodes} stored the entry from term {term} at index {index}", members, b.Term, b.Entry.ID.Index)
 	}
 	return title, deed

@@ -2,14 +2,15 @@ package draw
 
 import (
 	"math"
-	"slices"
 	"strconv"
+	"strings"
 
+	"glassraft/core/say"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 
-// drawBands draws the bands, below everything else. A band in parts is opaque, so it comes before one that has an outline.
+// drawBands draws the bands, below everything else.
 func drawBands(b *Canvas) {
 	all := &b.Layout.bands
 	if len(all.shapes) == 0 {
@@ -28,43 +29,28 @@ func drawBands(b *Canvas) {
 	}
 	b.AddGroupWithTextStamp("bands", func() {
 		b.Add(ui.RootLinks, "bands", "svg:g", "class", "bands")
-		for _, hasOutline := range []bool{false, true} {
-			for i := range all.shapes {
-				if all.shapes[i].Strokes[0].Closed == hasOutline {
-					drawBand(b, i)
-				}
-			}
+		for i := range all.shapes {
+			drawBand(b, i)
 		}
 	})
 }
 
-// thinReach is the reach below which a stroke needs a stronger colour to be seen.
-const thinReach = 5
-
 func drawBand(b *Canvas, number int) {
 	all := &b.Layout.bands
 	key, s := "band."+strconv.Itoa(number), &all.shapes[number]
-	class := "node-band " + ui.TermClass(all.values[number].Term) + ui.When(s.IsMajority, " majority")
+	class := "node-band " + ui.TermClass(all.values[number].Term) + ui.When(all.values[number].IsMajority(), " majority")
 	b.Add("bands", key, "svg:g", "class", class, "role", "img", "aria-label", all.words[number].sentence, "data-testid", "band")
-	if s.Strokes[0].Closed {
+	if s.HasOutline() {
 		b.Add(key, key+".outline", "svg:path", "d", outlinePath(s.Strokes[0]), "class", "outline")
 		return
 	}
-	// The strokes are drawn twice. The wider ones show only around the union, where they form its rim.
-	for _, layer := range []string{"rim", "body"} {
-		for i, stroke := range slices.Backward(s.Strokes) { // The parts cover the ends of their necks.
-			width := 2 * stroke.Reach
-			if layer == "rim" {
-				width += 2 * stage.RimWidth
-			}
-			d := ui.PathThrough(stroke.Points...) + "h0.01" // A single point needs a length to get its round ends.
-			b.Add(key, key+"."+layer+"."+strconv.Itoa(i), "svg:path", "d", d, "stroke-width", ui.Coord(width),
-				"class", layer+ui.When(stroke.Reach < thinReach, " thin"))
-		}
+	for i, halo := range s.Strokes {
+		at := halo.Points[0]
+		b.Add(key, key+".halo."+s.Members[i].String(), "svg:circle", "cx", ui.Coord(at.X), "cy", ui.Coord(at.Y), "r", ui.Coord(halo.Reach), "class", "halo")
 	}
 }
 
-// outlinePath returns the edge of a closed stroke: its sides, moved outwards, with an arc at each corner.
+// outlinePath returns the edge of a stroke: its sides, moved outwards, with an arc at each corner.
 func outlinePath(s stage.Stroke) (d string) {
 	point := func(p stage.Pixel) string { return ui.Coord(p.X) + " " + ui.Coord(p.Y) }
 	for i, from := range s.Points {
@@ -97,20 +83,31 @@ func drawCaption(b *Canvas, key string, s *stage.Band, words bandWords, class st
 	l := &b.Layout
 	size, detail, pitch := l.captionSizes()
 	at := stage.Pixel{X: (s.Caption.Left + s.Caption.Right) / 2, Y: s.Caption.Top}
-	if l.HasRows() {
+	isBesideRow := l.HasRows() && s.Caption.Bottom <= l.TableBottom
+	if isBesideRow {
 		at.X = s.Caption.Right
 	}
-	b.AddGroup(key, [5]any{words, at, class, size, l.HasRows()}, func() {
+	b.AddGroup(key, [5]any{words, at, class, size, isBesideRow}, func() {
 		b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(at), "aria-hidden", "true", "data-testid", "band-caption")
-		anchor := ui.When(l.HasRows(), " end")
+		anchor := ui.When(isBesideRow, " end")
 		for j, line := range words.lines {
 			at := stage.Pixel{Y: size + pitch*float64(j)}
 			switch {
 			case j < words.titleLines:
 				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, size, "title"+anchor)
+			case line != "" && s.Counter != 0:
+				drawCount(b, b.Label(key, key+"."+strconv.Itoa(j), "", at, detail, "count"+anchor), line)
 			case line != "":
 				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, detail, "count"+anchor)
 			}
 		}
 	})
+}
+
+// drawCount fills a line of a caption with a count, whose words before the comma are bold.
+func drawCount(b *Canvas, key string, count say.Text) {
+	shown := ui.Spaced(count)
+	comma := max(strings.IndexAny(shown, ",，"), 0)
+	b.Text(key, key+".has", "svg:tspan", shown[:comma], "class", "has")
+	b.Text(key, key+".needs", "svg:tspan", shown[comma:])
 }

@@ -1,6 +1,7 @@
 package draw_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,49 +19,98 @@ func bandSentences(s shape.Scene) (sentences []string) {
 	return sentences
 }
 
-func TestABandSaysWhatItsMembersDid(t *testing.T) {
+// lineOf returns the words of a text element, with those of its spans.
+func lineOf(all []shape.Element, text shape.Element) string {
+	line := text.Text
+	for _, e := range all {
+		if e.Parent == text.Key {
+			line += e.Text
+		}
+	}
+	return strings.TrimSpace(line)
+}
+
+// captionOf returns the lines of the first band's caption.
+func captionOf(s shape.Scene) string {
+	var lines []string
+	all := s.All()
+	for _, e := range all {
+		if e.Parent == "band.0.caption" {
+			lines = append(lines, lineOf(all, e))
+		}
+	}
+	return strings.Join(lines, " / ")
+}
+
+func TestABandIsWhatANodeHasCounted(t *testing.T) {
 	t.Parallel()
 	const joint = "add-nodes 2\npropose-conf-change 1 transition=explicit v4 v5 r2 r3\nstabilize\n"
+	const stored = "propose 1 set x 5\nprocess-ready 1\ndeliver-msgs 2\nprocess-ready 2\n"
 	for _, row := range []struct {
-		nodes                    int
-		lines, caption, sentence string
-		hasRim                   bool
+		name                      string
+		nodes                     int
+		lines, caption, sentences string
+		hasRim                    bool
 	}{
+		{"a quiet cluster", 3, "", "", "", false},
 		{
-			5, "partition 1,2\npropose 1 set x 3\nstabilize\n",
-			"stored x=3 / only 2 of 5", "S1 and S2 stored x=3 at index 3 (only 2 of 5).", false,
+			"a copy that the leader hasn't heard of", 3, stored,
+			"copies counted / 1 of 3, needs 2", "copies counted: S1 (1 of 3, needs 2).", false,
 		},
 		{
-			3, "propose 1 set x 5\nprocess-ready 1\ndeliver-msgs 2\nprocess-ready 2\n",
-			"stored x=5 / majority: 2 of 3 / not committed", "S1 and S2 stored x=5 at index 3 (majority: 2 of 3; not committed).", true,
+			"a commit", 3, stored + "deliver-msgs 1\n",
+			"copies counted / 2 of 3, needs 2", "copies counted: S1 and S2 (2 of 3, needs 2).", true,
 		},
 		{
-			3, "partition 1,2\npropose 1 set x 5\nstabilize\n",
-			"stored x=5 / majority: 2 of 3", "S1 and S2 stored x=5 at index 3 (majority: 2 of 3).", true,
+			"a joint count", 3, joint + "partition 1,4\npropose 1 set x 7\nstabilize\n",
+			"copies counted / new: 2 of 3, needs 2 / old: 1 of 3, needs 2", "copies counted: S1 and S4 (new: 2 of 3, needs 2; old: 1 of 3, needs 2).", false,
 		},
 		{
-			3, joint + "partition 1,4\npropose 1 set x 7\nstabilize\n",
-			"stored x=7 / only 1 of 3 old voters / majority: 2 of 3 new voters",
-			"S1 and S4 stored x=7 at index 4 (only 1 of 3 old voters; majority: 2 of 3 new voters).", false,
+			"a read", 5, "partition 1,2\nread 1 x\nstabilize\n",
+			"still follow S1 / 2 of 5, needs 3", "still follow S1: S1 and S2 (2 of 5, needs 3).", false,
 		},
 		{
-			3, "partition 1,2\npropose 1 set x 5\nstabilize\nheal\nrun until S3.commit = 3\nstabilize\n",
-			"stored x=5 first / majority: 2 of 3", "S1 and S2 stored x=5 at index 3 (majority: 2 of 3).", true,
+			"votes that were lost", 3, "cut 1 2\ncut 3 2\ncampaign 2\nstabilize\n",
+			"votes for S2 / 1 of 3, needs 2", "votes for S2: S2 (1 of 3, needs 2).", false,
 		},
-		{3, "transfer-leadership from=1 to=2\n", "S1 hands over to S2", "S1 hands over to S2.", false},
+		{
+			"a stuck write after an equal one", 3, "crash 2\ncrash 3\npropose 1 set x 1\nrun for 500ms\n",
+			"copies counted / 1 of 3, needs 2", "copies counted: S1 (1 of 3, needs 2).", false,
+		},
+		{
+			"an entry that a counted node has overwritten", 5, "partition 1,2\npropose 1 set x 2\ncampaign 3\nstabilize\npartition 1\nrun for 200ms\npropose 3 set x 3\nstabilize\n",
+			"copies S1 counted / 2 of 5, needs 3 / but overwritten at S2",
+			"copies S1 counted: S1 and S2 (2 of 5, needs 3; but overwritten at S2). copies S3 counted: S2, S3 and S4 (3 of 5, needs 3).", false,
+		},
+		{
+			"a vote of an earlier term", 5, "crash 2\ncrash 4\ncrash 5\ncampaign 3\nstabilize\ncampaign 1\ncampaign 3\nstabilize\n",
+			"votes for S1 / 1 of 5, needs 3", "votes for S1: S1 (1 of 5, needs 3). votes for S3: S3 (1 of 5, needs 3).", false,
+		},
 	} {
-		s := scene.Draw(scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines))
-		require.Equal(t, row.caption, scenetest.WordsIn(s, "band.0.caption"))
-		require.Equal(t, []string{row.sentence}, bandSentences(s))
-		require.Equal(t, row.hasRim, scenetest.Attr(scenetest.Elements(s)["band.0"], "class") == "node-band t1 majority", row.caption)
+		t.Run(row.name, func(t *testing.T) {
+			t.Parallel()
+			s := scene.Draw(pageAfter(t, ledBy1(row.nodes)+row.lines))
+			require.Equal(t, row.caption, captionOf(s))
+			require.Equal(t, row.sentences, strings.Join(bandSentences(s), " "))
+			require.Equal(t, row.hasRim, strings.HasSuffix(scenetest.Attr(scenetest.Elements(s)["band.0"], "class"), "majority"))
+		})
 	}
+}
+
+func TestTheHalosOfRivalsAreTagged(t *testing.T) {
+	t.Parallel()
+	const lines = "crash 1\ncut 2 3\ncut 5 4\ncampaign 2\ncampaign 5\nstabilize\n"
+	s := scene.Draw(pageAfter(t, ledBy1(5)+lines))
+	require.Len(t, scenetest.WithAttr(s, "data-testid", "band"), 2)
+	require.Equal(t, "for S2", scenetest.WordsIn(s, "tag.S4"))
+	require.Equal(t, "for S5", scenetest.WordsIn(s, "tag.S3"))
+	require.Contains(t, scenetest.Elements(s), "band.0.halo.S4")
 }
 
 func TestTheWitnessIsInBoth(t *testing.T) {
 	t.Parallel()
-	const lines = "partition 1,2\npropose 1 set x 5\nstabilize\npartition 2,3\ncampaign 2\nrun until S2.role = leader\n"
-	s := scene.Draw(scenetest.AfterScript(t, ledBy1(3)+lines))
-	require.Len(t, bandSentences(s), 2)
+	s := scene.Draw(scenetest.LessonAt(t, "vote-not-on-disk.7", labelSizes[2]))
+	require.Equal(t, []string{"S1 and S2 voted for S1 in term 1 (majority: 2 of 3).", "S2 and S3 voted for S3 in term 1 (majority: 2 of 3)."}, bandSentences(s))
 	require.Equal(t, "in both", scenetest.WordsIn(s, "tag.S2"))
 	require.Contains(t, scenetest.Attr(scenetest.Elements(s)["node.2"], "aria-label"), "in both")
 	require.NotContains(t, scenetest.Elements(s), "tag.S1")
@@ -72,6 +122,9 @@ func TestALessonShowsTheBandsOfItsText(t *testing.T) {
 		"figure-8-overwritten.7":    "stored x=5 / majority: 3 of 5 / not committed",
 		"figure-8-overwritten.12":   "",
 		"prevote.4":                 "",
+		"five-properties.4":         "stored x=2 / only 2 of 5",
+		"hand-over.6":               "S2 hands over to S1",
+		"joint-consensus.12":        "stored x=2 / old: 5 of 5 / new: 3 of 3",
 		"prevote.2":                 "",
 		"vote-not-on-disk.5":        "voted for S1 / majority: 2 of 3",
 		"prevote.what-prevote-does": "voted for S1 / majority: 2 of 3",

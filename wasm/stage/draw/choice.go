@@ -20,8 +20,9 @@ func (l *Layout) placeChoice() {
 		return
 	}
 	shapes := []stage.Band{{Members: l.choice.Members, Words: l.captionSize(l.choiceWords())}}
-	l.PlaceBands(shapes, stage.Obstacles{Fixed: l.taken})
-	if shapes[0].Strokes[0].Closed {
+	l.ShapeBands(shapes)
+	l.PlaceCaptions(shapes, stage.Obstacles{Fixed: l.taken})
+	if shapes[0].HasOutline() {
 		l.choice, l.taken = shapes[0], append(l.taken, shapes[0].Caption)
 	}
 }

@@ -48,7 +48,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 	for _, g := range s {
 		key := g.Key()
 		kind, _, _ := strings.Cut(key, ".")
-		if !slices.Contains([]string{"node", "msg", "band", "tag"}, kind) {
+		if !slices.Contains([]string{"node", "msg", "cause", "band", "tag"}, kind) {
 			continue
 		}
 		all := shape.Scene{g}.All()
@@ -71,7 +71,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: left, Top: top, Right: left + value("width"), Bottom: top + value("height")}, value("rx")})
 			case e.Tag != "svg:text", kind == "tag":
 			case kind == "band":
-				half := stage.TextWidth(strings.TrimSpace(e.Text), value("font-size")) * 0.47
+				half := stage.TextWidth(lineOf(all, e), value("font-size")) * 0.47
 				x := x
 				if strings.HasSuffix(class, " end") {
 					x -= half
@@ -150,6 +150,9 @@ func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
 				fmt.Sprintf("clock %d 150%%", node), fmt.Sprintf("campaign %d", node),
 			}[random.IntN(9)])
 			_ = m.Forward(1 + random.IntN(5))
+			if turn%4 == 1 {
+				require.NoError(t, m.Update(app.Act{ID: action.Next}))
+			}
 			if messages := m.Session.Frame.Messages; len(messages) > 0 && turn%3 == 0 {
 				require.NoError(t, m.Update(app.Act{ID: action.SelectMessage, Arg: messages[random.IntN(len(messages))].Name}))
 			}
@@ -164,7 +167,7 @@ func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"node", "msg", "band"} {
+	for _, kind := range []string{"node", "msg", "cause", "band"} {
 		require.Greater(t, counts[kind], 100, kind)
 	}
 }

@@ -25,7 +25,11 @@ func Messages(page *ui.Builder, m *app.Model) {
 	b := CanvasOf(page, m)
 	if !b.OnlyTimeChanged {
 		b.flights = planFlights(b, m)
-		drawArrows(b, m)
+		if marks := m.Cards.Marks(); marks != nil {
+			drawStop(b, planStop(b, m, marks))
+		} else {
+			drawArrows(b, m)
+		}
 		b.flights, b.crowd = splitCrowd(b, m)
 	} else {
 		moving := len(b.flights) + min(len(b.crowd), 1)
@@ -107,13 +111,13 @@ func ArrowHead(tip, direction stage.Pixel) string {
 
 // messageState holds everything that the stage shows of a message, except its position and its form.
 type messageState struct {
-	from, to               core.NodeID
-	term                   core.Term
-	label, raw             string
-	pill                   Pill
-	response, snapshot     bool
-	held, selected, named  bool
-	faint, small, arriving bool
+	from, to                   core.NodeID
+	term                       core.Term
+	label, raw                 string
+	pill                       Pill
+	response, snapshot, marked bool
+	held, selected, named      bool
+	faint, small, arriving     bool
 }
 
 func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
@@ -127,6 +131,7 @@ func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 		pill:     fl.pill,
 		response: v.Response,
 		snapshot: v.Snapshot,
+		marked:   fl.isMarked,
 		held:     v.Held,
 		selected: m.Panels.Selection.Message == v.ID && !fl.arriving,
 		named:    b.Look.Marks.HasMessage(v),
@@ -145,6 +150,7 @@ func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
 			ui.When(s.snapshot && s.pill.cargo == noCargo, " snapshot") +
 			ui.When(s.response, " response") +
 			ui.When(s.selected, " selected") +
+			ui.When(s.marked, " of-stop") +
 			ui.When(s.held, " held") +
 			ui.When(s.faint, " faint") +
 			ui.When(s.named, " named") +
@@ -188,8 +194,8 @@ func drawLosses(b *Canvas, m *app.Model) {
 		return
 	}
 	for _, loss := range m.Stage.Losses() {
-		isPast := loss.Event != m.Session.Frame.Event
-		if !isPast && m.Session.Gliding() { // The message is still seen in flight.
+		isPast := loss.Event != m.Session.Frame.Event || m.Cards.Marks() != nil // A stop has its own crosses.
+		if !isPast && m.Session.Gliding() {                                     // The message is still seen in flight.
 			continue
 		}
 		type stamp struct {

@@ -69,7 +69,7 @@ func TestAMessageIsAPillOrADot(t *testing.T) {
 		{"none among many nodes", 10, write, strings.Repeat("·, ", 8) + "·"},
 		{"a snapshot between close neighbours", 25, snapshot, "up to index 3 x=2 snapshot term 1"},
 	} {
-		m := scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines)
+		m := scenetest.AfterScript(t, ledBy1(row.nodes)+row.lines, app.Act{ID: action.SetStepping, Arg: "events"})
 		if row.nodes < stage.ManyNodes { // The ring becomes wide.
 			require.NoError(t, m.Update(app.Resize{Root: "stage", Size: stage.Size{Width: 1200, Height: 500}}))
 		}

@@ -65,13 +65,9 @@ func conditionsOf(n *view.Node, withWrites bool) (list []condition) {
 	return list
 }
 
-// describeUnseen returns the end of a node's accessible name: its votes or its commit index, and its conditions.
+// describeUnseen returns the end of a node's accessible name: its commit index and its conditions.
 func describeUnseen(n *view.Node, conditions []condition) (text string) {
-	switch c := n.Campaign; {
-	case c != nil:
-		votes, needed := countVotes(n)
-		text = say.Fill("{votes} of {needed} votes", votes, needed)
-	case n.Up && n.Unknown == nil: // Logs do not say what is committed.
+	if n.Up && n.Unknown == nil { // Logs do not say what is committed.
 		text = say.Fill("commit {index}", strconv.FormatUint(uint64(n.Commit), 10))
 	}
 	for _, c := range conditions {

@@ -93,7 +93,7 @@ type nodeState struct {
 	class            string
 	condition        condition // the most important of the node's conditions
 	unseen           string    // what only screen readers are told
-	votes, needed    int
+	campaigns        bool
 	selected, named  bool
 	ui.NodeExtras
 }
@@ -104,14 +104,15 @@ const nodeNameLengthMax = 9
 func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
 	l := &b.Layout
 	s := nodeState{
-		at:       l.NodePosition(n.ID),
-		scale:    l.NodeScale(),
-		detail:   l.nodeDetail(),
-		name:     english.ClipStart(n.Name, nodeNameLengthMax),
-		role:     n.Role,
-		term:     ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
-		selected: m.Panels.Selection.Node == n.ID,
-		named:    b.Look.Marks.HasNode(n.ID),
+		at:        l.NodePosition(n.ID),
+		scale:     l.NodeScale(),
+		detail:    l.nodeDetail(),
+		name:      english.ClipStart(n.Name, nodeNameLengthMax),
+		role:      n.Role,
+		term:      ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
+		selected:  m.Panels.Selection.Node == n.ID,
+		campaigns: n.Campaign != nil,
+		named:     b.Look.Marks.HasNode(n.ID),
 	}
 	if extras := b.Look.Stage.Node; extras != nil {
 		s.NodeExtras = extras(n)
@@ -125,39 +126,21 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 			s.term = ui.TermText("?")
 		}
 	}
-	conditions := conditionsOf(n, !m.Session.Playing)
+	conditions := conditionsOf(n, !m.Session.IsRunning())
 	isTagged := slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.isJoint })
 	if i := slices.IndexFunc(conditions, func(c condition) bool { return c.sign != signJoint || !isTagged }); i >= 0 {
 		s.condition = conditions[i]
 	}
-	s.votes, s.needed = countVotes(n)
 	tag, _ := l.tagWords(n.ID)
 	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
 		ui.When(s.detail >= detailNumber, " small") +
 		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
+		ui.When(s.campaigns, " campaigns") +
 		ui.When(s.selected, " selected") +
 		ui.When(n.Paused || n.Stuck, " paused") +
 		s.Class
 	return s
-}
-
-// countVotes returns how many votes a candidate has and how many it needs. A joint election also needs a majority of the
-// outgoing voters, so its last vote is missing for as long as it lasts.
-func countVotes(n *view.Node) (votes, needed int) {
-	c := n.Campaign
-	if c == nil {
-		return 0, 0
-	}
-	if len(n.Membership.Outgoing) == 0 {
-		return min(len(c.Granted), c.Needed), c.Needed
-	}
-	for _, id := range c.Granted {
-		if slices.Contains(n.Membership.Voters, id) {
-			votes++
-		}
-	}
-	return min(votes, c.Needed-1), c.Needed
 }
 
 func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
@@ -182,7 +165,6 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		if s.detail >= detailNumber && s.condition.sign != "" {
 			b.Add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
 		}
-		drawVotes(b, key, s)
 	})
 }
 
@@ -194,7 +176,10 @@ type nodeLine struct {
 
 // lines returns the text in a node, from top to bottom.
 func (s *nodeState) lines(id core.NodeID) []nodeLine {
-	note, isCandidate := s.condition.word, s.needed > 0
+	note := s.condition.word
+	if s.campaigns && s.detail == detailTerm { // It would look like a follower.
+		note = cmp.Or(note, s.role)
+	}
 	var lines []nodeLine
 	switch {
 	case s.detail == detailNumber:
@@ -213,16 +198,13 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 20}}
 	case note == "":
 		lines = []nodeLine{{"name", s.name, -10, 25}, {"role", s.role, 9, 14}, {"term", s.term, 27, 15}}
-	case s.detail == detailTerm || isCandidate: // The dots or the fill still show the role.
+	case s.detail == detailTerm:
 		lines = []nodeLine{{"name", s.name, -11, 25}, {"note", note, 8, 16}, {"term", s.term, 27, 16}}
 	default:
 		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, 14}, {"note", note, 15, 14}, {"term", s.term, 31, 14}}
 	}
 	for i := range lines {
 		line := &lines[i]
-		if isCandidate {
-			line.y -= float64(min(3*len(lines)-3, 6)) // room for the votes
-		}
 		line.size = min(line.size, line.largestSize())
 	}
 	return lines
@@ -253,25 +235,6 @@ func (s *nodeState) accessibleName(lines []nodeLine) string {
 		words[i] = say.Shown(word)
 	}
 	return ui.Commas(strings.Join(words, " "), s.unseen)
-}
-
-// drawVotes draws a dot for each vote that a candidate needs, filled if it has the vote. A small node has no room for
-// dots, so the votes fill its edge.
-func drawVotes(b *Canvas, key string, s nodeState) {
-	if s.needed > 0 && s.detail == detailNumber {
-		b.Add(key, key+".votes", "svg:circle",
-			"r", nodeRadius,
-			"pathLength", strconv.Itoa(s.needed),
-			"stroke-dasharray", strconv.Itoa(s.votes)+" "+strconv.Itoa(s.needed),
-			"transform", "rotate(-90)",
-			"class", "votes")
-		return
-	}
-	pitch := min(13, 56/float64(s.needed))
-	for i := range s.needed {
-		b.Add(key, key+".vote."+strconv.Itoa(i), "svg:circle", "cx", ui.Coord((float64(i)-float64(s.needed-1)/2)*pitch), "cy", "32", "r", "4.2",
-			"class", "vote"+ui.When(i < s.votes, " granted"))
-	}
 }
 
 // drawTimer draws the rest of a node's election timeout on its edge, clockwise from the top. The arc is a dash that gets shorter.

@@ -2,7 +2,6 @@ package draw_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -29,7 +28,8 @@ func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
 		{5, "", "S2 / follower / term 1", "S2 follower term 1, commit 2"},
 		{5, "pause 2", "S2 / follower / frozen / term 1", "S2 follower frozen term 1, commit 2, frozen"},
 		{5, "crash 2", "S2 / down / term 1", "S2 down term 1"},
-		{5, "clock 2 50%\ncampaign 2", "S2 / clock 50% / term 2", "S2 clock 50% term 2 candidate, 0 of 3 votes, clock at 50%"},
+		{5, "clock 2 50%\ncampaign 2", "S2 / candidate / clock 50% / term 2", "S2 candidate clock 50% term 2, commit 2, clock at 50%"},
+		{7, "campaign 2\nprocess-ready 2", "S2 / candidate / term 2", "S2 candidate term 2, commit 2"},
 		{7, "", "S2 / term 1", "S2 term 1 follower, commit 2"},
 		{7, "disk 2 10%", "S2 / disk 10% / term 1", "S2 disk 10% term 1 follower, commit 2, disk at 10%"},
 		{10, "pause 2\nclock 2 50%", "2", "node 2 follower term 1, commit 2, frozen, clock at 50%"},
@@ -43,33 +43,10 @@ func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
 	}
 }
 
-func TestAVoteFillsADot(t *testing.T) {
-	t.Parallel()
-	m := scenetest.AfterScript(t, ledBy1(5)+"campaign 2\nprocess-ready 2\n")
-	dots := func() (filled string) {
-		for _, e := range scene.Draw(m).All() {
-			if strings.HasPrefix(e.Key, "node.2.vote.") {
-				filled += map[string]string{"vote": "○", "vote granted": "●"}[scenetest.Attr(e, "class")]
-			}
-		}
-		return filled
-	}
-	vote := func(id int) {
-		for _, line := range []string{fmt.Sprint("deliver-msgs ", id), fmt.Sprint("process-ready ", id), "deliver-msgs 2"} {
-			require.NoError(t, m.Do(line))
-		}
-	}
-	require.Equal(t, "●○○", dots())
-	vote(3)
-	require.Equal(t, "●●○", dots())
-	vote(4)
-	require.Empty(t, dots(), "it leads")
-}
-
-func TestSmallNodesShowVotesAndOldTermsOnTheirEdge(t *testing.T) {
+func TestSmallNodesShowCampaignsAndOldTerms(t *testing.T) {
 	t.Parallel()
 	s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(11)+"campaign 2\nprocess-ready 2\n")))
-	require.Equal(t, "1 6", scenetest.Attr(s["node.2.votes"], "stroke-dasharray"))
+	require.Contains(t, scenetest.Attr(s["node.2"], "class"), "campaigns")
 	require.NotContains(t, scenetest.Attr(s["node.2"], "class"), "behind")
 	require.Contains(t, scenetest.Attr(s["node.3"], "class"), "behind")
 }
@@ -77,14 +54,16 @@ func TestSmallNodesShowVotesAndOldTermsOnTheirEdge(t *testing.T) {
 func TestANodeSaysThatItsVoteIsNotOnDisk(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, "glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n")
-	require.Equal(t, "S1 / saving vote / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
+	require.Equal(t, "S1 / candidate / saving vote / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
 	require.NoError(t, m.Do("process-append-thread 1"))
 	require.Equal(t, "S1 / candidate / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
 }
 
-func TestTheNodesOfASentenceAreUnderlined(t *testing.T) {
+func TestOnlyALessonUnderlinesTheNodesOfItsText(t *testing.T) {
 	t.Parallel()
-	s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(3)+"pause 2\n")))
-	require.Equal(t, "name named", scenetest.Attr(s["node.2.name"], "class"))
-	require.Equal(t, "name", scenetest.Attr(s["node.3.name"], "class"))
+	s := scenetest.Elements(scene.Draw(scenetest.LessonAt(t, "first-election.3", labelSizes[2])))
+	require.Equal(t, "name named", scenetest.Attr(s["node.1.name"], "class"))
+	require.Equal(t, "name", scenetest.Attr(s["node.4.name"], "class"))
+	s = scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(3)+"pause 2\n")))
+	require.Equal(t, "name", scenetest.Attr(s["node.2.name"], "class"))
 }

@@ -106,14 +106,14 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	for i := range flights {
 		fl := &flights[i]
 		fl.rank = rankOf(b, m, fl, true)
-		if !isAtWall(fl) {
+		if !isAtWall(fl) && !fl.isMarked {
 			counts[kindOf(fl)][fl.message.To]++
 		}
 	}
 	for i := range flights {
 		fl := &flights[i]
 		kind, to := kindOf(fl), fl.message.To
-		if isAtWall(fl) {
+		if isAtWall(fl) || fl.isMarked {
 			fl.pill, fl.way = l.NewPill(l.Labels(fl.message)[0], false), l.wayOfDot(fl.message.From, to, 0)
 			continue
 		}

@@ -35,11 +35,12 @@ func jointMembership(f *view.Frame) (joint view.Membership) {
 	return joint
 }
 
-// tagWords says whether a node is in both bands, and to which halves of a joint configuration it belongs.
+// tagWords says whether a node is in both bands or for which rival it counts, and to which halves of a joint configuration it belongs.
 func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	list := l.bands.values
-	inBoth = len(list) == 2 && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
-	hasStored := func(b view.Band) bool { return b.Kind == view.BandStored && slices.Contains(b.Members, id) }
+	hasTwoPast := len(list) == 2 && list[0].count == nil
+	inBoth = hasTwoPast && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
+	hasStored := func(b band) bool { return b.Kind == view.BandStored && slices.Contains(b.Members, id) }
 	inBoth = inBoth || slices.Contains(l.choice.Members, id) && slices.ContainsFunc(list, hasStored)
 	isOld, isNew := slices.Contains(l.joint.Outgoing, id), slices.Contains(l.joint.Voters, id)
 	switch {
@@ -53,7 +54,23 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	if inBoth {
 		words = ui.Commas("in both", words) // Translators: a node that is in two bands, such as two majorities.
 	}
-	return words, inBoth
+	return ui.Commas(l.rivalWords(id), words), inBoth
+}
+
+// rivalWords says whose halo a node has, if two nodes count.
+func (l *Layout) rivalWords(id core.NodeID) say.Text {
+	var counters []core.NodeID
+	for _, s := range l.bands.shapes {
+		countsAnother := s.Counter != 0 && s.Counter != id
+		if countsAnother && !s.HasOutline() && slices.Contains(s.Members, id) {
+			counters = append(counters, s.Counter)
+		}
+	}
+	if len(l.bands.shapes) < 2 || counters == nil {
+		return ""
+	}
+	// Translators: a tag on a node, which names the candidate or the leader that has counted it.
+	return say.Shown(say.Fill("for {rival}", listNodes(counters)))
 }
 
 // tagChoice says which tags are drawn. Screen readers hear all of them in the nodes' names.
@@ -65,7 +82,7 @@ const (
 	noTags
 )
 
-// placeTags finds room for the nodes' tags. In rows, they stand to the left of the bands, which must have their shapes.
+// placeTags finds room for the nodes' tags. The bands must have their shapes.
 func (l *Layout) placeTags(choice tagChoice) {
 	l.tags, l.taken = nil, nil
 	size := 13 * l.wordScale()
@@ -85,7 +102,7 @@ func (l *Layout) placeTags(choice tagChoice) {
 			{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
 		}
 		if l.HasRows() {
-			places = []stage.Pixel{{X: max(l.LeftOfBands(l.bands.shapes), box.Right*2) - box.Right, Y: node.Y}}
+			places = []stage.Pixel{{X: max(l.LeftOfBands(), box.Right*2) - box.Right, Y: node.Y}}
 		}
 		for _, t.at = range places {
 			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {

@@ -19,6 +19,7 @@ type row struct {
 	node       *view.Node
 	place      int // the number of rows above it
 	named      bool
+	trayFramed bool
 	walledIn   bool   // see stage.Plan.IsWalledIn
 	wallBelow  bool   // the stage draws a wall between this row and the next
 	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
@@ -40,14 +41,15 @@ type row struct {
 func (r *row) fill(c *canvas, n *view.Node) {
 	t := &c.model.Table
 	*r = row{
-		key:       "log." + strconv.FormatUint(uint64(n.ID), 10),
-		node:      n,
-		place:     slices.Index(c.plan.Order, n.ID),
-		walledIn:  c.plan.IsWalledIn(n.ID),
-		named:     c.Look.Marks.HasNode(n.ID),
-		compacted: c.window.UpTo(n.Log.Compacted.Index),
-		cells:     r.cells[:0],
-		lost:      t.Trace(n.ID),
+		key:        "log." + strconv.FormatUint(uint64(n.ID), 10),
+		node:       n,
+		place:      slices.Index(c.plan.Order, n.ID),
+		walledIn:   c.plan.IsWalledIn(n.ID),
+		named:      c.Look.Marks.HasNode(n.ID),
+		trayFramed: slices.Contains(c.framedTrays, n.ID),
+		compacted:  c.window.UpTo(n.Log.Compacted.Index),
+		cells:      r.cells[:0],
+		lost:       t.Trace(n.ID),
 	}
 	if above := c.plan.Order[max(r.place-1, 0)]; c.plan.Divides(above, n.ID) {
 		r.cutOffFrom = ui.NodeName(c.model, above)
@@ -97,7 +99,7 @@ func (r *row) writeStamp(c *canvas) {
 	n, s := r.node, c.beginStamp()
 	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
 	s.AddNumbers(uint64(c.rightEdge()), uint64(r.place))
-	s.AddBools(r.named, r.walledIn, r.wallBelow, n.DurableMachine)
+	s.AddBools(r.named, r.trayFramed, r.walledIn, r.wallBelow, n.DurableMachine)
 	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
 	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
 		s.AddNumbers(uint64(id.Index), uint64(id.Term))

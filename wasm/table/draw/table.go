@@ -28,8 +28,9 @@ type canvas struct {
 	plan   *stage.Plan
 
 	columnsStamp string
-	framed       []subject.Cell // the entries that the card is about
-	leader       *view.Node     // the leader of the highest term, or nil if no node leads
+	framed       []subject.Cell // the entries that the stop or the card is about
+	framedTrays  []core.NodeID
+	leader       *view.Node // the leader of the highest term, or nil if no node leads
 }
 
 // Table draws a table with a row for each node and a column for each visible index.
@@ -40,7 +41,7 @@ func Table(b *ui.Builder, m *app.Model) {
 	frame := m.Session.Frame
 	c := &canvas{Builder: b, Layout: m.Table.Layout(), model: m, plan: m.Stage.Plan()}
 	if b.Look.Parts.Has(ui.PartCard) {
-		c.framed = subject.Cells(m.Cards.Shown(), frame)
+		c.chooseFrames()
 	}
 	c.leader, _ = frame.Leader()
 	c.window = m.Table.Window(c.wantedIndexes()...)
@@ -69,6 +70,20 @@ func Table(b *ui.Builder, m *app.Model) {
 	}
 	c.drawSlider()
 	c.drawLegend(unsaved)
+}
+
+// chooseFrames chooses the cells and trays of the stop at which the picture stands, or else the cells of the card.
+func (c *canvas) chooseFrames() {
+	if marks := c.model.Cards.Marks(); marks != nil {
+		c.framed, c.framedTrays = slices.Clone(marks.Cells), marks.Trays
+	} else {
+		c.framed = subject.Cells(c.model.Cards.Shown(), c.model.Session.Frame)
+	}
+	for i := range c.framed {
+		if c.Look.Stage.Bands == ui.CountedBands && !c.framed[i].IsEnd { // The band has the count.
+			c.framed[i].Caption = ""
+		}
+	}
 }
 
 // wantedIndexes returns the indexes that should be in sight, the most important first: the card's highest, the sentence's, the card's

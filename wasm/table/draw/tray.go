@@ -20,7 +20,7 @@ func (r *row) drawTray(c *canvas) {
 		if applied := c.window.UpTo(n.Applied); applied > 0 {
 			tray.Right = c.window.Columns[applied-1].Right + min(c.Rim, table.ColumnGap/2)
 		}
-		c.RoundedBox(key, r.key+".tray", "tray", tray, min(10, c.LineHeight()/4))
+		c.RoundedBox(key, r.key+".tray", "tray"+ui.When(r.trayFramed, " framed"), tray, min(10, c.LineHeight()/4))
 	}
 
 	left, room, linesMax := c.StateLeft()+table.StateInset, c.StateWidth-2*table.StateInset, 1
