@@ -33,6 +33,7 @@ func violationItem(v check.Violation) Item {
 		Text:        say.Fill("{property} was violated", v.Property),
 		Cause:       say.Edit(v.Reason, asClause),
 		Broken:      true,
+		Last:        Occurrence{Violation: &v},
 		VoteChanged: v.Vote != check.VoteUnchanged,
 	}
 }

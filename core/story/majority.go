@@ -85,7 +85,7 @@ func (n *Narrator) tellHalt() {
 	}
 	n.halt = item.Text
 	if item.Text != "" {
-		n.tell(item)
+		n.tell(item.as(KindNoMajority))
 	}
 }
 

@@ -131,6 +131,8 @@ func (m *Model) load(now basis) (err error) {
 		return nil
 	case now.scope.Kind == None, now.scope.Kind == OfEvent:
 		m.stretch = Stretch{}
+	case now.scope.Kind == OfMove:
+		m.stretch, err = findMove(h, now.scope, m.session.Moments())
 	case now.generation == was.generation && now.scope.needsNoMoreThan(was.scope):
 		m.stretch = newStretch(h, now.scope, m.stretch.decisions, m.stretch.end)
 	default:
@@ -161,6 +163,8 @@ func (m *Model) findShown() decided {
 	switch {
 	case scope.Kind == OfEvent:
 		return decideCurrent(s.History(), s.Before, s.Frame)
+	case scope.Kind == OfMove:
+		return m.cardOfMove()
 	case scope.NoCard, m.current < 0:
 		return decided{}
 	case isAtEnd && m.stretch.chosen.standsIn(s.Frame):

@@ -58,10 +58,6 @@ func choose(all []decided, scope Scope, f *view.Frame) decided {
 
 	list := slices.DeleteFunc(slices.Clone(all), func(d decided) bool { return !scope.isNews(d) || !f.Nodes[d.Node-1].Up })
 	latest := newest(list, func(decided) bool { return true })
-	if scope.Kind == OfMove {
-		// A lost election only counts the refusals, which say why.
-		return firstFound(newest(list, func(d decided) bool { return d.Outcome == view.Failed && d.Kind != view.DecideElection }), latest)
-	}
 	named, _ := mention.Names(scope.Text, f)
 	if len(named) == 0 {
 		return latest

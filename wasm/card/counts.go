@@ -113,7 +113,7 @@ func (m *Model) addRivals(side core.NodeID, was counts) error {
 			}
 			count = stillReached(c.kept.count, f)
 		}
-		if isCount(count) {
+		if isCount(count) && len(subject.Counted(count)) > 0 {
 			rivals = append(rivals, count)
 		}
 	}

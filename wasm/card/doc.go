@@ -1,9 +1,9 @@
-// Package card finds the stops of a lesson's step or a challenge's move, chooses the decision that the page shows as a card, and
-// words its title. It computes no decision itself: view.Decide does, and wasm/card/draw draws its checks. Each mode says which
-// events count, with a Scope.
+// Package card chooses the decision that the page shows as a card, the counts that it draws as bands, and the stops of a lesson's
+// step or a challenge's move. It computes no decision itself: package view does, and wasm/card/draw draws its checks. Each mode says
+// which events count, with a Scope.
 //
-// Read card.go, collect.go (finding the decisions), choose.go (which one is the card), stops.go, story.go, quiet.go, and then title.go and cells.go
-// (the entries that a card points at).
+// Read card.go, counts.go (free play, and the bands) and move.go (challenges). The other files are for lessons: collect.go (finding
+// the decisions), choose.go (which one is the card), stops.go, story.go and quiet.go.
 //
 //	changed, err := cards.Update() // after the run has moved
 //	stops, current := cards.Stops()
@@ -13,11 +13,11 @@
 //
 // The card is about:
 //
-//   - in free play, the current event, while the run is paused.
+//   - in free play, the subject of the latest stop, or the current event if the user steps by events.
 //   - in a lesson, the step's newest decision by the first node that the text names. A step without events keeps the card and the
 //     stops. The command "card" asks for a node's newest decision, however long ago it was.
-//   - in a challenge, the move's newest refusal, or else its newest decision.
+//   - in a challenge, the subject of the move's current stop.
 //
-// A card is shown only while its node's role, term, vote, log and voters are as the decision left them. The chosen card always has
+// A lesson's card is shown only while its node's role, term, vote, log and voters are as the decision left them. The chosen card always has
 // a stop, where it can be seen afterwards. At any other stop, and at the end if no card is asked for, the stop's own card is shown.
 package card

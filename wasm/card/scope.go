@@ -24,9 +24,9 @@ type ScopeKind uint8
 
 const (
 	None    ScopeKind = iota
-	OfEvent           // the current event's decision, while the run is paused; there are no stops
+	OfEvent           // the card of the session's subject, or else the current event's decision
 	OfStep            // the newest decision by the first node that the text names
-	OfMove            // the newest refusal, or else the newest decision
+	OfMove            // the card of the current stop, as in free play
 )
 
 // Scoper is a session.Mode that says what its stops and its card are about. Any other mode shows the card of the current event.

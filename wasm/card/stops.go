@@ -21,6 +21,8 @@ type Stop struct {
 	Term  core.Term // gives it its colour; 0 for what is done to the cluster
 	Event history.EventID
 
+	told *subject.Subject // for a move; the fields below are for a step
+
 	card  decided
 	nodes []core.NodeID // the nodes that Label names, if it tells of decisions
 	rank  rank

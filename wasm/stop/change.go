@@ -2,6 +2,7 @@ package stop
 
 import (
 	"iter"
+	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -98,6 +99,14 @@ func (k Kind) IsHeadline() bool { return k >= TakesSnapshot }
 
 // IsBallot reports whether this kind is an answer to a candidate in an open election.
 func (k Kind) IsBallot() bool { return k >= RefusesSecondVote && k <= RefusesVote }
+
+// IsAboutLogs reports whether a change of this kind means nothing without the logs.
+func (k Kind) IsAboutLogs() bool {
+	return slices.Contains([]Kind{StoresOwn, LearnsCommit, Applies, Accepts, Stores, RefusesAppend, Overwrites, Commits, StepsBack}, k)
+}
+
+// outranks reports whether a change is a better subject than an earlier one, which may be nil.
+func (c *Change) outranks(earlier *Change) bool { return earlier == nil || c.Kind >= earlier.Kind }
 
 // memoryMax is the number of changes that Earlier looks back. It bounds the cost of an event.
 const memoryMax = 1000

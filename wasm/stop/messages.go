@@ -160,10 +160,15 @@ func isAboutVotes(m *core.Message) bool {
 	return false
 }
 
+// isVoting reports whether a message of an election is on its way, even if it will be lost.
+func (f *fold) isVoting() bool {
+	return slices.ContainsFunc(f.cluster.InFlight(), func(m *core.Message) bool { return isAboutVotes(m) && !f.isParked(m) })
+}
+
 // collectLackOfVotes notices that the last message of an election has arrived or is lost, and that nobody has won. The story
 // tells of that only when the candidates give up, and then their counts are gone.
 func (f *fold) collectLackOfVotes(last *core.Message) {
-	if slices.ContainsFunc(f.cluster.InFlight(), func(m *core.Message) bool { return isAboutVotes(m) && !f.isParked(m) }) {
+	if f.isVoting() {
 		return
 	}
 	candidate := f.node(last.From())

@@ -1,6 +1,7 @@
 package stop
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core"
@@ -24,6 +25,30 @@ func (s *Stop) Changes() []*Change {
 	list := slices.Collect(s.newest.backTo(s.Previous.lastChange()))
 	slices.Reverse(list)
 	return list
+}
+
+// Between returns the stops after one event, up to and including a later one, the oldest first. They have only the changes of
+// those events, and all of them: the last stop may be unfinished.
+func Between(h *history.History, from, to history.EventID) (stops []*Stop) {
+	boundary := &Stop{Event: from, newest: stateAt(h, from).newest}
+	for s := cmp.Or(Unfinished(h, to), Latest(h, to)); s != nil && s.Event > from; s = s.Previous {
+		if s.Previous != nil && s.Previous.Event > from {
+			stops = append(stops, s)
+			continue
+		}
+		first := *s
+		first.Previous, first.Subject = boundary, nil
+		for _, c := range first.Changes() {
+			if c.outranks(first.Subject) {
+				first.Subject = c
+			}
+		}
+		if first.Subject != nil {
+			stops = append(stops, &first)
+		}
+	}
+	slices.Reverse(stops)
+	return stops
 }
 
 func (s *Stop) lastChange() *Change {
@@ -151,7 +176,7 @@ func (f *fold) add(c Change) {
 	if f.subject == nil || c.Kind > f.subject.Kind {
 		f.since = f.cluster.Now()
 	}
-	if f.subject == nil || c.Kind >= f.subject.Kind {
+	if c.outranks(f.subject) {
 		f.subject = &c
 	}
 }

@@ -15,7 +15,8 @@ import (
 // retoldMax is how far from its end the story may rewrite an item for a repetition.
 const retoldMax = 17
 
-// heldBack holds the requests that the story has called stuck, until the answers that can still come are counted.
+// heldBack holds what the story has called stuck, until the answers that can still come are counted. Only then does the count
+// in the picture agree with the story's.
 type heldBack struct {
 	changes []Change
 	since   core.Time
@@ -37,15 +38,25 @@ func (f *fold) collectStory(mark history.Mark) {
 
 func (f *fold) collectItem(item story.Item, mark history.Mark) {
 	c := Change{Kind: Finding, Item: &item, Request: item.Last.Request}
+	if c.Request.Node != 0 {
+		origin := f.origin(c.Request)
+		c.First, c.Last, c.Entry, c.Key = origin.First, origin.Last, origin.Entry, origin.Key
+	}
 	f.unsound = f.unsound || item.Broken
 	switch {
 	case item.Last.Kind == story.KindIgnoredRule:
 		c.Kind = IgnoresRule
 	case item.Broken:
 		c.Kind = Broken
+	case item.Last.Kind == story.KindSplitVote && !f.hasAdded(Loses): // The next election has already begun.
+		c.Kind = Aside
 	case item.Last.Kind == story.KindSplitVote:
 		c.Kind, c.Node, c.Again = Split, mark.Node, f.hasTried(0, Split)
 	case item.Last.StuckAt != 0:
+		c.Kind, c.Node = Stuck, item.Last.StuckAt
+		f.holdBack(c)
+		return
+	case item.Last.Kind == story.KindNoMajority, c.Request.Node != 0 && f.hasAdded(Campaigns):
 		f.holdBack(c)
 		return
 	case item.Deed != "" && f.speaksForItself():
@@ -66,16 +77,18 @@ func (f *fold) speaksForItself() bool {
 		return true
 	case core.Campaign:
 		return f.hasAdded(Campaigns) || f.hasAdded(AsksForPreVotes)
-	case core.SetLink: // The usual state of affairs is no news.
-		return e.From == 0 && e.Link == f.cluster.Config().Link
+	case core.SetLink: // The home page sets single links to pace its picture, and resets them when the visitor takes over.
+		return e.From == 0 && e.Link == f.cluster.Config().Link && f.hasSetSingleLinks()
 	}
 	return false
 }
 
+func (f *fold) hasSetSingleLinks() bool {
+	last := f.newest.Earlier(func(c *Change) bool { return f.history.Mark(c.Event).Kind == core.KindSetLink })
+	return last != nil && f.history.Event(last.Event).(core.SetLink).From != 0
+}
+
 func (f *fold) holdBack(c Change) {
-	origin := f.origin(c.Request)
-	c.Kind, c.Node = Stuck, c.Item.Last.StuckAt
-	c.First, c.Last, c.Entry, c.Key = origin.First, origin.Last, origin.Entry, origin.Key
 	held := heldBack{since: f.cluster.Now()}
 	if f.stuck != nil {
 		held = *f.stuck
@@ -89,17 +102,25 @@ func (f *fold) isStillCounting() bool {
 	limit := f.stuck.since + 2*f.roundTrip()
 	mayCount := func(m *core.Message) bool {
 		isAcknowledgement := m.Raft.GetType() == raftpb.MsgAppResp
-		return isAcknowledgement || len(m.Raft.GetEntries()) > 0 || len(m.Raft.GetContext()) > 0
+		isForRead := len(m.Raft.GetContext()) > 0
+		return isAcknowledgement || isForRead || bringsEntries(m)
 	}
-	return f.cluster.Now() <= limit && (f.awaitsMessage(limit, mayCount) || f.awaitsNode(limit, isWriting))
+	if f.cluster.Now() > limit || f.hasAdded(StepsDown) || f.hasAdded(Wins) {
+		return false
+	}
+	return f.isVoting() || f.awaitsMessage(limit, mayCount) || f.awaitsNode(limit, isWriting)
 }
 
-// releaseStuck adds the requests that were held back, if they still wait.
+// releaseStuck adds what was held back, except for the requests that no longer wait.
 func (f *fold) releaseStuck() {
 	if f.stuck == nil {
 		return
 	}
 	for _, c := range f.stuck.changes {
+		if c.Kind != Stuck {
+			f.add(c)
+			continue
+		}
 		for waiting := range f.node(c.Request.Node).Waiting() {
 			if waiting.ID == c.Request {
 				f.add(c)

@@ -46,6 +46,10 @@ func (f *fold) headlineWaits(limit core.Time) bool {
 		return isApplying(f.node(s.Node), limit)
 	case Commits:
 		return f.awaitsMessage(beforeArrival, func(m *core.Message) bool { return m.To() == s.Node && f.isNewCopy(m) })
+	case StepsBack:
+		return f.awaitsMessage(beforeArrival, func(m *core.Message) bool {
+			return m.To() == s.Node && m.From() != s.Peer && m.Raft.GetReject()
+		})
 	case Loses:
 		return f.awaitsMessage(f.beforeNextDecision(limit), func(m *core.Message) bool {
 			return isAboutVotes(m) && m.Raft.GetReject() && f.node(m.To()).State().Role == core.Candidate
@@ -70,7 +74,12 @@ func (f *fold) waveWaits(limit core.Time) bool {
 		return f.awaitsMessage(limit, func(m *core.Message) bool {
 			return m.From() == s.Peer && core.Term(m.Raft.GetTerm()) < f.node(m.To()).State().Term
 		})
-	case RefusesAppend, GetsSnapshot:
+	case RefusesAppend:
+		return isWriting(f.node(s.Node), limit) || f.awaitsMessage(limit, func(m *core.Message) bool {
+			isSameRequest := m.Raft.GetType() == raftpb.MsgApp && core.Index(m.Raft.GetIndex()) == s.Last
+			return isSameRequest && m.To() != s.Node && entryAt(f.node(m.To()), s.Last).GetTerm() != m.Raft.GetLogTerm()
+		})
+	case GetsSnapshot:
 		return isWriting(f.node(s.Node), limit)
 	case Installs:
 		return false

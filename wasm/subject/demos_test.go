@@ -128,7 +128,7 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 		{"a leader in the minority", "go; !; partition $L,$F; propose $L set x 3; go; propose $N set x 4; go; heal; go", usual},
 		{"an old log loses", oldLog + "3", usual},
 		{"an old log wins", oldLog + "4", without(core.RuleVoteLogCheck)},
-		{"an entry of an earlier term", "go; partition $L; propose $L set x 1; 2; crash $L; restart $L; heal; !; campaign $L; go", func(c *core.Config) { c.Options.MaxSizePerMsg = 1 }},
+		{"an entry of an earlier term", "go; partition $L; propose $L set x 1; run for 25ms; crash $L; restart $L; heal; !; campaign $L; go", func(c *core.Config) { c.Options.MaxSizePerMsg = 1 }},
 		{"a snapshot", lagging + "; go", usual},
 		{"membership", "go; !; add-nodes 1; propose-conf-change $L\nl6; go; propose-conf-change $L\nr$L; go; propose $L set x 1", usual},
 		{"reads", "go; propose $L set x 5; go; !; read $L x; go; read $F x; go", usual},

@@ -65,6 +65,9 @@ func (c Count) of(kind view.DecisionKind, index core.Index) Count {
 // cardOf returns the decision that explains an act. It returns nil if the act's count says more, or if the event has decided
 // something else.
 func (t *teller) cardOf(a *act) *view.Decision {
+	if refusal := refusalBefore(a); refusal != nil {
+		return t.moments[refusal.Event].decide()
+	}
 	d := a.decision
 	only := func(fits bool) *view.Decision {
 		if fits {
@@ -79,11 +82,13 @@ func (t *teller) cardOf(a *act) *view.Decision {
 	case stop.Accepts, stop.Stores, stop.StartsRead:
 		return only(d.Decider().RuleOff || t.countOf(a).In(t.frame) == nil)
 	case stop.Applies, stop.Reconfigures, stop.LearnsCommit:
-		return learnedCommit(d)
+		return partOf(d, view.CheckLeaderCommit, view.CheckMatched)
 	case stop.AnswersRead:
 		return only(d.Kind == view.DecideRead && d.Outcome == view.Passed)
 	case stop.Answers, stop.Skips:
 		return only(d.Kind == view.DecideApply && d.Index == a.Last)
+	case stop.StepsDown:
+		return partOf(d, view.CheckTerm, view.CheckActive)
 	case stop.Finding:
 		return only(d.Kind == view.DecideProposal || d.Kind == view.DecideChange)
 	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes, stop.Appends, stop.StoresOwn, stop.WithholdsCommit, stop.ConfirmsLeader, stop.Stuck, stop.Aside:
@@ -92,16 +97,15 @@ func (t *teller) cardOf(a *act) *view.Decision {
 	return d
 }
 
-// learnedCommit returns the part of a follower's decision that is about the commit index, or nil.
-func learnedCommit(d *view.Decision) *view.Decision {
-	first := slices.IndexFunc(d.Checks, func(c view.Check) bool { return c.Kind == view.CheckLeaderCommit })
-	if first < 0 {
+// partOf returns a decision with only the checks of some kinds, or nil if it has none.
+func partOf(d *view.Decision, kinds ...view.CheckKind) *view.Decision {
+	part := *d
+	part.Checks = slices.DeleteFunc(slices.Clone(d.Checks), func(c view.Check) bool { return !slices.Contains(kinds, c.Kind) })
+	if len(part.Checks) == 0 {
 		return nil
 	}
-	part := *d
-	part.Checks = slices.Clone(d.Checks[first:])
-	for i := range part.Checks {
-		part.Checks[i].Decides = i == len(part.Checks)-1
+	if !slices.Contains(kinds, d.Decider().Kind) {
+		part.Checks[len(part.Checks)-1].Decides = true
 	}
 	return &part
 }
@@ -136,7 +140,8 @@ func (t *teller) arrowOf(a *act) (Cause, bool) {
 	if m == nil || t.history.Mark(a.moment.id).Lost || isCoincidence || isTold {
 		return Cause{}, false
 	}
-	isRefused := a.decision != nil && a.decision.Message != nil && a.decision.Outcome == view.Failed
+	isAboutMessage := a.decision != nil && a.decision.Message != nil
+	isRefused := isAboutMessage && a.decision.Outcome == view.Failed && a.Kind != stop.StepsDown
 	return Cause{*m, isRefused}, true
 }
 

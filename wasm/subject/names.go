@@ -23,11 +23,15 @@ func names(nodes []core.NodeID) say.Text {
 	if len(nodes) > namesMax {
 		return say.Count(len(nodes), "{n} node", "{n} nodes")
 	}
+	return say.List(namesOf(nodes))
+}
+
+func namesOf(nodes []core.NodeID) []string {
 	list := make([]string, len(nodes))
 	for i, id := range nodes {
 		list[i] = id.String()
 	}
-	return say.List(list)
+	return list
 }
 
 var followers = map[int]say.Text{

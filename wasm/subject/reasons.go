@@ -40,8 +40,12 @@ func (t *teller) storyReason(a *act) Deed {
 	switch {
 	case a.Kind == stop.Action:
 		return t.actionReason(a)
+	case a.Item.Last.Violation != nil:
+		return told(violationReason(a.Item.Last.Violation))
 	case a.Item.Last.Cause != "":
 		return asSentence(a.Item.Last.Cause)
+	case a.Key != "":
+		return fixed("No node keeps the read any more, so its client has to ask again.")
 	case a.Request.Node != 0:
 		return fixed("Its client has had no answer.")
 	}
@@ -50,13 +54,14 @@ func (t *teller) storyReason(a *act) Deed {
 
 // actionReason says what the most common actions mean for the cluster.
 func (t *teller) actionReason(a *act) Deed {
-	counted := func(one, many say.Text) Deed { return told(say.Count(a.count, one, many)) }
+	events := a.Item.LastEvent - a.Item.Event + 1
+	counted := func(one, many say.Text) Deed { return told(say.Count(events, one, many)) }
 	switch e := a.moment.Event.(type) {
 	case core.Crash:
 		switch {
 		case e.How == core.CrashTorn:
-			return fixed("It was in the middle of a write, so its disk may hold only a part of that.")
-		case a.count == 1 && leads(a.was()) && len(t.frame.Nodes) > 1:
+			return fixed("{node} was in the middle of a write, so its disk may hold only a part of that.", e.Node)
+		case events == 1 && leads(a.was()) && len(t.frame.Nodes) > 1:
 			return fixed("It led term {term}, and its followers can only notice when the heartbeats stop coming.", a.was().Term)
 		}
 		return counted("It loses what it had in memory, but keeps what is on its disk.", "They lose what they had in memory, but keep what is on their disks.")
@@ -68,10 +73,22 @@ func (t *teller) actionReason(a *act) Deed {
 		return counted("It keeps its memory, but its clock stands still and its messages wait.", "They keep their memory, but their clocks stand still and their messages wait.")
 	case core.Resume:
 		return counted("It carries on where it stopped, unaware that time has passed.", "They carry on where they stopped, unaware that time has passed.")
+	case core.PowerCut:
+		return fixed("Every node loses what it had in memory, but keeps what is on its disk.")
+	case core.Drop:
+		return fixed("A network may lose any message, so a sender can only rely on the answers that it gets.")
 	case core.Cut, core.Partition:
 		return fixed("Messages on a cut link are lost, so the nodes on the other side just hear nothing.")
 	case core.Heal:
 		return fixed("Messages get through there again, but the nodes only find out when one arrives.")
+	case core.TransferLeader:
+		if t.node(e.Node).Transferee == e.To {
+			return fixed("It takes no more writes, and tells {successor} to campaign as soon as {successor} has every entry.", e.To)
+		}
+	case core.SetLink:
+		return asSentence(say.Fill("From now on: {behaviour}", a.Item.Cause))
+	case core.SetClock:
+		return fixed("{node}’s timers now run at {speed} of their normal speed.", e.Node, e.Speed)
 	case core.SetTimeout:
 		if _, hasLeader := t.frame.Leader(); hasLeader {
 			return fixed("Every heartbeat restarts a follower’s timer, so this matters only when no heartbeat comes in time.")
@@ -185,6 +202,9 @@ func skipReason() Deed {
 func membershipReason(m view.Membership) Deed {
 	if len(m.Outgoing) > 0 {
 		return fixed("A node that has applied this change needs two majorities: one of the old voters, and one of the new.")
+	}
+	if len(m.Learners) > 0 {
+		return fixed("The change takes effect on each node as it applies it, and {learners} will get the log without having a vote.", names(m.Learners))
 	}
 	return told(say.Count(len(m.Voters),
 		"The change takes effect on each node as it applies it, and leaves {n} voter.",

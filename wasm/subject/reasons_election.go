@@ -6,6 +6,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/story"
 	"glassraft/core/view"
 	"glassraft/wasm/stop"
 )
@@ -53,8 +55,11 @@ func (t *teller) campaignReason(a *act) Deed {
 	case a.moment.Event.Kind() == core.KindCampaign:
 		return because("It was told not to wait for its timer, so it starts term {term} and votes for itself.",
 			"They were told not to wait for their timers, so each starts term {term} and votes for itself.", a.Term)
-	case t.find(stop.Split, 0) != nil:
+	case slices.ContainsFunc(t.acts, isSplitVote):
 		return fixed("The votes of the last election were split, so it takes another one, in term {term}.", a.Term)
+	case was.Role == core.Candidate.String():
+		return because("Its timer ran out before it had a majority, so it tries again in term {term}.",
+			"Their timers ran out before they had a majority, so they try again in term {term}.", a.Term)
 	case was.Leader != 0:
 		return because("No heartbeat from {leader} came in time, so it starts term {term} and votes for itself.",
 			"No heartbeat from {leader} came in time, so each starts term {term} and votes for itself.", was.Leader, a.Term)
@@ -62,6 +67,8 @@ func (t *teller) campaignReason(a *act) Deed {
 	return because("Its timer ran out while it knew no leader, so it starts term {term} and votes for itself.",
 		"Their timers ran out while they knew no leader, so each starts term {term} and votes for itself.", a.Term)
 }
+
+func isSplitVote(a *act) bool { return a.Item != nil && a.Item.Last.Kind == story.KindSplitVote }
 
 func grantReason(a *act) Deed {
 	switch was := a.was(); {
@@ -141,9 +148,9 @@ func (t *teller) lackReason(a *act) Deed {
 	case slices.Contains(silent, a.Node):
 		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
 	case len(tally.Refused) > 0:
-		return fixed("{refusers} said no, and no answer has come from {others}, so it can only wait.", names(tally.Refused), names(silent))
+		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} can only wait.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
 	}
-	return fixed("No answer has come from {others}, so it can only wait.", names(silent))
+	return fixed("No answer has come from {others}, so it can only wait.", say.Alternatives(namesOf(silent)))
 }
 
 func (t *teller) stepDownReason(a *act) Deed {

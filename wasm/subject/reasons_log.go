@@ -78,6 +78,8 @@ func (t *teller) commitReason(a *act) Deed {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
+	case a.count > 1:
+		return fixed("One after the other, they have reached a majority, the last with {node}’s copy.", holder)
 	case a.First < a.Last:
 		return fixed("{node}’s copy makes a majority for index {index}, and that commits everything before it, too.", holder, a.Last)
 	case t.isSound():
@@ -112,6 +114,9 @@ func (t *teller) snapshotReason(a *act) Deed {
 	case stop.GetsSnapshot:
 		if a.decision != nil && a.decision.Outcome == view.Passed {
 			return fixed("Its log lacks the snapshot’s last entry, so the snapshot will replace the log once it is on disk.")
+		}
+		if c.Kind == view.CheckUncommitted {
+			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)
 		}
 	case stop.Installs:
 		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the log and the state machine.", a.Last)

@@ -85,8 +85,14 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 	if others := t.otherVoters(group); others != nil {
 		told.Headline = say.Fill("{first}; {second}", told.Headline, t.headline(others))
 		group = append(group, others...)
+		if others[0].Kind == lead.Kind && t.reason(others[0])(1, "") == t.reason(lead)(1, "") {
+			told.Sentence = cmp.Or(t.reason(lead)(len(group), ""), told.Sentence)
+		}
 	}
 	told.Others = t.describeOthers(group)
+	if lead.Item != nil && lead.Item.Last.Violation != nil {
+		told.Others = append(told.Others, lead.Item.Last.Violation.Reason)
+	}
 	told.Marks = t.marks(told, lead, group)
 	return told, nil
 }
@@ -140,6 +146,9 @@ func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
 			events = append(events, a.cause.Event)
 		}
 	}
+	if refusal := refusalBefore(lead); refusal != nil {
+		events = append(events, refusal.Event)
+	}
 	if t.moments, err = cache.load(t.history, events...); err != nil {
 		return err
 	}
@@ -176,6 +185,14 @@ func (t *teller) causeOf(c *stop.Change) *stop.Change {
 		})
 	}
 	return nil
+}
+
+// refusalBefore returns the refusal that makes a leader step back. For any other act, it returns nil.
+func refusalBefore(a *act) *stop.Change {
+	if a.Kind != stop.StepsBack {
+		return nil
+	}
+	return a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.RefusesAppend && o.Node == a.Peer && o.Last == a.Last })
 }
 
 // groupOf returns an act, and those of other nodes that did the same for the same reason.
@@ -229,6 +246,7 @@ func (t *teller) describeOthers(told []*act) (lines []say.Text) {
 var impliedBy = map[stop.Kind][]stop.Kind{
 	stop.Accepts:      {stop.Stores, stop.Overwrites},
 	stop.GetsSnapshot: {stop.Installs},
+	stop.Reconfigures: {stop.Answers},
 	stop.Applies:      {stop.Answers, stop.Reconfigures},
 }
 
