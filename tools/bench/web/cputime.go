@@ -71,10 +71,46 @@ func (r *result) addStepTimes(tab context.Context, step string) error {
 		times = append(times, 1000*(after["ThreadTime"]-before["ThreadTime"]))
 		before = after
 	}
+	r.addSpread("processor time for a step", times)
+	return nil
+}
+
+const stopCount = 40
+
+// addStopTimes steps from stop to stop, and adds the main thread's time for a step's longest frame to the result. The press counts
+// towards the first frame.
+func (r *result) addStopTimes(tab context.Context) error {
+	if _, err := evaluate(tab, heldFramesJS); err != nil {
+		return err
+	}
+	before, err := readCounters(tab)
+	if err != nil {
+		return err
+	}
+	longest := make([]float64, stopCount)
+	for i := 0; i < stopCount; {
+		isMoving, err := chromedp.Run(tab, chromedp.Evaluate[bool]("measuredFrame()", chromedp.EvalAwaitPromise))
+		if err != nil {
+			return err
+		}
+		after, err := readCounters(tab)
+		if err != nil {
+			return err
+		}
+		longest[i] = max(longest[i], 1000*(after["ThreadTime"]-before["ThreadTime"]))
+		before = after
+		if !isMoving {
+			i++
+		}
+	}
+	r.addSpread("processor time for a step's longest frame", longest)
+	return nil
+}
+
+// addSpread adds the median and the 95th percentile of some times to the result.
+func (r *result) addSpread(name string, times []float64) {
 	slices.Sort(times)
-	const name = "processor time for a step"
-	middle, high := median(times), times[stepCount*95/100]
+	middle, high := median(times), times[len(times)*95/100]
 	r.Text += fmt.Sprintf("\n%s: median %.1f, 95th percentile %.1f ms", name, middle, high)
 	r.Timings = append(r.Timings, timing{name + ", median", middle}, timing{name + ", 95th percentile", high})
-	return nil
 }

@@ -118,7 +118,7 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 	if m.duringLoad {
 		return evaluate(tab, m.script)
 	}
-	if _, err := evaluate(tab, "await glassraft.ready; glassraft.pause(); "+m.setup); err != nil {
+	if _, err := evaluate(tab, "await glassraft.ready; glassraft.pause(); stepBy('events'); "+m.setup); err != nil {
 		return result{}, err
 	}
 	before, err := readCounters(tab)
@@ -134,8 +134,11 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 		return result{}, err
 	}
 	r.addCPUTime(before, after, m.onlyPlays)
-	if m.step != "" {
+	switch {
+	case m.step != "":
 		err = r.addStepTimes(tab, m.step)
+	case m.stepsToStops:
+		err = r.addStopTimes(tab)
 	}
 	return r, err
 }

@@ -6,8 +6,9 @@ type measurement struct {
 	setup  string // JavaScript that runs before the measurement
 	script string
 	// step is the body of a JavaScript function of i. It runs stepCount times after the script, and each run is timed separately.
-	step      string
-	onlyPlays bool // the script only plays, so its processor time is reported per frame
+	step         string
+	stepsToStops bool // after the script, Next goes from stop to stop, and each frame is timed separately
+	onlyPlays    bool // the script only plays, so its processor time is reported per frame
 	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
 	duringLoad       bool
@@ -58,6 +59,10 @@ var measurements = []measurement{
 			describeTimes("input to picture", steps) + "; " + longTasks(),
 			describeTimes("the floor, without any input", floor),
 		].join("\n");`, step: stepJS},
+	{name: "a step to a stop", stepsToStops: true, skipInComparison: true, setup: `
+		glassraft.load(busy(5) + "add-clients 1 operations=0\n");
+		stepBy("stops");
+		await sleep(500);`, script: `return "5 nodes and a client";`},
 	{name: "a jump in 10,000 events", script: `
 		glassraft.load(busy(5) + "add-clients 3 operations=0\n");
 		await until(10000, 60000);

@@ -109,6 +109,8 @@ const setSpeed = async (to) => {
 	control.dispatchEvent(new Event("change", { bubbles: true }));
 	await frame();
 };
+// stepBy sets the switch beside Next. Builds without it step by events.
+const stepBy = (unit) => document.querySelector('[data-testid="by-' + unit + '"]')?.click();
 const scrubTo = (scrub, event) => {
 	scrub.value = String(event);
 	scrub.dispatchEvent(new Event("input", { bubbles: true }));
@@ -128,6 +130,23 @@ const until = async (events, ms) => {
 		await frame();
 	}
 	return performance.now() - began;
+};
+`
+
+// heldFramesJS holds the page's animation frames back, so that each can be timed. measuredFrame lets the page draw one, a sixtieth of a
+// second after the last, and reports whether it wants another. If the page stands still, it presses Next first.
+const heldFramesJS = `
+const request = requestAnimationFrame.bind(globalThis),
+	waiting = [];
+let now = await frame();
+globalThis.requestAnimationFrame = (callback) => waiting.push(callback);
+globalThis.measuredFrame = async () => {
+	if (waiting.length === 0) key("ArrowRight");
+	await new Promise(request);
+	now += 1000 / 60;
+	for (const callback of waiting.splice(0)) callback(now);
+	await nextTask();
+	return waiting.length > 0;
 };
 `
 
