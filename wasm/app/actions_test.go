@@ -106,6 +106,7 @@ func TestUnknownActionIsAnError(t *testing.T) {
 func TestNodeActionsDoTheirEvents(t *testing.T) {
 	t.Parallel()
 	m, n := pagetest.Led(t, 3)
+	pagetest.ByEvents(m)
 	require.NoError(t, m.Forward(60))
 	id := strconv.Itoa(int(n.ID))
 	pagetest.Click(t, m, action.SelectNode, id)
@@ -231,6 +232,7 @@ func TestSelectionEndsWithWhatWasSelected(t *testing.T) {
 func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 	t.Parallel()
 	m, n := pagetest.Led(t, 3)
+	pagetest.ByEvents(m)
 	pagetest.Press(t, m, action.Propose)
 	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" set x 1", pagetest.LastLine(m), "without a selection, the leader gets the request")
 	other := strconv.Itoa(int(n.ID)%3 + 1)

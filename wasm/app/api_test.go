@@ -113,17 +113,17 @@ func TestDoDoesALine(t *testing.T) {
 	}
 }
 
-func TestStepAndBackAreNextAndBack(t *testing.T) {
+func TestStepAndBackGoByEvents(t *testing.T) {
 	t.Parallel()
 	m, byHand := pagetest.Page(t, 5), pagetest.Page(t, 5)
 	require.NoError(t, m.Forward(40))
 	for range 40 {
-		pagetest.Press(t, byHand, action.Next)
+		pagetest.Press(t, byHand, action.NextEvent)
 	}
 	require.Equal(t, pagetest.Seen(byHand), pagetest.Seen(m))
 	require.NoError(t, m.Back(15))
 	for range 15 {
-		pagetest.Press(t, byHand, action.Back)
+		pagetest.Press(t, byHand, action.PreviousEvent)
 	}
 	require.Equal(t, pagetest.Seen(byHand), pagetest.Seen(m))
 	require.NoError(t, m.Forward(0))

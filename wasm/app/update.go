@@ -281,7 +281,7 @@ func (m *Model) routeResize(msg Resize) {
 
 // animate handles one animation frame. An error pauses the run.
 func (m *Model) animate(msg Animate) error {
-	from := m.Autosave.State()
+	from, isStep := m.Autosave.State(), m.Session.Travelling()
 	m.movingMs += msg.ElapsedMs
 	if m.Session.Playing && m.Notices.Age(msg.ElapsedMs) {
 		m.revision++
@@ -292,7 +292,11 @@ func (m *Model) animate(msg Animate) error {
 		m.Notices.Fail(err)
 	}
 	m.Timeline.FollowCursor()
-	m.Autosave.RecordUnattendedPlay(from)
+	if isStep { // The motion to a stop is the user's own work.
+		m.Autosave.WarnIfUnsaved()
+	} else {
+		m.Autosave.RecordUnattendedPlay(from)
+	}
 	m.saveSettings() // A playback may have reached the lesson's next step.
 	return err
 }

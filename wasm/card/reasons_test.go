@@ -45,8 +45,8 @@ func TestTheCardsOfRareDecisions(t *testing.T) {
 
 func lastCard(t *testing.T, script string) *app.Model {
 	m := pagetest.Scripted(t, script+"\n")
-	pagetest.Press(t, m, action.Back)
-	pagetest.Press(t, m, action.Next)
+	pagetest.Press(t, m, action.PreviousEvent)
+	pagetest.Press(t, m, action.NextEvent)
 	return m
 }
 
@@ -60,7 +60,7 @@ func TestEachIgnoredRuleIsFramed(t *testing.T) {
 		m := pagetest.Scripted(t, script+"\n")
 		for !framesRule.MatchString(cardText(m)) {
 			require.Positive(t, m.Session.Frame.Event, "no card frames the rule %v", rule)
-			pagetest.Press(t, m, action.Back)
+			pagetest.Press(t, m, action.PreviousEvent)
 		}
 	}
 }

@@ -76,13 +76,6 @@ func TestTheKeyAAlignsTheTimersOnlyOnTheReadersBranch(t *testing.T) {
 	require.Equal(t, action.AlignTimers, m.Dispatcher.ActionFor("a").ID)
 }
 
-func TestPageKeysAreTheBrowsersOutsideOfLessons(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	require.False(t, m.Dispatcher.Handles("PageDown"))
-	require.False(t, m.Dispatcher.Handles("PageUp"))
-}
-
 // Programs and other people's pages go through a lesson as its keys do.
 func TestAPIGoesThroughALesson(t *testing.T) {
 	t.Parallel()

@@ -137,25 +137,6 @@ func TestAnImprovisedCrashPlaysOnBeforeTheLessonResumes(t *testing.T) {
 	}
 }
 
-func TestInFreePlayTheClickerGoesFromStopToStop(t *testing.T) {
-	t.Parallel()
-	for _, withMotion := range []bool{false, true} {
-		m := presenting(t, led, withMotion)
-		pagetest.Press(t, m, action.LeaveLesson)
-		require.NoError(t, m.Do("crash 1"))
-		crashed := m.Session.Frame.Event
-		click(t, m, "PageDown")
-		require.NotZero(t, shownLeader(m))
-		elected := m.Session.Frame.Event
-		click(t, m, "PageDown")
-		require.Contains(t, scenetest.Words(m, ""), "nothing new has happened")
-		click(t, m, "PageUp")
-		require.Equal(t, elected, m.Session.Frame.Event)
-		click(t, m, "PageUp")
-		require.Equal(t, crashed, m.Session.Frame.Event)
-	}
-}
-
 func TestAfterAnImprovisedCrashThePresentationReturnsToItsOption(t *testing.T) {
 	t.Parallel()
 	m := presenting(t, race, false)

@@ -210,7 +210,7 @@ func TestNextStepsThroughTheEventsOfAScript(t *testing.T) {
 	whole, m := pagetest.Opened(t, text), pagetest.Opened(t, text)
 	pagetest.Press(t, whole, action.ScriptRunToEnd)
 	for event := m.Session.Frame.Event + 1; event <= whole.Session.Total(); event++ {
-		require.NoError(t, m.Update(app.Key{Key: "ArrowRight"}))
+		require.NoError(t, m.Update(app.Key{Key: "Shift+ArrowRight"}))
 		require.Equal(t, event, m.Session.Frame.Event)
 		require.False(t, m.Lessons.Player().LeftScript())
 	}
@@ -393,6 +393,7 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 					require.Empty(t, out.Diff)
 				}
 			}
+			requireNextFollows(t, string(text))
 		})
 	}
 }

@@ -312,3 +312,13 @@ func TestTheTimeAxisShowsAllOfTheLogs(t *testing.T) {
 	require.False(t, m.Timeline.ByEvent)
 	require.Greater(t, m.Timeline.Span, m.Timeline.Cursor())
 }
+
+func TestPageKeysScrollAReportUnlessItIsPresented(t *testing.T) {
+	t.Parallel()
+	m := pageWithLogs(t, "leader-killed/*")
+	require.False(t, m.Dispatcher.Handles("PageDown"))
+	require.False(t, m.Dispatcher.Handles("PageUp"))
+	pagetest.Press(t, m, action.TogglePresenting)
+	pagetest.Send(t, m, app.Key{Key: "PageUp"})
+	require.Less(t, m.Session.Frame.Event, m.Session.Total())
+}

@@ -279,6 +279,7 @@ func TestForbiddenStorageIsSaidOnce(t *testing.T) {
 	}
 	require.Empty(t, x.Notices.Warning, "the user has not done anything yet")
 	x.Send(app.Act{ID: action.Next})
+	pagetest.Settle(t, x.Model)
 	require.Contains(t, x.Notices.Warning.Text, "doesn't let the page save")
 	pagetest.Act(t, x.Model, action.DismissNotice, notice.ArgWarning)
 	x.Act(action.NewClusterOf5)
@@ -442,6 +443,7 @@ func TestThePageBeginsWithTheStory(t *testing.T) {
 	x := b.Open(t, "", "")
 	require.Equal(t, panels.TabStory, x.Panels.Tab)
 	x.Act(action.Next)
+	pagetest.Settle(t, x.Model)
 	x.Close()
 	again := b.Open(t, x.Run, "")
 	require.Contains(t, again.Notices.Current.Text, "Your run is back")

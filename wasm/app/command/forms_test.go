@@ -99,7 +99,7 @@ func TestActionsThatAskDoTheirLine(t *testing.T) {
 		tried[string(row.action)] = true
 		t.Run(string(row.action), func(t *testing.T) {
 			t.Parallel()
-			m := row.situation(t)
+			m := pagetest.ByEvents(row.situation(t))
 			before, lines := pagetest.Seen(m), lineCount(m)
 			pagetest.Press(t, m, row.action)
 			require.NotNil(t, m.Dialogs.Current)
@@ -205,7 +205,7 @@ func TestBurstOfRequests(t *testing.T) {
 	} {
 		t.Run(row.value, func(t *testing.T) {
 			t.Parallel()
-			m := pagetest.Leading(t)
+			m := pagetest.ByEvents(pagetest.Leading(t))
 			lines := lineCount(m)
 			pagetest.Press(t, m, action.ProposeValue)
 			require.NoError(t, m.Update(app.Input{Field: "value", Text: row.value}))
@@ -376,7 +376,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 		}
 		t.Run(string(row.action), func(t *testing.T) {
 			t.Parallel()
-			m := row.situation(t)
+			m := pagetest.ByEvents(row.situation(t))
 			a, _ := m.Dispatcher.ByID(row.action)
 			legal := values(a.Fields[0].Options())
 			require.NotEmpty(t, legal)
@@ -391,7 +391,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			require.Equal(t, lines+1, lineCount(m))
 			require.Contains(t, pagetest.LastLine(m), last)
 
-			m = row.situation(t)
+			m = pagetest.ByEvents(row.situation(t))
 			pagetest.Press(t, m, row.action)
 			require.NotNil(t, m.Dialogs.Current)
 			require.NoError(t, m.Update(app.Input{Field: "node", Text: last}))

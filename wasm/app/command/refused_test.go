@@ -89,11 +89,11 @@ func TestFieldsHoldAnyText(t *testing.T) {
 		{"link", map[string]string{"loss": " 60", "reorder": "5%"}, "link 1 2 loss=60% reorder=5%"},
 		{"clock", map[string]string{"speed": " 200% "}, "clock 1 200%"},
 	} {
-		m := pagetest.Leading(t)
+		m := pagetest.ByEvents(pagetest.Leading(t))
 		require.NoError(t, submitted(t, m, row.action, row.fields))
 		require.Equal(t, row.want, pagetest.LastLine(m))
 	}
-	m := pagetest.Leading(t)
+	m := pagetest.ByEvents(pagetest.Leading(t))
 	require.Error(t, submitted(t, m, "clock", map[string]string{"speed": "50% x"}))
 	require.NotContains(t, m.Dialogs.Current.Error, "usage")
 }
@@ -107,7 +107,7 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 			if a.Commands == nil || len(a.Fields) > 0 || !a.Enabled() {
 				continue
 			}
-			m := row.Arrange(t)
+			m := pagetest.ByEvents(row.Arrange(t))
 			commands, err := a.Commands(nil)
 			require.NoError(t, err)
 			before, lines := m.Session.Script(), ""

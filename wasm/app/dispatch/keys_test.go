@@ -55,7 +55,7 @@ func TestShiftMayBeNeededToTypeACharacter(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Update(app.Key{Key: "Shift+2"}))
 	require.Equal(t, core.NodeID(2), m.Panels.Selection.Node)
-	pagetest.Press(t, m, action.Next)
+	pagetest.Press(t, m, action.NextEvent)
 	require.NoError(t, m.Update(app.Key{Key: "Shift+."}))
 	require.Equal(t, 3, m.Session.Frame.Event)
 	speed := m.Session.Speed
@@ -82,7 +82,7 @@ func TestABlackScreenWhilePresenting(t *testing.T) {
 	t.Parallel()
 	for _, key := range []string{".", "b", "Blank"} {
 		m := pagetest.Page(t, 3)
-		pagetest.Press(t, m, action.Next)
+		pagetest.Press(t, m, action.NextEvent)
 		pagetest.Press(t, m, action.TogglePresenting)
 		before := pagetest.Seen(m)
 		require.NoError(t, m.Update(app.Key{Key: key}))

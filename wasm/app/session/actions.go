@@ -16,7 +16,7 @@ func (m *Model) StepActions() []action.Action {
 		},
 		{
 			ID: action.Back, Label: "Back", Key: "ArrowLeft", AltKey: "PageUp", Where: action.WhereToolbar, Help: "Go back one step",
-			Enabled: func() bool { return m.Frame.Event > 0 }, Repeatable: true,
+			Enabled: m.canStepBack, Repeatable: true,
 			Do: action.NoArg(m.stepBack),
 		},
 		{

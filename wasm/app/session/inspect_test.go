@@ -29,7 +29,7 @@ func TestCommittedAtIsTheFirstFrameWithTheCommit(t *testing.T) {
 	times := map[core.Index]core.Time{}
 	var top core.Index
 	for range 400 {
-		pagetest.Press(t, m, action.Next)
+		pagetest.Press(t, m, action.NextEvent)
 		for commit := highest(m.Session.Frame); top < commit; {
 			top++
 			first[top], times[top] = m.Session.Frame.Event, m.Session.Frame.Now
@@ -69,7 +69,7 @@ func TestAnswerOfAnEntry(t *testing.T) {
 	require.Equal(t, m.Session.Frame.Event, a.Event)
 	require.Equal(t, leader.ID, a.Handle.Node)
 	require.Zero(t, a.Client)
-	pagetest.Press(t, m, action.Back)
+	pagetest.Press(t, m, action.PreviousEvent)
 	a, _ = m.Session.Checks().Answer(index)
 	require.Equal(t, core.Pending, a.Outcome, "at this event the answer is not known yet")
 	_, ok = m.Session.Checks().Answer(index - 1)

@@ -57,7 +57,7 @@ func TestPlayedRunIsTheSteppedRun(t *testing.T) {
 	}
 	require.Greater(t, played.Session.Frame.Event, 100)
 	for stepped.Session.Frame.Event < played.Session.Frame.Event {
-		pagetest.Press(t, stepped, action.Next)
+		pagetest.Press(t, stepped, action.NextEvent)
 	}
 	require.NoError(t, stepped.Seek(played.Session.Frame.Event))
 	require.Equal(t, played.TraceHash(), stepped.TraceHash())
@@ -179,7 +179,7 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	pagetest.Press(t, m, action.Play)
+	pagetest.Press(t, pagetest.ByEvents(m), action.Play)
 	var told []string
 	listen := func(seconds int) {
 		for range seconds * 1000 / pagetest.PictureMs {
@@ -247,6 +247,7 @@ func TestWhatIsDoneMeanwhileDoesNotEndThePlaying(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m, _ := pagetest.Led(t, 3)
+			pagetest.ByEvents(m)
 			pagetest.Press(t, m, action.Play)
 			pagetest.Animate(t, m, pagetest.PictureMs)
 			if row.asks != "" {

@@ -131,7 +131,7 @@ func TestWhichStepsArePossible(t *testing.T) {
 	for event, want := range [][]action.ID{
 		{action.Play, action.Next, action.Last, action.NextEvent},
 		{action.Back, action.Play, action.Next, action.Last, action.PreviousEvent, action.NextEvent},
-		{action.First, action.Back, action.Play, action.Next, action.PreviousEvent},
+		{action.First, action.Back, action.Play, action.PreviousEvent},
 	} {
 		require.NoError(t, page.Session.SeekIndex(event))
 		require.Equal(t, want, apptest.Enabled(page.Session.StepActions()), "event %d", event)

@@ -187,6 +187,14 @@ func (m *Model) continueTravel(elapsedMs float64, late func() bool) error {
 	return err
 }
 
+// canStepBack reports whether Back leads anywhere. From stop to stop, it goes no further than the first event.
+func (m *Model) canStepBack() bool {
+	if m.ByStops() {
+		return m.Travelling() || m.Frame.Event > m.firstIndex()
+	}
+	return m.Frame.Event > 0
+}
+
 // stepBack does what Back does.
 func (m *Model) stepBack() error {
 	h, isAhead := m.history, m.Travelling()

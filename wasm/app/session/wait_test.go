@@ -16,7 +16,7 @@ const pauseTime = 90 * core.Millisecond
 
 // pausedBetweenEvents returns a new cluster that has played until pauseTime, which is before its first timeout.
 func pausedBetweenEvents(t *testing.T) *app.Model {
-	m := pagetest.Page(t, 3)
+	m := pagetest.ByEvents(pagetest.Page(t, 3))
 	m.Session.Play()
 	for m.Session.Clock < pauseTime {
 		pagetest.Animate(t, m, 100)

@@ -37,8 +37,8 @@ func TestChoicesComeBackAtTheNextVisit(t *testing.T) {
 
 func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
 	t.Parallel()
-	const defaults = `{"version":1,"theme":"","contrast":false,"motion":"","speed":10,"step":"event","lessons":""}`
-	const chosen = `{"version":1,"theme":"light","contrast":true,"motion":"on","speed":0,"step":"message","lessons":"a:1/2"}`
+	const defaults = `{"version":1,"theme":"","contrast":false,"motion":"","speed":10,"lessons":""}`
+	const chosen = `{"version":1,"theme":"light","contrast":true,"motion":"on","speed":0,"byEvents":true,"lessons":"a:1/2"}`
 	for name, row := range map[string]struct {
 		stored, want  string
 		reducedMotion bool
@@ -47,7 +47,7 @@ func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
 		"all are the defaults": {defaults, defaults, true},
 		"another version":      {strings.Replace(chosen, "1", "2", 1), defaults, true},
 		"a wrong type":         {`{"version":1,"theme":"dark","speed":"fast"}`, defaults, true},
-		"unknown values":       {`{"version":1,"theme":"pink","speed":7,"step":"leap"}`, defaults, true},
+		"unknown values":       {`{"version":1,"theme":"pink","speed":7,"step":"event"}`, defaults, true},
 	} {
 		page := apptest.New(t)
 		m := settings.New(page.Window, page.Appearance, page.Session, &course.Model{})

@@ -112,7 +112,7 @@ func TestLinksLeadIntoTheSource(t *testing.T) {
 	pagetest.Until(t, m, func(*view.Frame) bool { return m.Session.Explanation.Ready != "" })
 	ready := m.Session.ExplainedEvent
 	restore := m.Session.SaveExplanation()
-	pagetest.Press(t, m, action.Next)
+	pagetest.Press(t, m, action.NextEvent)
 	restore() // as while the run plays
 	pagetest.Click(t, m, action.ShowSourceAt, source.AtReady)
 	require.Equal(t, ready, m.Source.Event())
@@ -149,7 +149,7 @@ func TestARunFromTheSourceKeepsTheUsersOwn(t *testing.T) {
 	other, _ := pagetest.Led(t, 5)
 	m := pagetest.Visiting(t, navigation.Visit{})
 	require.NoError(t, m.Load("glassraft 1\n"+pagetest.Three))
-	pagetest.Press(t, m, action.Next)
+	pagetest.Press(t, m, action.NextEvent)
 	pagetest.Press(t, m, action.ToggleSource)
 	require.Error(t, m.Update(app.SourceRun{Saved: []byte("damaged")}))
 	require.NoError(t, m.Update(app.SourceRun{Saved: script.Save(other.Session.History())}))
@@ -163,6 +163,6 @@ func TestARunFromTheSourceKeepsTheUsersOwn(t *testing.T) {
 	require.Empty(t, m.Autosave.SaveIfTouched())
 	require.NoError(t, m.Update(app.SourceRun{Saved: script.Save(other.Session.History())}))
 	require.Equal(t, banner, m.Notices.Current)
-	pagetest.Press(t, m, action.Next)
+	pagetest.Press(t, m, action.NextEvent)
 	require.NotEmpty(t, m.Autosave.SaveIfTouched())
 }

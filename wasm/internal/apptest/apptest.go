@@ -30,7 +30,7 @@ type Page struct {
 	NowMs int64 // the time that the window's clock returns, in Unix milliseconds
 }
 
-// New returns a page on which nothing has happened yet.
+// New returns a page on which nothing has happened yet. It steps by events, so that an action does no more than its own.
 func New(t testing.TB) *Page {
 	t.Helper()
 	p := &Page{Notices: &notice.Model{}, NowMs: 1_000_000}
@@ -43,6 +43,7 @@ func New(t testing.TB) *Page {
 		RunStarted:   func() {},
 		FrameChanged: func() {},
 	}))
+	p.Session.ByEvents = true
 	p.Panels = new(panels.New(p.Session, p.Dialogs, p.Notices, p.Appearance))
 	require.NoError(t, p.Session.NewCluster(core.Defaults(), session.Voters(3)))
 	return p

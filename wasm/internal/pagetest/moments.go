@@ -21,7 +21,7 @@ var (
 	withTwo    = Words("partition cut link")
 	withLeader = Words("propose transfer forget-leader add-node add-learner demote remove change-members isolate")
 	moving     = Words("slower faster next-event choose")
-	inRun      = Words("back previous-event find way recovers quiet")
+	inRun      = Words("previous-event find way recovers quiet")
 	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun)
 )
 
@@ -53,36 +53,36 @@ var Moments = []struct {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
 		return m
-	}, slices.Concat(cluster, Words("start again select-message"))},
+	}, slices.Concat(cluster, Words("back start again select-message"))},
 	{"in the past", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Forward(2))
 		require.NoError(t, m.Seek(2))
 		return m
-	}, slices.Concat(cluster, Words("start end"))},
+	}, slices.Concat(cluster, Words("back start end"))},
 	{"a node selected without a leader", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Click(t, m, action.SelectNode, "2")
 		return m
 	}, slices.Concat(cluster, Words("propose isolate"))},
-	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("start snapshot"))},
+	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
 	{"a node selected that has applied something", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(cluster, withLeader, Words("start snapshot"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
 	{"a node selected that is down", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "1")
 		Press(t, m, action.Crash)
 		return m
-	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("start again restart restart-all upgrade force-new-cluster wipe isolate"))},
+	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe isolate"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
 		Press(t, m, action.SelectMessage)
 		return m
-	}, slices.Concat(cluster, Words("start again deliver hold drop duplicate select-message"))},
+	}, slices.Concat(cluster, Words("back start again deliver hold drop duplicate select-message"))},
 	{"a thread’s answer selected", func(t testing.TB) *app.Model {
 		config := core.Defaults()
 		config.Options.AsyncStorageWrites, config.Options.QueueResponses = true, true
@@ -93,7 +93,7 @@ var Moments = []struct {
 		messages := m.Session.Frame.Messages
 		Click(t, m, action.SelectMessage, messages[slices.IndexFunc(messages, local)].Name)
 		return m
-	}, slices.Concat(cluster, Words("start again deliver select-message"))},
+	}, slices.Concat(cluster, Words("back start again deliver select-message"))},
 	{"the slowest", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		for m.Session.Speed > 0 {
@@ -112,31 +112,31 @@ var Moments = []struct {
 		m := Page(t, 1)
 		require.NoError(t, m.Do("crash 1"))
 		return m
-	}, slices.Concat(withNode, inRun, Words("start slower faster restart restart-all upgrade force-new-cluster wipe choose"))},
+	}, slices.Concat(withNode, inRun, Words("back start slower faster restart restart-all upgrade force-new-cluster wipe choose"))},
 	{"links cut", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("cut 1 2"))
 		return m
-	}, slices.Concat(cluster, Words("start heal"))},
+	}, slices.Concat(cluster, Words("back start heal"))},
 	{"a node that stands still is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("pause 2"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "pause"), Words("start propose isolate resume"))},
+	}, slices.Concat(without(cluster, "pause"), Words("back start propose isolate resume"))},
 	{"a node whose disk hangs is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("disk 2 hang"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "disk-hang"), Words("start propose isolate disk-work"))},
+	}, slices.Concat(without(cluster, "disk-hang"), Words("back start propose isolate disk-work"))},
 	{"a message that is held is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
 		Press(t, m, action.SelectMessage)
 		Press(t, m, action.HoldMessage)
 		return m
-	}, slices.Concat(cluster, Words("start again deliver release drop duplicate select-message"))},
+	}, slices.Concat(cluster, Words("back start again deliver release drop duplicate select-message"))},
 	{"a learner is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
@@ -147,10 +147,10 @@ var Moments = []struct {
 		m := Page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\n"+Three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
 		return m
-	}, slices.Concat(cluster, withLeader, Words("start snapshot leave-joint"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot leave-joint"))},
 	{"a cluster of one", func(t testing.TB) *app.Model {
 		m := Page(t, 1)
 		Until(t, m, HasLeader)
 		return m
-	}, slices.Concat(withNode, withUp, moving, inRun, without(withLeader, "isolate", "transfer", "forget-leader"), Words("start again"))},
+	}, slices.Concat(withNode, withUp, moving, inRun, without(withLeader, "isolate", "transfer", "forget-leader"), Words("back start again"))},
 }

@@ -36,6 +36,12 @@ func Page(t require.TestingT, nodes int) *app.Model {
 	return m
 }
 
+// ByEvents sets a page's switch to events, so that a step is one event and an action does no more than its own.
+func ByEvents(m *app.Model) *app.Model {
+	m.Session.ByEvents = true
+	return m
+}
+
 // Press clicks a button. The button must be enabled.
 func Press(t require.TestingT, m *app.Model, id action.ID) {
 	require.Contains(t, Enabled(m), id)
@@ -126,6 +132,14 @@ const PictureMs = 16
 // Animate lets some real time pass.
 func Animate(t require.TestingT, m *app.Model, elapsedMs float64) {
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: elapsedMs}))
+}
+
+// Settle lets time pass until the motion of a step has ended.
+func Settle(t require.TestingT, m *app.Model) {
+	for i := 0; m.Moving(); i++ {
+		require.Less(t, i, StepsMax, "the page keeps moving")
+		Animate(t, m, PictureMs)
+	}
 }
 
 // LastLine returns the current event in the script language.

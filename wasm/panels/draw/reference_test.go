@@ -63,3 +63,22 @@ func TestTheReferenceStaysOpenInALesson(t *testing.T) {
 	require.Equal(t, 2, m.Lessons.Player().Step())
 	require.NotEmpty(t, scenetest.TextIn(scene.Draw(m), ui.RootReference))
 }
+
+// A candidate's stop ends with the write of its vote, but the timeout before that has decided.
+func TestAtAStopTheReferenceAndTheSourceShowTheEventThatDecided(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	pagetest.Click(t, m, action.ShowTab, panels.TabReference)
+	pagetest.Press(t, m, action.Next)
+	end, decided, rules := m.Session.Frame.Event, m.Source.Event(), scenetest.Words(m, "used")
+	require.Less(t, decided, end)
+
+	pagetest.Press(t, m, action.PreviousEvent)
+	require.Contains(t, m.Session.Explanation.Sentence, "becomes a candidate")
+	require.Equal(t, decided, m.Source.Event())
+	require.Equal(t, rules, scenetest.Words(m, "used"))
+
+	pagetest.Press(t, m, action.NextEvent)
+	require.Equal(t, end, m.Source.Event())
+	require.NotEqual(t, rules, scenetest.Words(m, "used"))
+}

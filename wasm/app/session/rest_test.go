@@ -1,0 +1,97 @@
+package session_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/stop"
+)
+
+// comesToRest presses Next, and reports whether the page says within 30 presses that the cluster is at rest.
+func comesToRest(t *testing.T, m *app.Model) bool {
+	for range 30 {
+		pagetest.Press(t, m, action.Next)
+		if strings.Contains(m.Notices.Output, "at rest") {
+			return true
+		}
+	}
+	return false
+}
+
+func TestAtRestTheRunStaysAsItWas(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.True(t, comesToRest(t, m))
+	before := pagetest.Seen(m)
+	pagetest.Press(t, m, action.Next)
+	require.Equal(t, before, pagetest.Seen(m))
+	require.Equal(t, m.Session.Frame.Event, m.Session.History().Len())
+	require.True(t, m.Session.IsAtStop())
+
+	require.NoError(t, m.Do("run for 30s"))
+	require.NoError(t, m.Do("crash 1"))
+	require.NoError(t, m.Seek(before.Frame.Event))
+	pagetest.Press(t, m, action.Next)
+	require.Equal(t, "crash 1", pagetest.LastLine(m), "a stop that has already happened is never too far away")
+}
+
+func TestAtRestNothingMoreHappens(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		nodes           int
+		config, trouble string
+		rests           bool
+	}{
+		"one node":                 {1, "", "", true},
+		"25 nodes":                 {25, "", "", true},
+		"all down":                 {3, "", "power-cut", true},
+		"no majority":              {3, "", "crash 2\ncrash 3\nread 1 x", true},
+		"a slow follower":          {3, "", "clock 2 10%", true},
+		"a slow follower cut off":  {3, "", "clock 2 10%\ncut 1 2", false},
+		"a slow leader":            {3, "", "clock 1 10%", true},
+		"a fast follower":          {3, "", "clock 2 400%", true},
+		"a slow link":              {3, "", "link 2 1 latency-min-us=900000 latency-max-us=900000", true},
+		"a lossy link":             {3, "", "link 1 2 loss=20%", false},
+		"a slow disk":              {3, "async-storage-writes=true", "disk 2 1%", true},
+		"a disk that hangs":        {3, "async-storage-writes=true", "disk 2 hang", true},
+		"CheckQuorum":              {3, "checkquorum=true", "crash 2", true},
+		"CheckQuorum, alone":       {3, "checkquorum=true", "clock 1 20%\ncrash 2\ncrash 3", false},
+		"CheckQuorum, with jitter": {3, "checkquorum=true", "crash 3\nlink 2 1 latency-max-us=200000", false},
+		"a client":                 {3, "", "add-clients 1 operations=2", true},
+		"weather":                  {3, "", "hostility lossy for=3s", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := pagetest.Scripted(t, fmt.Sprintf("config seed=1 %s\n%v\ncampaign 1\nstabilize\npropose 1 set x 1\n%s\n",
+				row.config, session.Voters(row.nodes), row.trouble))
+			if !comesToRest(t, m) {
+				require.False(t, row.rests, m.Notices.Output)
+				return
+			}
+			h := m.Session.History()
+			last := stop.Latest(h, h.At())
+			require.NoError(t, m.Do("run for 20s log-level=none"))
+			require.Equal(t, h.Time(last.Event), h.Time(stop.Latest(h, h.At()).Event))
+		})
+	}
+}
+
+func TestAfterThePageHasStoppedLookingNextGoesOn(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\nclock 2 5%\ncut 1 2\n")
+	pagetest.Press(t, m, action.Next)
+	require.Contains(t, m.Notices.Output, "look further")
+	for presses := 0; m.Notices.Output != ""; presses++ {
+		require.Less(t, presses, 3)
+		pagetest.Press(t, m, action.Next)
+	}
+	require.Equal(t, "candidate", m.Session.Frame.Nodes[1].Role)
+	requireOneBranch(t, m)
+}
