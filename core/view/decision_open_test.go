@@ -30,9 +30,10 @@ func TestAnOpenCountHasWhatTheNodeHasCounted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f, err := script.Parse("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n" + row.script + "\nstabilize\n")
 			require.NoError(t, err)
-			result, err := script.Run(f)
+			r, err := script.NewRunner(f)
 			require.NoError(t, err)
-			d := view.Capture(result.History.Cluster()).Nodes[0].OpenCount(row.kind, 2)
+			require.Empty(t, r.Run().Differences)
+			d := view.Capture(r.History().Cluster()).Nodes[0].OpenCount(row.kind, 2)
 			if !row.isOpen {
 				require.Nil(t, d)
 				return

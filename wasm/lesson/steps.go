@@ -3,6 +3,7 @@ package lesson
 import (
 	"errors"
 
+	"glassraft/core/history"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
@@ -38,6 +39,9 @@ func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
 	if err := m.session.SeekTracked(frames, m.Player().CursorEvent()); err != nil {
 		return err
 	}
+	if h := m.session.History(); !stop.IsAt(h, h.At()) { // The latest stop may be about an earlier command.
+		m.session.TellEvent()
+	}
 	m.session.GlideFrom(began)
 	return transaction.NoRollback(stopped)
 }
@@ -61,7 +65,7 @@ func (m *Model) runToStop() error {
 	}
 	p, h := m.Player(), m.session.History()
 	from := h.At()
-	for n := p.Cursor(); n <= p.Len() && stop.Next(h) == nil; n++ {
+	for n := p.Cursor(); n <= p.Len() && !hasWholeStop(h); n++ {
 		if err := m.GoToCommand(n); err != nil {
 			return err
 		}
@@ -70,6 +74,12 @@ func (m *Model) runToStop() error {
 		}
 	}
 	return nil
+}
+
+// hasWholeStop reports whether the branch has a next stop that no further command can add to, as the next cut of a wall would.
+func hasWholeStop(h *history.History) bool {
+	s := stop.Next(h)
+	return s != nil && (s.Subject.Kind != stop.Action || s.Event != h.End(h.At()))
 }
 
 // nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.

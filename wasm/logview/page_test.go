@@ -315,7 +315,7 @@ func TestTheTimeAxisShowsAllOfTheLogs(t *testing.T) {
 
 func TestPageKeysScrollAReportUnlessItIsPresented(t *testing.T) {
 	t.Parallel()
-	m := pageWithLogs(t, "leader-killed/*")
+	m := pageWithLogs(t, "leader-killed/*.gz")
 	require.False(t, m.Dispatcher.Handles("PageDown"))
 	require.False(t, m.Dispatcher.Handles("PageUp"))
 	pagetest.Press(t, m, action.TogglePresenting)

@@ -62,11 +62,16 @@ func (f *fold) isNodeAtRest(n *core.Node, quiet core.Time) bool {
 
 // hasSteadyLinks reports whether chance can neither lose nor hold up a leader's messages, or the answers to them.
 func (f *fold) hasSteadyLinks(leader *core.Node) bool {
+	options := leader.Options()
+	slack := core.Time(options.ElectionTick-options.HeartbeatTick) * leader.TickLength()
 	for _, n := range f.cluster.Nodes() {
+		var jitter core.Time // of a round trip
 		for _, id := range []core.LinkID{{From: leader.ID(), To: n.ID()}, {From: n.ID(), To: leader.ID()}} {
 			link, isCut, err := f.cluster.Link(id)
 			isErratic := link.Loss > 0 || link.Reorder > 0 || link.LongTail
-			if err == nil && !isCut && isErratic {
+			jitter += link.LatencyMax - link.LatencyMin
+			mayMissCheck := options.CheckQuorum && jitter >= slack
+			if err == nil && !isCut && (isErratic || mayMissCheck) {
 				return false
 			}
 		}

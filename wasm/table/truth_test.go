@@ -305,6 +305,7 @@ func newAudit(t *testing.T, seed uint64, seen map[string]int) *audit {
 	}
 	page, err := app.New(config, 3+int(seed%3))
 	require.NoError(t, err)
+	page.Session.ByEvents = true // so that every event goes through the audit
 	return &audit{
 		T: t, page: page, random: rand.New(rand.NewPCG(seed, 0)), seen: seen, byHandle: map[core.HandleID]*request{},
 		machine: fsm.NewKV(), committed: map[core.LogID]bool{}, idle: map[core.Index]bool{},

@@ -85,7 +85,7 @@ func TestAnActionInMidMotionEndsAtItsOwnStop(t *testing.T) {
 		clock := m.Session.Clock
 		pagetest.Act(t, m, id, "2")
 		pagetest.Settle(t, m)
-		require.Equal(t, clock, m.Session.Frame.Now, id)
+		require.Equal(t, clock, m.Session.History().Time(m.Session.Subject().Event), id)
 		require.True(t, m.Session.IsAtStop(), id)
 		require.Contains(t, m.Session.Subject().Headline, "S2", id)
 		require.False(t, m.Session.Frame.Nodes[1].Ready, id)

@@ -50,6 +50,7 @@ func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
 		"unknown values":       {`{"version":1,"theme":"pink","speed":7,"step":"event"}`, defaults, true},
 	} {
 		page := apptest.New(t)
+		page.Session.ByEvents = false
 		m := settings.New(page.Window, page.Appearance, page.Session, &course.Model{})
 		m.Load(row.stored, true)
 		require.Equal(t, row.reducedMotion, page.Appearance.ReducedMotion, name)

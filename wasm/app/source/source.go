@@ -110,6 +110,7 @@ func (m *Model) showAt(arg string) error {
 	name, argument, _ := strings.Cut(arg, " ")
 	m.window.Send(browser.TellSource{Name: name, Argument: argument})
 	if arg == AtReady && m.session.Subject() == nil && explained != m.Event() { // The run has played on since that Ready.
+		defer m.session.TellEvent()
 		return m.session.SeekIndex(explained)
 	}
 	return nil

@@ -142,7 +142,7 @@ var Moments = []struct {
 		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(without(cluster, "propose-key"), without(withLeader, "demote"), Words("propose-key start snapshot promote"))},
+	}, slices.Concat(without(cluster, "propose-key"), without(withLeader, "demote"), Words("propose-key back start snapshot promote"))},
 	{"a joint configuration", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\n"+Three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
