@@ -17,6 +17,8 @@ type Model struct {
 	LanesOpen bool  // the user has opened the lanes below the strip
 	Pointed   Items // the stops under the pointer, in the story or on the strip
 
+	setupEnd history.EventID // see OmitLinkSettings
+
 	session *session.Model
 	dialogs *dialog.Model
 }
@@ -30,7 +32,7 @@ func New(session *session.Model, dialogs *dialog.Model) Model {
 const panStep = 0.5
 
 // Reset shows the session's run from its beginning.
-func (m *Model) Reset() { m.View = m.ForRun(m.session.History(), 0) }
+func (m *Model) Reset() { m.View, m.setupEnd = m.ForRun(m.session.History(), 0), history.Start }
 
 // ShowRecording shows the events of a real cluster's logs, evenly spaced. A short recording fills the width.
 func (m *Model) ShowRecording(track Run, nodes, events int) {

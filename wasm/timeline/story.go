@@ -3,6 +3,10 @@ package timeline
 import (
 	"strconv"
 	"strings"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/wasm/app/session"
 )
 
 // Items is a range of the story's items, counted from 1. The zero value has none.
@@ -29,10 +33,32 @@ func (r Items) Overlaps(other Items) bool {
 	return max(r.First, other.First, 1) <= min(r.Last, other.Last)
 }
 
+// OmitLinkSettings leaves the settings of links so far out of the story, until another run is shown.
+func (m *Model) OmitLinkSettings() { m.setupEnd = m.session.History().At() }
+
+// Omits reports whether the page leaves out the story's item with an index.
+func (m *Model) Omits(s session.Story, i int) bool {
+	if m.setupEnd == history.Start {
+		return false
+	}
+	h := m.session.History()
+	id := h.Line()[s.Story.Item(i).Event-1]
+	return id <= m.setupEnd && h.Mark(id).Kind == core.KindSetLink
+}
+
+// LastItem returns the number of the last item that is shown up to an event, or 0.
+func (m *Model) LastItem(s session.Story, event int) int {
+	n := s.CountUpTo(event)
+	for n > 0 && m.Omits(s, n-1) {
+		n--
+	}
+	return n
+}
+
 // previousItem goes to the last item of the story that is before the current event.
 func (m *Model) previousItem() error {
 	story := m.session.Story()
-	if n := story.CountUpTo(m.session.Frame.Event - 1); n > 0 {
+	if n := m.LastItem(story, m.session.Frame.Event-1); n > 0 {
 		return m.session.SeekIndex(story.Item(n - 1).Event)
 	}
 	return nil
@@ -41,8 +67,10 @@ func (m *Model) previousItem() error {
 // nextItem goes to the first item of the story that is after the current event.
 func (m *Model) nextItem() error {
 	story := m.session.Story()
-	if n := story.CountUpTo(m.session.Frame.Event); n < story.Len() {
-		return m.session.SeekIndex(story.Item(n).Event)
+	for i := story.CountUpTo(m.session.Frame.Event); i < story.Len(); i++ {
+		if !m.Omits(story, i) {
+			return m.session.SeekIndex(story.Item(i).Event)
+		}
 	}
 	return nil
 }

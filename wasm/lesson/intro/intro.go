@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/timeline"
 	"glassraft/web"
 )
 
@@ -20,6 +21,7 @@ type Model struct {
 	session    *session.Model
 	panels     *panels.Model
 	stage      *stage.Model
+	timeline   *timeline.Model
 	dialogs    *dialog.Model
 	settings   *settings.Model
 	appearance *appearance.Model
@@ -28,11 +30,11 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	lessons *lesson.Model, session *session.Model, panels *panels.Model, stage *stage.Model, dialogs *dialog.Model,
-	settings *settings.Model, appearance *appearance.Model, window *browser.Window,
+	lessons *lesson.Model, session *session.Model, panels *panels.Model, stage *stage.Model, timeline *timeline.Model,
+	dialogs *dialog.Model, settings *settings.Model, appearance *appearance.Model, window *browser.Window,
 ) Model {
 	return Model{
-		lessons: lessons, session: session, panels: panels, stage: stage, dialogs: dialogs, settings: settings,
+		lessons: lessons, session: session, panels: panels, stage: stage, timeline: timeline, dialogs: dialogs, settings: settings,
 		appearance: appearance, window: window,
 	}
 }
@@ -97,7 +99,9 @@ func (m *Model) keepPlaying() error {
 	m.lessons.Close()
 	m.panels.Open(tab)
 	m.session.Autoplay()
-	return m.session.RestoreLinks()
+	err := m.session.RestoreLinks()
+	m.timeline.OmitLinkSettings() // They only paced the introduction.
+	return err
 }
 
 // TabOnExit returns the tab to show after the introduction, which must be open.

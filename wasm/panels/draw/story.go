@@ -49,7 +49,7 @@ func storyPlaceOf(item *story.Item, current int) storyPlace {
 // StoryPosition returns the number of items that have happened, and the event of the latest one, or 0.
 func StoryPosition(m *app.Model) (happened, current int) {
 	s := m.Session.Story()
-	happened = s.CountUpTo(m.Session.Frame.Event)
+	happened = m.Timeline.LastItem(s, m.Session.Frame.Event)
 	if happened > 0 {
 		current = s.Item(happened - 1).Event
 	}
@@ -87,6 +87,9 @@ func Story(b *ui.Builder, m *app.Model) {
 		drawStoryMore(b, ui.RootStoryEarlier, say.Count(from, "{n} earlier item", "{n} earlier items"), s.Item(from-1).Event)
 	}
 	for i := from; i < to; i++ {
+		if m.Timeline.Omits(s, i) {
+			continue
+		}
 		row := newStoryRow(m, s, i, current)
 		event := row.item.Event
 		row.selected, row.pointed = row.number == happened, m.Timeline.Pointed.Has(row.number)

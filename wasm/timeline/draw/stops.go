@@ -68,8 +68,14 @@ func drawStripStop(b *ui.Builder, m *app.Model, s session.Story, stop stripStop,
 	var texts []say.Text
 	isBroken := false
 	for i := max(stop.items.First-1, stop.items.Last-toldItemsMax); i < stop.items.Last; i++ {
+		if m.Timeline.Omits(s, i) {
+			continue
+		}
 		last = s.Item(i)
 		texts, isBroken = append(texts, last.Text), isBroken || last.Broken
+	}
+	if texts == nil {
+		return
 	}
 	class := "notch " + panelsdraw.StoryTermClass(m, &last) +
 		ui.When(stop.items.Has(happened), " now") +
