@@ -26,15 +26,15 @@ func (m *Model) moment() moment {
 
 // expiringNotices runs do. If that leaves the moment or sets the run in motion, the earlier answers and notices go.
 func (m *Model) expiringNotices(do func() error) error {
-	from, notices, wasRunning := m.moment(), m.Notices, m.isRunning()
+	from, notices := m.moment(), m.Notices
+	wasPlaying, wasTravelling := m.Session.Playing, m.Session.Travelling()
 	err := do()
-	if m.moment() != from || m.isRunning() && !wasRunning {
+	hasStarted := m.Session.Playing && !wasPlaying || m.Session.Travelling() && !wasTravelling
+	if m.moment() != from || hasStarted {
 		m.Notices.Expire(&notices)
 	}
 	return err
 }
-
-func (m *Model) isRunning() bool { return m.Session.Playing }
 
 // announcingBranch runs do. If that adds events in the past, a notice says so, and leads back to the end of the other branch.
 // Lessons, challenges and searches have their own ways back.

@@ -38,6 +38,7 @@ func drawHelpDialog(b *ui.Builder, m *app.Model) {
 
 // stageLegend explains the shapes and colours on the stage.
 var stageLegend = []say.Text{
+	"Next and Back go from stop to stop. A stop is one change, or one that fails to happen, and the words beside the picture say why. With Shift, or the switch on “events”, they go event by event.",
 	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout.",
 	"Pills are messages: solid for a request, hollow for an answer. Dots are heartbeats, or messages that have no room for their words. No message gets through a wall, and a cross marks one that was lost.",
 	"A band or halos mark the nodes that a candidate or a leader has counted, and a majority gets a rim. At a stop, a faint arrow is the message that caused it, and a solid one is on its way.",

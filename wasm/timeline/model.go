@@ -17,7 +17,7 @@ type Model struct {
 	LanesOpen bool  // the user has opened the lanes below the strip
 	Pointed   Items // the stops under the pointer, in the story or on the strip
 
-	setupEnd history.EventID // see OmitLinkSettings
+	setupEnd history.EventID // see OmitSettings
 
 	session *session.Model
 	dialogs *dialog.Model

@@ -33,8 +33,8 @@ func (r Items) Overlaps(other Items) bool {
 	return max(r.First, other.First, 1) <= min(r.Last, other.Last)
 }
 
-// OmitLinkSettings leaves the settings of links so far out of the story, until another run is shown.
-func (m *Model) OmitLinkSettings() { m.setupEnd = m.session.History().At() }
+// OmitSettings leaves the settings of links and timeouts so far out of the story, until another run is shown.
+func (m *Model) OmitSettings() { m.setupEnd = m.session.History().At() }
 
 // Omits reports whether the page leaves out the story's item with an index.
 func (m *Model) Omits(s session.Story, i int) bool {
@@ -43,7 +43,8 @@ func (m *Model) Omits(s session.Story, i int) bool {
 	}
 	h := m.session.History()
 	id := h.Line()[s.Story.Item(i).Event-1]
-	return id <= m.setupEnd && h.Mark(id).Kind == core.KindSetLink
+	kind := h.Mark(id).Kind
+	return id <= m.setupEnd && (kind == core.KindSetLink || kind == core.KindSetTimeout)
 }
 
 // LastItem returns the number of the last item that is shown up to an event, or 0.

@@ -66,7 +66,7 @@ func (b *Builder) ToolButton(root string, m *app.Model, a action.Action) {
 			b.Add(key, key+".icon", "svg:svg", "viewBox", "0 0 16 16", "class", "icon", "aria-hidden", "true")
 			b.Add(key+".icon", key+".path", "svg:path", "d", icon)
 		}
-		if icon == "" || a.ID == action.Play {
+		if icon == "" || a.ID == action.Play || a.ID == action.Next {
 			b.Text(key, key+".label", "span", label)
 		}
 	})

@@ -8,7 +8,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
 	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
@@ -24,44 +23,80 @@ var marks = map[view.Verdict]struct {
 	view.NotReached: {"skip", "", "not reached"},
 }
 
+// cardKey is the key of the card's element.
+const cardKey = "decision"
+
+// sheet holds everything that the card is drawn from.
+type sheet struct {
+	decision, rival *view.Decision
+	down            downNodes
+	isCompact       bool // a stop's headline stands above it, in place of its title
+	isUnfolded      bool
+	hasSource       bool
+	hasLogs         bool
+}
+
 // Card draws the card of the decision that is shown, and the lists of voters.
 func Card(b *ui.Builder, m *app.Model) {
-	d := m.Cards.Shown()
-	if d != nil {
-		hasSource := ui.IsEnabled(m, action.CardSource)
-		b.AddGroup("decision", [4]any{d, m.Cards.Unfolded, hasSource, b.Look.Topics.Logs}, func() {
-			drawDecision(b, &m.Cards, hasSource)
-		})
+	if d := m.Cards.Shown(); d != nil {
+		s := sheet{
+			decision:   d,
+			rival:      m.Cards.Rival(),
+			down:       downIn(m.Session.Frame),
+			isCompact:  m.Cards.Subject() != nil && b.Look.Parts.Has(ui.PartHeadline),
+			isUnfolded: m.Cards.Unfolded,
+			hasSource:  ui.IsEnabled(m, action.CardSource),
+			hasLogs:    b.Look.Topics.Logs,
+		}
+		b.AddGroup(cardKey, s, func() { s.draw(b) })
 	}
 	drawVoterLists(b, m.Session.Frame)
 }
 
-func drawDecision(b *ui.Builder, cards *card.Model, hasSource bool) {
-	const key = "decision"
-	d, unfolded := cards.Shown(), cards.Unfolded
-	checks := d.Checks
-	if !b.Look.Topics.Logs {
-		checks = withoutLogChecks(checks)
-	}
-	b.Add(ui.RootCard, key, "div", "class", "decision"+ui.When(unfolded, " unfolded"), "role", "group",
-		"aria-labelledby", "decision-title", "data-testid", key)
-	head := b.Add(key, key+".head", "div", "class", "top")
-	b.Text(head, key+".title", "strong", subject.Title(d), "id", "decision-title", "data-testid", "decision-title")
-	fold := b.Add(head, key+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(unfolded),
+func (s sheet) draw(b *ui.Builder) {
+	checks := s.checksOf(s.decision)
+	b.Add(ui.RootCard, cardKey, "div", "class", "decision"+ui.When(s.isCompact, " compact")+ui.When(s.isUnfolded, " unfolded"), "role", "group",
+		"aria-labelledby", "decision-title", "data-testid", cardKey)
+	head := b.Add(cardKey, cardKey+".head", "div", "class", "top")
+	b.Text(head, cardKey+".title", "strong", subject.Title(s.decision), "id", "decision-title", "data-testid", "decision-title")
+	fold := b.Add(head, cardKey+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(s.isUnfolded),
 		"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")
 	b.Text(fold, fold+".count", "span", say.Count(len(checks), "{n} check", "{n} checks"))
 	b.LineIcon(fold, ui.IconDown)
+	s.drawChecks(b, cardKey, s.decision, checks)
+	if s.rival != nil {
+		s.drawChecks(b, cardKey+".rival", s.rival, s.checksOf(s.rival))
+	}
+}
+
+// checksOf returns the checks of a decision that the card shows.
+func (s sheet) checksOf(d *view.Decision) []view.Check {
+	checks := d.Checks
+	if !s.hasLogs {
+		checks = withoutLogChecks(checks)
+	}
+	if !s.isCompact {
+		return checks
+	}
+	return slices.DeleteFunc(slices.Clone(checks), func(c view.Check) bool { return c.Verdict == view.NotReached && !c.Decides })
+}
+
+func (s sheet) drawChecks(b *ui.Builder, key string, d *view.Decision, checks []view.Check) {
 	var heads [2]say.Text
 	for i, c := range checks {
 		r, rowKey := describe(d, c), key+"."+strconv.Itoa(i)
-		if r.heads[0] != "" && (r.heads != heads || c.Decides) {
+		if s.rival != nil && c.Kind == view.CheckVotes {
+			r.question = say.Sentences(say.Fill("Votes for {candidate}?", d.Node), ui.When(c.Tally.Joint, r.question))
+		}
+		needsHeads := r.heads[0] != "" && (r.heads != heads || c.Decides)
+		if needsHeads && !s.isCompact {
 			class := "heads" + ui.When(c.Decides, " of-decider") + ui.When(r.heads == heads, " again")
-			line := b.Add(key, rowKey+".heads", "div", "class", class, "aria-hidden", "true")
+			line := b.Add(cardKey, rowKey+".heads", "div", "class", class, "aria-hidden", "true")
 			b.Text(line, line+".left", "span", r.heads[0])
 			b.Text(line, line+".right", "span", r.heads[1])
 			heads = r.heads
 		}
-		drawCheck(b, rowKey, c, r, c.Decides && hasSource)
+		s.drawCheck(b, rowKey, c, r, c.Decides && s.hasSource && d == s.decision)
 	}
 }
 
@@ -78,7 +113,7 @@ func withoutLogChecks(checks []view.Check) []view.Check {
 }
 
 // drawCheck draws a check. As a button, it leads to the library's source.
-func drawCheck(b *ui.Builder, key string, c view.Check, r row, isButton bool) {
+func (s sheet) drawCheck(b *ui.Builder, key string, c view.Check, r row, isButton bool) {
 	mark := marks[c.Verdict]
 	if c.RuleOff {
 		mark = marks[view.NotReached]
@@ -88,27 +123,31 @@ func drawCheck(b *ui.Builder, key string, c view.Check, r row, isButton bool) {
 	if isButton {
 		pairs = append(pairs, "type", "button", "data-act", string(action.CardSource), "title", "See the line of etcd/raft that decided")
 	}
-	b.Add("decision", key, ui.Either(isButton, "button", "div"), pairs...)
+	b.Add(cardKey, key, ui.Either(isButton, "button", "div"), pairs...)
 	b.Mark(key, mark.class, mark.icon, mark.word)
 	words := b.Add(key, key+".words", "span", "class", "asks")
 	b.Text(words, key+".question", "span", ui.Spaced(r.question))
 	if r.note != "" {
-		b.Text(words, key+".note", "small", ui.Spaced(r.note))
+		b.Text(words, key+".note", "small", ui.Spaced(r.note), "data-names", countName(c.Tally))
 	}
 	switch {
 	case c.Tally != nil:
-		drawVoters(b, key, c.Tally)
+		drawVoters(b, key, c.Tally, s.down)
 	case r.statement != "":
 		b.Text(key, key+".statement", "span", r.statement, "class", "whole")
 	default:
-		drawValue(b, key, ".left", r.heads[0], r.left)
+		showsHeads := s.isCompact && c.Decides
+		drawValue(b, key, ".left", r.heads[0], r.left, showsHeads)
 		b.Text(key, key+".sign", "span", " "+r.sign+" ", "class", "sign", "translate", "no")
-		drawValue(b, key, ".right", r.heads[1], r.right)
+		drawValue(b, key, ".right", r.heads[1], r.right, showsHeads)
 	}
 }
 
-// drawValue draws a compared value. Screen readers also hear whose it is.
-func drawValue(b *ui.Builder, parent, suffix string, head say.Text, v value) {
+// drawValue draws a compared value. Screen readers always hear whose it is.
+func drawValue(b *ui.Builder, parent, suffix string, head say.Text, v value, showsHead bool) {
+	if showsHead {
+		b.Text(parent, parent+suffix+".head", "span", head, "class", "whose", "aria-hidden", "true")
+	}
 	b.Text(parent, parent+suffix, "span", v.text, "class", "value "+v.class,
 		"role", "img", "aria-label", ui.Labelled(head, v.text))
 }

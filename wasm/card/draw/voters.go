@@ -14,20 +14,41 @@ import (
 // manyVoters is the number of voters from which their discs are smaller.
 const manyVoters = 6
 
-// drawVoters draws a disc for each voter of a list: filled if it counts, and struck out if it has refused.
-func drawVoters(b *ui.Builder, parent string, t *view.Tally) {
+// downNodes says for each node whether it is down.
+type downNodes [core.NodesMax + 1]bool
+
+func downIn(f *view.Frame) (down downNodes) {
+	for i := range f.Nodes {
+		down[f.Nodes[i].ID] = !f.Nodes[i].Up
+	}
+	return down
+}
+
+// among returns the voters that are down. A configuration may name any id.
+func (d downNodes) among(voters []core.NodeID) []core.NodeID {
+	return slices.DeleteFunc(slices.Clone(voters), func(id core.NodeID) bool { return id > core.NodesMax || !d[id] })
+}
+
+// drawVoters draws a disc for each voter of a list: filled if it counts, with a cross if it has refused, and struck out if it is down.
+func drawVoters(b *ui.Builder, parent string, t *view.Tally, all downNodes) {
+	down := all.among(t.Voters)
 	label := listNodes(t.Voters)
 	if t.Needed > 0 {
 		label = ui.Semicolons(
 			ui.When(len(t.Counted) > 0, ui.Labelled("counted", listNodes(t.Counted))),
 			ui.When(len(t.Refused) > 0, ui.Labelled("refused", listNodes(t.Refused))),
+			ui.When(len(down) > 0, ui.Labelled("down", listNodes(down))),
 			ui.Labelled("voters", label))
 	}
 	key := b.Add(parent, parent+".voters", "span", "class", "voters"+ui.When(len(t.Voters) >= manyVoters, " many"),
 		"role", "img", "aria-label", label)
 	for _, id := range t.Voters {
-		class := ui.When(slices.Contains(t.Counted, id), "in") + ui.When(slices.Contains(t.Refused, id), "out")
-		b.Text(key, key+"."+id.String(), "span", id.String(), "class", class, "translate", "no")
+		class := ui.When(slices.Contains(t.Counted, id), "in")
+		disc := b.Add(key, key+"."+id.String(), "span", "class", class, "translate", "no")
+		b.Text(disc, disc+".name", "span", id.String(), "class", ui.When(slices.Contains(down, id), "struck"))
+		if slices.Contains(t.Refused, id) {
+			b.Mark(disc, "no", ui.IconCross, "refused")
+		}
 	}
 }
 
@@ -79,7 +100,7 @@ func drawVoterLists(b *ui.Builder, f *view.Frame) {
 			drawList := func(name string, label say.Text, voters []core.NodeID) {
 				list := b.Add(line, line+name, "span", "class", "list")
 				b.Text(list, list+".label", "span", label)
-				drawVoters(b, list, &view.Tally{Voters: voters})
+				drawVoters(b, list, &view.Tally{Voters: voters}, downNodes{})
 			}
 			// Translators: "new" and "and old" name the two lists of voters of a joint configuration.
 			drawList(".new", ui.When(len(o.outgoing) > 0, "new"), o.voters)

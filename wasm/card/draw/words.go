@@ -173,17 +173,20 @@ var tallyQuestions = map[view.CheckKind][3]say.Text{
 func describeTally(c view.Check) row {
 	t, questions := c.Tally, tallyQuestions[c.Kind]
 	count := say.Text("{count} of {total}, needs {needed}")
-	switch {
-	case t.Lowered:
+	if t.Lowered {
 		count = "{count} of {total}, needs only {needed}: the majority rule is off"
-	case c.Kind == view.CheckVotes:
-		count = "received {count} of {total}, needs {needed}"
-	case c.Kind == view.CheckCopies && c.Verdict == view.NotYet: // More nodes may have it, without the leader knowing.
-		count = "{count} of {total} confirmed, needs {needed}"
 	}
 	r := row{question: questions[0], note: say.Fill(count, len(t.Counted), len(t.Voters), t.Needed)}
 	if t.Joint {
 		r.question = ui.Either(t.Outgoing, questions[2], questions[1])
 	}
 	return r
+}
+
+// countName returns the value of data-names that sets "2 of 5" in bold. It returns "" for a nil tally.
+func countName(t *view.Tally) string {
+	if t == nil {
+		return ""
+	}
+	return say.Shown(say.Fill("{count} of {total}", len(t.Counted), len(t.Voters))) + "=counted"
 }

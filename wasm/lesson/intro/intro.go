@@ -100,7 +100,7 @@ func (m *Model) keepPlaying() error {
 	m.panels.Open(tab)
 	m.session.Autoplay()
 	err := m.session.RestoreLinks()
-	m.timeline.OmitLinkSettings() // They only paced the introduction.
+	m.timeline.OmitSettings() // They only paced the introduction.
 	return err
 }
 

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
@@ -70,6 +71,9 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	require.Equal(t, event+1, m.Session.Frame.Event, "one event restores the links")
 	require.Empty(t, m.Session.Frame.Links)
 	require.True(t, m.Session.Playing)
+	require.Contains(t, scenetest.Words(m, "headline.stop"), "S3", "the new leader greets the visitor")
+	require.Contains(t, scenetest.Words(m, "story."), "S3 won")
+	require.NotContains(t, scenetest.Words(m, "story."), "link")
 }
 
 func TestPlayStartsWithAnOrdinaryCluster(t *testing.T) {

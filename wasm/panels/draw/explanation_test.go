@@ -30,6 +30,7 @@ func TestLongExplanationsAreSmaller(t *testing.T) {
 func TestWhyGivesTheCauseOfAStoryItemAndLeadsBack(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.ShowTab, Arg: panels.TabWhy})
+	pagetest.Act(t, m, action.SetStepping, "events")
 	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "story-tail"), "the last event has no item")
 	item := m.Session.Story().Item(m.Session.Story().Len() - 1)
 	require.NotEmpty(t, item.Cause)

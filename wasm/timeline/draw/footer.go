@@ -26,7 +26,24 @@ func Toolbar(b *ui.Builder, m *app.Model) {
 			b.ToolButton(ui.RootToolbar, m, a)
 		}
 	}
+	if m.Session.HasStops() {
+		drawStepSwitch(b, m.Session.ByEvents)
+	}
 	b.Select(ui.RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+}
+
+// drawStepSwitch draws the switch that says how far Next and Back go.
+func drawStepSwitch(b *ui.Builder, byEvents bool) {
+	const key = "stepping"
+	b.AddGroup(key, byEvents, func() {
+		b.Add(ui.RootToolbar, key, "div", "class", key, "role", "group", "aria-label", "Step by")
+		side := func(arg string, label, help say.Text, isOn bool) {
+			b.Text(key, key+"."+arg, "button", label, "type", "button", "title", help, "aria-pressed", fmt.Sprint(isOn),
+				"data-act", string(action.SetStepping), "data-arg", arg, "data-testid", "by-"+arg)
+		}
+		side("stops", "stops", "Next and Back go from one change to the next", !byEvents)
+		side("events", "events", "Next and Back show every message and disk write, as they do with Shift", byEvents)
+	})
 }
 
 // Clock draws the simulated time, or the mode's own.
@@ -47,10 +64,11 @@ func Clock(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// EventCounter draws the position in the run: "event 3 of 12".
+// EventCounter draws the position in the run: "event 3 of 12". While the column tells a stop, only screen readers get it.
 func EventCounter(b *ui.Builder, m *app.Model) {
 	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
-	b.AddGroup("clock.event", place, func() {
-		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "data-testid", "event")
+	class := ui.When(m.Cards.Subject() != nil, "aside")
+	b.AddGroup("clock.event", [2]any{place, class}, func() {
+		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "class", class, "data-testid", "event")
 	})
 }
