@@ -83,6 +83,7 @@ type Frame = (typeof import("../../core/view/testdata/frame.json") | typeof impo
   total: number;
   /** What the current event did, in words. */
   sentence: string;
+  /** Also true during the motion to the next stop. */
   playing: boolean;
   /** The safety properties that are violated, in words. */
   violations: string[];
