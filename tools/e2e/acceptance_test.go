@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,17 +17,18 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	p := openPage(t)
 	p.callText("load", threeNodes)
 
-	p.pressUntil(hasLeader)
+	require.LessOrEqual(t, len(p.headlinesUntil(hasLeader)), 4)
 	first := p.leader()
 	require.Contains(t, p.attribute(nodeID(first.ID), "class"), "leader")
 
-	p.stepUntil(applied(1, 1, 2, 3))
+	p.pressUntil(applied(1, 1, 2, 3))
 	p.request("set colour blue")
 	p.press("propose")
-	require.Equal(t, fmt.Sprintf("propose %d set colour blue", first.ID), p.lastLine())
+	require.Contains(t, p.text("stop-headline"), "colour=blue")
 	p.requireEntry(first.ID, 2, "uncommitted")
-	p.pressUntil(applied(2, first.ID))
-	p.stepUntil(applied(2, 1, 2, 3))
+	headlines := p.headlinesUntil(applied(2, 1, 2, 3))
+	require.LessOrEqual(t, len(headlines), 6)
+	require.Regexp(t, `(?s)store.*\n.*commit.*\n.*appl`, strings.Join(headlines, "\n"))
 	for _, n := range p.frame().Nodes {
 		require.Equal(t, "colour", n.Values[0].Key)
 		require.Equal(t, "blue", n.Values[0].Value)
@@ -73,6 +75,16 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	require.Contains(t, p.text("safety"), "hold")
 
 	p.requireTimeTravel()
+}
+
+// headlinesUntil presses Next until a condition holds, and returns the headline of each stop.
+func (p *page) headlinesUntil(holds func(frame) bool) (headlines []string) {
+	p.t.Helper()
+	p.until(holds, func() {
+		p.press("next")
+		headlines = append(headlines, p.text("stop-headline"))
+	})
+	return headlines
 }
 
 // requireEntry checks the state of an entry in the table of logs, both in its class and in its name for screen readers.

@@ -17,6 +17,7 @@ const pendingWrites = "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd
 func TestSlowDisks(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
+	p.stepByEvents()
 
 	// After a restart, the log depends on how the node crashed.
 	p.run("crash with writes under way", func(t *testing.T, p *page) {

@@ -46,6 +46,7 @@ func TestSlowTabReachesEverything(t *testing.T) {
 func TestSlowKeysDoEverything(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t)
+	p.stepByEvents()
 	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	p.stepUntil(applied(1, 1, 2, 3))
@@ -115,6 +116,7 @@ func TestSlowKeysDoEverything(t *testing.T) {
 func TestSlowFocusedElementsGetTheirKeys(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
+	p.stepByEvents()
 
 	// The Enter that ends a word in a Japanese input method does not send the request.
 	p.run("input methods keep their keys", func(t *testing.T, p *page) {
@@ -264,7 +266,7 @@ func TestKeyboardAlone(t *testing.T) {
 	p.keys("a", chromedp.KeyModifiers(kb.ModifierCtrl))
 	p.keys("blue")
 	p.key(kb.Enter)
-	require.Equal(t, "propose 1 set x blue", p.lastLine())
+	require.Contains(t, p.text("stop-headline"), "x=blue")
 	p.until(applied(2, 1, 2, 3), func() { p.key(kb.ArrowRight) })
 
 	// Crash and restart a node.
@@ -283,7 +285,7 @@ func TestKeyboardAlone(t *testing.T) {
 	p.key(kb.Enter)
 	p.WaitUntil(t, query(testID("field.key"))+`?.closest("dialog").contains(document.activeElement)`) // The focus has left the palette.
 	p.key(kb.Enter)
-	require.Equal(t, "read 1 x", p.lastLine())
+	require.Contains(t, evaluate[string](p, "glassraft.script()"), "\nread 1 x\n")
 	p.until(func(f frame) bool { return f.Nodes[0].Asked != nil && f.Nodes[0].Asked.Answer == "blue" }, func() { p.key(kb.ArrowRight) })
 
 	// Choose from the list of next events with Down and Enter.

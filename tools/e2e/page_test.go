@@ -224,6 +224,12 @@ func (p *page) until(holds func(frame) bool, do func()) frame {
 	return frame{}
 }
 
+// stepByEvents sets the switch beside Next to events, and leaves the focus where it is.
+func (p *page) stepByEvents() {
+	p.t.Helper()
+	p.waitForDraw(func() { evaluate[any](p, query(testID("by-events"))+".click()") })
+}
+
 // pressUntil presses Next until a condition holds.
 func (p *page) pressUntil(holds func(frame) bool) frame {
 	p.t.Helper()

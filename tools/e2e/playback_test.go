@@ -63,16 +63,16 @@ func TestSlowPlayedRunEqualsSteppedRun(t *testing.T) {
 	require.Equal(t, hash, p.traceHash())
 }
 
-// While the run plays, Why keeps the last important sentence, however many heartbeats follow.
+// While the run plays, the column keeps the latest stop, however many heartbeats follow.
 func TestSlowWhyKeepsWhatMattersWhileItPlays(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, viewport(1440, 900))
 	p.callText("load", threeNodes)
 	p.speed("real time")
 	p.call("play()")
-	p.waitText("why", "is the leader for term 1")
+	p.waitText("stop-headline", "apply the empty entry")
 	p.WaitUntil(t, fmt.Sprintf("glassraft.frame().event > %d", p.frame().Event+60))
-	require.Contains(t, p.text("why"), "is the leader for term 1")
+	require.Contains(t, p.text("stop-headline"), "apply the empty entry")
 }
 
 // virtualMsPassed returns how many virtual milliseconds pass in 20 frames.
@@ -94,6 +94,7 @@ func number(t testing.TB, text string) float64 {
 func TestSlowHeartbeatsGoByFaster(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, frameClock(10))
+	p.stepByEvents()
 	p.callText("load", ledCluster)
 	p.speed("1/50 speed")
 	p.press("play")
@@ -163,7 +164,7 @@ func TestSlowSpeedsGoFromAnEventASecondToAsFastAsItGoes(t *testing.T) {
 const distinctTimesAfterNext = `new Promise((resolve) => {
 	const time = document.querySelector('[data-testid="time"]'), next = document.querySelector('[data-testid="next"]'), seen = new Set();
 	next.click();
-	let left = 40;
+	let left = 60;
 	const look = () => {
 		seen.add(document.querySelector('[data-testid="time"]').textContent);
 		left-- === 0 ? resolve(seen.size) : requestAnimationFrame(look);
@@ -174,7 +175,7 @@ const distinctTimesAfterNext = `new Promise((resolve) => {
 func TestSlowReducedMotionAnimatesNoStep(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", ledCluster)
+	p.callText("load", threeNodes)
 	for range 5 {
 		require.Equal(t, 1, evaluate[int](p, distinctTimesAfterNext))
 	}
@@ -185,7 +186,7 @@ func TestSlowReducedMotionAnimatesNoStep(t *testing.T) {
 func TestSlowStepsAreAnimatedUnlessSwitchedOff(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t, frameClock(20))
-	p.callText("load", ledCluster)
+	p.callText("load", threeNodes+"add-clients 1 operations=0\n")
 	most := 0
 	for range 5 {
 		most = max(most, evaluate[int](p, distinctTimesAfterNext))

@@ -19,6 +19,7 @@ func (p *page) waitForSearch() string {
 func TestFindOnThePage(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
+	p.stepByEvents()
 	p.callText("load", ledCluster)
 	event := p.frame().Event
 

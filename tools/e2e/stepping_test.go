@@ -10,79 +10,26 @@ import (
 	"glassraft/core"
 )
 
-// With each step size, Next and Back go equally far.
-func TestSlowStepSizes(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	for _, row := range []struct {
-		size string
-		so   func(was, is frame) bool
-	}{
-		{"event", func(was, is frame) bool { return is.Event > was.Event }},
-		{"message", func(was, is frame) bool { return is.Event > was.Event }},
-		{"ready", func(was, is frame) bool { return is.Event > was.Event }},
-		{"happening", func(was, is frame) bool { return is.Event > was.Event }},
-		{"10ms", func(was, is frame) bool { return is.Now >= was.Now+10*core.Millisecond }},
-	} {
-		t.Run(row.size, func(t *testing.T) {
-			p := p.in(t)
-			p.callText("load", threeNodes+"run until leader != none log-level=none\n")
-			if evaluate[string](p, query(testID("step-size"))+".value") != row.size {
-				p.choose("step-size", row.size)
-			}
-			p.press("next")
-			was, hash := p.frame(), p.traceHash()
-			p.press("next")
-			require.True(t, row.so(was, p.frame()))
-			line := p.lastLine()
-			switch row.size {
-			case "message":
-				require.Contains(t, line, "deliver ")
-			case "ready":
-				require.Contains(t, line, "ready")
-			}
-			end := p.frame().Now
-			p.press("back")
-			if row.size == "10ms" { // Back goes to the last event that is at least 10 ms earlier.
-				require.LessOrEqual(t, p.frame().Now, end-10*core.Millisecond)
-				require.GreaterOrEqual(t, p.frame().Now, was.Now)
-				return
-			}
-			require.Equal(t, hash, p.traceHash())
-		})
-	}
-}
-
 func TestSlowSteppingKeys(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 
-	p.run("shift arrows go to milestones", func(t *testing.T, p *page) {
+	p.run("the clicker goes by stops, and shift arrows by events", func(t *testing.T, p *page) {
 		p.callText("load", threeNodes)
 		p.blur()
-		shift := chromedp.KeyModifiers(kb.ModifierShift)
-		var places []string
-		happening := func(key string) { p.waitForDraw(func() { p.keys(key, shift) }) }
-		for range 4 {
-			was := p.frame()
-			happening(kb.ArrowRight)
-			is := p.frame()
-			changed := false
-			for i, n := range is.Nodes {
-				o := was.Nodes[i]
-				changed = changed || n.Role != o.Role || n.Term != o.Term || n.Commit != o.Commit
-			}
-			require.True(t, changed, "something important has changed")
-			places = append(places, p.traceHash())
-		}
-		for i := len(places) - 2; i >= 0; i-- {
-			happening(kb.ArrowLeft)
-			require.Equal(t, places[i], p.traceHash())
-		}
+		p.key(kb.PageDown)
+		require.Contains(t, p.text("stop-headline"), "asks for votes")
+		stop := p.traceHash()
+		p.waitForDraw(func() { p.keys(kb.ArrowRight, chromedp.KeyModifiers(kb.ModifierShift)) })
+		require.Contains(t, p.lastLine(), "deliver ")
+		require.Equal(t, p.frame().Sentence, p.text("why"))
+		p.key(kb.PageUp)
+		require.Equal(t, stop, p.traceHash())
 	})
 
 	p.run("dot repeats the last action", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
+		p.press("by-events")
 		p.blur()
 		p.key(kb.ArrowRight)
 		at := p.frame().Event
@@ -98,16 +45,6 @@ func TestSlowSteppingKeys(t *testing.T) {
 		p.blur()
 		p.key(".")
 		require.Equal(t, "campaign 3", p.lastLine(), "it repeats the last action, on the node that is selected now")
-	})
-
-	p.run("key changes the step", func(t *testing.T, p *page) {
-		p.blur()
-		var sizes []string
-		for range 6 {
-			sizes = append(sizes, evaluate[string](p, query(testID("step-size"))+".value"))
-			p.key("w")
-		}
-		require.Equal(t, []string{"event", "message", "ready", "happening", "10ms", "event"}, sizes)
 	})
 }
 
@@ -153,6 +90,7 @@ func TestSlowRunUntilAndRunFor(t *testing.T) {
 func TestSlowWhyIsSpokenStepByStep(t *testing.T) {
 	t.Parallel()
 	p := openAnimatedPage(t)
+	p.stepByEvents()
 	p.callText("load", threeNodes)
 	said := p.text("why")
 	p.press("next")
@@ -170,6 +108,7 @@ func TestSlowWhyIsSpokenStepByStep(t *testing.T) {
 func TestSlowWhyTellsWhatChanged(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
+	p.stepByEvents()
 	p.callText("load", threeNodes)
 	p.callText("do", "campaign 1")
 	require.Contains(t, p.text("why"), "S1")

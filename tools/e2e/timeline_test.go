@@ -84,6 +84,7 @@ func TestSlowClickOnTheTimeline(t *testing.T) {
 func TestTimelineMarksLeadToEvents(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
+	p.stepByEvents()
 
 	p.run("the story and the strip lead to their moments", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster+"run for 400ms log-level=none\npartition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
@@ -236,6 +237,7 @@ func TestSlowTimelineIsZoomedAndFiltered(t *testing.T) {
 func TestSlowBranchingAndSwitchingBranches(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
+	p.stepByEvents()
 	p.callText("load", ledCluster)
 	for range 30 {
 		p.press("next")
