@@ -122,7 +122,7 @@ func TestALessonShowsTheBandsOfItsText(t *testing.T) {
 		"figure-8-overwritten.7":    "stored x=5 / majority: 3 of 5 / not committed",
 		"figure-8-overwritten.12":   "",
 		"prevote.4":                 "",
-		"five-properties.4":         "stored x=2 / only 2 of 5",
+		"split-vote.2":              "voted for S1 / only 2 of 4",
 		"hand-over.6":               "S2 hands over to S1",
 		"joint-consensus.12":        "stored x=2 / old: 5 of 5 / new: 3 of 3",
 		"prevote.2":                 "",

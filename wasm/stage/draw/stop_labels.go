@@ -28,7 +28,11 @@ const (
 func labelArrows(b *Canvas, m *app.Model, arrows []arrow) {
 	length := func(a arrow) int { return int(a.stretch.From.Distance(a.stretch.To)) }
 	slices.SortStableFunc(arrows, func(x, y arrow) int { return length(y) - length(x) }) // A lone label is best read on a long arrow.
-	for _, kind := range []arrowKind{arrowCause, arrowSent} {
+	kinds := []arrowKind{arrowCause, arrowSent}
+	if slices.ContainsFunc(arrows, func(a arrow) bool { return a.kind == arrowSent && a.message.Snapshot }) {
+		slices.Reverse(kinds) // A snapshot matters more than its cause.
+	}
+	for _, kind := range kinds {
 		short := slices.Clone(arrows)
 		if missing := labelKind(b, m, arrows, kind, false); missing > 0 && labelKind(b, m, short, kind, true) < missing {
 			copy(arrows, short)
@@ -46,7 +50,7 @@ func labelKind(b *Canvas, m *app.Model, arrows []arrow, kind arrowKind, isShort 
 				continue
 			}
 			pills := b.pillsOf(m, a.message, kind == arrowSent && a.message.Snapshot)
-			isReply := kind == arrowSent && a.isPaired // It leaves the room to its cause.
+			isReply := kind == arrowSent && a.isPaired && !a.message.Snapshot // It leaves the room to its cause.
 			if isShort || isReply {
 				pills = pills[len(pills)-1:]
 			}
@@ -96,15 +100,15 @@ func placeLabel(b *Canvas, m *app.Model, a *arrow, arrows []arrow, p Pill, costM
 
 // coveringCost returns the cost of what an arrow's label would cover. It is infinite for another label.
 func coveringCost(b *Canvas, m *app.Model, a *arrow, arrows []arrow, box stage.Box) (cost float64) {
-	const headRoom, gap = 5, 2
-	if !a.stretch.Touches(box.Grown(-2 * gap)) {
+	const headRoom, gap = 5, 1.5
+	if !a.stretch.Touches(box.Grown(-3 * gap)) {
 		cost += costClutter
 	}
 	for i := range arrows {
 		other := &arrows[i]
 		isOnOtherLink := !a.joinsSameNodes(other) && other.stretch != a.stretch
 		switch {
-		case other.label.isPlaced && other.label.box().Overlaps(box.Grown(gap-0.5)):
+		case other.label.isPlaced && other.label.box().Overlaps(box.Grown(gap)):
 			return math.Inf(1)
 		case box.Distance(other.line[len(other.line)-1]) < headRoom, isOnOtherLink && other.stretch.Touches(box):
 			cost += costClutter

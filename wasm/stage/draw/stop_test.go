@@ -99,3 +99,11 @@ func TestTheLostMessagesOfAStopEndInCrosses(t *testing.T) {
 	pagetest.Press(t, m, action.Next)
 	require.Equal(t, []string{"lost: a message from S2 to S1", "lost: a message from S2 to S3"}, namesOf(scene.Draw(m), "wire cross t2"))
 }
+
+func TestASnapshotKeepsItsLabelBesideItsCause(t *testing.T) {
+	t.Parallel()
+	m := pageAfter(t, ledBy1(5)+"crash 2\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nrestart 2\nrun until in-flight(MsgSnap) = 1\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: 400}})
+	require.NotEmpty(t, m.Cards.Marks().Causes)
+	require.Equal(t, "snapshot", stopPictureOf(scene.Draw(m)).sent)
+}
