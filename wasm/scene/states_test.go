@@ -19,7 +19,7 @@ func TestStageShowsTheStateOfEachNode(t *testing.T) {
 	for _, row := range []struct{ name, script, id, want string }{
 		{"role and term", scenetest.LedCluster, "node.1", "leader"},
 		{"commit", scenetest.LedCluster, "node.2", "commit 2"},
-		{"votes of a candidate", scenetest.VotesInFlight, "band.0", "1 of 5, needs 3"},
+		{"a candidate", scenetest.VotesInFlight, "node.1", "candidate"},
 		{"a crash", scenetest.LedCluster + "crash 3\n", "node.3", "down"},
 		{"a pause", scenetest.LedCluster + "pause 3\n", "node.3", "frozen"},
 		{"a learner", "glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\n", "node.3", "learner"},

@@ -3,6 +3,8 @@ package stage
 import (
 	"math"
 	"slices"
+
+	"glassraft/core"
 )
 
 // A caption goes to the place that costs least. Each pixel of distance from its home costs 1.
@@ -167,8 +169,12 @@ func (p *Plan) placeCaptionBelowRows(bands []Band, number int) bool {
 func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	b, least := &bands[number], math.Inf(1)
 	x := p.LeftOfBands() - b.Words.Width/2
-	for _, offset := range []float64{0, 0.5, -0.5} { // Between two rows, it passes their tags and messages.
-		for _, id := range b.Members {
+	rows, offsets := b.Members, []float64{0, 0.5, -0.5} // Between two rows, it passes their tags and messages.
+	if b.Counter != 0 { // A count may have no members yet, and arrows leave its node's row.
+		rows, offsets = append([]core.NodeID{b.Counter}, rows...), offsets[1:]
+	}
+	for _, offset := range offsets {
+		for _, id := range rows {
 			y := min(max(p.Nodes[id-1].Y+offset*p.Pitch, b.Words.Height/2), p.Size.Height-b.Words.Height/2)
 			box, cost := BoxAround(Pixel{x, y}, b.Words.Width, b.Words.Height), 0.0
 			for _, other := range avoid.Fixed {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -31,7 +32,11 @@ func shownBands(look *ui.Look, m *app.Model) (list []band) {
 	case ui.NoBands:
 	case ui.CountedBands:
 		for _, d := range m.Cards.Counts() {
-			list = append(list, bandOfCount(d, m.Session.Frame))
+			b := bandOfCount(d, m.Session.Frame)
+			if n, exists := m.Session.Frame.Node(d.Node); exists {
+				b.Term = n.Term
+				list = append(list, b)
+			}
 		}
 		// Two counts must not swap their places whenever the other one becomes the subject.
 		slices.SortFunc(list, func(a, b band) int { return cmp.Compare(a.count.Node, b.count.Node) })
@@ -44,7 +49,8 @@ func shownBands(look *ui.Look, m *app.Model) (list []band) {
 }
 
 func bandOfCount(d *view.Decision, f *view.Frame) band {
-	b := band{Band: view.Band{Term: f.Nodes[d.Node-1].Term, Members: subject.Counted(d)}, count: d}
+	b := band{Band: view.Band{Members: subject.Counted(d)}, count: d}
+	b.Members = slices.DeleteFunc(b.Members, func(id core.NodeID) bool { return int(id) > len(f.Nodes) })
 	for _, c := range d.Checks {
 		if c.Tally != nil {
 			b.Tallies = append(b.Tallies, *c.Tally)

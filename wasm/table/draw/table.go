@@ -74,15 +74,24 @@ func Table(b *ui.Builder, m *app.Model) {
 
 // chooseFrames chooses the cells and trays of the stop at which the picture stands, or else the cells of the card.
 func (c *canvas) chooseFrames() {
-	if marks := c.model.Cards.Marks(); marks != nil {
-		c.framed, c.framedTrays = slices.Clone(marks.Cells), marks.Trays
-	} else {
-		c.framed = subject.Cells(c.model.Cards.Shown(), c.model.Session.Frame)
-	}
-	for i := range c.framed {
-		if c.Look.Stage.Bands == ui.CountedBands && !c.framed[i].IsEnd { // The band has the count.
-			c.framed[i].Caption = ""
+	ofCard := subject.Cells(c.model.Cards.Shown(), c.model.Session.Frame)
+	for i := range ofCard {
+		if c.Look.Stage.Bands == ui.CountedBands && !ofCard[i].IsEnd { // The band has the count.
+			ofCard[i].Caption = ""
 		}
+	}
+	marks := c.model.Cards.Marks()
+	if marks == nil {
+		c.framed = ofCard
+		return
+	}
+	c.framedTrays = marks.Trays
+	for _, cell := range marks.Cells {
+		isSame := func(other subject.Cell) bool { return other.Node == cell.Node && other.Index == cell.Index }
+		if i := slices.IndexFunc(ofCard, isSame); i >= 0 {
+			cell = ofCard[i] // It has the caption.
+		}
+		c.framed = append(c.framed, cell)
 	}
 }
 
