@@ -33,13 +33,14 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 	require.Greater(t, size(testID("why")), sentence)
 	require.Greater(t, p.box(".log .write").Height, label)
 	require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 1440)
+	p.press("by-events")
 	event := p.frame().Event
 	p.key(" ")
 	p.key(" ")
 	p.key(kb.ArrowRight)
 	require.Greater(t, p.frame().Event, event, "stepping works as before")
 	event = p.frame().Event
-	p.press("present-next")
+	p.press("next")
 	require.Equal(t, event+1, p.frame().Event)
 	p.press("present")
 	for _, part := range hidden {
