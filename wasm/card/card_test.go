@@ -91,13 +91,15 @@ func TestTheCardOpensTheSourceAtItsOwnEvent(t *testing.T) {
 	require.Equal(t, m.Session.Frame.Event-1, m.Source.Event(), "the last event is S2's refusal")
 }
 
-func TestFreePlayShowsTheCurrentEventsCardWhilePaused(t *testing.T) {
+func TestFreePlayShowsTheCardOfTheEventOrOfTheStop(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	pagetest.Until(t, m, pagetest.HasLeader)
 	require.Equal(t, view.DecideElection, m.Cards.Shown().Kind)
+	pagetest.Press(t, m, action.NextEvent)
+	require.Equal(t, view.DecideCommit, m.Cards.Shown().Kind)
 	pagetest.Press(t, m, action.Play)
-	require.Nil(t, m.Cards.Shown())
+	require.Equal(t, view.DecideElection, m.Cards.Shown().Kind)
 }
 
 func TestTheListsOfVotersAppearWhenTheyDiffer(t *testing.T) {

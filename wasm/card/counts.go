@@ -50,7 +50,12 @@ func (m *Model) Marks() *subject.Marks {
 }
 
 // Counts returns the bands: the count of the card or the subject, and at most one rival's.
-func (m *Model) Counts() []*view.Decision { return m.counts.bands }
+func (m *Model) Counts() []*view.Decision {
+	if m.counts.of.frame != m.session.Frame { // Update has yet to see it.
+		return nil
+	}
+	return m.counts.bands
+}
 
 // Rival returns the second card of a split vote, or nil.
 func (m *Model) Rival() *view.Decision {

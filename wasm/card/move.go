@@ -50,5 +50,10 @@ func (m *Model) cardOfMove() decided {
 		return m.stretch.chosen
 	}
 	told := m.stretch.Stops[m.current].told
+	if kind := told.Stop.Subject.Kind; m.current > 0 && (kind == stop.Loses || kind == stop.LacksVotes) {
+		if before := m.stretch.Stops[m.current-1].told; before.Stop.Subject.Kind == stop.RefusesVote {
+			told = before // A lost election only counts the refusals, which say why.
+		}
+	}
 	return decided{Decision: cmp.Or(told.Decision, told.Count.In(m.session.Frame)), event: told.Event}
 }

@@ -60,6 +60,7 @@ const (
 	RefusesSecondVote
 	PreVotes
 	Votes
+	IgnoresCandidate // it sends no answer
 	RefusesPreVote
 	RefusesVote
 

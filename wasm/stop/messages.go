@@ -17,6 +17,7 @@ import (
 // These are parts of the library's lines.
 const (
 	loggedVote     = "] cast Msg"
+	loggedLease    = "lease is not expired"
 	loggedRefusal  = "rejected MsgApp ["
 	loggedStepBack = "decreased progress of"
 )
@@ -33,7 +34,7 @@ func (f *fold) collectMessage(n *core.Node, m *raftpb.Message) {
 	switch m.GetType() {
 	case raftpb.MsgVote, raftpb.MsgPreVote:
 		c.Kind = f.ballotOf(n, m)
-		c.Again = c.Kind >= RefusesPreVote && f.hasRefused(c)
+		c.Again = c.Kind >= IgnoresCandidate && f.hasRefused(c)
 		f.add(c)
 	case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgSnap:
 		f.collectFromLeader(c, n, m)
@@ -62,6 +63,8 @@ func (f *fold) ballotOf(voter *core.Node, m *raftpb.Message) Kind {
 	isPre, grants := m.GetType() == raftpb.MsgPreVote, f.hasLogged(loggedVote)
 	isOpen := candidate.Role == core.Candidate && candidate.Term == term
 	switch {
+	case f.hasLogged(loggedLease), !isPre && term < own.Term:
+		return IgnoresCandidate
 	case isPre && grants:
 		return PreVotes
 	case isPre:
@@ -168,7 +171,8 @@ func (f *fold) isVoting() bool {
 // collectLackOfVotes notices that the last message of an election has arrived or is lost, and that nobody has won. The story
 // tells of that only when the candidates give up, and then their counts are gone.
 func (f *fold) collectLackOfVotes(last *core.Message) {
-	if f.isVoting() {
+	isExplained := f.subject != nil && f.subject.Kind == IgnoresCandidate
+	if isExplained || f.isVoting() {
 		return
 	}
 	candidate := f.node(last.From())

@@ -55,6 +55,10 @@ func (l *lecture) act(line string) error {
 	return l.Atomically(func() error { return l.Session.Execute(command) })
 }
 
+var counted = map[view.DecisionKind]string{
+	view.DecideElection: "votes", view.DecidePreElection: "pre-votes", view.DecideCommit: "copies", view.DecideRead: "confirmations", view.DecideQuorum: "active voters",
+}
+
 // describe returns all that the page shows of its stop.
 func (l *lecture) describe() string {
 	s := l.Cards.Subject()
@@ -64,7 +68,7 @@ func (l *lecture) describe() string {
 		details = append(details, "card: "+subject.Title(d))
 	}
 	for _, d := range l.Cards.Counts() {
-		details = append(details, fmt.Sprintf("band of %v: %v", d.Node, subject.Counted(d)))
+		details = append(details, fmt.Sprintf("band of %v’s %s: %v", d.Node, counted[d.Kind], subject.Counted(d)))
 	}
 	for _, c := range s.Marks.Causes {
 		details = append(details, fmt.Sprintf("%v→%v %s", c.Message.From, c.Message.To, c.Message.Brief))

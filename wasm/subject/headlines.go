@@ -52,10 +52,9 @@ func (t *teller) electionDeed(a *act) Deed {
 	case stop.Votes, stop.VotesLate:
 		return voteDeed(false, true, a.Peer)
 	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote:
-		if a.decision != nil && a.decision.Ignored {
-			return NewDeed("{nodes} ignores {candidate}’s request for a vote", "{nodes} ignore {candidate}’s request for a vote", a.Peer)
-		}
 		return voteDeed(a.Kind == stop.RefusesPreVote, false, a.Peer)
+	case stop.IgnoresCandidate:
+		return NewDeed("{nodes} ignores {candidate}’s request for a vote", "{nodes} ignore {candidate}’s request for a vote", a.Peer)
 	case stop.PreVotes:
 		return voteDeed(true, true, a.Peer)
 	case stop.Wins:
@@ -137,7 +136,7 @@ func (t *teller) requestDeed(a *act) Deed {
 		}
 		return fixed("{node} forwards a request to {leader}", a.Node, a.Peer)
 	case stop.DropsRequest:
-		return fixed("{node} drops a request", a.Node)
+		return fixed("{node} drops a client’s request", a.Node)
 	case stop.StartsRead:
 		return fixed("{leader} gets a read of {key}", a.Node, userText(a.Key))
 	case stop.ConfirmsLeader:

@@ -33,10 +33,10 @@ func (t *teller) countOf(a *act) Count {
 	switch a.Kind {
 	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes:
 		return own.of(view.DecideElection, 0)
-	case stop.Votes, stop.RefusesVote, stop.RefusesSecondVote:
-		return peers.of(view.DecideElection, 0)
-	case stop.PreVotes, stop.RefusesPreVote:
-		peers.Term-- // A pre-candidate asks about its next term.
+	case stop.Votes, stop.RefusesVote, stop.RefusesSecondVote, stop.PreVotes, stop.RefusesPreVote, stop.IgnoresCandidate:
+		if t.history.Mark(a.Event).MsgType == raftpb.MsgPreVote {
+			peers.Term-- // A pre-candidate asks about its next term.
+		}
 		return peers.of(view.DecideElection, 0)
 	case stop.Appends, stop.StoresOwn, stop.WithholdsCommit:
 		return own.of(view.DecideCommit, a.Last)

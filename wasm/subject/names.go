@@ -40,7 +40,10 @@ var followers = map[int]say.Text{
 
 // who names some nodes at the start of a headline.
 func (t *teller) who(nodes []core.NodeID) say.Text {
-	isNoFollower := func(id core.NodeID) bool { return id == 0 || t.node(id).Leader == 0 || leads(t.node(id)) }
+	isNoFollower := func(id core.NodeID) bool {
+		n, exists := t.frame.Node(id)
+		return !exists || n.Role != core.Follower.String() || n.Standing != view.StandingVoter
+	}
 	if slices.ContainsFunc(nodes, isNoFollower) {
 		return names(nodes)
 	}
@@ -64,7 +67,22 @@ func (a *act) lastEntry() say.Text {
 	if a.Entry == nil {
 		return say.Fill("index {index}", a.Last)
 	}
+	if a.isRefusedChange() {
+		return "the blank for the refused change"
+	}
 	return entryName(view.EntryOf(a.Entry))
+}
+
+// isRefusedChange reports whether the act's entry is the empty one that a leader appends instead of a change that it refuses.
+func (a *act) isRefusedChange() bool {
+	isRequest := func(o *stop.Change) bool {
+		return o.Kind == stop.Appends && o.Last == a.Last && o.Entry.GetTerm() == a.Entry.GetTerm()
+	}
+	return a.hasEntryOfKind(view.KindNoOp) && a.Earlier(isRequest) != nil
+}
+
+func (a *act) hasEntryOfKind(kind string) bool {
+	return a.Entry != nil && view.EntryOf(a.Entry).Kind == kind
 }
 
 func entryName(e view.Entry) say.Text {
@@ -86,7 +104,7 @@ func requestName(text string) say.Text {
 	case err != nil, c.Verb == fsm.Get, c.Verb == fsm.Delete:
 		return say.Fill("“{change}”", userText(text))
 	case c.Verb == fsm.Append:
-		return say.Fill("an addition to {key}", userText(c.Key))
+		return say.Fill("an append to {key}", userText(c.Key))
 	case c.Verb == fsm.CAS:
 		return say.Fill("a compare-and-swap on {key}", userText(c.Key))
 	default:
@@ -111,7 +129,7 @@ func (t *teller) topic(a *act) (topic, source say.Text) {
 		return say.Fill("The election of term {term}", a.Term), onElections
 	case stop.Votes, stop.VotesLate, stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate:
 		return say.Fill("The election of term {term}", a.Term), ""
-	case stop.LacksVotes, stop.Loses, stop.Split:
+	case stop.LacksVotes, stop.Loses, stop.Split, stop.IgnoresCandidate:
 		return "An election", onElections
 	case stop.AsksForPreVotes, stop.PreVotes, stop.RefusesPreVote:
 		return "A pre-vote", ""
@@ -139,6 +157,8 @@ func (t *teller) topic(a *act) (topic, source say.Text) {
 		return say.Fill("The read of {key}", userText(a.Key)), onReads
 	case a.First < a.Last:
 		return say.Fill("Indexes {first} to {last}", a.First, a.Last), onLogs
+	case a.hasEntryOfKind(view.KindConfiguration), a.isRefusedChange():
+		return "A membership change", onMembership
 	case a.Entry != nil:
 		return topicOfEntry(a.Entry)
 	case a.Request.Node != 0, a.Kind == stop.DropsRequest:
@@ -151,8 +171,6 @@ func topicOfEntry(raw *raftpb.Entry) (topic, source say.Text) {
 	switch e := view.EntryOf(raw); {
 	case e.Kind == view.KindNoOp:
 		return say.Fill("The empty entry of term {term}", e.ID.Term), onLogs
-	case e.Kind == view.KindConfiguration:
-		return "A membership change", onMembership
 	case entryName(e) == e.Label:
 		return say.Fill("The write {request}", say.Verbatim(e.Label)), onLogs
 	default:

@@ -123,7 +123,7 @@ func (t *teller) requestReason(a *act) Deed {
 		case stop.StartsRead:
 			return startReason(a)
 		}
-		return fixed("It has applied as much as the leader had committed when it was asked.")
+		return fixed("The leader has told {node} how much is committed, and {node} has applied that much.", a.Node)
 	case stop.Answers:
 		return t.answerReason(a)
 	case stop.ReportsFailure:
@@ -136,7 +136,7 @@ func (t *teller) appendReason(a *act) Deed {
 	switch {
 	case isAlone(t.node(a.Node)):
 		return fixed("It is the only voter, so the client waits only for its disk.")
-	case a.Entry != nil && view.EntryOf(a.Entry).Kind == view.KindConfiguration:
+	case a.hasEntryOfKind(view.KindConfiguration):
 		return fixed("A membership change goes through the log like a write, and takes effect only when it is applied.")
 	}
 	return fixed("One copy could be lost with {leader}, so the client waits until a majority has the entry.", a.Node)

@@ -23,8 +23,8 @@ func (t *teller) electionReason(a *act) Deed {
 			"They first ask whether they could win, so that a hopeless election doesn’t raise anybody’s term.")
 	case stop.Votes, stop.VotesLate, stop.PreVotes:
 		return grantReason(a)
-	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote, stop.Ignores:
-		return refusalReason(a)
+	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote, stop.IgnoresCandidate, stop.Ignores:
+		return t.refusalReason(a)
 	case stop.Wins:
 		if a.Peer == 0 {
 			return fixed("Its own vote is on disk and makes a majority, so it leads, and starts its term with an empty entry.")
@@ -86,12 +86,16 @@ func grantReason(a *act) Deed {
 		"They hadn’t voted in term {term} yet, and the candidate’s log is at least as up to date as theirs.", a.Term)
 }
 
-func refusalReason(a *act) Deed {
+func (t *teller) refusalReason(a *act) Deed {
 	switch c := a.decider(); c.Kind {
 	case view.CheckTerm:
 		return NewDeed("{nodes} is already in term {term}, and the message is from term {earlier}.",
 			"{nodes} are already in term {term}, and the message is from term {earlier}.", c.Right.Term, c.Left.Term)
 	case view.CheckVoteFree:
+		if winner, has := t.frame.Leader(); has && winner.Term == c.Left.Term {
+			return NewDeed("{nodes} has already voted in term {term}, and {leader} has won it.",
+				"{nodes} have already voted in term {term}, and {leader} has won it.", winner.Term, winner.ID)
+		}
 		return NewDeed("{nodes} has already voted in term {term}, and a node has only one vote in each term.",
 			"{nodes} have already voted in term {term}, and a node has only one vote in each term.", c.Left.Term)
 	case view.CheckNoLeader:
@@ -148,9 +152,9 @@ func (t *teller) lackReason(a *act) Deed {
 	case slices.Contains(silent, a.Node):
 		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
 	case len(tally.Refused) > 0:
-		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} can only wait.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
+		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
 	}
-	return fixed("No answer has come from {others}, so it can only wait.", say.Alternatives(namesOf(silent)))
+	return fixed("No answer has come from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
 }
 
 func (t *teller) stepDownReason(a *act) Deed {

@@ -53,9 +53,11 @@ func (t *teller) storeReason(a *act) Deed {
 			"{leader} has already committed that far, so these followers are only catching up.", leader.ID)
 	case !slices.Contains(leader.Membership.Voters, a.Node) && !slices.Contains(leader.Membership.Outgoing, a.Node):
 		return fixed("A node without a vote gets the log too, but its copy doesn’t count towards a majority.")
+	case !t.isSound():
+		return fixed("{leader} can count a copy only when the acknowledgement arrives.", leader.ID)
 	default:
-		return because("The request fits its log, but {leader} can count a copy only when the acknowledgement arrives.",
-			"The request fits their logs, but {leader} can count a copy only when the acknowledgement arrives.", leader.ID)
+		return because("Its log matches {leader}’s so far, but {leader} can count a copy only when the acknowledgement arrives.",
+			"Their logs match {leader}’s so far, but {leader} can count a copy only when the acknowledgement arrives.", leader.ID)
 	}
 }
 
@@ -78,10 +80,14 @@ func (t *teller) commitReason(a *act) Deed {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
+	case a.was().Membership.IsQuorum(func(id core.NodeID) bool { return id == holder }):
+		return fixed("{node} is the only voter, so its copy is all that counts.", holder)
 	case a.count > 1:
 		return fixed("One after the other, they have reached a majority, the last with {node}’s copy.", holder)
 	case a.First < a.Last:
 		return fixed("{node}’s copy makes a majority for index {index}, and that commits everything before it, too.", holder, a.Last)
+	case a.hasEntryOfKind(view.KindConfiguration):
+		return fixed("{node}’s copy makes a majority of those who were voters before this change, and only they count.", holder)
 	case t.isSound():
 		return fixed("{node}’s copy makes a majority, so every future leader will have this entry.", holder)
 	default:
@@ -92,7 +98,7 @@ func (t *teller) commitReason(a *act) Deed {
 func applyReason(a *act) Deed {
 	switch {
 	case a.moment.Event.Kind() == core.KindRestart:
-		return fixed("The crash cost its state machine what was only in memory, so it applies its committed entries.")
+		return fixed("After a restart, the state machine catches up by replaying the committed entries from the disk.")
 	case a.cause.Kind != stop.LearnsCommit:
 		return fixed("The log is committed up to index {index}, so the state machine may apply it that far.", a.Last)
 	}
