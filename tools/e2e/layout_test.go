@@ -20,7 +20,9 @@ func TestSlowDesktopLayout(t *testing.T) {
 		panel, picture := p.box(".side"), p.box(testID("stage"))
 		for range 30 {
 			p.press("next")
-			require.Equal(t, panel, p.box(".side"))
+			side := p.box(".side")
+			side.Height += evaluate[float64](p, query(".notice-slot")+".getBoundingClientRect().height") // In the end, a notice says that the cluster is at rest.
+			require.Equal(t, panel, side)
 			require.Equal(t, picture, p.box(testID("stage")))
 		}
 	})

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"glassraft/tools/suite"
@@ -205,6 +206,7 @@ func anyPage(t *rapid.T, look func(*app.Model)) {
 	look(m)
 	for range rapid.IntRange(5, 15).Draw(t, "steps") {
 		walk(t, m, func() { look(m) })
+		require.NoError(t, m.Atomically(func() error { return nil })) // As in the page, a transaction ends each call of the API.
 		look(m)
 	}
 }
