@@ -177,6 +177,7 @@ func (t *teller) readDeed(a *act) Deed {
 				return fixed("{node} answers the read: {key}={value}", a.Node, userText(a.Key), userText(answer.Value))
 			}
 		}
+		return fixed("{node} answers the read: {key} has no value", a.Node, userText(a.Key))
 	}
 	return fixed("{node} answers the read of {key}", a.Node, userText(a.Key))
 }

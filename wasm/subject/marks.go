@@ -79,7 +79,7 @@ func (t *teller) cardOf(a *act) *view.Decision {
 		return nil
 	}
 	switch a.Kind {
-	case stop.Accepts, stop.Stores, stop.StartsRead:
+	case stop.Accepts, stop.Stores, stop.StartsRead, stop.Votes, stop.PreVotes:
 		return only(d.Decider().RuleOff || t.countOf(a).In(t.frame) == nil)
 	case stop.Applies, stop.Reconfigures, stop.LearnsCommit:
 		return partOf(d, view.CheckLeaderCommit, view.CheckMatched)

@@ -104,7 +104,7 @@ func requestName(text string) say.Text {
 	case err != nil, c.Verb == fsm.Get, c.Verb == fsm.Delete:
 		return say.Fill("“{change}”", userText(text))
 	case c.Verb == fsm.Append:
-		return say.Fill("an append to {key}", userText(c.Key))
+		return say.Fill("an update of {key}", userText(c.Key))
 	case c.Verb == fsm.CAS:
 		return say.Fill("a compare-and-swap on {key}", userText(c.Key))
 	default:

@@ -1,6 +1,8 @@
 package subject
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
@@ -86,6 +88,9 @@ func (t *teller) actionReason(a *act) Deed {
 			return fixed("It takes no more writes, and tells {successor} to campaign as soon as {successor} has every entry.", e.To)
 		}
 	case core.SetLink:
+		if e.Link == t.history.Config().Link {
+			return fixed("The settings are back to those with which the run began.")
+		}
 		return asSentence(say.Fill("From now on: {behaviour}", a.Item.Cause))
 	case core.SetClock:
 		return fixed("{node}’s timers now run at {speed} of their normal speed.", e.Node, e.Speed)
@@ -104,7 +109,7 @@ func (t *teller) requestReason(a *act) Deed {
 		return t.appendReason(a)
 	case stop.Forwards:
 		if a.Key != "" {
-			return fixed("Its own copy may be out of date, so it first asks the leader how much is committed.")
+			return fixed("Its state machine may be out of date, so it first asks the leader how much is committed.")
 		}
 		return fixed("Only a leader may add entries to the log, and {leader} is the one that {node} follows.", a.Peer, a.Node)
 	case stop.DropsRequest:
@@ -123,7 +128,7 @@ func (t *teller) requestReason(a *act) Deed {
 		case stop.StartsRead:
 			return startReason(a)
 		}
-		return fixed("The leader has told {node} how much is committed, and {node} has applied that much.", a.Node)
+		return fixed("The leader has told {node} its commit index, and {node} has applied that much.", a.Node)
 	case stop.Answers:
 		return t.answerReason(a)
 	case stop.ReportsFailure:
@@ -136,6 +141,8 @@ func (t *teller) appendReason(a *act) Deed {
 	switch {
 	case isAlone(t.node(a.Node)):
 		return fixed("It is the only voter, so the client waits only for its disk.")
+	case t.node(a.Node).Standing != view.StandingVoter:
+		return fixed("{leader} leads without a vote, so its own copy doesn’t count, and the client waits for a majority of the voters.", a.Node)
 	case a.hasEntryOfKind(view.KindConfiguration):
 		return fixed("A membership change goes through the log like a write, and takes effect only when it is applied.")
 	}
@@ -185,8 +192,8 @@ func (t *teller) answerReason(a *act) Deed {
 	switch n := t.node(a.Node); {
 	case a.count == 1 && t.isSkipped(a):
 		return skipReason()
-	case t.find(stop.Reconfigures, a.Node) != nil:
-		return membershipReason(n.Membership)
+	case a.count == 1 && a.hasEntryOfKind(view.KindConfiguration):
+		return t.membershipReason(a)
 	case !leads(n):
 		return fixed("The client asked {node}, so it had to wait until {node} had heard of the commit and applied the entry.", a.Node)
 	case t.isSound() && !isAlone(n):
@@ -199,14 +206,26 @@ func skipReason() Deed {
 	return fixed("The client’s session is already that far, so the state machine doesn’t carry out the request.")
 }
 
-func membershipReason(m view.Membership) Deed {
-	if len(m.Outgoing) > 0 {
+// membershipReason says what has come of the change that an act applies.
+func (t *teller) membershipReason(a *act) Deed {
+	m := t.moments[a.Event]
+	was := core.Membership(m.Before.Nodes[a.Node-1].Membership)
+	now := was
+	for _, fx := range m.Effects {
+		if changed, is := fx.(core.MembershipChanged); is && changed.ID.Index <= a.Last {
+			was, now = now, changed.Membership
+		}
+	}
+	hasSameVoters := slices.Equal(was.Voters, now.Voters)
+	switch {
+	case now.Joint():
 		return fixed("A node that has applied this change needs two majorities: one of the old voters, and one of the new.")
+	case !hasSameVoters, was.Joint():
+		return told(say.Count(len(now.Voters),
+			"The change takes effect on each node as it applies it, and leaves {n} voter.",
+			"The change takes effect on each node as it applies it, and then there are {n} voters."))
+	case slices.Equal(was.Learners, now.Learners):
+		return fixed("That was already so, and the members stay as they were.")
 	}
-	if len(m.Learners) > 0 {
-		return fixed("The change takes effect on each node as it applies it, and {learners} will get the log without having a vote.", names(m.Learners))
-	}
-	return told(say.Count(len(m.Voters),
-		"The change takes effect on each node as it applies it, and leaves {n} voter.",
-		"The change takes effect on each node as it applies it, and then there are {n} voters."))
+	return fixed("A learner gets the log but has no vote, so the majority stays the same.")
 }

@@ -152,15 +152,15 @@ func (t *teller) lackReason(a *act) Deed {
 	case slices.Contains(silent, a.Node):
 		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
 	case len(tally.Refused) > 0:
-		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
+		return fixed("{refusers} said no, and no answer is coming from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
 	}
-	return fixed("No answer has come from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
+	return fixed("No answer is coming from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
 }
 
 func (t *teller) stepDownReason(a *act) Deed {
 	switch {
 	case a.Term > a.was().Term:
-		return fixed("A message from {sender} carries term {term}, so its own term {earlier} is over.", a.Peer, a.Term, a.was().Term)
+		return fixed("A message from {sender} carries term {term}, so {leader} knows that term {earlier} is over.", a.Peer, a.Term, a.Node, a.was().Term)
 	case a.decider().Kind == view.CheckActive:
 		return fixed("It hasn’t heard from a majority for a whole election timeout, so CheckQuorum makes it give up.")
 	case t.node(a.Node).Standing != view.StandingVoter:

@@ -36,7 +36,10 @@ func (t *teller) logReason(a *act) Deed {
 	case stop.Skips:
 		return skipReason()
 	case stop.Reconfigures:
-		return membershipReason(t.node(a.Node).Membership)
+		if a.moment.Event.Kind() == core.KindRestart {
+			return applyReason(a)
+		}
+		return t.membershipReason(a)
 	}
 	return nil
 }

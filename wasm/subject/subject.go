@@ -139,11 +139,11 @@ func (t *teller) find(kind stop.Kind, node core.NodeID) *act {
 }
 
 func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
-	events := []history.EventID{t.stop.Event, lead.Event}
+	events := []history.EventID{t.stop.Event}
 	for _, a := range t.acts {
 		if a.Kind == lead.Kind || a.Kind.IsBallot() && lead.Kind.IsBallot() {
 			a.cause = cmp.Or(t.causeOf(&a.Change), &a.Change)
-			events = append(events, a.cause.Event)
+			events = append(events, a.Event, a.cause.Event)
 		}
 	}
 	if refusal := refusalBefore(lead); refusal != nil {
@@ -215,7 +215,8 @@ func (t *teller) otherVoters(group []*act) (others []*act) {
 		grants := a.Kind == stop.Votes || a.Kind == stop.PreVotes
 		isNew := !slices.Contains(nodesOf(group), a.Node) && !slices.Contains(nodesOf(others), a.Node)
 		isAlike := others == nil || a.Kind == others[0].Kind && a.Peer == others[0].Peer
-		if group[0].Kind.IsBallot() && grants && isNew && isAlike {
+		isOfElection := group[0].Kind.IsBallot() && grants && a.Term == group[0].Term
+		if isOfElection && isNew && isAlike {
 			others = append(others, a)
 		}
 	}
