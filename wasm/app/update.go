@@ -97,6 +97,9 @@ func (m *Model) transact(do func() error) (err error) {
 		if err, reported = transaction.Split(do()); err != nil {
 			return err
 		}
+		if err := m.Session.UpdateSubject(); err != nil {
+			return err
+		}
 		if err := m.updateTable(); err != nil {
 			return err
 		}

@@ -90,9 +90,6 @@ func (m *Model) currentBasis() basis {
 
 // Update finds the stops and the card if the run or the scope has changed, and reports whether one of them has.
 func (m *Model) Update() (changed bool, err error) {
-	if err := m.session.UpdateSubject(); err != nil {
-		return false, err
-	}
 	if changed, err = m.updateStretch(); err != nil {
 		return changed, err
 	}

@@ -52,7 +52,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	if err != nil {
 		return err
 	}
-	h, err := history.New(c.Config(), session.NewChecker)
+	h, err := history.New(c.Config(), session.NewObserver)
 	if err != nil {
 		return err
 	}

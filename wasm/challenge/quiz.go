@@ -139,7 +139,7 @@ func (m *Model) LeaveForRun() error {
 		m.Close()
 		return nil
 	}
-	h, err := history.New(c.Config, session.NewChecker)
+	h, err := history.New(c.Config, session.NewObserver)
 	if err != nil {
 		return err
 	}

@@ -1,11 +1,12 @@
-// Package stop cuts a run into stops: the places where a lecturer would pause and say something. It is one fold over the effects.
-// It sees only the past and the present, so a stop never changes, and the history keeps it with its event. It has no words: package
-// subject tells a stop.
+// Package stop cuts a run into stops: the places where a lecturer would pause and say something. It is one fold over each event's
+// effects and story items. It knows what is due, but never runs ahead, so the history can keep a stop with its event. It has no
+// words: package subject tells a stop.
 //
 // Each event adds its changes to those that are untold. The most important of them is the subject. The stop comes as soon as the
 // subject has nothing to wait for, such as other nodes that are about to do the same.
 //
-// Read change.go (what is worth telling), stop.go (the fold), and then collect.go and wait.go (its two halves).
+// Read change.go (what is worth telling), stop.go (the fold), and then its two halves: collect.go (with messages.go and
+// story.go) and wait.go. rest.go tells whether any stop is still to come.
 //
 //	h, err := history.New(config, func() core.Observer { return stop.Observe(check.New()) })
 //	...

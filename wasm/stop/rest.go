@@ -27,7 +27,7 @@ func IsAtRest(h *history.History, since core.Time) bool {
 			return false
 		}
 	}
-	// A message that takes long may still bring news, or be the answer to one that did.
+	// A message that takes long may still bring news: a heartbeat needs two round trips to lead to a change.
 	return !f.awaitsMessage(core.Never, func(m *core.Message) bool { return 4*(m.Due-m.Sent) > quiet })
 }
 

@@ -23,10 +23,10 @@ func (t *teller) headline(group []*act) say.Text {
 }
 
 // fixed returns a deed that reads the same for any nodes.
-func fixed(template say.Text, values ...any) Deed { return told(say.Fill(template, values...)) }
+func fixed(template say.Text, values ...any) Deed { return finished(say.Fill(template, values...)) }
 
-// told is like fixed, for a finished text.
-func told(text string) Deed { return func(int, say.Text) say.Text { return text } }
+// finished is like fixed, for a finished text.
+func finished(text string) Deed { return func(int, say.Text) say.Text { return text } }
 
 // deed returns what an act is. It must do without the act's cause, which only the subject has.
 func (t *teller) deed(a *act) Deed {
@@ -35,13 +35,13 @@ func (t *teller) deed(a *act) Deed {
 			return deed
 		}
 	}
-	return told(cmp.Or(a.Item.Last.Text, a.Item.Text))
+	return finished(cmp.Or(a.Item.Last.Text, a.Item.Text))
 }
 
 func (t *teller) electionDeed(a *act) Deed {
 	switch a.Kind {
 	case stop.Begins:
-		return told(say.Count(len(t.frame.Nodes), "{n} node starts", "{n} nodes start"))
+		return finished(say.Count(len(t.frame.Nodes), "{n} node starts", "{n} nodes start"))
 	case stop.Campaigns:
 		if kind := t.history.Mark(a.Event).Kind; kind != core.KindTick && kind != core.KindCampaign {
 			return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", a.Term)

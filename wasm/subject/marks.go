@@ -137,7 +137,8 @@ func (t *teller) arrowOf(a *act) (Cause, bool) {
 	m := a.moment.message()
 	isCoincidence := a.Item != nil && a.Kind != stop.Split && t.cardOf(a) == nil
 	isTold := a.Kind != stop.Commits && a.cause.Kind == stop.Commits
-	if m == nil || t.history.Mark(a.moment.id).Lost || isCoincidence || isTold {
+	hasArrived := m != nil && !t.history.Mark(a.moment.id).Lost
+	if !hasArrived || isCoincidence || isTold {
 		return Cause{}, false
 	}
 	isAboutMessage := a.decision != nil && a.decision.Message != nil
@@ -207,7 +208,8 @@ func feeds(m *view.Message, count *view.Decision) bool {
 	answers := m.To == count.Node && is(m, exchanges[count.Kind][1]) && !slices.Contains(Counted(count), m.From)
 	switch count.Kind {
 	case view.DecideCommit:
-		return asks && carries(m, count.Index) || answers && m.Index >= count.Index
+		acknowledges := answers && m.Index >= count.Index
+		return acknowledges || asks && carries(m, count.Index)
 	case view.DecideRead:
 		return (asks || answers) && m.LastRead > 0
 	}

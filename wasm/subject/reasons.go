@@ -23,7 +23,7 @@ func (t *teller) reason(a *act) Deed {
 			return reason
 		}
 	}
-	return told("")
+	return finished("")
 }
 
 // because returns a reason for one node and for several, which it doesn't name.
@@ -33,7 +33,7 @@ func because(one, many say.Text, values ...any) Deed {
 
 func asSentence(clause say.Text) Deed {
 	if clause == "" {
-		return told("")
+		return finished("")
 	}
 	return fixed("{text}.", say.Capitalise(clause))
 }
@@ -43,7 +43,7 @@ func (t *teller) storyReason(a *act) Deed {
 	case a.Kind == stop.Action:
 		return t.actionReason(a)
 	case a.Item.Last.Violation != nil:
-		return told(violationReason(a.Item.Last.Violation))
+		return finished(violationReason(a.Item.Last.Violation))
 	case a.Item.Last.Cause != "":
 		return asSentence(a.Item.Last.Cause)
 	case a.Key != "":
@@ -57,7 +57,7 @@ func (t *teller) storyReason(a *act) Deed {
 // actionReason says what the most common actions mean for the cluster.
 func (t *teller) actionReason(a *act) Deed {
 	events := a.Item.LastEvent - a.Item.Event + 1
-	counted := func(one, many say.Text) Deed { return told(say.Count(events, one, many)) }
+	counted := func(one, many say.Text) Deed { return finished(say.Count(events, one, many)) }
 	switch e := a.moment.Event.(type) {
 	case core.Crash:
 		switch {
@@ -100,7 +100,7 @@ func (t *teller) actionReason(a *act) Deed {
 		}
 		return fixed("The node whose timer runs out first gets to ask for votes first.")
 	}
-	return told("")
+	return finished("")
 }
 
 func (t *teller) requestReason(a *act) Deed {
@@ -221,7 +221,7 @@ func (t *teller) membershipReason(a *act) Deed {
 	case now.Joint():
 		return fixed("A node that has applied this change needs two majorities: one of the old voters, and one of the new.")
 	case !hasSameVoters, was.Joint():
-		return told(say.Count(len(now.Voters),
+		return finished(say.Count(len(now.Voters),
 			"The change takes effect on each node as it applies it, and leaves {n} voter.",
 			"The change takes effect on each node as it applies it, and then there are {n} voters."))
 	case slices.Equal(was.Learners, now.Learners):

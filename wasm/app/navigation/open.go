@@ -163,7 +163,7 @@ func (m *Model) LoadFragment(fragment string) error {
 	if err != nil {
 		return err
 	}
-	_, err = m.showLoaded(script.LoadShort(saved, session.NewChecker))
+	_, err = m.showLoaded(script.LoadShort(saved, session.NewObserver))
 	switch {
 	case err == nil:
 		return nil
@@ -216,5 +216,5 @@ func describeDivergence(d *script.Divergence) string {
 
 // loadSaved replaces the run with a saved one. See showLoaded for the results.
 func (m *Model) loadSaved(saved []byte) (*script.Divergence, error) {
-	return m.showLoaded(script.Load(saved, session.NewChecker))
+	return m.showLoaded(script.Load(saved, session.NewObserver))
 }

@@ -14,13 +14,13 @@ func advancesStory(h *history.History, event history.EventID) bool {
 	return now.Len() > before.Len() || now != before && now.Len() > 0 && now.Item(now.Len()-1).LastEvent == h.Depth(event)
 }
 
-// LookAhead runs the cluster out of sight, for a number of stops or of events, and at most for two virtual seconds. It returns the last
+// LookAhead runs the cluster out of sight, for a number of story items or of events, and at most for two virtual seconds. It returns the last
 // event that mattered, or else the last of all.
-func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
+func (m *Model) LookAhead(items, events int) (end history.EventID, err error) {
 	h := m.history
 	start, visited := h.At(), h.End(h.At())
 	end = start
-	for ; stops > 0 && events > 0; events-- {
+	for ; items > 0 && events > 0; events-- {
 		e, due, ok := m.peek()
 		if !ok || due > h.Time(start)+lookAheadTime {
 			break
@@ -29,7 +29,7 @@ func (m *Model) LookAhead(stops, events int) (end history.EventID, err error) {
 			return end, err
 		}
 		if advancesStory(h, h.At()) {
-			stops--
+			items--
 		}
 		if advancesStory(h, h.At()) || h.Mark(h.At()).Matters() {
 			end = h.At()

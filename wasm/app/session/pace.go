@@ -193,7 +193,9 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 	}
 	// Real ms times virtual ms per real second are virtual µs.
 	target := m.Clock + core.Time(elapsedMs*speed)
-	rests, err := m.playUntil(target, late, func() bool { return m.restsAtStops() && stop.IsAt(m.history, m.history.At()) })
+	rests, err := m.playUntil(target, late, func() bool {
+		return m.restsAtStops() && stop.IsAt(m.history, m.history.At()) && !m.actionGoesOn()
+	})
 	if rests {
 		m.restMs = readingMs
 	}

@@ -81,15 +81,15 @@ func Voters(n int) core.AddNodes {
 	return core.AddNodes{Count: n, Voters: voters}
 }
 
-// NewChecker returns the observer that the history of every run on the page must have: it checks the run, and cuts it into stops.
-func NewChecker() core.Observer { return stop.Observe(check.New()) }
+// NewObserver returns the observer that the history of every run on the page must have: it checks the run, and cuts it into stops.
+func NewObserver() core.Observer { return stop.Observe(check.New()) }
 
 // NewRunner is like script.NewRunner, with a history that the page can show.
 func NewRunner(f *script.File) (*script.Runner, error) {
 	if err := f.CheckVersion(); err != nil {
 		return nil, err
 	}
-	h, err := history.New(f.Config, NewChecker)
+	h, err := history.New(f.Config, NewObserver)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func NewRunner(f *script.File) (*script.Runner, error) {
 
 // NewCluster replaces the run with a new one.
 func (m *Model) NewCluster(config core.Config, nodes core.AddNodes) error {
-	h, err := history.New(config, NewChecker)
+	h, err := history.New(config, NewObserver)
 	if err != nil {
 		return err
 	}

@@ -87,7 +87,7 @@ func (m *Model) doStep(afterEvent func()) error {
 		}
 	}
 	seconds := float64(h.Cluster().Now()-h.Time(from)) / float64(1000*core.Millisecond)
-	return say.Error("nothing of that kind happens within the next {seconds} s of the run, if nobody does anything", fmt.Sprintf("%.1f", seconds))
+	return say.Error("nothing happens within the next {seconds} s of the run, if nobody does anything", fmt.Sprintf("%.1f", seconds))
 }
 
 // Backward takes steps of one event back.

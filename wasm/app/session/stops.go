@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 
 	"glassraft/core"
@@ -10,7 +11,8 @@ import (
 	"glassraft/wasm/stop"
 )
 
-// This file steps from stop to stop.
+// This file steps from stop to stop. Next runs new events twice: first out of sight, in a transaction that is rolled back, to see
+// whether a stop comes and when; and then on screen, frame by frame (Animate calls continueTravel).
 
 // stepEventsMax limits the new events of one step, because an idle cluster goes on forever. In a browser, that many take a tenth of a second.
 const stepEventsMax = 2_000
@@ -55,7 +57,7 @@ func (m *Model) stepOn() error {
 	switch {
 	case errors.Is(err, errAtRest):
 		m.telling.isEvent = false
-		m.notices.Print("The cluster is at rest: nothing new will happen by itself. Write something, or crash or restart a node.")
+		m.notices.Print("The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it.")
 		return nil
 	case errors.Is(err, errNoStopYet):
 		err = m.skipTo(to)
@@ -122,31 +124,37 @@ func (m *Model) runToStop() error {
 			return err
 		}
 		if stop.IsAt(h, h.At()) {
-			m.completeAction()
-			return errFound
+			return cmp.Or(m.completeAction(), errFound)
 		}
 	}
 	return errNoStopYet
 }
 
 // completeAction runs on while the weather adds to the action of the current stop, such as the next cut of a wall.
-func (m *Model) completeAction() {
-	h := m.history
-	for s := stop.Latest(h, h.At()); s.Subject.Kind == stop.Action; {
-		e, due, ok := m.peek()
-		if !ok || due > h.Time(s.Event) {
-			return
-		}
-		err := h.Try(func() error {
-			if _, err := h.Do(e); err != nil || !s.IsReplacedAt(h, h.At()) {
-				return errFound
-			}
-			return nil
-		})
-		if err != nil {
-			return
+func (m *Model) completeAction() error {
+	for m.actionGoesOn() {
+		e, _, _ := m.peek()
+		if _, err := m.history.Do(e); err != nil {
+			return err
 		}
 	}
+	return nil
+}
+
+// actionGoesOn reports whether the next event will replace the stop at the current one.
+func (m *Model) actionGoesOn() (goesOn bool) {
+	h := m.history
+	s := stop.Latest(h, h.At())
+	e, due, ok := m.peek()
+	if !ok || s.Subject.Kind != stop.Action || due > h.Time(s.Event) {
+		return false
+	}
+	_ = h.Try(func() error { // If the event fails, it will fail again when it is done for good.
+		_, err := h.Do(e)
+		goesOn = err == nil && s.IsReplacedAt(h, h.At())
+		return errFound
+	})
+	return goesOn
 }
 
 // skipTo goes on to a later event, counted from 1, without showing those on the way.
@@ -226,7 +234,7 @@ func (m *Model) finishAction(since history.EventID) error {
 	if m.Playing || !m.ByStops() || h.At() == since {
 		return nil
 	}
-	for range travelEventsMax {
+	for range stepEventsMax {
 		e, _, ok := m.peek()
 		if s := stop.Unfinished(h, h.At()); !ok || s == nil || !s.Subject.Kind.IsHeadline() {
 			break

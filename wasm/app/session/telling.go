@@ -83,7 +83,8 @@ func (m *Model) UpdateSubject() (err error) {
 // addStaleAnswer makes the subject say so if its answer has violated Linearizability.
 func (m *Model) addStaleAnswer() {
 	told := m.telling.subject
-	if told == nil || told.Broken || m.Playing && m.restMs == 0 {
+	isMoving := m.IsRunning() && m.restMs == 0
+	if told == nil || told.Broken || isMoving {
 		return
 	}
 	if kind := told.Stop.Subject.Kind; kind != stop.AnswersRead && kind != stop.Answers {
