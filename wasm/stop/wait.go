@@ -38,9 +38,13 @@ func (f *fold) headlineWaits(limit core.Time) bool {
 			isRival := n.State().Role == core.Candidate || n.State().Role == core.PreCandidate
 			return isRival && isWriting(n, limit) || f.timeoutOf(n) <= limit
 		})
-	case Appends:
-		return isWriting(f.node(s.Node), beforeArrival)
-	case Forwards, StartsRead, ConfirmsRead, SendsSnapshot:
+	case Appends, Forwards, StartsRead: // A new request must not hide behind the answer to an earlier one.
+		n := f.node(s.Node)
+		if isApplying(n, limit) {
+			return n.Options().AsyncStorageWrites && hasReady(n)
+		}
+		return hasReady(n) || s.Kind == Appends && isWriting(n, f.beforeNextDecision(beforeArrival))
+	case ConfirmsRead, SendsSnapshot:
 		return hasReady(f.node(s.Node))
 	case Answers, ReportsFailure:
 		return isApplying(f.node(s.Node), limit)

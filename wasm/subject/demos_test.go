@@ -140,6 +140,7 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 		{"a stale read", oldLeader, without(core.RuleReadMajority)},
 		{"a retry through a follower", "go; propose $L @anna/1 append cart tea; go; !; propose $F @anna/1 append cart tea; go", usual},
 		{"a burst", "go; propose $L set x 1; propose $L set x 2; !; propose $L set x 3; go", usual},
+		{"a write at the commit of another", "go; propose $L set x 1; 2; !; propose $L set x 2; 1", usual},
 		{"a hand-over", "go; !; transfer-leadership from=$L to=$F; 4", usual},
 	} {
 		l := newLecture(t, 5, demo.change)

@@ -97,6 +97,9 @@ func (t *teller) logDeed(a *act) Deed {
 		}
 		return fixed("{leader} steps back in {follower}’s log", a.Node, a.Peer)
 	case stop.Commits:
+		if a.hasEntryOfKind(view.KindNoOp) && !a.isRefusedChange() {
+			return fixed("The new leader, {leader}, commits {entries}", a.Node, a.entries())
+		}
 		return fixed("{leader} commits {entries}", a.Node, a.entries())
 	case stop.WithholdsCommit:
 		return fixed("{leader} doesn’t commit {entries} yet", a.Node, a.entries())
