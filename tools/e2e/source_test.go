@@ -19,6 +19,7 @@ func TestSourceLoadsOnDemandAndFollowsTheSteps(t *testing.T) {
 	t.Parallel()
 	var asked func() []string
 	p := openPage(t, viewport(1440, 900), func(p *page) { asked = p.WatchRequests(t) })
+	p.stepByEvents()
 	p.callText("load", votesInFlight+"deliver-msgs 2 3\n")
 	p.openTab("figure-2")
 	require.NotContains(t, strings.Join(asked(), " "), "/source.")

@@ -43,6 +43,7 @@ func (p *page) eventAfter(before int) int {
 func TestSlowDragGoesThroughTime(t *testing.T) {
 	t.Parallel()
 	p := openRun(t)
+	p.stepByEvents()
 	lanes, end, hash := p.lanes(), p.frame().Event, p.traceHash()
 	at := lanes.at(0.6, 0.5)
 	p.hold(at)
