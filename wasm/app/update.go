@@ -149,6 +149,7 @@ func (m *Model) route(msg Msg) error {
 	case SourceSeek:
 		return m.Source.Seek(msg.Event)
 	case SourceRun:
+		defer m.Session.TellEvent() // The run ends with the event that reaches the line.
 		return m.Navigation.OpenExample(msg.Saved)
 	case ZoomTimeline:
 		m.Timeline.Zoom(msg.Fraction, msg.Factor)

@@ -147,6 +147,7 @@ func TestSourceOpensInAQuizOnlyAfterTheAnswer(t *testing.T) {
 func TestARunFromTheSourceKeepsTheUsersOwn(t *testing.T) {
 	t.Parallel()
 	other, _ := pagetest.Led(t, 5)
+	pagetest.Press(t, other, action.NextEvent) // This event decides no stop.
 	m := pagetest.Visiting(t, navigation.Visit{})
 	require.NoError(t, m.Load("glassraft 1\n"+pagetest.Three))
 	pagetest.Press(t, m, action.NextEvent)
