@@ -194,6 +194,7 @@ func TestSlowFullStorageIsReportedOnce(t *testing.T) {
 	require.True(t, p.exists("warning-save"))
 	p.press("warning-dismiss")
 	event := p.frame().Event
+	p.stepByEvents()
 	p.press("next")
 	require.Greater(t, p.frame().Event, event, "the page keeps working")
 	require.False(t, p.exists("warning"))

@@ -76,6 +76,7 @@ func TestSlowEmbedInAFrame(t *testing.T) {
 	for _, hidden := range []string{"h1", `[data-root="context"]`, testID("story"), `[data-root="inspector"]`, testID("strip")} {
 		require.False(t, visible(hidden), hidden)
 	}
+	e2e.Evaluate[any](t, tab, "frames[0]."+query(testID("by-events"))+".click()")
 	before := e2e.Evaluate[int](t, tab, `frames[0].glassraft.pause(), frames[0].glassraft.frame().total`)
 	e2e.Evaluate[any](t, tab, "frames[0]."+query(testID("next"))+".click()")
 	require.Equal(t, before+1, e2e.Evaluate[int](t, tab, "frames[0].glassraft.frame().total"))

@@ -109,11 +109,12 @@ func TestSlowHostileLinksAreAnsweredBySentences(t *testing.T) {
 			require.True(t, evaluate[bool](p, `globalThis.ran === undefined`))
 			require.Zero(t, evaluate[int](p, `document.querySelectorAll("main img, main script").length`))
 			require.Empty(t, evaluate[string](p, "location.hash"))
+			p.press("banner-dismiss")
+			require.False(t, p.exists("banner"))
+			p.stepByEvents()
 			event := p.frame().Event
 			p.press("next")
 			require.Greater(t, p.frame().Event, event, "the page keeps working")
-			p.press("banner-dismiss")
-			require.False(t, p.exists("banner"))
 		})
 	}
 }

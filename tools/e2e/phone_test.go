@@ -143,6 +143,7 @@ func TestSlowPhoneControlsAreLargeEnoughToTap(t *testing.T) {
 	p.tap(testID("crash"))
 	require.Equal(t, "crash 2", p.lastLine())
 	event := p.frame().Event
+	p.stepByEvents()
 	p.tap(testID("next"))
 	require.Greater(t, p.frame().Event, event)
 	p.openTab("next")

@@ -114,7 +114,7 @@ func TestSlowHandout(t *testing.T) {
 			p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 7\nprocess-ready 1\n")
 			p.waitForLayout()
 			before := evaluate[string](p, "document.body.outerHTML")
-			sentence := p.frame().Sentence
+			sentence := p.text("stop-headline") + " " + p.text("why")
 			p.key("s")
 			p.press("share-way-handout")
 			at := p.box(testID("handout-svg")).at(0.5, 0.5)

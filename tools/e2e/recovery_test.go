@@ -75,7 +75,7 @@ func TestSlowPageRecoversFromAPanic(t *testing.T) {
 	require.Equal(t, was, p.position())
 	evaluate[any](p, `void (Date.now = now)`)
 	p.press("next")
-	require.Greater(t, p.frame().Event, was.event)
+	p.waitText("stop-headline", "asks for votes")
 	p.press("banner-dismiss")
 	require.False(t, p.exists("banner"))
 	p.menu("new3")

@@ -14,10 +14,9 @@ func TestSlowPageSaysThatAWriteDisappears(t *testing.T) {
 	p.openTab("inspector")
 	p.waitText("requests", "set x lostto S1○ waiting")
 	p.press("cluster-heal")
-	p.speed("1/10 speed")
+	p.speed("1/20 speed")
 	p.call("play()")
-	p.waitText("why", "S1 deletes 1 entry")
-	p.waitText("why", "The request “set x lost” is refused: another entry was committed in its place")
+	p.waitText("why", "will never take effect")
 	p.waitText("requests", "set x lostto S1✗ refusedanother entry was committed in its place")
 }
 

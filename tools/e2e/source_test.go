@@ -11,6 +11,7 @@ import (
 // waitForSource waits until the tab Source shows the page's event.
 func (p *page) waitForSource() {
 	p.t.Helper()
+	p.stepByEvents() // At a stop, the tab shows the event that decided.
 	p.WaitUntil(p.t, query(testID("source-tab"))+".dataset.event === String(glassraft.frame().event)")
 	p.waitText("source-tab", "etcd/raft")
 }
@@ -19,7 +20,6 @@ func TestSourceLoadsOnDemandAndFollowsTheSteps(t *testing.T) {
 	t.Parallel()
 	var asked func() []string
 	p := openPage(t, viewport(1440, 900), func(p *page) { asked = p.WatchRequests(t) })
-	p.stepByEvents()
 	p.callText("load", votesInFlight+"deliver-msgs 2 3\n")
 	p.openTab("figure-2")
 	require.NotContains(t, strings.Join(asked(), " "), "/source.")
