@@ -33,7 +33,7 @@ func violationItem(v check.Violation) Item {
 		Text:        say.Fill("{property} was violated", v.Property),
 		Cause:       say.Edit(v.Reason, asClause),
 		Broken:      true,
-		Last:        Occurrence{Violation: &v},
+		Last:        Occurrence{Kind: KindViolation, Property: v.Property},
 		VoteChanged: v.Vote != check.VoteUnchanged,
 	}
 }

@@ -76,7 +76,10 @@ func TestWithKeepsTheOrderOfEvents(t *testing.T) {
 	at := s.Item(1)
 	with := s.With(check.Violation{Property: check.Linearizability, Event: at.Event, Reason: "It is stale."}, at.Time)
 	require.Equal(t, s.Len()+1, with.Len())
-	require.Equal(t, story.Item{Broken: true, Event: at.Event, LastEvent: at.Event, Time: at.Time, LastTime: at.Time, Text: "Linearizability was violated", Cause: "It is stale"}, with.Item(2))
+	require.Equal(t, story.Item{
+		Broken: true, Event: at.Event, LastEvent: at.Event, Time: at.Time, LastTime: at.Time, Text: "Linearizability was violated", Cause: "It is stale",
+		Last: story.Occurrence{Kind: story.KindViolation, Property: check.Linearizability},
+	}, with.Item(2))
 	require.Equal(t, s.Item(2), with.Item(3))
 }
 

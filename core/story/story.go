@@ -43,8 +43,8 @@ type Item struct {
 
 // Occurrence is what happened at an item's LastEvent, without the repetitions before it.
 type Occurrence struct {
-	Kind      Kind
-	Violation *check.Violation // nil unless that is what happened
+	Kind     Kind
+	Property check.Property // for KindViolation
 
 	// These are set for the fate of a request. Cause is also set if the item leaves out one that goes without saying.
 	Request     core.HandleID
@@ -60,6 +60,7 @@ const (
 	KindPlain                   // nothing: it only puts an effect into words, such as a new role, an answer or a snapshot
 	KindSplitVote               // nobody can win the term any more
 	KindNoMajority              // no node can count on a majority
+	KindViolation               // a guarantee is broken for the first time
 	KindIgnoredRule             // a rule that is off has made its first difference
 )
 

@@ -101,7 +101,8 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 			return ""
 		}
 		before := pick(at.ID() == a.Handle.Node, "", say.Fill("{node} forwarded it", a.Handle.Node))
-		if r.Unheard != 0 {
+		hasEntry := func(id core.NodeID) bool { return entry.Index > 0 && n.node(id) != nil && entry.IsOnDisk(n.node(id)) }
+		if r.Unheard != 0 || slices.ContainsFunc(r.Unreached.IDs(), hasEntry) {
 			before = n.copiesText(a)
 		}
 		before = pick(entry.Applied, "it is committed", before)

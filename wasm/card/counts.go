@@ -118,7 +118,8 @@ func (m *Model) addRivals(side core.NodeID, was counts) error {
 			}
 			count = stillReached(c.kept.count, f)
 		}
-		if isCount(count) && len(subject.Counted(count)) > 0 {
+		isOvertaken := n.Campaign != nil && side != 0 && n.Term < f.Nodes[side-1].Term // It would look like a split vote.
+		if isCount(count) && len(subject.Counted(count)) > 0 && !isOvertaken {
 			rivals = append(rivals, count)
 		}
 	}

@@ -41,7 +41,8 @@ const (
 	EntersTerm
 	VotesLate // the election is already over
 	RefusesLate
-	StoresOwn // a leader's own copy
+	IgnoresLate // an election has overtaken the message
+	StoresOwn   // a leader's own copy
 
 	// These come in waves, which share a stop.
 
@@ -77,7 +78,8 @@ const (
 	Answers
 	ReportsFailure
 	Commits
-	Yields // a candidate has heard of a leader or a later term
+	LacksCopies // of a new leader's empty entry, which has no client whose fate the story would tell
+	Yields      // a candidate has heard of a leader or a later term
 	StepsBack
 	SendsSnapshot
 	WithholdsCommit // a majority has an entry of an earlier term
@@ -103,7 +105,7 @@ func (k Kind) IsBallot() bool { return k >= RefusesSecondVote && k <= RefusesVot
 
 // IsAboutLogs reports whether a change of this kind means nothing without the logs.
 func (k Kind) IsAboutLogs() bool {
-	return slices.Contains([]Kind{StoresOwn, LearnsCommit, Applies, Accepts, Stores, RefusesAppend, Overwrites, Commits, StepsBack}, k)
+	return slices.Contains([]Kind{StoresOwn, LearnsCommit, Applies, Accepts, Stores, RefusesAppend, Overwrites, Commits, LacksCopies, StepsBack}, k)
 }
 
 // outranks reports whether a change is a better subject than an earlier one, which may be nil.

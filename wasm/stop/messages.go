@@ -94,6 +94,9 @@ func (f *fold) collectFromLeader(c Change, n *core.Node, m *raftpb.Message) {
 	switch entries := m.GetEntries(); {
 	case c.Term < n.State().Term, n.IsLeader():
 		c.Kind = Ignores
+		if f.isVoting() || !f.node(c.Peer).IsLeader() {
+			c.Kind = IgnoresLate
+		}
 		f.addOnce(c)
 	case m.GetType() == raftpb.MsgSnap:
 		c.Kind, c.Last = GetsSnapshot, core.Index(m.GetSnapshot().GetMetadata().GetIndex())
@@ -138,11 +141,32 @@ func (f *fold) collectAcknowledgement(c Change, leader *core.Node, m *raftpb.Mes
 			f.addOnce(c)
 		}
 	case index > leader.State().Commit:
-		entry := entryAt(leader, index)
-		isOld := entry != nil && core.Term(entry.GetTerm()) < c.Term
-		if isOld && hasMajority(leader, index, 0) {
-			f.addOnce(Change{Kind: WithholdsCommit, Node: c.Node, Term: c.Term, First: index, Last: index, Entry: entry})
+		f.collectUncommitted(leader, index)
+	}
+}
+
+// collectUncommitted notices that an acknowledgement leaves an entry uncommitted, and that no other one is about to help.
+func (f *fold) collectUncommitted(leader *core.Node, index core.Index) {
+	c := f.about(WithholdsCommit, leader.ID(), index, index)
+	c.Peer, c.Term = 0, leader.State().Term
+	mayCount := func(m *core.Message) bool {
+		isAnswer := m.To() == c.Node && m.Raft.GetType() == raftpb.MsgAppResp
+		return isAnswer || m.From() == c.Node && bringsEntries(m)
+	}
+	mayAnswer := func(n *core.Node, limit core.Time) bool {
+		write, _ := n.NextOperations()
+		isBusy := write != nil || n != leader && isWriting(n, limit)
+		return n.State().Leader == c.Node && isBusy
+	}
+	switch {
+	case c.Entry == nil:
+	case core.Term(c.Entry.GetTerm()) < c.Term:
+		if hasMajority(leader, index, 0) {
+			f.addOnce(c)
 		}
+	case len(c.Entry.GetData()) == 0 && !f.awaitsMessage(core.Never, mayCount) && !f.awaitsNode(core.Never, mayAnswer):
+		c.Kind = LacksCopies
+		f.addOnce(c)
 	}
 }
 

@@ -167,7 +167,8 @@ func (f *fold) isParked(m *core.Message) bool {
 
 func (f *fold) bringsNews(m *core.Message) bool {
 	hasLaterTerm := core.Term(m.Raft.GetTerm()) > f.node(m.To()).State().Term
-	return hasLaterTerm || bringsEntries(m) || f.bringsCommit(m)
+	isOfElection := hasLaterTerm || isAboutVotes(m)
+	return isOfElection || bringsEntries(m) || f.bringsCommit(m)
 }
 
 func bringsEntries(m *core.Message) bool {

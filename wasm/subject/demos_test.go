@@ -141,6 +141,9 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 		{"a retry through a follower", "go; propose $L @anna/1 append cart tea; go; !; propose $F @anna/1 append cart tea; go", usual},
 		{"a burst", "go; propose $L set x 1; propose $L set x 2; !; propose $L set x 3; go", usual},
 		{"a write at the commit of another", "go; propose $L set x 1; 2; !; propose $L set x 2; 1", usual},
+		{"a leader without a majority", "partition 1,2; 6", without(core.RuleMajorityVote)},
+		{"a wall after the copies", "go; propose $L set x 1; 1; !; partition $L,$F; 1", usual},
+		{"a wiped disk", "go; crash $F; !; wipe-disk $F; restart $F; 2", usual},
 		{"a hand-over", "go; !; transfer-leadership from=$L to=$F; 4", usual},
 	} {
 		l := newLecture(t, 5, demo.change)

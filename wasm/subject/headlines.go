@@ -72,7 +72,7 @@ func (t *teller) electionDeed(a *act) Deed {
 		return StepsDown()
 	case stop.EntersTerm:
 		return EntersTerm(a.Term)
-	case stop.Ignores:
+	case stop.Ignores, stop.IgnoresLate:
 		if a.decision != nil {
 			return DeedOf(a.decision)
 		}
@@ -101,7 +101,7 @@ func (t *teller) logDeed(a *act) Deed {
 			return fixed("The new leader, {leader}, commits {entries}", a.Node, a.entries())
 		}
 		return fixed("{leader} commits {entries}", a.Node, a.entries())
-	case stop.WithholdsCommit:
+	case stop.WithholdsCommit, stop.LacksCopies:
 		return fixed("{leader} doesn’t commit {entries} yet", a.Node, a.entries())
 	case stop.LearnsCommit:
 		return LearnsCommit(a.Last)

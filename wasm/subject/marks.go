@@ -38,7 +38,7 @@ func (t *teller) countOf(a *act) Count {
 			peers.Term-- // A pre-candidate asks about its next term.
 		}
 		return peers.of(view.DecideElection, 0)
-	case stop.Appends, stop.StoresOwn, stop.WithholdsCommit:
+	case stop.Appends, stop.StoresOwn, stop.WithholdsCommit, stop.LacksCopies:
 		return own.of(view.DecideCommit, a.Last)
 	case stop.Accepts, stop.Stores:
 		return peers.of(view.DecideCommit, a.Last)
@@ -65,8 +65,8 @@ func (c Count) of(kind view.DecisionKind, index core.Index) Count {
 // cardOf returns the decision that explains an act. It returns nil if the act's count says more, or if the event has decided
 // something else.
 func (t *teller) cardOf(a *act) *view.Decision {
-	if refusal := refusalBefore(a); refusal != nil {
-		return t.moments[refusal.Event].decide()
+	if a.Kind == stop.StepsBack {
+		return a.refusal
 	}
 	d := a.decision
 	only := func(fits bool) *view.Decision {
@@ -91,7 +91,8 @@ func (t *teller) cardOf(a *act) *view.Decision {
 		return partOf(d, view.CheckTerm, view.CheckActive)
 	case stop.Finding:
 		return only(d.Kind == view.DecideProposal || d.Kind == view.DecideChange)
-	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes, stop.Appends, stop.StoresOwn, stop.WithholdsCommit, stop.ConfirmsLeader, stop.Stuck, stop.Aside:
+	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes, stop.Appends,
+		stop.StoresOwn, stop.WithholdsCommit, stop.LacksCopies, stop.ConfirmsLeader, stop.Stuck, stop.Aside:
 		return nil
 	}
 	return d

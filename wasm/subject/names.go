@@ -133,7 +133,7 @@ func (t *teller) topic(a *act) (topic, source say.Text) {
 		return "An election", onElections
 	case stop.AsksForPreVotes, stop.PreVotes, stop.RefusesPreVote:
 		return "A pre-vote", ""
-	case stop.StepsDown, stop.EntersTerm, stop.Ignores:
+	case stop.StepsDown, stop.EntersTerm, stop.Ignores, stop.IgnoresLate:
 		return "Terms and leaders", ""
 	case stop.RefusesAppend, stop.Overwrites:
 		return say.Fill("The repair of {node}’s log", a.Node), onLogs

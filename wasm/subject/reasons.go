@@ -42,8 +42,10 @@ func (t *teller) storyReason(a *act) Deed {
 	switch {
 	case a.Kind == stop.Action:
 		return t.actionReason(a)
-	case a.Item.Last.Violation != nil:
-		return finished(violationReason(a.Item.Last.Violation))
+	case a.isViolation() && breaches[a.Item.Last.Property] != "":
+		return finished(breaches[a.Item.Last.Property])
+	case a.Kind == stop.Broken && a.moment.Effects.First(core.KindNodePanicked) != nil:
+		return finished("") // The story has only the library's text.
 	case a.Item.Last.Cause != "":
 		return asSentence(a.Item.Last.Cause)
 	case a.Key != "":
@@ -75,6 +77,8 @@ func (t *teller) actionReason(a *act) Deed {
 		return counted("It keeps its memory, but its clock stands still and its messages wait.", "They keep their memory, but their clocks stand still and their messages wait.")
 	case core.Resume:
 		return counted("It carries on where it stopped, unaware that time has passed.", "They carry on where they stopped, unaware that time has passed.")
+	case core.WipeDisk:
+		return fixed("{node} has forgotten its votes and its entries, although Raft relies on every node keeping both.", e.Node)
 	case core.PowerCut:
 		return fixed("Every node loses what it had in memory, but keeps what is on its disk.")
 	case core.Drop:
@@ -203,7 +207,7 @@ func (t *teller) answerReason(a *act) Deed {
 }
 
 func skipReason() Deed {
-	return fixed("The client’s session is already that far, so the state machine doesn’t carry out the request.")
+	return fixed("An earlier entry already had this client’s request number or a higher one, so this one isn’t carried out.")
 }
 
 // membershipReason says what has come of the change that an act applies.
@@ -218,6 +222,8 @@ func (t *teller) membershipReason(a *act) Deed {
 	}
 	hasSameVoters := slices.Equal(was.Voters, now.Voters)
 	switch {
+	case now.Joint() && now.AutoLeave:
+		return fixed("Both the old and the new voters must now agree, until a second change, which the leader adds by itself, ends that.")
 	case now.Joint():
 		return fixed("A node that has applied this change needs two majorities: one of the old voters, and one of the new.")
 	case !hasSameVoters, was.Joint():

@@ -1,10 +1,9 @@
 package subject
 
 import (
-	"cmp"
-
 	"glassraft/core/check"
 	"glassraft/core/say"
+	"glassraft/core/story"
 )
 
 // breaches says for each property what it means to break it. The checker's own reason is exact, but names entries by codes.
@@ -17,4 +16,4 @@ var breaches = map[check.Property]say.Text{
 	check.ExactlyOnce:        "The state machines no longer apply each request once, in order, and with the same answer.",
 }
 
-func violationReason(v *check.Violation) say.Text { return cmp.Or(breaches[v.Property], v.Reason) }
+func (a *act) isViolation() bool { return a.Item != nil && a.Item.Last.Kind == story.KindViolation }

@@ -23,7 +23,7 @@ func (t *teller) electionReason(a *act) Deed {
 			"They first ask whether they could win, so that a hopeless election doesn’t raise anybody’s term.")
 	case stop.Votes, stop.VotesLate, stop.PreVotes:
 		return grantReason(a)
-	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote, stop.IgnoresCandidate, stop.Ignores:
+	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote, stop.IgnoresCandidate, stop.Ignores, stop.IgnoresLate:
 		return t.refusalReason(a)
 	case stop.Wins:
 		if a.Peer == 0 {
@@ -31,6 +31,9 @@ func (t *teller) electionReason(a *act) Deed {
 		}
 		return fixed("{voter}’s vote makes a majority, so {leader} leads, and starts its term with an empty entry.", a.Peer, a.Node)
 	case stop.Loses:
+		if r := a.refusal; r != nil && slices.Contains([]view.CheckKind{view.CheckLastTerm, view.CheckLength}, r.Decider().Kind) {
+			return fixed("Too many voters have refused {candidate}, among them {voter}, which compared their logs and preferred its own.", a.Node, r.Node)
+		}
 		return because("So many voters have refused that it can’t get a majority any more.", "So many voters have refused that they can’t get a majority any more.")
 	case stop.Split:
 		return fixed("Each node has only one vote, and no candidate got a majority, so it takes another election.")

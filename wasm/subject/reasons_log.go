@@ -24,11 +24,13 @@ func (t *teller) logReason(a *act) Deed {
 	case stop.RefusesAppend:
 		return mismatchReason(a)
 	case stop.StepsBack:
-		return fixed("{follower} has no matching entry at index {index}, so {leader} tries again where the two logs may still agree.", a.Peer, a.Last, a.Node)
+		return fixed("{follower} doesn’t have {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
 	case stop.Commits:
 		return t.commitReason(a)
 	case stop.WithholdsCommit:
 		return fixed("A majority has it, but it is from term {old}, so it is only safe once an entry of term {term} is committed after it.", a.Entry.GetTerm(), a.Term)
+	case stop.LacksCopies:
+		return fixed("The acknowledgements that were on their way are in, and they don’t make a majority.")
 	case stop.LearnsCommit:
 		return fixed("{leader}’s message carries its commit index, and applying comes afterwards.", a.Peer)
 	case stop.Applies:
@@ -85,6 +87,8 @@ func (t *teller) commitReason(a *act) Deed {
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
 	case a.was().Membership.IsQuorum(func(id core.NodeID) bool { return id == holder }):
 		return fixed("{node} is the only voter, so its copy is all that counts.", holder)
+	case len(a.was().Membership.Outgoing) > 0:
+		return fixed("With {node}’s copy, it has counted a majority of both the old and the new voters.", holder)
 	case a.count > 1:
 		return fixed("One after the other, they have reached a majority, the last with {node}’s copy.", holder)
 	case a.First < a.Last:

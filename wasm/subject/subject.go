@@ -56,6 +56,7 @@ type act struct {
 	cause    *stop.Change // the change in whose event the node decided; it may be the act itself
 	moment   *Moment      // that event
 	decision *view.Decision
+	refusal  *view.Decision // see refusalBefore
 }
 
 // teller holds what it takes to tell one stop.
@@ -90,8 +91,8 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		}
 	}
 	told.Others = t.describeOthers(group)
-	if lead.Item != nil && lead.Item.Last.Violation != nil {
-		told.Others = append(told.Others, lead.Item.Last.Violation.Reason)
+	if lead.isViolation() {
+		told.Others = append(told.Others, lead.Item.Cause)
 	}
 	told.Marks = t.marks(told, lead, group)
 	return told, nil
@@ -143,11 +144,8 @@ func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
 	for _, a := range t.acts {
 		if a.Kind == lead.Kind || a.Kind.IsBallot() && lead.Kind.IsBallot() {
 			a.cause = cmp.Or(t.causeOf(&a.Change), &a.Change)
-			events = append(events, a.Event, a.cause.Event)
+			events = append(events, a.Event, a.cause.Event, cmp.Or(refusalBefore(a), a.cause).Event)
 		}
-	}
-	if refusal := refusalBefore(lead); refusal != nil {
-		events = append(events, refusal.Event)
 	}
 	if t.moments, err = cache.load(t.history, events...); err != nil {
 		return err
@@ -157,6 +155,9 @@ func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
 		if a.cause != nil {
 			a.moment = t.moments[a.cause.Event]
 			a.decision = a.moment.decide()
+			if refusal := refusalBefore(a); refusal != nil {
+				a.refusal = t.moments[refusal.Event].decide()
+			}
 		}
 	}
 	return nil
@@ -187,12 +188,15 @@ func (t *teller) causeOf(c *stop.Change) *stop.Change {
 	return nil
 }
 
-// refusalBefore returns the refusal that makes a leader step back. For any other act, it returns nil.
+// refusalBefore returns the refusal that makes a leader step back, or a candidate give up. For any other act, it returns nil.
 func refusalBefore(a *act) *stop.Change {
-	if a.Kind != stop.StepsBack {
-		return nil
+	switch a.Kind {
+	case stop.StepsBack:
+		return a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.RefusesAppend && o.Node == a.Peer && o.Last == a.Last })
+	case stop.Loses:
+		return a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.RefusesVote && o.Peer == a.Node && o.Term == a.Term })
 	}
-	return a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.RefusesAppend && o.Node == a.Peer && o.Last == a.Last })
+	return nil
 }
 
 // groupOf returns an act, and those of other nodes that did the same for the same reason.

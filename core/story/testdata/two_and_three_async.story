@@ -1,7 +1,7 @@
         0 ms  S1 was told to campaign
        32 ms  S1 won term 1                    the first leader
       100 ms  The network was cut              S1 S2 | S3 S4 S5
-      100 ms  x = 1 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
+      100 ms  x = 1 is stuck at S1             it is on 5 of 5, but S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
       100 ms  x = 2 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
       134 ms  x = 4 was lost on its way to S1  S4 forwarded it, but the link was cut; nobody was told “ok”
       135 ms  x = 3 is stuck at S1             S2 forwarded it, but S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
