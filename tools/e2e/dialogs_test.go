@@ -165,7 +165,7 @@ func TestSlowDialogContents(t *testing.T) {
 	p.run("help lists every key", func(t *testing.T, p *page) {
 		p.menu("help")
 		keys := evaluate[[]string](p, `[...document.querySelectorAll(".keys dt")].map((k) => k.textContent)`)
-		for _, key := range []string{"Space", "Left", "Right", "Shift + Right", "Shift + Left", ".", "?", "Ctrl + K", "1 to 9", "Shift + P", "w"} {
+		for _, key := range []string{"Space", "Left", "Right", "Shift + Right", "Shift + Left", ".", "?", "Ctrl + K", "1 to 9", "Shift + P"} {
 			require.Contains(t, keys, key)
 		}
 		require.Equal(t, len(keys), evaluate[int](p, `document.querySelectorAll(".keys dd").length`))

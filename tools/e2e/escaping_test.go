@@ -58,8 +58,8 @@ func TestSlowHostileTextIsSeenAsItIs(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes+"propose 1 set x <b>bold</b>\n")
-	require.Contains(t, p.text("why"), "<b>bold</b>")
-	require.Zero(t, evaluate[int](p, `[...document.querySelectorAll("[data-testid=why] *")].filter((e) => e.textContent === "bold").length`))
+	require.Contains(t, p.text("stop-headline"), "<b>bold</b>")
+	require.Zero(t, evaluate[int](p, `[...document.querySelectorAll(".said *")].filter((e) => e.textContent === "bold").length`))
 }
 
 func TestSlowPageContactsNoOtherHost(t *testing.T) {

@@ -192,7 +192,7 @@ func TestSlowExportAfterAFailure(t *testing.T) {
 // Each format that a run can be saved in gives a valid file.
 func TestSlowExports(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster+"add-clients 2 operations=3\nrun for 1s log-level=none\n")
 	before := p.frameText()
 	for _, row := range []struct {
