@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core"
@@ -78,8 +79,9 @@ type Violation struct {
 	Property Property
 	Event    int // number of the event that violated the property, from 1
 	Nodes    []core.NodeID
-	Reason   string // what happened, as a sentence
-	Stack    string // the stack trace if a state machine panicked; otherwise ""
+	Entry    core.LogID // the entry in question, which Reason names first; zero if it names none
+	Reason   string     // what happened, as a sentence
+	Stack    string     // the stack trace if a state machine panicked; otherwise ""
 	// Vote says where a node's vote changed within a term, if that is the violation.
 	Vote VoteChange
 }
@@ -102,9 +104,12 @@ func (c *Checker) reportViolation(p Property, nodes []core.NodeID, reason say.Te
 	if len(c.violations) >= violationsMax {
 		return
 	}
-	c.violations = append(c.violations, Violation{
-		Property: p, Event: c.event, Nodes: nodes, Reason: say.Fill(reason, values...),
-	})
+	v := Violation{Property: p, Event: c.event, Nodes: nodes, Reason: say.Fill(reason, values...)}
+	for _, value := range values {
+		id, _ := value.(core.LogID)
+		v.Entry = cmp.Or(v.Entry, id)
+	}
+	c.violations = append(c.violations, v)
 }
 
 // reportForeign implements hooks.Report.

@@ -201,6 +201,10 @@ func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
 	m.Timeline.FollowCursor()
 	m.Table.Follow()
+	m.Stage.Latecomers = 0
+	if stage.HasUncutNewest(m.Session.Frame) {
+		m.Stage.Latecomers = m.Session.NodesAddedDuringCut()
+	}
 	m.Stage.Show(m.Session.Frame, m.Session.Effects())
 	m.Panels.PruneSelection()
 }

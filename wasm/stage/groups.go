@@ -7,23 +7,24 @@ import (
 	"glassraft/core/view"
 )
 
-// Groups returns the parts into which cut links divide the cluster: no message can pass between two of them, in either
-// direction. The groups and their nodes are sorted by id. A network that is not divided has one group.
-func Groups(f *view.Frame) [][]core.NodeID {
+// groupsOf returns the parts into which cut links divide the cluster: no message can pass between two of them, in either
+// direction. The groups and their nodes are sorted by id. A network that is not divided has one group. Only the first count
+// nodes are considered.
+func groupsOf(f *view.Frame, count int) [][]core.NodeID {
 	var cut [core.NodesMax + 1][core.NodesMax + 1]bool
 	for _, l := range f.Links {
 		cut[l.From][l.To] = l.Cut
 	}
 	var groups [][]core.NodeID
 	var grouped [core.NodesMax + 1]bool
-	for first := core.NodeID(1); int(first) <= len(f.Nodes); first++ {
+	for first := core.NodeID(1); int(first) <= count; first++ {
 		if grouped[first] {
 			continue
 		}
 		group := []core.NodeID{first}
 		grouped[first] = true
 		for i := 0; i < len(group); i++ {
-			for other := first; int(other) <= len(f.Nodes); other++ {
+			for other := first; int(other) <= count; other++ {
 				if !grouped[other] && !(cut[group[i]][other] && cut[other][group[i]]) {
 					group, grouped[other] = append(group, other), true
 				}
@@ -33,4 +34,27 @@ func Groups(f *view.Frame) [][]core.NodeID {
 		groups = append(groups, group)
 	}
 	return groups
+}
+
+// HasUncutNewest reports whether links are cut, but none of the newest node's. That node may have come after a wall.
+func HasUncutNewest(f *view.Frame) bool {
+	return countCuts(f) > 0 && !hasCut(f, core.NodeID(len(f.Nodes)))
+}
+
+func hasCut(f *view.Frame, id core.NodeID) bool {
+	return slices.ContainsFunc(f.Links, func(l view.Link) bool { return l.Cut && (l.From == id || l.To == id) })
+}
+
+// Groups returns the nodes between the walls, sorted by id.
+func (p *Plan) Groups() [][]core.NodeID {
+	groups := make([][]core.NodeID, p.division.groups)
+	for id := core.NodeID(1); int(id) <= p.division.walled; id++ {
+		groups[p.division.groupOf[id]] = append(groups[p.division.groupOf[id]], id)
+	}
+	return groups
+}
+
+// PassesWalls reports whether a node came after the walls, which don't hold for it. It only sits with one of the groups.
+func (p *Plan) PassesWalls(id core.NodeID) bool {
+	return p.division.groups > 0 && int(id) > p.division.walled
 }

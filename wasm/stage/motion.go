@@ -27,7 +27,7 @@ const (
 // Show arranges the stage for a frame. The effects are those of the frame's event.
 func (m *Model) Show(f *view.Frame, effects core.Effects) {
 	stepped := m.event > 0 && f.Event > m.event && f.Event <= m.event+stepEventsMax
-	if d := newDivision(f); d != m.division || len(f.Nodes) != m.nodes || m.plan == nil {
+	if d := newDivision(f, m.Latecomers); d != m.division || len(f.Nodes) != m.nodes || m.plan == nil {
 		m.division = d
 		m.arrange(len(f.Nodes))
 	}

@@ -11,22 +11,31 @@ import (
 // division says how cut links divide the cluster. The zero value is a network that is not divided.
 type division struct {
 	groups  int                      // the number of groups; 0 if the network is not divided
+	walled  int                      // the number of nodes for which the walls hold
 	groupOf [core.NodesMax + 1]uint8 // each node's index in Groups
 }
 
-func newDivision(f *view.Frame) (d division) {
+// newDivision divides a frame's nodes. The last ones, as many as latecomers, were added while links were cut.
+func newDivision(f *view.Frame, latecomers int) (d division) {
 	if len(f.Links) == 0 {
 		return d
 	}
-	groups := Groups(f)
+	walled := len(f.Nodes)
+	for ; latecomers > 0 && !hasCut(f, core.NodeID(walled)); latecomers-- {
+		walled--
+	}
+	groups := groupsOf(f, walled)
 	if len(groups) < 2 {
 		return d
 	}
-	d.groups = len(groups)
+	d.groups, d.walled = len(groups), walled
 	for i, group := range groups {
 		for _, id := range group {
 			d.groupOf[id] = uint8(i)
 		}
+	}
+	for id := walled + 1; id <= len(f.Nodes); id++ {
+		d.groupOf[id] = d.groupOf[walled] // Its neighbour's, so that nobody changes seats.
 	}
 	return d
 }

@@ -19,6 +19,8 @@ type Model struct {
 	Zoom Zoom
 	// Line is the line that the user is drawing across the stage; nil if there is none.
 	Line *[2]Point
+	// Latecomers is the number of nodes that were added while links were cut. It must be set before Show.
+	Latecomers int
 
 	size     Size
 	fixed    func(room Size) Size // see FixSize

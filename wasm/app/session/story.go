@@ -132,3 +132,19 @@ func (m *Model) claimEvents(command script.Action, from history.EventID) {
 	slices.Sort(ids)
 	m.own = &ownEvents{h, slices.Compact(ids)}
 }
+
+// NodesAddedDuringCut returns the number of nodes that were added since the network was last whole.
+func (m *Model) NodesAddedDuringCut() (count int) {
+	h := m.history
+	s := h.Story(h.At())
+	cuts := s.Cuts()
+	if len(cuts) == 0 || m.mode.Recording() != nil {
+		return 0
+	}
+	for i := s.Len() - 1; i >= 0 && s.Item(i).Event > cuts[len(cuts)-1].FromEvent; i-- {
+		if e, adds := h.Event(h.Line()[s.Item(i).Event-1]).(core.AddNodes); adds {
+			count += e.Count
+		}
+	}
+	return count
+}

@@ -18,15 +18,17 @@ type Canvas struct {
 
 // CanvasOf returns the canvas of the current picture.
 func CanvasOf(b *ui.Builder, m *app.Model) *Canvas {
-	return ui.Shared(b, func() *Canvas { return &Canvas{Builder: b, Layout: newLayout(&b.Look, m)} })
+	return ui.Shared(b, func() *Canvas { return &Canvas{Builder: b, Layout: newLayout(b, m)} })
 }
 
 // Layout holds what all parts of the stage are drawn from.
 type Layout struct {
 	*stage.Plan
+	frame       *view.Frame
+	clashes     *ui.Clashes
+	isStill     bool
 	showsClient bool
 	showsLogs   bool
-	isDistant   bool        // the picture is small, or is read from afar
 	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
 	taken       []stage.Box // what stands still besides the nodes
 	bands       bands
@@ -36,16 +38,13 @@ type Layout struct {
 	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
 }
 
-// distantScale is the scale below which nodes have fewer and larger words.
-const distantScale = 0.85
-
 // smallWords is the smallest size of words, as a fraction of their full size.
 const smallWords = 0.88
 
-func newLayout(look *ui.Look, m *app.Model) Layout {
-	f := m.Session.Frame
+func newLayout(b *ui.Builder, m *app.Model) Layout {
+	look, f := &b.Look, m.Session.Frame
 	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs}
-	l.isDistant = l.Scale < distantScale || m.Appearance.Presenting
+	l.clashes, l.frame, l.isStill = ui.ClashesOf(b, m), f, !m.Session.IsRunning()
 	l.readable = smallWords
 	if m.Appearance.Presenting {
 		l.readable = 1.08 * stage.ReadableScale(m.Stage.Size()) // Pills have smaller type than the table.

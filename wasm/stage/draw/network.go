@@ -33,7 +33,7 @@ func drawNetwork(b *Canvas, m *app.Model) {
 		grow bool
 	}
 	b.AddGroup("walls", stamp{l.Plan, grow}, func() {
-		b.Add(ui.RootLinks, "walls", "svg:g", "role", "img", "aria-label", describeWalls(m.Session.Frame), "data-testid", "walls")
+		b.Add(ui.RootLinks, "walls", "svg:g", "role", "img", "aria-label", describeWalls(m.Session.Frame, l.Groups()), "data-testid", "walls")
 		b.Text("walls", "walls.title", "svg:title", "No message can pass this wall")
 		for i, wall := range l.Walls {
 			drawWall(b, "walls", "wall."+strconv.Itoa(i), "wall"+ui.When(grow, " growing"), wall)
@@ -42,9 +42,9 @@ func drawNetwork(b *Canvas, m *app.Model) {
 }
 
 // describeWalls names the groups that the walls divide.
-func describeWalls(f *view.Frame) say.Text {
+func describeWalls(f *view.Frame, between [][]core.NodeID) say.Text {
 	var groups []string
-	for _, group := range stage.Groups(f) {
+	for _, group := range between {
 		var names []string
 		for _, id := range group {
 			names = append(names, f.Nodes[id-1].Name)

@@ -1,8 +1,6 @@
 package draw
 
 import (
-	"cmp"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,38 +21,6 @@ const (
 	nodeRadius       = "48"
 	nodeMarkerRadius = "53.5" // the ring around a node that is selected or has the focus
 )
-
-// nodeDetail says how much of a node fits into its disc.
-type nodeDetail uint8
-
-const (
-	detailFull   nodeDetail = iota // name, role and term
-	detailTerm                     // name and term
-	detailNumber                   // only a number
-	detailRow                      // in a row: the name, and the term or a sign
-	detailName                     // in a low row: the name, and perhaps a sign
-)
-
-// The smallest radii at which a node's role and its term can be read. Those for a term are in CSS pixels.
-const (
-	radiusForRole      = 38
-	radiusForTerm      = 20
-	radiusForTermInRow = 21
-)
-
-func (l *Layout) nodeDetail() nodeDetail {
-	switch {
-	case l.HasRows() && l.Radius*l.Scale >= radiusForTermInRow:
-		return detailRow
-	case l.HasRows():
-		return detailName
-	case len(l.Nodes) >= stage.ManyNodes || l.Radius*l.Scale < radiusForTerm:
-		return detailNumber
-	case len(l.Nodes) >= stage.SeveralNodes || l.Radius < radiusForRole || l.isDistant:
-		return detailTerm
-	}
-	return detailFull
-}
 
 // Nodes draws the nodes and their timers.
 func Nodes(page *ui.Builder, m *app.Model) {
@@ -87,7 +53,8 @@ func nodeKey(id core.NodeID) string { return "node." + strconv.FormatUint(uint64
 // nodeState holds everything that the stage shows of a node. It is the stamp of the node's group.
 type nodeState struct {
 	at               stage.Pixel
-	scale            float64
+	scale, wordSize  float64
+	isInRow          bool
 	detail           nodeDetail
 	name, role, term string
 	class            string
@@ -108,7 +75,8 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		scale:     l.NodeScale(),
 		detail:    l.nodeDetail(),
 		name:      english.ClipStart(n.Name, nodeNameLengthMax),
-		role:      n.Role,
+		wordSize:  l.nodeWordSize(),
+		isInRow:   l.HasRows(),
 		term:      ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
 		selected:  m.Panels.Selection.Node == n.ID,
 		campaigns: n.Campaign != nil,
@@ -117,6 +85,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 	if extras := b.Look.Stage.Node; extras != nil {
 		s.NodeExtras = extras(n)
 	}
+	s.role, s.condition = l.roleOf(n)
 	role := n.Role
 	if u := n.Unknown; u != nil {
 		if u.Role {
@@ -126,15 +95,15 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 			s.term = ui.TermText("?")
 		}
 	}
-	conditions := conditionsOf(n, !m.Session.IsRunning())
-	isTagged := slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.isJoint })
-	if i := slices.IndexFunc(conditions, func(c condition) bool { return c.sign != signJoint || !isTagged }); i >= 0 {
-		s.condition = conditions[i]
+	if slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.hasNote }) {
+		s.condition = condition{}
 	}
+	conditions := conditionsOf(n, l.isStill)
 	tag, _ := l.tagWords(n.ID)
 	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
-		ui.When(s.detail >= detailNumber, " small") +
+		ui.When(s.detail >= detailName, " small") +
+		ui.When(l.clashes[n.ID].Words != "", " clashes") +
 		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
 		ui.When(s.campaigns, " campaigns") +
 		ui.When(s.selected, " selected") +
@@ -151,7 +120,7 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.Add(ui.RootNodes, key, "svg:g", "class", s.class, "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
-			"data-drag", ui.When(s.detail < detailRow, "node"), "data-point", s.Point, "data-testid", key)
+			"data-drag", ui.When(!s.isInRow, "node"), "data-point", s.Point, "data-testid", key)
 		if s.detail == detailNumber {
 			b.Text(key, key+".title", "svg:title", label)
 		}
@@ -162,59 +131,10 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),
 				"class", line.part+ui.When(line.part == "name" && s.named, " named"))
 		}
-		if s.detail >= detailNumber && s.condition.sign != "" {
+		if s.hasSign() {
 			b.Add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
 		}
 	})
-}
-
-// nodeLine is a line of text in a node.
-type nodeLine struct {
-	part, text string
-	y, size    float64 // the baseline, and the size of the type
-}
-
-// lines returns the text in a node, from top to bottom.
-func (s *nodeState) lines(id core.NodeID) []nodeLine {
-	note := s.condition.word
-	if s.campaigns && s.detail == detailTerm { // It would look like a follower.
-		note = cmp.Or(note, s.role)
-	}
-	var lines []nodeLine
-	switch {
-	case s.detail == detailNumber:
-		number := nodeLine{"name", cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), 15, 42}
-		if s.condition.sign != "" {
-			number.y, number.size = 4, 38
-		}
-		return []nodeLine{number}
-	case s.detail >= detailRow && s.condition.sign != "":
-		return []nodeLine{{"name", s.name, 2, 34}}
-	case s.detail == detailName:
-		return []nodeLine{{"name", s.name, 12, 36}}
-	case s.detail == detailRow:
-		lines = []nodeLine{{"name", s.name, -3, 31}, {"term", s.term, 20, 23}}
-	case s.detail == detailTerm && note == "":
-		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 20}}
-	case note == "":
-		lines = []nodeLine{{"name", s.name, -10, 25}, {"role", s.role, 9, 14}, {"term", s.term, 27, 15}}
-	case s.detail == detailTerm:
-		lines = []nodeLine{{"name", s.name, -11, 25}, {"note", note, 8, 16}, {"term", s.term, 27, 16}}
-	default:
-		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, 14}, {"note", note, 15, 14}, {"term", s.term, 31, 14}}
-	}
-	for i := range lines {
-		line := &lines[i]
-		line.size = min(line.size, line.largestSize())
-	}
-	return lines
-}
-
-// largestSize returns the largest size of type at which a line stays inside the node.
-func (line nodeLine) largestSize() float64 {
-	const capitalHeight, innerRadius = 0.6, stage.RadiusMax - 3
-	farthest := max(line.y, capitalHeight*line.size-line.y)
-	return 2 * math.Sqrt(innerRadius*innerRadius-farthest*farthest) / stage.TextWidth(say.Shown(line.text), 1)
 }
 
 // accessibleName returns the visible text of a node in reading order, and then whatever the node has no room for.

@@ -211,3 +211,6 @@ func (p Pill) ShownWords() string {
 	}
 	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), " ")
 }
+
+// distantScale is the scale below which pills have fewer words.
+const distantScale = 0.85

@@ -18,7 +18,8 @@ type nodeTag struct {
 	at      stage.Pixel
 	size    float64
 	inBoth  bool
-	isJoint bool // it names the halves of a joint configuration
+	hasNote bool // it names the node's condition
+	clashes bool
 }
 
 // jointMembership returns the configuration of the leader, or else of the node that has applied most, if it is joint.
@@ -54,7 +55,10 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	if inBoth {
 		words = ui.Commas("in both", words) // Translators: a node that is in two bands, such as two majorities.
 	}
-	return ui.Commas(l.rivalWords(id), words), inBoth
+	if l.PassesWalls(id) {
+		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
+	}
+	return ui.Commas(l.clashes[id].Words, l.rivalWords(id), words), inBoth
 }
 
 // rivalWords says whose halo a node has, if two nodes count.
@@ -87,12 +91,17 @@ func (l *Layout) placeTags(choice tagChoice) {
 	l.tags, l.taken = nil, nil
 	size := 13 * l.wordScale()
 	for i, node := range l.Nodes {
-		t := nodeTag{node: core.NodeID(i + 1), size: size, isJoint: choice == allTags && len(l.joint.Outgoing) > 0}
+		t := nodeTag{node: core.NodeID(i + 1), size: size, clashes: l.clashes[i+1].Words != ""}
 		t.words, t.inBoth = l.tagWords(t.node)
-		if choice == onlyInBoth {
-			t.words = ui.When(t.inBoth, say.Text("in both"))
+		switch note := l.noteOutside(t.node); {
+		case t.clashes:
+			t.words = l.clashes[t.node].Words
+		case choice == allTags:
+			t.words, t.hasNote = ui.Commas(note, t.words), note != ""
+		default:
+			t.words = ui.When(t.inBoth && choice == onlyInBoth, say.Text("in both"))
 		}
-		if t.words == "" || choice == noTags {
+		if t.words == "" {
 			continue
 		}
 		box := ui.TagBox(t.words, stage.Pixel{}, size)
@@ -127,8 +136,8 @@ func drawTags(b *Canvas) {
 	for _, t := range b.Layout.tags {
 		key := "tag." + t.node.String()
 		b.AddGroup(key, t, func() {
-			b.Add(ui.RootOverlay, key, "svg:g", "class", "node-tag", "aria-hidden", "true", "data-testid", key)
-			b.Tag(key, key+".tag", t.words, t.at, t.size, ui.When(!t.inBoth, "light"))
+			b.Add(ui.RootOverlay, key, "svg:g", "class", "node-tag"+ui.When(t.clashes, " clashes"), "aria-hidden", "true", "data-testid", key)
+			b.Tag(key, key+".tag", t.words, t.at, t.size, ui.When(!t.inBoth && !t.clashes, "light"))
 		})
 	}
 }

@@ -1,0 +1,54 @@
+package draw_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
+)
+
+func loaded(t *testing.T, script string, size stage.Size) *app.Model {
+	m := pagetest.Scripted(t, script)
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+	return m
+}
+
+var laptop = stage.Size{Width: 960, Height: 450}
+
+func TestEveryDiscSaysItsRole(t *testing.T) {
+	t.Parallel()
+	for nodes := 3; nodes < stage.ManyNodes; nodes++ {
+		m, _ := pagetest.Led(t, nodes)
+		require.NoError(t, m.Do("run for 100ms"))
+		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: laptop})
+		for _, n := range m.Session.Frame.Nodes {
+			require.Contains(t, scenetest.Words(m, "node."+n.Name[1:]), n.Role, "%d nodes", nodes)
+		}
+	}
+}
+
+func TestAWallStaysWholeWhenANodeIsAdded(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "add-nodes 5 voters=(1,2,3,4,5)\nrun for 10ms\npartition 3,4\nadd-nodes 1\n", laptop)
+	require.Equal(t, [][]core.NodeID{{1, 2, 5}, {3, 4}}, m.Stage.Plan().Groups())
+	require.Contains(t, scenetest.Words(m, "tag.S6"), "reaches all")
+
+	bridged := loaded(t, pagetest.Three+"cut 1 2\ncut 2 1\n", laptop)
+	require.Empty(t, bridged.Stage.Plan().Walls, "a node that was there before is a bridge")
+}
+
+func TestLeadersOfOneTermAreMarkedWhileItLasts(t *testing.T) {
+	t.Parallel()
+	m := loaded(t, "config without=majority-vote\nadd-nodes 4 voters=(1,2,3,4)\npartition 1,2\ncampaign 1\ncampaign 3\nrun for 60ms\n", laptop)
+	require.Contains(t, scenetest.Words(m, "tag.S1"), "won term 1")
+	require.Contains(t, scenetest.Words(m, "tag.S3"), "won term 1")
+	require.NoError(t, m.Do("campaign 2"))
+	require.NoError(t, m.Do("run for 60ms"))
+	require.NotContains(t, scenetest.Words(m, "tag.S1"), "won term")
+}

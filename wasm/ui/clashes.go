@@ -1,0 +1,98 @@
+package ui
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+)
+
+// Clashes holds what the picture marks as broken, by node. It is comparable.
+type Clashes [core.NodesMax + 1]Clash
+
+// Clash is what one node has to do with broken guarantees. The checker names the nodes and the entry.
+type Clash struct {
+	Words say.Text   // for the disc; "" if that isn't marked
+	Index core.Index // the entry that clashes, or is missing; 0 if none does
+	State bool       // the state machine disagrees with another one, or has given a wrong answer
+}
+
+// clashesMax limits the violations that are marked. The later ones mostly follow from the first.
+const clashesMax = 20
+
+// ClashesOf returns the marks of the violations whose evidence is still in the picture.
+func ClashesOf(b *Builder, m *app.Model) *Clashes {
+	return Shared(b, func() *Clashes {
+		all, marked := new(Clashes), 0
+		for _, v := range m.Session.Checks().Violations() {
+			if v.Event > b.Look.Header.PastEvents && v.Event <= m.Session.Frame.Event && marked < clashesMax {
+				all.add(m, v)
+				marked++
+			}
+		}
+		return all
+	})
+}
+
+func (all *Clashes) add(m *app.Model, v check.Violation) {
+	f, h := m.Session.Frame, m.Session.History()
+	nodes := slices.DeleteFunc(slices.Clone(v.Nodes), func(id core.NodeID) bool { _, exists := f.Node(id); return !exists })
+	event := h.Line()[v.Event-1]
+	isNew := h.Story(event).Len() == h.Story(h.At()).Len() // Nothing has mattered since.
+	hasOtherValues := func(id core.NodeID) bool {
+		n, first := &f.Nodes[id-1], &f.Nodes[nodes[0]-1]
+		return n.Up && first.Up && !slices.Equal(n.Values, first.Values)
+	}
+	for i, id := range nodes {
+		n, clash := &f.Nodes[id-1], &all[id]
+		leads, isInTerm := n.Role == core.Leader.String(), n.Term == h.Mark(event).Term
+		if showsEntry(f, nodes, v) {
+			clash.Index = cmp.Or(clash.Index, v.Entry.Index)
+		}
+		switch {
+		case v.Property == check.ElectionSafety && isInTerm:
+			clash.Words = say.Fill("won term {term}", n.Term)
+		case v.Property == check.LeaderCompleteness && i == len(nodes)-1 && leads && !holds(n, v.Entry):
+			clash.Words = say.Fill("lacks entry {index}", v.Entry.Index)
+		case v.Vote != check.VoteUnchanged && isInTerm:
+			clash.Words = cmp.Or(clash.Words, say.Text("changed its vote"))
+		case v.Property == check.StateMachineSafety, v.Property == check.ExactlyOnce:
+			clash.State = clash.State || isNew || slices.ContainsFunc(nodes, hasOtherValues)
+		case v.Property == check.Linearizability:
+			clash.State = clash.State || isNew
+		case isNew && v.Entry.Index == 0:
+			clash.Words = cmp.Or(clash.Words, v.Property.String())
+		}
+	}
+}
+
+// showsEntry reports whether the logs of a violation's nodes still show what is wrong with its entry.
+func showsEntry(f *view.Frame, nodes []core.NodeID, v check.Violation) bool {
+	holders := 0
+	for _, id := range nodes {
+		if holds(&f.Nodes[id-1], v.Entry) {
+			holders++
+		}
+	}
+	switch v.Property {
+	case check.LogMatching: // The same index and term stand for different logs.
+		return holders == len(nodes)
+	case check.DurableCommit:
+		return slices.ContainsFunc(nodes, func(id core.NodeID) bool {
+			n := &f.Nodes[id-1]
+			e, _ := n.Log.At(v.Entry.Index)
+			return v.Entry.Index > n.CoveredIndex() && (e.ID != v.Entry || !e.OnDisk)
+		})
+	}
+	return holders < len(nodes)
+}
+
+// holds reports whether a node has an entry, or may have it in its snapshot.
+func holds(n *view.Node, entry core.LogID) bool {
+	e, _ := n.Log.At(entry.Index)
+	return e.ID == entry || entry.Index <= n.CoveredIndex()
+}
