@@ -87,7 +87,7 @@ func TestAPI(t *testing.T) {
 		p.call(fmt.Sprintf("seek(%d)", end))
 		p.callText("do", "crash 1")
 		require.Equal(t, "crash 1", p.lastLine())
-		require.Contains(t, p.text("stop-headline"), "crashed S1", "the page shows what the API does")
+		require.Contains(t, p.text("stop-headline"), "S1 crashed", "the page shows what the API does")
 
 		p.call("play()")
 		require.True(t, p.frame().Playing)

@@ -150,6 +150,7 @@ func TestSlowExportThatFails(t *testing.T) {
 			p := &page{tab, t}
 			p.WaitReady(t)
 			p.callText("load", exportable)
+			p.stepByEvents()
 			p.press("menu.Menu")
 			p.clickOnly(testID("menu.Menu.save-trace"))
 			p.WaitUntil(t, query(testID("error"))+" !== null")
