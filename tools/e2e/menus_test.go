@@ -110,6 +110,7 @@ func TestSlowMenusDoWhatTheySay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := openPage(t)
+			p.stepByEvents()
 			for _, row := range part {
 				t.Run(row.name, func(t *testing.T) { row.test(p.in(t)) })
 			}
