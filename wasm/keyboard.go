@@ -36,8 +36,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		return // the browser handles the keys in a dialog
 	case tag == "SELECT", tag == "INPUT" && (isHorizontalArrow(name) || name == "Home" || name == "End"):
 		return // sliders and selects have keys of their own
-	case target.GetAttribute("role") == "slider" && sliderKeys[name] != "":
-		msg = app.Act{ID: action.ID(target.GetAttribute("data-slide")), Arg: sliderKeys[name]}
+	case target.HasAttribute("data-slide") && slideKeys[name] != "":
+		msg = app.Act{ID: action.ID(target.GetAttribute("data-slide")), Arg: slideKeys[name]}
 	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
 		return // the browser turns these into clicks
 	case isHorizontalArrow(name) && scrollsWithArrows(target):
@@ -57,8 +57,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	p.update(msg)
 }
 
-// sliderKeys says by how many steps each key moves a slider that is drawn in a picture.
-var sliderKeys = map[string]string{
+// slideKeys says by how many steps each key moves a control with data-slide.
+var slideKeys = map[string]string{
 	"ArrowLeft":  "-1",
 	"ArrowDown":  "-1",
 	"ArrowRight": "1",

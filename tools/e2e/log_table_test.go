@@ -2,7 +2,6 @@ package e2e_test
 
 import (
 	"strconv"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -22,7 +21,7 @@ const visibleCells = `(() => {
 	const isCut = (e) => e.textContent.endsWith("…") || !inside(e, e.parentElement.querySelector("rect"));
 	return {
 		Columns: [...document.querySelectorAll(".log .index")].filter(whole).length,
-		Rows: [...document.querySelectorAll(".log > [role=row]:not(.heads, .replies)")].filter(whole).length,
+		Rows: [...document.querySelectorAll(".log > [role=row]:not(.heads)")].filter(whole).length,
 		Cut: [...document.querySelectorAll(".log :is(.write, .session, .pair)")].filter(isCut).map((e) => e.textContent),
 	};
 })()`
@@ -32,7 +31,7 @@ type cells struct {
 	Cut           []string
 }
 
-func TestSlowLogsPan(t *testing.T) {
+func TestSlowEveryEntryOfALongLogOpens(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -43,21 +42,20 @@ func TestSlowLogsPan(t *testing.T) {
 	newest := "log.1." + strconv.Itoa(int(last))
 	require.True(t, p.exists(newest), "the logs follow the newest entries")
 	require.False(t, p.exists("log.1.5"))
-	require.Less(t, evaluate[int](p, `document.querySelectorAll(".log [role=cell]").length`), 150, "only visible entries are drawn")
-	p.focus(testID("log-pan"))
-	p.key(kb.Home)
-	require.True(t, p.exists("log.1.1"))
-	require.False(t, p.exists(newest))
-	region := p.box(testID("logs")).at(0.5, 0.3)
-	head := func() string { return p.text("logs") }
-	was := head()
-	p.wheel(region, 100, 0)
-	require.NotEqual(t, was, head(), "the wheel scrolls the columns")
-	require.True(t, strings.Contains(p.attribute("log-pan", "aria-valuetext"), "of 202"))
-	end := p.box(testID("log-pan")).at(0.999, 0.5)
-	p.Click(t, end.X, end.Y)
+	require.Less(t, evaluate[int](p, `document.querySelectorAll(".log [role=cell]").length`), 150, "old entries are folded")
+	p.waitForLayout()
+	middle := p.box(testID("log.1.block.0")).at(0.5, 0.5)
+	p.Click(t, middle.X, middle.Y)
 	p.waitForFrames(2)
-	require.True(t, p.exists(newest), "a click moves the slider")
+	opened, err := strconv.Atoi(p.attribute("log.chooser", "aria-valuenow"))
+	require.NoError(t, err)
+	require.InDelta(t, 95, opened, 15, "a click opens the index under the pointer")
+
+	p.focus(testID("log.chooser"))
+	p.key(kb.Home)
+	p.key(kb.ArrowRight)
+	require.Equal(t, "true", p.attribute("log.index.2", "aria-pressed"))
+	require.True(t, p.exists(newest))
 }
 
 func TestSlowManyKeysPushNoLogOutOfSight(t *testing.T) {

@@ -68,10 +68,6 @@ type (
 	SourceSeek struct{ Event history.EventID }
 	// SourceRun is a saved run that the user has chosen in the tab Source.
 	SourceRun struct{ Saved []byte }
-	// ScrollLogTable scrolls the nodes' logs by a number of columns.
-	ScrollLogTable struct{ By int }
-	// SlideLogTable drags the slider of the logs to a point of the stage.
-	SlideLogTable struct{ At stage.Point }
 )
 
 // Messages about user input on the stage. Their points are relative to the visible part of the stage.
@@ -214,15 +210,13 @@ func (SourceSeek) kind() msgKind   { return userAction }
 func (SourceRun) kind() msgKind    { return userAction }
 func (RunFetched) kind() msgKind   { return userAction }
 
-func (Input) kind() msgKind          { return userInput }
-func (ScrollLogTable) kind() msgKind { return userInput }
-func (SlideLogTable) kind() msgKind  { return userInput }
-func (EditorCaret) kind() msgKind    { return userInput }
-func (MoveNode) kind() msgKind       { return userInput }
-func (ZoomAt) kind() msgKind         { return userInput }
-func (PointAt) kind() msgKind        { return userInput }
-func (PanStage) kind() msgKind       { return userInput }
-func (QRCodeDrawn) kind() msgKind    { return userInput }
+func (Input) kind() msgKind       { return userInput }
+func (EditorCaret) kind() msgKind { return userInput }
+func (MoveNode) kind() msgKind    { return userInput }
+func (ZoomAt) kind() msgKind      { return userInput }
+func (PointAt) kind() msgKind     { return userInput }
+func (PanStage) kind() msgKind    { return userInput }
+func (QRCodeDrawn) kind() msgKind { return userInput }
 
 func (Start) kind() msgKind        { return browserAction }
 func (Failed) kind() msgKind       { return browserAction }

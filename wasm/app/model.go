@@ -94,7 +94,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Dispatcher = dispatch.New(run, dialogs, theme)
 	m.Dispatcher.Places = m.Navigation.ChallengePlaces
 	m.Panels = panels.New(run, dialogs, notices, theme)
-	m.Table = table.New(run, &m.Stage, theme)
+	m.Table = table.New(run, &m.Panels, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
 	m.Editor = editor.New(run, &m.Panels, window)

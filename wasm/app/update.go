@@ -155,10 +155,6 @@ func (m *Model) route(msg Msg) error {
 		m.Timeline.Zoom(msg.Fraction, msg.Factor)
 	case PanTimeline:
 		m.Timeline.Pan(msg.By)
-	case ScrollLogTable:
-		m.Table.Scroll(msg.By)
-	case SlideLogTable:
-		m.Table.SlideTo(msg.At)
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
 		m.Challenges.EndMotion()

@@ -30,7 +30,7 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 	type effects struct{ withdrawsOffer, clearsError, redrawsText bool }
 	for want, messages := range map[effects][]app.Msg{
 		{true, true, true}:    {app.Act{ID: action.DismissNotice, Arg: notice.ArgOutput}, app.Key{Key: "+"}, app.Submit{}, app.EditorInput{}, app.PanTimeline{}, app.ZoomTimeline{Factor: 1}, done},
-		{true, false, true}:   {app.Input{}, app.ScrollLogTable{}, app.MoveNode{Node: 1}, app.ZoomAt{Factor: 1}, app.PanStage{}, line},
+		{true, false, true}:   {app.Input{}, app.MoveNode{Node: 1}, app.ZoomAt{Factor: 1}, app.PanStage{}, line},
 		{false, true, true}:   {app.FileFetched{Path: web.ScriptsIndex}},
 		{false, false, true}:  {app.RestoreDraft{}, app.Resize{}, app.Copied{}, app.SearchProgress{}, app.ReadingLogs{}},
 		{false, false, false}: {app.SaveNow{}, app.RunStored{}, app.RunsListed{}, app.Animate{}, app.Key{Key: "F13"}},

@@ -16,6 +16,7 @@ func (s *Mode) TableScope() table.Scope {
 	scope := table.Scope{Topics: p.Topics(), Need: p.TableNeed(), Since: p.EventsBeforeStep()}
 	if p.LeftScript() && !s.lessons.appearance.Presenting || s.lessons.LooksCloser() {
 		scope.Topics = table.AllTopics
+		scope.Topics.Progress = p.Topics().Progress
 	}
 	return scope
 }

@@ -23,8 +23,9 @@
 //	data-input     of a control: the field of the model or the dialog that it fills in (app.Input)
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
 //	data-snap      of a stop on the strip: the event that a press on it goes to (app.Scrub)
-//	data-drag      "node": the element can be dragged; data-arg is the node. "logs": it is the table's slider
-//	data-slide     of a slider in a picture: its keys run this action, with a number of steps as the argument
+//	data-drag      "node": the element can be dragged; data-arg is the node
+//	data-first     with data-last, of a block of entries: a click selects the index under the pointer
+//	data-slide     of a control in a picture: its keys run this action, with a number of steps as the argument
 //	data-items     the items of the story that are highlighted while the element has the pointer (app.PointAtStop)
 //	data-point     in a challenge: the node or message that is highlighted, with its row, while the element has the pointer or the focus (app.PointAt)
 //

@@ -107,7 +107,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"course-clear", "open-challenge",
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",
 		"message-next", "move-list",
-		"close", "select-client", "scroll-logs", "deselect", "mend",
+		"close", "select-client", "browse-logs", "deselect", "mend",
 		"home", "play-left",
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link",
 		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear",

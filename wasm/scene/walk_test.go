@@ -99,7 +99,7 @@ var inputs = []app.Input{
 
 var kinds = []string{
 	"next", "next", "next", "next", "act", "act", "act", "ask", "key", "select", "message", "entry", "choose", "scrub", "input", "play",
-	"play", "load", "do", "do", "step", "propose", "resize", "drag", "line", "zoom", "pan", "menu", "submit", "glide", "branch",
+	"play", "load", "do", "do", "step", "propose", "resize", "drag", "line", "zoom", "browse", "menu", "submit", "glide", "branch",
 	"lanes", "lanes", "strip",
 }
 
@@ -193,8 +193,8 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "zoom":
 		_ = m.Update(app.ZoomAt{At: place("at"), Factor: rapid.SampledFrom([]float64{0.5, 1.15, 3}).Draw(t, "factor")})
 		_ = m.Update(app.PanStage{By: place("by")})
-	case "pan":
-		_ = m.Update(app.ScrollLogTable{By: rapid.IntRange(-5, 5).Draw(t, "by")})
+	case "browse":
+		act(action.BrowseLogs, rapid.SampledFrom([]string{"-10", "-1", "1"}).Draw(t, "by"))
 	case "menu":
 		act(action.ToggleMenu, action.MainMenu)
 	}

@@ -29,6 +29,7 @@ type Subject struct {
 	Count    Count
 	IsSplit  bool // the rival's count is part of the subject
 	Marks    Marks
+	Progress Progress
 }
 
 // Count names a count that may still be open. Without a Kind, it only names the leader or candidate that the subject is about.
@@ -90,6 +91,7 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 			told.Sentence = cmp.Or(t.reason(lead)(len(group), ""), told.Sentence)
 		}
 	}
+	told.Progress = t.progressOf(group)
 	told.Others = t.describeOthers(group)
 	if lead.isViolation() {
 		told.Others = append(told.Others, lead.Item.Cause)

@@ -1,20 +1,23 @@
 package table
 
 import (
-	"slices"
+	"sort"
 
 	"glassraft/core"
 	"glassraft/core/view"
 )
 
-// Column is a column of the table. It shows one index, or folds a range of indexes that no log holds any more because of
-// compaction.
+// Column is a column of the table. It shows one index, or folds a range of them.
 type Column struct{ First, Last core.Index }
 
 // IsFolded reports whether the column stands for several indexes.
 func (c Column) IsFolded() bool { return c.First < c.Last }
 
-// Columns holds the columns of all logs. They are numbered from 1 and continue after the last entry.
+// Has reports whether an index is in the column.
+func (c Column) Has(index core.Index) bool { return c.First <= index && index <= c.Last }
+
+// Columns holds the columns of all logs, in which the indexes that every log has compacted are folded.
+// They are numbered from 1 and continue after the last entry.
 type Columns struct {
 	Count core.Index // the number of the last entry's column
 	folds []Column   // the folded columns, in order
@@ -80,18 +83,38 @@ func LastIndex(f *view.Frame) (last core.Index) {
 	return last
 }
 
-// FirstConflict returns the lowest index at which two logs have entries of different terms. It returns 0 if the logs agree.
-func FirstConflict(f *view.Frame) (first core.Index) {
+// firstConflict returns the lowest index at which a log differs from the one that ends in the latest term, or 0 if none does.
+func firstConflict(f *view.Frame) (first core.Index) {
+	latest := &view.Log{}
 	for i := range f.Nodes {
-		for _, e := range f.Nodes[i].Log.Entries {
-			differs := func(n view.Node) bool {
-				other, has := n.Log.At(e.ID.Index)
-				return has && other.ID != e.ID
-			}
-			if (first == 0 || e.ID.Index < first) && slices.ContainsFunc(f.Nodes[i+1:], differs) {
-				first = e.ID.Index
-			}
+		log := &f.Nodes[i].Log
+		if end, best := log.Last(), latest.Last(); end.Term > best.Term || end.Term == best.Term && end.Index > best.Index {
+			latest = log
+		}
+	}
+	for i := range f.Nodes {
+		if index := Conflict(&f.Nodes[i].Log, latest); index > 0 && (first == 0 || index < first) {
+			first = index
 		}
 	}
 	return first
+}
+
+// Conflict returns the index of a log's first entry that has another term in the other log, or 0 if there is none.
+func Conflict(log, other *view.Log) core.Index {
+	end := log.Compacted.Index
+	for _, run := range log.TermRuns() {
+		first := max(end+1, other.Compacted.Index)
+		end += core.Index(run.Count)
+		last := min(end, other.Last().Index)
+		differs := func(offset int) bool { return TermAt(other, first+core.Index(offset)) != run.Term }
+		switch {
+		case first > last:
+		case differs(0):
+			return first
+		case differs(int(last - first)):
+			return first + core.Index(sort.Search(int(last-first), differs))
+		}
+	}
+	return 0
 }

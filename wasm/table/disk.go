@@ -6,14 +6,14 @@ import (
 	"glassraft/core/view"
 )
 
-// OnlyOnDisk returns the visible entries that a node has replaced or deleted in memory, and that its disk still holds.
-func (m *Model) OnlyOnDisk(n *view.Node, w *Window) (entries []view.Entry) {
+// OnlyOnDisk returns the last entries of the columns that a node has replaced or deleted in memory, and that its disk still holds.
+func (m *Model) OnlyOnDisk(n *view.Node, grid Grid) (entries []view.Entry) {
 	node, err := m.session.History().Cluster().Node(n.ID)
 	if newest, has := n.Log.At(n.Log.Last().Index); err != nil || !has || newest.OnDisk {
 		return nil
 	}
 	purged, last := node.Disk().LogState()
-	for _, column := range w.Columns {
+	for _, column := range grid {
 		index := column.Last
 		if inMemory, _ := n.Log.At(index); inMemory.OnDisk || index <= purged.Index || index > last.Index {
 			continue

@@ -1,10 +1,10 @@
-// Package table holds the table beside the ring: a row for each node, with its log, its state machine and its disk, and a row for
-// the client. It measures the table for the stage, and remembers what has just changed or was destroyed.
+// Package table holds the table beside the ring: a row for each node, with its log, its state machine and its disk.
+// It measures the table for the stage, and remembers what has just changed or was destroyed.
 //
 // It does not draw (wasm/table/draw does), and it leaves the table's place in the picture to package stage.
 //
-// Read table.go, then need.go and survey.go (what a whole lesson needs), layout.go and rows.go (the sizes), window.go (the visible
-// columns), replies.go and traces.go.
+// Read table.go, then need.go and survey.go (what a whole lesson needs), layout.go and rows.go (the sizes), grid.go and fit.go (the
+// widths of the columns) and traces.go.
 //
 //	var s table.Survey
 //	s.Add(frame) // for each frame of a lesson

@@ -9,29 +9,32 @@ import (
 
 // Sizes, in the units of the picture.
 const (
-	ColumnGap  = 8
-	EntryInset = 5  // between an entry's edge and its write
-	StateInset = 10 // between a tray's edge and its values
+	ColumnGap  = 6
+	EntryInset = 5 // between an entry's edge and its write
+	StateInset = 8 // between a tray's edge and its values
 
-	TraceHeight  = 21
-	LidHeight    = 19
-	SliderHeight = 16
-	LegendHeight = 26
-	NoteHeight   = 20
+	// The usual and the least height of a line of words below a row.
+	belowUsual, BelowLow = 21, 15
+
+	InlineTermWidth = 44 // of the term in an entry of one line
+	LidHeight       = 19
+	LegendHeight    = 26
 
 	// The widths of the term and the vote in a line of memory or disk, and of the line's name or only its icon.
 	DiskTermWidth, DiskVoteWidth = 54, 74
 	DiskNameWidth, diskIconWidth = 84, 22
 
 	columnWidthMin = 62
-	slimWidthMin   = 54  // of a column in rows that must scroll
+	slimWidthMin   = 50 // of a full column where room is short
+	tailWidth      = 9  // after the last column, for the caret of Next
+	stateWidthSlim = 60
 	foldWidth      = 150 // A slab has room for its words.
 	stateWidthMin  = 104
 	textWidthMax   = 260 // of a column or a state machine
 	nameWidth      = 60
 	legendWidth    = 230
-	columnsMax     = 12 // Longer logs scroll.
-	thinHeight     = 21 // of an entry that shows only its term, among many nodes
+	columnsMax     = 12 // Longer logs get slivers.
+	thinHeight     = 21 // of an entry of one line
 )
 
 // Layout holds the sizes of the table, from its upper left corner. It must not be changed.
@@ -42,21 +45,19 @@ type Layout struct {
 	// The widths of the parts of a row before its entries. Each is 0 if the part is not shown.
 	NameWidth, DiskWidth, StateWidth float64
 
-	ClientHeight float64 // 0 if there is no client
-	NoteLine     bool    // the client's requests without an entry have a line of their own
-	HeadHeight   float64
-	Top, Pitch   float64 // the top of the first row, and the distance to the next
-	EntryHeight  float64
-	Rim          float64 // between an entry and the edge of its tray, or of its line of memory or disk
+	HeadHeight  float64
+	Top, Pitch  float64 // the top of the first row, and the distance to the next
+	EntryHeight float64
+	Rim         float64 // between an entry and the edge of its tray, or of its line of memory or disk
 
 	// Lines is how many of its term, its write and its session an entry shows.
-	Lines     int
-	TraceLine bool // there is room for traces below each row
-	LidRoom   bool // there is room for a lid with words above each row
-	Slider    bool // there is room for the slider below the rows
-	Legend    bool
+	Lines    int
+	Below    float64 // the room below each row for traces, Match and Next; without it, they have no words
+	Progress bool    // Match and Next may be shown
+	LidRoom  bool    // there is room for a lid with words above each row
+	Legend   bool
 
-	foot float64 // see stage.Rows.Foot
+	Foot float64 // see stage.Rows.Foot
 	need Need
 }
 
@@ -68,31 +69,41 @@ func newLayout(need Need, topics mention.Topics) *Layout {
 		EntryHeight: 46,
 		Rim:         5,
 		Lines:       1,
-		TraceLine:   need.traces,
 		LidRoom:     need.lids,
-		Slider:      need.open || need.columns.Count > columnsMax,
+		Progress:    need.open || topics.Progress,
 		Legend:      true,
 		need:        need,
 	}
 	if hasValues := need.writes || need.columns.folds != nil; topics.StateMachines && hasValues || need.sessions {
-		l.StateWidth = need.state
+		l.StateWidth = max(need.state, stateWidthMin)
 	}
-	if topics.Clients {
-		l.ClientHeight, l.NoteLine = 40, need.notes && l.StateWidth == 0 && !need.disks
+	if need.traces || l.Progress {
+		l.Below = belowUsual
+	}
+	spare := 6.0
+	if need.open {
+		l.EntryHeight, l.Rim, spare = 42, 4, 2
 	}
 	if need.disks {
 		l.DiskWidth, l.EntryHeight, l.Rim = DiskNameWidth+DiskTermWidth+DiskVoteWidth, 38, 4
 	}
 	switch {
-	case need.thin, need.nodes >= stage.ManyNodes:
+	case need.nodes >= stage.ManyNodes:
+		l.thin()
+		l.Below = 0
+	case need.thin:
 		l.thin()
 	case need.sessions:
 		l.Lines, l.EntryHeight = 3, 66
 	case need.writes:
 		l.Lines = 2
 	}
-	l.Width = max(l.ColumnsLeft()+need.columnsWidth(columnsMax)+l.Rim, legendWidth)
-	l.stack(l.leastGap() + 6)
+	if need.open && need.nodes > fewNodes {
+		l.tighten()
+		l.Below, spare = min(l.Below, BelowLow), 0
+	}
+	l.Width = max(l.ColumnsLeft()+need.columnsWidth(columnsMax)+l.tail(), legendWidth)
+	l.stack(l.leastGap() + spare)
 	l.Stamp = l.stamp()
 	return l
 }
@@ -115,12 +126,24 @@ func (l *Layout) Rooms() []stage.Room {
 func (l *Layout) tighten() {
 	heights := [...]float64{1: 30, 2: 38, 3: 56} // by the number of lines
 	l.EntryHeight, l.Rim = min(l.EntryHeight, heights[l.Lines]), min(l.Rim, 3)
-	l.ClientHeight, l.HeadHeight = min(l.ClientHeight, 32), 22
+	l.HeadHeight = 22
 }
 
-// thin leaves each entry only the room for its term.
+// thin leaves each entry one line.
 func (l *Layout) thin() {
-	l.Lines, l.EntryHeight, l.Rim, l.TraceLine, l.LidRoom = 1, thinHeight, 1.5, false, false
+	l.Lines, l.EntryHeight, l.Rim, l.LidRoom = 1, thinHeight, 1.5, false
+	l.Below, l.need.inline = min(l.Below, BelowLow), l.need.writes
+}
+
+// ShowsWrites reports whether a full entry has its write, below its term or beside it.
+func (l *Layout) ShowsWrites() bool { return l.Lines > 1 || l.need.inline }
+
+// tail returns the room after the last column.
+func (l *Layout) tail() float64 {
+	if l.Progress {
+		return ColumnGap/2 + tailWidth
+	}
+	return ColumnGap / 2
 }
 
 // leastGap returns the room that must stay between two rows.
@@ -129,8 +152,8 @@ func (l *Layout) leastGap() float64 {
 	if l.Lines == 3 {
 		below = 10 // for the tag of a skipped entry
 	}
-	if l.TraceLine {
-		below += TraceHeight + 2
+	if l.Below > 0 {
+		below += l.Below + 1
 	}
 	if l.LidRoom {
 		above = LidHeight - l.Rim
@@ -143,17 +166,14 @@ func (l *Layout) leastGap() float64 {
 
 // stack sets the places of the rows and the height, for a gap between the rows.
 func (l *Layout) stack(gap float64) {
-	if l.EntryHeight <= thinHeight {
+	if l.EntryHeight <= thinHeight && l.need.nodes >= stage.ManyNodes {
 		gap = min(gap, 3)
 	}
-	l.Top, l.Pitch = l.HeadTop()+l.HeadHeight, l.RowHeight()+gap
+	l.Top, l.Pitch = l.HeadHeight, l.RowHeight()+gap
 	if l.LidRoom {
 		l.Top += LidHeight - l.Rim
 	}
-	l.Height = l.RowsBottom() + l.foot
-	if l.Slider {
-		l.Height += SliderHeight
-	}
+	l.Height = l.RowsBottom() + l.Foot
 	if l.Legend {
 		l.Height += LegendHeight
 	}
@@ -162,15 +182,7 @@ func (l *Layout) stack(gap float64) {
 func (l *Layout) stamp() string {
 	sizes := *l
 	sizes.need, sizes.Stamp = Need{}, ""
-	return fmt.Sprint(sizes)
-}
-
-// HeadTop returns the top of the heads of the columns, which is the bottom of the client's row.
-func (l *Layout) HeadTop() float64 {
-	if l.NoteLine {
-		return l.ClientHeight + NoteHeight
-	}
-	return l.ClientHeight
+	return fmt.Sprint(sizes, l.need.inline, l.need.narrow)
 }
 
 // LineHeight returns the height of an entry with its rim.
@@ -190,8 +202,8 @@ func (l *Layout) RowsBottom() float64 {
 	if l.Lines == 3 {
 		bottom += 10
 	}
-	if l.TraceLine {
-		bottom += TraceHeight + 2
+	if l.Below > 0 {
+		bottom += l.Below + 1
 	}
 	return bottom
 }
@@ -204,9 +216,3 @@ func (l *Layout) StateLeft() float64 { return l.NameWidth + l.DiskWidth }
 
 // ColumnsLeft returns where the gap before the first column begins.
 func (l *Layout) ColumnsLeft() float64 { return l.StateLeft() + l.StateWidth }
-
-// SliderBox returns the room of the slider.
-func (l *Layout) SliderBox() stage.Box {
-	top := l.RowsBottom()
-	return stage.Box{Left: l.ColumnsLeft() + ColumnGap, Top: top, Right: l.Width - l.Rim, Bottom: top + SliderHeight}
-}

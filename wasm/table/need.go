@@ -18,40 +18,38 @@ type Need struct {
 	disks    bool // an unsaved value is lost, or a disk is replaced
 	traces   bool // entries are destroyed
 	lids     bool // a snapshot covers entries that the log still has
-	notes    bool // some requests get no entry
 
 	narrow float64 // if it is set, the width of every column
 
-	slim bool // columns have no spare room
-	thin bool // entries show only their terms, even among few nodes
-	open bool // the run may go anywhere, so the columns are those of each frame
+	slim   bool // columns have no spare room
+	thin   bool // entries have one line, even among few nodes
+	inline bool // that line has the write, too
+	open   bool // the run may go anywhere, so the columns are those of each frame
 }
+
+// Free play has high rows for a few nodes, and entries of two lines for some more.
+const fewNodes, someNodes = 5, 7
 
 // openNeed returns the need of a run that may go anywhere, in a picture of some width. From afar, less of it can be read.
 func openNeed(nodes int, width float64, sessions, afar bool) Need {
 	const (
-		widthPerColumn        = 165
-		fewNodes, someNodes   = 5, 7
-		plainState, wideState = 114, 150
+		widthPerColumn        = 160
+		plainState, wideState = 104, 150
 	)
 	count := int(width / widthPerColumn)
 	if afar {
 		count = min(count, 4)
 	}
-	if nodes > someNodes {
-		count -= 2
-	}
 	n := Need{
 		nodes:    nodes,
-		columns:  Columns{Count: core.Index(max(count, 3))},
+		columns:  Columns{Count: core.Index(max(count, 4))},
 		state:    plainState,
 		writes:   true,
 		sessions: sessions && nodes <= fewNodes,
-		traces:   nodes <= fewNodes,
+		traces:   true,
 		lids:     nodes <= fewNodes,
-		notes:    true,
 		open:     true,
-		thin:     afar && nodes > fewNodes,
+		thin:     nodes > someNodes || afar && nodes > fewNodes,
 	}
 	if n.sessions {
 		n.state = wideState
@@ -70,9 +68,18 @@ func (n *Need) width(c Column) float64 {
 		return foldWidth
 	}
 	if n.slim {
-		return max(n.widths[c.First], slimWidthMin)
+		return max(n.entryWidth(n.widths[c.First]), slimWidthMin)
 	}
-	return cmp.Or(n.narrow, max(n.widths[c.First], columnWidthMin))
+	return cmp.Or(n.narrow, max(n.entryWidth(n.widths[c.First]), columnWidthMin))
+}
+
+// entryWidth returns the width of an entry whose write needs a width.
+func (n *Need) entryWidth(write float64) float64 {
+	const shortWrite = 40
+	if n.inline {
+		return InlineTermWidth + max(write, shortWrite)
+	}
+	return write
 }
 
 // columnsWidth returns the width of the last columns, with the gap before each.

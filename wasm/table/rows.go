@@ -10,36 +10,35 @@ import (
 const (
 	rowsScale       = 0.92 // The smallest type is then 11 pixels high.
 	rowsScaleAfar   = 3    // the largest scale on a projector
-	rowsRadiusMax   = 24
-	rowsRadiusAfar  = 29 // A node's term is then as large as a write.
-	rowsPitchMax    = 76 // Rows spread out up to this distance.
+	rowsRadiusMax   = 28   // A disc then has room for its name, its role and its term.
+	rowsPitchMax    = 76   // Rows spread out up to this distance.
 	rowsMargin      = 4
 	leftWidthMin    = 28  // the least room to the left of the nodes
 	captionWidth    = 118 // the room there for a band's caption, too
-	captionWidthMin = 102 // if that makes room for another column
+	captionWidthMin = 102 // if the columns need the rest
 	messagesWidth   = 190 // and for the messages' words
 	captionHeight   = 32  // the room below the rows of free play for the captions of counts
 	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
-	openStateFrom   = 560 // the width from which free play has room for the state machines
-	readableHeight  = 15  // of an entry that has room for its term
-	rowsColumnsWant = 4   // The wanted scale must leave room for this many columns.
+	phoneWidthMax   = 560
+	readableHeight  = 15 // of an entry that has room for its term
+	rowsColumnsWant = 4  // The wanted scale must leave room for this many columns.
 )
 
 // unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
 func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
-	l.NameWidth, l.Legend, l.NoteLine, l.Slider = 0, false, false, true
+	l.NameWidth, l.Legend = 0, false
 	if l.need.open {
-		l.foot = captionHeight
+		l.Foot = captionHeight
 	}
 	l.stack(l.leastGap())
-	wanted, largest, radiusMax := 1.0, 1.0, float64(rowsRadiusMax)
+	wanted, largest := 1.0, 1.0
 	if afar {
-		wanted, largest, radiusMax = stage.ReadableScale(size), rowsScaleAfar, rowsRadiusAfar
+		wanted, largest = stage.ReadableScale(size), rowsScaleAfar
 	}
 	scaleFor := func(columns core.Index) float64 {
-		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.Rim + 2*rowsMargin)
+		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.tail() + 2*rowsMargin)
 	}
-	// Columns scroll away only as far as it takes to reach the wanted scale.
+	// Columns become slivers only as far as it takes to reach the wanted scale.
 	scale := max(scaleFor(columnsMax), min(wanted, scaleFor(rowsColumnsWant)))
 	if afar && size.Height/(l.Height+2*rowsMargin) < wanted {
 		l.tighten()
@@ -59,7 +58,7 @@ func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
 	l.Stamp = l.stamp()
-	radius := min(radiusMax, l.Pitch*0.38)
+	radius := min(rowsRadiusMax, l.Pitch*0.43)
 	return &l, stage.Rows{
 		Scale:  scale,
 		Left:   left + 2*(rowsRadiusMax-radius),
@@ -67,7 +66,7 @@ func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 		First:  l.Top + l.RowHeight()/2,
 		Pitch:  l.Pitch,
 		Table:  l.Size,
-		Foot:   l.foot,
+		Foot:   l.Foot,
 	}
 }
 
@@ -80,10 +79,11 @@ func (l *Layout) fitHeight(height, scale float64) float64 {
 	}{
 		{false, l.tighten},
 		{false, func() { l.LidRoom = false }},
-		{false, func() { l.TraceLine = false }},
+		{false, func() { l.Below = min(l.Below, BelowLow) }},
 		{true, func() { l.DiskWidth = 0 }},
 		{true, func() { l.Lines, l.EntryHeight = min(l.Lines, 2), min(l.EntryHeight, 38) }},
 		{true, l.thin},
+		{true, func() { l.Below = 0 }},
 	}
 	for _, step := range steps {
 		fitting := height / (l.Height + 2*rowsMargin)
@@ -98,7 +98,7 @@ func (l *Layout) fitHeight(height, scale float64) float64 {
 		l.stack(l.leastGap())
 	}
 	if l.EntryHeight < readableHeight {
-		l.Lines, l.StateWidth = 0, 0
+		l.Lines, l.StateWidth, l.need.inline = 0, 0, false
 	}
 	return scale
 }
@@ -106,19 +106,19 @@ func (l *Layout) fitHeight(height, scale float64) float64 {
 // narrowColumns leaves the entries only their terms if that lets a width hold the whole logs of many nodes, which a lesson such as
 // Figure 7 compares. It returns the room to the left of the nodes.
 func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
-	const manyNodes, narrowest = 6, 16
+	const manyNodes, narrowest = 6, 15
 	left = captionWidth
-	if width < openStateFrom {
+	if width < phoneWidthMax {
 		left = leftWidthMin
 	}
 	room := width - nodesWidth - left
-	each := (room-l.Rim)/float64(min(max(l.need.columns.Count, 1), columnsMax)) - ColumnGap
+	each := (room-l.tail())/float64(min(max(l.need.columns.Count, 1), columnsMax)) - ColumnGap
 	hasOnlyLogs := !l.need.open && l.ColumnsLeft() == 0 && l.need.columns.folds == nil
 	if !hasOnlyLogs || l.need.nodes < manyNodes || each < narrowest || each >= columnWidthMin {
 		return 0, false
 	}
-	l.need.narrow, l.Width, l.Slider = each, room, l.need.columns.Count > columnsMax
-	l.Lines, l.EntryHeight, l.TraceLine = min(l.Lines, 1), min(l.EntryHeight, 34), false
+	l.need.narrow, l.Width, l.need.inline = each, room, false
+	l.Lines, l.EntryHeight, l.Below = min(l.Lines, 1), min(l.EntryHeight, 34), min(l.Below, BelowLow)
 	l.stack(l.leastGap())
 	return left, true
 }
@@ -126,28 +126,34 @@ func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
 // fitWidth divides a width between the table and the room to the left of the nodes, which it returns.
 func (l *Layout) fitWidth(width float64) (left float64) {
 	room := width - nodesWidth
-	isCrowded := l.DiskWidth > 0 && room-leftWidthMin < l.ColumnsLeft()+l.need.columnsWidth(2)
-	if isCrowded || l.need.open && width < openStateFrom {
+	isPhone := width < phoneWidthMax
+	if isPhone {
+		l.StateWidth = min(l.StateWidth, l.need.state)
+	}
+	if isPhone && l.need.open && l.Lines < 3 {
+		l.StateWidth = min(l.StateWidth, stateWidthSlim)
+	}
+	if l.DiskWidth > 0 && room-leftWidthMin < l.ColumnsLeft()+l.need.columnsWidth(2) {
 		l.StateWidth = 0
 	}
 	if l.DiskWidth > 0 && room-captionWidth < l.ColumnsLeft()+l.need.columnsWidth(2) {
 		l.DiskWidth -= DiskNameWidth - diskIconWidth
 	}
-	before := l.ColumnsLeft() + l.Rim
-	l.need.slim = !l.need.open && room-captionWidth < before+l.need.columnsWidth(columnsMax)
-	whole, least := before+l.need.columnsWidth(columnsMax), before+l.need.columnsWidth(2)
+	before := l.ColumnsLeft() + l.tail()
+	l.need.slim = room-captionWidth < before+l.need.columnsWidth(columnsMax)
+	whole := before + l.need.columnsWidth(columnsMax)
+	least := min(whole, before+l.need.columnsWidth(2)+2*blockPitchMin)
 	if l.need.open {
 		whole = room
 	}
 	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
-	for count := core.Index(1); l.need.slim && count <= columnsMax; count++ {
-		if rest := room - before - l.need.columnsWidth(count); rest >= captionWidthMin {
-			left = min(left, rest)
-		}
+	switch {
+	case isPhone && l.need.open:
+		left = captionWidthMin
+	case isPhone && l.need.slim:
+		left = max(room-whole, captionWidthMin)
 	}
 	left = max(min(left, room-least), leftWidthMin)
-	l.Width = max(min(whole, room-left), before+ColumnGap+columnWidthMin)
-	l.Slider = l.need.open || l.Width < whole || l.need.columns.Count > columnsMax
-	l.stack(l.leastGap())
+	l.Width = max(min(whole, room-left), before+ColumnGap+slimWidthMin)
 	return left
 }

@@ -37,7 +37,6 @@ func (s *Survey) Add(f *view.Frame) {
 		}
 		s.addLoss(was, n)
 		s.need.lids = s.need.lids || n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
-		s.need.notes = s.need.notes || n.Asked != nil && (n.Asked.Kind == view.KindRead || n.Asked.Outcome == core.Refused.String())
 	}
 	s.frame = f
 }
@@ -54,7 +53,7 @@ func (s *Survey) addEntry(e view.Entry) {
 
 // addState makes room for a state machine's values in two lines, and for its sessions in one.
 func (s *Survey) addState(values []view.Pair, sessions []view.Session) {
-	width := max(s.need.state, stateWidthMin, math.Ceil(stage.TextWidth(SessionsText(sessions), TextSize))+2*StateInset)
+	width := max(s.need.state, stateWidthSlim, math.Ceil(stage.TextWidth(SessionsText(sessions), TextSize))+2*StateInset)
 	for width < textWidthMax {
 		if _, whole := ValueLines(values, width-2*StateInset, 2); whole {
 			break
@@ -88,14 +87,11 @@ func (s *Survey) Allow(events []core.Event) {
 		switch e.Kind() {
 		case core.KindCrash, core.KindPowerCut:
 			crashes = true
-		case core.KindReady, core.KindAppendThread:
 			delaysWrites = true
 		case core.KindWipeDisk, core.KindRestoreDisk:
 			s.need.disks = true
 		case core.KindTakeSnapshot:
 			s.need.lids = true
-		case core.KindRead:
-			s.need.notes = true
 		}
 	}
 	if s.frame == nil || len(s.frame.Nodes) == 0 {
@@ -136,7 +132,7 @@ func (s *Survey) addOutcome(entries []view.Entry, values []view.Pair) {
 // Need returns the room for everything so far. Consecutive indexes that exist only in snapshots share a column.
 func (s *Survey) Need() *Need {
 	need := s.need
-	need.state, need.columns = max(need.state, stateWidthMin), Columns{Count: max(s.last, 1)}
+	need.state, need.columns = max(need.state, stateWidthSlim), Columns{Count: max(s.last, 1)}
 	held := []core.Index{s.last + 1}
 	for index := range s.held {
 		held = append(held, index)

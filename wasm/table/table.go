@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -10,13 +11,14 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 )
 
 // Scope says what the table shows in a mode. The zero value means that there is no table.
 type Scope struct {
 	Topics mention.Topics
-	// Need is that of a whole lesson or challenge. Without one, the table shows the newest columns of a run that may go anywhere.
+	// Need is that of a whole lesson or challenge. Without one, the table has room for a run that may go anywhere.
 	Need *Need
 	// Since is the number of events before the current step or move. It counts only with a Need. What the later events have destroyed
 	// leaves a trace.
@@ -31,19 +33,17 @@ var AllTopics = mention.Topics{Logs: true, StateMachines: true, Clients: true}
 
 // Model is the state of the table.
 type Model struct {
-	// LastIndex is the last index that the table shows, or 0 if it chooses its columns by itself.
-	LastIndex core.Index
-	Motion    Motion
+	Motion Motion
 
 	showsDisks  bool // the user has asked for them
 	hasSessions bool // a state machine of this run has had one
 
-	since      int // Scope.Since, to notice the next step or move
 	measured   measured
 	ring, rows *Layout // beside or below a ring, and in rows
 	traces     traces
 
 	session    *session.Model
+	panels     *panels.Model
 	stage      *stage.Model
 	appearance *appearance.Model
 }
@@ -58,13 +58,13 @@ type measured struct {
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model, stage *stage.Model, appearance *appearance.Model) Model {
-	return Model{session: session, stage: stage, appearance: appearance}
+func New(session *session.Model, panels *panels.Model, stage *stage.Model, appearance *appearance.Model) Model {
+	return Model{session: session, panels: panels, stage: stage, appearance: appearance}
 }
 
 // Reset prepares the table for another run.
 func (m *Model) Reset() {
-	m.LastIndex, m.Motion, m.hasSessions, m.traces = 0, Motion{}, false, traces{}
+	m.Motion, m.hasSessions, m.traces = Motion{}, false, traces{}
 }
 
 func (m *Model) scope() Scope {
@@ -102,13 +102,8 @@ func (m *Model) Follow() {
 func (m *Model) Update() (changed bool, err error) {
 	scope, was := m.scope(), m.measured
 	m.measure(scope)
-	scrollsBack := scope.Since != m.since && m.LastIndex > 0
-	m.since = scope.Since
-	if scrollsBack {
-		m.LastIndex = 0
-	}
 	changed, err = m.findTraces(scope)
-	return changed || scrollsBack || m.measured != was, err
+	return changed || m.measured != was, err
 }
 
 // measure makes new layouts if anything has changed, and tells the stage about them.
@@ -155,12 +150,18 @@ func (m *Model) Actions() []action.Action {
 			On: func() bool { return m.showsDisks },
 			Do: action.Simple(func() { m.showsDisks = !m.showsDisks }),
 		},
-		{ID: action.ScrollLogs, Help: "Scroll the logs by this many columns", Do: func(text string) error {
-			by, err := strconv.Atoi(text)
-			if err == nil {
-				m.Scroll(by)
-			}
-			return err
-		}},
+		{ID: action.BrowseLogs, Help: "Move the selection by this many entries", Do: m.browse},
 	}
+}
+
+// browse moves the selection by a number of indexes. Without a selection, it starts after the newest entry.
+func (m *Model) browse(text string) error {
+	by, err := strconv.ParseInt(text, 10, 32)
+	last := int64(LastIndex(m.session.Frame))
+	if err != nil || last == 0 {
+		return err
+	}
+	from := cmp.Or(int64(m.panels.Selection.Index), last+1)
+	m.panels.Select(panels.Selection{Index: core.Index(min(max(from+by, 1), last))})
+	return nil
 }

@@ -30,8 +30,8 @@ const (
 	RootContext        = "context"
 	RootStops          = "stops"
 	RootCard           = "card.slot"
-	RootLogs           = "logs"     // the table
-	RootLogPan         = "logs.pan" // what stands below the table
+	RootLogs           = "logs"       // the table
+	RootLogMarks       = "logs.marks" // what stands below the rows of the table
 	RootFigure         = "figure"
 	RootLessonContents = "parts"
 	RootWhy            = "why"

@@ -104,7 +104,7 @@ const (
 const (
 	SelectNode    ID = "select"
 	SelectEntry   ID = "select-entry"
-	ScrollLogs    ID = "scroll-logs"
+	BrowseLogs    ID = "browse-logs"
 	SelectClient  ID = "select-client"
 	SelectMessage ID = "select-message"
 	Deselect      ID = "deselect"

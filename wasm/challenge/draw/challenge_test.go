@@ -49,7 +49,7 @@ func requireApart(t *testing.T, boxes []stage.Box, size stage.Size, name string)
 	for i, box := range boxes {
 		require.False(t, slices.ContainsFunc(boxes[:i], box.Overlaps), "%s: message %d covers another", name, i)
 		require.GreaterOrEqual(t, math.Round(10*min(box.Right-box.Left, box.Bottom-box.Top))/10, 23.5, name)
-		require.Less(t, box.Distance(stage.Pixel{X: size.Width / 2, Y: size.Height / 2}), size.Width/2, name)
+		require.True(t, box.Inside(size), "%s: %v is outside %v", name, box, size)
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 
-	"glassraft/core"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -29,7 +28,6 @@ type VisibleState struct {
 
 	Tab, Menu, Request string
 	Selection          panels.Selection
-	LastIndex          core.Index
 	Sizes              map[string]stage.Size
 	Appearance         string
 	Stage              stage.Plan
@@ -56,7 +54,6 @@ func Seen(m *app.Model) VisibleState {
 		Menu:       m.Dialogs.Menu,
 		Request:    m.Commands.Request,
 		Selection:  p.Selection,
-		LastIndex:  m.Table.LastIndex,
 		Sizes:      p.Sizes,
 		Appearance: fmt.Sprint(a.Theme, a.HighContrast, a.ReducedMotion, a.Presenting, a.BlackScreen, a.TallPanel),
 		Stage:      *m.Stage.Plan(),

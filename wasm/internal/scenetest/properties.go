@@ -57,7 +57,7 @@ var RootKeys = []string{
 	ui.RootCard,
 	ui.RootContext,
 	ui.RootLogs,
-	ui.RootLogPan,
+	ui.RootLogMarks,
 	ui.RootWhy,
 	ui.RootTabs,
 	ui.RootNext,

@@ -122,7 +122,7 @@ const (
 )
 
 // AfterScript returns a page at the end of a script, after the given actions.
-func AfterScript(t *testing.T, script string, actions ...app.Act) *app.Model {
+func AfterScript(t testing.TB, script string, actions ...app.Act) *app.Model {
 	t.Helper()
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Session.Load(script))

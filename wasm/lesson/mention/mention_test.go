@@ -124,14 +124,16 @@ func TestMessages(t *testing.T) {
 func TestTopics(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]mention.Topics{
-		"The logic of the election.":     {},
-		"The client waits.":              {Clients: true},
-		"The write is slow.":             {Logs: true},
-		"Logs differ at the end.":        {Logs: true},
-		"The state machine is behind.":   {Logs: true, StateMachines: true},
-		"What is x in the end?":          {Logs: true, StateMachines: true},
-		"The result is {S1.value(cart)}": {Logs: true, StateMachines: true},
-		"Drei Knoten sind gestartet.":    {Logs: true, StateMachines: true, Clients: true, Foreign: true},
+		"Match is how far the logs agree.": {Logs: true, Progress: true},
+		"Press Next until the logs match.": {Logs: true},
+		"The logic of the election.":       {},
+		"The client waits.":                {Clients: true},
+		"The write is slow.":               {Logs: true},
+		"Logs differ at the end.":          {Logs: true},
+		"The state machine is behind.":     {Logs: true, StateMachines: true},
+		"What is x in the end?":            {Logs: true, StateMachines: true},
+		"The result is {S1.value(cart)}":   {Logs: true, StateMachines: true},
+		"Drei Knoten sind gestartet.":      {Logs: true, StateMachines: true, Clients: true, Foreign: true},
 	} {
 		require.Equal(t, want, mention.TopicsOf(text), text)
 	}

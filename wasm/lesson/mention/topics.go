@@ -1,10 +1,13 @@
 package mention
 
+import "slices"
+
 // Topics says what a lesson talks about.
 type Topics struct {
 	Logs          bool
 	StateMachines bool // implies Logs
 	Clients       bool
+	Progress      bool // a leader's Match and Next
 	Foreign       bool // it does not seem to be in English, so its texts may be about anything
 }
 
@@ -12,10 +15,11 @@ type Topics struct {
 // in English has all topics.
 func TopicsOf(text string) Topics {
 	w := split(text)
+	progress := slices.Contains(w, "Match") || slices.Contains(w, "matchIndex") || slices.Contains(w, "nextIndex") // "Next" is also a button.
 	if !w.has("the") {
-		return Topics{true, true, true, true}
+		return Topics{true, true, true, progress, true}
 	}
-	var t Topics
+	t := Topics{Progress: progress}
 	t.Clients = w.has("client", "clients", "customer", "ok", "reply", "replies")
 	t.StateMachines = w.has("apply", "applies", "applied", "applying", "tray", "trays", "value", "values")
 	writes := false

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/table"
 )
 
-// surveyLimits bound the work of running a lesson ahead, which delays its first picture. The table scrolls if the rest of
+// surveyLimits bound the work of running a lesson ahead, which delays its first picture. The table has slivers if the rest of
 // the lesson needs more room.
 var surveyLimits = Limits{Events: 3000, Work: 200_000}
 

@@ -64,13 +64,18 @@ func requireApart(t *testing.T, m *app.Model, s shape.Scene, where string) {
 	for i, at := range plan.Nodes {
 		boxes[fmt.Sprint("S", i+1)] = stage.BoxAround(at, plan.Radius*1.4, plan.Radius*1.4)
 		key := fmt.Sprint("log.", i+1)
+		shifts := map[string]float64{}
 		for _, e := range scenetest.Drawn(s, key+".") {
+			shifts[e.Key] = shifts[e.Parent]
+			if x, _, moves := strings.Cut(strings.TrimPrefix(scenetest.Attr(e, "transform"), "translate("), ","); moves {
+				shifts[e.Key] += scenetest.Number(t, x)
+			}
 			if !strings.HasSuffix(e.Key, ".box") || strings.HasSuffix(e.Key, ".last.box") {
 				continue
 			}
 			number := func(name string) float64 { return scenetest.Number(t, scenetest.Attr(e, name)) }
 			l := m.Table.Layout()
-			x, y := plan.Table.X+number("x"), plan.Table.Y+l.Top+float64(slices.Index(plan.Order, core.NodeID(i+1)))*l.Pitch+number("y")
+			x, y := plan.Table.X+shifts[e.Key]+number("x"), plan.Table.Y+l.Top+float64(slices.Index(plan.Order, core.NodeID(i+1)))*l.Pitch+number("y")
 			boxes[e.Key] = stage.Box{Left: x + 0.2, Top: y + 0.2, Right: x + number("width") - 0.2, Bottom: y + number("height") - 0.2}
 		}
 	}

@@ -65,8 +65,9 @@ func (r *row) drawReplaced(c *canvas, parent string) {
 		c.Add(parent, key, "svg:g", "role", "img", "aria-label", about, "data-testid", key)
 		c.Text(key, key+".title", "svg:title", about)
 		e.OnDisk = true
-		column := c.window.Columns[c.window.UpTo(e.ID.Index)-1]
-		c.drawEntry(key, key+".entry", c.entryBox(column, true), &cell{Entry: e, state: "uncommitted"})
+		column := c.grid.At(e.ID.Index)
+		column.Left = c.grid.Left(e.ID.Index)
+		c.drawEntry(key, key+".entry", c.entryBox(column, true), &cell{columns: table.Grid{column}, Entry: e, state: "uncommitted"})
 	}
 }
 

@@ -11,8 +11,14 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// cell is an entry in a node's row.
+// sliverInset is half the width of a sliver's outline.
+const sliverInset = 0.7
+
+// cell is an entry in a node's row, or a block of them.
 type cell struct {
+	columns table.Grid
+	runs    []run // of a block, which has none of the other fields
+
 	view.Entry
 	state     say.Text // see table.EntryState
 	covered   bool     // the node's snapshot covers the entry
@@ -23,19 +29,43 @@ type cell struct {
 	skipped   bool // its session knew it already
 }
 
-func (r *row) addCell(c *canvas, e view.Entry) {
+// addCells adds a cell for each column in which the node has entries.
+func (r *row) addCells(c *canvas) {
+	n, last := r.node, r.node.Log.Last().Index
+	if c.leader != nil {
+		if index := table.Conflict(&n.Log, &c.leader.Log); table.TermAt(&n.Log, index) <= c.leader.Term { // Or a later leader has come and gone.
+			r.conflict = index
+		}
+	}
+	if last > 0 && last < c.grid.At(last).Last && r.remark == "" {
+		r.remark = say.Fill("ends at {index}", last)
+	}
+	for rest := c.grid[r.compacted:]; len(n.Log.Entries) > 0 && len(rest) > 0 && rest[0].First <= last; {
+		count, joins := 1, c.isCrowded && rest[0].Form == table.Sliver
+		for joins && count < len(rest) && rest[count].Form == table.Sliver {
+			count++
+		}
+		if joins || rest[0].Form == table.Block {
+			r.cells = append(r.cells, cell{columns: rest[:count], runs: runsIn(n, rest[:count])})
+		} else {
+			r.addEntry(c, rest[:1])
+		}
+		rest = rest[count:]
+	}
+}
+
+func (r *row) addEntry(c *canvas, columns table.Grid) {
 	n := r.node
+	e, _ := n.Log.At(columns[0].First)
 	added := cell{
+		columns:   columns,
 		Entry:     e,
 		state:     table.EntryState(n, e),
 		covered:   e.ID.Index <= n.Log.Snapshot.ID.Index,
-		conflicts: conflictsWithLeader(n, e, c.leader),
-		selected:  e.ID.Index == c.model.Panels.Selection.Index,
+		conflicts: r.conflict > 0 && e.ID.Index >= r.conflict,
+		selected:  e.ID.Index == c.selected,
 		named:     c.Look.Marks.HasEntry(n.ID, e.ID.Index),
 		skipped:   c.model.Session.Checks().Skipped(n, e.ID.Index),
-	}
-	if added.covered {
-		r.covered++
 	}
 	for _, framed := range c.framed {
 		if framed.Node != n.ID || framed.Index != e.ID.Index {
@@ -47,17 +77,6 @@ func (r *row) addCell(c *canvas, e view.Entry) {
 		}
 	}
 	r.cells = append(r.cells, added)
-}
-
-// conflictsWithLeader reports whether a leader, which may be nil, has another entry in the place of a node's entry or
-// before it.
-func conflictsWithLeader(n *view.Node, e view.Entry, leader *view.Node) bool {
-	if leader == nil || e.ID.Term > leader.Term { // A later leader has come and gone.
-		return false
-	}
-	index := min(e.ID.Index, leader.Log.Last().Index)
-	own, theirs := table.TermAt(&n.Log, index), table.TermAt(&leader.Log, index)
-	return own != 0 && theirs != 0 && own != theirs
 }
 
 // describeEntry returns an entry's place and all that it holds, in words.
@@ -75,8 +94,11 @@ func (c *canvas) entryBox(column table.Placed, onDisk bool) stage.Box {
 }
 
 // drawCell draws an entry, and returns the key of its cell. With disks, it appears in each line that holds it.
-func (r *row) drawCell(c *canvas, column table.Placed, e *cell) string {
-	index := strconv.FormatUint(uint64(e.ID.Index), 10)
+func (r *row) drawCell(c *canvas, e *cell) string {
+	// The cell moves as a whole, so that its words glide with its box.
+	place, column := stage.Pixel{X: e.columns[0].Left}, e.columns[0]
+	column.Left, column.Right = 0, column.Right-column.Left
+	index, isFull := indexText(e.ID.Index), column.Form == table.Full
 	about := ui.Dotted(describeEntry(e.Entry), ui.Commas(
 		e.state,
 		ui.When(e.skipped, "skipped"),
@@ -87,7 +109,8 @@ func (r *row) drawCell(c *canvas, column table.Placed, e *cell) string {
 	class := "entry " + e.state + ui.When(!e.OnDisk, " unsaved") + ui.When(e.covered, " covered") + ui.When(e.conflicts, " conflict") +
 		ui.When(e.named, " named") + ui.When(e.framed, " framed") + ui.When(e.selected, " selected")
 	key := r.key + "." + index
-	c.cell(r.key, key, "cell", about, "class", class, "data-act", string(action.SelectEntry), "data-arg", index, "data-testid", key)
+	c.cell(r.key, key, "cell", about, "class", class, "transform", ui.MoveTo(place),
+		"data-act", string(action.SelectEntry), "data-arg", index, "data-testid", key)
 
 	// The box's key has the term, so that an entry that overwrites another slides in.
 	boxKey, box := key+"."+strconv.FormatUint(uint64(e.ID.Term), 10), c.entryBox(column, !r.node.Up)
@@ -99,13 +122,13 @@ func (r *row) drawCell(c *canvas, column table.Placed, e *cell) string {
 		c.drawEntry(key, boxKey+".saved", saved, e)
 	}
 	if e.named || e.framed || e.selected {
-		c.RoundedBox(key, key+".frame", "frame", around.Grown(min(c.Rim, 3)), 9)
+		c.RoundedBox(key, key+".frame", "frame", around.Grown(min(c.Rim, 3, column.Right/4)), min(9, column.Right/3, c.EntryHeight/3))
 	}
-	if e.skipped && c.Lines == 3 {
+	if e.skipped && isFull && c.Lines == 3 {
 		c.Tag(key, key+".skipped", "skipped", stage.Pixel{X: box.Centre().X, Y: around.Bottom + 5}, 12, "light")
 	}
-	if e.conflicts {
-		c.drawConflict(key, stage.Pixel{X: box.Right - 3, Y: box.Top + 3})
+	if e.ID.Index == r.conflict {
+		c.drawConflict(key, 0, !r.node.Up)
 	}
 	return key
 }
@@ -113,24 +136,45 @@ func (r *row) drawCell(c *canvas, column table.Placed, e *cell) string {
 // drawEntry draws the box of an entry, with as many lines as the layout has.
 func (c *canvas) drawEntry(parent, key string, box stage.Box, e *cell) {
 	shown := ui.Entry{Term: e.ID.Term, Class: ui.When(e.state != "uncommitted", "committed") + ui.When(!e.OnDisk, " unsaved")}
-	if c.Lines == 0 {
-		c.Add(parent, key, "svg:g", "class", "entry-box "+ui.TermClass(e.ID.Term)+" "+shown.Class)
-		c.RoundedBox(key, key+".box", "", box, 2)
+	if c.Lines == 0 || e.columns[0].Form != table.Full {
+		c.Add(parent, key, "svg:g", "class", "entry-box sliver "+ui.TermClass(e.ID.Term)+" "+shown.Class)
+		c.RoundedBox(key, key+".box", "", box.Grown(-sliverInset), 1.5)
 		return
 	}
-	room := box.Right - box.Left - 2*table.EntryInset
-	if c.Lines > 1 {
+	room := box.Right - box.Left - 2*table.EntryInset + 0.1
+	if c.Lines == 1 {
+		room -= table.InlineTermWidth
+	}
+	if c.ShowsWrites() {
 		shown.Lines[0] = table.Fit(table.WriteOf(e.Entry), room, ui.EntrySize)
 		shown.Class += ui.When(e.Kind == view.KindNoOp, " empty") + ui.When(e.skipped, " skipped")
 	}
 	if c.Lines > 2 {
 		shown.Lines[1] = table.Fit(table.SessionOf(e.Entry), room, ui.EntrySize)
 	}
-	c.EntryBox(parent, key, box.Grown(-1), shown)
+	if c.Lines == 1 && c.ShowsWrites() {
+		c.drawInline(parent, key, box.Grown(-1), shown)
+	} else {
+		c.EntryBox(parent, key, box.Grown(-1), shown)
+	}
 }
 
-// drawConflict draws the sign ≠ on a disc.
-func (c *canvas) drawConflict(parent string, at stage.Pixel) {
+// drawInline draws an entry with its write beside its term.
+func (c *canvas) drawInline(parent, key string, box stage.Box, e ui.Entry) {
+	const size = 12
+	c.Add(parent, key, "svg:g", "class", "entry-box inline "+ui.TermClass(e.Term)+" "+e.Class)
+	c.RoundedBox(key, key+".box", "", box, 5)
+	term, split := ui.TermText(e.Term), box.Left+table.InlineTermWidth+2
+	if stage.TextWidth(say.Shown(term), size) > table.InlineTermWidth+table.EntryInset {
+		term = strconv.FormatUint(uint64(e.Term), 10)
+	}
+	c.Label(key, key+".inline", ui.Spaced(term), baseline((box.Left+split)/2+1, box.Centre().Y, smallSize), size, "term")
+	c.Label(key, key+".line.0", e.Lines[0], baseline((split+box.Right)/2, box.Centre().Y, smallSize), smallSize, "write")
+}
+
+// drawConflict draws the sign ≠ on a disc, at the upper edge of the entries.
+func (c *canvas) drawConflict(parent string, x float64, onDisk bool) {
+	at := stage.Pixel{X: x, Y: c.entryBox(table.Placed{}, onDisk).Top}
 	key := c.Add(parent, parent+".conflict", "svg:g", "class", "differs", "transform", ui.MoveTo(at)+ui.ScaleBy(min(c.EntryHeight/30, 1)))
 	c.Add(key, key+".disc", "svg:circle", "r", "8")
 	c.Add(key, key+".sign", "svg:path", "d", "M-4 -1.7h8M-4 1.7h8M2 -4.5l-4 9")

@@ -24,10 +24,11 @@ type row struct {
 	wallBelow  bool   // the stage draws a wall between this row and the next
 	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
 
-	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
-	compacted, covered int
-	cells              []cell
-	snapshot           string // what the snapshot holds; "" if that is unknown
+	compacted int // the number of columns before the first cell
+	cells     []cell
+	conflict  core.Index // the first one with the leader, or 0
+	traces    []trace
+	snapshot  string // what the snapshot holds; "" if that is unknown
 
 	remark   say.Text // about the entry that the card has framed, or about cut links
 	lost     table.Loss
@@ -47,7 +48,7 @@ func (r *row) fill(c *canvas, n *view.Node) {
 		walledIn:   c.plan.IsWalledIn(n.ID),
 		named:      c.Look.Marks.HasNode(n.ID),
 		trayFramed: slices.Contains(c.framedTrays, n.ID),
-		compacted:  c.window.UpTo(n.Log.Compacted.Index),
+		compacted:  c.grid.UpTo(n.Log.Compacted.Index),
 		cells:      r.cells[:0],
 		lost:       t.Trace(n.ID),
 	}
@@ -58,20 +59,15 @@ func (r *row) fill(c *canvas, n *view.Node) {
 		r.remark = ui.UnreachableText(c.model, n.ID)
 		r.wallBelow = c.plan.Divides(n.ID, c.plan.Order[min(r.place+1, len(c.plan.Order)-1)])
 	}
-	for _, column := range c.window.Columns[r.compacted:] {
-		e, ok := n.Log.At(column.First)
-		if !ok {
-			break
-		}
-		r.addCell(c, e)
-	}
+	r.addCells(c)
 	if c.DiskWidth > 0 {
-		r.replaced = t.OnlyOnDisk(n, &c.window)
+		r.replaced = t.OnlyOnDisk(n, c.grid)
 	}
+	r.traces = r.findTraces(c)
 	if c.StateWidth > 0 {
 		r.values, r.sessions, r.freshAt = table.JoinValues(n.Values), table.SessionsText(n.Sessions), t.Motion.ValuesChangedAt(n.ID)
 	}
-	if r.compacted+r.covered > 0 && c.EntryHeight >= twoLinesHeight {
+	if n.Log.Snapshot.ID.Index > 0 && c.EntryHeight >= twoLinesHeight {
 		r.snapshot = table.JoinValues(t.SnapshotValues(n))
 	}
 }
@@ -80,7 +76,8 @@ func (r *row) fill(c *canvas, n *view.Node) {
 const twoLinesHeight = 36
 
 func (r *row) hasUnsaved() bool {
-	return slices.ContainsFunc(r.cells, func(c cell) bool { return !c.OnDisk })
+	entries := r.node.Log.Entries
+	return len(entries) > 0 && !entries[len(entries)-1].OnDisk
 }
 
 // role returns the word below a node's name. Followers and candidates have none.
@@ -98,8 +95,8 @@ func (r *row) role() say.Text {
 func (r *row) writeStamp(c *canvas) {
 	n, s := r.node, c.beginStamp()
 	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
-	s.AddNumbers(uint64(c.rightEdge()), uint64(r.place))
-	s.AddBools(r.named, r.trayFramed, r.walledIn, r.wallBelow, n.DurableMachine)
+	s.AddNumbers(uint64(c.rightEdge()), uint64(r.place), uint64(r.conflict), uint64(n.Commit))
+	s.AddBools(r.named, r.trayFramed, r.walledIn, r.wallBelow, n.DurableMachine, r.remark != "" && c.knower != nil)
 	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
 	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
 		s.AddNumbers(uint64(id.Index), uint64(id.Term))
@@ -114,9 +111,14 @@ func (r *row) writeStamp(c *canvas) {
 		s.AddNumbers(uint64(e.ID.Term), uint64(len(e.Text)))
 		s.AddText(e.Text, e.Kind, e.state)
 		s.AddBools(e.OnDisk, e.conflicts, e.selected, e.named, e.framed, e.skipped)
+		for _, each := range e.runs {
+			s.AddNumbers(uint64(each.Last), uint64(each.term))
+			s.AddBools(each.onDisk)
+		}
 	}
+	r.stampTraces(s)
 	s.AddNumbers(uint64(len(r.replaced)))
-	for _, e := range slices.Concat(r.replaced, r.lost.Entries) {
+	for _, e := range r.replaced {
 		s.AddNumbers(uint64(e.ID.Index), uint64(e.ID.Term))
 		s.AddText(e.Label)
 		s.AddBools(e.OnDisk)
@@ -136,12 +138,21 @@ func (r *row) draw(c *canvas) {
 		if c.StateWidth > 0 {
 			r.drawTray(c)
 		}
-		if r.compacted > 0 {
-			r.drawCompacted(c)
+		log := &r.node.Log
+		sharesCell := r.compacted == 0 && len(r.cells) > 0 // The slab ends inside the first block.
+		if log.Compacted.Index > 0 && !sharesCell {
+			r.drawCompacted(c, r.key, "cell", "aria-colspan", strconv.Itoa(max(r.compacted, 1)))
 		}
 		for i := range r.cells {
-			key := r.drawCell(c, c.window.Columns[r.compacted+i], &r.cells[i])
-			if i == 0 && r.covered > 0 {
+			draw := r.drawCell
+			if r.cells[i].runs != nil {
+				draw = r.drawBlock
+			}
+			key := draw(c, &r.cells[i])
+			if i == 0 && log.Compacted.Index > 0 && sharesCell {
+				r.drawCompacted(c, key, "img")
+			}
+			if i == 0 && log.Snapshot.ID.Index > log.Compacted.Index {
 				r.drawLid(c, key)
 			}
 		}
@@ -161,7 +172,7 @@ func (r *row) drawHead(c *canvas) {
 	}
 	middle, size := c.RowHeight()/2, min(17, c.RowHeight()*0.6)
 	class := "start name" + ui.When(r.named, " named")
-	if role != "" && c.RowHeight() >= twoLinesHeight {
+	if role != "" && c.Pitch >= twoLinesHeight {
 		c.Label(head, r.key+".role", role, baseline(0, middle+10, smallSize), smallSize, "start role")
 		middle -= 7
 	} else if role == core.Leader.String() {
@@ -175,7 +186,7 @@ func (r *row) drawHead(c *canvas) {
 func (r *row) drawWalls(c *canvas, parent string) {
 	const left, course = -8, 1.75
 	top, path := (c.RowHeight()-c.Pitch)/2, ""
-	if c.TraceLine || c.LidRoom {
+	if c.Below > 0 || c.LidRoom {
 		top = -2 * course
 	}
 	if r.cutOffFrom != "" {
@@ -189,43 +200,28 @@ func (r *row) drawWalls(c *canvas, parent string) {
 	}
 }
 
-// drawRest draws what stands after the entries and below them: that the log is out of sight, what only the disk has, the traces, and
-// the card's remark.
+// drawRest draws what stands after the entries and below them: what only the disk has, the traces, and a remark.
 func (r *row) drawRest(c *canvas) {
-	used, last := r.compacted+len(r.cells), r.node.Log.Last().Index
-	isOutOfSight := used == 0 && last > 0
-	traces := r.visibleTraces(c)
-	if !isOutOfSight && len(traces)+len(r.replaced) == 0 && r.remark == "" {
+	if len(r.traces)+len(r.replaced) == 0 && r.remark == "" {
 		return
 	}
 	key := c.cell(r.key, r.key+".rest", "cell", "")
-	left := c.window.Columns[0].Left
-	if isOutOfSight && c.Lines > 0 && len(traces) == 0 { // Such a log must not look empty.
-		words := say.Shown(say.Fill("← ends at index {index}", last))
-		if stage.TextWidth(words, smallSize) > c.Width-left {
-			words = "← " + say.Shown(say.Fill("index {index}", last))
-		}
-		c.Label(key, key+".end", words, baseline(left, c.LineHeight()/2, smallSize), smallSize, "start soft none")
-	}
 	r.drawReplaced(c, key)
-	r.drawTraces(c, key, traces)
-	if r.remark == "" || len(traces) > 0 || isOutOfSight || c.Lines == 0 {
+	r.drawTraces(c, key)
+	if r.remark == "" || len(r.traces) > 0 || c.Lines == 0 {
 		return
 	}
-	width, end := stage.TextWidth(say.Shown(r.remark), smallSize)*stage.RegularWidth, c.ColumnsLeft()
-	if used > 0 {
-		end = c.window.Columns[used-1].Right
-	}
+	width, end := smallWidth(r.remark)*stage.RegularWidth, c.grid.Right(r.node.Log.Last().Index)
 	start := end + table.ColumnGap
 	if c.DiskWidth > 0 && start+width > c.Width-c.Rim { // The edge of the disk's case would run through the words.
 		start = c.Width + table.ColumnGap/2
 	}
-	hasLineBelow := c.TraceLine && c.Lines < 3 && !r.wallBelow
+	hasLineBelow := c.Below > 0 && c.Lines < 3 && !r.wallBelow
 	switch {
 	case start+width <= c.rightEdge():
 		c.Label(key, r.key+".caption", r.remark, baseline(start+2, c.LineHeight()/2, smallSize), smallSize, "start remark")
-	case hasLineBelow && width <= c.Width:
-		c.Label(key, r.key+".caption", r.remark, baseline(max(end, width), c.RowHeight()+10, smallSize), smallSize, "end remark")
+	case hasLineBelow && c.knower == nil && width <= c.Width:
+		c.Label(key, r.key+".caption", r.remark, baseline(max(end, width), c.RowHeight()+c.Below/2, smallSize), smallSize, "end remark")
 	}
 }
 

@@ -2,7 +2,6 @@ package draw
 
 import (
 	"fmt"
-	"strconv"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -15,8 +14,11 @@ import (
 // drawLid draws the lid over the entries that a snapshot covers and that the log still holds.
 func (r *row) drawLid(c *canvas, cell string) {
 	const inset = 9
-	key, columns := r.key+".lid", c.window.Columns[r.compacted:]
-	box := stage.Box{Left: columns[0].Left, Top: c.Rim - 4, Right: columns[r.covered-1].Right, Bottom: c.Rim}
+	key, log := r.key+".lid", &r.node.Log
+	box := stage.Box{Left: c.grid.Left(log.Compacted.Index + 1), Top: c.Rim - 4, Right: c.grid.Right(log.Snapshot.ID.Index), Bottom: c.Rim}
+	if r.cells[0].runs == nil { // An entry's cell has its own origin.
+		box.Left, box.Right = 0, box.Right-box.Left
+	}
 	if c.LidRoom {
 		box.Top = c.Rim - table.LidHeight
 	}
@@ -30,7 +32,7 @@ func (r *row) drawLid(c *canvas, cell string) {
 	}
 	valuesWidth := stage.TextWidth(r.snapshot, smallSize) + inset
 	fitsOnlyAlone := valuesWidth > room && valuesWidth <= box.Right-box.Left
-	if r.compacted > 0 && r.snapshot != "" && fitsOnlyAlone { // The slab has the word.
+	if log.Compacted.Index > 0 && r.snapshot != "" && fitsOnlyAlone { // The slab has the word.
 		c.Label(key, key+".holds", r.snapshot, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "strong")
 		return
 	}
@@ -42,23 +44,21 @@ func (r *row) drawLid(c *canvas, cell string) {
 }
 
 // drawCompacted draws one cell for all entries that a node has compacted: a slab as far as its snapshot covers them, and then a gap.
-func (r *row) drawCompacted(c *canvas) {
+func (r *row) drawCompacted(c *canvas, parent, role string, pairs ...string) {
 	key, end := r.key+".snapshot", r.node.Log.Compacted
-	c.cell(r.key, key, "cell", r.describeSnapshot(), "aria-colspan", strconv.Itoa(r.compacted), "data-testid", key)
+	c.cell(parent, key, role, r.describeSnapshot(), append(pairs, "data-testid", key)...)
 	if snapshot := r.node.Log.Snapshot.ID; snapshot.Index < end.Index {
 		end = snapshot
 	}
-	covered := c.window.UpTo(end.Index)
-	if covered > 0 {
-		r.drawSlab(c, key, c.window.Columns[covered-1], end)
+	if end.Index > 0 {
+		r.drawSlab(c, key, end)
 	}
-	if covered == r.compacted {
+	if end == r.node.Log.Compacted {
 		return
 	}
-	box := c.entryBox(c.window.Columns[covered], true)
-	box.Right = c.window.Columns[r.compacted-1].Right
+	box := c.entryBox(table.Placed{Left: c.grid.Left(end.Index + 1), Right: c.grid.Right(r.node.Log.Compacted.Index)}, true)
 	gap := c.Add(key, key+".gap", "svg:g", "class", "gone t0")
-	c.RoundedBox(gap, gap+".box", "", box.Grown(-1), 6)
+	c.RoundedBox(gap, gap+".box", "", box, 6)
 	// Translators: stands in the place of entries that are neither in the log nor in a snapshot.
 	word := say.Text("discarded")
 	if c.Lines > 0 && stage.TextWidth(say.Shown(word), smallSize)*stage.RegularWidth <= box.Right-box.Left {
@@ -66,15 +66,14 @@ func (r *row) drawCompacted(c *canvas) {
 	}
 }
 
-// drawSlab draws a snapshot from the first visible column to the column last. end is the last entry that it stands for.
-func (r *row) drawSlab(c *canvas, key string, last table.Placed, end core.LogID) {
-	const lastWidth, textInset = 54, 16
-	box := c.entryBox(last, true)
-	box.Left = c.window.Columns[0].Left
+// drawSlab draws a snapshot up to end, the last entry that it stands for.
+func (r *row) drawSlab(c *canvas, key string, end core.LogID) {
+	const lastWidth, textInset = 52, 16
+	box := c.entryBox(table.Placed{Left: c.grid[0].Left, Right: c.grid.Right(end.Index)}, true)
 	// Each snapshot gets a slab of its own, which arrives with an animation.
 	slab, width := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left
-	showsEnd := c.EntryHeight >= twoLinesHeight && last.Last == end.Index
-	contents := ui.When(last.Last == r.node.Log.Snapshot.ID.Index, r.snapshot) // The values are those at the snapshot's end.
+	showsEnd := c.EntryHeight >= twoLinesHeight
+	contents := ui.When(end.Index == r.node.Log.Snapshot.ID.Index, r.snapshot) // The values are those at the snapshot's end.
 	title, contentsWidth := say.Text("snapshot"), stage.TextWidth(contents, ui.EntrySize)
 	room := width - lastWidth - textInset
 	fitsOnlyAlone := contentsWidth > room && contentsWidth <= width-2*table.EntryInset
@@ -84,11 +83,11 @@ func (r *row) drawSlab(c *canvas, key string, last table.Placed, end core.LogID)
 	}
 	c.Add(key, slab, "svg:g", "class", "slab")
 	c.RoundedBox(slab, slab+".box", "", box, min(7, c.EntryHeight/4))
-	if c.Lines == 0 {
+	if c.Lines == 0 || smallWidth(title)*stage.RegularWidth > width+2 {
 		return
 	}
 	second := ui.When(showsEnd, ui.TermText(end.Term))
-	if contents != "" && fitsOnlyAlone {
+	if contents != "" && contentsWidth <= width-2*table.EntryInset {
 		if both := ui.Commas(title, second); stage.TextWidth(say.Shown(both), smallSize) <= width {
 			title = both
 		}

@@ -1,15 +1,13 @@
 package draw
 
 import (
-	"fmt"
+	"math"
 	"slices"
-	"strconv"
 
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/action"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/subject"
 	"glassraft/wasm/table"
@@ -23,17 +21,24 @@ const smallSize = 13
 type canvas struct {
 	*ui.Builder
 	*table.Layout
-	window table.Window
-	model  *app.Model
-	plan   *stage.Plan
+	grid  table.Grid
+	model *app.Model
+	plan  *stage.Plan
 
 	columnsStamp string
 	framed       []subject.Cell // the entries that the stop or the card is about
 	framedTrays  []core.NodeID
 	leader       *view.Node // the leader of the highest term, or nil if no node leads
+
+	selected  core.Index
+	mainIndex core.Index // the most important index of the stop, the card or the text; 0 if there is none
+	isCrowded bool       // the run is too fast or too large to give each sliver an element, or to let it glide
+
+	progress subject.Progress
+	knower   *view.Node // the leader whose Match and Next are shown, or nil
 }
 
-// Table draws a table with a row for each node and a column for each visible index.
+// Table draws a table with a row for each node and the whole of its log.
 func Table(b *ui.Builder, m *app.Model) {
 	if m.Table.Layout() == nil {
 		return
@@ -44,31 +49,36 @@ func Table(b *ui.Builder, m *app.Model) {
 		c.chooseFrames()
 	}
 	c.leader, _ = frame.Leader()
-	c.window = m.Table.Window(c.wantedIndexes()...)
+	c.selected = m.Panels.Selection.Index
+	c.isCrowded = m.Session.IsPlayingFast() || len(frame.Nodes) >= stage.ManyNodes
+	c.chooseProgress()
+	wanted := c.wantedIndexes()
+	if len(wanted) > 0 {
+		c.mainIndex = wanted[0]
+	}
+	c.grid = m.Table.Grid(wanted)
 	c.Builder.Stamp.Reset()
-	for _, column := range c.window.Columns {
-		c.Builder.Stamp.AddNumbers(uint64(column.First), uint64(column.Last), uint64(column.Right))
+	c.Builder.Stamp.AddBools(c.isCrowded)
+	for _, column := range c.grid {
+		c.Builder.Stamp.AddNumbers(uint64(column.Last), math.Float64bits(column.Right))
 	}
 	c.columnsStamp = c.Layout.Stamp + string(c.Builder.Stamp)
 
 	place := ui.MoveTo(c.plan.Table)
-	moving := m.Table.Motion.Animated && m.Table.LastIndex == 0
-	b.SetRoot(ui.RootLogs, "transform", place, "class", "log"+ui.When(moving, " moving"), "role", "table",
+	gliding := ui.When(!c.isCrowded && !m.Appearance.ReducedMotion, " gliding")
+	b.SetRoot(ui.RootLogs, "transform", place, "class", "log"+gliding+ui.When(m.Table.Motion.Animated, " moving"), "role", "table",
 		"aria-label", "Logs: a row for each node, a column for each index")
-	b.SetRoot(ui.RootLogPan, "transform", place, "class", "below-log")
+	b.SetRoot(ui.RootLogMarks, "transform", place, "class", "below-log"+gliding)
 	c.drawHeads()
-	if c.ClientHeight > 0 {
-		c.drawClient()
-	}
-	r := row{cells: make([]cell, 0, len(c.window.Columns))}
+	r := row{cells: make([]cell, 0, len(c.grid))}
 	var unsaved bool
 	for i := range frame.Nodes {
 		r.fill(c, &frame.Nodes[i])
 		r.draw(c)
+		r.drawProgress(c)
 		// With asynchronous writes, every entry is unsaved for a moment. The legend should not blink.
 		unsaved = unsaved || r.node.Async || r.hasUnsaved()
 	}
-	c.drawSlider()
 	c.drawLegend(unsaved)
 }
 
@@ -95,11 +105,18 @@ func (c *canvas) chooseFrames() {
 	}
 }
 
-// wantedIndexes returns the indexes that should be in sight, the most important first: the card's highest, the sentence's, the card's
-// others and, in a lesson, the first conflict. None of them depends on the answer to a question.
+// wantedIndexes returns the indexes that should be full columns, the most important first: the highest of the stop or the card, the
+// text's, and the others. A stop keeps its columns until the next one. None of them depends on the answer to a question.
 func (c *canvas) wantedIndexes() (wanted []core.Index) {
-	for _, cell := range c.framed {
-		wanted = append(wanted, cell.Index)
+	switch told := c.model.Cards.Subject(); {
+	case c.model.Session.IsPlayingFast():
+		return nil
+	case told != nil:
+		wanted = told.Indexes()
+	default:
+		for _, cell := range c.framed {
+			wanted = append(wanted, cell.Index)
+		}
 	}
 	slices.Sort(wanted)
 	slices.Reverse(wanted)
@@ -110,16 +127,10 @@ func (c *canvas) wantedIndexes() (wanted []core.Index) {
 		}
 		wanted = slices.Insert(wanted, min(len(wanted), 1), named...)
 	}
-	if !c.Look.Stage.FollowsText {
-		return wanted
-	}
-	if index := table.FirstConflict(c.model.Session.Frame); index > 0 {
-		wanted = append(wanted, index)
-	}
 	return wanted
 }
 
-// beginStamp starts the stamp of a group that depends on the layout and the visible columns.
+// beginStamp starts the stamp of a group that depends on the layout and the columns.
 func (c *canvas) beginStamp() *ui.StampBuffer {
 	s := &c.Builder.Stamp
 	s.Reset()
@@ -138,68 +149,3 @@ func (c *canvas) cell(row, key, role string, label say.Text, pairs ...string) st
 
 // baseline returns the place of a line of text whose middle is at a height.
 func baseline(x, middle, size float64) stage.Pixel { return stage.Pixel{X: x, Y: middle + size*0.35} }
-
-// drawHeads draws the heads of the columns.
-func (c *canvas) drawHeads() {
-	const key = "log.indexes"
-	s, selected := c.beginStamp(), c.model.Panels.Selection.Index
-	s.AddNumbers(uint64(selected))
-	s.AddBools(c.window.HidesNewer())
-	for _, column := range c.window.Columns {
-		s.AddBools(c.Look.Marks.HasColumn(column.Last))
-	}
-	c.AddGroupWithTextStamp(key, func() {
-		middle := c.HeadTop() + c.HeadHeight/2
-		c.Add(ui.RootLogs, key, "svg:g", "role", "row", "class", "heads")
-		corner := c.cell(key, "log.corner", "columnheader", "node")
-		if c.HasNarrowColumns() {
-			c.Label(corner, "log.corner.text", "index", baseline(-2, middle, smallSize), smallSize, "end soft")
-		}
-		if c.DiskWidth > 0 {
-			c.cell(key, "log.ballot", "columnheader", "term and vote")
-		}
-		if c.StateWidth > 0 {
-			c.Add(key, "log.state", "svg:g", "role", "columnheader")
-			c.Label("log.state", "log.state.text", "state machine", baseline(c.StateLeft()+table.StateInset/2, middle, smallSize), smallSize, "start soft")
-		}
-		for _, column := range c.window.Columns {
-			c.drawHead(key, column, column.First <= selected && selected <= column.Last)
-		}
-		columns := c.window.Columns
-		if c.window.HidesOlder() {
-			c.drawHiddenMark("log.older", stage.Pixel{X: columns[0].Left - 4, Y: middle}, -1, "Older indexes are hidden")
-		}
-		if c.window.HidesNewer() {
-			c.drawHiddenMark("log.newer", stage.Pixel{X: columns[len(columns)-1].Right + 3, Y: middle}, 1, "Newer indexes are hidden")
-		}
-	})
-}
-
-// drawHead draws the head of a column, which selects its entries.
-func (c *canvas) drawHead(row string, column table.Placed, selected bool) {
-	key, number := fmt.Sprintf("log.index.%d", column.Last), fmt.Sprint(column.Last)
-	about := say.Fill("index {index} on every node", number)
-	if column.IsFolded() {
-		number = fmt.Sprintf("%d–%d", column.First, column.Last)
-		about = say.Fill("index {range}, in snapshots only", number)
-	}
-	words := say.Fill("index {index}", number)
-	if c.HasNarrowColumns() || stage.TextWidth(say.Shown(words), smallSize) > column.Right-column.Left+table.ColumnGap {
-		words = number
-	}
-	box := stage.Box{Left: column.Left, Top: c.HeadTop(), Right: column.Right, Bottom: c.HeadTop() + c.HeadHeight}
-	c.Add(row, key, "svg:g", "role", "columnheader")
-	button := c.Add(key, key+".button", "svg:g", "role", "button", "tabindex", "0", "aria-label", about, "aria-pressed", strconv.FormatBool(selected),
-		"class", "index"+ui.When(c.Look.Marks.HasColumn(column.Last), " named"),
-		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(column.Last), "data-testid", key)
-	c.RoundedBox(button, key+".hit", "hit", box, 6)
-	c.Label(button, key+".text", words, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "soft")
-}
-
-// drawHiddenMark draws the arrowhead that points at hidden columns. Screen readers get the same from the slider.
-func (c *canvas) drawHiddenMark(key string, at stage.Pixel, direction float64, title say.Text) {
-	tip, back := at.Plus(stage.Pixel{X: 2.5}, direction), at.Plus(stage.Pixel{X: -2.5}, direction)
-	path := ui.PathThrough(back.Plus(stage.Pixel{Y: 5}, -1), tip, back.Plus(stage.Pixel{Y: 5}, 1))
-	c.Add("log.indexes", key, "svg:path", "d", path, "class", "hidden-mark", "aria-hidden", "true", "data-testid", key)
-	c.Text(key, key+".title", "svg:title", title)
-}

@@ -24,10 +24,10 @@ import (
 var desktop = stage.Size{Width: 1000, Height: 680}
 
 // split leaves S1 as an old leader with a write that it can't commit.
-const split = "partition 1 | 2,3\npropose 1 set x 2\nstabilize\ncampaign 2\nstabilize\n"
+const split = "partition 1\npropose 1 set x 2\nstabilize\ncampaign 2\nstabilize\n"
 
 // logsAfter returns a page on which S1 leads some nodes and all have applied x=1 at index 2, after more commands.
-func logsAfter(t *testing.T, nodes int, commands string) *app.Model {
+func logsAfter(t testing.TB, nodes int, commands string) *app.Model {
 	t.Helper()
 	voters := "1"
 	for id := 2; id <= nodes; id++ {
@@ -69,52 +69,46 @@ func TestWhatTheTableSays(t *testing.T) {
 	t.Parallel()
 	const retry = "propose 1 @anna/1 append x a\npropose 1 @anna/1 append x a\nstabilize\n"
 	const overwrite = split + "heal\ntick-heartbeat 2\nstabilize\n"
-	long := "crash 3\n" + strings.Repeat("propose 1 set x 2\n", 30) + "stabilize\n"
+	long := "crash 3\n" + strings.Repeat("propose 1 set x 2\n", 80) + "stabilize\n"
 	for name, row := range map[string]struct {
 		nodes               int
 		commands, key, want string
 	}{
-		"an entry":                            {3, "", "log.2.2", "term 1 x=1"},
-		"an empty entry":                      {3, "", "log.2.1", "term 1 empty"},
-		"a head":                              {3, "", "log.index.2", "index 2"},
-		"a membership change":                 {3, "propose-conf-change 1 r3\n", "log.1.3", "term 1 remove S3"},
-		"several changes":                     {5, "propose-conf-change 1 r3 r4 v5\n", "log.1.3", "term 1 −S3 −S4 +S5"},
-		"a long write widens its column":      {3, "propose 1 set favourite tea\n", "log.1.3", "term 1 favourite=tea"},
-		"ten nodes have only terms":           {10, "", "log.2.2", "term 1"},
-		"a state machine":                     {3, "propose 1 set y 2\nstabilize\n", "log.2.values", "x=1, y=2"},
-		"values without room are counted":     {1, "propose 1 set a 1234567\npropose 1 set b 12345\nstabilize\n", "log.1.values", "a=1234567 b=12345 +1"},
-		"a crashed node has no tray":          {3, "crash 2\n", "log.2.tray", "-"},
-		"a conflict goes on to the log's end": {3, split + "propose 1 set x 3\n", "log.1.4.conflict", ""},
-		"a longer log is no conflict":         {3, "propose 1 set x 2\ncrash 2\n", "log.1.3.conflict", "-"},
-		"an old leader makes no conflict":     {3, split + "crash 2\n", "log.3.3.conflict", "-"},
-		"a wall between two groups":           {3, split, "log.2.wall", ""},
-		"no wall inside a group":              {3, split, "log.3.wall", "-"},
-		"a lid":                               {3, "snapshot 2\npropose 1 set x 2\nstabilize\n", "log.2.lid", "snapshot x=1"},
-		"a slab":                              {3, "snapshot 2\ncompact 2 2\npropose 1 set x 2\nstabilize\n", "log.2.snapshot", "x=1 snapshot term 1"},
-		"a slab with many values":             {3, "propose 1 set y 2\npropose 1 set z 3\nstabilize\nsnapshot 2\ncompact 2 4\n", "log.2.snapshot", "x=1, y=2, z=3 snapshot term 1"},
-		"a slab before the snapshot's end":    {3, "propose 1 set x 2\nstabilize\nsnapshot 2\ncompact 2 2\n", "log.2.snapshot", "snapshot term 1"},
-		"a log that is out of sight":          {3, long, "log.3.rest", "← ends at index 2"},
+		"an entry":                         {3, "", "log.2.2", "term 1 x=1"},
+		"an empty entry":                   {3, "", "log.2.1", "term 1 empty"},
+		"one head says index":              {3, "", "log.indexes", "state machine 1 index 2 3"},
+		"a membership change":              {3, "propose-conf-change 1 r3\n", "log.1.3", "term 1 remove S3"},
+		"several changes":                  {5, "propose-conf-change 1 r3 r4 v5\n", "log.1.3", "term 1 −S3 −S4 +S5"},
+		"a long write widens its column":   {3, "propose 1 set favourite tea\n", "log.1.3", "term 1 favourite=tea"},
+		"ten nodes have one line":          {10, "", "log.2.2.1.inline", "term 1"},
+		"a state machine":                  {3, "propose 1 set y 2\nstabilize\n", "log.2.values", "x=1, y=2"},
+		"values without room are counted":  {1, "propose 1 set a 1234567\npropose 1 set b 12345\nstabilize\n", "log.1.values", "a=1234567 b=12345 +1"},
+		"a crashed node has no tray":       {3, "crash 2\n", "log.2.tray", "-"},
+		"the first conflict has a sign":    {3, split, "log.1.3.conflict", ""},
+		"later conflicts have none":        {3, split + "propose 1 set x 3\n", "log.1.4.conflict", "-"},
+		"a longer log is no conflict":      {3, "propose 1 set x 2\ncrash 2\n", "log.1.3.conflict", "-"},
+		"an old leader makes no conflict":  {3, split + "crash 2\n", "log.3.3.conflict", "-"},
+		"a wall between two groups":        {3, split, "log.2.wall", ""},
+		"no wall inside a group":           {3, split, "log.3.wall", "-"},
+		"a lid":                            {3, "snapshot 2\npropose 1 set x 2\nstabilize\n", "log.2.lid", "snapshot x=1"},
+		"a slab":                           {3, "snapshot 2\ncompact 2 2\npropose 1 set x 2\nstabilize\n", "log.2.snapshot", "x=1 snapshot term 1"},
+		"a slab with many values":          {3, "propose 1 set y 2\npropose 1 set z 3\nstabilize\nsnapshot 2\ncompact 2 4\n", "log.2.snapshot", "x=1, y=2, z=3 snapshot term 1"},
+		"a slab before the snapshot's end": {3, "propose 1 set x 2\nstabilize\nsnapshot 2\ncompact 2 2\n", "log.2.snapshot", "snapshot term 1"},
+		"a log that ends inside a block":   {3, long, "log.3.rest", "ends at 2"},
 
-		"a reply":                                 {3, "", "log.client.2", "ok"},
-		"a request that waits":                    {3, "propose 1 set x 2\n", "log.client.3", "waits"},
-		"a stuck write among different entries":   {3, split, "log.client.3", "x=2 stuck"},
-		"a request whose node has crashed":        {3, "propose 1 set x 2\nprocess-ready 1\ncrash 1\n", "log.client.3", "no reply"},
-		"a read":                                  {3, "read 1 x\nstabilize\n", "log.client.latest", "read x at S1 1"},
-		"a newer write takes a read's place":      {3, "read 1 x\nstabilize\npropose 1 set x 2\n", "log.client.latest", "-"},
 		"a request with a session":                {3, retry, "log.2.3", "term 1 x+a anna #1"},
 		"its retry":                               {3, retry, "log.2.4", "term 1 x+a anna #1 skipped"},
 		"a retry of what only a snapshot has":     {1, retry + "snapshot 1\ncompact 1 4\npropose 1 @anna/1 append x a\nstabilize\n", "log.1.5", "term 1 x+a anna #1 skipped"},
 		"a session in the state machine":          {3, retry, "log.2.values", "x=1a session: anna #1"},
 		"an overwritten entry leaves a trace":     {3, overwrite, "log.1.rest", "x=2 deleted"},
+		"a trace among seven nodes":               {7, overwrite, "log.1.rest", "x=2 deleted"},
+		"a trace among nine nodes":                {9, overwrite, "log.1.rest", "x=2 deleted"},
+		"a trace among many nodes":                {12, overwrite, "log.1.lost.3.strike", ""},
 		"an unsaved entry that a crash has lost":  {3, "propose 1 set x 2\ncrash 1\n", "log.1.lost.3", "x=2"},
-		"a reply above another entry's trace":     {3, split + "propose 1 set x 3\npropose 2 set y 1\nstabilize\nheal\ntick-heartbeat 2\nstabilize\n", "log.client.4", "y=1 ok"},
 		"a retry after another node's compaction": {3, retry + "snapshot 1\ncompact 1 3\n", "log.2.4", "term 1 x+a anna #1 skipped"},
 		"a retry after its node's compaction":     {3, retry + "snapshot 1\ncompact 1 3\n", "log.1.4", "term 1 x+a anna #1 skipped x=1a"},
 		"a snapshot deletes no committed write":   {3, "partition 3\npropose 1 set y 2\nstabilize\nsnapshot 1\ncompact 1 3\nheal\ntick-heartbeat 1\nstabilize\n", "log.3.lost.2", "-"},
 		"a snapshot deletes a conflicting write":  {3, split + "snapshot 2\ncompact 2 3\nheal\ntick-heartbeat 2\nstabilize\n", "log.1.lost.3", "x=2"},
-		"a forwarded write is stuck too":          {5, "partition 1,2\npropose 2 set x 2\nstabilize\n", "log.client.3", "stuck"},
-		"a write is stuck behind frozen nodes":    {3, "pause 2\npause 3\npropose 1 set x 2\n", "log.client.3", "stuck"},
-		"a write in the column of a stuck change": {3, split + "propose 1 set x 3\nstabilize\ncrash 1\ncrash 3\npropose-conf-change 2 r1\n", "log.client.4", "x=3 no reply"},
 		"compaction leaves no trace":              {3, "snapshot 2\ncompact 2 2\n", "log.2.rest", "-"},
 		"a trace goes as the story goes on":       {3, overwrite + "crash 3\nrestart 3\npropose 2 set y 1\nstabilize\n", "log.1.rest", "-"},
 	} {
@@ -149,12 +143,11 @@ func TestWhatALessonsTableSays(t *testing.T) {
 	t.Parallel()
 	small := stage.Size{Width: 880, Height: 616} // in a window of 1280 × 720
 	for name, row := range map[string]struct{ link, key, want string }{
-		"the disk keeps what the memory has replaced":    {"stale-write.11", "log.1.rest", "term 1 x=1"},
-		"a slab ends with its snapshot":                  {"compacted-past-snapshot.4", "log.2.snapshot", "x=1 snapshot term 1 discarded"},
-		"no remark lies on a wall":                       {"joint-consensus.5", "log.2.caption", "-"},
-		"no remark crosses a disk's edge":                {"one-copy.12", "log.1.caption", "-"},
-		"a demotion is no promotion":                     {"change-after-snapshot.both-in-the-snapshot", "log.1.2", "term 1 learner S4, learner S5"},
-		"a write with an entry is not beside the client": {"quiz.two-of-five", "log.client.latest", "-"},
+		"the disk keeps what the memory has replaced": {"stale-write.11", "log.1.rest", "term 1 x=1"},
+		"a slab ends with its snapshot":               {"compacted-past-snapshot.4", "log.2.snapshot", "x=1 snapshot term 1 discarded"},
+		"no remark lies on a wall":                    {"joint-consensus.5", "log.2.caption", "-"},
+		"no remark crosses a disk's edge":             {"one-copy.12", "log.1.caption", "-"},
+		"a demotion is no promotion":                  {"change-after-snapshot.both-in-the-snapshot", "log.1.2", "term 1 learner S4, learner S5"},
 	} {
 		require.Equal(t, row.want, wordsOf(scenetest.LessonAt(t, row.link, small), row.key), name)
 	}
@@ -169,49 +162,6 @@ func lessonAfter(t *testing.T, size stage.Size, steps string) *app.Model {
 	return m
 }
 
-func TestAPhoneShowsTheColumnsThatMatter(t *testing.T) {
-	t.Parallel()
-	phone := stage.Size{Width: 390, Height: 412}
-	writes := strings.Repeat("propose 2 set y 1\n", 6) + "stabilize\n"
-	conflict := "propose 1 set x 1\nstabilize\n" + split + writes
-	for name, row := range map[string]struct{ steps, want string }{
-		"the newest":                  {"campaign 2\nstabilize\n" + writes + "say Look.\ncard none\n", "5 to 8 of 8"},
-		"the first conflict":          {conflict + "say Look.\ncard none\n", "3 to 6 of 9"},
-		"the text's, then towards it": {conflict + "say Look at index 8.\ncard none\n", "5 to 8 of 9"},
-	} {
-		require.Equal(t, "indexes "+row.want, attribute(lessonAfter(t, phone, row.steps), "log.pan", "aria-valuetext"), name)
-	}
-
-	const overtaken = "propose 1 set x 5\nstabilize\npropose 1 set x 6\nprocess-ready 1\ndeliver-msgs drop=(2)\npropose 1 set x 7\nprocess-ready 1\n" +
-		"deliver-msgs 2\nsay S2 refuses x = 7, so its state machine stays as it is.\ncard 2 append\n"
-	require.Equal(t, "indexes 3 to 4 of 4", attribute(lessonAfter(t, phone, overtaken), "log.pan", "aria-valuetext"), "the card's and the text's")
-
-	m := lessonAfter(t, phone, conflict+"say Look.\ncard none\ntick-heartbeat 2\nsay Look again.\ncard none\n")
-	pagetest.Send(t, m, app.ScrollLogTable{By: 100})
-	require.Equal(t, "indexes 6 to 9 of 9", attribute(m, "log.pan", "aria-valuetext"), "the reader can reach the end")
-	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, "indexes 3 to 6 of 9", attribute(m, "log.pan", "aria-valuetext"), "the next step chooses again")
-}
-
-func TestAnErrorGoesWithTheNextStep(t *testing.T) {
-	t.Parallel()
-	m := lessonAfter(t, desktop, "campaign 2\npropose 2 set x 1\nsay It is refused.\nstabilize\nsay S2 leads.\n")
-	require.Equal(t, "x=1 at S2: error", wordsOf(m, "log.client.latest"))
-	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, "-", wordsOf(m, "log.client.latest"))
-}
-
-func TestAnUnexpectedSliderTakesTheLegendsPlace(t *testing.T) {
-	t.Parallel()
-	m := lessonAfter(t, desktop, "propose 1 set x 1\nstabilize\nsay Done.\n")
-	require.NotEqual(t, "-", wordsOf(m, "log.legend"))
-	for range 3 {
-		require.NoError(t, m.Do("propose 1 set x 2"))
-	}
-	require.NotEqual(t, "-", wordsOf(m, "log.pan"))
-	require.Equal(t, "-", wordsOf(m, "log.legend"))
-}
-
 func TestACompactedLogSaysHowFarItIsDiscarded(t *testing.T) {
 	t.Parallel()
 	// Only etcd/raft's scripts discard more than the snapshot covers.
@@ -219,25 +169,6 @@ func TestACompactedLogSaysHowFarItIsDiscarded(t *testing.T) {
 	require.Equal(t, "Snapshot to index 10, term 1", attribute(scenetest.AfterScript(t, text), "log.1.snapshot", "aria-label"))
 	require.Equal(t, "Discarded to index 12; snapshot to index 10, term 1",
 		attribute(scenetest.AfterScript(t, text+"\ncompact 1 12\n"), "log.1.snapshot", "aria-label"))
-}
-
-func TestLongLogsScroll(t *testing.T) {
-	t.Parallel()
-	m := logsAfter(t, 3, strings.Repeat("propose 1 set x 2\n", 30)+"stabilize\n")
-	require.Equal(t, "state machine index 27 index 28 index 29 index 30 index 31 index 32", wordsOf(m, "log.indexes"))
-	after := func(msg app.Msg) string {
-		pagetest.Send(t, m, msg)
-		marks := ui.When(wordsOf(m, "log.older") != "-", "<") + ui.When(wordsOf(m, "log.newer") != "-", ">")
-		return attribute(m, "log.pan", "aria-valuetext") + " " + marks
-	}
-	require.Equal(t, "indexes 17 to 22 of 32 <>", after(app.ScrollLogTable{By: -10}))
-	require.Equal(t, "indexes 1 to 6 of 32 >", after(app.Act{ID: action.ScrollLogs, Arg: "-100"}))
-	require.Equal(t, "indexes 2 to 7 of 32 <>", after(app.ScrollLogTable{By: 1}))
-	require.Equal(t, "indexes 27 to 32 of 32 <", after(app.SlideLogTable{At: stage.Point{X: 1}}))
-	require.Zero(t, m.Table.LastIndex, "the table follows the newest entry")
-	require.Equal(t, "indexes 1 to 6 of 32 >", after(app.SlideLogTable{}))
-	pagetest.Press(t, m, action.NewClusterOf3)
-	require.Zero(t, m.Table.LastIndex, "another run is followed from its start")
 }
 
 func TestTheTableHasTheRolesOfOne(t *testing.T) {
@@ -248,18 +179,11 @@ func TestTheTableHasTheRolesOfOne(t *testing.T) {
 		roles[e.Parent] += scenetest.Attr(e, "role") + " "
 	}
 	require.Equal(t, "table", attribute(m, ui.RootLogs, "role"))
-	require.Equal(t, "row row row row row ", roles[ui.RootLogs])
-	require.Equal(t, strings.Repeat("columnheader ", 8), roles["log.indexes"])
+	require.Equal(t, "row row row row ", roles[ui.RootLogs])
+	require.Equal(t, strings.Repeat("columnheader ", 6), roles["log.indexes"])
 	require.Equal(t, "rowheader cell cell cell cell ", roles["log.1"])
 	require.Equal(t, "S2, leader, cut off from S1", attribute(m, "log.2.node", "aria-label"))
 	require.Equal(t, "index 3, term 1: set x 2 · uncommitted, conflicts with the leader", attribute(m, "log.1.3", "aria-label"))
-}
-
-func TestTheClientOpensTheReasons(t *testing.T) {
-	t.Parallel()
-	m := logsAfter(t, 3, "propose 1 set y 2\ncrash 1\n")
-	pagetest.Click(t, m, action.ID(attribute(m, "client", "data-act")), "")
-	require.Contains(t, scenetest.TextIn(scene.Draw(m), ui.RootInspector), "the node crashed")
 }
 
 func isMoving(m *app.Model) bool {

@@ -11,70 +11,99 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// trace is an entry that a node has just lost.
+// trace is an entry that a node has just lost, or several in a block.
 type trace struct {
 	view.Entry
-	box     stage.Box
-	isBelow bool // it hangs below the row, and is not in its old place
+	indexes  table.Column
+	hasWords bool
+	box      stage.Box
+	isBelow  bool // it hangs below the row, and is not in its old place
 }
 
-// visibleTraces returns the traces for which there is room, at most one in each column. They hang below the row if the layout has a
-// line for that. Otherwise they stay in their old places while those are free.
-func (r *row) visibleTraces(c *canvas) (traces []trace) {
-	n := r.node
-	for i, column := range c.window.Columns {
-		at := slices.IndexFunc(r.lost.Entries, func(e view.Entry) bool { return e.ID.Index == column.Last })
-		if at < 0 || c.Lines == 0 {
+// Translators: stands before the entries that a node has just removed from its log.
+const deletedWord say.Text = "deleted"
+
+// findTraces returns at most one trace for each column. They hang below the row, as thin strips if the layout has no line for them.
+// Without that line, or with disks, they stay in their old places while those are free.
+func (r *row) findTraces(c *canvas) (traces []trace) {
+	for _, column := range c.grid {
+		t := r.lostIn(column.Column)
+		if t.ID.Index == 0 {
 			continue
 		}
-		t := trace{Entry: r.lost.Entries[at]}
-		if table.TermAt(&n.Log, t.ID.Index) == t.ID.Term && t.ID.Index > n.Log.Compacted.Index {
-			continue // The node has got it back.
-		}
-		if slices.ContainsFunc(r.replaced, func(e view.Entry) bool { return e.ID == t.ID }) {
-			continue // It isn't gone yet.
-		}
-		isFree := i >= r.compacted+len(r.cells)
-		switch t.box = c.entryBox(column, t.OnDisk); {
-		case isFree && (c.DiskWidth > 0 || !c.TraceLine):
-		case c.TraceLine:
-			t.box.Bottom = c.RowHeight() + table.TraceHeight
+		t.box = c.entryBox(column, t.OnDisk)
+		t.box.Left, t.box.Right = column.Span(t.indexes.First, t.indexes.Last)
+		t.hasWords = column.Form == table.Full && c.Lines > 0
+		switch isFree := t.indexes.First > r.node.Log.Last().Index; {
+		case isFree && (c.DiskWidth > 0 || c.Below == 0):
+		case c.Below > 0:
+			t.box.Top, t.isBelow = c.RowHeight()+1, true
 			if c.Lines == 3 {
-				t.box.Bottom += 10
+				t.box.Top += 10
 			}
-			t.box.Top, t.isBelow = t.box.Bottom-table.TraceHeight+1, true
+			t.box.Bottom = t.box.Top + c.Below - 1
 		default:
-			continue
+			t.box.Top, t.box.Bottom, t.hasWords = c.RowHeight()-0.5, c.RowHeight()+2, false
 		}
 		traces = append(traces, t)
 	}
 	return traces
 }
 
+// lostIn returns the node's latest loss in a column, with the range of all its losses there.
+func (r *row) lostIn(column table.Column) (t trace) {
+	for _, e := range r.lost.Entries {
+		index := e.ID.Index
+		if !column.Has(index) {
+			continue
+		}
+		held, _ := r.node.Log.At(index)
+		if held.ID == e.ID || slices.ContainsFunc(r.replaced, func(saved view.Entry) bool { return saved.ID == e.ID }) {
+			continue // The node has got it back, or it isn't gone yet.
+		}
+		if t.ID.Index == 0 {
+			t.Entry, t.indexes.First = e, index
+		}
+		t.indexes = table.Column{First: min(t.indexes.First, index), Last: max(t.indexes.Last, index)}
+	}
+	return t
+}
+
+func (r *row) stampTraces(s *ui.StampBuffer) {
+	for _, t := range r.traces {
+		s.AddNumbers(uint64(t.indexes.First), uint64(t.indexes.Last), uint64(t.ID.Term))
+		s.AddText(t.Label)
+		s.AddBools(t.OnDisk, t.isBelow)
+	}
+}
+
 // drawTraces draws lost entries, struck through.
-func (r *row) drawTraces(c *canvas, parent string, traces []trace) {
-	for _, t := range traces {
-		key, at := r.key+".lost."+strconv.FormatUint(uint64(t.ID.Index), 10), t.box.Centre()
-		about := say.Fill("deleted: {entry}", describeEntry(t.Entry))
-		c.Add(parent, key, "svg:g", "class", "gone "+ui.TermClass(t.ID.Term)+ui.When(t.isBelow, " below"), "role", "img", "aria-label", about, "data-testid", key)
-		c.Text(key, key+".title", "svg:title", about)
-		c.RoundedBox(key, key+".box", "", t.box.Grown(-1), 6)
-		write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left-2*table.EntryInset, table.TextSize)
+func (r *row) drawTraces(c *canvas, parent string) {
+	for _, t := range r.traces {
+		key, at := r.key+".lost."+indexText(t.indexes.First), t.box.Centre()
+		what := ui.Either(t.indexes.IsFolded(), say.Fill("index {index}", rangeText(t.indexes)), describeEntry(t.Entry))
+		class := "gone " + ui.TermClass(t.ID.Term) + ui.When(t.isBelow, " below") + ui.When(!t.hasWords, " sliver")
+		c.cell(parent, key, "img", say.Fill("deleted: {entry}", what), "class", class, "data-testid", key)
+		if !t.hasWords {
+			c.RoundedBox(key, key+".box", "", t.box, 1.5)
+			c.Add(key, key+".strike", "svg:path", "d", ui.PathThrough(stage.Pixel{X: t.box.Left - 1, Y: at.Y}, stage.Pixel{X: t.box.Right + 1, Y: at.Y}))
+			continue
+		}
+		c.RoundedBox(key, key+".box", "", t.box, 6)
+		write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left, smallSize)
 		words := ui.Either(c.HasNarrowColumns(), strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
 		if t.box.Bottom-t.box.Top >= twoLinesHeight && c.Lines > 1 {
 			c.Label(key, key+".write", write, baseline(at.X, at.Y+8, smallSize), smallSize, "struck soft")
 			at.Y -= 8
-		} else if t.Kind == view.KindRequest && c.Lines > 1 {
+		} else if t.Kind == view.KindRequest && c.ShowsWrites() {
 			words = write // The colour still tells the term.
 		}
 		c.Label(key, key+".term", words, baseline(at.X, at.Y, smallSize), smallSize, "struck coloured")
 	}
-	if len(traces) == 0 || !traces[0].isBelow {
+	if len(r.traces) == 0 || !r.traces[0].isBelow {
 		return
 	}
-	// Translators: stands before the entries that a node has just removed from its log.
-	word, box := say.Text("deleted"), traces[0].box
-	if box.Left-table.ColumnGap >= stage.TextWidth(say.Shown(word), smallSize) {
-		c.Label(parent, r.key+".deleted", word, baseline(box.Left-6, box.Centre().Y, smallSize), smallSize, "end soft")
+	if box := r.traces[0].box; box.Left-table.ColumnGap-c.NameWidth >= smallWidth(deletedWord) {
+		c.Label(parent, r.key+".deleted", deletedWord, baseline(box.Left-6, box.Centre().Y, smallSize), smallSize, "end soft")
 	}
 }

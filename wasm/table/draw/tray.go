@@ -17,13 +17,16 @@ func (r *row) drawTray(c *canvas) {
 	c.cell(r.key, key, "cell", ui.Commas(note, r.values, r.sessions), "class", "values", "data-testid", key)
 	if n.Up {
 		tray := stage.Box{Left: c.StateLeft(), Right: c.ColumnsLeft(), Bottom: c.LineHeight()}
-		if applied := c.window.UpTo(n.Applied); applied > 0 {
-			tray.Right = c.window.Columns[applied-1].Right + min(c.Rim, table.ColumnGap/2)
+		if n.Applied > 0 {
+			tray.Right = (c.grid.Right(n.Applied) + c.grid.Left(n.Applied+1)) / 2
+			if n.Applied == n.Log.Last().Index {
+				tray.Right = c.grid.Right(n.Applied) + min(c.Rim, table.ColumnGap/2)
+			}
 		}
 		c.RoundedBox(key, r.key+".tray", "tray"+ui.When(r.trayFramed, " framed"), tray, min(10, c.LineHeight()/4))
 	}
 
-	left, room, linesMax := c.StateLeft()+table.StateInset, c.StateWidth-2*table.StateInset, 1
+	left, room, linesMax := c.StateLeft()+table.StateInset, c.StateWidth-table.StateInset-2, 1
 	if c.EntryHeight >= twoLinesHeight {
 		linesMax = 2
 	}
@@ -35,8 +38,11 @@ func (r *row) drawTray(c *canvas) {
 	}
 	middle := (c.LineHeight() - (count-1)*pitch) / 2
 	if r.freshAt > 0 && len(lines) > 0 { // A change is a new element, so that its animation starts again.
-		box := stage.Box{Left: left - 5, Top: middle - 10, Right: left + room + 5, Bottom: middle + 10 + float64(len(lines)-1)*pitch}
+		box := stage.Box{Left: left - 5, Top: middle - 10, Right: left + room + 2, Bottom: middle + 10 + float64(len(lines)-1)*pitch}
 		c.RoundedBox(key, key+".fresh."+strconv.Itoa(r.freshAt), "fresh", box, 6)
+	}
+	if smallWidth(note) > c.StateWidth && !n.Up && !n.DurableMachine {
+		note = "lost"
 	}
 	if note != "" {
 		c.Label(key, key+".note", note, baseline(left, middle, smallSize), smallSize, "start soft")
@@ -51,6 +57,6 @@ func (r *row) drawTray(c *canvas) {
 	}
 	c.Label(key, key+".sessions", table.Fit(r.sessions, room, table.TextSize), baseline(left, middle+2, table.TextSize), table.TextSize, "start")
 	if slices.ContainsFunc(r.cells, func(e cell) bool { return e.skipped && e.framed }) {
-		c.RoundedBox(key, key+".frame", "frame", stage.Box{Left: left - 5, Top: middle - 8, Right: left + room + 5, Bottom: middle + 13}, 6)
+		c.RoundedBox(key, key+".frame", "frame", stage.Box{Left: left - 5, Top: middle - 8, Right: left + room + 2, Bottom: middle + 13}, 6)
 	}
 }

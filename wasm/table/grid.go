@@ -1,0 +1,119 @@
+package table
+
+import (
+	"slices"
+
+	"glassraft/core"
+)
+
+// Form says how much a column shows.
+type Form uint8
+
+const (
+	Full   Form = iota // an entry with its words
+	Sliver             // an entry's colour and outline
+	Block              // several entries, with their terms to scale
+)
+
+// Placed is a column with its place in the table.
+type Placed struct {
+	Column
+	Form        Form
+	Left, Right float64
+}
+
+// Span returns the part of the column that shows a range of indexes.
+func (p Placed) Span(first, last core.Index) (left, right float64) {
+	each := (p.Right - p.Left) / float64(p.Last-p.First+1)
+	return p.Left + each*float64(max(first, p.First)-p.First), p.Right - each*float64(p.Last-min(last, p.Last))
+}
+
+// Grid holds the columns that all rows share. They cover every index from 1 to the end of the longest log. It is never empty.
+type Grid []Placed
+
+// At returns the column of an index, or else the nearest one.
+func (g Grid) At(index core.Index) Placed { return g[min(g.UpTo(max(index, 1)-1), len(g)-1)] }
+
+// UpTo returns the number of columns that end at or before an index.
+func (g Grid) UpTo(index core.Index) (count int) {
+	for count < len(g) && g[count].Last <= index {
+		count++
+	}
+	return count
+}
+
+// Span returns where an index begins and ends. Index 0 has no width, and indexes after the last column share the table's tail.
+func (g Grid) Span(index core.Index) (left, right float64) {
+	switch column := g.At(index); {
+	case index == 0:
+		return column.Left, column.Left
+	case index > column.Last:
+		return column.Right + ColumnGap/2, column.Right + ColumnGap/2 + tailWidth
+	default:
+		return column.Span(index, index)
+	}
+}
+
+// Left returns where an index begins.
+func (g Grid) Left(index core.Index) float64 {
+	left, _ := g.Span(index)
+	return left
+}
+
+// Right returns where an index ends.
+func (g Grid) Right(index core.Index) float64 {
+	_, right := g.Span(index)
+	return right
+}
+
+// Middle returns the middle of an index.
+func (g Grid) Middle(index core.Index) float64 {
+	left, right := g.Span(index)
+	return (left + right) / 2
+}
+
+// Grid returns the columns of the current frame. If they can't all be full, the room goes to the indexes of the subject, the
+// selection, the first conflict, the first trace and the newest entry, in that order. There must be a Layout.
+func (m *Model) Grid(subject []core.Index) Grid {
+	l, frame, selected := m.Layout(), m.session.Frame, m.panels.Selection.Index
+	f := fitter{
+		layout:   l,
+		frame:    frame,
+		all:      l.need.columns,
+		room:     l.Width - l.ColumnsLeft() - l.tail() + 0.01,
+		isSteady: m.session.IsPlayingFast(),
+		measured: map[core.Index]slot{},
+	}
+	if l.need.open {
+		f.all = NewColumns(frame)
+	}
+	last := max(LastIndex(frame), 1)
+	wanted := []core.Index{selected, last}
+	if !f.isSteady {
+		lost := m.lostRange()
+		first := min(len(subject), 1) // A click must open its entry, however many the subject has.
+		wanted = slices.Concat(subject[:first], wanted[:1], subject[first:], []core.Index{firstConflict(frame), lost.First, last})
+		last = max(last, lost.Last)
+	}
+	f.all.Count, f.selected = f.all.Number(last), f.all.Number(selected)
+	var full []core.Index
+	for _, index := range wanted {
+		if number := f.all.Number(index); index > 0 && index <= last && !slices.Contains(full, number) {
+			full = append(full, number)
+		}
+	}
+	return f.place(f.fit(full))
+}
+
+// lostRange returns the lowest and the highest index that have a trace, or zeros.
+func (m *Model) lostRange() (lost Column) {
+	for i := range m.session.Frame.Nodes {
+		for _, e := range m.Trace(core.NodeID(i + 1)).Entries {
+			if lost.First == 0 || e.ID.Index < lost.First {
+				lost.First = e.ID.Index
+			}
+			lost.Last = max(lost.Last, e.ID.Index)
+		}
+	}
+	return lost
+}
