@@ -226,26 +226,22 @@ func (p *page) openTab(tab string) {
 	}
 }
 
-// menu opens the menu or the panel that has an action, and clicks the action.
+// menu opens the menu that has an action, and clicks the action.
 func (p *page) menu(id string) {
 	p.t.Helper()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(p.t, err)
 	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(p.t, ok, id)
-	menu := cmp.Or(action.MenuOf(a.ID), action.ClusterMenu)
-	if menu == action.ClusterMenu && !p.visible(testID("menu.Cluster")) {
-		p.press("tools")
-	}
-	if menu == action.MainMenu || !p.exists("cluster-actions") {
-		p.press("menu." + menu)
-	}
-	if item := "menu." + menu + "." + id; p.exists(item) {
-		p.press(item)
+	if action.InMainMenu(a.ID) {
+		p.press("menu.Menu")
+		p.press("menu.Menu." + id)
 		return
 	}
-	require.Contains(p.t, []string{"", action.ClusterMenu}, action.MenuOf(a.ID), "only the cluster's panel leaves actions to the palette")
-	p.press("menu.Cluster.palette")
+	if p.pressInBar(id) {
+		return
+	}
+	p.press("menu.bar.palette")
 	p.WaitUntil(p.t, `document.activeElement?.dataset.testid === "palette-query"`)
 	label := strings.TrimSuffix(a.Label, " …")
 	p.keys(label)
@@ -253,6 +249,33 @@ func (p *page) menu(id string) {
 	p.WaitUntil(p.t, query(testID("palette-query"))+".value === "+quoted(p.t, label)+" && "+match+" !== undefined")
 	p.waitForLayout()
 	p.waitForDraw(func() { evaluate[any](p, match+".click()") })
+}
+
+// pressInBar clicks an action in the bar, its menu or a submenu. If none has it, it returns false and leaves the menu open.
+func (p *page) pressInBar(id string) bool {
+	p.t.Helper()
+	if !p.visible(testID("menu.bar")) {
+		p.press("tools")
+	}
+	if button := ".context " + testID(id); evaluate[bool](p, query(button)+" !== null") {
+		p.click(button)
+		return true
+	}
+	p.press("menu.bar")
+	item := "menu.bar." + id
+	for _, submenu := range evaluate[[]string](p, `[...document.querySelectorAll('[data-act="submenu"]')].map((e) => e.dataset.testid)`) {
+		if !p.exists(item) {
+			p.press(submenu)
+		}
+		if !p.exists(item) {
+			p.press(submenu) // closes it again
+		}
+	}
+	if !p.exists(item) {
+		return false
+	}
+	p.press(item)
+	return true
 }
 
 // field is a field of a dialog and the text to put into it.

@@ -27,7 +27,7 @@ func TestSlowTabReachesEverything(t *testing.T) {
 		seen[id] = true
 	}
 	for _, id := range []string{
-		"back", "play", "next", "speed", "timeline-lanes", "menu.Cluster", "share", "menu.Menu", "node.1", "node.2", "node.3", "message", "request",
+		"back", "play", "next", "speed", "timeline-lanes", "menu.bar", "share", "menu.Menu", "node.1", "node.2", "node.3", "message", "request",
 		"client", "log.index.1", "tab.story", "tab.more", "scrub",
 	} {
 		require.Contains(t, reached, id)
@@ -264,7 +264,7 @@ func TestKeyboardAlone(t *testing.T) {
 	}
 	require.Equal(t, "field.value", evaluate[string](p, "document.activeElement.dataset.testid"))
 	p.keys("a", chromedp.KeyModifiers(kb.ModifierCtrl))
-	p.keys("blue")
+	p.keys("blue" + kb.Tab + "1") // Tab selects the number of writes.
 	p.key(kb.Enter)
 	require.Contains(t, p.text("stop-headline"), "x=blue")
 	p.until(applied(2, 1, 2, 3), func() { p.key(kb.ArrowRight) })
@@ -280,11 +280,10 @@ func TestKeyboardAlone(t *testing.T) {
 	// Read a value through the palette.
 	p.waitForDraw(func() { p.keys("k", chromedp.KeyModifiers(kb.ModifierCtrl)) })
 	p.WaitUntil(t, `document.activeElement?.dataset.testid === "palette-query"`)
-	p.keys("read a key")
-	p.WaitUntil(t, query(testID("palette-query"))+`.value === "read a key"`)
+	p.keys("read this key")
+	p.WaitUntil(t, query(testID("palette-query"))+`.value === "read this key"`)
 	p.key(kb.Enter)
-	p.WaitUntil(t, query(testID("field.key"))+`?.closest("dialog").contains(document.activeElement)`) // The focus has left the palette.
-	p.key(kb.Enter)
+	p.waitForFrames(0)
 	require.Contains(t, evaluate[string](p, "glassraft.script()"), "\nread 1 x\n")
 	p.until(func(f frame) bool { return f.Nodes[0].Asked != nil && f.Nodes[0].Asked.Answer == "blue" }, func() { p.key(kb.ArrowRight) })
 
@@ -296,13 +295,20 @@ func TestKeyboardAlone(t *testing.T) {
 		require.Equal(t, chosen, p.lastLine())
 	}
 
-	// Use the panel Cluster with Tab and Enter.
-	p.focus(testID("menu.Cluster"))
-	p.key(kb.Enter)
-	p.focus(testID("tab.more"))
-	p.keys(kb.Tab)
-	require.Equal(t, "menu.Cluster.propose-key", evaluate[string](p, "document.activeElement.dataset.testid"))
-	p.focus(testID("menu.Cluster.partition"))
+	// Use the bar's menu.
+	p.focus(testID("menu.bar"))
+	for _, step := range [][2]string{
+		{kb.Enter, "bar-menu"},
+		{kb.Escape, "menu.bar"},
+		{kb.Enter, "bar-menu"},
+		{kb.End + kb.ArrowUp + kb.ArrowUp + kb.ArrowUp, "submenu.Network"},
+	} {
+		p.keys(step[0])
+		p.waitForFrames(0)
+		p.WaitUntil(t, "document.activeElement === "+query(testID(step[1])))
+	}
+	p.key(kb.ArrowRight)
+	p.keys(kb.ArrowDown)
 	p.key(kb.Enter)
 	p.WaitUntil(t, `document.activeElement?.dataset.testid === "field.groups"`)
 	p.key(kb.Enter)

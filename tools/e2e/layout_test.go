@@ -75,10 +75,10 @@ func TestSlowANodeAndALinkCanBeHandledOnASmallPhone(t *testing.T) {
 	p := openPage(t, viewport(360, 640))
 	p.callText("load", ledCluster+"cut 2 3\n")
 	p.clickNode(1)
-	for _, id := range []string{"crash", "inspect"} {
+	for _, id := range []string{"propose", "heal", "menu.bar"} {
 		require.LessOrEqual(t, evaluate[float64](p, query(testID(id))+".getBoundingClientRect().right"), 360.0, id)
 	}
-	p.press("inspect")
+	p.menu("inspect")
 	const brokenWords = `[...document.querySelectorAll(".peers :is(th, td)")].filter((cell) => {
 		const range = document.createRange();
 		range.selectNodeContents(cell);

@@ -23,11 +23,11 @@ type menuCase struct {
 
 var menuCases = []menuCase{
 	// Client
-	{name: "propose a value", id: "propose-key", fields: []field{{"key", "colour"}, {"value", "blue"}}, line: "propose 1 set colour blue",
+	{name: "propose a value", id: "propose-key", fields: []field{{"key", "colour"}, {"value", "blue"}, {"times", "1"}}, line: "propose 1 set colour blue",
 		until: node(3, func(n view.Node) bool { return len(n.Values) == 2 && n.Values[0].Value == "blue" })},
 	{name: "a burst", id: "propose-key", fields: []field{{"value", "10"}, {"times", "5"}}, line: "propose 1 set x 14",
 		until: node(2, func(n view.Node) bool { return n.Applied == 7 && n.Values[0].Value == "14" })},
-	{name: "a linearizable read", id: "read", fields: []field{{"key", "x"}}, line: "read 1 x",
+	{name: "a linearizable read", id: "read", line: "read 1 x",
 		until: node(1, func(n view.Node) bool { return n.Asked != nil && n.Asked.Answer == "1" })},
 	{name: "simulated clients", id: "add-clients", fields: []field{{"count", "3"}, {"operations", "4"}, {"reads", "50%"}}, line: "add-clients 3 operations=4 reads=50%",
 		until: func(f frame) bool {
@@ -132,7 +132,7 @@ func (row menuCase) test(p *page) {
 		p.submit(row.fields...)
 	}
 	require.False(p.t, p.exists("dialog"))
-	require.False(p.t, p.exists("menu-list"), "the menu is closed again")
+	require.False(p.t, p.exists("bar-menu"), "the menu is closed again")
 	require.Equal(p.t, row.line, p.lastLine())
 	f := p.stepUntil(row.until)
 	require.Empty(p.t, f.Violations)

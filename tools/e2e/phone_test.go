@@ -27,7 +27,7 @@ const tabsOfPhone = "why story next inspector cluster"
 
 // panelOf has the panel that each tab shows on a phone.
 var panelOf = map[string]string{
-	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "cluster": `[data-root="actions"]`,
+	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`,
 }
 
 func openPhone(t *testing.T) *page {

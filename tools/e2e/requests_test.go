@@ -13,7 +13,7 @@ func TestSlowPageSaysThatAWriteDisappears(t *testing.T) {
 	p.callText("load", ledCluster+"partition 1 | 2,3\npropose 1 set x lost\nrun until S2.role = leader or S3.role = leader within 5s log-level=none\n")
 	p.openTab("inspector")
 	p.waitText("requests", "set x lostto S1○ waiting")
-	p.press("cluster-heal")
+	p.press("heal")
 	p.speed("1/20 speed")
 	p.call("play()")
 	p.waitText("why", "will never take effect")

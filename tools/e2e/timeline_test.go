@@ -140,10 +140,10 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 	// After a cut, the page offers a repair next to it.
 	p.run("partition offers a heal button", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
-		require.False(t, p.exists("cluster-heal"))
+		require.False(t, p.exists("heal"))
 		p.callText("do", "partition 1 | 2,3")
-		p.press("cluster-heal")
-		require.False(t, p.exists("cluster-heal"))
+		p.press("heal")
+		require.False(t, p.exists("heal"))
 		require.Equal(t, "heal", p.lastLine())
 	})
 

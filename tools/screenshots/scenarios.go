@@ -91,13 +91,13 @@ var scenarios = []scenario{
 		click("script-next");
 		await soon();
 		click("script-next");`},
-	{name: "menu", script: clusterJS + `until(leader); glassraft.step(40); click("node.2"); click("menu.Cluster");`},
+	{name: "menu", script: clusterJS + `until(leader); glassraft.step(40); click("node.2"); click("menu.bar");`},
 	{name: "form", script: clusterJS + `
 		until(leader);
 		glassraft.step(40);
-		click("menu.Cluster");
+		click("menu.bar");
 		await soon();
-		click("menu.Cluster.partition");`},
+		click("menu.bar.hostility");`},
 	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); press({ key: "k", ctrlKey: true });`},
 	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); press({ key: "P", shiftKey: true });`},
 	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `

@@ -87,7 +87,7 @@ func visitDialogs(r *reader) {
 		open("the menus")
 		for _, node := range []int{2, 3} {
 			r.do(action.ToggleMenu, action.MainMenu)
-			r.do(action.ShowTab, panels.TabCluster)
+			r.do(action.ToggleMenu, action.BarMenu)
 			r.do(action.SelectNode, node)
 		}
 		r.do(action.Share, "")
@@ -194,7 +194,7 @@ func (r *reader) answerQuiz() {
 // visitRuns reads the explanation of every event in twenty random runs. The tabs and selections take turns.
 func visitRuns(r *reader) {
 	configs := []string{"", "async-storage-writes=true", "prevote=true checkquorum=true", "async-storage-writes=true prevote=true checkquorum=true"}
-	tabs := []string{panels.TabStory, panels.TabNext, panels.TabInspector, panels.TabWhy, panels.TabReference, panels.TabCluster, panels.TabTimeline}
+	tabs := []string{panels.TabStory, panels.TabNext, panels.TabInspector, panels.TabWhy, panels.TabReference, panels.TabTimeline}
 	for seed := range 20 {
 		r.open("the run with the seed " + strconv.Itoa(seed))
 		require.NoError(r.t, r.Session.Load(fmt.Sprintf("glassraft 1\nconfig seed=%d %s\nadd-nodes 5 voters=(1,2,3,4) learners=(5)\n"+

@@ -20,7 +20,7 @@ import (
 func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 	t.Parallel()
 	ids, keys := map[string]bool{}, map[string]bool{}
-	wheres := []action.Where{"", action.WhereToolbar, action.WhereCluster, action.WhereNode, action.WhereMessage, action.WhereBar, action.WhereTimeline}
+	wheres := []action.Where{"", action.WhereToolbar, action.WhereCluster, action.WhereBar, action.WhereTimeline}
 	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
 		require.NotEmpty(t, a.ID)
 		require.NotEmpty(t, a.Help, a.ID)
@@ -28,7 +28,7 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 		require.Contains(t, wheres, a.Where, a.ID)
 		require.False(t, ids[string(a.ID)], "id %q is there twice", a.ID)
 		ids[string(a.ID)] = true
-		if a.Where != "" || action.MenuOf(a.ID) != "" {
+		if a.Where != "" || action.InMainMenu(a.ID) {
 			require.NotEmpty(t, a.Label, a.ID)
 		}
 		for _, key := range []string{a.Key, a.AltKey} {
@@ -59,7 +59,7 @@ var always = pagetest.Words(`play speed next stepping run-until run-for choice-u
 	deselect links hostility new3 new5 new share open save save-script save-trace save-shiviz save-tla save-history
 	kept open-kept forget-kept start-anew dismiss copy-link tour first-lesson lessons course-ending scripts open-lesson open-script script-new lesson-new challenge-new challenges open-challenge lesson-help challenge-help script-take
 	etcd-logs grade free-play notes manual teaching differences timeline-lanes story-previous story-next timeline-axis timeline-few timeline-node timeline-out timeline-in timeline-all timeline-earlier timeline-later go-to branch picture-svg picture-png picture-timeline picture-timeline-png theme
-	handout-svg handout-png share-way contrast disks scroll-logs tall still present licences offline zoom-in fit palette menu tab pick close safety help source source-at card-unfold`)
+	handout-svg handout-png share-way contrast disks scroll-logs tall still present licences offline zoom-in fit palette menu submenu tab pick close safety help source source-at card-unfold`)
 
 func TestActionsCanBeDoneWhenTheyMeanSomething(t *testing.T) {
 	t.Parallel()

@@ -34,6 +34,8 @@ type (
 	// Key is a key pressed outside text fields: KeyboardEvent.key, with the prefix "Shift+" or "Ctrl+". The command key
 	// counts as Ctrl.
 	Key struct{ Key string }
+	// RightClick is a right click on a node or, if Node is 0, elsewhere on the stage.
+	RightClick struct{ Node core.NodeID }
 	// Submit submits the open dialog.
 	Submit struct{}
 	// Input is the new text of a field.
@@ -197,6 +199,7 @@ type (
 
 func (Act) kind() msgKind          { return userAction }
 func (Key) kind() msgKind          { return userAction }
+func (RightClick) kind() msgKind   { return userAction }
 func (Submit) kind() msgKind       { return userAction }
 func (EditorInput) kind() msgKind  { return userAction }
 func (FileOpened) kind() msgKind   { return userAction }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
@@ -96,7 +97,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Panels = panels.New(run, dialogs, notices, theme)
 	m.Table = table.New(run, &m.Panels, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs)
-	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
+	m.Commands = command.New(run, &m.Panels, &m.Stage)
 	m.Editor = editor.New(run, &m.Panels, window)
 	m.Settings = settings.New(window, theme, run, &m.Course)
 	m.Autosave = autosave.New(run, window, notices, dialogs)
@@ -185,6 +186,8 @@ func (m *Model) runEnding() {
 func (m *Model) runStarted() {
 	m.historyChanged()
 	m.Panels.Reset()
+	m.Dialogs.CloseMenu()
+	m.Commands.SetRequest(command.FirstRequest)
 	m.Autosave.StartRun()
 	if m.Window.Started() {
 		m.Notices.Dismiss()
@@ -238,8 +241,10 @@ func (m *Model) Moving() bool {
 	return s.Playing && !m.runIsCovered() || s.Gliding() || s.Travelling()
 }
 
-// runIsCovered reports whether a dialog or the course page is in front of the run, which then does not play.
-func (m *Model) runIsCovered() bool { return m.Dialogs.IsOpen() || m.Session.Traits().CoversRun }
+// runIsCovered reports whether a dialog, the bar's menu or the course page is in front of the run, which then does not play.
+func (m *Model) runIsCovered() bool {
+	return m.Dialogs.IsOpen() || m.Dialogs.Menu == action.BarMenu || m.Session.Traits().CoversRun
+}
 
 // Revision returns a number that changes whenever anything but the session's clock changes. A painter that has already
 // drawn the current revision only has to update positions.

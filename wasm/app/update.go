@@ -121,6 +121,11 @@ func (m *Model) route(msg Msg) error {
 	case Key:
 		m.followAction(m.Dispatcher.ActionFor(msg.Key).ID)
 		return m.Dispatcher.Press(msg.Key)
+	case RightClick:
+		if msg.Node != 0 {
+			m.Panels.Select(panels.Selection{Node: msg.Node})
+		}
+		m.Dialogs.OpenMenuAtPointer()
 	case Submit:
 		return m.Dispatcher.Submit()
 	case Input:

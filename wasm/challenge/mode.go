@@ -200,6 +200,7 @@ var lockedActions = []action.ID{
 	action.PlayQuiet,
 	action.FixDriver,
 	action.Propose,
+	action.Inspect,
 	action.StoryPrevious,
 	action.StoryNext,
 	action.GoToEvent,
@@ -220,7 +221,7 @@ func (s *Mode) Offers(a *action.Action) bool {
 	if a.ID == action.SelectMessage {
 		return true
 	}
-	changesCluster := a.Commands != nil || action.MenuOf(a.ID) == action.ClusterMenu
+	changesCluster := a.Commands != nil
 	hasOwnPlace := a.Where != "" && a.Where != action.WhereBar
 	return !changesCluster && !hasOwnPlace && !slices.Contains(lockedActions, a.ID)
 }

@@ -103,8 +103,8 @@ func TestMovingInALessonPausesAndShowsItsTab(t *testing.T) {
 		id        action.ID
 		tab, want string
 	}{
-		{action.LessonNext, panels.TabCluster, panels.TabLesson},
-		{action.LessonBack, panels.TabCluster, panels.TabLesson},
+		{action.LessonNext, panels.TabNext, panels.TabLesson},
+		{action.LessonBack, panels.TabNext, panels.TabLesson},
 		{action.ReturnToScript, panels.TabNext, panels.TabLesson},
 		{action.ReturnToScript, panels.TabScript, panels.TabScript},
 	} {

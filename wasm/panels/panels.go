@@ -22,7 +22,6 @@ const (
 	TabWhy       = "why"
 	TabReference = "figure-2"
 	TabSource    = "source"
-	TabCluster   = "cluster" // the actions that change the cluster
 	TabTimeline  = "timeline"
 	TabReport    = "report" // the report on the open etcd logs
 )
@@ -70,7 +69,7 @@ func (m *Model) ShowDefaultTab() { m.Open(TabStory) }
 // action on the cluster brings the story back if it was only the selection that covered it.
 func (m *Model) FollowAction(a *action.Action) {
 	choosing := a.ID == action.ChoiceUp || a.ID == action.ChoiceDown
-	changesCluster := a.Commands != nil || a.Where == action.WhereCluster || a.Where == action.WhereNode
+	changesCluster := a.Commands != nil
 	switch {
 	case choosing && m.Tab == TabStory:
 		m.Open(TabNext)
@@ -113,6 +112,11 @@ func (m *Model) showTab(tab string) error {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{ID: action.ShowTab, Help: "Show this panel", Do: m.showTab},
+		{
+			ID: action.Inspect, Label: "Inspect", Help: "Show the details of this node",
+			Enabled: func() bool { return m.Selection.Node != 0 && !m.appearance.Presenting },
+			Do:      action.Simple(func() { m.Open(TabInspector) }),
+		},
 		{ID: action.SelectNode, Help: "Select this node; keys 1 to 9 do the same", Do: m.selectNode},
 		{ID: action.SelectEntry, Help: "Select this entry", Do: m.selectEntry},
 		{ID: action.SelectClient, Help: "Select this client", Do: m.selectClient},

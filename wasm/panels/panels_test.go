@@ -122,14 +122,14 @@ func TestTheOpenTabLeadsBackToALesson(t *testing.T) {
 	page := apptest.New(t)
 	m := page.Panels
 	click := func() string {
-		require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, panels.TabCluster))
+		require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, panels.TabNext))
 		return m.Tab
 	}
-	require.Equal(t, []string{panels.TabCluster, panels.TabCluster}, []string{click(), click()})
+	require.Equal(t, []string{panels.TabNext, panels.TabNext}, []string{click(), click()})
 	page.Session.SetMode(&lessonMode{})
-	require.Equal(t, []string{panels.TabLesson, panels.TabCluster}, []string{click(), click()})
+	require.Equal(t, []string{panels.TabLesson, panels.TabNext}, []string{click(), click()})
 
-	for tab, want := range map[string]string{panels.TabCluster: panels.TabCluster, panels.TabLesson: panels.TabStory} {
+	for tab, want := range map[string]string{panels.TabNext: panels.TabNext, panels.TabLesson: panels.TabStory} {
 		m.Tab, m.Selection.Index = tab, 2
 		m.Reset()
 		require.Equal(t, want, m.Tab)

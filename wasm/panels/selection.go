@@ -35,7 +35,7 @@ func (m *Model) Select(s Selection) {
 	case s == Selection{} && m.Tab == TabInspector:
 		m.Open(m.coveredTab())
 	case s.Node != 0 && m.Tab == TabStory: // People select a node to act on it, and the story tells what comes of that.
-	case slices.Contains([]string{TabScript, TabLesson, TabReference, TabSource, TabCluster}, m.Tab): // These tabs stay open.
+	case slices.Contains([]string{TabScript, TabLesson, TabReference, TabSource}, m.Tab): // These tabs stay open.
 	case s != Selection{} && m.Tab != TabInspector:
 		m.Tab, m.covered = TabInspector, m.Tab
 	}

@@ -8,7 +8,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
@@ -24,7 +23,7 @@ func drawMenus(b *ui.Builder, m *app.Model) {
 		}
 	}
 	const key = "menu.Menu"
-	open := m.Dialogs.Menu != ""
+	open := m.Dialogs.Menu == action.MainMenu
 	var stamp any
 	if !open {
 		stamp = key
@@ -49,40 +48,18 @@ func drawOpenMenu(b *ui.Builder, m *app.Model, key string) {
 	for i, groups := range action.Main.Columns {
 		column := b.Add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
 		for _, group := range groups {
-			drawMenuGroup(b, m, column, action.MainMenu, group, isOffered)
+			drawMenuGroup(b, m, column, group, isOffered)
 		}
 	}
-}
-
-// drawClusterPanel draws the actions that change the cluster, are possible now and fit the selection.
-func drawClusterPanel(b *ui.Builder, m *app.Model) {
-	if m.Panels.Tab != panels.TabCluster {
-		return
-	}
-	const key = "menu.Cluster"
-	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootActions, key, "div", "data-testid", "cluster-actions")
-		about := say.Text("Select a node to see what you can do to it")
-		n, selected := m.Panels.SelectedNode()
-		if selected {
-			about = say.Fill("For {node}, which is selected", n.Name)
-		}
-		b.Text(key, key+".about", "p", about, "class", "about")
-		isOffered := func(id action.ID) bool { return ui.IsEnabled(m, id) && action.FitsSelection(id, selected) }
-		for _, group := range action.Cluster.Columns[0] {
-			drawMenuGroup(b, m, key, action.ClusterMenu, group, isOffered)
-		}
-		drawMenuItem(b, m, key, action.ClusterMenu, action.MenuItem{ID: action.OpenPalette, Label: say.Text("All other actions …")})
-	})
 }
 
 // drawMenuGroup draws the items of a group that are offered, if there are any.
-func drawMenuGroup(b *ui.Builder, m *app.Model, parent, menu string, group action.MenuGroup, isOffered func(action.ID) bool) {
+func drawMenuGroup(b *ui.Builder, m *app.Model, parent string, group action.MenuGroup, isOffered func(action.ID) bool) {
 	items := slices.DeleteFunc(slices.Clone(group.Items), func(item action.MenuItem) bool { return !isOffered(item.ID) })
 	if len(items) == 0 {
 		return
 	}
-	key := "menu." + menu + ".group." + group.Name
+	key := "menu.Menu.group." + group.Name
 	if group.Folded {
 		b.Text(b.Add(parent, key, "details"), key+".name", "summary", group.Name)
 	} else {
@@ -92,13 +69,13 @@ func drawMenuGroup(b *ui.Builder, m *app.Model, parent, menu string, group actio
 		}
 	}
 	for _, item := range items {
-		drawMenuItem(b, m, key, menu, item)
+		drawMenuItem(b, m, key, item)
 	}
 }
 
-func drawMenuItem(b *ui.Builder, m *app.Model, group, menu string, item action.MenuItem) {
+func drawMenuItem(b *ui.Builder, m *app.Model, group string, item action.MenuItem) {
 	a, _ := m.Dispatcher.ByID(item.ID)
-	key := "menu." + menu + "." + string(a.ID)
+	key := "menu.Menu." + string(a.ID)
 	label, on := a.Label, ""
 	if a.On != nil {
 		on = fmt.Sprint(a.On())

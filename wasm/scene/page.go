@@ -68,7 +68,7 @@ func isPanelTall(look ui.Look, m *app.Model) bool {
 	return !leavesRoom || m.Appearance.TallPanel || look.Column || !look.Parts.Has(ui.PartCard)
 }
 
-// setMainInert makes the page behind an open menu ignore input.
+// setMainInert makes the page behind the header's open menu ignore input.
 func setMainInert(b *ui.Builder, m *app.Model) {
-	b.SetRoot(ui.RootMain, "inert", ui.When(m.Dialogs.Menu != "", "inert"))
+	b.SetRoot(ui.RootMain, "inert", ui.When(m.Dialogs.Menu == action.MainMenu, "inert"))
 }

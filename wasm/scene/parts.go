@@ -76,7 +76,7 @@ var parts = [...]struct {
 	{name: "logs", draw: tabledraw.Table, needs: ui.PartLogs},
 	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels, inPanel: true},
 	{name: "tabs", draw: panelsdraw.Tabs, needs: ui.PartPanels},
-	{name: "cluster", draw: drawClusterPanel, needs: ui.PartContextBar},
+	{name: "bar's menu", draw: stagedraw.BarMenu, needs: ui.PartContextBar},
 	{name: "story", draw: panelsdraw.Story, needs: ui.PartStory, inPanel: true},
 	{name: "next", draw: panelsdraw.NextEvents, needs: ui.PartPanels, animated: true, inPanel: true},
 	{name: "inspector", draw: panelsdraw.Inspector, needs: ui.PartPanels, animated: true, inPanel: true},

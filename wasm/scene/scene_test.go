@@ -49,7 +49,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 				continue
 			}
 			reached[id] = true
-			if strings.HasPrefix(e.Key, "button.") || strings.HasPrefix(e.Key, "menu."+action.MenuOf(id)+"."+string(id)) {
+			if strings.HasPrefix(e.Key, "button.") || strings.HasPrefix(e.Key, "menu.Menu."+string(id)) {
 				require.Equal(t, !a.Enabled(), scenetest.Attr(e, "aria-disabled") == "true", e.Key)
 				require.Contains(t, scenetest.Attr(e, "title"), a.Help)
 			}
@@ -65,14 +65,14 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	look(m)
 	for _, a := range m.Dispatcher.All() {
 		belongsToAnotherMode := a.ID == action.LeaveLesson || a.ID == action.RestartChallenge
-		if action.MenuOf(a.ID) == action.MainMenu && !belongsToAnotherMode { // menus_test.go has the cluster's actions.
+		if action.InMainMenu(a.ID) && !belongsToAnotherMode {
 			e, ok := scenetest.Find(scene.Draw(m), "menu.Menu."+string(a.ID))
 			require.True(t, ok, "%s is not in the menu", a.ID)
 			require.Equal(t, e.Key, scenetest.Attr(e, "data-testid"))
 		}
 	}
 	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: action.MainMenu})) // closes it
-	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "tab", Arg: "figure-2"}, {ID: "source"}, {ID: "source"}, {ID: "palette"}} {
+	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "menu", Arg: action.BarMenu}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "tab", Arg: "figure-2"}, {ID: "source"}, {ID: "source"}, {ID: "palette"}} {
 		require.NoError(t, m.Update(act))
 		look(m)
 	}
@@ -118,7 +118,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	}
 	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)
-		if a.Where != "" && a.Where != action.WhereMessage && a.Where != action.WhereNode {
+		if a.Where != "" {
 			key := map[action.Where]string{
 				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
 			}[a.Where]

@@ -113,13 +113,3 @@ func TestLabelsAreUnambiguous(t *testing.T) {
 		require.Equal(t, want, text)
 	}
 }
-
-func TestLocalReadOfAMissingKey(t *testing.T) {
-	t.Parallel()
-	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.ReadLocal})
-	for _, msg := range []app.Msg{app.Input{Field: "node", Text: "3"}, app.Input{Field: "key", Text: "y"}, app.Submit{}} {
-		require.NoError(t, m.Update(msg))
-	}
-	_, text := scenetest.RequireTestID(t, m, "notice")
-	require.Contains(t, text, "S3 has nothing for y")
-}

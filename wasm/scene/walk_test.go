@@ -196,7 +196,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "browse":
 		act(action.BrowseLogs, rapid.SampledFrom([]string{"-10", "-1", "1"}).Draw(t, "by"))
 	case "menu":
-		act(action.ToggleMenu, action.MainMenu)
+		act(action.ToggleMenu, rapid.SampledFrom([]string{action.MainMenu, action.BarMenu}).Draw(t, "menu"))
 	}
 }
 

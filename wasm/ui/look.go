@@ -145,7 +145,6 @@ var usualTabs = []Tab{
 	{panels.TabWhy, "Why"},
 	{panels.TabNext, "Coming up"},
 	{panels.TabInspector, "Inspector"},
-	{panels.TabCluster, "Cluster"},
 	{panels.TabReference, "Figure 2"},
 	{panels.TabSource, "Source"},
 	{panels.TabScript, "Script"},

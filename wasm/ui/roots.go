@@ -41,7 +41,7 @@ const (
 	RootStoryLater     = "story.later"
 	RootNext           = "next"
 	RootInspector      = "inspector"
-	RootActions        = "actions" // the panel Cluster
+	RootActions        = "actions" // the menu of the bar below the stage
 	RootReference      = "reference"
 	RootScript         = "script"
 	RootLesson         = "lesson"

@@ -56,8 +56,6 @@ type Where string
 const (
 	WhereToolbar  Where = "toolbar"
 	WhereCluster  Where = "cluster"  // below the stage
-	WhereNode     Where = "node"     // in the bar below the stage, while a node is selected
-	WhereMessage  Where = "message"  // in the bar below the stage, while a message is selected
 	WhereBar      Where = "bar"      // at the right end of the header
 	WhereTimeline Where = "timeline" // above the timeline
 )

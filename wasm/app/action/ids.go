@@ -39,7 +39,6 @@ const (
 	Propose      ID = "propose"
 	ProposeValue ID = "propose-key"
 	Read         ID = "read"
-	ReadLocal    ID = "read-local"
 	AddClients   ID = "add-clients"
 )
 
@@ -53,6 +52,7 @@ const (
 	CrashTorn          ID = "crash-torn"
 	Restart            ID = "restart"
 	RestartAll         ID = "restart-all"
+	ShutDown           ID = "shut-down"
 	PowerCut           ID = "power-cut"
 	WipeDisk           ID = "wipe"
 	FreezeNode         ID = "pause"
@@ -64,6 +64,7 @@ const (
 	SetClockSpeed      ID = "clock"
 	SetDiskSpeed       ID = "disk"
 	SetElectionTimeout ID = "timeout"
+	SplitVote          ID = "split-vote"
 	AlignTimers        ID = "align"
 	SpreadTimers       ID = "spread"
 	RestartWithOptions ID = "upgrade"
@@ -93,6 +94,7 @@ const (
 	SetLinkQuality    ID = "link"
 	SetNetworkQuality ID = "links"
 	SetWeather        ID = "hostility"
+	EndWeather        ID = "end-weather"
 	DeliverMessage    ID = "deliver"
 	HoldMessage       ID = "hold"
 	ReleaseMessage    ID = "release"
@@ -107,6 +109,7 @@ const (
 	BrowseLogs    ID = "browse-logs"
 	SelectClient  ID = "select-client"
 	SelectMessage ID = "select-message"
+	Inspect       ID = "inspect"
 	Deselect      ID = "deselect"
 )
 
@@ -279,6 +282,7 @@ const (
 const (
 	OpenPalette   ID = "palette"
 	PickMatch     ID = "pick"
+	ToggleSubmenu ID = "submenu"
 	ToggleMenu    ID = "menu"
 	ShowTab       ID = "tab"
 	CloseDialog   ID = "close"

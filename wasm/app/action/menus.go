@@ -21,23 +21,8 @@ type MenuItem struct {
 	Label say.Text // a shorter label that doesn't repeat the group's name; "" to use the action's label
 }
 
-// ClusterMenu is the name of the panel that changes the cluster. It offers only what is possible and fits the selection. The
-// palette has the rest.
-const ClusterMenu say.Text = "Cluster"
-
 // MainMenu is the name of the menu in the header.
 const MainMenu say.Text = "Menu"
-
-// FitsSelection reports whether the cluster's panel offers an action while a node is selected, or while none is.
-func FitsSelection(id ID, nodeSelected bool) bool {
-	switch id {
-	case ProposeValue, Read, CutLink, SetLinkQuality, Heal, LeaveJoint:
-		return true
-	case AddClients, AddVoter, AddLearner, Partition, SetWeather, PowerCut, RestartAll, AlignTimers:
-		return !nodeSelected
-	}
-	return nodeSelected
-}
 
 func group(name say.Text, ids ...ID) MenuGroup {
 	g := MenuGroup{Name: name}
@@ -51,17 +36,6 @@ func folded(g MenuGroup) MenuGroup {
 	g.Folded = true
 	return g
 }
-
-// Cluster has the actions of the panel Cluster.
-var Cluster = Menu{ClusterMenu, [][]MenuGroup{{
-	group("Clients", ProposeValue, Read, ReadLocal, AddClients),
-	group("Leader", Campaign, TransferLeadership),
-	group("Network", Partition, Isolate, CutLink, SetLinkQuality, Heal, SetWeather),
-	group("Stop and start", Crash, CrashTorn, PowerCut, Restart, RestartAll, FreezeNode, UnfreezeNode),
-	group("Members", AddVoter, AddLearner, Promote, Demote, RemoveNode, LeaveJoint),
-	group("Disk", Snapshot, Compact, HangDisk, ResumeDisk, WipeDisk),
-	group("Clock", SetClockSpeed, SetElectionTimeout, AlignTimers),
-}}}
 
 // Main is the menu in the header. A phone shows its columns one below the other, so what a reader needs comes first.
 var Main = Menu{MainMenu, [][]MenuGroup{
@@ -96,18 +70,37 @@ var Main = Menu{MainMenu, [][]MenuGroup{
 	},
 }}
 
-// MenuOf returns the name of the menu that contains an action, or "" if there is none.
-func MenuOf(id ID) string {
-	for _, menu := range []Menu{Cluster, Main} {
-		for _, column := range menu.Columns {
-			for _, group := range column {
-				for _, item := range group.Items {
-					if item.ID == id {
-						return menu.Name
-					}
+// InMainMenu reports whether the menu in the header contains an action.
+func InMainMenu(id ID) bool {
+	for _, column := range Main.Columns {
+		for _, group := range column {
+			for _, item := range group.Items {
+				if item.ID == id {
+					return true
 				}
 			}
 		}
 	}
-	return ""
+	return false
+}
+
+// BarMenu is the name of the menu of the bar below the stage. It has the columns NodeColumn and ClusterColumn.
+const BarMenu = "bar"
+
+// NodeColumn has the actions on the selected node. Its folded groups are submenus.
+var NodeColumn = []MenuGroup{
+	group("", Inspect, Restart, UnfreezeNode, Crash, Campaign, Snapshot, Compact, Isolate, FreezeNode),
+	group("", TransferLeadership, Promote, Demote, RemoveNode),
+	folded(group("Its links", CutLink, SetLinkQuality)),
+	folded(group("Disk and clock", HangDisk, ResumeDisk, WipeDisk, SetDiskSpeed, SetClockSpeed, SetElectionTimeout)),
+	folded(group("Other crashes", CrashClean, CrashTorn)),
+}
+
+// ClusterColumn has the actions on the whole cluster. Its folded groups are submenus.
+var ClusterColumn = []MenuGroup{
+	group("", ShutDown, Heal, RestartAll, ProposeValue, AddClients, SplitVote, SetWeather),
+	group("", AddVoter, AddLearner, ChangeMembers, LeaveJoint),
+	folded(group("Network", Partition, CutLink, SetLinkQuality, SetNetworkQuality)),
+	folded(group("Timers and power", AlignTimers, SpreadTimers, PowerCut)),
+	{Items: []MenuItem{{NewCluster, "Start over …"}, {OpenPalette, "All other actions …"}}},
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -18,44 +17,26 @@ func (m *Model) clientActions() []action.Action {
 		{
 			ID: action.Propose, Label: "Write", Where: action.WhereCluster, Repeatable: true,
 			Help:     "Send this request to the selected node, or to the leader",
-			Enabled:  func() bool { _, ok := m.Recipient(); return ok },
+			Enabled:  m.hasRecipient,
 			Commands: m.propose,
 		},
 		{
-			ID: action.ProposeValue, Label: "Write a value …", Key: "p", Help: "Ask the cluster to set a key",
+			ID: action.ProposeValue, Label: "Write many …", Key: "p", Help: "Ask the cluster to set a key",
 			Enabled: m.hasNodeUp,
 			Fields: []action.Field{
 				m.recipientField(),
 				// Translators: the key of a key-value pair.
 				{Name: "key", Label: "Key", Default: action.Fixed("x"), Required: true},
 				{Name: "value", Label: "Value", CatchAll: true, Default: action.Fixed("1")},
-				{Name: "times", Label: "How many times", Kind: action.NumberField, Default: action.Fixed("1"), Hint: "Several requests in a row, with values that count up"},
+				{Name: "times", Label: "How many times", Kind: action.NumberField, Default: action.Fixed("10"), Hint: "Several requests in a row, with values that count up"},
 			},
 			Commands: proposeBurst,
 		},
 		{
-			ID: action.Read, Label: "Read a key …", Help: "Read a key from the cluster; the reply is never out of date (ReadIndex)",
-			Enabled: m.hasNodeUp,
-			Fields: []action.Field{
-				m.recipientField(),
-				{Name: "key", Label: "Key", Default: action.Fixed("x"), Required: true},
-			},
-			Commands: action.Command("read"),
-		},
-		{
-			ID: action.ReadLocal, Label: "Look at a node's own value …", Help: "Read a node's own copy without asking anybody; it may be out of date",
-			Enabled: m.hasNodeUp,
-			Fields: []action.Field{
-				{
-					Name:    "node",
-					Label:   "Node",
-					Kind:    action.SelectField,
-					Options: func() []action.Option { return m.nodeOptions(isUp) },
-					Default: m.leaderValue,
-				},
-				{Name: "key", Label: "Key", Default: action.Fixed("x"), Required: true},
-			},
-			Submit: func(v action.Values) error { return m.readLocal(v["node"], v["key"]) },
+			ID: action.Read, Label: "Read", Where: action.WhereCluster, Repeatable: true,
+			Help:     "Read this key at the selected node, or at the leader (ReadIndex)",
+			Enabled:  m.hasRecipient,
+			Commands: m.read,
 		},
 		{
 			ID: action.AddClients, Label: "Simulated clients …", Help: "Add clients that write, read, time out and try again on their own",
@@ -96,6 +77,21 @@ func (m *Model) Recipient() (core.NodeID, bool) {
 		return n.ID, true
 	}
 	return 0, false
+}
+
+func (m *Model) hasRecipient() bool {
+	_, ok := m.Recipient()
+	return ok
+}
+
+// read asks for the key in the field below the stage.
+func (m *Model) read(action.Values) ([]script.Action, error) {
+	id, _ := m.Recipient()
+	key, err := parseKey(m.Request)
+	if err != nil {
+		return nil, core.ArgumentError{Argument: RequestField, Err: err}
+	}
+	return action.Events(core.Read{Node: id, Key: key})
 }
 
 // propose sends the request in the field below the stage, and prepares the next one.
@@ -139,24 +135,4 @@ func burstValue(value string, i int) string {
 		return strconv.Itoa(n + i)
 	}
 	return fmt.Sprintf("%s%d", value, i+1)
-}
-
-// readLocal shows the value of a key in a node's state machine.
-func (m *Model) readLocal(node, key string) error {
-	id, err := action.ParseNode(node)
-	if err != nil {
-		return err
-	}
-	n, ok := m.session.Frame.Node(id)
-	if !ok || !n.Up {
-		return core.ArgumentError{Argument: "node", Err: core.ErrNodeDown}
-	}
-	var held any = say.Text("nothing")
-	for _, p := range n.Values {
-		if p.Key == strings.TrimSpace(key) {
-			held = say.Verbatim(p.Value)
-		}
-	}
-	m.notices.Print(say.Fill("{node} has {value} for {key}, as of index {index}. Nobody else was asked, so it may be old.", n.Name, held, say.Verbatim(key), n.Applied))
-	return nil
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
@@ -18,13 +17,15 @@ type Model struct {
 	session *session.Model
 	panels  *panels.Model
 	stage   *stage.Model
-	notices *notice.Model
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model, panels *panels.Model, stage *stage.Model, notices *notice.Model) Model {
-	return Model{Request: "x=1", session: session, panels: panels, stage: stage, notices: notices}
+func New(session *session.Model, panels *panels.Model, stage *stage.Model) Model {
+	return Model{Request: FirstRequest, session: session, panels: panels, stage: stage}
 }
+
+// FirstRequest is the request that a new run suggests.
+const FirstRequest = "x=1"
 
 // RequestField is the name of the text field for Request.
 const RequestField = "request"
@@ -43,9 +44,11 @@ func (m *Model) Actions() []action.Action {
 	return slices.Concat(
 		m.clientActions(),
 		m.nodeActions(),
+		m.leaderActions(),
 		m.operatorActions(),
 		m.memberActions(),
 		m.networkActions(),
+		m.weatherActions(),
 		m.messageActions(),
 	)
 }

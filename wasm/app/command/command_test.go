@@ -19,7 +19,7 @@ import (
 func commands(t *testing.T) (*apptest.Page, *command.Model) {
 	page := apptest.New(t)
 	page.Run(t, "campaign 1", "stabilize")
-	return page, new(command.New(page.Session, page.Panels, &stage.Model{}, page.Notices))
+	return page, new(command.New(page.Session, page.Panels, &stage.Model{}))
 }
 
 func lastEvent(page *apptest.Page) string {
@@ -60,7 +60,7 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 
 func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 	t.Parallel()
-	const always = "propose propose-key read read-local add-clients power-cut clock disk timeout align spread deselect copy-disk " +
+	const always = "propose propose-key read add-clients power-cut clock disk timeout align spread deselect copy-disk " +
 		"partition isolate cut link links hostility add-node add-learner change-members"
 	const up = " campaign crash crash-clean crash-torn"
 	const down = " restart restart-all wipe upgrade force-new-cluster"
@@ -69,12 +69,12 @@ func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 		selected core.NodeID
 		want     string
 	}{
-		"the leader":         {nil, 1, up + " pause disk-hang snapshot demote remove"},
-		"a follower":         {nil, 2, up + " transfer forget-leader pause disk-hang snapshot demote remove"},
-		"with a snapshot":    {[]string{"snapshot 1"}, 1, up + " pause disk-hang compact demote remove"},
-		"compacted":          {[]string{"snapshot 1", "compact 1 1"}, 1, up + " pause disk-hang demote remove"},
-		"frozen, disk hangs": {[]string{"disk 1 hang", "pause 1"}, 1, up + " resume disk-work snapshot demote remove"},
-		"outside":            {[]string{"add-nodes 1", "copy-disk 1"}, 4, up + " transfer pause disk-hang promote demote"},
+		"the leader":         {nil, 1, up + " split-vote pause disk-hang snapshot demote remove"},
+		"a follower":         {nil, 2, up + " split-vote transfer forget-leader pause disk-hang snapshot demote remove"},
+		"with a snapshot":    {[]string{"snapshot 1"}, 1, up + " split-vote pause disk-hang compact demote remove"},
+		"compacted":          {[]string{"snapshot 1", "compact 1 1"}, 1, up + " split-vote pause disk-hang demote remove"},
+		"frozen, disk hangs": {[]string{"disk 1 hang", "pause 1"}, 1, up + " split-vote resume disk-work snapshot demote remove"},
+		"outside":            {[]string{"add-nodes 1", "copy-disk 1"}, 4, up + " split-vote transfer pause disk-hang promote demote"},
 		"a learner":          {[]string{"propose-conf-change 1 l3", "stabilize"}, 3, up + " transfer forget-leader pause disk-hang snapshot promote remove"},
 		"down":               {[]string{"crash 2"}, 2, down + " transfer demote remove"},
 		"down, with a copy":  {[]string{"copy-disk 2", "crash 2"}, 2, down + " transfer demote remove restore-disk"},
@@ -100,7 +100,7 @@ func TestActionsNeedALeaderNodesOrRoom(t *testing.T) {
 		possible, impossible string
 	}{
 		"no leader":    {[]string{"crash 1"}, "partition", "propose isolate transfer add-node add-learner demote remove change-members"},
-		"all are down": {[]string{"power-cut"}, "clock", "propose-key read read-local power-cut align spread"},
+		"all are down": {[]string{"power-cut"}, "clock", "propose-key read power-cut align spread"},
 		"room for one": {[]string{"add-nodes 21"}, "add-node add-learner", ""},
 		"no room":      {[]string{"add-nodes 22"}, "", "add-node add-learner"},
 		"a cut":        {[]string{"cut 1 2"}, "heal", ""},
@@ -124,15 +124,16 @@ func TestFormsSuggestCommandsThatFitTheSituation(t *testing.T) {
 		typed    action.Values
 		want     string
 	}{
-		"the selected node":              {nil, 3, action.Read, nil, "read 3 x"},
-		"a selected node that is down":   {[]string{"crash 3"}, 3, action.Campaign, nil, "campaign 1"},
-		"a link from the selected node":  {nil, 3, action.CutLink, action.Values{"ways": "both"}, "cut 3 1\ncut 1 3"},
-		"the leader in a minority":       {[]string{"add-nodes 2", "transfer-leadership from=1 to=3", "stabilize"}, 0, action.Partition, nil, "partition 3,1 | 2,4,5"},
-		"no leader":                      {[]string{"crash 1"}, 0, action.Partition, nil, "partition 1 | 2,3"},
-		"a slow link isn't cut":          {[]string{"link 2 3 loss=5%"}, 0, action.Isolate, nil, "partition 1 | 2,3"},
-		"calm weather":                   {nil, 0, action.SetWeather, nil, "hostility calm"},
-		"a leader has no election timer": {nil, 1, action.SetElectionTimeout, nil, "set-randomized-election-timeout 1 timeout=150"},
-		"words count up":                 {nil, 0, action.ProposeValue, action.Values{"value": " a ", "times": " 2"}, "propose 1 set x a\npropose 1 set x a2"},
+		"the selected node":               {nil, 3, action.Read, nil, "read 3 x"},
+		"a selected node that is down":    {[]string{"crash 3"}, 3, action.Campaign, nil, "campaign 1"},
+		"a link from the selected node":   {nil, 3, action.CutLink, action.Values{"ways": "both"}, "cut 3 1\ncut 1 3"},
+		"the leader in a minority":        {[]string{"add-nodes 2", "transfer-leadership from=1 to=3", "stabilize"}, 0, action.Partition, nil, "partition 3,1 | 2,4,5"},
+		"the selected node in a minority": {nil, 3, action.Partition, nil, "partition 3 | 1,2"},
+		"no leader":                       {[]string{"crash 1"}, 0, action.Partition, nil, "partition 1 | 2,3"},
+		"a slow link isn't cut":           {[]string{"link 2 3 loss=5%"}, 0, action.Isolate, nil, "partition 1 | 2,3"},
+		"calm weather":                    {nil, 0, action.SetWeather, action.Values{"hostility": "calm"}, "hostility calm"},
+		"a leader has no election timer":  {nil, 1, action.SetElectionTimeout, nil, "set-randomized-election-timeout 1 timeout=150"},
+		"words count up":                  {nil, 0, action.ProposeValue, action.Values{"value": " a ", "times": " 2"}, "propose 1 set x a\npropose 1 set x a2"},
 	} {
 		page, m := commands(t)
 		page.Run(t, row.lines...)
@@ -154,15 +155,18 @@ func TestOnlyElectionTimersAreAligned(t *testing.T) {
 	require.Equal(t, "set-randomized-election-timeout 3 timeout=150", lastEvent(page))
 }
 
-func TestOnlyARunningNodeShowsItsValues(t *testing.T) {
+func TestReadTakesTheKeyOfTheField(t *testing.T) {
 	t.Parallel()
 	page, m := commands(t)
-	page.Run(t, "propose 1 set x 5", "propose 1 set y 6", "stabilize", "crash 3")
-	look := apptest.Action(t, m.Actions(), action.ReadLocal).Submit
-	require.NoError(t, look(action.Values{"node": "2", "key": "x"}))
-	require.Equal(t, "S2 has 5 for x, as of index 3. Nobody else was asked, so it may be old.", page.Notices.Output)
-	for _, node := range []string{"3", "4"} {
-		require.ErrorIs(t, look(action.Values{"node": node, "key": "x"}), core.ErrNodeDown)
+	for text, key := range map[string]string{"a=5": "a", " b ": "b", "get c": "c", "del d": "d", "set e 1": "e", "f=": "f"} {
+		m.SetRequest(text)
+		require.NoError(t, page.Do(t, m.Actions(), action.Read, ""))
+		require.Equal(t, "read 1 "+key, lastEvent(page))
+		require.Equal(t, text, m.Request)
+	}
+	for _, text := range []string{"", "=5", "two words"} {
+		m.SetRequest(text)
+		require.ErrorContains(t, page.Do(t, m.Actions(), action.Read, ""), "Type the key")
 	}
 }
 

@@ -28,14 +28,17 @@ func (m *Model) nodeAction(
 	commands func(action.Values) ([]script.Action, error),
 ) action.Action {
 	a.Repeatable = true
-	a.Enabled = func() bool {
-		if n, selected := m.panels.SelectedNode(); selected {
-			return applies(n)
-		}
-		return len(m.nodeOptions(applies)) > 0
-	}
+	a.Enabled = func() bool { return m.hasTarget(applies) }
 	a.Fields, a.Commands = []action.Field{m.nodeField("Node", applies)}, commands
 	return a
+}
+
+// hasTarget reports whether an action applies to the selected node or, if none is selected, to any node.
+func (m *Model) hasTarget(applies nodeFilter) bool {
+	if n, selected := m.panels.SelectedNode(); selected {
+		return applies(n)
+	}
+	return len(m.nodeOptions(applies)) > 0
 }
 
 // nodeField asks for a node unless a suitable one is selected.

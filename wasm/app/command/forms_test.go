@@ -43,6 +43,13 @@ func after(arrange func(testing.TB) *app.Model, lines ...string) func(testing.TB
 	}
 }
 
+func tenWrites() (lines []string) {
+	for i := range 10 {
+		lines = append(lines, fmt.Sprint("propose 1 set x ", i+1))
+	}
+	return lines
+}
+
 // asking are the actions that open a dialog if nothing is selected, and the events that
 // they do with the initial values of their fields.
 var asking = []struct {
@@ -50,9 +57,7 @@ var asking = []struct {
 	situation func(testing.TB) *app.Model
 	want      []string // the new lines of the run; nil for actions that TestWhatActionsDoThatAreNoEvent checks
 }{
-	{"propose-key", pagetest.Leading, []string{"propose 1 set x 1"}},
-	{"read", pagetest.Leading, []string{"read 1 x"}},
-	{"read-local", pagetest.Leading, []string{}},
+	{"propose-key", pagetest.Leading, tenWrites()},
 	{"add-clients", pagetest.Leading, []string{"add-clients 2 operations=20 reads=25%"}},
 	{"campaign", formed, []string{"campaign 1"}},
 	{"transfer", pagetest.Leading, []string{"transfer-leadership from=1 to=2"}},
@@ -151,10 +156,6 @@ func lineCount(m *app.Model) int {
 func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Leading(t)
-	pagetest.Press(t, m, action.ReadLocal)
-	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, "S1 has 1 for x, as of index 2. Nobody else was asked, so it may be old.", m.Notices.Output)
-
 	pagetest.Press(t, m, action.SetSpeed)
 	require.NoError(t, m.Update(app.Input{Field: "speed", Text: "7"}))
 	require.NoError(t, m.Update(app.Submit{}))
@@ -169,6 +170,7 @@ func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, m.Session.Frame.Now+5_000_000, m.Session.Weather().Weather.Until)
 	pagetest.Press(t, m, action.SetWeather)
+	require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "calm"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Zero(t, m.Session.Weather().Weather.Hostility, "calm again")
 
@@ -234,9 +236,6 @@ var wrong = []wrongInput{
 	{"propose-key", pagetest.Leading, "times", "0"},
 	{"propose-key", pagetest.Leading, "times", "201"},
 	{"propose-key", pagetest.Leading, "times", "many"},
-	{"read", pagetest.Leading, "key", ""},
-	{"read", pagetest.Leading, "key", strings.Repeat("a", core.RequestBytesMax+1)},
-	{"read-local", pagetest.Leading, "key", ""},
 	{"add-clients", pagetest.Leading, "count", "x"},
 	{"add-clients", pagetest.Leading, "count", "0"},
 	{"add-clients", pagetest.Leading, "operations", "x"},
@@ -310,9 +309,6 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 			t.Parallel()
 			m := row.situation(t)
 			pagetest.Press(t, m, row.action)
-			if row.action == "hostility" { // calm ignores some of the fields
-				require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "rough"}))
-			}
 			require.NoError(t, m.Update(app.Input{Field: row.field, Text: row.text}))
 			before := pagetest.Seen(m)
 			err := m.Update(app.Submit{})

@@ -25,7 +25,7 @@ func (m *Model) memberActions() []action.Action {
 			Commands: m.addNodeCommands("l"),
 		},
 		m.memberAction(
-			action.Action{ID: action.Promote, Label: "Make it a voter", Help: "Ask the leader to make this node a voter"},
+			action.Action{ID: action.Promote, Label: "Promote", Help: "Ask the leader to make this node a voter"},
 			"v",
 			func(n *view.Node) bool { return n.Standing != view.StandingVoter },
 		),

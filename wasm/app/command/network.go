@@ -9,7 +9,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -66,33 +65,6 @@ func (m *Model) networkActions() []action.Action {
 			ID: action.SetNetworkQuality, Label: "Slow or lossy network …", SubmitLabel: "Set", Help: "Set latency, loss, duplicates and reordering for the whole network",
 			Fields:   linkFields,
 			Commands: withPercentSigns(action.Command("link")),
-		},
-		{
-			ID: action.SetWeather, Label: "Weather …", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
-			Fields: []action.Field{
-				{
-					Name:   "hostility",
-					TestID: "level",
-					Label:  "Weather",
-					Kind:   action.SelectField,
-					Options: action.FixedOptions(
-						"calm", say.Text("calm: nothing"),
-						"lossy", say.Text("lossy: lost, duplicated and late messages"),
-						"rough", say.Text("rough: also crashes and cut links"),
-						"cruel", say.Text("cruel: also torn writes, frozen nodes, wrong clocks and power cuts"),
-					),
-				},
-				// Translators: the field for how long the faults last.
-				{Name: "for", Label: "For", Default: action.Fixed("5s"), Hint: "Virtual time. Then all faults stop and everything is repaired"},
-				{Name: "seed", Label: "Seed", Kind: action.NumberField, Default: action.Fixed("1")},
-				{Name: "compact-after", TestID: "compact", Label: "Entries per snapshot", Kind: action.NumberField, Hint: "Empty: nodes take no snapshots on their own"},
-			},
-			Commands: func(v action.Values) ([]script.Action, error) {
-				if v["hostility"] == schedule.Calm.String() {
-					v = action.Values{"hostility": v["hostility"], "compact-after": v["compact-after"]} // The level calm takes no duration or seed.
-				}
-				return action.NewCommand("hostility", v)
-			},
 		},
 	}
 }
@@ -223,18 +195,16 @@ var linkFields = []action.Field{
 	{Name: "reorder", Label: "Out of order", Default: action.Fixed("0%")},
 }
 
-// defaultPartition returns the groups that the partition form suggests: the leader in a minority, and all other nodes.
+// defaultPartition returns the groups that the partition form suggests: a minority with the selected node or else the
+// leader, and all other nodes.
 func (m *Model) defaultPartition() string {
-	leader := m.leaderValue()
-	if leader == "" {
-		leader = "1"
-	}
-	minority := []string{leader}
+	first := fmt.Sprint(uint64(cmp.Or(m.panels.Selection.Node, m.leaderID(), 1)))
+	minority := []string{first}
 	var rest []string
 	for i := range m.session.Frame.Nodes {
 		id := fmt.Sprint(uint64(m.session.Frame.Nodes[i].ID))
 		switch {
-		case id == leader:
+		case id == first:
 		case len(minority) < (len(m.session.Frame.Nodes)-1)/2:
 			minority = append(minority, id)
 		default:
@@ -268,7 +238,7 @@ func (m *Model) messageActions() []action.Action {
 }
 
 func (m *Model) messageAction(a action.Action, verb string, enabled func() bool) action.Action {
-	a.Where, a.Enabled = action.WhereMessage, enabled
+	a.Enabled = enabled
 	a.Commands = func(action.Values) ([]script.Action, error) {
 		return action.NewCommand(verb, action.Values{"message": m.panels.Selection.Message.String()})
 	}

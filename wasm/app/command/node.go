@@ -12,17 +12,17 @@ import (
 func (m *Model) nodeActions() []action.Action {
 	return []action.Action{
 		m.nodeAction(
-			action.Action{ID: action.Crash, Label: "Crash", Key: "x", Where: action.WhereNode, Help: "Crash the node now; writes that are not on disk yet are lost"},
+			action.Action{ID: action.Crash, Label: "Crash", Key: "x", Help: "Crash the node now; writes that are not on disk yet are lost"},
 			isUp,
 			action.Command("crash"),
 		),
 		m.nodeAction(
-			action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"},
+			action.Action{ID: action.Restart, Label: "Restart", Key: "r", Help: "Restart the node from its disk"},
 			isDown,
 			action.Command("restart"),
 		),
 		m.nodeAction(
-			action.Action{ID: action.Campaign, Label: "Time out", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"},
+			action.Action{ID: action.Campaign, Label: "Time out", Key: "c", Help: "Make this node start an election"},
 			isUp,
 			action.Command("campaign"),
 		),
@@ -59,14 +59,14 @@ func (m *Model) nodeActions() []action.Action {
 		},
 		m.nodeAction(action.Action{ID: action.WipeDisk, Label: "Wipe the disk", Help: "Give the node an empty disk but keep its id. This breaks Raft's promises"}, isDown, action.Command("wipe-disk")),
 		m.nodeAction(
-			action.Action{ID: action.FreezeNode, Label: "Freeze", Where: action.WhereNode, Help: "Stop the node's clock, disk and messages while the others run on (in a script: pause)"},
+			action.Action{ID: action.FreezeNode, Label: "Freeze", Help: "Stop the node's clock, disk and messages while the others run on (in a script: pause)"},
 			func(n *view.Node) bool {
 				return n.Up && !n.Paused
 			},
 			action.Command("pause"),
 		),
 		m.nodeAction(
-			action.Action{ID: action.UnfreezeNode, Label: "Unfreeze", Where: action.WhereNode, Help: "Let the node run again (in a script: resume)"},
+			action.Action{ID: action.UnfreezeNode, Label: "Unfreeze", Help: "Let the node run again (in a script: resume)"},
 			func(n *view.Node) bool {
 				return n.Paused
 			},
@@ -79,14 +79,14 @@ func (m *Model) nodeActions() []action.Action {
 			return n.DiskHangs
 		}, action.Command("disk", "speed", "100%")),
 		m.nodeAction(
-			action.Action{ID: action.Snapshot, Label: "Snapshot", Where: action.WhereNode, Help: "Save a snapshot of the node's state machine to its disk"},
+			action.Action{ID: action.Snapshot, Label: "Snapshot", Help: "Save a snapshot of the node's state machine to its disk"},
 			func(n *view.Node) bool {
 				return n.Up && n.Applied > n.Log.Snapshot.ID.Index
 			},
 			action.Command("snapshot"),
 		),
 		m.nodeAction(
-			action.Action{ID: action.Compact, Label: "Compact", Where: action.WhereNode, Help: "Discard the log that the node's snapshot covers; take a snapshot first"},
+			action.Action{ID: action.Compact, Label: "Compact", Help: "Discard the log that the node's snapshot covers; take a snapshot first"},
 			func(n *view.Node) bool {
 				return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
 			},
@@ -124,7 +124,7 @@ func (m *Model) nodeActions() []action.Action {
 			Commands: action.Command("set-randomized-election-timeout"),
 		},
 		{
-			ID: action.AlignTimers, Label: "Align the timers", Key: "a", Help: "Let all followers time out together, which forces a split vote",
+			ID: action.AlignTimers, Label: "Align the timers", Key: "a", Help: "Let all followers time out together if they hear from no leader",
 			Enabled:  m.hasNodeUp,
 			Commands: m.staggerTimers(func(int) int { return 0 }),
 		},

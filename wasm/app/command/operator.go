@@ -16,7 +16,7 @@ func (m *Model) operatorActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.RestartWithOptions, Label: "Restart with other options …", Help: "Restart the node with other options, as in a rolling upgrade",
-			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
+			Enabled: func() bool { return m.hasTarget(isDown) },
 			Fields: []action.Field{
 				m.nodeField("Node", isDown),
 				{Name: "options", Label: "Options", CatchAll: true, Default: action.Fixed("prevote=true"), Hint: "As in scripts, separated by spaces. All other options stay"},
@@ -34,7 +34,7 @@ func (m *Model) operatorActions() []action.Action {
 		m.nodeAction(action.Action{ID: action.ForceNewCluster, Label: "Start a new cluster from it", Help: "Make this node the only member after a majority is lost for good; writes may be lost"}, isDown, action.Command("force-new-cluster")),
 		{
 			ID: action.RestoreDisk, Label: "Restore a disk …", Help: "Replace the node's disk with an older copy. This breaks Raft if the node has voted or acknowledged entries since",
-			Enabled: func() bool { return len(m.session.Frame.DiskCopies) > 0 && len(m.nodeOptions(isDown)) > 0 },
+			Enabled: func() bool { return len(m.session.Frame.DiskCopies) > 0 && m.hasTarget(isDown) },
 			Fields: []action.Field{
 				m.nodeField("Node", isDown),
 				// Translators: the field for a copy of a disk.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
@@ -82,10 +83,8 @@ func TestFieldsHoldAnyText(t *testing.T) {
 		fields map[string]string
 		want   string
 	}{
-		{"read", map[string]string{"key": "x log-level=none"}, "read 1 x log-level=none"},
-		{"read", map[string]string{"key": `"x`}, `read 1 "\"x"`},
-		{"propose-key", map[string]string{"key": "first name", "value": `Ann "A" Lee`}, `propose 1 "set \"first name\" \"Ann \\\"A\\\" Lee\""`},
-		{"propose-key", map[string]string{"value": ""}, `propose 1 "set x \"\""`},
+		{"propose-key", map[string]string{"times": "1", "key": "first name", "value": `Ann "A" Lee`}, `propose 1 "set \"first name\" \"Ann \\\"A\\\" Lee\""`},
+		{"propose-key", map[string]string{"times": "1", "value": ""}, `propose 1 "set x \"\""`},
 		{"link", map[string]string{"loss": " 60", "reorder": "5%"}, "link 1 2 loss=60% reorder=5%"},
 		{"clock", map[string]string{"speed": " 200% "}, "clock 1 200%"},
 	} {
@@ -112,7 +111,9 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 			require.NoError(t, err)
 			before, lines := m.Session.Script(), ""
 			for _, c := range commands {
-				lines += c.String() + "\n"
+				if !script.Eventless(c) { // A run holds only events.
+					lines += c.String() + "\n"
+				}
 			}
 			if err := m.Update(app.Act{ID: a.ID}); err != nil {
 				require.Equal(t, before, m.Session.Script(), a.ID)

@@ -21,6 +21,17 @@ func parseRequest(text string) (string, error) {
 	return "", say.Error("Write it like this: x=5, get x or del x.")
 }
 
+// parseKey returns the key of what the user has typed: a request, which may lack its value, or just a key.
+func parseKey(text string) (string, error) {
+	if command, err := fsm.ParseCommand(text); err == nil {
+		return command.Key, nil
+	}
+	if command, _ := parseShortForm(strings.TrimSpace(text)); isWord(command.Key) {
+		return command.Key, nil
+	}
+	return "", say.Error("Type the key to read, such as x.")
+}
+
 // parseShortForm reads x=5, x+abc, x:5→6 and del x. It is the inverse of view.RequestLabel for keys without spaces or operators.
 func parseShortForm(text string) (fsm.Command, bool) {
 	if !strings.Contains(text, "=") {

@@ -12,8 +12,10 @@ import (
 
 // Model holds the open dialog and the open menu.
 type Model struct {
-	Current *Dialog // the open dialog, or nil; replace it instead of modifying it, so that rollbacks work
-	Menu    string  // the name of the open menu; "" if none is open
+	Current   *Dialog // the open dialog, or nil; replace it instead of modifying it, so that rollbacks work
+	Menu      string  // the name of the open menu; "" if none is open
+	Submenu   string  // the name of the open submenu of Menu; "" if none is open
+	AtPointer bool    // a right click has opened Menu
 
 	window *browser.Window
 }
@@ -68,6 +70,9 @@ func (m *Model) OpenForm(a action.Action, arg string) {
 
 // Close closes the dialog.
 func (m *Model) Close() { m.Current = nil }
+
+// OpenMenuAtPointer opens the bar's menu after a right click.
+func (m *Model) OpenMenuAtPointer() { m.Menu, m.Submenu, m.AtPointer = action.BarMenu, "", true }
 
 // CloseMenu closes the open menu, if there is one.
 func (m *Model) CloseMenu() { m.Menu = "" }
@@ -145,7 +150,17 @@ func (m *Model) Actions() []action.Action {
 				if m.Menu == name {
 					name = ""
 				}
-				m.Menu = name
+				m.Menu, m.Submenu, m.AtPointer = name, "", false
+				return nil
+			},
+		},
+		{
+			ID: action.ToggleSubmenu, Help: "Open a menu",
+			Do: func(name string) error {
+				if m.Submenu == name {
+					name = ""
+				}
+				m.Submenu = name
 				return nil
 			},
 		},

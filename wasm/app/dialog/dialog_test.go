@@ -24,7 +24,7 @@ func TestAFormOpensWithItsExampleSelected(t *testing.T) {
 	t.Parallel()
 	var window browser.Window
 	m := dialog.New(&window)
-	m.Menu = "Cluster"
+	m.Menu = action.BarMenu
 	m.OpenForm(form, "")
 	require.Empty(t, m.Menu)
 	require.Equal(t, "read 1 x", m.Current.Preview())

@@ -117,9 +117,10 @@ func (m *Model) Submit() error {
 	return err
 }
 
-// CloseMenu closes the open menu if an action belongs to a menu.
+// CloseMenu closes the open menu before an action runs. The menu in the header closes only for its own actions.
 func (m *Model) CloseMenu(id action.ID) {
-	if action.MenuOf(id) != "" {
+	operatesMenu := id == action.ToggleMenu || id == action.ToggleSubmenu
+	if action.InMainMenu(id) || m.dialogs.Menu == action.BarMenu && !operatesMenu {
 		m.dialogs.CloseMenu()
 	}
 }

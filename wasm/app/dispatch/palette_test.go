@@ -37,7 +37,7 @@ func TestPaletteFindsByWordsInAnyOrderAndCase(t *testing.T) {
 	require.NotEmpty(t, m.Dispatcher.Matches(), "there are offers before the user types")
 	pagetest.TypeQuery(t, m, "TIMERS align")
 	require.Equal(t, action.AlignTimers, m.Dispatcher.Matches()[0].Action.ID)
-	pagetest.TypeQuery(t, m, "split vote")
+	pagetest.TypeQuery(t, m, "followers together")
 	require.Equal(t, action.AlignTimers, m.Dispatcher.Matches()[0].Action.ID, "the search includes the help")
 	pagetest.TypeQuery(t, m, "qqq")
 	require.Empty(t, m.Dispatcher.Matches())

@@ -174,7 +174,7 @@ func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
 		t.Helper()
 		require.Equal(t, []any{true, true, false, panels.TabStory}, []any{m.OffersIntro(), page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
 		m.WithdrawOffer()
-		page.Panels.Open(panels.TabCluster)
+		page.Panels.Open(panels.TabNext)
 		page.Dialogs.Open(dialog.Help)
 	}
 	m.WithdrawOffer()

@@ -154,7 +154,7 @@ func drawTotals(b *ui.Builder, m *app.Model, page string) {
 	solved := say.Join("{items} and {last}", challenges, tasks)
 	for i, row := range [][2]say.Text{
 		// Translators: a past participle, followed by the number of lessons that the reader has read.
-		{"Read", ui.When(t.Read > 0, say.Count(t.Read, "{n} lesson", "{n} lessons"))},
+		{say.ShownAs("lessons that were read", "Read"), ui.When(t.Read > 0, say.Count(t.Read, "{n} lesson", "{n} lessons"))},
 		{"Answered", ui.When(t.Answered > 0, say.Count(t.Answered, "{n} question", "{n} questions"))},
 		{"Solved", solved},
 	} {

@@ -17,12 +17,12 @@ import (
 // withNode and the others are actions that are usually possible in a certain situation.
 var (
 	withNode   = Words("clock disk timeout copy-disk")
-	withUp     = Words("propose-key read read-local campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
+	withUp     = Words("propose-key campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
 	withTwo    = Words("partition cut link")
-	withLeader = Words("propose transfer forget-leader add-node add-learner demote remove change-members isolate")
+	withLeader = Words("propose read transfer forget-leader add-node add-learner demote remove change-members isolate")
 	moving     = Words("slower faster next-event choose")
 	inRun      = Words("previous-event find way recovers quiet")
-	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun)
+	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun, Words("split-vote"))
 )
 
 // Words splits a list of action IDs.
@@ -64,19 +64,19 @@ var Moments = []struct {
 		m := Page(t, 3)
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(cluster, Words("propose isolate"))},
+	}, slices.Concat(cluster, Words("propose read inspect isolate"))},
 	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
 	{"a node selected that has applied something", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot inspect"))},
 	{"a node selected that is down", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "1")
 		Press(t, m, action.Crash)
 		return m
-	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe isolate"))},
+	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect isolate"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -123,13 +123,13 @@ var Moments = []struct {
 		require.NoError(t, m.Do("pause 2"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "pause"), Words("back start propose isolate resume"))},
+	}, slices.Concat(without(cluster, "pause"), Words("back start propose read inspect isolate resume"))},
 	{"a node whose disk hangs is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("disk 2 hang"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "disk-hang"), Words("back start propose isolate disk-work"))},
+	}, slices.Concat(without(cluster, "disk-hang"), Words("back start propose read inspect isolate disk-work"))},
 	{"a message that is held is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -142,12 +142,19 @@ var Moments = []struct {
 		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(without(cluster, "propose-key"), without(withLeader, "demote"), Words("propose-key back start snapshot promote"))},
+	}, slices.Concat(without(cluster, "split-vote"), without(withLeader, "demote"), Words("inspect back start snapshot promote"))},
 	{"a joint configuration", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\n"+Three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
 		return m
 	}, slices.Concat(cluster, withLeader, Words("back start snapshot leave-joint"))},
+	{"a removed leader in lossy weather", func(t testing.TB) *app.Model {
+		m := Leading(t)
+		for _, line := range []string{"propose-conf-change 1 r1", "stabilize log-level=none", "hostility lossy"} {
+			require.NoError(t, m.Do(line))
+		}
+		return m
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot promote shut-down end-weather"))},
 	{"a cluster of one", func(t testing.TB) *app.Model {
 		m := Page(t, 1)
 		Until(t, m, HasLeader)

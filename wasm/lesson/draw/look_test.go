@@ -92,7 +92,7 @@ func TestALessonShowsOnlyThePartsThatItTalksAbout(t *testing.T) {
 			require.Equal(t, want, lessondraw.Look(m).Topics, name)
 			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 		}
-		require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabCluster}))
+		require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabNext}))
 		require.Equal(t, all, lessondraw.Look(m).Topics, "a panel is open")
 		require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
 		require.NoError(t, m.Do("crash 3"))

@@ -3,126 +3,55 @@ package draw
 import (
 	"fmt"
 
+	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/schedule"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
-// ContextBar draws the bar below the stage: the request field, the repair of the latest fault, the actions for the selected node
-// or message, and the way to all other actions.
+// SVG paths for LineIcon.
+const (
+	iconMore    = "M2.5 8h.01 M8 8h.01 M13.5 8h.01"
+	iconWeather = "M4 10a3 3 0 0 1 0-6a4 4 0 0 1 7.7 0a3 3 0 0 1 .3 6z M5 12.5l-1 2.5 M8.5 12.5l-1 2.5 M12 12.5l-1 2.5"
+)
+
+// ContextBar draws the bar below the stage: the request and its recipient, the selection, the likeliest actions, the button
+// for all others, and the weather.
 func ContextBar(b *ui.Builder, m *app.Model) {
-	where, about := action.Where(""), ""
-	if v, ok := m.Panels.SelectedMessage(); ok {
-		where, about = action.WhereMessage, fmt.Sprintf("%v → %v", v.From, v.To)
-	} else if n, ok := m.Panels.SelectedNode(); ok {
-		where, about = action.WhereNode, n.Name
+	node, hasNode := m.Panels.SelectedNode()
+	message, hasMessage := m.Panels.SelectedMessage()
+	hasSelection := hasNode || hasMessage
+	isUnused := b.Look.Stage.NoRequests && !hasSelection
+	b.SetRoot(ui.RootContext, "class", "context"+ui.When(isUnused, " unused")+ui.When(hasMessage, " of-message"))
+	drawRequest(b, m)
+	switch {
+	case hasMessage:
+		name := fmt.Sprintf("%v → %v", message.From, message.To)
+		drawSelection(b, name, false, action.Invocation{ID: action.SelectMessage, Arg: message.Name})
+	case hasNode:
+		drawSelection(b, node.Name, node.Up, action.Invocation{ID: action.SelectNode, Arg: fmt.Sprint(uint64(node.ID))})
 	}
-	isUnused := b.Look.Stage.NoRequests && about == ""
-	b.SetRoot(ui.RootContext, "class", "context"+ui.When(isUnused, " unused"))
-	drawRequestField(b, m)
-	if about == "" {
-		drawHeal(b, m, m.Window.Narrow)
-		drawRestart(b, m)
+	for _, a := range barActions(m) {
+		b.ToolButton(ui.RootContext, m, a)
 	}
-	if about != "" {
-		drawSelection(b, m, about)
-	} else if !b.Look.Stage.NoHint {
+	drawMenuButton(b, m.Dialogs.Menu == action.BarMenu)
+	if !hasSelection && !b.Look.Stage.NoHint {
 		b.AddGroup("context.hint", true, func() {
 			b.Text(ui.RootContext, "context.hint", "p", "Click a node, or draw a wall.", "class", "hint")
 		})
 	}
-	for _, a := range m.Dispatcher.All() {
-		// Snapshot and Compact keep their places: each enables the other, and a second click must not discard the log.
-		staysInPlace := (a.ID == action.Snapshot || a.ID == action.Compact) && ui.IsEnabled(m, action.Crash)
-		if a.Where != "" && a.Where == where && (a.Enabled() || staysInPlace) {
-			b.ToolButton(ui.RootContext, m, a)
-		}
-	}
-	if where == action.WhereNode && !m.Appearance.Presenting {
-		b.AddGroup("context.inspect", true, func() {
-			b.Text(ui.RootContext, "context.inspect", "button", "Inspect", "type", "button",
-				"data-act", string(action.ShowTab), "data-arg", panels.TabInspector, "data-testid", "inspect", "title", "Show the details of this node")
-		})
-	}
-	if about != "" {
-		drawHeal(b, m, true)
-	}
-	if where == action.WhereNode && !ui.IsEnabled(m, action.Propose) {
-		b.AddGroup("context.down", about, func() {
-			b.Text(ui.RootContext, "context.down", "p", say.Fill("{node} is down, and there is no leader yet.", about), "class", "hint", "data-testid", "nobody-to-ask")
-		})
-	}
-	isOpen := m.Panels.Tab == panels.TabCluster
-	b.AddGroup("context.cluster", isOpen, func() {
-		b.Text(ui.RootContext, "context.cluster", "button", action.ClusterMenu, "type", "button", "class", "to-cluster", "aria-current", fmt.Sprint(isOpen),
-			"data-act", string(action.ShowTab), "data-arg", panels.TabCluster, "data-testid", "menu.Cluster", "title", "Change the members, the network and the nodes")
-	})
+	drawWeather(b, m)
 }
 
-// drawSelection names what is selected. For a node, that is a button which ends the selection.
-func drawSelection(b *ui.Builder, m *app.Model, about string) {
-	const key = "context.about"
-	b.AddGroup(key, about, func() {
-		id := m.Panels.Selection.Node
-		if id == 0 {
-			b.Text(ui.RootContext, key, "strong", about, "class", "about")
-			return
-		}
-		b.Text(ui.RootContext, key, "button", about, "type", "button", "class", "about", "aria-label", say.Fill("Deselect {node}", about),
-			"data-act", string(action.SelectNode), "data-arg", fmt.Sprint(uint64(id)), "data-testid", "deselect-node")
-	})
-}
-
-// drawHeal offers to repair the links. Its label is short if room is scarce.
-func drawHeal(b *ui.Builder, m *app.Model, isShort bool) {
-	heal, _ := m.Dispatcher.ByID(action.Heal)
-	if !heal.Enabled() {
-		return
-	}
-	label := heal.Label
-	if !isShort {
-		label = ui.Either(m.Commands.HasCutLink(), say.Text("Heal the network"), say.Text("Restore the links"))
-	}
-	b.AddGroup("context.heal", label, func() {
-		b.Text(ui.RootContext, "context.heal", "button", label, "type", "button", "data-act", string(heal.ID), "data-testid", "cluster-heal", "title", ui.ActionTitle(heal))
-	})
-}
-
-// drawRestart offers to restart the nodes that are down.
-func drawRestart(b *ui.Builder, m *app.Model) {
-	const namesMax = 3
-	var down []string
-	for i := range m.Session.Frame.Nodes {
-		if n := &m.Session.Frame.Nodes[i]; !n.Up {
-			down = append(down, n.Name)
-		}
-	}
-	restart, _ := m.Dispatcher.ByID(action.RestartAll)
-	if !restart.Enabled() {
-		return
-	}
-	label := restart.Label
-	if m.Window.Narrow && len(down) > 1 {
-		label = say.Text("Restart")
-	} else if len(down) <= namesMax {
-		label = say.Fill("Restart {nodes}", say.List(down))
-	}
-	b.AddGroup("context.restart", label, func() {
-		b.Text(ui.RootContext, "context.restart", "button", label, "type", "button", "data-act", string(restart.ID), "data-testid", "cluster-restart", "title", restart.Help)
-	})
-}
-
-// drawRequestField draws the text field for a client request, and the button Write.
-func drawRequestField(b *ui.Builder, m *app.Model) {
-	propose, _ := m.Dispatcher.ByID(action.Propose)
+// drawRequest draws the field for a request, Write and Read, and the recipient unless that is the selected node.
+func drawRequest(b *ui.Builder, m *app.Model) {
 	to := say.Text("the leader")
-	if id, ok := m.Commands.Recipient(); ok {
-		to = ui.NodeName(m, id)
-		// Translators: a button; {verb} is its label without a recipient.
-		propose.Label = say.Fill("{verb} to {node}", propose.Label, to)
+	recipient, hasRecipient := m.Commands.Recipient()
+	if hasRecipient {
+		to = ui.NodeName(m, recipient)
 	}
 	problem := m.Commands.RequestError
 	b.AddGroup("request", [3]string{to, m.Commands.Request, problem}, func() {
@@ -135,5 +64,66 @@ func drawRequestField(b *ui.Builder, m *app.Model) {
 			b.Text("request", "request.error", "span", problem, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
 		}
 	})
-	b.ToolButton(ui.RootContext, m, propose)
+	for _, id := range []action.ID{action.Propose, action.Read} {
+		a, _ := m.Dispatcher.ByID(id)
+		b.ToolButton(ui.RootContext, m, a)
+	}
+	if hasRecipient && recipient == m.Panels.Selection.Node {
+		return
+	}
+	b.AddGroup("context.recipient", to, func() {
+		text := ui.Either(hasRecipient, say.Fill("at {node}", to), say.Text("no leader"))
+		b.Text(ui.RootContext, "context.recipient", "span", text, "class", "recipient", "data-testid", "recipient")
+	})
+}
+
+// drawSelection names what is selected, on a button that ends the selection.
+func drawSelection(b *ui.Builder, name string, isRecipient bool, toggle action.Invocation) {
+	const key = "context.about"
+	b.AddGroup(key, [3]any{name, isRecipient, toggle}, func() {
+		text := ui.Either(isRecipient, say.Fill("at {node}", name), name)
+		help := say.Fill("Deselect {node}", name)
+		label := ui.Either(isRecipient, ui.Labelled(text, help), help)
+		b.Add(ui.RootContext, key, "button", "type", "button", "class", "about", "title", help, "aria-label", label,
+			"data-act", string(toggle.ID), "data-arg", toggle.Arg, "data-testid", "end-selection")
+		b.Text(key, key+".name", "span", text, "data-names", name+"=chosen")
+		b.LineIcon(key, ui.IconCross)
+	})
+}
+
+func drawMenuButton(b *ui.Builder, isOpen bool) {
+	const key = "context.more"
+	b.AddGroup(key, isOpen, func() {
+		b.Add(ui.RootContext, key, "button", "type", "button", "class", "to-menu", "aria-label", "More actions", "title", "More actions",
+			"aria-haspopup", "menu", "aria-expanded", fmt.Sprint(isOpen),
+			"data-act", string(action.ToggleMenu), "data-arg", action.BarMenu, "data-testid", "menu.bar")
+		b.LineIcon(key, iconMore)
+	})
+}
+
+var weatherNames = map[schedule.Hostility]say.Text{
+	schedule.Lossy: "Lossy weather",
+	schedule.Rough: "Rough weather",
+	schedule.Cruel: "Cruel weather",
+}
+
+// drawWeather draws the weather while it lasts, as a button that ends it.
+func drawWeather(b *ui.Builder, m *app.Model) {
+	const key = "context.weather"
+	name, lasts := weatherNames[m.Commands.Weather()]
+	if !lasts {
+		return
+	}
+	const second = 1000 * core.Millisecond
+	left := m.Session.Weather().Weather.Until - m.Session.Frame.Now
+	seconds := int((left + second - 1) / second)
+	b.AddGroup(key, [2]any{name, seconds}, func() {
+		end, _ := m.Dispatcher.ByID(action.EndWeather)
+		b.Add(ui.RootContext, key, "button", "type", "button", "class", "weather", "title", end.Help, "data-act", string(end.ID), "data-testid", string(end.ID))
+		b.LineIcon(b.Add(key, key+".cloud", "span", "class", "cloud"), iconWeather)
+		b.Text(key, key+".name", "strong", name)
+		b.Text(key, key+".left", "span", say.Fill("{seconds} s left", seconds), "class", "time-left")
+		b.Text(key, key+".end", "span", end.Label, "class", "aside")
+		b.LineIcon(key, ui.IconCross)
+	})
 }

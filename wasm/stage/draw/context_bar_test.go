@@ -2,6 +2,7 @@ package draw_test
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -11,7 +12,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/ui"
+	"glassraft/wasm/stage"
 )
 
 // After a crash, a request goes to the leader. If there is none, the page says why Propose is grey.
@@ -21,18 +22,18 @@ func TestRequestsAfterACrash(t *testing.T) {
 	scenetest.Until(t, m, pagetest.HasLeader)
 	leader, _ := m.Session.Frame.Leader()
 	for _, row := range []struct{ node, label, why string }{
-		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to " + leader.Name, ""},
-		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and there is no leader yet."},
+		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to " + leader.Name, "at " + leader.Name},
+		{strconv.Itoa(int(leader.ID)), "Request to the leader", "no leader"},
 	} {
 		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: row.node}))
 		require.NoError(t, m.Update(app.Act{ID: action.Crash}))
 		s := scene.Draw(m)
 		label, _ := scenetest.Find(s, "request.name")
 		require.Equal(t, row.label, label.Text)
-		why, _ := scenetest.Find(s, "context.down")
+		why, _ := scenetest.Find(s, "context.recipient")
 		require.Equal(t, row.why, why.Text)
 		button, _ := scenetest.Find(s, "button.context.propose")
-		require.Equal(t, row.why != "", scenetest.Attr(button, "aria-disabled") == "true")
+		require.Equal(t, row.why == "no leader", scenetest.Attr(button, "aria-disabled") == "true")
 	}
 }
 
@@ -64,7 +65,7 @@ func TestAPresenterCanWriteHealAndCrash(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster+"partition 1\n", app.Act{ID: action.TogglePresenting}, app.Act{ID: action.SelectNode, Arg: "2"})
 	s := scene.Draw(m)
-	for _, key := range []string{"request.input", "button.context.propose", "context.heal", "button.context.crash"} {
+	for _, key := range []string{"request.input", "button.context.propose", "button.context.heal", "button.context.crash"} {
 		_, found := scenetest.Find(s, key)
 		require.True(t, found, key)
 	}
@@ -73,16 +74,86 @@ func TestAPresenterCanWriteHealAndCrash(t *testing.T) {
 func TestEveryRepairInTheBarRepairsSomething(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster+"cut 1 2\nlink 1 3 loss=50%\n")
-	for _, label := range []string{"Heal the network", "Restore the links"} {
-		require.Equal(t, []string{label}, scenetest.TextsOf(scene.Draw(m), "cluster-heal"))
+	for _, label := range []string{"Heal", "Restore the links"} {
+		require.Equal(t, label, buttonLabels(m))
 		pagetest.Press(t, m, action.Heal)
 	}
 	require.Empty(t, m.Session.Frame.Links)
-	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "cluster-heal"))
+	require.Empty(t, buttonLabels(m))
 }
 
-func TestTheButtonsOfANodeBeginWithCrashAndEndWithInspect(t *testing.T) {
+// buttonLabels returns the labels of the bar's buttons after Write and Read.
+func buttonLabels(m *app.Model) string {
+	var labels []string
+	for _, e := range scenetest.Drawn(scene.Draw(m), "button.context.") {
+		if e.Text != "" {
+			labels = append(labels, e.Text)
+		}
+	}
+	return strings.Join(labels[2:], ", ")
+}
+
+const removeLeader = "propose-conf-change 1 r1\nstabilize\n"
+
+func TestTheBarOffersTheLikeliestActionsThatFit(t *testing.T) {
 	t.Parallel()
-	m := scenetest.AfterScript(t, scenetest.LedCluster+"cut 1 2\n", app.Act{ID: action.SelectNode, Arg: "2"})
-	require.Regexp(t, `(?s)S2.*Crash.*Time out.*Freeze.*Inspect.*Heal`, scenetest.Outline(m, ui.RootContext))
+	for name, row := range map[string]struct {
+		script, node string
+		width        float64
+		want         string
+	}{
+		"a follower":             {"", "2", 1000, "Crash, Time out, Snapshot, Cut it off, Freeze"},
+		"less room":              {"", "2", 660, "Crash, Time out, Snapshot"},
+		"a phone":                {"", "2", 390, "Crash"},
+		"a leader behind a wall": {"partition 1\nsnapshot 1\n", "1", 1000, "Heal, Crash, Compact, Freeze"},
+		"a learner":              {"propose-conf-change 1 l3\nstabilize\n", "3", 390, "Promote"},
+		"a node that is down":    {"crash 2\n", "2", 1000, "Restart"},
+		"no selection":           {"crash 2\ncut 1 3\n", "", 1000, "Heal, Restart S2"},
+		"a removed leader":       {removeLeader, "1", 390, "Shut down S1"},
+	} {
+		m := scenetest.AfterScript(t, scenetest.LedCluster+row.script)
+		pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: row.width, Height: 500}})
+		pagetest.Send(t, m, app.Narrow(row.width <= 640))
+		if row.node != "" {
+			pagetest.Click(t, m, action.SelectNode, row.node)
+		}
+		require.Equal(t, row.want, buttonLabels(m), name)
+	}
+}
+
+func TestShuttingDownARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster+removeLeader)
+	require.Equal(t, "Shut down S1", buttonLabels(m))
+	pagetest.Press(t, m, action.ShutDown)
+	require.NoError(t, m.Do("run for 2s"))
+	leader, ok := m.Session.Frame.Leader()
+	require.True(t, ok)
+	require.NotEqual(t, "S1", leader.Name)
+}
+
+func TestNobodyWinsAVoteThatTheUserSplits(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.SplitVote})
+	require.NoError(t, m.Do("run for 100ms"))
+	for _, n := range m.Session.Frame.Nodes[1:] {
+		require.Equal(t, "candidate", n.Role)
+	}
+}
+
+func TestEndingTheWeatherRepairsItsFaults(t *testing.T) {
+	t.Parallel()
+	for seed := range 12 {
+		m := scenetest.AfterScript(t, scenetest.LedCluster)
+		require.NoError(t, m.Do("hostility cruel for=5s seed="+strconv.Itoa(seed)))
+		require.NoError(t, m.Do("run for 2500ms"))
+		require.Regexp(t, `(?s)Cruel weather.*3 s left`, scenetest.TextIn(scene.Draw(m), "context.weather"))
+		pagetest.Press(t, m, action.EndWeather)
+		require.Empty(t, scenetest.Drawn(scene.Draw(m), "context.weather"))
+		require.Empty(t, m.Session.Frame.Links)
+		require.Empty(t, m.Session.Frame.UsualLink)
+		for _, n := range m.Session.Frame.Nodes {
+			require.True(t, n.Up && !n.Paused && !n.DiskHangs, n.Name)
+		}
+	}
 }

@@ -1,0 +1,59 @@
+package command
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// leaderActions returns the actions that leave the cluster without a leader.
+func (m *Model) leaderActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ShutDown, Label: "Shut down the removed leader", Help: "Stop the removed leader, so that the others elect a new one",
+			Enabled: func() bool { return m.RemovedLeader() != 0 },
+			Commands: func(action.Values) ([]script.Action, error) {
+				return action.NewCommand("crash", action.Values{"node": fmt.Sprint(uint64(m.RemovedLeader())), "how": "clean"})
+			},
+		},
+		{
+			ID: action.SplitVote, Label: "Split the vote", Help: "Crash the leader, and make all other voters time out at once",
+			Enabled:  func() bool { return len(m.nodeOptions(canCampaign)) > 1 },
+			Commands: m.splitVote,
+		},
+	}
+}
+
+func isLeader(n *view.Node) bool { return n.Role == core.Leader.String() }
+
+func canCampaign(n *view.Node) bool {
+	runs := n.Up && !n.Paused
+	return runs && !isLeader(n) && n.Standing == view.StandingVoter
+}
+
+// RemovedLeader returns the node that still leads although it has applied its own removal, or 0 if there is none.
+func (m *Model) RemovedLeader() core.NodeID {
+	for i := range m.session.Frame.Nodes {
+		if n := &m.session.Frame.Nodes[i]; isLeader(n) && n.Standing == view.StandingOutside {
+			return n.ID
+		}
+	}
+	return 0
+}
+
+// splitVote makes every voter vote for itself. A leader cannot campaign, and its vote could decide the election, so it crashes.
+func (m *Model) splitVote(action.Values) ([]script.Action, error) {
+	var crashes, campaigns []core.Event
+	for i := range m.session.Frame.Nodes {
+		switch n := &m.session.Frame.Nodes[i]; {
+		case isLeader(n):
+			crashes = append(crashes, core.Crash{Node: n.ID})
+		case canCampaign(n):
+			campaigns = append(campaigns, core.Campaign{Node: n.ID})
+		}
+	}
+	return action.Events(append(crashes, campaigns...)...)
+}

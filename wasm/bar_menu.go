@@ -1,0 +1,107 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"fmt"
+
+	"honnef.co/go/js/dom/v2"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// The model decides what the menu of the bar holds. Its position in the window and the focus are known only to the browser.
+
+const (
+	barMenu       = "[data-root=actions]"
+	barMenuButton = "[data-root=context] [aria-haspopup]"
+)
+
+// onRightClick opens the bar's menu at the pointer. Screens without the bar keep the browser's own menu.
+func (p *page) onRightClick(e *dom.MouseEvent, target *element) {
+	button := p.querySelector(barMenuButton)
+	hasBar := button != nil && button.OffsetWidth() > 0
+	if !hasBar || !isInside(target, "[data-root=stage]") {
+		return
+	}
+	e.PreventDefault()
+	p.drag = dragState{} // A long press of a finger has begun a drag.
+	var click app.RightClick
+	if node := closest(target, "[data-act="+string(action.SelectNode)+"]"); node != nil {
+		click.Node, _ = action.ParseNode(node.GetAttribute("data-arg"))
+	}
+	x, y := pointerPosition(e)
+	p.placeBarMenu(fmt.Sprintf("%.0fpx + 4px", x), fmt.Sprintf("%.0fpx + 4px", y))
+	p.update(click)
+}
+
+func (p *page) placeBarMenuAbove(button *element) {
+	box := button.GetBoundingClientRect()
+	p.placeBarMenu(fmt.Sprintf("%.0fpx - 50%%", box.Left()+box.Width()/2), fmt.Sprintf("%.0fpx - 100%% - 8px", box.Top()))
+}
+
+// placeBarMenu sets the menu's upper left corner, as CSS sums in which 100% is the menu's size. The style sheet keeps the
+// menu inside the window.
+func (p *page) placeBarMenu(left, top string) {
+	style := p.querySelector(barMenu).Get("style")
+	style.Call("setProperty", "--left", left)
+	style.Call("setProperty", "--top", top)
+}
+
+// focusBarMenuButton takes the focus out of the menu before that closes.
+func (p *page) focusBarMenuButton() {
+	if button := p.querySelector(barMenuButton); button != nil {
+		button.Focus()
+	}
+}
+
+// handleBarMenuKey handles the keys of the open menu, and reports whether the key was one of them. The page's shortcuts
+// close the menu.
+func (p *page) handleBarMenuKey(e *dom.KeyboardEvent, name string, target *element) bool {
+	if p.model.Dialogs.Menu != action.BarMenu {
+		return false
+	}
+	closeMenu := app.Act{ID: action.ToggleMenu, Arg: action.BarMenu}
+	switch name {
+	case "ArrowDown", "ArrowUp", "Home", "End":
+		p.moveBarMenuFocus(name, target)
+	case "ArrowRight":
+		if isInside(target, barMenu+" [aria-expanded=false]") {
+			p.update(clickMessage(target))
+		}
+	case "ArrowLeft":
+		if heading := p.querySelector(barMenu + " [aria-expanded=true]"); heading != nil {
+			heading.Focus()
+			p.update(clickMessage(heading))
+		}
+	case "Escape", "Tab", "Shift+Tab":
+		p.focusBarMenuButton()
+		p.update(closeMenu)
+	case "Enter", " ":
+		return true // The browser clicks the focused item.
+	default:
+		if p.model.Dispatcher.Handles(name) {
+			p.update(closeMenu)
+		}
+		return false
+	}
+	e.PreventDefault()
+	return true
+}
+
+// moveBarMenuFocus focuses the item to which a key leads. The arrows wrap around.
+func (p *page) moveBarMenuFocus(key string, from *element) {
+	items := p.document.Call("querySelectorAll", barMenu+" button")
+	count, at := items.Length(), -1
+	if count == 0 { // The menu isn't drawn yet.
+		return
+	}
+	for i := range count {
+		if items.Index(i).Equal(from.Underlying()) {
+			at = i
+		}
+	}
+	to := map[string]int{"ArrowDown": at + 1, "ArrowUp": max(at, 0) - 1, "Home": 0, "End": -1}[key]
+	items.Index((to + count) % count).Call("focus")
+}
