@@ -46,6 +46,14 @@ func ownerOf(index core.Index, attempts []ledger.Attempt) (owner ledger.Attempt,
 // of their own have the outcome of the one that got furthest. The Reason of a pending request says what it waits for.
 type Status struct {
 	Operation
+	Handle  core.HandleID // of the attempt
+	Asked   int           // the event that brought the attempt, from 1
+	Retries int           // the earlier attempts
+	Change  bool          // it is a membership change
+
+	Own       OwnCopy // of a read
+	Unchecked bool    // it is a read that needs no majority to confirm the leader
+
 	HasEntry bool // a leader has appended this attempt
 	Stuck    bool // it is pending until a fault is repaired or another leader takes over
 	Dropped  bool // it is a pending read that no node keeps, so no answer will come
@@ -98,7 +106,13 @@ func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
 			Reason:  reply.Result.Reason,
 			Event:   reply.Ended,
 		},
-		HasEntry: len(a.Entries) > 0,
+		Handle:    a.Handle,
+		Asked:     a.Asked,
+		Retries:   a.Retries,
+		Change:    a.Kind == core.KindProposeConfChange,
+		Own:       OwnCopy(a.Own),
+		Unchecked: a.Unchecked,
+		HasEntry:  len(a.Entries) > 0,
 	}
 	switch {
 	case s.Outcome == core.Answered && reply.Handle != a.Handle:

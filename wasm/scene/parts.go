@@ -10,6 +10,7 @@ import (
 	lessondraw "glassraft/wasm/lesson/draw"
 	logviewdraw "glassraft/wasm/logview/draw"
 	panelsdraw "glassraft/wasm/panels/draw"
+	requestsdraw "glassraft/wasm/requests/draw"
 	stagedraw "glassraft/wasm/stage/draw"
 	tabledraw "glassraft/wasm/table/draw"
 	timelinedraw "glassraft/wasm/timeline/draw"
@@ -66,6 +67,7 @@ var parts = [...]struct {
 	{name: "error", draw: drawErrorToast},
 	{name: "headline", draw: panelsdraw.Headline, needs: ui.PartHeadline},
 	{name: "stage", draw: stagedraw.Ground, needs: ui.PartStage},
+	{name: "requests", draw: requestsdraw.Requests, needs: ui.PartStage | ui.PartLogs},
 	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true},
 	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},
 	{name: "labels", draw: stagedraw.Labels, needs: ui.PartStage},

@@ -11,6 +11,9 @@ const (
 	// ScaleMax is the largest scale, except on a projector.
 	ScaleMax          = 1.6
 	scaleMaxProjected = 4
+
+	// StripHeight is the height of the strip of requests in CSS pixels. On a projector, it grows with the picture.
+	StripHeight = 34
 )
 
 // Contents is what the picture must have room for. It describes a whole lesson or challenge, so that nothing moves between its steps.
@@ -20,12 +23,14 @@ type Contents struct {
 	Table     Size // the table's natural size; zero if there is no table
 	Rows      Rows // the arrangement for a picture that is too small for the ring and the table
 	Projected bool // the picture is read from afar
+	Requests  bool // the strip of requests runs along the top
 }
 
 // arrangement is the result of the layout rule. The ring's upper left corner is the origin.
 type arrangement struct {
 	scale float64
 	view  Box // the whole picture
+	strip Box
 	ring  Size
 	table Pixel // the table's upper left corner
 	rows  Rows  // zero unless the ring is unrolled
@@ -50,13 +55,37 @@ func RoomFor(table Size, seats int) Room {
 	}
 }
 
-// arrange puts the table beside the ring or below it, whichever allows the larger scale. The size is in CSS pixels.
-// web/src/first-stage.js makes the same choice while the program loads.
+// BelowStrip returns what the strip of requests leaves of a picture. Both sizes are in CSS pixels.
+func (c Contents) BelowStrip(size Size) Size {
+	switch {
+	case !c.Requests:
+	case c.Projected:
+		size.Height -= max(StripHeight, size.Height/18, size.Width/41)
+	default:
+		size.Height -= StripHeight
+	}
+	return size
+}
+
+// arrange lays out a picture of a size in CSS pixels.
 func (c Contents) arrange(size Size, seats int) arrangement {
+	a := c.arrangeBelowStrip(size, seats)
+	bottom := a.view.Top
+	a.view.Top -= (size.Height - c.BelowStrip(size).Height) / a.scale
+	a.strip = Box{a.view.Left, a.view.Top, a.view.Right, bottom}
+	return a
+}
+
+// arrangeBelowStrip puts the table beside the ring or below it, whichever allows the larger scale.
+// web/src/first-stage.js makes the same choice while the program loads.
+func (c Contents) arrangeBelowStrip(whole Size, seats int) arrangement {
+	size := c.BelowStrip(whole)
 	margin := min(max((min(size.Width, size.Height)-380)/10, 2), 16)
 	largest, smallest := ScaleMax, ScaleMin
 	if c.Projected {
-		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, ReadableScale(size)), ScaleMin)
+		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, ReadableScale(whole)), ScaleMin)
+		growth := max(whole.Height-size.Height-StripHeight, 0)
+		margin = max(margin-growth/2, 2) // A larger strip must not make the rest smaller.
 	}
 	fit := func(natural Size) float64 {
 		return min(largest, (size.Width-2*margin)/natural.Width, (size.Height-2*margin)/natural.Height)

@@ -124,6 +124,7 @@ func (p *Plan) placeCaption(b *Band, home Pixel, avoid Obstacles, extraCost func
 // captionCentres returns where the centre of a caption may be: anywhere in the picture on the ring's side of the table.
 func (p *Plan) captionCentres(words Size) Box {
 	room := p.View.Grown(-8)
+	room.Top = max(room.Top, p.Strip.Bottom+6)
 	if p.Table.X > p.Size.Width {
 		room.Right = p.Size.Width
 	} else if p.Table.Y > p.Size.Height {
@@ -170,7 +171,7 @@ func (p *Plan) placeCaptionInRows(bands []Band, number int, avoid Obstacles) {
 	b, least := &bands[number], math.Inf(1)
 	x := p.LeftOfBands() - b.Words.Width/2
 	rows, offsets := b.Members, []float64{0, 0.5, -0.5} // Between two rows, it passes their tags and messages.
-	if b.Counter != 0 { // A count may have no members yet, and arrows leave its node's row.
+	if b.Counter != 0 {                                 // A count may have no members yet, and arrows leave its node's row.
 		rows, offsets = append([]core.NodeID{b.Counter}, rows...), offsets[1:]
 	}
 	for _, offset := range offsets {

@@ -46,6 +46,7 @@ func newRowPlan(a arrangement, order []core.NodeID, d division) *Plan {
 	p := &Plan{
 		Scale:       a.scale,
 		View:        a.view,
+		Strip:       a.strip,
 		Table:       a.table,
 		Size:        a.ring,
 		Nodes:       make([]Pixel, len(order)),

@@ -14,6 +14,7 @@ const WallWidth = 14
 type Plan struct {
 	Scale float64 // the CSS pixels in a unit
 	View  Box     // the whole picture
+	Strip Box     // the room of the requests at its top; without them it has no height
 	Table Pixel   // the table's upper left corner
 
 	Size   Size    // of the ring's box; in rows, of all that is to the left of the table
@@ -51,6 +52,7 @@ func (m *Model) newPlan(d division) *Plan {
 	p := &Plan{
 		Scale:     a.scale,
 		View:      a.view,
+		Strip:     a.strip,
 		Table:     a.table,
 		Size:      r.size,
 		Nodes:     make([]Pixel, m.nodes),

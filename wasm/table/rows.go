@@ -25,7 +25,8 @@ const (
 )
 
 // unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
-func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
+func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, stage.Rows) {
+	size, afar := contents.BelowStrip(whole), contents.Projected
 	l.NameWidth, l.Legend = 0, false
 	if l.need.open {
 		l.Foot = captionHeight
@@ -33,7 +34,7 @@ func (l Layout) unrolled(size stage.Size, afar bool) (*Layout, stage.Rows) {
 	l.stack(l.leastGap())
 	wanted, largest := 1.0, 1.0
 	if afar {
-		wanted, largest = stage.ReadableScale(size), rowsScaleAfar
+		wanted, largest = stage.ReadableScale(whole), rowsScaleAfar
 	}
 	scaleFor := func(columns core.Index) float64 {
 		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.tail() + 2*rowsMargin)

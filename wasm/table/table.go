@@ -121,7 +121,7 @@ func (m *Model) measure(scope Scope) {
 		return
 	}
 	m.measured, m.ring, m.rows = now, nil, nil
-	contents := stage.Contents{Projected: now.afar}
+	contents := stage.Contents{Projected: now.afar, Requests: now.topics.Clients}
 	need := openNeed(now.nodes, now.size.Width, now.sessions, now.afar)
 	if scope.Need != nil {
 		need, contents.Seats = *scope.Need, scope.Need.nodes
@@ -129,7 +129,7 @@ func (m *Model) measure(scope Scope) {
 	need.nodes, need.disks = max(need.nodes, now.nodes), need.disks || now.disks
 	if now.topics.Logs {
 		m.ring = newLayout(need, now.topics)
-		m.rows, contents.Rows = m.ring.unrolled(now.size, now.afar)
+		m.rows, contents.Rows = m.ring.unrolled(now.size, contents)
 		contents.Table = m.ring.Size
 		if contents.NeedsRows(now.size, need.nodes) { // The ring is worth more than the table's spare room.
 			tight, tighter := m.ring.tight(), contents

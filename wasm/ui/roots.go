@@ -30,6 +30,7 @@ const (
 	RootContext        = "context"
 	RootStops          = "stops"
 	RootCard           = "card.slot"
+	RootRequests       = "stage.requests"
 	RootLogs           = "logs"       // the table
 	RootLogMarks       = "logs.marks" // what stands below the rows of the table
 	RootFigure         = "figure"

@@ -4,7 +4,7 @@
  * See Window in tools/site/internal/first/screen.go.
  * @typedef {{Width: number, Height: number}} Size
  * @typedef {{size: Size, place: string, patch: string}} Stage
- * @typedef {{patch: string, stages: Stage[], rooms?: {Beside: Size, Below: Size}[]}} Patches
+ * @typedef {{patch: string, stages: Stage[], rooms?: {Beside: Size, Below: Size}[], strip?: number}} Patches
  */
 
 const scaleMin = 0.75;
@@ -37,8 +37,8 @@ const tablePlace = (rooms, width, height) => {
  * @param {Patches} patches
  * @param {{width: number, height: number}} size
  */
-export const chooseStage = ({ stages, rooms }, { width, height }) => {
-  const place = tablePlace(rooms, Math.floor(width), Math.floor(height));
+export const chooseStage = ({ stages, rooms, strip = 0 }, { width, height }) => {
+  const place = tablePlace(rooms, Math.floor(width), Math.floor(height) - strip);
   /** @param {Stage} stage */
   const distance = ({ size }) => Math.hypot(Math.log(size.Width / width), Math.log(size.Height / height));
   const nearest = [...stages].sort((a, b) => distance(a) - distance(b));

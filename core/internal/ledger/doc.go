@@ -5,6 +5,7 @@
 // network can turn one attempt into several log entries. The request has one [Fate] for all of them. The package makes no text.
 //
 // Read ledger.go (what is recorded), fate.go (what follows from that) and stuck.go (whether a fault keeps a request waiting).
+// own_copy.go records whether a node was behind when it was asked to read.
 //
 //	var l ledger.Ledger
 //	l.Observe(cluster, event, effects)

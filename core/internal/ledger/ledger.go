@@ -22,6 +22,11 @@ type Ledger struct {
 	sessions map[string]session                     // by client
 	slots    paged.Array[slot]                      // by log index
 
+	clients [core.ClientsMax + 1]serial // the latest attempt at each simulated client's current operation
+	active  serial                      // the attempt that has begun or ended last
+
+	firstCommitted, committed core.Index // the lowest and the highest index that a leader has committed
+
 	applied   core.LogID  // the highest entry that any node has applied, except for the abandoned nodes
 	abandoned nodeset.Set // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
 }
@@ -36,16 +41,25 @@ type Attempt struct {
 	Kind   core.EventKind
 	Text   string // as in core.Handle.Request
 
+	Asked   int // the event that brought it
+	Retries int // the earlier attempts at the same request
+
 	Result core.Result
 	Ended  int // the event that brought the result
+	// ClientOutcome is how a simulated client's operation has ended, if this was its last attempt.
+	ClientOutcome core.Outcome
 
 	Entries []Entry // in the order in which leaders appended them; only the first is answered
 	// Confirmed reports that the node knows which index a read needs.
 	Confirmed bool
+	// Unchecked reports that a read needs no majority to confirm the leader.
+	Unchecked bool
+	Own       OwnCopy // of a read
 
 	serial  serial
 	sibling serial // the next in the ring of all attempts at the same request
 	earlier serial // the previous attempt with the same session, if any
+	later   serial // the retry that has followed it, if any
 }
 
 // Entry is a log entry that a leader has made for an attempt.
@@ -74,6 +88,7 @@ type session struct {
 type slot struct {
 	attempts             []serial  // those with an entry here, oldest first
 	term                 core.Term // of the entry that was applied here last
+	committedTerm        core.Term // of the entry that a leader has committed here
 	appliedBy, skippedBy nodeset.Set
 }
 
@@ -99,9 +114,11 @@ func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.ClientSent:
-			if fx.Handle != (core.HandleID{}) {
-				l.begin(c, fx.Node, fx.Client)
-			}
+			l.onClientSent(c, &fx)
+		case core.ClientDone:
+			l.onClientDone(&fx)
+		case core.StateChanged:
+			l.onStateChanged(c, &fx)
 		case core.RequestAppended:
 			l.onAppended(fx)
 		case core.Applied:
@@ -113,10 +130,11 @@ func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
 		case core.RequestDone:
 			a := l.edit(fx.Handle)
 			a.Result, a.Ended = fx.Result, c.Events()
+			l.active = a.serial
 		case core.DiskWiped:
 			l.abandoned = l.abandoned.Without(fx.Node)
 		case core.ClusterForced:
-			l.applied = core.LogID{}
+			l.applied, l.committed = core.LogID{}, 0
 			l.abandoned = nodeset.UpTo(len(c.Nodes())).Without(fx.Node)
 		}
 	}
@@ -142,6 +160,11 @@ func (l *Ledger) begin(c *core.Cluster, id core.NodeID, client core.ClientID) {
 	h := node.Asked()
 	a := l.edit(h.ID)
 	a.Client, a.Kind, a.Text = client, h.Kind(), h.Request
+	a.Asked, l.active = c.Events(), a.serial
+	if a.Kind == core.KindRead {
+		a.Own = l.ownCopy(c, node, a.Text)
+		a.Unchecked = node.Options().LeaseReads || node.Options().Without.Has(core.RuleReadMajority)
+	}
 	_, isKV := node.Machine().(*fsm.KV) // To another machine, "@" may mean anything.
 	if isKV && a.Kind == core.KindPropose && strings.HasPrefix(a.Text, "@") {
 		l.joinSession(a)
@@ -167,6 +190,7 @@ func (l *Ledger) joinSession(a *Attempt) {
 		if isSameRequest(request, l.attempts.Get(s).Text) {
 			other := l.attempts.At(s)
 			a.sibling, other.sibling = other.sibling, a.serial
+			a.retry(other)
 			return
 		}
 	}

@@ -45,7 +45,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
-	"wasm/stage/...", "wasm/table/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
+	"wasm/stage/...", "wasm/table/...", "wasm/requests/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
 	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...",
 }
 
@@ -187,6 +187,7 @@ var pageRules = []rule{
 
 	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/lesson/mention")},
 	{packages: "wasm/stage/draw", inside: forSharedDrawing},
+	{packages: "wasm/requests/draw", inside: with(forSharedDrawing, "wasm/requests")},
 	{packages: "wasm/table/draw", inside: forSharedDrawing},
 	{packages: "wasm/timeline/draw", inside: forSharedDrawing},
 	{packages: "wasm/panels/draw", inside: forSharedDrawing},
@@ -201,6 +202,7 @@ var pageRules = []rule{
 	{packages: "wasm/app/...", inside: forState},
 	{packages: "wasm/stage", inside: forState},
 	{packages: "wasm/table", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/requests", inside: forState},
 	{packages: "wasm/timeline", inside: forState},
 	{packages: "wasm/panels", inside: forState},
 	{packages: "wasm/card", inside: forState, outside: []string{raftpb}},

@@ -29,3 +29,25 @@ func (c Checks) Skipped(n *view.Node, index core.Index) bool {
 
 // Replaced reports whether another entry was applied in the place of an entry.
 func (c Checks) Replaced(entry core.LogID) bool { return c.checker.Replaced(entry) }
+
+// StatusOf returns the status of the request with a handle, or false if the handle is zero.
+func (c Checks) StatusOf(request core.HandleID) (check.Status, bool) {
+	if request == (core.HandleID{}) {
+		return check.Status{}, false
+	}
+	return c.checker.StatusOf(c.session.history.Cluster(), request), true
+}
+
+// Newest returns the latest requests, newest first.
+func (c Checks) Newest(limit int) []core.HandleID { return c.checker.Newest(limit) }
+
+// Unanswered returns the requests of a kind that wait at a node, oldest first.
+func (c Checks) Unanswered(node *core.Node, kind core.EventKind) []core.HandleID {
+	return c.checker.Unanswered(node, kind)
+}
+
+// LastActive returns the request that was sent or has ended last, or zero.
+func (c Checks) LastActive() core.HandleID { return c.checker.LastActive() }
+
+// RequestIn returns the request in a log entry, or zero.
+func (c Checks) RequestIn(entry core.LogID) core.HandleID { return c.checker.RequestIn(entry) }

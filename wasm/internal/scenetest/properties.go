@@ -53,6 +53,7 @@ var RootKeys = []string{
 	ui.RootNodes,
 	ui.RootMessages,
 	ui.RootOverlay,
+	ui.RootRequests,
 	ui.RootStops,
 	ui.RootCard,
 	ui.RootContext,

@@ -1,0 +1,67 @@
+package ledger
+
+import (
+	"iter"
+	"slices"
+
+	"glassraft/core"
+)
+
+// This file follows each request to its latest attempt.
+
+// onClientSent records an attempt of a simulated client. Its retries are one request even without a session.
+func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
+	if fx.Handle == (core.HandleID{}) { // No node has taken it.
+		return
+	}
+	l.begin(c, fx.Node, fx.Client)
+	a := l.edit(fx.Handle)
+	if earlier := l.clients[fx.Client]; earlier != 0 {
+		a.retry(l.attempts.At(earlier))
+	}
+	l.clients[fx.Client] = a.serial
+}
+
+func (l *Ledger) onClientDone(fx *core.ClientDone) {
+	if last := l.clients[fx.Client]; last != 0 {
+		l.attempts.At(last).ClientOutcome = fx.Result.Outcome
+	}
+	l.clients[fx.Client] = 0
+}
+
+func (a *Attempt) retry(earlier *Attempt) {
+	a.Retries, earlier.later = earlier.Retries+1, a.serial
+}
+
+// Last returns the latest attempt at the request of an attempt.
+func (l *Ledger) Last(a Attempt) Attempt {
+	for a.later != 0 {
+		a = l.attempts.Get(a.later)
+	}
+	return a
+}
+
+// Newest returns the latest attempt at each request, newest first.
+func (l *Ledger) Newest() iter.Seq[Attempt] {
+	return func(yield func(Attempt) bool) {
+		for s := l.latest; s > 0; s-- {
+			if a := l.attempts.Get(s); a.later == 0 && !yield(a) {
+				return
+			}
+		}
+	}
+}
+
+// LastActive returns the attempt that has begun or ended last, or zero.
+func (l *Ledger) LastActive() Attempt { return l.attempts.Get(l.active) }
+
+// AttemptIn returns the attempt for which an entry was made, or zero.
+func (l *Ledger) AttemptIn(id core.LogID) Attempt {
+	for _, s := range l.slots.Get(uint64(id.Index)).attempts {
+		a := l.attempts.Get(s)
+		if slices.ContainsFunc(a.Entries, func(e Entry) bool { return e.LogID == id }) {
+			return a
+		}
+	}
+	return Attempt{}
+}

@@ -1,0 +1,89 @@
+package requests
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/wasm/app/session"
+)
+
+const (
+	// ChipsMax is the number of chips that the strip holds.
+	ChipsMax = 4
+
+	foldedMin = 3 // unanswered requests of a kind at a node
+)
+
+// Chip stands for a request, or for several that wait at one node. It then has the status of the oldest.
+type Chip struct {
+	check.Status
+	Count     int
+	IsSubject bool
+}
+
+// IsOpen reports whether an answer may still come.
+func (c *Chip) IsOpen() bool { return c.Outcome == core.Pending && !c.Dropped }
+
+// Chips returns the candidates for the strip, the most important first: the subject, all unanswered requests from the oldest,
+// and then the newest requests.
+func Chips(s *session.Model, focus Focus) (chips []Chip) {
+	checks := s.Checks()
+	singles := checks.Newest(ChipsMax)
+	var folded [][]core.HandleID
+	for _, node := range s.History().Cluster().Nodes() {
+		for _, kind := range [...]core.EventKind{core.KindPropose, core.KindRead, core.KindProposeConfChange} {
+			waiting := checks.Unanswered(node, kind)
+			if focus.Read { // A fold would hide its answers.
+				waiting = slices.DeleteFunc(waiting, func(id core.HandleID) bool { return id == focus.Handle })
+			}
+			if len(waiting) < foldedMin {
+				singles = append(singles, waiting...)
+				continue
+			}
+			folded = append(folded, waiting)
+			chips = append(chips, fold(checks, waiting, focus.Handle))
+		}
+	}
+	singles = append(singles, focus.Handle)
+	for i, id := range singles {
+		holds := func(list []core.HandleID) bool { return slices.Contains(list, id) }
+		if holds(singles[:i]) || slices.ContainsFunc(folded, holds) {
+			continue
+		}
+		if status, exists := checks.StatusOf(id); exists {
+			chips = append(chips, Chip{Status: status, Count: 1, IsSubject: id == focus.Handle})
+		}
+	}
+	slices.SortFunc(chips, byImportance)
+	return chips
+}
+
+// fold returns one chip for many requests. There may be a thousand, so the first and the last speak for those in between.
+func fold(checks session.Checks, waiting []core.HandleID, subject core.HandleID) Chip {
+	first, _ := checks.StatusOf(waiting[0])
+	last, _ := checks.StatusOf(waiting[len(waiting)-1])
+	first.Stuck, first.Dropped = first.Stuck && last.Stuck, first.Dropped && last.Dropped
+	if first.Reason != last.Reason {
+		first.Reason = ""
+	}
+	return Chip{Status: first, Count: len(waiting), IsSubject: slices.Contains(waiting, subject)}
+}
+
+func byImportance(a, b Chip) int {
+	order := func(c *Chip) (rank, age int) {
+		switch {
+		case c.IsSubject:
+			return 0, 0
+		case c.IsOpen():
+			return 1, c.Asked
+		case c.Dropped: // Its client still waits.
+			return 2, -c.Asked
+		}
+		return 3, -c.Asked
+	}
+	rankA, ageA := order(&a)
+	rankB, ageB := order(&b)
+	return cmp.Or(rankA-rankB, ageA-ageB)
+}
