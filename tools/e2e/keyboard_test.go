@@ -88,7 +88,7 @@ func TestSlowKeysDoEverything(t *testing.T) {
 	p.stepUntil(applied(2, 1, 2, 3))
 	p.key("p")
 	p.key(kb.Enter)
-	require.Equal(t, fmt.Sprintf("propose %d set x 1", leader), p.lastLine())
+	require.Equal(t, fmt.Sprintf("propose %d set x 10", leader), p.lastLine())
 	require.False(t, p.exists("dialog"))
 
 	p.stepUntil(func(f frame) bool { return len(f.Messages) > 2 })
