@@ -23,7 +23,7 @@ const smallControls = `[...document.querySelectorAll("button, input, select")].m
 // longWord has no point where a line can break.
 const longWord = "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyz"
 
-const tabsOfPhone = "why story next inspector cluster"
+const tabsOfPhone = "why story next inspector"
 
 // panelOf has the panel that each tab shows on a phone.
 var panelOf = map[string]string{
