@@ -19,6 +19,9 @@ func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
 	if earlier := l.clients[fx.Client]; earlier != 0 {
 		a.retry(l.attempts.At(earlier))
 	}
+	if l.clients == nil {
+		l.clients = map[core.ClientID]serial{}
+	}
 	l.clients[fx.Client] = a.serial
 }
 
@@ -26,7 +29,7 @@ func (l *Ledger) onClientDone(fx *core.ClientDone) {
 	if last := l.clients[fx.Client]; last != 0 {
 		l.attempts.At(last).ClientOutcome = fx.Result.Outcome
 	}
-	l.clients[fx.Client] = 0
+	delete(l.clients, fx.Client)
 }
 
 func (a *Attempt) retry(earlier *Attempt) {

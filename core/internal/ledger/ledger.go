@@ -22,8 +22,8 @@ type Ledger struct {
 	sessions map[string]session                     // by client
 	slots    paged.Array[slot]                      // by log index
 
-	clients [core.ClientsMax + 1]serial // the latest attempt at each simulated client's current operation
-	active  serial                      // the attempt that has begun or ended last
+	clients map[core.ClientID]serial // the latest attempt at each simulated client's current operation
+	active  serial                   // the attempt that has begun or ended last
 
 	firstCommitted, committed core.Index // the lowest and the highest index that a leader has committed
 
@@ -98,6 +98,7 @@ func (l *Ledger) Clone() Ledger {
 	c := *l
 	c.attempts = l.attempts.Clone()
 	c.slots = l.slots.Clone()
+	c.clients = maps.Clone(l.clients)
 	c.sessions = maps.Clone(l.sessions)
 	for node := range l.serials {
 		c.serials[node] = l.serials[node].Clone()

@@ -25,8 +25,8 @@ func (l *Ledger) onStateChanged(c *core.Cluster, fx *core.StateChanged) {
 		return
 	}
 	l.firstCommitted, l.committed = cmp.Or(l.firstCommitted, first), fx.After.Commit
-	leader := c.Nodes()[fx.Node-1]
-	if !leader.Up() {
+	leader, err := c.Node(fx.Node)
+	if err != nil || !leader.Up() {
 		return
 	}
 	for index := uint64(first); index <= uint64(l.committed); index++ {
