@@ -160,7 +160,10 @@ func (t *teller) requestDeed(a *act) Deed {
 		if a.count > 1 {
 			return fixed("{node} reports that {count} requests failed", a.Node, a.count)
 		}
-		return fixed("{node} tells the client that its request failed", a.Node)
+		if a.isRefusedChange() {
+			return fixed("{node} tells the client that its request failed", a.Node)
+		}
+		return fixed("{node} tells the client that {request} failed", a.Node, a.lastEntry())
 	case stop.Stuck:
 		if a.count > 1 {
 			return fixed("{count} requests are stuck at {node}", a.count, a.Node)

@@ -136,7 +136,10 @@ func (t *teller) requestReason(a *act) Deed {
 	case stop.Answers:
 		return t.answerReason(a)
 	case stop.ReportsFailure:
-		return fixed("Something else was committed at index {index}, so the request will never take effect.", a.Last)
+		if !a.isRefusedChange() {
+			return fixed("The entry at index {index} was overwritten by one that is now committed, so it will never take effect.", a.Last)
+		}
+		return fixed("Only a blank was committed at index {index}, because the leader had refused the change.", a.Last)
 	}
 	return nil
 }
