@@ -44,8 +44,8 @@ func (t *teller) storyReason(a *act) Deed {
 		return t.actionReason(a)
 	case a.isViolation() && breaches[a.Item.Last.Property] != "":
 		return finished(breaches[a.Item.Last.Property])
-	case a.Kind == stop.Broken && a.moment.Effects.First(core.KindNodePanicked) != nil:
-		return finished("") // The story has only the library's text.
+	case a.Kind == stop.Broken && !a.isViolation() && a.moment.Effects.First(core.KindNodePanicked) != nil:
+		return fixed("It ran into a state that must never occur, so it stops rather than go on with wrong data.")
 	case a.Item.Last.Cause != "":
 		return asSentence(a.Item.Last.Cause)
 	case a.Key != "":

@@ -93,7 +93,7 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 	}
 	told.Progress = t.progressOf(group)
 	told.Others = t.describeOthers(group)
-	if lead.isViolation() {
+	if told.Broken && lead.Item.Cause != "" {
 		told.Others = append(told.Others, lead.Item.Cause)
 	}
 	told.Marks = t.marks(told, lead, group)

@@ -1,6 +1,8 @@
 package draw_test
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,6 +11,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
@@ -51,4 +54,26 @@ func TestLeadersOfOneTermAreMarkedWhileItLasts(t *testing.T) {
 	require.NoError(t, m.Do("campaign 2"))
 	require.NoError(t, m.Do("run for 60ms"))
 	require.NotContains(t, scenetest.Words(m, "tag.S1"), "won term")
+}
+
+func TestEveryMissingRuleLeavesAMarkWhereItBreaksAGuarantee(t *testing.T) {
+	t.Parallel()
+	for _, rule := range core.AllRules() {
+		text, err := os.ReadFile(pagetest.Path(t, "core/testdata/rules/"+rule.String()+".txt"))
+		require.NoError(t, err)
+		script, _, _ := strings.Cut(strings.TrimPrefix(string(text), "glassraft 1\n"), "\nagain\n")
+		m := loaded(t, script+"\n", laptop)
+		isMarked := func(event int) bool {
+			pagetest.Send(t, m, app.Scrub{Index: event})
+			for _, e := range scenetest.Elements(scene.Draw(m)) {
+				if strings.Contains(scenetest.Attr(e, "class"), "clash") {
+					return true
+				}
+			}
+			return false
+		}
+		first := m.Session.Checks().Violations()[0]
+		require.True(t, isMarked(first.Event), "%v: %s", rule, first.Reason)
+		require.False(t, isMarked(first.Event-1), rule)
+	}
 }

@@ -52,7 +52,7 @@ func Table(b *ui.Builder, m *app.Model) {
 	c.selected = m.Panels.Selection.Index
 	c.isCrowded = m.Session.IsPlayingFast() || len(frame.Nodes) >= stage.ManyNodes
 	c.chooseProgress()
-	wanted := c.wantedIndexes()
+	wanted := append(c.wantedIndexes(), c.clashingIndexes()...)
 	if len(wanted) > 0 {
 		c.mainIndex = wanted[0]
 	}
@@ -76,6 +76,7 @@ func Table(b *ui.Builder, m *app.Model) {
 		r.fill(c, &frame.Nodes[i])
 		r.draw(c)
 		r.drawProgress(c)
+		r.drawClash(c)
 		// With asynchronous writes, every entry is unsaved for a moment. The legend should not blink.
 		unsaved = unsaved || r.node.Async || r.hasUnsaved()
 	}
