@@ -132,7 +132,7 @@ func TestSlowButtonsStayWhereTheyAre(t *testing.T) {
 func TestSlowNothingMovesBetweenSteps(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
-	const places = `[...document.querySelectorAll(".node .body, .log .heads > [role=columnheader]:not([transform]) > text")].map((e) => {
+	const places = `[...document.querySelectorAll(".node .body, .log .index .hit")].map((e) => {
 		const { x, y, width } = ` + shapeOf + `(e);
 		return [x, y, width].map(Math.round).join(" ");
 	})`

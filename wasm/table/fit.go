@@ -18,7 +18,7 @@ const (
 	sliversKept   = 12 // after a block
 	sliversAround = 2  // on each side of the selection, so that a pointer can go on from there
 
-	valueWidthSure = 76  // A longer value gets only the room that no other column wants.
+	valueWidthSure = 96  // A longer value gets only the room that no other column wants.
 	valueWidthMax  = 132 // unless a lesson has set more aside
 )
 
@@ -108,7 +108,11 @@ func (f *fitter) withNewest(full []core.Index, slivers int) []slot {
 		}
 		full = append(full, number)
 		wider := f.slots(full, slivers)
-		if total(wider).usual > f.room {
+		needed := total(wider).usual
+		if !f.layout.need.open { // A lesson's log is short, and all of it is worth reading.
+			needed = total(wider).least
+		}
+		if needed > f.room {
 			break
 		}
 		slots = wider

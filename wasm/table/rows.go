@@ -10,7 +10,7 @@ import (
 const (
 	rowsScale       = 0.92 // The smallest type is then 11 pixels high.
 	rowsScaleAfar   = 3    // the largest scale on a projector
-	rowsRadiusMax   = 28   // A disc then has room for its name, its role and its term.
+	rowsRadiusMax   = 29   // A disc then has room for its name, its role and its term.
 	rowsPitchMax    = 76   // Rows spread out up to this distance.
 	rowsMargin      = 4
 	leftWidthMin    = 28  // the least room to the left of the nodes
@@ -45,7 +45,11 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 		l.tighten()
 		l.stack(l.leastGap())
 	}
-	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), rowsScale)
+	smallest := rowsScale
+	if afar && l.need.open && l.need.nodes < stage.ManyNodes { // The back row can read lower rows, but not smaller type.
+		smallest = max(min(scale, wanted), rowsScale)
+	}
+	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), smallest)
 	scale = l.fitHeight(size.Height, scale)
 	width := size.Width/scale - 2*rowsMargin
 	left, isNarrow := l.narrowColumns(width)
@@ -59,7 +63,7 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
 	l.Stamp = l.stamp()
-	radius := min(rowsRadiusMax, l.Pitch*0.43)
+	radius := min(rowsRadiusMax, l.Pitch*0.45)
 	return &l, stage.Rows{
 		Scale:  scale,
 		Left:   left + 2*(rowsRadiusMax-radius),
@@ -120,6 +124,7 @@ func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
 	}
 	l.need.narrow, l.Width, l.need.inline = each, room, false
 	l.Lines, l.EntryHeight, l.Below = min(l.Lines, 1), min(l.EntryHeight, 34), min(l.Below, BelowLow)
+	l.HeadHeight += 12 // The word "index" stands above the first node.
 	l.stack(l.leastGap())
 	return left, true
 }

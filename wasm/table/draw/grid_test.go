@@ -97,8 +97,13 @@ func TestAPhoneShowsWhatMatters(t *testing.T) {
 
 func TestFigure7ShowsAllItsTerms(t *testing.T) {
 	t.Parallel()
+	m := scenetest.LessonAt(t, "figure-7", desktop)
+	for step := 2; table.LastIndex(m.Session.Frame) < 12; step++ {
+		require.NoError(t, m.Lessons.GoToCommand(m.Lessons.Player().CursorAtStep(step)))
+	}
 	for _, size := range pictures {
-		require.NotContains(t, forms(scenetest.LessonAt(t, "figure-7.2", size).Table.Grid(nil)), "|", size)
+		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+		require.Equal(t, "[1][2][3][4][5][6][7][8][9][10][11][12]", forms(m.Table.Grid(nil)), size)
 	}
 }
 
