@@ -108,9 +108,9 @@ func newLayout(need Need, topics mention.Topics) *Layout {
 	return l
 }
 
-// tight returns the layout without its spare room and its legend.
+// tight returns the layout without its spare room, and mostly without its legend.
 func (l Layout) tight() *Layout {
-	l.Legend = false
+	l.Legend = l.need.open && l.need.nodes <= fewNodes // Such a table is still lower than the ring.
 	l.tighten()
 	l.stack(l.leastGap())
 	l.Stamp = l.stamp()

@@ -11,6 +11,7 @@ const (
 	rowsScale       = 0.92 // The smallest type is then 11 pixels high.
 	rowsScaleAfar   = 3    // the largest scale on a projector
 	rowsRadiusMax   = 29   // A disc then has room for its name, its role and its term.
+	rowsRadiusAfar  = 38   // Its words are then as large as a write.
 	rowsPitchMax    = 76   // Rows spread out up to this distance.
 	rowsMargin      = 4
 	leftWidthMin    = 28  // the least room to the left of the nodes
@@ -64,6 +65,9 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
 	l.Stamp = l.stamp()
 	radius := min(rowsRadiusMax, l.Pitch*0.45)
+	if afar { // The discs grow into the spare room at their left.
+		radius = min(rowsRadiusAfar, l.Pitch*0.45, rowsRadiusMax+max(left-captionWidthMin, 0)/2)
+	}
 	return &l, stage.Rows{
 		Scale:  scale,
 		Left:   left + 2*(rowsRadiusMax-radius),
