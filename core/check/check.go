@@ -34,6 +34,7 @@ type Checker struct {
 	hasUsersMachine bool // the state machines are not from package fsm
 
 	violations []Violation
+	culprits   []culprit
 }
 
 // nodeModel is what the checker knows about one node.

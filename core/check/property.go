@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"slices"
 
 	"glassraft/core"
@@ -79,9 +78,8 @@ type Violation struct {
 	Property Property
 	Event    int // number of the event that violated the property, from 1
 	Nodes    []core.NodeID
-	Entry    core.LogID // the entry in question, which Reason names first; zero if it names none
-	Reason   string     // what happened, as a sentence
-	Stack    string     // the stack trace if a state machine panicked; otherwise ""
+	Reason   string // what happened, as a sentence
+	Stack    string // the stack trace if a state machine panicked; otherwise ""
 	// Vote says where a node's vote changed within a term, if that is the violation.
 	Vote VoteChange
 }
@@ -104,12 +102,31 @@ func (c *Checker) reportViolation(p Property, nodes []core.NodeID, reason say.Te
 	if len(c.violations) >= violationsMax {
 		return
 	}
-	v := Violation{Property: p, Event: c.event, Nodes: nodes, Reason: say.Fill(reason, values...)}
 	for _, value := range values {
-		id, _ := value.(core.LogID)
-		v.Entry = cmp.Or(v.Entry, id)
+		if id, isEntry := value.(core.LogID); isEntry {
+			c.culprits = append(slices.Clip(c.culprits), culprit{len(c.violations), id}) // Clones share the array.
+			break
+		}
 	}
-	c.violations = append(c.violations, v)
+	c.violations = append(c.violations, Violation{
+		Property: p, Event: c.event, Nodes: nodes, Reason: say.Fill(reason, values...),
+	})
+}
+
+// culprit is the entry that the violation with an index is about.
+type culprit struct {
+	violation int
+	entry     core.LogID
+}
+
+// EntryOf returns the entry that a violation is about, which is the first that its reason names. It is zero if there is none.
+func (c *Checker) EntryOf(v Violation) core.LogID {
+	for _, known := range c.culprits {
+		if own := &c.violations[known.violation]; own.Event == v.Event && own.Reason == v.Reason {
+			return known.entry
+		}
+	}
+	return core.LogID{}
 }
 
 // reportForeign implements hooks.Report.

@@ -41,7 +41,7 @@ func ClashesOf(b *Builder, m *app.Model) *Clashes {
 func (all *Clashes) add(m *app.Model, v check.Violation) {
 	f, h := m.Session.Frame, m.Session.History()
 	nodes := slices.DeleteFunc(slices.Clone(v.Nodes), func(id core.NodeID) bool { _, exists := f.Node(id); return !exists })
-	event := h.Line()[v.Event-1]
+	event, entry := h.Line()[v.Event-1], m.Session.Checks().EntryOf(v)
 	isNew := h.Story(event).Len() == h.Story(h.At()).Len() // Nothing has mattered since.
 	hasOtherValues := func(id core.NodeID) bool {
 		n, first := &f.Nodes[id-1], &f.Nodes[nodes[0]-1]
@@ -49,43 +49,44 @@ func (all *Clashes) add(m *app.Model, v check.Violation) {
 	}
 	for i, id := range nodes {
 		n, clash := &f.Nodes[id-1], &all[id]
-		leads, isInTerm := n.Role == core.Leader.String(), n.Term == h.Mark(event).Term
-		if showsEntry(f, nodes, v) {
-			clash.Index = cmp.Or(clash.Index, v.Entry.Index)
+		isNamedLeader := i == len(nodes)-1 && n.Role == core.Leader.String()
+		isInTerm := n.Term == h.Mark(event).Term
+		if showsEntry(f, nodes, v.Property, entry) {
+			clash.Index = cmp.Or(clash.Index, entry.Index)
 		}
 		switch {
 		case v.Property == check.ElectionSafety && isInTerm:
 			clash.Words = say.Fill("won term {term}", n.Term)
-		case v.Property == check.LeaderCompleteness && i == len(nodes)-1 && leads && !holds(n, v.Entry):
-			clash.Words = say.Fill("lacks entry {index}", v.Entry.Index)
+		case v.Property == check.LeaderCompleteness && isNamedLeader && !holds(n, entry):
+			clash.Words = say.Fill("lacks entry {index}", entry.Index)
 		case v.Vote != check.VoteUnchanged && isInTerm:
 			clash.Words = cmp.Or(clash.Words, say.Text("changed its vote"))
 		case v.Property == check.StateMachineSafety, v.Property == check.ExactlyOnce:
 			clash.State = clash.State || isNew || slices.ContainsFunc(nodes, hasOtherValues)
 		case v.Property == check.Linearizability:
 			clash.State = clash.State || isNew
-		case isNew && v.Entry.Index == 0:
+		case isNew && entry.Index == 0:
 			clash.Words = cmp.Or(clash.Words, v.Property.String())
 		}
 	}
 }
 
 // showsEntry reports whether the logs of a violation's nodes still show what is wrong with its entry.
-func showsEntry(f *view.Frame, nodes []core.NodeID, v check.Violation) bool {
+func showsEntry(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) bool {
 	holders := 0
 	for _, id := range nodes {
-		if holds(&f.Nodes[id-1], v.Entry) {
+		if holds(&f.Nodes[id-1], entry) {
 			holders++
 		}
 	}
-	switch v.Property {
+	switch p {
 	case check.LogMatching: // The same index and term stand for different logs.
 		return holders == len(nodes)
 	case check.DurableCommit:
 		return slices.ContainsFunc(nodes, func(id core.NodeID) bool {
 			n := &f.Nodes[id-1]
-			e, _ := n.Log.At(v.Entry.Index)
-			return v.Entry.Index > n.CoveredIndex() && (e.ID != v.Entry || !e.OnDisk)
+			e, _ := n.Log.At(entry.Index)
+			return entry.Index > n.CoveredIndex() && (e.ID != entry || !e.OnDisk)
 		})
 	}
 	return holders < len(nodes)

@@ -50,6 +50,9 @@ func (c Checks) FirstViolation(p check.Property) (check.Violation, bool) {
 	return check.Violation{}, false
 }
 
+// EntryOf returns the entry that a violation is about; zero if there is none.
+func (c Checks) EntryOf(v check.Violation) core.LogID { return c.checker.EntryOf(v) }
+
 // Undecided reports whether it would take too long to check a property. That happens only
 // to Linearizability.
 func (c Checks) Undecided(p check.Property) bool {

@@ -32,8 +32,12 @@ const (
 
 // nodeWordSize returns the size at which a node's role can be read, in its own units.
 func (l *Layout) nodeWordSize() float64 {
-	const usual, onScreen = 14, 12.6
-	return max(usual, onScreen*l.readable/(l.Scale*l.NodeScale()))
+	const usual, smallestPixels = 14, 11.1
+	pixels := smallestPixels
+	if isPresented := l.readable > smallWords; isPresented {
+		pixels = 13.4 * l.readable
+	}
+	return max(usual, pixels/(l.Scale*l.NodeScale()))
 }
 
 func (l *Layout) nodeDetail() nodeDetail {
