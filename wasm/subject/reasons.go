@@ -15,7 +15,9 @@ func (t *teller) reason(a *act) Deed {
 		return t.storyReason(a)
 	}
 	ignored, ignoresRule := a.moment.Effects.First(core.KindRuleIgnored).(core.RuleIgnored)
-	if ignoresRule && a.Kind != stop.Applies { // The stop before has told that.
+	// The same event may also bring a later term or a commit, which have reasons of their own.
+	hasOwnReason := slices.Contains([]stop.Kind{stop.Applies, stop.StepsDown, stop.Yields, stop.EntersTerm}, a.Kind)
+	if ignoresRule && !hasOwnReason {
 		return ruleIsOff(ignored.Rule)
 	}
 	for _, explain := range [...]func(*act) Deed{t.electionReason, t.logReason, t.snapshotReason, t.requestReason} {

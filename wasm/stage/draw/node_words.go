@@ -33,11 +33,14 @@ const (
 // nodeWordSize returns the size at which a node's role can be read, in its own units.
 func (l *Layout) nodeWordSize() float64 {
 	const usual, smallestPixels = 14, 11.1
-	pixels := smallestPixels
-	if isPresented := l.readable > smallWords; isPresented {
+	pixels, unit := smallestPixels, l.Scale*l.NodeScale()
+	switch isPresented := l.readable > smallWords; {
+	case isPresented:
 		pixels = 13.4 * l.readable
+	case pixels/unit > sizeForTerm: // A phone is held close, and slightly smaller words are better than none.
+		return max(sizeForTerm, 10/unit)
 	}
-	return max(usual, pixels/(l.Scale*l.NodeScale()))
+	return max(usual, pixels/unit)
 }
 
 func (l *Layout) nodeDetail() nodeDetail {
