@@ -78,7 +78,7 @@ func TestLessonsNameOneAnother(t *testing.T) {
 	for _, a := range m.Dispatcher.All() {
 		titles[a.Label] = true
 	}
-	for _, group := range action.ClusterColumn {
+	for _, group := range slices.Concat(action.NodeColumn, action.ClusterColumn) {
 		titles[group.Name] = true
 	}
 	for _, l := range web.Lessons() {

@@ -54,6 +54,18 @@ func (m *Model) Weather() schedule.Hostility {
 	return schedule.Calm
 }
 
+var weatherNames = map[schedule.Hostility]say.Text{
+	schedule.Lossy: "Lossy weather",
+	schedule.Rough: "Rough weather",
+	schedule.Cruel: "Cruel weather",
+}
+
+// WeatherName names the weather at the current event. It returns "" if that is calm.
+func (m *Model) WeatherName() say.Text { return weatherNames[m.Weather()] }
+
+// WeatherUndoesRepairs reports whether the weather decides which nodes are up and which links are cut.
+func (m *Model) WeatherUndoesRepairs() bool { return m.Weather() >= schedule.Rough }
+
 // endWeather makes the weather calm. Calm weather changes nothing, so the repairs are separate commands.
 func (m *Model) endWeather(action.Values) ([]script.Action, error) {
 	c, level := m.session.History().Cluster(), m.Weather()

@@ -3,7 +3,6 @@ package draw
 import (
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/core/schedule"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -41,7 +40,7 @@ func barActions(m *app.Model) []action.Action {
 		actions := possibleActions(m, likely...)
 		return actions[:min(len(actions), buttonsThatFit(m, actions))]
 	}
-	if m.Commands.Weather() >= schedule.Rough { // It would undo a repair at once.
+	if m.Commands.WeatherUndoesRepairs() {
 		return possibleActions(m, action.ShutDown)
 	}
 	return possibleActions(m, action.ShutDown, action.Heal, action.RestartAll)
@@ -114,7 +113,7 @@ func buttonsThatFit(m *app.Model, actions []action.Action) int {
 		weatherEm       = 16.0
 		paddingEm       = 2.3 // around the label of a button, with the gap
 	)
-	hasWeather := m.Commands.Weather() != schedule.Calm
+	hasWeather := m.Commands.WeatherName() != ""
 	roomEm := m.Stage.Size().Width/fontPx - fixedEm
 	switch {
 	case m.Window.Narrow && hasWeather:

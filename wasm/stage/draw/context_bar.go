@@ -5,7 +5,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/core/schedule"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
@@ -101,17 +100,11 @@ func drawMenuButton(b *ui.Builder, isOpen bool) {
 	})
 }
 
-var weatherNames = map[schedule.Hostility]say.Text{
-	schedule.Lossy: "Lossy weather",
-	schedule.Rough: "Rough weather",
-	schedule.Cruel: "Cruel weather",
-}
-
 // drawWeather draws the weather while it lasts, as a button that ends it.
 func drawWeather(b *ui.Builder, m *app.Model) {
 	const key = "context.weather"
-	name, lasts := weatherNames[m.Commands.Weather()]
-	if !lasts {
+	name := m.Commands.WeatherName()
+	if name == "" {
 		return
 	}
 	const second = 1000 * core.Millisecond
