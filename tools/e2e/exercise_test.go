@@ -36,7 +36,8 @@ func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {
 	p.clickNode(4)
 	require.True(t, p.visible(".said .task"))
 	require.True(t, p.visible(testID("lesson-goals")))
-	require.True(t, p.visible(testID("campaign")))
+	require.True(t, p.pressInBar("campaign"))
+	require.True(t, p.visible(".said .task"))
 }
 
 func TestSlowTheDialogShowsThePresentTimeout(t *testing.T) {

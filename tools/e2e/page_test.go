@@ -227,7 +227,10 @@ func (p *page) until(holds func(frame) bool, do func()) frame {
 // stepByEvents sets the switch beside Next to events, and leaves the focus where it is.
 func (p *page) stepByEvents() {
 	p.t.Helper()
-	p.waitForDraw(func() { evaluate[any](p, query(testID("by-events"))+".click()") })
+	button := query(testID("by-events"))
+	evaluate[any](p, button+".click()")
+	p.WaitUntil(p.t, button+`.getAttribute("aria-pressed") === "true"`)
+	p.waitForFrames(0)
 }
 
 // pressUntil presses Next until a condition holds.

@@ -176,17 +176,18 @@ func TestSlowPictureKeepsTheSizeOfMessages(t *testing.T) {
 		p.waitForLayout()
 		width := evaluate[float64](p, `((box) => box.getBBox().width * box.getScreenCTM().a / box.ownerSVGElement.getScreenCTM().a)(document.querySelector(".message[data-form=pill] .pill"))`)
 		_, content := p.saveFromMenu("picture-svg")
-		require.InDelta(t, width, drawnWidth(t, shapesOf(t, content)), 0.1)
+		label := evaluate[string](p, query(".message[data-form=pill] .label")+".textContent")
+		require.InDelta(t, width, drawnWidth(t, shapesOf(t, content), label), 0.1)
 		widths = append(widths, width)
 	}
 	require.Less(t, widths[1], widths[0])
 }
 
-// drawnWidth returns the width of the first box in a picture, after its background.
-func drawnWidth(t *testing.T, shapes []shape) float64 {
+// drawnWidth returns the width of the first box in a picture that has the label.
+func drawnWidth(t *testing.T, shapes []shape, label string) float64 {
 	t.Helper()
-	for _, s := range shapes[2:] {
-		if s.tag != "rect" {
+	for i, s := range shapes[:len(shapes)-1] {
+		if s.tag != "rect" || strings.TrimSpace(shapes[i+1].text) != strings.TrimSpace(label) {
 			continue
 		}
 		scale := 1.0
@@ -196,6 +197,6 @@ func drawnWidth(t *testing.T, shapes []shape) float64 {
 		}
 		return scale * s.number(t, "width")
 	}
-	require.Fail(t, "the picture has no box")
+	require.Fail(t, "the picture has no box with this label", label)
 	return 0
 }
