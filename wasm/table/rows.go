@@ -68,6 +68,10 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	if afar { // The discs grow into the spare room at their left.
 		radius = min(rowsRadiusAfar, l.Pitch*0.45, rowsRadiusMax+max(left-captionWidthMin, 0)/2)
 	}
+	const withTimer = 1.06 // The timer's ring stands out from its disc.
+	lastCentre := l.Top + l.RowHeight()/2 + float64(max(l.need.nodes-1, 0))*l.Pitch
+	bottom := max((size.Height/scale+l.Height)/2, l.Height)
+	radius = min(radius, (bottom-lastCentre)/withTimer)
 	return &l, stage.Rows{
 		Scale:  scale,
 		Left:   left + 2*(rowsRadiusMax-radius),

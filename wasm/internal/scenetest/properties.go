@@ -239,8 +239,8 @@ func wordless(e shape.Element) bool {
 	case "span":
 		shape, _, _ := strings.Cut(Attr(e, "class"), " ")
 		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick", "verdict-mark"}, shape)
-	case "div", "dl": // an empty list
-		return Attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || Attr(e, "class") == "facts" ||
+	case "div", "dl": // an empty list, or a rule in a menu
+		return slices.Contains([]string{"listbox", "separator"}, Attr(e, "role")) || e.Key == "why.text" || e.Key == "script.words" || Attr(e, "class") == "facts" ||
 			strings.HasPrefix(e.Key, "quiz.picture.") || // a shape in an image that has a label
 			Attr(e, "class") == "outcome" // a live region of a challenge
 	case "p":
