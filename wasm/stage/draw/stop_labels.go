@@ -115,7 +115,7 @@ func coveringCost(b *Canvas, m *app.Model, a *arrow, arrows []arrow, box stage.B
 		}
 	}
 	for i := range b.flights {
-		if fl := &b.flights[i]; fl != a.flight && box.Distance(fl.position(m)) < headRoom {
+		if fl := &b.flights[i]; fl != a.flight && box.Distance(fl.boxAt(m.Session.Frame.Now).Centre()) < headRoom {
 			return cost + costOnDot
 		}
 	}
