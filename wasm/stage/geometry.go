@@ -52,18 +52,7 @@ func (a Box) Distance(p Pixel) float64 { return p.Distance(a.nearest(p)) }
 
 // nearest returns the position in the box that is nearest to another.
 func (a Box) nearest(p Pixel) Pixel {
-	return Pixel{within(p.X, a.Left, a.Right), within(p.Y, a.Top, a.Bottom)}
-}
-
-// within limits a value to a range. In WebAssembly, min and max of floats are slow calls.
-func within(value, low, high float64) float64 {
-	if value < low {
-		value = low
-	}
-	if value > high {
-		return high
-	}
-	return value
+	return Pixel{min(max(p.X, a.Left), a.Right), min(max(p.Y, a.Top), a.Bottom)}
 }
 
 // At returns the position of a point, whose coordinates are fractions of the box.
