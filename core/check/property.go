@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"sort"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -121,8 +122,13 @@ type culprit struct {
 
 // EntryOf returns the entry that a violation is about, which is the first that its reason names. It is zero if there is none.
 func (c *Checker) EntryOf(v Violation) core.LogID {
-	for _, known := range c.culprits {
-		if own := &c.violations[known.violation]; own.Event == v.Event && own.Reason == v.Reason {
+	first := sort.Search(len(c.culprits), func(i int) bool { return c.violations[c.culprits[i].violation].Event >= v.Event })
+	for _, known := range c.culprits[first:] {
+		own := &c.violations[known.violation]
+		if own.Event != v.Event {
+			break
+		}
+		if own.Reason == v.Reason {
 			return known.entry
 		}
 	}

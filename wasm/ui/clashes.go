@@ -21,17 +21,13 @@ type Clash struct {
 	State bool       // the state machine disagrees with another one, or has given a wrong answer
 }
 
-// clashesMax limits the violations that are marked. The later ones mostly follow from the first.
-const clashesMax = 20
-
 // ClashesOf returns the marks of the violations whose evidence is still in the picture.
 func ClashesOf(b *Builder, m *app.Model) *Clashes {
 	return Shared(b, func() *Clashes {
-		all, marked := new(Clashes), 0
+		all := new(Clashes)
 		for _, v := range m.Session.Checks().Violations() {
-			if v.Event > b.Look.Header.PastEvents && v.Event <= m.Session.Frame.Event && marked < clashesMax {
+			if v.Event > b.Look.Header.PastEvents && v.Event <= m.Session.Frame.Event {
 				all.add(m, v)
-				marked++
 			}
 		}
 		return all

@@ -56,6 +56,15 @@ func TestLeadersOfOneTermAreMarkedWhileItLasts(t *testing.T) {
 	require.NotContains(t, scenetest.Words(m, "tag.S1"), "won term")
 }
 
+func TestALateViolationIsMarked(t *testing.T) {
+	t.Parallel()
+	round := "campaign 1\ncampaign 3\nstabilize\ncrash 1\ncrash 3\nrestart 1\nrestart 3\n"
+	start := "config without=majority-vote\nadd-nodes 4 voters=(1,2,3,4)\npartition 1,2\n"
+	m := loaded(t, start+strings.Repeat(round, 25)+"campaign 1\ncampaign 3\nstabilize\n", laptop)
+	require.Greater(t, len(m.Session.Checks().Violations()), 25)
+	require.Contains(t, scenetest.Words(m, "tag.S3"), "won term 26")
+}
+
 func TestEveryMissingRuleLeavesAMarkWhereItBreaksAGuarantee(t *testing.T) {
 	t.Parallel()
 	for _, rule := range core.AllRules() {
