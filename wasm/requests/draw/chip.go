@@ -71,8 +71,14 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 	}
 }
 
-// dropOwnCopy leaves a read only its outcome.
-func (c *chip) dropOwnCopy() { c.sections[1], c.sections[2].before = section{}, "" }
+// shortenRead leaves a read only its outcome, and the news that its node's own copy was stale.
+func (c *chip) shortenRead() {
+	own := &c.sections[1]
+	own.strong, c.sections[2].before = "", ""
+	if own.tag == "" {
+		own.before = ""
+	}
+}
 
 // readName names the answer that a read gets through Raft.
 func readName(r *requests.Chip, isBrief bool) say.Text {

@@ -83,7 +83,7 @@ func fit(candidates []requests.Chip, width float64, chipsMax int) (shown []chip,
 			c = newChip(&candidates[i], true)
 			c.size *= min(room/c.width(), 1)
 		default:
-			c.dropOwnCopy()
+			c.shortenRead()
 		}
 		if i > 0 && c.width() > room {
 			break

@@ -105,6 +105,13 @@ func TestAReadShowsBothAnswers(t *testing.T) {
 	}
 }
 
+func TestAnOlderReadStaysStale(t *testing.T) {
+	t.Parallel()
+	reads := "read 1 x\nstabilize\nread 3 x\nstabilize\n"
+	m := pageAfter(t, stage.Size{Width: 840, Height: 500}, write+split+"propose 3 set x 2\nstabilize\n"+reads)
+	require.Contains(t, chipsOf(m), "read x at S1 own copy stale stuck | read x at S3 own copy x=2 confirmed read x=2")
+}
+
 func TestAPhoneCountsWhatHasNoRoom(t *testing.T) {
 	t.Parallel()
 	m := pageAfter(t, phone, split+write+"propose 2 set x 2\nstabilize\npropose 3 set x 3")
