@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
@@ -171,6 +172,23 @@ func (l *lecture) pressUntil(holds func(*view.Frame) bool) (kinds []stop.Kind) {
 func allHaveApplied(f *view.Frame) bool {
 	leader, has := f.Leader()
 	return has && !slices.ContainsFunc(f.Nodes, func(n view.Node) bool { return n.Applied < leader.Log.Last().Index })
+}
+
+func TestAnOverwrittenEntryHasATraceAtItsStop(t *testing.T) {
+	for seed := range uint64(suite.Size(6, 30)) {
+		l := newLecture(t, 5+int(seed%5), func(c *core.Config) { c.Seed = seed })
+		l.play("go; partition $L,$F; propose $L set x 1; propose $L set x 2; go; propose $N set x 3; go; heal")
+		overwritten := 0
+		for l.next() {
+			for _, c := range l.Cards.Subject().Stop.Changes() {
+				if c.Kind == stop.Overwrites {
+					overwritten++
+					assert.NotEmpty(t, l.Table.Trace(c.Node).Entries, "seed %d, %v: %s", seed, c.Node, l.describe())
+				}
+			}
+		}
+		require.Equal(t, 2, overwritten, "seed %d", seed)
+	}
 }
 
 func TestPressesOfNext(t *testing.T) {

@@ -104,6 +104,11 @@ func (p *improviser) checkSubject() {
 	require.NotEmpty(p.t, s.Headline)
 	require.NotEmpty(p.t, s.Sentence)
 	require.NotRegexp(p.t, codes, s.Headline+" "+s.Sentence)
+	for _, c := range s.Stop.Changes() {
+		if c.Kind == stop.Overwrites {
+			require.NotEmpty(p.t, p.Table.Trace(c.Node).Entries, "%v has no trace: %s", c.Node, s.Headline)
+		}
+	}
 	bands := p.Cards.Counts()
 	require.LessOrEqual(p.t, len(bands), 2)
 	if card := p.Cards.Shown(); card != nil && card.Decider().Tally != nil && !card.Decider().RuleOff {

@@ -24,6 +24,7 @@ type Subject struct {
 	Event       history.EventID // the event that decided
 	Moment      *Moment         // that event
 	Explanation view.Explanation
+	Since       history.EventID // the first event whose losses the stop tells of
 
 	Decision *view.Decision // the card; if it is nil, Count is the card
 	Count    Count
@@ -77,7 +78,7 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		return nil, err
 	}
 	group, m := t.groupOf(lead), lead.moment
-	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Moment: m}
+	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Moment: m, Since: t.since()}
 	told.Explanation = view.Explain(m.Event, m.Effects, m.Before, m.After)
 	told.Topic, told.Source = t.topic(lead)
 	told.Source = cmp.Or(told.Source, told.Explanation.Source)
@@ -188,6 +189,18 @@ func (t *teller) causeOf(c *stop.Change) *stop.Change {
 		})
 	}
 	return nil
+}
+
+// since returns the event of the stop's first change. It is an earlier one if entries that a disk now loses were then replaced in memory.
+func (t *teller) since() history.EventID {
+	first := t.stop.Event
+	for _, a := range t.acts {
+		first = min(first, a.Event)
+		if a.Kind == stop.Overwrites {
+			first = min(first, cmp.Or(t.causeOf(&a.Change), &a.Change).Event)
+		}
+	}
+	return first
 }
 
 // refusalBefore returns the refusal that makes a leader step back, or a candidate give up. For any other act, it returns nil.

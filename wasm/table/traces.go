@@ -105,6 +105,9 @@ func (m *Model) findTraces(scope Scope) (changed bool, err error) {
 	if scope.Need == nil {
 		since = m.eventsBeforeStoryItem()
 	}
+	if told := run.Subject(); told != nil {
+		since = min(since, h.Depth(told.Since)-1)
+	}
 	since = max(since, run.Frame.Event-traceEventsMax)
 	if old.frame == run.Frame && old.since == since {
 		return false, nil
