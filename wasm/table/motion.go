@@ -14,8 +14,9 @@ type Motion struct {
 	// with reduced motion.
 	Animated bool
 
-	shown   *view.Frame
-	changes [core.NodesMax + 1]int // by node, the event in which its values changed; 0 unless that has just happened
+	shown    *view.Frame
+	selected core.Index             // when that frame appeared
+	changes  [core.NodesMax + 1]int // by node, the event in which its values changed; 0 unless that has just happened
 }
 
 // changeEventsMax is the number of events for which a change is remembered during play. Its animation is over by then.
@@ -24,11 +25,17 @@ const changeEventsMax = 200
 // ValuesChangedAt returns the event in which the values of a node's state machine changed, or 0 unless that has just happened.
 func (l *Motion) ValuesChangedAt(id core.NodeID) int { return l.changes[id] }
 
+// Glides reports whether the columns glide to their new widths. After a jump, they have nothing in common with those before it.
+func (m *Model) Glides() bool {
+	isWatched := m.Motion.Animated || m.session.Glide.IsStep || m.panels.Selection.Index != m.Motion.selected
+	return isWatched && !m.appearance.ReducedMotion
+}
+
 // trackMotion updates Motion after the session has moved to another frame.
 func (m *Model) trackMotion() {
 	run, l := m.session, &m.Motion
 	shown, now := l.shown, run.Frame
-	l.shown = now
+	l.shown, l.selected = now, m.panels.Selection.Index
 	if shown != nil && shown.Event == now.Event && sameLogs(shown, now) {
 		return
 	}

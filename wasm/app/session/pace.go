@@ -74,6 +74,7 @@ const eventMs = 1000
 // second. This delays nothing, because the event has already happened and its results are on the page.
 type Glide struct {
 	From, To    core.Time
+	IsStep      bool // a step has led to the current event, and not a jump
 	remainingMs float64
 }
 
@@ -84,10 +85,11 @@ func (p *Pace) Gliding() bool { return p.Glide.remainingMs > 0 }
 
 // GlideFrom starts to move Clock from a time to that of the current event.
 func (m *Model) GlideFrom(from core.Time) {
+	m.Glide.IsStep = true
 	if m.appearance.ReducedMotion || from == m.Frame.Now {
 		return
 	}
-	m.Glide = Glide{From: from, To: m.Frame.Now, remainingMs: glideMs}
+	m.Glide.From, m.Glide.To, m.Glide.remainingMs = from, m.Frame.Now, glideMs
 	m.Clock = from
 }
 

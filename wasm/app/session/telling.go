@@ -46,12 +46,15 @@ func (m *Model) Moments() *subject.Moments {
 	return m.telling.moments
 }
 
+// TellsStops reports whether the mode has stops, and no text of its own in their place.
+func (m *Model) TellsStops() bool { return m.HasStops() && m.mode.Lock() == nil }
+
 // stopToTell returns the latest stop, or nil if the page tells none. A paused run doesn't keep a headline waiting.
 func (m *Model) stopToTell() *stop.Stop {
 	h := m.history
 	showsEachEvent := !m.Playing || Speeds[m.Speed] == 0
 	tellsEvent := showsEachEvent && (m.ByEvents || m.telling.isEvent)
-	if tellsEvent || !m.HasStops() || m.mode.Lock() != nil {
+	if tellsEvent || !m.TellsStops() {
 		return nil
 	}
 	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && !m.IsRunning() {

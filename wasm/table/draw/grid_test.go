@@ -15,6 +15,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/stop"
 	"glassraft/wasm/table"
 	"glassraft/wasm/table/draw"
 	"glassraft/wasm/ui"
@@ -81,6 +82,19 @@ func TestFastPlayKeepsTheWidths(t *testing.T) {
 	}
 	require.Greater(t, m.Table.Grid(nil)[0].Last, was[0].Last)
 	require.Equal(t, "12", attribute(m, "log.1.block.1", "aria-colspan"), "the slivers share a cell")
+}
+
+func TestEventsKeepTheColumnsOfTheLatestStop(t *testing.T) {
+	t.Parallel()
+	m := pagetest.ByEvents(logsAfter(t, 5, strings.Repeat("propose 1 set y 1\nprocess-ready 1\n", 30)))
+	h := m.Session.History()
+	for range 200 {
+		was := attribute(m, "log.1.20", "transform")
+		pagetest.Press(t, m, action.Next)
+		if !stop.IsAt(h, h.At()) {
+			require.Equal(t, was, attribute(m, "log.1.20", "transform"), m.Session.Explanation.Sentence)
+		}
+	}
 }
 
 func TestAPhoneShowsWhatMatters(t *testing.T) {

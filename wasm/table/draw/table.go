@@ -9,6 +9,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
+	"glassraft/wasm/stop"
 	"glassraft/wasm/subject"
 	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
@@ -65,7 +66,7 @@ func Table(b *ui.Builder, m *app.Model) {
 	c.columnsStamp = c.Layout.Stamp + string(c.Builder.Stamp)
 
 	place := ui.MoveTo(c.plan.Table)
-	gliding := ui.When(!c.isCrowded && !m.Appearance.ReducedMotion, " gliding")
+	gliding := ui.When(!c.isCrowded && m.Table.Glides(), " gliding")
 	b.SetRoot(ui.RootLogs, "transform", place, "class", "log"+gliding+ui.When(m.Table.Motion.Animated, " moving"), "role", "table",
 		"aria-label", "Logs: a row for each node, a column for each index")
 	b.SetRoot(ui.RootLogMarks, "transform", place, "class", "below-log"+gliding)
@@ -109,11 +110,15 @@ func (c *canvas) chooseFrames() {
 // wantedIndexes returns the indexes that should be full columns, the most important first: the highest of the stop or the card, the
 // text's, and the others. A stop keeps its columns until the next one. None of them depends on the answer to a question.
 func (c *canvas) wantedIndexes() (wanted []core.Index) {
-	switch told := c.model.Cards.Subject(); {
-	case c.model.Session.IsPlayingFast():
+	switch run := &c.model.Session; {
+	case run.IsPlayingFast():
 		return nil
-	case told != nil:
-		wanted = told.Indexes()
+	case run.Subject() != nil:
+		wanted = run.Subject().Indexes()
+	case run.TellsStops(): // The page tells an event. Columns that followed each one would never stand still.
+		if s := stop.Latest(run.History(), run.History().At()); s != nil && s.Subject.Kind.IsAboutLogs() {
+			wanted = []core.Index{s.Subject.Last}
+		}
 	default:
 		for _, cell := range c.framed {
 			wanted = append(wanted, cell.Index)

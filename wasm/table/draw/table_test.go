@@ -211,6 +211,20 @@ func TestOnlyStepsMoveTheTable(t *testing.T) {
 	require.Equal(t, "x=2", wordsOf(m, "log.1.lost.3"), "a jump finds the same trace")
 }
 
+func TestColumnsGlideAfterAStepOrAClickButNotAfterAJump(t *testing.T) {
+	t.Parallel()
+	m := logsAfter(t, 3, writes(1, 30))
+	m.Appearance.ReducedMotion = false
+	glidesAfter := func(msg app.Msg) bool {
+		pagetest.Send(t, m, msg)
+		return strings.Contains(attribute(m, ui.RootLogs, "class"), "gliding")
+	}
+	require.True(t, glidesAfter(app.Act{ID: action.Back}))
+	require.False(t, glidesAfter(app.Scrub{Index: 3}))
+	require.True(t, glidesAfter(app.Act{ID: action.SelectEntry, Arg: "1"}))
+	require.False(t, glidesAfter(app.Scrub{Index: m.Session.Total()}))
+}
+
 func TestFastPlayDoesNotMoveTheTable(t *testing.T) {
 	t.Parallel()
 	for speed, want := range map[int]bool{100: true, 250: false} {
