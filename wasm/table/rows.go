@@ -15,6 +15,7 @@ const (
 	rowsPitchMax    = 76   // Rows spread out up to this distance.
 	rowsMargin      = 4
 	leftWidthMin    = 28  // the least room to the left of the nodes
+	roleWidth       = 80  // in free play, where a small disc has its role there
 	captionWidth    = 118 // the room there for a band's caption, too
 	captionWidthMin = 102 // if the columns need the rest
 	messagesWidth   = 190 // and for the messages' words
@@ -168,6 +169,9 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 		left = max(room-whole, captionWidthMin)
 	}
 	left = max(min(left, room-least), leftWidthMin)
+	if l.need.open {
+		left = max(left, roleWidth)
+	}
 	l.Width = max(min(whole, room-left), before+ColumnGap+slimWidthMin)
 	return left
 }

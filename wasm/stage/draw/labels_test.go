@@ -80,13 +80,32 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 			case class == "label":
 				pill := labels[len(labels)-1]
 				require.Less(t, wordsWidth(e, value("font-size")), pill.Right-pill.Left, e.Text)
+			case strings.HasSuffix(class, " beside"):
+				size, right := value("font-size")*scale, x+scale*besideX(t, e)
+				left, bottom := right-wordsWidth(e, size)*stage.RegularWidth*squeezeOf(t, e), y+value("y")*scale
+				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: left, Top: bottom - 0.75*size, Right: right, Bottom: bottom}, 0})
 			case kind == "node":
 				size := value("font-size")
-				require.Less(t, math.Hypot(wordsWidth(e, size)/2, max(value("y"), 0.6*size-value("y"))), 48.0, "%q leaves its node", e.Text)
+				require.Less(t, math.Hypot(wordsWidth(e, size)*squeezeOf(t, e)/2, max(value("y"), 0.6*size-value("y"))), 48.0, "%q leaves its node", e.Text)
 			}
 		}
 	}
 	return labels
+}
+
+// squeezeOf returns the factor for the width of a text's letters.
+func squeezeOf(t require.TestingT, e shape.Element) float64 {
+	_, rest, isSqueezed := strings.Cut(scenetest.Attr(e, "transform"), "scale(")
+	if !isSqueezed {
+		return 1
+	}
+	return scenetest.Number(t, strings.TrimSuffix(rest, " 1)"))
+}
+
+// besideX returns where a text beside a disc ends, in the node's own units.
+func besideX(t require.TestingT, e shape.Element) float64 {
+	x, _, _ := strings.Cut(strings.TrimPrefix(scenetest.Attr(e, "transform"), "translate("), ",")
+	return scenetest.Number(t, x)
 }
 
 // requireLabelsApart checks that every label is on the stage and covers no other. It counts the labels by their kind.

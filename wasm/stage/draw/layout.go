@@ -31,6 +31,7 @@ type Layout struct {
 	showsLogs   bool
 	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
 	taken       []stage.Box // what stands still besides the nodes
+	beside      beside
 	bands       bands
 	choice      stage.Band // the nodes that the reader has chosen; it has strokes only if one outline can surround them
 	tags        []nodeTag
@@ -56,6 +57,7 @@ func newLayout(b *ui.Builder, m *app.Model) Layout {
 	}
 	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
 	l.choice.Members = look.Stage.Choice
+	l.beside = l.planBeside(look)
 	l.placeBandsAndTags(look, m)
 	l.placeChoice()
 	return l
@@ -67,6 +69,8 @@ func (l *Layout) NodePosition(id core.NodeID) stage.Pixel { return l.Nodes[id-1]
 func (l *Layout) HasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(l.Nodes) }
 
 func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) != 0 }
+
+func (l *Layout) isPresented() bool { return l.readable > smallWords }
 
 // wordScale returns the factor for the sizes of pills, captions and tags. They shrink with the nodes, but stay readable in a small picture.
 func (l *Layout) wordScale() float64 {

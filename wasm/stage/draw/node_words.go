@@ -19,34 +19,44 @@ const (
 	detailFull   nodeDetail = iota // name, role, a condition and term
 	detailTerm                     // name, role and term
 	detailRole                     // name and role
-	detailName                     // in a low row: the name, and perhaps a sign
+	detailName                     // in a low row: the name, and perhaps a sign; see besideForm for the rest
 	detailNumber                   // only a number, and perhaps a sign
 )
 
-// The largest sizes of type, in a node's own units, at which four, three and two lines fit into it.
+// The largest sizes of type, in a node's own units, at which lines fit into it.
 const (
-	sizeForNote = 14.5
-	sizeForTerm = 20
-	sizeForRole = 26
+	sizeForNote        = 14.5 // four lines
+	sizeForTerm        = 20   // three
+	sizeForRole        = 28   // the name and the role
+	sizeForNameAndTerm = 32
+	sizeForName        = 66
 )
 
-// nodeWordSize returns the size at which a node's role can be read, in its own units.
-func (l *Layout) nodeWordSize() float64 {
+// wantedWordSize returns the size at which a node's role can be read, in its own units.
+func (l *Layout) wantedWordSize() float64 {
 	const usual, smallestPixels = 14, 11.1
-	pixels, unit := smallestPixels, l.Scale*l.NodeScale()
-	switch isPresented := l.readable > smallWords; {
-	case isPresented:
+	pixels := smallestPixels
+	if l.isPresented() {
 		pixels = 13.4 * l.readable
-	case pixels/unit > sizeForTerm: // A phone is held close, and slightly smaller words are better than none.
-		return max(sizeForTerm, 10/unit)
 	}
-	return max(usual, pixels/unit)
+	return max(usual, pixels/(l.Scale*l.NodeScale()))
+}
+
+// nodeWordSize returns the size of a node's role, in its own units.
+func (l *Layout) nodeWordSize() float64 {
+	size := l.wantedWordSize()
+	if size <= sizeForTerm || l.isPresented() || l.beside.form != besideNothing {
+		return size
+	}
+	return max(sizeForTerm, 10/(l.Scale*l.NodeScale())) // A phone is held close, and slightly smaller words are better than none.
 }
 
 func (l *Layout) nodeDetail() nodeDetail {
 	switch size := l.nodeWordSize(); {
 	case len(l.Nodes) >= stage.ManyNodes && !l.HasRows():
 		return detailNumber
+	case l.beside.form != besideNothing:
+		return detailName
 	case size <= sizeForNote:
 		return detailFull
 	case size <= sizeForTerm:
@@ -63,8 +73,9 @@ func (l *Layout) roleOf(n *view.Node) (role say.Text, first condition) {
 	if n.Role == core.PreCandidate.String() && l.nodeDetail() > detailFull {
 		role = "pre-vote"
 	}
+	saysRole := l.nodeDetail() < detailName || l.beside.form != besideNothing
 	for _, c := range conditionsOf(n, l.isStill) {
-		isRole := c.sign == signLearner && n.Role == core.Follower.String() && l.nodeDetail() < detailName
+		isRole := c.sign == signLearner && n.Role == core.Follower.String() && saysRole
 		isTagged := c.sign == signJoint && len(l.joint.Outgoing) > 0 && l.nodeDetail() < detailName
 		switch {
 		case isRole:
@@ -89,45 +100,71 @@ func (l *Layout) noteOutside(id core.NodeID) say.Text {
 type nodeLine struct {
 	part, text string
 	y, size    float64 // the baseline, and the size of the type
+	squeeze    float64 // the factor for the width of its letters; 0 leaves them as they are
+	isBeside   bool
 }
 
 // lines returns the text in a node, from top to bottom.
-func (s *nodeState) lines(id core.NodeID) (lines []nodeLine) {
+func (s *nodeState) lines(id core.NodeID) []nodeLine {
 	size, note := s.wordSize, s.condition.word
 	middle := 0.55 * size
+	line := func(part, text string, y, size float64) nodeLine {
+		return nodeLine{part: part, text: text, y: y, size: size}.inDisc()
+	}
 	switch {
 	case s.detail == detailNumber:
-		number := nodeLine{"name", cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), 15, 42}
+		number := nodeLine{part: "name", text: cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), y: 15, size: 42}
 		if s.hasSign() {
 			number.y, number.size = 4, 38
 		}
 		return []nodeLine{number}
-	case s.detail == detailName && s.hasSign():
-		lines = []nodeLine{{"name", s.name, 2, 34}}
+	case s.beside != besideNothing:
+		return s.linesBeside()
 	case s.detail == detailName:
-		lines = []nodeLine{{"name", s.name, 12, 36}}
+		return []nodeLine{s.nameAlone()}
 	case s.hasSign():
-		lines = []nodeLine{{"name", s.name, -16, 27}, {"role", s.role, 7, size}}
+		return []nodeLine{line("name", s.name, -16, 27), line("role", s.role, 7, size)}
 	case s.detail == detailRole:
-		lines = []nodeLine{{"name", s.name, -9, 31}, {"role", s.role, 15, size}}
+		return []nodeLine{line("name", s.name, -9, 31), line("role", s.role, 15, size)}
 	case s.detail == detailFull && note != "":
-		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, size}, {"note", note, 15, size}, {"term", s.term, 31, size}}
-	default:
-		lines = []nodeLine{{"name", s.name, middle - size - 4, 25}, {"role", s.role, middle - 1, size}, {"term", s.term, middle + size + 2, max(size, 15)}}
+		return []nodeLine{line("name", s.name, -18, 22), line("role", s.role, -1, size), line("note", note, 15, size), line("term", s.term, 31, size)}
 	}
-	for i := range lines {
-		line := &lines[i]
-		line.size = min(line.size, line.largestSize())
+	return []nodeLine{
+		line("name", s.name, middle-size-4, 25),
+		line("role", s.role, middle-1, size),
+		line("term", s.term, middle+size+2, max(size, 15)),
 	}
-	return lines
+}
+
+// nameAlone returns the line of a disc that has no other words.
+func (s *nodeState) nameAlone() nodeLine {
+	if s.hasSign() {
+		return nodeLine{part: "name", text: s.name, y: 2, size: 34}.inDisc()
+	}
+	size := min(max(s.wordSize, 36), sizeForName)
+	return nodeLine{part: "name", text: s.name, y: size / 3, size: size}.inDisc()
 }
 
 // hasSign reports whether a sign stands for the node's condition, because there is no room for its word.
 func (s *nodeState) hasSign() bool { return s.detail > detailFull && s.condition.sign != "" }
 
-// largestSize returns the largest size of type at which a line stays inside the node.
-func (line nodeLine) largestSize() float64 {
+// inDisc returns a line that keeps clear of the disc's ring.
+func (line nodeLine) inDisc() nodeLine {
 	const capitalHeight, innerRadius = 0.6, stage.RadiusMax - 3
+	const widthMax = 82 // A ring is closest to the ends of a long word.
 	farthest := max(line.y, capitalHeight*line.size-line.y)
-	return 2 * math.Sqrt(innerRadius*innerRadius-farthest*farthest) / stage.TextWidth(say.Shown(line.text), stage.RegularWidth)
+	return line.fitted(min(2*math.Sqrt(innerRadius*innerRadius-farthest*farthest), widthMax))
+}
+
+// squeezeMin is how narrow letters may get, as a fraction of their width.
+const squeezeMin = 0.8
+
+// fitted returns a line that is no wider than a width. Its letters get narrower before they get smaller.
+func (line nodeLine) fitted(width float64) nodeLine {
+	factor := width / stage.TextWidth(say.Shown(line.text), line.size*stage.RegularWidth)
+	if factor < 1 {
+		line.squeeze = max(factor, squeezeMin)
+		line.size *= factor / line.squeeze
+	}
+	return line
 }

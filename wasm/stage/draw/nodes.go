@@ -52,16 +52,18 @@ func nodeKey(id core.NodeID) string { return "node." + strconv.FormatUint(uint64
 
 // nodeState holds everything that the stage shows of a node. It is the stamp of the node's group.
 type nodeState struct {
-	at               stage.Pixel
-	scale, wordSize  float64
-	isInRow          bool
-	detail           nodeDetail
-	name, role, term string
-	class            string
-	condition        condition // the most important of the node's conditions
-	unseen           string    // what only screen readers are told
-	campaigns        bool
-	selected, named  bool
+	at                       stage.Pixel
+	scale, wordSize          float64
+	isInRow                  bool
+	detail                   nodeDetail
+	beside                   besideForm
+	besideRight, besideWidth float64 // in the node's own units
+	name, role, term         string
+	class                    string
+	condition                condition // the most important of the node's conditions
+	unseen                   string    // what only screen readers are told
+	campaigns                bool
+	selected, named          bool
 	ui.NodeExtras
 }
 
@@ -81,6 +83,10 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		selected:  m.Panels.Selection.Node == n.ID,
 		campaigns: n.Campaign != nil,
 		named:     b.Look.Marks.HasNode(n.ID),
+	}
+	if l.beside.form != besideNothing {
+		s.beside, s.besideWidth = l.beside.form, l.beside.Width/s.scale
+		s.besideRight = (l.besideBox(n.ID).Right - s.at.X) / s.scale
 	}
 	if extras := b.Look.Stage.Node; extras != nil {
 		s.NodeExtras = extras(n)
@@ -129,12 +135,23 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 		for _, line := range lines {
 			// The space keeps the words apart when the text is read without its layout.
 			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),
-				"class", line.part+ui.When(line.part == "name" && s.named, " named"))
+				"class", line.part+ui.When(line.isBeside, " beside")+ui.When(line.part == "name" && s.named, " named"), "transform", s.transformOf(line))
 		}
 		if s.hasSign() {
 			b.Add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
 		}
 	})
+}
+
+// transformOf returns what moves a line beside its disc, and what squeezes it.
+func (s *nodeState) transformOf(line nodeLine) (transform string) {
+	if line.isBeside {
+		transform = ui.MoveTo(stage.Pixel{X: s.besideRight})
+	}
+	if line.squeeze > 0 {
+		transform += "scale(" + strconv.FormatFloat(line.squeeze, 'f', 2, 64) + " 1)"
+	}
+	return transform
 }
 
 // accessibleName returns the visible text of a node in reading order, and then whatever the node has no room for.
@@ -147,7 +164,7 @@ func (s *nodeState) accessibleName(lines []nodeLine) string {
 		words = append(words, line.text)
 	}
 	for _, word := range []string{s.role, s.term} {
-		if !slices.Contains(words, word) {
+		if !slices.Contains(words, word) && s.beside < besideOneLine {
 			words = append(words, word)
 		}
 	}

@@ -6,8 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/app"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // ledBy1 returns the script of a cluster in which S1 leads, and x is 1.
@@ -43,6 +47,29 @@ func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
 		}
 		_, hasSign := scenetest.Find(s, "node.2.sign")
 		require.Equal(t, row.nodes == 10, hasSign, "a sign stands in for the word")
+	}
+}
+
+// The stages of two phones with many rows, and of windows of 800 × 600 and 1366 × 650.
+var crowdedSizes = []stage.Size{{Width: 390, Height: 516}, {Width: 360, Height: 431}, {Width: 766, Height: 254}, {Width: 976, Height: 454}}
+
+func TestUpToNineNodesSayTheirNameRoleAndTerm(t *testing.T) {
+	t.Parallel()
+	for nodes := 3; nodes <= 9; nodes++ {
+		m := scenetest.AfterScript(t, ledBy1(nodes)+"campaign 2\nprocess-ready 2\n")
+		for _, size := range crowdedSizes {
+			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+			s, plan := scene.Draw(m), m.Stage.Plan()
+			where := fmt.Sprintf("%d nodes in %v", nodes, size)
+			require.Regexp(t, "^S2[ /]+candidate[ /]+term 2$", scenetest.WordsIn(s, "node.2"), where)
+			for _, e := range scenetest.Drawn(s, "node.2") {
+				if e.Tag == "svg:text" {
+					pixels := scenetest.Number(t, scenetest.Attr(e, "font-size")) * plan.NodeScale() * plan.Scale
+					require.GreaterOrEqual(t, pixels, 11.0, "%q with %s", e.Text, where)
+				}
+			}
+			requireLabelsApart(t, m, &scene.Painter{}, where, map[string]int{})
+		}
 	}
 }
 

@@ -22,12 +22,12 @@ const responseGap = 28
 // RowPlace returns the place of one of count messages that wait for a node. If they don't all fit as pills, they are dots.
 func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
 	node := l.NodePosition(to)
-	right := node.X - l.Radius - 7
+	right := l.leftEdge(to) - 7
 	if l.IsWalledIn(to) {
-		right -= stage.SideWallGap
+		right = min(right, node.X-l.Radius-7-stage.SideWallGap)
 	}
 	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == to }); i >= 0 {
-		right = ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left - 2
+		right = min(right, ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left-2)
 	}
 	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right-rowMargin/2 {
 		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
@@ -37,7 +37,7 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	}
 	const dotPitch = 25
 	lines := min(count, 2)
-	x := max(right-6-float64(number/lines)*dotPitch, rowMargin)
+	x := max(right-6-float64(number/lines)*dotPitch, min(rowMargin, right))
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
 
@@ -59,7 +59,7 @@ func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
 		row += step
 	}
 	last := l.NodePosition(l.Order[row])
-	x := last.X - l.Radius - dotPitch*float64((end-row)*step)
+	x := l.leftEdge(l.Order[row]) - dotPitch*float64((end-row)*step)
 	return stage.Pixel{X: max(x, rowMargin), Y: last.Y + float64(step)*(l.Pitch/2-gap)}
 }
 
@@ -68,10 +68,10 @@ func (l *Layout) IsUncovered(box stage.Box) bool { return !slices.ContainsFunc(l
 
 // RowArrow returns the path from a message's sender to its receiver, through its place.
 func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
-	from, to := l.NodePosition(v.From), l.NodePosition(v.To)
+	from := l.NodePosition(v.From)
 	x := 2 + float64(v.From)*(rowMargin-4)/float64(len(l.Nodes))
-	tip := stage.Pixel{X: to.X - l.Radius - 1, Y: at.Y}
-	line := ui.PathThrough(stage.Pixel{X: from.X - l.Radius - 2, Y: from.Y}, stage.Pixel{X: x, Y: from.Y}, stage.Pixel{X: x, Y: at.Y}, tip)
+	tip := stage.Pixel{X: l.leftEdge(v.To) - 1, Y: at.Y}
+	line := ui.PathThrough(stage.Pixel{X: l.leftEdge(v.From) - 2, Y: from.Y}, stage.Pixel{X: x, Y: from.Y}, stage.Pixel{X: x, Y: at.Y}, tip)
 	return line + ui.PathThrough(tip.Plus(stage.Pixel{X: -4, Y: -4}, 1), tip, tip.Plus(stage.Pixel{X: -4, Y: 4}, 1))
 }
 

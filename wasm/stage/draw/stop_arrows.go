@@ -132,16 +132,17 @@ func (l *Layout) routeInRing(a *arrow) {
 // may talk to many. If a stop has both, requests run above the middle of a row, and responses below it.
 func (l *Layout) routeInRows(a *arrow, all []arrow) {
 	v := a.message
-	x, offset := 3.0, stage.Pixel{X: -l.Radius - 4}
+	x, offset := 3.0, 0.0
 	if slices.ContainsFunc(all, func(other arrow) bool { return other.message.Response != v.Response }) {
-		offset.Y = -min(13*l.wordScale()+1, l.Pitch/4)
+		offset = -min(13*l.wordScale()+1, l.Pitch/4)
 		if v.Response {
-			x, offset.Y = rowMargin-4, -offset.Y
+			x, offset = rowMargin-4, -offset
 		}
 	}
-	tail, tip := l.NodePosition(v.From).Plus(offset, 1), l.NodePosition(v.To).Plus(offset, 1)
+	tail := stage.Pixel{X: l.leftEdge(v.From) - 4, Y: l.NodePosition(v.From).Y + offset}
+	tip := stage.Pixel{X: l.leftEdge(v.To) - 4, Y: l.NodePosition(v.To).Y + offset}
 	if l.isBlocked(a) {
-		tip.X -= rowMargin
+		tip.X = max(tip.X-rowMargin, x+2)
 	}
 	a.line = []stage.Pixel{tail, {X: x, Y: tail.Y}, {X: x, Y: tip.Y}, tip}
 	a.stretch = stage.Segment{From: tail, To: a.line[1]}

@@ -74,8 +74,12 @@ func placeLabel(b *Canvas, m *app.Model, a *arrow, arrows []arrow, p Pill, costM
 	l, from, to := &b.Layout, a.stretch.From, a.stretch.To
 	wanted, detours := 0.5, []float64{0, 8, -8, 16, -16, 30, -30, 50, -50}
 	switch {
-	case l.HasRows():
+	case l.HasRows(): // If a row has no room, the label stands between two, on the part of the arrow that runs through the margin.
+		step := math.Copysign(l.Pitch/4, a.line[0].Y-a.line[2].Y)
 		detours = detours[:1]
+		for _, steps := range []float64{1, 2, 3, -1, -2, -3, -4, 6, -6, 10, -10} {
+			detours = append(detours, steps*step)
+		}
 	case a.isPaired: // Each keeps to its sender's half.
 		wanted = 0.33
 	case a.kind == arrowSent: // Its motion goes on from about here.
@@ -85,6 +89,9 @@ func placeLabel(b *Canvas, m *app.Model, a *arrow, arrows []arrow, p Pill, costM
 	for _, aside := range detours {
 		for i := 1.0; i < places; i++ {
 			tried := arrowLabel{p, from.Towards(to, i/places).Plus(from.Direction(to).Right(), aside), true}
+			if l.HasRows() {
+				tried.at.X = max(tried.at.X, p.Width/2)
+			}
 			cost := math.Abs(aside)*costAside + math.Abs(i/places-wanted)*from.Distance(to)
 			if cost >= costMax || !l.HasRoom(p, tried.at) || l.TouchesWall(tried.box()) {
 				continue

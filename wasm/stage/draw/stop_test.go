@@ -1,6 +1,7 @@
 package draw_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -82,6 +83,25 @@ func TestRowsHaveBothLabelsOfALinkAndTheCaptionBelowThem(t *testing.T) {
 	require.Equal(t, stopPicture{causes: "x=5, x=5", sent: "got it, got it", cells: 2}, stopPictureOf(s))
 	_, top := scenetest.Place(t, scenetest.Elements(s)["band.0.caption"])
 	require.Greater(t, top, plan.Nodes[2].Y+plan.Radius)
+}
+
+func TestAStopAmongManyRowsHasALabel(t *testing.T) {
+	t.Parallel()
+	for nodes := 6; nodes <= 9; nodes++ {
+		for _, size := range crowdedSizes {
+			m := pageAfter(t, ledBy1(nodes)+"campaign 2\nprocess-ready 2\n")
+			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+			for stop := 1; stop <= 6; stop++ {
+				picture, marks := stopPictureOf(scene.Draw(m)), m.Cards.Marks()
+				where := fmt.Sprintf("stop %d of %d nodes in %v", stop, nodes, size)
+				if stop == 1 || len(marks.Causes) > 0 {
+					require.NotEmpty(t, picture.causes+picture.sent, where)
+				}
+				requireLabelsApart(t, m, &scene.Painter{}, where, map[string]int{})
+				pagetest.Press(t, m, action.Next)
+			}
+		}
+	}
 }
 
 func TestARefusedCauseHasACross(t *testing.T) {

@@ -88,7 +88,7 @@ const (
 
 // placeTags finds room for the nodes' tags. The bands must have their shapes.
 func (l *Layout) placeTags(choice tagChoice) {
-	l.tags, l.taken = nil, nil
+	l.tags, l.taken = nil, l.besideBoxes()
 	size := 13 * l.wordScale()
 	for i, node := range l.Nodes {
 		t := nodeTag{node: core.NodeID(i + 1), size: size, clashes: l.clashes[i+1].Words != ""}
@@ -111,7 +111,7 @@ func (l *Layout) placeTags(choice tagChoice) {
 			{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
 		}
 		if l.HasRows() {
-			places = []stage.Pixel{{X: max(l.LeftOfBands(), box.Right*2) - box.Right, Y: node.Y}}
+			places = l.tagPlacesInRow(t.node, box.Right)
 		}
 		for _, t.at = range places {
 			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {
@@ -120,6 +120,15 @@ func (l *Layout) placeTags(choice tagChoice) {
 			}
 		}
 	}
+}
+
+// tagPlacesInRow returns the places for a tag to the left of a node. If words stand there, it may also go below them.
+func (l *Layout) tagPlacesInRow(id core.NodeID, halfWidth float64) []stage.Pixel {
+	first := stage.Pixel{X: max(l.LeftOfBands()-halfWidth, halfWidth), Y: l.NodePosition(id).Y}
+	if l.beside.form == besideNothing {
+		return []stage.Pixel{first}
+	}
+	return []stage.Pixel{{X: l.leftEdge(id) - 4 - halfWidth, Y: first.Y}, first.Plus(stage.Pixel{Y: l.Pitch}, 0.5)}
 }
 
 func (l *Layout) hasRoomForTag(box stage.Box, own stage.Pixel) bool {

@@ -42,7 +42,7 @@ func (l *Layout) distanceToWall(from, to core.NodeID) (float64, bool) {
 // wayOfDot returns the way of a dot: from its sender to its receiver, or to the wall in between.
 func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 	if l.HasRows() {
-		at := l.NodePosition(to).Plus(stage.Pixel{X: -1}, l.Radius+9)
+		at := stage.Pixel{X: l.leftEdge(to) - 9, Y: l.NodePosition(to).Y}
 		if l.Divides(from, to) {
 			at = l.placeAtWall(from, to)
 		}
