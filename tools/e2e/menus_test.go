@@ -3,6 +3,8 @@ package e2e_test
 import (
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
@@ -171,4 +173,21 @@ func TestSlowTheMenuFoldsWhatFewReadersNeed(t *testing.T) {
 	require.Equal(t, []string{"Run", "View", "Help", "Open and keep"}, p.texts(".columns h3"))
 	require.LessOrEqual(t, len(p.texts(".columns button")), 20)
 	require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
+}
+
+func TestSlowADoubleClickOnRestartCrashesNothing(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(390, 844))
+	p.callText("load", ledCluster+"crash 2\n")
+	p.press("node.2")
+	at := p.box(testID("restart")).at(0.7, 0.5)
+	for count := int64(1); count <= 2; count++ {
+		click := input.DispatchMouseEventParams{X: at.X, Y: at.Y, Button: input.MouseButtonLeft, ClickCount: count}
+		click.Type = chromedp.MousePressed
+		p.SendMouseEvent(t, click)
+		click.Type = chromedp.MouseReleased
+		p.SendMouseEvent(t, click)
+		p.waitText("crash", "Crash")
+	}
+	require.True(t, p.frame().Nodes[1].Up)
 }

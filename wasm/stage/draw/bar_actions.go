@@ -1,6 +1,8 @@
 package draw
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
@@ -25,6 +27,21 @@ var nodeButtons = []action.ID{
 	action.FreezeNode,
 }
 
+// buttonPlaces is the order of those buttons. An action and its opposite are neighbours, so that one takes the other's place.
+var buttonPlaces = []action.ID{
+	action.Crash,
+	action.Restart,
+	action.ShutDown,
+	action.Campaign,
+	action.Promote,
+	action.Snapshot,
+	action.Compact,
+	action.Isolate,
+	action.Heal,
+	action.FreezeNode,
+	action.UnfreezeNode,
+}
+
 // barActions returns the actions that have a button in the bar, besides Write and Read.
 func barActions(m *app.Model) []action.Action {
 	if _, ok := m.Panels.SelectedMessage(); ok {
@@ -38,7 +55,11 @@ func barActions(m *app.Model) []action.Action {
 			}
 		}
 		actions := possibleActions(m, likely...)
-		return actions[:min(len(actions), buttonsThatFit(m, actions))]
+		actions = actions[:min(len(actions), buttonsThatFit(m, actions))]
+		slices.SortFunc(actions, func(a, b action.Action) int {
+			return slices.Index(buttonPlaces, a.ID) - slices.Index(buttonPlaces, b.ID)
+		})
+		return actions
 	}
 	if m.Commands.WeatherUndoesRepairs() {
 		return possibleActions(m, action.ShutDown)
