@@ -20,7 +20,7 @@ func (m *Model) leaderActions() []action.Action {
 			},
 		},
 		{
-			ID: action.SplitVote, Label: "Split the vote", Help: "Crash the leader, and make all other voters time out at once",
+			ID: action.SplitVote, Label: "Split the vote", Help: "Crash the leader, and let two candidates share the votes so that neither wins",
 			Enabled:  func() bool { return len(m.nodeOptions(canCampaign)) > 1 },
 			Commands: m.splitVote,
 		},
@@ -42,18 +42,4 @@ func (m *Model) RemovedLeader() core.NodeID {
 		}
 	}
 	return 0
-}
-
-// splitVote makes every voter vote for itself. A leader cannot campaign, and its vote could decide the election, so it crashes.
-func (m *Model) splitVote(action.Values) ([]script.Action, error) {
-	var crashes, campaigns []core.Event
-	for i := range m.session.Frame.Nodes {
-		switch n := &m.session.Frame.Nodes[i]; {
-		case isLeader(n):
-			crashes = append(crashes, core.Crash{Node: n.ID})
-		case canCampaign(n):
-			campaigns = append(campaigns, core.Campaign{Node: n.ID})
-		}
-	}
-	return action.Events(append(crashes, campaigns...)...)
 }

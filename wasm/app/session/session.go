@@ -148,6 +148,9 @@ func (m *Model) Total() int {
 // Execute runs commands for the user at the time on the clock, and shows the last line of their output. The library's log lines
 // appear in the panel "What changed" instead.
 func (m *Model) Execute(commands ...script.Action) error {
+	if len(commands) == 0 {
+		return nil
+	}
 	if err := m.checkChangeable(); err != nil {
 		return err
 	}
@@ -175,6 +178,9 @@ func (m *Model) Execute(commands ...script.Action) error {
 	m.GlideFrom(began)
 	return nil
 }
+
+// Answer tells the user why an action has nothing to do.
+func (m *Model) Answer(text say.Text) { m.notices.Print(text) }
 
 // Command runs one command of the script language, completely or not at all, and returns its output. A command that is a single
 // event has no output, because the page shows its effects. Settings for later commands (the log level, the weather) belong to

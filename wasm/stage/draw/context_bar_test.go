@@ -1,6 +1,7 @@
 package draw_test
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 	"testing"
@@ -133,12 +134,33 @@ func TestShuttingDownARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	require.NotEqual(t, "S1", leader.Name)
 }
 
-func TestNobodyWinsAVoteThatTheUserSplits(t *testing.T) {
+func TestSplittingTheVoteEndsAtAStopWithTwoCounts(t *testing.T) {
 	t.Parallel()
-	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.SplitVote})
-	require.NoError(t, m.Do("run for 100ms"))
-	for _, n := range m.Session.Frame.Nodes[1:] {
-		require.Equal(t, "candidate", n.Role)
+	for _, config := range []string{"", "async-storage-writes=true", "prevote=true checkquorum=true"} {
+		for _, moment := range []string{"", "run for 333ms\n", "propose 1 set x 2\nprocess-ready 1\n", "crash 1\n"} {
+			for nodes := 3; nodes <= 7; nodes++ {
+				script := strings.Replace(ledBy1(nodes), "seed=1", fmt.Sprintf("seed=%d %s", nodes, config), 1) + moment
+				m := scenetest.AfterScript(t, script)
+				require.NoError(t, m.Update(app.Act{ID: action.SplitVote}), script)
+				require.Equal(t, "The votes are split", m.Cards.Subject().Headline, script)
+				require.Len(t, m.Cards.Counts(), 2, script)
+				require.NotNil(t, m.Cards.Rival(), script)
+			}
+		}
+	}
+}
+
+func TestAVoteThatCannotBeSplitLeavesTheRunAlone(t *testing.T) {
+	t.Parallel()
+	for script, why := range map[string]string{
+		"crash 4\ncrash 5\n": "fewer than a majority",
+		"partition 2\n":      "must reach each other",
+	} {
+		m := scenetest.AfterScript(t, ledBy1(5)+script)
+		events := m.Session.Total()
+		pagetest.Press(t, m, action.SplitVote)
+		require.Contains(t, m.Notices.Output, why)
+		require.Equal(t, events, m.Session.Total())
 	}
 }
 

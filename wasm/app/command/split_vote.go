@@ -1,0 +1,169 @@
+package command
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/stop"
+)
+
+// split is the plan for an election in which two candidates share the votes.
+type split struct {
+	sides   [2][]core.NodeID // each begins with its candidate
+	crashes []core.NodeID
+	// refusalsMax is how many refusals a candidate takes without giving up.
+	refusalsMax int
+}
+
+// errRehearsed ends a rehearsal. Being an error, it makes the history forget the events.
+var errRehearsed = errors.New("rehearsed")
+
+// splitVote returns the events up to the stop of a split vote. It rehearses them, because logs, terms and faults all have a say.
+// If the vote cannot be split, it says why and returns none.
+func (m *Model) splitVote(action.Values) ([]script.Action, error) {
+	plan, hasMajority := planSplit(m.session.Frame)
+	if !hasMajority {
+		m.session.Answer("The vote can’t be split: without a leader, fewer than a majority of the voters would be running.")
+		return nil, nil
+	}
+	var events []core.Event
+	h := m.session.History()
+	err := h.Try(func() (err error) {
+		events, err = plan.run(h)
+		return cmp.Or(err, errRehearsed)
+	})
+	switch {
+	case !errors.Is(err, errRehearsed):
+		return nil, err
+	case events == nil:
+		m.session.Answer("The vote can’t be split now: the voters must reach each other, and have the same term and the same log.")
+		return nil, nil
+	}
+	return action.Events(events...)
+}
+
+// planSplit divides the voters into two sides without a majority. A leader cannot campaign, so it crashes, and so does a voter that
+// would decide the election.
+func planSplit(f *view.Frame) (plan split, hasMajority bool) {
+	var voters []*view.Node
+	for i := range f.Nodes {
+		switch n := &f.Nodes[i]; {
+		case isLeader(n):
+			plan.crashes = append(plan.crashes, n.ID)
+		case canCampaign(n):
+			voters = append(voters, n)
+		}
+	}
+	if leader, ok := f.Leader(); ok { // Each side then sits together, so that one band can surround it.
+		first := max(slices.IndexFunc(voters, func(n *view.Node) bool { return n.ID > leader.ID }), 0)
+		voters = slices.Concat(voters[first:], voters[:first])
+	}
+	slices.SortStableFunc(voters, func(a, b *view.Node) int { // A candidate needs the best log of its side.
+		x, y := a.Log.Last(), b.Log.Last()
+		return cmp.Or(cmp.Compare(y.Term, x.Term), cmp.Compare(y.Index, x.Index))
+	})
+	all := len(voters[0].Membership.Voters)
+	majority := max(all/2+1, 2)
+	if len(voters) < majority {
+		return plan, false
+	}
+	for i, n := range voters {
+		if side := i / (majority - 1); side < len(plan.sides) {
+			plan.sides[side] = append(plan.sides[side], n.ID)
+		} else {
+			plan.crashes = append(plan.crashes, n.ID)
+		}
+	}
+	plan.refusalsMax = all - majority
+	return plan, true
+}
+
+// run does the events of the plan, and returns them. It returns nil if the votes are not split.
+func (s *split) run(h *history.History) (events []core.Event, err error) {
+	const eventsMax = 2_000
+	events = s.opening(h.Cluster())
+	for _, e := range events {
+		if _, err := h.Do(e); err != nil {
+			return nil, err
+		}
+	}
+	for len(events) < eventsMax && s.isOpen(h.Cluster()) {
+		if stop.IsAt(h, h.At()) && stop.Latest(h, h.At()).Subject.Kind == stop.LacksVotes {
+			if !s.hasHappened(h.Cluster()) {
+				break
+			}
+			return events, nil
+		}
+		e, ok := s.next(h.Cluster())
+		if !ok {
+			break
+		}
+		if _, err := h.Do(e); err != nil {
+			return nil, err
+		}
+		events = append(events, e)
+	}
+	return nil, nil
+}
+
+// opening returns the events that start the election.
+func (s *split) opening(c *core.Cluster) (events []core.Event) {
+	for _, id := range s.crashes {
+		events = append(events, core.Crash{Node: id})
+	}
+	if c.Config().Options.CheckQuorum { // A node that trusts its leader ignores candidates.
+		for _, id := range slices.Concat(s.sides[0], s.sides[1]) {
+			events = append(events, core.ForgetLeader{Node: id})
+		}
+	}
+	return append(events, core.Campaign{Node: s.sides[0][0]}, core.Campaign{Node: s.sides[1][0]})
+}
+
+// next returns the next event. Each candidate reaches its own side first. If the other side's refusals would make it give up, only
+// its rival hears from it.
+func (s *split) next(c *core.Cluster) (core.Event, bool) {
+	for _, m := range c.InFlight() {
+		own, other := s.sides[0], s.sides[1]
+		if m.From() == other[0] {
+			own, other = other, own
+		}
+		kind := m.Raft.GetType().String()
+		asksForVote := kind == "MsgVote" && m.From() == own[0]
+		switch {
+		case kind == "MsgPreVote", kind == "MsgPreVoteResp", asksForVote && slices.Contains(own, m.To()):
+			return core.Deliver{Msg: m.ID, Now: true}, true
+		case asksForVote && len(other) > s.refusalsMax && slices.Contains(other[1:], m.To()):
+			return core.Drop{Msg: m.ID}, true
+		}
+	}
+	return schedule.Next(c)
+}
+
+// isOpen reports whether both candidates still campaign.
+func (s *split) isOpen(c *core.Cluster) bool {
+	campaigns := func(id core.NodeID) bool {
+		role := c.Nodes()[id-1].State().Role
+		return role == core.Candidate || role == core.PreCandidate
+	}
+	return campaigns(s.sides[0][0]) && campaigns(s.sides[1][0])
+}
+
+// hasHappened reports whether all nodes of both sides have voted for their candidates, in the same term.
+func (s *split) hasHappened(c *core.Cluster) bool {
+	term := c.Nodes()[s.sides[0][0]-1].State().Term
+	for _, side := range s.sides {
+		for _, id := range side {
+			if state := c.Nodes()[id-1].State(); state.Term != term || state.Vote != side[0] {
+				return false
+			}
+		}
+	}
+	return true
+}
