@@ -17,6 +17,7 @@ func (m *Model) weatherActions() []action.Action {
 					Name:    "hostility",
 					TestID:  "level",
 					Label:   "Weather",
+					Hint:    "While rough or cruel weather lasts, it also undoes your own faults: it restarts a node that you crash, and heals your wall",
 					Kind:    action.SelectField,
 					Default: action.Fixed(schedule.Rough.String()),
 					Options: action.FixedOptions(

@@ -159,6 +159,9 @@ func (m *Model) Execute(commands ...script.Action) error {
 		if err := m.waitForClock(); err != nil {
 			return err
 		}
+		if err := m.forgetPastWeather(); err != nil {
+			return err
+		}
 	}
 	began, from := m.Frame.Now, m.history.At()
 	printed := ""
@@ -181,6 +184,16 @@ func (m *Model) Execute(commands ...script.Action) error {
 
 // Answer tells the user why an action has nothing to do.
 func (m *Model) Answer(text say.Text) { m.notices.Print(text) }
+
+// forgetPastWeather makes the weather calm once its time is over. Otherwise it would go on repairing whatever the user breaks.
+func (m *Model) forgetPastWeather() error {
+	own := m.runner.Weather()
+	if own.Weather.Hostility == schedule.Calm || m.Frame.Now <= own.Weather.Until {
+		return nil
+	}
+	_, err := m.Command(script.SetWeather{CompactAfter: own.CompactAfter})
+	return err
+}
 
 // Command runs one command of the script language, completely or not at all, and returns its output. A command that is a single
 // event has no output, because the page shows its effects. Settings for later commands (the log level, the weather) belong to

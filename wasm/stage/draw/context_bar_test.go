@@ -164,6 +164,17 @@ func TestAVoteThatCannotBeSplitLeavesTheRunAlone(t *testing.T) {
 	}
 }
 
+func TestWeatherThatIsOverLeavesTheUsersFaultsAlone(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster)
+	require.NoError(t, m.Do("hostility rough for=1s"))
+	require.NoError(t, m.Do("run for 2s"))
+	pagetest.Click(t, m, action.SelectNode, "2")
+	pagetest.Press(t, m, action.Crash)
+	require.NoError(t, m.Do("run for 1s"))
+	require.False(t, m.Session.Frame.Nodes[1].Up)
+}
+
 func TestEndingTheWeatherRepairsItsFaults(t *testing.T) {
 	t.Parallel()
 	for seed := range 12 {
