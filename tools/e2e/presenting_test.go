@@ -213,3 +213,24 @@ func TestTheSpeakersWindowPassesTheKeysOfSlidesOn(t *testing.T) {
 	notes.WaitUntil(t, "sent.length === 2")
 	require.Equal(t, []string{"Blank", "Blank"}, e2e.Evaluate[[]string](t, notes, "sent"), "a clicker's keys for a black screen")
 }
+
+// Nobody scrolls a projector, so a long sentence, the card and a notice must all be in view at once.
+func TestSlowAPresentedStopIsNeitherCutNorCovered(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int64{{1024, 768}, {1920, 1080}} {
+		p := openPage(t, viewport(size[0], size[1]))
+		p.callText("load", ledCluster+"propose 1 set x 2\nstabilize\n")
+		p.blur()
+		p.key("P")
+		p.key(kb.ArrowLeft)
+		p.press("propose")
+		require.True(t, p.visible(".notices p"), "acting in the past has begun a branch")
+		long := strings.Repeat("The longest sentences have 250 letters. ", 7)[:250]
+		evaluate[string](p, query(".subject + p")+`.textContent = "`+long+`"`)
+		p.waitForLayout()
+		require.Empty(t, evaluate[[]string](p, `[...document.querySelectorAll(".words-column *")]
+			.filter((e) => getComputedStyle(e).overflowY !== "visible" && e.clientHeight > 1)
+			.filter((e) => e.scrollHeight > e.clientHeight + 1 || e.scrollWidth > e.clientWidth + 1).map((e) => e.textContent)`), size)
+		require.LessOrEqual(t, p.box(".decision").at(0, 1).Y, p.box(".notices p").Y, size)
+	}
+}

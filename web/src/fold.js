@@ -1,25 +1,42 @@
 // fold.js makes the text and the decision card fit into the column of words. It adds one class after the other until they do, and
 // the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, and then that one. Whatever is left scrolls.
+// In a presentation, the sentence may have a box of its own, and nobody can scroll. There, it gets smaller type until it fits.
 
 const steps = ["snug", "tight", "tightest"];
+const sentenceSteps = ["wordy", "wordiest"];
 
 const words = document.querySelector(".say");
+
+/** @param {Element | null} box */
+const overflows = (box) => box !== null && box.scrollHeight > box.clientHeight + 1;
+
+/**
+ * @param {Element} column
+ * @param {string[]} classes
+ * @param {() => boolean} isTooLong
+ */
+const addWhile = (column, classes, isTooLong) => {
+  for (const name of classes) {
+    if (!isTooLong()) {
+      return;
+    }
+    column.classList.add(name);
+  }
+};
 
 const fold = () => {
   if (words === null) {
     return;
   }
-  if (words.classList.contains(steps[0])) {
-    words.classList.remove(...steps);
+  if (words.matches(".snug, .wordy")) {
+    words.classList.remove(...steps, ...sentenceSteps);
   }
-  if (words.querySelector(".previous, .yours, .decision") === null) { // While a run plays, this saves a layout in every frame.
-    return;
+  const isPresented = document.body.hasAttribute("data-present");
+  if (isPresented) {
+    addWhile(words, sentenceSteps, () => overflows(words.querySelector(".headline")));
   }
-  for (const step of steps) {
-    if (words.scrollHeight <= words.clientHeight + 1) {
-      return;
-    }
-    words.classList.add(step);
+  if (words.querySelector(".previous, .yours, .decision") !== null) { // While a run plays, this saves a layout in every frame.
+    addWhile(words, steps, () => overflows(words) || isPresented && overflows(words.querySelector(".card-slot")));
   }
 };
 
@@ -36,5 +53,8 @@ if (words !== null) {
   for (const part of words.children) {
     changes.observe(part, { subtree: true, childList: true, characterData: true, attributeFilter: ["class"] });
   }
-  new ResizeObserver(fold).observe(words, { box: "border-box" });
+  const sizes = new ResizeObserver(fold);
+  for (const box of [words, ...document.querySelectorAll(".notice-slot")]) {
+    sizes.observe(box, { box: "border-box" });
+  }
 }
