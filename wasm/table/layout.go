@@ -146,12 +146,17 @@ func (l *Layout) tail() float64 {
 	return ColumnGap / 2
 }
 
+// TagRoom returns the room right below a row, for the tag of a skipped entry.
+func (l *Layout) TagRoom() float64 {
+	if l.Lines == 3 {
+		return 10
+	}
+	return 0
+}
+
 // leastGap returns the room that must stay between two rows.
 func (l *Layout) leastGap() float64 {
-	var below, above float64
-	if l.Lines == 3 {
-		below = 10 // for the tag of a skipped entry
-	}
+	below, above := l.TagRoom(), 0.0
 	if l.Below > 0 {
 		below += l.Below + 1
 	}
@@ -198,10 +203,7 @@ func (l *Layout) RowHeight() float64 {
 
 // RowsBottom returns the end of the last row, with whatever hangs below it.
 func (l *Layout) RowsBottom() float64 {
-	bottom := l.Top + float64(max(l.need.nodes-1, 0))*l.Pitch + l.RowHeight()
-	if l.Lines == 3 {
-		bottom += 10
-	}
+	bottom := l.Top + float64(max(l.need.nodes-1, 0))*l.Pitch + l.RowHeight() + l.TagRoom()
 	if l.Below > 0 {
 		bottom += l.Below + 1
 	}

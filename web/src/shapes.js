@@ -243,7 +243,8 @@ const lineBoxes = (node) => {
     const rects = [...range.getClientRects()]; // WebKit gives the first letter of a line an empty box on the line before, too.
     const rect = rects.find((r) => r.width > 0) ?? rects[0];
     const line = lines.at(-1);
-    if (rect === undefined || node.data[i] === "\n") {
+    const isCollapsed = node.data[i] === " " && rect?.width === 0;
+    if (rect === undefined || isCollapsed || node.data[i] === "\n") {
       continue;
     }
     if (line !== undefined && Math.abs(line.rect.top - rect.top) < rect.height / 2) {

@@ -66,7 +66,7 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 
 // hasRoomForNumbers reports whether there is a line below the row, and neither a wall nor the next row's lid takes it.
 func (r *row) hasRoomForNumbers(c *canvas) bool {
-	room := c.Pitch - c.RowHeight()
+	room := c.Pitch - c.RowHeight() - c.TagRoom()
 	if r.place+1 < len(c.plan.Order) && c.LidRoom {
 		if log := &c.model.Session.Frame.Nodes[c.plan.Order[r.place+1]-1].Log; log.Snapshot.ID.Index > log.Compacted.Index {
 			room -= table.LidHeight - c.Rim
@@ -96,7 +96,7 @@ func (r *row) drawProgress(c *canvas) {
 		facts := ui.Commas(matchText(p.match), nextText(p.next), ui.When(p.nextWas > 0, nextWasText(p.nextWas)))
 		about := say.Fill("{leader} knows about {follower}: {facts}", c.knower.ID, r.node.ID, facts)
 		c.cell(ui.RootLogMarks, key, "img", about, "class", "known "+ui.TermClass(c.knower.Term)+ui.When(p.faded, " faded"),
-			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch + c.RowHeight()}), "data-testid", key)
+			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch + c.RowHeight() + c.TagRoom()}), "data-testid", key)
 		y := min(5, (c.Pitch-c.RowHeight())/2)
 		if slices.ContainsFunc(r.traces, func(t trace) bool { return t.isBelow }) {
 			y = -2

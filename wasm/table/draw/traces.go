@@ -37,10 +37,7 @@ func (r *row) findTraces(c *canvas) (traces []trace) {
 		switch isFree := t.indexes.First > r.node.Log.Last().Index; {
 		case isFree && (c.DiskWidth > 0 || c.Below == 0):
 		case c.Below > 0:
-			t.box.Top, t.isBelow = c.RowHeight()+1, true
-			if c.Lines == 3 {
-				t.box.Top += 10
-			}
+			t.box.Top, t.isBelow = c.RowHeight()+c.TagRoom()+1, true
 			t.box.Bottom = t.box.Top + c.Below - 1
 		default:
 			t.box.Top, t.box.Bottom, t.hasWords = c.RowHeight()-0.5, c.RowHeight()+2, false
