@@ -64,7 +64,11 @@ func barActions(m *app.Model) []action.Action {
 	if m.Commands.WeatherUndoesRepairs() {
 		return possibleActions(m, action.ShutDown)
 	}
-	return possibleActions(m, action.ShutDown, action.Heal, action.RestartAll)
+	repairs := possibleActions(m, action.ShutDown, action.Heal, action.RestartAll)
+	if m.Window.Narrow {
+		return repairs[:min(len(repairs), 1)]
+	}
+	return repairs
 }
 
 // isLikely reports whether an action on the selected node deserves a button if it is possible.

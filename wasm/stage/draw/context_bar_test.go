@@ -103,15 +103,16 @@ func TestTheBarOffersTheLikeliestActionsThatFit(t *testing.T) {
 		width        float64
 		want         string
 	}{
-		"a follower":             {"", "2", 1000, "Crash, Time out, Snapshot, Cut it off, Freeze"},
-		"less room":              {"", "2", 660, "Crash, Time out, Snapshot"},
-		"a phone":                {"", "2", 390, "Crash"},
-		"a leader behind a wall": {"partition 1\nsnapshot 1\n", "1", 1000, "Crash, Compact, Heal, Freeze"},
-		"a frozen node":          {"pause 1\n", "1", 1000, "Crash, Snapshot, Cut it off, Unfreeze"},
-		"a learner":              {"propose-conf-change 1 l3\nstabilize\n", "3", 390, "Promote"},
-		"a node that is down":    {"crash 2\n", "2", 1000, "Restart"},
-		"no selection":           {"crash 2\ncut 1 3\n", "", 1000, "Heal, Restart S2"},
-		"a removed leader":       {removeLeader, "1", 390, "Shut down S1"},
+		"a follower":              {"", "2", 1000, "Crash, Time out, Snapshot, Cut it off, Freeze"},
+		"less room":               {"", "2", 660, "Crash, Time out, Snapshot"},
+		"a phone":                 {"", "2", 390, "Crash"},
+		"a leader behind a wall":  {"partition 1\nsnapshot 1\n", "1", 1000, "Crash, Compact, Heal, Freeze"},
+		"a frozen node":           {"pause 1\n", "1", 1000, "Crash, Snapshot, Cut it off, Unfreeze"},
+		"a learner":               {"propose-conf-change 1 l3\nstabilize\n", "3", 390, "Promote"},
+		"a node that is down":     {"crash 2\n", "2", 1000, "Restart"},
+		"no selection":            {"crash 2\ncut 1 3\n", "", 1000, "Heal, Restart S2"},
+		"no selection on a phone": {"crash 2\ncut 1 3\n", "", 390, "Heal"},
+		"a removed leader":        {removeLeader, "1", 390, "Shut down S1"},
 	} {
 		m := scenetest.AfterScript(t, scenetest.LedCluster+row.script)
 		pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: row.width, Height: 500}})
