@@ -88,7 +88,10 @@ func isOvertaken(f *view.Frame, b *view.Band) bool {
 // captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.
 func (l *Layout) captionSizes() (title, detail, pitch float64) {
 	k := l.wordScale()
-	if l.HasRows() {
+	switch {
+	case l.HasRows() && l.isPresented():
+		return 13.5 * k, 13 * k, 16 * k
+	case l.HasRows():
 		return 13.5 * k, 12.5 * k, 16 * k
 	}
 	return 15 * k, 13 * k, 17 * k

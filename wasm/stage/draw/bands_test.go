@@ -6,9 +6,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
 
 // bandSentences returns what screen readers are told about the bands.
@@ -132,4 +137,16 @@ func TestALessonShowsTheBandsOfItsText(t *testing.T) {
 	} {
 		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, link, labelSizes[2])), "band.0.caption"), link)
 	}
+}
+
+// From afar, a line must be 2.2% of the window's height. On a projector of 1024 × 768, that takes type of 14 pixels.
+func TestAPresentedCaptionBesideRowsIsReadable(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(5)+"campaign 2\nprocess-ready 2\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 800, Height: 495}})
+	pagetest.Press(t, m, action.TogglePresenting)
+	s, plan := scene.Draw(m), m.Stage.Plan()
+	require.True(t, plan.HasRows())
+	count := scenetest.Elements(s)["band.0.caption.1"]
+	require.GreaterOrEqual(t, scenetest.Number(t, scenetest.Attr(count, "font-size"))*plan.Scale, 14.0)
 }
