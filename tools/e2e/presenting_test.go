@@ -214,6 +214,17 @@ func TestTheSpeakersWindowPassesTheKeysOfSlidesOn(t *testing.T) {
 	require.Equal(t, []string{"Blank", "Blank"}, e2e.Evaluate[[]string](t, notes, "sent"), "a clicker's keys for a black screen")
 }
 
+func TestSlowAPresentedSentenceKeepsClearOfTheListsOfVoters(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1024, 768))
+	p.callText("load", ledCluster+"partition 2\npropose-conf-change 1 r2\nstabilize\n")
+	p.blur()
+	p.key("P")
+	p.stepByEvents()
+	p.stepUntil(func(frame) bool { return len(p.texts(".voter-lists")) > 0 && len(p.texts(".decision")) == 0 })
+	require.LessOrEqual(t, p.box(".headline").at(1, 0).X, p.box(".voter-lists").X)
+}
+
 // Nobody scrolls a projector, so a long sentence, the card and a notice must all be in view at once.
 func TestSlowAPresentedStopIsNeitherCutNorCovered(t *testing.T) {
 	t.Parallel()
