@@ -26,6 +26,7 @@ func (m *Model) advance(n int) (*session.FrameTracker, error) {
 	m.session.Pause()
 	m.CancelPlayback()
 	m.Mode().Picked = nil
+	m.Mode().HasUndoneTry = false
 	frames := m.session.TrackFrames()
 	return frames, m.Player().RunTo(n, frames.Capture)
 }
@@ -109,10 +110,8 @@ func (m *Model) playOn(cursor int) error {
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
-	if m.Player().ShowsOption() { // The lesson goes on from the moment of the try.
-		if err := m.GoToCommand(m.Player().Cursor()); err != nil {
-			return err
-		}
+	if m.Player().ShowsOption() {
+		return m.playOnFromOption(cursor)
 	}
 	m.session.Pause()
 	return m.playTo(cursor, false)

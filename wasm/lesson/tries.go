@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -55,6 +56,40 @@ func (m *Model) playOption(index int) error {
 	return m.play(false, func() (*session.FrameTracker, error) {
 		return m.session.TrackFrames(), m.Player().PlayOption(index)
 	})
+}
+
+// playOnFromOption plays from the option that is shown to a cursor position. If the lesson goes on with that option, the events
+// that both have in common don't play again. Any other option is undone.
+func (m *Model) playOnFromOption(cursor int) error {
+	try, optionEnd := m.Try(), m.Player().CursorEvent()
+	if err := m.GoToCommand(m.Player().Cursor()); err != nil {
+		return err
+	}
+	if err := m.playTo(cursor, false); err != nil {
+		return err
+	}
+	lessonEnd := m.Mode().latestPlayer().CursorEvent()
+	fork := lastCommonEvent(m.session.History(), optionEnd, lessonEnd)
+	switch {
+	case fork != optionEnd && try.Shown != try.GoesOnWith:
+		m.Mode().HasUndoneTry = true
+	case m.Playback().Active():
+		m.Playback().SkipTo(fork)
+		return m.showPlayback()
+	}
+	return nil
+}
+
+// lastCommonEvent returns the last place that is on the way to both a and b.
+func lastCommonEvent(h *history.History, a, b history.EventID) history.EventID {
+	for a != b {
+		if h.Depth(a) > h.Depth(b) {
+			a = h.Parent(a)
+		} else {
+			b = h.Parent(b)
+		}
+	}
+	return a
 }
 
 // ShowOption opens the try of the current step, and shows the end of an option without a playback.

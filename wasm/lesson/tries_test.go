@@ -1,6 +1,7 @@
 package lesson_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -104,6 +105,44 @@ func TestTheLessonGoesOnFromTheMomentOfTheTry(t *testing.T) {
 		require.Equal(t, 3, m.Lessons.Player().Step())
 		require.NotEmpty(t, scenetest.Words(m, "lesson.rewound"))
 		require.Empty(t, scenetest.Words(direct, "lesson.rewound"))
+		require.NoError(t, m.Back(1))
+		require.Empty(t, scenetest.Words(m, "lesson.rewound"), "the note stays behind")
+	}
+}
+
+func TestGoingOnWithTheShownOptionUndoesNothing(t *testing.T) {
+	t.Parallel()
+	for name, text := range map[string]string{
+		"the option is the whole step": race,
+		"the step goes on after it":    strings.Replace(race, "say S1 has won.", "propose 1 set x 1\nstabilize\nsay S1 has won.", 1),
+	} {
+		m := pagetest.Opened(t, text)
+		m.Appearance.ReducedMotion = true
+		toNextTry(t, m)
+		pagetest.Act(t, m, action.LessonChoose, "1")
+		pagetest.Act(t, m, action.LessonChoose, "0")
+		m.Appearance.ReducedMotion = false
+		pagetest.Act(t, m, action.LessonContinue, "")
+		require.Equal(t, text != race, m.Session.Playing, name)
+		for ; m.Session.Playing; pagetest.Animate(t, m, 100) {
+			require.EqualValues(t, 1, shownLeader(m), "%s: the election isn't played again", name)
+		}
+		require.Equal(t, 3, m.Lessons.Player().Step(), name)
+		require.Empty(t, scenetest.Words(m, "lesson.rewound"), name)
+	}
+}
+
+func TestOnlyThePressThatUndoesAnOptionSaysSo(t *testing.T) {
+	t.Parallel()
+	m := atRace(t)
+	pagetest.Act(t, m, action.LessonChoose, "1")
+	pagetest.Press(t, m, action.TogglePresenting)
+	click(t, m, "PageDown")
+	require.True(t, m.Lessons.IsAtStop())
+	require.NotEmpty(t, scenetest.Words(m, "lesson.rewound"))
+	for m.Lessons.IsAtStop() {
+		click(t, m, "PageDown")
+		require.Empty(t, scenetest.Words(m, "lesson.rewound"))
 	}
 }
 

@@ -21,7 +21,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		version, nodes             int
 		option                     int      // the one that is shown, or -1
 		stop                       say.Text // the label of the stop that a presentation has reached
-		hasTry, isAtStop           bool
+		hasTry, isAtStop, undone   bool
 		forward                    action.ID
 		focus                      string
 		next, back, present, early bool
@@ -32,6 +32,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		script:   p.ID(),
 		version:  p.Version(),
 		isAtStop: m.Lessons.IsAtStop(),
+		undone:   m.Lessons.Mode().HasUndoneTry,
 		forward:  m.Lessons.ForwardAction(),
 		nodes:    len(m.Session.Frame.Nodes),
 		focus:    m.Lessons.Focus(),
@@ -117,7 +118,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	isPast := m.Lessons.IsUnderWay() && try == nil && !hasReachedStop
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
 		"data-in-view", fmt.Sprint(l.Step, move != nil))
-	if l.Rewound && try == nil && !m.Lessons.IsUnderWay() {
+	if m.Lessons.Mode().HasUndoneTry && try == nil {
 		b.Text(body, "lesson.rewound", "p", "Back on the lesson’s own run: what you tried is undone.", "class", "hint", "data-testid", "lesson-rewound")
 	}
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one

@@ -88,6 +88,17 @@ func (p *Model) LeaveRest() { p.passed, p.restedMs = p.passed+1, 0 }
 // SkipToRest goes to the next rest, or to the end.
 func (p *Model) SkipToRest() { p.playedMs = p.nextRestMs() }
 
+// SkipTo goes to one of the playback's events, and past the rests up to it. At the last event, the playback ends.
+func (p *Model) SkipTo(event history.EventID) {
+	if event == p.Last() {
+		p.End()
+		return
+	}
+	index := slices.IndexFunc(p.keyframes, func(k keyframe) bool { return k.event == event })
+	p.playedMs = p.keyframes[index].atMs
+	p.passed = sort.SearchInts(p.rests, index+1)
+}
+
 // BackToRest goes back to the last rest that the playback has left, and reports whether there is one.
 func (p *Model) BackToRest() bool {
 	if p.passed == 0 {

@@ -31,9 +31,7 @@ type Slide struct {
 	Revealed bool
 	// Prediction is the answer to the previous step's question; nil if that step was not a question.
 	Prediction *Prediction
-	// Rewound means that the reader has played an option of the previous step, which the lesson has undone.
-	Rewound bool
-	Figure  string // the picture next to the text, in the format of web.Figure; empty for most steps
+	Figure     string // the picture next to the text, in the format of web.Figure; empty for most steps
 
 	// Errors are the step's failed expectations and commands: mistakes in the lesson or in Glassraft.
 	Errors     []string
@@ -189,7 +187,6 @@ func (p *Model) Slide() Slide {
 		var before Slide
 		p.fillText(&before, p.steps[l.Step-2])
 		l.Previous, l.Prediction = before.Paragraphs, p.prediction(p.steps[l.Step-2])
-		l.Rewound = p.hasTriedAt(l.Step - 1)
 		if before.Question != "" {
 			l.Previous = []string{before.Question}
 		}

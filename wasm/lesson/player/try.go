@@ -2,7 +2,6 @@ package player
 
 import (
 	"maps"
-	"sort"
 
 	"glassraft/core/history"
 	"glassraft/core/say"
@@ -164,16 +163,6 @@ func (p *Model) WasPlayedInOption(event history.EventID) bool {
 			if id == event {
 				return true
 			}
-		}
-	}
-	return false
-}
-
-// hasTriedAt reports whether an option of a step's try was played, and has other events than the lesson.
-func (p *Model) hasTriedAt(step int) bool {
-	for option, result := range p.tried {
-		if sort.SearchInts(p.steps, option.command) == step && p.eventNumber(result.end) == 0 {
-			return true
 		}
 	}
 	return false
