@@ -39,6 +39,11 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.NoArg(m.pressNext),
 		},
 		{
+			ID: action.SkipTry, Help: "Go on without the other options; a full stop or a clicker's button for a black screen does the same",
+			Enabled: m.MaySkipTry,
+			Do:      action.NoArg(m.Continue),
+		},
+		{
 			ID: action.LessonReplay, Label: "Replay the step", Help: "Watch the events of this step again",
 			Enabled: func() bool { return m.HasLesson() && (m.Player().Step() > 1 || m.Player().IsBetweenSteps()) },
 			Do:      action.NoArg(m.replay),

@@ -10,7 +10,7 @@ import (
 // This file has the clicker. In a presentation, a playback waits at each stop until the teacher goes on, and going back retraces the
 // same way. To wait, showPlayback pauses the run at one of the playback's rests.
 
-var clickerActions = []action.ID{action.LessonContinue, action.LessonBack, action.PlayConsequence, action.ReturnToScript}
+var clickerActions = []action.ID{action.LessonContinue, action.SkipTry, action.LessonBack, action.PlayConsequence, action.ReturnToScript}
 
 // waitsAtStops reports whether playbacks wait for the teacher.
 func (m *Model) waitsAtStops() bool { return m.appearance.Presenting && m.HasLesson() }
@@ -28,6 +28,12 @@ func (m *Model) stopsToWaitAt(stops []history.EventID) []history.EventID {
 
 // IsAtStop reports whether a playback is waiting for the teacher.
 func (m *Model) IsAtStop() bool { return m.waitsAtStops() && m.Playback().IsResting() }
+
+// MaySkipTry reports whether a presentation waits before an option of a try.
+func (m *Model) MaySkipTry() bool {
+	_, has := m.NextOption()
+	return has
+}
 
 // nextStop plays on from the stop at which the playback waits. On the way to a stop, it skips there.
 func (m *Model) nextStop() error {
@@ -110,7 +116,11 @@ func (m *Model) leavePlayback() error {
 	if err := m.GoToCommand(p.Cursor()); err != nil || !m.openTry() {
 		return err
 	}
-	option := len(m.Try().Options) - 1
+	options := m.Try().Options
+	option := len(options) - 1
+	for option >= 0 && !options[option].IsTried { // The teacher has skipped it.
+		option--
+	}
 	if playing != nil {
 		option = playing.Shown - 1
 	}

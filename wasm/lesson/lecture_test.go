@@ -149,3 +149,24 @@ func TestAfterAnImprovisedCrashThePresentationReturnsToItsOption(t *testing.T) {
 	}
 	require.Equal(t, 1, m.Lessons.Try().Shown)
 }
+
+func TestTheKeyForABlackScreenSkipsTheRestOfATry(t *testing.T) {
+	t.Parallel()
+	for played, key := range []string{".", "Blank"} {
+		m := presenting(t, race, false)
+		for !m.Lessons.MaySkipTry() || m.Lessons.Try().Shown < played-1 {
+			click(t, m, "PageDown")
+		}
+		before := screenOf(m)
+		require.Contains(t, scenetest.Words(m, "lesson.moves"), "Skip (.)")
+		click(t, m, key)
+		require.Nil(t, m.Lessons.Try())
+		require.False(t, m.Appearance.BlackScreen)
+		click(t, m, "PageUp")
+		require.Equal(t, before, screenOf(m))
+
+		click(t, m, key)
+		click(t, m, key)
+		require.True(t, m.Appearance.BlackScreen, "outside a try, it has its usual meaning")
+	}
+}

@@ -81,6 +81,9 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
 		return action.Invocation{ID: action.LessonChoose, Arg: strconv.Itoa(choice)}, true
 	}
+	if action.IsBlankKey(key) && s.lessons.MaySkipTry() { // A clicker has no other button to spare.
+		return action.Invocation{ID: action.SkipTry}, true
+	}
 	// Ignore A: a reader who presses it a screen too early doesn't mean the shortcut of free play.
 	if key == "a" && s.HasLesson() && !s.player.LeftScript() {
 		return action.Invocation{}, true

@@ -50,6 +50,10 @@ type Invocation struct {
 	Arg string
 }
 
+// IsBlankKey reports whether a key asks for a black screen. Many presenters' clickers send ".", and the window with the speaker's
+// notes sends "Blank".
+func IsBlankKey(key string) bool { return key == "." || key == "Blank" }
+
 // Where is the area of the page that shows an action's button, apart from the menus. The zero value means no button.
 type Where string
 

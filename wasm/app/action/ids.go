@@ -168,6 +168,7 @@ const (
 	OpenLesson       ID = "open-lesson"
 	LessonNext       ID = "lesson-next"
 	LessonContinue   ID = "lesson-continue"
+	SkipTry          ID = "lesson-skip-try"
 	LessonChoose     ID = "lesson-choose"
 	LessonReplay     ID = "lesson-replay"
 	ToggleTools      ID = "tools"

@@ -34,14 +34,15 @@ func (m *Model) ActionFor(key string) action.Invocation {
 	switch {
 	case m.dialogs.IsOpen():
 		return action.Invocation{}
-	// Many presenters' clickers send "." for a black screen, and the window with the speaker's notes sends "Blank".
-	case m.appearance.BlackScreen, presenting && (key == "." || key == "Blank"):
+	case m.appearance.BlackScreen:
 		return action.Invocation{ID: action.BlackScreen}
 	}
 	act, handled := m.session.Mode().Key(key)
 	isPageKey := key == "PageDown" || key == "PageUp"
 	isDigit := len(key) == 1 && key[0] >= '1' && key[0] <= '9'
 	switch {
+	case presenting && action.IsBlankKey(key) && act.ID == "":
+		return action.Invocation{ID: action.BlackScreen}
 	case isDigit && act.ID == "":
 		return action.Invocation{ID: action.SelectNode, Arg: key}
 	case isPageKey && !presenting && m.session.Mode().Recording() != nil: // They scroll the report.

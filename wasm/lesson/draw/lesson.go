@@ -174,6 +174,9 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	if other := otherWayOn(m, next); other != nil {
 		ids = append(ids, other...)
 	}
+	if m.Lessons.MaySkipTry() {
+		ids = append(ids, action.SkipTry)
+	}
 	if p.LeftScript() && !m.Appearance.Presenting {
 		drawPlayButton(b, m, row, "lesson-play")
 		ids = otherWayOn(m, next)
@@ -216,6 +219,7 @@ var lessonButtons = map[action.ID]struct {
 }{
 	action.LessonBack:      {label: "Back", icon: "M10 3 5 8l5 5"},
 	action.LessonContinue:  {label: "Continue", testID: "lesson-next"},
+	action.SkipTry:         {label: "Skip (.)"}, // Translators: the full stop is the key.
 	action.OpenNextLesson:  {label: "Next lesson"},
 	action.OpenChallenge:   {label: "Challenge"},
 	action.ScriptRestart:   {label: "Start over", testID: "lesson-restart"},
