@@ -30,6 +30,7 @@ func (p *page) start() {
 		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
 		Stored:  func(key string) string { return readStorage("localStorage", key) },
 
+		Embedded:    p.document.Get("body").Get("classList").Call("contains", "embed").Bool(),
 		PrefersDark: p.prefersDark,
 	}
 	visit := navigation.Visit{

@@ -10,6 +10,8 @@ type Window struct {
 	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
 	Cores   int          // the number of processor cores; 0 if unknown
 	Clock   func() int64 // returns the real time, in Unix milliseconds
+	// Embedded means that the page is embed.html, as on a slide.
+	Embedded bool
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
 	Stored func(key string) string
 	// PrefersDark reports whether the page is dark at this moment if the user chooses no theme. It may be nil.

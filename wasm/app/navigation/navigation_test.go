@@ -147,6 +147,28 @@ func TestANoticeLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
 	require.Equal(t, []browser.FetchFile{{Path: web.LessonsIndex}}, apptest.Requests[browser.FetchFile](page))
 }
 
+func TestAnEmbeddedPageHasNoNoticeAboutSavedRuns(t *testing.T) {
+	t.Parallel()
+	own, err := link.WrapLesson("glassraft 1\nadd-nodes 1 voters=(1)\nsay Hello.\n")
+	require.NoError(t, err)
+	run := savedRun(t, autosave.Record{})
+	saved := []autosave.Entry{run}
+	for name, visit := range map[string]navigation.Visit{
+		"a link":       {SavedRuns: saved, Run: run.ID, Fragment: own.At(1)},
+		"a reload":     {SavedRuns: saved, Run: run.ID},
+		"a failed run": {SavedRuns: saved, Run: run.ID, RunFailed: true},
+		"a new tab":    {SavedRuns: saved},
+	} {
+		for _, isEmbedded := range []bool{false, true} {
+			page, m := navigator(t)
+			page.Window.Embedded = isEmbedded
+			require.NoError(t, m.Start(visit), name)
+			m.OfferLatestRun()
+			require.Equal(t, isEmbedded, page.Notices.Current.Text == "", name)
+		}
+	}
+}
+
 func TestOpeningTheCurrentRunChangesNothing(t *testing.T) {
 	t.Parallel()
 	page, m := navigator(t)

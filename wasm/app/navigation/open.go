@@ -110,7 +110,7 @@ func (m *Model) finishLink(previous string) {
 	if previous != "" {
 		// The notice may already have a message about the lesson's step.
 		text := say.Sentences(m.notices.Current.Text, say.Text("This run came from a link. Your earlier run is saved."))
-		m.notices.Show(text, openButton("Open that one", previous))
+		m.showRunNotice(text, openButton("Open that one", previous))
 	}
 	m.autosave.Save()
 }

@@ -19,6 +19,13 @@ func deleteButton(id string) notice.Button {
 	return notice.NewButton("Delete it", action.DeleteSavedRun, id)
 }
 
+// showRunNotice shows a notice about saved runs, except in an embedded page: its audience has come for something else.
+func (m *Model) showRunNotice(text say.Text, buttons ...notice.Button) {
+	if !m.window.Embedded {
+		m.notices.Show(text, buttons...)
+	}
+}
+
 // OfferLatestRun offers the newest saved run that the user has worked on and that no tab has open. It is called whenever the
 // browser has listed the runs, but acts only the first time, and only if the page still shows the new cluster that it started with.
 func (m *Model) OfferLatestRun() {
@@ -40,12 +47,12 @@ func (m *Model) OfferLatestRun() {
 func (m *Model) offerRun(r autosave.Summary) {
 	if r.Attempt != nil {
 		m.course.FetchChallenges(m.window)
-		m.notices.Show(say.Fill("You were in the challenge “{title}”.", r.Title), openButton("Continue", r.ID))
+		m.showRunNotice(say.Fill("You were in the challenge “{title}”.", r.Title), openButton("Continue", r.ID))
 		return
 	}
 	if r.Lesson == "" {
 		text := say.Count(r.Total, "A run of {n} event from {ago} is kept.", "A run of {n} events from {ago} is kept.", m.autosave.FormatAge(r.Written))
-		m.notices.Show(text, openButton("Open it", r.ID), deleteButton(r.ID))
+		m.showRunNotice(text, openButton("Open it", r.ID), deleteButton(r.ID))
 		return
 	}
 	m.course.FetchLessons(m.window)
@@ -53,7 +60,7 @@ func (m *Model) offerRun(r autosave.Summary) {
 	if at, ok := m.course.ProgressIn(course.ParseLink(r.Lesson).Name); ok {
 		text = say.Fill("You were in “{title}”, step {step} of {steps}.", r.Title, at.Step, at.Steps)
 	}
-	m.notices.Show(text, openButton("Continue", r.ID))
+	m.showRunNotice(text, openButton("Continue", r.ID))
 }
 
 // OpenSaved opens a run from the browser's storage. locked means that this tab holds the run's lock.
@@ -89,7 +96,7 @@ const (
 func (m *Model) OnClaimed(e autosave.Entry, locked bool) {
 	switch m.autosave.OnClaimed(e, locked) {
 	case autosave.ClaimCopied:
-		m.notices.Show(copyNotice)
+		m.showRunNotice(copyNotice)
 	case autosave.ClaimStale:
 		m.resume(e, autosave.LockHeld)
 	}
@@ -110,7 +117,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		divergence, err = m.loadSaved(record.Run)
 	}
 	if err != nil {
-		m.notices.Show(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), deleteButton(e.ID))
+		m.showRunNotice(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), deleteButton(e.ID))
 		return
 	}
 	if divergence != nil { // The saved run stays complete, and the part that this release can open becomes another run.
@@ -120,14 +127,14 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	m.autosave.Resume(e, record, lock)
 	switch {
 	case lock == autosave.LockRefused:
-		m.notices.Show(copyNotice)
+		m.showRunNotice(copyNotice)
 	case m.challenges.IsOpen(): // The moves are in plain view.
 	default:
 		var buttons []notice.Button
 		if !inLesson && record.Lesson != "" {
 			buttons = append(buttons, notice.NewButton("Back to the lesson", action.OpenLesson, record.Lesson))
 		}
-		m.notices.Show(runIsBack, append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
+		m.showRunNotice(runIsBack, append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
 	}
 }
 

@@ -82,7 +82,7 @@ func (m *Model) startRun(v Visit) error {
 			return nil
 		}
 	case last.Value != "" && v.RunFailed:
-		m.notices.Show("The run saved here did not open last time.", openButton("Open it", v.Run), deleteButton(v.Run))
+		m.showRunNotice("The run saved here did not open last time.", openButton("Open it", v.Run), deleteButton(v.Run))
 	case last.Value != "":
 		m.resume(last, autosave.LockUnknown)
 		return nil
