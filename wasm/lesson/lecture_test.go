@@ -3,6 +3,7 @@ package lesson_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -168,5 +169,22 @@ func TestTheKeyForABlackScreenSkipsTheRestOfATry(t *testing.T) {
 		click(t, m, key)
 		click(t, m, key)
 		require.True(t, m.Appearance.BlackScreen, "outside a try, it has its usual meaning")
+	}
+}
+
+func TestAnAudienceGetsTheAnswerBeforeATryAsksAgain(t *testing.T) {
+	t.Parallel()
+	text := strings.Replace(race, "say Two nodes ask.", "ask Who wins?\n  + the faster one | leader = S1\n  - nobody | leader = none", 1)
+	for name, row := range map[string]struct{ isPresenting, isEmbedded, hasAnswer bool }{
+		"a lecture": {isPresenting: true, hasAnswer: true},
+		"a slide":   {isEmbedded: true, hasAnswer: true},
+		"a reader":  {},
+	} {
+		m := pagetest.Opened(t, text)
+		m.Appearance.ReducedMotion = true
+		m.Appearance.Presenting = row.isPresenting
+		m.Window.Embedded = row.isEmbedded
+		toNextTry(t, m)
+		require.Equal(t, row.hasAnswer, strings.Contains(scenetest.Words(m, "lesson.foretold"), "the faster one"), name)
 	}
 }

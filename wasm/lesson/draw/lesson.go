@@ -128,7 +128,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	drawParagraphs(b, m, body, l)
 	drawTask(b, body, l.Task)
 	if try != nil {
-		drawOwnAnswer(b, body, l)
+		drawAnswerBeforeTry(b, m, body, l, try)
 		drawTry(b, m, body, l.Step, try)
 	} else if l.Question != "" {
 		drawQuestion(b, m, body, l)

@@ -53,8 +53,16 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
 }
 
-// drawOwnAnswer reminds the reader of their answer to the step's question, if it has one.
-func drawOwnAnswer(b *ui.Builder, parent string, l player.Slide) {
+// drawAnswerBeforeTry settles the step's question for an audience, before the try asks the next one. Readers find the answer by
+// trying, so they are only reminded of their own.
+func drawAnswerBeforeTry(b *ui.Builder, m *app.Model, parent string, l player.Slide, try *player.Try) {
+	hasAudience := m.Appearance.Presenting || m.Window.Embedded && !l.Answered
+	if hasAudience && try.Answer != nil && try.Shown < 0 {
+		answer := *try.Answer
+		answer.Why = "" // It comes with the next text, which has room for it.
+		drawFeedback(b, m, parent, l.Step+1, answer)
+		return
+	}
 	for _, c := range l.Choices {
 		if c.Chosen {
 			b.Text(parent, "lesson.answered", "p", say.Fill("You said “{answer}”", c.Text), "class", "hint answered")

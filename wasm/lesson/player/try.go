@@ -11,6 +11,8 @@ import (
 
 // Try is what a step lets its reader choose.
 type Try struct {
+	// Answer is the answer to the question that the try follows; nil if it follows a text.
+	Answer   *Prediction
 	Question string
 	Options  []Option
 	Shown    int    // the index of the option whose branch is shown, or -1
@@ -72,6 +74,7 @@ func (p *Model) Try() *Try {
 		return nil
 	}
 	t := &Try{Question: p.results[command].outcome.Said, Shown: noOption, GoesOnWith: p.optionLikeLesson(try)}
+	t.Answer = p.prediction(p.steps[p.Step()-1])
 	for i, o := range try.Options {
 		id := optionID{command, i}
 		result, isTried := p.tried[id]
