@@ -28,6 +28,7 @@ func (p *page) registerAPI() {
 	p.registerMethod(api, "seek", func(a arguments) (any, error) { return nil, a.withCount(-1, m.Seek) })
 	p.registerMethod(api, "lesson", func(arguments) (any, error) { return lessonPositionToJS(m.Lessons.Position()), nil })
 	p.registerMethod(api, "lessonNext", func(arguments) (any, error) { return nil, m.LessonNext() })
+	p.registerMethod(api, "lessonAdvance", func(arguments) (any, error) { return nil, m.LessonAdvance() })
 	p.registerMethod(api, "lessonBack", func(arguments) (any, error) { return nil, m.LessonBack() })
 	p.registerMethod(api, "challenge", func(arguments) (any, error) { return m.DescribeChallenge(m.ChallengeState()), nil })
 	p.registerMethod(api, "move", func(a arguments) (any, error) { return nil, a.withText(m.Move) })

@@ -15,7 +15,7 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 			glassraft: {
 				ready: ready.promise, lesson: () => lesson, challenge: () => challenge,
 				on: (type, listener) => changes.addEventListener(type, () => listener(type === "lesson" ? lesson : challenge)),
-				...Object.fromEntries(["step", "back", "lessonNext", "lessonBack", "play", "pause"].map((name) => [name, spy(name + "()")])),
+				...Object.fromEntries(["step", "back", "lessonNext", "lessonAdvance", "lessonBack", "play", "pause"].map((name) => [name, spy(name + "()")])),
 			},
 			...fakes,
 		}), settle());
@@ -31,7 +31,8 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 			"arrives | stop timer | ready l T 1 3 false | play() | 7 l T 1 3 false",
 		},
 		{"calls in a lesson", `await started(); await call("next", "back")`, "lessonNext() | 7 l T 1 2 false | lessonBack() | 7 l T 1 2 false"},
-		{"next at the end", `lesson.ended = true; await started(); await call("next")`, "7 l T 1 2 true"},
+		{"a call that plays tries", `await started(); await call("advance")`, "lessonAdvance() | 7 l T 1 2 false"},
+		{"the end", `lesson.ended = true; await started(); await call("next", "advance")`, "7 l T 1 2 true | 7 l T 1 2 true"},
 		{
 			"calls in a run", `lesson = null; await started(); await call("next", "back", "pause")`,
 			"step() | 7   0 0 true | back() | 7   0 0 true | pause() | 7   0 0 true",

@@ -180,6 +180,12 @@ func TestPlayerInAPageOfItsOwn(t *testing.T) {
 	require.True(t, evaluate[bool](p, `shown().document.querySelector('[data-testid="lesson-step"]').textContent.startsWith("step 2 of ")`))
 
 	entries := evaluate[int](p, "history.length")
+	evaluate[any](p, `player.setAttribute("step", 8)`)
+	p.WaitUntil(t, `heard.at(-1) === "step 8"`)
+	require.Equal(t, 8, evaluate[int](p, `player.advance().then((place) => place.step)`))
+	p.WaitUntil(t, `shown().document.querySelector('[data-testid="lesson-try"]') !== null`)
+	require.False(t, evaluate[bool](p, `document.activeElement === player`), "the page keeps the keyboard")
+
 	evaluate[any](p, `player.setAttribute("step", player.place.steps)`)
 	p.WaitUntil(t, `heard.at(-1).startsWith("end ")`)
 	require.True(t, evaluate[bool](p, `player.next().then((place) => place.ended && place.step === place.steps && place.lesson === "first-election")`),
@@ -235,7 +241,7 @@ func TestSlowEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 		]) frame.contentWindow.postMessage(message, "*");
 	})()`)
 	p.WaitUntil(t, `heard.some(({ id }) => id === 8)`)
-	const legal = " (legal: next, back, play, pause)"
+	const legal = " (legal: next, advance, back, play, pause)"
 	require.Equal(t, []string{
 		`6 unknown call "constructor"` + legal, `7 unknown call "xxxxxxxxxxxxxxxxxxxx"` + legal, "undefined 2", "8 2",
 	}, evaluate[[]string](p, `heard.map(({ id, error, step }) => id + " " + (error ?? step))`))

@@ -35,12 +35,24 @@ func TestPlayerInSlides(t *testing.T) {
 	leads := func() bool { return hasLeader(evaluate[frame](p, "shown().glassraft.frame()")) }
 	require.False(t, leads())
 	steps := evaluate[int](p, "player.place.steps")
+	const optionsInView = `[...shown().document.querySelectorAll('[data-testid="lesson-option"]')]`
+	played := 0
 	for step := 2; step <= steps; step++ {
 		p.keys(kb.ArrowRight)
+		p.WaitUntil(t, fmt.Sprintf("player.place.step === %d ? %s.length === 0 : %[2]s.length > 0", step, optionsInView))
+		for option := range evaluate[int](p, optionsInView+".length") {
+			p.keys(kb.ArrowRight)
+			p.WaitUntil(t, fmt.Sprintf(`%s[%d].ariaPressed === "true"`, optionsInView, option))
+			played++
+		}
+		if evaluate[int](p, "player.place.step") < step {
+			p.keys(kb.ArrowRight)
+		}
 		p.WaitUntil(t, fmt.Sprintf("player.place.step === %d", step))
 		require.Equal(t, 1, slide())
 	}
 	require.True(t, leads())
+	require.Positive(t, played, "the options of a try play, too")
 	p.keys(kb.ArrowRight)
 	p.WaitUntil(t, "Reveal.getIndices().h === 2")
 	p.keys(kb.ArrowLeft)

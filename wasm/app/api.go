@@ -83,12 +83,16 @@ func (m *Model) withdrawIntroOffer() {
 }
 
 // LessonNext does what Page Down does in a lesson, but only from step to step, and from lesson to lesson.
-func (m *Model) LessonNext() error { return m.pressSlideKey("PageDown") }
+func (m *Model) LessonNext() error { return m.pressSlideKey("PageDown", action.LessonNext) }
 
 // LessonBack does the same for Page Up.
-func (m *Model) LessonBack() error { return m.pressSlideKey("PageUp") }
+func (m *Model) LessonBack() error { return m.pressSlideKey("PageUp", action.LessonPrevious) }
 
-func (m *Model) pressSlideKey(key string) error {
+// LessonAdvance is like LessonNext, but also plays the options of a try, one for each call.
+func (m *Model) LessonAdvance() error { return m.pressSlideKey("PageDown", action.LessonAdvance) }
+
+// pressSlideKey does what a key does in a lesson. If that is to move within the lesson, it runs the action move instead.
+func (m *Model) pressSlideKey(key string, move action.ID) error {
 	m.Navigation.CloseCourse()
 	id, _ := m.Lessons.SlideAction(key)
 	if id == "" {
@@ -99,10 +103,8 @@ func (m *Model) pressSlideKey(key string) error {
 		id = action.OpenNextLesson
 	case action.PlayConsequence:
 		id = action.ReturnToScript
-	case action.LessonBack:
-		id = action.LessonPrevious
-	case action.LessonContinue:
-		id = action.LessonNext
+	case action.LessonBack, action.LessonContinue:
+		id = move
 	}
 	return m.Update(Act{ID: id})
 }

@@ -38,6 +38,11 @@ func (m *Model) lessonActions() []action.Action {
 			Enabled: m.hasMore,
 			Do:      action.NoArg(m.pressNext),
 		},
+		{ // for the API, on slides
+			ID: action.LessonAdvance, Help: "Go to the next step, or to the next option of a try",
+			Enabled: m.hasMore,
+			Do:      action.NoArg(m.pressAdvance),
+		},
 		{
 			ID: action.SkipTry, Help: "Go on without the other options; a full stop or a clicker's button for a black screen does the same",
 			Enabled: m.MaySkipTry,

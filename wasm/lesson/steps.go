@@ -93,8 +93,10 @@ func (m *Model) nextCommand() error {
 
 // Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way, the reader's
 // moves included, and doesn't rest at stops. During that playback, it skips to its end.
-func (m *Model) Next() error {
-	err := m.playOn(m.Player().CursorAtNextStep())
+func (m *Model) Next() error { return m.withoutRests(m.playOn(m.Player().CursorAtNextStep())) }
+
+// withoutRests lets the playback that has just started run to its end. err is the result of starting it.
+func (m *Model) withoutRests(err error) error {
 	if !m.Playback().Active() {
 		return err
 	}
@@ -128,6 +130,22 @@ func (m *Model) isLatePress() bool {
 func (m *Model) pressNext() error {
 	if m.isLatePress() {
 		return nil
+	}
+	return m.Next()
+}
+
+// pressAdvance is like pressNext, but first opens the step's try and plays its options, one for each press. It doesn't move the
+// focus, because the keyboard belongs to the slides around the page.
+func (m *Model) pressAdvance() error {
+	switch try := m.Try(); {
+	case m.isLatePress():
+		return nil
+	case m.Playback().Active():
+		return m.Next()
+	case m.Player().OpenTry():
+		return nil
+	case try != nil && try.Shown+1 < len(try.Options):
+		return m.withoutRests(m.playOption(try.Shown + 1))
 	}
 	return m.Next()
 }

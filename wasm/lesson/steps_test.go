@@ -52,7 +52,7 @@ func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 	t.Parallel()
 	const always = "first-lesson scripts open-lesson open-script lesson-to lesson-answer lesson-choose lesson-explore lesson-leave " +
 		"script-to script-restart script-look script-close "
-	const forward = "lesson-continue lesson-next script-next script-run "
+	const forward = "lesson-continue lesson-next lesson-advance script-next script-run "
 	for name, row := range map[string]struct {
 		cursor int
 		then   func(*apptest.Page, *lesson.Model)

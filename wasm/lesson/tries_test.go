@@ -233,3 +233,23 @@ func TestAnOptionsLetterChoosesIt(t *testing.T) {
 	require.NoError(t, m.Update(app.Key{Key: "b"}))
 	require.Equal(t, 1, m.Lessons.Try().Shown)
 }
+
+func TestLessonAdvancePlaysEachOptionAndLessonNextNone(t *testing.T) {
+	t.Parallel()
+	for _, isPresenting := range []bool{false, true} {
+		m := pagetest.Opened(t, race)
+		m.Appearance.ReducedMotion = true
+		m.Appearance.Presenting = isPresenting
+		require.NoError(t, m.LessonAdvance())
+		for option := -1; option < 2; option++ {
+			require.NoError(t, m.LessonAdvance())
+			require.Equal(t, option, m.Lessons.Try().Shown)
+			require.EqualValues(t, option+1, shownLeader(m))
+			require.Empty(t, m.Lessons.Focus(), "the slides keep the keyboard")
+		}
+		require.NoError(t, m.LessonAdvance())
+		require.Equal(t, 3, m.Lessons.Player().Step())
+		require.NoError(t, m.LessonNext())
+		require.Equal(t, 4, m.Lessons.Player().Step())
+	}
+}

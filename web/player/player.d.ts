@@ -65,6 +65,8 @@ export class GlassraftPlayer extends HTMLElement {
   readonly place: Place | null;
   /** Goes to the next step; after the last one, it stays. Without a lesson, it goes to the next event. */
   next(): Promise<Place>;
+  /** Is like next, but first opens a step's try and plays its options, one for each call. */
+  advance(): Promise<Place>;
   /** Goes back one step. */
   back(): Promise<Place>;
   /** Lets time pass in the cluster. */

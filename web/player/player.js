@@ -15,7 +15,7 @@ style.replaceSync(`
 /**
  * @typedef {import("./player.d.ts").Place} Place
  * @typedef {import("./player.d.ts").Message} Message
- * @typedef {Pick<import("./player.d.ts").GlassraftPlayer, "place" | "next" | "back" | "play" | "pause">} PublicMembers
+ * @typedef {Pick<import("./player.d.ts").GlassraftPlayer, "place" | "next" | "advance" | "back" | "play" | "pause">} PublicMembers
  * @typedef {{ call: string, resolve: (place: Place) => void, reject: (reason: Error) => void }} Call
  */
 
@@ -38,6 +38,10 @@ export class GlassraftPlayer extends HTMLElement {
 
   next() {
     return this.#call("next");
+  }
+
+  advance() {
+    return this.#call("advance");
   }
 
   back() {

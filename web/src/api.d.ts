@@ -22,6 +22,8 @@ interface Glassraft {
   lesson(): LessonPlace | null;
   /** Goes to the next step or, from the last one, to the next lesson. It waits at no stop, move or try, and opens no challenge. */
   lessonNext(): void;
+  /** Is like lessonNext, but first opens a step's try and plays its options, one for each call. */
+  lessonAdvance(): void;
   /** Goes back one step in the lesson. */
   lessonBack(): void;
   /** Returns how the open challenge stands, or null if none is open. */

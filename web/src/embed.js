@@ -29,16 +29,20 @@ const reportSolutions = () => {
   });
 };
 
+/** @param {() => void} moveInLesson */
+const goForward = (moveInLesson) => {
+  const lesson = glassraft.lesson();
+  if (lesson === null) {
+    glassraft.step();
+  } else if (!lesson.ended) { // After the last step, the parent continues, not the course.
+    moveInLesson();
+  }
+};
+
 /** @type {Record<string, () => void>} */
 const calls = {
-  next: () => {
-    const lesson = glassraft.lesson();
-    if (lesson === null) {
-      glassraft.step();
-    } else if (!lesson.ended) { // After the last step, the parent continues, not the course.
-      glassraft.lessonNext();
-    }
-  },
+  next: () => goForward(() => glassraft.lessonNext()),
+  advance: () => goForward(() => glassraft.lessonAdvance()),
   back: () => (glassraft.lesson() === null ? glassraft.back() : glassraft.lessonBack()),
   play: () => glassraft.play(),
   pause: () => glassraft.pause(),

@@ -167,6 +167,7 @@ const (
 	ClearLessonQuery ID = "course-clear"
 	OpenLesson       ID = "open-lesson"
 	LessonNext       ID = "lesson-next"
+	LessonAdvance    ID = "lesson-advance"
 	LessonContinue   ID = "lesson-continue"
 	SkipTry          ID = "lesson-skip-try"
 	LessonChoose     ID = "lesson-choose"
