@@ -65,6 +65,19 @@ func fitPhone(t *testing.T, m *app.Model) stage.Size {
 	return stage.Size{Width: view.Right, Height: view.Bottom}
 }
 
+func TestAPhoneDrawsAWireOnlyForTheChosenMessage(t *testing.T) {
+	t.Parallel()
+	m := pagetest.InChallenge(t, "campaign 1")
+	messages := m.Session.Frame.Messages
+	require.Len(t, scenetest.Drawn(scene.Draw(m), "arrow."), len(messages))
+	fitPhone(t, m)
+	require.Empty(t, scenetest.Drawn(scene.Draw(m), "arrow."))
+	pagetest.Act(t, m, action.SelectMessage, messages[1].Name)
+	wires := scenetest.Drawn(scene.Draw(m), "arrow.")
+	require.Len(t, wires, 1)
+	require.Equal(t, "arrow."+messages[1].Name, wires[0].Key)
+}
+
 func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 	t.Parallel()
 	for i, c := range web.Challenges() {

@@ -234,10 +234,14 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 	isLit := func(p *parked) bool {
 		return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID
 	}
+	onlyLit := l.HasRows() && s.Challenge.Quiz == nil // Beside rows, all wires share one narrow lane, and the list names the senders.
 	b.AddGroup("arrows", nil, func() {
 		b.Add(ui.RootMessages, "arrows", "svg:g")
 		for i := range b.parked {
 			p := &b.parked[i]
+			if onlyLit && !isLit(p) {
+				continue
+			}
 			class := "wire " + ui.TermClass(p.message.Term) +
 				ui.When(isLit(p), " lit") +
 				ui.When(p.isFaded && !isLit(p), " faint") +
