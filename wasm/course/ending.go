@@ -3,6 +3,8 @@ package course
 import (
 	"slices"
 
+	"glassraft/core/script"
+	"glassraft/wasm/app/session"
 	"glassraft/web"
 )
 
@@ -24,7 +26,7 @@ type Ending struct {
 }
 
 // Question leads to a question of a lesson.
-type Question struct{ Link, Lesson string }
+type Question struct{ Link, Lesson, Text string }
 
 // Ending returns the end of the path, as far as the lessons and challenges are loaded.
 func (m *Model) Ending() (e Ending) {
@@ -46,7 +48,7 @@ func (m *Model) Ending() (e Ending) {
 			case !wasWrong:
 				e.Right++
 			case !wasRight:
-				e.Missed = append(e.Missed, Question{Link(l.Name, q.name), l.Title})
+				e.Missed = append(e.Missed, Question{Link(l.Name, q.name), l.Title, textOfStep(l, q.number)})
 			}
 			e.Answered++
 		}
@@ -58,4 +60,26 @@ func (m *Model) Ending() (e Ending) {
 		}
 	}
 	return e
+}
+
+// textOfStep returns the text or the question of a lesson's step, from 1. It plays the lesson that far, because a text can have
+// values from the run.
+func textOfStep(l web.Lesson, step int) string {
+	f, err := script.Parse(l.Text)
+	if err != nil {
+		return ""
+	}
+	runner, err := session.NewRunner(f)
+	if err != nil {
+		return ""
+	}
+	for o, ran := runner.Step(); ran; o, ran = runner.Step() {
+		if script.Speaks(o.Command.Action) {
+			step--
+		}
+		if step == 0 {
+			return o.Said
+		}
+	}
+	return ""
 }

@@ -73,9 +73,6 @@ func isOfControl(a shape.Attr) bool {
 	return a.Name == "role" || a.Name == "tabindex" || strings.HasPrefix(a.Name, "aria-") || strings.HasPrefix(a.Name, "data-")
 }
 
-// missedMax limits the buttons that lead to missed questions.
-const missedMax = 3
-
 func drawWaysOn(b *ui.Builder, parent string, e course.Ending) {
 	way := func(name string, title, text say.Text) (buttons string) {
 		key := b.Add(parent, "ending."+name, "div")
@@ -98,8 +95,12 @@ func drawWaysOn(b *ui.Builder, parent string, e course.Ending) {
 		}
 		title := say.Count(e.Answered, "You predicted {right} of {n} outcome", "You predicted {right} of {n} outcomes", e.Right)
 		row := way("questions", title, text)
-		for i, q := range e.Missed[:min(missed, missedMax)] {
-			button(row, "missed-"+strconv.Itoa(i), q.Lesson, action.OpenLesson, q.Link)
+		for i, q := range e.Missed {
+			name := "missed-" + strconv.Itoa(i)
+			key := b.Add(row, row+"."+name, "button", "type", "button", "class", "missed",
+				"data-act", string(action.OpenLesson), "data-arg", q.Link, "data-testid", "ending-"+name)
+			b.Text(key, key+".lesson", "small", ui.Spaced(q.Lesson))
+			b.Text(key, key+".question", "span", q.Text)
 		}
 	}
 	rest := way("course", "What the hour left out", "Changing members, disks that fail, leases, and runs that surprise experts.")

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/course"
@@ -43,6 +44,7 @@ func TestTheHourEndsWithThreeRingsAndThreeWaysOn(t *testing.T) {
 	t.Parallel()
 	m := atEndOfPath(t)
 	title, missed := m.Lessons.Player().Title(), answer(t, m, false)
+	question := m.Lessons.Player().Slide().Question
 	answer(t, m, true)
 	pagetest.Act(t, m, action.LessonGoTo, strconv.Itoa(m.Lessons.Player().Steps()))
 	require.Contains(t, scenetest.Words(m, "lesson.learned"), "You can now "+m.Lessons.Player().Goal())
@@ -54,12 +56,31 @@ func TestTheHourEndsWithThreeRingsAndThreeWaysOn(t *testing.T) {
 	}
 	require.Equal(t, 6, strings.Count(words, "voted for")+strings.Count(words, "stored x"), "each ring has two bands")
 	require.Len(t, scenetest.TextsOf(scene.Draw(m), "recap"), 3)
-	require.Equal(t, []course.Question{{Link: missed, Lesson: title}}, m.Course.Ending().Missed)
+	require.Equal(t, []course.Question{{Link: missed, Lesson: title, Text: question}}, m.Course.Ending().Missed)
 
 	pagetest.Act(t, m, action.OpenLesson, missed)
 	require.Equal(t, missed, answer(t, m, true))
 	require.Empty(t, m.Course.Ending().Missed)
 	require.Equal(t, 1, m.Course.Ending().Right, "a second attempt is no prediction")
+}
+
+func TestTheEndingNamesEveryMissedQuestion(t *testing.T) {
+	t.Parallel()
+	m := atEndOfPath(t)
+	var questions []string
+	for _, l := range m.Course.Path().Lessons[:2] {
+		pagetest.Act(t, m, action.OpenLesson, l.Name)
+		for range m.Course.Lesson(l.Name).Questions {
+			answer(t, m, false)
+			questions = append(questions, say.Shown(m.Lessons.Player().Slide().Question))
+		}
+	}
+	require.Greater(t, len(questions), 3)
+	pagetest.Act(t, m, action.ShowEnding, "")
+	words := scenetest.Words(m, "ending.questions")
+	for _, question := range questions {
+		require.Contains(t, words, question)
+	}
 }
 
 func TestTheAPIGoesPastTheEndingToTheNextLesson(t *testing.T) {
