@@ -12,6 +12,7 @@ const (
 	costOutside  = 70  // of its band
 	costInRival  = 150 // where it would seem to describe the other band
 	costBusy     = 170 // in the way of a message
+	costCrossed  = 200 // where its outline or a message would run through the words, so that it rather leaves its band
 	costInRing   = 10  // for each pixel by which a count's caption reaches into the ring
 	costNoCorner = 320 // for a count's caption that stands wholly inside the ring
 )
@@ -81,10 +82,9 @@ func (p *Plan) placeCaptionInOutline(bands []Band, number int, avoid Obstacles) 
 				cost += costOutside/2 + distance/2
 			}
 		}
-		for _, offset := range []float64{-b.Words.Height / 2, b.Words.Height / 2} {
-			if b.Distance(at.Plus(Pixel{Y: 1}, offset))*b.Distance(at.Plus(Pixel{Y: -1}, offset)) < 0 {
-				cost += costOutside / 2 // The rim would run through the words.
-			}
+		box := BoxAround(at, b.Words.Width, b.Words.Height)
+		if b.rimCrosses(box) || slices.ContainsFunc(avoid.Busy, box.Overlaps) {
+			cost += costCrossed
 		}
 		return cost
 	})

@@ -124,6 +124,21 @@ func TestMembersGetHalosOnlyIfTheyMust(t *testing.T) {
 	}
 }
 
+func TestACaptionThatGivesWayToAMessageKeepsClearOfItsOutline(t *testing.T) {
+	t.Parallel()
+	p := ovalPlan(stage.Size{Width: 800, Height: 480}, 3)
+	bands := []stage.Band{{Members: []core.NodeID{1, 2}, Words: captionSize}}
+	p.ShapeBands(bands)
+	message := stage.BoxAround(p.Nodes[0].Towards(p.Nodes[1], 0.5), 120, 100)
+	p.PlaceCaptions(bands, stage.Obstacles{Busy: []stage.Box{message}})
+	b := bands[0]
+	require.False(t, b.Caption.Overlaps(message))
+	isInside := b.Distance(b.Caption.Centre()) < 0
+	for _, corner := range []stage.Point{{}, {X: 1}, {Y: 1}, {X: 1, Y: 1}} {
+		require.Equal(t, isInside, b.Distance(b.Caption.At(corner)) < 0, corner)
+	}
+}
+
 func TestTheCaptionOfACountStaysOutsideTheRing(t *testing.T) {
 	t.Parallel()
 	for nodes := 3; nodes <= 9; nodes++ {
