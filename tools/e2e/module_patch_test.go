@@ -27,6 +27,11 @@ func TestPatchSetsTextsValuesAndTheFocus(t *testing.T) {
 			`<b class="who">S1</b>在<b class="t2">任期 2</b>当选，不是任期 20。<b class="t3">Term 3</b>`,
 		},
 		{
+			"a lesson's numbers stay with their names", `patch(make("column", "a", "div", "class", "lesson-column"), ["c", "k", "column", "p", null, "x = 5 at index 1"]);
+			log($("#column p span").innerHTML); patch(["t", "k", "Nothing"]); log($("#column p").innerHTML)`,
+			`<span class="unbroken">x = 5</span> at <span class="unbroken">index 1</span> | Nothing`,
+		},
+		{
 			"a refused attribute stays refused", `for (const name of ["action", "srcdoc", "srcset", "srcset"]) try { patch(["a", "b", name, ""]); } catch { log(name); }`,
 			"action | srcdoc | srcset | srcset",
 		},

@@ -16,7 +16,14 @@ export const hasMarkedNames = (element) => marked.has(element);
  */
 const patternOf = (phrase) => phrase.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/^\w/, "\\b$&").replace(/\w$/, "$&\\b");
 
-const assignment = /\b[a-z] = \d+/; // "x = 5" must stay on one line.
+const unbreakable = /\b(?:[a-z] =|index|term) \d+/i; // "x = 5" and "index 1" must stay on one line.
+
+/**
+ * Reports whether a text of a lesson or a challenge needs marks although it has no names.
+ * @param {Element} element
+ * @param {string} text
+ */
+export const hasUnbreakable = (element, text) => unbreakable.test(text) && element.closest(".lesson-column, .challenge-panel") !== null;
 
 /**
  * Wraps the phrases that an element lists in its attribute data-names: "S1=who,term 2=t2" gives each phrase a class.
@@ -26,10 +33,10 @@ export const markNames = (element) => {
   const names = element.getAttribute("data-names")?.split(",") ?? [];
   const classes = new Map(names.map((name) => /** @type {[string, string]} */ (name.toLowerCase().split("="))));
   const phrases = [...classes.keys()].filter(Boolean).sort((a, b) => b.length - a.length);
-  const anyPhrase = new RegExp(`(${[...phrases.map(patternOf), assignment.source].join("|")})`, "i");
+  const anyPhrase = new RegExp(`(${[...phrases.map(patternOf), unbreakable.source].join("|")})`, "i");
   const parts = (element.textContent ?? "").split(anyPhrase).filter((text) => text !== "").map((text) => {
     const className = classes.get(text.toLowerCase());
-    if (className === undefined && assignment.test(text)) {
+    if (className === undefined && unbreakable.test(text)) {
       return Object.assign(document.createElement("span"), { className: "unbroken", textContent: text });
     }
     return className === undefined ? text : Object.assign(document.createElement("b"), { className, textContent: text });

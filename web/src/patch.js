@@ -5,7 +5,7 @@
 // something is refused. So no text from a link or a file becomes code, whatever the Go program does with it.
 
 import { foldChangedWords } from "./fold.js";
-import { hasMarkedNames, markNames } from "./names.js";
+import { hasMarkedNames, hasUnbreakable, markNames } from "./names.js";
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 const svgPrefix = "svg:";
@@ -303,6 +303,9 @@ const setText = (element, text) => {
     firstChild.data = text; // A new text node would need more layout.
   } else {
     element.textContent = text;
+  }
+  if (hasUnbreakable(element, text)) {
+    pendingNames.add(element);
   }
 };
 
