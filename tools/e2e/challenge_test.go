@@ -139,3 +139,15 @@ func TestAPhoneShowsAChallengesNodesLogsAndMovesTogether(t *testing.T) {
 	p.press("move-undo")
 	p.waitText("challenge-count", "4 of 12")
 }
+
+func TestAPhoneKeepsTheOpenGoalInViewAboveTheMoves(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../../web/challenges/just-enough-votes.txt")
+	require.NoError(t, err)
+	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	p.callText("load", string(text))
+	p.callText("do", "campaign 1")
+	p.waitText("challenge-count", "1 of 12")
+	require.Greater(t, evaluate[float64](p, query(".say")+".scrollTop = 120, "+query(".say")+".scrollTop"), 100.0)
+	require.GreaterOrEqual(t, p.box(testID("challenge-goal")+":not([data-state])").Y, p.box(".say").Y)
+}
