@@ -80,3 +80,20 @@ func TestTheReaderChoosesWhichRequestArrivesFirst(t *testing.T) {
 	p.press("lesson-next")
 	p.waitText("lesson-step", "step 9 of")
 }
+
+func TestSlowOptionsStayInPlaceAndKeepTheirOutcomes(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}} {
+		p := lessonAt(t, "log-repair.commit-what-matches", size[0], size[1])
+		p.press("lesson-next")
+		p.key("1")
+		p.waitText("lesson-why", "can still be replaced")
+		p.waitForLayout()
+		before := p.box(testID("lesson-option"))
+		p.key("2")
+		p.waitText("cluster-rules", "broken on purpose")
+		p.waitForLayout()
+		require.Equal(t, before, p.box(testID("lesson-option")), "%v", size)
+		require.True(t, p.visible(`[aria-pressed="false"] > `+testID("lesson-result")), "%v", size)
+	}
+}
