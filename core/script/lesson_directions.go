@@ -10,7 +10,7 @@ import (
 	"glassraft/core/internal/syntax"
 )
 
-// This file has the words that direct the page, and leave the run as it is: "you" and "card".
+// This file has the words that direct the page, and leave the run as it is: "you", "card", "show" and "hide".
 
 // The word "you" before a command of a lesson makes that command the reader's move. Only the page waits for
 // the reader, so the word is a flag of the Command and has no Action of its own.
@@ -57,17 +57,24 @@ type stepState struct {
 	started   bool // a text or a question has been parsed
 	belowText bool // all commands since then only describe the text
 	hasCard   bool
+	hasShow   bool
 	hasTry    bool
 	moves     int
 }
 
-// add records the next command. It returns an error if the command is a move, a card or a try that is not legal here.
+// add records the next command. It returns an error if the command is a direction or a try that is not legal here.
 func (s *stepState) add(c Command) error {
 	switch a := c.Action.(type) {
 	case Say, Ask:
 		*s = stepState{started: true, belowText: true}
 	case Card:
-		return s.addCard()
+		return s.addDirection("card", &s.hasCard)
+	case Show:
+		return s.addDirection("show", &s.hasShow)
+	case Hide:
+		if s.started {
+			return errors.New("hide: applies to the whole lesson; move it above the first text")
+		}
 	case Try:
 		return s.addTry(a)
 	case Expect, See, Reach, Hint, Moves:
@@ -83,14 +90,15 @@ func (s *stepState) add(c Command) error {
 	return nil
 }
 
-func (s *stepState) addCard() error {
+// addDirection records a line that a text may have only once.
+func (s *stepState) addDirection(verb string, isGiven *bool) error {
 	switch {
 	case !s.belowText:
-		return errors.New("card: must be directly below a text or a question (legal between them: expect and see)")
-	case s.hasCard:
-		return errors.New("card: given twice for one text; remove one")
+		return fmt.Errorf("%s: must be directly below a text or a question (legal between them: expect and see)", verb)
+	case *isGiven:
+		return fmt.Errorf("%s: given twice for one text; remove one", verb)
 	}
-	s.hasCard = true
+	*isGiven = true
 	return nil
 }
 
@@ -138,20 +146,20 @@ type Card struct {
 	Kind string      // a word from the command's usage, such as "vote"; "" means any kind
 }
 
-const cardNone = "none"
+const wordNone = "none"
 
 var cardKinds = []string{"term", "vote", "pre-vote", "election", "append", "commit", "apply", "read", "snapshot", "quorum", "request", "take-over"}
 
 func (a Card) String() string {
 	if a.Node == 0 {
-		return "card " + cardNone
+		return "card " + wordNone
 	}
 	return strings.TrimSpace(fmt.Sprintf("card %d %s", uint64(a.Node), a.Kind))
 }
 
 func parseCard(a *args) Action {
 	name := a.word("node")
-	if name == cardNone {
+	if name == wordNone {
 		return Card{}
 	}
 	card := Card{Node: a.parseNode("node", name)}
@@ -162,4 +170,69 @@ func parseCard(a *args) Action {
 		card.Kind = a.oneOf("kind", cardKinds)
 	}
 	return card
+}
+
+// Show chooses what the picture shows with the text or question above it, in place of the subject of the step's last stop. The zero
+// value means nothing.
+type Show struct {
+	Votes    bool // the nodes that voted in the newest election
+	Copies   bool // the nodes that stored the newest entry or, with an election after it, the last committed write
+	Progress bool // the leader's Match and Next
+}
+
+var showWords = []string{"votes", "copies", "progress"}
+
+func (a Show) String() string {
+	if a == (Show{}) {
+		return "show " + wordNone
+	}
+	return "show" + formatFlags(showWords, a.Votes, a.Copies, a.Progress)
+}
+
+func parseShow(a *args) Action {
+	var show Show
+	if slices.Equal(a.words, []string{wordNone}) {
+		a.word("subject")
+	} else {
+		a.parseFlags("subject", showWords, &show.Votes, &show.Copies, &show.Progress)
+	}
+	return show
+}
+
+// Hide takes parts out of the picture of a whole lesson, although its run uses them.
+type Hide struct {
+	Logs          bool // the whole table, with the other two parts
+	StateMachines bool
+	Requests      bool
+}
+
+var hideWords = []string{"logs", "state-machines", "requests"}
+
+func (a Hide) String() string {
+	return "hide" + formatFlags(hideWords, a.Logs, a.StateMachines, a.Requests)
+}
+
+func parseHide(a *args) Action {
+	var hide Hide
+	a.parseFlags("part", hideWords, &hide.Logs, &hide.StateMachines, &hide.Requests)
+	return hide
+}
+
+// parseFlags reads one or more of some words, and sets the flag with the same index as each.
+func (a *args) parseFlags(argument string, words []string, flags ...*bool) {
+	for more := true; more; more = a.ok() && a.has(argument) {
+		if i := slices.Index(words, a.oneOf(argument, words)); i >= 0 {
+			*flags[i] = true
+		}
+	}
+}
+
+// formatFlags returns the words whose flags are set, each after a space.
+func formatFlags(words []string, flags ...bool) (text string) {
+	for i, word := range words {
+		if flags[i] {
+			text += " " + word
+		}
+	}
+	return text
 }

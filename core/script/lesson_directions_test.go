@@ -128,7 +128,24 @@ func TestCards(t *testing.T) {
 	}
 }
 
-func TestIllegalCards(t *testing.T) {
+func TestShowAndHide(t *testing.T) {
+	t.Parallel()
+	f, err := script.Parse("glassraft 1\nhide requests logs\nsay A.\ncard 1\nshow copies votes\nsay B.\nshow none\nsay C.\nshow progress\n")
+	require.NoError(t, err)
+	for i, want := range map[int]script.Action{
+		0: script.Hide{Logs: true, Requests: true},
+		3: script.Show{Votes: true, Copies: true},
+		5: script.Show{},
+		7: script.Show{Progress: true},
+	} {
+		require.Equal(t, want, f.Commands[i].Action)
+		back, err := script.ParseCommand(want.String())
+		require.NoError(t, err)
+		require.Equal(t, want, back)
+	}
+}
+
+func TestIllegalDirections(t *testing.T) {
 	t.Parallel()
 	for lines, want := range map[string]string{
 		"card 1":                 "script:2: card: must be directly below a text or a question",
@@ -139,6 +156,13 @@ func TestIllegalCards(t *testing.T) {
 		"say A.\ncard leader":    "card: a card names its node",
 		"say A.\ncard 1 poll":    `card: kind "poll" (legal: term, vote,`,
 		"say A.\ncard none vote": `card: unexpected "vote"`,
+
+		"say A.\nheal\nshow votes":        "script:4: show: must be directly below a text or a question",
+		"say A.\nshow votes\nshow copies": "script:4: show: given twice for one text",
+		"say A.\nshow":                    "show: subject is missing",
+		"say A.\nshow none votes":         `show: subject "none" (legal: votes, copies, progress`,
+		"say A.\nhide logs":               "script:3: hide: applies to the whole lesson",
+		"hide nodes":                      `hide: part "nodes" (legal: logs,`,
 	} {
 		_, err := script.Parse("glassraft 1\n" + lines + "\n")
 		require.ErrorContains(t, err, want, lines)

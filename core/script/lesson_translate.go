@@ -110,6 +110,11 @@ func sourceTexts(lesson *File) []sourceText {
 		case Try:
 			add("try", a.Question)
 			choices = a.choices()
+			for _, o := range a.Options {
+				if o.Outcome != "" {
+					add(outcomeWord, o.Outcome)
+				}
+			}
 		case Impossible:
 			choices = a.Reasons
 		case Challenge:

@@ -20,9 +20,12 @@ type Try struct {
 type Option struct {
 	Choice
 	Commands []string // one line each
+	Outcome  string   // answers the question in a few words; it may be empty
 }
 
 const optionsMin, optionsMax = 2, 4
+
+const outcomeWord = "outcome"
 
 func (a Try) String() string {
 	s := "try " + a.Question
@@ -30,6 +33,9 @@ func (a Try) String() string {
 		s += formatChoices([]Choice{{Text: o.Text, So: o.So}})
 		for _, line := range o.Commands {
 			s += "\n    " + line
+		}
+		if o.Outcome != "" {
+			s += "\n    " + outcomeWord + " " + o.Outcome
 		}
 		if o.Why != "" {
 			s += "\n    " + whyPrefix + o.Why
@@ -45,23 +51,32 @@ func (a Try) choices() (list []Choice) {
 	return list
 }
 
-// parseTry takes the commands out of the options. The rest reads like the answers of a question.
+// parseTry takes the commands and the outcomes out of the options. The rest reads like the answers of a question.
 func parseTry(a *args) Action {
 	try := Try{Question: a.oneLine("question")}
 	var rest []string
-	var commands [][]string
+	var options []Option
 	isInWhy := false
 	for _, line := range a.continuation {
 		line = strings.TrimSpace(line)
-		switch first, _ := firstWord(strings.Join(strings.Fields(line), " ")); {
+		switch first, text := firstWord(strings.Join(strings.Fields(line), " ")); {
 		case first == "+":
 			a.fail("option", errors.New("an option is neither right nor wrong (legal: - and its words)"))
 		case first == "-":
-			commands, isInWhy = append(commands, nil), false
+			options, isInWhy = append(options, Option{}), false
 		case first+" " == whyPrefix:
 			isInWhy = true
-		case !isInWhy && len(commands) > 0:
-			commands[len(commands)-1] = append(commands[len(commands)-1], line)
+		case isInWhy, len(options) == 0:
+		case first == outcomeWord:
+			o := &options[len(options)-1]
+			if text == "" || o.Outcome != "" {
+				a.fail("option", errors.New("an outcome is empty or given twice (legal: one line, outcome TEXT)"))
+			}
+			o.Outcome = text
+			continue
+		default:
+			o := &options[len(options)-1]
+			o.Commands = append(o.Commands, line)
 			continue
 		}
 		rest = append(rest, line)
@@ -71,12 +86,13 @@ func parseTry(a *args) Action {
 	if len(choices) < optionsMin || len(choices) > optionsMax {
 		a.fail("option", fmt.Errorf("%d options (legal: %d to %d; their lines begin with a space and -)", len(choices), optionsMin, optionsMax))
 	}
-	if !a.ok() || len(choices) != len(commands) {
+	if !a.ok() || len(choices) != len(options) {
 		return try
 	}
 	for i, c := range choices {
-		try.Options = append(try.Options, Option{c, commands[i]})
+		options[i].Choice = c
 	}
+	try.Options = options
 	return try
 }
 

@@ -10,7 +10,8 @@ import (
 
 const (
 	beforeTry  = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads.\n"
-	twoOptions = "try Who crashes?\n  - S1 | up = 2\n    crash 1\n    run for 1s\n    why Now {leader}\n      leads.\n  - S2 | up = 3\n    crash 2\n"
+	twoOptions = "try Who crashes?\n  - S1 | up = 2\n    crash 1\n    run for 1s\n    outcome a new leader\n    why Now {leader}\n      leads.\n" +
+		"  - S2 | up = 3\n    crash 2\n"
 )
 
 func TestATryDoesNothingUntilAnOptionIsPlayed(t *testing.T) {
@@ -21,6 +22,8 @@ func TestATryDoesNothingUntilAnOptionIsPlayed(t *testing.T) {
 	again, err := script.ParseCommand(try.String())
 	require.NoError(t, err)
 	require.Equal(t, try.String(), again.String())
+	require.Equal(t, "a new leader", again.(script.Try).Options[0].Outcome)
+	require.Empty(t, again.(script.Try).Options[1].Outcome)
 
 	r, err := script.NewRunner(f)
 	require.NoError(t, err)
@@ -49,6 +52,9 @@ func TestMistakesInATry(t *testing.T) {
 		"crash 3\n" + twoOptions:                       "directly below a text",
 		twoOptions + twoOptions:                        "given twice",
 		twoOptions + "you crash 3\n":                   "a try or moves, not both",
+
+		"try Who?\n  - a\n    crash 1\n    outcome\n" + second:                  "an outcome is empty or given twice",
+		"try Who?\n  - a\n    crash 1\n    outcome x\n    outcome y\n" + second: "an outcome is empty or given twice",
 	} {
 		_, err := script.Parse(beforeTry + text)
 		require.ErrorContains(t, err, want, text)

@@ -187,10 +187,10 @@ var commandVerbs = []Verb{
 	{
 		Name: "try", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
 		condition: isInAnswerCondition,
-		Usage:     "QUESTION, then for each of two to four options: - TEXT | CONDITION, its commands, and a line: why TEXT",
-		Meaning:   "Lets the reader choose what happens next. It stands directly below a text or a question. The page plays the chosen option on a branch, and then shows its line with why; the lesson itself goes on from where it was. play -lesson plays every option, and checks its condition.",
+		Usage:     "QUESTION, then for each of two to four options: - TEXT | CONDITION, its commands, a line: outcome TEXT, and a line: why TEXT",
+		Meaning:   "Lets the reader choose what happens next. It stands directly below a text or a question. The page plays the chosen option on a branch, and then shows its line with why. Its button gets the outcome, or else the headline of its last stop. The lesson itself goes on from where it was. play -lesson plays every option, and checks its condition.",
 		Before:    setupElected + "say S1 leads.\n",
-		Example:   "try Who crashes?\n  - S1 | leader != S1\n    crash 1\n    run for 1s\n    why The others elect {leader}.\n  - S2 | leader = S1\n    crash 2\n    run for 1s\n    why S1 goes on.",
+		Example:   "try Who crashes?\n  - S1 | leader != S1\n    crash 1\n    run for 1s\n    outcome a new leader\n    why The others elect {leader}.\n  - S2 | leader = S1\n    crash 2\n    run for 1s\n    why S1 goes on.",
 		parse:     parseTry,
 	},
 	{
@@ -217,12 +217,27 @@ var commandVerbs = []Verb{
 		parse:   parseYou,
 	},
 	{
-		Name: "card", Group: GroupTeaching, words: append([]string{cardNone}, cardKinds...),
-		Usage:   "NODE [" + strings.Join(cardKinds, "|") + "] | " + cardNone,
-		Meaning: "Chooses the decision that the page shows with the text or question directly above: the node's newest one, its newest of one kind, or none. By default, it is the step's newest decision by the first node that the text names.",
+		Name: "card", Group: GroupTeaching, words: append([]string{wordNone}, cardKinds...),
+		Usage:   "NODE [" + strings.Join(cardKinds, "|") + "] | " + wordNone,
+		Meaning: "Chooses the decision that the page shows with the text or question directly above: the node's newest one, its newest of one kind, or none. By default, it is that of the step's last stop that has one.",
 		Before:  setupElected + "say S1 has won with S2's vote.\n",
 		Example: "card 2 vote",
 		parse:   parseCard,
+	},
+	{
+		Name: "show", Group: GroupTeaching, words: append([]string{wordNone}, showWords...),
+		Usage:   strings.Join(showWords, "|") + " ... | " + wordNone,
+		Meaning: "Chooses what the picture shows with the text or question directly above: who voted in the newest election, who stored the newest entry, the leader's Match and Next, or nothing. After an election, copies means the last committed write. By default, the picture shows the subject of the card's stop, or of the last one.",
+		Before:  setupElected + "say A majority has voted for S1.\n",
+		Example: "show votes",
+		parse:   parseShow,
+	},
+	{
+		Name: "hide", Group: GroupTeaching, words: hideWords,
+		Usage:   strings.Join(hideWords, "|") + " ...",
+		Meaning: "Takes parts out of the picture of a whole lesson; without the logs, there are no state machines or requests either. It stands above the first text. By default, a lesson shows the parts that its run uses.",
+		Example: "hide logs",
+		parse:   parseHide,
 	},
 }
 
