@@ -51,8 +51,9 @@ func unquote(literal string) string {
 var kinds = map[string]string{
 	"goal": "continues “You can”", "section": "a heading", "see": "a reference", "say": "a paragraph", "ask": "a question",
 	"+": "a right answer", "-": "a wrong answer, or an option of a try", "why": "explains the answer above",
-	"try": "a question whose options the reader can try", "challenge": "the task",
-	"teaches": "shown after the challenge is solved", "as": "the label of a move", "reach": "a goal", "keep": "a rule to keep",
+	"try": "a question whose options the reader can try", "outcome": "answers that question for one option, in a few words",
+	"challenge": "the task",
+	"teaches":   "shown after the challenge is solved", "as": "the label of a move", "reach": "a goal", "keep": "a rule to keep",
 }
 
 // addFiles adds the texts that are not in Go code.

@@ -13,7 +13,6 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
 	"glassraft/wasm/internal/pagetest"
 )
 
@@ -23,10 +22,10 @@ func stopsOf(t *testing.T, m *app.Model) string {
 	var stops strings.Builder
 	for {
 		p := m.Lessons.Player()
-		if scope := p.CardScope(); scope.Node != 0 {
+		if scope := p.CardScope(); scope.Node != 0 && !scope.NoCard && !scope.NoStops {
 			require.True(t, reachesCard(t, m, scope.Node), "step %d", p.Step())
 			fmt.Fprintln(&stops, p.Step(), script.Card{Node: scope.Node, Kind: scope.Topic})
-		} else if scope.Kind == card.None || scope.NoCard {
+		} else if scope.From == scope.To || scope.NoCard || scope.NoStops {
 			require.Nil(t, m.Cards.Shown(), "step %d", p.Step())
 			fmt.Fprintln(&stops, p.Step(), script.Card{})
 		}

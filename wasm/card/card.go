@@ -19,6 +19,7 @@ type Model struct {
 	playing bool            // a playback is on its way through the stretch
 	current int             // the index of the stop that is shown; -1 before the first
 	shown   decided
+	focus   focus // of a step
 
 	counts counts
 
@@ -42,28 +43,16 @@ func (m *Model) Shown() *view.Decision {
 	if m.session.Subject() != nil {
 		return m.counts.card
 	}
-	if !m.isCurrent() {
+	if scope := m.basis.scope; !m.isCurrent() || scope.NoCard || scope.NoStops {
 		return nil
 	}
 	return m.shown.Decision
 }
 
-// Unexplained returns the decision of the current stop if no card shows it, and its node didn't agree. Otherwise it returns nil.
-func (m *Model) Unexplained() *view.Decision {
-	if !m.isCurrent() || m.current < 0 || m.shown.Decision != nil {
-		return nil
-	}
-	stop := m.stretch.Stops[m.current]
-	if stop.nodes == nil || !stop.card.standsIn(m.session.Frame) || stop.card.Outcome == view.Passed {
-		return nil
-	}
-	return stop.card.Decision
-}
-
 // Stops returns the stops to show, and the index of the current one. A playback hides those that it has not reached.
 func (m *Model) Stops() (stops []Stop, current int) {
 	switch {
-	case !m.isCurrent():
+	case !m.isCurrent(), m.basis.scope.NoStops:
 		return nil, -1
 	case m.playing:
 		return m.stretch.Stops[:m.current+1], m.current
@@ -107,6 +96,7 @@ func (m *Model) updateStretch() (changed bool, err error) {
 	}
 	m.at, m.playing = at, playing
 	m.current = m.findCurrent()
+	m.focus = m.findFocus()
 	m.shown = m.findShown()
 	return true, nil
 }
@@ -120,20 +110,15 @@ func (m *Model) Prepare() (events []history.EventID, err error) {
 	return events, err
 }
 
-// load sets the stretch. It replays events only if the decisions that it has are not enough.
+// load sets the stretch, if its basis has changed.
 func (m *Model) load(now basis) (err error) {
-	was, h := m.basis, m.session.History()
 	switch {
-	case now == was:
+	case now == m.basis:
 		return nil
 	case now.scope.Kind == None, now.scope.Kind == OfEvent:
 		m.stretch = Stretch{}
-	case now.scope.Kind == OfMove:
-		m.stretch, err = findMove(h, now.scope, m.session.Moments())
-	case now.generation == was.generation && now.scope.needsNoMoreThan(was.scope):
-		m.stretch = newStretch(h, now.scope, m.stretch.decisions, m.stretch.end)
 	default:
-		m.stretch, err = Find(h, now.scope, m.session.Frame)
+		m.stretch, err = Find(m.session.History(), now.scope, m.session.Moments())
 	}
 	m.basis, m.at = now, noEvent
 	return err
@@ -153,32 +138,16 @@ func (m *Model) findCurrent() int {
 	return -1
 }
 
-// findShown returns the card: at the end the chosen one, and otherwise that of the current stop. It must fit the picture.
+// findShown returns the card. It must fit the picture.
 func (m *Model) findShown() decided {
-	s, scope := m.session, m.basis.scope
-	isAtEnd := m.at == scope.To
-	switch {
-	case scope.Kind == OfEvent:
+	switch s := m.session; m.basis.scope.Kind {
+	case OfEvent:
 		return decideCurrent(s.History(), s.Before, s.Frame)
-	case scope.Kind == OfMove:
+	case OfMove:
 		return m.cardOfMove()
-	case scope.NoCard, m.current < 0:
-		return decided{}
-	case isAtEnd && m.stretch.chosen.standsIn(s.Frame):
-		return m.stretch.chosen
-	case isAtEnd && scope.Node != 0: // Another card would not fit the text.
-		return decided{}
+	default:
+		return m.focus.cardIn(s.Frame)
 	}
-	stop := m.stretch.Stops[m.current]
-	if stop.card.standsIn(s.Frame) {
-		return stop.card
-	}
-	if stop.Event == m.at { // In a long step, collect doesn't reach the early stops.
-		if d := decideCurrent(s.History(), s.Before, s.Frame); d.Decision != nil && scope.isNews(d) {
-			return d
-		}
-	}
-	return decided{}
 }
 
 // goToStop takes the picture to the stop with an index.

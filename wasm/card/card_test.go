@@ -46,11 +46,11 @@ func TestWhichCardAStepHas(t *testing.T) {
 	t.Parallel()
 	for rest, want := range map[string]string{
 		"say Both refuse.\n":                       "S2 refuses to vote for S3",
-		"say S1 refuses, like S2.\n":               "S1 refuses to vote for S3",
-		"say S1 refuses.\ncard 2\n":                "S2 refuses to vote for S3",
+		"say S1 refuses, like S2.\n":               "S2 refuses to vote for S3",
+		"say S2 refuses.\ncard 1\n":                "S1 refuses to vote for S3",
 		"say S2 has an entry.\ncard 2 append\n":    "", // S2 has entered another term since.
 		"say S1 refuses.\ncard none\n":             "",
-		"crash 2\nsay S2 has refused, and died.\n": "",
+		"crash 2\nsay S2 has refused, and died.\n": "S1 steps down",
 	} {
 		require.Equal(t, want, titleOf(secondStep(t, rest)), rest)
 	}
@@ -85,7 +85,7 @@ func TestACardIsTiedToItsCells(t *testing.T) {
 
 func TestTheCardOpensTheSourceAtItsOwnEvent(t *testing.T) {
 	t.Parallel()
-	m := secondStep(t, "say S1 refuses.\n")
+	m := secondStep(t, "say S1 refuses.\ncard 1\n")
 	pagetest.Act(t, m, action.CardSource, "")
 	require.True(t, m.Source.IsOpen())
 	require.Equal(t, m.Session.Frame.Event-1, m.Source.Event(), "the last event is S2's refusal")
@@ -122,7 +122,7 @@ func TestACardThatALessonAsksForOutlastsAnyNumberOfHeartbeats(t *testing.T) {
 	const won = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Start.\ncampaign 1\nstabilize\nrun for 60s\nsay S1 has won, and committed its log.\n"
 	for asked, want := range map[string]string{
 		"card 1 election": "S1 wins term 1",
-		"":                "S1 commits index 1",
+		"":                "S1 wins term 1",
 		"card 1":          "S1 commits index 1",
 		"card 2 vote":     "S2 votes for S1",
 		"card 2 commit":   "S2 learns that index 1 is committed",
@@ -132,4 +132,13 @@ func TestACardThatALessonAsksForOutlastsAnyNumberOfHeartbeats(t *testing.T) {
 		pagetest.Act(t, m, action.LessonNext, "")
 		require.Contains(t, titlesAtStops(t, m), want, asked)
 	}
+}
+
+func TestASnapshotShowsItsVotersWhenTheyAreOutOfDate(t *testing.T) {
+	t.Parallel()
+	m := secondStep(t, "heal\ncampaign 1\nstabilize\nsnapshot 1\nsay The voters are those of the snapshot.\n"+
+		"propose-conf-change 1\nr3\n----\n\nstabilize\nsay S3 has left.\n")
+	require.Empty(t, scenetest.Words(m, "voter-lists"))
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Contains(t, scenetest.Words(m, "voter-lists"), "S1’s snapshot has | S1 | S2 | S3")
 }

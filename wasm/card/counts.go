@@ -29,6 +29,7 @@ type countsBasis struct {
 	frame   *view.Frame
 	subject *subject.Subject
 	shown   *view.Decision
+	count   subject.Count // of a lesson's focus
 	isFast  bool
 }
 
@@ -70,7 +71,10 @@ func (m *Model) Rival() *view.Decision {
 func (m *Model) updateCounts() error {
 	s, c := m.session, &m.counts
 	now := countsBasis{frame: s.Frame, isFast: s.IsPlayingFast()}
+	isStep := m.basis.scope.Kind == OfStep
 	switch {
+	case isStep:
+		now.shown, now.count = m.shown.Decision, m.focus.count
 	case s.Subject() == nil:
 		now.shown = m.Shown()
 	case s.IsSubjectCurrent():
@@ -81,7 +85,7 @@ func (m *Model) updateCounts() error {
 	}
 	was := *c
 	c.of, c.card, c.bands = now, nil, nil
-	if !s.HasStops() || now.isFast { // A fast run would only make them flicker.
+	if s.Mode().Recording() != nil || now.isFast { // A fast run would only make them flicker.
 		return nil
 	}
 	own, side := now.shown, core.NodeID(0)
@@ -92,8 +96,13 @@ func (m *Model) updateCounts() error {
 			own = c.card
 		}
 	}
+	if isStep && !isCount(own) {
+		own = was.reuse(now.count.In(s.Frame))
+	}
 	if isCount(own) {
 		c.bands, side = []*view.Decision{own}, own.Node
+	} else if isStep { // Another node's count would be beside the point.
+		return nil
 	}
 	return m.addRivals(side, was)
 }
@@ -119,7 +128,7 @@ func (m *Model) addRivals(side core.NodeID, was counts) error {
 			count = stillReached(c.kept.count, f)
 		}
 		isOvertaken := n.Campaign != nil && side != 0 && n.Term < f.Nodes[side-1].Term // It would look like a split vote.
-		if isCount(count) && len(subject.Counted(count)) > 0 && !isOvertaken {
+		if isCount(count) && len(subject.Counted(count)) > 0 && !isOvertaken && m.fitsStep(count) {
 			rivals = append(rivals, count)
 		}
 	}
@@ -129,6 +138,11 @@ func (m *Model) addRivals(side core.NodeID, was counts) error {
 	})
 	c.bands = append(c.bands, rivals[:min(len(rivals), bandsMax-len(c.bands))]...)
 	return nil
+}
+
+// fitsStep reports whether a rival's count may stand beside the one that a lesson is about: it must count the same thing.
+func (m *Model) fitsStep(rival *view.Decision) bool {
+	return m.basis.scope.Kind != OfStep || rival.Kind == m.counts.bands[0].Kind
 }
 
 // reuse returns an equal count from before if there is one, so that it isn't drawn again.

@@ -1,9 +1,9 @@
 // Package card chooses the decision that the page shows as a card, the counts that it draws as bands, and the stops of a lesson's
-// step or a challenge's move. It computes no decision itself: package view does, and wasm/card/draw draws its checks. Each mode says
-// which events count, with a Scope.
+// step or a challenge's move. It computes no decision itself: package view does, and wasm/card/draw draws its checks. The stops are
+// those of package stop. Each mode says which events count, with a Scope. Nothing here depends on a lesson's words.
 //
-// Read card.go, counts.go (free play, and the bands) and move.go (challenges). The other files are for lessons: collect.go (finding
-// the decisions), choose.go (which one is the card), stops.go, story.go and quiet.go.
+// Read card.go, counts.go (free play, and the bands), stops.go and move.go (challenges). The other files are for lessons: step.go,
+// focus.go (what the picture is about), asked.go (the command "card") and past.go (the command "show").
 //
 //	changed, err := cards.Update() // after the run has moved
 //	stops, current := cards.Stops()
@@ -14,10 +14,10 @@
 // The card is about:
 //
 //   - in free play, the subject of the latest stop, or the current event if the user steps by events.
-//   - in a lesson, the step's newest decision by the first node that the text names. A step without events keeps the card and the
-//     stops. The command "card" asks for a node's newest decision, however long ago it was.
+//   - in a lesson, the step's newest stop that has one. A step without events keeps the card and the stops. The command "card" asks
+//     for a node's newest decision, however long ago it was.
 //   - in a challenge, the subject of the move's current stop.
 //
-// A lesson's card is shown only while its node's role, term, vote, log and voters are as the decision left them. The chosen card always has
-// a stop, where it can be seen afterwards. At any other stop, and at the end if no card is asked for, the stop's own card is shown.
+// A lesson's card is shown only while its node's role, term, vote, log and voters are as the decision left them. Afterwards, a stop
+// shows the card that was asked for.
 package card

@@ -12,11 +12,12 @@ type Scope struct {
 	WithLogs bool            // the picture has the logs
 
 	// These are for OfStep.
-	Text         string      // the lesson's text, which names nodes
-	Node         core.NodeID // the node whose decision the lesson asks for, even if it was before From; 0 leaves the choice to the text
-	Topic        string      // the kind of decision that it asks for, as in script.Card; "" for any
-	WithTimeouts bool        // a candidate's first moment is a stop, even if its election is decided later
-	NoCard       bool        // the step has stops, but no cards
+	Node      core.NodeID // the node whose decision the lesson asks for, even if it was before From; 0 leaves the choice to the stops
+	Topic     string      // the kind of decision that it asks for, as in script.Card; "" for any
+	LooksBack bool        // the step has no events, and names a card among those of an earlier one
+	NoCard    bool
+	NoMarks   bool // at its end, the step has no arrows or frames
+	NoStops   bool // the page shows neither them nor the card
 }
 
 // ScopeKind is a way to choose a card.
@@ -25,29 +26,21 @@ type ScopeKind uint8
 const (
 	None    ScopeKind = iota
 	OfEvent           // the card of the session's subject, or else the current event's decision
-	OfStep            // the newest decision by the first node that the text names
+	OfStep            // the card that the lesson asks for, or else that of the newest stop that has one
 	OfMove            // the card of the current stop, as in free play
 )
 
 // Scoper is a session.Mode that says what its stops and its card are about. Any other mode shows the card of the current event.
 type Scoper interface{ CardScope() Scope }
 
-// needsNoMoreThan reports whether the decisions that were collected for another scope are enough for this one.
-func (s Scope) needsNoMoreThan(other Scope) bool {
-	hasSameEvents := s.Kind == other.Kind && s.From == other.From && s.To == other.To
-	asksTheSame := s.Node == other.Node && s.Topic == other.Topic
-	return hasSameEvents && (s.Node == 0 || asksTheSame)
-}
-
-// eventsBefore returns the number of events on the way to To that don't count.
-// After "again", From is on another branch, and all events count.
-func (s Scope) eventsBefore(h *history.History) int {
+// start returns the event after which the scope's events count. After "again", From is on another branch, and all events count.
+func (s Scope) start(h *history.History) history.EventID {
 	id := s.To
 	for h.Depth(id) > h.Depth(s.From) {
 		id = h.Parent(id)
 	}
 	if id != s.From {
-		return 0
+		return history.Start
 	}
-	return h.Depth(id)
+	return id
 }

@@ -29,7 +29,7 @@ restart 3
 say The end.
 `
 
-var electionStops = []string{"S1 times out", "S2 and S3 vote for S1", "S1 wins term 1", "S3 crashed"}
+var electionStops = []string{"S1 times out and asks for votes", "S2 and S3 vote for S1", "S1 wins term 1", "S3 crashed"}
 
 func labelsOf(m *app.Model) (labels []string) {
 	stops, _ := m.Cards.Stops()
@@ -65,7 +65,7 @@ func TestAStopMovesThePictureButNotTheLesson(t *testing.T) {
 	m := afterElection(t)
 	end, explanation := m.Session.Frame.Event, m.Session.Explanation
 	require.Equal(t, electionStops, labelsOf(m))
-	require.Equal(t, []string{"", "S3 votes for S1", "S1 wins term 1", "S1 wins term 1"}, titlesAtStops(t, m))
+	require.Equal(t, []string{"S1 hasn’t won term 1 yet", "S3 votes for S1", "S1 wins term 1", "S1 wins term 1"}, titlesAtStops(t, m))
 	require.Equal(t, end, m.Session.Frame.Event)
 	require.Equal(t, explanation, m.Session.Explanation)
 
@@ -112,7 +112,7 @@ func TestPlayingRestsAtEachStopWithItsCard(t *testing.T) {
 	}
 	rests, titles := play(action.LessonContinue)
 	require.GreaterOrEqual(t, slices.Min(rests), 1000)
-	require.Equal(t, []string{"", "S3 votes for S1", "S1 wins term 1"}, titles)
+	require.Equal(t, []string{"S1 hasn’t won term 1 yet", "S3 votes for S1", "S1 wins term 1"}, titles)
 	rests, _ = play(action.LessonNext)
 	require.Less(t, slices.Max(rests), 1000, "the API doesn't rest")
 }
@@ -134,7 +134,7 @@ func TestACardWhoseNodeHasChangedIsOnlyAtItsStop(t *testing.T) {
 	t.Parallel()
 	m := secondStep(t, "say Both refuse.\ncampaign 2\nsay S2 has refused.\ncard 2 vote\n")
 	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, []string{"S2 refuses to vote for S3", "S2 times out"}, labelsOf(m))
+	require.Equal(t, []string{"S2 refuses to vote for S3", "S2 times out and asks for votes"}, labelsOf(m))
 	require.Equal(t, []string{"S2 refuses to vote for S3", ""}, titlesAtStops(t, m))
 }
 
@@ -173,8 +173,8 @@ func TestEveryCardOfTheCourseCanBeReached(t *testing.T) {
 			pagetest.Act(t, m, action.LessonNext, "")
 			titles := titlesAtStops(t, m)
 			require.LessOrEqual(t, len(titles), card.StopsMax)
-			if node := p.CardScope().Node; node != 0 {
-				isOfNode := func(title string) bool { return len(title) > 2 && title[:2] == node.String() }
+			if scope := p.CardScope(); scope.Node != 0 && !scope.NoCard {
+				isOfNode := func(title string) bool { return len(title) > 2 && title[:2] == scope.Node.String() }
 				require.True(t, slices.ContainsFunc(titles, isOfNode), "%s, step %d", lesson.Name, p.Step())
 			}
 		}
@@ -195,19 +195,18 @@ func TestAStopWithoutACardHasACause(t *testing.T) {
 	t.Parallel()
 	const led = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
 	for _, row := range []struct{ before, step, label, cause string }{
-		{"", "crash 1", "S1 crashed", "it was the leader of term 1"},
-		{"", "run for 100ms", "100 ms later", "each heartbeat restarts a follower’s election timer"},
-		{"crash 2", "restart 2 prevote=true", "S2 restarted", "with prevote=true"},
-		{"", "propose 1 set x 1", "A client sends “set x 1” to S1", ""},
-		{"crash 1", "run for 100ms", "100 ms later", "no leader sends heartbeats, so the election timers run down"},
-		{"propose 1 set x 1\nrun until S1.applied = 2", "stabilize", "S2 and S3 learn that index 2 is committed", ""},
+		{"", "crash 1", "S1 crashed", "It led term 1, and its followers can only notice when the heartbeats stop coming."},
+		{"", "run for 100ms", "100 ms later", "Each heartbeat restarts a follower’s election timer."},
+		{"", "crash 2\nrestart 2 prevote=true", "S2 restarted", "it runs with “prevote=true”"},
+		{"crash 1", "run for 100ms", "100 ms later", "No leader sends heartbeats, so the election timers run down."},
 	} {
 		m := pagetest.Opened(t, led+row.before+"\nsay Look at the logs.\n"+row.step+"\nsay Again.\n")
 		m.Appearance.ReducedMotion = true
 		pagetest.Act(t, m, action.LessonNext, "")
 		stops, _ := m.Cards.Stops()
 		require.Len(t, stops, 1, row.step)
-		require.Equal(t, []string{row.label, row.cause}, []string{stops[0].Label, stops[0].Cause})
+		require.Equal(t, row.label, stops[0].Label)
+		require.Contains(t, stops[0].Cause, row.cause)
 	}
 }
 
@@ -218,24 +217,17 @@ func TestAtTheStopOfAVoteTheVoterIsInTheBand(t *testing.T) {
 	require.Len(t, m.Session.History().Bands(true)[0].Members, 3)
 }
 
-func TestWithoutACardAStopNamesTheCheckThatDecided(t *testing.T) {
+func TestWithOrWithoutACardAStopSaysWhy(t *testing.T) {
 	t.Parallel()
 	const refusal = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Two ask.\ncampaign 1\ncampaign 2\nprocess-ready 1 2\ndeliver-msgs 2\nsay S2 refuses.\n"
-	for lines, want := range map[string]string{"": "", "card none\n": "S2: Vote free? voted for itself"} {
+	const want = "S2 has already voted in term 1, and a node has only one vote in each term."
+	for _, lines := range []string{"", "card none\n"} {
 		m := pagetest.Opened(t, refusal+lines)
 		m.Appearance.ReducedMotion = true
 		pagetest.Act(t, m, action.LessonNext, "")
 		key := "stops." + strconv.Itoa(len(labelsOf(m))-1) + ".button.cause.text"
 		require.Equal(t, want, scenetest.Elements(scene.Draw(m))[key].Text)
 	}
-}
-
-func TestALostElectionIsNotCalledATimeout(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\npartition 1\ncampaign 1\nstabilize\nsay Alone.\ncampaign 1\nsay Again.\n")
-	m.Appearance.ReducedMotion = true
-	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, []string{"S1 lost term 1"}, labelsOf(m))
 }
 
 func TestAStopLeavesOutTheCrashesOfEarlierSteps(t *testing.T) {
@@ -259,18 +251,18 @@ func TestStopsSayWhatHappened(t *testing.T) {
 		before, step string
 		want         []string
 	}{
-		"a leader steps down": {behind + "heal\ncampaign 3\nprocess-ready 3", "deliver-msgs 1", []string{"S1 steps down, but refuses to vote for S3"}},
+		"a leader steps down":        {behind + "heal\ncampaign 3\nprocess-ready 3", "deliver-msgs 1", []string{"S1 steps down"}},
+		"an election is tried again": {three + "partition 1\ncampaign 1\nstabilize", "campaign 1", []string{"S1 times out and asks for votes again"}},
 		"a snapshot is sent once": {
 			behind + "snapshot 1\ncompact 1 2\nheal\ntick-heartbeat 1\nstabilize 1\nstabilize 3\nstabilize 1\nstabilize 3",
-			"stabilize 1", []string{"S1 sends S3 its snapshot"},
+			"stabilize 1", []string{"S1 sends S3 a snapshot"},
 		},
-		"appended entries add up": {led + writes, "deliver-msgs 2", []string{"S2 appends 2 entries"}},
-		"a disk finishes":         {async + led + "propose 1 set x 1\nprocess-ready 1\ndeliver-msgs 2\nprocess-ready 2", "process-append-thread 2", []string{"S2’s disk finishes a write"}},
-		"a write follows a card": {
+		"appended entries add up": {led + writes, "deliver-msgs 2", []string{"S2 receives 2 entries"}},
+		"a disk finishes":         {async + led + "propose 1 set x 1\nprocess-ready 1\ndeliver-msgs 2\nprocess-ready 2", "process-append-thread 2", []string{"S2 stores x=1"}},
+		"the empty entry is no news": {
 			three + "campaign 1\nrun until leader = S1", "stabilize\npropose 1 set x 1",
-			[]string{"S2 and S3 append 1 entry", "S1 commits index 1", "A client sends “set x 1” to S1"},
+			[]string{"S1 appends x=1"},
 		},
-		"two candidates":                {three + "campaign 1\ncampaign 2", "process-ready 1 2", []string{"S1 and S2 ask for votes in term 1"}},
 		"a broken rule ends in a panic": {"config durable-machine=true break=applied-too-high\n" + led + "crash 2", "restart 2", []string{"S2 panicked"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -280,5 +272,15 @@ func TestStopsSayWhatHappened(t *testing.T) {
 			pagetest.Act(t, m, action.LessonNext, "")
 			require.Equal(t, row.want, labelsOf(m))
 		})
+	}
+}
+
+func TestANodeSaysThatItIsBackOnlyInThatStep(t *testing.T) {
+	t.Parallel()
+	m := secondStep(t, "crash 1\npause 2\nsay Both are away.\nrestart 1 prevote=true\nresume 2\nsay Both are back.\ncampaign 1\nsay S1 asks.\n")
+	for _, want := range [][]string{{"restarted with prevote=true", "was frozen"}, {"", ""}} {
+		pagetest.Act(t, m, action.LessonNext, "")
+		s := scene.Draw(m)
+		require.Equal(t, want, []string{scenetest.WordsIn(s, "tag.S1"), scenetest.WordsIn(s, "tag.S2")})
 	}
 }

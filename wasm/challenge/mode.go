@@ -12,7 +12,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/table"
 )
@@ -23,7 +22,7 @@ type Mode struct {
 	session.FreePlay
 
 	Challenge *challenge.Challenge
-	Topics    mention.Topics // what its texts and goals are about
+	Topics    table.Topics // what its start, its moves and its goals use
 	need      *table.Need
 	Follows   bool // it was opened from another challenge
 
@@ -203,6 +202,7 @@ var lockedActions = []action.ID{
 	action.Inspect,
 	action.StoryPrevious,
 	action.StoryNext,
+	action.GoToStoryItem,
 	action.GoToEvent,
 	action.GoToBranch,
 	action.ToggleTallPanel,

@@ -60,10 +60,11 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	if err != nil {
 		return err
 	}
+	start := view.Capture(h.Cluster())
 	s := &Mode{
 		Challenge:  c,
-		Topics:     topicsOf(c),
-		need:       tableNeedOf(c, view.Capture(h.Cluster())),
+		Topics:     topicsOf(c, start),
+		need:       tableNeedOf(c, start),
 		Follows:    m.IsOpen(),
 		Hints:      min(max(saved.Hints, 0), len(c.Hints)),
 		Reason:     -1,

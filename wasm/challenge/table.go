@@ -1,6 +1,10 @@
 package challenge
 
 import (
+	"slices"
+	"strings"
+	"unicode"
+
 	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/script"
@@ -27,4 +31,28 @@ func tableNeedOf(c *challenge.Challenge, start *view.Frame) *table.Need {
 	}
 	s.Allow(events)
 	return s.Need()
+}
+
+// topicsOf returns the parts that a challenge's start, its moves and the conditions of its goals use.
+func topicsOf(c *challenge.Challenge, start *view.Frame) table.Topics {
+	var words []string // of the script language
+	for _, g := range c.Goals {
+		words = append(words, strings.FieldsFunc(g.Condition.String(), func(r rune) bool { return !unicode.IsLetter(r) })...)
+	}
+	for _, allow := range c.Allowed {
+		words = append(words, verbOf(allow.Pattern))
+	}
+	uses := func(some ...string) bool {
+		return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(some, word) })
+	}
+	hasWrites := func(n view.Node) bool {
+		return n.Log.Compacted.Index > 0 || slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return e.Kind != view.KindNoOp })
+	}
+	t := table.Topics{
+		Clients:       uses("propose", "read", "answer", "outcome", "waiting"),
+		StateMachines: uses("propose", "read", "value", "applied", "snapshot", "compact"),
+	}
+	usesLogs := uses("propose-conf-change", "log", "last", "first", "commit", "copies", "match", "next")
+	t.Logs = t.Clients || t.StateMachines || usesLogs || c.Quiz != nil || slices.ContainsFunc(start.Nodes, hasWrites)
+	return t
 }

@@ -11,7 +11,6 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
 )
 
@@ -109,22 +108,6 @@ func (m *Model) keyEvent(events []history.EventID) (key int) {
 func hasUnsavedEntry(n *view.Node) bool {
 	entries := n.Log.Entries
 	return len(entries) > 0 && !entries[len(entries)-1].OnDisk
-}
-
-// topicsOf returns what a challenge's task, hints, goals and moves are about.
-func topicsOf(c *challenge.Challenge) mention.Topics {
-	texts := append([]string{c.Task}, c.Hints...)
-	for _, g := range c.Goals {
-		parts := strings.FieldsFunc(g.Condition.String(), func(r rune) bool { return strings.ContainsRune(".-(", r) })
-		texts = append(texts, g.Text, strings.Join(parts, " "))
-	}
-	t := mention.TopicsOf("the " + strings.Join(texts, "\n"))
-	for _, allow := range c.Allowed {
-		verb := verbOf(allow.Pattern)
-		t.Clients = t.Clients || verb == "propose" || verb == "read"
-		t.Logs = t.Logs || strings.HasPrefix(verb, "propose") || verb == "compact" || verb == "snapshot"
-	}
-	return t
 }
 
 func verbOf(pattern string) string {

@@ -6,7 +6,7 @@ import (
 	"glassraft/wasm/table"
 )
 
-// TableScope implements table.Scoper. The table has only the parts that the lesson talks about. They are the same in all its steps,
+// TableScope implements table.Scoper. The table has the parts that the lesson's run uses. They are the same in all its steps,
 // so that nothing moves. A reader who leaves the lesson's path, or opens a panel to look closer, gets all parts; an audience doesn't.
 func (s *Mode) TableScope() table.Scope {
 	p := &s.player
@@ -14,6 +14,9 @@ func (s *Mode) TableScope() table.Scope {
 		return table.Scope{Topics: table.AllTopics}
 	}
 	scope := table.Scope{Topics: p.Topics(), Need: p.TableNeed(), Since: p.EventsBeforeStep()}
+	if show, _ := s.latestPlayer().Show(); !p.LeftScript() {
+		scope.ShowsProgress = show.Progress
+	}
 	if p.LeftScript() && !s.lessons.appearance.Presenting || s.lessons.LooksCloser() {
 		scope.Topics = table.AllTopics
 		scope.Topics.Progress = p.Topics().Progress

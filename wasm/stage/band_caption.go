@@ -25,9 +25,7 @@ func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 		b.HasCaption = false
 		switch {
 		case p.HasRows():
-			if b.Counter == 0 || !p.placeCaptionBelowRows(bands, i) {
-				p.placeCaptionInRows(bands, i, avoid)
-			}
+			p.placeCaptionAtRows(bands, i, avoid)
 		case b.Counter != 0:
 			p.placeCaptionOutsideRing(bands, i, avoid)
 		case b.HasOutline():
@@ -151,12 +149,35 @@ func (p *Plan) hasRoomForWords(box Box) bool {
 // LeftOfBands returns where the room to the left of the rows' nodes and bands ends.
 func (p *Plan) LeftOfBands() float64 { return p.Nodes[0].X - p.Radius - p.margin() - RimWidth - 3 }
 
+// placeCaptionAtRows puts a count's caption below the rows, unless it would seem to describe the other band or group there.
+func (p *Plan) placeCaptionAtRows(bands []Band, number int, avoid Obstacles) {
+	b := &bands[number]
+	isOtherLower := len(bands) == 2 && p.lastRowOf(&bands[1-number]) > p.lastRowOf(b)
+	fitsBelow := b.Counter != 0 && !isOtherLower && !p.Divides(b.Counter, p.Order[len(p.Order)-1])
+	if fitsBelow && p.placeCaptionBelowRows(bands, number) {
+		return
+	}
+	p.placeCaptionInRows(bands, number, avoid)
+	if !b.HasCaption && b.Counter != 0 {
+		p.placeCaptionBelowRows(bands, number)
+	}
+}
+
+// lastRowOf returns the lowest row that has a member of a band, or -1.
+func (p *Plan) lastRowOf(b *Band) int {
+	row := len(p.Order) - 1
+	for row >= 0 && !p.hasMemberInRow(b, row) {
+		row--
+	}
+	return row
+}
+
 // placeCaptionBelowRows puts the first caption below the nodes and the second beside it, and reports whether there is room.
 func (p *Plan) placeCaptionBelowRows(bands []Band, number int) bool {
 	const gap = 24
 	b, last := &bands[number], p.Nodes[p.Order[len(p.Order)-1]-1]
 	left, top := max(min(last.X-b.Words.Width/2, p.Size.Width-b.Words.Width), 0), p.TableBottom
-	if number == 1 {
+	if number == 1 && bands[0].HasCaption && bands[0].Caption.Bottom > last.Y+p.Radius {
 		left = max(p.Size.Width, bands[0].Words.Width) + gap
 	} else if b.Words.Width <= p.Size.Width { // It may stand beside the table's foot.
 		top = max(min(top, p.View.Bottom-b.Words.Height), last.Y+p.Radius+p.margin())

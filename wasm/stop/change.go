@@ -109,7 +109,13 @@ func (k Kind) IsAboutLogs() bool {
 }
 
 // outranks reports whether a change is a better subject than an earlier one, which may be nil.
-func (c *Change) outranks(earlier *Change) bool { return earlier == nil || c.Kind >= earlier.Kind }
+func (c *Change) outranks(earlier *Change) bool {
+	if earlier == nil {
+		return true
+	}
+	onlyFollows := c.Kind == ReportsFailure && earlier.Kind == Overwrites && c.Node == earlier.Node
+	return c.Kind >= earlier.Kind && !onlyFollows
+}
 
 // memoryMax is the number of changes that Earlier looks back. It bounds the cost of an event.
 const memoryMax = 1000

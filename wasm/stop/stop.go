@@ -107,6 +107,27 @@ func Next(h *history.History) (next *Stop) {
 	return next
 }
 
+// OfStoryItem returns the number of the event that ends the stop for the story's item of an event, both counted from 1. Without such a
+// stop on the branch, it returns the item's event.
+func OfStoryItem(h *history.History, event int) int {
+	const eventsMax = 500 // An item is held back for two round trips at most.
+	line, found := h.Line(), event
+	for i := max(event, 1); i <= min(event+eventsMax, len(line)); i++ {
+		if !IsAt(h, line[i-1]) {
+			continue
+		}
+		for _, c := range Latest(h, line[i-1]).Changes() {
+			switch {
+			case c.Item != nil && c.Item.Event == event:
+				return i
+			case h.Depth(c.Event) == event:
+				found = i
+			}
+		}
+	}
+	return found
+}
+
 // IsReplacedAt reports whether a later event continues the stop's action, and has a stop for all of it.
 func (s *Stop) IsReplacedAt(h *history.History, id history.EventID) bool {
 	return IsAt(h, id) && Latest(h, id).Previous == s.Previous

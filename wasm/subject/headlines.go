@@ -35,7 +35,22 @@ func (t *teller) deed(a *act) Deed {
 			return deed
 		}
 	}
-	return finished(cmp.Or(a.Item.Last.Text, a.Item.Text))
+	return finished(cmp.Or(t.ownPart(a), a.Item.Last.Text, a.Item.Text))
+}
+
+// ownPart tells a crash or a restart that the story lumps together with those of earlier stops. For any other act, it returns "".
+func (t *teller) ownPart(a *act) say.Text {
+	beganEarlier := t.stop.Previous != nil && a.Item.Event <= t.history.Depth(t.stop.Previous.Event)
+	if a.Kind != stop.Action || a.count > 1 || !beganEarlier {
+		return ""
+	}
+	switch t.history.Mark(a.Event).Kind {
+	case core.KindCrash:
+		return say.Fill("{nodes} crashed", a.Node)
+	case core.KindRestart:
+		return say.Fill("{nodes} restarted", a.Node)
+	}
+	return ""
 }
 
 func (t *teller) electionDeed(a *act) Deed {

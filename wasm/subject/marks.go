@@ -88,7 +88,11 @@ func (t *teller) cardOf(a *act) *view.Decision {
 	case stop.Answers, stop.Skips:
 		return only(d.Kind == view.DecideApply && d.Index == a.Last)
 	case stop.StepsDown:
-		return partOf(d, view.CheckTerm, view.CheckActive)
+		part := partOf(d, view.CheckTerm, view.CheckActive)
+		if part != nil && part.Decider().Kind == view.CheckTerm { // What else came of the message is beside the point.
+			part.Kind, part.Outcome = view.DecideNewTerm, view.Passed
+		}
+		return part
 	case stop.Finding:
 		return only(d.Kind == view.DecideProposal || d.Kind == view.DecideChange)
 	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes, stop.Appends,

@@ -18,7 +18,8 @@ type Moment struct {
 	fingerprint core.Fingerprint // A rollback gives the id to another event.
 }
 
-func (m *Moment) decide() *view.Decision { return view.Decide(m.Event, m.Effects, m.Before, m.After) }
+// Decide returns the decision in the event, or nil.
+func (m *Moment) Decide() *view.Decision { return view.Decide(m.Event, m.Effects, m.Before, m.After) }
 
 // message returns the message that the event has delivered, or nil.
 func (m *Moment) message() *view.Message {
@@ -80,5 +81,5 @@ func (c *Moments) Decision(h *history.History, event history.EventID) (*view.Dec
 	if err != nil {
 		return nil, err
 	}
-	return loaded[event].decide(), nil
+	return loaded[event].Decide(), nil
 }

@@ -119,6 +119,7 @@ const (
 	onOldTerms   say.Text = "Raft paper §5.4.2"
 	onMembership say.Text = "Raft paper §6"
 	onSnapshots  say.Text = "Raft paper §7"
+	onPreVotes   say.Text = "Raft dissertation §9.6"
 	onReads      say.Text = "Raft dissertation §6.4"
 )
 
@@ -132,7 +133,7 @@ func (t *teller) topic(a *act) (topic, source say.Text) {
 	case stop.LacksVotes, stop.Loses, stop.Split, stop.IgnoresCandidate:
 		return "An election", onElections
 	case stop.AsksForPreVotes, stop.PreVotes, stop.RefusesPreVote:
-		return "A pre-vote", ""
+		return "A pre-vote", onPreVotes
 	case stop.StepsDown, stop.EntersTerm, stop.Ignores, stop.IgnoresLate:
 		return "Terms and leaders", ""
 	case stop.RefusesAppend, stop.Overwrites:

@@ -61,6 +61,9 @@ func (t *teller) storyReason(a *act) Deed {
 // actionReason says what the most common actions mean for the cluster.
 func (t *teller) actionReason(a *act) Deed {
 	events := a.Item.LastEvent - a.Item.Event + 1
+	if t.ownPart(a) != "" {
+		events = 1
+	}
 	counted := func(one, many say.Text) Deed { return finished(say.Count(events, one, many)) }
 	switch e := a.moment.Event.(type) {
 	case core.Crash:
@@ -148,6 +151,8 @@ func (t *teller) requestReason(a *act) Deed {
 
 func (t *teller) appendReason(a *act) Deed {
 	switch {
+	case a.isRefusedChange():
+		return fixed("The leader has refused the change, and puts an empty entry in its place.")
 	case isAlone(t.node(a.Node)):
 		return fixed("It is the only voter, so the client waits only for its disk.")
 	case t.node(a.Node).Standing != view.StandingVoter:

@@ -56,8 +56,8 @@ func (t *teller) campaignReason(a *act) Deed {
 	case was.Role == core.PreCandidate.String():
 		return fixed("Enough nodes said that they would vote for it, so it starts the real election.")
 	case a.moment.Event.Kind() == core.KindCampaign:
-		return because("Its timer was cut short, so it starts term {term} and votes for itself.",
-			"Their timers were cut short, so each starts term {term} and votes for itself.", a.Term)
+		return because("It no longer waits for a leader, so it starts term {term} and votes for itself.",
+			"They no longer wait for a leader, so each starts term {term} and votes for itself.", a.Term)
 	case slices.ContainsFunc(t.acts, isSplitVote):
 		return fixed("The votes of the last election were split, so it takes another one, in term {term}.", a.Term)
 	case was.Role == core.Candidate.String():

@@ -12,7 +12,7 @@ import (
 func (t *teller) logReason(a *act) Deed {
 	switch a.Kind {
 	case stop.Accepts:
-		return fixed("The log has grown only in memory so far, and a copy counts once it is on disk.")
+		return fixed("The log has grown only in memory so far, and an acknowledgement must wait for the disk.")
 	case stop.StoresOwn:
 		return fixed("Even a leader’s own copy counts only once it is on disk.")
 	case stop.Stores:
@@ -24,7 +24,7 @@ func (t *teller) logReason(a *act) Deed {
 	case stop.RefusesAppend:
 		return mismatchReason(a)
 	case stop.StepsBack:
-		return fixed("{follower} doesn’t have {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
+		return fixed("{follower} said that it lacks {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
 	case stop.Commits:
 		return t.commitReason(a)
 	case stop.WithholdsCommit:
@@ -47,7 +47,8 @@ func (t *teller) logReason(a *act) Deed {
 }
 
 func (t *teller) storeReason(a *act) Deed {
-	if a.cause.Kind != stop.Accepts {
+	isReplaced := a.cause.Last == a.Last && a.cause.Entry.GetTerm() != a.Entry.GetTerm()
+	if a.cause.Kind != stop.Accepts || isReplaced {
 		return fixed("Its disk has finished a write that began earlier.")
 	}
 	switch leader := t.node(a.cause.Peer); {
@@ -59,10 +60,10 @@ func (t *teller) storeReason(a *act) Deed {
 	case !slices.Contains(leader.Membership.Voters, a.Node) && !slices.Contains(leader.Membership.Outgoing, a.Node):
 		return fixed("A node without a vote gets the log too, but its copy doesn’t count towards a majority.")
 	case !t.isSound():
-		return fixed("{leader} can count a copy only when the acknowledgement arrives.", leader.ID)
+		return fixed("{leader} counts a copy once it has the acknowledgement.", leader.ID)
 	default:
-		return because("Its log matches {leader}’s so far, but {leader} can count a copy only when the acknowledgement arrives.",
-			"Their logs match {leader}’s so far, but {leader} can count a copy only when the acknowledgement arrives.", leader.ID)
+		return because("Its log matches {leader}’s so far, and {leader} counts the copy once it has the acknowledgement.",
+			"Their logs match {leader}’s so far, and {leader} counts each copy once it has the acknowledgement.", leader.ID)
 	}
 }
 

@@ -24,6 +24,7 @@ type Subject struct {
 	Event       history.EventID // the event that decided
 	Moment      *Moment         // that event
 	Explanation view.Explanation
+	Frame       *view.Frame     // at the stop
 	Since       history.EventID // the first event whose losses the stop tells of
 
 	Decision *view.Decision // the card; if it is nil, Count is the card
@@ -78,7 +79,7 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		return nil, err
 	}
 	group, m := t.groupOf(lead), lead.moment
-	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Moment: m, Since: t.since()}
+	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Moment: m, Frame: t.frame, Since: t.since()}
 	told.Explanation = view.Explain(m.Event, m.Effects, m.Before, m.After)
 	told.Topic, told.Source = t.topic(lead)
 	told.Source = cmp.Or(told.Source, told.Explanation.Source)
@@ -157,9 +158,9 @@ func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
 	for _, a := range t.acts {
 		if a.cause != nil {
 			a.moment = t.moments[a.cause.Event]
-			a.decision = a.moment.decide()
+			a.decision = a.moment.Decide()
 			if refusal := refusalBefore(a); refusal != nil {
-				a.refusal = t.moments[refusal.Event].decide()
+				a.refusal = t.moments[refusal.Event].Decide()
 			}
 		}
 	}

@@ -4,7 +4,9 @@ import (
 	"sort"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/view"
+	"glassraft/wasm/stop"
 )
 
 // Column is a column of the table. It shows one index, or folds a range of them.
@@ -117,4 +119,12 @@ func Conflict(log, other *view.Log) core.Index {
 		}
 	}
 	return 0
+}
+
+// IndexesOfLatestStop returns the highest index that the latest stop is about, if it is about the logs.
+func IndexesOfLatestStop(h *history.History) []core.Index {
+	if s := stop.Latest(h, h.At()); s != nil && s.Subject.Kind.IsAboutLogs() {
+		return []core.Index{s.Subject.Last}
+	}
+	return nil
 }

@@ -3,7 +3,6 @@ package table
 import (
 	"fmt"
 
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/stage"
 )
 
@@ -62,7 +61,7 @@ type Layout struct {
 }
 
 // newLayout returns the natural layout of a table.
-func newLayout(need Need, topics mention.Topics) *Layout {
+func newLayout(need Need, topics Topics) *Layout {
 	l := &Layout{
 		NameWidth:   nameWidth,
 		HeadHeight:  26,

@@ -62,6 +62,9 @@ func NeedOfWrites(nodes int, entries core.Index) *Need {
 	return &Need{nodes: nodes, columns: Columns{Count: entries}, state: stateWidthMin, writes: true}
 }
 
+// HasEntries reports whether any log ever has an entry.
+func (n *Need) HasEntries() bool { return len(n.widths) > 0 || n.writes }
+
 // width returns the width that is set aside for a column.
 func (n *Need) width(c Column) float64 {
 	if c.IsFolded() {

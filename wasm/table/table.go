@@ -10,26 +10,35 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 )
 
+// Topics says which parts the picture has.
+type Topics struct {
+	Logs          bool
+	StateMachines bool // implies Logs
+	Clients       bool
+	Progress      bool // there is room for a leader's Match and Next
+}
+
 // Scope says what the table shows in a mode. The zero value means that there is no table.
 type Scope struct {
-	Topics mention.Topics
+	Topics Topics
 	// Need is that of a whole lesson or challenge. Without one, the table has room for a run that may go anywhere.
 	Need *Need
 	// Since is the number of events before the current step or move. It counts only with a Need. What the later events have destroyed
 	// leaves a trace.
 	Since int
+	// ShowsProgress reports whether the current step is about Match and Next.
+	ShowsProgress bool
 }
 
 // Scoper is a mode that has its own Scope. Other modes get that of free play.
 type Scoper interface{ TableScope() Scope }
 
 // AllTopics are those of free play.
-var AllTopics = mention.Topics{Logs: true, StateMachines: true, Clients: true}
+var AllTopics = Topics{Logs: true, StateMachines: true, Clients: true}
 
 // Model is the state of the table.
 type Model struct {
@@ -50,7 +59,7 @@ type Model struct {
 
 // measured holds everything that the layouts depend on.
 type measured struct {
-	topics                mention.Topics
+	topics                Topics
 	need                  *Need
 	nodes                 int
 	size                  stage.Size
@@ -79,7 +88,10 @@ func (m *Model) scope() Scope {
 }
 
 // Topics returns which of the logs, their state machines and the client the page is about.
-func (m *Model) Topics() mention.Topics { return m.measured.topics }
+func (m *Model) Topics() Topics { return m.measured.topics }
+
+// ShowsProgress reports whether the mode asks for Match and Next.
+func (m *Model) ShowsProgress() bool { return m.scope().ShowsProgress }
 
 // Layout returns the sizes of the table, or nil if there is none.
 func (m *Model) Layout() *Layout {

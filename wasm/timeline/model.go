@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/stop"
 )
 
 // Model is the timeline of the session.
@@ -73,6 +74,14 @@ func (m *Model) goTo(at float64) error {
 		m.session.SetClock(core.Time(at))
 	}
 	return nil
+}
+
+// goToStoryItem goes to the stop that tells the item of an event, because the event alone may be only half of it.
+func (m *Model) goToStoryItem(event int) error {
+	if m.session.ByStops() {
+		event = stop.OfStoryItem(m.session.History(), event)
+	}
+	return m.session.SeekIndex(event)
 }
 
 func (m *Model) toggleAxis() {
@@ -151,6 +160,7 @@ func (m *Model) Actions() []action.Action {
 			ID: action.GoToEvent, Help: "Go to this event",
 			Do: action.IntArg(func(index int) error { m.dialogs.Close(); return m.session.SeekIndex(index) }),
 		},
+		{ID: action.GoToStoryItem, Help: "Show this moment", Do: action.IntArg(m.goToStoryItem)},
 		{ID: action.GoToBranch, Help: "Go to the end of this branch", Do: m.goToBranch},
 	}
 }

@@ -48,7 +48,7 @@ func (all *Clashes) add(m *app.Model, v check.Violation) {
 		isNamedLeader := i == len(nodes)-1 && n.Role == core.Leader.String()
 		isInTerm := n.Term == h.Mark(event).Term
 		if showsEntry(f, nodes, v.Property, entry) {
-			clash.Index = cmp.Or(clash.Index, entry.Index)
+			clash.Index = cmp.Or(clash.Index, clashingIndex(f, nodes, v.Property, entry))
 		}
 		switch {
 		case v.Property == check.ElectionSafety && isInTerm:
@@ -86,6 +86,17 @@ func showsEntry(f *view.Frame, nodes []core.NodeID, p check.Property, entry core
 		})
 	}
 	return holders < len(nodes)
+}
+
+// clashingIndex returns the index to mark. Logs that break Log Matching share the entry, so what is wrong is where they differ before it.
+func clashingIndex(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) core.Index {
+	first, last := &f.Nodes[nodes[0]-1], &f.Nodes[nodes[len(nodes)-1]-1]
+	for i := max(first.CoveredIndex(), last.CoveredIndex()) + 1; p == check.LogMatching && i < entry.Index; i++ {
+		if e, _ := first.Log.At(i); !holds(last, e.ID) {
+			return i
+		}
+	}
+	return entry.Index
 }
 
 // holds reports whether a node has an entry, or may have it in its snapshot.

@@ -7,8 +7,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/table"
 )
 
 // DrawFunc draws a part of the page.
@@ -17,12 +17,13 @@ type DrawFunc func(*Builder, *app.Model)
 // Look is what a mode shows. Each mode starts from UsualLook and changes what differs, so that shared drawing code reads the
 // builder's Look, and need not ask which mode is open. The fields that are functions are nil for the usual behaviour.
 type Look struct {
-	Parts  Parts             // the shared parts that are drawn
-	Topics mention.Topics    // which of the logs, their state machines and the client are drawn
-	Marks  Marks             // what the picture marks
-	Column bool              // the column has a lesson's or a challenge's text, and the header its title
-	Branch string            // the letter of the option whose stops are shown; empty outside a try
-	Page   map[string]string // attributes of the body, which add to the usual ones or replace them
+	Parts    Parts             // the shared parts that are drawn
+	Topics   table.Topics      // which of the logs, their state machines and the client are drawn
+	Marks    Marks             // what the picture marks
+	Column   bool              // the column has a lesson's or a challenge's text, and the header its title
+	Branch   string            // the letter of the option whose stops are shown; empty outside a try
+	IsAsking bool              // the lesson's text is a question
+	Page     map[string]string // attributes of the body, which add to the usual ones or replace them
 
 	Screen   DrawFunc                                    // draws the mode's own parts
 	Bar      DrawFunc                                    // draws the mode's own bar among the notices
@@ -79,6 +80,7 @@ type StageLook struct {
 	IsSmooth func() bool // reports whether changes are animated
 	Node     func(*view.Node) NodeExtras
 	Bands    BandChoice
+	Past     []view.Band   // what some nodes did in the past; they are drawn if no count is
 	Choice   []core.NodeID // the nodes that the reader has chosen in a try, which get a dashed outline
 
 	FollowsText bool // only the messages that the text or the card concerns show their words
@@ -94,13 +96,8 @@ type StageLook struct {
 type BandChoice uint8
 
 const (
-	NewestBands     BandChoice = iota // the newest count and its rival
-	BandsOfElection                   // the newest election and its rival, even if entries were stored after it
-	OnlyVotes                         // the same, without a rival that stored an entry
-	BandsOfEntries                    // like NewestBands, but never an election alone
-	OnlyHandOver                      // no band that counts
-	NoBands
-	CountedBands // whom the deciding nodes have counted, as on the card; the other choices show the past
+	NoBands      BandChoice = iota
+	CountedBands            // whom the deciding nodes have counted, as on the card
 )
 
 // NodeExtras are a mode's additions to a node on the stage.

@@ -314,6 +314,7 @@ const (
 	TimelineLater      ID = "timeline-later"
 	StoryPrevious      ID = "story-previous"
 	StoryNext          ID = "story-next"
+	GoToStoryItem      ID = "story-item"
 	GoToEvent          ID = "go-to"
 	GoToBranch         ID = "branch"
 )

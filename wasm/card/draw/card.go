@@ -50,7 +50,7 @@ func Card(b *ui.Builder, m *app.Model) {
 		}
 		b.AddGroup(cardKey, s, func() { s.draw(b) })
 	}
-	drawVoterLists(b, m.Session.Frame)
+	drawVoterLists(b, m)
 }
 
 func (s sheet) draw(b *ui.Builder) {

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -16,9 +15,10 @@ import (
 
 // These sizes are in em, and stops.css has them, too.
 const (
-	stopWidth = 3.6 // of a stop without its label
-	roomStep  = 5   // between two values of data-room
-	roomMax   = 100
+	stopWidth   = 3.6 // of a stop without its label
+	causeIndent = 0.5
+	roomStep    = 5 // between two values of data-room
+	roomMax     = 100
 )
 
 // Stops draws the stops of the step or the move.
@@ -27,7 +27,10 @@ func Stops(b *ui.Builder, m *app.Model) {
 	if len(stops) == 0 {
 		return
 	}
-	cause := causeOf(m, stops, current)
+	var cause say.Text
+	if current >= 0 && !b.Look.IsAsking { // It might give the answer away.
+		cause = stops[current].Cause
+	}
 	b.AddGroup("stops.list", [5]any{&stops[0], len(stops), current, cause, b.Look.Branch}, func() {
 		list := b.Add(ui.RootStops, "stops.list", "ol", "data-branch", b.Look.Branch)
 		rooms, causeRoom := labelRooms(stops, current, cause, b.Look.Branch != "")
@@ -41,60 +44,44 @@ func Stops(b *ui.Builder, m *app.Model) {
 			words := b.Add(button, button+".words", "span")
 			b.Text(words, button+".label", "span", ui.Spaced(stop.Label))
 			if i == current && cause != "" {
-				line := b.Add(words, button+".cause", "small", "class", ui.When(isLong(cause), "long"), "data-room", strconv.Itoa(causeRoom))
+				line := b.Add(words, button+".cause", "small", "data-room", strconv.Itoa(causeRoom))
 				b.Text(line, line+".text", "span", cause)
 			}
 		}
 	})
 }
 
-// causeOf returns the reason for the current stop: the story's, or else the check that decided, unless the card shows it.
-func causeOf(m *app.Model, stops []card.Stop, current int) say.Text {
-	if current < 0 {
-		return ""
-	}
-	d := m.Cards.Unexplained()
-	if d == nil {
-		return stops[current].Cause
-	}
-	c := d.Decider()
-	r := describe(d, c)
-	answer := cmp.Or(r.statement, r.note)
-	if r.sign != "" {
-		answer = say.Shown(r.left.text) + " " + r.sign + " " + say.Shown(r.right.text)
-	}
-	return ui.Labelled(d.Node.String(), say.Shown(r.question)+" "+say.Shown(answer))
-}
-
-// isLong reports whether a cause begins on its label's line, because it needs a part of both.
-func isLong(cause say.Text) bool { return stage.TextWidth(say.Shown(cause), 1) > 45 }
-
 // labelRooms returns, for each stop, the width in em that the strip needs to show its label, and the width that it needs for the
-// current stop's cause. The current stop comes first, then the one with the step's card, and then the others from the newest to the oldest.
+// current stop's cause. The current stop comes first, then the one with the step's card, then faults and repairs, and then the
+// others. Among equals, the newest comes first.
 func labelRooms(stops []card.Stop, current int, cause say.Text, hasLetter bool) (rooms []int, causeRoom int) {
 	rooms = make([]int, len(stops))
 	width := float64(len(stops)) * stopWidth
 	if hasLetter {
 		width += stopWidth
 	}
-	room := func() int { return min(int(math.Ceil(width/roomStep))*roomStep, roomMax) }
 	if current >= 0 {
-		first, second := stage.TextWidth(say.Shown(stops[current].Label), 1), stage.TextWidth(say.Shown(cause), stage.RegularWidth)
-		if isLong(cause) {
-			second = (first+second)/2 + stopWidth
-		}
-		width += max(first, second)
-		rooms[current], causeRoom = room(), room()
+		width += stage.TextWidth(say.Shown(stops[current].Label), 1)
+		rooms[current] = roomFor(width)
+		causeRoom = roomFor(max(width, stage.TextWidth(say.Shown(cause), stage.RegularWidth)+causeIndent))
 	}
 	add := func(i int) {
 		if i >= 0 && rooms[i] == 0 {
 			width += stage.TextWidth(say.Shown(stops[i].Label), stage.RegularWidth)
-			rooms[i] = room()
+			rooms[i] = roomFor(width)
 		}
 	}
-	add(slices.IndexFunc(stops, card.Stop.HasChosenCard))
+	add(slices.IndexFunc(stops, func(s card.Stop) bool { return s.IsChosen }))
+	for i, stop := range slices.Backward(stops) {
+		if stop.Term == 0 {
+			add(i)
+		}
+	}
 	for i := range slices.Backward(stops) {
 		add(i)
 	}
 	return rooms, causeRoom
 }
+
+// roomFor returns the least value of data-room that has room for a width.
+func roomFor(width float64) int { return min(int(math.Ceil(width/roomStep))*roomStep, roomMax) }

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/app"
 	"glassraft/wasm/ui"
 )
 
@@ -64,6 +65,7 @@ func listNodes(ids []core.NodeID) say.Text {
 type voterList struct {
 	voters, outgoing []core.NodeID
 	users            []core.NodeID
+	snapshotOf       core.NodeID // the node whose snapshot has the list, in place of users
 }
 
 // voterLists returns the different lists of voters among the running nodes. A node that has not joined yet has none.
@@ -84,9 +86,45 @@ func voterLists(f *view.Frame) (list []voterList) {
 	return list
 }
 
+// snapshotLists returns the voters in each snapshot that disagrees with a list in use. A node that restarts begins from these.
+func snapshotLists(m *app.Model, inUse []voterList) (list []voterList) {
+	if !m.Session.Mode().HasLesson() {
+		return nil
+	}
+	for _, n := range m.Session.History().Cluster().Nodes() {
+		snapshot, err := n.Disk().Snapshot()
+		isMember := slices.ContainsFunc(inUse, func(o voterList) bool { return slices.Contains(o.voters, n.ID()) })
+		if err != nil || snapshot.GetMetadata().GetIndex() == 0 || !isMember && !n.Up() {
+			continue
+		}
+		members := snapshot.GetMetadata().GetConfState()
+		own := voterList{voters: sortedIDs(members.GetVoters()), outgoing: sortedIDs(members.GetVotersOutgoing()), snapshotOf: n.ID()}
+		if slices.ContainsFunc(inUse, func(o voterList) bool { return !slices.Equal(o.voters, own.voters) }) {
+			list = append(list, own)
+		}
+	}
+	return list
+}
+
+func sortedIDs(numbers []uint64) (ids []core.NodeID) {
+	for _, number := range slices.Sorted(slices.Values(numbers)) {
+		ids = append(ids, core.NodeID(number))
+	}
+	return ids
+}
+
+// owners says whose list it is.
+func (o voterList) owners() say.Text {
+	if o.snapshotOf != 0 {
+		return say.Fill("{node}’s snapshot has", o.snapshotOf) // Translators: a list of voters follows.
+	}
+	return say.Count(len(o.users), "{nodes} uses", "{nodes} use", listNodes(o.users))
+}
+
 // drawVoterLists draws the lists of voters, if they are joint or the nodes disagree about them.
-func drawVoterLists(b *ui.Builder, f *view.Frame) {
-	all := voterLists(f)
+func drawVoterLists(b *ui.Builder, m *app.Model) {
+	all := voterLists(m.Session.Frame)
+	all = append(all, snapshotLists(m, all)...)
 	if len(all) == 0 || len(all) == 1 && len(all[0].outgoing) == 0 {
 		return
 	}
@@ -96,7 +134,7 @@ func drawVoterLists(b *ui.Builder, f *view.Frame) {
 		b.Text(key, key+".title", "strong", "Lists of voters")
 		for i, o := range all {
 			line := b.Add(key, key+"."+strconv.Itoa(i), "div")
-			b.Text(line, line+".users", "span", say.Count(len(o.users), "{nodes} uses", "{nodes} use", listNodes(o.users)), "class", "users")
+			b.Text(line, line+".users", "span", o.owners(), "class", "users")
 			drawList := func(name string, label say.Text, voters []core.NodeID) {
 				list := b.Add(line, line+name, "span", "class", "list")
 				b.Text(list, list+".label", "span", label)

@@ -8,6 +8,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
 	"glassraft/wasm/course"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
@@ -46,8 +47,9 @@ var ringSize = stage.Size{Width: 484, Height: 424}
 func drawRing(b *ui.Builder, parent string, still *app.Model) {
 	var own ui.Builder
 	var look ui.Look
-	if len(still.Session.History().Bands(false)) < 2 { // The point of a recap is how two bands meet.
-		look.Stage.Bands = ui.BandsOfElection
+	look.Stage.Past = card.PastBands(still.Session.History(), card.Show{Copies: true})
+	if len(look.Stage.Past) < 2 { // The point of a recap is how two bands meet.
+		look.Stage.Past = card.PastBands(still.Session.History(), card.Show{Votes: true, Copies: true})
 	}
 	own.BeginPicture(look)
 	for _, draw := range []ui.DrawFunc{stagedraw.Ground, stagedraw.Nodes, stagedraw.Labels} {

@@ -2,13 +2,16 @@ package draw
 
 import (
 	"fmt"
+	"slices"
 
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
 )
 
@@ -17,28 +20,19 @@ func IntroLook(m *app.Model) ui.Look {
 	look := textLook(m, m.Lessons.Player().Slide())
 	look.Screen = drawIntro
 	look.Parts, look.Marks = ui.PartStage|ui.PartLogs|ui.PartCard, ui.Marks{}
-	look.Topics = mention.Topics{Clients: true} // A message that only concerns the logs, such as "commit 2", stays a dot.
+	look.Topics = table.Topics{Clients: true} // A message that only concerns the logs, such as "commit 2", stays a dot.
 	look.Page["data-home"] = "yes"
 	look.Header = ui.HeaderLook{WaysBelow: true}
-	look.Stage = ui.StageLook{PlainClient: true, Bands: introBands(m.Session.Frame)}
+	look.Stage = ui.StageLook{PlainClient: true, Past: introBands(m.Session.History())}
 	return look
 }
 
-// introBands returns the bands of the write and of the second election, and never those of a leader's empty entry.
-func introBands(f *view.Frame) ui.BandChoice {
-	const writeIndex = 2
-	leader, leads := f.Leader()
-	if leads && leader.Term > 1 {
-		return ui.BandsOfElection
+// introBands returns the bands of the write and of the elections after it, and never that of a leader's empty entry.
+func introBands(h *history.History) []view.Band {
+	if both := card.PastBands(h, card.Show{Votes: true, Copies: true}); len(both) == 2 {
+		return both
 	}
-	for i := range f.Nodes {
-		if n := &f.Nodes[i]; n != leader {
-			if _, has := n.Log.At(writeIndex); has {
-				return ui.NewestBands
-			}
-		}
-	}
-	return ui.NoBands
+	return slices.DeleteFunc(card.PastBands(h, card.Show{Copies: true}), func(b view.Band) bool { return b.Entry.Kind != view.KindRequest })
 }
 
 // drawIntro draws the home page's text and buttons, and the outline around the leader.
@@ -77,6 +71,10 @@ func drawIntroButtons(b *ui.Builder, m *app.Model, row string) {
 	}
 	switch m.Intro.Turn() {
 	case intro.TurnWatch:
+		if m.Appearance.ReducedMotion {
+			button(action.LessonContinue, "home-continue", "", "Continue")
+			break
+		}
 		link(action.Play, "home-play", ui.Either(m.Session.Playing, say.Text("Pause"), say.Text("Play")))
 	case intro.TurnCrash:
 		button(action.LessonContinue, "home-crash", ui.IconPower, "Crash the leader")

@@ -29,5 +29,7 @@ func TestTheHomePageDrawsItsMajorities(t *testing.T) {
 	pagetest.Press(t, m, action.LessonContinue)
 	require.Equal(t, []string{"stored x=5 / majority: 3 of 5", ""}, bands())
 	pagetest.Press(t, m, action.LessonContinue)
+	require.Equal(t, []string{"stored x=5 / majority: 3 of 5", "voted for S5 / only 2 of 5"}, bands())
+	pagetest.Press(t, m, action.LessonContinue)
 	require.Equal(t, []string{"stored x=5 / majority: 3 of 5", "voted for S3 / majority: 3 of 5"}, bands())
 }

@@ -2,11 +2,12 @@ package draw
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
+	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/lesson/player"
 	"glassraft/wasm/panels"
@@ -51,9 +52,7 @@ func Look(m *app.Model) ui.Look {
 	if try := m.Lessons.Try(); try != nil && try.Shown >= 0 {
 		look.Branch = optionLetter(try.Shown)
 	}
-	if nodes := m.Lessons.ChosenNodes(); nodes != nil {
-		look.Stage.Choice, look.Stage.Bands = nodes, ui.BandsOfElection
-	}
+	look.Stage.Choice = m.Lessons.ChosenNodes()
 	look.Header.Title, look.Header.Contents = l.Title, true
 	look.Header.PastEvents = p.EventsBeforeSection()
 	look.Column = true
@@ -71,46 +70,35 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Panels.WhyExplains = !p.LeftScript() || taskNote(l.Task) != ""
 	look.Timeline.LanesBelow = false
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() || m.Appearance.Presenting // The script makes them.
-	look.Stage.Bands = ui.NewestBands
 	if p.LeftScript() {
 		look.Marks = ui.MarksOfEvent(m)
-		if !look.Topics.Logs {
-			look.Stage.Bands = ui.OnlyVotes
-		}
 		return look
 	}
-	banded := l
-	if try := m.Lessons.Try(); try != nil { // The picture is about the try, or its option. It keeps the bands of the text.
+	look.IsAsking = l.Question != "" && !m.Lessons.IsUnderWay()
+	if try := m.Lessons.Try(); try != nil { // The picture is about the try, or its option.
 		why := ui.When(!m.Lessons.Playback().Active(), try.Why)
 		l.Paragraphs, l.Question, l.Exercise = []string{cmp.Or(why, try.Question)}, "", ""
-		banded.Paragraphs = slices.Concat(banded.Paragraphs, l.Paragraphs)
-		if why != "" {
-			banded = l
-		}
+		look.IsAsking = false
 	}
 	look.Marks = ui.Marks(findInSlide(m, l))
-	if !m.Lessons.LooksCloser() {
-		look.Stage.Bands, look.Stage.FollowsText = bandsOf(banded, p.Topics()), true
+	look.Stage.FollowsText = !m.Lessons.LooksCloser()
+	show, hasShow := p.Show()
+	isOptionsOwnWrite := p.ShowsOption() && m.Cards.Shown() != nil && m.Cards.Shown().Kind == view.DecideCommit
+	if !isAtText(m) || isOptionsOwnWrite {
+		show, hasShow = card.Show{}, false
+	}
+	if asksForBands := show.Votes || show.Copies; asksForBands || hasShow && !show.Progress {
+		look.Stage.Bands = ui.NoBands
+	}
+	if !hasShow || show != (card.Show{}) { // Without a past majority, this is at most a hand-over.
+		look.Stage.Past = card.PastBands(m.Session.History(), show)
 	}
 	return look
 }
 
-// bandsOf returns the bands that a lesson's text or question is about.
-func bandsOf(l player.Slide, topics mention.Topics) ui.BandChoice {
-	counts := mention.CountsOf(strings.Join(shownParagraphs(l), "\n") + "\n" + l.Question)
-	switch {
-	case topics.Foreign:
-		return ui.NewestBands
-	case counts == mention.Counts{}:
-		return ui.OnlyHandOver
-	case counts.Votes && !counts.Copies && !counts.AlsoLogs:
-		return ui.OnlyVotes
-	case counts.Votes && !counts.Copies, !topics.Logs && !topics.Clients:
-		return ui.BandsOfElection
-	case counts.Copies && !counts.Votes:
-		return ui.BandsOfEntries
-	}
-	return ui.NewestBands
+// isAtText reports whether the picture shows the moment that the lesson's text is about.
+func isAtText(m *app.Model) bool {
+	return !m.Lessons.IsUnderWay() && !m.Session.IsVisiting() && !m.Lessons.Player().AwayFromCursor()
 }
 
 // findInSlide returns what a lesson's text or question names.
@@ -120,7 +108,7 @@ func findInSlide(m *app.Model, l player.Slide) mention.Found {
 		text, kind = l.Question, mention.Question
 	}
 	found := mention.Find(text, kind, m.Session.Frame)
-	if m.Lessons.IsUnderWay() || m.Session.IsVisiting() || m.Lessons.Player().AwayFromCursor() {
+	if !isAtText(m) {
 		return mention.Found{Nodes: found.Nodes} // The entries and messages of another moment are not those that the text means.
 	}
 	return found

@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	lessondraw "glassraft/wasm/lesson/draw"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )
@@ -83,8 +83,8 @@ func TestNamesHaveTheirClasses(t *testing.T) {
 
 func TestALessonShowsOnlyThePartsThatItTalksAbout(t *testing.T) {
 	t.Parallel()
-	all := mention.Topics{Logs: true, StateMachines: true, Clients: true}
-	for name, want := range map[string]mention.Topics{
+	all := table.Topics{Logs: true, StateMachines: true, Clients: true}
+	for name, want := range map[string]table.Topics{
 		"first-election": {}, "leader-crash": {}, "figure-8-overwritten": {Logs: true, Clients: true}, "a-write": all,
 	} {
 		m := pageWithLesson(t, name+".1")

@@ -9,7 +9,6 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/card"
 	"glassraft/wasm/lesson"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/table"
 )
 
@@ -29,10 +28,10 @@ func (*Mode) Traits() session.Traits {
 	return session.Traits{NoSource: true, NoPreview: true, Unsaved: true}
 }
 
-// CardScope implements card.Scoper: the introduction has stops, but no cards. After the crash, its stops are only about the election.
+// CardScope implements card.Scoper: the introduction has stops, but no cards.
 func (i *Mode) CardScope() card.Scope {
 	scope := i.Mode.CardScope()
-	scope.NoCard, scope.WithLogs = true, i.intro.session.Frame.Nodes[0].Up
+	scope.NoCard = true
 	return scope
 }
 
@@ -41,7 +40,7 @@ func (i *Mode) TableScope() table.Scope {
 	if i.intro.stage.Size() == narrowStage {
 		return table.Scope{}
 	}
-	return table.Scope{Topics: mention.Topics{Logs: true, Clients: true}, Need: tableNeed}
+	return table.Scope{Topics: table.Topics{Logs: true, Clients: true}, Need: tableNeed}
 }
 
 var tableNeed = table.NeedOfWrites(5, 3)
@@ -51,7 +50,7 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {
 	case key == "Escape":
 		return action.Invocation{ID: action.LeaveIntro}, true
-	case key == " " && i.intro.Turn() == TurnWatch:
+	case key == " " && i.intro.Turn() == TurnWatch && !i.intro.appearance.ReducedMotion:
 		return action.Invocation{ID: action.Play}, true
 	}
 	act, handled := i.Mode.Key(key)
@@ -89,5 +88,10 @@ func (i *Mode) Animate(elapsedMs float64) (bool, error) {
 	if i.intro.lessons.Player().Step() == 1 {
 		elapsedMs *= writeSpeed
 	}
-	return i.Mode.Animate(elapsedMs)
+	wasPlayingBack := i.PlayingBack()
+	handled, err := i.Mode.Animate(elapsedMs)
+	if wasPlayingBack && !i.PlayingBack() && i.intro.Turn() == TurnWatch { // The visitor reads this text while the next step plays.
+		i.intro.session.Autoplay()
+	}
+	return handled, err
 }

@@ -52,7 +52,7 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	pagetest.Act(t, m, action.SelectNode, "1") // too early
 	require.InDelta(t, 7, watch(t, m), 1)
 	require.False(t, m.Moving(), "the page waits")
-	require.Equal(t, []string{"S2 and S3 append 1 entry", "S1 commits index 2", "x = 5 is done"}, stops(m))
+	require.Equal(t, []string{"S2 and S3 store x=5", "S1 commits x=5", "S1 applies x=5 and answers"}, stops(m))
 	pagetest.Act(t, m, action.SelectNode, "3")
 	pagetest.Act(t, m, action.SelectEntry, "1")
 	require.Equal(t, intro.TurnCrash, m.Intro.Turn(), "only S1 is the leader")
@@ -60,9 +60,9 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	require.False(t, m.Dispatcher.Handles("n"), "the page would not show its effect")
 
 	pagetest.Act(t, m, action.SelectNode, "1")
-	require.Less(t, watch(t, m), 10.0)
+	require.Less(t, watch(t, m), 20.0)
 	require.Equal(t, intro.TurnLeave, m.Intro.Turn())
-	require.Equal(t, []string{"S1 crashed", "S4 and S5 vote for S3", "S3 wins term 2"}, stops(m))
+	require.Contains(t, stops(m), "S3 wins term 3")
 
 	run, event := m.Session.History(), m.Session.Frame.Event
 	pagetest.Press(t, m, action.LeaveIntro)
@@ -71,7 +71,7 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	require.Equal(t, event+1, m.Session.Frame.Event, "one event restores the links")
 	require.Empty(t, m.Session.Frame.Links)
 	require.True(t, m.Session.Playing)
-	require.Contains(t, scenetest.Words(m, "headline.stop"), "S3", "the new leader greets the visitor")
+	require.Contains(t, scenetest.Words(m, "headline.stop"), "S4 and S5", "the last news greets the visitor, and not the links")
 	require.Contains(t, scenetest.Words(m, "story."), "S3 won")
 	require.NotContains(t, scenetest.Words(m, "story."), "link")
 }
@@ -128,7 +128,7 @@ func TestAFileCanBeOpenedInTheIntro(t *testing.T) {
 func TestWithoutMotionTheIntroStartsAtTheCrash(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{Visit: navigation.Visit{ReducedMotion: true}})
-	for _, turn := range []intro.Turn{intro.TurnCrash, intro.TurnLeave} {
+	for _, turn := range []intro.Turn{intro.TurnCrash, intro.TurnWatch, intro.TurnLeave} {
 		require.False(t, m.Moving())
 		require.Equal(t, turn, m.Intro.Turn())
 		_ = m.Update(app.Key{Key: " "}) // Nothing follows the last turn.

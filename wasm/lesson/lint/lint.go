@@ -47,7 +47,7 @@ func Check(ctx context.Context, file *script.File) []Finding {
 	case challenge.Is(file):
 		list = Challenge(ctx, file, searchStatesMax)
 	default:
-		list = append(Lesson(file), pastCards(file)...)
+		list = append(Lesson(file), checkDirections(file)...)
 	}
 	slices.SortStableFunc(list, func(a, b Finding) int { return a.Line - b.Line })
 	return list

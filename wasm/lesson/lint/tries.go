@@ -49,5 +49,5 @@ func lintOption(option script.Option, played script.Outcome, earlier []script.Ac
 			evidence = append(evidence, action)
 		}
 	}
-	return uncheckedClaims(placeholderPattern.ReplaceAllString(option.Why, "…"), evidence, earlier)
+	return uncheckedClaims(placeholderPattern.ReplaceAllString(option.Why, "…")+"\n"+option.Outcome, evidence, earlier)
 }

@@ -120,39 +120,3 @@ func TestMessages(t *testing.T) {
 		require.Equal(t, row.want, got, row.text)
 	}
 }
-
-func TestTopics(t *testing.T) {
-	t.Parallel()
-	for text, want := range map[string]mention.Topics{
-		"Match is how far the logs agree.": {Logs: true, Progress: true},
-		"Press Next until the logs match.": {Logs: true},
-		"The logic of the election.":       {},
-		"The client waits.":                {Clients: true},
-		"The write is slow.":               {Logs: true},
-		"Logs differ at the end.":          {Logs: true},
-		"The state machine is behind.":     {Logs: true, StateMachines: true},
-		"What is x in the end?":            {Logs: true, StateMachines: true},
-		"The result is {S1.value(cart)}":   {Logs: true, StateMachines: true},
-		"Drei Knoten sind gestartet.":      {Logs: true, StateMachines: true, Clients: true, Foreign: true},
-	} {
-		require.Equal(t, want, mention.TopicsOf(text), text)
-	}
-}
-
-func TestCounts(t *testing.T) {
-	t.Parallel()
-	for text, want := range map[string]mention.Counts{
-		"S1 won.":                      {Votes: true},
-		"S1 won't answer.":             {},
-		"S1 won’t answer.":             {},
-		"S2 crashes.":                  {},
-		"See “A vote for a lost log”.": {},
-		"It asks: “Will you vote?”":    {Votes: true},
-		"An open “Vote":                {Votes: true},
-		"S2 has x = 1, and votes.":     {Votes: true, AlsoLogs: true},
-		"S2 has x = 1.":                {},
-		"Two of three have committed.": {Copies: true, General: true},
-	} {
-		require.Equal(t, want, mention.CountsOf(text), text)
-	}
-}

@@ -2,13 +2,11 @@ package player
 
 import (
 	"maps"
-	"slices"
 	"sort"
 	"strings"
 
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/web"
 )
 
@@ -84,47 +82,12 @@ func (p *Model) CursorAtStep(step int) int {
 	n := p.steps[step-1] + 1
 	for ; n < len(commands); n++ {
 		switch commands[n].Action.(type) {
-		case script.Expect, script.See, script.Card, script.Try, script.Reach, script.Hint, script.Moves:
+		case script.Expect, script.See, script.Card, script.Show, script.Try, script.Reach, script.Hint, script.Moves:
 			continue
 		}
 		break
 	}
 	return n
-}
-
-// Topics returns what the lesson talks about, in any of its steps.
-func (p *Model) Topics() mention.Topics { return p.topics }
-
-// topicsOf returns the topics of a script's texts. A lesson is about clients only if its run has some.
-func topicsOf(f *script.File) mention.Topics {
-	var texts strings.Builder
-	requests := false
-	for _, c := range f.Commands {
-		switch a := c.Action.(type) {
-		case script.Say:
-			texts.WriteString(a.Text + "\n")
-		case script.Ask:
-			texts.WriteString(a.Question + "\n")
-			for _, choice := range a.Choices {
-				texts.WriteString(choice.Text + "\n")
-			}
-		case script.Try:
-			for _, o := range a.Options {
-				texts.WriteString(o.Text + "\n" + o.Why + "\n")
-				requests = requests || slices.ContainsFunc(o.Commands, isRequest)
-			}
-		default:
-			requests = requests || isRequest(a.String())
-		}
-	}
-	topics := mention.TopicsOf(texts.String())
-	topics.Clients = topics.Clients && requests
-	return topics
-}
-
-func isRequest(command string) bool {
-	verb, _, _ := strings.Cut(command, " ")
-	return verb == "propose" || verb == "read" || verb == "add-clients"
 }
 
 // Slide returns what the lesson shows at the current place.

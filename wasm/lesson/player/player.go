@@ -12,7 +12,6 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/table"
 )
 
@@ -38,9 +37,9 @@ type Model struct {
 	file   *script.File
 	runner script.Runner
 	parts  []Part
-	steps  []int    // the indexes of the lesson's texts and questions among the commands
-	names  []string // the steps' names in links
-	topics mention.Topics
+	steps  []int              // the indexes of the lesson's texts and questions among the commands
+	names  []string           // the steps' names in links
+	topics table.Topics       // as far as the commands tell; see Topics
 	need   func() *table.Need // see TableNeed
 
 	results []commandResult

@@ -2,6 +2,7 @@ package player
 
 import (
 	"errors"
+	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -17,6 +18,45 @@ import (
 var surveyLimits = Limits{Events: 3000, Work: 200_000}
 
 var errSurveyed = errors.New("the survey has seen enough")
+
+// Topics returns the parts that the lesson's run uses and its author hasn't hidden. They are the same in all steps.
+func (p *Model) Topics() table.Topics {
+	if !p.topics.Logs || !p.TableNeed().HasEntries() && !p.topics.Clients {
+		return table.Topics{}
+	}
+	return p.topics
+}
+
+// topicsOf returns the parts that a lesson's commands call for.
+func topicsOf(f *script.File) table.Topics {
+	topics, hidden := table.Topics{Logs: true}, script.Hide{}
+	add := func(command string) {
+		verb, _, _ := strings.Cut(command, " ")
+		writes := verb == "propose" || verb == "add-clients"
+		topics.StateMachines = topics.StateMachines || writes
+		topics.Clients = topics.Clients || writes || verb == "read"
+	}
+	for _, c := range f.Commands {
+		switch a := c.Action.(type) {
+		case script.Hide:
+			hidden = a
+		case script.Show:
+			topics.Progress = topics.Progress || a.Progress
+		case script.Try:
+			for _, o := range a.Options {
+				for _, line := range o.Commands {
+					add(line)
+				}
+			}
+		default:
+			add(a.String())
+		}
+	}
+	topics.Logs = !hidden.Logs
+	topics.StateMachines = topics.StateMachines && !hidden.StateMachines
+	topics.Clients = topics.Clients && !hidden.Requests
+	return topics
+}
 
 // TableNeed returns what the table needs in the whole lesson. The script must be a lesson.
 func (p *Model) TableNeed() *table.Need { return p.need() }

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/card"
+	"glassraft/wasm/subject"
 )
 
 // Try is what a step lets its reader choose.
@@ -26,7 +27,7 @@ type Try struct {
 type Option struct {
 	script.Option
 	IsTried bool
-	Result  say.Text // the label of its last stop, once it was tried
+	Result  say.Text // its outcome or else the label of its last stop, once it was tried
 }
 
 // optionID identifies an option by its command's index and its own. A try is never the first command, so the zero value means no try.
@@ -141,8 +142,9 @@ func (p *Model) PlayOption(index int) error {
 	maps.Copy(tried, p.tried) // Copy on write: copies of the player share the old map.
 	tried[p.option], p.tried = result, tried
 
-	stretch, err := card.Find(h, p.CardScope(), nil)
-	if stops := stretch.Stops; len(stops) > 0 {
+	stretch, err := card.Find(h, p.CardScope(), new(subject.Moments))
+	result.label = try.Options[index].Outcome
+	if stops := stretch.Stops; result.label == "" && len(stops) > 0 {
 		result.label = stops[len(stops)-1].Label
 	}
 	tried[p.option] = result

@@ -100,7 +100,7 @@ func Story(b *ui.Builder, m *app.Model) {
 		b.AddGroup(key, row, func() {
 			b.Add(ui.RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
 				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(event, row.frame)),
-				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(event), "data-testid", "story-item",
+				"data-act", string(action.GoToStoryItem), "data-arg", strconv.Itoa(event), "data-testid", "story-item",
 				"data-items", timeline.Items{First: row.number, Last: row.number}.String())
 			row.drawCells(b, key)
 		})

@@ -110,3 +110,23 @@ func TestARowOfRepetitionsSaysHowLongTheyLasted(t *testing.T) {
 	require.NoError(t, m.Do("run for 10s"))
 	require.Regexp(t, `^0\.\d\d–10\.\d\d s$`, when())
 }
+
+func TestAnItemLeadsToTheStopThatTellsIt(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	for _, line := range []string{"campaign 1", "run for 50ms", "partition 1", "propose 1 set x 2", "run for 1s", "heal", "run for 200ms"} {
+		require.NoError(t, m.Do(line))
+	}
+	story := m.Session.Story()
+	for text, headline := range map[string]string{"x = 2 is stuck at S1": "x=2 is stuck at S1", "x = 2 was overwritten": "S1 overwrites its log"} {
+		event := 0
+		for i := range story.Len() {
+			if story.Item(i).Text == text {
+				event = story.Item(i).Event
+			}
+		}
+		pagetest.Act(t, m, action.GoToStoryItem, strconv.Itoa(event))
+		require.NotNil(t, m.Session.Subject(), text)
+		require.Contains(t, strings.ReplaceAll(m.Session.Subject().Headline, "x = 2", "x=2"), headline)
+	}
+}

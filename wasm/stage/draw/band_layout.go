@@ -28,9 +28,7 @@ type band struct {
 
 // shownBands returns the bands that a look asks for.
 func shownBands(look *ui.Look, m *app.Model) (list []band) {
-	switch choice := look.Stage.Bands; choice {
-	case ui.NoBands:
-	case ui.CountedBands:
+	if look.Stage.Bands == ui.CountedBands {
 		for _, d := range m.Cards.Counts() {
 			b := bandOfCount(d, m.Session.Frame)
 			if n, exists := m.Session.Frame.Node(d.Node); exists {
@@ -38,10 +36,11 @@ func shownBands(look *ui.Look, m *app.Model) (list []band) {
 				list = append(list, b)
 			}
 		}
-		// Two counts must not swap their places whenever the other one becomes the subject.
-		slices.SortFunc(list, func(a, b band) int { return cmp.Compare(a.count.Node, b.count.Node) })
-	default:
-		for _, past := range pastBands(choice, m) {
+	}
+	// Two counts must not swap their places whenever the other one becomes the subject.
+	slices.SortFunc(list, func(a, b band) int { return cmp.Compare(a.count.Node, b.count.Node) })
+	if list == nil {
+		for _, past := range look.Stage.Past {
 			list = append(list, band{Band: past})
 		}
 	}
@@ -57,32 +56,6 @@ func bandOfCount(d *view.Decision, f *view.Frame) band {
 		}
 	}
 	return b
-}
-
-// pastBands returns the bands of a lesson. The oldest term comes first, so that two bands don't swap their looks
-// whenever the other one grows.
-func pastBands(choice ui.BandChoice, m *app.Model) []view.Band {
-	ofElection := choice == ui.BandsOfElection || choice == ui.OnlyVotes
-	list := m.Session.History().Bands(ofElection)
-	isStored := func(b view.Band) bool { return b.Kind == view.BandStored }
-	switch {
-	case choice == ui.OnlyHandOver, choice == ui.BandsOfEntries && !slices.ContainsFunc(list, isStored):
-		return slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind != view.BandHandOver })
-	case choice == ui.OnlyVotes:
-		list = slices.DeleteFunc(list, isStored)
-	}
-	if ofElection { // The text is about a candidate that got no votes, and not about the election before.
-		list = slices.DeleteFunc(list, func(b view.Band) bool { return b.Kind == view.BandVoted && isOvertaken(m.Session.Frame, &b) })
-	}
-	if len(list) == 2 && (list[0].Term > list[1].Term || list[0].Term == list[1].Term && list[0].Candidate > list[1].Candidate) {
-		slices.Reverse(list)
-	}
-	return list
-}
-
-// isOvertaken reports whether some node campaigns in a later term than a band's, or its candidate has itself entered one.
-func isOvertaken(f *view.Frame, b *view.Band) bool {
-	return slices.ContainsFunc(f.Nodes, func(n view.Node) bool { return n.Term > b.Term && (n.Campaign != nil || n.ID == b.Candidate) })
 }
 
 // captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.
@@ -190,7 +163,13 @@ func (l *Layout) busyPlaces(look *ui.Look, m *app.Model) (boxes []stage.Box) {
 		return nil
 	}
 	messages := m.Session.Frame.Messages
-	for i := range messages[:min(len(messages), 2*pillsMax)] {
+	messages = slices.Clip(messages[:min(len(messages), 2*pillsMax)])
+	if marks := m.Cards.StepMarks(); marks != nil {
+		for _, cause := range marks.Causes {
+			messages = append(messages, cause.Message)
+		}
+	}
+	for i := range messages {
 		v := &messages[i]
 		isDot := isHeartbeat(v) || l.IsOnStage(v) && l.IsCut(v.From, v.To)
 		if !l.IsOnStage(v) {

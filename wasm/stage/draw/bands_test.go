@@ -116,26 +116,25 @@ func TestTheWitnessIsInBoth(t *testing.T) {
 	t.Parallel()
 	s := scene.Draw(scenetest.LessonAt(t, "vote-not-on-disk.7", labelSizes[2]))
 	require.Equal(t, []string{"S1 and S2 voted for S1 in term 1 (majority: 2 of 3).", "S2 and S3 voted for S3 in term 1 (majority: 2 of 3)."}, bandSentences(s))
-	require.Equal(t, "in both", scenetest.WordsIn(s, "tag.S2"))
+	require.Equal(t, "restarted, in both", scenetest.WordsIn(s, "tag.S2"))
 	require.Contains(t, scenetest.Attr(scenetest.Elements(s)["node.2"], "aria-label"), "in both")
 	require.NotContains(t, scenetest.Elements(s), "tag.S1")
 }
 
-func TestALessonShowsTheBandsOfItsText(t *testing.T) {
+func TestALessonShowsTheBandOfItsStopOrThatWhichItAsksFor(t *testing.T) {
 	t.Parallel()
-	for link, want := range map[string]string{
-		"figure-8-overwritten.7":    "stored x=5 / majority: 3 of 5 / not committed",
-		"figure-8-overwritten.12":   "",
-		"prevote.4":                 "",
-		"split-vote.2":              "voted for S1 / only 2 of 4",
-		"hand-over.6":               "S2 hands over to S1",
-		"joint-consensus.12":        "stored x=2 / old: 5 of 5 / new: 3 of 3",
-		"prevote.2":                 "",
-		"vote-not-on-disk.5":        "voted for S1 / majority: 2 of 3",
-		"prevote.what-prevote-does": "voted for S1 / majority: 2 of 3",
-		"acknowledged-too-early.4":  "",
+	const text = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay One.\n" +
+		"propose 1 set x 5\nrun until S1.answer = ok\nstabilize\nsay Two.\n"
+	for line, want := range map[string]string{
+		"":            "copies counted: S1 and S3 (2 of 3, needs 2).",
+		"show copies": "S1, S2 and S3 stored x=5 at index 2 (majority: 3 of 3).",
+		"show votes":  "S1, S2 and S3 voted for S1 in term 1 (majority: 3 of 3).",
+		"show none":   "",
 	} {
-		require.Equal(t, want, scenetest.WordsIn(scene.Draw(scenetest.LessonAt(t, link, labelSizes[2])), "band.0.caption"), link)
+		m := pagetest.Opened(t, text+line+"\n")
+		m.Appearance.ReducedMotion = true
+		pagetest.Act(t, m, action.LessonNext, "")
+		require.Equal(t, want, strings.Join(bandSentences(scene.Draw(m)), " "), line)
 	}
 }
 

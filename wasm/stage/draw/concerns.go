@@ -8,8 +8,8 @@ import (
 )
 
 // markAsides marks the messages that a lesson is not about at the moment. It is about those that its text names, that go to a node
-// that it names or come from the only one, and that follow from its card. The other messages of the same broadcast go with them,
-// unless their receiver is down.
+// that it names or come from the only one, and that follow from its card or its stop. The other messages of the same
+// broadcast go with them, unless their receiver is down.
 func markAsides(b *Canvas, m *app.Model, flights []flight) {
 	if !b.Look.Stage.FollowsText || m.Lessons.Playback().Active() {
 		for i := range flights {
@@ -17,11 +17,12 @@ func markAsides(b *Canvas, m *app.Model, flights []flight) {
 		}
 		return
 	}
-	marks, card := b.Look.Marks, m.Cards.Shown()
+	marks, card, ofStop := b.Look.Marks, m.Cards.Shown(), m.Cards.StepMarks()
 	isConcerned := func(v *view.Message) bool {
 		isAnswer := card != nil && v.From == card.Node && (card.Peer == 0 || v.To == card.Peer)
 		namesNode := marks.HasNode(v.To) || marks.HasNode(v.From) && len(marks.Nodes) == 1
-		return marks.HasMessage(v) || isAnswer || namesNode
+		isSent := ofStop != nil && slices.Contains(ofStop.Sent, v.ID)
+		return marks.HasMessage(v) || isAnswer || namesNode || isSent
 	}
 	var concerned []*view.Message
 	for _, fl := range flights {

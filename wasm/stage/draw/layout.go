@@ -2,6 +2,7 @@ package draw
 
 import (
 	"glassraft/core"
+	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
@@ -31,6 +32,7 @@ type Layout struct {
 	showsLogs   bool
 	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
 	taken       []stage.Box // what stands still besides the nodes
+	returns     []say.Text  // for each node, that it has just restarted or thawed
 	beside      beside
 	bands       bands
 	choice      stage.Band // the nodes that the reader has chosen; it has strokes only if one outline can surround them
@@ -56,6 +58,9 @@ func newLayout(b *ui.Builder, m *app.Model) Layout {
 		}
 	}
 	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
+	for i := range f.Nodes {
+		l.returns = append(l.returns, m.Cards.Return(&f.Nodes[i]))
+	}
 	l.choice.Members = look.Stage.Choice
 	l.beside = l.planBeside(look)
 	l.placeBandsAndTags(look, m)

@@ -26,9 +26,10 @@ func Messages(page *ui.Builder, m *app.Model) {
 	if !b.OnlyTimeChanged {
 		b.flights = planFlights(b, m)
 		if marks := m.Cards.Marks(); marks != nil {
-			drawStop(b, planStop(b, m, marks))
+			drawStop(b, "arrows", planStop(b, m, marks))
 		} else {
 			drawArrows(b, m)
+			drawStepCauses(b, m)
 		}
 		b.flights, b.crowd = splitCrowd(b, m)
 	} else {

@@ -44,7 +44,7 @@ func (l *Layout) planBeside(look *ui.Look) beside {
 	role := max(widthOf(core.Candidate.String()), widthOf(core.Follower.String()))
 	roleAndTerm := role + widthOf(ui.TermText("10")) + line/2
 	spare := l.Nodes[0].X - l.Radius - besideGap - rowMargin
-	isFreePlay := look.Stage.Bands == ui.CountedBands && look.Stage.Messages == nil
+	isFreePlay := look.Parts.Has(ui.PartHeadline) && look.Stage.Messages == nil
 	wouldCrowd := !isFreePlay && spare < role+messagesWidth
 	switch {
 	case spare < role*squeezeMin, wouldCrowd && size <= sizeForRole:

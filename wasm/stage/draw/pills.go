@@ -102,12 +102,12 @@ func indexesIn(v *view.Message, first view.Entry) say.Text {
 	return say.Fill("index {index}", fmt.Sprintf("%d–%d", first.ID.Index, int(first.ID.Index)+v.Entries-1))
 }
 
-// andMore adds to the words for a message's first entry how many others follow.
+// andMore adds to the words for a message's first entry that others follow.
 func andMore(words say.Text, v *view.Message) say.Text {
 	if v.Entries <= 1 {
 		return words
 	}
-	return say.Shown(words) + " +" + strconv.Itoa(v.Entries-1)
+	return say.Shown(words) + ", …"
 }
 
 // Labels returns the words for a message's pill, the longest first. Unlike in Message.Brief, every index is called one, so that nobody

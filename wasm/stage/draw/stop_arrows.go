@@ -45,17 +45,9 @@ func (a *arrow) joinsSameNodes(other *arrow) bool {
 
 // planStop returns the arrows of a stop, and moves the messages in flight onto theirs.
 func planStop(b *Canvas, m *app.Model, marks *subject.Marks) []arrow {
-	l, arrows := &b.Layout, arrowsOf(b, m.Session.Frame, marks)
-	for i := range arrows {
-		a := &arrows[i]
-		for j := range arrows {
-			a.isPaired = a.isPaired || j != i && a.joinsSameNodes(&arrows[j])
-		}
-		if l.HasRows() {
-			l.routeInRows(a, arrows)
-		} else {
-			l.routeInRing(a)
-		}
+	arrows := arrowsOf(b, m.Session.Frame, marks)
+	b.Layout.route(arrows)
+	for _, a := range arrows {
 		if a.flight != nil {
 			from, to := a.stretch.From, a.stretch.To
 			a.flight.way = stage.Segment{From: from.Towards(to, 0.12), To: from.Towards(to, 0.8)}
@@ -72,6 +64,21 @@ func planStop(b *Canvas, m *app.Model, marks *subject.Marks) []arrow {
 		uncover(&b.flights[i], arrows, m.Session.Frame.Now)
 	}
 	return arrows
+}
+
+// route gives each arrow its line.
+func (l *Layout) route(arrows []arrow) {
+	for i := range arrows {
+		a := &arrows[i]
+		for j := range arrows {
+			a.isPaired = a.isPaired || j != i && a.joinsSameNodes(&arrows[j])
+		}
+		if l.HasRows() {
+			l.routeInRows(a, arrows)
+		} else {
+			l.routeInRing(a)
+		}
+	}
 }
 
 // uncover holds a message in its place, and takes away the labels that would cover its pill.
@@ -156,8 +163,8 @@ func (l *Layout) routeInRows(a *arrow, all []arrow) {
 }
 
 // drawStop draws the arrows of a stop, and the labels of its causes. The messages in flight draw their own.
-func drawStop(b *Canvas, arrows []arrow) {
-	b.AddGroup("arrows", nil, func() {
+func drawStop(b *Canvas, key string, arrows []arrow) {
+	b.AddGroup(key, nil, func() {
 		var paths ui.PathSet
 		for i := range arrows {
 			a := &arrows[i]
@@ -169,7 +176,7 @@ func drawStop(b *Canvas, arrows []arrow) {
 			head := ArrowHead(tip, a.line[len(a.line)-2].Direction(tip))
 			paths.ForClass(class + ui.When(a.kind == arrowCause, " cause")).WriteString(ui.PathThrough(a.line...) + head)
 		}
-		b.Paths(b.Add(ui.RootMessages, "arrows", "svg:g"), "arrows.", paths)
+		b.Paths(b.Add(ui.RootMessages, key, "svg:g"), key+".", paths)
 	})
 	for i := range arrows {
 		switch a := &arrows[i]; a.kind {

@@ -93,7 +93,9 @@ func placeLabel(b *Canvas, m *app.Model, a *arrow, arrows []arrow, p Pill, costM
 				tried.at.X = max(tried.at.X, p.Width/2)
 			}
 			cost := math.Abs(aside)*costAside + math.Abs(i/places-wanted)*from.Distance(to)
-			if cost >= costMax || !l.HasRoom(p, tried.at) || l.TouchesWall(tried.box()) {
+			detour := stage.BoxAround(tried.at.Plus(from.Direction(to).Right(), -aside/2), 1, math.Abs(aside))
+			isBeyondWall := l.HasRows() && aside != 0 && l.TouchesWall(detour)
+			if cost >= costMax || !l.HasRoom(p, tried.at) || l.TouchesWall(tried.box()) || isBeyondWall {
 				continue
 			}
 			cost += coveringCost(b, m, a, arrows, tried.box())

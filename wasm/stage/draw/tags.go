@@ -58,7 +58,7 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	if l.PassesWalls(id) {
 		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
 	}
-	return ui.Commas(l.clashes[id].Words, l.rivalWords(id), words), inBoth
+	return ui.Commas(l.clashes[id].Words, l.returns[id-1], l.rivalWords(id), words), inBoth
 }
 
 // rivalWords says whose halo a node has, if two nodes count.

@@ -143,10 +143,10 @@ func TestASelectedLeaderShowsWhatItKnows(t *testing.T) {
 	require.Contains(t, wordsOf(m, "log.legend"), "S1 knows:")
 }
 
-func TestOnlyALessonAboutMatchShowsIt(t *testing.T) {
+func TestOnlyAStepThatAsksForMatchShowsIt(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, "-", wordsOf(lessonAfter(t, desktop, writes(1, 2)+"say Look.\n"), "log.progress.S2"))
-	require.Equal(t, "next 4 match 3", wordsOf(lessonAfter(t, desktop, writes(1, 2)+"say Look at Match.\n"), "log.progress.S2"))
+	require.Equal(t, "-", wordsOf(lessonAfter(t, desktop, writes(1, 2)+"say Look at Match.\n"), "log.progress.S2"))
+	require.Equal(t, "next 4 match 3", wordsOf(lessonAfter(t, desktop, writes(1, 2)+"say Look.\nshow progress\n"), "log.progress.S2"))
 }
 
 // BenchmarkLongLogs draws the table without any cached group.

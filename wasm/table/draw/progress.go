@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -22,8 +23,9 @@ func (c *canvas) chooseProgress() {
 	}
 	if told := m.Cards.Subject(); told != nil && !m.Session.IsPlayingFast() && m.Session.IsSubjectCurrent() {
 		c.progress = told.Progress
-	} else if m.Table.Topics().Progress && c.leader != nil {
-		c.progress.Leader = c.leader.ID
+	} else if m.Table.ShowsProgress() && c.leader != nil {
+		c.progress = m.Cards.StepProgress()
+		c.progress.Leader, c.numbersAll = cmp.Or(c.progress.Leader, c.leader.ID), true
 	}
 	if n, has := m.Panels.SelectedNode(); has && len(n.Progress) > 0 && n.ID != c.progress.Leader {
 		c.progress = subject.Progress{Leader: n.ID}
@@ -50,8 +52,8 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 		match:    known.Match,
 		next:     known.Next,
 		inFlight: known.Next > known.Match+1 && known.State == "StateReplicate",
-		numbered: (isSubject || c.model.Table.Topics().Progress) && r.hasRoomForNumbers(c),
-		faded:    c.progress.Follower != 0 && !isSubject,
+		numbered: (isSubject || c.numbersAll) && r.hasRoomForNumbers(c),
+		faded:    c.progress.Follower != 0 && !isSubject && !c.numbersAll,
 	}
 	if isSubject {
 		p.nextWas = c.progress.NextWas

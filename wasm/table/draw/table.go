@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -9,7 +10,6 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/stage"
-	"glassraft/wasm/stop"
 	"glassraft/wasm/subject"
 	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
@@ -35,8 +35,9 @@ type canvas struct {
 	mainIndex core.Index // the most important index of the stop, the card or the text; 0 if there is none
 	isCrowded bool       // the run is too fast or too large to give each sliver an element, or to let it glide
 
-	progress subject.Progress
-	knower   *view.Node // the leader whose Match and Next are shown, or nil
+	progress   subject.Progress
+	knower     *view.Node // the leader whose Match and Next are shown, or nil
+	numbersAll bool       // every follower's marks have their numbers
 }
 
 // Table draws a table with a row for each node and the whole of its log.
@@ -92,7 +93,7 @@ func (c *canvas) chooseFrames() {
 			ofCard[i].Caption = ""
 		}
 	}
-	marks := c.model.Cards.Marks()
+	marks := cmp.Or(c.model.Cards.Marks(), c.model.Cards.StepMarks())
 	if marks == nil {
 		c.framed = ofCard
 		return
@@ -116,9 +117,7 @@ func (c *canvas) wantedIndexes() (wanted []core.Index) {
 	case run.Subject() != nil:
 		wanted = run.Subject().Indexes()
 	case run.TellsStops(): // The page tells an event. Columns that followed each one would never stand still.
-		if s := stop.Latest(run.History(), run.History().At()); s != nil && s.Subject.Kind.IsAboutLogs() {
-			wanted = []core.Index{s.Subject.Last}
-		}
+		wanted = table.IndexesOfLatestStop(run.History())
 	default:
 		for _, cell := range c.framed {
 			wanted = append(wanted, cell.Index)

@@ -99,7 +99,10 @@ func readerText(o script.Outcome) string {
 	case script.Try:
 		text := o.Said
 		for _, option := range a.Options {
-			text += strings.TrimRight(fmt.Sprintf("\n  - %s\n    %s", option.Text, option.Why), " \n")
+			text += "\n  - " + option.Text
+			for _, line := range []string{option.Outcome, option.Why} {
+				text += strings.TrimRight("\n    "+line, " \n")
+			}
 		}
 		return text
 	}

@@ -1,0 +1,89 @@
+package card
+
+import (
+	"slices"
+
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+	"glassraft/wasm/subject"
+)
+
+// focus is what the picture of a lesson is about. The zero value means nothing.
+type focus struct {
+	card     decided // without a decision, the count is the card
+	count    subject.Count
+	marks    subject.Marks
+	progress subject.Progress
+}
+
+// focusOfStop returns the focus of a stop. Unlike free play, a lesson shows a voter's or a follower's checks while the count is open.
+func focusOfStop(told *subject.Subject) focus {
+	f := focus{card: decided{Decision: told.Decision, event: told.Event}, count: told.Count, marks: told.Marks, progress: told.Progress}
+	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, told.Stop.Subject.Kind)
+	if f.card.Decision == nil && agrees {
+		f.card.Decision = told.Moment.Decide()
+	}
+	if f.card.Decision != nil {
+		f.card.after = standingOf(&told.Frame.Nodes[f.card.Node-1])
+	}
+	return f
+}
+
+// focusOfCard returns the focus of a decision that no stop tells.
+func focusOfCard(d decided, end *view.Frame) focus {
+	f := focus{card: d, marks: subject.Marks{Cells: subject.Cells(d.Decision, end)}}
+	if d.Message != nil {
+		f.marks.Causes = []subject.Cause{{Message: *d.Message, Refused: d.Outcome == view.Failed}}
+	}
+	if d.Kind == view.DecideVote {
+		f.count = subject.Count{Node: d.Peer, Term: d.Term, Kind: view.DecideElection}
+	}
+	return f
+}
+
+// cardIn returns the card that is true of a frame, or the zero value.
+func (f *focus) cardIn(frame *view.Frame) decided {
+	switch {
+	case f.card.standsIn(frame):
+		return f.card
+	case f.card.Decision == nil:
+		return decided{Decision: f.count.In(frame), event: f.card.event}
+	}
+	return decided{}
+}
+
+// findFocus returns the focus of a step. At its end, that is the card that the lesson asks for, or else the newest stop that has a card.
+func (m *Model) findFocus() focus {
+	scope, stops := m.basis.scope, m.stretch.Stops[:m.current+1]
+	isAtEnd := m.at == scope.To
+	switch {
+	case isAtEnd && scope.Node != 0:
+		return m.stretch.chosen
+	case len(stops) == 0:
+		return focus{}
+	case isAtEnd && !scope.NoCard:
+		for _, s := range slices.Backward(stops) {
+			if s.focus.cardIn(m.session.Frame).Decision != nil {
+				return s.focus
+			}
+		}
+	}
+	return stops[len(stops)-1].focus
+}
+
+// StepMarks returns what the picture of a lesson points at, or nil. Between two stops, that is nothing.
+func (m *Model) StepMarks() *subject.Marks {
+	scope := m.basis.scope
+	if !m.isCurrent() || scope.Kind != OfStep {
+		return nil
+	}
+	isAtStop := m.current >= 0 && m.stretch.Stops[m.current].Event == m.at
+	isPast := m.focus.card.Decision != nil && m.shown.Decision == nil
+	if isAtEnd := m.at == scope.To; isAtEnd && scope.NoMarks || !isAtEnd && !isAtStop || isPast {
+		return nil
+	}
+	return &m.focus.marks
+}
+
+// StepProgress says whose Match and Next a lesson's picture is about.
+func (m *Model) StepProgress() subject.Progress { return m.focus.progress }

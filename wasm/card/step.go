@@ -1,0 +1,137 @@
+package card
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+	"glassraft/wasm/subject"
+)
+
+// This file adds to free play's stops what only a lesson's step needs.
+
+// findStep chooses a step's stops, and adds the card that the lesson asks for. It leaves the history anywhere.
+func (s *Stretch) findStep(h *history.History, scope Scope, all []*stop.Stop, moments *subject.Moments) (err error) {
+	if err := h.Seek(scope.To); err != nil {
+		return err
+	}
+	s.end = view.Capture(h.Cluster())
+	start := scope.start(h)
+	for id := scope.To; id != start; id = h.Parent(id) {
+		if kind := h.Mark(id).Kind; kind == core.KindRestart || kind == core.KindResume {
+			s.returns = append(s.returns, id)
+		}
+	}
+	var asked decided
+	if scope.Node != 0 {
+		if asked, err = findAsked(h, scope, s.end); err != nil {
+			return err
+		}
+	}
+	ofCard := stopOfCard(all, asked, start)
+	all = keepNews(h, all, ofCard)
+	if asked.event > start && asked.standsIn(s.end) {
+		all = endAtCard(h, scope, all, asked, ofCard)
+	}
+	if s.Stops, err = tell(h, trim(h, all, ofCard), moments); err != nil {
+		return err
+	}
+	s.addCard(asked, ofCard, start)
+	switch last := len(s.Stops) - 1; {
+	case last < 0:
+		s.Stops = quietStops(h, start, scope.To, s.end)
+	case s.Stops[last].IsChosen && s.IsCardPast(): // The last stop stands for the end, where the card would be false.
+		s.Stops = append(s.Stops, laterStop(h, s.Stops[last].Event, scope.To))
+	}
+	for len(s.Stops) > StopsMax {
+		oldest := slices.IndexFunc(s.Stops, func(s Stop) bool { return !s.IsChosen })
+		s.Stops = slices.Delete(s.Stops, oldest, oldest+1)
+	}
+	return nil
+}
+
+// stopOfCard returns the stop that tells a decision, or nil.
+func stopOfCard(all []*stop.Stop, d decided, start history.EventID) *stop.Stop {
+	i := slices.IndexFunc(all, func(s *stop.Stop) bool { return s.Event >= d.event })
+	if d.Decision == nil || d.event <= start || i < 0 {
+		return nil
+	}
+	s := all[i]
+	isOfNode := func(c *stop.Change) bool { return c.Kind == s.Subject.Kind && c.Node == d.Node && c.Event >= d.event }
+	isSideEffect := s.Subject.Kind == stop.Action || s.Subject.Kind == stop.ReportsFailure
+	if isSideEffect || s.Event != d.event && !slices.ContainsFunc(s.Changes(), isOfNode) {
+		return nil
+	}
+	return s
+}
+
+// keepNews drops the routine, unless there is nothing else. It never drops kept.
+func keepNews(h *history.History, all []*stop.Stop, kept *stop.Stop) (news []*stop.Stop) {
+	outcomes := []stop.Kind{stop.Answers, stop.Finding, stop.Broken}
+	spreadingCommit := []stop.Kind{stop.LearnsCommit, stop.Applies, stop.Reconfigures}
+	for i, s := range all {
+		followsOutcome := len(news) > 0 && slices.Contains(outcomes, news[len(news)-1].Subject.Kind)
+		isAftermath := followsOutcome && slices.Contains(spreadingCommit, s.Subject.Kind)
+		isUndone := i+1 < len(all) && isReboot(h.Mark(s.Event), h.Mark(all[i+1].Event))
+		if s == kept || !isAftermath && !isUndone && !spreadsEmptyEntry(s) {
+			news = append(news, s)
+		}
+	}
+	if news == nil {
+		return all
+	}
+	return news
+}
+
+// isReboot reports whether an event is a crash, and the next stop restarts that node. The restart's stop stands for both.
+func isReboot(event, next history.Mark) bool {
+	return event.Kind == core.KindCrash && next.Kind == core.KindRestart && event.Node == next.Node
+}
+
+// spreadsEmptyEntry reports whether a stop only tells how a new leader's empty entry gets on, as it does after every election.
+func spreadsEmptyEntry(s *stop.Stop) bool {
+	routine := []stop.Kind{stop.StoresOwn, stop.Accepts, stop.Stores, stop.Commits, stop.LearnsCommit, stop.Applies}
+	isNews := func(c *stop.Change) bool {
+		return c.Kind == s.Subject.Kind && (c.First < c.Last || len(c.Entry.GetData()) > 0)
+	}
+	return slices.Contains(routine, s.Subject.Kind) && !slices.ContainsFunc(s.Changes(), isNews)
+}
+
+// endAtCard drops the stops after a step's card, because the step is about that. Only violations stay, and its own faults and repairs.
+func endAtCard(h *history.History, scope Scope, all []*stop.Stop, d decided, ofCard *stop.Stop) []*stop.Stop {
+	return slices.DeleteFunc(all, func(s *stop.Stop) bool {
+		isIntervention := s.Subject.Kind == stop.Action && !isPreparation(h, s)
+		matters := s.Subject.Kind == stop.Broken || isIntervention && !scope.LooksBack
+		return s.Event >= d.event && s != ofCard && !matters
+	})
+}
+
+// addCard makes a decision the step's card, and gives it to its stop. It gets a stop of its own if it has none, unless it is an
+// earlier step's decision that the reader can see anyway.
+func (s *Stretch) addCard(d decided, ofCard *stop.Stop, start history.EventID) {
+	if d.Decision == nil {
+		return
+	}
+	s.chosen = focusOfCard(d, s.end)
+	i, isAtStop := slices.BinarySearchFunc(s.Stops, d.event, func(s Stop, event history.EventID) int { return cmp.Compare(s.Event, event) })
+	if ofCard != nil && s.Stops[i].told.Event == d.event {
+		s.chosen = s.Stops[i].focus
+		s.chosen.card = d
+	}
+	switch {
+	case isAtStop, ofCard != nil && d.standsIn(s.Stops[i].told.Frame):
+		s.Stops[i].IsChosen, s.Stops[i].focus = true, s.chosen
+	case d.event > start, s.IsCardPast():
+		own := Stop{Label: subject.Title(d.Decision), Term: d.after.term, Event: d.event, IsChosen: true, focus: s.chosen}
+		s.Stops = slices.Insert(s.Stops, i, own)
+	}
+}
+
+// HasAskedCard reports whether the run has the decision that the lesson asks for.
+func (s *Stretch) HasAskedCard() bool { return s.chosen.card.Decision != nil }
+
+// IsCardPast reports whether that decision's node has changed by the end, so that only its stop shows the card.
+func (s *Stretch) IsCardPast() bool { return s.HasAskedCard() && !s.chosen.card.standsIn(s.end) }

@@ -1,0 +1,33 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/subject"
+)
+
+// drawStepCauses draws the messages that have led to what a lesson is about. They take the room that the messages in flight leave.
+func drawStepCauses(b *Canvas, m *app.Model) {
+	l, marks := &b.Layout, m.Cards.StepMarks()
+	if marks == nil || b.Look.Stage.OnlyMarked {
+		return
+	}
+	arrows := arrowsOf(b, m.Session.Frame, &subject.Marks{Causes: marks.Causes, Lost: marks.Lost})
+	arrows = slices.DeleteFunc(arrows, func(a arrow) bool {
+		isInUse := slices.ContainsFunc(b.flights, func(fl flight) bool {
+			return fl.rank != rankDot && fl.message.From == a.message.From && fl.message.To == a.message.To
+		})
+		wouldCrossWall := a.kind == arrowCause && l.IsCut(a.message.From, a.message.To)
+		return isInUse || wouldCrossWall
+	})
+	if len(arrows) == 0 {
+		return
+	}
+	l.route(arrows)
+	still := l.taken
+	l.taken = slices.Concat(still, b.MessageBoxes(m, nil))
+	labelArrows(b, m, arrows)
+	l.taken = still
+	drawStop(b, "causes", arrows)
+}
