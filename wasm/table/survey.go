@@ -87,6 +87,7 @@ func (s *Survey) Allow(events []core.Event) {
 		switch e.Kind() {
 		case core.KindCrash, core.KindPowerCut:
 			crashes = true
+		case core.KindReady, core.KindAppendThread:
 			delaysWrites = true
 		case core.KindWipeDisk, core.KindRestoreDisk:
 			s.need.disks = true

@@ -234,7 +234,8 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 	isLit := func(p *parked) bool {
 		return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID
 	}
-	onlyLit := l.HasRows() && s.Challenge.Quiz == nil // Beside rows, all wires share one narrow lane, and the list names the senders.
+	isCramped := l.HasRows() || m.Window.Narrow // The wires would be a tangle, and the list names the senders.
+	onlyLit := isCramped && s.Challenge.Quiz == nil
 	b.AddGroup("arrows", nil, func() {
 		b.Add(ui.RootMessages, "arrows", "svg:g")
 		for i := range b.parked {
