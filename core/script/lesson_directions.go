@@ -94,7 +94,7 @@ func (s *stepState) add(c Command) error {
 func (s *stepState) addDirection(verb string, isGiven *bool) error {
 	switch {
 	case !s.belowText:
-		return fmt.Errorf("%s: must be directly below a text or a question (legal between them: expect and see)", verb)
+		return fmt.Errorf("%s: must be directly below a text or a question (legal between them: expect, see, card and show)", verb)
 	case *isGiven:
 		return fmt.Errorf("%s: given twice for one text; remove one", verb)
 	}
@@ -105,7 +105,7 @@ func (s *stepState) addDirection(verb string, isGiven *bool) error {
 func (s *stepState) addTry(try Try) error {
 	switch {
 	case !s.belowText:
-		return errors.New("try: must be directly below a text or a question (legal between them: expect, see and card)")
+		return errors.New("try: must be directly below a text or a question (legal between them: expect, see, card and show)")
 	case s.hasTry:
 		return errors.New("try: given twice for one text; add a text between them")
 	}

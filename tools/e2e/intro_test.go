@@ -59,7 +59,7 @@ func TestSlowBackReturnsToTheHomePage(t *testing.T) {
 	t.Parallel()
 	p := startPage(t, viewport(1280, 720), reducedMotion)
 	p.WaitReady(t)
-	for _, way := range [][]string{{"home-crash", "home-learn"}, {"free-play"}} {
+	for _, way := range [][]string{{"home-crash", "home-continue", "home-learn"}, {"free-play"}} {
 		for _, button := range way {
 			p.WaitUntil(t, query(testID(button))+" !== null")
 			p.clickOnly(testID(button))
@@ -144,6 +144,7 @@ func TestSlowFreePlayGivesHintsAndReplaysTheIntro(t *testing.T) {
 	require.Contains(t, evaluate[string](p, `document.querySelector('[data-root="context"]').innerText`), "Click a node, or draw a wall.")
 	p.menu("tour")
 	p.press("home-crash")
+	p.press("home-continue")
 	p.press("tour-leave")
 	require.True(t, p.visible(testID("logs")))
 }

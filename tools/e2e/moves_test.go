@@ -59,7 +59,7 @@ func TestAStopMovesThePictureAndKeepsTheText(t *testing.T) {
 		const box = stop.getBoundingClientRect();
 		return box.width >= 44 && box.height >= 44 && box.right <= innerWidth;
 	})`))
-	p.tap(".stops li:first-child .stop")
+	p.tap(".stops li:nth-child(2) .stop")
 	require.Less(t, p.frameAfter(end).Event, end)
 	p.waitText("decision-title", "votes for S4")
 	require.Equal(t, step, p.text("lesson-step"))

@@ -98,8 +98,9 @@ func TestSlowLettersChooseTheAnswersOfAPresentation(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "figure-8-overwritten.9")
 	second := p.texts(".answers button")[1]
+	step := p.text("lesson-step")
 	p.key("b")
-	for step := p.text("lesson-step"); p.text("lesson-step") == step; {
+	for p.text("lesson-step") == step {
 		p.key(kb.PageDown)
 	}
 	p.waitText("lesson-foretold", second)

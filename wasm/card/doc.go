@@ -2,12 +2,14 @@
 // step or a challenge's move. It computes no decision itself: package view does, and wasm/card/draw draws its checks. The stops are
 // those of package stop. Each mode says which events count, with a Scope. Nothing here depends on a lesson's words.
 //
-// Read card.go, counts.go (free play, and the bands), stops.go and move.go (challenges). The other files are for lessons: step.go,
-// focus.go (what the picture is about), asked.go (the command "card") and past.go (the command "show").
+// Read scope.go, card.go, decided.go, counts.go (free play, and the bands), stops.go and move.go (challenges). The other files are for
+// lessons: step.go, quiet.go (a step without stops), focus.go (what the picture is about), returns.go (the tags of nodes that are
+// back), asked.go (the command "card") and past.go (the command "show").
 //
 //	changed, err := cards.Update() // after the run has moved
-//	stops, current := cards.Stops()
-//	fmt.Println(stops[current].Label, cards.Shown().Outcome)
+//	if stops, current := cards.Stops(); current >= 0 {
+//		fmt.Println(stops[current].Label)
+//	}
 //
 // # Scopes
 //

@@ -47,8 +47,8 @@ func (s *Stretch) findStep(h *history.History, scope Scope, all []*stop.Stop, mo
 		s.Stops = append(s.Stops, laterStop(h, s.Stops[last].Event, scope.To))
 	}
 	for len(s.Stops) > StopsMax {
-		oldest := slices.IndexFunc(s.Stops, func(s Stop) bool { return !s.IsChosen })
-		s.Stops = slices.Delete(s.Stops, oldest, oldest+1)
+		least := slices.MinFunc(s.Stops[:len(s.Stops)-1], func(a, b Stop) int { return cmp.Compare(a.rank(h), b.rank(h)) })
+		s.Stops = slices.DeleteFunc(s.Stops, func(s Stop) bool { return s.told != nil && s.told == least.told })
 	}
 	return nil
 }

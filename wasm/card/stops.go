@@ -7,7 +7,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/core/story"
 	"glassraft/core/view"
 	"glassraft/wasm/stop"
 	"glassraft/wasm/subject"
@@ -57,21 +56,34 @@ func Find(h *history.History, scope Scope, moments *subject.Moments) (s Stretch,
 
 // trim drops the least important stops until they fit. The last one stays, and so does kept, which may be nil.
 func trim(h *history.History, all []*stop.Stop, kept *stop.Stop) []*stop.Stop {
-	rank := func(s *stop.Stop) stop.Kind {
-		switch {
-		case s == kept:
-			return stop.Broken + 1
-		case isPreparation(h, s):
-			return stop.Aside
-		}
-		return s.Subject.Kind
-	}
 	for len(all) > StopsMax {
-		least := slices.MinFunc(all[:len(all)-1], func(a, b *stop.Stop) int { return cmp.Compare(rank(a), rank(b)) })
+		least := slices.MinFunc(all[:len(all)-1], func(a, b *stop.Stop) int { return cmp.Compare(rankOf(h, a, a == kept), rankOf(h, b, b == kept)) })
 		all = slices.DeleteFunc(all, func(s *stop.Stop) bool { return s == least })
 	}
 	return all
 }
+
+// rankOf says how much a stop matters.
+func rankOf(h *history.History, s *stop.Stop, isKept bool) stop.Kind {
+	switch {
+	case isKept:
+		return stop.Broken + 1
+	case isPreparation(h, s):
+		return stop.Aside
+	}
+	return s.Subject.Kind
+}
+
+// rank is like rankOf. The stops that a lesson has added, or that have its card, matter most.
+func (s *Stop) rank(h *history.History) stop.Kind {
+	if s.told == nil {
+		return rankOf(h, nil, true)
+	}
+	return rankOf(h, s.told.Stop, s.IsChosen)
+}
+
+// IsAction reports whether a stop tells of a fault, a repair or a command.
+func (s *Stop) IsAction() bool { return s.told != nil && s.told.Stop.Subject.Kind == stop.Action }
 
 // tell puts stops into words.
 func tell(h *history.History, all []*stop.Stop, moments *subject.Moments) (stops []Stop, err error) {
@@ -95,12 +107,4 @@ func tell(h *history.History, all []*stop.Stop, moments *subject.Moments) (stops
 func isPreparation(h *history.History, s *stop.Stop) bool {
 	small := []core.EventKind{core.KindDrop, core.KindSetTimeout, core.KindSetLink}
 	return s.Subject.Kind == stop.Action && slices.Contains(small, h.Mark(s.Subject.Event).Kind)
-}
-
-// TermOf returns the term whose colour a story item has, given the mark of its event. It is 0 for what is done to the cluster.
-func TermOf(item story.Item, mark history.Mark) core.Term {
-	if item.Deed != "" {
-		return 0
-	}
-	return cmp.Or(item.Term, mark.Term)
 }

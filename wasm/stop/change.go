@@ -105,7 +105,9 @@ func (k Kind) IsBallot() bool { return k >= RefusesSecondVote && k <= RefusesVot
 
 // IsAboutLogs reports whether a change of this kind means nothing without the logs.
 func (k Kind) IsAboutLogs() bool {
-	return slices.Contains([]Kind{StoresOwn, LearnsCommit, Applies, Accepts, Stores, RefusesAppend, Overwrites, Commits, LacksCopies, StepsBack}, k)
+	return slices.Contains([]Kind{
+		StoresOwn, LearnsCommit, Applies, Accepts, Stores, RefusesAppend, Overwrites, Commits, LacksCopies, WithholdsCommit, StepsBack,
+	}, k)
 }
 
 // outranks reports whether a change is a better subject than an earlier one, which may be nil.
@@ -117,7 +119,7 @@ func (c *Change) outranks(earlier *Change) bool {
 	return c.Kind >= earlier.Kind && !onlyFollows
 }
 
-// memoryMax is the number of changes that Earlier looks back. It bounds the cost of an event.
+// memoryMax is the number of changes that Earlier looks back. It bounds the cost of a search.
 const memoryMax = 1000
 
 // Earlier returns the newest change that matches, from c back, or nil. c may be nil.

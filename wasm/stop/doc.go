@@ -1,5 +1,5 @@
 // Package stop cuts a run into stops: the places where a lecturer would pause and say something. It is one fold over each event's
-// effects and story items. It knows what is due, but never runs ahead, so the history can keep a stop with its event. It has no
+// effects and story items, which the history calls through Observe. It knows what is due, but never runs ahead, so the history can keep a stop with its event. It has no
 // words: package subject tells a stop.
 //
 // Each event adds its changes to those that are untold. The most important of them is the subject. The stop comes as soon as the
@@ -10,7 +10,7 @@
 //
 //	h, err := history.New(config, func() core.Observer { return stop.Observe(check.New()) })
 //	...
-//	if s := stop.Latest(h, h.At()); s.Event == h.At() {
-//		fmt.Println(s.Subject.Node)
+//	if stop.IsAt(h, h.At()) {
+//		fmt.Println(stop.Latest(h, h.At()).Subject.Node)
 //	}
 package stop

@@ -101,8 +101,8 @@ func electionDeed(d *view.Decision) Deed {
 
 func entries(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
 
-// Appends says that a follower has accepted a number of entries.
-func Appends(n int) Deed {
+// appends says that a follower has accepted a number of entries.
+func appends(n int) Deed {
 	return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(n))
 }
 
@@ -117,7 +117,7 @@ func appendDeed(d *view.Decision) Deed {
 	case d.Deleted > 0:
 		return NewDeed("{nodes} deletes {entries}", "{nodes} delete {entries}", entries(d.Deleted))
 	case d.Appended > 0:
-		return Appends(d.Appended)
+		return appends(d.Appended)
 	}
 	return NewDeed("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
 }

@@ -216,10 +216,5 @@ func (t *teller) hasSent(a *act) bool {
 
 // nextIndex returns the index that a leader tries next after it has stepped back.
 func (a *act) nextIndex() core.Index {
-	for _, p := range a.moment.After.Nodes[a.Node-1].Progress {
-		if p.Node == a.Peer {
-			return p.Next
-		}
-	}
-	return 0
+	return ProgressOf(&a.moment.After.Nodes[a.Node-1], a.Peer).Next
 }

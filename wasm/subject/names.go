@@ -95,7 +95,7 @@ func entryName(e view.Entry) say.Text {
 	return requestName(e.Text)
 }
 
-// requestName returns "x=5" or "an append to x". It leaves out the session.
+// requestName returns "x=5" or "an update of x". It leaves out the session.
 func requestName(text string) say.Text {
 	if r, err := fsm.ParseRequest([]byte(text)); err == nil {
 		text = r.Command

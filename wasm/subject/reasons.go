@@ -152,7 +152,7 @@ func (t *teller) requestReason(a *act) Deed {
 func (t *teller) appendReason(a *act) Deed {
 	switch {
 	case a.isRefusedChange():
-		return fixed("The leader has refused the change, and puts an empty entry in its place.")
+		return fixed("An empty entry stands in for a change that was refused.")
 	case isAlone(t.node(a.Node)):
 		return fixed("It is the only voter, so the client waits only for its disk.")
 	case t.node(a.Node).Standing != view.StandingVoter:

@@ -114,7 +114,7 @@ func (v view) script() string { return v.steps + ` await seen("` + v.marker + `"
 var views = []view{
 	{"start", fresh, "tour", `glassraft.pause();`},
 	{"home", fresh, "home-crash", `glassraft.pause(); await click("tour");`},
-	{"home after the crash", fresh, "tour-leave", `glassraft.pause(); await click("tour"); await click("home-crash");`},
+	{"home after the crash", fresh, "tour-leave", `glassraft.pause(); await click("tour"); await click("home-crash"); await click("home-continue");`},
 	{"embed", "embed.html", "node.1", `glassraft.pause();`},
 	{"grades", fresh, "grades-row", `glassraft.pause();
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();

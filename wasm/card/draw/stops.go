@@ -73,7 +73,7 @@ func labelRooms(stops []card.Stop, current int, cause say.Text, hasLetter bool) 
 	}
 	add(slices.IndexFunc(stops, func(s card.Stop) bool { return s.IsChosen }))
 	for i, stop := range slices.Backward(stops) {
-		if stop.Term == 0 {
+		if stop.IsAction() {
 			add(i)
 		}
 	}

@@ -83,6 +83,9 @@ const writeSpeed = 0.6
 // Animate starts the playback if none is running: at the start, or after the visitor went back.
 func (i *Mode) Animate(elapsedMs float64) (bool, error) {
 	if !i.PlayingBack() && i.intro.Turn() == TurnWatch {
+		if i.intro.lessons.Player().Step() > 1 { // The visitor has made a move, so the next button takes the focus.
+			return true, i.intro.lessons.Continue()
+		}
 		return true, i.intro.lessons.PlayOn()
 	}
 	if i.intro.lessons.Player().Step() == 1 {

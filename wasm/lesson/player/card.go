@@ -9,8 +9,10 @@ import (
 // CardScope says what the stops and the card of the current step are about. A step without events keeps those of the one before.
 func (p *Model) CardScope() card.Scope {
 	scope := card.Scope{Kind: card.OfStep, To: p.CursorEvent(), WithLogs: p.Topics().Logs}
+	show, hasShow := p.Show()
+	showsNone := hasShow && show == script.Show{}
 	if p.ShowsOption() {
-		scope.From = p.endEvent(p.cursor)
+		scope.From, scope.NoMarks = p.endEvent(p.cursor), showsNone
 		return scope
 	}
 	if p.IsBetweenSteps() {
@@ -21,17 +23,16 @@ func (p *Model) CardScope() card.Scope {
 	if step := p.lastStepWithEvents(); step > 1 {
 		scope.From = p.endEvent(p.CursorAtStep(step - 1))
 	}
-	for _, chosen := range directions[script.Card](p) {
-		if scope.NoCard = chosen.Node == 0; !scope.NoCard { // Without the card, the rest of its picture stays.
-			scope.Node, scope.Topic = chosen.Node, chosen.Kind
+	for step := max(p.lastStepWithEvents(), 1); step <= p.Step(); step++ {
+		chosen, _, has := Direction[script.Card](p, step)
+		if has {
+			scope.NoCard = chosen.Node == 0 // Without the card, the rest of its picture stays.
+		}
+		if chosen.Node != 0 {
+			scope.Node, scope.Topic, scope.LooksBack = chosen.Node, chosen.Kind, step > p.lastStepWithEvents()
 		}
 	}
-	if p.Step() > p.lastStepWithEvents() {
-		own, _, _ := Direction[script.Card](p, p.Step())
-		scope.LooksBack = own.Node != 0
-	}
-	show, hasShow := p.Show()
-	scope.NoMarks = hasShow && show == script.Show{}
+	scope.NoMarks = showsNone
 	scope.NoStops = p.hasOpenTry() // The options need the room.
 	return scope
 }
@@ -43,8 +44,10 @@ func (p *Model) OwnCardScope() card.Scope {
 
 // Show returns what the author wants the current step and its options to show, or false if that is left to the run.
 func (p *Model) Show() (script.Show, bool) {
-	if all := directions[script.Show](p); len(all) > 0 {
-		return all[len(all)-1], true
+	for step := p.Step(); step >= max(p.lastStepWithEvents(), 1); step-- {
+		if show, _, has := Direction[script.Show](p, step); has {
+			return show, true
+		}
 	}
 	return script.Show{}, false
 }
@@ -65,16 +68,6 @@ func (p *Model) looksTheSame(from, to history.EventID) bool {
 		to = h.Parent(to)
 	}
 	return to == from
-}
-
-// directions returns the lines of a kind below the texts that share the current picture, up to the current one.
-func directions[T script.Action](p *Model) (list []T) {
-	for step := max(p.lastStepWithEvents(), 1); step <= p.Step(); step++ {
-		if direction, _, has := Direction[T](p, step); has {
-			list = append(list, direction)
-		}
-	}
-	return list
 }
 
 // Direction returns the line of a kind below a step's text, such as "card", and its number. It returns false if there is none.

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -11,7 +12,6 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/card"
 	"glassraft/wasm/panels"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
@@ -59,7 +59,10 @@ func StoryPosition(m *app.Model) (happened, current int) {
 // StoryTermClass returns the class that gives the stop of an item its colour.
 func StoryTermClass(m *app.Model, item *story.Item) string {
 	h := m.Session.History()
-	return ui.TermClass(card.TermOf(*item, h.Mark(h.Line()[item.Event-1])))
+	if item.Deed != "" { // What is done to the cluster has no term.
+		return ui.TermClass(core.Term(0))
+	}
+	return ui.TermClass(cmp.Or(item.Term, h.Mark(h.Line()[item.Event-1]).Term))
 }
 
 // Story draws the story of the branch as a list. A click on an item goes to its event, and so do Up and Down.

@@ -163,3 +163,11 @@ func BenchmarkLongLogs(b *testing.B) {
 		})
 	}
 }
+
+func TestEntriesArePausedWhileASnapshotIsOnItsWay(t *testing.T) {
+	t.Parallel()
+	const sent = "crash 3\npropose 1 set x 1\nstabilize\nsnapshot 1\ncompact 1 2\nrestart 3\nrun until in-flight(MsgSnap) = 1\nsay Look.\nshow progress\n"
+	m := lessonAfter(t, desktop, sent)
+	require.Contains(t, wordsOf(m, "log.progress.S3"), "entries paused")
+	require.NotContains(t, wordsOf(m, "log.progress.S2"), "entries paused")
+}

@@ -39,6 +39,7 @@ func (c *canvas) chooseProgress() {
 type progressMark struct {
 	match, next, nextWas core.Index
 	inFlight             bool // the entries between Match and Next are sent, but not acknowledged
+	awaitsSnapshot       bool // the leader sends no entries until it has heard of its snapshot
 	numbered, faded      bool
 }
 
@@ -49,11 +50,12 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 	}
 	known, isSubject := subject.ProgressOf(c.knower, r.node.ID), c.progress.Follower == r.node.ID
 	p := progressMark{
-		match:    known.Match,
-		next:     known.Next,
-		inFlight: known.Next > known.Match+1 && known.State == "StateReplicate",
-		numbered: (isSubject || c.numbersAll) && r.hasRoomForNumbers(c),
-		faded:    c.progress.Follower != 0 && !isSubject && !c.numbersAll,
+		match:          known.Match,
+		next:           known.Next,
+		inFlight:       known.Next > known.Match+1 && known.State == "StateReplicate",
+		awaitsSnapshot: known.State == "StateSnapshot",
+		numbered:       (isSubject || c.numbersAll) && r.hasRoomForNumbers(c),
+		faded:          c.progress.Follower != 0 && !isSubject && !c.numbersAll,
 	}
 	if isSubject {
 		p.nextWas = c.progress.NextWas
@@ -92,7 +94,7 @@ func (r *row) drawProgress(c *canvas) {
 	key, s := "log.progress."+r.node.ID.String(), c.beginStamp()
 	s.AddNumbers(uint64(p.match), uint64(p.next), uint64(p.nextWas), uint64(c.knower.ID), uint64(c.knower.Term), uint64(r.place))
 	s.AddNumbers(uint64(c.rightEdge()))
-	s.AddBools(p.inFlight, p.numbered, p.faded)
+	s.AddBools(p.inFlight, p.awaitsSnapshot, p.numbered, p.faded)
 	r.stampTraces(s)
 	c.AddGroupWithTextStamp(key, func() {
 		facts := ui.Commas(matchText(p.match), nextText(p.next), ui.When(p.nextWas > 0, nextWasText(p.nextWas)))
@@ -169,4 +171,7 @@ func (r *row) drawNumbers(c *canvas, parent string, p progressMark) {
 		label(".next.words", nextText(p.next), next+gap, 1, "coloured")
 	}
 	label(".match.words", matchText(p.match), max(match, c.grid[0].Left+smallWidth(matchText(p.match))), -1, "coloured")
+	if p.awaitsSnapshot {
+		label(".paused.words", "entries paused", next-gap, -1, "soft") // Translators: the leader sends none while a snapshot is on its way.
+	}
 }
