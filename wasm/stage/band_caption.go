@@ -21,8 +21,10 @@ const (
 func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 	avoid.Fixed = slices.Clip(avoid.Fixed)
 	for i := range bands {
+		bands[i].HasCaption = false
+	}
+	for i := range bands {
 		b := &bands[i]
-		b.HasCaption = false
 		switch {
 		case p.HasRows():
 			p.placeCaptionAtRows(bands, i, avoid)
@@ -158,8 +160,14 @@ func (p *Plan) placeCaptionAtRows(bands []Band, number int, avoid Obstacles) {
 		return
 	}
 	p.placeCaptionInRows(bands, number, avoid)
-	if !b.HasCaption && b.Counter != 0 {
-		p.placeCaptionBelowRows(bands, number)
+}
+
+// PlaceLeftOverCaptions puts the captions of counts that have found no room beside the rows below them.
+func (p *Plan) PlaceLeftOverCaptions(bands []Band) {
+	for i := range bands {
+		if !bands[i].HasCaption && bands[i].Counter != 0 {
+			p.placeCaptionBelowRows(bands, i)
+		}
 	}
 }
 
@@ -172,13 +180,13 @@ func (p *Plan) lastRowOf(b *Band) int {
 	return row
 }
 
-// placeCaptionBelowRows puts the first caption below the nodes and the second beside it, and reports whether there is room.
+// placeCaptionBelowRows puts a caption below the nodes, or beside one that is there, and reports whether there is room.
 func (p *Plan) placeCaptionBelowRows(bands []Band, number int) bool {
 	const gap = 24
 	b, last := &bands[number], p.Nodes[p.Order[len(p.Order)-1]-1]
 	left, top := max(min(last.X-b.Words.Width/2, p.Size.Width-b.Words.Width), 0), p.TableBottom
-	if number == 1 && bands[0].HasCaption && bands[0].Caption.Bottom > last.Y+p.Radius {
-		left = max(p.Size.Width, bands[0].Words.Width) + gap
+	if other := &bands[len(bands)-1-number]; other != b && other.HasCaption && other.Caption.Bottom > last.Y+p.Radius {
+		left = max(p.Size.Width, other.Words.Width) + gap
 	} else if b.Words.Width <= p.Size.Width { // It may stand beside the table's foot.
 		top = max(min(top, p.View.Bottom-b.Words.Height), last.Y+p.Radius+p.margin())
 	}

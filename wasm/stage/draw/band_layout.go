@@ -100,6 +100,7 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	}
 	l.placeTags(choices[0])
 	l.placeCaptions(f, wrappedCaption, busy)
+	l.PlaceLeftOverCaptions(l.bands.shapes)
 }
 
 // placeCaptions reports whether the captions of all bands have room. They keep clear of the tags and, if they can, of the busy places.

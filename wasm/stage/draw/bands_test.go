@@ -1,6 +1,7 @@
 package draw_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -148,4 +149,16 @@ func TestAPresentedCaptionBesideRowsIsReadable(t *testing.T) {
 	require.True(t, plan.HasRows())
 	count := scenetest.Elements(s)["band.0.caption.1"]
 	require.GreaterOrEqual(t, scenetest.Number(t, scenetest.Attr(count, "font-size"))*plan.Scale, 14.0)
+}
+
+func TestACountBehindAWallKeepsItsCaptionOnItsSide(t *testing.T) {
+	t.Parallel()
+	m := scenetest.LessonAt(t, "read-index.4", stage.Size{Width: 390, Height: 412})
+	plan := m.Stage.Plan()
+	require.True(t, plan.HasRows())
+	var x, y float64
+	_, err := fmt.Sscanf(scenetest.Attr(scenetest.Elements(scene.Draw(m))["band.0.caption"], "transform"), "translate(%f,%f)", &x, &y)
+	require.NoError(t, err)
+	require.Contains(t, scenetest.WordsIn(scene.Draw(m), "band.0.caption"), "S1")
+	require.Less(t, y, plan.Nodes[1].Y)
 }
