@@ -58,6 +58,7 @@ type stepState struct {
 	belowText bool // all commands since then only describe the text
 	hasCard   bool
 	hasShow   bool
+	hasHide   bool
 	hasTry    bool
 	moves     int
 }
@@ -75,6 +76,10 @@ func (s *stepState) add(c Command) error {
 		if s.started {
 			return errors.New("hide: applies to the whole lesson; move it above the first text")
 		}
+		if s.hasHide {
+			return errors.New("hide: given twice; name all parts in one line")
+		}
+		s.hasHide = true
 	case Try:
 		return s.addTry(a)
 	case Expect, See, Reach, Hint, Moves:

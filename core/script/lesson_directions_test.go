@@ -162,6 +162,7 @@ func TestIllegalDirections(t *testing.T) {
 		"say A.\nshow":                    "show: subject is missing",
 		"say A.\nshow none votes":         `show: subject "none" (legal: votes, copies, progress`,
 		"say A.\nhide logs":               "script:3: hide: applies to the whole lesson",
+		"hide logs\nhide requests":        "script:3: hide: given twice",
 		"hide nodes":                      `hide: part "nodes" (legal: logs,`,
 	} {
 		_, err := script.Parse("glassraft 1\n" + lines + "\n")

@@ -72,6 +72,9 @@ func parseTry(a *args) Action {
 			if text == "" || o.Outcome != "" {
 				a.fail("option", errors.New("an outcome is empty or given twice (legal: one line, outcome TEXT)"))
 			}
+			if strings.ContainsAny(text, "{}") {
+				a.fail("option", errors.New("an outcome is plain text, without braces; use them in the line why"))
+			}
 			o.Outcome = text
 			continue
 		default:

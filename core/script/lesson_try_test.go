@@ -53,6 +53,7 @@ func TestMistakesInATry(t *testing.T) {
 		twoOptions + twoOptions:                        "given twice",
 		twoOptions + "you crash 3\n":                   "a try or moves, not both",
 
+		"try Who?\n  - a\n    crash 1\n    outcome {leader}\n" + second:         "an outcome is plain text",
 		"try Who?\n  - a\n    crash 1\n    outcome\n" + second:                  "an outcome is empty or given twice",
 		"try Who?\n  - a\n    crash 1\n    outcome x\n    outcome y\n" + second: "an outcome is empty or given twice",
 	} {
