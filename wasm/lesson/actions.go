@@ -46,7 +46,7 @@ func (m *Model) lessonActions() []action.Action {
 		{
 			ID: action.SkipTry, Help: "Go on without the other options; a full stop or a clicker's button for a black screen does the same",
 			Enabled: m.MaySkipTry,
-			Do:      action.NoArg(m.Continue),
+			Do:      action.NoArg(m.skipTry),
 		},
 		{
 			ID: action.LessonReplay, Label: "Replay the step", Help: "Watch the events of this step again",

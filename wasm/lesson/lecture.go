@@ -29,10 +29,20 @@ func (m *Model) stopsToWaitAt(stops []history.EventID) []history.EventID {
 // IsAtStop reports whether a playback is waiting for the teacher.
 func (m *Model) IsAtStop() bool { return m.waitsAtStops() && m.Playback().IsResting() }
 
-// MaySkipTry reports whether a presentation waits before an option of a try.
+// MaySkipTry reports whether a presentation waits before an option of a try, or plays one.
 func (m *Model) MaySkipTry() bool {
 	_, has := m.NextOption()
-	return has
+	return has || m.waitsAtStops() && m.Playback().Active() && m.Try() != nil
+}
+
+// skipTry goes on with the lesson, without the rest of its try.
+func (m *Model) skipTry() error {
+	if m.Playback().Active() {
+		if err := m.finishPlayback(); err != nil {
+			return err
+		}
+	}
+	return m.Continue()
 }
 
 // nextStop plays on from the stop at which the playback waits. On the way to a stop, it skips there.

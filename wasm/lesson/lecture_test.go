@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/scene"
 )
 
 func presenting(t *testing.T, text string, withMotion bool) *app.Model {
@@ -158,7 +159,7 @@ func TestTheKeyForABlackScreenSkipsTheRestOfATry(t *testing.T) {
 	t.Parallel()
 	for played, key := range []string{".", "Blank"} {
 		m := presenting(t, race, false)
-		for !m.Lessons.MaySkipTry() || m.Lessons.Try().Shown < played-1 {
+		for !m.Lessons.MaySkipTry() || m.Lessons.IsAtStop() || m.Lessons.Try().Shown < played-1 {
 			click(t, m, "PageDown")
 		}
 		before := screenOf(m)
@@ -190,4 +191,17 @@ func TestAnAudienceGetsTheAnswerBeforeATryAsksAgain(t *testing.T) {
 		toNextTry(t, m)
 		require.Equal(t, row.hasAnswer, strings.Contains(scenetest.Words(m, "lesson.foretold"), "the faster one"), name)
 	}
+}
+
+func TestATryCanBeSkippedAtAStopOfAnOption(t *testing.T) {
+	t.Parallel()
+	const text = led + "try What now?\n  - A write\n    propose 1 set x 2\n    stabilize\n  - A crash\n    crash 1\nheal\nsay The end.\n"
+	m := presenting(t, text, false)
+	for m.Lessons.Try() == nil || !m.Lessons.IsAtStop() {
+		click(t, m, "PageDown")
+	}
+	require.Regexp(t, `^S1 appends and sends x=2\. One copy .*entry\.$`, scenetest.Elements(scene.Draw(m))["lesson.stop"].Text)
+	click(t, m, ".")
+	require.Nil(t, m.Lessons.Try())
+	require.False(t, m.Appearance.BlackScreen)
 }

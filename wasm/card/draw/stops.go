@@ -28,7 +28,8 @@ func Stops(b *ui.Builder, m *app.Model) {
 		return
 	}
 	var cause say.Text
-	if current >= 0 && !b.Look.IsAsking { // It might give the answer away.
+	isSaidInLargeType := m.Appearance.Presenting && m.Session.Mode().PlayingBack()
+	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking { // It might give the answer away.
 		cause = stops[current].Cause
 	}
 	b.AddGroup("stops.list", [5]any{&stops[0], len(stops), current, cause, b.Look.Branch}, func() {

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/card"
 	"glassraft/wasm/ui"
@@ -17,6 +18,6 @@ func presentedStop(m *app.Model) (card.Stop, bool) {
 
 // drawPresentedStop says in large type what has just happened, because the back row can't read the stops.
 func drawPresentedStop(b *ui.Builder, m *app.Model, parent string, stop card.Stop) {
-	text := ui.WithFullStop(ui.Labelled(stop.Label, stop.Cause))
+	text := say.Sentences(ui.WithFullStop(stop.Label), stop.Cause)
 	b.Text(parent, "lesson.stop", "p", text, "data-names", ui.NamesIn(m, text), "data-testid", "lesson-stop")
 }
