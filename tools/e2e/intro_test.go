@@ -13,15 +13,18 @@ import (
 
 // These tests only look at the page, because an API call would end the intro.
 
-// crashTheLeader clicks the outline around S1 while the home page waits for that. The page ignores a click that comes just as the playback ends.
-func (p *page) crashTheLeader() {
+// crashTheLeader clicks the outline around S1 while the home page waits for that.
+func (p *page) crashTheLeader() { p.clickWhile("home-crash", testID("lesson-target")+" .outline") }
+
+// clickWhile clicks an element for as long as a button exists. The page ignores a click that comes just as a playback ends.
+func (p *page) clickWhile(button, selector string) {
 	p.t.Helper()
 	const watchClick = `globalThis.isClickDrawn = false,
 		addEventListener("click", () => requestAnimationFrame(() => setTimeout(() => { isClickDrawn = true })), { once: true })`
-	for deadline := time.Now().Add(time.Minute); p.exists("home-crash"); {
-		require.True(p.t, time.Now().Before(deadline), "the leader does not crash")
+	for deadline := time.Now().Add(time.Minute); p.exists(button); {
+		require.True(p.t, time.Now().Before(deadline), "%s does not go away", button)
 		evaluate[any](p, watchClick)
-		p.clickOnly(testID("lesson-target") + " .outline")
+		p.clickOnly(selector)
 		p.WaitUntil(p.t, "isClickDrawn")
 	}
 }
@@ -40,6 +43,8 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	p.waitText("lesson-say", "Three of five servers have x = 5") // by itself
 	p.WaitUntil(t, query(testID("home-crash"))+" !== null")
 	p.crashTheLeader()
+	p.waitText("lesson-say", "S5 wants to lead")
+	p.clickWhile("home-continue", testID("home-continue"))
 	p.waitText("lesson-say", "It survives.")
 	require.Contains(t, p.attribute("node.1", "aria-label"), "down")
 	require.Equal(t, "Learn why", evaluate[string](p, "document.activeElement.textContent"))
@@ -79,10 +84,11 @@ func TestSlowIntroFitsIntoSmallWindows(t *testing.T) {
 			t.Parallel()
 			p := startPage(t, viewport(size[0], size[1]), frameClock(200))
 			stage := p.box(testID("stage"))
-			for _, button := range []string{"home-crash", "tour-leave"} {
+			for _, button := range []string{"home-crash", "home-continue", "tour-leave"} {
 				p.WaitUntil(t, query(testID(button))+" !== null")
 				require.Equal(t, stage, p.box(testID("stage")))
 				require.False(t, evaluate[bool](p, overflows), button)
+				p.clickWhile("home-continue", testID("home-continue"))
 				p.crashTheLeader()
 			}
 		})

@@ -44,7 +44,8 @@ func drawIntro(b *ui.Builder, m *app.Model) {
 		flow := b.Add(ui.RootLesson, "lesson.text", "div", "class", "lesson-column flow", "data-testid", "lesson")
 		const body = "lesson.said"
 		if l.Step > 0 { // The run's history goes back further than its first text.
-			b.Add(flow, body, "div", "class", "said"+ui.When(turn == intro.TurnLeave, " verdict"), "aria-live", "polite")
+			isPast := turn == intro.TurnWatch && l.Step > 1 // The picture has moved on.
+			b.Add(flow, body, "div", "class", "said"+ui.When(turn == intro.TurnLeave, " verdict")+ui.When(isPast, " past"), "aria-live", "polite")
 		}
 		for i, text := range l.Paragraphs {
 			b.Text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "data-testid", "lesson-say")
@@ -71,16 +72,14 @@ func drawIntroButtons(b *ui.Builder, m *app.Model, row string) {
 	}
 	switch m.Intro.Turn() {
 	case intro.TurnWatch:
-		if m.Appearance.ReducedMotion {
-			button(action.LessonContinue, "home-continue", "", "Continue")
-			break
-		}
 		link(action.Play, "home-play", ui.Either(m.Session.Playing, say.Text("Pause"), say.Text("Play")))
 	case intro.TurnCrash:
 		button(action.LessonContinue, "home-crash", ui.IconPower, "Crash the leader")
 		if !m.Appearance.ReducedMotion {
 			link(action.StartIntro, "home-again", "Watch again")
 		}
+	case intro.TurnRead:
+		button(action.LessonContinue, "home-continue", "", "Continue")
 	case intro.TurnLeave:
 		button(action.OpenFirstLesson, "home-learn", "", "Learn why")
 		link(action.LeaveIntro, "tour-leave", "Keep playing")

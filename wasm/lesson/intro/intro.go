@@ -48,6 +48,7 @@ type Turn int
 const (
 	TurnWatch Turn = iota // events are playing, or are about to
 	TurnCrash             // the visitor must crash the leader
+	TurnRead              // the visitor reads, and then goes on
 	TurnLeave             // the introduction has ended, and the visitor chooses where to go
 )
 
@@ -112,10 +113,12 @@ func (m *Model) Turn() Turn {
 	switch p := m.lessons.Player(); {
 	case m.lessons.Move() != nil:
 		return TurnCrash
-	case p.Cursor() == p.Len() && !m.lessons.Playback().Active():
+	case m.lessons.Playback().Active(), p.Step() <= 1:
+		return TurnWatch
+	case p.Cursor() == p.Len():
 		return TurnLeave
 	}
-	return TurnWatch
+	return TurnRead
 }
 
 // Actions returns the actions that start and leave the introduction.

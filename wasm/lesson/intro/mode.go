@@ -50,7 +50,7 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {
 	case key == "Escape":
 		return action.Invocation{ID: action.LeaveIntro}, true
-	case key == " " && i.intro.Turn() == TurnWatch && !i.intro.appearance.ReducedMotion:
+	case key == " " && i.intro.Turn() == TurnWatch:
 		return action.Invocation{ID: action.Play}, true
 	}
 	act, handled := i.Mode.Key(key)
@@ -83,18 +83,10 @@ const writeSpeed = 0.6
 // Animate starts the playback if none is running: at the start, or after the visitor went back.
 func (i *Mode) Animate(elapsedMs float64) (bool, error) {
 	if !i.PlayingBack() && i.intro.Turn() == TurnWatch {
-		if i.intro.lessons.Player().Step() > 1 { // The visitor has made a move, so the next button takes the focus.
-			return true, i.intro.lessons.Continue()
-		}
 		return true, i.intro.lessons.PlayOn()
 	}
 	if i.intro.lessons.Player().Step() == 1 {
 		elapsedMs *= writeSpeed
 	}
-	wasPlayingBack := i.PlayingBack()
-	handled, err := i.Mode.Animate(elapsedMs)
-	if wasPlayingBack && !i.PlayingBack() && i.intro.Turn() == TurnWatch { // The visitor reads this text while the next step plays.
-		i.intro.session.Autoplay()
-	}
-	return handled, err
+	return i.Mode.Animate(elapsedMs)
 }

@@ -60,7 +60,11 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	require.False(t, m.Dispatcher.Handles("n"), "the page would not show its effect")
 
 	pagetest.Act(t, m, action.SelectNode, "1")
-	require.Less(t, watch(t, m), 20.0)
+	require.Less(t, watch(t, m), 10.0)
+	require.Equal(t, intro.TurnRead, m.Intro.Turn())
+	require.Contains(t, stops(m), "S2 and S3 refuse to vote for S5; S4 votes for S5")
+	pagetest.Press(t, m, action.LessonContinue)
+	require.Less(t, watch(t, m), 10.0)
 	require.Equal(t, intro.TurnLeave, m.Intro.Turn())
 	require.Contains(t, stops(m), "S3 wins term 3")
 
@@ -71,7 +75,7 @@ func TestAWriteSurvivesTheCrashOfItsLeader(t *testing.T) {
 	require.Equal(t, event+1, m.Session.Frame.Event, "one event restores the links")
 	require.Empty(t, m.Session.Frame.Links)
 	require.True(t, m.Session.Playing)
-	require.Contains(t, scenetest.Words(m, "headline.stop"), "S4 and S5", "the last news greets the visitor, and not the links")
+	require.Contains(t, scenetest.Words(m, "headline.stop"), "leader, S3", "the new leader greets the visitor")
 	require.Contains(t, scenetest.Words(m, "story."), "S3 won")
 	require.NotContains(t, scenetest.Words(m, "story."), "link")
 }
@@ -128,7 +132,7 @@ func TestAFileCanBeOpenedInTheIntro(t *testing.T) {
 func TestWithoutMotionTheIntroStartsAtTheCrash(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{Visit: navigation.Visit{ReducedMotion: true}})
-	for _, turn := range []intro.Turn{intro.TurnCrash, intro.TurnWatch, intro.TurnLeave} {
+	for _, turn := range []intro.Turn{intro.TurnCrash, intro.TurnRead, intro.TurnLeave} {
 		require.False(t, m.Moving())
 		require.Equal(t, turn, m.Intro.Turn())
 		_ = m.Update(app.Key{Key: " "}) // Nothing follows the last turn.
