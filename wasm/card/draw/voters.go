@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
@@ -86,7 +87,8 @@ func voterLists(f *view.Frame) (list []voterList) {
 	return list
 }
 
-// snapshotLists returns the voters in each snapshot that disagrees with a list in use. A node that restarts begins from these.
+// snapshotLists returns the voters in each snapshot that disagrees with a list in use, or with the first one.
+// A node that restarts begins from these.
 func snapshotLists(m *app.Model, inUse []voterList) (list []voterList) {
 	if !m.Session.Mode().HasLesson() {
 		return nil
@@ -99,11 +101,22 @@ func snapshotLists(m *app.Model, inUse []voterList) (list []voterList) {
 		}
 		members := snapshot.GetMetadata().GetConfState()
 		own := voterList{voters: sortedIDs(members.GetVoters()), outgoing: sortedIDs(members.GetVotersOutgoing()), snapshotOf: n.ID()}
-		if slices.ContainsFunc(inUse, func(o voterList) bool { return !slices.Equal(o.voters, own.voters) }) {
+		disagrees := slices.ContainsFunc(inUse, func(o voterList) bool { return !slices.Equal(o.voters, own.voters) })
+		if disagrees || n.Up() && !slices.Equal(own.voters, firstVoters(m.Session.History())) {
 			list = append(list, own)
 		}
 	}
 	return list
+}
+
+// firstVoters returns the voters with which the cluster was formed.
+func firstVoters(h *history.History) []core.NodeID {
+	for _, id := range h.Line() {
+		if added, adds := h.Event(id).(core.AddNodes); adds && len(added.Voters) > 0 {
+			return slices.Sorted(slices.Values(added.Voters))
+		}
+	}
+	return nil
 }
 
 func sortedIDs(numbers []uint64) (ids []core.NodeID) {

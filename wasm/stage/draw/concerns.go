@@ -5,11 +5,12 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/subject"
 )
 
 // markAsides marks the messages that a lesson is not about at the moment. It is about those that its text names, that go to a node
 // that it names or come from the only one, and that follow from its card or its stop. The other messages of the same
-// broadcast go with them, unless their receiver is down.
+// broadcast go with them, unless their receiver is down. None may hide the message that the card is about.
 func markAsides(b *Canvas, m *app.Model, flights []flight) {
 	if !b.Look.Stage.FollowsText || m.Lessons.Playback().Active() {
 		for i := range flights {
@@ -24,6 +25,10 @@ func markAsides(b *Canvas, m *app.Model, flights []flight) {
 		isSent := ofStop != nil && slices.Contains(ofStop.Sent, v.ID)
 		return marks.HasMessage(v) || isAnswer || namesNode || isSent
 	}
+	hidesCause := func(v *view.Message) bool {
+		isOnSameWay := func(c subject.Cause) bool { return c.Message.From == v.From && c.Message.To == v.To }
+		return card != nil && card.Message != nil && ofStop != nil && slices.ContainsFunc(ofStop.Causes, isOnSameWay)
+	}
 	var concerned []*view.Message
 	for _, fl := range flights {
 		if m.Session.Frame.Nodes[fl.message.To-1].Up && isConcerned(fl.message) {
@@ -37,6 +42,6 @@ func markAsides(b *Canvas, m *app.Model, flights []flight) {
 		}
 		arrives := m.Session.Frame.Nodes[v.To-1].Up
 		goesWithOne := arrives && !b.Look.Stage.OnlyMarked && slices.ContainsFunc(concerned, isAlike)
-		flights[i].isAside = !marks.HasMessage(v) && !goesWithOne
+		flights[i].isAside = !marks.HasMessage(v) && !goesWithOne || hidesCause(v)
 	}
 }

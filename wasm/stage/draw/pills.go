@@ -102,12 +102,13 @@ func indexesIn(v *view.Message, first view.Entry) say.Text {
 	return say.Fill("index {index}", fmt.Sprintf("%d–%d", first.ID.Index, int(first.ID.Index)+v.Entries-1))
 }
 
-// andMore adds to the words for a message's first entry that others follow.
-func andMore(words say.Text, v *view.Message) say.Text {
+// entryLabels names a message's first entry, and says how many others follow.
+func entryLabels(first say.Text, v *view.Message) []say.Text {
 	if v.Entries <= 1 {
-		return words
+		return []say.Text{first}
 	}
-	return say.Shown(words) + ", …"
+	// Translators: on an append request; {entry} is the first of its entries, such as "x=5".
+	return []say.Text{say.Fill("{entry} and {count} more", first, v.Entries-1), say.Count(v.Entries, "{n} entry", "{n} entries")}
 }
 
 // Labels returns the words for a message's pill, the longest first. Unlike in Message.Brief, every index is called one, so that nobody
@@ -118,7 +119,7 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 	case hasEntry && first.Kind == view.KindNoOp:
 		return []say.Text{indexesIn(v, first)}
 	case hasEntry:
-		return []say.Text{andMore(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)}
+		return entryLabels(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)
 	case v.Type == "MsgApp" && v.Index < v.Commit: // It can't commit that far, and only asks whether the logs match.
 		// Translators: A message in flight: an append request without entries, which asks whether the follower has an entry.
 		return []say.Text{say.Fill("have index {index}?", v.Index), say.Fill("index {index}?", v.Index)}
