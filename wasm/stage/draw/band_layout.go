@@ -99,7 +99,11 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 		}
 	}
 	l.placeTags(choices[0])
-	l.placeCaptions(f, wrappedCaption, busy)
+	form := wrappedCaption
+	if l.bands.values[0].count != nil { // A count's caption may go below the rows, which have room for only two lines.
+		form = narrowCaption
+	}
+	l.placeCaptions(f, form, busy)
 	l.PlaceLeftOverCaptions(l.bands.shapes)
 }
 

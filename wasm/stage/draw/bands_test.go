@@ -162,3 +162,15 @@ func TestACountBehindAWallKeepsItsCaptionOnItsSide(t *testing.T) {
 	require.Contains(t, scenetest.WordsIn(scene.Draw(m), "band.0.caption"), "S1")
 	require.Less(t, y, plan.Nodes[1].Y)
 }
+
+func TestTwoLeadersKeepTheirCaptionsOnAShortPhone(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize\npartition 1,2 | 3,4,5\n"+
+		"propose 1 set x 1\nrun for 600ms\npropose 4 set x 2\nrun until S4.commit = 3\n")
+	for height := 330.0; height <= 420; height += 10 {
+		require.NoError(t, m.Update(app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: height}}))
+		s := scene.Draw(m)
+		require.Contains(t, scenetest.WordsIn(s, "band.0.caption"), "copies S1", height)
+		require.Contains(t, scenetest.WordsIn(s, "band.1.caption"), "copies S4", height)
+	}
+}
