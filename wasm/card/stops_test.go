@@ -173,6 +173,7 @@ func TestEveryCardOfTheCourseCanBeReached(t *testing.T) {
 			pagetest.Act(t, m, action.LessonNext, "")
 			titles := titlesAtStops(t, m)
 			require.LessOrEqual(t, len(titles), card.StopsMax)
+			titles = append(titles, titleOf(m)) // The first steps may have a card, but no stops.
 			if scope := p.CardScope(); scope.Node != 0 && !scope.NoCard {
 				isOfNode := func(title string) bool { return len(title) > 2 && title[:2] == scope.Node.String() }
 				require.True(t, slices.ContainsFunc(titles, isOfNode), "%s, step %d", lesson.Name, p.Step())

@@ -96,7 +96,7 @@ func (s sheet) drawChecks(b *ui.Builder, key string, d *view.Decision, checks []
 			b.Text(line, line+".right", "span", r.heads[1])
 			heads = r.heads
 		}
-		s.drawCheck(b, rowKey, c, r, c.Decides && s.hasSource && d == s.decision)
+		s.drawCheck(b, rowKey, c, r, c.Decides && d == s.decision)
 	}
 }
 
@@ -112,14 +112,15 @@ func withoutLogChecks(checks []view.Check) []view.Check {
 	return kept
 }
 
-// drawCheck draws a check. As a button, it leads to the library's source.
-func (s sheet) drawCheck(b *ui.Builder, key string, c view.Check, r row, isButton bool) {
+// drawCheck draws a check. The one that decided the card, and not its rival, leads to the library's source.
+func (s sheet) drawCheck(b *ui.Builder, key string, c view.Check, r row, isDecider bool) {
+	isButton := isDecider && s.hasSource
 	mark := marks[c.Verdict]
 	if c.RuleOff {
 		mark = marks[view.NotReached]
 	}
 	class := "test " + mark.class + ui.When(c.Decides, " decides") + ui.When(c.RuleOff, " off")
-	pairs := []string{"class", class, "data-testid", ui.Either(c.Decides, "decision-decider", "decision-check")}
+	pairs := []string{"class", class, "data-testid", ui.Either(isDecider, "decision-decider", "decision-check")}
 	if isButton {
 		pairs = append(pairs, "type", "button", "data-act", string(action.CardSource), "title", "See the line of etcd/raft that decided")
 	}
