@@ -178,7 +178,7 @@ func parseCard(a *args) Action {
 }
 
 // Show chooses what the picture shows with the text or question above it, in place of the subject of the step's last stop. The zero
-// value means nothing.
+// value stands for "show none".
 type Show struct {
 	Votes    bool // the nodes that voted in the newest election
 	Copies   bool // the nodes that stored the newest entry or, with an election after it, the last committed write

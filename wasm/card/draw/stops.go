@@ -29,7 +29,7 @@ func Stops(b *ui.Builder, m *app.Model) {
 	}
 	var cause say.Text
 	isSaidInLargeType := m.Appearance.Presenting && m.Session.Mode().PlayingBack()
-	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking { // It might give the answer away.
+	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking { // Beside a question, the cause might give the answer away.
 		cause = stops[current].Cause
 	}
 	b.AddGroup("stops.list", [5]any{&stops[0], len(stops), current, cause, b.Look.Branch}, func() {

@@ -70,7 +70,7 @@ func (p *Model) looksTheSame(from, to history.EventID) bool {
 	return to == from
 }
 
-// Direction returns the line of a kind below a step's text, such as "card", and its number. It returns false if there is none.
+// Direction finds a command of type T, such as script.Card, below a step's text, and returns it with its line number.
 func Direction[T script.Action](p *Model, step int) (direction T, line int, has bool) {
 	for _, c := range p.file.Commands[p.steps[step-1]:p.CursorAtStep(step)] {
 		if direction, has = c.Action.(T); has {

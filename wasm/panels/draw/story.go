@@ -65,7 +65,7 @@ func StoryTermClass(m *app.Model, item *story.Item) string {
 	return ui.TermClass(cmp.Or(item.Term, h.Mark(h.Line()[item.Event-1]).Term))
 }
 
-// Story draws the story of the branch as a list. A click on an item goes to its event, and so do Up and Down.
+// Story draws the story of the branch as a list. A click on an item goes to its stop; Up and Down go to its event.
 func Story(b *ui.Builder, m *app.Model) {
 	if m.Panels.Tab != panels.TabStory && m.Panels.Tab != panels.TabTimeline {
 		b.SetRoot(ui.RootStory)
