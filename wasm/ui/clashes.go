@@ -9,6 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/table"
 )
 
 // Clashes holds what the picture marks as broken, by node. It is comparable.
@@ -91,10 +92,8 @@ func showsEntry(f *view.Frame, nodes []core.NodeID, p check.Property, entry core
 // clashingIndex returns the index to mark. Logs that break Log Matching share the entry, so what is wrong is where they differ before it.
 func clashingIndex(f *view.Frame, nodes []core.NodeID, p check.Property, entry core.LogID) core.Index {
 	first, last := &f.Nodes[nodes[0]-1], &f.Nodes[nodes[len(nodes)-1]-1]
-	for i := max(first.CoveredIndex(), last.CoveredIndex()) + 1; p == check.LogMatching && i < entry.Index; i++ {
-		if e, _ := first.Log.At(i); !holds(last, e.ID) {
-			return i
-		}
+	if conflict := table.Conflict(&first.Log, &last.Log); p == check.LogMatching && conflict != 0 {
+		return min(conflict, entry.Index)
 	}
 	return entry.Index
 }

@@ -100,3 +100,19 @@ func TestTheProseDoesNotChooseThePicture(t *testing.T) {
 		})
 	}
 }
+
+func TestBrokenLogMatchingIsMarkedWhereTheLogsDiffer(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Appearance.ReducedMotion = true
+	pagetest.Act(t, m, action.OpenLesson, "log-repair")
+	for m.Lessons.Player().Step() < 8 {
+		pagetest.Act(t, m, action.LessonNext, "")
+	}
+	require.NoError(t, m.Lessons.ShowOption(1)) // S1 runs without the consistency check.
+	var b ui.Builder
+	b.BeginPicture(ui.UsualLook(m))
+	for _, clash := range ui.ClashesOf(&b, m)[1:4] {
+		require.EqualValues(t, 2, clash.Index)
+	}
+}
