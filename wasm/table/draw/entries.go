@@ -1,8 +1,10 @@
 package draw
 
 import (
+	"slices"
 	"strconv"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -40,18 +42,32 @@ func (r *row) addCells(c *canvas) {
 	if last > 0 && last < c.grid.At(last).Last && r.remark == "" {
 		r.remark = say.Fill("ends at {index}", last)
 	}
-	for rest := c.grid[r.compacted:]; len(n.Log.Entries) > 0 && len(rest) > 0 && rest[0].First <= last; {
-		count, joins := 1, c.isCrowded && rest[0].Form == table.Sliver
-		for joins && count < len(rest) && rest[count].Form == table.Sliver {
-			count++
+	for from := r.compacted; len(n.Log.Entries) > 0 && from < len(c.grid) && c.grid[from].First <= last; {
+		to := from + 1
+		for c.joined[from] && to < len(c.grid) && c.joined[to] {
+			to++
 		}
-		if joins || rest[0].Form == table.Block {
-			r.cells = append(r.cells, cell{columns: rest[:count], runs: runsIn(n, rest[:count])})
+		if columns := c.grid[from:to]; c.joined[from] || columns[0].Form == table.Block {
+			r.cells = append(r.cells, cell{columns: columns, runs: runsIn(n, columns)})
 		} else {
-			r.addEntry(c, rest[:1])
+			r.addEntry(c, columns)
 		}
-		rest = rest[count:]
+		from = to
 	}
+}
+
+// joinedSlivers reports for each column whether it is a sliver that shares a cell with its neighbours. A cell for each would make a
+// jump a quarter slower. Slivers that may get a frame keep theirs, and so do those near a full column, which soon glide.
+func (c *canvas) joinedSlivers(wanted []core.Index) []bool {
+	const near = 4
+	isFull := func(column table.Placed) bool { return column.Form == table.Full }
+	joined := make([]bool, len(c.grid))
+	for i, column := range c.grid {
+		isNearFull := slices.ContainsFunc(c.grid[max(i-near, 0):min(i+near+1, len(c.grid))], isFull)
+		keepsCell := isNearFull || slices.Contains(wanted, column.Last)
+		joined[i] = column.Form == table.Sliver && (c.isCrowded || !keepsCell)
+	}
+	return joined
 }
 
 func (r *row) addEntry(c *canvas, columns table.Grid) {

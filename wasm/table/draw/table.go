@@ -26,6 +26,7 @@ type canvas struct {
 	model *app.Model
 	plan  *stage.Plan
 
+	joined       []bool // by column; see joinedSlivers
 	columnsStamp string
 	framed       []subject.Cell // the entries that the stop or the card is about
 	framedTrays  []core.NodeID
@@ -59,8 +60,9 @@ func Table(b *ui.Builder, m *app.Model) {
 		c.mainIndex = wanted[0]
 	}
 	c.grid = m.Table.Grid(wanted)
+	c.joined = c.joinedSlivers(wanted)
 	c.Builder.Stamp.Reset()
-	c.Builder.Stamp.AddBools(c.isCrowded)
+	c.Builder.Stamp.AddBools(c.joined...)
 	for _, column := range c.grid {
 		c.Builder.Stamp.AddNumbers(uint64(column.Last), math.Float64bits(column.Right))
 	}
