@@ -4,25 +4,49 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
 )
 
-// Return says that a node has restarted or thawed in the current step of a lesson. It returns "" if it has done neither.
+// findReturns returns the restarts, thaws and wiped disks that still explain a step, the newest first. One before the step counts
+// if its node has had no message and no write since, or if it wiped a disk.
+func findReturns(h *history.History, start, end history.EventID) (returns []history.EventID) {
+	var hasHeard [core.NodesMax + 1]bool
+	for id := end; id != history.Start; id = h.Parent(id) {
+		switch mark := h.Mark(id); mark.Kind {
+		case core.KindDeliver, core.KindPropose:
+			hasHeard[mark.Node] = hasHeard[mark.Node] || id <= start && mark.Up
+		case core.KindWipeDisk:
+			returns = append(returns, id)
+		case core.KindRestart, core.KindResume:
+			if !hasHeard[mark.Node] {
+				returns = append(returns, id)
+			}
+		}
+	}
+	return returns
+}
+
+// Return says, in a lesson's step, that a node has restarted, thawed or lost its disk. It returns "" if that doesn't matter.
 func (m *Model) Return(n *view.Node) say.Text {
 	if !m.isCurrent() || !n.Up || n.Paused {
 		return ""
 	}
+	var tag say.Text
 	for _, id := range m.stretch.returns {
 		switch mark := m.session.History().Mark(id); {
 		case mark.Node != n.ID || id > m.at:
+		case mark.Kind == core.KindWipeDisk:
+			return "lost its disk" // Translators: a tag on a node.
+		case tag != "":
 		case mark.Kind == core.KindRestart:
-			return restartTag(m.session.History().Event(id).(core.Restart))
+			tag = restartTag(m.session.History().Event(id).(core.Restart))
 		default:
-			return "was frozen" // Translators: a tag on a node that has just woken up.
+			tag = say.Text("was frozen") // Translators: a tag on a node that has just woken up.
 		}
 	}
-	return ""
+	return tag
 }
 
 // restartTag names the options that a restart has changed. A rule that is off has a note of its own.

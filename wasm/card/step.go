@@ -20,11 +20,7 @@ func (s *Stretch) findStep(h *history.History, scope Scope, all []*stop.Stop, mo
 	}
 	s.end = view.Capture(h.Cluster())
 	start := scope.start(h)
-	for id := scope.To; id != start; id = h.Parent(id) {
-		if kind := h.Mark(id).Kind; kind == core.KindRestart || kind == core.KindResume {
-			s.returns = append(s.returns, id)
-		}
-	}
+	s.returns = findReturns(h, start, scope.To)
 	var asked decided
 	if scope.Node != 0 {
 		if asked, err = findAsked(h, scope, s.end); err != nil {

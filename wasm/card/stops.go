@@ -33,7 +33,7 @@ type Stretch struct {
 
 	chosen  focus // the card that the lesson asks for; of a move without stops, that of its first event
 	end     *view.Frame
-	returns []history.EventID // the events in which a node has restarted or thawed
+	returns []history.EventID // see findReturns
 }
 
 // Find returns the stretch of a step or a move. It moves the history, and moves it back.

@@ -276,10 +276,12 @@ func TestStopsSayWhatHappened(t *testing.T) {
 	}
 }
 
-func TestANodeSaysThatItIsBackOnlyInThatStep(t *testing.T) {
+func TestANodeSaysThatItIsBackUntilItHasHeardFromAnother(t *testing.T) {
 	t.Parallel()
-	m := secondStep(t, "crash 1\npause 2\nsay Both are away.\nrestart 1 prevote=true\nresume 2\nsay Both are back.\ncampaign 1\nsay S1 asks.\n")
-	for _, want := range [][]string{{"restarted with prevote=true", "was frozen"}, {"", ""}} {
+	m := secondStep(t, "crash 1\npause 2\nsay Both are away.\nrestart 1 prevote=true\nresume 2\nsay Both are back.\n"+
+		"campaign 3\nstabilize\nsay S3 wins.\ncrash 1\nwipe-disk 1\nrestart 1\nsay S1 is empty.\ncampaign 2\nstabilize\nsay S2 wins.\ncrash 3\nsay S3 is gone.\n")
+	back, wiped := []string{"restarted with prevote=true", "was frozen"}, []string{"lost its disk", ""}
+	for _, want := range [][]string{back, back, wiped, wiped, wiped} {
 		pagetest.Act(t, m, action.LessonNext, "")
 		s := scene.Draw(m)
 		require.Equal(t, want, []string{scenetest.WordsIn(s, "tag.S1"), scenetest.WordsIn(s, "tag.S2")})

@@ -48,6 +48,8 @@ func (t *teller) storyReason(a *act) Deed {
 		return finished(breaches[a.Item.Last.Property])
 	case a.Kind == stop.Broken && !a.isViolation() && a.moment.Effects.First(core.KindNodePanicked) != nil:
 		return fixed("It ran into a state that must never occur, so it stops rather than go on with wrong data.")
+	case a.Kind == stop.Finding && a.removesLeader():
+		return fixed("Without StepDownOnRemoval, it goes on sending heartbeats, so nobody else is elected until it is shut down.")
 	case a.Item.Last.Cause != "":
 		return asSentence(a.Item.Last.Cause)
 	case a.Key != "":
@@ -56,6 +58,12 @@ func (t *teller) storyReason(a *act) Deed {
 		return fixed("Its client has had no answer.")
 	}
 	return asSentence(a.Item.Cause)
+}
+
+// removesLeader reports whether a leader has applied its own removal in the act's event, and still leads.
+func (a *act) removesLeader() bool {
+	changed, is := a.moment.Effects.First(core.KindMembershipChanged).(core.MembershipChanged)
+	return is && IsRemovedLeader(&a.moment.After.Nodes[changed.Node-1])
 }
 
 // actionReason says what the most common actions mean for the cluster.
@@ -70,6 +78,8 @@ func (t *teller) actionReason(a *act) Deed {
 		switch {
 		case e.How == core.CrashTorn:
 			return fixed("{node} was in the middle of a write, so its disk may hold only a part of that.", e.Node)
+		case events == 1 && IsRemovedLeader(a.was()):
+			return fixed("It was removed but still led. Now its heartbeats stop, so the others can elect a leader.")
 		case events == 1 && leads(a.was()) && len(t.frame.Nodes) > 1:
 			return fixed("It led term {term}, and its followers can only notice when the heartbeats stop coming.", a.was().Term)
 		}

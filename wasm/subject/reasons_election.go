@@ -26,10 +26,7 @@ func (t *teller) electionReason(a *act) Deed {
 	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote, stop.IgnoresCandidate, stop.Ignores, stop.IgnoresLate:
 		return t.refusalReason(a)
 	case stop.Wins:
-		if a.Peer == 0 {
-			return fixed("Its own vote is on disk and makes a majority, so it leads, and starts its term with an empty entry.")
-		}
-		return fixed("{voter}’s vote makes a majority, so {leader} leads, and starts its term with an empty entry.", a.Peer, a.Node)
+		return t.winReason(a)
 	case stop.Loses:
 		if r := a.refusal; r != nil && slices.Contains([]view.CheckKind{view.CheckLastTerm, view.CheckLength}, r.Decider().Kind) {
 			return fixed("Too many voters have refused {candidate}, among them {voter}, which compared their logs and preferred its own.", a.Node, r.Node)
@@ -69,6 +66,17 @@ func (t *teller) campaignReason(a *act) Deed {
 	}
 	return because("Its timer ran out while it knew no leader, so it starts term {term} and votes for itself.",
 		"Their timers ran out while they knew no leader, so each starts term {term} and votes for itself.", a.Term)
+}
+
+func (t *teller) winReason(a *act) Deed {
+	campaign := a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.Campaigns && o.Node == a.Node && o.Term == a.Term })
+	switch {
+	case a.Peer == 0:
+		return fixed("Its own vote is on disk and makes a majority, so it leads, and starts its term with an empty entry.")
+	case campaign != nil && t.history.Mark(campaign.Event).MsgType == raftpb.MsgTimeoutNow:
+		return fixed("{leader} has handed over by telling it to campaign at once, and {voter}’s vote makes a majority.", campaign.Peer, a.Peer)
+	}
+	return fixed("{voter}’s vote makes a majority, so {leader} leads, and starts its term with an empty entry.", a.Peer, a.Node)
 }
 
 func isSplitVote(a *act) bool { return a.Item != nil && a.Item.Last.Kind == story.KindSplitVote }

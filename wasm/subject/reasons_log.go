@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/raft/v3/tracker"
+
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/stop"
@@ -24,7 +26,7 @@ func (t *teller) logReason(a *act) Deed {
 	case stop.RefusesAppend:
 		return mismatchReason(a)
 	case stop.StepsBack:
-		return fixed("{follower} said that it lacks {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
+		return stepBackReason(a)
 	case stop.Commits:
 		return t.commitReason(a)
 	case stop.WithholdsCommit:
@@ -82,6 +84,14 @@ func mismatchReason(a *act) Deed {
 	}
 }
 
+func stepBackReason(a *act) Deed {
+	wasProbing := ProgressOf(a.was(), a.Peer).State == tracker.StateProbe.String() // Otherwise the library ignores the hint, and goes back to Match.
+	if wasProbing && a.nextIndex() < a.Last {
+		return fixed("{follower} lacks {leader}’s entry at index {index}, and its refusal hints where the logs may match, so {leader} jumps there.", a.Peer, a.Node, a.Last)
+	}
+	return fixed("{follower} said that it lacks {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
+}
+
 func (t *teller) commitReason(a *act) Deed {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
@@ -117,7 +127,7 @@ func applyReason(a *act) Deed {
 func (t *teller) snapshotReason(a *act) Deed {
 	switch c := a.decider(); a.Kind {
 	case stop.TakesSnapshot:
-		return fixed("It saves its state machine as of index {index}, so it no longer needs the entries up to there.", a.Last)
+		return fixed("It saves its state machine as of index {index}, so it may now compact its log up to there.", a.Last)
 	case stop.Compacts:
 		return fixed("It discards the entries up to index {index}, so it can only pass them on as a snapshot.", a.Last)
 	case stop.SendsSnapshot:

@@ -306,3 +306,6 @@ func (t *teller) isSound() bool {
 }
 
 func leads(n *view.Node) bool { return n.Role == core.Leader.String() }
+
+// IsRemovedLeader reports whether a node still leads although it has applied its own removal.
+func IsRemovedLeader(n *view.Node) bool { return leads(n) && n.Standing == view.StandingOutside }

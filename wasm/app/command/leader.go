@@ -14,9 +14,9 @@ func (m *Model) leaderActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ShutDown, Label: "Shut down the removed leader", Help: "Stop the removed leader, so that the others elect a new one",
-			Enabled: func() bool { return m.RemovedLeader() != 0 },
+			Enabled: func() bool { return m.session.RemovedLeader() != 0 },
 			Commands: func(action.Values) ([]script.Action, error) {
-				return action.NewCommand("crash", action.Values{"node": fmt.Sprint(uint64(m.RemovedLeader())), "how": "clean"})
+				return action.NewCommand("crash", action.Values{"node": fmt.Sprint(uint64(m.session.RemovedLeader())), "how": "clean"})
 			},
 		},
 		{
@@ -32,14 +32,4 @@ func isLeader(n *view.Node) bool { return n.Role == core.Leader.String() }
 func canCampaign(n *view.Node) bool {
 	runs := n.Up && !n.Paused
 	return runs && !isLeader(n) && n.Standing == view.StandingVoter
-}
-
-// RemovedLeader returns the node that still leads although it has applied its own removal, or 0 if there is none.
-func (m *Model) RemovedLeader() core.NodeID {
-	for i := range m.session.Frame.Nodes {
-		if n := &m.session.Frame.Nodes[i]; isLeader(n) && n.Standing == view.StandingOutside {
-			return n.ID
-		}
-	}
-	return 0
 }

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/schedule"
 	"glassraft/wasm/stop"
+	"glassraft/wasm/subject"
 )
 
 // This file steps from stop to stop. Next runs new events twice: first out of sight, in a transaction that is rolled back, to see
@@ -57,7 +58,7 @@ func (m *Model) stepOn() error {
 	switch {
 	case errors.Is(err, errAtRest):
 		m.telling.isEvent = false
-		m.notices.Print("The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it.")
+		m.notices.Print(m.describeRest())
 		return nil
 	case errors.Is(err, errNoStopYet):
 		err = m.skipTo(to)
@@ -74,6 +75,23 @@ func (m *Model) stepOn() error {
 	realMs := float64(at-m.Clock) / float64(core.Millisecond) * travelMsPerMs
 	m.travel = travel{to: to, start: m.Clock, end: at, totalMs: min(max(realMs, travelMinMs), travelMaxMs)}
 	return nil
+}
+
+func (m *Model) describeRest() say.Text {
+	if id := m.RemovedLeader(); id != 0 {
+		return say.Fill("The cluster is at rest: {node} was removed but still leads. Shut it down, and the others elect a leader.", id)
+	}
+	return "The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it."
+}
+
+// RemovedLeader returns the node that still leads although it has applied its own removal, or 0 if there is none.
+func (m *Model) RemovedLeader() core.NodeID {
+	for i := range m.Frame.Nodes {
+		if n := &m.Frame.Nodes[i]; subject.IsRemovedLeader(n) {
+			return n.ID
+		}
+	}
+	return 0
 }
 
 // These end a look ahead. Being errors, they make the history forget its events.

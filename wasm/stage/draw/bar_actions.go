@@ -77,7 +77,7 @@ func isLikely(m *app.Model, n *view.Node, id action.ID) bool {
 	case action.Promote:
 		return n.Standing == view.StandingLearner
 	case action.Crash:
-		return n.ID != m.Commands.RemovedLeader()
+		return n.ID != m.Session.RemovedLeader()
 	case action.Campaign:
 		return n.Role != core.Leader.String() && n.Standing == view.StandingVoter
 	case action.Snapshot:
@@ -105,7 +105,7 @@ func barLabel(m *app.Model, a *action.Action) string {
 	const namesMax = 3
 	switch a.ID {
 	case action.ShutDown:
-		return say.Fill("Shut down {node}", ui.NodeName(m, m.Commands.RemovedLeader()))
+		return say.Fill("Shut down {node}", ui.NodeName(m, m.Session.RemovedLeader()))
 	case action.Heal:
 		if !m.Commands.HasCutLink() && !m.Window.Narrow {
 			return say.Text("Restore the links")

@@ -128,7 +128,12 @@ func TestShuttingDownARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster+removeLeader)
 	require.Equal(t, "Shut down S1", buttonLabels(m))
+	for range 5 {
+		pagetest.Press(t, m, action.Next)
+	}
+	require.Contains(t, m.Notices.Output, "S1 was removed but still leads. Shut it down")
 	pagetest.Press(t, m, action.ShutDown)
+	require.Contains(t, m.Cards.Subject().Sentence, "It was removed but still led.")
 	require.NoError(t, m.Do("run for 2s"))
 	leader, ok := m.Session.Frame.Leader()
 	require.True(t, ok)

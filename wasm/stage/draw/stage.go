@@ -26,6 +26,11 @@ func Ground(page *ui.Builder, m *app.Model) {
 			b.ActionButton(broken, m, action.FixDriver, "Fix it")
 		})
 	}
+	if usual := m.Session.Frame.UsualLink; usual != "" && b.Look.Column { // The picture has lines only for links that differ.
+		b.AddGroup("cluster.links", usual, func() {
+			b.Text(ui.RootCluster, "cluster.links", "span", say.Fill("All links: {behaviour}", usual), "class", "all-links")
+		})
+	}
 	drawRulesOff(page, m)
 	drawBands(b)
 	drawNetwork(b, m)

@@ -178,11 +178,14 @@ func drawStripViolations(b *ui.Builder, m *app.Model, a stripAxis) {
 	}
 }
 
-// stripForkWidth is the size of a fork's target, in CSS pixels.
-const stripForkWidth = 24
+// The sizes of a fork, in CSS pixels.
+const (
+	stripForkWidth      = 24
+	stripForkLabelWidth = 80 // with the hook
+)
 
 // drawStripForks draws a hook below the line where another branch begins. A click on it goes to the end of that branch.
-// Hooks stand side by side, and those for which there is no room are only in the lanes.
+// Hooks stand side by side, and those for which there is no room are only in the lanes. The last one has a label.
 func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
 	free := 0.0
 	for i := range forks {
@@ -195,12 +198,17 @@ func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
 		key := "strip.fork." + strconv.Itoa(int(f.To))
 		transform := ui.MoveTo(stage.Pixel{X: x, Y: a.line()})
 		tooltip := forkTooltip(f)
-		b.AddAnimatedGroup(key, tooltip, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+		isLast, isNearEnd := i == len(forks)-1, x > a.size.Width-stripForkLabelWidth
+		hasLabel := isLast && (i == 0 || !isNearEnd) // To its left, it would cover other hooks.
+		b.AddAnimatedGroup(key, [3]any{tooltip, hasLabel, isNearEnd}, []shape.Attr{{Name: "transform", Value: transform}}, func() {
 			branch := strconv.Itoa(int(f.To))
 			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
 			b.Text(key, key+".title", "svg:title", tooltip)
 			b.Add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
 			b.Add(key, key+".line", "svg:path", "d", "M0 0V9Q0 16 7 16H13M10 13l3 3-3 3")
+			if hasLabel {
+				b.Text(key, key+".label", "svg:text", "other run", "x", ui.Either(isNearEnd, "-6", "20"), "y", "20", "text-anchor", ui.When(isNearEnd, "end"))
+			}
 		})
 	}
 }
