@@ -40,10 +40,10 @@ func TestEscapeUndoesOneThingAtATime(t *testing.T) {
 	require.Empty(t, page.Dialogs.Menu)
 	require.True(t, page.Appearance.Presenting)
 	m.Escape()
-	require.False(t, page.Appearance.Presenting)
-	require.Equal(t, panels.Selection{Node: 2}, m.Selection)
-	m.Escape()
 	require.Zero(t, m.Selection)
+	require.True(t, page.Appearance.Presenting)
+	m.Escape()
+	require.False(t, page.Appearance.Presenting)
 }
 
 func TestSelectingLeavesScriptsAndLessonsInView(t *testing.T) {

@@ -72,12 +72,12 @@ func (m *Model) PruneSelection() {
 	}
 }
 
-// Escape closes the menu, or else stops presenting, or else clears the selection.
+// Escape closes the menu, or else clears the selection, or else stops presenting.
 func (m *Model) Escape() {
 	switch {
 	case m.dialogs.Menu != "":
 		m.dialogs.CloseMenu()
-	case m.appearance.Presenting:
+	case m.appearance.Presenting && m.Selection == (Selection{}):
 		m.appearance.StopPresenting()
 	default:
 		m.Select(Selection{})

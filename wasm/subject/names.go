@@ -154,6 +154,8 @@ func (t *teller) topic(a *act) (topic, source say.Text) {
 		return "Safety", ""
 	}
 	switch {
+	case a.Kind == stop.Finding && a.removesLeader():
+		return "A membership change", onMembership
 	case a.Key != "":
 		return say.Fill("The read of {key}", userText(a.Key)), onReads
 	case a.First < a.Last:

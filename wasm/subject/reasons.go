@@ -168,7 +168,7 @@ func (t *teller) appendReason(a *act) Deed {
 	case t.node(a.Node).Standing != view.StandingVoter:
 		return fixed("{leader} leads without a vote, so its own copy doesn’t count, and the client waits for a majority of the voters.", a.Node)
 	case a.hasEntryOfKind(view.KindConfiguration):
-		return fixed("A membership change goes through the log like a write, and takes effect only when it is applied.")
+		return fixed("A membership change goes through the log like a write, and in this library it takes effect only when it is applied.")
 	}
 	return fixed("One copy could be lost with {leader}, so the client waits until a majority has the entry.", a.Node)
 }

@@ -83,7 +83,7 @@ var asking = []struct {
 	{"promote", withLearner, []string{"propose-conf-change 1 v3"}},
 	{"demote", pagetest.Leading, []string{"propose-conf-change 1 l1"}},
 	{"remove", pagetest.Leading, []string{"propose-conf-change 1 r1"}},
-	{"change-members", pagetest.Leading, []string{"propose-conf-change 1 r1 v4"}},
+	{"change-members", pagetest.Leading, []string{"add-nodes 1", "propose-conf-change 1 r3 v4"}},
 	{"partition", pagetest.Leading, []string{"partition 1 | 2,3"}},
 	{"cut", pagetest.Leading, []string{"cut 1 2"}},
 	{"link", pagetest.Leading, []string{"link 1 2"}},

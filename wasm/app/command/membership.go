@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/script"
@@ -47,7 +49,7 @@ func (m *Model) memberActions() []action.Action {
 					Options: func() []action.Option { return m.nodeOptions(isUp) },
 					Default: m.leaderValue,
 				},
-				{Name: "changes", Label: "Changes", Required: true, Default: action.Fixed("r1 v4"), Hint: "v adds a voter, l a learner, r removes: r1 v4"},
+				{Name: "changes", Label: "Changes", Required: true, Default: m.replacement, Hint: "v adds a voter, l a learner, r removes: r1 v4. New nodes are started"},
 				{
 					Name:    "transition",
 					Label:   "The joint configuration",
@@ -55,7 +57,7 @@ func (m *Model) memberActions() []action.Action {
 					Options: action.FixedOptions("auto", say.Text("only if it is needed, and ends by itself"), "implicit", say.Text("ends by itself"), "explicit", say.Text("stays until somebody asks to leave it")),
 				},
 			},
-			Commands: action.Command("propose-conf-change"),
+			Commands: m.changeMembers,
 		},
 		{
 			ID: action.LeaveJoint, Label: "Leave the joint configuration", Help: "Ask the leader to finish the change and keep only the new voters",
@@ -68,6 +70,35 @@ func (m *Model) memberActions() []action.Action {
 			},
 		},
 	}
+}
+
+// replacement returns a change that replaces the last node by a new one.
+func (m *Model) replacement() string {
+	last := len(m.session.Frame.Nodes)
+	return fmt.Sprintf("r%d v%d", last, last+1)
+}
+
+// changeMembers starts the nodes that a change adds, if they don't exist, and asks for the change.
+func (m *Model) changeMembers(v action.Values) ([]script.Action, error) {
+	commands, err := action.NewCommand("propose-conf-change", v)
+	if err != nil {
+		return nil, err
+	}
+	change, err := core.ConfChange{Changes: v["changes"]}.Raft()
+	if err != nil {
+		return nil, err
+	}
+	existing := uint64(len(m.session.Frame.Nodes))
+	needed := existing
+	for _, c := range change.AsV2().GetChanges() {
+		if c.GetType() != raftpb.ConfChangeRemoveNode && c.GetNodeId() <= core.NodesMax {
+			needed = max(needed, c.GetNodeId())
+		}
+	}
+	if needed > existing {
+		commands = slices.Insert(commands, 0, script.Action(script.Do{Event: core.AddNodes{Count: int(needed - existing)}}))
+	}
+	return commands, nil
 }
 
 // isMemberForLeader reports whether the leader counts a node as a member. The node itself may never have heard of that.

@@ -31,6 +31,11 @@ func TestMembersChange(t *testing.T) {
 			require.NoError(t, m.Update(app.Input{Field: "changes", Text: "r3 v4"}))
 			require.NoError(t, m.Update(app.Submit{}))
 		}, view.Membership{Voters: nodeIDs(1, 2, 4)}},
+		{"several, with new nodes", pagetest.Leading, func(t testing.TB, m *app.Model) {
+			pagetest.Press(t, m, action.ChangeMembers)
+			require.NoError(t, m.Update(app.Input{Field: "changes", Text: "r2 r3 v4 v5"}))
+			require.NoError(t, m.Update(app.Submit{}))
+		}, view.Membership{Voters: nodeIDs(1, 4, 5)}},
 		{"leave a joint configuration", after(pagetest.Leading, "propose-conf-change 1 l3 transition=explicit", "stabilize log-level=none"), func(t testing.TB, m *app.Model) {
 			pagetest.Press(t, m, action.LeaveJoint)
 		}, view.Membership{Voters: nodeIDs(1, 2), Learners: nodeIDs(3)}},

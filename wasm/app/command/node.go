@@ -134,7 +134,7 @@ func (m *Model) nodeActions() []action.Action {
 			Commands: m.staggerTimers(func(i int) int { return i }),
 		},
 		{
-			ID: action.Deselect, Key: "Escape", Help: "Close the menu, stop presenting, clear the selection",
+			ID: action.Deselect, Key: "Escape", Help: "Close the menu, clear the selection, stop presenting",
 			Do: action.Simple(m.panels.Escape),
 		},
 	}

@@ -82,11 +82,8 @@ func (c *chip) shortenRead() {
 
 // readName names the answer that a read gets through Raft.
 func readName(r *requests.Chip, isBrief bool) say.Text {
-	switch {
-	case r.Unchecked:
+	if r.Unchecked || isBrief {
 		return "answer"
-	case isBrief:
-		return "confirmed"
 	}
 	return "confirmed read"
 }
