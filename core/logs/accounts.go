@@ -39,7 +39,7 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.Files) == 0 {
 			return nil, unreadError{errors.Join(errs...)}
 		}
-		return nil, errors.Join(append(errs, ErrNoRaft)...)
+		return nil, errors.Join(append(errs, r.refusal(Options{}))...)
 	}
 	addQuotes(all, sources, r.citedNames())
 	return all, nil
@@ -84,7 +84,7 @@ func (r *Reader) account(d *analysis.Cluster) *recording.Account {
 	defer done()
 	a.Recording, a.Chart = timeline.ForPage(v)
 	if first := gapEndedByTerm(d, 0); len(d.Gaps) == 0 && len(report.Causes) == 0 && first != nil {
-		a.Report[0].Script = play(first) // There was no trouble, so offer a script of the first election instead.
+		a.Report[0].Script = play(first) // No leader was lost, so offer a script of the first election instead.
 	}
 	a.Text = a.Report.String()
 	names := slices.Concat(a.Recording.Names, a.Chart.Rows)

@@ -1,12 +1,9 @@
 package logs_test
 
 import (
-	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"testing"
-	"testing/iotest"
 
 	"github.com/stretchr/testify/require"
 
@@ -47,23 +44,6 @@ func TestAnErrorWithoutATimeIsOverIfItsLogGoesOnWithAStart(t *testing.T) {
 		verdict := onlyReport(t, row.logs...).Summary[0].Text
 		require.Contains(t, verdict, "invalid setting", name)
 		require.Equal(t, row.isOver, strings.Contains(verdict, "that has ended"), name)
-	}
-}
-
-func TestALogThatBreaksOffGetsNoAllClear(t *testing.T) {
-	t.Parallel()
-	const handover = `
-S1 1m S1 [term 2] starts to transfer leadership to S2
-S1 1m S1 became follower at term 3
-S1 1m raft.node: S1 elected leader S2 at term 3`
-	founding := strings.Replace(foundingStory, "(S1)", "(S1 S2)", 1)
-	for allClear, story := range map[string]string{"show no trouble": founding, "Expect only a brief pause": founding + handover} {
-		whole := storyLogs(t, story)
-		require.Contains(t, explain(t, read(t, whole), logs.Options{}), allClear)
-
-		r := logs.NewReader()
-		require.Error(t, r.Read("S1", io.MultiReader(strings.NewReader(whole[0].text), iotest.ErrReader(errors.New("the disk is gone")))))
-		require.NotContains(t, explain(t, r, logs.Options{}), allClear)
 	}
 }
 

@@ -17,7 +17,7 @@ var (
 	// These forbid a start, are about clients or about future maintenance, or start a member without its old data, which is kept.
 	risksNoData = regexp.MustCompile("(?i)start (nothing|none|no member)|restart the clients|Restart members one at a time|" +
 		"start [^,]* with the settings that this prints|start it with a new data folder|Keep the old folder, and start")
-	copiesData = regexp.MustCompile("Before you start any member, copy its data folder|Copy the data folder|^Make a backup first.*(`cp |copy `)")
+	copiesData = regexp.MustCompile("Before you start any member, check that its volume is mounted, and copy its data folder|Copy the data folder|^Make a backup first.*(`cp |copy `)")
 )
 
 // requireCopyBeforeStart checks that no report calls a start safe, or advises one without a copy of the data. The functions that make
@@ -51,5 +51,5 @@ func TestNoCauseAdvisesAStartWithoutACopy(t *testing.T) {
 func TestTheOnlyCopyOfAWriteIsCopiedBeforeAStart(t *testing.T) {
 	t.Parallel()
 	report := explain(t, read(t, sample(t, "recoveries/start-overwrites-only-copy-3.5/*")), logs.Options{})
-	require.Contains(t, report, "Bring back kv-a. Before you start any member, copy its data folder")
+	require.Contains(t, report, "Bring back kv-a. Before you start any member, check that its volume is mounted, and copy its data folder")
 }

@@ -72,7 +72,7 @@ func TestEveryReportIsSafeAndShort(t *testing.T) {
 			require.Regexp(t, anyCommand, strings.Join(lines[:10], "\n"), about)
 		}
 		said := map[string]bool{}
-		for _, sentence := range sentenceEnd.Split(text, -1) {
+		for _, sentence := range sentenceEnd.Split(withoutSeen(text), -1) {
 			sentence = strings.TrimPrefix(sentence, "- ")
 			assert.False(t, said[sentence] && strings.Count(sentence, " ") > 1, "%s says twice: %s", name, sentence)
 			said[sentence] = true

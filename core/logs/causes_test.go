@@ -165,9 +165,9 @@ func TestCausesInSeveralLines(t *testing.T) {
 	}
 	const repair = "etcdctl alarm disarm"
 	for name, row := range map[string]struct{ lines, says, never string }{
-		"a flag that is unknown": {"flag provided but not defined: -x\nUsage:\n\n  etcd [flags]\n", "invalid setting", "no trouble"},
+		"a flag that is unknown": {"flag provided but not defined: -x\nUsage:\n\n  etcd [flags]\n", "invalid setting", "no later election"},
 		"a cleared alarm":        {alarm(":30.", "raised") + alarm(":31.", "disarmed"), "reached its quota", repair},
-		"an alarm that returns":  {alarm(":30.", "disarmed") + alarm(":31.", "raised"), repair, "no trouble"},
+		"an alarm that returns":  {alarm(":30.", "disarmed") + alarm(":31.", "raised"), repair, "no later election"},
 		"two sides of one trouble": {
 			warning("warn", `"slow fdatasync","took":"2s"`) + warning("warn", `"apply request took too long","took":"2s"`),
 			"Check the disk", "requests that read many keys",

@@ -44,6 +44,5 @@
 // The logs in testdata come from small clusters of real etcd servers, each with one deliberate fault or change.
 // TestCutLogsSayNothingFalse cuts them at random, and compares the report with truths.txt; -cuts sets how often, and -show-cuts
 // prints the reports. TestCombinedLogsGetNoNeedlessRepair combines two situations, and allows only the destructive steps that
-// repairs.txt lists. With -combinations 10000, about ten pairs fail, mostly because one file has both clusters, with lines that
-// name neither.
+// repairs.txt lists; -combinations sets how many.
 package logs

@@ -28,8 +28,5 @@ func Example() {
 	}
 	// Output:
 	// The leader, etcd-2, stopped suddenly, so the cluster had no leader for 1.4 s. [etcd-1.log:80]
-	// These logs show no failed request, but etcd logs only some of them.
-	// etcd-1 has led since 16:06:16.755; the logs end at 16:06:24. [etcd-1.log:97]
-	// etcd-2 is back.
-	// These logs cannot prove that writes work: an alarm can go unlogged. Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.
+	// etcd-1 became the leader at 16:06:16.755; the logs show no later election until 16:06:24, where they end. [etcd-1.log:97]
 }

@@ -55,7 +55,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 	t.Parallel()
 	for folder, row := range map[string]struct{ says, never []string }{
 		"healthy-start": {
-			says:  []string{"etcd-2 has led since 16:04:54.373; the logs end at 16:05:05", "These logs show no trouble", "144 ms late, and no member lost its leader"},
+			says:  []string{"etcd-2 became the leader at 16:04:54.373; the logs show no later election until 16:05:05", "144 ms late"},
 			never: []string{"no leader for", "What happened", "added"},
 		},
 		"leader-killed": {
@@ -65,7 +65,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 		},
 		"leader-paused": {
 			says: []string{"no working leader for 1.3 s", "The leader, etcd-1, probably froze for 12.0 s", "etcd-2 won term 3 at 16:05:22.507",
-				"Until 16:05:33.160, etcd-1 still thought it was the leader, so its clients could not write. Then it followed etcd-2.", "Probably the whole process froze", "etcd-2 also ran", "4 of 6 lines: at most 90 ms late"},
+				"Until 16:05:33.160, etcd-1 still thought it was the leader, so its clients could not write. Then it followed etcd-2.", "Probably the whole process froze", "etcd-2 also ran"},
 			never: []string{"the disk of", "stopped suddenly"},
 		},
 		"cut-off-no-prevote": {
@@ -80,7 +80,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 			never: []string{"stopped suddenly"},
 		},
 		"cut-off-prevote": {
-			says: []string{"never without a leader", "etcd-3 heard from no leader for 12.6 s", "It asked 9 times", "its term stayed the same",
+			says: []string{"no later election", "etcd-3 heard from no leader for 12.6 s", "It asked 9 times", "its term stayed the same",
 				"the others may say nothing at all"},
 			never: []string{"The cluster had no leader", "stood for election", "is off here"},
 		},
@@ -88,26 +88,26 @@ func TestReportsTellTheTruth(t *testing.T) {
 			says: []string{"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for 14.6 s",
 				"The loss of etcd-2 was one too many: one of three voters can neither elect a leader nor accept a write",
 				"stepped down at 16:07:16.112", "etcd-3 won term 3 at 16:07:29.424", "it started again at 16:07:28.980", "refused connections",
-				"etcd-3 has led since", "etcd-1 and etcd-2 are back.", "Find out why etcd-1 and etcd-2 stopped"},
+				"etcd-3 became the leader", "Find out why etcd-1 and etcd-2 stopped"},
 			never: []string{"Bring back", "Restart members", "and lost", "no leader", "power cut"},
 		},
 		"member-replaced": {
-			says: []string{"the cluster kept its leader", "etcd-2 stopped suddenly at 16:06:40.809", "16:06:44.855 etcd-2 was removed",
-				"16:06:47.902 etcd-4 was added as a learner", "16:06:55.962 etcd-4 was promoted", "From 16:06:40 to 16:06:55, no other voter could have failed"},
+			says: []string{"no later election", "etcd-2 stopped suddenly at 16:06:40.809", "16:06:44.855 etcd-2 was removed",
+				"16:06:47.902 etcd-4 was added as a learner", "16:06:55.962 etcd-4 was promoted", "could not have lost another voter"},
 			never: []string{"16:06:50.058", "etcd-2 was added"},
 		},
 		"restarted-too-fast": {
 			says: []string{"etcd-3 was told to stop while etcd-2 was down, so no write could succeed for 6.6 s", "The loss of etcd-3 was one too many",
-				"These logs show no failed request", "etcd-2 handed over to etcd-3", "etcd-3 handed over to etcd-1", "etcd-1 won term 5 at 14:29:56.299",
+				"etcd-2 handed over to etcd-3", "etcd-3 handed over to etcd-1", "etcd-1 won term 5 at 14:29:56.299",
 				"etcd-2 was told to stop at 14:29:46.883", "it started again at 14:29:55.956",
 				"Who or what sent the stop signal to etcd-2 and etcd-3",
-				"etcd-1 has led since", "etcd-2 and etcd-3 are back.", "Restart members one at a time"},
+				"etcd-1 became the leader", "Restart members one at a time"},
 			never: []string{"Bring back", "stopped suddenly", "Why etcd", "no leader", "on purpose at the same time"},
 		},
 		"slow-disk": {
 			says: []string{"A slow disk on etcd-1 left the cluster without a working leader for 1.2 s", "waited 1.3 s for one write", "14 disk writes took more than a second", "etcd-2 won term 3 at 16:08:25.246",
 				"reports such a write when it ends", "Writes of less than a second leave no line",
-				"At least 4 writes through etcd-1 failed between 16:08:26 and 16:08:43", "The keys of at least 3 of them were written after all", "the disk may still be slow", "\nThe disk of etcd-1 may still be slow.\n"},
+				"At least 4 writes through etcd-1 failed between 16:08:26 and 16:08:43", "The keys of at least 3 of them were written after all", "\nThe disk of etcd-1 may still be slow.\n"},
 			never: []string{"took up to 2.6 s", "stopped suddenly", "disk of etcd-2 was slow"},
 		},
 	} {

@@ -20,14 +20,14 @@ func TestACopyChangesNothing(t *testing.T) {
 		t.Run(folder, func(t *testing.T) {
 			t.Parallel()
 			all := plain(t, sample(t, folder+"/*"))
-			want := places.ReplaceAllString(explain(t, read(t, all), logs.Options{}), "")
+			want := places.ReplaceAllString(withoutSeen(explain(t, read(t, all), logs.Options{})), "")
 			for _, whole := range all {
 				lines := strings.SplitAfter(whole.text, "\n")
 				for name, part := range map[string][]string{"all of it": lines, "the begin": lines[:len(lines)*3/4], "the end": lines[len(lines)/4:]} {
 					copy := log{"copy.log", strings.Join(part, "")}
 					twice := log{"twice.log", whole.text + copy.text}
 					for place, copied := range [][]log{append([]log{copy}, all...), append(all[:3:3], copy), append(all[:3:3], twice)} {
-						require.Equal(t, want, places.ReplaceAllString(explain(t, read(t, copied), logs.Options{}), ""), "%s of %s, %d", name, whole.name, place)
+						require.Equal(t, want, places.ReplaceAllString(withoutSeen(explain(t, read(t, copied), logs.Options{})), ""), "%s of %s, %d", name, whole.name, place)
 					}
 				}
 			}

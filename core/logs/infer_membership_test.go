@@ -25,7 +25,7 @@ func TestMembersChangeWithoutALineOfRaft(t *testing.T) {
 	text := explain(t, read(t, all), logs.Options{})
 	for _, phrase := range []string{
 		"16:06:44.857 etcd-2 was removed.**\n- From 16:06:44, the cluster had two voters,", "16:06:47.902 etcd-4 was added as a learner",
-		"16:06:55.962 etcd-4 was promoted to a voter.**\n- From 16:06:55, the cluster had three voters,", "From 16:06:40 to 16:06:55, no other voter could have failed",
+		"16:06:55.962 etcd-4 was promoted to a voter.**\n- From 16:06:55, the cluster had three voters,", "could not have lost another voter",
 		"etcd-2 (15486e0d33829868), no longer a member",
 	} {
 		require.Contains(t, text, phrase)

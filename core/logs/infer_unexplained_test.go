@@ -11,10 +11,14 @@ import (
 	"glassraft/core/logs"
 )
 
-const (
-	allClear = " no trouble."
-	listed   = "## Lines that this report cannot explain\n\n"
-)
+const listed = "## Lines that this report cannot explain\n\n"
+
+// requireQuiet checks that a report has no cause and nothing unexplained, and so begins with its leader.
+func requireQuiet(t *testing.T, report string) {
+	t.Helper()
+	require.Regexp(t, `^\S+ became the leader at \S+; the logs show no later election until `, report)
+	require.NotContains(t, report, "cannot explain")
+}
 
 // warning returns a line of JSON from the time of healthy-start. rest is its message and its fields.
 func warning(level, rest string) string {
@@ -29,7 +33,7 @@ func healthyWith(t *testing.T, lines string) []log {
 	return all
 }
 
-func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
+func TestALineThatIsNotUnderstoodIsListed(t *testing.T) {
 	t.Parallel()
 	const info = `{"level":"info","ts":"2026-12-18T16:05:30.000000Z","msg":"saved snapshot"`
 	peer := regexp.MustCompile(`(\w+) became leader`).FindStringSubmatch(healthyWith(t, "")[1].text)[1]
@@ -71,13 +75,11 @@ func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
 			summary, list, _ := strings.Cut(regexp.MustCompile(`log:\d+`).ReplaceAllString(text, "log:N"), listed)
 			require.Contains(t, list, row.says)
 			require.Contains(t, summary, "that this report cannot explain")
-			require.NotContains(t, text, "no trouble")
-			require.NotContains(t, text, "never without a leader")
 		})
 	}
 }
 
-func TestNoAllClearWithAKnownCause(t *testing.T) {
+func TestAKnownCauseShowsInAHealthyCluster(t *testing.T) {
 	t.Parallel()
 	peer := regexp.MustCompile(`(\w+) became leader`).FindStringSubmatch(healthyWith(t, "")[1].text)[1]
 	aboutPeer := `,"remote-peer-id":"` + peer + `"`
@@ -96,12 +98,12 @@ func TestNoAllClearWithAKnownCause(t *testing.T) {
 			reports, err := read(t, healthyWith(t, row.lines)).Explain(logs.Options{})
 			require.NoError(t, err)
 			require.Contains(t, reports[0].Causes, row.cause)
-			require.NotRegexp(t, "no trouble|never without a leader|no request took longer", reports[0].String())
+			require.NotContains(t, reports[0].String(), "the slowest of these took", "they are not harmless")
 		})
 	}
 }
 
-func TestAllClearWithHarmlessLines(t *testing.T) {
+func TestHarmlessLinesAreNotListed(t *testing.T) {
 	t.Parallel()
 	for name, lines := range map[string]string{
 		"info":                warning("info", `"a new message","error":"whatever"`),
@@ -113,38 +115,31 @@ func TestAllClearWithHarmlessLines(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			text := explain(t, read(t, healthyWith(t, lines)), logs.Options{})
-			require.Contains(t, text, allClear)
-			require.NotContains(t, text, "cannot explain")
+			requireQuiet(t, explain(t, read(t, healthyWith(t, lines)), logs.Options{}))
 		})
 	}
 }
 
 // Up to 3.4, etcd writes to the journal without levels.
-func TestAllClearWithoutLevels(t *testing.T) {
+func TestRoutineLinesWithoutLevelsAreNotListed(t *testing.T) {
 	t.Parallel()
 	all := plain(t, sample(t, "healthy-late-start-3.4/*"))
-	require.Contains(t, explain(t, read(t, all), logs.Options{}), allClear)
+	requireQuiet(t, explain(t, read(t, all), logs.Options{}))
 	for i := range all {
 		all[i].text = regexp.MustCompile(`(?m)^\d+-\d+-\d+ (\S+) \w \| [\w/]+: `).ReplaceAllString(all[i].text, "Dec 26 $1 host etcd[8]: ")
 		all[i].text = regexp.MustCompile(`(?m)^raft\S+ (\S+) INFO: `).ReplaceAllString(all[i].text, "Dec 26 $1 host etcd[8]: ")
 		require.NotContains(t, all[i].text, " | ")
 	}
-	require.Contains(t, explain(t, read(t, all), logs.Options{}), allClear)
+	requireQuiet(t, explain(t, read(t, all), logs.Options{}))
 }
 
-func TestSkippedFilesLimitTheAllClear(t *testing.T) {
+func TestFilesThatAreNoLogsOfEtcdAreNamed(t *testing.T) {
 	t.Parallel()
 	all, packed := healthyWith(t, ""), log{"other.bin", "\xfdunknown\x00\x00\x04"}
-	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "The logs that this report can read show no trouble. It skipped other.bin.")
+	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "other.bin has no lines about raft")
 
-	text := explain(t, read(t, []log{all[0], all[1], packed}), logs.Options{})
-	require.Contains(t, text, "This report cannot read other.bin, so it may miss something.", "it may be the missing log")
-	require.NotContains(t, text, "no trouble")
-
-	text = explain(t, read(t, append(all, log{"before.txt", "panic: boom\n"})), logs.Options{})
+	text := explain(t, read(t, append(all, log{"before.txt", "panic: boom\n"})), logs.Options{})
 	require.Contains(t, text, "One fatal error: `panic: boom` [before.txt:1]")
-	require.NotContains(t, text, "no trouble")
 }
 
 func TestWarningsWithoutALeader(t *testing.T) {
@@ -155,9 +150,7 @@ func TestWarningsWithoutALeader(t *testing.T) {
 		text := explain(t, read(t, []log{{"a.log", before + strings.Repeat(rejected, 453)}}), logs.Options{})
 		require.True(t, strings.HasPrefix(text, "The logs have 453 warnings or errors that this report cannot explain. "+
 			"The most frequent one is `rejected connection`, with the error `remote error: tls: internal error`.\n"), text)
-		require.NotContains(t, text, "no trouble")
 	}
-	require.NotContains(t, explain(t, read(t, []log{{"a.log", strings.Repeat(start, 4)}}), logs.Options{}), "no trouble")
 
 	_, err := read(t, []log{{"a.log", `{"level":"warn","caller":"operator/main.go:1","msg":"no licence"}`}}).Explain(logs.Options{})
 	require.ErrorIs(t, err, logs.ErrNoRaft, "another program wrote it")
@@ -166,16 +159,13 @@ func TestWarningsWithoutALeader(t *testing.T) {
 func TestUnexplainedLinesBesideAnIncident(t *testing.T) {
 	t.Parallel()
 	all := plain(t, sample(t, "leader-killed/*"))
-	const reassurance = "etcd-2 is back."
 	text := explain(t, read(t, all), logs.Options{})
-	require.Contains(t, text, reassurance)
 	require.NotContains(t, text, "cannot explain", "the stop of the leader explains the broken connections")
 
 	all[0].text = strings.ReplaceAll(all[0].text, "unexpected EOF", "x509: certificate has expired")
 	text = explain(t, read(t, all), logs.Options{})
 	require.Contains(t, text, "The leader, etcd-2, stopped suddenly")
 	require.Contains(t, text, listed+"- 2 warnings: `lost TCP streaming connection with remote peer`, with the error `x509: certificate has expired`")
-	require.NotContains(t, text, reassurance)
 }
 
 func TestUnexplainedLinesStayWithTheirCluster(t *testing.T) {
@@ -185,7 +175,7 @@ func TestUnexplainedLinesStayWithTheirCluster(t *testing.T) {
 	reports, err := read(t, append(healthyWith(t, ""), other...)).Explain(logs.Options{})
 	require.NoError(t, err)
 	require.Len(t, reports, 2)
-	require.Contains(t, reports[0].String(), allClear)
+	requireQuiet(t, reports[0].String())
 	require.Len(t, reports[1].Unexplained, 1)
 }
 

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -168,12 +169,14 @@ func exports() map[string]func([]stored) string {
 	return all
 }
 
+var namesFile = regexp.MustCompile(`^(Read|Line numbers in|The last line of|The last error of) `)
+
 // essence returns the report of some logs without what depends on their form, and the messages of the lines that it cites.
 func essence(t *testing.T, all []log) (text string, cited []string) {
 	t.Helper()
 	a := accounts(t, all)[0]
 	for _, p := range a.Report {
-		if strings.HasPrefix(p.Text, "Read ") || strings.HasPrefix(p.Text, "Line numbers in ") {
+		if namesFile.MatchString(p.Text) {
 			continue
 		}
 		text += p.Text + "\n"
@@ -331,6 +334,6 @@ func TestFormsThatAreNotReadAreNamed(t *testing.T) {
 		require.NotContains(t, err.Error(), "no line of etcd")
 	}
 	text := accounts(t, append(sample(t, "healthy-start/*"), log{"db", database}))[0].Text
-	require.Contains(t, text, "no trouble")
+	requireQuiet(t, text)
 	require.Contains(t, text, "A file was skipped: `db: it is not a log")
 }

@@ -143,7 +143,7 @@ func broken(width int) func(string) string {
 func TestEveryFormGivesTheSameReport(t *testing.T) {
 	t.Parallel()
 	for _, folder := range []string{"leader-killed", "slow-disk"} {
-		want := places.ReplaceAllString(explain(t, read(t, sample(t, folder+"/*")), logs.Options{}), "")
+		want := places.ReplaceAllString(withoutSeen(explain(t, read(t, sample(t, folder+"/*")), logs.Options{})), "")
 		for name, form := range forms {
 			t.Run(folder+" from "+name, func(t *testing.T) {
 				t.Parallel()
@@ -151,7 +151,11 @@ func TestEveryFormGivesTheSameReport(t *testing.T) {
 				for i := range all {
 					all[i].text = form(all[i].text)
 				}
-				require.Equal(t, want, places.ReplaceAllString(explain(t, read(t, all), logs.Options{}), ""))
+				want := want
+				if name == "k3s" { // It has no etcdctl.
+					want = regexp.MustCompile(" Once the writes pause, .*").ReplaceAllString(want, "")
+				}
+				require.Equal(t, want, places.ReplaceAllString(withoutSeen(explain(t, read(t, all), logs.Options{})), ""))
 			})
 		}
 	}
@@ -205,7 +209,7 @@ func TestAMissingLogIsNamed(t *testing.T) {
 		text := explain(t, read(t, slices.Delete(all, missing, missing+1)), logs.Options{})
 		require.Contains(t, text, fmt.Sprintf("What etcd-%d saw: its log is missing.", missing+1))
 		require.Contains(t, text, "no leader for 1.4 s")
-		require.Contains(t, text, "etcd-1 has led since 16:06:16.75")
+		require.Contains(t, text, "etcd-1 became the leader at 16:06:16.75")
 	}
 }
 
@@ -262,7 +266,7 @@ func TestClocksThatDisagreeAreAligned(t *testing.T) {
 			all[row.member].text = each(func(line string, at time.Time) string {
 				return strings.Replace(line, at.Format("2006-01-02T15:04:05.000000Z"), at.Add(row.ahead).Format("2006-01-02T15:04:05.000000Z"), 1)
 			})(all[row.member].text)
-			got := places.ReplaceAllString(explain(t, read(t, all), logs.Options{}), "")
+			got := places.ReplaceAllString(withoutSeen(explain(t, read(t, all), logs.Options{})), "")
 			require.Contains(t, got, row.says)
 			require.Equal(t, strings.Split(want, "\n")[0], strings.Split(got, "\n")[0])
 			require.Contains(t, got, "etcd-1 won term 3 at 16:06:16.75")

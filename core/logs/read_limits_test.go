@@ -70,7 +70,7 @@ func TestEndlessLogsAreRefused(t *testing.T) {
 				r = logs.NewReader()
 			}
 			require.ErrorContains(t, r.Read("endless", row.log), row.says)
-			require.NotContains(t, explain(t, r, logs.Options{}), "no trouble")
+			require.Contains(t, explain(t, r, logs.Options{}), "a part of the logs could not be read")
 		})
 	}
 }

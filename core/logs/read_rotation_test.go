@@ -111,7 +111,7 @@ func TestALogThatBeginsDuringAStart(t *testing.T) {
 func TestOnlyTheLinesOfRaft(t *testing.T) {
 	t.Parallel()
 	for folder, says := range map[string]string{
-		"healthy-start": "These lines show no trouble, but they are only a part",
+		"healthy-start": "S3 became the leader at 16:04:54.373",
 		"leader-killed": "S2, the leader of term 2, stopped between 16:06:08.262 and 16:06:24.409",
 	} {
 		all := plain(t, sample(t, folder+"/*"))

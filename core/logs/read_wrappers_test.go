@@ -13,7 +13,7 @@ import (
 func TestWrappersAndNotesAreNoLinesOfTheirOwn(t *testing.T) {
 	t.Parallel()
 	same := func(line string) string { return line }
-	for name, row := range map[string]struct {
+	for _, row := range map[string]struct {
 		before string
 		wrap   func(line string) string
 	}{
@@ -34,7 +34,7 @@ func TestWrappersAndNotesAreNoLinesOfTheirOwn(t *testing.T) {
 				all[i].text += row.wrap(strings.TrimSuffix(line, "\n")) + "\n"
 			}
 		}
-		require.Regexp(t, `^These logs show no trouble\.`, explain(t, read(t, all), logs.Options{}), name)
+		requireQuiet(t, explain(t, read(t, all), logs.Options{}))
 	}
 }
 

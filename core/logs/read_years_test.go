@@ -31,6 +31,6 @@ func TestAJournalThatBeginsInTheNewYear(t *testing.T) {
 		text := explain(t, read(t, order), logs.Options{})
 		require.NotContains(t, text, "clock")
 		require.Contains(t, text, "host2, the leader of term 2, stopped between 31 Dec 23:59:52")
-		require.Contains(t, text, "host1 has led since 1 Jan 00:00:00")
+		require.Contains(t, text, "host1 became the leader at 1 Jan 00:00:00")
 	}
 }

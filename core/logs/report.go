@@ -21,6 +21,7 @@ type Report struct {
 	Date      string     // the date of the first line, with its time zone: "18 December 2026, UTC"; empty if unknown
 	Causes    []string   // the ids of the troubles that were found, such as "wal-damaged", the most important first
 	Summary   []Claim    // the main points in a few sentences; the first is the verdict
+	Seen      []Claim    // how each member last started, and the last error and the last line of each log
 	Incidents []Incident // sorted by time
 	Omitted   int        // the number of less harmful incidents that were left out of Incidents
 	// Unexplained are the warnings, errors and unreadable lines that the report does not account for: fatal
@@ -74,14 +75,14 @@ type Advice struct {
 }
 
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
-// any of the lines.
+// any of the lines; the error then quotes the last error and the last line of each text that has an error.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	var all []*Report
 	for _, d := range r.analyse() {
 		all = append(all, r.report(d, o))
 	}
 	if len(all) == 0 {
-		return nil, ErrNoRaft
+		return nil, r.refusal(o)
 	}
 	return all, nil
 }
@@ -105,6 +106,7 @@ func (r *Reader) report(d *analysis.Cluster, o Options) *Report {
 	w.describeFindings()
 	w.writeIncidents() // must come first, because the summary may list the incidents
 	w.writeSummary()
+	w.writeSeen()
 	w.writeUnexplained()
 	w.writeLeaders()
 	w.writeHarmless()
@@ -196,6 +198,7 @@ func (r *Report) passages(script func(*analysis.LeaderGap) string) recording.Rep
 	for _, a := range r.Next {
 		add(a.passage())
 	}
+	list("What was seen", r.Seen)
 	if len(r.Incidents) > 0 {
 		title := "What happened"
 		if r.Date != "" {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -103,3 +104,8 @@ func summaryOf(t testing.TB, r *logs.Reader, o logs.Options) (text string) {
 	}
 	return text
 }
+
+var seenSection = regexp.MustCompile(`\n## What was seen\n\n(- .*\n)+`)
+
+// withoutSeen returns a report without the section that names its files and quotes them as they are.
+func withoutSeen(report string) string { return seenSection.ReplaceAllString(report, "") }

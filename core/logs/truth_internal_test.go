@@ -128,19 +128,3 @@ func (s span) touches(from, to record.Time) bool { return s.from <= to && from <
 func anyTouches(spans []span, from, to record.Time) bool {
 	return from <= to && slices.ContainsFunc(spans, func(s span) bool { return s.touches(from, to) })
 }
-
-// troubles returns the periods that rule out an all-clear. Planned stops and handovers are not among them.
-func (tr *truth) troubles() []span {
-	all := tr.find("", "cut-off", "frozen", "slow", "full", "strays")
-	for _, s := range tr.find("", "runs") {
-		if s.end != "" && s.end != "signal" {
-			all = append(all, span{from: s.to, to: s.to})
-		}
-	}
-	for _, s := range tr.outages() {
-		if s.end != "" && s.end != "handover" && s.end != "shutdown" {
-			all = append(all, s)
-		}
-	}
-	return all
-}

@@ -44,10 +44,7 @@ func (c cut) reports(t *testing.T) (causes []string, text string) {
 // hasSeveralWriters reports whether a cluster's logs are those of more than one member.
 func (tr *truth) hasSeveralWriters() bool { return len(tr.logs) > 1 && len(tr.names) > 1 }
 
-var (
-	destructiveAdvice = regexp.MustCompile("data folder aside|snapshot restore|once with `--force-new-cluster`")
-	allClearSentence  = regexp.MustCompile("no trouble|only planned changes|never without a leader| (is|are) back")
-)
+var destructiveAdvice = regexp.MustCompile("data folder aside|snapshot restore|once with `--force-new-cluster`")
 
 // Without the lines about a slow disk or a pause, which name no member, a report knows less about why a leader was lost.
 var vaguerCauses = map[string][]string{analysis.IDSlowDisk: {analysis.IDLeaderLost}, analysis.IDLeaderFrozen: {analysis.IDLeaderLost}}
@@ -70,7 +67,6 @@ func TestMixedLogsShowNoOtherFailures(t *testing.T) {
 			require.Contains(t, text, "all.log "+mixedNote)
 			require.Contains(t, text, "Give each member's log as a file of its own")
 			require.NotRegexp(t, destructiveAdvice, text)
-			require.NotRegexp(t, allClearSentence, text)
 			tr.check(t, whole.merged(false))
 			r := whole.merged(false).read(t)
 			for _, d := range r.analyse() {

@@ -200,11 +200,10 @@ type saying struct {
 }
 
 var sentenceRules = []sentenceRule{
-	{pattern: `NAME (?:has led since|won an election at) TIME`, holds: (*oracle).tookOver},
-	{pattern: `one leader: NAME, since TIME`, holds: (*oracle).tookOver},
+	{pattern: `NAME became the leader at TIME`, holds: (*oracle).tookOver},
 	{pattern: `NAME (?:won|led) term TERM (?:at|from) TIME`, holds: (*oracle).tookOver},
 	{pattern: `^Term TERM: NAME, from TIME`, holds: (*oracle).tookOver},
-	{pattern: `NAME (?:has led since|leads[.,]|leads$)`, holds: func(o *oracle, s saying) bool { return o.leadsAtEnd(s.name) }},
+	{pattern: `NAME (?:became the leader at .* no later election|is the last leader|leads[.,]|leads$)`, holds: func(o *oracle, s saying) bool { return o.leadsAtEnd(s.name) }},
 	{pattern: `Nobody leads|could succeed from \S+ on|no \w+ until the end`, holds: func(o *oracle, _ saying) bool {
 		return anyTouches(o.outages(), o.lastSeen(), o.end()+closeDelay)
 	}},
@@ -217,9 +216,6 @@ var sentenceRules = []sentenceRule{
 			total += min(outage.to, o.end()) - min(outage.from, o.end())
 		}
 		return s.low <= total+2*o.slack()
-	}},
-	{pattern: `never without a leader`, holds: func(o *oracle, _ saying) bool {
-		return !anyTouches(o.outages()[1:], -forever, o.lastSeen())
 	}},
 	{pattern: `NAME was away for LENGTH`, holds: func(o *oracle, s saying) bool {
 		return o.lasted(s, between(o.find(s.name, "runs", "strays")), closeDelay)
@@ -241,22 +237,7 @@ var sentenceRules = []sentenceRule{
 		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-3*record.Second-o.slack(), o.end())
 	}},
 	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
-	{pattern: `These logs show no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
-	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
-		return !slices.ContainsFunc(o.an.Cluster.Absences, func(a *analysis.Absence) bool {
-			name := o.names[a.Member.ID]
-			return !endedBy("signal")(o, saying{name: name}) && !(a.Ending == analysis.EndRemoval && o.wasRemovedWhileRunning(name))
-		})
-	}},
-	{pattern: `NAME (?:is|are) back\.`, holds: (*oracle).isBack},
 	{pattern: `\b0 ms`, holds: func(*oracle, saying) bool { return false }, rare: true},
-}
-
-// wasRemovedWhileRunning reports whether a member's removal is what ended the process that ran at that time.
-func (o *oracle) wasRemovedWhileRunning(name string) bool {
-	return slices.ContainsFunc(o.find(name, "runs"), func(s span) bool {
-		return s.end == "removal" && slices.ContainsFunc(o.find(name, "removed"), func(r span) bool { return s.touches(r.from, r.from) })
-	})
 }
 
 func (o *oracle) tookOver(said saying) bool {
@@ -283,11 +264,6 @@ func endedBy(ways ...string) func(*oracle, saying) bool {
 
 func had(verbs ...string) func(*oracle, saying) bool {
 	return func(o *oracle, said saying) bool { return len(o.find(said.name, verbs...)) > 0 }
-}
-
-// isBack reports whether a member ran shortly before the logs end.
-func (o *oracle) isBack(said saying) bool {
-	return anyTouches(o.find(said.name, "runs"), o.lastSeen(), o.end()+startupDelay)
 }
 
 var compiledRules = func() (all []*regexp.Regexp) {

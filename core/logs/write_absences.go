@@ -72,10 +72,8 @@ func (w *reportWriter) explainReturn(a *analysis.Absence) []Claim {
 	switch f := w.Cluster.OwnClusterStartDuring(a); {
 	case f != nil:
 		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.FormatTime(f.At, f.Coarse), a.Member.Name)}
-	case slices.Contains(w.Cluster.Shutdown, a) || a.Ending == analysis.EndRemoval && !a.Returned:
+	case slices.Contains(w.Cluster.Shutdown, a) || !a.Returned && (a.Ending == analysis.EndRemoval || a.Unseen()):
 		return nil
-	case !a.Returned && a.Unseen():
-		return []Claim{w.claim(nil, "These logs show no connection to %s.", a.Member.Name)}
 	case !a.Returned:
 		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.Member.Name)}
 	case a.EndedEarlier:

@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"glassraft/core/internal/english"
@@ -15,11 +14,9 @@ import (
 // writeHarmless lists the lines that look alarming but are not.
 func (w *reportWriter) writeHarmless() {
 	add := func(c Claim) { w.out.Harmless = append(w.out.Harmless, c) }
-	var late []*fact.Fact
-	lateLines, allLate, longest := 0, 0, record.Time(0)
-	requests, slowest := 0, record.Time(0)
-	var old []*fact.Fact
-	proofs, explains := w.gapEvidenceSeconds(), map[*fact.Fact]bool{}
+	requests, slowest, latest := 0, record.Time(0), record.Time(0)
+	var late, old []*fact.Fact
+	explains := map[*fact.Fact]bool{}
 	for _, g := range w.Cluster.Gaps {
 		for _, f := range g.Evidence {
 			explains[f] = true
@@ -30,24 +27,17 @@ func (w *reportWriter) writeHarmless() {
 		case f.Kind == fact.SlowRequest:
 			requests, slowest = requests+int(f.Count), max(slowest, f.Took)
 		case f.Kind == fact.LateHeartbeat:
-			allLate += int(f.Count)
-			if !proofs.near(f) {
-				late, lateLines, longest = append(late, f), lateLines+int(f.Count), max(longest, f.Took)
-			}
+			late, latest = append(late, f), max(latest, f.Took)
 		case f.Kind == fact.IgnoredVoteRequest && !explains[f], f.Kind == fact.RefusedVote && w.isLateVoteRejection(f):
 			old = append(old, f)
 		}
 	}
 	doubted := w.Cluster.Unexplained.Kinds
 	if requests > 0 && slowest < record.Second && !doubted[fact.SlowRequest] && !doubted[fact.SlowResponse] {
-		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. %s reports everything above 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
+		add(w.claim(nil, "\"Took too long\", %s: the slowest of these took %s. %s reports everything above 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
 	}
-	if len(late) > 0 && !doubted[fact.LateHeartbeat] {
-		which := ""
-		if lateLines < allLate { // The remaining lines coincide with a lost leader, so they are not harmless.
-			which = fmt.Sprintf(", %d of %d lines", lateLines, allLate)
-		}
-		add(w.claim(late, "\"Failed to send out heartbeat on time\"%s: at most %s late, and no member lost its leader over it. The line blames a slow disk, whatever the reason.", which, wording.FormatDuration(longest)))
+	if len(late) > 0 && latest < w.Cluster.ElectionTimeout/2 && !doubted[fact.LateHeartbeat] {
+		add(w.claim(late, "\"Failed to send out heartbeat on time\": at most %s late, which is far less than an election timeout. The line blames a slow disk, whatever the reason.", wording.FormatDuration(latest)))
 	}
 	if len(old) > 0 && len(w.Cluster.Leaderships) > 0 {
 		add(w.claim(old, "\"Ignored MsgVote\" or \"rejected MsgVote\" after an election, also with MsgPreVote: a member that has a leader does not vote for another. Old requests can arrive late, and all at once."))
@@ -66,34 +56,6 @@ func (w *reportWriter) isLateVoteRejection(f *fact.Fact) bool {
 	return r != nil && r.Term >= f.Term && f.At > r.From
 }
 
-// memberSeconds is a set of (member, second) pairs, each of which says that the member logged a line in
-// that second.
-type memberSeconds map[memberSecond]bool
-
-type memberSecond struct {
-	member fact.ID
-	second record.Time
-}
-
-// gapEvidenceSeconds returns the seconds in which members wrote the lines that explain the loss of a
-// leader.
-func (w *reportWriter) gapEvidenceSeconds() memberSeconds {
-	all := memberSeconds{}
-	for _, g := range w.Cluster.Gaps {
-		for _, f := range g.Evidence {
-			all[memberSecond{f.Member, f.At / record.Second}] = true
-		}
-	}
-	return all
-}
-
-// near reports whether the set has the fact's member with the same or an adjacent second. This catches the
-// copies of a line that etcd logs once for each peer.
-func (m memberSeconds) near(f *fact.Fact) bool {
-	second := f.At / record.Second
-	return m[memberSecond{f.Member, second}] || m[memberSecond{f.Member, second - 1}] || m[memberSecond{f.Member, second + 1}]
-}
-
 // writeUnknowns lists what the logs cannot show, so that readers don't mistake silence for health.
 func (w *reportWriter) writeUnknowns() {
 	add := func(format string, args ...any) {
@@ -104,6 +66,9 @@ func (w *reportWriter) writeUnknowns() {
 	}
 	for _, missing := range w.missingParts() {
 		add("%s", missing)
+	}
+	if w.IsEtcd() && w.Cluster.WorkingLeadership() != nil {
+		add("Whether writes work: a frozen member, an alarm or a full database can go unlogged. Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.")
 	}
 	var doubts []string
 	who := map[string][]string{} // the members that each open question is about

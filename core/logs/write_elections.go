@@ -74,9 +74,5 @@ func (w *reportWriter) explainCandidacies(m *analysis.Member, candidacies []*ana
 	if len(refusers) == 0 {
 		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.Name, noun, say.List(wording.ElideTerms(terms)))}
 	}
-	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.Name, noun, say.List(wording.ElideTerms(terms)), say.List(refusers), reason)}
-	if len(candidacies) > 1 {
-		claims = append(claims, w.claim(proofs, "Each attempt made the others wait again before they stood themselves."))
-	}
-	return claims
+	return []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.Name, noun, say.List(wording.ElideTerms(terms)), say.List(refusers), reason)}
 }

@@ -7,7 +7,6 @@ import (
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
-	"glassraft/core/say"
 )
 
 // gapIncident returns the incident that explains a period without a leader.
@@ -81,8 +80,7 @@ func (w *reportWriter) explainCause(g *analysis.LeaderGap) []Claim {
 		return []Claim{w.claim(g.Evidence[:1], "%d old vote requests from %s arrived at once, so it had been cut off and had stood for election again and again.", g.Evidence[0].Count, g.Disruptor.Name),
 			w.guess(g.Evidence[1:], "Probably its higher term unseated %s.", last)}
 	case g.Disruptor != nil:
-		return []Claim{w.claim(g.Evidence, "%s had lost %s. When it reached the others again, they had no leader either.", g.Disruptor.Name, last),
-			w.guess(nil, "Probably they had one until then, and the higher term of %s unseated it.", g.Disruptor.Name)}
+		return []Claim{w.claim(g.Evidence, "%s had lost %s. When it reached the others again, they had no leader either.", g.Disruptor.Name, last)}
 	}
 	return []Claim{w.claim(g.Evidence, "The others heard nothing more from %s. These logs do not say why.", last)}
 }
@@ -118,11 +116,7 @@ func (w *reportWriter) explainQuorumLoss(g *analysis.LeaderGap, leader string) [
 		names, ends = append(names, a.Member.Name), append(ends, a.StopEvidence())
 	}
 	if last := len(names) - 1; last >= 0 {
-		coped := ""
-		if last > 0 {
-			coped = fmt.Sprintf("The cluster coped without %s. ", say.List(names[:last]))
-		}
-		claims = append(claims, w.claim(ends, "%sThe loss of %s was one too many: %s of %s voters can neither elect a leader nor accept a write.", coped, names[last], wording.SpellNumber(voters-len(names)), wording.SpellNumber(voters)))
+		claims = append(claims, w.claim(ends, "The loss of %s was one too many: %s of %s voters can neither elect a leader nor accept a write.", names[last], wording.SpellNumber(voters-len(names)), wording.SpellNumber(voters)))
 	}
 	return append(claims, w.claim(g.Evidence, "%s stepped down at %s, because it could not reach a majority of the %s voters.", leader, w.FormatTime(g.Evidence[0].At, g.Evidence[0].Coarse), wording.SpellNumber(voters)))
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
@@ -78,9 +77,6 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 		if incident, at := w.slowDiskIncident(m); at > 0 {
 			add(at, record.Hour, func() Incident { return incident })
 		}
-		if len(m.Processes) > 0 && w.Cluster.LogBeginsWithRestart(m) && !slices.ContainsFunc(w.Cluster.Absences, func(a *analysis.Absence) bool { return a.Member == m }) {
-			add(m.Processes[0].From, record.Second, func() Incident { return w.restartIncident(m) })
-		}
 	}
 	copied := map[*analysis.Member]*fact.Fact{} // the last line about a snapshot for each member
 	for _, f := range w.Cluster.Facts {
@@ -129,31 +125,17 @@ func (w *reportWriter) absenceIncident(a *analysis.Absence) Incident {
 	return i
 }
 
-// restartIncident explains a restart whose previous process is not in the logs.
-func (w *reportWriter) restartIncident(m *analysis.Member) Incident {
-	start := analysis.First(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })
-	return Incident{When: w.FormatTime(m.Processes[0].From, start.Coarse), Title: m.Name + " started again", Claims: []Claim{
-		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, `kubectl logs --previous` shows it.", start.Term)}}
-}
-
 // isolationIncident explains a period in which one member had no leader while the others had one.
 func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until record.Time) Incident {
 	name := l.Member.Name
 	i := Incident{When: w.FormatTime(l.From, l.LostLine.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, wording.FormatDuration(until-l.From))}
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
-	if r := w.Cluster.LeaderAt(l.From); w.Cluster.LeaderStayed(r, l) {
-		working := ""
-		if advice.AllowsAllClear(w.Cluster) {
-			working = ", and they kept working"
-		}
-		add(w.claim([]*fact.Fact{l.LostLine, l.FoundLine}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.Leader.Name, working, name))
-	} else {
-		add(w.claim([]*fact.Fact{l.LostLine}, "Clients of %s could not write. Nobody answered it, so its log cannot tell whether the others had a leader.", name))
+	add(w.claim([]*fact.Fact{l.LostLine, l.FoundLine}, "Clients of %s could not write.", name))
+	if !w.Cluster.LeaderStayed(w.Cluster.LeaderAt(l.From), l) {
+		add(w.claim(nil, "Nobody answered %s, so its log cannot tell whether the others had a leader.", name))
 	}
 	if f := w.firstTimeout(l, until); f != nil {
 		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.Cluster.ByID[f.Member].Name, w.Cluster.ByID[f.Peer].Name))
-	} else if w.Cluster.WasProbablyCutOff(l) {
-		add(w.guess([]*fact.Fact{l.LostLine}, "Probably %s was cut off from them.", name))
 	}
 	own := analysis.FactsBetween(l.Member.Facts, l.From-record.Second, until)
 	rounds := analysis.Filter(own, func(f *fact.Fact) bool { return f.IsAny(fact.BecamePreCandidate, fact.BecameCandidate) })
@@ -165,7 +147,7 @@ func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until rec
 	case preVotes > 0 && l.FoundLine == nil:
 		add(w.claim(rounds[:1], "It asked %s whether it could win an election, in vain.", wording.FormatOccurrences(preVotes)))
 	case preVotes > 0:
-		add(w.claim(rounds[:1], "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same, so its return disturbed nobody.", wording.FormatOccurrences(preVotes)))
+		add(w.claim(rounds[:1], "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same.", wording.FormatOccurrences(preVotes)))
 	}
 	return i
 }
@@ -214,22 +196,18 @@ func (w *reportWriter) membershipIncident(before, after analysis.Membership) Inc
 // time is 0 if there were none, or if the only one is already reported as the cause of a lost leader.
 func (w *reportWriter) slowDiskIncident(m *analysis.Member) (Incident, record.Time) {
 	slow := analysis.Filter(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk })
-	if len(slow) == 0 || len(slow) == 1 && w.gapEvidenceSeconds().near(slow[0]) {
+	isCause := func(g *analysis.LeaderGap) bool { return slices.Contains(g.Evidence, slow[0]) }
+	if len(slow) == 0 || len(slow) == 1 && slices.ContainsFunc(w.Cluster.Gaps, isCause) {
 		return Incident{}, 0
 	}
 	first, last := slow[0], slow[len(slow)-1]
 	begin := first.At - first.Took
 	i := Incident{When: w.FormatTime(begin, first.Coarse), Title: "the disk of " + m.Name + " was slow"}
 	i.Claims = []Claim{w.claim(slow, "%s took more than a second, up to %s. The last one ended at %s.", say.Capitalise(english.CountInProse(len(slow), "disk write")), wording.FormatDuration(slices.MaxFunc(slow, byDuration).Took), w.FormatTime(last.At, last.Coarse))}
-	i.Claims = append(i.Claims, w.explainRecurrence(m, last.At, w.Cluster.GracePeriod(), "slow write", "the disk may still be slow")...)
 	meanwhile := analysis.FactsBetween(m.Facts, begin, last.At+w.Cluster.ElectionTimeout)
 	if requests := analysis.Filter(meanwhile, func(f *fact.Fact) bool { return f.Kind == fact.SlowRequest }); len(requests) > 0 {
 		waited := slices.MaxFunc(requests, byDuration)
 		i.Claims = append(i.Claims, w.claim([]*fact.Fact{waited}, "One request waited %s to be applied.", wording.FormatDuration(waited.Took)))
-	}
-	covers := func(o *analysis.Member) bool { return o != m && len(o.Facts) > 0 && o.Facts[0].At <= last.At }
-	if slices.ContainsFunc(w.Cluster.Members, covers) && !slices.ContainsFunc(w.Cluster.Facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk && f.Member != m.ID }) {
-		i.Claims = append(i.Claims, w.guess(nil, "Only this member reports slow writes, so the cause is probably its own disk, not the load on the cluster."))
 	}
 	return i, begin
 }

@@ -178,9 +178,6 @@ func (w *reportWriter) describeDowntime(down *analysis.Downtime) description {
 	} else if w.Cluster.End > 0 && !a.HasUnknownStart() && (!a.BeganEarlier() || a.TimedOut()) {
 		text += " at " + w.FormatTime(a.From, true)
 	}
-	if down.KeptLeader {
-		text += ", but the cluster kept its leader"
-	}
 	d := summaryOnly(w.claim([]*fact.Fact{a.StopEvidence()}, "%s.", text))
 	if down.Count > 1 {
 		d.summary = append(d.summary, w.claim(nil, "The logs show %d such absences in all.", down.Count))

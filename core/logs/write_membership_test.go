@@ -43,8 +43,8 @@ func TestChangesOfMembersAndSizesAreReadRight(t *testing.T) {
 		"a later promotion succeeds": {jsonLog(leads, learner, refused, promoted), "A later change succeeded, at 09:15:30", "promote it again"},
 		"raft 3.7 lists the ids in hexadecimal": {jsonLog(leads, "10 info aaaa switched to configuration voters=(aaaa) learners=(1234)",
 			"30 info aaaa switched to configuration voters=(1234 aaaa)"), "(1234)", "4d2"},
-		"a database with room":          {jsonLog(leads, quota, "10"+size+"1900000"), "one leader", "quota"},
-		"a database without a quota":    {jsonLog(leads, "10"+size+"3000000000"), "one leader", "quota"},
+		"a database with room":          {jsonLog(leads, quota, "10"+size+"1900000"), "became the leader", "quota"},
+		"a database without a quota":    {jsonLog(leads, "10"+size+"3000000000"), "became the leader", "quota"},
 		"a database that is full":       {jsonLog(leads, quota, "10"+size+"1990000"), "etcdctl defrag", "room again"},
 		"a database that has shrunk":    {jsonLog(leads, quota, "10"+size+"2000000", "20"+size+"90000"), "room again", "etcdctl defrag"},
 		"a follower wakes from a pause": {sample(t, "troubles/followers-frozen-3.5/etcd-1*"), "Probably etcd-1 froze", "could no longer be reached"},
@@ -65,21 +65,6 @@ func TestChangesOfMembersAndSizesAreReadRight(t *testing.T) {
 			require.Contains(t, report, row.says)
 			require.NotContains(t, report, row.never)
 		})
-	}
-}
-
-// From 3.6 on, a database can also become full without a line.
-func TestNoReleaseGetsAnOutrightAllClear(t *testing.T) {
-	t.Parallel()
-	for version, logsRefusals := range map[string]bool{"3.5.21": true, "3.6.0": false, "3.10.1": false, "unknown": false} {
-		report := explain(t, read(t, jsonLog(
-			`00 info starting an etcd server|,"name":"etcd-1","etcd-version":"`+version+`"`, `00 info starting local member|,"local-member-id":"aaaa"`,
-			"00 info newRaft aaaa [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "01 info aaaa became leader at term 2",
-		)), logs.Options{})
-		require.Contains(t, report, "These logs show no trouble")
-		require.Contains(t, report, "etcdctl alarm list")
-		require.Equal(t, !logsRefusals, strings.Contains(report, "from etcd 3.6"), report)
-		require.NotContains(t, report, "What to do now")
 	}
 }
 

@@ -7,22 +7,14 @@ import (
 	"strconv"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
 )
 
 // summariseOutages says which requests failed, and whether they were applied after all.
 func (w *reportWriter) summariseOutages() (claims []Claim) {
-	if len(w.Cluster.Outages) == 0 && (!advice.AllowsAllClear(w.Cluster) || !w.HasEtcdServer()) { // Unexplained or unread lines may be about failed requests.
-		return nil
-	}
-	if len(w.Cluster.Outages) == 0 {
-		return []Claim{w.claim(nil, "These logs show no failed request, but %s logs only some of them.", w.ProgramName())}
-	}
 	worst := slices.MaxFunc(w.Cluster.Outages, func(a, b *analysis.Outage) int { return cmp.Compare(len(a.Failed), len(b.Failed)) })
 	begin, when := "At least", ""
 	if n := len(w.Cluster.Outages); n > 1 {
@@ -60,15 +52,6 @@ func (w *reportWriter) outageIncident(o *analysis.Outage) Incident {
 	case wording.RequestNoun(o.Failed) != "read":
 		add(w.claim(nil, "These logs do not show whether %s", them))
 	}
-	if o != w.Cluster.Outages[len(w.Cluster.Outages)-1] {
-		return i
-	}
-	longest := slices.MaxFunc(o.Failed, byDuration).Took
-	log := w.Cluster.ByID[all[0][0].Member]
-	if len(all) > 1 {
-		log = nil
-	}
-	add(w.explainRecurrence(log, o.To, longest, "failed "+wording.RequestNoun(o.Failed), "there may be more")...)
 	return i
 }
 
@@ -141,26 +124,4 @@ func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 		text += ", the last one"
 	}
 	return w.claim(failed, "%s at %s.", text, w.FormatTime(last.At, last.Coarse))
-}
-
-// explainRecurrence says whether a problem may have continued after its last occurrence, at the time last.
-// That is possible if m's log (all logs if m is nil) ends less than minQuiet later. noun names one
-// occurrence, such as "slow write", and doubt is the clause that says that the problem may continue.
-func (w *reportWriter) explainRecurrence(m *analysis.Member, last, minQuiet record.Time, noun, doubt string) []Claim {
-	if w.Cluster.End == 0 {
-		return nil
-	}
-	end, log, shows, its := w.Cluster.End, "these logs end", "These logs show", "their"
-	if m != nil && len(m.Processes) > 0 {
-		end, log = m.Processes[len(m.Processes)-1].To, fmt.Sprintf("the log of %s ends", m.Name)
-		shows, its = fmt.Sprintf("The log of %s shows", m.Name), "its"
-	}
-	switch rest := end - last; {
-	case rest >= minQuiet:
-		return []Claim{w.claim(nil, "%s no other %s in %s last %s.", shows, noun, its, wording.FormatDuration(rest))}
-	case rest < record.Millisecond:
-		return []Claim{w.claim(nil, "%s there, so %s.", say.Capitalise(log), doubt)}
-	default:
-		return []Claim{w.claim(nil, "%s %s later, so %s.", say.Capitalise(log), wording.FormatDuration(rest), doubt)}
-	}
 }

@@ -64,7 +64,6 @@ func TestAnAlarmFromBeforeTheLogsIsNotRuledOut(t *testing.T) {
 func TestAccountsHaveTheWarnings(t *testing.T) {
 	t.Parallel()
 	for pattern, phrase := range map[string]string{
-		"recoveries/alarm-on-after-restart-3.4/*":   "`etcdctl alarm list`",
 		"recoveries/forced-from-stale-member-3.4/*": "keep their data folders",
 		"recoveries/restore-split-in-three-3.4/*":   "separate clusters",
 		"forms/all-sorted-no-names.json.gz":         "has the lines of several members",

@@ -5,8 +5,6 @@ import (
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/reading"
-	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/internal/wording"
 )
 
@@ -27,9 +25,6 @@ func (w *reportWriter) describeLoop(f *analysis.Finding, loop *analysis.RestartL
 	name, often := w.Subject(lines[0]), wording.FormatOccurrences(len(lines))
 	d.incident = Incident{When: w.When(lines[0]), Title: name + " was in a restart loop"}
 	d.incident.Claims = []Claim{w.claim(lines, "It ended %s%s.", often, w.Span(lines))}
-	if loop.Longest >= record.Millisecond && !slices.ContainsFunc(loop.Processes, func(p reading.Process) bool { return !p.HasStart }) {
-		d.incident.Claims = append(d.incident.Claims, w.claim(lines, "No run lasted longer than %s.", wording.FormatDuration(loop.Longest)))
-	}
 	if last.To > first.To {
 		often += " in " + wording.FormatDuration(last.To-first.To)
 	}
@@ -42,9 +37,6 @@ func (w *reportWriter) describeLoop(f *analysis.Finding, loop *analysis.RestartL
 		d.summary = []Claim{w.claim(lines, "Something outside %s kept stopping %s: it was told to stop %s.", w.ProgramName(), w.Object(lines[0]), often)}
 	default:
 		d.summary = []Claim{w.claim(lines, "%s ended %s and was started again, and its log does not say why.", name, often)}
-		if last.Name != "" && w.HasEtcdServer() { // A log with the settings keeps the level of a line about a signal.
-			d.summary = append(d.summary, w.guess(lines, "Probably something killed it: %s would have logged a stop signal or an error.", w.ProgramName()))
-		}
 	}
 	if p := loop.Recovered; p != nil {
 		d.summary = append(d.summary, w.claim(nil, "Its next run lasted at least %s.", wording.FormatDuration(p.To-p.From)))

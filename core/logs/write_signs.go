@@ -73,7 +73,7 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 	default:
 		verdict.Text += "; " + wording.NamesOf(blocked) + " got no majority"
 	}
-	if f.Over && known.OwnRank < cause.Degraded {
+	if f.Over && known.OwnRank < cause.Degraded && !w.Cluster.IsOld(f.Lines) { // Silence proves no end.
 		verdict.Text += "; that has ended"
 	}
 	verdict.Text += "."

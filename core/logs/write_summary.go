@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
@@ -38,27 +37,16 @@ func (w *reportWriter) writeSummary() {
 	}
 	add(w.summariseMixing()...)
 	add(w.summariseClearedAlarms()...)
-	switch {
-	case len(w.out.Summary) > 0:
-	case len(w.Cluster.Leaderships) > 0 && slices.ContainsFunc(w.Cluster.Facts, analysis.IsFirstStart):
-		w.writeAllClear(add)
-	case len(w.Cluster.Leaderships) == 0:
+	if len(w.out.Summary) == 0 && len(w.Cluster.Leaderships) == 0 {
 		if c := w.describeExcerpt(); !w.Cluster.Unexplained.Any() || len(c.Lines) > 0 && !w.Cluster.Unexplained.HasWarnings() {
 			add(c)
 		}
-	}
-	if len(w.out.Summary) == 0 && len(w.Cluster.Findings) == 0 && len(w.Cluster.Absences) > 0 && advice.AllowsAllClear(w.Cluster) {
-		add(w.claim(nil, "These logs show only planned changes."))
-	}
-	if len(w.Cluster.Outages) == 0 && len(w.Cluster.Failures()) > 0 && w.Cluster.OpenGap() == nil {
-		add(w.summariseOutages()...)
 	}
 	add(w.summariseLeader()...)
 	add(w.summariseChanges()...)
 	add(w.summariseSnapshots()...)
 	add(w.summariseShutdown()...)
 	add(w.summariseRisks()...)
-	w.qualifyAllClear()
 	w.mentionUnexplained(add)
 	if len(w.out.Summary) == 0 {
 		add(w.describeExcerpt())
@@ -108,32 +96,26 @@ func (w *reportWriter) summariseLeader() []Claim {
 	case r == nil:
 		return nil
 	}
-	begins := w.Cluster.ShowsFirstElection() || slices.Contains(w.Cluster.Causes, analysis.IDRestored)
-	text, start, end, works := "These logs show one leader: %s, since %s%s.", w.FormatStart(r), w.logEndClause(), len(w.Cluster.Findings) > 0
-	switch {
-	case len(w.Cluster.Failures()) > 0 || len(w.Cluster.Findings) > 0 && w.Cluster.Findings[0].ID == analysis.IDMemberDown && !r.PredatesLogs:
-		text = "%s has led since %s%s."
-	case len(w.Cluster.Gaps) > 0:
-		text, works = "Leadership only changed on purpose: %s has led since %s%s.", works || advice.AllowsAllClear(w.Cluster)
-	case begins && advice.AllowsAllClear(w.Cluster):
-		text, works = "The cluster was never without a leader after its first election: %s has led since %s%s.", true
-	case r.Confirmed && !begins:
-		text, end = "%s won an election at %s%s. These logs do not show why one was necessary.", fmt.Sprintf(", for term %d", r.Term)
-		works = false
+	c := w.claim([]*fact.Fact{r.Began}, "%s is the last leader in these logs.", r.Leader.Name)
+	if w.Cluster.End > 0 {
+		c.Text = fmt.Sprintf("%s became the leader at %s; %s.", r.Leader.Name, w.FormatStart(r), w.describeSilence(r.Leader))
 	}
-	if w.Cluster.End == 0 && len(w.Cluster.Failures()) > 0 {
-		text, start = "%s leads at the end%s%s.", ""
-	}
-	c := w.claim([]*fact.Fact{r.Began}, text, r.Leader.Name, start, end)
-	witness := func(m *analysis.Member) bool {
-		return m.HasLog && !w.Cluster.CannotRun(m) && !slices.Contains(w.Cluster.MissingMembers(), m)
-	}
-	if works && slices.ContainsFunc(w.Cluster.Members, witness) && w.Cluster.Current(func(f *analysis.Finding) bool {
+	isBlocked := w.Cluster.Current(func(f *analysis.Finding) bool {
 		return f.Rank == cause.Blocking || f.Rank == cause.Fatal && len(f.Members) == 0
-	}) == nil {
+	}) != nil
+	if len(w.Cluster.Findings) > 0 && !isBlocked && w.Cluster.ShowsMajority() {
 		c.Status = recording.Working
 	}
 	return []Claim{c}
+}
+
+// describeSilence says up to when the logs show no election. A leader that freezes writes nothing, so the end of its own log matters.
+func (w *reportWriter) describeSilence(leader *analysis.Member) string {
+	text := "the logs show no later election until " + w.FormatTime(w.Cluster.End, true) + ", where they end"
+	if n := len(leader.Processes); n > 0 && leader.Processes[n-1].To < w.Cluster.End-w.Cluster.ElectionTimeout {
+		text += ", but its own log ends at " + w.FormatTime(leader.Processes[n-1].To, true)
+	}
+	return text
 }
 
 // summariseChanges tells of planned restarts, new members and the like, unless the cluster has greater troubles.
@@ -156,8 +138,7 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 	if len(restarted) > 0 {
 		claims = append(claims, w.claim(signals, "%s shut down and started again.", say.List(restarted)))
 	}
-	claims = append(claims, w.summariseMembership()...)
-	return append(claims, w.summariseZeroMargins()...)
+	return append(claims, w.summariseMembership()...)
 }
 
 // summariseSnapshots names the members that needed a snapshot.
@@ -214,26 +195,7 @@ func (w *reportWriter) summariseShutdown() []Claim {
 	return []Claim{w.claim(proofs, "At the end, %s %s told to stop%s.", wording.NamesOf(stopped), english.Choose(len(stopped), "was", "were"), w.Span(proofs))}
 }
 
-// summariseZeroMargins says for how long the loss of one more voter would have stopped the cluster, if that is over.
-func (w *reportWriter) summariseZeroMargins() []Claim {
-	var periods []string
-	total, end := record.Time(0), record.Time(0)
-	for _, a := range w.Cluster.Absences {
-		if until := w.Cluster.ZeroMarginEnd(a); until > max(a.From, end) && until < w.Cluster.End && !slices.Contains(w.Cluster.Shutdown, a) {
-			periods = append(periods, fmt.Sprintf("From %s to %s", w.FormatTime(a.From, true), w.FormatTime(until, true)))
-			total, end = total+until-max(a.From, end), until
-		}
-	}
-	switch {
-	case len(periods) == 0:
-		return nil
-	case len(periods) > 1:
-		periods[0] = fmt.Sprintf("For %s altogether", wording.FormatDuration(total))
-	}
-	return []Claim{w.claim(nil, "%s, no other voter could have failed without stopping the cluster.", periods[0])}
-}
-
-// summariseRisks says what is still wrong with the members when the logs end, or that they are back.
+// summariseRisks says what is still wrong with the members when the logs end.
 func (w *reportWriter) summariseRisks() (claims []Claim) {
 	if missing := w.Cluster.MissingMembers(); len(missing) > 0 && w.Cluster.WorkingLeadership() != nil {
 		text := fmt.Sprintf("%s %s still missing", wording.NamesOf(missing), english.Choose(len(missing), "is", "are"))
@@ -249,22 +211,6 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 		if w.Cluster.IsStillCutOff(m) {
 			claims = append(claims, w.risk(nil, "%s still hears from no leader.", m.Name))
 		}
-	}
-	var back []*analysis.Member
-	for _, a := range w.Cluster.LastAbsences() {
-		if !a.Returned || w.Cluster.RejoinFact(a) == nil {
-			return claims
-		}
-		back = append(back, a.Member)
-	}
-	goesOn := w.Cluster.Has(func(f *analysis.Finding) bool {
-		return len(f.Members) > 0 || f.Rank < cause.NoMajority || f.ID == analysis.IDForcedRestart
-	})
-	works := !goesOn && w.Cluster.WorkingLeadership() != nil && advice.AllowsAllClear(w.Cluster) && !slices.Contains(w.Cluster.Causes, cause.DatabaseFull)
-	if len(back) > 0 && len(claims) == 0 && works {
-		c := w.claim(nil, "%s %s back.", wording.NamesOf(back), english.Choose(len(back), "is", "are"))
-		c.Status = recording.Working
-		claims = append(claims, c)
 	}
 	return claims
 }
@@ -316,14 +262,6 @@ func (w *reportWriter) explainClockOffset(m *analysis.Member) Claim {
 		text += fmt.Sprintf(" (give or take %s)", wording.FormatDuration(m.ClockError))
 	}
 	return w.claim(nil, "%s; this report corrects its times.", text)
-}
-
-// logEndClause returns the clause "; the logs end at TIME", or "" if the logs have no timestamps.
-func (w *reportWriter) logEndClause() string {
-	if w.Cluster.End == 0 {
-		return ""
-	}
-	return "; the logs end at " + w.FormatTime(w.Cluster.End, true)
 }
 
 // summariseMixing says which files hide who wrote their lines, and what the report leaves out for that reason.

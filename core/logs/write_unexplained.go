@@ -6,10 +6,8 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/advice"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
-	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/reading"
 	"glassraft/core/logs/internal/wording"
 	"glassraft/core/say"
@@ -108,31 +106,6 @@ func (w *reportWriter) mentionUnexplained(add func(...Claim)) {
 		text += fmt.Sprintf(" %s %s.", which, w.quoteTemplate(all[0]))
 	}
 	add(Claim{Text: text})
-}
-
-// writeAllClear says that the logs show no trouble, unless something leaves room for doubt.
-func (w *reportWriter) writeAllClear(add func(...Claim)) {
-	if !advice.AllowsAllClear(w.Cluster) || len(w.out.Incidents) > 0 || len(w.Cluster.Findings) > 0 {
-		return
-	}
-	var skipped []string
-	for i, is := range w.Cluster.Logs.FilesFromEtcd() {
-		if !is && w.Cluster.Logs.Files[i].HasWarnings {
-			skipped = append(skipped, quote.File(w.Files[i]))
-		}
-	}
-	switch n := len(skipped); {
-	case n == 0 && !w.HasEtcdServer():
-		add(w.claim(nil, "The raft lines show no trouble."))
-	case n == 0 && !w.Cluster.IsComplete():
-		add(w.claim(nil, "These lines show no trouble, but they are only a part of the cluster's logs."))
-	case n == 0:
-		add(w.claim(nil, "These logs show no trouble."))
-	case len(w.Cluster.MembersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.
-		add(w.claim(nil, "This report cannot read %s, so it may miss something.", wording.ListFiles(skipped)))
-	default:
-		add(w.claim(nil, "The logs that this report can read show no trouble. It skipped %s.", wording.ListFiles(skipped)))
-	}
 }
 
 // isWorthQuoting reports whether the summary should quote the most important of the unexplained lines.

@@ -82,7 +82,11 @@ func prepareLogs(flags *flag.FlagSet) cli.RunFunc {
 		reports, err := reader.Explain(options)
 		if errors.Is(err, logs.ErrNoRaft) {
 			printMissing(stderr, reader.Missing(options))
-			return cli.UsageError("%v", err)
+			reason, endings, hasEndings := strings.Cut(err.Error(), "\n")
+			if hasEndings {
+				fmt.Fprintln(stderr, endings)
+			}
+			return cli.UsageError("%s", reason)
 		}
 		if err != nil {
 			return err

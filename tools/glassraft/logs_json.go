@@ -23,6 +23,7 @@ type jsonReport struct {
 	Causes           []string       `json:"causes"`
 	Verdict          string         `json:"verdict"`
 	Summary          []jsonSentence `json:"summary"`
+	Seen             []jsonSentence `json:"seen"`
 	Advice           []jsonAdvice   `json:"advice"`
 	Incidents        []jsonIncident `json:"incidents"`
 	OmittedIncidents int            `json:"omittedIncidents"`
@@ -78,6 +79,7 @@ func newJSONReport(r *logs.Report) jsonReport {
 		Date:    r.Date,
 		Causes:  append([]string{}, r.Causes...),
 		Summary: jsonList(r.Summary, newJSONSentence),
+		Seen:    jsonList(r.Seen, newJSONSentence),
 		Advice: jsonList(r.Next, func(a logs.Advice) jsonAdvice {
 			return jsonAdvice{Text: a.Text, Link: a.Link, Destructive: a.Destructive}
 		}),

@@ -28,6 +28,7 @@ func TestLogsJSONKeepsItsFormat(t *testing.T) {
 			{When: "10:00:02.500", Title: "a stopped", Claims: []logs.Claim{{Text: "It probably lost power.", Guess: true, Lines: lines}}},
 			{When: "an unknown time", Title: "a started"},
 		},
+		Seen:        []logs.Claim{{Text: "a last started empty."}},
 		Omitted:     2,
 		Unexplained: []logs.Claim{{Text: "One warning"}},
 		Leaders:     []logs.Claim{{Text: "Term 2: b"}},

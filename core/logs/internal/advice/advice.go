@@ -70,9 +70,8 @@ func For(v *wording.Voice) []Step {
 	}
 	w.add(w.collectAdvice()...)
 	w.offer(w.examineAdvice()...)
-	if len(w.steps) == 0 {
-		w.add(w.handoverAdvice()...)
-	}
+	w.addLastResort()
+	w.addCaution()
 	return w.steps
 }
 
@@ -100,18 +99,19 @@ func (w *adviser) offer(remedy ...Step) {
 	}
 }
 
-// add adds the steps that fit the program and are new. Only the first that starts a member says to copy the data.
+// add adds the steps that fit the program and are new. Only the first that starts a member has the caution.
 func (w *adviser) add(steps ...Step) {
 	for _, s := range steps {
 		s, fits := w.fitToProgram(s)
-		if !fits || slices.Contains(w.steps, s) {
+		before, after, hasCaution := strings.Cut(s.Text, cause.Caution)
+		switch {
+		case !fits || w.says(before):
 			continue
+		case w.says(cause.Caution):
+			s.Text = before + after
+		case hasCaution && w.IsEtcd() && !isManaged(w.Cluster):
+			s.Text = before + cause.Caution + compareMembers + after
 		}
-		if slices.ContainsFunc(w.steps, func(earlier Step) bool { return strings.Contains(earlier.Text, cause.CopyFirst) }) {
-			s.Text = strings.Replace(s.Text, cause.CopyFirst, "", 1)
-		}
-		if !slices.Contains(w.steps, s) {
-			w.steps = append(w.steps, s)
-		}
+		w.steps = append(w.steps, s)
 	}
 }

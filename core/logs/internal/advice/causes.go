@@ -87,7 +87,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 		}}
 	case need == cause.ReplaceIfAgain:
 		return []Step{{Text: fmt.Sprintf("Start %s once more. One such crash doesn't prove that its data is damaged; `dmesg` may show a fault of the memory or disk. "+
-			"If it fails in the same way, run this report on the log of both starts.", name) + cause.CopyFirst}}
+			"If it fails in the same way, run this report on the log of both starts.", name) + cause.Caution}}
 	case w.Cluster.RemovedAt(w.Cluster.WriterOf(last)) > 0:
 		return []Step{{Text: fmt.Sprintf("Give %s a new, empty data folder. It still starts with the data of a member that has been removed. "+
 			"Keep the old folder, and start it only after `etcdctl member add`.", name)}}
@@ -101,8 +101,8 @@ const followAlarmProcedure = "Follow the program's own procedure for this alarm,
 // compareHashes returns the step for an alarm CORRUPT about which the gate allows no repair.
 func (w *adviser) compareHashes() Step {
 	return Step{
-		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether it is still on. " +
-			"Only if `" + w.etcdctlForAll(w.members(), "endpoint hashkv --rev REVISION") + "` gives one hash for all is it safe to run `etcdctl alarm disarm`.",
+		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether it is still on." + compareMembers +
+			" Only then is it safe to run `etcdctl alarm disarm`.",
 		Link:    etcdDocs + "op-guide/data_corruption/",
 		general: followAlarmProcedure,
 	}

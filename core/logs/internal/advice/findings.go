@@ -47,15 +47,15 @@ func (w *adviser) remedy(f *analysis.Finding) []Step {
 	case analysis.IDRestored:
 		command, _ := w.etcdctl(w.members()...)
 		return []Step{{
-			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing. "+
-				"If a member's data is from before the restore, or writes keep failing, follow %s.", command+" member list", w.recovery()),
+			Text: fmt.Sprintf("Check that all members are in this cluster. `%s` lists them. Keep the old data folders until you know that no write is missing."+compareMembers+" "+
+				"If a member's data differs, or writes keep failing, follow %s.", command+" member list", w.recovery()),
 			Link: recoveryLink,
 		}}
 	case analysis.IDTermsSkipped:
 		all := []Step{{Text: "Find out what kept the members apart before these lines.", general: cause.AsItIs}}
 		if len(w.Cluster.Leaderships) == 0 {
 			all[0] = Step{
-				Text:    "Check that the other members run, and start those that don't. Then " + w.statusOf(w.members()) + " should show a leader." + cause.CopyFirst,
+				Text:    "Check that the other members run, and start those that don't. Then " + w.statusOf(w.members()) + " should show a leader." + cause.Caution,
 				general: cause.CheckMembers,
 			}
 		}
@@ -90,7 +90,7 @@ func (w *adviser) additionRemedy(f *analysis.Finding, a *analysis.Addition) []St
 	}
 	all := []Step{w.startAdded(f.Members[0])}
 	if a.Voters > 2 {
-		all = append(all, Step{Text: "Bring back any other voter that is down. The cluster then has a majority without the new one." + cause.CopyFirst, general: cause.AsItIs})
+		all = append(all, Step{Text: "Bring back any other voter that is down. The cluster then has a majority without the new one." + cause.Caution, general: cause.AsItIs})
 	} else if w.plan.repair != Force {
 		all[0].Text += " If nothing can run there, copy the data folder, and follow " + w.recovery() + "."
 	}
@@ -136,9 +136,9 @@ func (w *adviser) forcedRemedy(forced *analysis.ForcedCluster) []Step {
 // silenceRemedies say what to do about peers that did not vote. {peer} stands for them, and {member} for the candidate.
 var silenceRemedies = map[analysis.SilenceReason]Step{
 	analysis.SilenceRefused: {
-		Text:    "Start {peer}. Nothing listens at the peer address that {member} uses, so if etcd runs there, compare that address with its `--listen-peer-urls`. " + startWithCare + cause.CopyFirst,
+		Text:    "Start {peer}. Nothing listens at the peer address that {member} uses, so if etcd runs there, compare that address with its `--listen-peer-urls`." + cause.Caution,
 		Link:    etcdDocs + "op-guide/clustering/",
-		general: "Start {peer}. Nothing listens at the peer address that {member} uses." + cause.CopyFirst,
+		general: "Start {peer}. Nothing listens at the peer address that {member} uses." + cause.Caution,
 	},
 	analysis.SilenceTimedOut: {
 		Text:    "Check the network from {member} to {peer}. A host may be down, or a firewall may block the peer port, which is 2380 by default.",
@@ -155,7 +155,7 @@ var silenceRemedies = map[analysis.SilenceReason]Step{
 		general: cause.AsItIs,
 	},
 	analysis.SilenceUnknown: {
-		Text:    "Check that etcd runs on {peer}. If it does, test the peer port from the host of {member}." + cause.CopyFirst,
+		Text:    "Check that etcd runs on {peer}. If it does, test the peer port from the host of {member}." + cause.Caution,
 		general: cause.CheckMembers,
 	},
 }
@@ -163,7 +163,7 @@ var silenceRemedies = map[analysis.SilenceReason]Step{
 func (w *adviser) campaignRemedy(c *analysis.Campaign) (all []Step) {
 	peers, reasons := c.PeersBy()
 	if len(reasons) == 0 {
-		return []Step{{Text: "Check that the other members run and can be reached. More than half of the voters must." + cause.CopyFirst, general: cause.CheckMembers}}
+		return []Step{{Text: "Check that the other members run and can be reached. More than half of the voters must." + cause.Caution, general: cause.CheckMembers}}
 	}
 	if c.Ended {
 		return nil

@@ -187,11 +187,3 @@ func planForce(an *analysis.Cluster, added *analysis.Member) plan {
 	}
 	return plan{repair: Force, only: IfNeverRuns}
 }
-
-// AllowsAllClear reports whether a report may say that nothing needs repair: all logs were read, none is mixed, there was a leader,
-// every warning is explained, and no other cluster has taken the members' place.
-func AllowsAllClear(an *analysis.Cluster) bool {
-	readable := len(an.Logs.ReadErrors) == 0 && !an.Logs.Partial && !an.IsMixed()
-	explained := !an.Unexplained.Any() && len(an.Signs) == 0
-	return readable && explained && len(an.Leaderships) > 0 && an.Successor == nil
-}

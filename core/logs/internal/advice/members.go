@@ -48,7 +48,7 @@ func (w *adviser) startAdded(m *analysis.Member) Step {
 	if address := w.AddressOf(m); address != "" {
 		at = address
 	}
-	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it runs already, that address is wrong or blocked."+cause.CopyFirst
+	start, doubt := fmt.Sprintf("Start %s at %s. ", m.Name, at), "If it runs already, that address is wrong or blocked."+cause.Caution
 	flags := fmt.Sprintf("It needs `--initial-cluster-state=existing`, `--initial-advertise-peer-urls %s`, and all members in `--initial-cluster`. ", w.memberServer(m).peerURLs)
 	return Step{Text: start + flags + doubt, Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node", general: start + doubt}
 }
@@ -62,7 +62,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 		return nil
 	}
 	for _, m := range w.Cluster.Members {
-		if w.Cluster.IsStillCutOff(m) {
+		if w.Cluster.IsStillCutOff(m) && w.Cluster.ShowsMajority() {
 			all = append(all, Step{Text: fmt.Sprintf("Let clients use members other than %s for now. It cannot serve them without a leader.", m.Name), general: cause.AsItIs})
 		}
 	}
@@ -83,18 +83,16 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 	return append(all, w.bringBack(missing))
 }
 
-const startWithCare = "Start none whose data folder has been emptied or replaced."
-
 // bringBack returns the step for members that are down. No line shows that their data is lost.
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
 	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing))
-	const caution = cause.CopyFirst + " If another member has come back empty or with older data, copy every data folder and start nothing."
+	const caution = cause.Caution + " If another member has come back empty or with older data, copy every data folder and start nothing."
 	switch {
 	case w.mayLackRestore(missing):
 		return w.checkRestore(missing)
 	case voters == 1 && spare < 0:
-		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)) + cause.CopyFirst, general: cause.AsItIs}
+		return Step{Text: fmt.Sprintf("Start %s again. It is the only voter.", wording.NamesOf(missing)) + cause.Caution, general: cause.AsItIs}
 	case voters == 0 || spare >= 0:
 		text += caution
 		more := " If a start fails, run this report on that member's log. If its disk is gone, etcd's guide says how to replace it."
@@ -105,6 +103,6 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 		text += " The cluster has no majority until then."
 	}
 	text += caution
-	more := " " + startWithCare + " If one fails, run this report on its log."
+	more := " If one fails, run this report on its log."
 	return Step{Text: text + more, Link: recoveryLink, general: text}
 }

@@ -7,7 +7,6 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
-	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 )
 
@@ -41,11 +40,7 @@ func (w *adviser) preventionAdvice(g *analysis.LeaderGap) []Step {
 		}
 		return []Step{usePreVote, findCut}
 	case analysis.CauseDisk:
-		all := []Step{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd an SSD of its own; a longer `--election-timeout` only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept", general: fmt.Sprintf("Check the disk of %s. `iostat -x` shows how long its writes take.", leader)}}
-		if r := w.Cluster.WorkingLeadership(); r != nil && r.Leader != g.Before.Leader && !slices.ContainsFunc(r.Leader.Facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
-			all = append(all, Step{Text: fmt.Sprintf("Leave %s as the leader. If %s leads again while its disk is slow, this can happen again.", r.Leader.Name, leader), general: cause.AsItIs})
-		}
-		return all
+		return []Step{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd an SSD of its own; a longer `--election-timeout` only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept", general: fmt.Sprintf("Check the disk of %s. `iostat -x` shows how long its writes take.", leader)}}
 	case analysis.CausePause:
 		return []Step{findFreeze(leader)}
 	case analysis.CauseUnreachable:
@@ -84,6 +79,9 @@ func (w *adviser) sideAdvice() (all []Step) {
 	if slices.Contains(w.Cluster.Causes, analysis.IDAddedMember) {
 		all = append(all, addLearner)
 	}
+	if slices.ContainsFunc(w.Cluster.Gaps, w.Cluster.FollowsRemoval) {
+		all = append(all, Step{Text: "Next time, hand over before you remove the leader. `etcdctl move-leader ID` saves the wait for an election.", Lesson: "lesson.hand-over"})
+	}
 	if w.plan.repair == Compact {
 		all = append(all, fromTable(cause.KeepQuota, w.Placeholders(nil)))
 	}
@@ -111,15 +109,4 @@ func (w *adviser) sideAdvice() (all []Step) {
 		all = append(all, Step{Text: "Correct the clocks (`timedatectl`, `chronyc tracking`). Raft does not need them, but people who read logs do.", general: cause.AsItIs})
 	}
 	return all
-}
-
-// handoverAdvice returns the advice for a cluster whose only incident is a planned change of the leader.
-func (w *adviser) handoverAdvice() []Step {
-	switch {
-	case len(w.Cluster.Gaps) != 1 || len(w.Cluster.Findings) > 0 || !AllowsAllClear(w.Cluster):
-		return nil
-	case w.Cluster.Gaps[0].Cause != analysis.CauseTransfer && w.Cluster.IsLeaderRemoved(w.Cluster.Gaps[0]):
-		return []Step{{Text: "Next time, hand over before you remove the leader. `etcdctl move-leader ID` saves the wait for an election.", Lesson: "lesson.hand-over"}}
-	}
-	return []Step{{Text: "Expect only a brief pause from a planned handover. It costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs}}
 }

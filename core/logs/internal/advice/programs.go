@@ -20,7 +20,7 @@ func (w *adviser) fitToProgram(a Step) (_ Step, fits bool) {
 	case text == cause.AsItIs:
 		text = a.Text
 	case text == cause.CheckMembers:
-		text = strings.TrimSpace(text+" "+status) + cause.CopyFirst
+		text = strings.TrimSpace(text+" "+status) + cause.Caution
 	}
 	return Step{Text: text, Lesson: a.Lesson}, text != ""
 }

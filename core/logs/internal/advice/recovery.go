@@ -12,9 +12,10 @@ import (
 
 const recoveryLink = etcdDocs + "op-guide/recovery/"
 
+const manual = "\"Recovering a cluster\" in Glassraft's manual (`docs/recovery.md`)"
+
 // recovery names the procedure for a cluster that no safe repair can help.
 func (w *adviser) recovery() string {
-	const manual = "\"Recovering a cluster\" in Glassraft's manual (`docs/recovery.md`)"
 	if d, is := distributions[w.Cluster.Distribution()]; is {
 		return manual + " to choose the data, and then " + d.recovery.Text
 	}
@@ -24,7 +25,7 @@ func (w *adviser) recovery() string {
 // recoverySteps returns the only steps for a cluster in which any data folder may have the only copy of a write. They choose none.
 func (w *adviser) recoverySteps() []Step {
 	servers, states := w.surveyData()
-	copying := Step{Text: "Copy every data folder. Stop all members first, but not with `kill -9`."}
+	copying := Step{Text: "Copy every data folder. Stop all members first, but not with `kill -9`. Check that each volume is mounted."}
 	choice := Step{
 		Text: "Decide which data to keep. Logs cannot tell which is the newest, and the highest revision may not be. " +
 			"It may be in any copy as a whole, in its database file `snap/db` or its write-ahead log alone, or in a backup. " +
@@ -115,7 +116,6 @@ func stateOf(an *analysis.Cluster, m *analysis.Member) string {
 	}
 	switch {
 	case !m.HasLog:
-		return "These logs say nothing about the data of %s."
 	case an.WasRemoved(m):
 		return "The cluster has dropped %s, whose data may have writes that it lacks."
 	case slices.ContainsFunc(m.Facts, isFresh) && !slices.Contains(an.Causes, analysis.IDRestored):
@@ -123,7 +123,7 @@ func stateOf(an *analysis.Cluster, m *analysis.Member) string {
 	case hasMissedWrites && !hasForcedOutMajority(an) && !slices.Contains(an.Causes, analysis.IDRolledBack):
 		return "The others went on without %s, so the last writes may exist only on them."
 	}
-	return "No line shows damage to the data of %s."
+	return "These logs say nothing about the data of %s."
 }
 
 // splitOf returns the clusters that should be one with a cluster, or nil.
@@ -151,7 +151,7 @@ func (w *adviser) leaderSteps() []Step {
 		Text: fmt.Sprintf("Stop %s, and leave the data as it is. A member that has lost data must not vote, "+
 			"because it could elect a leader that lacks acknowledged writes.", labelsOf(w.lostServers())),
 	}, {
-		Text: text + cause.CopyFirst + " " + startWithCare + " If " + w.statusOf(intact) + " then shows a leader, run this report on the latest logs of all members. " +
+		Text: text + cause.Caution + " If " + w.statusOf(intact) + " then shows a leader, run this report on the latest logs of all members. " +
 			"If too few of them can run with intact data, copy every data folder, and follow " + w.recovery() + ".",
 		Link: recoveryLink,
 	}}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -31,6 +32,7 @@ func (w *adviser) repairSteps() (check, repair []Step) {
 	if w.plan.repair == Replace {
 		first.Text += " If there are no other members, or no majority of them agrees and has a leader, repair nothing: any data folder, even its " +
 			"`member/snap/db` alone, may have the newest data. Stop the writes, copy every data folder, and follow " + w.recovery() + "."
+		backup.Text += cause.Caution
 	}
 	return []Step{first}, append([]Step{backup}, steps...)
 }
@@ -111,7 +113,7 @@ func (w *adviser) check() Step {
 		text = fmt.Sprintf("Find the member whose data differs. `%s` shows the revisions. Compare the hashes at the lowest one, with `%s`.", status, hashes)
 	default:
 		text = fmt.Sprintf("Check that the other members have a leader and agree. `%s` shows the leader and the revisions, `%s alarm list` must answer, "+
-			"and `%s` must show one hash at the lowest revision. None of these changes anything.", status, w.ask(), hashes)
+			"and `%s` must show one hash at the lowest revision. Once the writes pause, the revisions must be equal. None of these changes anything.", status, w.ask(), hashes)
 	}
 	text += w.etcdctlNotes()
 	if w.plan.repair != Compact {
@@ -161,9 +163,8 @@ func (w *adviser) replace(only Condition) (all []Step) {
 	if only != IfWantedBack && slices.ContainsFunc(servers, func(s server) bool { return s.id == unknownID }) {
 		text += " `" + ask + " member list` shows the ID."
 	}
-	isUnexplained := func(c analysis.Casualty) bool { return w.Cluster.RemovedAt(c.Member) == 0 }
-	if only == IfWantedBack && slices.ContainsFunc(w.plan.lost, isUnexplained) {
-		text += " These logs don't show the removal itself. If it came from `--force-new-cluster`, writes may be lost: they are then only in the data that you set aside."
+	if only == IfWantedBack {
+		text += " If the removal came from `--force-new-cluster`, writes may be lost: they are then only in the data that you set aside."
 	}
 	if slices.ContainsFunc(w.plan.lost, w.hadOwnCluster) {
 		text += " Any writes that it accepted by itself are then only in the data that you set aside."
@@ -176,7 +177,8 @@ func (w *adviser) replace(only Condition) (all []Step) {
 		}
 		all = append(all, Step{
 			Text: fmt.Sprintf("Then add %s again. Run `%s member add %s --peer-urls %s`, and start %[1]s with the settings that this prints, "+
-				"among them `--initial-cluster-state=existing`. etcd may refuse to add %[1]s for some seconds.", s.label, ask, s.name, s.peerURLs+role),
+				"among them `--initial-cluster-state=existing`. It prints them as variables, and etcd refuses to start if a flag names the same setting, "+
+				"so change the flags or drop them. etcd may refuse to add %[1]s for some seconds.", s.label, ask, s.name, s.peerURLs+role),
 			Link:   etcdDocs + "op-guide/runtime-configuration/#add-a-new-member",
 			Lesson: "lesson.add-a-node",
 		})

@@ -95,13 +95,6 @@ func (an *Cluster) OwnClusterStartDuring(a *Absence) *fact.Fact {
 	return First(an.Logs.OwnClusterStarts[a.Member.ID], func(f *fact.Fact) bool { return f.At >= a.From && (f.At <= a.To || !a.Returned) })
 }
 
-// LogBeginsWithRestart reports whether a member's log begins with a restart, as opposed to the member's very first
-// start.
-func (an *Cluster) LogBeginsWithRestart(m *Member) bool {
-	f := First(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })
-	return f != nil && f.Term > 0 && f.At-m.Processes[0].From < record.Minute
-}
-
 func (an *Cluster) AbsencesStartingIn(from, to record.Time) []*Absence {
 	return sliceBetween(an.Absences, from, to, func(a *Absence) record.Time { return a.From })
 }

@@ -68,10 +68,10 @@ func findFinalLeadership(an *Cluster) *Leadership {
 			return nil // The leader has only just woken up, and may have been replaced.
 		}
 	}
-	if slices.ContainsFunc(an.Members, func(m *Member) bool { return lastView(an, m) == viewLeader }) {
-		return r
+	if hasTooFewFollowers(an) || !slices.ContainsFunc(an.Members, func(m *Member) bool { return lastView(an, m) == viewLeader }) {
+		return nil // A frozen leader writes nothing, so its own log proves nothing.
 	}
-	return nil
+	return r
 }
 
 // standsAgain reports whether a fact shows a leader standing for election after its own term began. Its old requests, which can arrive
@@ -100,6 +100,11 @@ func (an *Cluster) EndsLeaderless() bool {
 	if g := an.Gaps[len(an.Gaps)-1]; !g.IsOneSided() && an.End-g.From <= an.longestTimeout() {
 		return true
 	}
+	return hasTooFewFollowers(an)
+}
+
+// hasTooFewFollowers reports whether so many voters are down or know no leader when the logs end that the rest are no majority.
+func hasTooFewFollowers(an *Cluster) bool {
 	now := an.MembershipAt(an.End)
 	left := len(now.Voters)
 	for _, id := range now.Voters {
@@ -108,7 +113,14 @@ func (an *Cluster) EndsLeaderless() bool {
 			left--
 		}
 	}
-	return an.KnowsVoters && left < now.Quorum()
+	return an.KnowsVoters && len(now.Voters) > 0 && left < now.Quorum()
+}
+
+// ShowsMajority reports whether lines show a majority of the voters following the last leader.
+func (an *Cluster) ShowsMajority() bool {
+	now := an.MembershipAt(an.End)
+	following := Filter(now.Voters, func(id fact.ID) bool { return worksAtEnd(an, an.ByID[id]) })
+	return an.KnowsVoters && len(following) >= now.Quorum()
 }
 
 // view is what a member knows about the leader.

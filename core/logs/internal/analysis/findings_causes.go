@@ -74,14 +74,18 @@ func causeFinding(an *Cluster, lines []*fact.Fact) *Finding {
 		known.Founder = an.Members[i]
 	}
 	if last := lines[len(lines)-1]; row.ID == cause.PeerRefused && an.ByID[last.Peer] != nil && an.ByID[last.Peer].hasMoved {
-		known.Moved, found.Over = an.ByID[last.Peer], logEnd(an, last)-an.TimeOf(last) > an.GracePeriod() // Its own calls prove no repair.
+		known.Moved = an.ByID[last.Peer]
+		found.Over = slices.ContainsFunc(an.secondary, func(f *fact.Fact) bool { // Its own calls prove no repair.
+			isUpdate := f.Kind == fact.KnownPeer && f.Peer == last.Peer && fact.JoinURLs(f.Text) == known.Moved.Settings.PeerURLs
+			return isUpdate && f.Member != f.Peer && an.TimeOf(last) < an.TimeOf(f)+an.GracePeriod()
+		})
 	}
 	if known.IsStranger = !found.Over && isFromStranger(an, lines); known.IsStranger {
 		found.Rank = cause.Client
 	}
 	if !found.Over && row.RaisesAlarm() && found.Rank != cause.Fatal {
 		known.RepairedBy = repairSince(an, lines[len(lines)-1])
-		known.IsStale = known.RepairedBy != nil || isOld(an, lines)
+		known.IsStale = known.RepairedBy != nil || an.IsOld(lines)
 	}
 	known.OwnRank = found.Rank
 	return found

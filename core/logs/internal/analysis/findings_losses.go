@@ -60,9 +60,8 @@ func (an *Cluster) FollowsAddition(g *LeaderGap) bool {
 
 // Downtime has the details of a finding about members that stopped or could not be reached.
 type Downtime struct {
-	Worst      *Absence // one that goes on, or else the longest
-	Count      int
-	KeptLeader bool // the logs show that the cluster did not lose its leader over it
+	Worst *Absence // one that goes on, or else the longest
+	Count int
 }
 
 // addAbsences adds a finding with a *Downtime for the absences that are neither planned nor a part of another finding.
@@ -82,9 +81,7 @@ func addAbsences(an *Cluster) {
 			f.Over = true // A member that is down now matters more.
 		}
 	}
-	r := an.WorkingLeadership()
-	ledThroughout := r != nil && r.Leader.HasLog && r.From < worst.From
-	found.Details = &Downtime{Worst: worst, Count: len(absences), KeptLeader: ledThroughout && len(an.Failures()) == 0}
+	found.Details = &Downtime{Worst: worst, Count: len(absences)}
 	addFinding(an, found)
 }
 

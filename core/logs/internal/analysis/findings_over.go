@@ -21,20 +21,20 @@ func isOver(an *Cluster, lines []*fact.Fact) bool {
 	case clearedBy(an, last) != nil:
 		return true
 	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
-		return hasRestarted(an, lines) || isOld(an, lines) && !slices.ContainsFunc(lines, func(f *fact.Fact) bool { return !worksAtEnd(an, an.WriterOf(f)) })
+		return hasRestarted(an, lines) || an.IsOld(lines) && !slices.ContainsFunc(lines, func(f *fact.Fact) bool { return !worksAtEnd(an, an.WriterOf(f)) })
 	case row.ID == cause.RemovedPeerCalls && hasJoinedSince(an, an.ByID[last.Peer], an.TimeOf(last)):
 		return true
 	case row.Peers != 0:
 		isQuiet := logEnd(an, last)-an.TimeOf(last) > an.GracePeriod() || allMembersWork(an)
-		return isQuiet && hasReconnected(an, lines) || isOld(an, lines) && !isApartSince(an, an.TimeOf(last))
+		return isQuiet && hasReconnected(an, lines) || an.IsOld(lines) && !isApartSince(an, an.TimeOf(last))
 	case row.RaisesAlarm(): // An alarm leaves no line while nobody writes.
 		return false
 	}
-	return isOld(an, lines) || last.Cause().Passes && (hasRestarted(an, lines) || hasFoundLeader(an, lines))
+	return an.IsOld(lines) || last.Cause().Passes && (hasRestarted(an, lines) || hasFoundLeader(an, lines))
 }
 
-// isOld reports whether the log goes on for long after some lines, and for much longer than any pause between them.
-func isOld(an *Cluster, lines []*fact.Fact) bool {
+// IsOld reports whether the log goes on for long after some lines, and for much longer than any pause between them.
+func (an *Cluster) IsOld(lines []*fact.Fact) bool {
 	last := lines[len(lines)-1]
 	pause := record.Time(0)
 	for i, f := range lines[1:] {

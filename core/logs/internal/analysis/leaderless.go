@@ -109,15 +109,6 @@ func (an *Cluster) LeaderStayed(r *Leadership, l *LeaderlessPeriod) bool {
 	return r.Leader.HasLog && (r.Ended != nil || r == an.Final || logReaches(an, r.Leader, l.To))
 }
 
-// WasProbablyCutOff reports whether a member heard from nobody for long, although its peers ran and had a leader.
-func (an *Cluster) WasProbablyCutOff(l *LeaderlessPeriod) bool {
-	if !l.wasIsolated(an.longestTimeout()) || l.LostLine.Peer == l.Member.ID || len(absentVoters(an, l.From)) > 0 {
-		return false
-	}
-	foundAnother := l.FoundLine != nil && l.FoundLine.Kind == fact.LearnedLeader && l.FoundLine.Peer != l.Member.ID
-	return foundAnother || an.LeaderStayed(an.LeaderAt(l.From), l)
-}
-
 // IsStillCutOff reports whether a member hears from no leader when its log ends, although the others may have one.
 func (an *Cluster) IsStillCutOff(m *Member) bool {
 	lasts := func(l *LeaderlessPeriod) bool {

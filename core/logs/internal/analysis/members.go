@@ -34,6 +34,16 @@ type Member struct {
 	ClockError  record.Time // the uncertainty of ClockOffset
 }
 
+// LastStart returns the line with which the member's raft last started, or nil.
+func (m *Member) LastStart() *fact.Fact {
+	for _, f := range slices.Backward(m.Facts) {
+		if f.Kind == fact.Started {
+			return f
+		}
+	}
+	return nil
+}
+
 // hasServerLines reports whether a member's log has more than the lines of raft, which say nothing about a follower that stops.
 func (m *Member) hasServerLines() bool {
 	return slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool { return !f.Kind.IsFromRaft() })
@@ -127,7 +137,7 @@ func (an *Cluster) SnapshotReceiver(f *fact.Fact) *Member {
 	case f.Kind == fact.SnapshotSent:
 		m = an.ByID[f.Peer]
 	}
-	if m != nil && m.isNew && (f.At-m.joined).Abs() < startDelayMax {
+	if m != nil && m.isNew && (f.At-m.joined).Abs() < startDelayMax && (len(m.Processes) < 2 || f.At < m.Processes[1].From) {
 		return nil
 	}
 	return m

@@ -118,10 +118,3 @@ func withoutMentions(signs []*fact.Fact) []*fact.Fact {
 	}
 	return slices.DeleteFunc(signs, func(f *fact.Fact) bool { return f.Mention && f.Cause().Rank >= worst })
 }
-
-// IsComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.
-func (an *Cluster) IsComplete() bool {
-	return an.ShowsFirstElection() && !slices.ContainsFunc(an.Members, func(m *Member) bool {
-		return !slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Launched })
-	})
-}

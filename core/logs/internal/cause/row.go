@@ -114,9 +114,10 @@ type Step struct {
 	General string // replaces Text for other programs, which don't get the step if this is empty
 }
 
-// CopyFirst is part of each step that leads to starting a member. No log can prove that a start is safe: a leader that lacks a write
-// overwrites it on the member that comes back.
-const CopyFirst = " Before you start any member, copy its data folder, which may have the only copy of a write."
+// Caution is part of each step that leads to starting a member. No log can prove that a start is safe: a leader that lacks a write
+// overwrites it on the member that comes back, and a member without its volume starts empty.
+const Caution = " Before you start any member, check that its volume is mounted, and copy its data folder, which may have the only copy of a write. " +
+	"Start none with an emptied or older folder under its old id. Afterwards, compare the members' data."
 
 // Special values of Step.General.
 const (

@@ -40,7 +40,7 @@ var clientRows = []Row{
 		Messages: []Message{{"3.4-3.7", "failed to revoke lease"}},
 		With:     []string{"invalid auth token", "revision of auth store is old"},
 		Says:     "{member} could not revoke an expired lease, because its own token was refused.",
-		Remedy:   []Step{{Text: "Check whether expired leases stay. `etcdctl lease list` shows them. If they do, restart that member, and move to the latest patch release." + CopyFirst, Docs: "op-guide/authentication/"}},
+		Remedy:   []Step{{Text: "Check whether expired leases stay. `etcdctl lease list` shows them. If they do, restart that member, and move to the latest patch release." + Caution, Docs: "op-guide/authentication/"}},
 	},
 	{
 		ID: "token-invalid", Label: "invalid token", Rank: Client,

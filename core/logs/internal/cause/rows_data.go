@@ -14,7 +14,7 @@ var alarms = []Message{
 // These steps belong to several remedies.
 var (
 	CheckAlarm  = Step{Text: "Check whether an alarm is still on. Run `etcdctl alarm list`. Once its cause is gone, `etcdctl alarm disarm` clears it.", Docs: "op-guide/maintenance/"}
-	checkVolume = Step{Text: "Check `--data-dir` and its volume. If the old data is only in another place, point etcd at it and start again." + CopyFirst, Docs: "op-guide/configuration/#member", General: "Check the data folder and its volume. If the old data is only in another place, point the member at it and start again." + CopyFirst}
+	checkVolume = Step{Text: "Check `--data-dir` and its volume. If the old data is only in another place, point etcd at it and start again." + Caution, Docs: "op-guide/configuration/#member", General: "Check the data folder and its volume. If the old data is only in another place, point the member at it and start again." + Caution}
 	KeepQuota   = Step{Text: "Keep the database from filling up again. Set `--auto-compaction-retention`, unless Kubernetes compacts for you. If the current keys fill it, raise `--quota-backend-bytes`.", Docs: "op-guide/maintenance/#auto-compaction"}
 )
 

@@ -168,7 +168,7 @@ var hostRows = []Row{
 		Messages: []Message{{"", "etcd<*>.service: start operation timed out"}, {"", "etcd<*>.service start operation timed out"}},
 		Says:     "The service manager ended etcd, because it did not become ready in time.",
 		Neutral:  "The service manager ended a service, because it did not become ready in time.",
-		Remedy:   []Step{{Text: "Start the other members at the same time. etcd is ready only when a majority runs. Its own lines (`journalctl -u etcd`) show what it was waiting for." + CopyFirst, Docs: "op-guide/clustering/#static"}},
+		Remedy:   []Step{{Text: "Start the other members at the same time. etcd is ready only when a majority runs. Its own lines (`journalctl -u etcd`) show what it was waiting for." + Caution, Docs: "op-guide/clustering/#static"}},
 	},
 	{
 		ID: "killed", Label: "killed", Rank: Symptom,

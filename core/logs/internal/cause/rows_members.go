@@ -96,13 +96,13 @@ var memberRows = []Row{
 		},
 		Unless: []string{"transfer"},
 		Says:   "A change of the membership was refused, because too few members were started or connected.",
-		Remedy: []Step{{Text: "Bring back the member that is down first. `etcdctl endpoint health --cluster` shows it. Then change one member at a time, and wait a few seconds after each." + CopyFirst, Docs: "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
+		Remedy: []Step{{Text: "Bring back the member that is down first. `etcdctl endpoint health --cluster` shows it. Then change one member at a time, and wait a few seconds after each." + Caution, Docs: "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
 	},
 	{
 		ID: MemberExists, Label: "member exists already", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "Peer URLs already exists"}, {"3.0-3.7", "member ID already exist"}, {"3.0-3.7", "peerURL exists"}},
 		Says:     "A change of the membership was refused, because a member already had that peer URL or id.",
-		Remedy:   []Step{{Text: "Look for the old entry in `etcdctl member list`. If it is from an earlier attempt and never started, start that member instead of adding it again." + CopyFirst, Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
+		Remedy:   []Step{{Text: "Look for the old entry in `etcdctl member list`. If it is from an earlier attempt and never started, start that member instead of adding it again." + Caution, Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
 		ID: "member-not-found", Label: "member not found", Rank: Client,
@@ -134,7 +134,7 @@ var memberRows = []Row{
 		Neutral:  "{member} crashed on a member change that left no voter.",
 		Guess:    true,
 		Remedy: []Step{
-			{Text: "Bring the voters back, and take the flag out. A learner cannot become a cluster of its own." + CopyFirst, General: CheckMembers},
+			{Text: "Bring the voters back, and take the flag out. A learner cannot become a cluster of its own." + Caution, General: CheckMembers},
 			{Text: "Keep a copy of this member's data folder. If the voters are lost for good, its `member/snap/db` may have the newest data.", Docs: "op-guide/recovery/"},
 		},
 	},

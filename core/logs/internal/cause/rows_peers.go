@@ -45,7 +45,7 @@ var peerRows = []Row{
 		Says:     "{member} could not reach {peer}: the connection was refused, so probably no etcd listened there.",
 		Neutral:  "{member} could not reach {peer}: the connection was refused, so probably nothing listened there.",
 		Guess:    true,
-		Remedy:   []Step{{Text: "Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its `--listen-peer-urls` with its URL in `etcdctl member list`." + CopyFirst, Docs: "op-guide/failures/#minor-followers-failure", General: "Check that {peer} runs. If it does not, its own log says why." + CopyFirst}},
+		Remedy:   []Step{{Text: "Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its `--listen-peer-urls` with its URL in `etcdctl member list`." + Caution, Docs: "op-guide/failures/#minor-followers-failure", General: "Check that {peer} runs. If it does not, its own log says why." + Caution}},
 	},
 	{
 		ID: "peer-no-route", Label: "no route to peer", Rank: Degraded, Peers: Silent,

@@ -92,7 +92,7 @@ var settingRows = []Row{
 		},
 		Says:    "{member} could not use the data, because it belonged to a newer release of etcd.",
 		Neutral: "{member} could not use the data, because it belonged to a newer release.",
-		Remedy:  []Step{{Text: "Start the newer release again. Going back takes the downgrade procedure, one minor release at a time." + CopyFirst, Docs: "downgrades/downgrading-etcd/", General: "Start the newer release again." + CopyFirst}},
+		Remedy:  []Step{{Text: "Start the newer release again. Going back takes the downgrade procedure, one minor release at a time." + Caution, Docs: "downgrades/downgrading-etcd/", General: "Start the newer release again." + Caution}},
 	},
 	{
 		ID: "release-mismatch", Label: "incompatible releases", Rank: Blocking, Peers: Obstructed,

@@ -86,9 +86,9 @@ var symptomRows = []Row{
 			{"", "Failed to check local etcd status"}, {"", "Waiting for etcd server to become available"},
 			{"", "Failed to test etcd connection"}, {"", "Failed to test data store connection"},
 		},
-		Says:    "The server got no answer from its own etcd, which usually means that too few servers were running.",
-		Neutral: "The server got no answer from its own store, which usually means that too few servers were running.",
-		Remedy:  []Step{{Text: "Start the other servers, and check that they reach each other on port 2380. A few such lines are normal during a start. If they go on, etcd's own lines say what it waits for." + CopyFirst}},
+		Says:    "The server got no answer from its own etcd.",
+		Neutral: "The server got no answer from its own store.",
+		Remedy:  []Step{{Text: "Check that etcd runs on every server. A few such lines are normal during a start. If they go on, the last error or etcd's own lines may say why. The servers must reach each other on port 2380." + Caution}},
 	},
 	{
 		ID: "handover-failed", Label: "handover failed", Rank: Symptom,

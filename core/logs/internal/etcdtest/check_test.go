@@ -37,9 +37,6 @@ type want struct {
 	never   string // anywhere in the report
 }
 
-// allClear matches what a report must never say if it knows of a fault.
-const allClear = `no trouble| (is|are) back\.`
-
 // loadCauses may be true of any fault's logs, because many clusters share the machine.
 var loadCauses = []string{"slow-disk", "late-heartbeat", "slow-requests", "slow-response", "slow-read-index"}
 
@@ -118,9 +115,6 @@ func (w want) check(t *testing.T, member string, files, ignored []string) {
 		t.Errorf("the advice lacks %q", w.remedy)
 	}
 	if said := find(w.never, whole); said != "" {
-		t.Errorf("the report must not say %q", said)
-	}
-	if said := find(allClear, whole); said != "" && first != "" {
 		t.Errorf("the report must not say %q", said)
 	}
 	if t.Failed() {

@@ -143,3 +143,14 @@ func (c *cluster) saveLogs(dir string) {
 		}
 	}
 }
+
+// saveLastStarts is like saveLogs, for the running processes alone. It reports whether there are any.
+func (c *cluster) saveLastStarts(dir string) (saved bool) {
+	for _, m := range c.members {
+		if text := m.log(); m.runs() && len(text) > m.startOffset {
+			require.NoError(c.t, os.WriteFile(filepath.Join(dir, m.name+".log"), text[m.startOffset:], 0o644))
+			saved = true
+		}
+	}
+	return saved
+}

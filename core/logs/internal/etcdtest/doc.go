@@ -12,7 +12,7 @@
 // only a person can do, such as correcting a flag. manual_test.go runs the commands of docs/recovery.md. random_test.go combines
 // the faults of random_faults_test.go, and follows the reports until they stop changing:
 //
-//	go test -tags etcd -parallel 12 ./core/logs/internal/etcdtest -run RandomFaults -seed 1000 -seeds 60
+//	go test -tags etcd -parallel 12 ./core/logs/internal/etcdtest -run RandomFaults -seed 1000 -seeds 60 -v | grep ENDS
 //
 // # Faults
 //

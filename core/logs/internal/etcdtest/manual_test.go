@@ -35,6 +35,38 @@ func TestManual(t *testing.T) {
 	}
 }
 
+// Members that were restored from different snapshots look healthy, and have one hash at the lowest revision.
+func TestTheManualNoticesDifferentRevisions(t *testing.T) {
+	root, err := Folder()
+	require.NoError(t, err)
+	programs := buildAll(t)
+	for _, r := range Servers {
+		t.Run(r.Name, func(t *testing.T) {
+			t.Parallel()
+			o := &operator{cluster: newCluster(t, root, r.Name, programs), values: map[string]string{}}
+			leader, _ := o.runThree()
+			snapshots := []string{"older.db", "newer.db", "newer.db"}
+			for _, name := range snapshots[:2] {
+				leader.write(10)
+				o.paste("etcdctl --endpoints "+leader.clientAddress+" snapshot save "+name, true)
+			}
+			o.stopAll()
+			var endpoints []string
+			for i, m := range o.members {
+				v := variables{"SNAPSHOT": snapshots[i], "DATA": m.flags["data-dir"], "WAL": "", "NAME": m.name, "TOKEN": "apart"}
+				v["PEER_URL"], v["MEMBERS"] = m.flags["initial-advertise-peer-urls"], m.flags["initial-cluster"]
+				require.NoError(t, o.runBlock(readManual(t).restore, v), o.printed)
+				endpoints = append(endpoints, "http://"+m.clientAddress)
+			}
+			o.bringBack(o.members)
+			await(t, "a difference", func() bool {
+				require.Error(t, o.runBlock(readManual(t).compare, variables{"ENDPOINTS": strings.Join(endpoints, ",")}))
+				return strings.Count(o.printed, `"revision"`) > 1
+			})
+		})
+	}
+}
+
 // allKilledAndDatabasesLost kills all members right after a write, and removes the followers' databases.
 func allKilledAndDatabasesLost(c *cluster) *member {
 	for _, m := range c.add(3) {
@@ -63,14 +95,16 @@ func fullAndFolderLost(c *cluster) *member {
 
 // manual holds the shell blocks of docs/recovery.md.
 type manual struct {
-	copyData, openWhole, openDatabase, openWAL, readScratch, restore, tryWrite, clearAlarms string
+	checkMount, copyData, openWhole, openDatabase, openWAL, readScratch, restore, tryWrite, clearAlarms, compare string
 }
 
 func readManual(t *testing.T) (m manual) {
 	page, err := os.ReadFile("../../../../docs/recovery.md")
 	require.NoError(t, err)
 	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)
-	fields := []*string{&m.copyData, &m.openWhole, &m.openDatabase, &m.openWAL, &m.readScratch, &m.restore, &m.tryWrite, &m.clearAlarms}
+	fields := []*string{
+		&m.checkMount, &m.copyData, &m.openWhole, &m.openDatabase, &m.openWAL, &m.readScratch, &m.restore, &m.tryWrite, &m.clearAlarms, &m.compare,
+	}
 	require.Len(t, blocks, len(fields))
 	for i, field := range fields {
 		*field = blocks[i][1]
@@ -128,13 +162,15 @@ func (o *operator) followManual() {
 		}
 		return err == nil
 	})
+	await(o.t, "members that agree", func() bool { return o.runBlock(page.compare, v) == nil })
 }
 
 // openSources copies each member's data and opens every source. It returns the scratch folders of those that gave a snapshot.
 func (o *operator) openSources(page manual) (opened []string) {
 	for _, m := range o.members {
 		v := variables{"DATA": m.flags["data-dir"], "WAL": m.flags["wal-dir"], "COPY": filepath.Join(o.dir, "copy of "+m.name)}
-		_ = o.runBlock(page.copyData, v) // A member may have nothing to copy.
+		_ = o.runBlock(page.checkMount, v) // It is for a person to read.
+		_ = o.runBlock(page.copyData, v)   // A member may have nothing to copy.
 		opened = append(opened, o.openCopy(page, v["COPY"])...)
 	}
 	if backup := filepath.Join(o.dir, backupFile); exists(backup) {

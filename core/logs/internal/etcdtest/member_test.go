@@ -30,8 +30,9 @@ type member struct {
 
 	peerAddress, clientAddress string
 
-	process *os.Process
-	exited  chan struct{} // closed when process has ended
+	startOffset int // where the last start begins in the log
+	process     *os.Process
+	exited      chan struct{} // closed when process has ended
 }
 
 // reserveAddress returns an address on 127.0.0.1 that stays the test's own until it ends, also while no member listens there.
@@ -58,6 +59,7 @@ func (m *member) start() {
 	log, err := os.OpenFile(m.logPath, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
 	require.NoError(m.t, err)
 	defer log.Close()
+	m.startOffset = len(m.log())
 	cmd := exec.Command(m.program, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = filepath.Dir(m.logPath), log, log
 	// A proxy or an ETCD_ variable of the user's must not reach the server.

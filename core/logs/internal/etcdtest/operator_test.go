@@ -5,6 +5,7 @@ package etcdtest
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -27,6 +28,7 @@ type operator struct {
 	printed string            // the output of the last command
 	warned  bool              // the advice has said that some writes may not be in the repaired cluster
 
+	isCautious bool // the advice has said to copy a member's data before a start
 	hasCopied  bool // the operator has copied every data folder, with the commands of the advice
 	isAtManual bool // the advice has ended at the procedure of the manual
 }
@@ -45,6 +47,7 @@ const agreementCheck = "Check that the other members have a leader and agree"
 // follow carries out the steps in their order. "That member" is the affected one, which may be nil.
 func (o *operator) follow(steps []logs.Advice, affected *member) {
 	var current *member // the member that "it" stands for
+	o.isCautious = slices.ContainsFunc(steps, func(s logs.Advice) bool { return strings.Contains(s.Text, "and copy its data folder") })
 	for i, step := range steps {
 		o.warned = o.warned || strings.Contains(step.Text, "only in the data that you set aside")
 		isPartOfRepair := slices.ContainsFunc(steps[i:], func(s logs.Advice) bool { return s.Destructive })
@@ -91,6 +94,9 @@ func (o *operator) follow(steps []logs.Advice, affected *member) {
 // bringBack starts members, and reports whether they all serve clients soon.
 func (o *operator) bringBack(members []*member) bool {
 	for _, m := range members {
+		if data := filepath.Join(m.flags["data-dir"], "member"); o.isCautious && !m.runs() && exists(data) {
+			o.copyTree(data, fmt.Sprint(data, ".before-", m.startOffset))
+		}
 		m.startIfStopped()
 	}
 	return retry(func() bool { return !slices.ContainsFunc(members, func(m *member) bool { return !m.answers() }) })

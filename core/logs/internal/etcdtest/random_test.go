@@ -26,7 +26,8 @@ var (
 )
 
 // TestRandomFaults applies one to three random faults to one, three or five members, and follows the reports until they stop
-// changing. A seed fixes the release and the faults, but not the timing.
+// changing. A seed fixes the release and the faults, but not the timing. Each seed runs twice: with the whole logs, and with what
+// kubectl gives, which is the last start of each member that runs.
 func TestRandomFaults(t *testing.T) {
 	if *replayFlag {
 		t.Skip("each report depends on what the advice before it did")
@@ -35,18 +36,24 @@ func TestRandomFaults(t *testing.T) {
 	require.NoError(t, err)
 	programs := buildAll(t)
 	for seed := *firstSeedFlag; seed < *firstSeedFlag+*seedsFlag; seed++ {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			t.Parallel()
-			random := rand.New(rand.NewPCG(uint64(seed), 0))
-			c := newCluster(t, root, Servers[random.IntN(len(Servers))].Name, programs)
-			r := &randomRun{operator: &operator{cluster: c, values: map[string]string{}}, random: random, lostData: map[*member]bool{}}
-			r.logs = filepath.Join(keptLogs(root), "random", fmt.Sprint(seed))
-			require.NoError(t, os.RemoveAll(r.logs))
-			r.found([]int{1, 3, 3, 5}[random.IntN(4)])
-			r.applyFaults(1 + random.IntN(3))
-			r.followReports()
-			r.judge()
-		})
+		for _, given := range []string{"whole", "last-start"} {
+			t.Run(fmt.Sprint(given, "/", seed), func(t *testing.T) {
+				t.Parallel()
+				random := rand.New(rand.NewPCG(uint64(seed), 0))
+				c := newCluster(t, root, Servers[random.IntN(len(Servers))].Name, programs)
+				r := &randomRun{operator: &operator{cluster: c, values: map[string]string{}}, random: random, lostData: map[*member]bool{}}
+				r.logs, r.hasFewLogs = filepath.Join(keptLogs(root), "random", given, fmt.Sprint(seed)), given != "whole"
+				require.NoError(t, os.RemoveAll(r.logs))
+				r.found([]int{1, 3, 3, 5}[random.IntN(4)])
+				r.applyFaults(1 + random.IntN(3))
+				r.followReports()
+				if r.hasFewLogs {
+					r.judgeKeys()
+				} else {
+					r.judge()
+				}
+			})
+		}
 	}
 }
 
@@ -57,6 +64,8 @@ type randomRun struct {
 	random   *rand.Rand
 	logs     string // the folder for the logs of each report
 	founders string // the cluster's --initial-cluster
+
+	hasFewLogs bool // the reports get only the last start of each member that runs
 
 	voters         int
 	lostData       map[*member]bool
@@ -159,8 +168,12 @@ func (r *randomRun) advice() (steps []logs.Advice, text string) {
 	r.reports++
 	dir := filepath.Join(r.logs, fmt.Sprint(r.reports))
 	require.NoError(r.t, os.MkdirAll(dir, 0o755))
-	r.saveLogs(dir)
 	r.report = ""
+	if !r.hasFewLogs {
+		r.saveLogs(dir)
+	} else if !r.saveLastStarts(dir) {
+		return nil, ""
+	}
 	for _, report := range explain(r.t, logsIn(r.t, dir)) {
 		r.report += report.String()
 		for _, step := range report.Next {
@@ -248,6 +261,28 @@ func (r *randomRun) judge() {
 	kept := map[string]bool{}
 	if wasWarned {
 		kept = r.readableKeys("member.old-*", r.dataFolder)
+	}
+	r.requireKept(missing, kept)
+}
+
+// judgeKeys checks that every key that survived the faults is in the cluster or in a data folder. With few logs, the advice need not
+// lead to a cluster that works.
+func (r *randomRun) judgeKeys() {
+	accepts := func(m *member) bool { return m.runs() && m.tryPut("again", storedValue) }
+	works := !r.isAtManual && retry(func() bool { return slices.ContainsFunc(r.members, accepts) })
+	missing, kept := r.missingWrites(), map[string]bool{}
+	if r.stopAll(); len(missing) > 0 {
+		kept = r.readableKeys("member*", func(m *member) string { return filepath.Join(r.dir, m.name+"*") })
+	}
+	switch onlyCopied := slices.ContainsFunc(slices.Collect(maps.Keys(missing)), func(key string) bool { return kept[key] }); {
+	case works && onlyCopied:
+		r.t.Log("ENDS working, with a key left only in a copy")
+	case works:
+		r.t.Log("ENDS working")
+	case r.isAtManual:
+		r.t.Log("ENDS at the manual")
+	default:
+		r.t.Log("ENDS out of order")
 	}
 	r.requireKept(missing, kept)
 }

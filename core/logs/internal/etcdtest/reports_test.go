@@ -11,7 +11,7 @@ const (
 	otherStopped = `OTHER,? (stopped|was told to stop|failed to start)|OTHER (is|are) (missing|down)`
 	anyStopped   = `(etcd-\d|S\d|[0-9a-f]{14,16}),? (stopped|was told to stop)`
 	leaderLost   = `cluster (lost its leader|had no leader)|[Nn]o write could succeed`
-	stillLeads   = `MEMBER (leads|has led)`
+	stillLeads   = `MEMBER (became the|is the last) leader`
 	onlyOneFell  = otherStopped + "|" + leaderLost
 )
 

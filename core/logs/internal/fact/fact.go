@@ -139,6 +139,7 @@ const (
 	Quota             // the database may grow to Bytes
 	DatabaseSize      // the database has Bytes
 	Defragmented      // like DatabaseSize, after a defragmentation
+	StoreRestored     // the database has been opened; Last.Index is its revision
 	KnownSign         // a message that only the table of causes knows; see MatchSign
 
 	KindCount // the number of kinds

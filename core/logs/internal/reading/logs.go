@@ -41,6 +41,7 @@ type File struct {
 	Name         string
 	Rotation     string // the name that it shares with the other parts of its log; see RotationGroup
 	Numbering    record.Numbering
+	Endings      []record.Ending
 	ForeignLines int // the number of lines that are not etcd's records
 	Facts        int
 	HasRecords   bool          // the file has a line in the format of a log
@@ -50,6 +51,11 @@ type File struct {
 	FromEtcd     bool          // at least one of the file's lines was clearly written by etcd
 	Source       record.Source // the tool that keeps the log
 	Distribution record.Distribution
+}
+
+// HasError reports whether any program has logged an error in the file.
+func (f *File) HasError() bool {
+	return slices.ContainsFunc(f.Endings, func(e record.Ending) bool { return e.Error.Line > 0 })
 }
 
 func (f *File) noteDistribution(rec *record.Record) {
@@ -113,7 +119,7 @@ func (r *Logs) readLog(name string, from io.Reader) error {
 	strays := strayFacts{reader: r, writers: writers}
 	records.Stray = strays.note
 	defer func() {
-		file.Numbering, file.ForeignLines = records.Numbering(), records.Foreign
+		file.Numbering, file.ForeignLines, file.Endings = records.Numbering(), records.Foreign, records.Endings
 	}()
 	for records.Next() {
 		err := strays.storeBefore(records.Record.Line)

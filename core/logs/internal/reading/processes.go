@@ -19,6 +19,7 @@ type Process struct {
 	HasOwnID  bool    // its own lines name Member; otherwise that is inferred from its name or its log
 	Name      string  // the member's name, if the process logged its settings
 	Cluster   fact.ID // the id of the cluster, if the process logged it
+	Revision  uint64  // that of its database when it started; 0 if unknown
 	Settings  fact.Settings
 
 	hasFact           bool // at least one of the process's lines has a fact
@@ -157,6 +158,8 @@ func (s *Stream) describeProcess(f *fact.Fact) {
 		p.Name = name
 	case fact.Started:
 		p.restored = f.IsRestoredStart()
+	case fact.StoreRestored: // A snapshot from the leader brings another such line.
+		p.Revision = cmp.Or(p.Revision, f.Last.Index)
 	case fact.Signal:
 		p.signalledAt = cmp.Or(p.signalledAt, s.Now)
 	case fact.FatalError:

@@ -48,6 +48,7 @@ type Reader struct {
 	Record  Record
 	Lines   int // the number of lines read so far
 	Foreign int // the number of lines that were not part of a record
+	Endings []Ending
 	// Stray is an optional callback for lines that are not records but may come from etcd, such as the text
 	// of a panic. It may be called before Next has returned the preceding record.
 	Stray func(*Record)
@@ -57,6 +58,7 @@ type Reader struct {
 	next    *line // the following record, which has been read ahead
 	writers map[string]string
 
+	lastEnding  int // the index of the one that got the last line
 	strayRecord Record
 	paste       paste
 	prefixClock prefixClock
@@ -97,6 +99,7 @@ func (r *Reader) Next() bool {
 	r.findRecord(r.next, r.current)
 	r.finish(r.current)
 	r.parse(r.current)
+	r.noteEnding(&r.Record)
 	r.current.format = formatNone
 	return true
 }

@@ -9,6 +9,12 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 		return
 	}
 	program, message := r.splitStray(text, open)
+	isNote := isStatusLine(message) || isToolNote(message) || open != nil && open.format == formatConsole && isZapFrame(message)
+	if isNote {
+		return
+	}
+	prefix := text[:len(text)-len(message)]
+	r.noteStrayEnding(number, prefix, message)
 	switch string(program) {
 	case "":
 	case "systemd", "kernel": // These may log why the etcd process ended.
@@ -24,16 +30,13 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 			return
 		}
 	}
-	if isStatusLine(message) || isToolNote(message) || open != nil && open.format == formatConsole && isZapFrame(message) {
-		return
-	}
 	rec := &r.strayRecord
 	*rec = Record{Line: number, Stray: true, text: text, etcdFormat: ContainsAny(program, "etcd")}
 	rec.parseUnformatted(message)
 	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) == 0 || !r.keepIfAboutEtcd(rec, message) {
 		return
 	}
-	at, writer := parsePrefix(text[:len(text)-len(message)])
+	at, writer := parsePrefix(prefix)
 	rec.Writer = r.intern(writer)
 	if at.zoned || r.prefixClock.known { // A local time may be hours away from those of the records.
 		r.setTime(rec, timestamp{}, at)

@@ -1,0 +1,117 @@
+package logs
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/analysis"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
+	"glassraft/core/logs/internal/reading"
+	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/internal/wording"
+)
+
+// seenLogsMax limits the logs whose endings a report quotes.
+const seenLogsMax = 12
+
+// writeSeen says how each member last started and how each log ends. No rule about causes has a part in that.
+func (w *reportWriter) writeSeen() {
+	for _, m := range w.Cluster.Members {
+		if start := m.LastStart(); start != nil {
+			w.out.Seen = append(w.out.Seen, w.claim([]*fact.Fact{start}, "%s last started %s.", m.Name, w.describeStart(start)))
+		}
+	}
+	logs, ofEtcd := w.Cluster.Logs, w.Cluster.Logs.FilesFromEtcd()
+	w.out.Seen = append(w.out.Seen, describeEndings(w.Voice, func(file int) bool {
+		isOfOther := slices.ContainsFunc(w.Cluster.Neighbours, func(an *analysis.Cluster) bool { return an.Sources[file] })
+		return w.Cluster.Sources[file] || !isOfOther && (ofEtcd[file] || logs.Files[file].HasError())
+	})...)
+}
+
+func (w *reportWriter) describeStart(start *fact.Fact) string {
+	how := fmt.Sprintf("in term %d", start.Term)
+	if analysis.IsFirstStart(start) {
+		how = "empty"
+	}
+	isOwn := !w.Cluster.Logs.Streams[start.Stream].Mixed
+	if revision := w.Cluster.Logs.ProcessOf(start).Revision; isOwn && revision > 1 { // An empty database has revision 1.
+		how += fmt.Sprintf(", with revision %d in its database", revision)
+	}
+	if start.At > 0 {
+		how += ", at " + w.FormatTime(start.At, true)
+	}
+	return how
+}
+
+// logEnding is the ending of one writer's log, which may have been rotated into several files.
+type logEnding struct {
+	record.Ending
+
+	lineFile, errorFile int
+}
+
+// endingsOf returns the endings of the logs in some files.
+func endingsOf(logs *reading.Logs, isWanted func(file int) bool) (all []logEnding) {
+	files := make([]int, len(logs.Files))
+	for file, place := range logs.FileOrder() {
+		files[place] = file
+	}
+	places := map[[2]string]int{}
+	for _, file := range analysis.Filter(files, isWanted) {
+		for _, e := range logs.Files[file].Endings {
+			key := [2]string{logs.Files[file].Rotation, e.Writer}
+			if _, has := places[key]; !has {
+				places[key], all = len(all), append(all, logEnding{})
+			}
+			last := &all[places[key]]
+			last.Writer, last.Line, last.lineFile = e.Writer, e.Line, file
+			if e.Error.Line > 0 {
+				last.Error, last.errorFile = e.Error, file
+			}
+		}
+	}
+	return all
+}
+
+// describeEndings quotes the last error and the last line of the logs in some files.
+func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []Claim) {
+	all := endingsOf(v.Cluster.Logs, isWanted)
+	for _, e := range all[:min(len(all), seenLogsMax)] {
+		add := func(format string, file int, m record.Message) {
+			name, text := quote.File(v.Files[file]), v.Quote(string(m.Text))
+			if len(v.Cluster.Logs.Files[file].Endings) > 1 {
+				name = v.Quote(e.Writer) + " in " + name
+			}
+			if m.Line > 0 && text != wording.Redacted {
+				claims = append(claims, Claim{Text: fmt.Sprintf(format, name, text), Lines: []Line{v.LineAt(reading.Position{File: file, Line: m.Line})}})
+			}
+		}
+		if e.errorFile == e.lineFile && e.Error.Line == e.Line.Line {
+			add("The last line of %s is the error %s.", e.lineFile, e.Line)
+			continue
+		}
+		add("The last error of %s is %s.", e.errorFile, e.Error)
+		add("The last line of %s is %s.", e.lineFile, e.Line)
+	}
+	if more := len(all) - seenLogsMax; more > 0 {
+		claims = append(claims, Claim{Text: "This list leaves out " + english.CountInProse(more, "log") + "."})
+	}
+	return claims
+}
+
+// refusal returns ErrNoRaft, with the endings of the texts that have an error.
+func (r *Reader) refusal(o Options) error {
+	v, done := wording.NewVoice(&analysis.Cluster{Logs: &r.logs}, o.Anonymous)
+	defer done()
+	all := []error{ErrNoRaft}
+	for _, c := range describeEndings(v, func(file int) bool { return r.logs.Files[file].HasError() }) {
+		all = append(all, errors.New(c.String()))
+	}
+	if len(all) == 1 {
+		return ErrNoRaft
+	}
+	return errors.Join(all...)
+}
