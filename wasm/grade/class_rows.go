@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ func (k *class) takeStudents(names []string) {
 	if k.isMoodle && len(k.header) <= len(k.roles) {
 		k.roles[len(k.header)-1] = roleOther // Times that differ look like ids.
 	}
+	k.takeSubheadings()
 	k.logins = slices.DeleteFunc(k.unknownWith(looksLikeLogin), k.hasRepeats)
 	personal := k.personalColumns()
 	rows, isLabel := k.rows, k.findLabels(personal, names)
@@ -38,6 +40,23 @@ func (k *class) takeStudents(names []string) {
 			k.rows, k.students = append(k.rows, row), append(k.students, s)
 			k.rowsOf = append(k.rowsOf, []sheetRow{row})
 		}
+	}
+}
+
+// takeSubheadings takes the headings from the row below the header, if a heading seems to span several of its cells.
+func (k *class) takeSubheadings() {
+	if len(k.rows) == 0 || !k.student(k.rows[0]).isZero() {
+		return
+	}
+	row, header := k.rows[0], padded(slices.Clone(k.header), len(k.rows[0].cells))
+	isSpanned := false
+	for i, cell := range row.cells {
+		beginsSpan := cell != "" && k.heading(i) != "" && k.heading(i+1) == ""
+		isSpanned = isSpanned || beginsSpan && row.cell(i+1) != ""
+		header[i] = cmp.Or(cell, header[i])
+	}
+	if isSpanned {
+		k.header, k.rows = header, k.rows[1:]
 	}
 }
 
@@ -79,8 +98,9 @@ func (k *class) findLabels(personal []int, names []string) []bool {
 		handedIn[sortedWords(name)] = true
 	}
 	for i, row := range k.rows {
-		cells := slices.DeleteFunc(row.filled(personal), isPlaceholder)
-		if len(cells) != 1 {
+		cells := slices.DeleteFunc(row.filled(personal), func(cell string) bool { return isPlaceholder(cell) || len(words(cell)) == 0 })
+		isLabel[i] = len(cells) == 0 || isSummary(cells)
+		if isLabel[i] || len(cells) != 1 {
 			continue
 		}
 		isID := looksLikeAddress(cells[0]) || looksLikeID(cells[0])
@@ -88,9 +108,17 @@ func (k *class) findLabels(personal []int, names []string) []bool {
 		isOutside := 2*len(complete) >= len(k.rows) && (i < complete[0] || i > complete[len(complete)-1] || precedesHeader)
 		isTitle := !isID && (isOutside || sectionTitle.MatchString(strings.Join(words(cells[0]), " ")))
 		lacksCanvasID := k.isCanvas && k.student(row).id() == ""
-		isLabel[i] = lacksCanvasID || labelOf(cells[0]) != labelNone || isTitle && !handedIn[sortedWords(cells[0])]
+		isLabel[i] = lacksCanvasID || isTitle && !handedIn[sortedWords(cells[0])]
 	}
 	return isLabel
+}
+
+// smallNumber matches a count or a sum. An id has more digits.
+var smallNumber = regexp.MustCompile(`\b\d{1,4}\b`)
+
+// isSummary reports whether some cells have a known label and at most small numbers, such as "Total" and the number of students.
+func isSummary(cells []string) bool {
+	return labelOf(smallNumber.ReplaceAllString(strings.Join(slices.Compact(slices.Clone(cells)), " "), "")) != labelNone
 }
 
 func sortedWords(name string) string {
@@ -139,7 +167,7 @@ func (k *class) takeLabel(row sheetRow, personal []int) {
 	}
 	text := strings.Join(row.filled(personal), " ")
 	mayNameSomebody := strings.ContainsFunc(text, unicode.IsLetter) || looksLikeID(text)
-	if mayNameSomebody && labelOf(text) == labelNone {
+	if mayNameSomebody && !isSummary(row.filled(personal)) {
 		k.skipped = append(k.skipped, text)
 	}
 }

@@ -34,6 +34,7 @@ type entry struct {
 	student  student   // according to the platform, or else the sender
 	sender   student   // according to the row or the mail
 	cells    string    // those of the row that may name the student, although their headings don't say so
+	mentions string    // all cells of the row but the results; they may name a partner
 	group    []student // all who have uploaded it together
 	platform string    // the platform that names the student, or ""
 	upload   upload
@@ -186,12 +187,18 @@ func (c *collector) addRows(source string, columns *columns) {
 			c.addUnreadable(e, say.Fill("This row and those below were not read: the file has more than {limit} results. Split it.", entriesMax))
 			return
 		}
-		e.cells = columns.unlabelled(row)
+		e.cells, e.mentions = columns.unlabelled(row), mentionsIn(row, e.student.name)
 		if !c.addTexts(e, row.cells...) {
 			e.isBlank = len(words(row.cell(linkColumn))) == 0
 			c.addProblem(e, "The row has no link to a result.")
 		}
 	}
+}
+
+// mentionsIn returns the cells of a row without its results, and with the sender's name in one piece. A part of it may be another student's login.
+func mentionsIn(row sheetRow, name string) string {
+	cells := slices.DeleteFunc(slices.Clone(row.cells), func(cell string) bool { return strings.Contains(name, cell) || isResultCell(cell) })
+	return strings.Join(append(cells, name), "\t")
 }
 
 // addTexts adds the results in a file's text or a row's cells, and reports whether there were any. Links to challenges count

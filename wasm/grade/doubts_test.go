@@ -48,15 +48,24 @@ func TestNoUncertainCellIsFilled(t *testing.T) {
 	t.Parallel()
 	const sheet = `<row><c t="str"><v>Name</v></c><c t="str"><v>HW</v></c></row><row><c t="str"><v>Sam Roe</v></c><c><f>6+6</f></c></row>`
 	for name, row := range map[string]struct{ class, column, points, want string }{
-		"part of a number":  {"Name,HW10,HW 1\nSam Roe,,\n", "HW1", "1", "Sam Roe,,1"},
-		"another header":    {"Name,HW4,HW5\nA B,,\nName,HW5,HW4\nSam Roe,,\n", "HW4", "1", "row 3 begins a section"},
-		"a long row":        {"Name,Remark,HW\nA B,,\nSam Roe,ill, away,\n", "HW", "1", "Row 3 has more cells"},
-		"a bare colspan":    {"<table><tr><th>Name<th colspan=2>Quiz<th>HW<tr><td>Sam Roe<td>1<td>2</table>", "HW", "5", "Sam Roe,1,2,5"},
-		"attempts":          {"Name,HW (max 3 attempts)\nSam Roe,\n", "HW", "", "choose the points"},
-		"a year":            {"Name,HW [2026]\nSam Roe,\n", "HW", "", "choose the points"},
-		"another's maximum": {"Name,HW4,Max points HW5\nSam Roe,,50\n", "HW4", "", "choose the points"},
-		"a formula":         {zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", sheet), "HW", "1", "The grade =6+6 stays"},
-		"typed points":      {"Name;HW\nSam Roe;\n", "HW", "3.333", "Sam Roe;3,333"},
+		"part of a number":     {"Name,HW10,HW 1\nSam Roe,,\n", "HW1", "1", "Sam Roe,,1"},
+		"another header":       {"Name,HW4,HW5\nA B,,\nName,HW5,HW4\nSam Roe,,\n", "HW4", "1", "row 3 begins a section"},
+		"a long row":           {"Name,Remark,HW\nA B,,\nSam Roe,ill, away,\n", "HW", "1", "Row 3 has more cells"},
+		"a bare colspan":       {"<table><tr><th>Name<th colspan=2>Quiz<th>HW<tr><td>Sam Roe<td>1<td>2</table>", "HW", "5", "Sam Roe,1,2,5"},
+		"attempts":             {"Name,HW (max 3 attempts)\nSam Roe,\n", "HW", "", "choose the points"},
+		"a year":               {"Name,HW [2026]\nSam Roe,\n", "HW", "", "choose the points"},
+		"another's maximum":    {"Name,HW4,Max points HW5\nSam Roe,,50\n", "HW4", "", "choose the points"},
+		"a formula":            {zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", sheet), "HW", "1", "The grade =6+6 stays"},
+		"a year after a slash": {"Name,Homework 3 / 2026\nSam Roe,\n", "B", "", "choose the points"},
+		"one of a series":      {"Name,Quiz 3 out of 5\nSam Roe,\n", "B", "", "choose the points"},
+		"out of some points":   {"Name,Quiz 3 (out of 5)\nSam Roe,\n", "B", "", "Sam Roe,5"},
+		"another unit":         {"Name,HW [Total Pts: 2.5 Percentage]\nSam Roe,\n", "B", "", "choose the points"},
+		"points and a weight":  {"Name,HW <MaxPoints:8 Weight:5>\nSam Roe,\n", "B", "", "Sam Roe,8"},
+		"a part of a lab":      {"Name,Lab 1.2,Lab 1b,Lab 1-3\nSam Roe,,,\n", "Lab 1", "1", "has no column “Lab 1”"},
+		"a lab and its parts":  {"Name,Lab 1.2,Lab 1 (77)\nSam Roe,,\n", "Lab 1", "1", "Sam Roe,,1"},
+		"rows that differ":     {"Task,Name,Login,Score\na,Sam Roe,sroe,\nb,Sam Roe,sroe,\n", "Score", "1", "a,Sam Roe,sroe,\nb,Sam Roe,sroe,\n"},
+		"their note":           {"Task,Name,Login,Score\na,Sam Roe,sroe,\nb,Sam Roe,sroe,\n", "Score", "1", "rows 2 and 3 differ"},
+		"typed points":         {"Name;HW\nSam Roe;\n", "HW", "3.333", "Sam Roe;3,333"},
 	} {
 		book := filledIn(t, row.class, row.column, row.points)
 		require.Contains(t, fmt.Sprint(book.Filled.Problem, string(book.Filled.Content), book.Students), row.want, name)

@@ -2,6 +2,7 @@ package grade
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,27 +17,32 @@ const (
 	pointsMax       = 100_000
 )
 
-// gradeColumns returns the columns of the class list that can take a grade.
+// gradeColumns returns the columns of the class list that can take a grade. A role that was only guessed doesn't rule one out.
 func (k *class) gradeColumns() (list []int) {
-	for i, heading := range k.header[:min(len(k.header), gradeColumnsMax)] {
-		identifies := i < len(k.roles) && k.roles[i].identifies()
-		if heading != "" && !identifies {
+	for i := range min(max(len(k.header), len(k.roles), k.width), gradeColumnsMax) {
+		if !roleOf(k.heading(i)).identifies() {
 			list = append(list, i)
 		}
 	}
 	return list
 }
 
-// offerGradeColumns describes the columns that can take a grade.
+// offeredColumns returns the grade columns that have a heading, and seem to identify nobody.
+func (k *class) offeredColumns() []int {
+	return slices.DeleteFunc(k.gradeColumns(), func(i int) bool { return k.heading(i) == "" || i < len(k.roles) && k.roles[i].identifies() })
+}
+
+// offerGradeColumns describes the columns among which the teacher chooses.
 func (k *class) offerGradeColumns() (list []table.Column) {
 	uses := map[string]int{}
 	for _, i := range k.gradeColumns() {
-		uses[strings.ToLower(k.label(i))]++
+		uses[strings.ToUpper(k.label(i))]++
+		uses[letterOf(i)]++
 	}
-	for _, i := range k.gradeColumns() {
+	for _, i := range k.offeredColumns() {
 		c := table.Column{Name: k.label(i), Letter: letterOf(i), Heading: k.label(i)}
-		if uses[strings.ToLower(c.Name)] > 1 {
-			c.Name = c.Letter
+		if uses[strings.ToUpper(c.Name)] > 1 {
+			c.Name = referenceTo(i)
 		}
 		if points, is := k.statedPoints(i); is {
 			c.Points = formatPoints(points)
@@ -46,34 +52,42 @@ func (k *class) offerGradeColumns() (list []table.Column) {
 	return list
 }
 
-// findGradeColumn returns the only column with a heading, a letter, or some whole words and numbers of a heading.
+// referenceTo returns a name such as C:C, which means that column even if another has the heading C.
+func referenceTo(column int) string { return letterOf(column) + ":" + letterOf(column) }
+
+// findGradeColumn returns the only column with a heading or a letter, or else with some whole words of a heading.
 func (k *class) findGradeColumn(name string) (int, error) {
-	wanted := strings.ToLower(clean(name, nameLengthMax))
-	hasHeading := func(i int) bool { return strings.ToLower(k.label(i)) == wanted }
-	hasLetter := func(i int) bool { return strings.ToLower(letterOf(i)) == wanted }
-	hasPart := func(i int) bool {
-		return len(wanted) > 1 && strings.Contains(spacedTokens(k.heading(i)), spacedTokens(wanted))
+	wanted := strings.ToUpper(clean(name, nameLengthMax))
+	found := slices.DeleteFunc(k.gradeColumns(), func(i int) bool {
+		return !slices.Contains([]string{strings.ToUpper(k.label(i)), letterOf(i), referenceTo(i)}, wanted)
+	})
+	letter := columnOf(wanted, -1)
+	isLetter := letter >= 0 && letterOf(letter) == wanted
+	if len(found) == 0 && len(wanted) > 1 {
+		found = slices.DeleteFunc(k.offeredColumns(), func(i int) bool { return !strings.Contains(spacedWords(k.label(i)), spacedWords(wanted)) })
 	}
-	for _, fits := range []func(int) bool{hasHeading, hasLetter, hasPart} {
-		found := slices.DeleteFunc(k.gradeColumns(), func(i int) bool { return !fits(i) })
-		if len(found) == 1 {
-			return found[0], nil
-		}
-		if len(found) > 1 {
-			return 0, say.Error("“{column}” fits several columns; choose {columns}", quoted(name), say.Alternatives(k.describeColumns(found)))
-		}
+	switch {
+	case len(found) == 1:
+		return found[0], nil
+	case len(found) == 2 && isLetter && slices.Contains(found, letter):
+		return 0, say.Error("“{column}” is both a letter and a heading; choose {first} or {second}", quoted(name), referenceTo(found[0]), referenceTo(found[1]))
+	case len(found) > 1:
+		return 0, say.Error("“{column}” fits several columns; choose {columns}", quoted(name), say.Alternatives(k.describeColumns(found)))
 	}
-	legal := cmp.Or(say.Commas(k.describeColumns(k.gradeColumns())), say.Text("none"))
-	return 0, say.Error("the class list has no column “{column}” for grades (legal: {columns})", quoted(name), legal)
+	legal := cmp.Or(say.Commas(k.describeColumns(k.offeredColumns())), say.Text("none"))
+	return 0, say.Error("the class list has no column “{column}” for grades (legal: {columns}); a new column needs a heading first", quoted(name), legal)
 }
 
-// spacedTokens returns the tokens of a text with a space on each side, so that “HW1” is in “HW 1”, but not in “HW10”.
-func spacedTokens(text string) string {
-	var parts []string
-	for _, t := range tokensOf(text) {
-		parts = append(parts, t.folded)
+// headingWord matches a word, or a number with all its parts.
+var headingWord = regexp.MustCompile(`\p{Han}|([^\P{L}\p{Han}]\pM*)+|\d+([.,/_–-]\d+|[.-]?[A-Z]\b)*`)
+
+// spacedWords returns the words of a heading with a space on each side, so that “HW1” is in “HW 1”, but not in “HW10”, “HW 1.2” or “HW 1b”.
+func spacedWords(text string) string {
+	var folded []string
+	for _, word := range headingWord.FindAllString(strings.ToUpper(text), -1) {
+		folded = append(folded, strings.Join(words(word), "."))
 	}
-	return " " + strings.Join(parts, " ") + " "
+	return " " + strings.Join(folded, " ") + " "
 }
 
 func (k *class) describeColumns(columns []int) (list []string) {
@@ -145,13 +159,18 @@ func (g *gradebook) fill(book *table.Gradebook) *table.Filled {
 	}
 	var edits []edit
 	for i := range book.Students {
-		s := &book.Students[i]
+		s, rows := &book.Students[i], k.rowsOf[i]
+		other := slices.IndexFunc(rows, func(row sheetRow) bool { return !slices.Equal(row.cells, rows[0].cells) })
 		for _, column := range columns {
-			for _, row := range k.rowsOf[i] {
+			for _, row := range rows {
 				old := clean(row.cell(column), nameLengthMax)
 				text, remark := k.replacement(old, g.sum(s, column))
-				if row.width > k.width { // A separator in a name may have moved its cells.
+				switch {
+				case row.width > k.width: // A separator in a name may have moved its cells.
 					text, remark = "", say.Fill("Row {row} has more cells than the header, so it stays as it is.", row.number)
+				case other >= 0: // They may be for different assignments.
+					text, remark = "", say.Fill("This student's rows {first} and {second} differ, so none is filled in. Keep only the one that you mean.",
+						rows[0].number, rows[other].number)
 				}
 				if remark != "" && !strings.Contains(s.Note, remark) {
 					s.Note, s.NeedsLook = say.Sentences(s.Note, remark), true

@@ -27,21 +27,26 @@ func TestOnlyTheGradeChangesInTheTeachersFile(t *testing.T) {
 	const canvas = "\ufeffStudent,ID,Section,HW 4 (884),Current Score\r\n,,,Manual Posting,\r\n    Points Possible,,,10.00,(read only)\r\n" +
 		"\"Lee, Kim\",101,A,EX,80\r\n\"Roe, Sam\",103,A,$,80\r\n\"Student, Test\",104,A,,\r\nAverage,,,7.00,80\r\n"
 	for name, row := range map[string]struct{ class, column, points, old, want string }{
-		"Canvas":             {canvas, "884", "", "", "10"},
-		"a lower grade":      {canvas, "D", "", "7.00", "10"},
-		"a higher grade":     {canvas, "D", "", "12", "12"},
-		"a thousand":         {canvas, "D", "", `"1,000"`, `"1,000"`},
-		"a letter":           {canvas, "D", "", "B+", "B+"},
-		"chosen points":      {canvas, "hw 4 (884)", "2,5", "", "2.5"},
-		"Moodle's gradebook": {strings.Replace(moodleExport, "sroe@example.edu,-", "sroe@example.edu,$", 1), "quiet", "100", "-", "100"},
-		"Moodle's worksheet": {"Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 1,Sam Roe,$,100.00,-\n", "Grade", "", "", "100"},
-		"Brightspace":        {"OrgDefinedId,Last Name,First Name,HW Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator\n#007,Roe,Sam,$,#\n", "HW", "", "", "10"},
-		"Blackboard":         {"\"Last Name\"\t\"First Name\"\t\"HW [Total Pts: 10 Score] |6646\"\n\"Roe\"\t\"Sam\"\t$", "HW", "", `"Needs Grading"`, `"10"`},
-		"a row of points":    {"Last name,First name,Email,HW\nDate,,,5-Oct\nPoints,,,100\nLee,Kim,k@x.org,\nRoe,Sam,s@x.org,$\n", "HW", "", "", "100"},
-		"a decimal comma":    {"Name;HW\nPoints;1.000,50\nSam Roe;$\n", "HW", "", "", "1000,5"},
-		"a comma in quotes":  {"Name,HW\nKim Lee,\"1,5\"\nSam Roe,$\n", "HW", "2.5", "", `"2,5"`},
-		"a short row":        {"sep=;\nName;A1;HW\rSam Roe$\r", "HW", "1", "", ";;1"},
-		"two sections":       {"Name,Student ID,HW\nSam Roe,007,$\nSam Roe,007,$\x1a", "HW", "1", "", "1"},
+		"Canvas":                    {canvas, "884", "", "", "10"},
+		"a lower grade":             {canvas, "D", "", "7.00", "10"},
+		"a higher grade":            {canvas, "D", "", "12", "12"},
+		"a thousand":                {canvas, "D", "", `"1,000"`, `"1,000"`},
+		"a letter":                  {canvas, "D", "", "B+", "B+"},
+		"chosen points":             {canvas, "hw 4 (884)", "2,5", "", "2.5"},
+		"Moodle's gradebook":        {strings.Replace(moodleExport, "sroe@example.edu,-", "sroe@example.edu,$", 1), "quiet", "100", "-", "100"},
+		"Moodle's worksheet":        {"Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 1,Sam Roe,$,100.00,-\n", "Grade", "", "", "100"},
+		"Brightspace":               {"OrgDefinedId,Last Name,First Name,HW Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator\n#007,Roe,Sam,$,#\n", "HW", "", "", "10"},
+		"Blackboard":                {"\"Last Name\"\t\"First Name\"\t\"HW [Total Pts: 10 Score] |6646\"\n\"Roe\"\t\"Sam\"\t$", "HW", "", `"Needs Grading"`, `"10"`},
+		"a row of points":           {"Last name,First name,Email,HW\nDate,,,5-Oct\nPoints,,,100\nLee,Kim,k@x.org,\nRoe,Sam,s@x.org,$\n", "HW", "", "", "100"},
+		"a decimal comma":           {"Name;HW\nPoints;1.000,50\nSam Roe;$\n", "HW", "", "", "1000,5"},
+		"a comma in quotes":         {"Name,HW\nKim Lee,\"1,5\"\nSam Roe,$\n", "HW", "2.5", "", `"2,5"`},
+		"a short row":               {"sep=;\nName;A1;HW\rSam Roe$\r", "HW", "1", "", ";;1"},
+		"no heading":                {"Name,,Exam\nSam Roe,$,\n", "b", "1", "", "1"},
+		"grades that look like ids": {"Name,Lab\nKim Lee,100\nSam Roe,$\n", "B", "120", "110", "120"},
+		"a header of two rows":      {"Name,Labs,,Exam\n,One,Two,\nSam Roe,3,$,\n", "Two", "1", "", "1"},
+		"a remark below a heading":  {"Name,Lab,Exam\n,hidden,hidden\nSam Roe,$,\n", "Lab", "1", "", "1"},
+		"headings that are letters": {"Name,C,B\nSam Roe,,$\n", "C:C", "1", "", "1"},
+		"two sections":              {"Name,Student ID,HW\nSam Roe,007,$\nSam Roe,007,$\x1a", "HW", "1", "", "1"},
 	} {
 		filled := filledIn(t, strings.ReplaceAll(row.class, "$", row.old), row.column, row.points).Filled
 		require.Empty(t, filled.Problem, name)
@@ -56,18 +61,23 @@ func TestOnlyTheGradeChangesInTheTeachersFile(t *testing.T) {
 
 func TestNeitherAColumnNorItsPointsAreGuessed(t *testing.T) {
 	t.Parallel()
-	const class = "Name,HW (884),HW (990),Quiz,Quiz\nPoints Possible,0,25,,\nSam Roe,,,,\n"
+	const class = "Name,HW (884),HW (990),Quiz,Quiz,C\nPoints Possible,0,25,,\nSam Roe,,,,\n"
 	for want, fill := range map[string]table.Fill{
 		"choose B “HW (884)” or C “HW (990)”": {Column: "HW"},
 		"choose D “Quiz” or E “Quiz”":         {Column: "quiz", Points: "1"},
 		"what “HW (884)” is worth":            {Column: "884"},
 		"what “Quiz” is worth":                {Column: "E"},
 		"no column “Name” for grades":         {Column: "Name", Points: "1"},
+		"choose C:C or F:F":                   {Column: "C", Points: "1"},
+		"a new column needs a heading":        {Column: "G", Points: "1"},
 		"“=1” is not a number of points":      {Column: "990", Points: "=1"},
 	} {
 		filled := filledIn(t, class, fill.Column, fill.Points).Filled
 		require.Contains(t, filled.Problem, want)
 		require.Empty(t, filled.Content)
+	}
+	for _, column := range bookOf(t, class, solvedBy(t, "a", "Sam Roe")...).Columns {
+		require.Equal(t, column.Letter+"3", filledIn(t, class, column.Name, "1").Filled.Changes[0].Cell, "each choice in the menu is clear")
 	}
 }
 
@@ -182,6 +192,7 @@ func TestTheOutputDiffersOnlyInTheListedCells(outer *testing.T) {
 func FuzzFill(f *testing.F) {
 	f.Add(canvasClass, "F")
 	f.Add(moodleExport, "E")
+	f.Add("Name,Labs,,C\n,Lab 1.2,Lab 1b\n---\nSam Roe,,,\nTotal: 1", "Lab 1b")
 	f.Add("sep=|\nName|HW\n\x83|\nSam Roe", "B")
 	f.Add(inUTF16("\ufeffName\tHW [2]\r\nSam Roe\t\"\"", binary.BigEndian), "B")
 	in := grade.Input{Challenges: files("h", homework(f)), Results: files(solvedBy(f, "a", "Sam Roe")...)}

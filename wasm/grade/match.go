@@ -73,11 +73,24 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 	sharesName := slices.ContainsFunc(shared, func(c clue) bool { return c.kind == kindName || c.kind == kindLogin })
 	doubtWeakMatches(results, sharesName)
 	for i := range results {
+		r.doubtMentions(&results[i])
 		if students, is := given[results[i].key]; is {
 			results[i].match = match{students: students, basis: basisTeacher}
 		}
 	}
 	doubtRepeatedNames(results)
+}
+
+// doubtMentions adds a doubt for each further student whom the row of a result names. That may be a partner, but it earns no credit.
+func (r *roster) doubtMentions(each *checked) {
+	m := &each.match
+	for _, c := range r.scan(each.mentions) {
+		isKnown := len(intersection(c.students, union(m.students, m.others))) > 0
+		namesStudent := !c.isWeak() && !c.isGroup()
+		if each.isResult() && namesStudent && !isKnown {
+			m.disagree(c)
+		}
+	}
 }
 
 // haveOneAuthor reports whether there is only one result, or all count for the same students.

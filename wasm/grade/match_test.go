@@ -109,7 +109,23 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 func TestAnyCellOfARowCanNameItsStudent(t *testing.T) {
 	t.Parallel()
 	address := linkTo(t, resultOf(homework(t), "", best))
-	require.Equal(t, "-y-y-", marks(bookOf(t, seminar, "a.csv", "Kenni,Partner,Link\nwchen3,zodeg,"+address+"\n0060013,,"+address)))
+	require.Equal(t, "?Y-y-", marks(bookOf(t, seminar, "a.csv", "Kenni,Partner,Link\nwchen3,zodeg,"+address+"\n0060013,,"+address)))
+}
+
+func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
+	t.Parallel()
+	const class = "Name,Login,Email\nAnn Lee,alee,alee@x.org\nSam Roe,sroe,sroe@x.org\nJane Fox,lee,fox@x.org\n"
+	for name, row := range map[string]struct{ header, cells, want string }{
+		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "Y?-"},
+		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "Y?-"},
+		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "Y?-"},
+		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "Y?-"},
+		"a partner from elsewhere": {"Name,Partner", "Ann Lee,Kim Park", "y--"},
+		"a last name as a login":   {"Last name,Time,First name", "Lee,21:00,Ann", "y--"},
+	} {
+		form := row.header + ",Link\n" + row.cells + "," + linkTo(t, resultOf(homework(t), "", best))
+		require.Equal(t, row.want, marks(bookOf(t, class, "form.csv", form)), name)
+	}
 }
 
 func TestEachMemberInThePlatformsMetadataGetsTheResult(t *testing.T) {
@@ -148,6 +164,10 @@ func TestRowsThatAreNotStudents(t *testing.T) {
 		"Name,ID,Kenni\nKim Lee,007,klee\nKim Lee,007,klee\nSam Roe,008,sroe\nAda Fox,,afox\n":            3,
 		"Bekkur 3\n\n1. Kim Lee\n2) Sam Roe\n":                                                            2,
 		"Student ID,Name,Kenni\n007,Kim Lee,klee\n008,Sam Roe,sroe\nFox,,afox\n":                          3,
+		"Name,Login\n---,---\nKim Lee,klee\n-,-\nSam Roe,sroe\n":                                          2,
+		"Name,Student ID\nKim Lee,007\nSam Roe,008\nTotal,2\nTotals,Totals\n":                             2,
+		"Kim Lee\n=====\nSam Roe\nAda Fox\nTotal: 3\n":                                                    3,
+		"Last name,First name,Student ID\nLee,Kim,41001\nSum,Ada,41002\nSum,,41003\n":                     3,
 		"Kim Lee\nSam Roe\nAverage\n":                                                                     2,
 	} {
 		require.Len(t, bookOf(t, class, solvedBy(t, "a", "Kim Lee")...).Students, want, class)

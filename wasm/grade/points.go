@@ -19,11 +19,11 @@ var (
 	thousand = regexp.MustCompile(`^-?[1-9]\d{0,2}[.,]\d{3}$`)
 	fraction = regexp.MustCompile(`^\d+([.,])\d\d?$`)
 
-	// pointsInHeading matches "[Total Pts: 10 Score]", "<Numeric MaxPoints:10>", "(max. 10)", "(10 points)" and "(/10)", but not "(max 3 attempts)".
-	pointsInHeading = regexp.MustCompile(`(?i)(?:pts|points):(?: up to)? ?` + amount +
-		`|(?:\bmax\.?:?|\bout of|\(/) ?` + amount + ` ?` + pointsUnit + `?(?:[)\]）]|$)` +
-		`|[(\[（]` + amount + ` ?` + pointsUnit + `[)\]）]` +
-		`| / ?` + amount + `$`)
+	// pointsInHeading matches "[Total Pts: 10 Score]", "<Numeric MaxPoints:10>", "(max. 10)", "(out of 10)", "(10 points)" and "(/10)". It doesn't
+	// match a number that may mean something else: "[Total Pts: 10 Percentage]", "(max 3 attempts)", "Quiz 3 out of 5" or "Homework 3 / 2026".
+	pointsInHeading = regexp.MustCompile(`(?i)(?:pts|points):(?: up to)? ?` + amount + `(?: score| \w+:|, | ?[)\]>;|]|$)` +
+		`|(?:\bmax\.?:?|[^\d ] ?\bout of|\(/) ?` + amount + ` ?` + pointsUnit + `?(?:[)\]）]|$)` +
+		`|[(\[（]` + amount + ` ?` + pointsUnit + `[)\]）]`)
 )
 
 // parseNumber returns the value of a cell in a file with a decimal sign, and reports whether it is a number.
