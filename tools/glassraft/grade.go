@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -118,6 +120,9 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		if len(columns) > 0 {
 			return writeFilled(graded, len(columns), *output, stderr)
 		}
+		if err := checkOutputName(*output, ""); err != nil {
+			return err
+		}
 		isCSV := *asCSV || strings.HasSuffix(strings.ToLower(*output), ".csv")
 		text := formatGrades(graded, isCSV)
 		if *output == "" {
@@ -130,6 +135,20 @@ func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 		}
 		return err
 	}
+}
+
+// workbookExtensions are those under which a spreadsheet program expects no CSV.
+var workbookExtensions = []string{".xlsx", ".xlsm", ".xlsb", ".xls", ".ods", ".numbers"}
+
+// checkOutputName returns an error if the value of -o is the name of a workbook. filled is table.Filled.Name, or "".
+func checkOutputName(output, filled string) error {
+	extension := strings.ToLower(filepath.Ext(output))
+	// Blackboard exports a text under the name .xls, and takes it back under that name.
+	isTextInXLS := extension == ".xls" && strings.EqualFold(filepath.Ext(filled), ".xls")
+	if !slices.Contains(workbookExtensions, extension) || isTextInXLS {
+		return nil
+	}
+	return cli.UsageError("-o %s: grade writes CSV, not workbooks; name the file %s.csv", output, strings.TrimSuffix(output, filepath.Ext(output)))
 }
 
 // pairFills returns the values of -fill with those of -points.
@@ -160,6 +179,9 @@ func writeFilled(t *table.Table, fills int, output string, stderr io.Writer) err
 		return cli.UsageError("-fill: want a column")
 	case book.Filled.Problem != "":
 		return cli.UsageError("-fill and -points: %s", book.Filled.Problem)
+	}
+	if err := checkOutputName(output, book.Filled.Name); err != nil {
+		return err
 	}
 	printGradeSummary(stderr, t, true)
 	printChanges(stderr, book.Filled)

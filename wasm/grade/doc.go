@@ -11,7 +11,7 @@
 // Read grade.go, and then:
 //
 //   - challenges.go (which challenges count), play.go and identical.go;
-//   - reader.go and collect.go (where results are found), with a file for each format;
+//   - reader.go and collect.go (where results are found), with a file for each format, and number_format.go (how a workbook shows a value);
 //   - platforms.go, columns.go and headings.go (who sent it);
 //   - class.go and class_rows.go (the class list), and roster.go (its indexes);
 //   - match.go (which student sent it, and the order of precedence), clues.go, scan.go, sender.go, conflict.go and assign.go;

@@ -1,8 +1,11 @@
 package grade_test
 
 import (
+	"bytes"
 	"encoding/binary"
+	"encoding/csv"
 	"fmt"
+	"html"
 	"slices"
 	"strconv"
 	"strings"
@@ -122,6 +125,76 @@ func TestAWorkbookComesBackAsCSVWithoutFormulas(t *testing.T) {
 	book := filledIn(t, zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", sheet), "HW", "5")
 	require.Equal(t, "\ufeffRaft,,\n,,\nName,Student ID,HW\nSam Roe,007,5\n'=A1,008,-\n", string(book.Filled.Content))
 	require.Contains(t, book.Warnings[1], "comes back as CSV")
+}
+
+// shownAs returns a value after it has come back from a workbook in which it has a format, or the number of a built-in one.
+func shownAs(t testing.TB, settings, format, value string) string {
+	id := format
+	if number, err := strconv.Atoi(format); err != nil || number == 0 {
+		id = "164"
+	}
+	styles := `<numFmt numFmtId="164" formatCode="` + html.EscapeString(format) + `"/><cellXfs><xf numFmtId="0"/><xf numFmtId="` + id + `"/></cellXfs>`
+	sheet := `<row><c t="str"><v>Name</v></c><c t="str"><v>HW</v></c><c t="str"><v>Section</v></c></row>` +
+		`<row><c t="str"><v>Sam Roe</v></c><c r="C2" s="1"><v>` + html.EscapeString(value) + `</v></c></row>`
+	class := zipOf(t, "xl/workbook.xml", settings, "xl/styles.xml", styles, "xl/worksheets/sheet1.xml", sheet)
+	rows, err := csv.NewReader(bytes.NewReader(filledIn(t, class, "B", "1").Filled.Content)).ReadAll()
+	require.NoError(t, err)
+	return rows[1][2]
+}
+
+func TestAWorkbooksValuesComeBackAsItShowsThem(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct{ format, value, want string }{
+		{"General", "7.2999999999999998", "7.3"},
+		{"General", "1.2345678E7", "12345678"},
+		{"General", "1234567890123456", "1234567890123456"},
+		{"000000", "417", "000417"},
+		{"2", "7", "7.00"},
+		{"0.0", "8.25", "8.3"},
+		{"0.0#;[Red]-0.0#", "-1.005", "-1.01"},
+		{"9", "0.57", "57%"},
+		{`[Blue]0.0" pts"_)`, "3", "3.0 pts"},
+		{`#,##0.00\ [$€-407]`, "1200.5", "1200.50 €"},
+		{"# ?/?", "2.5", "2.5"},
+		{"0.00E+00", "20230101", "20230101"},
+		{"@", "1.5", "1.5"},
+		{"14", "45658", "2025-01-01"},
+		{`DD\.MM\.YYYY\ HH:MM`, "45691.5625", "03.02.2025 13:30"},
+		{"[$-409]mmm d, yy h:mm AM/PM;@", "45691.5625", "Feb 3, 25 1:30 PM"},
+		{`yyyy"年"m"月"d"日"`, "45691", "2025年2月3日"},
+		{"45", "0.003125", "04:30"},
+		{"[h]:mm", "1.5", "1.5"},
+	} {
+		require.Equal(t, row.want, shownAs(t, "", row.format, row.value), row.format)
+	}
+	require.Equal(t, "2029-01-02", shownAs(t, `<workbookPr date1904="1"/>`, "14", "45658"))
+}
+
+// FuzzNumberFormat checks that no format makes a number vanish or turn into a formula.
+func FuzzNumberFormat(f *testing.F) {
+	f.Add(`"="0.0#%;;`, 0.125)
+	f.Add(`[$-409]d\.m\.yy h:mm AM/PM`, 45691.5)
+	f.Fuzz(func(t *testing.T, format string, n float64) {
+		if strings.Contains(format, "\x00") {
+			t.Skip("the styles are not a text")
+		}
+		shown := shownAs(t, "", format, strconv.FormatFloat(n, 'g', -1, 64))
+		require.NotEmpty(t, shown)
+		require.NotEqual(t, "=", shown[:1])
+	})
+}
+
+func TestAWarningNamesTheColumnsWithFormulas(t *testing.T) {
+	t.Parallel()
+	const (
+		xlsx = `<row><c t="str"><v>Name</v></c><c t="str"><v>HW</v></c><c t="str"><v>Sum</v></c></row>` +
+			`<row><c t="str"><v>Sam Roe</v></c><c r="C2"><f t="shared" si="0"/><v>0</v></c></row>`
+		ods = `<office:spreadsheet><table:table ><table-row><table-cell>Name<table-cell>HW<table-cell>Sum` +
+			`<table-row><table-cell>Sam Roe<table-cell/><table-cell table:formula="of:=[.B2]">0`
+	)
+	for _, class := range []string{zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", xlsx), zipOf(t, "mimetype", "", "content.xml", ods)} {
+		require.Contains(t, fmt.Sprint(filledIn(t, class, "HW", "5").Warnings), "The formulas in C “Sum” keep their old values.")
+	}
 }
 
 // The file is written from its cells twice: before grading, and with the listed changes. The second must be the output, byte for byte.

@@ -153,7 +153,15 @@ func (g *gradebook) warnings(book *table.Gradebook) (all []string) {
 func (g *gradebook) fillWarnings(filled *table.Filled) []string {
 	all := []string{exportAgain}
 	if filled.IsConverted {
-		all = append(all, say.Text("Your class list comes back as CSV in UTF-8, with the values of its cells, but no formulas or formats."))
+		all = append(all, say.Text("Your class list comes back as CSV in UTF-8, with the values that its cells show, but no formulas."))
+	}
+	var formulas []int
+	for _, row := range g.class.sheet {
+		formulas = append(formulas, row.formulas...)
+	}
+	if len(formulas) > 0 && len(filled.Changes) > 0 {
+		columns := say.List(g.class.describeColumns(union(formulas)))
+		all = append(all, say.Fill("The formulas in {columns} keep their old values. Any that depend on the new grades are out of date.", columns))
 	}
 	sums := map[int]float64{}
 	for _, a := range g.assignments {

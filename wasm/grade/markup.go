@@ -155,6 +155,9 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 				nextColumn++
 			}
 			column, nextColumn = nextColumn, nextColumn+t.number("number-columns-repeated", t.number("colspan", 1))
+			if t.attribute("formula") != "" {
+				b.markFormula(row, column)
+			}
 			for i := column; i < min(nextColumn, columnsMax); i++ {
 				spannedUntil[i] = row + t.number("rowspan", 1) - 1
 			}

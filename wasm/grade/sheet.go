@@ -41,6 +41,8 @@ type sheetRow struct {
 	number int // as a spreadsheet program shows it
 	cells  []string
 	width  int // in CSV, the number of cells with the empty ones at the end; otherwise 0
+
+	formulas []int // the columns in which a workbook has a formula
 }
 
 func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }
@@ -103,6 +105,13 @@ func (b *sheetBuilder) set(row, column int, text string) bool {
 	r.cells = append(r.cells, make([]string, missing)...)
 	r.cells[column] = text
 	return true
+}
+
+// markFormula records that a cell has a formula, unless its row is still empty.
+func (b *sheetBuilder) markFormula(row, column int) {
+	if last := len(b.rows) - 1; last >= 0 && b.rows[last].number == row {
+		b.rows[last].formulas = append(b.rows[last].formulas, max(column, 0))
+	}
 }
 
 // sheetsWithResults returns the tables of a text that has results in them, and nil for any other.

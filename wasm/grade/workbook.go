@@ -2,13 +2,12 @@ package grade
 
 import (
 	"cmp"
-	"fmt"
 	"html"
-	"math"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 func (a *archive) isOpenDocument() bool {
@@ -54,7 +53,14 @@ func (a *archive) worksheets() ([]sheet, error) {
 	if err != nil {
 		return nil, err
 	}
-	book := workbook{sharedStrings(markup), paddedWidths(styles)}
+	settings, err := a.text("xl/workbook.xml")
+	if err != nil {
+		return nil, err
+	}
+	book := workbook{sharedStrings(markup), numberFormats(styles), time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)}
+	if strings.Contains(settings, `date1904="1"`) || strings.Contains(settings, `date1904="true"`) {
+		book.epoch = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
+	}
 	files := slices.DeleteFunc(slices.Clone(a.files), func(f File) bool { return path.Dir(f.Name) != "xl/worksheets" })
 	slices.SortStableFunc(files, func(a, b File) int { return cmp.Compare(len(a.Name), len(b.Name)) }) // sheet2 before sheet10
 	list, textLeft := sheetList{sheets: []sheet{}}, FileBytesMax
@@ -80,24 +86,26 @@ func (a *archive) worksheets() ([]sheet, error) {
 
 // workbook holds what the sheets of an .xlsx file share.
 type workbook struct {
-	shared []string
-	widths map[string]int // by the number of a style
+	shared  []string
+	formats map[string]numberFormat // by the number of a style
+	epoch   time.Time
 }
 
-// paddedWidths returns the number of digits for each style with a format such as 000000, which shows an id with its zeros.
-func paddedWidths(styles string) map[string]int {
-	const widthMax = 30
-	byFormat, byStyle := map[string]int{}, map[string]int{}
-	style, isInList := 0, false
+// numberFormats returns the format of each style.
+func numberFormats(styles string) map[string]numberFormat {
+	byID, byStyle := map[string]numberFormat{}, map[string]numberFormat{}
+	for id, code := range builtInFormats {
+		byID[id] = parseNumberFormat(code)
+	}
+	isInList := false
 	for t := range tags(styles) {
-		switch code := t.attribute("formatCode"); {
-		case t.name == "numfmt" && strings.Trim(code, "0") == "":
-			byFormat[t.attribute("numFmtId")] = min(len(code), widthMax)
+		switch {
+		case t.name == "numfmt":
+			byID[t.attribute("numFmtId")] = parseNumberFormat(t.attribute("formatCode"))
 		case t.name == "cellxfs" || t.name == "/cellxfs":
 			isInList = t.name == "cellxfs"
 		case t.name == "xf" && isInList:
-			byStyle[strconv.Itoa(style)] = byFormat[t.attribute("numFmtId")]
-			style++
+			byStyle[strconv.Itoa(len(byStyle))] = byID[t.attribute("numFmtId")]
 		}
 	}
 	return byStyle
@@ -120,15 +128,6 @@ func hyperlinks(markup, relationships string) map[string]string {
 		}
 	}
 	return links
-}
-
-// asInteger returns a number such as 1.2345678E7 as a student id is written, with zeros in front up to a width. It leaves any other text as it is.
-func asInteger(value string, width int) string {
-	const exactMax = 1 << 53
-	if n, err := strconv.ParseFloat(value, 64); err == nil && n == math.Trunc(n) && n > 0 && n < exactMax {
-		return fmt.Sprintf("%0*.0f", width, n)
-	}
-	return value
 }
 
 // sharedStrings returns the texts to which the cells of a workbook refer by number.
@@ -177,7 +176,7 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			if i, err := strconv.Atoi(value); err == nil && cell.attribute("t") == "s" && i >= 0 && i < len(w.shared) {
 				value = w.shared[i]
 			} else if cmp.Or(cell.attribute("t"), "n") == "n" {
-				value = asInteger(value, w.widths[cell.attribute("s")])
+				value = w.formats[cell.attribute("s")].show(value, w.epoch)
 			}
 			*textLeft -= len(value)
 			if *textLeft < 0 {
@@ -199,6 +198,9 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			}
 			if !b.set(row, max(column, 0), text.String()) {
 				return nil, tooManyCellsError()
+			}
+			if formula != "" {
+				b.markFormula(row, column)
 			}
 			text.Reset()
 		}
