@@ -3,6 +3,7 @@ package grade
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"path"
 	"regexp"
 	"slices"
@@ -41,10 +42,12 @@ type entry struct {
 
 	submission   *submission // nil if there is a problem
 	problem      string
-	isReceipt    bool // it is in a platform's receipt
-	isDamaged    bool // it is meant as a result, but can't be read
-	isUnreadable bool // it is a file, or a part of one, that can't be read
-	isBlank      bool // it is a row with an empty cell in place of a link
+	isReceipt    bool  // it is in a platform's receipt
+	isDamaged    bool  // it is meant as a result, but can't be read
+	isUnreadable bool  // it is a file, or a part of one, that can't be read
+	isEmpty      bool  // it is a file with nothing in it
+	fruitless    *File // the file, if it can be read and holds no result
+	isBlank      bool  // it is a row with an empty cell in place of a link
 }
 
 func (e entry) isChallenge() bool { return e.submission != nil && e.submission.result == nil }
@@ -98,8 +101,10 @@ func (r *reader) collect(f File, depth int) []entry {
 		err = c.addContent(content, depth)
 	}
 	if err != nil {
+		c.file.isEmpty = errors.Is(err, errEmpty)
 		c.addUnreadable(c.file, say.Fill("The file can't be read: {reason}.", err.Error()))
 	} else if len(c.entries) == 0 {
+		c.file.fruitless = &f
 		c.addProblem(c.file, "The file holds no result, and no link to one.")
 	}
 	return c.entries
@@ -131,6 +136,8 @@ func readText(f File) (string, error) {
 	return decode(content, fromDamagedUTF8)
 }
 
+var errEmpty = say.Error("it is empty")
+
 // addContent adds the results in a file that is no archive.
 func (c *collector) addContent(content []byte, depth int) error {
 	if isMail, err := c.addMail(content, depth); isMail {
@@ -142,7 +149,7 @@ func (c *collector) addContent(content []byte, depth int) error {
 	case err != nil:
 		return err
 	case strings.TrimSpace(text) == "":
-		return say.Error("it is empty")
+		return errEmpty
 	case !filekind.IsScript(text):
 		sheets, err := sheetsWithResults(c.file.path, text)
 		if sheets != nil || err != nil {

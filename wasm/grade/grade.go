@@ -78,6 +78,7 @@ func Grade(in Input) (*table.Table, error) {
 	if list != nil {
 		students = newRoster(list)
 		students.matchAll(results, r.resolveAssigned(students, results))
+		results = r.withoutSideFiles(list, results)
 		students.nameRows(results)
 	}
 	markIdentical(results)

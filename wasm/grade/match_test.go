@@ -143,6 +143,18 @@ func TestAPlatformsOwnFileGetsNoNote(t *testing.T) {
 	require.Empty(t, book.Unmatched)
 }
 
+func TestFilesThatNoStudentHasHandedInArePassedOver(t *testing.T) {
+	t.Parallel()
+	const class = "Name,Login,HW\nAnn Lee,alee,\nSam Roe,sroe,\nJane Fox,jfox,\n"
+	everybodys := slices.Concat(solvedBy(t, "alee/files/hw.txt", ""), []string{"alee/notes.txt", "Thanks", "sroe/notes.txt", "", "jfox/notes.txt", "\n"})
+	book := bookOf(t, class, "all.zip", zipOf(t, append(everybodys, "list.csv", strings.ReplaceAll(class, ",", ";"))...))
+	require.Equal(t, "3 students: 2 handed in nothing, 0 to check, 0 results match nobody", book.Summary())
+
+	require.Equal(t, "yNN", marks(bookOf(t, class, append(solvedBy(t, "alee/hw.txt", ""), "sroe/hw.txt", "", "jfox/hw.txt", "")...)), "failed uploads")
+	require.Len(t, bookOf(t, class, append(everybodys, "list.csv", strings.ReplaceAll(class, "Fox", "Ray"))...).Unmatched, 1, "another list")
+	require.Equal(t, "NN-", marks(bookOf(t, class, "alee/hw.txt", "", "sroe/hw.txt", "")), "nothing but failed uploads")
+}
+
 func TestAnUnreadableFileComesFirstAndCouldBeAnybodys(t *testing.T) {
 	t.Parallel()
 	cut := zipOf(t, "a", homework(t))[:50]

@@ -1,0 +1,39 @@
+package grade
+
+import (
+	"path"
+	"slices"
+)
+
+// withoutSideFiles removes what no student has handed in: a copy of the class list, and an empty file that comes with every student's upload.
+func (r *reader) withoutSideFiles(k *class, results []checked) []checked {
+	if !slices.ContainsFunc(results, checked.isResult) {
+		return results // The empty files may be the uploads.
+	}
+	uploaders, owners := map[int]bool{}, map[string][]int{}
+	for _, each := range results {
+		for _, i := range each.match.students {
+			uploaders[i] = true
+			if name := path.Base(each.path); !each.isResult() {
+				owners[name] = append(owners[name], i)
+			}
+		}
+	}
+	isEverywhere := map[string]bool{}
+	for name, students := range owners {
+		isEverywhere[name] = len(uploaders) > 1 && len(union(students)) == len(uploaders)
+	}
+	return slices.DeleteFunc(results, func(each checked) bool {
+		isPlatforms := each.isEmpty && isEverywhere[path.Base(each.path)]
+		return isPlatforms || len(each.match.students) == 0 && r.listsClass(each.fruitless, k)
+	})
+}
+
+// listsClass reports whether a file, which may be nil, has the same students as the class list.
+func (r *reader) listsClass(f *File, k *class) bool {
+	if f == nil {
+		return false
+	}
+	other, err := newReader(r.Settings).readClass(*f, nil)
+	return err == nil && slices.EqualFunc(other.students, k.students, func(a, b student) bool { return a.name == b.name && a.key() == b.key() })
+}
