@@ -17,6 +17,7 @@ const offersMax = 20
 type challenges struct {
 	list    []*known // the teacher's come first
 	unknown int      // the number of results for other challenges
+	played  Played
 
 	linked    func(name string) string // Input.Linked
 	hasLinked bool                     // the teacher has linked to a challenge of the course
@@ -29,12 +30,14 @@ type known struct {
 	ofCourse   bool
 	challenge  *challenge.Challenge // nil for one of the course until a result needs it
 	forPlayers string               // caches challenge.Text
-	outcomes   map[string]*outcome  // by the moves as written
 }
 
 // newChallenges returns the challenges that count.
 func newChallenges(in Input) (*challenges, error) {
-	s := &challenges{linked: in.Linked}
+	s := &challenges{linked: in.Linked, played: in.Played}
+	if s.played == nil {
+		s.played = Played{}
+	}
 	for _, f := range in.Challenges {
 		if err := s.addFile(f); err != nil {
 			return nil, say.Error("{name}: {value}", clean(f.Name, sourceLengthMax), clean(describe(err), noteLengthMax))
@@ -110,7 +113,7 @@ func (s *challenges) addScript(source, text string) error {
 	if err != nil {
 		return err
 	}
-	s.list = append(s.list, &known{submission: sub, source: source, challenge: c, outcomes: map[string]*outcome{}})
+	s.list = append(s.list, &known{submission: sub, source: source, challenge: c})
 	return nil
 }
 
@@ -122,7 +125,7 @@ func (s *challenges) addCourse(scripts []string) {
 			panic("invariant: the course's challenges can be parsed: " + err.Error())
 		}
 		if !slices.ContainsFunc(s.list, func(k *known) bool { return !k.ofCourse && k.HasTitleOf(sub.Definition) }) {
-			k := &known{submission: sub, source: "the course", ofCourse: true, outcomes: map[string]*outcome{}}
+			k := &known{submission: sub, source: "the course", ofCourse: true}
 			s.list = append(s.list, k)
 		}
 	}

@@ -33,6 +33,8 @@ type Input struct {
 	// FindsClass looks for a class list among the results, unless there is Class.
 	FindsClass bool
 	table.Settings
+	// Played is an optional cache. Grade plays only the moves that it lacks, and adds their outcomes.
+	Played Played
 	// Each calls play once for each index below count, in any order and possibly in parallel, and returns when all are done.
 	// If it is nil, a plain loop does that.
 	Each func(count int, play func(index int))
@@ -189,10 +191,10 @@ func (s *challenges) judge(c *checked) say.Text {
 		row.Differences, row.Script = sub.Differences(k.Definition), k.scriptWith(sub.result)
 		return describeAlteration(row.Differences)
 	}
-	c.outcome = k.outcomes[keyOf(sub.result.Lines)]
+	c.outcome = s.played.of(k.text)[keyOf(sub.result.Lines)]
 	row.Challenge, row.Script = s.label(k), k.scriptWith(sub.result)
-	row.Checked, row.Solved, row.Moves = true, c.outcome.solved, c.outcome.moves
-	return c.outcome.note
+	row.Checked, row.Solved, row.Moves = true, c.outcome.Solved, c.outcome.Moves
+	return c.outcome.Note
 }
 
 // namesAnother reports whether the name in a result fits nobody who has handed it in.

@@ -14,7 +14,7 @@ type checked struct {
 	entry
 	row       table.Row
 	challenge *known   // the one that it is meant for, even if it was altered; nil if that is unknown
-	outcome   *outcome // nil unless the moves were played
+	outcome   *Outcome // nil unless the moves were played
 	clues     []clue
 	match     match
 }
@@ -90,8 +90,8 @@ func (r *reader) makeGradebook(k *roster, set *challenges, results []checked) *t
 func (g *gradebook) handIn(r *checked) {
 	for _, i := range r.match.students {
 		g.handedIn[i] = append(g.handedIn[i], r)
-		if r.isQuiz() && !slices.Contains(g.seeds[r.outcome.solution], i) {
-			g.seeds[r.outcome.solution] = append(g.seeds[r.outcome.solution], i)
+		if r.isQuiz() && !slices.Contains(g.seeds[r.solution()], i) {
+			g.seeds[r.solution()] = append(g.seeds[r.solution()], i)
 		}
 	}
 	for _, i := range r.match.others {
@@ -128,7 +128,7 @@ func listUpload(book *table.Gradebook, r *checked) {
 	}
 }
 
-func (r *checked) isQuiz() bool { return r.outcome != nil && r.outcome.hasSeed }
+func (r *checked) isQuiz() bool { return r.outcome != nil && r.outcome.HasSeed }
 
 // grade returns the row of a student.
 func (g *gradebook) grade(i int) table.Student {

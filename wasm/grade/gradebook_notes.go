@@ -70,7 +70,7 @@ func (g *gradebook) doubtsAbout(r *checked) (doubts []string) {
 
 func (g *gradebook) describeSharedSeed(r *checked) []string {
 	var others []string
-	for _, i := range g.seeds[r.outcome.solution] {
+	for _, i := range g.seeds[r.solution()] {
 		if !slices.Contains(r.match.students, i) && len(others) < notesPerKindMax {
 			others = append(others, g.class.students[i].label())
 		}

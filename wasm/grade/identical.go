@@ -12,6 +12,8 @@ type solution struct {
 	moves     string
 }
 
+func (r *checked) solution() solution { return solution{r.challenge, r.outcome.Solution} }
+
 // markIdentical names the groups of solutions that have the same moves, and of quizzes that have the same seed. A group's name counts its rows,
 // and their names if some repeat: that is a student who has handed in twice, or a copy in which the name was left.
 func markIdentical(results []checked) {
@@ -19,13 +21,14 @@ func markIdentical(results []checked) {
 	var order []solution
 	for i := range results {
 		o := results[i].outcome
-		if o == nil || !o.solved && !o.hasSeed {
+		if o == nil || !o.Solved && !o.HasSeed {
 			continue
 		}
-		if groups[o.solution] == nil {
-			order = append(order, o.solution)
+		s := results[i].solution()
+		if groups[s] == nil {
+			order = append(order, s)
 		}
-		groups[o.solution] = append(groups[o.solution], &results[i])
+		groups[s] = append(groups[s], &results[i])
 	}
 	order = slices.DeleteFunc(order, func(s solution) bool { return len(groups[s]) < 2 })
 	for i, s := range order {
@@ -45,5 +48,5 @@ func describeGroup(group []*checked) string {
 	if len(names) < len(group) {
 		about = say.Count(len(names), "{results} under {n} name", "{results} under {n} names", about)
 	}
-	return say.Join("{results}, {explanation}", about, group[0].outcome.explanation)
+	return say.Join("{results}, {explanation}", about, group[0].outcome.Explanation)
 }

@@ -11,14 +11,25 @@ import (
 	"glassraft/wasm/english"
 )
 
-// outcome is what some moves achieve. Results with the same moves for one challenge share it.
-type outcome struct {
-	solution    solution
-	hasSeed     bool // it is a quiz, and solution has only the seed that drew its questions
-	solved      bool
-	moves       int
-	note        say.Text
-	explanation say.Text // why students who work alone may well find the same solution
+// Outcome is what some moves achieve. Results with the same moves for one challenge share it.
+type Outcome struct {
+	Solution    string // the moves in their usual spelling
+	HasSeed     bool   // it is a quiz, and Solution has only the seed that drew its questions
+	Solved      bool
+	Moves       int
+	Note        say.Text
+	Explanation say.Text // why students who work alone may well find the same solution
+}
+
+// Played holds outcomes by the script of their challenge, and then by the moves as written.
+type Played map[string]map[string]*Outcome
+
+// of returns the outcomes of a challenge, to which the caller may add.
+func (p Played) of(script string) map[string]*Outcome {
+	if p[script] == nil {
+		p[script] = map[string]*Outcome{}
+	}
+	return p[script]
 }
 
 // playAll finds the outcome of each result that counts. It plays the same moves only once.
@@ -29,9 +40,9 @@ func (s *challenges) playAll(entries []entry, each func(count int, play func(ind
 			continue
 		}
 		moves := e.submission.result.Lines
-		if k, altered := s.find(e.submission); k != nil && !altered && k.outcomes[keyOf(moves)] == nil {
-			o := &outcome{}
-			k.outcomes[keyOf(moves)] = o
+		if k, altered := s.find(e.submission); k != nil && !altered && s.played.of(k.text)[keyOf(moves)] == nil {
+			o := &Outcome{}
+			s.played.of(k.text)[keyOf(moves)] = o
 			plays = append(plays, func() { *o = *k.play(moves) })
 		}
 	}
@@ -47,55 +58,55 @@ func (s *challenges) playAll(entries []entry, each func(count int, play func(ind
 func keyOf(moves []string) string { return strings.Join(moves, "\n") }
 
 // play plays moves on the teacher's challenge. It changes nothing, so several calls can run at once.
-func (k *known) play(moves []string) *outcome {
+func (k *known) play(moves []string) *Outcome {
 	a, err := k.challenge.Replay(moves)
-	o := &outcome{}
+	o := &Outcome{}
 	if a != nil {
-		o.moves, o.solution = a.Count, solution{k, keyOf(a.Texts())}
+		o.Moves, o.Solution = a.Count, keyOf(a.Texts())
 	}
 	if a != nil && a.Count > 0 && k.challenge.Quiz != nil { // The page draws a new seed for each attempt, so two are the same only in a copy.
-		o.hasSeed, o.solution.moves, o.explanation = true, a.Texts()[0], "the same seed"
+		o.HasSeed, o.Solution, o.Explanation = true, a.Texts()[0], "the same seed"
 	}
 	switch {
 	case errors.Is(err, challenge.ErrNotAllowed) && a.Verdict() == challenge.Open: // The error lists all possible moves.
 		move := strconv.Quote(english.Clip(moves[a.Count], 60))
-		o.note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, move, challenge.ErrNotAllowed.Error())
+		o.Note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, move, challenge.ErrNotAllowed.Error())
 		return o
 	case err != nil:
 		// Translators: {problem} names a move and says what is wrong with it.
-		o.note = say.Fill("Stopped at {problem}.", err.Error())
+		o.Note = say.Fill("Stopped at {problem}.", err.Error())
 		return o
 	}
 	if quiz := k.challenge.Quiz; quiz != nil {
-		o.solved, o.moves = a.Verdict() == challenge.Solved, max(a.Count-1, 0) // The first move only draws the messages.
-		o.note = say.Fill("Got {right} of {rounds} right, and needed {needed}.", a.Right, quiz.Rounds, quiz.Right)
+		o.Solved, o.Moves = a.Verdict() == challenge.Solved, max(a.Count-1, 0) // The first move only draws the messages.
+		o.Note = say.Fill("Got {right} of {rounds} right, and needed {needed}.", a.Right, quiz.Rounds, quiz.Right)
 		if a.Verdict() == challenge.Open {
-			o.note = say.Sentences(say.Text("Unfinished."), o.note)
+			o.Note = say.Sentences(say.Text("Unfinished."), o.Note)
 		}
 		return o
 	}
 	switch a.Verdict() {
 	case challenge.Solved:
-		o.solved = true
+		o.Solved = true
 		switch best := k.challenge.Solution; {
 		case k.challenge.IsImpossible():
-			o.explanation = "the right reason"
+			o.Explanation = "the right reason"
 		case slices.Equal(a.Texts(), best):
-			o.explanation = "the best known solution"
+			o.Explanation = "the best known solution"
 		case a.Count <= len(best):
-			o.explanation = "as short as the best known"
+			o.Explanation = "as short as the best known"
 		}
 	case challenge.WrongReason:
-		o.note = "Called it impossible, but it can be done."
+		o.Note = "Called it impossible, but it can be done."
 		if k.challenge.IsImpossible() {
-			o.note = "Called it impossible, but for a wrong reason."
+			o.Note = "Called it impossible, but for a wrong reason."
 		}
 	case challenge.Broken:
-		o.note = nameGoal(a.Goals, true, "Broke the goal “{goal}”.", "Broke the goal.")
+		o.Note = nameGoal(a.Goals, true, "Broke the goal “{goal}”.", "Broke the goal.")
 	case challenge.OutOfMoves:
-		o.note = nameGoal(a.Goals, false, "Ran out of moves before the goal “{goal}”.", "Ran out of moves before the goal.")
+		o.Note = nameGoal(a.Goals, false, "Ran out of moves before the goal “{goal}”.", "Ran out of moves before the goal.")
 	default:
-		o.note = nameGoal(a.Goals, false, "Goal not reached: “{goal}”.", "Goal not reached.")
+		o.Note = nameGoal(a.Goals, false, "Goal not reached: “{goal}”.", "Goal not reached.")
 	}
 	return o
 }

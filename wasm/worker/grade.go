@@ -2,6 +2,8 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
+	"maps"
 
 	"glassraft/core/say"
 	"glassraft/wasm/grade"
@@ -9,17 +11,35 @@ import (
 	"glassraft/web"
 )
 
-// gradeFiles grades what was dropped on the page, and encodes the table for wasm/challenge/grades. settings has at most one file, in JSON.
-func gradeFiles(in grade.Input, settings []grade.File, progress func(float64)) ([]byte, error) {
-	for _, f := range settings {
-		text, err := f.Read()
-		if err == nil {
-			err = json.Unmarshal(text, &in.Settings)
-		}
-		if err != nil {
-			return nil, err
-		}
+// playedMoves is the part of an answer that spares the next task from playing the same moves again. The page ignores it.
+type playedMoves struct {
+	Played       grade.Played
+	Translations map[string]string // of the outcomes' notes, which can only be translated while they are made
+}
+
+// readJSON decodes a file, if there is one.
+func readJSON(files []grade.File, into any) error {
+	if len(files) == 0 {
+		return nil
 	}
+	text, err := files[0].Read()
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(text, into)
+}
+
+// gradeFiles grades what was dropped on the page, and encodes the table for wasm/challenge/grades. settings and the earlier answer have at most one
+// file each, in JSON. texts is the catalogue in use, or nil.
+func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalogue, progress func(float64)) ([]byte, error) {
+	cache := playedMoves{Played: grade.Played{}, Translations: map[string]string{}}
+	if err := errors.Join(readJSON(settings, &in.Settings), readJSON(earlier, &cache)); err != nil {
+		return nil, err
+	}
+	if texts != nil {
+		maps.Copy(texts, cache.Translations)
+	}
+	in.Played = cache.Played
 	in.Linked, in.FindsClass = web.ChallengeText, true
 	in.Each = func(count int, play func(int)) {
 		for i := range count {
@@ -36,7 +56,15 @@ func gradeFiles(in grade.Input, settings []grade.File, progress func(float64)) (
 	}
 	csv := grade.CSV(t) // It stays English, for the scripts that teachers run on it.
 	translate(t)
-	return json.Marshal(table.Answer{Table: *t, CSV: csv, Settings: in.Settings})
+	for _, outcomes := range cache.Played {
+		for _, o := range outcomes {
+			cache.Translations[o.Note] = say.Shown(o.Note)
+		}
+	}
+	return json.Marshal(struct {
+		table.Answer
+		playedMoves
+	}{table.Answer{Table: *t, CSV: csv, Settings: in.Settings}, cache})
 }
 
 // translate translates the texts that were filled in here, which the page's program can't look up.

@@ -18,9 +18,10 @@ import (
 // main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It answers by setting either
 // the property content (a Uint8Array) or error (a string in the reader's language).
 func main() {
-	say.Use(catalogue.Unpack(js.Global().Get("glassraftCatalogue").String()))
+	texts := catalogue.Unpack(js.Global().Get("glassraftCatalogue").String())
+	say.Use(texts)
 	task := js.Global().Get("glassraftTask")
-	content, err := runTask(task.Get("kind").String(), task.Get("input"))
+	content, err := runTask(task.Get("kind").String(), task.Get("input"), texts)
 	if err != nil {
 		task.Set("error", say.Shown(err.Error()))
 		return
@@ -32,7 +33,7 @@ func main() {
 
 // runTask runs a task of the given kind. Its input is a list of files for logs and archives, several such lists for grade,
 // and a Uint8Array for all others.
-func runTask(kind string, input js.Value) ([]byte, error) {
+func runTask(kind string, input js.Value, texts say.Catalogue) ([]byte, error) {
 	switch kind {
 	case "logs":
 		return explainLogs(logSources(input))
@@ -41,7 +42,7 @@ func runTask(kind string, input js.Value) ([]byte, error) {
 	case "grade":
 		files := func(kind string) []grade.File { return filesToGrade(input.Get(kind)) }
 		in := grade.Input{Challenges: files("challenges"), Results: files("results"), Class: files("class")}
-		return gradeFiles(in, files("settings"), throttledProgress[float64]())
+		return gradeFiles(in, files("settings"), files("earlier"), texts, throttledProgress[float64]())
 	case "find":
 		return runSearchTask(bytesFromJS(input), throttledProgress[int]())
 	case "losing-move":

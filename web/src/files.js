@@ -56,7 +56,7 @@ export const listFiles = async (source) => {
 };
 
 /** @type {GradeInput} */
-let graded = { challenges: [], results: [], class: [], settings: [] };
+let graded = { challenges: [], results: [], class: [], settings: [], earlier: [] };
 
 /** The files of the table that the page shows. */
 let accepted = graded;
@@ -67,7 +67,7 @@ let grading;
 /** @param {boolean} all forget the teacher's challenges and class list, too */
 export const forgetResults = (all) => {
   grading?.abort();
-  graded = accepted = { ...accepted, ...(all && { challenges: [], class: [] }), results: [], settings: [] };
+  graded = accepted = { ...accepted, ...(all && { challenges: [], class: [] }), results: [], settings: [], earlier: [] };
 };
 
 /**
@@ -80,15 +80,15 @@ export const forgetResults = (all) => {
 export const gradeFiles = async (kind, files, onProgress) => {
   grading?.abort();
   const { signal } = grading = new AbortController();
-  const earlier = kind === "class" || kind === "settings" ? [] : graded[kind];
-  const once = new Map([...earlier, ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
+  const kept = kind === "class" || kind === "settings" ? [] : graded[kind];
+  const once = new Map([...kept, ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
   const asked = graded = { ...graded, [kind]: [...once.values()] };
   try {
     const answer = await runTask("grade", asked, onProgress, signal);
     if (signal.aborted) {
       return undefined;
     }
-    accepted = asked;
+    graded = accepted = { ...asked, earlier: [new File([answer], "answer")] };
     return answer;
   } catch (error) {
     if (signal.aborted) {

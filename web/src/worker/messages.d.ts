@@ -13,6 +13,8 @@ export interface GradeInput {
   results: File[];
   class: File[];
   settings: File[];
+  /** The last answer, if there is one. The worker doesn't play its results again. */
+  earlier: File[];
 }
 
 /** The page sends the compiled program wasm/worker and the task for it. */
