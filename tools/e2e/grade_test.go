@@ -86,6 +86,8 @@ func TestTheTeachersOwnFileIsFilledIn(t *testing.T) {
 	}
 	p.WaitUntil(t, query(testID("grades-offered"))+" !== null")
 	p.press("grade-against-0")
+	p.WaitUntil(t, "document.activeElement === "+query(testID("grade-fill-column-0")))
+	require.True(t, evaluate[bool](p, `document.querySelector(".grading .card :is(select, input, button)") === document.activeElement`), "it comes first")
 	choose("grade-assign-0-0", "1")
 	choose("grade-fill-column-0", "0")
 	choose("grade-fill-points-0", "7,5")

@@ -11,12 +11,11 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawFills draws the menus that put each challenge into a column of the teacher's own file, and the cells that this changes.
-func drawFills(b *ui.Builder, book *table.Gradebook, fills []table.Fill) {
-	if len(book.Columns) == 0 && book.Filled == nil {
-		return
-	}
-	b.Text("card", "fill.title", "p", "Fill in your own file", "class", "tally")
+// drawFills draws the menus that put each challenge into a column of the teacher's own file, and how that file stands. They come first in the
+// dialog, because a filled file erases no grade, while the import of a new gradebook can.
+func drawFills(b *ui.Builder, g *grades.Model) {
+	book, fills := g.Table.Gradebook, g.Table.Settings.Fills
+	b.Text("card", "fill.title", "p", "Fill in your own file", "class", "tally", "data-reveal", "yes")
 	for i, title := range book.Titles {
 		var fill table.Fill
 		if i < len(fills) {
@@ -24,16 +23,21 @@ func drawFills(b *ui.Builder, book *table.Gradebook, fills []table.Fill) {
 		}
 		drawFill(b, book.Columns, i, title, fill)
 	}
+	var status say.Text
+	class := ""
 	switch filled := book.Filled; {
+	case g.Busy:
+		status = describeProgress(g)
+	case filled == nil && len(book.Columns) == 0:
+		status = "Your class list has no column for grades. Add one with a heading, and choose the list again."
 	case filled == nil:
-		b.Text("card", "fill.hint", "p", "Choose a column, and you get your class list back with only those grades changed.", "class", "hint")
+		status = "Choose a column, and you get your class list back with only those grades changed."
 	case filled.Problem != "":
-		text := say.Fill("Your file can't be filled in yet: {reason}.", filled.Problem)
-		b.Text("card", "fill.problem", "p", text, "class", "error", "role", "alert", "data-testid", "fill-problem")
+		status, class = say.Fill("Your file can't be filled in yet: {reason}.", filled.Problem), "error"
 	default:
-		b.Text("card", "fill.status", "p", filled.Summary(), "role", "status", "data-testid", "fill-status")
-		drawChanges(b, filled.Changes)
+		status = filled.Summary()
 	}
+	b.Text("card", "fill.status", "p", status, "class", class, "role", "status", "data-testid", "fill-status")
 }
 
 func drawFill(b *ui.Builder, columns []table.Column, index int, title string, fill table.Fill) {
@@ -43,7 +47,8 @@ func drawFill(b *ui.Builder, columns []table.Column, index int, title string, fi
 	b.Text(label, label+".text", "span", say.Fill("Column for “{title}”", say.Verbatim(title)))
 	chosen := slices.IndexFunc(columns, func(c table.Column) bool { return c.Name == fill.Column })
 	menu := b.Control(label, label+".select", "select", strconv.Itoa(chosen), "class", "wide",
-		"data-change", string(action.GradeFillColumn), "data-arg", number+" ", "data-testid", string(action.GradeFillColumn)+"-"+number)
+		"data-change", string(action.GradeFillColumn), "data-arg", number+" ", "data-testid", string(action.GradeFillColumn)+"-"+number,
+		"data-focus", ui.When(index == 0, "yes"))
 	b.Text(menu, menu+".none", "option", "No column", "value", grades.None)
 	for i, c := range columns {
 		b.Text(menu, menu+"."+strconv.Itoa(i), "option", c.String(), "value", strconv.Itoa(i))

@@ -15,8 +15,9 @@ import (
 // studentOptionsMax limits the options in all menus of students together. A large class with a wrong list would have millions.
 const studentOptionsMax = 10_000
 
-// drawUploads draws the results that need the teacher's attention, each with the menus that give it to students. picked is the key of one more.
-func drawUploads(b *ui.Builder, book *table.Gradebook, picked string) {
+// drawUploads draws the results that need the teacher's attention, each with the menus that give it to students.
+func drawUploads(b *ui.Builder, g *grades.Model) {
+	book, picked := g.Table.Gradebook, g.Picked
 	shown, more := uploadsToShow(book, picked)
 	if len(shown) > 0 {
 		b.Add("card", "gradebook.uploads", "ul", "class", "against uploads", "aria-label", "Results to check", "tabindex", "0")
@@ -41,7 +42,7 @@ func drawUploads(b *ui.Builder, book *table.Gradebook, picked string) {
 		drawOption(b, menu, i, u.Who+" ("+u.Source+")")
 	}
 	if book.Assigned != "" {
-		drawGradesButton(b, row, action.SaveAssigned, "", "Save your choices for the command", "")
+		drawSaveButton(b, row, action.SaveAssigned, "Save your choices for the command", "", g.CanSave())
 	}
 }
 

@@ -5,14 +5,38 @@ import (
 	"strconv"
 
 	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/grade/table"
 	"glassraft/wasm/ui"
 )
 
-// drawGradebook draws the students of the class list with their scores, and the results that need a look.
-func drawGradebook(b *ui.Builder, book *table.Gradebook, picked string) {
+// drawGradesWithClass draws the way to the teacher's own file, and then what they should check before they save it. Until a column is chosen,
+// it offers a new gradebook in place of the cells that change.
+func drawGradesWithClass(b *ui.Builder, m *app.Model) {
+	g, book := &m.Grades, m.Grades.Table.Gradebook
+	drawFills(b, g)
 	b.Text("card", "gradebook.status", "p", book.Summary(), "class", "tally", "data-testid", "gradebook-status")
-	drawUploads(b, book, picked)
+	drawUnreadable(b, g.Table.Unreadable)
+	if book.Filled != nil && len(book.Warnings) > 0 {
+		drawImportWarnings(b, table.BeforeImport, book.Warnings)
+	}
+	drawGradedChallenges(b, g.Table)
+	drawGradeSettings(b, g.Table)
+	drawUploads(b, g)
+	if book.Filled != nil {
+		drawChanges(b, book.Filled.Changes)
+	} else {
+		box := drawImportWarnings(b, "Or save a new gradebook. Before you import it:", book.Warnings)
+		drawSaveButton(b, box, action.SaveGradebook, "Save the gradebook", "", g.CanSave())
+	}
+	drawGradebook(b, book)
+	drawGradeInputs(b, m)
+	drawGradeError(b, m)
+}
+
+// drawGradebook draws the students of the class list with their scores.
+func drawGradebook(b *ui.Builder, book *table.Gradebook) {
 	b.Add("card", "gradebook", "div", "class", "grades book", "role", "region", "aria-label", "Gradebook", "tabindex", "0")
 	b.Add("gradebook", "gradebook.table", "table")
 	b.Add(b.Add("gradebook.table", "gradebook.head", "thead"), "gradebook.headings", "tr")
@@ -40,17 +64,21 @@ func drawGradebook(b *ui.Builder, book *table.Gradebook, picked string) {
 	}
 }
 
-// drawImportWarnings draws what an import can overwrite. It comes first in the dialog, because the button that saves needs no scrolling.
-func drawImportWarnings(b *ui.Builder, warnings []string) {
+// drawImportWarnings draws what an import can overwrite, and returns the key of its box.
+func drawImportWarnings(b *ui.Builder, title say.Text, warnings []string) string {
 	box := b.Add("card", "gradebook.warnings", "div", "class", "before-import", "role", "note")
-	b.Text(box, box+".title", "strong", table.BeforeImport, "data-testid", "gradebook-warning")
+	b.Text(box, box+".title", "strong", title, "data-testid", "gradebook-warning")
 	for i, text := range warnings {
 		b.Text(box, box+"."+strconv.Itoa(i), "p", text, "data-testid", "gradebook-warning")
 	}
+	return box
 }
 
-// drawUnreadable draws the files that can't be read. They come first, since any number of results may be in them.
+// drawUnreadable draws the files that can't be read. They come early, since any number of results may be in them.
 func drawUnreadable(b *ui.Builder, files []table.Unreadable) {
+	if len(files) == 0 {
+		return
+	}
 	list := b.Add("card", "grades.unreadable", "ul", "class", "against unreadable", "aria-label", "Files that can't be read", "tabindex", "0")
 	for i, f := range files[:min(len(files), gradeRowsMax)] {
 		text := say.Fill("{name}: {value}", say.Verbatim(f.Source), f.Why)

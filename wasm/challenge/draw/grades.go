@@ -25,47 +25,20 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 	g := &m.Grades
 	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
 	hasBook := t != nil && t.Gradebook != nil
-	link := m.Dialogs.Current.Values[grades.LinkField]
 	b.AddGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, g.Picked, m.Notices.Error, m.Dialogs.Current}, func() {
 		b.DialogHeader("Grade results", ui.When(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
 			"mail, or a spreadsheet with their links. If the challenge isn't one of the course, add its file or its link. "+
 			"For a gradebook, add your class list. Nothing leaves this browser."))
-		if t != nil && len(t.Unreadable) > 0 {
-			drawUnreadable(b, t.Unreadable)
-		}
-		if hasBook && len(t.Gradebook.Warnings) > 0 {
-			drawImportWarnings(b, t.Gradebook.Warnings)
-		}
-		ways := b.Add("card", "grades.ways", "div", "class", "beside")
-		drawGradesButton(b, ways, action.ChooseGradeFiles, "", "Choose results …", "")
-		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseFolder, "Choose a folder …", "")
-		class := ui.When(hasRows && t.Unknown > 0, "primary")
-		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseChallenges, "Choose your challenge …", class)
-		drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseClass, "Choose your class list …", "")
-		if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
-			for i, c := range g.Own {
-				label := say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code)
-				drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), label, "own")
-			}
-		}
-		row := b.Add("card", "grades.link", "div", "class", "beside")
-		b.Control(row, "grades.link.field", "input", link, "type", "text", "class", "link", "data-input", grades.LinkField, "data-enter", string(action.GradeAgainstLink),
-			"aria-label", "Link to your challenge", "placeholder", "Link to your challenge", "data-testid", "grades-link")
-		drawGradesButton(b, row, action.GradeAgainstLink, "", "Use this link", "")
-		status := ""
-		if t != nil {
-			drawGradedChallenges(b, t)
-			drawGradeSettings(b, t)
-			status = ui.Either(hasRows, t.Summary(), say.Text("No results yet"))
-		}
-		if failure := ui.Either(g.Error != "", g.Error, m.Notices.Error); failure != "" {
-			b.Text("card", "card.error", "p", failure, "class", "error", "role", "alert", "data-testid", "dialog-error")
-		}
 		if hasBook {
-			drawGradebook(b, t.Gradebook, g.Picked)
-			drawFills(b, t.Gradebook, t.Settings.Fills)
+			drawGradesWithClass(b, m)
+		} else {
+			drawGradesWithoutClass(b, m)
 		}
-		b.Text("card", "grades.status", "p", ui.Either(g.Busy, say.Fill("Grading … {percent} %", g.Percent), status), "class", "tally", "role", "status", "data-testid", "grades-status")
+		status := ui.When(t != nil, say.Text("No results yet"))
+		if hasRows {
+			status = t.Summary()
+		}
+		b.Text("card", "grades.status", "p", ui.Either(g.Busy, describeProgress(g), status), "class", "tally", "role", "status", "data-testid", "grades-status")
 		if hasRows {
 			drawGradeRows(b, t.Rows)
 		}
@@ -75,24 +48,59 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
 		}
 		if hasRows {
-			drawGradesButton(b, "card.ends", action.SaveGrades, "", ui.Either(hasBook, "Save the results", "Save as CSV"), ui.When(!hasBook, "primary"))
+			drawSaveButton(b, "card.ends", action.SaveGrades, ui.Either(hasBook, "Save the results", "Save as CSV"), ui.When(!hasBook, "primary"), g.CanSave())
 		}
 		if hasBook {
-			drawSaveGradebook(b, g)
+			drawSaveButton(b, "card.ends", action.SaveFilled, "Save your file", "primary", g.CanSaveFilled())
 		}
 	})
 }
 
-// drawSaveGradebook draws the button that saves the gradebook or, once a column is chosen, the teacher's own file.
-func drawSaveGradebook(b *ui.Builder, g *grades.Model) {
-	filled := g.Table.Gradebook.Filled
-	if filled == nil {
-		drawGradesButton(b, "card.ends", action.SaveGradebook, "", "Save the gradebook", "primary")
-		return
+func drawGradesWithoutClass(b *ui.Builder, m *app.Model) {
+	t := cmp.Or(m.Grades.Table, &table.Answer{})
+	drawUnreadable(b, t.Unreadable)
+	drawGradeInputs(b, m)
+	if m.Grades.Table != nil {
+		drawGradedChallenges(b, t)
+		drawGradeSettings(b, t)
 	}
-	id, label := string(action.SaveFilled), say.Count(len(filled.Changes), "Save your file with {n} change", "Save your file with {n} changes")
-	b.Text("card.ends", id, "button", label, "type", "button", "class", "primary", "data-act", id, "data-testid", id,
-		"aria-disabled", strconv.FormatBool(!g.CanSaveFilled()))
+	drawGradeError(b, m)
+}
+
+func drawGradeError(b *ui.Builder, m *app.Model) {
+	if failure := cmp.Or(m.Grades.Error, m.Notices.Error); failure != "" {
+		b.Text("card", "card.error", "p", failure, "class", "error", "role", "alert", "data-testid", "dialog-error", "data-reveal", failure)
+	}
+}
+
+func describeProgress(g *grades.Model) string { return say.Fill("Grading … {percent} %", g.Percent) }
+
+// drawGradeInputs draws the ways to add results, challenges and the class list.
+func drawGradeInputs(b *ui.Builder, m *app.Model) {
+	g, link := &m.Grades, m.Dialogs.Current.Values[grades.LinkField]
+	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
+	ways := b.Add("card", "grades.ways", "div", "class", "beside")
+	drawGradesButton(b, ways, action.ChooseGradeFiles, "", "Choose results …", "")
+	drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseFolder, "Choose a folder …", "")
+	class := ui.When(hasRows && t.Unknown > 0, "primary")
+	drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseChallenges, "Choose your challenge …", class)
+	drawGradesButton(b, ways, action.ChooseGradeFiles, browser.ChooseClass, "Choose your class list …", "")
+	if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
+		for i, c := range g.Own {
+			label := say.Fill("Use “{title}” ({code})", say.Verbatim(ui.Clip(c.Title, 40)), c.Code)
+			drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), label, "own")
+		}
+	}
+	row := b.Add("card", "grades.link", "div", "class", "beside")
+	b.Control(row, "grades.link.field", "input", link, "type", "text", "class", "link", "data-input", grades.LinkField, "data-enter", string(action.GradeAgainstLink),
+		"aria-label", "Link to your challenge", "placeholder", "Link to your challenge", "data-testid", "grades-link")
+	drawGradesButton(b, row, action.GradeAgainstLink, "", "Use this link", "")
+}
+
+// drawSaveButton draws a button that keeps its place and the focus while its file is not ready.
+func drawSaveButton(b *ui.Builder, parent string, id action.ID, label say.Text, class string, isReady bool) {
+	b.Text(parent, string(id), "button", label, "type", "button", "class", class, "data-act", string(id), "data-testid", string(id),
+		"aria-disabled", ui.When(!isReady, "true"))
 }
 
 func drawGradesButton(b *ui.Builder, parent string, id action.ID, arg string, label say.Text, class string) {
@@ -119,7 +127,7 @@ func drawGradedChallenges(b *ui.Builder, t *table.Answer) {
 		drawGradesButton(b, key, action.GradeAgainst, strconv.Itoa(i), "This file is mine: use it", "")
 	}
 	if t.Unknown > 0 && len(t.Offered) == 0 {
-		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose its file, or give its link above.", "The challenge of {n} results is missing. Choose its file, or give its link above."),
+		b.Text(list, "grades.missing", "li", say.Count(t.Unknown, "The challenge of {n} result is missing. Choose its file, or give its link.", "The challenge of {n} results is missing. Choose its file, or give its link."),
 			"class", "asks", "data-testid", "grades-missing")
 	}
 	for i, note := range t.Notes {

@@ -160,7 +160,7 @@ func TestTheGradebookAndTheMenusOfTheSettings(t *testing.T) {
 			Warnings:   []string{"Import it as a new column."},
 		},
 	})
-	require.Equal(t, []string{"Before you import the gradebook:", "Import it as a new column."}, scenetest.TextsOf(scene.Draw(p.Model), "gradebook-warning"))
+	require.Equal(t, []string{"Or save a new gradebook. Before you import it:", "Import it as a new column."}, scenetest.TextsOf(scene.Draw(p.Model), "gradebook-warning"))
 	require.Len(t, p.has("gradebook-row"), 1)
 	require.Empty(t, p.has("grade-set-0"))
 	require.Contains(t, p.click("grade-set-1"), browser.GradeAgainst{Name: "the course", Script: "text"})
@@ -216,7 +216,7 @@ func TestTheTeachersFileIsSavedOnceItsChangesAreShown(t *testing.T) {
 	p := newGradesPage(t)
 	book := &table.Gradebook{Titles: []string{"One", "Two"}, Columns: []table.Column{{Name: "HW", Points: "10"}}}
 	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
-	require.Empty(t, p.has("grade-save-filled"))
+	require.Empty(t, p.click("grade-save-filled"), "no column is chosen")
 	p.choose("grade-fill-column-1", "0")
 	require.Equal(t, "10", scenetest.Attr(p.has("grade-fill-points-1")[0], "placeholder"))
 	require.Equal(t, []table.Fill{{}, {Column: "HW", Points: "2,5"}}, p.choose("grade-fill-points-1", "2,5").Fills)
@@ -227,4 +227,20 @@ func TestTheTeachersFileIsSavedOnceItsChangesAreShown(t *testing.T) {
 	require.Contains(t, p.click("grade-save-filled"), browser.Download{Name: "class-graded.csv", Type: "application/octet-stream", Bytes: []byte{0xff}})
 	require.NoError(t, p.Update(app.Grading{}))
 	require.Equal(t, "true", scenetest.Attr(p.has("grade-save-filled")[0], "aria-disabled"))
+}
+
+func TestNoFileIsOlderThanTheLatestChoice(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	book := &table.Gradebook{Titles: []string{"One"}, Columns: []table.Column{{Name: "HW"}}, Uploads: []table.Upload{{}}, Assigned: "source,student\n"}
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
+	p.choose("grade-fill-column-0", "0")
+	for _, button := range []string{"grade-save", "grade-save-book", "grade-save-assigned", "grade-save-filled"} {
+		require.Empty(t, p.click(button), button)
+		require.Equal(t, "true", scenetest.Attr(p.has(button)[0], "aria-disabled"), button)
+	}
+
+	require.NoError(t, p.Update(app.Graded{Error: "Its worker did not start."}))
+	require.Equal(t, grades.None, p.has("grade-fill-column-0")[0].Value, "the menu shows what the files have")
+	require.Len(t, p.click("grade-save-book"), 1)
 }

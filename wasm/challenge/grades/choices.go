@@ -33,7 +33,7 @@ func (m *Model) choiceActions() []action.Action {
 func (m *Model) change(edit func(*table.Settings)) error {
 	changed := *m.Table
 	edit(&changed.Settings)
-	m.Table = &changed
+	m.Table, m.Busy = &changed, true
 	text, err := json.Marshal(changed.Settings)
 	m.window.Send(browser.GradeWith{Settings: string(text)})
 	return err

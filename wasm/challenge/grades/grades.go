@@ -29,6 +29,7 @@ type Model struct {
 	// Picked is the key of a result that the teacher wants to give to other students, or "".
 	Picked string
 
+	answered   *table.Answer // Table without the choices that the worker has yet to take
 	dialogs    *dialog.Model
 	window     *browser.Window
 	challenges *game.Model
@@ -62,7 +63,7 @@ func (m *Model) IsOpen() bool { return m.dialogs.Shows(dialog.Grades) }
 // ShowProgress shows which fraction of the results is graded. At 0, it opens the dialog.
 func (m *Model) ShowProgress(fraction float64) {
 	if fraction == 0 && !m.IsOpen() {
-		m.Table = nil // These results replace the earlier ones.
+		m.Table, m.answered = nil, nil // These results replace the earlier ones.
 		m.open()
 	}
 	m.Busy, m.Percent, m.Error = true, int(100*fraction), ""
@@ -72,9 +73,11 @@ func (m *Model) ShowProgress(fraction float64) {
 func (m *Model) Show(answer []byte, failure string) error {
 	m.Busy, m.Error = false, failure
 	if failure != "" {
+		m.Table = m.answered // The menus must not show a choice that the saved files lack.
 		return nil
 	}
-	m.Table, m.Next = &table.Answer{}, 0
+	m.answered = &table.Answer{}
+	m.Table, m.Next = m.answered, 0
 	err := json.Unmarshal(answer, m.Table)
 	m.findOwn()
 	return err
@@ -175,15 +178,22 @@ func (m *Model) saveGradebook() {
 	m.window.Send(browser.Download{Name: "gradebook.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.CSV)})
 }
 
-func (m *Model) hasAssigned() bool { return m.hasGradebook() && m.Table.Gradebook.Assigned != "" }
+func (m *Model) canSaveAssigned() bool {
+	return m.canSaveGradebook() && m.Table.Gradebook.Assigned != ""
+}
 
 func (m *Model) saveAssigned() {
 	m.window.Send(browser.Download{Name: "assigned.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.Assigned)})
 }
 
+// CanSave reports whether the table includes the teacher's latest choice.
+func (m *Model) CanSave() bool { return m.hasTable() && !m.Busy }
+
+func (m *Model) canSaveGradebook() bool { return m.CanSave() && m.hasGradebook() }
+
 // CanSaveFilled reports whether the teacher's own file is filled in as the dialog shows it.
 func (m *Model) CanSaveFilled() bool {
-	if !m.hasGradebook() || m.Busy {
+	if !m.canSaveGradebook() {
 		return false
 	}
 	filled := m.Table.Gradebook.Filled
@@ -196,7 +206,8 @@ func (m *Model) saveFilled() {
 }
 
 func (m *Model) clear() {
-	m.Table, m.Busy, m.Error, m.Picked = nil, false, "", ""
+	m.Table, m.answered = nil, nil
+	m.Busy, m.Error, m.Picked = false, "", ""
 	m.findOwn()
 	m.window.Send(browser.ForgetResults{})
 }
@@ -211,9 +222,9 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.GradeAgainstOwn, Help: "Grade the results against this challenge", Enabled: m.IsOpen, Do: action.IntArg(m.useOwn)},
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},
-		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.hasTable, Do: action.Simple(m.save)},
-		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.hasGradebook, Do: action.Simple(m.saveGradebook)},
-		{ID: action.SaveAssigned, Help: "Save the matches that you made by hand", Enabled: m.hasAssigned, Do: action.Simple(m.saveAssigned)},
+		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.CanSave, Do: action.Simple(m.save)},
+		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.canSaveGradebook, Do: action.Simple(m.saveGradebook)},
+		{ID: action.SaveAssigned, Help: "Save the matches that you made by hand", Enabled: m.canSaveAssigned, Do: action.Simple(m.saveAssigned)},
 		{ID: action.SaveFilled, Help: "Save your class list with the scores in it", Enabled: m.CanSaveFilled, Do: action.Simple(m.saveFilled)},
 		{ID: action.ClearGrades, Help: "Forget these results and challenges", Enabled: m.IsOpen, Do: action.Simple(m.clear)},
 	}, m.choiceActions()...)
