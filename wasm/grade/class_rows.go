@@ -113,12 +113,12 @@ func (k *class) findLabels(personal []int, names []string) []bool {
 	return isLabel
 }
 
-// smallNumber matches a count or a sum. An id has more digits.
-var smallNumber = regexp.MustCompile(`\b\d{1,4}\b`)
+// countInLabel matches a count or a sum. An id has more digits.
+var countInLabel = regexp.MustCompile(`\b\d{1,4}\b|\b[Ss]tudents\b`)
 
 // isSummary reports whether some cells have a known label and at most small numbers, such as "Total" and the number of students.
 func isSummary(cells []string) bool {
-	return labelOf(smallNumber.ReplaceAllString(strings.Join(slices.Compact(slices.Clone(cells)), " "), "")) != labelNone
+	return labelOf(countInLabel.ReplaceAllString(strings.Join(slices.Compact(slices.Clone(cells)), " "), "")) != labelNone
 }
 
 func sortedWords(name string) string {

@@ -19,6 +19,9 @@ const (
 
 // gradeColumns returns the columns of the class list that can take a grade. A role that was only guessed doesn't rule one out.
 func (k *class) gradeColumns() (list []int) {
+	if k.header == nil { // The numbers of a numbered list get a column that the file lacks.
+		return nil
+	}
 	for i := range min(max(len(k.header), len(k.roles), k.width), gradeColumnsMax) {
 		if !roleOf(k.heading(i)).identifies() {
 			list = append(list, i)

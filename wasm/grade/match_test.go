@@ -178,7 +178,7 @@ func TestRowsThatAreNotStudents(t *testing.T) {
 		"Student ID,Name,Kenni\n007,Kim Lee,klee\n008,Sam Roe,sroe\nFox,,afox\n":                          3,
 		"Name,Login\n---,---\nKim Lee,klee\n-,-\nSam Roe,sroe\n":                                          2,
 		"Name,Student ID\nKim Lee,007\nSam Roe,008\nTotal,2\nTotals,Totals\n":                             2,
-		"Kim Lee\n=====\nSam Roe\nAda Fox\nTotal: 3\n":                                                    3,
+		"Kim Lee\n=====\nSam Roe\nAda Fox\nTotal: 3 students\n":                                           3,
 		"Last name,First name,Student ID\nLee,Kim,41001\nSum,Ada,41002\nSum,,41003\n":                     3,
 		"Kim Lee\nSam Roe\nAverage\n":                                                                     2,
 	} {
