@@ -64,14 +64,14 @@ func TestOnlyTheGradeChangesInTheTeachersFile(t *testing.T) {
 
 func TestNeitherAColumnNorItsPointsAreGuessed(t *testing.T) {
 	t.Parallel()
-	const class = "Name,HW (884),HW (990),Quiz,Quiz,C\nPoints Possible,0,25,,\nSam Roe,,,,\n"
+	const class = "Name,HW (884),HW (990),Quiz,Quiz,D\nPoints Possible,0,25,,\nSam Roe,,,,\n"
 	for want, fill := range map[string]table.Fill{
 		"choose B “HW (884)” or C “HW (990)”": {Column: "HW"},
 		"choose D “Quiz” or E “Quiz”":         {Column: "quiz", Points: "1"},
 		"what “HW (884)” is worth":            {Column: "884"},
 		"what “Quiz” is worth":                {Column: "E"},
 		"no column “Name” for grades":         {Column: "Name", Points: "1"},
-		"choose C:C or F:F":                   {Column: "C", Points: "1"},
+		"choose D:D or F:F":                   {Column: "D", Points: "1"},
 		"a new column needs a heading":        {Column: "G", Points: "1"},
 		"“=1” is not a number of points":      {Column: "990", Points: "=1"},
 	} {
