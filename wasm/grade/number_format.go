@@ -51,7 +51,9 @@ func (f numberFormat) show(value string, epoch time.Time) string {
 	isDuration := slices.Contains(f, "[h]") || slices.Contains(f, "[hh]")
 	isInRange := n >= 0 && n < daysMax
 	if isDate && isInRange && !isDuration {
-		return f.showDate(time.Unix(epoch.Unix()+int64(math.Round(n*24*60*60)), 0).UTC())
+		days, fraction := math.Modf(n)
+		seconds := int(math.Round(fraction * 24 * 60 * 60))
+		return f.showDate(time.Date(epoch.Year(), epoch.Month(), epoch.Day()+int(days), 0, 0, seconds, 0, time.UTC))
 	}
 	text, numbers := "", 0
 	for _, part := range f {

@@ -221,6 +221,7 @@ var pageRules = []rule{
 		inside:   []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/..."},
 		outside:  []string{"golang.org/x/text/...", "go.yaml.in/yaml/v3"},
 		pure:     true,
+		calendar: true, // It shows the dates of a workbook.
 	},
 	{
 		packages: "wasm/worker",
