@@ -23,6 +23,9 @@
 // both, a removed node that is down stays down unless a member still counts on it. With a custom state machine, a phase writes nothing
 // but a change of the membership.
 //
+// A phase asks for the requirements in their order, except that in a joint configuration the hand-over comes before the change. If
+// its future is stuck, the verdict is Stuck, whoever else could have won the election.
+//
 // Nothing is promised if:
 //
 //   - the cluster works only after a removed node is shut down (removed.go).

@@ -15,6 +15,15 @@ import (
 )
 
 // These constants define the format of saved histories, which docs/formats.md describes.
+//
+// Four things keep old runs opening when the code changes:
+//
+//   - Saved text names every value that differs from core.BaseConfig and core.BaseClient, which never change. So the defaults may.
+//   - Each latency, timeout and loss is computed from the seed and from what it belongs to, such as one message. So one more
+//     random choice changes none of the others.
+//   - A run names its engine, and core.Corrected knows the events that a corrected fault affected.
+//   - The fingerprints of what the cluster did catch any other difference. They leave out explanations and log lines, so
+//     those may change.
 
 const (
 	saveMagic          = "glassraft history"
