@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"go.etcd.io/raft/v3/tracker"
-
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/stop"
@@ -85,7 +83,7 @@ func mismatchReason(a *act) Deed {
 }
 
 func stepBackReason(a *act) Deed {
-	wasProbing := ProgressOf(a.was(), a.Peer).State == tracker.StateProbe.String() // Otherwise the library ignores the hint, and goes back to Match.
+	wasProbing := ProgressOf(a.was(), a.Peer).State == "StateProbe" // Otherwise the library ignores the hint, and goes back to Match.
 	if wasProbing && a.nextIndex() < a.Last {
 		return fixed("{follower} lacks {leader}’s entry at index {index}, and its refusal hints where the logs may match, so {leader} jumps there.", a.Peer, a.Node, a.Last)
 	}

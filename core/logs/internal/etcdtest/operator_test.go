@@ -42,6 +42,9 @@ var instruction = regexp.MustCompile("`((?:etcdctl|mv|cp) [^`]*)`" +
 	`|^(?:Bring back|Start|Check that etcd runs on) (` + memberNames + `)(?:\.| again| once more)` +
 	`|Start it once with .--force-new-cluster|take the flag out|^Take .--force-new-cluster. out of the settings of (etcd-\d)`)
 
+// comparison is the command that the caution has for afterwards. requireOneCluster runs it.
+const comparison = "etcdctl endpoint hashkv -w json --cluster"
+
 const agreementCheck = "Check that the other members have a leader and agree"
 
 // follow carries out the steps in their order. "That member" is the affected one, which may be nil.
@@ -61,7 +64,7 @@ func (o *operator) follow(steps []logs.Advice, affected *member) {
 		if strings.HasPrefix(step.Text, agreementCheck) {
 			continue
 		}
-		for _, m := range instruction.FindAllStringSubmatch(step.Text, -1) {
+		for _, m := range instruction.FindAllStringSubmatch(strings.ReplaceAll(step.Text, comparison, ""), -1) {
 			command, toStop, toJoin, toStart, forced := m[1], m[2], m[3], m[4], m[5]
 			switch {
 			case command != "":
@@ -213,5 +216,12 @@ func (o *operator) requireOneCluster() {
 		for key, value := range o.writes.values {
 			require.True(o.t, stored[key] == value || o.writes.givenUp[key], "%s lacks the acknowledged write of %s", m.name, key)
 		}
+	}
+	if o.authority == nil && o.isCautious { // The operator has no certificates.
+		await(o.t, "one revision and one hash", func() bool {
+			_ = o.try(comparison)
+			values := regexp.MustCompile(`"(revision|hash)":\d+`).FindAllString(o.printed, -1)
+			return len(slices.Compact(slices.Sorted(slices.Values(values)))) == 2
+		})
 	}
 }
