@@ -14,6 +14,11 @@
 //
 //	go test -tags etcd -parallel 12 ./core/logs/internal/etcdtest -run RandomFaults -seed 1000 -seeds 60 -v | grep ENDS
 //
+// After a single fault, there must be one healthy cluster with every acknowledged write, unless the report warned of the loss. After
+// random faults, the cluster must be healthy again if a majority kept its data and its history; any other run may end at the manual,
+// with every folder copied. If the reports get only the last start of the members that are up, the cluster need not work again, but
+// each key that survived the faults must be in it or in a data folder.
+//
 // # Faults
 //
 // The faults are real, with these exceptions:

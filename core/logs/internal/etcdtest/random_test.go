@@ -190,6 +190,8 @@ func (r *randomRun) followWords(advice string) {
 	case r.isAtManual:
 	case strings.HasPrefix(advice, "If the stop was not planned"):
 		r.bringBack(r.members)
+	case strings.Contains(advice, "a new, empty data folder. It still starts with the data of a member that has been removed"):
+		r.addAgain(r.named(strings.SplitN(advice, " a new, empty data folder", 2)[0], nil))
 	case !strings.Contains(advice, "alarm disarm") && r.hasSilentAlarm():
 		r.paste("etcdctl endpoint status -w json", true)
 		r.paste("etcdctl compact REVISION --physical && etcdctl defrag --cluster && etcdctl alarm disarm", false)
@@ -201,7 +203,7 @@ func (r *randomRun) followWords(advice string) {
 	case strings.Contains(advice, "Check that no recent write is missing on"):
 		r.settle()
 		if r.isAtManual = len(r.missingWrites()) > 0; !r.isAtManual && strings.Contains(advice, "Add new members one at a time") {
-			r.addDroppedMembers()
+			r.addAgain(r.without(r.members[slices.IndexFunc(r.members, (*member).answers)]))
 		}
 	}
 }
@@ -213,13 +215,13 @@ func (r *randomRun) hasSilentAlarm() bool {
 	return isWhole && asks && r.try("etcdctl alarm list") == nil && strings.Contains(r.printed, "NOSPACE")
 }
 
-// addDroppedMembers adds the members that a forced one has dropped, each with a new data folder.
-func (r *randomRun) addDroppedMembers() {
-	forced := r.members[slices.IndexFunc(r.members, (*member).answers)]
-	for _, m := range r.without(forced) {
+// addAgain adds members that the cluster has dropped, each with a new data folder.
+func (r *randomRun) addAgain(dropped []*member) {
+	working := r.members[slices.IndexFunc(r.members, (*member).answers)]
+	for _, m := range dropped {
 		m.stopIfRunning()
 		m.flags["data-dir"] += "-new"
-		r.paste("etcdctl --endpoints "+forced.clientAddress+" member add "+m.name+" --peer-urls "+m.flags["initial-advertise-peer-urls"], true)
+		r.paste("etcdctl --endpoints "+working.clientAddress+" member add "+m.name+" --peer-urls "+m.flags["initial-advertise-peer-urls"], true)
 		r.startAsPrinted(m)
 	}
 }
