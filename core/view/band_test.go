@@ -54,6 +54,11 @@ func TestBands(t *testing.T) {
 		{"one node is no band", three + "; campaign 1; process-ready 1", false, nil},
 		{"a vote counts once it is sent", three + "; campaign 1; process-ready 1; deliver-msgs 2", false, nil},
 		{
+			"a winner whose own vote is not on disk",
+			"config async-storage-writes=true; " + three + "; campaign 1; process-ready 1; stabilize 2 3; deliver-msgs 1", true,
+			[]string{"[S1 S2 S3] voted for S1 in term 1, 3 of 3"},
+		},
+		{
 			"two candidates", five + "; partition 1,3,5; campaign 1; campaign 2; stabilize", true,
 			[]string{"[S1 S3 S5] voted for S1 in term 1, 3 of 5", "[S2 S4] voted for S2 in term 1, 2 of 5"},
 		},
