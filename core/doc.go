@@ -2,12 +2,30 @@
 // raft.RawNode of the unmodified library, with a disk (memstore), a state machine (fsm)
 // and a simulated network.
 //
-// [NewCluster] makes a [Cluster] from a [Config], [Cluster.Do] applies an [Event] to it and
-// returns the [Effects], and each [Node] shows its state:
+// Make a cluster, elect a leader, write, crash the leader, and check that Raft has kept its promises:
 //
 //	c, err := core.NewCluster(core.Defaults())
-//	effects, err := c.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
-//	effects, err = c.Do(core.Campaign{Node: 1})
+//	checker := check.New()
+//	do := func(e core.Event) error {
+//		effects, err := c.Do(e)
+//		if err == nil {
+//			checker.Observe(c, e, effects)
+//		}
+//		return err
+//	}
+//	for _, e := range []core.Event{
+//		core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}},
+//		core.Campaign{Node: 1},
+//		core.Propose{Node: 1, Request: "set x 5"},
+//		core.Crash{Node: 1},
+//	} {
+//		err = do(e)
+//		_, err = schedule.Options{}.RunFor(c, do, 1000*core.Millisecond, 100_000) // ticks, deliveries and disk writes
+//	}
+//	x, _ := c.Nodes()[1].Get("x") // "5"
+//	broken := checker.Violations() // none
+//
+// [Cluster.Do] applies an [Event] and returns its [Effects], and each [Node] shows its state.
 //
 // A run is a Config and a list of events, and only Cluster.Do changes a cluster. The same
 // run produces the same trace, byte for byte, on every platform.
@@ -65,38 +83,4 @@
 //
 //	go mod edit -replace glassraft=../glassraft
 //	go get glassraft/core/...
-//
-// # Switching off a rule
-//
-// The driver shows the library false values, so that it decides as if it lacked a [Rule]. Whenever that changes a decision, the
-// event has the effect [RuleIgnored]. These are the switches, by their names in a script:
-//
-//   - one-vote hides the node's vote and leader during Step.
-//   - vote-log-check puts the voter's last index and term into the request, and last-term-first only its last term.
-//   - own-term-commit raises the leader's commit index to what a majority has.
-//   - consistency-check puts the follower's own term for the previous entry into the request.
-//   - conflict-only-cut cuts the log after the request's last entry, before Step.
-//   - commit-within-match sends the leader's whole commit index, which the follower limits to its last entry.
-//   - read-majority sets the leader's read option to lease-based.
-//   - read-after-commit shows the leader the term of its last committed entry as its own.
-//   - one-change hides the pending change during Step.
-//   - majority-vote fills in the missing votes.
-//
-// The library's log lines show those values. A switch differs from a library without the rule in these ways:
-//
-//   - own-term-commit: The leader doesn't announce such a commit. Followers hear of it with its next append request or heartbeat.
-//     An old entry only reaches a follower without the leader's new one if messages are small, so a script needs
-//     max-size-per-msg=0.
-//   - consistency-check: A follower still refuses a request that would leave a gap in its log.
-//   - conflict-only-cut: An empty request cuts nothing, nor does one that starts below the follower's commit index. The follower
-//     writes the last entry that it keeps again, which cuts the log on its disk.
-//   - commit-within-match: Leader and follower must both lack the rule. The heartbeat's unused RejectHint says by how much its
-//     commit index is too high, so that a follower with the rule takes the right one. The leader doesn't know what it has
-//     announced, so it sends some needless empty append requests. An append request still commits no further than its own last
-//     entry.
-//   - read-majority: It changes nothing with read-only=lease-based.
-//   - one-change: A leader in a joint configuration still accepts no change except leaving it.
-//     disable-conf-change-validation=true removes that check as well.
-//   - majority-vote: A candidate still gives up when a majority has refused. It needs at least one vote, so among three nodes its
-//     own is enough. Commits and reads still need a majority.
 package core

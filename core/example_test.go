@@ -4,34 +4,41 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/schedule"
 )
 
-// Three nodes elect a leader and replicate a write. Package schedule chooses the events:
-// ticks, deliveries and disk writes, in the order of virtual time.
+// Three nodes elect a leader, replicate a write and lose the leader. Package schedule chooses the events in between: ticks,
+// deliveries and disk writes, in the order of virtual time.
 func Example() {
 	c, _ := core.NewCluster(core.Defaults())
+	checker := check.New()
 	do := func(e core.Event) error {
-		_, err := c.Do(e)
+		effects, err := c.Do(e)
+		if err == nil {
+			checker.Observe(c, e, effects)
+		}
 		return err
 	}
-	run := func(span core.Time) { _, _ = schedule.Options{}.RunFor(c, do, span, 10_000) }
+	for _, e := range []core.Event{
+		core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}},
+		core.Campaign{Node: 1},
+		core.Propose{Node: 1, Request: "set x 5"},
+		core.Crash{Node: 1},
+	} {
+		_ = do(e)
+		_, _ = schedule.Options{}.RunFor(c, do, 1000*core.Millisecond, 100_000)
+	}
 
-	_ = do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
-	run(500 * core.Millisecond)
-	_ = do(core.Propose{Node: 1, Request: "set x 5"})
-	run(200 * core.Millisecond)
-
-	for _, n := range c.Nodes() {
+	for _, n := range c.Nodes()[1:] {
 		x, _ := n.Get("x")
 		fmt.Printf("%v is a %v and has x=%s\n", n.ID(), n.State().Role, x)
 	}
-	fmt.Println("the request was", c.Nodes()[0].Asked().Result())
+	fmt.Println("violations:", len(checker.Violations()))
 	// Output:
-	// S1 is a follower and has x=5
 	// S2 is a leader and has x=5
 	// S3 is a follower and has x=5
-	// the request was answered ok
+	// violations: 0
 }
 
 // Without a scheduler, the caller chooses every event, and reads what it did from its

@@ -10,7 +10,7 @@ import (
 
 // Rule is a rule of Raft that can be switched off, to show what it is for. The library is unchanged: the driver shows it
 // other values than the real ones, so that it decides as if it lacked the rule. A node lacks only the rules that
-// Options.Without names, and emits RuleIgnored whenever that changes a decision.
+// Options.Without names, and emits RuleIgnored whenever that changes a decision. rules_driver.go describes each switch.
 type Rule uint8
 
 const (

@@ -8,8 +8,38 @@ import (
 )
 
 // This file switches off the rules of rules.go. Each switch works out what the library would decide. Only if it would decide
-// otherwise without the rule does the switch change a message or a field of raft, and emit RuleIgnored. doc.go says
-// where the result differs from a library that really lacks the rule.
+// otherwise without the rule does the switch change a message or a field of raft, and emit RuleIgnored.
+//
+// These are the switches, by their names in a script:
+//
+//   - one-vote hides the node's vote and leader during Step.
+//   - vote-log-check puts the voter's last index and term into the request, and last-term-first only its last term.
+//   - own-term-commit raises the leader's commit index to what a majority has.
+//   - consistency-check puts the follower's own term for the previous entry into the request.
+//   - conflict-only-cut cuts the log after the request's last entry, before Step.
+//   - commit-within-match sends the leader's whole commit index, which the follower limits to its last entry.
+//   - read-majority sets the leader's read option to lease-based.
+//   - read-after-commit shows the leader the term of its last committed entry as its own.
+//   - one-change hides the pending change during Step.
+//   - majority-vote fills in the missing votes.
+//
+// The library's log lines show those values. A switch differs from a library without the rule in these ways:
+//
+//   - own-term-commit: The leader doesn't announce such a commit. Followers hear of it with its next append request or heartbeat.
+//     An old entry only reaches a follower without the leader's new one if messages are small, so a script needs
+//     max-size-per-msg=0.
+//   - consistency-check: A follower still refuses a request that would leave a gap in its log.
+//   - conflict-only-cut: An empty request cuts nothing, nor does one that starts below the follower's commit index. The follower
+//     writes the last entry that it keeps again, which cuts the log on its disk.
+//   - commit-within-match: Leader and follower must both lack the rule. The heartbeat's unused RejectHint says by how much its
+//     commit index is too high, so that a follower with the rule takes the right one. The leader doesn't know what it has
+//     announced, so it sends some needless empty append requests. An append request still commits no further than its own last
+//     entry.
+//   - read-majority: It changes nothing with read-only=lease-based.
+//   - one-change: A leader in a joint configuration still accepts no change except leaving it.
+//     disable-conf-change-validation=true removes that check as well.
+//   - majority-vote: A candidate still gives up when a majority has refused. It needs at least one vote, so among three nodes its
+//     own is enough. Commits and reads still need a majority.
 
 // lacks reports whether a rule is switched off on this node.
 func (n *Node) lacks(r Rule) bool { return n.config.Options.Without.Has(r) }
