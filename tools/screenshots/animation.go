@@ -14,18 +14,28 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/chromedp/chromedp"
 )
 
-// The README's animation shows some steps of a lesson.
+// The README's animation shows free play: an election, a write until it is applied, and a snapshot.
 const (
-	animationFile  = "tools/screenshots/lesson.gif"
-	animationLink  = "lesson.who-may-lead.2"
-	animationSteps = 7
+	animationFile = "tools/screenshots/play.gif"
 
-	animationWidth, animationHeight = 1100, 620
+	animationWidth, animationHeight = 1200, 620
 )
+
+// animationSteps lists what the film presses, and how the headline then ends. A step is repeated until it does.
+var animationSteps = []struct{ testID, headline string }{
+	{"next", "wins term 1"},
+	{"next", "apply the empty entry"},
+	{"propose", "x=1"},
+	{"next", "apply x=1"},
+	{"node.1", ""},
+	{"snapshot", "takes a snapshot"},
+	{"compact", "compacts its log"},
+}
 
 // The delays are in hundredths of a second. The page's clock advances by frameDelay for each frame, however long its screenshot takes.
 const (
@@ -37,6 +47,8 @@ const (
 // filmJS replaces the page's clock and animation frames, so that only advance moves them.
 const filmJS = `(async () => {
 	await glassraft.ready;
+	glassraft.pause();
+	glassraft.load("glassraft 1\nconfig seed=2\nadd-nodes 5 voters=(1,2,3,4,5)\n");
 	await new Promise((done) => setTimeout(done, 1500));
 	let now = performance.now(), waiting = [];
 	performance.now = () => now;
@@ -52,7 +64,7 @@ const filmJS = `(async () => {
 	return true;
 })()`
 
-// recordAnimation plays the lesson with Page Down, and writes the film as a GIF.
+// recordAnimation takes the steps, and writes the film as a GIF.
 func recordAnimation(browser context.Context, url string) error {
 	tab, stop := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
 	defer stop()
@@ -60,22 +72,33 @@ func recordAnimation(browser context.Context, url string) error {
 		_, err := chromedp.Run(tab, chromedp.Evaluate[bool](script, chromedp.EvalAwaitPromise))
 		return err
 	}
-	if err := chromedp.Do(tab, chromedp.EmulateViewport(animationWidth, animationHeight), chromedp.Navigate(url+"#"+animationLink)); err != nil {
+	if err := chromedp.Do(tab, chromedp.EmulateViewport(animationWidth, animationHeight), chromedp.Navigate(url)); err != nil {
 		return err
 	}
 	if err := run(filmJS); err != nil {
 		return err
 	}
+	const pressesMax = 8
 	var recorded film
 	if err := recorded.recordUntilRest(tab, run); err != nil {
 		return err
 	}
-	for range animationSteps {
-		if err := run(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true })), true`); err != nil {
-			return err
-		}
-		if err := recorded.recordUntilRest(tab, run); err != nil {
-			return err
+	for _, step := range animationSteps {
+		for presses, headline := 0, "?"; presses == 0 || !strings.HasSuffix(headline, step.headline); presses++ {
+			if presses == pressesMax {
+				return fmt.Errorf("no headline ends with %q; the last is %q", step.headline, headline)
+			}
+			if err := run(fmt.Sprintf("{%s click(%q); } true", clickJS, step.testID)); err != nil {
+				return err
+			}
+			if err := recorded.recordUntilRest(tab, run); err != nil {
+				return err
+			}
+			var err error
+			headline, err = chromedp.Run(tab, chromedp.Evaluate[string](`document.querySelector('[data-testid="stop-headline"]').textContent`))
+			if err != nil {
+				return err
+			}
 		}
 	}
 	var out bytes.Buffer
@@ -98,7 +121,7 @@ func (f *film) recordUntilRest(tab context.Context, run func(script string) erro
 	before := len(f.frames)
 	for frames, still := 0, 0; still < stillFrames; frames++ {
 		if frames == framesMax {
-			return errors.New("the lesson doesn't come to rest")
+			return errors.New("the page doesn't come to rest")
 		}
 		if err := run(fmt.Sprintf("advance(%d)", 10*frameDelay)); err != nil {
 			return err
@@ -120,7 +143,7 @@ func (f *film) recordUntilRest(tab context.Context, run func(script string) erro
 		f.frames, f.delays, still = append(f.frames, frame), append(f.delays, frameDelay), 0
 	}
 	if len(f.frames) == before {
-		return errors.New("the lesson doesn't go on")
+		return errors.New("the page doesn't go on")
 	}
 	f.delays[len(f.delays)-1] = restDelay
 	return nil

@@ -34,10 +34,12 @@ type viewport struct {
 	mobile        bool
 }
 
+var laptop = viewport{"laptop", 1280, 720, "light", false}
+
 var viewports = []viewport{
 	{"light", 1440, 900, "light", false},
 	{"dark", 1440, 900, "dark", false},
-	{"laptop", 1280, 720, "light", false},
+	laptop,
 	{"laptop-dark", 1280, 720, "dark", false},
 	{"projector", 1920, 1080, "light", false},
 	{"projector-dark", 1920, 1080, "dark", false},
@@ -47,7 +49,7 @@ var viewports = []viewport{
 
 // docsPictures maps the scenarios that the documentation shows to their files, relative to the module's root.
 var docsPictures = map[string]string{
-	"replication": "tools/screenshots/page.png",
+	"labelled": "tools/screenshots/page.png",
 }
 
 // screenshot is a picture to take.
@@ -76,7 +78,7 @@ func planDocsScreenshots() []screenshot {
 	var list []screenshot
 	for _, s := range scenarios {
 		if file, shown := docsPictures[s.name]; shown {
-			list = append(list, screenshot{s, viewports[0], filepath.FromSlash(file)})
+			list = append(list, screenshot{s, laptop, filepath.FromSlash(file)})
 		}
 	}
 	return list

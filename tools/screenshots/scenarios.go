@@ -26,7 +26,34 @@ glassraft.pause();
 glassraft.load("glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n");
 `
 
+// labelledJS leads to a commit, and numbers the parts of the page in the order of the list in docs/page.md.
+const labelledJS = clickJS + `
+glassraft.pause();
+glassraft.load([
+	"glassraft 1", "config seed=3", "add-nodes 5 voters=(1,2,3,4,5)", "campaign 1", "stabilize",
+	"propose 1 set x 1", "stabilize", "snapshot 2", "snapshot 3", "compact 3 2", "propose 1 set y 2", "stabilize", "",
+].join("\n"));
+glassraft.do("propose 1 set x 5");
+while (!element("stop-headline")?.textContent.includes("commits x=5")) {
+	press({ key: "ArrowRight" });
+	for (let i = 0; i < 6; i++) await soon();
+}
+const places = [
+	['[data-testid="stop-headline"]', 0.85, 0.5], [".decision", 1, 0], ['[data-testid="node.1"]', 0, 0.1], [".band-caption", 1.22, 0.5],
+	[".cause .pill", 1.1, 1.1], [".chip.subject", 1.15, 0.5], ['[data-testid="log.1.4"]', 1.4, 0.5], ['[data-testid="log.1.values"]', 0.25, -0.05],
+	[".lid", -0.14, 0], ['[data-testid="menu.bar"]', 0.5, -0.4], ['[data-testid="next"]', 0.5, -0.3],
+];
+places.forEach(([selector, x, y], i) => {
+	const box = document.querySelector(selector).getBoundingClientRect();
+	const label = Object.assign(document.createElement("b"), { textContent: i + 1 });
+	label.style.cssText = "position: fixed; z-index: 9; width: 30px; margin: -15px; border-radius: 50%; background: #b3261e; color: white;" +
+		"font-size: 17px; line-height: 30px; text-align: center; box-shadow: 0 0 0 2px white";
+	Object.assign(label.style, { left: box.left + x * box.width + "px", top: box.top + y * box.height + "px" });
+	document.body.append(label);
+});`
+
 var scenarios = []scenario{
+	{name: "labelled", script: labelledJS},
 	{name: "start", script: `glassraft.play();`}, // play ends the introduction.
 	{name: "election", script: clusterJS + `
 		until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},

@@ -71,8 +71,13 @@ func buildAssets(ctx context.Context, root string, use purpose) ([]dist.Asset, e
 	if err != nil {
 		return nil, err
 	}
+	picture, err := os.ReadFile(filepath.Join(root, "tools", "screenshots", dist.DocPictureSource))
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
 	assets := append(scripts,
 		licences,
+		dist.Hashed(dist.DocPictureSource, picture),
 		dist.Fixed(dist.PlayerName, player),
 		dist.Fixed(web.LessonsIndex, lessons),
 		dist.Fixed(web.ChallengesIndex, challenges),

@@ -56,8 +56,11 @@ func siteAddress(link string) (address string, found bool) {
 
 // formerAnchors lists, for the address of a heading, the anchors of the sections that it has taken over. Other sites may link to them.
 var formerAnchors = map[string][]string{
-	"teaching.html#teaching-and-grading":     {"teaching-with-glassraft"},
-	"teaching.html#supported-formats":        {"what-you-can-hand-to-it"},
+	"teaching.html#teaching": {"teaching-with-glassraft", "teaching-and-grading"},
+	"teaching.html#homework": {
+		"what-you-can-hand-to-it", "supported-formats", "who-handed-it-in", "give-a-result-to-a-student", "a-gradebook",
+		"fill-in-your-own-file", "before-you-import", "the-table", "which-challenges-count",
+	},
 	"lessons.html#writing-lessons":           {"lessons"},
 	"lessons.html#the-parts-of-a-lesson":     {"explain-wrong-answers"},
 	"challenges.html#writing-challenges":     {"challenges"},

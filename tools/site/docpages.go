@@ -45,7 +45,7 @@ var (
 	headingTag  = regexp.MustCompile(`<h([1-3]) id="([^"]*)">(.*?)</h[1-3]>`)
 )
 
-// buildDocPages returns the pages of the manual, with their picture and the index for their search.
+// buildDocPages returns the pages of the manual, with the index for their search.
 func buildDocPages(root string, assets Report) ([]dist.Asset, error) {
 	template, err := readSource(docTemplate)
 	if err != nil {
@@ -64,15 +64,8 @@ func buildDocPages(root string, assets Report) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	picture, err := os.ReadFile(filepath.Join(root, "tools", "screenshots", dist.DocPictureSource))
-	if err != nil {
-		return nil, fmt.Errorf("site: %w", err)
-	}
-	files := []dist.Asset{dist.Hashed(dist.DocIndexSource, index), dist.Hashed(dist.DocPictureSource, picture)}
-	assets.Files = slices.Clone(assets.Files)
-	for _, file := range files {
-		assets.Files = append(assets.Files, File{Name: file.Name, Source: file.Source})
-	}
+	files := []dist.Asset{dist.Hashed(dist.DocIndexSource, index)}
+	assets.Files = append(slices.Clone(assets.Files), File{Name: files[0].Name, Source: files[0].Source})
 	for _, p := range pages {
 		page, err := p.fill(template, pages)
 		if err != nil {

@@ -41,7 +41,7 @@ func TestEveryLinkOfTheManualWorks(t *testing.T) {
 	require.NoError(t, err)
 	assets, err := buildDocPages(root, Report{})
 	require.NoError(t, err)
-	files := map[string]string{}
+	files := map[string]string{dist.DocPictureSource: ""} // It is one of the page's own files.
 	for _, a := range assets {
 		files[a.Name] = string(a.Data)
 	}

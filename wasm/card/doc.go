@@ -22,4 +22,15 @@
 //
 // A lesson's card is shown only while its node's role, term, vote, log and voters are as the decision left them. Afterwards, a stop
 // shows the card that was asked for.
+//
+// # The stops of a step
+//
+// A step has up to StopsMax stops. The least important go first; the last stop and the step's card always stay. A step ends with its
+// card's stop, apart from later faults, repairs and violations. It leaves out how a new leader's empty entry spreads, unless that is
+// all it has, and it gets a stop for time that passes without news.
+//
+// # Bands
+//
+// The picture has at most two bands, and a cluster with one leader and no open count has none. In a past band, a vote counts once it
+// is sent, and an entry once it is on disk. Quizzes and the logs of a real cluster have no bands.
 package card

@@ -35,7 +35,7 @@ func drawDialog(b *ui.Builder, m *app.Model) {
 		b.SetRoot(ui.RootDialog)
 		return
 	}
-	b.SetRoot(ui.RootDialog, "data-open", "yes", "class", dialogClass(d))
+	b.SetRoot(ui.RootDialog, "data-open", "yes", "class", dialogClass(m, d))
 	switch own, usual := b.Look.Dialogs[d.Kind], dialogs[d.Kind]; {
 	case own != nil:
 		own(b, m)
@@ -47,8 +47,10 @@ func drawDialog(b *ui.Builder, m *app.Model) {
 }
 
 // dialogClass returns the class of a dialog that has a size or a place of its own, or "".
-func dialogClass(d *dialog.Dialog) string {
+func dialogClass(m *app.Model, d *dialog.Dialog) string {
 	switch d.Kind {
+	case dialog.Help:
+		return ui.When(ui.IsEnabled(m, action.OpenManual), "illustrated") // The screenshot is part of the manual.
 	case dialog.Palette:
 		return "palette"
 	case dialog.Safety:

@@ -17,8 +17,9 @@ func drawHelpDialog(b *ui.Builder, m *app.Model) {
 			row := b.Add("card", "help.manual", "div", "class", "beside")
 			b.Text(row, "help.manual.open", "button", "Help: open the manual", "type", "button", "data-act", string(action.OpenManual), "data-testid", "help-manual")
 		}
-		for i, text := range stageLegend {
-			b.Text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
+		list := b.Add("card", "help.picture", "ol", "class", "parts")
+		for i, text := range pictureParts {
+			b.Text(list, fmt.Sprintf("help.picture.%d", i), "li", text)
 		}
 		// Translators: the keys of the keyboard.
 		b.Text("card", "help.keys.title", "h3", "Keys")
@@ -36,13 +37,17 @@ func drawHelpDialog(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// stageLegend explains the shapes and colours on the stage.
-var stageLegend = []say.Text{
-	"Next and Back go from stop to stop. A stop is one change, or one that fails to happen, and the words beside the picture say why. With Shift, or the switch on “events”, they go event by event.",
-	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout.",
-	"Pills are messages: solid for a request, hollow for an answer. Dots are heartbeats, or messages that have no room for their words. No message gets through a wall, and a cross marks one that was lost.",
-	"A band or halos mark the nodes that a candidate or a leader has counted, and a majority gets a rim. At a stop, a faint arrow is the message that caused it, and a solid one is on its way.",
-	"A card shows what a node has just compared or counted. The check that decided is framed, and a click on it leads to that line of etcd/raft.",
-	"The table has a row for each node, and the client's replies above their entries. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is. ≠ marks a conflict with the newest leader's log.",
-	"The tray is the state machine, and it encloses the entries that are applied. A lid covers the entries in a snapshot, and compaction turns them into one slab.",
+// pictureParts explains the numbers in the screenshot of docs/page.md, which has the same list.
+var pictureParts = []say.Text{
+	"The headline tells the current stop: one change, or one that fails to happen. The sentence says why.",
+	"The card shows what a node has compared or counted. A click on the framed check leads to that line of etcd/raft.",
+	"Each disc is a node, and its colour is its term. The leader is solid, and a thick edge is the time left until a timeout.",
+	"A band holds the nodes that a leader or a candidate has counted. A majority gets a rim.",
+	"Pills and dots are messages. A faint arrow is the one that caused the stop.",
+	"Each chip is a client's request, with its outcome.",
+	"Each row is a node's log. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is.",
+	"The tray is the state machine. It encloses the entries that the node has applied.",
+	"A lid covers the entries in a snapshot, and compaction turns them into one slab.",
+	"The bar writes and reads. Click a node or a message to act on it, or draw a wall between the nodes.",
+	"Next and Back go from stop to stop, or with Shift by events. The timeline leads to any moment.",
 }

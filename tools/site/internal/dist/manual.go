@@ -24,6 +24,7 @@ var DocPages = []DocPage{
 	{"teaching", "Teachers"},
 	{"lessons", "Teachers"},
 	{"challenges", "Teachers"},
+	{"grading", "Teachers"},
 	{"hosting", "Teachers"},
 	{"logs", "Engineers"},
 	{"recovery", "Engineers"},
