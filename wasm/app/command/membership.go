@@ -3,8 +3,8 @@ package command
 import (
 	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/raftpb"
+	"strconv"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -84,19 +84,15 @@ func (m *Model) changeMembers(v action.Values) ([]script.Action, error) {
 	if err != nil {
 		return nil, err
 	}
-	change, err := core.ConfChange{Changes: v["changes"]}.Raft()
-	if err != nil {
-		return nil, err
-	}
-	existing := uint64(len(m.session.Frame.Nodes))
+	existing := len(m.session.Frame.Nodes)
 	needed := existing
-	for _, c := range change.AsV2().GetChanges() {
-		if c.GetType() != raftpb.ConfChangeRemoveNode && c.GetNodeId() <= core.NodesMax {
-			needed = max(needed, c.GetNodeId())
+	for change := range strings.FieldsSeq(v["changes"]) {
+		if id, err := strconv.Atoi(strings.TrimLeft(change, "vl")); err == nil && id <= core.NodesMax {
+			needed = max(needed, id)
 		}
 	}
 	if needed > existing {
-		commands = slices.Insert(commands, 0, script.Action(script.Do{Event: core.AddNodes{Count: int(needed - existing)}}))
+		commands = slices.Insert(commands, 0, script.Action(script.Do{Event: core.AddNodes{Count: needed - existing}}))
 	}
 	return commands, nil
 }
