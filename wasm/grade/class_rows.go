@@ -52,7 +52,7 @@ func (k *class) takeSubheadings() {
 	isSpanned := false
 	for i, cell := range row.cells {
 		beginsSpan := cell != "" && k.heading(i) != "" && k.heading(i+1) == ""
-		isSpanned = isSpanned || beginsSpan && row.cell(i+1) != ""
+		isSpanned = isSpanned || beginsSpan && strings.ContainsFunc(row.cell(i+1), unicode.IsLetter)
 		header[i] = cmp.Or(cell, header[i])
 	}
 	if isSpanned {
@@ -114,7 +114,7 @@ func (k *class) findLabels(personal []int, names []string) []bool {
 }
 
 // countInLabel matches a count or a sum. An id has more digits.
-var countInLabel = regexp.MustCompile(`\b\d{1,4}\b|\b[Ss]tudents\b`)
+var countInLabel = regexp.MustCompile(`\b\d{1,3}\b|\b[Ss]tudents\b`)
 
 // isSummary reports whether some cells have a known label and at most small numbers, such as "Total" and the number of students.
 func isSummary(cells []string) bool {
@@ -167,7 +167,7 @@ func (k *class) takeLabel(row sheetRow, personal []int) {
 	}
 	text := strings.Join(row.filled(personal), " ")
 	mayNameSomebody := strings.ContainsFunc(text, unicode.IsLetter) || looksLikeID(text)
-	if mayNameSomebody && !isSummary(row.filled(personal)) {
+	if mayNameSomebody && labelOf(text) == labelNone {
 		k.skipped = append(k.skipped, text)
 	}
 }

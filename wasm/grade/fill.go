@@ -82,7 +82,7 @@ func (k *class) findGradeColumn(name string) (int, error) {
 }
 
 // headingWord matches a word, or a number with all its parts.
-var headingWord = regexp.MustCompile(`\p{Han}|([^\P{L}\p{Han}]\pM*)+|\d+([.,/_–-]\d+|[.-]?[A-Z]\b)*`)
+var headingWord = regexp.MustCompile(`\p{Han}|(PRE-|POST-)?([^\P{L}\p{Han}]\pM*)+|\d+([.,/_–-]\d+|[.-]?[A-Z]\b| ?\([A-Z]\))*`)
 
 // spacedWords returns the words of a heading with a space on each side, so that “HW1” is in “HW 1”, but not in “HW10”, “HW 1.2” or “HW 1b”.
 func spacedWords(text string) string {

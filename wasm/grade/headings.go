@@ -81,7 +81,7 @@ const (
 var rowLabels = [...]string{
 	labelPoints: `points pointspossible possiblepoints maxpoints maximumpoints maximum maximumgrade maxscore outof maxpunkte maximalpunktzahl barème
 		puntosposibles 满分 滿分 配点 満点 만점`,
-	labelOther: `date duedate average classaverage overallaverage median total totals classtotal grandtotal subtotal sum
+	labelOther: `date duedate average classaverage overallaverage averagescore mean stddev standarddeviation median total totals classtotal grandtotal subtotal sum
 		durchschnitt mittelwert summe gesamt moyenne promedio 平均 平均分 合计 合計 总计 평균`,
 }
 

@@ -22,7 +22,7 @@ var (
 	// pointsInHeading matches "[Total Pts: 10 Score]", "<Numeric MaxPoints:10>", "(max. 10)", "(out of 10)", "(10 points)" and "(/10)". It doesn't
 	// match a number that may mean something else: "[Total Pts: 10 Percentage]", "(max 3 attempts)", "Quiz 3 out of 5" or "Homework 3 / 2026".
 	pointsInHeading = regexp.MustCompile(`(?i)(?:pts|points):(?: up to)? ?` + amount + `(?: score| \w+:|, | ?[)\]>;|]|$)` +
-		`|(?:\bmax\.?:?|[^\d ] ?\bout of|\(/) ?` + amount + ` ?` + pointsUnit + `?(?:[)\]）]|$)` +
+		`|(?:[(\[（,] ?(?:max\.?:?|out of)|\(/) ?` + amount + ` ?` + pointsUnit + `?(?:[)\]）]|$)` +
 		`|[(\[（]` + amount + ` ?` + pointsUnit + `[)\]）]`)
 )
 
@@ -80,7 +80,9 @@ func (k *class) statedPoints(column int) (points float64, isStated bool) {
 		return points, true
 	}
 	if match := pointsInHeading.FindStringSubmatch(k.heading(column)); match != nil {
-		return parseNumber(strings.Join(match[1:], ""), k.decimalSign)
+		if text := strings.Join(match[1:], ""); !year.MatchString(text) {
+			return parseNumber(text, k.decimalSign)
+		}
 	}
 	maximum := k.rows[0].cell(column + 1)
 	differs := func(row sheetRow) bool { return row.cell(column+1) != maximum }
