@@ -65,7 +65,7 @@ func TestTroubleThatNeedsNoRepair(t *testing.T) {
 		"a stranger calls":              {sample(t, "stranger-calls-3.5/*"), []string{"cluster-id-mismatch"}, []string{"was turned away", "Stop the process that calls"}},
 		"a stranger has no certificate": {
 			healthyWith(t, warning("warn", `"rejected connection on peer endpoint","error":"tls: client didn't provide a certificate"`)),
-			[]string{"peer-certificate-missing"}, []string{"probably not a member"},
+			[]string{"peer-certificate-missing"}, []string{"the caller showed no certificate"},
 		},
 		"the leader was removed": {sample(t, "healthy-leader-removed-3.5/*"), nil, []string{"etcd-2 was removed", "no leader for 1.1 s", "move-leader"}},
 		"an alarm was cleared":   {[]log{{"a.log", alarm(":30.", "raised") + alarm(":31.", "disarmed")}}, []string{"corruption-alarm"}, []string{"Somebody cleared", "hashkv"}},

@@ -32,11 +32,11 @@ func (w *reportWriter) writeHarmless() {
 			old = append(old, f)
 		}
 	}
-	doubted := w.Cluster.Unexplained.Kinds
-	if requests > 0 && slowest < record.Second && !doubted[fact.SlowRequest] && !doubted[fact.SlowResponse] {
+	isAllExplained := !w.Cluster.Unexplained.Any() && len(w.Cluster.Signs) == 0
+	if requests > 0 && slowest < record.Second && isAllExplained {
 		add(w.claim(nil, "\"Took too long\", %s: the slowest of these took %s. %s reports everything above 100 ms.", wording.FormatOccurrences(requests), wording.FormatDuration(slowest), w.ProgramName()))
 	}
-	if len(late) > 0 && latest < w.Cluster.ElectionTimeout/2 && !doubted[fact.LateHeartbeat] {
+	if len(late) > 0 && latest < w.Cluster.ElectionTimeout/2 && isAllExplained {
 		add(w.claim(late, "\"Failed to send out heartbeat on time\": at most %s late, which is far less than an election timeout. The line blames a slow disk, whatever the reason.", wording.FormatDuration(latest)))
 	}
 	if len(old) > 0 && len(w.Cluster.Leaderships) > 0 {

@@ -29,8 +29,7 @@ func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback
 	switch {
 	case r.Outcome == analysis.WritesGone:
 		claims = append(claims, w.claim(nil, "The cluster may lack the writes that only the earlier data had."))
-	case f.Over:
-		claims = append(claims, w.claim(nil, "Only the copies of the writes on %s were lost: these logs show no leader that was elected without them.", who))
+	case f.Over: // No line can show that nothing was lost.
 	case r.Outcome == analysis.WritesKept:
 		claims = append(claims, w.claim(nil, "The other members have a leader, and the writes that %s lost. In a new election, a vote of %[1]s could choose a leader without them.", who))
 	case r.Outcome == analysis.WritesUnknown:
@@ -38,8 +37,6 @@ func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback
 	default:
 		if l := r.Elected; l != nil {
 			claims = append(claims, w.claim([]*fact.Fact{l.Began}, "%s then won term %d with a vote from a member that had lost data.", l.Leader.Name, l.Term))
-		} else {
-			claims = append(claims, w.claim(nil, "These logs do not show that the others have kept a leader."))
 		}
 		claims = append(claims, w.risk(nil, "Acknowledged writes may be lost: the last ones that %s had before may now exist only on %s.", who, holders))
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/analysis"
@@ -79,17 +80,17 @@ func endingsOf(logs *reading.Logs, isWanted func(file int) bool) (all []logEndin
 // describeEndings quotes the last error and the last line of the logs in some files.
 func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []Claim) {
 	all := endingsOf(v.Cluster.Logs, isWanted)
-	for _, e := range all[:min(len(all), seenLogsMax)] {
+	for i, e := range all[:min(len(all), seenLogsMax)] {
 		add := func(format string, file int, m record.Message) {
 			name, text := quote.File(v.Files[file]), v.Quote(string(m.Text))
 			if len(v.Cluster.Logs.Files[file].Endings) > 1 {
-				name = v.Quote(e.Writer) + " in " + name
+				name = strings.Replace(v.Quote(e.Writer), wording.Redacted, fmt.Sprint("writer ", i+1), 1) + " in " + name
 			}
 			if m.Line > 0 && text != wording.Redacted {
 				claims = append(claims, Claim{Text: fmt.Sprintf(format, name, text), Lines: []Line{v.LineAt(reading.Position{File: file, Line: m.Line})}})
 			}
 		}
-		if e.errorFile == e.lineFile && e.Error.Line == e.Line.Line {
+		if e.errorFile == e.lineFile && e.IsError() {
 			add("The last line of %s is the error %s.", e.lineFile, e.Line)
 			continue
 		}

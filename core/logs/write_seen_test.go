@@ -1,6 +1,7 @@
 package logs_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -100,4 +101,26 @@ S2 AT raft.node: S2 lost leader S1 at term 2`, "AT", at)
 	for _, c := range reports[0].Summary {
 		require.NotEqual(t, recording.Working, c.Status, c.Text)
 	}
+}
+
+func TestOnlyTheirOwnLogsShowThatMembersFollow(t *testing.T) {
+	t.Parallel()
+	explain := func(all ...log) (text string, isWorking bool) {
+		reports, err := read(t, all).Explain(logs.Options{})
+		require.NoError(t, err)
+		return reports[0].String(), slices.ContainsFunc(reports[0].Summary, func(c logs.Claim) bool { return c.Status == recording.Working })
+	}
+	all := plain(t, sample(t, "leader-killed/*"))
+	_, isWorking := explain(all...)
+	require.True(t, isWorking)
+	_, isWorking = explain(all[0])
+	require.False(t, isWorking, "one log of three")
+
+	for i := range all {
+		all[i].text += "run.sh: line 4: 71 Killed etcd\n"
+	}
+	text, isWorking := explain(all...)
+	require.False(t, isWorking, "the logs end with an error")
+	require.Contains(t, text, "is the error `run.sh: line 4: 71 Killed etcd`")
+	require.Contains(t, text, "check that its volume is mounted")
 }

@@ -47,7 +47,6 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause) []Claim {
 	verdict := w.claim(f.Lines, "%s", w.Placeholders(f.Lines)(f.Row.Clause(w.IsEtcd())))
 	verdict.Guess = f.Row.Guess
-	var more []Claim
 	switch m := known.Founder; {
 	case m != nil:
 		verdict = w.claim(slices.Concat(w.Cluster.Logs.OwnClusterStarts[m.ID], f.Lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers", m.Name)
@@ -55,8 +54,6 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 		verdict = w.claim(f.Lines, "%s started with another peer URL than the cluster had for it, so its peers called the old one in vain", known.Moved.Name)
 	case known.IsStranger && f.ID == cause.ClusterIDMismatch:
 		verdict = w.claim(f.Lines, "A process with another cluster id called this cluster, and was turned away")
-	case known.IsStranger:
-		more = []Claim{w.guess(f.Lines, "The caller was probably not a member: all members are in contact with the leader.")}
 	}
 	var blocked []*analysis.Member
 	for _, c := range known.Blocked {
@@ -77,7 +74,7 @@ func (w *reportWriter) nameCause(f *analysis.Finding, known *analysis.KnownCause
 		verdict.Text += "; that has ended"
 	}
 	verdict.Text += "."
-	return append([]Claim{verdict}, more...)
+	return []Claim{verdict}
 }
 
 // commonEnds returns the members that are an end of every connection that some lines name.

@@ -111,9 +111,9 @@ func (w *reportWriter) summariseLeader() []Claim {
 
 // describeSilence says up to when the logs show no election. A leader that freezes writes nothing, so the end of its own log matters.
 func (w *reportWriter) describeSilence(leader *analysis.Member) string {
-	text := "the logs show no later election until " + w.FormatTime(w.Cluster.End, true) + ", where they end"
+	text := "the logs show no later election until " + w.FormatTime(w.Cluster.End, true) + ", where the lines of " + w.ProgramName() + " end"
 	if n := len(leader.Processes); n > 0 && leader.Processes[n-1].To < w.Cluster.End-w.Cluster.ElectionTimeout {
-		text += ", but its own log ends at " + w.FormatTime(leader.Processes[n-1].To, true)
+		text += ", but its own end at " + w.FormatTime(leader.Processes[n-1].To, true)
 	}
 	return text
 }

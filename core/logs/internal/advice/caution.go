@@ -14,20 +14,16 @@ const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json
 
 // addCaution adds cause.Caution wherever a member is down or has started empty, unless a step has it already.
 func (w *adviser) addCaution() {
-	var empty, down []*analysis.Member
-	for _, m := range w.members() {
-		if start := m.LastStart(); start != nil && analysis.IsFirstStart(start) {
-			empty = append(empty, m)
-		}
-		if m.HasLog && !w.Cluster.IsRunning(m) || slices.Contains(w.Cluster.MissingMembers(), m) {
-			down = append(down, m)
-		}
+	empty := analysis.Filter(w.members(), func(m *analysis.Member) bool { return m.LastStart() != nil && analysis.IsFirstStart(m.LastStart()) })
+	hasStopped := func(m *analysis.Member) bool {
+		return m.HasLog && !w.Cluster.IsRunning(m) || w.Cluster.EndsWithError(m)
 	}
 	if empty != nil && (len(w.steps) < stepsMax || !w.says(cause.Caution)) {
 		const text = " to start empty. If not, stop the clients' writes: the data may only be in another place."
 		w.add(Step{Text: "Check that you meant " + wording.NamesOf(empty) + text + cause.Caution, general: cause.AsItIs})
 	}
-	isDown := down != nil || w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal }) != nil
+	isDown := len(w.Cluster.MissingMembers()) > 0 || slices.ContainsFunc(w.Cluster.Members, hasStopped) ||
+		w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
 	if isDown && !w.says(cause.Caution) {
 		w.add(Step{Text: "Take care with the data of a member that is down." + cause.Caution, general: cause.AsItIs})
 	}
@@ -36,7 +32,8 @@ func (w *adviser) addCaution() {
 // addLastResort points to the manual if the cluster has no majority. Logs cannot show whether the missing members can return.
 func (w *adviser) addLastResort() {
 	isPlanned := len(w.Cluster.Shutdown) > 0 && len(w.Cluster.Findings) == 0
-	if (w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless()) && !isPlanned && !w.says(manual) {
+	lacksFollowers := len(w.Cluster.Leaderships) > 0 && w.Cluster.HasTooFewFollowers()
+	if (w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless() || lacksFollowers) && !isPlanned && !w.says(manual) {
 		text := "If no majority can run again with its data, copy every data folder. Then follow " + w.recovery() + "."
 		w.add(Step{Text: text, Link: recoveryLink})
 	}

@@ -53,18 +53,13 @@ func (w *adviser) startAdded(m *analysis.Member) Step {
 	return Step{Text: start + flags + doubt, Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node", general: start + doubt}
 }
 
-// missingMemberAdvice returns advice on the members that are missing or cut off when the logs end, unless a finding has a remedy for them.
+// missingMemberAdvice returns advice on the members that are missing when the logs end, unless a finding has a remedy for them.
 func (w *adviser) missingMemberAdvice() (all []Step) {
 	hasRemedy := func(f *analysis.Finding) bool {
 		return f.Main && (f.ID == analysis.IDAddedMember || f.IsObstacle() && f.Rank != cause.Client)
 	}
 	if w.Cluster.Has(hasRemedy) && w.plan.repair != Replace {
 		return nil
-	}
-	for _, m := range w.Cluster.Members {
-		if w.Cluster.IsStillCutOff(m) && w.Cluster.ShowsMajority() {
-			all = append(all, Step{Text: fmt.Sprintf("Let clients use members other than %s for now. It cannot serve them without a leader.", m.Name), general: cause.AsItIs})
-		}
 	}
 	var missing []*analysis.Member
 	isTold := w.Cluster.Has(func(f *analysis.Finding) bool { return f.Main && f.IsCampaign() })

@@ -105,7 +105,7 @@ func newCluster(logs *reading.Logs) *Cluster {
 		ElectionTimeout: defaultElectionTimeout,
 		ByID:            map[fact.ID]*Member{},
 		Sources:         map[int]bool{},
-		Unexplained:     unexplainedLines{byTemplate: map[string]*reading.TemplateCount{}, Kinds: logs.Warnings.Kinds},
+		Unexplained:     unexplainedLines{byTemplate: map[string]*reading.TemplateCount{}},
 	}
 }
 

@@ -68,7 +68,7 @@ func findFinalLeadership(an *Cluster) *Leadership {
 			return nil // The leader has only just woken up, and may have been replaced.
 		}
 	}
-	if hasTooFewFollowers(an) || !slices.ContainsFunc(an.Members, func(m *Member) bool { return lastView(an, m) == viewLeader }) {
+	if an.HasTooFewFollowers() || !slices.ContainsFunc(an.Members, func(m *Member) bool { return lastView(an, m) == viewLeader }) {
 		return nil // A frozen leader writes nothing, so its own log proves nothing.
 	}
 	return r
@@ -100,11 +100,11 @@ func (an *Cluster) EndsLeaderless() bool {
 	if g := an.Gaps[len(an.Gaps)-1]; !g.IsOneSided() && an.End-g.From <= an.longestTimeout() {
 		return true
 	}
-	return hasTooFewFollowers(an)
+	return an.HasTooFewFollowers()
 }
 
-// hasTooFewFollowers reports whether so many voters are down or know no leader when the logs end that the rest are no majority.
-func hasTooFewFollowers(an *Cluster) bool {
+// HasTooFewFollowers reports whether so many voters are down or know no leader when the logs end that the rest are no majority.
+func (an *Cluster) HasTooFewFollowers() bool {
 	now := an.MembershipAt(an.End)
 	left := len(now.Voters)
 	for _, id := range now.Voters {
@@ -116,11 +116,22 @@ func hasTooFewFollowers(an *Cluster) bool {
 	return an.KnowsVoters && len(now.Voters) > 0 && left < now.Quorum()
 }
 
-// ShowsMajority reports whether lines show a majority of the voters following the last leader.
+// ShowsMajority reports whether the own logs of a majority of the voters show them with the last leader.
 func (an *Cluster) ShowsMajority() bool {
 	now := an.MembershipAt(an.End)
-	following := Filter(now.Voters, func(id fact.ID) bool { return worksAtEnd(an, an.ByID[id]) })
-	return an.KnowsVoters && len(following) >= now.Quorum()
+	follows := func(id fact.ID) bool {
+		return worksAtEnd(an, an.ByID[id]) && an.ByID[id].HasLog && !an.EndsWithError(an.ByID[id])
+	}
+	return an.KnowsVoters && len(Filter(now.Voters, follows)) >= now.Quorum()
+}
+
+// EndsWithError reports whether the last line of a member's log is an error of any program.
+func (an *Cluster) EndsWithError(m *Member) bool {
+	if len(m.Processes) == 0 {
+		return false
+	}
+	s := an.Logs.Streams[m.Processes[len(m.Processes)-1].Stream]
+	return slices.ContainsFunc(an.Logs.Files[s.File].Endings, func(e record.Ending) bool { return e.Writer == s.Writer && e.IsError() })
 }
 
 // view is what a member knows about the leader.

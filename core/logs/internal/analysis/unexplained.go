@@ -12,8 +12,7 @@ import (
 // unexplainedLines are the warnings that an analysis does not account for.
 type unexplainedLines struct {
 	byTemplate map[string]*reading.TemplateCount
-	Dropped    int                  // the number of lines that were only counted, because their templates were evicted
-	Kinds      [fact.KindCount]bool // the kinds of facts that occur among the unexplained lines
+	Dropped    int // the number of lines that were only counted, because their templates were evicted
 }
 
 // Any reports whether there is at least one unexplained line.
@@ -72,7 +71,6 @@ func (s *survey) findUnexplained() {
 func (s *survey) findSigns() {
 	r := s.logs
 	add := func(an *Cluster, f *fact.Fact) {
-		an.Unexplained.Kinds[f.Kind] = true
 		switch file := r.Streams[f.Stream].File; {
 		case !s.ofEtcd[file]:
 		case f.Sign > 0 && !dependsOnWriter((an), f):

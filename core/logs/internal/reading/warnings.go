@@ -77,7 +77,6 @@ type warningStore struct {
 	numbers   map[string]uint16
 	Counts    map[countKey]*TemplateCount // the counts of lines that no known cause can explain
 	Dropped   map[Origin]int              // the number of lines whose entries were evicted from counts
-	Kinds     [fact.KindCount]bool        // the kinds of facts that occur among the counted lines
 
 	key            []byte // the template key of the current line; see setCurrent
 	message, cause [][]byte
@@ -118,7 +117,6 @@ func (r *Logs) noteWarning(rec *record.Record, f *fact.Fact, from Origin) {
 	}
 	if f.Sign == 0 {
 		m.countUnexplained(w, from, rec.Line)
-		m.Kinds[f.Kind] = true
 	}
 }
 

@@ -11,6 +11,9 @@ type Ending struct {
 	Line, Error Message
 }
 
+// IsError reports whether the last line is an error.
+func (e Ending) IsError() bool { return e.Error.Line > 0 && e.Error.Line == e.Line.Line }
+
 // Message is what a line says, without its time and its level.
 type Message struct {
 	Line int // 0 if there is no such line
@@ -46,13 +49,16 @@ func (r *Reader) noteEnding(rec *Record) {
 	}
 }
 
+// errorWords mark an error in a line without a level.
+var errorWords = []string{"error", "fatal", "fata[", "failed", "killed", "segmentation fault"}
+
 // noteStrayEnding is like noteEnding, for a line in no known format.
 func (r *Reader) noteStrayEnding(number int, prefix, message []byte) {
 	_, writer := parsePrefix(prefix)
 	rec := Record{Line: number, Writer: r.writers[string(writer)]}
 	rec.parseUnformatted(message)
 	rec.Message = bytes.TrimSpace(rec.Message)
-	if rec.Level == 0 && hasAnyPrefix(rec.Message, "error: ", "fatal: ") {
+	if rec.Level == 0 && ContainsAny(bytes.ToLower(rec.Message[:min(len(rec.Message), messageBytesMax)]), errorWords...) {
 		rec.Level = 'E'
 	}
 	r.noteEnding(&rec)
