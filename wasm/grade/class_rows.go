@@ -99,7 +99,8 @@ func (k *class) findLabels(personal []int, names []string) []bool {
 	}
 	for i, row := range k.rows {
 		cells := slices.DeleteFunc(row.filled(personal), func(cell string) bool { return isPlaceholder(cell) || len(words(cell)) == 0 })
-		isLabel[i] = len(cells) == 0 || isSummary(cells)
+		hasHandedIn := slices.ContainsFunc(cells, func(cell string) bool { return handedIn[sortedWords(cell)] })
+		isLabel[i] = len(cells) == 0 || isSummary(cells) && !hasHandedIn
 		if isLabel[i] || len(cells) != 1 {
 			continue
 		}
@@ -108,12 +109,12 @@ func (k *class) findLabels(personal []int, names []string) []bool {
 		isOutside := 2*len(complete) >= len(k.rows) && (i < complete[0] || i > complete[len(complete)-1] || precedesHeader)
 		isTitle := !isID && (isOutside || sectionTitle.MatchString(strings.Join(words(cells[0]), " ")))
 		lacksCanvasID := k.isCanvas && k.student(row).id() == ""
-		isLabel[i] = lacksCanvasID || isTitle && !handedIn[sortedWords(cells[0])]
+		isLabel[i] = lacksCanvasID || isTitle && !hasHandedIn
 	}
 	return isLabel
 }
 
-// countInLabel matches a count or a sum. An id has more digits.
+// countInLabel matches a count or a sum.
 var countInLabel = regexp.MustCompile(`\b\d{1,3}\b|\b[Ss]tudents\b`)
 
 // isSummary reports whether some cells have a known label and at most small numbers, such as "Total" and the number of students.

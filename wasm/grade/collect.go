@@ -40,14 +40,14 @@ type entry struct {
 	platform string    // the platform that names the student, or ""
 	upload   upload
 
-	submission   *submission // nil if there is a problem
-	problem      string
-	isReceipt    bool  // it is in a platform's receipt
-	isDamaged    bool  // it is meant as a result, but can't be read
-	isUnreadable bool  // it is a file, or a part of one, that can't be read
-	isEmpty      bool  // it is a file with nothing in it
-	fruitless    *File // the file, if it can be read and holds no result
-	isBlank      bool  // it is a row with an empty cell in place of a link
+	submission    *submission // nil if there is a problem
+	problem       string
+	isReceipt     bool  // it is in a platform's receipt
+	isDamaged     bool  // it is meant as a result, but can't be read
+	isUnreadable  bool  // it is a file, or a part of one, that can't be read
+	isEmpty       bool  // it is a file with nothing in it
+	withoutResult *File // the file, if it can be read and holds no result
+	isBlank       bool  // it is a row with an empty cell in place of a link
 }
 
 func (e entry) isChallenge() bool { return e.submission != nil && e.submission.result == nil }
@@ -104,7 +104,7 @@ func (r *reader) collect(f File, depth int) []entry {
 		c.file.isEmpty = errors.Is(err, errEmpty)
 		c.addUnreadable(c.file, say.Fill("The file can't be read: {reason}.", err.Error()))
 	} else if len(c.entries) == 0 {
-		c.file.fruitless = &f
+		c.file.withoutResult = &f
 		c.addProblem(c.file, "The file holds no result, and no link to one.")
 	}
 	return c.entries

@@ -164,6 +164,8 @@ func TestAWorkbooksValuesComeBackAsItShowsThem(t *testing.T) {
 		{`yyyy"年"m"月"d"日"`, "45691", "2025年2月3日"},
 		{"45", "0.003125", "04:30"},
 		{"[h]:mm", "1.5", "1.5"},
+		{"[mm]:ss", "1.5", "1.5"},
+		{"mm:ss.0", "0.5", "0.5"},
 	} {
 		require.Equal(t, row.want, shownAs(t, "", row.format, row.value), row.format)
 	}

@@ -47,10 +47,12 @@ func (f numberFormat) show(value string, epoch time.Time) string {
 		return value
 	}
 	const daysMax = 3_000_000 // after the year 9999
-	isDate := slices.ContainsFunc(f, func(part string) bool { return dateLayouts[strings.ToLower(part)] != "" })
-	isDuration := slices.Contains(f, "[h]") || slices.Contains(f, "[hh]")
+	isOfDate := func(part string) bool { return dateLayouts[strings.ToLower(part)] != "" }
+	isUnknown := func(part string) bool {
+		return !isOfDate(part) && !literalPart.MatchString(part) && !strings.Contains(":/.,", part)
+	}
 	isInRange := n >= 0 && n < daysMax
-	if isDate && isInRange && !isDuration {
+	if slices.ContainsFunc(f, isOfDate) && !slices.ContainsFunc(f, isUnknown) && isInRange {
 		days, fraction := math.Modf(n)
 		seconds := int(math.Round(fraction * 24 * 60 * 60))
 		return f.showDate(time.Date(epoch.Year(), epoch.Month(), epoch.Day()+int(days), 0, 0, seconds, 0, time.UTC))

@@ -24,8 +24,8 @@ func (r *reader) withoutSideFiles(k *class, results []checked) []checked {
 		isEverywhere[name] = len(uploaders) > 1 && len(union(students)) == len(uploaders)
 	}
 	return slices.DeleteFunc(results, func(each checked) bool {
-		isPlatforms := each.isEmpty && isEverywhere[path.Base(each.path)]
-		return isPlatforms || len(each.match.students) == 0 && r.listsClass(each.fruitless, k)
+		isFromPlatform := each.isEmpty && isEverywhere[path.Base(each.path)]
+		return isFromPlatform || len(each.match.students) == 0 && r.listsClass(each.withoutResult, k)
 	})
 }
 

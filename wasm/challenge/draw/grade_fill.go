@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawFills draws the menus that put each challenge into a column of the teacher's own file, and how that file stands. They come first in the
+// drawFills draws the menus that put each challenge into a column of the teacher's own file, and the file's status. They come first in the
 // dialog, because a filled file erases no grade, while the import of a new gradebook can.
 func drawFills(b *ui.Builder, g *grades.Model) {
 	book, fills := g.Table.Gradebook, g.Table.Settings.Fills
