@@ -62,7 +62,7 @@ func (w *reportWriter) describe(f *analysis.Finding) description {
 	case analysis.IDRestored, analysis.IDPartlyRestored, analysis.IDNewCluster:
 		return w.describeOrigin(f)
 	case analysis.IDRequestsFailed:
-		return always(w.summariseOutages()[0])
+		return always(w.summariseOutages())
 	case analysis.IDTermsSkipped:
 		line := f.Lines[0]
 		return summaryOnly(w.guess(f.Lines, "%s stood for election %d terms after its last entry, so probably a member had been cut off, or the majority had been missing.", w.Cluster.ByID[line.Member].Name, line.Term-line.Last.Term))

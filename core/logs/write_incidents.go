@@ -132,7 +132,7 @@ func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until rec
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
 	add(w.claim([]*fact.Fact{l.LostLine, l.FoundLine}, "Clients of %s could not write.", name))
 	if !w.Cluster.LeaderStayed(w.Cluster.LeaderAt(l.From), l) {
-		add(w.claim(nil, "Nobody answered %s, so its log cannot tell whether the others had a leader.", name))
+		add(w.claim(nil, "These logs do not show whether the others had a leader."))
 	}
 	if f := w.firstTimeout(l, until); f != nil {
 		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.Cluster.ByID[f.Member].Name, w.Cluster.ByID[f.Peer].Name))
@@ -144,10 +144,8 @@ func (w *reportWriter) isolationIncident(l *analysis.LeaderlessPeriod, until rec
 	switch {
 	case attempts > 0:
 		add(w.claim(rounds[:1], "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", wording.FormatOccurrences(attempts)))
-	case preVotes > 0 && l.FoundLine == nil:
-		add(w.claim(rounds[:1], "It asked %s whether it could win an election, in vain.", wording.FormatOccurrences(preVotes)))
 	case preVotes > 0:
-		add(w.claim(rounds[:1], "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same.", wording.FormatOccurrences(preVotes)))
+		add(w.claim(rounds[:1], "It asked %s whether it could win an election, in vain. Thanks to pre-vote its term stayed the same.", wording.FormatOccurrences(preVotes)))
 	}
 	return i
 }

@@ -13,8 +13,8 @@ import (
 	"glassraft/core/say"
 )
 
-// summariseOutages says which requests failed, and whether they were applied after all.
-func (w *reportWriter) summariseOutages() (claims []Claim) {
+// summariseOutages says which requests failed.
+func (w *reportWriter) summariseOutages() Claim {
 	worst := slices.MaxFunc(w.Cluster.Outages, func(a, b *analysis.Outage) int { return cmp.Compare(len(a.Failed), len(b.Failed)) })
 	begin, when := "At least", ""
 	if n := len(w.Cluster.Outages); n > 1 {
@@ -24,11 +24,7 @@ func (w *reportWriter) summariseOutages() (claims []Claim) {
 		when = fmt.Sprintf(" between %s and %s", w.FormatTime(worst.From, true), w.FormatTime(worst.To, true))
 	}
 	requests, through := w.describeFailures(worst)
-	claims = append(claims, w.claim(worst.Failed, "%s %s failed%s%s.", begin, requests, when, through))
-	if n := len(worst.AppliedAnyway); n > 0 {
-		claims = append(claims, w.claim(worst.AppliedAnyway, "%s.", appliedWritesPhrase(n)))
-	}
-	return claims
+	return w.claim(worst.Failed, "%s %s failed%s%s.", begin, requests, when, through)
 }
 
 // outageIncident explains which requests failed, and what happened to them.

@@ -29,7 +29,7 @@ func describeRollback(w *reportWriter, f *analysis.Finding, r *analysis.Rollback
 	switch {
 	case r.Outcome == analysis.WritesGone:
 		claims = append(claims, w.claim(nil, "The cluster may lack the writes that only the earlier data had."))
-	case f.Over: // No line can show that nothing was lost.
+	case f.Over: // Say nothing: logs cannot prove that every write survived.
 	case r.Outcome == analysis.WritesKept:
 		claims = append(claims, w.claim(nil, "The other members have a leader, and the writes that %s lost. In a new election, a vote of %[1]s could choose a leader without them.", who))
 	case r.Outcome == analysis.WritesUnknown:

@@ -68,7 +68,7 @@ func endingsOf(logs *reading.Logs, isWanted func(file int) bool) (all []logEndin
 				places[key], all = len(all), append(all, logEnding{})
 			}
 			last := &all[places[key]]
-			last.Writer, last.Line, last.lineFile = e.Writer, e.Line, file
+			last.Writer, last.Last, last.lineFile = e.Writer, e.Last, file
 			if e.Error.Line > 0 {
 				last.Error, last.errorFile = e.Error, file
 			}
@@ -91,11 +91,11 @@ func describeEndings(v *wording.Voice, isWanted func(file int) bool) (claims []C
 			}
 		}
 		if e.errorFile == e.lineFile && e.IsError() {
-			add("The last line of %s is the error %s.", e.lineFile, e.Line)
+			add("The last line of %s is the error %s.", e.lineFile, e.Last)
 			continue
 		}
 		add("The last error of %s is %s.", e.errorFile, e.Error)
-		add("The last line of %s is %s.", e.lineFile, e.Line)
+		add("The last line of %s is %s.", e.lineFile, e.Last)
 	}
 	if more := len(all) - seenLogsMax; more > 0 {
 		claims = append(claims, Claim{Text: "This list leaves out " + english.CountInProse(more, "log") + "."})

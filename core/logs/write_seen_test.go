@@ -53,6 +53,7 @@ func TestAReportQuotesTheEndOfEachLog(t *testing.T) {
 		"The last error of etcd.log.1 is `no \\x60route\\x60 to \\x07db7.example`. [etcd.log.1:2]",
 		"The last line of etcd.log is `closed`. [etcd.log:1]",
 	}, seenIn(t, []log{{"etcd.log", "Dec 18 16:06:00 host1 etcd[8]: closed\n"}, {"etcd.log.1", leads + fails}}, logs.Options{}))
+	require.Contains(t, seenIn(t, []log{{"a.log", strings.ReplaceAll(fails, "host1", "host3") + leads}}, logs.Options{})[0], "`host3` in a.log is the error")
 	require.Empty(t, seenIn(t, []log{{"a.log", leads + fails + goesOn}}, logs.Options{Anonymous: true}))
 	require.Len(t, seenIn(t, []log{{"a.log", leads}, {"notes.txt", "the password is secret\n"}}, logs.Options{}), 1, "a note is no log")
 }

@@ -103,7 +103,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 	isBlocked := w.Cluster.Current(func(f *analysis.Finding) bool {
 		return f.Rank == cause.Blocking || f.Rank == cause.Fatal && len(f.Members) == 0
 	}) != nil
-	if len(w.Cluster.Findings) > 0 && !isBlocked && w.Cluster.ShowsMajority() {
+	if !isBlocked && w.Cluster.ShowsMajority() {
 		c.Status = recording.Working
 	}
 	return []Claim{c}
@@ -113,7 +113,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 func (w *reportWriter) describeSilence(leader *analysis.Member) string {
 	text := "the logs show no later election until " + w.FormatTime(w.Cluster.End, true) + ", where the lines of " + w.ProgramName() + " end"
 	if n := len(leader.Processes); n > 0 && leader.Processes[n-1].To < w.Cluster.End-w.Cluster.ElectionTimeout {
-		text += ", but its own end at " + w.FormatTime(leader.Processes[n-1].To, true)
+		text += "; the lines of " + leader.Name + " end earlier, at " + w.FormatTime(leader.Processes[n-1].To, true)
 	}
 	return text
 }

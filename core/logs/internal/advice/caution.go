@@ -9,17 +9,17 @@ import (
 	"glassraft/core/logs/internal/wording"
 )
 
-// compareMembers goes on from cause.Caution. Hashes at the lowest revision would miss a member that has stopped short.
+// compareMembers says how to check that the members agree. Hashes at the lowest revision would miss a member that has stopped short.
 const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json --cluster` must show one revision and one hash."
 
-// addCaution adds cause.Caution wherever a member is down or has started empty, unless a step has it already.
+// addCaution adds cause.Caution if a member is down or has started empty, unless a step has it already.
 func (w *adviser) addCaution() {
 	empty := analysis.Filter(w.members(), func(m *analysis.Member) bool { return m.LastStart() != nil && analysis.IsFirstStart(m.LastStart()) })
 	hasStopped := func(m *analysis.Member) bool {
 		return m.HasLog && !w.Cluster.IsRunning(m) || w.Cluster.EndsWithError(m)
 	}
 	if empty != nil && (len(w.steps) < stepsMax || !w.says(cause.Caution)) {
-		const text = " to start empty. If not, stop the clients' writes: the data may only be in another place."
+		const text = " to start empty. If not, stop the clients' writes: the data may be on a volume that is missing."
 		w.add(Step{Text: "Check that you meant " + wording.NamesOf(empty) + text + cause.Caution, general: cause.AsItIs})
 	}
 	isDown := len(w.Cluster.MissingMembers()) > 0 || slices.ContainsFunc(w.Cluster.Members, hasStopped) ||

@@ -115,7 +115,7 @@ func stateOf(an *analysis.Cluster, m *analysis.Member) string {
 		return f.IsRestoredStart() || analysis.IsFirstStart(f) && slices.Contains(an.Causes, analysis.IDNewCluster)
 	}
 	switch {
-	case !m.HasLog:
+	case !m.HasLog: // The cases below need its own lines.
 	case an.WasRemoved(m):
 		return "The cluster has dropped %s, whose data may have writes that it lacks."
 	case slices.ContainsFunc(m.Facts, isFresh) && !slices.Contains(an.Causes, analysis.IDRestored):
@@ -123,7 +123,7 @@ func stateOf(an *analysis.Cluster, m *analysis.Member) string {
 	case hasMissedWrites && !hasForcedOutMajority(an) && !slices.Contains(an.Causes, analysis.IDRolledBack):
 		return "The others went on without %s, so the last writes may exist only on them."
 	}
-	return "These logs say nothing about the data of %s."
+	return "These logs cannot show whether the data of %s is intact."
 }
 
 // splitOf returns the clusters that should be one with a cluster, or nil.

@@ -16,7 +16,8 @@
 //
 // A trouble counts as ended if the member has since joined its cluster or been removed, the connection has since worked, the
 // alarm was cleared, or the log goes on for ten minutes without it and shows no lasting effect. The report then gives no advice
-// that destroys data, but it only says when the last sign was. An alarm can stay on without a line, so for an old one the advice is to check that first.
+// that destroys data. It says when the last sign was, and not that the trouble is over.
+// An alarm can stay on without a line, so for an old one the advice is to check that first.
 //
 // Removing a running member is no trouble, but starting it again is. A wrong cluster id or certificate counts as a stranger's
 // while all members work. Keys, user names and flags that etcd repeats show no cause, and neither does a note beside the logs.

@@ -8,11 +8,11 @@ import (
 // Ending holds the last line of a writer, and the last error of any program on its host or in its pod.
 type Ending struct {
 	Writer      string // as in Record
-	Line, Error Message
+	Last, Error Message
 }
 
 // IsError reports whether the last line is an error.
-func (e Ending) IsError() bool { return e.Error.Line > 0 && e.Error.Line == e.Line.Line }
+func (e Ending) IsError() bool { return e.Error.Line > 0 && e.Error.Line == e.Last.Line }
 
 // Message is what a line says, without its time and its level.
 type Message struct {
@@ -41,8 +41,8 @@ func (r *Reader) noteEnding(rec *Record) {
 	if r.lastEnding = i; e.Writer == "" {
 		e.Writer = rec.Writer
 	}
-	if rec.Line >= e.Line.Line {
-		e.Line.set(rec)
+	if rec.Line >= e.Last.Line {
+		e.Last.set(rec)
 	}
 	if isError := rec.Level == 'E' || rec.Fatal(); isError && rec.Line >= e.Error.Line {
 		e.Error.set(rec)
@@ -55,7 +55,7 @@ var errorWords = []string{"error", "fatal", "fata[", "failed", "killed", "segmen
 // noteStrayEnding is like noteEnding, for a line in no known format.
 func (r *Reader) noteStrayEnding(number int, prefix, message []byte) {
 	_, writer := parsePrefix(prefix)
-	rec := Record{Line: number, Writer: r.writers[string(writer)]}
+	rec := Record{Line: number, Writer: r.intern(writer)}
 	rec.parseUnformatted(message)
 	rec.Message = bytes.TrimSpace(rec.Message)
 	if rec.Level == 0 && ContainsAny(bytes.ToLower(rec.Message[:min(len(rec.Message), messageBytesMax)]), errorWords...) {
