@@ -57,8 +57,10 @@ func TestAtStartIsWhatThePageRefersTo(t *testing.T) {
 	b := sitetest.Shared(t)
 	index := string(filetest.Read(t, b.Dir, "index.html"))
 	want, _ := b.Report.Of("index.html")
+	later := []string{"worker.wasm", "worker/task.js", "offline.js", "source.wasm", "worker/source.js", "source.css", "page.png"}
+	require.Regexp(t, `src="page\.\w+\.png"[^>]* loading="lazy"`, index)
 	for _, file := range b.Report.Files {
-		if strings.Contains(index, `"`+file.Name+`"`) && !slices.Contains([]string{"worker.wasm", "worker/task.js", "offline.js", "source.wasm", "worker/source.js", "source.css"}, file.Source) {
+		if strings.Contains(index, `"`+file.Name+`"`) && !slices.Contains(later, file.Source) {
 			want.Raw += file.Raw
 			want.Brotli += file.Brotli
 			want.Gzip += file.Gzip
@@ -109,7 +111,7 @@ func TestPageStartsWithTwoScripts(t *testing.T) {
 var reference = regexp.MustCompile(`\b(?:src|href|data-preload|data-manifest|data-module|data-worker|data-traced|data-traced-style)="([^"]*)"`)
 
 // hashedName matches a name with a hash.
-var hashedName = regexp.MustCompile(`^[a-z_]+\.([0-9a-f]{12})\.(css|js|json|svg|wasm)$`)
+var hashedName = regexp.MustCompile(`^[a-z_]+\.([0-9a-f]{12})\.(css|js|json|png|svg|wasm)$`)
 
 func TestPagesReferToWhatIsThereByHash(t *testing.T) {
 	t.Parallel()

@@ -28,6 +28,7 @@ const (
 var (
 	policyAttribute = regexp.MustCompile(`(http-equiv="Content-Security-Policy" content=)"[^"]*"`)
 	linkTag         = regexp.MustCompile(` *<link rel="(stylesheet|icon)" href="([^"]*)"[^>]*>\n`)
+	imageTag        = regexp.MustCompile(`(<img [^>]*src=)"([^"]*\.png)"`)
 	scriptTag       = regexp.MustCompile(` *<script (defer )?src="([^"]*)"([^>]*)></script>\n`)
 )
 
@@ -71,6 +72,7 @@ func render(report dist.Report, contents dist.Contents) ([]byte, error) {
 	in := &inliner{contents: contents, hashes: map[string]string{}}
 	page := in.useFile(dist.IndexName)
 	page = replaceTags(page, linkTag, in.inlineLink)
+	page = replaceTags(page, imageTag, in.inlineImage)
 	page = replaceTags(page, scriptTag, in.inlineScript)
 	page, err := textedit.ReplaceOnce(page, "</body>", in.dataElements(report)+in.deferred.String()+"</body>")
 	if err = errors.Join(in.err, err); err != nil {
@@ -130,6 +132,10 @@ func (in *inliner) inlineLink(parts []string) string {
 	return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(in.useFile(name)) + "\">\n"
 }
 
+func (in *inliner) inlineImage(parts []string) string {
+	return parts[1] + `"data:image/png;base64,` + base64.StdEncoding.EncodeToString(in.useFile(parts[2])) + `"`
+}
+
 // inlineScript moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. Other scripts
 // lose their attributes, so that preload.js does not request the program before single-file.js is ready to provide it.
 func (in *inliner) inlineScript(parts []string) string {
@@ -165,6 +171,6 @@ func isExcluded(source string) bool {
 // excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.
 var excluded = append([]string{
 	dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css", "reading.js",
-	dist.DocIndexSource, dist.DocPictureSource,
+	dist.DocIndexSource,
 	dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png",
 }, dist.DocPageNames...)
