@@ -42,8 +42,9 @@ func TestARotatedLogGivesTheSameReport(t *testing.T) {
 					rotated := slices.Clone(all)
 					rotated[i].text = strings.Join(lines[cut:], "") // a shell names the newer file first
 					rotated = slices.Insert(rotated, i+1, log{whole.name + ".1", strings.Join(lines[:cut], "")})
-					require.Equal(t, want, places.ReplaceAllString(explain(t, read(t, rotated), logs.Options{}), ""),
-						fmt.Sprintf("%s, cut after line %d", whole.name, cut))
+					got := places.ReplaceAllString(explain(t, read(t, rotated), logs.Options{}), "")
+					got = strings.ReplaceAll(got, ".log.1 is `", ".log is `") // A quotation names the part that it is from.
+					require.Equal(t, want, got, fmt.Sprintf("%s, cut after line %d", whole.name, cut))
 				}
 			}
 		})

@@ -22,7 +22,7 @@ const seenLogsMax = 12
 func (w *reportWriter) writeSeen() {
 	for _, m := range w.Cluster.Members {
 		if start := m.LastStart(); start != nil {
-			w.out.Seen = append(w.out.Seen, w.claim([]*fact.Fact{start}, "%s last started %s.", m.Name, w.describeStart(start)))
+			w.out.Seen = append(w.out.Seen, w.claim([]*fact.Fact{start}, "%s last started %s.", m.Name, w.describeStart(m, start)))
 		}
 	}
 	logs, ofEtcd := w.Cluster.Logs, w.Cluster.Logs.FilesFromEtcd()
@@ -32,14 +32,15 @@ func (w *reportWriter) writeSeen() {
 	})...)
 }
 
-func (w *reportWriter) describeStart(start *fact.Fact) string {
+func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) string {
 	how := fmt.Sprintf("in term %d", start.Term)
 	if analysis.IsFirstStart(start) {
 		how = "empty"
 	}
-	isOwn := !w.Cluster.Logs.Streams[start.Stream].Mixed
-	if revision := w.Cluster.Logs.ProcessOf(start).Revision; isOwn && revision > 1 { // An empty database has revision 1.
-		how += fmt.Sprintf(", with revision %d in its database", revision)
+	started := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.HasStart && !p.Starting })
+	isOwn := len(started) > 0 && !w.Cluster.Logs.Streams[start.Stream].Mixed
+	if isOwn && started[len(started)-1].Revision > 1 { // An empty database has revision 1.
+		how += fmt.Sprintf(", with revision %d in its database", started[len(started)-1].Revision)
 	}
 	if start.At > 0 {
 		how += ", at " + w.FormatTime(start.At, true)

@@ -219,7 +219,7 @@ func (p *Process) endedLongBefore(next *Process) bool {
 
 // absorb adds a later part of the same process.
 func (p *Process) absorb(next *Process) {
-	p.HasOwnID = p.HasOwnID || next.HasOwnID
+	p.HasOwnID, p.Revision = p.HasOwnID || next.HasOwnID, cmp.Or(p.Revision, next.Revision)
 	p.FailsAfterSilence = p.FailsAfterSilence || next.FailsAfterSilence || next.Failed() && next.From > p.To+SilenceMax
 	p.hasFact, p.Settings = p.hasFact || next.hasFact, p.Settings.Or(next.Settings)
 	p.Exit, p.Cause = cmp.Or(p.Exit, next.Exit), cmp.Or(p.Cause, next.Cause)
