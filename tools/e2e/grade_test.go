@@ -97,7 +97,8 @@ func TestTheTeachersOwnFileIsFilledIn(t *testing.T) {
 	name, content := p.Download(t, func() { p.clickOnly(testID("grade-save-filled")) })
 	require.Equal(t, "class-graded.csv", name)
 	require.Equal(t, strings.Replace(class, "008;", "008;7,5", 1), string(content))
-	_, content = p.Download(t, func() { p.clickOnly(testID("grade-save-assigned")) })
+	// WebKit's bar of downloads moves the dialog, so a second click may miss.
+	_, content = p.Download(t, func() { evaluate[any](p, query(testID("grade-save-assigned"))+".click()") })
 	require.Equal(t, "\ufeffsource,student,name\nKim Lee.txt,008,Kim Lee\n", string(content))
 }
 
