@@ -307,5 +307,5 @@ func (t *teller) isSound() bool {
 
 func leads(n *view.Node) bool { return n.Role == core.Leader.String() }
 
-// IsRemovedLeader reports whether a node still leads although it has applied its own removal.
+// IsRemovedLeader reports whether a leader has applied its own removal but has not stepped down.
 func IsRemovedLeader(n *view.Node) bool { return leads(n) && n.Standing == view.StandingOutside }

@@ -57,7 +57,7 @@ func (r *row) addCells(c *canvas) {
 }
 
 // joinedSlivers reports for each column whether it is a sliver that shares a cell with its neighbours. A cell for each would make a
-// jump a quarter slower. Slivers that may get a frame keep theirs, and so do those near a full column, which soon glide.
+// jump slower. Slivers that may get a frame keep theirs, and so do those near a full column, which soon glide.
 func (c *canvas) joinedSlivers(wanted []core.Index) []bool {
 	const near = 4
 	isFull := func(column table.Placed) bool { return column.Form == table.Full }
