@@ -104,7 +104,10 @@ func (f *fold) collectFromLeader(c Change, n *core.Node, m *raftpb.Message) {
 	case m.GetType() == raftpb.MsgHeartbeat:
 		if context := m.GetContext(); len(context) == 8 { // raft.readOnly.heartbeatCtx
 			c.Kind, c.Last = ConfirmsLeader, core.Index(binary.LittleEndian.Uint64(context))
-			if int(c.Last) > f.node(c.Peer).ConfirmedReads() {
+			leader := f.node(c.Peer)
+			members := leader.Membership()
+			isCounted := slices.Contains(members.Voters, c.Node) || slices.Contains(members.Outgoing, c.Node)
+			if isCounted && int(c.Last) > leader.ConfirmedReads() {
 				f.addOnce(c)
 			}
 		}

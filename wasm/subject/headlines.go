@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
@@ -69,6 +71,9 @@ func (t *teller) electionDeed(a *act) Deed {
 	case stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate, stop.RefusesPreVote:
 		return voteDeed(a.Kind == stop.RefusesPreVote, false, a.Peer)
 	case stop.IgnoresCandidate:
+		if t.history.Mark(a.Event).MsgType == raftpb.MsgPreVote {
+			return NewDeed("{nodes} ignores {candidate}’s request for a pre-vote", "{nodes} ignore {candidate}’s request for a pre-vote", a.Peer)
+		}
 		return NewDeed("{nodes} ignores {candidate}’s request for a vote", "{nodes} ignore {candidate}’s request for a vote", a.Peer)
 	case stop.PreVotes:
 		return voteDeed(true, true, a.Peer)

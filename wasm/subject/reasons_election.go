@@ -37,6 +37,10 @@ func (t *teller) electionReason(a *act) Deed {
 	case stop.LacksVotes:
 		return t.lackReason(a)
 	case stop.Yields:
+		if a.was().Role == core.PreCandidate.String() {
+			return because("Asking for pre-votes didn’t raise its term, so it can follow {leader} in term {term} without forcing an election.",
+				"Asking for pre-votes didn’t raise their terms, so they can follow {leader} in term {term} without forcing an election.", a.Peer, a.Term)
+		}
 		return fixed("A message from {leader} shows that term {term} already has a leader.", a.Peer, a.Term)
 	case stop.StepsDown:
 		return t.stepDownReason(a)
@@ -159,11 +163,13 @@ func (t *teller) lackReason(a *act) Deed {
 	silent := slices.DeleteFunc(slices.Clone(tally.Voters), func(id core.NodeID) bool {
 		return slices.Contains(tally.Counted, id) || slices.Contains(tally.Refused, id)
 	})
-	switch {
+	switch n := t.node(a.Node); {
 	case slices.Contains(silent, a.Node):
 		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
 	case len(tally.Refused) > 0:
 		return fixed("{refusers} said no, and no answer is coming from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
+	case n.Role == core.PreCandidate.String():
+		return fixed("No answer is coming from {others}, so it starts no election, and stays in term {term}.", say.Alternatives(namesOf(silent)), n.Term)
 	}
 	return fixed("No answer is coming from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
 }
