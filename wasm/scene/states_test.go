@@ -28,6 +28,7 @@ func TestStageShowsTheStateOfEachNode(t *testing.T) {
 		{"a slow disk", scenetest.LedCluster + "disk 2 10%\n", "node.2", "disk at 10%"},
 		{"a hanging disk", scenetest.LedCluster + "disk 2 hang\n", "node.2", "disk hangs"},
 		{"a node that is not a member", scenetest.LedCluster + "add-nodes 1\n", "node.4", "outside"},
+		{"a removed node that is down", scenetest.LedCluster + "crash 3\npropose-conf-change 1 r3\nstabilize log-level=none\n", "node.3", "outside"},
 		{"a write that waits", "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n", "node.1", "writing"},
 	} {
 		t.Run(row.name, func(t *testing.T) {

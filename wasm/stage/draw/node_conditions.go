@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/ui"
@@ -26,19 +27,17 @@ const (
 	signJoint   = "M-7 14a10 10 0 1 0 .1 0M7 14a10 10 0 1 0 .1 0"
 )
 
-// conditionsOf returns what is unusual about a node, the most important first. Writes to the disk are over too quickly to
-// be read while the run plays, so they get a word only if withWrites is true.
-func conditionsOf(n *view.Node, withWrites bool) (list []condition) {
-	if !n.Up {
-		if n.DownReason != "" {
-			list = append(list, condition{"failed", "", "failed: see the inspector"})
-		}
-		return list
-	}
+// conditionsOf returns what is unusual about a node, the most important first.
+func (l *Layout) conditionsOf(n *view.Node) (list []condition) {
 	add := func(holds bool, word say.Text, sign string, text say.Text) {
 		if holds {
 			list = append(list, condition{word, sign, text})
 		}
+	}
+	if !n.Up {
+		add(n.DownReason != "", "failed", "", "failed: see the inspector")
+		add(n.Unknown == nil && isLeftOut(l.frame, n.ID), "outside", signOutside, "outside")
+		return list
 	}
 	add(n.Paused, "frozen", signPaused, "frozen")
 	add(n.Stuck, "stuck", signPaused, "stuck")
@@ -54,7 +53,7 @@ func conditionsOf(n *view.Node, withWrites bool) (list []condition) {
 	}
 	var word say.Text
 	switch { // The logs show entries that are not on disk, but nothing else shows this.
-	case !withWrites:
+	case !l.isStill: // Writes to the disk are over too quickly to be read.
 	case n.Vote != 0 && (n.Saved.Vote != n.Vote || n.Saved.Term != n.Term):
 		word = "saving vote"
 	case n.Saved.Term != n.Term:
@@ -63,6 +62,21 @@ func conditionsOf(n *view.Node, withWrites bool) (list []condition) {
 	isAppend := func(op view.Operation) bool { return op.Thread == view.ThreadAppend }
 	add(slices.ContainsFunc(n.Pending, isAppend), word, "", "writing")
 	return list
+}
+
+// isLeftOut reports whether voters are running, and none of them has a node in its configuration. A node that is down has no
+// configuration of its own to say so.
+func isLeftOut(f *view.Frame, id core.NodeID) bool {
+	hasVoters := false
+	for i := range f.Nodes {
+		if n := &f.Nodes[i]; n.Up && n.Standing == view.StandingVoter {
+			if m := n.Membership; slices.Contains(slices.Concat(m.Voters, m.Outgoing, m.Learners), id) {
+				return false
+			}
+			hasVoters = true
+		}
+	}
+	return hasVoters
 }
 
 // describeUnseen returns the end of a node's accessible name: its commit index and its conditions.

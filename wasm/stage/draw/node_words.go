@@ -74,7 +74,7 @@ func (l *Layout) roleOf(n *view.Node) (role say.Text, first condition) {
 		role = "pre-vote"
 	}
 	saysRole := l.nodeDetail() < detailName || l.beside.form != besideNothing
-	for _, c := range conditionsOf(n, l.isStill) {
+	for _, c := range l.conditionsOf(n) {
 		isRole := c.sign == signLearner && n.Role == core.Follower.String() && saysRole
 		isTagged := c.sign == signJoint && len(l.joint.Outgoing) > 0 && l.nodeDetail() < detailName
 		switch {

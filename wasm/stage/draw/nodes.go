@@ -104,7 +104,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 	if slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.hasNote }) {
 		s.condition = condition{}
 	}
-	conditions := conditionsOf(n, l.isStill)
+	conditions := l.conditionsOf(n)
 	tag, _ := l.tagWords(n.ID)
 	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
