@@ -96,7 +96,11 @@ func (tab *webkitTab) post(path string, parameters any) error {
 
 func (tab *webkitTab) Navigate(url string) error {
 	tab.readConsole()
-	return tab.post("/url", map[string]string{"url": url})
+	if err := tab.post("/url", map[string]string{"url": url}); err != nil || url == "about:blank" {
+		return err
+	}
+	// On a busy machine, the driver can answer before the new page has run its scripts.
+	return tab.waitFor(`document.readyState === "complete" && location.href !== "about:blank"`)
 }
 
 func (tab *webkitTab) Reload() error {
@@ -110,9 +114,13 @@ func (tab *webkitTab) WaitNavigation(do func()) error {
 		return err
 	}
 	do()
+	return tab.waitFor(`document.readyState === "complete" && globalThis.isLeft === undefined`)
+}
+
+func (tab *webkitTab) waitFor(condition string) error {
 	return poll(tab.ctx, func() (bool, error) {
-		loaded, err := tab.Evaluate(`document.readyState === "complete" && globalThis.isLeft === undefined`)
-		return err == nil && string(loaded) == "true", nil // Between the two pages, the driver returns an error.
+		holds, err := tab.Evaluate(condition)
+		return err == nil && string(holds) == "true", nil // Between the two pages, the driver returns an error.
 	})
 }
 
