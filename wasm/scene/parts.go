@@ -67,6 +67,7 @@ var parts = [...]struct {
 	{name: "error", draw: drawErrorToast},
 	{name: "headline", draw: panelsdraw.Headline, needs: ui.PartHeadline},
 	{name: "stage", draw: stagedraw.Ground, needs: ui.PartStage},
+	{name: "other run", draw: timelinedraw.OtherRun, needs: ui.PartFooter},
 	{name: "requests", draw: requestsdraw.Requests, needs: ui.PartStage | ui.PartLogs},
 	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true},
 	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},

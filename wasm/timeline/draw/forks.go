@@ -9,7 +9,9 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/english"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
@@ -96,8 +98,7 @@ func layOutForkMarkers(a axis, list []timeline.Fork, occupied []interval) []fork
 			}
 			edge -= forkMarkerWidth
 		}
-		// The prefix is needed because the event that the name describes did not happen on this branch.
-		name := say.Fill("other run: {name}", branchName(f.Branch))
+		name := forkName(&f)
 		width := forkLetterWidth*float64(ui.ShownLength(name)) + forkNameGap
 		marker := forkMarker{Fork: f, x: x}
 		onRight, onLeft := interval{x + forkMarkerWidth, x + forkMarkerWidth + width}, interval{x - width, x}
@@ -133,6 +134,28 @@ func drawForkMarker(b *ui.Builder, marker *forkMarker) {
 	if marker.name != "" {
 		b.Text(key, key+".name", "svg:text", marker.name, "x", ui.Coord(x), "y", "10", "text-anchor", anchor)
 	}
+}
+
+// OtherRun draws a button that leads to the latest other branch, while presenting hides the strip and its hooks.
+func OtherRun(b *ui.Builder, m *app.Model) {
+	if !m.Appearance.Presenting || m.Session.Mode().Name() != session.ModeFreePlay {
+		return
+	}
+	forks := m.Timeline.Forks()
+	if len(forks) == 0 {
+		return
+	}
+	f := &forks[len(forks)-1]
+	name, branch := forkName(f), strconv.Itoa(int(f.To))
+	b.AddGroup("other-run", [2]string{name, branch}, func() {
+		b.Text(ui.RootCluster, "other-run", "button", name, "type", "button", "class", "other-run",
+			"data-act", string(action.GoToBranch), "data-arg", branch, "data-testid", "other-run")
+	})
+}
+
+// forkName returns the label of a fork. It needs its prefix, because the event that it names did not happen on this branch.
+func forkName(f *timeline.Fork) say.Text {
+	return say.Fill("other run: {name}", branchName(f.Branch))
 }
 
 func forkTooltip(f *timeline.Fork) string {

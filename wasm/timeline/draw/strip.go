@@ -178,11 +178,8 @@ func drawStripViolations(b *ui.Builder, m *app.Model, a stripAxis) {
 	}
 }
 
-// The sizes of a fork, in CSS pixels.
-const (
-	stripForkWidth      = 24
-	stripForkLabelWidth = 80 // with the hook
-)
+// stripForkWidth is the width of a fork's hook, in CSS pixels.
+const stripForkWidth = 24
 
 // drawStripForks draws a hook below the line where another branch begins. A click on it goes to the end of that branch.
 // Hooks stand side by side, and those for which there is no room are only in the lanes. The last one has a label.
@@ -198,17 +195,32 @@ func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
 		key := "strip.fork." + strconv.Itoa(int(f.To))
 		transform := ui.MoveTo(stage.Pixel{X: x, Y: a.line()})
 		tooltip := forkTooltip(f)
-		isLast, isNearEnd := i == len(forks)-1, x > a.size.Width-stripForkLabelWidth
-		hasLabel := isLast && (i == 0 || !isNearEnd) // To its left, it would cover other hooks.
-		b.AddAnimatedGroup(key, [3]any{tooltip, hasLabel, isNearEnd}, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+		label, isOnLeft := stripForkLabel(a, forks, i, x)
+		b.AddAnimatedGroup(key, [3]any{tooltip, label, isOnLeft}, []shape.Attr{{Name: "transform", Value: transform}}, func() {
 			branch := strconv.Itoa(int(f.To))
 			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
 			b.Text(key, key+".title", "svg:title", tooltip)
 			b.Add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
 			b.Add(key, key+".line", "svg:path", "d", "M0 0V9Q0 16 7 16H13M10 13l3 3-3 3")
-			if hasLabel {
-				b.Text(key, key+".label", "svg:text", "other run", "x", ui.Either(isNearEnd, "-6", "20"), "y", "20", "text-anchor", ui.When(isNearEnd, "end"))
+			if label != "" {
+				b.Text(key, key+".label", "svg:text", label, "x", ui.Either(isOnLeft, "-6", "20"), "y", "20", "text-anchor", ui.When(isOnLeft, "end"))
 			}
 		})
 	}
+}
+
+// stripForkLabel returns the longest label that fits beside the hook of fork i, which stands at x.
+func stripForkLabel(a stripAxis, forks []timeline.Fork, i int, x float64) (label say.Text, isOnLeft bool) {
+	if i < len(forks)-1 {
+		return "", false
+	}
+	for _, label := range []say.Text{forkName(&forks[i]), "other run"} {
+		switch width := stripForkWidth + forkLetterWidth*float64(ui.ShownLength(label)); {
+		case x+width <= a.size.Width:
+			return label, false
+		case i == 0 && width <= x: // Otherwise it would cover other hooks.
+			return label, true
+		}
+	}
+	return "", false
 }
