@@ -37,6 +37,9 @@ func (t *teller) deed(a *act) Deed {
 			return deed
 		}
 	}
+	if a.Item.VoteChanged { // The name of its property, Monotonic Term, suggests that a term went back.
+		return fixed("A node has changed its vote")
+	}
 	return finished(cmp.Or(t.ownPart(a), a.Item.Last.Text, a.Item.Text))
 }
 

@@ -130,7 +130,7 @@ func (t *teller) snapshotReason(a *act) Deed {
 		return fixed("It discards the entries up to index {index}, so it can only pass them on as a snapshot.", a.Last)
 	case stop.SendsSnapshot:
 		if c.Kind == view.CheckKept {
-			return fixed("It would have to send index {index} next, but it has compacted its log beyond that.", c.Left.Index)
+			return fixed("{follower} needs index {index}, which {leader} has compacted away, so the entries will resume after the snapshot.", a.Peer, c.Left.Index, a.Node)
 		}
 		return fixed("It has compacted the entries that it would have to send next.")
 	case stop.GetsSnapshot:

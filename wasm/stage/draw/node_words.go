@@ -122,6 +122,8 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 		return s.linesBeside()
 	case s.detail == detailName:
 		return []nodeLine{s.nameAlone()}
+	case s.hasShortNote():
+		return []nodeLine{line("name", s.name, middle-size-4, 25), line("role", s.role, middle-1, size), line("note", note, middle+size, size)}
 	case s.hasSign():
 		return []nodeLine{line("name", s.name, -16, 27), line("role", s.role, 7, size)}
 	case s.detail == detailRole:
@@ -146,7 +148,15 @@ func (s *nodeState) nameAlone() nodeLine {
 }
 
 // hasSign reports whether a sign stands for the node's condition, because there is no room for its word.
-func (s *nodeState) hasSign() bool { return s.detail > detailFull && s.condition.sign != "" }
+func (s *nodeState) hasSign() bool {
+	return s.detail > detailFull && s.condition.sign != "" && !s.hasShortNote()
+}
+
+// hasShortNote reports whether the word for the node's condition fits in the place of its term.
+func (s *nodeState) hasShortNote() bool {
+	const lettersMax = 7
+	return s.detail == detailTerm && s.condition.sign != "" && ui.ShownLength(s.condition.word) <= lettersMax
+}
 
 // inDisc returns a line that keeps clear of the disc's ring.
 func (line nodeLine) inDisc() nodeLine {
