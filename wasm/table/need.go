@@ -28,7 +28,7 @@ type Need struct {
 }
 
 // Free play has high rows for a few nodes, and entries of two lines for some more.
-const fewNodes, someNodes = 5, 7
+const fewNodes, someNodes, someNodesAfar = 5, 7, 6
 
 // openNeed returns the need of a run that may go anywhere, in a picture of some width. From afar, less of it can be read.
 func openNeed(nodes int, width float64, sessions, afar bool) Need {
@@ -49,7 +49,7 @@ func openNeed(nodes int, width float64, sessions, afar bool) Need {
 		traces:   true,
 		lids:     nodes <= fewNodes,
 		open:     true,
-		thin:     nodes > someNodes || afar && nodes > fewNodes,
+		thin:     nodes > someNodes || afar && nodes > someNodesAfar,
 	}
 	if n.sessions {
 		n.state = wideState

@@ -3,7 +3,6 @@ package draw
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -54,7 +53,7 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 		next:           known.Next,
 		inFlight:       known.Next > known.Match+1 && known.State == "StateReplicate",
 		awaitsSnapshot: known.State == "StateSnapshot",
-		numbered:       (isSubject || c.numbersAll) && r.hasRoomForNumbers(c),
+		numbered:       (isSubject && !r.hasTraceBelow() || c.numbersAll) && r.hasRoomForNumbers(c),
 		faded:          c.progress.Follower != 0 && !isSubject && !c.numbersAll,
 	}
 	if isSubject {
@@ -102,7 +101,7 @@ func (r *row) drawProgress(c *canvas) {
 		c.cell(ui.RootLogMarks, key, "img", about, "class", "known "+ui.TermClass(c.knower.Term)+ui.When(p.faded, " faded"),
 			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch + c.RowHeight() + c.TagRoom()}), "data-testid", key)
 		y := min(5, (c.Pitch-c.RowHeight())/2)
-		if slices.ContainsFunc(r.traces, func(t trace) bool { return t.isBelow }) {
+		if r.hasTraceBelow() {
 			y = -2
 		}
 		match, next := stage.Pixel{X: c.grid.Right(p.match), Y: y}, stage.Pixel{X: c.grid.Middle(p.next), Y: y}

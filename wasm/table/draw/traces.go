@@ -66,6 +66,10 @@ func (r *row) lostIn(column table.Column) (t trace) {
 	return t
 }
 
+func (r *row) hasTraceBelow() bool {
+	return slices.ContainsFunc(r.traces, func(t trace) bool { return t.isBelow })
+}
+
 func (r *row) stampTraces(s *ui.StampBuffer) {
 	for _, t := range r.traces {
 		s.AddNumbers(uint64(t.indexes.First), uint64(t.indexes.Last), uint64(t.ID.Term))
