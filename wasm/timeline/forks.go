@@ -22,8 +22,9 @@ type Branch struct {
 	// user, or the first election. Without either, it is the first event that does more
 	// than let time pass, or nil if there is none.
 	Event  core.Event
-	Mark   history.Mark // the mark of Event
-	Events int          // the number of events from the fork to its end
+	Mark   history.Mark    // the mark of Event
+	Events int             // the number of events from the fork to its end
+	End    history.EventID // the last of them
 }
 
 // forkCache holds the forks of a branch. It stays valid while only that branch grows.
@@ -75,9 +76,9 @@ func (t *View) forksIn(first, last int) []Fork {
 
 // branch describes the branch that begins with an event.
 func (t *View) branch(to history.EventID) Branch {
-	var b Branch
+	b := Branch{End: t.run.End(to)}
 	first, telling := history.Start, history.Start
-	for id, before := t.run.End(to), t.run.Parent(to); id != before; id = t.run.Parent(id) {
+	for id, before := b.End, t.run.Parent(to); id != before; id = t.run.Parent(id) {
 		b.Events++
 		if t.run.Silent(id) {
 			continue

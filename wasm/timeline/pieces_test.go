@@ -119,7 +119,7 @@ func TestAForkNamesTheFirstNotableEventOfItsBranch(t *testing.T) {
 			for _, p := range v.Pieces() {
 				forks = append(forks, p.Forks...)
 			}
-			branch := timeline.Branch{Event: row.want.do, Mark: row.want.mark, Events: len(row.other)}
+			branch := timeline.Branch{Event: row.want.do, Mark: row.want.mark, Events: len(row.other), End: history.EventID(index + len(row.other))}
 			require.Equal(t, []timeline.Fork{{At: float64(index), Index: index, To: history.EventID(index + 1), Branch: branch}}, forks, name)
 		}
 	}

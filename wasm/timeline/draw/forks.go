@@ -146,7 +146,7 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 		return
 	}
 	f := &forks[len(forks)-1]
-	name, branch := forkName(f), strconv.Itoa(int(f.To))
+	name, branch := forkOutcome(m, f), strconv.Itoa(int(f.To))
 	b.AddGroup("other-run", [2]string{name, branch}, func() {
 		b.Text(ui.RootCluster, "other-run", "button", name, "type", "button", "class", "other-run",
 			"data-act", string(action.GoToBranch), "data-arg", branch, "data-testid", "other-run")
@@ -156,6 +156,15 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 // forkName returns the label of a fork. It needs its prefix, because the event that it names did not happen on this branch.
 func forkName(f *timeline.Fork) say.Text {
 	return say.Fill("other run: {name}", branchName(f.Branch))
+}
+
+// forkOutcome returns a label with the last item of the other branch's story, if that is its own, and otherwise the fork's name.
+func forkOutcome(m *app.Model, f *timeline.Fork) say.Text {
+	s := m.Session.History().Story(f.End)
+	if last := s.Len() - 1; last >= 0 && s.Item(last).LastEvent > f.Index {
+		return say.Fill("other run: {name}", s.Item(last).Text)
+	}
+	return forkName(f)
 }
 
 func forkTooltip(f *timeline.Fork) string {

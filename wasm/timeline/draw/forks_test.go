@@ -87,14 +87,14 @@ func TestBranchesHaveNames(t *testing.T) {
 	}
 }
 
-// Presenting hides the strip, so a button names the other branch and leads to it.
+// Presenting hides the strip, so a button tells how the other branch ends, and leads to it.
 func TestAPresentedRunLeadsToItsOtherBranch(t *testing.T) {
 	t.Parallel()
 	m := branching(t, 1000, aside{21, "crash 1"})
 	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "other-run"))
 	require.NoError(t, m.Update(app.Act{ID: action.TogglePresenting}))
 	button, _ := scenetest.RequireTestID(t, m, "other-run")
-	require.Equal(t, "other run: S1 crashes", button.Text)
+	require.Equal(t, "other run: S1 crashed", button.Text)
 
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: scenetest.Attr(button, "data-arg")}))
 	require.False(t, m.Session.Frame.Nodes[0].Up)

@@ -13,7 +13,6 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
-	"glassraft/wasm/timeline"
 	"glassraft/wasm/ui"
 )
 
@@ -76,7 +75,7 @@ func Strip(b *ui.Builder, m *app.Model) {
 		drawStripWalls(b, a, s.Cuts(), end)
 	})
 	drawStripViolations(b, m, a)
-	drawStripForks(b, a, m.Timeline.Forks())
+	drawStripForks(b, m, a)
 	transform := ui.MoveTo(stage.Pixel{X: a.x(m.Timeline.Cursor())})
 	b.AddAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: transform}}, func() {
 		b.Add(ui.RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+ui.Coord(a.line()+6), "data-testid", "strip-cursor")
@@ -183,8 +182,8 @@ const stripForkWidth = 24
 
 // drawStripForks draws a hook below the line where another branch begins. A click on it goes to the end of that branch.
 // Hooks stand side by side, and those for which there is no room are only in the lanes. The last one has a label.
-func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
-	free := 0.0
+func drawStripForks(b *ui.Builder, m *app.Model, a stripAxis) {
+	forks, free := m.Timeline.Forks(), 0.0
 	for i := range forks {
 		f := &forks[i]
 		x := max(a.x(f.At), free)
@@ -195,7 +194,7 @@ func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
 		key := "strip.fork." + strconv.Itoa(int(f.To))
 		transform := ui.MoveTo(stage.Pixel{X: x, Y: a.line()})
 		tooltip := forkTooltip(f)
-		label, isOnLeft := stripForkLabel(a, forks, i, x)
+		label, isOnLeft := stripForkLabel(m, a, i, x)
 		b.AddAnimatedGroup(key, [3]any{tooltip, label, isOnLeft}, []shape.Attr{{Name: "transform", Value: transform}}, func() {
 			branch := strconv.Itoa(int(f.To))
 			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
@@ -210,11 +209,12 @@ func drawStripForks(b *ui.Builder, a stripAxis, forks []timeline.Fork) {
 }
 
 // stripForkLabel returns the longest label that fits beside the hook of fork i, which stands at x.
-func stripForkLabel(a stripAxis, forks []timeline.Fork, i int, x float64) (label say.Text, isOnLeft bool) {
+func stripForkLabel(m *app.Model, a stripAxis, i int, x float64) (label say.Text, isOnLeft bool) {
+	forks := m.Timeline.Forks()
 	if i < len(forks)-1 {
 		return "", false
 	}
-	for _, label := range []say.Text{forkName(&forks[i]), "other run"} {
+	for _, label := range []say.Text{forkOutcome(m, &forks[i]), forkName(&forks[i]), "other run"} {
 		switch width := stripForkWidth + forkLetterWidth*float64(ui.ShownLength(label)); {
 		case x+width <= a.size.Width:
 			return label, false
