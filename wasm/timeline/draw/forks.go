@@ -136,7 +136,7 @@ func drawForkMarker(b *ui.Builder, marker *forkMarker) {
 	}
 }
 
-// OtherRun draws a button that leads to the latest other branch, while presenting hides the strip and its hooks.
+// OtherRun says where the latest other branch parts from this one, and leads to it, while presenting hides the strip and its hooks.
 func OtherRun(b *ui.Builder, m *app.Model) {
 	if !m.Appearance.Presenting || m.Session.Mode().Name() != session.ModeFreePlay {
 		return
@@ -147,10 +147,24 @@ func OtherRun(b *ui.Builder, m *app.Model) {
 	}
 	f := &forks[len(forks)-1]
 	name, branch := forkOutcome(m, f), strconv.Itoa(int(f.To))
-	b.AddGroup("other-run", [2]string{name, branch}, func() {
-		b.Text(ui.RootCluster, "other-run", "button", name, "type", "button", "class", "other-run",
+	own := ownBeginning(m, f)
+	b.AddGroup("runs", [3]string{own, name, branch}, func() {
+		runs := b.Add(ui.RootCluster, "runs", "span", "class", "other-run")
+		b.Text(runs, "runs.own", "span", own, "data-testid", "this-run")
+		b.Text(runs, "runs.other", "button", name, "type", "button",
 			"data-act", string(action.GoToBranch), "data-arg", branch, "data-testid", "other-run")
 	})
+}
+
+// ownBeginning tells the first item of the current branch's story after a fork. It returns "" until that has happened.
+func ownBeginning(m *app.Model, f *timeline.Fork) say.Text {
+	s := m.Session.Story()
+	first := s.CountUpTo(f.Index)
+	if first >= s.CountUpTo(m.Session.Frame.Event) {
+		return ""
+	}
+	parted := m.Session.History().Time(m.Session.History().Parent(f.To))
+	return say.Fill("this run, after {time} ms: {item}", int(parted/core.Millisecond), s.Story.Item(first).Text)
 }
 
 // forkName returns the label of a fork. It needs its prefix, because the event that it names did not happen on this branch.
