@@ -272,7 +272,8 @@ func (m *Model) routeInput(msg Input) {
 }
 
 func (m *Model) routeResize(msg Resize) {
-	if m.Session.Traits().CoversRun { // The hidden panels have no size. The browser reports their sizes again when they reappear.
+	isHidden := m.Session.Traits().CoversRun && msg.Root != "main"
+	if isHidden { // The hidden panels have no size. The browser reports their sizes again when they reappear.
 		return
 	}
 	if msg.Root == "stage" {

@@ -24,6 +24,8 @@ type Contents struct {
 	Rows      Rows // the arrangement for a picture that is too small for the ring and the table
 	Projected bool // the picture is read from afar
 	Requests  bool // the strip of requests runs along the top
+
+	WindowHeight float64 // of a projected page, in CSS pixels; its words may stand below the picture
 }
 
 // arrangement is the result of the layout rule. The ring's upper left corner is the origin.
@@ -38,7 +40,9 @@ type arrangement struct {
 
 // ReadableScale returns the scale from which the back row can read a projected picture: its lines are then about 2.2% of the
 // window's height.
-func ReadableScale(size Size) float64 { return max(size.Height/725, 1.01) }
+func (c Contents) ReadableScale(size Size) float64 {
+	return max(size.Height/725, c.WindowHeight/770, 1.01)
+}
 
 // Room is the natural size of the ring with a table beside it, and with the table below it.
 type Room struct{ Beside, Below Size }
@@ -83,7 +87,7 @@ func (c Contents) arrangeBelowStrip(whole Size, seats int) arrangement {
 	margin := min(max((min(size.Width, size.Height)-380)/10, 2), 16)
 	largest, smallest := ScaleMax, ScaleMin
 	if c.Projected {
-		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, ReadableScale(whole)), ScaleMin)
+		largest, smallest = scaleMaxProjected, max(min(c.Rows.Scale, c.ReadableScale(whole)), ScaleMin)
 		growth := max(whole.Height-size.Height-StripHeight, 0)
 		margin = max(margin-growth/2, 2) // A larger strip must not make the rest smaller.
 	}

@@ -114,6 +114,9 @@ func (m *Model) Size() Size {
 	return room
 }
 
+// ReadableScale returns that of the contents, at the current size.
+func (m *Model) ReadableScale() float64 { return m.contents.ReadableScale(m.Size()) }
+
 // Position returns the point of a node.
 func (m *Model) Position(id core.NodeID) Point { return m.plan.View.pointOf(m.plan.Nodes[id-1]) }
 

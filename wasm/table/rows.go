@@ -36,7 +36,7 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	l.stack(l.leastGap())
 	wanted, largest := 1.0, 1.0
 	if afar {
-		wanted, largest = stage.ReadableScale(whole), rowsScaleAfar
+		wanted, largest = contents.ReadableScale(whole), rowsScaleAfar
 	}
 	scaleFor := func(columns core.Index) float64 {
 		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.tail() + 2*rowsMargin)

@@ -63,6 +63,7 @@ type measured struct {
 	need                  *Need
 	nodes                 int
 	size                  stage.Size
+	windowHeight          float64
 	disks, sessions, afar bool
 }
 
@@ -129,11 +130,14 @@ func (m *Model) measure(scope Scope) {
 		sessions: m.hasSessions && scope.Need == nil,
 		afar:     m.appearance.Presenting,
 	}
+	if now.afar {
+		now.windowHeight = m.panels.Sizes["main"].Height
+	}
 	if now == m.measured {
 		return
 	}
 	m.measured, m.ring, m.rows = now, nil, nil
-	contents := stage.Contents{Projected: now.afar, Requests: now.topics.Clients}
+	contents := stage.Contents{Projected: now.afar, Requests: now.topics.Clients, WindowHeight: now.windowHeight}
 	need := openNeed(now.nodes, now.size.Width, now.sessions, now.afar)
 	if scope.Need != nil {
 		need, contents.Seats = *scope.Need, scope.Need.nodes

@@ -50,7 +50,7 @@ func newLayout(b *ui.Builder, m *app.Model) Layout {
 	l.clashes, l.frame, l.isStill = ui.ClashesOf(b, m), f, !m.Session.IsRunning()
 	l.readable = smallWords
 	if m.Appearance.Presenting {
-		l.readable = 1.08 * stage.ReadableScale(m.Stage.Size()) // Pills have smaller type than the table.
+		l.readable = 1.08 * m.Stage.ReadableScale() // Pills have smaller type than the table.
 	}
 	for _, link := range f.Links {
 		if link.Cut {
