@@ -38,10 +38,13 @@ type arrangement struct {
 	rows  Rows  // zero unless the ring is unrolled
 }
 
+// smallProjector is the height of a window, in CSS pixels, above which the type of a projected picture grows.
+const smallProjector = 770
+
 // ReadableScale returns the scale from which the back row can read a projected picture: its lines are then about 2.2% of the
 // window's height.
 func (c Contents) ReadableScale(size Size) float64 {
-	return max(size.Height/725, c.WindowHeight/770, 1.01)
+	return max(size.Height/725, c.WindowHeight/smallProjector, 1.01)
 }
 
 // Room is the natural size of the ring with a table beside it, and with the table below it.
@@ -64,7 +67,7 @@ func (c Contents) BelowStrip(size Size) Size {
 	switch {
 	case !c.Requests:
 	case c.Projected:
-		size.Height -= max(StripHeight, size.Height/18, size.Width/41)
+		size.Height -= max(StripHeight, size.Height/18, size.Width/41, StripHeight*c.WindowHeight/smallProjector)
 	default:
 		size.Height -= StripHeight
 	}
