@@ -79,6 +79,13 @@ func TestTheLayoutRule(t *testing.T) {
 	}
 }
 
+func TestProjectedTypeGrowsWithAWindowWhoseWordsAreBelow(t *testing.T) {
+	t.Parallel()
+	small := stage.Contents{Projected: true, WindowHeight: 768}.ReadableScale(stage.Size{Width: 1024, Height: 496})
+	large := stage.Contents{Projected: true, WindowHeight: 1050}.ReadableScale(stage.Size{Width: 1400, Height: 694})
+	require.InEpsilon(t, 1050.0/768, large/small, 0.02)
+}
+
 func TestAFixedSizeOverridesTheReportedOne(t *testing.T) {
 	t.Parallel()
 	var m, plain stage.Model

@@ -130,6 +130,7 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 		{"a pre-candidate behind a wall", "go; !; partition $F; 2; heal; go", func(c *core.Config) { c.Options.PreVote = true }},
 		{"a pre-vote is ignored", "go; cut $L $F; !; 2", func(c *core.Config) { c.Options.PreVote, c.Options.CheckQuorum = true, true }},
 		{"a split vote", "crash 1; cut 2 4; cut 5 3; !; campaign 2; campaign 5; 5", usual},
+		{"a second vote", "cut 2 5; cut 5 2; !; campaign 2; campaign 5; 3", without(core.RuleOneVote)},
 		{"no majority", "crash 1; crash 2; crash 3; 7", usual},
 		{"the leader crashes and returns", "go; !; crash $L; go; propose $N set x 5; go; restart $L; go", usual},
 		{"a leader in the minority", "go; !; partition $L,$F; propose $L set x 3; go; propose $N set x 4; go; heal; go", usual},
