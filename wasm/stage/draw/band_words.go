@@ -113,7 +113,7 @@ func countText(b *view.Band, t view.Tally) say.Text {
 	case hasNonVoters(b, t):
 		return say.Fill(say.Text(ui.Either(isMajority, "majority: {count} of {all} voters", "only {count} of {all} voters")), has, of)
 	case has == of && of > 1: // "Majority: 4 of 4" would read as if it took all four.
-		return say.Fill("all {count} nodes", of)
+		return shortCountText(b, t)
 	}
 	// These two are the same in English, so say could not tell them apart later.
 	if b.Kind == view.BandVoted {
