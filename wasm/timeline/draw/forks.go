@@ -5,14 +5,7 @@ import (
 	"math"
 	"strconv"
 
-	"glassraft/core"
-	"glassraft/core/history"
-	"glassraft/core/say"
-	"glassraft/core/view"
-	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/session"
-	"glassraft/wasm/english"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/timeline"
@@ -135,91 +128,3 @@ func drawForkMarker(b *ui.Builder, marker *forkMarker) {
 		b.Text(key, key+".name", "svg:text", marker.name, "x", ui.Coord(x), "y", "10", "text-anchor", anchor)
 	}
 }
-
-// OtherRun says where the latest other branch parts from this one, and leads to it, while presenting hides the strip and its hooks.
-func OtherRun(b *ui.Builder, m *app.Model) {
-	if !m.Appearance.Presenting || m.Session.Mode().Name() != session.ModeFreePlay {
-		return
-	}
-	forks := m.Timeline.Forks()
-	if len(forks) == 0 {
-		return
-	}
-	f := &forks[len(forks)-1]
-	name, branch := forkOutcome(m, f), strconv.Itoa(int(f.To))
-	own := ownBeginning(m, f)
-	b.AddGroup("runs", [3]string{own, name, branch}, func() {
-		runs := b.Add(ui.RootCluster, "runs", "span", "class", "other-run")
-		b.Text(runs, "runs.own", "span", own, "data-testid", "this-run")
-		b.Text(runs, "runs.other", "button", name, "type", "button",
-			"data-act", string(action.GoToBranch), "data-arg", branch, "data-testid", "other-run")
-	})
-}
-
-// ownBeginning tells the first item of the current branch's story after a fork. It returns "" until that has happened.
-func ownBeginning(m *app.Model, f *timeline.Fork) say.Text {
-	s := m.Session.Story()
-	first := s.CountUpTo(f.Index)
-	if first >= s.CountUpTo(m.Session.Frame.Event) {
-		return ""
-	}
-	parted := m.Session.History().Time(m.Session.History().Parent(f.To))
-	return say.Fill("this run, after {time} ms: {item}", int(parted/core.Millisecond), s.Story.Item(first).Text)
-}
-
-// forkName returns the label of a fork. It needs its prefix, because the event that it names did not happen on this branch.
-func forkName(f *timeline.Fork) say.Text {
-	return say.Fill("other run: {name}", branchName(f.Branch))
-}
-
-// forkOutcome returns a label with the last item of the other branch's story, if that is its own, and otherwise the fork's name.
-func forkOutcome(m *app.Model, f *timeline.Fork) say.Text {
-	s := m.Session.History().Story(f.End)
-	if last := s.Len() - 1; last >= 0 && s.Item(last).LastEvent > f.Index {
-		return say.Fill("other run: {name}", s.Item(last).Text)
-	}
-	return forkName(f)
-}
-
-func forkTooltip(f *timeline.Fork) string {
-	return say.Count(f.Events, "other run: {name}, from event {event}, {n} event long", "other run: {name}, from event {event}, {n} events long", branchName(f.Branch), f.Index)
-}
-
-// branchName returns a short description of the first event of a branch.
-func branchName(branch timeline.Branch) say.Text {
-	e, mark := branch.Event, &branch.Mark
-	if e == nil {
-		return "time passes"
-	}
-	if mark.Milestones.Has(history.RoleChanged) && mark.Role == core.Leader {
-		return milestoneText("{node} wins term {term}", mark.Node.String(), mark.Term)
-	}
-	if request, is := e.(core.Propose); is {
-		return ui.Clip(say.Shown(say.Fill("propose {request}", say.Verbatim(view.RequestLabel(request.Request)))), branchNameLengthMax)
-	}
-	switch kind := e.Kind(); {
-	case kind == core.KindAddNodes:
-		return "add nodes"
-	case mark.Lost:
-		return say.Fill("{sender} → {receiver} lost", mark.From(), mark.To)
-	case kind == core.KindDeliver:
-		return say.Fill("{receiver} hears {sender}", mark.To, mark.From())
-	case mark.Milestones.Has(history.TransferAborted):
-		return say.Fill("{node} stays the leader", mark.Node)
-	case kind == core.KindTick && mark.Role == core.Leader:
-		return say.Fill("{node} sends heartbeats", mark.Node)
-	case eventVerbs[kind] != "":
-		return say.Fill(eventVerbs[kind], core.NodeOf(e))
-	}
-	return english.Clip(e.String(), branchNameLengthMax)
-}
-
-// eventVerbs say what a node does in each kind of event.
-var eventVerbs = [...]say.Text{
-	core.KindTick: "{node} campaigns", core.KindCampaign: "{node} campaigns", core.KindReady: "{node} writes and sends",
-	core.KindAppendThread: "{node} writes", core.KindApplyThread: "{node} applies",
-	core.KindCrash: "{node} crashes", core.KindRestart: "{node} restarts", core.KindForceNewCluster: "",
-}
-
-// branchNameLengthMax is the length at which a request or a command is clipped in the name of a branch.
-const branchNameLengthMax = 24
