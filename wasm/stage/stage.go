@@ -114,7 +114,7 @@ func (m *Model) Size() Size {
 	return room
 }
 
-// ReadableScale returns that of the contents, at the current size.
+// ReadableScale returns Contents.ReadableScale for the current size.
 func (m *Model) ReadableScale() float64 { return m.contents.ReadableScale(m.Size()) }
 
 // Position returns the point of a node.

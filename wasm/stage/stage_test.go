@@ -79,7 +79,7 @@ func TestTheLayoutRule(t *testing.T) {
 	}
 }
 
-func TestProjectedTypeGrowsWithAWindowWhoseWordsAreBelow(t *testing.T) {
+func TestProjectedTypeGrowsWithTheWindow(t *testing.T) {
 	t.Parallel()
 	small := stage.Contents{Projected: true, WindowHeight: 768}.ReadableScale(stage.Size{Width: 1024, Height: 496})
 	large := stage.Contents{Projected: true, WindowHeight: 1050}.ReadableScale(stage.Size{Width: 1400, Height: 694})

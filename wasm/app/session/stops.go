@@ -84,7 +84,7 @@ func (m *Model) describeRest() say.Text {
 	return "The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it."
 }
 
-// RemovedLeader returns the leader that has been removed but has not stepped down, or 0 if there is none.
+// RemovedLeader returns the ID of a leader that is no longer a member, or 0.
 func (m *Model) RemovedLeader() core.NodeID {
 	for i := range m.Frame.Nodes {
 		if n := &m.Frame.Nodes[i]; subject.IsRemovedLeader(n) {
