@@ -215,8 +215,8 @@ func stripForkLabel(m *app.Model, a stripAxis, i int, x float64) (label say.Text
 		return "", false
 	}
 	for _, label := range []say.Text{forkOutcome(m, &forks[i]), forkName(&forks[i]), "other run"} {
-		switch width := stripForkWidth + forkLetterWidth*float64(ui.ShownLength(label)); {
-		case x+width <= a.size.Width:
+		switch width := forkLetterWidth * float64(ui.ShownLength(label)); {
+		case x+stripForkWidth+width <= a.size.Width:
 			return label, false
 		case i == 0 && width <= x: // Otherwise it would cover other hooks.
 			return label, true
