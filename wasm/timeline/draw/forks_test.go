@@ -99,7 +99,7 @@ func TestAPresentedRunLeadsToItsOtherBranch(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.GoToBranch, Arg: scenetest.Attr(button, "data-arg")}))
 	require.False(t, m.Session.Frame.Nodes[0].Up)
 	own, _ := scenetest.RequireTestID(t, m, "this-run")
-	require.Equal(t, "this run, after 0 ms: S1 crashed", own.Text)
+	require.Equal(t, "same until 0 ms; this run: S1 crashed", own.Text)
 }
 
 // The title of a branch says how long the branch is, and stays right after the user has visited it.

@@ -40,5 +40,5 @@ func ownBeginning(m *app.Model, f *timeline.Fork) say.Text {
 		return ""
 	}
 	parted := m.Session.History().Time(m.Session.History().Parent(f.To))
-	return say.Fill("this run, after {time} ms: {item}", int(parted/core.Millisecond), s.Story.Item(first).Text)
+	return say.Fill("same until {time} ms; this run: {item}", int(parted/core.Millisecond), s.Story.Item(first).Text)
 }
