@@ -339,18 +339,10 @@ func TestSlowOfflineIsSwitchedOnThePage(t *testing.T) {
 	s := newChangingHost(t)
 	p := s.open(t, "")
 	require.NotContains(t, s.requests(), "offline.js", "a site on this machine is not kept unless the user asks for it")
-	quota := 1e6
-	override := func(size *float64) {
-		p.DoChromedp(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
-			_, err := cdp.Call(ctx, target, storage.OverrideQuotaForOrigin,
-				storage.OverrideQuotaForOriginParams{Origin: strings.TrimSuffix(s.url, subPath), QuotaSize: size})
-			return err
-		}))
-	}
-	override(&quota)
+	s.limitStorage(t, p.Tab, new(1e6))
 	p.menu("offline")
 	p.pressOffline("Keep it", "how much room the browser has")
-	override(nil)
+	s.limitStorage(t, p.Tab, nil)
 	p.menu("offline")
 	p.waitText("offline", "hasn't kept the page yet")
 	p.pressOffline("Stop keeping it", "no longer keeps the page")
@@ -381,4 +373,14 @@ func TestSlowNewBuildWarnsBeforeLosingTheRun(t *testing.T) {
 	evaluate[any](p, query(testID("offline-Reload"))+".click()")
 	p.waitText("offline", "a reload would lose it")
 	require.Len(t, p.frame().Nodes, 3)
+}
+
+// limitStorage sets how many bytes the site may store. nil lifts the limit.
+func (s *changingHost) limitStorage(t *testing.T, tab *e2e.Tab, bytes *float64) {
+	t.Helper()
+	tab.DoChromedp(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		_, err := cdp.Call(ctx, target, storage.OverrideQuotaForOrigin,
+			storage.OverrideQuotaForOriginParams{Origin: strings.TrimSuffix(s.url, subPath), QuotaSize: bytes})
+		return err
+	}))
 }

@@ -179,3 +179,21 @@ func TestSlowServiceWorkerUnregisters(t *testing.T) {
 		})
 	}
 }
+
+func TestSlowPageLoadsWithFullStorage(t *testing.T) {
+	t.Parallel()
+	s := newChangingHost(t)
+	tab := s.openBare(t, asBuilt)
+	require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
+	s.limitStorage(t, tab, new(1.0))
+
+	asked := len(s.requests())
+	tab.Navigate(t, s.url+"notes.html")
+	require.Contains(t, s.requests()[asked:], "notes.html", "the page comes from the network")
+	title := e2e.Evaluate[string](t, tab, "document.title")
+	require.Contains(t, title, "Glassraft")
+
+	s.setResponder(down)
+	tab.Navigate(t, s.url+"notes.html?again")
+	require.Equal(t, title, e2e.Evaluate[string](t, tab, "document.title"), "without a network, it comes from the cache")
+}

@@ -14,9 +14,13 @@ const noQuota = "its protocol can't limit the room for the files of one site"
 
 // unsupportedTests lists the tests that a browser can't run, with what its protocol lacks.
 var unsupportedTests = map[browser.Name]map[string]string{
-	browser.Firefox: {"TestSlowOfflineIsSwitchedOnThePage": noQuota},
+	browser.Firefox: {
+		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
+		"TestSlowPageLoadsWithFullStorage":   noQuota,
+	},
 	browser.WebKit: {
 		"TestSlowOfflineIsSwitchedOnThePage": noQuota,
+		"TestSlowPageLoadsWithFullStorage":   noQuota,
 		"TestSlowSingleFileKeepsItsPolicy":   "it runs nothing before the scripts of a file, so nothing records what the page refuses at its start",
 	},
 }

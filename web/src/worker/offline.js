@@ -190,10 +190,17 @@ const cacheFor = async (clientId, url) => {
 };
 
 /**
- * Notes that a page came from this build.
+ * Notes that a page came from this build. It returns false if the browser has no room for the note.
  * @param {string} clientId
  */
-const notePage = async (clientId) => (await caches.open(pagesCache)).put(`?${clientId}`, new Response(buildCache));
+const notePage = async (clientId) => {
+  try {
+    await (await caches.open(pagesCache)).put(`?${clientId}`, new Response(buildCache));
+    return true;
+  } catch {
+    return false;
+  }
+};
 
 /**
  * Answers a request from the cache of the build that its page came from. Other requests go to the network, and fall back on
@@ -208,10 +215,8 @@ const respond = async ({ request, clientId, resultingClientId }) => {
   const mayBeDamaged = request.cache === "reload"; // The page sends such a request after a download has failed.
   if (from !== undefined && !mayBeDamaged) {
     const cached = await caches.match(url, { cacheName: from });
-    if (cached !== undefined && isNavigation) {
-      await notePage(resultingClientId);
-    }
-    if (cached !== undefined) {
+    // Without its note, a cached page would get files of the host's build, so the page must come from the host, too.
+    if (cached !== undefined && (!isNavigation || await notePage(resultingClientId))) {
       return cached;
     }
   }
