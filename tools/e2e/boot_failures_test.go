@@ -142,6 +142,22 @@ func TestSlowBootFailuresAreExplained(t *testing.T) {
 	}
 }
 
+func TestSlowOldBrowserGetsASentenceInsteadOfThePicture(t *testing.T) {
+	t.Parallel()
+	for feature, remove := range map[string]string{
+		"light-dark": `CSS.supports = (_, value) => !value.includes("light-dark");`,
+		"popovers":   "delete HTMLElement.prototype.popover;",
+	} {
+		t.Run(feature, func(t *testing.T) {
+			t.Parallel()
+			tab := open(t, e2e.Overrides{"/preload.js": javascript(remove)})
+			require.Contains(t, tab.WaitFailure(t), "too old")
+			require.True(t, e2e.Evaluate[bool](t, tab, query(testID("failure-sentence"))+".checkVisibility()"))
+			require.False(t, e2e.Evaluate[bool](t, tab, query(testID("stage"))+".checkVisibility()"))
+		})
+	}
+}
+
 // preload.js only makes the start faster.
 func TestSlowPageStartsWithoutItsPreloader(t *testing.T) {
 	t.Parallel()

@@ -24,6 +24,16 @@ const (
 // worker is bundled separately, because it lists all other files.
 var entryPoints = []string{"preload.js", "boot.js", "embed.js", "notes.js", "worker/task.js", "worker/source.js", "style.css", "source.css", "reading.css", "reading.js"}
 
+// oldestBrowsers tells the bundler which syntax and which prefixes the page needs. web/src/boot.js turns older browsers away,
+// and docs/hosting.md names these versions.
+var oldestBrowsers = []api.Engine{
+	{Name: api.EngineChrome, Version: "123"},
+	{Name: api.EngineEdge, Version: "123"},
+	{Name: api.EngineFirefox, Version: "125"},
+	{Name: api.EngineSafari, Version: "17.5"},
+	{Name: api.EngineIOS, Version: "17.5"},
+}
+
 // readSource returns a file of web/src.
 func readSource(name string) ([]byte, error) { return web.Files.ReadFile(path.Join(sourceDir, name)) }
 
@@ -38,7 +48,8 @@ func bundle(entryPoint string, wasmExec []byte, constants map[string]string) ([]
 		EntryPoints:      []string{entryPoint},
 		Bundle:           true,
 		Format:           api.FormatIIFE,
-		Target:           api.ES2022,
+		Target:           api.ES2020, // so that a browser that is too old can still run the script that says so
+		Engines:          oldestBrowsers,
 		Charset:          api.CharsetUTF8,
 		MinifyWhitespace: true,
 		MinifySyntax:     true,
@@ -94,7 +105,7 @@ func playerModule() ([]byte, error) {
 		return nil, fmt.Errorf("site: %w", err)
 	}
 	source = bytes.Replace(source, []byte(`"site/embed.html"`), []byte(`"embed.html"`), 1)
-	options := api.TransformOptions{Target: api.ES2022, Charset: api.CharsetUTF8, MinifyWhitespace: true}
+	options := api.TransformOptions{Target: api.ES2022, Engines: oldestBrowsers, Charset: api.CharsetUTF8, MinifyWhitespace: true}
 	result := api.Transform(string(source), options)
 	if len(result.Errors) > 0 {
 		return nil, fmt.Errorf("site: player.js: %s", result.Errors[0].Text)

@@ -47,11 +47,18 @@ const isWebAssemblyBlocked = () => {
   }
 };
 
+// The colours need light-dark(), and the language menu needs popovers. A browser that has both has all that the page needs.
+const isBrowserTooOld = !CSS.supports("color", "light-dark(red, blue)") || !("popover" in HTMLElement.prototype);
+
 const runProgram = async () => {
   try {
     await loadTranslation(); // Every text needs it, also that of a failure. preload.js has requested the program already.
   } catch {
     ready.then(() => showMissingLanguage(), () => {});
+  }
+  if (isBrowserTooOld) {
+    fail(say("This browser is too old for Glassraft. Please use at least Chrome or Edge 123, Firefox 125, or Safari 17.5."));
+    return;
   }
   if (location.protocol === "file:" && !isSingleFile) {
     fail(say("Glassraft needs a web server, because browsers won't load a program from a local file. In the folder of this page, run “python3 -m http.server”, and open the address that it prints."));
@@ -118,6 +125,10 @@ addEventListener("error", (event) => {
   }
 });
 
-showFirstScreen().catch(() => {}); // Without it, the page shows only the progress.
-startLanguageMenu();
+if (isBrowserTooOld) {
+  document.body.classList.add("too-old");
+} else {
+  showFirstScreen().catch(() => {}); // Without it, the page shows only the progress.
+  startLanguageMenu();
+}
 runProgram().catch((/** @type {Error} */ error) => reportCrash(error.message));
