@@ -30,10 +30,7 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 	r.ReadAll(sources)
 	current := analysis.Filter(r.analyse(), func(d *analysis.Cluster) bool { return d.Successor == nil })
 	replaced := analysis.Filter(r.analyse(), func(d *analysis.Cluster) bool { return d.Successor != nil })
-	var all []*recording.Account
-	for _, d := range slices.Concat(current, replaced) {
-		all = append(all, r.account(d))
-	}
+	all := analysis.Map(slices.Concat(current, replaced), r.account)
 	if len(all) == 0 {
 		errs := append(r.logs.ReadErrors, r.logs.NoLogs...)
 		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.logs.Files) == 0 {

@@ -77,10 +77,7 @@ type Advice struct {
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
 // any of the lines; the error then quotes the last error and the last line of each text that has an error.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
-	var all []*Report
-	for _, d := range r.analyse() {
-		all = append(all, r.report(d, o))
-	}
+	all := analysis.Map(r.analyse(), func(an *analysis.Cluster) *Report { return r.report(an, o) })
 	if len(all) == 0 {
 		return nil, r.refusal(o)
 	}

@@ -32,11 +32,8 @@ func (w *reportWriter) describeCampaign(c *analysis.Campaign) description {
 	for _, s := range c.Silences {
 		proofs = append(proofs, s.Line)
 	}
-	var clauses []string
 	peers, reasons := c.PeersBy()
-	for _, reason := range reasons {
-		clauses = append(clauses, w.ListPeers(peers[reason])+" "+silencePhrases[reason])
-	}
+	clauses := analysis.Map(reasons, func(r analysis.SilenceReason) string { return w.ListPeers(peers[r]) + " " + silencePhrases[r] })
 	result := fmt.Sprintf("got no majority in %d attempts to be elected", len(c.Attempts))
 	switch {
 	case c.Ended:

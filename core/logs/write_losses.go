@@ -103,12 +103,8 @@ func (w *reportWriter) summariseGap(g *analysis.LeaderGap) []Claim {
 		text = fmt.Sprintf("%s; these logs do not say why %s was lost", say.Capitalise(effect), leader)
 	}
 	claims := []Claim{w.claim(proofs, "%s.", text)}
-	var attempts []*fact.Fact
-	for _, t := range g.Failed {
-		if t.Candidate == g.Disruptor && t.At > g.From {
-			attempts = append(attempts, t.Began)
-		}
-	}
+	own := analysis.Filter(g.Failed, func(t *analysis.Candidacy) bool { return t.Candidate == g.Disruptor && t.At > g.From })
+	attempts := analysis.Map(own, func(t *analysis.Candidacy) *fact.Fact { return t.Began })
 	if g.LikelyCause() == analysis.CauseHigherTerm && len(attempts) > 1 {
 		claims = append(claims, w.claim(attempts, "%s could not win, and its attempts kept the others from electing a leader.", g.Disruptor.Name))
 	}

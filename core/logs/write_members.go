@@ -37,13 +37,9 @@ func (w *reportWriter) writeLeaders() {
 }
 
 // otherCandidates returns the names of the other candidates in a leader's term.
-func (w *reportWriter) otherCandidates(r *analysis.Leadership) (names []string) {
-	for _, t := range w.Cluster.Candidacies(r.Term, r.Term+1) {
-		if t.Candidate != r.Leader {
-			names = append(names, t.Candidate.Name)
-		}
-	}
-	return names
+func (w *reportWriter) otherCandidates(r *analysis.Leadership) []string {
+	others := analysis.Filter(w.Cluster.Candidacies(r.Term, r.Term+1), func(t *analysis.Candidacy) bool { return t.Candidate != r.Leader })
+	return analysis.Map(others, func(t *analysis.Candidacy) string { return t.Candidate.Name })
 }
 
 // writeMembers lists the members with their ids, and says whose log is missing.

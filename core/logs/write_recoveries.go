@@ -53,10 +53,7 @@ func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 	case len(strays) > 0:
 		return w.describeStrays(f, strays, restored)
 	}
-	var names []string
-	for _, cluster := range all {
-		names = append(names, serversOf(cluster))
-	}
+	names := analysis.Map(all, serversOf)
 	slices.SortFunc(names, analysis.CompareNames)
 	who := "The servers run as " + wording.SpellNumber(len(names)) + " separate clusters"
 	if !w.Anonymous {
@@ -74,10 +71,7 @@ func (w *reportWriter) describeSplit(f *analysis.Finding, all analysis.Split) de
 
 // describeStrays describes members that were restored while the rest of their cluster went on.
 func (w *reportWriter) describeStrays(f *analysis.Finding, strays []*analysis.Cluster, restored []*analysis.Member) description {
-	var starts []*fact.Fact
-	for _, m := range restored {
-		starts = append(starts, analysis.First(m.Facts, (*fact.Fact).IsRestoredStart))
-	}
+	starts := analysis.Map(restored, func(m *analysis.Member) *fact.Fact { return analysis.First(m.Facts, (*fact.Fact).IsRestoredStart) })
 	who := wording.NamesOf(restored) + english.Choose(len(restored), " was", " were")
 	if w.Anonymous { // Each cluster numbers its members by itself.
 		who = "A part of the cluster was"

@@ -27,11 +27,8 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var of *analysis.Cluster
 	var longest *analysis.LeaderGap
 	for _, s := range r.analyse() {
-		for _, led := range s.Leaderships {
-			if !led.PredatesLogs {
-				known = append(known, fmt.Sprint(led.Term))
-			}
-		}
+		elected := analysis.Filter(s.Leaderships, func(l *analysis.Leadership) bool { return !l.PredatesLogs })
+		known = append(known, analysis.Map(elected, func(l *analysis.Leadership) string { return fmt.Sprint(l.Term) })...)
 		g := gapEndedByTerm(s, term)
 		if g != nil && term > 0 {
 			return writeScript(s, g, o), nil

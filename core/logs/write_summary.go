@@ -269,10 +269,7 @@ func (w *reportWriter) summariseMixing() []Claim {
 	if !w.Cluster.IsMixed() {
 		return nil
 	}
-	var names []string
-	for _, file := range w.Cluster.MixedFiles {
-		names = append(names, quote.File(w.Files[file]))
-	}
+	names := analysis.Map(w.Cluster.MixedFiles, func(file int) string { return quote.File(w.Files[file]) })
 	open := "tell whether all is well, or whose data needs repair"
 	if w.Cluster.HidesStops {
 		open = "tell who stopped, whether that was planned, or whose data needs repair"

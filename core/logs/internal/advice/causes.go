@@ -37,10 +37,7 @@ func (w *adviser) causeRemedy(f *analysis.Finding, known *analysis.KnownCause) (
 		all = w.insteadOfRepair(f, f.Row.MayNeed)
 	}
 	fill := w.Placeholders(f.Lines)
-	var own []Step
-	for _, s := range remedy {
-		own = append(own, fromTable(s, fill))
-	}
+	own := analysis.Map(remedy, func(s cause.Step) Step { return fromTable(s, fill) })
 	return append(own, all...)
 }
 

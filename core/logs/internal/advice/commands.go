@@ -68,11 +68,7 @@ func (w *adviser) lostServers() (all []server) {
 }
 
 func labelsOf(servers []server) string {
-	var labels []string
-	for _, s := range servers {
-		labels = append(labels, s.label)
-	}
-	return say.List(labels)
+	return say.List(analysis.Map(servers, func(s server) string { return s.label }))
 }
 
 // etcdctl returns a command that talks to those of some members whose client URLs are known, and whether that is all of them.

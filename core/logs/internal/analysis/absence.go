@@ -132,13 +132,9 @@ func (an *Cluster) LastAbsences() (all []*Absence) {
 }
 
 // MissingMembers returns the members that are down or out of reach when the logs end.
-func (an *Cluster) MissingMembers() (all []*Member) {
-	for _, a := range an.LastAbsences() {
-		if !a.Returned && !slices.Contains(an.Shutdown, a) {
-			all = append(all, a.Member)
-		}
-	}
-	return all
+func (an *Cluster) MissingMembers() []*Member {
+	open := Filter(an.LastAbsences(), func(a *Absence) bool { return !a.Returned && !slices.Contains(an.Shutdown, a) })
+	return Map(open, func(a *Absence) *Member { return a.Member })
 }
 
 // RejoinFact returns the line that shows a member back in the cluster after an absence, or nil.

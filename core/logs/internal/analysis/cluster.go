@@ -169,6 +169,24 @@ func First[E any](all []*E, fits func(*E) bool) *E {
 	return nil
 }
 
+// lastOf returns the last element that fits, or nil.
+func lastOf[E any](all []*E, fits func(*E) bool) *E {
+	for _, e := range slices.Backward(all) {
+		if fits(e) {
+			return e
+		}
+	}
+	return nil
+}
+
+// Map returns the result of convert for each element.
+func Map[E, R any](all []E, convert func(E) R) (results []R) {
+	for _, e := range all {
+		results = append(results, convert(e))
+	}
+	return results
+}
+
 // Filter returns a new list of the elements that fit.
 func Filter[E any](all []E, fits func(E) bool) (kept []E) {
 	for _, e := range all {

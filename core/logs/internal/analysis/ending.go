@@ -199,10 +199,5 @@ func (an *Cluster) RecentSlowWrite(m *Member) *fact.Fact {
 		return nil
 	}
 	end := m.Processes[len(m.Processes)-1].To
-	for _, f := range slices.Backward(FactsBetween(m.Facts, end-an.GracePeriod(), end)) {
-		if f.Kind == fact.SlowDisk {
-			return f
-		}
-	}
-	return nil
+	return lastOf(FactsBetween(m.Facts, end-an.GracePeriod(), end), func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk })
 }

@@ -149,12 +149,9 @@ func addFullDatabases(an *Cluster) {
 // lastFullSize returns the last line in which a member's database is as large as its quota, and the line with that quota. shrunk says
 // that there has been room since.
 func lastFullSize(an *Cluster, m *Member) (full, quota *fact.Fact, shrunk bool) {
-	var lines []*fact.Fact
-	for _, f := range an.secondary {
-		if f.Member == m.ID && f.Bytes > 0 && f.IsAny(fact.Quota, fact.DatabaseSize, fact.Defragmented) {
-			lines = append(lines, f)
-		}
-	}
+	lines := Filter(an.secondary, func(f *fact.Fact) bool {
+		return f.Member == m.ID && f.Bytes > 0 && f.IsAny(fact.Quota, fact.DatabaseSize, fact.Defragmented)
+	})
 	slices.SortStableFunc(lines, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
 	var size, limit *fact.Fact
 	for _, f := range lines {

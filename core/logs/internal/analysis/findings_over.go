@@ -45,12 +45,9 @@ func (an *Cluster) IsOld(lines []*fact.Fact) bool {
 
 // clearedBy returns a later line which shows that the trouble of a line is over, or nil.
 func clearedBy(an *Cluster, line *fact.Fact) *fact.Fact {
-	for _, f := range an.Signs {
-		if f.Cause().Ends && f.Cause().Topic == line.Cause().Topic && an.TimeOf(f) > an.TimeOf(line) {
-			return f
-		}
-	}
-	return nil
+	return First(an.Signs, func(f *fact.Fact) bool {
+		return f.Cause().Ends && f.Cause().Topic == line.Cause().Topic && an.TimeOf(f) > an.TimeOf(line)
+	})
 }
 
 // isApartSince reports whether a member has been missing, or without a leader, from about a time until the logs end.

@@ -20,12 +20,7 @@ type ForcedCluster struct {
 
 // addForcedRestart adds a finding with a *ForcedCluster.
 func addForcedRestart(an *Cluster) {
-	var last *fact.Fact
-	for _, f := range an.Facts {
-		if f.Kind == fact.ForcedRestart && f.Member != 0 {
-			last = f
-		}
-	}
+	last := lastOf(an.Facts, func(f *fact.Fact) bool { return f.Kind == fact.ForcedRestart && f.Member != 0 })
 	if last == nil {
 		return
 	}
@@ -89,12 +84,9 @@ type LostMajority []*Absence
 // still ran.
 func addMajorityLostBefore(an *Cluster, start *fact.Fact, before Membership) {
 	ranUntil := lastStopBefore(an, an.ByID[start.Member], start.At)
-	var gone LostMajority
-	for _, a := range absentVoters(an, start.At-1) {
-		if a.Member.ID != start.Member && a.From < ranUntil-an.ElectionTimeout && !a.HasUnknownStart() {
-			gone = append(gone, a)
-		}
-	}
+	var gone LostMajority = Filter(absentVoters(an, start.At-1), func(a *Absence) bool {
+		return a.Member.ID != start.Member && a.From < ranUntil-an.ElectionTimeout && !a.HasUnknownStart()
+	})
 	if !an.KnowsVoters || len(gone) == 0 || len(before.Voters)-len(gone) >= before.Quorum() {
 		return
 	}
@@ -116,11 +108,8 @@ func (s Split) Strays() (clusters []*Cluster, members []*Member) {
 			continue
 		}
 		clusters = append(clusters, an)
-		for _, m := range an.Members {
-			if slices.ContainsFunc(m.Facts, (*fact.Fact).IsRestoredStart) {
-				members = append(members, m)
-			}
-		}
+		isRestored := func(m *Member) bool { return slices.ContainsFunc(m.Facts, (*fact.Fact).IsRestoredStart) }
+		members = append(members, Filter(an.Members, isRestored)...)
 	}
 	return clusters, members
 }

@@ -141,11 +141,9 @@ func (an *Cluster) IsProven(g *LeaderGap) bool {
 }
 
 // LostLeaderFacts returns the lines in which the other members gave up on the leader.
-func (an *Cluster) LostLeaderFacts(g *LeaderGap) (lost []*fact.Fact) {
-	for _, l := range leaderlessStartingIn(an, g.Before.From, g.To) {
-		if l.Member != g.Before.Leader && l.LostLine.Peer == g.Before.Leader.ID {
-			lost = append(lost, l.LostLine)
-		}
-	}
-	return lost
+func (an *Cluster) LostLeaderFacts(g *LeaderGap) []*fact.Fact {
+	lost := Filter(leaderlessStartingIn(an, g.Before.From, g.To), func(l *LeaderlessPeriod) bool {
+		return l.Member != g.Before.Leader && l.LostLine.Peer == g.Before.Leader.ID
+	})
+	return Map(lost, func(l *LeaderlessPeriod) *fact.Fact { return l.LostLine })
 }

@@ -27,10 +27,7 @@ func findQuorumMargins(an *Cluster) {
 		an.Margins = []quorumMargin{{-reading.InfiniteOffset, 1}} // Nothing proves that the cluster had no voter to spare.
 		return
 	}
-	var changes []change
-	for _, m := range an.Memberships {
-		changes = append(changes, change{at: m.At})
-	}
+	changes := Map(an.Memberships, func(m Membership) change { return change{at: m.At} })
 	for _, a := range an.Absences {
 		if a.HasUnknownStart() {
 			continue // The member may have run for almost all of that time.

@@ -36,12 +36,7 @@ type Member struct {
 
 // LastStart returns the line with which the member's raft last started, or nil.
 func (m *Member) LastStart() *fact.Fact {
-	for _, f := range slices.Backward(m.Facts) {
-		if f.Kind == fact.Started {
-			return f
-		}
-	}
-	return nil
+	return lastOf(m.Facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })
 }
 
 // hasServerLines reports whether a member's log has more than the lines of raft, which say nothing about a follower that stops.

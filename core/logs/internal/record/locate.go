@@ -78,12 +78,7 @@ func hasAnyPrefix(b []byte, prefixes ...string) bool {
 
 // ContainsAny reports whether a text has one of some phrases.
 func ContainsAny(b []byte, phrases ...string) bool {
-	for _, phrase := range phrases {
-		if bytes.Contains(b, []byte(phrase)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return bytes.Contains(b, []byte(phrase)) })
 }
 
 // oldPackages begin messages of etcd 2.0, but are too common to count without its header.

@@ -13,11 +13,7 @@ import (
 
 // FileNames returns short, unique names for the files.
 func FileNames(logs *reading.Logs) []string {
-	names := make([]string, len(logs.Files))
-	for i, f := range logs.Files {
-		names[i] = f.Name
-	}
-	return uniqueSuffixes(names)
+	return uniqueSuffixes(analysis.Map(logs.Files, func(f reading.File) string { return f.Name }))
 }
 
 // anonymousFileNames names each file after the member that wrote it.
@@ -63,11 +59,7 @@ func uniqueSuffixes(paths []string) []string {
 		}
 		depth[folder(p)] = max(depth[folder(p)], unique)
 	}
-	names := make([]string, len(paths))
-	for i, p := range unpacked {
-		names[i] = pathSuffixes(p)[depth[folder(p)]]
-	}
-	return names
+	return analysis.Map(unpacked, func(p string) string { return pathSuffixes(p)[depth[folder(p)]] })
 }
 
 // pathSuffixes returns the suffixes of a path that begin with a whole element, the shortest first.

@@ -60,11 +60,7 @@ func sortNames(names []string) []string {
 
 // ListPeers lists members by their ids.
 func (v *Voice) ListPeers(ids []fact.ID) string {
-	var names []string
-	for _, id := range ids {
-		names = append(names, cmp.Or(v.MemberName(id), "a peer"))
-	}
-	return say.List(names)
+	return say.List(analysis.Map(ids, func(id fact.ID) string { return cmp.Or(v.MemberName(id), "a peer") }))
 }
 
 // ShortenList replaces the names beyond ListedNamesMax with their number.
@@ -92,11 +88,7 @@ func (v *Voice) Subject(f *fact.Fact) string {
 func (v *Voice) Object(f *fact.Fact) string { return cmp.Or(v.WriterName(f), "this member") }
 
 func NamesOf(members []*analysis.Member) string {
-	var names []string
-	for _, m := range members {
-		names = append(names, m.Name)
-	}
-	return say.List(names)
+	return say.List(analysis.Map(members, func(m *analysis.Member) string { return m.Name }))
 }
 
 // ListedNamesMax limits the members that a sentence names.
