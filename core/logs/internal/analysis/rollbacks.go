@@ -111,6 +111,7 @@ func findRelapses(an *Cluster) (all []*relapse) {
 	saved := map[fact.ID]savedState{}
 	leaders := map[fact.ID]*fact.Fact{} // the first leader that each member's current process has known
 	active := map[fact.ID]*fact.Fact{}  // the last line in which each member led, followed or voted
+	terms := map[fact.ID][]*fact.Fact{} // the lines in which each member has named its term since it started
 	open := map[fact.ID]*relapse{}
 	save := func(id fact.ID, term uint64, proof *fact.Fact) {
 		if s := saved[id]; term > s.term || proof.Commit > s.commit {
@@ -124,13 +125,20 @@ func findRelapses(an *Cluster) (all []*relapse) {
 		if r := open[f.Member]; r != nil && r.heals(f) {
 			r.healed, open[f.Member] = true, nil
 		}
+		namesTerm := f.ShowsLeader() || f.IsAny(fact.BecameFollower, fact.BecameCandidate, fact.Voted)
+		if namesTerm && !f.PreVote && f.Term > 1 { // Term 1 has no leader, and so no writes.
+			terms[f.Member] = append(terms[f.Member], f)
+		}
 		switch {
 		case f.Kind == fact.Started:
+			if line := lostTerm(an, f, terms[f.Member]); line != nil {
+				save(f.Member, line.Term, line)
+			}
 			if had := lostState(an, f, saved[f.Member], active[f.Member]); had.proof != nil && open[f.Member] == nil {
 				open[f.Member] = &relapse{start: f, had: had, votes: map[uint64]bool{}}
 				all, saved[f.Member] = append(all, open[f.Member]), savedState{}
 			}
-			leaders[f.Member], active[f.Member] = nil, nil
+			leaders[f.Member], active[f.Member], terms[f.Member] = nil, nil, nil
 			save(f.Member, f.Term, f)
 		case f.ShowsLeader():
 			leaders[f.Member], active[f.Member], active[f.Peer] = cmp.Or(leaders[f.Member], f), f, f
@@ -138,6 +146,9 @@ func findRelapses(an *Cluster) (all []*relapse) {
 			save(f.Member, leaders[f.Member].Term, leaders[f.Member])
 		case f.Kind == fact.GotVote && !f.PreVote && f.Peer != f.Member: // Both have saved the term before they sent anything.
 			save(f.Member, f.Term, f)
+			if own := terms[f.Peer]; len(own) > 0 && own[len(own)-1].Term == f.Term { // Clocks may differ, so its own log must agree.
+				save(f.Peer, f.Term, f)
+			}
 			active[f.Peer] = f
 		}
 		if r := open[voterOf(f)]; r != nil {
@@ -145,6 +156,26 @@ func findRelapses(an *Cluster) (all []*relapse) {
 		}
 	}
 	return all
+}
+
+// saveDelayMax is how long a member may take to save a term that it has logged.
+const saveDelayMax = 2 * record.Second
+
+// lostTerm returns the first of a member's lines with a higher term than its next start, if it ran on for long enough to save that.
+func lostTerm(an *Cluster, start *fact.Fact, lines []*fact.Fact) *fact.Fact {
+	i := slices.IndexFunc(lines, func(f *fact.Fact) bool { return f.Term > start.Term })
+	if i < 0 {
+		return nil
+	}
+	m, due := an.ByID[start.Member], lines[i].At+saveDelayMax
+	p := m.processUntil(lines[i].At)
+	hasLogged := p != nil && due < p.To && p.To < start.At
+	a := First(an.AbsencesStartingIn(lines[i].At-saveDelayMax, start.At), func(a *Absence) bool { return a.Member == m })
+	isEndSeen := a != nil && a.seenBreak && a.Disconnect.Fault != fact.FaultTimeout // A healthy member may log nothing for hours.
+	if hasLogged || isEndSeen && a.From > due {
+		return lines[i]
+	}
+	return nil
 }
 
 // lostState returns what a member had before a start that lacks it, and otherwise a state without a proof. active may be nil.
