@@ -2,6 +2,7 @@ package logs_test
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -26,8 +27,10 @@ func requireCopyBeforeStart(t testing.TB, reports ...*logs.Report) {
 	t.Helper()
 	for _, r := range reports {
 		require.NotRegexp(t, callsStartSafe, r.String())
-		hasCopied := false
+		hasCopied, hasBroughtBack := false, false
 		for _, a := range r.Next {
+			assert.False(t, hasBroughtBack && strings.Contains(a.Text, "to start empty"), "a warning after the start: %s", a.Text)
+			hasBroughtBack = hasBroughtBack || strings.HasPrefix(a.Text, "Bring back")
 			hasCopied = hasCopied || copiesData.MatchString(a.Text)
 			starts := startsMember.MatchString(risksNoData.ReplaceAllString(a.Text, ""))
 			assert.False(t, starts && !hasCopied, "a start without a copy: %s", a.Text)
@@ -51,5 +54,12 @@ func TestNoCauseAdvisesAStartWithoutACopy(t *testing.T) {
 func TestTheOnlyCopyOfAWriteIsCopiedBeforeAStart(t *testing.T) {
 	t.Parallel()
 	report := explain(t, read(t, sample(t, "recoveries/start-overwrites-only-copy-3.5/*")), logs.Options{})
-	require.Contains(t, report, "Bring back kv-a. Before you start any member, check that its volume is mounted, and copy its data folder")
+	require.Regexp(t, "Bring back kv-a. But first find out .* Before you start any member, check that its volume is mounted, and copy its data folder", report)
+}
+
+func TestAnEmptyStartIsQuestionedBeforeAMemberIsBroughtBack(t *testing.T) {
+	t.Parallel()
+	report := explain(t, read(t, sample(t, "recoveries/empty-start-then-bring-back-3.4/*")), logs.Options{})
+	require.Regexp(t, "What to do now\n\n- Check that you meant m2 to start empty.*start nothing.*Recovering a cluster.*\n- Bring back m1", report)
+	require.Contains(t, report, "Equal hashes don't prove that no write was lost")
 }

@@ -72,7 +72,8 @@ func TestEveryReportIsSafeAndShort(t *testing.T) {
 			require.Regexp(t, anyCommand, strings.Join(lines[:10], "\n"), about)
 		}
 		said := map[string]bool{}
-		for _, sentence := range sentenceEnd.Split(withoutSeen(text), -1) {
+		prose := strings.ReplaceAll(withoutSeen(text), "... ", "… ") // A gap in a quotation doesn't end the sentence.
+		for _, sentence := range sentenceEnd.Split(prose, -1) {
 			sentence = strings.TrimPrefix(sentence, "- ")
 			assert.False(t, said[sentence] && strings.Count(sentence, " ") > 1, "%s says twice: %s", name, sentence)
 			said[sentence] = true
@@ -132,5 +133,23 @@ func TestTheRemedyDependsOnTheSetup(t *testing.T) {
 		text := explain(t, read(t, []log{{"a.log", row.log}}), logs.Options{})
 		require.Contains(t, text, row.says, name)
 		require.NotContains(t, text, row.never, name)
+	}
+}
+
+func TestTheCompactionSaysWhatToDoIfItDoesNotHelp(t *testing.T) {
+	t.Parallel()
+	report := explain(t, read(t, sample(t, "troubles/nospace-3.4/*")), logs.Options{})
+	require.Regexp(t, "- Compact, .*If the alarm comes back.*--quota-backend-bytes", report)
+}
+
+func TestACopiedFolderIsNotBlamedOnItsOwner(t *testing.T) {
+	t.Parallel()
+	const ownPeer = `(?m)^.*(peer|member) 470c0e23275b49ae .*\n`
+	all := plain(t, sample(t, "recoveries/folder-cloned-3.4/*"))
+	for _, text := range []string{all[2].text, regexp.MustCompile(ownPeer).ReplaceAllString(all[2].text, "")} {
+		all[2].text = text
+		report := explain(t, read(t, all), logs.Options{})
+		require.Contains(t, report, "If the file is already one host's log")
+		require.NotRegexp(t, "m2 (last )?started in term 2|Replace m2|member remove", report)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"glassraft/tools/suite"
 )
 
-const mixedNote = "has the lines of several members"
+const mixedNote = "may mix several members"
 
 // merged returns the cut as one file that is sorted by time. With prefixes, each line begins with the name of its log.
 func (c cut) merged(prefixes bool) cut {

@@ -66,7 +66,7 @@ func TestAccountsHaveTheWarnings(t *testing.T) {
 	for pattern, phrase := range map[string]string{
 		"recoveries/forced-from-stale-member-3.4/*": "keep their data folders",
 		"recoveries/restore-split-in-three-3.4/*":   "separate clusters",
-		"forms/all-sorted-no-names.json.gz":         "has the lines of several members",
+		"forms/all-sorted-no-names.json.gz":         "may mix several members",
 	} {
 		var sources []logs.Source
 		for _, l := range sample(t, pattern) {
@@ -86,7 +86,8 @@ func TestAStrangersCallsDoNotHideAMemberThatIsDown(t *testing.T) {
 	reports, err := read(t, sample(t, "recoveries/stranger-and-follower-down-3.4/*")).Explain(logs.Options{})
 	require.NoError(t, err)
 	require.Equal(t, []string{"member-down", "cluster-id-mismatch"}, reports[0].Causes)
-	require.Regexp(t, `^Bring back e3\. `, reports[0].Next[0].Text)
+	require.Regexp(t, `^Check that you meant `, reports[0].Next[0].Text)
+	require.Regexp(t, `^Bring back e3\. `, reports[0].Next[1].Text)
 }
 
 func TestAMemberThatMissedTheRestoreIsNamed(t *testing.T) {
@@ -138,7 +139,7 @@ func TestAVoteWithoutDataPutsWritesAtRisk(t *testing.T) {
 		"without m3":                   {[]log{m1, m2}, atRisk},
 		"rotated, the newest first":    {[]log{m3, after, before, m1}, atRisk},
 		"m2's log begins at its start": {[]log{m1, after, m3}, atRisk},
-		"without m2":                   {[]log{m1, m3}, "Bring back.*copy its data folder.*If another member has come back empty"},
+		"without m2":                   {[]log{m1, m3}, "Bring back.*another member has come back empty.*docs/recovery.md.*copy its data folder"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -21,8 +21,8 @@ const seenLogsMax = 12
 // writeSeen says how each member last started and how each log ends. No rule about causes has a part in that.
 func (w *reportWriter) writeSeen() {
 	for _, m := range w.Cluster.Members {
-		if start := m.LastStart(); start != nil {
-			w.out.Seen = append(w.out.Seen, w.claim([]*fact.Fact{start}, "%s last started %s.", m.Name, w.describeStart(m, start)))
+		if start := m.LastStart(); start != nil && !w.Cluster.Logs.Streams[start.Stream].Mixed {
+			w.out.Seen = append(w.out.Seen, w.describeStart(m, start))
 		}
 	}
 	logs, ofEtcd := w.Cluster.Logs, w.Cluster.Logs.FilesFromEtcd()
@@ -32,20 +32,29 @@ func (w *reportWriter) writeSeen() {
 	})...)
 }
 
-func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) string {
+// describeStart describes the last start of a member's raft. It says "last" only if the logs show no later process on its host.
+func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim {
 	how := fmt.Sprintf("in term %d", start.Term)
 	if analysis.IsFirstStart(start) {
 		how = "empty"
 	}
 	started := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.HasStart && !p.Starting })
-	isOwn := len(started) > 0 && !w.Cluster.Logs.Streams[start.Stream].Mixed
-	if isOwn && started[len(started)-1].Revision > 1 { // An empty database has revision 1.
+	if len(started) > 0 && started[len(started)-1].Revision > 1 { // An empty database has revision 1.
 		how += fmt.Sprintf(", with revision %d in its database", started[len(started)-1].Revision)
 	}
 	if start.At > 0 {
 		how += ", at " + w.FormatTime(start.At, true)
 	}
-	return how
+	later := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.HasRun() && p.From > start.At })
+	if i := slices.IndexFunc(later, func(p reading.Process) bool { return p.Starting && p.Failed() }); i >= 0 {
+		return w.claim([]*fact.Fact{start, later[i].LastWords()}, "%s started %s, and a later start failed.", m.Name, how)
+	}
+	follows := func(p reading.Process) bool { return p.HasRun() && p.FirstLine > start.Line }
+	hasOtherCluster := w.Cluster.Successor != nil || len(w.Cluster.Logs.OwnClusterStarts[m.ID]) > 0
+	if len(later) > 0 || hasOtherCluster || slices.ContainsFunc(w.Cluster.Logs.Streams[start.Stream].Processes, follows) {
+		return w.claim([]*fact.Fact{start}, "%s started %s.", m.Name, how)
+	}
+	return w.claim([]*fact.Fact{start}, "%s last started %s.", m.Name, how)
 }
 
 // logEnding is the ending of one writer's log, which may have been rotated into several files.

@@ -88,7 +88,7 @@ S2 11s W | failed to dial S3 on stream Message (connection refused)`
 	require.NoError(t, err)
 	require.Contains(t, reports[0].String(), "S1 became the leader at 12:00:01.000; the logs show no later election until 12:00:11")
 	require.Contains(t, reports[0].String(), "check that its volume is mounted", "S3 is down")
-	require.NotContains(t, reports[0].String(), "docs/recovery.md")
+	require.NotContains(t, reports[0].String(), "If no majority can run again")
 
 	for _, at := range []string{"15s", "17s", "19s", "21s"} {
 		story += strings.ReplaceAll(`
@@ -98,7 +98,7 @@ S2 AT raft.node: S2 lost leader S1 at term 2`, "AT", at)
 	reports, err = read(t, storyLogs(t, story)).Explain(logs.Options{})
 	require.NoError(t, err)
 	require.NotRegexp(t, "S1 became the leader|use members other than", reports[0].String())
-	require.Contains(t, reports[0].String(), "docs/recovery.md")
+	require.Regexp(t, "If no majority can run again.*docs/recovery.md", reports[0].String())
 	for _, c := range reports[0].Summary {
 		require.NotEqual(t, recording.Working, c.Status, c.Text)
 	}
@@ -124,4 +124,10 @@ func TestOnlyTheirOwnLogsShowThatMembersFollow(t *testing.T) {
 	require.False(t, isWorking, "the logs end with an error")
 	require.Contains(t, text, "is the error `run.sh: line 4: 71 Killed etcd`")
 	require.Contains(t, text, "check that its volume is mounted")
+}
+
+func TestAStartBeforeAFailedOneIsNotTheLast(t *testing.T) {
+	t.Parallel()
+	seen := seenIn(t, sample(t, "troubles/wal-damaged-3.4/*"), logs.Options{})
+	require.Regexp(t, "^etcd-1 started empty, at .*, and a later start failed", seen[0])
 }

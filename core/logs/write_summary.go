@@ -274,6 +274,7 @@ func (w *reportWriter) summariseMixing() []Claim {
 	if w.Cluster.HidesStops {
 		open = "tell who stopped, whether that was planned, or whose data needs repair"
 	}
-	const text = "%s %s the lines of several members, and some do not say who wrote them, so this report cannot %s."
-	return []Claim{w.claim(nil, text, wording.ListFiles(names), english.Choose(len(w.Cluster.MixedFiles), "has", "have"), open)}
+	const text = "%s may mix several members, or come from a host with a copy of another's data folder. " +
+		"Some lines do not say who wrote them, so this report cannot %s."
+	return []Claim{w.claim(nil, text, wording.ListFiles(names), open)}
 }

@@ -54,6 +54,7 @@ func For(v *wording.Voice) []Step {
 	if w.plan.needsLeader {
 		w.add(w.leaderSteps()...)
 		w.addRemedies(func(f *analysis.Finding) bool { return isUrgent(f) && f.Row != nil })
+		w.addCaution()
 		return w.steps
 	}
 	check, repair := w.repairSteps()

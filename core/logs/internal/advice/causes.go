@@ -62,6 +62,7 @@ func (w *adviser) insteadOfRepair(f *analysis.Finding, need cause.Need) []Step {
 		return []Step{w.compareHashes()}
 	case need == cause.MakeRoom && w.plan.repair != Compact:
 		step := fromTable(cause.CheckAlarm, w.Placeholders(f.Lines))
+		step.Text += " If the current keys fill the database, raise `--quota-backend-bytes` first."
 		step.general = followAlarmProcedure
 		return []Step{step}
 	case !need.IsAboutOwnData() || isAboutLost:
@@ -99,7 +100,7 @@ const followAlarmProcedure = "Follow the program's own procedure for this alarm,
 func (w *adviser) compareHashes() Step {
 	return Step{
 		Text: "Compare the members' data before you clear the alarm. `etcdctl alarm list` shows whether it is still on." + compareMembers +
-			" Only then is it safe to run `etcdctl alarm disarm`.",
+			" Run `etcdctl alarm disarm` only if the members agree.",
 		Link:    etcdDocs + "op-guide/data_corruption/",
 		general: followAlarmProcedure,
 	}

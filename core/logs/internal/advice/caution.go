@@ -10,30 +10,50 @@ import (
 )
 
 // compareMembers says how to check that the members agree. Hashes at the lowest revision would miss a member that has stopped short.
-const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json --cluster` must show one revision and one hash."
+const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json --cluster` must show one revision and one hash. " +
+	"Equal hashes don't prove that no write was lost."
 
-// addCaution adds cause.Caution if a member is down or has started empty, unless a step has it already.
+// addCaution adds cause.Caution if a member is down or has started empty, unless a step has it already. The question about an empty
+// start comes before any step that starts a member, because that start can overwrite the writes that the empty member has lost.
 func (w *adviser) addCaution() {
-	empty := analysis.Filter(w.members(), func(m *analysis.Member) bool { return m.LastStart() != nil && analysis.IsFirstStart(m.LastStart()) })
-	hasStopped := func(m *analysis.Member) bool {
-		return m.HasLog && !w.Cluster.IsRunning(m) || w.Cluster.EndsWithError(m)
+	kept := analysis.Filter(w.members(), func(m *analysis.Member) bool { return !isLost(m, w.plan.lost) })
+	empty := analysis.Filter(kept, func(m *analysis.Member) bool { return m.LastStart() != nil && analysis.IsFirstStart(m.LastStart()) })
+	hasFailed := w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
+	start := slices.IndexFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, cause.Caution) })
+	mayStart := (hasFailed || start >= 0) && w.plan.repair != Replace // That repair begins with its own check.
+	question := "Check that you meant " + wording.NamesOf(empty) + " to start empty. "
+	switch n := len(w.steps); {
+	case empty == nil:
+	case mayStart || slices.ContainsFunc(kept, w.isDown):
+		question += "That is right only for a new member or cluster. Otherwise a member that is down may have the only copy of some writes, " +
+			"so instead of the other steps, stop the clients' writes, " + w.holdStill()
+		w.add(Step{Text: question + cause.Caution, general: cause.AsItIs})
+		w.steps = slices.Insert(slices.Clone(w.steps[:n]), max(start, 0), w.steps[n:]...)
+	case n < stepsMax || start < 0:
+		w.add(Step{Text: question + "If not, stop the clients' writes: the data may be on a volume that is missing." + cause.Caution, general: cause.AsItIs})
 	}
-	if empty != nil && (len(w.steps) < stepsMax || !w.says(cause.Caution)) {
-		const text = " to start empty. If not, stop the clients' writes: the data may be on a volume that is missing."
-		w.add(Step{Text: "Check that you meant " + wording.NamesOf(empty) + text + cause.Caution, general: cause.AsItIs})
-	}
-	isDown := len(w.Cluster.MissingMembers()) > 0 || slices.ContainsFunc(w.Cluster.Members, hasStopped) ||
-		w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
+	isDown := hasFailed || slices.ContainsFunc(w.Cluster.Members, w.isDown) || slices.ContainsFunc(w.Cluster.Members, w.Cluster.EndsWithError)
 	if isDown && !w.says(cause.Caution) {
 		w.add(Step{Text: "Take care with the data of a member that is down." + cause.Caution, general: cause.AsItIs})
 	}
+}
+
+func (w *adviser) isDown(m *analysis.Member) bool {
+	return m.HasLog && !w.Cluster.IsRunning(m) || slices.Contains(w.Cluster.MissingMembers(), m)
+}
+
+// holdStill returns the end of a sentence that says what to do if a member has lost its data while another is down.
+func (w *adviser) holdStill() string {
+	return "start nothing, copy every data folder, and follow " + w.recovery() + "."
 }
 
 // addLastResort points to the manual if the cluster has no majority. Logs cannot show whether the missing members can return.
 func (w *adviser) addLastResort() {
 	isPlanned := len(w.Cluster.Shutdown) > 0 && len(w.Cluster.Findings) == 0
 	lacksFollowers := len(w.Cluster.Leaderships) > 0 && w.Cluster.HasTooFewFollowers()
-	if (w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless() || lacksFollowers) && !isPlanned && !w.says(manual) {
+	isStuck := w.Cluster.LacksMajority() || w.Cluster.EndsLeaderless() || lacksFollowers
+	isSaid := w.says(manual) && !w.says(w.holdStill()) // That sentence is about another case.
+	if isStuck && !isPlanned && !isSaid {
 		text := "If no majority can run again with its data, copy every data folder. Then follow " + w.recovery() + "."
 		w.add(Step{Text: text, Link: recoveryLink})
 	}

@@ -105,6 +105,8 @@ func (w *adviser) collectCommand() string {
 
 var separateLogs = Step{
 	Text: "Give each member's log as a file of its own, in place of the mixed one. One file also works if each line " +
-		"begins with its pod or host, as with `kubectl logs --prefix`. Until then, change no member's data folder.",
+		"begins with its pod or host, as with `kubectl logs --prefix`. Until then, change no member's data folder. " +
+		"If the file is already one host's log, compare the ids that the hosts log when they start. A host with another's id has a copy of " +
+		"that member's data folder: keep that host stopped until it has its own folder back, or has been added as a new member.",
 	general: cause.AsItIs,
 }

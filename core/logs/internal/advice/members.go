@@ -82,7 +82,7 @@ func (w *adviser) missingMemberAdvice() (all []Step) {
 func (w *adviser) bringBack(missing []*analysis.Member) Step {
 	voters, spare := len(w.Cluster.MembershipAt(w.Cluster.End).Voters), w.Cluster.SpareVotersAt(w.Cluster.End)
 	text := fmt.Sprintf("Bring back %s.", wording.NamesOf(missing))
-	const caution = cause.Caution + " If another member has come back empty or with older data, copy every data folder and start nothing."
+	caution := " But first find out whether another member has come back empty or with older data. If so, " + w.holdStill() + cause.Caution
 	switch {
 	case w.mayLackRestore(missing):
 		return w.checkRestore(missing)
@@ -98,6 +98,5 @@ func (w *adviser) bringBack(missing []*analysis.Member) Step {
 		text += " The cluster has no majority until then."
 	}
 	text += caution
-	more := " If one fails, run this report on its log."
-	return Step{Text: text + more, Link: recoveryLink, general: text}
+	return Step{Text: text + " If a start fails, run this report on that member's log.", Link: recoveryLink, general: text}
 }

@@ -16,6 +16,9 @@ const manual = "\"Recovering a cluster\" in Glassraft's manual (`docs/recovery.m
 
 // recovery names the procedure for a cluster that no safe repair can help.
 func (w *adviser) recovery() string {
+	if !w.IsEtcd() {
+		return "the program's own procedure for recovery"
+	}
 	if d, is := distributions[w.Cluster.Distribution()]; is {
 		return manual + " to choose the data, and then " + d.recovery.Text
 	}
@@ -141,10 +144,7 @@ func splitOf(an *analysis.Cluster) analysis.Split {
 func (w *adviser) leaderSteps() []Step {
 	intact := membersBesides(w.Cluster, w.plan.lost)
 	text := "See that the other members run."
-	isDown := func(m *analysis.Member) bool {
-		return m.HasLog && !w.Cluster.IsRunning(m) || slices.Contains(w.Cluster.MissingMembers(), m)
-	}
-	if down := analysis.Filter(w.intact(), isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
+	if down := analysis.Filter(w.intact(), w.isDown); len(down) > 0 && !isLost(nil, w.plan.lost) { // A server without an id may be one of them.
 		text = fmt.Sprintf("Start %s.", wording.NamesOf(down))
 	}
 	return []Step{{

@@ -209,7 +209,9 @@ func (w *adviser) force() []Step {
 func (w *adviser) compact() []Step {
 	return []Step{{
 		Text: fmt.Sprintf("Compact, defragment, and clear the alarm. This drops the old versions of all keys. Run `%s compact REVISION --physical` with the "+
-			"revision from the check, then `%s`, then `%[1]s alarm disarm`.", w.ask(), w.etcdctlForAll(w.intact(), "defrag --command-timeout 5m")),
+			"revision from the check, then `%s`, then `%[1]s alarm disarm`. If the alarm comes back soon, the current keys fill the database, "+
+			"and compacting again won't help: raise `--quota-backend-bytes` on all members, and then clear the alarm.",
+			w.ask(), w.etcdctlForAll(w.intact(), "defrag --command-timeout 5m")),
 		Link: etcdDocs + "op-guide/maintenance/#space-quota",
 	}}
 }
