@@ -32,7 +32,7 @@ func (w *reportWriter) writeSeen() {
 	})...)
 }
 
-// describeStart describes the last start of a member's raft. It says "last" only if the logs show no later process on its host.
+// describeStart describes the last start of a member's raft. It says "last" only if no process and no fatal error follows.
 func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim {
 	how := fmt.Sprintf("in term %d", start.Term)
 	if analysis.IsFirstStart(start) {
@@ -45,8 +45,8 @@ func (w *reportWriter) describeStart(m *analysis.Member, start *fact.Fact) Claim
 	if start.At > 0 {
 		how += ", at " + w.FormatTime(start.At, true)
 	}
-	later := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.HasRun() && p.From > start.At })
-	if i := slices.IndexFunc(later, func(p reading.Process) bool { return p.Starting && p.Failed() }); i >= 0 {
+	later := analysis.Filter(m.Processes, func(p reading.Process) bool { return p.To > start.At && (p.From > start.At || p.Failed()) })
+	if i := slices.IndexFunc(later, func(p reading.Process) bool { return p.From > start.At && p.Starting && p.Failed() }); i >= 0 {
 		return w.claim([]*fact.Fact{start, later[i].LastWords()}, "%s started %s, and a later start failed.", m.Name, how)
 	}
 	follows := func(p reading.Process) bool { return p.HasRun() && p.FirstLine > start.Line }

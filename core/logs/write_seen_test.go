@@ -131,3 +131,11 @@ func TestAStartBeforeAFailedOneIsNotTheLast(t *testing.T) {
 	seen := seenIn(t, sample(t, "troubles/wal-damaged-3.4/*"), logs.Options{})
 	require.Regexp(t, "^etcd-1 started empty, at .*, and a later start failed", seen[0])
 }
+
+// The error may be from a start that the log lacks, even on another server.
+func TestAFatalErrorAfterDaysOfSilenceProvesLittle(t *testing.T) {
+	t.Parallel()
+	all := plain(t, sample(t, "two-of-three-down/*"))
+	all[0].text += `{"level":"fatal","ts":"2026-12-26T01:40:31.784Z","msg":"discovery failed","error":"walpb: crc mismatch"}` + "\n"
+	require.NotRegexp(t, "etcd-1 last started|Replace etcd-1", explain(t, read(t, all), logs.Options{}))
+}

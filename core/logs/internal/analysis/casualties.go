@@ -59,7 +59,8 @@ func isOwnProcess(an *Cluster, p *reading.Process) bool {
 	if known != nil && (differ(known.Settings.PeerURLs, p.Settings.PeerURLs) || differ(known.Settings.ClientURLs, p.Settings.ClientURLs)) {
 		return false
 	}
-	return known != nil && hasSameAddress(known, p) || isMissedDuring(m, p)
+	isAtSameAddress := known != nil && hasSameAddress(known, p) && !p.FailsAfterSilence
+	return isAtSameAddress || isMissedDuring(m, p)
 }
 
 // lastProcessWithID returns a member's last process before a time that has logged its id, or nil.
