@@ -21,7 +21,7 @@ func everyReport(t *testing.T, o logs.Options) map[*logs.Report]string {
 	for _, l := range sample(t, "causes/*.log") {
 		inputs = append(inputs, []log{l})
 	}
-	for _, pattern := range []string{"testdata/*/truth.md", "testdata/*/*/truth.md"} {
+	for _, pattern := range []string{"testdata/*/truth.md", "testdata/*/*/truth.md", "testdata/*/*/notes.md"} {
 		truths, err := filepath.Glob(pattern)
 		require.NoError(t, err)
 		for _, truth := range truths {
