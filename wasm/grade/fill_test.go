@@ -127,8 +127,8 @@ func TestAWorkbookComesBackAsCSVWithoutFormulas(t *testing.T) {
 	require.Contains(t, book.Warnings[1], "comes back as CSV")
 }
 
-// shownAs returns a value after it has come back from a workbook in which it has a format, or the number of a built-in one.
-func shownAs(t testing.TB, settings, format, value string) string {
+// returnedAs returns a value after it has come back from a workbook in which it has a format, or the number of a built-in one.
+func returnedAs(t testing.TB, settings, format, value string) string {
 	id := format
 	if number, err := strconv.Atoi(format); err != nil || number == 0 {
 		id = "164"
@@ -142,34 +142,48 @@ func shownAs(t testing.TB, settings, format, value string) string {
 	return rows[1][2]
 }
 
-func TestAWorkbooksValuesComeBackAsItShowsThem(t *testing.T) {
+func TestAFormatHidesNothingOfAValue(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct{ format, value, want string }{
 		{"General", "7.2999999999999998", "7.3"},
 		{"General", "1.2345678E7", "12345678"},
 		{"General", "1234567890123456", "1234567890123456"},
 		{"000000", "417", "000417"},
-		{"2", "7", "7.00"},
-		{"0.0", "8.25", "8.3"},
-		{"0.0#;[Red]-0.0#", "-1.005", "-1.01"},
+		{`00\-0000`, "12345", "01-2345"},
+		{`000\-00\-0000`, "12345678", "012-34-5678"},
+		{`"S"0000`, "417", "S0417"},
+		{`"S"00`, "417", "S417"},
+		{"000000.00", "417", "000417"},
+		{"2", "1234567", "1234567"},
+		{"0", "9.4", "9.4"},
+		{"00", "9.4", "9.4"},
+		{"1", "0.33333333333333331", "0.333333333333333"},
+		{"0.0#;[Red]-0.0#", "-1.005", "-1.005"},
 		{"9", "0.57", "57%"},
-		{`[Blue]0.0" pts"_)`, "3", "3.0 pts"},
-		{`#,##0.00\ [$€-407]`, "1200.5", "1200.50 €"},
+		{"9", "0.855", "85.5%"},
+		{"0%", "-0.055", "-5.5%"},
+		{`[Magenta]0.0" pts"_)`, "300", "300"},
+		{`#,##0.00\ [$€-407]`, "1200.5", "1200.5"},
 		{"# ?/?", "2.5", "2.5"},
 		{"0.00E+00", "20230101", "20230101"},
 		{"@", "1.5", "1.5"},
 		{"14", "45658", "2025-01-01"},
-		{`DD\.MM\.YYYY\ HH:MM`, "45691.5625", "03.02.2025 13:30"},
-		{"[$-409]mmm d, yy h:mm AM/PM;@", "45691.5625", "Feb 3, 25 1:30 PM"},
-		{`yyyy"年"m"月"d"日"`, "45691", "2025年2月3日"},
-		{"45", "0.003125", "04:30"},
-		{"[h]:mm", "1.5", "1.5"},
-		{"[mm]:ss", "1.5", "1.5"},
-		{"mm:ss.0", "0.5", "0.5"},
+		{"14", "45691.5625", "2025-02-03 13:30:00"},
+		{"14", "9.4", "9.4"},
+		{"27", "45658", "2025-01-01"},
+		{"30", "45658", "2025-01-01"},
+		{"h:mm", "45691.5625", "2025-02-03 13:30:00"},
+		{"[$-409]mmm d, yy h:mm AM/PM;@", "45691.5625", "2025-02-03 13:30:00"},
+		{`yyyy"年"m"月"d"日"`, "45691", "2025-02-03"},
+		{"32", "0.5", "12:00:00"},
+		{"45", "0.003125", "00:04:30"},
+		{"46", "1.5", "36:00:00"},
+		{"[mm]:ss", "1.5", "36:00:00"},
+		{`m"m"ss"s"`, "0.0021", "00:03:01.44"},
 	} {
-		require.Equal(t, row.want, shownAs(t, "", row.format, row.value), row.format)
+		require.Equal(t, row.want, returnedAs(t, "", row.format, row.value), row.format)
 	}
-	require.Equal(t, "2029-01-02", shownAs(t, `<workbookPr date1904="1"/>`, "14", "45658"))
+	require.Equal(t, "2029-01-02", returnedAs(t, `<workbookPr date1904="1"/>`, "14", "45658"))
 }
 
 // FuzzNumberFormat checks that no format makes a number vanish or turn into a formula.
@@ -180,7 +194,7 @@ func FuzzNumberFormat(f *testing.F) {
 		if strings.Contains(format, "\x00") {
 			t.Skip("the styles are not a text")
 		}
-		shown := shownAs(t, "", format, strconv.FormatFloat(n, 'g', -1, 64))
+		shown := returnedAs(t, "", format, strconv.FormatFloat(n, 'g', -1, 64))
 		require.NotEmpty(t, shown)
 		require.NotEqual(t, "=", shown[:1])
 	})

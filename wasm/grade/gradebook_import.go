@@ -153,7 +153,7 @@ func (g *gradebook) warnings(book *table.Gradebook) (all []string) {
 func (g *gradebook) fillWarnings(filled *table.Filled) []string {
 	all := []string{exportAgain}
 	if filled.IsConverted {
-		all = append(all, say.Text("Your class list comes back as CSV in UTF-8, with the values that its cells show, but no formulas."))
+		all = append(all, say.Text("Your class list comes back as CSV in UTF-8, with the values of its cells, but no formats or formulas."))
 	}
 	var formulas []int
 	for _, row := range g.class.sheet {

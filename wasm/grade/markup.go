@@ -135,20 +135,21 @@ func htmlSheets(markup string) ([]sheet, error) {
 // markupRows returns the rows of a table in HTML or OpenDocument. It returns none if a link is outside of them.
 func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 	var b sheetBuilder
+	var cellStart tag
 	var cell, outside strings.Builder
 	spannedUntil := map[int]int{} // for each column, the last row that a cell from above covers
 	row, nextRow, column, nextColumn, inCell := 0, 1, 0, 0, false
 	for t := range tags(markup + "<" + rowTag + ">") {
 		opensCell := slices.Contains(cellTags, t.name)
 		if opensCell || t.name == rowTag || t.name == "/"+rowTag {
-			if !b.set(row, column, cell.String()) {
-				return nil, tooManyCellsError()
-			}
+			text := storedValue(cellStart, strings.TrimSpace(cell.String()))
+			b.setRepeated(row, column, cellStart.number("number-columns-repeated", 1), text)
 			cell.Reset()
-			inCell = opensCell
+			cellStart, inCell = t, opensCell
 		}
 		switch {
 		case t.name == rowTag:
+			b.repeatRow(row, nextRow)
 			row, nextRow, nextColumn = nextRow, nextRow+t.number("number-rows-repeated", 1), 0
 		case opensCell:
 			for row > 0 && spannedUntil[nextColumn] >= row {
@@ -167,6 +168,9 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 		} else {
 			outside.WriteString(t.content())
 		}
+	}
+	if b.cells > cellsMax {
+		return nil, tooManyCellsError()
 	}
 	if hasLink(outside.String(), resultWord) {
 		return nil, nil

@@ -20,17 +20,18 @@ type sheet = []sheetRow
 
 // sheetList collects the sheets of one file.
 type sheetList struct {
-	sheets []sheet
-	cells  int
+	sheets       []sheet
+	cells, bytes int
 }
 
-// add appends a sheet. It fails once all sheets together have more than cellsMax cells.
+// add appends a sheet. It fails once all sheets together have more than cellsMax cells, or repeat too much text.
 func (l *sheetList) add(rows sheet) error {
 	l.sheets = append(l.sheets, rows)
 	for _, row := range rows {
 		l.cells += len(row.cells)
+		l.bytes += len(strings.Join(row.cells, ""))
 	}
-	if l.cells > cellsMax {
+	if l.cells > cellsMax || l.bytes > 2*FileBytesMax {
 		return tooManyCellsError()
 	}
 	return nil
@@ -105,6 +106,24 @@ func (b *sheetBuilder) set(row, column int, text string) bool {
 	r.cells = append(r.cells, make([]string, missing)...)
 	r.cells[column] = text
 	return true
+}
+
+// setRepeated is like set, for count cells in a row. OpenDocument stores equal neighbours once.
+func (b *sheetBuilder) setRepeated(row, column, count int, text string) {
+	for i := 0; i < count && text != "" && b.cells <= cellsMax; i++ {
+		b.set(row, column+i, text)
+		b.cells += min(i, 1) * len(text) // Each byte of a copy counts as a cell, so that a small file can't fill the memory.
+	}
+}
+
+// repeatRow copies the latest row, if it has the number row, to the rows before end.
+func (b *sheetBuilder) repeatRow(row, end int) {
+	last := len(b.rows) - 1
+	isFilled := last >= 0 && b.rows[last].number == row
+	for next := row + 1; isFilled && next < end && b.cells <= cellsMax; next++ {
+		b.rows = append(b.rows, sheetRow{number: next, cells: b.rows[last].cells})
+		b.cells += len(strings.Join(b.rows[last].cells, ","))
+	}
 }
 
 // markFormula records that a cell has a formula, unless its row is still empty.

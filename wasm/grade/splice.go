@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -165,9 +166,11 @@ func padded(cells []string, width int) []string {
 	return append(cells, make([]string, max(width-len(cells), 0))...)
 }
 
+var negativeValue = regexp.MustCompile(`^-[\d.,:]+([eE][+-]?\d+)?%?$`)
+
 // asCell returns the cell of a workbook for CSV, in which a text could turn into a formula.
 func asCell(cell string) string {
-	if number.MatchString(cell) || cell == "-" { // Moodle writes a dash for no grade.
+	if negativeValue.MatchString(cell) || isPlaceholder(cell) {
 		return cell
 	}
 	return asID(cell)

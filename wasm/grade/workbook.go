@@ -4,10 +4,16 @@ import (
 	"cmp"
 	"html"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+)
+
+var (
+	annotation = regexp.MustCompile(`(?s)<office:annotation[ >].*?</office:annotation>`)
+	shownID    = regexp.MustCompile(`^(0\d+|\pL+-?\d+|\pL*\d+(-\d+)+)$`)
 )
 
 func (a *archive) isOpenDocument() bool {
@@ -31,7 +37,7 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 		return nil, err
 	}
 	list := sheetList{sheets: []sheet{}} // nil would mean that it is no spreadsheet
-	for _, part := range strings.Split(markup, "<table:table ")[1:] {
+	for _, part := range strings.Split(annotation.ReplaceAllString(markup, ""), "<table:table ")[1:] {
 		rows, err := markupRows(part, "table-row", "table-cell", "covered-table-cell")
 		if err != nil {
 			return nil, err
@@ -43,18 +49,24 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 	return list.sheets, nil
 }
 
+// storedValue returns the value in the attributes of an OpenDocument cell, whose text may be rounded. Without one, it returns the text.
+func storedValue(cell tag, text string) string {
+	kind, value := cell.attribute("value-type"), cell.attribute("value")
+	isID := shownID.MatchString(text) && strings.HasSuffix(strings.ReplaceAll(text, "-", ""), value)
+	if kind == "string" || value != "" && isID || hasLink(text, resultWord) {
+		return text
+	}
+	date := strings.Replace(cell.attribute("date-value"), "T", " ", 1)
+	duration := strings.NewReplacer("PT", "", "H", ":", "M", ":", "S", "").Replace(cell.attribute("time-value"))
+	return cmp.Or(date, duration, numberFormat{isPercentage: kind == "percentage"}.text(value, time.Time{}), text)
+}
+
 // worksheets returns the sheets of an .xlsx file.
 func (a *archive) worksheets() ([]sheet, error) {
-	markup, err := a.text("xl/sharedStrings.xml")
-	if err != nil {
-		return nil, err
-	}
-	styles, err := a.text("xl/styles.xml")
-	if err != nil {
-		return nil, err
-	}
-	settings, err := a.text("xl/workbook.xml")
-	if err != nil {
+	markup, stringsErr := a.text("xl/sharedStrings.xml")
+	styles, stylesErr := a.text("xl/styles.xml")
+	settings, settingsErr := a.text("xl/workbook.xml")
+	if err := cmp.Or(stringsErr, stylesErr, settingsErr); err != nil {
 		return nil, err
 	}
 	book := workbook{sharedStrings(markup), numberFormats(styles), time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)}
@@ -93,19 +105,16 @@ type workbook struct {
 
 // numberFormats returns the format of each style.
 func numberFormats(styles string) map[string]numberFormat {
-	byID, byStyle := map[string]numberFormat{}, map[string]numberFormat{}
-	for id, code := range builtInFormats {
-		byID[id] = parseNumberFormat(code)
-	}
+	codes, byStyle := map[string]string{}, map[string]numberFormat{}
 	isInList := false
 	for t := range tags(styles) {
 		switch {
 		case t.name == "numfmt":
-			byID[t.attribute("numFmtId")] = parseNumberFormat(t.attribute("formatCode"))
+			codes[t.attribute("numFmtId")] = t.attribute("formatCode")
 		case t.name == "cellxfs" || t.name == "/cellxfs":
 			isInList = t.name == "cellxfs"
 		case t.name == "xf" && isInList:
-			byStyle[strconv.Itoa(len(byStyle))] = byID[t.attribute("numFmtId")]
+			byStyle[strconv.Itoa(len(byStyle))] = parseNumberFormat(t.attribute("numFmtId"), codes[t.attribute("numFmtId")])
 		}
 	}
 	return byStyle
@@ -176,7 +185,9 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			if i, err := strconv.Atoi(value); err == nil && cell.attribute("t") == "s" && i >= 0 && i < len(w.shared) {
 				value = w.shared[i]
 			} else if cmp.Or(cell.attribute("t"), "n") == "n" {
-				value = w.formats[cell.attribute("s")].show(value, w.epoch)
+				value = w.formats[cmp.Or(cell.attribute("s"), "0")].text(value, w.epoch)
+			} else if cell.attribute("t") == "b" {
+				value = strings.NewReplacer("0", "FALSE", "1", "TRUE").Replace(value)
 			}
 			*textLeft -= len(value)
 			if *textLeft < 0 {
