@@ -2,6 +2,7 @@ package grade
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -45,6 +46,8 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 	for _, rows := range slices.DeleteFunc(sheets, func(rows sheet) bool { return len(rows) == 0 }) {
 		k.sheets++
 		switch c := classColumns(rows); {
+		case c.hasSecondList():
+			return nil, errSideBySide
 		case k.columns == nil:
 			k.columns, k.sheet = c, rows
 			for _, row := range rows[:len(rows)-len(c.rows)] {
@@ -72,6 +75,38 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 		r.note(table.AboutClass, false, say.Fill("The row “{name}” has no number, id or address, so it is not taken for a student.", quoted(text)))
 	}
 	return k, nil
+}
+
+var errSideBySide = say.Error("it has two lists side by side, so a grade could go to the wrong student; put one list below the other")
+
+// hasSecondList reports whether the column of names, or else of ids or addresses, comes again with other students.
+func (c *columns) hasSecondList() bool {
+	first := slices.IndexFunc(c.roles, role.isName)
+	if first < 0 {
+		first = slices.IndexFunc(c.roles, role.identifies)
+	}
+	for second := first + 2; first >= 0 && second < len(c.roles); second++ {
+		repeats := func(offset int) bool {
+			return c.heading(first+offset) != "" && strings.EqualFold(c.heading(first+offset), c.heading(second+offset))
+		}
+		isSynonym := c.roles[first] == c.roles[second] && (repeats(-1) || repeats(1))
+		if (repeats(0) || isSynonym) && c.namesOthers(first, second) {
+			return true
+		}
+	}
+	return false
+}
+
+// namesOthers reports whether most cells of the second column differ from the first, and from each other. A tutor's name repeats.
+func (c *columns) namesOthers(first, second int) bool {
+	rows := slices.DeleteFunc(slices.Clone(c.rows), func(row sheetRow) bool { return isPlaceholder(row.cell(second)) })
+	others := map[string]bool{}
+	for _, row := range rows {
+		if sortedWords(row.cell(first)) != sortedWords(row.cell(second)) {
+			others[row.cell(second)] = true
+		}
+	}
+	return 2*len(others) > len(rows)
 }
 
 // readSheets returns the sheets of a file of any kind.
@@ -258,7 +293,8 @@ func (r *reader) findClass(files []File, entries []entry) (found []File, rest []
 		}
 		const studentsMin = 2
 		k, err := newReader(r.Settings).readClass(f, nil)
-		if err == nil && findHeader(sheet{{cells: k.header}}) == 0 && len(k.students) >= studentsMin {
+		isList := err == nil && findHeader(sheet{{cells: k.header}}) == 0 && len(k.students) >= studentsMin
+		if isList || errors.Is(err, errSideBySide) {
 			found = append(found, f)
 		}
 	}

@@ -302,3 +302,33 @@ func FuzzFill(f *testing.F) {
 		require.Empty(t, fill(string(first.Content)).Changes)
 	})
 }
+
+func TestTwoListsSideBySideAreRefused(t *testing.T) {
+	t.Parallel()
+	for name, class := range map[string]string{
+		"below titles":     "Monday,,,,Thursday\nID,Name,HW,,ID,Name,HW\n7011,Kim Lee,,,7021,Sam Roe,\n7012,Jo Doe,,,7022,Al Poe,\n",
+		"a short list":     "Name,HW,NAME,HW\nKim Lee,,Sam Roe,\nJo Doe,,,\nAl Poe,,,\n",
+		"only ids":         "学号,HW,学号,HW\n7011,,7021,\n7012,,7022,\n",
+		"other headings":   "Name,HW,Student,HW\nKim Lee,,Sam Roe,\n",
+		"unknown headings": "Kennitala,Nafn,HW,Kennitala,Nafn,HW\n770011,Kim Lee,,770021,Sam Roe,\n770012,Jo Doe,,770022,Al Poe,\n",
+	} {
+		_, err := grade.Grade(grade.Input{Class: files("class.csv", class)})
+		require.ErrorContains(t, err, "side by side", name)
+		_, err = grade.Grade(grade.Input{Results: files("class.csv", class), FindsClass: true})
+		require.ErrorContains(t, err, "side by side", name)
+	}
+}
+
+func TestOneListMayRepeatAHeading(t *testing.T) {
+	t.Parallel()
+	for name, class := range map[string]string{
+		"the names again": "ID,Name,HW,ID,Name\n7011,Sam Roe,,7011,\"Roe, Sam\"\n",
+		"two addresses":   "Email,Name,HW,Email\ns@example.edu,Sam Roe,,r@example.org\n",
+		"two ids":         "ID,Name,HW,ID\n7011,Sam Roe,,sroe\n",
+		"two scripts":     "Name,HW,姓名\nSam Roe,,罗山\n",
+		"a tutor":         "Name,HW,Name\nSam Roe,,Al Poe\nKim Lee,,Al Poe\n",
+		"an empty half":   "Name,HW,Name,Lab\nSam Roe,,,\n",
+	} {
+		require.Len(t, filledIn(t, class, "HW", "1").Filled.Changes, 1, name)
+	}
+}
