@@ -271,13 +271,10 @@ func (k *class) platform() string {
 }
 
 // keptColumns returns the columns that a gradebook copies from the class list.
-func (k *class) keptColumns() (list []int) {
-	for i, r := range k.roles {
-		if r.identifies() || k.isCanvas && i <= slices.Index(k.header, "Section") {
-			list = append(list, i)
-		}
-	}
-	return list
+func (k *class) keptColumns() []int {
+	return k.where(func(i int, r role) bool {
+		return r.identifies() || k.isCanvas && i <= slices.Index(k.header, "Section")
+	})
 }
 
 // findClass returns the class list among the files that were dropped with the results, and the other entries. That is the only file outside all

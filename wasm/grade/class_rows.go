@@ -151,13 +151,11 @@ func (k *class) isSameStudent(a, b sheetRow) bool {
 }
 
 // personalColumns returns the columns in which each student has a value of their own.
-func (k *class) personalColumns() (list []int) {
-	for i, r := range k.roles {
-		if r.identifies() || slices.Contains(k.logins, i) || i == 0 && k.countsRows(i) {
-			list = append(list, i)
-		}
-	}
-	return list
+func (k *class) personalColumns() []int {
+	isNumbered := k.countsRows(0)
+	return k.where(func(i int, r role) bool {
+		return r.identifies() || slices.Contains(k.logins, i) || i == 0 && isNumbered
+	})
 }
 
 // takeLabel records a row that is not a student.

@@ -127,9 +127,13 @@ func (c *columns) countsRows(i int) bool {
 func (c *columns) has(matches func(role) bool) bool { return slices.ContainsFunc(c.roles, matches) }
 
 // unknownWith returns the columns without a role in which most cells match.
-func (c *columns) unknownWith(matches func(cell string) bool) (list []int) {
+func (c *columns) unknownWith(matches func(cell string) bool) []int {
+	return c.where(func(i int, r role) bool { return r == roleNone && !isAboutOthers(c.heading(i)) && c.mostly(i, matches) })
+}
+
+func (c *columns) where(matches func(column int, r role) bool) (list []int) {
 	for i, r := range c.roles {
-		if r == roleNone && !isAboutOthers(c.heading(i)) && c.mostly(i, matches) {
+		if matches(i, r) {
 			list = append(list, i)
 		}
 	}
@@ -138,13 +142,16 @@ func (c *columns) unknownWith(matches func(cell string) bool) (list []int) {
 
 // mostly reports whether most cells of a column match.
 func (c *columns) mostly(i int, matches func(cell string) bool) bool {
-	count := 0
+	return 2*c.count(i, matches) > len(c.rows)
+}
+
+func (c *columns) count(i int, matches func(cell string) bool) (count int) {
 	for _, row := range c.rows {
 		if matches(row.cell(i)) {
 			count++
 		}
 	}
-	return 2*count > len(c.rows)
+	return count
 }
 
 func isShortValue(cell string) bool {
@@ -191,15 +198,8 @@ func (r *reader) findColumns(source string, rows []sheetRow) *columns {
 // Google's user names are addresses.
 func (c *columns) checkRoles() {
 	for i, r := range c.roles {
-		values, addresses := 0, 0
-		for _, row := range c.rows {
-			if row.cell(i) != "" {
-				values++
-			}
-			if looksLikeAddress(row.cell(i)) {
-				addresses++
-			}
-		}
+		values := c.count(i, func(cell string) bool { return cell != "" })
+		addresses := c.count(i, looksLikeAddress)
 		switch {
 		case !r.identifies():
 		case values == 0, r == roleMail && addresses == 0:
@@ -302,23 +302,21 @@ func (c *columns) findNamesOfResults() {
 
 // describe says which columns identify a student.
 func (c *columns) describe() string {
-	labels := func(matches func(role) bool) (list []string) {
+	var parts []string
+	add := func(template say.Text, matches func(role) bool) {
+		var list []string
 		for i, r := range c.roles {
 			if matches(r) {
 				list = append(list, say.Fill("“{heading}”", say.Verbatim(c.label(i))))
 			}
 		}
-		return list
-	}
-	var parts []string
-	add := func(template say.Text, list []string) {
 		if len(list) > 0 {
 			parts = append(parts, say.Fill(template, say.List(list)))
 		}
 	}
-	add("the name comes from {columns}", labels(role.isName))
-	add("the id comes from {columns}", labels(func(r role) bool { return r == roleID }))
-	add("the address comes from {columns}", labels(func(r role) bool { return r == roleMail }))
+	add("the name comes from {columns}", role.isName)
+	add("the id comes from {columns}", func(r role) bool { return r == roleID })
+	add("the address comes from {columns}", func(r role) bool { return r == roleMail })
 	return say.Join("{first}; {second}", parts...)
 }
 
@@ -348,13 +346,10 @@ func (c *columns) student(row sheetRow) (s student) {
 
 // unlabelled returns the short cells of a row whose columns have no role, and don't ask about somebody else.
 func (c *columns) unlabelled(row sheetRow) string {
-	var cells []string
-	for i, r := range c.roles {
-		if r == roleNone && isShortValue(row.cell(i)) && !isAboutOthers(c.heading(i)) {
-			cells = append(cells, row.cell(i))
-		}
-	}
-	return strings.Join(cells, "\t")
+	short := c.where(func(i int, r role) bool {
+		return r == roleNone && isShortValue(row.cell(i)) && !isAboutOthers(c.heading(i))
+	})
+	return strings.Join(row.filled(short), "\t")
 }
 
 // standIn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.

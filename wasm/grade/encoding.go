@@ -135,15 +135,11 @@ func guessEncoding(content []byte, names []string) (best string, rivals []string
 
 // sampleOf returns the first cells of a file that aren't ASCII, one on each line. No encoding uses the separators inside a character.
 func sampleOf(content []byte) (sample []byte) {
-	for len(content) > 0 && len(sample) < sampleBytesMax {
-		end := slices.IndexFunc(content, func(c byte) bool { return strings.IndexByte(",;\t\r\n\"<>/", c) >= 0 })
-		if end < 0 {
-			end = len(content)
-		}
-		if cell := content[:end]; slices.Max(append([]byte{0}, cell...)) >= utf8.RuneSelf {
+	isSeparator := func(r rune) bool { return strings.ContainsRune(",;\t\r\n\"<>/", r) }
+	for cell := range bytes.FieldsFuncSeq(content, isSeparator) {
+		if len(sample) < sampleBytesMax && slices.Max(cell) >= utf8.RuneSelf {
 			sample = append(append(sample, cell[:min(len(cell), sampleBytesMax)]...), '\n')
 		}
-		content = content[min(end+1, len(content)):]
 	}
 	return sample
 }

@@ -157,18 +157,14 @@ func textSheets(text string) ([]sheet, error) {
 
 // looksLikeSheet tells a table from a letter with commas in it: it has a header, or several links in rows of one width.
 func looksLikeSheet(rows []sheetRow) bool {
-	widths := map[int]int{}
+	widths, most := map[int]int{}, 0
 	for _, row := range rows {
 		if len(row.cells) > 1 && row.hasResult() {
 			widths[len(row.cells)]++
+			most = max(most, widths[len(row.cells)])
 		}
 	}
-	for _, count := range widths {
-		if count > 1 || findHeader(rows) >= 0 {
-			return true
-		}
-	}
-	return false
+	return most > 1 || most == 1 && findHeader(rows) >= 0
 }
 
 // separators are those among which parseCSV guesses. Names have commas more often than semicolons, so the earlier one wins a tie.

@@ -39,10 +39,7 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 	list := sheetList{sheets: []sheet{}} // nil would mean that it is no spreadsheet
 	for _, part := range strings.Split(annotation.ReplaceAllString(markup, ""), "<table:table ")[1:] {
 		rows, err := markupRows(part, "table-row", "table-cell", "covered-table-cell")
-		if err != nil {
-			return nil, err
-		}
-		if err := list.add(rows); err != nil {
+		if err := cmp.Or(err, list.add(rows)); err != nil {
 			return nil, err
 		}
 	}
@@ -77,19 +74,13 @@ func (a *archive) worksheets() ([]sheet, error) {
 	slices.SortStableFunc(files, func(a, b File) int { return cmp.Compare(len(a.Name), len(b.Name)) }) // sheet2 before sheet10
 	list, textLeft := sheetList{sheets: []sheet{}}, FileBytesMax
 	for _, f := range files {
-		markup, err := readText(f)
-		if err != nil {
-			return nil, err
-		}
-		relationships, err := a.text("xl/worksheets/_rels/" + path.Base(f.Name) + ".rels")
-		if err != nil {
+		markup, sheetErr := readText(f)
+		relationships, linksErr := a.text("xl/worksheets/_rels/" + path.Base(f.Name) + ".rels")
+		if err := cmp.Or(sheetErr, linksErr); err != nil {
 			return nil, err
 		}
 		rows, err := book.worksheetRows(markup, hyperlinks(markup, relationships), &textLeft)
-		if err != nil {
-			return nil, err
-		}
-		if err := list.add(rows); err != nil {
+		if err := cmp.Or(err, list.add(rows)); err != nil {
 			return nil, err
 		}
 	}
@@ -190,9 +181,6 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 				value = strings.NewReplacer("0", "FALSE", "1", "TRUE").Replace(value)
 			}
 			*textLeft -= len(value)
-			if *textLeft < 0 {
-				return nil, errBomb
-			}
 			text.WriteString(value)
 		case "/c":
 			if text.Len() == 0 && cell.attribute("t") != "str" { // A formula whose value was not saved is not an empty cell.
@@ -201,9 +189,6 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			link := links[cell.attribute("r")]
 			delete(links, cell.attribute("r"))
 			*textLeft -= len(link)
-			if *textLeft < 0 {
-				return nil, errBomb
-			}
 			if hasLink(link, resultWord) {
 				text.WriteString(" " + link)
 			}
@@ -214,6 +199,9 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 				b.markFormula(row, column)
 			}
 			text.Reset()
+		}
+		if *textLeft < 0 {
+			return nil, errBomb
 		}
 	}
 	return b.rows, nil
