@@ -102,6 +102,43 @@ func TestTheTeachersOwnFileIsFilledIn(t *testing.T) {
 	require.Equal(t, "\ufeffsource,student,name\nKim Lee.txt,008,Kim Lee\n", string(content))
 }
 
+// Pressing the button takes the focus from the points, which starts the grading. That may end before or after the click does.
+func TestSlowTheFirstClickSavesThePointsJustTyped(t *testing.T) {
+	t.Parallel()
+	const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n"
+	for name, isHeld := range map[string]bool{"a quick click": false, "a long click": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := openPage(t)
+			p.Resize(t, 1920, 1400, false) // The dialog has room to grow.
+			evaluate[any](p, `(() => {
+				const dataTransfer = new DataTransfer();
+				dataTransfer.items.add(new File([`+quoted(t, homework+"result\n  campaign 1\n")+`], "Kim Lee.txt"));
+				dataTransfer.items.add(new File([`+quoted(t, homework)+`], "homework.txt"));
+				dataTransfer.items.add(new File(["Name,HW\nKim Lee,\nSam Roe,\n"], "class.csv"));
+				document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+			})()`)
+			p.WaitUntil(t, query(testID("grades-offered"))+" !== null")
+			p.press("grade-against-0")
+			p.WaitUntil(t, "document.activeElement === "+query(testID("grade-fill-column-0")))
+			p.choose("grade-fill-column-0", "0")
+			p.WaitUntil(t, query(testID("fill-status"))+".textContent.includes('choose the points')")
+			p.focus(testID("grade-fill-points-0"))
+			p.keys("12")
+
+			button := p.box(testID("grade-save-filled")).at(0.5, 0.5)
+			_, content := p.Download(t, func() {
+				p.hold(button)
+				if isHeld {
+					p.WaitUntil(t, query(testID("fill-change"))+" !== null")
+				}
+				p.release(button)
+			})
+			require.Equal(t, "Name,HW\nKim Lee,12\nSam Roe,\n", string(content))
+		})
+	}
+}
+
 func TestSlowAZipAmongLogsIsNotGraded(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)

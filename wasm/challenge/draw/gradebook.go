@@ -28,7 +28,7 @@ func drawGradesWithClass(b *ui.Builder, m *app.Model) {
 		drawChanges(b, book.Filled.Changes)
 	} else {
 		box := drawImportWarnings(b, "Or save a new gradebook. Before you import it:", book.Warnings)
-		drawSaveButton(b, box, action.SaveGradebook, "Save the gradebook", "", g.CanSave())
+		drawGradesButton(b, box, action.SaveGradebook, "", "Save the gradebook", "")
 	}
 	drawGradebook(b, book)
 	drawGradeInputs(b, m)

@@ -48,7 +48,7 @@ func GradesDialog(b *ui.Builder, m *app.Model) {
 			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
 		}
 		if hasRows {
-			drawSaveButton(b, "card.ends", action.SaveGrades, ui.Either(hasBook, "Save the results", "Save as CSV"), ui.When(!hasBook, "primary"), g.CanSave())
+			drawGradesButton(b, "card.ends", action.SaveGrades, "", ui.Either(hasBook, "Save the results", "Save as CSV"), ui.When(!hasBook, "primary"))
 		}
 		if hasBook {
 			drawSaveButton(b, "card.ends", action.SaveFilled, "Save your file", "primary", g.CanSaveFilled())

@@ -217,6 +217,7 @@ func TestTheTeachersFileIsSavedOnceItsChangesAreShown(t *testing.T) {
 	book := &table.Gradebook{Titles: []string{"One", "Two"}, Columns: []table.Column{{Name: "HW", Points: "10"}}}
 	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
 	require.Empty(t, p.click("grade-save-filled"), "no column is chosen")
+	require.Equal(t, "true", scenetest.Attr(p.has("grade-save-filled")[0], "aria-disabled"))
 	p.choose("grade-fill-column-1", "0")
 	require.Equal(t, "10", scenetest.Attr(p.has("grade-fill-points-1")[0], "placeholder"))
 	require.Equal(t, []table.Fill{{}, {Column: "HW", Points: "2,5"}}, p.choose("grade-fill-points-1", "2,5").Fills)
@@ -226,7 +227,21 @@ func TestTheTeachersFileIsSavedOnceItsChangesAreShown(t *testing.T) {
 	require.Len(t, p.has("fill-change"), 1)
 	require.Contains(t, p.click("grade-save-filled"), browser.Download{Name: "class-graded.csv", Type: "application/octet-stream", Bytes: []byte{0xff}})
 	require.NoError(t, p.Update(app.Grading{}))
-	require.Equal(t, "true", scenetest.Attr(p.has("grade-save-filled")[0], "aria-disabled"))
+	require.Empty(t, p.click("grade-save-filled"), "it waits for the worker")
+	book.Filled.Content = []byte("new")
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
+	require.Contains(t, p.Window.TakeRequests(), browser.Download{Name: "class-graded.csv", Type: "application/octet-stream", Bytes: []byte("new")})
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
+	require.Empty(t, p.Window.TakeRequests(), "one click saves once")
+
+	p.choose("grade-fill-column-1", "0")
+	p.choose("grade-fill-points-1", "many")
+	p.click("grade-save-filled")
+	book.Filled.Problem = "that is not a number"
+	p.show(table.Table{Rows: []table.Row{{}}, Gradebook: book})
+	require.Empty(t, p.Window.TakeRequests())
+	require.Empty(t, p.click("grade-save-filled"))
+	require.Contains(t, p.has("fill-status")[0].Text, "not a number")
 }
 
 func TestNoFileIsOlderThanTheLatestChoice(t *testing.T) {
@@ -237,10 +252,10 @@ func TestNoFileIsOlderThanTheLatestChoice(t *testing.T) {
 	p.choose("grade-fill-column-0", "0")
 	for _, button := range []string{"grade-save", "grade-save-book", "grade-save-assigned", "grade-save-filled"} {
 		require.Empty(t, p.click(button), button)
-		require.Equal(t, "true", scenetest.Attr(p.has(button)[0], "aria-disabled"), button)
 	}
 
 	require.NoError(t, p.Update(app.Graded{Error: "Its worker did not start."}))
+	require.Empty(t, p.Window.TakeRequests(), "a failure saves nothing")
 	require.Equal(t, grades.None, p.has("grade-fill-column-0")[0].Value, "the menu shows what the files have")
 	require.Len(t, p.click("grade-save-book"), 1)
 }

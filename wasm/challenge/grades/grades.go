@@ -30,6 +30,7 @@ type Model struct {
 	Picked string
 
 	answered   *table.Answer // Table without the choices that the worker has yet to take
+	waiting    func()        // saves the file that the teacher asked for while the worker was grading; may be nil
 	dialogs    *dialog.Model
 	window     *browser.Window
 	challenges *game.Model
@@ -63,7 +64,7 @@ func (m *Model) IsOpen() bool { return m.dialogs.Shows(dialog.Grades) }
 // ShowProgress shows which fraction of the results is graded. At 0, it opens the dialog.
 func (m *Model) ShowProgress(fraction float64) {
 	if fraction == 0 && !m.IsOpen() {
-		m.Table, m.answered = nil, nil // These results replace the earlier ones.
+		m.Table, m.answered, m.waiting = nil, nil, nil // These results replace the earlier ones.
 		m.open()
 	}
 	m.Busy, m.Percent, m.Error = true, int(100*fraction), ""
@@ -71,6 +72,8 @@ func (m *Model) ShowProgress(fraction float64) {
 
 // Show shows the worker's table, or why there is no new one.
 func (m *Model) Show(answer []byte, failure string) error {
+	save := m.waiting
+	m.waiting = nil
 	m.Busy, m.Error = false, failure
 	if failure != "" {
 		m.Table = m.answered // The menus must not show a choice that the saved files lack.
@@ -80,6 +83,9 @@ func (m *Model) Show(answer []byte, failure string) error {
 	m.Table, m.Next = m.answered, 0
 	err := json.Unmarshal(answer, m.Table)
 	m.findOwn()
+	if err == nil && save != nil {
+		save()
+	}
 	return err
 }
 
@@ -179,21 +185,37 @@ func (m *Model) saveGradebook() {
 }
 
 func (m *Model) canSaveAssigned() bool {
-	return m.canSaveGradebook() && m.Table.Gradebook.Assigned != ""
+	return m.hasGradebook() && m.Table.Gradebook.Assigned != ""
 }
 
 func (m *Model) saveAssigned() {
 	m.window.Send(browser.Download{Name: "assigned.csv", Type: "text/csv", Bytes: []byte(m.Table.Gradebook.Assigned)})
 }
 
-// CanSave reports whether the table includes the teacher's latest choice.
-func (m *Model) CanSave() bool { return m.hasTable() && !m.Busy }
+// whenGraded returns an action that saves a file, if there is one, once it includes the teacher's latest choice. A click on a button
+// can itself start the grading, because it takes the focus from the field with the points.
+func (m *Model) whenGraded(exists func() bool, save func()) func(string) error {
+	saveNow := func() {
+		if exists() {
+			save()
+		}
+	}
+	return action.Simple(func() {
+		if m.Busy {
+			m.waiting = saveNow
+			return
+		}
+		saveNow()
+	})
+}
 
-func (m *Model) canSaveGradebook() bool { return m.CanSave() && m.hasGradebook() }
-
-// CanSaveFilled reports whether the teacher's own file is filled in as the dialog shows it.
+// CanSaveFilled reports whether the teacher has chosen a column. The points may still be in their field, unknown to the model.
 func (m *Model) CanSaveFilled() bool {
-	if !m.canSaveGradebook() {
+	return m.hasGradebook() && (m.Busy || m.Table.Gradebook.Filled != nil)
+}
+
+func (m *Model) hasFilled() bool {
+	if !m.hasGradebook() {
 		return false
 	}
 	filled := m.Table.Gradebook.Filled
@@ -206,7 +228,7 @@ func (m *Model) saveFilled() {
 }
 
 func (m *Model) clear() {
-	m.Table, m.answered = nil, nil
+	m.Table, m.answered, m.waiting = nil, nil, nil
 	m.Busy, m.Error, m.Picked = false, "", ""
 	m.findOwn()
 	m.window.Send(browser.ForgetResults{})
@@ -222,10 +244,10 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.GradeAgainstOwn, Help: "Grade the results against this challenge", Enabled: m.IsOpen, Do: action.IntArg(m.useOwn)},
 		{ID: action.GradeAgainstLink, Help: "Grade the results against the challenge in this link", Enabled: m.IsOpen, Do: func(string) error { return m.useLink() }},
 		{ID: action.OpenGraded, Help: "Open this result", Enabled: m.hasTable, Do: action.IntArg(m.openResult)},
-		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.CanSave, Do: action.Simple(m.save)},
-		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.canSaveGradebook, Do: action.Simple(m.saveGradebook)},
-		{ID: action.SaveAssigned, Help: "Save the matches that you made by hand", Enabled: m.canSaveAssigned, Do: action.Simple(m.saveAssigned)},
-		{ID: action.SaveFilled, Help: "Save your class list with the scores in it", Enabled: m.CanSaveFilled, Do: action.Simple(m.saveFilled)},
+		{ID: action.SaveGrades, Help: "Save the table for a spreadsheet program", Enabled: m.hasTable, Do: m.whenGraded(m.hasTable, m.save)},
+		{ID: action.SaveGradebook, Help: "Save the gradebook for your learning platform", Enabled: m.hasGradebook, Do: m.whenGraded(m.hasGradebook, m.saveGradebook)},
+		{ID: action.SaveAssigned, Help: "Save the matches that you made by hand", Enabled: m.canSaveAssigned, Do: m.whenGraded(m.canSaveAssigned, m.saveAssigned)},
+		{ID: action.SaveFilled, Help: "Save your class list with the scores in it", Enabled: m.CanSaveFilled, Do: m.whenGraded(m.hasFilled, m.saveFilled)},
 		{ID: action.ClearGrades, Help: "Forget these results and challenges", Enabled: m.IsOpen, Do: action.Simple(m.clear)},
 	}, m.choiceActions()...)
 }
