@@ -117,3 +117,30 @@ func TestLessonsOfRelease5KeepTheirTries(t *testing.T) {
 	t.Parallel()
 	requireLessonsPlayAsBefore(t, "release5", 6, ".tries", triesOf)
 }
+
+// partsOf plays the open lesson to its end. It returns the parts of the table that the lesson has, and what each step points out.
+func partsOf(t *testing.T, m *app.Model) string {
+	m.Appearance.ReducedMotion = true
+	topics := m.Lessons.Player().Topics()
+	lines := []string{fmt.Sprintf("logs=%t state-machines=%t requests=%t progress=%t\n", topics.Logs, topics.StateMachines, topics.Clients, topics.Progress)}
+	for {
+		p := m.Lessons.Player()
+		if show, has := p.Show(); has {
+			lines = append(lines, fmt.Sprintln(p.Step(), show))
+		}
+		switch {
+		case p.Cursor() == p.Len():
+			return strings.Join(slices.Compact(lines), "")
+		case m.Lessons.IsAsking() || m.Lessons.WaitsForOption():
+			pagetest.Act(t, m, action.LessonChoose, "0")
+		default:
+			pagetest.Act(t, m, action.LessonContinue, "")
+		}
+	}
+}
+
+// NAME.parts has what partsOf returned in release 6.
+func TestLessonsOfRelease6ShowAndHideTheSameParts(t *testing.T) {
+	t.Parallel()
+	requireLessonsPlayAsBefore(t, "release6", 4, ".parts", partsOf)
+}

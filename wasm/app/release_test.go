@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
@@ -20,8 +21,8 @@ import (
 	"glassraft/web"
 )
 
-// frozen reads something that an earlier release wrote. Releases 1 to 5 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d and
-// 7ad89ac1.
+// frozen reads something that an earlier release wrote. Releases 1 to 6 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
+// 7ad89ac1 and 8e2614a6.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
@@ -59,6 +60,32 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 	}
 	require.Contains(t, pagetest.Buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Current), "open-lesson")
 	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Lessons.Player().Text())
+}
+
+// stopsAhead presses Next up to the end of the branch. It returns the number and the fingerprint of each event at which the page stands.
+func stopsAhead(x *pagetest.Tab) string {
+	x.Appearance.ReducedMotion = true
+	var stops strings.Builder
+	for {
+		h := x.Session.History()
+		fmt.Fprintf(&stops, "%d %016x\n", x.Session.Frame.Event, h.Fingerprint(h.At()))
+		if x.Session.Frame.Event == x.Session.Total() {
+			return stops.String()
+		}
+		x.Act(action.Next)
+	}
+}
+
+// The run has an election, a write and a crash of the leader. It was made with Next, and saved after going Back.
+// kept.stops has what stopsAhead returned in release 6.
+func TestRunOfRelease6KeepsItsStops(t *testing.T) {
+	t.Parallel()
+	want := frozen(t, "release6/kept.stops")
+	require.Equal(t, want, stopsAhead(reopened(t, "release6/kept.json")))
+
+	x := pagetest.NewBrowser().Open(t, "", "")
+	x.Send(app.FileOpened{Name: "run.graft", Content: []byte(frozen(t, "release6/run.graft"))})
+	require.Equal(t, want, stopsAhead(x))
 }
 
 func TestSettingsOfEachReleaseApply(t *testing.T) {
