@@ -3,7 +3,6 @@ package lesson
 import (
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/core/script"
 	"glassraft/wasm/app/autosave"
 )
 
@@ -13,7 +12,7 @@ var ErrChanged = say.Error("the lesson has other events now")
 // RestoreBranches adds the reader's own events from a saved run to its lesson, and goes to the run's place. The lesson must have
 // just been opened at the run's step. It returns ErrChanged if the lesson has events that the run lacks.
 func (m *Model) RestoreBranches(run autosave.Record) error {
-	saved, err := script.Load(run.Run, nil)
+	saved, err := run.Load(nil)
 	if err != nil {
 		return err
 	}

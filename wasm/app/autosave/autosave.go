@@ -65,13 +65,18 @@ const (
 type State struct {
 	events int
 	at     history.EventID
-	step   int // the current step of the lesson
+	end    history.EventID // the last event of the current branch
+	step   int             // the current step of the lesson
 }
 
 // State returns the current state of the run.
 func (m *Model) State() State {
 	h := m.session.Run()
-	return State{h.Len(), h.At(), m.session.RunMode().Bookmark().Step}
+	end := history.Start
+	if line := h.Line(); len(line) > 0 { // Line is cached, unlike End.
+		end = line[len(line)-1]
+	}
+	return State{h.Len(), h.At(), end, m.session.RunMode().Bookmark().Step}
 }
 
 // ID returns the ID of the current run.
@@ -199,7 +204,7 @@ func (m *Model) Save() {
 	m.writeStartMs = m.window.Now()
 	h, lesson := m.session.Run(), m.session.RunMode().Bookmark()
 	record := Record{
-		Version: recordVersion, Written: m.writeStartMs, Event: h.Depth(h.At()), Total: len(h.Line()),
+		Version: recordVersion, Written: m.writeStartMs, Event: h.Depth(h.At()), Total: len(h.Line()), End: m.State().end,
 		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Run: m.Bytes(),
 	}
 	if lesson.Link != "" {

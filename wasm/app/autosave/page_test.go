@@ -3,10 +3,12 @@ package autosave_test
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -349,6 +351,25 @@ func TestRunThatDoesNotOpenIsNotTriedAgain(t *testing.T) {
 	y := x.Browser.Open(t, x.Run, "", func(b *app.Start) { b.Visit.RunFailed = true })
 	require.Equal(t, 1, y.Session.Frame.Event)
 	require.Equal(t, []string{"open-kept", "forget-kept"}, pagetest.Buttons(y.Notices.Current))
+}
+
+func TestReloadOpensTheChosenBranch(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
+	x.Work(30)
+	older := x.Session.History().At()
+	require.NoError(t, x.Session.SeekIndex(10))
+	require.NoError(t, x.Do("crash 1"))
+	newer := x.Session.History().At()
+
+	// After the first reload, only the branch changes between two saves.
+	for _, end := range []history.EventID{older, newer, older} {
+		x.Act(action.GoToBranch, strconv.Itoa(int(end)))
+		require.NoError(t, x.Session.SeekIndex(1))
+		x = x.Again()
+		require.Equal(t, 1, x.Session.Frame.Event)
+		require.Equal(t, end, x.Session.History().End(history.Start))
+	}
 }
 
 func TestDamagedSavedRunsDoNoHarm(t *testing.T) {

@@ -3,7 +3,10 @@ package autosave
 import (
 	"encoding/json"
 
+	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/say"
+	"glassraft/core/script"
 	"glassraft/wasm/app/session"
 )
 
@@ -33,6 +36,8 @@ type Record struct {
 	Event   int    `json:"event"`   // the number of the current event, from 1
 	Total   int    `json:"total"`   // the number of events on the current branch
 	Title   string `json:"title"`   // the name of the run's file or lesson; "" if it has none
+	// End is the last event of the current branch, which Run doesn't tell if the branches part after the current event.
+	End history.EventID `json:"end,omitempty"`
 	// Untouched means that the user has not done anything in the run.
 	Untouched bool `json:"untouched,omitempty"`
 	// Lesson is a link to the lesson's current step; "" if there was no lesson. OwnEvents means
@@ -51,6 +56,22 @@ const recordVersion = 1
 
 // KnowsLessonEvents reports whether the lesson's events can be told from the reader's own. Earlier releases saved no Commands.
 func (r Record) KnowsLessonEvents() bool { return !r.OwnEvents || r.Commands > 0 }
+
+// Load is like script.Load, but also returns to the branch that the reader had chosen.
+func (r Record) Load(newObserver func() core.Observer) (*history.History, error) {
+	h, err := script.Load(r.Run, newObserver)
+	if err != nil {
+		return h, err
+	}
+	at := h.At()
+	if h.Event(r.End) == nil || r.End == h.End(at) {
+		return h, nil
+	}
+	if err := h.Seek(r.End); err != nil {
+		return nil, err
+	}
+	return h, h.Seek(at)
+}
 
 // Read parses the value. It returns an error if the value is damaged or from another version.
 func (e Entry) Read() (Record, error) {

@@ -7,6 +7,7 @@ import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
 	"glassraft/wasm/lesson"
 )
@@ -114,7 +115,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		inLesson = m.atomically(func() error { return m.reopenLesson(record) }) == nil
 	}
 	if err == nil && !inLesson {
-		divergence, err = m.loadSaved(record.Run)
+		divergence, err = m.showLoaded(record.Load(session.NewObserver))
 	}
 	if err != nil {
 		m.showRunNotice(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), deleteButton(e.ID))
