@@ -19,8 +19,8 @@ var ErrBinary = errors.New("binary data, not text")
 // line is a LineError. If it is about an argument of a command, it also wraps a
 // core.ArgumentError. Parse returns ErrBinary if the content is not text.
 func Parse(content string) (*File, error) {
-	if len(content) > BytesMax {
-		return nil, fmt.Errorf("script of %d bytes (legal: up to %d)", len(content), BytesMax)
+	if len(content) > BytesMax { // The caller may have read only the beginning of a larger file.
+		return nil, fmt.Errorf("script of more than %d MiB (legal: up to %d bytes)", BytesMax>>20, BytesMax)
 	}
 	return parse(content)
 }

@@ -99,7 +99,7 @@ func TestFilesThatAreNot(t *testing.T) {
 		{"a word that is nearly one", "glassraft 1\nconfig read-only=saef\n", `script:2: config: read-only "saef" (did you mean safe?)`},
 		{"a line without end", "glassraft 1\n" + strings.Repeat("\\\n", script.LineBytesMax+5), "script:2: line of 262209 bytes (legal: up to 262208)"},
 		{"a separator out of place", "crash 1\n\n----\n\n----\n", `script:5: unknown verb "----" (legal: ` + allVerbs + `)`},
-		{"a book", strings.Repeat("#", script.BytesMax+1), "script of 4194305 bytes (legal: up to 4194304)"},
+		{"a book", strings.Repeat("#", script.BytesMax+1), "script of more than 4 MiB (legal: up to 4194304 bytes)"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

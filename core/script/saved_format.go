@@ -113,7 +113,7 @@ func unpack(saved []byte) (string, error) {
 		return "", fmt.Errorf("%w: first line %q (legal: %s %s crc32=SUM bytes=LENGTH)", ErrDamaged, header, saveMagic, version)
 	}
 	if length > SaveBytesMax {
-		return "", fmt.Errorf("history of %d bytes (legal: up to %d)", length, SaveBytesMax)
+		return "", fmt.Errorf("history of %d bytes when unpacked (legal: up to %d)", length, SaveBytesMax)
 	}
 	// Reading one extra byte is enough to detect a text that is too long.
 	body, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), int64(length)+1))

@@ -110,7 +110,7 @@ func TestSavesThatAreNot(t *testing.T) {
 		{"something else", "PNG\n...", `damaged history: it does not begin with "glassraft history"`},
 		{"a later version", "glassraft history 3 crc32=0 bytes=0\n", `history of version "3" (this program reads versions 1 and 2)`},
 		{"no sum", "glassraft history 1 bytes=0\n", `damaged history: first line "glassraft history 1 bytes=0" (legal: glassraft history 1 crc32=SUM bytes=LENGTH)`},
-		{"far too long", "glassraft history 1 crc32=00000000 bytes=99999999\n", "history of 99999999 bytes (legal: up to 67108864)"},
+		{"far too long", "glassraft history 1 crc32=00000000 bytes=99999999\n", "history of 99999999 bytes when unpacked (legal: up to 67108864)"},
 		{"no body", "glassraft history 1 crc32=00000000 bytes=0\n", "damaged history: unexpected EOF"},
 		{"no config", packed("campaign 1\n"), `damaged history: line 1: "campaign 1" (legal: config ...)`},
 		{"a bad config", packed("config seed=x\n"), "damaged history: line 1: bad configuration: seed=x (legal: a whole number)"},
@@ -133,7 +133,7 @@ func TestSavesThatAreNot(t *testing.T) {
 		})
 	}
 	_, err := script.Load(make([]byte, script.SaveBytesMax+1), nil)
-	require.EqualError(t, err, "history of 67108865 bytes (legal: up to 67108864)")
+	require.EqualError(t, err, "history of more than 64 MiB (legal: up to 67108864 bytes)")
 }
 
 func FuzzLoad(f *testing.F) {

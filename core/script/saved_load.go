@@ -42,8 +42,8 @@ func (d *Divergence) Unwrap() error { return d.Err }
 // history, if events have different effects in this release. It also returns an error if the version is
 // unknown or the data is longer than SaveBytesMax.
 func Load(saved []byte, newObserver func() core.Observer) (*history.History, error) {
-	if len(saved) > SaveBytesMax {
-		return nil, fmt.Errorf("history of %d bytes (legal: up to %d)", len(saved), SaveBytesMax)
+	if len(saved) > SaveBytesMax { // The caller may have read only the beginning of a larger file.
+		return nil, fmt.Errorf("history of more than %d MiB (legal: up to %d bytes)", SaveBytesMax>>20, SaveBytesMax)
 	}
 	text, err := unpack(saved)
 	if err != nil {

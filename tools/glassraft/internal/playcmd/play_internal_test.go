@@ -230,7 +230,7 @@ func TestPlayRefusesBadInput(t *testing.T) {
 		{"standard input to write back", []string{"-rewrite", "-"}, "-rewrite cannot rewrite standard input"},
 		{"a lesson to write back", []string{"-rewrite", "split-vote"}, "-rewrite cannot rewrite the built-in lesson split-vote"},
 		{"texts to write back", []string{"-read", "-rewrite", good}, "-read can only be combined with -why"},
-		{"a book", []string{large}, large + ": script of 4194305 bytes (legal: up to 4194304)"},
+		{"a book", []string{large}, large + ": script of more than 4 MiB (legal: up to 4194304 bytes)"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
