@@ -8,7 +8,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/internal/hooks"
 	"glassraft/core/internal/syntax"
+	"glassraft/core/say"
 )
 
 // These limit the work of loading a file, so that a small malicious one can't keep a computer busy for
@@ -23,6 +25,19 @@ const (
 	// loadWorkMax is a hundred times the work of a typical history of 100,000 events.
 	loadWorkMax = 200_000_000
 )
+
+// These limit the cost of a replay (core/history/cost.go). A million events of five nodes and three clients have 2 MB. They cost
+// about 110 million in calm weather and 740 million in rough weather, because a node applies its log again at each restart.
+const (
+	loadCostBase    = 250_000_000
+	loadCostPerByte = 1_500
+	loadCostMax     = 4_000_000_000
+)
+
+// costLimit returns what the replay of a file or a link may cost.
+func costLimit(saved []byte) int64 {
+	return min(loadCostMax, loadCostBase+loadCostPerByte*int64(len(saved)))
+}
 
 // Divergence is the error that Load returns if an event has different effects than it had in the release
 // that saved the run. The history that Load returns with it lacks this event and its descendants.
@@ -40,7 +55,7 @@ func (d *Divergence) Unwrap() error { return d.Err }
 // Load reads what Save wrote, and replays all events. newObserver is passed to history.New. It returns
 // ErrDamaged if the data was changed or is invalid. It returns a *Divergence, together with the rest of the
 // history, if events have different effects in this release. It also returns an error if the version is
-// unknown or the data is longer than SaveBytesMax.
+// unknown or the data is longer than SaveBytesMax, and ErrCostly if the replay takes too much time or memory.
 func Load(saved []byte, newObserver func() core.Observer) (*history.History, error) {
 	if len(saved) > SaveBytesMax { // The caller may have read only the beginning of a larger file.
 		return nil, fmt.Errorf("history of more than %d MiB (legal: up to %d bytes)", SaveBytesMax>>20, SaveBytesMax)
@@ -53,6 +68,7 @@ func Load(saved []byte, newObserver func() core.Observer) (*history.History, err
 		newObserver: newObserver,
 		workMax:     min(loadWorkMax, loadWorkBase+loadWorkPerByte*len(saved)),
 		replayMax:   min(loadWorkMax, loadEventsBase+loadReplayPerByte*len(saved)),
+		costMax:     costLimit(saved),
 		eventsMax:   loadEventsBase + loadEventsPerByte*len(saved),
 	}
 	return l.load(text)
@@ -61,11 +77,12 @@ func Load(saved []byte, newObserver func() core.Observer) (*history.History, err
 // loader replays the lines of a saved history.
 type loader struct {
 	newObserver   func() core.Observer
-	workMax       int  // the maximum work (history.Work)
-	replayMax     int  // the maximum work for seeking between branches
-	eventsMax     int  // the maximum number of events
-	firstPassWork int  // the work of doing each event once, without the replays for seeks
-	overLimit     bool // a limit was exceeded
+	workMax       int   // the maximum work (history.Work)
+	replayMax     int   // the maximum work for seeking between branches
+	eventsMax     int   // the maximum number of events
+	costMax       int64 // the maximum cost (hooks.ReplayCost)
+	firstPassWork int   // the work of doing each event once, without the replays for seeks
+	overLimit     bool  // a limit was exceeded
 
 	rest       string // the remaining lines
 	lineNumber int    // the number of the last line read, from 1
@@ -89,7 +106,11 @@ type savedEvent struct {
 func (l *loader) load(text string) (*history.History, error) {
 	l.rest, l.engine, l.events = text, 1, []savedEvent{{}}
 	for l.h == nil || l.rest != "" {
-		if err := l.loadLine(l.nextLine()); err != nil {
+		err := l.loadLine(l.nextLine())
+		if errors.Is(err, ErrCostly) {
+			return nil, err
+		}
+		if err != nil {
 			return nil, l.damagedError(err)
 		}
 	}
@@ -187,6 +208,10 @@ func (l *loader) loadEvent(line string) error {
 	if len(l.events) > l.eventsMax {
 		l.overLimit = true
 		return fmt.Errorf("%w: more than %d events in so short a file", core.ErrLimit, l.eventsMax)
+	}
+	if hooks.ReplayCost(l.h) > l.costMax {
+		return say.Error("{failure}: by event {event}, its cost in time and memory is above {limit} million units, the limit for a file of its size",
+			ErrCostly, len(l.events)-1, l.costMax/1_000_000)
 	}
 	e, err := ParseLine(line)
 	if err != nil {

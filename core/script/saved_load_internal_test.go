@@ -1,12 +1,16 @@
 package script
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 func TestLoaderStopsAtItsLimits(t *testing.T) {
@@ -22,10 +26,78 @@ func TestLoaderStopsAtItsLimits(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
+			row.loader.costMax = enough
 			_, err := row.loader.load("config seed=1\nadd-nodes 1 voters=(1)\n" + row.lines)
 			require.ErrorIs(t, err, core.ErrLimit)
 			require.ErrorContains(t, err, row.want)
 			require.True(t, row.loader.overLimit)
 		})
 	}
+}
+
+func TestCostlyRunsAreRefusedInBothVersions(t *testing.T) {
+	t.Parallel()
+	const (
+		costMax = 2_000_000
+		three   = "add-nodes 3 voters=(1,2,3)\n"
+		ready   = "process-ready 1\nprocess-ready 1\n"
+		leader  = "add-nodes 1 voters=(1)\ncampaign 1\nprocess-ready 1\n" + ready
+	)
+	large := leader + "propose 1 set x " + strings.Repeat("y", 60_000) + "\n" + ready
+	var branches strings.Builder
+	for i := range 500 {
+		fmt.Fprintf(&branches, "at 1\nwait until-us=%d\n", i+1)
+	}
+	for name, lines := range map[string]string{
+		"unsent messages":     three + strings.Repeat("campaign 1\n", 500),
+		"messages in flight":  three + strings.Repeat("campaign 1\nprocess-ready 1\n", 1000),
+		"wiped disks":         three + "crash 1\n" + strings.Repeat("wipe-disk 1\n", 200),
+		"a log applied again": large + strings.Repeat("crash 1\nrestart 1\nprocess-ready 1\n", 50),
+		"snapshots taken":     large + strings.Repeat("propose 1 set y 1\n"+ready+"snapshot 1\n", 50),
+		"snapshots restored":  large + "snapshot 1\n" + strings.Repeat("crash 1\nrestart 1\n", 50),
+		"reads":               large + strings.Repeat("read 1 x\nprocess-ready 1\n", 50),
+		"appends":             large + strings.Repeat("propose 1 append x y\n"+ready, 300),
+		"branches":            three + branches.String(),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			load := func(text string, costMax int64) (*history.History, error) {
+				l := loader{workMax: loadWorkMax, replayMax: loadWorkMax, eventsMax: history.EventsMax, costMax: costMax}
+				return l.load(text)
+			}
+			version1 := "config seed=1\n" + lines
+			h, err := load(version1, loadCostBase)
+			require.NoError(t, err)
+			version2, err := unpack(Save(h))
+			require.NoError(t, err)
+			for _, text := range []string{version1, version2} {
+				_, err := load(text, costMax)
+				require.ErrorIs(t, err, ErrCostly)
+				require.NotErrorIs(t, err, ErrDamaged)
+				require.ErrorContains(t, err, "above 2 million units")
+			}
+		})
+	}
+}
+
+func TestOrdinaryRunOfAMillionEventsOpens(t *testing.T) {
+	suite.FullOnly(t, "it takes seconds")
+	t.Parallel()
+	h, err := history.New(core.Defaults(), nil)
+	require.NoError(t, err)
+	for _, line := range []string{"add-nodes 5 voters=(1,2,3,4,5)", "add-clients 3 operations=1000000"} {
+		e, err := ParseLine(line)
+		require.NoError(t, err)
+		_, err = h.Do(e)
+		require.NoError(t, err)
+	}
+	rough := schedule.Options{Weather: schedule.Weather{Hostility: schedule.Rough, Seed: 1, Until: core.TimeMax}}
+	for h.Len() < history.EventsMax {
+		e, _ := rough.Next(h.Cluster())
+		_, err := h.Do(e)
+		require.NoError(t, err)
+	}
+	h, err = Load(Save(h), nil)
+	require.NoError(t, err)
+	require.Equal(t, history.EventsMax, h.Len())
 }

@@ -13,6 +13,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/say"
 )
 
 // The short form of a saved history is for links, where each character counts. It is half as long as the
@@ -20,8 +21,8 @@ import (
 // lines. The most frequent kinds of lines are encoded as one byte for the kind and the node, optionally
 // followed by a number. All others stay as text.
 
-// ErrCostly is returned if replaying a run would take too long.
-var ErrCostly = errors.New("the run takes too long to do again")
+// ErrCostly is returned if replaying a run would take too long, or too much memory.
+var ErrCostly = errors.New(say.Text("the run takes too long to do again"))
 
 const (
 	// shortBytesMax is the maximum size of the uncompressed lines: three times
@@ -92,7 +93,7 @@ func LoadShort(saved []byte, newObserver func() core.Observer) (*history.History
 	if sum, want := crc32.ChecksumIEEE([]byte(text)), binary.BigEndian.Uint32(saved); sum != want {
 		return nil, fmt.Errorf("%w: crc32=%08x (it says %08x)", ErrDamaged, sum, want)
 	}
-	l := loader{newObserver: newObserver, workMax: shortWorkMax, replayMax: shortReplayMax, eventsMax: shortBytesMax}
+	l := loader{newObserver: newObserver, workMax: shortWorkMax, replayMax: shortReplayMax, eventsMax: shortBytesMax, costMax: costLimit(saved)}
 	h, err := l.load(text)
 	if l.overLimit {
 		return nil, fmt.Errorf("%w: %w", ErrCostly, err)

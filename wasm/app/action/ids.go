@@ -126,6 +126,7 @@ const (
 	ListSavedRuns   ID = "kept"
 	OpenSavedRun    ID = "open-kept"
 	DeleteSavedRun  ID = "forget-kept"
+	SaveRefusedRun  ID = "save-refused"
 )
 
 // Sharing and exporting.

@@ -43,6 +43,9 @@ type Model struct {
 	list       []Summary // the saved runs, newest first, as last seen
 	awaitsList bool      // the browser has yet to say which of them are open in other tabs
 
+	refusedID  string // the latest saved run that the page could not open; "" if there is none
+	refusedRun []byte // that run as a file
+
 	session *session.Model
 	window  *browser.Window
 	notices *notice.Model

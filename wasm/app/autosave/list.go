@@ -163,7 +163,7 @@ func (m *Model) makeRoom() (evicted *Summary) {
 	return evicted
 }
 
-// evictionOrder returns the saved runs without the current one, in the order of deletion. lessons has
+// evictionOrder returns the saved runs without the current and the refused one, in the order of deletion. lessons has
 // the latest run of each own lesson. Earlier runs with the same title are usually drafts, so
 // they are among the other runs.
 func (m *Model) evictionOrder() (runs, lessons []Summary) {
@@ -176,7 +176,7 @@ func (m *Model) evictionOrder() (runs, lessons []Summary) {
 	for _, untouched := range []bool{true, false} {
 		for _, r := range slices.Backward(m.list) {
 			switch {
-			case m.isCurrent(r.ID) || r.Untouched != untouched:
+			case m.isCurrent(r.ID) || r.ID == m.refusedID || r.Untouched != untouched:
 			case r.HasOwnLesson() && latest[r.Title] == r.ID:
 				lessons = append(lessons, r)
 			default:
@@ -213,6 +213,13 @@ func (m *Model) deleteRun(id string) error {
 	return nil
 }
 
+// KeepRefused records that a saved run cannot be opened, so that this tab doesn't delete it to make room. It returns a button that
+// saves the run as a file.
+func (m *Model) KeepRefused(id string, run []byte) notice.Button {
+	m.refusedID, m.refusedRun = id, run
+	return notice.NewButton("Save as a file", action.SaveRefusedRun, "")
+}
+
 // FormatAge describes how long ago a moment was, such as "2 hours ago". The moment is given in Unix milliseconds.
 func (m *Model) FormatAge(ms int64) say.Text {
 	age := time.Duration(m.window.Now()-ms) * time.Millisecond
@@ -242,6 +249,13 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.DeleteSavedRun, Help: "Delete a saved run",
 			Do: m.deleteRun,
+		},
+		{
+			ID: action.SaveRefusedRun, Help: "Save the run and all its branches as a file",
+			Enabled: func() bool { return m.refusedID != "" },
+			Do: action.Simple(func() {
+				m.window.Send(browser.Download{Name: "run.graft", Type: "application/octet-stream", Bytes: m.refusedRun})
+			}),
 		},
 	}
 }

@@ -2,6 +2,7 @@ package autosave_test
 
 import (
 	"encoding/json"
+	"os"
 	"slices"
 	"strconv"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
@@ -383,6 +385,24 @@ func TestDamagedSavedRunsDoNoHarm(t *testing.T) {
 		x.Act(action.DeleteSavedRun, "old")
 		require.Empty(t, b.Runs)
 	}
+}
+
+func TestRefusedRunStaysAndIsOfferedAsAFile(t *testing.T) {
+	t.Parallel()
+	run, err := os.ReadFile("../../../core/script/testdata/many-campaigns.run")
+	require.NoError(t, err)
+	value := string(pagetest.AsJSON(t, autosave.Record{Version: 1, Run: run}))
+	b := pagetest.NewBrowser()
+	b.Runs["old"] = value
+	b.Room = len(value)
+	x := b.Open(t, "old", "")
+	require.Contains(t, x.Notices.Current.Text, "above 336 million units")
+	require.Equal(t, []string{"save-refused", "forget-kept"}, pagetest.Buttons(x.Notices.Current))
+
+	require.NoError(t, x.Update(app.Act{ID: action.SaveRefusedRun}))
+	require.Contains(t, x.Window.TakeRequests(), browser.Download{Name: "run.graft", Type: "application/octet-stream", Bytes: run})
+	x.Work(30)
+	require.Equal(t, value, b.Runs["old"], "although the storage is full")
 }
 
 func TestListOfSavedRuns(t *testing.T) {

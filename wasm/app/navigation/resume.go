@@ -118,7 +118,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		divergence, err = m.showLoaded(record.Load(session.NewObserver))
 	}
 	if err != nil {
-		m.showRunNotice(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), deleteButton(e.ID))
+		m.showRefusal(e.ID, record.Run, err)
 		return
 	}
 	if divergence != nil { // The saved run stays complete, and the part that this release can open becomes another run.
@@ -137,6 +137,16 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		}
 		m.showRunNotice(runIsBack, append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
 	}
+}
+
+// showRefusal says why a saved run cannot be opened, and offers it as a file.
+func (m *Model) showRefusal(id string, run []byte, err error) {
+	var buttons []notice.Button
+	if script.IsSaved(run) {
+		buttons = append(buttons, m.autosave.KeepRefused(id, run))
+	}
+	buttons = append(buttons, deleteButton(id))
+	m.showRunNotice(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), buttons...)
 }
 
 // canReopen reports whether the lesson of a link can be opened at once, without loading anything.

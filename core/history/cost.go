@@ -1,0 +1,100 @@
+package history
+
+import (
+	"bytes"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/hooks"
+	"glassraft/fsm"
+)
+
+// The cost of a history is a deterministic estimate of the time and memory that its events took, including replays. Unlike Work,
+// it tells cheap events from costly ones, so that package script can refuse a saved run before it exhausts the memory.
+// One unit stands for about a byte of data, or a look at one element of a queue.
+const (
+	effectCost   = 100
+	entryCost    = 20     // for an entry that is written or applied, or a link that is cut
+	unsentCost   = 2000   // for copying a message that waits for a Ready
+	branchCost   = 20     // for comparing an event with the first of a branch
+	keyCost      = 500    // for copying a key of a state machine
+	memberCost   = 1000   // for each member that a restarted raft adds to its configuration
+	lostDiskCost = 20_000 // observers copy their list of all lost disks
+)
+
+func init() {
+	hooks.ReplayCost = func(h any) int64 { return h.(*History).cost }
+}
+
+// chargeEvent adds the cost of the current event.
+func (h *History) chargeEvent() {
+	h.cost += int64(len(h.cluster.InFlight()))
+	for _, n := range h.cluster.Nodes() {
+		appends, applies := n.Pending()
+		h.cost += int64(len(appends) + len(applies))
+	}
+	for _, fx := range h.effects {
+		h.cost += int64(effectCost + h.costOfData(fx))
+	}
+}
+
+// chargeCopy adds the cost of copying the cluster to or from a checkpoint.
+func (h *History) chargeCopy() {
+	for _, n := range h.cluster.Nodes() {
+		if n.Up() {
+			atOnce, afterWrite, _ := hooks.Unsent(n)
+			h.cost += unsentCost * int64(len(atOnce)+len(afterWrite))
+		}
+		if kv, is := n.Machine().(*fsm.KV); is {
+			h.cost += keyCost * int64(kv.Len())
+		}
+	}
+}
+
+// costOfData returns the part of an effect's cost that grows with the data that it handles.
+func (h *History) costOfData(fx core.Effect) int {
+	switch fx := fx.(type) {
+	case core.MessageSent:
+		m := fx.Message.Raft
+		return len(m.GetEntries()) + len(m.GetSnapshot().GetData())
+	case core.EntriesAppended:
+		return costOfEntries(fx.Entries...)
+	case core.Applied:
+		return costOfEntries(fx.Entry) + len(fx.Response.Value) + h.costOfAppend(fx)
+	case core.RequestDone:
+		return len(fx.Result.Response.Value)
+	case core.SnapshotTaken:
+		return fx.Bytes
+	case core.NodeRestarted:
+		nodes := h.cluster.Nodes()
+		_, snapshotBytes := nodes[fx.Node-1].Disk().SnapshotSize()
+		return memberCost*len(nodes) + snapshotBytes
+	case core.LinksCut:
+		return entryCost * len(fx.Links)
+	case core.DiskWiped, core.DiskRestored:
+		return lostDiskCost
+	}
+	return 0
+}
+
+// costOfAppend returns the cost of copying the value that an entry appends to, if it does.
+func (h *History) costOfAppend(fx core.Applied) int {
+	const bytesPerUnit = 8 // the copy replaces the old value, so it only takes time
+	_, arguments, appends := bytes.Cut(fx.Entry.GetData(), []byte("append "))
+	kv, isKV := h.cluster.Nodes()[fx.Node-1].Machine().(*fsm.KV)
+	if !appends || !isKV {
+		return 0
+	}
+	key, _, _ := bytes.Cut(arguments, []byte(" "))
+	value, _ := kv.Get(string(key))
+	return len(value) / bytesPerUnit
+}
+
+func costOfEntries(entries ...*raftpb.Entry) int {
+	cost := 0
+	for _, e := range entries {
+		cost += entryCost + len(e.GetData())
+	}
+	return cost
+}
