@@ -63,3 +63,13 @@ func TestAnEmptyStartIsQuestionedBeforeAMemberIsBroughtBack(t *testing.T) {
 	require.Regexp(t, "What to do now\n\n- Check that you meant m2 to start empty.*start nothing.*Recovering a cluster.*\n- Bring back m1", report)
 	require.Contains(t, report, "Equal hashes don't prove that no write was lost")
 }
+
+func TestARestartDoesNotHideAnEmptyStart(t *testing.T) {
+	t.Parallel()
+	all := plain(t, sample(t, "recoveries/empty-start-then-bring-back-3.4/*"))
+	all[0].text += `{"level":"info","ts":"2026-12-31T10:28:04.592Z","caller":"raft/raft.go:383",` +
+		`"msg":"newRaft d9b97a948317696f [peers: [], term: 3, commit: 7000, applied: 0, lastindex: 7000, lastterm: 3]"}` + "\n"
+	report := explain(t, read(t, all), logs.Options{})
+	require.Contains(t, report, "m2 last started in term 3")
+	require.Contains(t, report, "What to do now\n\n- Check that you meant m2 to start empty")
+}

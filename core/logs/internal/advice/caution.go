@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core/logs/internal/analysis"
 	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/wording"
 )
 
@@ -17,7 +18,7 @@ const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json
 // start comes before any step that starts a member, because that start can overwrite the writes that the empty member has lost.
 func (w *adviser) addCaution() {
 	kept := analysis.Filter(w.members(), func(m *analysis.Member) bool { return !isLost(m, w.plan.lost) })
-	empty := analysis.Filter(kept, func(m *analysis.Member) bool { return m.LastStart() != nil && analysis.IsFirstStart(m.LastStart()) })
+	empty := analysis.Filter(kept, w.hasStartedEmpty)
 	hasFailed := w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
 	start := slices.IndexFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, cause.Caution) })
 	mayStart := (hasFailed || start >= 0) && w.plan.repair != Replace // That repair begins with its own check.
@@ -36,6 +37,16 @@ func (w *adviser) addCaution() {
 	if isDown && !w.says(cause.Caution) {
 		w.add(Step{Text: "Take care with the data of a member that is down." + cause.Caution, general: cause.AsItIs})
 	}
+}
+
+// hasStartedEmpty reports whether a member started empty at its last start, or after the last line of a member that is still down.
+func (w *adviser) hasStartedEmpty(m *analysis.Member) bool {
+	return slices.ContainsFunc(m.Facts, func(f *fact.Fact) bool {
+		isDownSince := func(other *analysis.Member) bool {
+			return w.isDown(other) && (len(other.Facts) == 0 || other.Facts[len(other.Facts)-1].At < f.At)
+		}
+		return analysis.IsFirstStart(f) && (f == m.LastStart() || slices.ContainsFunc(w.Cluster.Members, isDownSince))
+	})
 }
 
 func (w *adviser) isDown(m *analysis.Member) bool {
