@@ -77,38 +77,6 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 	return k, nil
 }
 
-var errSideBySide = say.Error("it has two lists side by side, so a grade could go to the wrong student; put one list below the other")
-
-// hasSecondList reports whether the column of names, or else of ids or addresses, comes again with other students.
-func (c *columns) hasSecondList() bool {
-	first := slices.IndexFunc(c.roles, role.isName)
-	if first < 0 {
-		first = slices.IndexFunc(c.roles, role.identifies)
-	}
-	for second := first + 2; first >= 0 && second < len(c.roles); second++ {
-		repeats := func(offset int) bool {
-			return c.heading(first+offset) != "" && strings.EqualFold(c.heading(first+offset), c.heading(second+offset))
-		}
-		isSynonym := c.roles[first] == c.roles[second] && (repeats(-1) || repeats(1))
-		if (repeats(0) || isSynonym) && c.namesOthers(first, second) {
-			return true
-		}
-	}
-	return false
-}
-
-// namesOthers reports whether most cells of the second column differ from the first, and from each other. A tutor's name repeats.
-func (c *columns) namesOthers(first, second int) bool {
-	rows := slices.DeleteFunc(slices.Clone(c.rows), func(row sheetRow) bool { return isPlaceholder(row.cell(second)) })
-	others := map[string]bool{}
-	for _, row := range rows {
-		if sortedWords(row.cell(first)) != sortedWords(row.cell(second)) {
-			others[row.cell(second)] = true
-		}
-	}
-	return 2*len(others) > len(rows)
-}
-
 // readSheets returns the sheets of a file of any kind.
 func (r *reader) readSheets(f File, names []string) (sheets []sheet, o original, err error) {
 	content, err := read(f)

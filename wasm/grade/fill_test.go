@@ -308,6 +308,11 @@ func TestTwoListsSideBySideAreRefused(t *testing.T) {
 	for name, class := range map[string]string{
 		"below titles":     "Monday,,,,Thursday\nID,Name,HW,,ID,Name,HW\n7011,Kim Lee,,,7021,Sam Roe,\n7012,Jo Doe,,,7022,Al Poe,\n",
 		"a short list":     "Name,HW,NAME,HW\nKim Lee,,Sam Roe,\nJo Doe,,,\nAl Poe,,,\n",
+		"equal surnames":   "Last name,First name,HW,Last name,First name,HW\nRoe,Sam,,Lee,An,\nPoe,Al,,Lee,Bo,\n",
+		"numbered":         "Name,ID,HW,Name2,ID2,HW2\nKim Lee,77011,,Sam Roe,770021,\nJo Doe,770012,,,,\n",
+		"no headings":      "Name,ID,HW,,,\nKim Lee,770011,,,Sam Roe,770021\n",
+		"another order":    "Name,ID,HW,No,Pupil\nKim Lee,770011,,770021,Sam Roe\n",
+		"numbered ids":     "ID,HW,ID2,HW2\n770011,,770021,\n",
 		"only ids":         "学号,HW,学号,HW\n7011,,7021,\n7012,,7022,\n",
 		"other headings":   "Name,HW,Student,HW\nKim Lee,,Sam Roe,\n",
 		"unknown headings": "Kennitala,Nafn,HW,Kennitala,Nafn,HW\n770011,Kim Lee,,770021,Sam Roe,\n770012,Jo Doe,,770022,Al Poe,\n",
@@ -327,6 +332,9 @@ func TestOneListMayRepeatAHeading(t *testing.T) {
 		"two ids":         "ID,Name,HW,ID\n7011,Sam Roe,,sroe\n",
 		"two scripts":     "Name,HW,姓名\nSam Roe,,罗山\n",
 		"a tutor":         "Name,HW,Name\nSam Roe,,Al Poe\nKim Lee,,Al Poe\n",
+		"a partner":       "Name,ID,HW,Partner,Partner ID\nSam Roe,770011,,Al Poe,770021\n",
+		"classmates":      "Name,ID,HW,Buddy,No\nSam Roe,770011,,Al Poe,770021\nAl Poe,770021,,Sam Roe,770011\n",
+		"a phone":         "Name,ID,HW,Town,Phone\nSam Roe,770011,,New York,5550100123\n",
 		"an empty half":   "Name,HW,Name,Lab\nSam Roe,,,\n",
 	} {
 		require.Len(t, filledIn(t, class, "HW", "1").Filled.Changes, 1, name)
