@@ -14,6 +14,8 @@ type tag struct {
 	name       string // in lower case and without a namespace; an end tag's begins with a slash
 	attributes string
 	text       string // with its entities
+
+	hasNamespace bool
 }
 
 func isMarkup(text string) bool {
@@ -38,7 +40,7 @@ func tags(markup string) iter.Seq[tag] {
 			}
 			t.name = strings.ToLower(strings.TrimSuffix(t.name, "/"))
 			if prefix, name, has := strings.Cut(t.name, ":"); has {
-				t.name = name
+				t.name, t.hasNamespace = name, true
 				if strings.HasPrefix(prefix, "/") {
 					t.name = "/" + name
 				}
@@ -82,8 +84,14 @@ func (t tag) content() string {
 	if hasLink(attributes, resultWord) || hasLink(attributes, lessonWord) {
 		return " " + attributes + " " + text
 	}
-	if t.name == "p" || t.name == "br" {
+	const spacesMax = 100
+	switch {
+	case t.name == "p", t.name == "br", t.name == "line-break":
 		return "\n" + text
+	case t.name == "tab":
+		return "\t" + text
+	case t.name == "s" && t.hasNamespace: // HTML's <s> strikes text out.
+		return strings.Repeat(" ", min(t.number("c", 1), spacesMax)) + text
 	}
 	return text
 }

@@ -17,12 +17,18 @@ type numberFormat struct {
 	idParts                          []string // the digits and texts of a code such as "S"00-0000
 }
 
+const (
+	paddedID   = `(?:"[\pL\d#(][^"]*"|\\[\d#]|\\?[\pL(][\\ -]*)*#*0(?:(?:"[^"]*"|\\.|[ ()-])*[#0])+(?:"-?\pL"|\\[\pL-])*`
+	prefixedID = `(?:"[\pL\d][^" ]*"|\\[\pL\d-]|\pL)+#*[#0]`
+)
+
 var (
 	builtInDate = regexp.MustCompile(`^(1[4-9]|2[0-27-9]|3[0-6]|4[57]|5[0-8]|7[1-8]|8[01])$`)
 	// decoration matches what says nothing about the kind: texts, padding, colours, locales and all sections but the first.
 	decoration = regexp.MustCompile(`"[^"]*"|[\\_*].|\[([^hms]|ma).*?\]|general|standard|;.*`)
-	idCode     = regexp.MustCompile(`^(?:\[.*?\])*((?:"[\pL\d][^"]*"|\\?[\pL(]|#*0[\\"-]*0)(?:"[^"]*"|\\.|[#0 ()-])*)(?:[.;_]|$)`)
-	idPart     = regexp.MustCompile(`"[^"]*"|\\?.`)
+	// idCode matches a code that pads with zeros and has no unit, or that joins a prefix to a whole number.
+	idCode = regexp.MustCompile(`^(?:\[.*?\]|_.)*(?:(` + paddedID + `)(?:[.;_]|$)|(` + prefixedID + `)(?:[;_]|$))`)
+	idPart = regexp.MustCompile(`"[^"]*"|\\?.`)
 )
 
 // parseNumberFormat returns the format with an id and a code such as 0.0%. A built-in format has no code.
@@ -33,8 +39,8 @@ func parseNumberFormat(id, code string) (f numberFormat) {
 	f.isPercentage = strings.Contains(bare, "%")
 	f.isDate = strings.ContainsAny(bare, "ymdhs") || code == "" && builtInDate.MatchString(id)
 	f.isDuration = strings.Contains(bare, "[")
-	if match := idCode.FindStringSubmatch(code); match != nil && strings.Contains(bare, "0") {
-		f.idParts = idPart.FindAllString(match[1], -1)
+	if match := idCode.FindStringSubmatch(code); match != nil {
+		f.idParts = idPart.FindAllString(match[1]+match[2], -1)
 	}
 	return f
 }
@@ -62,15 +68,17 @@ func (f numberFormat) text(value string, epoch time.Time) string {
 
 // padID puts digits into the places of idParts, from the right. The first place takes all that are left.
 func (f numberFormat) padID(digits string) (id string) {
-	first := slices.Index(f.idParts, "0")
+	first := slices.IndexFunc(f.idParts, func(part string) bool { return part == "0" || part == "#" })
 	for i, part := range slices.Backward(f.idParts) {
 		switch {
+		case digits == "" && part == "#":
+			part = ""
 		case i == first:
 			part, digits = cmp.Or(digits, "0"), ""
 		case digits != "" && (part == "0" || part == "#"):
 			part, digits = digits[len(digits)-1:], digits[:len(digits)-1]
 		}
-		id = strings.Trim(part, `"\#`) + id
+		id = strings.Trim(part, `"\`) + id
 	}
 	return digits + id
 }

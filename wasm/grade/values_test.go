@@ -157,10 +157,36 @@ func TestRareCellsKeepTheirValues(t *testing.T) {
 		"a truth value":  {zipOf(t, "xl/workbook.xml", "", "xl/worksheets/sheet1.xml", xlsx+`<c t="b"><v>1</v></c>`), "TRUE"},
 		"a duration":     {odsOf(t, ods+`<table-cell office:time-value="PT36H00M05S">12:00`), "36:00:05"},
 		"a padded grade": {odsOf(t, ods+`<table-cell office:value="9.4">09`), "9.4"},
+		"white space":    {odsOf(t, ods+`<table-cell>a<text:s text:c="2"/>b<text:tab/>c<text:line-break/>d`), "\"a  b\tc\nd\""},
 		"a comment":      {odsOf(t, ods+`<table-cell><office:annotation><text:p>ill</text:p></office:annotation>EX`), "EX"},
 		"equal rows":     {odsOf(t, ods+`<table-row table:number-rows-repeated="2"><table-cell/><table-cell/><table-cell>0`), "\n,,0\n,,0"},
 	} {
 		require.Equal(t, "\ufeffName,HW,Other\nSam Roe,1,"+row.want+"\n", string(filledIn(t, row.class, "HW", "1").Filled.Content), name)
+	}
+}
+
+func TestIDsKeepTheirZerosAndGradesGetNoUnit(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct{ format, shown, want string }{
+		{`000\.000\-00`, "000.000-09", "000.000-09"},
+		{`0\ 000\ 000`, "0 000 009", "0 000 009"},
+		{`"#"00000`, "#00009", "#00009"},
+		{`_(000000_)`, "000009", "000009"},
+		{`\00000`, "00009", "00009"},
+		{`0####`, "09", "09"},
+		{`00"/10"`, "09/10", "9"},
+		{`00"0"`, "9", "9"},
+		{`\(0\)`, "(9)", "9"},
+		{`00" pts"`, "09 pts", "9"},
+		{`"USD "0.00`, "USD 9.00", "9"},
+	} {
+		rows := [][]typedCell{
+			{textCell("Name"), textCell("HW"), textCell("Other")},
+			{textCell("Sam Roe"), textCell(""), numberCell("9", 9, row.format, "float", row.shown)},
+		}
+		for _, class := range []string{asXLSX(t, rows), asODS(t, rows)} {
+			require.Contains(t, string(filledIn(t, class, "HW", "1").Filled.Content), "Sam Roe,1,"+row.want+"\n", row.format)
+		}
 	}
 }
 

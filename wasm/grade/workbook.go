@@ -14,6 +14,7 @@ import (
 var (
 	annotation = regexp.MustCompile(`(?s)<office:annotation[ >].*?</office:annotation>`)
 	shownID    = regexp.MustCompile(`^(0\d+|\pL+-?\d+|\pL*\d+(-\d+)+)$`)
+	groupedID  = regexp.MustCompile(`^[#(\pL]*0(\d|\D\d{3}\D)[\d\pZ./)-]*\d$`)
 )
 
 func (a *archive) isOpenDocument() bool {
@@ -50,6 +51,7 @@ func (a *archive) openDocumentSheets() ([]sheet, error) {
 func storedValue(cell tag, text string) string {
 	kind, value := cell.attribute("value-type"), cell.attribute("value")
 	isID := shownID.MatchString(text) && strings.HasSuffix(strings.ReplaceAll(text, "-", ""), value)
+	isID = isID || groupedID.MatchString(text) && strings.TrimLeft(nonDigits.ReplaceAllString(text, ""), "0") == value
 	if kind == "string" || value != "" && isID || hasLink(text, resultWord) {
 		return text
 	}
