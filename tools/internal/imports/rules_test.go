@@ -180,6 +180,7 @@ var pageRules = []rule{
 	{packages: "wasm/shape", pure: true},
 	{packages: "wasm/catalogue", pure: true},
 	{packages: "wasm/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
+	{packages: "wasm/given", inside: []string{"core", "core/history", "core/script", "wasm/english"}, pure: true},
 	{packages: "wasm/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
 	{packages: "wasm/subject", inside: []string{"fsm", "core/...", "wasm/english", "wasm/stop"}, outside: []string{raftpb}, pure: true},
 	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},

@@ -1,0 +1,103 @@
+package given
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+)
+
+// Verdict says whether logs can exist.
+type Verdict int
+
+// The three verdicts.
+const (
+	Unknown Verdict = iota
+	Yes
+	No
+)
+
+// Answer is all that Glassraft can say about a Question.
+type Answer struct {
+	Verdict Verdict
+	// Sentence explains a No or an Unknown. A Yes has one only if its run needs a leader that left no entry.
+	Sentence string
+	Cells    []Cell // the entries that a No is about
+
+	// Only a Yes has the rest.
+	Winners []Winners
+	Safe    Log              // the entries that no leader can overwrite
+	Run     *history.History // it ends with every node restarted, and without a leader
+	script  string
+}
+
+// Answer decides whether the logs can exist, and plays a run that ends in them. The nodes get the options and links of config only at
+// the end, so the answer doesn't depend on those. The observer must check the run. It returns an error only for a bad config.
+func (q Question) Answer(config core.Config, newObserver func() core.Observer) (Answer, error) {
+	if err := config.Validate(); err != nil {
+		return Answer{}, err
+	}
+	answer, plan := q.decide()
+	if answer.Verdict != Yes {
+		return answer, nil
+	}
+	copyEarly(plan, q.Logs)
+	played, err := play(plan, q.Logs, config, newObserver)
+	if err != nil {
+		return Answer{Sentence: say.Fill("Glassraft planned a run, but could not play it ({reason}).", err)}, nil
+	}
+	answer.Winners = findWinners(q.Logs)
+	answer.Safe = findSafe(q.Logs)
+	answer.Run = played.runner.History()
+	answer.script = played.text.String()
+	return answer, nil
+}
+
+// decide returns the verdict with its sentence. A Yes comes with a plan, which has yet to be played.
+func (q Question) decide() (Answer, []reign) {
+	if o := checkShape(q.Logs); o != nil {
+		return o.answer(), nil
+	}
+	s := newSearch(q.Logs)
+	if plan := s.findPlan(); plan != nil {
+		return Answer{Verdict: Yes, Sentence: q.caveat(plan, s.lastTerm)}, plan
+	}
+	if o := refute(q.Logs, moment{s.horizon(), firstNodes(q.Typed)}); o != nil {
+		return o.answer(), nil
+	}
+	return Answer{Sentence: say.Text("Glassraft found neither a run nor a reason why there is none.")}, nil
+}
+
+func (o *objection) answer() Answer { return Answer{Verdict: No, Sentence: o.sentence, Cells: o.cells} }
+
+// caveat says that a plan has a leader who left no entry, because a quiz may expect No for such logs. Otherwise it returns "".
+func (q Question) caveat(plan []reign, lastTerm core.Term) string {
+	i := slices.IndexFunc(plan, reign.leavesNoEntry)
+	switch {
+	case i < 0:
+		return ""
+	case refute(q.Logs, moment{lastTerm, firstNodes(q.Typed)}) != nil:
+		return say.Fill("Not if term {term} is the latest: with {nodes} nodes, it takes a later leader that left no entry of its own.",
+			lastTerm, len(q.Logs))
+	}
+	return say.Fill("In the run that Glassraft found, term {term} has a leader that left no entry of its own.", plan[i].term)
+}
+
+// Assumptions is shown once with the answers.
+const Assumptions say.Text = "The answers assume fixed voters, intact disks and all of Raft's rules."
+
+// Condition returns what the winners and the safe entries assume of the nodes without a line, such as "if S3 to S5 are empty".
+// It returns "" if every node has a line.
+func (q Question) Condition() string {
+	first, last := idOf(q.Typed), idOf(len(q.Logs)-1)
+	switch len(q.Logs) - q.Typed {
+	case 0:
+		return ""
+	case 1:
+		return say.Fill("if {node} is empty", first)
+	case 2:
+		return say.Fill("if {first} and {last} are empty", first, last)
+	}
+	return say.Fill("if {first} to {last} are empty", first, last)
+}

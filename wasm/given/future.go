@@ -1,0 +1,53 @@
+package given
+
+import (
+	"slices"
+
+	"glassraft/core"
+)
+
+// Winners are nodes that can each win the next election, with the same voters.
+type Winners struct {
+	Nodes  []core.NodeID
+	Voters []core.NodeID // all that would grant their vote, including the candidate
+}
+
+// votersFor returns the nodes that would vote for a candidate with this log.
+func votersFor(logs []Log, candidate Log) nodeSet {
+	return nodesWhere(logs, func(log Log) bool { return !log.isAheadOf(candidate) })
+}
+
+func canWin(logs []Log, node int) bool {
+	return votersFor(logs, logs[node]).size() >= majorityOf(len(logs))
+}
+
+// findWinners returns the nodes that can win the next election. Those with equal logs have the same voters.
+func findWinners(logs []Log) (winners []Winners) {
+	for node, log := range logs {
+		equals := nodesWhere(logs, func(other Log) bool { return slices.Equal(log, other) })
+		if canWin(logs, node) && equals.list()[0] == node {
+			winners = append(winners, Winners{equals.ids(), votersFor(logs, log).ids()})
+		}
+	}
+	return winners
+}
+
+// findSafe returns the entries that every future leader has, so that none can overwrite them.
+//
+// That can be less than the next winners share. Where their logs fork, one can cut another back to just after the fork. A node that
+// can't win now may then get those votes. So this goes through the logs from the most up to date, until one can never win.
+func findSafe(logs []Log) Log {
+	ranked := slices.Clone(logs)
+	slices.SortFunc(ranked, func(a, b Log) int { return votersFor(logs, b).size() - votersFor(logs, a).size() })
+	safe := ranked[0]
+	for rank, log := range ranked {
+		canCutBackFarEnough := func(leader Log) bool {
+			return len(leader) > len(safe) && !leader[:len(safe)+1].isAheadOf(log)
+		}
+		if !canWin(ranked, rank) && !slices.ContainsFunc(ranked[:rank], canCutBackFarEnough) {
+			break
+		}
+		safe = safe[:safe.Shared(log)]
+	}
+	return safe
+}

@@ -1,0 +1,162 @@
+package given
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"glassraft/core/say"
+)
+
+// These limits keep a question on one screen, and its answer within seconds.
+const (
+	NodesMax     = 9
+	EntriesMax   = 40
+	TermMax      = 99
+	TextBytesMax = 8 << 10
+)
+
+// usualNodes is the least size of a cluster unless the reader sets one. Slides often show two logs of many.
+const usualNodes = 3
+
+// Question is a cluster's logs, as somebody has written them down.
+type Question struct {
+	Logs  []Log    // one for each node
+	Typed int      // how many of them the text has; the others are empty
+	Notes []string // sentences on how the text was read, where its author may have meant something else
+}
+
+// Parse reads one log from each line, or from between slashes: "S1: 1 1 2 / S2: [1, 1] / S3: -". nodes is the size of the cluster,
+// or 0 for the usual one. An error is a sentence that says how to write the text instead.
+func Parse(text string, nodes int) (Question, error) {
+	rows, err := parseRows(text)
+	if err != nil {
+		return Question{}, err
+	}
+	if nodes == 0 {
+		nodes = max(len(rows), usualNodes)
+	}
+	if nodes < len(rows) || nodes > NodesMax {
+		return Question{}, say.Error("A cluster with these logs has at least {least} and at most {most} nodes.", len(rows), NodesMax)
+	}
+	q := Question{Logs: make([]Log, nodes), Typed: len(rows), Notes: notesOn(rows)}
+	for i, r := range rows {
+		q.Logs[i] = r.log
+	}
+	return q, nil
+}
+
+func parseRows(text string) (rows []row, err error) {
+	if len(text) > TextBytesMax {
+		return nil, say.Error("This text is too long. Write at most {logs} logs of {entries} entries.", NodesMax, EntriesMax)
+	}
+	texts, err := splitRows(strings.Map(plainCharacter, text))
+	switch {
+	case err != nil:
+		return nil, err
+	case len(texts) == 0:
+		return nil, say.Error("Write the terms of each node's entries on a line, such as 1 1 2.")
+	case len(texts) > NodesMax:
+		return nil, say.Error("There are {count} logs, but the limit is {most}.", len(texts), NodesMax)
+	}
+	for i, text := range texts {
+		r, err := parseRow(text)
+		if err != nil {
+			return nil, say.Error("Log {number}: {problem}", i+1, err)
+		}
+		rows = append(rows, r)
+	}
+	return rows, checkLabels(rows)
+}
+
+// splitRows returns the lines that aren't blank. It splits a single line at its slashes or semicolons.
+func splitRows(text string) (rows []string, err error) {
+	for line := range strings.Lines(text) {
+		if line = strings.Trim(line, " \t\n/;"); line != "" {
+			rows = append(rows, strings.ReplaceAll(line, ";", "/"))
+		}
+	}
+	if len(rows) == 1 {
+		return strings.Split(rows[0], "/"), nil
+	}
+	if strings.Contains(strings.Join(rows, ""), "/") {
+		return nil, say.Error("Write one log on each line, or all on one line with slashes between them.")
+	}
+	return rows, nil
+}
+
+// plainCharacter maps Chinese and typographic characters to ASCII, for strings.Map.
+func plainCharacter(r rune) rune {
+	switch {
+	case r >= '！' && r <= '～': // the full-width forms
+		return r - '！' + '!'
+	case r == '、':
+		return ','
+	case r == '。':
+		return '.'
+	case r == '【':
+		return '['
+	case r == '】':
+		return ']'
+	case r == '−' || unicode.Is(unicode.Pd, r):
+		return '-'
+	case r == '\t':
+		return r
+	case strings.ContainsRune("\n\r\v\f\u0085\u2028\u2029", r):
+		return '\n'
+	case unicode.IsSpace(r) || unicode.Is(unicode.Cf, r):
+		return ' '
+	}
+	return r
+}
+
+// checkLabels requires that all rows have different labels, or that none has one.
+func checkLabels(rows []row) error {
+	hasLabels := slices.ContainsFunc(rows, func(r row) bool { return r.label != "" })
+	for i, r := range rows {
+		isRepeated := slices.ContainsFunc(rows[:i], func(other row) bool { return other.label == r.label })
+		switch {
+		case !hasLabels:
+		case r.label == "":
+			return say.Error("Log {number} has no label, but others do. Give it one, or remove it if it is a row of indexes.", i+1)
+		case isRepeated:
+			return say.Error("Two logs have the label “{label}”. Write one for each node.", say.Verbatim(r.label))
+		}
+	}
+	return nil
+}
+
+// notesOn says how rows were read that are valid, but may have been meant differently.
+func notesOn(rows []row) (notes []string) {
+	var renamed []string
+	for node, r := range rows {
+		if r.label != "" && !strings.EqualFold(r.label, idOf(node).String()) {
+			renamed = append(renamed, say.Fill("{node} is “{label}”", idOf(node), say.Verbatim(r.label)))
+		}
+	}
+	if len(renamed) > 0 {
+		notes = append(notes, say.Fill("Here, {names}.", say.List(renamed)))
+	}
+	if mayBeginWithIndexes(rows) {
+		notes = append(notes, say.Text("The first row counts as a log. If it is a row of indexes, remove it."))
+	}
+	if i := slices.IndexFunc(rows, mayLackSpaces); i >= 0 {
+		notes = append(notes, say.Fill("{term} counts as one term. For two entries, put a space between the digits.", rows[i].log[0]))
+	}
+	return notes
+}
+
+// mayBeginWithIndexes reports whether the first of several unlabelled rows counts upwards, and spans all others.
+func mayBeginWithIndexes(rows []row) bool {
+	first := rows[0].log
+	for i := 1; i < len(first); i++ {
+		if first[i] != first[i-1]+1 {
+			return false
+		}
+	}
+	isWidest := !slices.ContainsFunc(rows, func(r row) bool { return len(r.log) > len(first) })
+	isUnlabelledTable := len(rows) > 1 && rows[0].label == ""
+	return isUnlabelledTable && isWidest && len(first) >= 3
+}
+
+func mayLackSpaces(r row) bool { return len(r.log) == 1 && r.log[0] > 10 }

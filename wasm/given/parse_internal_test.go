@@ -1,0 +1,98 @@
+package given
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+var notations = []string{
+	"1 1 2 / 1 3 / -",
+	"1 1 2/1 3/",
+	"\ufeff1 1 2\r\n\r\n1 3\r\n—\r\n",
+	"S1: 1,1,2\nS2: 1, 3\nS3:",
+	"s1 = [1, 1, 2]; s2 = [1, 3]; s3 = []",
+	"S1\t1\t1\t2\nS2\t1\t3\t\nS3\t\t\t",
+	"S1,1,1,2\nS2,1,3,\nS3,,,",
+	"(a) 1 1 2\n(b)1 3\nc) -",
+	"0: (1 1 2)\n1: {1 3}",
+	"节点一：【１，１，２】；节点二：1、3。",
+	"Leader for term 8: 1 1 2\n（a）　1　3",
+	"1 1 2\n1 3 _\n- - -",
+}
+
+func TestParseReadsEveryNotation(t *testing.T) {
+	t.Parallel()
+	for _, text := range notations {
+		require.Equal(t, []Log{{1, 1, 2}, {1, 3}, nil}, parsed(t, text, 0).Logs, text)
+	}
+}
+
+func TestParseSaysHowToWriteIt(t *testing.T) {
+	t.Parallel()
+	for text, advice := range map[string]string{
+		" \n":                         "such as 1 1 2",
+		"111445566":                   "put spaces between them",
+		"1 100":                       "above the highest term, 99",
+		"10 11 12\nS1: 3\nS2: 3 3 4":  "remove it if it is a row of indexes",
+		"Index: 1 2\nS1: 3 3":         "remove this row of indexes",
+		"1 / 1 2 x":                   "Log 2: “x” is not a term",
+		"1:1 2:1":                     "“2:1” is not a term",
+		"1 1 x=3":                     "“x=3” is not a term",
+		"Server 1 1 2":                "with a label as",
+		"1 - 2":                       "“-” is not a term",
+		"0 1 1":                       "Terms begin at 1",
+		"1 2, 1 3":                    "each log on its own line",
+		"[[1,2],[1,3]]":               "each log on its own line",
+		"(1) 1 2":                     "write only terms",
+		"1\t\t2":                      "write only terms",
+		"1 / / 2":                     "write - for an empty log",
+		"1;1;2\n1;3":                  "one log on each line",
+		"S1: 1\nS1: 2":                "Two logs have the label “S1”",
+		strings.Repeat("1/", 10):      "the limit is 9",
+		strings.Repeat("1 ", 41):      "the limit is 40",
+		strings.Repeat("1 ", 100_000): "too long",
+	} {
+		_, err := Parse(text, 0)
+		require.ErrorContains(t, err, advice, text)
+	}
+	for _, nodes := range []int{-1, 1, 10} {
+		_, err := Parse("1 / 1", nodes)
+		require.ErrorContains(t, err, "at least 2 and at most 9 nodes")
+	}
+}
+
+func TestParseNotesWhatMayBeMeantDifferently(t *testing.T) {
+	t.Parallel()
+	for text, note := range map[string]string{
+		"S0: 1 / S1: 1":         "^Here, S1 is “S0” and S2 is “S1”.$",
+		"1 2 3\n1 1 2":          "^The first row counts as a log",
+		"11 / 12":               "^11 counts as one term",
+		"S1: 1 2 3 / S2: 11 12": "^$",
+	} {
+		require.Regexp(t, note, strings.Join(parsed(t, text, 0).Notes, " "))
+	}
+}
+
+func FuzzParse(f *testing.F) {
+	for _, text := range notations {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		q, err := Parse(text, 0)
+		if err != nil {
+			return
+		}
+		var plain strings.Builder
+		for _, log := range q.Logs {
+			fmt.Fprintf(&plain, "%d\n", log)
+		}
+		withGaps := strings.NewReplacer("[0", "[_", " 0", " _").Replace(plain.String())
+		require.Equal(t, q.Logs, parsed(t, withGaps, 0).Logs)
+		decided, _ := q.decide()
+		played := answerTo(t, q)
+		require.Equal(t, decided.Verdict, played.Verdict, played.Sentence)
+	})
+}
