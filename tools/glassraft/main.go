@@ -20,6 +20,7 @@ var program = cli.Program{
 		buildSubcommand,
 		playcmd.Subcommand,
 		findcmd.Subcommand,
+		givenSubcommand,
 		gradeSubcommand,
 		logsSubcommand,
 		listSubcommand,

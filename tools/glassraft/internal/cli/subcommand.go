@@ -66,6 +66,8 @@ func (s Subcommand) run(ctx context.Context, invocation string, args []string, s
 	switch {
 	case errors.Is(err, ErrReported):
 		return StatusFailed
+	case errors.Is(err, ErrUndecided):
+		return StatusUndecided
 	case errors.Is(err, ErrInterrupted):
 		status := s.StatusAfterSignal()
 		if status != StatusOK {
