@@ -26,8 +26,8 @@ func (w *adviser) addCaution() {
 	switch n := len(w.steps); {
 	case empty == nil:
 	case mayStart || slices.ContainsFunc(kept, w.isDown):
-		question += "That is right only for a new member or cluster. Otherwise a member that is down may have the only copy of some writes, " +
-			"so instead of the other steps, stop the clients' writes, " + w.holdStill()
+		question += "An empty start is right only for a new member or cluster. If it was an accident, a member that is down " +
+			"may have the only copy of some writes. Then skip the other steps: stop the clients' writes, " + w.holdStill()
 		w.add(Step{Text: question + cause.Caution, general: cause.AsItIs})
 		w.steps = slices.Insert(slices.Clone(w.steps[:n]), max(start, 0), w.steps[n:]...)
 	case n < stepsMax || start < 0:

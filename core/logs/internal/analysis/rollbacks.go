@@ -161,7 +161,7 @@ func findRelapses(an *Cluster) (all []*relapse) {
 // saveDelayMax is how long a member may take to save a term that it has logged.
 const saveDelayMax = 2 * record.Second
 
-// lostTerm returns the first of a member's lines with a higher term than its next start, if it ran on for long enough to save that.
+// lostTerm returns the first line with a higher term than start. It returns nil unless the member then ran long enough to save that term.
 func lostTerm(an *Cluster, start *fact.Fact, lines []*fact.Fact) *fact.Fact {
 	i := slices.IndexFunc(lines, func(f *fact.Fact) bool { return f.Term > start.Term })
 	if i < 0 {
