@@ -30,7 +30,7 @@ type Model struct {
 	Picked string
 
 	answered   *table.Answer // Table without the choices that the worker has yet to take
-	waiting    func()        // saves the file that the teacher asked for while the worker was grading; may be nil
+	waiting    []func()      // they save the files that the teacher asked for while the worker was grading
 	dialogs    *dialog.Model
 	window     *browser.Window
 	challenges *game.Model
@@ -72,7 +72,7 @@ func (m *Model) ShowProgress(fraction float64) {
 
 // Show shows the worker's table, or why there is no new one.
 func (m *Model) Show(answer []byte, failure string) error {
-	save := m.waiting
+	waiting := m.waiting
 	m.waiting = nil
 	m.Busy, m.Error = false, failure
 	if failure != "" {
@@ -83,10 +83,13 @@ func (m *Model) Show(answer []byte, failure string) error {
 	m.Table, m.Next = m.answered, 0
 	err := json.Unmarshal(answer, m.Table)
 	m.findOwn()
-	if err == nil && save != nil {
+	if err != nil {
+		return err
+	}
+	for _, save := range waiting {
 		save()
 	}
-	return err
+	return nil
 }
 
 func (m *Model) open() {
@@ -202,7 +205,7 @@ func (m *Model) whenGraded(exists func() bool, save func()) func(string) error {
 	}
 	return action.Simple(func() {
 		if m.Busy {
-			m.waiting = saveNow
+			m.waiting = append(m.waiting, saveNow)
 			return
 		}
 		saveNow()
