@@ -201,7 +201,11 @@ func (l *loader) loadHeader(line string) error {
 // loadEvent replays an event at the current position.
 func (l *loader) loadEvent(line string) error {
 	l.afterSeek = false
-	if l.h.Work() > l.workMax || l.h.Work()-l.firstPassWork > l.replayMax {
+	if l.h.Work()-l.firstPassWork > l.replayMax {
+		l.overLimit = true
+		return fmt.Errorf("%w: it takes more than %d events and ticks to reach its branches", core.ErrLimit, l.replayMax)
+	}
+	if l.h.Work() > l.workMax {
 		l.overLimit = true
 		return fmt.Errorf("%w: it takes more than %d events and ticks to do it again", core.ErrLimit, l.workMax)
 	}
