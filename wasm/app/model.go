@@ -187,7 +187,7 @@ func (m *Model) runStarted() {
 	m.historyChanged()
 	m.Panels.Reset()
 	m.Dialogs.CloseMenu()
-	m.Commands.SetRequest(command.FirstRequest)
+	m.Commands.SuggestFirstRequest()
 	m.Autosave.StartRun()
 	if m.Window.Started() {
 		m.Notices.Dismiss()

@@ -102,6 +102,26 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 	return told, nil
 }
 
+// TellGivenStart is like Tell, for the stop at which a constructed run has reached its given logs. It marks nothing.
+func TellGivenStart(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
+	moments, err := cache.load(h, s.Event)
+	if err != nil {
+		return nil, err
+	}
+	m := moments[s.Event]
+	return &Subject{
+		Stop:        s,
+		Topic:       "The start",
+		Headline:    "Nobody leads",
+		Sentence:    "Click a node and time it out: can it win? Go back to see one way in which these logs can arise.",
+		Event:       s.Event,
+		Moment:      m,
+		Explanation: view.Explain(m.Event, m.Effects, m.Before, m.After),
+		Frame:       m.After,
+		Since:       s.Event,
+	}, nil
+}
+
 // WithViolation returns the subject with a broken guarantee in the place of its words. It is for Linearizability, which is judged
 // only on demand, and so is unknown to the fold.
 func (s Subject) WithViolation(v check.Violation) *Subject {

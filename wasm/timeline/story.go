@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -38,11 +39,15 @@ func (m *Model) OmitSettings() { m.setupEnd = m.session.History().At() }
 
 // Omits reports whether the page leaves out the story's item with an index.
 func (m *Model) Omits(s session.Story, i int) bool {
+	item := s.Story.Item(i)
+	if m.session.IsGivenWrite(item.Last.Request) {
+		return true
+	}
 	if m.setupEnd == history.Start {
 		return false
 	}
 	h := m.session.History()
-	id := h.Line()[s.Story.Item(i).Event-1]
+	id := h.Line()[item.Event-1]
 	kind := h.Mark(id).Kind
 	return id <= m.setupEnd && (kind == core.KindSetLink || kind == core.KindSetTimeout)
 }
@@ -54,6 +59,17 @@ func (m *Model) LastItem(s session.Story, event int) int {
 		n--
 	}
 	return n
+}
+
+// LastShown returns the indexes of the last items of a range that are shown, in order, and at most limit of them.
+func (m *Model) LastShown(s session.Story, r Items, limit int) (indexes []int) {
+	for i := r.Last - 1; i >= r.First-1 && len(indexes) < limit; i-- {
+		if !m.Omits(s, i) {
+			indexes = append(indexes, i)
+		}
+	}
+	slices.Reverse(indexes)
+	return indexes
 }
 
 // previousItem goes to the last item of the story that is before the current event.

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"fmt"
 	"slices"
 
 	"glassraft/wasm/app/action"
@@ -21,11 +22,11 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(session *session.Model, panels *panels.Model, stage *stage.Model) Model {
-	return Model{Request: FirstRequest, session: session, panels: panels, stage: stage}
+	return Model{Request: "x=1", session: session, panels: panels, stage: stage}
 }
 
-// FirstRequest is the request that a new run suggests.
-const FirstRequest = "x=1"
+// SuggestFirstRequest fills the field for a new run: with x=1, or the next value after those in its given logs.
+func (m *Model) SuggestFirstRequest() { m.SetRequest(fmt.Sprintf("x=%d", m.session.GivenWrites()+1)) }
 
 // RequestField is the name of the text field for Request.
 const RequestField = "request"

@@ -1,12 +1,66 @@
 package session
 
 import (
+	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/script"
+	"glassraft/wasm/stop"
 )
+
+// givenPast describes the events that were constructed to end in given logs. It is immutable, and a saved run doesn't record it.
+// Any other run has the zero value.
+type givenPast struct {
+	history *history.History
+	start   *stop.Stop // is told in the place of the past's last stop
+	events  []core.Event
+	writes  map[core.HandleID]int // the index of each in events
+}
 
 // StartGiven replaces the run with one that was constructed to end in given logs, and pauses there. h must have been made with
 // NewObserver.
 func (m *Model) StartGiven(h *history.History) error {
-	return m.Start(script.NewRunnerIn(h, &script.File{}))
+	start := *stop.Latest(h, h.At())
+	start.Subject = &stop.Change{Kind: stop.Begins, Event: start.Event}
+	past := givenPast{h, &start, h.Events(), map[core.HandleID]int{}}
+	for write := range h.Observer().(*check.Checker).Statuses(h.Cluster(), h.Len()) {
+		past.writes[write.Handle] = write.Asked - 1
+	}
+	return m.start(script.NewRunnerIn(h, &script.File{}), past)
+}
+
+// GivenWrites returns the number of writes that it took to construct the run's given logs. They count up from x=1.
+func (m *Model) GivenWrites() int { return len(m.past.writes) }
+
+// IsGivenWrite reports whether a request only served to construct given logs. Nobody waits for its answer.
+func (m *Model) IsGivenWrite(request core.HandleID) bool {
+	i, exists := m.past.writes[request]
+	return exists && m.hasGivenEvent(i) // On a branch that leaves the past earlier, the user's request may get the same handle.
+}
+
+// isGivenRestart reports whether an event of the branch, counted from 1, is a restart on the way to given logs.
+func (m *Model) isGivenRestart(event int) bool {
+	i := event - 1 - m.eventsBeforePast()
+	return m.hasGivenEvent(i) && m.past.events[i].Kind() == core.KindRestart
+}
+
+// hasGivenEvent reports whether the branch has the past's event with an index, in its place.
+func (m *Model) hasGivenEvent(i int) bool {
+	h := m.history
+	line := h.Line()[m.eventsBeforePast():]
+	isInBoth := h == m.past.history && i >= 0 && i < min(len(line), len(m.past.events))
+	return isInBoth && h.Event(line[i]).String() == m.past.events[i].String()
+}
+
+// eventsBeforePast returns 1 on a branch that replays the run with a correct Raft, and otherwise 0.
+func (m *Model) eventsBeforePast() int {
+	if line := m.history.Line(); len(line) > 0 && m.history.Mark(line[0]).Kind == core.KindMend {
+		return 1
+	}
+	return 0
+}
+
+// isGivenStart reports whether a stop is the last one on the way to given logs.
+func (m *Model) isGivenStart(s *stop.Stop) bool {
+	return s != nil && m.history == m.past.history && s.Event == m.past.start.Event
 }

@@ -2,6 +2,7 @@ package session
 
 import (
 	"iter"
+	"slices"
 
 	"glassraft/core"
 	"glassraft/core/check"
@@ -30,9 +31,9 @@ func (c Checks) Skipped(n *view.Node, index core.Index) bool {
 // Replaced reports whether another entry was applied in the place of an entry.
 func (c Checks) Replaced(entry core.LogID) bool { return c.checker.Replaced(entry) }
 
-// StatusOf returns the status of the request with a handle, or false if the handle is zero.
+// StatusOf returns the status of the request with a handle, or false if the handle is zero or that of a given write.
 func (c Checks) StatusOf(request core.HandleID) (check.Status, bool) {
-	if request == (core.HandleID{}) {
+	if request == (core.HandleID{}) || c.session.IsGivenWrite(request) {
 		return check.Status{}, false
 	}
 	return c.checker.StatusOf(c.session.history.Cluster(), request), true
@@ -41,9 +42,9 @@ func (c Checks) StatusOf(request core.HandleID) (check.Status, bool) {
 // Newest returns the latest requests, newest first.
 func (c Checks) Newest(limit int) []core.HandleID { return c.checker.Newest(limit) }
 
-// Unanswered returns the requests of a kind that wait at a node, oldest first.
+// Unanswered returns the requests of a kind that wait at a node, oldest first, without the given writes.
 func (c Checks) Unanswered(node *core.Node, kind core.EventKind) []core.HandleID {
-	return c.checker.Unanswered(node, kind)
+	return slices.DeleteFunc(c.checker.Unanswered(node, kind), c.session.IsGivenWrite)
 }
 
 // LastActive returns the request that was sent or has ended last, or zero.

@@ -44,6 +44,7 @@ type Model struct {
 	goal    goal
 	own     *ownEvents
 	stale   *staleAnswer
+	past    givenPast
 	visit   visit
 	covered coveredRun
 	telling telling
@@ -109,7 +110,9 @@ func (m *Model) NewCluster(config core.Config, nodes core.AddNodes) error {
 }
 
 // Start replaces the run with that of a runner, at its current place and in free play.
-func (m *Model) Start(r *script.Runner) error {
+func (m *Model) Start(r *script.Runner) error { return m.start(r, givenPast{}) }
+
+func (m *Model) start(r *script.Runner, past givenPast) error {
 	h := r.History()
 	before, err := FrameBefore(h, h.At(), nil)
 	if err != nil {
@@ -120,7 +123,7 @@ func (m *Model) Start(r *script.Runner) error {
 	}
 	m.Generation++
 	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, &FreePlay{}, goal{}, false
-	m.own, m.stale = nil, new(staleAnswer)
+	m.own, m.stale, m.past = nil, new(staleAnswer), past
 	m.hooks.RunStarted()
 	m.showEvent(before)
 	return nil

@@ -75,6 +75,9 @@ func (m *Model) ItemSoFar(s Story, i int) story.Item {
 		}
 		item = h.Story(h.At()).Item(i)
 	}
+	if m.isGivenRestart(item.Event) {
+		item.Cause = "" // It would list the options that the user has chosen for the cluster.
+	}
 	return s.attribute(item)
 }
 

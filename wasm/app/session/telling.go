@@ -60,7 +60,11 @@ func (m *Model) stopToTell() *stop.Stop {
 	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && !m.IsRunning() {
 		return s
 	}
-	return stop.Latest(h, h.At())
+	latest := stop.Latest(h, h.At())
+	if m.isGivenStart(latest) {
+		return m.past.start
+	}
+	return latest
 }
 
 // UpdateSubject tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
@@ -72,7 +76,11 @@ func (m *Model) UpdateSubject() (err error) {
 	switch {
 	case s == nil:
 		t.subject = nil
-	case !isBeingRead && !m.IsSubjectCurrent():
+	case isBeingRead, m.IsSubjectCurrent():
+	case s == m.past.start:
+		t.subject, err = subject.TellGivenStart(m.history, s, moments)
+		t.ageMs = 0
+	default:
 		t.subject, err = subject.Tell(m.history, s, moments)
 		t.ageMs = 0
 	}

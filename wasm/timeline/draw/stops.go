@@ -67,10 +67,7 @@ func drawStripStop(b *ui.Builder, m *app.Model, s session.Story, stop stripStop,
 	var last story.Item
 	var texts []say.Text
 	isBroken := false
-	for i := max(stop.items.First-1, stop.items.Last-toldItemsMax); i < stop.items.Last; i++ {
-		if m.Timeline.Omits(s, i) {
-			continue
-		}
+	for _, i := range m.Timeline.LastShown(s, stop.items, toldItemsMax) {
 		last = s.Item(i)
 		texts, isBroken = append(texts, last.Text), isBroken || last.Broken
 	}
