@@ -46,6 +46,7 @@ type Lesson struct {
 	IsShort    bool   `json:"short"`              // the lesson is on the one-hour path
 	IsAppendix bool   `json:"appendix,omitempty"` // its chapter is one
 	Recap      Recap  `json:"recap,omitzero"`
+	LogsLink   string `json:"logs,omitempty"` // the fragment of a link to logs that occur in it
 	// Was lists the lesson's former names, such as "02a-election", so that old links keep working. An entry of the form
 	// NAME=STEP redirects a removed lesson, or one of its steps, to a step of this lesson: "08e-two-nodes=two
 	// 08e-two-nodes.7=three". ".5=6" redirects a step that this lesson no longer has.
@@ -103,6 +104,8 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 				fail("want recap STEP [LETTER]: TITLE: REASON, not %q", strings.TrimSpace(line))
 			}
 			list[len(list)-1].Recap = recap
+		case words[0] == "logs" && len(words) == 2 && len(list) > 0:
+			list[len(list)-1].LogsLink = words[1]
 		case words[0] == "chapter" || words[0] == "appendix":
 			isAppendix = words[0] == "appendix"
 			chapter, topics, _ = strings.Cut(strings.Join(words[1:], " "), ": ")
@@ -121,7 +124,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 				Listing: listing(words[1]), IsAppendix: isAppendix,
 			})
 		default:
-			fail("want chapter, appendix, lesson, short or recap with its words, not %q", strings.TrimSpace(line))
+			fail("want chapter, appendix, lesson, short, recap or logs with its words, not %q", strings.TrimSpace(line))
 		}
 	}
 	for _, name := range scriptNames(files, "lessons") {

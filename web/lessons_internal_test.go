@@ -49,8 +49,8 @@ func TestCourse(t *testing.T) {
 	for course, want := range map[string]string{
 		"lesson one":                         "lessons/two.txt is missing: add a line “lesson two” to its chapter",
 		"lesson one\nlesson two\nlesson six": "there is no lessons/six.txt",
-		"lesson":                             "want chapter, appendix, lesson, short or recap with its words, not \"lesson\"",
-		"part One":                           "want chapter, appendix, lesson, short or recap with its words, not \"part One\"",
+		"lesson":                             "want chapter, appendix, lesson, short, recap or logs with its words, not \"lesson\"",
+		"part One":                           "want chapter, appendix, lesson, short, recap or logs with its words, not \"part One\"",
 	} {
 		_, err := parseCourse(course, files)
 		require.EqualError(t, err, "web/course.txt: "+want, course)

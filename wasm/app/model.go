@@ -126,6 +126,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.transact,
 		m.showRun,
 	)
+	m.Lessons.OpenLink = m.Navigation.OpenLink
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{
 		BeforeOpen: m.beforeLogs,
 		OpenScript: m.Lessons.OpenScript,

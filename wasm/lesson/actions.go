@@ -25,6 +25,11 @@ func (m *Model) lessonActions() []action.Action {
 			Do: m.Open,
 		},
 		{
+			ID: action.OpenLessonLogs, Label: "Start from this lesson’s logs", Help: "Change the logs, see who can win, and play on from there",
+			Enabled: func() bool { return m.logsLink() != "" },
+			Do:      func(string) error { return m.OpenLink(m.logsLink()) },
+		},
+		{
 			ID: action.OpenScript, Help: "Open this script",
 			Do: m.fetchScript,
 		},

@@ -19,6 +19,8 @@ import (
 type Model struct {
 	// OpenChallenge opens a script if it is a challenge, and reports whether it is one. Such a script never reaches the player.
 	OpenChallenge func(text string) (is bool, err error)
+	// OpenLink opens the fragment of any link.
+	OpenLink func(fragment string) error
 	// FindStops returns the events of the stops of the step that is about to play.
 	FindStops func() ([]history.EventID, error)
 	// Limits apply to each script that is opened.

@@ -92,6 +92,9 @@ func (m *Model) Open(name string) error {
 	return m.OpenAt(course.Place{Name: name})
 }
 
+// logsLink returns the link to the logs of the open lesson, or "" if it has none.
+func (m *Model) logsLink() string { return m.course.Lesson(m.Player().Lesson).LogsLink }
+
 // OpenLinked opens a lesson whose text is in a link, at the link's step. It returns link.ErrBroken if
 // the link is invalid. If the lesson takes too long to run, it stops on the way and returns player.ErrLimit.
 func (m *Model) OpenLinked(fragment string) error {

@@ -20,6 +20,7 @@ import (
 	"glassraft/wasm/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/share"
+	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )
@@ -95,6 +96,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}
+	look(scenetest.LessonAt(t, "figure-7.16", stage.Size{Width: 900, Height: 500}))
 	scenetest.VisitChallengeScreens(t, look)
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)

@@ -167,6 +167,7 @@ const (
 	ToggleChapter    ID = "course-chapter"
 	ClearLessonQuery ID = "course-clear"
 	OpenLesson       ID = "open-lesson"
+	OpenLessonLogs   ID = "lesson-logs"
 	LessonNext       ID = "lesson-next"
 	LessonAdvance    ID = "lesson-advance"
 	LessonContinue   ID = "lesson-continue"

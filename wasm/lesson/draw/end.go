@@ -21,6 +21,10 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 	if next := whatComesNext(m); next != "" {
 		b.Text(box, "lesson.coming", "p", next, "data-testid", "lesson-coming")
 	}
+	if a, _ := m.Dispatcher.ByID(action.OpenLessonLogs); a.Enabled() {
+		b.Text(box, "lesson.logs", "button", a.Label, "type", "button", "class", "link",
+			"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
+	}
 	if m.Appearance.Presenting {
 		return
 	}
