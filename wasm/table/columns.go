@@ -85,8 +85,8 @@ func LastIndex(f *view.Frame) (last core.Index) {
 	return last
 }
 
-// firstConflict returns the lowest index at which a log differs from the one that ends in the latest term, or 0 if none does.
-func firstConflict(f *view.Frame) (first core.Index) {
+// firstConflicts returns for each log the lowest index at which it differs from the one that ends in the latest term, or 0.
+func firstConflicts(f *view.Frame) (indexes []core.Index) {
 	latest := &view.Log{}
 	for i := range f.Nodes {
 		log := &f.Nodes[i].Log
@@ -95,11 +95,9 @@ func firstConflict(f *view.Frame) (first core.Index) {
 		}
 	}
 	for i := range f.Nodes {
-		if index := Conflict(&f.Nodes[i].Log, latest); index > 0 && (first == 0 || index < first) {
-			first = index
-		}
+		indexes = append(indexes, Conflict(&f.Nodes[i].Log, latest))
 	}
-	return first
+	return indexes
 }
 
 // Conflict returns the index of a log's first entry that has another term in the other log, or 0 if there is none.

@@ -1,8 +1,8 @@
 package table
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 
 	"glassraft/core"
 	"glassraft/core/view"
@@ -11,12 +11,13 @@ import (
 // This file divides the table's width among the columns. Its work depends on that width, and not on the length of the logs.
 
 const (
-	sliverGap                      = 2
+	narrowGap                      = 2 // between columns that are not full
+	digitPitchMin, digitPitchMax   = 18, 24
 	sliverPitchMin, sliverPitchMax = 7, 12
 	blockPitchMin, blockPitchMax   = 19, 90
 
-	sliversKept   = 12 // after a block
-	sliversAround = 2  // on each side of the selection, so that a pointer can go on from there
+	figureWidth   = 6 // of each further figure in a term
+	sliversAround = 2 // on each side of the selection, so that a pointer can go on from there
 
 	valueWidthSure = 96  // A longer value gets only the room that no other column wants.
 	valueWidthMax  = 132 // unless a lesson has set more aside
@@ -46,93 +47,83 @@ type fitter struct {
 	all      Columns
 	room     float64
 	selected core.Index
-	isSteady bool                // the widths don't depend on the values
-	measured map[core.Index]slot // caches fullSlot
+	isSteady bool // the widths don't depend on the values
 }
 
-// fit returns the first arrangement that fits: only full columns, slivers, or blocks. full lists the columns that should be full,
-// the most important first.
-func (f *fitter) fit(full []core.Index) []slot {
-	if slots := f.allFull(); slots != nil {
+// fit returns the widest forms that fit. Columns yield oldest first: full ones become digits, then digits become slivers, and then
+// slivers fold into blocks. The first of kept stays full, and the others keep their digits. Those of named are the last to lose their words.
+func (f *fitter) fit(kept, named []core.Index) []slot {
+	slots := f.narrowest(kept)
+	if core.Index(len(slots)) < f.all.Count {
 		return slots
 	}
-	for {
-		count := int(f.all.Count)
-		if f.all.Count <= core.Index(f.room/sliverPitchMin) && total(f.slots(full, count)).least <= f.room {
-			return f.withNewest(full, count)
+	widen := func(number core.Index, wider slot, spare float64) bool {
+		s := &slots[number-1]
+		fits := total(slots).least-s.least+wider.least+spare <= f.room
+		if fits && wider.least > s.least {
+			*s = wider
 		}
-		for slivers := sliversKept; slivers >= 0; slivers -= 2 {
-			forBlocks := float64(slivers) * sliverPitchMin / 2 // They shrink along with the slivers.
-			if total(f.slots(full, slivers)).least+forBlocks <= f.room {
-				return f.withNewest(full, slivers)
-			}
-		}
-		switch {
-		case len(full) == 1:
-			return f.slots(full, 0)
-		case full[len(full)-1] == f.selected:
-			full = full[1:]
-		default:
-			full = full[:len(full)-1]
-		}
+		return fits
 	}
-}
-
-// allFull returns a full column for each index, and for the next ones if there is room. It returns nil if they don't fit.
-func (f *fitter) allFull() (slots []slot) {
-	if f.all.Count > core.Index(f.room/cmp.Or(f.layout.need.narrow, slimWidthMin)) {
-		return nil
-	}
-	for i := range f.all.Count {
-		slots = append(slots, f.fullSlot(i+1))
-	}
-	if total(slots).least > f.room {
-		return nil
-	}
-	end := f.all.Count + 1
-	if !f.layout.need.open {
-		end = f.layout.need.columns.Count
-	}
-	for number := f.all.Count + 1; number <= end && total(slots).most+f.fullSlot(number).most <= f.room; number++ {
-		slots = append(slots, f.fullSlot(number))
-	}
-	return slots
-}
-
-// withNewest is like slots, but spends any spare room on more full columns, from the newest back.
-func (f *fitter) withNewest(full []core.Index, slivers int) []slot {
-	slots := f.slots(full, slivers)
 	for number := f.all.Count; number > 0; number-- {
-		if slices.Contains(full, number) {
-			continue
+		if !widen(number, f.digitSlot(number), 0) {
+			return slots
 		}
-		full = append(full, number)
-		wider := f.slots(full, slivers)
-		needed := total(wider).usual
-		if !f.layout.need.open { // A lesson's log is short, and all of it is worth reading.
-			needed = total(wider).least
-		}
-		if needed > f.room {
+	}
+	for _, number := range named {
+		widen(number, f.fullSlot(number), 0)
+	}
+	for number := f.all.Count; number > 0; number-- {
+		if !widen(number, f.fullSlot(number), digitPadding(slots[:number-1])) {
 			break
 		}
-		slots = wider
 	}
 	return slots
 }
 
-// slots returns the given columns as full ones, a number of the newest others as slivers, and the rest as blocks.
-func (f *fitter) slots(full []core.Index, slivers int) []slot {
-	slots := make([]slot, 0, 2*len(full)+slivers+1)
+// digitPadding returns the room that the digits among some slots give up to show more terms, but not to show more writes.
+func digitPadding(slots []slot) (padding float64) {
+	for _, s := range slots {
+		if s.form == Digit {
+			padding += s.usual - s.least
+		}
+	}
+	return padding
+}
+
+// narrowest returns the kept columns, as many slivers as fit, and blocks. If even that is too wide, it keeps fewer columns.
+func (f *fitter) narrowest(kept []core.Index) []slot {
+	wide := map[core.Index]slot{kept[0]: f.fullSlot(kept[0])}
+	sliversMax := int(f.room / sliverPitchMin)
+	for _, number := range kept[1:] {
+		wide[number] = f.digitSlot(number)
+		if total(f.slots(wide, 0)).least > f.room {
+			delete(wide, number)
+			break
+		}
+	}
+	if slots := f.slots(wide, sliversMax); total(slots).least <= f.room {
+		return slots
+	}
+	return f.slots(wide, sort.Search(sliversMax, func(slivers int) bool {
+		forBlocks := min(float64(slivers)*sliverPitchMin/2, blockPitchMax-blockPitchMin) // They shrink along with the slivers.
+		return total(f.slots(wide, slivers+1)).least+forBlocks > f.room
+	}))
+}
+
+// slots returns the wide columns, a number of the newest others as slivers, and the rest as blocks.
+func (f *fitter) slots(wide map[core.Index]slot, slivers int) []slot {
+	slots := make([]slot, 0, min(2*len(wide)+slivers+1, int(f.all.Count)))
 	for number := f.all.Count; number > 0; {
 		first := number
-		switch {
-		case slices.Contains(full, number):
-			slots = append(slots, f.fullSlot(number))
+		switch s, isWide := wide[number]; {
+		case isWide:
+			slots = append(slots, s)
 		case slivers > 0:
 			slots = append(slots, narrowSlot(f.all.Column(number)))
 			slivers--
 		default:
-			first = f.blockStart(full, number)
+			first = f.blockStart(wide, number)
 			slots = append(slots, narrowSlot(Column{f.all.Column(first).First, f.all.Column(number).Last}))
 		}
 		number = first - 1
@@ -142,9 +133,9 @@ func (f *fitter) slots(full []core.Index, slivers int) []slot {
 }
 
 // blockStart returns the first column of the block that ends at last. It returns last if a block would save no room.
-func (f *fitter) blockStart(full []core.Index, last core.Index) core.Index {
+func (f *fitter) blockStart(wide map[core.Index]slot, last core.Index) core.Index {
 	var before core.Index
-	for _, number := range full {
+	for number := range wide {
 		if number < last {
 			before = max(before, number)
 		}
@@ -160,26 +151,42 @@ func (f *fitter) blockStart(full []core.Index, last core.Index) core.Index {
 
 func narrowSlot(c Column) slot {
 	if !c.IsFolded() {
-		return slot{c, widths{sliverPitchMin, sliverPitchMax, sliverPitchMax}, Sliver}
+		return slot{c, widths{sliverPitchMin, sliverPitchMin, sliverPitchMax}, Sliver}
 	}
 	usual := min(blockPitchMax, sliverPitchMax*float64(c.Last-c.First+1))
 	return slot{c, widths{blockPitchMin, usual, blockPitchMax}, Block}
 }
 
+// digitSlot measures a column with only its terms, or only the word on its snapshots.
+func (f *fitter) digitSlot(number core.Index) slot {
+	column, least := f.all.Column(number), float64(digitPitchMin)
+	if column.IsFolded() {
+		return slot{column, widths{columnWidthMin, columnWidthMin, blockPitchMax}, Block}
+	}
+	var highest core.Term
+	for i := range f.frame.Nodes {
+		highest = max(highest, TermAt(&f.frame.Nodes[i].Log, column.First))
+	}
+	for ; highest >= 10; highest /= 10 {
+		least += figureWidth
+	}
+	usual := max(least, f.layout.digitPitch)
+	return slot{column, widths{least, usual, usual}, Digit}
+}
+
 // fullSlot measures a column with the words of its entries, or of its snapshots.
 func (f *fitter) fullSlot(number core.Index) slot {
-	if s, has := f.measured[number]; has {
-		return s
-	}
 	need, s := &f.layout.need, slot{Column: f.all.Column(number)}
 	sure, whole := f.wordsWidth(s.First)
-	least := cmp.Or(need.narrow, max(slimWidthMin, need.entryWidth(sure)))
+	least := max(slimWidthMin, need.entryWidth(sure))
+	if !f.layout.ShowsWrites() {
+		least = InlineTermWidth
+	}
 	if s.IsFolded() {
 		s.form, least = Block, blockPitchMax
 	}
 	usual := max(least, need.width(s.Column))
 	s.widths = widths{least + ColumnGap, usual + ColumnGap, max(usual, need.entryWidth(whole)) + ColumnGap}
-	f.measured[number] = s
 	return s
 }
 
@@ -215,7 +222,7 @@ func (f *fitter) place(slots []slot) Grid {
 	grid, x := make(Grid, len(slots)), f.layout.ColumnsLeft()+ColumnGap/2
 	for i, s := range slots {
 		width := s.least*ofLeast + (s.usual-s.least)*ofUsual + (s.most-s.usual)*ofMost
-		gap := sliverGap * ofLeast
+		gap := narrowGap * ofLeast
 		if s.form == Full {
 			gap = ColumnGap
 		}

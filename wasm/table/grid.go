@@ -11,6 +11,7 @@ type Form uint8
 
 const (
 	Full   Form = iota // an entry with its words
+	Digit              // an entry with only its term
 	Sliver             // an entry's colour and outline
 	Block              // several entries, with their terms to scale
 )
@@ -72,8 +73,8 @@ func (g Grid) Middle(index core.Index) float64 {
 	return (left + right) / 2
 }
 
-// Grid returns the columns of the current frame. If they can't all be full, the room goes to the indexes of the subject, the
-// selection, the first conflict, the first trace and the newest entry, in that order. There must be a Layout.
+// Grid returns the columns of the current frame. One stays full: the selected one, or else the subject's first, or else the newest.
+// The rest of the subject, the newest, each log's first conflict and the first trace keep their digits. There must be a Layout.
 func (m *Model) Grid(subject []core.Index) Grid {
 	l, frame, selected := m.Layout(), m.session.Frame, m.panels.Selection.Index
 	f := fitter{
@@ -82,7 +83,6 @@ func (m *Model) Grid(subject []core.Index) Grid {
 		all:      l.need.columns,
 		room:     l.Width - l.ColumnsLeft() - l.tail() + 0.01,
 		isSteady: m.session.IsPlayingFast(),
-		measured: map[core.Index]slot{},
 	}
 	if l.need.open {
 		f.all = NewColumns(frame)
@@ -91,18 +91,22 @@ func (m *Model) Grid(subject []core.Index) Grid {
 	wanted := []core.Index{selected, last}
 	if !f.isSteady {
 		lost := m.lostRange()
-		first := min(len(subject), 1) // A click must open its entry, however many the subject has.
-		wanted = slices.Concat(subject[:first], wanted[:1], subject[first:], []core.Index{firstConflict(frame), lost.First, last})
+		wanted = slices.Concat(wanted[:1], subject, wanted[1:], firstConflicts(frame), []core.Index{lost.First})
 		last = max(last, lost.Last)
 	}
 	f.all.Count, f.selected = f.all.Number(last), f.all.Number(selected)
-	var full []core.Index
-	for _, index := range wanted {
-		if number := f.all.Number(index); index > 0 && index <= last && !slices.Contains(full, number) {
-			full = append(full, number)
+	numbers := func(indexes []core.Index) (all []core.Index) {
+		for _, index := range indexes {
+			if number := f.all.Number(index); index > 0 && index <= last && !slices.Contains(all, number) {
+				all = append(all, number)
+			}
 		}
+		return all
 	}
-	return f.place(f.fit(full))
+	if l.need.open {
+		return f.place(f.fit(numbers(wanted), nil))
+	}
+	return f.place(f.fit(numbers(wanted), numbers(subject))) // A lesson's text may quote their writes.
 }
 
 // lostRange returns the lowest and the highest index that have a trace, or zeros.

@@ -28,11 +28,12 @@ const (
 	tailWidth      = 9  // after the last column, for the caret of Next
 	stateWidthSlim = 60
 	foldWidth      = 150 // A slab has room for its words.
-	stateWidthMin  = 104
+	stateWidthMin  = 44
+	stateWidthOpen = 104 // the most that free play gives to values without sessions
 	textWidthMax   = 260 // of a column or a state machine
 	nameWidth      = 60
 	legendWidth    = 230
-	columnsMax     = 12 // Longer logs get slivers.
+	columnsMax     = 12 // Longer logs get digits.
 	thinHeight     = 21 // of an entry of one line
 )
 
@@ -57,7 +58,9 @@ type Layout struct {
 	Legend   bool
 
 	Foot float64 // see stage.Rows.Foot
-	need Need
+
+	digitPitch float64 // the usual width of a column of digits, with its gap
+	need       Need
 }
 
 // newLayout returns the natural layout of a table.
@@ -71,10 +74,11 @@ func newLayout(need Need, topics Topics) *Layout {
 		LidRoom:     need.lids,
 		Progress:    need.open || topics.Progress,
 		Legend:      true,
+		digitPitch:  digitPitchMax,
 		need:        need,
 	}
 	if hasValues := need.writes || need.columns.folds != nil; topics.StateMachines && hasValues || need.sessions {
-		l.StateWidth = max(need.state, stateWidthMin)
+		l.StateWidth = need.state
 	}
 	if need.traces || l.Progress {
 		l.Below = belowUsual
@@ -111,7 +115,17 @@ func newLayout(need Need, topics Topics) *Layout {
 func (l Layout) tight() *Layout {
 	l.Legend = l.need.open && l.need.nodes <= fewNodes // Such a table is still lower than the ring.
 	l.tighten()
+	if l.need.open && l.need.nodes > fewNodes { // Seven rows then fit beside the ring on a small projector.
+		l.EntryHeight, l.Rim = min(l.EntryHeight, 36), min(l.Rim, 2)
+	}
 	l.stack(l.leastGap())
+	l.Stamp = l.stamp()
+	return &l
+}
+
+// withState returns the layout with state machines of at most a width. The columns get the rest, so the ring doesn't move.
+func (l Layout) withState(width float64) *Layout {
+	l.StateWidth = min(l.StateWidth, width)
 	l.Stamp = l.stamp()
 	return &l
 }
@@ -186,7 +200,7 @@ func (l *Layout) stack(gap float64) {
 func (l *Layout) stamp() string {
 	sizes := *l
 	sizes.need, sizes.Stamp = Need{}, ""
-	return fmt.Sprint(sizes, l.need.inline, l.need.narrow)
+	return fmt.Sprint(sizes, l.need.inline)
 }
 
 // LineHeight returns the height of an entry with its rim.
@@ -208,9 +222,6 @@ func (l *Layout) RowsBottom() float64 {
 	}
 	return bottom
 }
-
-// HasNarrowColumns reports whether the columns have room only for a number as their head.
-func (l *Layout) HasNarrowColumns() bool { return l.need.narrow > 0 }
 
 // StateLeft returns where the state machines begin.
 func (l *Layout) StateLeft() float64 { return l.NameWidth + l.DiskWidth }

@@ -1,10 +1,6 @@
 package table
 
-import (
-	"cmp"
-
-	"glassraft/core"
-)
+import "glassraft/core"
 
 // Need is the room that the table needs, whichever of its parts are shown. It must not be changed.
 type Need struct {
@@ -19,8 +15,7 @@ type Need struct {
 	traces   bool // entries are destroyed
 	lids     bool // a snapshot covers entries that the log still has
 
-	narrow float64 // if it is set, the width of every column
-
+	long   bool // there are more than fewEntries
 	slim   bool // columns have no spare room
 	thin   bool // entries have one line, even among few nodes
 	inline bool // that line has the write, too
@@ -28,13 +23,16 @@ type Need struct {
 }
 
 // Free play has high rows for a few nodes, and entries of two lines for some more.
-const fewNodes, someNodes, someNodesAfar = 5, 7, 6
+const fewNodes, someNodes = 5, 7
+
+// fewEntries is the length of a log whose terms fit on a phone beside its values.
+const fewEntries = 7
 
 // openNeed returns the need of a run that may go anywhere, in a picture of some width. From afar, less of it can be read.
 func openNeed(nodes int, width float64, sessions, afar bool) Need {
 	const (
-		widthPerColumn        = 160
-		plainState, wideState = 104, 150
+		widthPerColumn = 160
+		wideState      = 150
 	)
 	count := int(width / widthPerColumn)
 	if afar {
@@ -43,13 +41,13 @@ func openNeed(nodes int, width float64, sessions, afar bool) Need {
 	n := Need{
 		nodes:    nodes,
 		columns:  Columns{Count: core.Index(max(count, 4))},
-		state:    plainState,
+		state:    stateWidthOpen,
 		writes:   true,
 		sessions: sessions && nodes <= fewNodes,
 		traces:   true,
 		lids:     nodes <= fewNodes,
 		open:     true,
-		thin:     nodes > someNodes || afar && nodes > someNodesAfar,
+		thin:     nodes > someNodes,
 	}
 	if n.sessions {
 		n.state = wideState
@@ -73,7 +71,7 @@ func (n *Need) width(c Column) float64 {
 	if n.slim {
 		return max(n.entryWidth(n.widths[c.First]), slimWidthMin)
 	}
-	return cmp.Or(n.narrow, max(n.entryWidth(n.widths[c.First]), columnWidthMin))
+	return max(n.entryWidth(n.widths[c.First]), columnWidthMin)
 }
 
 // entryWidth returns the width of an entry whose write needs a width.

@@ -41,7 +41,7 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	scaleFor := func(columns core.Index) float64 {
 		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.tail() + 2*rowsMargin)
 	}
-	// Columns become slivers only as far as it takes to reach the wanted scale.
+	// Columns become digits only as far as it takes to reach the wanted scale.
 	scale := max(scaleFor(columnsMax), min(wanted, scaleFor(rowsColumnsWant)))
 	if afar && size.Height/(l.Height+2*rowsMargin) < wanted {
 		l.tighten()
@@ -54,13 +54,7 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), smallest)
 	scale = l.fitHeight(size.Height, scale)
 	width := size.Width/scale - 2*rowsMargin
-	left, isNarrow := l.narrowColumns(width)
-	if !isNarrow {
-		left = l.fitWidth(width)
-	} else if size.Height/scale-2*rowsMargin-l.Height >= LegendHeight {
-		l.Legend = true
-		l.stack(l.leastGap())
-	}
+	left := l.fitWidth(width)
 
 	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
@@ -117,33 +111,16 @@ func (l *Layout) fitHeight(height, scale float64) float64 {
 	return scale
 }
 
-// narrowColumns leaves the entries only their terms if that lets a width hold the whole logs of many nodes, which a lesson such as
-// Figure 7 compares. It returns the room to the left of the nodes.
-func (l *Layout) narrowColumns(width float64) (left float64, isNarrow bool) {
-	const manyNodes, narrowest = 6, 15
-	left = captionWidth
-	if width < phoneWidthMax {
-		left = leftWidthMin
-	}
-	room := width - nodesWidth - left
-	each := (room-l.tail())/float64(min(max(l.need.columns.Count, 1), columnsMax)) - ColumnGap
-	hasOnlyLogs := !l.need.open && l.ColumnsLeft() == 0 && l.need.columns.folds == nil
-	if !hasOnlyLogs || l.need.nodes < manyNodes || each < narrowest || each >= columnWidthMin {
-		return 0, false
-	}
-	l.need.narrow, l.Width, l.need.inline = each, room, false
-	l.Lines, l.EntryHeight, l.Below = min(l.Lines, 1), min(l.EntryHeight, 34), min(l.Below, BelowLow)
-	l.HeadHeight += 12 // The word "index" stands above the first node.
-	l.stack(l.leastGap())
-	return left, true
-}
-
 // fitWidth divides a width between the table and the room to the left of the nodes, which it returns.
 func (l *Layout) fitWidth(width float64) (left float64) {
 	room := width - nodesWidth
 	isPhone := width < phoneWidthMax
 	if isPhone {
-		l.StateWidth = min(l.StateWidth, l.need.state)
+		l.digitPitch = digitPitchMin
+	}
+	isCramped := isPhone && l.need.nodes > fewNodes
+	if isCramped && l.need.long { // The values would take the room of half the terms.
+		l.StateWidth, l.need.inline = 0, false
 	}
 	if isPhone && l.need.open && l.Lines < 3 {
 		l.StateWidth = min(l.StateWidth, stateWidthSlim)
@@ -157,12 +134,15 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 	before := l.ColumnsLeft() + l.tail()
 	l.need.slim = room-captionWidth < before+l.need.columnsWidth(columnsMax)
 	whole := before + l.need.columnsWidth(columnsMax)
-	least := min(whole, before+l.need.columnsWidth(2)+2*blockPitchMin)
+	asDigits := l.need.columnsWidth(1) + digitPitchMin*float64(min(l.need.columns.Count, columnsMax)-1)
+	least := min(whole, before+max(l.need.columnsWidth(2)+2*blockPitchMin, asDigits))
 	if l.need.open {
 		whole = room
 	}
 	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
 	switch {
+	case isCramped && l.need.open:
+		left = roleWidth
 	case isPhone && l.need.open:
 		left = captionWidthMin
 	case isPhone && l.need.slim:

@@ -35,6 +35,7 @@ func (s *Survey) Add(f *view.Frame) {
 		if n.Applied != was.Applied {
 			s.addState(n.Values, n.Sessions)
 		}
+		s.need.state = max(s.need.state, leastStateWidth(n))
 		s.addLoss(was, n)
 		s.need.lids = s.need.lids || n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
 	}
@@ -53,7 +54,7 @@ func (s *Survey) addEntry(e view.Entry) {
 
 // addState makes room for a state machine's values in two lines, and for its sessions in one.
 func (s *Survey) addState(values []view.Pair, sessions []view.Session) {
-	width := max(s.need.state, stateWidthSlim, math.Ceil(stage.TextWidth(SessionsText(sessions), TextSize))+2*StateInset)
+	width := max(s.need.state, stateWidthMin, math.Ceil(stage.TextWidth(SessionsText(sessions), TextSize))+2*StateInset)
 	for width < textWidthMax {
 		if _, whole := ValueLines(values, width-2*StateInset, 2); whole {
 			break
@@ -133,7 +134,7 @@ func (s *Survey) addOutcome(entries []view.Entry, values []view.Pair) {
 // Need returns the room for everything so far. Consecutive indexes that exist only in snapshots share a column.
 func (s *Survey) Need() *Need {
 	need := s.need
-	need.state, need.columns = max(need.state, stateWidthSlim), Columns{Count: max(s.last, 1)}
+	need.state, need.columns = max(need.state, stateWidthMin), Columns{Count: max(s.last, 1)}
 	held := []core.Index{s.last + 1}
 	for index := range s.held {
 		held = append(held, index)
@@ -144,5 +145,6 @@ func (s *Survey) Need() *Need {
 		need.columns.fold(Column{from, index - 1})
 		from = index + 1
 	}
+	need.long = need.columns.Count > fewEntries
 	return &need
 }

@@ -44,8 +44,9 @@ var AllTopics = Topics{Logs: true, StateMachines: true, Clients: true}
 type Model struct {
 	Motion Motion
 
-	showsDisks  bool // the user has asked for them
-	hasSessions bool // a state machine of this run has had one
+	showsDisks  bool    // the user has asked for them
+	hasSessions bool    // a state machine of this run has had one
+	stateWidth  float64 // of the widest values in this run. It never shrinks, so that the columns stand still
 
 	measured   measured
 	ring, rows *Layout // beside or below a ring, and in rows
@@ -59,12 +60,12 @@ type Model struct {
 
 // measured holds everything that the layouts depend on.
 type measured struct {
-	topics                Topics
-	need                  *Need
-	nodes                 int
-	size                  stage.Size
-	windowHeight          float64
-	disks, sessions, afar bool
+	topics                      Topics
+	need                        *Need
+	nodes                       int
+	size                        stage.Size
+	windowHeight, state         float64
+	disks, sessions, afar, long bool
 }
 
 // New returns a Model that works with the given parts of the page.
@@ -74,7 +75,7 @@ func New(session *session.Model, panels *panels.Model, stage *stage.Model, appea
 
 // Reset prepares the table for another run.
 func (m *Model) Reset() {
-	m.Motion, m.hasSessions, m.traces = Motion{}, false, traces{}
+	m.Motion, m.hasSessions, m.stateWidth, m.traces = Motion{}, false, 0, traces{}
 }
 
 func (m *Model) scope() Scope {
@@ -128,7 +129,12 @@ func (m *Model) measure(scope Scope) {
 		size:     m.stage.Size(),
 		disks:    m.showsDisks,
 		sessions: m.hasSessions && scope.Need == nil,
+		long:     scope.Need == nil && LastIndex(m.session.Frame) > fewEntries,
 		afar:     m.appearance.Presenting,
+	}
+	if scope.Need == nil && !now.sessions {
+		m.widenState()
+		now.state = m.stateWidth
 	}
 	if now.afar {
 		now.windowHeight = m.panels.Sizes["main"].Height
@@ -139,6 +145,7 @@ func (m *Model) measure(scope Scope) {
 	m.measured, m.ring, m.rows = now, nil, nil
 	contents := stage.Contents{Projected: now.afar, Requests: now.topics.Clients, WindowHeight: now.windowHeight}
 	need := openNeed(now.nodes, now.size.Width, now.sessions, now.afar)
+	need.long = now.long
 	if scope.Need != nil {
 		need, contents.Seats = *scope.Need, scope.Need.nodes
 	}
@@ -154,8 +161,20 @@ func (m *Model) measure(scope Scope) {
 				m.ring, contents = tight, tighter
 			}
 		}
+		if now.state > 0 {
+			m.ring, m.rows = m.ring.withState(now.state), m.rows.withState(now.state)
+		}
 	}
 	m.stage.SetContents(contents)
+}
+
+// widenState makes room for the values of the current frame.
+func (m *Model) widenState() {
+	nodes := m.session.Frame.Nodes
+	for i := 0; i < len(nodes) && m.stateWidth < stateWidthOpen; i++ {
+		text := stage.TextWidth(JoinValues(nodes[i].Values), TextSize)
+		m.stateWidth = max(m.stateWidth, leastStateWidth(&nodes[i]), text+StateInset+ColumnGap/2)
+	}
 }
 
 // Actions returns the actions that change what the table shows.

@@ -97,6 +97,14 @@ func EmptyMachineText(n *view.Node) say.Text {
 	return "memory lost"
 }
 
+// leastStateWidth returns the width of a node's state machine without values. A durable one has room to say "on disk".
+func leastStateWidth(n *view.Node) float64 {
+	if n.DurableMachine {
+		return stateWidthSlim
+	}
+	return stateWidthMin
+}
+
 // EntryState returns "applied", "committed" or "uncommitted" for an entry of a node's log.
 func EntryState(n *view.Node, e view.Entry) say.Text {
 	switch {

@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// sliverInset is half the width of a sliver's outline.
+// sliverInset is half the width of the outline of a sliver or a digit.
 const sliverInset = 0.7
 
 // cell is an entry in a node's row, or a block of them.
@@ -57,14 +57,13 @@ func (r *row) addCells(c *canvas) {
 }
 
 // joinedSlivers reports for each column whether it is a sliver that shares a cell with its neighbours. A cell for each would make a
-// jump slower. Slivers that may get a frame keep theirs, and so do those near a full column, which soon glide.
+// jump slower. Slivers that may get a frame keep theirs, and so do those near a wider column, which soon glide.
 func (c *canvas) joinedSlivers(wanted []core.Index) []bool {
 	const near = 4
-	isFull := func(column table.Placed) bool { return column.Form == table.Full }
 	joined := make([]bool, len(c.grid))
 	for i, column := range c.grid {
-		isNearFull := slices.ContainsFunc(c.grid[max(i-near, 0):min(i+near+1, len(c.grid))], isFull)
-		keepsCell := isNearFull || slices.Contains(wanted, column.Last)
+		isNearTerm := slices.ContainsFunc(c.grid[max(i-near, 0):min(i+near+1, len(c.grid))], c.showsTerms)
+		keepsCell := isNearTerm || slices.Contains(wanted, column.Last)
 		joined[i] = column.Form == table.Sliver && (c.isCrowded || !keepsCell)
 	}
 	return joined
@@ -152,9 +151,13 @@ func (r *row) drawCell(c *canvas, e *cell) string {
 // drawEntry draws the box of an entry, with as many lines as the layout has.
 func (c *canvas) drawEntry(parent, key string, box stage.Box, e *cell) {
 	shown := ui.Entry{Term: e.ID.Term, Class: ui.When(e.state != "uncommitted", "committed") + ui.When(!e.OnDisk, " unsaved")}
-	if c.Lines == 0 || e.columns[0].Form != table.Full {
+	if !c.showsTerms(e.columns[0]) {
 		c.Add(parent, key, "svg:g", "class", "entry-box sliver "+ui.TermClass(e.ID.Term)+" "+shown.Class)
 		c.RoundedBox(key, key+".box", "", box.Grown(-sliverInset), 1.5)
+		return
+	}
+	if e.columns[0].Form == table.Digit {
+		c.drawDigit(parent, key, box.Grown(-sliverInset), shown)
 		return
 	}
 	room := box.Right - box.Left - 2*table.EntryInset + 0.1
@@ -173,6 +176,20 @@ func (c *canvas) drawEntry(parent, key string, box stage.Box, e *cell) {
 	} else {
 		c.EntryBox(parent, key, box.Grown(-1), shown)
 	}
+}
+
+// showsTerms reports whether a column's entries have room for their terms.
+func (c *canvas) showsTerms(column table.Placed) bool {
+	return c.Lines > 0 && (column.Form == table.Full || column.Form == table.Digit)
+}
+
+// drawDigit draws an entry with only its term.
+func (c *canvas) drawDigit(parent, key string, box stage.Box, e ui.Entry) {
+	term := strconv.FormatUint(uint64(e.Term), 10)
+	size := max(min(16, c.EntryHeight*0.7, (box.Right-box.Left-3)/stage.TextWidth(term, 1)), 12)
+	c.Add(parent, key, "svg:g", "class", "entry-box digit "+ui.TermClass(e.Term)+" "+e.Class)
+	c.RoundedBox(key, key+".box", "", box, 4.5)
+	c.Label(key, key+".digit", term, baseline(box.Centre().X, box.Centre().Y, size), size, "term")
 }
 
 // drawInline draws an entry with its write beside its term.

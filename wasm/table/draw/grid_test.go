@@ -27,10 +27,10 @@ func writes(node, count int) string {
 	return strings.Repeat(fmt.Sprintf("propose %d set y 1\n", node), count) + "stabilize\n"
 }
 
-// forms returns the index of each full column, a bar for each sliver, and # for each block.
+// forms returns the index of each full column, d for each digit, a bar for each sliver, and # for each block.
 func forms(g table.Grid) (text string) {
 	for _, c := range g {
-		text += [...]string{table.Full: fmt.Sprintf("[%d]", c.Last), table.Sliver: "|", table.Block: "#"}[c.Form]
+		text += [...]string{table.Full: fmt.Sprintf("[%d]", c.Last), table.Digit: "d", table.Sliver: "|", table.Block: "#"}[c.Form]
 	}
 	return text
 }
@@ -40,12 +40,43 @@ func TestColumnsTakeTheFirstFormThatFits(t *testing.T) {
 	for name, row := range map[string]struct{ commands, want string }{
 		"all are full":              {writes(1, 4), "[1][2][3][4][5][6]"},
 		"a long value takes none":   {"propose 1 set x " + strings.Repeat("w", 80) + "\n" + writes(1, 3), "[1][2][3][4][5][6]"},
-		"slivers":                   {writes(1, 28), strings.Repeat("|", 29) + "[30]"},
-		"a block":                   {writes(1, 98), "#||||||||||||[99][100]"},
-		"a conflict splits a block": {writes(1, 40) + split + writes(2, 57), "#[43]#||||||||||||[100]"},
+		"digits":                    {writes(1, 10), "dddddddd[9][10][11][12]"},
+		"slivers":                   {writes(1, 28), strings.Repeat("|", 13) + strings.Repeat("d", 16) + "[30]"},
+		"a block":                   {writes(1, 98), "#" + strings.Repeat("|", 41) + "[100]"},
+		"a conflict splits a block": {writes(1, 40) + split + writes(2, 57), "#d#" + strings.Repeat("|", 36) + "[100]"},
 	} {
-		require.Equal(t, row.want, forms(logsAfter(t, 3, row.commands).Table.Grid(nil)), name)
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			require.Equal(t, row.want, forms(logsAfter(t, 3, row.commands).Table.Grid(nil)))
+		})
 	}
+}
+
+func TestColumnsYieldInOneOrderOnEveryScreen(t *testing.T) {
+	t.Parallel()
+	for count := 0; count < 90; count += 3 {
+		m := logsAfter(t, 3, writes(1, count))
+		for _, size := range pictures {
+			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+			require.Regexp(t, `^(d*(\[\d+\])*|\|+d*|#\|+)\[\d+\]$`, forms(m.Table.Grid(nil)), size)
+		}
+	}
+}
+
+func TestSevenLogsOfTwelveEntriesShowTheirTermsInFreePlay(t *testing.T) {
+	t.Parallel()
+	m := logsAfter(t, 7, writes(1, 10))
+	for _, size := range []stage.Size{phone, desktop} {
+		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+		require.Regexp(t, `^d+(\[\d+\])+$`, forms(m.Table.Grid(nil)), size)
+	}
+}
+
+func TestTheStateIsAsWideAsItsText(t *testing.T) {
+	t.Parallel()
+	short, long := logsAfter(t, 3, "").Table.Layout(), logsAfter(t, 3, writes(1, 1)).Table.Layout()
+	require.Less(t, short.StateWidth, long.StateWidth)
+	require.Equal(t, short.Size, long.Size, "the ring stays in its place")
 }
 
 func TestEveryEntryOpensWithTheWholeLogInView(t *testing.T) {
@@ -81,7 +112,7 @@ func TestFastPlayKeepsTheWidths(t *testing.T) {
 		require.True(t, slices.EqualFunc(was, m.Table.Grid(nil), func(a, b table.Placed) bool { return a.Right == b.Right }))
 	}
 	require.Greater(t, m.Table.Grid(nil)[0].Last, was[0].Last)
-	require.Equal(t, "12", attribute(m, "log.1.block.1", "aria-colspan"), "the slivers share a cell")
+	require.Equal(t, fmt.Sprint(len(was)-2), attribute(m, "log.1.block.1", "aria-colspan"), "the slivers share a cell")
 }
 
 func TestEventsKeepTheColumnsOfTheLatestStop(t *testing.T) {
@@ -101,8 +132,8 @@ func TestAPhoneShowsWhatMatters(t *testing.T) {
 	t.Parallel()
 	m := lessonAfter(t, phone, writes(1, 1)+split+writes(2, 6)+"say Look at index 7.\ncard none\n")
 	require.Equal(t, "term 2 y=1", wordsOf(m, "log.2.7"), "the text's entry")
-	require.Equal(t, "term 1 x=2", wordsOf(m, "log.1.3"), "the first conflict")
-	require.Empty(t, wordsOf(m, "log.2.5"), "a sliver")
+	require.Equal(t, "1", wordsOf(m, "log.1.3"), "the first conflict")
+	require.Equal(t, "2", wordsOf(m, "log.2.5"), "a digit")
 
 	m = logsAfter(t, 5, "")
 	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: phone})
@@ -117,7 +148,7 @@ func TestFigure7ShowsAllItsTerms(t *testing.T) {
 	}
 	for _, size := range pictures {
 		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
-		require.Equal(t, "[1][2][3][4][5][6][7][8][9][10][11][12]", forms(m.Table.Grid(nil)), size)
+		require.Regexp(t, `^(d|\[\d+\]){12}$`, forms(m.Table.Grid(nil)), size)
 	}
 }
 

@@ -51,9 +51,6 @@ func (c *canvas) drawHeads() {
 		middle := c.HeadHeight / 2
 		c.Add(ui.RootLogs, headsKey, "svg:g", "role", "row", "class", "heads")
 		corner := c.cell(headsKey, "log.corner", "columnheader", "node")
-		if c.HasNarrowColumns() {
-			c.Label(corner, "log.corner.text", "index", baseline(-2, middle, smallSize), smallSize, "end soft")
-		}
 		if last > 0 {
 			c.drawChooser(corner, last)
 		}
@@ -89,7 +86,10 @@ func (c *canvas) headWords(line textLine) []say.Text {
 	const tick = 5
 	all := make([]say.Text, len(c.grid))
 	try := func(i int, words say.Text) bool {
-		middle, half := (c.grid[i].Left+c.grid[i].Right)/2, smallWidth(words)/2+2
+		middle, half := (c.grid[i].Left+c.grid[i].Right)/2, smallWidth(words)*stage.RegularWidth/2+1
+		if c.grid[i].Form != table.Digit {
+			half += 1.5
+		}
 		isInside := middle-half >= -table.ColumnGap && middle+half <= c.Width+table.ColumnGap
 		if all[i] != "" || !isInside || !line.take(middle-half, middle+half) {
 			return false
@@ -98,10 +98,11 @@ func (c *canvas) headWords(line textLine) []say.Text {
 		return true
 	}
 	tryIndex := func(i int) bool {
-		return c.grid[i].Form != table.Sliver && try(i, say.Fill("index {index}", rangeText(c.grid[i].Column)))
+		isWide := c.grid[i].Form == table.Full || c.grid[i].Form == table.Block
+		return isWide && try(i, say.Fill("index {index}", rangeText(c.grid[i].Column)))
 	}
-	saysIndex := c.HasNarrowColumns() || c.mainIndex > 0 && tryIndex(slices.Index(c.grid, c.grid.At(c.mainIndex)))
-	for _, form := range [...]table.Form{table.Full, table.Block, table.Sliver} {
+	saysIndex := c.mainIndex > 0 && tryIndex(slices.Index(c.grid, c.grid.At(c.mainIndex)))
+	for _, form := range [...]table.Form{table.Full, table.Digit, table.Block, table.Sliver} {
 		for i, column := range c.grid {
 			hasNumber := form != table.Sliver || column.Last == 1 || column.Last%tick == 0
 			if column.Form == form && hasNumber {

@@ -29,11 +29,7 @@ func (c *canvas) drawLegend(unsaved bool) {
 	c.AddGroup(legendKey, [4]any{c.Layout, unsaved, leader, colour}, func() {
 		c.Add(ui.RootLogMarks, legendKey, "svg:g", "class", "legend", "aria-hidden", "true")
 		middle, right := c.Height-table.LegendHeight/2+3, c.Width
-		switch {
-		case c.HasNarrowColumns():
-			c.Label(legendKey, legendKey+".words", "each box shows its entry’s term", baseline(table.ColumnGap, middle, smallSize), smallSize, "start soft")
-			return
-		case leader != "":
+		if leader != "" {
 			right = c.drawProgressLegend(leader, colour, middle) - legendGap
 		}
 		if c.Legend {

@@ -110,7 +110,7 @@ func (c *canvas) chooseFrames() {
 	}
 }
 
-// wantedIndexes returns the indexes that should be full columns, the most important first: the highest of the stop or the card, the
+// wantedIndexes returns the indexes that should stay readable, the most important first: the highest of the stop or the card, the
 // text's, and the others. A stop keeps its columns until the next one. None of them depends on the answer to a question.
 func (c *canvas) wantedIndexes() (wanted []core.Index) {
 	switch run := &c.model.Session; {

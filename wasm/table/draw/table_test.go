@@ -76,7 +76,7 @@ func TestWhatTheTableSays(t *testing.T) {
 	}{
 		"an entry":                         {3, "", "log.2.2", "term 1 x=1"},
 		"an empty entry":                   {3, "", "log.2.1", "term 1 empty"},
-		"one head says index":              {3, "", "log.indexes", "state machine 1 index 2 3"},
+		"one head says index":              {3, "", "log.indexes", "state 1 index 2"},
 		"a membership change":              {3, "propose-conf-change 1 r3\n", "log.1.3", "term 1 remove S3"},
 		"several changes":                  {5, "propose-conf-change 1 r3 r4 v5\n", "log.1.3", "term 1 −S3 −S4 +S5"},
 		"a long write widens its column":   {3, "propose 1 set favourite tea\n", "log.1.3", "term 1 favourite=tea"},
@@ -180,7 +180,7 @@ func TestTheTableHasTheRolesOfOne(t *testing.T) {
 	}
 	require.Equal(t, "table", attribute(m, ui.RootLogs, "role"))
 	require.Equal(t, "row row row row ", roles[ui.RootLogs])
-	require.Equal(t, strings.Repeat("columnheader ", 6), roles["log.indexes"])
+	require.Equal(t, strings.Repeat("columnheader ", 5), roles["log.indexes"])
 	require.Equal(t, "rowheader cell cell cell cell ", roles["log.1"])
 	require.Equal(t, "S2, leader, cut off from S1", attribute(m, "log.2.node", "aria-label"))
 	require.Equal(t, "index 3, term 1: set x 2 · uncommitted, conflicts with the leader", attribute(m, "log.1.3", "aria-label"))

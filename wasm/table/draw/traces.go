@@ -16,6 +16,7 @@ type trace struct {
 	view.Entry
 	indexes  table.Column
 	hasWords bool
+	isDigit  bool // its only word is its term
 	box      stage.Box
 	isBelow  bool // it hangs below the row, and is not in its old place
 }
@@ -33,7 +34,7 @@ func (r *row) findTraces(c *canvas) (traces []trace) {
 		}
 		t.box = c.entryBox(column, t.OnDisk)
 		t.box.Left, t.box.Right = column.Span(t.indexes.First, t.indexes.Last)
-		t.hasWords = column.Form == table.Full && c.Lines > 0
+		t.hasWords, t.isDigit = c.showsTerms(column), column.Form == table.Digit
 		switch isFree := t.indexes.First > r.node.Log.Last().Index; {
 		case isFree && (c.DiskWidth > 0 || c.Below == 0):
 		case c.Below > 0:
@@ -92,11 +93,11 @@ func (r *row) drawTraces(c *canvas, parent string) {
 		}
 		c.RoundedBox(key, key+".box", "", t.box, 6)
 		write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left, smallSize)
-		words := ui.Either(c.HasNarrowColumns(), strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
-		if t.box.Bottom-t.box.Top >= twoLinesHeight && c.Lines > 1 {
+		words := ui.Either(t.isDigit, strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
+		if t.box.Bottom-t.box.Top >= twoLinesHeight && c.Lines > 1 && !t.isDigit {
 			c.Label(key, key+".write", write, baseline(at.X, at.Y+8, smallSize), smallSize, "struck soft")
 			at.Y -= 8
-		} else if t.Kind == view.KindRequest && c.ShowsWrites() {
+		} else if t.Kind == view.KindRequest && c.ShowsWrites() && !t.isDigit {
 			words = write // The colour still tells the term.
 		}
 		c.Label(key, key+".term", words, baseline(at.X, at.Y, smallSize), smallSize, "struck coloured")

@@ -44,6 +44,9 @@ func (r *row) drawTray(c *canvas) {
 	if smallWidth(note) > c.StateWidth && !n.Up && !n.DurableMachine {
 		note = "lost"
 	}
+	if note != "" && n.Up {
+		note = "–"
+	}
 	if note != "" {
 		c.Label(key, key+".note", note, baseline(left, middle, smallSize), smallSize, "start soft")
 		middle += pitch
