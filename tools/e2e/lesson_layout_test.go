@@ -21,7 +21,9 @@ func TestSlowFigureSevenIsOnTheScreen(t *testing.T) {
 	}
 	p.Resize(t, 1280, 720, false)
 	p.openLesson("log-repair.3")
-	require.Equal(t, cells{6, 3, []string{}}, evaluate[cells](p, visibleCells), "with words in every entry")
+	require.Equal(t, cells{5, 3, []string{}}, evaluate[cells](p, visibleCells))
+	require.Equal(t, "5", p.attribute("log.chooser", "aria-valuemax"), "those are all the columns")
+	require.Empty(t, p.texts(".log .digit"), "every entry has its words")
 
 	p = lessonAt(t, "figure-7.5", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells))

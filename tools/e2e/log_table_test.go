@@ -20,7 +20,7 @@ const visibleCells = `(() => {
 	const whole = (e) => inside(e, document.querySelector(".stage"));
 	const isCut = (e) => e.textContent.endsWith("…") || !inside(e, e.parentElement.querySelector("rect"));
 	return {
-		Columns: [...document.querySelectorAll(".log .index")].filter(whole).length,
+		Columns: new Set([...document.querySelectorAll(".log .entry:has(.term)")].filter(whole).map((e) => e.dataset.arg)).size,
 		Rows: [...document.querySelectorAll(".log > [role=row]:not(.heads)")].filter(whole).length,
 		Cut: [...document.querySelectorAll(".log :is(.write, .session, .pair)")].filter(isCut).map((e) => e.textContent),
 	};
