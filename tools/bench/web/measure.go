@@ -48,6 +48,15 @@ var measurements = []measurement{
 	slowLink("a link to a lesson at 1.6 Mbit/s", visit{link: "#lesson.a-write"}),
 	slowLink("a link to a lesson at 1.6 Mbit/s, in Chinese on a phone", visit{link: "?lang=zh#lesson.a-write", phone: true}),
 	slowLink("a link to a challenge at 1.6 Mbit/s, in Chinese", visit{link: "?lang=zh#challenge.back-from-the-dead"}),
+	{name: "given logs: Figure 7", skipInComparison: true, script: givenJS + `
+		const rows = ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"];
+		return answerAndStart(rows.map((row) => [...row]));`},
+	{name: "given logs: the largest", skipInComparison: true, script: givenJS + `
+		const log = (termAt) => Array.from({ length: 40 }, (_, i) => termAt(i));
+		// Each of the 99 terms has an entry, and so needs an election.
+		const minority = [log((i) => 1 + i), log((i) => Math.min(41 + i, 59))];
+		const majority = Array(7).fill(log((i) => 60 + i));
+		return answerAndStart([...minority, ...majority]);`},
 	{name: "an input at a step", setup: `
 		glassraft.load(busy(5));
 		glassraft.do("run for 200ms log-level=none");`, script: `

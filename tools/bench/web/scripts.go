@@ -227,3 +227,24 @@ const followSteps = async (count) => {
 	return lines.join("\n");
 };
 `
+
+// givenJS opens the dialog with some logs, and times its two buttons. It does so only once, because a reader's first question is the
+// slowest.
+const givenJS = `
+const answerAndStart = async (logs) => {
+	const byID = (id) => document.querySelector('[data-testid="' + id + '"]');
+	location.hash = "given1." + logs.length + "." + logs.join("/");
+	while (byID("show-answers") === null) await frame();
+	await sleep(1000);
+	const answered = await painted(() => byID("show-answers").click());
+	const started = await painted(() => byID("dialog-submit").click());
+	const { nodes, total } = glassraft.frame();
+	if (nodes.length !== logs.length) throw new Error("the cluster did not start");
+	return [
+		"answered in " + figure("answered", answered) + " ms",
+		"started in " + figure("started", started) + " ms",
+		"together " + figure("together", answered + started) + " ms",
+		total + " events",
+	].join(", ");
+};
+`
