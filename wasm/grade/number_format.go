@@ -55,9 +55,9 @@ func (f numberFormat) text(value string, epoch time.Time) string {
 	case err != nil || !(math.Abs(n) < 1<<53):
 		return value
 	case isTime && (f.isDuration || n < 1):
-		return fmt.Sprintf("%02d:%s", ms/time.Hour.Milliseconds(), time.UnixMilli(ms).UTC().Format("04:05.999"))
+		return fmt.Sprintf("%02d:%s", ms/hourMs, addMs(epoch, ms).Format("04:05.999"))
 	case isTime && n >= daysMin:
-		return strings.TrimSuffix(time.UnixMilli(epoch.UnixMilli()+ms).UTC().Format("2006-01-02 15:04:05.999"), " 00:00:00")
+		return strings.TrimSuffix(addMs(epoch, ms).Format("2006-01-02 15:04:05.999"), " 00:00:00")
 	case f.isPercentage:
 		return formatNumber(100*n) + "%"
 	case n >= 0 && n == math.Trunc(n):
@@ -89,4 +89,11 @@ func formatNumber(n float64) string {
 		n, _ = strconv.ParseFloat(strconv.FormatFloat(n, 'g', 15, 64), 64)
 	}
 	return strconv.FormatFloat(n, 'f', -1, 64)
+}
+
+const hourMs = 3_600_000
+
+// addMs adds milliseconds to a midnight. A time.Duration holds only 292 years.
+func addMs(day time.Time, ms int64) time.Time {
+	return time.Date(day.Year(), day.Month(), day.Day(), int(ms/hourMs), 0, int(ms%hourMs/1000), int(ms%1000)*1e6, time.UTC)
 }
