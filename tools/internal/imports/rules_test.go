@@ -127,7 +127,7 @@ var engineRules = []rule{
 	},
 	{
 		packages: "core/history",
-		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/view", "core/internal/votes"),
+		inside:   with(clusterHelpers, "fsm", "core/check", "core/story", "core/view", "core/internal/hooks", "core/internal/votes"),
 		outside:  raftPackages,
 		pure:     true,
 	},
@@ -140,7 +140,7 @@ var engineRules = []rule{
 	{
 		packages: "core/script/...",
 		inside: with(clusterHelpers, "core/check", "core/recovery", "core/schedule", "core/history", "core/view", "core/script/...",
-			"core/internal/condition", "core/internal/stack", "core/internal/syntax"),
+			"core/internal/condition", "core/internal/hooks", "core/internal/stack", "core/internal/syntax"),
 		outside: raftPackages,
 		pure:    true,
 	},
