@@ -254,6 +254,27 @@ var measurements = []measurement{
 			describeTimes("a step at their end", steps),
 			describeTimes("a jump", jumps) + "; " + longTasks(),
 		].join("\n");`},
+	{name: "Next in a long run", skipInComparison: true, script: `
+		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
+		stepBy("stops");
+		const pressesAfter = async (events) => {
+			await until(events, 110000);
+			const times = [];
+			for (let i = 0; i < 40; i++) {
+				await sleep(100);
+				const began = performance.now();
+				key("ArrowRight");
+				times.push(performance.now() - began);
+			}
+			return times;
+		};
+		const early = await pressesAfter(1000);
+		const late = await pressesAfter(100000);
+		return [
+			describeTimes("a press after 1,000 events", early),
+			describeTimes("a press after 100,000 events", late),
+			"ratio of the medians: " + (at(late, 0.5) / at(early, 0.5)).toFixed(2) + ", ending at event " + glassraft.frame().total,
+		].join("\n");`},
 	{name: "the source in a short run", skipInComparison: true, setup: sourceJS + `
 		glassraft.load(busy(5) + "add-clients 2 operations=0\n");
 		glassraft.step(500);
