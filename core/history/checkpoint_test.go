@@ -128,3 +128,15 @@ func TestLineFollowsWhereOneGoes(t *testing.T) {
 		}
 	})
 }
+
+func TestASecondStepBackReplaysLittle(t *testing.T) {
+	t.Parallel()
+	h := long(t, 3000, 4096)
+	workOfBack := func() int {
+		before := h.Work()
+		require.NoError(t, h.Back())
+		return h.Work() - before
+	}
+	first := workOfBack()
+	require.Less(t, 10*workOfBack(), first)
+}
