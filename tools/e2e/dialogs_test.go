@@ -21,15 +21,11 @@ func TestSlowNewClusterWithOptions(t *testing.T) {
 		holds  func(f frame) bool
 	}{
 		{"seven nodes", []field{{"nodes", "7"}}, "", func(f frame) bool { return len(f.Nodes) == 7 }},
-		{"learners", []field{{"nodes", "3"}, {"learners", "2"}}, "", func(f frame) bool { return f.Nodes[3].Standing == "learner" && f.Nodes[4].Standing == "learner" }},
-		{"a seed", []field{{"seed", "4711"}}, "seed=4711", nil},
+		{"times", []field{{"timeout-max", "400"}, {"latency-min", "2.5"}}, "latency-min-us=2500 election-tick-top=400", nil},
+		{"a seed", []field{{"more", "seed=4711"}}, "seed=4711", nil},
 		{"PreVote", []field{{"prevote", "true"}}, "prevote=true", nil},
 		{"CheckQuorum", []field{{"checkquorum", "true"}}, "checkquorum=true", nil},
-		{"asynchronous storage writes", []field{{"async-storage-writes", "true"}}, "async-storage-writes=true", func(f frame) bool { return f.Nodes[0].Async }},
-		{"reads on the lease", []field{{"checkquorum", "true"}, {"read-only", "lease-based"}}, "read-only=lease-based", func(f frame) bool { return f.Nodes[0].LeaseReads }},
-		{"step down on removal", []field{{"step-down-on-removal", "true"}}, "step-down-on-removal=true", nil},
-		{"inflight", []field{{"inflight", "2"}}, "inflight=2", nil},
-		{"size of a message", []field{{"max-size-per-msg", "64"}}, "max-size-per-msg=64", nil},
+		{"reads on the lease", []field{{"checkquorum", "true"}, {"more", "read-only=lease-based"}}, "read-only=lease-based", func(f frame) bool { return f.Nodes[0].LeaseReads }},
 		{"more", []field{{"more", "election-tick=100 loss=5%"}}, "election-tick=100", nil},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -56,14 +52,10 @@ func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	for _, row := range []struct {
 		id, field, text, error string
 	}{
-		{"new", "nodes", "0", `"0" (legal: 1 to `},
-		{"new", "nodes", "99999999999999999999", "legal: 1 to "},
-		{"new", "nodes", "many", `"many" (legal: 1 to `},
-		{"new", "learners", "-1", `"-1" (legal: 0 to `},
-		{"new", "seed", "x", "x"},
-		{"new", "read-only", "lease-based", ""},
-		{"new", "inflight", "none", "none"},
+		// This dialog keeps its values and shows the first problem, so its fields come last to first.
 		{"new", "more", "speed=9", "speed"},
+		{"new", "latency-max", "5", "from 10 to"},
+		{"new", "timeout-min", "soon", "Write a time"},
 		{"propose-key", "times", "201", `"201" (legal: 1 to 200)`},
 		{"propose-key", "key", " ", "empty"},
 		{"add-clients", "count", "0", "0"},

@@ -239,6 +239,10 @@ func TestKeyboardAlone(t *testing.T) {
 
 	// Create a cluster in the dialog.
 	p.key("n")
+	p.WaitUntil(t, `document.activeElement?.dataset.testid === "field.from"`)
+	for range 2 {
+		p.keys(kb.Tab)
+	}
 	p.WaitUntil(t, `document.activeElement?.dataset.testid === "field.nodes"`)
 	p.keys("a", chromedp.KeyModifiers(kb.ModifierCtrl))
 	p.keys("3")
@@ -301,7 +305,7 @@ func TestKeyboardAlone(t *testing.T) {
 		{kb.Enter, "bar-menu"},
 		{kb.Escape, "menu.bar"},
 		{kb.Enter, "bar-menu"},
-		{kb.End + kb.ArrowUp + kb.ArrowUp + kb.ArrowUp, "submenu.Network"},
+		{kb.End + kb.ArrowUp + kb.ArrowUp, "submenu.Network"},
 	} {
 		p.keys(step[0])
 		p.waitForFrames(0)

@@ -62,23 +62,25 @@ func TestSlowPageRecoversFromAPanic(t *testing.T) {
 	p := openPageThatMayFail(t)
 	p.callText("load", threeNodes)
 	was := p.position()
-	p.press("menu.Menu")
-	// The clock breaks only with the click: autosave reads it, too, and its failure would move the menu.
+	p.press("new")
+	// The clock breaks only with the click: autosave reads it, too, and its failure would move the button.
 	evaluate[any](p, `(globalThis.now = Date.now, addEventListener("click", () => {
 		Date.now = () => { throw new Error("no clock"); };
 	}, { capture: true, once: true }))`)
-	p.press("menu.Menu.new3") // This reads the clock, to record when the run began.
+	p.press("dialog-submit") // This reads the clock, to record when the run began.
 	p.waitText("banner-text", sentenceFault)
 	require.Equal(t, was, p.position(), "the run is unchanged")
 	require.Contains(t, evaluate[string](p, `(() => { try { glassraft.load(`+quoted(t, threeNodes)+`); } catch (error) { return error.message; } })()`),
 		"load: a fault of Glassraft itself")
 	require.Equal(t, was, p.position())
 	evaluate[any](p, `void (Date.now = now)`)
+	p.press("dialog-close")
 	p.press("next")
 	p.waitText("stop-headline", "asks for votes")
 	p.press("banner-dismiss")
 	require.False(t, p.exists("banner"))
-	p.menu("new3")
+	p.press("new")
+	p.submit()
 	require.False(t, p.exists("banner"))
 	require.True(t, evaluate[bool](p, query(testID("failure"))+".hidden"))
 }

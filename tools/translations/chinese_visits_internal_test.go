@@ -59,6 +59,11 @@ func visitPages(r *reader) {
 	for _, content := range []string{"", "\x00\x01"} {
 		r.send(app.FileOpened{Name: "file.txt", Content: []byte(content)})
 	}
+	r.open("given logs")
+	for _, question := range []string{"5.1,2/1,2/1", "3.1,2/1,2/1,3", "3.1,2/1,3/1,4", "3.1,2,3/-", "x", "1.1/1"} {
+		r.send(app.OpenLink{Fragment: "given1." + question})
+		r.send(app.Act{ID: action.ShowAnswers})
+	}
 	r.open("the course page")
 	for _, done := range []bool{false, true} {
 		r.do(action.ListLessons, "")

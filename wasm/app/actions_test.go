@@ -56,7 +56,7 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 
 // always are the actions that are possible at any time.
 var always = pagetest.Words(`play speed next stepping run-until run-for choice-up choice-down add-clients select-client select select-entry
-	deselect links hostility new3 new5 new share open save save-script save-trace save-shiviz save-tla save-history
+	deselect links hostility new share open save save-script save-trace save-shiviz save-tla save-history
 	kept open-kept forget-kept start-anew dismiss copy-link tour first-lesson lessons course-ending scripts open-lesson open-script script-new lesson-new challenge-new challenges open-challenge lesson-help challenge-help script-take
 	etcd-logs grade free-play notes manual teaching differences timeline-lanes story-previous story-next timeline-axis timeline-few timeline-node timeline-out timeline-in timeline-all timeline-earlier timeline-later story-item go-to branch picture-svg picture-png picture-timeline picture-timeline-png theme
 	handout-svg handout-png share-way contrast disks browse-logs tall still present licences offline zoom-in fit palette menu submenu tab pick close safety help source source-at card-unfold`)
@@ -225,7 +225,7 @@ func TestSelectionEndsWithWhatWasSelected(t *testing.T) {
 	require.Zero(t, m.Panels.Selection.Message, "it has been delivered")
 
 	pagetest.Click(t, m, action.SelectNode, "5")
-	pagetest.Press(t, m, action.NewClusterOf3)
+	pagetest.NewCluster(t, m, 3)
 	require.Zero(t, m.Panels.Selection.Node, "there is no fifth node any more")
 }
 
@@ -263,26 +263,6 @@ func TestErrorShowsUntilSomethingIsDone(t *testing.T) {
 	require.Equal(t, err.Error(), m.Notices.Error, "typing does not remove the error")
 	pagetest.Press(t, m, action.Propose)
 	require.Empty(t, m.Notices.Error)
-}
-
-func TestNewClustersKeepTheConfiguration(t *testing.T) {
-	t.Parallel()
-	m, _ := pagetest.Led(t, 3)
-	require.NoError(t, m.Session.Load("glassraft 1\nconfig seed=9 prevote=true\n"+pagetest.Three))
-	for _, row := range []struct {
-		action action.ID
-		nodes  int
-	}{{"new5", 5}, {"new3", 3}} {
-		pagetest.Press(t, m, action.Play)
-		pagetest.Click(t, m, action.SelectNode, "1")
-		pagetest.Press(t, m, row.action)
-		require.Len(t, m.Session.Frame.Nodes, row.nodes)
-		require.Equal(t, 1, m.Session.Frame.Event)
-		require.Equal(t, 1, m.Session.Total(), "it is another run")
-		require.False(t, m.Session.Playing)
-		require.Zero(t, m.Panels.Selection.Node)
-		require.Contains(t, m.Session.Script(), "config seed=9 prevote=true\n")
-	}
 }
 
 func TestSpeedStaysInItsTable(t *testing.T) {

@@ -63,7 +63,7 @@ func TestEveryActionIDHasOneActionThatRunsInOneWay(t *testing.T) {
 	var registered []string
 	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
 		registered = append(registered, string(a.ID))
-		require.ElementsMatch(t, []bool{true, false, false}, []bool{a.Commands != nil, a.Do != nil, a.Submit != nil}, a.ID)
+		require.ElementsMatch(t, []bool{true, false}, []bool{a.Commands != nil, a.Do != nil}, a.ID)
 	}
 	require.ElementsMatch(t, constants, registered)
 }

@@ -28,6 +28,7 @@ import (
 	"glassraft/wasm/lesson/preview"
 	"glassraft/wasm/logview"
 	"glassraft/wasm/panels"
+	"glassraft/wasm/setup"
 	"glassraft/wasm/share"
 	"glassraft/wasm/stage"
 	"glassraft/wasm/table"
@@ -61,6 +62,7 @@ type Model struct {
 	Author     author.Model     // leads from a challenge back to its text
 	Intro      intro.Model      // plays the introduction
 	Share      share.Model      // links, files and pictures
+	Setup      setup.Model      // starts a new cluster
 	Navigation navigation.Model // opens other runs
 	LogView    logview.Model    // shows the logs of a real cluster
 	Grades     grades.Model     // shows the results of challenges, graded
@@ -93,7 +95,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		FrameChanged:   m.frameChanged,
 	})
 	m.Dispatcher = dispatch.New(run, dialogs, theme)
-	m.Dispatcher.Places = m.Navigation.ChallengePlaces
+	m.Dispatcher.Places = func() []dispatch.Match { return append(setup.Places(), m.Navigation.ChallengePlaces()...) }
 	m.Panels = panels.New(run, dialogs, notices, theme)
 	m.Table = table.New(run, &m.Panels, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs)
@@ -126,6 +128,8 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.transact,
 		m.showRun,
 	)
+	m.Setup = setup.New(config, nodes, run, dialogs, window)
+	m.Navigation.OpenGiven = m.Setup.OpenLink
 	m.Lessons.OpenLink = m.Navigation.OpenLink
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{
 		BeforeOpen: m.beforeLogs,
@@ -143,7 +147,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.Search.Actions(),
 		run.ChoiceActions(),
 		m.Commands.Actions(),
-		m.Navigation.NewClusterActions(),
+		m.Setup.Actions(),
 		m.Share.LinkActions(),
 		m.Navigation.OpenActions(),
 		m.Share.FileActions(),

@@ -127,6 +127,9 @@ func (m *Model) route(msg Msg) error {
 		}
 		m.Dialogs.OpenMenuAtPointer()
 	case Submit:
+		if m.Setup.IsOpen() {
+			return m.Setup.Start()
+		}
 		return m.Dispatcher.Submit()
 	case Input:
 		m.routeInput(msg)
@@ -230,6 +233,7 @@ func (m *Model) route(msg Msg) error {
 	case QRCodeDrawn:
 		m.Share.ShowQRCode(msg.Text, msg.Code, msg.Error)
 	case Copied:
+		m.Setup.OnCopied(msg.Text, msg.Done)
 		m.Share.OnCopied(msg.Text, msg.Done)
 		m.LogView.OnCopied(msg.Done)
 		m.Challenges.OnCopied(msg.Text, msg.Done)
@@ -259,6 +263,8 @@ func (m *Model) routeInput(msg Input) {
 	switch {
 	case msg.Field == challenge.PlayerField:
 		m.Challenges.SetPlayer(msg.Text)
+	case m.Setup.IsOpen():
+		m.Setup.Input(msg.Field, msg.Text)
 	case m.Dialogs.IsOpen():
 		m.Dialogs.Input(msg.Field, msg.Text)
 		if m.Dialogs.Shows(dialog.Palette) && m.Course.ChallengesError == "" {

@@ -101,7 +101,7 @@ func TestAnErrorWhilePlayingPauses(t *testing.T) {
 func TestOtherRunsAndLogsEndSearchesAndPlaybacks(t *testing.T) {
 	t.Parallel()
 	logs := app.LogsRead{Answer: recording.Encode([]*recording.Account{{Recording: &recording.Recording{}}})}
-	for _, msg := range []app.Msg{app.Act{ID: action.NewClusterOf5}, logs} {
+	for _, msg := range []app.Msg{app.Act{ID: action.StartOver}, logs} {
 		m := pagetest.Opened(t, "glassraft 1\n"+pagetest.Three+"say One.\ncampaign 1\nsay Two.\n")
 		m.Appearance.ReducedMotion = false
 		pagetest.Press(t, m, action.FindShortest)

@@ -178,7 +178,7 @@ func TestAnAttemptSurvivesAReloadAndAnotherRun(t *testing.T) {
 	require.NoError(t, m.Do("crash 1"))
 	pagetest.Press(t, m, action.ResumeChallenge)
 	requireSame(m)
-	pagetest.Press(t, m, action.NewClusterOf3)
+	pagetest.NewCluster(t, m, 3)
 	pagetest.Click(t, m, action.OpenChallenge, "two")
 	requireSame(m)
 }

@@ -418,7 +418,7 @@ func TestClosingAScriptKeepsTheRun(t *testing.T) {
 func TestAnotherRunTakesTheScriptAway(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Opened(t, election)
-	pagetest.Act(t, m, action.NewClusterOf3, "")
+	pagetest.NewCluster(t, m, 3)
 	require.False(t, m.Lessons.IsOpen())
 	require.Equal(t, panels.TabStory, m.Panels.Tab)
 }

@@ -11,6 +11,7 @@ import (
 	challengedraw "glassraft/wasm/challenge/draw"
 	coursedraw "glassraft/wasm/course/draw"
 	logviewdraw "glassraft/wasm/logview/draw"
+	setupdraw "glassraft/wasm/setup/draw"
 	"glassraft/wasm/share"
 	sharedraw "glassraft/wasm/share/draw"
 	"glassraft/wasm/ui"
@@ -18,14 +19,15 @@ import (
 
 // dialogs has the function that draws each kind of dialog, except forms. A mode may bring its own.
 var dialogs = map[dialog.Kind]ui.DrawFunc{
-	dialog.Help:      drawHelpDialog,
-	dialog.Safety:    drawSafetyDialog,
-	dialog.Palette:   drawPalette,
-	dialog.Share:     sharedraw.Dialog,
-	dialog.Scripts:   coursedraw.ScriptsDialog,
-	dialog.SavedRuns: drawSavedRunsDialog,
-	dialog.Grades:    challengedraw.GradesDialog,
-	dialog.Logs:      logviewdraw.OpenDialog,
+	dialog.Help:       drawHelpDialog,
+	dialog.Safety:     drawSafetyDialog,
+	dialog.Palette:    drawPalette,
+	dialog.Share:      sharedraw.Dialog,
+	dialog.Scripts:    coursedraw.ScriptsDialog,
+	dialog.SavedRuns:  drawSavedRunsDialog,
+	dialog.Grades:     challengedraw.GradesDialog,
+	dialog.Logs:       logviewdraw.OpenDialog,
+	dialog.NewCluster: setupdraw.Dialog,
 }
 
 // drawDialog draws the open dialog, if there is one.
@@ -55,6 +57,8 @@ func dialogClass(m *app.Model, d *dialog.Dialog) string {
 		return "palette"
 	case dialog.Safety:
 		return "docked"
+	case dialog.NewCluster:
+		return "setup"
 	case dialog.Grades:
 		return "grading"
 	case dialog.Share:
@@ -97,21 +101,16 @@ func drawField(b *ui.Builder, m *app.Model, f action.Field) {
 	} else if f.Hint != "" {
 		describedBy = key + "-hint"
 	}
-	row := b.Add("card", key, "label", "class", "row"+ui.When(f.Kind == action.CheckboxField, " check"))
+	row := b.Add("card", key, "label", "class", "row")
 	common := []string{"data-input", f.Name, "data-testid", key, "aria-describedby", describedBy, "aria-invalid", ui.When(invalid, "true"), "autocomplete", "off", "spellcheck", "false"}
 	input := key + ".input"
-	if f.Kind != action.CheckboxField {
-		b.Text(row, key+".label", "span", f.Label, "class", "name")
-	}
+	b.Text(row, key+".label", "span", f.Label, "class", "name")
 	switch f.Kind {
 	case action.SelectField:
 		b.Control(row, input, "select", value, common...)
 		for _, o := range f.Options() {
 			b.Text(input, input+"."+o.Value, "option", o.Label, "value", o.Value)
 		}
-	case action.CheckboxField:
-		b.Control(row, input, "input", value, append(common, "type", "checkbox")...)
-		b.Text(row, key+".label", "span", f.Label)
 	case action.NumberField:
 		b.Control(row, input, "input", value, append(common, "type", "text", "inputmode", "numeric")...)
 	default:

@@ -92,7 +92,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	}
 	look(m)
-	for _, act := range []app.Act{{ID: "share"}, {ID: "share-way", Arg: share.WayQRCode}, {ID: "share-way", Arg: share.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "course-close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
+	for _, act := range []app.Act{{ID: "new", Arg: "figure-8"}, {ID: "share"}, {ID: "share-way", Arg: share.WayQRCode}, {ID: "share-way", Arg: share.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "course-close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}

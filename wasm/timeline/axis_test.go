@@ -47,7 +47,7 @@ func TestTheAxisThatAPersonChoseStays(t *testing.T) {
 	require.False(t, m.Timeline.ByEvent)
 	require.NoError(t, m.Do("process-ready 1"))
 	require.False(t, m.Timeline.ByEvent)
-	pagetest.Press(t, m, action.NewClusterOf3)
+	pagetest.NewCluster(t, m, 3)
 	require.NoError(t, m.Do("campaign 1"))
 	require.False(t, m.Timeline.ByEvent, "the user's choice stays in another run")
 	pagetest.Click(t, m, action.TimelineAxis, "")

@@ -149,6 +149,8 @@ var views = []view{
 	{"menu of the bar", "", "menu.bar.partition", `await busy(); await click("menu.bar"); await click("submenu.Network");`},
 	{"menu", "", "menu.Menu.new", `await busy(); await menu();`},
 	{"new cluster", "", "field.nodes", `await busy(); await key("n");`},
+	{"possible logs", "", "given-winners", `await busy(); await key("n"); await enter(id("field.from"), "figure-7"); await click("show-answers");`},
+	{"impossible logs", "", "given-verdict", `await busy(); await key("n"); await enter(id("field.from"), "own"); await until(() => id("field.logs"), "the box"); await enter(id("field.logs"), "a: 1 2 / b: 1 3 / c: 1 4"); await click("show-answers");`},
 	{"propose", "", "field.value", `await busy(); await key("p");`},
 	{"a wrong answer", "", "dialog-error", `await busy(); await key("k"); await enter(id("field.groups"), "nonsense"); await click("dialog-submit");`},
 	{"a link's quality", "", "field.loss", `await busy(); await key("k", { ctrlKey: true }); await enter(id("palette-query"), "Slow or lossy link"); await click("match");`},

@@ -46,7 +46,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
 	"wasm/stage/...", "wasm/table/...", "wasm/requests/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
-	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...",
+	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...", "wasm/setup/...",
 }
 
 // forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
@@ -194,6 +194,7 @@ var pageRules = []rule{
 	{packages: "wasm/panels/draw", inside: forSharedDrawing},
 	{packages: "wasm/card/draw", inside: forSharedDrawing},
 	{packages: "wasm/share/draw", inside: with(forSharedDrawing, "wasm/share")},
+	{packages: "wasm/setup/draw", inside: with(forSharedDrawing, "wasm/setup", "wasm/given")},
 	{packages: "wasm/course/draw", inside: forModeDrawing},
 	{packages: "wasm/lesson/draw", inside: forModeDrawing},
 	{packages: "wasm/challenge/draw", inside: forModeDrawing, outside: []string{raftpb}},
@@ -208,6 +209,7 @@ var pageRules = []rule{
 	{packages: "wasm/panels", inside: forState},
 	{packages: "wasm/card", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/share", inside: forState},
+	{packages: "wasm/setup", inside: with(forState, "wasm/given")},
 	{packages: "wasm/course", inside: forState},
 	{packages: "wasm/lesson/...", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/challenge/...", inside: forState, outside: []string{raftpb}},

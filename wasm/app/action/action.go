@@ -34,14 +34,12 @@ type Action struct {
 	// Alternative is a second action that the form offers, with the value of the first field as its argument.
 	Alternative ID
 
-	// An action has exactly one of the following three functions.
+	// An action has exactly one of the following two functions.
 
 	// Commands returns the script commands that change the cluster. They run completely or not at all.
 	Commands func(Values) ([]script.Action, error)
 	// Do changes only the page. Its argument is the clicked item, or the value of the only field.
 	Do func(arg string) error
-	// Submit is like Do, for a form with several fields.
-	Submit func(Values) error
 }
 
 // Invocation is one use of an action. Arg is the item to which it applies, if it needs one.

@@ -36,7 +36,6 @@ const (
 	TextField FieldKind = iota
 	NumberField
 	SelectField
-	CheckboxField // its value is "true" if it is ticked, and otherwise ""
 )
 
 // Option is an option of a SelectField.

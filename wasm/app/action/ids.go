@@ -115,9 +115,10 @@ const (
 
 // Starting and opening runs.
 const (
-	NewClusterOf3   ID = "new3"
-	NewClusterOf5   ID = "new5"
 	NewCluster      ID = "new"
+	SetClusterSize  ID = "new-size"
+	ShowAnswers     ID = "show-answers"
+	CopyQuestion    ID = "copy-question"
 	OpenFile        ID = "open"
 	StartOver       ID = "start-anew"
 	GoHome          ID = "home"

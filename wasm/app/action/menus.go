@@ -51,7 +51,7 @@ var Main = Menu{MainMenu, [][]MenuGroup{
 	{
 		{Name: "Help", Items: []MenuItem{{ShowHelp, "Keys, and what the picture means"}, {OpenManual, "Manual"}, {ID: OpenPalette}}},
 		{Name: "Open and keep", Items: []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
-		folded(group("More runs", NewClusterOf3, NewClusterOf5, FindShortest)),
+		folded(group("More runs", FindShortest)),
 		folded(group("Write a script", NewScript, RunToScript, ResumeDraft)),
 		{Name: "Export", Folded: true, Items: []MenuItem{
 			{SaveScript, "Script"},
@@ -102,5 +102,5 @@ var ClusterColumn = []MenuGroup{
 	group("", AddVoter, AddLearner, ChangeMembers, LeaveJoint),
 	folded(group("Network", Partition, CutLink, SetLinkQuality, SetNetworkQuality)),
 	folded(group("Timers and power", AlignTimers, SpreadTimers, PowerCut)),
-	{Items: []MenuItem{{NewCluster, "Start over …"}, {OpenPalette, "All other actions …"}}},
+	{Items: []MenuItem{{OpenPalette, "All other actions …"}}},
 }

@@ -176,7 +176,7 @@ func replaceOnce(t *testing.T, text, old, with string) string {
 // Other runs do not push out a lesson of one's own, and the list of lessons leads back to it.
 func TestOwnLessonStaysInTheList(t *testing.T) {
 	t.Parallel()
-	for _, way := range []string{"new3", "lesson-leave"} {
+	for _, way := range []string{"start-anew", "lesson-leave"} {
 		t.Run(way, func(t *testing.T) {
 			t.Parallel()
 			x := pagetest.Written(t, web.Template)
@@ -187,7 +187,9 @@ func TestOwnLessonStaysInTheList(t *testing.T) {
 			for range 10 {
 				require.NoError(t, x.Do("crash 1"))
 				x.Send(app.SaveNow{})
-				x.Act(action.NewClusterOf3)
+				x.Act(action.NewCluster)
+				x.Send(app.Input{Field: "nodes", Text: "3"})
+				x.Send(app.Submit{})
 			}
 			require.Contains(t, x.Browser.Runs, lesson)
 			require.Len(t, x.Browser.Runs, 9, "the lesson and eight runs")

@@ -94,7 +94,6 @@ var asking = []struct {
 	{"run-until", formed, nil},
 	{"find", formed, nil},
 	{"run-for", formed, nil},
-	{"new", formed, nil},
 }
 
 func TestActionsThatAskDoTheirLine(t *testing.T) {
@@ -184,13 +183,6 @@ func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	require.NoError(t, m.Update(app.Submit{}))
 	require.True(t, pagetest.HasLeader(m.Session.Frame))
 	require.NotEmpty(t, m.Notices.Output)
-
-	pagetest.Press(t, m, action.NewCluster)
-	for field, text := range map[string]string{"nodes": "4", "learners": "2", "seed": "77", "prevote": "true", "checkquorum": "true", "read-only": "lease-based", "inflight": "3", "more": "election-tick=200 loss=5%"} {
-		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
-	}
-	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, "glassraft 1\nconfig seed=77 loss=5% election-tick=200 prevote=true checkquorum=true read-only=lease-based inflight=3\nadd-nodes 6 voters=(1,2,3,4) learners=(5,6)\n", m.Session.Script())
 }
 
 func TestBurstOfRequests(t *testing.T) {
@@ -279,17 +271,6 @@ var wrong = []wrongInput{
 	{"find", formed, "condition", "leader ="},
 	{"run-for", formed, "time", "0s"},
 	{"run-for", formed, "time", ""},
-	{"new", formed, "nodes", "0"},
-	{"new", formed, "nodes", "26"},
-	{"new", formed, "learners", "21"},
-	{"new", formed, "learners", "x"},
-	{"new", formed, "seed", "x"},
-	{"new", formed, "read-only", "lease-based"}, // without CheckQuorum
-	{"new", formed, "inflight", "0"},
-	{"new", formed, "max-size-per-msg", "x"},
-	{"new", formed, "more", "loss"},
-	{"new", formed, "more", "loss=200%"},
-	{"new", formed, "more", "nonsense=1"},
 }
 
 func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
@@ -329,7 +310,7 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	}
 	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
 		for _, f := range a.Fields {
-			require.True(t, f.Kind == action.CheckboxField || tried[string(a.ID)+" "+f.Name], "%s: no test has an invalid value for %s", a.ID, f.Name)
+			require.True(t, tried[string(a.ID)+" "+f.Name], "%s: no test has an invalid value for %s", a.ID, f.Name)
 		}
 	}
 }

@@ -34,15 +34,16 @@ type Dialog struct {
 type Kind uint8
 
 const (
-	Form      Kind = iota // the fields of an action
-	Help                  // keyboard shortcuts and a legend
-	Safety                // the checked properties
-	Palette               // the command palette, which finds any action by name
-	Share                 // links to the lesson or the run
-	Scripts               // scripts to open
-	SavedRuns             // runs in the browser's storage
-	Logs                  // how to open the logs of a real cluster
-	Grades                // the results of challenges, graded
+	Form       Kind = iota // the fields of an action
+	Help                   // keyboard shortcuts and a legend
+	Safety                 // the checked properties
+	Palette                // the command palette, which finds any action by name
+	Share                  // links to the lesson or the run
+	Scripts                // scripts to open
+	SavedRuns              // runs in the browser's storage
+	Logs                   // how to open the logs of a real cluster
+	Grades                 // the results of challenges, graded
+	NewCluster             // what a new cluster starts from; package setup holds its values
 )
 
 // QueryField is the name of the text field of the Palette.

@@ -81,10 +81,7 @@ func (m *Model) Run(act action.Invocation) error {
 
 // runWith runs an action with the values of its fields.
 func (m *Model) runWith(a action.Action, values action.Values) error {
-	switch {
-	case a.Submit != nil:
-		return a.Submit(values)
-	case a.Do != nil:
+	if a.Do != nil {
 		return a.Do(values[a.Fields[0].Name])
 	}
 	commands, err := a.Commands(values)

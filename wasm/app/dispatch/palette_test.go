@@ -53,22 +53,22 @@ func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 	require.True(t, m.Appearance.HighContrast)
 
 	pagetest.Press(t, m, action.OpenPalette)
-	pagetest.TypeQuery(t, m, "new cluster")
-	require.Len(t, m.Dispatcher.Matches(), 3)
+	pagetest.TypeQuery(t, m, "new cluster: from")
+	require.Len(t, m.Dispatcher.Matches(), 2)
 	for _, step := range []struct {
 		key  string
 		want int
-	}{{"ArrowUp", 0}, {"ArrowDown", 1}, {"Ctrl+k", 1}, {"ArrowDown", 2}, {"ArrowDown", 2}, {"ArrowUp", 1}} {
+	}{{"ArrowUp", 0}, {"ArrowDown", 1}, {"Ctrl+k", 1}, {"ArrowDown", 1}, {"ArrowUp", 0}, {"ArrowDown", 1}} {
 		require.NoError(t, m.Update(app.Key{Key: step.key}))
 		require.Equal(t, step.want, m.Dialogs.Current.Cursor, step.key)
 	}
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Len(t, m.Session.Frame.Nodes, 5, "the second offer")
+	require.Len(t, m.Setup.Question.Logs, 5, "the second offer")
 
 	pagetest.Press(t, m, action.OpenPalette)
-	pagetest.TypeQuery(t, m, "new cluster")
+	pagetest.TypeQuery(t, m, "figure 7")
 	pagetest.Click(t, m, action.PickMatch, "0")
-	require.Len(t, m.Session.Frame.Nodes, 3, "the clicked offer")
+	require.Len(t, m.Setup.Question.Logs, 7, "the clicked offer")
 	require.Error(t, m.Update(app.Act{ID: action.PickMatch, Arg: "0"}), "the palette is closed")
 
 	pagetest.Press(t, m, action.OpenPalette)

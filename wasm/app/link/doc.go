@@ -9,6 +9,8 @@
 //
 // A link to the result of a challenge is "result1." and the result's text, packed like a lesson's.
 //
+// A link to given logs is "given1.", the number of nodes, a full stop, and the logs in plain text.
+//
 // Chat and mail programs change links: they break them, percent-encode characters, and include
 // the full stop at the end of a sentence. Unwrap can ignore such changes, because the length and
 // the checksum tell it which characters belong to the link. Index finds links in a longer text.

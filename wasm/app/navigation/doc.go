@@ -1,7 +1,7 @@
-// Package navigation decides which run the page shows. It opens new clusters, files, links and saved runs, and offers the way
+// Package navigation decides which run the page shows. It opens the start page, files, links and saved runs, and offers the way
 // back to what the user did before. It also opens the course page, which covers the run.
 //
-// Read start.go (what a page starts with), then open.go (files and links), resume.go (saved runs) and new.go (new clusters).
+// Read start.go (what a page starts with), then open.go (files and links) and resume.go (saved runs).
 // ways.go has the actions of the header, play.go the way to free play, course_page.go the mode of the course page, and
 // challenges.go opens the course's challenges.
 //

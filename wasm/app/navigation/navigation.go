@@ -19,6 +19,9 @@ import (
 
 // Model opens runs.
 type Model struct {
+	// OpenGiven opens the dialog for a link to given logs.
+	OpenGiven func(fragment string) error
+
 	home          cluster  // the cluster of the start page
 	runBeforeLink string   // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
 	backLink      string   // the fragment that the browser's Back opens from a challenge; "" if none
@@ -140,25 +143,6 @@ func (m *Model) goHome() error {
 		m.offerRun(left)
 	}
 	return nil
-}
-
-// NewClusterActions returns the actions that start a new cluster.
-func (m *Model) NewClusterActions() []action.Action {
-	return []action.Action{
-		{
-			ID: action.NewClusterOf3, Label: "New cluster of 3", Help: "Start over with three nodes",
-			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(3)) },
-		},
-		{
-			ID: action.NewClusterOf5, Label: "New cluster of 5", Help: "Start over with five nodes",
-			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(5)) },
-		},
-		{
-			ID: action.NewCluster, Label: "New cluster …", Key: "n", Help: "Start over with other options, another seed or more nodes",
-			Fields: m.newClusterFields(),
-			Submit: m.newCluster,
-		},
-	}
 }
 
 // OpenActions returns the actions that open a file or the start page.

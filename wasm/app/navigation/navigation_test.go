@@ -2,7 +2,6 @@ package navigation_test
 
 import (
 	"encoding/json"
-	"errors"
 	"strings"
 	"testing"
 
@@ -213,28 +212,6 @@ func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
 	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
 }
 
-func TestTheFormOfANewClusterHasExactLimits(t *testing.T) {
-	t.Parallel()
-	page, m := navigator(t)
-	form := apptest.Action(t, m.NewClusterActions(), action.NewCluster)
-	for _, row := range []struct{ voters, learners, wrong string }{
-		{"1", "0", ""}, {"25", "0", ""}, {"23", "2", ""}, {"0", "0", "nodes"}, {"26", "0", "nodes"}, {"3", "-1", "learners"}, {"23", "3", "learners"},
-	} {
-		about, _ := errors.AsType[core.ArgumentError](form.Submit(form.InitialValues(row.voters).With("learners", row.learners)))
-		require.Equal(t, row.wrong, about.Argument, "%+v", row)
-	}
-	require.Equal(t, []core.NodeID{24, 25}, page.Session.Frame.Nodes[0].Membership.Learners)
-
-	for _, option := range []string{"async-storage-writes", "prevote", "checkquorum", "step-down-on-removal"} {
-		before, want := form.InitialValues(""), core.Defaults()
-		require.NoError(t, want.SetOption(option, "true"))
-		require.NoError(t, form.Submit(before.With(option, "true")))
-		require.Equal(t, want, page.Session.History().Config())
-		require.Equal(t, before.With(option, "true"), form.InitialValues(""))
-		require.NoError(t, form.Submit(before))
-	}
-}
-
 func TestTheStartPagePlaysOnlyBehindABrokenLink(t *testing.T) {
 	t.Parallel()
 	for fragment, playing := range map[string]bool{"nonsense": true, "lesson.a.1": false} {
@@ -259,14 +236,4 @@ func TestASavedLessonOpensAsACopyOrNotAtAll(t *testing.T) {
 	require.NoError(t, m.OpenSaved(future, true))
 	require.Equal(t, "A run that was kept cannot be opened again: it was saved by another version of Glassraft.", page.Notices.Current.Text)
 	require.Same(t, run, page.Session.History())
-}
-
-func TestTheLineOfOptionsWinsOverACheckbox(t *testing.T) {
-	t.Parallel()
-	page, m := navigator(t)
-	form := apptest.Action(t, m.NewClusterActions(), action.NewCluster)
-	require.NoError(t, form.Submit(form.InitialValues("").With("more", "prevote=true")))
-	require.True(t, page.Session.History().Config().Options.PreVote)
-	require.NoError(t, form.Submit(form.InitialValues("").With("prevote", "")))
-	require.False(t, page.Session.History().Config().Options.PreVote)
 }

@@ -61,6 +61,9 @@ func (m *Model) OpenLink(fragment string) error {
 	if view := course.ParseView(fragment); view != "" {
 		return m.openCourse(view)
 	}
+	if link.IsGiven(fragment) {
+		return transaction.NoRollback(m.openGiven(fragment))
+	}
 	m.CloseCourse()
 	previous := m.autosave.SaveIfTouched()
 	if fragment == m.backLink && m.challenges.IsOpen() { // The lesson has its own button for the challenge.
@@ -71,6 +74,20 @@ func (m *Model) OpenLink(fragment string) error {
 		m.notices.RemoveButtons() // No button needs to lead back: the previous run is still open.
 	}
 	return transaction.NoRollback(err)
+}
+
+// openGiven opens a link to given logs. The run stays behind its dialog.
+func (m *Model) openGiven(fragment string) error {
+	if m.window.Started() {
+		m.window.Send(browser.DropFragment{})
+	}
+	m.autosave.SaveIfTouched()
+	err := m.OpenGiven(fragment)
+	if err != nil {
+		m.dialogs.Close() // It would cover the notice.
+		m.notices.ShowError(err)
+	}
+	return err
 }
 
 // openLink opens the run or the lesson of a link. previous is the ID of the run that was open before; "" if there was none.
@@ -155,6 +172,9 @@ func (m *Model) LoadFragment(fragment string) error {
 	}
 	if link.IsResult(fragment) {
 		return m.openResult(fragment)
+	}
+	if link.IsGiven(fragment) {
+		return m.OpenGiven(fragment)
 	}
 	if !link.IsRun(fragment) {
 		return course.MistypedLinkError(fragment)

@@ -2,6 +2,7 @@ package navigation
 
 import (
 	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/link"
 	"glassraft/wasm/course"
 )
 
@@ -49,10 +50,11 @@ func (v Visit) lastRun() autosave.Entry {
 
 // Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the cluster of the
 // start page. If a link cannot be opened, it returns no error: a notice says so, which is visible on every screen. The link
-// to the course page opens that page in front of the run.
+// to the course page opens that page in front of the run, and a link to given logs its dialog.
 func (m *Model) Start(v Visit) error {
-	view := course.ParseView(v.Fragment)
-	if view == "" {
+	fragment := v.Fragment
+	view := course.ParseView(fragment)
+	if view == "" && !link.IsGiven(fragment) {
 		return m.startRun(v)
 	}
 	v.Fragment, v.First = "", false
@@ -61,6 +63,10 @@ func (m *Model) Start(v Visit) error {
 	}
 	if m.autosave.ID() == v.Run {
 		m.notices.Dismiss() // The notice says that the run is back, but the run is out of sight.
+	}
+	if view == "" {
+		_ = m.openGiven(fragment) // A notice shows the error.
+		return nil
 	}
 	return m.openCourse(view)
 }

@@ -89,7 +89,7 @@ func TestWhatIsDoneMeanwhileEndsAGlide(t *testing.T) {
 		{"choosing", func(m *app.Model) error { return m.Update(app.Act{ID: action.ChooseEvent}) }},
 		{"a command of the API", func(m *app.Model) error { return m.Do("crash 3") }},
 		{"scrubbing", func(m *app.Model) error { return m.Update(app.Scrub{Index: 2}) }},
-		{"another run", func(m *app.Model) error { return m.Update(app.Act{ID: action.NewClusterOf3}) }},
+		{"another run", func(m *app.Model) error { pagetest.NewCluster(t, m, 3); return nil }},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()

@@ -3,6 +3,7 @@ package pagetest
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -166,4 +167,11 @@ func SettingsOf(m *app.Model) string {
 		}
 	}
 	return last
+}
+
+// NewCluster starts a cluster from the dialog.
+func NewCluster(t require.TestingT, m *app.Model, nodes int) {
+	Press(t, m, action.NewCluster)
+	Act(t, m, action.SetClusterSize, strconv.Itoa(nodes))
+	Send(t, m, app.Submit{})
 }

@@ -204,7 +204,7 @@ func TestTheIntroductionHasAStageOfItsOwn(t *testing.T) {
 	t.Parallel()
 	for width, want := range map[float64]stage.Size{600: {Width: 810, Height: 540}, 599: {Width: 420, Height: 440}} {
 		usual := stage.Size{Width: width, Height: 500}
-		for _, leave := range []action.ID{action.LeaveIntro, action.NewClusterOf3} {
+		for _, leave := range []action.ID{action.LeaveIntro, action.StartOver} {
 			m := pagetest.Opened(t, "glassraft 1\nsay Hello.\n")
 			require.NoError(t, m.Update(app.Resize{Root: "stage", Size: usual}))
 			pagetest.Press(t, m, action.ShowHelp)

@@ -30,7 +30,7 @@ func TestTheMouseReachesEveryUsualActionFromTheBar(t *testing.T) {
 	t.Parallel()
 	for script, want := range map[string]string{
 		"": `propose read propose-key add-clients campaign transfer partition isolate cut link hostility crash crash-torn power-cut
-			pause add-node add-learner demote remove snapshot disk-hang clock timeout align split-vote new palette`,
+			pause add-node add-learner demote remove snapshot disk-hang clock timeout align split-vote palette`,
 		"crash 2\ncut 1 3\n":                                        "heal restart restart-all wipe",
 		"snapshot 2\ndisk 2 hang\npause 2\n":                        "compact disk-work resume",
 		"propose-conf-change 1 l2\nstabilize\n":                     "promote",

@@ -26,6 +26,8 @@ func Toolbar(b *ui.Builder, m *app.Model) {
 			b.ToolButton(ui.RootToolbar, m, a)
 		}
 	}
+	newCluster, _ := m.Dispatcher.ByID(action.NewCluster)
+	b.ToolButton(ui.RootLanesButton, m, newCluster)
 	if m.Session.HasStops() {
 		drawStepSwitch(b, m.Session.ByEvents)
 	}

@@ -1,0 +1,126 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/given"
+	"glassraft/wasm/setup"
+	"glassraft/wasm/ui"
+)
+
+const (
+	askExist   say.Text = "Can these logs exist?"
+	askWinners say.Text = "Who can win the next election?"
+	askSafe    say.Text = "Which entries are safe?"
+)
+
+var verdicts = map[given.Verdict]struct {
+	class, icon string
+	word        say.Text
+}{
+	given.Yes:     {"yes", ui.IconCheck, "Yes"},
+	given.No:      {"no", ui.IconCross, "No"},
+	given.Unknown: {"skip", "", "Unknown"},
+}
+
+// drawAnswers draws the card with the three questions. It takes the focus when the answers replace their button.
+func (f form) drawAnswers(parent string) {
+	answer := f.state.Answer
+	column := f.Add(parent, "setup.answers", "div", "class", "verdicts", "tabindex", "-1", "data-focus", ui.When(answer != nil, "answers"),
+		"data-reveal", ui.When(answer != nil, "answers"), "data-testid", "given-answers")
+	card := f.Add(column, column+".card", "div", "class", "questions")
+	if answer == nil {
+		for i, question := range []say.Text{askExist, askWinners, askSafe} {
+			f.ask(card, strconv.Itoa(i), question, given.Unknown, false)
+		}
+		f.Text(card, card+".show", "button", "Show the answers", "type", "button",
+			"data-act", string(action.ShowAnswers), "data-testid", string(action.ShowAnswers))
+		return
+	}
+	f.drawVerdict(card, answer)
+	if answer.Verdict == given.Yes {
+		f.drawWinners(card, answer)
+		f.drawSafe(card, answer.Safe)
+	}
+	f.Text(column, column+".assumptions", "p", given.Assumptions, "class", "hint")
+}
+
+// ask begins the part of the card that answers a question, and returns its key.
+func (f form) ask(card, name string, question say.Text, verdict given.Verdict, standsOut bool) string {
+	look := verdicts[verdict]
+	key := f.Add(card, card+"."+name, "div", "class", look.class+ui.When(standsOut, " stands-out"), "data-testid", "given-"+name)
+	mark := f.Add(key, key+".mark", "span", "class", "verdict-mark "+look.class, "aria-hidden", "true")
+	if look.icon != "" {
+		f.LineIcon(mark, look.icon)
+	}
+	f.Text(key, key+".question", "strong", question)
+	return key
+}
+
+func (f form) drawVerdict(card string, a *given.Answer) {
+	key := f.ask(card, "exist", askExist, a.Verdict, a.Sentence != "")
+	word := verdicts[a.Verdict].word
+	if a.Verdict == given.Yes && a.Sentence != "" {
+		word = say.Text("Yes, but")
+	}
+	f.Text(key, key+".word", "strong", word, "data-testid", "given-verdict")
+	if a.Sentence != "" {
+		f.Text(key, key+".sentence", "p", a.Sentence, "data-names", termNames(f.state.Question.Logs))
+	}
+}
+
+// termNames returns the value of data-names that gives the logs' terms their colours.
+func termNames(logs []given.Log) string {
+	terms := slices.Concat(logs...)
+	slices.Sort(terms)
+	var names []string
+	for _, term := range slices.Compact(terms) {
+		names = append(names, say.Shown(ui.TermText(term))+"="+ui.TermClass(term))
+	}
+	return strings.Join(names, ",")
+}
+
+func (f form) drawWinners(card string, a *given.Answer) {
+	key := f.ask(card, "winners", askWinners, given.Yes, a.Sentence == "")
+	f.drawCondition(key)
+	for i, w := range a.Winners {
+		row := f.Add(key, key+"."+strconv.Itoa(i), "div", "class", "winners")
+		f.Text(row, row+".nodes", "strong", listNodes(w.Nodes))
+		f.Text(row, row+".with", "small", "with votes of") // Translators: between the candidates and their voters.
+		voters := f.Add(row, row+".voters", "span", "class", "voters", "role", "img", "aria-label", listNodes(w.Voters))
+		for node := range f.state.Question.Logs {
+			id := core.NodeID(node + 1)
+			f.Text(voters, voters+"."+id.String(), "span", id.String(), "class", ui.When(slices.Contains(w.Voters, id), "in"))
+		}
+	}
+}
+
+func listNodes(ids []core.NodeID) string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = id.String()
+	}
+	return say.Commas(names)
+}
+
+func (f form) drawSafe(card string, safe given.Log) {
+	key := f.ask(card, "safe", askSafe, given.Yes, false)
+	f.drawCondition(key)
+	if len(safe) == 0 {
+		f.Text(key, key+".sentence", "p", "No entry is safe yet.")
+		return
+	}
+	f.Text(key, key+".sentence", "p", "The framed ones: no leader can overwrite them.")
+	f.Text(key, key+".spoken", "p", say.Fill("From index 1, their terms are {terms}.", setup.FormatLog(safe, " ")), "class", "aside")
+}
+
+func (f form) drawCondition(parent string) {
+	if condition := f.state.Question.Condition(); condition != "" {
+		f.Text(parent, parent+".condition", "p", condition, "class", "hint")
+	}
+}

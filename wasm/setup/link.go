@@ -1,0 +1,83 @@
+package setup
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/given"
+)
+
+// CopyState says whether the link to the question is on the clipboard.
+type CopyState uint8
+
+const (
+	NotCopied CopyState = iota
+	Copied
+	CopyRefused // by the browser, so the dialog shows the link
+)
+
+// Link returns the address of the question. It holds no options.
+func (m *Model) Link() string {
+	return m.window.Link(link.WrapGiven(len(m.Question.Logs), formatLogs(m.Question, ",", "/")))
+}
+
+// OnCopied records whether the browser has copied a text.
+func (m *Model) OnCopied(text string, done bool) {
+	switch {
+	case text != m.Link():
+	case done:
+		m.Copy = Copied
+	default:
+		m.Copy = CopyRefused
+	}
+}
+
+// OpenLink opens the dialog with the question of a link, in front of the run. It returns link.ErrBroken if the link has none.
+func (m *Model) OpenLink(fragment string) error {
+	nodes, logs, err := link.UnwrapGiven(fragment)
+	if err != nil {
+		return err
+	}
+	q, err := given.Parse(logs, nodes)
+	if err != nil {
+		return say.Error("{failure}. {problem} Correct the link, or ask for it again", link.ErrBroken, err)
+	}
+	text, point := formatLogs(q, " ", "\n"), OwnLogs
+	for _, p := range Points {
+		if p.logs == text {
+			point = p.Name
+		}
+	}
+	m.set(FieldPoint, point)
+	m.set(FieldLogs, text)
+	m.followLogs()
+	m.isSizeSet = nodes != m.Size()
+	m.set(FieldNodes, strconv.Itoa(nodes))
+	m.open()
+	return nil
+}
+
+// formatLogs writes the logs that have a line. The other nodes get none, because a No must hold whatever their logs are.
+func formatLogs(q given.Question, betweenTerms, betweenLogs string) string {
+	logs := make([]string, q.Typed)
+	for node := range logs {
+		logs[node] = FormatLog(q.Logs[node], betweenTerms)
+	}
+	return strings.Join(logs, betweenLogs)
+}
+
+// FormatLog writes a log as given.Parse reads it.
+func FormatLog(log given.Log, separator string) string {
+	terms := make([]string, len(log))
+	for i, term := range log {
+		terms[i] = "_"
+		if term != given.Gap {
+			terms[i] = fmt.Sprint(term)
+		}
+	}
+	return cmp.Or(strings.Join(terms, separator), "-")
+}

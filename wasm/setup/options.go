@@ -1,0 +1,133 @@
+package setup
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+)
+
+// The fields of the options. The first three have the names that scripts use. Times are in milliseconds.
+const (
+	FieldRule        = "without"
+	FieldPreVote     = "prevote"
+	FieldCheckQuorum = "checkquorum"
+	FieldTimeoutMin  = "timeout-min"
+	FieldTimeoutMax  = "timeout-max"
+	FieldLatencyMin  = "latency-min"
+	FieldLatencyMax  = "latency-max"
+	FieldMore        = "more"
+)
+
+// With larger messages, a new leader's own entry travels with the old ones, and the harm of Figure 8 can't happen.
+const (
+	messageSize        = "max-size-per-msg="
+	oneEntryPerMessage = messageSize + "1"
+)
+
+// optionValues returns the values that the options' fields begin with.
+func optionValues(c core.Config) action.Values {
+	return action.Values{
+		FieldRule:        c.Options.Without.String(),
+		FieldPreVote:     strconv.FormatBool(c.Options.PreVote),
+		FieldCheckQuorum: strconv.FormatBool(c.Options.CheckQuorum),
+		FieldTimeoutMin:  formatMs(core.Time(c.Options.ElectionTick) * c.TickInterval),
+		FieldTimeoutMax:  formatMs(core.Time(c.Options.ElectionTickTop) * c.TickInterval),
+		FieldLatencyMin:  formatMs(c.Link.LatencyMin),
+		FieldLatencyMax:  formatMs(c.Link.LatencyMax),
+	}
+}
+
+func formatMs(t core.Time) string { return strings.TrimSuffix(t.String(), "ms") }
+
+// setOption sets the field of an option. The rule of Figure 8 brings its option with it, and takes it away again.
+func (m *Model) setOption(field, text string) {
+	if field == FieldRule {
+		more := strings.Fields(m.Values[FieldMore])
+		if m.LimitsMessages() {
+			more = slices.DeleteFunc(more, func(option string) bool { return option == oneEntryPerMessage })
+		}
+		hasSize := slices.ContainsFunc(more, func(option string) bool { return strings.HasPrefix(option, messageSize) })
+		if text == core.RuleOwnTermCommit.String() && !hasSize {
+			more = append(more, oneEntryPerMessage)
+		}
+		m.set(FieldMore, strings.Join(more, " "))
+	}
+	m.set(field, text)
+	if m.Problem.IsAboutOption() {
+		m.Problem = Problem{}
+	}
+}
+
+// IsAboutOption reports whether there is a problem with an option.
+func (p Problem) IsAboutOption() bool {
+	return p.Field != "" && p.Field != FieldNodes && p.Field != FieldLogs
+}
+
+// LimitsMessages reports whether the rule that is switched off has set one entry per message.
+func (m *Model) LimitsMessages() bool {
+	return m.Values[FieldRule] == core.RuleOwnTermCommit.String() && slices.Contains(strings.Fields(m.Values[FieldMore]), oneEntryPerMessage)
+}
+
+// parseOptions returns the chosen configuration. FieldMore wins over the other fields.
+func (m *Model) parseOptions() (core.Config, Problem) {
+	c := m.usual
+	shortest, longest, inTimeout := m.parseRange(FieldTimeoutMin, FieldTimeoutMax)
+	fastest, slowest, inLatency := m.parseRange(FieldLatencyMin, FieldLatencyMax)
+	if p := cmp.Or(inTimeout, inLatency); p.Field != "" {
+		return c, p
+	}
+	c.Link.LatencyMin, c.Link.LatencyMax = fastest, slowest
+	for _, field := range []string{FieldRule, FieldPreVote, FieldCheckQuorum} {
+		if err := c.SetOption(field, cmp.Or(m.Values[field], "false")); err != nil {
+			return c, Problem{field, err.Error()}
+		}
+	}
+	more, err := action.ParseAssignments(m.Values[FieldMore])
+	for _, name := range slices.Sorted(maps.Keys(more)) {
+		err = cmp.Or(err, c.SetOption(name, more[name]))
+	}
+	if err != nil {
+		return c, Problem{FieldMore, err.Error()}
+	}
+
+	tick := max(c.TickInterval, 1) // FieldMore may have changed it. Validate refuses 0.
+	if more["election-tick-top"] == "" {
+		c.Options.ElectionTickTop = int(longest / tick)
+	}
+	if more["election-tick"] == "" {
+		c.Options.ElectionTick = int(shortest / tick)
+		if c.Options.ElectionTick <= c.Options.HeartbeatTick {
+			return c, Problem{FieldTimeoutMin, say.Fill("The timeout must be longer than the {time} ms between heartbeats. Raise it, or lower {option}.",
+				formatMs(core.Time(c.Options.HeartbeatTick)*tick), say.Verbatim("heartbeat-tick"))}
+		}
+	}
+	if err := c.Validate(); err != nil {
+		return c, Problem{FieldMore, err.Error()}
+	}
+	return c, Problem{}
+}
+
+// timeMax is the longest time that suits both a timeout and a link.
+const timeMax = min(core.DelayMax, core.ElectionTickMax*core.Millisecond)
+
+func (m *Model) parseRange(lowField, highField string) (low, high core.Time, p Problem) {
+	low, inLow := m.parseTime(lowField, 0)
+	high, inHigh := m.parseTime(highField, low)
+	return low, high, cmp.Or(inLow, inHigh)
+}
+
+func (m *Model) parseTime(field string, least core.Time) (core.Time, Problem) {
+	ms, err := strconv.ParseFloat(strings.TrimSpace(m.Values[field]), 64)
+	t := math.Round(ms * float64(core.Millisecond))
+	if err == nil && t >= float64(least) && t <= float64(timeMax) {
+		return core.Time(t), Problem{}
+	}
+	return 0, Problem{field, say.Fill("Write a time from {least} to {most} ms.", formatMs(least), formatMs(timeMax))}
+}

@@ -1,0 +1,192 @@
+package setup_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/given"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/setup"
+)
+
+// opened returns a page with the dialog, after typing pairs of field and text.
+func opened(t *testing.T, point string, pairs ...string) *app.Model {
+	m := pagetest.Page(t, 3)
+	pagetest.Act(t, m, action.NewCluster, point)
+	enter(t, m, pairs...)
+	return m
+}
+
+func enter(t *testing.T, m *app.Model, pairs ...string) {
+	for i := 0; i < len(pairs); i += 2 {
+		pagetest.Send(t, m, app.Input{Field: pairs[i], Text: pairs[i+1]})
+	}
+}
+
+func TestEveryPointStartsPausedWithTheOptions(t *testing.T) {
+	t.Parallel()
+	for point, nodes := range map[string]int{setup.Empty: 3, setup.WithLeader: 3, setup.Figure7: 7, setup.Figure8: 5} {
+		m := opened(t, point, "timeout-min", "200", "latency-max", "30.5", "checkquorum", "true", "more", "seed=7 prevote=true")
+		chosen := m.Setup.Values
+		pagetest.Send(t, m, app.Submit{})
+		require.False(t, m.Dialogs.IsOpen(), point)
+		require.False(t, m.Session.Playing, point)
+		require.True(t, m.Session.InMode(session.ModeFreePlay), point)
+		require.Len(t, m.Session.Frame.Nodes, nodes, point)
+		require.Equal(t, point == setup.WithLeader, pagetest.HasLeader(m.Session.Frame), point)
+		for _, option := range []string{"election-tick=200", "latency-max-us=30500", "checkquorum=true", "seed=7", "prevote=true"} {
+			require.Contains(t, m.Session.Script(), option, point)
+		}
+		pagetest.Press(t, m, action.NewCluster)
+		require.Equal(t, chosen, m.Setup.Values, point)
+	}
+}
+
+func TestAnswersWaitUntilTheReaderAsks(t *testing.T) {
+	t.Parallel()
+	m := opened(t, setup.Figure8)
+	require.Nil(t, m.Setup.Answer)
+	pagetest.Press(t, m, action.ShowAnswers)
+	scenetest.RequireTestID(t, m, "given-frame")
+
+	enter(t, m, "logs", "1 2 / 1 3 / 1 4")
+	require.Nil(t, m.Setup.Answer)
+	require.Equal(t, setup.OwnLogs, m.Setup.Values[setup.FieldPoint])
+	require.True(t, m.Setup.CanStart())
+
+	run := m.Session.History()
+	pagetest.Send(t, m, app.Submit{})
+	require.Equal(t, given.No, m.Setup.Answer.Verdict)
+	require.False(t, m.Setup.CanStart())
+	require.Same(t, run, m.Session.History())
+}
+
+func TestTheSizeFollowsTheLogsUntilItIsSet(t *testing.T) {
+	t.Parallel()
+	m := opened(t, setup.OwnLogs)
+	require.Zero(t, m.Setup.Problem)
+	for _, step := range []struct {
+		field, text string
+		want        int
+	}{
+		{"logs", "1/1/1/1", 4}, {"logs", "1/1/1/x", 4}, {"logs", "1", 3}, {"nodes", "2", 2}, {"logs", "1/1", 2},
+		{"logs", "1/1/1/1", 4}, {"nodes", "9", 9}, {"logs", "1", 9}, {"from", setup.Figure8, 5},
+	} {
+		enter(t, m, step.field, step.text)
+		require.Equal(t, step.want, m.Setup.Size(), "%+v", step)
+	}
+}
+
+func TestTheRuleOfFigure8LimitsMessages(t *testing.T) {
+	t.Parallel()
+	m := opened(t, setup.Figure8, "more", "seed=2")
+	pagetest.Press(t, m, action.ShowAnswers)
+	enter(t, m, "without", "own-term-commit")
+	require.NotNil(t, m.Setup.Answer)
+	scenetest.RequireTestID(t, m, "one-entry")
+	pagetest.Send(t, m, app.Submit{})
+	require.Regexp(t, "max-size-per-msg=1 .*without=own-term-commit", m.Session.Script())
+
+	pagetest.Press(t, m, action.NewCluster)
+	enter(t, m, "without", core.Rules(0).String())
+	require.Equal(t, "seed=2", m.Setup.Values[setup.FieldMore])
+}
+
+func TestProblemsNameTheirField(t *testing.T) {
+	t.Parallel()
+	for field, texts := range map[string][]string{
+		"nodes":       {"", "0", "26", "99999999999999999999"},
+		"logs":        {"", "1 x"},
+		"without":     {"99"},
+		"timeout-min": {"50", "NaN"},
+		"timeout-max": {"149", "1e99"},
+		"latency-min": {"-1"},
+		"latency-max": {"9", ""},
+		"more":        {"loss", "loss=200%", "nonsense=1", "tick-us=0", "read-only=lease-based"},
+	} {
+		for _, text := range texts {
+			m := opened(t, setup.Empty, field, text)
+			pagetest.Send(t, m, app.Submit{})
+			require.Equal(t, field, m.Setup.Problem.Field, text)
+			scenetest.RequireTestID(t, m, "dialog-error")
+		}
+	}
+}
+
+const figure8 = "given1.5.1,2,4/1,2/1,2/1/1,3"
+
+func TestALinkOpensInFrontOfAnyMode(t *testing.T) {
+	t.Parallel()
+	for _, act := range []app.Act{{ID: action.OpenLesson, Arg: "figure-7"}, {ID: action.StartIntro}, {ID: action.ListLessons}} {
+		m := pagetest.Page(t, 3)
+		pagetest.Click(t, m, act.ID, act.Arg)
+		run := m.Session.History()
+		pagetest.Send(t, m, app.OpenLink{Fragment: strings.ReplaceAll(figure8, ",", "%2C") + ")."})
+		require.Same(t, run, m.Session.History())
+		require.Equal(t, setup.Figure8, m.Setup.Values[setup.FieldPoint])
+		require.Nil(t, m.Setup.Answer)
+		pagetest.Press(t, m, action.ShowAnswers)
+		scenetest.RequireTestID(t, m, "given-winners")
+		pagetest.Send(t, m, app.Submit{})
+		require.True(t, m.Session.InMode(session.ModeFreePlay))
+	}
+}
+
+func TestALinkLosesNoRun(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "")
+	require.NoError(t, x.Do("crash 1"))
+	own := x.Autosave.ID()
+	x.Send(app.OpenLink{Fragment: figure8})
+	x.Send(app.Submit{})
+	x.Send(app.SaveNow{})
+	require.Contains(t, x.Browser.Runs, own)
+	require.Len(t, x.Browser.Runs, 2)
+}
+
+func TestCopyingTheLink(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "")
+	x.Act(action.NewCluster)
+	x.Send(app.Input{Field: "logs", Text: "S1: 1 _ 2\nS2: -"})
+	x.Act(action.CopyQuestion)
+	require.Equal(t, "https://example.org/#given1.3.1,_,2/-", x.Clip[0].Text)
+	x.Send(app.Copied{Text: x.Clip[0].Text})
+	scenetest.RequireTestID(t, x.Model, "given-link")
+}
+
+func TestBrokenLinksAreRefused(t *testing.T) {
+	t.Parallel()
+	for _, fragment := range []string{"given1.", "given1.3.", "given1.0.1", "given1.10.1", "given1.1.1/1", "given1.3.1.2", "given2.3.1"} {
+		m := pagetest.StartedWith(t, "", fragment)
+		require.False(t, m.Dialogs.IsOpen(), fragment)
+		require.Contains(t, m.Notices.Current.Text, "cannot be opened", fragment)
+		require.NotContains(t, m.Notices.Current.Text, "..", fragment)
+	}
+}
+
+// FuzzLink checks that a link is refused, or holds a question that its copied link holds, too.
+func FuzzLink(f *testing.F) {
+	for _, fragment := range []string{figure8, "given1.9.-/_,1/12", "given1.3.1//2", "given1.2.1%2C2/1)."} {
+		f.Add(fragment)
+	}
+	f.Fuzz(func(t *testing.T, fragment string) {
+		m := &pagetest.Page(t, 1).Setup
+		if err := m.OpenLink(fragment); err != nil {
+			require.ErrorIs(t, err, link.ErrBroken)
+			return
+		}
+		question := m.Question
+		require.NotEmpty(t, question.Logs)
+		require.NoError(t, m.OpenLink(strings.TrimPrefix(m.Link(), "#")))
+		require.Equal(t, question, m.Question)
+	})
+}
