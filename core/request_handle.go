@@ -10,7 +10,8 @@ import (
 	"glassraft/fsm"
 )
 
-// Outcome says how a request ended, as far as the node that received it knows.
+// Outcome says how a request ended, as far as the node that received it knows. A forwarded configuration
+// change that the leader replaces with an empty entry counts as Refused, although a real follower isn't told.
 type Outcome uint8
 
 const (

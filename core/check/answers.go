@@ -119,10 +119,10 @@ func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
 		s.Reason = say.Fill("{node} answered another copy", reply.Handle.Node)
 	case s.Outcome != core.Pending:
 	case s.Read && c.ledger.Fate(cluster, a) == ledger.Lost:
-		s.Dropped, s.Reason = true, say.Text("raft has dropped the read, and doesn’t retry")
+		s.Dropped, s.Reason = true, say.Text("the read was dropped, and raft doesn’t retry")
 	default:
 		obstacle := c.ledger.Obstacle(cluster, reply)
-		s.Stuck, s.Reason = obstacle.At != 0, describeWait(cluster, reply, obstacle)
+		s.Stuck, s.Reason = obstacle.At != 0, c.describeWait(cluster, reply, obstacle)
 		if !s.Stuck && c.ledger.Fate(cluster, a) == ledger.Lost {
 			s.Reason = say.Text("it will never take effect")
 		}
@@ -131,18 +131,22 @@ func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
 }
 
 // describeWait says what a pending attempt waits for.
-func describeWait(cluster *core.Cluster, a ledger.Attempt, obstacle ledger.Obstacle) say.Text {
+func (c *Checker) describeWait(cluster *core.Cluster, a ledger.Attempt, obstacle ledger.Obstacle) say.Text {
 	asked := cluster.Nodes()[a.Handle.Node-1]
 	switch {
+	case slices.ContainsFunc(cluster.Nodes(), a.IsBlankAt):
+		return say.Fill("{leader} refused it, and appended an empty entry instead", a.Entry().Leader)
 	case obstacle.Kind == ledger.NoMajority:
 		return say.Fill("{node} gets no answers from a majority", obstacle.At)
 	case obstacle.At != 0:
 		return say.Fill("stuck at {node}", obstacle.At)
+	case a.IsLeftBehind(cluster):
+		return say.Fill("{node} must catch up first, but it was removed, so its leader sends it no entries", asked.ID())
 	case a.Kind == core.KindRead:
 		return say.Fill("{node} must first make sure that it is up to date", asked.ID())
 	case !a.Entry().IsInLog(asked):
 		return say.Fill("not in {node}'s log", asked.ID()) // It may be on its way, or overwritten.
-	case asked.State().Commit < a.Entry().Index:
+	case asked.State().Commit < a.Entry().Index && !c.ledger.IsCommitted(a.Entry()):
 		return say.Fill("in {node}'s log, but not committed yet", asked.ID())
 	}
 	return "committed, but not applied yet"

@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/say"
 )
 
@@ -129,7 +130,7 @@ func (s *step) checkCandidacy(before, after core.State) {
 	granted = granted.With(s.id)
 	if before.Role != core.PreCandidate || !s.config.voters.IsQuorum(granted) {
 		s.report(preVoteFirst, "{node} starts an election in term {term} as a {role} with pre-votes from {granters}. It must be a pre-candidate with a majority of {voters}.",
-			after.Term, before.Role, listNodes(granted), s.config.String())
+			after.Term, before.Role, english.ListValues(granted.IDs()), s.config.String())
 	}
 }
 
@@ -143,7 +144,7 @@ func (s *step) checkWin(before core.State, term core.Term) {
 		s.report(majorityVote, "{node} becomes leader of term {term}, though it was a {role} in term {before}.", term, before.Role, before.Term)
 	} else if !s.config.voters.IsQuorum(granted) {
 		s.report(majorityVote, "{node} becomes leader of term {term} with votes from {granters}, which is not a majority of {voters}.",
-			term, listNodes(granted), s.config.String())
+			term, english.ListValues(granted.IDs()), s.config.String())
 	}
 	clear(s.peers[:])
 	clear(s.heartbeats)
@@ -203,7 +204,7 @@ func (s *step) checkStepDown() {
 	}
 	if heard := s.supporters(true, func(p peer) bool { return p.heard >= since }); !s.config.voters.IsQuorum(heard) {
 		s.report(stepDown, "{node} goes on leading term {term}, though for {ticks} ticks it has been in touch only with {peers}, which is not a majority of {voters}.",
-			s.led, s.ticks-since, listNodes(heard), s.config.String())
+			s.led, s.ticks-since, english.ListValues(heard.IDs()), s.config.String())
 		s.quorumSince = s.ticks
 	}
 }

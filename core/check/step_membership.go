@@ -16,14 +16,6 @@ import (
 
 // This file has the configurations and quorums by which steps are judged, and checks membership changes.
 
-// listNodes returns "S1 and S2", or "nobody".
-func listNodes(nodes nodeset.Set) say.Text {
-	if nodes == 0 {
-		return "nobody"
-	}
-	return english.ListValues(nodes.IDs())
-}
-
 // configuration is a core.Membership that can be compared and copied.
 type configuration struct {
 	voters                 membership.Voters
@@ -52,7 +44,7 @@ func (c configuration) membership() core.Membership {
 
 // String returns "the voters S1 and S2", followed by the outgoing voters if there are any.
 func (c configuration) String() string {
-	incoming, outgoing := listNodes(c.voters.Incoming), listNodes(c.voters.Outgoing)
+	incoming, outgoing := english.ListValues(c.voters.Incoming.IDs()), english.ListValues(c.voters.Outgoing.IDs())
 	if c.voters.Joint() {
 		return say.Fill("the voters {voters} and the outgoing voters {outgoing}, counted separately", incoming, outgoing)
 	}
@@ -66,7 +58,7 @@ func (c configuration) hasSingleVoter() bool {
 
 // allVotersText returns "the voters S1 and S2", with the voters of both lists.
 func (c configuration) allVotersText() string {
-	return say.Fill("the voters {voters}", listNodes(c.voters.All()))
+	return say.Fill("the voters {voters}", english.ListValues(c.voters.All().IDs()))
 }
 
 // with returns the configuration after a change. It must not use the library's package confchange, whose results it checks.

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/hooks"
 )
 
@@ -104,6 +105,6 @@ func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 	case s.actual.Options().LeaseReads || s.ledBefore: // a node that leads a term twice cannot tell old confirmations from new ones
 	case !s.config.voters.IsQuorum(confirmed):
 		s.report(readMajority, "{node} answers read {read}, though since it arrived the leader of term {term} has been confirmed only by {peers}, which is not a majority of {voters}.",
-			id, s.led, listNodes(confirmed), s.config.String())
+			id, s.led, english.ListValues(confirmed.IDs()), s.config.String())
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // This file checks what leaders and followers tell each other about their logs, and what they commit.
@@ -80,7 +81,7 @@ func (s *step) checkLeaderCommit(id core.LogID) {
 	have := s.supporters(s.stored.disk.matches(id), func(p peer) bool { return p.acknowledged >= id.Index })
 	if !s.inAnyConfig(func(c configuration) bool { return c.voters.IsQuorum(have) }) {
 		s.report(majorityCommit, "{node} commits index {index} in term {term}, but knows it to be on disk only at {holders}, which is not a majority of {voters}.",
-			id.Index, s.led, listNodes(have), s.config.String())
+			id.Index, s.led, english.ListValues(have.IDs()), s.config.String())
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
-	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
@@ -149,17 +148,15 @@ func (p *phase) describe(l lack) string {
 	isUp := func(id core.NodeID) bool { return p.node(id).Up() }
 	switch {
 	case slices.ContainsFunc(out.IDs(), isUp):
-		text = say.Fill("{lack} after {span} without faults, with only {nodes} out of reach", l.describe(), span, listNodes(out))
+		text = say.Fill("{lack} after {span} without faults, with only {nodes} out of reach", l.describe(), span, english.ListValues(out.IDs()))
 	case out != 0:
-		text = say.Fill("{lack} after {span} without faults, with only {nodes} down", l.describe(), span, listNodes(out))
+		text = say.Fill("{lack} after {span} without faults, with only {nodes} down", l.describe(), span, english.ListValues(out.IDs()))
 	}
 	if p.shutDown != 0 {
-		return say.Fill("{reason}, even if you shut down {nodes}", text, listNodes(p.shutDown))
+		return say.Fill("{reason}, even if you shut down {nodes}", text, english.ListValues(p.shutDown.IDs()))
 	}
 	return text
 }
-
-func listNodes(nodes nodeset.Set) string { return english.ListValues(nodes.IDs()) }
 
 func formatSpan(t core.Time) string {
 	const second = 1000 * core.Millisecond

@@ -3,6 +3,7 @@ package recovery
 import (
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
@@ -90,9 +91,9 @@ func withCondition(r Report) Report {
 	switch {
 	case r.Healing == All || !isAboutRemoval || out == 0:
 	case len(r.OutOfReach) > 0:
-		r.Reason = say.Count(out.Len(), "if {nodes} stays out of reach, {reason}", "if {nodes} stay out of reach, {reason}", listNodes(out), r.Reason)
+		r.Reason = say.Count(out.Len(), "if {nodes} stays out of reach, {reason}", "if {nodes} stay out of reach, {reason}", english.ListValues(out.IDs()), r.Reason)
 	default:
-		r.Reason = say.Count(out.Len(), "if {nodes} stays down, {reason}", "if {nodes} stay down, {reason}", listNodes(out), r.Reason)
+		r.Reason = say.Count(out.Len(), "if {nodes} stays down, {reason}", "if {nodes} stay down, {reason}", english.ListValues(out.IDs()), r.Reason)
 	}
 	return r
 }

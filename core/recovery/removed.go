@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
@@ -111,7 +112,7 @@ func (p *phase) tryShutDown(intruders nodeset.Set) bool {
 // describeShutDown names the operator's step. Taken too early, it could leave the members without a majority.
 func (p *phase) describeShutDown() string {
 	if p.shutDown&p.countedAtStart != 0 {
-		return say.Fill("it works only if you shut down {nodes}, once all members know of the removal", listNodes(p.shutDown))
+		return say.Fill("it works only if you shut down {nodes}, once all members know of the removal", english.ListValues(p.shutDown.IDs()))
 	}
-	return say.Fill("it works only if you shut down {nodes}", listNodes(p.shutDown))
+	return say.Fill("it works only if you shut down {nodes}", english.ListValues(p.shutDown.IDs()))
 }

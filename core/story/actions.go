@@ -129,7 +129,7 @@ func (w *actionWriter) tellNodeAction() bool {
 		// Translators: follows "{node}’s election timeout was set".
 		w.tellVerb(verbTimeout, e.Node, say.Count(e.Ticks, "to {n} tick", "to {n} ticks"))
 	case core.Campaign:
-		w.tellVerb(verbCampaign, e.Node, "")
+		w.tellVerb(verbCampaign, e.Node, w.whyOrderIgnored(e.Node, *w.members))
 	case core.ForgetLeader:
 		w.tellVerb(verbForget, e.Node, "")
 	default:
@@ -185,6 +185,9 @@ func (w *actionWriter) crashDetail(e core.Crash) say.Text {
 func (w *actionWriter) tellVerb(v verb, id core.NodeID, cause say.Text) {
 	a := w.actions
 	b := &a.items[v]
+	if v == verbCampaign && b.cause != cause { // An order that is ignored keeps its reason.
+		*b = burstItem{}
+	}
 	again := v == verbCampaign && b.nodes == nodeset.Of(id) && a.lastItem[id] == b.item+1
 	hasActedSince := a.lastItem[id] > b.item
 	hasRepetitions := b.count > b.nodes.Len()
@@ -228,8 +231,10 @@ func (w *actionWriter) tellClusterAction() {
 	case core.SetLink:
 		w.tellLinkSet(e)
 	case core.TransferLeader:
+		reason := w.whyTransferIgnored(e.Node, e.To)
+		cause := pick(reason == "", "", say.Fill("it ignored the request, because {reason}", reason))
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		w.tellOn(e.Node, "{node} was asked to make {successor} the leader", "asked {node} to make {successor} the leader", "", e.To)
+		w.tellOn(e.Node, "{node} was asked to make {successor} the leader", "asked {node} to make {successor} the leader", cause, e.To)
 	case core.ProposeConfChange:
 		change := changeWords(e.Change, w.node(e.Node).Membership())
 		// Translators: {change} is, for example, "add S4". The second text is {deed} in "You {deed}".

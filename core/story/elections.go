@@ -26,17 +26,17 @@ type contender struct {
 	term core.Term
 	span int // for a leader: the index of its span
 	// voteless reports that the story has told that this leader is no voter.
-	voteless bool
-	order    order // for a leader
+	voteless  bool
+	order     order         // for a leader
+	forwarded *core.Message // the latest request for a hand-over that it has passed on
 
 	// withheld holds the followers of which the story has told that this leader sends them no snapshot.
 	withheld nodeset.Set
 
 	// These describe a campaign.
-	began    int // the event
-	motive   string
-	canvass  canvass
-	toldLoss setbacks // those of the previous campaign, if the story told its loss
+	began   int // the event
+	motive  string
+	canvass canvass
 }
 
 // winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
@@ -136,7 +136,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	for _, node := range n.cluster.Nodes() {
 		switch state := node.State(); {
 		case node.ID() == id:
-		case node.IsLeader():
+		case node.IsLeader() && state.Term <= c.term:
 			others = others.With(node.ID())
 		case state.Term == c.term && state.Vote == id:
 			voters = voters.With(node.ID())
@@ -170,7 +170,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		n.retell(f, item.as(KindPlain))
 	}
 	s.leader = id
-	c.span, c.toldLoss, c.voteless = n.story.leaders.len(), setbacks{}, false
+	c.span, c.voteless = n.story.leaders.len(), false
 	c.order, c.withheld = order{}, 0
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
@@ -264,10 +264,6 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	c := &n.elections.nodes[id]
 	why := n.decisiveSetbacks(id)
-	if !why.isEmpty() && why == c.toldLoss && c.began < n.actions.event {
-		return // the last of a series; after the action, its cause would read as if it still held
-	}
-	c.toldLoss = why
 	f := n.repeat(foldKey{subject: "campaign", role: role, setbacks: why.kinds()}, id)
 	for i := range why {
 		f.setbacks[i] |= why[i]

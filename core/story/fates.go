@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/ledger"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -106,14 +107,19 @@ func (n *Narrator) copiesText(a ledger.Attempt) string {
 	if len(a.Entries) != 1 || m.Joint() || len(m.Voters) < 2 {
 		return ""
 	}
-	copies := 0
-	for _, id := range m.Voters {
-		if node := n.node(id); node != nil && a.Entry().IsOnDisk(node) {
-			copies++
-		}
-	}
+	copies := (n.disksWith(a.Entry()) & nodeset.Of(m.Voters...)).Len()
 	// Translators: the entry is on so many of the voters’ disks.
 	return say.Fill("it is on {copies} of {total}", copies, len(m.Voters))
+}
+
+// disksWith returns the nodes that have an entry on disk.
+func (n *Narrator) disksWith(entry ledger.Entry) (nodes nodeset.Set) {
+	for _, node := range n.cluster.Nodes() {
+		if entry.IsOnDisk(node) {
+			nodes = nodes.With(node.ID())
+		}
+	}
+	return nodes
 }
 
 // tellFateOfEntries tells that an attempt without an answer was committed, or never will be, and reports whether that is settled.

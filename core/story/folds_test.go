@@ -70,7 +70,7 @@ var forms = []form{
 	{kind: core.KindSetDisk.String(), pattern: `(The disks of )?{nodes}(’s disk)? (began to hang|changed speed) \| .*`},
 	{kind: core.KindSetClock.String(), pattern: `(The clocks of )?{nodes}(’s clock)? changed speed \| .*`},
 	{kind: core.KindSetTimeout.String(), pattern: `(The timeouts of )?{nodes}(’s election timeout was| were) set \| (to {value} ticks?)?`},
-	{kind: core.KindCampaign.String(), pattern: `{nodes} (was|were) told to campaign( {count} times)? \| `},
+	{kind: core.KindCampaign.String(), pattern: `{nodes} (was|were) told to campaign( {count} times)? \| ({lastNode} ignored the order to campaign, because .+)?`},
 	{kind: core.KindForgetLeader.String(), pattern: `{nodes} (was|were) told to forget (its|their) leader \| `},
 	{kind: core.KindReportUnreachable.String(), pattern: `{nodes} (was|were) told that {peer} is unreachable \| `, repeats: true},
 	{kind: core.KindReportSnapshot.String(), pattern: `{nodes} (was|were) told that its snapshot for {peer} .*`, repeats: true},

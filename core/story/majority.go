@@ -56,7 +56,7 @@ func shortage(r ledger.Reach) string {
 	}
 	var parts []string
 	for _, reason := range reasons {
-		if absent := reason.nodes & r.Lacking(); absent != 0 {
+		if absent := reason.nodes & r.Lacking() &^ r.Able; absent != 0 {
 			parts = append(parts, fillFor(absent, reason.singular, reason.plural))
 		}
 	}
@@ -137,6 +137,11 @@ func (n *Narrator) describeHalt() (item Item, isKnown bool) {
 		return item, n.losses.confirms(best.ID(), bestReach)
 	case bestReach.Unreached|bestReach.Unheard == 0:
 		item.Cause = say.Fill("a candidate can count on {share}", shortage(bestReach))
+	}
+	if s := n.membership; item.Cause != "" && best.State().Commit < s.index {
+		missed := pick(bestReach.Voters.Joint() && !s.latest.Joint(),
+			"{node} hasn’t learned that the joint configuration ended", "{node} hasn’t learned that the membership changed")
+		item.Cause = join(item.Cause, say.Fill(missed, best.ID()))
 	}
 	item.Text = "No leader can be elected"
 	item.Last.Cause = cmp.Or(item.Cause, say.Text("no node can exchange messages with a majority of the voters"))

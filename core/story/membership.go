@@ -3,11 +3,11 @@ package story
 import (
 	"slices"
 
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/core"
 	"glassraft/core/internal/deadend"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/ledger"
+	"glassraft/core/internal/logged"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
@@ -58,19 +58,17 @@ func changeWords(change core.ConfChange, from core.Membership) say.Text {
 // checkChangeAccepted tells if the leader has appended an empty entry instead of a change.
 func (n *Narrator) checkChangeAccepted(r *request, fx core.RequestAppended) {
 	leader := n.node(fx.Leader)
-	unsaved := leader.Unsaved()
-	if len(unsaved) == 0 {
-		return
-	}
-	if last := unsaved[len(unsaved)-1]; entryID(last) != fx.ID || last.GetType() != raftpb.EntryNormal {
+	if !leader.Up() || !logged.Contains(n.effects, logged.ChangeRefused) {
 		return
 	}
 	cause := say.Text("an earlier change may still be pending")
-	switch joint := leader.Membership().Joint(); {
-	case joint && r.text != "":
-		cause = say.Text("the cluster is still in a joint configuration")
-	case !joint && r.text == "":
+	switch {
+	case logged.Contains(n.effects, logged.StillJoint):
+		cause = say.Fill("{leader} is still in a joint configuration", fx.Leader)
+	case logged.Contains(n.effects, logged.NotJoint):
 		cause = say.Text("the configuration isn’t joint")
+	case ledger.AwaitsInheritedLog(leader):
+		cause = say.Text("a new leader must first apply the log that it inherited")
 	case deadend.AwaitsDroppedChange(leader):
 		cause = say.Fill("{leader} still counts a change as pending that its size limit dropped", leader.ID())
 	}

@@ -64,6 +64,7 @@ func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, 
 	if d, delivered := e.(core.Deliver); delivered && !n.had(core.KindMessageLost) {
 		n.followVoteRequest(d.Msg)
 		n.followOrder(d.Msg)
+		n.followTransferRequest(d.Msg)
 		n.followRead(d.Msg)
 	}
 	n.tellSnapshotsWithheld()
@@ -167,6 +168,8 @@ func (n *Narrator) onMessageSent(m *core.Message) {
 		n.onVoteSent(m)
 	case raftpb.MsgTimeoutNow:
 		n.elections.nodes[m.From()].order = order{id: m.ID, to: m.To()}
+	case raftpb.MsgTransferLeader:
+		n.elections.nodes[m.From()].forwarded = m
 	case raftpb.MsgSnap:
 		n.tellSnapshotSent(m)
 	case raftpb.MsgReadIndex, raftpb.MsgReadIndexResp:

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/raft/v3/raftpb"
-
 	"glassraft/core"
 	"glassraft/core/internal/english"
 	"glassraft/core/internal/ledger"
+	"glassraft/core/internal/logged"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
@@ -156,10 +155,6 @@ func (s *requestState) find(id core.HandleID) *request {
 	return nil
 }
 
-func entryID(e *raftpb.Entry) core.LogID {
-	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
-}
-
 // leaseHolder returns a node's id if it would confirm a read from its lease, and otherwise 0. The only voter needs no lease.
 func leaseHolder(node *core.Node) core.NodeID {
 	if node.Options().LeaseReads && membership.VotersOf(node.Membership()).All().Len() > 1 {
@@ -194,13 +189,13 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	case !node.Up():
 	case node.State().Leader == 0:
 		cause = say.Fill("{node} knew no leader", name)
-	case !node.IsLeader():
+	case logged.Contains(n.effects, logged.NoForwarding):
 		cause = say.Fill("{node} doesn’t lead, and doesn’t forward writes", name)
 	case !membership.IsMember(node.Membership(), fx.Node):
 		cause = say.Fill("{node} is no longer a member", name)
 	case transferring:
 		cause = say.Fill("{node} was handing over to {successor}", name, to)
-	case node.Options().MaxUncommittedEntriesSize > 0:
+	case logged.Contains(n.effects, logged.LogFull):
 		cause = say.Fill("{node} has too many uncommitted entries", name)
 	}
 	r.mishap = mishap{refused, cause}

@@ -83,7 +83,7 @@ func (n *Narrator) tellSnapshotsWithheld() {
 	leader.withheld |= followers
 	n.tell(Item{
 		Text:  say.Fill("{leader} withheld a snapshot from {followers}", id, listOf(followers)),
-		Cause: fillFor(followers, "{node} needs one, but hasn’t answered lately", "{nodes} need one, but haven’t answered lately"),
+		Cause: fillFor(followers, "{node} hasn’t answered lately", "{nodes} haven’t answered lately"),
 	})
 }
 

@@ -3,8 +3,11 @@ package story
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/internal/logged"
+	"glassraft/core/internal/membership"
 	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
@@ -23,9 +26,59 @@ func (n *Narrator) followOrder(delivered core.MsgID) {
 	if delivered.Seq != o.id.Seq {
 		return
 	}
-	o.mishap = ""
-	if logged.Contains(n.effects, logged.ChangePending) {
-		o.mishap = say.Fill("{successor} ignored the order to campaign, because it had a membership change to apply", o.to)
+	o.mishap = n.whyOrderIgnored(o.to, n.membership.latest)
+}
+
+// whyOrderIgnored says why a node has just ignored an order to campaign; "" if it hasn't. latest is the newest configuration.
+func (w *writer) whyOrderIgnored(id core.NodeID, latest core.Membership) string {
+	var reason say.Text
+	switch {
+	case logged.Contains(w.effects, logged.AlreadyLeader):
+		reason = say.Text("it was already the leader")
+	case logged.Contains(w.effects, logged.AlreadyCampaigning):
+		reason = say.Text("it was already campaigning")
+	case logged.Contains(w.effects, logged.EarlierTerm, raftpb.MsgTimeoutNow):
+		reason = say.Text("it was in a later term")
+	case logged.Contains(w.effects, logged.ChangePending):
+		reason = say.Text("it had a membership change to apply")
+	case !logged.Contains(w.effects, logged.Unpromotable):
+		return ""
+	case membership.IsVoter(w.node(id).Membership(), id):
+		reason = say.Text("it was still installing a snapshot")
+	case membership.IsVoter(latest, id):
+		reason = say.Text("it didn’t know that it had become a voter")
+	default:
+		reason = pick(membership.IsMember(w.node(id).Membership(), id), "it was a learner", "it didn’t count itself as a member")
+	}
+	return say.Fill("{node} ignored the order to campaign, because {reason}", id, reason)
+}
+
+// whyTransferIgnored says why a node has just ignored a request to hand over to another; "" if it hasn't.
+func (w *writer) whyTransferIgnored(id, to core.NodeID) say.Text {
+	switch {
+	case logged.Contains(w.effects, logged.TransferToLearner):
+		return say.Fill("{node} was a learner", to)
+	case logged.Contains(w.effects, logged.TransferRepeated):
+		return say.Fill("it was already handing over to {node}", to)
+	case logged.Contains(w.effects, logged.TransferToSelf):
+		return "it was already the leader"
+	case logged.Contains(w.effects, logged.UnknownPeer):
+		return say.Fill("{node} wasn’t in its configuration", to)
+	case w.node(id).Up() && w.node(id).State().Leader == 0:
+		return "it knew no leader"
+	}
+	return ""
+}
+
+// followTransferRequest tells that a delivered message was ignored, if it is a forwarded request to hand over.
+func (n *Narrator) followTransferRequest(delivered core.MsgID) {
+	m := n.elections.nodes[delivered.From].forwarded
+	if m == nil || m.ID != delivered {
+		return
+	}
+	successor := core.NodeID(m.Raft.GetFrom()) // The library names it as the sender.
+	if reason := n.whyTransferIgnored(m.To(), successor); reason != "" {
+		n.tell(Item{Text: say.Fill("{node} ignored the request to hand over", m.To()), Cause: reason})
 	}
 }
 

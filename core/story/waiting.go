@@ -75,7 +75,7 @@ func (n *Narrator) tellDroppedRead(r *request, a ledger.Attempt) bool {
 	}
 	cause := r.mishap.cause
 	if r.holder != 0 {
-		cause = say.Fill("{leader} stopped leading before a majority confirmed it", r.holder)
+		cause = say.Fill("{leader} stopped leading before it answered", r.holder)
 	}
 	r.toldFate = true
 	n.tellRequest(r, fate{one: "{request} got no answer", many: "{requests} got no answer"}, cause)
@@ -97,13 +97,20 @@ func (n *Narrator) whyStuck(a ledger.Attempt, obstacle ledger.Obstacle) string {
 		}
 	case ledger.NoMajority:
 		r := ledger.ReachOf(n.cluster, at, a.Kind != core.KindRead)
+		var stored nodeset.Set
+		if entry.Index > 0 {
+			stored = n.disksWith(entry)
+			r.Able |= a.Counted(at)
+		}
+		unacknowledged := stored & (r.Unreached | r.Unheard) & r.Lacking() &^ r.Able // Only their replies are missing.
+		r.Unreached &^= unacknowledged
+		r.Unheard |= unacknowledged
 		if !n.losses.confirms(at.ID(), r) || n.isBeingStored(entry, r.Unheard) {
 			return ""
 		}
 		before := pick(at.ID() == a.Handle.Node, "", say.Fill("{node} forwarded it", a.Handle.Node))
-		hasEntry := func(id core.NodeID) bool { return entry.Index > 0 && n.node(id) != nil && entry.IsOnDisk(n.node(id)) }
-		if r.Unheard != 0 || slices.ContainsFunc(r.Unreached.IDs(), hasEntry) {
-			before = n.copiesText(a)
+		if unacknowledged != 0 {
+			before = pick(r.Voters.IsQuorum(stored), n.copiesText(a), say.Fill("{nodes} stored it", listOf(unacknowledged)))
 		}
 		before = pick(entry.Applied, "it is committed", before)
 		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
@@ -165,6 +172,9 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 	cause := say.Fill("no answer after {time} ms", int64((n.cluster.Now()-r.sent)/core.Millisecond))
 	if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
 		cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
+	}
+	if a.IsLeftBehind(n.cluster) {
+		cause = say.Fill("{node} must catch up first, but it was removed, so its leader sends it no entries", r.id.Node)
 	}
 	n.tellRequest(r, what, join(pick(a.TookEffect(), "it is committed", ""), cause))
 }

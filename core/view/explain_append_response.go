@@ -6,6 +6,8 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -64,7 +66,7 @@ func (r responseExplainer) explainRejection() string {
 		return say.Fill("{sender} refused: the logs don’t match at index {index}.", m.From, m.Index)
 	case r.knows.Next < r.knew.Next || r.knows.State != r.knew.State:
 		return say.Fill("{sender} refused: the logs don’t match at index {index}. {receiver} will try again from index {next}.", m.From, m.Index, m.To, r.knows.Next)
-	case r.raftLogged("decreased progress of"):
+	case logged.Contains(r.effects, "decreased progress of"):
 		return say.Fill("{sender} refused to continue after index {index}, although it once acknowledged that index. {receiver} never goes back past an acknowledged index, so it will send the same request again.", m.From, m.Index, m.To)
 	case m.Index <= r.knows.Match:
 		return say.Fill("{sender} refused to continue after index {index}, but it has acknowledged index {match}. So {receiver} thinks the refusal is an old one, and ignores it.", m.From, m.Index, r.knows.Match, m.To)
@@ -77,7 +79,7 @@ func (r responseExplainer) explainCommit() string {
 	commit := r.now.Commit
 	arrives := say.Fill("{sender}’s acknowledgement of index {index} arrives.", r.m.From, r.knows.Match)
 	quorum, holders := r.now.quorumText(), r.now.votersWithIndex(commit)
-	voters := listNodes(holders)
+	voters := english.ListValues(holders)
 	if len(r.now.Membership.Outgoing) > 0 { // A bare list would read as the members of the configurations.
 		voters = say.Fill("counting {nodes}", voters) // Translators: The {voters} in brackets after "a majority of each of the two configurations".
 	}
@@ -86,7 +88,7 @@ func (r responseExplainer) explainCommit() string {
 	if len(missing) > 0 {
 		return say.Sentences(arrives,
 			say.Fill("{leader} counts a {majority} ({voters}) for index {index}, so everything up to there is committed.", r.m.To, quorum, voters, commit),
-			say.Count(len(missing), "But {nodes} doesn’t have that entry on disk.", "But {nodes} don’t have that entry on disk.", listNodes(missing)))
+			say.Count(len(missing), "But {nodes} doesn’t have that entry on disk.", "But {nodes} don’t have that entry on disk.", english.ListValues(missing)))
 	}
 	var template say.Text
 	switch {
@@ -113,7 +115,7 @@ func (r responseExplainer) commitsEarlierTerms() bool {
 // describeTransferProgress says that this acknowledgement lets the leader continue a leadership transfer;
 // "" if it does not.
 func (r responseExplainer) describeTransferProgress() string {
-	if !r.raftLogged("sent MsgTimeoutNow to %x after received MsgAppResp", uint64(r.m.From)) {
+	if !logged.Contains(r.effects, "sent MsgTimeoutNow to %x after received MsgAppResp", uint64(r.m.From)) {
 		return ""
 	}
 	return say.Fill("{sender} now has every entry, so {receiver} will tell it to campaign at once.", r.m.From, r.m.To)

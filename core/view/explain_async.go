@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -109,7 +110,7 @@ func unwrittenPartsText(n *Node, op *core.Operation, kept int) string {
 // describeIgnoredWrite explains an acknowledgement that raft ignores, because the node's term
 // has changed since raft asked for the write.
 func describeIgnoredWrite(s nodeStep) string {
-	if !s.raftLogged("ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
+	if !logged.Contains(s.effects, "ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
 		return ""
 	}
 	return say.Fill("{node}’s term has changed in the meantime, so raft waits for a later write to confirm that its entries are on disk.", s.id)

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/say"
 )
 
@@ -132,7 +133,7 @@ func (c crashExplainer) describeLostWork() string {
 		text = say.Sentences(text, say.Count(more, "One more of its operations was never done.", "{n} more of its operations were never done."))
 	}
 	if len(responses) > 0 {
-		text = say.Sentences(text, say.Count(len(responses), "It never sends its response to {receivers}.", "It never sends its responses to {receivers}.", listNodes(receivers(responses))))
+		text = say.Sentences(text, say.Count(len(responses), "It never sends its response to {receivers}.", "It never sends its responses to {receivers}.", english.ListValues(receivers(responses))))
 	}
 	switch unsaved := len(lost); {
 	case unsaved > 0 && named > 0:
@@ -180,7 +181,7 @@ func explainPowerCut(s *step) string {
 			}
 		}
 	}
-	text := say.Count(len(ids), "The power fails, and {nodes} stops at once.", "The power fails, and {nodes} stop at once.", listNodes(ids))
+	text := say.Count(len(ids), "The power fails, and {nodes} stops at once.", "The power fails, and {nodes} stop at once.", english.ListValues(ids))
 	text = say.Sentences(text, say.Text("Everything in memory is gone, but everything on disk survives."))
 	if writes > 0 {
 		text = say.Sentences(text, say.Count(writes, "One queued write was never done.", "{n} queued writes were never done."))
@@ -296,6 +297,9 @@ func explainPanic(s nodeStep, p core.NodePanicked) string {
 		failure = say.Fill("{node}’s own disk refuses a request from raft: “{reason}”.", p.Node, say.Verbatim(p.Reason))
 	case f == nil:
 		failure = say.Fill("{node}’s raft panics: “{reason}”.", p.Node, say.Verbatim(p.Reason))
+		if e, found := interruptedChange(s); found {
+			failure = say.Fill("{node}’s raft panics while it applies {entry}: “{reason}”.", p.Node, entryRangeText(e, e), say.Verbatim(p.Reason))
+		}
 	case f.Method == core.MachineRestore:
 		failure = say.Fill("{node}’s state machine fails to restore the snapshot up to index {index}: “{reason}”.", p.Node, f.Entry.Index, f.Reason)
 	case f.Method == core.MachineSnapshot:
@@ -305,4 +309,17 @@ func explainPanic(s nodeStep, p core.NodePanicked) string {
 		failure = say.Fill("{node}’s state machine fails at {entry}: “{reason}”.", p.Node, entry, f.Reason)
 	}
 	return say.Sentences(intro, failure, say.Fill("So {node} is down.", p.Node), describeRequestResults(s.step))
+}
+
+// interruptedChange returns the configuration change that a node was applying when it went down; false if there is none.
+func interruptedChange(s nodeStep) (Entry, bool) {
+	next := max(s.was.Applied, s.was.CoveredIndex()) + core.Index(len(s.effects.Of(core.KindApplied))) + 1
+	e, _ := s.was.Log.At(next)
+	taken, _ := s.effects.First(core.KindReadyTaken).(core.ReadyTaken)
+	isDue := slices.ContainsFunc(taken.Ready.CommittedEntries, func(c *raftpb.Entry) bool { return core.Index(c.GetIndex()) == next })
+	if s.event.Kind() == core.KindApplyThread {
+		first := slices.IndexFunc(s.was.Pending, func(o Operation) bool { return o.Thread == ThreadApply })
+		isDue = first >= 0 && slices.Contains(s.was.Pending[first].Entries, e.ID)
+	}
+	return e, isDue && e.Kind == KindConfiguration
 }

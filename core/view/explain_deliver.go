@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -133,7 +134,7 @@ func explainByType(d delivery) (sentence, source string) {
 // explainStaleTerm explains a message from an earlier term.
 func (d delivery) explainStaleTerm() string {
 	m := d.m
-	if !d.raftLogged("ignored a %s message with lower term", m.Type) {
+	if !logged.Contains(d.effects, logged.EarlierTerm, m.Type) {
 		// With PreVote or CheckQuorum, raft responds to an old leader, which could not learn
 		// about the later term otherwise.
 		return say.Fill("{message} is from term {old}, but {node} is already in term {term}. {node} will let {sender} know.", m.shortName(), m.Term, m.To, d.was.Term, m.From)

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -62,7 +63,7 @@ func describeFreshSnapshots(s *step) string {
 }
 
 func snapshotUnavailable(s nodeStep) bool {
-	return s.raftLogged("because snapshot is temporarily unavailable")
+	return logged.Find(s.effects, "because snapshot is temporarily unavailable").Node == s.id
 }
 
 // freshSnapshotReason says why the driver could not send the snapshot on disk.

@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
@@ -29,11 +30,11 @@ func explainCampaign(s nodeStep, reason string) string {
 		return say.Fill("{reason}, so it tries again in term {term}, and votes for itself.", reason, c.After.Term) // Translators: {reason} is like "S1 times out".
 	case changed && c.After.Role == core.Candidate:
 		return say.Fill("{reason}, so it becomes a candidate in term {term} and votes for itself.", reason, c.After.Term) // Translators: {reason} is like "S1 times out".
-	case s.raftLogged("ignoring MsgHup because already leader"):
+	case logged.Contains(s.effects, logged.AlreadyLeader):
 		return say.Fill("{reason}, but it’s already the leader, so nothing happens.", reason) // Translators: {reason} is like "S1 times out".
 	case obstacle != "":
 		return say.Fill("{reason}, but it {obstacle}.", reason, obstacle) // Translators: {reason} is like "S1 times out".
-	case s.raftLogged("is starting a new election at term"):
+	case logged.Contains(s.effects, "is starting a new election at term"):
 		return say.Fill("{reason}, so it asks again whether it could win (PreVote).", reason) // Translators: {reason} is like "S1 times out".
 	}
 	return say.Fill("{reason}. Nothing changes.", reason) // Translators: {reason} is like "S1 times out".
@@ -45,7 +46,7 @@ func campaignObstacle(s nodeStep) say.Text {
 	switch {
 	case logged.Contains(s.effects, logged.ChangePending):
 		return "has to apply a committed configuration change first" // Translators: An {obstacle}, after "but it" or "but S2".
-	case !s.raftLogged("is unpromotable and can not campaign"):
+	case !logged.Contains(s.effects, logged.Unpromotable):
 		return ""
 	case s.now.awaitsSnapshot():
 		return "has to install a snapshot first" // Translators: An {obstacle}, after "but it" or "but S2".
@@ -77,7 +78,7 @@ func (v voteExplainer) explain() (say.Text, say.Text) {
 	if text := v.explainWithoutRule(); text != "" {
 		return text, source
 	}
-	hasLease, rejected := v.checks.find(CheckLease).Decides, v.raftLogged("rejected %s from", m.Type)
+	hasLease, rejected := v.checks.find(CheckLease).Decides, logged.Contains(v.effects, "rejected %s from", m.Type)
 	switch {
 	case hasLease && v.was.hasRole(core.Leader):
 		return say.Fill("{receiver} is the leader, so it ignores {message} (CheckQuorum).", m.To, m.shortName()), "Raft dissertation §4.2.3"
@@ -210,9 +211,9 @@ func (n *Node) voteCountText() string {
 	case len(n.Membership.Outgoing) == 0:
 		return say.Fill("{node} has {granted} of the {votes} it needs", n.ID, len(c.Granted), needed) // Translators: {granted} is a number, and {votes} is like "3 votes".
 	case n.Lacks(core.RuleMajorityVote):
-		return say.Fill("{node} has {votes} so far, from {voters}; it needs one less than a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
+		return say.Fill("{node} has {votes} so far, from {voters}; it needs one less than a majority of each of the two configurations", n.ID, granted, english.ListValues(c.Granted))
 	}
-	return say.Fill("{node} has {votes} so far, from {voters}; it needs a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
+	return say.Fill("{node} has {votes} so far, from {voters}; it needs a majority of each of the two configurations", n.ID, granted, english.ListValues(c.Granted))
 }
 
 func ballotsText(n int, pre bool) say.Text {

@@ -1,11 +1,14 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -17,11 +20,11 @@ import (
 // configuration by itself (raft.appliedTo); "" if it makes none.
 func describeAutomaticLeave(s nodeStep) string {
 	switch { // The second log line is a part of the first.
-	case s.raftLogged("not initiating automatic transition out of joint configuration"):
+	case logged.Contains(s.effects, "not initiating automatic transition out of joint configuration"):
 		return say.Sentences(
 			say.Fill("{node} should now leave the joint configuration, but drops its own proposal: {reason}.", s.id, dropReason(s, "raft does not say why")),
 			say.Text("It will try again when it applies another entry."))
-	case s.raftLogged("initiating automatic transition out of joint configuration"):
+	case logged.Contains(s.effects, "initiating automatic transition out of joint configuration"):
 		return say.Fill("{node} proposes to leave the joint configuration.", s.id)
 	}
 	return ""
@@ -82,12 +85,9 @@ func (d delivery) describeUnheardTerm() string {
 // describeStaleConfiguration explains that a node campaigns, or refuses to, with an outdated
 // configuration; "" if no node does.
 func describeStaleConfiguration(s *step) string {
-	for i := range s.after.Nodes {
-		n := &s.after.Nodes[i]
-		node := s.at(n.ID)
-		if node.raftLogged("is starting a new election at term") || node.raftLogged("is unpromotable and can not campaign") {
-			return s.after.describeMissedChange(n)
-		}
+	line := cmp.Or(logged.Find(s.effects, "is starting a new election at term"), logged.Find(s.effects, logged.Unpromotable))
+	if n, found := s.after.Node(line.Node); found {
+		return s.after.describeMissedChange(n)
 	}
 	return ""
 }
@@ -123,17 +123,17 @@ func (f *Frame) describeMissedChange(n *Node) string {
 func membershipText(m core.Membership) string {
 	var parts []string
 	if len(m.Voters) > 0 {
-		parts = append(parts, say.Count(len(m.Voters), "voter {nodes}", "voters {nodes}", listNodes(m.Voters))) // Translators: Part of a {configuration}.
+		parts = append(parts, say.Count(len(m.Voters), "voter {nodes}", "voters {nodes}", english.ListValues(m.Voters))) // Translators: Part of a {configuration}.
 	}
 	if len(m.Outgoing) > 0 {
-		parts = append(parts, say.Count(len(m.Outgoing), "outgoing voter {nodes}", "outgoing voters {nodes}", listNodes(m.Outgoing))) // Translators: Part of a {configuration}.
+		parts = append(parts, say.Count(len(m.Outgoing), "outgoing voter {nodes}", "outgoing voters {nodes}", english.ListValues(m.Outgoing))) // Translators: Part of a {configuration}.
 	}
 	if len(m.Learners) > 0 {
-		parts = append(parts, say.Count(len(m.Learners), "learner {nodes}", "learners {nodes}", listNodes(m.Learners))) // Translators: Part of a {configuration}.
+		parts = append(parts, say.Count(len(m.Learners), "learner {nodes}", "learners {nodes}", english.ListValues(m.Learners))) // Translators: Part of a {configuration}.
 	}
 	if len(m.LearnersNext) > 0 {
 		parts = append(parts, say.Count(len(m.LearnersNext), "{nodes} becomes a learner when the outgoing voters leave", // Translators: Part of a {configuration}.
-			"{nodes} become learners when the outgoing voters leave", listNodes(m.LearnersNext)))
+			"{nodes} become learners when the outgoing voters leave", english.ListValues(m.LearnersNext)))
 	}
 	return listClauses(parts)
 }

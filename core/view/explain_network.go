@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/say"
 )
 
@@ -113,7 +114,7 @@ func explainPartition(s *step, e core.Partition) say.Text {
 	}
 	for _, group := range append(slices.Clone(e.Groups), rest) {
 		if len(group) > 0 {
-			parts = append(parts, listNodes(group))
+			parts = append(parts, english.ListValues(group))
 		}
 	}
 	if len(parts) == 1 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/say"
 )
 
@@ -17,7 +18,7 @@ func explainAddNodes(s *step, e core.AddNodes) string {
 	if e.Index > 0 {
 		return explainAddNodesWithSnapshot(s, e, ids)
 	}
-	start := say.Count(len(ids), "{nodes} starts with an empty log.", "{nodes} start with empty logs.", listNodes(ids))
+	start := say.Count(len(ids), "{nodes} starts with an empty log.", "{nodes} start with empty logs.", english.ListValues(ids))
 	switch {
 	case len(s.before.Nodes) > 0:
 		return say.Sentences(start, describeMembershipOfNewNodes(s, ids))
@@ -31,7 +32,7 @@ func explainAddNodes(s *step, e core.AddNodes) string {
 // empty log.
 func explainAddNodesWithSnapshot(s *step, e core.AddNodes, ids []core.NodeID) string {
 	start := say.Count(len(ids), "{nodes} starts with a snapshot up to index {index}, and no entries.",
-		"{nodes} start with a snapshot up to index {index}, and no entries.", listNodes(ids), e.Index)
+		"{nodes} start with a snapshot up to index {index}, and no entries.", english.ListValues(ids), e.Index)
 	if e.Content != "" {
 		start = say.Sentences(start, say.Fill("The snapshot holds the result of “{request}”.", userText(e.Content)))
 	}
@@ -63,24 +64,24 @@ func describeMembershipOfNewNodes(s *step, ids []core.NodeID) say.Text {
 		return say.Count(len(nonMembers), "It isn’t a member until a configuration change adds it.", "They aren’t members until a configuration change adds them.")
 	}
 	return say.Fill("{members}, but {others}.", // Translators: Joins the next two clauses.
-		say.Count(len(members), "{nodes} is already in the cluster’s configuration", "{nodes} are already in the cluster’s configuration", listNodes(members)),
-		say.Count(len(nonMembers), "{nodes} isn’t until a configuration change adds it", "{nodes} aren’t until a configuration change adds them", listNodes(nonMembers)))
+		say.Count(len(members), "{nodes} is already in the cluster’s configuration", "{nodes} are already in the cluster’s configuration", english.ListValues(members)),
+		say.Count(len(nonMembers), "{nodes} isn’t until a configuration change adds it", "{nodes} aren’t until a configuration change adds them", english.ListValues(nonMembers)))
 }
 
 // describeInitialMembership says which configuration new nodes start with, and which of them wait for
 // a leader.
 func describeInitialMembership(s *step, e core.AddNodes, ids []core.NodeID) say.Text {
-	text := say.Count(len(e.Voters), "The only voter is {nodes}", "The voters are {nodes}", listNodes(e.Voters))
+	text := say.Count(len(e.Voters), "The only voter is {nodes}", "The voters are {nodes}", english.ListValues(e.Voters))
 	if len(ids) > 1 && slices.Equal(e.Voters, ids) {
 		text = say.Text("All of them are voters")
 	}
 	if len(e.Learners) > 0 {
-		text = listClauses([]string{text, say.Count(len(e.Learners), "{nodes} is a learner", "{nodes} are learners", listNodes(e.Learners))})
+		text = listClauses([]string{text, say.Count(len(e.Learners), "{nodes} is a learner", "{nodes} are learners", english.ListValues(e.Learners))})
 	}
 	text = fullStop(text)
 	exists := func(id core.NodeID) bool { _, there := s.after.Node(id); return there }
 	if absent := slices.DeleteFunc(slices.Concat(e.Voters, e.Learners), exists); len(absent) > 0 {
-		text = say.Sentences(text, say.Count(len(absent), "{nodes} doesn’t exist yet.", "{nodes} don’t exist yet.", listNodes(absent)))
+		text = say.Sentences(text, say.Count(len(absent), "{nodes} doesn’t exist yet.", "{nodes} don’t exist yet.", english.ListValues(absent)))
 	}
 	waiting := slices.DeleteFunc(slices.Clone(e.Voters), func(id core.NodeID) bool { return !exists(id) })
 	if _, led := s.after.Leader(); led || len(waiting) == 0 {
@@ -88,7 +89,7 @@ func describeInitialMembership(s *step, e core.AddNodes, ids []core.NodeID) say.
 	}
 	if len(waiting) < len(e.Voters) || len(e.Learners) > 0 {
 		return say.Sentences(text, say.Count(len(waiting), "There is no leader yet, so {nodes} waits for one until its random election timeout expires.",
-			"There is no leader yet, so each of {nodes} waits for one until its random election timeout expires.", listNodes(waiting)))
+			"There is no leader yet, so each of {nodes} waits for one until its random election timeout expires.", english.ListValues(waiting)))
 	}
 	return say.Sentences(text, say.Count(len(waiting), "There is no leader yet, so it waits for one until its random election timeout expires.",
 		"There is no leader yet, so each waits for one until its random election timeout expires."))

@@ -4,6 +4,8 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -46,22 +48,22 @@ func describeThrottledFollowers(s nodeStep, fx core.RequestAppended) string {
 	if len(full) == 0 {
 		return ""
 	}
-	return say.Fill("It can’t send the entry to {nodes} yet, because too many append requests there are unacknowledged.", listNodes(full))
+	return say.Fill("It can’t send the entry to {nodes} yet, because too many append requests there are unacknowledged.", english.ListValues(full))
 }
 
 // dropReason says why raft dropped a proposal. raft logs the reason, except if the
 // leader was removed (raft.stepLeader, MsgProp).
 func dropReason(s nodeStep, otherwise say.Text) say.Text {
 	switch {
-	case s.raftLogged("would exceed uncommitted entry size limit; dropping proposal"):
+	case logged.Contains(s.effects, logged.LogFull):
 		return "too much of its log isn’t committed yet (max-uncommitted-size)" // Translators: The {reason} in a sentence; "it" is the node.
 	case s.now.hasRole(core.Leader) && s.now.Standing == StandingOutside:
 		return "it’s still the leader, but was removed from the configuration" // Translators: The {reason} in a sentence; "it" is the node.
-	case s.raftLogged("is in progress; dropping proposal"):
+	case logged.Contains(s.effects, "is in progress; dropping proposal"):
 		return "it’s handing over leadership" // Translators: The {reason} in a sentence; "it" is the node.
-	case s.raftLogged("not forwarding to leader"):
+	case logged.Contains(s.effects, logged.NoForwarding):
 		return "it isn’t the leader, and its options don’t let it forward proposals" // Translators: The {reason} in a sentence; "it" is the node.
-	case s.raftLogged("no leader at term"):
+	case logged.Contains(s.effects, "no leader at term"):
 		return "it knows no leader" // Translators: The {reason} in a sentence; "it" is the node.
 	}
 	return otherwise
@@ -81,16 +83,19 @@ func explainProposeConfChange(s nodeStep, e core.ProposeConfChange) string {
 // describeRefusedChange says why a leader may not start a configuration change, and what it
 // does instead (raft.stepLeader, MsgProp); "" if it may start it.
 func describeRefusedChange(s nodeStep) string {
-	if !s.raftLogged("ignoring conf change") {
+	if !logged.Contains(s.effects, logged.ChangeRefused) {
 		return ""
 	}
 	reason := say.Text("raft doesn’t let it start that now") // Translators: The {reason} in a sentence; "it" is the node.
 	switch {
-	case s.raftLogged("possible unapplied conf change at index"):
+	case logged.Contains(s.effects, "possible unapplied conf change at index"):
 		reason = say.Text("it may not have applied an earlier change yet") // Translators: The {reason} in a sentence; "it" is the node.
-	case s.raftLogged("must transition out of joint config first"):
+		if term := s.now.Log.termAt(s.now.pendingChange); term != 0 && term < s.now.Term {
+			reason = say.Text("a new leader must first apply the log that it inherited")
+		}
+	case logged.Contains(s.effects, logged.StillJoint):
 		reason = say.Text("it has to leave the joint configuration first") // Translators: The {reason} in a sentence; "it" is the node.
-	case s.raftLogged("not in joint state; refusing empty conf change"):
+	case logged.Contains(s.effects, logged.NotJoint):
 		reason = say.Text("there is no joint configuration to leave") // Translators: The {reason} in a sentence; "it" is the node.
 	}
 	text := say.Fill("{node} is the leader, but {reason}.", s.id, reason)

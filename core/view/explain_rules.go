@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -28,7 +29,7 @@ func describeIgnoredRules(s *step) string {
 func decisionWithRule(s nodeStep, fx core.RuleIgnored) say.Text {
 	switch fx.Rule {
 	case core.RuleLastTermFirst:
-		if s.raftLogged("rejected %s from", s.message().Type) {
+		if logged.Contains(s.effects, "rejected %s from", s.message().Type) {
 			return "would have agreed" // Translators: The {decision} after "With it, S2".
 		}
 	case core.RuleOwnTermCommit:

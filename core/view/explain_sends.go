@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/say"
 )
 
@@ -79,7 +80,7 @@ func describeMessageGroups(messages []*raftpb.Message, describe func(m *raftpb.M
 	}
 	texts := make([]string, len(groups))
 	for i, g := range groups {
-		texts[i] = describe(g.first, listNodes(g.to))
+		texts[i] = describe(g.first, english.ListValues(g.to))
 	}
 	return texts
 }

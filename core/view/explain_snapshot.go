@@ -2,6 +2,7 @@ package view
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
@@ -49,11 +50,14 @@ func explainSnapshot(d delivery) (say.Text, say.Text) {
 		text = say.Fill("The snapshot covers the log up to index {index}.", m.Index)
 	}
 	switch {
-	case d.raftLogged("] restored snapshot ["):
+	case logged.Contains(d.effects, "] restored snapshot ["):
 		text = say.Sentences(text, say.Fill("Once it’s on disk, it will replace {receiver}’s log and state machine.", m.To))
-	case d.raftLogged("fast-forwarded commit to snapshot"):
+		if now := membershipText(core.Membership(d.now.Membership)); now != membershipText(core.Membership(d.was.Membership)) {
+			text = say.Sentences(text, say.Fill("{node} switches to a new configuration: {configuration}.", m.To, now))
+		}
+	case logged.Contains(d.effects, "fast-forwarded commit to snapshot"):
 		text = say.Sentences(text, describeCommitNews(d, say.Fill("{node}’s log already has everything in it, so {node} only learns", m.To)))
-	case d.raftLogged("attempted to restore snapshot but it is not in the ConfState"):
+	case logged.Contains(d.effects, "attempted to restore snapshot but it is not in the ConfState"):
 		text = say.Sentences(text, say.Fill("{receiver} ignores it, because {receiver} isn’t in the snapshot’s configuration.", m.To))
 	default:
 		text = say.Sentences(text, say.Fill("{receiver} has already committed index {index}, so it ignores the snapshot.", m.To, d.was.Commit))
@@ -70,5 +74,5 @@ func describeWithheldSnapshots(s *step) string {
 	return say.Count(followers.Len(),
 		"{followers} needs a snapshot, but hasn’t answered lately, so {leader} sends it nothing.",
 		"{followers} need a snapshot, but haven’t answered lately, so {leader} sends them nothing.",
-		listNodes(followers.IDs()), leader)
+		english.ListValues(followers.IDs()), leader)
 }

@@ -1,13 +1,12 @@
 package view
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 )
 
 // This file has the facts that all explanations start from. It has no sentences.
@@ -83,24 +82,16 @@ func (s nodeStep) lastStateChange() (core.StateChanged, bool) {
 	return core.StateChanged{}, false
 }
 
-// raftLogged reports whether the library logged a line with this text on a node. A
-// test checks that each format occurs in the pinned version's source.
 func (s nodeStep) raftLogged(format string, args ...any) bool {
-	return s.loggedLine(fmt.Sprintf(format, args...)) != ""
+	return logged.Contains(s.effects, format, args...)
 }
 
-// loggedLine returns the first line with a text that the library logged on a node; "" if there is none.
-func (s nodeStep) loggedLine(text string) string {
-	for _, fx := range s.effects {
-		if l, ok := fx.(core.Logged); ok && l.Node == s.id && strings.Contains(l.Line, text) {
-			return l.Line
-		}
-	}
-	return ""
-}
+func (s nodeStep) loggedLine(text string) string { return logged.Find(s.effects, text).Line }
 
 // grantedVote reports whether the node agreed to a vote request or a pre-vote request.
-func (s nodeStep) grantedVote(m *Message) bool { return s.raftLogged("cast %s for", m.Type) }
+func (s nodeStep) grantedVote(m *Message) bool {
+	return logged.Contains(s.effects, "cast %s for", m.Type)
+}
 
 // lost reports whether the event lost a message.
 func (s *step) lost(m *Message) bool {
@@ -122,7 +113,7 @@ func (s nodeStep) peerProgress(peer core.NodeID) (was, now Progress) {
 }
 
 // rejectedAppend reports whether the node refused an append request, because the logs didn't match.
-func (s nodeStep) rejectedAppend() bool { return s.raftLogged("rejected MsgApp") }
+func (s nodeStep) rejectedAppend() bool { return logged.Contains(s.effects, "rejected MsgApp") }
 
 // fromLeader returns the message of a type that the node has received from its current leader; false if there is none.
 func (s nodeStep) fromLeader(t raftpb.MessageType) (*Message, bool) {

@@ -5,8 +5,10 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -205,14 +207,26 @@ func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
 		require.NoError(t, err)
 		ast.Inspect(parsed, func(n ast.Node) bool {
+			if f, ok := n.(*ast.FuncDecl); ok { // These two only pass on their callers' texts.
+				return f.Name.Name != "raftLogged" && f.Name.Name != "loggedLine"
+			}
 			call, ok := n.(*ast.CallExpr)
 			if !ok {
 				return true
 			}
-			if sel, ok := call.Fun.(*ast.SelectorExpr); !ok || sel.Sel.Name != "raftLogged" {
+			var arg ast.Expr
+			switch name := types.ExprString(call.Fun); {
+			case name == "logged.Contains", name == "logged.Find":
+				arg = call.Args[1]
+			case strings.HasSuffix(name, ".raftLogged"), strings.HasSuffix(name, ".loggedLine"):
+				arg = call.Args[0]
+			default:
 				return true
 			}
-			literal, ok := call.Args[0].(*ast.BasicLit)
+			if strings.HasPrefix(types.ExprString(arg), "logged.") { // The constants are checked below.
+				return true
+			}
+			literal, ok := arg.(*ast.BasicLit)
 			require.True(t, ok, "%s: a text that cannot be checked", file)
 			text, err := strconv.Unquote(literal.Value)
 			require.NoError(t, err)
@@ -222,6 +236,14 @@ func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 		})
 	}
 	require.Greater(t, looked, 15)
+
+	source, err := os.ReadFile("../internal/logged/logged.go")
+	require.NoError(t, err)
+	constants := regexp.MustCompile(`(?m)^\t\w+ += "(.*)"$`).FindAllStringSubmatch(string(source), -1)
+	require.NotEmpty(t, constants)
+	for _, c := range constants {
+		require.Contains(t, string(library), strings.TrimSuffix(c[1], "Msg")) // The library fills in the message's type.
+	}
 }
 
 // Sentences that the files in testdata/lessons do not cover.
@@ -421,5 +443,28 @@ func TestAFailureSaysWhatFailed(t *testing.T) {
 	} {
 		got := explained(led(t, 3, ""), core.Restart{Node: 2}, panicked).Sentence
 		require.Equal(t, "S2 starts from its disk. "+want+" So S2 is down.", got)
+	}
+}
+
+func TestExplanationsNameTheChangeThatMatters(t *testing.T) {
+	t.Parallel()
+	const panics = "panics while it applies entry 2 (remove S1)"
+	async := func(t *testing.T) *stage { return led(t, 1, "async-storage-writes=true") }
+	for _, row := range []sentenceRow{
+		{"a panic", alone, []string{"propose-conf-change 1 r1", "settle"}, panics},
+		{"a panic after a restart", alone, []string{"propose-conf-change 1 r1", "settle", "restart 1", "settle"}, panics},
+		{"a panic on the apply thread", async, []string{"propose-conf-change 1 r1", "settle"}, panics},
+		{"a snapshot that demotes", three, []string{
+			"crash 3", "propose-conf-change 1 l3", "settle", "snapshot 1", "restart 3", "send-snapshot 1 3", "arrive MsgSnap 1 3",
+		}, "S3 switches to a new configuration: voters S1 and S2; learner S3."},
+		{"an inherited log", alone, []string{
+			"propose 1 set x 1", "process-ready 1", "crash 1", "restart 1", "campaign 1", "process-ready 1", "propose-conf-change 1 v2",
+		}, "a new leader must first apply the log that it inherited"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			s := row.setup(t)
+			s.lines(row.lines...)
+			require.Contains(t, s.last.Sentence, row.want)
+		})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -49,7 +50,7 @@ func explainThreadResponse(s nodeStep, m *Message) (say.Text, say.Text) {
 		}
 	}
 	text := m.threadResponseText()
-	if s.raftLogged("ignored a %s message with lower term", m.Type) {
+	if logged.Contains(s.effects, logged.EarlierTerm, m.Type) {
 		return say.Sentences(text, say.Fill("That response is from term {old}, but {receiver} is now in term {term}, so raft ignores it.", m.Term, m.To, s.now.Term)), source
 	}
 	return say.Sentences(text, describeIgnoredWrite(s), describeSelfAcknowledgement(s), describeConsequences(s)), source

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -20,7 +21,7 @@ func newTimerExplainer(s nodeStep) timerExplainer {
 	return timerExplainer{
 		nodeStep:   s,
 		fired:      s.effects.Of(core.KindTimerFired),
-		quorumLost: s.raftLogged("stepped down to follower since quorum is not active"),
+		quorumLost: logged.Contains(s.effects, "stepped down to follower since quorum is not active"),
 	}
 }
 

@@ -2,6 +2,7 @@ package view
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/say"
 )
 
@@ -31,17 +32,17 @@ func explainTransferRequest(d delivery) (string, string) {
 // (raft.stepLeader, MsgTransferLeader).
 func describeTransferStart(s nodeStep, to core.NodeID) string {
 	switch {
-	case s.raftLogged("sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
+	case logged.Contains(s.effects, "sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
 		return say.Fill("{leader} takes no more proposals. {successor} already has every entry, so {leader} will tell it to campaign at once.", s.id, to)
-	case s.raftLogged("starts to transfer leadership to"):
+	case logged.Contains(s.effects, "starts to transfer leadership to"):
 		return say.Fill("{leader} takes no more proposals until {successor} has every entry and takes over, or until an election timeout has passed.", s.id, to)
-	case s.raftLogged("is learner. Ignored transferring leadership"):
+	case logged.Contains(s.effects, logged.TransferToLearner):
 		return say.Fill("{successor} is a learner and can’t lead, so {leader} stays the leader.", to, s.id)
-	case s.raftLogged("is in progress, ignores request to same node"):
+	case logged.Contains(s.effects, logged.TransferRepeated):
 		return say.Fill("{leader} is already doing that, so nothing changes.", s.id)
-	case s.raftLogged("is already leader. Ignored transferring leadership to self"):
+	case logged.Contains(s.effects, logged.TransferToSelf):
 		return say.Fill("{leader} is already the leader.", s.id)
-	case s.raftLogged("no progress available for"):
+	case logged.Contains(s.effects, logged.UnknownPeer):
 		return say.Fill("{successor} isn’t in {leader}’s configuration, so {leader} stays the leader.", to, s.id)
 	}
 	return say.Fill("{leader} stays the leader.", s.id)
@@ -99,7 +100,7 @@ func explainTimeoutNow(d delivery) (string, string) {
 	}
 	why := campaignObstacle(d.nodeStep)
 	switch {
-	case d.raftLogged("ignored MsgTimeoutNow from"):
+	case logged.Contains(d.effects, logged.AlreadyCampaigning):
 		why = say.Text("is already campaigning") // Translators: An {obstacle}, after "but S2".
 	case d.now.hasRole(core.Leader):
 		why = say.Text("is already the leader") // Translators: An {obstacle}, after "but S2".

@@ -324,11 +324,6 @@ func linkFaults(l core.Link) string {
 	return listPhrases(phrases)
 }
 
-// listNodes lists nodes for a sentence: "S1", "S1 and S2", "S1, S2 and S3".
-func listNodes(ids []core.NodeID) say.Text {
-	return cmp.Or(english.ListValues(ids), "nobody")
-}
-
 // listPhrases joins phrases for a sentence: "a, b and c". It returns "nobody" for an empty list.
 func listPhrases(texts []string) say.Text {
 	return cmp.Or(say.List(texts), "nobody")

@@ -199,7 +199,7 @@ var subjects = []subject{
 	},
 	{
 		word: "outcome", perNode: true, kind: nameKind, names: outcomes, parts: hooks.PartRequests,
-		meaning: "How the last request to the node ended, as far as the node can know; none if there was no request.",
+		meaning: "How the last request to the node ended, as far as the node can know; none if there was no request. A forwarded change that the leader replaces with an empty entry counts as refused, although a real follower isn't told.",
 		example: "S1.outcome != refused",
 		read:    scope.outcome,
 	},

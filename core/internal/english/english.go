@@ -1,6 +1,7 @@
 package english
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -34,11 +35,11 @@ func plural(noun string) string {
 	return noun + "s"
 }
 
-// ListValues is like [say.List], for values with a String method.
+// ListValues lists nodes for a sentence: "S1", "S1, S2 and S3", or "nobody". It is generic because core imports this package.
 func ListValues[T fmt.Stringer](values []T) string {
 	items := make([]string, len(values))
 	for i, value := range values {
 		items[i] = value.String()
 	}
-	return say.List(items)
+	return cmp.Or(say.List(items), say.Text("nobody"))
 }

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"math"
 	"slices"
 
 	"go.etcd.io/raft/v3"
@@ -173,4 +174,21 @@ func (e Entry) IsOnDisk(node *core.Node) bool {
 // IsInLog reports whether the log of a node that is up has the entry, on disk or not.
 func (e Entry) IsInLog(node *core.Node) bool {
 	return e.Index > 0 && core.Term(raftstate.AccessorOf(node).Term(uint64(e.Index))) == e.Term
+}
+
+// IsCommitted reports whether any leader has committed an entry.
+func (l *Ledger) IsCommitted(e Entry) bool {
+	return e.Applied || l.slots.Get(uint64(e.Index)).committedTerm == e.Term
+}
+
+// IsBlankAt reports whether a node's log has an empty entry in the place of a membership change.
+func (a *Attempt) IsBlankAt(node *core.Node) bool {
+	if a.Kind != core.KindProposeConfChange || !node.Up() || !a.Entry().IsInLog(node) {
+		return false
+	}
+	index, entries := uint64(a.Entry().Index), node.Unsaved()
+	if a.Entry().IsOnDisk(node) {
+		entries, _ = node.Disk().Entries(index, index+1, math.MaxUint64) // There are none if it is compacted.
+	}
+	return slices.ContainsFunc(entries, func(e *raftpb.Entry) bool { return e.GetIndex() == index && e.GetType() == raftpb.EntryNormal })
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/raftstate"
 )
@@ -104,12 +105,12 @@ func (a *Attempt) lacksMajority(c *core.Cluster, leader *core.Node) bool {
 	if reach.Lacking() == 0 {
 		return false
 	}
-	mayCount := reach.Able | a.counted(leader) | a.answering(c, leader, reach)
+	mayCount := reach.Able | a.Counted(leader) | a.answering(c, leader, reach)
 	return reach.Voters.WithoutMajority(mayCount) != 0
 }
 
-// counted returns the nodes whose answers a leader may have counted for an attempt.
-func (a *Attempt) counted(leader *core.Node) (nodes nodeset.Set) {
+// Counted returns the nodes whose answers a leader may have counted for an attempt.
+func (a *Attempt) Counted(leader *core.Node) (nodes nodeset.Set) {
 	if a.Kind == core.KindRead {
 		if leader.UnconfirmedReads() > 0 {
 			_, _, confirmers := raftstate.AccessorOf(leader).OldestRead()
@@ -148,4 +149,23 @@ func (a *Attempt) answering(c *core.Cluster, leader *core.Node, reach Reach) (no
 		}
 	}
 	return nodes
+}
+
+// IsLeftBehind reports whether a pending attempt waits for its node to catch up with a leader that has removed the node.
+func (a *Attempt) IsLeftBehind(c *core.Cluster) bool {
+	asked := c.Nodes()[a.Handle.Node-1]
+	leader, err := c.Node(asked.State().Leader)
+	if err != nil || leader == asked || !leader.IsLeader() {
+		return false
+	}
+	commit := asked.State().Commit
+	isBehind := a.Entry().Index > commit || a.Confirmed && asked.Applied() == commit
+	return isBehind && !membership.IsMember(leader.Membership(), asked.ID())
+}
+
+// AwaitsInheritedLog reports whether the entry that a leader must apply before a membership change is from an earlier term.
+func AwaitsInheritedLog(leader *core.Node) bool {
+	raft := raftstate.AccessorOf(leader)
+	term := core.Term(raft.Term(raft.PendingChange()))
+	return term != 0 && term < leader.State().Term
 }

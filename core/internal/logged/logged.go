@@ -1,7 +1,7 @@
 package logged
 
 import (
-	"slices"
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -9,20 +9,40 @@ import (
 	"glassraft/core/internal/nodeset"
 )
 
-// These are parts of the library's lines.
+// These are parts of the library's lines. The story and the explanations take their reasons from the same ones.
 const (
-	CastVote         = "] cast Msg"
-	InLease          = "lease is not expired"
-	ChangePending    = "there are still pending configuration changes to apply"
-	TransferReplaced = "abort previous transferring leadership"
+	CastVote           = "] cast Msg"
+	InLease            = "lease is not expired"
+	ChangePending      = "there are still pending configuration changes to apply"
+	TransferReplaced   = "abort previous transferring leadership"
+	AlreadyLeader      = "ignoring MsgHup because already leader"
+	AlreadyCampaigning = "ignored MsgTimeoutNow from"
+	Unpromotable       = "is unpromotable and can not campaign"
+	EarlierTerm        = "ignored a %s message with lower term"
+	TransferToLearner  = "is learner. Ignored transferring leadership"
+	TransferRepeated   = "is in progress, ignores request to same node"
+	TransferToSelf     = "is already leader. Ignored transferring leadership to self"
+	UnknownPeer        = "no progress available for"
+	ChangeRefused      = "ignoring conf change"
+	StillJoint         = "must transition out of joint config first"
+	NotJoint           = "not in joint state; refusing empty conf change"
+	LogFull            = "would exceed uncommitted entry size limit; dropping proposal"
+	NoForwarding       = "not forwarding to leader"
 )
 
-// Contains reports whether the library logged a line with a text.
-func Contains(effects core.Effects, text string) bool {
-	return slices.ContainsFunc(effects, func(fx core.Effect) bool {
-		l, is := fx.(core.Logged)
-		return is && strings.Contains(l.Line, text)
-	})
+// Find returns the first line with a text that the library logged, or zero.
+func Find(effects core.Effects, text string) core.Logged {
+	for _, fx := range effects {
+		if l, is := fx.(core.Logged); is && strings.Contains(l.Line, text) {
+			return l
+		}
+	}
+	return core.Logged{}
+}
+
+// Contains reports whether the library logged a line with a text. format is a part of the library's own format.
+func Contains(effects core.Effects, format string, args ...any) bool {
+	return Find(effects, fmt.Sprintf(format, args...)).Line != ""
 }
 
 // WithheldSnapshots returns the followers that need a snapshot, and get none because their leader hasn't heard from them lately.

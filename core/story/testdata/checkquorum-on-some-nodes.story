@@ -7,4 +7,5 @@
       1000 ms  The network was healed
       1034 ms  x = 1 is done              S1 answered; it is on 2 of 3
       1191 ms  S3 ignores the leader, S1  without CheckQuorum it doesn’t answer an earlier term, and CheckQuorum makes S1 and S2 ignore its vote requests
+      1191 ms  S3 lost term 5             requests to S1 and S2 were lost
 1488–10789 ms  S3 lost 41 elections       S1 and S2 ignored the request during a lease (CheckQuorum)

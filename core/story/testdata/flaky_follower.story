@@ -5,6 +5,7 @@
   482–916 ms  S3 lost 3 elections             requests to S1 and S2 were lost
      1000 ms  The network was healed
      1032 ms  S1 stepped down                 it heard of term 5 from S3
+     1191 ms  S3 lost term 5                  requests to S1 and S2 were lost
      1237 ms  S1 won term 6                   S2 voted for it
      1255 ms  The link from S1 to S3 changed  80% lost
      1255 ms  The link from S2 to S3 changed  80% lost

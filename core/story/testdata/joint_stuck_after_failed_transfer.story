@@ -7,5 +7,5 @@
    150 ms  S1 gave up handing over to S3             S3 is down
    150 ms  The configuration stays joint             S1 dropped its proposal to leave it during the hand-over, and retries only after its next entry
   2000 ms  S1 was asked to remove S3
-  2000 ms  The request to remove S3 was refused      the cluster is still in a joint configuration
+  2000 ms  The request to remove S3 was refused      S1 is still in a joint configuration
   2072 ms  The joint configuration ended             the voters are S1, S3 and S4

@@ -10,4 +10,4 @@
    200 ms  A read of x returned 2      S3 answered
    200 ms  The network was healed
    226 ms  S1 stepped down             it heard of term 2 from S2
-   226 ms  A read of x got no answer   S1 stopped leading before a majority confirmed it
+   226 ms  A read of x got no answer   S1 stopped leading before it answered

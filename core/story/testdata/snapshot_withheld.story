@@ -6,7 +6,7 @@
    600 ms  S1 took a snapshot                  up to index 3
    600 ms  S1 compacted its log                its entries up to index 3 are gone
    600 ms  S1 was told that S3 is unreachable
-   600 ms  S1 withheld a snapshot from S3      S3 needs one, but hasn’t answered lately
+   600 ms  S1 withheld a snapshot from S3      S3 hasn’t answered lately
    627 ms  x = 3 is done                       S1 answered; it is on 2 of 3
    800 ms  S3 restarted
    837 ms  S1 sent S3 a snapshot               S3 needs index 2, which S1 has compacted

@@ -15,6 +15,7 @@
 734–1267 ms  S3 lost 4 elections          S1 and S2 were down
     1300 ms  S3’s disk works again
     1300 ms  S1 and S2 restarted
+    1477 ms  S3 lost term 6               S1 and S2 were down
     1507 ms  S3 won term 7                S2 voted for it
     1524 ms  S1 discarded 1 entry         a conflict with S3’s log
     1542 ms  x = 2 was overwritten        S3’s log replaced it; nobody was told “ok”

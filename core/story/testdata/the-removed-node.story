@@ -5,6 +5,7 @@
       115 ms  S4 was removed                      the voters are S1, S2 and S3
   497–961 ms  S4 lost 3 elections                 requests to S1, S2 and S3 were lost
      1132 ms  The network was healed
+     1232 ms  S4 lost term 5                      requests to S1, S2 and S3 were lost
      1243 ms  S1 stepped down                     it heard of term 6 from S4
      1255 ms  S4 lost term 6                      its log was not up to date
      1424 ms  S3 won term 7                       S2 voted for it

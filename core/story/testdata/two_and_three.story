@@ -13,7 +13,7 @@
      890 ms  A read of x returned 6           S3 answered
      920 ms  The network was healed
      965 ms  S1 stepped down                  it heard of term 2 from S4
-     965 ms  A read of x got no answer        S1 stopped leading before a majority confirmed it
+     965 ms  A read of x got no answer        S1 stopped leading before it answered
 997–1003 ms  S1 and S2 discarded entries      a conflict with S4’s log
      997 ms  x = 2 was overwritten            S4’s log replaced it; nobody was told “ok”
      997 ms  x = 3 was overwritten            S4’s log replaced it; nobody was told “ok”

@@ -1,8 +1,8 @@
         0 ms  S1 was told to campaign
        32 ms  S1 won term 1                    the first leader
       100 ms  The network was cut              S1 S2 | S3 S4 S5
-      100 ms  x = 1 is stuck at S1             it is on 5 of 5, but S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
       100 ms  x = 2 is stuck at S1             S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
+      109 ms  x = 1 is stuck at S1             it is on 5 of 5, but S1 can count on only 2 of 5: the replies from S3, S4 and S5 were lost
       134 ms  x = 4 was lost on its way to S1  S4 forwarded it, but the link was cut; nobody was told “ok”
       135 ms  x = 3 is stuck at S1             S2 forwarded it, but S1 can count on only 2 of 5: its messages to S3, S4 and S5 were lost
       314 ms  S4 won term 2                    S1 still thinks that it leads
@@ -14,7 +14,7 @@
       880 ms  A read of x returned 6           S3 answered
       920 ms  The network was healed
       983 ms  S1 stepped down                  it heard of term 2 from S4
-      983 ms  A read of x got no answer        S1 stopped leading before a majority confirmed it
+      983 ms  A read of x got no answer        S1 stopped leading before it answered
 1005–1022 ms  S1 and S2 discarded entries      a conflict with S4’s log
      1005 ms  x = 3 was overwritten            S4’s log replaced it; nobody was told “ok”
      1022 ms  x = 1 is done                    it survived in the new leader’s log, so S1 answered
