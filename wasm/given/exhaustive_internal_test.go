@@ -117,7 +117,11 @@ func TestVerdictsAgreeWithAnExhaustiveSearch(t *testing.T) {
 		t.Run(fmt.Sprint(b), func(t *testing.T) {
 			t.Parallel()
 			byLastTerm := b.reachable()
-			ever := bounds{b.nodes, b.terms + 2, b.length}.reachable()
+			wider := bounds{b.nodes, b.terms + 2, b.length}
+			if b.nodes <= 3 { // Here we can also afford runs whose logs were longer for a while.
+				wider = bounds{b.nodes, b.terms + 3, b.length + 1}
+			}
+			ever := wider.reachable()
 			counts := map[Verdict]int{}
 			for _, w := range b.everyWorld() {
 				q := w.question()

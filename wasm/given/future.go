@@ -34,8 +34,9 @@ func findWinners(logs []Log) (winners []Winners) {
 
 // findSafe returns the entries that every future leader has, so that none can overwrite them.
 //
-// That can be less than the next winners share. Where their logs fork, one can cut another back to just after the fork. A node that
-// can't win now may then get those votes. So this goes through the logs from the most up to date, until one can never win.
+// That can be less than the next winners share. Where their logs fork, a leader can replace a follower's entries after the fork
+// with a single older one. That follower may then vote for a node that can't win now. So this goes through the logs from the most
+// up to date, and stops at the first that can win neither now nor in that way.
 func findSafe(logs []Log) Log {
 	ranked := slices.Clone(logs)
 	slices.SortFunc(ranked, func(a, b Log) int { return votersFor(logs, b).size() - votersFor(logs, a).size() })

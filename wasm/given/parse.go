@@ -140,6 +140,9 @@ func notesOn(rows []row) (notes []string) {
 	if mayBeginWithIndexes(rows) {
 		notes = append(notes, say.Text("The first row counts as a log. If it is a row of indexes, remove it."))
 	}
+	if mayBeNumbered(rows) {
+		notes = append(notes, say.Text("The first column counts as terms. If it numbers the nodes, remove it."))
+	}
 	if i := slices.IndexFunc(rows, mayLackSpaces); i >= 0 {
 		notes = append(notes, say.Fill("{term} counts as one term. For two entries, put a space between the digits.", rows[i].log[0]))
 	}
@@ -157,6 +160,16 @@ func mayBeginWithIndexes(rows []row) bool {
 	isWidest := !slices.ContainsFunc(rows, func(r row) bool { return len(r.log) > len(first) })
 	isUnlabelledTable := len(rows) > 1 && rows[0].label == ""
 	return isUnlabelledTable && isWidest && len(first) >= 3
+}
+
+// mayBeNumbered reports whether several unlabelled rows begin with 1, 2, 3 and so on.
+func mayBeNumbered(rows []row) bool {
+	for i, r := range rows {
+		if r.label != "" || len(r.log) == 0 || int(r.log[0]) != i+1 {
+			return false
+		}
+	}
+	return len(rows) > 1
 }
 
 func mayLackSpaces(r row) bool { return len(r.log) == 1 && r.log[0] > 10 }

@@ -69,6 +69,7 @@ func TestParseNotesWhatMayBeMeantDifferently(t *testing.T) {
 	for text, note := range map[string]string{
 		"S0: 1 / S1: 1":         "^Here, S1 is “S0” and S2 is “S1”.$",
 		"1 2 3\n1 1 2":          "^The first row counts as a log",
+		"1 1 1\n2 1 1":          "^The first column counts as terms",
 		"11 / 12":               "^11 counts as one term",
 		"S1: 1 2 3 / S2: 11 12": "^$",
 	} {

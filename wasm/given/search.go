@@ -15,9 +15,10 @@ import (
 //     there on back. An empty log is then the best case, because it votes for every candidate.
 //  4. Every other node is bound: it had the same log before the term, and refused its vote if that log was ahead of the candidate's.
 //     The leader stays bound, too, without the entries of its own term.
-//  5. If the logs have entries of a term, its leader had the last of them. Nodes with equal logs are interchangeable, so any node
-//     that has this entry will do.
-//  6. The only choice is in a term without entries. Either nobody won it, or its leader only passed on older entries.
+//  5. If the logs have entries of a term, a bound node has the last of them, because step 3 frees only prefixes of a log that
+//     stays bound. That node can stand in for the real leader: both have the same entries from earlier terms.
+//  6. The only choice is in a term without entries. Either nobody won it, or its leader passed on older entries and left none of
+//     its own. The bound node with the longest prefix of that leader's log stands in for it.
 //
 // One case is left. The leader in step 6 may have owed its votes to an entry that has since been overwritten everywhere. No plan
 // uses such entries. So before we answer No, a lenient search grants each such leader the best entry that it could have had.
@@ -152,8 +153,8 @@ func (s *search) holdElection(r reign, bound nodeSet) bool {
 	return false
 }
 
-// withVanishedEntry extends a candidate's log by an entry of the latest earlier term that no log shows. Other terms need no such
-// help: a bound node has their last entry, and is tried as the leader anyway.
+// withVanishedEntry extends a candidate's log by an entry of the latest earlier term that no log shows. A vanished entry of any other
+// term would win no further vote: a bound node has that term's last surviving entry, and is tried as the leader anyway.
 func (s *search) withVanishedEntry(log Log, election core.Term) Log {
 	for term := election - 1; term > log.lastTerm(); term-- {
 		if s.leaderLogs[term] == nil {
