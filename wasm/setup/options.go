@@ -100,6 +100,9 @@ func (m *Model) parseOptions() (core.Config, Problem) {
 	tick := max(c.TickInterval, 1) // FieldMore may have changed it. Validate refuses 0.
 	if more["election-tick-top"] == "" {
 		c.Options.ElectionTickTop = int(longest / tick)
+		if more["election-tick"] != "" && c.Options.ElectionTick > c.Options.ElectionTickTop {
+			c.Options.ElectionTickTop = 2*c.Options.ElectionTick - 1 // as in the library
+		}
 	}
 	if more["election-tick"] == "" {
 		c.Options.ElectionTick = int(shortest / tick)

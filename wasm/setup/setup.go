@@ -141,7 +141,8 @@ func (m *Model) open() {
 	m.reread()
 }
 
-// choose selects a starting point, if there is one of that name. A figure has its own size, and so have logs that don't fit the reader's.
+// choose selects a starting point, if there is one of that name. It drops the size that the reader set if the point is a figure,
+// or if the logs don't fit that size.
 func (m *Model) choose(name string) {
 	i := slices.IndexFunc(Points, func(p Point) bool { return p.Name == name })
 	if i < 0 {

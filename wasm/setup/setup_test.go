@@ -190,3 +190,10 @@ func FuzzLink(f *testing.F) {
 		require.Equal(t, question, m.Question)
 	})
 }
+
+func TestALongTimeoutInMoreOptionsMovesTheWholeRange(t *testing.T) {
+	t.Parallel()
+	m := opened(t, setup.Figure8, "more", "election-tick=1500")
+	pagetest.Send(t, m, app.Submit{})
+	require.Contains(t, m.Session.Script(), "election-tick-top=2999")
+}

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/given"
 )
 
-// CanStart reports whether Start is enabled. It is while the answers are hidden, so that it gives nothing away.
+// CanStart reports whether Start is enabled. It stays enabled while the answers are hidden, so that it doesn't give the verdict away.
 func (m *Model) CanStart() bool { return m.Answer == nil || m.Answer.Verdict == given.Yes }
 
 // Start replaces the run with the chosen cluster, and closes the dialog. If there is no such cluster, the dialog shows why.
