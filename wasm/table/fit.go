@@ -16,7 +16,7 @@ const (
 	sliverPitchMin, sliverPitchMax = 7, 12
 	blockPitchMin, blockPitchMax   = 19, 90
 
-	figureWidth   = 6 // of each further figure in a term
+	numeralWidth  = 6 // what each further decimal place adds to a term's width
 	sliversAround = 2 // on each side of the selection, so that a pointer can go on from there
 
 	valueWidthSure = 96  // A longer value gets only the room that no other column wants.
@@ -51,7 +51,8 @@ type fitter struct {
 }
 
 // fit returns the widest forms that fit. Columns yield oldest first: full ones become digits, then digits become slivers, and then
-// slivers fold into blocks. The first of kept stays full, and the others keep their digits. Those of named are the last to lose their words.
+// slivers fold into blocks. The column kept[0] stays full, and the rest of kept show their terms. The columns in named are the last to
+// lose their words.
 func (f *fitter) fit(kept, named []core.Index) []slot {
 	slots := f.narrowest(kept)
 	if core.Index(len(slots)) < f.all.Count {
@@ -81,7 +82,7 @@ func (f *fitter) fit(kept, named []core.Index) []slot {
 	return slots
 }
 
-// digitPadding returns the room that the digits among some slots give up to show more terms, but not to show more writes.
+// digitPadding returns how much the digit columns can shrink. fit spends that room on more digits, but never on a full column.
 func digitPadding(slots []slot) (padding float64) {
 	for _, s := range slots {
 		if s.form == Digit {
@@ -168,7 +169,7 @@ func (f *fitter) digitSlot(number core.Index) slot {
 		highest = max(highest, TermAt(&f.frame.Nodes[i].Log, column.First))
 	}
 	for ; highest >= 10; highest /= 10 {
-		least += figureWidth
+		least += numeralWidth
 	}
 	usual := max(least, f.layout.digitPitch)
 	return slot{column, widths{least, usual, usual}, Digit}
