@@ -21,7 +21,11 @@ type Chip struct {
 	check.Status
 	Count     int
 	IsSubject bool
+	Waits     bool // its latest attempt does; set only if WasAnsweredEarlier
 }
+
+// WasAnsweredEarlier reports whether the answer came before the client's latest attempt.
+func (c *Chip) WasAnsweredEarlier() bool { return c.Outcome == core.Answered && c.Event < c.Asked }
 
 // IsOpen reports whether an answer may still come.
 func (c *Chip) IsOpen() bool { return c.Outcome == core.Pending && !c.Dropped }
@@ -53,11 +57,18 @@ func Chips(s *session.Model, focus Focus) (chips []Chip) {
 			continue
 		}
 		if status, exists := checks.StatusOf(id); exists {
-			chips = append(chips, Chip{Status: status, Count: 1, IsSubject: id == focus.Handle})
+			chip := Chip{Status: status, Count: 1, IsSubject: id == focus.Handle}
+			chip.Waits = chip.WasAnsweredEarlier() && isWaiting(s.History().Cluster(), status.Handle)
+			chips = append(chips, chip)
 		}
 	}
 	slices.SortFunc(chips, byImportance)
 	return chips
+}
+
+func isWaiting(c *core.Cluster, attempt core.HandleID) bool {
+	waiting := slices.Collect(c.Nodes()[attempt.Node-1].Waiting())
+	return slices.ContainsFunc(waiting, func(h *core.Handle) bool { return h.ID == attempt })
 }
 
 // fold returns one chip for many requests. There may be a thousand, so the first and the last speak for those in between.

@@ -34,7 +34,7 @@ func changeName(change string, lettersMax int) string {
 	}
 	words = say.Shown(words)
 	if english.Clip(words, lettersMax) != words {
-		return say.Shown(say.Text("new members")) // Translators: a request for a membership change.
+		return say.Shown(say.Text("membership")) // Translators: a request for a membership change.
 	}
 	return words
 }

@@ -52,7 +52,7 @@ type Attempt struct {
 	Entries []Entry // in the order in which leaders appended them; only the first is answered
 	// Confirmed reports that the node knows which index a read needs.
 	Confirmed bool
-	// Unchecked reports that a read needs no majority to confirm the leader.
+	// Unchecked reports that a read has reached a leader that asks no majority to confirm it.
 	Unchecked bool
 	Own       OwnCopy // of a read
 
@@ -120,6 +120,10 @@ func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
 			l.onClientDone(&fx)
 		case core.StateChanged:
 			l.onStateChanged(c, &fx)
+		case core.MessageSent:
+			if m := fx.Message; m.Raft.GetType() == raftpb.MsgReadIndexResp {
+				l.onReadIndexSent(c.Nodes()[m.From()-1], readIn(m.Raft))
+			}
 		case core.RequestAppended:
 			l.onAppended(fx)
 		case core.Applied:
@@ -164,7 +168,7 @@ func (l *Ledger) begin(c *core.Cluster, id core.NodeID, client core.ClientID) {
 	a.Asked, l.active = c.Events(), a.serial
 	if a.Kind == core.KindRead {
 		a.Own = l.ownCopy(c, node, a.Text)
-		a.Unchecked = node.Options().LeaseReads || node.Options().Without.Has(core.RuleReadMajority)
+		a.Unchecked = node.IsLeader() && skipsReadMajority(node)
 	}
 	_, isKV := node.Machine().(*fsm.KV) // To another machine, "@" may mean anything.
 	if isKV && a.Kind == core.KindPropose && strings.HasPrefix(a.Text, "@") {
@@ -250,9 +254,28 @@ func (a *Attempt) markApplied(id core.LogID, fx *core.Applied) {
 	a.Entries[i].Void = isEmptied || fx.SkippedBySequence > 0
 }
 
+// onReadIndexSent records whether a leader has asked a majority about a read that was forwarded to it.
+func (l *Ledger) onReadIndexSent(leader *core.Node, id core.HandleID) {
+	if id.Node != 0 && !l.Attempt(id).Confirmed && skipsReadMajority(leader) {
+		l.edit(id).Unchecked = true
+	}
+}
+
+// skipsReadMajority reports whether a leader serves reads without a majority. With a single voter, the library asks nobody,
+// even if that voter is another node.
+func skipsReadMajority(n *core.Node) bool {
+	members := n.Membership()
+	skipsLoneVoter := len(members.Voters) == 1 && !members.Joint() && members.Voters[0] != n.ID()
+	return skipsLoneVoter || n.Options().LeaseReads || n.Options().Without.Has(core.RuleReadMajority)
+}
+
 func (l *Ledger) onReadConfirmed(node *core.Node, context []byte) {
 	if id := readWith(context); id.Node == node.ID() {
-		l.edit(id).Confirmed = true
+		a := l.edit(id)
+		if !a.Confirmed && node.IsLeader() && skipsReadMajority(node) { // It may have forwarded the read before it won.
+			a.Unchecked = true
+		}
+		a.Confirmed = true
 	}
 }
 

@@ -55,6 +55,9 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 		outcome.before = say.Shown(readName(r, isBrief))
 	}
 	switch reply, isBad := r.Reply(letters); {
+	case r.WasAnsweredEarlier():
+		// Translators: follows the reply to an earlier attempt at a request, as in "ok earlier".
+		outcome.strong, outcome.after = reply, say.Shown(say.Text(ui.Either(r.Waits, "earlier; retry waits", "earlier")))
 	case isBad:
 		outcome.tag = reply
 	case r.Outcome == core.Answered, outcome.before != "":
@@ -82,7 +85,7 @@ func (c *chip) shortenRead() {
 
 // readName names the answer that a read gets through Raft.
 func readName(r *requests.Chip, isBrief bool) say.Text {
-	if r.Unchecked || isBrief {
+	if r.Outcome != core.Answered || r.Unchecked || isBrief {
 		return "answer"
 	}
 	return "confirmed read"

@@ -57,8 +57,8 @@ func (c *client) draw(b *ui.Builder) {
 	b.Add(key, key+".arrow", "svg:path", "d", ui.PathThrough(tail, tip)+stagedraw.ArrowHead(tip, tail.Direction(tip)), "class", "wire")
 	drawPerson(b, key, c.Figure.At(stage.Point{X: 0.5, Y: 0.3}), c.scale)
 	b.Label(key, key+".name", "client", c.Figure.At(stage.Point{X: 0.5, Y: 0.95}), size, "soft")
-	b.RoundedBox(key, key+".pill", ui.Either(c.isAnswered, "dark", "plate"), c.Label, (c.Label.Bottom-c.Label.Top)/2)
-	b.Label(key, key+".words", "", baseline(c.Label.Centre(), size), size, ui.Either(c.isAnswered, "on-dark", "soft"))
+	b.RoundedBox(key, key+".pill", ui.Either(c.isAnswered, "plate", "dark"), c.Label, (c.Label.Bottom-c.Label.Top)/2)
+	b.Label(key, key+".words", "", baseline(c.Label.Centre(), size), size, ui.Either(c.isAnswered, "strong", "on-dark"))
 	b.LastElement().Text = c.words // The user's own text must not be translated.
 }
 

@@ -59,13 +59,15 @@ func TestEachRequestHasItsOwnChip(t *testing.T) {
 	t.Parallel()
 	const two, once = "propose 1 set x 1\npropose 1 set x 2\nstabilize\n", " @anna/1 set x 1\n"
 	for name, row := range map[string]struct{ script, want string }{
-		"waiting":          {"propose 1 set x 1", "x=1 at S1 waits"},
-		"refused":          {"campaign 2\npropose 2 set x 1", "x=1 at S2 error"},
-		"two at one index": {split + two + "propose 3 set x 3\nstabilize", "x=1 at S1 stuck | x=2 at S1 stuck | x=3 at S3 ok"},
-		"forwarded":        {"partition 1,2\npropose 2 set x 2\nstabilize", "x=2 at S2 stuck"},
-		"frozen followers": {"pause 2\npause 3\npause 4\npropose 1 set x 1", "x=1 at S1 stuck"},
-		"folded":           {split + two + two, "4 writes at S1 stuck"},
-		"retried":          {split + "propose 1" + once + "propose 3" + once + "stabilize", "x=1 again at S3 ok"},
+		"waiting":                  {"propose 1 set x 1", "x=1 at S1 waits"},
+		"refused":                  {"campaign 2\npropose 2 set x 1", "x=1 at S2 error"},
+		"two at one index":         {split + two + "propose 3 set x 3\nstabilize", "x=1 at S1 stuck | x=2 at S1 stuck | x=3 at S3 ok"},
+		"forwarded":                {"partition 1,2\npropose 2 set x 2\nstabilize", "x=2 at S2 stuck"},
+		"frozen followers":         {"pause 2\npause 3\npause 4\npropose 1 set x 1", "x=1 at S1 stuck"},
+		"folded":                   {split + two + two, "4 writes at S1 stuck"},
+		"retried":                  {split + "propose 1" + once + "propose 3" + once + "stabilize", "x=1 again at S3 ok"},
+		"retried after its answer": {"propose 1" + once + "stabilize\npartition 1\npropose 1" + once, "x=1 again at S1 ok earlier; retry waits"},
+		"a refused retry":          {"propose 2" + once + "stabilize\ncampaign 2\npropose 2" + once, "x=1 again at S2 ok earlier"},
 		"leaving a joint configuration": {
 			"propose-conf-change 1 r4 r5 transition=explicit\nstabilize\npropose-conf-change 1",
 			"remove S4, remove S5 at S1 ok | leave joint at S1 waits",
@@ -76,7 +78,7 @@ func TestEachRequestHasItsOwnChip(t *testing.T) {
 		},
 		"a dropped read": {
 			split + "read 1 x\nstabilize\nheal\ntick-heartbeat 3\nstabilize\n" + strings.Repeat("propose 3 set y 1\nstabilize\n", 5),
-			"read x at S1 own copy not found confirmed read no reply" + strings.Repeat(" | y=1 at S3 ok", 3),
+			"read x at S1 own copy not found answer no reply" + strings.Repeat(" | y=1 at S3 ok", 3),
 		},
 		"old and unanswered": {
 			split + write + strings.Repeat("propose 3 set y 1\nstabilize\n", 60),
@@ -90,13 +92,13 @@ func TestEachRequestHasItsOwnChip(t *testing.T) {
 func TestAReadShowsBothAnswers(t *testing.T) {
 	t.Parallel()
 	const newer, read = split + "propose 3 set x 2\n", "read 1 x\nstabilize\n"
-	const fresh, stale = "own copy x=1 confirmed read", "own copy x=1 stale confirmed read"
+	const fresh, stale = "own copy x=1 answer", "own copy x=1 stale answer"
 	for name, row := range map[string]struct{ script, want string }{
-		"up to date":                 {read, "read x at S1 " + fresh + " x=1"},
+		"up to date":                 {read, "read x at S1 own copy x=1 confirmed read x=1"},
 		"no value":                   {"read 1 y\nstabilize", "own copy not found confirmed read not found"},
 		"at an old leader":           {newer + "stabilize\n" + read, stale + " stuck"},
 		"committed afterwards":       {newer + read, fresh},
-		"committed, but not applied": {newer + commit + "read 3 x\nstabilize", stale + " x=2"},
+		"committed, but not applied": {newer + commit + "read 3 x\nstabilize", "own copy x=1 stale confirmed read x=2"},
 		"the others are down":        {newer + commit + "crash 3\ncrash 4\ncrash 5\n" + read, stale},
 		"another key is newer":       {split + "propose 3 set y 2\nstabilize\n" + read, fresh},
 		"the write has no effect":    {split + "propose 3 cas x 7 2\n" + commit + read, fresh},
@@ -108,7 +110,7 @@ func TestAReadShowsBothAnswers(t *testing.T) {
 func TestAnOlderReadStaysStale(t *testing.T) {
 	t.Parallel()
 	reads := "read 1 x\nstabilize\nread 3 x\nstabilize\n"
-	m := pageAfter(t, stage.Size{Width: 840, Height: 500}, write+split+"propose 3 set x 2\nstabilize\n"+reads)
+	m := pageAfter(t, stage.Size{Width: 770, Height: 500}, write+split+"propose 3 set x 2\nstabilize\n"+reads)
 	require.Contains(t, chipsOf(m), "read x at S1 own copy stale stuck | read x at S3 own copy x=2 confirmed read x=2")
 }
 
@@ -152,4 +154,18 @@ func TestTheStripOpensTheReasons(t *testing.T) {
 	m := pageAfter(t, desktop, "propose 1 set y 2\ncrash 1")
 	pagetest.Click(t, m, action.ID(attribute(m, "client", "data-act")), "")
 	require.Contains(t, scenetest.TextIn(scene.Draw(m), ui.RootInspector), "the node crashed")
+}
+
+func TestOnlyAMajorityConfirmsARead(t *testing.T) {
+	t.Parallel()
+	const lease = "crash 2\nrestart 2 checkquorum=true read-only=lease-based\ntick-heartbeat 1\nstabilize\n"
+	const two = "propose-conf-change 1 r3 r4 r5\nstabilize\n"
+	for name, row := range map[string]struct{ script, want string }{
+		"the leader has a lease":         {lease + "campaign 2\nstabilize\nread 3 x", "answer x=1"},
+		"the follower has a lease":       {lease + "read 2 x", "confirmed read x=1"},
+		"another node is the only voter": {two + "propose-conf-change 1 r1\nstabilize\nread 1 x", "answer x=1"},
+		"the leader is the only voter":   {two + "propose-conf-change 1 r2\nstabilize\nread 1 x", "confirmed read x=1"},
+	} {
+		require.Contains(t, chipsOf(pageAfter(t, desktop, write+row.script+"\nstabilize")), row.want, name)
+	}
 }
