@@ -84,6 +84,9 @@ func (m *Model) runWith(a action.Action, values action.Values) error {
 	if a.Do != nil {
 		return a.Do(values[a.Fields[0].Name])
 	}
+	if a.ID == action.FixDriver { // Its command alone would go on to the end.
+		return m.session.ReplayWithRules()
+	}
 	commands, err := a.Commands(values)
 	if err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core/check"
 	"glassraft/core/script"
+	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -140,6 +141,11 @@ func TestTheHarmOfFigure8(t *testing.T) {
 
 	pagetest.Press(t, m, action.FixDriver)
 	require.Zero(t, m.Session.RulesOff())
+	require.Equal(t, "S1", pagetest.Leader(t, m).Name)
+	require.EqualValues(t, 5, pagetest.Leader(t, m).Term)
+	require.Equal(t, view.CheckOwnTerm, m.Cards.Shown().Decider().Kind)
+	require.Equal(t, view.Failed, m.Cards.Shown().Outcome)
+	pagetest.Press(t, m, action.Last)
 	require.Empty(t, m.Session.Checks().Violations())
 	require.Equal(t, "S5", pagetest.Leader(t, m).Name)
 	requireNoWrites(t, m)
