@@ -1,6 +1,8 @@
 package card
 
 import (
+	"slices"
+
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
@@ -43,8 +45,11 @@ func laterStop(h *history.History, earlier, event history.EventID) Stop {
 
 // describeQuiet says what goes on while time passes without a stop. It returns "" if that is hard to say.
 func describeQuiet(end *view.Frame, hasHeartbeats bool) say.Text {
+	hasRunningTimer := func(n view.Node) bool { return n.Timer != nil && !n.Paused && !n.Stuck }
 	switch _, hasLeader := end.Leader(); {
-	case !hasLeader:
+	case !slices.ContainsFunc(end.Nodes, func(n view.Node) bool { return n.Up }):
+		return "No node is running."
+	case !hasLeader && slices.ContainsFunc(end.Nodes, hasRunningTimer):
 		return "No leader sends heartbeats, so the election timers run down."
 	case hasHeartbeats:
 		return "Each heartbeat restarts a follower’s election timer."

@@ -287,3 +287,30 @@ func TestANodeSaysThatItIsBackUntilItHasHeardFromAnother(t *testing.T) {
 		require.Equal(t, want, []string{scenetest.WordsIn(s, "tag.S1"), scenetest.WordsIn(s, "tag.S2")})
 	}
 }
+
+// afterStep returns a lesson with three nodes, at the end of its second step.
+func afterStep(t *testing.T, before, step string) *app.Model {
+	m := pagetest.Opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+before+"say One.\n"+step)
+	m.Appearance.ReducedMotion = true
+	pagetest.Act(t, m, action.LessonContinue, "")
+	return m
+}
+
+func TestOnlyRunningTimersRunDown(t *testing.T) {
+	t.Parallel()
+	for before, want := range map[string]string{
+		"crash 1\n":                   "No leader sends heartbeats, so the election timers run down.",
+		"crash 1\ncrash 2\ncrash 3\n": "No node is running.",
+		"crash 1\ncrash 2\npause 3\n": "",
+	} {
+		stops, _ := afterStep(t, before, "run for 100ms\nsay Two.\n").Cards.Stops()
+		require.Equal(t, want, stops[0].Cause, before)
+	}
+}
+
+func TestTheMarksGoWithTheirCard(t *testing.T) {
+	t.Parallel()
+	const vote, text = "campaign 1\nprocess-ready 1\nstabilize 2\n", "say Two.\ncard 2 vote\n"
+	require.NotNil(t, afterStep(t, "", vote+text).Cards.StepMarks())
+	require.Nil(t, afterStep(t, "", vote+"crash 2\n"+text).Cards.StepMarks())
+}

@@ -78,7 +78,7 @@ func drawTitle(b *ui.Builder, m *app.Model) {
 // drawSafetyBadge draws the badge that says whether Raft's safety properties hold.
 func drawSafetyBadge(b *ui.Builder, m *app.Model) {
 	checks, named := m.Session.Checks(), b.Look.Header.Violated
-	violations := len(checks.Violations())
+	violations := len(checks.FirstViolations())
 	isRed := slices.ContainsFunc(checks.Violations(), func(v check.Violation) bool { return v.Event > b.Look.Header.PastEvents })
 	undecided := slices.ContainsFunc(checks.Properties(), checks.Undecided)
 	unchecked := slices.ContainsFunc(checks.Properties(), checks.Unchecked)

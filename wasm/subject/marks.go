@@ -7,6 +7,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/story"
 	"glassraft/core/view"
 	"glassraft/wasm/stop"
 )
@@ -24,6 +26,15 @@ type Marks struct {
 type Cause struct {
 	Message view.Message
 	Refused bool
+}
+
+// TellsViolation reports whether a subject's own words say that a property is violated.
+func (s *Subject) TellsViolation(p check.Property) bool {
+	if !s.Broken || s.Stop.Subject.Kind != stop.Broken {
+		return s.Broken && p == check.Linearizability // See Subject.WithViolation.
+	}
+	told := s.Stop.Subject.Item.Last
+	return told.Kind == story.KindViolation && told.Property == p
 }
 
 // countOf returns the count that an act feeds, or else only the node on whose behalf it happens.
@@ -95,7 +106,9 @@ func (t *teller) cardOf(a *act) *view.Decision {
 		return part
 	case stop.Finding:
 		return only(d.Kind == view.DecideProposal || d.Kind == view.DecideChange)
-	case stop.Campaigns, stop.AsksForPreVotes, stop.LacksVotes, stop.Appends,
+	case stop.Campaigns:
+		return only(d.Kind == view.DecidePreElection)
+	case stop.AsksForPreVotes, stop.LacksVotes, stop.Appends,
 		stop.StoresOwn, stop.WithholdsCommit, stop.LacksCopies, stop.ConfirmsLeader, stop.Stuck, stop.Aside:
 		return nil
 	}

@@ -41,6 +41,16 @@ func (c Checks) Violations() []check.Violation {
 	return all
 }
 
+// FirstViolations returns the first violation of each violated property, in the order of their events.
+func (c Checks) FirstViolations() (first []check.Violation) {
+	for _, v := range c.Violations() {
+		if !slices.ContainsFunc(first, func(earlier check.Violation) bool { return earlier.Property == v.Property }) {
+			first = append(first, v)
+		}
+	}
+	return first
+}
+
 // FirstViolation returns the first violation of a property, or false if it has held so far.
 func (c Checks) FirstViolation(p check.Property) (check.Violation, bool) {
 	violations := c.Violations()
@@ -71,8 +81,8 @@ func (c Checks) Properties() []check.Property { return check.Properties() }
 // BrokenStepRules returns the rules for single steps that are violated so far.
 func (c Checks) BrokenStepRules() []check.Property {
 	var rules []check.Property
-	for _, v := range c.Violations() {
-		if v.Property.IsStepRule() && !slices.Contains(rules, v.Property) {
+	for _, v := range c.FirstViolations() {
+		if v.Property.IsStepRule() {
 			rules = append(rules, v.Property)
 		}
 	}

@@ -85,7 +85,7 @@ func (s sheet) drawChecks(b *ui.Builder, key string, d *view.Decision, checks []
 	var heads [2]say.Text
 	for i, c := range checks {
 		r, rowKey := describe(d, c), key+"."+strconv.Itoa(i)
-		if s.rival != nil && c.Kind == view.CheckVotes {
+		if s.rival != nil && d.Kind == view.DecideElection {
 			r.question = say.Sentences(say.Fill("Votes for {candidate}?", d.Node), ui.When(c.Tally.Joint, r.question))
 		}
 		needsHeads := r.heads[0] != "" && (r.heads != heads || c.Decides)

@@ -17,7 +17,7 @@ func describeStatement(d *view.Decision, c view.Check) row {
 		}
 		return r
 	case view.CheckNoLeader:
-		return row{question: "No leader yet?", statement: say.Fill("{leader} leads term {term}", c.Holder, c.Left.Term)}
+		return row{question: "No leader yet?", statement: say.Fill("{leader} won term {term}", c.Holder, c.Left.Term)}
 	case view.CheckLease:
 		return row{question: "Lease expired?", note: "CheckQuorum", statement: describeLease(d, c)}
 	case view.CheckHandOver:
@@ -51,13 +51,13 @@ func describeYesOrNo(d *view.Decision, c view.Check) row {
 	}
 	switch c.Kind {
 	case view.CheckInSnapshot:
-		return answer("Listed in the snapshot?", "is a member", "isn’t a member")
+		return answer("Listed in the snapshot?", "is listed", "isn’t listed")
 	case view.CheckMember:
 		return answer("Still a member?", "is a member", "isn’t a member")
 	case view.CheckLeaderKnown:
 		return answer("Knows a leader?", say.Fill("follows {leader}", c.Holder), "knows no leader")
 	case view.CheckNoHandOver:
-		return answer("No hand-over running?", "stays the leader", say.Fill("handing over to {successor}", c.Holder))
+		return answer("No hand-over running?", "isn’t handing over", say.Fill("handing over to {successor}", c.Holder))
 	case view.CheckFollower:
 		return answer("A follower?", "is a follower", say.Text(ui.Either(d.Role == core.Leader, "is the leader", "is already campaigning")))
 	}

@@ -45,7 +45,7 @@ func describe(d *view.Decision, c view.Check) row {
 	var r row
 	switch c.Kind {
 	case view.CheckVotes, view.CheckCopies, view.CheckConfirmed, view.CheckActive:
-		r = describeTally(c)
+		r = describeTally(d, c)
 	case view.CheckTerm, view.CheckLastTerm, view.CheckLength, view.CheckUncommitted, view.CheckPrevious, view.CheckConflict,
 		view.CheckLeaderCommit, view.CheckMatched, view.CheckSnapshotEnd:
 		r = describeMessageCheck(d, c)
@@ -170,8 +170,11 @@ var tallyQuestions = map[view.CheckKind][3]say.Text{
 	view.CheckActive:    {"Majority active?", "New voters active?", "Old voters active?"},
 }
 
-func describeTally(c view.Check) row {
+func describeTally(d *view.Decision, c view.Check) row {
 	t, questions := c.Tally, tallyQuestions[c.Kind]
+	if d.Kind == view.DecidePreElection {
+		questions = [3]say.Text{"Enough pre-votes?", "New voters would agree?", "Old voters would agree?"}
+	}
 	count := say.Text("{count} of {total}, needs {needed}")
 	if t.Lowered {
 		count = "{count} of {total}, needs only {needed}: the majority rule is off"

@@ -32,7 +32,9 @@ func Headline(b *ui.Builder, m *app.Model) {
 		}
 		told := toldSubject(b, m)
 		b.Text(head, "headline.event", "strong", told.Topic)
-		if told.Source != "" {
+		if told.TellsViolation(check.LeaderCompleteness) { // The event's own source is about elections.
+			b.Text(head, "headline.source", "span", "Raft paper §5.4")
+		} else if told.Source != "" {
 			b.Text(head, "headline.source", "span", told.Source)
 		}
 		if m.Appearance.Presenting {
@@ -85,25 +87,27 @@ func drawSubject(b *ui.Builder, m *app.Model, s *subject.Subject) {
 	drawViolations(b, body, violations)
 }
 
-// untoldViolations returns the violations so far, except the one that a subject tells.
+// untoldViolations returns the violations that are news at a stop or an event, except the one that its subject tells.
 func untoldViolations(m *app.Model, s *subject.Subject) []check.Violation {
-	all := m.Session.Checks().Violations()
-	told := slices.IndexFunc(all, func(v check.Violation) bool { return s.Broken && v.Event == m.Session.History().Depth(s.Event) })
-	if told < 0 {
-		return all
+	since := 0
+	if s.Stop == nil {
+		since = m.Session.ExplainedEvent - 1
+	} else if s.Stop.Previous != nil {
+		since = m.Session.History().Depth(s.Stop.Previous.Event)
 	}
-	return slices.Concat(all[:told], all[told+1:])
+	isTold := func(v check.Violation) bool { return v.Event <= since || s.TellsViolation(v.Property) }
+	return slices.DeleteFunc(m.Session.Checks().FirstViolations(), isTold)
 }
 
 // Explanation draws the sentence about the current event, and the violations.
 func Explanation(b *ui.Builder, m *app.Model, parent string) {
-	drawViolations(b, parent, m.Session.Checks().Violations())
+	drawViolations(b, parent, m.Session.Checks().FirstViolations())
 	marksNames := parent != "why.text" && !m.Session.Playing // Next to the Why panel, the picture marks what the lesson's text names.
 	drawSentence(b, m, parent, m.Session.Explanation.Sentence, marksNames, "aria-live", ui.When(!m.Session.Playing, "polite"))
 }
 
 func drawViolations(b *ui.Builder, parent string, violations []check.Violation) {
-	for i, v := range violations { // One event can violate a property more than once.
+	for i, v := range violations {
 		b.Text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", say.Fill("{property} is violated: {reason}", v.Property, v.Reason), "class", "error", "data-testid", "violation")
 	}
 }

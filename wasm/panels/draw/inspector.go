@@ -111,7 +111,7 @@ func drawNodeDetails(b *ui.Builder, m *app.Model, n *view.Node) {
 		"commit, applied", fmt.Sprintf("%d, %d", n.Commit, n.Applied),
 		"log", logText(n),
 		"configuration", n.Membership.Text(),
-		"counts as", n.Standing,
+		"counts as", ui.StandingOf(n, m.Session.Frame),
 		"on disk", say.Fill("term {term}, vote {vote}, commit {commit}", n.Saved.Term, n.Saved.Vote, n.Saved.Commit),
 		"clock", ui.When(n.ClockSpeed != 0, n.ClockSpeed.String()),
 		"disk", ui.Commas(ui.When(n.DiskSpeed != 0 || n.DiskHangs, n.DiskText()), ui.When(n.Stuck, "and the node waits for it")),

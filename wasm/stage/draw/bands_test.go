@@ -174,3 +174,15 @@ func TestTwoLeadersKeepTheirCaptionsOnAShortPhone(t *testing.T) {
 		require.Contains(t, scenetest.WordsIn(s, "band.1.caption"), "copies S4", height)
 	}
 }
+
+func TestACopyIsNotTaggedLikeAVote(t *testing.T) {
+	t.Parallel()
+	const lines = "partition 1,3\npropose 1 set x 1\nstabilize\nheal\npartition 1,2\ncampaign 3\nstabilize\n"
+	require.Equal(t, "S1’s copy", scenetest.WordsIn(scene.Draw(pageAfter(t, ledBy1(5)+lines)), "tag.S3"))
+}
+
+func TestACountedCopyIsGoneFromAShorterLog(t *testing.T) {
+	t.Parallel()
+	const lines = "partition 1,2\npropose 1 set x 1\npropose 1 set x 2\nstabilize\nheal\npartition 1\ncampaign 3\nstabilize\n"
+	require.Contains(t, strings.Join(bandSentences(scene.Draw(pageAfter(t, ledBy1(5)+lines))), " "), "but overwritten at S2")
+}

@@ -43,7 +43,8 @@ func (l *Layout) conditionsOf(n *view.Node) (list []condition) {
 	add(n.Stuck, "stuck", signPaused, "stuck")
 	add(n.DiskHangs, "disk hangs", signDisk, "disk hangs")
 	add(n.Standing == view.StandingLearner, "learner", signLearner, "learner")
-	add(n.Standing == view.StandingOutside, "outside", signOutside, "outside")
+	standing := ui.StandingOf(n, l.frame)
+	add(n.Standing == view.StandingOutside, standing, ui.When(standing == view.StandingOutside, signOutside), standing)
 	add(len(n.Membership.Outgoing) > 0, "joint", signJoint, "joint configuration")
 	if n.ClockSpeed != 0 {
 		add(true, say.Fill("clock {speed}", n.ClockSpeed), signClock, say.Fill("clock at {speed}", n.ClockSpeed))

@@ -125,6 +125,8 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 		return []say.Text{say.Fill("have index {index}?", v.Index), say.Fill("index {index}?", v.Index)}
 	case v.Type == "MsgApp":
 		return []say.Text{say.Fill("commit index {index}", v.Commit), say.Text("commit")}
+	case v.Type == "MsgPreVoteResp": // Its Brief is that of a vote.
+		return []say.Text{say.Text(ui.Either(v.Reject, "would not", "would vote"))} // Translators: the answer to a request for a pre-vote.
 	case v.Type == "MsgReadIndexResp":
 		return []say.Text{say.Fill("read index {index}", v.Index), say.Text("read index")}
 	case v.ShortBrief() == v.Brief && (v.Type != "MsgAppResp" || v.Reject || v.Index == 0):

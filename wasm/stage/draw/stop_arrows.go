@@ -195,7 +195,8 @@ func drawCause(b *Canvas, a *arrow) {
 	words := say.Fill("message from {sender} to {receiver}: {description}", v.From, v.To, v.Description())
 	words = say.Fill(say.Text(ui.Either(a.isRefused, "refused: {message}", "arrived: {message}")), words)
 	b.AddGroup(key, nil, func() {
-		b.Add(ui.RootOverlay, key, "svg:g", "class", "cause "+ui.TermClass(v.Term), "transform", ui.MoveTo(a.label.at), "role", "img", "aria-label", words)
+		class := "cause " + ui.TermClass(v.Term) + ui.When(v.Response, " response")
+		b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(a.label.at), "role", "img", "aria-label", words)
 		if a.label.isPlaced {
 			drawPill(b, key, p)
 		}

@@ -61,20 +61,24 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	return ui.Commas(l.clashes[id].Words, l.returns[id-1], l.rivalWords(id), words), inBoth
 }
 
-// rivalWords says whose halo a node has, if two nodes count.
-func (l *Layout) rivalWords(id core.NodeID) say.Text {
-	var counters []core.NodeID
-	for _, s := range l.bands.shapes {
+// Translators: a tag on a node, which names the candidate or the leader that has counted it.
+var countTags = map[view.DecisionKind]say.Text{
+	view.DecideElection:    "for {rival}",
+	view.DecidePreElection: "pre-vote for {rival}",
+	view.DecideCommit:      "{rival}’s copy",
+	view.DecideRead:        "answered {rival}",
+	view.DecideQuorum:      "answered {rival}",
+}
+
+// rivalWords says whose halo a node has and what for, if two nodes count.
+func (l *Layout) rivalWords(id core.NodeID) (words say.Text) {
+	for i, s := range l.bands.shapes {
 		countsAnother := s.Counter != 0 && s.Counter != id
 		if countsAnother && !s.HasOutline() && slices.Contains(s.Members, id) {
-			counters = append(counters, s.Counter)
+			words = ui.Commas(words, say.Fill(countTags[l.bands.values[i].count.Kind], s.Counter))
 		}
 	}
-	if len(l.bands.shapes) < 2 || counters == nil {
-		return ""
-	}
-	// Translators: a tag on a node, which names the candidate or the leader that has counted it.
-	return say.Shown(say.Fill("for {rival}", listNodes(counters)))
+	return ui.When(len(l.bands.shapes) > 1, say.Shown(words))
 }
 
 // tagChoice says which tags are drawn. Screen readers hear all of them in the nodes' names.
