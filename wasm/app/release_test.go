@@ -18,6 +18,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/stop"
 	"glassraft/web"
 )
 
@@ -62,7 +63,8 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Lessons.Player().Text())
 }
 
-// stopsAhead presses Next up to the end of the branch. It returns the number and the fingerprint of each event at which the page stands.
+// stopsAhead presses Next up to the end of the branch. It returns the number and the fingerprint of each event at which the page stands,
+// and of the empty entry's stops, which it passes on the way.
 func stopsAhead(x *pagetest.Tab) string {
 	x.Appearance.ReducedMotion = true
 	var stops strings.Builder
@@ -71,6 +73,9 @@ func stopsAhead(x *pagetest.Tab) string {
 		fmt.Fprintf(&stops, "%d %016x\n", x.Session.Frame.Event, h.Fingerprint(h.At()))
 		if x.Session.Frame.Event == x.Session.Total() {
 			return stops.String()
+		}
+		for s := stop.Next(h, h.At()); s != nil && s.IsPassing; s = stop.Next(h, s.Event) {
+			fmt.Fprintf(&stops, "%d %016x\n", h.Depth(s.Event), h.Fingerprint(s.Event))
 		}
 		x.Act(action.Next)
 	}

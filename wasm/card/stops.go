@@ -64,18 +64,18 @@ func trim(h *history.History, all []*stop.Stop, kept *stop.Stop) []*stop.Stop {
 }
 
 // rankOf says how much a stop matters.
-func rankOf(h *history.History, s *stop.Stop, isKept bool) stop.Kind {
+func rankOf(h *history.History, s *stop.Stop, isKept bool) int {
 	switch {
 	case isKept:
-		return stop.Broken + 1
-	case isPreparation(h, s):
-		return stop.Aside
+		return stop.Broken.Rank() + 1
+	case isPreparation(h, s), isAutomaticLeave(s.Subject):
+		return stop.Aside.Rank()
 	}
-	return s.Subject.Kind
+	return s.Subject.Kind.Rank()
 }
 
 // rank is like rankOf. The stops that a lesson has added, or that have its card, matter most.
-func (s *Stop) rank(h *history.History) stop.Kind {
+func (s *Stop) rank(h *history.History) int {
 	if s.told == nil {
 		return rankOf(h, nil, true)
 	}
@@ -107,4 +107,9 @@ func tell(h *history.History, all []*stop.Stop, moments *subject.Moments) (stops
 func isPreparation(h *history.History, s *stop.Stop) bool {
 	small := []core.EventKind{core.KindDrop, core.KindSetTimeout, core.KindSetLink}
 	return s.Subject.Kind == stop.Action && slices.Contains(small, h.Mark(s.Subject.Event).Kind)
+}
+
+// isAutomaticLeave reports whether a leader is leaving a joint configuration by itself. That must not displace the change that began it.
+func isAutomaticLeave(c *stop.Change) bool {
+	return c.Kind == stop.LeavesJoint || c.Kind == stop.Appends && c.Request.Node == 0
 }

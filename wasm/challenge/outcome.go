@@ -26,7 +26,7 @@ const factsMax = 2
 // fact is something that happened in a move. Nodes that did the same share one fact.
 type fact struct {
 	weight weight
-	words  subject.Deed
+	words  *subject.Deed
 	nodes  []core.NodeID
 }
 
@@ -79,20 +79,20 @@ func (o *outcome) String() string {
 		for j, id := range slices.Sorted(slices.Values(f.nodes)) {
 			names[j] = id.String()
 		}
-		clauses = append(clauses, f.words(len(names), say.List(names)))
+		clauses = append(clauses, f.words.Say(len(names), say.List(names)))
 	}
 	return say.Capitalise(cmp.Or(say.Join("{first}; {second}", clauses...), say.Text("nothing changes")))
 }
 
 // add adds a fact that concerns no node, or only one.
 func (o *outcome) add(w weight, text say.Text) {
-	o.addOf(0, w, func(int, say.Text) say.Text { return text })
+	o.addOf(0, w, subject.Finished(text))
 }
 
 // addOf adds a fact about a node, or adds the node to an equal fact about others.
-func (o *outcome) addOf(id core.NodeID, w weight, words subject.Deed) {
-	text := words(1, "")
-	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words(1, "") == text })
+func (o *outcome) addOf(id core.NodeID, w weight, words *subject.Deed) {
+	text := words.Say(1, "")
+	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words.Say(1, "") == text })
 	switch {
 	case i < 0:
 		o.facts = append(o.facts, fact{w, words, []core.NodeID{id}})

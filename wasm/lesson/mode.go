@@ -216,3 +216,6 @@ func (s *Mode) latestPlayer() *player.Model {
 	}
 	return &s.player
 }
+
+// Traits implements session.Mode.
+func (*Mode) Traits() session.Traits { return session.Traits{EveryStop: true} }

@@ -79,7 +79,7 @@ func (m *Model) runToStop() error {
 
 // hasWholeStop reports whether the branch has a next stop that no further command can add to, as the next cut of a wall would.
 func hasWholeStop(h *history.History) bool {
-	s := stop.Next(h)
+	s := stop.Next(h, h.At())
 	return s != nil && (s.Subject.Kind != stop.Action || s.Event != h.End(h.At()))
 }
 

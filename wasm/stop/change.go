@@ -13,29 +13,29 @@ import (
 
 // Change is one thing that has happened, or has failed to. It is immutable.
 type Change struct {
-	Kind  Kind
-	Again bool        // the node has done this before, and has got nowhere
-	Node  core.NodeID // 0 for what concerns no single node
-	Peer  core.NodeID // the sender of the message that caused it, or the receiver of what it sends
-	Term  core.Term   // that of the message, or else the node's
-	Event history.EventID
+	Kind      Kind
+	Again     bool        // the node has done this before, and has got nowhere
+	IsLearner bool        // the node has no vote in its own configuration
+	Node      core.NodeID // 0 for what concerns no single node
+	Peer      core.NodeID // the sender of the message that caused it, or the receiver of what it sends
+	Term      core.Term   // that of the message, or else the node's
+	Event     history.EventID
 
 	First, Last core.Index    // the entries that it is about; for a confirmation, Last numbers the read
 	Entry       *raftpb.Entry // the one at Last; nil if it isn't at hand
 
 	Request core.HandleID
 	Key     string      // of a read
+	Read    int         // the leader's number for a read that it starts
 	Item    *story.Item // nil unless it comes from the story
 
 	older *Change
 }
 
-// Kind says what a Change is. Of the changes in one stop, the one whose kind comes last is the subject.
+// Kind says what a Change is. Every kind must have a place in byRank.
 type Kind uint8
 
 const (
-	// These mostly join the stop of something else.
-
 	Aside Kind = iota // the story's consequence of another change
 	IgnoresRule
 	EntersTerm
@@ -43,9 +43,7 @@ const (
 	RefusesLate
 	IgnoresLate // an election has overtaken the message
 	StoresOwn   // a leader's own copy
-
-	// These come in waves, which share a stop.
-
+	Handles     // the reader has caused an event that changes nothing worth telling
 	LearnsCommit
 	Applies
 	Skips
@@ -64,9 +62,6 @@ const (
 	IgnoresCandidate // it sends no answer
 	RefusesPreVote
 	RefusesVote
-
-	// These are headlines: they don't wait for a wave.
-
 	TakesSnapshot
 	Compacts
 	DropsRequest
@@ -75,6 +70,7 @@ const (
 	Appends
 	ConfirmsRead
 	AnswersRead
+	LeavesJoint // a leader applies the entry that ends a joint configuration
 	Answers
 	ReportsFailure
 	Commits
@@ -83,6 +79,7 @@ const (
 	StepsBack
 	SendsSnapshot
 	WithholdsCommit // a majority has an entry of an earlier term
+	HearsTooLate    // an answer reaches a candidate that has timed out again
 	LacksVotes      // all the answers that can come are in
 	Loses
 	Split
@@ -95,13 +92,32 @@ const (
 	Begins // the run's first nodes
 	Action // a fault, a repair or a command
 	Broken
+	kindCount
 )
 
+// These list the kinds from the least important to the most important.
+var (
+	// minor kinds mostly join the stop of something else.
+	minor = []Kind{Aside, IgnoresRule, EntersTerm, VotesLate, RefusesLate, IgnoresLate, StoresOwn, Handles}
+	// Changes of these two groups come in waves, which share a stop.
+	waves     = []Kind{LearnsCommit, Applies, Skips, Reconfigures, ConfirmsLeader, Accepts, Stores, Ignores, RefusesAppend, GetsSnapshot, Installs, Overwrites}
+	ballots   = []Kind{RefusesSecondVote, PreVotes, Votes, IgnoresCandidate, RefusesPreVote, RefusesVote}
+	headlines = []Kind{
+		TakesSnapshot, Compacts, DropsRequest, Forwards, StartsRead, Appends, ConfirmsRead, AnswersRead, LeavesJoint, Answers, ReportsFailure,
+		Commits, LacksCopies, Yields, StepsBack, SendsSnapshot, WithholdsCommit, HearsTooLate, LacksVotes, Loses, Split, AsksForPreVotes, Campaigns,
+		Finding, Stuck, StepsDown, Wins, Begins, Action, Broken,
+	}
+	byRank = slices.Concat(minor, waves, ballots, headlines)
+)
+
+// Rank says how important a kind is. Of the changes in one stop, the one with the highest rank is the subject.
+func (k Kind) Rank() int { return slices.Index(byRank, k) }
+
 // IsHeadline reports whether a change of this kind gets a stop without waiting for other nodes.
-func (k Kind) IsHeadline() bool { return k >= TakesSnapshot }
+func (k Kind) IsHeadline() bool { return slices.Contains(headlines, k) }
 
 // IsBallot reports whether this kind is an answer to a candidate in an open election.
-func (k Kind) IsBallot() bool { return k >= RefusesSecondVote && k <= RefusesVote }
+func (k Kind) IsBallot() bool { return slices.Contains(ballots, k) }
 
 // IsAboutLogs reports whether a change of this kind means nothing without the logs.
 func (k Kind) IsAboutLogs() bool {
@@ -116,7 +132,8 @@ func (c *Change) outranks(earlier *Change) bool {
 		return true
 	}
 	onlyFollows := c.Kind == ReportsFailure && earlier.Kind == Overwrites && c.Node == earlier.Node
-	return c.Kind >= earlier.Kind && !onlyFollows
+	hidesVoter := c.Kind == earlier.Kind && !c.Kind.IsHeadline() && c.IsLearner && !earlier.IsLearner
+	return c.Kind.Rank() >= earlier.Kind.Rank() && !onlyFollows && !hidesVoter
 }
 
 // memoryMax is the number of changes that Earlier looks back. It bounds the cost of a search.

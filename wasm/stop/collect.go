@@ -2,6 +2,7 @@ package stop
 
 import (
 	"math"
+	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -66,7 +67,11 @@ func (f *fold) collectEffect(fx core.Effect) {
 		}
 		f.add(c)
 	case core.MembershipChanged:
-		f.add(f.about(Reconfigures, fx.Node, fx.ID.Index, fx.ID.Index))
+		c := f.about(Reconfigures, fx.Node, fx.ID.Index, fx.ID.Index)
+		if isLeave(c.Entry) && f.node(fx.Node).IsLeader() {
+			c.Kind = LeavesJoint
+		}
+		f.add(c)
 	case core.SnapshotTaken:
 		f.add(Change{Kind: TakesSnapshot, Node: fx.Node, Last: fx.ID.Index})
 	case core.Compacted:
@@ -138,11 +143,10 @@ func (f *fold) collectRole(fx core.StateChanged) {
 	f.add(c)
 }
 
-// hasTried reports whether a node has had a change of a kind since the last win. For the node 0, any node counts.
+// hasTried reports whether a node has had a change of a kind since the last win.
 func (f *fold) hasTried(node core.NodeID, kind Kind) bool {
 	last := f.newest.Earlier(func(c *Change) bool {
-		isOfNode := node == 0 || c.Node == node
-		return c.Kind == Wins || c.Kind == kind && isOfNode
+		return c.Kind == Wins || c.Kind == kind && c.Node == node
 	})
 	return last != nil && last.Kind == kind
 }
@@ -168,6 +172,19 @@ func (f *fold) collectWrite(fx core.EntriesAppended) {
 		c.Kind = StoresOwn
 	}
 	f.add(c)
+	if i := slices.IndexFunc(fx.Entries, isLeave); i >= 0 && c.Kind == StoresOwn { // No effect shows what a leader appends by itself.
+		leave := ofEntries(Appends, fx.Node, fx.Entries[i])
+		leave.Term = core.Term(leave.Entry.GetTerm())
+		isTold := func(o *Change) bool { return o.Kind == Appends && o.Term == leave.Term && o.Last == leave.Last }
+		if f.newest.Earlier(isTold) == nil {
+			f.add(leave)
+		}
+	}
+}
+
+// isLeave reports whether an entry, which may be nil, ends a joint configuration.
+func isLeave(e *raftpb.Entry) bool {
+	return e.GetType() == raftpb.EntryConfChangeV2 && len(e.GetData()) == 0
 }
 
 func (f *fold) collectSnapshotSent(fx core.SnapshotProvided) {
@@ -181,7 +198,8 @@ func (f *fold) collectSnapshotSent(fx core.SnapshotProvided) {
 	if f.event.Kind() == core.KindSendSnapshot || c.Peer == 0 {
 		return // The story tells that action.
 	}
-	c.Again = f.newest.Earlier(func(o *Change) bool { return o.Kind == c.Kind && o.Peer == c.Peer && o.Last == c.Last }) != nil
+	last := f.newest.Earlier(func(o *Change) bool { return o.Kind == c.Kind && o.Peer == c.Peer && o.Last == c.Last })
+	c.Again = last != nil && last.Node == c.Node
 	f.add(c)
 }
 
@@ -192,10 +210,23 @@ func (f *fold) collectRead(id core.HandleID, key string) {
 	case 0:
 		return // It is dropped.
 	case id.Node:
+		c.Read = f.readNumber(f.node(leader))
 	default:
 		c.Kind, c.Peer = Forwards, leader
 	}
 	f.add(c)
+}
+
+// readNumber returns a leader's number for the read that it has just got. Reads that wait for its first commit keep their order.
+func (f *fold) readNumber(leader *core.Node) int {
+	if count := leader.ConfirmedReads() + leader.UnconfirmedReads(); count > 0 {
+		return count
+	}
+	last := f.newest.Earlier(func(o *Change) bool { return o.Kind == StartsRead && o.Node == leader.ID() })
+	if last == nil || last.Term != leader.State().Term {
+		return 1
+	}
+	return last.Read + 1
 }
 
 // collectForwardedWrite adds a client's write that has just reached a follower, and is still alive.

@@ -16,10 +16,11 @@ import (
 
 // These are parts of the library's lines.
 const (
-	loggedVote     = "] cast Msg"
-	loggedLease    = "lease is not expired"
-	loggedRefusal  = "rejected MsgApp ["
-	loggedStepBack = "decreased progress of"
+	loggedVote        = "] cast Msg"
+	loggedLease       = "lease is not expired"
+	loggedRefusal     = "rejected MsgApp ["
+	loggedStepBack    = "decreased progress of"
+	loggedOldSnapshot = "ignored snapshot"
 )
 
 func (f *fold) hasLogged(text string) bool {
@@ -34,8 +35,14 @@ func (f *fold) collectMessage(n *core.Node, m *raftpb.Message) {
 	switch m.GetType() {
 	case raftpb.MsgVote, raftpb.MsgPreVote:
 		c.Kind = f.ballotOf(n, m)
-		c.Again = c.Kind >= IgnoresCandidate && f.hasRefused(c)
+		c.Again = c.Kind == IgnoresCandidate && f.hasRefused(c)
 		f.add(c)
+	case raftpb.MsgVoteResp:
+		isTold := func(o *Change) bool { return o.Kind == HearsTooLate && o.Term == c.Term }
+		if own := n.State(); own.Role == core.Candidate && c.Term < own.Term && f.newest.Earlier(isTold) == nil {
+			c.Kind = HearsTooLate
+			f.add(c)
+		}
 	case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgSnap:
 		f.collectFromLeader(c, n, m)
 	case raftpb.MsgAppResp:
@@ -46,7 +53,7 @@ func (f *fold) collectMessage(n *core.Node, m *raftpb.Message) {
 		}
 	case raftpb.MsgReadIndex:
 		if id, isRead := f.arrived.ReadOf(); isRead && n.IsLeader() {
-			c.Kind, c.Request, c.Key = StartsRead, id, f.origin(id).Key
+			c.Kind, c.Request, c.Key, c.Read = StartsRead, id, f.origin(id).Key, f.readNumber(n)
 			f.add(c)
 		}
 	case raftpb.MsgTimeoutNow:
@@ -105,9 +112,7 @@ func (f *fold) collectFromLeader(c Change, n *core.Node, m *raftpb.Message) {
 		if context := m.GetContext(); len(context) == 8 { // raft.readOnly.heartbeatCtx
 			c.Kind, c.Last = ConfirmsLeader, core.Index(binary.LittleEndian.Uint64(context))
 			leader := f.node(c.Peer)
-			members := leader.Membership()
-			isCounted := slices.Contains(members.Voters, c.Node) || slices.Contains(members.Outgoing, c.Node)
-			if isCounted && int(c.Last) > leader.ConfirmedReads() {
+			if hasVote(leader.Membership(), c.Node) && int(c.Last) > leader.ConfirmedReads() {
 				f.addOnce(c)
 			}
 		}
@@ -121,6 +126,10 @@ func (f *fold) collectFromLeader(c Change, n *core.Node, m *raftpb.Message) {
 			f.add(accepted)
 		}
 	}
+}
+
+func hasVote(m core.Membership, id core.NodeID) bool {
+	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
 }
 
 func endsWith(entries []*raftpb.Entry, e *raftpb.Entry) bool {

@@ -65,6 +65,9 @@ func (f *fold) hasSteadyLinks(leader *core.Node) bool {
 	options := leader.Options()
 	slack := core.Time(options.ElectionTick-options.HeartbeatTick) * leader.TickLength()
 	for _, n := range f.cluster.Nodes() {
+		if !n.Up() {
+			continue
+		}
 		var jitter core.Time // of a round trip
 		for _, id := range []core.LinkID{{From: leader.ID(), To: n.ID()}, {From: n.ID(), To: leader.ID()}} {
 			link, isCut, err := f.cluster.Link(id)

@@ -16,6 +16,8 @@ type Stop struct {
 
 	// Unsound reports that Raft's promises may not hold: a disk has lost what it had, or something is already broken.
 	Unsound bool
+	// IsPassing marks a routine step of a new leader's empty entry, other than the last. Free play doesn't pause there.
+	IsPassing bool
 
 	newest *Change
 }
@@ -94,9 +96,34 @@ func IsAt(h *history.History, id history.EventID) bool {
 // Unfinished returns the stop that the untold changes would make if the run ended at an event. It is nil if there are none.
 func Unfinished(h *history.History, id history.EventID) *Stop { return stateAt(h, id).cut(id) }
 
-// Next returns the first stop after the current event that the branch already has, or nil.
-func Next(h *history.History) (next *Stop) {
-	for _, id := range h.Line()[h.Depth(h.At()):] {
+// Answer returns an extra stop for an event that the reader has caused. It returns nil if the event is the subject of a stop anyway.
+func Answer(h *history.History, id history.EventID) *Stop {
+	now, before, mark := stateAt(h, id), stateAt(h, h.Parent(id)), h.Mark(id)
+	isSubject := IsAt(h, id) && now.latest.Subject.Event == id
+	isHeadline := now.subject != nil && now.subject.Event == id && now.subject.Kind.IsHeadline()
+	if isSubject || isHeadline {
+		return nil
+	}
+	s := &Stop{Event: id, Previous: before.latest, Unsound: now.unsound, newest: now.newest}
+	if own := Between(h, h.Parent(id), id); own != nil {
+		s.Subject = own[0].Subject
+		return s
+	}
+	if begun := before.subject; mark.Kind == core.KindReady && begun != nil && begun.Node == mark.Node { // It sends what the node has begun.
+		s.Subject = begun
+		return s
+	}
+	s.Subject = &Change{Kind: Handles, Node: mark.Node, Peer: mark.From(), Term: mark.Term, Event: id, older: now.newest}
+	if mark.Node == 0 {
+		s.Subject.Kind = Aside
+	}
+	s.newest = s.Subject
+	return s
+}
+
+// Next returns the first stop after an event that the branch already has, or nil.
+func Next(h *history.History, after history.EventID) (next *Stop) {
+	for _, id := range h.Line()[h.Depth(after):] {
 		if next != nil && !next.IsReplacedAt(h, id) {
 			break
 		}
@@ -166,6 +193,7 @@ func advance(h *history.History, message *core.Message) any {
 	f.collect(message)
 	if f.subject != nil && !f.waits() {
 		s := f.cut(h.At())
+		s.IsPassing = f.isPassing()
 		if f.continuesAction() {
 			s.Previous = f.latest.Previous
 		}
@@ -193,8 +221,9 @@ func (f *fold) add(c Change) {
 	if c.Term == 0 && c.Node != 0 {
 		c.Term = f.node(c.Node).State().Term
 	}
+	c.IsLearner = c.Node != 0 && !hasVote(f.node(c.Node).Membership(), c.Node)
 	f.newest = &c
-	if f.subject == nil || c.Kind > f.subject.Kind {
+	if f.subject == nil || c.Kind.Rank() > f.subject.Kind.Rank() {
 		f.since = f.cluster.Now()
 	}
 	if c.outranks(f.subject) {

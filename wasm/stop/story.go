@@ -51,7 +51,7 @@ func (f *fold) collectItem(item story.Item, mark history.Mark) {
 	case item.Last.Kind == story.KindSplitVote && !f.hasAdded(Loses): // The next election has already begun.
 		c.Kind = Aside
 	case item.Last.Kind == story.KindSplitVote:
-		c.Kind, c.Node, c.Again = Split, mark.Node, f.hasTried(0, Split)
+		c.Kind, c.Node = Split, mark.Node
 	case item.Last.StuckAt != 0:
 		c.Kind, c.Node = Stuck, item.Last.StuckAt
 		f.holdBack(c)

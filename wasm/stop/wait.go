@@ -18,7 +18,7 @@ func (f *fold) waits() bool {
 		return false
 	case f.subject.Kind.IsHeadline():
 		return f.headlineWaits(limit)
-	case f.subject.Kind < LearnsCommit: // Whatever comes next will tell it, too.
+	case slices.Contains(minor, f.subject.Kind): // Whatever comes next will tell it, too.
 		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.bringsNews)
 	}
 	return f.waveWaits(limit) && f.waveWaits(f.beforeNextDecision(limit))
@@ -84,7 +84,7 @@ func (f *fold) waveWaits(limit core.Time) bool {
 			return isSameRequest && m.To() != s.Node && entryAt(f.node(m.To()), s.Last).GetTerm() != m.Raft.GetLogTerm()
 		})
 	case GetsSnapshot:
-		return isWriting(f.node(s.Node), limit)
+		return !f.hasLogged(loggedOldSnapshot) && isWriting(f.node(s.Node), limit)
 	case Installs:
 		return false
 	}
@@ -192,4 +192,24 @@ func isGrantedVote(m *core.Message) bool {
 
 func asksForVote(m *core.Message) bool {
 	return m.Raft.GetType() == raftpb.MsgVote || m.Raft.GetType() == raftpb.MsgPreVote
+}
+
+// isPassing reports whether only a new leader's empty entry has moved since the election, and its next step is under way.
+func (f *fold) isPassing() bool {
+	s, steps := f.subject, []Kind{StoresOwn, Accepts, Stores, Commits, LearnsCommit, Applies}
+	if !slices.Contains(steps, s.Kind) || slices.ContainsFunc(f.cluster.Nodes(), (*core.Node).DiskHangs) {
+		return false
+	}
+	news := f.newest.Earlier(func(c *Change) bool {
+		if slices.Contains(steps, c.Kind) {
+			return c.First != s.Last || c.Last != s.Last
+		}
+		return c.Kind != Yields && !slices.Contains(minor, c.Kind)
+	})
+	if news == nil || news.Kind != Wins || f.node(news.Node).State().Commit+1 < s.Last {
+		return false
+	}
+	limit := f.cluster.Now() + f.roundTrip()
+	leadsOn := func(m *core.Message) bool { return f.isNewCopy(m) || f.bringsCommit(m) }
+	return f.awaitsNode(limit, isApplying) || f.awaitsMessage(limit, leadsOn)
 }

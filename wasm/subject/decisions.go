@@ -1,26 +1,49 @@
 package subject
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 )
 
-// Deed says what some nodes did. count is their number, and nodes lists their names.
-type Deed func(count int, nodes say.Text) say.Text
+// Deed says what some nodes did, or why, before it is put into words.
+type Deed struct {
+	one, many  say.Text // the templates for a single node and for several; many is "" if one serves both
+	values     []any    // must be comparable
+	namesNodes bool     // the list of nodes comes before the values
+	text       string   // a finished text, in the place of a template
+}
 
 // NewDeed returns a deed whose first value is the list of nodes. one is for a single node, and many for several.
-func NewDeed(one, many say.Text, values ...any) Deed {
-	return func(count int, nodes say.Text) say.Text {
-		return say.Count(count, one, many, append([]any{nodes}, values...)...)
+func NewDeed(one, many say.Text, values ...any) *Deed {
+	return &Deed{one: one, many: many, values: values, namesNodes: true}
+}
+
+// Say puts a deed into words. count is the number of nodes, and nodes lists their names.
+func (d *Deed) Say(count int, nodes say.Text) say.Text {
+	one, many := d.one, d.many
+	switch {
+	case one == "":
+		return d.text
+	case many == "":
+		return say.Fill(one, d.values...)
+	case d.namesNodes:
+		return say.Count(count, one, many, append([]any{nodes}, d.values...)...)
 	}
+	return say.Count(count, one, many, d.values...)
+}
+
+func (d *Deed) equals(o *Deed) bool {
+	return d.one == o.one && d.text == o.text && slices.Equal(d.values, o.values)
 }
 
 // Title says what came of a decision.
-func Title(d *view.Decision) say.Text { return DeedOf(d)(1, d.Node.String()) }
+func Title(d *view.Decision) say.Text { return DeedOf(d).Say(1, d.Node.String()) }
 
 // DeedOf puts a decision into words, for its card and for the list of moves, which names all nodes that decided the same.
-func DeedOf(d *view.Decision) Deed {
+func DeedOf(d *view.Decision) *Deed {
 	decider := d.Decider()
 	switch {
 	case d.Ignored:
@@ -54,24 +77,24 @@ func DeedOf(d *view.Decision) Deed {
 // These deeds also come about without a decision.
 
 // LearnsCommit says that a follower's commit index has advanced.
-func LearnsCommit(index core.Index) Deed {
+func LearnsCommit(index core.Index) *Deed {
 	return NewDeed("{nodes} learns that index {index} is committed", "{nodes} learn that index {index} is committed", index)
 }
 
 // StepsDown says that a leader has become a follower.
-func StepsDown() Deed { return NewDeed("{nodes} steps down", "{nodes} step down") }
+func StepsDown() *Deed { return NewDeed("{nodes} steps down", "{nodes} step down") }
 
 // Follows says who a node's leader is.
-func Follows(leader core.NodeID) Deed {
+func Follows(leader core.NodeID) *Deed {
 	return NewDeed("{nodes} follows {leader}", "{nodes} follow {leader}", leader)
 }
 
 // EntersTerm says that a node's term has advanced.
-func EntersTerm(term core.Term) Deed {
+func EntersTerm(term core.Term) *Deed {
 	return NewDeed("{nodes} enters term {term}", "{nodes} enter term {term}", term)
 }
 
-func voteDeed(isPre, grants bool, candidate core.NodeID) Deed {
+func voteDeed(isPre, grants bool, candidate core.NodeID) *Deed {
 	switch {
 	case isPre && grants:
 		return NewDeed("{nodes} would vote for {candidate}", "{nodes} would vote for {candidate}", candidate)
@@ -83,7 +106,7 @@ func voteDeed(isPre, grants bool, candidate core.NodeID) Deed {
 	return NewDeed("{nodes} refuses to vote for {candidate}", "{nodes} refuse to vote for {candidate}", candidate)
 }
 
-func electionDeed(d *view.Decision) Deed {
+func electionDeed(d *view.Decision) *Deed {
 	switch isPre := d.Kind == view.DecidePreElection; {
 	case isPre && d.Outcome == view.Passed:
 		return NewDeed("{nodes} may campaign", "{nodes} may campaign")
@@ -102,11 +125,11 @@ func electionDeed(d *view.Decision) Deed {
 func entries(n int) say.Text { return say.Count(n, "{n} entry", "{n} entries") }
 
 // appends says that a follower has accepted a number of entries.
-func appends(n int) Deed {
+func appends(n int) *Deed {
 	return NewDeed("{nodes} appends {entries}", "{nodes} append {entries}", entries(n))
 }
 
-func appendDeed(d *view.Decision) Deed {
+func appendDeed(d *view.Decision) *Deed {
 	switch {
 	case d.Decider().Kind == view.CheckUncommitted: // It only reports its own commit index.
 		return NewDeed("{nodes} ignores {sender}’s append request", "{nodes} ignore {sender}’s append request", d.Peer)
@@ -122,7 +145,7 @@ func appendDeed(d *view.Decision) Deed {
 	return NewDeed("{nodes} accepts, and keeps its log", "{nodes} accept, and keep their logs")
 }
 
-func commitDeed(outcome view.Verdict, index core.Index) Deed {
+func commitDeed(outcome view.Verdict, index core.Index) *Deed {
 	switch outcome {
 	case view.Passed:
 		return NewDeed("{nodes} commits index {index}", "{nodes} commit index {index}", index)
@@ -132,7 +155,7 @@ func commitDeed(outcome view.Verdict, index core.Index) Deed {
 	return NewDeed("{nodes} can’t commit index {index} yet", "{nodes} can’t commit index {index} yet", index)
 }
 
-func requestDeed(d *view.Decision) Deed {
+func requestDeed(d *view.Decision) *Deed {
 	switch agrees := d.Outcome == view.Passed; {
 	case d.Kind == view.DecideRead && agrees:
 		return NewDeed("{nodes} may serve the read", "{nodes} may serve the read")
@@ -148,7 +171,7 @@ func requestDeed(d *view.Decision) Deed {
 	return NewDeed("{nodes} refuses the request", "{nodes} refuse the request")
 }
 
-func snapshotDeed(d *view.Decision) Deed {
+func snapshotDeed(d *view.Decision) *Deed {
 	switch {
 	case d.Kind == view.DecideSendSnapshot:
 		return NewDeed("{nodes} sends {follower} its snapshot", "{nodes} send {follower} their snapshots", d.Peer)
@@ -161,7 +184,7 @@ func snapshotDeed(d *view.Decision) Deed {
 }
 
 // roleDeed is for the decisions about who leads and who follows.
-func roleDeed(d *view.Decision) Deed {
+func roleDeed(d *view.Decision) *Deed {
 	switch {
 	case d.Kind == view.DecideHeartbeat:
 		return Follows(d.Peer)

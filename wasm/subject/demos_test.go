@@ -46,7 +46,7 @@ func newLecture(t testing.TB, nodes int, change func(*core.Config)) *lecture {
 func (l *lecture) next() bool {
 	h, from := l.Session.History(), l.Session.History().At()
 	require.NoError(l.t, l.Update(app.Act{ID: action.Next}))
-	return h.At() != from && stop.IsAt(h, h.At())
+	return h.At() != from && l.Session.IsAtStop()
 }
 
 // act runs a command as a button would.
@@ -149,6 +149,11 @@ func TestDemonstrationsReadLikeLessons(t *testing.T) {
 		{"a leader without a majority", "partition 1,2; 6", without(core.RuleMajorityVote)},
 		{"a wall after the copies", "go; propose $L set x 1; 1; !; partition $L,$F; 1", usual},
 		{"a wiped disk", "go; crash $F; !; wipe-disk $F; restart $F; 2", usual},
+		{"a vote and two refusals", "crash 4; partition 1,2; campaign 5; 2; heal; !; campaign 1; 2", usual},
+		{"a pre-candidate that can’t hear its leader", "go; cut $L $F; 2; !; 2", func(c *core.Config) { c.Options.PreVote, c.Options.CheckQuorum = true, true }},
+		{"a slow network", "12", func(c *core.Config) {
+			c.Link.LatencyMin, c.Link.LatencyMax = 200*core.Millisecond, 300*core.Millisecond
+		}},
 		{"a hand-over", "go; !; transfer-leadership from=$L to=$F; 4", usual},
 	} {
 		l := newLecture(t, 5, demo.change)

@@ -16,8 +16,8 @@ import (
 // headline says what some nodes did, which is the same for all of them.
 func (t *teller) headline(group []*act) say.Text {
 	nodes := nodesOf(group)
-	text := t.deed(group[0])(len(nodes), t.who(nodes))
-	if slices.ContainsFunc(group, func(a *act) bool { return !a.Again }) {
+	text := t.deed(group[0]).Say(len(nodes), t.who(nodes))
+	if slices.ContainsFunc(group, func(a *act) bool { return !a.Again || t.rivalsOf(a) != nil }) {
 		return text
 	}
 	// Translators: {event} is a headline, such as "S2 times out and asks for votes".
@@ -25,22 +25,53 @@ func (t *teller) headline(group []*act) say.Text {
 }
 
 // fixed returns a deed that reads the same for any nodes.
-func fixed(template say.Text, values ...any) Deed { return finished(say.Fill(template, values...)) }
+func fixed(template say.Text, values ...any) *Deed { return &Deed{one: template, values: values} }
 
-// finished is like fixed, for a finished text.
-func finished(text string) Deed { return func(int, say.Text) say.Text { return text } }
+// Finished returns a deed whose text is already complete.
+func Finished(text string) *Deed { return &Deed{text: text} }
 
 // deed returns what an act is. It must do without the act's cause, which only the subject has.
-func (t *teller) deed(a *act) Deed {
-	for _, describe := range [...]func(*act) Deed{t.electionDeed, t.logDeed, t.requestDeed} {
+func (t *teller) deed(a *act) *Deed {
+	for _, describe := range [...]func(*act) *Deed{t.electionDeed, t.logDeed, t.requestDeed} {
 		if deed := describe(a); deed != nil {
 			return deed
 		}
 	}
+	if a.Item == nil {
+		return t.handlingDeed(a)
+	}
 	if a.Item.VoteChanged { // The name of its property, Monotonic Term, suggests that a term went back.
 		return fixed("A node has changed its vote")
 	}
-	return finished(cmp.Or(t.ownPart(a), a.Item.Last.Text, a.Item.Text))
+	return Finished(cmp.Or(t.ownPart(a), a.Item.Last.Text, a.Item.Text))
+}
+
+// handlingDeed tells an event that has a stop only because the reader has caused it.
+func (t *teller) handlingDeed(a *act) *Deed {
+	switch mark := t.history.Mark(a.Event); {
+	case mark.Lost:
+		return fixed("{sender}’s message doesn’t reach {node}", a.Peer, mark.To)
+	case isLateAppend(a.decision):
+		return fixed("{node} ignores the late append: it has these entries already", a.Node)
+	case a.decision != nil && a.decision.Node == a.Node:
+		return DeedOf(a.decision)
+	case a.Node == 0:
+		return fixed("No node changes")
+	case a.Peer != 0 && a.Peer != a.Node:
+		return fixed("{node} receives {sender}’s message", a.Node, a.Peer)
+	}
+	return fixed("{node} carries on", a.Node)
+}
+
+// isLateAppend reports whether a decision, which may be nil, is about a request that has only entries that the node holds.
+func isLateAppend(d *view.Decision) bool {
+	if d == nil || d.Kind != view.DecideAppend || d.Message.Entries == 0 {
+		return false
+	}
+	if c := d.Decider(); c.Kind == view.CheckUncommitted {
+		return d.Message.Index+core.Index(d.Message.Entries) <= c.Right.Index
+	}
+	return d.Outcome == view.Passed && d.Appended+d.Deleted == 0
 }
 
 // ownPart tells a crash or a restart that the story lumps together with those of earlier stops. For any other act, it returns "".
@@ -58,10 +89,10 @@ func (t *teller) ownPart(a *act) say.Text {
 	return ""
 }
 
-func (t *teller) electionDeed(a *act) Deed {
+func (t *teller) electionDeed(a *act) *Deed {
 	switch a.Kind {
 	case stop.Begins:
-		return finished(say.Count(len(t.frame.Nodes), "{n} node starts", "{n} nodes start"))
+		return Finished(say.Count(len(t.frame.Nodes), "{n} node starts", "{n} nodes start"))
 	case stop.Campaigns:
 		if kind := t.history.Mark(a.Event).Kind; kind != core.KindTick && kind != core.KindCampaign {
 			return NewDeed("{nodes} asks for votes in term {term}", "{nodes} ask for votes in term {term}", a.Term)
@@ -82,6 +113,8 @@ func (t *teller) electionDeed(a *act) Deed {
 		return voteDeed(true, true, a.Peer)
 	case stop.Wins:
 		return NewDeed("{nodes} wins term {term}", "{nodes} win term {term}", a.Term)
+	case stop.HearsTooLate:
+		return fixed("{voter}’s answer reaches {candidate} too late", a.Peer, a.Node)
 	case stop.Loses:
 		return NewDeed("{nodes} gives up", "{nodes} give up")
 	case stop.Yields:
@@ -104,7 +137,7 @@ func (t *teller) electionDeed(a *act) Deed {
 	return nil
 }
 
-func (t *teller) logDeed(a *act) Deed {
+func (t *teller) logDeed(a *act) *Deed {
 	switch a.Kind {
 	case stop.Accepts:
 		return NewDeed("{nodes} receives {entries}", "{nodes} receive {entries}", a.entries())
@@ -130,6 +163,8 @@ func (t *teller) logDeed(a *act) Deed {
 		return LearnsCommit(a.Last)
 	case stop.Applies, stop.Reconfigures:
 		return NewDeed("{nodes} applies {entries}", "{nodes} apply {entries}", a.entries())
+	case stop.LeavesJoint:
+		return fixed("{leader} leaves the joint configuration", a.Node)
 	case stop.Skips:
 		return NewDeed("{nodes} skips {entries}", "{nodes} skip {entries}", a.entries())
 	case stop.TakesSnapshot:
@@ -149,7 +184,7 @@ func (t *teller) logDeed(a *act) Deed {
 	return nil
 }
 
-func (t *teller) requestDeed(a *act) Deed {
+func (t *teller) requestDeed(a *act) *Deed {
 	switch a.Kind {
 	case stop.Appends:
 		if t.hasSent(a) {
@@ -166,7 +201,7 @@ func (t *teller) requestDeed(a *act) Deed {
 	case stop.StartsRead:
 		return fixed("{leader} gets a read of {key}", a.Node, userText(a.Key))
 	case stop.ConfirmsLeader:
-		return NewDeed("{nodes} confirms that {leader} leads", "{nodes} confirm that {leader} leads", a.Peer)
+		return NewDeed("{nodes} answers {leader}’s heartbeat", "{nodes} answer {leader}’s heartbeat", a.Peer)
 	case stop.ConfirmsRead:
 		return fixed("{leader} confirms the read", a.Node)
 	case stop.AnswersRead:
@@ -195,7 +230,7 @@ func (t *teller) requestDeed(a *act) Deed {
 	return nil
 }
 
-func (t *teller) readDeed(a *act) Deed {
+func (t *teller) readDeed(a *act) *Deed {
 	if a.count > 1 {
 		return fixed("{node} answers {count} reads", a.Node, a.count)
 	}

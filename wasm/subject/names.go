@@ -126,7 +126,7 @@ const (
 // topic returns what an act is a part of, and where to read about that. If the source is empty, that of the event is better.
 func (t *teller) topic(a *act) (topic, source say.Text) {
 	switch a.Kind {
-	case stop.Campaigns, stop.Wins, stop.Yields:
+	case stop.Campaigns, stop.Wins, stop.Yields, stop.HearsTooLate:
 		return say.Fill("The election of term {term}", a.Term), onElections
 	case stop.Votes, stop.VotesLate, stop.RefusesVote, stop.RefusesSecondVote, stop.RefusesLate:
 		return say.Fill("The election of term {term}", a.Term), ""

@@ -49,7 +49,7 @@ func (s *Subject) Indexes() (indexes []core.Index) {
 		indexes = append(indexes, c.Index)
 	}
 	switch c := s.Stop.Subject; c.Kind {
-	case stop.Applies, stop.Skips, stop.Reconfigures, stop.Answers, stop.TakesSnapshot, stop.SendsSnapshot, stop.GetsSnapshot, stop.Installs:
+	case stop.Applies, stop.Skips, stop.Reconfigures, stop.LeavesJoint, stop.Answers, stop.TakesSnapshot, stop.SendsSnapshot, stop.GetsSnapshot, stop.Installs:
 		indexes = append(indexes, c.Last)
 	}
 	return indexes

@@ -58,7 +58,7 @@ func newImproviser(t *testing.T, seed uint64) *improviser {
 	}
 	if hasFaults {
 		actions = append(actions, "crash $L", "crash $A", "restart $A; restart $B", "partition $L,$A", "cut $A $B", "heal", "campaign $A",
-			"pause $A", "resume $A; resume $B", "hostility rough for=500ms", "chaos", "chaos")
+			"pause $A", "resume $A; resume $B", "hostility rough for=500ms", "chaos", "chaos", "deliver", "deliver")
 	}
 	return &improviser{l, random, actions}
 }
@@ -78,8 +78,35 @@ func (p *improviser) improvise() {
 			e, _ := schedule.Chaos(p.Session.History().Cluster(), p.random.Uint64(), 1)
 			line = e.String()
 		}
+		if line == "deliver" {
+			if len(f.Messages) == 0 {
+				return
+			}
+			line = core.Deliver{Msg: f.Messages[p.random.IntN(len(f.Messages))].ID}.String()
+		}
+		from := p.Session.History().At()
 		_, panicked := errors.AsType[*transaction.Panic](p.act(line))
 		require.False(p.t, panicked, line)
+		if p.Session.History().At() != from {
+			require.True(p.t, p.Session.IsAtStop(), "%s has no stop", line)
+			mayContinue := strings.HasPrefix(line, "process-ready")
+			require.True(p.t, mayContinue || p.Cards.Subject().Stop.Subject.Event > from, "%s has the stop of something earlier", line)
+			p.checkSubject()
+		}
+	}
+}
+
+// checkCause checks that a stop's cause has its term, and that it is about the same request.
+func checkCause(t testing.TB, s *subject.Subject) {
+	c, cause := s.Stop.Subject, s.Cause
+	require.Equal(t, c.Term, cause.Term, s.Headline)
+	if c.Kind == stop.AnswersRead && cause.Kind == stop.ConfirmsRead { // One confirmation serves all the reads that it covers.
+		start := cause.Earlier(func(o *stop.Change) bool { return o.Kind == stop.StartsRead && o.Request == c.Request })
+		require.NotNil(t, start, s.Headline)
+		require.Equal(t, cause.Node, start.Node, s.Headline)
+		require.GreaterOrEqual(t, int(cause.Last), start.Read, s.Headline)
+	} else if c.Request.Node != 0 {
+		require.Equal(t, c.Request, cause.Request, s.Headline)
 	}
 }
 
@@ -101,6 +128,7 @@ var codes = regexp.MustCompile(`@\w+/\d|\b[lvr]\d\b|\d/\d|\bS0\b|[{}]|Msg[A-Z]| 
 func (p *improviser) checkSubject() {
 	s := p.Cards.Subject()
 	require.Equal(p.t, p.Session.History().At(), s.Stop.Event)
+	checkCause(p.t, s)
 	require.NotEmpty(p.t, s.Headline)
 	require.NotEmpty(p.t, s.Sentence)
 	require.NotRegexp(p.t, codes, s.Headline+" "+s.Sentence)
@@ -140,7 +168,7 @@ var aspects = map[string]struct {
 	"commit":     {func(n *core.Node) any { return n.State().Commit }, []stop.Kind{stop.Commits, stop.LearnsCommit}},
 	"applied":    {func(n *core.Node) any { return n.Applied() }, []stop.Kind{stop.Applies, stop.Skips, stop.Installs}},
 	"snapshot":   {func(n *core.Node) any { return n.Disk().SnapshotIndex() }, []stop.Kind{stop.TakesSnapshot, stop.Installs}},
-	"membership": {func(n *core.Node) any { return fmt.Sprint(n.Membership()) }, []stop.Kind{stop.Reconfigures, stop.GetsSnapshot, stop.Installs}},
+	"membership": {func(n *core.Node) any { return fmt.Sprint(n.Membership()) }, []stop.Kind{stop.Reconfigures, stop.LeavesJoint, stop.GetsSnapshot, stop.Installs}},
 	"stored log": {
 		func(n *core.Node) any { return fmt.Sprint(n.Disk().LogState()) },
 		[]stop.Kind{stop.Stores, stop.StoresOwn, stop.Overwrites, stop.Installs, stop.Compacts},
@@ -167,7 +195,7 @@ func checkNothingIsUntold(t *testing.T, h *history.History, stops []*stop.Stop) 
 			for name, aspect := range aspects {
 				key, now := [2]any{n.ID(), name}, aspect.of(n)
 				tells := func(c *stop.Change) bool {
-					return stopsOrStarts && c.Kind >= stop.Action || c.Node == n.ID() && slices.Contains(aspect.kinds, c.Kind)
+					return stopsOrStarts && c.Kind.Rank() >= stop.Action.Rank() || c.Node == n.ID() && slices.Contains(aspect.kinds, c.Kind)
 				}
 				if was, known := last[key]; known && was != now {
 					require.True(t, slices.ContainsFunc(told[id], tells), "%v changes the %s of %v", h.Event(id), name, n.ID())
@@ -183,7 +211,7 @@ func (p *improviser) checkRetracing(seen map[history.EventID]string) {
 	h := p.Session.History()
 	var way []history.EventID
 	for h.Depth(h.At()) > 1 {
-		if stop.IsAt(h, h.At()) {
+		if stop.IsAt(h, h.At()) || way != nil {
 			way = append(way, h.At())
 		}
 		require.NoError(p.t, p.Update(app.Act{ID: action.Back}))
@@ -249,6 +277,7 @@ func TestEveryStopOfAChaoticRunIsTold(t *testing.T) {
 			require.NoError(t, h.Seek(s.Event))
 			told, err := subject.Tell(h, s, moments)
 			require.NoError(t, err)
+			checkCause(t, told)
 			assert.NotRegexp(t, codes, told.Headline+" "+told.Sentence, "seed %d", seed)
 		}
 	}

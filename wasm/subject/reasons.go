@@ -10,7 +10,7 @@ import (
 )
 
 // reason returns the sentence that says why an act happened. An empty one leaves that to the event's own explanation.
-func (t *teller) reason(a *act) Deed {
+func (t *teller) reason(a *act) *Deed {
 	if a.Item != nil && a.Kind != stop.Split {
 		return t.storyReason(a)
 	}
@@ -20,42 +20,40 @@ func (t *teller) reason(a *act) Deed {
 	if ignoresRule && !hasOwnReason {
 		return ruleIsOff(ignored.Rule)
 	}
-	for _, explain := range [...]func(*act) Deed{t.electionReason, t.logReason, t.snapshotReason, t.requestReason} {
+	for _, explain := range [...]func(*act) *Deed{t.electionReason, t.logReason, t.snapshotReason, t.requestReason} {
 		if reason := explain(a); reason != nil {
 			return reason
 		}
 	}
-	return finished("")
+	return Finished("")
 }
 
 // because returns a reason for one node and for several, which it doesn't name.
-func because(one, many say.Text, values ...any) Deed {
-	return func(count int, _ say.Text) say.Text { return say.Count(count, one, many, values...) }
+func because(one, many say.Text, values ...any) *Deed {
+	return &Deed{one: one, many: many, values: values}
 }
 
-func asSentence(clause say.Text) Deed {
+func asSentence(clause say.Text) *Deed {
 	if clause == "" {
-		return finished("")
+		return Finished("")
 	}
 	return fixed("{text}.", say.Capitalise(clause))
 }
 
-func (t *teller) storyReason(a *act) Deed {
+func (t *teller) storyReason(a *act) *Deed {
 	switch {
 	case a.Kind == stop.Action:
 		return t.actionReason(a)
 	case a.isViolation() && breaches[a.Item.Last.Property] != "":
-		return finished(breaches[a.Item.Last.Property])
+		return Finished(breaches[a.Item.Last.Property])
 	case a.Kind == stop.Broken && !a.isViolation() && a.moment.Effects.First(core.KindNodePanicked) != nil:
 		return fixed("It ran into a state that must never occur, so it stops rather than go on with wrong data.")
 	case a.Kind == stop.Finding && a.removesLeader():
-		return fixed("Without StepDownOnRemoval, it goes on sending heartbeats, so nobody else is elected until it is shut down.")
+		return fixed("Without StepDownOnRemoval, it goes on sending heartbeats, and a follower that gets them doesn’t time out.")
 	case a.Item.Last.Cause != "":
 		return asSentence(a.Item.Last.Cause)
-	case a.Key != "":
-		return fixed("No node keeps the read any more, so its client has to ask again.")
 	case a.Request.Node != 0:
-		return fixed("Its client has had no answer.")
+		return fixed("The client has had no answer to this attempt.")
 	}
 	return asSentence(a.Item.Cause)
 }
@@ -67,19 +65,19 @@ func (a *act) removesLeader() bool {
 }
 
 // actionReason says what the most common actions mean for the cluster.
-func (t *teller) actionReason(a *act) Deed {
+func (t *teller) actionReason(a *act) *Deed {
 	events := a.Item.LastEvent - a.Item.Event + 1
 	if t.ownPart(a) != "" {
 		events = 1
 	}
-	counted := func(one, many say.Text) Deed { return finished(say.Count(events, one, many)) }
+	counted := func(one, many say.Text) *Deed { return Finished(say.Count(events, one, many)) }
 	switch e := a.moment.Event.(type) {
 	case core.Crash:
 		switch {
 		case e.How == core.CrashTorn:
 			return fixed("{node} was in the middle of a write, so its disk may hold only a part of that.", e.Node)
 		case events == 1 && IsRemovedLeader(a.was()):
-			return fixed("It was removed but still led. Now its heartbeats stop, so the others can elect a leader.")
+			return fixed("It was removed but still led. Now its heartbeats stop.")
 		case events == 1 && leads(a.was()) && len(t.frame.Nodes) > 1:
 			return fixed("It led term {term}, and its followers can only notice when the heartbeats stop coming.", a.was().Term)
 		}
@@ -119,10 +117,10 @@ func (t *teller) actionReason(a *act) Deed {
 		}
 		return fixed("The node whose timer runs out first gets to ask for votes first.")
 	}
-	return finished("")
+	return Finished("")
 }
 
-func (t *teller) requestReason(a *act) Deed {
+func (t *teller) requestReason(a *act) *Deed {
 	switch a.Kind {
 	case stop.Appends:
 		return t.appendReason(a)
@@ -136,6 +134,9 @@ func (t *teller) requestReason(a *act) Deed {
 	case stop.StartsRead:
 		return startReason(a)
 	case stop.ConfirmsLeader:
+		if leader := t.node(a.Peer); !leads(leader) || leader.Term != a.Term {
+			return fixed("The heartbeat is late: {leader} sent it for a read, but no longer leads term {term}.", a.Peer, a.Term)
+		}
 		return because("It is still in term {term}, so it answers the heartbeat that {leader} sent for the read.",
 			"They are still in term {term}, so they answer the heartbeat that {leader} sent for the read.", a.Term, a.Peer)
 	case stop.ConfirmsRead:
@@ -143,41 +144,46 @@ func (t *teller) requestReason(a *act) Deed {
 	case stop.AnswersRead:
 		switch a.cause.Kind {
 		case stop.ConfirmsRead:
-			return fixed("A majority has confirmed that {leader} still leads, so it can answer from its own state machine.", a.Node)
+			return fixed("A majority confirmed {leader} as leader after the read came in, so it can answer from its own state machine.", a.Node)
 		case stop.StartsRead:
 			return startReason(a)
+		}
+		if start := startOf(&a.Change); start == nil || start.Kind != stop.Forwards {
+			return fixed("It has applied the log as far as the read requires.")
 		}
 		return fixed("The leader has told {node} its commit index, and {node} has applied that much.", a.Node)
 	case stop.Answers:
 		return t.answerReason(a)
 	case stop.ReportsFailure:
 		if !a.isRefusedChange() {
-			return fixed("The entry at index {index} was overwritten by one that is now committed, so it will never take effect.", a.Last)
+			return fixed("The entry at index {index} was overwritten by one that is now committed, so this attempt has failed.", a.Last)
 		}
-		return fixed("Only a blank was committed at index {index}, because the leader had refused the change.", a.Last)
+		return fixed("The leader had refused the change, and appended only a blank at index {index}.", a.Last)
 	}
 	return nil
 }
 
-func (t *teller) appendReason(a *act) Deed {
+func (t *teller) appendReason(a *act) *Deed {
 	switch {
 	case a.isRefusedChange():
 		return fixed("An empty entry stands in for a change that was refused.")
+	case a.Request.Node == 0:
+		return fixed("It has applied the joint configuration, so it adds the change that ends it, without being asked.")
 	case isAlone(t.node(a.Node)):
 		return fixed("It is the only voter, so the client waits only for its disk.")
-	case t.node(a.Node).Standing != view.StandingVoter:
-		return fixed("{leader} leads without a vote, so its own copy doesn’t count, and the client waits for a majority of the voters.", a.Node)
+	case !countsVoteOf(t.node(a.Node), a.Node):
+		return fixed("{leader} leads without a vote, so its own copy doesn’t count.", a.Node)
 	case a.hasEntryOfKind(view.KindConfiguration):
 		return fixed("A membership change goes through the log like a write, and in this library it takes effect only when it is applied.")
 	}
-	return fixed("One copy could be lost with {leader}, so the client waits until a majority has the entry.", a.Node)
+	return fixed("One copy could be lost with {leader}, so Raft makes the client wait until a majority has the entry.", a.Node)
 }
 
 func isAlone(n *view.Node) bool {
 	return n.Membership.IsQuorum(func(id core.NodeID) bool { return id == n.ID })
 }
 
-func dropReason(c view.Check) Deed {
+func dropReason(c view.Check) *Deed {
 	switch c.Kind {
 	case view.CheckLeaderKnown:
 		return fixed("It knows no leader that it could pass the request on to.")
@@ -194,10 +200,12 @@ func dropReason(c view.Check) Deed {
 }
 
 // startReason says what a leader makes of a read that has just come in.
-func startReason(a *act) Deed {
+func startReason(a *act) *Deed {
 	switch n := a.was(); {
-	case len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0:
-		return fixed("There is only one voter, so it needn’t ask anybody whether it still leads.")
+	case a.decider().Kind == view.CheckSingleVoter && !isAlone(n):
+		return fixed("The only voter is {voter}, so {leader} ought to ask it. The library wrongly asks nobody.", a.decider().Holder, a.Node)
+	case isAlone(n) && len(n.Membership.Outgoing) == 0:
+		return fixed("It is the only voter, so it needn’t ask anybody whether it still leads.")
 	case a.Kind == stop.StartsRead && a.decider().Kind == view.CheckTermCommit:
 		return fixed("It has yet to commit an entry of its own term, so it can’t know how much is committed, and the read waits.")
 	case n.LeaseReads:
@@ -208,30 +216,30 @@ func startReason(a *act) Deed {
 	return fixed("Another node might lead by now, so {leader} first asks a majority whether they still follow it.", a.Node)
 }
 
-func ruleIsOff(r core.Rule) Deed {
+func ruleIsOff(r core.Rule) *Deed {
 	return fixed("The rule “{rule}” is off, so {consequence}.", r.Title(), r.Without())
 }
 
-func (t *teller) answerReason(a *act) Deed {
+func (t *teller) answerReason(a *act) *Deed {
 	switch n := t.node(a.Node); {
 	case a.count == 1 && t.isSkipped(a):
 		return skipReason()
 	case a.count == 1 && a.hasEntryOfKind(view.KindConfiguration):
 		return t.membershipReason(a)
 	case !leads(n):
-		return fixed("The client asked {node}, so it had to wait until {node} had heard of the commit and applied the entry.", a.Node)
+		return fixed("The client asked {node}, which answers only once it has applied the entry itself.", a.Node)
 	case t.isSound() && !isAlone(n):
 		return fixed("A committed entry can’t be lost, so {leader} needn’t wait for the followers to apply it.", a.Node)
 	}
 	return fixed("It has committed the entry, so its state machine may carry out the request.")
 }
 
-func skipReason() Deed {
+func skipReason() *Deed {
 	return fixed("An earlier entry already had this client’s request number or a higher one, so this one isn’t carried out.")
 }
 
 // membershipReason says what has come of the change that an act applies.
-func (t *teller) membershipReason(a *act) Deed {
+func (t *teller) membershipReason(a *act) *Deed {
 	m := t.moments[a.Event]
 	was := core.Membership(m.Before.Nodes[a.Node-1].Membership)
 	now := was
@@ -246,12 +254,14 @@ func (t *teller) membershipReason(a *act) Deed {
 		return fixed("Both the old and the new voters must now agree, until a second change, which the leader adds by itself, ends that.")
 	case now.Joint():
 		return fixed("A node that has applied this change needs two majorities: one of the old voters, and one of the new.")
-	case !hasSameVoters, was.Joint():
-		return finished(say.Count(len(now.Voters),
+	case was.Joint():
+		return fixed("A node that has applied this change has left the joint configuration, and needs only a majority of the new voters.")
+	case !hasSameVoters:
+		return Finished(say.Count(len(now.Voters),
 			"The change takes effect on each node as it applies it, and leaves {n} voter.",
 			"The change takes effect on each node as it applies it, and then there are {n} voters."))
 	case slices.Equal(was.Learners, now.Learners):
 		return fixed("That was already so, and the members stay as they were.")
 	}
-	return fixed("A learner gets the log but has no vote, so the majority stays the same.")
+	return fixed("Only the learners change, and they have no vote, so the majority stays the same.")
 }

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/stop"
 )
 
-func (t *teller) electionReason(a *act) Deed {
+func (t *teller) electionReason(a *act) *Deed {
 	switch a.Kind {
 	case stop.Begins:
 		return fixed("Every node starts as a follower, and nobody leads until an election timer has run out.")
@@ -32,6 +32,8 @@ func (t *teller) electionReason(a *act) Deed {
 			return fixed("Too many voters have refused {candidate}, among them {voter}, which compared their logs and preferred its own.", a.Node, r.Node)
 		}
 		return because("So many voters have refused that it can’t get a majority any more.", "So many voters have refused that they can’t get a majority any more.")
+	case stop.HearsTooLate:
+		return fixed("{candidate} timed out again before its request and the answer had crossed the network, so its votes of term {term} no longer count.", a.Node, a.Term)
 	case stop.Split:
 		return fixed("Each node has only one vote, and no candidate got a majority, so it takes another election.")
 	case stop.LacksVotes:
@@ -50,10 +52,10 @@ func (t *teller) electionReason(a *act) Deed {
 	return nil
 }
 
-func (t *teller) campaignReason(a *act) Deed {
+func (t *teller) campaignReason(a *act) *Deed {
 	switch was, m := a.was(), a.moment.message(); {
 	case m != nil && is(m, raftpb.MsgTimeoutNow):
-		return fixed("{leader} is handing over, and has told it not to wait for its timer.", a.Peer)
+		return fixed("{leader} has told it to take over without waiting for its timer.", a.Peer)
 	case was.Role == core.PreCandidate.String():
 		return fixed("Enough nodes said that they would vote for it, so it starts the real election.")
 	case a.moment.Event.Kind() == core.KindCampaign:
@@ -72,7 +74,7 @@ func (t *teller) campaignReason(a *act) Deed {
 		"Their timers ran out while they knew no leader, so each starts term {term} and votes for itself.", a.Term)
 }
 
-func (t *teller) winReason(a *act) Deed {
+func (t *teller) winReason(a *act) *Deed {
 	campaign := a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.Campaigns && o.Node == a.Node && o.Term == a.Term })
 	switch {
 	case a.Peer == 0:
@@ -85,7 +87,7 @@ func (t *teller) winReason(a *act) Deed {
 
 func isSplitVote(a *act) bool { return a.Item != nil && a.Item.Last.Kind == story.KindSplitVote }
 
-func grantReason(a *act) Deed {
+func grantReason(a *act) *Deed {
 	switch was := a.was(); {
 	case a.decision == nil:
 		return nil
@@ -101,7 +103,7 @@ func grantReason(a *act) Deed {
 		"They hadn’t voted in term {term} yet, and the candidate’s log is at least as up to date as theirs.", a.Term)
 }
 
-func (t *teller) refusalReason(a *act) Deed {
+func (t *teller) refusalReason(a *act) *Deed {
 	switch c := a.decider(); c.Kind {
 	case view.CheckTerm:
 		return NewDeed("{nodes} is already in term {term}, and the message is from term {earlier}.",
@@ -114,7 +116,7 @@ func (t *teller) refusalReason(a *act) Deed {
 		return NewDeed("{nodes} has already voted in term {term}, and a node has only one vote in each term.",
 			"{nodes} have already voted in term {term}, and a node has only one vote in each term.", c.Left.Term)
 	case view.CheckNoLeader:
-		return fixed("{leader} already leads term {term}.", c.Holder, c.Left.Term)
+		return NewDeed("{nodes} already knows {leader} as the leader of term {term}.", "{nodes} already know {leader} as the leader of term {term}.", c.Holder, c.Left.Term)
 	case view.CheckLease:
 		return fixed("With CheckQuorum, a node doesn’t listen to candidates while it still trusts its leader, {leader}.", c.Holder)
 	case view.CheckLastTerm:
@@ -151,9 +153,9 @@ func (t *teller) rivalsOf(a *act) (rivals []core.NodeID) {
 	return rivals
 }
 
-func (t *teller) lackReason(a *act) Deed {
+func (t *teller) lackReason(a *act) *Deed {
 	if rivals := t.rivalsOf(a); rivals != nil {
-		return fixed("{candidates} share the votes of term {term}, so nobody wins until a timer runs out again.", names(rivals), a.Term)
+		return fixed("{candidates} share the votes of term {term}, and none of them has a majority.", names(rivals), a.Term)
 	}
 	count := t.countOf(a).In(t.frame)
 	if count == nil {
@@ -167,14 +169,14 @@ func (t *teller) lackReason(a *act) Deed {
 	case slices.Contains(silent, a.Node):
 		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
 	case len(tally.Refused) > 0:
-		return fixed("{refusers} said no, and no answer is coming from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
+		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
 	case n.Role == core.PreCandidate.String():
-		return fixed("No answer is coming from {others}, so it starts no election, and stays in term {term}.", say.Alternatives(namesOf(silent)), n.Term)
+		return fixed("No answer has come from {others}, so it starts no election, and stays in term {term}.", say.Alternatives(namesOf(silent)), n.Term)
 	}
-	return fixed("No answer is coming from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
+	return fixed("No answer has come from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
 }
 
-func (t *teller) stepDownReason(a *act) Deed {
+func (t *teller) stepDownReason(a *act) *Deed {
 	switch {
 	case a.Term > a.was().Term:
 		return fixed("A message from {sender} carries term {term}, so {leader} knows that term {earlier} is over.", a.Peer, a.Term, a.Node, a.was().Term)

@@ -2,14 +2,13 @@ package subject
 
 import (
 	"cmp"
-	"slices"
 
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/stop"
 )
 
-func (t *teller) logReason(a *act) Deed {
+func (t *teller) logReason(a *act) *Deed {
 	switch a.Kind {
 	case stop.Accepts:
 		return fixed("The log has grown only in memory so far, and an acknowledgement must wait for the disk.")
@@ -19,7 +18,7 @@ func (t *teller) logReason(a *act) Deed {
 		return t.storeReason(a)
 	case stop.Overwrites:
 		if c := a.decider(); c.Kind == view.CheckConflict {
-			return fixed("The entry there was from term {old}, but {leader} has one from term {term}, and the leader’s log wins.", c.Right.Term, a.cause.Peer, c.Left.Term)
+			return fixed("The entry there was from term {old}, but {leader} sent one from term {term}, and the leader’s log wins.", c.Right.Term, a.cause.Peer, c.Left.Term)
 		}
 	case stop.RefusesAppend:
 		return mismatchReason(a)
@@ -37,7 +36,7 @@ func (t *teller) logReason(a *act) Deed {
 		return applyReason(a)
 	case stop.Skips:
 		return skipReason()
-	case stop.Reconfigures:
+	case stop.Reconfigures, stop.LeavesJoint:
 		if a.moment.Event.Kind() == core.KindRestart {
 			return applyReason(a)
 		}
@@ -46,7 +45,7 @@ func (t *teller) logReason(a *act) Deed {
 	return nil
 }
 
-func (t *teller) storeReason(a *act) Deed {
+func (t *teller) storeReason(a *act) *Deed {
 	isReplaced := a.cause.Last == a.Last && a.cause.Entry.GetTerm() != a.Entry.GetTerm()
 	if a.cause.Kind != stop.Accepts || isReplaced {
 		return fixed("Its disk has finished a write that began earlier.")
@@ -57,7 +56,7 @@ func (t *teller) storeReason(a *act) Deed {
 	case leader.Commit >= a.Last:
 		return because("{leader} has already committed that far, so this follower is only catching up.",
 			"{leader} has already committed that far, so these followers are only catching up.", leader.ID)
-	case !slices.Contains(leader.Membership.Voters, a.Node) && !slices.Contains(leader.Membership.Outgoing, a.Node):
+	case !countsVoteOf(leader, a.Node):
 		return fixed("A node without a vote gets the log too, but its copy doesn’t count towards a majority.")
 	case !t.isSound():
 		return fixed("{leader} counts a copy once it has the acknowledgement.", leader.ID)
@@ -67,7 +66,7 @@ func (t *teller) storeReason(a *act) Deed {
 	}
 }
 
-func mismatchReason(a *act) Deed {
+func mismatchReason(a *act) *Deed {
 	switch c := a.decider(); {
 	case c.Kind != view.CheckPrevious:
 		return nil
@@ -82,15 +81,15 @@ func mismatchReason(a *act) Deed {
 	}
 }
 
-func stepBackReason(a *act) Deed {
+func stepBackReason(a *act) *Deed {
 	wasProbing := ProgressOf(a.was(), a.Peer).State == "StateProbe" // Otherwise the library ignores the hint, and goes back to Match.
 	if wasProbing && a.nextIndex() < a.Last {
-		return fixed("{follower} lacks {leader}’s entry at index {index}, and its refusal hints where the logs may match, so {leader} jumps there.", a.Peer, a.Node, a.Last)
+		return fixed("{follower} said that it lacks {leader}’s entry at index {index}, and hinted where the logs may match, so {leader} jumps there.", a.Peer, a.Node, a.Last)
 	}
 	return fixed("{follower} said that it lacks {leader}’s entry at index {index}, so {leader} sends its log again, from further back.", a.Peer, a.Node, a.Last)
 }
 
-func (t *teller) commitReason(a *act) Deed {
+func (t *teller) commitReason(a *act) *Deed {
 	switch holder := cmp.Or(a.Peer, a.Node); {
 	case a.moment.Effects.First(core.KindMembershipChanged) != nil:
 		return fixed("The voters have changed, and the copies that it has counted are now a majority.")
@@ -111,7 +110,7 @@ func (t *teller) commitReason(a *act) Deed {
 	}
 }
 
-func applyReason(a *act) Deed {
+func applyReason(a *act) *Deed {
 	switch {
 	case a.moment.Event.Kind() == core.KindRestart:
 		return fixed("After a restart, the state machine catches up by replaying the committed entries from the disk.")
@@ -122,7 +121,7 @@ func applyReason(a *act) Deed {
 		"{leader} has told them that index {index} is committed, so they may apply the log that far.", a.cause.Peer, a.Last)
 }
 
-func (t *teller) snapshotReason(a *act) Deed {
+func (t *teller) snapshotReason(a *act) *Deed {
 	switch c := a.decider(); a.Kind {
 	case stop.TakesSnapshot:
 		return fixed("It saves its state machine as of index {index}, so it may now compact its log up to there.", a.Last)
@@ -130,12 +129,15 @@ func (t *teller) snapshotReason(a *act) Deed {
 		return fixed("It discards the entries up to index {index}, so it can only pass them on as a snapshot.", a.Last)
 	case stop.SendsSnapshot:
 		if c.Kind == view.CheckKept {
-			return fixed("{follower} needs index {index}, which {leader} has compacted away, so the entries will resume after the snapshot.", a.Peer, c.Left.Index, a.Node)
+			return fixed("The next entry to send to {follower} is at index {index}, which {leader} has compacted away.", a.Peer, c.Left.Index, a.Node)
 		}
 		return fixed("It has compacted the entries that it would have to send next.")
 	case stop.GetsSnapshot:
 		if a.decision != nil && a.decision.Outcome == view.Passed {
 			return fixed("Its log lacks the snapshot’s last entry, so the snapshot will replace the log once it is on disk.")
+		}
+		if c.Kind == view.CheckInSnapshot {
+			return fixed("The snapshot doesn’t list it as a member, so it refuses every copy until it gets a newer one.")
 		}
 		if c.Kind == view.CheckUncommitted {
 			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)

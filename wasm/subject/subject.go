@@ -22,6 +22,7 @@ type Subject struct {
 	Broken             bool       // it tells of a broken guarantee
 
 	Event       history.EventID // the event that decided
+	Cause       *stop.Change    // what the subject carries out, or else the subject itself
 	Moment      *Moment         // that event
 	Explanation view.Explanation
 	Frame       *view.Frame     // at the stop
@@ -79,19 +80,30 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		return nil, err
 	}
 	group, m := t.groupOf(lead), lead.moment
-	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Moment: m, Frame: t.frame, Since: t.since()}
+	told := &Subject{Stop: s, Broken: lead.Kind == stop.Broken, Event: m.id, Cause: lead.cause, Moment: m, Frame: t.frame, Since: t.since()}
 	told.Explanation = view.Explain(m.Event, m.Effects, m.Before, m.After)
 	told.Topic, told.Source = t.topic(lead)
 	told.Source = cmp.Or(told.Source, told.Explanation.Source)
 	told.Headline = t.headline(group)
-	told.Sentence = cmp.Or(t.reason(lead)(len(group), names(nodesOf(group))), told.Explanation.Sentence)
+	told.Sentence = cmp.Or(t.reason(lead).Say(len(group), names(nodesOf(group))), told.Explanation.Sentence)
 	told.Count, told.Decision, told.IsSplit = t.countOf(lead), t.cardOf(lead), t.rivalsOf(lead) != nil
 	if others := t.otherVoters(group); others != nil {
 		told.Headline = say.Fill("{first}; {second}", told.Headline, t.headline(others))
 		group = append(group, others...)
-		if others[0].Kind == lead.Kind && t.reason(others[0])(1, "") == t.reason(lead)(1, "") {
-			told.Sentence = cmp.Or(t.reason(lead)(len(group), ""), told.Sentence)
+		if others[0].Kind == lead.Kind && t.reason(others[0]).equals(t.reason(lead)) {
+			told.Sentence = cmp.Or(t.reason(lead).Say(len(group), ""), told.Sentence)
 		}
+	}
+	if refusers := t.refusersOf(group); refusers != nil {
+		told.Headline = say.Fill("{first}; {second}", told.Headline, t.headline(refusers))
+		if lead.Kind == stop.Votes { // "It" would now be ambiguous, and a refusal's sentence names its nodes.
+			alike := nodesOf(t.groupOf(refusers[0]))
+			told.Sentence = cmp.Or(t.reason(refusers[0]).Say(len(alike), names(alike)), told.Sentence)
+		}
+		group = append(group, refusers...)
+	}
+	if obstacle := t.obstacleOf(lead); obstacle != "" {
+		told.Sentence = say.Sentences(told.Sentence, say.Fill("This repeats as long as {obstacle}.", obstacle))
 	}
 	told.Progress = t.progressOf(group)
 	told.Others = t.describeOthers(group)
@@ -143,6 +155,9 @@ func (t *teller) mergeChanges() (lead *act) {
 		i := slices.IndexFunc(t.acts, func(o *act) bool { return o.Kind == c.Kind && (o.Node == c.Node || c.Kind == stop.Action) })
 		if i >= 0 && slices.Contains(foldable, c.Kind) {
 			a.First, a.count = min(a.First, t.acts[i].First), t.acts[i].count+1
+			if t.acts[i] == lead {
+				lead = a
+			}
 			t.acts = slices.Delete(t.acts, i, i+1)
 		}
 		t.acts = append(t.acts, a)
@@ -167,7 +182,9 @@ func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
 	events := []history.EventID{t.stop.Event}
 	for _, a := range t.acts {
 		if a.Kind == lead.Kind || a.Kind.IsBallot() && lead.Kind.IsBallot() {
-			a.cause = cmp.Or(t.causeOf(&a.Change), &a.Change)
+			if a.cause = t.causeOf(&a.Change); a.cause == nil || a.cause.Term != a.Term {
+				a.cause = &a.Change
+			}
 			events = append(events, a.Event, a.cause.Event, cmp.Or(refusalBefore(a), a.cause).Event)
 		}
 	}
@@ -205,11 +222,34 @@ func (t *teller) causeOf(c *stop.Change) *stop.Change {
 	case stop.Installs:
 		return c.Earlier(func(o *stop.Change) bool { return o.Kind == stop.GetsSnapshot && o.Node == c.Node && o.Last == c.Last })
 	case stop.AnswersRead:
-		return c.Earlier(func(o *stop.Change) bool {
-			return o.Node == c.Node && (o.Kind == stop.ConfirmsRead || o.Kind == stop.StartsRead && o.Request == c.Request)
-		})
+		return causeOfRead(c)
 	}
 	return nil
+}
+
+// startOf returns the change in which a node began or forwarded the read that it answers, or nil.
+func startOf(answer *stop.Change) *stop.Change {
+	return answer.Earlier(func(o *stop.Change) bool {
+		begins := o.Kind == stop.StartsRead || o.Kind == stop.Forwards
+		return begins && o.Node == answer.Node && o.Request == answer.Request
+	})
+}
+
+// causeOfRead returns the first confirmation that covers a leader's read, or else its start. For a forwarded read, it returns nil.
+func causeOfRead(answer *stop.Change) *stop.Change {
+	start := startOf(answer)
+	if start == nil || start.Kind == stop.Forwards {
+		return nil
+	}
+	cause := start
+	answer.Earlier(func(o *stop.Change) bool {
+		isOfLeader := o.Node == start.Node && o.Term == start.Term
+		if o.Kind == stop.ConfirmsRead && isOfLeader && int(o.Last) >= start.Read {
+			cause = o
+		}
+		return o == start
+	})
+	return cause
 }
 
 // since returns the event of the stop's first change. It is an earlier one if entries that a disk now loses were then replaced in memory.
@@ -228,7 +268,10 @@ func (t *teller) since() history.EventID {
 func refusalBefore(a *act) *stop.Change {
 	switch a.Kind {
 	case stop.StepsBack:
-		return a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.RefusesAppend && o.Node == a.Peer && o.Last == a.Last })
+		return a.Earlier(func(o *stop.Change) bool {
+			isSameRequest := o.Term == a.Term && o.Last == a.Last
+			return o.Kind == stop.RefusesAppend && o.Node == a.Peer && isSameRequest
+		})
 	case stop.Loses:
 		return a.Earlier(func(o *stop.Change) bool { return o.Kind == stop.RefusesVote && o.Peer == a.Node && o.Term == a.Term })
 	}
@@ -238,14 +281,30 @@ func refusalBefore(a *act) *stop.Change {
 // groupOf returns an act, and those of other nodes that did the same for the same reason.
 func (t *teller) groupOf(lead *act) []*act {
 	group := []*act{lead}
-	words := func(a *act) string { return t.deed(a)(1, "") + t.reason(a)(1, "") }
-	own := words(lead)
 	for _, a := range t.acts {
-		if a.Kind == lead.Kind && !slices.Contains(nodesOf(group), a.Node) && words(a) == own {
+		if a.Kind == lead.Kind && !slices.Contains(nodesOf(group), a.Node) && t.isAlike(a, lead) {
 			group = append(group, a)
 		}
 	}
 	return group
+}
+
+func (t *teller) isAlike(a, b *act) bool {
+	return t.deed(a).equals(t.deed(b)) && t.reason(a).equals(t.reason(b))
+}
+
+// refusersOf returns the other nodes that have refused the candidate of a group of voters, except for the rivals that it names.
+func (t *teller) refusersOf(group []*act) (refusers []*act) {
+	lead := group[0]
+	for _, a := range t.acts {
+		refuses := a.Kind == stop.RefusesVote || a.Kind == stop.RefusesSecondVote || a.Kind == stop.RefusesPreVote
+		isOfRound := lead.Kind.IsBallot() && a.Peer == lead.Peer && a.Term == lead.Term
+		isNamed := slices.ContainsFunc(group, func(o *act) bool { return o.Node == a.Node || o.Peer == a.Node })
+		if refuses && isOfRound && !isNamed {
+			refusers = append(refusers, a)
+		}
+	}
+	return refusers
 }
 
 // otherVoters returns the nodes that gave a vote in the same wave as a group of voters, but are not in it. A headline without
@@ -271,7 +330,7 @@ func (t *teller) describeOthers(told []*act) (lines []say.Text) {
 		if slices.Contains(told, a) || t.isImplied(a) {
 			continue
 		}
-		key := t.deed(a)(1, "")
+		key := t.deed(a).Say(1, "")
 		if groups[key] == nil {
 			order = append(order, key)
 		}
@@ -288,7 +347,7 @@ var impliedBy = map[stop.Kind][]stop.Kind{
 	stop.Accepts:      {stop.Stores, stop.Overwrites},
 	stop.GetsSnapshot: {stop.Installs},
 	stop.Reconfigures: {stop.Answers},
-	stop.Applies:      {stop.Answers, stop.Reconfigures},
+	stop.Applies:      {stop.Answers, stop.Reconfigures, stop.LeavesJoint},
 }
 
 func (t *teller) isImplied(a *act) bool {
@@ -326,6 +385,11 @@ func (t *teller) isSound() bool {
 }
 
 func leads(n *view.Node) bool { return n.Role == core.Leader.String() }
+
+// countsVoteOf reports whether a node's configuration has a voter, old or new.
+func countsVoteOf(n *view.Node, id core.NodeID) bool {
+	return slices.Contains(n.Membership.Voters, id) || slices.Contains(n.Membership.Outgoing, id)
+}
 
 // IsRemovedLeader reports whether a leader has applied its own removal but has not stepped down.
 func IsRemovedLeader(n *view.Node) bool { return leads(n) && n.Standing == view.StandingOutside }

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/schedule"
+	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 )
@@ -167,7 +168,8 @@ func (m *Model) doChoice(c Choice) error {
 			return err
 		}
 	}
-	return m.doEvent(c.Event)
+	_, err := m.Command(script.Do{Event: c.Event})
+	return err
 }
 
 // nextVisible returns the event that Next will show, after any silent ticks. It returns

@@ -61,6 +61,7 @@ type Traits struct {
 	CoversRun bool // the mode fills the page, and the run waits behind it
 	NoSource  bool // the tab Source is not available
 	NoPreview bool // the editor's preview must not take the place of the mode
+	EveryStop bool // Next also pauses at each step of a new leader's empty entry
 	InSetup   bool // the current event only prepares what the mode is about, so nothing explains it
 
 	OwnLink bool // the mode is shared with a link of its own, and not with that of the run

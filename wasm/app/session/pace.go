@@ -7,7 +7,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/stop"
 )
 
 // Pace holds the state of the play controls and of the displayed clock.
@@ -196,7 +195,7 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 	// Real ms times virtual ms per real second are virtual µs.
 	target := m.Clock + core.Time(elapsedMs*speed)
 	rests, err := m.playUntil(target, late, func() bool {
-		return m.restsAtStops() && stop.IsAt(m.history, m.history.At()) && !m.actionGoesOn()
+		return m.restsAtStops() && m.pausesHere() && !m.actionGoesOn()
 	})
 	if rests {
 		m.restMs = readingMs

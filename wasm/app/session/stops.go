@@ -79,7 +79,7 @@ func (m *Model) stepOn() error {
 
 func (m *Model) describeRest() say.Text {
 	if id := m.RemovedLeader(); id != 0 {
-		return say.Fill("The cluster is at rest: {node} was removed but still leads. Shut it down, and the others elect a leader.", id)
+		return say.Fill("The cluster is at rest: {node} was removed but hasn’t stepped down. You can shut it down.", id)
 	}
 	return "The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it."
 }
@@ -105,7 +105,7 @@ var (
 // looked. The history stays as it is.
 func (m *Model) findNextStop() (event int, at core.Time, err error) {
 	h := m.history
-	if s := stop.Next(h); s != nil {
+	if s := m.nextKnownStop(); s != nil {
 		return h.Depth(s.Event), h.Time(s.Event), nil
 	}
 	err = h.Try(func() error {
@@ -141,7 +141,7 @@ func (m *Model) runToStop() error {
 		if _, err := h.Do(e); err != nil {
 			return err
 		}
-		if stop.IsAt(h, h.At()) {
+		if m.pausesHere() {
 			return cmp.Or(m.completeAction(), errFound)
 		}
 	}
@@ -228,9 +228,12 @@ func (m *Model) stepBack() error {
 	if !m.ByStops() {
 		return m.Backward(1)
 	}
-	s, began := stop.Latest(h, h.At()), m.Clock
+	s, began := m.latestStop(h.At()), m.Clock
 	if s != nil && s.Event == h.At() && !isAhead {
-		s = s.Previous
+		s = m.stopBefore(s)
+	}
+	for m.passes(s) {
+		s = m.stopBefore(s)
 	}
 	event := m.firstIndex()
 	if s != nil {
@@ -246,13 +249,13 @@ func (m *Model) stepBack() error {
 // finishAction lets a node finish what the user has made it do since an event, so that the page stands at that stop.
 func (m *Model) finishAction(since history.EventID) error {
 	h, began := m.history, m.Clock
-	if m.Playing && m.restsAtStops() && stop.IsAt(h, h.At()) {
+	if m.Playing && m.restsAtStops() && m.pausesHere() {
 		m.restMs = readingMs
 	}
 	if m.Playing || !m.ByStops() || h.At() == since {
 		return nil
 	}
-	for range stepEventsMax {
+	for i := 0; i < stepEventsMax && !m.pausesHere(); i++ {
 		e, _, ok := m.peek()
 		if s := stop.Unfinished(h, h.At()); !ok || s == nil || !s.Subject.Kind.IsHeadline() {
 			break

@@ -29,7 +29,7 @@ func (m *Model) TellEvent() { m.telling.isEvent = true }
 // IsSubjectCurrent reports whether there is a subject, and no stop has followed it. A fast run outpaces the reader.
 func (m *Model) IsSubjectCurrent() bool {
 	told, latest := m.telling.subject, m.stopToTell()
-	return told != nil && latest != nil && told.Stop.Subject == latest.Subject && told.Stop.Event == latest.Event
+	return told != nil && latest != nil && *told.Stop.Subject == *latest.Subject && told.Stop.Event == latest.Event
 }
 
 // IsAtStop reports whether the picture stands still at the subject's stop.
@@ -57,10 +57,11 @@ func (m *Model) stopToTell() *stop.Stop {
 	if tellsEvent || !m.TellsStops() {
 		return nil
 	}
-	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && !m.IsRunning() {
+	latest := m.latestStop(h.At())
+	isPausedBetween := !m.IsRunning() && !m.pausesHere()
+	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && isPausedBetween {
 		return s
 	}
-	latest := stop.Latest(h, h.At())
 	if m.isGivenStart(latest) {
 		return m.past.start
 	}
@@ -77,6 +78,7 @@ func (m *Model) UpdateSubject() (err error) {
 	case s == nil:
 		t.subject = nil
 	case isBeingRead, m.IsSubjectCurrent():
+	case was != nil && m.Playing && m.passes(s):
 	case s == m.past.start:
 		t.subject, err = subject.TellGivenStart(m.history, s, moments)
 		t.ageMs = 0

@@ -34,7 +34,7 @@ func TestTheColumnTellsAStopOrAnEvent(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	pagetest.Act(t, m, action.ShowTab, panels.TabWhy)
-	s := nextUntil(t, m, func(s *subject.Subject) bool { return strings.Contains(s.Headline, "commits") })
+	s := nextUntil(t, m, func(s *subject.Subject) bool { return strings.Contains(s.Headline, "wins") })
 	drawn := scene.Draw(m)
 	require.Equal(t, []string{s.Headline}, scenetest.TextsOf(drawn, "stop-headline"))
 	require.Equal(t, []string{s.Sentence}, scenetest.TextsOf(drawn, "why"))

@@ -131,7 +131,7 @@ func TestShuttingDownARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	for range 5 {
 		pagetest.Press(t, m, action.Next)
 	}
-	require.Contains(t, m.Notices.Output, "S1 was removed but still leads. Shut it down")
+	require.Contains(t, m.Notices.Output, "S1 was removed but hasn’t stepped down. You can shut it down")
 	pagetest.Press(t, m, action.ShutDown)
 	require.Contains(t, m.Cards.Subject().Sentence, "It was removed but still led.")
 	require.NoError(t, m.Do("run for 2s"))

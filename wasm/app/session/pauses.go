@@ -1,0 +1,72 @@
+package session
+
+import (
+	"slices"
+
+	"glassraft/core/history"
+	"glassraft/wasm/stop"
+)
+
+// This file says where the page pauses: at the run's stops, without the passing ones, and wherever the user has acted.
+
+// ownBetween returns the user's events on the branch, from one event up to another, including both.
+func (m *Model) ownBetween(first, last history.EventID) []history.EventID {
+	h := m.history
+	if m.own == nil || m.own.history != h {
+		return nil
+	}
+	from, _ := slices.BinarySearch(m.own.ids, first)
+	to, _ := slices.BinarySearch(m.own.ids, last+1)
+	return slices.DeleteFunc(slices.Clone(m.own.ids[from:to]), func(id history.EventID) bool {
+		return h.Depth(id) > len(h.Line()) || h.Line()[h.Depth(id)-1] != id
+	})
+}
+
+// withAnswers returns the last answer to the user from a stop up to an event, or else that stop, which may be nil.
+func (m *Model) withAnswers(s *stop.Stop, last history.EventID) *stop.Stop {
+	if s == nil {
+		return nil
+	}
+	for _, id := range slices.Backward(m.ownBetween(s.Event, last)) {
+		if answer := stop.Answer(m.history, id); answer != nil {
+			return answer
+		}
+	}
+	return s
+}
+
+func (m *Model) latestStop(id history.EventID) *stop.Stop {
+	return m.withAnswers(stop.Latest(m.history, id), id)
+}
+
+func (m *Model) stopBefore(s *stop.Stop) *stop.Stop { return m.withAnswers(s.Previous, s.Event-1) }
+
+// passes reports whether Next and Back go past a stop, which may be nil.
+func (m *Model) passes(s *stop.Stop) bool {
+	mayPass := s != nil && s.IsPassing && !m.mode.Traits().EveryStop
+	return mayPass && len(m.ownBetween(s.Event, s.Event)) == 0
+}
+
+func (m *Model) pausesHere() bool {
+	s := m.latestStop(m.history.At())
+	return s != nil && s.Event == m.history.At() && !m.passes(s)
+}
+
+// nextKnownStop returns the next pause that the branch already has, or nil.
+func (m *Model) nextKnownStop() *stop.Stop {
+	h := m.history
+	s := stop.Next(h, h.At())
+	for m.passes(s) {
+		s = stop.Next(h, s.Event)
+	}
+	last := history.EventID(h.Len())
+	if s != nil {
+		last = s.Event
+	}
+	for _, id := range m.ownBetween(h.At()+1, last) {
+		if answer := stop.Answer(h, id); answer != nil {
+			return answer
+		}
+	}
+	return s
+}

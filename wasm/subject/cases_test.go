@@ -1,0 +1,64 @@
+package subject_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+func TestStopsAreTrueInAwkwardCases(t *testing.T) {
+	for _, row := range []struct{ script, steps, says, never string }{
+		{"auto-leave", "go", "S1 appends and sends “leave joint”", "the client wait"},
+		{"auto-leave", "go", "S1 leaves the joint configuration.", "S1 applies “leave joint”"},
+		{"confirms-deposed-leader", "1", "S2 answers S1’s heartbeat. The heartbeat is late", "confirms"},
+		{"endless", "4", "This repeats as long as S3 is cut off from S1 and S2.", "at rest"},
+		{"former-leader-read", "go", "The leader has told S1 its commit index", "confirmed S1"},
+		{"learner-steals-headline", "1", "ms  S2, S3 and S4 store x=1.", "doesn’t count"},
+		{"lone-voter-stale-read", "1", "The only voter is S2, so S1 ought to ask it.", "needn’t"},
+		{"never-at-rest", "go", "at rest", "still might"},
+		{"refused-change-chip", "0", "must first apply the log that it inherited", "An earlier change"},
+		{"removed-leader-rest", "go", "S1 was removed but hasn’t stepped down", "elect a leader"},
+		{"split-again", "1", "The votes are split.", "split again"},
+	} {
+		t.Run(row.script, func(t *testing.T) {
+			text, err := os.ReadFile("testdata/cases/" + row.script + ".txt")
+			require.NoError(t, err)
+			l := newLecture(t, 3, func(*core.Config) {})
+			require.NoError(t, l.Atomically(func() error { return l.Load(string(text)) }))
+			l.text.WriteString(l.describe())
+			l.play(row.steps)
+			told := l.text.String() + l.Notices.Output
+			require.Contains(t, told, row.says)
+			require.NotContains(t, told, row.never)
+		})
+	}
+}
+
+func TestALateAppendHasAStopIfTheReaderDeliversIt(t *testing.T) {
+	l := newLecture(t, 3, func(*core.Config) {})
+	l.play("go; propose $L set x 1")
+	late := l.Cards.Subject().Marks.Sent[0]
+	l.play(core.Hold{Msg: late}.String() + "; propose $L set x 2; go; " + core.Deliver{Msg: late}.String())
+	told := l.describe()
+	require.Contains(t, told, "S2 ignores the late append: it has these entries already")
+
+	require.NoError(t, l.Update(app.Act{ID: action.Back}))
+	require.NotEqual(t, told, l.describe())
+	require.True(t, l.next())
+	require.Equal(t, told, l.describe())
+}
+
+func TestTheEmptyEntryHasOneStop(t *testing.T) {
+	l := newLecture(t, 5, func(*core.Config) {})
+	l.play("3; !; go")
+	require.Equal(t, 1, strings.Count(l.text.String(), " ms  "))
+	require.True(t, allHaveApplied(l.Session.Frame))
+	require.NoError(t, l.Update(app.Act{ID: action.Back}))
+	require.Equal(t, "S1 wins term 1", l.Cards.Subject().Headline)
+}

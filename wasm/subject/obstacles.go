@@ -1,0 +1,73 @@
+package subject
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+// obstacleOf says what makes a candidate fail again and again. It returns "" for any other act, and if chance may still help.
+func (t *teller) obstacleOf(a *act) say.Text {
+	if !a.Again || !slices.Contains([]stop.Kind{stop.LacksVotes, stop.Loses, stop.IgnoresCandidate}, a.Kind) {
+		return ""
+	}
+	candidate := t.node(a.Node)
+	if a.Kind == stop.IgnoresCandidate {
+		candidate = t.node(a.Peer)
+	}
+	mayLeadIt := func(n view.Node) bool { return t.mayLead(&n) && !t.isCut(n.ID, candidate.ID) }
+	if !slices.ContainsFunc(t.frame.Nodes, mayLeadIt) {
+		return t.missingVoters(candidate)
+	}
+	switch leader, has := t.frame.Leader(); {
+	case !has, a.Kind == stop.LacksVotes, leader == candidate:
+	case ProgressOf(leader, candidate.ID).Node == 0:
+		return say.Fill("{leader} doesn’t count {node} as a member", leader.ID, candidate.ID)
+	case t.isCut(leader.ID, candidate.ID):
+		return say.Fill("{node} is cut off from {others}", candidate.ID, leader.ID)
+	}
+	return ""
+}
+
+// mayLead reports whether a node leads, or can exchange messages with enough voters to win.
+func (t *teller) mayLead(n *view.Node) bool {
+	answers := func(id core.NodeID) bool { return t.runs(id) && t.areLinked(n.ID, id) }
+	mayWin := n.Lacks(core.RuleMajorityVote) || n.Membership.IsQuorum(answers)
+	return t.runs(n.ID) && (leads(n) || mayWin)
+}
+
+// missingVoters says which voters can't answer a candidate, and why.
+func (t *teller) missingVoters(candidate *view.Node) say.Text {
+	var stopped, cut []core.NodeID
+	for id := core.NodeID(1); id <= core.NodesMax; id++ {
+		switch {
+		case !countsVoteOf(candidate, id):
+		case !t.runs(id):
+			stopped = append(stopped, id)
+		case !t.areLinked(candidate.ID, id):
+			cut = append(cut, id)
+		}
+	}
+	var clauses []say.Text
+	if stopped != nil {
+		clauses = append(clauses, say.Count(len(stopped), "{nodes} isn’t running", "{nodes} aren’t running", names(stopped)))
+	}
+	if cut != nil {
+		clauses = append(clauses, say.Fill("{node} is cut off from {others}", candidate.ID, names(cut)))
+	}
+	return say.List(clauses)
+}
+
+func (t *teller) runs(id core.NodeID) bool {
+	n, exists := t.frame.Node(id)
+	return exists && n.Up && !n.Paused && !n.Stuck
+}
+
+func (t *teller) areLinked(a, b core.NodeID) bool { return !t.isCut(a, b) && !t.isCut(b, a) }
+
+func (t *teller) isCut(from, to core.NodeID) bool {
+	return slices.ContainsFunc(t.frame.Links, func(l view.Link) bool { return l.Cut && l.From == from && l.To == to })
+}
