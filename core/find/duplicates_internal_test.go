@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/session"
 )
 
 func TestNoRunRepeatsARequestWithoutASession(t *testing.T) {

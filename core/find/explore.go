@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/machine"
+	"glassraft/core/internal/machine"
 	"glassraft/fsm"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/machine"
 	"glassraft/core/history"
+	"glassraft/core/internal/machine"
 	"glassraft/core/script"
 )
 

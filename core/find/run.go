@@ -3,10 +3,10 @@ package find
 import (
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/inspect"
 	"glassraft/core/find/internal/knownfault"
-	"glassraft/core/find/internal/machine"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/inspect"
+	"glassraft/core/internal/machine"
+	"glassraft/core/internal/session"
 )
 
 // Run is a run in progress, as a Goal sees it after each event.

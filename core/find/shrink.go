@@ -6,7 +6,7 @@ import (
 	"maps"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/machine"
+	"glassraft/core/internal/machine"
 	"glassraft/core/recovery"
 	"glassraft/core/script"
 )

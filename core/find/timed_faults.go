@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/schedule"
 )
 

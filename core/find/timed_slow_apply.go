@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/schedule"
 )
 

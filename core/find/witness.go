@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/machine"
+	"glassraft/core/internal/machine"
 	"glassraft/core/recovery"
 )
 

@@ -6,8 +6,8 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/machine"
 	"glassraft/core/history"
+	"glassraft/core/internal/machine"
 	"glassraft/core/schedule"
 	"glassraft/fsm"
 )

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/session"
 )
 
 // Play executes the run with the given seed, and calls the function after following each event, until it

@@ -23,7 +23,7 @@ func OfMachine() Calls {
 
 // isMachineCaller reports whether a function belongs to one of the packages that call state machines.
 func isMachineCaller(function string) bool {
-	return strings.HasPrefix(function, "glassraft/core.") || strings.HasPrefix(function, "glassraft/core/find/internal/machine.")
+	return strings.HasPrefix(function, "glassraft/core.") || strings.HasPrefix(function, "glassraft/core/internal/machine.")
 }
 
 // OfLibrary returns the calls from a run-time error, such as a nil pointer, down to the outermost function of

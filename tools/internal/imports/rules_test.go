@@ -154,6 +154,9 @@ var engineRules = []rule{
 	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
 	{packages: "core/logs/internal/etcdtest"}, // only for tests
 	{packages: "core/logs/...", inside: with(clusterHelpers, "core/history", "core/view", "core/logs/..."), pure: true},
+	{packages: "core/internal/session", inside: []string{"fsm"}, pure: true},
+	{packages: "core/internal/inspect", inside: []string{"core", "core/check"}, outside: raftPackages, pure: true},
+	{packages: "core/internal/machine", inside: []string{"fsm", "core", "core/check", "core/internal/..."}, outside: []string{raftpb, porcupine}, pure: true},
 	{packages: "core/find/internal/...", inside: []string{"fsm", "core/..."}, outside: with(raftPackages, porcupine), pure: true},
 	{
 		packages:   "core/find",

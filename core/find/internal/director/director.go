@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 )
 
 // Settings say what a director may do in one run.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/script"
 )
 

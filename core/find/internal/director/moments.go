@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 )
 
 // A moment is a step of a node after which a fault can do the most harm: the node has decided something

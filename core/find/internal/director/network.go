@@ -6,9 +6,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/session"
 )
 
 // network is the director's view of the messages in flight. A partition cuts no link: its messages stay in

@@ -6,10 +6,10 @@ import (
 	"strconv"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
+	"glassraft/core/internal/session"
 )
 
 // This file has what the director gives a cluster to do: elections, requests, snapshots and membership

@@ -7,7 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 )
 
 // Two known faults let a node win an election that it should have lost: TornChanges and VoteForLostLog.

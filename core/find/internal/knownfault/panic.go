@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 )

@@ -8,8 +8,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/inspect"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/inspect"
+	"glassraft/core/internal/session"
 	"glassraft/fsm"
 )
 

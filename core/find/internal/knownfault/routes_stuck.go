@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 )
 
 // These routes lead to the faults that cost progress. Each ends with the cluster stuck. The run must stop there, because another fault

@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 )
 
 // Tracker recognises the library's known faults in a run. A symptom is never enough, because a new bug

@@ -9,7 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/inspect"
 	"glassraft/core/script"
 )
 

@@ -13,8 +13,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
-	"glassraft/core/find/internal/inspect"
 	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/inspect"
 	"glassraft/fsm"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/session"
 	"glassraft/fsm"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/session"
 	"glassraft/core/internal/stack"
 	"glassraft/fsm"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/session"
 	"glassraft/fsm"
 )
 
