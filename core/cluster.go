@@ -87,8 +87,9 @@ func idRangeText(letter string, n int) string {
 	return say.Fill("{first} to {last}", letter+"1", letter+strconv.Itoa(n))
 }
 
-// InFlight returns the messages in flight in send order. The caller must not change them.
-func (c *Cluster) InFlight() []*Message { return c.network.inFlight }
+// InFlight returns the messages in flight in send order. The caller must not change them. Later events
+// don't add to the result or remove from it, so a loop over it may drop or deliver each message.
+func (c *Cluster) InFlight() []*Message { return slices.Clip(c.network.inFlight) }
 
 // Message returns a message in flight, or ErrNoSuchMessage.
 func (c *Cluster) Message(id MsgID) (*Message, error) { return c.network.find(id) }

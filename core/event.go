@@ -146,7 +146,7 @@ type (
 	// Campaign makes a node start an election immediately (raft.RawNode.Campaign).
 	Campaign struct{ Node NodeID }
 
-	// Propose sends a client's request to a node (raft.RawNode.Propose).
+	// Propose sends a client's request to a node (raft.RawNode.Propose). [Node.Asked] then returns its handle.
 	Propose struct {
 		Node    NodeID
 		Request string

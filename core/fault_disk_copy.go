@@ -111,6 +111,7 @@ func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 // node keeps its id, which is not on the disk. It returns ErrNodeUp if the node is up,
 // and ErrConfig if the node could not start from the copy because its state machine is
 // not on disk (Options.DurableMachine).
+// On a cluster's node, this bypasses the run and its checks: pass the event [RestoreDisk] to [Cluster.Do] instead.
 func (n *Node) RestoreDisk(d DiskCopy) error {
 	switch {
 	case n.rn != nil:

@@ -20,6 +20,7 @@ import (
 // ForceNewCluster makes a node that is down the only voter, with its own disk. It returns
 // ErrNodeUp if the node is up, ErrDiskHangs if the disk hangs, and ErrNothingNew if the
 // node is already the only member.
+// On a cluster's node, this bypasses the run and its checks: pass the event [ForceNewCluster] to [Cluster.Do] instead.
 func (n *Node) ForceNewCluster() error {
 	switch {
 	case n.rn != nil:

@@ -153,12 +153,7 @@ func (s *simNetwork) remove(m *Message) {
 	if i < 0 {
 		panic("invariant: message removed that is not in flight")
 	}
-	// With the usual few messages in flight, slices.Delete would slow the whole engine down by 2%.
-	last := len(s.inFlight) - 1
-	for ; i < last; i++ {
-		s.inFlight[i] = s.inFlight[i+1]
-	}
-	s.inFlight[last], s.inFlight = nil, s.inFlight[:last]
+	s.inFlight = withoutMessage(s.inFlight, i)
 	if !s.hasDuplicates(m) {
 		return
 	}
@@ -169,6 +164,20 @@ func (s *simNetwork) remove(m *Message) {
 	if !slices.ContainsFunc(s.inFlight, isCopy) {
 		delete(s.duplicateCounts, original)
 	}
+}
+
+// withoutMessage returns a list without its i-th message. It leaves the old list intact, because a caller of Cluster.InFlight may be
+// ranging over that. The new list goes into the old one's spare capacity, so that few removals allocate.
+func withoutMessage(list []*Message, i int) []*Message {
+	const spare = 64
+	if i == 0 {
+		return list[1:]
+	}
+	rest := list[len(list):]
+	if cap(rest) < len(list) {
+		rest = make([]*Message, 0, len(list)+spare)
+	}
+	return append(append(rest, list[:i]...), list[i+1:]...)
 }
 
 // replace replaces a message with a changed copy. Messages are immutable, because effects

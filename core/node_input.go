@@ -8,6 +8,7 @@ import (
 )
 
 // Tick advances the node's clock by count ticks (raft.RawNode.Tick).
+// On a cluster's node, this bypasses the run and its checks: pass the event [Tick] to [Cluster.Do] instead.
 func (n *Node) Tick(count int) error {
 	if err := n.checkAcceptsInput(); err != nil {
 		return err
@@ -75,6 +76,7 @@ func (n *Node) tickOnce() {
 // SetTimeout sets how many ticks without a leader the node waits before it starts an
 // election. This timeout holds until the node's term or role changes. As an exception, it
 // also holds when the node becomes a pre-candidate.
+// On a cluster's node, this bypasses the run and its checks: pass the event [SetTimeout] to [Cluster.Do] instead.
 func (n *Node) SetTimeout(ticks int) error {
 	if err := n.checkAcceptsInput(); err != nil {
 		return err
@@ -90,6 +92,7 @@ func (n *Node) SetTimeout(ticks int) error {
 
 // Campaign makes the node start an election immediately (raft.RawNode.Campaign). It has
 // no effect on a leader, a learner or a node outside the configuration.
+// On a cluster's node, this bypasses the run and its checks: pass the event [Campaign] to [Cluster.Do] instead.
 func (n *Node) Campaign() error {
 	return n.handleInput(func() error { return n.rn.Campaign() })
 }
@@ -106,6 +109,7 @@ func (n *Node) handleInput(do func() error) error {
 
 // Step passes a message from the network to raft (raft.RawNode.Step). It returns the
 // library's errors: ErrStepLocalMsg, ErrStepPeerNotFound, ErrProposalDropped.
+// On a cluster's node, this bypasses the run and its checks: pass the event [Deliver] to [Cluster.Do] instead.
 func (n *Node) Step(m *Message) error { return n.step(copyIfWritable(m.Raft), m.Handles) }
 
 // step passes a message to raft, which may change it; see copyIfWritable.
@@ -126,6 +130,7 @@ func (n *Node) HasReady() bool {
 
 // TransferLeader asks raft to transfer leadership to another node
 // (raft.RawNode.TransferLeader). It does not wait for the outcome.
+// On a cluster's node, this bypasses the run and its checks: pass the event [TransferLeader] to [Cluster.Do] instead.
 func (n *Node) TransferLeader(to NodeID) error {
 	return n.handleInput(func() error {
 		n.rn.TransferLeader(uint64(to))
@@ -134,6 +139,7 @@ func (n *Node) TransferLeader(to NodeID) error {
 }
 
 // SendSnapshot sends a snapshot that raft did not ask for.
+// On a cluster's node, this bypasses the run and its checks: pass the event [SendSnapshot] to [Cluster.Do] instead.
 func (n *Node) SendSnapshot(to NodeID) error {
 	if err := n.checkAcceptsInput(); err != nil {
 		return err
@@ -156,6 +162,7 @@ func (n *Node) SendSnapshot(to NodeID) error {
 }
 
 // ReportSnapshot tells raft whether its snapshot to peer arrived.
+// On a cluster's node, this bypasses the run and its checks: pass the event [ReportSnapshot] to [Cluster.Do] instead.
 func (n *Node) ReportSnapshot(peer NodeID, delivered bool) error {
 	if err := n.checkAcceptsInput(); err != nil {
 		return err
@@ -192,6 +199,7 @@ func (n *Node) receiveSnapshotReport(r snapshotReport) {
 }
 
 // ReportUnreachable tells raft that a message to peer was lost.
+// On a cluster's node, this bypasses the run and its checks: pass the event [ReportUnreachable] to [Cluster.Do] instead.
 func (n *Node) ReportUnreachable(peer NodeID) error {
 	return n.handleInput(func() error {
 		n.emit(UnreachableReported{Node: n.id, Peer: peer})
@@ -202,6 +210,7 @@ func (n *Node) ReportUnreachable(peer NodeID) error {
 
 // ForgetLeader makes a follower forget its leader (raft.RawNode.ForgetLeader). It has no
 // effect on a leader or on a node with lease-based reads.
+// On a cluster's node, this bypasses the run and its checks: pass the event [ForgetLeader] to [Cluster.Do] instead.
 func (n *Node) ForgetLeader() error {
 	return n.handleInput(func() error { return n.rn.ForgetLeader() })
 }

@@ -187,6 +187,7 @@ func postponeOperations(ops []*Operation, by Time) {
 // AppendThread does the first pending write and hands out the responses that waited for it
 // (raft.LocalAppendThread; Raft dissertation §10.2.1). It returns ErrNothingPending if there
 // is no write, and ErrDiskHangs if the write waits for the disk.
+// On a cluster's node, this bypasses the run and its checks: pass the event [AppendThread] to [Cluster.Do] instead.
 func (n *Node) AppendThread() error {
 	if err := n.checkThread(n.appends, "append"); err != nil {
 		return err
@@ -204,6 +205,7 @@ func (n *Node) AppendThread() error {
 // ApplyThread does the first pending apply and tells raft (raft.LocalApplyThread). It
 // returns ErrNothingPending if there is no apply, and ErrDiskHangs if the apply waits for
 // the disk.
+// On a cluster's node, this bypasses the run and its checks: pass the event [ApplyThread] to [Cluster.Do] instead.
 func (n *Node) ApplyThread() error {
 	if err := n.checkThread(n.applies, "apply"); err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 // write to disk, send, apply, then tell raft. With asynchronous writes, it sends, and
 // queues the rest for the node's two threads. It returns ErrNothingReady if there is
 // nothing to do.
+// On a cluster's node, this bypasses the run and its checks: pass the event [Ready] to [Cluster.Do] instead.
 func (n *Node) Ready() error {
 	if err := n.checkAcceptsInput(); err != nil {
 		return err
@@ -209,6 +210,7 @@ func (n *Node) confirmRead(rs raft.ReadState) {
 // TakeSnapshot writes the state machine's state to disk (Raft paper §7). It returns the
 // error of CheckSnapshot if this is not possible now, and a *MachineFailure if the machine
 // returns an error.
+// On a cluster's node, this bypasses the run and its checks: pass the event [TakeSnapshot] to [Cluster.Do] instead.
 func (n *Node) TakeSnapshot() error {
 	if err := n.CheckSnapshot(); err != nil {
 		return err
@@ -283,6 +285,7 @@ func (n *Node) raftApplied() Index { return Index(n.internals.Applied()) }
 // Compact discards the log up to and including index. It returns ErrOutOfRange if index is
 // above Compactable, ErrNothingNew if these entries are gone already, and ErrDiskHangs if
 // the disk hangs.
+// On a cluster's node, this bypasses the run and its checks: pass the event [Compact] to [Cluster.Do] instead.
 func (n *Node) Compact(index Index) error {
 	if err := n.checkWritable(); err != nil {
 		return err

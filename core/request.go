@@ -15,6 +15,9 @@ import (
 // ErrDiskHangs if the node takes no input, ErrLimit if too many requests or messages
 // wait, and ErrOutOfRange if the request is empty or too long. These errors leave the
 // node unchanged.
+//
+// On a cluster's node, this bypasses the run and its checks: pass the event [Propose] to [Cluster.Do] instead.
+// [Node.Asked] then returns the handle.
 func (n *Node) Propose(request string) (*Handle, error) {
 	if len(request) == 0 || len(request) > RequestBytesMax {
 		return nil, argumentRefusal("request", ErrOutOfRange, "request of {size} bytes (legal: 1 to {limit})", len(request), RequestBytesMax)
@@ -28,6 +31,9 @@ func (n *Node) Propose(request string) (*Handle, error) {
 // ProposeConfChange proposes a change of the configuration. raft may accept the proposal
 // but refuse the change, for example because another one is pending. Then it appends an
 // empty entry instead, and the handle reports Refused when that entry is applied.
+//
+// On a cluster's node, this bypasses the run and its checks: pass the event [ProposeConfChange] to [Cluster.Do] instead.
+// [Node.Asked] then returns the handle.
 func (n *Node) ProposeConfChange(change ConfChange) (*Handle, error) {
 	cc, err := change.Raft()
 	if err != nil {
@@ -117,6 +123,9 @@ func (n *Node) propose(m *raftpb.Message, handles []HandleID) error {
 // The library silently drops a read if no leader is known. If that happens on this node,
 // the request is refused immediately. If it happens to a forwarded read, the handle stays
 // pending.
+//
+// On a cluster's node, this bypasses the run and its checks: pass the event [Read] to [Cluster.Do] instead.
+// [Node.Asked] then returns the handle.
 func (n *Node) Read(key string) (h *Handle, err error) {
 	if len(key) == 0 || len(key) > RequestBytesMax {
 		return nil, argumentRefusal("key", ErrOutOfRange, "key of {size} bytes (legal: 1 to {limit})", len(key), RequestBytesMax)
