@@ -6,14 +6,13 @@ import (
 	"strings"
 
 	"glassraft/core/say"
+	"glassraft/core/script"
 )
 
 const (
 	runPrefix       = "run"
 	runVersion      = "2"
 	firstRunVersion = "1" // Such links can still be opened: see docs/formats.md
-	// lengthMax is the longest link that chat and mail programs pass on intact.
-	lengthMax = 16_000
 	// readLengthMax is the longest fragment that is parsed. Links are untrusted input.
 	readLengthMax = 100_000
 	// encodingsMax is how many times in a row a link may have been percent-encoded.
@@ -39,23 +38,11 @@ func errDamaged() error {
 
 // Wrap returns the fragment of a link to a run in its short form. It returns ErrRunTooLong if the run is too long.
 func Wrap(saved []byte) (string, error) {
-	text := runPrefix + runVersion + "." + encodeWithLength(saved)
-	if len(text) > lengthMax {
-		return "", say.Error("{failure} ({length} characters, legal: {limit})", ErrRunTooLong, len(text), lengthMax)
+	text := script.RunLink(saved)
+	if len(text) > script.LinkLengthMax {
+		return "", say.Error("{failure} ({length} characters, legal: {limit})", ErrRunTooLong, len(text), script.LinkLengthMax)
 	}
 	return text, nil
-}
-
-// encodeWithLength encodes data as URL-safe base64, prefixed with the encoded length and a full stop.
-// It may append a zero byte, which the reader of the data must ignore.
-func encodeWithLength(data []byte) string {
-	text := base64.RawURLEncoding.EncodeToString(data)
-	if strings.HasSuffix(text, "-") || strings.HasSuffix(text, "_") {
-		// A program that looks for links in a text may leave out - and _ at the end of a link.
-		// With a zero byte, the last character is an A.
-		text = base64.RawURLEncoding.EncodeToString(append(data, 0))
-	}
-	return strconv.Itoa(len(text)) + "." + text
 }
 
 // IsRun reports whether a fragment starts like a link to a run.
@@ -87,7 +74,7 @@ func normalise(fragment string) (prefix, rest string) {
 	return prefix, rest
 }
 
-// decodeWithLength is the inverse of encodeWithLength.
+// decodeWithLength is the inverse of script.LinkData.
 func decodeWithLength(text string) ([]byte, error) {
 	length, data, _ := strings.Cut(text, ".")
 	data = strings.ReplaceAll(data, ".", "")

@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"glassraft/core/say"
+	"glassraft/core/script"
 )
 
 const (
@@ -35,9 +36,9 @@ func packScript(text string, tooLong error) (string, error) {
 	w, _ := flate.NewWriter(out, flate.BestCompression) // no errors: the level is valid, and a buffer accepts every write
 	_, _ = io.WriteString(w, text)
 	_ = w.Close()
-	packed := encodeWithLength(out.Bytes())
-	if len(packed) > lengthMax {
-		return "", say.Error("{failure} ({length} characters, legal: {limit})", tooLong, len(packed), lengthMax)
+	packed := script.LinkData(out.Bytes())
+	if len(packed) > script.LinkLengthMax {
+		return "", say.Error("{failure} ({length} characters, legal: {limit})", tooLong, len(packed), script.LinkLengthMax)
 	}
 	return packed, nil
 }
