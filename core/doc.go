@@ -2,29 +2,14 @@
 // raft.RawNode of the unmodified library, with a disk (memstore), a state machine (fsm)
 // and a simulated network.
 //
-// Make a cluster, elect a leader, write, crash the leader, and check that Raft has kept its promises:
+// In a Go test, start with [glassraft/core/clustertest]. It checks all of Raft's guarantees, and shows the run if the test fails:
 //
-//	c, err := core.NewCluster(core.Defaults())
-//	checker := check.New()
-//	do := func(e core.Event) error {
-//		effects, err := c.Do(e)
-//		if err == nil {
-//			checker.Observe(c, e, effects)
-//		}
-//		return err
-//	}
-//	for _, e := range []core.Event{
-//		core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}},
-//		core.Campaign{Node: 1},
-//		core.Propose{Node: 1, Request: "set x 5"},
-//		core.Crash{Node: 1},
-//	} {
-//		err = do(e)
-//		_, err = schedule.Options{}.RunFor(c, do, 1000*core.Millisecond, 100_000) // ticks, deliveries and disk writes
-//	}
-//	x, _ := c.Nodes()[1].Get("x") // "5"
-//	broken := checker.Violations() // none
+//	c := clustertest.New(t, 3) // S1 leads
+//	c.Write(1, "set x 5")
+//	c.Crash(1)
+//	x := c.Read(c.WaitForLeader(), "x") // x.Value is "5"
 //
+// This package is the engine below it, and checks nothing itself.
 // [Cluster.Do] applies an [Event] and returns its [Effects], and each [Node] shows its state.
 //
 // A run is a Config and a list of events, and only Cluster.Do changes a cluster. The same

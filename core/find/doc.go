@@ -32,7 +32,7 @@
 //   - witness.go and shrink.go minimise a run by replaying it with fewer events. shrink_plan.go identifies messages in a
 //     way that survives that, shrink_failure.go keeps the failure the same, and the other shrink files have one strategy
 //     each. script.go turns the result into a script, and script_shorten.go combines its commands.
-//   - never.go does all this for a Go test, with never_watch.go for conditions that couldn't hold. internal/machine checks
+//   - never.go does all this for a Go test, with never_watch.go for conditions that couldn't hold. core/internal/machine checks
 //     a user's state machine, and the machine files report what it finds.
 //   - explore.go and challenge.go are the exhaustive searches. explore_state.go and challenge_state.go decide which states
 //     are equal. challenge_dead_end.go finds the move with which a player lost a challenge.

@@ -7,6 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/internal/pagelink"
 	"glassraft/core/internal/stack"
 	"glassraft/core/script"
 )
@@ -21,7 +25,7 @@ type T interface {
 
 // Never reports an error if a condition ever holds in the first runs of a world. The error has a shrunk script
 // that makes the condition hold, which may come from another run than the one that it names. If a state machine
-// fails in Snapshot or Restore, the error includes a script, too.
+// fails in Snapshot or Restore, the error includes a script, too. A link follows that opens the run on the page.
 //
 // It also reports an error if nothing was tested: the world is invalid, runs is less than 1, the test's context ends
 // first, the condition can never hold, or it names a node that no run had.
@@ -52,6 +56,7 @@ func Never(t T, w World, runs int, condition string) {
 		seed := uint64(result.Done) + 1 // All runs before the one that failed are done.
 		if text, shrinkErr := w.failingScript(t.Context(), seed); shrinkErr == nil {
 			t.Errorf("%v\nThis script is shrunk from that run. The same method fails in its last command:\n\n%s", err, text)
+			w.logLink(t, text)
 			return
 		}
 	}
@@ -102,6 +107,7 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	if failed {
 		if text := inputScript(t.Context(), w.machine(), failure.inputs, c); text != "" {
 			t.Errorf("%v in run %d. Requests from that run show a bug of the state machine on a single node:\n\n%s", c, found.Seed, text)
+			w.logLink(t, text)
 			return
 		}
 	}
@@ -115,7 +121,32 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 		t.Errorf("run %d: %v: %v", found.Seed, c, err)
 		return
 	}
-	t.Errorf("%v in run %d. This script, shrunk from that run or from another, makes the condition hold too:\n\n%s", c, witness.Seed, witness.Script(c))
+	text := witness.Script(c)
+	t.Errorf("%v in run %d. This script, shrunk from that run or from another, makes the condition hold too:\n\n%s", c, witness.Seed, text)
+	w.logLink(t, text)
+}
+
+// logLink logs a link that opens a script's run on the page. The script itself has been reported, so an error only costs the link.
+func (w World) logLink(t T, text string) {
+	t.Helper()
+	file, err := script.Parse(text)
+	if err != nil {
+		return
+	}
+	cutCondition(file)
+	played, err := history.NewOf(file.Config, w.Machine, func() core.Observer { return check.New() })
+	if err != nil {
+		return
+	}
+	runner := script.NewRunnerIn(played, file)
+	runner.Mute()
+	runner.Run()
+	run, caveat := pagelink.Replay(file.Config, played.Events(), w.Machine != nil)
+	link, fits := pagelink.Describe(run)
+	if !fits {
+		link = "The run is too long for a link. To see it, paste the script on the page."
+	}
+	t.Logf("%s%s", caveat, link)
 }
 
 // NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It reports an

@@ -18,7 +18,7 @@ import (
 	"glassraft/fsm"
 )
 
-// Spec is what a find.World says about a user's state machine. A nil *Spec selects the built-in machine of the
+// Spec is what a find.World or a clustertest.Machine says about a user's state machine. A nil *Spec selects the built-in machine of the
 // configuration.
 type Spec struct {
 	Create   func() fsm.StateMachine

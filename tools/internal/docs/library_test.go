@@ -1,6 +1,7 @@
 package docs_test
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,7 +29,8 @@ func TestLibraryInAWorkspace(t *testing.T) {
 		}
 	}
 	commands := []string{
-		"go mod init cases", "go work init . ../glassraft", "cp ../glassraft/core/testdata/play/play_old_backup.txt rare-case.txt", "go test -v",
+		"go mod init cases", "go work init . ../glassraft", "mkdir testdata",
+		"cp ../glassraft/core/testdata/play/play_old_backup.txt testdata", "go test -v",
 	}
 	for _, command := range commands {
 		require.Contains(t, page, "\n"+command+"\n")
@@ -41,4 +43,21 @@ func TestLibraryInAWorkspace(t *testing.T) {
 	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, string(out))
 	require.Contains(t, string(out), "--- PASS: TestRareCase")
+}
+
+// TestEveryCommandRuns runs the README's test as it stands.
+func TestTheReadmesTestFailsWithWipedDisks(t *testing.T) {
+	suite.FullOnly(t, "builds a test")
+	t.Parallel()
+	all := snippets(pages(t)["../../../README.md"])
+	test := all[slices.IndexFunc(all, func(s snippet) bool { return s.language == "go" })].text
+	before, after, found := strings.Cut(test, "c.Crash(1)")
+	require.True(t, found)
+	const wipe = `for _, id := range []int{1, 3} { c.Play("crash %d", id); c.Play("wipe-disk %d", id); c.Play("restart %d", id) }`
+	file := filepath.Join(t.TempDir(), "readme_test.go")
+	require.NoError(t, os.WriteFile(file, []byte(before+wipe+after), 0o600))
+	out, err := exec.CommandContext(t.Context(), "go", "test", "-vet=off", file).CombinedOutput()
+	require.Error(t, err)
+	line := strings.Count(before, "\n") + 1
+	require.Regexp(t, fmt.Sprintf(`readme_test.go:%d: wipe-disk \d: event \d+ violates Durable Commit`, line), string(out))
 }

@@ -1,0 +1,125 @@
+package clustertest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/internal/inspect"
+	"glassraft/core/internal/machine"
+)
+
+// fault is a node's panic, or the first violation of a property.
+type fault struct {
+	event    int
+	panicked core.NodeID    // 0 for a violation
+	property check.Property // only for a violation
+	reason   string
+	stack    string
+}
+
+func (f fault) isPanic() bool { return f.panicked != 0 }
+
+func (f fault) violates(p check.Property) bool { return !f.isPanic() && f.property == p }
+
+func (f fault) Error() string {
+	what := fmt.Sprintf("event %d violates %v", f.event, f.property)
+	if f.isPanic() {
+		what = fmt.Sprintf("%v panics at event %d", f.panicked, f.event)
+	}
+	return strings.TrimSpace(what + ": " + f.reason + "\n" + f.stack)
+}
+
+// ExpectViolation lets the test go on if these properties are violated, such as check.Linearizability by a stale read. Call it before
+// that happens. The test fails if one of them still holds at its end.
+func (c *Cluster) ExpectViolation(property check.Property, more ...check.Property) {
+	c.t.Helper()
+	for _, p := range append([]check.Property{property}, more...) {
+		c.expect(fmt.Sprintf("a violation of %v", p), func(f fault) bool { return f.violates(p) })
+	}
+}
+
+// ExpectPanic is like ExpectViolation, for a node's panic whose message contains a text. Such a node is down afterwards.
+func (c *Cluster) ExpectPanic(text string) {
+	c.t.Helper()
+	c.expect(fmt.Sprintf("a panic with %q", text), func(f fault) bool { return f.isPanic() && strings.Contains(f.reason, text) })
+}
+
+func (c *Cluster) expect(what string, matches func(fault) bool) {
+	c.t.Helper()
+	c.expected = append(c.expected, matches)
+	c.t.Cleanup(func() {
+		c.t.Helper()
+		ranToItsEnd := !c.t.Failed() && !c.t.Skipped()
+		if ranToItsEnd && !slices.ContainsFunc(c.faults, matches) {
+			c.t.Errorf("expected %s, but there was none", what)
+		}
+	})
+}
+
+// checkEvent records the faults of the latest event.
+func (c *Cluster) checkEvent() {
+	run := c.runner.History()
+	if c.machine != nil {
+		if c.cluster().Events() == 1 { // The command again starts the run over.
+			c.machine = machine.NewChecker(c.machine.Spec)
+		}
+		c.machine.Observe(inspect.Step{Cluster: c.cluster(), Checker: c.checker(), Event: run.Event(run.At()), Effects: run.Effects()})
+	}
+	c.record(c.checker().Violations())
+	for _, fx := range run.Effects() {
+		if p, isPanic := fx.(core.NodePanicked); isPanic {
+			c.faults = append(c.faults, fault{event: c.cluster().Events(), panicked: p.Node, reason: p.Reason, stack: c.Node(p.Node).DownStack()})
+		}
+	}
+}
+
+// checkAnswers checks linearizability. That would cost too much after every event, so it runs after every step of the test.
+func (c *Cluster) checkAnswers() { c.record(c.checker().Judge().Violations) }
+
+func (c *Cluster) record(violations []check.Violation) {
+	for _, v := range violations {
+		if !slices.ContainsFunc(c.faults, func(f fault) bool { return f.violates(v.Property) }) {
+			c.faults = append(c.faults, fault{event: v.Event, property: v.Property, reason: v.Reason, stack: v.Stack})
+		}
+	}
+}
+
+// unexpectedFault returns the first fault that the test doesn't expect, or nil.
+func (c *Cluster) unexpectedFault() error {
+	for _, f := range c.faults {
+		if !slices.ContainsFunc(c.expected, func(matches func(fault) bool) bool { return matches(f) }) {
+			return f
+		}
+	}
+	return nil
+}
+
+// gaps returns a sentence for each check that was left out, or couldn't decide.
+func (c *Cluster) gaps() (sentences []string) {
+	add := func(applies bool, sentence string) {
+		if applies {
+			sentences = append(sentences, sentence)
+		}
+	}
+	if err := c.checker().Judged().Undecided; err != nil {
+		sentences = append(sentences, err.Error())
+	}
+	add(!c.checker().JudgesAnswers() && !c.machine.JudgesAnswers(),
+		"linearizability was not checked: the state machine is not the key-value store, and there is no Machine.Model")
+	add(c.cluster().Config().CheckSteps && c.checker().Mistakes() > 0,
+		"the checks of single steps ended early: break= or without= made a step wrong on purpose")
+	if c.machine == nil {
+		return sentences
+	}
+	gaps := c.machine.Gaps()
+	add(c.checker().JudgesAnswers(), "the state machine is an *fsm.KV, so its built-in model was used in place of Machine.Model")
+	add(!c.checker().JudgesAnswers() && !c.machine.Retries, "retried requests were not checked: Machine.Retries is not set")
+	add(gaps.Uncompared, "the replicas' states were not compared: their snapshots were missing or differed, and there is no Machine.State")
+	add(gaps.Unjudged, "the answers were judged only in part: a client gave up a request, or retried one without Machine.Retries")
+	add(gaps.ReadUnjudged, "a read was not judged: the state machine has no method Get")
+	add(gaps.Ended, "the checks of the state machine ended early, because something had gone wrong")
+	return sentences
+}

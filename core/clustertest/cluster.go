@@ -1,0 +1,168 @@
+package clustertest
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/anishathalye/porcupine"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/internal/machine"
+	"glassraft/core/script"
+	"glassraft/fsm"
+)
+
+// Cluster is the cluster of one test. Call its methods from the test's own goroutine, because they end the test if they fail.
+type Cluster struct {
+	t        testing.TB
+	runner   *script.Runner
+	machine  *machine.Checker // nil without a state machine of the user's
+	faults   []fault          // in the order in which they were found
+	expected []func(fault) bool
+}
+
+// Machine describes a state machine of your own. Its determinism and its snapshots are checked, too. Only New is required.
+type Machine struct {
+	// New returns an empty machine. For Cluster.Read, it needs a method Get(key string) (string, bool).
+	New func() fsm.StateMachine
+	// State describes a machine's replicated state. Without it, replicas are compared by their snapshots.
+	State func(fsm.StateMachine) string
+	// Model is needed to check linearizability. Its input is a string: a request without its session, or "get KEY" for a read.
+	// Its output is an fsm.Response.
+	Model porcupine.Model
+	// Retries says that the machine executes a repeated request of a session only once: see fsm.Sessions.
+	Retries bool
+}
+
+// New returns a cluster of voters with the ids 1 to nodes, which run the key-value store fsm.KV. S1 leads, and its empty entry is
+// committed at index 1.
+//
+// The options are those of a script's config line, such as "prevote=true", "checkquorum=true", "async-storage-writes=true" and "seed=7".
+// "without=read-majority" switches off one of Raft's rules (core.Rule), and "check-steps=true" also checks each step of the library.
+func New(t testing.TB, nodes int, options ...string) *Cluster {
+	t.Helper()
+	return start(t, nodes, nil, options)
+}
+
+// NewOf is like New, with a state machine of your own.
+func NewOf(t testing.TB, nodes int, m Machine, options ...string) *Cluster {
+	t.Helper()
+	if m.New == nil {
+		t.Fatal("Machine.New is not set")
+	}
+	spec := &machine.Spec{Create: m.New, Checked: true, State: m.State, Model: m.Model, Retries: m.Retries}
+	return start(t, nodes, spec, options)
+}
+
+// start makes a cluster and elects S1.
+func start(t testing.TB, nodes int, spec *machine.Spec, options []string) *Cluster {
+	t.Helper()
+	file, err := script.Parse("glassraft 1\nconfig " + strings.Join(options, " "))
+	if err != nil {
+		t.Fatalf("options %q: %v", options, err)
+	}
+	c := open(t, file, spec)
+	c.runner.Mute()
+	c.runner.Watch(func(int) error {
+		c.checkEvent()
+		return c.unexpectedFault()
+	})
+	add := core.AddNodes{Count: nodes}
+	for i := range min(nodes, core.NodesMax) {
+		add.Voters = append(add.Voters, core.NodeID(i+1))
+	}
+	c.Do(add)
+	losesMessages := file.Config.Link.Loss > 0
+	if losesMessages { // The first election must not depend on luck.
+		c.Play("link")
+	}
+	c.Play("campaign 1")
+	c.Play("stabilize")
+	c.Play("expect leader = S1")
+	if losesMessages {
+		c.Do(core.SetLink{Link: file.Config.Link})
+	}
+	return c
+}
+
+// open returns a cluster without nodes that reports on its run when the test ends.
+func open(t testing.TB, file *script.File, spec *machine.Spec) *Cluster {
+	t.Helper()
+	run, err := history.NewOf(file.Config, spec.Factory(), func() core.Observer { return check.New() })
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := &Cluster{t: t, runner: script.NewRunnerIn(run, file), machine: machine.NewChecker(spec)}
+	t.Cleanup(func() {
+		t.Helper()
+		for _, gap := range c.gaps() {
+			t.Log("note: " + gap)
+		}
+		if t.Failed() {
+			t.Log(c.report())
+		}
+	})
+	return c
+}
+
+// Play runs one command of the script language, such as "run for 2s", "snapshot 1", "compact 1 3" or "expect S3.commit = 2". With args,
+// it is formatted as by fmt.Sprintf. What a command such as "raft-log 1" prints goes to the test's log. docs/language.md lists the commands.
+func (c *Cluster) Play(command string, args ...any) {
+	c.t.Helper()
+	line := command // Without this copy, go vet would refuse "link loss=5%".
+	if len(args) > 0 {
+		line = fmt.Sprintf(line, args...)
+	}
+	action, err := script.ParseCommand(line)
+	if err != nil {
+		c.t.Fatalf("%s: %v", line, err)
+	}
+	outcome := c.runner.Do(action)
+	c.finishStep(action, outcome.Err)
+	hasPrinted := outcome.Output != "" && outcome.Output != "ok\n"
+	if hasPrinted && outcome.Events == 0 {
+		c.t.Log(outcome.Output)
+	}
+}
+
+// Do does one event, and doesn't wait for what follows from it. For a request (core.Propose, core.Read or core.ProposeConfChange), it
+// returns the handle that gets the result, and otherwise nil. So use it for a request that may get no answer.
+func (c *Cluster) Do(e core.Event) *core.Handle {
+	c.t.Helper()
+	c.finishStep(e, c.runner.Do(script.Do{Event: e}).Err)
+	switch e.(type) {
+	case core.Propose, core.Read, core.ProposeConfChange:
+		return c.Node(core.NodeOf(e)).Asked()
+	}
+	return nil
+}
+
+// Node returns a node to look at. Don't change it through its own methods, because the checks would miss that.
+func (c *Cluster) Node(id core.NodeID) *core.Node {
+	c.t.Helper()
+	n, err := c.cluster().Node(id)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return n
+}
+
+// InFlight returns the messages in flight, for events such as core.Drop.
+func (c *Cluster) InFlight() []*core.Message { return c.cluster().InFlight() }
+
+// finishStep ends the test if a step has led to an unexpected fault, or has failed.
+func (c *Cluster) finishStep(step any, err error) {
+	c.t.Helper()
+	c.checkAnswers()
+	if err := cmp.Or(c.unexpectedFault(), err); err != nil {
+		c.t.Fatalf("%v: %v", step, err)
+	}
+}
+
+func (c *Cluster) cluster() *core.Cluster { return c.runner.History().Cluster() }
+
+func (c *Cluster) checker() *check.Checker { return c.runner.History().Observer().(*check.Checker) }

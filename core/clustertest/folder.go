@@ -1,0 +1,136 @@
+package clustertest
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"glassraft/core/recovery"
+	"glassraft/core/script"
+	"glassraft/core/view"
+)
+
+// PlayFolder plays each script (*.txt) and saved run (*.graft) in and below a folder as a subtest, with the checks of a Cluster.
+// A script also fails if an output differs from the one that it states. It may have violations if it expects one, as with
+// "expect not safe", and a panic if it expects that, as with "expect S1.panic != none".
+func PlayFolder(t *testing.T, folder string) {
+	t.Helper()
+	var names []string
+	err := fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil || entry.IsDir():
+		case slices.Contains([]string{".txt", ".graft"}, strings.ToLower(filepath.Ext(name))):
+			names = append(names, name)
+		default:
+			t.Logf("note: %s was not played: it is neither *.txt nor *.graft", name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatalf("%s: %v", folder, err)
+	}
+	if len(names) == 0 {
+		t.Fatalf("%s has no scripts (*.txt) or saved runs (*.graft)", folder)
+	}
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
+			t.Helper()
+			playFile(t, filepath.Join(folder, name))
+		})
+	}
+}
+
+// playFile plays a script to its end before it judges the faults, because a script expects them only after they have happened.
+func playFile(t testing.TB, path string) {
+	t.Helper()
+	file, err := readScript(path)
+	if err != nil {
+		t.Fatalf("%s: %v", path, err)
+	}
+	c := open(t, file, nil)
+	if !file.States() {
+		c.runner.Mute()
+	}
+	c.runner.Watch(func(int) error {
+		c.checkEvent()
+		return nil
+	})
+	for outcome, more := c.runner.Step(); more; outcome, more = c.runner.Step() {
+		c.checkAnswers()
+		command := outcome.Command
+		if outcome.Differs && command.Expected != nil {
+			t.Fatalf("%s:%d: %v printed\n%s\nbut the script states\n%s", path, command.Line, command.Action, outcome.Output, *command.Expected)
+		}
+		if outcome.Differs {
+			t.Fatalf("%s:%d: %v", path, command.Line, outcome.Err)
+		}
+		switch action := command.Action.(type) {
+		case script.Expect:
+			c.expectFaultsOf(action.Condition)
+		case script.RunUntil:
+			c.expectFaultsOf(action.Condition)
+		}
+	}
+	if err := c.unexpectedFault(); err != nil {
+		t.Fatalf("%s: %v\nIf the script is meant to show that, add \"expect not safe\" or \"expect any.panic != none\" after it.", path, err)
+	}
+	if c.cluster().Events() == 0 {
+		t.Fatalf("%s has no events to play", path)
+	}
+}
+
+// readScript reads a script, or turns a saved run into one.
+func readScript(path string) (*script.File, error) {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	if script.IsSaved(content) {
+		run, err := script.Load(content, nil)
+		if err == nil {
+			err = run.Seek(run.End(run.At()))
+		}
+		if err != nil {
+			return nil, err
+		}
+		return script.FileOf(run.Config(), run.Events())
+	}
+	file, err := script.Parse(string(content))
+	if err != nil {
+		return nil, err
+	}
+	return file, file.CheckVersion()
+}
+
+// expectFaultsOf expects the faults without which a condition would not hold. So "expect violated(Log Matching) = 0" excuses nothing.
+func (c *Cluster) expectFaultsOf(condition script.Condition) {
+	if len(c.faults) == 0 || !condition.Mentions("safe", "violated", "panic") {
+		return
+	}
+	actual := script.Situation{
+		Frame:        view.Capture(c.cluster()),
+		Violations:   c.checker().Violations(),
+		Linearizable: c.checker().Judge,
+		Past:         c.checker(),
+		Recovery:     func() recovery.Verdict { return recovery.Check(c.cluster(), c.checker()) },
+	}
+	flawless := actual
+	flawless.Violations, flawless.Linearizable = nil, nil
+	flawless.Frame = view.Capture(c.cluster())
+	for i := range flawless.Frame.Nodes {
+		flawless.Frame.Nodes[i].DownReason = ""
+	}
+	if !condition.Holds(actual) || condition.Holds(flawless) {
+		return
+	}
+	isUnsafe := slices.ContainsFunc(c.faults, func(f fault) bool { return !f.isPanic() })
+	c.expected = append(c.expected, func(f fault) bool {
+		if !f.isPanic() {
+			return isUnsafe && condition.AboutSafety()
+		}
+		return condition.Mentions("panic") && slices.ContainsFunc(actual.Frame.Nodes, func(n view.Node) bool { return n.DownReason == f.reason })
+	})
+}

@@ -1,0 +1,62 @@
+package clustertest
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/internal/pagelink"
+	"glassraft/core/script"
+)
+
+// storyLinesMax keeps the report of a long run on one screen.
+const storyLinesMax = 12
+
+// report describes the run of a failed test.
+func (c *Cluster) report() string {
+	var b strings.Builder
+	run := c.runner.History()
+	fmt.Fprintf(&b, "The cluster at %v:\n", c.cluster().Now())
+	for _, n := range c.cluster().Nodes() {
+		fmt.Fprintf(&b, "  %v: %s\n", n.ID(), describeNode(n))
+	}
+	story := slices.Collect(strings.Lines(run.Story(run.At()).String()))
+	fmt.Fprintf(&b, "The end of its story:\n%s", strings.Join(story[max(0, len(story)-storyLinesMax):], ""))
+
+	events := run.Events()
+	if f, isFault := errors.AsType[fault](c.unexpectedFault()); isFault {
+		events = events[:min(f.event, len(events))]
+	}
+	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
+	where, fits := pagelink.Describe(shown)
+	if !fits {
+		where = "The run is too long for a link. " + keepAsFile(shown)
+	}
+	return b.String() + caveat + where
+}
+
+func describeNode(n *core.Node) string {
+	last, _ := n.Disk().LastIndex() // The store in memory never fails.
+	if !n.Up() {
+		return fmt.Sprintf("down, last index %d", last)
+	}
+	s := n.State()
+	return fmt.Sprintf("%v in term %d, last index %d, commit %d, applied %d", s.Role, s.Term, last, s.Commit, n.Applied())
+}
+
+// keepAsFile saves a run, and returns a sentence that says where. The test's own folders would be deleted when it ends.
+func keepAsFile(run *history.History) string {
+	file, err := os.CreateTemp("", "glassraft-*.graft")
+	if err == nil {
+		_, err = file.Write(script.Save(run))
+		err = errors.Join(err, file.Close())
+	}
+	if err != nil {
+		return fmt.Sprintf("It could not be saved either: %v", err)
+	}
+	return "Run glassraft serve (or make run), and drop this file on the page:\n" + file.Name()
+}
