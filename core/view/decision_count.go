@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 	"glassraft/core/internal/membership"
 	"glassraft/core/internal/nodeset"
 )
@@ -248,7 +249,7 @@ func decideSendSnapshot(n nodeStep, m *Message) (*Decision, Verdict) {
 // loggedNextIndex returns the follower's next index as the library logged it when it sent a snapshot. The frames don't have it,
 // because a refusal lowers it and the snapshot raises it within one event.
 func (n nodeStep) loggedNextIndex() (core.Index, bool) {
-	_, progress, _ := strings.Cut(n.loggedLine("sent snapshot[index: "), " next=")
+	_, progress, _ := strings.Cut(logged.Find(n.effects, "sent snapshot[index: ").Line, " next=")
 	digits, _, _ := strings.Cut(strings.TrimSuffix(progress, "]"), " ")
 	next, err := strconv.ParseUint(digits, 10, 64)
 	return core.Index(next), err == nil

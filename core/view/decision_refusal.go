@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/logged"
 )
 
 // This file has the decisions that are only worth showing if the node says no: to a client, or to an order to take over.
@@ -20,15 +21,15 @@ func decideProposal(n nodeStep, m *Message) (*Decision, Verdict) {
 	}
 	checks := proposalChecks(n.was)
 	switch {
-	case n.raftLogged("ignoring conf change"):
+	case logged.Contains(n.effects, logged.ChangeRefused):
 		d.Kind, d.Outcome, checks = DecideChange, Failed, append(checks, changeChecks(n)...)
 	case n.ignores(core.RuleOneChange):
 		d.Kind, d.Outcome, checks = DecideChange, Passed, append(checks, changeChecks(n)...)
 	case n.effects.First(core.KindRequestDropped) == nil:
 		return nil, NotReached
-	case n.raftLogged("would exceed uncommitted entry size limit; dropping proposal"):
+	case logged.Contains(n.effects, logged.LogFull):
 		d.Outcome, checks = Failed, append(checks, Check{Kind: CheckRoom, Verdict: Failed})
-	case n.raftLogged("not forwarding to leader"):
+	case logged.Contains(n.effects, logged.NoForwarding):
 		d.Outcome, checks = Failed, append(checks, Check{Kind: CheckForwarding, Verdict: Failed})
 	default:
 		d.Outcome = Failed
@@ -53,9 +54,9 @@ func changeChecks(n nodeStep) checklist {
 	applied := changeAppliedCheck(n.was, n.was.pendingChange)
 	applied.RuleOff = n.was.Lacks(core.RuleOneChange)
 	switch {
-	case n.raftLogged("must transition out of joint config first"):
+	case logged.Contains(n.effects, logged.StillJoint):
 		return checklist{applied, {Kind: CheckNotJoint, Verdict: Failed}}
-	case n.raftLogged("not in joint state; refusing empty conf change"):
+	case logged.Contains(n.effects, logged.NotJoint):
 		return checklist{applied, {Kind: CheckJoint, Verdict: Failed}}
 	}
 	return checklist{applied}

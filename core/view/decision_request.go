@@ -20,7 +20,7 @@ func decideRequest(n nodeStep, m *Message) (*Decision, Verdict) {
 		return nil, NotReached
 	}
 	d := newDecisionAbout(m, DecideStale)
-	d.Routine, d.Ignored = isStale, n.raftLogged("ignored a %s message with lower term", m.Type)
+	d.Routine, d.Ignored = isStale, logged.Contains(n.effects, logged.EarlierTerm, m.Type)
 	switch {
 	case m.is(raftpb.MsgVote), m.is(raftpb.MsgPreVote):
 		return decideVote(n, d)
@@ -221,7 +221,7 @@ func decideInstall(n nodeStep, d *Decision) (*Decision, Verdict) {
 		{Kind: CheckSnapshotEnd, Verdict: passedIf(own != end, Failed), Left: end, Right: own},
 	}
 	d.Kind, d.Checks, d.Index = DecideInstallSnapshot, checks, m.Index
-	d.Outcome = passedIf(n.raftLogged("] restored snapshot ["), Failed)
+	d.Outcome = passedIf(logged.Contains(n.effects, "] restored snapshot ["), Failed)
 	if d.Outcome == Failed && n.now.Commit > was.Commit {
 		d.Committed = n.now.Commit
 	}

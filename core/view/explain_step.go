@@ -82,12 +82,6 @@ func (s nodeStep) lastStateChange() (core.StateChanged, bool) {
 	return core.StateChanged{}, false
 }
 
-func (s nodeStep) raftLogged(format string, args ...any) bool {
-	return logged.Contains(s.effects, format, args...)
-}
-
-func (s nodeStep) loggedLine(text string) string { return logged.Find(s.effects, text).Line }
-
 // grantedVote reports whether the node agreed to a vote request or a pre-vote request.
 func (s nodeStep) grantedVote(m *Message) bool {
 	return logged.Contains(s.effects, "cast %s for", m.Type)

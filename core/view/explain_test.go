@@ -207,9 +207,6 @@ func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
 		require.NoError(t, err)
 		ast.Inspect(parsed, func(n ast.Node) bool {
-			if f, ok := n.(*ast.FuncDecl); ok { // These two only pass on their callers' texts.
-				return f.Name.Name != "raftLogged" && f.Name.Name != "loggedLine"
-			}
 			call, ok := n.(*ast.CallExpr)
 			if !ok {
 				return true
@@ -218,8 +215,6 @@ func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 			switch name := types.ExprString(call.Fun); {
 			case name == "logged.Contains", name == "logged.Find":
 				arg = call.Args[1]
-			case strings.HasSuffix(name, ".raftLogged"), strings.HasSuffix(name, ".loggedLine"):
-				arg = call.Args[0]
 			default:
 				return true
 			}
