@@ -7,15 +7,17 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/history"
 	"glassraft/core/internal/inspect"
 	"glassraft/core/internal/machine"
 )
 
 // fault is a node's panic, or the first violation of a property.
 type fault struct {
-	event    int
-	panicked core.NodeID    // 0 for a violation
-	property check.Property // only for a violation
+	event    int             // its number in the run
+	at       history.EventID // the same event in the history, which has branches after the command again
+	panicked core.NodeID     // 0 for a violation
+	property check.Property  // only for a violation
 	reason   string
 	stack    string
 }
@@ -42,6 +44,7 @@ func (c *Cluster) ExpectViolation(property check.Property, more ...check.Propert
 }
 
 // ExpectPanic is like ExpectViolation, for a node's panic whose message contains a text. Such a node is down afterwards.
+// While a node is down because your state machine has failed, the command run fails, so wait with WaitUntil.
 func (c *Cluster) ExpectPanic(text string) {
 	c.t.Helper()
 	c.expect(fmt.Sprintf("a panic with %q", text), func(f fault) bool { return f.isPanic() && strings.Contains(f.reason, text) })
@@ -68,12 +71,12 @@ func (c *Cluster) checkEvent() {
 		}
 		c.machine.Observe(inspect.Step{Cluster: c.cluster(), Checker: c.checker(), Event: run.Event(run.At()), Effects: run.Effects()})
 	}
-	c.record(c.checker().Violations())
 	for _, fx := range run.Effects() {
 		if p, isPanic := fx.(core.NodePanicked); isPanic {
-			c.faults = append(c.faults, fault{event: c.cluster().Events(), panicked: p.Node, reason: p.Reason, stack: c.Node(p.Node).DownStack()})
+			c.add(fault{event: c.cluster().Events(), panicked: p.Node, reason: p.Reason, stack: c.Node(p.Node).DownStack()})
 		}
 	}
+	c.record(c.checker().Violations())
 }
 
 // checkAnswers checks linearizability. That would cost too much after every event, so it runs after every step of the test.
@@ -81,10 +84,19 @@ func (c *Cluster) checkAnswers() { c.record(c.checker().Judge().Violations) }
 
 func (c *Cluster) record(violations []check.Violation) {
 	for _, v := range violations {
-		if !slices.ContainsFunc(c.faults, func(f fault) bool { return f.violates(v.Property) }) {
-			c.faults = append(c.faults, fault{event: v.Event, property: v.Property, reason: v.Reason, stack: v.Stack})
+		isKnown := slices.ContainsFunc(c.faults, func(f fault) bool {
+			isSamePanic := f.isPanic() && f.event == v.Event && v.Stack != "" // The checker reports a state machine's panic, too.
+			return isSamePanic || f.violates(v.Property)
+		})
+		if !isKnown {
+			c.add(fault{event: v.Event, property: v.Property, reason: v.Reason, stack: v.Stack})
 		}
 	}
+}
+
+func (c *Cluster) add(f fault) {
+	f.at = c.runner.History().Line()[f.event-1]
+	c.faults = append(c.faults, f)
 }
 
 // unexpectedFault returns the first fault that the test doesn't expect, or nil.
@@ -116,7 +128,11 @@ func (c *Cluster) gaps() (sentences []string) {
 	}
 	gaps := c.machine.Gaps()
 	add(c.checker().JudgesAnswers(), "the state machine is an *fsm.KV, so its built-in model was used in place of Machine.Model")
-	add(!c.checker().JudgesAnswers() && !c.machine.Retries, "retried requests were not checked: Machine.Retries is not set")
+	checksRetries := c.checker().JudgesAnswers() || c.machine.Retries && c.machine.JudgesAnswers()
+	add(!checksRetries, "retried requests were not checked for taking effect once: that takes Machine.Retries and Machine.Model")
+	if _, err := c.cluster().Clone(); err != nil {
+		sentences = append(sentences, "snapshots were not checked: "+err.Error())
+	}
 	add(gaps.Uncompared, "the replicas' states were not compared: their snapshots were missing or differed, and there is no Machine.State")
 	add(gaps.Unjudged, "the answers were judged only in part: a client gave up a request, or retried one without Machine.Retries")
 	add(gaps.ReadUnjudged, "a read was not judged: the state machine has no method Get")

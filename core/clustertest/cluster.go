@@ -25,14 +25,14 @@ type Cluster struct {
 	expected []func(fault) bool
 }
 
-// Machine describes a state machine of your own. Its determinism and its snapshots are checked, too. Only New is required.
+// Machine describes a state machine of your own: see [glassraft/fsm]. Its determinism and its snapshots are checked, too. Only New is required.
 type Machine struct {
 	// New returns an empty machine. For Cluster.Read, it needs a method Get(key string) (string, bool).
 	New func() fsm.StateMachine
-	// State describes a machine's replicated state. Without it, replicas are compared by their snapshots.
+	// State describes a machine's replicated state. Without it, replicas that differ fail the test only if an answer shows it.
 	State func(fsm.StateMachine) string
 	// Model is needed to check linearizability. Its input is a string: a request without its session, or "get KEY" for a read.
-	// Its output is an fsm.Response.
+	// Its output is an fsm.Response. Each answer replays the model from the start, so thousands of requests are slow.
 	Model porcupine.Model
 	// Retries says that the machine executes a repeated request of a session only once: see fsm.Sessions.
 	Retries bool
@@ -109,8 +109,9 @@ func open(t testing.TB, file *script.File, spec *machine.Spec) *Cluster {
 	return c
 }
 
-// Play runs one command of the script language, such as "run for 2s", "snapshot 1", "compact 1 3" or "expect S3.commit = 2". With args,
-// it is formatted as by fmt.Sprintf. What a command such as "raft-log 1" prints goes to the test's log. docs/language.md lists the commands.
+// Play runs one command of the script language, such as "run for 2s", "snapshot 1", "compact 1 3" (S1's log up to index 3) or
+// "expect S3.snapshot = 3". With args, it is formatted as by fmt.Sprintf. What a command such as "raft-log 1" prints goes to the
+// test's log. docs/language.md lists the commands and conditions.
 func (c *Cluster) Play(command string, args ...any) {
 	c.t.Helper()
 	line := command // Without this copy, go vet would refuse "link loss=5%".

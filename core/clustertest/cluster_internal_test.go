@@ -119,6 +119,11 @@ func TestExpectedFaultsPass(t *testing.T) {
 	c = New(t, 1)
 	c.ExpectPanic("removed all voters")
 	removeLastVoter(c)
+
+	c = NewOf(t, 1, Machine{New: func() fsm.StateMachine { return &counter{bug: "panics"} }})
+	c.ExpectPanic("out of beads")
+	c.Play("propose 1 count")
+	c.WaitUntil(func() bool { return !c.Node(1).Up() })
 }
 
 func TestTheLinkOpensAtTheViolation(t *testing.T) {
@@ -194,7 +199,7 @@ func TestAStateMachineOfOnesOwn(t *testing.T) {
 		output string
 	}{
 		{"", model, false, "^note: retried requests were not checked.*\n$"},
-		{"no snapshots", model, false, "^note: retried"},
+		{"no snapshots", model, false, "note: snapshots were not checked"},
 		{"skips", porcupine.Model{}, false, "^note: linearizability was not checked"},
 		{"skips", model, true, "(?s)violates Linearizability.*doesn't have your state machine.*#run2"},
 		{"forgets", porcupine.Model{}, true, "violates Snapshot Restore"},
@@ -214,7 +219,6 @@ func TestAStateMachineOfOnesOwn(t *testing.T) {
 func TestPlayFolder(t *testing.T) {
 	t.Parallel()
 	PlayFolder(t, "../testdata/play")
-	PlayFolder(t, "../testdata/faults")
 }
 
 func TestAScriptMustExpectItsFaults(t *testing.T) {
@@ -228,7 +232,8 @@ func TestAScriptMustExpectItsFaults(t *testing.T) {
 		wiped:                     "violates",
 		wiped + "expect not safe": "",
 		wiped + "expect violated(Linearizability) = 0": "violates",
-		panicked:                              "S1 panics",
+		wiped + "expect not safe\nread 1 x\nstabilize": "violates Linearizability",
+		panicked:                              "case.txt:7: S1 panics",
 		panicked + "expect any.panic != none": "",
 		led + "expect term = 2":               "case.txt:6: ",
 		led + "crash 1\n----\nnothing\n":      "but the script states\nnothing",

@@ -1,6 +1,7 @@
 package clustertest
 
 import (
+	"cmp"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,8 +15,8 @@ import (
 )
 
 // PlayFolder plays each script (*.txt) and saved run (*.graft) in and below a folder as a subtest, with the checks of a Cluster.
-// A script also fails if an output differs from the one that it states. It may have violations if it expects one, as with
-// "expect not safe", and a panic if it expects that, as with "expect S1.panic != none".
+// A script also fails if an output differs from the one that it states. A condition that expects a violation, as in
+// "expect not safe", excuses the violations up to that line. "expect S1.panic != none" excuses the panics of the nodes that are down.
 func PlayFolder(t *testing.T, folder string) {
 	t.Helper()
 	var names []string
@@ -58,9 +59,13 @@ func playFile(t testing.TB, path string) {
 		c.checkEvent()
 		return nil
 	})
+	lines := map[error]int{} // where each fault was found
 	for outcome, more := c.runner.Step(); more; outcome, more = c.runner.Step() {
 		c.checkAnswers()
 		command := outcome.Command
+		for _, f := range c.faults {
+			lines[f] = cmp.Or(lines[f], command.Line)
+		}
 		if outcome.Differs && command.Expected != nil {
 			t.Fatalf("%s:%d: %v printed\n%s\nbut the script states\n%s", path, command.Line, command.Action, outcome.Output, *command.Expected)
 		}
@@ -75,7 +80,8 @@ func playFile(t testing.TB, path string) {
 		}
 	}
 	if err := c.unexpectedFault(); err != nil {
-		t.Fatalf("%s: %v\nIf the script is meant to show that, add \"expect not safe\" or \"expect any.panic != none\" after it.", path, err)
+		t.Fatalf("%s:%d: %v\nIf the script is meant to show that, add \"expect not safe\" or \"expect any.panic != none\" after it.",
+			path, lines[err], err)
 	}
 	if c.cluster().Events() == 0 {
 		t.Fatalf("%s has no events to play", path)
@@ -105,7 +111,7 @@ func readScript(path string) (*script.File, error) {
 	return file, file.CheckVersion()
 }
 
-// expectFaultsOf expects the faults without which a condition would not hold. So "expect violated(Log Matching) = 0" excuses nothing.
+// expectFaultsOf excuses the faults so far if a condition would not hold without them. "expect violated(Log Matching) = 0" excuses none.
 func (c *Cluster) expectFaultsOf(condition script.Condition) {
 	if len(c.faults) == 0 || !condition.Mentions("safe", "violated", "panic") {
 		return
@@ -126,11 +132,13 @@ func (c *Cluster) expectFaultsOf(condition script.Condition) {
 	if !condition.Holds(actual) || condition.Holds(flawless) {
 		return
 	}
-	isUnsafe := slices.ContainsFunc(c.faults, func(f fault) bool { return !f.isPanic() })
-	c.expected = append(c.expected, func(f fault) bool {
-		if !f.isPanic() {
-			return isUnsafe && condition.AboutSafety()
+	for _, f := range c.faults {
+		isExcused := condition.AboutSafety()
+		if f.isPanic() {
+			isExcused = condition.Mentions("panic") && c.Node(f.panicked).DownReason() == f.reason
 		}
-		return condition.Mentions("panic") && slices.ContainsFunc(actual.Frame.Nodes, func(n view.Node) bool { return n.DownReason == f.reason })
-	})
+		if isExcused {
+			c.expected = append(c.expected, func(other fault) bool { return other == f })
+		}
+	}
 }

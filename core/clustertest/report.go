@@ -27,10 +27,15 @@ func (c *Cluster) report() string {
 	story := slices.Collect(strings.Lines(run.Story(run.At()).String()))
 	fmt.Fprintf(&b, "The end of its story:\n%s", strings.Join(story[max(0, len(story)-storyLinesMax):], ""))
 
-	events := run.Events()
+	end := run.At()
 	if f, isFault := errors.AsType[fault](c.unexpectedFault()); isFault {
-		events = events[:min(f.event, len(events))]
+		end = f.at
 	}
+	var events []core.Event
+	for id := end; id != history.Start; id = run.Parent(id) {
+		events = append(events, run.Event(id))
+	}
+	slices.Reverse(events)
 	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
 	where, fits := pagelink.Describe(shown)
 	if !fits {

@@ -25,6 +25,10 @@ func (c *Cluster) Write(node core.NodeID, request string) fsm.Response {
 // Read asks a node for the linearizable value of a key, and waits for the answer. The test fails if none comes.
 func (c *Cluster) Read(node core.NodeID, key string) fsm.Response {
 	c.t.Helper()
+	m := c.Node(node).Machine()
+	if _, canRead := m.(interface{ Get(string) (string, bool) }); m != nil && !canRead {
+		c.t.Fatalf("Read needs a method Get(key string) (string, bool) of %T", m)
+	}
 	return c.ask(core.Read{Node: node, Key: key})
 }
 

@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
+	"glassraft/core/clustertest"
 	"glassraft/core/script"
 )
 
@@ -31,12 +32,8 @@ func TestFaultsOfTheLibraryAreAsDocumented(t *testing.T) {
 	require.NotEmpty(t, names)
 	for _, name := range names {
 		require.Contains(t, string(page), "core/testdata/faults/"+filepath.Base(name))
-		text, err := os.ReadFile(name)
-		require.NoError(t, err)
-		for _, o := range outcomesOf(t, string(text)) {
-			require.False(t, o.Differs, "%s:%d: %v", name, o.Command.Line, o.Err)
-		}
 	}
+	clustertest.PlayFolder(t, faultsFolder)
 }
 
 var (
