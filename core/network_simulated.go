@@ -167,7 +167,7 @@ func (s *simNetwork) remove(m *Message) {
 }
 
 // withoutMessage returns a list without its i-th message. It leaves the old list intact, because a caller of Cluster.InFlight may be
-// ranging over that. The new list goes into the old one's spare capacity, so that few removals allocate.
+// ranging over that. If it fits, the new list follows the old one in the same array, which saves allocations while it is short.
 func withoutMessage(list []*Message, i int) []*Message {
 	const spare = 64
 	if i == 0 {

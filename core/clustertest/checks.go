@@ -15,7 +15,7 @@ import (
 // fault is a node's panic, or the first violation of a property.
 type fault struct {
 	event    int             // its number in the run
-	at       history.EventID // the same event in the history, which has branches after the command again
+	at       history.EventID // the same event in the history, which has branches after the command "again"
 	panicked core.NodeID     // 0 for a violation
 	property check.Property  // only for a violation
 	reason   string
@@ -35,7 +35,7 @@ func (f fault) Error() string {
 }
 
 // ExpectViolation lets the test go on if these properties are violated, such as check.Linearizability by a stale read. Call it before
-// that happens. The test fails if one of them still holds at its end.
+// that happens. The test fails unless each of them is violated before it ends.
 func (c *Cluster) ExpectViolation(property check.Property, more ...check.Property) {
 	c.t.Helper()
 	for _, p := range append([]check.Property{property}, more...) {
@@ -44,7 +44,7 @@ func (c *Cluster) ExpectViolation(property check.Property, more ...check.Propert
 }
 
 // ExpectPanic is like ExpectViolation, for a node's panic whose message contains a text. Such a node is down afterwards.
-// While a node is down because your state machine has failed, the command run fails, so wait with WaitUntil.
+// If your state machine took the node down, Play("run ...") fails until the node restarts. Use WaitUntil instead.
 func (c *Cluster) ExpectPanic(text string) {
 	c.t.Helper()
 	c.expect(fmt.Sprintf("a panic with %q", text), func(f fault) bool { return f.isPanic() && strings.Contains(f.reason, text) })
@@ -66,7 +66,7 @@ func (c *Cluster) expect(what string, matches func(fault) bool) {
 func (c *Cluster) checkEvent() {
 	run := c.runner.History()
 	if c.machine != nil {
-		if c.cluster().Events() == 1 { // The command again starts the run over.
+		if c.cluster().Events() == 1 { // The command "again" starts the run over.
 			c.machine = machine.NewChecker(c.machine.Spec)
 		}
 		c.machine.Observe(inspect.Step{Cluster: c.cluster(), Checker: c.checker(), Event: run.Event(run.At()), Effects: run.Effects()})

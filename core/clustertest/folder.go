@@ -16,7 +16,8 @@ import (
 
 // PlayFolder plays each script (*.txt) and saved run (*.graft) in and below a folder as a subtest, with the checks of a Cluster.
 // A script also fails if an output differs from the one that it states. A condition that expects a violation, as in
-// "expect not safe", excuses the violations up to that line. "expect S1.panic != none" excuses the panics of the nodes that are down.
+// "expect not safe", is like ExpectViolation for the properties that are violated by then.
+// "expect S1.panic != none" excuses the panics of the nodes that are down.
 func PlayFolder(t *testing.T, folder string) {
 	t.Helper()
 	var names []string
@@ -80,7 +81,7 @@ func playFile(t testing.TB, path string) {
 		}
 	}
 	if err := c.unexpectedFault(); err != nil {
-		t.Fatalf("%s:%d: %v\nIf the script is meant to show that, add \"expect not safe\" or \"expect any.panic != none\" after it.",
+		t.Fatalf("%s:%d: %v\nTo keep such a run, save it as a script, with \"expect not safe\" or \"expect any.panic != none\" after that command.",
 			path, lines[err], err)
 	}
 	if c.cluster().Events() == 0 {
