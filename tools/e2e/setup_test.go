@@ -26,6 +26,29 @@ func TestStartFromLogs(t *testing.T) {
 
 	p.submit()
 	require.False(t, p.exists("dialog"))
+	require.Equal(t, "MAIN", evaluate[string](p, `document.activeElement.tagName`))
 	require.Len(t, p.frame().Nodes, 5)
 	p.stepUntil(hasLeader)
+}
+
+func TestFigure7FitsThePreview(t *testing.T) {
+	t.Parallel()
+	for _, p := range []*page{openPage(t, viewport(375, 667)), openPage(t, viewport(1024, 768))} {
+		p.callText("load", threeNodes)
+		evaluate[any](p, `location.hash = "given1.7.1,1,1,4,4,5,5,6,6,6,7,7"`)
+		p.waitText("given-preview", "12")
+		require.Zero(t, evaluate[int](p, `(e => e.scrollWidth - e.clientWidth)(document.querySelector(".sideways"))`))
+	}
+}
+
+func TestFigure8WhenPresented(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
+	p.callText("load", threeNodes)
+	p.key("P")
+	require.False(t, p.visible("header"))
+	p.press("new")
+	p.press("from.figure-8")
+	p.enter(field{"without", "own-term-commit"})
+	p.waitText("one-entry", "elect S5")
 }

@@ -180,3 +180,19 @@ func TestChosenOptionsTakeOverAtTheEnd(t *testing.T) {
 		require.Equal(t, a.Run.Trace(), runner.History().Trace(), "the printed script is the same run")
 	}
 }
+
+func TestAnUnsafeEntryOnAMajority(t *testing.T) {
+	t.Parallel()
+	for logs, sentence := range map[string]string{
+		figure8:                               "^A majority has index 2 of term 2, but S5 can win without it",
+		"1 / 1 / 2":                           "index 1 of term 1, but S3 can win",
+		"1 2 2 5 / 1 2 2 5 / 1 2 4 / 1 3 / 1": "index 2 of term 2, but a leader after the next",
+		"1 2 / 1 3 / 1":                       "^$",
+		"1 / 1":                               "^$",
+	} {
+		q := parsed(t, logs, 0)
+		a := answerTo(t, q)
+		require.Regexp(t, sentence, q.UnsafeMajority(a.Safe), logs)
+		require.Contains(t, q.Report(a), q.UnsafeMajority(a.Safe))
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/say"
 )
 
 // Winners are nodes that can each win the next election, with the same voters.
@@ -51,4 +52,23 @@ func findSafe(logs []Log) Log {
 		safe = safe[:safe.Shared(log)]
 	}
 	return safe
+}
+
+// UnsafeMajority returns a sentence if a majority has the same entry after the safe ones, as in Figure 8. Otherwise it returns "".
+func (q Question) UnsafeMajority(safe Log) string {
+	index := len(safe) + 1
+	for _, log := range q.Logs {
+		holders := nodesWhere(q.Logs, func(other Log) bool { return other.Shared(log) >= index })
+		if holders.size() < majorityOf(len(q.Logs)) {
+			continue
+		}
+		term := log[index-1]
+		for node := range q.Logs {
+			if !holders.has(node) && canWin(q.Logs, node) {
+				return say.Fill("A majority has index {index} of term {term}, but {node} can win without it.", index, term, idOf(node))
+			}
+		}
+		return say.Fill("A majority has index {index} of term {term}, but a leader after the next can overwrite it.", index, term)
+	}
+	return ""
 }

@@ -1,7 +1,9 @@
 package given
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -66,11 +68,14 @@ func parseRows(text string) (rows []row, err error) {
 		}
 		rows = append(rows, r)
 	}
-	return rows, checkLabels(rows)
+	return rows, cmp.Or(checkLabels(rows), checkNumbering(rows))
 }
 
 // splitRows returns the lines that aren't blank. It splits a single line at its slashes or semicolons.
 func splitRows(text string) (rows []string, err error) {
+	if mayBePairs(text) {
+		return nil, say.Error("If these are pairs of index and term, write only the terms: 1 1 2. If they are logs, put spaces around the slashes.")
+	}
 	for line := range strings.Lines(text) {
 		if line = strings.Trim(line, " \t\n/;"); line != "" {
 			rows = append(rows, strings.ReplaceAll(line, ";", "/"))
@@ -83,6 +88,18 @@ func splitRows(text string) (rows []string, err error) {
 		return nil, say.Error("Write one log on each line, or all on one line with slashes between them.")
 	}
 	return rows, nil
+}
+
+// mayBePairs reports whether a text has several words, and all are like 3/2.
+func mayBePairs(text string) bool {
+	words := strings.Fields(text)
+	for _, word := range words {
+		index, term, _ := strings.Cut(strings.TrimRight(word, ",;."), "/")
+		if !isNumber(index) || !isNumber(term) {
+			return false
+		}
+	}
+	return len(words) > 1
 }
 
 // plainCharacter maps Chinese and typographic characters to ASCII, for strings.Map.
@@ -124,6 +141,30 @@ func checkLabels(rows []row) error {
 		}
 	}
 	return nil
+}
+
+// checkNumbering refuses a label for several nodes, such as S3-S5. If all labels number the nodes from 1, they must be in order.
+func checkNumbering(rows []row) error {
+	countsFromOne, isInOrder, hasRange := true, true, false
+	for i, r := range rows {
+		number, rest := cutNodeNumber(r.label)
+		rest = strings.NewReplacer("to", "", "and", "").Replace(rest)
+		second, _ := cutNodeNumber(strings.TrimLeft(rest, " -~.…,&到至和"))
+		hasRange = hasRange || number != "" && second != ""
+		countsFromOne = countsFromOne && number != "" && number != "0"
+		isInOrder = isInOrder && number == strconv.Itoa(i+1)
+	}
+	if hasRange || countsFromOne && !isInOrder {
+		return say.Error("Write one line for each node, in order from S1, with - for an empty log.")
+	}
+	return nil
+}
+
+// cutNodeNumber splits a label that begins like S3 or 3 after that number. For other labels, the number is "".
+func cutNodeNumber(label string) (number, rest string) {
+	label = strings.TrimLeft(label, "(Ss")
+	rest = strings.TrimLeft(label, digits)
+	return strings.TrimSuffix(label, rest), rest
 }
 
 // notesOn says how rows were read that are valid, but may have been meant differently.

@@ -11,6 +11,7 @@ import (
 var notations = []string{
 	"1 1 2 / 1 3 / -",
 	"1 1 2/1 3/",
+	"S1 (term 2): 1 1 2 / S2: 1 3",
 	"\ufeff1 1 2\r\n\r\n1 3\r\n—\r\n",
 	"S1: 1,1,2\nS2: 1, 3\nS3:",
 	"s1 = [1, 1, 2]; s2 = [1, 3]; s3 = []",
@@ -30,11 +31,23 @@ func TestParseReadsEveryNotation(t *testing.T) {
 	}
 }
 
+func TestSlashesNeedNoSpaces(t *testing.T) {
+	t.Parallel()
+	for text, logs := range map[string]int{"1 2/1 2/1/1/1": 5, "1 2/1 2/1 3": 3, "1/1": 2, "1/1,2/1": 3} {
+		require.Equal(t, logs, parsed(t, text, 0).Typed, text)
+	}
+}
+
 func TestParseSaysHowToWriteIt(t *testing.T) {
 	t.Parallel()
 	for text, advice := range map[string]string{
 		" \n":                         "such as 1 1 2",
 		"111445566":                   "put spaces between them",
+		"1/1 2/1 3/2":                 "write only the terms",
+		"S3: 1 / S1: 1 / S2: 1":       "one line for each node",
+		"S1: 1 / S2: 1 / S5: 1":       "one line for each node",
+		"S1: 1 / S2: 1 / S3-S5: 1":    "one line for each node",
+		"a: 1 / S2 to S3: 1":          "one line for each node",
 		"1 100":                       "above the highest term, 99",
 		"10 11 12\nS1: 3\nS2: 3 3 4":  "remove it if it is a row of indexes",
 		"Index: 1 2\nS1: 3 3":         "remove this row of indexes",

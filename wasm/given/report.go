@@ -19,6 +19,9 @@ func (q Question) Report(a Answer) string {
 	}
 	if a.Verdict == Yes {
 		lines = append(lines, q.reportFuture(a)...)
+		if sentence := q.UnsafeMajority(a.Safe); sentence != "" {
+			lines = append(lines, "  "+sentence)
+		}
 	}
 	lines = append(lines, Assumptions)
 	return strings.TrimPrefix(a.script+"\n# "+strings.Join(lines, "\n# ")+"\n", "\n")

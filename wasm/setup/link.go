@@ -52,6 +52,9 @@ func (m *Model) OpenLink(fragment string) error {
 			point = p.Name
 		}
 	}
+	if point == OwnLogs {
+		m.ownLogs = text
+	}
 	m.set(FieldPoint, point)
 	m.set(FieldLogs, text)
 	m.followLogs()

@@ -29,6 +29,7 @@ type Model struct {
 	Problem  Problem
 	Copy     CopyState
 
+	ownLogs     string      // kept while a figure fills the box
 	isSizeSet   bool        // by the reader; otherwise the size follows the logs
 	answeredFor core.Config // the configuration of Answer's run
 	usual       core.Config
@@ -123,6 +124,7 @@ func (m *Model) Input(field, text string) {
 		m.choose(text)
 	case FieldLogs:
 		m.set(field, text)
+		m.ownLogs = text
 		m.choose(OwnLogs)
 	case FieldNodes:
 		m.set(field, text)
@@ -152,6 +154,9 @@ func (m *Model) choose(name string) {
 	isFigure := Points[i].logs != ""
 	if isFigure {
 		m.set(FieldLogs, Points[i].logs)
+	}
+	if name == OwnLogs && m.ownLogs != "" {
+		m.set(FieldLogs, m.ownLogs)
 	}
 	if isFigure || !m.isSizeLegal() {
 		m.isSizeSet = false

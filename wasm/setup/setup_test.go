@@ -56,6 +56,7 @@ func TestAnswersWaitUntilTheReaderAsks(t *testing.T) {
 	require.Nil(t, m.Setup.Answer)
 	pagetest.Press(t, m, action.ShowAnswers)
 	scenetest.RequireTestID(t, m, "given-frame")
+	scenetest.RequireTestID(t, m, "given-majority")
 
 	enter(t, m, "logs", "1 2 / 1 3 / 1 4")
 	require.Nil(t, m.Setup.Answer)
@@ -196,4 +197,21 @@ func TestALongTimeoutInMoreOptionsMovesTheWholeRange(t *testing.T) {
 	m := opened(t, setup.Figure8, "more", "election-tick=1500")
 	pagetest.Send(t, m, app.Submit{})
 	require.Contains(t, m.Session.Script(), "election-tick-top=2999")
+}
+
+func TestOwnLogsSurviveAFigure(t *testing.T) {
+	t.Parallel()
+	m := opened(t, setup.OwnLogs, "logs", "1 7", "from", setup.Figure8, "from", setup.OwnLogs)
+	require.Equal(t, "1 7", m.Setup.Values[setup.FieldLogs])
+	pagetest.Send(t, m, app.OpenLink{Fragment: "given1.3.1,9"})
+	enter(t, m, "from", setup.Figure8, "from", setup.OwnLogs)
+	require.Equal(t, "1 9", m.Setup.Values[setup.FieldLogs])
+}
+
+func TestAGoodLinkRemovesTheErrorOfABadOne(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Notices.ShowError(link.ErrBroken)
+	pagetest.Send(t, m, app.OpenLink{Fragment: figure8})
+	require.Zero(t, m.Notices.Current)
 }

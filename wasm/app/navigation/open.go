@@ -82,6 +82,7 @@ func (m *Model) openGiven(fragment string) error {
 		m.window.Send(browser.DropFragment{})
 	}
 	m.autosave.SaveIfTouched()
+	m.notices.Dismiss()
 	err := m.OpenGiven(fragment)
 	if err != nil {
 		m.dialogs.Close() // It would cover the notice.

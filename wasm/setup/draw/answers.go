@@ -113,10 +113,13 @@ func (f form) drawSafe(card string, safe given.Log) {
 	f.drawCondition(key)
 	if len(safe) == 0 {
 		f.Text(key, key+".sentence", "p", "No entry is safe yet.")
-		return
+	} else {
+		f.Text(key, key+".sentence", "p", say.Fill("The framed ones, up to index {index}: no leader can overwrite them.", len(safe)))
+		f.Text(key, key+".spoken", "p", say.Fill("From index 1, their terms are {terms}.", setup.FormatLog(safe, " ")), "class", "aside")
 	}
-	f.Text(key, key+".sentence", "p", "The framed ones: no leader can overwrite them.")
-	f.Text(key, key+".spoken", "p", say.Fill("From index 1, their terms are {terms}.", setup.FormatLog(safe, " ")), "class", "aside")
+	if sentence := f.state.Question.UnsafeMajority(safe); sentence != "" {
+		f.Text(key, key+".majority", "p", sentence, "data-testid", "given-majority")
+	}
 }
 
 func (f form) drawCondition(parent string) {

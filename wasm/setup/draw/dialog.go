@@ -107,8 +107,12 @@ func (f form) drawOptions() {
 	case f.state.Problem.IsAboutOption():
 		f.drawProblem(row)
 	case f.state.LimitsMessages():
-		f.Text(row, "setup.limit", "p", "Each message now carries one entry, so that an old entry can reach a majority on its own.",
-			"class", "hint", "role", "status", "data-testid", "one-entry")
+		note := say.Text("Each message now carries one entry, so that an old entry can reach a majority on its own.")
+		if f.state.Values[setup.FieldPoint] == setup.Figure8 {
+			note = say.Text("Each message now carries one entry. " +
+				"To see the harm, let S1 win with only S2 and S4, cut it off as it commits index 2, and then elect S5.")
+		}
+		f.Text(row, "setup.limit", "p", note, "class", "hint", "role", "status", "data-testid", "one-entry")
 	}
 }
 

@@ -15,16 +15,20 @@ import (
 // The preview's measures. It scales with the type, and its rows are as high as the lines of the text box.
 const (
 	typeSize    = 14.0
-	namesWidth  = 27.0
+	namesWidth  = 24.0
+	inset       = 3.0 // for the marks of the first column
 	headHeight  = 26.0
 	columnWidth = 28.0
 	rowHeight   = 35.0
 	margin      = 7.0 // for the marks of the last row and column
 )
 
+// shortColumnsMax is how many columns fit beside the text box on a phone.
+const shortColumnsMax = 6
+
 // corner returns the top left corner of a cell. Rows and columns count from 0.
 func corner(row, column int) stage.Pixel {
-	return stage.Pixel{X: namesWidth + float64(column)*columnWidth, Y: headHeight + float64(row)*rowHeight}
+	return stage.Pixel{X: inset + float64(column)*columnWidth, Y: headHeight + float64(row)*rowHeight}
 }
 
 func centre(row, column int) stage.Pixel {
@@ -41,9 +45,13 @@ func (f form) drawPreview(parent string) {
 		spoken = append(spoken, ui.Labelled(core.NodeID(row+1).String(), setup.FormatLog(log, " ")))
 	}
 	end := corner(len(logs), max(columns, 1))
-	frame := f.Add(parent, "setup.preview", "div", "class", "sideways", "tabindex", "0", "role", "img", "aria-label", ui.Semicolons(spoken...),
-		"data-testid", "given-preview")
-	svg := f.Add(frame, frame+".svg", "svg:svg", "viewBox", fmt.Sprint("0 0 ", end.X+margin, end.Y+margin), "width", ui.Coord((end.X+margin)/typeSize)+"em")
+	frame := f.Add(parent, "setup.preview", "div", "class", "sideways"+ui.When(columns > shortColumnsMax, " long-logs"),
+		"tabindex", "0", "role", "img", "aria-label", ui.Semicolons(spoken...), "data-testid", "given-preview")
+	addPart := func(key string, width float64) string {
+		return f.Add(frame, frame+key, "svg:svg", "viewBox", fmt.Sprint("0 0 ", width, end.Y+margin), "width", ui.Coord(width/typeSize)+"em")
+	}
+	names := addPart(".names", namesWidth) // They stay in view while the logs scroll.
+	svg := addPart(".svg", end.X+margin)
 	if answer != nil && len(answer.Safe) > 0 {
 		f.Add(svg, svg+".safe", "svg:path", "d", outline(logs, answer.Safe), "class", "safe-frame", "data-testid", "given-frame")
 	}
@@ -52,7 +60,7 @@ func (f form) drawPreview(parent string) {
 		f.Label(svg, svg+"."+index, index, stage.Pixel{X: centre(0, column).X, Y: 9}, 12, "index")
 	}
 	for row, log := range logs {
-		f.drawLog(svg, row, log)
+		f.drawLog(names, svg, row, log)
 	}
 	if answer != nil {
 		for i, cell := range answer.Cells {
@@ -61,9 +69,9 @@ func (f form) drawPreview(parent string) {
 	}
 }
 
-func (f form) drawLog(svg string, row int, log given.Log) {
+func (f form) drawLog(names, svg string, row int, log given.Log) {
 	name := core.NodeID(row + 1).String()
-	key := f.Label(svg, svg+"."+name, name, stage.Pixel{X: 9, Y: centre(row, 0).Y}, typeSize, "")
+	key := f.Label(names, svg+"."+name, name, stage.Pixel{X: 9, Y: centre(row, 0).Y}, typeSize, "")
 	if len(log) == 0 {
 		f.Label(svg, key+".empty", "–", centre(row, 0), typeSize, "index")
 	}
