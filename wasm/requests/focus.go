@@ -1,6 +1,8 @@
 package requests
 
 import (
+	"cmp"
+
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/wasm/app/session"
@@ -69,7 +71,11 @@ func requestOf(s *session.Model, c *stop.Change) core.HandleID {
 	case c.Entry != nil:
 		return s.Checks().RequestIn(core.LogID{Term: core.Term(c.Entry.GetTerm()), Index: core.Index(c.Entry.GetIndex())})
 	case c.Kind == stop.ConfirmsLeader, c.Kind == stop.ConfirmsRead:
-		startsRead := func(o *stop.Change) bool { return o.Kind == stop.StartsRead && (o.Node == c.Node || o.Node == c.Peer) }
+		leader := cmp.Or(c.Peer, c.Node)
+		startsRead := func(o *stop.Change) bool {
+			isOfLeader := o.Node == leader && o.Term == c.Term
+			return o.Kind == stop.StartsRead && isOfLeader && o.Read == int(c.Last)
+		}
 		if start := c.Earlier(startsRead); start != nil {
 			return start.Request
 		}
