@@ -85,7 +85,7 @@ func (n *Narrator) tellAnswerToWrite(r *request, a ledger.Attempt) {
 	hasNewLeader := state.Leader != 0 && state.Term > entry.Term
 	switch {
 	case entry.Void && response.Status != fsm.StatusError && n.ledger.Fate(n.cluster, a) == ledger.TookEffect:
-		n.tellRequest(r, fate{one: "{request} was answered", many: wereAnswered}, "its session shows that it is a retry")
+		n.tellRequest(r, answeredAgain, "its session shows that it is a retry")
 	case entry.Void:
 		n.tellFailure(r, a, skipped, sessionKnewIt)
 	case response.Status == fsm.StatusOK && r.toldObstacle != 0 && hasNewLeader:
@@ -237,6 +237,8 @@ var (
 	committed = fate{one: "{request} was committed", many: "{requests} were committed"}
 	skipped   = fate{one: "{request} was skipped", many: "{requests} were skipped"}
 	refused   = fate{one: "{request} was refused", many: "{requests} were refused"}
+
+	answeredAgain = fate{one: "{request} was answered", many: wereAnswered}
 )
 
 func returned(response core.Response) fate {
@@ -259,6 +261,8 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 	if what.ofCopy {
 		// Translators: a client's retry makes a copy of its request, and so can the network.
 		subject = say.Fill("One copy of {request}", r.name)
+	}
+	if what.ofCopy || what == answeredAgain {
 		counted, further = "{count} copies", "{count} more copies"
 	}
 	value, key := say.Verbatim(what.value), foldKey{subject: counted, detail: what.many}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/internal/english"
 	"glassraft/core/internal/ledger"
@@ -49,6 +51,7 @@ type request struct {
 
 	// These are for reads.
 	message core.MsgID  // the latest one about it
+	target  core.NodeID // the receiver of that message, if it forwards the read
 	holder  core.NodeID // the node that keeps it for a majority or a commit, if any
 	leaseOf core.NodeID // the leader that has it, or had it last, if that one trusts its lease
 
@@ -230,6 +233,10 @@ func (n *Narrator) onReadMessageSent(m *core.Message) {
 	id, _ := m.ReadOf()
 	if r := n.requests.find(id); r != nil {
 		r.message, r.holder, r.leaseOf = m.ID, 0, leaseHolder(n.node(m.From()))
+		r.target = 0
+		if m.Raft.GetType() == raftpb.MsgReadIndex {
+			r.target = m.To()
+		}
 	}
 }
 

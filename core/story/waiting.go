@@ -74,6 +74,10 @@ func (n *Narrator) tellDroppedRead(r *request, a ledger.Attempt) bool {
 		return false
 	}
 	cause := r.mishap.cause
+	hasArrived := cause == "" && r.target != 0 && n.event.Kind() == core.KindDeliver
+	if hasArrived && n.node(r.target).State().Leader == 0 {
+		cause = say.Fill("{node} knew no leader", r.target)
+	}
 	if r.holder != 0 {
 		cause = say.Fill("{leader} stopped leading before it answered", r.holder)
 	}
