@@ -17,13 +17,16 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 		{"auto-leave", "go", "S1 appends and sends “leave joint”", "the client wait"},
 		{"auto-leave", "go", "S1 leaves the joint configuration.", "S1 applies “leave joint”"},
 		{"confirms-deposed-leader", "1", "S2 answers S1’s heartbeat. The heartbeat is late", "confirms"},
+		{"deaf-node-disrupts", "go", "is over. This repeats as long as S3 is cut off from S1 and S2.", "term 1 is over. This repeats"},
 		{"endless", "4", "This repeats as long as S3 is cut off from S1 and S2.", "at rest"},
 		{"former-leader-read", "go", "The leader has told S1 its commit index", "confirmed S1"},
 		{"learner-steals-headline", "1", "ms  S2, S3 and S4 store x=1.", "doesn’t count"},
 		{"lone-voter-stale-read", "1", "The only voter is S2, so S1 ought to ask it.", "needn’t"},
 		{"never-at-rest", "go", "at rest", "still might"},
+		{"read-reaches-no-leader", "0", "A read of x got no answer. S1 knew no leader.", "this attempt"},
 		{"refused-change-chip", "0", "must first apply the log that it inherited", "An earlier change"},
 		{"removed-leader-rest", "go", "S1 was removed but hasn’t stepped down", "elect a leader"},
+		{"removed-node-disrupts", "go", "is over. This repeats as long as S2 doesn’t count S3 as a member.", "term 1 is over. This repeats"},
 		{"split-again", "1", "The votes are split.", "split again"},
 	} {
 		t.Run(row.script, func(t *testing.T) {
@@ -61,4 +64,12 @@ func TestTheEmptyEntryHasOneStop(t *testing.T) {
 	require.True(t, allHaveApplied(l.Session.Frame))
 	require.NoError(t, l.Update(app.Act{ID: action.Back}))
 	require.Equal(t, "S1 wins term 1", l.Cards.Subject().Headline)
+}
+
+func TestRetriesAreNotCountedAsWrites(t *testing.T) {
+	l := newLecture(t, 3, func(*core.Config) {})
+	l.play("go" + strings.Repeat("; propose $L @anna/1 append x a; go", 3))
+	h := l.Session.History()
+	told := h.Story(h.At())
+	require.Contains(t, told.Item(told.Len()-1).Text, "was answered (2 copies)")
 }

@@ -3,6 +3,8 @@ package subject
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/raftpb"
+
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
@@ -11,6 +13,9 @@ import (
 
 // obstacleOf says what makes a candidate fail again and again. It returns "" for any other act, and if chance may still help.
 func (t *teller) obstacleOf(a *act) say.Text {
+	if a.Kind == stop.StepsDown {
+		return t.obstacleOfDisruptor(a)
+	}
 	if !a.Again || !slices.Contains([]stop.Kind{stop.LacksVotes, stop.Loses, stop.IgnoresCandidate}, a.Kind) {
 		return ""
 	}
@@ -18,8 +23,7 @@ func (t *teller) obstacleOf(a *act) say.Text {
 	if a.Kind == stop.IgnoresCandidate {
 		candidate = t.node(a.Peer)
 	}
-	mayLeadIt := func(n view.Node) bool { return t.mayLead(&n) && !t.isCut(n.ID, candidate.ID) }
-	if !slices.ContainsFunc(t.frame.Nodes, mayLeadIt) {
+	if !t.mayGetLeader(candidate.ID) {
 		return t.missingVoters(candidate)
 	}
 	switch leader, has := t.frame.Leader(); {
@@ -30,6 +34,28 @@ func (t *teller) obstacleOf(a *act) say.Text {
 		return say.Fill("{node} is cut off from {others}", candidate.ID, leader.ID)
 	}
 	return ""
+}
+
+// obstacleOfDisruptor says why a candidate deposes one leader after another. It returns "" the first time after an action.
+func (t *teller) obstacleOfDisruptor(a *act) say.Text {
+	last := a.Earlier(func(o *stop.Change) bool {
+		isSame := o.Kind == a.Kind && o.Peer == a.Peer && o.Term < a.Term
+		return isSame || o.Kind == stop.Action
+	})
+	isRepeat := last != nil && last.Kind == a.Kind
+	switch {
+	case !isRepeat, t.history.Mark(a.Event).MsgType != raftpb.MsgVote:
+	case ProgressOf(a.was(), a.Peer).Node == 0:
+		return say.Fill("{leader} doesn’t count {node} as a member", a.Node, a.Peer)
+	case !t.mayGetLeader(a.Peer):
+		return t.missingVoters(t.node(a.Peer))
+	}
+	return ""
+}
+
+// mayGetLeader reports whether a node may lead, or can hear one that may.
+func (t *teller) mayGetLeader(id core.NodeID) bool {
+	return slices.ContainsFunc(t.frame.Nodes, func(n view.Node) bool { return t.mayLead(&n) && !t.isCut(n.ID, id) })
 }
 
 // mayLead reports whether a node leads, or can exchange messages with enough voters to win.

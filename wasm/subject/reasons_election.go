@@ -120,11 +120,11 @@ func (t *teller) refusalReason(a *act) *Deed {
 	case view.CheckLease:
 		return fixed("With CheckQuorum, a node doesn’t listen to candidates while it still trusts its leader, {leader}.", c.Holder)
 	case view.CheckLastTerm:
-		return NewDeed("{nodes} has an entry of a later term than any in {candidate}’s log, so {candidate} might lack a committed one.",
-			"{nodes} have entries of a later term than any in {candidate}’s log, so {candidate} might lack a committed one.", a.Peer)
+		return NewDeed("{nodes} has an entry of a later term than any that {candidate} had when it asked, so {candidate} might lack a committed one.",
+			"{nodes} have entries of a later term than any that {candidate} had when it asked, so {candidate} might lack a committed one.", a.Peer)
 	case view.CheckLength:
-		return NewDeed("{nodes} has a longer log than {candidate}, so {candidate} might lack a committed entry.",
-			"{nodes} have longer logs than {candidate}, so {candidate} might lack a committed entry.", a.Peer)
+		return NewDeed("{nodes} has a longer log than {candidate} had when it asked, so {candidate} might lack a committed entry.",
+			"{nodes} have longer logs than {candidate} had when it asked, so {candidate} might lack a committed entry.", a.Peer)
 	}
 	return nil
 }
