@@ -154,7 +154,7 @@ var engineRules = []rule{
 	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
 	{packages: "core/logs/internal/etcdtest"}, // only for tests
 	{packages: "core/logs/...", inside: with(clusterHelpers, "core/history", "core/view", "core/logs/..."), pure: true},
-	{packages: "core/internal/session", inside: []string{"fsm"}, pure: true},
+	{packages: "core/internal/session", inside: []string{"fsm", "core"}, outside: []string{raftpb}, pure: true},
 	{packages: "core/internal/inspect", inside: []string{"core", "core/check", "core/internal/past"}, outside: raftPackages, pure: true},
 	{packages: "core/internal/machine", inside: []string{"fsm", "core", "core/check", "core/internal/..."}, outside: []string{raftpb, porcupine}, pure: true},
 	{packages: "core/internal/pagelink", inside: []string{"core", "core/history", "core/script"}, pure: true},
