@@ -56,6 +56,10 @@ func (w *writer) whyOrderIgnored(id core.NodeID, latest core.Membership) string 
 // whyTransferIgnored says why a node has just ignored a request to hand over to another; "" if it hasn't.
 func (w *writer) whyTransferIgnored(id, to core.NodeID) say.Text {
 	switch {
+	case logged.Contains(w.effects, logged.TransferReplaced): // Even a request for the leader itself cancels a hand-over.
+		return ""
+	case logged.Contains(w.effects, logged.EarlierTerm, raftpb.MsgTransferLeader):
+		return "it was in a later term"
 	case logged.Contains(w.effects, logged.TransferToLearner):
 		return say.Fill("{node} was a learner", to)
 	case logged.Contains(w.effects, logged.TransferRepeated):
