@@ -13,13 +13,13 @@ import (
 
 // Change is one thing that has happened, or has failed to. It is immutable.
 type Change struct {
-	Kind      Kind
-	Again     bool        // the node has done this before, and has got nowhere
-	IsLearner bool        // the node has no vote in its own configuration
-	Node      core.NodeID // 0 for what concerns no single node
-	Peer      core.NodeID // the sender of the message that caused it, or the receiver of what it sends
-	Term      core.Term   // that of the message, or else the node's
-	Event     history.EventID
+	Kind       Kind
+	Again      bool        // the node has done this before, and has got nowhere
+	isNonVoter bool        // the node has no vote in its own configuration
+	Node       core.NodeID // 0 for what concerns no single node
+	Peer       core.NodeID // the sender of the message that caused it, or the receiver of what it sends
+	Term       core.Term   // that of the message, or else the node's
+	Event      history.EventID
 
 	First, Last core.Index    // the entries that it is about; for a confirmation, Last numbers the read
 	Entry       *raftpb.Entry // the one at Last; nil if it isn't at hand
@@ -79,13 +79,13 @@ const (
 	StepsBack
 	SendsSnapshot
 	WithholdsCommit // a majority has an entry of an earlier term
-	HearsTooLate    // an answer reaches a candidate that has timed out again
 	LacksVotes      // all the answers that can come are in
 	Loses
 	Split
 	AsksForPreVotes
 	Campaigns
-	Finding // any other item of the story
+	HearsTooLate // an answer reaches a candidate that has started over
+	Finding      // any other item of the story
 	Stuck
 	StepsDown
 	Wins
@@ -104,7 +104,7 @@ var (
 	ballots   = []Kind{RefusesSecondVote, PreVotes, Votes, IgnoresCandidate, RefusesPreVote, RefusesVote}
 	headlines = []Kind{
 		TakesSnapshot, Compacts, DropsRequest, Forwards, StartsRead, Appends, ConfirmsRead, AnswersRead, LeavesJoint, Answers, ReportsFailure,
-		Commits, LacksCopies, Yields, StepsBack, SendsSnapshot, WithholdsCommit, HearsTooLate, LacksVotes, Loses, Split, AsksForPreVotes, Campaigns,
+		Commits, LacksCopies, Yields, StepsBack, SendsSnapshot, WithholdsCommit, LacksVotes, Loses, Split, AsksForPreVotes, Campaigns, HearsTooLate,
 		Finding, Stuck, StepsDown, Wins, Begins, Action, Broken,
 	}
 	byRank = slices.Concat(minor, waves, ballots, headlines)
@@ -132,7 +132,7 @@ func (c *Change) outranks(earlier *Change) bool {
 		return true
 	}
 	onlyFollows := c.Kind == ReportsFailure && earlier.Kind == Overwrites && c.Node == earlier.Node
-	hidesVoter := c.Kind == earlier.Kind && !c.Kind.IsHeadline() && c.IsLearner && !earlier.IsLearner
+	hidesVoter := c.Kind == earlier.Kind && !c.Kind.IsHeadline() && c.isNonVoter && !earlier.isNonVoter
 	return c.Kind.Rank() >= earlier.Kind.Rank() && !onlyFollows && !hidesVoter
 }
 

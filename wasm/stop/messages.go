@@ -39,7 +39,9 @@ func (f *fold) collectMessage(n *core.Node, m *raftpb.Message) {
 		f.add(c)
 	case raftpb.MsgVoteResp:
 		isTold := func(o *Change) bool { return o.Kind == HearsTooLate && o.Term == c.Term }
-		if own := n.State(); own.Role == core.Candidate && c.Term < own.Term && f.newest.Earlier(isTold) == nil {
+		own := n.State()
+		hasStartedOver := own.Role == core.PreCandidate || own.Role == core.Candidate && c.Term < own.Term
+		if hasStartedOver && f.newest.Earlier(isTold) == nil {
 			c.Kind = HearsTooLate
 			f.add(c)
 		}

@@ -221,7 +221,7 @@ func (f *fold) add(c Change) {
 	if c.Term == 0 && c.Node != 0 {
 		c.Term = f.node(c.Node).State().Term
 	}
-	c.IsLearner = c.Node != 0 && !hasVote(f.node(c.Node).Membership(), c.Node)
+	c.isNonVoter = c.Node != 0 && !hasVote(f.node(c.Node).Membership(), c.Node)
 	f.newest = &c
 	if f.subject == nil || c.Kind.Rank() > f.subject.Kind.Rank() {
 		f.since = f.cluster.Now()

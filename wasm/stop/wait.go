@@ -200,13 +200,17 @@ func (f *fold) isPassing() bool {
 	if !slices.Contains(steps, s.Kind) || slices.ContainsFunc(f.cluster.Nodes(), (*core.Node).DiskHangs) {
 		return false
 	}
+	// news is the latest change that isn't a routine step of this one entry. It must be the win itself.
 	news := f.newest.Earlier(func(c *Change) bool {
 		if slices.Contains(steps, c.Kind) {
 			return c.First != s.Last || c.Last != s.Last
 		}
 		return c.Kind != Yields && !slices.Contains(minor, c.Kind)
 	})
-	if news == nil || news.Kind != Wins || f.node(news.Node).State().Commit+1 < s.Last {
+	if news == nil || news.Kind != Wins {
+		return false
+	}
+	if f.node(news.Node).State().Commit+1 < s.Last { // It will commit older entries too, which deserves every stop.
 		return false
 	}
 	limit := f.cluster.Now() + f.roundTrip()

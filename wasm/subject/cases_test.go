@@ -20,13 +20,17 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 		{"deaf-node-disrupts", "go", "is over. This repeats as long as S3 is cut off from S1 and S2.", "term 1 is over. This repeats"},
 		{"endless", "4", "This repeats as long as S3 is cut off from S1 and S2.", "at rest"},
 		{"former-leader-read", "go", "The leader has told S1 its commit index", "confirmed S1"},
+		{"late-vote", "3", "too late. S1 started over before the answer arrived", "timed out"},
+		{"late-vote-prevote", "3", "S2’s answer reaches S1 too late.", "timed out"},
 		{"learner-steals-headline", "1", "ms  S2, S3 and S4 store x=1.", "doesn’t count"},
 		{"lone-voter-stale-read", "1", "The only voter is S2, so S1 ought to ask it.", "needn’t"},
 		{"never-at-rest", "go", "at rest", "still might"},
+		{"only-learner-linked", "go", "This repeats as long as", "wins"},
 		{"read-reaches-no-leader", "0", "A read of x got no answer. S1 knew no leader.", "this attempt"},
 		{"refused-change-chip", "0", "must first apply the log that it inherited", "An earlier change"},
 		{"removed-leader-rest", "go", "S1 was removed but hasn’t stepped down", "elect a leader"},
 		{"removed-node-disrupts", "go", "is over. This repeats as long as S2 doesn’t count S3 as a member.", "term 1 is over. This repeats"},
+		{"slow-links", "3", "those votes would come too late", "last election were split"},
 		{"split-again", "1", "The votes are split.", "split again"},
 	} {
 		t.Run(row.script, func(t *testing.T) {
@@ -72,4 +76,11 @@ func TestRetriesAreNotCountedAsWrites(t *testing.T) {
 	h := l.Session.History()
 	told := h.Story(h.At())
 	require.Contains(t, told.Item(told.Len()-1).Text, "was answered (2 copies)")
+}
+
+func TestTheReadersHeartbeatHasAStop(t *testing.T) {
+	l := newLecture(t, 3, func(*core.Config) {})
+	l.play("go; tick-heartbeat $L")
+	require.True(t, l.Session.IsAtStop())
+	require.Contains(t, l.Cards.Subject().Sentence, "heartbeat")
 }

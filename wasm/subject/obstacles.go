@@ -58,11 +58,12 @@ func (t *teller) mayGetLeader(id core.NodeID) bool {
 	return slices.ContainsFunc(t.frame.Nodes, func(n view.Node) bool { return t.mayLead(&n) && !t.isCut(n.ID, id) })
 }
 
-// mayLead reports whether a node leads, or can exchange messages with enough voters to win.
+// mayLead reports whether a node leads, or is a voter that can exchange messages with enough voters to win.
 func (t *teller) mayLead(n *view.Node) bool {
 	answers := func(id core.NodeID) bool { return t.runs(id) && t.areLinked(n.ID, id) }
 	mayWin := n.Lacks(core.RuleMajorityVote) || n.Membership.IsQuorum(answers)
-	return t.runs(n.ID) && (leads(n) || mayWin)
+	isElectable := countsVoteOf(n, n.ID) && mayWin
+	return t.runs(n.ID) && (leads(n) || isElectable)
 }
 
 // missingVoters says which voters can't answer a candidate, and why.

@@ -33,7 +33,7 @@ func (t *teller) electionReason(a *act) *Deed {
 		}
 		return because("So many voters have refused that it can’t get a majority any more.", "So many voters have refused that they can’t get a majority any more.")
 	case stop.HearsTooLate:
-		return fixed("{candidate} timed out again before its request and the answer had crossed the network, so its votes of term {term} no longer count.", a.Node, a.Term)
+		return fixed("{candidate} started over before the answer arrived, so its votes of term {term} no longer count.", a.Node, a.Term)
 	case stop.Split:
 		return fixed("Each node has only one vote, and no candidate got a majority, so it takes another election.")
 	case stop.LacksVotes:
@@ -61,6 +61,9 @@ func (t *teller) campaignReason(a *act) *Deed {
 	case a.moment.Event.Kind() == core.KindCampaign:
 		return because("It no longer waits for a leader, so it starts term {term} and votes for itself.",
 			"They no longer wait for a leader, so each starts term {term} and votes for itself.", a.Term)
+	case was.Role == core.Candidate.String() && wasStillAsking(a):
+		return because("Its timer ran out before its requests and the answers had crossed the network, so those votes would come too late.",
+			"Their timers ran out before their requests and the answers had crossed the network, so those votes would come too late.")
 	case slices.ContainsFunc(t.acts, isSplitVote):
 		return fixed("The votes of the last election were split, so it takes another one, in term {term}.", a.Term)
 	case was.Role == core.Candidate.String():
@@ -72,6 +75,15 @@ func (t *teller) campaignReason(a *act) *Deed {
 	}
 	return because("Its timer ran out while it knew no leader, so it starts term {term} and votes for itself.",
 		"Their timers ran out while they knew no leader, so each starts term {term} and votes for itself.", a.Term)
+}
+
+// wasStillAsking reports whether a candidate started over while one of its requests for a vote, or an answer, was in flight.
+func wasStillAsking(a *act) bool {
+	return slices.ContainsFunc(a.moment.Before.Messages, func(m view.Message) bool {
+		isRequest := is(&m, raftpb.MsgVote) && m.From == a.Node
+		isAnswer := is(&m, raftpb.MsgVoteResp) && m.To == a.Node && !m.Local
+		return m.Term == a.was().Term && (isRequest || isAnswer)
+	})
 }
 
 func (t *teller) winReason(a *act) *Deed {

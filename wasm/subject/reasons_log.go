@@ -137,7 +137,7 @@ func (t *teller) snapshotReason(a *act) *Deed {
 			return fixed("Its log lacks the snapshot’s last entry, so the snapshot will replace the log once it is on disk.")
 		}
 		if c.Kind == view.CheckInSnapshot {
-			return fixed("The snapshot doesn’t list it as a member, so it refuses every copy until it gets a newer one.")
+			return fixed("The snapshot doesn’t list it as a member, so it can’t install it.")
 		}
 		if c.Kind == view.CheckUncommitted {
 			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)

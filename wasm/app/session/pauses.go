@@ -7,7 +7,8 @@ import (
 	"glassraft/wasm/stop"
 )
 
-// This file says where the page pauses: at the run's stops, without the passing ones, and wherever the user has acted.
+// This file says where the page pauses: at the run's stops, and wherever the user has acted. Free play skips the routine stops of a
+// new leader's empty entry. An answer is the extra stop for a user's event that has none of its own; see stop.Answer.
 
 // ownBetween returns the user's events on the branch, from one event up to another, including both.
 func (m *Model) ownBetween(first, last history.EventID) []history.EventID {
@@ -22,7 +23,7 @@ func (m *Model) ownBetween(first, last history.EventID) []history.EventID {
 	})
 }
 
-// withAnswers returns the last answer to the user from a stop up to an event, or else that stop, which may be nil.
+// withAnswers returns the latest answer between s and the event last. It returns s if there is none, or if s is nil.
 func (m *Model) withAnswers(s *stop.Stop, last history.EventID) *stop.Stop {
 	if s == nil {
 		return nil

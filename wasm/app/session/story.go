@@ -117,7 +117,7 @@ func (o *ownEvents) covers(first, last int) bool {
 func (m *Model) claimEvents(command script.Action, from history.EventID) {
 	h := m.history
 	switch command.(type) {
-	case script.Do, script.DeliverMsgs:
+	case script.Do, script.DeliverMsgs, script.TickTimeout:
 	case script.OfLeader:
 		if h.Parent(h.At()) != from {
 			return
