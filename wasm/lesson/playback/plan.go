@@ -15,8 +15,11 @@ const (
 	arrivalGapMs   = 150  // minimum time between the arrivals of two important messages
 	writeMs        = 150  // minimum duration of a disk write
 	turningPointMs = 450  // minimum time from a turning point to the next event
-	restMs         = 1000 // the rest at a stop
+	restMs         = 1000 // the rest at a stop, if waitMaxMs allows it
 	finalPauseMs   = 600  // the pause at the end
+
+	// waitMaxMs limits a playback with its rests. The next words are due within eight seconds, and each rest can cost an extra frame.
+	waitMaxMs = 7700
 
 	// Everything before the final pause takes between lengthMinMs and lengthMaxMs. But a very short playback is stretched at most by
 	// the factor stretchMax.

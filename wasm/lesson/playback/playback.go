@@ -59,14 +59,15 @@ func (p *Model) RestAt(events []history.EventID) {
 	}
 }
 
-// rest holds the playback at the next rest, once it has got there, until restMs have passed.
+// rest holds the playback at the next rest, once it has got there, until its time is up.
 func (p *Model) rest() {
 	if !p.IsResting() {
 		return
 	}
 	p.restedMs += p.playedMs - p.nextRestMs()
 	p.playedMs = p.nextRestMs()
-	if p.restedMs > restMs {
+	shareMs := (waitMaxMs - p.TotalMs()) / float64(len(p.rests))
+	if p.restedMs > min(restMs, shareMs) {
 		p.LeaveRest()
 	}
 }

@@ -166,3 +166,27 @@ func TestAnyPlaybackGoesForward(t *testing.T) {
 		require.Equal(t, h.Time(h.At()), before.clock)
 	})
 }
+
+func TestAPlaybackWithItsRestsTakesAtMostEightSeconds(t *testing.T) {
+	t.Parallel()
+	h := newRun(t, 5)
+	from := h.At()
+	until(t, h, func(c *core.Cluster) bool { return c.Now() > 1000*core.Millisecond })
+	var stops []history.EventID
+	for event := h.Parent(h.At()); len(stops) < 8; event = h.Parent(event) {
+		stops = append(stops, event)
+		p := playback.New(h, from, h.At())
+		p.RestAt(stops)
+		totalMs, restedMs := 0.0, map[history.EventID]float64{}
+		for ; !p.Ended(); p.Advance(shownMs) {
+			totalMs += shownMs
+			if p.IsResting() {
+				restedMs[p.Event()] += shownMs
+			}
+		}
+		require.LessOrEqual(t, totalMs, 8000.0, "%d stops", len(stops))
+		for _, stop := range stops {
+			require.Greater(t, restedMs[stop], 300.0, "no stop is skipped")
+		}
+	}
+}
