@@ -257,6 +257,9 @@ func (v *Node) captureInternals(n *core.Node) {
 	v.heldReads = r.HeldReads()
 	v.pendingChange, v.raftApplied = core.Index(r.PendingChange()), core.Index(r.Applied())
 	elapsed, _ := r.Elapsed()
+	if v.checkQuorum {
+		v.lease = core.Time(n.Options().ElectionTick) * n.TickLength()
+	}
 	v.inLease = v.checkQuorum && v.Leader != 0 && elapsed < n.Options().ElectionTick
 	if v.unconfirmedReads > 0 {
 		index, from, confirmers := r.OldestRead()

@@ -104,6 +104,7 @@ type Node struct {
 	heldReads        int  // the number of reads that wait for the leader's first commit
 	checkQuorum      bool // the value of core.Options.CheckQuorum
 
+	lease         core.Time  // see Lease
 	inLease       bool       // with CheckQuorum, the node still trusts its leader
 	pendingChange core.Index // the last index at which a leader's log may hold a membership change
 	raftApplied   core.Index // the applied index as raft knows it, which can lag behind Applied

@@ -212,3 +212,7 @@ func (n *Node) isOnlyVoter() bool {
 // CoveredIndex returns the index up to which the node has given up its log: by compaction, or for a leader's snapshot, which
 // may not be on disk yet.
 func (n *Node) CoveredIndex() core.Index { return max(n.Log.Compacted.Index, n.unsavedSnapshot) }
+
+// Lease returns how long a follower trusts its leader, which is also the time between a leader's checks for a majority. A slow clock
+// makes it longer. It is 0 without CheckQuorum, and while the node is down.
+func (n *Node) Lease() core.Time { return n.lease }

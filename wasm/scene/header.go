@@ -88,9 +88,9 @@ func drawSafetyBadge(b *ui.Builder, m *app.Model) {
 		case named != "":
 			text = named
 		case isRed:
-			text = say.Fill("{count} violated", violations)
+			text = say.Count(violations, "{n} property violated", "{n} properties violated")
 		case violations > 0:
-			text = say.Fill("{count} violated earlier", violations)
+			text = say.Count(violations, "{n} earlier violation", "{n} earlier violations")
 		case undecided:
 			text = say.Fill("{count} properties hold, 1 undecided", len(checks.Properties())-1)
 		case unchecked:

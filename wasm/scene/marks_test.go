@@ -58,7 +58,7 @@ func TestPreVotesDoNotLookLikeVotes(t *testing.T) {
 func TestOldViolationsAreCountedByPropertyAndNotRetold(t *testing.T) {
 	t.Parallel()
 	m := freePlayAfter(t, doubleVotes+"crash 3\n")
-	require.Contains(t, scenetest.Words(m, "safety.badge"), "2 violated")
+	require.Contains(t, scenetest.Words(m, "safety.badge"), "2 properties violated")
 	require.Empty(t, scenetest.TextsOf(scene.Draw(m), "violation"))
 }
 
@@ -76,7 +76,7 @@ func TestLeaderCompletenessCitesItsSection(t *testing.T) {
 
 func TestAReplayStopsAtTheFirstDecisionThatDiffers(t *testing.T) {
 	t.Parallel()
-	for commands, question := range map[string]string{doubleVotes: "Vote free?", staleRead: "Still the leader?", staleLog + "stabilize\n": "Log as long?"} {
+	for commands, question := range map[string]string{doubleVotes: "Can still vote?", staleRead: "Still the leader?", staleLog + "stabilize\n": "Log as long?"} {
 		m := freePlayAfter(t, commands)
 		pagetest.Press(t, m, action.FixDriver)
 		decider, _ := scenetest.RequireTestID(t, m, "decision-decider")

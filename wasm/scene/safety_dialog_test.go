@@ -29,7 +29,7 @@ func TestTheSafetyDialogListsABrokenStepRule(t *testing.T) {
 	h.Observer().Observe(h.Cluster(), core.Campaign{Node: 1}, core.Effects{core.StateChanged{Node: 1, After: core.State{Role: core.Leader}}})
 	require.NoError(t, m.Update(app.Act{ID: action.ShowSafety}))
 	s := scene.Draw(m)
-	require.Contains(t, scenetest.TextIn(s, "safety.badge"), "1 violated")
+	require.Contains(t, scenetest.TextIn(s, "safety.badge"), "1 property violated")
 	require.Contains(t, scenetest.TextIn(s, "safety.list"), "✗ Majority Vote")
 	require.Contains(t, scenetest.TextIn(s, "safety.list"), "S1 becomes leader of term 0, though it was a follower in term 0.")
 }

@@ -149,9 +149,9 @@ func (t *teller) logDeed(a *act) *Deed {
 		return NewDeed("{nodes} refuses {sender}’s append request", "{nodes} refuse {sender}’s append request", a.Peer)
 	case stop.StepsBack:
 		if a.moment != nil {
-			return fixed("{leader} steps back to index {index} for {follower}", a.Node, a.nextIndex(), a.Peer)
+			return fixed("{leader} retries from index {index} for {follower}", a.Node, a.nextIndex(), a.Peer)
 		}
-		return fixed("{leader} steps back in {follower}’s log", a.Node, a.Peer)
+		return fixed("{leader} retries earlier in {follower}’s log", a.Node, a.Peer)
 	case stop.Commits:
 		if a.hasEntryOfKind(view.KindNoOp) && !a.isRefusedChange() {
 			return fixed("The new leader, {leader}, commits {entries}", a.Node, a.entries())

@@ -102,6 +102,9 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		}
 		group = append(group, refusers...)
 	}
+	if timing := t.timing(group); timing != "" {
+		told.Sentence = say.Sentences(told.Sentence, timing)
+	}
 	if obstacle := t.obstacleOf(lead); obstacle != "" {
 		told.Sentence = say.Sentences(told.Sentence, say.Fill("This repeats as long as {obstacle}.", obstacle))
 	}

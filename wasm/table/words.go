@@ -90,7 +90,7 @@ func JoinValues(values []view.Pair) string {
 func EmptyMachineText(n *view.Node) say.Text {
 	switch {
 	case n.Up:
-		return "empty"
+		return "no data"
 	case n.DurableMachine:
 		return "on disk"
 	}

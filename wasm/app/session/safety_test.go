@@ -45,7 +45,7 @@ func TestTheBadgeKnowsOfWrongAnswers(t *testing.T) {
 	m := forgetful(t, "propose 1 set x 1")
 	require.Equal(t, "badge: 10 properties hold", badge(m))
 	require.NoError(t, m.Do("process-apply-thread 1"))
-	require.Equal(t, "badge bad: 1 violated", badge(m))
+	require.Equal(t, "badge bad: 1 property violated", badge(m))
 	v, broken := m.Session.Checks().FirstViolation(check.Linearizability)
 	require.True(t, broken)
 	require.Equal(t, m.Session.Frame.Event, v.Event)
@@ -53,7 +53,7 @@ func TestTheBadgeKnowsOfWrongAnswers(t *testing.T) {
 	pagetest.Press(t, m, action.Back)
 	require.Equal(t, "badge: 10 properties hold", badge(m), "nothing is violated before the answer")
 	pagetest.Press(t, m, action.Next)
-	require.Equal(t, "badge bad: 1 violated", badge(m))
+	require.Equal(t, "badge bad: 1 property violated", badge(m))
 }
 
 // While the run plays, the answers to requests are not judged. That happens when it pauses.
@@ -66,9 +66,9 @@ func TestAnswersAreJudgedAtAPause(t *testing.T) {
 	require.Equal(t, "badge: 10 properties hold", badge(m))
 	pagetest.Press(t, m, action.Play)
 	require.False(t, m.Session.Playing)
-	require.Equal(t, "badge bad: 1 violated", badge(m))
+	require.Equal(t, "badge bad: 1 property violated", badge(m))
 	pagetest.Press(t, m, action.Play)
-	require.Equal(t, "badge bad: 1 violated", badge(m), "the verdict stays while the run plays")
+	require.Equal(t, "badge bad: 1 property violated", badge(m), "the verdict stays while the run plays")
 }
 
 // Twenty concurrent appends have too many orders to try all of them.

@@ -93,7 +93,7 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 		if d.Kind == view.DecideAppend {
 			return compareIndexes(say.Fill("Starts after {node}’s commit?", d.Node), say.Fill("follows index {index}", l.Index), l.Index+1, r.Index)
 		}
-		return compareIndexes(say.Fill("Ends after {node}’s commit?", d.Node), "", l.Index, r.Index)
+		return compareIndexes("Brings anything new?", say.Fill("{node} has committed index {index}", d.Node, r.Index), l.Index, r.Index)
 	case view.CheckLeaderCommit:
 		reached := max(d.Committed, r.Index)
 		note := ui.When(reached < l.Index, say.Fill("it can commit only up to index {index}", reached))
@@ -141,7 +141,7 @@ func describeLogCheck(d *view.Decision, c view.Check) row {
 		indexes.note = say.Fill("a change may be as late as index {index}", l.Index)
 	case view.CheckBehind:
 		// Translators: heads the index up to which the leader guesses that a follower's log matches.
-		indexes.question, indexes.heads[0] = say.Fill("Is {follower} behind?", d.Peer), "guess"
+		indexes.question, indexes.heads[0] = say.Fill("Is {follower} behind?", d.Peer), "may have"
 	default:
 		indexes.question, indexes.note = "Next entry kept?", say.Fill("{node}’s log starts at {index}", d.Node, r.Index)
 	}

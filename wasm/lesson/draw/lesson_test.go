@@ -181,7 +181,7 @@ func TestAViolationIsRedOnlyInItsOwnSection(t *testing.T) {
 		e, _ := scenetest.Find(scene.Draw(m), "safety.badge")
 		return scenetest.Attr(e, "class") + ": " + scenetest.Words(m, "safety.badge.text")
 	}
-	require.Equal(t, "badge bad: 1 violated", badge())
+	require.Equal(t, "badge bad: 1 property violated", badge())
 	pagetest.Act(t, m, action.LessonNext, "")
-	require.Equal(t, "badge earlier: 1 violated earlier", badge())
+	require.Equal(t, "badge earlier: 1 earlier violation", badge())
 }

@@ -48,7 +48,7 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 	var own, outcome section
 	if r.Read && r.Count == 1 {
 		// Translators: the value in the state machine of the node that is asked to read it.
-		own = section{before: say.Shown(say.Text("own copy")), strong: r.OwnValue(letters)}
+		own = section{before: say.Shown(say.Text("its value")), strong: r.OwnValue(letters)}
 		if r.Own.Stale {
 			own.tag = say.Shown(say.Text("stale"))
 		}
@@ -59,7 +59,7 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 		// Translators: follows the reply to an earlier attempt at a request, as in "ok earlier".
 		outcome.strong, outcome.after = reply, say.Shown(say.Text(ui.Either(r.Waits, "earlier; retry waits", "earlier")))
 	case isBad:
-		outcome.tag = reply
+		outcome = section{tag: reply}
 	case r.Outcome == core.Answered, outcome.before != "":
 		outcome.strong = reply
 	default:

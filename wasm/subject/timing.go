@@ -1,0 +1,116 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/stop"
+)
+
+// timing returns a sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.
+func (t *teller) timing(group []*act) say.Text {
+	if group[0].hasTimedOut() {
+		return describeTimeouts(group)
+	}
+	for _, a := range group {
+		if a.decision == nil {
+			continue
+		}
+		for _, c := range a.decision.Checks {
+			switch {
+			case c.Verdict == view.NotReached:
+			case c.Kind == view.CheckLease && c.Holder != a.decision.Node:
+				return t.describeFollowersLease(a, c)
+			case c.Kind == view.CheckReadLease, c.Kind == view.CheckActive:
+				return t.describeLeadersLease(a)
+			}
+		}
+	}
+	return ""
+}
+
+// hasTimedOut reports whether an act is a campaign that the node's timer has started.
+func (a *act) hasTimedOut() bool {
+	asks := a.Kind == stop.Campaigns || a.Kind == stop.AsksForPreVotes
+	return asks && len(a.moment.Effects.Of(core.KindTimerFired)) == 1 && hasElectionTimer(a.was())
+}
+
+func hasElectionTimer(n *view.Node) bool { return n.Timer != nil && n.Timer.Election }
+
+// describeTimeouts gives each node's timeout, and a single node's head start.
+func describeTimeouts(group []*act) say.Text {
+	var timeouts []say.Text
+	byNode := func(a, b *act) int { return cmp.Compare(a.Node, b.Node) }
+	for _, a := range slices.SortedFunc(slices.Values(group), byNode) {
+		if a.hasTimedOut() {
+			timeouts = append(timeouts, say.Fill("{time} ms ({node})", millis(a.was().Timer.Total), a.Node)) // Translators: one of the {timeouts}.
+		}
+	}
+	if len(group) > 1 {
+		return say.Fill("Their timeouts were {timeouts}.", say.List(timeouts))
+	}
+	a := group[0]
+	frame, timeout := a.moment.After, millis(a.was().Timer.Total)
+	var next *view.Node
+	for i := range frame.Nodes {
+		n := &frame.Nodes[i]
+		isRival := n.ID != a.Node && hasElectionTimer(n)
+		if isRival && (next == nil || n.Timer.Due < next.Timer.Due) {
+			next = n
+		}
+	}
+	_, hasLeader := frame.Leader() // Its heartbeats may restart the other timers.
+	if hasLeader || next == nil || next.Timer.Due <= frame.Now {
+		return say.Fill("Its timeout was {time} ms.", timeout)
+	}
+	return say.Fill("Its timeout was {time} ms; {next} had {left} ms to go.", timeout, next.ID, millis(next.Timer.Due-frame.Now))
+}
+
+func (t *teller) describeFollowersLease(a *act, c view.Check) say.Text {
+	n := &a.moment.Before.Nodes[a.decision.Node-1]
+	isLeader := func(senders []core.NodeID) bool { return slices.Contains(senders, c.Holder) }
+	silence, hasHeard := t.silence(a, n, isLeader, raftpb.MsgHeartbeat, raftpb.MsgApp, raftpb.MsgSnap)
+	explains := (silence >= n.Lease()) == (c.Verdict == view.Passed) // It doesn't if the node was frozen, or its clock has changed speed.
+	if !hasHeard || !explains {
+		return ""
+	}
+	return say.Fill("{node} last heard {leader} {time} ms ago; the lease lasts {lease} ms.", n.ID, c.Holder, millis(silence), millis(n.Lease()))
+}
+
+func (t *teller) describeLeadersLease(a *act) say.Text {
+	n := &a.moment.Before.Nodes[a.decision.Node-1]
+	isMajority := func(senders []core.NodeID) bool {
+		return n.Membership.IsQuorum(func(id core.NodeID) bool { return id == n.ID || slices.Contains(senders, id) })
+	}
+	silence, hasHeard := t.silence(a, n, isMajority, raftpb.MsgHeartbeatResp, raftpb.MsgAppResp, raftpb.MsgVoteResp)
+	if !hasHeard {
+		return ""
+	}
+	return say.Fill("{leader} last heard a majority {time} ms ago, and checks every {lease} ms.", n.ID, millis(silence), millis(n.Lease()))
+}
+
+// silence returns how long before an act a node last got messages of some types from enough senders, or false if it didn't in its term.
+func (t *teller) silence(a *act, n *view.Node, areEnough func([]core.NodeID) bool, types ...raftpb.MessageType) (core.Time, bool) {
+	h := t.history
+	var senders []core.NodeID
+	for id := a.moment.id; id != history.Start; id = h.Parent(id) {
+		mark := h.Mark(id)
+		isReceived := mark.Kind == core.KindDeliver && mark.Node == n.ID && mark.MsgTerm == n.Term
+		if !isReceived || !slices.Contains(types, mark.MsgType) {
+			continue
+		}
+		senders = append(senders, mark.From())
+		if areEnough(senders) {
+			return h.Time(a.moment.id) - h.Time(id), true
+		}
+	}
+	return 0, false
+}
+
+func millis(t core.Time) int64 { return int64(t / core.Millisecond) }
