@@ -47,8 +47,8 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 	}
 	var own, outcome section
 	if r.Read && r.Count == 1 {
-		// Translators: the value in the state machine of the node that is asked to read it.
-		own = section{before: say.Shown(say.Text("its value")), strong: r.OwnValue(letters)}
+		// Translators: precedes the value that a node held when it was asked to read it.
+		own = section{before: say.Shown(say.Text("at first")), strong: r.OwnValue(letters)}
 		if r.Own.Stale {
 			own.tag = say.Shown(say.Text("stale"))
 		}
