@@ -48,6 +48,9 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		msg = app.Act{ID: action.ID(target.GetAttribute("data-down"))}
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
+	case p.leadsOn(name) && host.Call("readOn").Bool():
+		e.PreventDefault()
+		return
 	case p.model.Dispatcher.Handles(name):
 		msg = app.Key{Key: name}
 	default:
@@ -55,6 +58,19 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	}
 	e.PreventDefault()
 	p.update(msg)
+}
+
+// leadsOn reports whether a key stands for the main button of a lesson. At a question, some of these keys have no action.
+func (p *page) leadsOn(key string) bool {
+	if !p.model.Lessons.HasLesson() {
+		return false
+	}
+	id := p.model.Dispatcher.ActionFor(key).ID
+	if id == "" {
+		_, isTaken := p.model.Lessons.SlideAction(key)
+		return isTaken
+	}
+	return id == p.model.Lessons.ForwardAction()
 }
 
 // slideKeys says by how many steps each key moves a control with data-slide.

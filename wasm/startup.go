@@ -20,6 +20,7 @@ import (
 // start reads the URL, the browser's capabilities and everything that is stored, and starts the model with them.
 func (p *page) start() {
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
+	isTop := js.Global().Get("top").Equal(js.Global())
 	navigator := js.Global().Get("navigator")
 	window := browser.Window{
 		Address: address,
@@ -31,6 +32,7 @@ func (p *page) start() {
 		Stored:  func(key string) string { return readStorage("localStorage", key) },
 
 		Embedded:    p.document.Get("body").Get("classList").Call("contains", "embed").Bool(),
+		Phone:       isTop && matchesMedia(phoneWindow),
 		PrefersDark: p.prefersDark,
 	}
 	visit := navigation.Visit{
@@ -49,7 +51,7 @@ func (p *page) start() {
 	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
 	hasNoSettings := visit.Settings == "" && window.Read(settings.ProgressKey) == ""
 	hasNoWork := len(visit.SavedRuns) == 0 && draft.Text == ""
-	visit.First = hasNoSettings && hasNoWork && js.Global().Get("top").Equal(js.Global())
+	visit.First = hasNoSettings && hasNoWork && isTop
 	sizes := measureFirstScreen()
 	for _, size := range sizes {
 		p.update(size)
@@ -152,3 +154,6 @@ func newTabID() string {
 
 // narrowWindow is the media query for which the style sheets have the layout of a phone.
 const narrowWindow = "(max-width: 640px)"
+
+// phoneWindow also matches a phone on its side.
+const phoneWindow = narrowWindow + ", (max-height: 499px)"

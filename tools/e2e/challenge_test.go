@@ -132,7 +132,7 @@ func TestAPhoneShowsAChallengesNodesLogsAndMovesTogether(t *testing.T) {
 		require.True(t, box.Height > 0 && box.Y >= 0 && box.Y+box.Height <= 844, "%s: %v", id, box)
 	}
 	require.True(t, p.visible(testID("challenge-goal")+":last-child"), "the open goal")
-	require.False(t, p.visible(testID("challenge-goal")+`[data-state="won"]`))
+	require.True(t, p.visible(testID("challenge-goal")+`[data-state="won"]`))
 	require.False(t, p.visible(testID("challenge-task")))
 	p.press("task-unfold")
 	require.True(t, p.visible(testID("challenge-task")))
@@ -140,7 +140,7 @@ func TestAPhoneShowsAChallengesNodesLogsAndMovesTogether(t *testing.T) {
 	p.waitText("challenge-count", "4 of 12")
 }
 
-func TestAPhoneKeepsTheOpenGoalInViewAboveTheMoves(t *testing.T) {
+func TestAPhoneShowsTheGoalsAndEveryMove(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../../web/challenges/just-enough-votes.txt")
 	require.NoError(t, err)
@@ -148,6 +148,6 @@ func TestAPhoneKeepsTheOpenGoalInViewAboveTheMoves(t *testing.T) {
 	p.callText("load", string(text))
 	p.callText("do", "campaign 1")
 	p.waitText("challenge-count", "1 of 12")
-	require.Greater(t, evaluate[float64](p, query(".say")+".scrollTop = 120, "+query(".say")+".scrollTop"), 100.0)
-	require.GreaterOrEqual(t, p.box(testID("challenge-goal")+":not([data-state])").Y, p.box(".say").Y)
+	p.requireInView(query(".wants"))
+	p.requireInView(query(".possible > :last-child"))
 }

@@ -83,7 +83,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 			p.nextStep()
 			continue
 		}
-		chosen, foretold := steps%p.count("lesson-choice"), "You said "
+		chosen, foretold := steps%p.count("lesson-choice"), "Correct: "
 		if right[p.text("lesson-question")] == chosen {
 			foretold = "You’re right: "
 		}
@@ -135,6 +135,7 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 				p.requireInView(query(".said"))
 			case p.exists("lesson-option"):
 				p.key("1")
+				p.readToTheEnd()
 				p.requireInView(query(testID("lesson-why")))
 				p.key("l")
 			case p.exists("lesson-skip"):

@@ -41,6 +41,7 @@ func (p *page) clickNode(id core.NodeID) {
 func (p *page) clickOnly(selector string) (frames int) {
 	p.t.Helper()
 	p.waitForFrames(0)
+	p.uncover(selector)
 	target := evaluate[struct {
 		X       float64 `json:"x"`
 		Y       float64 `json:"y"`
@@ -129,6 +130,7 @@ func (p *page) wheel(at point, x, y float64, options ...chromedp.MouseOption) {
 // tap taps the middle of an element.
 func (p *page) tap(selector string) {
 	p.t.Helper()
+	p.uncover(selector)
 	evaluate[any](p, query(selector)+`.scrollIntoView({ block: "nearest", inline: "nearest" })`)
 	at := p.box(selector).at(0.5, 0.5)
 	p.waitForDraw(func() {
@@ -148,9 +150,10 @@ func (p *page) keys(keys string, options ...chromedp.KeyOption) {
 	p.SendKeys(p.t, keys, kb.Modifier(pressed.Modifiers))
 }
 
-// key presses a key and waits until the page has drawn the result.
+// key reads the words to their end, presses a key and waits until the page has drawn the result.
 func (p *page) key(key string) {
 	p.t.Helper()
+	p.readToTheEnd()
 	p.waitForDraw(func() { p.keys(key) })
 }
 
@@ -168,6 +171,7 @@ func (p *page) blur() {
 // tabTo presses Tab until an element has the focus.
 func (p *page) tabTo(id string) {
 	p.t.Helper()
+	p.uncover(testID(id))
 	for range 120 {
 		p.keys(kb.Tab)
 		if evaluate[string](p, `document.activeElement.dataset.testid ?? ""`) == id {
@@ -219,6 +223,9 @@ func (p *page) speed(name string) {
 // openTab opens a panel of free play, with its tab or from the list More.
 func (p *page) openTab(tab string) {
 	p.t.Helper()
+	if !p.visible(".tabs") && p.visible(testID("to-story")) {
+		p.press("to-story")
+	}
 	if evaluate[string](p, query(testID("tab."+tab))+".localName") == "option" {
 		p.choose("tab.more", tab)
 	} else if p.attribute("tab."+tab, "aria-current") != "true" || !evaluate[bool](p, `"raised" in document.body.dataset`) {

@@ -88,7 +88,7 @@ func TestLessonByKeyboardWithABranch(t *testing.T) {
 	for p.exists("lesson-move") {
 		p.key(" ")
 	}
-	p.waitText("lesson-foretold", "You said ")
+	p.waitText("lesson-foretold", "Correct: ")
 	at, verdict := p.frame().Event, p.text("lesson-step")
 	p.key("L")
 	p.waitText("lesson-step", question)

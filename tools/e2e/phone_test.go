@@ -64,13 +64,16 @@ func TestPhoneTabs(t *testing.T) {
 		for _, isOpen := range []bool{false, true, false} {
 			require.Equal(t, isOpen, p.visible(panelOf["story"]))
 			require.Equal(t, !isOpen, p.visible(testID("why")))
-			p.tap(testID("tab.story"))
+			require.Equal(t, isOpen, p.visible(".tabs"))
+			require.Equal(t, isOpen, p.visible(testID("by-events")))
+			p.tap(testID("to-story"))
 		}
 	})
 
 	// A tab shows one panel. The stage and the toolbar stay where they are.
 	p.run("tabs", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
+		p.openTab("story")
 		stage, toolbar := p.box(testID("stage")), p.box(".toolbar")
 		require.True(t, p.visible(testID("stage")))
 		for tab := range strings.FieldsSeq(tabsOfPhone) {

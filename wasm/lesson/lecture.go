@@ -50,7 +50,6 @@ func (m *Model) nextStop() error {
 	p := m.Playback()
 	if p.IsResting() {
 		p.LeaveRest()
-		m.Mode().HasUndoneTry = false
 		if !m.appearance.ReducedMotion {
 			m.session.Play()
 			return nil

@@ -26,9 +26,6 @@ type Mode struct {
 	// Picked holds the nodes that the reader has clicked to choose an option.
 	Picked []core.NodeID
 
-	// HasUndoneTry means that the last press has gone on with the lesson, and so has undone the option that was shown.
-	HasUndoneTry bool
-
 	lessons *Model
 	player  player.Model
 	focusAt int // the cursor position to which the reader has last gone forwards
@@ -153,7 +150,6 @@ func (s *Mode) Moved() {
 		if !s.player.LeftScript() {
 			s.optionLeft = s.shownOption()
 		}
-		s.HasUndoneTry = false
 		s.cancelPlayback() // The user has moved elsewhere, which ends any playback.
 		s.player.SyncWithHistory()
 		s.player.TrackGoals()

@@ -26,7 +26,6 @@ func (m *Model) advance(n int) (*session.FrameTracker, error) {
 	m.session.Pause()
 	m.CancelPlayback()
 	m.Mode().Picked = nil
-	m.Mode().HasUndoneTry = false
 	frames := m.session.TrackFrames()
 	return frames, m.Player().RunTo(n, frames.Capture)
 }

@@ -70,10 +70,8 @@ func (m *Model) playOnFromOption(cursor int) error {
 	}
 	lessonEnd := m.Mode().latestPlayer().CursorEvent()
 	fork := lastCommonEvent(m.session.History(), optionEnd, lessonEnd)
-	switch {
-	case fork != optionEnd && try.Shown != try.GoesOnWith:
-		m.Mode().HasUndoneTry = true
-	case m.Playback().Active():
+	continuesOption := fork == optionEnd || try.Shown == try.GoesOnWith
+	if continuesOption && m.Playback().Active() {
 		m.Playback().SkipTo(fork)
 		return m.showPlayback()
 	}

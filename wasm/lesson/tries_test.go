@@ -103,10 +103,6 @@ func TestTheLessonGoesOnFromTheMomentOfTheTry(t *testing.T) {
 		pagetest.Act(t, direct, id, "")
 		require.Equal(t, direct.Session.Frame, m.Session.Frame)
 		require.Equal(t, 3, m.Lessons.Player().Step())
-		require.NotEmpty(t, scenetest.Words(m, "lesson.rewound"))
-		require.Empty(t, scenetest.Words(direct, "lesson.rewound"))
-		require.NoError(t, m.Back(1))
-		require.Empty(t, scenetest.Words(m, "lesson.rewound"), "the note stays behind")
 	}
 }
 
@@ -128,22 +124,12 @@ func TestGoingOnWithTheShownOptionUndoesNothing(t *testing.T) {
 			require.EqualValues(t, 1, shownLeader(m), "%s: the election isn't played again", name)
 		}
 		require.Equal(t, 3, m.Lessons.Player().Step(), name)
-		require.Empty(t, scenetest.Words(m, "lesson.rewound"), name)
 	}
 }
 
-func TestOnlyThePressThatUndoesAnOptionSaysSo(t *testing.T) {
+func TestATrySaysThatItIsAnExperiment(t *testing.T) {
 	t.Parallel()
-	m := atRace(t)
-	pagetest.Act(t, m, action.LessonChoose, "1")
-	pagetest.Press(t, m, action.TogglePresenting)
-	click(t, m, "PageDown")
-	require.True(t, m.Lessons.IsAtStop())
-	require.NotEmpty(t, scenetest.Words(m, "lesson.rewound"))
-	for m.Lessons.IsAtStop() {
-		click(t, m, "PageDown")
-		require.Empty(t, scenetest.Words(m, "lesson.rewound"))
-	}
+	require.Contains(t, scenetest.Words(atRace(t), "lesson."), "experiment")
 }
 
 func TestBackLeavesAnOptionBeforeItLeavesTheStep(t *testing.T) {

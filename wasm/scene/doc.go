@@ -44,7 +44,6 @@
 //	               of the body: how the page looks, and which of its panels are shown
 //	data-panel, data-tall, data-broad, data-raised
 //	               of the body: a panel is open; it also takes the card's room; it widens the column; on a phone, it covers the text
-//	data-crowded   of the body: free play has so many nodes that a phone gives the picture more room
 //
 //	data-source    in the tab Source, which wasm/source/panel draws: a click sends this command to the panel, with data-arg.
 //	               source-client.js reads it, and data-source-keys (keys that the panel takes) and data-source-input (of its field)

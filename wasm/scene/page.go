@@ -7,7 +7,6 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 
@@ -26,7 +25,6 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-raised":   ui.When(hasPanel && m.Panels.Raised, "yes"),
 		"data-tall":     ui.When(hasPanel && isPanelTall(b.Look, m), "yes"),
 		"data-broad":    ui.When(hasPanel && slices.Contains(broadTabs, m.Panels.Tab), "yes"),
-		"data-crowded":  ui.When(len(m.Session.Frame.Nodes) >= stage.SeveralNodes && !b.Look.Column, "yes"),
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
 		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
@@ -57,7 +55,7 @@ func showsPanel(look ui.Look, m *app.Model) bool {
 	return true
 }
 
-// isPanelVisible reports whether more of a panel is shown than its tabs, which are all that a phone shows of a lowered one.
+// isPanelVisible reports whether the content of a panel is shown. On a phone, it has to be raised.
 func isPanelVisible(look ui.Look, m *app.Model) bool {
 	return showsPanel(look, m) && (m.Panels.Raised || !m.Window.Narrow)
 }

@@ -2,6 +2,8 @@
 // the style sheets say what each hides: the previous text and the move that the button also names, all checks but one, and then that one. Whatever is left scrolls.
 // In a presentation, the sentence may have a box of its own, and nobody can scroll. There, it gets smaller type until it fits.
 
+import { updateReadOn } from "./read-on.js";
+
 const steps = ["snug", "tight", "tightest"];
 const sentenceSteps = ["wordy", "wordiest"];
 
@@ -37,6 +39,9 @@ const fold = () => {
   }
   if (words.querySelector(".previous, .yours, .decision") !== null) { // While a run plays, this saves a layout in every frame.
     addWhile(words, steps, () => overflows(words) || isPresented && overflows(words.querySelector(".card-slot")));
+    if (!isPresented && overflows(words)) { // The reader has to scroll anyway, and should then find the check that decided.
+      words.classList.remove("tightest");
+    }
   }
 };
 
@@ -53,7 +58,10 @@ if (words !== null) {
   for (const part of words.children) {
     changes.observe(part, { subtree: true, childList: true, characterData: true, attributeFilter: ["class"] });
   }
-  const sizes = new ResizeObserver(fold);
+  const sizes = new ResizeObserver(() => {
+    fold();
+    updateReadOn();
+  });
   for (const box of [words, ...document.querySelectorAll(".notice-slot")]) {
     sizes.observe(box, { box: "border-box" });
   }

@@ -5,6 +5,7 @@ import { applyProgramPatch, measureFirstScreen } from "./first-screen.js";
 import { showOfflineStatus } from "./offline-client.js";
 import { patchCount } from "./patch.js";
 import { drawPicture } from "./picture.js";
+import { readOn } from "./read-on.js";
 import { saveFile } from "./save-file.js";
 import { inlineBlob, isSingleFile } from "./single-file.js";
 import { showSource } from "./source-client.js";
@@ -64,6 +65,7 @@ export const createHost = (started) => ({
   measureFirstScreen,
   openLicences,
   packCatalogue,
+  readOn,
   runTask,
   saveFile,
   savePicture,

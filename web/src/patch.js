@@ -6,6 +6,7 @@
 
 import { foldChangedWords } from "./fold.js";
 import { hasMarkedNames, hasUnbreakable, markNames } from "./names.js";
+import { hideReadOn, updateReadOn } from "./read-on.js";
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 const svgPrefix = "svg:";
@@ -139,6 +140,7 @@ const recoverFocus = () => {
 };
 const flushScrollAndFocus = () => {
   if (pendingFocus !== null) {
+    hideReadOn();
     pendingFocus.focus({ preventScroll: true });
     if (pendingFocus instanceof HTMLTextAreaElement && pendingFocus.dataset.caret !== undefined) {
       pendingFocus.setSelectionRange(Number(pendingFocus.dataset.caret), Number(pendingFocus.dataset.caret));
@@ -447,6 +449,7 @@ export const applyPatch = (text) => {
   foldChangedWords();
   flushPageChange();
   flushScrollAndFocus();
+  updateReadOn();
   flushDialogs();
   restoreCaret();
   if (firstError !== null) {

@@ -12,6 +12,8 @@ type Window struct {
 	Clock   func() int64 // returns the real time, in Unix milliseconds
 	// Embedded means that the page is embed.html, as on a slide.
 	Embedded bool
+	// Phone means that the window had the size of a phone, upright or sideways, when the page started, and is not a frame.
+	Phone bool
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
 	Stored func(key string) string
 	// PrefersDark reports whether the page is dark at this moment if the user chooses no theme. It may be nil.

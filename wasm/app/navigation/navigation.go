@@ -22,13 +22,14 @@ type Model struct {
 	// OpenGiven opens the dialog for a link to given logs.
 	OpenGiven func(fragment string) error
 
-	home          cluster  // the cluster of the start page
-	runBeforeLink string   // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
-	backLink      string   // the fragment that the browser's Back opens from a challenge; "" if none
-	returningTo   []string // the IDs of the saved runs that Play may return to; it waits for the first
-	ownRun        string   // while an example is open: the ID of the run that the user left for it; "" if none
-	offerDuring   string   // the ID of the first run, until the page knows which saved run to offer; otherwise ""
-	left          leftCluster
+	home           cluster  // the cluster of the start page
+	homeGeneration int      // the session's Generation when it last got that cluster
+	runBeforeLink  string   // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
+	backLink       string   // the fragment that the browser's Back opens from a challenge; "" if none
+	returningTo    []string // the IDs of the saved runs that Play may return to; it waits for the first
+	ownRun         string   // while an example is open: the ID of the run that the user left for it; "" if none
+	offerDuring    string   // the ID of the first run, until the page knows which saved run to offer; otherwise ""
+	left           leftCluster
 
 	session    *session.Model
 	lessons    *lesson.Model
@@ -87,13 +88,15 @@ type cluster struct {
 // SetHome chooses the cluster of the start page, and shows it.
 func (m *Model) SetHome(config core.Config, nodes int) error {
 	m.home = cluster{config, nodes}
-	err := m.newHomeCluster()
+	err := m.newHomeCluster(nodes)
 	m.session.SetMode(&startPage{})
 	return err
 }
 
-func (m *Model) newHomeCluster() error {
-	return m.session.NewCluster(m.home.config, session.Voters(m.home.nodes))
+func (m *Model) newHomeCluster(nodes int) error {
+	err := m.session.NewCluster(m.home.config, session.Voters(nodes))
+	m.homeGeneration = m.session.Generation
+	return err
 }
 
 // SkipIntro replaces the introduction, if it is open, with the cluster of the start page. Programs that drive the page
@@ -103,7 +106,7 @@ func (m *Model) SkipIntro() error {
 		return nil
 	}
 	tab := m.intro.TabOnExit()
-	if err := m.startOver(); err != nil {
+	if err := m.startOver(m.home.nodes); err != nil {
 		return err
 	}
 	m.autosave.StartUntouchedRun() // Otherwise a reload would bring the introduction back.
@@ -112,9 +115,9 @@ func (m *Model) SkipIntro() error {
 	return nil
 }
 
-// startOver starts over with the cluster of the start page.
-func (m *Model) startOver() error {
-	if err := m.newHomeCluster(); err != nil {
+// startOver starts over with the configuration of the start page.
+func (m *Model) startOver(nodes int) error {
+	if err := m.newHomeCluster(nodes); err != nil {
 		return err
 	}
 	m.autosave.MarkUntouched()
@@ -133,7 +136,7 @@ func (m *Model) goHome() error {
 		Written: m.window.Now(),
 	}
 	left.Attempt = bookmark.Attempt
-	if err := m.startOver(); err != nil {
+	if err := m.startOver(m.freshNodes()); err != nil {
 		return err
 	}
 	m.dialogs.Close()
@@ -152,7 +155,10 @@ func (m *Model) OpenActions() []action.Action {
 			ID: action.OpenFile, Label: "Open a file …", Key: "o", Help: "Open a saved run, a script, or the logs of an etcd cluster; you can also drop the files on the page",
 			Do: action.Simple(func() { m.window.Send(browser.ChooseFile{}) }),
 		},
-		{ID: action.StartOver, Help: "Start over with the usual first cluster; this run stays saved", Do: action.NoArg(m.startOver)},
+		{
+			ID: action.StartOver, Help: "Start over with the usual first cluster; this run stays saved",
+			Do: func(string) error { return m.startOver(m.freshNodes()) },
+		},
 		{
 			ID: action.GoHome, Help: "Go to the start page; this run stays saved",
 			Enabled: func() bool { return m.autosave.CanSave() && !m.intro.IsOpen() },

@@ -26,6 +26,9 @@ func (m *Model) goToFreePlay() error {
 	}
 	inLesson := m.session.InMode(session.ModeLesson)
 	isGuided := inLesson || m.challenges.IsOpen() || m.intro.IsOpen()
+	if !isGuided && m.hasUnusedLargeCluster() {
+		return m.startOver(m.freshNodes())
+	}
 	if isAuthor || !isGuided {
 		return m.playHere()
 	}
@@ -44,6 +47,23 @@ func (m *Model) goToFreePlay() error {
 		}
 	}
 	return m.fetchOwnRun(own)
+}
+
+// phoneNodes is the number of nodes whose logs and messages are easy to read on a phone.
+const phoneNodes = 3
+
+// freshNodes returns the size of the cluster that a visitor gets to play with.
+func (m *Model) freshNodes() int {
+	if m.window.Phone && !m.window.Embedded {
+		return phoneNodes
+	}
+	return m.home.nodes
+}
+
+// hasUnusedLargeCluster reports whether the run is the start page's, which the user has not touched, and is larger than a fresh one.
+func (m *Model) hasUnusedLargeCluster() bool {
+	isLarge := len(m.session.Frame.Nodes) > m.freshNodes()
+	return isLarge && m.session.Generation == m.homeGeneration && m.autosave.SaveIfTouched() == ""
 }
 
 // fetchOwnRun asks the browser for the first of some saved runs, or starts a fresh cluster if there is none.
@@ -71,7 +91,7 @@ func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
 }
 
 func (m *Model) playFresh() error {
-	if err := m.startOver(); err != nil {
+	if err := m.startOver(m.freshNodes()); err != nil {
 		return err
 	}
 	m.panels.ShowDefaultTab()

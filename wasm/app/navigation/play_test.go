@@ -5,7 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/web"
@@ -73,4 +76,29 @@ func TestPlayPassesOverARunThatAnotherTabHasOpen(t *testing.T) {
 	x.Act(action.ListLessons)
 	x.Act(action.GoToFreePlay)
 	x.Same(hash, event, total)
+}
+
+func TestPlayHasThreeNodesOnAPhone(t *testing.T) {
+	t.Parallel()
+	visit := func(window browser.Window, presses ...action.ID) *app.Model {
+		m, err := app.New(app.DefaultCluster())
+		require.NoError(t, err)
+		window.TabID, window.Clock = "t", func() int64 { return 1 }
+		pagetest.Send(t, m, app.Start{Window: window, Visit: navigation.Visit{First: true}})
+		for _, id := range presses {
+			pagetest.Press(t, m, id)
+		}
+		return m
+	}
+	phone := browser.Window{Phone: true}
+	require.Len(t, visit(phone, action.GoToFreePlay).Session.Frame.Nodes, 3)
+	require.Len(t, visit(phone, action.ListLessons, action.GoToFreePlay).Session.Frame.Nodes, 3)
+	require.Len(t, visit(browser.Window{}, action.GoToFreePlay).Session.Frame.Nodes, 5)
+	require.Len(t, visit(browser.Window{Phone: true, Embedded: true}, action.GoToFreePlay).Session.Frame.Nodes, 5)
+
+	m := visit(phone)
+	require.NoError(t, m.Navigation.SkipIntro())
+	require.NoError(t, m.Do("crash 5"), "the API starts with five nodes")
+	pagetest.Press(t, m, action.GoToFreePlay)
+	require.Len(t, m.Session.Frame.Nodes, 5, "a run that was touched stays")
 }

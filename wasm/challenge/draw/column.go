@@ -126,6 +126,7 @@ func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
 	row := b.Add(ui.RootChallengeFoot, "challenge.footer", "div", "class", "footer")
 	if s.Claiming {
 		drawQuietButton(b, row, m, action.ToggleReasons, "Keep trying", "", "")
+		b.ReadOnButton(row)
 		drawMainButton(b, row, m, s, action.CheckReason, "", "", "")
 		return
 	}
@@ -133,6 +134,9 @@ func drawFooter(b *ui.Builder, m *app.Model, s *game.Mode) {
 	focus := ui.When(isStuck, focusAt(s, game.FocusOutcome))
 	drawQuietButton(b, row, m, action.UndoMove, ui.Either(s.IsOwn(), "Undo", "Back"), iconUndo, focus)
 	if !s.IsOwn() || s.Shown().Verdict() == challenge.Solved {
+		if hasWon(s) {
+			b.ReadOnButton(row)
+		}
 		drawWayOn(b, row, m, s)
 		return
 	}

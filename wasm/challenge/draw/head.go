@@ -15,7 +15,7 @@ import (
 func drawHead(b *ui.Builder, m *app.Model, s *game.Mode) {
 	head := b.Add(ui.RootChallengeHead, "challenge.head", "div", "class", "lines")
 	drawWhere(b, head, m, s)
-	isFolded := isTaskFolded(m, s) && isPlaying(s) && !s.Unfolded
+	isFolded := m.Window.Narrow && !s.ShowsTask && isPlaying(s) && !s.Unfolded
 	row := b.Add(head, "challenge.standing", "div", "class", "standing"+ui.When(isFolded, " folded"))
 	if isPlaying(s) {
 		a, _ := m.Dispatcher.ByID(action.UnfoldMoves)
@@ -76,5 +76,5 @@ func isTaskFoldable(m *app.Model, s *game.Mode) bool {
 	return m.Window.Narrow && s.IsOwn() && s.Shown().Count > 0
 }
 
-// isTaskFolded reports whether only the open goals are left of the task.
+// isTaskFolded reports whether only the goals are left of the task.
 func isTaskFolded(m *app.Model, s *game.Mode) bool { return isTaskFoldable(m, s) && !s.ShowsTask }

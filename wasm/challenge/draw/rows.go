@@ -13,6 +13,9 @@ import (
 	"glassraft/wasm/ui"
 )
 
+// phoneRowsMax is the number of rows that a phone has room for. With more, the nodes share a line and show only their names.
+const phoneRowsMax = 6
+
 // drawRows draws the list of possible moves.
 func drawRows(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	list := b.Add(parent, "challenge.rows", "ul", "class", "possible", "aria-label", "Possible moves")
@@ -43,16 +46,18 @@ func drawClusterRow(b *ui.Builder, list string, move challenge.Move, focus strin
 func drawPieceRow(b *ui.Builder, list string, m *app.Model, s *game.Mode, row game.Row, focus string) {
 	name, isOpen := pieceName(row.Piece), m.Panels.Selection == row.Piece
 	focusOfMoves := ui.When(isOpen, focusAt(s, game.FocusMoves))
-	item := b.Add(list, "challenge.row."+name, "li", "class", ui.Either(isOpen, "open", ui.When(s.Pointed == row.Piece, "lit")),
-		"data-point", name, "data-in-view", focusOfMoves)
+	isClosedNode := row.Piece.Node != 0 && !isOpen
+	isBrief := isClosedNode && m.Window.Narrow && len(s.Rows) > phoneRowsMax
+	class := ui.Either(isOpen, "open", ui.When(s.Pointed == row.Piece, "lit")) + ui.When(isBrief, " brief")
+	item := b.Add(list, "challenge.row."+name, "li", "class", class, "data-point", name, "data-in-view", focusOfMoves)
 	act, arg, testID, expanded := action.ChooseRow, name, "challenge-row", strconv.FormatBool(isOpen)
-	if row.Piece.Node != 0 && len(row.Moves) == 1 && !isOpen { // The row names its only move.
+	if isClosedNode && !isBrief && len(row.Moves) == 1 { // The row names its only move.
 		act, arg, testID, expanded = action.MakeMove, row.Moves[0].Text, "challenge-move", ""
 	}
 	button := b.Add(item, item+".button", "button", "type", "button", "class", "pick", "aria-expanded", expanded,
 		"data-act", string(act), "data-arg", arg, "data-testid", testID, "data-focus", focus)
 	b.Text(button, item+".letter", "span", row.Letter+" ", "class", "letter")
-	title, note := describeRow(m, row, isOpen)
+	title, note := describeRow(m, row, isOpen || isBrief)
 	drawRowWords(b, button, title, note)
 	if !isOpen {
 		return
@@ -80,13 +85,13 @@ func drawRowWords(b *ui.Builder, button string, title, note say.Text) {
 	}
 }
 
-// describeRow returns the title of a piece's row, and the note at its end. An open row leaves out what its buttons say.
-func describeRow(m *app.Model, row game.Row, isOpen bool) (title, note say.Text) {
+// describeRow returns the title of a piece's row, and the note at its end.
+func describeRow(m *app.Model, row game.Row, omitsMoves bool) (title, note say.Text) {
 	first := row.Moves[0]
 	switch {
 	case row.Piece.Node == 0:
 		return pieceTitle(m, row.Piece), first.Subject
-	case isOpen:
+	case omitsMoves:
 		return pieceTitle(m, row.Piece), ""
 	case len(row.Moves) == 1:
 		return first.Words, describeUsesLeft(first)

@@ -177,7 +177,8 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 		switch {
 		case e.Tag == "button":
 			require.True(t, submits || Attr(e, "type") == "button", e.Key)
-			require.True(t, submits || Attr(e, "data-act") != "", e.Key)
+			scrolls := Attr(e, "class") == "read-on" // web/src/read-on.js takes its clicks.
+			require.True(t, submits || scrolls || Attr(e, "data-act") != "", e.Key)
 		case role == "button", role == "slider":
 			require.Equal(t, "0", Attr(e, "tabindex"), "%s is out of reach of the keyboard", e.Key)
 		case role == "option":

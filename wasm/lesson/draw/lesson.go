@@ -21,7 +21,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		version, nodes             int
 		option                     int      // the one that is shown, or -1
 		stop                       say.Text // the label of the stop that a presentation has reached
-		hasTry, isAtStop, undone   bool
+		hasTry, isAtStop           bool
 		forward                    action.ID
 		focus                      string
 		next, back, present, early bool
@@ -32,7 +32,6 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		script:   p.ID(),
 		version:  p.Version(),
 		isAtStop: m.Lessons.IsAtStop(),
-		undone:   m.Lessons.Mode().HasUndoneTry,
 		forward:  m.Lessons.ForwardAction(),
 		nodes:    len(m.Session.Frame.Nodes),
 		focus:    m.Lessons.Focus(),
@@ -117,10 +116,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	}
 	isPast := m.Lessons.IsUnderWay() && try == nil && !hasReachedStop
 	body := b.Add(flow, "lesson.said", "div", "class", "said"+ui.When(isPast, " past"), "aria-live", "polite",
-		"data-in-view", fmt.Sprint(l.Step, move != nil))
-	if m.Lessons.Mode().HasUndoneTry && try == nil {
-		b.Text(body, "lesson.rewound", "p", "Back on the lesson’s own run: what you tried is undone.", "class", "hint", "data-testid", "lesson-rewound")
-	}
+		"data-in-view", fmt.Sprint(m.Lessons.Player().Lesson, l.Step, try != nil))
 	hasMovedOn := l.Question != "" && l.Answered // from the previous question to this one
 	if l.Prediction != nil && !hasMovedOn {
 		drawFeedback(b, m, body, l.Step, *l.Prediction)
@@ -128,7 +124,7 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 	drawParagraphs(b, m, body, l)
 	drawTask(b, body, l.Task)
 	if try != nil {
-		drawAnswerBeforeTry(b, m, body, l, try)
+		drawTryIntroduction(b, m, body, l, try)
 		drawTry(b, m, body, l.Step, try)
 	} else if l.Question != "" {
 		drawQuestion(b, m, body, l)
@@ -182,26 +178,12 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 		ids = otherWayOn(m, next)
 	}
 	waits := m.Lessons.IsAsking() || m.Lessons.WaitsForOption() && !m.Appearance.Presenting
-	if move == nil && !waits {
-		ids = append(ids, next)
-	}
 	for _, id := range ids {
-		a, _ := m.Dispatcher.ByID(id)
-		button := lessonButtons[id]
-		button.label = cmp.Or(ownLabel(m, id), button.label)
-		key := b.Add(row, "lesson.moves."+string(id), "button",
-			"type", "button",
-			"class", ui.Either(id == next, "primary", "plain"),
-			"data-act", string(id),
-			"data-testid", cmp.Or(button.testID, string(id)),
-			"data-focus", ui.When(id == next, m.Lessons.Focus()),
-			"title", ui.ActionTitle(a),
-			"aria-disabled", ui.When(!a.Enabled(), "true"),
-			"aria-keyshortcuts", a.Key)
-		if button.icon != "" {
-			b.LineIcon(key, button.icon)
-		}
-		b.Text(key, key+".label", "span", button.label)
+		drawLessonButton(b, m, row, id, false)
+	}
+	isAtRest := !m.Lessons.Playback().Active() || m.Lessons.IsAtStop()
+	if isAtRest && !p.LeftScript() {
+		b.ReadOnButton(row)
 	}
 	switch {
 	case move != nil:
@@ -210,7 +192,27 @@ func drawLessonButtons(b *ui.Builder, m *app.Model, move *player.Move) {
 	case waits:
 		b.Text(row, "lesson.skip", "button", "Just show me", "type", "button", "class", "link",
 			"data-act", string(action.LessonContinue), "data-testid", "lesson-skip")
+	default:
+		drawLessonButton(b, m, row, next, true)
 	}
+}
+
+func drawLessonButton(b *ui.Builder, m *app.Model, row string, id action.ID, isMain bool) {
+	a, _ := m.Dispatcher.ByID(id)
+	button := lessonButtons[id]
+	key := b.Add(row, "lesson.moves."+string(id), "button",
+		"type", "button",
+		"class", ui.Either(isMain, "primary", "plain"),
+		"data-act", string(id),
+		"data-testid", cmp.Or(button.testID, string(id)),
+		"data-focus", ui.When(isMain, m.Lessons.Focus()),
+		"title", ui.ActionTitle(a),
+		"aria-disabled", ui.When(!a.Enabled(), "true"),
+		"aria-keyshortcuts", a.Key)
+	if button.icon != "" {
+		b.LineIcon(key, button.icon)
+	}
+	b.Text(key, key+".label", "span", cmp.Or(ownLabel(m, id), button.label))
 }
 
 var lessonButtons = map[action.ID]struct {

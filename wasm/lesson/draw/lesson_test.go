@@ -142,7 +142,7 @@ func TestTheColumnOfALesson(t *testing.T) {
 		"section Second\nask Who leads?\n  - S2\n  + S1\nrun until leader = S1\nsay S1.\n")
 	words := func() string { return scenetest.Words(m, "lesson.") }
 	texts := func(testID string) []string { return scenetest.TextsOf(scene.Draw(m), testID) }
-	require.Contains(t, words(), "A <i>quiz | First | step 1 of 3 | One node. | Back | Continue")
+	require.Contains(t, words(), "A <i>quiz | First | step 1 of 3 | One node. | Back | Read on | Continue")
 	require.Equal(t, `div: .contents 
 p: A <i>quiz: basic
 button: data-arg=1 aria-current=true First
@@ -162,7 +162,7 @@ span: the paper
 	require.True(t, m.Lessons.Playback().Active(), "one click answers and runs the step")
 	require.Equal(t, []string{"S2"}, texts("lesson-choice"), "the right answer has not happened yet")
 	pagetest.Act(t, m, action.LessonContinue, "")
-	require.Contains(t, words(), "You said  | “S2” | Correct:  | “S1” | S1.")
+	require.Contains(t, words(), "Not quite. | Correct:  | S1 | S1.")
 	pagetest.Act(t, m, action.LessonBack, "")
 	require.Equal(t, []string{"✗ S2", "✓ S1"}, texts("lesson-choice"))
 

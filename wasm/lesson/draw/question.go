@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -53,9 +54,9 @@ func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
 	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
 }
 
-// drawAnswerBeforeTry settles the step's question for an audience, before the try asks the next one. Readers find the answer by
-// trying, so they are only reminded of their own.
-func drawAnswerBeforeTry(b *ui.Builder, m *app.Model, parent string, l player.Slide, try *player.Try) {
+// drawTryIntroduction settles the step's question for an audience, before the try asks the next one. Readers find the answer by
+// trying, so they are told that this is an experiment.
+func drawTryIntroduction(b *ui.Builder, m *app.Model, parent string, l player.Slide, try *player.Try) {
 	hasAudience := m.Appearance.Presenting || m.Window.Embedded && !l.Answered
 	if hasAudience && try.Answer != nil && try.Shown < 0 {
 		answer := *try.Answer
@@ -63,36 +64,37 @@ func drawAnswerBeforeTry(b *ui.Builder, m *app.Model, parent string, l player.Sl
 		drawFeedback(b, m, parent, l.Step+1, answer)
 		return
 	}
-	for _, c := range l.Choices {
-		if c.Chosen {
-			b.Text(parent, "lesson.answered", "p", say.Fill("You said “{answer}”", c.Text), "class", "hint answered")
-		}
+	text := say.Text("An experiment: try any of the options.")
+	if l.Question != "" && !hasAudience {
+		text = say.Text("First, an experiment. The answer comes after it.")
 	}
+	b.Text(parent, "lesson.experiment", "p", text, "class", "hint", "data-testid", "lesson-experiment")
 }
 
-// drawFeedback shows the reader's answer to the previous question with its explanation, and the correct one.
+// drawFeedback explains the reader's answer to the previous question, and shows the correct one.
 func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player.Prediction) {
 	key := b.Add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div",
 		"class", "foretold"+ui.When(f.Correct, " right")+ui.When(f.Chosen != "" && !f.Correct, " wrong"),
 		"data-testid", "lesson-foretold")
-	line := func(isRight bool, label, answer say.Text) {
-		p := b.Add(key, key+ui.Either(isRight, ".right", ".chosen"), "p")
-		b.Mark(p, ui.Either(isRight, "yes", "no"), ui.Either(isRight, ui.IconCheck, ui.IconCross), ui.Either(isRight, "right", "wrong"))
+	line := func(label say.Text) {
+		p := b.Add(key, key+".right", "p")
+		b.Mark(p, "yes", ui.IconCheck, "right")
 		b.Text(p, p+".label", "strong", ui.Spaced(label))
-		b.Text(p, p+".text", "span", say.Fill("“{answer}”", answer))
+		b.Text(p, p+".text", "span", f.Right)
 	}
 	switch lesson := m.Lessons.Player().Lesson; {
 	case f.Correct:
-		line(true, "You’re right:", f.Right)
+		line("You’re right:")
 		drawWhy(b, key, key+".why", f.Why)
 	case f.Chosen != "":
-		line(false, "You said", f.Chosen)
-		drawWhy(b, key, key+".why", f.Why)
-		line(true, "Correct:", f.Right)
+		p := b.Add(key, key+".chosen", "p")
+		b.Mark(p, "no", ui.IconCross, "wrong")
+		b.Text(p, p+".text", "span", cmp.Or(f.Why, "Not quite."), "data-testid", "lesson-why")
+		line("Correct:")
 	case m.Appearance.Presenting, lesson != "" && !slices.Contains(m.Course.Unanswered(lesson), step-1):
-		line(true, "The answer:", f.Right)
+		line("The answer:")
 	default:
-		line(true, "Skipped. The answer:", f.Right)
+		line("Skipped. The answer:")
 	}
 }
 

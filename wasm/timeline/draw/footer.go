@@ -8,6 +8,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/panels"
 	"glassraft/wasm/ui"
 )
 
@@ -26,12 +27,23 @@ func Toolbar(b *ui.Builder, m *app.Model) {
 			b.ToolButton(ui.RootToolbar, m, a)
 		}
 	}
+	drawStoryButton(b, m)
 	newCluster, _ := m.Dispatcher.ByID(action.NewCluster)
 	b.ToolButton(ui.RootLanesButton, m, newCluster)
 	if m.Session.HasStops() {
 		drawStepSwitch(b, m.Session.ByEvents)
 	}
 	b.Select(ui.RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+}
+
+// drawStoryButton draws the button with which a phone raises the story, and lowers whichever panel is open.
+func drawStoryButton(b *ui.Builder, m *app.Model) {
+	const key = "to-story"
+	tab := ui.Either(m.Panels.Raised, m.Panels.Tab, panels.TabStory)
+	b.AddGroup(key, [2]any{tab, m.Panels.Raised}, func() {
+		b.Text(ui.RootLanesButton, key, "button", "Story", "type", "button", "class", key, "aria-pressed", fmt.Sprint(m.Panels.Raised),
+			"data-act", string(action.ShowTab), "data-arg", tab, "data-testid", key)
+	})
 }
 
 // drawStepSwitch draws the switch that says how far Next and Back go.
