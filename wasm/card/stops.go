@@ -92,7 +92,8 @@ func tell(h *history.History, all []*stop.Stop, moments *subject.Moments) (stops
 		if err != nil {
 			return nil, err
 		}
-		s := Stop{Label: told.Headline, Cause: told.Sentence, Event: at.Event, told: told, focus: focusOfStop(told)}
+		cause := cmp.Or(told.Timing, told.Sentence) // A caption has one line, and is hidden if it needs more.
+		s := Stop{Label: told.Headline, Cause: cause, Event: at.Event, told: told, focus: focusOfStop(told)}
 		if at.Subject.Kind != stop.Action {
 			s.Term = at.Subject.Term
 		} else if h.Mark(at.Subject.Event).Kind == core.KindSetLink { // The headline alone doesn't say for better or worse.

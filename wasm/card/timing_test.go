@@ -27,6 +27,6 @@ func TestAStopGivesTheMillisecondsThatDecided(t *testing.T) {
 		m.Appearance.ReducedMotion = true
 		pagetest.Act(t, m, action.LessonNext, "")
 		stops, current := m.Cards.Stops()
-		require.Contains(t, stops[current].Cause, row.want)
+		require.Equal(t, row.want, stops[current].Cause)
 	}
 }

@@ -18,6 +18,7 @@ type Subject struct {
 
 	Topic, Source      say.Text // "The write x=5", and where to read about it; both may be empty
 	Headline, Sentence say.Text
+	Timing             say.Text   // the part of Sentence with the milliseconds that decided; it may be empty
 	Others             []say.Text // the stop's other changes
 	Broken             bool       // it tells of a broken guarantee
 
@@ -102,8 +103,8 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		}
 		group = append(group, refusers...)
 	}
-	if timing := t.timing(group); timing != "" {
-		told.Sentence = say.Sentences(told.Sentence, timing)
+	if told.Timing = t.timing(group); told.Timing != "" {
+		told.Sentence = say.Sentences(told.Sentence, told.Timing)
 	}
 	if obstacle := t.obstacleOf(lead); obstacle != "" {
 		told.Sentence = say.Sentences(told.Sentence, say.Fill("This repeats as long as {obstacle}.", obstacle))
