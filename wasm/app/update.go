@@ -119,6 +119,7 @@ func (m *Model) route(msg Msg) error {
 		m.followAction(msg.ID)
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
+		m.Window.HasKeyboard = true
 		m.followAction(m.Dispatcher.ActionFor(msg.Key).ID)
 		return m.Dispatcher.Press(msg.Key)
 	case RightClick:

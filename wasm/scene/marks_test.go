@@ -51,7 +51,7 @@ func TestPreVotesDoNotLookLikeVotes(t *testing.T) {
 	stepUntilShown(t, m, "decision.", "2 of 3")
 	require.Contains(t, scenetest.Words(m, "decision."), "Enough pre-votes?")
 	require.Contains(t, scenetest.Words(m, "cause."), "would vote")
-	require.Len(t, scenetest.WithAttr(scene.Draw(m), "class", "cause t1 response"), 1)
+	require.Len(t, scenetest.WithAttr(scene.Draw(m), "class", "cause t1"), 1)
 	stepUntilShown(t, m, "decision.", "Enough votes?")
 }
 

@@ -6,8 +6,8 @@ const (
 	triangleHeight        = 340      // that of up to three nodes, if they stand above the table
 	tableGap              = 20       // between the ring and the table
 
-	// ScaleMin is the scale below which a ring with a table unrolls into rows.
-	ScaleMin = 0.75
+	// ScaleMin is the smallest scale, except on a projector. A line of the smallest type is then 11 pixels high.
+	ScaleMin = 0.8
 	// ScaleMax is the largest scale, except on a projector.
 	ScaleMax          = 1.6
 	scaleMaxProjected = 4
@@ -39,12 +39,15 @@ type arrangement struct {
 }
 
 // smallProjector is the height of a window, in CSS pixels, above which the type of a projected picture grows.
-const smallProjector = 770
+const smallProjector = 750
 
-// ReadableScale returns the scale from which the back row can read a projected picture: its lines are then about 2.2% of the
-// window's height.
+// ReadableScale returns the smallest scale at which a picture can be read. On a projector, its lines are then 2.2% of the
+// window's height. Rather than go below it, the ring unrolls into rows, and rows get simpler.
 func (c Contents) ReadableScale(size Size) float64 {
-	return max(size.Height/725, c.WindowHeight/smallProjector, 1.01)
+	if !c.Projected {
+		return ScaleMin
+	}
+	return max(size.Height, c.WindowHeight, smallProjector) / smallProjector
 }
 
 // Room is the natural size of the ring with a table beside it, and with the table below it.
@@ -99,7 +102,7 @@ func (c Contents) arrangeBelowStrip(whole Size, seats int) arrangement {
 	}
 	if c.Table == (Size{}) {
 		// In a small picture only the nodes shrink, and the words stay readable.
-		return centre(size, margin, max(fit(Size{ringWidth, ringHeight}), 1), Size{}, Pixel{})
+		return centre(size, margin, max(fit(Size{ringWidth, ringHeight}), c.ReadableScale(whole), 1), Size{}, Pixel{})
 	}
 	room := RoomFor(c.Table, seats)
 	beside, below := fit(room.Beside), fit(room.Below)

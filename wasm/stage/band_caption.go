@@ -27,7 +27,7 @@ func (p *Plan) PlaceCaptions(bands []Band, avoid Obstacles) {
 		b := &bands[i]
 		switch {
 		case p.HasRows():
-			p.placeCaptionAtRows(bands, i, avoid)
+			p.placeCaptionInRows(bands, i, avoid)
 		case b.Counter != 0:
 			p.placeCaptionOutsideRing(bands, i, avoid)
 		case b.HasOutline():
@@ -151,48 +151,22 @@ func (p *Plan) hasRoomForWords(box Box) bool {
 // LeftOfBands returns where the room to the left of the rows' nodes and bands ends.
 func (p *Plan) LeftOfBands() float64 { return p.Nodes[0].X - p.Radius - p.margin() - RimWidth - 3 }
 
-// placeCaptionAtRows puts a count's caption below the rows, unless it would seem to describe the other band or group there.
-func (p *Plan) placeCaptionAtRows(bands []Band, number int, avoid Obstacles) {
-	b := &bands[number]
-	isOtherLower := len(bands) == 2 && p.lastRowOf(&bands[1-number]) > p.lastRowOf(b)
-	fitsBelow := b.Counter != 0 && !isOtherLower && !p.Divides(b.Counter, p.Order[len(p.Order)-1])
-	if fitsBelow && p.placeCaptionBelowRows(bands, number) {
-		return
+// PlaceCaptionsBelowRows puts the captions side by side below the rows, under the nodes if there is room.
+func (p *Plan) PlaceCaptionsBelowRows(bands []Band) {
+	const gap = 12
+	width := 0.0
+	for _, b := range bands {
+		width += b.Words.Width + gap
 	}
-	p.placeCaptionInRows(bands, number, avoid)
-}
-
-// PlaceLeftOverCaptions puts the captions of counts that have found no room beside the rows below them.
-func (p *Plan) PlaceLeftOverCaptions(bands []Band) {
+	left := max(min(p.LeftOfBands(), p.View.Right-width), p.View.Left)
+	lastNode := p.Nodes[p.Order[len(p.Order)-1]-1]
 	for i := range bands {
-		if !bands[i].HasCaption && bands[i].Counter != 0 {
-			p.placeCaptionBelowRows(bands, i)
-		}
+		b := &bands[i]
+		top := min(max(p.TableBottom, lastNode.Y+p.Radius+p.margin()+RimWidth), p.View.Bottom-b.Words.Height)
+		b.Caption = Box{left, top, left + b.Words.Width, top + b.Words.Height}
+		b.HasCaption = b.Caption.Right <= p.View.Right
+		left = b.Caption.Right + gap
 	}
-}
-
-// lastRowOf returns the lowest row that has a member of a band, or -1.
-func (p *Plan) lastRowOf(b *Band) int {
-	row := len(p.Order) - 1
-	for row >= 0 && !p.hasMemberInRow(b, row) {
-		row--
-	}
-	return row
-}
-
-// placeCaptionBelowRows puts a caption below the nodes, or beside one that is there, and reports whether there is room.
-func (p *Plan) placeCaptionBelowRows(bands []Band, number int) bool {
-	const gap = 24
-	b, last := &bands[number], p.Nodes[p.Order[len(p.Order)-1]-1]
-	left, top := max(min(last.X-b.Words.Width/2, p.Size.Width-b.Words.Width), 0), p.TableBottom
-	if other := &bands[len(bands)-1-number]; other != b && other.HasCaption && other.Caption.Bottom > last.Y+p.Radius {
-		left = max(p.Size.Width, other.Words.Width) + gap
-	} else if b.Words.Width <= p.Size.Width { // It may stand beside the table's foot.
-		top = max(min(top, p.View.Bottom-b.Words.Height), last.Y+p.Radius+p.margin())
-	}
-	b.Caption = Box{left, top, left + b.Words.Width, top + b.Words.Height}
-	b.HasCaption = b.Caption.Inside(Size{p.View.Right, p.View.Bottom + 1})
-	return b.HasCaption
 }
 
 // placeCaptionInRows puts the caption to the left of a member, if possible of one that is not in the other band.

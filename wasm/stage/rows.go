@@ -15,7 +15,7 @@ type Rows struct {
 	First  float64 // the distance from the table's top to the centre of the first node
 	Pitch  float64 // the distance from one node to the next
 	Table  Size
-	Foot   float64 // the part of the table's height that stays empty for the captions of counts
+	Foot   float64 // the part of the table's height that stays empty for a line of captions
 }
 
 // RowsGap is the room between the nodes and the table, into which a band reaches.
@@ -40,8 +40,8 @@ func (r Rows) arrange(size Size) arrangement {
 	}
 }
 
-// newRowPlan returns the plan that has a row for each node.
-func newRowPlan(a arrangement, order []core.NodeID, d division) *Plan {
+// newRowPlan returns the plan that has a row for each node. The empty rows below them are for nodes that come later.
+func newRowPlan(a arrangement, order []core.NodeID, d division, emptyRows int) *Plan {
 	r := a.rows
 	p := &Plan{
 		Scale:       a.scale,
@@ -52,7 +52,7 @@ func newRowPlan(a arrangement, order []core.NodeID, d division) *Plan {
 		Nodes:       make([]Pixel, len(order)),
 		Radius:      r.Radius,
 		Pitch:       r.Pitch,
-		TableBottom: a.table.Y + r.Table.Height - r.Foot,
+		TableBottom: a.table.Y + r.Table.Height - r.Foot - float64(emptyRows)*r.Pitch,
 		Order:       order,
 		WallScale:   0.4,
 		division:    d,

@@ -47,7 +47,7 @@ func (m *Model) newPlan(d division) *Plan {
 		order = d.rowOrder(m.nodes)
 	}
 	if a.rows != (Rows{}) {
-		return newRowPlan(a, order, d)
+		return newRowPlan(a, order, d, r.seats-m.nodes)
 	}
 	p := &Plan{
 		Scale:     a.scale,

@@ -56,6 +56,7 @@ type Layout struct {
 	Progress bool    // Match and Next may be shown
 	LidRoom  bool    // there is room for a lid with words above each row
 	Legend   bool
+	Narrow   bool // the rows are those of a phone
 
 	Foot float64 // see stage.Rows.Foot
 

@@ -15,11 +15,11 @@ const (
 	rowsPitchMax    = 76   // Rows spread out up to this distance.
 	rowsMargin      = 4
 	leftWidthMin    = 28  // the least room to the left of the nodes
-	roleWidth       = 80  // in free play, where a small disc has its role there
+	labelWidth      = 74  // the room there for a message's words in several lines
 	captionWidth    = 118 // the room there for a band's caption, too
 	captionWidthMin = 102 // if the columns need the rest
 	messagesWidth   = 190 // and for the messages' words
-	captionHeight   = 32  // the room below the rows of free play for the captions of counts
+	captionHeight   = 22  // of the line below the rows
 	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
 	phoneWidthMax   = 560
 	readableHeight  = 15 // of an entry that has room for its term
@@ -29,10 +29,7 @@ const (
 // unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
 func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, stage.Rows) {
 	size, afar := contents.BelowStrip(whole), contents.Projected
-	l.NameWidth, l.Legend = 0, false
-	if l.need.open {
-		l.Foot = captionHeight
-	}
+	l.NameWidth, l.Legend, l.Foot = 0, false, captionHeight
 	l.stack(l.leastGap())
 	wanted, largest := 1.0, 1.0
 	if afar {
@@ -43,18 +40,13 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	}
 	// Columns become digits only as far as it takes to reach the wanted scale.
 	scale := max(scaleFor(columnsMax), min(wanted, scaleFor(rowsColumnsWant)))
-	if afar && size.Height/(l.Height+2*rowsMargin) < wanted {
-		l.tighten()
-		l.stack(l.leastGap())
-	}
 	smallest := rowsScale
-	if afar && l.need.open && l.need.nodes < stage.ManyNodes { // The back row can read lower rows, but not smaller type.
-		smallest = max(min(scale, wanted), rowsScale)
+	if afar && l.need.nodes < stage.ManyNodes { // The back row can read lower rows and digits, but not smaller type.
+		smallest = max(min(scaleFor(1), wanted), rowsScale)
 	}
 	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), smallest)
-	scale = l.fitHeight(size.Height, scale)
-	width := size.Width/scale - 2*rowsMargin
-	left := l.fitWidth(width)
+	scale = l.fitHeight(size.Height, scale, contents.ReadableScale(whole))
+	left := l.fitWidth(size.Width/scale - 2*rowsMargin)
 
 	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
 	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
@@ -79,30 +71,44 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 }
 
 // fitHeight makes the rows simpler until they fit into a height in CSS pixels, and returns their scale. A lesson or a challenge would
-// rather have smaller type than lose what it is about.
-func (l *Layout) fitHeight(height, scale float64) float64 {
-	steps := []struct {
-		losesValues bool
-		simplify    func()
-	}{
-		{false, l.tighten},
-		{false, func() { l.LidRoom = false }},
-		{false, func() { l.Below = min(l.Below, BelowLow) }},
-		{true, func() { l.DiskWidth = 0 }},
-		{true, func() { l.Lines, l.EntryHeight = min(l.Lines, 2), min(l.EntryHeight, 38) }},
-		{true, l.thin},
-		{true, func() { l.Below = 0 }},
+// rather shrink to the readable scale than have entries of one line, and further than lose what it is about.
+func (l *Layout) fitHeight(height, scale, readable float64) float64 {
+	type step struct {
+		below    float64 // the scale below which a lesson or a challenge takes the step
+		simplify func()
 	}
+	steps := []step{
+		{scale, l.tighten},
+		{scale, func() { l.LidRoom = false }},
+		{scale, func() { l.Below = min(l.Below, BelowLow) }},
+	}
+	if l.Lines < 3 {
+		steps = append(steps, step{scale, func() { l.EntryHeight, l.Rim = min(l.EntryHeight, 36), min(l.Rim, 2) }})
+	}
+	switch {
+	case l.need.open && l.need.nodes <= fewNodes && l.DiskWidth == 0: // Entries are read more often than the words below them.
+		steps = append(steps, step{scale, func() { l.Below = 0 }})
+	case l.Lines < 3:
+		steps = append(steps, step{readable, l.thin}, step{readable, func() { l.Below = 0 }})
+	default:
+		steps = append(steps, step{readable, func() { l.EntryHeight, l.Rim, l.Below = 54, 1.5, 0 }})
+	}
+	steps = append(steps,
+		step{stage.ScaleMin, func() { l.DiskWidth = 0 }},
+		step{stage.ScaleMin, func() { l.Lines, l.EntryHeight = min(l.Lines, 2), min(l.EntryHeight, 38) }},
+		step{stage.ScaleMin, l.thin},
+		step{stage.ScaleMin, func() { l.Below = 0 }},
+	)
 	for _, step := range steps {
 		fitting := height / (l.Height + 2*rowsMargin)
-		if fitting >= scale || step.losesValues && !l.need.open && fitting >= stage.ScaleMin {
+		if fitting >= scale || !l.need.open && fitting >= step.below {
 			return min(fitting, scale)
 		}
 		step.simplify()
 		l.stack(l.leastGap())
 	}
 	if excess := l.Height + 2*rowsMargin - height/scale; excess > 0 {
-		l.EntryHeight = max(l.EntryHeight-excess/float64(max(l.need.nodes, 1)), 1)
+		l.EntryHeight = max(l.EntryHeight-excess/float64(max(l.need.nodes, 1)), 2) // An outline takes that much.
 		l.stack(l.leastGap())
 	}
 	if l.EntryHeight < readableHeight {
@@ -114,15 +120,14 @@ func (l *Layout) fitHeight(height, scale float64) float64 {
 // fitWidth divides a width between the table and the room to the left of the nodes, which it returns.
 func (l *Layout) fitWidth(width float64) (left float64) {
 	room := width - nodesWidth
-	isPhone := width < phoneWidthMax
-	if isPhone {
+	l.Narrow = width < phoneWidthMax
+	if l.Narrow {
 		l.digitPitch = digitPitchMin
 	}
-	isCramped := isPhone && l.need.nodes > fewNodes
-	if isCramped && l.need.long { // The values would take the room of half the terms.
+	if l.Narrow && l.need.nodes > fewNodes && l.need.long { // The values would take the room of half the terms.
 		l.StateWidth, l.need.inline = 0, false
 	}
-	if isPhone && l.need.open && l.Lines < 3 {
+	if l.Narrow && l.need.open && l.Lines < 3 {
 		l.StateWidth = min(l.StateWidth, stateWidthSlim)
 	}
 	if l.DiskWidth > 0 && room-leftWidthMin < l.ColumnsLeft()+l.need.columnsWidth(2) {
@@ -141,16 +146,17 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 	}
 	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
 	switch {
-	case isCramped && l.need.open:
-		left = roleWidth
-	case isPhone && l.need.open:
-		left = captionWidthMin
-	case isPhone && l.need.slim:
+	case l.Narrow && l.need.open:
+		left = labelWidth
+	case l.Narrow && l.need.slim:
 		left = max(room-whole, captionWidthMin)
 	}
-	left = max(min(left, room-least), leftWidthMin)
+	// A message's words get their room before the older columns do. Small discs leave them some of theirs.
+	forLabel := labelWidth - 2*max(rowsRadiusMax-l.Pitch*0.45, 0)
+	oneColumn := before + l.need.columnsWidth(1) + 2*blockPitchMin
+	left = max(min(left, room-least), min(forLabel, room-oneColumn), leftWidthMin)
 	if l.need.open {
-		left = max(left, roleWidth)
+		left = max(left, labelWidth)
 	}
 	l.Width = max(min(whole, room-left), before+ColumnGap+slimWidthMin)
 	return left

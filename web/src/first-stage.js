@@ -7,7 +7,7 @@
  * @typedef {{patch: string, stages: Stage[], rooms?: {Beside: Size, Below: Size}[], strip?: number}} Patches
  */
 
-const scaleMin = 0.75;
+const scaleMin = 0.8;
 const scaleMax = 1.6;
 
 /**

@@ -10,6 +10,8 @@ type Window struct {
 	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
 	Cores   int          // the number of processor cores; 0 if unknown
 	Clock   func() int64 // returns the real time, in Unix milliseconds
+	// HasKeyboard means that the user has pressed one of the page's keys.
+	HasKeyboard bool
 	// Embedded means that the page is embed.html, as on a slide.
 	Embedded bool
 	// Phone means that the window had the size of a phone, upright or sideways, when the page started, and is not a frame.

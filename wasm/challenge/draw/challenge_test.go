@@ -65,17 +65,12 @@ func fitPhone(t *testing.T, m *app.Model) stage.Size {
 	return stage.Size{Width: view.Right, Height: view.Bottom}
 }
 
-func TestAPhoneDrawsAWireOnlyForTheChosenMessage(t *testing.T) {
+func TestAPhoneDrawsAnArrowForEveryMessage(t *testing.T) {
 	t.Parallel()
 	m := pagetest.InChallenge(t, "campaign 1")
 	messages := m.Session.Frame.Messages
-	require.Len(t, scenetest.Drawn(scene.Draw(m), "arrow."), len(messages))
 	fitPhone(t, m)
-	require.Empty(t, scenetest.Drawn(scene.Draw(m), "arrow."))
-	pagetest.Act(t, m, action.SelectMessage, messages[1].Name)
-	wires := scenetest.Drawn(scene.Draw(m), "arrow.")
-	require.Len(t, wires, 1)
-	require.Equal(t, "arrow."+messages[1].Name, wires[0].Key)
+	require.Len(t, scenetest.Drawn(scene.Draw(m), "arrow."), len(messages))
 }
 
 func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
@@ -149,7 +144,7 @@ func TestAnUnfinishedAttemptIsHandedIn(t *testing.T) {
 	require.NoError(t, m.Load("glassraft 1\nchallenge Wait.\nadd-nodes 5 voters=(1,2,3,4,5)\ncrash 5\nreach Never | term = 99\nallow campaign any\nallow deliver any\n"))
 	require.NoError(t, m.Do("campaign 1"))
 	s := scene.Draw(m)
-	require.Contains(t, scenetest.TextIn(s, scenetest.WithAttr(s, "data-link", "1>4")[0].Key), "vote S1? →S4")
+	require.Contains(t, scenetest.TextIn(s, scenetest.WithAttr(s, "data-link", "1>4")[0].Key), "vote S1?")
 	require.Contains(t, scenetest.Attr(scenetest.WithAttr(s, "data-link", "1>5")[0], "class"), "faded")
 	require.Empty(t, scenetest.WithAttr(s, "data-testid", "result-link"))
 	for _, id := range []action.ID{action.HandIn, "share"} {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -26,7 +25,6 @@ import (
 type parked struct {
 	message *view.Message
 	pill    stagedraw.Pill
-	letter  string // of its row; "" if it has no move
 	isDot   bool
 	isFaded bool // its receiver is down
 	at      stage.Pixel
@@ -48,17 +46,11 @@ const (
 
 // parkMessages finds a place for each message of a frame.
 func parkMessages(l *stagedraw.Layout, m *app.Model, f *view.Frame) (list []parked) {
-	s := m.Challenges.Mode()
 	messages := f.Messages[:min(len(f.Messages), parkedMax)]
 	if l.HasRows() {
-		return parkInRows(l, f, s, messages)
+		return parkInRows(l, f, messages)
 	}
 	var taken []stage.Box
-	for _, row := range s.Rows {
-		if l.HasNode(row.Piece.Node) {
-			taken = append(taken, stage.BoxAround(nodeLetterPlace(l, row.Piece.Node), 2*letterRadius, 2*letterRadius))
-		}
-	}
 	for i := range messages {
 		v := &messages[i]
 		if !l.IsOnStage(v) || v.From == v.To {
@@ -76,24 +68,21 @@ func parkMessages(l *stagedraw.Layout, m *app.Model, f *view.Frame) (list []park
 				behind++
 			}
 		}
-		label := l.Labels(v)[0]
-		p := parked{message: v, pill: l.NewPill(label, v.Snapshot), letter: letterOf(s, v)}
+		p := parked{message: v, pill: l.NewPill(l.Labels(v)[0], v.Snapshot)}
 		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
 		mayBePill := len(messages)-i <= parkedPillsMax
-		fits := func(pill stagedraw.Pill, detours int) bool {
+		fits := func(pill stagedraw.Pill) bool {
 			p.pill = pill
-			return park(l, &p, taken, wanted, opposite, touchSize, 2) ||
-				park(l, &p, taken, wanted, opposite, pointerSize, detours)
+			return park(l, &p, taken, wanted, opposite, touchSize, 1) || park(l, &p, taken, wanted, opposite, pointerSize, 2)
 		}
 		to, ok := f.Node(v.To)
 		p.isFaded = ok && !to.Up
-		namesReceiver := len(f.Nodes) > 3 && !p.isFaded                                          // Arrows cross, so they don't tell it.
-		addsReceiver := namesReceiver && !strings.HasSuffix(say.Shown(label), " "+v.To.String()) // "for S1" names it already.
-		receiver := ui.When(addsReceiver, " →"+v.To.String())
-		loaded, hasCargo := l.PillWithCargo(m, v, receiver)
-		showsCargo := hasCargo && !p.isFaded && len(messages) <= parkedCargoMax && fits(loaded, 2)
-		isPill := showsCargo || mayBePill &&
-			(addsReceiver && fits(l.NewPill(say.Shown(label)+receiver, v.Snapshot), 5) || fits(l.NewPill(label, v.Snapshot), 7))
+		loaded, hasCargo := l.PillWithCargo(m, v)
+		mayShowCargo := hasCargo && !p.isFaded && len(messages) <= parkedCargoMax
+		isPill := mayShowCargo && fits(loaded)
+		for _, label := range l.Labels(v) {
+			isPill = isPill || mayBePill && fits(l.NewPill(label, v.Snapshot))
+		}
 		if !isPill {
 			p.isDot = true
 			_ = park(l, &p, taken, wanted, opposite, dotSize, 14) || park(l, &p, nil, wanted, opposite, dotSize, 14)
@@ -103,27 +92,23 @@ func parkMessages(l *stagedraw.Layout, m *app.Model, f *view.Frame) (list []park
 	return list
 }
 
-func letterOf(s *game.Mode, v *view.Message) string {
-	return ui.When(!s.IsAtEarlierStop(), s.RowOf(panels.Selection{Message: v.ID}).Letter)
-}
-
 // rowMessagesMax is the number of dots that fit to the left of a node.
 const rowMessagesMax = 8
 
 // parkInRows parks each message to the left of its receiver. If there are too many, it leaves out the newest.
-func parkInRows(l *stagedraw.Layout, f *view.Frame, s *game.Mode, messages []view.Message) (list []parked) {
+func parkInRows(l *stagedraw.Layout, f *view.Frame, messages []view.Message) (list []parked) {
 	var counts, placed [core.NodesMax + 1]int // by receiver
 	for i := range messages {
 		if v := &messages[i]; l.IsOnStage(v) && v.From != v.To && counts[v.To] < rowMessagesMax {
 			counts[v.To]++
 			labels := l.Labels(v)
 			pill := l.NewPill(labels[len(labels)-1], false)
-			list = append(list, parked{message: v, pill: pill, letter: letterOf(s, v), isFaded: !f.Nodes[v.To-1].Up})
+			list = append(list, parked{message: v, pill: pill, isFaded: !f.Nodes[v.To-1].Up})
 		}
 	}
 	for i := range list {
 		p, to := &list[i], list[i].message.To
-		shape := withLetter(p.pill, p.letter)
+		shape := p.pill
 		at, fits := l.RowPlace(to, shape, placed[to], counts[to])
 		p.isDot = !fits
 		if p.isDot && counts[to] <= 2 { // So few dots may have room for a finger's target.
@@ -136,32 +121,7 @@ func parkInRows(l *stagedraw.Layout, f *view.Frame, s *game.Mode, messages []vie
 			p.target = stage.BoxAround(at, max(shape.Width, touchSize), min(l.Pitch/float64(counts[to]), touchSize))
 		}
 	}
-	for i := range list {
-		if list[i].isDot {
-			dodgeCaption(l, &list[i], list)
-		}
-	}
 	return list
-}
-
-// dodgeCaption moves a dot in a row up or down if something covers it, such as the caption of a band.
-func dodgeCaption(l *stagedraw.Layout, p *parked, all []parked) {
-	const step = 4
-	isFree := func(at stage.Pixel) bool { return l.IsUncovered(stage.BoxAround(at, dotSize, dotSize)) }
-	if isFree(p.at) {
-		return
-	}
-	for distance := float64(step); distance <= l.Pitch/2; distance += step {
-		for _, side := range []float64{-1, 1} {
-			at := p.at.Plus(stage.Pixel{Y: side}, distance)
-			target := stage.BoxAround(at, dotSize, dotSize)
-			isInTheWay := func(other parked) bool { return other.message != p.message && other.target.Overlaps(target) }
-			if target.Top >= 0 && isFree(at) && !slices.ContainsFunc(all, isInTheWay) {
-				p.at, p.target = at, target
-				return
-			}
-		}
-	}
 }
 
 // park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets
@@ -177,7 +137,7 @@ func park(
 ) (found bool) {
 	const sideStep, stops = 16, 12
 	start, along, length := l.Lane(p.message.From, p.message.To, 0)
-	shape := withLetter(p.pill, p.letter)
+	shape := p.pill
 	width := max(shape.Width+4, height)
 	if p.isDot {
 		shape, width = stagedraw.Pill{Width: 16, Height: 16, Corner: 8}, height
@@ -197,12 +157,7 @@ func park(
 			cost := detour*1.5 + math.Abs(stop/stops-wanted)*open
 			at := start.Plus(along, l.Radius+open*stop/stops).Plus(along.Right(), aside)
 			box := stage.BoxAround(at, width, height)
-			if cost < least && l.HasRoom(stagedraw.Pill{
-				Width:  shape.Width + 10,
-				Height: shape.Height + 10,
-				Corner: shape.Corner + 5,
-			}, at) &&
-				!slices.ContainsFunc(taken, box.Overlaps) {
+			if cost < least && l.HasRoom(shape, at) && !slices.ContainsFunc(taken, box.Overlaps) {
 				least, found, p.at, p.target = cost, true, at, box
 			}
 		}
@@ -234,15 +189,10 @@ func drawParkedMessages(page *ui.Builder, m *app.Model) {
 	isLit := func(p *parked) bool {
 		return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID
 	}
-	isCramped := l.HasRows() || m.Window.Narrow // The wires would be a tangle, and the list names the senders.
-	onlyLit := isCramped && s.Challenge.Quiz == nil
 	b.AddGroup("arrows", nil, func() {
 		b.Add(ui.RootMessages, "arrows", "svg:g")
 		for i := range b.parked {
 			p := &b.parked[i]
-			if onlyLit && !isLit(p) {
-				continue
-			}
 			class := "wire " + ui.TermClass(p.message.Term) +
 				ui.When(isLit(p), " lit") +
 				ui.When(p.isFaded && !isLit(p), " faint") +
@@ -285,7 +235,7 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 		at = b.Layout.NodePosition(v.To)
 	}
 	isChosen := m.Panels.Selection == piece
-	isMarked := p.letter == "" && (isChosen || s.Pointed == piece) // A letter has its own outline.
+	isMarked, letter := isChosen || s.Pointed == piece, letterOf(m, piece)
 	b.AddGroup(key, nil, func() {
 		b.Add(ui.RootMessages, key, "svg:g", "transform", ui.MoveTo(from), "aria-hidden", ui.When(!isHere, "true"))
 		class := "message parked " + ui.TermClass(v.Term) +
@@ -306,7 +256,7 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 				"role", "button",
 				"tabindex", "0",
 				"aria-pressed", strconv.FormatBool(isChosen),
-				"aria-label", ui.Labelled(strings.TrimSpace(p.letter+" "+p.pill.ShownWords()), description),
+				"aria-label", ui.Labelled(strings.TrimSpace(p.pill.ShownWords()+" "+letter), description),
 				"data-act", string(action.SelectMessage),
 				"data-arg", v.Name,
 				"data-point", v.Name,
@@ -316,14 +266,13 @@ func drawParkedMessage(b *board, m *app.Model, s *game.Mode, p *parked) {
 		shape := b.Add(key, key+".shape", "svg:g", pairs...)
 		target := stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top)
 		b.RoundedBox(shape, key+".target", "target", target, 8)
-		if p.letter == "" {
-			stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isMarked)
-			return
-		}
-		drawMessageLetter(b, shape, letterClass(m, s, piece), p)
-		if !p.isDot {
-			beside := b.Add(shape, key+".beside", "svg:g", "transform", ui.MoveTo(stage.Pixel{X: letterRoom / 2}))
-			stagedraw.PlainMessage(b.Canvas, beside, p.pill, v.Snapshot, false)
+		stagedraw.PlainMessage(b.Canvas, shape, p.pill, v.Snapshot, isMarked)
+		if letter != "" {
+			var corner stage.Pixel // A dot's letter takes its place.
+			if !p.isDot || isMarked {
+				corner = stage.Pixel{X: max(-p.pill.Width/2, letterRadius-at.X), Y: -p.pill.Height/2 - 3}
+			}
+			drawLetter(b, shape, shape+".lettered", letter, corner)
 		}
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
@@ -19,10 +20,12 @@ func TestThePictureAndTheListShareLettersAndOnlyTheListHasButtons(t *testing.T) 
 	m.Course.Challenges = web.Challenges()
 	pagetest.Click(t, m, action.OpenChallenge, "counting-copies")
 	pagetest.MakeMoves(t, m, "deliver 1>2", "deliver 2>1")
+	require.Empty(t, scenetest.WithAttr(scene.Draw(m), "class", "lettered"), "no key has been pressed")
+	pagetest.Send(t, m, app.Key{Key: "h"})
 	name, s := m.Session.Frame.Messages[0].Name, scene.Draw(m)
-	require.Regexp(t, `^A *$`, scenetest.TextIn(s, "parked."+name+".shape.lettered"))
+	require.Regexp(t, `^ *A *$`, scenetest.TextIn(s, "parked."+name+".shape.lettered"))
 	require.Regexp(t, `^A +S1 to S2 +append request$`, scenetest.TextIn(s, "challenge.row."+name))
-	require.Regexp(t, `^B *$`, scenetest.TextIn(s, "letter.3"))
+	require.Regexp(t, `^ *B *$`, scenetest.TextIn(s, "letter.3"))
 	require.Regexp(t, `^B +Time out S3 +once$`, scenetest.TextIn(s, "challenge.row.3"))
 	require.Equal(t, []string{"campaign 3"}, withTestID(m, "challenge-move"), "a row that names its only move makes it")
 

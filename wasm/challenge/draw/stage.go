@@ -29,9 +29,7 @@ func drawChallengeOverlay(page *ui.Builder, m *app.Model) {
 	if hasWon(s) {
 		drawCelebration(b, m)
 	}
-	if !s.IsAtEarlierStop() {
-		drawNodeLetters(b, m, s)
-	}
+	drawNodeLetters(b, m)
 }
 
 // drawCelebration draws sparks that fly from each running node, and a ring that stays around it.

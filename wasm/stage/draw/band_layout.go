@@ -70,7 +70,8 @@ func (l *Layout) captionSizes() (title, detail, pitch float64) {
 	return 15 * k, 13 * k, 17 * k
 }
 
-// placeBandsAndTags lays out both. Rows have little room for them, so there captions get shorter, and then tags give way.
+// placeBandsAndTags lays out both. In rows, a count stands below them, and a band of the past has its caption beside it. Where
+// room is short, captions get shorter or change places, and then tags give way.
 func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	f, busy := m.Session.Frame, l.busyPlaces(look, m)
 	for _, b := range l.bands.values {
@@ -90,8 +91,12 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	if look.Stage.Messages != nil { // The mode's messages are its controls, and need the room more.
 		choices = choices[2:]
 	}
+	forms := []captionForm{narrowCaption, wrappedCaption, lineCaption, shortLineCaption}
+	if len(l.bands.values) > 0 && l.bands.values[0].count != nil {
+		forms = []captionForm{lineCaption, shortLineCaption, narrowCaption, wrappedCaption}
+	}
 	for _, tags := range choices {
-		for _, form := range []captionForm{narrowCaption, wrappedCaption} {
+		for _, form := range forms {
 			l.placeTags(tags)
 			if l.placeCaptions(f, form, busy) {
 				return
@@ -99,12 +104,7 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 		}
 	}
 	l.placeTags(choices[0])
-	form := wrappedCaption
-	if l.bands.values[0].count != nil { // A count's caption may go below the rows, which have room for only two lines.
-		form = narrowCaption
-	}
-	l.placeCaptions(f, form, busy)
-	l.PlaceLeftOverCaptions(l.bands.shapes)
+	l.placeCaptions(f, shortLineCaption, busy)
 }
 
 // placeCaptions reports whether the captions of all bands have room. They keep clear of the tags and, if they can, of the busy places.
@@ -116,9 +116,16 @@ func (l *Layout) placeCaptions(f *view.Frame, form captionForm, busy []stage.Box
 		} else {
 			l.bands.words[i] = wordsOfBand(&b.Band, form)
 		}
+		if form >= lineCaption {
+			l.bands.words[i] = l.bands.words[i].inOneLine()
+		}
 		l.bands.shapes[i].Words = l.captionSize(l.bands.words[i])
 	}
-	l.PlaceCaptions(l.bands.shapes, stage.Obstacles{Fixed: l.taken, Busy: busy})
+	if form >= lineCaption {
+		l.PlaceCaptionsBelowRows(l.bands.shapes)
+	} else {
+		l.PlaceCaptions(l.bands.shapes, stage.Obstacles{Fixed: l.taken, Busy: busy})
+	}
 	haveRoom = true
 	for _, s := range l.bands.shapes {
 		haveRoom = haveRoom && s.HasCaption
@@ -140,7 +147,12 @@ func (l *Layout) captionSize(words bandWords) stage.Size {
 		if i >= words.titleLines {
 			size = detail * stage.RegularWidth
 		}
-		room = stage.Size{Width: max(room.Width, stage.TextWidth(say.Shown(line), size)+4), Height: room.Height + pitch}
+		width := stage.TextWidth(say.Shown(line), size) + 4
+		if words.isOneLine && i > 0 {
+			room.Width += width
+		} else {
+			room = stage.Size{Width: max(room.Width, width), Height: room.Height + pitch}
+		}
 	}
 	return room
 }

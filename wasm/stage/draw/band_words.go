@@ -16,6 +16,7 @@ const captionLinesMax = 6
 type bandWords struct {
 	lines      [captionLinesMax]say.Text // of its caption; the unused ones are empty
 	titleLines int
+	isOneLine  bool     // the title and the rest stand side by side
 	sentence   say.Text // for screen readers
 }
 
@@ -23,10 +24,20 @@ type bandWords struct {
 type captionForm uint8
 
 const (
-	fullCaption    captionForm = iota
-	narrowCaption              // the counts that name their voters are shorter
-	wrappedCaption             // all counts are shorter, and the other lines are broken
+	fullCaption      captionForm = iota
+	narrowCaption                // the counts that name their voters are shorter
+	wrappedCaption               // all counts are shorter, and the other lines are broken
+	lineCaption                  // one line below the rows
+	shortLineCaption             // that line with shorter counts
 )
+
+func (f captionForm) hasShortCounts() bool { return f == wrappedCaption || f == shortLineCaption }
+
+// inOneLine joins all that follows the title.
+func (w bandWords) inOneLine() bandWords {
+	w.lines, w.isOneLine = [captionLinesMax]say.Text{w.lines[0], ui.Semicolons(w.lines[1:]...)}, true
+	return w
+}
 
 // entryWordsMax is the length of the longest write that a caption names. It calls other entries by their index.
 const entryWordsMax = 14
@@ -46,7 +57,7 @@ func wordsOfBand(b *view.Band, form captionForm) (w bandWords) {
 	for _, t := range slices.Backward(b.Tallies) {
 		line := countText(b, t)
 		counts = append(counts, line)
-		if form == wrappedCaption || form == narrowCaption && (t.Joint || hasNonVoters(b, t)) {
+		if form.hasShortCounts() || form == narrowCaption && (t.Joint || hasNonVoters(b, t)) {
 			line = shortCountText(b, t)
 		}
 		lines = append(lines, line)

@@ -83,18 +83,22 @@ func drawCaption(b *Canvas, key string, s *stage.Band, words bandWords, class st
 	l := &b.Layout
 	size, detail, pitch := l.captionSizes()
 	at := stage.Pixel{X: (s.Caption.Left + s.Caption.Right) / 2, Y: s.Caption.Top}
-	isBesideRow := l.HasRows() && s.Caption.Bottom <= l.TableBottom
-	if isBesideRow {
-		at.X = s.Caption.Right
+	titleAnchor, anchor, indent := "", "", 0.0
+	switch {
+	case words.isOneLine: // Both parts start from the gap between them, which is then the same in every font.
+		at.X = s.Caption.Left + stage.TextWidth(say.Shown(words.lines[0]), size)
+		titleAnchor, anchor, indent, pitch = " end", " start", 7, 0
+		class += " below-rows"
+	case l.HasRows():
+		at.X, titleAnchor, anchor = s.Caption.Right, " end", " end"
 	}
-	b.AddGroup(key, [5]any{words, at, class, size, isBesideRow}, func() {
+	b.AddGroup(key, [5]any{words, at, class, size, anchor}, func() {
 		b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(at), "aria-hidden", "true", "data-testid", "band-caption")
-		anchor := ui.When(isBesideRow, " end")
 		for j, line := range words.lines {
-			at := stage.Pixel{Y: size + pitch*float64(j)}
+			at := stage.Pixel{X: indent * float64(j), Y: size + pitch*float64(j)}
 			switch {
 			case j < words.titleLines:
-				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, size, "title"+anchor)
+				b.Label(key, key+"."+strconv.Itoa(j), ui.Spaced(line), at, size, "title"+titleAnchor)
 			case line != "" && s.Counter != 0:
 				drawCount(b, b.Label(key, key+"."+strconv.Itoa(j), "", at, detail, "count"+anchor), line)
 			case line != "":

@@ -151,7 +151,7 @@ func TestAPresentedCaptionBesideRowsIsReadable(t *testing.T) {
 	require.GreaterOrEqual(t, scenetest.Number(t, scenetest.Attr(count, "font-size"))*plan.Scale, 14.0)
 }
 
-func TestACountBehindAWallKeepsItsCaptionOnItsSide(t *testing.T) {
+func TestACountBehindAWallNamesItsNodeBelowTheRows(t *testing.T) {
 	t.Parallel()
 	m := scenetest.LessonAt(t, "read-index.4", stage.Size{Width: 390, Height: 412})
 	plan := m.Stage.Plan()
@@ -160,7 +160,7 @@ func TestACountBehindAWallKeepsItsCaptionOnItsSide(t *testing.T) {
 	_, err := fmt.Sscanf(scenetest.Attr(scenetest.Elements(scene.Draw(m))["band.0.caption"], "transform"), "translate(%f,%f)", &x, &y)
 	require.NoError(t, err)
 	require.Contains(t, scenetest.WordsIn(scene.Draw(m), "band.0.caption"), "S1")
-	require.Less(t, y, plan.Nodes[1].Y)
+	require.InDelta(t, plan.Nodes[len(plan.Nodes)-1].Y+plan.Radius+20, y, 20)
 }
 
 func TestTwoLeadersKeepTheirCaptionsOnAShortPhone(t *testing.T) {

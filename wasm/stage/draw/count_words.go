@@ -18,7 +18,7 @@ func wordsOfCount(b *band, f *view.Frame, form captionForm) (w bandWords) {
 	var details []say.Text
 	for _, t := range b.Tallies {
 		details = append(details, tallyText(t))
-		if form == wrappedCaption {
+		if form.hasShortCounts() {
 			lines = append(lines, shortCountText(&b.Band, t))
 		} else {
 			lines = append(lines, tallyText(t))

@@ -75,6 +75,8 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 				x := x
 				if strings.HasSuffix(class, " end") {
 					x -= half
+				} else if strings.HasSuffix(class, " start") {
+					x += value("x") + half
 				}
 				labels = append(labels, label{scenetest.Rect{Name: e.Key, Left: x - half, Top: y + value("y") - 11, Right: x + half, Bottom: y + value("y") + 3}, 0})
 			case class == "label":

@@ -18,8 +18,8 @@ type nodeDetail uint8
 const (
 	detailFull   nodeDetail = iota // name, role, a condition and term
 	detailTerm                     // name, role and term
-	detailRole                     // name and role
-	detailName                     // in a low row: the name, and perhaps a sign; see besideForm for the rest
+	detailNoRole                   // name and term
+	detailName                     // only the name; see besideForm for the term
 	detailNumber                   // only a number, and perhaps a sign
 )
 
@@ -27,8 +27,7 @@ const (
 const (
 	sizeForNote        = 14.5 // four lines
 	sizeForTerm        = 20   // three
-	sizeForRole        = 28   // the name and the role
-	sizeForNameAndTerm = 32
+	sizeForNameAndTerm = 31
 	sizeForName        = 66
 )
 
@@ -45,24 +44,25 @@ func (l *Layout) wantedWordSize() float64 {
 // nodeWordSize returns the size of a node's role, in its own units.
 func (l *Layout) nodeWordSize() float64 {
 	size := l.wantedWordSize()
-	if size <= sizeForTerm || l.isPresented() || l.beside.form != besideNothing {
-		return size
+	const closePixels = 10 // Except from afar, slightly smaller words are better than fewer.
+	for _, limit := range [...]float64{sizeForTerm, sizeForNameAndTerm} {
+		if !l.isPresented() && limit*l.Scale*l.NodeScale() >= closePixels {
+			return min(size, limit)
+		}
 	}
-	return max(sizeForTerm, 10/(l.Scale*l.NodeScale())) // A phone is held close, and slightly smaller words are better than none.
+	return size
 }
 
 func (l *Layout) nodeDetail() nodeDetail {
 	switch size := l.nodeWordSize(); {
 	case len(l.Nodes) >= stage.ManyNodes && !l.HasRows():
 		return detailNumber
-	case l.beside.form != besideNothing:
-		return detailName
 	case size <= sizeForNote:
 		return detailFull
 	case size <= sizeForTerm:
 		return detailTerm
-	case size <= sizeForRole:
-		return detailRole
+	case size <= sizeForNameAndTerm:
+		return detailNoRole
 	}
 	return detailName
 }
@@ -73,7 +73,7 @@ func (l *Layout) roleOf(n *view.Node) (role say.Text, first condition) {
 	if n.Role == core.PreCandidate.String() && l.nodeDetail() > detailFull {
 		role = "pre-vote"
 	}
-	saysRole := l.nodeDetail() < detailName || l.beside.form != besideNothing
+	saysRole := l.nodeDetail() < detailNoRole
 	for _, c := range l.conditionsOf(n) {
 		isRole := c.sign == signLearner && n.Role == core.Follower.String() && saysRole
 		isTagged := c.sign == signJoint && len(l.joint.Outgoing) > 0 && l.nodeDetail() < detailName
@@ -111,6 +111,7 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 	line := func(part, text string, y, size float64) nodeLine {
 		return nodeLine{part: part, text: text, y: y, size: size}.inDisc()
 	}
+	second := line("role", s.role, middle-1, size)
 	switch {
 	case s.detail == detailNumber:
 		number := nodeLine{part: "name", text: cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), y: 15, size: 42}
@@ -122,27 +123,22 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 		return s.linesBeside()
 	case s.detail == detailName:
 		return []nodeLine{s.nameAlone()}
+	case s.detail == detailNoRole:
+		return []nodeLine{line("name", s.name, -5, 32), line("term", s.term, 0.5*size+8, size)}
 	case s.hasShortNote():
-		return []nodeLine{line("name", s.name, middle-size-4, 25), line("role", s.role, middle-1, size), line("note", note, middle+size, size)}
-	case s.hasSign():
-		return []nodeLine{line("name", s.name, -16, 27), line("role", s.role, 7, size)}
-	case s.detail == detailRole:
-		return []nodeLine{line("name", s.name, -9, 31), line("role", s.role, 15, size)}
+		second = line("note", note, middle-1, size)
 	case s.detail == detailFull && note != "":
 		return []nodeLine{line("name", s.name, -18, 22), line("role", s.role, -1, size), line("note", note, 15, size), line("term", s.term, 31, size)}
 	}
 	return []nodeLine{
 		line("name", s.name, middle-size-4, 25),
-		line("role", s.role, middle-1, size),
+		second,
 		line("term", s.term, middle+size+2, max(size, 15)),
 	}
 }
 
 // nameAlone returns the line of a disc that has no other words.
 func (s *nodeState) nameAlone() nodeLine {
-	if s.hasSign() {
-		return nodeLine{part: "name", text: s.name, y: 2, size: 34}.inDisc()
-	}
 	size := min(max(s.wordSize, 36), sizeForName)
 	return nodeLine{part: "name", text: s.name, y: size / 3, size: size}.inDisc()
 }
@@ -152,7 +148,7 @@ func (s *nodeState) hasSign() bool {
 	return s.detail > detailFull && s.condition.sign != "" && !s.hasShortNote()
 }
 
-// hasShortNote reports whether the word for the node's condition fits in the place of its term.
+// hasShortNote reports whether the word for the node's condition fits in the place of its role.
 func (s *nodeState) hasShortNote() bool {
 	const lettersMax = 7
 	return s.detail == detailTerm && s.condition.sign != "" && ui.ShownLength(s.condition.word) <= lettersMax

@@ -108,7 +108,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 	tag, _ := l.tagWords(n.ID)
 	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
-		ui.When(s.detail >= detailName, " small") +
+		ui.When(s.detail >= detailNoRole, " small") +
 		ui.When(l.clashes[n.ID].Words != "", " clashes") +
 		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
 		ui.When(s.campaigns, " campaigns") +
@@ -138,9 +138,19 @@ func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
 				"class", line.part+ui.When(line.isBeside, " beside")+ui.When(line.part == "name" && s.named, " named"), "transform", s.transformOf(line))
 		}
 		if s.hasSign() {
-			b.Add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
+			drawSign(b, key, &s)
 		}
 	})
+}
+
+// drawSign draws the sign of a node's condition: below its number, or on a badge that leaves the disc to its words.
+func drawSign(b *Canvas, key string, s *nodeState) {
+	parent := key
+	if s.detail != detailNumber {
+		parent = b.Add(key, key+".badge", "svg:g", "class", "sign-badge", "transform", ui.MoveTo(stage.Pixel{X: -38, Y: -52})+ui.ScaleBy(0.75))
+		b.Add(parent, parent+".disc", "svg:circle", "cy", "24", "r", "23")
+	}
+	b.Add(parent, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
 }
 
 // transformOf returns what moves a line beside its disc, and what squeezes it.
@@ -164,7 +174,8 @@ func (s *nodeState) accessibleName(lines []nodeLine) string {
 		words = append(words, line.text)
 	}
 	for _, word := range []string{s.role, s.term} {
-		if !slices.Contains(words, word) && s.beside < besideOneLine {
+		isBeside := word == s.term && s.beside != besideNothing
+		if !slices.Contains(words, word) && !isBeside {
 			words = append(words, word)
 		}
 	}

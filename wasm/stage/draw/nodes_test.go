@@ -53,7 +53,7 @@ func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
 // The stages of two phones with many rows, and of windows of 800 × 600 and 1366 × 650.
 var crowdedSizes = []stage.Size{{Width: 390, Height: 516}, {Width: 360, Height: 431}, {Width: 766, Height: 254}, {Width: 976, Height: 454}}
 
-func TestUpToNineNodesSayTheirNameRoleAndTerm(t *testing.T) {
+func TestUpToNineNodesSayTheirNameAndTerm(t *testing.T) {
 	t.Parallel()
 	for nodes := 3; nodes <= 9; nodes++ {
 		m := scenetest.AfterScript(t, ledBy1(nodes)+"campaign 2\nprocess-ready 2\n")
@@ -61,11 +61,11 @@ func TestUpToNineNodesSayTheirNameRoleAndTerm(t *testing.T) {
 			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
 			s, plan := scene.Draw(m), m.Stage.Plan()
 			where := fmt.Sprintf("%d nodes in %v", nodes, size)
-			require.Regexp(t, "^S2[ /]+candidate[ /]+term 2$", scenetest.WordsIn(s, "node.2"), where)
+			require.Regexp(t, "^S2[ /]+(candidate / )?term 2$", scenetest.WordsIn(s, "node.2"), where)
 			for _, e := range scenetest.Drawn(s, "node.2") {
 				if e.Tag == "svg:text" {
 					pixels := scenetest.Number(t, scenetest.Attr(e, "font-size")) * plan.NodeScale() * plan.Scale
-					require.GreaterOrEqual(t, pixels, 11.0, "%q with %s", e.Text, where)
+					require.GreaterOrEqual(t, pixels, 10.0, "%q with %s", e.Text, where)
 				}
 			}
 			requireLabelsApart(t, m, &scene.Painter{}, where, map[string]int{})

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -19,6 +20,7 @@ type Pill struct {
 	Words                 string
 	Width, Height, Corner float64
 	typeSize              float64
+	lines                 string // the words with line breaks, if the margin of the rows is too narrow for them
 
 	cargo cargo
 	entry ui.Entry // of a slab, it has the last term and what the snapshot holds
@@ -55,12 +57,47 @@ func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
 		p.Height, p.Corner, p.typeSize = 34*k, 6*k, 15*k
 	}
 	p.Width = stage.TextWidth(say.Shown(words), p.typeSize) + p.Height*0.75
+	if l.HasRows() {
+		return l.wrap(p, l.marginWidth())
+	}
+	return p
+}
+
+// linePitch is the distance between the lines of a pill, as a multiple of the size of their type.
+const linePitch = 1.15
+
+// wrap makes a pill that exceeds a width tighter, and breaks its words into lines. A number stays with the word before it.
+func (l *Layout) wrap(p Pill, width float64) Pill {
+	const padding = 8
+	if p.Width <= width {
+		return p
+	}
+	typeSize := 13 * l.wordScale()
+	var words, lines []string
+	for i, word := range strings.Fields(say.Shown(p.Words)) {
+		if i > 0 && word[0] >= '0' && word[0] <= '9' {
+			words[len(words)-1] += " " + word
+		} else {
+			words = append(words, word)
+		}
+	}
+	p.Width = 0
+	for i, word := range words {
+		if last := len(lines) - 1; i > 0 && stage.TextWidth(lines[last]+" "+word, typeSize)+padding <= width {
+			lines[last] += " " + word
+		} else {
+			lines = append(lines, word)
+		}
+		p.Width = max(p.Width, stage.TextWidth(lines[len(lines)-1], typeSize)+padding)
+	}
+	p.lines, p.typeSize = strings.Join(lines, " \n"), typeSize
+	p.Height, p.Corner = float64(len(lines))*linePitch*typeSize+padding, min(p.Corner, padding)
 	return p
 }
 
 // PillWithCargo returns the pill that carries a message's first entry or its snapshot, or false if it has neither. A small
-// picture has no room for entries. The suffix follows the words above the cargo.
-func (l *Layout) PillWithCargo(m *app.Model, v *view.Message, suffix string) (Pill, bool) {
+// picture has no room for entries.
+func (l *Layout) PillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
 	p := Pill{Corner: 10, typeSize: cargoTypeSize}
 	var inner stage.Size
 	switch first, hasEntry := v.FirstEntry(); {
@@ -73,7 +110,7 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message, suffix string) (Pi
 		inner = stage.Size{Width: words + slabTermWidth + 24, Height: 42}
 	case hasEntry:
 		p.Words, p.cargo = indexesIn(v, first), cargoEntry
-		write := ui.Clip(say.Shown(first.Words()), cargoWordsMax)
+		write := say.Shown(entryLabels(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)[0])
 		p.entry = ui.Entry{Term: first.ID.Term, Lines: [2]say.Text{write}, Class: "carried"}
 		inner = stage.Size{Width: max(stage.TextWidth(write, ui.EntrySize)+12, 62), Height: 31}
 		if write != "" {
@@ -82,7 +119,7 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message, suffix string) (Pi
 	default:
 		return p, false
 	}
-	p.Words = say.Shown(p.Words) + suffix
+	p.Words = say.Shown(p.Words)
 	p.Width = max(inner.Width, stage.TextWidth(p.Words, cargoTypeSize)+6) + 2*cargoInset
 	p.Height = cargoHead + inner.Height + cargoInset
 	return p, true
@@ -140,11 +177,19 @@ func (l *Layout) Labels(v *view.Message) []say.Text {
 // pillsOf returns the shapes that a message may take, the largest first.
 func (b *Canvas) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {
 	l := &b.Layout
+	namesEntryBefore := v.Entries > 0 && b.Look.Stage.FollowsText && b.Look.Marks.HasColumn(v.Index)
 	if withCargo {
-		if p, hasCargo := l.PillWithCargo(m, v, ""); hasCargo {
-			if p.cargo == cargoEntry && b.Look.Stage.FollowsText && b.Look.Marks.HasColumn(v.Index) {
-				pills = append(pills, p.withEntryBefore(v))
-			}
+		p, hasCargo := l.PillWithCargo(m, v)
+		if hasCargo && namesEntryBefore {
+			pills = append(pills, p.withEntryBefore(v))
+		}
+		switch { // These say as much in a narrow margin.
+		case l.HasRows() && namesEntryBefore:
+			pills = append(pills, l.NewPill(ui.Spaced(l.Labels(v)[0])+"("+entryBefore(v)+")", false))
+		case l.HasRows() && v.Snapshot && p.Width > l.marginWidth():
+			p = l.NewPill(ui.Spaced(v.Brief)+ui.Spaced(say.Fill("index {index}", v.Index))+say.Shown(ui.TermText(v.SnapshotTerm())), true)
+		}
+		if hasCargo {
 			pills = append(pills, p)
 		}
 	}
@@ -154,10 +199,14 @@ func (b *Canvas) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills [
 	return pills
 }
 
+func entryBefore(v *view.Message) string {
+	// Translators: on an append request; the entry that comes before the new one.
+	return say.Shown(say.Fill("after index {index}, term {term}", v.Index, v.LogTerm))
+}
+
 // withEntryBefore returns a larger pill, which also names the entry before those of an append request.
 func (p Pill) withEntryBefore(v *view.Message) Pill {
-	// Translators: on an append request; the entry that comes before the new one.
-	p.after = say.Shown(say.Fill("after index {index}, term {term}", v.Index, v.LogTerm))
+	p.after = entryBefore(v)
 	p.Width, p.Height = max(p.Width, stage.TextWidth(p.after, afterTypeSize)+4*cargoInset), p.Height+afterHeight
 	return p
 }
@@ -179,7 +228,11 @@ func drawPill(b *Canvas, key string, p Pill) {
 	box := stage.BoxAround(stage.Pixel{}, p.Width, p.Height)
 	b.RoundedBox(key, key+".pill", "outer pill", box, p.Corner)
 	if p.cargo == noCargo {
-		b.Text(key, key+".label", "svg:text", p.Words, "y", ui.Coord(p.typeSize/3), "font-size", ui.Coord(p.typeSize), "class", "label")
+		lines := strings.Split(cmp.Or(p.lines, p.Words), "\n")
+		for i, line := range lines {
+			y := p.typeSize/3 + (float64(i)-float64(len(lines)-1)/2)*linePitch*p.typeSize
+			b.Text(key, key+".label"+ui.When(i > 0, strconv.Itoa(i)), "svg:text", line, "y", ui.Coord(y), "font-size", ui.Coord(p.typeSize), "class", "label")
+		}
 		return
 	}
 	b.Text(key, key+".label", "svg:text", ui.Spaced(p.Words), "y", ui.Coord(box.Top+cargoHead-6), "font-size", ui.Coord(p.typeSize), "class", "label")

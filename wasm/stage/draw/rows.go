@@ -19,6 +19,12 @@ const rowMargin = 14
 // responseGap is the distance from its receiver for which a response takes shorter words.
 const responseGap = 28
 
+// marginWidth returns the width of the widest pill that leaves its arrow's head free.
+func (l *Layout) marginWidth() float64 { return l.leftEdge(l.Order[0]) - 10 }
+
+// hasNarrowMargin reports whether the rows have no room for both the messages that travel and those that have caused them.
+func (l *Layout) hasNarrowMargin() bool { return l.HasRows() && l.marginWidth() < 125 }
+
 // RowPlace returns the place of one of count messages that wait for a node. If they don't all fit as pills, they are dots.
 func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
 	node := l.NodePosition(to)
@@ -29,14 +35,14 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == to }); i >= 0 {
 		right = min(right, ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left-2)
 	}
-	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right-rowMargin/2 {
+	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right {
 		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
-		if l.IsUncovered(stage.BoxAround(at, p.Width, p.Height)) {
+		if l.isUncovered(stage.BoxAround(at, p.Width, p.Height)) {
 			return at, true
 		}
 	}
 	const dotPitch = 25
-	lines := min(count, 2)
+	lines := min(count, max(int(l.Pitch/dotPitch), 2))
 	x := max(right-6-float64(number/lines)*dotPitch, min(rowMargin, right))
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
@@ -44,7 +50,7 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 // awayFromReceiver moves a pill to the left margin if that is free, so that it doesn't seem to have arrived.
 func (l *Layout) awayFromReceiver(p Pill, at stage.Pixel) stage.Pixel {
 	away := stage.Pixel{X: min(rowMargin+p.Width/2, at.X), Y: at.Y}
-	if l.IsUncovered(stage.BoxAround(away, p.Width, p.Height)) {
+	if l.isUncovered(stage.BoxAround(away, p.Width, p.Height)) {
 		return away
 	}
 	return at
@@ -63,8 +69,8 @@ func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
 	return stage.Pixel{X: max(x, rowMargin), Y: last.Y + float64(step)*(l.Pitch/2-gap)}
 }
 
-// IsUncovered reports whether a box keeps clear of the tags and the captions of bands.
-func (l *Layout) IsUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
+// isUncovered reports whether a box keeps clear of the tags and the captions of bands.
+func (l *Layout) isUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
 
 // RowArrow returns the path from a message's sender to its receiver, through its place.
 func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
@@ -123,7 +129,8 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 		for _, fl.pill = range pills {
 			size := fl.pill
 			if fl.message.Response && fl.pill != pills[len(pills)-1] {
-				size.Width += responseGap
+				fl.pill = l.wrap(fl.pill, l.marginWidth()-responseGap)
+				size.Width, size.Height = fl.pill.Width+responseGap, fl.pill.Height
 			}
 			if fl.rank == rankDot {
 				size.Width = l.Size.Width // so that it gets the place of a dot

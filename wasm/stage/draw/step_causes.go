@@ -13,6 +13,9 @@ func drawStepCauses(b *Canvas, m *app.Model) {
 	if marks == nil || b.Look.Stage.OnlyMarked {
 		return
 	}
+	if l.hasNarrowMargin() && slices.ContainsFunc(b.flights, func(fl flight) bool { return fl.rank != rankDot }) {
+		return
+	}
 	arrows := arrowsOf(b, m.Session.Frame, &subject.Marks{Causes: marks.Causes, Lost: marks.Lost})
 	arrows = slices.DeleteFunc(arrows, func(a arrow) bool {
 		isInUse := slices.ContainsFunc(b.flights, func(fl flight) bool {

@@ -46,6 +46,9 @@ func (a *arrow) joinsSameNodes(other *arrow) bool {
 // planStop returns the arrows of a stop, and moves the messages in flight onto theirs.
 func planStop(b *Canvas, m *app.Model, marks *subject.Marks) []arrow {
 	arrows := arrowsOf(b, m.Session.Frame, marks)
+	if b.Layout.hasNarrowMargin() && slices.ContainsFunc(arrows, func(a arrow) bool { return a.kind == arrowSent }) {
+		arrows = slices.DeleteFunc(arrows, func(a arrow) bool { return a.kind == arrowCause })
+	}
 	b.Layout.route(arrows)
 	for _, a := range arrows {
 		if a.flight != nil {
@@ -195,7 +198,7 @@ func drawCause(b *Canvas, a *arrow) {
 	words := say.Fill("message from {sender} to {receiver}: {description}", v.From, v.To, v.Description())
 	words = say.Fill(say.Text(ui.Either(a.isRefused, "refused: {message}", "arrived: {message}")), words)
 	b.AddGroup(key, nil, func() {
-		class := "cause " + ui.TermClass(v.Term) + ui.When(v.Response, " response")
+		class := "cause " + ui.TermClass(v.Term)
 		b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(a.label.at), "role", "img", "aria-label", words)
 		if a.label.isPlaced {
 			drawPill(b, key, p)

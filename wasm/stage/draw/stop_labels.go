@@ -19,9 +19,9 @@ func (k *arrowLabel) box() stage.Box { return stage.BoxAround(k.at, k.pill.Width
 
 // A label goes to the place that costs least. Each pixel along its arrow from the wanted place costs 1.
 const (
-	costAside   = 4 // for each pixel off its arrow
+	costAside   = 4 // for each pixel between its centre and its arrow
 	costOnDot   = 30
-	costClutter = 400 // for covering another link's arrow or any arrow's head, or for leaving its own arrow
+	costClutter = 400 // for covering another link's arrow or any arrow's head, or for leaving its arrow's stretch
 )
 
 // labelArrows places the labels, first those of the causes. The arrows of a kind all take their shortest words if more of them then fit.
@@ -38,6 +38,18 @@ func labelArrows(b *Canvas, m *app.Model, arrows []arrow) {
 			copy(arrows, short)
 		}
 	}
+	for i := range arrows {
+		b.Layout.bendThroughLabel(&arrows[i])
+	}
+}
+
+// bendThroughLabel leads an arrow of the ring through its label, if that had no room on the straight line.
+func (l *Layout) bendThroughLabel(a *arrow) {
+	at, across := a.label.at, a.stretch.From.Direction(a.stretch.To).Right()
+	if l.HasRows() || !a.label.isPlaced || a.label.pill.staysOnLine(across, at.Plus(a.stretch.From, -1).Dot(across)) {
+		return
+	}
+	a.line = []stage.Pixel{a.stretch.From, at, a.stretch.To}
 }
 
 // labelKind places the labels of one kind of arrow, and returns how many have no clear place. Such a label is left out, unless no
@@ -68,39 +80,38 @@ func labelKind(b *Canvas, m *app.Model, arrows []arrow, kind arrowKind, isShort 
 	return missing
 }
 
-// placeLabel looks for the best place for a pill that costs less than costMax.
+// placeLabel looks for the best place on an arrow for a pill, which costs less than costMax.
 func placeLabel(b *Canvas, m *app.Model, a *arrow, arrows []arrow, p Pill, costMax float64) arrowLabel {
 	const places = 16
 	l, from, to := &b.Layout, a.stretch.From, a.stretch.To
-	wanted, detours := 0.5, []float64{0, 8, -8, 16, -16, 30, -30, 50, -50}
+	wanted, parts, detours := 0.5, []stage.Segment{a.stretch}, []float64{0, 8, -8, 16, -16, 30, -30, 50, -50}
 	switch {
-	case l.HasRows(): // If a row has no room, the label stands between two, on the part of the arrow that runs through the margin.
-		step := math.Copysign(l.Pitch/4, a.line[0].Y-a.line[2].Y)
-		detours = detours[:1]
-		for _, steps := range []float64{1, 2, 3, -1, -2, -3, -4, 6, -6, 10, -10} {
-			detours = append(detours, steps*step)
-		}
+	case l.HasRows(): // If its row has no room, the label slides on to the part of the arrow that runs through the margin.
+		parts, detours = append(parts, stage.Segment{From: a.line[1], To: a.line[2]}), detours[:1]
 	case a.isPaired: // Each keeps to its sender's half.
 		wanted = 0.33
 	case a.kind == arrowSent: // Its motion goes on from about here.
 		wanted = 0.4
 	}
 	best := arrowLabel{at: from.Towards(to, 0.5)}
-	for _, aside := range detours {
-		for i := 1.0; i < places; i++ {
-			tried := arrowLabel{p, from.Towards(to, i/places).Plus(from.Direction(to).Right(), aside), true}
-			if l.HasRows() {
-				tried.at.X = max(tried.at.X, p.Width/2)
-			}
-			cost := math.Abs(aside)*costAside + math.Abs(i/places-wanted)*from.Distance(to)
-			detour := stage.BoxAround(tried.at.Plus(from.Direction(to).Right(), -aside/2), 1, math.Abs(aside))
-			isBeyondWall := l.HasRows() && aside != 0 && l.TouchesWall(detour)
-			if cost >= costMax || !l.HasRoom(p, tried.at) || l.TouchesWall(tried.box()) || isBeyondWall {
-				continue
-			}
-			cost += coveringCost(b, m, a, arrows, tried.box())
-			if cost < costMax {
-				best, costMax = tried, cost
+	try := func(onLine, across stage.Pixel, aside float64) {
+		tried := arrowLabel{p, onLine.Plus(across, aside), true}
+		if l.HasRows() {
+			tried.at.X = max(tried.at.X, p.Width/2)
+		}
+		cost := math.Abs(aside)*costAside + onLine.Distance(from.Towards(to, wanted))
+		if cost >= costMax || !l.HasRoom(p, tried.at) || l.TouchesWall(tried.box()) {
+			return
+		}
+		cost += coveringCost(b, m, a, arrows, tried.box())
+		if cost < costMax {
+			best, costMax = tried, cost
+		}
+	}
+	for _, part := range parts {
+		for _, aside := range detours {
+			for i := 1.0; i < places; i++ {
+				try(part.From.Towards(part.To, i/places), part.From.Direction(part.To).Right(), aside)
 			}
 		}
 	}

@@ -73,14 +73,16 @@ func TestEachStopOfAWriteMarksItsSubject(t *testing.T) {
 	}
 }
 
-func TestRowsHaveBothLabelsOfALinkAndTheCaptionBelowThem(t *testing.T) {
+func TestAPhoneLabelsWhatTravelsAndCountsBelowTheRows(t *testing.T) {
 	t.Parallel()
 	m := pageAfter(t, ledBy1(3)+"propose 1 set x 5\nprocess-ready 1\n")
 	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: labelSizes[0]})
 	pagetest.Press(t, m, action.Next)
 	s, plan := scene.Draw(m), m.Stage.Plan()
 	require.True(t, plan.HasRows())
-	require.Equal(t, stopPicture{causes: "x=5, x=5", sent: "got it, got it", cells: 2}, stopPictureOf(s))
+	require.Equal(t, stopPicture{sent: "have / index 3, have / index 3", cells: 2}, stopPictureOf(s))
+	require.Empty(t, scenetest.Drawn(s, "log.progress"), "no log is being repaired")
+	require.Empty(t, scenetest.Drawn(s, "log.legend"))
 	_, top := scenetest.Place(t, scenetest.Elements(s)["band.0.caption"])
 	require.Greater(t, top, plan.Nodes[2].Y+plan.Radius)
 }
@@ -120,10 +122,10 @@ func TestTheLostMessagesOfAStopEndInCrosses(t *testing.T) {
 	require.Equal(t, []string{"lost: a message from S2 to S1", "lost: a message from S2 to S3"}, namesOf(scene.Draw(m), "wire cross t2"))
 }
 
-func TestASnapshotKeepsItsLabelBesideItsCause(t *testing.T) {
+func TestASnapshotHasALabelOnAPhone(t *testing.T) {
 	t.Parallel()
 	m := pageAfter(t, ledBy1(5)+"crash 2\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nrestart 2\nrun until in-flight(MsgSnap) = 1\n")
 	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: 400}})
 	require.NotEmpty(t, m.Cards.Marks().Causes)
-	require.Equal(t, "snapshot", stopPictureOf(scene.Draw(m)).sent)
+	require.Equal(t, "snapshot / index 3 / term 1", stopPictureOf(scene.Draw(m)).sent)
 }

@@ -116,6 +116,8 @@ func (l *Layout) placeTags(choice tagChoice) {
 		}
 		if l.HasRows() {
 			places = l.tagPlacesInRow(t.node, box.Right)
+		} else if box.Right > 1.5*l.Radius { // A long tag would cut its disc in two, so it tries to keep clear of it.
+			places = slices.Insert(places, 0, stage.Pixel{X: places[0].X, Y: node.Y + l.Radius + 3 + box.Bottom})
 		}
 		for _, t.at = range places {
 			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {
@@ -142,7 +144,9 @@ func (l *Layout) hasRoomForTag(box stage.Box, own stage.Pixel) bool {
 		}
 		return box.Distance(node) < l.Radius+2
 	}
-	return box.Inside(l.Size) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
+	const overhang = 10 // into the gap below the ring
+	room := stage.Size{Width: l.Size.Width, Height: min(l.Size.Height+overhang, l.View.Bottom)}
+	return box.Inside(room) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
 }
 
 func drawTags(b *Canvas) {

@@ -59,16 +59,16 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 }
 
 // planPill looks for a path along which one of a message's shapes fits, and reports whether it found one. If necessary, it
-// takes a smaller shape or moves it off its lane: a little for any message, and further for the important ones. It prefers
+// takes a smaller shape or moves it aside: only a little, unless it is so important that its arrow bends for it. It prefers
 // a path on which the pill is now clear of those that are already placed.
 func (l *Layout) planPill(fl *flight, pills []Pill, now core.Time, placed []stage.Box) (found bool) {
 	v := fl.message
-	detours := []float64{0, -12, 10, -24, 22}
-	if fl.rank >= rankSnapshot {
-		detours = append(detours, -26, 26, -44, 44, -64, 64, -88, 88)
-	}
+	_, along, _ := l.Lane(v.From, v.To, 0)
 	for _, p := range pills {
-		for _, aside := range detours {
+		for _, aside := range [...]float64{0, -10, 10, -22, 22, -44, 44, -64, 64, -88, 88} {
+			if fl.rank < rankSnapshot && !p.staysOnLine(along.Right(), aside) {
+				continue
+			}
 			way, ok := l.wayOfPill(v, p, aside)
 			if !ok {
 				continue
@@ -87,6 +87,12 @@ func (l *Layout) planPill(fl *flight, pills []Pill, now core.Time, placed []stag
 		}
 	}
 	return false
+}
+
+// staysOnLine reports whether a line still runs through a pill that has moved some distance across it.
+func (p Pill) staysOnLine(across stage.Pixel, aside float64) bool {
+	reach := math.Abs(across.X)*(p.Width/2-p.Corner) + math.Abs(across.Y)*(p.Height/2-p.Corner) + p.Corner
+	return math.Abs(aside) < reach-1
 }
 
 // boxAt returns the room that a message's pill takes at a virtual time.

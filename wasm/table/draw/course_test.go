@@ -159,3 +159,25 @@ func TestPresentingNeverLowersTheScale(t *testing.T) {
 		}
 	}
 }
+
+func TestPresentedLessonsAreReadableInEveryWindow(t *testing.T) {
+	t.Parallel()
+	for _, lesson := range suite.Sample(pagetest.CourseLessons, 6) {
+		m := scenetest.LessonAt(t, lesson.Name, desktop)
+		pagetest.Press(t, m, action.TogglePresenting)
+		for height := 720.0; height <= 1440; height += 80 {
+			for _, ratio := range []float64{1.25, 1.33, 1.5, 1.6, 1.78, 2.3} {
+				window := stage.Size{Width: height * ratio, Height: height}
+				picture := stage.Size{Width: window.Width*0.71 - 32, Height: height - 50} // as in frame.css
+				if ratio < 1.45 {
+					picture = stage.Size{Width: window.Width, Height: height*0.65 - 50}
+				}
+				pagetest.Send(t, m, app.Resize{Root: ui.RootMain, Size: window})
+				pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: picture})
+				if line := 1.2 * ui.EntrySize * m.Stage.Plan().Scale; line < 0.022*height {
+					t.Errorf("%s has lines of %.1f px in %v", lesson.Name, line, window)
+				}
+			}
+		}
+	}
+}

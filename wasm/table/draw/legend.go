@@ -18,8 +18,7 @@ const (
 
 // drawLegend explains the looks of the entries, and the marks of Match and Next. Screen readers get those from their names.
 func (c *canvas) drawLegend(unsaved bool) {
-	sharesFoot := c.Foot > 0 && c.knower != nil && len(c.model.Cards.Counts()) < 2 // with the caption of a count
-	if !c.Legend && !sharesFoot {
+	if !c.Legend {
 		return
 	}
 	var leader, colour string
@@ -32,9 +31,7 @@ func (c *canvas) drawLegend(unsaved bool) {
 		if leader != "" {
 			right = c.drawProgressLegend(leader, colour, middle) - legendGap
 		}
-		if c.Legend {
-			c.drawEntryLegend(unsaved, right, middle)
-		}
+		c.drawEntryLegend(unsaved, right, middle)
 	})
 }
 

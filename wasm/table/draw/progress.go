@@ -14,7 +14,8 @@ import (
 
 // This file draws what a leader knows about each follower: a line up to Match, and a caret at Next.
 
-// chooseProgress chooses the leader whose knowledge is shown: the selected one, the stop's, or that of a lesson about it.
+// chooseProgress chooses the leader whose knowledge is shown: the selected one, the stop's, or that of a lesson about it. Unless a
+// lesson asks, a phone shows it only while a log is repaired or a snapshot is sent.
 func (c *canvas) chooseProgress() {
 	m := c.model
 	if !c.Progress {
@@ -30,7 +31,11 @@ func (c *canvas) chooseProgress() {
 		c.progress = subject.Progress{Leader: n.ID}
 	}
 	if n, has := m.Session.Frame.Node(c.progress.Leader); has && len(n.Progress) > 1 {
-		c.knower = n
+		state := subject.ProgressOf(n, c.progress.Follower).State
+		isRepairing := state == "StateProbe" || state == "StateSnapshot"
+		if isRepairing || c.numbersAll || !c.Narrow {
+			c.knower = n
+		}
 	}
 }
 
