@@ -84,3 +84,12 @@ func TestTheReadersHeartbeatHasAStop(t *testing.T) {
 	require.True(t, l.Session.IsAtStop())
 	require.Contains(t, l.Cards.Subject().Sentence, "heartbeat")
 }
+
+func TestAStopAboutOneEntryHasNoBandOfAnother(t *testing.T) {
+	l := newLecture(t, 3, func(c *core.Config) { c.Options.AsyncStorageWrites = true })
+	l.play("go; propose $L set x 1; go; propose $L set x 2; go; crash 2; crash 3; propose $L set x 3; 1; restart 2; 1")
+	require.Contains(t, l.Cards.Subject().Headline, "S2 applies")
+	leader, _ := l.Session.Frame.Leader()
+	require.Less(t, leader.Commit, leader.Log.Last().Index)
+	require.Empty(t, l.Cards.Counts())
+}

@@ -62,10 +62,21 @@ func (t *teller) countOf(a *act) Count {
 			return own.of(view.DecideRead, 0)
 		}
 		return own.of(view.DecideCommit, a.Last)
-	case stop.Begins, stop.Action, stop.Finding, stop.Broken, stop.Aside, stop.IgnoresRule:
+	case stop.Finding:
+		return Count{Node: t.leaderIfAboutEntry(a)}
+	case stop.Begins, stop.Action, stop.Broken, stop.Aside, stop.IgnoresRule:
 		return Count{}
 	}
-	return Count{Node: t.node(a.Node).Leader}
+	return Count{Node: cmp.Or(t.node(a.Node).Leader, t.leaderIfAboutEntry(a))}
+}
+
+// leaderIfAboutEntry returns the newest leader if an act is about an entry, and otherwise 0. Naming the leader keeps its count for
+// another entry out of the picture.
+func (t *teller) leaderIfAboutEntry(a *act) core.NodeID {
+	if leader, has := t.frame.Leader(); has && a.Entry != nil {
+		return leader.ID
+	}
+	return 0
 }
 
 func (c Count) of(kind view.DecisionKind, index core.Index) Count {
