@@ -102,7 +102,7 @@ func (n *Narrator) describeDeafLeader() Item {
 	}
 	return Item{
 		Text:  say.Fill("{leader} reaches {nodes}, but hears nothing back", leader.ID(), listOf(unheard)),
-		Cause: say.Fill("the replies were lost, and {nodes} won’t campaign as long as its heartbeats come in time", listOf(unheard)),
+		Cause: say.Fill("the replies were lost, and {nodes} won’t campaign as long as {leader}’s heartbeats come in time", listOf(unheard), leader.ID()),
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/logged"
-	"glassraft/core/internal/past"
 	"glassraft/core/say"
 )
 
@@ -64,11 +63,6 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 	}
 	// A leader knows only what a follower has acknowledged, so the follower may have more than it seems to.
 	item.Cause = say.Fill("{leader} has compacted the entries that it would send", from)
-	if follower := n.node(m.To()); f.count == 1 && follower != nil {
-		if purged, _ := n.node(m.From()).Disk().LogState(); past.LastID(follower).Index < purged.Index {
-			item.Cause = say.Fill("{follower} needs index {index}, which {leader} has compacted", to, past.LastID(follower).Index+1, from)
-		}
-	}
 	n.retell(f, item.as(KindPlain))
 }
 

@@ -10,7 +10,7 @@
   1000 ms  The network was healed
   1058 ms  S1 lost term 3                        the request to S2 was lost
   1089 ms  S1 won term 4                         S2 voted for it
-  1112 ms  S1 sent S2 a snapshot                 S2 needs index 1, which S1 has compacted
+  1112 ms  S1 sent S2 a snapshot                 S1 has compacted the entries that it would send
   1124 ms  S2 installed a snapshot               it now has the state as of index 4, without the entries
   1176 ms  The joint configuration ended         S2 is the only voter
   1176 ms  S1 still leads, as a learner          it is no longer a voter, but doesn’t step down without StepDownOnRemoval

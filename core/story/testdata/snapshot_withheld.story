@@ -9,5 +9,5 @@
    600 ms  S1 withheld a snapshot from S3      S3 hasn’t answered lately
    627 ms  x = 3 is done                       S1 answered; it is on 2 of 3
    800 ms  S3 restarted
-   837 ms  S1 sent S3 a snapshot               S3 needs index 2, which S1 has compacted
+   837 ms  S1 sent S3 a snapshot               S1 has compacted the entries that it would send
    856 ms  S3 installed a snapshot             it now has the state as of index 3, without the entries

@@ -24,5 +24,5 @@
     1420 ms  S4 took a snapshot               up to index 7
     1420 ms  S4 compacted its log             its entries up to index 7 are gone
     1420 ms  S2 restarted
-    1506 ms  S4 sent S2 a snapshot            S2 needs index 7, which S4 has compacted
+    1506 ms  S4 sent S2 a snapshot            S4 has compacted the entries that it would send
     1526 ms  S2 installed a snapshot          it now has the state as of index 7, without the entries
