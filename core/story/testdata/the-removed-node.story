@@ -21,13 +21,12 @@
 2653–4155 ms  Leaders stepped down 4 more times   they heard of later terms from S4
 2663–4173 ms  S4 lost 4 elections                 its log was not up to date
 2876–4351 ms  S1, S2 and S3 won 4 more elections  the last: S3 won term 19
-2876–3859 ms  S4 lost 3 elections                 S1, S2 and S3 had chosen another node
-     4351 ms  S4 crashed
-     4418 ms  x = 1 is done                       S1 forwarded it to S3; it is on 3 of 3
-     6351 ms  S1, S2 and S3 crashed
-     6351 ms  S1, S2 and S3 restarted             with “checkquorum=true”
-     6561 ms  S1 won term 20                      S2 and S3 voted for it
-     6561 ms  S4 restarted
-     7001 ms  S4 lost term 19                     S1, S2 and S3 were in a later term
-     7034 ms  S4 lost term 20                     S1 won it
-7453–9458 ms  S4 lost 10 elections                S1, S2 and S3 ignored the request during a lease (CheckQuorum)
+2876–4473 ms  S4 lost 4 elections                 S1, S2 and S3 had chosen another node
+     4645 ms  S4 crashed
+     4694 ms  x = 1 is done                       S1 forwarded it to S3; it is on 3 of 3
+     6645 ms  S1, S2 and S3 crashed
+     6645 ms  S1, S2 and S3 restarted             with “checkquorum=true”
+     6841 ms  S1 won term 20                      S2 and S3 voted for it
+     6841 ms  S4 restarted
+     7040 ms  S4 lost term 20                     S1 won it
+7459–9732 ms  S4 lost 11 elections                S1, S2 and S3 ignored the request during a lease (CheckQuorum)
