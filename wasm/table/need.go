@@ -83,6 +83,15 @@ func (n *Need) entryWidth(write float64) float64 {
 	return write
 }
 
+// widestEntry returns the width that shows any of the entries in full.
+func (n *Need) widestEntry() float64 {
+	widest := float64(slimWidthMin)
+	for _, write := range n.widths {
+		widest = max(widest, n.entryWidth(write))
+	}
+	return widest
+}
+
 // columnsWidth returns the width of the last columns, with the gap before each.
 func (n *Need) columnsWidth(count core.Index) (width float64) {
 	for i := range min(count, n.columns.Count) {

@@ -88,6 +88,8 @@ func (l *Layout) fitHeight(height, scale, readable float64) float64 {
 	switch {
 	case l.need.open && l.need.nodes <= fewNodes && l.DiskWidth == 0: // Entries are read more often than the words below them.
 		steps = append(steps, step{scale, func() { l.Below = 0 }})
+	case l.DiskWidth > 0 && readable == stage.ScaleMin: // Only a projector is sure to be wide enough for disks and entries of one line.
+		steps = append(steps, step{readable, func() { l.Below = 0 }})
 	case l.Lines < 3:
 		steps = append(steps, step{readable, l.thin}, step{readable, func() { l.Below = 0 }})
 	default:
@@ -153,8 +155,9 @@ func (l *Layout) fitWidth(width float64) (left float64) {
 	}
 	// A message's words get their room before the older columns do. Small discs leave them some of theirs.
 	forLabel := labelWidth - 2*max(rowsRadiusMax-l.Pitch*0.45, 0)
-	oneColumn := before + l.need.columnsWidth(1) + 2*blockPitchMin
-	left = max(min(left, room-least), min(forLabel, room-oneColumn), leftWidthMin)
+	oneColumn := before + ColumnGap + l.need.widestEntry() + 2*blockPitchMin
+	left = max(min(left, room-least), forLabel)
+	left = max(min(left, room-oneColumn), leftWidthMin)
 	if l.need.open {
 		left = max(left, labelWidth)
 	}
