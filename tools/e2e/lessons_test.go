@@ -268,9 +268,8 @@ func TestSlowALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
 	p := openPage(t)
 	p.menu("lesson-new")
 	p.openShare()
-	require.Contains(t, p.text("share.editor"), "not part of this")
+	require.True(t, p.exists("share-lesson"))
 	p.press("dialog-close")
-	p.press("script-load")
 	for !p.lessonEnds() {
 		p.nextStep()
 	}

@@ -112,7 +112,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, &m.Timeline, dialogs, &m.Settings, theme, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Share.ChallengeLink = m.Challenges.Link
-	m.Share.OpenDraft = m.Author.OpenDraft
+	m.Share.OpenDraft = m.openDraft
 	m.Navigation = navigation.New(
 		run,
 		&m.Lessons,
@@ -175,6 +175,14 @@ func New(config core.Config, nodes int) (*Model, error) {
 		return nil, err
 	}
 	return m, nil
+}
+
+// openDraft opens the lesson or the challenge in the editor, if there is one, so that it can be shared.
+func (m *Model) openDraft() error {
+	if !m.Editor.HoldsLesson() {
+		return m.Author.OpenDraft()
+	}
+	return m.Dispatcher.Run(action.Invocation{ID: action.LoadDraft})
 }
 
 // The next five methods implement session.Hooks and logview.Hooks by notifying the affected parts.

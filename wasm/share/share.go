@@ -19,7 +19,7 @@ import (
 type Model struct {
 	// ChallengeLink returns the fragment of a link to the open challenge, or "". It is called only while one is open.
 	ChallengeLink func() string
-	// OpenDraft, unless it is nil, opens the challenge in the editor if there is one, so that the dialog shares that.
+	// OpenDraft, unless it is nil, opens the lesson or challenge in the editor if there is one, so that the dialog shares that.
 	OpenDraft func() error
 
 	session  *session.Model

@@ -141,6 +141,12 @@ func (e *Buffer) parse() {
 	e.settle()
 }
 
+// HoldsLesson reports whether the editor is open with a lesson, which may have an error at the moment.
+func (e *Buffer) HoldsLesson() bool {
+	wasLesson := e.file == nil && e.Settled.File != nil
+	return e.Open && !e.IsChallenge && (e.teaches() || wasLesson)
+}
+
 // teaches reports whether the text is a valid lesson or challenge.
 func (e *Buffer) teaches() bool {
 	return e.file != nil && (e.IsChallenge || len(e.file.StepNames()) > 0)

@@ -107,3 +107,21 @@ func TestARefusedRequestIsForgottenWithTheNextAction(t *testing.T) {
 	pagetest.Press(t, m, action.Campaign)
 	require.Empty(t, m.Commands.RequestError)
 }
+
+func TestALessonIsSharedWithoutLoad(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	pagetest.Press(t, m, action.NewLesson)
+	text := strings.Replace(m.Editor.Text, "My lesson", "Quorums", 1)
+	pagetest.Send(t, m, app.EditorInput{Text: text + "nonsense\n"})
+	require.ErrorContains(t, m.Update(app.Act{ID: action.Share}), "nonsense")
+	require.True(t, m.Editor.Open)
+
+	pagetest.Send(t, m, app.EditorInput{Text: text})
+	pagetest.Press(t, m, action.Share)
+	_, fragment, _ := strings.Cut(m.Dialogs.Current.Values[m.Share.Links()[0]], "#")
+	reader := pagetest.Page(t, 3)
+	pagetest.Send(t, reader, app.OpenLink{Fragment: fragment})
+	require.Equal(t, "Quorums", reader.Lessons.Player().Title())
+	require.Equal(t, text, m.Editor.Text)
+}

@@ -172,7 +172,7 @@ func TestTheRunWaitsBehindThePreview(t *testing.T) {
 	}
 	require.ErrorContains(t, m.Do("crash 1"), "press Load")
 
-	pagetest.Press(t, m, action.Share) // It is about the run.
+	pagetest.Press(t, m, action.Find) // It is about the run.
 	requireRun()
 	require.Equal(t, script.NewSaver(m.Session.History()).Bytes(), saved)
 	pagetest.Press(t, m, action.CloseDialog)
