@@ -4,6 +4,8 @@ package main
 
 import (
 	"fmt"
+	"slices"
+	"syscall/js"
 
 	"honnef.co/go/js/dom/v2"
 
@@ -66,15 +68,6 @@ func (p *page) handleBarMenuKey(e *dom.KeyboardEvent, name string, target *eleme
 	switch name {
 	case "ArrowDown", "ArrowUp", "Home", "End":
 		p.moveBarMenuFocus(name, target)
-	case "ArrowRight":
-		if isInside(target, barMenu+" [aria-expanded=false]") {
-			p.update(clickMessage(target))
-		}
-	case "ArrowLeft":
-		if heading := p.querySelector(barMenu + " [aria-expanded=true]"); heading != nil {
-			heading.Focus()
-			p.update(clickMessage(heading))
-		}
 	case "Escape", "Tab", "Shift+Tab":
 		p.focusBarMenuButton()
 		p.update(closeMenu)
@@ -92,16 +85,18 @@ func (p *page) handleBarMenuKey(e *dom.KeyboardEvent, name string, target *eleme
 
 // moveBarMenuFocus focuses the item to which a key leads. The arrows wrap around.
 func (p *page) moveBarMenuFocus(key string, from *element) {
-	items := p.document.Call("querySelectorAll", barMenu+" button")
-	count, at := items.Length(), -1
+	var items []js.Value
+	buttons := p.document.Call("querySelectorAll", barMenu+" button")
+	for i := range buttons.Length() {
+		if button := buttons.Index(i); button.Get("offsetWidth").Int() > 0 {
+			items = append(items, button)
+		}
+	}
+	at := slices.IndexFunc(items, from.Underlying().Equal)
+	count := len(items)
 	if count == 0 { // The menu isn't drawn yet.
 		return
 	}
-	for i := range count {
-		if items.Index(i).Equal(from.Underlying()) {
-			at = i
-		}
-	}
 	to := map[string]int{"ArrowDown": at + 1, "ArrowUp": max(at, 0) - 1, "Home": 0, "End": -1}[key]
-	items.Index((to + count) % count).Call("focus")
+	items[(to+count)%count].Call("focus")
 }

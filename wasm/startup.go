@@ -25,6 +25,7 @@ func (p *page) start() {
 	window := browser.Window{
 		Address: address,
 		TabID:   newTabID(),
+		Touch:   matchesMedia("(pointer: coarse)"),
 		Narrow:  matchesMedia(narrowWindow),
 		Safari:  isSafari(navigator.Get("userAgent").String()),
 		Cores:   navigator.Get("hardwareConcurrency").Int(),

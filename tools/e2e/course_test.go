@@ -238,7 +238,8 @@ func TestTheCoursePageHasTheMenuForTeachers(t *testing.T) {
 	p := openPage(t)
 	p.press("lessons")
 	p.press("menu.Menu")
-	p.waitText("menu-list", "Grade results")
-	p.press("menu.Menu.challenge-new")
+	p.press("menu.Menu.palette.For teachers")
+	p.waitText("palette", "Grade results")
+	p.click(`[data-match="challenge-new"]`)
 	require.True(t, p.exists("script-input"))
 }

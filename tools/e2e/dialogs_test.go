@@ -58,8 +58,8 @@ func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 		{"new", "timeout-min", "soon", "Write a time"},
 		{"propose-key", "times", "201", `"201" (legal: 1 to 200)`},
 		{"propose-key", "key", " ", "empty"},
-		{"add-clients", "count", "0", "0"},
-		{"add-clients", "reads", "120%", "120%"},
+		{"hostility", "count", "many", "many"},
+		{"hostility", "loss", "120%", "120%"},
 		{"clock", "speed", "5000%", "5000%"},
 		{"disk", "speed", "slow", "slow"},
 		{"timeout", "ticks", "-3", "-3"},
@@ -72,8 +72,8 @@ func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 		t.Run(row.id+" "+row.field+" "+row.text, func(t *testing.T) {
 			p := p.in(t)
 			p.menu(row.id)
-			if row.id == "hostility" {
-				p.enter(field{"level", "rough"})
+			if row.field == "for" {
+				p.press("level.rough")
 			}
 			p.submit(field{row.field, row.text})
 			p.requireWrong(row.field, row.error)
@@ -195,11 +195,9 @@ func TestSlowWeather(t *testing.T) {
 	p := openPage(t)
 	p.callText("load", "glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n")
 	p.menu("hostility")
-	for _, f := range []field{{"level", "cruel"}, {"for", "20s"}, {"seed", "3"}, {"compact", "5"}} {
-		p.enter(f)
-	}
-	p.waitText("dialog-line", "hostility cruel for=20000ms seed=3 compact-after=5")
-	p.press("dialog-submit")
+	p.press("level.cruel")
+	require.True(t, evaluate[bool](p, query(testID("field.loss"))+".disabled"))
+	p.submit(field{"for", "20"})
 	require.False(t, p.exists("dialog"))
 	p.speed("10× real time")
 	p.press("play")

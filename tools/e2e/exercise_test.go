@@ -36,7 +36,7 @@ func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {
 	p.clickNode(4)
 	require.True(t, p.visible(".said .task"))
 	require.True(t, p.visible(testID("lesson-goals")))
-	require.True(t, p.pressInBar("campaign"))
+	p.menu("campaign")
 	require.True(t, p.visible(".said .task"))
 }
 

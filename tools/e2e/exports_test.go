@@ -151,8 +151,7 @@ func TestSlowExportThatFails(t *testing.T) {
 			p.WaitReady(t)
 			p.callText("load", exportable)
 			p.stepByEvents()
-			p.press("menu.Menu")
-			p.clickOnly(testID("menu.Menu.save-trace"))
+			p.clickOnly(p.reveal("save-trace"))
 			p.WaitUntil(t, query(testID("error"))+" !== null")
 			require.Regexp(t, "^"+test.want+"$", p.text("error"))
 
@@ -181,8 +180,7 @@ func TestSlowExportAfterAFailure(t *testing.T) {
 	}}), t}
 	p.WaitReady(t)
 	p.callText("load", exportable)
-	p.press("menu.Menu")
-	p.clickOnly(testID("menu.Menu.save-trace"))
+	p.clickOnly(p.reveal("save-trace"))
 	p.WaitUntil(t, query(testID("error"))+" !== null")
 	require.Contains(t, p.text("error"), "the server answered “503 Service Unavailable”")
 	<-broken

@@ -2,7 +2,7 @@ package e2e_test
 
 import (
 	"cmp"
-	"strings"
+	"slices"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -12,7 +12,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/tools/e2e"
-	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 )
 
@@ -51,7 +50,6 @@ func (p *page) clickOnly(selector string) (frames int) {
 		const element = `+query(selector)+`;
 		if (element === null) return { problem: "is not there" };
 		if (element.disabled || element.ariaDisabled === "true") return { problem: "is disabled" };
-		element.closest(".menu details:not([open])")?.querySelector("summary").click();
 		element.scrollIntoView({ block: "nearest", inline: "nearest" });
 		const box = `+boxOf+`(element);
 		const x = box.x + box.width / 2, y = box.y + box.height / 2;
@@ -233,56 +231,37 @@ func (p *page) openTab(tab string) {
 	}
 }
 
-// menu opens the menu that has an action, and clicks the action.
+// menu clicks an action, wherever it is: in the bar, in a menu or in the palette.
 func (p *page) menu(id string) {
 	p.t.Helper()
-	m, err := app.New(app.DefaultCluster())
-	require.NoError(p.t, err)
-	a, ok := m.Dispatcher.ByID(action.ID(id))
-	require.True(p.t, ok, id)
-	if action.InMainMenu(a.ID) {
-		p.press("menu.Menu")
-		p.press("menu.Menu." + id)
-		return
-	}
-	if p.pressInBar(id) {
-		return
-	}
-	p.press("menu.bar.palette")
-	p.WaitUntil(p.t, `document.activeElement?.dataset.testid === "palette-query"`)
-	label := strings.TrimSuffix(a.Label, " …")
-	p.keys(label)
-	match := `[...document.querySelectorAll('[data-testid="match"]')].find((m) => m.firstChild.textContent === ` + quoted(p.t, a.Label) + `)`
-	p.WaitUntil(p.t, query(testID("palette-query"))+".value === "+quoted(p.t, label)+" && "+match+" !== undefined")
-	p.waitForLayout()
-	p.waitForDraw(func() { evaluate[any](p, match+".click()") })
+	p.click(p.reveal(id))
 }
 
-// pressInBar clicks an action in the bar, its menu or a submenu. If none has it, it returns false and leaves the menu open.
-func (p *page) pressInBar(id string) bool {
+// reveal opens what has an action, without the keyboard, and returns the action's selector.
+func (p *page) reveal(id string) string {
 	p.t.Helper()
-	if !p.visible(testID("menu.bar")) {
-		p.press("tools")
+	hasAction := func(e action.Entry) bool { return e.ID == action.ID(id) || slices.Contains(e.Opposites, action.ID(id)) }
+	isOffered := func(selector string) bool {
+		return evaluate[bool](p, query(selector+":not([aria-disabled])")+"?.offsetWidth > 0")
 	}
-	if button := ".context " + testID(id); evaluate[bool](p, query(button)+" !== null") {
-		p.click(button)
-		return true
-	}
-	p.press("menu.bar")
-	item := "menu.bar." + id
-	for _, submenu := range evaluate[[]string](p, `[...document.querySelectorAll('[data-act="submenu"]')].map((e) => e.dataset.testid)`) {
-		if !p.exists(item) {
-			p.press(submenu)
+	menu := "menu.Menu"
+	if slices.ContainsFunc(slices.Concat(action.RequestButtons, action.NodeButtons, action.NodeColumn, action.ClusterColumn), hasAction) {
+		menu = "menu.bar"
+		if !p.visible(testID(menu)) {
+			p.press("tools")
 		}
-		if !p.exists(item) {
-			p.press(submenu) // closes it again
+		if button := ".context " + testID(id); isOffered(button) {
+			return button
 		}
 	}
-	if !p.exists(item) {
-		return false
+	p.press(menu)
+	if entry := testID(menu + "." + id); isOffered(entry) {
+		return entry
 	}
-	p.press(item)
-	return true
+	p.press(menu + ".palette")
+	match := `[data-match="` + id + `"]`
+	evaluate[any](p, query(match)+`.scrollIntoView({ block: "center" })`)
+	return match
 }
 
 // field is a field of a dialog and the text to put into it.
@@ -323,12 +302,9 @@ func (p *page) enter(f field) {
 // saveFromMenu saves something from the menu and returns the file.
 func (p *page) saveFromMenu(id string) (name string, content []byte) {
 	p.t.Helper()
-	p.press("menu.Menu")
-	item := testID("menu.Menu." + id)
-	evaluate[any](p, query(item)+`.closest("details")?.querySelector("summary").click()`)
-	evaluate[any](p, query(item)+`.scrollIntoView({ block: "nearest" })`)
+	item := p.reveal(id)
 	at := p.box(item).at(0.5, 0.5)
 	name, content = p.Download(p.t, func() { p.Click(p.t, at.X, at.Y) })
-	p.WaitUntil(p.t, query(testID("menu-list"))+" === null") // or the next call could click the button before the menu has closed
+	p.WaitUntil(p.t, query(item)+" === null") // or the next call could click the button before the menu has closed
 	return name, content
 }

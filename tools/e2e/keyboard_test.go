@@ -28,11 +28,10 @@ func TestSlowTabReachesEverything(t *testing.T) {
 	}
 	for _, id := range []string{
 		"back", "play", "next", "speed", "timeline-lanes", "menu.bar", "share", "menu.Menu", "node.1", "node.2", "node.3", "message", "request",
-		"client", "log.index.1", "tab.story", "tab.more", "scrub",
+		"crash", "client", "log.index.1", "tab.story", "tab.more", "scrub",
 	} {
 		require.Contains(t, reached, id)
 	}
-	require.NotContains(t, reached, "crash", "nothing is selected, so nothing can be crashed")
 	order := map[string]int{}
 	for i, id := range reached {
 		order[id] = i
@@ -305,18 +304,16 @@ func TestKeyboardAlone(t *testing.T) {
 		{kb.Enter, "bar-menu"},
 		{kb.Escape, "menu.bar"},
 		{kb.Enter, "bar-menu"},
-		{kb.End + kb.ArrowUp + kb.ArrowUp, "submenu.Network"},
+		{kb.Home + kb.ArrowDown + kb.ArrowDown, "menu.bar.cut"},
 	} {
 		p.keys(step[0])
 		p.waitForFrames(0)
 		p.WaitUntil(t, "document.activeElement === "+query(testID(step[1])))
 	}
-	p.key(kb.ArrowRight)
-	p.keys(kb.ArrowDown)
 	p.key(kb.Enter)
-	p.WaitUntil(t, `document.activeElement?.dataset.testid === "field.groups"`)
+	p.tabTo("dialog-submit")
 	p.key(kb.Enter)
-	require.Contains(t, p.lastLine(), "partition ")
+	require.Contains(t, p.lastLine(), "cut ")
 	p.blur()
 	p.key("h")
 	require.Equal(t, "heal", p.lastLine())

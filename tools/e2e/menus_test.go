@@ -10,6 +10,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // menuCase is something to do in the menus, with the expected result.
@@ -31,13 +33,9 @@ var menuCases = []menuCase{
 		until: node(2, func(n view.Node) bool { return n.Applied == 7 && n.Values[0].Value == "14" })},
 	{name: "a linearizable read", id: "read", line: "read 1 x",
 		until: node(1, func(n view.Node) bool { return n.Asked != nil && n.Asked.Answer == "1" })},
-	{name: "simulated clients", id: "add-clients", fields: []field{{"count", "3"}, {"operations", "4"}, {"reads", "50%"}}, line: "add-clients 3 operations=4 reads=50%",
+	{name: "simulated clients", id: "hostility", fields: []field{{"count", "3"}}, line: "add-clients 3 operations=20 reads=25%",
 		until: func(f frame) bool {
-			done := len(f.Clients) == 3
-			for _, c := range f.Clients {
-				done = done && c.Done
-			}
-			return done
+			return len(f.Clients) == 3 && f.Nodes[0].Applied > 4
 		}},
 
 	// Node
@@ -52,7 +50,7 @@ var menuCases = []menuCase{
 	{name: "cut the power", id: "power-cut", line: "power-cut", until: allUp(false)},
 	{name: "restart all", script: ledCluster + "power-cut\n", id: "restart-all", line: "restart 3", until: allUp(true)},
 	{name: "crash, the writes done", node: 2, id: "crash-clean", line: "crash 2 how=clean", until: node(2, func(n view.Node) bool { return !n.Up })},
-	{name: "crash, asked which", id: "crash", fields: []field{{"node", "3"}}, line: "crash 3", until: node(3, func(n view.Node) bool { return !n.Up })},
+	{name: "crash, asked which", script: threeNodes, id: "crash", fields: []field{{"node", "3"}}, line: "crash 3", until: node(3, func(n view.Node) bool { return !n.Up })},
 	{name: "wipe a disk", script: ledCluster + "crash 3\n", node: 3, id: "wipe", line: "wipe-disk 3",
 		until: node(3, func(n view.Node) bool { return len(n.Log.Entries) == 0 && n.Saved.Term == 0 })},
 	{name: "an upgrade", script: ledCluster + "crash 3\n", node: 3, id: "upgrade", fields: []field{{"options", "read-only=lease-based checkquorum=true"}},
@@ -97,10 +95,10 @@ var menuCases = []menuCase{
 		until: func(f frame) bool {
 			return len(f.Links) == 1 && f.Links[0].Cut && f.Links[0].From == 2 && f.Links[0].To == 3
 		}},
-	{name: "a link's quality", id: "link", fields: []field{{"from", "1"}, {"to", "3"}, {"loss", "30%"}, {"latency-max", "90000"}},
+	{name: "a link's quality", id: "link", fields: []field{{"from", "1"}, {"to", "3"}, {"loss", "30%"}, {"latency-max", "90"}},
 		line:  "link 1 3 latency-max-us=90000 loss=30%",
 		until: func(f frame) bool { return len(f.Links) == 1 && f.Links[0].Text != "" && !f.Links[0].Cut }},
-	{name: "every link's quality", id: "links", fields: []field{{"loss", "50%"}},
+	{name: "every link's quality", id: "hostility", fields: []field{{"loss", "50%"}},
 		line: "link loss=50%", until: func(f frame) bool { return f.UsualLink != "" }},
 }
 
@@ -166,13 +164,53 @@ func TestSlowTheMenuOpensAndCloses(t *testing.T) {
 	require.Equal(t, before, p.frameText())
 }
 
-func TestSlowTheMenuFoldsWhatFewReadersNeed(t *testing.T) {
+func TestSlowEachMenuHasFifteenEntries(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
-	p.press("menu.Menu")
-	require.Equal(t, []string{"Run", "View", "Help", "Open and keep"}, p.texts(".columns h3"))
-	require.LessOrEqual(t, len(p.texts(".columns button")), 20)
-	require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
+	for _, menu := range []string{"menu.bar", "menu.Menu"} {
+		p.press(menu)
+		require.Len(t, p.texts(".columns button"), 15, menu)
+		require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
+	}
+}
+
+func TestSlowTheButtonsKeepTheirPlaces(t *testing.T) {
+	t.Parallel()
+	const edges = `[...document.querySelectorAll("[data-entry], .to-menu")].map((e) => Math.round(e.getBoundingClientRect().right))`
+	for _, p := range []*page{openPage(t, viewport(1366, 650)), openPage(t, viewport(900, 560)), openPage(t, viewport(360, 640))} {
+		p.callText("load", ledCluster)
+		want := evaluate[[]int](p, edges)
+		for _, id := range []string{"snapshot", "isolate", "crash", "node.1", "restart"} {
+			p.press(id)
+			require.Equal(t, want, evaluate[[]int](p, edges), "after %s", id)
+		}
+	}
+}
+
+// A finger can hit each action on a small phone, and nothing has to be typed. The timeline's tools come with its lanes.
+func TestSlowEachActionCanBeReachedByTouch(t *testing.T) {
+	t.Parallel()
+	const hittable = `[...document.querySelectorAll("button[data-act]:not([aria-disabled]), [data-match]")].filter((e) => {
+		e.scrollIntoView({ block: "nearest" });
+		const box = e.getBoundingClientRect();
+		return e.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+	}).map((e) => e.dataset.match ?? e.dataset.act)`
+	p := openPage(t, viewport(360, 640, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	p.callText("load", ledCluster)
+	reached := evaluate[[]string](p, hittable)
+	for _, id := range []string{"menu.bar", "menu.bar.palette", "dialog-close", "menu.Menu"} {
+		p.tap(testID(id))
+		require.NotEqual(t, "input", evaluate[string](p, "document.activeElement.localName"), "a keyboard would rise")
+		reached = append(reached, evaluate[[]string](p, hittable)...)
+	}
+	m, err := app.New(app.DefaultCluster())
+	require.NoError(t, err)
+	require.NoError(t, m.Load(ledCluster))
+	for _, a := range m.Dispatcher.All() {
+		if a.Label != "" && a.Enabled() && a.Where != action.WhereTimeline {
+			require.Contains(t, reached, string(a.ID))
+		}
+	}
 }
 
 func TestSlowADoubleClickOnRestartCrashesNothing(t *testing.T) {

@@ -16,7 +16,7 @@ func TestSlowPageSaysThatAWriteDisappears(t *testing.T) {
 	p.press("heal")
 	p.speed("1/20 speed")
 	p.call("play()")
-	p.waitText("why", "will never take effect")
+	p.waitText("why", "this attempt has failed")
 	p.waitText("requests", "set x lostto S1✗ refusedanother entry was committed in its place")
 }
 

@@ -87,7 +87,9 @@ func TestSlowSingleFile(t *testing.T) {
 	p.waitText("share.file", "its links open only here")
 	p.press("dialog-close")
 	p.press("menu.Menu")
-	require.Equal(t, "true", p.attribute("menu.Menu.offline", "aria-disabled"))
+	p.press("menu.Menu.palette")
+	require.Contains(t, p.text("palette"), "Licences")
+	require.NotContains(t, p.text("palette"), "Without a network")
 
 	for _, address := range asked() {
 		require.Regexp(t, "^(blob|data):", address)

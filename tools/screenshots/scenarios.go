@@ -147,7 +147,7 @@ var scenarios = []scenario{
 		await soon();
 		for (const id of ["quiz-choice.0", "quiz-choice.10", "quiz-choice.20", "quiz-ask"]) { click(id); await soon(); }`},
 	{name: "challenges", link: "challenges"},
-	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("menu.Menu"); await soon(); click("menu.Menu.challenge-new");`},
+	{name: "new-challenge", script: clickJS + `glassraft.pause(); press({ key: "k", ctrlKey: true }); await soon(); document.querySelector('[data-match="challenge-new"]').click();`},
 	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},
 	{name: "grades", script: clickJS + `glassraft.pause();
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n";

@@ -55,11 +55,11 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 }
 
 // always are the actions that are possible at any time.
-var always = pagetest.Words(`play speed next stepping run-until run-for choice-up choice-down add-clients select-client select select-entry
-	deselect links hostility new share open save save-script save-trace save-shiviz save-tla save-history
+var always = pagetest.Words(`play speed next stepping run-until run-for choice-up choice-down select-client select select-entry
+	deselect hostility new share open save save-script save-trace save-shiviz save-tla save-history
 	kept open-kept forget-kept start-anew dismiss copy-link tour first-lesson lessons course-ending scripts open-lesson open-script script-new lesson-new challenge-new challenges open-challenge lesson-help challenge-help script-take
 	etcd-logs grade free-play notes manual teaching differences timeline-lanes story-previous story-next timeline-axis timeline-few timeline-node timeline-out timeline-in timeline-all timeline-earlier timeline-later story-item go-to branch picture-svg picture-png picture-timeline picture-timeline-png theme
-	handout-svg handout-png share-way contrast disks browse-logs tall still present licences offline zoom-in fit palette menu submenu tab pick close safety help source source-at card-unfold`)
+	handout-svg handout-png share-way contrast disks browse-logs tall still present licences offline zoom-in fit palette menu tab pick close safety help source source-at card-unfold`)
 
 func TestActionsCanBeDoneWhenTheyMeanSomething(t *testing.T) {
 	t.Parallel()
@@ -115,8 +115,7 @@ func TestNodeActionsDoTheirEvents(t *testing.T) {
 	pagetest.Press(t, m, action.Propose)
 	require.Equal(t, "propose "+id+" set k 7", pagetest.LastLine(m))
 	require.NoError(t, m.Forward(30))
-	pagetest.Press(t, m, action.Campaign)
-	require.Equal(t, "campaign "+id, pagetest.LastLine(m))
+	require.NotContains(t, pagetest.Enabled(m), action.Campaign, "a leader has no election timer")
 
 	applied := pagetest.Leader(t, m).Applied
 	pagetest.Press(t, m, action.Snapshot)
@@ -242,10 +241,10 @@ func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 	require.Equal(t, "propose "+other+" append x  é", pagetest.LastLine(m))
 
 	pagetest.Press(t, m, action.Crash)
-	pagetest.Press(t, m, action.Propose)
-	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" append x  é", pagetest.LastLine(m), "the selected node is down, so the leader gets the request")
+	require.NotContains(t, pagetest.Enabled(m), action.Propose, "the selected node is down")
 	pagetest.Click(t, m, action.SelectNode, strconv.Itoa(int(n.ID)))
 	pagetest.Press(t, m, action.Crash)
+	pagetest.Press(t, m, action.Deselect)
 	require.NotContains(t, pagetest.Enabled(m), action.Propose, "nobody leads")
 }
 

@@ -96,6 +96,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	})
 	m.Dispatcher = dispatch.New(run, dialogs, theme)
 	m.Dispatcher.Places = func() []dispatch.Match { return append(setup.Places(), m.Navigation.ChallengePlaces()...) }
+	m.Dispatcher.Target = m.Panels.Target
 	m.Panels = panels.New(run, dialogs, notices, theme)
 	m.Table = table.New(run, &m.Panels, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs)

@@ -114,8 +114,14 @@ func (m *Model) Actions() []action.Action {
 		{ID: action.ShowTab, Help: "Show this panel", Do: m.showTab},
 		{
 			ID: action.Inspect, Label: "Inspect", Help: "Show the details of this node",
-			Enabled: func() bool { return m.Selection.Node != 0 && !m.appearance.Presenting },
-			Do:      action.Simple(func() { m.Open(TabInspector) }),
+			Enabled: func() bool {
+				_, ok := m.Target()
+				return ok && !m.appearance.Presenting
+			},
+			Do: action.Simple(func() {
+				n, _ := m.Target()
+				m.Restore(TabInspector, Selection{Node: n.ID})
+			}),
 		},
 		{ID: action.SelectNode, Help: "Select this node; keys 1 to 9 do the same", Do: m.selectNode},
 		{ID: action.SelectEntry, Help: "Select this entry", Do: m.selectEntry},

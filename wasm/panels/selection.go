@@ -23,6 +23,14 @@ type Selection struct {
 // SelectedNode returns the selected node, or false if none is selected.
 func (m *Model) SelectedNode() (*view.Node, bool) { return m.session.Frame.Node(m.Selection.Node) }
 
+// Target returns the node on which the bar acts: the selected one, or else the newest leader. It returns false if there is neither.
+func (m *Model) Target() (*view.Node, bool) {
+	if n, ok := m.SelectedNode(); ok {
+		return n, true
+	}
+	return m.session.Frame.Leader()
+}
+
 // SelectedMessage returns the selected message, or false if none is selected.
 func (m *Model) SelectedMessage() (*view.Message, bool) {
 	return m.session.Frame.Message(m.Selection.Message)

@@ -43,6 +43,8 @@ func drawDialog(b *ui.Builder, m *app.Model) {
 		own(b, m)
 	case usual != nil:
 		usual(b, m)
+	case d.Action.ID == action.SetFaults:
+		drawFaultsDialog(b, m)
 	default:
 		drawFormDialog(b, m)
 	}
@@ -64,7 +66,7 @@ func dialogClass(m *app.Model, d *dialog.Dialog) string {
 	case dialog.Share:
 		return ui.When(d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code")
 	}
-	return ui.When(d.Action.Commands != nil, "docked")
+	return ui.When(d.Action.Commands != nil, "docked") + ui.When(d.Action.ID == action.SetFaults, " faults")
 }
 
 // drawFormDialog draws the form that asks for the arguments of an action.

@@ -44,14 +44,15 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	look := func(m *app.Model) {
 		for _, e := range scene.Draw(m).All() {
 			reached[action.ID(scenetest.Attr(e, "data-up"))], reached[action.ID(scenetest.Attr(e, "data-down"))] = true, true
+			reached[action.ID(scenetest.Attr(e, "data-match"))] = true
 			id := action.ID(scenetest.Attr(e, "data-act") + scenetest.Attr(e, "data-change"))
 			a, ok := m.Dispatcher.ByID(id)
 			if !ok {
 				continue
 			}
 			reached[id] = true
-			if strings.HasPrefix(e.Key, "button.") || strings.HasPrefix(e.Key, "menu.Menu."+string(id)) {
-				require.Equal(t, !a.Enabled(), scenetest.Attr(e, "aria-disabled") == "true", e.Key)
+			if strings.HasPrefix(e.Key, "button.") || e.Key == "menu.Menu."+string(id) {
+				require.Equal(t, !m.Dispatcher.Button(action.Entry{ID: id}).Enabled, scenetest.Attr(e, "aria-disabled") == "true", e.Key)
 				require.Contains(t, scenetest.Attr(e, "title"), a.Help)
 			}
 		}
@@ -66,14 +67,15 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	look(m)
 	for _, a := range m.Dispatcher.All() {
 		belongsToAnotherMode := a.ID == action.LeaveLesson || a.ID == action.RestartChallenge
-		if action.InMainMenu(a.ID) && !belongsToAnotherMode {
+		isInHeader := a.ID == action.Share || a.ID == action.OpenLogs
+		if action.InMainMenu(a.ID) && !belongsToAnotherMode && !isInHeader {
 			e, ok := scenetest.Find(scene.Draw(m), "menu.Menu."+string(a.ID))
 			require.True(t, ok, "%s is not in the menu", a.ID)
 			require.Equal(t, e.Key, scenetest.Attr(e, "data-testid"))
 		}
 	}
 	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: action.MainMenu})) // closes it
-	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "menu", Arg: action.BarMenu}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "tab", Arg: "figure-2"}, {ID: "source"}, {ID: "source"}, {ID: "palette"}} {
+	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "menu", Arg: action.BarMenu}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "tab", Arg: "figure-2"}, {ID: "source"}, {ID: "source"}, {ID: "hostility"}, {ID: "palette"}} {
 		require.NoError(t, m.Update(act))
 		look(m)
 	}
@@ -104,7 +106,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	elsewhere := []action.ID{
 		"find-end", "quiet",
 		"lesson-replay", "lesson-hint", "lesson-choose", "lesson-explore", "lesson-leave", "card-unfold", "card-source",
-		"challenge-edit", "challenge-keep-solution", "save-full-challenge",
+		"script-resume", "challenge-edit", "challenge-keep-solution", "save-full-challenge",
 		"skip-in-logs", "lesson-previous", "lesson-advance", "lesson-what-if", "lesson-skip-try", "course-ending",
 		"course-clear", "open-challenge",
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", "quiz-source",

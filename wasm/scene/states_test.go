@@ -108,8 +108,8 @@ func TestSnapshotTakesOneColumn(t *testing.T) {
 // Only time is paused, and only the button for the next event is called Next.
 func TestLabelsAreUnambiguous(t *testing.T) {
 	t.Parallel()
-	m := scenetest.AfterScript(t, scenetest.ThreeNodes, app.Act{ID: action.SelectNode, Arg: "2"})
-	for id, want := range map[string]string{"pause": "Freeze", "tab.next": "Coming up"} {
+	m := scenetest.AfterScript(t, scenetest.ThreeNodes, app.Act{ID: action.SelectNode, Arg: "2"}, app.Act{ID: action.ToggleMenu, Arg: action.BarMenu})
+	for id, want := range map[string]string{"menu.bar.pause": "Freeze", "tab.next": "Coming up"} {
 		_, text := scenetest.RequireTestID(t, m, id)
 		require.Equal(t, want, text)
 	}

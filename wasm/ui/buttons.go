@@ -140,6 +140,7 @@ const (
 	IconCross   = "M4 4l8 8M12 4l-8 8"
 	IconClock   = "M8 1a7 7 0 1 0 .1 0M8 4.5V8l2.5 1.5"
 	IconPower   = "M8 2v6M4.5 4a5.5 5.5 0 1 0 7 0"
+	IconSearch  = "M6.5 1.5a5 5 0 1 0 .1 0M10.2 10.2l4.3 4.3"
 	IconDown    = "M3 6l5 5 5-5"
 )
 

@@ -366,7 +366,10 @@ var measurements = []measurement{
 			await frame();
 		};
 		await click("menu.Menu");
-		await click("menu.Menu.find");
+		await click("menu.Menu.palette");
+		document.querySelector('[data-match="find"]').click();
+		await frame();
+		await frame();
 		const field = document.querySelector('[data-testid="field.condition"]');
 		field.value = "leaders = 3";
 		field.dispatchEvent(new Event("input", { bubbles: true }));

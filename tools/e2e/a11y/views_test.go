@@ -74,9 +74,11 @@ func inPage(steps string) string {
 			}
 			if (name === "timeline" && id("timeline-lanes").checkVisibility() && id("timeline-lanes").ariaPressed !== "true") await click("timeline-lanes");
 		};
-		const menu = async () => {
-			await click("menu.Menu");
-			for (const group of document.querySelectorAll(".menu details")) group.open = true;
+		const menu = () => click("menu.Menu");
+		const find = async (name) => {
+			await key("k", { ctrlKey: true });
+			await enter(id("palette-query"), name);
+			await click("match");
 		};
 		const share = async () => {
 			if (id("share")?.checkVisibility()) return click("share");
@@ -135,7 +137,7 @@ var views = []view{
 	{"node", "", "crash", `await busy(); await click("node.2");`},
 	{"message", "", "drop", `await busy(); await key("m");`},
 	{"entry", "", "inspector-title", `await busy(); await click(document.querySelector(".log .index").dataset.testid); await panel("inspector");`},
-	{"faults", "", "resume", `await busy(); glassraft.do("crash 2"); glassraft.do("partition 1,3 | 4,5"); glassraft.do("clock 3 50%"); glassraft.do("pause 5"); await click("node.5");`},
+	{"faults", "", "heal", `await busy(); glassraft.do("crash 2"); glassraft.do("partition 1,3 | 4,5"); glassraft.do("clock 3 50%"); glassraft.do("pause 5"); await click("node.5");`},
 	{"a rule that is off", "", "cluster-rules", `await busy(); glassraft.do("crash 2"); glassraft.do("restart 2 without=one-vote"); await click("node.2");`},
 	{"joint configuration", "", "inspector-title", `await busy(); glassraft.do("add-nodes 1"); const l = glassraft.frame().nodes.find((n) => n.role === "leader").id; glassraft.do("propose-conf-change " + l + " v6 r" + (l % 5 + 1) + " transition=explicit"); glassraft.do("run for 200ms"); await click("node." + l); await until(() => glassraft.frame().nodes.some((n) => n.membership.outgoing), "a joint configuration"); await panel("inspector");`},
 	{"logs with entries", "", "log.3.lid", splitLogs(5)},
@@ -146,15 +148,15 @@ var views = []view{
 	{"what raft says", "", "raft-lines", `await busy(); glassraft.do("campaign 1"); await panel("why"); for (const d of document.querySelectorAll("details")) d.open = true;`},
 	{"an error", "", "error", `await busy(); await panel("why"); await paste("<b> is no script");`},
 	{"a refused request", "", "request-error", `await busy(); await enter(id("request"), "bogus nonsense"); await click("propose");`},
-	{"menu of the bar", "", "menu.bar.partition", `await busy(); await click("menu.bar"); await click("submenu.Network");`},
-	{"menu", "", "menu.Menu.new", `await busy(); await menu();`},
+	{"menu of the bar", "", "menu.bar.cut", `await busy(); await click("menu.bar");`},
+	{"menu", "", "menu.Menu.palette", `await busy(); await menu();`},
 	{"new cluster", "", "field.nodes", `await busy(); await key("n");`},
 	{"possible logs", "", "given-winners", `await busy(); await key("n"); await enter(id("field.from"), "figure-7"); await click("show-answers");`},
 	{"impossible logs", "", "given-verdict", `await busy(); await key("n"); await enter(id("field.from"), "own"); await until(() => id("field.logs"), "the box"); await enter(id("field.logs"), "a: 1 2 / b: 1 3 / c: 1 4"); await click("show-answers");`},
 	{"propose", "", "field.value", `await busy(); await key("p");`},
 	{"a wrong answer", "", "dialog-error", `await busy(); await key("k"); await enter(id("field.groups"), "nonsense"); await click("dialog-submit");`},
-	{"a link's quality", "", "field.loss", `await busy(); await key("k", { ctrlKey: true }); await enter(id("palette-query"), "Slow or lossy link"); await click("match");`},
-	{"weather", "", "field.level", `await busy(); await click("menu.bar"); await click("menu.bar.hostility");`},
+	{"a link's quality", "", "field.loss", `await busy(); await find("Slow or lossy link");`},
+	{"faults and clients", "", "level.rough", `await busy(); await click("menu.bar"); await click("menu.bar.hostility");`},
 	{"run until", "", "field.condition", `await busy(); await key("u");`},
 	{"help", "", "dialog", `await busy(); await key("?"); await seen("dialog", "Play or pause");`},
 	{"what is checked", "", "dialog", `await busy(); await click("safety"); await seen("dialog", "Election Safety");`},
@@ -201,9 +203,9 @@ var views = []view{
 	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},
 	{"score of a quiz", "#challenge.be-a-voter", "quiz-score", `await seen("challenge"); while (!id("quiz-score")) {` + answerQuiz + `await click("quiz-next"); await until(() => !id("quiz-next"), "the next round"); }`},
-	{"challenge that is written", fresh, "script-input", `await busy(); await menu(); await click("menu.Menu.challenge-new");
+	{"challenge that is written", fresh, "script-input", `await busy(); await find("New challenge");
 		await until(() => id("script-finding"), "the check");`},
-	{"lesson that is written", fresh, "script-input", `await busy(); await menu(); await click("menu.Menu.lesson-new");
+	{"lesson that is written", fresh, "script-input", `await busy(); await find("New lesson");
 		await until(() => id("script-preview"), "the preview, which a phone hides");`},
 	{"scripts", "", "site-script", `await busy(); await menu(); await click("menu.Menu.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu(); await click("menu.Menu.kept");`},

@@ -13,7 +13,6 @@ import (
 	"glassraft/core/script"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/action"
 	"glassraft/wasm/lesson/lint"
 	"glassraft/web"
 )
@@ -77,9 +76,6 @@ func TestLessonsNameOneAnother(t *testing.T) {
 	require.NoError(t, err)
 	for _, a := range m.Dispatcher.All() {
 		titles[a.Label] = true
-	}
-	for _, group := range slices.Concat(action.NodeColumn, action.ClusterColumn) {
-		titles[group.Name] = true
 	}
 	for _, l := range web.Lessons() {
 		for _, title := range regexp.MustCompile(`“([A-Z][^”]* [^”]*[^”.…])”`).FindAllStringSubmatch(strings.Join(strings.Fields(l.Text), " "), -1) {

@@ -7,6 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/core/view"
 )
 
 // Action is something the user can do on the page.
@@ -20,6 +21,8 @@ type Action struct {
 
 	// Enabled reports whether the action is possible now. If it is nil, the action is always possible.
 	Enabled func() bool
+	// AppliesTo reports whether an action on one node is possible for this one. It is nil for other actions.
+	AppliesTo func(*view.Node) bool
 	// On reports whether a toggle is on. It is nil for other actions.
 	On func() bool
 	// Repeatable means that the user can run this action again with the Repeat action.

@@ -39,7 +39,6 @@ const (
 	Propose      ID = "propose"
 	ProposeValue ID = "propose-key"
 	Read         ID = "read"
-	AddClients   ID = "add-clients"
 )
 
 // Nodes, their disks and their clocks.
@@ -52,7 +51,6 @@ const (
 	CrashTorn          ID = "crash-torn"
 	Restart            ID = "restart"
 	RestartAll         ID = "restart-all"
-	ShutDown           ID = "shut-down"
 	PowerCut           ID = "power-cut"
 	WipeDisk           ID = "wipe"
 	FreezeNode         ID = "pause"
@@ -87,19 +85,18 @@ const (
 
 // The network and its messages.
 const (
-	Partition         ID = "partition"
-	Isolate           ID = "isolate"
-	Heal              ID = "heal"
-	CutLink           ID = "cut"
-	SetLinkQuality    ID = "link"
-	SetNetworkQuality ID = "links"
-	SetWeather        ID = "hostility"
-	EndWeather        ID = "end-weather"
-	DeliverMessage    ID = "deliver"
-	HoldMessage       ID = "hold"
-	ReleaseMessage    ID = "release"
-	DropMessage       ID = "drop"
-	DuplicateMessage  ID = "duplicate"
+	Partition        ID = "partition"
+	Isolate          ID = "isolate"
+	Heal             ID = "heal"
+	CutLink          ID = "cut"
+	SetLinkQuality   ID = "link"
+	SetFaults        ID = "hostility"
+	EndFaults        ID = "end-weather"
+	DeliverMessage   ID = "deliver"
+	HoldMessage      ID = "hold"
+	ReleaseMessage   ID = "release"
+	DropMessage      ID = "drop"
+	DuplicateMessage ID = "duplicate"
 )
 
 // The selection.
@@ -287,7 +284,7 @@ const (
 const (
 	OpenPalette   ID = "palette"
 	PickMatch     ID = "pick"
-	ToggleSubmenu ID = "submenu"
+	SetField      ID = "set-field"
 	ToggleMenu    ID = "menu"
 	ShowTab       ID = "tab"
 	CloseDialog   ID = "close"

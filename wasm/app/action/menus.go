@@ -1,106 +1,132 @@
 package action
 
-import "glassraft/core/say"
+import (
+	"slices"
 
-// Menu is a menu of actions, in columns.
-type Menu struct {
+	"glassraft/core/say"
+)
+
+// The names of the two menus.
+const (
+	MainMenu say.Text = "Menu" // in the header
+	BarMenu           = "bar"  // at the end of the bar below the stage
+)
+
+// Entry is a fixed place in the bar or in a menu.
+type Entry struct {
+	ID        ID
+	Arg       string
+	Label     say.Text // "" to use the action's label
+	Opposites []ID     // the first of these actions that is possible takes the place
+}
+
+// Group is a group of related entries.
+type Group struct {
 	Name    say.Text
-	Columns [][]MenuGroup
+	Entries []Entry
 }
 
-// MenuGroup is a group of related actions in a menu.
-type MenuGroup struct {
-	Name   say.Text
-	Items  []MenuItem
-	Folded bool // few readers need it, so it opens on a click
-}
-
-// MenuItem is an action in a menu.
-type MenuItem struct {
-	ID    ID
-	Label say.Text // a shorter label that doesn't repeat the group's name; "" to use the action's label
-}
-
-// MainMenu is the name of the menu in the header.
-const MainMenu say.Text = "Menu"
-
-func group(name say.Text, ids ...ID) MenuGroup {
-	g := MenuGroup{Name: name}
-	for _, id := range ids {
-		g.Items = append(g.Items, MenuItem{ID: id})
+func entries(ids ...ID) []Entry {
+	list := make([]Entry, len(ids))
+	for i, id := range ids {
+		list[i].ID = id
 	}
-	return g
+	return list
 }
 
-func folded(g MenuGroup) MenuGroup {
-	g.Folded = true
-	return g
+// Has reports whether an entry of the group is for an action.
+func (g Group) Has(id ID) bool {
+	return slices.ContainsFunc(g.Entries, func(e Entry) bool { return e.ID == id })
 }
 
-// Main is the menu in the header. A phone shows its columns one below the other, so what a reader needs comes first.
-var Main = Menu{MainMenu, [][]MenuGroup{
+// MainColumns are the columns of MainMenu.
+var MainColumns = [][]Group{
 	{
-		group("", LeaveLesson, RestartChallenge, OpenLogs, Share),
 		// Translators: a group in the menu; a noun.
-		{Name: "Run", Items: []MenuItem{{NewCluster, "New cluster …"}, {ID: SetSpeed}, {ID: RunUntil}, {ID: RunFor}, {ID: Find}, {ID: AskRecovery}}},
-		// Translators: a group in the menu; a noun.
-		group("View", ToggleTheme, ToggleContrast, ToggleMotion, ToggleDisks, TogglePresenting),
-		folded(group("Zoom", ZoomIn, ZoomOut, FitStage, ToggleTallPanel)),
-		folded(group("Go to", ListLessons, Challenges, GoToFreePlay, StartIntro)),
+		{"Run", entries(LeaveLesson, RestartChallenge, RunUntil, AskRecovery)},
+		{"Open and keep", append(
+			entries(Share, OpenLogs, OpenFile, ListSavedRuns, SaveRun),
+			Entry{ID: ListScripts, Label: "Scripts …"},
+			Entry{ID: OpenPalette, Arg: exportGroup, Label: "Export …"},
+		)},
 	},
 	{
-		{Name: "Help", Items: []MenuItem{{ShowHelp, "Keys, and what the picture means"}, {OpenManual, "Manual"}, {ID: OpenPalette}}},
-		{Name: "Open and keep", Items: []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
-		folded(group("More runs", FindShortest)),
-		folded(group("Write a script", NewScript, RunToScript, ResumeDraft)),
-		{Name: "Export", Folded: true, Items: []MenuItem{
-			{SaveScript, "Script"},
-			{ExportTrace, "Trace (lines of JSON)"},
-			{ExportShiViz, "ShiViz"},
-			{ExportTLA, "TLA+ trace"},
-			{ExportHistory, "Clients' history"},
-			{StageSVG, "Stage (SVG)"},
-			{StagePNG, "Stage (PNG)"},
-			{TimelineSVG, "Timeline (SVG)"},
-			{TimelinePNG, "Timeline (PNG)"},
+		// Translators: a group in the menu; a noun.
+		{"View", entries(TogglePresenting, ToggleTheme, ToggleContrast, ToggleMotion)},
+		{"Help", []Entry{
+			{ID: ShowHelp},
+			{ID: OpenManual},
+			{ID: OpenPalette, Arg: teachersGroup, Label: "For teachers …"},
 		}},
-		folded(group("For teachers",
-			OpenTeachingGuide, OpenSpeakerNotes, NewLesson, NewChallenge, EditChallenge, GradeResults, OpenLessonGuide, OpenChallengeGuide)),
-		folded(group("About", ShowSafety, OpenDifferences, OpenOfflineSettings, OpenLicences)),
 	},
-}}
+}
 
 // InMainMenu reports whether the menu in the header contains an action.
 func InMainMenu(id ID) bool {
-	for _, column := range Main.Columns {
-		for _, group := range column {
-			for _, item := range group.Items {
-				if item.ID == id {
-					return true
-				}
-			}
-		}
+	return slices.ContainsFunc(slices.Concat(MainColumns...), func(g Group) bool { return g.Has(id) })
+}
+
+// RequestButtons and NodeButtons are the bar's buttons. MessageButtons replace the latter while a message is selected.
+var (
+	RequestButtons = entries(Propose, Read)
+	NodeButtons    = []Entry{
+		{ID: Crash, Opposites: []ID{Restart}},
+		{ID: Isolate, Opposites: []ID{Heal}},
+		{ID: Snapshot, Opposites: []ID{Compact}},
+		{ID: Campaign},
 	}
-	return false
-}
+	MessageButtons = []Entry{
+		{ID: DeliverMessage},
+		{ID: HoldMessage, Opposites: []ID{ReleaseMessage}},
+		{ID: DropMessage},
+		{ID: DuplicateMessage},
+	}
+)
 
-// BarMenu is the name of the menu of the bar below the stage. It has the columns NodeColumn and ClusterColumn.
-const BarMenu = "bar"
+// NodeColumn and ClusterColumn are the columns of BarMenu.
+var (
+	NodeColumn = []Entry{
+		{ID: Inspect},
+		{ID: FreezeNode, Opposites: []ID{UnfreezeNode}},
+		{ID: CutLink},
+		{ID: HangDisk, Opposites: []ID{ResumeDisk, WipeDisk}},
+		{ID: TransferLeadership},
+		{ID: Demote, Opposites: []ID{Promote}},
+		{ID: RemoveNode},
+	}
+	ClusterColumn = []Entry{
+		{ID: ProposeValue},
+		{ID: SetFaults},
+		{ID: SplitVote},
+		{ID: PowerCut, Opposites: []ID{RestartAll}},
+		{ID: AddVoter},
+		{ID: AddLearner},
+		{ID: ChangeMembers, Opposites: []ID{LeaveJoint}},
+	}
+)
 
-// NodeColumn has the actions on the selected node. Its folded groups are submenus.
-var NodeColumn = []MenuGroup{
-	group("", Inspect, Restart, UnfreezeNode, Crash, Campaign, Snapshot, Compact, Isolate, FreezeNode),
-	group("", TransferLeadership, Promote, Demote, RemoveNode),
-	folded(group("Its links", CutLink, SetLinkQuality)),
-	folded(group("Disk and clock", HangDisk, ResumeDisk, WipeDisk, SetDiskSpeed, SetClockSpeed, SetElectionTimeout)),
-	folded(group("Other crashes", CrashClean, CrashTorn)),
-}
+// The groups of the palette that other code refers to.
+const (
+	NodeGroup     say.Text = "Node"
+	exportGroup   say.Text = "Export"
+	teachersGroup say.Text = "For teachers"
+)
 
-// ClusterColumn has the actions on the whole cluster. Its folded groups are submenus.
-var ClusterColumn = []MenuGroup{
-	group("", ShutDown, Heal, RestartAll, ProposeValue, AddClients, SplitVote, SetWeather),
-	group("", AddVoter, AddLearner, ChangeMembers, LeaveJoint),
-	folded(group("Network", Partition, CutLink, SetLinkQuality, SetNetworkQuality)),
-	folded(group("Timers and power", AlignTimers, SpreadTimers, PowerCut)),
-	{Items: []MenuItem{{OpenPalette, "All other actions …"}}},
+// PaletteGroups are the groups of the palette. The last one gets the actions that are in no other.
+var PaletteGroups = []Group{
+	{NodeGroup, entries(Crash, CrashClean, CrashTorn, Restart, RestartWithOptions, Campaign, ForgetLeader, TransferLeadership,
+		FreezeNode, UnfreezeNode, Snapshot, Compact, Promote, Demote, RemoveNode, SetClockSpeed, SetElectionTimeout,
+		HangDisk, ResumeDisk, SetDiskSpeed, WipeDisk, CopyDisk, RestoreDisk, ForceNewCluster)},
+	{"Cluster", entries(Partition, Isolate, Heal, SetLinkQuality, EndFaults, AlignTimers, SpreadTimers, PowerCut, ChangeMembers,
+		SelectMessage, FixDriver, NewCluster)},
+	{"View", entries(ToggleDisks, SetSpeed, SetStepping, ZoomIn, ZoomOut, FitStage, ToggleTallPanel, TimelineLanes, ToggleSource)},
+	{exportGroup, entries(SaveScript, SaveLesson, ExportTrace, ExportShiViz, ExportTLA, ExportHistory,
+		HandoutSVG, HandoutPNG, StageSVG, StagePNG, TimelineSVG, TimelinePNG)},
+	{"Run", entries(RunFor, Find, FindShortest, First, Last, PreviousEvent, NextEvent, StoryPrevious, StoryNext, Slower, Faster, Repeat)},
+	{"Write a script", entries(NewScript, RunToScript, EditScript, ResumeDraft)},
+	{teachersGroup, entries(OpenTeachingGuide, OpenSpeakerNotes, NewLesson, NewChallenge, EditChallenge, GradeResults,
+		OpenLessonGuide, OpenChallengeGuide)},
+	{"Go to", entries(ListLessons, OpenFirstLesson, Challenges, GoToFreePlay, StartIntro)},
+	{"About", entries(ShowSafety, OpenDifferences, OpenOfflineSettings, OpenLicences)},
+	{Name: "More actions"},
 }

@@ -68,7 +68,7 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenNotes{}) }),
 		},
 		{
-			ID: action.OpenManual, Label: "Help", Help: "The manual for students, teachers and engineers",
+			ID: action.OpenManual, Label: "Manual", Help: "The manual for students, teachers and engineers",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "help"}) }),
 		},

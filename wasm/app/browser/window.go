@@ -7,6 +7,7 @@ type Window struct {
 	Address string       // the page's URL, without the fragment
 	TabID   string       // a unique ID for this page load
 	Narrow  bool         // the window is as narrow as a phone's, so a panel covers the text
+	Touch   bool         // the main pointer is a finger
 	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
 	Cores   int          // the number of processor cores; 0 if unknown
 	Clock   func() int64 // returns the real time, in Unix milliseconds

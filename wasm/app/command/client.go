@@ -38,16 +38,6 @@ func (m *Model) clientActions() []action.Action {
 			Enabled:  m.hasRecipient,
 			Commands: m.read,
 		},
-		{
-			ID: action.AddClients, Label: "Simulated clients …", Help: "Add clients that write, read, time out and try again on their own",
-			Fields: []action.Field{
-				{Name: "count", Label: "How many", Kind: action.NumberField, Default: action.Fixed("2")},
-				{Name: "operations", Label: "Requests per client", Kind: action.NumberField, Default: action.Fixed("20"), Hint: "0: no limit"},
-				{Name: "reads", Label: "Share of reads", Default: action.Fixed("25%")},
-				{Name: "keys", Label: "Keys to use", Kind: action.NumberField, Default: action.Fixed("3")},
-			},
-			Commands: action.Command("add-clients"),
-		},
 	}
 }
 
@@ -58,51 +48,33 @@ func (m *Model) recipientField() action.Field {
 		// Translators: the field for the node that receives a request or a message.
 		Name: "node", Label: "To", Kind: action.SelectField,
 		Options: func() []action.Option { return m.nodeOptions(isUp) },
-		Default: func() string {
-			if id, ok := m.Recipient(); ok {
-				return fmt.Sprint(uint64(id))
-			}
-			return ""
-		},
+		Default: m.anyNodeField().Default,
 	}
 }
 
-// Recipient returns the node that gets a client's request: the selected one or, if none is
-// selected or it is down, the leader. It returns false if there is no leader either.
-func (m *Model) Recipient() (core.NodeID, bool) {
-	if n, ok := m.panels.SelectedNode(); ok && n.Up {
-		return n.ID, true
-	}
-	if n, ok := m.session.Frame.Leader(); ok {
-		return n.ID, true
-	}
-	return 0, false
-}
-
+// hasRecipient reports whether the bar's target can take a request.
 func (m *Model) hasRecipient() bool {
-	_, ok := m.Recipient()
-	return ok
+	n, ok := m.panels.Target()
+	return ok && n.Up
 }
 
 // read asks for the key in the field below the stage.
 func (m *Model) read(action.Values) ([]script.Action, error) {
-	id, _ := m.Recipient()
 	key, err := parseKey(m.Request)
 	if err != nil {
 		return nil, core.ArgumentError{Argument: RequestField, Err: err}
 	}
-	return action.Events(core.Read{Node: id, Key: key})
+	return action.Events(core.Read{Node: m.defaultNode(), Key: key})
 }
 
 // propose sends the request in the field below the stage, and prepares the next one.
 func (m *Model) propose(action.Values) ([]script.Action, error) {
-	id, _ := m.Recipient()
 	request, err := parseRequest(m.Request)
 	if err != nil {
 		return nil, core.ArgumentError{Argument: RequestField, Err: err}
 	}
 	m.Request = nextRequest(m.Request)
-	return action.Events(core.Propose{Node: id, Request: request})
+	return action.Events(core.Propose{Node: m.defaultNode(), Request: request})
 }
 
 // burstMax is the largest number of requests at once: more than a viewer can follow, but

@@ -49,7 +49,7 @@ func (m *Model) Actions() []action.Action {
 		m.operatorActions(),
 		m.memberActions(),
 		m.networkActions(),
-		m.weatherActions(),
+		m.faultActions(),
 		m.messageActions(),
 	)
 }

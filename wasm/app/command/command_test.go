@@ -37,8 +37,7 @@ func TestProposeGoesToTheSelectedNodeOrElseTheLeader(t *testing.T) {
 	require.NoError(t, page.Do(t, m.Actions(), action.Propose, ""))
 	require.Equal(t, "propose 3 set y 2", lastEvent(page))
 	page.Run(t, "crash 3")
-	require.NoError(t, page.Do(t, m.Actions(), action.Propose, ""))
-	require.Equal(t, "propose 1 set y 2", lastEvent(page))
+	require.NotContains(t, apptest.Enabled(m.Actions()), action.Propose)
 }
 
 func TestAnInvalidRequestIsAboutItsField(t *testing.T) {
@@ -60,9 +59,9 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 
 func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 	t.Parallel()
-	const always = "propose propose-key read add-clients power-cut clock disk timeout align spread deselect copy-disk " +
-		"partition isolate cut link links hostility add-node add-learner change-members"
-	const up = " campaign crash crash-clean crash-torn"
+	const always = "propose-key power-cut clock disk timeout align spread deselect copy-disk " +
+		"partition isolate cut link hostility add-node add-learner change-members"
+	const up = " propose read crash crash-clean crash-torn"
 	const down = " restart restart-all wipe upgrade force-new-cluster"
 	for name, row := range map[string]struct {
 		lines    []string
@@ -70,12 +69,12 @@ func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 		want     string
 	}{
 		"the leader":         {nil, 1, up + " split-vote pause disk-hang snapshot demote remove"},
-		"a follower":         {nil, 2, up + " split-vote transfer forget-leader pause disk-hang snapshot demote remove"},
+		"a follower":         {nil, 2, up + " campaign split-vote transfer forget-leader pause disk-hang snapshot demote remove"},
 		"with a snapshot":    {[]string{"snapshot 1"}, 1, up + " split-vote pause disk-hang compact demote remove"},
 		"compacted":          {[]string{"snapshot 1", "compact 1 1"}, 1, up + " split-vote pause disk-hang demote remove"},
 		"frozen, disk hangs": {[]string{"disk 1 hang", "pause 1"}, 1, up + " split-vote resume disk-work snapshot demote remove"},
-		"outside":            {[]string{"add-nodes 1", "copy-disk 1"}, 4, up + " split-vote transfer pause disk-hang promote demote"},
-		"a learner":          {[]string{"propose-conf-change 1 l3", "stabilize"}, 3, up + " transfer forget-leader pause disk-hang snapshot promote remove"},
+		"outside":            {[]string{"add-nodes 1", "copy-disk 1"}, 4, up + " campaign split-vote transfer pause disk-hang promote demote"},
+		"a learner":          {[]string{"propose-conf-change 1 l3", "stabilize"}, 3, up + " campaign transfer forget-leader pause disk-hang snapshot promote remove"},
 		"down":               {[]string{"crash 2"}, 2, down + " transfer demote remove"},
 		"down, with a copy":  {[]string{"copy-disk 2", "crash 2"}, 2, down + " transfer demote remove restore-disk"},
 	} {
@@ -99,7 +98,7 @@ func TestActionsNeedALeaderNodesOrRoom(t *testing.T) {
 		lines                []string
 		possible, impossible string
 	}{
-		"no leader":    {[]string{"crash 1"}, "partition", "propose isolate transfer add-node add-learner demote remove change-members"},
+		"no leader":    {[]string{"crash 1"}, "partition isolate", "propose transfer add-node add-learner demote remove change-members"},
 		"all are down": {[]string{"power-cut"}, "clock", "propose-key read power-cut align spread"},
 		"room for one": {[]string{"add-nodes 21"}, "add-node add-learner", ""},
 		"no room":      {[]string{"add-nodes 22"}, "", "add-node add-learner"},
@@ -125,13 +124,13 @@ func TestFormsSuggestCommandsThatFitTheSituation(t *testing.T) {
 		want     string
 	}{
 		"the selected node":               {nil, 3, action.Read, nil, "read 3 x"},
-		"a selected node that is down":    {[]string{"crash 3"}, 3, action.Campaign, nil, "campaign 1"},
+		"a selected node that is down":    {[]string{"crash 3"}, 3, action.Campaign, nil, "campaign 2"},
 		"a link from the selected node":   {nil, 3, action.CutLink, action.Values{"ways": "both"}, "cut 3 1\ncut 1 3"},
 		"the leader in a minority":        {[]string{"add-nodes 2", "transfer-leadership from=1 to=3", "stabilize"}, 0, action.Partition, nil, "partition 3,1 | 2,4,5"},
 		"the selected node in a minority": {nil, 3, action.Partition, nil, "partition 3 | 1,2"},
 		"no leader":                       {[]string{"crash 1"}, 0, action.Partition, nil, "partition 1 | 2,3"},
 		"a slow link isn't cut":           {[]string{"link 2 3 loss=5%"}, 0, action.Isolate, nil, "partition 1 | 2,3"},
-		"calm weather":                    {nil, 0, action.SetWeather, action.Values{"hostility": "calm"}, "hostility calm"},
+		"faults and clients":              {nil, 0, action.SetFaults, action.Values{"latency-max": "80.5", "loss": "10", "count": "2"}, "link latency-max-us=80500 loss=10%\nhostility calm\nadd-clients 2 operations=20 reads=25%"},
 		"a leader has no election timer":  {nil, 1, action.SetElectionTimeout, nil, "set-randomized-election-timeout 1 timeout=150"},
 		"words count up":                  {nil, 0, action.ProposeValue, action.Values{"value": " a ", "times": " 2"}, "propose 1 set x a\npropose 1 set x a2"},
 	} {

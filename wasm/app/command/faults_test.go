@@ -109,8 +109,8 @@ func TestSpreadTimersRunOutOneByOne(t *testing.T) {
 func TestWeatherBringsFaultsWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 5)
-	pagetest.Press(t, m, action.SetWeather)
-	for field, text := range map[string]string{"hostility": "cruel", "for": "20s", "seed": "3", "compact-after": "5"} {
+	pagetest.Press(t, m, action.SetFaults)
+	for field, text := range map[string]string{"level": "cruel", "for": "20"} {
 		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
 	}
 	require.NoError(t, m.Update(app.Submit{}))

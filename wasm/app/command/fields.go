@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 
 	"glassraft/core"
@@ -28,6 +29,7 @@ func (m *Model) nodeAction(
 	commands func(action.Values) ([]script.Action, error),
 ) action.Action {
 	a.Repeatable = true
+	a.AppliesTo = applies
 	a.Enabled = func() bool { return m.hasTarget(applies) }
 	a.Fields, a.Commands = []action.Field{m.nodeField("Node", applies)}, commands
 	return a
@@ -38,7 +40,12 @@ func (m *Model) hasTarget(applies nodeFilter) bool {
 	if n, selected := m.panels.SelectedNode(); selected {
 		return applies(n)
 	}
-	return len(m.nodeOptions(applies)) > 0
+	for i := range m.session.Frame.Nodes {
+		if applies(&m.session.Frame.Nodes[i]) {
+			return true
+		}
+	}
+	return false
 }
 
 // nodeField asks for a node unless a suitable one is selected.
@@ -53,12 +60,12 @@ func (m *Model) nodeField(label say.Text, applies nodeFilter) action.Field {
 	}
 }
 
-// anyNodeField asks for a node in a form with other fields. Its default is the selected node.
+// anyNodeField asks for a node in a form with other fields.
 func (m *Model) anyNodeField() action.Field {
 	return action.Field{
 		Name: "node", Label: "Node", Kind: action.SelectField,
 		Options: func() []action.Option { return m.nodeOptions(anyNode) },
-		Default: func() string { return fmt.Sprint(max(uint64(m.panels.Selection.Node), 1)) },
+		Default: func() string { return fmt.Sprint(uint64(m.defaultNode())) },
 	}
 }
 
@@ -74,6 +81,9 @@ func (m *Model) nodeOptions(applies nodeFilter) []action.Option {
 	}
 	return options
 }
+
+// defaultNode returns the selected node, or else the leader, or else the first node.
+func (m *Model) defaultNode() core.NodeID { return cmp.Or(m.panels.Selection.Node, m.leaderID(), 1) }
 
 // leaderID returns the leader's ID, or 0 if there is no leader.
 func (m *Model) leaderID() core.NodeID {

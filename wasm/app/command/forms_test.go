@@ -58,7 +58,6 @@ var asking = []struct {
 	want      []string // the new lines of the run; nil for actions that TestWhatActionsDoThatAreNoEvent checks
 }{
 	{"propose-key", pagetest.Leading, tenWrites()},
-	{"add-clients", pagetest.Leading, []string{"add-clients 2 operations=20 reads=25%"}},
 	{"campaign", formed, []string{"campaign 1"}},
 	{"transfer", pagetest.Leading, []string{"transfer-leadership from=1 to=2"}},
 	{"forget-leader", pagetest.Leading, []string{"forget-leader 2"}},
@@ -87,7 +86,7 @@ var asking = []struct {
 	{"partition", pagetest.Leading, []string{"partition 1 | 2,3"}},
 	{"cut", pagetest.Leading, []string{"cut 1 2"}},
 	{"link", pagetest.Leading, []string{"link 1 2"}},
-	{"links", pagetest.Leading, []string{"link"}},
+	{"isolate", formed, []string{"partition 1 | 2,3"}},
 	{"hostility", pagetest.Leading, []string{}},
 	{"speed", formed, []string{}},
 	{"stepping", formed, []string{}},
@@ -164,12 +163,12 @@ func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	require.NoError(t, m.Update(app.Submit{}))
 	require.True(t, m.Session.ByEvents)
 
-	pagetest.Press(t, m, action.SetWeather)
-	require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "rough"}))
+	pagetest.Press(t, m, action.SetFaults)
+	require.NoError(t, m.Update(app.Input{Field: "level", Text: "rough"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, m.Session.Frame.Now+5_000_000, m.Session.Weather().Weather.Until)
-	pagetest.Press(t, m, action.SetWeather)
-	require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "calm"}))
+	pagetest.Press(t, m, action.SetFaults)
+	require.NoError(t, m.Update(app.Input{Field: "level", Text: "calm"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Zero(t, m.Session.Weather().Weather.Hostility, "calm again")
 
@@ -228,11 +227,6 @@ var wrong = []wrongInput{
 	{"propose-key", pagetest.Leading, "times", "0"},
 	{"propose-key", pagetest.Leading, "times", "201"},
 	{"propose-key", pagetest.Leading, "times", "many"},
-	{"add-clients", pagetest.Leading, "count", "x"},
-	{"add-clients", pagetest.Leading, "count", "0"},
-	{"add-clients", pagetest.Leading, "operations", "x"},
-	{"add-clients", pagetest.Leading, "reads", "150%"},
-	{"add-clients", pagetest.Leading, "keys", "0"},
 	{"crash-torn", formed, "node", "2"}, // this node is not writing
 	{"clock", formed, "speed", "fast"},
 	{"clock", formed, "speed", "0%"},
@@ -251,19 +245,18 @@ var wrong = []wrongInput{
 	{"partition", pagetest.Leading, "group", ""},
 	{"cut", pagetest.Leading, "to", "1"},
 	{"link", pagetest.Leading, "to", "1"},
-	{"link", pagetest.Leading, "latency-min-us", "x"},
-	{"link", pagetest.Leading, "latency-max-us", "1"}, // less than latency-min-us
+	{"link", pagetest.Leading, "latency-min", "x"},
+	{"link", pagetest.Leading, "latency-max", "1"}, // less than latency-min
 	{"link", pagetest.Leading, "loss", "200%"},
 	{"link", pagetest.Leading, "duplicate", "x"},
 	{"link", pagetest.Leading, "reorder", "-1%"},
-	{"links", pagetest.Leading, "latency-min-us", "-1"},
-	{"links", pagetest.Leading, "latency-max-us", "long"},
-	{"links", pagetest.Leading, "loss", "200%"},
-	{"links", pagetest.Leading, "duplicate", "101"},
-	{"links", pagetest.Leading, "reorder", "half"},
-	{"hostility", pagetest.Leading, "for", "long"},
-	{"hostility", pagetest.Leading, "seed", "x"},
-	{"hostility", pagetest.Leading, "compact-after", "x"},
+	{"hostility", pagetest.Leading, "latency-min", "-1"},
+	{"hostility", pagetest.Leading, "latency-max", "long"},
+	{"hostility", pagetest.Leading, "loss", "200%"},
+	{"hostility", pagetest.Leading, "duplicate", "101"},
+	{"hostility", pagetest.Leading, "reorder", "half"},
+	{"hostility", after(pagetest.Leading, "hostility rough"), "for", "long"},
+	{"hostility", pagetest.Leading, "count", "x"},
 	{"run-until", formed, "condition", "leader ="},
 	{"run-until", formed, "condition", "term = 99"}, // that never happens
 	{"run-until", formed, "within", "long"},

@@ -3,7 +3,6 @@ package command
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -27,23 +26,7 @@ func (m *Model) networkActions() []action.Action {
 			}},
 			Commands: action.Command("partition"),
 		},
-		{
-			ID: action.Isolate, Label: "Cut it off", Help: "Cut every link of the selected node, or of the leader",
-			Enabled: func() bool {
-				return len(m.session.Frame.Nodes) > 1 && (m.panels.Selection.Node != 0 || m.leaderID() != 0)
-			},
-			Commands: func(action.Values) ([]script.Action, error) {
-				var sides [2][]core.NodeID
-				for i := range m.session.Frame.Nodes {
-					side := 1
-					if m.session.Frame.Nodes[i].ID == cmp.Or(m.panels.Selection.Node, m.leaderID()) {
-						side = 0
-					}
-					sides[side] = append(sides[side], m.session.Frame.Nodes[i].ID)
-				}
-				return action.Events(m.partitionEvents(sides)...)
-			},
-		},
+		m.isolateAction(),
 		{
 			ID: action.Heal, Label: "Heal", Key: "h", Help: "Repair the cut links, or else those that are slow or lossy",
 			Enabled:  func() bool { return len(m.session.Frame.Links) > 0 },
@@ -51,32 +34,61 @@ func (m *Model) networkActions() []action.Action {
 		},
 		{
 			ID: action.CutLink, Label: "Cut a link …", Help: "Cut the link from one node to another, one way or both",
-			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
-			Fields:   []action.Field{m.fromField(), m.toField(), directionField},
-			Commands: linkCommands("cut"),
+			Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
+			Fields:  []action.Field{m.fromField(), m.toField(), directionField},
+			Commands: func(v action.Values) ([]script.Action, error) {
+				return linkCommands(v, func(id core.LinkID) core.Event { return core.Cut(id) })
+			},
 		},
 		{
 			ID: action.SetLinkQuality, Label: "Slow or lossy link …", SubmitLabel: "Set", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
-			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
-			Fields:   append([]action.Field{m.fromField(), m.toField(), directionField}, linkFields...),
-			Commands: withPercentSigns(linkCommands("link")),
-		},
-		{
-			ID: action.SetNetworkQuality, Label: "Slow or lossy network …", SubmitLabel: "Set", Help: "Set latency, loss, duplicates and reordering for the whole network",
-			Fields:   linkFields,
-			Commands: withPercentSigns(action.Command("link")),
+			Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
+			Fields:  append([]action.Field{m.fromField(), m.toField(), directionField}, m.linkFields()...),
+			Commands: func(v action.Values) ([]script.Action, error) {
+				link, err := m.parseLink(v)
+				if err != nil {
+					return nil, err
+				}
+				return linkCommands(v, func(id core.LinkID) core.Event { return core.SetLink{From: id.From, To: id.To, Link: link} })
+			},
 		},
 	}
 }
 
-// HasCutLink reports whether a link is cut.
-func (m *Model) HasCutLink() bool {
+func (m *Model) isolateAction() action.Action {
+	node := m.anyNodeField()
+	node.Known = func() (string, bool) {
+		_, known := m.panels.Target()
+		return node.Default(), known
+	}
+	return action.Action{
+		ID: action.Isolate, Label: "Cut off", Help: "Cut every link of the selected node, or of the leader",
+		Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
+		Fields:  []action.Field{node},
+		Commands: func(v action.Values) ([]script.Action, error) {
+			id, err := action.ParseNode(v["node"])
+			if err != nil {
+				return nil, err
+			}
+			var others []core.NodeID
+			for i := range m.session.Frame.Nodes {
+				if other := m.session.Frame.Nodes[i].ID; other != id {
+					others = append(others, other)
+				}
+			}
+			return action.Events(m.partitionEvents([2][]core.NodeID{{id}, others})...)
+		},
+	}
+}
+
+// hasCutLink reports whether a link is cut.
+func (m *Model) hasCutLink() bool {
 	return slices.ContainsFunc(m.session.Frame.Links, func(l view.Link) bool { return l.Cut })
 }
 
 // heal repairs the cut links. If no link is cut, it resets the links that have their own settings.
 func (m *Model) heal(action.Values) ([]script.Action, error) {
-	if m.HasCutLink() {
+	if m.hasCutLink() {
 		return action.Events(core.Heal{})
 	}
 	return action.Events(core.SetLink{Link: m.session.History().Cluster().UsualLink()})
@@ -143,7 +155,7 @@ func (m *Model) toField() action.Field {
 	return action.Field{
 		Name: "to", Label: "To", Kind: action.SelectField, Options: m.anyNodeField().Options,
 		Default: func() string {
-			if max(m.panels.Selection.Node, 1) == 1 {
+			if m.defaultNode() == 1 {
 				return "2"
 			}
 			return "1"
@@ -158,47 +170,24 @@ var directionField = action.Field{
 	Options: action.FixedOptions("one", say.Text("only this way"), "both", say.Text("both ways")),
 }
 
-// linkCommands returns a Commands function that runs a command on a link, and also on the
-// opposite link if the user chose both ways.
-func linkCommands(verb string) func(action.Values) ([]script.Action, error) {
-	return func(v action.Values) ([]script.Action, error) {
-		there := maps.Clone(v)
-		delete(there, "ways")
-		commands, err := action.NewCommand(verb, there)
-		if err != nil || v["ways"] != "both" {
-			return commands, err
-		}
-		back, err := script.NewAction(verb, there.With("from", v["to"]).With("to", v["from"]))
-		return append(commands, back), err
+// linkCommands returns an event for the chosen link, and another for the opposite link if the user chose both ways.
+func linkCommands(v action.Values, event func(core.LinkID) core.Event) ([]script.Action, error) {
+	from, inFrom := action.ParseNode(v["from"])
+	to, inTo := action.ParseNode(v["to"])
+	if err := cmp.Or(inFrom, inTo); err != nil {
+		return nil, err
 	}
-}
-
-// withPercentSigns wraps a Commands function, so that a share in linkFields may be a bare number.
-func withPercentSigns(commands func(action.Values) ([]script.Action, error)) func(action.Values) ([]script.Action, error) {
-	return func(v action.Values) ([]script.Action, error) {
-		for _, name := range []string{"loss", "duplicate", "reorder"} {
-			if share := strings.TrimSpace(v[name]); share != "" && !strings.HasSuffix(share, "%") {
-				v = v.With(name, share+"%")
-			}
-		}
-		return commands(v)
+	events := []core.Event{event(core.LinkID{From: from, To: to})}
+	if v["ways"] == "both" {
+		events = append(events, event(core.LinkID{From: to, To: from}))
 	}
-}
-
-var linkFields = []action.Field{
-	{Name: "latency-min-us", TestID: "latency-min", Label: "Shortest latency", Kind: action.NumberField, Default: action.Fixed("10000"), Hint: "Microseconds"},
-	{Name: "latency-max-us", TestID: "latency-max", Label: "Longest latency", Kind: action.NumberField, Default: action.Fixed("20000"), Hint: "Microseconds; the difference is jitter"},
-	// Translators: the field for the share of messages that are lost.
-	{Name: "loss", Label: "Lost", Default: action.Fixed("0%")},
-	// Translators: the field for the share of messages that are duplicated.
-	{Name: "duplicate", Label: "Duplicated", Default: action.Fixed("0%")},
-	{Name: "reorder", Label: "Out of order", Default: action.Fixed("0%")},
+	return action.Events(events...)
 }
 
 // defaultPartition returns the groups that the partition form suggests: a minority with the selected node or else the
 // leader, and all other nodes.
 func (m *Model) defaultPartition() string {
-	first := fmt.Sprint(uint64(cmp.Or(m.panels.Selection.Node, m.leaderID(), 1)))
+	first := fmt.Sprint(uint64(m.defaultNode()))
 	minority := []string{first}
 	var rest []string
 	for i := range m.session.Frame.Nodes {

@@ -23,7 +23,7 @@ func (m *Model) nodeActions() []action.Action {
 		),
 		m.nodeAction(
 			action.Action{ID: action.Campaign, Label: "Time out", Key: "c", Help: "Make this node start an election"},
-			isUp,
+			func(n *view.Node) bool { return n.Up && !isLeader(n) },
 			action.Command("campaign"),
 		),
 		m.nodeAction(action.Action{ID: action.TransferLeadership, Label: "Make it leader", Help: "Ask the leader to hand over to this node"}, func(n *view.Node) bool {
@@ -40,7 +40,7 @@ func (m *Model) nodeActions() []action.Action {
 		m.nodeAction(action.Action{ID: action.CrashTorn, Label: "Crash, tearing a write", Help: "Crash the node halfway through a write, so that only the first record survives"}, isUp,
 			action.Command("crash", "how", "torn", "keep", "1")),
 		{
-			ID: action.RestartAll, Label: "Restart all nodes", Help: "Restart every node that is down",
+			ID: action.RestartAll, Label: "Restart all", Help: "Restart every node that is down",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
 			Commands: func(action.Values) ([]script.Action, error) {
 				var restarts []core.Event
@@ -142,7 +142,7 @@ func (m *Model) nodeActions() []action.Action {
 
 // timeoutTicks returns the election timeout of the node that anyNodeField offers first, or else the shortest usual one.
 func (m *Model) timeoutTicks() string {
-	if n, err := m.session.History().Cluster().Node(max(m.panels.Selection.Node, 1)); err == nil {
+	if n, err := m.session.History().Cluster().Node(m.defaultNode()); err == nil {
 		if timer, runs := n.Timer(); runs && timer.Election {
 			return fmt.Sprint(timer.Total)
 		}

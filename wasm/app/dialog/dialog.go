@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 )
@@ -14,7 +15,6 @@ import (
 type Model struct {
 	Current   *Dialog // the open dialog, or nil; replace it instead of modifying it, so that rollbacks work
 	Menu      string  // the name of the open menu; "" if none is open
-	Submenu   string  // the name of the open submenu of Menu; "" if none is open
 	AtPointer bool    // a right click has opened Menu
 
 	window *browser.Window
@@ -73,7 +73,7 @@ func (m *Model) OpenForm(a action.Action, arg string) {
 func (m *Model) Close() { m.Current = nil }
 
 // OpenMenuAtPointer opens the bar's menu after a right click.
-func (m *Model) OpenMenuAtPointer() { m.Menu, m.Submenu, m.AtPointer = action.BarMenu, "", true }
+func (m *Model) OpenMenuAtPointer() { m.Menu, m.AtPointer = action.BarMenu, true }
 
 // CloseMenu closes the open menu, if there is one.
 func (m *Model) CloseMenu() { m.Menu = "" }
@@ -143,7 +143,13 @@ func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.OpenPalette, Label: "Find an action", Key: "Ctrl+k", Help: "Find any action by name, or type a command of the script language",
-			Do: action.Simple(func() { m.Open(Palette) }),
+			Do: func(group string) error {
+				m.Open(Palette)
+				if group != "" {
+					m.Input(QueryField, say.Shown(group))
+				}
+				return nil
+			},
 		},
 		{
 			ID: action.ToggleMenu, Help: "Open a menu",
@@ -151,17 +157,16 @@ func (m *Model) Actions() []action.Action {
 				if m.Menu == name {
 					name = ""
 				}
-				m.Menu, m.Submenu, m.AtPointer = name, "", false
+				m.Menu, m.AtPointer = name, false
 				return nil
 			},
 		},
 		{
-			ID: action.ToggleSubmenu, Help: "Open a menu",
-			Do: func(name string) error {
-				if m.Submenu == name {
-					name = ""
-				}
-				m.Submenu = name
+			ID: action.SetField, Help: "Choose this value",
+			Enabled: func() bool { return m.Shows(Form) },
+			Do: func(assignment string) error {
+				field, value, _ := strings.Cut(assignment, "=")
+				m.Input(field, value)
 				return nil
 			},
 		},
@@ -174,7 +179,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.Open(Safety) }),
 		},
 		{
-			ID: action.ShowHelp, Label: "?", Key: "?", Help: "All keys, and what the picture means",
+			ID: action.ShowHelp, Label: "Keys and symbols", Key: "?", Help: "All keys, and what the picture means",
 			Do: action.Simple(func() { m.Open(Help) }),
 		},
 	}

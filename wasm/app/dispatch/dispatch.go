@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/dialog"
@@ -14,6 +15,8 @@ import (
 type Model struct {
 	// Places returns what the palette finds besides the actions, once the user has typed something. It may be nil.
 	Places func() []Match
+	// Target returns the node on which the bar and its menu act, or false if they must ask for one.
+	Target func() (*view.Node, bool)
 
 	table []action.Action
 	last  action.Invocation // the most recent repeatable action, which action.Repeat runs again
@@ -25,8 +28,10 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(session *session.Model, dialogs *dialog.Model, appearance *appearance.Model) Model {
-	return Model{session: session, dialogs: dialogs, appearance: appearance}
+	return Model{Target: noTarget, session: session, dialogs: dialogs, appearance: appearance}
 }
+
+func noTarget() (*view.Node, bool) { return nil, false }
 
 // Register adds actions to the table. Their order is that of the palette and the help.
 func (m *Model) Register(actions ...action.Action) {
@@ -119,8 +124,7 @@ func (m *Model) Submit() error {
 
 // CloseMenu closes the open menu before an action runs. The menu in the header closes only for its own actions.
 func (m *Model) CloseMenu(id action.ID) {
-	operatesMenu := id == action.ToggleMenu || id == action.ToggleSubmenu
-	if action.InMainMenu(id) || m.dialogs.Menu == action.BarMenu && !operatesMenu {
+	if action.InMainMenu(id) || m.dialogs.Menu == action.BarMenu && id != action.ToggleMenu {
 		m.dialogs.CloseMenu()
 	}
 }

@@ -99,24 +99,25 @@ func TestThePalettePrefersCommandsAndNames(t *testing.T) {
 
 func TestThePalettesCursorStaysOnAMatch(t *testing.T) {
 	t.Parallel()
-	page, m, calls := table(t)
+	page, m, _ := table(t)
+	picked := 0
 	for range 20 {
-		m.Register(action.Action{ID: action.Faster, Label: "Faster"})
+		m.Register(action.Action{ID: action.Faster, Label: "Faster", Do: action.Simple(func() { picked++ })})
 	}
 	require.NoError(t, m.Submit(), "no dialog is open")
 	require.ErrorIs(t, m.Run(action.Invocation{ID: action.PickMatch, Arg: "0"}), action.ErrGone)
 	page.Dialogs.Open(dialog.Palette)
-	require.Len(t, m.Matches(), 12)
+	require.Len(t, m.Matches(), 20)
 	require.False(t, m.Handles("n"))
 	for i, key := range []string{"ArrowUp", "ArrowDown", "ArrowDown", "ArrowUp"} {
 		require.NoError(t, m.Press(key))
 		require.Equal(t, []int{0, 1, 2, 1}[i], page.Dialogs.Current.Cursor)
 	}
-	for _, index := range []string{"-1", "12"} {
+	for _, index := range []string{"-1", "20"} {
 		require.ErrorIs(t, m.Run(action.Invocation{ID: action.PickMatch, Arg: index}), action.ErrGone)
 	}
 	require.NoError(t, m.Run(action.Invocation{ID: action.PickMatch, Arg: "0"}))
-	require.Len(t, *calls, 1)
+	require.Equal(t, 1, picked)
 	require.False(t, page.Dialogs.IsOpen())
 
 	page.Dialogs.Open(dialog.Help)

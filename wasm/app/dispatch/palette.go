@@ -1,6 +1,7 @@
 package dispatch
 
 import (
+	"slices"
 	"strings"
 
 	"glassraft/core/say"
@@ -13,42 +14,79 @@ import (
 type Match struct {
 	Action  action.Action
 	Arg     string        // the item to which the action applies; may be ""
+	Group   say.Text      // the heading above it; "" in the results of a search
 	Command script.Action // the command that the user typed; nil for an action
 }
 
-// matchesMax is the largest number of matches: in a longer list, typing another letter is faster than reading.
-const matchesMax = 12
-
-// Matches returns the matches for what the user typed: a command of the script language, and then the actions and places
-// whose name or help contains all of the words. Those that have them in the name come first.
+// Matches returns the matches for what the user typed: a command of the script language, and then the actions and places that
+// have all of the words in their name, their group or their help, in that order. Without words, it returns the actions
+// that have no button or entry.
 func (m *Model) Matches() []Match {
-	typed := strings.TrimSpace(m.dialogs.Current.Values[dialog.QueryField])
-	var list []Match
-	if command, err := script.ParseCommand(typed); err == nil && typed != "" {
-		list = append(list, Match{Command: command})
-	}
-	words := strings.Fields(strings.ToLower(typed))
 	var offers []Match
 	for _, a := range m.table {
 		if a.Label != "" && a.Enabled() {
 			offers = append(offers, Match{Action: a})
 		}
 	}
-	if typed != "" && m.Places != nil {
+	typed := strings.TrimSpace(m.dialogs.Current.Values[dialog.QueryField])
+	if typed == "" {
+		return byGroup(m.withoutButtons(offers))
+	}
+	if m.Places != nil {
 		offers = append(offers, m.Places()...)
 	}
-	for _, inName := range []bool{true, false} {
-		for _, offer := range offers {
-			name := searchable(offer.Action.Label)
-			if len(list) >= matchesMax || containsAll(name, words) != inName {
-				continue
-			}
-			if inName || containsAll(name+" "+searchable(offer.Action.Help), words) {
-				list = append(list, offer)
+	var ranks [3][]Match
+	if parsed, err := script.ParseCommand(typed); err == nil {
+		ranks[0] = []Match{{Command: parsed}}
+	}
+	words := strings.Fields(strings.ToLower(typed))
+	for _, offer := range offers {
+		text := ""
+		for rank, part := range []string{offer.Action.Label, action.PaletteGroups[groupOf(offer)].Name, offer.Action.Help} {
+			text += " " + searchable(part)
+			if containsAll(text, words) {
+				ranks[rank] = append(ranks[rank], offer)
+				break
 			}
 		}
 	}
+	return slices.Concat(ranks[:]...)
+}
+
+// withoutButtons removes the actions that have a button or an entry in every window.
+func (m *Model) withoutButtons(offers []Match) []Match {
+	shown := []action.ID{action.Back, action.Play, action.Next}
+	inBar := slices.Concat(action.RequestButtons, action.NodeButtons, action.NodeColumn, action.ClusterColumn)
+	if m.aimAtTarget(action.DeliverMessage).Enabled { // A message is selected.
+		inBar = action.MessageButtons
+	}
+	for _, e := range inBar {
+		if button := m.Button(e); button.Enabled { // A grey one may be possible for another node.
+			shown = append(shown, button.Action.ID)
+		}
+	}
+	return slices.DeleteFunc(offers, func(o Match) bool {
+		return slices.Contains(shown, o.Action.ID) || action.InMainMenu(o.Action.ID) || o.Action.Where == action.WhereTimeline
+	})
+}
+
+// byGroup sorts matches by their groups, and gives them their headings.
+func byGroup(list []Match) []Match {
+	slices.SortStableFunc(list, func(a, b Match) int { return groupOf(a) - groupOf(b) })
+	for i := range list {
+		list[i].Group = action.PaletteGroups[groupOf(list[i])].Name
+	}
 	return list
+}
+
+// groupOf returns an index of action.PaletteGroups.
+func groupOf(match Match) int {
+	for i, group := range action.PaletteGroups {
+		if group.Has(match.Action.ID) {
+			return i
+		}
+	}
+	return len(action.PaletteGroups) - 1
 }
 
 // searchable returns a text in English and as it is shown, in lower case.

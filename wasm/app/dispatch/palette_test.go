@@ -105,3 +105,12 @@ func TestPaletteRunsCommands(t *testing.T) {
 		pagetest.Press(t, m, action.CloseDialog)
 	}
 }
+
+func TestPaletteOpensWithAGroupFirst(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	for group, want := range map[string]action.ID{"Export": action.SaveScript, "For teachers": action.NewLesson} {
+		pagetest.Click(t, m, action.OpenPalette, group)
+		require.Equal(t, want, m.Dispatcher.Matches()[0].Action.ID)
+	}
+}

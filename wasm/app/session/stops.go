@@ -79,7 +79,7 @@ func (m *Model) stepOn() error {
 
 func (m *Model) describeRest() say.Text {
 	if id := m.RemovedLeader(); id != 0 {
-		return say.Fill("The cluster is at rest: {node} was removed but hasn’t stepped down. You can shut it down.", id)
+		return say.Fill("The cluster is at rest: {node} was removed but hasn’t stepped down. Crash it to shut it down.", id)
 	}
 	return "The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it."
 }

@@ -18,8 +18,8 @@ import (
 var (
 	withNode   = Words("clock disk timeout copy-disk")
 	withUp     = Words("propose-key campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
-	withTwo    = Words("partition cut link")
-	withLeader = Words("propose read transfer forget-leader add-node add-learner demote remove change-members isolate")
+	withTwo    = Words("partition isolate cut link")
+	withLeader = Words("propose read transfer forget-leader add-node add-learner demote remove change-members inspect")
 	moving     = Words("slower faster next-event choose")
 	inRun      = Words("previous-event find way recovers quiet")
 	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun, Words("split-vote"))
@@ -64,19 +64,19 @@ var Moments = []struct {
 		m := Page(t, 3)
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(cluster, Words("propose read inspect isolate"))},
+	}, slices.Concat(cluster, Words("propose read inspect"))},
 	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
 	{"a node selected that has applied something", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(cluster, withLeader, Words("back start snapshot inspect"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
 	{"a node selected that is down", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "1")
 		Press(t, m, action.Crash)
 		return m
-	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect isolate"))},
+	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -123,13 +123,13 @@ var Moments = []struct {
 		require.NoError(t, m.Do("pause 2"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "pause"), Words("back start propose read inspect isolate resume"))},
+	}, slices.Concat(without(cluster, "pause"), Words("back start propose read inspect resume"))},
 	{"a node whose disk hangs is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("disk 2 hang"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "disk-hang"), Words("back start propose read inspect isolate disk-work"))},
+	}, slices.Concat(without(cluster, "disk-hang"), Words("back start propose read inspect disk-work"))},
 	{"a message that is held is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -142,7 +142,7 @@ var Moments = []struct {
 		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(without(cluster, "split-vote"), without(withLeader, "demote"), Words("inspect back start snapshot promote"))},
+	}, slices.Concat(without(cluster, "split-vote"), without(withLeader, "demote"), Words("back start snapshot promote"))},
 	{"a joint configuration", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\n"+Three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
@@ -154,10 +154,10 @@ var Moments = []struct {
 			require.NoError(t, m.Do(line))
 		}
 		return m
-	}, slices.Concat(cluster, withLeader, Words("back start snapshot promote shut-down end-weather"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot promote end-weather"))},
 	{"a cluster of one", func(t testing.TB) *app.Model {
 		m := Page(t, 1)
 		Until(t, m, HasLeader)
 		return m
-	}, slices.Concat(withNode, withUp, moving, inRun, without(withLeader, "isolate", "transfer", "forget-leader"), Words("back start again"))},
+	}, slices.Concat(withNode, without(withUp, "campaign"), moving, inRun, without(withLeader, "transfer", "forget-leader"), Words("back start again"))},
 }

@@ -92,18 +92,13 @@ func TestUnknownValuesHaveAQuestionMark(t *testing.T) {
 	require.True(t, ok)
 }
 
-// People on call look for it on a phone, too, where one menu has everything.
-func TestLogsComeFirstInThePhonesMenu(t *testing.T) {
+// People on call look for it on a phone, too, whose header lacks it.
+func TestThePhonesMenuHasTheLogs(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: "Menu"}))
-	for _, e := range scene.Draw(m).All() {
-		if strings.HasPrefix(scenetest.Attr(e, "data-testid"), "menu.Menu.") {
-			require.Equal(t, "menu.Menu.etcd-logs", scenetest.Attr(e, "data-testid"))
-			return
-		}
-	}
-	require.Fail(t, "the menu is empty")
+	pagetest.Send(t, m, app.Narrow(true))
+	pagetest.Click(t, m, action.ToggleMenu, action.MainMenu)
+	require.Contains(t, scenetest.TextIn(scene.Draw(m), "menu.Menu.list"), "Read etcd logs")
 }
 
 func TestReportShowsTextFromLogsAsCode(t *testing.T) {

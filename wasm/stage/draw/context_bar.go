@@ -1,7 +1,9 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -13,45 +15,79 @@ import (
 
 // SVG paths for LineIcon.
 const (
-	iconMore    = "M2.5 8h.01 M8 8h.01 M13.5 8h.01"
-	iconWeather = "M4 10a3 3 0 0 1 0-6a4 4 0 0 1 7.7 0a3 3 0 0 1 .3 6z M5 12.5l-1 2.5 M8.5 12.5l-1 2.5 M12 12.5l-1 2.5"
+	iconMore   = "M2.5 8h.01 M8 8h.01 M13.5 8h.01"
+	iconFaults = "M4 10a3 3 0 0 1 0-6a4 4 0 0 1 7.7 0a3 3 0 0 1 .3 6z M5 12.5l-1 2.5 M8.5 12.5l-1 2.5 M12 12.5l-1 2.5"
 )
 
-// ContextBar draws the bar below the stage: the request and its recipient, the selection, the likeliest actions, the button
-// for all others, and the weather.
+// ContextBar draws the bar below the stage: the request, the target, the buttons in their fixed places, and the faults in force.
 func ContextBar(b *ui.Builder, m *app.Model) {
 	node, hasNode := m.Panels.SelectedNode()
 	message, hasMessage := m.Panels.SelectedMessage()
-	hasSelection := hasNode || hasMessage
-	isUnused := b.Look.Stage.NoRequests && !hasSelection
+	isUnused := b.Look.Stage.NoRequests && !hasNode && !hasMessage
 	b.SetRoot(ui.RootContext, "class", "context"+ui.When(isUnused, " unused")+ui.When(hasMessage, " of-message"))
-	drawRequest(b, m)
-	switch {
-	case hasMessage:
-		name := fmt.Sprintf("%v → %v", message.From, message.To)
-		drawSelection(b, name, false, action.Invocation{ID: action.SelectMessage, Arg: message.Name})
-	case hasNode:
-		drawSelection(b, node.Name, node.Up, action.Invocation{ID: action.SelectNode, Arg: fmt.Sprint(uint64(node.ID))})
+	target := ""
+	if n, ok := m.Panels.Target(); ok {
+		target = n.Name
 	}
-	for _, a := range barActions(m) {
-		b.ToolButton(ui.RootContext, m, a)
-	}
-	drawMenuButton(b, m.Dialogs.Menu == action.BarMenu)
-	if !hasSelection && !b.Look.Stage.NoHint {
-		b.AddGroup("context.hint", true, func() {
-			b.Text(ui.RootContext, "context.hint", "p", "Click a node, or draw a wall.", "class", "hint")
+	drawRequest(b, m, cmp.Or(target, say.Text("the leader")))
+	drawButtons(b, m, action.RequestButtons)
+	if hasNode {
+		drawSelection(b, node.Name, true, action.Invocation{ID: action.SelectNode, Arg: fmt.Sprint(uint64(node.ID))})
+	} else {
+		b.AddGroup("context.recipient", target, func() {
+			text := ui.Either(target != "", say.Fill("at {node}", target), say.Text("no leader"))
+			b.Text(ui.RootContext, "context.recipient", "span", text, "class", "recipient", "data-testid", "recipient")
 		})
 	}
-	drawWeather(b, m)
+	if hasMessage {
+		name := fmt.Sprintf("%v → %v", message.From, message.To)
+		drawSelection(b, name, false, action.Invocation{ID: action.SelectMessage, Arg: message.Name})
+		drawButtons(b, m, action.MessageButtons)
+	} else {
+		drawButtons(b, m, action.NodeButtons)
+	}
+	drawMenuButton(b, m.Dialogs.Menu == action.BarMenu)
+	if !hasMessage {
+		drawBarHint(b, target, hasNode, m.Window.Touch)
+	}
+	drawFaults(b, m)
 }
 
-// drawRequest draws the field for a request, Write and Read, and the recipient unless that is the selected node.
-func drawRequest(b *ui.Builder, m *app.Model) {
-	to := say.Text("the leader")
-	recipient, hasRecipient := m.Commands.Recipient()
-	if hasRecipient {
-		to = ui.NodeName(m, recipient)
+// drawButtons draws entries as buttons. Each stays the same element when its action changes, so it keeps the focus.
+func drawButtons(b *ui.Builder, m *app.Model, entries []action.Entry) {
+	for _, e := range entries {
+		key, button := "button.context."+string(e.ID), m.Dispatcher.Button(e)
+		a := button.Action
+		b.AddGroup(key, [3]any{a.ID, button.Arg, button.Enabled}, func() {
+			b.Text(ui.RootContext, key, "button", a.Label, "type", "button", "title", ui.ActionTitle(a), "data-entry", string(e.ID),
+				"data-act", string(a.ID), "data-arg", button.Arg, "data-testid", string(a.ID), "aria-disabled", ui.When(!button.Enabled, "true"))
+		})
 	}
+}
+
+// drawBarHint says how to choose another target. In a narrow bar, it also names the target.
+func drawBarHint(b *ui.Builder, target string, isSelected, isTouch bool) {
+	const key = "context.hint"
+	b.AddGroup(key, [4]any{target, isSelected, isTouch, b.Look.Stage.NoHint}, func() {
+		where := say.Text("Nobody leads.")
+		how := ui.Either(isTouch, say.Text("Tap a node, or draw a wall."), say.Text("Click a node, or draw a wall."))
+		switch {
+		case isSelected:
+			where = say.Fill("At {node}.", target)
+			how = ui.Either(isTouch, say.Text("Tap it again to let go."), say.Text("Click it again to let go."))
+		case target != "":
+			where = say.Fill("At {node}, the leader.", target)
+		}
+		b.Add(ui.RootContext, key, "p", "class", "hint")
+		b.Text(key, key+".where", "span", where, "class", "target", "data-names", ui.When(isSelected, target+"=chosen"))
+		if !b.Look.Stage.NoHint {
+			b.Text(key, key+".how", "span", how, "class", "how")
+		}
+	})
+}
+
+// drawRequest draws the field for a request.
+func drawRequest(b *ui.Builder, m *app.Model, to string) {
 	problem := m.Commands.RequestError
 	b.AddGroup("request", [3]string{to, m.Commands.Request, problem}, func() {
 		b.Add(ui.RootContext, "request", "label", "class", "field")
@@ -62,17 +98,6 @@ func drawRequest(b *ui.Builder, m *app.Model) {
 		if problem != "" {
 			b.Text("request", "request.error", "span", problem, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
 		}
-	})
-	for _, id := range []action.ID{action.Propose, action.Read} {
-		a, _ := m.Dispatcher.ByID(id)
-		b.ToolButton(ui.RootContext, m, a)
-	}
-	if hasRecipient && recipient == m.Panels.Selection.Node {
-		return
-	}
-	b.AddGroup("context.recipient", to, func() {
-		text := ui.Either(hasRecipient, say.Fill("at {node}", to), say.Text("no leader"))
-		b.Text(ui.RootContext, "context.recipient", "span", text, "class", "recipient", "data-testid", "recipient")
 	})
 }
 
@@ -100,23 +125,40 @@ func drawMenuButton(b *ui.Builder, isOpen bool) {
 	})
 }
 
-// drawWeather draws the weather while it lasts, as a button that ends it.
-func drawWeather(b *ui.Builder, m *app.Model) {
-	const key = "context.weather"
-	name := m.Commands.WeatherName()
-	if name == "" {
+// drawFaults draws the faults in force, as a button that ends them.
+func drawFaults(b *ui.Builder, m *app.Model) {
+	const key = "context.faults"
+	end, _ := m.Dispatcher.ByID(action.EndFaults)
+	if !end.Enabled() {
 		return
 	}
-	const second = 1000 * core.Millisecond
-	left := m.Session.Weather().Weather.Until - m.Session.Frame.Now
-	seconds := int((left + second - 1) / second)
-	b.AddGroup(key, [2]any{name, seconds}, func() {
-		end, _ := m.Dispatcher.ByID(action.EndWeather)
-		b.Add(ui.RootContext, key, "button", "type", "button", "class", "weather", "title", end.Help, "data-act", string(end.ID), "data-testid", string(end.ID))
-		b.LineIcon(b.Add(key, key+".cloud", "span", "class", "cloud"), iconWeather)
-		b.Text(key, key+".name", "strong", name)
-		b.Text(key, key+".left", "span", say.Fill("{seconds} s left", seconds), "class", "time-left")
+	text := describeFaults(m)
+	b.AddGroup(key, text, func() {
+		b.Add(ui.RootContext, key, "button", "type", "button", "class", "in-force", "title", end.Help, "data-act", string(end.ID), "data-testid", string(end.ID))
+		b.LineIcon(b.Add(key, key+".cloud", "span", "class", "cloud"), iconFaults)
+		b.Text(key, key+".name", "strong", text)
 		b.Text(key, key+".end", "span", end.Label, "class", "aside")
 		b.LineIcon(key, ui.IconCross)
 	})
+}
+
+func describeFaults(m *app.Model) string {
+	if m.Commands.HasRandomFaults() {
+		const second = 1000 * core.Millisecond
+		left := m.Session.Weather().Weather.Until - m.Session.Frame.Now
+		return say.Fill("Random faults, {seconds} s left", int((left+second-1)/second))
+	}
+	link := m.Session.History().Cluster().UsualLink()
+	inMs := func(t core.Time) string { return strings.TrimSuffix(t.String(), "ms") }
+	parts := []string{say.Fill("{least}–{most} ms", inMs(link.LatencyMin), inMs(link.LatencyMax))}
+	if link.Loss > 0 {
+		parts = append(parts, say.Fill("{share} lost", link.Loss))
+	}
+	if link.Duplicate > 0 {
+		parts = append(parts, say.Fill("{share} duplicated", link.Duplicate))
+	}
+	if link.Reorder > 0 {
+		parts = append(parts, say.Fill("{share} out of order", link.Reorder))
+	}
+	return ui.Commas(parts...)
 }

@@ -13,30 +13,8 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/ui"
 )
-
-// After a crash, a request goes to the leader. If there is none, the page says why Propose is grey.
-func TestRequestsAfterACrash(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	scenetest.Until(t, m, pagetest.HasLeader)
-	leader, _ := m.Session.Frame.Leader()
-	for _, row := range []struct{ node, label, why string }{
-		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to " + leader.Name, "at " + leader.Name},
-		{strconv.Itoa(int(leader.ID)), "Request to the leader", "no leader"},
-	} {
-		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: row.node}))
-		require.NoError(t, m.Update(app.Act{ID: action.Crash}))
-		s := scene.Draw(m)
-		label, _ := scenetest.Find(s, "request.name")
-		require.Equal(t, row.label, label.Text)
-		why, _ := scenetest.Find(s, "context.recipient")
-		require.Equal(t, row.why, why.Text)
-		button, _ := scenetest.Find(s, "button.context.propose")
-		require.Equal(t, row.why == "no leader", scenetest.Attr(button, "aria-disabled") == "true")
-	}
-}
 
 // The user can write a request whatever is selected.
 func TestTheRequestStaysInSight(t *testing.T) {
@@ -66,57 +44,43 @@ func TestAPresenterCanWriteHealAndCrash(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster+"partition 1\n", app.Act{ID: action.TogglePresenting}, app.Act{ID: action.SelectNode, Arg: "2"})
 	s := scene.Draw(m)
-	for _, key := range []string{"request.input", "button.context.propose", "button.context.heal", "button.context.crash"} {
+	for _, key := range []string{"request.input", "button.context.propose", "button.context.isolate", "button.context.crash"} {
 		_, found := scenetest.Find(s, key)
 		require.True(t, found, key)
 	}
 }
 
-func TestEveryRepairInTheBarRepairsSomething(t *testing.T) {
-	t.Parallel()
-	m := scenetest.AfterScript(t, scenetest.LedCluster+"cut 1 2\nlink 1 3 loss=50%\n")
-	for _, label := range []string{"Heal", "Restore the links"} {
-		require.Equal(t, label, buttonLabels(m))
-		pagetest.Press(t, m, action.Heal)
-	}
-	require.Empty(t, m.Session.Frame.Links)
-	require.Empty(t, buttonLabels(m))
-}
-
-// buttonLabels returns the labels of the bar's buttons after Write and Read.
+// buttonLabels returns the labels of the bar's buttons, with the grey ones in brackets.
 func buttonLabels(m *app.Model) string {
 	var labels []string
 	for _, e := range scenetest.Drawn(scene.Draw(m), "button.context.") {
-		if e.Text != "" {
-			labels = append(labels, e.Text)
-		}
+		labels = append(labels, ui.Either(scenetest.Attr(e, "aria-disabled") == "true", "("+e.Text+")", e.Text))
 	}
-	return strings.Join(labels[2:], ", ")
+	return strings.Join(labels, ", ")
+}
+
+// pressInBar clicks the button in the place of an entry.
+func pressInBar(t *testing.T, m *app.Model, entry action.ID) {
+	t.Helper()
+	e, found := scenetest.Find(scene.Draw(m), "button.context."+string(entry))
+	require.True(t, found)
+	pagetest.Click(t, m, action.ID(scenetest.Attr(e, "data-act")), scenetest.Attr(e, "data-arg"))
 }
 
 const removeLeader = "propose-conf-change 1 r1\nstabilize\n"
 
-func TestTheBarOffersTheLikeliestActionsThatFit(t *testing.T) {
+func TestAButtonChangesItsWordOrTurnsGrey(t *testing.T) {
 	t.Parallel()
-	for name, row := range map[string]struct {
-		script, node string
-		width        float64
-		want         string
-	}{
-		"a follower":              {"", "2", 1000, "Crash, Time out, Snapshot, Cut it off, Freeze"},
-		"less room":               {"", "2", 660, "Crash, Time out, Snapshot"},
-		"a phone":                 {"", "2", 390, "Crash"},
-		"a leader behind a wall":  {"partition 1\nsnapshot 1\n", "1", 1000, "Crash, Compact, Heal, Freeze"},
-		"a frozen node":           {"pause 1\n", "1", 1000, "Crash, Snapshot, Cut it off, Unfreeze"},
-		"a learner":               {"propose-conf-change 1 l3\nstabilize\n", "3", 390, "Promote"},
-		"a node that is down":     {"crash 2\n", "2", 1000, "Restart"},
-		"no selection":            {"crash 2\ncut 1 3\n", "", 1000, "Heal, Restart S2"},
-		"no selection on a phone": {"crash 2\ncut 1 3\n", "", 390, "Heal"},
-		"a removed leader":        {removeLeader, "1", 390, "Shut down S1"},
+	for name, row := range map[string]struct{ script, node, want string }{
+		"a follower":            {"", "2", "Write, Read, Crash, Cut off, Snapshot, Time out"},
+		"the leader":            {"snapshot 2\ncrash 3\n", "", "Write, Read, Crash, Cut off, Snapshot, (Time out)"},
+		"a wall and a snapshot": {"partition 1\nsnapshot 1\n", "", "Write, Read, Crash, Heal, Compact, (Time out)"},
+		"a lossy link":          {"link 1 3 loss=50%\n", "2", "Write, Read, Crash, Cut off, Snapshot, Time out"},
+		"a node that is down":   {"crash 2\n", "2", "(Write), (Read), Restart, Cut off, (Snapshot), (Time out)"},
+		"no leader":             {"crash 1\n", "", "(Write), (Read), Crash, Cut off, Snapshot, Time out"},
+		"all nodes down":        {"power-cut\n", "", "(Write), (Read), Restart, Cut off, (Snapshot), (Time out)"},
 	} {
 		m := scenetest.AfterScript(t, scenetest.LedCluster+row.script)
-		pagetest.Send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: row.width, Height: 500}})
-		pagetest.Send(t, m, app.Narrow(row.width <= 640))
 		if row.node != "" {
 			pagetest.Click(t, m, action.SelectNode, row.node)
 		}
@@ -124,15 +88,34 @@ func TestTheBarOffersTheLikeliestActionsThatFit(t *testing.T) {
 	}
 }
 
-func TestShuttingDownARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
+func TestTheButtonsActOnTheLeaderOrAskForANode(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster)
+	pressInBar(t, m, action.Crash)
+	require.False(t, m.Session.Frame.Nodes[0].Up)
+	for _, e := range action.NodeButtons {
+		pressInBar(t, m, e.ID)
+		require.Contains(t, m.Dialogs.Current.Values, "node", e.ID)
+		pagetest.Press(t, m, action.CloseDialog)
+	}
+}
+
+func TestTheChipShowsASlowNetworkAndEndsIt(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster+"link latency-min-us=40000 latency-max-us=80000 loss=10%\n")
+	require.Contains(t, scenetest.TextIn(scene.Draw(m), "context.faults"), "40–80 ms, 10% lost")
+	pagetest.Press(t, m, action.EndFaults)
+	require.Empty(t, m.Session.Frame.UsualLink)
+}
+
+func TestCrashingARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster+removeLeader)
-	require.Equal(t, "Shut down S1", buttonLabels(m))
 	for range 5 {
 		pagetest.Press(t, m, action.Next)
 	}
-	require.Contains(t, m.Notices.Output, "S1 was removed but hasn’t stepped down. You can shut it down")
-	pagetest.Press(t, m, action.ShutDown)
+	require.Contains(t, m.Notices.Output, "S1 was removed but hasn’t stepped down. Crash it to shut it down")
+	pressInBar(t, m, action.Crash)
 	require.Contains(t, m.Cards.Subject().Sentence, "It was removed but still led.")
 	require.NoError(t, m.Do("run for 2s"))
 	leader, ok := m.Session.Frame.Leader()
@@ -187,9 +170,9 @@ func TestEndingTheWeatherRepairsItsFaults(t *testing.T) {
 		m := scenetest.AfterScript(t, scenetest.LedCluster)
 		require.NoError(t, m.Do("hostility cruel for=5s seed="+strconv.Itoa(seed)))
 		require.NoError(t, m.Do("run for 2500ms"))
-		require.Regexp(t, `(?s)Cruel weather.*3 s left`, scenetest.TextIn(scene.Draw(m), "context.weather"))
-		pagetest.Press(t, m, action.EndWeather)
-		require.Empty(t, scenetest.Drawn(scene.Draw(m), "context.weather"))
+		require.Regexp(t, `(?s)Random faults, 3 s left`, scenetest.TextIn(scene.Draw(m), "context.faults"))
+		pagetest.Press(t, m, action.EndFaults)
+		require.Empty(t, scenetest.Drawn(scene.Draw(m), "context.faults"))
 		require.Empty(t, m.Session.Frame.Links)
 		require.Empty(t, m.Session.Frame.UsualLink)
 		for _, n := range m.Session.Frame.Nodes {

@@ -1,0 +1,118 @@
+package command
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+)
+
+// ClientOperations is how often each client from "Faults and clients" writes or reads.
+const ClientOperations = 20
+
+// NoRandomFaults is the value "none" of that dialog's field "level".
+const NoRandomFaults = "calm"
+
+func (m *Model) faultActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.SetFaults, Label: "Faults and clients …", SubmitLabel: "Set",
+			Help: "Make the network slow or lossy, let random faults happen, or add simulated clients",
+			Fields: append(m.linkFields(),
+				action.Field{
+					Name: "level", Label: "Random faults", Kind: action.SelectField,
+					Default: func() string { return m.hostility().String() },
+					Options: action.FixedOptions(NoRandomFaults, say.Text("none"), "rough", say.Text("rough"), "cruel", say.Text("cruel")),
+				},
+				action.Field{Name: "for", Label: "For how many seconds", Kind: action.NumberField, Default: action.Fixed("5")},
+				action.Field{Name: "count", Label: "Add clients", Kind: action.NumberField, Default: action.Fixed("0")},
+			),
+			Commands: m.setFaultsAndClients,
+		},
+		{
+			ID: action.EndFaults, Label: "End the faults", Help: "End the random faults, and give the network its usual settings",
+			Enabled: func() bool {
+				return m.HasRandomFaults() || m.chosenLink() != m.session.History().Config().Link
+			},
+			Commands: func(action.Values) ([]script.Action, error) { return m.calmDown(m.session.History().Config().Link) },
+		},
+	}
+}
+
+// HasRandomFaults reports whether random faults happen at the current event.
+func (m *Model) HasRandomFaults() bool { return m.hostility() != schedule.Calm }
+
+// hostility returns the level of the random faults at the current event. It is calm once their time is over.
+func (m *Model) hostility() schedule.Hostility {
+	if w := m.session.Weather().Weather; m.session.Frame.Now < w.Until {
+		return w.Hostility
+	}
+	return schedule.Calm
+}
+
+func (m *Model) setFaultsAndClients(v action.Values) ([]script.Action, error) {
+	commands, err := m.setFaults(v)
+	count := cmp.Or(strings.TrimSpace(v["count"]), "0")
+	if err != nil || count == "0" {
+		return commands, err
+	}
+	clients, err := action.NewCommand("add-clients", action.Values{"count": count, "operations": strconv.Itoa(ClientOperations), "reads": "25%"})
+	return append(commands, clients...), err
+}
+
+func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
+	if v["level"] == NoRandomFaults {
+		link, err := m.parseLink(v)
+		if err != nil {
+			return nil, err
+		}
+		return m.calmDown(link)
+	}
+	const second = 1000 * core.Millisecond
+	level, inLevel := schedule.ParseHostility(v["level"])
+	duration, inDuration := parseAmount(v, "for", second, second/10, 3600*second)
+	faults := script.SetWeather{Hostility: level, For: duration, Seed: 1, CompactAfter: m.session.Weather().CompactAfter}
+	return []script.Action{faults}, cmp.Or(inLevel, inDuration)
+}
+
+// calmDown ends the random faults, repairs what they have broken, and gives the network these settings.
+func (m *Model) calmDown(link core.Link) ([]script.Action, error) {
+	c := m.session.History().Cluster()
+	var repairs []core.Event
+	if c.UsualLink() != link {
+		repairs = append(repairs, core.SetLink{Link: link})
+	}
+	if m.hostility() >= schedule.Rough {
+		if m.hasCutLink() {
+			repairs = append(repairs, core.Heal{})
+		}
+		for _, n := range c.Nodes() {
+			repairs = append(repairs, nodeRepairs(n)...)
+		}
+	}
+	commands, err := action.Events(repairs...)
+	return append(commands, script.SetWeather{CompactAfter: m.session.Weather().CompactAfter}), err
+}
+
+// nodeRepairs returns the events that undo what random faults can do to a node.
+func nodeRepairs(n *core.Node) []core.Event {
+	var repairs []core.Event
+	if !n.Up() {
+		repairs = append(repairs, core.Restart{Node: n.ID()})
+	}
+	if n.Paused() {
+		repairs = append(repairs, core.Resume{Node: n.ID()})
+	}
+	if n.ClockSpeed() != 1000 {
+		repairs = append(repairs, core.SetClock{Node: n.ID(), Speed: 1000})
+	}
+	if n.DiskSpeed() != 1000 {
+		repairs = append(repairs, core.SetDisk{Node: n.ID(), Speed: 1000})
+	}
+	return repairs
+}

@@ -1,0 +1,105 @@
+package scene
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/ui"
+)
+
+// faultsForm draws the parts of the dialog "Faults and clients".
+type faultsForm struct {
+	*ui.Builder
+	dialog   *dialog.Dialog
+	isRandom bool // random faults are chosen, which set the links themselves
+}
+
+func drawFaultsDialog(b *ui.Builder, m *app.Model) {
+	d := m.Dialogs.Current
+	f := faultsForm{b, d, d.Values["level"] != command.NoRandomFaults}
+	b.AddGroup("card", nil, func() {
+		b.DialogHeader(trimEllipsis(d.Action.Label), "")
+		f.drawNetwork(m.Session.History().Config())
+		f.drawLevel(m.Window.Touch)
+		f.drawClients()
+		if d.Error != "" {
+			b.Text("card", "card.error", "p", d.Error, "id", "faults-error", "class", "error", "role", "alert",
+				"data-reveal", "error", "data-testid", "dialog-error")
+		}
+		b.DialogFooter(d.Action.SubmitLabel)
+	})
+}
+
+func (f faultsForm) drawNetwork(c core.Config) {
+	inMs := func(ticks int) int { return int(core.Time(ticks) * c.TickInterval / core.Millisecond) }
+	hint := say.Fill("Elections need a round trip within the timeout, which is {least} to {most} ms.",
+		inMs(c.Options.ElectionTick), inMs(c.Options.ElectionTickTop))
+	row := f.section("card", "Latency", hint)
+	f.number(row, "latency-min", say.ShownAs("between two numbers", "to"), f.isRandom)
+	f.number(row, "latency-max", say.ShownAs("after a field", "ms"), f.isRandom)
+	shares := f.Add("card", "faults.shares", "div", "class", "shares")
+	f.number(f.section(shares, "Messages lost", ""), "loss", "%", f.isRandom)
+	f.number(f.section(shares, "Duplicated", ""), "duplicate", "%", f.isRandom)
+	f.number(f.section(shares, "Out of order", ""), "reorder", "%", f.isRandom)
+}
+
+// drawLevel draws the choice of random faults. On a touch screen it takes the focus, because a field would raise a keyboard.
+func (f faultsForm) drawLevel(isTouch bool) {
+	field := f.field("level")
+	row := f.section("card", field.Label, "Crashes, cut links and lost messages. They replace the settings above, and undo your own faults.")
+	levels := f.Add(row, "faults.levels", "div", "class", "levels")
+	for _, o := range field.Options() {
+		f.Text(levels, levels+"."+o.Value, "button", o.Label, "type", "button", "aria-pressed", fmt.Sprint(o.Value == f.dialog.Values["level"]),
+			"autofocus", ui.When(isTouch, "autofocus"),
+			"data-act", string(action.SetField), "data-arg", "level="+o.Value, "data-testid", "level."+o.Value)
+	}
+	f.Text(row, row+".for", "span", say.ShownAs("before a duration", "for"))
+	f.number(row, "for", say.ShownAs("after a field", "s"), !f.isRandom)
+}
+
+func (f faultsForm) drawClients() {
+	row := f.section("card", f.field("count").Label, say.Fill("Each writes or reads {count} times.", command.ClientOperations))
+	stepper := f.Add(row, "faults.stepper", "div", "class", "stepper")
+	count, _ := strconv.Atoi(f.dialog.Values["count"])
+	step := func(id, sign string, label say.Text, to int) {
+		f.Text(stepper, stepper+"."+id, "button", sign, "type", "button", "aria-label", label, "aria-disabled", ui.When(to < 0, "true"),
+			"data-act", string(action.SetField), "data-arg", fmt.Sprint("count=", to), "data-testid", id)
+	}
+	step("fewer-clients", "−", "Fewer clients", count-1)
+	f.number(stepper, "count", "", false)
+	step("more-clients", "+", "More clients", count+1)
+}
+
+// section draws a name, a row for controls and a hint. It returns the row's key.
+func (f faultsForm) section(parent string, name, hint say.Text) string {
+	key := f.Add(parent, "faults."+name, "div", "role", "group", "aria-label", name)
+	f.Text(key, key+".name", "span", name, "class", "name")
+	row := f.Add(key, key+".row", "div", "class", "amounts")
+	if hint != "" {
+		f.Text(key, key+".hint", "p", hint, "class", "hint")
+	}
+	return row
+}
+
+// number draws a field and the word after it.
+func (f faultsForm) number(row, name, after string, isDisabled bool) {
+	key, isWrong := "field."+name, f.dialog.Field == name
+	f.Control(row, key+".number", "input", f.dialog.Values[name], "type", "text", "inputmode", "decimal", "autocomplete", "off",
+		"data-input", name, "data-testid", key, "aria-label", f.field(name).Label, "disabled", ui.When(isDisabled, "disabled"),
+		"aria-invalid", ui.When(isWrong, "true"), "aria-describedby", ui.When(isWrong, "faults-error"))
+	if after != "" {
+		f.Text(row, key+".after", "span", after)
+	}
+}
+
+func (f faultsForm) field(name string) action.Field {
+	fields := f.dialog.Action.Fields
+	return fields[slices.IndexFunc(fields, func(field action.Field) bool { return field.Name == name })]
+}
