@@ -382,7 +382,7 @@ const operations = new Map(Object.entries({
     } else if (control.value !== value) {
       control.value = value;
       if (control.dataset.caret !== undefined) { // The program set the text, so it also places the caret.
-        control.focus({ preventScroll: true });
+        pendingFocus ??= control;
         control.setSelectionRange(Number(control.dataset.caret), Number(control.dataset.caret));
       }
     }
@@ -447,10 +447,10 @@ export const applyPatch = (text) => {
   pendingNames.forEach(markNames);
   pendingNames.clear();
   foldChangedWords();
+  flushDialogs(); // Nothing behind a dialog can take the focus until it has closed.
   flushPageChange();
   flushScrollAndFocus();
   updateReadOn();
-  flushDialogs();
   restoreCaret();
   if (firstError !== null) {
     throw firstError;
