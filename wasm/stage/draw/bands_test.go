@@ -73,7 +73,7 @@ func TestABandIsWhatANodeHasCounted(t *testing.T) {
 		},
 		{
 			"a read", 5, "partition 1,2\nread 1 x\nstabilize\n",
-			"still follow S1 / 2 of 5, needs 3", "still follow S1: S1 and S2 (2 of 5, needs 3).", false,
+			"heard by S1 / 2 of 5, needs 3", "heard by S1: S1 and S2 (2 of 5, needs 3).", false,
 		},
 		{
 			"votes that were lost", 3, "cut 1 2\ncut 3 2\ncampaign 2\nstabilize\n",

@@ -70,7 +70,7 @@ func countTitle(d *view.Decision, f *view.Frame) say.Text {
 		return say.Fill("pre-votes for {candidate}", d.Node)
 	case d.Kind != view.DecideCommit:
 		// Translators: the caption of a band around the nodes that have answered a leader lately.
-		return say.Fill("still follow {leader}", d.Node)
+		return say.Fill("heard by {leader}", d.Node)
 	case slices.ContainsFunc(f.Nodes, isRival):
 		return say.Fill("copies {leader} counted", d.Node)
 	}
