@@ -1,6 +1,11 @@
 package english
 
-import "strconv"
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/core/say"
+)
 
 // Count returns a number with its noun, whose plural must only add an s: "1 vote", "2 votes".
 func Count(n int, noun string) string {
@@ -9,6 +14,18 @@ func Count(n int, noun string) string {
 	}
 	return strconv.Itoa(n) + " " + noun + "s"
 }
+
+// Names returns the name of each value, such as a node.
+func Names[T fmt.Stringer](values []T) []string {
+	names := make([]string, len(values))
+	for i, value := range values {
+		names[i] = value.String()
+	}
+	return names
+}
+
+// List names values in a sentence: "S1, S2 and S4".
+func List[T fmt.Stringer](values []T) string { return say.List(Names(values)) }
 
 // Clip shortens a text to at most limit characters. If it cuts off the end, the last character is "…".
 func Clip(text string, limit int) string {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"glassraft/core"
-	"glassraft/core/say"
 )
 
 // nodeSet has one bit for each node, so that a set can be part of a map's key.
@@ -54,13 +53,4 @@ func (s nodeSet) join(separator string) string {
 		numbers = append(numbers, strconv.Itoa(int(id)))
 	}
 	return strings.Join(numbers, separator)
-}
-
-// listNodes returns the nodes as a sentence names them: "S1, S2 and S4".
-func listNodes(ids []core.NodeID) string {
-	var names []string
-	for _, id := range ids {
-		names = append(names, id.String())
-	}
-	return say.List(names)
 }

@@ -2,6 +2,7 @@ package given
 
 import (
 	"fmt"
+	"glassraft/wasm/english"
 	"slices"
 	"strings"
 )
@@ -34,7 +35,7 @@ func (q Question) reportFuture(a Answer) []string {
 	}
 	lines := []string{"Who can win the next election" + condition + "?"}
 	for _, w := range a.Winners {
-		lines = append(lines, fmt.Sprintf("  %s, with votes from %s.", listNodes(w.Nodes), listNodes(w.Voters)))
+		lines = append(lines, fmt.Sprintf("  %s, with votes from %s.", english.List(w.Nodes), english.List(w.Voters)))
 	}
 	lines = append(lines, "Which entries are safe"+condition+"?")
 	if len(a.Safe) == 0 {

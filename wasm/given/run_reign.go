@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/wasm/english"
 )
 
 // playReign plays one term: the election, the older entries, the leader's empty entry, and its writes. Partitions decide who gets what.
@@ -13,7 +14,7 @@ func (r *run) playReign(next reign, before []Log) {
 	emptyEntry := len(before[next.leader]) + 1
 	followers := next.holders(emptyEntry)
 	voters := votersFor(before, before[next.leader])
-	r.comment("Term %d: %v wins, with votes from %s.", next.term, leader, listNodes(voters.ids()))
+	r.comment("Term %d: %v wins, with votes from %s.", next.term, leader, english.List(voters.ids()))
 
 	r.campaign(next)
 	if followers != r.everyone { // Go only as far as the victory, so that a partition can stop the first append.

@@ -23,15 +23,7 @@ func names(nodes []core.NodeID) say.Text {
 	if len(nodes) > namesMax {
 		return say.Count(len(nodes), "{n} node", "{n} nodes")
 	}
-	return say.List(namesOf(nodes))
-}
-
-func namesOf(nodes []core.NodeID) []string {
-	list := make([]string, len(nodes))
-	for i, id := range nodes {
-		list[i] = id.String()
-	}
-	return list
+	return english.List(nodes)
 }
 
 var followers = map[int]say.Text{

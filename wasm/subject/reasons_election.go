@@ -9,6 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/story"
 	"glassraft/core/view"
+	"glassraft/wasm/english"
 	"glassraft/wasm/stop"
 )
 
@@ -181,11 +182,11 @@ func (t *teller) lackReason(a *act) *Deed {
 	case slices.Contains(silent, a.Node):
 		return fixed("Its own vote counts only once it is on disk, and the others’ votes aren’t enough.")
 	case len(tally.Refused) > 0:
-		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(namesOf(silent)), a.Node)
+		return fixed("{refusers} said no, and no answer has come from {others}, so {candidate} waits for its next timeout.", names(tally.Refused), say.Alternatives(english.Names(silent)), a.Node)
 	case n.Role == core.PreCandidate.String():
-		return fixed("No answer has come from {others}, so it starts no election, and stays in term {term}.", say.Alternatives(namesOf(silent)), n.Term)
+		return fixed("No answer has come from {others}, so it starts no election, and stays in term {term}.", say.Alternatives(english.Names(silent)), n.Term)
 	}
-	return fixed("No answer has come from {others}, so it waits for its next timeout.", say.Alternatives(namesOf(silent)))
+	return fixed("No answer has come from {others}, so it waits for its next timeout.", say.Alternatives(english.Names(silent)))
 }
 
 func (t *teller) stepDownReason(a *act) *Deed {

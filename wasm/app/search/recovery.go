@@ -10,6 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/english"
 )
 
 func (m *Model) checker() *check.Checker { return m.session.History().Observer().(*check.Checker) }
@@ -83,23 +84,15 @@ func describeFuture(r recovery.Report) []string {
 	sentences := []string{say.Text("The check played one possible future on a copy of your run.")}
 	sentences = append(sentences, describeRepairs(r.Repairs)...)
 	if len(r.Down) > 0 {
-		sentences = append(sentences, say.Fill("{nodes} stayed down.", listNodes(r.Down)))
+		sentences = append(sentences, say.Fill("{nodes} stayed down.", english.List(r.Down)))
 	}
 	if len(r.OutOfReach) > 0 {
-		sentences = append(sentences, say.Fill("{nodes} stayed out of reach.", listNodes(r.OutOfReach)))
+		sentences = append(sentences, say.Fill("{nodes} stayed out of reach.", english.List(r.OutOfReach)))
 	}
 	if r.Winner == 0 {
 		return append(sentences, say.Text("No new leader took over by itself."))
 	}
 	return append(sentences, say.Fill("{node} won the next election.", r.Winner))
-}
-
-func listNodes(nodes []core.NodeID) string {
-	var names []string
-	for _, id := range nodes {
-		names = append(names, id.String())
-	}
-	return say.List(names)
 }
 
 // describeRepairs returns a sentence that lists some repairs, or none.

@@ -10,6 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/english"
 	"glassraft/wasm/ui"
 )
 
@@ -34,12 +35,12 @@ func (d downNodes) among(voters []core.NodeID) []core.NodeID {
 // drawVoters draws a disc for each voter of a list: filled if it counts, with a cross if it has refused, and struck out if it is down.
 func drawVoters(b *ui.Builder, parent string, t *view.Tally, all downNodes) {
 	down := all.among(t.Voters)
-	label := listNodes(t.Voters)
+	label := english.List(t.Voters)
 	if t.Needed > 0 {
 		label = ui.Semicolons(
-			ui.When(len(t.Counted) > 0, ui.Labelled("counted", listNodes(t.Counted))),
-			ui.When(len(t.Refused) > 0, ui.Labelled("refused", listNodes(t.Refused))),
-			ui.When(len(down) > 0, ui.Labelled("down", listNodes(down))),
+			ui.When(len(t.Counted) > 0, ui.Labelled("counted", english.List(t.Counted))),
+			ui.When(len(t.Refused) > 0, ui.Labelled("refused", english.List(t.Refused))),
+			ui.When(len(down) > 0, ui.Labelled("down", english.List(down))),
 			ui.Labelled("voters", label))
 	}
 	key := b.Add(parent, parent+".voters", "span", "class", "voters"+ui.When(len(t.Voters) >= manyVoters, " many"),
@@ -52,14 +53,6 @@ func drawVoters(b *ui.Builder, parent string, t *view.Tally, all downNodes) {
 			b.Mark(disc, "no", ui.IconCross, "refused")
 		}
 	}
-}
-
-func listNodes(ids []core.NodeID) say.Text {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = id.String()
-	}
-	return say.List(names)
 }
 
 // voterList is a configuration's voters, and the nodes that use it.
@@ -131,7 +124,7 @@ func (o voterList) owners() say.Text {
 	if o.snapshotOf != 0 {
 		return say.Fill("{node}’s snapshot has", o.snapshotOf) // Translators: a list of voters follows.
 	}
-	return say.Count(len(o.users), "{nodes} uses", "{nodes} use", listNodes(o.users))
+	return say.Count(len(o.users), "{nodes} uses", "{nodes} use", english.List(o.users))
 }
 
 // drawVoterLists draws the lists of voters, if they are joint or the nodes disagree about them.

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/english"
 	"glassraft/wasm/given"
 	"glassraft/wasm/setup"
 	"glassraft/wasm/ui"
@@ -90,22 +91,14 @@ func (f form) drawWinners(card string, a *given.Answer) {
 	f.drawCondition(key)
 	for i, w := range a.Winners {
 		row := f.Add(key, key+"."+strconv.Itoa(i), "div", "class", "winners")
-		f.Text(row, row+".nodes", "strong", listNodes(w.Nodes))
+		f.Text(row, row+".nodes", "strong", say.Commas(english.Names(w.Nodes)))
 		f.Text(row, row+".with", "small", "with votes of") // Translators: between the candidates and their voters.
-		voters := f.Add(row, row+".voters", "span", "class", "voters", "role", "img", "aria-label", listNodes(w.Voters))
+		voters := f.Add(row, row+".voters", "span", "class", "voters", "role", "img", "aria-label", say.Commas(english.Names(w.Voters)))
 		for node := range f.state.Question.Logs {
 			id := core.NodeID(node + 1)
 			f.Text(voters, voters+"."+id.String(), "span", id.String(), "class", ui.When(slices.Contains(w.Voters, id), "in"))
 		}
 	}
-}
-
-func listNodes(ids []core.NodeID) string {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = id.String()
-	}
-	return say.Commas(names)
 }
 
 func (f form) drawSafe(card string, safe given.Log) {

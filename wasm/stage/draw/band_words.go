@@ -6,6 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/english"
 	"glassraft/wasm/ui"
 )
 
@@ -82,17 +83,9 @@ func breakLine(text say.Text, form captionForm) []say.Text {
 	return lines
 }
 
-func listNodes(ids []core.NodeID) say.Text {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = id.String()
-	}
-	return say.List(names)
-}
-
 // describeDeed says what a band's members did: in a few words, and as a sentence without its full stop.
 func describeDeed(b *view.Band) (title, deed say.Text) {
-	members, write := listNodes(b.Members), b.Entry.Words()
+	members, write := english.List(b.Members), b.Entry.Words()
 	switch {
 	case b.Kind == view.BandHandOver:
 		leader := b.Members[1-slices.Index(b.Members, b.Candidate)]

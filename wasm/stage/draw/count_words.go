@@ -6,6 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/english"
 	"glassraft/wasm/table"
 	"glassraft/wasm/ui"
 )
@@ -29,7 +30,7 @@ func wordsOfCount(b *band, f *view.Frame, form captionForm) (w bandWords) {
 	}
 	copy(w.lines[:], lines)
 	if len(b.Members) > 0 {
-		title = ui.Labelled(title, listNodes(b.Members))
+		title = ui.Labelled(title, english.List(b.Members))
 	}
 	w.sentence = ui.WithFullStop(ui.WithDetail(title, ui.Semicolons(details...)))
 	return w
@@ -53,7 +54,7 @@ func warningOf(b *band, f *view.Frame) say.Text {
 	}
 	switch {
 	case losers != nil:
-		return say.Fill("but overwritten at {nodes}", listNodes(losers))
+		return say.Fill("but overwritten at {nodes}", english.List(losers))
 	case b.IsMajority() && d.Outcome != view.Passed:
 		return "not committed"
 	}
