@@ -158,6 +158,7 @@ func (*Mode) Name() session.ModeName { return session.ModeChallenge }
 // Traits implements session.Mode.
 func (s *Mode) Traits() session.Traits {
 	return session.Traits{
+		Guided:          true,
 		PiecesHaveMoves: true,
 		NoSource:        s.Challenge.Quiz != nil, // It would give the answers away.
 		InSetup:         s.shown().at == 0,

@@ -214,4 +214,4 @@ func (s *Mode) latestPlayer() *player.Model {
 }
 
 // Traits implements session.Mode.
-func (*Mode) Traits() session.Traits { return session.Traits{EveryStop: true} }
+func (*Mode) Traits() session.Traits { return session.Traits{Guided: true, EveryStop: true} }

@@ -25,6 +25,8 @@ type Look struct {
 	IsAsking bool              // the lesson's text is a question
 	Page     map[string]string // attributes of the body, which add to the usual ones or replace them
 
+	SnapshotVoters bool // the lists of voters include those in the nodes' snapshots
+
 	Screen   DrawFunc                                    // draws the mode's own parts
 	Bar      DrawFunc                                    // draws the mode's own bar among the notices
 	Dialogs  map[dialog.Kind]DrawFunc                    // draw dialogs in place of the usual ones

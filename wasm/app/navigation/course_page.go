@@ -22,7 +22,7 @@ func (*coursePage) Name() session.ModeName { return session.ModeCourse }
 
 // Traits implements session.Mode.
 func (p *coursePage) Traits() session.Traits {
-	return session.Traits{CoversRun: true, NoSource: true}
+	return session.Traits{Guided: true, CoversRun: true, NoSource: true}
 }
 
 // Key leaves the keys of the run to the browser, which scrolls the page with some of them.

@@ -58,6 +58,7 @@ type Traits struct {
 	LongTimes       bool   // the events cover far more time than the timeline shows by default
 	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
 
+	Guided    bool // the mode leads the reader, so a swipe draws no wall, and presenting offers no other branch
 	CoversRun bool // the mode fills the page, and the run waits behind it
 	NoSource  bool // the tab Source is not available
 	NoPreview bool // the editor's preview must not take the place of the mode

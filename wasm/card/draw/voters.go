@@ -83,9 +83,6 @@ func voterLists(f *view.Frame) (list []voterList) {
 // snapshotLists returns the voters in each snapshot that disagrees with a list in use, or with the first one.
 // A node that restarts begins from these.
 func snapshotLists(m *app.Model, inUse []voterList) (list []voterList) {
-	if !m.Session.Mode().HasLesson() {
-		return nil
-	}
 	for _, n := range m.Session.History().Cluster().Nodes() {
 		snapshot, err := n.Disk().Snapshot()
 		isMember := slices.ContainsFunc(inUse, func(o voterList) bool { return slices.Contains(o.voters, n.ID()) })
@@ -130,7 +127,9 @@ func (o voterList) owners() say.Text {
 // drawVoterLists draws the lists of voters, if they are joint or the nodes disagree about them.
 func drawVoterLists(b *ui.Builder, m *app.Model) {
 	all := voterLists(m.Session.Frame)
-	all = append(all, snapshotLists(m, all)...)
+	if b.Look.SnapshotVoters {
+		all = append(all, snapshotLists(m, all)...)
+	}
 	if len(all) == 0 || len(all) == 1 && len(all[0].outgoing) == 0 {
 		return
 	}

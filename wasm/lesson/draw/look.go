@@ -65,6 +65,7 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Parts &^= ui.PartHeadline
 	look.Page = map[string]string{"data-lesson": "yes"}
 	look.Header.Way = action.ListLessons
+	look.SnapshotVoters = true
 	look.Panels.Tabs = lessonTabs
 	look.Panels.BesideText = true
 	look.Panels.WhyExplains = !p.LeftScript() || taskNote(l.Task) != ""

@@ -25,7 +25,7 @@ func (*Mode) Name() session.ModeName { return session.ModeIntro }
 
 // Traits implements session.Mode.
 func (*Mode) Traits() session.Traits {
-	return session.Traits{NoSource: true, NoPreview: true, Unsaved: true}
+	return session.Traits{Guided: true, NoSource: true, NoPreview: true, Unsaved: true}
 }
 
 // CardScope implements card.Scoper: the introduction has stops, but no cards.

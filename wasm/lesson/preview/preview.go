@@ -137,7 +137,7 @@ type mode struct {
 var errPreview = say.Error("this is a preview of the step that you are writing: press Load to play the lesson")
 
 func (*mode) Name() session.ModeName               { return session.ModePreview }
-func (*mode) Traits() session.Traits               { return session.Traits{NoSource: true} }
+func (*mode) Traits() session.Traits               { return session.Traits{Guided: true, NoSource: true} }
 func (*mode) Lock() error                          { return errPreview }
 func (*mode) Animate(float64) (bool, error)        { return true, errPreview }
 func (*mode) Key(string) (action.Invocation, bool) { return action.Invocation{}, false }

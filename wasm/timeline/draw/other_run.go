@@ -7,14 +7,13 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/session"
 	"glassraft/wasm/timeline"
 	"glassraft/wasm/ui"
 )
 
 // OtherRun draws the latest fork as two lines of text, with a button for the other branch. Presenting hides the strip and its forks.
 func OtherRun(b *ui.Builder, m *app.Model) {
-	if !m.Appearance.Presenting || m.Session.Mode().Name() != session.ModeFreePlay {
+	if !m.Appearance.Presenting || m.Session.Traits().Guided {
 		return
 	}
 	forks := m.Timeline.Forks()
