@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/settings"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 	"glassraft/web"
 )
 

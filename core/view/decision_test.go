@@ -108,7 +108,7 @@ func TestDecisionsAreTheLibrarys(t *testing.T) {
 	for _, kind := range []view.CheckKind{view.CheckVotes, view.CheckCopies, view.CheckConfirmed} {
 		require.Positive(t, seen[fmt.Sprint("joint ", kind)], "joint check %d", kind)
 	}
-	// A follower that is not behind needs no decision. The others are too rare for random runs, so wasm/card has scripts for them.
+	// A follower that is not behind needs no decision. The others are too rare for random runs, so wasm/picture/card has scripts for them.
 	unseen := []view.CheckKind{view.CheckBehind, view.CheckVoter, view.CheckNoSnapshot}
 	for kind := view.CheckLease; kind <= view.CheckNewRequest; kind++ {
 		if !slices.Contains(unseen, kind) {

@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )

@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	screen "glassraft/wasm/challenge"
 	"glassraft/wasm/course"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/share"
 )
 

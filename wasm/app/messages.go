@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/course"
-	"glassraft/wasm/stage"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/timeline"
 )
 
 // Msg is something that happened on the page. All implementations are in this file, and each needs a case in route.

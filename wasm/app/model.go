@@ -17,7 +17,6 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/app/source"
-	"glassraft/wasm/card"
 	"glassraft/wasm/challenge"
 	"glassraft/wasm/challenge/author"
 	"glassraft/wasm/challenge/grades"
@@ -27,12 +26,13 @@ import (
 	"glassraft/wasm/lesson/intro"
 	"glassraft/wasm/lesson/preview"
 	"glassraft/wasm/logview"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/picture/timeline"
 	"glassraft/wasm/setup"
 	"glassraft/wasm/share"
-	"glassraft/wasm/stage"
-	"glassraft/wasm/table"
-	"glassraft/wasm/timeline"
 )
 
 // Model is the state of the page. Its parts are values, so restoring an earlier copy rolls back all changes (see Atomically).

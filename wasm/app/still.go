@@ -6,7 +6,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 	"glassraft/web"
 )
 

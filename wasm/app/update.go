@@ -14,9 +14,9 @@ import (
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/challenge"
 	"glassraft/wasm/course"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/timeline"
 )
 
 // Update applies a message to the model, completely or not at all. It returns the error of a refused action, and the

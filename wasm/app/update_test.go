@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/editor"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 	"glassraft/web"
 )
 

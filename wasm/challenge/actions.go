@@ -3,7 +3,7 @@ package challenge
 import (
 	"glassraft/core/challenge"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Actions returns the actions of the challenge's screen. Mode.Key has their keys.

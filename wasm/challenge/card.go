@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
-	"glassraft/wasm/card"
+	"glassraft/wasm/picture/card"
 )
 
 // CardScope implements card.Scoper: the stops and the card are about the move that is shown. A quiz asks for what a card would tell.

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
 	"glassraft/wasm/lesson"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Model opens challenges, and makes the moves in the open one. The state of that one is in the session's Mode.

@@ -17,7 +17,7 @@ import (
 	"glassraft/wasm/app/navigation"
 	game "glassraft/wasm/challenge"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 )
 
 func solvedWithADetour(t *testing.T) *app.Model {

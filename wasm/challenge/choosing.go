@@ -7,7 +7,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // parsePiece returns the message or node with a name such as 1.17 or 2. An unknown name gives the zero value.

@@ -12,8 +12,8 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/table"
 )
 
 // Mode is the session's mode while a challenge is open. Only this package changes its fields, and it replaces slices instead of

@@ -8,7 +8,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Play makes a move for the player: the Text of one of the mode's Moves, or a challenge.Claim.

@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/english"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // OpenText opens a script if it is a challenge or a result, and reports whether it is one.

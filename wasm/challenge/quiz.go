@@ -9,7 +9,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Quiz is the state of the screen in a challenge in which the player is a node. An answer can't be undone, so the attempt is

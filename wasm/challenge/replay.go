@@ -5,7 +5,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Replay describes moves that the page shows after the player has solved a challenge.

@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/course"
 	"glassraft/wasm/english"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // PlayerField is the name of the text field for the player's name.

@@ -7,7 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/say"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Row is a row in the list of possible moves. It has the moves of a node or a message, or one move of the whole cluster.

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // rowsOf returns each row's letter and moves.

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/core/script"
 	"glassraft/core/view"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/table"
 )
 
 // TableScope implements table.Scoper.

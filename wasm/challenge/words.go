@@ -11,7 +11,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Summary is what a move did, in plain words.

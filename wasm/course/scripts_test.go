@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 func TestTheLibraryListsTheSitesScripts(t *testing.T) {

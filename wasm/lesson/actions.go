@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Actions returns the actions that open and play lessons and scripts.

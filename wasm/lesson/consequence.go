@@ -2,8 +2,8 @@ package lesson
 
 import (
 	"glassraft/core/history"
-	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/playback"
+	"glassraft/wasm/picture/card"
 )
 
 // This file lets a change that the teacher improvises in a presentation play on, like an option of a try.

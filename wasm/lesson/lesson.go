@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/lesson/playback"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Model opens scripts and lessons, and moves through the open one. Its state is in the session's Mode.

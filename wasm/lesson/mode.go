@@ -10,10 +10,10 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/playback"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/panels"
 )
 
 // Mode is the session's mode while a script or a lesson is open. Other modes can embed it.

@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/course"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // OpenScript opens a script in the player, before its first event.

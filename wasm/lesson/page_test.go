@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/web"
 )
 

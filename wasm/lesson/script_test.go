@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // election is a script with texts, settings and events in turn.

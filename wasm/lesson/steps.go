@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/stop"
 )
 

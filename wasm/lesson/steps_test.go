@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/lesson"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 const quiz = `glassraft 1

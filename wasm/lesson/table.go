@@ -2,8 +2,8 @@ package lesson
 
 import (
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/table"
 )
 
 // TableScope implements table.Scoper. The table has the parts that the lesson's run uses. They are the same in all its steps,

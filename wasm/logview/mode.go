@@ -3,9 +3,9 @@ package logview
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/table"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/picture/timeline"
 )
 
 // Mode is the session's mode while logs are open. It saves the state of the run's view, which the logs cover, so that closing

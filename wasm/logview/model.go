@@ -14,8 +14,8 @@ import (
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/timeline"
 )
 
 // Model shows logs on the page. It keeps the last ones after they are closed, so that the user can go back to them.

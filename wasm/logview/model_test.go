@@ -18,8 +18,8 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/logview"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/timeline"
 )
 
 // withLogs returns a page that shows the log of one member over a run with a selected node.

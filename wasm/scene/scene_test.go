@@ -17,10 +17,10 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/share"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )

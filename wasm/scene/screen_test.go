@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/editor"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
 )
 

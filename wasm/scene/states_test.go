@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/ui"
 )

@@ -17,9 +17,9 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/stage"
 )
 
 func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {

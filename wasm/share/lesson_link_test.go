@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/share"
 	"glassraft/web"
 )

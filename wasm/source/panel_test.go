@@ -12,7 +12,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/wasm/mirror"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/panel"

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/table"
 )
 
 // Clashes holds what the picture marks as broken, by node. It is comparable.

@@ -7,8 +7,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/table"
 )
 
 // DrawFunc draws a part of the page.

@@ -5,7 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 )
 
 // This file has the pieces that look the same wherever the picture shows them. pieces.css has their styles.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strconv"
 
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 )
 
 // Coord formats a coordinate with one decimal, which is finer than any screen.

@@ -8,7 +8,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/english"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 )
 
 // The functions that join texts leave out the empty ones, together with their punctuation.

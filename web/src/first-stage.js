@@ -11,7 +11,7 @@ const scaleMin = 0.8;
 const scaleMax = 1.6;
 
 /**
- * Returns where the program will put the table. This is the rule of arrange in wasm/stage and measure in wasm/table.
+ * Returns where the program will put the table. This is the rule of arrange in wasm/picture/stage and measure in wasm/picture/table.
  * @param {Patches["rooms"]} rooms
  * @param {number} width
  * @param {number} height

@@ -40,7 +40,7 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 		{"an arrow upwards", pkg("fsm", "glassraft/core"), []string{"fsm: imports glassraft/core: not among"}},
 		{"an arrow sideways", pkg("core/schedule", "glassraft/core/history"), []string{"core/schedule: imports glassraft/core/history"}},
 		{"a skipped room", pkg("wasm/scene", "glassraft/core/schedule"), []string{"wasm/scene: imports glassraft/core/schedule:"}},
-		{"shared drawing that knows a mode", pkg("wasm/stage/draw", "glassraft/wasm/challenge"), []string{"imports glassraft/wasm/challenge:"}},
+		{"shared drawing that knows a mode", pkg("wasm/picture/stage/draw", "glassraft/wasm/challenge"), []string{"imports glassraft/wasm/challenge:"}},
 		{"state that draws", pkg("wasm/challenge", "glassraft/wasm/shape"), []string{"imports glassraft/wasm/shape:"}},
 		{"a strange module", pkg("fsm", "go.etcd.io/raft/v3"), []string{"may import of other modules: nothing"}},
 		{"a module with a like name", pkg("core", "go.etcd.io/raft/v30"), []string{"imports go.etcd.io/raft/v30"}},

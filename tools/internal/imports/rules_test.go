@@ -45,7 +45,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
-	"wasm/stage/...", "wasm/table/...", "wasm/requests/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card/...", "wasm/share/...",
+	"wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/requests/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card/...", "wasm/share/...",
 	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...", "wasm/setup/...",
 }
 
@@ -55,7 +55,7 @@ var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/en
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
 	"core", "core/check", "core/view", "core/history", "core/story",
-	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/stage/...", "wasm/table/...", "wasm/timeline/...", "wasm/panels/...", "wasm/card",
+	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card",
 	"wasm/subject",
 }
 
@@ -192,12 +192,12 @@ var pageRules = []rule{
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
 
 	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/lesson/mention")},
-	{packages: "wasm/stage/draw", inside: forSharedDrawing},
-	{packages: "wasm/requests/draw", inside: with(forSharedDrawing, "wasm/requests")},
-	{packages: "wasm/table/draw", inside: forSharedDrawing},
-	{packages: "wasm/timeline/draw", inside: forSharedDrawing},
-	{packages: "wasm/panels/draw", inside: forSharedDrawing},
-	{packages: "wasm/card/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/stage/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/requests/draw", inside: with(forSharedDrawing, "wasm/picture/requests")},
+	{packages: "wasm/picture/table/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/timeline/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/panels/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/card/draw", inside: forSharedDrawing},
 	{packages: "wasm/share/draw", inside: with(forSharedDrawing, "wasm/share")},
 	{packages: "wasm/setup/draw", inside: with(forSharedDrawing, "wasm/setup", "wasm/given")},
 	{packages: "wasm/course/draw", inside: forModeDrawing},
@@ -207,12 +207,12 @@ var pageRules = []rule{
 	{packages: "wasm/scene", inside: with(forSharedDrawing, features...)},
 
 	{packages: "wasm/app/...", inside: forState},
-	{packages: "wasm/stage", inside: forState},
-	{packages: "wasm/table", inside: forState, outside: []string{raftpb}},
-	{packages: "wasm/requests", inside: forState},
-	{packages: "wasm/timeline", inside: forState},
-	{packages: "wasm/panels", inside: forState},
-	{packages: "wasm/card", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/picture/stage", inside: forState},
+	{packages: "wasm/picture/table", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/picture/requests", inside: forState},
+	{packages: "wasm/picture/timeline", inside: forState},
+	{packages: "wasm/picture/panels", inside: forState},
+	{packages: "wasm/picture/card", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/share", inside: forState},
 	{packages: "wasm/setup", inside: with(forState, "wasm/given")},
 	{packages: "wasm/course", inside: forState},

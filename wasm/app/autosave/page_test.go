@@ -19,7 +19,7 @@ import (
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 func TestRunIsThereAgainAfterAReload(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
 )
 
 // Model provides the actions that change the cluster, and holds the client request that the user types below the stage.

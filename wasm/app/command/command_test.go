@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/internal/apptest"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
 )
 
 func commands(t *testing.T) (*apptest.Page, *command.Model) {

@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
 )
 
 // campaigns returns when each follower starts its next election. It runs until count of

@@ -12,7 +12,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 )
 
 func (m *Model) networkActions() []action.Action {

@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/course"
 	"glassraft/wasm/lesson"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Model opens runs.

@@ -24,9 +24,9 @@ import (
 	"glassraft/wasm/lesson"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/timeline"
 	"glassraft/web"
 )
 

@@ -5,7 +5,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/course"
 	"glassraft/wasm/mirror"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // WayActions returns the actions that lead to the course page, to challenges and to free play, and those of the course page.

@@ -15,7 +15,7 @@ import (
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/timeline"
 )
 
 // Model is the search on the page.

@@ -17,7 +17,7 @@ import (
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/internal/apptest"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/timeline"
 )
 
 func searching(t *testing.T) (*apptest.Page, *timeline.Model, *search.Model) {

@@ -15,7 +15,7 @@ import (
 	"glassraft/wasm/given"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/requests"
+	"glassraft/wasm/picture/requests"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/challenge"
 	"glassraft/wasm/mirror"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // The argument of action.ShowSourceAt is one of these commands of wasm/source/panel, and then the command's own argument.

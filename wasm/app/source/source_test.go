@@ -18,7 +18,7 @@ import (
 	game "glassraft/wasm/challenge"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mirror"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // toldToSource returns the commands for the tab Source since the last call.

@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )

@@ -6,9 +6,9 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	game "glassraft/wasm/challenge"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
-	stagedraw "glassraft/wasm/stage/draw"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	stagedraw "glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/ui"
 )
 

@@ -12,9 +12,9 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/challenge"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
-	stagedraw "glassraft/wasm/stage/draw"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	stagedraw "glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/ui"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"glassraft/wasm/app"
-	stagedraw "glassraft/wasm/stage/draw"
+	stagedraw "glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/ui"
 )
 

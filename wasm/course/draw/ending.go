@@ -8,11 +8,11 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
 	"glassraft/wasm/course"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/stage"
+	stagedraw "glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/stage"
-	stagedraw "glassraft/wasm/stage/draw"
 	"glassraft/wasm/ui"
 )
 

@@ -15,7 +15,7 @@ import (
 	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Page is a session with three nodes in a started browser window, without animation.

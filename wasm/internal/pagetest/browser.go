@@ -16,7 +16,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Browser is a fake browser with one storage and several tabs.

@@ -10,8 +10,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
 )
 
 // VisibleState is all that the user can see of a page, for tests in which nothing may change.

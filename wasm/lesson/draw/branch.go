@@ -3,7 +3,7 @@ package draw
 import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/lesson/player"
-	panelsdraw "glassraft/wasm/panels/draw"
+	panelsdraw "glassraft/wasm/picture/panels/draw"
 	"glassraft/wasm/ui"
 )
 

@@ -9,9 +9,9 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/table"
 	"glassraft/wasm/ui"
 )
 

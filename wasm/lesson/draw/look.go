@@ -7,10 +7,10 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/mention"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/ui"
 )
 

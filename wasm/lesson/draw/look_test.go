@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	lessondraw "glassraft/wasm/lesson/draw"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/table"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )

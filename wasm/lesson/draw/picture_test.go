@@ -15,8 +15,8 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	lessondraw "glassraft/wasm/lesson/draw"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )

@@ -3,7 +3,7 @@ package draw
 import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
-	"glassraft/wasm/card"
+	"glassraft/wasm/picture/card"
 	"glassraft/wasm/ui"
 )
 

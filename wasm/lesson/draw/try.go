@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/lesson"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/stage"
-	stagedraw "glassraft/wasm/stage/draw"
+	"glassraft/wasm/picture/stage"
+	stagedraw "glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/ui"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/lesson/editor"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // typed returns a buffer in which the user has typed a text. The caret is at the ^.

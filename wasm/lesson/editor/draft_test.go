@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // draftOf returns the draft in the storage after the model's requests. was is the draft before them.

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/lesson/editor"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 func TestErrorsAndCompletionsFollowTheText(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/lesson"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
-	"glassraft/wasm/timeline"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/timeline"
 	"glassraft/web"
 )
 

@@ -7,9 +7,9 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/card"
 	"glassraft/wasm/lesson"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/table"
 )
 
 // Mode is the session's mode during the introduction.

@@ -13,8 +13,8 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/lesson/intro"
-	"glassraft/wasm/panels"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
 )
 
 // firstVisit returns the page of a visitor who has never been here.

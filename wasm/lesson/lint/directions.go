@@ -6,8 +6,8 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/core/view"
-	"glassraft/wasm/card"
 	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/picture/card"
 	"glassraft/wasm/subject"
 )
 

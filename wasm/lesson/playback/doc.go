@@ -3,7 +3,7 @@
 // and entries, and less to quiet stretches. It rests for up to a second at the events that RestAt names.
 //
 // A Model knows what to show at each moment: the event, the virtual time, and how far messages
-// have travelled. It does not move the history (package lesson does), draw (wasm/stage/draw does) or explain
+// have travelled. It does not move the history (package lesson does), draw (wasm/picture/stage/draw does) or explain
 // anything (the lesson does).
 //
 // Read playback.go (what is shown when), then plan.go (how long each event takes).

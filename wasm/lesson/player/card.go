@@ -3,7 +3,7 @@ package player
 import (
 	"glassraft/core/history"
 	"glassraft/core/script"
-	"glassraft/wasm/card"
+	"glassraft/wasm/picture/card"
 )
 
 // CardScope says what the stops and the card of the current step are about. A step without events keeps those of the one before.

@@ -12,7 +12,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/table"
 )
 
 // Model plays a script. The zero value has no script.

@@ -10,7 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/core/view"
-	"glassraft/wasm/table"
+	"glassraft/wasm/picture/table"
 )
 
 // surveyLimits bound the work of running a lesson ahead, which delays its first picture. The table has slivers if the rest of

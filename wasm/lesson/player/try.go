@@ -6,7 +6,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/wasm/card"
+	"glassraft/wasm/picture/card"
 	"glassraft/wasm/subject"
 )
 

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/lesson"
 	"glassraft/wasm/lesson/editor"
 	"glassraft/wasm/lesson/player"
-	"glassraft/wasm/panels"
+	"glassraft/wasm/picture/panels"
 )
 
 // Model keeps the session's mode in line with the editor.

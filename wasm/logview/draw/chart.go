@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/english"
-	"glassraft/wasm/stage"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/ui"
 )
 

@@ -14,9 +14,9 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 

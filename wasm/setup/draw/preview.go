@@ -7,8 +7,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/given"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/setup"
-	"glassraft/wasm/stage"
 	"glassraft/wasm/ui"
 )
 

@@ -2,8 +2,8 @@ package first
 
 import (
 	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/stage"
 )
 
 // Home returns the first screen of the home page. A narrow picture has no table.

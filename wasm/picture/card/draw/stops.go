@@ -1,0 +1,88 @@
+package draw
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// These sizes are in em, and stops.css has them, too.
+const (
+	stopWidth   = 3.6 // of a stop without its label
+	causeIndent = 0.5
+	roomStep    = 5 // between two values of data-room
+	roomMax     = 100
+)
+
+// Stops draws the stops of the step or the move.
+func Stops(b *ui.Builder, m *app.Model) {
+	stops, current := m.Cards.Stops()
+	if len(stops) == 0 {
+		return
+	}
+	var cause say.Text
+	isSaidInLargeType := m.Appearance.Presenting && m.Session.Mode().PlayingBack()
+	if current >= 0 && !isSaidInLargeType && !b.Look.IsAsking { // Beside a question, the cause might give the answer away.
+		cause = stops[current].Cause
+	}
+	b.AddGroup("stops.list", [5]any{&stops[0], len(stops), current, cause, b.Look.Branch}, func() {
+		list := b.Add(ui.RootStops, "stops.list", "ol", "data-branch", b.Look.Branch)
+		rooms, causeRoom := labelRooms(stops, current, cause, b.Look.Branch != "")
+		for i, stop := range stops {
+			index := strconv.Itoa(i)
+			item := b.Add(list, "stops."+index, "li", "data-room", ui.When(i != current, strconv.Itoa(rooms[i])))
+			name := ui.Dotted(stop.Label, ui.Either(i == current, cause, stop.Cause))
+			button := b.Add(item, item+".button", "button", "type", "button", "class", "stop "+ui.TermClass(stop.Term),
+				"aria-label", name, "title", name, "aria-current", ui.When(i == current, "step"),
+				"data-act", string(action.GoToStop), "data-arg", index, "data-testid", "stop")
+			words := b.Add(button, button+".words", "span")
+			b.Text(words, button+".label", "span", ui.Spaced(stop.Label))
+			if i == current && cause != "" {
+				line := b.Add(words, button+".cause", "small", "data-room", strconv.Itoa(causeRoom))
+				b.Text(line, line+".text", "span", cause)
+			}
+		}
+	})
+}
+
+// labelRooms returns, for each stop, the width in em that the strip needs to show its label, and the width that it needs for the
+// current stop's cause. The current stop comes first, then the one with the step's card, then faults and repairs, and then the
+// others. Among equals, the newest comes first.
+func labelRooms(stops []card.Stop, current int, cause say.Text, hasLetter bool) (rooms []int, causeRoom int) {
+	rooms = make([]int, len(stops))
+	width := float64(len(stops)) * stopWidth
+	if hasLetter {
+		width += stopWidth
+	}
+	if current >= 0 {
+		width += stage.TextWidth(say.Shown(stops[current].Label), 1)
+		rooms[current] = roomFor(width)
+		causeRoom = roomFor(max(width, stage.TextWidth(say.Shown(cause), stage.RegularWidth)+causeIndent))
+	}
+	add := func(i int) {
+		if i >= 0 && rooms[i] == 0 {
+			width += stage.TextWidth(say.Shown(stops[i].Label), stage.RegularWidth)
+			rooms[i] = roomFor(width)
+		}
+	}
+	add(slices.IndexFunc(stops, func(s card.Stop) bool { return s.IsChosen }))
+	for i, stop := range slices.Backward(stops) {
+		if stop.IsAction() {
+			add(i)
+		}
+	}
+	for i := range slices.Backward(stops) {
+		add(i)
+	}
+	return rooms, causeRoom
+}
+
+// roomFor returns the least value of data-room that has room for a width.
+func roomFor(width float64) int { return min(int(math.Ceil(width/roomStep))*roomStep, roomMax) }

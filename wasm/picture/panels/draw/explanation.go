@@ -1,0 +1,215 @@
+package draw
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/check"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/source"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/subject"
+	"glassraft/wasm/ui"
+)
+
+// Headline tells the latest stop, or else the current event, at the top of the column of words. In a lesson, the lesson's text
+// takes that place, and the explanation is in a panel.
+func Headline(b *ui.Builder, m *app.Model) {
+	title := b.Look.Panels.RunTitle
+	stamp := m.Stamp(false)
+	if s := m.Cards.Subject(); s != nil { // Many events pass while a stop is told.
+		stamp = [4]any{s, m.Session.Playing, m.Appearance.Presenting, len(m.Session.Checks().Violations())}
+	}
+	b.AddGroup("headline.text", [3]any{stamp, m.Navigation.OffersIntro(), title}, func() {
+		b.Add(ui.RootHeadline, "headline.text", "div", "class", "words")
+		head := b.Add("headline.text", "headline.head", "div", "class", "head")
+		if title != "" {
+			b.Text(head, "headline.run", "strong", title, "class", "run", "data-testid", "run")
+		}
+		told := toldSubject(b, m)
+		b.Text(head, "headline.event", "strong", told.Topic)
+		if told.TellsViolation(check.LeaderCompleteness) { // The event's own source is about elections.
+			b.Text(head, "headline.source", "span", "Raft paper §5.4")
+		} else if told.Source != "" {
+			b.Text(head, "headline.source", "span", told.Source)
+		}
+		if m.Appearance.Presenting {
+			b.ActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
+		}
+		drawSubject(b, m, told)
+		if m.Navigation.OffersIntro() {
+			buttons := b.Add("headline.text", "headline.moves", "div", "class", "moves")
+			a, _ := m.Dispatcher.ByID(action.StartIntro)
+			b.Text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
+		}
+	})
+}
+
+// toldSubject returns the subject of the latest stop. If the column tells a single event, it returns one without a headline.
+func toldSubject(b *ui.Builder, m *app.Model) *subject.Subject {
+	if s := m.Cards.Subject(); s != nil {
+		return s
+	}
+	e := m.Session.Explanation
+	topic := say.Fill("Event {event}", m.Session.ExplainedEvent)
+	if b.Look.Panels.Moment != nil {
+		topic = b.Look.Panels.Moment()
+	}
+	return &subject.Subject{Topic: topic, Source: e.Source, Sentence: e.Sentence, Explanation: e}
+}
+
+// longLetters is the number of letters above which the words get smaller type.
+const longLetters = 150
+
+// drawSubject draws the headline, the sentence and the violations, in one live region.
+func drawSubject(b *ui.Builder, m *app.Model, s *subject.Subject) {
+	violations := untoldViolations(m, s)
+	letters := ui.ShownLength(s.Sentence)
+	for _, v := range violations {
+		letters += ui.ShownLength(v.Reason)
+	}
+	body := b.Add("headline.text", "headline.said", "div",
+		"class", "said"+ui.When(letters > longLetters, " long"),
+		"aria-live", ui.When(!m.Session.Playing, "polite"),
+		"aria-atomic", "true")
+	isStop := s.Headline != ""
+	if isStop {
+		b.Text(body, "headline.stop", "p", s.Headline,
+			"class", "subject"+ui.When(s.Broken, " error"),
+			"data-names", ui.NamesIn(m, s.Headline),
+			"data-testid", "stop-headline")
+	}
+	drawSentence(b, m, body, s.Sentence, isStop || !m.Session.Playing)
+	drawViolations(b, body, violations)
+}
+
+// untoldViolations returns the violations that are news at a stop or an event, except the one that its subject tells.
+func untoldViolations(m *app.Model, s *subject.Subject) []check.Violation {
+	since := 0
+	if s.Stop == nil {
+		since = m.Session.ExplainedEvent - 1
+	} else if s.Stop.Previous != nil {
+		since = m.Session.History().Depth(s.Stop.Previous.Event)
+	}
+	isTold := func(v check.Violation) bool { return v.Event <= since || s.TellsViolation(v.Property) }
+	return slices.DeleteFunc(m.Session.Checks().FirstViolations(), isTold)
+}
+
+// Explanation draws the sentence about the current event, and the violations.
+func Explanation(b *ui.Builder, m *app.Model, parent string) {
+	drawViolations(b, parent, m.Session.Checks().FirstViolations())
+	marksNames := parent != "why.text" && !m.Session.Playing // Next to the Why panel, the picture marks what the lesson's text names.
+	drawSentence(b, m, parent, m.Session.Explanation.Sentence, marksNames, "aria-live", ui.When(!m.Session.Playing, "polite"))
+}
+
+func drawViolations(b *ui.Builder, parent string, violations []check.Violation) {
+	for i, v := range violations {
+		b.Text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", say.Fill("{property} is violated: {reason}", v.Property, v.Reason), "class", "error", "data-testid", "violation")
+	}
+}
+
+func drawSentence(b *ui.Builder, m *app.Model, parent string, sentence say.Text, marksNames bool, pairs ...string) {
+	if marksNames {
+		pairs = append(pairs, "data-names", ui.NamesIn(m, sentence))
+	}
+	pairs = append(pairs, "class", "sentence", "translate", ui.When(b.Look.Panels.Untranslated, "no"), "data-testid", "why")
+	b.Text(parent, parent+".sentence", "p", sentence, pairs...)
+}
+
+// WhyPanel draws the details of the current event, or of the one that decided the stop: the changes, raft's log lines and the
+// way to the Ready.
+func WhyPanel(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabWhy {
+		return
+	}
+	e := toldSubject(b, m).Explanation
+	b.AddGroup("why.text", [2]any{m.Stamp(false), b.Look.Panels.WhyExplains}, func() {
+		b.Add(ui.RootWhy, "why.text", "div")
+		if s := m.Cards.Subject(); s != nil {
+			drawWhyOfStop(b, s)
+		} else {
+			drawWhyOfEvent(b, m)
+		}
+		if len(e.Changes) > 0 {
+			drawChanges(b, m, e.Changes)
+		} else {
+			b.Text("why.text", "why.same", "p", "No node changed.", "class", "hint")
+		}
+	})
+	lines := e.Raft
+	if e.Raw != "" {
+		lines = append([]string{e.Raw}, lines...)
+	}
+	if len(lines) > 0 {
+		drawCollapsible(b, "why.raw", b.Look.Panels.RawTitle, strings.Join(lines, "\n"), "raft-lines")
+	}
+	if e.Ready != "" {
+		b.AddGroup("why.ready", true, func() {
+			b.Text(ui.RootWhy, "why.ready", "button", "See the Ready as a picture", "type", "button", "class", "to-ready",
+				"data-act", string(action.ShowSourceAt), "data-arg", source.AtReady, "data-testid", "why-ready")
+		})
+	}
+}
+
+// drawWhyOfStop draws a stop's other changes, and the sentence of the event that decided.
+func drawWhyOfStop(b *ui.Builder, s *subject.Subject) {
+	b.Text("why.text", "why.covered", "p", s.Headline, "class", "covered")
+	if len(s.Others) > 0 {
+		b.Text("why.text", "why.others.title", "h3", "Meanwhile")
+		list := b.Add("why.text", "why.others", "ul", "class", "others")
+		for i, text := range s.Others {
+			b.Text(list, fmt.Sprintf("why.other.%d", i), "li", text, "data-testid", "why-other")
+		}
+	}
+	b.Text("why.text", "why.decider.title", "h3", "The event that decided")
+	b.Text("why.text", "why.decider", "p", s.Explanation.Sentence, "data-testid", "why-decider")
+}
+
+// drawWhyOfEvent draws the current event's items of the story, and its sentence.
+func drawWhyOfEvent(b *ui.Builder, m *app.Model) {
+	s, event := m.Session.Story(), m.Session.Frame.Event
+	StoryTail(b, m, "why.text", s.CountUpTo(event)-s.CountUpTo(min(m.Session.ExplainedEvent, event)-1))
+	if b.Look.Panels.WhyExplains {
+		Explanation(b, m, "why.text")
+		place := ui.Dotted(say.Fill("event {event}", m.Session.ExplainedEvent), m.Session.Explanation.Source)
+		b.Text("why.text", "why.source", "p", place, "class", "source")
+	} else { // On a phone, the panel covers the headline.
+		b.Text("why.text", "why.covered", "p", m.Session.Explanation.Sentence, "class", "covered", "translate", ui.When(b.Look.Panels.Untranslated, "no"))
+	}
+}
+
+// drawCollapsible draws a text that the user can expand. It is a group of its own, so that it stays expanded when the
+// panel is redrawn.
+func drawCollapsible(b *ui.Builder, key string, summary say.Text, text, testID string) {
+	b.AddGroup(key, text, func() {
+		b.Add(ui.RootWhy, key, "details", "class", "raw")
+		b.Text(key, key+".summary", "summary", summary)
+		b.Text(key, key+".lines", "pre", text, "data-testid", testID)
+	})
+}
+
+// drawChanges lists the values that an event changed, before and after.
+func drawChanges(b *ui.Builder, m *app.Model, changes []view.Change) {
+	const shownMax = 12
+	dl := b.Add("why.text", "why.changes", "dl", "class", "changes")
+	for i, c := range changes[:min(len(changes), shownMax)] {
+		key := fmt.Sprintf("why.change.%d", i)
+		what := c.What
+		if c.Node != 0 {
+			// Translators: names something of a node that has changed, as in "S1 term".
+			what = say.Fill("{node} {field}", ui.NodeName(m, c.Node), c.What)
+		}
+		b.Text(dl, key, "dt", what)
+		dd := b.Add(dl, key+".values", "dd")
+		b.Text(dd, key+".was", "span", c.Before, "class", "was", "translate", ui.When(c.VerbatimBefore, "no"))
+		b.Text(dd, key+".arrow", "span", " → ", "class", "arrow")
+		b.Text(dd, key+".now", "span", c.After, "class", "now", "translate", ui.When(c.VerbatimAfter, "no"))
+	}
+	if more := len(changes) - shownMax; more > 0 {
+		b.Text("why.text", "why.more", "p", say.Count(more, "and {n} more changes", "and {n} more changes"), "class", "source")
+	}
+}

@@ -1,0 +1,442 @@
+package draw
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/picture/panels"
+	logtable "glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+// Inspector shows the details of the selected message, node, log index or client.
+func Inspector(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabInspector {
+		return
+	}
+	b.AddGroup("inspect", m.Stamp(true), func() {
+		b.Add(ui.RootInspector, "inspect", "div", "data-testid", "inspector")
+		n, isNode := m.Panels.SelectedNode()
+		v, isMessage := m.Panels.SelectedMessage()
+		c, isClient := m.Session.Frame.Client(m.Panels.Selection.Client)
+		switch {
+		case isMessage:
+			drawMessageDetails(b, m, v)
+		case isNode:
+			drawNodeDetails(b, m, n)
+			drawLinkDetails(b, m, n)
+		case m.Panels.Selection.Index != 0:
+			drawEntryDetails(b, m)
+		case m.Panels.Selection.Requests:
+			drawRequests(b, m)
+			drawClientList(b, m)
+		case isClient:
+			drawClientDetails(b, m, c)
+		default:
+			b.Text("inspect", "inspect.hint", "p", "Click a node, a message or a log entry to see its details. Keys 1 to 9 select a node, m selects the message that arrives next.", "class", "hint")
+			drawClientList(b, m)
+			drawRequests(b, m)
+		}
+	})
+}
+
+// drawFacts draws a definition list from pairs of names and values. It skips empty values.
+func drawFacts(b *ui.Builder, key string, pairs ...say.Text) {
+	list := b.Add("inspect", key, "dl", "class", "facts")
+	for i := 0; i+1 < len(pairs); i += 2 {
+		if pairs[i+1] == "" {
+			continue
+		}
+		b.Text(list, key+"."+pairs[i], "dt", pairs[i])
+		b.Text(list, key+"."+pairs[i]+".value", "dd", pairs[i+1])
+	}
+}
+
+func drawInspectorHeading(b *ui.Builder, key string, text say.Text) {
+	b.Text("inspect", "inspect."+key, "h3", text)
+}
+
+func drawMessageDetails(b *ui.Builder, m *app.Model, v *view.Message) {
+	b.Text("inspect", "inspect.title", "h3", say.Fill("{type} from {sender} to {receiver}", v.Type, ui.NodeName(m, v.From), ui.NodeName(m, v.To)), "data-testid", "inspector-title")
+	index := ""
+	if v.Index > 0 {
+		index = fmt.Sprint(v.Index)
+	}
+	drawFacts(b, "message",
+		"says", v.Description(),
+		"name", v.Name,
+		"term", ui.When(v.Term > 0, fmt.Sprint(v.Term)),
+		"index", index,
+		"entries", ui.When(v.Entries > 0, fmt.Sprint(v.Entries)),
+		"sent", ui.TimeText(v.Sent),
+		"arrives", ui.Either(v.Held, "held: not by itself", ui.TimeText(v.Due)),
+		"rejects", ui.When(v.Reject, "yes"),
+		"stays on its node", ui.When(v.Local, "yes: a thread's response"))
+	if v.Raw != "" {
+		drawInspectorHeading(b, "raw", "As raft prints it")
+		b.Text("inspect", "inspect.raw.text", "pre", v.Raw)
+	}
+}
+
+// dueText describes when a disk or a state machine will finish an operation.
+func dueText(due core.Time) say.Text {
+	if due == core.Never {
+		return "waits for the disk, which hangs"
+	}
+	return say.Fill("done at {time}", ui.TimeText(due))
+}
+
+func drawNodeDetails(b *ui.Builder, m *app.Model, n *view.Node) {
+	if own := b.Look.Panels.NodeDetails; own != nil {
+		own(b, m, n)
+		return
+	}
+	title := say.Fill("{node}: {role} in term {term}", n.Name, n.Role, n.Term)
+	if !n.Up {
+		title = ui.Labelled(say.Fill("{node} is down", n.Name), n.DownReason)
+	}
+	b.Text("inspect", "inspect.title", "h3", title, "data-testid", "inspector-title")
+	if n.DownStack != "" {
+		b.Text("inspect", "inspect.stack", "pre", n.DownStack)
+	}
+	drawFacts(b, "node",
+		"vote", n.Vote.String(),
+		"leader", n.Leader.String(),
+		"commit, applied", fmt.Sprintf("%d, %d", n.Commit, n.Applied),
+		"log", logText(n),
+		"configuration", n.Membership.Text(),
+		"counts as", ui.StandingOf(n, m.Session.Frame),
+		"on disk", say.Fill("term {term}, vote {vote}, commit {commit}", n.Saved.Term, n.Saved.Vote, n.Saved.Commit),
+		"clock", ui.When(n.ClockSpeed != 0, n.ClockSpeed.String()),
+		"disk", ui.Commas(ui.When(n.DiskSpeed != 0 || n.DiskHangs, n.DiskText()), ui.When(n.Stuck, "and the node waits for it")),
+		"frozen", ui.When(n.Paused, "yes"),
+		"its driver", ui.When(len(n.Breaks) > 0, say.Fill("breaks the contract on purpose: {breaks}", say.Commas(n.Breaks))),
+		"rules off", rulesOffText(n),
+		"snapshot", snapshotText(n))
+	drawDiskCopies(b, m, n)
+	if len(n.Progress) > 0 {
+		drawInspectorHeading(b, "progress", "What it knows about the others")
+		drawProgressTable(b, n)
+	}
+	if len(n.Pending) > 0 {
+		drawInspectorHeading(b, "pending", "What its disk and state machine still have to do")
+		list := b.Add("inspect", "pending", "ul")
+		for _, op := range n.Pending {
+			b.Text(list, "pending."+op.Name, "li", ui.Dotted(op.Description(), dueText(op.Due)))
+		}
+	}
+	drawInspectorHeading(b, "machine", "Its state machine")
+	drawStateMachine(b, m, n)
+	drawClientSessions(b, n)
+	if len(n.Waiting) > 0 || n.Asked != nil {
+		drawInspectorHeading(b, "requests", "Its requests")
+		list := b.Add("inspect", "requests", "ul")
+		for _, r := range n.Waiting {
+			b.Text(list, "request."+r.ID, "li", ui.Dotted(ui.Labelled(r.ID, requestWords(r.Kind, r.Text)), "waiting"))
+		}
+		if a := n.Asked; a != nil && !isRequestWaiting(n, a.ID) {
+			outcome := ui.Labelled(a.Outcome, a.Reason)
+			if a.Answer != "" {
+				outcome = say.Fill("{name}: {value}", a.Outcome, say.Verbatim(a.Answer+a.Reason))
+			}
+			b.Text(list, "request."+string(a.ID), "li", ui.Dotted(ui.Labelled(a.ID, requestWords(a.Kind, a.Text)), outcome))
+		}
+	}
+}
+
+// requestWords describes a request of a node.
+func requestWords(kind, text string) string {
+	if kind == view.KindConfiguration {
+		return view.ChangeWords(text)
+	}
+	return ui.RequestText(text, kind == view.KindRead)
+}
+
+// drawDiskCopies lists the copies of the node's disk.
+func drawDiskCopies(b *ui.Builder, m *app.Model, n *view.Node) {
+	list := ""
+	for _, d := range m.Session.Frame.DiskCopies {
+		if d.Node != n.ID {
+			continue
+		}
+		if list == "" {
+			drawInspectorHeading(b, "copies", "Copies of its disk")
+			list = b.Add("inspect", "copies", "ul")
+		}
+		b.Text(list, fmt.Sprintf("copy.%d", d.Number), "li", command.DescribeDiskCopy(d))
+	}
+}
+
+func isRequestWaiting(n *view.Node, id string) bool {
+	for _, r := range n.Waiting {
+		if r.ID == id {
+			return true
+		}
+	}
+	return false
+}
+
+// drawStateMachine lists the keys and values of a node's state machine, and marks those that the current event changed.
+func drawStateMachine(b *ui.Builder, m *app.Model, n *view.Node) {
+	if !n.Up || len(n.Values) == 0 {
+		b.Text("inspect", "machine.none", "p", logtable.EmptyMachineText(n), "class", "hint")
+		return
+	}
+	was := map[string]string{}
+	if before, ok := m.Session.Before.Node(n.ID); ok {
+		for _, p := range before.Values {
+			was[p.Key] = p.Value
+		}
+	}
+	list := b.Add("inspect", "machine", "dl", "class", "facts")
+	for i, p := range n.Values {
+		key := fmt.Sprintf("machine.%d", i) // Use the index, because p.Key could collide with the key of another element.
+		b.Text(list, key, "dt", p.Key, "translate", "no")
+		before, had := was[p.Key]
+		switch {
+		case m.Session.Before == m.Session.Frame || had && before == p.Value:
+			b.Text(list, key+".value", "dd", p.Value, "translate", "no")
+		default:
+			dd := b.Add(list, key+".value", "dd")
+			b.Text(dd, key+".was", "span", before, "class", "was", "translate", "no")
+			b.Text(dd, key+".arrow", "span", " → ", "class", "arrow")
+			b.Text(dd, key+".now", "span", p.Value, "class", "now", "translate", "no")
+		}
+	}
+}
+
+// drawClientSessions lists the client sessions with which the state machine detects duplicate requests.
+func drawClientSessions(b *ui.Builder, n *view.Node) {
+	const shownMax = 12
+	if len(n.Sessions) == 0 {
+		return
+	}
+	drawInspectorHeading(b, "sessions", "Clients that it remembers")
+	list := b.Add("inspect", "sessions", "dl", "class", "facts")
+	for i, s := range n.Sessions[:min(len(n.Sessions), shownMax)] {
+		key := fmt.Sprintf("session.%d", i)
+		b.Text(list, key, "dt", s.Client, "translate", "no")
+		b.Text(list, key+".value", "dd", say.Fill("last request {number} · reply: {reply}", s.Sequence, say.Verbatim(s.Answer)))
+	}
+	if more := len(n.Sessions) - shownMax; more > 0 {
+		b.Text("inspect", "sessions.more", "p", ui.AndMore(more), "class", "hint")
+	}
+}
+
+func logText(n *view.Node) string {
+	return say.Count(len(n.Log.Entries), "{n} entry, last {entry}", "{n} entries, last {entry}", n.Log.Last())
+}
+
+func snapshotText(n *view.Node) say.Text {
+	if s := n.Log.Snapshot; s.ID.Index > 0 {
+		return say.Fill("{entry}, {size} bytes", s.ID, s.Bytes)
+	}
+	return "none"
+}
+
+// drawProgressTable draws a leader's replication progress for each peer.
+func drawProgressTable(b *ui.Builder, n *view.Node) {
+	table := b.Add("inspect", "progress", "table", "class", "progress peers")
+	b.Text(table, "progress.caption", "caption", say.Fill("What {node} knows about the others", n.Name), "class", "aside")
+	head := b.Add(b.Add(table, "progress.head", "thead"), "progress.names", "tr")
+	// Translators: the columns of what a leader knows about each follower; "match" and "next" are indexes.
+	for _, name := range []say.Text{"peer", "state", "match", "next", "in flight"} {
+		b.Text(head, "progress."+name, "th", name, "scope", "col")
+	}
+	body := b.Add(table, "progress.body", "tbody")
+	for _, p := range n.Progress {
+		if p.Node == n.ID {
+			continue
+		}
+		key := fmt.Sprintf("progress.%d", p.Node)
+		row := b.Add(body, key, "tr")
+		b.Text(row, key+".node", "th", p.Node.String(), "scope", "row")
+		state := ui.Commas(
+			strings.TrimPrefix(p.State, "State"),
+			ui.When(p.Paused, "paused"),
+			ui.When(p.Learner, "learner"),
+			ui.When(p.Pending > 0, say.Fill("snapshot {index}", p.Pending)),
+		)
+		b.Text(row, key+".state", "td", state)
+		b.Text(row, key+".match", "td", fmt.Sprint(p.Match))
+		b.Text(row, key+".next", "td", fmt.Sprint(p.Next))
+		b.Text(row, key+".inflight", "td", fmt.Sprint(p.Inflight))
+	}
+	b.Text("inspect", "progress.legend", "p", "Match: the logs are known to agree up to this index. Next: the index to send next.", "class", "hint")
+	for _, p := range n.Progress {
+		if p.Paused && p.Node != n.ID {
+			b.Text("inspect", fmt.Sprintf("progress.%d.pause", p.Node), "p", ui.Labelled(p.Node.String(), pausedText(p)), "class", "hint")
+		}
+	}
+}
+
+// pausedText explains why replication to a peer is paused (tracker.Progress.IsPaused), and what resumes it.
+func pausedText(p view.Progress) say.Text {
+	switch {
+	case p.State == "StateSnapshot":
+		return "nothing more is sent until the snapshot has arrived or failed"
+	case p.State == "StateReplicate":
+		return say.Fill("nothing more is sent until one of {count} messages is acknowledged", p.Inflight)
+	}
+	return "nothing more is sent until it responds to the last message, or to a heartbeat"
+}
+
+// drawEntryDetails shows one log index on every node.
+func drawEntryDetails(b *ui.Builder, m *app.Model) {
+	b.Text("inspect", "inspect.title", "h3", say.Fill("Index {index} on every node", m.Panels.Selection.Index), "data-testid", "inspector-title")
+	table := b.Add("inspect", "entry", "table", "class", "progress")
+	head := b.Add(b.Add(table, "entry.head", "thead"), "entry.names", "tr")
+	for _, name := range []say.Text{"node", "term", "entry", "state"} {
+		b.Text(head, "entry."+name, "th", name, "scope", "col")
+	}
+	body := b.Add(table, "entry.body", "tbody")
+	for i := range m.Session.Frame.Nodes {
+		n := &m.Session.Frame.Nodes[i]
+		key := fmt.Sprintf("entry.%d", n.ID)
+		row := b.Add(body, key, "tr")
+		b.Text(row, key+".node", "th", n.Name, "scope", "row")
+		e, ok := n.Log.At(m.Panels.Selection.Index)
+		switch {
+		case m.Panels.Selection.Index <= n.Log.Compacted.Index:
+			b.Text(row, key+".text", "td", "in its snapshot", "colspan", "3")
+		case !ok:
+			b.Text(row, key+".text", "td", "not there", "colspan", "3")
+		default:
+			b.Text(row, key+".term", "td", fmt.Sprint(e.ID.Term))
+			b.Text(row, key+".text", "td", logtable.EntryText(e), "translate", "no")
+			b.Text(row, key+".state", "td", ui.Commas(logtable.EntryState(n, e), ui.When(!e.OnDisk, "not on disk yet")))
+		}
+	}
+	committed := say.Text("not yet")
+	if event, at, ok := m.Session.Checks().CommittedAt(m.Panels.Selection.Index); ok {
+		committed = say.Fill("at event {event}, {time}", event, ui.TimeText(at))
+	}
+	drawFacts(b, "index", "committed", committed, "reply", replyText(m))
+}
+
+// replyText describes the reply to the request at the selected index, and who received it. It returns "" if there is no
+// request at that index.
+func replyText(m *app.Model) string {
+	a, ok := m.Session.Checks().Answer(m.Panels.Selection.Index)
+	if !ok {
+		return ""
+	}
+	who := say.Fill("whoever asked {node}", a.Handle.Node)
+	if a.Client != 0 {
+		who = say.Fill("{client}, which asked {node}", a.Client, a.Handle.Node)
+	}
+	write, _ := m.Session.Checks().WriteAt(m.Panels.Selection.Index)
+	if write.Node == a.Handle.Node && write.Number == a.Handle.Seq { // A retry may have got further.
+		a.Outcome, a.Response, a.Event = write.Outcome, write.Answer, write.Event
+	}
+	switch a.Outcome {
+	case core.Pending:
+		return say.Fill("not yet: {client} waits (request {request})", who, a.Handle)
+	case core.Answered:
+		return say.Fill("{reply}, to {client}, at event {event}", say.Verbatim(a.Response.String()), who, a.Event)
+	}
+	return say.Fill("{outcome}: {client} was told so at event {event}", a.Outcome, who, a.Event)
+}
+
+// drawClientList lists the simulated clients.
+func drawClientList(b *ui.Builder, m *app.Model) {
+	if len(m.Session.Frame.Clients) == 0 {
+		return
+	}
+	drawInspectorHeading(b, "clients", "Clients")
+	list := b.Add("inspect", "clients", "ul", "class", "plain")
+	for i := range m.Session.Frame.Clients {
+		c := &m.Session.Frame.Clients[i]
+		key := "client." + c.Name
+		b.Add(list, key, "li")
+		b.Text(key, key+".button", "button", ui.Labelled(c.Name, clientText(c)),
+			"type", "button",
+			"data-act", string(action.SelectClient),
+			"data-arg", c.Name,
+			"data-testid", key)
+	}
+}
+
+func clientText(c *view.Client) string {
+	switch {
+	case c.Done:
+		return say.Fill("done after {count} operations", c.Operation)
+	case c.Request == "":
+		return say.Fill("thinks, after {count} operations", c.Operation)
+	}
+	text := ui.RequestText(c.Request, c.Read)
+	if c.Waiting != 0 {
+		text = say.Fill("{request} · waits for {node}", say.Verbatim(text), c.Waiting)
+	}
+	return text
+}
+
+func drawClientDetails(b *ui.Builder, m *app.Model, c *view.Client) {
+	b.Text("inspect", "inspect.title", "h3", say.Fill("Client {client}", c.Name), "data-testid", "inspector-title")
+	drawFacts(b, "inspect.client",
+		"does", clientText(c),
+		"operation", fmt.Sprint(c.Operation),
+		"attempt", ui.When(c.Attempt > 0, fmt.Sprint(c.Attempt)),
+		"request", c.Handle,
+		"acts at", ui.When(!c.Done, ui.TimeText(c.Due)))
+	operations := m.Session.Checks().Operations(c.ID)
+	if len(operations) == 0 {
+		return
+	}
+	drawInspectorHeading(b, "operations", "What it asked, newest first")
+	table := b.Add("inspect", "operations", "table", "class", "progress")
+	head := b.Add(b.Add(table, "operations.head", "thead"), "operations.names", "tr")
+	// Translators: the columns of a client's requests; "of" heads the node that was asked.
+	for _, name := range []say.Text{"", "request", "of", "outcome"} {
+		b.Text(head, "operations."+name, "th", name, "scope", "col")
+	}
+	body := b.Add(table, "operations.body", "tbody")
+	for _, o := range operations {
+		key := fmt.Sprintf("operation.%d", o.Number)
+		row := b.Add(body, key, "tr")
+		b.Text(row, key+".number", "th", fmt.Sprint(o.Number), "scope", "row")
+		b.Text(row, key+".request", "td", ui.RequestText(o.Request, o.Read), "translate", "no")
+		b.Text(row, key+".node", "td", o.Node.String())
+		outcome := o.Outcome.String()
+		switch o.Outcome {
+		case core.Pending:
+			outcome = say.Text("waits")
+		}
+		text := ui.Commas(outcome, ui.When(o.Event > 0, say.Fill("event {event}", o.Event)))
+		if o.Outcome == core.Answered {
+			text = say.Fill("{items}, {item}", say.Verbatim(o.Answer.String()), say.Fill("event {event}", o.Event))
+		}
+		b.Text(row, key+".outcome", "td", text)
+	}
+}
+
+// drawLinkDetails lists, in the inspector, the links from a node that are cut or have their own settings.
+func drawLinkDetails(b *ui.Builder, m *app.Model, n *view.Node) {
+	var facts []string
+	for _, link := range m.Session.Frame.Links {
+		if link.From == n.ID {
+			facts = append(facts, say.Fill("to {node}", ui.NodeName(m, link.To)), ui.Either(link.Cut, say.Text("cut"), link.Text))
+		}
+	}
+	if len(facts) > 0 {
+		drawInspectorHeading(b, "own-links", "Its links")
+		drawFacts(b, "own-links", facts...)
+	}
+}
+
+// rulesOffText says what a node does without each rule that it lacks.
+func rulesOffText(n *view.Node) string {
+	var texts []string
+	for _, r := range core.AllRules() {
+		if n.Lacks(r) {
+			texts = append(texts, say.Fill("{name}: {value}", say.Verbatim(r.String()), r.Without()))
+		}
+	}
+	return ui.Semicolons(texts...)
+}

@@ -1,0 +1,147 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/reference"
+	"glassraft/wasm/app/source"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/ui"
+)
+
+// Reference draws the tab Figure 2: the rules that the current event used, and then the whole reference.
+func Reference(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabReference {
+		return
+	}
+	b.AddGroup("reference.all", m.Stamp(true), func() {
+		all := b.Add(ui.RootReference, "reference.all", "div", "data-testid", "reference")
+		step, event := markedStep(m)
+		node, message := referenceSubjects(m, step)
+		sections := reference.Sections()
+		drawUsedRules(b, m, all, sections, step, event)
+		boxes := b.Add(all, "reference.boxes", "div", "class", "boxes")
+		for _, s := range sections {
+			box := b.Add(boxes, "reference."+s.Items[0].ID+".box", "div")
+			title := s.Title
+			if s.IsState && node.ID != 0 {
+				title = ui.Labelled(title, node.Name)
+			}
+			b.Text(box, box+".title", "h3", title)
+			b.Text(box, box+".summary", "p", s.Summary, "class", "summary-of")
+			list := b.Add(box, box+".list", "ul")
+			for _, it := range s.Items {
+				marked := node
+				if slices.Contains(step.Rules, it.ID) {
+					marked, _ = m.Session.Frame.Node(step.Node)
+				}
+				value := ui.When(node.ID != 0, reference.Value(it.ID, node, message))
+				drawReferenceItem(b, list, "reference.", it, value, it.SwitchedOff(marked), slices.Contains(step.Rules, it.ID))
+			}
+		}
+		if ui.IsEnabled(m, action.OpenDifferences) { // The single file has no such page.
+			b.ActionButton(all, m, action.OpenDifferences, "Where the paper, the library and etcd differ")
+		}
+	})
+}
+
+// markedStep returns the step whose rules are marked, and the number of its event.
+func markedStep(m *app.Model) (step reference.Step, event int) {
+	s, event := &m.Session, m.Source.Event()
+	switch h := s.History(); {
+	case event == 0:
+		return step, 0
+	case s.Subject() != nil:
+		at := s.Subject().Moment
+		return reference.StepOf(at.Event, at.Effects, at.Before, at.After), event
+	case s.EarlierStep != nil && s.ExplainedEvent == event:
+		return *s.EarlierStep, event
+	default:
+		return reference.StepOf(h.Event(h.At()), s.Effects(), s.Before, s.Frame), event
+	}
+}
+
+// referenceSubjects returns the node and the message whose values the reference shows: the selected ones, or else those of the
+// event. The message may be nil. In a cluster without nodes, the node's ID is 0.
+func referenceSubjects(m *app.Model, step reference.Step) (*view.Node, *view.Message) {
+	f := m.Session.Frame
+	message, isSelected := m.Panels.SelectedMessage()
+	if !isSelected {
+		message = step.Message
+	}
+	if n, ok := m.Panels.SelectedNode(); ok {
+		return n, message
+	}
+	if n, ok := f.Node(step.Node); ok {
+		return n, message
+	}
+	if n, ok := f.Leader(); ok {
+		return n, message
+	}
+	if n, ok := f.Node(1); ok {
+		return n, message
+	}
+	return &view.Node{}, nil
+}
+
+// drawUsedRules repeats the rules of the current event at the top, because the panel shows only a few lines at a time.
+func drawUsedRules(
+	b *ui.Builder,
+	m *app.Model,
+	parent string,
+	sections []reference.Section,
+	step reference.Step,
+	event int,
+) {
+	box := b.Add(parent, "reference.event", "div", "class", "event", "data-testid", "rules-used")
+	if len(step.Rules) == 0 {
+		b.Text(box, box+".title", "h3", ui.Either(m.Session.Playing, "Pause the run to see which rules each event uses.", "No rule is marked for this event."))
+		return
+	}
+	node, _ := m.Session.Frame.Node(step.Node)
+	title := say.Fill("The rules for {node} in event {event}", node.Name, event)
+	if own := b.Look.Panels.RulesTitle; own != nil {
+		title = own(node.Name)
+	}
+	b.Text(box, box+".title", "h3", title)
+	list := b.Add(box, box+".list", "ul")
+	for _, id := range step.Rules {
+		for _, s := range sections {
+			for _, it := range s.Items {
+				if it.ID == id {
+					it.Library = "" // There is room for it below.
+					drawReferenceItem(b, list, "used.", it, "", it.SwitchedOff(node), true)
+				}
+			}
+		}
+	}
+}
+
+// drawReferenceItem draws a variable or a field with its value, or a rule. off is the result of SwitchedOff.
+func drawReferenceItem(b *ui.Builder, list, prefix string, it reference.Item, value string, off []string, used bool) {
+	key := prefix + it.ID + ".item"
+	b.Add(list, key, "li", "data-testid", prefix+it.ID, "aria-current", ui.When(used && len(off) == 0, "true"), "class", ui.When(len(off) > 0, "off"))
+	if it.IsRule() {
+		b.Text(key, key+".title", "button", it.Title, "type", "button", "data-act", string(action.OpenLesson), "data-arg", it.Lesson, "title", "Open the lesson on this rule")
+	} else {
+		b.Text(key, key+".title", "code", it.Title, "translate", "no")
+	}
+	if value != "" {
+		b.Text(key, key+".value", "b", say.Shown(value), "translate", "no")
+	}
+	if len(off) > 0 {
+		b.Text(key, key+".off", "strong", say.Fill("Switched off: {rules}.", ui.Semicolons(off...)))
+	}
+	b.Text(key, key+".text", "span", it.Text)
+	if it.IsRule() {
+		b.Text(key, key+".source", "button", "Source", "type", "button", "class", "to-source", "data-act", string(action.ShowSourceAt), "data-arg", source.AtRule+it.ID,
+			"data-testid", string(action.ShowSourceAt), "title", "Show the line of etcd/raft that implements this rule")
+	}
+	if it.Library != "" {
+		b.Text(key, key+".library", "p", say.Fill("Library: {text}", it.Library))
+	}
+}

@@ -1,0 +1,212 @@
+package draw
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/story"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/timeline"
+	"glassraft/wasm/ui"
+)
+
+// The panel draws a window of the story around the current item. The window moves in steps, so that most rows stay.
+const (
+	storyWindow     = 60
+	storyWindowStep = 10
+)
+
+// storyPlace says where an item is, seen from the current event.
+type storyPlace uint8
+
+const (
+	itemPast storyPlace = iota
+	itemNow             // the latest item that has happened, or another one of its event
+	itemLater
+)
+
+var storyPlaceClasses = [...]string{itemPast: "", itemNow: " now", itemLater: " later"}
+
+// storyPlaceOf returns the place of an item. current is the event of the latest item that has happened, or 0.
+func storyPlaceOf(item *story.Item, current int) storyPlace {
+	switch {
+	case item.Event > current:
+		return itemLater
+	case item.Event == current:
+		return itemNow
+	}
+	return itemPast
+}
+
+// StoryPosition returns the number of items that have happened, and the event of the latest one, or 0.
+func StoryPosition(m *app.Model) (happened, current int) {
+	s := m.Session.Story()
+	happened = m.Timeline.LastItem(s, m.Session.Frame.Event)
+	if happened > 0 {
+		current = s.Item(happened - 1).Event
+	}
+	return happened, current
+}
+
+// StoryTermClass returns the class that gives the stop of an item its colour.
+func StoryTermClass(m *app.Model, item *story.Item) string {
+	h := m.Session.History()
+	if item.Deed != "" { // What is done to the cluster has no term.
+		return ui.TermClass(core.Term(0))
+	}
+	return ui.TermClass(cmp.Or(item.Term, h.Mark(h.Line()[item.Event-1]).Term))
+}
+
+// Story draws the story of the branch as a list. A click on an item goes to its stop; Up and Down go to its event.
+func Story(b *ui.Builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabStory && m.Panels.Tab != panels.TabTimeline {
+		b.SetRoot(ui.RootStory)
+		return
+	}
+	s := m.Session.Story()
+	if s.Len() == 0 {
+		b.SetRoot(ui.RootStory)
+		b.AddGroup("story.empty", true, func() {
+			b.Text(ui.RootStoryLater, "story.empty", "p", "What matters in this run is listed here, with its cause. Let it play, write a value, or draw a wall between the nodes.",
+				"class", "hint", "data-testid", "story-empty")
+		})
+		return
+	}
+	happened, current := StoryPosition(m)
+	b.SetRoot(ui.RootStory, "role", "listbox", "tabindex", "0", "aria-label", "What mattered in this run",
+		"aria-activedescendant", ui.When(happened > 0, "story-"+strconv.Itoa(happened)),
+		"data-up", string(action.StoryPrevious), "data-down", string(action.StoryNext))
+	from := max(min((happened-storyWindow/2)/storyWindowStep*storyWindowStep, s.Len()-storyWindow), 0)
+	to := min(from+storyWindow, s.Len())
+	if from > 0 {
+		drawStoryMore(b, ui.RootStoryEarlier, say.Count(from, "{n} earlier item", "{n} earlier items"), s.Item(from-1).Event)
+	}
+	for i := from; i < to; i++ {
+		if m.Timeline.Omits(s, i) {
+			continue
+		}
+		row := newStoryRow(m, s, i, current)
+		event := row.item.Event
+		row.selected, row.pointed = row.number == happened, m.Timeline.Pointed.Has(row.number)
+		if row.number == max(happened, 1) {
+			row.frame = m.Panels.Sizes[ui.RootStory]
+		}
+		key := "story." + strconv.Itoa(row.number)
+		b.AddGroup(key, row, func() {
+			b.Add(ui.RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
+				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", ui.When(row.frame.Height > 0, fmt.Sprint(event, row.frame)),
+				"data-act", string(action.GoToStoryItem), "data-arg", strconv.Itoa(event), "data-testid", "story-item",
+				"data-items", timeline.Items{First: row.number, Last: row.number}.String())
+			row.drawCells(b, key)
+		})
+	}
+	if to < s.Len() {
+		drawStoryMore(b, ui.RootStoryLater, say.Count(s.Len()-to, "{n} later item", "{n} later items"), s.Item(to).Event)
+	}
+}
+
+// drawStoryMore draws the button that leads to the items beyond one end of the window.
+func drawStoryMore(b *ui.Builder, root, label string, event int) {
+	key := root + ".button"
+	b.AddGroup(key, [2]any{label, event}, func() {
+		b.Text(root, key, "button", label, "type", "button", "class", "plain", "data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(event), "data-testid", root)
+	})
+}
+
+// StoryTail draws the last items that have happened, at most count, inside the current group. That group's stamp must
+// change with m.Session.Story() and the current event. It reports whether there were any items.
+func StoryTail(b *ui.Builder, m *app.Model, parent string, count int) bool {
+	happened, current := StoryPosition(m)
+	if happened == 0 || count == 0 {
+		return false
+	}
+	list := b.Add(parent, parent+".story", "ul", "class", "story tail", "data-testid", "story-tail")
+	for i := max(happened-count, 0); i < happened; i++ {
+		row := newStoryRow(m, m.Session.Story(), i, current)
+		row.drawCells(b, b.Add(list, list+"."+strconv.Itoa(row.number), "li", "class", row.class()))
+	}
+	return true
+}
+
+// storyRow holds everything that a row of the story is drawn from.
+type storyRow struct {
+	item     story.Item
+	number   int
+	place    storyPlace
+	colour   string // the class of its stop
+	byEvent  bool   // hardly any time passes in the run, so the row names its event instead
+	selected bool
+	pointed  bool // the pointer is on its stop, here or on the strip
+	own      bool // the user caused the item
+	// If frame is not zero, the row scrolls into view, and again whenever the panel changes its size.
+	frame stage.Size
+}
+
+// newStoryRow returns the row of the item with index i. current is as in storyPlaceOf.
+func newStoryRow(m *app.Model, s session.Story, i, current int) storyRow {
+	item := m.Session.ItemSoFar(s, i)
+	return storyRow{
+		item:    item,
+		number:  i + 1,
+		place:   storyPlaceOf(&item, current),
+		colour:  StoryTermClass(m, &item),
+		byEvent: m.Timeline.ByEvent,
+		own:     s.IsOwn(item),
+	}
+}
+
+func (r *storyRow) class() string {
+	return "item " + r.colour + storyPlaceClasses[r.place] + ui.When(r.pointed, " pointed") + ui.When(r.item.Broken, " bad")
+}
+
+// drawCells draws the text, cause and time of a row.
+func (r *storyRow) drawCells(b *ui.Builder, key string) {
+	drawStoryText(b, b.Add(key, key+".text", "span", "class", "text"), &r.item, r.own)
+	if r.item.Cause != "" {
+		b.Text(key, key+".cause", "span", r.item.Cause, "class", "cause")
+	}
+	b.Text(key, key+".time", "span", ui.Dotted(ui.When(r.place == itemLater, "later"), r.moment()), "class", "when")
+}
+
+// moment says when the item happened. One that stands for repetitions lasts from the first to the last.
+func (r *storyRow) moment() string {
+	switch {
+	case !r.byEvent:
+		return storyTime(r.item.Time, r.item.LastTime)
+	case r.item.LastEvent > r.item.Event:
+		return say.Fill("events {first}–{last}", r.item.Event, r.item.LastEvent)
+	}
+	return say.Fill("event {event}", r.item.Event)
+}
+
+// drawStoryText draws the text of an item, with the user in bold and the term in its colour.
+func drawStoryText(b *ui.Builder, key string, item *story.Item, own bool) {
+	rest, you := say.Shown(item.Text), say.Shown(say.Text("You"))
+	if own && strings.HasPrefix(rest, you) { // A translation may put the subject elsewhere.
+		b.Text(key, key+".you", "b", you)
+		rest = rest[len(you):]
+	}
+	b.Text(key, key+".rest", "span", rest,
+		"data-names", ui.When(item.Term > 0, say.Shown(ui.TermText(item.Term))+"=term "+ui.TermClass(item.Term)))
+}
+
+// storyTime formats the times of an item: "190 ms", "190–240 ms", or "12.35 s" late in a run.
+func storyTime(first, last core.Time) string {
+	unit, format := " ms", func(ms int64) string { return strconv.FormatInt(ms, 10) }
+	if last >= 10_000*core.Millisecond {
+		unit, format = " s", func(ms int64) string { return fmt.Sprintf("%d.%02d", ms/1000, ms%1000/10) }
+	}
+	from, to := format(int64(first/core.Millisecond)), format(int64(last/core.Millisecond))
+	if from == to {
+		return from + unit
+	}
+	return from + "–" + to + unit
+}

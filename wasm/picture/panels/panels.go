@@ -1,0 +1,130 @@
+package panels
+
+import (
+	"maps"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/picture/stage"
+)
+
+// The tabs of the panel in the column of words.
+const (
+	TabStory     = "story"
+	TabNext      = "next"
+	TabInspector = "inspector"
+	TabLesson    = "lesson"
+	TabParts     = "parts" // the lesson's table of contents
+	TabScript    = "script"
+	TabWhy       = "why"
+	TabReference = "figure-2"
+	TabSource    = "source"
+	TabTimeline  = "timeline"
+	TabReport    = "report" // the report on the open etcd logs
+)
+
+// Model is the state of the panels.
+type Model struct {
+	Tab       string // the open tab
+	Raised    bool   // on a phone, the panel lies over the text
+	Selection Selection
+	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage
+
+	covered string // the tab in whose place a selection has opened the inspector; "" if the user opened it
+
+	session    *session.Model
+	dialogs    *dialog.Model
+	notices    *notice.Model
+	appearance *appearance.Model
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(
+	session *session.Model,
+	dialogs *dialog.Model,
+	notices *notice.Model,
+	appearance *appearance.Model,
+) Model {
+	return Model{
+		Tab: TabStory, session: session, dialogs: dialogs, notices: notices, appearance: appearance,
+	}
+}
+
+// Open opens a tab. The story stays lowered until the user asks for it.
+func (m *Model) Open(tab string) { m.Tab, m.covered, m.Raised = tab, "", tab != TabStory }
+
+// Restore opens a tab, and replaces the selection.
+func (m *Model) Restore(tab string, selection Selection) {
+	m.Open(tab)
+	m.Selection = selection
+}
+
+// ShowDefaultTab opens the tab that is open at first.
+func (m *Model) ShowDefaultTab() { m.Open(TabStory) }
+
+// FollowAction opens the panel that shows what an action does. The keys that choose the next event open its list. An
+// action on the cluster brings the story back if it was only the selection that covered it.
+func (m *Model) FollowAction(a *action.Action) {
+	choosing := a.ID == action.ChoiceUp || a.ID == action.ChoiceDown
+	changesCluster := a.Commands != nil
+	switch {
+	case choosing && m.Tab == TabStory:
+		m.Open(TabNext)
+	case changesCluster && m.Tab == TabInspector && m.covered == TabStory:
+		m.Open(TabStory)
+	}
+}
+
+// Resize records the size of a region of the page.
+func (m *Model) Resize(region string, size stage.Size) {
+	sizes := map[string]stage.Size{}
+	maps.Copy(sizes, m.Sizes) // Copy on write: a rollback may restore a model that shares the old map.
+	sizes[region] = size
+	m.Sizes = sizes
+}
+
+// Reset prepares the panels for another run.
+func (m *Model) Reset() {
+	m.Selection = Selection{}
+	if m.Tab == TabLesson || m.Tab == TabInspector {
+		m.Open(TabStory)
+	}
+}
+
+// showTab opens a tab. A click on the open tab goes back to the lesson, or else raises or lowers the panel.
+func (m *Model) showTab(tab string) error {
+	switch {
+	case m.Tab == tab && m.session.Mode().HasLesson():
+		m.Open(TabLesson)
+	case m.Tab == tab:
+		m.Raised = !m.Raised
+	default:
+		m.Open(tab)
+		m.Raised = true
+	}
+	return nil
+}
+
+// Actions returns the actions that choose what the panels show.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{ID: action.ShowTab, Help: "Show this panel", Do: m.showTab},
+		{
+			ID: action.Inspect, Label: "Inspect", Help: "Show the details of this node",
+			Enabled: func() bool {
+				_, ok := m.Target()
+				return ok && !m.appearance.Presenting
+			},
+			Do: action.Simple(func() {
+				n, _ := m.Target()
+				m.Restore(TabInspector, Selection{Node: n.ID})
+			}),
+		},
+		{ID: action.SelectNode, Help: "Select this node; keys 1 to 9 do the same", Do: m.selectNode},
+		{ID: action.SelectEntry, Help: "Select this entry", Do: m.selectEntry},
+		{ID: action.SelectClient, Help: "Select this client", Do: m.selectClient},
+	}
+}

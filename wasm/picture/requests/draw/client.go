@@ -1,0 +1,69 @@
+package draw
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/requests"
+	"glassraft/wasm/picture/stage"
+	stagedraw "glassraft/wasm/picture/stage/draw"
+	"glassraft/wasm/ui"
+)
+
+// client holds everything that the picture shows of the client and its arrow.
+type client struct {
+	stage.Client
+	node       core.NodeID
+	words      string
+	isAnswered bool
+	scale      float64
+}
+
+// clientTypeSize is the size of the client's words, before they are scaled like those of the messages.
+const clientTypeSize = 13.5
+
+// drawClient draws the client beside the ring, if it talks to a node.
+func drawClient(b *ui.Builder, m *app.Model, focus requests.Focus) {
+	l := &stagedraw.CanvasOf(b, m).Layout
+	if focus.Talk == requests.Silent || l.HasRows() {
+		return
+	}
+	request := requests.Chip{Status: focus.Status, Count: 1}
+	c := client{node: focus.Handle.Node, words: request.Name(lettersMax), scale: l.ClientScale()}
+	if focus.Talk == requests.IsAnswered {
+		c.node, c.isAnswered = focus.Node, true
+		c.words, _ = request.Reply(lettersMax)
+	}
+	if node, exists := m.Session.Frame.Node(c.node); !exists || !node.Up {
+		return
+	}
+	figure := stage.Size{Width: 42 * c.scale, Height: 46 * c.scale}
+	label := stage.Size{Width: (stage.TextWidth(c.words, clientTypeSize) + 18) * c.scale, Height: 23 * c.scale}
+	var hasRoom bool
+	if c.Client, hasRoom = l.SeatClient(c.node, figure, label); hasRoom {
+		b.AddGroup("caller", c, func() { c.draw(b) })
+	}
+}
+
+func (c *client) draw(b *ui.Builder) {
+	const key = "caller"
+	tail, tip, size := c.Arrow.From, c.Arrow.To, clientTypeSize*c.scale
+	about := say.Fill("the client asks {node}: {request}", c.node, say.Verbatim(c.words))
+	if c.isAnswered {
+		tail, tip = tip, tail
+		about = say.Fill("{node} answers the client: {reply}", c.node, say.Verbatim(c.words))
+	}
+	b.Add(ui.RootOverlay, key, "svg:g", "class", "caller"+ui.When(c.isAnswered, " answered"), "role", "img", "aria-label", about, "data-testid", key)
+	b.Add(key, key+".arrow", "svg:path", "d", ui.PathThrough(tail, tip)+stagedraw.ArrowHead(tip, tail.Direction(tip)), "class", "wire")
+	drawPerson(b, key, c.Figure.At(stage.Point{X: 0.5, Y: 0.3}), c.scale)
+	b.Label(key, key+".name", "client", c.Figure.At(stage.Point{X: 0.5, Y: 0.95}), size, "soft")
+	b.RoundedBox(key, key+".pill", ui.Either(c.isAnswered, "plate", "dark"), c.Label, (c.Label.Bottom-c.Label.Top)/2)
+	b.Label(key, key+".words", "", baseline(c.Label.Centre(), size), size, ui.Either(c.isAnswered, "strong", "on-dark"))
+	b.LastElement().Text = c.words // The user's own text must not be translated.
+}
+
+// drawPerson draws a head and shoulders around a centre.
+func drawPerson(b *ui.Builder, parent string, at stage.Pixel, scale float64) {
+	const outline = "M-6 -7a6 6 0 1 0 12 0a6 6 0 1 0 -12 0zM-12 13a12 11.5 0 0 1 24 0z"
+	b.Add(parent, parent+".person", "svg:path", "d", outline, "transform", ui.MoveTo(at)+" "+ui.ScaleBy(scale), "class", "person")
+}

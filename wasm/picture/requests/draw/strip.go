@@ -1,0 +1,131 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/picture/requests"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// Sizes, in the units of the strip. Its origin is the middle of its left edge.
+const (
+	typeSize  = 13
+	chipGap   = 7
+	iconWidth = 28
+	restWidth = 30 // of the number of unanswered requests that have no room
+
+	presentedScale = 1.13 // The chips then fill the strip's height.
+
+	narrowWidth    = 520 // A narrower strip has no title, and smaller and fewer chips.
+	narrowScale    = 0.95
+	narrowChipsMax = 2
+)
+
+// Requests draws the strip and the client. It must precede the messages, which keep clear of the client.
+func Requests(b *ui.Builder, m *app.Model) {
+	plan := m.Stage.Plan()
+	room := plan.Strip
+	if room.Bottom == room.Top {
+		return
+	}
+	scale := (room.Bottom - room.Top) / stage.StripHeight
+	if m.Appearance.Presenting {
+		scale *= presentedScale
+	}
+	h := head{isButton: !b.Look.Stage.PlainClient, isSelected: m.Panels.Selection.Requests, title: say.Shown(say.Text("Requests"))}
+	margin, chipsMax := 16.0, requests.ChipsMax
+	if (room.Right-room.Left)/scale < narrowWidth {
+		scale, margin, chipsMax, h.title = scale*narrowScale, 6, narrowChipsMax, ""
+	}
+	origin := stage.Pixel{X: room.Left + margin*scale, Y: room.Centre().Y + scale}
+	b.SetRoot(ui.RootRequests, "transform", ui.MoveTo(origin)+" "+ui.ScaleBy(scale), "class", "request-strip")
+	b.AddGroup("client", h, func() { h.draw(b) })
+
+	focus := requests.FocusOf(&m.Session, &m.Cards)
+	left := h.width() + chipGap
+	shown, rest := fit(requests.Chips(&m.Session, focus), (room.Right-room.Left)/scale-2*margin-left, chipsMax)
+	for i, c := range shown {
+		key := "chip." + strconv.Itoa(i+1)
+		c.left = left
+		b.AddGroup(key, c, func() { c.draw(b, key) })
+		left += c.width() + chipGap
+	}
+	if rest > 0 {
+		drawRest(b, rest, left)
+	}
+	drawClient(b, m, focus)
+}
+
+// fit returns the most important chips that have room in a width, oldest first, and the number of unanswered requests that have none.
+func fit(candidates []requests.Chip, width float64, chipsMax int) (shown []chip, rest int) {
+	unanswered := func(list []requests.Chip) (count int) {
+		for i := range list {
+			if list[i].IsOpen() {
+				count += list[i].Count
+			}
+		}
+		return count
+	}
+	for i := range min(len(candidates), chipsMax) {
+		room := width
+		if unanswered(candidates[i+1:]) > 0 {
+			room -= restWidth
+		}
+		c := newChip(&candidates[i], false)
+		switch {
+		case c.width() <= room:
+		case i == 0:
+			c = newChip(&candidates[i], true)
+			c.size *= min(room/c.width(), 1)
+		default:
+			c.shortenRead()
+		}
+		if i > 0 && c.width() > room {
+			break
+		}
+		shown, width = append(shown, c), width-c.width()-chipGap
+	}
+	slices.SortFunc(shown, func(a, b chip) int { return a.asked - b.asked })
+	return shown, unanswered(candidates[len(shown):])
+}
+
+func drawRest(b *ui.Builder, count int, left float64) {
+	const key = "chip.rest"
+	b.AddGroup(key, [2]float64{float64(count), left}, func() {
+		words := say.Count(count, "{n} more unanswered request", "{n} more unanswered requests")
+		b.Add(ui.RootRequests, key, "svg:g", "role", "img", "aria-label", words)
+		b.Label(key, key+".count", "+"+strconv.Itoa(count), baseline(stage.Pixel{X: left}, typeSize), typeSize, "start soft")
+	})
+}
+
+// head is the start of the strip. It opens the list of requests, which has the reasons.
+type head struct {
+	title                string
+	isButton, isSelected bool
+}
+
+func (h head) width() float64 { return iconWidth + stage.TextWidth(h.title, typeSize) }
+
+func (h head) draw(b *ui.Builder) {
+	const key = "client"
+	pairs := []string{"role", "img"}
+	if h.isButton {
+		pairs = []string{"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(h.isSelected), "data-act", string(action.SelectClient)}
+	}
+	b.Add(ui.RootRequests, key, "svg:g", append(pairs, "aria-label", say.Text("Requests"), "data-testid", key)...)
+	b.RoundedBox(key, key+".hit", "hit", stage.Box{Top: -14, Right: h.width() + 2, Bottom: 14}, 6)
+	drawPerson(b, key, stage.Pixel{X: iconWidth / 2}, 0.6)
+	if h.title != "" {
+		b.Label(key, key+".name", h.title, baseline(stage.Pixel{X: iconWidth}, typeSize), typeSize, "start soft")
+	}
+}
+
+// baseline returns the place of a line of text that has its middle at a position.
+func baseline(middle stage.Pixel, size float64) stage.Pixel {
+	return middle.Plus(stage.Pixel{Y: 0.35}, size)
+}

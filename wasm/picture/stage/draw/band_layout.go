@@ -1,0 +1,212 @@
+package draw
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/subject"
+	"glassraft/wasm/ui"
+)
+
+// bands are the bands on the stage. The slices have the same order.
+type bands struct {
+	values []band
+	words  []bandWords
+	shapes []stage.Band
+}
+
+// band is a node's count or, in a lesson, what some nodes did in the past.
+type band struct {
+	view.Band
+	count *view.Decision // nil for a band of the past; a count has only a term, members and tallies
+}
+
+// shownBands returns the bands that a look asks for.
+func shownBands(look *ui.Look, m *app.Model) (list []band) {
+	if look.Stage.Bands == ui.CountedBands {
+		for _, d := range m.Cards.Counts() {
+			b := bandOfCount(d, m.Session.Frame)
+			if n, exists := m.Session.Frame.Node(d.Node); exists {
+				b.Term = n.Term
+				list = append(list, b)
+			}
+		}
+	}
+	// Two counts must not swap their places whenever the other one becomes the subject.
+	slices.SortFunc(list, func(a, b band) int { return cmp.Compare(a.count.Node, b.count.Node) })
+	if list == nil {
+		for _, past := range look.Stage.Past {
+			list = append(list, band{Band: past})
+		}
+	}
+	return list
+}
+
+func bandOfCount(d *view.Decision, f *view.Frame) band {
+	b := band{Band: view.Band{Members: subject.Counted(d)}, count: d}
+	b.Members = slices.DeleteFunc(b.Members, func(id core.NodeID) bool { return int(id) > len(f.Nodes) })
+	for _, c := range d.Checks {
+		if c.Tally != nil {
+			b.Tallies = append(b.Tallies, *c.Tally)
+		}
+	}
+	return b
+}
+
+// captionSizes returns the size of the type in a caption's title and in its other lines, and the distance between the lines.
+func (l *Layout) captionSizes() (title, detail, pitch float64) {
+	k := l.wordScale()
+	switch {
+	case l.HasRows() && l.isPresented():
+		return 13.5 * k, 13 * k, 16 * k
+	case l.HasRows():
+		return 13.5 * k, 12.5 * k, 16 * k
+	}
+	return 15 * k, 13 * k, 17 * k
+}
+
+// placeBandsAndTags lays out both. In rows, a count stands below them, and a band of the past has its caption beside it. Where
+// room is short, captions get shorter or change places, and then tags give way.
+func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
+	f, busy := m.Session.Frame, l.busyPlaces(look, m)
+	for _, b := range l.bands.values {
+		shape := stage.Band{Members: b.Members}
+		if b.count != nil {
+			shape.Counter = b.count.Node
+		}
+		l.bands.shapes = append(l.bands.shapes, shape)
+	}
+	l.ShapeBands(l.bands.shapes)
+	if !l.HasRows() {
+		l.placeTags(allTags)
+		l.placeCaptions(f, fullCaption, append(busy, l.cutLinkBoxes(f)...))
+		return
+	}
+	choices := []tagChoice{allTags, onlyInBoth, noTags}
+	if look.Stage.Messages != nil { // The mode's messages are its controls, and need the room more.
+		choices = choices[2:]
+	}
+	forms := []captionForm{narrowCaption, wrappedCaption, lineCaption, shortLineCaption}
+	if len(l.bands.values) > 0 && l.bands.values[0].count != nil {
+		forms = []captionForm{lineCaption, shortLineCaption, narrowCaption, wrappedCaption}
+	}
+	for _, tags := range choices {
+		for _, form := range forms {
+			l.placeTags(tags)
+			if l.placeCaptions(f, form, busy) {
+				return
+			}
+		}
+	}
+	l.placeTags(choices[0])
+	l.placeCaptions(f, shortLineCaption, busy)
+}
+
+// placeCaptions reports whether the captions of all bands have room. They keep clear of the tags and, if they can, of the busy places.
+func (l *Layout) placeCaptions(f *view.Frame, form captionForm, busy []stage.Box) (haveRoom bool) {
+	l.bands.words = make([]bandWords, len(l.bands.values))
+	for i := range l.bands.values {
+		if b := &l.bands.values[i]; b.count != nil {
+			l.bands.words[i] = wordsOfCount(b, f, form)
+		} else {
+			l.bands.words[i] = wordsOfBand(&b.Band, form)
+		}
+		if form >= lineCaption {
+			l.bands.words[i] = l.bands.words[i].inOneLine()
+		}
+		l.bands.shapes[i].Words = l.captionSize(l.bands.words[i])
+	}
+	if form >= lineCaption {
+		l.PlaceCaptionsBelowRows(l.bands.shapes)
+	} else {
+		l.PlaceCaptions(l.bands.shapes, stage.Obstacles{Fixed: l.taken, Busy: busy})
+	}
+	haveRoom = true
+	for _, s := range l.bands.shapes {
+		haveRoom = haveRoom && s.HasCaption
+		if s.HasCaption {
+			l.taken = append(l.taken, s.Caption)
+		}
+	}
+	return haveRoom
+}
+
+func (l *Layout) captionSize(words bandWords) stage.Size {
+	title, detail, pitch := l.captionSizes()
+	room := stage.Size{Height: 4}
+	for i, line := range words.lines {
+		if line == "" {
+			break
+		}
+		size := title
+		if i >= words.titleLines {
+			size = detail * stage.RegularWidth
+		}
+		width := stage.TextWidth(say.Shown(line), size) + 4
+		if words.isOneLine && i > 0 {
+			room.Width += width
+		} else {
+			room = stage.Size{Width: max(room.Width, width), Height: room.Height + pitch}
+		}
+	}
+	return room
+}
+
+// cutLinkBoxes returns the places of the walls across single links.
+func (l *Layout) cutLinkBoxes(f *view.Frame) (boxes []stage.Box) {
+	for _, link := range f.Links {
+		isOnStage := l.HasNode(link.From) && l.HasNode(link.To) && len(l.Nodes) < stage.ManyNodes
+		if link.Cut && isOnStage && !l.Divides(link.From, link.To) {
+			middle, size := l.NodePosition(link.From).Towards(l.NodePosition(link.To), 0.5), cutLength*l.WallScale
+			boxes = append(boxes, stage.BoxAround(middle, size, size))
+		}
+	}
+	return boxes
+}
+
+// busyPlaces returns the places where messages show their words. While the run plays fast there are none, because captions
+// that gave way would only jump about.
+func (l *Layout) busyPlaces(look *ui.Look, m *app.Model) (boxes []stage.Box) {
+	standsAside := look.Stage.Bands == ui.CountedBands && !l.HasRows()
+	if len(l.bands.values) == 0 || standsAside {
+		return nil
+	}
+	if m.Session.IsPlayingFast() || len(l.Nodes) >= stage.ManyNodes {
+		return nil
+	}
+	messages := m.Session.Frame.Messages
+	messages = slices.Clip(messages[:min(len(messages), 2*pillsMax)])
+	if marks := m.Cards.StepMarks(); marks != nil {
+		for _, cause := range marks.Causes {
+			messages = append(messages, cause.Message)
+		}
+	}
+	for i := range messages {
+		v := &messages[i]
+		isDot := isHeartbeat(v) || l.IsOnStage(v) && l.IsCut(v.From, v.To)
+		if !l.IsOnStage(v) {
+			continue
+		}
+		if isDot && !l.HasRows() {
+			if look.Stage.FollowsText && !m.Session.Playing { // The dot stands still for as long as the text does.
+				way := l.wayOfDot(v.From, v.To, v.ID.Copy)
+				boxes = append(boxes, stage.BoxAround(way.From.Towards(way.To, FlightProgress(v, m.Session.Frame.Now)), 12, 12))
+			}
+			continue
+		}
+		from, to := l.NodePosition(v.From), l.NodePosition(v.To)
+		if l.HasRows() {
+			boxes = append(boxes, stage.Box{Top: to.Y - 8, Right: to.X, Bottom: to.Y + 8})
+			continue
+		}
+		for _, fraction := range []float64{0.38, 0.46, 0.54, 0.62} {
+			boxes = append(boxes, stage.BoxAround(from.Towards(to, fraction), 90, 50))
+		}
+	}
+	return boxes
+}

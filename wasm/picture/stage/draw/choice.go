@@ -1,0 +1,40 @@
+package draw
+
+import (
+	"glassraft/core/say"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// choiceWords returns the caption of the nodes that the reader has chosen in a try.
+func (l *Layout) choiceWords() bandWords {
+	// Translators: the caption of an outline around the nodes that the reader has chosen.
+	title := say.Text("your choice")
+	count := say.Shown(say.Fill("{members} of {all}", len(l.choice.Members), len(l.Nodes)))
+	return bandWords{lines: [captionLinesMax]say.Text{title, count}, titleLines: 1}
+}
+
+// placeChoice shapes the outline around the chosen nodes. It gets none in rows, or if it would touch another node.
+func (l *Layout) placeChoice() {
+	if len(l.choice.Members) < 2 || l.HasRows() {
+		return
+	}
+	shapes := []stage.Band{{Members: l.choice.Members, Words: l.captionSize(l.choiceWords())}}
+	l.ShapeBands(shapes)
+	l.PlaceCaptions(shapes, stage.Obstacles{Fixed: l.taken})
+	if shapes[0].HasOutline() {
+		l.choice, l.taken = shapes[0], append(l.taken, shapes[0].Caption)
+	}
+}
+
+func drawChoice(b *Canvas) {
+	const key = "choice"
+	s := &b.Layout.choice
+	if s.Strokes == nil {
+		return
+	}
+	b.AddGroup(key, nil, func() {
+		b.Add(ui.RootLinks, key, "svg:path", "d", outlinePath(s.Strokes[0]), "class", "chosen-nodes", "data-testid", "choice")
+	})
+	drawCaption(b, key+".caption", s, b.Layout.choiceWords(), "band-caption of-choice")
+}

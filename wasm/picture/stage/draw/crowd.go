@@ -1,0 +1,60 @@
+package draw
+
+import (
+	"math"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// crowdMin is the number of messages from which a playing run draws its plain dots together. The browser computes the style of
+// every element that moves, in every frame. These dots can't be clicked until the run is paused.
+const crowdMin = 40
+
+// splitCrowd returns the flights that get elements of their own, and those that don't.
+func splitCrowd(b *Canvas, m *app.Model) (own, crowd []flight) {
+	if !m.Session.IsRunning() || len(b.flights) < crowdMin {
+		return b.flights, nil
+	}
+	for _, fl := range b.flights {
+		v := fl.message
+		standsOut := v.Held || v.Snapshot || b.Look.Marks.HasMessage(v) || m.Panels.Selection.Message == v.ID
+		if fl.rank == rankDot && !standsOut {
+			crowd = append(crowd, fl)
+		} else {
+			own = append(own, fl)
+		}
+	}
+	return own, crowd
+}
+
+// drawCrowd draws the crowd as one group, with a path for each colour. It leaves out a dot that another one hides.
+func drawCrowd(b *Canvas, m *app.Model) {
+	if len(b.crowd) == 0 {
+		return
+	}
+	b.AddGroup("crowd", nil, func() {
+		type spot struct {
+			x, y, term          int32
+			isResponse, isFaint bool
+		}
+		var dots, holes ui.PathSet
+		taken := make(map[spot]bool, len(b.crowd))
+		for i := range b.crowd {
+			fl := &b.crowd[i]
+			v, at := fl.message, fl.position(m)
+			s := spot{int32(math.Round(at.X / 2)), int32(math.Round(at.Y / 2)), int32(v.Term), v.Response, fl.isAside}
+			if taken[s] {
+				continue
+			}
+			taken[s] = true
+			ui.WriteDot(dots.ForClass(ui.TermClass(v.Term)+ui.When(fl.isAside, " faint")), at.X, at.Y)
+			if v.Response {
+				ui.WriteDot(holes.ForClass("holes"), at.X, at.Y)
+			}
+		}
+		b.Add(ui.RootMessages, "crowd", "svg:g", "class", "crowd"+ui.When(len(b.Layout.Nodes) >= stage.ManyNodes, " small"))
+		b.Paths("crowd", "crowd.", append(dots, holes...))
+	})
+}

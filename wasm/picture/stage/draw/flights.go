@@ -1,0 +1,230 @@
+package draw
+
+import (
+	"slices"
+	"sort"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+)
+
+// flight is a message on the stage, with the way that it takes.
+type flight struct {
+	message  *view.Message
+	arriving bool // the message has arrived or is lost, and the clock is catching up
+	isAside  bool // the lesson is not about the message
+	isMarked bool // the stop is about the message
+	way      stage.Segment
+	pill     Pill
+	rank     pillRank
+}
+
+// pillRank decides which of two pills stays a pill when they would touch. If the ranks are equal, the newer one does.
+type pillRank uint8
+
+const (
+	rankDot pillRank = iota // the message is always a dot
+	rankUsual
+	rankNamed
+	rankSnapshot
+	rankSelected
+)
+
+const (
+	// MessagesDrawnMax limits the messages that are drawn. Viewers cannot tell more apart, and drawing more would take
+	// longer than an animation frame.
+	MessagesDrawnMax = 300
+	// pillsMax limits the messages that may be pills, because no stage has room for more.
+	pillsMax = 12
+	// heartbeatNodesMax is the size of the largest cluster whose heartbeats are drawn.
+	heartbeatNodesMax = 7
+)
+
+// planFlights returns the messages on the stage, from the bottom to the top: heartbeats, the others by age, and snapshots.
+func planFlights(b *Canvas, m *app.Model) []flight {
+	l, f := &b.Layout, m.Session.Frame
+	var flights []flight
+	marks := m.Cards.Marks()
+	isMarked := func(v *view.Message) bool { return marks != nil && slices.Contains(marks.Sent, v.ID) }
+	isDrawn := func(v *view.Message) bool {
+		isWanted := m.Panels.Selection.Message == v.ID || v.Held || b.Look.Stage.FollowsText && b.Look.Marks.HasMessage(v)
+		isClutter := isHeartbeat(v) && len(l.Nodes) > heartbeatNodesMax && !isMarked(v)
+		return l.IsOnStage(v) && (isWanted || !isClutter)
+	}
+	// While the clock is animated towards the last step, the messages that the step delivered or lost are still in flight.
+	if m.Session.Gliding() && m.Session.Glide.To > m.Session.Glide.From {
+		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), MessagesDrawnMax)] {
+			v := &m.Session.Before.Messages[i]
+			if _, still := f.Message(v.ID); !still && isDrawn(v) {
+				flights = append(flights, flight{message: v, arriving: true})
+			}
+		}
+	}
+	for i := range f.Messages[:min(len(f.Messages), MessagesDrawnMax)] {
+		if v := &f.Messages[i]; isDrawn(v) {
+			flights = append(flights, flight{message: v, isMarked: isMarked(v)})
+		}
+	}
+	sort.SliceStable(flights, func(i, j int) bool {
+		return messageLayer(flights[i].message) < messageLayer(flights[j].message)
+	})
+	markAsides(b, m, flights)
+	if l.HasRows() {
+		planRowFlights(b, m, flights)
+		return flights
+	}
+	apart := planRingFlights(b, m, flights, !m.Session.Travelling()) // Between two stops, a pill keeps the shape that it has at a stop.
+	if !slices.ContainsFunc(flights, func(fl flight) bool { return fl.pill.cargo != noCargo }) {
+		return flights
+	}
+	// Cargo takes room, and must not cost another message its words.
+	if plain := slices.Clone(flights); planRingFlights(b, m, plain, false) > apart {
+		return plain
+	}
+	return flights
+}
+
+// planRingFlights gives each message its shape and its way. It returns how many pills stand apart at the time of the frame.
+func planRingFlights(b *Canvas, m *app.Model, flights []flight, withCargo bool) int {
+	l := &b.Layout
+	var answers [core.NodesMax + 1]int // by receiver
+	named := 0
+	for _, fl := range flights {
+		if b.Look.Marks.HasMessage(fl.message) {
+			named++
+		}
+		if fl.message.Response && !isHeartbeat(fl.message) {
+			answers[fl.message.To]++
+		}
+	}
+	var placed []stage.Box
+	current, pills, now := l.currentMessage(m, flights), 0, m.Session.Frame.Now
+	for i := len(flights) - 1; i >= 0; i-- {
+		fl := &flights[i]
+		v := fl.message
+		fl.rank = rankOf(b, m, fl, v == current || named <= 2 && b.Look.Marks.HasMessage(v))
+		if fl.rank != rankDot && (pills < pillsMax || fl.rank == rankSelected) {
+			shapes := b.pillsOf(m, v, withCargo || v.Snapshot)
+			if v.Response && answers[v.To] > 2 {
+				shapes = shapes[len(shapes)-1:]
+			}
+			if l.planPill(fl, shapes, now, placed) {
+				if box := fl.boxAt(now); !slices.ContainsFunc(placed, box.Overlaps) {
+					placed = append(placed, box)
+				}
+				pills++
+				continue
+			}
+		}
+		fl.pill = l.NewPill(l.Labels(v)[0], v.Snapshot)
+		fl.way, fl.rank = l.wayOfDot(v.From, v.To, v.ID.Copy), rankDot
+	}
+	return len(placed)
+}
+
+// IsOnStage reports whether a message is drawn on the stage. A message that never leaves
+// its node, or whose receiver does not exist, is only in the list of next events.
+func (l *Layout) IsOnStage(v *view.Message) bool {
+	return !v.Local && l.HasNode(v.From) && l.HasNode(v.To)
+}
+
+func isHeartbeat(v *view.Message) bool {
+	return v.Type == "MsgHeartbeat" || v.Type == "MsgHeartbeatResp"
+}
+
+func messageLayer(v *view.Message) int {
+	switch {
+	case isHeartbeat(v):
+		return 0
+	case v.Snapshot:
+		return 2
+	}
+	return 1
+}
+
+// currentMessage returns the message that arrives next, apart from heartbeats and those that will be lost. It returns nil while the run plays.
+func (l *Layout) currentMessage(m *app.Model, flights []flight) (current *view.Message) {
+	if m.Session.IsRunning() {
+		return nil
+	}
+	for _, fl := range flights {
+		v := fl.message
+		isTravelling := !fl.arriving && !v.Held && !l.IsCut(v.From, v.To)
+		if isTravelling && !isHeartbeat(v) && (current == nil || v.Due < current.Due) {
+			current = v
+		}
+	}
+	return current
+}
+
+// rankOf returns how much a message deserves a pill. Among several nodes, only the current messages get one, and a
+// message that will run into a wall gets one only if the sentence is about it.
+func rankOf(b *Canvas, m *app.Model, fl *flight, isCurrent bool) pillRank {
+	v, nodes := fl.message, len(b.Layout.Nodes)
+	isCrowded := nodes >= stage.ManyNodes || nodes >= stage.SeveralNodes && !isCurrent
+	isAlone := b.Look.Stage.FollowsText && !m.Session.Playing && len(m.Session.Frame.Messages) == 1
+	switch {
+	case m.Panels.Selection.Message == v.ID:
+		return rankSelected
+	case m.Cards.Marks() != nil: // planStop gives the pills.
+		return rankDot
+	case isAlone && isHeartbeat(v) && !fl.isAside:
+		return rankNamed
+	case v.Snapshot:
+		return rankSnapshot
+	case isCrowded || isHeartbeat(v) || fl.isAside:
+		return rankDot
+	case !b.Layout.showsLogs && b.Layout.needsLogs(v):
+		return rankDot
+	case b.Look.Marks.HasMessage(v):
+		return rankNamed
+	case b.Layout.IsCut(v.From, v.To):
+		return rankDot
+	}
+	return rankUsual
+}
+
+// needsLogs reports whether a message means nothing without the logs: an append request that carries no write, or an
+// acknowledgement where there is no client to write anything.
+func (l *Layout) needsLogs(v *view.Message) bool {
+	first, _ := v.FirstEntry()
+	return v.Type == "MsgApp" && first.Kind != view.KindRequest || v.Type == "MsgAppResp" && !l.showsClient
+}
+
+// position returns where a message is. During a lesson's playback, a message may arrive before it is due.
+func (fl *flight) position(m *app.Model) stage.Pixel {
+	part, arrives := m.Lessons.Playback().FlightProgress(fl.message)
+	if !arrives {
+		part = FlightProgress(fl.message, m.Session.Clock)
+	}
+	return fl.way.From.Towards(fl.way.To, max(part, 0))
+}
+
+// FlightProgress returns the fraction of its way that a message has travelled at a time, from 0 to 1.
+func FlightProgress(v *view.Message, at core.Time) float64 {
+	if v.Due <= v.Sent {
+		return 1
+	}
+	return min(max(float64(at-v.Sent)/float64(v.Due-v.Sent), 0), 1)
+}
+
+// choosePills returns the indexes of the flights that are pills at the moment. No two of them touch.
+func (l *Layout) choosePills(m *app.Model, flights []flight) (chosen []int) {
+	var taken []stage.Box
+	for rank := rankSelected; rank > rankDot; rank-- {
+		for i := len(flights) - 1; i >= 0; i-- {
+			fl := &flights[i]
+			if fl.rank != rank {
+				continue
+			}
+			at := fl.position(m)
+			box := stage.BoxAround(at, fl.pill.Width+1, fl.pill.Height+1)
+			if (l.HasRows() || l.HasRoom(fl.pill, at)) && !slices.ContainsFunc(taken, box.Overlaps) {
+				chosen, taken = append(chosen, i), append(taken, box)
+			}
+		}
+	}
+	return chosen
+}

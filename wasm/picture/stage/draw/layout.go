@@ -1,0 +1,83 @@
+package draw
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// Canvas is the builder of the parts that draw the stage, with what they share.
+type Canvas struct {
+	*ui.Builder
+	Layout  Layout
+	flights []flight // the messages on the stage, in the order of their groups
+	crowd   []flight // the messages that share one group: see splitCrowd
+}
+
+// CanvasOf returns the canvas of the current picture.
+func CanvasOf(b *ui.Builder, m *app.Model) *Canvas {
+	return ui.Shared(b, func() *Canvas { return &Canvas{Builder: b, Layout: newLayout(b, m)} })
+}
+
+// Layout holds what all parts of the stage are drawn from.
+type Layout struct {
+	*stage.Plan
+	frame       *view.Frame
+	clashes     *ui.Clashes
+	isStill     bool
+	showsClient bool
+	showsLogs   bool
+	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
+	taken       []stage.Box // what stands still besides the nodes
+	returns     []say.Text  // for each node, that it has just restarted or thawed
+	beside      beside
+	bands       bands
+	choice      stage.Band // the nodes that the reader has chosen; it has strokes only if one outline can surround them
+	tags        []nodeTag
+	joint       view.Membership           // zero unless the configuration is joint
+	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
+}
+
+// smallWords is the smallest size of words, as a fraction of their full size.
+const smallWords = 0.88
+
+func newLayout(b *ui.Builder, m *app.Model) Layout {
+	look, f := &b.Look, m.Session.Frame
+	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs}
+	l.clashes, l.frame, l.isStill = ui.ClashesOf(b, m), f, !m.Session.IsRunning()
+	l.readable = smallWords
+	if m.Appearance.Presenting {
+		l.readable = 1.08 * m.Stage.ReadableScale() // Pills have smaller type than the table.
+	}
+	for _, link := range f.Links {
+		if link.Cut {
+			l.cut[link.From] |= 1 << link.To
+		}
+	}
+	l.bands.values, l.joint = shownBands(look, m), jointMembership(f)
+	for i := range f.Nodes {
+		l.returns = append(l.returns, m.Cards.Return(&f.Nodes[i]))
+	}
+	l.choice.Members = look.Stage.Choice
+	l.beside = l.planBeside()
+	l.placeBandsAndTags(look, m)
+	l.placeChoice()
+	return l
+}
+
+func (l *Layout) NodePosition(id core.NodeID) stage.Pixel { return l.Nodes[id-1] }
+
+// HasNode reports whether a node is on the stage.
+func (l *Layout) HasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(l.Nodes) }
+
+func (l *Layout) IsCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) != 0 }
+
+func (l *Layout) isPresented() bool { return l.readable > smallWords }
+
+// wordScale returns the factor for the sizes of pills, captions and tags. They shrink with the nodes, but stay readable in a small picture.
+func (l *Layout) wordScale() float64 {
+	return min(max(min(l.Radius/42, 1), l.readable/l.Scale, smallWords), 1.4)
+}

@@ -1,0 +1,213 @@
+package draw
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
+)
+
+// Messages draws the messages in flight, and their arrows. Each message has both a pill and a dot, and its attribute
+// data-form says which one is shown, so that time can pass without a redraw.
+func Messages(page *ui.Builder, m *app.Model) {
+	if own := page.Look.Stage.Messages; own != nil {
+		own(page, m)
+		return
+	}
+	b := CanvasOf(page, m)
+	if !b.OnlyTimeChanged {
+		b.flights = planFlights(b, m)
+		if marks := m.Cards.Marks(); marks != nil {
+			drawStop(b, "arrows", planStop(b, m, marks))
+		} else {
+			drawArrows(b, m)
+			drawStepCauses(b, m)
+		}
+		b.flights, b.crowd = splitCrowd(b, m)
+	} else {
+		moving := len(b.flights) + min(len(b.crowd), 1)
+		b.Reuse(b.Previous[:len(b.Previous)-moving]...)
+	}
+	drawCrowd(b, m)
+	pills := b.Layout.choosePills(m, b.flights)
+	for i := range b.flights {
+		fl, form := &b.flights[i], "dot"
+		if slices.Contains(pills, i) {
+			form = "pill"
+		}
+		animated := []shape.Attr{{Name: "transform", Value: ui.MoveTo(fl.position(m))}, {Name: "data-form", Value: form}}
+		if b.OnlyTimeChanged {
+			b.Reuse(b.Previous[len(b.Previous)-len(b.flights)+i].WithAnimated(animated))
+		} else {
+			drawMessage(b, m, fl, animated)
+		}
+	}
+}
+
+// MessageBoxes returns the places of some messages on the stage, or of all if ids is nil. Messages must have been called.
+func (b *Canvas) MessageBoxes(m *app.Model, ids []core.MsgID) (boxes []stage.Box) {
+	pills := b.Layout.choosePills(m, b.flights)
+	for i := range b.flights {
+		fl := &b.flights[i]
+		if fl.arriving || ids != nil && !slices.Contains(ids, fl.message.ID) {
+			continue
+		}
+		box := stage.BoxAround(fl.position(m), 18, 18)
+		if slices.Contains(pills, i) {
+			box = stage.BoxAround(fl.position(m), fl.pill.Width, fl.pill.Height)
+		}
+		boxes = append(boxes, box)
+	}
+	return boxes
+}
+
+// drawArrows draws an arrow for each direction in which a message flies. If a wall is in the way, it is a dotted line
+// that ends there.
+func drawArrows(b *Canvas, m *app.Model) {
+	l := &b.Layout
+	if len(l.Nodes) >= stage.ManyNodes || len(b.flights) == 0 {
+		return
+	}
+	b.AddGroup("arrows", nil, func() {
+		var paths ui.PathSet
+		var drawn [stage.ManyNodes][stage.ManyNodes]bool
+		for _, fl := range slices.Backward(b.flights) {
+			v := fl.message
+			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
+			isClutter := l.HasRows() && (isFaint || fl.rank == rankDot && l.Divides(v.From, v.To)) // All lines share one narrow margin.
+			if drawn[v.From][v.To] || isClutter {
+				continue
+			}
+			drawn[v.From][v.To] = true
+			class := "wire " + ui.TermClass(v.Term) + ui.When(isFaint, " faint")
+			start, along, length := l.Lane(v.From, v.To, 0)
+			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
+			switch {
+			case l.HasRows():
+				paths.ForClass(class + ui.When(l.IsCut(v.From, v.To), " dotted")).WriteString(l.RowArrow(v, fl.way.To))
+			case length < 2*l.Radius+24: // The nodes are too close together.
+			case l.IsCut(v.From, v.To):
+				paths.ForClass(class + " dotted").WriteString(ui.PathThrough(tail, l.wayOfDot(v.From, v.To, 0).To))
+			case fl.rank >= rankSnapshot && !fl.pill.staysOnLine(along.Right(), fl.way.To.Plus(start, -1).Dot(along.Right())):
+				paths.ForClass(class).WriteString(ui.PathThrough(tail, fl.way.From, fl.way.To, tip) + ArrowHead(tip, fl.way.To.Direction(tip)))
+			default:
+				paths.ForClass(class).WriteString(ui.PathThrough(tail, tip) + ArrowHead(tip, along))
+			}
+		}
+		b.Paths(b.Add(ui.RootMessages, "arrows", "svg:g"), "arrows.", paths)
+	})
+}
+
+// ArrowHead returns the path of the head of an arrow that points in a direction.
+func ArrowHead(tip, direction stage.Pixel) string {
+	back := tip.Plus(direction, -8)
+	return ui.PathThrough(back.Plus(direction.Right(), -5), tip, back.Plus(direction.Right(), 5))
+}
+
+// messageState holds everything that the stage shows of a message, except its position and its form.
+type messageState struct {
+	from, to               core.NodeID
+	term                   core.Term
+	label, raw             string
+	pill                   Pill
+	response, snapshot     bool
+	held, selected, named  bool
+	faint, small, arriving bool
+}
+
+func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
+	v := fl.message
+	s := messageState{
+		from:     v.From,
+		to:       v.To,
+		term:     v.Term,
+		label:    v.Description(),
+		raw:      v.Raw,
+		pill:     fl.pill,
+		response: v.Response,
+		snapshot: v.Snapshot,
+		held:     v.Held,
+		selected: m.Panels.Selection.Message == v.ID && !fl.arriving,
+		named:    b.Look.Marks.HasMessage(v),
+		faint:    fl.isAside && !v.Snapshot,
+		small:    len(b.Layout.Nodes) >= stage.ManyNodes,
+		arriving: fl.arriving,
+	}
+	key := "msg." + v.Name
+	b.AddAnimatedGroup(key, s, animated, func() {
+		// The accessible name includes the visible words, for those who control the page by voice.
+		isInLabel := s.pill.cargo == noCargo && strings.HasSuffix(" "+s.label, " "+s.pill.Words)
+		// Translators: the name of a message for screen readers, to which "says …" and "held" (it does not arrive by itself) may be added.
+		words := ui.Commas(say.Fill("message from {sender} to {receiver}: {description}", s.from, s.to, s.label),
+			ui.When(!isInLabel, say.Fill("says “{label}”", s.pill.ShownWords())), ui.When(s.held, "held"))
+		class := "message " + ui.TermClass(s.term) +
+			ui.When(s.snapshot && s.pill.cargo == noCargo, " snapshot") +
+			ui.When(s.response, " response") +
+			ui.When(s.selected, " selected") +
+			ui.When(s.held, " held") +
+			ui.When(s.faint, " faint") +
+			ui.When(s.named, " named") +
+			ui.When(s.arriving, " arriving")
+		pairs := []string{"class", class}
+		if !s.arriving {
+			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
+				"aria-label", words, "data-act", string(action.SelectMessage), "data-arg", v.Name, "data-testid", "message")
+		}
+		b.Add(ui.RootMessages, key, "svg:g", pairs...)
+		b.Text(key, key+".title", "svg:title", say.Shown(words)+"\n"+s.raw)
+		drawMessageShapes(b, key, s)
+	})
+}
+
+// PlainMessage draws the shapes of a message that a mode has placed itself.
+func PlainMessage(b *Canvas, key string, p Pill, isSnapshot, isSelected bool) {
+	drawMessageShapes(b, key, messageState{pill: p, snapshot: isSnapshot, selected: isSelected})
+}
+
+// drawMessageShapes draws a message's dot and its pill. The dot of a snapshot is a small slab.
+func drawMessageShapes(b *Canvas, key string, s messageState) {
+	b.Add(key, key+".hit", "svg:circle", "r", "12", "class", "hit")
+	if s.snapshot {
+		b.RoundedBox(key, key+".dot", "outer bead", stage.BoxAround(stage.Pixel{}, 20, 15), 3)
+	} else {
+		b.Add(key, key+".dot", "svg:circle", "r", cmp.Or(ui.When(s.small, "3.5"), "5"), "class", "outer bead")
+	}
+	p := s.pill
+	if s.selected || s.held {
+		b.RoundedBox(key, key+".ring", "ring", stage.BoxAround(stage.Pixel{}, p.Width+8, p.Height+8), p.Corner+4)
+	}
+	drawPill(b, key, p)
+}
+
+// drawLosses draws a cross where a message was lost: before a wall, before a crashed node, or wherever it was dropped. The
+// cross stays for as long as its event is shown, and then fades.
+func drawLosses(b *Canvas, m *app.Model) {
+	l := &b.Layout
+	if m.Session.IsPlayingFast() {
+		return
+	}
+	for _, loss := range m.Stage.Losses() {
+		isPast := loss.Event != m.Session.Frame.Event || m.Cards.Marks() != nil // A stop has its own crosses.
+		if !isPast && m.Session.Gliding() {                                     // The message is still seen in flight.
+			continue
+		}
+		type stamp struct {
+			at     stage.Pixel
+			scale  float64
+			isPast bool
+		}
+		way := l.wayOfDot(loss.From, loss.To, loss.ID.Copy)
+		key, s := "lost."+loss.ID.String(), stamp{way.From.Towards(way.To, loss.Progress), max(l.WallScale, 0.7), isPast}
+		b.AddGroup(key, s, func() {
+			b.Add(ui.RootOverlay, key, "svg:path", "d", "M-5 -5l10 10m0 -10l-10 10", "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale), "class", "lost"+ui.When(isPast, " fading"))
+		})
+	}
+}

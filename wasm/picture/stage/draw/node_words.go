@@ -1,0 +1,176 @@
+package draw
+
+import (
+	"cmp"
+	"math"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/english"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// nodeDetail says how much of a node fits into its disc.
+type nodeDetail uint8
+
+const (
+	detailFull   nodeDetail = iota // name, role, a condition and term
+	detailTerm                     // name, role and term
+	detailNoRole                   // name and term
+	detailName                     // only the name; see besideForm for the term
+	detailNumber                   // only a number, and perhaps a sign
+)
+
+// The largest sizes of type, in a node's own units, at which lines fit into it.
+const (
+	sizeForNote        = 14.5 // four lines
+	sizeForTerm        = 20   // three
+	sizeForNameAndTerm = 31
+	sizeForName        = 66
+)
+
+// wantedWordSize returns the size at which a node's role can be read, in its own units.
+func (l *Layout) wantedWordSize() float64 {
+	const usual, smallestPixels = 14, 11.1
+	pixels := smallestPixels
+	if l.isPresented() {
+		pixels = 13.4 * l.readable
+	}
+	return max(usual, pixels/(l.Scale*l.NodeScale()))
+}
+
+// nodeWordSize returns the size of a node's role, in its own units.
+func (l *Layout) nodeWordSize() float64 {
+	size := l.wantedWordSize()
+	const closePixels = 10 // Except from afar, slightly smaller words are better than fewer.
+	for _, limit := range [...]float64{sizeForTerm, sizeForNameAndTerm} {
+		if !l.isPresented() && limit*l.Scale*l.NodeScale() >= closePixels {
+			return min(size, limit)
+		}
+	}
+	return size
+}
+
+func (l *Layout) nodeDetail() nodeDetail {
+	switch size := l.nodeWordSize(); {
+	case len(l.Nodes) >= stage.ManyNodes && !l.HasRows():
+		return detailNumber
+	case size <= sizeForNote:
+		return detailFull
+	case size <= sizeForTerm:
+		return detailTerm
+	case size <= sizeForNameAndTerm:
+		return detailNoRole
+	}
+	return detailName
+}
+
+// roleOf returns the word for a node's role, and the most important of its other conditions.
+func (l *Layout) roleOf(n *view.Node) (role say.Text, first condition) {
+	role = n.Role
+	if n.Role == core.PreCandidate.String() && l.nodeDetail() > detailFull {
+		role = "pre-vote"
+	}
+	saysRole := l.nodeDetail() < detailNoRole
+	for _, c := range l.conditionsOf(n) {
+		isRole := c.sign == signLearner && n.Role == core.Follower.String() && saysRole
+		isTagged := c.sign == signJoint && len(l.joint.Outgoing) > 0 && l.nodeDetail() < detailName
+		switch {
+		case isRole:
+			role = c.word
+		case !isTagged:
+			first = cmp.Or(first, c)
+		}
+	}
+	return role, first
+}
+
+// noteOutside returns the condition that a node's disc has no room for, and that its tag says instead.
+func (l *Layout) noteOutside(id core.NodeID) say.Text {
+	if l.nodeDetail() != detailTerm || l.HasRows() {
+		return ""
+	}
+	_, c := l.roleOf(&l.frame.Nodes[id-1])
+	return c.word
+}
+
+// nodeLine is a line of text in a node.
+type nodeLine struct {
+	part, text string
+	y, size    float64 // the baseline, and the size of the type
+	squeeze    float64 // the factor for the width of its letters; 0 leaves them as they are
+	isBeside   bool
+}
+
+// lines returns the text in a node, from top to bottom.
+func (s *nodeState) lines(id core.NodeID) []nodeLine {
+	size, note := s.wordSize, s.condition.word
+	middle := 0.55 * size
+	line := func(part, text string, y, size float64) nodeLine {
+		return nodeLine{part: part, text: text, y: y, size: size}.inDisc()
+	}
+	second := line("role", s.role, middle-1, size)
+	switch {
+	case s.detail == detailNumber:
+		number := nodeLine{part: "name", text: cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), y: 15, size: 42}
+		if s.hasSign() {
+			number.y, number.size = 4, 38
+		}
+		return []nodeLine{number}
+	case s.beside != besideNothing:
+		return s.linesBeside()
+	case s.detail == detailName:
+		return []nodeLine{s.nameAlone()}
+	case s.detail == detailNoRole:
+		return []nodeLine{line("name", s.name, -5, 32), line("term", s.term, 0.5*size+8, size)}
+	case s.hasShortNote():
+		second = line("note", note, middle-1, size)
+	case s.detail == detailFull && note != "":
+		return []nodeLine{line("name", s.name, -18, 22), line("role", s.role, -1, size), line("note", note, 15, size), line("term", s.term, 31, size)}
+	}
+	return []nodeLine{
+		line("name", s.name, middle-size-4, 25),
+		second,
+		line("term", s.term, middle+size+2, max(size, 15)),
+	}
+}
+
+// nameAlone returns the line of a disc that has no other words.
+func (s *nodeState) nameAlone() nodeLine {
+	size := min(max(s.wordSize, 36), sizeForName)
+	return nodeLine{part: "name", text: s.name, y: size / 3, size: size}.inDisc()
+}
+
+// hasSign reports whether a sign stands for the node's condition, because there is no room for its word.
+func (s *nodeState) hasSign() bool {
+	return s.detail > detailFull && s.condition.sign != "" && !s.hasShortNote()
+}
+
+// hasShortNote reports whether the word for the node's condition fits in the place of its role.
+func (s *nodeState) hasShortNote() bool {
+	const lettersMax = 7
+	return s.detail == detailTerm && s.condition.sign != "" && ui.ShownLength(s.condition.word) <= lettersMax
+}
+
+// inDisc returns a line that keeps clear of the disc's ring.
+func (line nodeLine) inDisc() nodeLine {
+	const capitalHeight, innerRadius = 0.6, stage.RadiusMax - 3
+	const widthMax = 82 // A ring is closest to the ends of a long word.
+	farthest := max(line.y, capitalHeight*line.size-line.y)
+	return line.fitted(min(2*math.Sqrt(innerRadius*innerRadius-farthest*farthest), widthMax))
+}
+
+// squeezeMin is how narrow letters may get, as a fraction of their width.
+const squeezeMin = 0.8
+
+// fitted returns a line that is no wider than a width. Its letters get narrower before they get smaller.
+func (line nodeLine) fitted(width float64) nodeLine {
+	factor := width / stage.TextWidth(say.Shown(line.text), line.size*stage.RegularWidth)
+	if factor < 1 {
+		line.squeeze = max(factor, squeezeMin)
+		line.size *= factor / line.squeeze
+	}
+	return line
+}

@@ -1,0 +1,225 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/english"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
+)
+
+// A node is drawn with a radius of stage.RadiusMax, and then scaled.
+const (
+	nodeRadius       = "48"
+	nodeMarkerRadius = "53.5" // the ring around a node that is selected or has the focus
+)
+
+// Nodes draws the nodes and their timers.
+func Nodes(page *ui.Builder, m *app.Model) {
+	b := CanvasOf(page, m)
+	nodes := m.Session.Frame.Nodes
+	hasTimers := len(nodes) < stage.ManyNodes && !b.Look.Stage.NoTimers
+	if b.OnlyTimeChanged && !hasTimers {
+		b.Reuse(b.Previous...)
+		return
+	}
+	longest, newestTerm := longestTimeout(m.Session.Frame), core.Term(0)
+	for i := range nodes {
+		newestTerm = max(newestTerm, nodes[i].Term)
+	}
+	for i := range nodes {
+		n := &nodes[i]
+		if old := b.Cached(nodeKey(n.ID)); b.OnlyTimeChanged && old != nil {
+			b.Reuse(old)
+		} else {
+			drawNode(b, m, n, newestTerm)
+		}
+		if hasTimers {
+			drawTimer(b, m, n, longest)
+		}
+	}
+}
+
+func nodeKey(id core.NodeID) string { return "node." + strconv.FormatUint(uint64(id), 10) }
+
+// nodeState holds everything that the stage shows of a node. It is the stamp of the node's group.
+type nodeState struct {
+	at                       stage.Pixel
+	scale, wordSize          float64
+	isInRow                  bool
+	detail                   nodeDetail
+	beside                   besideForm
+	besideRight, besideWidth float64 // in the node's own units
+	name, role, term         string
+	class                    string
+	condition                condition // the most important of the node's conditions
+	unseen                   string    // what only screen readers are told
+	campaigns                bool
+	selected, named          bool
+	ui.NodeExtras
+}
+
+// nodeNameLengthMax is how many letters of a name fit into a node.
+const nodeNameLengthMax = 9
+
+func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
+	l := &b.Layout
+	s := nodeState{
+		at:        l.NodePosition(n.ID),
+		scale:     l.NodeScale(),
+		detail:    l.nodeDetail(),
+		name:      english.ClipStart(n.Name, nodeNameLengthMax),
+		wordSize:  l.nodeWordSize(),
+		isInRow:   l.HasRows(),
+		term:      ui.TermText(strconv.FormatUint(uint64(n.Term), 10)),
+		selected:  m.Panels.Selection.Node == n.ID,
+		campaigns: n.Campaign != nil,
+		named:     b.Look.Marks.HasNode(n.ID),
+	}
+	if l.beside.form != besideNothing {
+		s.beside, s.besideWidth = l.beside.form, l.beside.Width/s.scale
+		s.besideRight = (l.besideBox(n.ID).Right - s.at.X) / s.scale
+	}
+	if extras := b.Look.Stage.Node; extras != nil {
+		s.NodeExtras = extras(n)
+	}
+	s.role, s.condition = l.roleOf(n)
+	role := n.Role
+	if u := n.Unknown; u != nil {
+		if u.Role {
+			s.role, role = "?", "unknown"
+		}
+		if u.Term {
+			s.term = ui.TermText("?")
+		}
+	}
+	if slices.ContainsFunc(l.tags, func(t nodeTag) bool { return t.node == n.ID && t.hasNote }) {
+		s.condition = condition{}
+	}
+	conditions := l.conditionsOf(n)
+	tag, _ := l.tagWords(n.ID)
+	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
+	s.class = "node " + role + " " + ui.TermClass(n.Term) +
+		ui.When(s.detail >= detailNoRole, " small") +
+		ui.When(l.clashes[n.ID].Words != "", " clashes") +
+		ui.When(s.detail == detailNumber && n.Term < newestTerm, " behind") +
+		ui.When(s.campaigns, " campaigns") +
+		ui.When(s.selected, " selected") +
+		ui.When(n.Paused || n.Stuck, " paused") +
+		s.Class
+	return s
+}
+
+func drawNode(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) {
+	key, s := nodeKey(n.ID), newNodeState(b, m, n, newestTerm)
+	b.AddGroup(key, s, func() {
+		lines := s.lines(n.ID)
+		label := s.accessibleName(lines)
+		b.Add(ui.RootNodes, key, "svg:g", "class", s.class, "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale),
+			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
+			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
+			"data-drag", ui.When(!s.isInRow, "node"), "data-point", s.Point, "data-testid", key)
+		if s.detail == detailNumber {
+			b.Text(key, key+".title", "svg:title", label)
+		}
+		b.Add(key, key+".ground", "svg:circle", "r", nodeMarkerRadius, "class", "ground")
+		b.Add(key, key+".body", "svg:circle", "r", nodeRadius, "class", "body")
+		for _, line := range lines {
+			// The space keeps the words apart when the text is read without its layout.
+			b.Text(key, key+"."+line.part, "svg:text", ui.Spaced(line.text), "y", ui.Coord(line.y), "font-size", ui.Coord(line.size),
+				"class", line.part+ui.When(line.isBeside, " beside")+ui.When(line.part == "name" && s.named, " named"), "transform", s.transformOf(line))
+		}
+		if s.hasSign() {
+			drawSign(b, key, &s)
+		}
+	})
+}
+
+// drawSign draws the sign of a node's condition: below its number, or on a badge that leaves the disc to its words.
+func drawSign(b *Canvas, key string, s *nodeState) {
+	parent := key
+	if s.detail != detailNumber {
+		parent = b.Add(key, key+".badge", "svg:g", "class", "sign-badge", "transform", ui.MoveTo(stage.Pixel{X: -38, Y: -52})+ui.ScaleBy(0.75))
+		b.Add(parent, parent+".disc", "svg:circle", "cy", "24", "r", "23")
+	}
+	b.Add(parent, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
+}
+
+// transformOf returns what moves a line beside its disc, and what squeezes it.
+func (s *nodeState) transformOf(line nodeLine) (transform string) {
+	if line.isBeside {
+		transform = ui.MoveTo(stage.Pixel{X: s.besideRight})
+	}
+	if line.squeeze > 0 {
+		transform += "scale(" + strconv.FormatFloat(line.squeeze, 'f', 2, 64) + " 1)"
+	}
+	return transform
+}
+
+// accessibleName returns the visible text of a node in reading order, and then whatever the node has no room for.
+func (s *nodeState) accessibleName(lines []nodeLine) string {
+	words := make([]string, 0, 8)
+	if s.detail == detailNumber {
+		words = append(words, say.Text("node"))
+	}
+	for _, line := range lines {
+		words = append(words, line.text)
+	}
+	for _, word := range []string{s.role, s.term} {
+		isBeside := word == s.term && s.beside != besideNothing
+		if !slices.Contains(words, word) && !isBeside {
+			words = append(words, word)
+		}
+	}
+	for i, word := range words {
+		words[i] = say.Shown(word)
+	}
+	return ui.Commas(strings.Join(words, " "), s.unseen)
+}
+
+// drawTimer draws the rest of a node's election timeout on its edge, clockwise from the top. The arc is a dash that gets shorter.
+func drawTimer(b *Canvas, m *app.Model, n *view.Node, longest core.Time) {
+	left := timerLeft(n, m.Session.Clock, longest)
+	if left <= 0 {
+		return
+	}
+	key := "timer." + strconv.FormatUint(uint64(n.ID), 10)
+	type stamp struct {
+		at    stage.Pixel
+		scale float64
+		term  core.Term
+	}
+	s := stamp{b.Layout.NodePosition(n.ID), b.Layout.NodeScale(), n.Term}
+	dash := []shape.Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
+	b.AddAnimatedGroup(key, s, dash, func() {
+		b.Add(ui.RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+ui.TermClass(n.Term),
+			"transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale)+" rotate(-90)", "data-testid", key)
+	})
+}
+
+// longestTimeout returns the longest of the running election timeouts.
+func longestTimeout(f *view.Frame) (longest core.Time) {
+	for i := range f.Nodes {
+		if timer := f.Nodes[i].Timer; timer != nil && timer.Election {
+			longest = max(longest, timer.Total)
+		}
+	}
+	return longest
+}
+
+// timerLeft returns the remaining fraction of a node's election timeout; 0 for a leader. All timeouts have the same scale,
+// so that the shortest arc runs out first.
+func timerLeft(n *view.Node, at, longest core.Time) float64 {
+	if n.Timer == nil || n.Timer.Total <= 0 || !n.Timer.Election || n.Role == core.Leader.String() {
+		return 0
+	}
+	return min(max(float64(n.Timer.Due-at)/float64(longest), 0), 1)
+}

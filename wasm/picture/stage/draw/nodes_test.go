@@ -1,0 +1,99 @@
+package draw_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+)
+
+// ledBy1 returns the script of a cluster in which S1 leads, and x is 1.
+func ledBy1(nodes int) string {
+	voters := "1"
+	for id := 2; id <= nodes; id++ {
+		voters += fmt.Sprintf(",%d", id)
+	}
+	return fmt.Sprintf("glassraft 1\nconfig seed=1\nadd-nodes %d voters=(%s)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\n", nodes, voters)
+}
+
+func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		nodes             int
+		line, words, name string
+	}{
+		{5, "", "S2 / follower / term 1", "S2 follower term 1, commit 2"},
+		{5, "pause 2", "S2 / follower / frozen / term 1", "S2 follower frozen term 1, commit 2, frozen"},
+		{5, "crash 2", "S2 / down / term 1", "S2 down term 1"},
+		{5, "clock 2 50%\ncampaign 2", "S2 / candidate / clock 50% / term 2", "S2 candidate clock 50% term 2, commit 2, clock at 50%"},
+		{7, "campaign 2\nprocess-ready 2", "S2 / candidate / term 2", "S2 candidate term 2, commit 2"},
+		{7, "", "S2 / follower / term 1", "S2 follower term 1, commit 2"},
+		{7, "disk 2 10%", "S2 / follower / term 1", "S2 follower term 1, commit 2, disk at 10%"},
+		{10, "pause 2\nclock 2 50%", "2", "node 2 follower term 1, commit 2, frozen, clock at 50%"},
+	} {
+		s := scene.Draw(scenetest.AfterScript(t, ledBy1(row.nodes)+row.line+"\n"))
+		node, _ := scenetest.Find(s, "node.2")
+		require.Equal(t, row.words, scenetest.WordsIn(s, "node.2"))
+		require.Equal(t, row.name, scenetest.Attr(node, "aria-label"))
+		if row.line == "disk 2 10%" {
+			require.Equal(t, "disk 10%", scenetest.WordsIn(s, "tag.S2"), "the disc has no room for it")
+		}
+		_, hasSign := scenetest.Find(s, "node.2.sign")
+		require.Equal(t, row.nodes == 10, hasSign, "a sign stands in for the word")
+	}
+}
+
+// The stages of two phones with many rows, and of windows of 800 × 600 and 1366 × 650.
+var crowdedSizes = []stage.Size{{Width: 390, Height: 516}, {Width: 360, Height: 431}, {Width: 766, Height: 254}, {Width: 976, Height: 454}}
+
+func TestUpToNineNodesSayTheirNameAndTerm(t *testing.T) {
+	t.Parallel()
+	for nodes := 3; nodes <= 9; nodes++ {
+		m := scenetest.AfterScript(t, ledBy1(nodes)+"campaign 2\nprocess-ready 2\n")
+		for _, size := range crowdedSizes {
+			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
+			s, plan := scene.Draw(m), m.Stage.Plan()
+			where := fmt.Sprintf("%d nodes in %v", nodes, size)
+			require.Regexp(t, "^S2[ /]+(candidate / )?term 2$", scenetest.WordsIn(s, "node.2"), where)
+			for _, e := range scenetest.Drawn(s, "node.2") {
+				if e.Tag == "svg:text" {
+					pixels := scenetest.Number(t, scenetest.Attr(e, "font-size")) * plan.NodeScale() * plan.Scale
+					require.GreaterOrEqual(t, pixels, 10.0, "%q with %s", e.Text, where)
+				}
+			}
+			requireLabelsApart(t, m, &scene.Painter{}, where, map[string]int{})
+		}
+	}
+}
+
+func TestSmallNodesShowCampaignsAndOldTerms(t *testing.T) {
+	t.Parallel()
+	s := scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(11)+"campaign 2\nprocess-ready 2\n")))
+	require.Contains(t, scenetest.Attr(s["node.2"], "class"), "campaigns")
+	require.NotContains(t, scenetest.Attr(s["node.2"], "class"), "behind")
+	require.Contains(t, scenetest.Attr(s["node.3"], "class"), "behind")
+}
+
+func TestANodeSaysThatItsVoteIsNotOnDisk(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, "glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n")
+	require.Equal(t, "S1 / candidate / saving vote / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
+	require.NoError(t, m.Do("process-append-thread 1"))
+	require.Equal(t, "S1 / candidate / term 1", scenetest.WordsIn(scene.Draw(m), "node.1"))
+}
+
+func TestOnlyALessonUnderlinesTheNodesOfItsText(t *testing.T) {
+	t.Parallel()
+	s := scenetest.Elements(scene.Draw(scenetest.LessonAt(t, "first-election.3", labelSizes[2])))
+	require.Equal(t, "name named", scenetest.Attr(s["node.1.name"], "class"))
+	require.Equal(t, "name", scenetest.Attr(s["node.4.name"], "class"))
+	s = scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(3)+"pause 2\n")))
+	require.Equal(t, "name", scenetest.Attr(s["node.2.name"], "class"))
+}

@@ -1,0 +1,272 @@
+package draw
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+// Pill is the shape of a message that shows its words. Below them, it may carry the box or the slab that will land in a log.
+type Pill struct {
+	Words                 string
+	Width, Height, Corner float64
+	typeSize              float64
+	lines                 string // the words with line breaks, if the margin of the rows is too narrow for them
+
+	cargo cargo
+	entry ui.Entry // of a slab, it has the last term and what the snapshot holds
+	after string   // below the cargo, names the entry before it; usually empty
+}
+
+// cargo is what a pill carries.
+type cargo uint8
+
+const (
+	noCargo cargo = iota
+	cargoEntry
+	cargoSlab
+)
+
+// These are the sizes of a pill with cargo.
+const (
+	cargoHead, cargoInset      = 22, 3
+	afterHeight, afterTypeSize = 18, 14
+	cargoTypeSize              = 14
+	cargoWordsMax              = 12 // the letters of a write
+	slabTermWidth              = 56
+	slabValuesWidth            = 110
+)
+
+// HasCargo reports whether the pill carries a box or a slab.
+func (p Pill) HasCargo() bool { return p.cargo != noCargo }
+
+// NewPill returns the pill for some words. That of a snapshot is a slab, as in the logs.
+func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
+	k := l.wordScale()
+	p := Pill{Words: words, Height: 26 * k, Corner: 13 * k, typeSize: 13.5 * k}
+	if isSnapshot {
+		p.Height, p.Corner, p.typeSize = 34*k, 6*k, 15*k
+	}
+	p.Width = stage.TextWidth(say.Shown(words), p.typeSize) + p.Height*0.75
+	if l.HasRows() {
+		return l.wrap(p, l.marginWidth())
+	}
+	return p
+}
+
+// linePitch is the distance between the lines of a pill, as a multiple of the size of their type.
+const linePitch = 1.15
+
+// wrap makes a pill that exceeds a width tighter, and breaks its words into lines. A number stays with the word before it.
+func (l *Layout) wrap(p Pill, width float64) Pill {
+	const padding = 8
+	if p.Width <= width {
+		return p
+	}
+	typeSize := 13 * l.wordScale()
+	var words, lines []string
+	for i, word := range strings.Fields(say.Shown(p.Words)) {
+		if i > 0 && word[0] >= '0' && word[0] <= '9' {
+			words[len(words)-1] += " " + word
+		} else {
+			words = append(words, word)
+		}
+	}
+	p.Width = 0
+	for i, word := range words {
+		if last := len(lines) - 1; i > 0 && stage.TextWidth(lines[last]+" "+word, typeSize)+padding <= width {
+			lines[last] += " " + word
+		} else {
+			lines = append(lines, word)
+		}
+		p.Width = max(p.Width, stage.TextWidth(lines[len(lines)-1], typeSize)+padding)
+	}
+	p.lines, p.typeSize = strings.Join(lines, " \n"), typeSize
+	p.Height, p.Corner = float64(len(lines))*linePitch*typeSize+padding, min(p.Corner, padding)
+	return p
+}
+
+// PillWithCargo returns the pill that carries a message's first entry or its snapshot, or false if it has neither. A small
+// picture has no room for entries.
+func (l *Layout) PillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
+	p := Pill{Corner: 10, typeSize: cargoTypeSize}
+	var inner stage.Size
+	switch first, hasEntry := v.FirstEntry(); {
+	case !l.showsLogs, l.Scale < distantScale && !v.Snapshot:
+		return p, false
+	case v.Snapshot:
+		p.Words, p.cargo = say.Fill("up to index {index}", v.Index), cargoSlab
+		p.entry = ui.Entry{Term: v.SnapshotTerm(), Lines: [2]say.Text{valuesInSnapshot(m, v)}}
+		words := max(stage.TextWidth(say.Shown(say.Text("snapshot")), cargoTypeSize), stage.TextWidth(p.entry.Lines[0], ui.EntrySize))
+		inner = stage.Size{Width: words + slabTermWidth + 24, Height: 42}
+	case hasEntry:
+		p.Words, p.cargo = indexesIn(v, first), cargoEntry
+		write := say.Shown(entryLabels(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)[0])
+		p.entry = ui.Entry{Term: first.ID.Term, Lines: [2]say.Text{write}, Class: "carried"}
+		inner = stage.Size{Width: max(stage.TextWidth(write, ui.EntrySize)+12, 62), Height: 31}
+		if write != "" {
+			inner.Height = 42
+		}
+	default:
+		return p, false
+	}
+	p.Words = say.Shown(p.Words)
+	p.Width = max(inner.Width, stage.TextWidth(p.Words, cargoTypeSize)+6) + 2*cargoInset
+	p.Height = cargoHead + inner.Height + cargoInset
+	return p, true
+}
+
+// valuesInSnapshot returns what a message's snapshot holds, in one line.
+func valuesInSnapshot(m *app.Model, v *view.Message) string {
+	lines, _ := table.ValueLines(m.Table.ValuesInMessage(v), slabValuesWidth, 1)
+	return strings.Join(lines, "")
+}
+
+// indexesIn names the indexes of a message's entries.
+func indexesIn(v *view.Message, first view.Entry) say.Text {
+	if v.Entries <= 1 {
+		return say.Fill("index {index}", first.ID.Index)
+	}
+	return say.Fill("index {index}", fmt.Sprintf("%d–%d", first.ID.Index, int(first.ID.Index)+v.Entries-1))
+}
+
+// entryLabels names a message's first entry, and says how many others follow.
+func entryLabels(first say.Text, v *view.Message) []say.Text {
+	if v.Entries <= 1 {
+		return []say.Text{first}
+	}
+	// Translators: on an append request; {entry} is the first of its entries, such as "x=5".
+	return []say.Text{say.Fill("{entry} and {count} more", first, v.Entries-1), say.Count(v.Entries, "{n} entry", "{n} entries")}
+}
+
+// Labels returns the words for a message's pill, the longest first. Unlike in Message.Brief, every index is called one, so that nobody
+// takes it for a term. A picture without logs has no indexes.
+func (l *Layout) Labels(v *view.Message) []say.Text {
+	first, hasEntry := v.FirstEntry()
+	switch {
+	case hasEntry && first.Kind == view.KindNoOp:
+		return []say.Text{indexesIn(v, first)}
+	case hasEntry:
+		return entryLabels(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)
+	case v.Type == "MsgApp" && v.Index < v.Commit: // It can't commit that far, and only asks whether the logs match.
+		// Translators: A message in flight: an append request without entries, which asks whether the follower has an entry.
+		return []say.Text{say.Fill("have index {index}?", v.Index), say.Fill("index {index}?", v.Index)}
+	case v.Type == "MsgApp":
+		return []say.Text{say.Fill("commit index {index}", v.Commit), say.Text("commit")}
+	case v.Type == "MsgPreVoteResp": // Its Brief is that of a vote.
+		return []say.Text{say.Text(ui.Either(v.Reject, "would not", "would vote"))} // Translators: the answer to a request for a pre-vote.
+	case v.Type == "MsgReadIndexResp":
+		return []say.Text{say.Fill("read index {index}", v.Index), say.Text("read index")}
+	case v.ShortBrief() == v.Brief && (v.Type != "MsgAppResp" || v.Reject || v.Index == 0):
+		return []say.Text{v.Brief}
+	case l.showsLogs:
+		return []say.Text{say.Fill("have index {index}", v.Index), say.Text("got it")}
+	}
+	return []say.Text{"got it"} // Translators: A message in flight, in at most 12 letters.
+}
+
+// pillsOf returns the shapes that a message may take, the largest first.
+func (b *Canvas) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {
+	l := &b.Layout
+	namesEntryBefore := v.Entries > 0 && b.Look.Stage.FollowsText && b.Look.Marks.HasColumn(v.Index)
+	if withCargo {
+		p, hasCargo := l.PillWithCargo(m, v)
+		if hasCargo && namesEntryBefore {
+			pills = append(pills, p.withEntryBefore(v))
+		}
+		switch { // These say as much in a narrow margin.
+		case l.HasRows() && namesEntryBefore:
+			pills = append(pills, l.NewPill(ui.Spaced(l.Labels(v)[0])+"("+entryBefore(v)+")", false))
+		case l.HasRows() && v.Snapshot && p.Width > l.marginWidth():
+			p = l.NewPill(ui.Spaced(v.Brief)+ui.Spaced(say.Fill("index {index}", v.Index))+say.Shown(ui.TermText(v.SnapshotTerm())), true)
+		}
+		if hasCargo {
+			pills = append(pills, p)
+		}
+	}
+	for _, words := range l.Labels(v) {
+		pills = append(pills, l.NewPill(words, v.Snapshot))
+	}
+	return pills
+}
+
+func entryBefore(v *view.Message) string {
+	// Translators: on an append request; the entry that comes before the new one.
+	return say.Shown(say.Fill("after index {index}, term {term}", v.Index, v.LogTerm))
+}
+
+// withEntryBefore returns a larger pill, which also names the entry before those of an append request.
+func (p Pill) withEntryBefore(v *view.Message) Pill {
+	p.after = entryBefore(v)
+	p.Width, p.Height = max(p.Width, stage.TextWidth(p.after, afterTypeSize)+4*cargoInset), p.Height+afterHeight
+	return p
+}
+
+// HasRoom reports whether a pill at a position is on the stage and covers nothing that stands still.
+func (l *Layout) HasRoom(p Pill, at stage.Pixel) bool {
+	inner := stage.BoxAround(at, p.Width-2*p.Corner, p.Height-2*p.Corner)
+	for _, node := range l.Nodes {
+		if inner.Distance(node) < l.Radius*1.06+p.Corner+2 {
+			return false
+		}
+	}
+	box := stage.BoxAround(at, p.Width, p.Height)
+	return box.Inside(l.Size) && !slices.ContainsFunc(l.taken, box.Overlaps)
+}
+
+// drawPill draws a pill around the origin.
+func drawPill(b *Canvas, key string, p Pill) {
+	box := stage.BoxAround(stage.Pixel{}, p.Width, p.Height)
+	b.RoundedBox(key, key+".pill", "outer pill", box, p.Corner)
+	if p.cargo == noCargo {
+		lines := strings.Split(cmp.Or(p.lines, p.Words), "\n")
+		for i, line := range lines {
+			y := p.typeSize/3 + (float64(i)-float64(len(lines)-1)/2)*linePitch*p.typeSize
+			b.Text(key, key+".label"+ui.When(i > 0, strconv.Itoa(i)), "svg:text", line, "y", ui.Coord(y), "font-size", ui.Coord(p.typeSize), "class", "label")
+		}
+		return
+	}
+	b.Text(key, key+".label", "svg:text", ui.Spaced(p.Words), "y", ui.Coord(box.Top+cargoHead-6), "font-size", ui.Coord(p.typeSize), "class", "label")
+	inner := stage.Box{Left: box.Left + cargoInset, Top: box.Top + cargoHead, Right: box.Right - cargoInset, Bottom: box.Bottom - cargoInset}
+	if p.after != "" {
+		inner.Bottom -= afterHeight
+	}
+	hold := b.Add(key, key+".cargo", "svg:g", "class", "cargo")
+	if p.cargo == cargoSlab {
+		b.Slab(hold, key+".slab", inner, p.entry.Lines[0], p.entry.Term, slabTermWidth)
+		return
+	}
+	if write := &p.entry.Lines[0]; *write != "" {
+		*write = " " + say.Shown(*write) // Otherwise voice control reads the term and the write as one word.
+	}
+	b.EntryBox(hold, key+".entry", inner, p.entry)
+	if p.after != "" {
+		b.Label(key, key+".after", " "+p.after, stage.Pixel{Y: box.Bottom - 7}, afterTypeSize, "label")
+	}
+}
+
+// ShownWords returns all the text on a pill, in the reader's language and in reading order.
+func (p Pill) ShownWords() string {
+	words := []string{say.Shown(p.Words)}
+	term := ui.Spaced("term") + strconv.FormatUint(uint64(p.entry.Term), 10)
+	switch p.cargo {
+	case cargoEntry:
+		words = append(words, term, p.entry.Lines[0], p.after)
+	case cargoSlab:
+		words = append(words, p.entry.Lines[0], say.Shown(say.Text("snapshot")), term)
+	case noCargo:
+	}
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), " ")
+}
+
+// distantScale is the scale below which pills have fewer words.
+const distantScale = 0.85

@@ -1,0 +1,150 @@
+package draw
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// In rows, messages don't travel. They wait to the left of their receiver, and a line through the margin leads from their sender.
+
+// rowMargin is the room at the left edge for the lines, in CSS pixels.
+const rowMargin = 14
+
+// responseGap is the distance from its receiver for which a response takes shorter words.
+const responseGap = 28
+
+// marginWidth returns the width of the widest pill that leaves its arrow's head free.
+func (l *Layout) marginWidth() float64 { return l.leftEdge(l.Order[0]) - 10 }
+
+// hasNarrowMargin reports whether the rows have no room for both the messages that travel and those that have caused them.
+func (l *Layout) hasNarrowMargin() bool { return l.HasRows() && l.marginWidth() < 125 }
+
+// RowPlace returns the place of one of count messages that wait for a node. If they don't all fit as pills, they are dots.
+func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.Pixel, fits bool) {
+	node := l.NodePosition(to)
+	right := l.leftEdge(to) - 7
+	if l.IsWalledIn(to) {
+		right = min(right, node.X-l.Radius-7-stage.SideWallGap)
+	}
+	if i := slices.IndexFunc(l.tags, func(t nodeTag) bool { return t.node == to }); i >= 0 {
+		right = min(right, ui.TagBox(l.tags[i].words, l.tags[i].at, l.tags[i].size).Left-2)
+	}
+	if float64(count)*(p.Height+1) <= l.Pitch && p.Width <= right {
+		at = stage.Pixel{X: right - p.Width/2, Y: node.Y + (float64(number)-float64(count-1)/2)*l.Pitch/float64(count)}
+		if l.isUncovered(stage.BoxAround(at, p.Width, p.Height)) {
+			return at, true
+		}
+	}
+	const dotPitch = 25
+	lines := min(count, max(int(l.Pitch/dotPitch), 2))
+	x := max(right-6-float64(number/lines)*dotPitch, min(rowMargin, right))
+	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
+}
+
+// awayFromReceiver moves a pill to the left margin if that is free, so that it doesn't seem to have arrived.
+func (l *Layout) awayFromReceiver(p Pill, at stage.Pixel) stage.Pixel {
+	away := stage.Pixel{X: min(rowMargin+p.Width/2, at.X), Y: at.Y}
+	if l.isUncovered(stage.BoxAround(away, p.Width, p.Height)) {
+		return away
+	}
+	return at
+}
+
+// placeAtWall returns where a dot waits that a wall will stop: on its sender's side, and further left for each row that it would go on.
+func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
+	const dotPitch, gap = 13, 10
+	row, end := slices.Index(l.Order, from), slices.Index(l.Order, to)
+	step := cmp.Compare(end, row)
+	for !l.Divides(from, l.Order[row+step]) {
+		row += step
+	}
+	last := l.NodePosition(l.Order[row])
+	x := l.leftEdge(l.Order[row]) - dotPitch*float64((end-row)*step)
+	return stage.Pixel{X: max(x, rowMargin), Y: last.Y + float64(step)*(l.Pitch/2-gap)}
+}
+
+// isUncovered reports whether a box keeps clear of the tags and the captions of bands.
+func (l *Layout) isUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
+
+// RowArrow returns the path from a message's sender to its receiver, through its place.
+func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
+	from := l.NodePosition(v.From)
+	x := 2 + float64(v.From)*(rowMargin-4)/float64(len(l.Nodes))
+	tip := stage.Pixel{X: l.leftEdge(v.To) - 1, Y: at.Y}
+	line := ui.PathThrough(stage.Pixel{X: l.leftEdge(v.From) - 2, Y: from.Y}, stage.Pixel{X: x, Y: from.Y}, stage.Pixel{X: x, Y: at.Y}, tip)
+	return line + ui.PathThrough(tip.Plus(stage.Pixel{X: -4, Y: -4}, 1), tip, tip.Plus(stage.Pixel{X: -4, Y: 4}, 1))
+}
+
+// drawRowLinks draws a piece of wall beside each node that can't reach another on its side of the walls. Its row names those nodes.
+func drawRowLinks(b *Canvas, m *app.Model) {
+	l := &b.Layout
+	for i, at := range l.Nodes {
+		id := core.NodeID(i + 1)
+		if words := ui.UnreachableText(m, id); words != "" {
+			key, middle := "link."+id.String(), at.Plus(stage.Pixel{X: -1}, l.Radius+4)
+			b.AddGroup(key, [2]any{words, l.Plan}, func() {
+				b.Add(ui.RootLinks, key, "svg:g", "class", "link cut", "role", "img", "aria-label", ui.Labelled(id.String(), words), "data-testid", key)
+				b.Text(key, key+".title", "svg:title", ui.Labelled(id.String(), words))
+				half := stage.Pixel{Y: l.Radius * 0.7}
+				drawWall(b, key, key+".wall", "wall", stage.Segment{From: middle.Plus(half, -1), To: middle.Plus(half, 1)})
+			})
+		}
+	}
+}
+
+// planRowFlights places the messages. Those that deserve a pill come first, and the dots share what room is left.
+func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
+	l := &b.Layout
+	var counts, placed [2][core.NodesMax + 1]int // of pills and of dots, by receiver
+	isAtWall := func(fl *flight) bool { return fl.rank == rankDot && l.Divides(fl.message.From, fl.message.To) }
+	kindOf := func(fl *flight) int {
+		if fl.rank == rankDot {
+			return 1
+		}
+		return 0
+	}
+	for i := range flights {
+		fl := &flights[i]
+		fl.rank = rankOf(b, m, fl, true)
+		if !isAtWall(fl) && !fl.isMarked {
+			counts[kindOf(fl)][fl.message.To]++
+		}
+	}
+	for i := range flights {
+		fl := &flights[i]
+		kind, to := kindOf(fl), fl.message.To
+		if isAtWall(fl) || fl.isMarked {
+			fl.pill, fl.way = l.NewPill(l.Labels(fl.message)[0], false), l.wayOfDot(fl.message.From, to, 0)
+			continue
+		}
+		var at stage.Pixel
+		var fits bool
+		pills := b.pillsOf(m, fl.message, fl.rank != rankDot)
+		for _, fl.pill = range pills {
+			size := fl.pill
+			if fl.message.Response && fl.pill != pills[len(pills)-1] {
+				fl.pill = l.wrap(fl.pill, l.marginWidth()-responseGap)
+				size.Width, size.Height = fl.pill.Width+responseGap, fl.pill.Height
+			}
+			if fl.rank == rankDot {
+				size.Width = l.Size.Width // so that it gets the place of a dot
+			}
+			if at, fits = l.RowPlace(to, size, placed[kind][to], counts[kind][to]); fits {
+				break
+			}
+		}
+		placed[kind][to]++
+		if !fits {
+			fl.rank = rankDot
+		} else if fl.message.Response {
+			at = l.awayFromReceiver(fl.pill, at)
+		}
+		fl.way = stage.Segment{From: at, To: at}
+	}
+}

@@ -1,0 +1,221 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/subject"
+	"glassraft/wasm/ui"
+)
+
+// At a stop, only the subject's messages have arrows and words.
+
+// arrowKind says what has become of an arrow's message.
+type arrowKind uint8
+
+const (
+	arrowCause arrowKind = iota // it has arrived
+	arrowSent                   // it is on its way
+	arrowLost
+)
+
+// arrow is a message of a stop's subject.
+type arrow struct {
+	kind      arrowKind
+	message   *view.Message // of a lost one, only the nodes and the term are known
+	flight    *flight       // nil unless it is on its way
+	isRefused bool
+
+	line     []stage.Pixel // from the tail to the tip
+	stretch  stage.Segment // the part of the line that may carry the label
+	isPaired bool          // another arrow joins the same nodes
+	label    arrowLabel
+}
+
+func (a *arrow) link() core.LinkID { return core.LinkID{From: a.message.From, To: a.message.To} }
+
+// joinsSameNodes reports whether another arrow runs along this one, in either direction.
+func (a *arrow) joinsSameNodes(other *arrow) bool {
+	return a.link() == other.link() || a.link() == core.LinkID{From: other.message.To, To: other.message.From}
+}
+
+// planStop returns the arrows of a stop, and moves the messages in flight onto theirs.
+func planStop(b *Canvas, m *app.Model, marks *subject.Marks) []arrow {
+	arrows := arrowsOf(b, m.Session.Frame, marks)
+	if b.Layout.hasNarrowMargin() && slices.ContainsFunc(arrows, func(a arrow) bool { return a.kind == arrowSent }) {
+		arrows = slices.DeleteFunc(arrows, func(a arrow) bool { return a.kind == arrowCause })
+	}
+	b.Layout.route(arrows)
+	for _, a := range arrows {
+		if a.flight != nil {
+			from, to := a.stretch.From, a.stretch.To
+			a.flight.way = stage.Segment{From: from.Towards(to, 0.12), To: from.Towards(to, 0.8)}
+		}
+	}
+	labelArrows(b, m, arrows)
+	for _, a := range arrows {
+		if fl := a.flight; fl != nil && a.label.isPlaced {
+			fl.pill, fl.rank = a.label.pill, max(fl.rank, rankNamed)
+			fl.way = stage.Segment{From: a.label.at, To: a.label.at}
+		}
+	}
+	if i := slices.IndexFunc(b.flights, func(fl flight) bool { return fl.rank == rankSelected }); i >= 0 {
+		uncover(&b.flights[i], arrows, m.Session.Frame.Now)
+	}
+	return arrows
+}
+
+// route gives each arrow its line.
+func (l *Layout) route(arrows []arrow) {
+	for i := range arrows {
+		a := &arrows[i]
+		for j := range arrows {
+			a.isPaired = a.isPaired || j != i && a.joinsSameNodes(&arrows[j])
+		}
+		if l.HasRows() {
+			l.routeInRows(a, arrows)
+		} else {
+			l.routeInRing(a)
+		}
+	}
+}
+
+// uncover holds a message in its place, and takes away the labels that would cover its pill.
+func uncover(fl *flight, arrows []arrow, now core.Time) {
+	box := fl.boxAt(now)
+	fl.way = stage.Segment{From: box.Centre(), To: box.Centre()}
+	for i := range arrows {
+		if label := &arrows[i].label; label.box().Overlaps(box) {
+			*label = arrowLabel{at: label.at}
+		}
+	}
+}
+
+// arrowsOf returns at most one arrow for each direction of a link: the last cause, or else the first message that is sent or lost.
+func arrowsOf(b *Canvas, f *view.Frame, marks *subject.Marks) (arrows []arrow) {
+	add := func(a arrow) {
+		isTaken := slices.ContainsFunc(arrows, func(other arrow) bool { return other.link() == a.link() })
+		if !isTaken && b.Layout.IsOnStage(a.message) && a.message.From != a.message.To {
+			arrows = append(arrows, a)
+		}
+	}
+	for _, cause := range slices.Backward(marks.Causes) {
+		add(arrow{kind: arrowCause, message: &cause.Message, isRefused: cause.Refused})
+	}
+	for i := range b.flights {
+		if fl := &b.flights[i]; fl.isMarked {
+			add(arrow{kind: arrowSent, message: fl.message, flight: fl})
+		}
+	}
+	for _, link := range marks.Lost {
+		add(arrow{kind: arrowLost, message: &view.Message{From: link.From, To: link.To, Term: f.Nodes[link.From-1].Term}})
+	}
+	return arrows
+}
+
+// isBlocked reports whether an arrow ends before it reaches its receiver.
+func (l *Layout) isBlocked(a *arrow) bool {
+	return a.kind == arrowLost || a.kind == arrowSent && l.IsCut(a.message.From, a.message.To)
+}
+
+// routeInRing lays an arrow along its lane. The two arrows of a pair move apart, so that it is clear which one a label is on.
+func (l *Layout) routeInRing(a *arrow) {
+	from, to := a.message.From, a.message.To
+	start, along, length := l.Lane(from, to, 0)
+	if a.isPaired && len(l.Nodes) < stage.SeveralNodes {
+		start = start.Plus(along.Right(), 5*l.NodeScale())
+	}
+	first := min(l.Radius+6, length/2-1)
+	last := length - first
+	if l.isBlocked(a) {
+		last = max(start.Distance(l.wayOfDot(from, to, 0).To), first+1)
+	}
+	a.stretch = stage.Segment{From: start.Plus(along, first), To: start.Plus(along, last)}
+	a.line = []stage.Pixel{a.stretch.From, a.stretch.To}
+}
+
+// routeInRows leads an arrow through the margin. Its label stands beside the node that is asked or that answers, because the other node
+// may talk to many. If a stop has both, requests run above the middle of a row, and responses below it.
+func (l *Layout) routeInRows(a *arrow, all []arrow) {
+	v := a.message
+	x, offset := 3.0, 0.0
+	if slices.ContainsFunc(all, func(other arrow) bool { return other.message.Response != v.Response }) {
+		offset = -min(13*l.wordScale()+1, l.Pitch/4)
+		if v.Response {
+			x, offset = rowMargin-4, -offset
+		}
+	}
+	tail := stage.Pixel{X: l.leftEdge(v.From) - 4, Y: l.NodePosition(v.From).Y + offset}
+	tip := stage.Pixel{X: l.leftEdge(v.To) - 4, Y: l.NodePosition(v.To).Y + offset}
+	if l.isBlocked(a) {
+		tip.X = max(tip.X-rowMargin, x+2)
+	}
+	a.line = []stage.Pixel{tail, {X: x, Y: tail.Y}, {X: x, Y: tip.Y}, tip}
+	a.stretch = stage.Segment{From: tail, To: a.line[1]}
+	switch {
+	case l.isBlocked(a) && l.Divides(v.From, v.To):
+		end := l.placeAtWall(v.From, v.To)
+		a.line = []stage.Pixel{tail, a.line[1], {X: x, Y: end.Y}, end}
+	case !v.Response:
+		a.stretch = stage.Segment{From: a.line[2], To: tip}
+	}
+}
+
+// drawStop draws the arrows of a stop, and the labels of its causes. The messages in flight draw their own.
+func drawStop(b *Canvas, key string, arrows []arrow) {
+	b.AddGroup(key, nil, func() {
+		var paths ui.PathSet
+		for i := range arrows {
+			a := &arrows[i]
+			class, tip := "wire "+ui.TermClass(a.message.Term), a.line[len(a.line)-1]
+			if b.Layout.isBlocked(a) {
+				paths.ForClass(class + " dotted").WriteString(ui.PathThrough(a.line...))
+				continue
+			}
+			head := ArrowHead(tip, a.line[len(a.line)-2].Direction(tip))
+			paths.ForClass(class + ui.When(a.kind == arrowCause, " cause")).WriteString(ui.PathThrough(a.line...) + head)
+		}
+		b.Paths(b.Add(ui.RootMessages, key, "svg:g"), key+".", paths)
+	})
+	for i := range arrows {
+		switch a := &arrows[i]; a.kind {
+		case arrowCause:
+			drawCause(b, a)
+		case arrowLost:
+			drawLostEnd(b, a)
+		case arrowSent:
+		}
+	}
+}
+
+// drawCause draws the label of a message that has arrived, with a cross if it was refused. It lies above the dots.
+func drawCause(b *Canvas, a *arrow) {
+	v, key, p := a.message, "cause."+a.link().String(), a.label.pill
+	words := say.Fill("message from {sender} to {receiver}: {description}", v.From, v.To, v.Description())
+	words = say.Fill(say.Text(ui.Either(a.isRefused, "refused: {message}", "arrived: {message}")), words)
+	b.AddGroup(key, nil, func() {
+		class := "cause " + ui.TermClass(v.Term)
+		b.Add(ui.RootOverlay, key, "svg:g", "class", class, "transform", ui.MoveTo(a.label.at), "role", "img", "aria-label", words)
+		if a.label.isPlaced {
+			drawPill(b, key, p)
+		}
+		if a.isRefused {
+			corner := stage.Pixel{X: p.Width/2 - p.Corner/4, Y: p.Corner/6 - p.Height/2}
+			badge := b.Add(key, key+".refusal", "svg:g", "class", "refusal", "transform", ui.MoveTo(corner))
+			b.Add(badge, badge+".disc", "svg:circle", "r", "8.5")
+			b.Add(badge, badge+".cross", "svg:path", "d", "M-3 -3l6 6m0 -6l-6 6")
+		}
+	})
+}
+
+func drawLostEnd(b *Canvas, a *arrow) {
+	v, key := a.message, "lost."+a.link().String()
+	b.AddGroup(key, nil, func() {
+		b.Add(ui.RootOverlay, key, "svg:path", "d", "M-4 -4l8 8m0 -8l-8 8", "transform", ui.MoveTo(a.line[len(a.line)-1]),
+			"class", "wire cross "+ui.TermClass(v.Term), "role", "img", "aria-label", say.Fill("lost: a message from {sender} to {receiver}", v.From, v.To))
+	})
+}

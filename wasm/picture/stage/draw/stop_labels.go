@@ -1,0 +1,143 @@
+package draw
+
+import (
+	"math"
+	"slices"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+)
+
+// arrowLabel is the pill on an arrow.
+type arrowLabel struct {
+	pill     Pill
+	at       stage.Pixel // the middle of the arrow if the label has no room
+	isPlaced bool
+}
+
+func (k *arrowLabel) box() stage.Box { return stage.BoxAround(k.at, k.pill.Width, k.pill.Height) }
+
+// A label goes to the place that costs least. Each pixel along its arrow from the wanted place costs 1.
+const (
+	costAside   = 4 // for each pixel between its centre and its arrow
+	costOnDot   = 30
+	costClutter = 400 // for covering another link's arrow or any arrow's head, or for leaving its arrow's stretch
+)
+
+// labelArrows places the labels, first those of the causes. The arrows of a kind all take their shortest words if more of them then fit.
+func labelArrows(b *Canvas, m *app.Model, arrows []arrow) {
+	length := func(a arrow) int { return int(a.stretch.From.Distance(a.stretch.To)) }
+	slices.SortStableFunc(arrows, func(x, y arrow) int { return length(y) - length(x) }) // A lone label is best read on a long arrow.
+	kinds := []arrowKind{arrowCause, arrowSent}
+	if slices.ContainsFunc(arrows, func(a arrow) bool { return a.kind == arrowSent && a.message.Snapshot }) {
+		slices.Reverse(kinds) // A snapshot matters more than its cause.
+	}
+	for _, kind := range kinds {
+		short := slices.Clone(arrows)
+		if missing := labelKind(b, m, arrows, kind, false); missing > 0 && labelKind(b, m, short, kind, true) < missing {
+			copy(arrows, short)
+		}
+	}
+	for i := range arrows {
+		b.Layout.bendThroughLabel(&arrows[i])
+	}
+}
+
+// bendThroughLabel leads an arrow of the ring through its label, if that had no room on the straight line.
+func (l *Layout) bendThroughLabel(a *arrow) {
+	at, across := a.label.at, a.stretch.From.Direction(a.stretch.To).Right()
+	if l.HasRows() || !a.label.isPlaced || a.label.pill.staysOnLine(across, at.Plus(a.stretch.From, -1).Dot(across)) {
+		return
+	}
+	a.line = []stage.Pixel{a.stretch.From, at, a.stretch.To}
+}
+
+// labelKind places the labels of one kind of arrow, and returns how many have no clear place. Such a label is left out, unless no
+// other arrow says the same.
+func labelKind(b *Canvas, m *app.Model, arrows []arrow, kind arrowKind, isShort bool) (missing int) {
+	for _, costMax := range []float64{costClutter, math.Inf(1)} {
+		for i := range arrows {
+			a := &arrows[i]
+			if a.kind != kind || a.label.isPlaced {
+				continue
+			}
+			pills := b.pillsOf(m, a.message, kind == arrowSent && a.message.Snapshot)
+			isReply := kind == arrowSent && a.isPaired && !a.message.Snapshot // It leaves the room to its cause.
+			if isShort || isReply {
+				pills = pills[len(pills)-1:]
+			}
+			saysTheSame := func(other arrow) bool { return other.kind == kind && other.label.pill == pills[0] }
+			isCrowded := isReply && len(b.Layout.Nodes) >= stage.SeveralNodes
+			mayRepeat := costMax == costClutter && !isCrowded && !b.Layout.isBlocked(a)
+			if mayRepeat || !slices.ContainsFunc(arrows, saysTheSame) {
+				a.label = placeLabel(b, m, a, arrows, pills[0], costMax)
+			}
+			if !a.label.isPlaced {
+				missing++
+			}
+		}
+	}
+	return missing
+}
+
+// placeLabel looks for the best place on an arrow for a pill, which costs less than costMax.
+func placeLabel(b *Canvas, m *app.Model, a *arrow, arrows []arrow, p Pill, costMax float64) arrowLabel {
+	const places = 16
+	l, from, to := &b.Layout, a.stretch.From, a.stretch.To
+	wanted, parts, detours := 0.5, []stage.Segment{a.stretch}, []float64{0, 8, -8, 16, -16, 30, -30, 50, -50}
+	switch {
+	case l.HasRows(): // If its row has no room, the label slides on to the part of the arrow that runs through the margin.
+		parts, detours = append(parts, stage.Segment{From: a.line[1], To: a.line[2]}), detours[:1]
+	case a.isPaired: // Each keeps to its sender's half.
+		wanted = 0.33
+	case a.kind == arrowSent: // Its motion goes on from about here.
+		wanted = 0.4
+	}
+	best := arrowLabel{at: from.Towards(to, 0.5)}
+	try := func(onLine, across stage.Pixel, aside float64) {
+		tried := arrowLabel{p, onLine.Plus(across, aside), true}
+		if l.HasRows() {
+			tried.at.X = max(tried.at.X, p.Width/2)
+		}
+		cost := math.Abs(aside)*costAside + onLine.Distance(from.Towards(to, wanted))
+		if cost >= costMax || !l.HasRoom(p, tried.at) || l.TouchesWall(tried.box()) {
+			return
+		}
+		cost += coveringCost(b, m, a, arrows, tried.box())
+		if cost < costMax {
+			best, costMax = tried, cost
+		}
+	}
+	for _, part := range parts {
+		for _, aside := range detours {
+			for i := 1.0; i < places; i++ {
+				try(part.From.Towards(part.To, i/places), part.From.Direction(part.To).Right(), aside)
+			}
+		}
+	}
+	return best
+}
+
+// coveringCost returns the cost of what an arrow's label would cover. It is infinite for another label.
+func coveringCost(b *Canvas, m *app.Model, a *arrow, arrows []arrow, box stage.Box) (cost float64) {
+	const headRoom, gap = 5, 1.5
+	if !a.stretch.Touches(box.Grown(-3 * gap)) {
+		cost += costClutter
+	}
+	for i := range arrows {
+		other := &arrows[i]
+		isOnOtherLink := !a.joinsSameNodes(other) && other.stretch != a.stretch
+		switch {
+		case other.label.isPlaced && other.label.box().Overlaps(box.Grown(gap)):
+			return math.Inf(1)
+		case box.Distance(other.line[len(other.line)-1]) < headRoom, isOnOtherLink && other.stretch.Touches(box):
+			cost += costClutter
+		}
+	}
+	for i := range b.flights {
+		if fl := &b.flights[i]; fl != a.flight && box.Distance(fl.boxAt(m.Session.Frame.Now).Centre()) < headRoom {
+			return cost + costOnDot
+		}
+	}
+	return cost
+}

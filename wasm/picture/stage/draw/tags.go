@@ -1,0 +1,168 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// nodeTag is a few words at the foot of a node.
+type nodeTag struct {
+	node    core.NodeID
+	words   say.Text
+	at      stage.Pixel
+	size    float64
+	inBoth  bool
+	hasNote bool // it names the node's condition
+	clashes bool
+}
+
+// jointMembership returns the configuration of the leader, or else of the node that has applied most, if it is joint.
+func jointMembership(f *view.Frame) (joint view.Membership) {
+	newest, hasLeader := f.Leader()
+	for i := range f.Nodes {
+		if n := &f.Nodes[i]; !hasLeader && n.Up && (newest == nil || n.Applied > newest.Applied) {
+			newest = n
+		}
+	}
+	if newest != nil && len(newest.Membership.Outgoing) > 0 {
+		return newest.Membership
+	}
+	return joint
+}
+
+// tagWords says whether a node is in both bands or for which rival it counts, and to which halves of a joint configuration it belongs.
+func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
+	list := l.bands.values
+	hasTwoPast := len(list) == 2 && list[0].count == nil
+	inBoth = hasTwoPast && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
+	hasStored := func(b band) bool { return b.Kind == view.BandStored && slices.Contains(b.Members, id) }
+	inBoth = inBoth || slices.Contains(l.choice.Members, id) && slices.ContainsFunc(list, hasStored)
+	isOld, isNew := slices.Contains(l.joint.Outgoing, id), slices.Contains(l.joint.Voters, id)
+	switch {
+	case isOld && isNew:
+		words = "old + new" // Translators: a node that votes in both halves of a joint configuration.
+	case isOld:
+		words = "old" // Translators: a node that votes only in the old half of a joint configuration.
+	case isNew:
+		words = "new" // Translators: a node that votes only in the new half of a joint configuration.
+	}
+	if inBoth {
+		words = ui.Commas("in both", words) // Translators: a node that is in two bands, such as two majorities.
+	}
+	if l.PassesWalls(id) {
+		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
+	}
+	return ui.Commas(l.clashes[id].Words, l.returns[id-1], l.rivalWords(id), words), inBoth
+}
+
+// Translators: a tag on a node, which names the candidate or the leader that has counted it.
+var countTags = map[view.DecisionKind]say.Text{
+	view.DecideElection:    "for {rival}",
+	view.DecidePreElection: "pre-vote for {rival}",
+	view.DecideCommit:      "{rival}’s copy",
+	view.DecideRead:        "answered {rival}",
+	view.DecideQuorum:      "answered {rival}",
+}
+
+// rivalWords says whose halo a node has and what for, if two nodes count.
+func (l *Layout) rivalWords(id core.NodeID) (words say.Text) {
+	for i, s := range l.bands.shapes {
+		countsAnother := s.Counter != 0 && s.Counter != id
+		if countsAnother && !s.HasOutline() && slices.Contains(s.Members, id) {
+			words = ui.Commas(words, say.Fill(countTags[l.bands.values[i].count.Kind], s.Counter))
+		}
+	}
+	return ui.When(len(l.bands.shapes) > 1, say.Shown(words))
+}
+
+// tagChoice says which tags are drawn. Screen readers hear all of them in the nodes' names.
+type tagChoice uint8
+
+const (
+	allTags tagChoice = iota
+	onlyInBoth
+	noTags
+)
+
+// placeTags finds room for the nodes' tags. The bands must have their shapes.
+func (l *Layout) placeTags(choice tagChoice) {
+	l.tags, l.taken = nil, l.besideBoxes()
+	size := 13 * l.wordScale()
+	for i, node := range l.Nodes {
+		t := nodeTag{node: core.NodeID(i + 1), size: size, clashes: l.clashes[i+1].Words != ""}
+		t.words, t.inBoth = l.tagWords(t.node)
+		switch note := l.noteOutside(t.node); {
+		case t.clashes:
+			t.words = l.clashes[t.node].Words
+		case choice == allTags:
+			t.words, t.hasNote = ui.Commas(note, t.words), note != ""
+		default:
+			t.words = ui.When(t.inBoth && choice == onlyInBoth, say.Text("in both"))
+		}
+		if t.words == "" {
+			continue
+		}
+		box := ui.TagBox(t.words, stage.Pixel{}, size)
+		places := []stage.Pixel{
+			{X: min(max(node.X, box.Right), l.Size.Width-box.Right), Y: min(node.Y+l.Radius*0.8+box.Bottom, l.Size.Height-box.Bottom)},
+			{X: node.X - l.Radius*0.85 - box.Right, Y: node.Y},
+			{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
+		}
+		if l.HasRows() {
+			places = l.tagPlacesInRow(t.node, box.Right)
+		} else if box.Right > 1.5*l.Radius { // A long tag would cut its disc in two, so it tries to keep clear of it.
+			places = slices.Insert(places, 0, stage.Pixel{X: places[0].X, Y: node.Y + l.Radius + 3 + box.Bottom})
+		}
+		for _, t.at = range places {
+			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {
+				l.tags, l.taken = append(l.tags, t), append(l.taken, box)
+				break
+			}
+		}
+	}
+}
+
+// tagPlacesInRow returns the places for a tag to the left of a node. If words stand there, it may also go below them.
+func (l *Layout) tagPlacesInRow(id core.NodeID, halfWidth float64) []stage.Pixel {
+	first := stage.Pixel{X: max(l.LeftOfBands()-halfWidth, halfWidth), Y: l.NodePosition(id).Y}
+	if l.beside.form == besideNothing {
+		return []stage.Pixel{first}
+	}
+	return []stage.Pixel{{X: l.leftEdge(id) - 4 - halfWidth, Y: first.Y}, first.Plus(stage.Pixel{Y: l.Pitch}, 0.5)}
+}
+
+func (l *Layout) hasRoomForTag(box stage.Box, own stage.Pixel) bool {
+	touches := func(node stage.Pixel) bool {
+		if node == own {
+			return box.Distance(node) < l.Radius*0.6 // It would cover the node's words.
+		}
+		return box.Distance(node) < l.Radius+2
+	}
+	const overhang = 10 // into the gap below the ring
+	room := stage.Size{Width: l.Size.Width, Height: min(l.Size.Height+overhang, l.View.Bottom)}
+	return box.Inside(room) && !slices.ContainsFunc(l.Nodes, touches) && !slices.ContainsFunc(l.taken, box.Overlaps)
+}
+
+func drawTags(b *Canvas) {
+	for _, t := range b.Layout.tags {
+		key := "tag." + t.node.String()
+		b.AddGroup(key, t, func() {
+			b.Add(ui.RootOverlay, key, "svg:g", "class", "node-tag"+ui.When(t.clashes, " clashes"), "aria-hidden", "true", "data-testid", key)
+			b.Tag(key, key+".tag", t.words, t.at, t.size, ui.When(!t.inBoth && !t.clashes, "light"))
+		})
+	}
+}
+
+// Labels draws the captions of the bands and the tags of the nodes.
+func Labels(page *ui.Builder, m *app.Model) {
+	b := CanvasOf(page, m)
+	drawChoice(b)
+	drawCaptions(b)
+	drawTags(b)
+}

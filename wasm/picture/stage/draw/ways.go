@@ -1,0 +1,143 @@
+package draw
+
+import (
+	"math"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/picture/stage"
+)
+
+// This file finds the ways along which messages fly.
+
+// Lane returns the line along which messages fly from the centre of one node to that of another. Each direction has its
+// own side of the link, and a duplicate flies next to its original.
+func (l *Layout) Lane(from, to core.NodeID, copy uint8) (start, along stage.Pixel, length float64) {
+	a, b := l.NodePosition(from), l.NodePosition(to)
+	along = a.Direction(b)
+	return a.Plus(along.Right(), (5+22*float64(min(copy, 2)))*l.WallScale), along, a.Distance(b)
+}
+
+// distanceToWall returns how far a message can fly from the centre of its sender until it meets a wall, or false if
+// the link is not cut.
+func (l *Layout) distanceToWall(from, to core.NodeID) (float64, bool) {
+	if !l.IsCut(from, to) {
+		return 0, false
+	}
+	start, along, length := l.Lane(from, to, 0)
+	if !l.Divides(from, to) {
+		return length/2 - stage.WallWidth/2*l.WallScale, true
+	}
+	way, nearest := stage.Segment{From: start, To: start.Plus(along, length)}, length
+	for _, wall := range l.Walls {
+		if fraction, crosses := way.Crossing(wall); crosses {
+			steepness := math.Abs(along.Dot(wall.From.Direction(wall.To).Right()))
+			nearest = min(nearest, fraction*length-stage.WallWidth/2*l.WallScale/max(steepness, 0.4))
+		}
+	}
+	return min(nearest, length-l.Radius), true
+}
+
+// wayOfDot returns the way of a dot: from its sender to its receiver, or to the wall in between.
+func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
+	if l.HasRows() {
+		at := stage.Pixel{X: l.leftEdge(to) - 9, Y: l.NodePosition(to).Y}
+		if l.Divides(from, to) {
+			at = l.placeAtWall(from, to)
+		}
+		return stage.Segment{From: at, To: at}
+	}
+	start, along, length := l.Lane(from, to, copy)
+	gap := 14 * l.WallScale
+	first := min(l.Radius+max(gap, (length-2*l.Radius)*0.12), length/2) // The dots of a broadcast must not pile up.
+	last := length - first
+	if wall, isCut := l.distanceToWall(from, to); isCut {
+		last = min(last, max(wall-gap, l.Radius+gap/2))
+	}
+	return stage.Segment{From: start.Plus(along, min(first, last)), To: start.Plus(along, last)}
+}
+
+// planPill looks for a path along which one of a message's shapes fits, and reports whether it found one. If necessary, it
+// takes a smaller shape or moves it aside: only a little, unless it is so important that its arrow bends for it. It prefers
+// a path on which the pill is now clear of those that are already placed.
+func (l *Layout) planPill(fl *flight, pills []Pill, now core.Time, placed []stage.Box) (found bool) {
+	v := fl.message
+	_, along, _ := l.Lane(v.From, v.To, 0)
+	for _, p := range pills {
+		for _, aside := range [...]float64{0, -10, 10, -22, 22, -44, 44, -64, 64, -88, 88} {
+			if fl.rank < rankSnapshot && !p.staysOnLine(along.Right(), aside) {
+				continue
+			}
+			way, ok := l.wayOfPill(v, p, aside)
+			if !ok {
+				continue
+			}
+			tried := flight{message: v, way: way, pill: p}
+			isApart := !slices.ContainsFunc(placed, tried.boxAt(now).Overlaps)
+			if isApart || !found {
+				fl.way, fl.pill, found = way, p, true
+			}
+			if isApart {
+				return true
+			}
+		}
+		if found {
+			return true
+		}
+	}
+	return false
+}
+
+// staysOnLine reports whether a line still runs through a pill that has moved some distance across it.
+func (p Pill) staysOnLine(across stage.Pixel, aside float64) bool {
+	reach := math.Abs(across.X)*(p.Width/2-p.Corner) + math.Abs(across.Y)*(p.Height/2-p.Corner) + p.Corner
+	return math.Abs(aside) < reach-1
+}
+
+// boxAt returns the room that a message's pill takes at a virtual time.
+func (fl *flight) boxAt(now core.Time) stage.Box {
+	return stage.BoxAround(fl.way.From.Towards(fl.way.To, FlightProgress(fl.message, now)), fl.pill.Width+1, fl.pill.Height+1)
+}
+
+// fanFraction returns the part of its link that a pill leaves out at the node that talks to all the others, where their
+// pills would be too close together.
+func (l *Layout) fanFraction() float64 { return min(max(56/l.Orbit, 0.36), 0.47) }
+
+// wayOfPill returns the first stretch of a lane, moved aside, on which a pill has room, and reports whether it found one.
+func (l *Layout) wayOfPill(v *view.Message, p Pill, aside float64) (stage.Segment, bool) {
+	const step = 4
+	start, along, length := l.Lane(v.From, v.To, v.ID.Copy)
+	start = start.Plus(along.Right(), aside)
+	first := min(l.Radius+p.Height/2, length/2)
+	last := length - first
+	wall, isCut := l.distanceToWall(v.From, v.To)
+	if isCut {
+		last = min(last, wall-math.Abs(along.X)*(p.Width-p.Height)/2-p.Height/2-2)
+	}
+	isFree := func(distance float64) bool {
+		at := start.Plus(along, distance)
+		return l.HasRoom(p, at) && !(isCut && l.TouchesWall(stage.BoxAround(at, p.Width-p.Corner, p.Height-p.Corner/2)))
+	}
+	for first <= last && !isFree(first) {
+		first += step
+	}
+	end := last
+	for last = first; last < end && isFree(min(last+step, end)); {
+		last = min(last+step, end)
+	}
+	switch {
+	case first > end:
+		return stage.Segment{}, false
+	case first > 0.55*length || last < 0.45*length && !isCut: // It would seem to have arrived already, or never to leave.
+		return stage.Segment{}, false
+	case p.cargo != noCargo:
+		first = max(first, min(length*0.45, last))
+	case len(l.Nodes) <= 2 || v.Snapshot:
+	case v.Response:
+		last = min(last, max((1-l.fanFraction())*length, first))
+	default:
+		first = max(first, min(l.fanFraction()*length, last))
+	}
+	return stage.Segment{From: start.Plus(along, first), To: start.Plus(along, last)}, true
+}

@@ -1,0 +1,98 @@
+package draw
+
+import (
+	"slices"
+	"sort"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+// run is a range of a log's entries that look alike.
+type run struct {
+	table.Column
+	term              core.Term
+	committed, onDisk bool
+}
+
+// runsIn returns the runs of a log in some columns. A run too short to be seen covers the start of the next, so their number is
+// bounded by the width.
+func runsIn(n *view.Node, columns table.Grid) (runs []run) {
+	const widthMin = 2
+	from, to := columns[0], columns[len(columns)-1]
+	countMin := core.Index(float64(to.Last-from.First) * widthMin / (to.Right - from.Left))
+	last := min(to.Last, n.Log.Last().Index)
+	lookAt := func(index core.Index) run {
+		e, _ := n.Log.At(index)
+		return run{term: e.ID.Term, committed: index <= max(n.Commit, n.Applied), onDisk: e.OnDisk}
+	}
+	for first := max(from.First, n.Log.Compacted.Index+1); first <= last; {
+		next := lookAt(first)
+		count := sort.Search(int(last-first+1), func(i int) bool { return lookAt(first+core.Index(i)) != next })
+		next.Column = table.Column{First: first, Last: min(first+max(core.Index(count), countMin)-1, last)}
+		runs, first = append(runs, next), next.Last+1
+	}
+	return runs
+}
+
+// drawBlock draws several entries as one cell, and returns its key. A click opens the index under the pointer.
+func (r *row) drawBlock(c *canvas, e *cell) string {
+	held := table.Column{First: e.runs[0].First, Last: e.runs[len(e.runs)-1].Last}
+	key := r.key + ".block." + strconv.Itoa(slices.Index(c.grid, e.columns[0]))
+	c.cell(r.key, key, "cell", r.describeBlock(e, held), "class", "block", "aria-colspan", strconv.Itoa(len(e.columns)), "data-testid", key)
+	inner := c.Add(key, key+".runs", "svg:g", "data-first", indexText(held.First), "data-last", indexText(held.Last))
+	for i, each := range e.runs {
+		path := c.runPath(each, e.columns, !r.node.Up)
+		if c.DiskWidth > 0 && r.node.Up && each.onDisk {
+			path += c.runPath(each, e.columns, true)
+		}
+		class := "run " + ui.TermClass(each.term) + ui.When(each.committed, " committed") + ui.When(!each.onDisk, " unsaved")
+		c.Add(inner, inner+"."+strconv.Itoa(i), "svg:path", "d", path, "class", class)
+	}
+	if held.Has(r.conflict) {
+		c.drawConflict(key, c.grid.Left(r.conflict), !r.node.Up)
+	}
+	return key
+}
+
+// runPath returns a rectangle for each column that a run reaches.
+func (c *canvas) runPath(each run, columns table.Grid, onDisk bool) string {
+	box := c.entryBox(columns[0], onDisk).Grown(-1)
+	top, bottom := ui.Coord(box.Top), ui.Coord(box.Bottom)
+	var path []byte
+	for _, column := range columns {
+		if column.Last < each.First || column.First > each.Last {
+			continue
+		}
+		left, right := column.Span(each.First, each.Last)
+		from, to := ui.Coord(left+sliverInset), ui.Coord(max(right-sliverInset, left+sliverInset))
+		path = append(path, "M"+from+" "+top+"H"+to+"V"+bottom+"H"+from+"z"...)
+	}
+	return string(path)
+}
+
+// describeBlock says which terms a block holds, and how far it is committed and applied.
+func (r *row) describeBlock(e *cell, held table.Column) say.Text {
+	first, last := e.runs[0].term, table.TermAt(&r.node.Log, held.Last)
+	terms := ui.TermText(first)
+	if first != last {
+		terms = say.Fill("terms {first} to {last}", first, last)
+	}
+	commit, applied, state := min(r.node.Commit, held.Last), min(r.node.Applied, held.Last), say.Text("uncommitted")
+	switch {
+	case applied == held.Last:
+		state = say.Text("applied")
+	case commit >= held.First:
+		state = say.Fill("committed to index {commit}, applied to index {applied}", commit, applied)
+	}
+	return ui.Commas(
+		say.Fill("index {index}", rangeText(held)),
+		terms,
+		state,
+		ui.When(held.Has(r.conflict), "conflicts with the leader"),
+	)
+}

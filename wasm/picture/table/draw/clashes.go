@@ -1,0 +1,44 @@
+package draw
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/ui"
+)
+
+// drawClash frames the entry and the state machine of a row that have broken a guarantee. A missing entry gets an empty frame.
+func (r *row) drawClash(c *canvas) {
+	clash := ui.ClashesOf(c.Builder, c.model)[r.node.ID]
+	if clash.Index == 0 && !clash.State {
+		return
+	}
+	key, top := r.key+".clash", c.Top+float64(r.place)*c.Pitch
+	c.AddGroup(key, [3]any{clash, top, c.columnsStamp}, func() {
+		c.Add(ui.RootLogMarks, key, "svg:g", "data-testid", key)
+		frame := func(part string, label say.Text, left, right float64) {
+			group := c.cell(key, key+part, "img", label)
+			box := stage.Box{Left: left, Top: top, Right: right, Bottom: top + c.LineHeight()}
+			c.RoundedBox(group, group+".frame", "clash", box, min(9, c.LineHeight()/4))
+		}
+		if hasColumn := clash.Index > 0 && len(c.grid) > 0 && clash.Index <= c.grid[len(c.grid)-1].Last; hasColumn {
+			label := say.Fill("{node}’s log breaks a guarantee at index {index}", r.node.Name, clash.Index)
+			frame(".entry", label, c.grid.Left(clash.Index)-3, c.grid.Right(clash.Index)+3)
+		}
+		if clash.State && c.StateWidth > 0 {
+			frame(".state", say.Fill("{node}’s state machine breaks a guarantee", r.node.Name), c.StateLeft(), c.ColumnsLeft()-3)
+		}
+	})
+}
+
+// clashingIndexes returns the indexes at which a guarantee is broken.
+func (c *canvas) clashingIndexes() (indexes []core.Index) {
+	for _, clash := range ui.ClashesOf(c.Builder, c.model) {
+		if clash.Index > 0 && !slices.Contains(indexes, clash.Index) {
+			indexes = append(indexes, clash.Index)
+		}
+	}
+	return indexes
+}

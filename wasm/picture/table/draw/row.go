@@ -1,0 +1,232 @@
+package draw
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+// row holds everything that a node's row shows. Its places are relative to its own top.
+type row struct {
+	key        string
+	node       *view.Node
+	place      int // the number of rows above it
+	named      bool
+	trayFramed bool
+	walledIn   bool   // see stage.Plan.IsWalledIn
+	wallBelow  bool   // the stage draws a wall between this row and the next
+	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
+
+	compacted int // the number of columns before the first cell
+	cells     []cell
+	conflict  core.Index // the first one with the leader, or 0
+	traces    []trace
+	snapshot  string // what the snapshot holds; "" if that is unknown
+
+	remark   say.Text // about the entry that the card has framed, or about cut links
+	lost     table.Loss
+	replaced []view.Entry // in memory, but not yet on disk
+	values   string       // the state machine's
+	sessions string
+	freshAt  int // see table.Motion.ValuesChangedAt
+}
+
+// fill sets the row to that of a node. It reuses the array of cells.
+func (r *row) fill(c *canvas, n *view.Node) {
+	t := &c.model.Table
+	*r = row{
+		key:        "log." + strconv.FormatUint(uint64(n.ID), 10),
+		node:       n,
+		place:      slices.Index(c.plan.Order, n.ID),
+		walledIn:   c.plan.IsWalledIn(n.ID),
+		named:      c.Look.Marks.HasNode(n.ID),
+		trayFramed: slices.Contains(c.framedTrays, n.ID),
+		compacted:  c.grid.UpTo(n.Log.Compacted.Index),
+		cells:      r.cells[:0],
+		lost:       t.Trace(n.ID),
+	}
+	if above := c.plan.Order[max(r.place-1, 0)]; c.plan.Divides(above, n.ID) {
+		r.cutOffFrom = ui.NodeName(c.model, above)
+	}
+	if c.plan.HasRows() { // Rows have no lines between the nodes.
+		r.remark = ui.UnreachableText(c.model, n.ID)
+		r.wallBelow = c.plan.Divides(n.ID, c.plan.Order[min(r.place+1, len(c.plan.Order)-1)])
+	}
+	r.addCells(c)
+	if c.DiskWidth > 0 {
+		r.replaced = t.OnlyOnDisk(n, c.grid)
+	}
+	r.traces = r.findTraces(c)
+	if c.StateWidth > 0 {
+		r.values, r.sessions, r.freshAt = table.JoinValues(n.Values), table.SessionsText(n.Sessions), t.Motion.ValuesChangedAt(n.ID)
+	}
+	if n.Log.Snapshot.ID.Index > 0 && c.EntryHeight >= twoLinesHeight {
+		r.snapshot = table.JoinValues(t.SnapshotValues(n))
+	}
+}
+
+// twoLinesHeight is the height from which an entry or a slab has room for two lines.
+const twoLinesHeight = 36
+
+func (r *row) hasUnsaved() bool {
+	entries := r.node.Log.Entries
+	return len(entries) > 0 && !entries[len(entries)-1].OnDisk
+}
+
+// role returns the word below a node's name. Followers and candidates have none.
+func (r *row) role() say.Text {
+	switch n := r.node; {
+	case !n.Up:
+		return "down"
+	case n.Role == core.Leader.String():
+		return n.Role
+	}
+	return ui.When(r.node.Standing == view.StandingLearner, view.StandingLearner)
+}
+
+// writeStamp writes everything that the row is drawn from.
+func (r *row) writeStamp(c *canvas) {
+	n, s := r.node, c.beginStamp()
+	s.AddText(n.Name, r.role(), r.cutOffFrom, " ", r.snapshot, " ", r.remark, r.values, " ", r.sessions)
+	s.AddNumbers(uint64(c.rightEdge()), uint64(r.place), uint64(r.conflict), uint64(n.Commit))
+	s.AddBools(r.named, r.trayFramed, r.walledIn, r.wallBelow, n.DurableMachine, r.remark != "" && c.knower != nil)
+	s.AddNumbers(uint64(r.freshAt), uint64(len(n.Values)), uint64(n.Applied), uint64(n.Log.Last().Index))
+	for _, id := range [...]core.LogID{n.Log.Compacted, n.Log.Snapshot.ID} {
+		s.AddNumbers(uint64(id.Index), uint64(id.Term))
+	}
+	if c.DiskWidth > 0 || n.Role == core.Leader.String() {
+		for _, b := range [...]table.Ballot{{Term: n.Term, Vote: n.Vote}, {Term: n.Saved.Term, Vote: n.Saved.Vote}, r.lost.Memory, r.lost.Disk} {
+			s.AddNumbers(uint64(b.Term), uint64(b.Vote))
+		}
+	}
+	for i := range r.cells {
+		e := &r.cells[i]
+		s.AddNumbers(uint64(e.ID.Term), uint64(len(e.Text)))
+		s.AddText(e.Text, e.Kind, e.state)
+		s.AddBools(e.OnDisk, e.conflicts, e.selected, e.named, e.framed, e.skipped)
+		for _, each := range e.runs {
+			s.AddNumbers(uint64(each.Last), uint64(each.term))
+			s.AddBools(each.onDisk)
+		}
+	}
+	r.stampTraces(s)
+	s.AddNumbers(uint64(len(r.replaced)))
+	for _, e := range r.replaced {
+		s.AddNumbers(uint64(e.ID.Index), uint64(e.ID.Term))
+		s.AddText(e.Label)
+		s.AddBools(e.OnDisk)
+	}
+}
+
+// draw draws the row: the node's name, its disk, its state machine, its snapshot and its entries.
+func (r *row) draw(c *canvas) {
+	r.writeStamp(c)
+	c.AddGroupWithTextStamp(r.key, func() {
+		c.Add(ui.RootLogs, r.key, "svg:g", "role", "row", "class", ui.When(!r.node.Up, "down"), "data-testid", r.key,
+			"transform", ui.MoveTo(stage.Pixel{Y: c.Top + float64(r.place)*c.Pitch}))
+		r.drawHead(c)
+		if c.DiskWidth > 0 {
+			r.drawDisk(c)
+		}
+		if c.StateWidth > 0 {
+			r.drawTray(c)
+		}
+		log := &r.node.Log
+		sharesCell := r.compacted == 0 && len(r.cells) > 0 // The slab ends inside the first block.
+		if log.Compacted.Index > 0 && !sharesCell {
+			r.drawCompacted(c, r.key, "cell", "aria-colspan", strconv.Itoa(max(r.compacted, 1)))
+		}
+		for i := range r.cells {
+			draw := r.drawCell
+			if r.cells[i].runs != nil {
+				draw = r.drawBlock
+			}
+			key := draw(c, &r.cells[i])
+			if i == 0 && log.Compacted.Index > 0 && sharesCell {
+				r.drawCompacted(c, key, "img")
+			}
+			if i == 0 && log.Snapshot.ID.Index > log.Compacted.Index {
+				r.drawLid(c, key)
+			}
+		}
+		r.drawRest(c)
+	})
+}
+
+// drawHead draws the node's name, and the wall above its row. In rows, the stage draws both.
+func (r *row) drawHead(c *canvas) {
+	n, role := r.node, r.role()
+	wall := ui.When(r.cutOffFrom != "", say.Fill("cut off from {node}", r.cutOffFrom))
+	head := c.Add(r.key, r.key+".node", "svg:g", "role", "rowheader", "aria-label", ui.Commas(n.Name, role, wall),
+		"class", ui.When(n.Role == core.Leader.String(), "leads "+ui.TermClass(n.Term)))
+	if c.NameWidth == 0 {
+		c.Text(head, r.key+".name", "svg:title", n.Name)
+		return
+	}
+	middle, size := c.RowHeight()/2, min(17, c.RowHeight()*0.6)
+	class := "start name" + ui.When(r.named, " named")
+	if role != "" && c.Pitch >= twoLinesHeight {
+		c.Label(head, r.key+".role", role, baseline(0, middle+10, smallSize), smallSize, "start role")
+		middle -= 7
+	} else if role == core.Leader.String() {
+		class += " coloured"
+	}
+	c.Label(head, r.key+".name", n.Name, baseline(0, middle, size), size, class)
+	r.drawWalls(c, head)
+}
+
+// drawWalls draws two courses of bricks above the row, and at its side if it is walled in.
+func (r *row) drawWalls(c *canvas, parent string) {
+	const left, course = -8, 1.75
+	top, path := (c.RowHeight()-c.Pitch)/2, ""
+	if c.Below > 0 || c.LidRoom {
+		top = -2 * course
+	}
+	if r.cutOffFrom != "" {
+		path = fmt.Sprintf("M%d %sH%sM%[1]d %[4]sh5.5m1.5 0H%[3]s", left, ui.Coord(top-course), ui.Coord(c.Width), ui.Coord(top+course))
+	}
+	if r.walledIn {
+		path += fmt.Sprintf("M%s %sV%sM%s %[2]sv5.5m0 1.5V%[3]s", ui.Coord(left-course), ui.Coord(top), ui.Coord(top+c.Pitch), ui.Coord(left+course))
+	}
+	if path != "" {
+		c.Add(parent, r.key+".wall", "svg:path", "class", "bricks", "d", path)
+	}
+}
+
+// drawRest draws what stands after the entries and below them: what only the disk has, the traces, and a remark.
+func (r *row) drawRest(c *canvas) {
+	if len(r.traces)+len(r.replaced) == 0 && r.remark == "" {
+		return
+	}
+	key := c.cell(r.key, r.key+".rest", "cell", "")
+	r.drawReplaced(c, key)
+	r.drawTraces(c, key)
+	if r.remark == "" || len(r.traces) > 0 || c.Lines == 0 {
+		return
+	}
+	width, end := smallWidth(r.remark)*stage.RegularWidth, c.grid.Right(r.node.Log.Last().Index)
+	start := end + table.ColumnGap
+	if c.DiskWidth > 0 && start+width > c.Width-c.Rim { // The edge of the disk's case would run through the words.
+		start = c.Width + table.ColumnGap/2
+	}
+	hasLineBelow := c.Below > 0 && c.Lines < 3 && !r.wallBelow
+	switch {
+	case start+width <= c.rightEdge():
+		c.Label(key, r.key+".caption", r.remark, baseline(start+2, c.LineHeight()/2, smallSize), smallSize, "start remark")
+	case hasLineBelow && c.knower == nil && width <= c.Width:
+		c.Label(key, r.key+".caption", r.remark, baseline(max(end, width), c.RowHeight()+c.Below/2, smallSize), smallSize, "end remark")
+	}
+}
+
+// rightEdge returns where a remark must end. It may use the picture's spare room beside the table.
+func (c *canvas) rightEdge() float64 {
+	const margin = 24 // for fonts that are wider than expected
+	return max(c.Width, c.plan.View.Right-c.plan.Table.X-margin)
+}

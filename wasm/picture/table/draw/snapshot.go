@@ -1,0 +1,117 @@
+package draw
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+// drawLid draws the lid over the entries that a snapshot covers and that the log still holds.
+func (r *row) drawLid(c *canvas, cell string) {
+	const inset = 9
+	key, log := r.key+".lid", &r.node.Log
+	box := stage.Box{Left: c.grid.Left(log.Compacted.Index + 1), Top: c.Rim - 4, Right: c.grid.Right(log.Snapshot.ID.Index), Bottom: c.Rim}
+	if r.cells[0].runs == nil { // An entry's cell has its own origin.
+		box.Left, box.Right = 0, box.Right-box.Left
+	}
+	if c.LidRoom {
+		box.Top = c.Rim - table.LidHeight
+	}
+	c.Add(cell, key, "svg:g", "class", "lid", "data-testid", key)
+	c.Text(key, key+".title", "svg:title", r.describeSnapshot())
+	c.RoundedBox(key, key+".box", "", box, min(6, (box.Bottom-box.Top)/2))
+	word := say.Text("snapshot")
+	room := box.Right - box.Left - 2*inset - stage.TextWidth(say.Shown(word), smallSize)
+	if !c.LidRoom || room < -2*inset {
+		return
+	}
+	valuesWidth := stage.TextWidth(r.snapshot, smallSize) + inset
+	fitsOnlyAlone := valuesWidth > room && valuesWidth <= box.Right-box.Left
+	if log.Compacted.Index > 0 && r.snapshot != "" && fitsOnlyAlone { // The slab has the word.
+		c.Label(key, key+".holds", r.snapshot, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "strong")
+		return
+	}
+	at := baseline(box.Left+inset+min(room/2, 0), box.Centre().Y, smallSize)
+	c.Label(key, key+".word", word, at, smallSize, "start")
+	if r.snapshot != "" && valuesWidth <= room {
+		c.Label(key, key+".holds", r.snapshot, stage.Pixel{X: box.Right - room, Y: at.Y}, smallSize, "start strong")
+	}
+}
+
+// drawCompacted draws one cell for all entries that a node has compacted: a slab as far as its snapshot covers them, and then a gap.
+func (r *row) drawCompacted(c *canvas, parent, role string, pairs ...string) {
+	key, end := r.key+".snapshot", r.node.Log.Compacted
+	c.cell(parent, key, role, r.describeSnapshot(), append(pairs, "data-testid", key)...)
+	if snapshot := r.node.Log.Snapshot.ID; snapshot.Index < end.Index {
+		end = snapshot
+	}
+	if end.Index > 0 {
+		r.drawSlab(c, key, end)
+	}
+	if end == r.node.Log.Compacted {
+		return
+	}
+	box := c.entryBox(table.Placed{Left: c.grid.Left(end.Index + 1), Right: c.grid.Right(r.node.Log.Compacted.Index)}, true)
+	gap := c.Add(key, key+".gap", "svg:g", "class", "gone t0")
+	c.RoundedBox(gap, gap+".box", "", box, 6)
+	// Translators: stands in the place of entries that are neither in the log nor in a snapshot.
+	word := say.Text("discarded")
+	if c.Lines > 0 && stage.TextWidth(say.Shown(word), smallSize)*stage.RegularWidth <= box.Right-box.Left {
+		c.Label(gap, gap+".word", word, baseline(box.Centre().X, box.Centre().Y, smallSize), smallSize, "soft")
+	}
+}
+
+// drawSlab draws a snapshot up to end, the last entry that it stands for.
+func (r *row) drawSlab(c *canvas, key string, end core.LogID) {
+	const lastWidth, textInset = 52, 16
+	box := c.entryBox(table.Placed{Left: c.grid[0].Left, Right: c.grid.Right(end.Index)}, true)
+	// Each snapshot gets a slab of its own, which arrives with an animation.
+	slab, width := fmt.Sprintf("%s.%d", key, end.Index), box.Right-box.Left
+	showsEnd := c.EntryHeight >= twoLinesHeight
+	contents := ui.When(end.Index == r.node.Log.Snapshot.ID.Index, r.snapshot) // The values are those at the snapshot's end.
+	title, contentsWidth := say.Text("snapshot"), stage.TextWidth(contents, ui.EntrySize)
+	room := width - lastWidth - textInset
+	fitsOnlyAlone := contentsWidth > room && contentsWidth <= width-2*table.EntryInset
+	if showsEnd && !fitsOnlyAlone && room >= stage.TextWidth(say.Shown(title), smallSize) {
+		c.Slab(key, slab, box, ui.When(contentsWidth <= room, contents), end.Term, lastWidth)
+		return
+	}
+	c.Add(key, slab, "svg:g", "class", "slab")
+	c.RoundedBox(slab, slab+".box", "", box, min(7, c.EntryHeight/4))
+	if c.Lines == 0 || smallWidth(title)*stage.RegularWidth > width+2 {
+		return
+	}
+	second := ui.When(showsEnd, ui.TermText(end.Term))
+	if contents != "" && contentsWidth <= width-2*table.EntryInset {
+		if both := ui.Commas(title, second); stage.TextWidth(say.Shown(both), smallSize) <= width {
+			title = both
+		}
+		second = contents
+	}
+	at := box.Centre()
+	if second != "" {
+		c.Label(slab, slab+".second", second, baseline(at.X, at.Y+8, smallSize), smallSize, "")
+		at.Y -= 8
+	}
+	c.Label(slab, slab+".title", title, baseline(at.X, at.Y, smallSize), smallSize, "")
+}
+
+// describeSnapshot describes a node's snapshot, and what it holds.
+func (r *row) describeSnapshot() say.Text {
+	return ui.Labelled(snapshotTitle(&r.node.Log), r.snapshot)
+}
+
+// snapshotTitle says how far a log's snapshot reaches. Usually it covers all compacted entries, but a driver may discard more.
+func snapshotTitle(log *view.Log) say.Text {
+	last, discarded := log.Snapshot.ID, log.Compacted.Index
+	if discarded > last.Index {
+		snapshot := ui.When(last.Index > 0, say.Fill("snapshot to index {index}, term {term}", last.Index, last.Term))
+		return ui.Semicolons(say.Fill("Discarded to index {index}", discarded), snapshot)
+	}
+	return ui.Commas(say.Fill("Snapshot to index {index}", last.Index), ui.TermText(last.Term))
+}

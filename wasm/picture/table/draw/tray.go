@@ -1,0 +1,65 @@
+package draw
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+// drawTray draws a node's state machine: its values and sessions, on a tray that also holds the entries that it has applied.
+func (r *row) drawTray(c *canvas) {
+	const pitch = 17
+	n, key := r.node, r.key+".values"
+	note := ui.When(r.values == "", table.EmptyMachineText(n))
+	c.cell(r.key, key, "cell", ui.Commas(note, r.values, r.sessions), "class", "values", "data-testid", key)
+	if n.Up {
+		tray := stage.Box{Left: c.StateLeft(), Right: c.ColumnsLeft(), Bottom: c.LineHeight()}
+		if n.Applied > 0 {
+			tray.Right = (c.grid.Right(n.Applied) + c.grid.Left(n.Applied+1)) / 2
+			if n.Applied == n.Log.Last().Index {
+				tray.Right = c.grid.Right(n.Applied) + min(c.Rim, table.ColumnGap/2)
+			}
+		}
+		c.RoundedBox(key, r.key+".tray", "tray"+ui.When(r.trayFramed, " framed"), tray, min(10, c.LineHeight()/4))
+	}
+
+	left, room, linesMax := c.StateLeft()+table.StateInset, c.StateWidth-table.StateInset-2, 1
+	if c.EntryHeight >= twoLinesHeight {
+		linesMax = 2
+	}
+	lines, _ := table.ValueLines(n.Values, room, linesMax)
+	showsSessions := r.sessions != "" && c.Lines == 3
+	count := float64(max(len(lines), 1))
+	if showsSessions {
+		count++
+	}
+	middle := (c.LineHeight() - (count-1)*pitch) / 2
+	if r.freshAt > 0 && len(lines) > 0 { // A change is a new element, so that its animation starts again.
+		box := stage.Box{Left: left - 5, Top: middle - 10, Right: left + room + 2, Bottom: middle + 10 + float64(len(lines)-1)*pitch}
+		c.RoundedBox(key, key+".fresh."+strconv.Itoa(r.freshAt), "fresh", box, 6)
+	}
+	if smallWidth(note) > c.StateWidth && !n.Up && !n.DurableMachine {
+		note = "lost"
+	}
+	if note != "" && n.Up {
+		note = "–"
+	}
+	if note != "" {
+		c.Label(key, key+".note", note, baseline(left, middle, smallSize), smallSize, "start soft")
+		middle += pitch
+	}
+	for i, line := range lines {
+		c.Label(key, key+"."+strconv.Itoa(i), line, baseline(left, middle, table.TextSize), table.TextSize, "start strong pair")
+		middle += pitch
+	}
+	if !showsSessions {
+		return
+	}
+	c.Label(key, key+".sessions", table.Fit(r.sessions, room, table.TextSize), baseline(left, middle+2, table.TextSize), table.TextSize, "start")
+	if slices.ContainsFunc(r.cells, func(e cell) bool { return e.skipped && e.framed }) {
+		c.RoundedBox(key, key+".frame", "frame", stage.Box{Left: left - 5, Top: middle - 8, Right: left + room + 2, Bottom: middle + 13}, 6)
+	}
+}

@@ -1,0 +1,166 @@
+package table
+
+import (
+	"glassraft/core"
+	"glassraft/wasm/picture/stage"
+)
+
+// This file fits the table into a picture that has no room for the ring. The nodes then take the place of the rows' names.
+
+const (
+	rowsScale       = 0.92 // The smallest type is then 11 pixels high.
+	rowsScaleAfar   = 3    // the largest scale on a projector
+	rowsRadiusMax   = 29   // A disc then has room for its name, its role and its term.
+	rowsRadiusAfar  = 38   // Its words are then as large as a write.
+	rowsPitchMax    = 76   // Rows spread out up to this distance.
+	rowsMargin      = 4
+	leftWidthMin    = 28  // the least room to the left of the nodes
+	labelWidth      = 74  // the room there for a message's words in several lines
+	captionWidth    = 118 // the room there for a band's caption, too
+	captionWidthMin = 102 // if the columns need the rest
+	messagesWidth   = 190 // and for the messages' words
+	captionHeight   = 22  // of the line below the rows
+	nodesWidth      = 2*rowsRadiusMax + stage.RowsGap
+	phoneWidthMax   = 560
+	readableHeight  = 15 // of an entry that has room for its term
+	rowsColumnsWant = 4  // The wanted scale must leave room for this many columns.
+)
+
+// unrolled returns the layout in rows for a picture of a size in CSS pixels, and the places of its nodes.
+func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, stage.Rows) {
+	size, afar := contents.BelowStrip(whole), contents.Projected
+	l.NameWidth, l.Legend, l.Foot = 0, false, captionHeight
+	l.stack(l.leastGap())
+	wanted, largest := 1.0, 1.0
+	if afar {
+		wanted, largest = contents.ReadableScale(whole), rowsScaleAfar
+	}
+	scaleFor := func(columns core.Index) float64 {
+		return size.Width / (captionWidth + nodesWidth + l.ColumnsLeft() + l.need.columnsWidth(columns) + l.tail() + 2*rowsMargin)
+	}
+	// Columns become digits only as far as it takes to reach the wanted scale.
+	scale := max(scaleFor(columnsMax), min(wanted, scaleFor(rowsColumnsWant)))
+	smallest := rowsScale
+	if afar && l.need.nodes < stage.ManyNodes { // The back row can read lower rows and digits, but not smaller type.
+		smallest = max(min(scaleFor(1), wanted), rowsScale)
+	}
+	scale = max(min(scale, largest, size.Height/(l.Height+2*rowsMargin)), smallest)
+	scale = l.fitHeight(size.Height, scale, contents.ReadableScale(whole))
+	left := l.fitWidth(size.Width/scale - 2*rowsMargin)
+
+	spare := (size.Height/scale - 2*rowsMargin - l.Height) / float64(max(l.need.nodes, 1))
+	l.stack(l.Pitch - l.RowHeight() + max(min(spare, max(rowsPitchMax-l.Pitch, 8)), 0))
+	l.Stamp = l.stamp()
+	radius := min(rowsRadiusMax, l.Pitch*0.45)
+	if afar { // The discs grow into the spare room at their left.
+		radius = min(rowsRadiusAfar, l.Pitch*0.45, rowsRadiusMax+max(left-captionWidthMin, 0)/2)
+	}
+	const withTimer = 1.06 // The timer's ring stands out from its disc.
+	lastCentre := l.Top + l.RowHeight()/2 + float64(max(l.need.nodes-1, 0))*l.Pitch
+	bottom := max((size.Height/scale+l.Height)/2, l.Height)
+	radius = min(radius, (bottom-lastCentre)/withTimer)
+	return &l, stage.Rows{
+		Scale:  scale,
+		Left:   left + 2*(rowsRadiusMax-radius),
+		Radius: radius,
+		First:  l.Top + l.RowHeight()/2,
+		Pitch:  l.Pitch,
+		Table:  l.Size,
+		Foot:   l.Foot,
+	}
+}
+
+// fitHeight makes the rows simpler until they fit into a height in CSS pixels, and returns their scale. A lesson or a challenge would
+// rather shrink to the readable scale than have entries of one line, and further than lose what it is about.
+func (l *Layout) fitHeight(height, scale, readable float64) float64 {
+	type step struct {
+		below    float64 // the scale below which a lesson or a challenge takes the step
+		simplify func()
+	}
+	steps := []step{
+		{scale, l.tighten},
+		{scale, func() { l.LidRoom = false }},
+		{scale, func() { l.Below = min(l.Below, BelowLow) }},
+	}
+	if l.Lines < 3 {
+		steps = append(steps, step{scale, func() { l.EntryHeight, l.Rim = min(l.EntryHeight, 36), min(l.Rim, 2) }})
+	}
+	switch {
+	case l.need.open && l.need.nodes <= fewNodes && l.DiskWidth == 0: // Entries are read more often than the words below them.
+		steps = append(steps, step{scale, func() { l.Below = 0 }})
+	case l.DiskWidth > 0 && readable == stage.ScaleMin: // Only a projector is sure to be wide enough for disks and entries of one line.
+		steps = append(steps, step{readable, func() { l.Below = 0 }})
+	case l.Lines < 3:
+		steps = append(steps, step{readable, l.thin}, step{readable, func() { l.Below = 0 }})
+	default:
+		steps = append(steps, step{readable, func() { l.EntryHeight, l.Rim, l.Below = 54, 1.5, 0 }})
+	}
+	steps = append(steps,
+		step{stage.ScaleMin, func() { l.DiskWidth = 0 }},
+		step{stage.ScaleMin, func() { l.Lines, l.EntryHeight = min(l.Lines, 2), min(l.EntryHeight, 38) }},
+		step{stage.ScaleMin, l.thin},
+		step{stage.ScaleMin, func() { l.Below = 0 }},
+	)
+	for _, step := range steps {
+		fitting := height / (l.Height + 2*rowsMargin)
+		if fitting >= scale || !l.need.open && fitting >= step.below {
+			return min(fitting, scale)
+		}
+		step.simplify()
+		l.stack(l.leastGap())
+	}
+	if excess := l.Height + 2*rowsMargin - height/scale; excess > 0 {
+		l.EntryHeight = max(l.EntryHeight-excess/float64(max(l.need.nodes, 1)), 2) // An outline takes that much.
+		l.stack(l.leastGap())
+	}
+	if l.EntryHeight < readableHeight {
+		l.Lines, l.StateWidth, l.need.inline = 0, 0, false
+	}
+	return scale
+}
+
+// fitWidth divides a width between the table and the room to the left of the nodes, which it returns.
+func (l *Layout) fitWidth(width float64) (left float64) {
+	room := width - nodesWidth
+	l.Narrow = width < phoneWidthMax
+	if l.Narrow {
+		l.digitPitch = digitPitchMin
+	}
+	if l.Narrow && l.need.nodes > fewNodes && l.need.long { // The values would take the room of half the terms.
+		l.StateWidth, l.need.inline = 0, false
+	}
+	if l.Narrow && l.need.open && l.Lines < 3 {
+		l.StateWidth = min(l.StateWidth, stateWidthSlim)
+	}
+	if l.DiskWidth > 0 && room-leftWidthMin < l.ColumnsLeft()+l.need.columnsWidth(2) {
+		l.StateWidth = 0
+	}
+	if l.DiskWidth > 0 && room-captionWidth < l.ColumnsLeft()+l.need.columnsWidth(2) {
+		l.DiskWidth -= DiskNameWidth - diskIconWidth
+	}
+	before := l.ColumnsLeft() + l.tail()
+	l.need.slim = room-captionWidth < before+l.need.columnsWidth(columnsMax)
+	whole := before + l.need.columnsWidth(columnsMax)
+	asDigits := l.need.columnsWidth(1) + digitPitchMin*float64(min(l.need.columns.Count, columnsMax)-1)
+	least := min(whole, before+max(l.need.columnsWidth(2)+2*blockPitchMin, asDigits))
+	if l.need.open {
+		whole = room
+	}
+	left = min(max(width*0.24, captionWidth, room-whole), messagesWidth)
+	switch {
+	case l.Narrow && l.need.open:
+		left = labelWidth
+	case l.Narrow && l.need.slim:
+		left = max(room-whole, captionWidthMin)
+	}
+	// A message's words get their room before the older columns do. Small discs leave them some of theirs.
+	forLabel := labelWidth - 2*max(rowsRadiusMax-l.Pitch*0.45, 0)
+	oneColumn := before + ColumnGap + l.need.widestEntry() + 2*blockPitchMin
+	left = max(min(left, room-least), forLabel)
+	left = max(min(left, room-oneColumn), leftWidthMin)
+	if l.need.open {
+		left = max(left, labelWidth)
+	}
+	l.Width = max(min(whole, room-left), before+ColumnGap+slimWidthMin)
+	return left
+}

@@ -1,0 +1,202 @@
+package table
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+)
+
+// Topics says which parts the picture has.
+type Topics struct {
+	Logs          bool
+	StateMachines bool // implies Logs
+	Clients       bool
+	Progress      bool // there is room for a leader's Match and Next
+}
+
+// Scope says what the table shows in a mode. The zero value means that there is no table.
+type Scope struct {
+	Topics Topics
+	// Need is that of a whole lesson or challenge. Without one, the table has room for a run that may go anywhere.
+	Need *Need
+	// Since is the number of events before the current step or move. It counts only with a Need. What the later events have destroyed
+	// leaves a trace.
+	Since int
+	// ShowsProgress reports whether the current step is about Match and Next.
+	ShowsProgress bool
+}
+
+// Scoper is a mode that has its own Scope. Other modes get that of free play.
+type Scoper interface{ TableScope() Scope }
+
+// AllTopics are those of free play.
+var AllTopics = Topics{Logs: true, StateMachines: true, Clients: true}
+
+// Model is the state of the table.
+type Model struct {
+	Motion Motion
+
+	showsDisks  bool    // the user has asked for them
+	hasSessions bool    // a state machine of this run has had one
+	stateWidth  float64 // of the widest values in this run. It never shrinks, so that the columns stand still
+
+	measured   measured
+	ring, rows *Layout // beside or below a ring, and in rows
+	traces     traces
+
+	session    *session.Model
+	panels     *panels.Model
+	stage      *stage.Model
+	appearance *appearance.Model
+}
+
+// measured holds everything that the layouts depend on.
+type measured struct {
+	topics                      Topics
+	need                        *Need
+	nodes                       int
+	size                        stage.Size
+	windowHeight, state         float64
+	disks, sessions, afar, long bool
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(session *session.Model, panels *panels.Model, stage *stage.Model, appearance *appearance.Model) Model {
+	return Model{session: session, panels: panels, stage: stage, appearance: appearance}
+}
+
+// Reset prepares the table for another run.
+func (m *Model) Reset() {
+	m.Motion, m.hasSessions, m.stateWidth, m.traces = Motion{}, false, 0, traces{}
+}
+
+func (m *Model) scope() Scope {
+	scoper, is := m.session.Mode().(Scoper)
+	if !is {
+		return Scope{Topics: AllTopics}
+	}
+	s := scoper.TableScope()
+	hasDisks := s.Need != nil && (s.Need.disks || m.showsDisks)
+	s.Topics.Logs = s.Topics.Logs || s.Topics.Clients || hasDisks // Both are parts of the table.
+	return s
+}
+
+// Topics returns which of the logs, their state machines and the client the page is about.
+func (m *Model) Topics() Topics { return m.measured.topics }
+
+// ShowsProgress reports whether the mode asks for Match and Next.
+func (m *Model) ShowsProgress() bool { return m.scope().ShowsProgress }
+
+// Layout returns the sizes of the table, or nil if there is none.
+func (m *Model) Layout() *Layout {
+	if m.stage.Plan().HasRows() {
+		return m.rows
+	}
+	return m.ring
+}
+
+// Follow updates the table after the session has moved to another frame.
+func (m *Model) Follow() {
+	hasSession := func(n view.Node) bool { return len(n.Sessions) > 0 }
+	m.hasSessions = m.hasSessions || slices.ContainsFunc(m.session.Frame.Nodes, hasSession)
+	m.measure(m.scope())
+	m.trackMotion()
+}
+
+// Update fits the table to the mode and the picture, and finds the traces. It reports whether the table may look different. It may
+// seek in the history, and then returns to the current event.
+func (m *Model) Update() (changed bool, err error) {
+	scope, was := m.scope(), m.measured
+	m.measure(scope)
+	changed, err = m.findTraces(scope)
+	return changed || m.measured != was, err
+}
+
+// measure makes new layouts if anything has changed, and tells the stage about them.
+func (m *Model) measure(scope Scope) {
+	now := measured{
+		topics:   scope.Topics,
+		need:     scope.Need,
+		nodes:    len(m.session.Frame.Nodes),
+		size:     m.stage.Size(),
+		disks:    m.showsDisks,
+		sessions: m.hasSessions && scope.Need == nil,
+		long:     scope.Need == nil && LastIndex(m.session.Frame) > fewEntries,
+		afar:     m.appearance.Presenting,
+	}
+	if scope.Need == nil && !now.sessions {
+		m.widenState()
+		now.state = m.stateWidth
+	}
+	if now.afar {
+		now.windowHeight = m.panels.Sizes["main"].Height
+	}
+	if now == m.measured {
+		return
+	}
+	m.measured, m.ring, m.rows = now, nil, nil
+	contents := stage.Contents{Projected: now.afar, Requests: now.topics.Clients, WindowHeight: now.windowHeight}
+	need := openNeed(now.nodes, now.size.Width, now.sessions, now.afar)
+	need.long = now.long
+	if scope.Need != nil {
+		need, contents.Seats = *scope.Need, scope.Need.nodes
+	}
+	need.nodes, need.disks = max(need.nodes, now.nodes), need.disks || now.disks
+	if now.topics.Logs {
+		m.ring = newLayout(need, now.topics)
+		m.rows, contents.Rows = m.ring.unrolled(now.size, contents)
+		contents.Table = m.ring.Size
+		if contents.NeedsRows(now.size, need.nodes) { // The ring is worth more than the table's spare room.
+			tight, tighter := m.ring.tight(), contents
+			tighter.Table = tight.Size
+			if tighter.FitsBeside(now.size, need.nodes) {
+				m.ring, contents = tight, tighter
+			}
+		}
+		if now.state > 0 {
+			m.ring, m.rows = m.ring.withState(now.state), m.rows.withState(now.state)
+		}
+	}
+	m.stage.SetContents(contents)
+}
+
+// widenState makes room for the values of the current frame.
+func (m *Model) widenState() {
+	nodes := m.session.Frame.Nodes
+	for i := 0; i < len(nodes) && m.stateWidth < stateWidthOpen; i++ {
+		text := stage.TextWidth(JoinValues(nodes[i].Values), TextSize)
+		m.stateWidth = max(m.stateWidth, leastStateWidth(&nodes[i]), text+StateInset+ColumnGap/2)
+	}
+}
+
+// Actions returns the actions that change what the table shows.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ToggleDisks, Label: "Show the disks", Help: "Show what each node has in memory, and what it has on disk",
+			On: func() bool { return m.showsDisks },
+			Do: action.Simple(func() { m.showsDisks = !m.showsDisks }),
+		},
+		{ID: action.BrowseLogs, Help: "Move the selection by this many entries", Do: m.browse},
+	}
+}
+
+// browse moves the selection by a number of indexes. Without a selection, it starts after the newest entry.
+func (m *Model) browse(text string) error {
+	by, err := strconv.ParseInt(text, 10, 32)
+	last := int64(LastIndex(m.session.Frame))
+	if err != nil || last == 0 {
+		return err
+	}
+	from := cmp.Or(int64(m.panels.Selection.Index), last+1)
+	m.panels.Select(panels.Selection{Index: core.Index(min(max(from+by, 1), last))})
+	return nil
+}

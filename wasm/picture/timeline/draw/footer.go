@@ -1,0 +1,88 @@
+package draw
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/ui"
+)
+
+// Toolbar draws the buttons of the footer and the speed. The buttons for the first and the last event stand at the ends
+// of the strip.
+func Toolbar(b *ui.Builder, m *app.Model) {
+	for _, a := range m.Dispatcher.All() {
+		switch {
+		case a.ID == action.First:
+			b.ToolButton(ui.RootStripFirst, m, a)
+		case a.ID == action.Last:
+			b.ToolButton(ui.RootStripLast, m, a)
+		case a.ID == action.TimelineLanes:
+			b.ToolButton(ui.RootLanesButton, m, a)
+		case a.Where == action.WhereToolbar:
+			b.ToolButton(ui.RootToolbar, m, a)
+		}
+	}
+	drawStoryButton(b, m)
+	newCluster, _ := m.Dispatcher.ByID(action.NewCluster)
+	b.ToolButton(ui.RootLanesButton, m, newCluster)
+	if m.Session.HasStops() {
+		drawStepSwitch(b, m.Session.ByEvents)
+	}
+	b.Select(ui.RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+}
+
+// drawStoryButton draws the button with which a phone raises the story, and lowers whichever panel is open.
+func drawStoryButton(b *ui.Builder, m *app.Model) {
+	const key = "to-story"
+	tab := ui.Either(m.Panels.Raised, m.Panels.Tab, panels.TabStory)
+	b.AddGroup(key, [2]any{tab, m.Panels.Raised}, func() {
+		b.Text(ui.RootLanesButton, key, "button", "Story", "type", "button", "class", key, "aria-pressed", fmt.Sprint(m.Panels.Raised),
+			"data-act", string(action.ShowTab), "data-arg", tab, "data-testid", key)
+	})
+}
+
+// drawStepSwitch draws the switch that says how far Next and Back go.
+func drawStepSwitch(b *ui.Builder, byEvents bool) {
+	const key = "stepping"
+	b.AddGroup(key, byEvents, func() {
+		b.Add(ui.RootToolbar, key, "div", "class", key, "role", "group", "aria-label", "Step by")
+		side := func(arg string, label, help say.Text, isOn bool) {
+			b.Text(key, key+"."+arg, "button", label, "type", "button", "title", help, "aria-pressed", fmt.Sprint(isOn),
+				"data-act", string(action.SetStepping), "data-arg", arg, "data-testid", "by-"+arg)
+		}
+		side("stops", "stops", "Next and Back go from one change to the next", !byEvents)
+		side("events", "events", "Next and Back show every message and disk write, as they do with Shift", byEvents)
+	})
+}
+
+// Clock draws the simulated time, or the mode's own.
+func Clock(b *ui.Builder, m *app.Model) {
+	type stamp struct {
+		at, unit string
+		fast     bool
+	}
+	s := stamp{ui.Coord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
+	if own := b.Look.Timeline.Clock; own != nil {
+		s.at, s.unit = own(), ""
+	}
+	b.AddGroup("clock.time", s, func() {
+		b.Add(ui.RootClock, "clock.time", "span", "class", "time"+ui.When(s.fast, " hastens"), "title", ui.When(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
+		b.Text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
+		b.Text("clock.time", "clock.unit", "span", s.unit)
+		b.Text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", ui.When(!s.fast, "true"))
+	})
+}
+
+// EventCounter draws the position in the run: "event 3 of 12". While the column tells a stop, only screen readers get it.
+func EventCounter(b *ui.Builder, m *app.Model) {
+	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
+	class := ui.When(m.Cards.Subject() != nil, "aside")
+	b.AddGroup("clock.event", [2]any{place, class}, func() {
+		b.Text(ui.RootClock, "clock.event", "span", say.Fill("event {event} of {total}", place[0], place[1]), "class", class, "data-testid", "event")
+	})
+}

@@ -1,0 +1,226 @@
+package draw
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/say"
+	"glassraft/core/story"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/shape"
+	"glassraft/wasm/ui"
+)
+
+// StripMargin is the room at each end of the strip, for half a stop, in CSS pixels.
+const StripMargin = 14
+
+// defaultStripSize is the size of the strip until the page reports the real one.
+var defaultStripSize = stage.Size{Width: 880, Height: 72}
+
+// stripAxis converts events into pixels of the strip.
+type stripAxis struct {
+	size    stage.Size
+	scale   float64 // pixels per unit
+	byEvent bool
+}
+
+func newStripAxis(m *app.Model) stripAxis {
+	size, ok := m.Panels.Sizes[ui.RootStrip]
+	if !ok || size.Width < 60 || size.Height < 50 {
+		size = defaultStripSize
+	}
+	return stripAxis{size, (size.Width - 2*StripMargin) / m.Timeline.StripSpan(), m.Timeline.ByEvent}
+}
+
+func (a stripAxis) x(at float64) float64 { return StripMargin + at*a.scale }
+
+// line returns the y coordinate of the line with the walls and the stops. Leaders are above it, and forks below.
+func (a stripAxis) line() float64 { return a.size.Height - 21 }
+
+// extent returns the pixels that a span covers. end is where the branch ends.
+func (a stripAxis) extent(s *story.Span, end float64) interval {
+	r := interval{a.x(float64(s.From)), a.x(float64(s.To))}
+	if a.byEvent {
+		r = interval{a.x(float64(s.FromEvent)), a.x(float64(s.ToEvent))}
+	}
+	if s.ToEvent == 0 {
+		r.to = end
+	}
+	const widthMin = 2
+	r.to = max(r.to, r.from+widthMin)
+	return r
+}
+
+// Strip draws the whole branch in the footer: who led, when links were cut, the stops of the story, violations,
+// forks and the cursor.
+func Strip(b *ui.Builder, m *app.Model) {
+	a, s := newStripAxis(m), m.Session.Story()
+	b.SetRoot(ui.RootStrip, "viewBox", "0 0 "+ui.Coord(a.size.Width)+" "+ui.Coord(a.size.Height))
+	type spansStamp struct {
+		axis  stripAxis
+		story session.Story
+		end   float64
+	}
+	end := math.Round(a.x(m.Timeline.End()))
+	b.AddGroup("strip.spans", spansStamp{a, s, end}, func() {
+		b.Add(ui.RootStrip, "strip.spans", "svg:g")
+		y := ui.Coord(a.line())
+		b.Add("strip.spans", "strip.line", "svg:line", "class", "base", "x1", ui.Coord(StripMargin), "x2", ui.Coord(a.size.Width-StripMargin), "y1", y, "y2", y)
+		drawStripLeaders(b, a, s.Leaders(), end)
+		drawStripWalls(b, a, s.Cuts(), end)
+	})
+	drawStripViolations(b, m, a)
+	drawStripForks(b, m, a)
+	transform := ui.MoveTo(stage.Pixel{X: a.x(m.Timeline.Cursor())})
+	b.AddAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+		b.Add(ui.RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+ui.Coord(a.line()+6), "data-testid", "strip-cursor")
+	})
+	drawStripStops(b, m, a)
+	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
+	b.AddGroup("scrub", place, func() { // The keyboard and screen readers move the cursor with this slider.
+		b.Control(ui.RootScrub, "scrub", "input", strconv.Itoa(place[0]),
+			"type", "range", "min", "0", "max", strconv.Itoa(place[1]), "step", "1",
+			"data-input", "scrub", "data-testid", "scrub", "aria-label", "Event",
+			"aria-valuetext", say.Fill("event {event} of {total}", place[0], place[1]))
+	})
+}
+
+// The sizes of the leaders' bars, in CSS pixels.
+const (
+	barTop         = 3
+	barPitchMax    = 19
+	barPadding     = 7
+	barLetterWidth = 7.1
+	barLabelledMin = 12 // the least height of a bar with a label
+	barOwnWidthMin = 12 // narrower bars share one path, so that a long run needs few elements
+)
+
+// drawStripLeaders draws a bar for each period in which a node led. Leaders at the same time are in different rows.
+func drawStripLeaders(b *ui.Builder, a stripAxis, leaders []story.Span, end float64) {
+	rowOf := make([]int, len(leaders))
+	var ends []int // for each row, the event at which its last bar ends
+	for i := range leaders {
+		l := &leaders[i]
+		row := slices.IndexFunc(ends, func(end int) bool { return end != 0 && end <= l.FromEvent })
+		if row < 0 {
+			row, ends = len(ends), append(ends, 0)
+		}
+		rowOf[i], ends[row] = row, l.ToEvent
+	}
+	room := a.line() - haloRadius - 1 - barTop
+	pitch := min(barPitchMax, room/float64(max(len(ends), 1)))
+	height, top := pitch*0.88, barTop+(room-pitch*float64(len(ends)))/2
+	var narrow ui.PathSet
+	for i := range leaders {
+		l := &leaders[i]
+		r, y := a.extent(l, end), top+pitch*float64(rowOf[i])
+		if r.to-r.from < barOwnWidthMin {
+			ui.WriteBox(narrow.ForClass("bar "+ui.TermClass(l.Term)), r.from, y, r.to, y+height)
+			continue
+		}
+		key, title := "strip.leader."+strconv.Itoa(l.FromEvent), say.Fill("{node} leads term {term}", l.Node, l.Term)
+		b.Add("strip.spans", key, "svg:g", "class", ui.TermClass(l.Term), "data-testid", "strip.leader")
+		b.Text(key, key+".title", "svg:title", title)
+		b.Add(key, key+".bar", "svg:rect",
+			"class", "bar",
+			"x", ui.Coord(r.from),
+			"y", ui.Coord(y),
+			"width", ui.Coord(r.to-r.from),
+			"height", ui.Coord(height),
+			"rx", "4")
+		labels := []string{title, ui.Dotted(l.Node.String(), ui.TermText(l.Term)), l.Node.String()}
+		fits := func(label string) bool {
+			return barLetterWidth*float64(ui.ShownLength(label))+2*barPadding <= r.to-r.from
+		}
+		if n := slices.IndexFunc(labels, fits); n >= 0 && height >= barLabelledMin {
+			b.Text(key, key+".label", "svg:text", labels[n], "class", "leads", "x", ui.Coord(r.from+barPadding), "y", ui.Coord(y+height/2+4))
+		}
+	}
+	b.Paths("strip.spans", "strip.leaders.", narrow)
+}
+
+// drawStripWalls draws two courses of bricks on the line while any link is cut.
+func drawStripWalls(b *ui.Builder, a stripAxis, cuts []story.Span, end float64) {
+	if len(cuts) == 0 {
+		return
+	}
+	const halfBrick = 5.5
+	var d strings.Builder
+	for i := range cuts {
+		r, upper, lower := a.extent(&cuts[i], end), a.line()-2, a.line()+2
+		ui.WriteLine(&d, r.from, upper, r.to, upper)
+		ui.WriteLine(&d, r.from, lower, min(r.from+halfBrick-1, r.to), lower) // Dashes start again with each line.
+		if r.from+halfBrick < r.to {
+			ui.WriteLine(&d, r.from+halfBrick, lower, r.to, lower)
+		}
+	}
+	b.Add("strip.spans", "strip.walls", "svg:path", "class", "bricks", "d", d.String(), "data-testid", "strip.walls")
+}
+
+// drawStripViolations draws a line at each event so far that violated a safety property.
+func drawStripViolations(b *ui.Builder, m *app.Model, a stripAxis) {
+	violations := m.Session.Checks().Violations()
+	var d strings.Builder
+	for _, v := range violations[:min(len(violations), violationMarkersMax)] {
+		x := a.x(m.Timeline.Position(min(v.Event, m.Session.Total())))
+		ui.WriteLine(&d, x, 0, x, a.line())
+	}
+	if d.Len() > 0 {
+		b.AddGroup("strip.broken", d.String(), func() {
+			b.Add(ui.RootStrip, "strip.broken", "svg:path", "class", "broken", "d", d.String(), "data-testid", "strip.broken")
+		})
+	}
+}
+
+// stripForkWidth is the width of a fork's hook, in CSS pixels.
+const stripForkWidth = 24
+
+// drawStripForks draws a hook below the line where another branch begins. A click on it goes to the end of that branch.
+// Hooks stand side by side, and those for which there is no room are only in the lanes. The last one has a label.
+func drawStripForks(b *ui.Builder, m *app.Model, a stripAxis) {
+	forks, free := m.Timeline.Forks(), 0.0
+	for i := range forks {
+		f := &forks[i]
+		x := max(a.x(f.At), free)
+		if x > a.size.Width-StripMargin+1 || x > a.x(f.At)+4*stripForkWidth {
+			continue
+		}
+		free = x + stripForkWidth
+		key := "strip.fork." + strconv.Itoa(int(f.To))
+		transform := ui.MoveTo(stage.Pixel{X: x, Y: a.line()})
+		tooltip := forkTooltip(f)
+		label, isOnLeft := stripForkLabel(m, a, i, x)
+		b.AddAnimatedGroup(key, [3]any{tooltip, label, isOnLeft}, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+			branch := strconv.Itoa(int(f.To))
+			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
+			b.Text(key, key+".title", "svg:title", tooltip)
+			b.Add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
+			b.Add(key, key+".line", "svg:path", "d", "M0 0V9Q0 16 7 16H13M10 13l3 3-3 3")
+			if label != "" {
+				b.Text(key, key+".label", "svg:text", label, "x", ui.Either(isOnLeft, "-6", "20"), "y", "20", "text-anchor", ui.When(isOnLeft, "end"))
+			}
+		})
+	}
+}
+
+// stripForkLabel returns the longest label that fits beside the hook of fork i, which stands at x.
+func stripForkLabel(m *app.Model, a stripAxis, i int, x float64) (label say.Text, isOnLeft bool) {
+	forks := m.Timeline.Forks()
+	if i < len(forks)-1 {
+		return "", false
+	}
+	for _, label := range []say.Text{forkOutcome(m, &forks[i]), forkName(&forks[i]), "other run"} {
+		switch width := forkLetterWidth * float64(ui.ShownLength(label)); {
+		case x+stripForkWidth+width <= a.size.Width:
+			return label, false
+		case i == 0 && width <= x: // Otherwise it would cover other hooks.
+			return label, true
+		}
+	}
+	return "", false
+}
