@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/lesson"
+	"glassraft/wasm/mode/lesson"
 )
 
 // registerAPI adds the methods of the public API to globalThis.glassraft, which boot.js has created. A call that fails

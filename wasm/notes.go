@@ -7,7 +7,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/wasm/app"
-	"glassraft/wasm/lesson"
+	"glassraft/wasm/mode/lesson"
 )
 
 // notesWindow is the connection to the window with the speaker's notes.

@@ -13,7 +13,7 @@ import (
 // The same challenge is solved with the mouse, with the keyboard and by touch, and survives a reload in between.
 func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../wasm/challenge/testdata/two-leaders.txt")
+	text, err := os.ReadFile("../../wasm/mode/challenge/testdata/two-leaders.txt")
 	require.NoError(t, err)
 	solution := [][2]string{
 		{testID("node.1"), "campaign 1"}, {testID("node.3"), "campaign 3"}, {`[data-link="1>2"]`, "deliver 1>2"},

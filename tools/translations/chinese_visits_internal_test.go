@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	screen "glassraft/wasm/challenge"
-	"glassraft/wasm/course"
+	screen "glassraft/wasm/mode/challenge"
+	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/share"
 )

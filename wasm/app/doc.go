@@ -4,7 +4,7 @@
 //
 // Model only routes: messages to parts, notifications between parts, and errors to where they are shown. The
 // state and the behaviour are in its parts. Those that all features use are in the packages below this one, and each
-// feature has its own folder, such as wasm/challenge, with its drawing in the folder draw below it. A part holds pointers to
+// feature has its own folder, such as wasm/mode/challenge, with its drawing in the folder draw below it. A part holds pointers to
 // the parts that it uses, which come before it in Model, and none of them knows Model. The centre is package session: the run,
 // and the mode that says what the page is doing.
 //

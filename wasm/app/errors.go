@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/mode/lesson/editor"
 )
 
 // showError passes the error of a refused message to the part that shows it.

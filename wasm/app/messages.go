@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/search"
-	"glassraft/wasm/course"
+	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/timeline"
 )

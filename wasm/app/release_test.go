@@ -16,8 +16,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/course"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/mode/course"
 	"glassraft/wasm/stop"
 	"glassraft/web"
 )

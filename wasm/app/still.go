@@ -5,7 +5,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/mode/lesson/player"
 	"glassraft/wasm/picture/stage"
 	"glassraft/web"
 )

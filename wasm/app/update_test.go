@@ -17,7 +17,7 @@ import (
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/mode/lesson/editor"
 	"glassraft/wasm/picture/stage"
 	"glassraft/web"
 )

@@ -16,7 +16,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"

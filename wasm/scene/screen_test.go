@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/mode/lesson/editor"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
 )

@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/lesson/player"
+	"glassraft/wasm/mode/lesson/player"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/share"
 	"glassraft/web"

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/lesson"
+	"glassraft/wasm/mode/lesson"
 )
 
 // Model shares the session's run. The open dialog holds its state.

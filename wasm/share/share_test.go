@@ -14,10 +14,10 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/course"
 	"glassraft/wasm/internal/apptest"
-	"glassraft/wasm/lesson"
-	"glassraft/wasm/lesson/editor"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/mode/lesson"
+	"glassraft/wasm/mode/lesson/editor"
 	"glassraft/wasm/share"
 	"glassraft/web"
 )

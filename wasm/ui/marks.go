@@ -8,7 +8,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/lesson/mention"
+	"glassraft/wasm/mode/lesson/mention"
 )
 
 // Marks holds what the sentence on the page names, which the picture marks.

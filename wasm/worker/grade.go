@@ -29,7 +29,7 @@ func readJSON(files []grade.File, into any) error {
 	return json.Unmarshal(text, into)
 }
 
-// gradeFiles grades what was dropped on the page, and encodes the table for wasm/challenge/grades. settings and the earlier answer have at most one
+// gradeFiles grades what was dropped on the page, and encodes the table for wasm/mode/challenge/grades. settings and the earlier answer have at most one
 // file each, in JSON. texts is the catalogue in use, or nil.
 func gradeFiles(in grade.Input, settings, earlier []grade.File, texts say.Catalogue, progress func(float64)) ([]byte, error) {
 	cache := playedMoves{Played: grade.Played{}, Translations: map[string]string{}}

@@ -5,7 +5,7 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// explainLogs analyses the logs of real clusters, and encodes the result for wasm/logview.
+// explainLogs analyses the logs of real clusters, and encodes the result for wasm/mode/logview.
 func explainLogs(sources []logs.Source) ([]byte, error) {
 	accounts, err := logs.Accounts(sources)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
-	"glassraft/wasm/logview"
+	"glassraft/wasm/mode/logview"
 )
 
 func TestExplainAnswersForThePage(t *testing.T) {

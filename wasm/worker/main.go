@@ -12,7 +12,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/catalogue"
 	"glassraft/wasm/grade"
-	"glassraft/wasm/lesson/lint"
+	"glassraft/wasm/mode/lesson/lint"
 )
 
 // main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It answers by setting either

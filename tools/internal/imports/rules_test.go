@@ -46,7 +46,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
 	"wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/requests/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card/...", "wasm/share/...",
-	"wasm/course/...", "wasm/lesson/...", "wasm/challenge/...", "wasm/logview/...", "wasm/setup/...",
+	"wasm/mode/course/...", "wasm/mode/lesson/...", "wasm/mode/challenge/...", "wasm/mode/logview/...", "wasm/setup/...",
 }
 
 // forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
@@ -191,7 +191,7 @@ var pageRules = []rule{
 	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
 
-	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/lesson/mention")},
+	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/mode/lesson/mention")},
 	{packages: "wasm/picture/stage/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/requests/draw", inside: with(forSharedDrawing, "wasm/picture/requests")},
 	{packages: "wasm/picture/table/draw", inside: forSharedDrawing},
@@ -200,10 +200,10 @@ var pageRules = []rule{
 	{packages: "wasm/picture/card/draw", inside: forSharedDrawing},
 	{packages: "wasm/share/draw", inside: with(forSharedDrawing, "wasm/share")},
 	{packages: "wasm/setup/draw", inside: with(forSharedDrawing, "wasm/setup", "wasm/given")},
-	{packages: "wasm/course/draw", inside: forModeDrawing},
-	{packages: "wasm/lesson/draw", inside: forModeDrawing},
-	{packages: "wasm/challenge/draw", inside: forModeDrawing, outside: []string{raftpb}},
-	{packages: "wasm/logview/draw", inside: forModeDrawing},
+	{packages: "wasm/mode/course/draw", inside: forModeDrawing},
+	{packages: "wasm/mode/lesson/draw", inside: forModeDrawing},
+	{packages: "wasm/mode/challenge/draw", inside: forModeDrawing, outside: []string{raftpb}},
+	{packages: "wasm/mode/logview/draw", inside: forModeDrawing},
 	{packages: "wasm/scene", inside: with(forSharedDrawing, features...)},
 
 	{packages: "wasm/app/...", inside: forState},
@@ -215,10 +215,10 @@ var pageRules = []rule{
 	{packages: "wasm/picture/card", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/share", inside: forState},
 	{packages: "wasm/setup", inside: with(forState, "wasm/given")},
-	{packages: "wasm/course", inside: forState},
-	{packages: "wasm/lesson/...", inside: forState, outside: []string{raftpb}},
-	{packages: "wasm/challenge/...", inside: forState, outside: []string{raftpb}},
-	{packages: "wasm/logview", inside: forState},
+	{packages: "wasm/mode/course", inside: forState},
+	{packages: "wasm/mode/lesson/...", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/mode/challenge/...", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/mode/logview", inside: forState},
 	{packages: "wasm", inside: []string{"memstore", "fsm", "core/...", "web", "wasm/..."}, outside: []string{raft + "/...", domBinding}, browser: true},
 
 	// The worker is a second program.
@@ -233,7 +233,7 @@ var pageRules = []rule{
 	},
 	{
 		packages: "wasm/worker",
-		inside:   []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/...", "wasm/lesson/lint"},
+		inside:   []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/...", "wasm/mode/lesson/lint"},
 		outside:  []string{"rsc.io/qr"},
 		browser:  true,
 	},

@@ -13,7 +13,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/script"
-	"glassraft/wasm/lesson/lint"
+	"glassraft/wasm/mode/lesson/lint"
 	"glassraft/web"
 )
 

@@ -1,5 +1,5 @@
 // Package lessons consists of tests, which hold the course's lessons and challenges to the rules below. The rules for every lesson
-// are in wasm/lesson/lint, and docs/lessons.md says how to write one.
+// are in wasm/mode/lesson/lint, and docs/lessons.md says how to write one.
 //
 // # The course's lessons
 //
@@ -10,7 +10,7 @@
 //   - A lesson has at least eight steps, and every lesson of the one-hour path has a try.
 //   - Every wrong answer has its own explanation. It uses only numbers that appear elsewhere in the lesson.
 //   - Every “Try it yourself” has goals, a solution and a shortcut. A lesson of the one-hour path ends in a challenge instead. If
-//     the task depends on what a control does, add a row to wasm/lesson/exercise_test.go, which does it with the page's controls.
+//     the task depends on what a control does, add a row to wasm/mode/lesson/exercise_test.go, which does it with the page's controls.
 //   - All answers to a question give a reason, or none does. A reason follows a colon or “because”.
 //   - Nobody can guess the answer from its form. Always picking the same position, the shortest answer, the longest, or the only
 //     “yes” among “noes” scores below 40%, both in the whole course and in the final quiz. So does always avoiding such an

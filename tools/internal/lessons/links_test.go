@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/wasm/course"
+	"glassraft/wasm/mode/course"
 	"glassraft/web"
 )
 

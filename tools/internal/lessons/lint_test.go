@@ -13,7 +13,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
-	"glassraft/wasm/lesson/lint"
+	"glassraft/wasm/mode/lesson/lint"
 	"glassraft/web"
 )
 

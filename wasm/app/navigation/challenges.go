@@ -6,8 +6,8 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/challenge"
-	"glassraft/wasm/course"
+	"glassraft/wasm/mode/challenge"
+	"glassraft/wasm/mode/course"
 )
 
 // chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends. The browser's

@@ -6,7 +6,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/course"
+	"glassraft/wasm/mode/course"
 )
 
 // coursePage is the session's mode while the course page covers the run. It embeds the covered mode, so the run is still saved

@@ -10,10 +10,10 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/challenge"
-	"glassraft/wasm/course"
-	"glassraft/wasm/lesson"
-	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/mode/challenge"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/mode/lesson"
+	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/wasm/picture/panels"
 )
 

@@ -12,9 +12,9 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/course"
 	"glassraft/wasm/english"
-	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/mode/lesson/intro"
 )
 
 // OpenFile opens a saved run, or a script, which then plays from its beginning. The run gets the file's name.

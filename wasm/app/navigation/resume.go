@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/course"
-	"glassraft/wasm/lesson"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/mode/lesson"
 )
 
 func openButton(label say.Text, id string) notice.Button {

@@ -3,7 +3,7 @@ package navigation
 import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/course"
+	"glassraft/wasm/mode/course"
 )
 
 // Visit describes how the user came to the page, and what the browser has stored.

@@ -3,8 +3,8 @@ package navigation
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/course"
 	"glassraft/wasm/mirror"
+	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/panels"
 )
 

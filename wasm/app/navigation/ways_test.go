@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/course"
 	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/mode/course"
 )
 
 func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {

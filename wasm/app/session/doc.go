@@ -17,8 +17,8 @@
 //   - Give it a name in mode.go.
 //   - Write a package with a type that embeds FreePlay, or lesson.Mode if it plays a script, and overrides what differs: keys,
 //     actions, the passing of time, or the Traits that shared parts read. If it has state, it also overrides Savepoint; if only
-//     the mode may change the run, Lock. wasm/lesson/intro/mode.go is a short example.
+//     the mode may change the run, Lock. wasm/mode/lesson/intro/mode.go is a short example.
 //   - Add an action that passes a pointer to it to SetMode, and register that in wasm/app/model.go.
 //   - Add a row to looks in wasm/scene/parts.go: ui.UsualLook, or a function that says which shared parts are drawn and adds the
-//     mode's own. wasm/logview/draw/look.go is a short example.
+//     mode's own. wasm/mode/logview/draw/look.go is a short example.
 package session

@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/course"
+	"glassraft/wasm/mode/course"
 )
 
 // Key is the key of the settings in the browser's storage.

@@ -8,8 +8,8 @@ import (
 
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/settings"
-	"glassraft/wasm/course"
 	"glassraft/wasm/internal/apptest"
+	"glassraft/wasm/mode/course"
 )
 
 func TestChoicesComeBackAtTheNextVisit(t *testing.T) {

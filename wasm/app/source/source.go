@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/challenge"
 	"glassraft/wasm/mirror"
+	"glassraft/wasm/mode/challenge"
 	"glassraft/wasm/picture/panels"
 )
 

@@ -15,9 +15,9 @@ import (
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/source"
-	game "glassraft/wasm/challenge"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mirror"
+	game "glassraft/wasm/mode/challenge"
 	"glassraft/wasm/picture/panels"
 )
 

@@ -16,7 +16,7 @@ import (
 
 // TwoLeaders returns the script of a small challenge.
 func TwoLeaders(t *testing.T) string {
-	text, err := os.ReadFile(Path(t, "wasm/challenge/testdata/two-leaders.txt"))
+	text, err := os.ReadFile(Path(t, "wasm/mode/challenge/testdata/two-leaders.txt"))
 	require.NoError(t, err)
 	return string(text)
 }

@@ -10,7 +10,7 @@ import (
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
 	"glassraft/wasm/english"
-	"glassraft/wasm/lesson/lint"
+	"glassraft/wasm/mode/lesson/lint"
 )
 
 // parseLesson parses a script for -lesson. It accepts one without a version, which lintLessons then reports.

@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/lesson/lint"
+	"glassraft/wasm/mode/lesson/lint"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
 	"glassraft/web"

@@ -1,7 +1,7 @@
 package first
 
 import (
-	"glassraft/wasm/lesson/intro"
+	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/shape"
 )

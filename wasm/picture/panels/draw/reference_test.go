@@ -7,9 +7,9 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/challenge"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/mode/challenge"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"

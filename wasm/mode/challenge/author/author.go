@@ -1,0 +1,90 @@
+package author
+
+import (
+	"slices"
+
+	"glassraft/core/challenge"
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+	game "glassraft/wasm/mode/challenge"
+	"glassraft/wasm/mode/lesson/editor"
+)
+
+// Model has no state of its own.
+type Model struct {
+	challenges *game.Model
+	editor     *editor.Model
+	notices    *notice.Model
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(challenges *game.Model, editor *editor.Model, notices *notice.Model) Model {
+	return Model{challenges, editor, notices}
+}
+
+// PlaysDraft reports whether the open challenge is the text that the user has loaded from the editor.
+func (m Model) PlaysDraft() bool {
+	return m.canEdit() && m.editor.HasHiddenDraft() && m.editor.Text == m.challenges.Source().Text
+}
+
+// canEdit reports whether a challenge is open that is neither of the course nor a result.
+func (m Model) canEdit() bool {
+	return m.challenges.IsOpen() && m.challenges.Source().Name == "" && m.challenges.Mode().Result == nil
+}
+
+// hasNewSolution reports whether the user has solved their own text with other moves than its solution. A quiz has no solution.
+func (m Model) hasNewSolution() bool {
+	a := m.challenges.Attempt()
+	if !m.PlaysDraft() || a.Verdict() != challenge.Solved {
+		return false
+	}
+	return a.Count > 0 && a.Challenge.Quiz == nil && !slices.Equal(a.Texts(), a.Challenge.Solution)
+}
+
+// MakeRoomForEditor closes the challenge, if one is open, because its screen has no room for the editor.
+func (m Model) MakeRoomForEditor() {
+	if m.challenges.IsOpen() {
+		m.challenges.Close()
+	}
+}
+
+// edit closes the challenge, and opens a text in the editor.
+func (m Model) edit(text string) {
+	m.challenges.Close()
+	m.notices.Dismiss()
+	m.editor.Resume(text)
+}
+
+// OpenDraft opens the challenge in the editor, if there is one. The run behind the editor may show its solution.
+func (m Model) OpenDraft() error {
+	if !m.editor.Open || !m.editor.IsChallenge {
+		return nil
+	}
+	text := m.editor.Text
+	if err := m.challenges.Open(game.Source{Text: text}); err != nil {
+		return say.Error("your challenge can’t be shared yet: {reason}", err)
+	}
+	m.editor.Keep(text)
+	m.notices.Dismiss()
+	return nil
+}
+
+// Actions returns the author's actions.
+func (m Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.EditChallenge, Label: "Edit the challenge", Help: "Open the text of this challenge in the editor",
+			Enabled: m.canEdit,
+			Do:      action.Simple(func() { m.edit(m.challenges.Source().Text) }),
+		},
+		{
+			ID: action.KeepSolution, Label: "Keep these moves as the solution", Help: "Put your moves into the text of the challenge, as its solution",
+			Enabled: m.hasNewSolution,
+			Do: action.Simple(func() {
+				moves := m.challenges.Attempt().Texts()
+				m.edit(editor.WithSolution(m.editor.Text, moves))
+			}),
+		},
+	}
+}

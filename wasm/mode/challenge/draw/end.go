@@ -1,0 +1,236 @@
+package draw
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"glassraft/core/challenge"
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/mode/challenge"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/ui"
+)
+
+// drawSolved draws what the challenge teaches, and the links to what follows it.
+func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+	a, c, best := s.Shown(), s.Challenge, m.Challenges.Best()
+	if reason := s.Claimed(); reason != nil {
+		drawLead(b, parent, "challenge.right", "tip", "challenge-right", say.Fill("It is impossible because {reason}", reason.Text), reason.Why)
+	}
+	if best > 0 && a.Count <= best {
+		b.Text(parent, "challenge.praise", "p", ui.Either(a.Count < best, "That beats the best known solution.", "That matches the best known solution."), "class", "praise", "data-testid", "challenge-praise")
+	}
+	if c.Teaches != "" {
+		lead, rest := ui.FirstSentence(c.Teaches)
+		drawLead(b, parent, "challenge.teaches", "box", "challenge-teaches", lead, rest)
+		if len(c.Sources) > 0 {
+			b.Text("challenge.teaches", "challenge.sources", "span", " "+say.Shown(say.Fill("See {sources}.", ui.Semicolons(c.Sources...))), "class", "note")
+		}
+	}
+	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	hasWayOn := replaysFirst(m, s) || len(nextLinks) > 0
+	if !replaysFirst(m, s) && len(nextLinks) > 0 {
+		nextLinks = nextLinks[1:] // The footer has the first.
+	}
+	drawNextLinks(b, row, nextLinks)
+	drawHandIn(b, row, m, s, ui.When(!hasWayOn && !s.HandingIn, "primary"))
+	if best > 0 && a.Count > best {
+		// Translators: a button that starts again, to solve the challenge in this number of moves.
+		b.Text(row, "challenge.retry", "button", say.Fill("Try for {moves}", best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
+	}
+	links := b.Add(parent, "challenge.links", "div", "class", "buttons links")
+	if ui.IsEnabled(m, action.WatchSolution) && !slices.Equal(a.Texts(), c.Solution) {
+		b.ActionButton(links, m, action.WatchSolution, "")
+	}
+	if s.SawRules && ui.IsEnabled(m, action.ReplayWithRules) {
+		b.ActionButton(links, m, action.ReplayWithRules, replayLabel(m))
+	}
+	b.ActionButton(links, m, action.LeaveChallenge, "")
+}
+
+// replaysFirst reports whether the replay with every rule on comes before the next challenge.
+func replaysFirst(m *app.Model, s *game.Mode) bool {
+	return ui.IsEnabled(m, action.ReplayWithRules) && !s.SawRules
+}
+
+// drawNextLinks draws buttons that lead on from a solved challenge.
+func drawNextLinks(b *ui.Builder, row string, links []course.NextLink) {
+	for i, next := range links {
+		b.Text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label,
+			"type", "button",
+			"data-act", string(next.ID),
+			"data-arg", next.Arg,
+			"title", next.Title,
+			"data-testid", "challenge-onward")
+	}
+}
+
+// drawWayOn draws the main button of a solved challenge, a replay or a result, if it has one.
+func drawWayOn(b *ui.Builder, row string, m *app.Model, s *game.Mode) {
+	at, last, r := s.Shown().Count, len(s.Steps())-1, s.Replay
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	switch {
+	case s.IsOwn() && replaysFirst(m, s):
+		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(m), "")
+	case r.Kind == game.WithRules && at < r.Stop:
+		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(r.Stop), "Skip to where it stops you", "replay-next")
+	case r.Kind == game.WithRules && at < last:
+		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(last), "See how it ends", "replay-next")
+	case at < last:
+		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
+	case s.Result == nil && len(nextLinks) > 0:
+		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
+	case r.Kind != game.NoReplay:
+		drawMainButton(b, row, m, s, action.EndReplay, "", endReplayLabel(s), "")
+	case s.Result != nil && last > 0:
+		drawMainButton(b, row, m, s, action.RestartChallenge, "", "Step through the moves", "replay-next")
+	}
+}
+
+func endReplayLabel(s *game.Mode) say.Text {
+	return ui.Either(s.Result == nil, "Back to your moves", "Back to the result")
+}
+
+// drawHandIn draws the button that opens and closes the fields of the player's result.
+func drawHandIn(b *ui.Builder, row string, m *app.Model, s *game.Mode, class string) {
+	a, _ := m.Dispatcher.ByID(action.HandIn)
+	b.Text(row, row+".hand-in", "button", a.Label, "type", "button", "class", class, "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help,
+		"aria-expanded", strconv.FormatBool(s.HandingIn))
+}
+
+// isHandingIn reports whether the panel shows the fields of the player's result. It leaves them to the dialog Share, if that is open.
+func isHandingIn(m *app.Model, s *game.Mode) bool {
+	return s.HandingIn && s.IsOwn() && !s.Claiming && !m.Dialogs.IsOpen()
+}
+
+// replayLabel returns the label of action.ReplayWithRules.
+func replayLabel(m *app.Model) say.Text {
+	return ui.Either(m.Session.RulesOff() != 0, "Replay with the rule on", "Replay with a correct driver")
+}
+
+// drawReplay draws how a replay ends, and the ways out of it that the footer doesn't have.
+func drawReplay(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+	a, r, last := s.Shown(), s.Replay, len(s.Steps())-1
+	if a.Count == last && r.Kind == game.WithRules {
+		skipped := ui.When(r.Skipped > 0, say.Fill("{skipped} of your {total} moves can’t even be made.", r.Skipped, r.Skipped+last))
+		drawLead(b, parent, "challenge.next", "tip", "challenge-replay-end",
+			ui.Either(a.Verdict() == challenge.Solved, "These moves reach the goal in a correct Raft, too.", "In a correct Raft, these moves don’t reach the goal."), skipped,
+			"data-in-view", "yes")
+	}
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
+	leadsOn := s.Result == nil && len(nextLinks) > 0
+	if a.Count == last && !leadsOn {
+		return
+	}
+	row := b.Add(parent, "challenge.replay", "div", "class", "buttons")
+	if a.Count == last {
+		drawNextLinks(b, row, nextLinks[1:])
+	}
+	b.ActionButton(row, m, action.EndReplay, endReplayLabel(s))
+}
+
+// drawOwnResult draws the fields with which the player hands in the attempt.
+func drawOwnResult(b *ui.Builder, parent, key string, m *app.Model) {
+	a, address := m.Challenges.Attempt(), m.Challenges.ResultLink()
+	main := action.CopyResult
+	if address == "" {
+		main = action.SaveResult
+	}
+	b.Add(parent, key, "div",
+		"class", "handing",
+		"data-in-view", ui.When(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)),
+		"role", "group",
+		"aria-label", "Your result")
+	title := say.Text("Your result")
+	if a.Verdict() != challenge.Solved {
+		title = ui.Either(a.Challenge.Quiz != nil, "Your result, not solved", say.Count(a.Count, "Your result so far: {n} move, not solved", "Your result so far: {n} moves, not solved"))
+	}
+	b.Text(key, key+".title", "h3", title)
+	row := b.Add(key, key+".who", "div", "class", "pair")
+	name := b.Add(row, key+".label", "label")
+	b.Text(name, key+".caption", "span", "Your name")
+	b.Control(name, key+".name", "input", m.Challenges.Player,
+		"type", "text",
+		"data-input", game.PlayerField,
+		"data-enter", string(main),
+		"data-focus", ui.When(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)),
+		"autofocus", ui.When(sharesResult(m) && m.Dialogs.IsOpen(), "autofocus"),
+		"autocomplete", "name",
+		"maxlength", "100",
+		"aria-describedby", "name-warning",
+		"data-testid", "result-name")
+	isWarned := m.Challenges.LacksName() && m.Challenges.Mode().WarnedOfName
+	b.ActionButton(row, m, action.SaveResult, ui.Either(isWarned, "Save anyway", "Save as a file"))
+	drawNameWarning(b, key, m, isWarned)
+	note := say.Text("It is too long for a link. Hand it in as a file.")
+	if address != "" {
+		row = b.Add(key, key+".where", "div", "class", "pair")
+		b.Control(row, key+".link", "input", address, "type", "text", "readonly", "readonly", "aria-label", "Link to your result", "data-testid", "result-link")
+		b.Text(row, key+".copy", "button", ui.Either(isWarned, "Copy anyway", "Copy the link"), "type", "button", "class", ui.When(!m.Dialogs.IsOpen() || sharesResult(m), "primary"),
+			"data-act", string(main), "data-testid", string(main))
+		note = ui.Either(m.Window.IsLocal(), "This page runs on your computer, so hand in the file, or the link as text.", "Whoever opens it sees your moves, played and checked again.")
+	}
+	b.Text(key, key+".note", "p", cmp.Or(m.Challenges.Mode().Copied, note), "class", "how", "role", "status", "data-testid", "result-state")
+}
+
+// drawNameWarning warns of a result without a name. It does so from the start, since the link can be copied from its field.
+func drawNameWarning(b *ui.Builder, parent string, m *app.Model, isWarned bool) {
+	text := ""
+	switch {
+	case isWarned:
+		text = say.Text("This result has no name, so your teacher can’t tell that it is yours.")
+	case m.Challenges.LacksName():
+		text = say.Text("Type your name first, so that your teacher knows whose result this is.")
+	}
+	b.Text(parent, parent+".warning", "p", text, "id", "name-warning", "class", "how unnamed"+ui.When(isWarned, " warned"),
+		"role", "status", "data-testid", "result-warning")
+}
+
+// solvedHeading returns the heading of a solved attempt, and its class. Only a result whose challenge is genuine gets that of a win.
+func solvedHeading(s *game.Mode, won say.Text) (text say.Text, class string) {
+	switch r := s.Result; {
+	case r == nil || r.Genuine:
+		return won, "won"
+	case r.Differences != "":
+		return "Doesn’t count", "lost"
+	}
+	return "Solves the challenge that came with it", ""
+}
+
+// drawCheckedResult draws how far somebody's result can be trusted.
+func drawCheckedResult(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
+	r, c := s.Result, s.Challenge
+	if r.Problem != "" {
+		b.Text(parent, "challenge.problem", "p", r.Problem, "class", "box bad", "data-testid", "result-problem")
+	}
+	if a := s.Shown(); s.Claimed() != nil {
+		b.Text(parent, "challenge.claimed", "p", a.Last.Words, "class", "tip", "data-testid", "result-claim")
+	}
+	class, lead, rest := "tip", say.Text("The moves were played and checked again."), say.Text("The challenge is the same as yours.")
+	switch original := m.Course.Challenge(r.Original).Title; {
+	case r.Differences != "" && r.Graded:
+		class, lead = "box bad", "The challenge in this result was altered."
+		rest = say.Fill("It differs in {parts}. You see its moves on the original.", r.Differences)
+	case r.Differences != "":
+		class, lead = "box bad", say.Fill("This is not the course’s challenge “{title}”.", original)
+		rest = say.Fill("It differs in {parts}, and its code is {code}. If a teacher changed it, drop their file and this result on the page together.", r.Differences, c.Code())
+	case !r.Genuine:
+		class, lead = "fault", "Not compared with the teacher’s challenge."
+		rest = say.Fill("The moves were played again, but against the result’s own copy of it, which has the code {code}. To compare the two, drop both files on this page together.", c.Code())
+	case r.Original != "":
+		rest = say.Fill("The challenge is the same as “{title}” in the course.", original)
+	}
+	drawLead(b, parent, "challenge.trust", class, "result-trust", lead, rest)
+	if r.Graded {
+		drawWaysToGrades(b, parent, m)
+	}
+	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
+	b.ActionButton(row, m, action.TryChallenge, "")
+	if ui.IsEnabled(m, action.ReplayWithRules) {
+		b.ActionButton(row, m, action.ReplayWithRules, replayLabel(m))
+	}
+}

@@ -1,0 +1,106 @@
+package draw
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/grade/table"
+	"glassraft/wasm/mode/challenge/grades"
+	"glassraft/wasm/ui"
+)
+
+// studentOptionsMax limits the options in all menus of students together. A large class with a wrong list would have millions.
+const studentOptionsMax = 10_000
+
+// drawUploads draws the results that need the teacher's attention, each with the menus that give it to students.
+func drawUploads(b *ui.Builder, g *grades.Model) {
+	book, picked := g.Table.Gradebook, g.Picked
+	shown, more := uploadsToShow(book, picked)
+	if len(shown) > 0 {
+		b.Add("card", "gradebook.uploads", "ul", "class", "against uploads", "aria-label", "Results to check", "tabindex", "0")
+	}
+	for _, index := range shown {
+		drawUpload(b, book, index)
+	}
+	if more > 0 {
+		text := say.Count(more, "{n} more result needs a look. Choose it below.", "{n} more results need a look. Choose them below.")
+		b.Text("card", "gradebook.uploads.more", "p", text, "class", "hint")
+	}
+	if len(book.Uploads) == 0 {
+		return
+	}
+	row := b.Add("card", "gradebook.pick", "div", "class", "settings")
+	label := b.Add(row, "gradebook.pick.label", "label")
+	b.Text(label, label+".text", "span", "Give another result to a student or a group")
+	chosen := slices.IndexFunc(book.Uploads, func(u table.Upload) bool { return u.Key == picked })
+	menu := b.Control(label, label+".select", "select", strconv.Itoa(chosen), "data-change", string(action.GradePick), "data-testid", string(action.GradePick))
+	b.Text(menu, menu+".none", "option", "Choose a result", "value", grades.None)
+	for i, u := range book.Uploads[:min(len(book.Uploads), gradeRowsMax)] {
+		drawOption(b, menu, i, u.Who+" ("+u.Source+")")
+	}
+	if book.Assigned != "" {
+		drawGradesButton(b, row, action.SaveAssigned, "", "Save your choices for the command", "")
+	}
+}
+
+// uploadsToShow returns the indexes of the uploads that get menus, and how many more would. Those that count for nobody have priority.
+func uploadsToShow(book *table.Gradebook, picked string) (shown []int, more int) {
+	var unmatched, doubtful []int
+	for i, u := range book.Uploads {
+		switch {
+		case u.Key == picked:
+			shown = append(shown, i)
+		case len(u.Students) == 0 || u.IsAssigned:
+			unmatched = append(unmatched, i)
+		case u.Why != "":
+			doubtful = append(doubtful, i)
+		}
+	}
+	options := 0
+	for _, i := range slices.Concat(unmatched, doubtful) {
+		if options > studentOptionsMax {
+			more++
+			continue
+		}
+		shown = append(shown, i)
+		options += (len(book.Uploads[i].Students) + 1) * len(book.Students)
+	}
+	slices.Sort(shown)
+	return shown, more
+}
+
+// drawUpload draws a menu for each student of an upload, and one for a further student.
+func drawUpload(b *ui.Builder, book *table.Gradebook, index int) {
+	u, number := &book.Uploads[index], strconv.Itoa(index)
+	who, source := say.Verbatim(u.Who), say.Verbatim(u.Source)
+	text, testID := say.Sentences(say.Fill("{source} counts for the students chosen here.", source), u.Why), "gradebook-upload"
+	if len(u.Students) == 0 {
+		text, testID = say.Fill("{who} ({source}) doesn’t count. {reason}", who, source, u.Why), "gradebook-unmatched"
+	}
+	key := b.Add("gradebook.uploads", "gradebook.upload."+number, "li", "class", "asks")
+	b.Text(key, key+".text", "span", text, "data-testid", testID)
+	for place, chosen := range append(slices.Clip(u.Students), -1) {
+		menu := b.Control(key, key+"."+strconv.Itoa(place), "select", strconv.Itoa(chosen),
+			"aria-label", say.Fill("Student {number} of {source}", place+1, source),
+			"data-change", string(action.GradeAssign), "data-arg", fmt.Sprintf("%d %d ", index, place),
+			"data-testid", fmt.Sprintf("%s-%d-%d", action.GradeAssign, index, place))
+		b.Text(menu, menu+".none", "option", ui.Either(chosen < 0, say.Text("Add a student"), say.Text("Nobody")), "value", grades.None)
+		for i, s := range book.Students {
+			if i == chosen || !slices.Contains(u.Students, i) {
+				drawOption(b, menu, i, s.Who+ui.When(s.ID != "" && s.ID != s.Who, " ("+s.ID+")"))
+			}
+		}
+	}
+	if u.IsAssigned {
+		drawGradesButton(b, key, action.GradeUnassign, number, "Undo", "")
+	}
+}
+
+// drawOption draws an option whose text is not translated.
+func drawOption(b *ui.Builder, menu string, index int, text string) {
+	b.Text(menu, menu+"."+strconv.Itoa(index), "option", "", "value", strconv.Itoa(index), "translate", "no")
+	b.LastElement().Text = text
+}

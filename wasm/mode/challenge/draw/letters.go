@@ -1,0 +1,69 @@
+package draw
+
+import (
+	"math"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	game "glassraft/wasm/mode/challenge"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+	stagedraw "glassraft/wasm/picture/stage/draw"
+	"glassraft/wasm/ui"
+)
+
+// Once a key has been pressed, a node or a message that has a move shows the letter of its row.
+
+const (
+	letterSize   = 14 // of the type
+	letterRadius = 11
+)
+
+// letterOf returns the letter that a piece shows on the stage, or "".
+func letterOf(m *app.Model, piece panels.Selection) string {
+	s := m.Challenges.Mode()
+	return ui.When(m.Window.HasKeyboard && !s.IsAtEarlierStop(), s.RowOf(piece).Letter)
+}
+
+// nodeExtras lets a node and its row highlight each other. The class "playable" makes the node's target large enough to hold its letter.
+func nodeExtras(s *game.Mode, id core.NodeID) ui.NodeExtras {
+	piece := panels.Selection{Node: id}
+	class := ui.When(s.RowOf(piece).Letter != "", " playable") + ui.When(s.Pointed == piece, " lit")
+	return ui.NodeExtras{Class: class, Point: pieceName(piece)}
+}
+
+// nodeLetterPlace returns the centre of a node's letter, on the upper part of its edge and within the stage.
+func nodeLetterPlace(l *stagedraw.Layout, id core.NodeID) stage.Pixel {
+	node := l.NodePosition(id)
+	towards := stage.Pixel{X: -1 / math.Sqrt2, Y: -1 / math.Sqrt2}
+	switch {
+	case l.HasRows(): // Messages wait to the left of the node, and its log is on the right.
+		towards = stage.Pixel{X: -0.5, Y: -0.87}
+	case node.X > l.NodePosition(1).X+l.Radius: // The ring's messages are to the left of this node.
+		towards.X = -towards.X
+	}
+	at := node.Plus(towards, stage.OuterRadius(l.Radius)+2)
+	return stage.Pixel{X: max(at.X, letterRadius+1), Y: max(at.Y, letterRadius+1)}
+}
+
+// drawNodeLetters marks the nodes that have a move. Screen readers find the letters in the list.
+func drawNodeLetters(b *board, m *app.Model) {
+	for i := range b.Layout.Nodes {
+		piece := panels.Selection{Node: core.NodeID(i + 1)}
+		if letter := letterOf(m, piece); letter != "" {
+			key, at := "letter."+pieceName(piece), nodeLetterPlace(&b.Layout, piece.Node)
+			b.AddGroup(key, [2]any{letter, at}, func() { drawLetter(b, ui.RootOverlay, key, letter, at) })
+		}
+	}
+}
+
+func drawLetter(b *board, parent, key, letter string, at stage.Pixel) {
+	b.Add(parent, key, "svg:g", "class", "lettered", "aria-hidden", "true")
+	b.Add(key, key+".disc", "svg:circle", "cx", ui.Coord(at.X), "cy", ui.Coord(at.Y), "r", ui.Coord(letterRadius))
+	size := float64(letterSize)
+	if len(letter) > 1 {
+		size = 12
+	}
+	// The space keeps the letter apart from a message's words when the text is read without its layout.
+	b.Label(key, key+".letter", " "+letter, at.Plus(stage.Pixel{Y: 0.36}, size), size, "")
+}

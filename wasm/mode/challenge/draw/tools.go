@@ -1,0 +1,43 @@
+package draw
+
+import (
+	"strconv"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/mode/challenge"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/ui"
+)
+
+// drawTools draws the bar below the picture, with what a player needs less often.
+func drawTools(b *ui.Builder, m *app.Model, s *game.Mode) {
+	b.AddGroup("challenge.tools", nil, func() {
+		row := b.Add(ui.RootChallengeBar, "challenge.tools", "div", "class", "buttons")
+		drawPanelToggles(b, row, m)
+		b.ActionButton(row, m, action.RestartChallenge, ui.When(!s.IsOwn(), "To the start"))
+		if !hasWon(s) { // Otherwise the column has these.
+			if s.IsOwn() {
+				drawHandIn(b, row, m, s, "")
+			}
+			b.ActionButton(row, m, action.LeaveChallenge, "")
+		}
+	})
+}
+
+// drawPanelToggles draws the buttons that open and close Figure 2 and the source.
+func drawPanelToggles(b *ui.Builder, parent string, m *app.Model) {
+	isOpen := m.Panels.Tab == panels.TabReference
+	b.Text(parent, parent+".reference", "button", "Figure 2", "type", "button", "title", "The state and the rules of Raft",
+		"data-act", string(action.ShowTab), "data-arg", ui.Either(isOpen, panels.TabStory, panels.TabReference),
+		"data-testid", "challenge-reference", "aria-expanded", strconv.FormatBool(isOpen))
+	if a, _ := m.Dispatcher.ByID(action.ToggleSource); a.Enabled() {
+		b.Text(parent, parent+".source", "button", a.Label, "type", "button", "title", ui.ActionTitle(a),
+			"data-act", string(a.ID), "data-testid", "challenge-source", "aria-expanded", strconv.FormatBool(m.Source.IsOpen()))
+	}
+}
+
+// showsTools reports whether the bar is drawn. An open panel needs it for the button that closes the panel.
+func showsTools(m *app.Model) bool {
+	return m.Appearance.Tools || m.Panels.Tab == panels.TabReference || m.Source.IsOpen()
+}

@@ -1,0 +1,186 @@
+package challenge
+
+import (
+	"cmp"
+	"strings"
+	"unicode"
+
+	"glassraft/core/challenge"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/english"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/picture/panels"
+)
+
+// PlayerField is the name of the text field for the player's name.
+const PlayerField = "player"
+
+// Result is what the page has found out about a result that somebody handed in. It is immutable.
+type Result struct {
+	Player  string // the name that it gives; may be empty
+	Problem string // why its moves could not all be played; "" if they could
+	// Original is the name of the course's challenge of which the result has a copy; "" if there is none, or the course is not loaded.
+	Original string
+	// Genuine reports whether the copy is the same as the course's or the teacher's challenge, and Differences says in what it
+	// was altered. Neither is set if there is nothing to compare it with.
+	Genuine     bool
+	Differences string
+	Graded      bool // it was opened from the table of grades, whose verdict it has
+}
+
+// CompareResult compares the open result, if there is one, with the course's challenges. Call it again when the course has loaded.
+func (m *Model) CompareResult() {
+	s := m.Mode()
+	if s == nil || s.Result == nil || s.Result.Original != "" || s.Result.Graded {
+		return
+	}
+	var names []string
+	var originals []*challenge.Definition
+	for _, listed := range m.course.Challenges {
+		if f, err := script.Parse(listed.Text); err == nil {
+			names, originals = append(names, listed.Name), append(originals, challenge.DefinitionOf(f))
+		}
+	}
+	copied := s.Challenge.Definition()
+	if i := copied.Original(originals); i >= 0 {
+		r := *s.Result
+		r.Original, r.Genuine, r.Differences = names[i], copied.SameAs(originals[i]), copied.Differences(originals[i])
+		s.Result = &r
+	}
+}
+
+// SetGrade gives the open result the verdict of the table of grades.
+func (m *Model) SetGrade(genuine bool, differences string) {
+	if s := m.Mode(); s != nil && s.Result != nil {
+		r := *s.Result
+		if !r.Genuine {
+			r.Original = "" // The teacher's challenge is not the course's.
+		}
+		r.Genuine, r.Differences, r.Graded = genuine, differences, true
+		s.Result = &r
+	}
+}
+
+// OwnTexts returns the scripts that were opened here and are not of the course, the latest first. Some may be results.
+func (m *Model) OwnTexts() (texts []string) {
+	attempts := append([]*session.SavedAttempt{m.session.Mode().Bookmark().Attempt}, m.left...)
+	for _, run := range m.autosave.Runs() {
+		attempts = append(attempts, run.Attempt)
+	}
+	for _, a := range attempts {
+		if a != nil && a.Name == "" {
+			texts = append(texts, a.Text)
+		}
+	}
+	return texts
+}
+
+// tryResultsChallenge opens the challenge of a result for the reader. If the course has the original, it is that one.
+func (m *Model) tryResultsChallenge() error {
+	s := m.Mode()
+	if name := s.Result.Original; name != "" {
+		return m.Open(Source{m.course.Challenge(name).Text, name})
+	}
+	return m.Open(Source{Text: s.Challenge.Text()})
+}
+
+// SetPlayer sets the name that the player gives in a result.
+func (m *Model) SetPlayer(name string) {
+	m.Player = name
+	if m.IsOpen() {
+		m.Mode().Copied = ""
+		m.save()
+	}
+}
+
+// ResultLink returns the link to the player's attempt, or "" if that is too long for a link.
+func (m *Model) ResultLink() string {
+	fragment, err := link.WrapResult(m.Attempt().Result(m.Player))
+	if err != nil {
+		return ""
+	}
+	return m.window.Link(fragment)
+}
+
+// LacksName reports whether the player's result would have no name.
+func (m *Model) LacksName() bool { return strings.TrimSpace(m.Player) == "" }
+
+// afterNameCheck returns a function that hands in the result. If that has no name, the first call only warns.
+func (m *Model) afterNameCheck(handIn func()) func() {
+	return func() {
+		s := m.Mode()
+		if !m.LacksName() || s.WarnedOfName {
+			handIn()
+			return
+		}
+		s.WarnedOfName, s.Claiming = true, false
+		s.HandingIn = s.HandingIn || !m.dialogs.IsOpen()
+		s.focus(FocusName, panels.Selection{})
+	}
+}
+
+func (m *Model) saveResult() {
+	m.saveFile(cmp.Or(m.Player, "result"), m.Attempt().Result(m.Player))
+}
+
+func (m *Model) copyResult() {
+	m.Mode().Copied = ""
+	m.window.Send(browser.Copy{Text: m.ResultLink()})
+}
+
+// OnCopied says whether the link to the player's result is on the clipboard.
+func (m *Model) OnCopied(text string, done bool) {
+	switch s := m.Mode(); {
+	case s == nil || text != m.ResultLink():
+	case done:
+		s.Copied = say.Text("Copied.")
+	default:
+		s.Copied = say.Text("Your browser blocked copying. Select the link and copy it yourself.")
+	}
+}
+
+// Link returns the fragment of a link to the open challenge or result, or "" if that is too long for a link.
+func (m *Model) Link() string {
+	s := m.Mode()
+	switch {
+	case s.source.Name != "":
+		return course.ChallengeLink(s.source.Name)
+	case s.Result != nil:
+		fragment, _ := link.WrapResult(s.source.Text)
+		return fragment
+	}
+	packed, _ := link.WrapLesson(m.SharedText())
+	return packed.At(1)
+}
+
+// SharedText returns the open challenge for other players: without its solution, shortcuts and comments. A result stays as it is.
+func (m *Model) SharedText() string {
+	if s := m.Mode(); s.Result == nil {
+		return s.Challenge.Text()
+	}
+	return m.Source().Text
+}
+
+// HasPrivateText reports whether the open challenge is not of the course, and SharedText leaves something out of it.
+func (m *Model) HasPrivateText() bool {
+	s := m.Mode()
+	if s == nil || s.source.Name != "" || s.Result != nil {
+		return false
+	}
+	hasSolution := s.Challenge.Solution != nil || s.Challenge.Shortcuts != nil
+	hasComments := strings.Contains("\n"+s.source.Text, "\n#")
+	return hasSolution || hasComments
+}
+
+// saveFile saves a script as a file that is named after the challenge and, unless it is empty, a suffix.
+func (m *Model) saveFile(suffix, text string) {
+	s := m.Mode()
+	words := strings.FieldsFunc(strings.ToLower(cmp.Or(s.source.Name, s.Challenge.Title, "challenge")+" "+suffix),
+		func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	name := english.Clip(strings.Join(words, "-"), 80) + ".txt"
+	m.window.Send(browser.Download{Name: name, Type: "text/plain", Bytes: []byte(text)})
+}

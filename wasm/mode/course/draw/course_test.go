@@ -1,0 +1,144 @@
+package draw_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+	"glassraft/web"
+)
+
+func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Course.Lessons = web.Lessons()
+	first, second := m.Course.Lessons[0], m.Course.Lessons[1]
+	after := func(acts ...app.Act) string {
+		for _, act := range append(acts, app.Act{ID: action.ListLessons}) {
+			require.NoError(t, m.Update(act))
+		}
+		return scenetest.Outline(m, ui.RootCourse)
+	}
+	text := after()
+	require.Contains(t, text, "span: Start: "+first.Title+"\n")
+	require.Less(t, strings.Index(text, "Installing a snapshot"), strings.Index(text, first.Chapter))
+	for _, want := range []string{first.Topics, first.Goal, "etcd/raft’s own scripts"} {
+		require.Contains(t, text, "span: "+want+"\n")
+	}
+	require.NotContains(t, text, "span: step ")
+	require.Empty(t, scenetest.Drawn(scene.Draw(m), "node.1"), "the run is not drawn behind the page")
+
+	m.Appearance.ReducedMotion = true
+	text = after(app.Act{ID: action.OpenLesson, Arg: first.Name}, app.Act{ID: action.LessonNext})
+	progress, _ := m.Course.ProgressIn(first.Name)
+	require.Contains(t, text, fmt.Sprintf("span: step 2 of %d\n", progress.Steps))
+	require.Contains(t, text, "span: Continue: "+first.Title+"\n")
+
+	text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.ScriptRunToEnd})
+	for _, want := range []string{fmt.Sprintf("%d questions left", first.Questions), "1 lesson", "Continue: " + second.Title} {
+		require.Contains(t, text, "span: "+want+"\n")
+	}
+	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
+	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"}, app.Act{ID: action.OpenLesson, Arg: first.Name})
+	progress, _ = m.Course.ProgressIn(first.Name)
+	require.Equal(t, m.Course.Unanswered(first.Name)[0], progress.Step, "the lesson opens at a question that is left")
+	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
+
+	for _, step := range m.Course.Unanswered(first.Name) {
+		text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: fmt.Sprint(step)}, app.Act{ID: action.LessonAnswer, Arg: "0"})
+	}
+	for _, want := range []string{"finished", "1 of 4 done", "Continue: " + second.Title} {
+		require.Contains(t, text, "span: "+want+"\n")
+	}
+
+	require.NoError(t, m.Update(app.Input{Field: course.QueryField, Text: "byzantine generals"}))
+	button, _ := scenetest.Find(scene.Draw(m), "course.none.clear")
+	require.Equal(t, string(action.ClearLessonQuery), scenetest.Attr(button, "data-act"))
+	require.NoError(t, m.Update(app.Act{ID: action.ClearLessonQuery}))
+	field, _ := scenetest.Find(scene.Draw(m), "course.query")
+	require.Equal(t, []string{"", "1"}, []string{field.Value, scenetest.Attr(field, "data-focus")}, "the field takes the focus from the button")
+}
+
+func TestTheHeaderMarksTheCurrentWay(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Course.Lessons = web.Lessons()
+	current := func() (ids string) {
+		for _, e := range scene.Draw(m).All() {
+			if e.Parent == ui.RootNavigation && scenetest.Attr(e, "aria-current") != "" {
+				ids += scenetest.Attr(e, "data-act")
+			}
+		}
+		return ids
+	}
+	then := func(id action.ID, want string) {
+		require.NoError(t, m.Update(app.Act{ID: id}))
+		require.Equal(t, want, current(), id)
+	}
+	then(action.StartIntro, "")
+	then(action.ListLessons, "lessons")
+	then(action.Challenges, "challenges")
+	then(action.OpenFirstLesson, "lessons")
+	scenetest.OpenLogs(t, m, "leader-killed/*.gz")
+	require.Equal(t, "etcd-logs", current())
+	then(action.ListLessons, "lessons")
+	then(action.CloseCourse, "etcd-logs")
+	then(action.ListLessons, "lessons")
+	then(action.GoToFreePlay, "free-play")
+}
+
+func TestTheListOfChallengesGivesNothingAway(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Course.Lessons = web.Lessons()
+	m.Course.Challenges = []web.Challenge{
+		{Name: "a", Title: "A", Chapter: "One", Level: "basic", After: "first-election", Kind: web.KindVotes, Best: 5},
+		{Name: "b", Title: "A", Chapter: "One", Level: "basic", After: "first-election", Kind: web.KindVotes},
+	}
+	list := func() string {
+		require.NoError(t, m.Update(app.Act{ID: action.Challenges}))
+		return scenetest.Outline(m, ui.RootCourse)
+	}
+	card := func(name string) string { return scenetest.Outline(m, "challenges.chapter.a.list."+name+".button") }
+	require.Contains(t, list(), "span: Best after “The first election”\n")
+	require.NotEmpty(t, card("a"))
+	require.Equal(t, card("a"), card("b"), "the impossible one looks like the other")
+	button, _ := scenetest.Find(scene.Draw(m), "challenges.chapter.a.list.b.button")
+	require.Equal(t, []string{string(action.OpenChallenge), "b"}, []string{scenetest.Attr(button, "data-act"), scenetest.Attr(button, "data-arg")})
+
+	m.Course.RecordSolved("a", 7)
+	m.Course.RecordSolved("b", 1)
+	for _, want := range []string{"span: Solved in 7 moves, best known 5\n", "span: Solved\n", "2 of 2 solved"} {
+		require.Contains(t, list(), want)
+	}
+}
+
+func TestAnAuthorSeesTheNextStep(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	offers := func(id action.ID, arg string) (ids []action.ID) {
+		require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
+		for _, e := range scene.Draw(m).All() {
+			if e.Parent == "author" || e.Parent == "card.ends" {
+				ids = append(ids, action.ID(scenetest.Attr(e, "data-act")))
+			}
+		}
+		return ids
+	}
+	require.Empty(t, offers(action.NewChallenge, ""))
+	require.Contains(t, scenetest.Outline(m, ui.RootHeadline), "li: S2 wins\n")
+	require.Equal(t, []action.ID{"", action.EditChallenge, action.Share}, offers(action.LoadDraft, ""))
+	offers(action.MakeMove, "campaign 2")
+	offers(action.MakeMove, "deliver 2>3")
+	require.Contains(t, offers(action.MakeMove, "deliver 3>2"), action.KeepSolution)
+	require.Subset(t, offers(action.Share, ""), []action.ID{action.SaveFullChallenge, action.SaveChallenge})
+}

@@ -1,0 +1,49 @@
+package lesson
+
+import (
+	"glassraft/core/history"
+	"glassraft/wasm/mode/lesson/playback"
+	"glassraft/wasm/picture/card"
+)
+
+// This file lets a change that the teacher improvises in a presentation play on, like an option of a try.
+
+// consequence is what has come of the teacher's own change: the events after start, up to and including end.
+type consequence struct{ start, end history.EventID }
+
+// showsConsequence reports whether the consequence is playing, or has just played.
+func (s *Mode) showsConsequence() bool {
+	return s.player.LeftScript() && s.latestPlayer().Place() == s.consequence.end
+}
+
+// ShowsConsequence reports whether the stops and the card are those of a teacher's change.
+func (m *Model) ShowsConsequence() bool { return m.Mode().showsConsequence() }
+
+// awaitsConsequence reports whether the teacher has changed the run, and has yet to see all that comes of it.
+func (m *Model) awaitsConsequence() bool {
+	isOver := m.ShowsConsequence() && !m.Playback().Active()
+	return m.waitsAtStops() && m.Player().LeftScript() && !isOver
+}
+
+// playConsequence lets the cluster run on from the teacher's change, or goes on to the next stop of that run.
+func (m *Model) playConsequence() error {
+	if m.Playback().Active() {
+		return m.nextStop()
+	}
+	m.session.Pause()
+	start := m.session.History().At()
+	end, err := m.session.LookAhead(card.StopsMax-1, m.Limits.Events)
+	if err != nil {
+		return err
+	}
+	m.Mode().consequence = consequence{start, end}
+	return m.playBackConsequence()
+}
+
+func (m *Model) playBackConsequence() error {
+	c := m.Mode().consequence
+	if err := m.session.Seek(c.start); err != nil || c.start == c.end {
+		return err
+	}
+	return m.startPlayback(playback.New(m.session.History(), c.start, c.end), *m.Player(), true)
+}

@@ -1,0 +1,118 @@
+package draw_test
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/tools/suite"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	lessondraw "glassraft/wasm/mode/lesson/draw"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+	"glassraft/web"
+)
+
+// walk calls visit at each step of a lesson, and at the end of each option.
+func walk(t *testing.T, text string, visit func(m *app.Model, place string)) {
+	m := pagetest.Opened(t, text)
+	m.Appearance.ReducedMotion = true
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 1000, Height: 640}})
+	for step := 1; step <= m.Lessons.Player().Steps(); step++ {
+		pagetest.Act(t, m, action.LessonGoTo, fmt.Sprint(step))
+		visit(m, fmt.Sprint("step ", step))
+		for option := 0; m.Atomically(func() error { return m.Lessons.ShowOption(option) }) == nil; option++ {
+			visit(m, fmt.Sprintf("step %d, option %c", step, 'A'+option))
+		}
+	}
+}
+
+// describePicture returns the parts, the stops, the card, the bands and the causes.
+func describePicture(m *app.Model) string {
+	s, lines := scene.Draw(m), []string{fmt.Sprintf("parts: %+v", lessondraw.Look(m).Topics)}
+	stops, _ := m.Cards.Stops()
+	for _, stop := range stops {
+		lines = append(lines, "stop: "+stop.Label)
+	}
+	for _, key := range []string{"decision", "voter-lists"} {
+		if _, isDrawn := scenetest.Find(s, key); isDrawn {
+			lines = append(lines, "card: "+scenetest.Words(m, key))
+		}
+	}
+	for _, e := range s.All() {
+		switch label := scenetest.Attr(e, "aria-label"); {
+		case label == "":
+		case strings.HasPrefix(e.Key, "band."):
+			lines = append(lines, "band: "+label)
+		case strings.HasPrefix(e.Key, "cause."), strings.HasPrefix(e.Key, "log.progress."):
+			lines = append(lines, label)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// withOtherProse returns a lesson whose texts all name the same things.
+func withOtherProse(t *testing.T, text string) string {
+	const other = "S2 has voted, so a majority has committed the write in its log, and the client gets a value"
+	file, err := script.Parse(text)
+	require.NoError(t, err)
+	lines := []string{"glassraft 1", regexp.MustCompile(`(?m)^config .*$`).FindString(text)}
+	for _, c := range file.Commands {
+		switch a := c.Action.(type) {
+		case script.Say:
+			c.Action = script.Say{Text: other}
+		case script.Ask:
+			a.Question = other
+			for i := range a.Choices {
+				a.Choices[i].Text, a.Choices[i].Why = fmt.Sprint("answer ", i), ""
+			}
+			c.Action = a
+		case script.Try:
+			a.Question = other
+			for i := range a.Options {
+				a.Options[i].Text, a.Options[i].Why = fmt.Sprint("option ", i), other
+			}
+			c.Action = a
+		}
+		lines = append(lines, c.Action.String())
+	}
+	return strings.Join(lines, "\n") + "\n"
+}
+
+func TestTheProseDoesNotChooseThePicture(t *testing.T) {
+	t.Parallel()
+	for _, lesson := range suite.Sample(web.Lessons(), 6) {
+		t.Run(lesson.Name, func(t *testing.T) {
+			t.Parallel()
+			pictures := func(text string) (list []string) {
+				walk(t, text, func(m *app.Model, place string) { list = append(list, place+"\n"+describePicture(m)) })
+				return list
+			}
+			require.Equal(t, pictures(lesson.Text), pictures(withOtherProse(t, lesson.Text)))
+		})
+	}
+}
+
+func TestBrokenLogMatchingIsMarkedWhereTheLogsDiffer(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Appearance.ReducedMotion = true
+	pagetest.Act(t, m, action.OpenLesson, "log-repair")
+	for m.Lessons.Player().Step() < 8 {
+		pagetest.Act(t, m, action.LessonNext, "")
+	}
+	require.NoError(t, m.Lessons.ShowOption(1)) // S1 runs without the consistency check.
+	var b ui.Builder
+	b.BeginPicture(ui.UsualLook(m))
+	for _, clash := range ui.ClashesOf(&b, m)[1:4] {
+		require.EqualValues(t, 2, clash.Index)
+	}
+}

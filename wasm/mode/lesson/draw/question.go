@@ -1,0 +1,105 @@
+package draw
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/mode/lesson/player"
+	"glassraft/wasm/ui"
+)
+
+// drawQuestion draws a question and its answers. The chosen answer and, once the outcome has been
+// seen, the correct one are marked with a sign as well as a colour.
+func drawQuestion(b *ui.Builder, m *app.Model, parent string, l player.Slide) {
+	// The question gets the focus, and not an answer, so that Enter and Space can't answer by accident.
+	b.Text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question",
+		"tabindex", "-1", "data-focus", ui.When(!l.Answered, m.Lessons.Focus()),
+		"data-names", ui.NamesIn(m, l.Question), "data-testid", "lesson-question")
+	isUnderWay := m.Lessons.IsUnderWay()
+	if isUnderWay && !l.Answered {
+		return
+	}
+	revealed := l.Answered && l.Revealed && !isUnderWay
+	list := b.Add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
+	why := ""
+	for i, c := range l.Choices {
+		if l.Answered && !revealed && !c.Chosen {
+			continue // Only the reader's own answer stays, until the outcome is seen.
+		}
+		mark, class := "", ""
+		switch {
+		case revealed && c.Right:
+			mark, class = "✓ ", "right"
+		case revealed && c.Chosen:
+			mark, class = "✗ ", "wrong"
+		}
+		if revealed && c.Chosen {
+			why = c.Why
+		}
+		b.Text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+say.Shown(c.Text),
+			"type", "button",
+			"class", class,
+			"data-act", string(action.LessonChoose),
+			"data-arg", strconv.Itoa(i),
+			"data-testid", "lesson-choice",
+			"aria-keyshortcuts", ui.When(i < 9, strconv.Itoa(i+1)),
+			"aria-pressed", ui.When(l.Answered, strconv.FormatBool(c.Chosen)),
+			"aria-disabled", ui.When(l.Answered, "true"))
+	}
+	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), why)
+}
+
+// drawTryIntroduction settles the step's question for an audience, before the try asks the next one. Readers find the answer by
+// trying, so they are told that this is an experiment.
+func drawTryIntroduction(b *ui.Builder, m *app.Model, parent string, l player.Slide, try *player.Try) {
+	hasAudience := m.Appearance.Presenting || m.Window.Embedded && !l.Answered
+	if hasAudience && try.Answer != nil && try.Shown < 0 {
+		answer := *try.Answer
+		answer.Why = "" // It comes with the next text, which has room for it.
+		drawFeedback(b, m, parent, l.Step+1, answer)
+		return
+	}
+	text := say.Text("An experiment: try any of the options.")
+	if l.Question != "" && !hasAudience {
+		text = say.Text("First, an experiment. The answer comes after it.")
+	}
+	b.Text(parent, "lesson.experiment", "p", text, "class", "hint", "data-testid", "lesson-experiment")
+}
+
+// drawFeedback explains the reader's answer to the previous question, and shows the correct one.
+func drawFeedback(b *ui.Builder, m *app.Model, parent string, step int, f player.Prediction) {
+	key := b.Add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div",
+		"class", "foretold"+ui.When(f.Correct, " right")+ui.When(f.Chosen != "" && !f.Correct, " wrong"),
+		"data-testid", "lesson-foretold")
+	line := func(label say.Text) {
+		p := b.Add(key, key+".right", "p")
+		b.Mark(p, "yes", ui.IconCheck, "right")
+		b.Text(p, p+".label", "strong", ui.Spaced(label))
+		b.Text(p, p+".text", "span", f.Right)
+	}
+	switch lesson := m.Lessons.Player().Lesson; {
+	case f.Correct:
+		line("You’re right:")
+		drawWhy(b, key, key+".why", f.Why)
+	case f.Chosen != "":
+		p := b.Add(key, key+".chosen", "p")
+		b.Mark(p, "no", ui.IconCross, "wrong")
+		b.Text(p, p+".text", "span", cmp.Or(f.Why, "Not quite."), "data-testid", "lesson-why")
+		line("Correct:")
+	case m.Appearance.Presenting, lesson != "" && !slices.Contains(m.Course.Unanswered(lesson), step-1):
+		line("The answer:")
+	default:
+		line("Skipped. The answer:")
+	}
+}
+
+func drawWhy(b *ui.Builder, parent, key, why string) {
+	if why != "" {
+		b.Text(parent, key, "p", why, "class", "because", "data-testid", "lesson-why")
+	}
+}

@@ -1,0 +1,134 @@
+package lint_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/wasm/mode/lesson/lint"
+	"glassraft/web"
+)
+
+// findings returns what Check finds in a script, each on a line.
+func findings(t *testing.T, text string) string {
+	t.Helper()
+	file, err := script.Parse(text)
+	require.NoError(t, err)
+	return withAdvice(t, lint.Check(t.Context(), file))
+}
+
+// withAdvice returns findings, each on a line. Each must have a line, and say what to do.
+func withAdvice(t *testing.T, list []lint.Finding) (text string) {
+	t.Helper()
+	for _, f := range list {
+		require.Positive(t, f.Line, f.Text)
+		require.Regexp(t, `(?i)[;:.] (add|allow|ask|choose|correct|end|give|in the editor|keep|make|mark|move|name|put|remove|say|shorten|split|to show)\b`, f.Text)
+		text += f.String() + "\n"
+	}
+	return text
+}
+
+func TestTheTemplateHasNoFault(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, findings(t, web.Template))
+}
+
+// good is a lesson without faults. Each bad lesson differs from it in one place.
+const good = `glassraft 1
+title Small
+level basic
+see Raft paper §5.2
+section All of it
+add-nodes 3 voters=(1,2,3)
+say S1 and S2 are at term 0.
+expect S1.term = 0 and S2.term = 0
+ask S1 asks for votes. Who leads term 1?
+  - S2 | leader = S2
+  + S1, with two votes of three | leader = S1 and S1.term = 1
+campaign 1
+stabilize
+say S1 leads, and S2 and S3 follow S1.
+expect S2.leader = S1 and S3.leader = S1
+say S2 does not lead.
+expect S2.role = follower
+say The log is 1 so far: index 1 holds term 1.
+expect every.log = [1]
+propose 1 set x 5
+say A client asks S1 to set x to 5.
+expect leader = S1
+stabilize
+figure 16-top
+say x is 5, as in Figure 7. With 150-150 it takes 637 ms.
+expect every.value(x) = 5
+run for 20ms
+say After 20 ms S3 is well.
+expect S3.role = follower
+`
+
+// Each part of the check can fail.
+func TestBadLessonsAreRefused(t *testing.T) {
+	t.Parallel()
+	require.Empty(t, findings(t, good))
+	for name, row := range map[string]struct{ from, to, fault string }{
+		"it goes another way":          {"well.\nexpect S3.role = follower", "well.\nexpect S3.role = leader", "line 29: expectation does not hold: S3.role is follower, not leader; make the condition"},
+		"another output is stated":     {"run for 20ms\n", "run for 20ms\n----\nnothing\n", "the output differs"},
+		"a command that fails":         {"run for 20ms\n", "restart 1\n", "line 27: restart 1: node is up: S1; correct this command"},
+		"too little time":              {"run for 20ms\n", "run until leader = S2 within 20ms\n", "leader is S1, not S2; correct the condition, or give it more time"},
+		"a wrong answer after a check": {"- S2 | leader = S2\n  + S1, with two votes of three | leader = S1 and S1.term = 1\ncampaign 1\nstabilize\n", "- S2 | safe\n  + S1 | leader = S1\ncampaign 1\nstabilize\nexpect safe\n", "line 9: expectation does not hold: the question"},
+		"an idle move":                 {"run for 20ms\n", "you deliver-msgs 2\nrun for 20ms\n", "line 27: the reader's move does nothing"},
+		"an option that goes wrong":    {"run for 20ms\n", "try Who?\n  - a | up = 2\n    crash 1\n    why So.\n  - b | up = 1\n    crash 2\n    why So.\nrun for 20ms\n", `line 31: option "b": `},
+		"two steps with one name":      {"say S2 does not", "step 1\nsay S2 does not", `another step is called "1"`},
+		"no first line":                {"glassraft 1\n", "", "line 1: without a first line"},
+		"a long line":                  {"section All of it", "section " + strings.Repeat("all ", 21), "line 5: longer than 90 characters"},
+		"a check that cannot fail":     {"expect every.value(x) = 5", "expect every.value(x) = 5 and every.up", "note: every.up is false only if no node is up"},
+		"no title":                     {"title Small\n", "", "no title"},
+		"no level":                     {"level basic\n", "", "no level"},
+		"nothing to read on":           {"see Raft paper §5.2\n", "", "no see"},
+		"a step without a section":     {"section All of it\n", "", "no section"},
+		"too many steps":               {"run for 20ms\n", strings.Repeat("say Well.\n", 23) + "run for 20ms\n", "31 steps"},
+		"a node nobody looks at":       {"say S1 and S2 are", "say S1, S2 and S3 are", `"S3" is not checked`},
+		"a node looked at too early":   {"say After 20 ms S3", "say Well.\nsay After 20 ms S2", `"S2" is not checked`},
+		"what will be so":              {"say S1 and S2 are at term 0.\nexpect S1.term = 0 and S2.term = 0\n", "say S1 and S2 are at term 9.\nexpect S1.up and S2.up\ncampaign 1\nexpect S1.term = 9\n", `"9" is not checked`},
+		"a term nobody looks at":       {"are at term 0", "are at term 7", `"7" is not checked`},
+		"an index nobody looks at":     {"index 1 holds term 1", "index 2 is empty, index 1 holds term 1", `"2" is not checked`},
+		"a value nobody looks at":      {"say x is 5, as", "say x is 6, as", `"6" is not checked`},
+		"a time nobody looks at":       {"After 20 ms", "After 30 ms", `"30" is not checked`},
+		"a question about a node":      {"ask S1 asks", "ask S1, not S3, asks", `"S3" is not checked`},
+		"a right answer not checked":   {"+ S1, with two", "+ S1, not S3, with two", `"S3" is not checked`},
+		"two right answers":            {"- S2 | leader = S2\n", "+ S1 too | leader = S1\n", "2 answers, 2 of them right"},
+		"five answers":                 {"- S2 |", "- a | leader = S3\n  - b | leader = S3\n  - c | leader = S3\n  - d |", "5 answers"},
+		"a question of nothing":        {"campaign 1\nstabilize\nsay S1 leads", "say S1 leads", "nothing happens after the question"},
+		"a range nobody measured":      {"With 150-150 it", "With 150-150, not 100-250, it", `"100" is not checked`},
+		"a time nobody measured":       {"takes 637 ms", "takes 638 ms", `"638" is not checked`},
+		"a time of another range":      {"With 150-150 it", "With 150-150 and 150-151. With 150-151 it", `"637" is not checked`},
+		"a measurement not shown":      {"figure 16-top\n", "", `"637" is not checked`},
+		"a measurement shown too late": {"figure 16-top\nsay x is 5, as in Figure 7. With 150-150 it takes 637 ms.\n", "say x is 5, as in Figure 7. With 150-150 it takes 637 ms.\nfigure 16-top\n", `"637" is not checked`},
+		"the marks exchanged":          {"- S2 | leader = S2\n  + S1, with", "+ S2 | leader = S2\n  - S1, with", `the question in line 9, "S1 asks for votes. Who leads term 1?": the right answer "S2"`},
+		"a wrong answer that is right": {"- S2 | leader = S2", "- S2 | S2.leader = S1", "is right"},
+		"no prediction":                {"+ S1, with two votes of three | leader = S1 and S1.term = 1", "+ S1 is up, with two votes of three | S1.up and S1.term < 5", "holds already when the question is asked"},
+		"an answer that says nothing":  {"- S2 | leader = S2", "- S2", "has no condition"},
+		"a reason about a stranger":    {"- S2 | leader = S2\n", "- S2 | leader = S2\n    why S4 is faster.\n", "names S4, which the run doesn't have"},
+		"what need not be":             {"expect every.value(x) = 5", "expect every.value(x) = 5 or time = 0ms", `"5" is not checked`},
+		"a term beyond all numbers":    {"are at term 0", "are at term 99999999999999999999", `"99999999999999999999" is not checked`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			require.Equal(t, 1, strings.Count(good, row.from), "the row is about one place")
+			require.Contains(t, findings(t, strings.Replace(good, row.from, row.to, 1)), row.fault)
+		})
+	}
+}
+
+// A comparison that must hold counts as a check, wherever it is in the condition.
+func TestChecksWithinLongerConditions(t *testing.T) {
+	t.Parallel()
+	for _, check := range []string{
+		"safe and not not every.value(x) = 5 and up = 3",
+		"every.value(x) = 5 and (safe or up = 3)",
+		"not (up = 2 or cut = 1) and every.value(x) = 5",
+	} {
+		require.Empty(t, findings(t, strings.Replace(good, "expect every.value(x) = 5", "expect "+check, 1)), check)
+	}
+}

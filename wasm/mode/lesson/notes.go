@@ -1,0 +1,57 @@
+package lesson
+
+import (
+	"glassraft/core/say"
+	"glassraft/wasm/mode/lesson/player"
+	"glassraft/wasm/subject"
+)
+
+// Notes holds the content of the speaker's notes window.
+type Notes struct {
+	Where string // the current position, such as "step 3 of 12" or "event 214 of 861"
+	Now   string // the current text of the lesson, or the words of the stop or the event
+	Notes string // the script's comments on the commands up to Next, the right answers to the questions in Now and Next, and why the others in Now are wrong
+	Next  string // the next text of the lesson; "" if there is none
+}
+
+// Notes returns the current notes, in the reader's language. Comments in a lesson are notes for its presenter:
+// readers do not see them. stop is what the column tells outside a lesson, or nil.
+func (m *Model) Notes(stop *subject.Subject) Notes {
+	if stop != nil {
+		return Notes{
+			Where: say.Shown(stop.Topic),
+			Now:   player.ShownLines([]string{stop.Headline, stop.Sentence}),
+			Notes: player.ShownLines(stop.Others),
+		}
+	}
+	if !m.Player().HasLesson() {
+		return Notes{
+			Where: say.Shown(say.Fill("event {event} of {total}", m.session.Frame.Event, m.session.Total())),
+			Now:   say.Shown(m.session.Explanation.Sentence),
+		}
+	}
+	l := m.Player().Slide()
+	n := Notes{Where: say.Shown(say.Fill("{lesson}: step {step} of {steps}", l.Title, l.Step, l.Steps))}
+	n.Now = say.Shown(l.Question)
+	if len(l.Paragraphs) > 0 {
+		n.Now = player.ShownLines(l.Paragraphs)
+	}
+	ahead := m.Player().Preview()
+	n.Next = ahead.Text
+	var notes []string
+	if ahead.Comments != "" {
+		notes = append(notes, ahead.Comments)
+	}
+	for _, c := range l.Choices {
+		if c.Right {
+			notes = append(notes, say.Fill("Right answer: {answer}", c.Text))
+		} else if c.Why != "" {
+			notes = append(notes, "✗ "+say.Shown(c.Text), c.Why)
+		}
+	}
+	if ahead.Right != "" {
+		notes = append(notes, say.Fill("Right answer to the next question: {answer}", ahead.Right))
+	}
+	n.Notes = player.ShownLines(notes)
+	return n
+}

@@ -1,0 +1,78 @@
+package lesson_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/mode/lesson"
+	"glassraft/web"
+)
+
+func TestNotesOfALesson(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.Equal(t, lesson.Notes{Where: "event 1 of 1", Now: m.Session.Explanation.Sentence}, m.Lessons.Notes(m.Cards.Subject()))
+	require.NoError(t, m.Update(app.FileOpened{Name: "talk.txt", Content: []byte(`glassraft 1
+title A talk
+add-nodes 3 voters=(1,2,3)
+say Welcome.
+
+# Ask the audience who will be first.
+# Wait for an answer.
+campaign 2
+
+ask Who asks for votes?
+  + S2
+  - S1
+say Thank you.
+`)}))
+	require.Equal(t, lesson.Notes{
+		Where: "A talk: step 1 of 3", Now: "Welcome.",
+		Notes: "Ask the audience who will be first. Wait for an answer.\nRight answer to the next question: S2", Next: "Who asks for votes?",
+	}, m.Lessons.Notes(m.Cards.Subject()))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.Equal(t, lesson.Notes{Where: "A talk: step 2 of 3", Now: "Who asks for votes?", Notes: "Right answer: S2", Next: "Thank you."}, m.Lessons.Notes(m.Cards.Subject()))
+}
+
+// The next text takes its values from the run, so they are unknown before it was there once.
+func TestNotesShowTheNextTextAsFarAsItIsKnown(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Opened(t, `glassraft 1
+add-nodes 3 voters=(1,2,3)
+say Welcome.
+campaign 2
+stabilize
+say S2 leads term {S2.term}, and
+  {S1.leader} has their votes.
+  Good.
+`)
+	require.Equal(t, "S2 leads term …, and … has their votes.\nGood.", m.Lessons.Notes(m.Cards.Subject()).Next)
+	pagetest.Act(t, m, action.LessonNext, "")
+	require.Empty(t, m.Lessons.Notes(m.Cards.Subject()).Next)
+	pagetest.Act(t, m, action.LessonBack, "")
+	require.Equal(t, "S2 leads term 1, and S2 has their votes.\nGood.", m.Lessons.Notes(m.Cards.Subject()).Next)
+}
+
+// The template's comments to its author are not notes for a presenter.
+func TestNotesOfTheTemplateAreNone(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Update(app.FileOpened{Name: "mine.txt", Content: []byte(web.Template)}))
+	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
+	require.Contains(t, web.Template, "\n# This is a template")
+	for step := range m.Lessons.Player().Slide().Steps {
+		notes := m.Lessons.Notes(m.Cards.Subject()).Notes
+		for _, c := range m.Lessons.Player().Slide().Choices {
+			notes = strings.Replace(notes, "✗ "+c.Text+"\n"+c.Why, "", 1)
+		}
+		for line := range strings.SplitSeq(notes, "\n") {
+			require.Regexp(t, "^$|^Right answer", line, "step %d", step+1)
+		}
+		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	}
+}

@@ -1,0 +1,211 @@
+package lesson
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/mode/lesson/editor"
+	"glassraft/wasm/mode/lesson/player"
+	"glassraft/wasm/picture/panels"
+)
+
+// OpenScript opens a script in the player, before its first event.
+func (m *Model) OpenScript(name, text string) error {
+	if is, err := m.OpenChallenge(text); is {
+		return err
+	}
+	p, err := newPlayer(name, text)
+	if err != nil {
+		return err
+	}
+	return m.Start(p)
+}
+
+// newPlayer returns a player for a script that is not in the course. If the script is a lesson, it also packs it into a link.
+func newPlayer(name, text string) (player.Model, error) {
+	p, err := player.New(name, text)
+	if err == nil && p.HasLesson() {
+		p.Link, _ = link.WrapLesson(p.Text()) // Ignore the error: a lesson that is too long for a link is shared as a file.
+	}
+	return p, err
+}
+
+// Start replaces the run with that of a player, and goes to the script's initial position.
+func (m *Model) Start(p player.Model) error {
+	// The user's commands have a runner of their own, so that their settings do not change those of the script.
+	if err := m.session.Start(script.NewRunnerIn(p.History(), &script.File{})); err != nil {
+		return err
+	}
+	m.CloseEditor()
+	p.Limits = m.Limits
+	m.session.SetMode(&Mode{lessons: m, player: p})
+	say.Within(p.Lesson) // Its texts are filled in from here on.
+	m.panels.Open(panels.TabScript)
+	if p.HasLesson() {
+		m.panels.Open(panels.TabLesson)
+	}
+	err := m.GoToCommand(p.InitialCursor())
+	m.session.EndGlide()
+	return err
+}
+
+// CloseEditor closes the editor. If the user has changed its text, a notice leads back to it.
+func (m *Model) CloseEditor() {
+	if m.editor.Open && m.editor.Changed {
+		m.notices.Show("The text from your editor is kept.", notice.NewButton("Back to it", action.ResumeDraft, ""))
+	}
+	m.editor.Close()
+}
+
+// IsEditing reports whether the editor is open.
+func (m *Model) IsEditing() bool { return m.editor.Open }
+
+// Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so that run is
+// preserved, and autosave continues under a new ID.
+func (m *Model) Close() {
+	m.CancelPlayback()
+	if link.IsLesson(m.Link()) {
+		m.autosave.EndRun()
+		m.autosave.StartRun()
+	}
+	m.session.SetMode(&session.FreePlay{})
+	m.editor.Close()
+	m.panels.ShowDefaultTab()
+}
+
+// Open opens a lesson. A name opens a lesson of the course where the reader left it, and "" the
+// first lesson. A link opens any lesson at the link's step.
+func (m *Model) Open(name string) error {
+	switch {
+	case course.IsLink(name):
+		return m.OpenAt(course.ParseLink(name))
+	case link.IsLesson(name):
+		return m.OpenLinked(name)
+	}
+	return m.OpenAt(course.Place{Name: name})
+}
+
+// logsLink returns the link to the logs of the open lesson, or "" if it has none.
+func (m *Model) logsLink() string { return m.course.Lesson(m.Player().Lesson).LogsLink }
+
+// OpenLinked opens a lesson whose text is in a link, at the link's step. It returns link.ErrBroken if
+// the link is invalid. If the lesson takes too long to run, it stops on the way and returns player.ErrLimit.
+func (m *Model) OpenLinked(fragment string) error {
+	text, step, err := link.UnwrapLesson(fragment)
+	if err != nil {
+		return err
+	}
+	if is, err := m.OpenChallenge(text); is {
+		if err != nil {
+			return say.Error("{failure}: its challenge can't be played: {reason}", link.ErrBroken, err)
+		}
+		return nil
+	}
+	p, err := newPlayer("", text)
+	switch {
+	case err != nil:
+		return say.Error("{failure}: this release of Glassraft cannot read its lesson", link.ErrBroken)
+	case !p.HasLesson():
+		return say.Error("{failure}: it holds no lesson", link.ErrBroken)
+	}
+	m.dialogs.Close()
+	if err := m.Start(p); err != nil || step == 1 {
+		return err
+	}
+	return m.goToStep(min(step, p.Steps()))
+}
+
+// OpenAt opens a step of a lesson of the course. If a link names a step that does not exist, it
+// opens the nearest one and says so. If the lessons are not loaded yet, it opens the step as soon as they are.
+func (m *Model) OpenAt(at course.Place) error {
+	lesson, at, err := m.course.Find(at, m.window)
+	if lesson == nil {
+		return err
+	}
+	p, err := player.New(lesson.Title, lesson.Text)
+	if err != nil {
+		return err
+	}
+	p.Lesson, p.Listing, p.NextTitle = lesson.Name, lesson.Listing, m.course.NextLesson(lesson.Name).Title
+	m.dialogs.Close()
+	if err := m.Start(p); err != nil {
+		return err
+	}
+	step, missing := at.StepNumber(p.StepNames())
+	if missing != "" {
+		m.notices.Show(missing)
+	}
+	if resumed := m.course.ResumeStep(lesson.Name, p.Steps()); !at.Link && resumed > 1 {
+		step = min(resumed, p.Steps())
+	}
+	if step <= 1 {
+		return nil
+	}
+	return m.goToStep(step)
+}
+
+// openNext opens the next lesson.
+func (m *Model) openNext() error {
+	from := m.Player().Lesson
+	if err := m.Open(m.course.NextLesson(from).Name); err != nil {
+		return err
+	}
+	m.Player().PreviousLesson = from
+	return nil
+}
+
+// listScripts opens the dialog with the scripts, and loads their list if it is missing.
+func (m *Model) listScripts() {
+	m.dialogs.Open(dialog.Scripts)
+	m.course.FetchAll(m.window)
+}
+
+// fetchScript loads a script of the site.
+func (m *Model) fetchScript(path string) error {
+	s, ok := m.course.Script(path)
+	if !ok {
+		return action.ErrGone
+	}
+	m.dialogs.Close()
+	m.window.Send(browser.FetchFile{Path: path, Name: s.Name})
+	return nil
+}
+
+// OpenFetched opens a script of the site that the browser has loaded.
+func (m *Model) OpenFetched(f course.File) error {
+	if f.Error != "" {
+		return say.Error("{file} could not be loaded: {reason}", say.Verbatim(f.Name), f.Error)
+	}
+	if err := m.OpenScript(f.Name, string(f.Content)); err != nil {
+		return err
+	}
+	s, _ := m.course.Script(f.Path)
+	m.Player().Description = s.About
+	return nil
+}
+
+// openDraft opens the editor's text. If it is invalid, it stays in the editor.
+func (m *Model) openDraft() error {
+	text := m.editor.Text
+	if is, err := m.OpenChallenge(text); is {
+		if err != nil {
+			return core.ArgumentError{Argument: editor.Field, Err: err}
+		}
+		m.editor.Keep(text)
+		m.notices.Dismiss() // The challenge's screen has its own way back to the text.
+		return nil
+	}
+	p, err := newPlayer(m.Player().Name, text)
+	if err != nil {
+		return core.ArgumentError{Argument: editor.Field, Err: err}
+	}
+	m.editor.Close() // Close keeps the text, which autosave might not: a saved run doesn't include its script.
+	return m.Start(p)
+}

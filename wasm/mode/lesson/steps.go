@@ -1,0 +1,279 @@
+package lesson
+
+import (
+	"errors"
+
+	"glassraft/core/history"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/mode/lesson/player"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/stop"
+)
+
+// GoToCommand brings the player and the session to the place after the first n commands. If the player stops on the way,
+// the commands before that stay done.
+func (m *Model) GoToCommand(n int) error {
+	m.Mode().focusAt = 0
+	frames, err := m.advance(n)
+	return m.showPlayer(frames, err)
+}
+
+// advance moves the player and the history past the first n commands, without updating what the session shows. It returns
+// player.ErrLimit if the player stopped on the way.
+func (m *Model) advance(n int) (*session.FrameTracker, error) {
+	m.session.Pause()
+	m.CancelPlayback()
+	m.Mode().Picked = nil
+	frames := m.session.TrackFrames()
+	return frames, m.Player().RunTo(n, frames.Capture)
+}
+
+// showPlayer shows the place that the player has reached, given the results of advance.
+func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
+	if stopped != nil && !errors.Is(stopped, player.ErrLimit) {
+		return stopped
+	}
+	began := m.session.Clock
+	if err := m.session.SeekTracked(frames, m.Player().CursorEvent()); err != nil {
+		return err
+	}
+	if h := m.session.History(); !stop.IsAt(h, h.At()) { // The latest stop may be about an earlier command.
+		m.session.TellEvent()
+	}
+	m.session.GlideFrom(began)
+	return transaction.NoRollback(stopped)
+}
+
+// runAhead runs the script up to the next command that has events, and stays where it is. The user can then step through
+// these events.
+func (m *Model) runAhead() error {
+	p, from := m.Player(), m.session.History().At()
+	for p.Cursor() < p.Len() && p.CursorEvent() == from {
+		if err := m.GoToCommand(p.Cursor() + 1); err != nil {
+			return err
+		}
+	}
+	return m.session.Seek(from)
+}
+
+// runToStop is like runAhead, until the script has made a stop or has ended.
+func (m *Model) runToStop() error {
+	if err := m.session.Arrive(); err != nil {
+		return err
+	}
+	p, h := m.Player(), m.session.History()
+	from := h.At()
+	for n := p.Cursor(); n <= p.Len() && !hasWholeStop(h); n++ {
+		if err := m.GoToCommand(n); err != nil {
+			return err
+		}
+		if err := m.session.Seek(from); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasWholeStop reports whether the branch has a next stop that no further command can add to, as the next cut of a wall would.
+func hasWholeStop(h *history.History) bool {
+	s := stop.Next(h, h.At())
+	return s != nil && (s.Subject.Kind != stop.Action || s.Event != h.End(h.At()))
+}
+
+// nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.
+func (m *Model) nextCommand() error {
+	if err := m.GoToCommand(m.Player().Cursor() + 1); err != nil {
+		return err
+	}
+	return transaction.NoRollback(m.Player().Err())
+}
+
+// Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way, the reader's
+// moves included, and doesn't rest at stops. During that playback, it skips to its end.
+func (m *Model) Next() error { return m.withoutRests(m.playOn(m.Player().CursorAtNextStep())) }
+
+// withoutRests lets the playback that has just started run to its end. err is the result of starting it.
+func (m *Model) withoutRests(err error) error {
+	if !m.Playback().Active() {
+		return err
+	}
+	m.Playback().RestAt(nil)
+	if m.appearance.ReducedMotion {
+		return m.finishPlayback()
+	}
+	return err
+}
+
+func (m *Model) playOn(cursor int) error {
+	m.closePanel()
+	if m.Playback().Active() {
+		return m.finishPlayback()
+	}
+	if m.Player().ShowsOption() {
+		return m.playOnFromOption(cursor)
+	}
+	m.session.Pause()
+	return m.playTo(cursor, false)
+}
+
+// isLatePress reports whether a playback has only just ended. A user who presses Continue then meant to cut the playback short,
+// and would skip a text that they have not read.
+func (m *Model) isLatePress() bool {
+	const lateMs = 400
+	ended := m.Mode().playbackEndedMs
+	return ended > 0 && m.window.Now()-ended < lateMs
+}
+
+func (m *Model) pressNext() error {
+	if m.isLatePress() {
+		return nil
+	}
+	return m.Next()
+}
+
+// pressAdvance is like pressNext, but first opens the step's try and plays its options, one for each press. It doesn't move the
+// focus, because the keyboard belongs to the slides around the page.
+func (m *Model) pressAdvance() error {
+	switch try := m.Try(); {
+	case m.isLatePress():
+		return nil
+	case m.Playback().Active():
+		return m.Next()
+	case m.Player().OpenTry():
+		return nil
+	case try != nil && try.Shown+1 < len(try.Options):
+		return m.withoutRests(m.playOption(try.Shown + 1))
+	}
+	return m.Next()
+}
+
+// replay plays the current step again.
+func (m *Model) replay() error {
+	p := m.Player()
+	if try := m.Try(); try != nil && try.Shown >= 0 {
+		return m.playOption(try.Shown)
+	}
+	to, from := p.Cursor(), p.CursorAtStep(p.Step()-1)
+	if p.IsBetweenSteps() {
+		from = p.CursorAtStep(p.Step())
+	}
+	if err := m.GoToCommand(from); err != nil {
+		return err
+	}
+	return m.playOn(to)
+}
+
+func (m *Model) pressBack() error {
+	if m.waitsAtStops() {
+		return m.previousStop()
+	}
+	return m.back()
+}
+
+// back goes back to where the current text first appeared, or to the previous text if the page
+// is there already. From the first text, it returns to the lesson from which the user went on to this one.
+func (m *Model) back() error {
+	m.closePanel()
+	if m.Playback().Active() {
+		return m.GoToCommand(m.Player().Cursor())
+	}
+	if !m.Player().HasPreviousStep() {
+		if err := m.Open(m.Player().PreviousLesson); err != nil {
+			return err
+		}
+		return m.GoToCommand(m.Player().Len())
+	}
+	return m.GoToCommand(m.Player().CursorAtPreviousStep())
+}
+
+func (m *Model) goToStep(step int) error {
+	if step < 1 || step > m.Player().Steps() {
+		return action.ErrGone
+	}
+	return m.GoToCommand(m.Player().CursorAtStep(step))
+}
+
+// Answer picks an answer to the current question.
+func (m *Model) Answer(choice int) error {
+	if m.Playback().Active() || !m.Player().Answer(choice) {
+		return action.ErrGone
+	}
+	p := m.Player()
+	m.course.RecordAnswer(p.Lesson, p.StepNames()[p.Step()-1], p.Slide().Choices[choice].Right)
+	return nil
+}
+
+// returnToScript goes back to where the user left the script.
+func (m *Model) returnToScript() error {
+	n := m.Player().Cursor()
+	if m.Player().Exercise() != "" {
+		n = m.Player().CommandsRun() // The user went back only for the exercise.
+	}
+	option := m.Mode().optionLeft
+	err := m.GoToCommand(n)
+	if err == nil && option > 0 && m.waitsAtStops() {
+		return m.ShowOption(option - 1)
+	}
+	if m.panels.Tab == panels.TabNext && m.Player().HasLesson() {
+		m.panels.Open(panels.TabLesson)
+	}
+	return err
+}
+
+// ForwardAction returns the action that continues the lesson: it goes to the next text, on with a teacher's change, back to the
+// lesson if the user has left it and not done its task, to the hour's ending, to the challenge in which the lesson ends, or to the next lesson.
+func (m *Model) ForwardAction() action.ID {
+	switch l := m.Player().Slide(); {
+	case l.Task.Done() && l.Next != "":
+		return action.OpenNextLesson
+	case m.awaitsConsequence():
+		return action.PlayConsequence
+	case l.LeftScript:
+		return action.ReturnToScript
+	case l.Finished && m.course.EndsPath(m.Player().Lesson):
+		return action.ShowEnding
+	case l.Finished && m.endsInChallenge():
+		return action.OpenChallenge
+	case l.Finished && l.Next != "":
+		return action.OpenNextLesson
+	}
+	return action.LessonContinue
+}
+
+// Challenge returns the name of the challenge in which the open lesson ends, or "" if there is none.
+func (m *Model) Challenge() string { return m.course.Lesson(m.Player().Lesson).Challenge }
+
+// endsInChallenge reports whether the lesson's challenge comes next. A presentation skips it, as does a reader who has solved it.
+func (m *Model) endsInChallenge() bool {
+	_, solved := m.course.SolvedIn(m.Challenge())
+	return m.Challenge() != "" && !solved && !m.appearance.Presenting
+}
+
+// SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through
+// the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning. Only
+// Page Down skips a question or a try, unless the lesson is being presented; the other keys are then taken, but have no action.
+func (m *Model) SlideAction(key string) (id action.ID, isTaken bool) {
+	if !m.Player().HasLesson() {
+		return "", false
+	}
+	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
+	entersStep := key == "Enter" && (!m.ShowsTools() || m.Move() != nil) // With the tools, Enter picks what comes up next.
+	switch goesOn := onTrack && (key == " " || key == "ArrowRight" || entersStep); {
+	case goesOn && (m.IsAsking() || m.WaitsForOption()) && !m.appearance.Presenting:
+		return "", true
+	case key == "PageDown", goesOn:
+		return m.ForwardAction(), true
+	case key == "PageUp", onTrack && key == "ArrowLeft":
+		return action.LessonBack, true
+	}
+	return "", false
+}
+
+// closePanel makes room for the next text. Figure 2 and the source stay open, because they are meant to be read beside the steps.
+func (m *Model) closePanel() {
+	if m.panels.Tab != panels.TabReference && m.panels.Tab != panels.TabSource {
+		m.panels.Open(panels.TabLesson)
+	}
+}
