@@ -10,7 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // fileBytesMax is the largest saved run or script that can be opened. Logs may be of any size.

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/settings"
-	"glassraft/wasm/mirror"
+	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/ui"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core/history"
 	"glassraft/wasm/app"
-	"glassraft/wasm/mirror"
+	"glassraft/wasm/source/mirror"
 )
 
 // sourceTab is the connection to the program wasm/source, through web/src/source-client.js.

@@ -11,10 +11,10 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/dialogs/share"
 	screen "glassraft/wasm/mode/challenge"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/panels"
-	"glassraft/wasm/share"
 )
 
 // send sends a message and reads the page, which shows the error if there is one.

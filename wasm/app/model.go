@@ -17,6 +17,8 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/app/source"
+	"glassraft/wasm/dialogs/setup"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/mode/challenge"
 	"glassraft/wasm/mode/challenge/author"
 	"glassraft/wasm/mode/challenge/grades"
@@ -31,8 +33,6 @@ import (
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
 	"glassraft/wasm/picture/timeline"
-	"glassraft/wasm/setup"
-	"glassraft/wasm/share"
 )
 
 // Model is the state of the page. Its parts are values, so restoring an earlier copy rolls back all changes (see Atomically).

@@ -6,8 +6,8 @@ import (
 
 	"glassraft/core/challenge"
 	"glassraft/core/say"
-	"glassraft/wasm/filekind"
 	"glassraft/wasm/grade/table"
+	"glassraft/wasm/internal/filekind"
 )
 
 // offersMax limits the challenges among the results that the teacher is asked about.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"glassraft/core/say"
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // Files come from students, so these limit the work that one can cause.

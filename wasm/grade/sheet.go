@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core/say"
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // cellsMax limits a spreadsheet, not counting the empty cells at the end of a row.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // original is a class list in CSV as the teacher gave it. It is zero for any other format.

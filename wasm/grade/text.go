@@ -8,7 +8,7 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/wasm/english"
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // The longest texts in the table, in characters.

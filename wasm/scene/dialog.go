@@ -8,12 +8,12 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
+	setupdraw "glassraft/wasm/dialogs/setup/draw"
+	"glassraft/wasm/dialogs/share"
+	sharedraw "glassraft/wasm/dialogs/share/draw"
 	challengedraw "glassraft/wasm/mode/challenge/draw"
 	coursedraw "glassraft/wasm/mode/course/draw"
 	logviewdraw "glassraft/wasm/mode/logview/draw"
-	setupdraw "glassraft/wasm/setup/draw"
-	"glassraft/wasm/share"
-	sharedraw "glassraft/wasm/share/draw"
 	"glassraft/wasm/ui"
 )
 

@@ -16,11 +16,11 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/share"
 )
 
 // TestWalkthroughs uses each part of the page, and prints what every step changes in it: + for a new element, - for a

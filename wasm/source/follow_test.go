@@ -13,10 +13,10 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/fsm"
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/source/follow"
 	"glassraft/wasm/source/guide"
+	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
 )
 

@@ -9,8 +9,8 @@ import (
 	"syscall/js"
 
 	"glassraft/core/say"
-	"glassraft/wasm/catalogue"
-	"glassraft/wasm/mirror"
+	"glassraft/wasm/internal/catalogue"
+	"glassraft/wasm/source/mirror"
 )
 
 // main answers the messages of web/src/source-client.js for as long as the worker lives. worker/source.js has started it.

@@ -11,10 +11,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/shape"
 	"glassraft/wasm/source/guide"
+	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
 	"glassraft/wasm/source/probe"
 )

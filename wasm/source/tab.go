@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"glassraft/core/history"
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/shape"
+	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
 )
 

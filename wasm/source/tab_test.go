@@ -10,7 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/wasm/app/reference"
 	"glassraft/wasm/app/source"
-	"glassraft/wasm/mirror"
+	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
 	"glassraft/web"
 )

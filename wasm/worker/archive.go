@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // membersReadMax limits the members of an archive whose beginnings are unpacked. The others count by their names.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 // zipOf returns an archive. Its arguments are names and contents in turn.

@@ -10,8 +10,8 @@ import (
 
 	"glassraft/core/logs"
 	"glassraft/core/say"
-	"glassraft/wasm/catalogue"
 	"glassraft/wasm/grade"
+	"glassraft/wasm/internal/catalogue"
 	"glassraft/wasm/mode/lesson/lint"
 )
 

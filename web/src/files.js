@@ -1,4 +1,4 @@
-// files.js lists the files that the user drops or chooses, and remembers what is being graded. wasm/filekind decides what they are.
+// files.js lists the files that the user drops or chooses, and remembers what is being graded. wasm/internal/filekind decides what they are.
 
 import { runTask } from "./worker-client.js";
 

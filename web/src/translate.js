@@ -18,7 +18,7 @@ export let catalogueFile = "";
 export const say = (template, values = {}) => (catalogue?.get(template) ?? template)
   .replace(/\{(\w+)\}/g, (whole, /** @type {string} */ name) => (Object.hasOwn(values, name) ? String(values[name]) : whole));
 
-/** Returns the catalogue in the form that wasm/catalogue unpacks. That is much quicker than JSON is in Go. */
+/** Returns the catalogue in the form that wasm/internal/catalogue unpacks. That is much quicker than JSON is in Go. */
 export const packCatalogue = () => [...catalogue ?? []].flat().join("\0");
 
 /**

@@ -45,12 +45,12 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
-	"wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/requests/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card/...", "wasm/share/...",
-	"wasm/mode/course/...", "wasm/mode/lesson/...", "wasm/mode/challenge/...", "wasm/mode/logview/...", "wasm/setup/...",
+	"wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/requests/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card/...", "wasm/dialogs/share/...",
+	"wasm/mode/course/...", "wasm/mode/lesson/...", "wasm/mode/challenge/...", "wasm/mode/logview/...", "wasm/dialogs/setup/...",
 }
 
 // forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
-var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/mirror", "wasm/grade/table", "wasm/stop", "wasm/subject")
+var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/source/mirror", "wasm/grade/table", "wasm/stop", "wasm/subject")
 
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
@@ -183,12 +183,12 @@ var pageRules = []rule{
 	{packages: "web"},
 	{packages: "wasm/english", pure: true},
 	{packages: "wasm/shape", pure: true},
-	{packages: "wasm/catalogue", pure: true},
-	{packages: "wasm/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
+	{packages: "wasm/internal/catalogue", pure: true},
+	{packages: "wasm/source/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
 	{packages: "wasm/given", inside: []string{"core", "core/history", "core/script", "wasm/english"}, pure: true},
 	{packages: "wasm/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
 	{packages: "wasm/subject", inside: []string{"fsm", "core/...", "wasm/english", "wasm/stop"}, outside: []string{raftpb}, pure: true},
-	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
+	{packages: "wasm/internal/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
 
 	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/mode/lesson/mention")},
@@ -198,8 +198,8 @@ var pageRules = []rule{
 	{packages: "wasm/picture/timeline/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/panels/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/card/draw", inside: forSharedDrawing},
-	{packages: "wasm/share/draw", inside: with(forSharedDrawing, "wasm/share")},
-	{packages: "wasm/setup/draw", inside: with(forSharedDrawing, "wasm/setup", "wasm/given")},
+	{packages: "wasm/dialogs/share/draw", inside: with(forSharedDrawing, "wasm/dialogs/share")},
+	{packages: "wasm/dialogs/setup/draw", inside: with(forSharedDrawing, "wasm/dialogs/setup", "wasm/given")},
 	{packages: "wasm/mode/course/draw", inside: forModeDrawing},
 	{packages: "wasm/mode/lesson/draw", inside: forModeDrawing},
 	{packages: "wasm/mode/challenge/draw", inside: forModeDrawing, outside: []string{raftpb}},
@@ -213,8 +213,8 @@ var pageRules = []rule{
 	{packages: "wasm/picture/timeline", inside: forState},
 	{packages: "wasm/picture/panels", inside: forState},
 	{packages: "wasm/picture/card", inside: forState, outside: []string{raftpb}},
-	{packages: "wasm/share", inside: forState},
-	{packages: "wasm/setup", inside: with(forState, "wasm/given")},
+	{packages: "wasm/dialogs/share", inside: forState},
+	{packages: "wasm/dialogs/setup", inside: with(forState, "wasm/given")},
 	{packages: "wasm/mode/course", inside: forState},
 	{packages: "wasm/mode/lesson/...", inside: forState, outside: []string{raftpb}},
 	{packages: "wasm/mode/challenge/...", inside: forState, outside: []string{raftpb}},
@@ -226,24 +226,24 @@ var pageRules = []rule{
 	{packages: "wasm/grade/internal/mail", outside: []string{"golang.org/x/text/..."}}, // It needs the parsers in net, but opens no connection.
 	{
 		packages: "wasm/grade",
-		inside:   []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/..."},
+		inside:   []string{"core/challenge", "core/script", "wasm/english", "wasm/internal/filekind", "wasm/app/link", "wasm/grade/..."},
 		outside:  []string{"golang.org/x/text/...", "go.yaml.in/yaml/v3"},
 		pure:     true,
 		calendar: true, // It shows the dates of a workbook.
 	},
 	{
 		packages: "wasm/worker",
-		inside:   []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/...", "wasm/mode/lesson/lint"},
+		inside:   []string{"core/...", "web", "wasm/internal/catalogue", "wasm/internal/filekind", "wasm/grade/...", "wasm/mode/lesson/lint"},
 		outside:  []string{"rsc.io/qr"},
 		browser:  true,
 	},
 
 	// The tab Source is a third program.
 	{packages: "wasm/source/probe", outside: []string{raftpb}, pure: true}, // The traced copy of the library imports it.
-	{packages: "wasm/source", inside: []string{"core/...", "wasm/catalogue", "wasm/mirror", "wasm/shape", "wasm/source/..."}, browser: true},
+	{packages: "wasm/source", inside: []string{"core/...", "wasm/internal/catalogue", "wasm/source/mirror", "wasm/shape", "wasm/source/..."}, browser: true},
 	{
 		packages: "wasm/source/...",
-		inside:   []string{"fsm", "core/...", "web", "wasm/english", "wasm/mirror", "wasm/shape", "wasm/app/action", "wasm/app/reference", "wasm/source/..."},
+		inside:   []string{"fsm", "core/...", "web", "wasm/english", "wasm/source/mirror", "wasm/shape", "wasm/app/action", "wasm/app/reference", "wasm/source/..."},
 		outside:  raftPackages,
 		pure:     true,
 	},

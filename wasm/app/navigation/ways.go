@@ -3,9 +3,9 @@ package navigation
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/source/mirror"
 )
 
 // WayActions returns the actions that lead to the course page, to challenges and to free play, and those of the course page.

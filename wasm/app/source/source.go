@@ -8,9 +8,9 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/mode/challenge"
 	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/source/mirror"
 )
 
 // The argument of action.ShowSourceAt is one of these commands of wasm/source/panel, and then the command's own argument.

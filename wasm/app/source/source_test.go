@@ -16,9 +16,9 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/source"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/mirror"
 	game "glassraft/wasm/mode/challenge"
 	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/source/mirror"
 )
 
 // toldToSource returns the commands for the tab Source since the last call.

@@ -13,8 +13,8 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

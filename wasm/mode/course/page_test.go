@@ -17,9 +17,9 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mode/course"
-	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

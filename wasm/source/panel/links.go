@@ -3,9 +3,9 @@ package panel
 import (
 	"slices"
 
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/guide"
+	"glassraft/wasm/source/mirror"
 )
 
 // linkCommands are those with which other parts of the page lead into the panel.

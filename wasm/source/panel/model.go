@@ -3,9 +3,9 @@ package panel
 import (
 	"glassraft/core"
 	"glassraft/core/history"
-	"glassraft/wasm/mirror"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/guide"
+	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/replay"
 )
 

@@ -4,8 +4,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/share"
-	sharedraw "glassraft/wasm/share/draw"
+	"glassraft/wasm/dialogs/share"
+	sharedraw "glassraft/wasm/dialogs/share/draw"
 	"glassraft/wasm/ui"
 )
 

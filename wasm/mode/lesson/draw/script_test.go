@@ -13,11 +13,11 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
 	"glassraft/wasm/shape"
-	"glassraft/wasm/share"
 	"glassraft/wasm/ui"
 	"glassraft/web"
 )

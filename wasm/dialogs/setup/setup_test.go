@@ -11,10 +11,10 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/dialogs/setup"
 	"glassraft/wasm/given"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/setup"
 )
 
 // opened returns a page with the dialog, after typing pairs of field and text.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/filekind"
+	"glassraft/wasm/internal/filekind"
 )
 
 const etcdLine = `{"level":"info","ts":"2024-01-01T16:06:15.000Z","logger":"raft","msg":"1 became leader at term 2"}`
@@ -52,7 +52,7 @@ func inUTF16(text string, order binary.AppendByteOrder) string {
 
 func TestEveryLogOfTheReadersTestsIsRead(t *testing.T) {
 	t.Parallel()
-	const in = "../../core/logs/testdata/"
+	const in = "../../../core/logs/testdata/"
 	for name, content := range contents(t, in+"*/*.log", in+"*/*.gz", in+"*/*host*.txt", in+"made-up/*.txt") {
 		require.Contains(t, []filekind.Kind{filekind.Log, filekind.Timestamped}, kindOf(content), name)
 	}
@@ -64,8 +64,8 @@ func TestAScriptIsAScriptWhateverItsCommentsHold(t *testing.T) {
 	require.NoError(t, err)
 	upstream := filepath.Join(strings.TrimSpace(string(raft)), "testdata", "*.txt")
 	for want, patterns := range map[filekind.Kind][]string{
-		filekind.Script:    {upstream, "../../web/lessons/*.txt"},
-		filekind.Challenge: {"../../web/challenges/*.txt", "../grade/testdata/version1/challenge.txt"},
+		filekind.Script:    {upstream, "../../../web/lessons/*.txt"},
+		filekind.Challenge: {"../../../web/challenges/*.txt", "../../grade/testdata/version1/challenge.txt"},
 	} {
 		for name, text := range contents(t, patterns...) {
 			for _, comment := range []string{"From the lecture at 10:15:30", etcdLine, resultLink} {
@@ -79,7 +79,7 @@ func TestAScriptIsAScriptWhateverItsCommentsHold(t *testing.T) {
 
 func TestSavedRunsOfEveryRelease(t *testing.T) {
 	t.Parallel()
-	for name, content := range contents(t, "../../core/script/testdata/*.run", "../../core/script/testdata/*/*.run") {
+	for name, content := range contents(t, "../../../core/script/testdata/*.run", "../../../core/script/testdata/*/*.run") {
 		require.Equal(t, filekind.SavedRun, kindOf(content+etcdLine), name)
 	}
 }

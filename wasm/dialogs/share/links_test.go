@@ -18,8 +18,8 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/share"
 )
 
 // linked returns a page with some events, and the fragment of its link.

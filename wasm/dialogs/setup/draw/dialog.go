@@ -7,7 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/setup"
+	"glassraft/wasm/dialogs/setup"
 	"glassraft/wasm/ui"
 )
 

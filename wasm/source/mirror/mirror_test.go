@@ -10,7 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/tools/suite"
-	"glassraft/wasm/mirror"
+	"glassraft/wasm/source/mirror"
 	"glassraft/web"
 )
 

@@ -8,9 +8,9 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/dialogs/setup"
 	"glassraft/wasm/english"
 	"glassraft/wasm/given"
-	"glassraft/wasm/setup"
 	"glassraft/wasm/ui"
 )
 

@@ -12,10 +12,10 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mode/lesson/player"
 	"glassraft/wasm/picture/panels"
-	"glassraft/wasm/share"
 	"glassraft/web"
 )
 

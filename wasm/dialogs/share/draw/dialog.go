@@ -7,7 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/share"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/ui"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/say"
-	"glassraft/wasm/catalogue"
+	"glassraft/wasm/internal/catalogue"
 )
 
 func TestUnpack(t *testing.T) {

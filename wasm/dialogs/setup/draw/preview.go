@@ -6,9 +6,9 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/wasm/dialogs/setup"
 	"glassraft/wasm/given"
 	"glassraft/wasm/picture/stage"
-	"glassraft/wasm/setup"
 	"glassraft/wasm/ui"
 )
 

@@ -14,11 +14,11 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/dialogs/share"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/mode/lesson"
 	"glassraft/wasm/mode/lesson/editor"
-	"glassraft/wasm/share"
 	"glassraft/web"
 )
 
