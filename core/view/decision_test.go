@@ -13,7 +13,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 	"glassraft/tools/suite"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
 )
 
 // referee compares each decision of a run, and the title of its card, with what the node's raft holds afterwards.
@@ -55,11 +55,11 @@ func (r *referee) do(e core.Event) {
 		return
 	}
 	o := newOutcome(e, effects, before, r.frame, r.cluster.Nodes()[d.Node-1], queues[d.Node-1])
-	claim, isTitleTrue := o.checkTitle(subject.Title(d))
+	claim, isTitleTrue := o.checkTitle(narration.Title(d))
 	for part, isRight := range map[string]bool{"outcome": expected == d.Outcome, "title": isTitleTrue, "framed check": o.framesTheReason(d)} {
 		if !isRight {
 			require.Failf(r.t, "the card has the wrong "+part, "seed %d, event %d, %v: %q; checks lead to %d in %+v\n%s",
-				r.cluster.Config().Seed, r.frame.Event, e, subject.Title(d), expected, d, view.Explain(e, effects, before, r.frame).Sentence)
+				r.cluster.Config().Seed, r.frame.Event, e, narration.Title(d), expected, d, view.Explain(e, effects, before, r.frame).Sentence)
 		}
 	}
 	r.seen[claim]++

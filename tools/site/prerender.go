@@ -9,8 +9,8 @@ import (
 
 	"glassraft/tools/site/internal/first"
 	"glassraft/tools/site/internal/textedit"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // New visitors see the home page. The build renders its first screen into index.html, so that it appears before any script has run.
@@ -50,12 +50,12 @@ func prerender(index []byte) ([]byte, error) {
 
 // sceneTree finds the elements of a scene by key and by parent.
 type sceneTree struct {
-	byKey    map[string]shape.Element
-	children map[string][]shape.Element
+	byKey    map[string]vdom.Element
+	children map[string][]vdom.Element
 }
 
-func newSceneTree(elements []shape.Element) sceneTree {
-	t := sceneTree{map[string]shape.Element{}, map[string][]shape.Element{}}
+func newSceneTree(elements []vdom.Element) sceneTree {
+	t := sceneTree{map[string]vdom.Element{}, map[string][]vdom.Element{}}
 	for _, e := range elements {
 		t.byKey[e.Key] = e
 		t.children[e.Parent] = append(t.children[e.Parent], e)

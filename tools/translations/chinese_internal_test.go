@@ -20,7 +20,7 @@ import (
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 	"glassraft/web"
 )
 
@@ -117,8 +117,8 @@ type reader struct {
 	english map[string]string // the English words, and where each was first seen
 
 	painter *scene.Painter
-	drawn   map[string]*shape.Group // the last version of each group
-	isCode  map[string]bool         // the elements that hold code, data or references, by their keys
+	drawn   map[string]*vdom.Group // the last version of each group
+	isCode  map[string]bool        // the elements that hold code, data or references, by their keys
 }
 
 func newReader(t *testing.T) *reader {
@@ -132,7 +132,7 @@ func (r *reader) open(place string) {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(r.t, err)
 	m.Course.Lessons, m.Course.Challenges, m.Appearance.ReducedMotion = lessons, challenges, true
-	r.Model, r.place, r.painter, r.drawn, r.isCode = m, place, &scene.Painter{}, map[string]*shape.Group{}, map[string]bool{}
+	r.Model, r.place, r.painter, r.drawn, r.isCode = m, place, &scene.Painter{}, map[string]*vdom.Group{}, map[string]bool{}
 	r.look()
 }
 
@@ -143,10 +143,10 @@ func (r *reader) look() {
 			continue
 		}
 		r.drawn[group.Key()] = group
-		for _, e := range (shape.Scene{group}).All() {
+		for _, e := range (vdom.Scene{group}).All() {
 			isCode := r.isCode[e.Parent] || slices.Contains([]string{"code", "pre", "kbd", "textarea"}, e.Tag) ||
 				strings.HasPrefix(e.Key, "lesson.see.") || // References have the titles of English works.
-				slices.Contains(e.Attrs, shape.Attr{Name: "translate", Value: "no"})
+				slices.Contains(e.Attrs, vdom.Attr{Name: "translate", Value: "no"})
 			if r.isCode[e.Key] = isCode; !isCode {
 				r.check(e.Text, e.Key)
 			}

@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mode/course"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 	"glassraft/web"
 )
 

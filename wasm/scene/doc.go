@@ -9,7 +9,7 @@
 // wasm/FEATURE/draw.
 //
 // Read screen.go first: it leads from the model to the patch. parts.go lists the parts of the page, and the look of each mode.
-// Then read package ui (how parts add elements, and when those are reused) and package shape (elements and patches).
+// Then read package ui (how parts add elements, and when those are reused) and package vdom (elements and patches).
 //
 // The data- attributes of an element say what it is for. Package wasm (events.go and its neighbours) reads those in
 // the first part of this table, patch.js the second, the styles the next two, and the tests the last. Some

@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // crowded returns a page with nine nodes and at least the given number of messages in flight.
@@ -39,7 +39,7 @@ func BenchmarkDraw(b *testing.B) {
 		for i := range b.N {
 			next(i)
 			now := painter.Draw(m)
-			bytes += len(shape.Patch(drawn, now))
+			bytes += len(vdom.Patch(drawn, now))
 			drawn = now
 		}
 		b.ReportMetric(float64(bytes)/float64(b.N), "patch-B/op")

@@ -17,7 +17,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // TestGoldens draws moments of runs. "make golden" rewrites the files in
@@ -120,14 +120,14 @@ func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
 
 // show prints elements and everything inside them: key, tag, attributes, value
 // and text, indented by depth.
-func show(s shape.Scene, keys []datadriven.CmdArg) string {
-	children := map[string][]shape.Element{}
+func show(s vdom.Scene, keys []datadriven.CmdArg) string {
+	children := map[string][]vdom.Element{}
 	for _, e := range s.All() {
 		children[e.Parent] = append(children[e.Parent], e)
 	}
 	var b strings.Builder
-	var list func(e shape.Element, depth int)
-	list = func(e shape.Element, depth int) {
+	var list func(e vdom.Element, depth int)
+	list = func(e vdom.Element, depth int) {
 		fmt.Fprintf(&b, "%s%s <%s", strings.Repeat("  ", depth), e.Key, e.Tag)
 		for _, a := range e.Attrs {
 			fmt.Fprintf(&b, " %s=%q", a.Name, a.Value)

@@ -16,14 +16,14 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // follow applies the patch between two scenes to a tree, and requires that the tree
 // then shows the second scene.
-func follow(t require.TestingT, d *tree, before, after shape.Scene) {
-	require.NoError(t, d.apply(shape.Patch(before, after)))
+func follow(t require.TestingT, d *tree, before, after vdom.Scene) {
+	require.NoError(t, d.apply(vdom.Patch(before, after)))
 	require.Equal(t, shownOf(after), d.shown())
 	count := len(scenetest.RootKeys)
 	for _, e := range after.All() {
@@ -32,7 +32,7 @@ func follow(t require.TestingT, d *tree, before, after shape.Scene) {
 		}
 	}
 	require.Len(t, d.held, count, "the tree must not hold elements that are not shown")
-	require.Equal(t, "[]", string(shape.Patch(after, after)))
+	require.Equal(t, "[]", string(vdom.Patch(after, after)))
 }
 
 // late are the groups that users read rather than watch. During playback they may
@@ -40,8 +40,8 @@ func follow(t require.TestingT, d *tree, before, after shape.Scene) {
 var late = []string{"next.list", "inspect"}
 
 // without returns the scene without the groups that have these keys.
-func without(s shape.Scene, keys []string) shape.Scene {
-	return slices.DeleteFunc(slices.Clone(s), func(g *shape.Group) bool { return slices.Contains(keys, g.Key()) })
+func without(s vdom.Scene, keys []string) vdom.Scene {
+	return slices.DeleteFunc(slices.Clone(s), func(g *vdom.Group) bool { return slices.Contains(keys, g.Key()) })
 }
 
 // During playback, the groups in late are out of date for at most one beat.
@@ -71,7 +71,7 @@ func requireFollows(t *testing.T, tab, key string) {
 		a, _ := group(now, key)
 		b, _ := group(fresh, key)
 		stood += pictureMs
-		if fmt.Sprint(shape.Scene{a}.All()) == fmt.Sprint(shape.Scene{b}.All()) {
+		if fmt.Sprint(vdom.Scene{a}.All()) == fmt.Sprint(vdom.Scene{b}.All()) {
 			stood = 0
 		}
 		require.LessOrEqual(t, stood, beatMs+pictureMs+0.0, key)
@@ -80,7 +80,7 @@ func requireFollows(t *testing.T, tab, key string) {
 	require.Equal(t, scene.Draw(m).All(), painter.Draw(m).All(), "after a pause, everything must be up to date")
 }
 
-func group(s shape.Scene, key string) (*shape.Group, bool) {
+func group(s vdom.Scene, key string) (*vdom.Group, bool) {
 	for _, g := range s {
 		if g.Key() == key {
 			return g, true
@@ -94,7 +94,7 @@ func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 	l := scenetest.ListsOfPatch(t)
 	suite.Check(t, func(t *rapid.T) {
 		d := newTree(l)
-		var drawn shape.Scene
+		var drawn vdom.Scene
 		parents := rapid.SliceOfN(rapid.IntRange(-3, 11), 12, 12).Draw(t, "parents")
 		for range rapid.IntRange(1, 6).Draw(t, "scenes") {
 			now := anyScene(t, parents, drawn)
@@ -107,7 +107,7 @@ func TestPatchesLeadBetweenAnyScenes(t *testing.T) {
 // anyScene draws some of the elements in any order. Element i is inside element
 // parents[i] if that is an earlier one, otherwise in a root. Each element in a root
 // has a group, and some groups are shared with the other scene.
-func anyScene(t *rapid.T, parents []int, other shape.Scene) shape.Scene {
+func anyScene(t *rapid.T, parents []int, other vdom.Scene) vdom.Scene {
 	present := rapid.SliceOfN(rapid.Bool(), len(parents), len(parents)).Draw(t, "present")
 	order := rapid.Permutation(intsBelow(len(parents))).Draw(t, "order")
 	roots := []string{ui.RootWhy, ui.RootNext}
@@ -120,21 +120,21 @@ func anyScene(t *rapid.T, parents []int, other shape.Scene) shape.Scene {
 		}
 		children[key] = append(children[key], i)
 	}
-	var s shape.Scene
-	attrs := func() (list []shape.Attr) {
+	var s vdom.Scene
+	attrs := func() (list []vdom.Attr) {
 		for _, name := range []string{"class", "title"} {
 			if v := rapid.SampledFrom([]string{"", "a", "b"}).Draw(t, name); v != "" {
-				list = append(list, shape.Attr{Name: name, Value: v})
+				list = append(list, vdom.Attr{Name: name, Value: v})
 			}
 		}
 		return list
 	}
-	var list func(g *shape.Group, i int, parent string)
-	list = func(g *shape.Group, i int, parent string) {
+	var list func(g *vdom.Group, i int, parent string)
+	list = func(g *vdom.Group, i int, parent string) {
 		if !present[i] || (parents[i] >= 0 && parents[i] < i && !present[parents[i]]) {
 			return
 		}
-		e := shape.Element{Key: fmt.Sprint(i), Parent: parent, Tag: "div", Attrs: attrs()}
+		e := vdom.Element{Key: fmt.Sprint(i), Parent: parent, Tag: "div", Attrs: attrs()}
 		inside := slices.ContainsFunc(children[e.Key], func(c int) bool { return present[c] })
 		if !inside {
 			e.Text = rapid.SampledFrom([]string{"", "one", "two"}).Draw(t, "text")
@@ -148,18 +148,18 @@ func anyScene(t *rapid.T, parents []int, other shape.Scene) shape.Scene {
 	for _, i := range children[""] {
 		if old, had := group(other, fmt.Sprint(i)); had && rapid.Bool().Draw(t, "keep") {
 			if rapid.Bool().Draw(t, "moves") {
-				old = &shape.Group{Elements: old.Elements, Animated: []shape.Attr{{Name: "transform", Value: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "transform")}}}
+				old = &vdom.Group{Elements: old.Elements, Animated: []vdom.Attr{{Name: "transform", Value: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "transform")}}}
 			}
 			s = append(s, old)
 			continue
 		}
-		g := &shape.Group{}
+		g := &vdom.Group{}
 		list(g, i, rapid.SampledFrom(roots).Draw(t, "root"))
 		if len(g.Elements) > 0 {
 			s = append(s, g)
 		}
 	}
-	return append(s, &shape.Group{IsRoot: true, Elements: []shape.Element{{Key: ui.RootStage, Attrs: attrs()}}})
+	return append(s, &vdom.Group{IsRoot: true, Elements: []vdom.Element{{Key: ui.RootStage, Attrs: attrs()}}})
 }
 
 func intsBelow(n int) []int {
@@ -172,41 +172,41 @@ func intsBelow(n int) []int {
 
 func TestPatchSaysOnlyWhatChanged(t *testing.T) {
 	t.Parallel()
-	box := func(key string, attrs ...shape.Attr) shape.Element {
-		return shape.Element{Key: key, Parent: ui.RootWhy, Tag: "p", Attrs: attrs}
+	box := func(key string, attrs ...shape.Attr) vdom.Element {
+		return vdom.Element{Key: key, Parent: ui.RootWhy, Tag: "p", Attrs: attrs}
 	}
-	text := func(e shape.Element, text string) shape.Element { e.Text = text; return e }
-	value := func(e shape.Element, value string) shape.Element { e.Value, e.HasValue = value, true; return e }
+	text := func(e vdom.Element, text string) vdom.Element { e.Text = text; return e }
+	value := func(e vdom.Element, value string) vdom.Element { e.Value, e.HasValue = value, true; return e }
 	for _, row := range []struct {
 		name          string
-		before, after shape.Scene
+		before, after vdom.Scene
 		want          string
 	}{
 		{"nothing at all", nil, nil, `[]`},
-		{"a new element", nil, scenes(text(box("k", shape.Attr{Name: "class", Value: "c"}), "x")), `[["c","k","why","p",null,"x","class","c"]]`},
+		{"a new element", nil, scenes(text(box("k", vdom.Attr{Name: "class", Value: "c"}), "x")), `[["c","k","why","p",null,"x","class","c"]]`},
 		{"an element less", scenes(box("k")), nil, `[["r","k"]]`},
 		{"other text", scenes(text(box("k"), "x")), scenes(text(box("k"), "<b>")), `[["t","k","<b>"]]`},
 		{"no text", scenes(text(box("k"), "x")), scenes(box("k")), `[["t","k",""]]`},
-		{"another attribute", scenes(box("k", shape.Attr{Name: "class", Value: "a"})), scenes(box("k", shape.Attr{Name: "title", Value: "b"})), `[["a","k","title","b"],["d","k","class"]]`},
-		{"another value of an attribute", scenes(box("k", shape.Attr{Name: "class", Value: "a"})), scenes(box("k", shape.Attr{Name: "class", Value: "b"})), `[["a","k","class","b"]]`},
+		{"another attribute", scenes(box("k", vdom.Attr{Name: "class", Value: "a"})), scenes(box("k", vdom.Attr{Name: "title", Value: "b"})), `[["a","k","title","b"],["d","k","class"]]`},
+		{"another value of an attribute", scenes(box("k", vdom.Attr{Name: "class", Value: "a"})), scenes(box("k", vdom.Attr{Name: "class", Value: "b"})), `[["a","k","class","b"]]`},
 		{"an empty value of a control", nil, scenes(value(box("k"), "")), `[["c","k","why","p",null,""],["v","k",""]]`},
 		{"another value of a control", scenes(value(box("k"), "1")), scenes(value(box("k"), "2")), `[["v","k","2"]]`},
-		{"text in place of elements", shape.Scene{{Elements: []shape.Element{box("k"), {Key: "l", Parent: "k", Tag: "b"}}}}, scenes(text(box("k"), "x")), `[["r","l"],["t","k","x"]]`},
+		{"text in place of elements", vdom.Scene{{Elements: []vdom.Element{box("k"), {Key: "l", Parent: "k", Tag: "b"}}}}, scenes(text(box("k"), "x")), `[["r","l"],["t","k","x"]]`},
 		{"the last one first", scenes(box("k"), box("l"), box("m")), scenes(box("m"), box("k"), box("l")), `[["m","m","why","k"]]`},
 		{"the first one last", scenes(box("k"), box("l"), box("m")), scenes(box("l"), box("m"), box("k")), `[["m","k","why",null]]`},
 		{"one between two", scenes(box("k"), box("l")), scenes(box("k"), box("m"), box("l")), `[["c","m","why","p","l",""]]`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			require.Equal(t, row.want, string(shape.Patch(row.before, row.after)))
+			require.Equal(t, row.want, string(vdom.Patch(row.before, row.after)))
 		})
 	}
 }
 
-func scenes(elements ...shape.Element) shape.Scene {
-	var s shape.Scene
+func scenes(elements ...vdom.Element) vdom.Scene {
+	var s vdom.Scene
 	for _, e := range elements {
-		s = append(s, &shape.Group{Elements: []shape.Element{e}})
+		s = append(s, &vdom.Group{Elements: []vdom.Element{e}})
 	}
 	return s
 }
@@ -215,9 +215,9 @@ func TestTextIsWrittenAsJSON(t *testing.T) {
 	t.Parallel()
 	suite.Check(t, func(t *rapid.T) {
 		text := string(rapid.SliceOfN(rapid.Byte(), 1, 30).Draw(t, "text"))
-		s := scenes(shape.Element{Key: "k", Parent: ui.RootWhy, Tag: "p", Text: text})
+		s := scenes(vdom.Element{Key: "k", Parent: ui.RootWhy, Tag: "p", Text: text})
 		var operations [][]any
-		require.NoError(t, json.Unmarshal(shape.Patch(nil, s), &operations))
+		require.NoError(t, json.Unmarshal(vdom.Patch(nil, s), &operations))
 		require.Equal(t, string([]rune(text)), operations[0][5], "invalid UTF-8 must become U+FFFD")
 	})
 }
@@ -228,7 +228,7 @@ func TestValuesComeLast(t *testing.T) {
 	m := pagetest.Page(t, 3)
 	require.NoError(t, m.Update(app.Act{ID: action.NewCluster}))
 	var operations [][]any
-	require.NoError(t, json.Unmarshal(shape.Patch(nil, scene.Draw(m)), &operations))
+	require.NoError(t, json.Unmarshal(vdom.Patch(nil, scene.Draw(m)), &operations))
 	values := 0
 	for _, o := range operations {
 		if o[0] == "v" {
@@ -244,8 +244,8 @@ func TestPictureOfTheSameMomentIsTheSame(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 5)
 	scenetest.Until(t, m, pagetest.HasLeader)
-	require.Equal(t, "[]", string(shape.Patch(scene.Draw(m), scene.Draw(m))))
+	require.Equal(t, "[]", string(vdom.Patch(scene.Draw(m), scene.Draw(m))))
 	require.NoError(t, m.Forward(1))
 	require.NoError(t, m.Back(1))
-	require.Equal(t, "[]", string(shape.Patch(scene.Draw(m), scene.Draw(m))))
+	require.Equal(t, "[]", string(vdom.Patch(scene.Draw(m), scene.Draw(m))))
 }

@@ -6,8 +6,8 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // Screen keeps the page up to date with a model, and survives errors. A part that cannot be drawn stays as it was, and
@@ -15,7 +15,7 @@ import (
 type Screen struct {
 	apply   func(patch []byte) error
 	painter Painter
-	shown   shape.Scene // the scene that is on the page
+	shown   vdom.Scene // the scene that is on the page
 	failing []DrawError
 }
 
@@ -66,12 +66,12 @@ func (s *Screen) drawAndApply(m *app.Model) (errs []DrawError) {
 	}()
 	next := s.painter.Draw(m)
 	errs = s.painter.drawErrors()
-	patch := shape.Patch(s.shown, next)
+	patch := vdom.Patch(s.shown, next)
 	if len(patch) > len("[]") {
 		if err := s.apply(patch); err != nil {
 			// The state of the page is unknown, so rebuild it.
 			errs = append(errs, DrawError{partPatch, err})
-			_ = s.apply(shape.ResetPatch(next)) // patch.js skips the operations that fail again.
+			_ = s.apply(vdom.ResetPatch(next)) // patch.js skips the operations that fail again.
 		}
 	}
 	s.shown = next
@@ -90,7 +90,7 @@ type Painter struct {
 }
 
 // Draw draws the whole page. It reuses what has not changed since the last picture.
-func (p *Painter) Draw(m *app.Model) shape.Scene {
+func (p *Painter) Draw(m *app.Model) vdom.Scene {
 	b := &p.builder
 	if p.model == m && p.revision == m.Revision() {
 		b.BeginLaterPicture()
@@ -136,4 +136,4 @@ func (p *Painter) drawErrors() []DrawError {
 }
 
 // Draw draws the whole page from scratch.
-func Draw(m *app.Model) shape.Scene { return (&Painter{}).Draw(m) }
+func Draw(m *app.Model) vdom.Scene { return (&Painter{}).Draw(m) }

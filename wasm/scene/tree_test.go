@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"glassraft/wasm/internal/scenetest"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // tree is the page as patch.js keeps it, with the same rules.
@@ -232,10 +232,10 @@ func (e *element) inside() []shown {
 }
 
 // shownOf returns what every root should contain according to a scene.
-func shownOf(s shape.Scene) map[string]shown {
+func shownOf(s vdom.Scene) map[string]shown {
 	elements := s.All()
-	children := map[string][]shape.Element{}
-	roots := map[string]shape.Element{}
+	children := map[string][]vdom.Element{}
+	roots := map[string]vdom.Element{}
 	for _, e := range elements {
 		if e.Parent == "" {
 			roots[e.Key] = e
@@ -243,7 +243,7 @@ func shownOf(s shape.Scene) map[string]shown {
 		}
 		children[e.Parent] = append(children[e.Parent], e)
 	}
-	attrs := func(e shape.Element) map[string]string {
+	attrs := func(e vdom.Element) map[string]string {
 		all := map[string]string{}
 		for _, a := range e.Attrs {
 			all[a.Name] = a.Value

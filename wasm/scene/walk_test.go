@@ -19,7 +19,7 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
@@ -33,8 +33,8 @@ func propertiesOfScenesOnRandomWalks(t *testing.T) func(*rapid.T) {
 		t := scenetest.WithoutHelper{TestingT: rt}
 		dom := newTree(l)
 		var painter scene.Painter
-		var painted shape.Scene
-		var static []shape.Element
+		var painted vdom.Scene
+		var static []vdom.Element
 		revision := -1
 		anyPage(rt, func(m *app.Model) {
 			fresh := scene.Draw(m)
@@ -65,7 +65,7 @@ func propertiesOfScenesOnRandomWalks(t *testing.T) func(*rapid.T) {
 }
 
 // movesWithTime reports whether an element may change while the model's Revision stays the same.
-func movesWithTime(e shape.Element) bool {
+func movesWithTime(e vdom.Element) bool {
 	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "piece.", "cursor", "broken.", "fork", "strip."}, func(prefix string) bool {
 		return strings.HasPrefix(e.Key, prefix)
 	})

@@ -20,7 +20,7 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // TestWalkthroughs uses each part of the page, and prints what every step changes in it: + for a new element, - for a
@@ -42,7 +42,7 @@ func TestWalkthroughs(t *testing.T) {
 		m := pagetest.Page(t, 3)
 		var painter scene.Painter
 		var watched []datadriven.CmdArg
-		var before []shape.Element
+		var before []vdom.Element
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			if d.Cmd == "watch" {
 				watched, before = d.CmdArgs, nil
@@ -112,19 +112,19 @@ func doStep(t *testing.T, m *app.Model, d *datadriven.TestData) {
 func unindent(text string) string { return strings.ReplaceAll("\n"+text, "\n|", "\n")[1:] + "\n" }
 
 // elementsIn returns the elements with the given keys, and everything inside them.
-func elementsIn(s shape.Scene, keys []datadriven.CmdArg) []shape.Element {
+func elementsIn(s vdom.Scene, keys []datadriven.CmdArg) []vdom.Element {
 	inside := map[string]bool{}
 	for _, arg := range keys {
 		inside[arg.Key] = true
 	}
-	return slices.DeleteFunc(s.All(), func(e shape.Element) bool {
+	return slices.DeleteFunc(s.All(), func(e vdom.Element) bool {
 		inside[e.Key] = inside[e.Key] || inside[e.Parent]
 		return !inside[e.Key]
 	})
 }
 
-func describeChanges(before, after []shape.Element) string {
-	old, kept := map[string]shape.Element{}, map[string]bool{}
+func describeChanges(before, after []vdom.Element) string {
+	old, kept := map[string]vdom.Element{}, map[string]bool{}
 	for _, e := range before {
 		old[e.Key] = e
 	}
@@ -158,7 +158,7 @@ func describeChanges(before, after []shape.Element) string {
 	return b.String()
 }
 
-func properties(e shape.Element) map[string]string {
+func properties(e vdom.Element) map[string]string {
 	all := map[string]string{".tag": e.Tag, ".text": e.Text, ".value": e.Value}
 	for _, a := range e.Attrs {
 		all[a.Name] = a.Value

@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/panel"
 	"glassraft/wasm/source/probe"
+	"glassraft/wasm/vdom"
 )
 
 // startBrowsing opens the panel on an empty run, and starts to browse. It returns the panel's request.
@@ -23,7 +23,7 @@ func startBrowsing(t *testing.T) (*panelUser, panel.Request) {
 }
 
 // ask clicks an element, and returns what the panel asks of the page.
-func (u *panelUser) ask(e shape.Element) panel.Request {
+func (u *panelUser) ask(e vdom.Element) panel.Request {
 	defer u.draw()
 	return u.model.Do(attrOf(e, "data-source"), attrOf(e, "data-arg"))
 }
@@ -49,7 +49,7 @@ func (u *panelUser) lineNumber() int {
 }
 
 // openRun clicks a button that opens a run, and does what the page does then. It returns the number of the event at which the run opens.
-func (u *panelUser) openRun(button shape.Element) int {
+func (u *panelUser) openRun(button vdom.Element) int {
 	h, err := script.Load(u.ask(button).Open, nil)
 	require.NoError(u, err)
 	u.history, u.events = h, h.Line()
@@ -118,7 +118,7 @@ func FuzzBrowseSearch(f *testing.F) {
 
 func TestBrowseLists(t *testing.T) {
 	u, _ := startBrowsing(t)
-	entries := func() []shape.Element { return u.all("data-testid", "source-entry") }
+	entries := func() []vdom.Element { return u.all("data-testid", "source-entry") }
 	require.Len(t, entries(), len(guide.Landmarks()))
 
 	u.click(u.one("data-testid", "source-view-functions"))

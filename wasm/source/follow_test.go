@@ -13,11 +13,11 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/fsm"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/follow"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
+	"glassraft/wasm/vdom"
 )
 
 // followRun is a run with a follower on its only branch.
@@ -238,7 +238,7 @@ func textWithTestID(m *panel.Model, testID string) string {
 	var texts []string
 	inside := map[string]bool{}
 	for _, e := range m.Draw().All() {
-		inside[e.Key] = inside[e.Parent] || slices.Contains(e.Attrs, shape.Attr{Name: "data-testid", Value: testID})
+		inside[e.Key] = inside[e.Parent] || slices.Contains(e.Attrs, vdom.Attr{Name: "data-testid", Value: testID})
 		if inside[e.Key] && e.Text != "" {
 			texts = append(texts, e.Text)
 		}

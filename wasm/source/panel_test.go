@@ -12,11 +12,11 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/wasm/picture/panels"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
 	"glassraft/wasm/source/probe"
+	"glassraft/wasm/vdom"
 )
 
 // panelUser uses the panel as a user does: by what it draws.
@@ -25,8 +25,8 @@ type panelUser struct {
 	model    panel.Model
 	history  *history.History
 	events   []history.EventID
-	scene    shape.Scene
-	elements []shape.Element
+	scene    vdom.Scene
+	elements []vdom.Element
 	patch    []byte // the latest one
 }
 
@@ -66,7 +66,7 @@ func (u *panelUser) do(command, argument string) {
 // draw draws the panel, and checks what patch.js and a screen reader rely on.
 func (u *panelUser) draw() {
 	next := u.model.Draw()
-	u.patch, u.scene, u.elements = shape.Patch(u.scene, next), next, next.All()
+	u.patch, u.scene, u.elements = vdom.Patch(u.scene, next), next, next.All()
 	hasText := map[string]bool{panel.Root: false}
 	for _, e := range u.elements {
 		if _, taken := hasText[e.Key]; taken || !strings.HasPrefix(e.Key, panel.Root+".") {
@@ -83,7 +83,7 @@ func (u *panelUser) draw() {
 	}
 }
 
-func attrOf(e shape.Element, name string) string {
+func attrOf(e vdom.Element, name string) string {
 	for _, a := range e.Attrs {
 		if a.Name == name {
 			return a.Value
@@ -92,7 +92,7 @@ func attrOf(e shape.Element, name string) string {
 	return ""
 }
 
-func (u *panelUser) all(name, value string) (list []shape.Element) {
+func (u *panelUser) all(name, value string) (list []vdom.Element) {
 	for _, e := range u.elements {
 		if attrOf(e, name) == value {
 			list = append(list, e)
@@ -101,7 +101,7 @@ func (u *panelUser) all(name, value string) (list []shape.Element) {
 	return list
 }
 
-func (u *panelUser) one(name, value string) shape.Element {
+func (u *panelUser) one(name, value string) vdom.Element {
 	u.Helper()
 	list := u.all(name, value)
 	require.NotEmpty(u, list, "no element has %s=%s", name, value)
@@ -109,7 +109,7 @@ func (u *panelUser) one(name, value string) shape.Element {
 }
 
 // textOf returns the texts in an element, with a space between them.
-func (u *panelUser) textOf(outer shape.Element) string {
+func (u *panelUser) textOf(outer vdom.Element) string {
 	inside, text := map[string]bool{outer.Key: true}, outer.Text
 	for _, e := range u.elements {
 		if inside[e.Parent] {
@@ -121,7 +121,7 @@ func (u *panelUser) textOf(outer shape.Element) string {
 
 func (u *panelUser) text(testID string) string { return u.textOf(u.one("data-testid", testID)) }
 
-func (u *panelUser) click(e shape.Element) { u.do(attrOf(e, "data-source"), attrOf(e, "data-arg")) }
+func (u *panelUser) click(e vdom.Element) { u.do(attrOf(e, "data-source"), attrOf(e, "data-arg")) }
 
 func (u *panelUser) press(keys ...string) {
 	for _, key := range keys {
@@ -246,7 +246,7 @@ func TestPanelShowsSkippedConditionsAndInterventions(t *testing.T) {
 
 	require.Empty(t, u.all("data-testid", "source-intervention"))
 	routine := u.one("data-testid", "source-routine")
-	u.click(u.elements[slices.IndexFunc(u.elements, func(e shape.Element) bool { return e.Parent == routine.Key && e.Tag == "button" })])
+	u.click(u.elements[slices.IndexFunc(u.elements, func(e vdom.Element) bool { return e.Parent == routine.Key && e.Tag == "button" })])
 	require.Contains(t, u.text("source-intervention"), "random timeout")
 
 	u.do(mirror.CommandRule, "commit")
@@ -324,7 +324,7 @@ func TestPanelSurvivesAnyUse(t *testing.T) {
 	keys := strings.Fields("ArrowUp ArrowDown ArrowLeft ArrowRight Home End Enter i i i o")
 	u := newPanelUser(t, playLesson(t, "snapshot"))
 	for range 200 {
-		buttons := slices.DeleteFunc(slices.Clone(u.elements), func(e shape.Element) bool {
+		buttons := slices.DeleteFunc(slices.Clone(u.elements), func(e vdom.Element) bool {
 			return slices.Contains([]string{"", "browse", "whole"}, attrOf(e, "data-source")) // A whole file takes long to check.
 		})
 		switch n := random.IntN(10); {

@@ -4,17 +4,17 @@ import (
 	"slices"
 
 	"glassraft/core/history"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/mirror"
 	"glassraft/wasm/source/panel"
+	"glassraft/wasm/vdom"
 )
 
 // tab connects the panel to the page: it takes the page's updates and the user's commands, and answers each with a patch.
 type tab struct {
 	run   mirror.Copy
 	panel panel.Model
-	shown shape.Scene // the scene that is on the page
-	event int         // see answer.Event
+	shown vdom.Scene // the scene that is on the page
+	event int        // see answer.Event
 }
 
 // answer is what the page gets back. web/src/worker/messages.d.ts declares it for JavaScript.
@@ -46,10 +46,10 @@ func (t *tab) do(c mirror.Command) answer { return t.draw(t.panel.Do(c.Name, c.A
 func (t *tab) draw(request panel.Request) answer {
 	next := slices.Clone(t.panel.Draw())
 	for _, g := range next {
-		shape.DeduplicateKeys(g.Elements)
+		vdom.DeduplicateKeys(g.Elements)
 	}
-	shape.DeduplicateGroupKeys(next)
-	patch := shape.Patch(t.shown, next)
+	vdom.DeduplicateGroupKeys(next)
+	patch := vdom.Patch(t.shown, next)
 	t.shown = next
 	return answer{request, patch, t.event}
 }

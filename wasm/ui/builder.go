@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // Builder collects the groups of one picture after the other, and the elements of the group that is being drawn. Every draw
@@ -16,14 +16,14 @@ type Builder struct {
 	Look Look // what the current mode shows
 
 	OnlyTimeChanged bool        // the model is the same as in the last picture, except for its clock
-	Previous        shape.Scene // the groups that the current part had in the last picture
+	Previous        vdom.Scene  // the groups that the current part had in the last picture
 	Stamp           StampBuffer // scratch space in which callers of AddGroupWithTextStamp write their stamp
 
 	picture // the groups so far
 	last    picture
-	current *shape.Group            // the group that is being drawn
-	cache   map[string]*shape.Group // the groups of the last picture, by key
-	shared  []any                   // see Shared
+	current *vdom.Group            // the group that is being drawn
+	cache   map[string]*vdom.Group // the groups of the last picture, by key
+	shared  []any                  // see Shared
 }
 
 // AddGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.
@@ -32,7 +32,7 @@ func (b *Builder) AddGroup(key string, stamp any, draw func()) {
 }
 
 // AddAnimatedGroup is AddGroup with attributes that may change without a redraw.
-func (b *Builder) AddAnimatedGroup(key string, stamp any, animated []shape.Attr, draw func()) {
+func (b *Builder) AddAnimatedGroup(key string, stamp any, animated []vdom.Attr, draw func()) {
 	if old := b.cache[key]; old != nil && stamp != nil && old.Stamp == stamp {
 		b.Reuse(old.WithAnimated(animated))
 		return
@@ -53,24 +53,24 @@ func (b *Builder) AddGroupWithTextStamp(key string, draw func()) {
 }
 
 // Cached returns the group that had a key in the last picture, or nil.
-func (b *Builder) Cached(key string) *shape.Group { return b.cache[key] }
+func (b *Builder) Cached(key string) *vdom.Group { return b.cache[key] }
 
 // Reuse adds groups of an earlier picture.
-func (b *Builder) Reuse(groups ...*shape.Group) { b.scene = append(b.scene, groups...) }
+func (b *Builder) Reuse(groups ...*vdom.Group) { b.scene = append(b.scene, groups...) }
 
 // drawGroup adds a new group, which draw fills. The first element must have the group's key.
-func (b *Builder) drawGroup(key string, stamp any, animated []shape.Attr, draw func()) {
-	b.current = &shape.Group{Animated: animated, Stamp: stamp}
+func (b *Builder) drawGroup(key string, stamp any, animated []vdom.Attr, draw func()) {
+	b.current = &vdom.Group{Animated: animated, Stamp: stamp}
 	old := b.cache[key]
 	if old != nil {
-		b.current.Elements = make([]shape.Element, 0, len(old.Elements)*9/8) // Leave room for a few more elements.
+		b.current.Elements = make([]vdom.Element, 0, len(old.Elements)*9/8) // Leave room for a few more elements.
 	}
 	draw()
 	if len(b.current.Elements) == 0 || b.current.Key() != key {
 		panic("invariant: group " + key + " begins with its own element")
 	}
-	if old == nil || !shape.SameElements(old.Elements, b.current.Elements) { // Otherwise the keys are known to be unique.
-		shape.DeduplicateKeys(b.current.Elements)
+	if old == nil || !vdom.SameElements(old.Elements, b.current.Elements) { // Otherwise the keys are known to be unique.
+		vdom.DeduplicateKeys(b.current.Elements)
 	}
 	b.scene = append(b.scene, b.current)
 	if b.OnlyTimeChanged {
@@ -81,7 +81,7 @@ func (b *Builder) drawGroup(key string, stamp any, animated []shape.Attr, draw f
 
 // SetRoot sets attributes of a root. An empty value removes the attribute.
 func (b *Builder) SetRoot(key string, pairs ...string) {
-	b.current = &shape.Group{IsRoot: true}
+	b.current = &vdom.Group{IsRoot: true}
 	b.Add("", key, "", pairs...)
 	b.scene = append(b.scene, b.current)
 	b.current = nil
@@ -106,7 +106,7 @@ func (b *Builder) Control(parent, key, tag, value string, pairs ...string) strin
 }
 
 // LastElement returns the element that was added last.
-func (b *Builder) LastElement() *shape.Element { return &b.current.Elements[len(b.current.Elements)-1] }
+func (b *Builder) LastElement() *vdom.Element { return &b.current.Elements[len(b.current.Elements)-1] }
 
 // StampBuffer encodes a stamp as text. It is reused, so that an unchanged group costs no allocation.
 type StampBuffer []byte

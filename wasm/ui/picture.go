@@ -1,10 +1,10 @@
 package ui
 
-import "glassraft/wasm/shape"
+import "glassraft/wasm/vdom"
 
 // picture is a scene that is divided into the parts of the page.
 type picture struct {
-	scene      shape.Scene
+	scene      vdom.Scene
 	partStarts []int // the index in scene at which each part begins and, once the picture has ended, the end of the last one
 }
 
@@ -17,7 +17,7 @@ func (b *Builder) BeginPicture(look Look) {
 // BeginLaterPicture starts a picture of the same model as the last one, at another time.
 func (b *Builder) BeginLaterPicture() {
 	b.OnlyTimeChanged, b.last = true, b.picture
-	b.picture = picture{make(shape.Scene, 0, len(b.last.scene)+16), make([]int, 0, len(b.last.partStarts))}
+	b.picture = picture{make(vdom.Scene, 0, len(b.last.scene)+16), make([]int, 0, len(b.last.partStarts))}
 }
 
 // BeginPart starts the next part of the page. Every picture must have the same parts, even if they stay empty.
@@ -36,13 +36,13 @@ func (b *Builder) KeepPart() {
 }
 
 // EndPicture returns the finished picture.
-func (b *Builder) EndPicture() shape.Scene {
-	if !shape.SameGroups(b.last.scene, b.scene) { // Otherwise the keys are known to be unique.
-		shape.DeduplicateGroupKeys(b.scene)
+func (b *Builder) EndPicture() vdom.Scene {
+	if !vdom.SameGroups(b.last.scene, b.scene) { // Otherwise the keys are known to be unique.
+		vdom.DeduplicateGroupKeys(b.scene)
 	}
 	b.partStarts = append(b.partStarts, len(b.scene))
 	if !b.OnlyTimeChanged {
-		b.cache = make(map[string]*shape.Group, len(b.scene))
+		b.cache = make(map[string]*vdom.Group, len(b.scene))
 		for _, g := range b.scene {
 			b.cache[g.Key()] = g
 		}

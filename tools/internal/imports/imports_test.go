@@ -41,7 +41,7 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 		{"an arrow sideways", pkg("core/schedule", "glassraft/core/history"), []string{"core/schedule: imports glassraft/core/history"}},
 		{"a skipped room", pkg("wasm/scene", "glassraft/core/schedule"), []string{"wasm/scene: imports glassraft/core/schedule:"}},
 		{"shared drawing that knows a mode", pkg("wasm/picture/stage/draw", "glassraft/wasm/mode/challenge"), []string{"imports glassraft/wasm/mode/challenge:"}},
-		{"state that draws", pkg("wasm/mode/challenge", "glassraft/wasm/shape"), []string{"imports glassraft/wasm/shape:"}},
+		{"state that draws", pkg("wasm/mode/challenge", "glassraft/wasm/vdom"), []string{"imports glassraft/wasm/vdom:"}},
 		{"a strange module", pkg("fsm", "go.etcd.io/raft/v3"), []string{"may import of other modules: nothing"}},
 		{"a module with a like name", pkg("core", "go.etcd.io/raft/v30"), []string{"imports go.etcd.io/raft/v30"}},
 		{"the clock", pkg("core/view", "time"), []string{"imports time: virtual time"}},

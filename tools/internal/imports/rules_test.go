@@ -50,13 +50,13 @@ var features = []string{
 }
 
 // forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
-var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/source/mirror", "wasm/grade/table", "wasm/stop", "wasm/subject")
+var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/source/mirror", "wasm/grade/table", "wasm/narration/stop", "wasm/narration")
 
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
 	"core", "core/check", "core/view", "core/history", "core/story",
-	"wasm/english", "wasm/shape", "wasm/ui", "wasm/app/...", "wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card",
-	"wasm/subject",
+	"wasm/english", "wasm/vdom", "wasm/ui", "wasm/app/...", "wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card",
+	"wasm/narration",
 }
 
 // forModeDrawing is what the drawing of a mode may import.
@@ -182,12 +182,12 @@ var engineRules = []rule{
 var pageRules = []rule{
 	{packages: "web"},
 	{packages: "wasm/english", pure: true},
-	{packages: "wasm/shape", pure: true},
+	{packages: "wasm/vdom", pure: true},
 	{packages: "wasm/internal/catalogue", pure: true},
 	{packages: "wasm/source/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
 	{packages: "wasm/given", inside: []string{"core", "core/history", "core/script", "wasm/english"}, pure: true},
-	{packages: "wasm/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
-	{packages: "wasm/subject", inside: []string{"fsm", "core/...", "wasm/english", "wasm/stop"}, outside: []string{raftpb}, pure: true},
+	{packages: "wasm/narration/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
+	{packages: "wasm/narration", inside: []string{"fsm", "core/...", "wasm/english", "wasm/narration/stop"}, outside: []string{raftpb}, pure: true},
 	{packages: "wasm/internal/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
 
@@ -240,10 +240,10 @@ var pageRules = []rule{
 
 	// The tab Source is a third program.
 	{packages: "wasm/source/probe", outside: []string{raftpb}, pure: true}, // The traced copy of the library imports it.
-	{packages: "wasm/source", inside: []string{"core/...", "wasm/internal/catalogue", "wasm/source/mirror", "wasm/shape", "wasm/source/..."}, browser: true},
+	{packages: "wasm/source", inside: []string{"core/...", "wasm/internal/catalogue", "wasm/source/mirror", "wasm/vdom", "wasm/source/..."}, browser: true},
 	{
 		packages: "wasm/source/...",
-		inside:   []string{"fsm", "core/...", "web", "wasm/english", "wasm/source/mirror", "wasm/shape", "wasm/app/action", "wasm/app/reference", "wasm/source/..."},
+		inside:   []string{"fsm", "core/...", "web", "wasm/english", "wasm/source/mirror", "wasm/vdom", "wasm/app/action", "wasm/app/reference", "wasm/source/..."},
 		outside:  raftPackages,
 		pure:     true,
 	},

@@ -11,7 +11,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // split is the plan for an election in which two candidates share the votes.

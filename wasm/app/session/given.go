@@ -5,7 +5,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/script"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // givenPast describes the events that were constructed to end in given logs. It is immutable, and a saved run doesn't record it.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core/history"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // This file says where the page pauses: at the run's stops, and wherever the user has acted. Free play skips the routine stops of a

@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // comesToRest presses Next, and reports whether the page says within 30 presses that the cluster is at rest.

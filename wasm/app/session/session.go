@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/reference"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // Model holds the run on the page, and its current event.

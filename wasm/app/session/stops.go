@@ -8,8 +8,8 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/schedule"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // This file steps from stop to stop. Next runs new events twice: first out of sight, in a transaction that is rolled back, to see
@@ -87,7 +87,7 @@ func (m *Model) describeRest() say.Text {
 // RemovedLeader returns the ID of a leader that is no longer a member, or 0.
 func (m *Model) RemovedLeader() core.NodeID {
 	for i := range m.Frame.Nodes {
-		if n := &m.Frame.Nodes[i]; subject.IsRemovedLeader(n) {
+		if n := &m.Frame.Nodes[i]; narration.IsRemovedLeader(n) {
 			return n.ID
 		}
 	}

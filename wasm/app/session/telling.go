@@ -1,27 +1,27 @@
 package session
 
 import (
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // This file chooses what the left column tells.
 
 // telling is the stop that the page tells.
 type telling struct {
-	subject *subject.Subject
+	subject *narration.Subject
 	ageMs   float64 // how long the run has played since the subject changed
 	isEvent bool    // the user has stepped to this very event, so the column tells that instead
 
-	moments    *subject.Moments // a cache, which a rollback need not restore
-	generation int              // that of moments
+	moments    *narration.Moments // a cache, which a rollback need not restore
+	generation int                // that of moments
 }
 
 // readingMs is how long a stop stays in the column while the run plays.
 const readingMs = 2000
 
 // Subject returns the stop that the page tells. It returns nil if the page tells a single event, or has another text.
-func (m *Model) Subject() *subject.Subject { return m.telling.subject }
+func (m *Model) Subject() *narration.Subject { return m.telling.subject }
 
 // TellEvent makes the page tell the current event instead of the latest stop, until the run moves.
 func (m *Model) TellEvent() { m.telling.isEvent = true }
@@ -39,9 +39,9 @@ func (m *Model) IsAtStop() bool {
 }
 
 // Moments returns the cache of the latest events of the history that is shown.
-func (m *Model) Moments() *subject.Moments {
+func (m *Model) Moments() *narration.Moments {
 	if t := &m.telling; t.moments == nil || t.generation != m.Generation {
-		*t = telling{moments: new(subject.Moments), generation: m.Generation}
+		*t = telling{moments: new(narration.Moments), generation: m.Generation}
 	}
 	return m.telling.moments
 }
@@ -80,10 +80,10 @@ func (m *Model) UpdateSubject() (err error) {
 	case isBeingRead, m.IsSubjectCurrent():
 	case was != nil && m.Playing && m.passes(s):
 	case s == m.past.start:
-		t.subject, err = subject.TellGivenStart(m.history, s, moments)
+		t.subject, err = narration.TellGivenStart(m.history, s, moments)
 		t.ageMs = 0
 	default:
-		t.subject, err = subject.Tell(m.history, s, moments)
+		t.subject, err = narration.Tell(m.history, s, moments)
 		t.ageMs = 0
 	}
 	m.addStaleAnswer()

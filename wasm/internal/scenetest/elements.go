@@ -10,22 +10,22 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // Find returns the element with the key, and reports whether it exists.
-func Find(s shape.Scene, key string) (shape.Element, bool) {
+func Find(s vdom.Scene, key string) (vdom.Element, bool) {
 	for _, g := range s {
-		if i := slices.IndexFunc(g.Elements, func(e shape.Element) bool { return e.Key == key }); i >= 0 {
-			return shape.Scene{g}.All()[i], true
+		if i := slices.IndexFunc(g.Elements, func(e vdom.Element) bool { return e.Key == key }); i >= 0 {
+			return vdom.Scene{g}.All()[i], true
 		}
 	}
-	return shape.Element{}, false
+	return vdom.Element{}, false
 }
 
 // Elements returns a scene's elements by key.
-func Elements(s shape.Scene) map[string]shape.Element {
-	byKey := map[string]shape.Element{}
+func Elements(s vdom.Scene) map[string]vdom.Element {
+	byKey := map[string]vdom.Element{}
 	for _, e := range s.All() {
 		byKey[e.Key] = e
 	}
@@ -33,8 +33,8 @@ func Elements(s shape.Scene) map[string]shape.Element {
 }
 
 // Drawn returns the elements whose keys have the prefix.
-func Drawn(s shape.Scene, prefix string) []shape.Element {
-	var list []shape.Element
+func Drawn(s vdom.Scene, prefix string) []vdom.Element {
+	var list []vdom.Element
 	for _, e := range s.All() {
 		if strings.HasPrefix(e.Key, prefix) {
 			list = append(list, e)
@@ -44,15 +44,15 @@ func Drawn(s shape.Scene, prefix string) []shape.Element {
 }
 
 // WithAttr returns the elements that have an attribute with a value; "" stands for any value.
-func WithAttr(s shape.Scene, name, value string) []shape.Element {
-	return slices.DeleteFunc(s.All(), func(e shape.Element) bool {
+func WithAttr(s vdom.Scene, name, value string) []vdom.Element {
+	return slices.DeleteFunc(s.All(), func(e vdom.Element) bool {
 		got := Attr(e, name)
 		return got == "" || value != "" && got != value
 	})
 }
 
 // Attr returns an attribute of an element, or "" if the element does not have it.
-func Attr(e shape.Element, name string) string {
+func Attr(e vdom.Element, name string) string {
 	for _, a := range e.Attrs {
 		if a.Name == name {
 			return a.Value
@@ -62,7 +62,7 @@ func Attr(e shape.Element, name string) string {
 }
 
 // RequireTestID returns the first element with a data-testid, and all the text in it.
-func RequireTestID(t *testing.T, m *app.Model, id string) (shape.Element, string) {
+func RequireTestID(t *testing.T, m *app.Model, id string) (vdom.Element, string) {
 	t.Helper()
 	s := scene.Draw(m)
 	for _, e := range s.All() {
@@ -71,11 +71,11 @@ func RequireTestID(t *testing.T, m *app.Model, id string) (shape.Element, string
 		}
 	}
 	require.FailNow(t, "the page has no such element", id)
-	return shape.Element{}, ""
+	return vdom.Element{}, ""
 }
 
 // TextIn returns the text of an element and of everything inside it.
-func TextIn(s shape.Scene, key string) string {
+func TextIn(s vdom.Scene, key string) string {
 	inside := map[string]bool{key: true} // parents come before their children
 	text := ""
 	for _, g := range s {
@@ -90,7 +90,7 @@ func TextIn(s shape.Scene, key string) string {
 }
 
 // TextsOf returns the texts of the elements with a data-testid.
-func TextsOf(s shape.Scene, id string) (texts []string) {
+func TextsOf(s vdom.Scene, id string) (texts []string) {
 	for _, e := range s.All() {
 		if Attr(e, "data-testid") == id {
 			texts = append(texts, e.Text)
@@ -111,7 +111,7 @@ func Words(m *app.Model, prefix string) string {
 }
 
 // WordsIn returns the visible words of a group on the stage.
-func WordsIn(s shape.Scene, key string) string {
+func WordsIn(s vdom.Scene, key string) string {
 	var words []string
 	for _, g := range s {
 		for _, e := range g.Elements {

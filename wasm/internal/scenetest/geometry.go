@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // Number parses a coordinate.
@@ -17,7 +17,7 @@ func Number(t require.TestingT, text string) float64 {
 }
 
 // Place returns an element's position on the stage.
-func Place(t require.TestingT, e shape.Element) (x, y float64) {
+func Place(t require.TestingT, e vdom.Element) (x, y float64) {
 	inner, ok := strings.CutPrefix(Attr(e, "transform"), "translate(")
 	require.True(t, ok, e.Key)
 	inner, _, _ = strings.Cut(inner, ")")

@@ -11,13 +11,13 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // RequireSame compares two pictures element by element, so that a failure names the
 // first difference.
-func RequireSame(t require.TestingT, want, got []shape.Element) {
+func RequireSame(t require.TestingT, want, got []vdom.Element) {
 	for i := range min(len(want), len(got)) {
 		a, b := want[i], got[i]
 		samePlace := a.Key == b.Key && a.Parent == b.Parent && a.Tag == b.Tag
@@ -98,10 +98,10 @@ var RootKeys = []string{
 }
 
 // WellFormed checks what patch.js and Patch rely on.
-func WellFormed(t require.TestingT, l Lists, s shape.Scene) {
-	known := map[string]*shape.Element{}
+func WellFormed(t require.TestingT, l Lists, s vdom.Scene) {
+	known := map[string]*vdom.Element{}
 	for _, key := range RootKeys {
-		known[key] = &shape.Element{Key: key}
+		known[key] = &vdom.Element{Key: key}
 	}
 	all := s.All()
 	for i := range all {
@@ -144,7 +144,7 @@ var knownActions = sync.OnceValue(func() map[action.ID]bool {
 })
 
 // ControlsMeanSomething checks everything that users can press or fill in.
-func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
+func ControlsMeanSomething(t require.TestingT, s vdom.Scene) {
 	testids, ids := map[string]bool{}, map[string]bool{"dialog-title": true}
 	all := s.All()
 	for _, e := range all {
@@ -168,7 +168,7 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 		for _, name := range []string{"data-act", "data-change"} {
 			if act := Attr(e, name); act != "" {
 				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
-				isButton := func(b shape.Element) bool { return b.Tag == "button" && Attr(b, name) == act }
+				isButton := func(b vdom.Element) bool { return b.Tag == "button" && Attr(b, name) == act }
 				isShortcut := Attr(e, "aria-hidden") == "true" && Attr(e, "data-arg") == "" && slices.ContainsFunc(all, isButton)
 				require.True(t, presses || e.Tag == "select" || isShortcut, "%s can only be pressed with the mouse", e.Key)
 			}
@@ -197,7 +197,7 @@ func ControlsMeanSomething(t require.TestingT, s shape.Scene) {
 }
 
 // nameOf returns the accessible name of a control.
-func nameOf(s shape.Scene, e shape.Element) string {
+func nameOf(s vdom.Scene, e vdom.Element) string {
 	if label := Attr(e, "aria-label"); label != "" {
 		return label
 	}
@@ -214,7 +214,7 @@ func nameOf(s shape.Scene, e shape.Element) string {
 }
 
 // LabelsSaySomething checks that every element that needs text has some.
-func LabelsSaySomething(t require.TestingT, s shape.Scene) {
+func LabelsSaySomething(t require.TestingT, s vdom.Scene) {
 	full := map[string]bool{}
 	for _, e := range s.All() {
 		full[e.Parent] = true
@@ -227,7 +227,7 @@ func LabelsSaySomething(t require.TestingT, s shape.Scene) {
 }
 
 // wordless reports whether an element may be without text.
-func wordless(e shape.Element) bool {
+func wordless(e vdom.Element) bool {
 	switch e.Tag {
 	case "svg:text", "svg:title":
 		return false

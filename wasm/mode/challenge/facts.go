@@ -8,7 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
 )
 
 // addState adds how a move has changed a node, apart from its log.
@@ -30,13 +30,13 @@ func (o *outcome) addState(was, now *view.Node) {
 	case isNew && now.Role == core.PreCandidate.String():
 		o.addDeed(id, weightNotable, "{nodes} asks for pre-votes", "{nodes} ask for pre-votes")
 	case was.Role == core.Leader.String() && now.Role != was.Role:
-		o.addOf(id, weightUsual, subject.StepsDown())
+		o.addOf(id, weightUsual, narration.StepsDown())
 	case now.Up && was.Commit < now.Commit:
-		o.addOf(id, weightMinor, subject.LearnsCommit(now.Commit))
+		o.addOf(id, weightMinor, narration.LearnsCommit(now.Commit))
 	case now.Up && now.Leader != was.Leader && now.Leader != 0 && now.Leader != id:
-		o.addOf(id, weightMinor, subject.Follows(now.Leader))
+		o.addOf(id, weightMinor, narration.Follows(now.Leader))
 	case was.Term < now.Term:
-		o.addOf(id, weightMinor, subject.EntersTerm(now.Term))
+		o.addOf(id, weightMinor, narration.EntersTerm(now.Term))
 	}
 }
 
@@ -72,7 +72,7 @@ func nameEntries(entries []view.Entry) any {
 // addDecision adds what a node has decided, in the words of its card.
 func (o *outcome) addDecision(d *view.Decision) {
 	if w, isListed := o.weigh(d); isListed {
-		o.addOf(d.Node, w, subject.DeedOf(d))
+		o.addOf(d.Node, w, narration.DeedOf(d))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
 )
 
 // weight says how much a fact tells about a move.
@@ -26,7 +26,7 @@ const factsMax = 2
 // fact is something that happened in a move. Nodes that did the same share one fact.
 type fact struct {
 	weight weight
-	words  *subject.Deed
+	words  *narration.Deed
 	nodes  []core.NodeID
 }
 
@@ -86,11 +86,11 @@ func (o *outcome) String() string {
 
 // add adds a fact that concerns no node, or only one.
 func (o *outcome) add(w weight, text say.Text) {
-	o.addOf(0, w, subject.Finished(text))
+	o.addOf(0, w, narration.Finished(text))
 }
 
 // addOf adds a fact about a node, or adds the node to an equal fact about others.
-func (o *outcome) addOf(id core.NodeID, w weight, words *subject.Deed) {
+func (o *outcome) addOf(id core.NodeID, w weight, words *narration.Deed) {
 	text := words.Say(1, "")
 	i := slices.IndexFunc(o.facts, func(f fact) bool { return f.words.Say(1, "") == text })
 	switch {
@@ -103,7 +103,7 @@ func (o *outcome) addOf(id core.NodeID, w weight, words *subject.Deed) {
 
 // addDeed adds a fact whose first value is a list of nodes. one is for a single node, and many for several.
 func (o *outcome) addDeed(id core.NodeID, w weight, one, many say.Text, values ...any) {
-	o.addOf(id, w, subject.NewDeed(one, many, values...))
+	o.addOf(id, w, narration.NewDeed(one, many, values...))
 }
 
 // ofLogs returns the weight of a fact about logs, which tells little if the picture doesn't show them.

@@ -8,7 +8,7 @@ import (
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 func TestNextStepsThroughTheStopsOfAScript(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/mode/lesson/player"
+	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/panels"
-	"glassraft/wasm/stop"
 )
 
 // GoToCommand brings the player and the session to the place after the first n commands. If the player stops on the way,

@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/subject"
 )
 
 // refusal has S3, which lacks an entry, ask for votes. S1 refuses, and then S2.
@@ -77,7 +77,7 @@ func TestACardIsTiedToItsCells(t *testing.T) {
 	m := secondStep(t, "say S2 refuses.\n")
 	require.Equal(t, view.CheckLength, m.Cards.Shown().Decider().Kind)
 	var captions []string
-	for _, c := range subject.Cells(m.Cards.Shown(), m.Session.Frame) {
+	for _, c := range narration.Cells(m.Cards.Shown(), m.Session.Frame) {
 		captions = append(captions, c.Caption)
 	}
 	require.ElementsMatch(t, []string{"S3’s log ends at index 1", "S2’s log ends at index 2"}, captions)

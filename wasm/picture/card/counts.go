@@ -8,8 +8,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // This file finds the card of a stop, and the counts that the picture draws as bands. A band and its card are the same value, so
@@ -27,9 +27,9 @@ type counts struct {
 // countsBasis is everything that the counts depend on.
 type countsBasis struct {
 	frame   *view.Frame
-	subject *subject.Subject
+	subject *narration.Subject
 	shown   *view.Decision
-	count   subject.Count // of a lesson's focus
+	count   narration.Count // of a lesson's focus
 	isFast  bool
 }
 
@@ -40,10 +40,10 @@ type keptCount struct {
 }
 
 // Subject returns the stop that the left column tells, or nil.
-func (m *Model) Subject() *subject.Subject { return m.session.Subject() }
+func (m *Model) Subject() *narration.Subject { return m.session.Subject() }
 
 // Marks returns what the subject points at, while the picture stands at its stop. Otherwise it returns nil.
-func (m *Model) Marks() *subject.Marks {
+func (m *Model) Marks() *narration.Marks {
 	if !m.session.IsAtStop() {
 		return nil
 	}
@@ -128,13 +128,13 @@ func (m *Model) addRivals(side core.NodeID, was counts) error {
 			count = stillReached(c.kept.count, f)
 		}
 		isOvertaken := n.Campaign != nil && side != 0 && n.Term < f.Nodes[side-1].Term // It would look like a split vote.
-		if isCount(count) && len(subject.Counted(count)) > 0 && !isOvertaken && m.fitsStep(count) {
+		if isCount(count) && len(narration.Counted(count)) > 0 && !isOvertaken && m.fitsStep(count) {
 			rivals = append(rivals, count)
 		}
 	}
 	slices.SortStableFunc(rivals, func(a, b *view.Decision) int {
 		byTerm := cmp.Compare(f.Nodes[b.Node-1].Term, f.Nodes[a.Node-1].Term)
-		return cmp.Or(byTerm, cmp.Compare(len(subject.Counted(b)), len(subject.Counted(a))))
+		return cmp.Or(byTerm, cmp.Compare(len(narration.Counted(b)), len(narration.Counted(a))))
 	})
 	c.bands = append(c.bands, rivals[:min(len(rivals), bandsMax-len(c.bands))]...)
 	return nil
@@ -193,7 +193,7 @@ func stillReached(count *view.Decision, f *view.Frame) *view.Decision {
 	if count == nil {
 		return nil
 	}
-	for _, id := range subject.Counted(count) {
+	for _, id := range narration.Counted(count) {
 		n := &f.Nodes[id-1]
 		out, _ := f.Link(core.LinkID{From: count.Node, To: id})
 		back, _ := f.Link(core.LinkID{From: id, To: count.Node})

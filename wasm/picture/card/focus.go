@@ -4,20 +4,20 @@ import (
 	"slices"
 
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // focus is what the picture of a lesson is about. The zero value means nothing.
 type focus struct {
 	card     decided // without a decision, the count is the card
-	count    subject.Count
-	marks    subject.Marks
-	progress subject.Progress
+	count    narration.Count
+	marks    narration.Marks
+	progress narration.Progress
 }
 
 // focusOfStop returns the focus of a stop. Unlike free play, a lesson shows a voter's or a follower's checks while the count is open.
-func focusOfStop(told *subject.Subject) focus {
+func focusOfStop(told *narration.Subject) focus {
 	f := focus{card: decided{Decision: told.Decision, event: told.Event}, count: told.Count, marks: told.Marks, progress: told.Progress}
 	agrees := slices.Contains([]stop.Kind{stop.Votes, stop.PreVotes, stop.Accepts, stop.Stores}, told.Stop.Subject.Kind)
 	if f.card.Decision == nil && agrees {
@@ -31,12 +31,12 @@ func focusOfStop(told *subject.Subject) focus {
 
 // focusOfCard returns the focus of a decision that no stop tells.
 func focusOfCard(d decided, end *view.Frame) focus {
-	f := focus{card: d, marks: subject.Marks{Cells: subject.Cells(d.Decision, end)}}
+	f := focus{card: d, marks: narration.Marks{Cells: narration.Cells(d.Decision, end)}}
 	if d.Message != nil {
-		f.marks.Causes = []subject.Cause{{Message: *d.Message, Refused: d.Outcome == view.Failed}}
+		f.marks.Causes = []narration.Cause{{Message: *d.Message, Refused: d.Outcome == view.Failed}}
 	}
 	if d.Kind == view.DecideVote {
-		f.count = subject.Count{Node: d.Peer, Term: d.Term, Kind: view.DecideElection}
+		f.count = narration.Count{Node: d.Peer, Term: d.Term, Kind: view.DecideElection}
 	}
 	return f
 }
@@ -72,7 +72,7 @@ func (m *Model) findFocus() focus {
 }
 
 // StepMarks returns what the picture of a lesson points at, or nil. Between two stops, that is nothing.
-func (m *Model) StepMarks() *subject.Marks {
+func (m *Model) StepMarks() *narration.Marks {
 	scope := m.basis.scope
 	if !m.isCurrent() || scope.Kind != OfStep {
 		return nil
@@ -86,4 +86,4 @@ func (m *Model) StepMarks() *subject.Marks {
 }
 
 // StepProgress says whose Match and Next a lesson's picture is about.
-func (m *Model) StepProgress() subject.Progress { return m.focus.progress }
+func (m *Model) StepProgress() narration.Progress { return m.focus.progress }

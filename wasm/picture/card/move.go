@@ -5,14 +5,14 @@ import (
 
 	"glassraft/core/history"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // This file has what only a challenge's move needs.
 
 // completeMove gives a move without stops the decision in its first event, which may still raise a count.
-func (s *Stretch) completeMove(h *history.History, scope Scope, moments *subject.Moments) error {
+func (s *Stretch) completeMove(h *history.History, scope Scope, moments *narration.Moments) error {
 	if len(s.Stops) > 0 || scope.From == scope.To {
 		return nil
 	}

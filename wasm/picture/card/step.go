@@ -7,14 +7,14 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // This file adds to free play's stops what only a lesson's step needs.
 
 // findStep chooses a step's stops, and adds the card that the lesson asks for. It leaves the history anywhere.
-func (s *Stretch) findStep(h *history.History, scope Scope, all []*stop.Stop, moments *subject.Moments) (err error) {
+func (s *Stretch) findStep(h *history.History, scope Scope, all []*stop.Stop, moments *narration.Moments) (err error) {
 	if err := h.Seek(scope.To); err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (s *Stretch) addCard(d decided, ofCard *stop.Stop, start history.EventID) {
 	case isAtStop, ofCard != nil && d.standsIn(s.Stops[i].told.Frame):
 		s.Stops[i].IsChosen, s.Stops[i].focus = true, s.chosen
 	case d.event > start, s.IsCardPast():
-		own := Stop{Label: subject.Title(d.Decision), Term: d.after.term, Event: d.event, IsChosen: true, focus: s.chosen}
+		own := Stop{Label: narration.Title(d.Decision), Term: d.after.term, Event: d.event, IsChosen: true, focus: s.chosen}
 		s.Stops = slices.Insert(s.Stops, i, own)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 // StopsMax limits the stops of a step or a move.
@@ -23,7 +23,7 @@ type Stop struct {
 	Event    history.EventID
 	IsChosen bool // it has the card that the lesson asks for
 
-	told  *subject.Subject // nil for a stop that a lesson has added
+	told  *narration.Subject // nil for a stop that a lesson has added
 	focus focus
 }
 
@@ -37,7 +37,7 @@ type Stretch struct {
 }
 
 // Find returns the stretch of a step or a move. It moves the history, and moves it back.
-func Find(h *history.History, scope Scope, moments *subject.Moments) (s Stretch, err error) {
+func Find(h *history.History, scope Scope, moments *narration.Moments) (s Stretch, err error) {
 	all := slices.DeleteFunc(stop.Between(h, scope.start(h), scope.To), func(s *stop.Stop) bool {
 		return !scope.WithLogs && s.Subject.Kind.IsAboutLogs()
 	})
@@ -86,9 +86,9 @@ func (s *Stop) rank(h *history.History) int {
 func (s *Stop) IsAction() bool { return s.told != nil && s.told.Stop.Subject.Kind == stop.Action }
 
 // tell puts stops into words.
-func tell(h *history.History, all []*stop.Stop, moments *subject.Moments) (stops []Stop, err error) {
+func tell(h *history.History, all []*stop.Stop, moments *narration.Moments) (stops []Stop, err error) {
 	for _, at := range all {
-		told, err := subject.Tell(h, at, moments)
+		told, err := narration.Tell(h, at, moments)
 		if err != nil {
 			return nil, err
 		}

@@ -6,9 +6,9 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/card"
 	"glassraft/wasm/picture/table"
-	"glassraft/wasm/stop"
 )
 
 // Focus is the request that the stop, the step or the event is about. The zero value means that there is none.

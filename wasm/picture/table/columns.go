@@ -6,7 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // Column is a column of the table. It shows one index, or folds a range of them.

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // Model is the timeline of the session.

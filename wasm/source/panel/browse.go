@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // browseState is the state of the column that leads into the library. browse_entries.go fills its list, browse_search.go searches, and
@@ -103,7 +103,7 @@ func (m *Model) pressInEntries(key string) {
 }
 
 // drawBrowse draws the column that takes the place of the tree of calls.
-func (m *Model) drawBrowse(g *shape.Group, parent string) {
+func (m *Model) drawBrowse(g *vdom.Group, parent string) {
 	b, list := &m.browse, m.entries()
 	g.Add(parent, Root+".search", "input", "type", "text", "class", "source-search", "aria-label", "Search the library", "placeholder", "Search the library",
 		"maxlength", strconv.Itoa(queryLengthMax), "autocomplete", "off", "autocapitalize", "off", "spellcheck", "false", "enterkeyhint", "search",
@@ -141,7 +141,7 @@ func (m *Model) entriesStatus(list []entry) say.Text {
 }
 
 // drawEntries draws the list, which is a single stop for the Tab key.
-func (m *Model) drawEntries(g *shape.Group, parent string, list []entry) {
+func (m *Model) drawEntries(g *vdom.Group, parent string, list []entry) {
 	const idPrefix = "source-entry-"
 	chosen, name := indexOfEntry(list, m.browse.chosen), browseViews[m.browse.view].label
 	if m.browse.results != nil {

@@ -8,11 +8,11 @@ import (
 
 	"glassraft/core/say"
 	"glassraft/core/script"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/probe"
 	"glassraft/wasm/source/reach"
+	"glassraft/wasm/vdom"
 )
 
 // partEvents is the number of events after which the work on the index gives way to the user. That takes a browser about 0.1 s.
@@ -96,7 +96,7 @@ func (m *Model) browseMark(line *probe.Site) string {
 }
 
 // drawBrowseLegend says what the marks mean, at the right of the file's name.
-func (m *Model) drawBrowseLegend(g *shape.Group, parent string) {
+func (m *Model) drawBrowseLegend(g *vdom.Group, parent string) {
 	if m.browse.runs.complete() == nil {
 		m.drawIndexProgress(g, g.Add(parent, parent+".playing", "span", "class", "source-playing"), "Playing the known runs")
 		return
@@ -108,7 +108,7 @@ func (m *Model) drawBrowseLegend(g *shape.Group, parent string) {
 	g.AddText(legends, parent+".unreached", "span", "none known", "class", "source-legend unreached")
 }
 
-func (m *Model) drawIndexProgress(g *shape.Group, parent string, text say.Text) {
+func (m *Model) drawIndexProgress(g *vdom.Group, parent string, text say.Text) {
 	played, all := 0, 1
 	if index := m.browse.runs.index; index != nil {
 		played, all = index.Progress()
@@ -119,7 +119,7 @@ func (m *Model) drawIndexProgress(g *shape.Group, parent string, text say.Text) 
 
 // drawBrowseCard fills the card below the current line or function, whenever no call is shown: while browsing, and at a line that
 // didn't run in the event. The line's rules follow it.
-func (m *Model) drawBrowseCard(g *shape.Group, card string, site *probe.Site) {
+func (m *Model) drawBrowseCard(g *vdom.Group, card string, site *probe.Site) {
 	index := m.browse.runs.complete()
 	if index == nil {
 		m.drawIndexProgress(g, g.Add(card, card+".playing", "p", "class", "source-playing"), "Looking for a run that gets here")
@@ -177,7 +177,7 @@ func describeHit(hit reach.Hit) string {
 }
 
 // drawResults offers a run for each result of each part of the line's conditions. The index is nil until it is complete.
-func drawResults(g *shape.Group, card string, index *reach.Index, line *probe.Site) {
+func drawResults(g *vdom.Group, card string, index *reach.Index, line *probe.Site) {
 	list := card + ".results"
 	for i, part := range conditionsOf(line) {
 		if i == 0 {
@@ -222,7 +222,7 @@ var whyNot = map[reach.Reason]say.Text{
 	reach.ValidConfig:   "Glassraft checks a node's options before the library sees them.",
 }
 
-func drawWhyNot(g *shape.Group, card string, index *reach.Index, site *probe.Site) {
+func drawWhyNot(g *vdom.Group, card string, index *reach.Index, site *probe.Site) {
 	text := g.Add(card, card+".none", "p", "class", "no-run", "data-testid", "source-no-run")
 	g.AddText(text, text+".text", "span", "No known run gets here.")
 	if why := whyNot[index.Why(site)]; why != "" {

@@ -8,10 +8,10 @@ import (
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/reference"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/probe"
+	"glassraft/wasm/vdom"
 )
 
 const (
@@ -20,8 +20,8 @@ const (
 )
 
 // drawCard draws the card below the current line. It returns nil if there is nothing to say.
-func (m *Model) drawCard(parent, key string) *shape.Group {
-	g, site := &shape.Group{}, m.at.site
+func (m *Model) drawCard(parent, key string) *vdom.Group {
+	g, site := &vdom.Group{}, m.at.site
 	card := g.Add(parent, key, "div", "class", "source-card", "data-testid", "source-card", "data-in-view", strconv.Itoa(m.moves))
 	switch {
 	case m.at.line != nil:
@@ -60,7 +60,7 @@ func conditionsOf(line *probe.Site) (parts []*probe.Site) {
 }
 
 // drawConditions draws each part of the line's conditions, also those that Go skipped.
-func drawConditions(g *shape.Group, card string, line *calls.Line, cutOff bool) {
+func drawConditions(g *vdom.Group, card string, line *calls.Line, cutOff bool) {
 	parts := conditionsOf(line.Site)
 	if len(parts) == 0 {
 		return
@@ -110,7 +110,7 @@ func jointsOf(parts []*probe.Site) []string {
 }
 
 // drawCalls draws a button for each call that the line made, small ones included.
-func (m *Model) drawCalls(g *shape.Group, card string, line *calls.Line) {
+func (m *Model) drawCalls(g *vdom.Group, card string, line *calls.Line) {
 	if len(line.Calls) == 0 {
 		return
 	}
@@ -126,7 +126,7 @@ func (m *Model) drawCalls(g *shape.Group, card string, line *calls.Line) {
 	}
 }
 
-func (m *Model) drawWhetherItRan(g *shape.Group, card string, site *probe.Site) {
+func (m *Model) drawWhetherItRan(g *vdom.Group, card string, site *probe.Site) {
 	switch {
 	case m.runOf(site) != nil:
 		addButton(g, card, card+".ran", "Show where this line ran in the event", commandRunOf, strconv.Itoa(site.ID), "class", "source-link")
@@ -136,7 +136,7 @@ func (m *Model) drawWhetherItRan(g *shape.Group, card string, site *probe.Site) 
 }
 
 // drawAnswer draws the answer to the question that leads to a line, if there is one.
-func drawAnswer(g *shape.Group, card string, site *probe.Site) {
+func drawAnswer(g *vdom.Group, card string, site *probe.Site) {
 	for _, l := range guide.Landmarks() {
 		if l.Line == site {
 			answer := g.Add(card, card+".answer", "p", "class", "answer", "data-testid", "source-answer")
@@ -148,7 +148,7 @@ func drawAnswer(g *shape.Group, card string, site *probe.Site) {
 }
 
 // drawRules draws the rules of Figure 2 that a line implements.
-func drawRules(g *shape.Group, card string, site *probe.Site) {
+func drawRules(g *vdom.Group, card string, site *probe.Site) {
 	ids := guide.RulesAt(site)
 	if len(ids) == 0 {
 		return

@@ -8,14 +8,14 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/probe"
 	"glassraft/wasm/source/replay"
+	"glassraft/wasm/vdom"
 )
 
 // Draw draws the panel. The first group is everything but the lines of the file, each of which is a group of its own.
-func (m *Model) Draw() shape.Scene {
-	g := &shape.Group{}
+func (m *Model) Draw() vdom.Scene {
+	g := &vdom.Group{}
 	all := g.Add(Root, Root+".all", "div", "class", "source-panel", "data-testid", "source", "data-source-keys", m.stepKeys())
 	m.drawHeader(g, all)
 	hasEvent := m.event != nil && !m.browsing
@@ -44,10 +44,10 @@ func (m *Model) Draw() shape.Scene {
 		m.drawReady(g, all)
 	}
 	g.AddText(all, Root+".announcement", "p", m.announcement(), "class", "aside", "role", "status", "translate", "no")
-	return append(shape.Scene{g}, lines...)
+	return append(vdom.Scene{g}, lines...)
 }
 
-func (m *Model) drawHeader(g *shape.Group, parent string) {
+func (m *Model) drawHeader(g *vdom.Group, parent string) {
 	library := probe.Library()
 	header := g.Add(parent, Root+".header", "div", "class", "source-header")
 	g.AddText(header, header+".title", "h2", "The library’s source", "class", "aside")
@@ -64,7 +64,7 @@ func (m *Model) drawHeader(g *shape.Group, parent string) {
 }
 
 // drawNotices says what the lines don't: that they are incomplete, that a node panicked, and where Glassraft intervenes.
-func (m *Model) drawNotices(g *shape.Group, parent string, listed []listedRow) {
+func (m *Model) drawNotices(g *vdom.Group, parent string, listed []listedRow) {
 	if m.event == nil {
 		if m.err != nil && m.at.file != nil {
 			g.AddText(parent, Root+".error", "p", m.absence(), "class", "source-notice bad")
@@ -97,7 +97,7 @@ func (m *Model) drawNotices(g *shape.Group, parent string, listed []listedRow) {
 }
 
 // drawRoutineInterventions lists the lines at which Glassraft always intervenes. Many events have one, so its text is only at the line.
-func (m *Model) drawRoutineInterventions(g *shape.Group, parent string) {
+func (m *Model) drawRoutineInterventions(g *vdom.Group, parent string) {
 	var lines []*probe.Site
 	for _, in := range m.interventions {
 		if in.IsRoutine && !slices.Contains(lines, in.Line) {
@@ -148,14 +148,14 @@ func (m *Model) announcement() string {
 }
 
 // addButton adds a button for a command; pairs are further attributes. The class source-link makes it look like a link.
-func addButton(g *shape.Group, parent, key string, text say.Text, command, argument string, pairs ...string) string {
+func addButton(g *vdom.Group, parent, key string, text say.Text, command, argument string, pairs ...string) string {
 	return g.AddText(parent, key, "button", text, append([]string{"type", "button", "data-source", command, "data-arg", argument}, pairs...)...)
 }
 
 // setCodeTitle gives the last element a title that is never translated, such as a name or a condition from the library.
-func setCodeTitle(g *shape.Group, title string) {
+func setCodeTitle(g *vdom.Group, title string) {
 	if e := &g.Elements[len(g.Elements)-1]; title != "" {
-		e.Attrs = append(e.Attrs, shape.Attr{Name: "title", Value: title})
+		e.Attrs = append(e.Attrs, vdom.Attr{Name: "title", Value: title})
 	}
 }
 

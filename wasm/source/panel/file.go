@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/probe"
+	"glassraft/wasm/vdom"
 )
 
 // blockLines is the number of lines whose rows share a parent. When the card moves, the browser styles all its siblings again, which
@@ -22,7 +22,7 @@ func (r *row) block() string { return Root + ".lines." + strconv.Itoa(r.first/bl
 
 // drawFile draws the column with the file, and returns the groups of its rows. The listing exists even without a file, so that it
 // keeps the focus while the user walks through events.
-func (m *Model) drawFile(g *shape.Group, parent string, rows []listedRow) shape.Scene {
+func (m *Model) drawFile(g *vdom.Group, parent string, rows []listedRow) vdom.Scene {
 	column := g.Add(parent, Root+".file", "div", "class", "source-file")
 	if m.at.file != nil {
 		m.drawFileHeader(g, column)
@@ -54,7 +54,7 @@ func (m *Model) drawFile(g *shape.Group, parent string, rows []listedRow) shape.
 	return m.drawRows(rows)
 }
 
-func (m *Model) drawFileHeader(g *shape.Group, parent string) {
+func (m *Model) drawFileHeader(g *vdom.Group, parent string) {
 	header := g.Add(parent, Root+".file-header", "div", "class", "source-file-header")
 	title := g.Add(header, header+".title", "h3", "class", "source-title", "translate", "no", "data-testid", "source-place")
 	g.AddText(title, header+".file", "span", m.at.file.Name+" ", "translate", "no")
@@ -75,8 +75,8 @@ func (m *Model) drawFileHeader(g *shape.Group, parent string) {
 	}
 }
 
-func (m *Model) drawRows(rows []listedRow) shape.Scene {
-	scene, runs := make(shape.Scene, 0, len(rows)+2), m.nearestRuns()
+func (m *Model) drawRows(rows []listedRow) vdom.Scene {
+	scene, runs := make(vdom.Scene, 0, len(rows)+2), m.nearestRuns()
 	prefix := fmt.Sprint(Root, ".", slices.Index(probe.Library().Files, m.at.file), ":")
 	for _, r := range rows {
 		if r.folded > 0 {
@@ -88,7 +88,7 @@ func (m *Model) drawRows(rows []listedRow) shape.Scene {
 		}
 		switch {
 		case r.first <= m.at.row && m.at.row <= r.last:
-			current := []shape.Attr{{Name: "aria-current", Value: "step"}, {Name: "data-in-view", Value: strconv.Itoa(m.moves)}}
+			current := []vdom.Attr{{Name: "aria-current", Value: "step"}, {Name: "data-in-view", Value: strconv.Itoa(m.moves)}}
 			scene = append(scene, r.plain.WithAnimated(current))
 		case r.site == nil:
 			scene = append(scene, r.plain)
@@ -107,11 +107,11 @@ func (m *Model) drawRows(rows []listedRow) shape.Scene {
 }
 
 // drawInterventionsAt draws the routine notes of a row, or the others.
-func (m *Model) drawInterventionsAt(r *row, routine bool) (scene shape.Scene) {
+func (m *Model) drawInterventionsAt(r *row, routine bool) (scene vdom.Scene) {
 	for i, in := range m.interventions {
 		isAtRow := in.Line != nil && in.Line.File == m.at.file && r.last == lastLine(in.Line)
 		if isAtRow && in.IsRoutine == routine && !m.browsing {
-			note := &shape.Group{}
+			note := &vdom.Group{}
 			note.AddText(r.block(), fmt.Sprint(r.plain.Key(), ".intervention.", i), "p", in.Text, "class", "source-notice", "data-testid", "source-intervention")
 			scene = append(scene, note)
 		}
@@ -119,15 +119,15 @@ func (m *Model) drawInterventionsAt(r *row, routine bool) (scene shape.Scene) {
 	return scene
 }
 
-func drawFold(prefix string, r listedRow) *shape.Group {
-	g, first := &shape.Group{}, strconv.Itoa(r.first)
+func drawFold(prefix string, r listedRow) *vdom.Group {
+	g, first := &vdom.Group{}, strconv.Itoa(r.first)
 	addButton(g, r.block(), prefix+first+".fold", say.Count(r.folded, "{n} line that didn’t run", "{n} lines that didn’t run"), commandUnfold, first, "class", "source-folded")
 	return g
 }
 
 // drawPlainRow draws a row without marks. The style sheet draws its number, so that copying leaves it out.
-func drawPlainRow(key string, r *row) *shape.Group {
-	g := &shape.Group{}
+func drawPlainRow(key string, r *row) *vdom.Group {
+	g := &vdom.Group{}
 	g.Add(r.block(), key, "div", "data-line", strconv.Itoa(r.first))
 	class := fmt.Sprint("in", min(r.indent, indentMax), when(r.isComment, " c"), when(r.isProse, " prose"))
 	if len(r.pieces) == 1 && (r.isComment || r.pieces[0].class == "") {
@@ -142,7 +142,7 @@ func drawPlainRow(key string, r *row) *shape.Group {
 }
 
 // markRow returns a row of a line that can be clicked. Unless it carries values, it shares the plain row's elements.
-func (m *Model) markRow(r listedRow, of run) *shape.Group {
+func (m *Model) markRow(r listedRow, of run) *vdom.Group {
 	class, command := "ran", when(of.line != nil, commandLine)
 	switch {
 	case m.browsing:
@@ -154,8 +154,8 @@ func (m *Model) markRow(r listedRow, of run) *shape.Group {
 		class += " continued"
 	}
 	isCurrent := r.site == m.at.site
-	var marks []shape.Attr
-	for _, a := range []shape.Attr{
+	var marks []vdom.Attr
+	for _, a := range []vdom.Attr{
 		{Name: "class", Value: class},
 		{Name: "data-source", Value: command},
 		{Name: "data-arg", Value: when(command != "", strconv.Itoa(r.site.ID))},
@@ -169,7 +169,7 @@ func (m *Model) markRow(r listedRow, of run) *shape.Group {
 	if m.at.call == nil {
 		return r.plain.WithAnimated(marks)
 	}
-	g := &shape.Group{Elements: slices.Clip(r.plain.Elements), Animated: marks}
+	g := &vdom.Group{Elements: slices.Clip(r.plain.Elements), Animated: marks}
 	if r.last == lastLine(r.site) {
 		m.drawValues(g, r.site, of)
 	}
@@ -177,7 +177,7 @@ func (m *Model) markRow(r listedRow, of run) *shape.Group {
 }
 
 // drawValues adds what came of a line to its row. The current line has its conditions and its rules in the card.
-func (m *Model) drawValues(g *shape.Group, site *probe.Site, of run) {
+func (m *Model) drawValues(g *vdom.Group, site *probe.Site, of run) {
 	key, count := g.Key()+"v", 0
 	add := func(tag, class string, text say.Text) {
 		count++

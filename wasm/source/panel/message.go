@@ -12,9 +12,9 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/follow"
 	"glassraft/wasm/source/replay"
+	"glassraft/wasm/vdom"
 )
 
 // messageState is the bar above the calls: the messages of the event, and the journey of one of them.
@@ -165,7 +165,7 @@ func (m *Model) goToStop(index string) Request {
 }
 
 // drawMessage draws the bar above the calls. It is called only if an event is shown.
-func (m *Model) drawMessage(g *shape.Group, parent string) {
+func (m *Model) drawMessage(g *vdom.Group, parent string) {
 	s := m.currentMessages()
 	if s.journey == nil {
 		return
@@ -187,7 +187,7 @@ var roleNames = [...]say.Text{
 }
 
 // drawChoice draws a button for each message of the event.
-func (s *messageState) drawChoice(g *shape.Group, bar string) {
+func (s *messageState) drawChoice(g *vdom.Group, bar string) {
 	row := g.Add(bar, bar+".choice", "div", "class", "source-choice")
 	if s.chosen < 0 {
 		s.drawOffer(g, row, -1, s.followed)
@@ -211,7 +211,7 @@ func (s *messageState) drawChoice(g *shape.Group, bar string) {
 	}
 }
 
-func (s *messageState) drawOffer(g *shape.Group, row string, index int, message follow.Message) {
+func (s *messageState) drawOffer(g *vdom.Group, row string, index int, message follow.Message) {
 	key := g.Add(row, fmt.Sprint(row, ".", index), "button", "type", "button", "class", "source-offer", "data-source", commandMessage,
 		"data-arg", strconv.Itoa(index), "aria-pressed", strconv.FormatBool(index == s.chosen), "data-testid", "source-offer")
 	drawPill(g, key, key+".pill", message.Raft)
@@ -244,7 +244,7 @@ func destination(from, to core.NodeID) say.Text {
 }
 
 // drawPill draws a message as the stage does.
-func drawPill(g *shape.Group, parent, key string, message *raftpb.Message) {
+func drawPill(g *vdom.Group, parent, key string, message *raftpb.Message) {
 	if message.GetTo() == raft.None {
 		// Translators: The label of a message whose fields a buggy driver has reset.
 		g.AddText(parent, key, "span", "emptied", "class", "source-pill response t0")

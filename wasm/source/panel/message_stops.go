@@ -7,12 +7,12 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/follow"
+	"glassraft/wasm/vdom"
 )
 
 // drawStops draws the journey of the followed message, and explains the stop that the user has chosen.
-func (m *Model) drawStops(g *shape.Group, bar string) {
+func (m *Model) drawStops(g *vdom.Group, bar string) {
 	s := &m.message
 	list := g.Add(bar, bar+".stops", "ol", "class", "source-stops", "aria-label", "The way of the message")
 	explanation := ""

@@ -7,9 +7,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/follow"
 	"glassraft/wasm/source/replay"
+	"glassraft/wasm/vdom"
 )
 
 // readyState is the picture below the calls.
@@ -40,7 +40,7 @@ var readyCommands = commands{
 }
 
 // drawReady draws the Ready below the calls. It is called only if an event is shown.
-func (m *Model) drawReady(g *shape.Group, parent string) {
+func (m *Model) drawReady(g *vdom.Group, parent string) {
 	s := &m.ready
 	if s.event != m.event {
 		f, _ := m.follower()

@@ -13,8 +13,8 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/english"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/follow"
+	"glassraft/wasm/vdom"
 )
 
 // These are the lengths at which the lists of a Ready are clipped.
@@ -25,7 +25,7 @@ const (
 
 // picture draws the parts of a Ready.
 type picture struct {
-	*shape.Group
+	*vdom.Group
 	ready follow.Ready
 	node  *core.Node // after the event
 }

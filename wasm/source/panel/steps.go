@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/probe"
+	"glassraft/wasm/vdom"
 )
 
 // step is a way to move from the current line. Left and Right are not among the keys, because they go to other events.
@@ -60,7 +60,7 @@ func (m *Model) step(key string) {
 	}
 }
 
-func (m *Model) drawSteps(g *shape.Group, parent string) {
+func (m *Model) drawSteps(g *vdom.Group, parent string) {
 	bar := g.Add(parent, Root+".steps", "div", "class", "source-steps", "role", "group", "aria-label", "Steps")
 	for _, s := range m.steps() {
 		button := g.Add(bar, bar+"."+s.key, "button", "type", "button", "data-source", commandKey, "data-arg", s.key, "title", s.help,

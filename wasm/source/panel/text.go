@@ -5,8 +5,8 @@ import (
 	"go/token"
 	"strings"
 
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/probe"
+	"glassraft/wasm/vdom"
 )
 
 // fileText is a file, cut into rows and coloured.
@@ -24,7 +24,7 @@ type row struct {
 	isComment   bool
 	isProse     bool // a comment that needs no fixed width
 
-	plain *shape.Group // the row without marks, once it has been drawn
+	plain *vdom.Group // the row without marks, once it has been drawn
 }
 
 // piece is text in one colour. The class is "k" for keywords, "c" for comments, "s" for strings and numbers, and otherwise "".

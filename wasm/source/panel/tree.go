@@ -8,10 +8,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/source/calls"
 	"glassraft/wasm/source/guide"
 	"glassraft/wasm/source/replay"
+	"glassraft/wasm/vdom"
 )
 
 // treeRowsMax is the most rows that the tree draws at once, so that a patch stays small. They are those around the selected one.
@@ -187,7 +187,7 @@ func (m *Model) onlyNode() (node core.NodeID) {
 }
 
 // drawTree draws the calls. The focus stays on the tree itself, so it survives when rows come and go.
-func (m *Model) drawTree(g *shape.Group, parent string) {
+func (m *Model) drawTree(g *vdom.Group, parent string) {
 	node := m.onlyNode()
 	// Translators: Calls of the library's functions.
 	title := say.Text(either(node == 0, "Calls", say.Fill("Calls on {node}", node)))
@@ -217,7 +217,7 @@ func (m *Model) rowID(c *calls.Call) string { return Root + "-call-" + strconv.I
 // indentMax is the deepest indentation that the style sheet knows, of a call or of a line.
 const indentMax = 12
 
-func (m *Model) drawTreeItem(g *shape.Group, tree string, it *treeItem, namesNode bool) {
+func (m *Model) drawTreeItem(g *vdom.Group, tree string, it *treeItem, namesNode bool) {
 	name, isSelected := m.tree.name(it.Call), it.Call == m.at.call
 	key := fmt.Sprint(Root, ".call.", m.tree.order[it.Call])
 	indent := fmt.Sprint("in", min(it.level-1, indentMax))

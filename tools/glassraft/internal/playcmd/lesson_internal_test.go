@@ -13,7 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/mode/lesson/lint"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 	"glassraft/web"
 )
 
@@ -34,7 +34,7 @@ func editorFindings(t *testing.T, text string) (list []string) {
 		}
 	}
 	for _, e := range scene.Draw(m).All() {
-		if slices.Contains(e.Attrs, shape.Attr{Name: "data-testid", Value: "script-finding"}) {
+		if slices.Contains(e.Attrs, vdom.Attr{Name: "data-testid", Value: "script-finding"}) {
 			list = append(list, e.Text)
 		}
 	}

@@ -3,11 +3,11 @@ package first
 import (
 	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/wasm/picture/stage"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // Home returns the first screen of the home page. A narrow picture has no table.
-func Home(narrow bool) ([]shape.Element, error) {
+func Home(narrow bool) ([]vdom.Element, error) {
 	c, err := Start{}.open(narrow)
 	if err != nil {
 		return nil, err

@@ -16,7 +16,7 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 	"glassraft/web"
 )
 
@@ -34,7 +34,7 @@ func TestAChallengesScreensAreWellFormed(t *testing.T) {
 }
 
 // messageTargets returns the box in which each message of a challenge can be clicked.
-func messageTargets(t *testing.T, s shape.Scene) (boxes []stage.Box) {
+func messageTargets(t *testing.T, s vdom.Scene) (boxes []stage.Box) {
 	for _, e := range scenetest.WithAttr(s, "data-testid", "message") {
 		sender, _ := scenetest.Find(s, e.Parent)
 		target, _ := scenetest.Find(s, e.Parent+".target")

@@ -16,7 +16,7 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/mode/challenge/grades"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 func TestGradesLeadToResultsAndBack(t *testing.T) {
@@ -85,7 +85,7 @@ func (p gradesPage) show(graded table.Table) {
 	require.NoError(p.t, p.Update(app.Graded{Answer: answer}))
 }
 
-func (p gradesPage) has(testID string) []shape.Element {
+func (p gradesPage) has(testID string) []vdom.Element {
 	return scenetest.WithAttr(scene.Draw(p.Model), "data-testid", testID)
 }
 

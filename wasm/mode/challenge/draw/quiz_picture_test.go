@@ -13,22 +13,22 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	game "glassraft/wasm/mode/challenge"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // slotsWith returns the indexes of the slots in the quiz's picture that hold an element of a class.
-func slotsWith(s shape.Scene, class string) (indexes []int) {
+func slotsWith(s vdom.Scene, class string) (indexes []int) {
 	slots := scenetest.WithAttr(s, "class", "slot")
 	for _, e := range scenetest.Drawn(s, "quiz.picture") {
 		if !slices.Contains(strings.Fields(scenetest.Attr(e, "class")), class) {
 			continue
 		}
-		at := slices.IndexFunc(slots, func(slot shape.Element) bool { return slot.Key == e.Parent })
+		at := slices.IndexFunc(slots, func(slot vdom.Element) bool { return slot.Key == e.Parent })
 		if at < 0 { // It is in the row's label, which stands for index 0.
 			indexes = append(indexes, 0)
 			continue
 		}
-		first := slices.IndexFunc(slots, func(slot shape.Element) bool { return slot.Parent == slots[at].Parent })
+		first := slices.IndexFunc(slots, func(slot vdom.Element) bool { return slot.Parent == slots[at].Parent })
 		indexes = append(indexes, at-first+1)
 	}
 	return indexes

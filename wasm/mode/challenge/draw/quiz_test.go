@@ -13,14 +13,14 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	game "glassraft/wasm/mode/challenge"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 func TestAQuizFromItsFirstMessageToItsResult(t *testing.T) {
 	t.Parallel()
 	m, l := pagetest.Page(t, 3), scenetest.ListsOfPatch(t)
 	require.NoError(t, m.Load("glassraft 1\nchallenge Be a node.\nbe-a-node votes appends commits rounds=12 right=11\nhint Compare the terms.\n"))
-	var s shape.Scene
+	var s vdom.Scene
 	do := func(id action.ID, arg string) {
 		t.Helper()
 		require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}), id)

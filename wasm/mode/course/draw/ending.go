@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/picture/card"
 	"glassraft/wasm/picture/stage"
 	stagedraw "glassraft/wasm/picture/stage/draw"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // drawEnding draws the end of the one-hour path: three pictures from its lessons, and three ways on.
@@ -71,7 +71,7 @@ func drawRing(b *ui.Builder, parent string, still *app.Model) {
 }
 
 // isOfControl reports whether an attribute lets the user or a test operate an element.
-func isOfControl(a shape.Attr) bool {
+func isOfControl(a vdom.Attr) bool {
 	return a.Name == "role" || a.Name == "tabindex" || strings.HasPrefix(a.Name, "aria-") || strings.HasPrefix(a.Name, "data-")
 }
 

@@ -17,8 +17,8 @@ import (
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 	"glassraft/web"
 )
 
@@ -106,7 +106,7 @@ func TestALongScriptIsAWindow(t *testing.T) {
 		lines := scenetest.Drawn(painter.Draw(m), "script.line.")
 		require.LessOrEqual(t, len(lines), 3*301)
 		require.GreaterOrEqual(t, len(lines), 3*100)
-		require.True(t, slices.ContainsFunc(lines, func(e shape.Element) bool { return e.Key == fmt.Sprintf("script.line.%d", line) }))
+		require.True(t, slices.ContainsFunc(lines, func(e vdom.Element) bool { return e.Key == fmt.Sprintf("script.line.%d", line) }))
 	}
 	before := painter.Draw(m)
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptBack}))

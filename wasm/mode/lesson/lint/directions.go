@@ -7,8 +7,8 @@ import (
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/mode/lesson/player"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/picture/card"
-	"glassraft/wasm/subject"
 )
 
 // checkDirections finds the lines "card" and "show" that name what isn't there. It stops where the lesson can't be played.
@@ -34,7 +34,7 @@ func checkDirections(file *script.File) (f findings) {
 // checkCard adds only notes, because released lessons may have such lines.
 func (f *findings) checkCard(p *player.Model, asked script.Card, line int) {
 	var text string
-	switch stretch, err := card.Find(p.History(), p.CardScope(), new(subject.Moments)); {
+	switch stretch, err := card.Find(p.History(), p.CardScope(), new(narration.Moments)); {
 	case err != nil:
 		return
 	case !stretch.HasAskedCard():

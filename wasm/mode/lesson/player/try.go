@@ -6,8 +6,8 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/picture/card"
-	"glassraft/wasm/subject"
 )
 
 // Try is what a step lets its reader choose.
@@ -142,7 +142,7 @@ func (p *Model) PlayOption(index int) error {
 	maps.Copy(tried, p.tried) // Copy on write: copies of the player share the old map.
 	tried[p.option], p.tried = result, tried
 
-	stretch, err := card.Find(h, p.CardScope(), new(subject.Moments))
+	stretch, err := card.Find(h, p.CardScope(), new(narration.Moments))
 	result.label = try.Options[index].Outcome
 	if stops := stretch.Stops; result.label == "" && len(stops) > 0 {
 		result.label = stops[len(stops)-1].Label

@@ -16,8 +16,8 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 const lesson = `glassraft 1
@@ -68,12 +68,12 @@ func moveTo(t *testing.T, m *app.Model, words string) {
 }
 
 // seen returns the elements of the text, the card, the picture and the stops.
-func seen(m *app.Model) (list []shape.Element) {
+func seen(m *app.Model) (list []vdom.Element) {
 	keys := []string{ui.RootLesson, ui.RootFigure, "card.slot", "stops", "logs", "stage.links", "stage.nodes", "stage.messages", ui.RootOverlay}
 	for _, e := range scene.Draw(m).All() {
 		if slices.Contains(keys, e.Parent) {
-			e.Attrs = slices.DeleteFunc(slices.Clone(e.Attrs), func(a shape.Attr) bool { return a.Name == "data-focus" }) // The editor keeps it.
-			if scenetest.Attr(e, "data-act") == string(action.CardSource) {                                               // The tab Source would take the editor's place.
+			e.Attrs = slices.DeleteFunc(slices.Clone(e.Attrs), func(a vdom.Attr) bool { return a.Name == "data-focus" }) // The editor keeps it.
+			if scenetest.Attr(e, "data-act") == string(action.CardSource) {                                              // The tab Source would take the editor's place.
 				e.Tag, e.Attrs = "div", e.Attrs[:2]
 			}
 			keys, list = append(keys, e.Key), append(list, e)

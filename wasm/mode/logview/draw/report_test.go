@@ -16,8 +16,8 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // withLogs returns a page with the logs in a folder.
@@ -159,7 +159,7 @@ func withAccount(t *testing.T, accounts ...*recording.Account) *app.Model {
 }
 
 // textsWithClass returns the texts of the elements with a tag whose class contains a word.
-func textsWithClass(s shape.Scene, tag, word string) (texts []string) {
+func textsWithClass(s vdom.Scene, tag, word string) (texts []string) {
 	for _, e := range s.All() {
 		if e.Tag == tag && strings.Contains(scenetest.Attr(e, "class"), word) && (strings.HasPrefix(e.Key, "report.") || strings.HasPrefix(e.Key, "chart.")) {
 			texts = append(texts, e.Text)

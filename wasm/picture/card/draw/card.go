@@ -8,7 +8,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/ui"
 )
 
@@ -58,7 +58,7 @@ func (s sheet) draw(b *ui.Builder) {
 	b.Add(ui.RootCard, cardKey, "div", "class", "decision"+ui.When(s.isCompact, " compact")+ui.When(s.isUnfolded, " unfolded"), "role", "group",
 		"aria-labelledby", "decision-title", "data-testid", cardKey)
 	head := b.Add(cardKey, cardKey+".head", "div", "class", "top")
-	b.Text(head, cardKey+".title", "strong", subject.Title(s.decision), "id", "decision-title", "data-testid", "decision-title")
+	b.Text(head, cardKey+".title", "strong", narration.Title(s.decision), "id", "decision-title", "data-testid", "decision-title")
 	fold := b.Add(head, cardKey+".fold", "button", "type", "button", "class", "fold", "aria-expanded", strconv.FormatBool(s.isUnfolded),
 		"data-act", string(action.UnfoldCard), "data-testid", "decision-fold")
 	b.Text(fold, fold+".count", "span", say.Count(len(checks), "{n} check", "{n} checks"))

@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/source"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/picture/panels"
-	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
 
@@ -50,7 +50,7 @@ func Headline(b *ui.Builder, m *app.Model) {
 }
 
 // toldSubject returns the subject of the latest stop. If the column tells a single event, it returns one without a headline.
-func toldSubject(b *ui.Builder, m *app.Model) *subject.Subject {
+func toldSubject(b *ui.Builder, m *app.Model) *narration.Subject {
 	if s := m.Cards.Subject(); s != nil {
 		return s
 	}
@@ -59,14 +59,14 @@ func toldSubject(b *ui.Builder, m *app.Model) *subject.Subject {
 	if b.Look.Panels.Moment != nil {
 		topic = b.Look.Panels.Moment()
 	}
-	return &subject.Subject{Topic: topic, Source: e.Source, Sentence: e.Sentence, Explanation: e}
+	return &narration.Subject{Topic: topic, Source: e.Source, Sentence: e.Sentence, Explanation: e}
 }
 
 // longLetters is the number of letters above which the words get smaller type.
 const longLetters = 150
 
 // drawSubject draws the headline, the sentence and the violations, in one live region.
-func drawSubject(b *ui.Builder, m *app.Model, s *subject.Subject) {
+func drawSubject(b *ui.Builder, m *app.Model, s *narration.Subject) {
 	violations := untoldViolations(m, s)
 	letters := ui.ShownLength(s.Sentence)
 	for _, v := range violations {
@@ -88,7 +88,7 @@ func drawSubject(b *ui.Builder, m *app.Model, s *subject.Subject) {
 }
 
 // untoldViolations returns the violations that are news at a stop or an event, except the one that its subject tells.
-func untoldViolations(m *app.Model, s *subject.Subject) []check.Violation {
+func untoldViolations(m *app.Model, s *narration.Subject) []check.Violation {
 	since := 0
 	if s.Stop == nil {
 		since = m.Session.ExplainedEvent - 1
@@ -156,7 +156,7 @@ func WhyPanel(b *ui.Builder, m *app.Model) {
 }
 
 // drawWhyOfStop draws a stop's other changes, and the sentence of the event that decided.
-func drawWhyOfStop(b *ui.Builder, s *subject.Subject) {
+func drawWhyOfStop(b *ui.Builder, s *narration.Subject) {
 	b.Text("why.text", "why.covered", "p", s.Headline, "class", "covered")
 	if len(s.Others) > 0 {
 		b.Text("why.text", "why.others.title", "h3", "Meanwhile")

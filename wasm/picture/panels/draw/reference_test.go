@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/mode/challenge"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // The tab Figure 2 shows the event's node and message, marks its rules, and follows the selection. Closed, it draws nothing.
@@ -21,13 +21,13 @@ func TestTheReference(t *testing.T) {
 	t.Parallel()
 	m := scenetest.WithScript(t, "glassraft 1\nconfig without=one-vote\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\ndeliver-msgs 2\n")
 	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
-	element := func(key string) shape.Element {
+	element := func(key string) vdom.Element {
 		for _, e := range scene.Draw(m).All() {
 			if e.Key == key {
 				return e
 			}
 		}
-		return shape.Element{}
+		return vdom.Element{}
 	}
 	require.Empty(t, element("reference.all"))
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))

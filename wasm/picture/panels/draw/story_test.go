@@ -14,12 +14,12 @@ import (
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/timeline"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // withTestID returns the elements that have a data-testid.
-func withTestID(s shape.Scene, id string) (list []shape.Element) {
+func withTestID(s vdom.Scene, id string) (list []vdom.Element) {
 	for _, e := range s.All() {
 		if scenetest.Attr(e, "data-testid") == id {
 			list = append(list, e)

@@ -13,12 +13,12 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // bandSentences returns what screen readers are told about the bands.
-func bandSentences(s shape.Scene) (sentences []string) {
+func bandSentences(s vdom.Scene) (sentences []string) {
 	for _, e := range scenetest.WithAttr(s, "data-testid", "band") {
 		sentences = append(sentences, scenetest.Attr(e, "aria-label"))
 	}
@@ -26,7 +26,7 @@ func bandSentences(s shape.Scene) (sentences []string) {
 }
 
 // lineOf returns the words of a text element, with those of its spans.
-func lineOf(all []shape.Element, text shape.Element) string {
+func lineOf(all []vdom.Element, text vdom.Element) string {
 	line := text.Text
 	for _, e := range all {
 		if e.Parent == text.Key {
@@ -37,7 +37,7 @@ func lineOf(all []shape.Element, text shape.Element) string {
 }
 
 // captionOf returns the lines of the first band's caption.
-func captionOf(s shape.Scene) string {
+func captionOf(s vdom.Scene) string {
 	var lines []string
 	all := s.All()
 	for _, e := range all {

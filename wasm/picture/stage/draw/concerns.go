@@ -5,7 +5,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
 )
 
 // markAsides marks the messages that a lesson is not about at the moment. It is about those that its text names, that go to a node
@@ -26,7 +26,7 @@ func markAsides(b *Canvas, m *app.Model, flights []flight) {
 		return marks.HasMessage(v) || isAnswer || namesNode || isSent
 	}
 	hidesCause := func(v *view.Message) bool {
-		isOnSameWay := func(c subject.Cause) bool { return c.Message.From == v.From && c.Message.To == v.To }
+		isOnSameWay := func(c narration.Cause) bool { return c.Message.From == v.From && c.Message.To == v.To }
 		return card != nil && card.Message != nil && ofStop != nil && slices.ContainsFunc(ofStop.Causes, isOnSameWay)
 	}
 	var concerned []*view.Message

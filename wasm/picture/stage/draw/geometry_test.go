@@ -18,8 +18,8 @@ import (
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // sizes are stage sizes from a small phone to a wide screen.
@@ -54,7 +54,7 @@ type circle struct{ x, y, r float64 }
 func (c circle) apart(o circle) float64 { return math.Hypot(c.x-o.x, c.y-o.y) - c.r - o.r }
 
 // ground returns the circle that a node covers together with the ring that marks it as selected.
-func ground(t require.TestingT, s map[string]shape.Element, id core.NodeID) circle {
+func ground(t require.TestingT, s map[string]vdom.Element, id core.NodeID) circle {
 	g, ok := s[fmt.Sprintf("node.%d", id)]
 	require.True(t, ok)
 	x, y := scenetest.Place(t, g)

@@ -17,8 +17,8 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 	"glassraft/web"
 )
 
@@ -40,9 +40,9 @@ func (a label) gap(b label) float64 {
 
 // labelsOf returns the labels in a scene: nodes, pills, tags and the captions of bands. It
 // also checks that the words of each are inside it.
-func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
+func labelsOf(t require.TestingT, s vdom.Scene) (labels []label) {
 	// wordsWidth estimates the width of a text in a wide typeface.
-	wordsWidth := func(e shape.Element, size float64) float64 {
+	wordsWidth := func(e vdom.Element, size float64) float64 {
 		return stage.TextWidth(strings.TrimSpace(e.Text), size)
 	}
 	for _, g := range s {
@@ -51,7 +51,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 		if !slices.Contains([]string{"node", "msg", "cause", "band", "tag"}, kind) {
 			continue
 		}
-		all := shape.Scene{g}.All()
+		all := vdom.Scene{g}.All()
 		if scenetest.Attr(all[0], "data-form") == "dot" {
 			continue
 		}
@@ -96,7 +96,7 @@ func labelsOf(t require.TestingT, s shape.Scene) (labels []label) {
 }
 
 // squeezeOf returns the factor for the width of a text's letters.
-func squeezeOf(t require.TestingT, e shape.Element) float64 {
+func squeezeOf(t require.TestingT, e vdom.Element) float64 {
 	_, rest, isSqueezed := strings.Cut(scenetest.Attr(e, "transform"), "scale(")
 	if !isSqueezed {
 		return 1
@@ -105,7 +105,7 @@ func squeezeOf(t require.TestingT, e shape.Element) float64 {
 }
 
 // besideX returns where a text beside a disc ends, in the node's own units.
-func besideX(t require.TestingT, e shape.Element) float64 {
+func besideX(t require.TestingT, e vdom.Element) float64 {
 	x, _, _ := strings.Cut(strings.TrimPrefix(scenetest.Attr(e, "transform"), "translate("), ",")
 	return scenetest.Number(t, x)
 }

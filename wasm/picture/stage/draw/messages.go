@@ -11,8 +11,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/picture/stage"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // Messages draws the messages in flight, and their arrows. Each message has both a pill and a dot, and its attribute
@@ -43,7 +43,7 @@ func Messages(page *ui.Builder, m *app.Model) {
 		if slices.Contains(pills, i) {
 			form = "pill"
 		}
-		animated := []shape.Attr{{Name: "transform", Value: ui.MoveTo(fl.position(m))}, {Name: "data-form", Value: form}}
+		animated := []vdom.Attr{{Name: "transform", Value: ui.MoveTo(fl.position(m))}, {Name: "data-form", Value: form}}
 		if b.OnlyTimeChanged {
 			b.Reuse(b.Previous[len(b.Previous)-len(b.flights)+i].WithAnimated(animated))
 		} else {
@@ -123,7 +123,7 @@ type messageState struct {
 	faint, small, arriving bool
 }
 
-func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []shape.Attr) {
+func drawMessage(b *Canvas, m *app.Model, fl *flight, animated []vdom.Attr) {
 	v := fl.message
 	s := messageState{
 		from:     v.From,

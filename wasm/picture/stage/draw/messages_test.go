@@ -15,7 +15,7 @@ import (
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
+	"glassraft/wasm/vdom"
 )
 
 // shownMessages returns the words of each message that is a pill, and "·" for each dot.
@@ -33,7 +33,7 @@ func shownMessages(m *app.Model) string {
 	return strings.Join(shown, ", ")
 }
 
-func wordsOnPill(s shape.Scene, key string) string {
+func wordsOnPill(s vdom.Scene, key string) string {
 	var words []string
 	for _, e := range s.All() {
 		if strings.HasPrefix(e.Key, key+".") && e.Tag != "svg:title" {
@@ -144,7 +144,7 @@ func TestALostMessageLeavesACross(t *testing.T) {
 		s := scenetest.Elements(scene.Draw(m))
 		require.Equal(t, "lost", scenetest.Attr(s["lost."+v.Name], "class"), line)
 		middle := (ground(t, s, 1).y + ground(t, s, 2).y) / 2
-		for _, e := range []shape.Element{last, s["lost."+v.Name]} {
+		for _, e := range []vdom.Element{last, s["lost."+v.Name]} {
 			_, y := scenetest.Place(t, e)
 			require.Equal(t, isBeforeWall, y < middle-stage.WallWidth/2, "%s: %s", line, e.Key)
 		}

@@ -16,12 +16,12 @@ import (
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // scaleOf returns the factor by which an element is scaled.
-func scaleOf(t require.TestingT, e shape.Element) float64 {
+func scaleOf(t require.TestingT, e vdom.Element) float64 {
 	_, rest, ok := strings.Cut(scenetest.Attr(e, "transform"), "scale(")
 	if !ok {
 		return 1

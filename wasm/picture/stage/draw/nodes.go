@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/english"
 	"glassraft/wasm/picture/stage"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // A node is drawn with a radius of stage.RadiusMax, and then scaled.
@@ -198,7 +198,7 @@ func drawTimer(b *Canvas, m *app.Model, n *view.Node, longest core.Time) {
 		term  core.Term
 	}
 	s := stamp{b.Layout.NodePosition(n.ID), b.Layout.NodeScale(), n.Term}
-	dash := []shape.Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
+	dash := []vdom.Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
 	b.AddAnimatedGroup(key, s, dash, func() {
 		b.Add(ui.RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+ui.TermClass(n.Term),
 			"transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale)+" rotate(-90)", "data-testid", key)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"glassraft/wasm/app"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
 )
 
 // drawStepCauses draws the messages that have led to what a lesson is about. They take the room that the messages in flight leave.
@@ -16,7 +16,7 @@ func drawStepCauses(b *Canvas, m *app.Model) {
 	if l.hasNarrowMargin() && slices.ContainsFunc(b.flights, func(fl flight) bool { return fl.rank != rankDot }) {
 		return
 	}
-	arrows := arrowsOf(b, m.Session.Frame, &subject.Marks{Causes: marks.Causes, Lost: marks.Lost})
+	arrows := arrowsOf(b, m.Session.Frame, &narration.Marks{Causes: marks.Causes, Lost: marks.Lost})
 	arrows = slices.DeleteFunc(arrows, func(a arrow) bool {
 		isInUse := slices.ContainsFunc(b.flights, func(fl flight) bool {
 			return fl.rank != rankDot && fl.message.From == a.message.From && fl.message.To == a.message.To

@@ -7,8 +7,8 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/picture/stage"
-	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
 
@@ -44,7 +44,7 @@ func (a *arrow) joinsSameNodes(other *arrow) bool {
 }
 
 // planStop returns the arrows of a stop, and moves the messages in flight onto theirs.
-func planStop(b *Canvas, m *app.Model, marks *subject.Marks) []arrow {
+func planStop(b *Canvas, m *app.Model, marks *narration.Marks) []arrow {
 	arrows := arrowsOf(b, m.Session.Frame, marks)
 	if b.Layout.hasNarrowMargin() && slices.ContainsFunc(arrows, func(a arrow) bool { return a.kind == arrowSent }) {
 		arrows = slices.DeleteFunc(arrows, func(a arrow) bool { return a.kind == arrowCause })
@@ -96,7 +96,7 @@ func uncover(fl *flight, arrows []arrow, now core.Time) {
 }
 
 // arrowsOf returns at most one arrow for each direction of a link: the last cause, or else the first message that is sent or lost.
-func arrowsOf(b *Canvas, f *view.Frame, marks *subject.Marks) (arrows []arrow) {
+func arrowsOf(b *Canvas, f *view.Frame, marks *narration.Marks) (arrows []arrow) {
 	add := func(a arrow) {
 		isTaken := slices.ContainsFunc(arrows, func(other arrow) bool { return other.link() == a.link() })
 		if !isTaken && b.Layout.IsOnStage(a.message) && a.message.From != a.message.To {

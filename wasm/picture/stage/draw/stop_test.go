@@ -14,8 +14,8 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // pageAfter returns free play at the end of a script, on a large stage.
@@ -31,7 +31,7 @@ type stopPicture struct {
 	cells, trays int
 }
 
-func stopPictureOf(s shape.Scene) (p stopPicture) {
+func stopPictureOf(s vdom.Scene) (p stopPicture) {
 	var causes, sent []string
 	for _, e := range s.All() {
 		switch class := scenetest.Attr(e, "class"); {
@@ -50,7 +50,7 @@ func stopPictureOf(s shape.Scene) (p stopPicture) {
 }
 
 // namesOf returns what screen readers are told about the elements with a class.
-func namesOf(s shape.Scene, class string) (names []string) {
+func namesOf(s vdom.Scene, class string) (names []string) {
 	for _, e := range scenetest.WithAttr(s, "class", class) {
 		names = append(names, scenetest.Attr(e, "aria-label"))
 	}

@@ -16,8 +16,8 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 	"glassraft/web"
 )
 
@@ -59,7 +59,7 @@ func (c placeChecker) check(m *app.Model, step int) {
 }
 
 // requireApart checks that the nodes, the entries, the slabs and the traces are inside the picture, and that none covers another.
-func requireApart(t *testing.T, m *app.Model, s shape.Scene, where string) {
+func requireApart(t *testing.T, m *app.Model, s vdom.Scene, where string) {
 	plan, boxes := m.Stage.Plan(), map[string]stage.Box{}
 	for i, at := range plan.Nodes {
 		boxes[fmt.Sprint("S", i+1)] = stage.BoxAround(at, plan.Radius*1.4, plan.Radius*1.4)

@@ -14,10 +14,10 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
 	"glassraft/wasm/picture/table/draw"
-	"glassraft/wasm/stop"
 	"glassraft/wasm/ui"
 )
 

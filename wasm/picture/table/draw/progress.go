@@ -6,9 +6,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
-	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
 
@@ -28,10 +28,10 @@ func (c *canvas) chooseProgress() {
 		c.progress.Leader, c.numbersAll = cmp.Or(c.progress.Leader, c.leader.ID), true
 	}
 	if n, has := m.Panels.SelectedNode(); has && len(n.Progress) > 0 && n.ID != c.progress.Leader {
-		c.progress = subject.Progress{Leader: n.ID}
+		c.progress = narration.Progress{Leader: n.ID}
 	}
 	if n, has := m.Session.Frame.Node(c.progress.Leader); has && len(n.Progress) > 1 {
-		state := subject.ProgressOf(n, c.progress.Follower).State
+		state := narration.ProgressOf(n, c.progress.Follower).State
 		isRepairing := state == "StateProbe" || state == "StateSnapshot"
 		if isRepairing || c.numbersAll || !c.Narrow {
 			c.knower = n
@@ -52,7 +52,7 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 	if c.knower == nil {
 		return progressMark{}, false
 	}
-	known, isSubject := subject.ProgressOf(c.knower, r.node.ID), c.progress.Follower == r.node.ID
+	known, isSubject := narration.ProgressOf(c.knower, r.node.ID), c.progress.Follower == r.node.ID
 	p := progressMark{
 		match:          known.Match,
 		next:           known.Next,
@@ -64,7 +64,7 @@ func (r *row) progressMark(c *canvas) (progressMark, bool) {
 	if isSubject {
 		p.nextWas = c.progress.NextWas
 	} else if before, has := c.model.Session.Before.Node(c.knower.ID); has && c.model.Cards.Subject() == nil {
-		p.nextWas = subject.ProgressOf(before, r.node.ID).Next
+		p.nextWas = narration.ProgressOf(before, r.node.ID).Next
 	}
 	if p.nextWas <= p.next {
 		p.nextWas = 0

@@ -9,9 +9,9 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/narration"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
-	"glassraft/wasm/subject"
 	"glassraft/wasm/ui"
 )
 
@@ -28,7 +28,7 @@ type canvas struct {
 
 	joined       []bool // by column; see joinedSlivers
 	columnsStamp string
-	framed       []subject.Cell // the entries that the stop or the card is about
+	framed       []narration.Cell // the entries that the stop or the card is about
 	framedTrays  []core.NodeID
 	leader       *view.Node // the leader of the highest term, or nil if no node leads
 
@@ -36,7 +36,7 @@ type canvas struct {
 	mainIndex core.Index // the most important index of the stop, the card or the text; 0 if there is none
 	isCrowded bool       // the run is too fast or too large to give each sliver an element, or to let it glide
 
-	progress   subject.Progress
+	progress   narration.Progress
 	knower     *view.Node // the leader whose Match and Next are shown, or nil
 	numbersAll bool       // every follower's marks have their numbers
 }
@@ -89,7 +89,7 @@ func Table(b *ui.Builder, m *app.Model) {
 
 // chooseFrames chooses the cells and trays of the stop at which the picture stands, or else the cells of the card.
 func (c *canvas) chooseFrames() {
-	ofCard := subject.Cells(c.model.Cards.Shown(), c.model.Session.Frame)
+	ofCard := narration.Cells(c.model.Cards.Shown(), c.model.Session.Frame)
 	for i := range ofCard {
 		if c.Look.Stage.Bands == ui.CountedBands && !ofCard[i].IsEnd { // The band has the count.
 			ofCard[i].Caption = ""
@@ -102,7 +102,7 @@ func (c *canvas) chooseFrames() {
 	}
 	c.framedTrays = marks.Trays
 	for _, cell := range marks.Cells {
-		isSame := func(other subject.Cell) bool { return other.Node == cell.Node && other.Index == cell.Index }
+		isSame := func(other narration.Cell) bool { return other.Node == cell.Node && other.Index == cell.Index }
 		if i := slices.IndexFunc(ofCard, isSame); i >= 0 {
 			cell = ofCard[i] // It has the caption.
 		}

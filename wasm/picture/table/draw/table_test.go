@@ -16,8 +16,8 @@ import (
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // desktop is the size of the picture in a window of 1440 × 900.
@@ -39,7 +39,7 @@ func logsAfter(t testing.TB, nodes int, commands string) *app.Model {
 }
 
 // drawn returns the picture after the end of an update, which finds the traces.
-func drawn(m *app.Model) shape.Scene {
+func drawn(m *app.Model) vdom.Scene {
 	_ = m.Atomically(func() error { return nil })
 	return scene.Draw(m)
 }

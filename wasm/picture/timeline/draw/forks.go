@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/timeline"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // interval is a horizontal range on the timeline, in CSS pixels.
@@ -58,7 +58,7 @@ func drawForks(b *ui.Builder, a axis, pieces []timeline.Piece, occupied []interv
 		b.Stamp.AddText(marker.name)
 	}
 	transform := ui.MoveTo(stage.Pixel{X: origin, Y: a.size.Height - laneMarginBottom + 6})
-	b.AddAnimatedGroup("forks", string(b.Stamp), []shape.Attr{{Name: "transform", Value: transform}}, func() {
+	b.AddAnimatedGroup("forks", string(b.Stamp), []vdom.Attr{{Name: "transform", Value: transform}}, func() {
 		b.Add(ui.RootTracks, "forks", "svg:g")
 		for i := range markers {
 			drawForkMarker(b, &markers[i])

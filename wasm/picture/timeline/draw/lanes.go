@@ -17,8 +17,8 @@ import (
 	"glassraft/wasm/picture/stage"
 	stagedraw "glassraft/wasm/picture/stage/draw"
 	"glassraft/wasm/picture/timeline"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // defaultTimelineSize is the size of the timeline until the page reports the real one.
@@ -127,7 +127,7 @@ func drawTimelinePiece(b *ui.Builder, m *app.Model, a axis, p timeline.Piece) {
 	}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // Make local.x relative to the beginning of the piece.
-	b.AddAnimatedGroup(key, stamp, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(a.x(origin)) + ",0)"}}, func() {
+	b.AddAnimatedGroup(key, stamp, []vdom.Attr{{Name: "transform", Value: "translate(" + ui.Coord(a.x(origin)) + ",0)"}}, func() {
 		b.Add(ui.RootTracks, key, "svg:g")
 		drawTermBands(b, key, local, p)
 		if !m.Timeline.MilestonesOnly {
@@ -232,7 +232,7 @@ func drawCursor(b *ui.Builder, m *app.Model, a axis) {
 		future bool
 	}
 	future := m.Session.Frame.Event < m.Session.Total()
-	b.AddAnimatedGroup("cursor", stamp{a.size, future}, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
+	b.AddAnimatedGroup("cursor", stamp{a.size, future}, []vdom.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
 		b.Add(ui.RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
 		b.Add("cursor", "cursor.future", "svg:rect",
 			"visibility", ui.When(!future, "hidden"),

@@ -14,13 +14,13 @@ import (
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/scene"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // rectOf estimates the rectangle that an element's words cover; x and y are the
 // position of its parent.
-func rectOf(t *testing.T, e shape.Element, x, y float64, letter float64) scenetest.Rect {
+func rectOf(t *testing.T, e vdom.Element, x, y float64, letter float64) scenetest.Rect {
 	t.Helper()
 	wide := letter * float64(utf8.RuneCountInString(strings.TrimSpace(e.Text)))
 	if at := scenetest.Attr(e, "x"); at != "" {
@@ -39,7 +39,7 @@ func rectOf(t *testing.T, e shape.Element, x, y float64, letter float64) scenete
 
 // moved returns the position of an element's parent, adding up the translations of all
 // its ancestors.
-func moved(t *testing.T, s map[string]shape.Element, e shape.Element) (x, y float64) {
+func moved(t *testing.T, s map[string]vdom.Element, e vdom.Element) (x, y float64) {
 	t.Helper()
 	for around := s[e.Parent]; scenetest.Attr(around, "transform") != ""; around = s[around.Parent] {
 		at := strings.TrimSuffix(strings.TrimPrefix(scenetest.Attr(around, "transform"), "translate("), ")")
@@ -86,7 +86,7 @@ func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
 				}
 				words++
 				x, y := moved(t, s, e)
-				e.Attrs = append(e.Attrs, shape.Attr{Name: "text-anchor", Value: "start"})
+				e.Attrs = append(e.Attrs, vdom.Attr{Name: "text-anchor", Value: "start"})
 				r := rectOf(t, e, x, y, 6.4)
 				for _, o := range shown {
 					require.False(t, r.Over(o), "%s: %s %q lies on %s", link, r.Name, e.Text, o.Name)

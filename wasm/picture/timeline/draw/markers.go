@@ -15,8 +15,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/timeline"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // milestoneStyles holds the class, the tooltip and the shape of each milestone's marker, most important first.
@@ -190,7 +190,7 @@ func drawViolationMarkers(b *ui.Builder, m *app.Model, a axis) (occupied []inter
 			reason:   v.Reason,
 			property: v.Property.String(),
 			event:    v.Event,
-		}, []shape.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
+		}, []vdom.Attr{{Name: "transform", Value: "translate(" + ui.Coord(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
 			label := say.Fill("{property} is violated: go to event {event}", v.Property, event)
 			drawTimelineButton(b, ui.RootTracks, key, "", "", "mark.broken", label, action.GoToEvent, event)

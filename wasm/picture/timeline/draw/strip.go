@@ -12,8 +12,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/picture/stage"
-	"glassraft/wasm/shape"
 	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
 )
 
 // StripMargin is the room at each end of the strip, for half a stop, in CSS pixels.
@@ -77,7 +77,7 @@ func Strip(b *ui.Builder, m *app.Model) {
 	drawStripViolations(b, m, a)
 	drawStripForks(b, m, a)
 	transform := ui.MoveTo(stage.Pixel{X: a.x(m.Timeline.Cursor())})
-	b.AddAnimatedGroup("strip.cursor", a.size, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+	b.AddAnimatedGroup("strip.cursor", a.size, []vdom.Attr{{Name: "transform", Value: transform}}, func() {
 		b.Add(ui.RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+ui.Coord(a.line()+6), "data-testid", "strip-cursor")
 	})
 	drawStripStops(b, m, a)
@@ -195,7 +195,7 @@ func drawStripForks(b *ui.Builder, m *app.Model, a stripAxis) {
 		transform := ui.MoveTo(stage.Pixel{X: x, Y: a.line()})
 		tooltip := forkTooltip(f)
 		label, isOnLeft := stripForkLabel(m, a, i, x)
-		b.AddAnimatedGroup(key, [3]any{tooltip, label, isOnLeft}, []shape.Attr{{Name: "transform", Value: transform}}, func() {
+		b.AddAnimatedGroup(key, [3]any{tooltip, label, isOnLeft}, []vdom.Attr{{Name: "transform", Value: transform}}, func() {
 			branch := strconv.Itoa(int(f.To))
 			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
 			b.Text(key, key+".title", "svg:title", tooltip)

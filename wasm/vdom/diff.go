@@ -1,4 +1,4 @@
-package shape
+package vdom
 
 import (
 	"slices"

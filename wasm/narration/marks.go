@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"cmp"
@@ -10,7 +10,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/story"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // Marks is what the picture points at while it stands at a stop.

@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"cmp"
@@ -10,7 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // timing returns a sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.

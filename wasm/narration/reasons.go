@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"slices"
@@ -6,7 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // reason returns the sentence that says why an act happened. An empty one leaves that to the event's own explanation.

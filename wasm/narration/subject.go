@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"cmp"
@@ -9,7 +9,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // Subject is a stop as the page tells it. It is immutable.

@@ -1,11 +1,11 @@
-package subject
+package narration
 
 import (
 	"cmp"
 
 	"glassraft/core"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // Progress says whose Match and Next a stop is about. The zero value means that they don't matter.

@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // obstacleOf says what makes a candidate fail again and again. It returns "" for any other act, and if chance may still help.

@@ -1,4 +1,4 @@
-package subject_test
+package narration_test
 
 import (
 	"cmp"
@@ -23,8 +23,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/transaction"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -97,7 +97,7 @@ func (p *improviser) improvise() {
 }
 
 // checkCause checks that a stop's cause has its term, and that it is about the same request.
-func checkCause(t testing.TB, s *subject.Subject) {
+func checkCause(t testing.TB, s *narration.Subject) {
 	c, cause := s.Stop.Subject, s.Cause
 	require.Equal(t, c.Term, cause.Term, s.Headline)
 	if c.Kind == stop.AnswersRead && cause.Kind == stop.ConfirmsRead { // One confirmation serves all the reads that it covers.
@@ -142,7 +142,7 @@ func (p *improviser) checkSubject() {
 	if card := p.Cards.Shown(); card != nil && card.Decider().Tally != nil && !card.Decider().RuleOff {
 		require.NotEmpty(p.t, bands, s.Headline)
 		require.Equal(p.t, card.Node, bands[0].Node)
-		require.Equal(p.t, subject.Counted(card), subject.Counted(bands[0]))
+		require.Equal(p.t, narration.Counted(card), narration.Counted(bands[0]))
 	}
 	for _, band := range bands {
 		if band.Kind != view.DecideCommit || band.Outcome != view.NotYet {
@@ -150,7 +150,7 @@ func (p *improviser) checkSubject() {
 		}
 		for id, progress := range p.Session.History().Cluster().Nodes()[band.Node-1].Progress() {
 			counts := !progress.IsLearner && core.Index(progress.Match) >= band.Index
-			require.Equal(p.t, counts, slices.Contains(subject.Counted(band), id), "the band is what the library has counted")
+			require.Equal(p.t, counts, slices.Contains(narration.Counted(band), id), "the band is what the library has counted")
 		}
 	}
 }
@@ -271,11 +271,11 @@ func TestEveryStopOfAChaoticRunIsTold(t *testing.T) {
 				require.NoError(t, err)
 			}
 		}
-		stops, moments := stop.Between(h, history.Start, h.At()), new(subject.Moments)
+		stops, moments := stop.Between(h, history.Start, h.At()), new(narration.Moments)
 		checkNothingIsUntold(t, h, stops)
 		for _, s := range stops {
 			require.NoError(t, h.Seek(s.Event))
-			told, err := subject.Tell(h, s, moments)
+			told, err := narration.Tell(h, s, moments)
 			require.NoError(t, err)
 			checkCause(t, told)
 			assert.NotRegexp(t, codes, told.Headline+" "+told.Sentence, "seed %d", seed)

@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"slices"
@@ -10,7 +10,7 @@ import (
 	"glassraft/core/story"
 	"glassraft/core/view"
 	"glassraft/wasm/english"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 func (t *teller) electionReason(a *act) *Deed {

@@ -1,4 +1,4 @@
-package subject
+package narration
 
 import (
 	"cmp"
@@ -10,7 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 // headline says what some nodes did, which is the same for all of them.

@@ -1,6 +1,6 @@
 // Package stop cuts a run into stops: the places where a lecturer would pause and say something. It is one fold over each event's
 // effects and story items, which the history calls through Observe. It knows what is due, but never runs ahead, so the history can
-// keep a stop with its event. It has no words: package subject tells a stop.
+// keep a stop with its event. It has no words: package narration tells a stop.
 //
 // Each event adds its changes to those that are untold. The most important of them is the subject. The stop comes as soon as the
 // subject has nothing to wait for, such as other nodes that are about to do the same.

@@ -1,4 +1,4 @@
-package subject_test
+package narration_test
 
 import (
 	"os"

@@ -1,10 +1,10 @@
-// Package subject tells a stop: a headline, one sentence that says why, and what the card and the picture show with them. All of
+// Package narration tells a stop: a headline, one sentence that says why, and what the card and the picture show with them. All of
 // it comes from the stop's subject, and from the decision that led to it (view.Decide). It draws nothing, and cuts nothing: package
 // stop does that.
 //
 // Read subject.go, and then headlines.go (what happened), the files named reasons (why) and marks.go. decisions.go names what
 // came of a decision, also for cards and for the moves of a challenge.
 //
-//	told, err := subject.Tell(h, stop.Latest(h, h.At()), new(subject.Moments))
+//	told, err := narration.Tell(h, stop.Latest(h, h.At()), new(narration.Moments))
 //	fmt.Println(told.Headline, told.Sentence)
-package subject
+package narration

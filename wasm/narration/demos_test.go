@@ -1,4 +1,4 @@
-package subject_test
+package narration_test
 
 import (
 	"cmp"
@@ -20,8 +20,8 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
-	"glassraft/wasm/stop"
-	"glassraft/wasm/subject"
+	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/stop"
 )
 
 var rewrite = flag.Bool("rewrite", false, "rewrite the transcripts")
@@ -66,10 +66,10 @@ func (l *lecture) describe() string {
 	text := fmt.Sprintf("%5d ms  %s. %s\n", l.Session.Frame.Now/core.Millisecond, s.Headline, s.Sentence)
 	var details []string
 	if d := l.Cards.Shown(); d != nil {
-		details = append(details, "card: "+subject.Title(d))
+		details = append(details, "card: "+narration.Title(d))
 	}
 	for _, d := range l.Cards.Counts() {
-		details = append(details, fmt.Sprintf("band of %v’s %s: %v", d.Node, counted[d.Kind], subject.Counted(d)))
+		details = append(details, fmt.Sprintf("band of %v’s %s: %v", d.Node, counted[d.Kind], narration.Counted(d)))
 	}
 	for _, c := range s.Marks.Causes {
 		details = append(details, fmt.Sprintf("%v→%v %s", c.Message.From, c.Message.To, c.Message.Brief))

@@ -1,11 +1,11 @@
-package subject
+package narration
 
 import (
 	"cmp"
 
 	"glassraft/core"
 	"glassraft/core/view"
-	"glassraft/wasm/stop"
+	"glassraft/wasm/narration/stop"
 )
 
 func (t *teller) logReason(a *act) *Deed {
