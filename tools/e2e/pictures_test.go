@@ -153,7 +153,6 @@ func TestSlowHandout(t *testing.T) {
 			require.InDelta(t, 2*shapes[0].number(t, "width"), pixels.Width, 1.5)
 			require.InDelta(t, 2*shapes[0].number(t, "height"), pixels.Height, 1.5)
 			p.press("dialog-close")
-			p.blur() // The main region has a tabindex while it holds the focus.
 			require.Equal(t, before, evaluate[string](p, "document.body.outerHTML"), "the page is unchanged")
 		})
 	}

@@ -26,7 +26,6 @@ func TestStartFromLogs(t *testing.T) {
 
 	p.submit()
 	require.False(t, p.exists("dialog"))
-	require.Equal(t, "MAIN", evaluate[string](p, `document.activeElement.tagName`))
 	require.Len(t, p.frame().Nodes, 5)
 	p.stepUntil(hasLeader)
 }

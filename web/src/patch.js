@@ -118,18 +118,14 @@ const queueScrollAndFocus = (element, name) => {
     pageChanged = true;
   }
 };
-// Another page starts at its top.
+// Another page starts at its top. If the focus went away or was hidden with the old page, the main region gets it, so that the
+// keyboard and a screen reader continue there.
 const flushPageChange = () => {
   if (!pageChanged) {
     return;
   }
   pageChanged = false;
   scrollTo(0, 0);
-  recoverFocus();
-};
-// If the focus went away or was hidden with a page or dialog, the main region gets it, so that the keyboard and a screen reader
-// continue there.
-const recoverFocus = () => {
   const main = document.querySelector("main");
   const focused = document.activeElement;
   if (main !== null && (focused === document.body || focused?.getClientRects().length === 0)) {
@@ -198,9 +194,6 @@ const flushDialogs = () => {
   for (const dialog of pendingDialogs) {
     if (dialog.dataset.open === undefined) {
       dialog.close();
-      if (modal === dialog) {
-        recoverFocus();
-      }
       modal = null;
     } else if (!dialog.open) {
       dialog.showModal();
