@@ -1,5 +1,5 @@
-// Package scene draws the page. It is a small virtual DOM: it turns the page's model into a Scene, a list of keyed
-// elements, and computes the patch between two scenes. The browser only ever sees the patches. A picture is what
+// Package scene puts the whole page together. It turns the page's model into a Scene, a list of keyed
+// elements, and has package vdom compute the patch between two scenes. The browser only ever sees the patches. A picture is what
 // the page shows in one animation frame; the word frame is taken by view.Frame, the state of the cluster.
 //
 // It decides nothing: wasm/app decides what is selected and which actions are possible. It also sets no
