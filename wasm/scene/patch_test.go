@@ -172,7 +172,7 @@ func intsBelow(n int) []int {
 
 func TestPatchSaysOnlyWhatChanged(t *testing.T) {
 	t.Parallel()
-	box := func(key string, attrs ...shape.Attr) vdom.Element {
+	box := func(key string, attrs ...vdom.Attr) vdom.Element {
 		return vdom.Element{Key: key, Parent: ui.RootWhy, Tag: "p", Attrs: attrs}
 	}
 	text := func(e vdom.Element, text string) vdom.Element { e.Text = text; return e }
