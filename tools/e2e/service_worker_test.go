@@ -188,7 +188,7 @@ func TestSlowPageLoadsWithFullStorage(t *testing.T) {
 	s.limitStorage(t, tab, new(1.0))
 
 	asked := len(s.requests())
-	tab.Navigate(t, s.url+"notes.html")
+	tab.Navigate(t, s.url+"notes.html?full") // The query keeps the browser's HTTP cache from answering.
 	require.Contains(t, s.requests()[asked:], "notes.html", "the page comes from the network")
 	title := e2e.Evaluate[string](t, tab, "document.title")
 	require.Contains(t, title, "Glassraft")
