@@ -57,7 +57,7 @@ func (f faultsForm) drawLevel(isTouch bool) {
 	levels := f.Add(row, "faults.levels", "div", "class", "levels")
 	for _, o := range field.Options() {
 		f.Text(levels, levels+"."+o.Value, "button", o.Label, "type", "button", "aria-pressed", fmt.Sprint(o.Value == f.dialog.Values["level"]),
-			"autofocus", ui.When(isTouch, "autofocus"),
+			"autofocus", ui.When(isTouch && o.Value == f.dialog.Values["level"], "autofocus"),
 			"data-act", string(action.SetField), "data-arg", "level="+o.Value, "data-testid", "level."+o.Value)
 	}
 	f.Text(row, row+".for", "span", say.ShownAs("before a duration", "for"))

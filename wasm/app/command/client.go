@@ -48,7 +48,12 @@ func (m *Model) recipientField() action.Field {
 		// Translators: the field for the node that receives a request or a message.
 		Name: "node", Label: "To", Kind: action.SelectField,
 		Options: func() []action.Option { return m.nodeOptions(isUp) },
-		Default: m.anyNodeField().Default,
+		Default: func() string {
+			if m.hasRecipient() {
+				return fmt.Sprint(uint64(m.defaultNode()))
+			}
+			return fmt.Sprint(uint64(m.leaderID()))
+		},
 	}
 }
 

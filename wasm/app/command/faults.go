@@ -18,6 +18,11 @@ const ClientOperations = 20
 // NoRandomFaults is the value "none" of that dialog's field "level".
 const NoRandomFaults = "calm"
 
+const (
+	second       = 1000 * core.Millisecond
+	faultTimeMax = 3600 * second
+)
+
 func (m *Model) faultActions() []action.Action {
 	return []action.Action{
 		{
@@ -27,9 +32,9 @@ func (m *Model) faultActions() []action.Action {
 				action.Field{
 					Name: "level", Label: "Random faults", Kind: action.SelectField,
 					Default: func() string { return m.hostility().String() },
-					Options: action.FixedOptions(NoRandomFaults, say.Text("none"), "rough", say.Text("rough"), "cruel", say.Text("cruel")),
+					Options: m.faultLevels,
 				},
-				action.Field{Name: "for", Label: "For how many seconds", Kind: action.NumberField, Default: action.Fixed("5")},
+				action.Field{Name: "for", Label: "For how many seconds", Kind: action.NumberField, Default: m.faultSeconds},
 				action.Field{Name: "count", Label: "Add clients", Kind: action.NumberField, Default: action.Fixed("0")},
 			),
 			Commands: m.setFaultsAndClients,
@@ -42,6 +47,23 @@ func (m *Model) faultActions() []action.Action {
 			Commands: func(action.Values) ([]script.Action, error) { return m.calmDown(m.session.History().Config().Link) },
 		},
 	}
+}
+
+func (m *Model) faultLevels() []action.Option {
+	levels := action.FixedOptions(NoRandomFaults, say.Text("none"), "rough", say.Text("rough"), "cruel", say.Text("cruel"))()
+	if m.hostility() == schedule.Lossy { // Only a script can choose it.
+		return append(levels, action.Option{Value: "lossy", Label: "lossy"})
+	}
+	return levels
+}
+
+// faultSeconds returns how many seconds of random faults are left, or else their usual duration.
+func (m *Model) faultSeconds() string {
+	if !m.HasRandomFaults() {
+		return "5"
+	}
+	left := min(m.session.Weather().Weather.Until-m.session.Frame.Now, faultTimeMax)
+	return strconv.Itoa(int((left + second - 1) / second))
 }
 
 // HasRandomFaults reports whether random faults happen at the current event.
@@ -73,9 +95,8 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 		}
 		return m.calmDown(link)
 	}
-	const second = 1000 * core.Millisecond
 	level, inLevel := schedule.ParseHostility(v["level"])
-	duration, inDuration := parseAmount(v, "for", second, second/10, 3600*second)
+	duration, inDuration := parseAmount(v, "for", second, second/10, faultTimeMax)
 	faults := script.SetWeather{Hostility: level, For: duration, Seed: 1, CompactAfter: m.session.Weather().CompactAfter}
 	return []script.Action{faults}, cmp.Or(inLevel, inDuration)
 }

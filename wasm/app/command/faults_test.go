@@ -201,3 +201,16 @@ func TestHeldMessagesDoNotArriveNext(t *testing.T) {
 	pagetest.Press(t, m, action.SelectMessage)
 	require.Equal(t, held, m.Panels.Selection.Message, "if all are held, the user can still select one")
 }
+
+func TestAddingAClientKeepsTheRandomFaults(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	require.NoError(t, m.Do("hostility lossy for=600s"))
+	before := m.Session.Weather().Weather
+	pagetest.Press(t, m, action.SetFaults)
+	require.NoError(t, m.Update(app.Input{Field: "count", Text: "1"}))
+	require.NoError(t, m.Update(app.Submit{}))
+	require.Contains(t, m.Session.Script(), "add-clients 1")
+	require.Equal(t, before.Hostility, m.Session.Weather().Weather.Hostility)
+	require.Equal(t, before.Until, m.Session.Weather().Weather.Until)
+}
