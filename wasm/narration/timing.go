@@ -52,6 +52,9 @@ func describeTimeouts(group []*act) say.Text {
 			timeouts = append(timeouts, say.Fill("{time} ms ({node})", millis(a.was().Timer.Total), a.Node)) // Translators: one of the {timeouts}.
 		}
 	}
+	if len(timeouts) < len(group) { // "Their" would include a node that was told to campaign.
+		return ""
+	}
 	if len(group) > 1 {
 		return say.Fill("Their timeouts were {timeouts}.", say.List(timeouts))
 	}
@@ -80,7 +83,7 @@ func (t *teller) describeFollowersLease(a *act, c view.Check) say.Text {
 	if !hasHeard || !explains {
 		return ""
 	}
-	return say.Fill("{node} last heard {leader} {time} ms ago; the lease lasts {lease} ms.", n.ID, c.Holder, millis(silence), millis(n.Lease()))
+	return say.Fill("{node} last heard from {leader} {time} ms ago; the lease lasts {lease} ms.", n.ID, c.Holder, millis(silence), millis(n.Lease()))
 }
 
 func (t *teller) describeLeadersLease(a *act) say.Text {
@@ -92,10 +95,11 @@ func (t *teller) describeLeadersLease(a *act) say.Text {
 	if !hasHeard {
 		return ""
 	}
-	return say.Fill("{leader} last heard a majority {time} ms ago, and checks every {lease} ms.", n.ID, millis(silence), millis(n.Lease()))
+	return say.Fill("{leader} last heard from a majority {time} ms ago, and checks every {lease} ms.", n.ID, millis(silence), millis(n.Lease()))
 }
 
-// silence returns how long before an act a node last got messages of some types from enough senders, or false if it didn't in its term.
+// silence returns the time from when a node last heard from enough senders until an act. Only messages of these types and of its
+// term count. It returns false if there are too few.
 func (t *teller) silence(a *act, n *view.Node, areEnough func([]core.NodeID) bool, types ...raftpb.MessageType) (core.Time, bool) {
 	h := t.history
 	var senders []core.NodeID

@@ -6,7 +6,7 @@
 // styles: an element only has a class, and the files in web/src/styles set colours, type sizes and spacing.
 //
 // It draws only the header, the menus, the notices and the general dialogs itself. Each feature draws its own parts, in
-// wasm/FEATURE/draw.
+// its folder draw.
 //
 // Read screen.go first: it leads from the model to the patch. parts.go lists the parts of the page, and the look of each mode.
 // Then read package ui (how parts add elements, and when those are reused) and package vdom (elements and patches).

@@ -1,5 +1,5 @@
 // Package ui has what all of the page's drawing uses: the Builder that adds elements to a picture, buttons, the frame of a
-// dialog, and helpers for words and paths. It draws no feature: those are in wasm/FEATURE/draw, and wasm/scene puts them together.
+// dialog, and helpers for words and paths. It draws no feature: each has its own folder draw, and wasm/scene puts them together.
 //
 // A Look is what a mode shows. Shared drawing reads the builder's Look, and never asks which mode is open.
 //

@@ -70,8 +70,8 @@ func (l Layout) unrolled(whole stage.Size, contents stage.Contents) (*Layout, st
 	}
 }
 
-// fitHeight makes the rows simpler until they fit into a height in CSS pixels, and returns their scale. A lesson or a challenge would
-// rather shrink to the readable scale than have entries of one line, and further than lose what it is about.
+// fitHeight makes the rows simpler until they fit into a height in CSS pixels, and returns their scale. A lesson or a challenge shrinks
+// to the readable scale before its entries are cut to one line. It shrinks further before it drops a line that it is about.
 func (l *Layout) fitHeight(height, scale, readable float64) float64 {
 	type step struct {
 		below    float64 // the scale below which a lesson or a challenge takes the step

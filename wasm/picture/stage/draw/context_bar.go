@@ -74,7 +74,7 @@ func drawBarHint(b *ui.Builder, target string, isSelected, isTouch bool) {
 		switch {
 		case isSelected:
 			where = say.Fill("At {node}.", target)
-			how = ui.Either(isTouch, say.Text("Tap it again to let go."), say.Text("Click it again to let go."))
+			how = ui.Either(isTouch, say.Text("Tap it again to deselect it."), say.Text("Click it again to deselect it."))
 		case target != "":
 			where = say.Fill("At {node}, the leader.", target)
 		}
