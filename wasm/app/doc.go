@@ -1,6 +1,6 @@
 // Package app is the page's model. It takes messages and changes its state, but does not touch the browser, so every decision of
-// the page can be tested natively. It does not draw (wasm/scene and the features do) and has no knowledge of Raft (core/view words the
-// explanations, core/schedule chooses the next event).
+// the page can be tested natively. It does not draw (wasm/scene and the features do) and has no knowledge of Raft (core/view and
+// wasm/narration word the explanations, and core/schedule chooses the next event).
 //
 // Model only routes: messages to parts, notifications between parts, and errors to where they are shown. The
 // state and the behaviour are in its parts. Those that all features use are in the packages below this one, and each

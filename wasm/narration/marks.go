@@ -220,7 +220,7 @@ func sends(a *act, m *view.Message) bool {
 	return m.From == a.Node && (isVote || is(m, sent[a.Kind]...))
 }
 
-// exchanges has the request and the response that feed each kind of count.
+// exchanges maps each kind of count to two message types: the request that a node sends, and the response that it counts.
 var exchanges = map[view.DecisionKind][2]raftpb.MessageType{
 	view.DecideElection:    {raftpb.MsgVote, raftpb.MsgVoteResp},
 	view.DecidePreElection: {raftpb.MsgPreVote, raftpb.MsgPreVoteResp},

@@ -142,8 +142,8 @@ func (t *teller) refusalReason(a *act) *Deed {
 	return nil
 }
 
-// rivalsOf returns the candidates of an election without a winner, if they would have had a majority together, and none of them
-// was given one alone. Otherwise it returns nil.
+// rivalsOf returns the candidates of a split vote: together they got a majority of the votes, but none of them did alone.
+// It returns nil for any other election.
 func (t *teller) rivalsOf(a *act) (rivals []core.NodeID) {
 	if a.Kind != stop.LacksVotes {
 		return nil

@@ -36,7 +36,8 @@ type Subject struct {
 	Progress Progress
 }
 
-// Count names a count that may still be open. Without a Kind, it only names the leader or candidate that the subject is about.
+// Count identifies what a leader or a candidate is counting, such as votes or copies; it may not have a majority yet.
+// If Kind is unset, it only identifies the node that the subject is about.
 type Count struct {
 	Node  core.NodeID
 	Term  core.Term // the node's

@@ -139,7 +139,7 @@ func (c *Change) outranks(earlier *Change) bool {
 // memoryMax is the number of changes that Earlier looks back. It bounds the cost of a search.
 const memoryMax = 1000
 
-// Earlier returns the newest change that matches, from c back, or nil. c may be nil.
+// Earlier walks back from c, and returns the first change that matches, or nil. c may be nil.
 func (c *Change) Earlier(matches func(*Change) bool) *Change {
 	for left := memoryMax; c != nil && left > 0; c, left = c.older, left-1 {
 		if matches(c) {
@@ -149,7 +149,7 @@ func (c *Change) Earlier(matches func(*Change) bool) *Change {
 	return nil
 }
 
-// backTo returns the changes from c back, without end and those before it.
+// backTo walks back from c, and stops before it reaches end.
 func (c *Change) backTo(end *Change) iter.Seq[*Change] {
 	return func(yield func(*Change) bool) {
 		for at := c; at != end && yield(at); {

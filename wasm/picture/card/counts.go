@@ -50,7 +50,7 @@ func (m *Model) Marks() *narration.Marks {
 	return &m.Subject().Marks
 }
 
-// Counts returns the bands: the count of the card or the subject, and at most one rival's.
+// Counts returns the counts to draw as bands: the one that the card or the stop is about, and at most one by a rival node.
 func (m *Model) Counts() []*view.Decision {
 	if m.counts.of.frame != m.session.Frame { // Update has yet to see it.
 		return nil

@@ -41,7 +41,8 @@ func focusOfCard(d decided, end *view.Frame) focus {
 	return f
 }
 
-// cardIn returns the card that is true of a frame, or the zero value.
+// cardIn returns the card to show with a frame: the focus's decision if it still holds there, or the zero value if it is outdated.
+// For a focus without a decision, it returns the count so far.
 func (f *focus) cardIn(frame *view.Frame) decided {
 	switch {
 	case f.card.standsIn(frame):

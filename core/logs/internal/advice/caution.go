@@ -70,7 +70,7 @@ func (w *adviser) addLastResort() {
 	}
 }
 
-// says reports whether one of the steps so far has a text.
+// says reports whether one of the steps so far contains the given text.
 func (w *adviser) says(text string) bool {
 	return slices.ContainsFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, text) })
 }

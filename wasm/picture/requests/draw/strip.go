@@ -17,7 +17,7 @@ const (
 	typeSize  = 13
 	chipGap   = 7
 	iconWidth = 28
-	restWidth = 30 // of the number of unanswered requests that have no room
+	restWidth = 30 // the width of the label that counts the unanswered requests that don't fit
 
 	presentedScale = 1.13 // The chips then fill the strip's height.
 

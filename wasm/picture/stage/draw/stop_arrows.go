@@ -26,7 +26,7 @@ const (
 // arrow is a message of a stop's subject.
 type arrow struct {
 	kind      arrowKind
-	message   *view.Message // of a lost one, only the nodes and the term are known
+	message   *view.Message // if the message was lost, only its nodes and its term are set
 	flight    *flight       // nil unless it is on its way
 	isRefused bool
 
