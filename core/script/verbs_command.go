@@ -227,7 +227,7 @@ var commandVerbs = []Verb{
 	{
 		Name: "show", Group: GroupTeaching, words: append([]string{wordNone}, showWords...),
 		Usage:   strings.Join(showWords, "|") + " ... | " + wordNone,
-		Meaning: "Chooses what the picture shows with the text or question directly above: who voted in the newest election, who stored the newest entry, the leader's Match and Next, or nothing. After an election, copies means the last committed write. By default, the picture shows the subject of the card's stop, or of the last one.",
+		Meaning: "Chooses what the picture shows with the text or question directly above: who voted in the newest election, who stored the newest entry, the leader's Match and Next, or nothing. After an election, copies means the last committed write. By default, the picture points out what the decision card is about, or else what happened last.",
 		Before:  setupElected + "say A majority has voted for S1.\n",
 		Example: "show votes",
 		parse:   parseShow,

@@ -21,7 +21,7 @@ import (
 
 // The README's animation shows free play: an election, a write until it is applied, and a snapshot.
 const (
-	animationFile = "tools/screenshots/play.gif"
+	animationFile = "docs/pictures/play.gif"
 
 	animationWidth, animationHeight = 1200, 620
 )
@@ -130,12 +130,10 @@ func (f *film) recordUntilRest(tab context.Context, run func(script string) erro
 		if err != nil {
 			return err
 		}
-		picture, err := png.Decode(bytes.NewReader(encoded))
+		frame, err := decodeFrame(encoded)
 		if err != nil {
 			return err
 		}
-		frame := image.NewRGBA(picture.Bounds())
-		draw.Draw(frame, frame.Rect, picture, image.Point{}, draw.Src)
 		if len(f.frames) > 0 && bytes.Equal(frame.Pix, f.frames[len(f.frames)-1].Pix) {
 			still++
 			continue
@@ -147,6 +145,28 @@ func (f *film) recordUntilRest(tab context.Context, run func(script string) erro
 	}
 	f.delays[len(f.delays)-1] = restDelay
 	return nil
+}
+
+func decodeFrame(encoded []byte) (*image.RGBA, error) {
+	picture, err := png.Decode(bytes.NewReader(encoded))
+	if err != nil {
+		return nil, err
+	}
+	frame := image.NewRGBA(picture.Bounds())
+	draw.Draw(frame, frame.Rect, picture, image.Point{}, draw.Src)
+	return frame, nil
+}
+
+// reduceColours returns a PNG with 256 colours, like a film of one frame. Size matters, because browsers keep the manual for offline use.
+func reduceColours(encoded []byte) ([]byte, error) {
+	frame, err := decodeFrame(encoded)
+	if err != nil {
+		return nil, err
+	}
+	still := film{frames: []*image.RGBA{frame}}
+	var out bytes.Buffer
+	err = png.Encode(&out, still.toGIF().Image[0])
+	return out.Bytes(), err
 }
 
 // palette returns the transparent colour, and then the most frequent ones. Of similar colours it takes only one, which leaves room for rare ones.

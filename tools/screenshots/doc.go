@@ -3,7 +3,7 @@
 //
 //	go run ./tools/screenshots [-o .build/screenshots] [NAME ...]
 //
-// With -docs, it replaces the manual's picture and the README's animation instead; make pictures does that.
+// With -docs, it replaces the files in docs/pictures instead; make pictures does that.
 //
 // It builds the site, serves it on a free port and drives a headless Chromium. It
 // doesn't compare pictures. Read scenarios.go for the list of names, main.go for how

@@ -47,9 +47,15 @@ var viewports = []viewport{
 	{"phone-dark", 390, 844, "dark", true},
 }
 
-// docsPictures maps the scenarios that the documentation shows to their files, relative to the module's root.
+// docsPictures maps the scenarios that the documentation shows to their files in docs/pictures.
 var docsPictures = map[string]string{
-	"labelled": "tools/screenshots/page.png",
+	"labelled":       "page.png",
+	"given":          "given.png",
+	"given-question": "question.png",
+	"try":            "try.png",
+	"challenge":      "challenge.png",
+	"source":         "source.png",
+	"grades":         "grades.png",
 }
 
 // screenshot is a picture to take.
@@ -78,7 +84,7 @@ func planDocsScreenshots() []screenshot {
 	var list []screenshot
 	for _, s := range scenarios {
 		if file, shown := docsPictures[s.name]; shown {
-			list = append(list, screenshot{s, laptop, filepath.FromSlash(file)})
+			list = append(list, screenshot{s, laptop, filepath.Join("docs", "pictures", file)})
 		}
 	}
 	return list
@@ -111,6 +117,9 @@ func run() error {
 	defer stopBrowser()
 	for _, s := range screenshots {
 		picture, err := takeScreenshot(tab, url, s.scenario, s.viewport)
+		if err == nil && *docs {
+			picture, err = reduceColours(picture)
+		}
 		if err != nil {
 			return fmt.Errorf("%s, %s: %w", s.scenario.name, s.viewport.name, err)
 		}

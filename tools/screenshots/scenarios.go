@@ -40,8 +40,8 @@ while (!element("stop-headline")?.textContent.includes("commits x=5")) {
 }
 const places = [
 	['[data-testid="stop-headline"]', 0.85, 0.5], [".decision", 1, 0], ['[data-testid="node.1"]', 0, 0.1], [".band-caption", 1.22, 0.5],
-	[".cause .pill", 1.1, 1.1], [".chip.subject", 1.15, 0.5], ['[data-testid="log.1.4"]', 1.4, 0.5], ['[data-testid="log.1.values"]', 0.25, -0.05],
-	[".lid", -0.14, 0], ['[data-testid="menu.bar"]', 0.5, -0.4], ['[data-testid="next"]', 0.5, -0.3],
+	[".cause .pill", 1.1, 1.1], [".chip.subject", 1.15, 0.5], ['[data-testid="log.1.4"]', 1.4, 0.5], ['[data-testid="log.1.values"]', -0.01, 0.02],
+	[".lid", -0.14, 0], ['[data-testid="propose"]', 0.5, -0.4], ['[data-testid="next"]', 0.5, -0.3],
 ];
 places.forEach(([selector, x, y], i) => {
 	const box = document.querySelector(selector).getBoundingClientRect();
@@ -103,6 +103,25 @@ var scenarios = []scenario{
 		await soon();
 		click("lesson-choice");
 		await soon();`},
+	{name: "try", link: "lesson.who-may-lead.6", script: clickJS + `
+		while (!element("lesson-next")) await soon();
+		click("lesson-next");
+		while (!element("lesson-option")) await soon();
+		click("lesson-option");
+		while (!element("lesson-why")) await soon();`},
+	{name: "given", script: clickJS + `
+		glassraft.pause();
+		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n");
+		for (const id of ["new", "from.figure-7", "show-answers"]) { await soon(); click(id); }
+		while (!element("given-winners")) await soon();`},
+	{name: "given-question", link: "given1.5.1,2,4/1,2/1,2/1/1,3", script: clickJS + `
+		await soon();
+		click("show-answers");
+		while (!element("given-winners")) await soon();`},
+	{name: "source", script: clusterJS + `
+		for (const command of ["campaign 1", "process-ready 1", "deliver-msgs 2"]) glassraft.do(command);
+		press({ key: "v" });
+		while (!element("source-card")) await soon();`},
 	{name: "move", link: "lesson.who-may-lead.1"},
 	{name: "refusal", link: "lesson.who-may-lead.4"},
 	{name: "joint", link: "lesson.joint-consensus.9"},

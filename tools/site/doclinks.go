@@ -24,7 +24,7 @@ var siteAddresses = []struct {
 	{regexp.MustCompile(`^\.\./web/lessons/([a-z0-9-]+)\.txt$`), dist.IndexName + "#lesson.$1"},
 	{regexp.MustCompile(`^\.\./web/challenges/([a-z0-9-]+)\.txt$`), dist.IndexName + "#challenge.$1"},
 	{regexp.MustCompile(`^driver/([a-z]+)\.go$`), dist.DriverSourcePage + ".html#${1}go"},
-	{regexp.MustCompile(`^\.\./tools/screenshots/` + regexp.QuoteMeta(dist.DocPictureSource) + `$`), dist.DocPictureSource},
+	{regexp.MustCompile(`^pictures/([a-z]+\.png)$`), "$1"},
 }
 
 // rewriteLinks changes the links of a file in docs so that they work in the site. It returns an error for each link to something that the

@@ -41,7 +41,10 @@ func TestEveryLinkOfTheManualWorks(t *testing.T) {
 	require.NoError(t, err)
 	assets, err := buildDocPages(root, Report{})
 	require.NoError(t, err)
-	files := map[string]string{dist.DocPictureSource: ""} // It is one of the page's own files.
+	files := map[string]string{dist.HelpPictureSource: ""} // buildAssets adds the pictures.
+	for _, name := range dist.DocPictureSources {
+		files[name] = ""
+	}
 	for _, a := range assets {
 		files[a.Name] = string(a.Data)
 	}

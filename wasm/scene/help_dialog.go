@@ -39,15 +39,15 @@ func drawHelpDialog(b *ui.Builder, m *app.Model) {
 
 // pictureParts explains the numbers in the screenshot of docs/page.md, which has the same list.
 var pictureParts = []say.Text{
-	"The headline tells the current stop: one change, or one that fails to happen. The sentence says why.",
+	"The headline says what has just happened, or failed to happen, and the sentence says why. Such a moment is called a stop.",
 	"The card shows what a node has compared or counted. A click on the framed check leads to that line of etcd/raft.",
-	"Each disc is a node, and its colour is its term. The leader is solid, and a thick edge is the time left until a timeout.",
-	"A band holds the nodes that a leader or a candidate has counted. A majority gets a rim.",
-	"Pills and dots are messages. A faint arrow is the one that caused the stop.",
-	"Each chip is a client's request, with its outcome.",
-	"Each row is a node's log. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is.",
-	"The tray is the state machine. It encloses the entries that the node has applied.",
-	"A lid covers the entries in a snapshot, and compaction turns them into one slab.",
-	"The bar writes and reads. Click a node or a message to act on it, or draw a wall between the nodes.",
-	"Next and Back go from stop to stop, or with Shift by events. The timeline leads to any moment.",
+	"Each disc is a node, in the colour of its term. The leader's disc is filled. A thick edge shows the time left until a timeout.",
+	"A coloured band surrounds the nodes whose votes or copies have been counted. It gets an outline once they are a majority.",
+	"The labels and dots between the nodes are messages. A faint arrow marks the message that caused this stop.",
+	"These are the clients' requests, each with its outcome.",
+	"Each row is a node's log. A dashed entry isn't on disk yet, an outlined one is stored, and a filled one is committed.",
+	"The grey box is the state machine. It encloses the entries that the node has applied.",
+	"A snapshot is a bar above the entries that it covers. Compacted entries merge into one block.",
+	"These buttons write and read. Click a node or a message to act on it, or draw a wall between the nodes to cut the network.",
+	"Next and Back go from stop to stop. With Shift, they move by a single event. Click the timeline to go to any moment.",
 }

@@ -9,12 +9,17 @@ type DocPage struct {
 // FileName returns the page's name in the site.
 func (p DocPage) FileName() string { return p.Name + ".html" }
 
-// These are the parts of the manual that have no file in docs. The last two get a hash in their names.
+// These are the parts of the manual that have no file in docs. The index gets a hash in its name.
 const (
 	DriverSourcePage = "driver-source"
 	DocIndexSource   = "help-index.json"
-	DocPictureSource = "page.png"
 )
+
+// HelpPictureSource is the file in docs/pictures that both the page's help and the manual show.
+const HelpPictureSource = "page.png"
+
+// DocPictureSources are the files in docs/pictures that only the manual shows.
+var DocPictureSources = []string{"given.png", "try.png", "challenge.png", "source.png", "grades.png"}
 
 // DocPages lists the manual in the order of its navigation. Other sites link to these pages, so their names stay.
 var DocPages = []DocPage{

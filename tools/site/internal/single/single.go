@@ -168,9 +168,9 @@ func isExcluded(source string) bool {
 	return slices.Contains(excluded, source) || strings.HasPrefix(source, dist.FirstScreenPrefix)
 }
 
-// excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.
-var excluded = append([]string{
+// excluded lists the files that the single file doesn't need: the other pages with their pictures, and the files for installing and offline use.
+var excluded = slices.Concat([]string{
 	dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css", "reading.js",
 	dist.DocIndexSource,
 	dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png",
-}, dist.DocPageNames...)
+}, dist.DocPageNames, dist.DocPictureSources)
