@@ -25,6 +25,7 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 		{"learner-steals-headline", "1", "ms  S2, S3 and S4 store x=1.", "doesn’t count"},
 		{"lone-voter-stale-read", "1", "The only voter is S2, so S1 ought to ask it.", "needn’t"},
 		{"never-at-rest", "go", "at rest", "still might"},
+		{"old-empty-entry", "0", "commits index 1", "commits the empty entry"},
 		{"only-learner-linked", "go", "This repeats as long as", "wins"},
 		{"read-reaches-no-leader", "0", "A read of x got no answer. S1 knew no leader.", "this attempt"},
 		{"refused-change-chip", "0", "must first apply the log that it inherited", "An earlier change"},

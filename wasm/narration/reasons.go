@@ -47,7 +47,7 @@ func (t *teller) storyReason(a *act) *Deed {
 	case a.isViolation() && breaches[a.Item.Last.Property] != "":
 		return Finished(breaches[a.Item.Last.Property])
 	case a.Kind == stop.Broken && !a.isViolation() && a.moment.Effects.First(core.KindNodePanicked) != nil:
-		return fixed("It ran into a state that must never occur, so it stops rather than go on with wrong data.")
+		return panicReason(a.moment.Effects.First(core.KindNodePanicked).(core.NodePanicked).Reason)
 	case a.Kind == stop.Finding && a.removesLeader():
 		return fixed("Without StepDownOnRemoval, it goes on sending heartbeats, and a follower that gets them doesn’t time out.")
 	case a.Item.Last.Cause != "":

@@ -1,6 +1,9 @@
 package narration
 
 import (
+	"fmt"
+
+	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/story"
@@ -17,3 +20,28 @@ var breaches = map[check.Property]say.Text{
 }
 
 func (a *act) isViolation() bool { return a.Item != nil && a.Item.Last.Kind == story.KindViolation }
+
+// panicReason explains the panics that a faulty disk or driver causes. The library reports their numbers only in its message.
+func panicReason(message string) *Deed {
+	matches := func(format string, values ...any) bool {
+		_, err := fmt.Sscanf(message, format, values...)
+		return err == nil
+	}
+	var node string
+	var index, low, high core.Index
+	isCommit := matches("%s state.commit %d is out of range [%d, %d]", &node, &index, &low, &high)
+	isApplied := matches("applied(%d) is out of range [prevApplied(%d), committed(%d)]", &index, &low, &high)
+	switch {
+	case isCommit && index > high:
+		return fixed("Its disk says that index {index} is committed, but its log doesn’t reach that far.", index)
+	case isCommit:
+		return fixed("Its saved commit index is {index}, but its log is already compacted up to index {last}.", index, low)
+	case isApplied && index > high:
+		return fixed("Its driver claims to have applied index {index}, but its commit index is only {commit}.", index, high)
+	case isApplied:
+		return fixed("Its state machine is at index {index}, but the next entry that it can apply is at index {next}.", index, low+1)
+	case matches("tocommit(%d) is out of range", &index):
+		return fixed("It was told to commit index {index}, but its log doesn’t reach that far.", index)
+	}
+	return fixed("It ran into a state that must never occur, so it stops rather than go on with wrong data.")
+}

@@ -47,10 +47,17 @@ func (t *teller) logReason(a *act) *Deed {
 
 func (t *teller) storeReason(a *act) *Deed {
 	isReplaced := a.cause.Last == a.Last && a.cause.Entry.GetTerm() != a.Entry.GetTerm()
-	if a.cause.Kind != stop.Accepts || isReplaced {
+	if a.cause.Kind != stop.Accepts {
 		return fixed("Its disk has finished a write that began earlier.")
 	}
+	if isReplaced {
+		return fixed("The write began earlier; in memory, an entry of term {term} has replaced this one since.", a.cause.Entry.GetTerm())
+	}
+	n := t.node(a.Node)
+	awaitsApply := n.Async && n.Applied < a.Last && a.Last <= n.Commit
 	switch leader := t.node(a.cause.Peer); {
+	case awaitsApply && n.Standing == view.StandingVoter && a.hasEntryOfKind(view.KindConfiguration):
+		return fixed("The change is committed, but a node only uses it once its apply thread gets to it.")
 	case !leads(leader) || leader.Term != a.cause.Term:
 		return fixed("{leader} sent the request while it still led, but it can’t count the copy any more.", leader.ID)
 	case leader.Commit >= a.Last:
