@@ -120,7 +120,7 @@ func TestANoticeLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
 	linked := func(e autosave.Entry) navigation.Visit { v := reload(e); v.Fragment = own.At(1); return v }
 	back := func(lesson string) notice.Notice {
 		return notice.Notice{Text: "Your run is back, as you left it.", Buttons: []notice.Button{
-			notice.NewButton("Back to the lesson", action.OpenLesson, lesson), notice.NewButton("Start over", action.StartOver, ""),
+			notice.NewButton("Back to the lesson", action.OpenLesson, lesson), notice.NewButton("Start a fresh one", action.StartOver, ""),
 		}}
 	}
 	for name, row := range map[string]struct {

@@ -93,6 +93,7 @@ func TestPlayHasThreeNodesOnAPhone(t *testing.T) {
 	phone := browser.Window{Phone: true}
 	require.Len(t, visit(phone, action.GoToFreePlay).Session.Frame.Nodes, 3)
 	require.Len(t, visit(phone, action.ListLessons, action.GoToFreePlay).Session.Frame.Nodes, 3)
+	require.Equal(t, 3, visit(phone, action.GoToFreePlay, action.NewCluster).Setup.Size())
 	require.Len(t, visit(browser.Window{}, action.GoToFreePlay).Session.Frame.Nodes, 5)
 	require.Len(t, visit(browser.Window{Phone: true, Embedded: true}, action.GoToFreePlay).Session.Frame.Nodes, 5)
 
@@ -101,4 +102,22 @@ func TestPlayHasThreeNodesOnAPhone(t *testing.T) {
 	require.NoError(t, m.Do("crash 5"), "the API starts with five nodes")
 	pagetest.Press(t, m, action.GoToFreePlay)
 	require.Len(t, m.Session.Frame.Nodes, 5, "a run that was touched stays")
+}
+
+func TestPlayHasThreeNodesOnAPhoneAfterAReload(t *testing.T) {
+	t.Parallel()
+	for isTouched, nodes := range map[bool]int{false: 3, true: 5} {
+		x := pagetest.NewBrowser().Open(t, "", "")
+		require.NoError(t, x.Do("add-nodes 2"))
+		x.Autosave.StartUntouchedRun()
+		if isTouched {
+			require.NoError(t, x.Do("crash 5"))
+		}
+		x.Send(app.SaveNow{})
+		x = x.Again()
+		require.NotEmpty(t, x.Notices.Current.Text, "the run is back")
+		x.Window.Phone = true
+		x.Act(action.GoToFreePlay)
+		require.Len(t, x.Session.Frame.Nodes, nodes)
+	}
 }

@@ -126,6 +126,10 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		return
 	}
 	m.autosave.Resume(e, record, lock)
+	isFreePlay := record.Lesson == "" && record.Attempt == nil
+	if isFreePlay && record.Untouched && record.Title == "" { // It stands in for the start page's cluster.
+		m.homeGeneration = m.session.Generation
+	}
 	switch {
 	case lock == autosave.LockRefused:
 		m.showRunNotice(copyNotice)
@@ -135,7 +139,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		if !inLesson && record.Lesson != "" {
 			buttons = append(buttons, notice.NewButton("Back to the lesson", action.OpenLesson, record.Lesson))
 		}
-		m.showRunNotice(runIsBack, append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
+		m.showRunNotice(runIsBack, append(buttons, notice.NewButton("Start a fresh one", action.StartOver, ""))...)
 	}
 }
 

@@ -181,8 +181,17 @@ func (m *Model) followLogs() {
 	case m.HasLogs() && err == nil:
 		m.set(FieldNodes, strconv.Itoa(len(q.Logs)))
 	case !m.HasLogs() || !m.isSizeLegal():
-		m.set(FieldNodes, strconv.Itoa(m.usualNodes))
+		m.set(FieldNodes, strconv.Itoa(m.usualSize()))
 	}
+}
+
+// usualSize returns the size of a cluster without given logs. On a phone, it is as small as that of Play.
+func (m *Model) usualSize() int {
+	const phoneNodes = 3
+	if m.window.Phone && !m.window.Embedded {
+		return phoneNodes
+	}
+	return m.usualNodes
 }
 
 // parseQuestion checks the size, and reads the logs if the starting point has any.
