@@ -117,7 +117,7 @@ func TestTheWitnessIsInBoth(t *testing.T) {
 	t.Parallel()
 	s := scene.Draw(scenetest.LessonAt(t, "vote-not-on-disk.7", labelSizes[2]))
 	require.Equal(t, []string{"S1 and S2 voted for S1 in term 1 (majority: 2 of 3).", "S2 and S3 voted for S3 in term 1 (majority: 2 of 3)."}, bandSentences(s))
-	require.Equal(t, "restarted, in both", scenetest.WordsIn(s, "tag.S2"))
+	require.Equal(t, "restarted, in both groups", scenetest.WordsIn(s, "tag.S2"))
 	require.Contains(t, scenetest.Attr(scenetest.Elements(s)["node.2"], "aria-label"), "in both")
 	require.NotContains(t, scenetest.Elements(s), "tag.S1")
 }

@@ -26,7 +26,9 @@ func Messages(page *ui.Builder, m *app.Model) {
 	if !b.OnlyTimeChanged {
 		b.flights = planFlights(b, m)
 		if marks := m.Cards.Marks(); marks != nil {
-			drawStop(b, "arrows", planStop(b, m, marks))
+			arrows := planStop(b, m, marks)
+			drawOtherArrows(b)
+			drawStop(b, "arrows", arrows)
 		} else {
 			drawArrows(b, m)
 			drawStepCauses(b, m)
@@ -82,8 +84,12 @@ func drawArrows(b *Canvas, m *app.Model) {
 		for _, fl := range slices.Backward(b.flights) {
 			v := fl.message
 			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
-			isClutter := l.HasRows() && (isFaint || fl.rank == rankDot && l.Divides(v.From, v.To)) // All lines share one narrow margin.
-			if drawn[v.From][v.To] || isClutter {
+			isClutter := drawn[v.From][v.To]
+			if l.HasRows() { // Each message has a place of its own, and only its arrow tells who sent it.
+				isFaint = isFaint && fl.rank == rankDot
+				isClutter = l.waitsAtWall(&fl)
+			}
+			if isClutter {
 				continue
 			}
 			drawn[v.From][v.To] = true
@@ -103,6 +109,24 @@ func drawArrows(b *Canvas, m *app.Model) {
 			}
 		}
 		b.Paths(b.Add(ui.RootMessages, "arrows", "svg:g"), "arrows.", paths)
+	})
+}
+
+// drawOtherArrows draws faint arrows in rows for the messages that a stop is not about.
+func drawOtherArrows(b *Canvas) {
+	const key = "other-arrows"
+	l := &b.Layout
+	if !l.HasRows() || len(l.Nodes) >= stage.ManyNodes {
+		return
+	}
+	b.AddGroup(key, nil, func() {
+		var paths ui.PathSet
+		for i := range b.flights {
+			if fl := &b.flights[i]; !fl.isMarked && !l.waitsAtWall(fl) {
+				paths.ForClass("wire faint " + ui.TermClass(fl.message.Term)).WriteString(l.RowArrow(fl.message, fl.way.To))
+			}
+		}
+		b.Paths(b.Add(ui.RootMessages, key, "svg:g"), key+".", paths)
 	})
 }
 

@@ -56,6 +56,11 @@ func (l *Layout) awayFromReceiver(p Pill, at stage.Pixel) stage.Pixel {
 	return at
 }
 
+// waitsAtWall reports whether a message is a dot that a wall will stop.
+func (l *Layout) waitsAtWall(fl *flight) bool {
+	return fl.rank == rankDot && l.Divides(fl.message.From, fl.message.To)
+}
+
 // placeAtWall returns where a dot waits that a wall will stop: on its sender's side, and further left for each row that it would go on.
 func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
 	const dotPitch, gap = 13, 10
@@ -102,7 +107,6 @@ func drawRowLinks(b *Canvas, m *app.Model) {
 func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	l := &b.Layout
 	var counts, placed [2][core.NodesMax + 1]int // of pills and of dots, by receiver
-	isAtWall := func(fl *flight) bool { return fl.rank == rankDot && l.Divides(fl.message.From, fl.message.To) }
 	kindOf := func(fl *flight) int {
 		if fl.rank == rankDot {
 			return 1
@@ -112,14 +116,14 @@ func planRowFlights(b *Canvas, m *app.Model, flights []flight) {
 	for i := range flights {
 		fl := &flights[i]
 		fl.rank = rankOf(b, m, fl, true)
-		if !isAtWall(fl) && !fl.isMarked {
+		if !l.waitsAtWall(fl) && !fl.isMarked {
 			counts[kindOf(fl)][fl.message.To]++
 		}
 	}
 	for i := range flights {
 		fl := &flights[i]
 		kind, to := kindOf(fl), fl.message.To
-		if isAtWall(fl) || fl.isMarked {
+		if l.waitsAtWall(fl) || fl.isMarked {
 			fl.pill, fl.way = l.NewPill(l.Labels(fl.message)[0], false), l.wayOfDot(fl.message.From, to, 0)
 			continue
 		}

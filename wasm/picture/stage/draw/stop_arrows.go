@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// At a stop, only the subject's messages have arrows and words.
+// At a stop, only the subject's messages have strong arrows and words.
 
 // arrowKind says what has become of an arrow's message.
 type arrowKind uint8

@@ -129,3 +129,22 @@ func TestASnapshotHasALabelOnAPhone(t *testing.T) {
 	require.NotEmpty(t, m.Cards.Marks().Causes)
 	require.Equal(t, "snapshot / index 3 / term 1", stopPictureOf(scene.Draw(m)).sent)
 }
+
+func TestMessagesInRowsHaveArrows(t *testing.T) {
+	t.Parallel()
+	m := pageAfter(t, ledBy1(3)+"tick 1 count=50\nprocess-ready 1\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: labelSizes[0]})
+	arrows := func() (count int) {
+		for _, e := range scene.Draw(m).All() {
+			if strings.HasPrefix(scenetest.Attr(e, "class"), "wire") {
+				count += strings.Count(scenetest.Attr(e, "d"), "M") / 2 // a line and a head
+			}
+		}
+		return count
+	}
+	require.Equal(t, 2, arrows(), "two heartbeats")
+	m = pageAfter(t, ledBy1(3)+"tick 1 count=50\nprocess-ready 1\npropose 1 set x 5\nprocess-ready 1\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: labelSizes[0]})
+	require.NotNil(t, m.Cards.Marks())
+	require.Equal(t, 4, arrows(), "the stop's two requests, and the heartbeats")
+}

@@ -53,7 +53,7 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 		words = "new" // Translators: a node that votes only in the new half of a joint configuration.
 	}
 	if inBoth {
-		words = ui.Commas("in both", words) // Translators: a node that is in two bands, such as two majorities.
+		words = ui.Commas("in both groups", words) // Translators: a node that is in two bands, such as two majorities.
 	}
 	if l.PassesWalls(id) {
 		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
@@ -94,7 +94,7 @@ const (
 func (l *Layout) placeTags(choice tagChoice) {
 	l.tags, l.taken = nil, l.besideBoxes()
 	size := 13 * l.wordScale()
-	for i, node := range l.Nodes {
+	for i := range l.Nodes {
 		t := nodeTag{node: core.NodeID(i + 1), size: size, clashes: l.clashes[i+1].Words != ""}
 		t.words, t.inBoth = l.tagWords(t.node)
 		switch note := l.noteOutside(t.node); {
@@ -105,27 +105,35 @@ func (l *Layout) placeTags(choice tagChoice) {
 		default:
 			t.words = ui.When(t.inBoth && choice == onlyInBoth, say.Text("in both"))
 		}
-		if t.words == "" {
-			continue
-		}
-		box := ui.TagBox(t.words, stage.Pixel{}, size)
-		places := []stage.Pixel{
-			{X: min(max(node.X, box.Right), l.Size.Width-box.Right), Y: min(node.Y+l.Radius*0.8+box.Bottom, l.Size.Height-box.Bottom)},
-			{X: node.X - l.Radius*0.85 - box.Right, Y: node.Y},
-			{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
-		}
-		if l.HasRows() {
-			places = l.tagPlacesInRow(t.node, box.Right)
-		} else if box.Right > 1.5*l.Radius { // A long tag would cut its disc in two, so it tries to keep clear of it.
-			places = slices.Insert(places, 0, stage.Pixel{X: places[0].X, Y: node.Y + l.Radius + 3 + box.Bottom})
-		}
-		for _, t.at = range places {
-			if box := ui.TagBox(t.words, t.at, size); l.hasRoomForTag(box, node) {
-				l.tags, l.taken = append(l.tags, t), append(l.taken, box)
-				break
-			}
+		lacksRoom := t.words != "" && !l.placeTag(t)
+		if lacksRoom && t.inBoth && !t.clashes {
+			t.words, t.hasNote = say.Text("in both"), false
+			l.placeTag(t)
 		}
 	}
+}
+
+// placeTag adds a tag at the first of its places that has room, and reports whether there is one.
+func (l *Layout) placeTag(t nodeTag) bool {
+	node := l.NodePosition(t.node)
+	box := ui.TagBox(t.words, stage.Pixel{}, t.size)
+	places := []stage.Pixel{
+		{X: min(max(node.X, box.Right), l.Size.Width-box.Right), Y: min(node.Y+l.Radius*0.8+box.Bottom, l.Size.Height-box.Bottom)},
+		{X: node.X - l.Radius*0.85 - box.Right, Y: node.Y},
+		{X: node.X + l.Radius*0.85 + box.Right, Y: node.Y},
+	}
+	if l.HasRows() {
+		places = l.tagPlacesInRow(t.node, box.Right)
+	} else if box.Right > 1.5*l.Radius { // A long tag would cut its disc in two, so it tries to keep clear of it.
+		places = slices.Insert(places, 0, stage.Pixel{X: places[0].X, Y: node.Y + l.Radius + 3 + box.Bottom})
+	}
+	for _, t.at = range places {
+		if box := ui.TagBox(t.words, t.at, t.size); l.hasRoomForTag(box, node) {
+			l.tags, l.taken = append(l.tags, t), append(l.taken, box)
+			return true
+		}
+	}
+	return false
 }
 
 // tagPlacesInRow returns the places for a tag to the left of a node. If words stand there, it may also go below them.
