@@ -156,3 +156,15 @@ func TestSlowPhoneControlsAreLargeEnoughToTap(t *testing.T) {
 		require.Equal(t, choice[0], p.lastLine())
 	}
 }
+
+func TestANoticeLeavesThePhonesBarInPlace(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	require.False(t, p.exists("notice"))
+	bar := p.box(".context")
+	for i := 0; i < 30 && !p.exists("notice"); i++ {
+		p.press("next")
+	}
+	p.waitText("notice", "at rest")
+	require.Equal(t, bar, p.box(".context"))
+}

@@ -112,3 +112,14 @@ func TestKeysReadOnButTheAPIMoves(t *testing.T) {
 	evaluate[any](p, "void glassraft.lessonNext()")
 	p.waitText("lesson-step", "step 2 of")
 }
+
+func TestReadOnWaitsForWordsAndNotForFrames(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "a-write.1", 390, 844)
+	const style = `document.querySelector(".say > .lesson").style`
+	for _, side := range []string{"Bottom", "Top"} {
+		evaluate[any](p, style+".padding"+side+` = "100vh"`)
+		evaluate[any](p, query(".say")+`.dispatchEvent(new Event("scroll"))`)
+		require.Equal(t, side == "Top", p.visible(testID("read-on")), side)
+	}
+}

@@ -17,6 +17,23 @@ let readText = null; // the pane's text, once its end has been on screen
 const find = (selector) => column?.querySelector(selector) ?? null;
 
 /**
+ * Reports whether a line of text ends below the edge. The frame of an answer or a card may be cut while all its words are in view.
+ * @param {Element} box
+ */
+const hasLineBelow = (box) => {
+  const edge = box.getBoundingClientRect().bottom;
+  const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
+  const range = new Range();
+  while (texts.nextNode()) {
+    range.selectNodeContents(texts.currentNode);
+    if (range.getBoundingClientRect().bottom > edge) {
+      return true;
+    }
+  }
+  return false;
+};
+
+/**
  * Reports whether words lie below the edge. They end before the list of a challenge's moves, which the player knows.
  * @param {Element} box
  */
@@ -25,7 +42,8 @@ const hasWordsBelow = (box) => {
   if (moves !== null) {
     return moves.getBoundingClientRect().top > box.getBoundingClientRect().bottom;
   }
-  return box.scrollHeight - box.scrollTop - box.clientHeight > parseFloat(getComputedStyle(box).paddingBottom) + whiteSpace;
+  const overflows = box.scrollHeight - box.scrollTop - box.clientHeight > parseFloat(getComputedStyle(box).paddingBottom) + whiteSpace;
+  return overflows && hasLineBelow(box);
 };
 
 /** @param {Element} box */
