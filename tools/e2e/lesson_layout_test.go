@@ -140,10 +140,12 @@ func TestSlowNothingMovesBetweenSteps(t *testing.T) {
 	})`
 	for _, link := range []string{"a-write.1", "figure-8-overwritten.1"} {
 		p.openLesson(link)
-		first := evaluate[[]string](p, places)
+		seen := evaluate[[]string](p, places)
 		for step := 2; !p.lessonEnds(); step++ {
 			p.goOn()
-			require.Equal(t, first, evaluate[[]string](p, places), "%s, after %d presses", link, step-1)
+			now := evaluate[[]string](p, places)
+			seen = append(seen, now[min(len(seen), len(now)):]...) // A column appears with its first entry.
+			require.Equal(t, seen, now, "%s, after %d presses", link, step-1)
 		}
 	}
 }
