@@ -6,11 +6,11 @@ import (
 	"glassraft/core/say"
 )
 
-// The names of the two menus.
-const (
-	MainMenu say.Text = "Menu" // in the header
-	BarMenu           = "bar"  // at the end of the bar below the stage
-)
+// MainMenu is the name of the menu in the header.
+const MainMenu say.Text = "Menu"
+
+// BarMenu identifies the menu at the end of the bar below the stage.
+const BarMenu = "bar"
 
 // Entry is a fixed place in the bar or in a menu.
 type Entry struct {
