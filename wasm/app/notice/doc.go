@@ -3,5 +3,5 @@
 // The output and the notice go when the user steps, seeks, acts or presses Play. If they appear while the run plays, the output goes
 // once there was time to read it. The notice waits for the user, so that no button vanishes under the pointer.
 //
-//	notices.Show("Your run is back.", notice.NewButton("Start over", action.StartOver, ""))
+//	notices.Show("Your run is back.", notice.NewButton("Start a fresh one", action.StartOver, ""))
 package notice
