@@ -41,7 +41,7 @@ func TestLibraryFromALocalGitRepository(t *testing.T) {
 
 	bash(t, r.cases, env, "go mod init cases")
 	bash(t, r.cases, env, block(t, "library.md", "insteadOf"))
-	out := bash(t, r.cases, env, block(t, "library.md", "rare-case.txt\ngo test"))
+	out := bash(t, r.cases, env, block(t, "library.md", "testdata\ngo test"))
 	require.Contains(t, out, "--- PASS: TestRareCase")
 	require.Regexp(t, `=> local\.invalid/glassraft\.git v0\.0\.0-\d+-`, bash(t, r.cases, env, "go list -m glassraft"))
 }
