@@ -7,6 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
+	"glassraft/wasm/english"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/timeline"
 	"glassraft/wasm/ui"
@@ -56,7 +57,7 @@ func cutText(c *timeline.Cut) say.Text {
 		if !c.Healed {
 			parts := make([]string, len(c.Groups))
 			for i, part := range c.Groups {
-				parts[i] = nodeNames(part)
+				parts[i] = strings.Join(english.Names(nodesIn(part)), ", ")
 			}
 			return say.Fill("the network is cut: {groups}", strings.Join(parts, " | "))
 		}
@@ -64,13 +65,11 @@ func cutText(c *timeline.Cut) say.Text {
 	return "the network has healed"
 }
 
-// nodeNames returns the names of the nodes in the set: "S1, S2".
-func nodeNames(set history.NodeSet) string {
-	var names []string
+func nodesIn(set history.NodeSet) (ids []core.NodeID) {
 	for id := core.NodeID(1); id <= core.NodesMax; id++ {
 		if set.Has(id) {
-			names = append(names, id.String())
+			ids = append(ids, id)
 		}
 	}
-	return strings.Join(names, ", ")
+	return ids
 }
