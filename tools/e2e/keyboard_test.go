@@ -232,7 +232,7 @@ func TestSlowKeysWorkAfterADrag(t *testing.T) {
 // branch.
 func TestKeyboardAlone(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openPage(t, viewport(800, 600)) // In a wider window, the starting points are buttons instead of a list.
 	evaluate[any](p, `(() => { globalThis.pointed = 0; for (const kind of ["pointerdown", "mousedown", "touchstart"]) addEventListener(kind, () => pointed++, true); })()`)
 	p.blur()
 
