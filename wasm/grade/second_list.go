@@ -18,7 +18,10 @@ func (c *columns) hasSecondList() bool {
 		return first >= 0 && (c.isRepeated(first) || len(c.similarIDs(first)) > 0)
 	}
 	ids := slices.Concat(c.similarIDs(slices.Index(c.roles, roleID)), c.similarIDs(slices.Index(c.roles, roleMail)))
-	isName := func(cell string) bool { return looksLikeName(cell) && !looksLikeLogin(cell) }
+	isName := func(cell string) bool {
+		isMark := len(cell) <= 2 && cell == strings.ToUpper(cell) // such as B+, or EX for excused
+		return looksLikeName(cell) && !looksLikeLogin(cell) && !isMark
+	}
 	isApart := false // An empty column lies in between.
 	for i := names[0] + 2; i < len(c.roles); i++ {
 		isApart = isApart || c.heading(i-1) == "" && len(c.withValue(i-1).rows) == 0
