@@ -48,7 +48,10 @@ func inPage(steps string) string {
 			await picture(); // While something moves, the first frame may not show the change yet.
 		};
 		const click = async (name) => {
-			await seen(name);
+			await until(() => {
+				if (id(name)?.matches(".unread .read-on + *")) id("read-on").click(); // It stands in for this button.
+				return id(name)?.checkVisibility();
+			}, name);
 			await drawn(name, () => id(name).dispatchEvent(new MouseEvent("click", { bubbles: true })));
 		};
 		const key = (name, more) => drawn(name, () => document.body.dispatchEvent(new KeyboardEvent("keydown", { key: name, bubbles: true, ...more })));
@@ -63,6 +66,7 @@ func inPage(steps string) string {
 		});
 		const panel = async (name) => { // It may be behind a tab, which a lesson has among its tools.
 			if (id("tools")?.ariaPressed === "false") await click("tools");
+			if (id("to-story")?.checkVisibility() && !id("tab.story").checkVisibility()) await click("to-story"); // a phone
 			const option = id("tab." + name), tab = id("look." + name) ?? option;
 			if (option?.localName === "option") {
 				await drawn(name, () => {
