@@ -26,7 +26,8 @@ const hasLineBelow = (box) => {
   const range = new Range();
   while (texts.nextNode()) {
     range.selectNodeContents(texts.currentNode);
-    if (range.getBoundingClientRect().bottom > edge) {
+    const { bottom, height } = range.getBoundingClientRect();
+    if (bottom > edge && height > 0) { // Firefox also gives a position to the white space between elements.
       return true;
     }
   }
