@@ -61,7 +61,6 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	}
 	p.clickNode(second.ID)
 	p.press("snapshot")
-	p.clickNode(second.ID) // Compact is in the same place, and two quick presses there could make a double click.
 	p.press("compact")
 	require.Equal(t, last, p.leader().Log.Compacted.Index)
 	require.Contains(t, p.text(fmt.Sprintf("log.%d.snapshot", second.ID)), "Snapshot")

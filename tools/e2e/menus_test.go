@@ -213,19 +213,34 @@ func TestSlowEachActionCanBeReachedByTouch(t *testing.T) {
 	}
 }
 
+// clickInSeries clicks on an element, as the given click of a quick series: 2 completes a double click.
+func (p *page) clickInSeries(t *testing.T, id string, count int64) {
+	t.Helper()
+	at := p.box(testID(id)).at(0.7, 0.5)
+	click := input.DispatchMouseEventParams{X: at.X, Y: at.Y, Button: input.MouseButtonLeft, ClickCount: count}
+	click.Type = chromedp.MousePressed
+	p.SendMouseEvent(t, click)
+	click.Type = chromedp.MouseReleased
+	p.SendMouseEvent(t, click)
+}
+
 func TestSlowADoubleClickOnRestartCrashesNothing(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(390, 844))
 	p.callText("load", ledCluster+"crash 2\n")
 	p.press("node.2")
-	at := p.box(testID("restart")).at(0.7, 0.5)
-	for count := int64(1); count <= 2; count++ {
-		click := input.DispatchMouseEventParams{X: at.X, Y: at.Y, Button: input.MouseButtonLeft, ClickCount: count}
-		click.Type = chromedp.MousePressed
-		p.SendMouseEvent(t, click)
-		click.Type = chromedp.MouseReleased
-		p.SendMouseEvent(t, click)
-		p.waitText("crash", "Crash")
-	}
+	p.clickInSeries(t, "restart", 1)
+	p.waitText("crash", "Crash")
+	p.clickInSeries(t, "crash", 2)
 	require.True(t, p.frame().Nodes[1].Up)
+}
+
+func TestSlowCompactWorksRightAfterSnapshot(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(390, 844))
+	p.callText("load", ledCluster)
+	p.clickInSeries(t, "snapshot", 1)
+	p.waitText("compact", "Compact")
+	p.clickInSeries(t, "compact", 2)
+	require.Positive(t, p.leader().Log.Compacted.Index)
 }
