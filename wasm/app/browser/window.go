@@ -50,6 +50,15 @@ func (w *Window) Read(key string) string {
 	return w.Stored(key)
 }
 
+// ClusterSize returns how many nodes a fresh cluster gets: the usual number, or on a phone as many as are easy to read there.
+func (w *Window) ClusterSize(usual int) int {
+	const phoneNodes = 3
+	if w.Phone && !w.Embedded {
+		return phoneNodes
+	}
+	return usual
+}
+
 // IsFile reports whether the page is a file on the user's computer.
 func (w *Window) IsFile() bool { return strings.HasPrefix(w.Address, "file:") }
 

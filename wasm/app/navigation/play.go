@@ -49,16 +49,8 @@ func (m *Model) goToFreePlay() error {
 	return m.fetchOwnRun(own)
 }
 
-// phoneNodes is the number of nodes whose logs and messages are easy to read on a phone.
-const phoneNodes = 3
-
 // freshNodes returns the size of the cluster that a visitor gets to play with.
-func (m *Model) freshNodes() int {
-	if m.window.Phone && !m.window.Embedded {
-		return phoneNodes
-	}
-	return m.home.nodes
-}
+func (m *Model) freshNodes() int { return m.window.ClusterSize(m.home.nodes) }
 
 // hasUnusedLargeCluster reports whether the run is the start page's, which the user has not touched, and is larger than a fresh one.
 func (m *Model) hasUnusedLargeCluster() bool {

@@ -185,14 +185,8 @@ func (m *Model) followLogs() {
 	}
 }
 
-// usualSize returns the size of a cluster without given logs. On a phone, it is as small as that of Play.
-func (m *Model) usualSize() int {
-	const phoneNodes = 3
-	if m.window.Phone && !m.window.Embedded {
-		return phoneNodes
-	}
-	return m.usualNodes
-}
+// usualSize returns the size of a cluster without given logs.
+func (m *Model) usualSize() int { return m.window.ClusterSize(m.usualNodes) }
 
 // parseQuestion checks the size, and reads the logs if the starting point has any.
 func (m *Model) parseQuestion() (given.Question, Problem) {
