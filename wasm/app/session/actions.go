@@ -112,15 +112,15 @@ func (m *Model) PaceActions() []action.Action {
 func (m *Model) ChoiceActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.ChoiceUp, Label: "Up the list", Key: "ArrowUp", Help: "Move up the list of what can happen next",
+			ID: action.ChoiceUp, Label: "Choose the previous possible event", Key: "ArrowUp", Help: "Move up the list of what can happen next",
 			Do: action.Simple(func() { m.moveCursor(-1) }),
 		},
 		{
-			ID: action.ChoiceDown, Label: "Down the list", Key: "ArrowDown", Help: "Move down the list of what can happen next",
+			ID: action.ChoiceDown, Label: "Choose the next possible event", Key: "ArrowDown", Help: "Move down the list of what can happen next",
 			Do: action.Simple(func() { m.moveCursor(1) }),
 		},
 		{
-			ID: action.ChooseEvent, Label: "Do this event", Key: "Enter", Help: "Do the chosen event now",
+			ID: action.ChooseEvent, Label: "Do the chosen event", Key: "Enter", Help: "Do the chosen event now",
 			Enabled: func() bool { return len(m.Choices()) > 0 },
 			Do:      m.choose,
 		},

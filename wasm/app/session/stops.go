@@ -81,7 +81,7 @@ func (m *Model) describeRest() say.Text {
 	if id := m.RemovedLeader(); id != 0 {
 		return say.Fill("The cluster is at rest: {node} was removed but hasn’t stepped down. Crash it to shut it down.", id)
 	}
-	return "The cluster is at rest: nothing new will happen by itself. Write something, or click a node to act on it."
+	return "The cluster is at rest: nothing new will happen by itself. Write something, or select a node to act on it."
 }
 
 // RemovedLeader returns the ID of a leader that is no longer a member, or 0.
