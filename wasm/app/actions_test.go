@@ -242,10 +242,26 @@ func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 
 	pagetest.Press(t, m, action.Crash)
 	require.NotContains(t, pagetest.Enabled(m), action.Propose, "the selected node is down")
-	pagetest.Click(t, m, action.SelectNode, strconv.Itoa(int(n.ID)))
-	pagetest.Press(t, m, action.Crash)
-	pagetest.Press(t, m, action.Deselect)
-	require.NotContains(t, pagetest.Enabled(m), action.Propose, "nobody leads")
+}
+
+func TestWriteAndReadAskForANodeIfNobodyLeads(t *testing.T) {
+	t.Parallel()
+	m := pagetest.ByEvents(pagetest.Leading(t))
+	require.NoError(t, m.Do("crash 1"))
+	for _, row := range []struct {
+		id              action.ID
+		offered, chosen string
+	}{
+		{action.Propose, "propose 2 set x 1", "propose 3 set x 1"},
+		{action.Propose, "propose 2 set x 2", "propose 3 set x 2"},
+		{action.Read, "read 2 x", "read 3 x"},
+	} {
+		pagetest.Press(t, m, row.id)
+		require.Equal(t, row.offered, m.Dialogs.Current.Preview())
+		require.NoError(t, m.Update(app.Input{Field: "node", Text: "3"}))
+		require.NoError(t, m.Update(app.Submit{}))
+		require.Equal(t, row.chosen, pagetest.LastLine(m))
+	}
 }
 
 func TestErrorShowsUntilSomethingIsDone(t *testing.T) {

@@ -192,7 +192,7 @@ func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
 	t.Parallel()
 	var repeatable, needRun []string
 	for _, a := range pagetest.Page(t, 1).Dispatcher.All() {
-		if a.Repeatable && a.Fields == nil {
+		if a.Repeatable && a.AppliesTo == nil {
 			repeatable = append(repeatable, string(a.ID))
 		}
 		if a.NeedsRun {

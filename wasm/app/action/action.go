@@ -36,6 +36,8 @@ type Action struct {
 	SubmitLabel say.Text
 	// Alternative is a second action that the form offers, with the value of the first field as its argument.
 	Alternative ID
+	// After is called once the Commands have run, and may be nil. Commands itself must change nothing, because a form previews it.
+	After func()
 
 	// An action has exactly one of the following two functions.
 

@@ -13,12 +13,15 @@ import (
 )
 
 func (m *Model) clientActions() []action.Action {
+	recipient := []action.Field{m.askWithoutTarget(m.recipientField())}
 	return []action.Action{
 		{
 			ID: action.Propose, Label: "Write", Where: action.WhereCluster, Repeatable: true,
 			Help:     "Send this request to the selected node, or to the leader",
 			Enabled:  m.hasRecipient,
+			Fields:   recipient,
 			Commands: m.propose,
+			After:    func() { m.Request = nextRequest(m.Request) },
 		},
 		{
 			ID: action.ProposeValue, Label: "Write many …", Key: "p", Help: "Ask the cluster to set a key",
@@ -36,13 +39,13 @@ func (m *Model) clientActions() []action.Action {
 			ID: action.Read, Label: "Read", Where: action.WhereCluster, Repeatable: true,
 			Help:     "Read this key at the selected node, or at the leader (ReadIndex)",
 			Enabled:  m.hasRecipient,
+			Fields:   recipient,
 			Commands: m.read,
 		},
 	}
 }
 
-// recipientField asks which node gets the request. The selected node is only its default: the
-// dialog opens anyway, because of its other fields.
+// recipientField asks which node gets the request.
 func (m *Model) recipientField() action.Field {
 	return action.Field{
 		// Translators: the field for the node that receives a request or a message.
@@ -57,29 +60,33 @@ func (m *Model) recipientField() action.Field {
 	}
 }
 
-// hasRecipient reports whether the bar's target can take a request.
-func (m *Model) hasRecipient() bool {
-	n, ok := m.panels.Target()
-	return ok && n.Up
-}
+// hasRecipient reports whether the selected node can take a request or, if none is selected, any node can.
+func (m *Model) hasRecipient() bool { return m.hasTarget(isUp) }
 
 // read asks for the key in the field below the stage.
-func (m *Model) read(action.Values) ([]script.Action, error) {
+func (m *Model) read(v action.Values) ([]script.Action, error) {
+	node, err := action.ParseNode(v["node"])
+	if err != nil {
+		return nil, err
+	}
 	key, err := parseKey(m.Request)
 	if err != nil {
 		return nil, core.ArgumentError{Argument: RequestField, Err: err}
 	}
-	return action.Events(core.Read{Node: m.defaultNode(), Key: key})
+	return action.Events(core.Read{Node: node, Key: key})
 }
 
-// propose sends the request in the field below the stage, and prepares the next one.
-func (m *Model) propose(action.Values) ([]script.Action, error) {
+// propose sends the request in the field below the stage.
+func (m *Model) propose(v action.Values) ([]script.Action, error) {
+	node, err := action.ParseNode(v["node"])
+	if err != nil {
+		return nil, err
+	}
 	request, err := parseRequest(m.Request)
 	if err != nil {
 		return nil, core.ArgumentError{Argument: RequestField, Err: err}
 	}
-	m.Request = nextRequest(m.Request)
-	return action.Events(core.Propose{Node: m.defaultNode(), Request: request})
+	return action.Events(core.Propose{Node: node, Request: request})
 }
 
 // burstMax is the largest number of requests at once: more than a viewer can follow, but

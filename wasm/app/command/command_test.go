@@ -98,7 +98,7 @@ func TestActionsNeedALeaderNodesOrRoom(t *testing.T) {
 		lines                []string
 		possible, impossible string
 	}{
-		"no leader":    {[]string{"crash 1"}, "partition isolate", "propose transfer add-node add-learner demote remove change-members"},
+		"no leader":    {[]string{"crash 1"}, "propose partition isolate", "transfer add-node add-learner demote remove change-members"},
 		"all are down": {[]string{"power-cut"}, "clock", "propose-key read power-cut align spread"},
 		"room for one": {[]string{"add-nodes 21"}, "add-node add-learner", ""},
 		"no room":      {[]string{"add-nodes 22"}, "", "add-node add-learner"},

@@ -58,6 +58,8 @@ var asking = []struct {
 	want      []string // the new lines of the run; nil for actions that TestWhatActionsDoThatAreNoEvent checks
 }{
 	{"propose-key", pagetest.Leading, tenWrites()},
+	{"propose", formed, []string{"propose 1 set x 1"}},
+	{"read", formed, []string{"read 1 x"}},
 	{"campaign", formed, []string{"campaign 1"}},
 	{"transfer", pagetest.Leading, []string{"transfer-leadership from=1 to=2"}},
 	{"forget-leader", pagetest.Leading, []string{"forget-leader 2"}},

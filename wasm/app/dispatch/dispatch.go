@@ -96,7 +96,11 @@ func (m *Model) runWith(a action.Action, values action.Values) error {
 	if err != nil {
 		return err
 	}
-	return m.session.Execute(commands...)
+	err = m.session.Execute(commands...)
+	if err == nil && a.After != nil {
+		a.After()
+	}
+	return err
 }
 
 // Submit runs the open form's action or the palette's chosen match, and closes the dialog.

@@ -17,9 +17,9 @@ import (
 // withNode and the others are actions that are usually possible in a certain situation.
 var (
 	withNode   = Words("clock disk timeout copy-disk")
-	withUp     = Words("propose-key campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
+	withUp     = Words("propose read propose-key campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
 	withTwo    = Words("partition isolate cut link")
-	withLeader = Words("propose read transfer forget-leader add-node add-learner demote remove change-members inspect")
+	withLeader = Words("transfer forget-leader add-node add-learner demote remove change-members inspect")
 	moving     = Words("slower faster next-event choose")
 	inRun      = Words("previous-event find way recovers quiet")
 	cluster    = slices.Concat(withNode, withUp, withTwo, moving, inRun, Words("split-vote"))
@@ -64,7 +64,7 @@ var Moments = []struct {
 		m := Page(t, 3)
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(cluster, Words("propose read inspect"))},
+	}, slices.Concat(cluster, Words("inspect"))},
 	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
 	{"a node selected that has applied something", func(t testing.TB) *app.Model {
 		m := Leading(t)
@@ -76,7 +76,7 @@ var Moments = []struct {
 		Click(t, m, action.SelectNode, "1")
 		Press(t, m, action.Crash)
 		return m
-	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect"))},
+	}, slices.Concat(without(cluster, "propose", "read", "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -123,13 +123,13 @@ var Moments = []struct {
 		require.NoError(t, m.Do("pause 2"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "pause"), Words("back start propose read inspect resume"))},
+	}, slices.Concat(without(cluster, "pause"), Words("back start inspect resume"))},
 	{"a node whose disk hangs is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("disk 2 hang"))
 		Click(t, m, action.SelectNode, "2")
 		return m
-	}, slices.Concat(without(cluster, "disk-hang"), Words("back start propose read inspect disk-work"))},
+	}, slices.Concat(without(cluster, "disk-hang"), Words("back start inspect disk-work"))},
 	{"a message that is held is selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))

@@ -77,7 +77,7 @@ func TestAButtonChangesItsWordOrTurnsGrey(t *testing.T) {
 		"a wall and a snapshot": {"partition 1\nsnapshot 1\n", "", "Write, Read, Crash, Heal, Compact, (Time out)"},
 		"a lossy link":          {"link 1 3 loss=50%\n", "2", "Write, Read, Crash, Cut off, Snapshot, Time out"},
 		"a node that is down":   {"crash 2\n", "2", "(Write), (Read), Restart, Cut off, (Snapshot), (Time out)"},
-		"no leader":             {"crash 1\n", "", "(Write), (Read), Crash, Cut off, Snapshot, Time out"},
+		"no leader":             {"crash 1\n", "", "Write, Read, Crash, Cut off, Snapshot, Time out"},
 		"all nodes down":        {"power-cut\n", "", "(Write), (Read), Restart, Cut off, (Snapshot), (Time out)"},
 	} {
 		m := scenetest.AfterScript(t, scenetest.LedCluster+row.script)
