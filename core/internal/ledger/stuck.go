@@ -144,7 +144,8 @@ func (a *Attempt) answering(c *core.Cluster, leader *core.Node, reach Reach) (no
 		node := c.Nodes()[id-1]
 		writes, _ := node.Pending()
 		hasWork := len(writes) > 0 || node.HasReady()
-		if hasWork && !IsBlocked(c, id, leader.ID()) {
+		isPastTerm := node.Saved().Vote.Term > term // Its answers of the leader's term left before that write ended.
+		if hasWork && !isPastTerm && !IsBlocked(c, id, leader.ID()) {
 			nodes = nodes.With(id)
 		}
 	}

@@ -76,6 +76,10 @@ func TestEachRequestHasItsOwnChip(t *testing.T) {
 			split + two + "crash 1\ncrash 4\npropose-conf-change 3 r1\nstabilize",
 			"x=1 at S1 no reply | x=2 at S1 no reply | remove S1 at S3 stuck",
 		},
+		"the others work for a later leader": {
+			split + write + "heal\npropose 3 set x 3",
+			"x=1 at S1 stuck | x=3 at S3 waits",
+		},
 		"a dropped read": {
 			split + "read 1 x\nstabilize\nheal\ntick-heartbeat 3\nstabilize\n" + strings.Repeat("propose 3 set y 1\nstabilize\n", 5),
 			"read x at S1 at first not found no reply" + strings.Repeat(" | y=1 at S3 ok", 3),
