@@ -28,7 +28,7 @@ func Ground(page *ui.Builder, m *app.Model) {
 	}
 	if usual := m.Session.Frame.UsualLink; usual != "" && b.Look.Column { // The picture has lines only for links that differ.
 		b.AddGroup("cluster.links", usual, func() {
-			b.Text(ui.RootCluster, "cluster.links", "span", say.Fill("All links: {behaviour}", usual), "class", "all-links")
+			b.Text(ui.RootCluster, "cluster.links", "span", say.Fill("Every link {behaviour}.", usual), "class", "all-links")
 		})
 	}
 	drawRulesOff(page, m)
