@@ -144,6 +144,15 @@ func messageLayer(v *view.Message) int {
 	return 1
 }
 
+// raiseCurrent puts the current message on top in a ring where the others are dots, so that they pass behind its words. The order
+// must not depend on the selection, because an element that moves loses the focus.
+func raiseCurrent(b *Canvas, m *app.Model) {
+	if l := &b.Layout; !l.HasRows() && len(l.Nodes) >= stage.SeveralNodes {
+		current := l.currentMessage(m, b.flights)
+		sort.SliceStable(b.flights, func(i, j int) bool { return i != j && b.flights[j].message == current })
+	}
+}
+
 // currentMessage returns the message that arrives next, apart from heartbeats and those that will be lost. It returns nil while the run plays.
 func (l *Layout) currentMessage(m *app.Model, flights []flight) (current *view.Message) {
 	if m.Session.IsRunning() {

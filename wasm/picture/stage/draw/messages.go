@@ -27,11 +27,14 @@ func Messages(page *ui.Builder, m *app.Model) {
 		b.flights = planFlights(b, m)
 		if marks := m.Cards.Marks(); marks != nil {
 			arrows := planStop(b, m, marks)
+			moveDotsAside(b, arrows)
 			drawOtherArrows(b)
 			drawStop(b, "arrows", arrows)
 		} else {
+			moveDotsAside(b, nil)
 			drawArrows(b, m)
 			drawStepCauses(b, m)
+			raiseCurrent(b, m)
 		}
 		b.flights, b.crowd = splitCrowd(b, m)
 	} else {
@@ -84,12 +87,9 @@ func drawArrows(b *Canvas, m *app.Model) {
 		for _, fl := range slices.Backward(b.flights) {
 			v := fl.message
 			isFaint := isHeartbeat(v) || fl.isAside && !v.Snapshot
-			isClutter := drawn[v.From][v.To]
 			if l.HasRows() { // Each message has a place of its own, and only its arrow tells who sent it.
 				isFaint = isFaint && fl.rank == rankDot
-				isClutter = l.waitsAtWall(&fl)
-			}
-			if isClutter {
+			} else if drawn[v.From][v.To] {
 				continue
 			}
 			drawn[v.From][v.To] = true
@@ -98,7 +98,7 @@ func drawArrows(b *Canvas, m *app.Model) {
 			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
 			switch {
 			case l.HasRows():
-				paths.ForClass(class + ui.When(l.IsCut(v.From, v.To), " dotted")).WriteString(l.RowArrow(v, fl.way.To))
+				paths.ForClass(class + ui.When(l.IsCut(v.From, v.To), " dotted")).WriteString(l.rowPath(&fl))
 			case length < 2*l.Radius+24: // The nodes are too close together.
 			case l.IsCut(v.From, v.To):
 				paths.ForClass(class + " dotted").WriteString(ui.PathThrough(tail, l.wayOfDot(v.From, v.To, 0).To))
@@ -122,8 +122,8 @@ func drawOtherArrows(b *Canvas) {
 	b.AddGroup(key, nil, func() {
 		var paths ui.PathSet
 		for i := range b.flights {
-			if fl := &b.flights[i]; !fl.isMarked && !l.waitsAtWall(fl) {
-				paths.ForClass("wire faint " + ui.TermClass(fl.message.Term)).WriteString(l.RowArrow(fl.message, fl.way.To))
+			if fl := &b.flights[i]; !fl.isMarked {
+				paths.ForClass("wire faint " + ui.TermClass(fl.message.Term)).WriteString(l.rowPath(fl))
 			}
 		}
 		b.Paths(b.Add(ui.RootMessages, key, "svg:g"), key+".", paths)
@@ -230,6 +230,9 @@ func drawLosses(b *Canvas, m *app.Model) {
 		}
 		way := l.wayOfDot(loss.From, loss.To, loss.ID.Copy)
 		key, s := "lost."+loss.ID.String(), stamp{way.From.Towards(way.To, loss.Progress), max(l.WallScale, 0.7), isPast}
+		if l.HasRows() {
+			s.at = leftOfBoxes(s.at, b.MessageBoxes(m, nil))
+		}
 		b.AddGroup(key, s, func() {
 			b.Add(ui.RootOverlay, key, "svg:path", "d", "M-5 -5l10 10m0 -10l-10 10", "transform", ui.MoveTo(s.at)+ui.ScaleBy(s.scale), "class", "lost"+ui.When(isPast, " fading"))
 		})

@@ -199,3 +199,12 @@ func TestACrowdSharesOneGroupOnlyWhileTheRunPlays(t *testing.T) {
 	require.Equal(t, 48, messages())
 	require.Empty(t, scenetest.Drawn(scene.Draw(m), "crowd"))
 }
+
+func TestDotsPassBehindTheCurrentMessage(t *testing.T) {
+	t.Parallel()
+	m := pageAfter(t, ledBy1(7)+"propose 1 set x 1\nprocess-ready 1\npropose 1 set x 2\nprocess-ready 1\n")
+	require.NoError(t, m.Forward(1))
+	messages := scenetest.WithAttr(scene.Draw(m), "data-testid", "message")
+	require.Greater(t, len(messages), 6)
+	require.Equal(t, "pill", scenetest.Attr(messages[len(messages)-1], "data-form"))
+}

@@ -105,7 +105,7 @@ func newNodeState(b *Canvas, m *app.Model, n *view.Node, newestTerm core.Term) n
 		s.condition = condition{}
 	}
 	conditions := l.conditionsOf(n)
-	tag, _ := l.tagWords(n.ID)
+	tag, _ := l.tagWords(n.ID, true)
 	s.unseen = ui.Commas(describeUnseen(n, conditions), ui.VoteText(n), tag)
 	s.class = "node " + role + " " + ui.TermClass(n.Term) +
 		ui.When(s.detail >= detailNoRole, " small") +

@@ -2,6 +2,7 @@ package draw
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"glassraft/core"
@@ -18,6 +19,9 @@ const rowMargin = 14
 
 // responseGap is the distance from its receiver for which a response takes shorter words.
 const responseGap = 28
+
+// dotRoom is the distance that the centre of a dot or a cross keeps from words.
+const dotRoom = 6
 
 // marginWidth returns the width of the widest pill that leaves its arrow's head free.
 func (l *Layout) marginWidth() float64 { return l.leftEdge(l.Order[0]) - 10 }
@@ -43,7 +47,7 @@ func (l *Layout) RowPlace(to core.NodeID, p Pill, number, count int) (at stage.P
 	}
 	const dotPitch = 25
 	lines := min(count, max(int(l.Pitch/dotPitch), 2))
-	x := max(right-6-float64(number/lines)*dotPitch, min(rowMargin, right))
+	x := max(right-6-float64(number/lines)*dotPitch, rowMargin)
 	return stage.Pixel{X: x, Y: node.Y + (float64(number%lines)-float64(lines-1)/2)*dotPitch}, false
 }
 
@@ -74,16 +78,78 @@ func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
 	return stage.Pixel{X: max(x, rowMargin), Y: last.Y + float64(step)*(l.Pitch/2-gap)}
 }
 
+// moveDotsAside moves the dots in rows above or below the tags and labels that stand in their places, as far as their rows allow.
+func moveDotsAside(b *Canvas, arrows []arrow) {
+	l := &b.Layout
+	if !l.HasRows() {
+		return
+	}
+	words := slices.Clone(l.taken)
+	for i := range arrows {
+		if label := &arrows[i].label; label.isPlaced {
+			words = append(words, label.box())
+		}
+	}
+	for _, fl := range b.flights {
+		if fl.rank != rankDot {
+			words = append(words, fl.boxAt(l.frame.Now))
+		}
+	}
+	for i := range b.flights {
+		fl := &b.flights[i]
+		at, middle := fl.way.To, l.NodePosition(fl.message.To).Y
+		cover := slices.IndexFunc(words, func(box stage.Box) bool { return box.Distance(at) < dotRoom/2 })
+		isFree := fl.rank == rankDot && !fl.isMarked && !l.waitsAtWall(fl)
+		if cover < 0 || !isFree {
+			continue
+		}
+		if box := words[cover]; at.Y < box.Centre().Y {
+			at.Y = max(box.Top-dotRoom, middle-l.Pitch/2)
+		} else {
+			at.Y = min(box.Bottom+dotRoom, middle+l.Pitch/2)
+		}
+		fl.way = stage.Segment{From: at, To: at}
+	}
+}
+
+// leftOfBoxes moves a place in the margin to the left of the boxes that it lies in.
+func leftOfBoxes(at stage.Pixel, boxes []stage.Box) stage.Pixel {
+	for _, box := range boxes {
+		if box.Distance(at) == 0 {
+			at.X = max(box.Left-dotRoom, dotRoom)
+		}
+	}
+	return at
+}
+
 // isUncovered reports whether a box keeps clear of the tags and the captions of bands.
 func (l *Layout) isUncovered(box stage.Box) bool { return !slices.ContainsFunc(l.taken, box.Overlaps) }
 
 // RowArrow returns the path from a message's sender to its receiver, through its place.
 func (l *Layout) RowArrow(v *view.Message, at stage.Pixel) string {
 	from := l.NodePosition(v.From)
-	x := 2 + float64(v.From)*(rowMargin-4)/float64(len(l.Nodes))
+	x := l.marginLane(v.From)
 	tip := stage.Pixel{X: l.leftEdge(v.To) - 1, Y: at.Y}
 	line := ui.PathThrough(stage.Pixel{X: l.leftEdge(v.From) - 2, Y: from.Y}, stage.Pixel{X: x, Y: from.Y}, stage.Pixel{X: x, Y: at.Y}, tip)
 	return line + ui.PathThrough(tip.Plus(stage.Pixel{X: -4, Y: -4}, 1), tip, tip.Plus(stage.Pixel{X: -4, Y: 4}, 1))
+}
+
+// marginLane returns where the lines of a sender run through the margin.
+func (l *Layout) marginLane(from core.NodeID) float64 {
+	return 2 + float64(from)*(rowMargin-4)/float64(len(l.Nodes))
+}
+
+// rowPath returns the arrow of a message, or the line to the wall at which it waits.
+func (l *Layout) rowPath(fl *flight) string {
+	from, at := fl.message.From, fl.way.To
+	if !l.waitsAtWall(fl) {
+		return l.RowArrow(fl.message, at)
+	}
+	tail, x := stage.Pixel{X: l.leftEdge(from) - 2, Y: l.NodePosition(from).Y}, l.marginLane(from)
+	if isInOwnRow := math.Abs(at.Y-tail.Y) < l.Pitch/2; isInOwnRow {
+		x = at.X
+	}
+	return ui.PathThrough(tail, stage.Pixel{X: x, Y: tail.Y}, stage.Pixel{X: x, Y: at.Y}, at)
 }
 
 // drawRowLinks draws a piece of wall beside each node that can't reach another on its side of the walls. Its row names those nodes.

@@ -205,6 +205,9 @@ func drawCause(b *Canvas, a *arrow) {
 		}
 		if a.isRefused {
 			corner := stage.Pixel{X: p.Width/2 - p.Corner/4, Y: p.Corner/6 - p.Height/2}
+			if p.lines != "" { // Wrapped words reach into the corner.
+				corner.Y -= 5
+			}
 			badge := b.Add(key, key+".refusal", "svg:g", "class", "refusal", "transform", ui.MoveTo(corner))
 			b.Add(badge, badge+".disc", "svg:circle", "r", "8.5")
 			b.Add(badge, badge+".cross", "svg:path", "d", "M-3 -3l6 6m0 -6l-6 6")

@@ -37,7 +37,7 @@ func jointMembership(f *view.Frame) (joint view.Membership) {
 }
 
 // tagWords says whether a node is in both bands or for which rival it counts, and to which halves of a joint configuration it belongs.
-func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
+func (l *Layout) tagWords(id core.NodeID, withRival bool) (words say.Text, inBoth bool) {
 	list := l.bands.values
 	hasTwoPast := len(list) == 2 && list[0].count == nil
 	inBoth = hasTwoPast && slices.Contains(list[0].Members, id) && slices.Contains(list[1].Members, id)
@@ -58,7 +58,7 @@ func (l *Layout) tagWords(id core.NodeID) (words say.Text, inBoth bool) {
 	if l.PassesWalls(id) {
 		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
 	}
-	return ui.Commas(l.clashes[id].Words, l.returns[id-1], l.rivalWords(id), words), inBoth
+	return ui.Commas(l.clashes[id].Words, l.returns[id-1], ui.When(withRival, l.rivalWords(id)), words), inBoth
 }
 
 // Translators: a tag on a node, which names the candidate or the leader that has counted it.
@@ -81,6 +81,13 @@ func (l *Layout) rivalWords(id core.NodeID) (words say.Text) {
 	return ui.When(len(l.bands.shapes) > 1, say.Shown(words))
 }
 
+// tagsNameRivals reports whether tags say whose halo a node has. A narrow margin is left to the messages if the halos' colours tell that.
+func (l *Layout) tagsNameRivals() bool {
+	list := l.bands.values
+	coloursDiffer := len(list) == 2 && ui.TermClass(list[0].Term) != ui.TermClass(list[1].Term)
+	return !coloursDiffer || !l.hasNarrowMargin()
+}
+
 // tagChoice says which tags are drawn. Screen readers hear all of them in the nodes' names.
 type tagChoice uint8
 
@@ -96,7 +103,7 @@ func (l *Layout) placeTags(choice tagChoice) {
 	size := 13 * l.wordScale()
 	for i := range l.Nodes {
 		t := nodeTag{node: core.NodeID(i + 1), size: size, clashes: l.clashes[i+1].Words != ""}
-		t.words, t.inBoth = l.tagWords(t.node)
+		t.words, t.inBoth = l.tagWords(t.node, l.tagsNameRivals())
 		switch note := l.noteOutside(t.node); {
 		case t.clashes:
 			t.words = l.clashes[t.node].Words

@@ -1,0 +1,87 @@
+package draw_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/scene"
+	"glassraft/wasm/ui"
+	"glassraft/wasm/vdom"
+)
+
+const heartbeatsOf1 = "tick 1 count=50\nprocess-ready 1\n"
+
+// rowsAfter returns the picture on a phone at the end of a script.
+func rowsAfter(t *testing.T, script string) vdom.Scene {
+	m := scenetest.AfterScript(t, script)
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: 380}})
+	require.True(t, m.Stage.Plan().HasRows())
+	return scene.Draw(m)
+}
+
+// requireClearOfWords checks that some marks are on the stage, and outside all labels.
+func requireClearOfWords(t *testing.T, s vdom.Scene, marks []vdom.Element) {
+	require.NotEmpty(t, marks)
+	for _, e := range marks {
+		x, y := scenetest.Place(t, e)
+		require.GreaterOrEqual(t, x, 5.0, e.Key)
+		centre := label{Rect: scenetest.Rect{Left: x, Top: y, Right: x, Bottom: y}}
+		for _, other := range labelsOf(t, s) {
+			require.Positive(t, centre.gap(other), "%s lies in %s", e.Key, other.Name)
+		}
+	}
+}
+
+func TestDotsInRowsKeepClearOfWords(t *testing.T) {
+	t.Parallel()
+	for name, lines := range map[string]string{
+		"a tag":   "propose-conf-change 1 r3 transition=explicit\nstabilize\n" + heartbeatsOf1,
+		"a label": heartbeatsOf1 + "propose 1 set key 123\nprocess-ready 1\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := rowsAfter(t, ledBy1(3)+lines)
+			heartbeats := slices.DeleteFunc(scenetest.WithAttr(s, "data-form", "dot"), func(e vdom.Element) bool {
+				return !strings.Contains(scenetest.Attr(e, "aria-label"), "heartbeat")
+			})
+			requireClearOfWords(t, s, heartbeats)
+		})
+	}
+}
+
+func TestACrossInRowsKeepsClearOfWords(t *testing.T) {
+	t.Parallel()
+	s := scene.Draw(scenetest.LessonAt(t, "figure-8-overwritten.4", stage.Size{Width: 390, Height: 340}))
+	requireClearOfWords(t, s, scenetest.WithAttr(s, "class", "lost"))
+}
+
+func TestADotAtAWallHasALine(t *testing.T) {
+	t.Parallel()
+	s := rowsAfter(t, ledBy1(3)+"partition 1\n"+heartbeatsOf1)
+	isWire := func(e vdom.Element) bool { return strings.HasPrefix(scenetest.Attr(e, "class"), "wire") }
+	require.True(t, slices.ContainsFunc(s.All(), isWire))
+}
+
+func TestRowsLabelTheMessageThatArrives(t *testing.T) {
+	t.Parallel()
+	s := rowsAfter(t, ledBy1(3)+"partition 2\npropose 1 set x 5\nprocess-ready 1\n")
+	pills := scenetest.WithAttr(s, "data-form", "pill")
+	require.Len(t, pills, 1)
+	require.Contains(t, scenetest.Attr(pills[0], "aria-label"), "to S3")
+}
+
+func TestAPhoneTagsOnlyRivalsOfOneColour(t *testing.T) {
+	t.Parallel()
+	s := rowsAfter(t, ledBy1(5)+"crash 1\ncut 2 3\ncut 5 4\ncampaign 2\ncampaign 5\nstabilize\n")
+	require.Equal(t, "for S2", scenetest.WordsIn(s, "tag.S4"))
+	s = rowsAfter(t, ledBy1(5)+"partition 1,3\npropose 1 set x 1\nstabilize\nheal\npartition 1,2\ncampaign 3\nstabilize\n")
+	require.Empty(t, scenetest.Drawn(s, "tag.S3"))
+	require.Contains(t, scenetest.Attr(scenetest.Elements(s)["node.3"], "aria-label"), "S1’s copy")
+}
