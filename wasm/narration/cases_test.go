@@ -22,6 +22,7 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 		{"former-leader-read", "go", "The leader has told S1 its commit index", "confirmed S1"},
 		{"late-vote", "3", "too late. S1 started over before the answer arrived", "timed out"},
 		{"late-vote-prevote", "3", "S2’s answer reaches S1 too late.", "timed out"},
+		{"lost-commit", "6", "already acknowledged index 2, so S3 goes no further back.", "index 2, so S3 sends its log again"},
 		{"learner-steals-headline", "1", "ms  S2, S3 and S4 store x=1.", "doesn’t count"},
 		{"lone-voter-stale-read", "1", "The only voter is S2, so S1 ought to ask it.", "needn’t"},
 		{"never-at-rest", "go", "at rest", "still might"},

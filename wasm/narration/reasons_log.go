@@ -89,6 +89,9 @@ func mismatchReason(a *act) *Deed {
 }
 
 func stepBackReason(a *act) *Deed {
+	if ProgressOf(a.was(), a.Peer).Match >= a.Last {
+		return fixed("{follower} refused, but it has already acknowledged index {index}, so {leader} goes no further back.", a.Peer, a.Last, a.Node)
+	}
 	wasProbing := ProgressOf(a.was(), a.Peer).State == "StateProbe" // Otherwise the library ignores the hint, and goes back to Match.
 	if wasProbing && a.nextIndex() < a.Last {
 		return fixed("{follower} said that it lacks {leader}’s entry at index {index}, and hinted where the logs may match, so {leader} jumps there.", a.Peer, a.Node, a.Last)

@@ -70,9 +70,9 @@ func describeTimeouts(group []*act) say.Text {
 	}
 	_, hasLeader := frame.Leader() // Its heartbeats may restart the other timers.
 	if hasLeader || next == nil || next.Timer.Due <= frame.Now {
-		return say.Fill("Its timeout was {time} ms.", timeout)
+		return say.Fill("{node}’s timeout was {time} ms.", a.Node, timeout)
 	}
-	return say.Fill("Its timeout was {time} ms; {next} had {left} ms to go.", timeout, next.ID, millis(next.Timer.Due-frame.Now))
+	return say.Fill("{node}’s timeout was {time} ms; {next} had {left} ms to go.", a.Node, timeout, next.ID, millis(next.Timer.Due-frame.Now))
 }
 
 func (t *teller) describeFollowersLease(a *act, c view.Check) say.Text {

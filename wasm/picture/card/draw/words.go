@@ -91,7 +91,7 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 		return compareIndexes("Log as long?", "", l.Index, r.Index)
 	case view.CheckUncommitted:
 		if d.Kind == view.DecideAppend {
-			return compareIndexes(say.Fill("Starts after {node}’s commit?", d.Node), say.Fill("follows index {index}", l.Index), l.Index+1, r.Index)
+			return compareIndexes(say.Fill("Starts after {node}’s commit index?", d.Node), say.Fill("follows index {index}", l.Index), l.Index+1, r.Index)
 		}
 		return compareIndexes("Brings anything new?", say.Fill("{node} has committed index {index}", d.Node, r.Index), l.Index, r.Index)
 	case view.CheckLeaderCommit:
