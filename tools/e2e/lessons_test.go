@@ -276,3 +276,11 @@ func TestSlowALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
 	p.press("lesson-restart")
 	p.waitText("lesson-step", "step 1 of")
 }
+
+func TestAStepShowsItsMillisecondsOnceAtEveryWidth(t *testing.T) {
+	t.Parallel()
+	for _, width := range []int64{390, 1366} {
+		p := lessonAt(t, "random-timeouts.3", width, 664)
+		require.Equal(t, 1, evaluate[int](p, `document.querySelector("main").innerText.split("Their timeouts were").length - 1`), width)
+	}
+}

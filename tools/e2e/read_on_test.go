@@ -123,3 +123,13 @@ func TestReadOnWaitsForWordsAndNotForFrames(t *testing.T) {
 		require.Equal(t, side == "Top", p.visible(testID("read-on")), side)
 	}
 }
+
+func TestNoButtonTakesThePlaceOfReadOnInAQuestion(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "two-copies.2", 360, 480)
+	require.True(t, p.visible(testID("read-on")))
+	left := evaluate[float64](p, query(testID("read-on"))+".getBoundingClientRect().left")
+	p.readToTheEnd()
+	require.True(t, p.visible(testID("lesson-skip")))
+	require.Less(t, evaluate[float64](p, query(testID("lesson-skip"))+".getBoundingClientRect().right"), left)
+}

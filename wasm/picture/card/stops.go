@@ -85,6 +85,14 @@ func (s *Stop) rank(h *history.History) int {
 // IsAction reports whether a stop tells of a fault, a repair or a command.
 func (s *Stop) IsAction() bool { return s.told != nil && s.told.Stop.Subject.Kind == stop.Action }
 
+// Timing returns the sentence with the milliseconds that decided, or "" unless a stop is about a timeout or a lease.
+func (s *Stop) Timing() say.Text {
+	if s.told == nil {
+		return ""
+	}
+	return s.told.Timing
+}
+
 // tell puts stops into words.
 func tell(h *history.History, all []*stop.Stop, moments *narration.Moments) (stops []Stop, err error) {
 	for _, at := range all {

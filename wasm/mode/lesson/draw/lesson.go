@@ -21,6 +21,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		version, nodes             int
 		option                     int      // the one that is shown, or -1
 		stop                       say.Text // the label of the stop that a presentation has reached
+		timing                     say.Text
 		hasTry, isAtStop           bool
 		forward                    action.ID
 		focus                      string
@@ -32,6 +33,7 @@ func drawLesson(b *ui.Builder, m *app.Model) {
 		script:   p.ID(),
 		version:  p.Version(),
 		isAtStop: m.Lessons.IsAtStop(),
+		timing:   timingAtRest(b, m),
 		forward:  m.Lessons.ForwardAction(),
 		nodes:    len(m.Session.Frame.Nodes),
 		focus:    m.Lessons.Focus(),
@@ -122,6 +124,9 @@ func drawStep(b *ui.Builder, m *app.Model, flow string, l player.Slide, move *pl
 		drawFeedback(b, m, body, l.Step, *l.Prediction)
 	}
 	drawParagraphs(b, m, body, l)
+	if timing := timingAtRest(b, m); timing != "" && len(l.Paragraphs) > 0 {
+		b.Text(body, "lesson.timing", "p", timing, "class", "hint timing", "data-testid", "lesson-timing")
+	}
 	drawTask(b, body, l.Task)
 	if try != nil {
 		drawTryIntroduction(b, m, body, l, try)
