@@ -22,11 +22,11 @@
 2663–4173 ms  S4 lost 4 elections                 its log was not up to date
 2876–4351 ms  S1, S2 and S3 won 4 more elections  the last: S3 won term 19
 2876–4473 ms  S4 lost 4 elections                 S1, S2 and S3 had chosen another node
-     4645 ms  S4 crashed
-     4645 ms  3 messages were dropped             to S1, S2 and S3
-     4694 ms  x = 1 is done                       S1 forwarded it to S3; it is on 3 of 3
-     6645 ms  S1, S2 and S3 crashed
-     6645 ms  S1, S2 and S3 restarted             with “checkquorum=true”
-     6841 ms  S1 won term 20                      S2 and S3 voted for it
-     6841 ms  S4 restarted
-7261–9794 ms  S4 lost 12 elections                S1, S2 and S3 ignored the request during a lease (CheckQuorum)
+     4686 ms  S4 crashed
+     4686 ms  3 messages were dropped             to S1, S2 and S3
+     4739 ms  x = 1 is done                       S1 forwarded it to S3; it is on 3 of 3
+     6686 ms  S1, S2 and S3 crashed
+     6686 ms  S1, S2 and S3 restarted             with “checkquorum=true”
+     6888 ms  S1 won term 20                      S2 and S3 voted for it
+     6888 ms  S4 restarted
+7308–9841 ms  S4 lost 12 elections                S1, S2 and S3 ignored the request during a lease (CheckQuorum)
