@@ -41,7 +41,7 @@ func (r *row) drawTray(c *canvas) {
 		box := stage.Box{Left: left - 5, Top: middle - 10, Right: left + room + 2, Bottom: middle + 10 + float64(len(lines)-1)*pitch}
 		c.RoundedBox(key, key+".fresh."+strconv.Itoa(r.freshAt), "fresh", box, 6)
 	}
-	if smallWidth(note) > c.StateWidth && !n.Up && !n.DurableMachine {
+	if smallWidth(note) > room && !n.Up && !n.DurableMachine {
 		note = "lost"
 	}
 	if note != "" && n.Up {
