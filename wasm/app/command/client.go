@@ -13,7 +13,7 @@ import (
 )
 
 func (m *Model) clientActions() []action.Action {
-	recipient := []action.Field{m.askWithoutTarget(m.recipientField())}
+	recipient := []action.Field{m.askOnlyWithoutTarget(m.recipientField())}
 	return []action.Action{
 		{
 			ID: action.Propose, Label: "Write", Where: action.WhereCluster, Repeatable: true,

@@ -69,8 +69,8 @@ func (m *Model) anyNodeField() action.Field {
 	}
 }
 
-// askWithoutTarget makes a field for a node take its default without asking, as long as a node is selected or leads.
-func (m *Model) askWithoutTarget(node action.Field) action.Field {
+// askOnlyWithoutTarget makes a field for a node take its default without asking, as long as a node is selected or leads.
+func (m *Model) askOnlyWithoutTarget(node action.Field) action.Field {
 	node.Known = func() (string, bool) {
 		_, known := m.panels.Target()
 		return node.Default(), known

@@ -56,7 +56,7 @@ func (m *Model) networkActions() []action.Action {
 }
 
 func (m *Model) isolateAction() action.Action {
-	node := m.askWithoutTarget(m.anyNodeField())
+	node := m.askOnlyWithoutTarget(m.anyNodeField())
 	return action.Action{
 		ID: action.Isolate, Label: "Cut off", Help: "Cut every link of the selected node, or of the leader",
 		Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
