@@ -144,8 +144,10 @@ func (a *Attempt) answering(c *core.Cluster, leader *core.Node, reach Reach) (no
 		node := c.Nodes()[id-1]
 		writes, _ := node.Pending()
 		hasWork := len(writes) > 0 || node.HasReady()
-		isPastTerm := node.Saved().Vote.Term > term // Its answers of the leader's term left before that write ended.
-		if hasWork && !isPastTerm && !IsBlocked(c, id, leader.ID()) {
+		// Answers leave in the order of the writes, so those of the leader's term have left once a later term is saved.
+		keepsOrder := !node.Options().Breaks.Has(core.BreakResponsesOutOfOrder)
+		hasSentAll := keepsOrder && node.Saved().Vote.Term > term
+		if hasWork && !hasSentAll && !IsBlocked(c, id, leader.ID()) {
 			nodes = nodes.With(id)
 		}
 	}
