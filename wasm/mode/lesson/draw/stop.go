@@ -25,7 +25,7 @@ func drawPresentedStop(b *ui.Builder, m *app.Model, parent string, stop card.Sto
 // timingAtRest returns the milliseconds that decided the stop at which the picture rests, or "".
 func timingAtRest(b *ui.Builder, m *app.Model) say.Text {
 	stops, current := m.Cards.Stops()
-	if current < 0 || m.Lessons.Playback().Active() || b.Look.IsAsking { // They might give the answer away.
+	if current < 0 || m.Lessons.Playback().Active() || b.Look.IsAsking { // During a question, they might give the answer away.
 		return ""
 	}
 	return stops[current].Timing()
