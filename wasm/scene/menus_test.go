@@ -16,7 +16,7 @@ func TestThePaletteFindsALossyLinkOrSaysThatNothingMatches(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.OpenPalette})
 	pagetest.TypeQuery(t, m, "xyzzy")
-	require.Equal(t, []string{"No action matches."}, scenetest.TextsOf(scene.Draw(m), "no-match"))
+	require.Equal(t, []string{"None of the actions that are possible now matches."}, scenetest.TextsOf(scene.Draw(m), "no-match"))
 	for _, word := range []string{"slow", "lossy"} {
 		pagetest.TypeQuery(t, m, word)
 		require.Empty(t, scenetest.TextsOf(scene.Draw(m), "no-match"), word)

@@ -39,7 +39,7 @@ func drawPalette(b *ui.Builder, m *app.Model) {
 		if d.Error != "" {
 			b.Text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		} else if len(list) == 0 {
-			b.Text("card", "card.none", "p", "No action matches.", "class", "hint", "role", "status", "data-testid", "no-match")
+			b.Text("card", "card.none", "p", "None of the actions that are possible now matches.", "class", "hint", "role", "status", "data-testid", "no-match")
 		}
 	})
 }

@@ -138,10 +138,8 @@ func shortCountText(b *view.Band, t view.Tally) say.Text {
 		return say.Fill("new: {count} of {all}", has, of)
 	case hasNonVoters(b, t):
 		return say.Fill("voters: {count} of {all}", has, of)
-	case b.Kind == view.BandVoted:
-		// Translators: counts votes, in very little room.
-		return say.Shown(say.Fill("{votes} of {all}", has, of))
 	}
+	// Translators: counts votes, copies or answers, in very little room.
 	return say.Shown(say.Fill("{members} of {all}", has, of))
 }
 
