@@ -149,7 +149,7 @@ func messageLayer(v *view.Message) int {
 func raiseCurrent(b *Canvas, m *app.Model) {
 	if l := &b.Layout; !l.HasRows() && len(l.Nodes) >= stage.SeveralNodes {
 		current := l.currentMessage(m, b.flights)
-		sort.SliceStable(b.flights, func(i, j int) bool { return i != j && b.flights[j].message == current })
+		sort.SliceStable(b.flights, func(i, j int) bool { return b.flights[i].message != current && b.flights[j].message == current })
 	}
 }
 

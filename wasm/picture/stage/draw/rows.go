@@ -98,9 +98,12 @@ func moveDotsAside(b *Canvas, arrows []arrow) {
 	for i := range b.flights {
 		fl := &b.flights[i]
 		at, middle := fl.way.To, l.NodePosition(fl.message.To).Y
-		cover := slices.IndexFunc(words, func(box stage.Box) bool { return box.Distance(at) < dotRoom/2 })
-		isFree := fl.rank == rankDot && !fl.isMarked && !l.waitsAtWall(fl)
-		if cover < 0 || !isFree {
+		cover := slices.IndexFunc(words, func(box stage.Box) bool {
+			box.Right += 2 * dotRoom // for the head of a label's arrow
+			return box.Distance(at) < dotRoom/2
+		})
+		isMovable := fl.rank == rankDot && !fl.isMarked && !l.waitsAtWall(fl)
+		if cover < 0 || !isMovable {
 			continue
 		}
 		if box := words[cover]; at.Y < box.Centre().Y {
@@ -114,7 +117,8 @@ func moveDotsAside(b *Canvas, arrows []arrow) {
 
 // leftOfBoxes moves a place in the margin to the left of the boxes that it lies in.
 func leftOfBoxes(at stage.Pixel, boxes []stage.Box) stage.Pixel {
-	for _, box := range boxes {
+	rightToLeft := func(a, b stage.Box) int { return cmp.Compare(b.Left, a.Left) }
+	for _, box := range slices.SortedFunc(slices.Values(boxes), rightToLeft) {
 		if box.Distance(at) == 0 {
 			at.X = max(box.Left-dotRoom, dotRoom)
 		}

@@ -43,6 +43,7 @@ func TestDotsInRowsKeepClearOfWords(t *testing.T) {
 	t.Parallel()
 	for name, lines := range map[string]string{
 		"a tag":   "propose-conf-change 1 r3 transition=explicit\nstabilize\n" + heartbeatsOf1,
+		"a wall":  "partition 1\nread 1 x\nprocess-ready 1\n",
 		"a label": heartbeatsOf1 + "propose 1 set key 123\nprocess-ready 1\n",
 	} {
 		t.Run(name, func(t *testing.T) {

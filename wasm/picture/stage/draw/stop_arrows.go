@@ -58,9 +58,13 @@ func planStop(b *Canvas, m *app.Model, marks *narration.Marks) []arrow {
 	}
 	labelArrows(b, m, arrows)
 	for _, a := range arrows {
-		if fl := a.flight; fl != nil && a.label.isPlaced {
+		switch fl := a.flight; {
+		case fl == nil:
+		case a.label.isPlaced:
 			fl.pill, fl.rank = a.label.pill, max(fl.rank, rankNamed)
 			fl.way = stage.Segment{From: a.label.at, To: a.label.at}
+		case b.Layout.HasRows() && b.Layout.waitsAtWall(fl): // Beside its sender, it would cover another message's label.
+			fl.way = b.Layout.wayOfDot(a.message.From, a.message.To, 0)
 		}
 	}
 	if i := slices.IndexFunc(b.flights, func(fl flight) bool { return fl.rank == rankSelected }); i >= 0 {

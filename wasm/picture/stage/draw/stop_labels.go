@@ -26,13 +26,13 @@ const (
 
 // labelArrows places the labels, first those of the causes. The arrows of a kind all take their shortest words if more of them then fit.
 func labelArrows(b *Canvas, m *app.Model, arrows []arrow) {
-	length := func(a arrow) int {
+	priority := func(a arrow) int {
 		if b.Layout.HasRows() && b.Layout.isBlocked(&a) {
 			return 0 // Its label would take the place of a message that arrives.
 		}
 		return int(a.stretch.From.Distance(a.stretch.To))
 	}
-	slices.SortStableFunc(arrows, func(x, y arrow) int { return length(y) - length(x) }) // A lone label is best read on a long arrow.
+	slices.SortStableFunc(arrows, func(x, y arrow) int { return priority(y) - priority(x) }) // A lone label is best read on a long arrow.
 	kinds := []arrowKind{arrowCause, arrowSent}
 	if slices.ContainsFunc(arrows, func(a arrow) bool { return a.kind == arrowSent && a.message.Snapshot }) {
 		slices.Reverse(kinds) // A snapshot matters more than its cause.

@@ -37,6 +37,7 @@ func jointMembership(f *view.Frame) (joint view.Membership) {
 }
 
 // tagWords says whether a node is in both bands or for which rival it counts, and to which halves of a joint configuration it belongs.
+// It names the rival only if withRival is true.
 func (l *Layout) tagWords(id core.NodeID, withRival bool) (words say.Text, inBoth bool) {
 	list := l.bands.values
 	hasTwoPast := len(list) == 2 && list[0].count == nil
@@ -81,7 +82,8 @@ func (l *Layout) rivalWords(id core.NodeID) (words say.Text) {
 	return ui.When(len(l.bands.shapes) > 1, say.Shown(words))
 }
 
-// tagsNameRivals reports whether tags say whose halo a node has. A narrow margin is left to the messages if the halos' colours tell that.
+// tagsNameRivals reports whether a tag names the rival that has counted its node. In a narrow margin, it does so only if the
+// rivals' halos have the same colour.
 func (l *Layout) tagsNameRivals() bool {
 	list := l.bands.values
 	coloursDiffer := len(list) == 2 && ui.TermClass(list[0].Term) != ui.TermClass(list[1].Term)
@@ -147,6 +149,9 @@ func (l *Layout) placeTag(t nodeTag) bool {
 func (l *Layout) tagPlacesInRow(id core.NodeID, halfWidth float64) []stage.Pixel {
 	first := stage.Pixel{X: max(l.LeftOfBands()-halfWidth, halfWidth), Y: l.NodePosition(id).Y}
 	if l.beside.form == besideNothing {
+		if reachesIntoDisc := first.X+halfWidth > l.NodePosition(id).X-l.Radius*0.9; reachesIntoDisc {
+			first.Y -= l.Radius / 2 // The name is narrower than the words below it.
+		}
 		return []stage.Pixel{first}
 	}
 	return []stage.Pixel{{X: l.leftEdge(id) - 4 - halfWidth, Y: first.Y}, first.Plus(stage.Pixel{Y: l.Pitch}, 0.5)}
