@@ -1,8 +1,11 @@
 package draw
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/view"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/ui"
 )
@@ -30,7 +33,7 @@ const besideGap = 8
 // planBeside chooses the words beside the discs.
 func (l *Layout) planBeside() beside {
 	size := l.nodeWordSize()
-	if !l.HasRows() || len(l.Nodes) >= stage.ManyNodes || size <= sizeForNameAndTerm {
+	if !l.HasRows() || len(l.Nodes) >= stage.ManyNodes || size <= l.termSizeMax() {
 		return beside{}
 	}
 	form, words, line := besideTerm, say.Shown(ui.TermText("9")), size*l.NodeScale()
@@ -42,6 +45,16 @@ func (l *Layout) planBeside() beside {
 	}
 	width := min(stage.TextWidth(words, line), l.Nodes[0].X-l.Radius-besideGap-stage.SideWallGap/2)
 	return beside{form, stage.Size{Width: width, Height: line}}
+}
+
+// termSizeMax returns the largest type at which the terms stay in their discs. Two digits would need smaller type there, which a
+// presentation can't afford.
+func (l *Layout) termSizeMax() float64 {
+	const sizeForTwoDigits = 25
+	if l.isPresented() && slices.ContainsFunc(l.frame.Nodes, func(n view.Node) bool { return n.Term >= 10 }) {
+		return sizeForTwoDigits
+	}
+	return sizeForNameAndTerm
 }
 
 // besideBox returns the place of the words beside a disc. A wall at the disc's side stands between them.

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/internal/scenetest"
 	"glassraft/wasm/picture/stage"
@@ -85,4 +86,19 @@ func TestAPhoneTagsOnlyRivalsOfOneColour(t *testing.T) {
 	s = rowsAfter(t, ledBy1(5)+"partition 1,3\npropose 1 set x 1\nstabilize\nheal\npartition 1,2\ncampaign 3\nstabilize\n")
 	require.Empty(t, scenetest.Drawn(s, "tag.S3"))
 	require.Contains(t, scenetest.Attr(scenetest.Elements(s)["node.3"], "aria-label"), "S1’s copy")
+}
+
+func TestAPresentedTermKeepsItsSizeWithTwoDigits(t *testing.T) {
+	t.Parallel()
+	sizeAfter := func(campaigns int, height float64) string {
+		m := scenetest.AfterScript(t, ledBy1(7)+strings.Repeat("campaign 2\n", campaigns))
+		pagetest.Press(t, m, action.TogglePresenting)
+		pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 780, Height: height}})
+		return scenetest.Attr(scenetest.Elements(scene.Draw(m))["node.2.term"], "font-size")
+	}
+	for height := 400.0; height <= 520; height += 20 {
+		want := sizeAfter(1, height)
+		require.NotEmpty(t, want)
+		require.Equal(t, want, sizeAfter(11, height), height)
+	}
 }

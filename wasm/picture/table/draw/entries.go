@@ -194,7 +194,10 @@ func (c *canvas) drawDigit(parent, key string, box stage.Box, e ui.Entry) {
 
 // drawInline draws an entry with its write beside its term.
 func (c *canvas) drawInline(parent, key string, box stage.Box, e ui.Entry) {
-	const size = 12
+	size := 12.0
+	if c.model.Appearance.Presenting {
+		size = 14 // as in table.css
+	}
 	c.Add(parent, key, "svg:g", "class", "entry-box inline "+ui.TermClass(e.Term)+" "+e.Class)
 	c.RoundedBox(key, key+".box", "", box, 5)
 	term, split := ui.TermText(e.Term), box.Left+table.InlineTermWidth+2
