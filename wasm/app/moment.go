@@ -40,7 +40,7 @@ func (m *Model) expiringNotices(do func() error) error {
 // Lessons, challenges and searches have their own ways back.
 func (m *Model) announcingBranch(do func() error) error {
 	h, from, notices := m.Session.History(), m.moment(), m.Notices
-	isFree := from.mode == session.ModeFreePlay || from.mode == session.ModeScript
+	isFree := !m.Session.Traits().Guided || m.Session.Traits().NoWayBack
 	future := h.Line()[h.Depth(from.at):]
 	if !isFree || !slices.ContainsFunc(future, func(id history.EventID) bool { return !h.Silent(id) }) {
 		return do()

@@ -1,6 +1,7 @@
 package app_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -76,4 +77,18 @@ func TestActingInThePastOffersTheWayBack(t *testing.T) {
 	pagetest.Send(t, m, app.Act(m.Notices.Current.Buttons[0].Act))
 	require.Equal(t, end, m.Session.History().At())
 	require.Zero(t, m.Notices.Current)
+}
+
+func TestAScriptOffersTheWayBackButALessonHasItsOwn(t *testing.T) {
+	t.Parallel()
+	for words, isOffered := range map[string]bool{"": true, "say S1 leads.\n": false} {
+		m := pagetest.Page(t, 3)
+		text := "glassraft 1\n" + pagetest.Three + "campaign 1\nstabilize\n" + words
+		pagetest.Send(t, m, app.FileOpened{Name: "run.txt", Content: []byte(text)})
+		pagetest.Send(t, m, app.Act{ID: action.ScriptRunToEnd})
+		require.True(t, m.Session.Traits().Guided)
+		pagetest.Send(t, m, app.Scrub{Index: 2})
+		pagetest.Act(t, m, action.ChooseEvent, "crash 2")
+		require.Equal(t, isOffered, strings.Contains(m.Notices.Current.Text, "a new branch has begun"), text)
+	}
 }

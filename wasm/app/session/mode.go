@@ -59,6 +59,7 @@ type Traits struct {
 	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
 
 	Guided    bool // the mode leads the reader, so a swipe draws no wall, and presenting offers no other branch
+	NoWayBack bool // although guided, the mode has no button that leaves a new branch, so a notice offers one
 	CoversRun bool // the mode fills the page, and the run waits behind it
 	NoSource  bool // the tab Source is not available
 	NoPreview bool // the editor's preview must not take the place of the mode

@@ -214,4 +214,6 @@ func (s *Mode) latestPlayer() *player.Model {
 }
 
 // Traits implements session.Mode.
-func (*Mode) Traits() session.Traits { return session.Traits{Guided: true, EveryStop: true} }
+func (s *Mode) Traits() session.Traits {
+	return session.Traits{Guided: true, EveryStop: true, NoWayBack: !s.player.HasLesson()}
+}
