@@ -30,6 +30,9 @@ func New(session *session.Model, panels *panels.Model, window *browser.Window) M
 // Field is the name of the editor's text field.
 const Field = "script"
 
+// PauseMs is how long the check and the preview wait after a key. It is longer than the usual time between two keys.
+const PauseMs = 400
+
 // Edit opens a text. It returns an error if the text is too long to edit.
 func (m *Model) Edit(text string) error {
 	b, err := Open(text)
