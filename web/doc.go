@@ -1,4 +1,5 @@
-// Package web holds the page's sources and the lessons, and embeds them for Go.
+// Package web holds all of the page that is not Go: the fixed HTML, the styles, the JavaScript, the lessons, the challenges and
+// the translations. It embeds them for Go.
 //
 // It knows nothing about Raft and decides nothing. Go decides what the page shows (packages core and wasm). The JavaScript only
 // loads the Go program, reports the progress of the download and any failure, and applies the patches that Go sends. The page

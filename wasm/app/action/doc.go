@@ -1,7 +1,7 @@
-// Package action defines what the user can do on the page. Buttons, menus, keys, the palette and the help are all made from
-// values of type Action.
+// Package action has the type Action, and says which actions are in the bar and the menus. Each action, with its label and its
+// key, is declared by the package that carries it out, in a method called Actions.
 //
-// It holds no actions itself. Each part of the page lists its own in a method called Actions, and package dispatch runs them.
+// Buttons, menus, keys, the palette and the help are all made from those values, and package dispatch runs them.
 //
 // Read action.go, then ids.go (the name of every action), field.go (the arguments that a form asks for) and menus.go.
 //

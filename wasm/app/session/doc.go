@@ -1,4 +1,5 @@
-// Package session is the run on the page: its history, the event that is shown, how time passes, and the mode.
+// Package session is the run on the page: its history, the event that is shown, and the mode. It decides what Play, Next and
+// Back do, and how fast time passes.
 //
 // Every change to the cluster and every move through time goes through it. It does not know the other parts of the page. It
 // tells them about changes through Hooks, and the Mode lets a lesson or a set of logs take control.
