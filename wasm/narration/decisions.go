@@ -35,6 +35,7 @@ func (d *Deed) Say(count int, nodes say.Text) say.Text {
 	return say.Count(count, one, many, d.values...)
 }
 
+// equals compares templates and values. A Finished deed has only its text to compare.
 func (d *Deed) equals(o *Deed) bool {
 	return d.one == o.one && d.text == o.text && slices.Equal(d.values, o.values)
 }

@@ -147,18 +147,18 @@ func (s Subject) WithViolation(v check.Violation) *Subject {
 	return &s
 }
 
-// foldable lists the kinds whose repetitions on one node are told as one.
-var foldable = []stop.Kind{
+// mergeableKinds lists the kinds whose repetitions on one node are told as one.
+var mergeableKinds = []stop.Kind{
 	stop.Appends, stop.Accepts, stop.Stores, stop.StoresOwn, stop.Commits, stop.LearnsCommit, stop.Applies, stop.Answers, stop.AnswersRead,
 	stop.ReportsFailure, stop.Stuck, stop.Action,
 }
 
-// mergeChanges sets the acts, and returns that of the subject.
+// mergeChanges fills t.acts, merging a node's repeated changes, and returns the most important act.
 func (t *teller) mergeChanges() (lead *act) {
 	for _, c := range t.stop.Changes() {
 		a := &act{Change: *c, count: 1}
 		i := slices.IndexFunc(t.acts, func(o *act) bool { return o.Kind == c.Kind && (o.Node == c.Node || c.Kind == stop.Action) })
-		if i >= 0 && slices.Contains(foldable, c.Kind) {
+		if i >= 0 && slices.Contains(mergeableKinds, c.Kind) {
 			a.First, a.count = min(a.First, t.acts[i].First), t.acts[i].count+1
 			if t.acts[i] == lead {
 				lead = a
@@ -257,7 +257,7 @@ func causeOfRead(answer *stop.Change) *stop.Change {
 	return cause
 }
 
-// since returns the event of the stop's first change. It is an earlier one if entries that a disk now loses were then replaced in memory.
+// since returns the event of the stop's first change. If a disk overwrites entries, it goes back to the event that replaced them in memory.
 func (t *teller) since() history.EventID {
 	first := t.stop.Event
 	for _, a := range t.acts {
@@ -329,20 +329,20 @@ func (t *teller) otherVoters(group []*act) (others []*act) {
 
 // describeOthers returns a line for each thing that the headline leaves out.
 func (t *teller) describeOthers(told []*act) (lines []say.Text) {
-	var order []string
-	groups := map[string][]*act{}
+	var groups [][]*act
 	for _, a := range t.acts {
 		if slices.Contains(told, a) || t.isImplied(a) {
 			continue
 		}
-		key := t.deed(a).Say(1, "")
-		if groups[key] == nil {
-			order = append(order, key)
+		doesTheSame := func(group []*act) bool { return t.deed(group[0]).equals(t.deed(a)) }
+		if i := slices.IndexFunc(groups, doesTheSame); i >= 0 {
+			groups[i] = append(groups[i], a)
+		} else {
+			groups = append(groups, []*act{a})
 		}
-		groups[key] = append(groups[key], a)
 	}
-	for _, key := range order {
-		lines = append(lines, t.headline(groups[key]))
+	for _, group := range groups {
+		lines = append(lines, t.headline(group))
 	}
 	return lines
 }

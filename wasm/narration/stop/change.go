@@ -113,7 +113,7 @@ var (
 // Rank says how important a kind is. Of the changes in one stop, the one with the highest rank is the subject.
 func (k Kind) Rank() int { return slices.Index(byRank, k) }
 
-// IsHeadline reports whether a change of this kind gets a stop without waiting for other nodes.
+// IsHeadline reports whether a change of this kind deserves a stop of its own. It waits only for what headlineWaits lists.
 func (k Kind) IsHeadline() bool { return slices.Contains(headlines, k) }
 
 // IsBallot reports whether this kind is an answer to a candidate in an open election.

@@ -11,8 +11,8 @@ import (
 // Stop is a place at which the page pauses, with all changes since the previous one. It is immutable.
 type Stop struct {
 	Event    history.EventID
-	Previous *Stop // nil for the first
-	Subject  *Change
+	Previous *Stop   // nil for the first
+	Subject  *Change // the most important of its changes
 
 	// Unsound reports that Raft's promises may not hold: a disk has lost what it had, or something is already broken.
 	Unsound bool
