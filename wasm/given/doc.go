@@ -1,5 +1,5 @@
 // Package given takes logs as people write them in a question, and constructs a real run that ends in them, or says why none can.
-// It also says who can win the next election, and which entries no leader can overwrite. The page and the command both use it.
+// It also computes who can win the next election, and which entries no leader can overwrite. The page and the command both use it.
 //
 //	question, err := given.Parse("1 2 / 1 2 / 1 3", 0)
 //	answer, err := question.Answer(core.Defaults(), newObserver)

@@ -30,7 +30,7 @@ const (
 	NoForwarding       = "not forwarding to leader"
 )
 
-// Find returns the first line with a text that the library logged, or zero.
+// Find returns the first logged line that contains text, or the zero value.
 func Find(effects core.Effects, text string) core.Logged {
 	for _, fx := range effects {
 		if l, is := fx.(core.Logged); is && strings.Contains(l.Line, text) {

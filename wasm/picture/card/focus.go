@@ -80,7 +80,10 @@ func (m *Model) StepMarks() *narration.Marks {
 	}
 	isAtStop := m.current >= 0 && m.stretch.Stops[m.current].Event == m.at
 	isPast := m.focus.card.Decision != nil && m.shown.Decision == nil
-	if isAtEnd := m.at == scope.To; isAtEnd && scope.NoMarks || !isAtEnd && !isAtStop || isPast {
+	isAtEnd := m.at == scope.To
+	isSuppressed := isAtEnd && scope.NoMarks
+	isBetweenStops := !isAtEnd && !isAtStop
+	if isSuppressed || isBetweenStops || isPast {
 		return nil
 	}
 	return &m.focus.marks
