@@ -40,7 +40,7 @@ func drawHelpDialog(b *ui.Builder, m *app.Model) {
 // pictureParts explains the numbers in the screenshot of docs/page.md, which has the same list.
 var pictureParts = []say.Text{
 	"The headline says what has just happened, or failed to happen, and the sentence says why. Such a moment is called a stop.",
-	"The card shows what a node has compared or counted. A click on the framed check leads to that line of etcd/raft.",
+	"The card shows what a node has compared or counted. Once the node has decided, a click on the framed check leads to that line of etcd/raft.",
 	"Each disc is a node, in the colour of its term. The leader's disc is filled. A thick edge shows the time left until a timeout.",
 	"A coloured band surrounds the nodes whose votes or copies have been counted. It gets an outline once they are a majority.",
 	"The labels and dots between the nodes are messages. A faint arrow marks the message that caused this stop.",
