@@ -279,7 +279,7 @@ func TestSlowALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
 
 func TestAStepShowsItsMillisecondsOnceAtEveryWidth(t *testing.T) {
 	t.Parallel()
-	for _, size := range [][2]int64{{390, 664}, {750, 340}, {1366, 664}} {
+	for _, size := range [][2]int64{{390, 664}, {750, 340}, {932, 430}, {1366, 664}} {
 		p := lessonAt(t, "random-timeouts.3", size[0], size[1])
 		require.Equal(t, 1, evaluate[int](p, `document.querySelector("main").innerText.split("Their timeouts were").length - 1`), size)
 	}
