@@ -21,7 +21,7 @@ const (
 	besideNameAndTerm
 )
 
-// beside is the room for the words beside each disc. It is the same for all, so that nothing moves when a term changes.
+// beside is the room for the words beside each disc. It is the same for all, so that it doesn't change with each term.
 type beside struct {
 	form besideForm
 	stage.Size
