@@ -59,14 +59,7 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.OpenNotes:
 		p.window.Open("notes.html"+p.window.Location().Search(), "glassraft-notes", "width=560,height=720") // The address may name the language.
 	case browser.SavePicture:
-		if e.Root == ui.RootTimeline && p.timeline.GetBoundingClientRect().Width() == 0 {
-			e.Root = ui.RootStrip // The lanes are closed.
-		}
-		p.whenSettled(host.Call("savePicture", e.Root, e.Name, e.PNG), func(answer js.Value, done bool) {
-			if !done {
-				p.update(app.Failed{Text: say.Fill("The picture could not be made: {reason}.", answer.Get("message").String())})
-			}
-		})
+		p.savePicture(e)
 	case browser.FetchFile:
 		p.fetchFile(e, func(f app.FileFetched) { p.update(f) })
 	case browser.StartSearch:
@@ -169,5 +162,21 @@ func (p *page) fetchFile(e browser.FetchFile, done func(app.FileFetched)) {
 				finish(bytesFromJS(buffer), "")
 			}
 		})
+	})
+}
+
+// savePicture saves a part of the page as it is drawn now.
+func (p *page) savePicture(e browser.SavePicture) {
+	if e.Root == ui.RootTimeline && p.timeline.GetBoundingClientRect().Width() == 0 {
+		e.Root = ui.RootStrip // The lanes are closed.
+	}
+	if e.Root == ui.RootStrip && p.querySelector(".strip").GetBoundingClientRect().Width() == 0 {
+		p.update(app.Failed{Text: say.Text("The timeline must be on the screen to be saved. In a lesson, press Tools first.")})
+		return
+	}
+	p.whenSettled(host.Call("savePicture", e.Root, e.Name, e.PNG), func(answer js.Value, done bool) {
+		if !done {
+			p.update(app.Failed{Text: say.Fill("The picture could not be made: {reason}.", answer.Get("message").String())})
+		}
 	})
 }

@@ -200,3 +200,15 @@ func drawnWidth(t *testing.T, shapes []shape, label string) float64 {
 	require.Fail(t, "the picture has no box with this label", label)
 	return 0
 }
+
+func TestSlowAHiddenTimelineIsNotSavedAsAnEmptyPicture(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "first-election.7", 1366, 768)
+	p.menu("picture-timeline")
+	p.waitText("error", "press Tools first")
+	p.press("tools")
+	p.waitForLayout()
+	_, content := p.saveFromMenu("picture-timeline")
+	require.NotContains(t, string(content), `width="0" height="0"`)
+	require.Contains(t, string(content), "<circle", "the story's stop")
+}
