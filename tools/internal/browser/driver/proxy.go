@@ -61,7 +61,7 @@ func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r.RequestURI = ""
 	response, err := transport.RoundTrip(r)
 	if err != nil {
-		p.requests.recordFailure(id, err.Error())
+		p.recordError(r, id, err)
 		panic(http.ErrAbortHandler) // The browser sees a broken connection, too.
 	}
 	defer response.Body.Close()
@@ -75,9 +75,17 @@ func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	maps.Copy(w.Header(), response.Header)
 	w.WriteHeader(response.StatusCode)
-	if _, err := io.Copy(w, response.Body); err != nil {
-		p.requests.recordFailure(id, err.Error())
+	// Hide the writer's ReadFrom: unlike Write, it doesn't cancel the request's context when the browser disconnects.
+	if _, err := io.Copy(struct{ io.Writer }{w}, response.Body); err != nil {
+		p.recordError(r, id, err)
 		panic(http.ErrAbortHandler)
+	}
+}
+
+// recordError records that a request has failed, unless the browser has cancelled it.
+func (p *proxy) recordError(r *http.Request, id int, err error) {
+	if r.Context().Err() == nil {
+		p.requests.recordFailure(id, err.Error())
 	}
 }
 

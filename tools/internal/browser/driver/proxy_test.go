@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"crypto/rand"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -65,4 +66,24 @@ func TestProxy(t *testing.T) {
 	require.Equal(t, Request{server.URL + "/page", ""}, all[0])
 	require.Equal(t, Request{server.URL + "/missing", "Not Found"}, all[2])
 	require.Contains(t, all[3].Failure, "EOF")
+}
+
+func TestACancelledDownloadHasNotFailed(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Length", "1000000000000")
+		_, _ = io.Copy(w, rand.Reader) // It ends with an error when the proxy disconnects.
+	}))
+	defer server.Close()
+	p := newProxy()
+	defer p.Close()
+	address, err := url.Parse(p.URL)
+	require.NoError(t, err)
+	client := http.Client{Transport: &http.Transport{Proxy: http.ProxyURL(address)}}
+
+	response, err := client.Get(server.URL + "/large")
+	require.NoError(t, err)
+	require.NoError(t, response.Body.Close())
+	p.Close() // This waits until the proxy has finished the request.
+	require.Equal(t, []Request{{URL: server.URL + "/large"}}, p.requests.list())
 }
