@@ -264,6 +264,18 @@ func TestWriteAndReadAskForANodeIfNobodyLeads(t *testing.T) {
 	}
 }
 
+func TestAnInvalidRequestIsRefusedBeforeAskingForANode(t *testing.T) {
+	t.Parallel()
+	for id, want := range map[action.ID]string{action.Propose: "Write it like this", action.Read: "Type the key"} {
+		m := pagetest.ByEvents(pagetest.Leading(t))
+		require.NoError(t, m.Do("crash 1"))
+		pagetest.Send(t, m, app.Input{Field: command.RequestField, Text: "=5"})
+		require.Error(t, m.Update(app.Act{ID: id}))
+		require.False(t, m.Dialogs.IsOpen())
+		require.Contains(t, m.Commands.RequestError, want)
+	}
+}
+
 func TestErrorShowsUntilSomethingIsDone(t *testing.T) {
 	t.Parallel()
 	m, _ := pagetest.Led(t, 3)

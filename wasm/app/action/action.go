@@ -32,6 +32,8 @@ type Action struct {
 
 	// Fields are the action's arguments. A form asks for them unless all their values are known (see Field.Known).
 	Fields []Field
+	// CheckFirst makes the action try its Commands before its form opens, because they use input that the form can't correct.
+	CheckFirst bool
 	// SubmitLabel is the text on the form's button, for an action whose Label is not a verb.
 	SubmitLabel say.Text
 	// Alternative is a second action that the form offers, with the value of the first field as its argument.

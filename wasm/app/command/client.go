@@ -17,11 +17,12 @@ func (m *Model) clientActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.Propose, Label: "Write", Where: action.WhereCluster, Repeatable: true,
-			Help:     "Send this request to the selected node, or to the leader",
-			Enabled:  m.hasRecipient,
-			Fields:   recipient,
-			Commands: m.propose,
-			After:    func() { m.Request = nextRequest(m.Request) },
+			Help:       "Send this request to the selected node, or to the leader",
+			Enabled:    m.hasRecipient,
+			Fields:     recipient,
+			CheckFirst: true,
+			Commands:   m.propose,
+			After:      func() { m.Request = nextRequest(m.Request) },
 		},
 		{
 			ID: action.ProposeValue, Label: "Write many …", Key: "p", Help: "Ask the cluster to set a key",
@@ -37,10 +38,11 @@ func (m *Model) clientActions() []action.Action {
 		},
 		{
 			ID: action.Read, Label: "Read", Where: action.WhereCluster, Repeatable: true,
-			Help:     "Read this key at the selected node, or at the leader (ReadIndex)",
-			Enabled:  m.hasRecipient,
-			Fields:   recipient,
-			Commands: m.read,
+			Help:       "Read this key at the selected node, or at the leader (ReadIndex)",
+			Enabled:    m.hasRecipient,
+			Fields:     recipient,
+			CheckFirst: true,
+			Commands:   m.read,
 		},
 	}
 }

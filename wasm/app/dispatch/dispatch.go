@@ -76,12 +76,21 @@ func (m *Model) Run(act action.Invocation) error {
 	}
 	switch {
 	case a.NeedsForm(act.Arg):
-		m.dialogs.OpenForm(a, act.Arg)
-		return nil
+		return m.openForm(a, act.Arg)
 	case a.Do != nil:
 		return a.Do(act.Arg)
 	}
 	return m.runWith(a, a.InitialValues(act.Arg))
+}
+
+func (m *Model) openForm(a action.Action, arg string) error {
+	if a.CheckFirst {
+		if _, err := a.Commands(a.InitialValues(arg)); err != nil {
+			return err
+		}
+	}
+	m.dialogs.OpenForm(a, arg)
+	return nil
 }
 
 // runWith runs an action with the values of its fields.
