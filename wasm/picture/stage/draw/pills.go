@@ -63,16 +63,19 @@ func (l *Layout) NewPill(words string, isSnapshot bool) Pill {
 	return p
 }
 
-// linePitch is the distance between the lines of a pill, as a multiple of the size of their type.
-const linePitch = 1.15
+// These are the sizes of a pill whose words stand in lines.
+const (
+	linePitch    = 1.15 // the distance between the lines, as a multiple of the size of their type
+	lineTypeSize = 13
+	linePadding  = 8
+)
 
 // wrap makes a pill that exceeds a width tighter, and breaks its words into lines. A number stays with the word before it.
 func (l *Layout) wrap(p Pill, width float64) Pill {
-	const padding = 8
 	if p.Width <= width {
 		return p
 	}
-	typeSize := 13 * l.wordScale()
+	typeSize := lineTypeSize * l.wordScale()
 	var words, lines []string
 	for i, word := range strings.Fields(say.Shown(p.Words)) {
 		if i > 0 && word[0] >= '0' && word[0] <= '9' {
@@ -81,18 +84,37 @@ func (l *Layout) wrap(p Pill, width float64) Pill {
 			words = append(words, word)
 		}
 	}
-	p.Width = 0
 	for i, word := range words {
-		if last := len(lines) - 1; i > 0 && stage.TextWidth(lines[last]+" "+word, typeSize)+padding <= width {
+		if last := len(lines) - 1; i > 0 && stage.TextWidth(lines[last]+" "+word, typeSize)+linePadding <= width {
 			lines[last] += " " + word
 		} else {
 			lines = append(lines, word)
 		}
-		p.Width = max(p.Width, stage.TextWidth(lines[len(lines)-1], typeSize)+padding)
 	}
-	p.lines, p.typeSize = strings.Join(lines, " \n"), typeSize
-	p.Height, p.Corner = float64(len(lines))*linePitch*typeSize+padding, min(p.Corner, padding)
+	return l.withLines(p, lines)
+}
+
+// withLines returns a pill that fits tightly around some lines.
+func (l *Layout) withLines(p Pill, lines []string) Pill {
+	p.lines = strings.Join(lines, " \n")
+	p.typeSize = lineTypeSize * l.wordScale()
+	p.Width = 0
+	for _, line := range lines {
+		p.Width = max(p.Width, stage.TextWidth(line, p.typeSize)+linePadding)
+	}
+	p.Height = float64(len(lines))*linePitch*p.typeSize + linePadding
+	p.Corner = min(p.Corner, linePadding)
 	return p
+}
+
+// narrowSlab returns a snapshot's pill for a narrow margin, with a line for each fact.
+func (l *Layout) narrowSlab(m *app.Model, v *view.Message) Pill {
+	lines := []string{say.Shown(v.Brief)}
+	if values := valuesInSnapshot(m, v, l.marginWidth()); values != "" {
+		lines = append(lines, values)
+	}
+	lines = append(lines, say.Shown(say.Fill("index {index}", v.Index)), say.Shown(ui.TermText(v.SnapshotTerm())))
+	return l.withLines(l.NewPill(strings.Join(lines, " "), true), lines)
 }
 
 // PillWithCargo returns the pill that carries a message's first entry or its snapshot, or false if it has neither. A small
@@ -105,7 +127,7 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
 		return p, false
 	case v.Snapshot:
 		p.Words, p.cargo = say.Fill("up to index {index}", v.Index), cargoSlab
-		p.entry = ui.Entry{Term: v.SnapshotTerm(), Lines: [2]say.Text{valuesInSnapshot(m, v)}}
+		p.entry = ui.Entry{Term: v.SnapshotTerm(), Lines: [2]say.Text{valuesInSnapshot(m, v, slabValuesWidth)}}
 		words := max(stage.TextWidth(say.Shown(say.Text("snapshot")), cargoTypeSize), stage.TextWidth(p.entry.Lines[0], ui.EntrySize))
 		inner = stage.Size{Width: words + slabTermWidth + 24, Height: 42}
 	case hasEntry:
@@ -126,8 +148,8 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
 }
 
 // valuesInSnapshot returns what a message's snapshot holds, in one line.
-func valuesInSnapshot(m *app.Model, v *view.Message) string {
-	lines, _ := table.ValueLines(m.Table.ValuesInMessage(v), slabValuesWidth, 1)
+func valuesInSnapshot(m *app.Model, v *view.Message, width float64) string {
+	lines, _ := table.ValueLines(m.Table.ValuesInMessage(v), width, 1)
 	return strings.Join(lines, "")
 }
 
@@ -187,7 +209,7 @@ func (b *Canvas) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills [
 		case l.HasRows() && namesEntryBefore:
 			pills = append(pills, l.NewPill(ui.Spaced(l.Labels(v)[0])+"("+entryBefore(v)+")", false))
 		case l.HasRows() && v.Snapshot && p.Width > l.marginWidth():
-			p = l.NewPill(ui.Spaced(v.Brief)+ui.Spaced(say.Fill("index {index}", v.Index))+say.Shown(ui.TermText(v.SnapshotTerm())), true)
+			p = l.narrowSlab(m, v)
 		}
 		if hasCargo {
 			pills = append(pills, p)

@@ -127,7 +127,7 @@ func TestASnapshotHasALabelOnAPhone(t *testing.T) {
 	m := pageAfter(t, ledBy1(5)+"crash 2\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\nrestart 2\nrun until in-flight(MsgSnap) = 1\n")
 	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: 400}})
 	require.NotEmpty(t, m.Cards.Marks().Causes)
-	require.Equal(t, "snapshot / index 3 / term 1", stopPictureOf(scene.Draw(m)).sent)
+	require.Equal(t, "snapshot / x=2 / index 3 / term 1", stopPictureOf(scene.Draw(m)).sent)
 }
 
 func TestMessagesInRowsHaveArrows(t *testing.T) {
