@@ -22,8 +22,8 @@ import (
 	"glassraft/web"
 )
 
-// frozen reads something that an earlier release wrote. Releases 1 to 6 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
-// 7ad89ac1 and 8e2614a6.
+// frozen reads something that an earlier release wrote. Releases 1 to 7 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
+// 7ad89ac1, 8e2614a6 and c821594d.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
@@ -138,6 +138,31 @@ func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Each line of the file has a link, and the length and the fingerprint of the run that it started in release 7.
+func TestLinksToGivenLogsOfRelease7StartTheSameRun(t *testing.T) {
+	t.Parallel()
+	want := frozen(t, "release7/given-links.txt")
+	var got strings.Builder
+	for line := range strings.Lines(want) {
+		fragment := strings.Fields(line)[0]
+		x := pagetest.NewBrowser().Open(t, "", fragment)
+		x.Send(app.Submit{})
+		h := x.Session.History()
+		fmt.Fprintf(&got, "%s %d %016x\n", fragment, h.Len(), h.Fingerprint(h.At()))
+	}
+	require.Equal(t, want, got.String())
+}
+
+// The command given printed this script for the logs of Figure 8. Its last commands expect those logs.
+func TestScriptFromGivenLogsOfRelease7EndsInThem(t *testing.T) {
+	t.Parallel()
+	file, err := script.Parse(frozen(t, "release7/given-script.txt"))
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	require.Empty(t, runner.Run().Differences)
 }
 
 func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
