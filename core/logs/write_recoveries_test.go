@@ -28,6 +28,22 @@ func TestAForcedClusterMayLackWrites(t *testing.T) {
 	}
 }
 
+func TestTheSummaryPointsOutDiscardedEntries(t *testing.T) {
+	t.Parallel()
+	const text = "2025-03-04 09:15:10.000000 I | etcdserver: "
+	for name, given := range map[string][]log{
+		"text": {{"a.log", text + "discarding 1 uncommitted WAL entries \n" + text + "forcing restart of member aaaa in cluster cccc at commit index 79\n"}},
+		"JSON": jsonLog(
+			`10 info discarding uncommitted WAL entries|,"number-of-discarded-entries":1`,
+			`10 info forcing restart member|,"cluster-id":"cccc","local-member-id":"aaaa"`,
+		),
+	} {
+		summary, advice, _ := strings.Cut(explain(t, read(t, given), logs.Options{}), "## What to do now")
+		require.Regexp(t, "discarded uncommitted WAL entries.*can be acknowledged writes", summary, name)
+		require.Contains(t, advice, "docs/recovery.md", name)
+	}
+}
+
 func TestMembersThatWereRestoredApartAreSeparateClusters(t *testing.T) {
 	t.Parallel()
 	all := sample(t, "recoveries/restore-split-in-three-3.4/*")

@@ -37,6 +37,9 @@ func (w *reportWriter) describeCause(f *analysis.Finding, known *analysis.KnownC
 	if !hasOwnIncident && !known.ToldByCampaigns {
 		d.incident = Incident{When: w.When(f.Lines[0]), Title: f.Row.Label, Claims: []Claim{w.claim(f.Lines, "%s.", evidence)}}
 	}
+	if f.ID == cause.EntriesDiscarded { // No other trouble may hide that writes can be lost.
+		d.effect = d.summary
+	}
 	if !f.Main { // The summary leaves it out, so the incident has to name the cause.
 		d.incident.Claims = slices.Concat(d.summary, d.incident.Claims)
 	}

@@ -136,6 +136,12 @@ var dataRows = []Row{
 		Remedy:   []Step{{Text: "Check how the previous run ended. A crash, a power failure or a full disk can interrupt a write. The repair itself needs nothing more.", Docs: "learning/persistent-storage-files/", General: AsItIs}},
 	},
 	{
+		ID: EntriesDiscarded, Label: "WAL entries discarded", Rank: Symptom, Info: true,
+		Messages: []Message{{"3.4-3.7", "discarding uncommitted WAL entries"}, {"3.0-3.4", "discarding <*> uncommitted WAL entries"}},
+		Says:     "{member} discarded uncommitted WAL entries to force a new cluster, and those can be acknowledged writes.",
+		Remedy:   []Step{{Text: "Keep the other members' data folders, and every copy from before the forced start. They may still have the discarded writes. Glassraft's manual (`docs/recovery.md`) says how to read them.", General: "Keep the other members' data folders, and every copy from before the forced start. They may still have the discarded writes."}},
+	},
+	{
 		ID: "hashes-not-compared", Label: "data not compared", Rank: Symptom,
 		Messages: []Message{{"3.4-3.7", "failed hash kv request"}},
 		With:     []string{"future revision"},
