@@ -151,6 +151,13 @@ func TestSentences(t *testing.T) {
 	}
 }
 
+// No plan ends in these logs, but a leader may have owed its votes to an entry that is gone. So a No would be unfounded.
+func TestAVanishedEntryLeavesTheAnswerUnknown(t *testing.T) {
+	t.Parallel()
+	a := answerTo(t, parsed(t, "2 / 3 3 / 3 3 / 1 / 4 5 / 4 4 / 1", 0))
+	require.Equal(t, Unknown, a.Verdict, a.Sentence)
+}
+
 // S1 can cut S3 back to 1 2 2. Then S4 wins, and overwrites index 2.
 func TestAnEntryThatAllWinnersShareNeedNotBeSafe(t *testing.T) {
 	t.Parallel()

@@ -3,7 +3,6 @@ package given
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -52,40 +51,39 @@ func parseRows(text string) (rows []row, err error) {
 	if len(text) > TextBytesMax {
 		return nil, say.Error("This text is too long. Write at most {logs} logs of {entries} entries.", NodesMax, EntriesMax)
 	}
-	texts, err := splitRows(strings.Map(plainCharacter, text))
+	lines, err := splitRows(stripMarkup(strings.Map(plainCharacter, text)))
+	rows = stripLayout(lines)
 	switch {
 	case err != nil:
 		return nil, err
-	case len(texts) == 0:
+	case len(rows) == 0:
 		return nil, say.Error("Write the terms of each node's entries on a line, such as 1 1 2.")
-	case len(texts) > NodesMax:
-		return nil, say.Error("There are {count} logs, but the limit is {most}.", len(texts), NodesMax)
+	case len(rows) > NodesMax:
+		return nil, say.Error("There are {count} logs, but the limit is {most}.", len(rows), NodesMax)
 	}
-	for i, text := range texts {
-		r, err := parseRow(text)
-		if err != nil {
+	for i := range rows {
+		if err := cmp.Or(rows[i].parse(), rows[i].checkAmong(rows)); err != nil {
 			return nil, say.Error("Log {number}: {problem}", i+1, err)
 		}
-		rows = append(rows, r)
 	}
-	return rows, cmp.Or(checkLabels(rows), checkNumbering(rows))
+	return rows, cmp.Or(checkLabels(rows), sortByNumber(rows))
 }
 
 // splitRows returns the lines that aren't blank. It splits a single line at its slashes or semicolons.
 func splitRows(text string) (rows []string, err error) {
-	if mayBePairs(text) {
-		return nil, say.Error("If these are pairs of index and term, write only the terms: 1 1 2. If they are logs, put spaces around the slashes.")
-	}
 	for line := range strings.Lines(text) {
-		if line = strings.Trim(line, " \t\n/;"); line != "" {
-			rows = append(rows, strings.ReplaceAll(line, ";", "/"))
+		if _, terms := cutLabel(line); mayBePairs(terms) {
+			return nil, say.Error("If “{text}” has pairs of index and term, write only the terms: 1 1 2. If these are logs, put spaces around the slashes.", quote(terms))
+		}
+		if line = strings.TrimLeft(strings.TrimRight(line, " \t\n/;"), " /;"); line != "" {
+			rows = append(rows, line)
 		}
 	}
 	if len(rows) == 1 {
-		return strings.Split(rows[0], "/"), nil
+		return strings.Split(strings.ReplaceAll(rows[0], ";", "/"), "/"), nil
 	}
-	if strings.Contains(strings.Join(rows, ""), "/") {
-		return nil, say.Error("Write one log on each line, or all on one line with slashes between them.")
+	if i := slices.IndexFunc(rows, func(line string) bool { return strings.ContainsAny(line, "/;") }); i >= 0 {
+		return nil, say.Error("“{line}” has a slash or a semicolon. Write one log on each line, or all on one line with slashes between them.", quote(rows[i]))
 	}
 	return rows, nil
 }
@@ -127,52 +125,12 @@ func plainCharacter(r rune) rune {
 	return r
 }
 
-// checkLabels requires that all rows have different labels, or that none has one.
-func checkLabels(rows []row) error {
-	hasLabels := slices.ContainsFunc(rows, func(r row) bool { return r.label != "" })
-	for i, r := range rows {
-		isRepeated := slices.ContainsFunc(rows[:i], func(other row) bool { return other.label == r.label })
-		switch {
-		case !hasLabels:
-		case r.label == "":
-			return say.Error("Log {number} has no label, but others do. Give it one, or remove it if it is a row of indexes.", i+1)
-		case isRepeated:
-			return say.Error("Two logs have the label “{label}”. Write one for each node.", say.Verbatim(r.label))
-		}
-	}
-	return nil
-}
-
-// checkNumbering refuses a label for several nodes, such as S3-S5. If all labels number the nodes from 1, they must be in order.
-func checkNumbering(rows []row) error {
-	countsFromOne, isInOrder, hasRange := true, true, false
-	for i, r := range rows {
-		number, rest := cutNodeNumber(r.label)
-		rest = strings.NewReplacer("to", "", "and", "").Replace(rest)
-		second, _ := cutNodeNumber(strings.TrimLeft(rest, " -~.…,&到至和"))
-		hasRange = hasRange || number != "" && second != ""
-		countsFromOne = countsFromOne && number != "" && number != "0"
-		isInOrder = isInOrder && number == strconv.Itoa(i+1)
-	}
-	if hasRange || countsFromOne && !isInOrder {
-		return say.Error("Write one line for each node, in order from S1, with - for an empty log.")
-	}
-	return nil
-}
-
-// cutNodeNumber splits a label that begins like S3 or 3 after that number. For other labels, the number is "".
-func cutNodeNumber(label string) (number, rest string) {
-	label = strings.TrimLeft(label, "(Ss")
-	rest = strings.TrimLeft(label, digits)
-	return strings.TrimSuffix(label, rest), rest
-}
-
 // notesOn says how rows were read that are valid, but may have been meant differently.
 func notesOn(rows []row) (notes []string) {
 	var renamed []string
 	for node, r := range rows {
 		if r.label != "" && !strings.EqualFold(r.label, idOf(node).String()) {
-			renamed = append(renamed, say.Fill("{node} is “{label}”", idOf(node), say.Verbatim(r.label)))
+			renamed = append(renamed, say.Fill("{node} is “{label}”", idOf(node), quote(r.label)))
 		}
 	}
 	if len(renamed) > 0 {

@@ -2,6 +2,8 @@ package given
 
 import (
 	"fmt"
+	"os"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -22,18 +24,88 @@ var notations = []string{
 	"节点一：【１，１，２】；节点二：1、3。",
 	"Leader for term 8: 1 1 2\n（a）　1　3",
 	"1 1 2\n1 3 _\n- - -",
+	"[[1,1,2],[1,3]]",
+	"[\n  [1, 1, 2],\n  [1, 3],\n  [],\n]",
+	"[1] [1] [2]\n[1][3]",
+	"|1|1|2|\n|1|3|\n|-|",
+	"- 1 1 2\n- 1 3\n- -",
+	"1. **S1:** `1 1 2`\n2. **S2:** `1 3`",
+	"```text\r\n1 1 2 / 1 3\r\n```",
+	"| Node | Log |\n|:-|-|\n| S1 | [1, 1, 2] |\n| S2 | 1 3 |\n| S3 | |",
+	"| | 1 | 2 | 3 |\n|---|---|---|---|\n| (a) | 1 | 1 | 2 |\n| (b) | 1 | 3 | |",
+	"| 1 | 2 | 3 |\n|---|---|---|\n| 1 | 1 | 2 |\n| 1 | 3 | |",
+	"Node | 1 | 2 | 3\n--- | --- | --- | ---\nS1 | 1 | 1 | 2\nS2 | 1 | 3 |",
+	"Server | 1 | 2 | 3\n--- | --- | --- | ---\nServer 1 | 1 | 1 | 2\nServer 2 | 1 | 3 |",
+	"| Node | 1 | 2 | 3 |\n|---|---|---|---|\n| 2 | 1 | 3 | |\n| 1 | 1 | 1 | 2 |",
+	"Node,1,2,3\nS1,1,1,2\nS2,1,3,",
+	",1,2,3\nS1,1,1,2\nS2,1,3,",
+	"Leader: 1 1 2 / FollowerB: 1 3 / Learner: -",
+	"log index 1 2 3\n1 1 2\n1 3",
+	"    1 2 3\nS1: 1 1 2\nS2: 1 3",
+	"Leader:\t1 1 2\nS2:\t\t1 3",
+	"Leader: 1 1 2 / S3: - / S2: 1 3",
+	"L: 1 1 2 / F1: 1 3 / F2:",
+	"Term 8 leader: 1 1 2 / S2: 1 3 / S3: -",
+	"Alice (leader): 1 1 2 / Bob: 1 3 / Carol (follower): -",
+	"Node 3: - / Node 1: 1 1 2 / Node 2: 1 3",
+	"S2's log: 1 3 / S1's log: 1 1 2",
+	"etcd-production-cluster-node-1: 1 1 2 / etcd-production-cluster-node-2: 1 3",
+}
+
+func TestFormsAreReadOrRefusedWithTheirCause(t *testing.T) {
+	t.Parallel()
+	table, err := os.ReadFile("testdata/forms.tsv")
+	require.NoError(t, err)
+	for _, line := range strings.Split(strings.TrimSpace(string(table)), "\n")[1:] {
+		fields := strings.Split(line, "\t")
+		t.Run(fields[0], func(t *testing.T) {
+			t.Parallel()
+			text, err := strconv.Unquote(fields[1])
+			require.NoError(t, err)
+			q, err := Parse(text, 0)
+			if fields[2] == "refused" {
+				require.ErrorContains(t, err, fields[3])
+				return
+			}
+			require.NoError(t, err)
+			require.Equal(t, "[["+strings.ReplaceAll(fields[3], "/", "] [")+"]]", fmt.Sprintf("%d", q.Logs))
+		})
+	}
+}
+
+func TestALogThatCountsUpwardsIsNoHeader(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{"1 2\n1", "|1|2|\n+--+--+\n|1|", "A (commitIndex 1): 1 2\nB: 1", "Leader: 1 2\nS2: 1"} {
+		require.Equal(t, []Log{{1, 2}, {1}, nil}, parsed(t, text, 0).Logs, text)
+	}
+}
+
+func TestALineThatIsNoLogIsNamed(t *testing.T) {
+	t.Parallel()
+	for _, labels := range []string{"S1 S2 S3", "N0 N1", "(a) (b) (c)", "Alice Bob Carol", "Leader S2 S3", "L F1 F2"} {
+		logs := strings.ReplaceAll(labels+" ", " ", ": 1 1\n")
+		parsed(t, logs, 0)
+		for _, line := range []string{"Logs", "Logs:", "Figure 7:", "Leader election:", "term = 3", "n = 5", "Dave, Erin: 1", "leaderCommit: 2", "nextIndex: 3 3", "Followers: 1"} {
+			for _, text := range []string{line + "\n" + logs, logs + line} {
+				_, err := Parse(text, 0)
+				require.ErrorContains(t, err, "“"+strings.Split(line, ":")[0], text)
+			}
+		}
+	}
 }
 
 func TestParseReadsEveryNotation(t *testing.T) {
 	t.Parallel()
 	for _, text := range notations {
-		require.Equal(t, []Log{{1, 1, 2}, {1, 3}, nil}, parsed(t, text, 0).Logs, text)
+		q, err := Parse(text, 0)
+		require.NoError(t, err, text)
+		require.Equal(t, []Log{{1, 1, 2}, {1, 3}, nil}, q.Logs, text)
 	}
 }
 
 func TestSlashesNeedNoSpaces(t *testing.T) {
 	t.Parallel()
-	for text, logs := range map[string]int{"1 2/1 2/1/1/1": 5, "1 2/1 2/1 3": 3, "1/1": 2, "1/1,2/1": 3} {
+	for text, logs := range map[string]int{"1 2/1 2/1/1/1": 5, "1 2/1 2/1 3": 3, "1 2 3/1 2/1": 3, "1/1": 2, "1/1,2/1": 3} {
 		require.Equal(t, logs, parsed(t, text, 0).Typed, text)
 	}
 }
@@ -44,13 +116,16 @@ func TestParseSaysHowToWriteIt(t *testing.T) {
 		" \n":                         "such as 1 1 2",
 		"111445566":                   "put spaces between them",
 		"1/1 2/1 3/2":                 "write only the terms",
-		"S3: 1 / S1: 1 / S2: 1":       "one line for each node",
+		"S1: 1 / S2: 1 / Sum: 2 2":    "“Sum: 2 2” doesn't fit",
+		"S1: 1 / s1 (leader): 1":      "Two logs have the label",
+		"| |1|\n|1|1|":                "empty cell",
+		"Index|1|2\n1|1|1\n2|1|1":     "above labelled logs",
 		"S1: 1 / S2: 1 / S5: 1":       "one line for each node",
 		"S1: 1 / S2: 1 / S3-S5: 1":    "one line for each node",
 		"a: 1 / S2 to S3: 1":          "one line for each node",
 		"1 100":                       "above the highest term, 99",
-		"10 11 12\nS1: 3\nS2: 3 3 4":  "remove it if it is a row of indexes",
-		"Index: 1 2\nS1: 3 3":         "remove this row of indexes",
+		"10 11 12\nS1: 3\nS2: 3 3 4":  "indexes begin at 1",
+		"Index: 4 5\nS1: 3 3":         "must begin at 1",
 		"1 / 1 2 x":                   "Log 2: “x” is not a term",
 		"1:1 2:1":                     "“2:1” is not a term",
 		"1 1 x=3":                     "“x=3” is not a term",
@@ -58,9 +133,9 @@ func TestParseSaysHowToWriteIt(t *testing.T) {
 		"1 - 2":                       "“-” is not a term",
 		"0 1 1":                       "Terms begin at 1",
 		"1 2, 1 3":                    "each log on its own line",
-		"[[1,2],[1,3]]":               "each log on its own line",
-		"(1) 1 2":                     "write only terms",
-		"1\t\t2":                      "write only terms",
+		"S1: [[1,2],[1,3]]":           "each log on its own line",
+		"(1) 1 2":                     "Write only terms",
+		"1\t\t2":                      "empty cell",
 		"1 / / 2":                     "write - for an empty log",
 		"1;1;2\n1;3":                  "one log on each line",
 		"S1: 1\nS1: 2":                "Two logs have the label “S1”",

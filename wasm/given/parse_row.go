@@ -13,51 +13,101 @@ import (
 
 // row is one log of the text.
 type row struct {
+	line  string
 	label string // "" if it has none
-	log   Log
+	terms string // the rest of the line
+
+	// parse sets these.
+	name
+	log Log
 }
+
+func (r row) hasLabel() bool { return r.label != "" }
 
 const (
 	digits    = "0123456789"
 	quotedMax = 24 // how many characters of the text a sentence repeats
 )
 
-// indexWords are the words in a label that give away a row of indexes.
-var indexWords = []string{"index", "indices", "idx", "slot", "索引", "下标", "序号"}
+func quote(text string) say.Verbatim {
+	return say.Verbatim(english.Clip(strings.TrimSpace(text), quotedMax))
+}
 
-func parseRow(text string) (row, error) {
-	text = strings.TrimRight(strings.TrimSpace(text), ".,")
-	if text == "" {
-		return row{}, say.Error("write - for an empty log.")
+func (r *row) parse() error {
+	r.name = nameOf(r.label)
+	words, err := splitTerms(r.terms)
+	switch {
+	case !r.hasLabel() && strings.TrimSpace(r.terms) == "":
+		return say.Error("write - for an empty log.")
+	case namesIndexes(r.label):
+		return say.Error("“{line}” is not a log. A row of indexes must begin at 1, and stand above labelled logs.", quote(r.line))
+	case !r.hasLabel() && strings.Count(r.terms, "|") < strings.Count(r.line, "|"): // cutLabel took a blank first cell.
+		return errEmptyCell(r.line)
+	case err != nil:
+		return err
+	case len(words) > EntriesMax:
+		return say.Error("it has {count} entries, but the limit is {most}.", len(words), EntriesMax)
 	}
-	label, terms := cutLabel(text)
-	if slices.ContainsFunc(indexWords, func(word string) bool { return strings.Contains(strings.ToLower(label), word) }) {
-		return row{}, say.Error("remove this row of indexes. Every log begins at index 1.")
-	}
-	words, err := splitTerms(terms)
-	if err != nil {
-		return row{}, err
-	}
-	if len(words) > EntriesMax {
-		return row{}, say.Error("it has {count} entries, but the limit is {most}.", len(words), EntriesMax)
-	}
-	r := row{label: english.Clip(label, quotedMax)}
 	for _, word := range words {
 		term, err := parseTerm(word)
 		if err != nil {
-			return row{}, err
+			return err
 		}
 		r.log = append(r.log, term)
 	}
-	return r, nil
+	return nil
 }
 
-// cutLabel splits a row after its label: a name before a colon or an equals sign, or a first word such as S1, (a) or a).
-func cutLabel(text string) (label, terms string) {
-	if i := strings.IndexAny(text, ":="); i >= 0 {
+// checkAmong refuses a parsed row that begins in a later column than another, or that is like (1,2) while no row shows that such
+// brackets hold a whole log.
+func (r *row) checkAmong(rows []row) error {
+	indent := func(text string) int { return len(text) - len(strings.TrimLeft(text, "\t")) }
+	_, bracket := cutBrackets(strings.Trim(r.terms, "| "))
+	mayBePair := len(r.log) == 2 && isOneOf(bracket, "( {")
+	for _, other := range rows {
+		inner, bracket := cutBrackets(strings.Trim(other.terms, "| "))
+		if strings.Contains(inner, "\t") && len(r.log) > 0 && indent(r.terms) > indent(other.terms) {
+			return errEmptyCell(r.line)
+		}
+		if count := len(splitWords(inner)); bracket != "" && count != 0 && count != 2 {
+			mayBePair = false
+		}
+	}
+	if mayBePair {
+		return say.Error("“{text}” may be one entry or two. Write only terms, without the brackets.", quote(r.terms))
+	}
+	return nil
+}
+
+func errEmptyCell(text string) error {
+	return say.Error("“{text}” has an empty cell. Write _ for an index without an entry.", quote(text))
+}
+
+// cutLabel splits a row after its label: a table's first cell, a name before a colon or an equals sign, or a first word such as
+// S1, A, (a) or a).
+func cutLabel(line string) (label, terms string) {
+	text := strings.TrimSpace(line)
+	if cell, rest, isTable := strings.Cut(strings.TrimPrefix(text, "|"), "|"); isTable {
+		cell = strings.Trim(cell, " :=#")
+		_, inCell := cutLabel(cell)
+		hasTerm := inCell != cell && strings.IndexAny(strings.TrimLeft(inCell, " \t["), digits+"_") == 0 // as in "S1: 1|2"
+		if cell == "" || beginsWithLetter(strings.TrimPrefix(cell, "(")) && !hasTerm {
+			return cell, "|" + rest
+		}
+	}
+	i := strings.IndexAny(text, ":=")
+	if end := strings.Index(text, "):"); 0 <= i && i < end && strings.Contains(text[:i], "(") { // as in "S1 (term=2):"
+		i = end + 1
+	}
+	if i >= 0 {
 		label = strings.TrimSpace(text[:i])
-		if beginsWithLetter(strings.TrimLeft(label, "([")) || isNumber(label) {
+		if beginsWithLetter(strings.TrimLeft(label, `(['"`)) || isNumber(label) {
 			return label, text[i+1:]
+		}
+	}
+	if i := strings.IndexAny(text, digits+"\t,"); i > 0 && beginsWithLetter(text) {
+		if endsCell := !isNumber(text[i : i+1]); endsCell || namesIndexes(text[:i]) {
+			return text[:i], text[i:]
 		}
 	}
 	word := text
@@ -67,10 +117,18 @@ func cutLabel(text string) (label, terms string) {
 	if name, _, isClosed := strings.Cut(word, ")"); isClosed && beginsWithLetter(strings.TrimPrefix(name, "(")) {
 		return name + ")", text[len(name)+1:]
 	}
-	if beginsWithLetter(word) && isNumber(strings.TrimLeftFunc(word, unicode.IsLetter)) {
-		return word, strings.TrimPrefix(text[len(word):], ",")
+	rest := text[len(word):]
+	isLetter := len(word) == 1 && rest != ""
+	isName := beginsWithLetter(word) && (isLetter || isNumber(strings.TrimLeftFunc(word, unicode.IsLetter)))
+	if isName || isNumber(word) && strings.HasPrefix(rest, " [") {
+		return word, strings.TrimPrefix(rest, ",")
 	}
-	return "", text
+	return "", line
+}
+
+// isOneOf reports whether a word is in a list with spaces between its words, ignoring case.
+func isOneOf(word, list string) bool {
+	return slices.Contains(strings.Fields(list), strings.ToLower(word))
 }
 
 func beginsWithLetter(text string) bool { return strings.IndexFunc(text, unicode.IsLetter) == 0 }
@@ -78,30 +136,38 @@ func beginsWithLetter(text string) bool { return strings.IndexFunc(text, unicode
 func isNumber(text string) bool { return text != "" && strings.Trim(text, digits) == "" }
 
 // splitTerms returns a word for each entry of a log.
-func splitTerms(text string) ([]string, error) {
-	text = strings.TrimSpace(text)
-	for _, pair := range []string{"[]", "()", "{}"} {
-		if strings.HasPrefix(text, pair[:1]) && strings.HasSuffix(text, pair[1:]) {
-			text = strings.TrimSpace(text[1 : len(text)-1])
-		}
+func splitTerms(terms string) ([]string, error) {
+	text, _ := cutBrackets(terms)
+	text = strings.NewReplacer("][", "|", "] [", "|").Replace(strings.TrimPrefix(text, "|"))
+	text = strings.TrimRight(text, " \t,|-_") // Empty places at the end are no gaps: the log just ends before them.
+	if strings.HasPrefix(strings.TrimSpace(terms), "|") && !strings.Contains(text, "|") {
+		text, _ = cutBrackets(text) // The whole log is in one cell.
 	}
-	text = strings.TrimRight(text, " \t,-_") // Empty places at the end are no gaps: the log just ends before them.
 
 	// In "1 2, 1 3" or "[1 2] [1 3]", the groups could be logs, or pairs of an index and a term.
-	hasGroups := strings.ContainsAny(text, "[](){}|")
-	for _, separator := range []string{",", "\t"} {
+	hasGroups := strings.ContainsAny(text, "[](){}")
+	for _, separator := range []string{",", "\t", "|"} {
 		cells := strings.Split(text, separator)
-		isUneven := slices.ContainsFunc(cells, func(cell string) bool { return len(strings.Fields(cell)) != 1 })
-		hasGroups = hasGroups || len(cells) > 1 && isUneven
+		if len(cells) == 1 {
+			continue
+		}
+		if slices.ContainsFunc(cells, func(cell string) bool { return len(splitWords(cell)) == 0 }) {
+			return nil, errEmptyCell(terms)
+		}
+		hasGroups = hasGroups || len(splitWords(text)) > len(cells)
 	}
 	if hasGroups {
-		return nil, say.Error("write only terms, with spaces between them, and each log on its own line.")
+		return nil, say.Error("“{text}” has groups or remarks. Write only terms, with spaces between them, and each log on its own line.", quote(terms))
 	}
-	return strings.Fields(strings.ReplaceAll(text, ",", " ")), nil
+	return splitWords(text), nil
+}
+
+func splitWords(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" \t,|", r) })
 }
 
 func parseTerm(word string) (core.Term, error) {
-	quoted := say.Verbatim(english.Clip(word, quotedMax))
+	quoted := quote(word)
 	term, err := strconv.Atoi(word)
 	switch {
 	case word == "_":
