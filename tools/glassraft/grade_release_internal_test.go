@@ -17,8 +17,11 @@ import (
 func TestClassListsAreFilledAsInRelease5(t *testing.T) {
 	t.Parallel()
 	const release4, release5 = "../../wasm/grade/testdata/release4/", "../../wasm/grade/testdata/release5/"
+	// This row names two students, so the teacher must choose. See docs/formats.md.
+	choice := filepath.Join(t.TempDir(), "choice.csv")
+	require.NoError(t, os.WriteFile(choice, []byte("source,student\n\"form.csv, row 6\",rkovacs\n"), 0o600))
 	for name, args := range map[string][]string{
-		"moodle-filled.csv":   {"-class", release4 + "moodle.csv", "-points", "2.5", release4 + "form.csv"},
+		"moodle-filled.csv":   {"-class", release4 + "moodle.csv", "-points", "2.5", "-assign", choice, release4 + "form.csv"},
 		"canvas-filled.csv":   {"-class", release4 + "canvas.csv", release4 + "submissions.zip"},
 		"canvas-assigned.csv": {"-class", release4 + "canvas.csv", "-assign", release5 + "assigned.csv", release4 + "submissions.zip"},
 	} {

@@ -45,9 +45,10 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 	k := &class{source: clean(f.Name, sourceLengthMax), original: original}
 	for _, rows := range slices.DeleteFunc(sheets, func(rows sheet) bool { return len(rows) == 0 }) {
 		k.sheets++
-		switch c := classColumns(rows); {
-		case c.hasSecondList():
-			return nil, errSideBySide
+		c := classColumns(rows)
+		switch second := c.secondList(); {
+		case second >= 0:
+			return nil, sideBySideError{say.Error("it has two lists side by side, the second in column {column}, so a grade could go to the wrong student; put one list below the other", say.Verbatim(letterOf(second)))}
 		case k.columns == nil:
 			k.columns, k.sheet = c, rows
 			for _, row := range rows[:len(rows)-len(c.rows)] {
@@ -181,7 +182,7 @@ func findClassHeader(rows sheet) int {
 
 func looksLikeID(cell string) bool {
 	hasDigit := strings.ContainsFunc(cell, unicode.IsDigit)
-	return isShortValue(cell) && hasDigit && len(cell) >= lengthMin && !strings.ContainsAny(cell, " .,/@=")
+	return isShortValue(cell) && hasDigit && len(cell) >= lengthMin && !strings.ContainsAny(strings.TrimSuffix(cell, ".0"), " .,/@=")
 }
 
 // guessClassHeader returns the index of the first row that has words where most rows below it have ids or addresses, or -1. Titles may come first.
@@ -259,7 +260,7 @@ func (r *reader) findClass(files []File, entries []entry) (found []File, rest []
 		const studentsMin = 2
 		k, err := newReader(r.Settings).readClass(f, nil)
 		isList := err == nil && findHeader(sheet{{cells: k.header}}) == 0 && len(k.students) >= studentsMin
-		if isList || errors.Is(err, errSideBySide) {
+		if isList || errors.As(err, new(sideBySideError)) {
 			found = append(found, f)
 		}
 	}

@@ -12,6 +12,7 @@ type clue struct {
 	text     string
 	students []int  // none if a sender is not in the class list
 	rivals   []int  // those whom another detail of a sender fits
+	isMixed  bool   // the details of a sender have no student in common
 	doubt    string // why it doesn't settle the matter alone
 	conflict string // an id that the class list lacks speaks against it; no other clue settles that
 	place    place
@@ -45,6 +46,13 @@ func (c clue) isWeak() bool { return c.kind == kindNumber && c.doubt != "" }
 
 func (c clue) isGroup() bool { return c.kind == kindGroup }
 
+func (c clue) fitsNamesakes() bool { return len(c.students) > 1 && !c.isGroup() }
+
+// mayFitByChance reports whether a clue is a short number in the middle of another text than a better, first clue.
+func (c clue) mayFitByChance(first clue) bool {
+	return c.isWeak() && !first.isWeak() && c.context != first.context && !strings.HasPrefix(c.context, c.text)
+}
+
 // at returns copies of clues with a place.
 func at(p place, clues ...clue) []clue {
 	clues = slices.Clone(clues)
@@ -73,7 +81,10 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 		return clues // Each member has an entry, and the file may be named after any of them.
 	}
 	addFolders(outer[e.upload.end:fileStart])
-	clues = append(clues, at(placeRow, r.cluesOfRow(e)...)...)
+	if !e.sender.isZero() {
+		clues = append(clues, at(placeRow, r.clueOfSender(e.sender))...)
+	}
+	clues = append(clues, at(placeRow, r.scan(e.cells)...)...)
 	return append(clues, at(placeFileName, r.scan(e.path[fileStart:])...)...)
 }
 
@@ -96,17 +107,6 @@ func (r *roster) cluesOfUpload(e entry) []clue {
 		return found
 	}
 	return append([]clue{sender}, found...)
-}
-
-// cluesOfRow returns the sender of a row or a mail. Unless that settles it, the other cells of the row follow.
-func (r *roster) cluesOfRow(e entry) (clues []clue) {
-	if !e.sender.isZero() {
-		clues = []clue{r.clueOfSender(e.sender)}
-	}
-	if len(clues) == 1 && len(clues[0].students) == 1 {
-		return clues
-	}
-	return append(clues, r.scan(e.cells)...)
 }
 
 // cluesOfResult returns the clues in the name that is typed into a result.
@@ -165,9 +165,8 @@ func (c clue) leadsOnlySome(results []checked, shared []clue) bool {
 
 // isAmong reports whether another result has the same clue. Namesakes who each have a folder don't share their name.
 func (c clue) isAmong(clues []clue) bool {
-	isOfNamesakes := len(c.students) > 1 && !c.isGroup()
 	return slices.ContainsFunc(clues, func(other clue) bool {
-		isInSamePlace := other.place == c.place && (!isOfNamesakes || other.context == c.context)
+		isInSamePlace := other.place == c.place && (!c.fitsNamesakes() || other.context == c.context)
 		return other.text == c.text && (c.kind == kindNumber || isInSamePlace)
 	})
 }
@@ -208,11 +207,12 @@ func settleGroup(clues []clue, isSection map[int]bool) []clue {
 		return slices.DeleteFunc(clues, clue.isGroup)
 	}
 	group := clues[first]
-	rest := slices.DeleteFunc(clues, clue.isGroup)
+	rest := slices.DeleteFunc(slices.Clone(clues), clue.isGroup)
 	isGroupsNumber := func(c clue) bool { return c.kind == kindNumber && c.place == group.place }
 	namesStudent := func(c clue) bool { return c.place != placeFileName && !c.isWeak() && !isGroupsNumber(c) }
 	if group.place != placeUpload && slices.ContainsFunc(rest, namesStudent) {
 		return rest
 	}
-	return append([]clue{group}, slices.DeleteFunc(rest, isGroupsNumber)...)
+	isUnrelated := func(c clue) bool { return c.isGroup() && (c.column != group.column || group.place == placeUpload) }
+	return append([]clue{group}, slices.DeleteFunc(clues, func(c clue) bool { return isGroupsNumber(c) || isUnrelated(c) })...)
 }

@@ -185,6 +185,7 @@ func (c *collector) addRows(source string, columns *columns) {
 	if first := slices.IndexFunc(columns.rows, sheetRow.hasResult); first >= 0 {
 		linkColumn = slices.IndexFunc(columns.rows[first].cells, isResultCell)
 	}
+	unlabelled := columns.unlabelled()
 	for _, row := range columns.rows {
 		e := c.file
 		e.source = say.Fill("{file}, row {row}", source, row.number)
@@ -194,7 +195,7 @@ func (c *collector) addRows(source string, columns *columns) {
 			c.addUnreadable(e, say.Fill("This row and those below were not read: the file has more than {limit} results. Split it.", entriesMax))
 			return
 		}
-		e.cells, e.mentions = columns.unlabelled(row), mentionsIn(row, e.student.name)
+		e.cells, e.mentions = strings.Join(slices.DeleteFunc(row.filled(unlabelled), isResultCell), "\t"), mentionsIn(row, e.student.name)
 		if !c.addTexts(e, row.cells...) {
 			e.isBlank = len(words(row.cell(linkColumn))) == 0
 			c.addProblem(e, "The row has no link to a result.")

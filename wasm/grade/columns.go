@@ -344,12 +344,12 @@ func (c *columns) student(row sheetRow) (s student) {
 	return s
 }
 
-// unlabelled returns the short cells of a row whose columns have no role, and don't ask about somebody else.
-func (c *columns) unlabelled(row sheetRow) string {
-	short := c.where(func(i int, r role) bool {
-		return r == roleNone && isShortValue(row.cell(i)) && !isAboutOthers(c.heading(i))
-	})
-	return strings.Join(row.filled(short), "\t")
+// unlabelled returns the only column that may name the student, if none is known to. "Student 1" and "Student 2" count as one.
+func (c *columns) unlabelled() []int {
+	list := c.unknownWith(func(cell string) bool { return looksLikeName(cell) || looksLikeID(cell) || looksLikeAddress(cell) })
+	question := func(i int) string { return digit.ReplaceAllString(c.heading(i), "") }
+	mustGuess := !c.has(role.identifies) && len(list) > 0 && question(list[0]) == question(list[len(list)-1])
+	return c.where(func(i int, _ role) bool { return mustGuess && question(i) == question(list[0]) })
 }
 
 // standIn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.

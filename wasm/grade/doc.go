@@ -6,7 +6,7 @@
 //
 // It reads no files itself, and can't know who wrote a result. It goes by who handed it in. With a class list, the clues to that are the list's
 // own ids, addresses and names in the result's path and row; without one, it has only what a platform, a form or a mail says. Whatever it
-// guesses gets a note, and so do clues that disagree.
+// guesses gets a note, and a result whose clues have no student in common counts for nobody.
 //
 // Read grade.go, and then:
 //
@@ -14,7 +14,7 @@
 //   - reader.go and collect.go (where results are found), with a file for each format, and number_format.go (how a workbook shows a value);
 //   - platforms.go, columns.go and headings.go (who sent it);
 //   - class.go and class_rows.go (the class list), and roster.go (its indexes);
-//   - match.go (which student sent it, and the order of precedence), clues.go, scan.go, sender.go, conflict.go, assign.go and side_files.go;
+//   - match.go (which student sent it), clues.go, scan.go, sender.go, conflict.go, assign.go and side_files.go;
 //   - gradebook.go, gradebook_notes.go and gradebook_import.go (what an import can overwrite);
 //   - fill.go (the teacher's own file), points.go (what a column is worth) and splice.go (how only its cells change).
 //

@@ -307,6 +307,10 @@ func TestTwoListsSideBySideAreRefused(t *testing.T) {
 	t.Parallel()
 	for name, class := range map[string]string{
 		"below titles":     "Monday,,,,Thursday\nID,Name,HW,,ID,Name,HW\n7011,Kim Lee,,,7021,Sam Roe,\n7012,Jo Doe,,,7022,Al Poe,\n",
+		"days":             "Name (Mon),HW4 (Mon),,Name (Thu),HW4 (Thu)\nUma Rao,,,Nia Obi,\nTom Falk,,,Per Holm,\n",
+		"no known heading": "Monday lab,HW4 Mon,Thursday lab,HW4 Thu\nUma Rao,,Nia Obi,\nTom Falk,,Per Holm,\n",
+		"only names":       "Uma Rao,Nia Obi\nTom Falk,Per Holm\n",
+		"parts of names":   "First (Mon),Last (Mon),HW (Mon),First (Thu),Last (Thu),HW (Thu)\nUma,Rao,,Nia,Obi,\n",
 		"a short list":     "Name,HW,NAME,HW\nKim Lee,,Sam Roe,\nJo Doe,,,\nAl Poe,,,\n",
 		"equal surnames":   "Last name,First name,HW,Last name,First name,HW\nRoe,Sam,,Lee,An,\nPoe,Al,,Lee,Bo,\n",
 		"numbered":         "Name,ID,HW,Name2,ID2,HW2\nKim Lee,77011,,Sam Roe,770021,\nJo Doe,770012,,,,\n",
@@ -327,15 +331,19 @@ func TestTwoListsSideBySideAreRefused(t *testing.T) {
 func TestOneListMayRepeatAHeading(t *testing.T) {
 	t.Parallel()
 	for name, class := range map[string]string{
-		"the names again": "ID,Name,HW,ID,Name\n7011,Sam Roe,,7011,\"Roe, Sam\"\n",
-		"two addresses":   "Email,Name,HW,Email\ns@example.edu,Sam Roe,,r@example.org\n",
-		"two ids":         "ID,Name,HW,ID\n7011,Sam Roe,,sroe\n",
-		"two scripts":     "Name,HW,姓名\nSam Roe,,罗山\n",
-		"a tutor":         "Name,HW,Name\nSam Roe,,Al Poe\nKim Lee,,Al Poe\n",
-		"a partner":       "Name,ID,HW,Partner,Partner ID\nSam Roe,770011,,Al Poe,770021\n",
-		"classmates":      "Name,ID,HW,Buddy,No\nSam Roe,770011,,Al Poe,770021\nAl Poe,770021,,Sam Roe,770011\n",
-		"a phone":         "Name,ID,HW,Town,Phone\nSam Roe,770011,,New York,5550100123\n",
-		"an empty half":   "Name,HW,Name,Lab\nSam Roe,,,\n",
+		"the names again":  "ID,Name,HW,ID,Name\n7011,Sam Roe,,7011,\"Roe, Sam\"\n",
+		"two addresses":    "Email,Name,HW,Email\ns@example.edu,Sam Roe,,r@example.org\n",
+		"two ids":          "ID,Name,HW,ID\n7011,Sam Roe,,sroe\n",
+		"a preferred name": "Name,HW,Preferred name\nSam Roe,,Sammy Roe\n",
+		"a transcription":  "Name,HW,ФИО\nSam Roe,,Сэм Роу\n",
+		"double names":     "Nombre,Apellidos,HW\nSam,Roe,\nAna Sol,Gil Paz,\nJuan Luis,Rey Mora,\n",
+		"own tutors":       "Name,HW,Name (tutor)\nSam Roe,,Al Poe\n",
+		"two scripts":      "Name,HW,姓名\nSam Roe,,罗山\n",
+		"a tutor":          "Name,HW,Name\nSam Roe,,Al Poe\nKim Lee,,Al Poe\n",
+		"a partner":        "Name,ID,HW,Partner,Partner ID\nSam Roe,770011,,Al Poe,770021\n",
+		"classmates":       "Name,ID,HW,Buddy,No\nSam Roe,770011,,Al Poe,770021\nAl Poe,770021,,Sam Roe,770011\n",
+		"a phone":          "Name,ID,HW,Town,Phone\nSam Roe,770011,,New York,5550100123\n",
+		"an empty half":    "Name,HW,Name,Lab\nSam Roe,,,\n",
 	} {
 		require.Len(t, filledIn(t, class, "HW", "1").Filled.Changes, 1, name)
 	}

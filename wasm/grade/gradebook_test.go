@@ -55,10 +55,10 @@ func TestAResultGoesToTheRightStudentOrGetsANote(t *testing.T) {
 		note    string // empty for no note
 	}{
 		"an address":                        {form("name,email", "Kim Lee,KLEE2@example.edu"), 1, ""},
-		"another's address":                 {form("name,email", "Kim Lee,sroe@example.edu"), 2, "but under the name “Kim Lee”"},
-		"an address with another's id":      {form("email,student id", "sroe@example.edu,007"), 2, "but with the id of Kim Lee"},
+		"another's address":                 {form("name,email", "Kim Lee,sroe@example.edu"), -1, "but under the name “Kim Lee”"},
+		"an address with another's id":      {form("email,student id", "sroe@example.edu,007"), -1, "but with the id of Kim Lee"},
 		"an address on another domain":      {form("email", "sroe@example.org"), 2, "only by the first part of the address"},
-		"an attachment with another's name": {[]string{"a.eml", "From: sroe@example.edu\nContent-Disposition: attachment; filename=leekim_17_5001_a.txt\n\n" + resultOf(h, "", best)}, 2, "also came with “leekim”"},
+		"an attachment with another's name": {[]string{"a.eml", "From: sroe@example.edu\nContent-Disposition: attachment; filename=leekim_17_5001_a.txt\n\n" + resultOf(h, "", best)}, -1, "and “leekim”, so choose"},
 		"a private address":                 {form("name,email", "Sam Jose Roe,sam@example.org"), 2, "the class list doesn't have sam@example.org"},
 		"an id without its zeros":           {form("name,student id", "Kim Lee,7"), 0, ""},
 		"a user name":                       {form("username", "sroe"), 2, ""},
@@ -72,7 +72,7 @@ func TestAResultGoesToTheRightStudentOrGetsANote(t *testing.T) {
 		"the name in the result":            {[]string{"a.txt", resultOf(h, "Roe, Sam José", best)}, 2, ""},
 		"an id in the result":               {[]string{"a.txt", resultOf(h, "007", best)}, 0, ""},
 		"the name of the file":              {[]string{"0103.txt", resultOf(h, "", best)}, 2, "only by the number 0103"},
-		"a folder of somebody else":         {[]string{"007/a.txt", resultOf(h, "Sam José Roe", best)}, -1, "but its file names Kim Lee"},
+		"a folder of somebody else":         {[]string{"007/a.txt", resultOf(h, "Sam José Roe", best)}, -1, "both “007” and “Sam José Roe”"},
 		"a result without any names":        {[]string{"a.txt", resultOf(h, "", best)}, -1, "It has no name."},
 	} {
 		book := bookOf(t, moodleClass, row.files...)

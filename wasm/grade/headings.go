@@ -55,7 +55,8 @@ const (
 
 // otherPeople are the words with which a heading asks about somebody else.
 const otherPeople = `partner partners partnerin teammate tutor tutors tutorin ta teacher instructor lecturer supervisor advisor marker grader parent
-	group team gruppe binôme tuteur enseignant compañero profesor prowadzący`
+	group team gruppe binôme tuteur enseignant compañero profesor prowadzący
+	buddy mentor classmate classmates collaborator collaborators discuss discussed helped worked`
 
 // groupWords name a group that hands in together.
 const groupWords = `team|group|gruppe|groupe|grupo|gruppo|groep|grupp|grupa|grup|skupina|csoport|ryhma|equipe|equipo|squadra|zespol|binome|pair|` +

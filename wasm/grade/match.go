@@ -6,18 +6,6 @@ import (
 	"glassraft/core/say"
 )
 
-// The order of precedence is:
-//
-//  1. the teacher's choice;
-//  2. a group, if a platform names it, or if no folder, platform or row names a student;
-//  3. the folders, outermost first, with the part of the path that a platform has written;
-//  4. the sender of a row or a mail, and then the other cells of the row;
-//  5. the name of the file;
-//  6. a short number in any of these, which may fit by chance;
-//  7. the name in the result.
-//
-// What all results share doesn't count. The first clue decides, and the later ones confirm it, choose among its students, or add a doubt.
-
 // match says which students an entry belongs to.
 type match struct {
 	students []int    // those for whom it counts: one, a group, or nobody
@@ -54,12 +42,9 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 	isSection := findSections(results)
 	matchWithout := func(shared []clue) {
 		isShared := func(c clue) bool { return c.mayBeShared() && c.isAmong(shared) }
-		for i := range results {
-			each := &results[i]
+		for i, each := range results {
 			clues := slices.DeleteFunc(slices.Clone(each.clues), isShared)
-			earlier := each.match.others
-			each.match = r.weigh(each.entry, settleGroup(clues, isSection))
-			each.match.others = union(each.match.others, earlier)
+			results[i].match = r.weigh(each.entry, settleGroup(clues, isSection))
 		}
 	}
 	// What all results share names nobody, unless only one student has handed something in.
@@ -67,7 +52,6 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 	matchWithout(shared)
 	if len(shared) > 0 && haveOneAuthor(results) {
 		matchWithout(nil)
-		doubtSharedFolders(results, shared)
 		shared = nil
 	}
 	sharesName := slices.ContainsFunc(shared, func(c clue) bool { return c.kind == kindName || c.kind == kindLogin })
@@ -105,27 +89,6 @@ func haveOneAuthor(results []checked) bool {
 	return len(authors) == 1 || !slices.ContainsFunc(authors, differs)
 }
 
-// doubtSharedFolders adds a doubt if a match rests on a folder that contains all results, and the rest of the path also fits another
-// student. The folder may be a tutor's.
-func doubtSharedFolders(results []checked, shared []clue) {
-	for i := range results {
-		m := &results[i].match
-		if len(m.students) != 1 || !m.first.isAmong(shared) {
-			continue
-		}
-		for _, c := range results[i].clues {
-			switch {
-			case c.isGroup() || c.place == m.first.place || len(c.students) == 0:
-			case !slices.Contains(c.students, m.students[0]):
-				m.disagree(c)
-			case len(c.students) > 1:
-				m.others = union(m.others, c.students)
-				m.doubt(describeTellingDetail(c, m.first))
-			}
-		}
-	}
-}
-
 // weigh returns the match that some clues and the name in the result support.
 func (r *roster) weigh(e entry, clues []clue) match {
 	isStranger := func(c clue) bool { return len(c.students) == 0 }
@@ -134,19 +97,14 @@ func (r *roster) weigh(e entry, clues []clue) match {
 		stranger = clues[0]
 	}
 	clues = slices.DeleteFunc(clues, isStranger)
-	var overruled []clue // short numbers in front of the first better clue
-	if i := slices.IndexFunc(clues, func(c clue) bool { return !c.isWeak() }); i > 0 {
-		overruled, clues = clues[:i], slices.Concat(clues[i:], clues[:i])
-	}
 	typed := r.cluesOfResult(e)
 	all := slices.Concat(clues, typed)
 
-	isOwnWord := func(c clue) bool { return c.place == placeResult || c.isWeak() }
-	hasOnlyOwnWord := len(all) == 0 || isOwnWord(all[0])
+	hasOnlyOwnWord := !slices.ContainsFunc(clues, func(c clue) bool { return !c.isWeak() })
 	isFromOutsider := stranger.kind == kindOutsider && (hasOnlyOwnWord || all[0].place == stranger.place)
 	isFromUnlistedName := hasOnlyOwnWord && e.student.name != "" && stranger.doubt != ""
 	hasName := e.typedName() != "" || stranger.doubt != ""
-	switch {
+	switch disagreement := findDisagreement(all); {
 	case isFromOutsider:
 		return match{doubts: []string{stranger.doubt}}
 	case isFromUnlistedName:
@@ -155,14 +113,11 @@ func (r *roster) weigh(e entry, clues []clue) match {
 		return match{doubts: []string{say.Text("The class list has no such student.")}, isOpen: true}
 	case len(all) == 0:
 		return match{doubts: []string{say.Text("It has no name.")}, isOpen: true}
+	case disagreement != "":
+		return match{doubts: []string{disagreement}, others: studentsOf(all)}
 	}
 
-	m := r.follow(all)
-	for _, c := range overruled {
-		if len(intersection(m.students, c.students)) == 0 {
-			m.disagree(c)
-		}
-	}
+	m := follow(all)
 	isKnownByLogin := all[0].kind == kindLogin && all[0].text == stranger.text
 	if len(m.students) > 0 && stranger.doubt != "" && !isKnownByLogin {
 		m.doubt(say.Fill("It came from “{name}”, who is not in the class list.", quoted(stranger.text)))
@@ -176,25 +131,46 @@ func (r *roster) weigh(e entry, clues []clue) match {
 
 func studentsOf(clues []clue) (students []int) {
 	for _, c := range clues {
-		students = union(students, c.students)
+		students = union(students, c.students, c.rivals)
 	}
 	return students
 }
 
-// follow returns the match with the students of the first clue. The other clues confirm it, choose among its students, or disagree.
-func (r *roster) follow(clues []clue) match {
+// findDisagreement says why no student or team fits all clues, or returns "". Such a result counts for nobody until the teacher chooses.
+// Clues of one kind in one text name partners, and either of them fits.
+func findDisagreement(clues []clue) string {
+	common := studentsOf(clues)
+	for _, c := range clues {
+		first := clues[0]
+		isNoPartner := func(other clue) bool { return other.place != c.place || other.kind != c.kind || c.isGroup() }
+		agreed := intersection(common, union(c.students, studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))))
+		switch {
+		case c.place == placeUpload && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
+			return ""
+		case c.mayFitByChance(first):
+		case c.isMixed:
+			return c.doubt
+		case len(agreed) == 0:
+			return say.Fill("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
+		case c.isGroup() || !first.isGroup(): // The clues to a team may name different members.
+			common = agreed
+		}
+	}
+	return ""
+}
+
+// follow returns the match with the students of the first clue. The other clues confirm it, choose among its students, or add a doubt.
+func follow(clues []clue) match {
 	first := clues[0]
 	m := match{students: first.students, others: first.rivals, basis: basisOf(first), first: first}
 	m.doubt(first.conflict)
 	doubt := first.doubt
+	isOneStudentsFolder := first.place > 0 && len(first.students) == 1 // That may be a tutor.
 	for _, c := range clues[1:] {
 		agreed := intersection(m.students, c.students)
 		disagrees := len(agreed) == 0
 		switch {
-		case disagrees && c.isWeak() && (first.isWeak() || c.context != first.context): // It fits by chance.
-		case disagrees && first.isWeak():
-			why := say.Fill("The result names {student}, but its file names {other}.", r.nameOf(c.students[0]), r.nameOf(first.students[0]))
-			return match{others: union(first.students, c.students), doubts: []string{why}}
+		case disagrees && c.mayFitByChance(first) && !isOneStudentsFolder:
 		case disagrees:
 			m.disagree(c)
 		case first.isGroup(): // It names a member.
@@ -203,6 +179,9 @@ func (r *roster) follow(clues []clue) match {
 			if first.kind != kindSender || doubt == sharedName {
 				doubt = ""
 			}
+		case isOneStudentsFolder && c.fitsNamesakes() && c.place != first.place && c.place != placeResult:
+			m.others, doubt = union(m.others, c.students), ""
+			m.doubt(describeTellingDetail(c, first))
 		case c.confirms(first):
 			doubt = ""
 		}

@@ -58,15 +58,19 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		"an id in front":        {uploads: []string{"0041901_hw.txt", "", "60013-hw.txt", ""}, want: "-y-y-"},
 		"a name without spaces": {uploads: []string{"ZoeOdegard4.txt", zoe, "SamRoe.txt", ""}, want: "y--Y-", note: "similar name “SamRoe”"},
 		"part of a login":       {uploads: []string{"wchen33.txt", "", "zodeg.txt", ""}, want: "yNNNN", note: "wchen33.txt could be"},
-		"a friend's result":     {uploads: []string{"Roe_Jane_roe_51/hw.txt", zoe, "wchen3/hw.txt", ""}, want: "?y--Y", note: "but counts for Jane Roe"},
-		"a friend's file":       {uploads: []string{"wchen3/zodeg.txt", "", "roe/hw.txt", ""}, want: "?Y--y", note: "also came with “zodeg”"},
+		"a friend's result":     {uploads: []string{"Roe_Jane_roe_51/hw.txt", zoe, "wchen3/hw.txt", ""}, want: "Ny--N", note: "so choose whose it is"},
+		"a friend's file":       {uploads: []string{"wchen3/zodeg.txt", "", "roe/hw.txt", ""}, want: "NN--y", note: "both “wchen3” and “zodeg”"},
+		"a platform's record":   {uploads: []string{"HW_roe" + attempt, zoe}, want: "?---Y", note: "but counts for Jane Roe"},
+		"another's team":        {uploads: []string{"Team Red_zodeg.txt", zoe, "roe.txt", ""}, want: "N-NNy"},
+		"two teams":             {uploads: []string{"Team Red/Team Blue.txt", "", "roe.txt", ""}, want: "NNNNy"},
+		"an id with a decimal":  {class: "Name,ID\nKim Lee,100041.0\nSam Roe,100410.0\n", uploads: []string{"100041.txt", ""}, want: "y-"},
 		"one name twice":        {uploads: []string{"anon_k3_1.txt", zoe, "anon_q8_2.txt", zoe}, want: "YNNNN", note: "2 uploads count for this student"},
 		"a namesake":            {uploads: []string{"Wei Chen_12_assignsubmission_file/a.txt", "Wei Chen"}, want: "-NN--", note: "may be this student's"},
 		"a namesake's own word": {uploads: []string{"Wei Chen/wchen8.txt", "Wei Chen"}, want: "-?Y--", note: "only “wchen8” tells them apart"},
 		"an unlisted namesake":  {uploads: []string{"Sam Roe(sroe2)/a", "", "zodeg/a", "", "wchen3/a", ""}, want: "yy-Y-", note: "only by the name"},
 		"a stranger's upload":   {uploads: []string{"Max Muster(mm)/a", zoe, "wchen3/a", ""}, want: "Yy---", note: "only by the name “Zoë Ødegård” in the result"},
 		"a teacher's folder":    {uploads: []string{"roe/zodeg.txt", "", "roe/wchen3.txt", ""}, want: "yy---"},
-		"the only uploader":     {uploads: []string{"roe/a.txt", zoe, "roe/b.txt", zoe}, want: "?---Y"},
+		"the only uploader":     {uploads: []string{"roe/a.txt", zoe, "roe/b.txt", zoe}, want: "N---N"},
 		"an assignment's id":    {uploads: []string{"zodeg 88120.txt", "", "wchen3-88120.txt", ""}, want: "yy---"},
 		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "Y?--Y"},
 		"a login with a bar":    {uploads: []string{"HW3_sam_roe" + attempt, ""}, want: "---y-"},
@@ -97,7 +101,7 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		},
 		"Chinese": {
 			class:   "作业统计\n班级：计科2301\n学员,编码,作业4\n张伟,02023001,\n张伟,02023002,\n欧阳娜,02023003,\n李思远,02023004,\n",
-			uploads: []string{"张伟02023002作业.txt", "张伟", "02023004-李思远/a.txt", "欧阳娜"}, want: "-y?Y",
+			uploads: []string{"张伟02023002作业.txt", "张伟", "02023004-李思远/a.txt", "欧阳娜"}, want: "-yNN",
 		},
 	} {
 		book := bookOf(t, cmp.Or(row.class, seminar), cmp.Or(row.archive, "all.zip"), zipOf(t, solvedBy(t, row.uploads...)...))
@@ -106,7 +110,7 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 	}
 }
 
-func TestAnyCellOfARowCanNameItsStudent(t *testing.T) {
+func TestAnUnknownColumnNamesTheStudentIfNoOtherDoes(t *testing.T) {
 	t.Parallel()
 	address := linkTo(t, resultOf(homework(t), "", best))
 	require.Equal(t, "?Y-y-", marks(bookOf(t, seminar, "a.csv", "Kenni,Partner,Link\nwchen3,zodeg,"+address+"\n0060013,,"+address)))
@@ -118,6 +122,9 @@ func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 	for name, row := range map[string]struct{ header, cells, want string }{
 		"two columns of names":     {"Student 1,Student 2", "Ann Lee,Sam Roe", "Y?-"},
 		"a partner's login":        {"Name,Partner", "Ann Lee,sroe", "Y?-"},
+		"a nickname":               {"Name,Thanks to", "Annie,Sam Roe", "NNN"},
+		"only unknown headings":    {"Vinur,Nafn", "Sam Roe,Annie", "NNN"},
+		"another's address":        {"Email,Name", "alee@x.org,Sam Roe", "NN-"},
 		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "Y?-"},
 		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "Y?-"},
 		"a partner from elsewhere": {"Name,Partner", "Ann Lee,Kim Park", "y--"},

@@ -80,9 +80,12 @@ func TestGradebooksOfRelease4AreWrittenAgain(t *testing.T) {
 				"Oleh,Bondar,0090004,obondar@uni.example,,0,Handed in nothing.\n", "",
 			).Replace(want)
 		}
-		// Release 4 noted a copied result only in the row of the student who handed it in.
-		const original = "zodeg@uni.example,1,1,"
-		want = strings.Replace(want, original, original+`"form.csv, row 6 names this student, but counts for Réka Kovács."`, 1)
+		// Row 6 of the form names two students, so it waits for the teacher. See docs/formats.md.
+		const note = `"form.csv, row 6 may be this student's. It names both “Réka Kovács <rkovacs@uni.example>” and “Zoë Ødegård”, so choose whose it is."`
+		want = strings.NewReplacer(
+			"zodeg@uni.example,1,1,", "zodeg@uni.example,1,1,"+note,
+			"rkovacs@uni.example,1,1,Homework 4: The minority's entry: The result names “Zoë Ødegård”.", "rkovacs@uni.example,,0,"+note,
+		).Replace(want)
 		require.Equal(t, want, got.Gradebook.CSV, class)
 	}
 }

@@ -111,8 +111,10 @@ func idKeys(s student) (keys []string) {
 	return keys
 }
 
-// idKey returns an id in a form for comparing. Spreadsheets drop leading zeros, and Brightspace puts a # in front.
-func idKey(id string) string { return strings.ToLower(strings.TrimLeft(id, "#'0")) }
+// idKey returns an id in a form for comparing. Spreadsheets drop leading zeros or add ".0", and Brightspace puts a # in front.
+func idKey(id string) string {
+	return strings.ToLower(strings.TrimLeft(strings.TrimSuffix(id, ".0"), "#'0"))
+}
 
 const (
 	// teamSizeMax tells groups that hand in together from sections.

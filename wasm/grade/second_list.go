@@ -4,36 +4,54 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"glassraft/core/say"
+	"unicode"
 )
 
-var errSideBySide = say.Error("it has two lists side by side, so a grade could go to the wrong student; put one list below the other")
+type sideBySideError struct{ error }
 
-// hasSecondList reports whether other students stand to the right of the first ones.
-func (c *columns) hasSecondList() bool {
+// secondList returns a column in which other students stand to the right of the first ones, or -1.
+func (c *columns) secondList() int {
 	names := c.where(func(_ int, r role) bool { return r.isName() })
-	first := slices.IndexFunc(c.roles, role.identifies)
-	if len(names) == 0 {
-		return first >= 0 && (c.isRepeated(first) || len(c.similarIDs(first)) > 0)
-	}
+	first := max(slices.IndexFunc(c.roles, role.identifies), slices.IndexFunc(c.roles, role.isName))
 	ids := slices.Concat(c.similarIDs(slices.Index(c.roles, roleID)), c.similarIDs(slices.Index(c.roles, roleMail)))
 	isName := func(cell string) bool {
 		isMark := len(cell) <= 2 && cell == strings.ToUpper(cell) // such as B+, or EX for excused
 		return looksLikeName(cell) && !looksLikeLogin(cell) && !isMark
 	}
 	isApart := false // An empty column lies in between.
-	for i := names[0] + 2; i < len(c.roles); i++ {
+	for i := first + 1; first >= 0 && i < len(c.roles); i++ {
 		isApart = isApart || c.heading(i-1) == "" && len(c.withValue(i-1).rows) == 0
 		isNamePart := c.roles[i].isName() && slices.Index(c.roles, c.roles[i]) == i
-		mayBeStudents := isApart || !isNamePart && !isAboutOthers(c.heading(i))
+		mayBeStudents := i > first+1 && (isApart || !isNamePart && !isAboutOthers(c.heading(i)))
 		hasIDs := slices.ContainsFunc(ids, func(id int) bool { return id >= i-2 && id <= i+2 })
-		hasNames := c.withValue(i).mostly(i, isName) && c.namesOthers(names[0], i)
-		if mayBeStudents && hasIDs && hasNames {
-			return true
+		hasNames := mayBeStudents && c.withValue(i).mostly(i, isName) && c.namesOthers(first, i)
+		hasOtherIDs := hasNames && hasIDs || len(names) == 0 && slices.Contains(ids, i)
+		isRepeated := slices.ContainsFunc(append(names, first), func(earlier int) bool { return c.repeats(earlier, i) })
+		if hasOtherIDs || isRepeated || c.haveFullNames(first, i) {
+			return i
 		}
 	}
-	return slices.ContainsFunc(names, c.isRepeated)
+	return -1
+}
+
+// haveFullNames reports whether two columns that could both be the students' have the full names of different people.
+func (c *columns) haveFullNames(first, second int) bool {
+	hasOnlyGuessedNames := roleOf(c.heading(first)) == roleNone && !c.has(func(r role) bool { return r == roleID || r == roleMail })
+	mayBeStudents := !isAboutOthers(c.heading(second)) && c.count(second, isAboutOthers) == 0 && c.mostly(second, looksLikeName)
+	areAlike := c.roles[first] == c.roles[second] || hasOnlyGuessedNames && mayBeStudents
+	rows := c.withValue(second).rows
+	others := slices.DeleteFunc(slices.Clone(rows), func(row sheetRow) bool { return !areAlike || !areTwoPeople(row.cell(first), row.cell(second)) })
+	return 2*len(others) > len(rows) && c.namesOthers(first, second)
+}
+
+// areTwoPeople reports whether two cells are full names in one script, without a word in common.
+func areTwoPeople(a, b string) bool {
+	isFull := func(name string) bool { return looksLikeName(name) && !isPartOfName(name) }
+	differIn := func(script *unicode.RangeTable) bool {
+		return unicode.Is(script, []rune(a)[0]) != unicode.Is(script, []rune(b)[0])
+	}
+	areComparable := isFull(a) && isFull(b) && !differIn(unicode.Latin) && !differIn(unicode.Han)
+	return areComparable && !slices.ContainsFunc(words(a), func(word string) bool { return slices.Contains(words(b), word) })
 }
 
 // similarIDs returns the columns further right whose ids or addresses look like those in the first, but are not among them.
@@ -62,18 +80,15 @@ func (c *columns) withValue(i int) *columns {
 	return &columns{rows: slices.DeleteFunc(slices.Clone(c.rows), func(row sheetRow) bool { return isPlaceholder(row.cell(i)) })}
 }
 
-// isRepeated reports whether a column's heading comes again, above other students.
-func (c *columns) isRepeated(first int) bool {
-	for second := first + 2; second < len(c.roles); second++ {
-		repeats := func(offset int) bool {
-			return c.heading(first+offset) != "" && strings.EqualFold(c.heading(first+offset), c.heading(second+offset))
-		}
-		isSynonym := c.roles[first] == c.roles[second] && (repeats(-1) || repeats(1))
-		if (repeats(0) || isSynonym) && c.namesOthers(first, second) {
-			return true
-		}
+// repeats reports whether the heading of the first column comes again in the second, above other students.
+func (c *columns) repeats(first, second int) bool {
+	isSame := func(offset int) bool {
+		return c.heading(first+offset) != "" && strings.EqualFold(c.heading(first+offset), c.heading(second+offset))
 	}
-	return false
+	next := func(i int) string { return remark.ReplaceAllString(c.heading(i+1), "") }
+	haveOwnGrades := next(first) != "" && next(first) == next(second) && !roleOf(next(first)).identifies() // "HW (Mon)" and "HW (Thu)"
+	isSynonym := c.roles[first] == c.roles[second] && (isSame(-1) || isSame(1) || haveOwnGrades)
+	return second > first+1 && (isSame(0) || isSynonym) && c.namesOthers(first, second)
 }
 
 // namesOthers reports whether most cells of the second column differ from the first, and from each other. A tutor's name repeats.

@@ -35,12 +35,13 @@ func (r *roster) clueOfSender(s student) clue {
 	case len(addressed) == 1:
 		c.students = addressed
 		c.doubt, c.rivals = r.doubtAboutAddress(s, addressed[0], named)
+		c.isMixed = len(c.rivals) > 0 && !slices.Contains(c.rivals, addressed[0])
 	case len(both) == 1:
 		c.students, c.doubt = both, r.doubtAboutID(s, both[0])
 	case len(found) > 1:
 		c.doubt = say.Text("Its id or address fits several students.")
 	case len(found) == 1 && len(named) > 0:
-		c.students = union(found, named)
+		c.students, c.isMixed = union(found, named), true
 		c.doubt = say.Fill("The id or address is that of {student}, but the name is that of {other}.", r.nameOf(found[0]), r.nameOf(named[0]))
 	case len(found) == 1:
 		c.doubt = r.doubtAboutID(s, found[0])

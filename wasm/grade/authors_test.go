@@ -1,0 +1,116 @@
+package grade_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"glassraft/tools/suite"
+	"glassraft/wasm/grade"
+	"glassraft/wasm/grade/table"
+)
+
+// drawTeams returns a class with different names, in which the students 2n and 2n+1 are partners in team n.
+func drawTeams(t *rapid.T) (people []person, list string) {
+	firsts := rapid.Permutation([]string{"Wei", "Zoë", "Ana Maria", "Sam", "Ida", "Omar", "Réka", "Tom"}).Draw(t, "first names")
+	lasts := rapid.Permutation([]string{"Chen", "Silva", "Roe", "Novak", "Gil Paz", "Falk", "Obi", "Holm"}).Draw(t, "last names")
+	for i := range 2 * rapid.IntRange(2, 4).Draw(t, "teams") {
+		people = append(people, person{firsts[i], lasts[i], fmt.Sprint("user", i), fmt.Sprint(100040 + i)})
+	}
+	decimals := rapid.SampledFrom([]string{"", ".0"}).Draw(t, "decimals")
+	list = "Name,Student ID,Email,Team,Name (partner)\n"
+	for i, p := range people {
+		list += fmt.Sprintf("%s,%s%s,%s@uni.example,%s,%s\n", p.name(), p.id, decimals, p.login, teamOf(i), people[i^1].name())
+	}
+	return people, list
+}
+
+func teamOf(student int) string { return fmt.Sprint("TP", student/2) }
+
+// handIn is a file, or the cells of a form's row.
+type handIn struct {
+	path, cells, typed string
+	owners             []int // none if the teacher must choose
+}
+
+// waysToHandIn returns what student i may hand in. The other student is in another team.
+func waysToHandIn(people []person, i, other int) []handIn {
+	p, partner, classmate := people[i], people[i^1].name(), people[other].name()
+	alone, team := []int{i}, []int{i, i ^ 1}
+	nickname, address := p.first+"y", p.login+"@uni.example"
+	return []handIn{
+		{path: p.id, typed: nickname, owners: alone},
+		{path: "hw", typed: p.name(), owners: alone},
+		{path: p.login + "/hw", typed: partner + " and " + p.name(), owners: alone},
+		{path: p.name() + " & " + partner, typed: p.name(), owners: alone},
+		{path: p.name() + "_17_assignsubmission_file/" + classmate, typed: classmate, owners: alone},
+		{path: teamOf(i) + "/hw", typed: nickname, owners: team},
+		{path: teamOf(i) + "_" + p.name(), typed: partner, owners: team},
+		{cells: address + "," + nickname + "," + classmate, owners: alone},
+		{cells: "me@home.example," + p.name() + "," + classmate, typed: p.name(), owners: alone},
+
+		{path: people[other].id, typed: p.name()},
+		{path: classmate + "/" + p.login},
+		{path: people[other].id + "_" + p.name()},
+		{path: teamOf(other) + "_" + p.name()},
+		{path: teamOf(other) + "/hw", typed: p.name() + " and " + partner},
+		{cells: "me@home.example," + nickname + "," + classmate, typed: nickname},
+		{cells: people[other].login + "@uni.example," + p.name() + ","},
+	}
+}
+
+func TestAGradeReachesItsAuthorsOrWaitsForTheTeacher(outer *testing.T) {
+	outer.Parallel()
+	suite.Check(outer, func(t *rapid.T) {
+		people, list := drawTeams(t)
+		order := rapid.Permutation([]int{0, 1, 2, 3}[:len(people)/2]).Draw(t, "order of teams")
+		author, other := 2*order[0]+rapid.IntRange(0, 1).Draw(t, "member"), 2*order[1]
+		question := rapid.SampledFrom([]string{"Who did you discuss this with?", "Partner", "Thanks to"}).Draw(t, "question")
+		var others []string
+		var solvers []int
+		for _, team := range order[2:] {
+			others, solvers = append(others, solvedBy(outer, people[2*team].login+".txt", "")...), append(solvers, 2*team)
+		}
+		for _, way := range waysToHandIn(people, author, other) {
+			path, content := way.path+".txt", resultOf(homework(outer), way.typed, best)
+			if way.cells != "" {
+				path, content = "form.csv", "Email,Your name,"+question+",Link\n"+way.cells+","+linkTo(outer, content)
+			}
+			uploads := append([]string{path, content}, others...)
+			book := bookOf(outer, list, uploads...)
+			require.ElementsMatch(t, append(way.owners, solvers...), credited(book), "%+v: %v", way, book.Uploads)
+			if way.owners == nil {
+				require.True(t, book.Students[author].NeedsLook, "%+v", way)
+				choice := table.Assigned{Source: book.Unmatched[0].Source, Students: []string{people[author].id}}
+				book, _ = bookWith(outer, table.Settings{Assigned: []table.Assigned{choice}}, list, uploads...)
+				require.ElementsMatch(t, append(solvers, author), credited(book), "%+v", way)
+			}
+		}
+	})
+}
+
+func credited(book *table.Gradebook) (students []int) {
+	for i, s := range book.Students {
+		if s.Total != "0" {
+			students = append(students, i)
+		}
+	}
+	return students
+}
+
+func TestNoSecondListIsJoinedToTheFirst(outer *testing.T) {
+	outer.Parallel()
+	suite.Check(outer, func(t *rapid.T) {
+		people, _ := drawTeams(t)
+		gap := rapid.SampledFrom([]string{",", ",,", ",,,"}).Draw(t, "gap")
+		headings := rapid.SampledFrom([][2]string{{"Name (Mon)", "Name (Thu)"}, {"Name", "Student"}, {"Early lab", "Late lab"}, {}}).Draw(t, "headings")
+		list := headings[0] + gap + headings[1] + "\n"
+		for i := 0; i < len(people); i += 2 {
+			list += people[i].name() + gap + people[i+1].name() + "\n"
+		}
+		_, err := grade.Grade(grade.Input{Class: files("class.csv", list)})
+		require.ErrorContains(t, err, fmt.Sprintf("side by side, the second in column %c", 'A'+len(gap)), list)
+	})
+}
