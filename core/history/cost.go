@@ -1,8 +1,6 @@
 package history
 
 import (
-	"bytes"
-
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
@@ -81,13 +79,16 @@ func (h *History) costOfData(fx core.Effect) int {
 // costOfAppend returns the cost of copying the value that an entry appends to, if it does.
 func (h *History) costOfAppend(fx core.Applied) int {
 	const bytesPerUnit = 8 // the copy replaces the old value, so it only takes time
-	_, arguments, appends := bytes.Cut(fx.Entry.GetData(), []byte("append "))
 	kv, isKV := h.cluster.Nodes()[fx.Node-1].Machine().(*fsm.KV)
-	if !appends || !isKV {
+	request, err := fsm.ParseRequest(fx.Entry.GetData())
+	if !isKV || err != nil {
 		return 0
 	}
-	key, _, _ := bytes.Cut(arguments, []byte(" "))
-	value, _ := kv.Get(string(key))
+	command, err := fsm.ParseCommand(request.Command)
+	if err != nil || command.Verb != fsm.Append {
+		return 0
+	}
+	value, _ := kv.Get(command.Key)
 	return len(value) / bytesPerUnit
 }
 
