@@ -18,8 +18,8 @@ import (
 type MachineFailure struct {
 	Node    NodeID
 	Method  MachineMethod
-	Entry   LogID  // the entry passed to Apply; for other methods, the last one in the snapshot
-	Request string // the request passed to Apply
+	Entry   LogID  // the entry passed to Apply; for other methods, the last one in the snapshot or the state
+	Request string // the request passed to Apply, or the key passed to Get
 	Reason  string // the text of the panic or the error
 	// Stack is the stack trace of a panic, down to the method; "" for an error. It is not
 	// part of traces and fingerprints, which are the same on every platform.
@@ -35,19 +35,23 @@ const (
 	MachineApply MachineMethod = iota
 	MachineRestore
 	MachineSnapshot
+	MachineGet // optional; see Node.Get
 )
 
 // String returns the method's name.
 func (m MachineMethod) String() string {
-	return enumName("MachineMethod", m, []string{"Apply", "Restore", "Snapshot"})
+	return enumName("MachineMethod", m, []string{"Apply", "Restore", "Snapshot", "Get"})
 }
 
 // Error returns the reason with the node and the entry, followed by the stack trace on
 // further lines, if there is one.
 func (f *MachineFailure) Error() string {
 	about := fmt.Sprintf("snapshot up to entry %v", f.Entry)
-	if f.Method == MachineApply {
+	switch f.Method {
+	case MachineApply:
 		about = fmt.Sprintf("entry %v, %q", f.Entry, clipToLine(f.Request))
+	case MachineGet:
+		about = fmt.Sprintf("key %q", clipToLine(f.Request))
 	}
 	text := fmt.Sprintf("%v's state machine %s: %s (%s)", f.Node, f.verb(), f.Reason, about)
 	if f.Stack != "" {
@@ -91,6 +95,21 @@ func (n *Node) applyToMachine(e LogEntry) (response Response, skippedBy uint64, 
 	}
 	failure.Node, failure.Method, failure.Entry, failure.Request = n.id, MachineApply, e.ID, string(e.Data)
 	panic(failure)
+}
+
+// readMachine returns the state machine's answer to a read, or its panic.
+func (n *Node) readMachine(key string) (Response, *MachineFailure) {
+	response := Response{Status: fsm.StatusNotFound}
+	failure := callMachine(func() error {
+		if value, found := n.Get(key); found {
+			response = Response{Status: fsm.StatusValue, Value: value}
+		}
+		return nil
+	})
+	if failure != nil {
+		failure.Node, failure.Method, failure.Entry, failure.Request = n.id, MachineGet, n.logIDAt(n.applied), key
+	}
+	return response, failure
 }
 
 // restoreMachine loads a leader's snapshot into the state machine. If the machine fails, the node

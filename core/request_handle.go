@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"glassraft/core/say"
-	"glassraft/fsm"
 )
 
 // Outcome says how a request ended, as far as the node that received it knows. A forwarded configuration
@@ -153,16 +152,21 @@ func (n *Node) resolveReads() {
 	if len(n.waiting) == 0 {
 		return
 	}
+	var failure *MachineFailure
 	n.resolveRequests(func(h *Handle) Result {
-		if !h.confirmed || h.readIndex > n.applied {
+		if !h.confirmed || h.readIndex > n.applied || failure != nil {
 			return Result{}
 		}
-		response := Response{Status: fsm.StatusNotFound}
-		if value, found := n.Get(h.Request); found {
-			response = Response{Status: fsm.StatusValue, Value: value}
+		var response Response
+		response, failure = n.readMachine(h.Request)
+		if failure != nil {
+			return Result{}
 		}
 		return Result{Outcome: Answered, Response: response}
 	})
+	if failure != nil {
+		panic(failure) // takes the node down, as in applyToMachine
+	}
 }
 
 // resolveCoveredBySnapshot marks the requests whose entries a snapshot covers as in doubt: the

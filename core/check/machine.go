@@ -83,8 +83,8 @@ func (c *Checker) reportOtherAnswer(first, entry *appliedEntry) {
 		entry.node, entry.restored, entry.id, answer, first.node, other)
 }
 
-// onNodePanicked reports a violation if a state machine could not apply an entry or restore a
-// snapshot, because it must apply every index. Failing to take a snapshot is no violation.
+// onNodePanicked reports a violation if a state machine could not apply an entry, restore a
+// snapshot or answer a read. Failing to take a snapshot is no violation.
 func (c *Checker) onNodePanicked(fx core.NodePanicked) {
 	f := fx.Machine
 	if f == nil || f.Method == core.MachineSnapshot {
@@ -96,6 +96,9 @@ func (c *Checker) onNodePanicked(fx core.NodePanicked) {
 		if c.hasUsersMachine {
 			property = SnapshotRestore
 		}
+	}
+	if f.Method == core.MachineGet {
+		property, reason = Linearizability, say.Text("{node} cannot answer a read after entry {entry}: {reason}.")
 	}
 	before := len(c.violations)
 	c.reportViolation(property, []core.NodeID{fx.Node}, reason, fx.Node, f.Entry, fx.Reason)

@@ -302,6 +302,8 @@ func explainPanic(s nodeStep, p core.NodePanicked) string {
 		}
 	case f.Method == core.MachineRestore:
 		failure = say.Fill("{node}’s state machine fails to restore the snapshot up to index {index}: “{reason}”.", p.Node, f.Entry.Index, f.Reason)
+	case f.Method == core.MachineGet:
+		failure = say.Fill("{node}’s state machine fails to answer a read: “{reason}”.", p.Node, f.Reason)
 	case f.Method == core.MachineSnapshot:
 		failure = say.Fill("{node}’s state machine fails to make a snapshot up to index {index}: “{reason}”.", p.Node, f.Entry.Index, f.Reason)
 	default:

@@ -35,7 +35,7 @@ func (l *Ledger) onStateChanged(c *core.Cluster, fx *core.StateChanged) {
 }
 
 func (l *Ledger) ownCopy(c *core.Cluster, node *core.Node, key string) (own OwnCopy) {
-	own.Value, own.Found = node.Get(key)
+	own.Value, own.Found = peek(node, key)
 	newest, isKV := node.Machine().(*fsm.KV)
 	if !isKV || l.abandoned.Has(node.ID()) {
 		return own
@@ -49,6 +49,12 @@ func (l *Ledger) ownCopy(c *core.Cluster, node *core.Node, key string) (own OwnC
 	value, found := l.committedValue(newest, key)
 	own.Stale = value != own.Value || found != own.Found
 	return own
+}
+
+// peek is like Node.Get, but ignores a panic. The node reports that itself, if it gets to answer the read.
+func peek(node *core.Node, key string) (value string, found bool) {
+	defer func() { _ = recover() }()
+	return node.Get(key)
 }
 
 // committedValue returns the value that a state machine will have for a key once it has applied all committed entries.
