@@ -10,6 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/internal/inspect"
 	"glassraft/core/internal/machine"
+	"glassraft/core/internal/stack"
 )
 
 // fault is a node's panic, or the first violation of a property.
@@ -55,8 +56,9 @@ func (c *Cluster) expect(what string, matches func(fault) bool) {
 	c.expected = append(c.expected, matches)
 	c.t.Cleanup(func() {
 		c.t.Helper()
-		ranToItsEnd := !c.t.Failed() && !c.t.Skipped()
+		ranToItsEnd := !c.t.Failed() && !c.t.Skipped() && !stack.IsPanicking()
 		if ranToItsEnd && !slices.ContainsFunc(c.faults, matches) {
+			c.markFailed()
 			c.t.Errorf("expected %s, but there was none", what)
 		}
 	})
@@ -73,7 +75,7 @@ func (c *Cluster) checkEvent() {
 	}
 	for _, fx := range run.Effects() {
 		if p, isPanic := fx.(core.NodePanicked); isPanic {
-			c.add(fault{event: c.cluster().Events(), panicked: p.Node, reason: p.Reason, stack: c.Node(p.Node).DownStack()})
+			c.add(fault{event: c.cluster().Events(), panicked: p.Node, reason: p.Reason, stack: c.cluster().Nodes()[p.Node-1].DownStack()})
 		}
 	}
 	c.record(c.checker().Violations())
@@ -128,8 +130,7 @@ func (c *Cluster) gaps() (sentences []string) {
 	}
 	gaps := c.machine.Gaps()
 	add(c.checker().JudgesAnswers(), "the state machine is an *fsm.KV, so its built-in model was used in place of Machine.Model")
-	checksRetries := c.checker().JudgesAnswers() || c.machine.Retries && c.machine.JudgesAnswers()
-	add(!checksRetries, "retried requests were not checked for taking effect once: that takes Machine.Retries and Machine.Model")
+	add(!c.checker().JudgesAnswers() && !c.machine.Retries, "retried requests were not checked for taking effect once: Machine.Retries is not set")
 	if _, err := c.cluster().Clone(); err != nil {
 		sentences = append(sentences, "snapshots were not checked: "+err.Error())
 	}

@@ -18,11 +18,16 @@ import (
 
 // Cluster is the cluster of one test. Call its methods from the test's own goroutine, because they end the test if they fail.
 type Cluster struct {
-	t        testing.TB
-	runner   *script.Runner
-	machine  *machine.Checker // nil without a state machine of the user's
-	faults   []fault          // in the order in which they were found
-	expected []func(fault) bool
+	t         testing.TB
+	runner    *script.Runner
+	machine   *machine.Checker // nil without a state machine of the user's
+	faults    []fault          // in the order in which they were found
+	expected  []func(fault) bool
+	test      *testState
+	hasFailed bool // a step or an expectation of this cluster has failed the test
+
+	lent       map[core.NodeID]nodeState // the nodes that Node has returned, as the latest step left them
+	directCall error                     // says that the test has changed one of them itself
 }
 
 // Machine describes a state machine of your own: see [glassraft/fsm]. Its determinism and its snapshots are checked, too. Only New is required.
@@ -32,7 +37,7 @@ type Machine struct {
 	// State describes a machine's replicated state. Without it, replicas that differ fail the test only if an answer shows it.
 	State func(fsm.StateMachine) string
 	// Model is needed to check linearizability. Its input is a string: a request without its session, or "get KEY" for a read.
-	// Its output is an fsm.Response. Each answer replays the model from the start, so thousands of requests are slow.
+	// Its output is an fsm.Response. With Partition, each answer replays its part, so thousands of requests are slow.
 	Model porcupine.Model
 	// Retries says that the machine executes a repeated request of a session only once: see fsm.Sessions.
 	Retries bool
@@ -55,6 +60,9 @@ func NewOf(t testing.TB, nodes int, m Machine, options ...string) *Cluster {
 		t.Fatal("Machine.New is not set")
 	}
 	spec := &machine.Spec{Create: m.New, Checked: true, State: m.State, Model: m.Model, Retries: m.Retries}
+	if err := spec.Validate(); err != nil {
+		t.Fatal(err)
+	}
 	return start(t, nodes, spec, options)
 }
 
@@ -96,16 +104,14 @@ func open(t testing.TB, file *script.File, spec *machine.Spec) *Cluster {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &Cluster{t: t, runner: script.NewRunnerIn(run, file), machine: machine.NewChecker(spec)}
-	t.Cleanup(func() {
-		t.Helper()
-		for _, gap := range c.gaps() {
-			t.Log("note: " + gap)
-		}
-		if t.Failed() {
-			t.Log(c.report())
-		}
-	})
+	c := &Cluster{
+		t:       t,
+		runner:  script.NewRunnerIn(run, file),
+		machine: machine.NewChecker(spec),
+		test:    stateOfTest(t),
+		lent:    map[core.NodeID]nodeState{},
+	}
+	t.Cleanup(c.finishTest)
 	return c
 }
 
@@ -120,9 +126,9 @@ func (c *Cluster) Play(command string, args ...any) {
 	}
 	action, err := script.ParseCommand(line)
 	if err != nil {
-		c.t.Fatalf("%s: %v", line, err)
+		c.fatalf("%s: %v", line, err)
 	}
-	outcome := c.runner.Do(action)
+	outcome := c.execute(action)
 	c.finishStep(action, outcome.Err)
 	hasPrinted := outcome.Output != "" && outcome.Output != "ok\n"
 	if hasPrinted && outcome.Events == 0 {
@@ -134,10 +140,10 @@ func (c *Cluster) Play(command string, args ...any) {
 // returns the handle that gets the result, and otherwise nil. So use it for a request that may get no answer.
 func (c *Cluster) Do(e core.Event) *core.Handle {
 	c.t.Helper()
-	c.finishStep(e, c.runner.Do(script.Do{Event: e}).Err)
+	c.finishStep(e, c.execute(script.Do{Event: e}).Err)
 	switch e.(type) {
 	case core.Propose, core.Read, core.ProposeConfChange:
-		return c.Node(core.NodeOf(e)).Asked()
+		return c.cluster().Nodes()[core.NodeOf(e)-1].Asked()
 	}
 	return nil
 }
@@ -147,7 +153,10 @@ func (c *Cluster) Node(id core.NodeID) *core.Node {
 	c.t.Helper()
 	n, err := c.cluster().Node(id)
 	if err != nil {
-		c.t.Fatal(err)
+		c.fatalf("%v", err)
+	}
+	if _, isLent := c.lent[id]; !isLent {
+		c.lent[id] = stateOf(n)
 	}
 	return n
 }
@@ -159,8 +168,13 @@ func (c *Cluster) InFlight() []*core.Message { return c.cluster().InFlight() }
 func (c *Cluster) finishStep(step any, err error) {
 	c.t.Helper()
 	c.checkAnswers()
-	if err := cmp.Or(c.unexpectedFault(), err); err != nil {
-		c.t.Fatalf("%v: %v", step, err)
+	err = cmp.Or(c.unexpectedFault(), err)
+	name := fmt.Sprintf("%v: ", step)
+	switch {
+	case c.directCall != nil && len(c.faults) > 0:
+		c.fatalf("%s%v", name, c.directCall)
+	case err != nil:
+		c.fatalf("%s%s", name, strings.TrimPrefix(err.Error(), name)) // The error of an event names it already.
 	}
 }
 

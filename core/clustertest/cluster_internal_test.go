@@ -201,7 +201,7 @@ func TestAStateMachineOfOnesOwn(t *testing.T) {
 		{"", model, false, "^note: retried requests were not checked.*\n$"},
 		{"no snapshots", model, false, "note: snapshots were not checked"},
 		{"skips", porcupine.Model{}, false, "^note: linearizability was not checked"},
-		{"skips", model, true, "(?s)violates Linearizability.*doesn't have your state machine.*#run2"},
+		{"skips", model, true, "(?s)violates Linearizability.*There is no link[^#]*$"},
 		{"forgets", porcupine.Model{}, true, "violates Snapshot Restore"},
 		{"panics", model, true, "out of beads"},
 	} {

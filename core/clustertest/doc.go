@@ -6,7 +6,7 @@
 //	x := c.Read(c.WaitForLeader(), "x") // x.Value is "5"
 //	c.Play("expect leader.term > 1")    // any command of the script language
 //
-// Time is virtual, and passes only while the test waits, so a test always ends the same way. Clusters share nothing, so tests may
+// Time is virtual, and passes only while the test waits, so a test always ends the same way. Tests may
 // run in parallel.
 //
 // All of Raft's guarantees are always checked, and so is linearizability. A violation or a node's panic ends the test, unless it is

@@ -136,7 +136,7 @@ func (c *Cluster) expectFaultsOf(condition script.Condition) {
 	for _, f := range c.faults {
 		isExcused := condition.AboutSafety()
 		if f.isPanic() {
-			isExcused = condition.Mentions("panic") && c.Node(f.panicked).DownReason() == f.reason
+			isExcused = condition.Mentions("panic") && c.cluster().Nodes()[f.panicked-1].DownReason() == f.reason
 		}
 		if isExcused {
 			c.expected = append(c.expected, func(other fault) bool { return other == f })

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/internal/pagelink"
 	"glassraft/core/script"
@@ -28,7 +29,8 @@ func (c *Cluster) report() string {
 	fmt.Fprintf(&b, "The end of its story:\n%s", strings.Join(story[max(0, len(story)-storyLinesMax):], ""))
 
 	end := run.At()
-	if f, isFault := errors.AsType[fault](c.unexpectedFault()); isFault {
+	f, isFault := errors.AsType[fault](c.unexpectedFault())
+	if isFault {
 		end = f.at
 	}
 	var events []core.Event
@@ -37,11 +39,23 @@ func (c *Cluster) report() string {
 	}
 	slices.Reverse(events)
 	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
+	if isFault && c.machine != nil && !f.showsIn(shown) {
+		return b.String() + "There is no link, because the page can't show this fault without your state machine."
+	}
 	where, fits := pagelink.Describe(shown)
 	if !fits {
 		where = "The run is too long for a link. " + keepAsFile(shown)
 	}
 	return b.String() + caveat + where
+}
+
+// showsIn reports whether another run has the same kind of fault at its end.
+func (f fault) showsIn(run *history.History) bool {
+	if f.isPanic() {
+		n, err := run.Cluster().Node(f.panicked)
+		return err == nil && n.DownReason() != ""
+	}
+	return slices.ContainsFunc(run.Observer().(*check.Checker).Violations(), func(v check.Violation) bool { return f.violates(v.Property) })
 }
 
 func describeNode(n *core.Node) string {

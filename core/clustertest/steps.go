@@ -1,6 +1,7 @@
 package clustertest
 
 import (
+	"errors"
 	"fmt"
 
 	"glassraft/core"
@@ -11,8 +12,11 @@ import (
 	"glassraft/fsm"
 )
 
-// waitMax is how long a step waits, in virtual time. With the usual timeouts, that is enough for dozens of elections.
-const waitMax = 10_000 * core.Millisecond
+// A step waits for waitUsual of virtual time if elections time out within timeoutUsual. That is enough for dozens of them.
+const (
+	waitUsual    = 10_000 * core.Millisecond
+	timeoutUsual = 300 * core.Millisecond
+)
 
 // Write sends a request to a node, and waits for the state machine's answer. The test fails if none comes, or if the key-value store
 // answers with an error. That store takes requests such as "set x 5" and "append x a". One with a client's name and a sequence number,
@@ -27,7 +31,7 @@ func (c *Cluster) Read(node core.NodeID, key string) fsm.Response {
 	c.t.Helper()
 	m := c.Node(node).Machine()
 	if _, canRead := m.(interface{ Get(string) (string, bool) }); m != nil && !canRead {
-		c.t.Fatalf("Read needs a method Get(key string) (string, bool) of %T", m)
+		c.fatalf("Read needs a method Get(key string) (string, bool) of %T", m)
 	}
 	return c.ask(core.Read{Node: node, Key: key})
 }
@@ -39,9 +43,25 @@ func (c *Cluster) ask(request core.Event) fsm.Response {
 	result := handle.Result()
 	isInvalid := c.machine == nil && result.Response.Status == fsm.StatusError
 	if result.Outcome != core.Answered || isInvalid {
-		c.t.Fatalf("%v: %v", request, result)
+		c.fatalf("%v: %v%s", request, result, c.whyDropped(request, result))
 	}
 	return result.Response
+}
+
+// whyDropped returns a clause that says why the leader has not taken a write, or "".
+func (c *Cluster) whyDropped(request core.Event, result core.Result) string {
+	leader, err := c.cluster().Node(c.Node(core.NodeOf(request)).State().Leader)
+	isLostWrite := request.Kind() == core.KindPropose && result.Outcome != core.Answered
+	if !isLostWrite || err != nil || !leader.IsLeader() {
+		return ""
+	}
+	if to, isHandingOver := leader.Transferee(); isHandingOver {
+		return fmt.Sprintf("; %v is handing over to %v, so call WaitForLeader first", leader.ID(), to)
+	}
+	if _, isMember := leader.RaftStatus().Progress[uint64(leader.ID())]; !isMember {
+		return fmt.Sprintf("; %v was removed but stays in office, so crash it, or set step-down-on-removal=true", leader.ID())
+	}
+	return ""
 }
 
 // Crash stops a node. It keeps only what is on its disk.
@@ -59,28 +79,40 @@ func (c *Cluster) Restart(node core.NodeID) {
 // Partition cuts a group of nodes off from all others. It replaces any earlier partition.
 func (c *Cluster) Partition(group ...core.NodeID) {
 	c.t.Helper()
-	c.Do(core.Partition{Groups: [][]core.NodeID{group}})
+	c.setLinks(core.Partition{Groups: [][]core.NodeID{group}})
 }
 
-// Heal repairs all links that are cut.
+// Heal repairs all links that are cut, if any.
 func (c *Cluster) Heal() {
 	c.t.Helper()
-	c.Do(core.Heal{})
+	c.setLinks(core.Heal{})
+}
+
+// setLinks is like Do, but accepts that the links are that way already. After random faults, a test can't know.
+func (c *Cluster) setLinks(e core.Event) {
+	c.t.Helper()
+	if err := c.execute(script.Do{Event: e}).Err; !errors.Is(err, core.ErrNothingNew) {
+		c.finishStep(e, err)
+	}
 }
 
 // WaitUntil runs the cluster until a condition holds, such as the method Done of a handle. Like every step that waits, it fails after ten
-// seconds of virtual time. For a condition of the script language, use Play("run until S3.applied = 5").
+// seconds of virtual time, or more in proportion to a longer election timeout.
+// For a condition of the script language, use Play("run until S3.applied = 5").
 func (c *Cluster) WaitUntil(condition func() bool) {
 	c.t.Helper()
 	c.finishStep("WaitUntil", c.runUntil("the condition", condition))
 }
 
 // WaitForLeader runs the cluster until a leader reaches a majority, and all voters within its reach follow it. It returns that leader.
+// It waits until a hand-over has ended, but it does return a removed leader that stays in office, and takes no writes.
 func (c *Cluster) WaitForLeader() (leader core.NodeID) {
 	c.t.Helper()
 	c.finishStep("WaitForLeader", c.runUntil("a leader with a majority", func() bool {
 		for _, n := range c.cluster().Nodes() {
-			if n.IsLeader() && !n.Frozen() && c.isFollowed(n) {
+			_, isHandingOver := n.Transferee()
+			isInOffice := n.IsLeader() && !n.Frozen() && !isHandingOver
+			if isInOffice && c.isFollowed(n) {
 				leader = n.ID()
 			}
 		}
@@ -109,6 +141,7 @@ func (c *Cluster) isFollowed(leader *core.Node) bool {
 
 // runUntil does the scheduler's events until a condition holds. The history's limit on events ends a run in which no time passes.
 func (c *Cluster) runUntil(what string, holds func() bool) error {
+	waitMax := c.waitMax()
 	deadline := c.cluster().Now() + waitMax
 	for !holds() {
 		e, isPossible := c.runner.Weather().Next(c.cluster())
@@ -118,9 +151,18 @@ func (c *Cluster) runUntil(what string, holds func() bool) error {
 		case c.cluster().Now() > deadline:
 			return fmt.Errorf("still waiting for %s after %v", what, waitMax)
 		}
-		if err := c.runner.Do(script.Do{Event: e}).Err; err != nil {
+		if err := c.execute(script.Do{Event: e}).Err; err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// waitMax returns how long a step may wait.
+func (c *Cluster) waitMax() core.Time {
+	timeout := timeoutUsual
+	for _, n := range c.cluster().Nodes() {
+		timeout = max(timeout, core.Time(n.Options().ElectionTickTop)*n.TickLength())
+	}
+	return timeout / core.Millisecond * waitUsual / (timeoutUsual / core.Millisecond)
 }

@@ -91,7 +91,7 @@
 //
 //   - Machine is not set. State and Retries need it, too.
 //   - The machine is a *fsm.KV, which the built-in model judges. Wrap it in a struct to use your own.
-//   - A read goes through ReadIndex, and the machine has no Get, or Requests lack "get KEY". If both are missing, there is no
+//   - A read goes through ReadIndex, and the machine has no Get, or Requests have no "get KEY". If both are missing, there is no
 //     note.
 //   - A request is retried without Retries, is not in Requests, or was given up by its client. The rest of that run is skipped.
 //

@@ -7,6 +7,7 @@ const (
 	machineUncompared   = "machine uncompared"
 	machineUnjudged     = "machine unjudged"
 	machineReadUnjudged = "machine read-unjudged"
+	machineReadUnlisted = "machine read-unlisted"
 	machineNoRetry      = "machine no-retries"
 	machineEnded        = "machine ended"
 )
@@ -18,8 +19,8 @@ var machineGapReasons = []struct{ key, reason string }{
 		"in their bytes, which may be harmless; set World.State to compare them"},
 	{machineUnjudged, "the answers were judged only in part: the log had a request that is not in World.Requests, one that its client had given up, " +
 		"or a retry although World.Retries is not set"},
-	{machineReadUnjudged, "World.Model did not judge a read through ReadIndex: that takes a method Get of the state machine and, " +
-		`if there are World.Requests, "get KEY" among them`},
+	{machineReadUnjudged, "World.Model did not judge a read through ReadIndex: that takes a method Get of the state machine"},
+	{machineReadUnlisted, `World.Model did not judge a read through ReadIndex: World.Requests have no "get KEY" for its key`},
 	{machineNoRetry, "no request was retried: set World.Retries if the state machine has sessions"},
 	{machineEnded, "the checks of the state machine ended early, because something had gone wrong"},
 }
@@ -42,7 +43,8 @@ func (w World) addGaps(c Coverage, r *Run) {
 		machineModelUnused:  hasModel && !m.JudgesAnswers(),
 		machineUncompared:   gaps.Uncompared,
 		machineUnjudged:     gaps.Unjudged,
-		machineReadUnjudged: gaps.ReadUnjudged,
+		machineReadUnjudged: gaps.ReadUnjudged && !m.HasGet(),
+		machineReadUnlisted: gaps.ReadUnjudged && m.HasGet(),
 		machineNoRetry:      hasModel && !w.Retries && len(w.Requests) > 0,
 		machineEnded:        gaps.Ended,
 	} {

@@ -26,39 +26,65 @@ const (
 	triesFinal     = 200
 )
 
+// inputsPlayedMax ends the shrinking after some seconds. Its work grows with the square of the requests that a bug needs.
+const inputsPlayedMax = 100_000
+
 // machineBug is a fault of a state machine, with the sentence that describes it. The zero value means that there is none.
 type machineBug struct {
-	fault  machine.Fault
+	kind   bugKind
 	reason string
 }
 
-// inputScript returns a short script for a single node that shows a fault of the machine, and makes the condition
-// hold. It returns "" if the inputs show no such fault.
-func inputScript(ctx context.Context, spec *machine.Spec, inputs []machine.Input, c script.Condition) string {
+// bugKind is what shrinking must preserve.
+type bugKind struct {
+	fault  machine.Fault
+	method string // the method that panicked or returned an error, if any
+}
+
+// bugKindOf returns what is wrong with the machine of a single node.
+func bugKindOf(r *Run) bugKind {
+	kind := bugKind{fault: r.machine.Fault()}
+	if failure := r.Cluster.Nodes()[0].MachineFailure(); failure != nil {
+		kind.method = failure.Method.String()
+	}
+	return kind
+}
+
+// inputScript returns a short script for a single node that shows a fault of the machine, and reaches the goal of
+// the condition. It returns "" if the inputs show no such fault.
+func inputScript(ctx context.Context, spec *machine.Spec, inputs []machine.Input, goal Goal, c script.Condition) string {
 	play := func(inputs []machine.Input, tries int) machineBug {
 		file, err := script.Parse(singleNodeScript(inputs))
 		if err != nil {
 			return machineBug{}
 		}
-		r, reached, _ := reach(spec, file, When(c), tries)
-		if !reached {
-			return machineBug{}
+		r, reached, err := reach(spec, file, goal, tries)
+		if reached {
+			return machineBug{bugKindOf(r), describeFailure(r)}
 		}
-		return machineBug{r.machine.Fault(), describeFailure(r)}
+		if failure := machineFailure(err); failure != nil && inputs[len(inputs)-1].Snapshot {
+			return machineBug{kind: bugKind{method: failure.Method.String()}}
+		}
+		return machineBug{}
 	}
 	best := play(inputs, triesFinal)
-	if best.fault == machine.NoFault {
+	if best.kind == (bugKind{}) {
 		return ""
 	}
 	tries := triesShrinking
-	if best.fault != machine.FaultNotDeterministic && play(inputs, 1) == best && play(inputs, 1) == best {
+	if best.kind.fault != machine.FaultNotDeterministic && play(inputs, 1) == best && play(inputs, 1) == best {
 		tries = 1
 	}
 	length := func() int { return len(inputs) }
+	played := 0
 	remove := func(first, count int) bool {
+		played += tries * (len(inputs) - count)
+		if played > inputsPlayedMax {
+			return false
+		}
 		fewer := machine.Renumbered(slices.Concat(inputs[:first], inputs[first+count:]))
 		bug := play(fewer, tries)
-		if bug.fault != best.fault {
+		if bug.kind != best.kind {
 			return false
 		}
 		inputs, best = fewer, bug
@@ -87,6 +113,9 @@ func singleNodeScript(inputs []machine.Input) string {
 		if endsBatch || next%core.PendingMax == 0 {
 			lines = append(lines, "stabilize")
 		}
+		if input.Snapshot {
+			lines = append(lines, "snapshot 1")
+		}
 	}
 	return script.Format(core.BaseConfig(), nil) + "\n" + strings.Join(lines, "\n") + "\n"
 }
@@ -97,7 +126,7 @@ func scriptEnd(f machineBug, c script.Condition) string {
 	if f.reason != "" {
 		end = "\nsay " + f.reason + "\n"
 	}
-	if exact := fmt.Sprintf("violated(%v) > 0", f.fault.Property()); f.fault != machine.NoFault && exact != c.String() {
+	if exact := fmt.Sprintf("violated(%v) > 0", f.kind.fault.Property()); f.kind.fault != machine.NoFault && exact != c.String() {
 		end += "expect " + exact + "\n"
 	}
 	return fmt.Sprintf("%sexpect %v\n", end, c)

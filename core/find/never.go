@@ -25,10 +25,14 @@ type T interface {
 
 // Never reports an error if a condition ever holds in the first runs of a world. The error has a shrunk script
 // that makes the condition hold, which may come from another run than the one that it names. If a state machine
-// fails in Snapshot or Restore, the error includes a script, too. A link follows that opens the run on the page.
+// fails in Snapshot or Restore, the error includes a script, too. A link follows if the page can show the failure.
+//
+// A run applies few requests. So a state machine of your own also gets 500 or more of the world's requests on a single
+// node. There, only the machine's faults count, and only if the condition covers them.
 //
 // It also reports an error if nothing was tested: the world is invalid, runs is less than 1, the test's context ends
-// first, the condition can never hold, or it names a node that no run had.
+// first, the condition can never hold, it names a node that no run had or a value that the machine can't tell, or the
+// machine rejects every request.
 //
 // Never logs the coverage of the runs, after any error. If it finds nothing, it logs their depth, and warns if they
 // tested next to nothing. It also logs which checks were off or undecided: for a state machine of your own,
@@ -56,7 +60,6 @@ func Never(t T, w World, runs int, condition string) {
 		seed := uint64(result.Done) + 1 // All runs before the one that failed are done.
 		if text, shrinkErr := w.failingScript(t.Context(), seed); shrinkErr == nil {
 			t.Errorf("%v\nThis script is shrunk from that run. The same method fails in its last command:\n\n%s", err, text)
-			w.logLink(t, text)
 			return
 		}
 	}
@@ -68,8 +71,10 @@ func Never(t T, w World, runs int, condition string) {
 		w.reportFound(t, result.Found[0], c, &failures)
 	} else if result.Runs < runs {
 		t.Errorf("the search ended after %d of %d runs: %v", result.Runs, runs, t.Context().Err())
-	} else if err := watched.checkNodes(); err != nil {
+	} else if err := watched.checkTested(); err != nil {
 		t.Errorf("%v", err)
+	} else if w.Machine != nil && !w.exerciseMachine(t, c, result.Coverage) {
+		return // The runs' coverage says nothing about that failure.
 	}
 	w.logResult(t, result, c)
 }
@@ -93,7 +98,7 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 		t.Logf("note: %v", gap)
 	}
 	if w.Machine != nil && result.Coverage[checksOwnMachine] > 0 {
-		t.Logf("note: set World.Model and World.Retries to have the answers of your state machine judged")
+		t.Logf("note: set World.Model to have the answers of your state machine judged")
 	}
 	for _, fault := range result.KnownFaults() {
 		t.Logf("note: %v", fault)
@@ -105,9 +110,8 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	t.Helper()
 	failure, failed := failures.of(w, found)
 	if failed {
-		if text := inputScript(t.Context(), w.machine(), failure.inputs, c); text != "" {
+		if text := inputScript(t.Context(), w.machine(), failure.inputs, When(c), c); text != "" {
 			t.Errorf("%v in run %d. Requests from that run show a bug of the state machine on a single node:\n\n%s", c, found.Seed, text)
-			w.logLink(t, text)
 			return
 		}
 	}
@@ -123,11 +127,12 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	}
 	text := witness.Script(c)
 	t.Errorf("%v in run %d. This script, shrunk from that run or from another, makes the condition hold too:\n\n%s", c, witness.Seed, text)
-	w.logLink(t, text)
+	w.logLink(t, text, c)
 }
 
-// logLink logs a link that opens a script's run on the page. The script itself has been reported, so an error only costs the link.
-func (w World) logLink(t T, text string) {
+// logLink logs a link that opens a script's run on the page, if the condition holds there too.
+// The script itself has been reported, so an error only costs the link.
+func (w World) logLink(t T, text string, c script.Condition) {
 	t.Helper()
 	file, err := script.Parse(text)
 	if err != nil {
@@ -142,6 +147,11 @@ func (w World) logLink(t T, text string) {
 	runner.Mute()
 	runner.Run()
 	run, caveat := pagelink.Replay(file.Config, played.Events(), w.Machine != nil)
+	if w.Machine != nil {
+		if _, shows, _ := replayUntil(nil, run.Config(), run.Events(), When(c)); !shows {
+			return
+		}
+	}
 	link, fits := pagelink.Describe(run)
 	if !fits {
 		link = "The run is too long for a link. To see it, paste the script on the page."
@@ -184,8 +194,8 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
 	case r.Cluster.Events() == 0:
 		t.Errorf("the script has no events to play")
-	case watched.checkNodes() != nil:
-		t.Errorf("%v", watched.checkNodes())
+	case watched.checkTested() != nil:
+		t.Errorf("%v", watched.checkTested())
 	default:
 		played := Result{Runs: 1, Coverage: Coverage{}}
 		w.addGaps(played.Coverage, r)

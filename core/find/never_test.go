@@ -41,7 +41,7 @@ func TestNeverShrinksARunInWhichTheMachineFails(t *testing.T) {
 	reason, text, found := strings.Cut(test.errors, "\n\nglassraft 1\n")
 	require.True(t, found, test.errors)
 	require.Contains(t, reason, "state machine failed in Snapshot: too large")
-	require.Regexp(t, "(?s)doesn't have your state machine.*#run2", test.logs)
+	require.NotContains(t, test.logs, "#run2")
 	require.True(t, strings.HasSuffix(text, "\npropose 1 set x 1\nprocess-ready 1\nprocess-ready 1\nsnapshot 1\n"), text)
 }
 

@@ -11,14 +11,22 @@ import (
 
 // watchedCondition is a condition that a test expects never to hold. That proves nothing if it couldn't have held.
 type watchedCondition struct {
-	condition script.Condition
-	sawNodes  atomic.Bool // a run had all nodes that the condition names
+	condition  script.Condition
+	sawNodes   atomic.Bool           // a run had all nodes that the condition names
+	unreadable atomic.Pointer[error] // why a value(KEY) couldn't be read
 }
 
 // goal returns the goal that the condition holds.
 func (w *watchedCondition) goal() Goal {
 	holds, last := When(w.condition), int(w.condition.LastNode())
+	readsValues := w.condition.Mentions("value")
 	return func(r *Run) bool {
+		if readsValues {
+			if err := condition.Condition(w.condition).CheckValues(r.Cluster); err != nil {
+				w.unreadable.CompareAndSwap(nil, new(err))
+				return false
+			}
+		}
 		if !w.sawNodes.Load() && len(r.Cluster.Nodes()) >= last {
 			w.sawNodes.Store(true)
 		}
@@ -34,8 +42,11 @@ func (w *watchedCondition) checkPossible() error {
 	return nil
 }
 
-// checkNodes returns an error if the condition names a node that none of the goal's runs had.
-func (w *watchedCondition) checkNodes() error {
+// checkTested returns an error if the condition names a node that none of the goal's runs had, or a value that they couldn't read.
+func (w *watchedCondition) checkTested() error {
+	if err := w.unreadable.Load(); err != nil {
+		return fmt.Errorf("%v: %w", w.condition, *err)
+	}
 	if !w.sawNodes.Load() {
 		return fmt.Errorf("%v: not all of this was tested: no run had %v", w.condition, w.condition.LastNode())
 	}

@@ -12,11 +12,12 @@ import (
 
 // When returns the goal that a condition holds.
 func When(c script.Condition) Goal {
-	q := &query{reads: condition.Condition(c).Reads(), aboutSafety: c.AboutSafety(), aboutPanics: c.Mentions("panic")}
+	internal := condition.Condition(c)
+	q := &query{reads: internal.Reads(), aboutSafety: c.AboutSafety(), aboutPanics: c.Mentions("panic")}
 	q.aboutOutcome = c.Mentions("recovery")
 	return func(r *Run) bool {
 		// The full checks cost much, so they are done only if the condition seems to hold.
-		return c.Holds(r.situation(q, false)) && c.Holds(r.situation(q, true))
+		return internal.Holds(r.situation(q, false)) && internal.Holds(r.situation(q, true))
 	}
 }
 
@@ -31,7 +32,7 @@ type query struct {
 // only the parts that a condition reads, and only when the condition looks.
 type viewer struct {
 	run       *Run
-	situation script.Situation // kept, so that its functions are allocated only once
+	situation condition.Situation // kept, so that its functions are allocated only once
 
 	query  *query // describes the latest condition
 	isFull bool   // the checks for that condition take no shortcuts
@@ -43,11 +44,11 @@ type viewer struct {
 
 // situation returns the state in which a condition is evaluated. Unless the checks are full, they may miss the newest answers, and
 // assume that the cluster recovers until the run has ended.
-func (r *Run) situation(q *query, isFull bool) script.Situation {
+func (r *Run) situation(q *query, isFull bool) condition.Situation {
 	v := r.viewer
 	if v == nil {
 		v = &viewer{run: r}
-		v.situation = script.Situation{Look: v.look, Past: r.Checker, Linearizable: v.linearizable, Recovery: v.recovers}
+		v.situation = condition.Situation{Cluster: r.Cluster, Look: v.look, Past: r.Checker, Linearizable: v.linearizable, Recovery: v.recovers}
 		r.viewer = v
 	}
 	v.query, v.isFull, v.situation.Violations = q, isFull, r.Checker.Violations()

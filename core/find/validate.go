@@ -31,7 +31,7 @@ func (w World) Validate() error {
 		inRange("version of the runs", w.VaryVersion, 0, varyVersionLatest),
 		w.validateWeather(),
 		w.validateFixed(),
-		w.validateMachine(),
+		w.machine().Validate(),
 		w.Config.Validate(),
 	)
 }
@@ -51,25 +51,7 @@ func (w World) validateWeather() error {
 	return nil
 }
 
-func (w World) validateMachine() error {
-	hasInit, hasStep := w.Model.Init != nil, w.Model.Step != nil || w.Model.StepContext != nil
-	switch {
-	case w.Machine == nil: // Result.Gaps says so if there is a Model.
-		return nil
-	case w.Machine() == nil:
-		return errNilMachine
-	case hasStep && !hasInit:
-		return fmt.Errorf("%w: Model has Step, but no Init", core.ErrConfig)
-	case hasInit && !hasStep:
-		return fmt.Errorf("%w: Model has Init, but no Step", core.ErrConfig)
-	}
-	return nil
-}
-
-var (
-	errNilMachine = fmt.Errorf("%w: Machine returns nil", core.ErrConfig)
-	errNilGoal    = errors.New("the goal is nil")
-)
+var errNilGoal = errors.New("the goal is nil")
 
 // validateShrinking checks the arguments of Shrink and Branch.
 func (w World) validateShrinking(goal Goal, found Found) error {
@@ -102,8 +84,8 @@ func (s Small) validate(goal Goal, depthMax int) error {
 	if goal == nil {
 		return errNilGoal
 	}
-	if s.Machine != nil && s.Machine() == nil {
-		return errNilMachine
+	if err := s.machine().Validate(); err != nil {
+		return err
 	}
 	return cmp.Or(
 		validateStart(s.Begin, s.Nodes),

@@ -148,7 +148,7 @@ func TestNeverSaysWhatWasNotTested(t *testing.T) {
 		},
 		"requests that the machine refuses": {
 			func(w *find.World) { w.Machine = func() fsm.StateMachine { return &refuser{} } },
-			[]string{"warning: next to nothing was tested: the state machine accepted no request (World.Requests"},
+			[]string{"nothing was tested: the state machine rejected every request"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -158,7 +158,7 @@ func TestNeverSaysWhatWasNotTested(t *testing.T) {
 			row.set(&w)
 			find.Never(test, w, 8, "term > 1000")
 			for _, want := range row.want {
-				require.Contains(t, test.logs, want)
+				require.Contains(t, test.logs+test.errors, want)
 			}
 		})
 	}

@@ -189,12 +189,14 @@ func (r *Runner) runUntil(a RunUntil) error {
 	within := cmp.Or(a.Within, WithinUsual)
 	end := r.cluster().Now() + within
 	holds := false
+	var unreadable error
 	err := r.runWithBriefOutput(&holds, func(do func(core.Event) error) error {
 		done, err := r.weather.Run(r.cluster(), do, func(*core.Cluster) bool {
 			holds = r.conditionReached(a.Condition)
-			return holds || !r.hasEventDueBy(end)
+			unreadable = a.Condition.internal().CheckValues(r.cluster())
+			return holds || unreadable != nil || !r.hasEventDueBy(end)
 		}, runEventsMax)
-		return convertCapError(done, err)
+		return cmp.Or(unreadable, convertCapError(done, err))
 	})
 	switch {
 	case err != nil:

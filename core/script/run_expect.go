@@ -59,6 +59,9 @@ func (r *Runner) situationWith(judge func(*check.Checker) check.Verdict) Situati
 }
 
 func (r *Runner) expect(c Condition) error {
+	if err := c.internal().CheckValues(r.cluster()); err != nil {
+		return err
+	}
 	if !c.Holds(r.situation()) {
 		return fmt.Errorf("%w: %s", ErrExpectation, r.explainFailure(c))
 	}

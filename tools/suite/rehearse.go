@@ -13,11 +13,18 @@ import (
 func Rehearse(t testing.TB, test func(testing.TB)) (output string, failed bool) {
 	r := &rehearsal{TB: t}
 	var running sync.WaitGroup
-	running.Go(func() { test(r) })
+	running.Go(func() {
+		defer func() { // As in package testing, the cleanups run before a panic fails the test.
+			for _, cleanup := range slices.Backward(r.cleanups) {
+				cleanup()
+			}
+			if reason := recover(); reason != nil {
+				r.Errorf("panic: %v", reason)
+			}
+		}()
+		test(r)
+	})
 	running.Wait()
-	for _, cleanup := range slices.Backward(r.cleanups) {
-		cleanup()
-	}
 	return r.output.String(), r.failed
 }
 

@@ -74,6 +74,17 @@ func (e expression) mentions(words []string) bool {
 	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.mentions(words) })
 }
 
+// Alternatives returns the operands of an "or", or else the condition itself.
+func (c Condition) Alternatives() (list []Condition) {
+	if c.root.connective != connectiveOr {
+		return []Condition{c}
+	}
+	for _, part := range c.root.parts {
+		list = append(list, Condition{root: part}.Alternatives()...)
+	}
+	return list
+}
+
 // Reads returns the parts of a frame that the condition depends on.
 func (c Condition) Reads() hooks.Parts { return c.root.reads() }
 

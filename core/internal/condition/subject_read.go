@@ -2,7 +2,6 @@ package condition
 
 import (
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
 
@@ -10,7 +9,6 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/recovery"
 	"glassraft/core/view"
-	"glassraft/fsm"
 )
 
 // This file reads the values of those subjects that need more than a row in the table.
@@ -46,41 +44,6 @@ func (s scope) answer() value {
 		return value{none: true}
 	}
 	return value{word: s.node.Asked.Answer}
-}
-
-func (s scope) valueOfKey() value {
-	if s.Cluster != nil {
-		return machineValue(s.Cluster, s.node.ID, s.argument.word)
-	}
-	for _, pair := range s.node.Values {
-		if pair.Key == s.argument.word {
-			return value{word: pair.Value}
-		}
-	}
-	return value{none: true}
-}
-
-// machineValue returns the value of a key in a node's state machine. Like a frame, it supports any machine
-// that has an All method like that of fsm.KV.
-func machineValue(c *core.Cluster, id core.NodeID, key string) value {
-	n, err := c.Node(id)
-	if err != nil {
-		return value{none: true}
-	}
-	switch machine := n.Machine().(type) {
-	case *fsm.KV:
-		word, found := machine.Get(key)
-		return value{word: word, none: !found}
-	case interface {
-		All() iter.Seq2[string, string]
-	}:
-		for each, word := range machine.All() {
-			if each == key {
-				return value{word: word}
-			}
-		}
-	}
-	return value{none: true}
 }
 
 // progressField returns a subject's read function for one field of the leader's view.Progress. The

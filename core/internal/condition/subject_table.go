@@ -163,7 +163,7 @@ var subjects = []subject{
 	},
 	{
 		word: "value", perNode: true, argument: keyArgument, kind: textKind, parts: hooks.PartValues,
-		meaning: "The value of a key in the node's key-value machine, or none if there is no such key. It has no value while the node is down.",
+		meaning: "The value of a key in the node's key-value machine, or none if there is no such key. It has no value while the node is down. A machine of your own needs a method Get or All.",
 		example: "every.value(x) = 5",
 		read:    func(p scope) value { return p.ifUp(p.valueOfKey()) },
 	},

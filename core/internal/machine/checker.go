@@ -37,6 +37,23 @@ func (s *Spec) Factory() func() fsm.StateMachine {
 	return s.Create
 }
 
+// Validate returns core.ErrConfig if there is no machine to check, or only half a model.
+func (s *Spec) Validate() error {
+	if s == nil {
+		return nil
+	}
+	hasStep := s.Model.Step != nil || s.Model.StepContext != nil
+	switch {
+	case s.Create != nil && s.Create() == nil:
+		return fmt.Errorf("%w: Machine returns nil", core.ErrConfig)
+	case hasStep && !s.hasModel():
+		return fmt.Errorf("%w: Model has Step, but no Init", core.ErrConfig)
+	case s.hasModel() && !hasStep:
+		return fmt.Errorf("%w: Model has Init, but no Step", core.ErrConfig)
+	}
+	return nil
+}
+
 func (s *Spec) hasModel() bool { return s.Model.Init != nil }
 
 // Fault is a kind of bug in a state machine.
@@ -101,8 +118,9 @@ type appliedRequest struct {
 
 // Input is a request that the machines applied, or the key of a read that one of them answered.
 type Input struct {
-	Text string
-	Read bool
+	Text     string
+	Read     bool
+	Snapshot bool // the node takes a snapshot afterwards
 }
 
 // pendingRead is a read through ReadIndex that has no result yet.
@@ -338,6 +356,21 @@ func (m *Checker) HasRetried() bool { return m != nil && m.judge.retry.text != "
 
 // JudgesAllAnswers reports whether a model judges the answers, and has known every request so far.
 func (m *Checker) JudgesAllAnswers() bool { return m.JudgesAnswers() && !m.judge.ended }
+
+// HasGet reports whether the machines can answer reads. The checker must not be nil.
+func (m *Checker) HasGet() bool { return m.hasGet }
+
+// SnapshotFails reports whether a machine failed to take a snapshot after the latest request. The checker must not be nil.
+func (m *Checker) SnapshotFails() bool { return len(m.log) > 0 && m.log[len(m.log)-1].snapshot == nil }
+
+// CheckAccepted returns an error if requests were applied, and the machine rejected them all.
+func (m *Checker) CheckAccepted() error {
+	isAccepted := func(r appliedRequest) bool { return r.response.Status != fsm.StatusError }
+	if m == nil || len(m.log) == 0 || slices.ContainsFunc(m.log, isAccepted) {
+		return nil
+	}
+	return fmt.Errorf("nothing was tested: the state machine rejected every request, such as %q with %v", m.log[0].text, m.log[0].response)
+}
 
 // Fault returns the kind of bug that the checker has reported.
 func (m *Checker) Fault() Fault {

@@ -27,6 +27,7 @@ type answerJudge struct {
 	first      map[session.ID]appliedRequest
 	latest     map[string]uint64 // the highest sequence number of each client
 	ended      bool              // the model can't follow the log any further
+	state      any               // the model's state after all operations, which saves replaying them; nil if it is not known
 }
 
 func newAnswerJudge() answerJudge {
@@ -36,6 +37,7 @@ func newAnswerJudge() answerJudge {
 func (j answerJudge) clone() answerJudge {
 	j.operations, j.counts = slices.Clone(j.operations), slices.Clone(j.counts)
 	j.first, j.latest = maps.Clone(j.first), maps.Clone(j.latest)
+	j.state = nil // A model may change its state in place.
 	return j
 }
 
@@ -75,10 +77,10 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 	}
 	at := int64(request.index)
 	operation := porcupine.Operation{Input: command, Output: request.response, Call: at, Return: at}
-	earlier := j.operations
+	ok, state := j.allows(spec.Model, j.operations, operation)
 	j.operations = append(j.operations, operation)
-	ok, state := allows(spec.Model, earlier, operation)
 	if ok {
+		j.state = state
 		return finding{}
 	}
 	f := found(FaultModel, "", "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
@@ -103,7 +105,7 @@ func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) 
 			earlier = j.operations[:j.counts[position-1]]
 		}
 		var ok bool
-		if ok, state = allows(spec.Model, earlier, porcupine.Operation{Input: command, Output: response}); ok {
+		if ok, state = j.allows(spec.Model, earlier, porcupine.Operation{Input: command, Output: response}); ok {
 			return position, finding{}
 		}
 	}
@@ -119,9 +121,12 @@ func (s *Spec) knows(command string) bool {
 	return len(s.Requests) == 0 || slices.Contains(s.Requests, command)
 }
 
-// allows reports whether a model allows an operation after the earlier ones. If not, it also returns the state in which
-// the model refused.
-func allows(model porcupine.Model, earlier []porcupine.Operation, next porcupine.Operation) (bool, any) {
+// allows reports whether a model allows an operation after the earlier ones. It also returns the state after that
+// operation, or the one in which the model refused.
+func (j *answerJudge) allows(model porcupine.Model, earlier []porcupine.Operation, next porcupine.Operation) (ok bool, state any) {
+	if model.Partition == nil && j.state != nil && len(earlier) == len(j.operations) {
+		return stepThrough(model, j.state, next)
+	}
 	const last = math.MaxInt64
 	next.Call, next.Return = last, last
 	history := append(slices.Clip(earlier), next)
@@ -129,27 +134,32 @@ func allows(model porcupine.Model, earlier []porcupine.Operation, next porcupine
 	if model.Partition != nil {
 		parts = model.Partition(history)
 	}
-	step := model.Step
-	if step == nil {
-		step = func(state, input, output any) (bool, any) {
-			return model.StepContext(context.Background(), state, input, output)
-		}
-	}
 	for _, part := range parts {
 		if !slices.ContainsFunc(part, func(o porcupine.Operation) bool { return o.Call == last }) {
 			continue
 		}
 		slices.SortFunc(part, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
-		state := model.Init()
-		for _, o := range part {
-			ok, after := step(state, o.Input, o.Output)
-			if !ok {
-				return false, state
-			}
-			state = after
+		if ok, state = stepThrough(model, model.Init(), part...); !ok {
+			return false, state
 		}
 	}
-	return true, nil
+	return true, state
+}
+
+// stepThrough returns the state after some operations, or false and the state in which the model refuses one.
+func stepThrough(model porcupine.Model, state any, operations ...porcupine.Operation) (ok bool, after any) {
+	for _, o := range operations {
+		if model.StepContext != nil { // Porcupine prefers it, too.
+			ok, after = model.StepContext(context.Background(), state, o.Input, o.Output)
+		} else {
+			ok, after = model.Step(state, o.Input, o.Output)
+		}
+		if !ok {
+			return false, state
+		}
+		state = after
+	}
+	return true, state
 }
 
 func describeState(model porcupine.Model, state any) string {

@@ -14,13 +14,19 @@ func (s *Spec) OnlyRequests() bool {
 	return s != nil && len(s.Requests) > 0 && (s.hasModel() || s.Retries)
 }
 
-// Adapt returns the event, or one that suits the machine in place of a proposal.
+// Adapt returns the event, or one that suits the machine in place of a proposal or a read.
 //
 // With Spec.Retries, a few clients each propose their next request until a node has applied it. Then they may
 // propose it again, like a client whose answer was lost.
 func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
+	if m == nil || !m.OnlyRequests() {
+		return e
+	}
+	if read, is := e.(core.Read); is && m.hasGet {
+		return core.Read{Node: read.Node, Key: m.listedKey(read.Key)}
+	}
 	proposal, is := e.(core.Propose)
-	if !is || m == nil || !m.OnlyRequests() {
+	if !is {
 		return e
 	}
 	const clients, retryOneIn, readOneIn, strayOneIn = 3, 3, 2, 4
@@ -32,10 +38,9 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	if n := newestLeader(c); n != nil && draw(4, strayOneIn) != 0 {
 		proposal.Node = n.ID()
 	}
-	command, err := fsm.ParseCommand(proposal.Request)
-	isRead := err == nil && command.Verb == fsm.Get && command.Key != ""
+	key, isRead := KeyOfRead(proposal.Request)
 	if isRead && m.hasGet && draw(1, readOneIn) == 0 {
-		return core.Read{Node: proposal.Node, Key: command.Key}
+		return core.Read{Node: proposal.Node, Key: key}
 	}
 	if !m.Retries {
 		return proposal
@@ -52,6 +57,25 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	chosen := core.Draw(seed, drawMachineRequest, s.Sequence, client+1) % uint64(len(m.Requests))
 	proposal.Request = s.Request(m.Requests[chosen])
 	return proposal
+}
+
+// KeyOfRead returns the key of a request "get KEY".
+func KeyOfRead(request string) (key string, isRead bool) {
+	command, err := fsm.ParseCommand(request)
+	return command.Key, err == nil && command.Verb == fsm.Get && command.Key != ""
+}
+
+// listedKey returns a key that Spec.Requests read in place of one that they don't, if they read any.
+func (s *Spec) listedKey(key string) string {
+	if s.knows(readCommand(key)) {
+		return key
+	}
+	for _, request := range s.Requests {
+		if listed, isRead := KeyOfRead(request); isRead {
+			return listed
+		}
+	}
+	return key
 }
 
 // newestLeader returns the leader of the highest term among the nodes that take requests, or nil.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/script"
 )
@@ -12,12 +13,13 @@ import (
 const pageAddress = "http://127.0.0.1:8080/"
 
 // Replay returns a run as the page can play it, and a line on what the page then can't show, or "". The config must be valid.
+// The run's observer is a *check.Checker.
 func Replay(config core.Config, events []core.Event, hasOwnMachine bool) (run *history.History, caveat string) {
 	if hasOwnMachine {
 		config.Machine = core.MachineAppender // It accepts any request.
 		caveat = "The page doesn't have your state machine. It shows the messages and logs, but not your machine's state, answers or faults.\n"
 	}
-	run, err := history.New(config, nil)
+	run, err := history.New(config, func() core.Observer { return check.New() })
 	if err != nil {
 		panic("invariant: the configuration has run before: " + err.Error())
 	}

@@ -41,6 +41,9 @@ func OfLibrary(recovered any) Calls {
 	return calls[:min(len(calls), 1)] // The driver has stumbled over something that the library returned.
 }
 
+// IsPanicking reports whether the caller was reached from a deferred call during a panic.
+func IsPanicking() bool { return len(ofPanic()) > 0 }
+
 // ofPanic returns the calls that led to the current panic, without those in which the runtime raises it.
 func ofPanic() Calls {
 	const callsMax = 64

@@ -157,7 +157,7 @@ var engineRules = []rule{
 	{packages: "core/internal/session", inside: []string{"fsm", "core"}, outside: []string{raftpb}, pure: true},
 	{packages: "core/internal/inspect", inside: []string{"core", "core/check", "core/internal/past"}, outside: raftPackages, pure: true},
 	{packages: "core/internal/machine", inside: []string{"fsm", "core", "core/check", "core/internal/..."}, outside: []string{raftpb, porcupine}, pure: true},
-	{packages: "core/internal/pagelink", inside: []string{"core", "core/history", "core/script"}, pure: true},
+	{packages: "core/internal/pagelink", inside: []string{"core", "core/check", "core/history", "core/script"}, pure: true},
 	{packages: "core/clustertest", inside: []string{"fsm", "core/..."}, outside: []string{porcupine}}, // It uses os, to read scripts and to save runs.
 	{packages: "core/find/internal/...", inside: []string{"fsm", "core/..."}, outside: with(raftPackages, porcupine), pure: true},
 	{

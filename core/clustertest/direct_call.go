@@ -1,0 +1,58 @@
+package clustertest
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/script"
+)
+
+// A direct call such as c.Node(1).Propose is no event, so the checks miss it, and would blame Raft for what follows.
+
+// nodeState is what such a call changes.
+type nodeState struct {
+	state                  core.State
+	saved                  core.HardState
+	timer                  core.Timer
+	asked                  *core.Handle
+	snapshot, purged, last core.Index
+	up, hasReady           bool
+}
+
+func stateOf(n *core.Node) nodeState {
+	timer, _ := n.Timer()
+	purged, last := n.Disk().LogState()
+	return nodeState{
+		state:    n.State(),
+		saved:    n.Saved(),
+		timer:    timer,
+		asked:    n.Asked(),
+		snapshot: n.Disk().SnapshotIndex(),
+		purged:   purged.Index,
+		last:     last.Index,
+		up:       n.Up(),
+		hasReady: n.HasReady(),
+	}
+}
+
+// execute runs a command. Nothing else may change the nodes.
+func (c *Cluster) execute(action script.Action) script.Outcome {
+	c.noticeDirectCall()
+	outcome := c.runner.Do(action)
+	for _, n := range c.cluster().Nodes() {
+		if _, isLent := c.lent[n.ID()]; isLent {
+			c.lent[n.ID()] = stateOf(n)
+		}
+	}
+	return outcome
+}
+
+func (c *Cluster) noticeDirectCall() {
+	for _, n := range c.cluster().Nodes() {
+		before, isLent := c.lent[n.ID()]
+		if isLent && c.directCall == nil && before != stateOf(n) {
+			c.directCall = fmt.Errorf("the test changed %v by a direct call on c.Node(%d), which the checks can't follow; "+
+				"pass an event such as core.Propose to c.Do instead", n.ID(), uint64(n.ID()))
+		}
+	}
+}

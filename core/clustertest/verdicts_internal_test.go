@@ -1,0 +1,149 @@
+package clustertest
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/anishathalye/porcupine"
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/fsm"
+)
+
+// picky rejects every request, and panics if it is asked for any key but a.
+type picky struct{ counter }
+
+func (p *picky) Apply(index uint64, _ []byte) (fsm.Response, error) {
+	p.applied = index
+	return fsm.Response{Status: fsm.StatusError, Value: "no"}, nil
+}
+
+func (p *picky) Get(key string) (string, bool) {
+	if key != "a" {
+		panic("unknown key")
+	}
+	return "p", true
+}
+
+func newPicky() fsm.StateMachine   { return &picky{} }
+func newCounter() fsm.StateMachine { return &counter{} }
+
+func TestWrongMachinesFail(t *testing.T) {
+	t.Parallel()
+	zero := func() any { return 0 }
+	allow := func(state, _, _ any) (bool, any) { return true, state }
+	refuse := func(_ context.Context, state, _, _ any) (bool, any) { return false, state }
+	forgetful := Machine{
+		New:   func() fsm.StateMachine { return &counter{bug: "forgets"} },
+		State: func(m fsm.StateMachine) string { return fmt.Sprint(m.(*counter).count) },
+	}
+	bothSteps := porcupine.Model{Init: zero, Step: allow, StepContext: refuse}
+	for pattern, row := range map[string]struct {
+		machine  Machine
+		commands string
+	}{
+		"Model has Step, but no Init":   {Machine{New: newCounter, Model: porcupine.Model{Step: allow}}, ""},
+		"Model has Init, but no Step":   {Machine{New: newCounter, Model: porcupine.Model{Init: zero}}, ""},
+		"violates Linearizability":      {Machine{New: newCounter, Model: bothSteps}, "propose 1 count"},
+		"has the state":                 {forgetful, "propose 1 count"},
+		"violates Exactly Once":         {Machine{New: newCounter, Retries: true}, "propose 1 @a/1 count;propose 1 @a/1 count"},
+		"^expect.*needs a method Get":   {Machine{New: newCounter}, "expect not any.value(a) = p"},
+		"^run.*needs a method Get":      {Machine{New: newCounter}, "run until not any.value(a) = p"},
+		"S1.value.a. is p":              {Machine{New: newPicky}, "expect not any.value(a) = p"},
+		"(?s)in Get: unknown.*no link":  {Machine{New: newPicky}, "read 1 b"},
+		"rejected every request":        {Machine{New: newPicky}, "add-clients 1 reads=0%;run for 1s"},
+		"(?s)removed all voters.*#run2": {Machine{New: newCounter}, "propose-conf-change 1 r1"},
+	} {
+		requireFailure(t, pattern, func(t testing.TB) {
+			c := NewOf(t, 1, row.machine)
+			for command := range strings.SplitSeq(row.commands+";stabilize", ";") {
+				c.Play(command)
+			}
+		})
+	}
+	require.Equal(t, fsm.StatusError, NewOf(t, 1, Machine{New: newPicky}).Write(1, "invalid on purpose").Status)
+}
+
+func TestLinksMayBeThatWayAlready(t *testing.T) {
+	t.Parallel()
+	c := New(t, 3)
+	c.Heal()
+	c.Partition(1)
+	c.Partition(1)
+	require.NotEqual(t, core.NodeID(1), c.WaitForLeader())
+	requireFailure(t, "^heal: nothing new", func(t testing.TB) { New(t, 3).Play("heal") })
+	requireFailure(t, "no such node", func(t testing.TB) { New(t, 3).Partition(4) })
+}
+
+func TestWaitForLeaderWaitsOutAHandOver(t *testing.T) {
+	t.Parallel()
+	c := New(t, 3)
+	c.Play("transfer-leadership from=1 to=2")
+	require.Equal(t, core.NodeID(2), c.WaitForLeader())
+	c.Write(2, "set x 1")
+}
+
+func TestWaitForLeaderWaitsForEveryVoterInReach(t *testing.T) {
+	t.Parallel()
+	c := New(t, 3)
+	c.Crash(3)
+	c.Restart(3)
+	leader := c.WaitForLeader()
+	require.Equal(t, leader, c.Node(3).State().Leader)
+}
+
+func TestWaitingGrowsWithTheElectionTimeout(t *testing.T) {
+	t.Parallel()
+	c := New(t, 3, "tick-us=100000 election-tick=10 heartbeat-tick=1 seed=2")
+	c.Crash(1)
+	c.WaitForLeader()
+	require.Greater(t, c.cluster().Now(), waitUsual)
+	require.Equal(t, waitUsual, New(t, 1).waitMax())
+}
+
+func TestARefusedWriteSaysWhy(t *testing.T) {
+	t.Parallel()
+	requireFailure(t, "refused.*S1 was removed but stays in office", func(t testing.TB) {
+		c := New(t, 3)
+		c.Play("propose-conf-change 1 r1")
+		c.Play("stabilize")
+		c.Write(c.WaitForLeader(), "set x 1")
+	})
+	requireFailure(t, "refused.*S1 is handing over to S2", func(t testing.TB) {
+		c := New(t, 3)
+		c.Play("transfer-leadership from=1 to=2")
+		c.Write(1, "set x 1")
+	})
+}
+
+func TestADirectCallIsNamedAsTheCause(t *testing.T) {
+	t.Parallel()
+	output := requireFailure(t, `direct call on c.Node\(1\)`, func(t testing.TB) {
+		c := New(t, 3)
+		_, _ = c.Node(1).Propose("set x 1")
+		c.Play("stabilize")
+		c.Read(1, "x")
+	})
+	require.NotRegexp(t, "violates|#run2", output)
+}
+
+func TestOnlyTheFailedClusterReports(t *testing.T) {
+	t.Parallel()
+	output := requireFailure(t, "S2: follower", func(t testing.TB) {
+		clusters := []*Cluster{New(t, 1), New(t, 2), New(t, 1)}
+		clusters[1].Play("expect S1.term = 9")
+	})
+	require.Equal(t, 1, strings.Count(output, "The cluster at"))
+}
+
+func TestAPanicOfTheTestIsNoMissingViolation(t *testing.T) {
+	t.Parallel()
+	requireFailure(t, "(?s)^The cluster at.*panic: my own", func(t testing.TB) {
+		New(t, 1).ExpectViolation(check.LogMatching)
+		panic("my own")
+	})
+}
