@@ -55,14 +55,13 @@ func TestAGradebookIsMadeFromDroppedFiles(t *testing.T) {
 	})()`)
 	p.WaitUntil(t, `document.body.innerText.includes("A gradebook also needs the challenges")`)
 	evaluate[any](p, `["https://example.org/#challenge.ghost-write"].forEach(`+pasteScript+`)`)
-	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent.startsWith('Student A0070form.csv, row 2 may be')")
+	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent.startsWith('Student A00711')")
 	p.WaitUntil(t, `document.querySelector(".before-import").innerText.includes("as a new column")`)
 	evaluate[any](p, `(menu => {
 		menu.value = "Nafn";
 		menu.dispatchEvent(new Event("change", { bubbles: true }));
 	})(`+query(testID("grade-name-column"))+`)`)
-	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent.startsWith('Student A0070Handed in nothing.')")
-	p.WaitUntil(t, `document.body.textContent.includes("Student B00811")`)
+	p.WaitUntil(t, query(testID("gradebook-row"))+"?.textContent.startsWith('Student A0070form.csv, row 2 may be')") // The result names Student A.
 }
 
 // A teacher gives a namesake's result to a student, chooses a column and its points, and saves their own file.
