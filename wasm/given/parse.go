@@ -91,13 +91,10 @@ func splitRows(text string) (rows []string, err error) {
 // mayBePairs reports whether a text has several words, and all are like 3/2.
 func mayBePairs(text string) bool {
 	words := strings.Fields(text)
-	for _, word := range words {
+	return len(words) > 1 && every(words, func(word string) bool {
 		index, term, _ := strings.Cut(strings.TrimRight(word, ",;."), "/")
-		if !isNumber(index) || !isNumber(term) {
-			return false
-		}
-	}
-	return len(words) > 1
+		return isNumber(index) && isNumber(term)
+	})
 }
 
 // plainCharacter maps Chinese and typographic characters to ASCII, for strings.Map.
@@ -156,7 +153,7 @@ func mayBeginWithIndexes(rows []row) bool {
 			return false
 		}
 	}
-	isWidest := !slices.ContainsFunc(rows, func(r row) bool { return len(r.log) > len(first) })
+	isWidest := every(rows, func(r row) bool { return len(r.log) <= len(first) })
 	isUnlabelledTable := len(rows) > 1 && rows[0].label == ""
 	return isUnlabelledTable && isWidest && len(first) >= 3
 }

@@ -63,7 +63,7 @@ func stripLayout(lines []string) (rows []row) {
 
 func withoutBullet(line string) string {
 	bullet, item, _ := strings.Cut(strings.TrimSpace(line), " ")
-	isOrdinal := strings.HasSuffix(bullet, ".") && isNumber(bullet[:len(bullet)-1])
+	isOrdinal := len(bullet) > 1 && isOneOf(strings.TrimLeft(bullet, digits), ". )")
 	if item != "" && (isOrdinal || isOneOf(bullet, "- * + •")) {
 		return strings.TrimSpace(item)
 	}

@@ -48,6 +48,10 @@ var notations = []string{
 	"Term 8 leader: 1 1 2 / S2: 1 3 / S3: -",
 	"Alice (leader): 1 1 2 / Bob: 1 3 / Carol (follower): -",
 	"Node 3: - / Node 1: 1 1 2 / Node 2: 1 3",
+	"east-1: 1 1 2 / west-1: 1 3",
+	"us-east-1: 1 1 2 / us-east-2: 1 3 / eu-west-1: -",
+	"node-2: 1 3 / node-1: 1 1 2",
+	"1) S1: 1 1 2\n2) S2: 1 3",
 	"S2's log: 1 3 / S1's log: 1 1 2",
 	"etcd-production-cluster-node-1: 1 1 2 / etcd-production-cluster-node-2: 1 3",
 }
@@ -82,10 +86,10 @@ func TestALogThatCountsUpwardsIsNoHeader(t *testing.T) {
 
 func TestALineThatIsNoLogIsNamed(t *testing.T) {
 	t.Parallel()
-	for _, labels := range []string{"S1 S2 S3", "N0 N1", "(a) (b) (c)", "Alice Bob Carol", "Leader S2 S3", "L F1 F2"} {
+	for _, labels := range []string{"S1 S2 S3", "N0 N1", "(a) (b) (c)", "Alice Bob Carol", "Leader S2 S3", "L F1 F2", "node-1 node-2"} {
 		logs := strings.ReplaceAll(labels+" ", " ", ": 1 1\n")
 		parsed(t, logs, 0)
-		for _, line := range []string{"Logs", "Logs:", "Figure 7:", "Leader election:", "term = 3", "n = 5", "Dave, Erin: 1", "leaderCommit: 2", "nextIndex: 3 3", "Followers: 1"} {
+		for _, line := range []string{"Logs", "Logs:", "Figure 7:", "Leader election:", "term = 3", "n = 5", "Note: 3", "Majority: 2", "Lab-3:", "Dave, Erin: 1", "leaderCommit: 2", "nextIndex: 3 3", "Followers: 1"} {
 			for _, text := range []string{line + "\n" + logs, logs + line} {
 				_, err := Parse(text, 0)
 				require.ErrorContains(t, err, "“"+strings.Split(line, ":")[0], text)
@@ -123,6 +127,8 @@ func TestParseSaysHowToWriteIt(t *testing.T) {
 		"S1: 1 / S2: 1 / S5: 1":       "one line for each node",
 		"S1: 1 / S2: 1 / S3-S5: 1":    "one line for each node",
 		"a: 1 / S2 to S3: 1":          "one line for each node",
+		"1 1\n---\n1":                 "“---” is not a term",
+		"1 1\n___\n1":                 "“___” is not a term",
 		"1 100":                       "above the highest term, 99",
 		"10 11 12\nS1: 3\nS2: 3 3 4":  "indexes begin at 1",
 		"Index: 4 5\nS1: 3 3":         "must begin at 1",

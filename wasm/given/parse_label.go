@@ -1,7 +1,6 @@
 package given
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -52,9 +51,8 @@ func isRoleWord(word string) bool {
 }
 
 func namesIndexes(label string) bool {
-	return slices.ContainsFunc(strings.Fields("index indices idx slot 索引 下标 序号"), func(word string) bool {
-		return strings.Contains(strings.Join(nameOf(label).words, " "), word)
-	})
+	isInLabel := func(word string) bool { return strings.Contains(strings.Join(nameOf(label).words, " "), word) }
+	return slices.ContainsFunc(strings.Fields("index indices idx slot 索引 下标 序号"), isInLabel)
 }
 
 // namesSeveral reports whether a label is like S3-5, "A and B", "Node 2, Node 3" or Followers.
@@ -106,41 +104,45 @@ func (r row) fits(rows []row) bool {
 		}
 	}
 	isBlank := strings.TrimSpace(r.terms) == ""
-	isVariable := len(r.log) == 1 && slices.ContainsFunc(strings.Fields("term commit committed applied votedfor 任期"), func(word string) bool {
-		return strings.HasSuffix(strings.Join(r.words, ""), word)
-	})
-	if len(r.log) == 1 && r.isAssignment() {
-		isVariable = isVariable || slices.ContainsFunc(rows, func(other row) bool { return !other.isAssignment() })
-	}
+	const variables = "term commit committed applied votedfor majority quorum nodes servers note question answer 任期"
+	endsLabel := func(word string) bool { return strings.HasSuffix(strings.Join(r.words, ""), word) }
+	isOddAssignment := r.isAssignment() && !every(rows, row.isAssignment)
+	isVariable := len(r.log) == 1 && (isOddAssignment || slices.ContainsFunc(strings.Fields(variables), endsLabel))
 	if r.isRole {
 		isPhrase := slices.ContainsFunc(r.words, func(word string) bool { return len(word) > 2 && !isRoleWord(word) })
 		isTitle := isBlank && isPhrase && r.pattern == "" // "Leader election:", but not "Follower 2:"
 		return !isTitle && !isVariable
 	}
+	areHosts := every(rows, func(r row) bool { return r.number >= 0 && strings.Contains(r.label, "-") }) // as in east-1 and west-1
 	for pattern, count := range counts {
 		losesTie := count == counts[r.pattern] && pattern != r.pattern && r.pattern != "s#"
-		if count > counts[r.pattern] || losesTie {
+		if !areHosts && (count > counts[r.pattern] || losesTie) {
 			return false
 		}
 	}
 	isAlone := counts[r.pattern] == 1
-	if r.pattern == "" && isAlone && len(rows) > 2 {
-		return false
-	}
+	isOddName := r.pattern == "" && isAlone && len(rows) > 2
 	isInSeries := r.pattern == "s#" || r.pattern != "" && !isAlone
 	if isVariable {
 		return isInSeries && r.number >= 0
 	}
-	return isInSeries || !isBlank
+	return isInSeries || !isBlank && !isOddName
 }
 
 func (r row) isAssignment() bool { return strings.Count(r.line, "=") > strings.Count(r.label, "=") }
 
-// sortByNumber puts the numbered rows in order, and leaves the roles in their places. If all rows are like S1 or 1, it returns an
-// error for a number that is missing.
+func every[T any](items []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(items, func(item T) bool { return !holds(item) })
+}
+
+// sortByNumber puts rows that are numbered alike in order, and leaves the roles in their places. If all rows are like S1 or 1, it
+// returns an error for a number that is missing.
 func sortByNumber(rows []row) error {
 	numbered := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.number < 0 })
-	slices.SortFunc(numbered, func(a, b row) int { return cmp.Compare(a.number, b.number) })
+	if !every(numbered, func(r row) bool { return r.pattern == numbered[0].pattern }) {
+		return nil
+	}
+	slices.SortFunc(numbered, func(a, b row) int { return a.number - b.number })
 	areIDs := len(numbered) == len(rows) && numbered[0].number > 0 && isOneOf(numbered[0].pattern, "s# #")
 	for i := range rows {
 		if rows[i].number >= 0 {

@@ -39,6 +39,8 @@ func (r *row) parse() error {
 	switch {
 	case !r.hasLabel() && strings.TrimSpace(r.terms) == "":
 		return say.Error("write - for an empty log.")
+	case strings.HasPrefix(r.line, "---") || strings.HasPrefix(r.line, "___"): // This may be a rule or an empty log.
+		words = []string{r.line}
 	case namesIndexes(r.label):
 		return say.Error("“{line}” is not a log. A row of indexes must begin at 1, and stand above labelled logs.", quote(r.line))
 	case !r.hasLabel() && strings.Count(r.terms, "|") < strings.Count(r.line, "|"): // cutLabel took a blank first cell.
@@ -110,10 +112,7 @@ func cutLabel(line string) (label, terms string) {
 			return text[:i], text[i:]
 		}
 	}
-	word := text
-	if i := strings.IndexAny(text, " \t,["); i >= 0 {
-		word = text[:i]
-	}
+	word := text[:strings.IndexAny(text+" ", " \t,[")]
 	if name, _, isClosed := strings.Cut(word, ")"); isClosed && beginsWithLetter(strings.TrimPrefix(name, "(")) {
 		return name + ")", text[len(name)+1:]
 	}
