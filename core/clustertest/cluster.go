@@ -18,13 +18,14 @@ import (
 
 // Cluster is the cluster of one test. Call its methods from the test's own goroutine, because they end the test if they fail.
 type Cluster struct {
-	t         testing.TB
-	runner    *script.Runner
-	machine   *machine.Checker // nil without a state machine of the user's
-	faults    []fault          // in the order in which they were found
-	expected  []func(fault) bool
-	test      *testState
-	hasFailed bool // a step or an expectation of this cluster has failed the test
+	t              testing.TB
+	runner         *script.Runner
+	machine        *machine.Checker // nil without a state machine of the user's
+	faults         []fault          // in the order in which they were found
+	expected       []func(fault) bool
+	test           *testState
+	hasFailed      bool // a step or an expectation of this cluster has failed the test
+	failedOnAnswer bool // that step was a condition about a state machine's values or answers
 
 	lent       map[core.NodeID]nodeState // the nodes that Node has returned, as the latest step left them
 	directCall error                     // says that the test has changed one of them itself
@@ -129,11 +130,23 @@ func (c *Cluster) Play(command string, args ...any) {
 		c.fatalf("%s: %v", line, err)
 	}
 	outcome := c.execute(action)
+	c.failedOnAnswer = outcome.Err != nil && conditionOf(action).Mentions("value", "answer")
 	c.finishStep(action, outcome.Err)
 	hasPrinted := outcome.Output != "" && outcome.Output != "ok\n"
 	if hasPrinted && outcome.Events == 0 {
 		c.t.Log(outcome.Output)
 	}
+}
+
+// conditionOf returns the condition that a command expects, or the zero value.
+func conditionOf(action script.Action) script.Condition {
+	switch action := action.(type) {
+	case script.Expect:
+		return action.Condition
+	case script.RunUntil:
+		return action.Condition
+	}
+	return script.Condition{}
 }
 
 // Do does one event, and doesn't wait for what follows from it. For a request (core.Propose, core.Read or core.ProposeConfChange), it

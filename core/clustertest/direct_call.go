@@ -16,22 +16,28 @@ type nodeState struct {
 	timer                  core.Timer
 	asked                  *core.Handle
 	snapshot, purged, last core.Index
+	lastApplied            uint64
 	up, hasReady           bool
 }
 
 func stateOf(n *core.Node) nodeState {
 	timer, _ := n.Timer()
 	purged, last := n.Disk().LogState()
+	var lastApplied uint64
+	if n.Up() {
+		lastApplied = n.Machine().LastApplied()
+	}
 	return nodeState{
-		state:    n.State(),
-		saved:    n.Saved(),
-		timer:    timer,
-		asked:    n.Asked(),
-		snapshot: n.Disk().SnapshotIndex(),
-		purged:   purged.Index,
-		last:     last.Index,
-		up:       n.Up(),
-		hasReady: n.HasReady(),
+		lastApplied: lastApplied,
+		state:       n.State(),
+		saved:       n.Saved(),
+		timer:       timer,
+		asked:       n.Asked(),
+		snapshot:    n.Disk().SnapshotIndex(),
+		purged:      purged.Index,
+		last:        last.Index,
+		up:          n.Up(),
+		hasReady:    n.HasReady(),
 	}
 }
 

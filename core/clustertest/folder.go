@@ -73,12 +73,7 @@ func playFile(t testing.TB, path string) {
 		if outcome.Differs {
 			t.Fatalf("%s:%d: %v", path, command.Line, outcome.Err)
 		}
-		switch action := command.Action.(type) {
-		case script.Expect:
-			c.expectFaultsOf(action.Condition)
-		case script.RunUntil:
-			c.expectFaultsOf(action.Condition)
-		}
+		c.expectFaultsOf(conditionOf(command.Action))
 	}
 	if err := c.unexpectedFault(); err != nil {
 		t.Fatalf("%s:%d: %v\nTo keep such a run, save it as a script, with \"expect not safe\" or \"expect any.panic != none\" after that command.",

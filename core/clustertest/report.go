@@ -39,7 +39,8 @@ func (c *Cluster) report() string {
 	}
 	slices.Reverse(events)
 	shown, caveat := pagelink.Replay(run.Config(), events, c.machine != nil)
-	if isFault && c.machine != nil && !f.showsIn(shown) {
+	looksHealthy := isFault && !f.showsIn(shown) || !isFault && c.failedOnAnswer
+	if c.machine != nil && looksHealthy {
 		return b.String() + "There is no link, because the page can't show this fault without your state machine."
 	}
 	where, fits := pagelink.Describe(shown)

@@ -14,11 +14,14 @@ import (
 	"glassraft/fsm"
 )
 
-// picky rejects every request, and panics if it is asked for any key but a.
+// picky rejects every write, and panics if it is asked for any key but a.
 type picky struct{ counter }
 
-func (p *picky) Apply(index uint64, _ []byte) (fsm.Response, error) {
+func (p *picky) Apply(index uint64, request []byte) (fsm.Response, error) {
 	p.applied = index
+	if strings.Contains(string(request), "get ") {
+		return fsm.Response{Status: fsm.StatusNotFound}, nil
+	}
 	return fsm.Response{Status: fsm.StatusError, Value: "no"}, nil
 }
 
@@ -53,7 +56,7 @@ func TestWrongMachinesFail(t *testing.T) {
 		"violates Exactly Once":         {Machine{New: newCounter, Retries: true}, "propose 1 @a/1 count;propose 1 @a/1 count"},
 		"^expect.*needs a method Get":   {Machine{New: newCounter}, "expect not any.value(a) = p"},
 		"^run.*needs a method Get":      {Machine{New: newCounter}, "run until not any.value(a) = p"},
-		"S1.value.a. is p":              {Machine{New: newPicky}, "expect not any.value(a) = p"},
+		"(?s)S1.value.a. is p.*no link": {Machine{New: newPicky}, "expect not any.value(a) = p"},
 		"(?s)in Get: unknown.*no link":  {Machine{New: newPicky}, "read 1 b"},
 		"rejected every request":        {Machine{New: newPicky}, "add-clients 1 reads=0%;run for 1s"},
 		"(?s)removed all voters.*#run2": {Machine{New: newCounter}, "propose-conf-change 1 r1"},

@@ -2,7 +2,9 @@ package find
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/internal/condition"
@@ -14,38 +16,47 @@ import (
 // The runs of a search spend their events on faults, and apply only a handful of requests each. A state machine's bug may need
 // hundreds, so Never also plays the world's workload on a single node, without faults.
 
+// In an even mix, requests such as push and pop undo each other, and nothing fills up. So each verb also gets a run of its own,
+// a burst. Retries and reads come on top of these numbers.
 const (
-	workloadRequests = 500                  // not counting retries and reads
-	workloadTurnsMax = 5 * workloadRequests // ends a workload that hardly ever writes
-	workloadSeed     = 1
+	mixRequests   = 500
+	burstRequests = 250
+	burstPrelude  = 20 // A burst begins with the mix, so that its verb has something to work on.
+	burstsMax     = 12
+	workloadSeed  = 1
 )
 
-// exerciseMachine plays the workload, and reports whether the machine has passed. searched is the coverage of the search.
+// exerciseMachine plays the workloads, and reports whether the machine has passed. searched is the coverage of the search.
 func (w World) exerciseMachine(t T, c script.Condition, searched Coverage) (passed bool) {
 	t.Helper()
-	l := workload{world: w, goal: machineFaultIn(c), takesSnapshots: searched["effect SnapshotTaken"] > 0}
-	err := l.play()
-	if l.reached || machineFailure(err) != nil {
-		text := inputScript(t.Context(), w.machine(), l.inputs, l.goal, c)
-		if text == "" { // The bug depends on chance.
-			text = singleNodeScript(l.inputs) + scriptEnd(machineBug{reason: describeFailure(l.run)}, c)
+	sent := 0
+	for _, burst := range append([][]string{nil}, burstsOf(w.Requests)...) {
+		l := workload{world: w, burst: burst, goal: machineFaultIn(c), takesSnapshots: searched["effect SnapshotTaken"] > 0}
+		if err := l.check(t, c); err != nil {
+			t.Errorf("%v", err)
+			return false
 		}
-		t.Errorf("%v after %d requests on a single node. This script shows the bug of the state machine:%s\n\n%s",
-			cmp.Or[any](err, c), len(l.inputs), onNewLines(panicStack(l.run)), text)
-		return false
+		sent += len(l.inputs)
 	}
-	if err == nil && searched[depthPrefix+situations[requestApplied].key] == 0 {
-		err = l.run.machine.CheckAccepted()
-	}
-	if err != nil {
-		t.Errorf("%v", err)
-		return false
-	}
-	t.Logf("%d requests on a single node", len(l.inputs))
-	if bugKindOf(l.run) != (bugKind{}) {
-		t.Logf("note: their checks ended at a fault that the condition doesn't cover: %s", describeFailure(l.run))
-	}
+	t.Logf("%d requests on a single node", sent)
 	return true
+}
+
+// burstsOf groups requests by their first word, unless they all have the same.
+func burstsOf(requests []string) (bursts [][]string) {
+	var verbs []string
+	for _, request := range requests {
+		verb, _, _ := strings.Cut(request, " ")
+		if !slices.Contains(verbs, verb) {
+			verbs, bursts = append(verbs, verb), append(bursts, nil)
+		}
+		i := slices.Index(verbs, verb)
+		bursts[i] = append(bursts[i], request)
+	}
+	if len(bursts) == 1 {
+		return nil
+	}
+	return bursts[:min(len(bursts), burstsMax)]
 }
 
 // machineFaultIn returns the goal that a single node's machine has a fault that the condition covers. The condition's other
@@ -62,14 +73,36 @@ func machineFaultIn(c script.Condition) Goal {
 // workload is a run in which a single node gets the requests of a world, one after the other.
 type workload struct {
 	world          World
+	burst          []string // nil for the mix
 	goal           Goal
 	takesSnapshots bool // the world's nodes do, so the machine must be able to
 
 	run      *Run
 	inputs   []machine.Input
 	requests int
-	sessions map[session.ID]bool
+	latest   [3]string // each session's latest request, with World.Retries
 	reached  bool
+}
+
+// check plays the workload, and returns an error with a script if the machine has a bug.
+func (l *workload) check(t T, c script.Condition) error {
+	t.Helper()
+	switch err := l.play(); {
+	case l.reached || machineFailure(err) != nil:
+		text := inputScript(t.Context(), l.world.machine(), l.inputs, l.goal, c)
+		if text == "" { // The bug depends on chance.
+			text = singleNodeScript(l.inputs) + scriptEnd(machineBug{reason: describeFailure(l.run)}, c)
+		}
+		return fmt.Errorf("%v after %d requests on a single node. This script shows the bug of the state machine:%s\n\n%s",
+			cmp.Or[any](err, c), len(l.inputs), onNewLines(panicStack(l.run)), text)
+	case err != nil:
+		return err
+	case bugKindOf(l.run) != bugKind{}:
+		t.Logf("note: the checks on a single node ended at a fault that the condition doesn't cover: %s", describeFailure(l.run))
+	case l.burst == nil:
+		return l.run.machine.CheckAccepted()
+	}
+	return nil
 }
 
 // play sends requests until there were enough, the goal is reached or the node is down.
@@ -82,16 +115,19 @@ func (l *workload) play() error {
 	if err != nil {
 		return err
 	}
-	l.sessions = map[session.ID]bool{}
-	for turn := range len(first) + workloadTurnsMax {
+	wanted := mixRequests
+	if l.burst != nil {
+		wanted = burstRequests
+	}
+	const turnsPerRequestMax = 5 // ends a workload that hardly ever writes
+	for turn := range len(first) + wanted*turnsPerRequestMax {
 		if turn < len(first) {
 			err = l.do(first[turn])
-			l.requests = 0
 		} else {
 			err = l.do(l.next(turn))
 		}
 		hasFailed := err != nil || l.reached || !l.node().Up()
-		if hasFailed || l.requests == workloadRequests {
+		if hasFailed || l.requests == wanted {
 			break
 		}
 	}
@@ -130,6 +166,9 @@ func (l *workload) firstEvents() ([]core.Event, error) {
 func (l *workload) next(turn int) core.Event {
 	const clientOneIn = 5
 	requests, clients := l.world.Requests, l.run.Cluster.Clients()
+	if l.burst != nil && l.requests >= burstPrelude {
+		requests, clients = l.burst, nil
+	}
 	isClientsTurn := len(clients) > 0 && turn%clientOneIn == 0
 	if isClientsTurn || len(requests) == 0 {
 		return core.ClientAct{Client: pick(uint64(turn), drawRequest, clients).ID()}
@@ -138,7 +177,18 @@ func (l *workload) next(turn int) core.Event {
 	if key, isRead := machine.KeyOfRead(request); isRead && l.run.machine.HasGet() && turn%2 == 0 {
 		return core.Read{Node: 1, Key: key}
 	}
-	return l.run.machine.Adapt(core.Propose{Node: 1, Request: request}, workloadSeed, l.run.Cluster)
+	if l.world.Retries {
+		const retryOneIn = 10
+		client := turn % len(l.latest)
+		if turn%retryOneIn == 0 && l.latest[client] != "" {
+			return core.Propose{Node: 1, Request: l.latest[client]}
+		}
+		previous, _ := session.Cut(l.latest[client])
+		request = session.ID{Client: fmt.Sprint("u", client+1), Sequence: previous.Sequence + 1}.Request(request)
+		l.latest[client] = request
+	}
+	l.requests++
+	return core.Propose{Node: 1, Request: request}
 }
 
 // do does an event, and all the node's work that follows from it.
@@ -146,7 +196,11 @@ func (l *workload) do(e core.Event) error {
 	before := l.node().Asked()
 	err := l.run.do(e)
 	if asked := l.node().Asked(); asked != before {
-		l.record(asked, e)
+		l.inputs = append(l.inputs, machine.Input{Text: asked.Request, Read: asked.Read()})
+		isClientsWrite := e.Kind() == core.KindClientAct && !asked.Read()
+		if isClientsWrite && len(l.world.Requests) == 0 {
+			l.requests++
+		}
 	}
 	for err == nil && l.node().HasReady() {
 		err = l.run.do(core.Ready{Node: 1})
@@ -159,17 +213,6 @@ func (l *workload) do(e core.Event) error {
 		return l.takeSnapshot()
 	}
 	return nil
-}
-
-func (l *workload) record(asked *core.Handle, e core.Event) {
-	l.inputs = append(l.inputs, machine.Input{Text: asked.Request, Read: asked.Read()})
-	s, _ := session.Cut(asked.Request)
-	isRetry := s.Client != "" && l.sessions[s]
-	l.sessions[s] = true
-	isExtra := e.Kind() == core.KindClientAct && len(l.world.Requests) > 0
-	if !asked.Read() && !isRetry && !isExtra {
-		l.requests++
-	}
 }
 
 // takeSnapshot lets the node meet a failure of Snapshot. The checker, which takes all other snapshots, leaves it to the engine to

@@ -27,6 +27,8 @@ func (a *ageing) Apply(index uint64, request []byte) (fsm.Response, error) {
 		a.count++
 	}
 	switch {
+	case string(request) == "reset":
+		a.count = 0
 	case a.has("Apply panics"):
 		panic("worn out")
 	case a.has("rejects"):
@@ -121,6 +123,13 @@ func TestTheWorkloadReportsOnlyFaultsThatTheConditionCovers(t *testing.T) {
 		require.Empty(t, test.errors)
 		require.Contains(t, test.logs, "a fault that the condition doesn't cover")
 	}
+}
+
+func TestABurstFillsWhatTheMixKeepsEmpty(t *testing.T) {
+	t.Parallel()
+	w := ageingWorld("Apply panics", 40)
+	w.Model, w.Requests = porcupine.Model{}, []string{"reset", "count"}
+	require.Contains(t, never(t, w, failure).errors, "worn out")
 }
 
 func TestAMachineThatRejectsEveryRequestFails(t *testing.T) {

@@ -95,6 +95,9 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 		gaps = append(gaps, result.StepGaps()...)
 	}
 	for _, gap := range append(gaps, result.RecoveryGaps()...) {
+		if w.Retries && gap.Reason == gapReasons[checksOwnMachine] {
+			gap.Reason = "Linearizability was not checked, and retries only for getting the same answer"
+		}
 		t.Logf("note: %v", gap)
 	}
 	if w.Machine != nil && result.Coverage[checksOwnMachine] > 0 {

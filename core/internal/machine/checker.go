@@ -15,6 +15,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/internal/hooks"
 	"glassraft/core/internal/inspect"
+	"glassraft/core/internal/session"
 	"glassraft/fsm"
 )
 
@@ -363,13 +364,21 @@ func (m *Checker) HasGet() bool { return m.hasGet }
 // SnapshotFails reports whether a machine failed to take a snapshot after the latest request. The checker must not be nil.
 func (m *Checker) SnapshotFails() bool { return len(m.log) > 0 && m.log[len(m.log)-1].snapshot == nil }
 
-// CheckAccepted returns an error if requests were applied, and the machine rejected them all.
-func (m *Checker) CheckAccepted() error {
-	isAccepted := func(r appliedRequest) bool { return r.response.Status != fsm.StatusError }
-	if m == nil || len(m.log) == 0 || slices.ContainsFunc(m.log, isAccepted) {
+// CheckAccepted returns an error if requests were applied, and the machine rejected them all. An accepted "get KEY" doesn't count.
+func (m *Checker) CheckAccepted() (err error) {
+	if m == nil {
 		return nil
 	}
-	return fmt.Errorf("nothing was tested: the state machine rejected every request, such as %q with %v", m.log[0].text, m.log[0].response)
+	for _, r := range slices.Backward(m.log) {
+		_, command := session.Cut(r.text)
+		_, isRead := KeyOfRead(command)
+		if r.response.Status == fsm.StatusError {
+			err = fmt.Errorf("nothing was tested: the state machine rejected every request that could change it, such as %q with %v", r.text, r.response)
+		} else if !isRead {
+			return nil
+		}
+	}
+	return err
 }
 
 // Fault returns the kind of bug that the checker has reported.

@@ -50,15 +50,20 @@ func (m *Checker) experiment() finding {
 		return found(FaultSnapshot, stateChanged, "a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
 			request.text, request.index, got, want)
 	}
-	m.twins = slices.DeleteFunc(m.twins, func(t twin) bool { return t.position+twinRequestsMax < position })
+	isRetired := func(t twin) bool { return t.position+twinRequestsMax < position }
+	var behind fsm.StateMachine // has applied all requests but the last
+	if len(m.twins) > 0 && isRetired(m.twins[0]) {
+		behind = m.twins[0].machine
+	}
+	m.twins = slices.DeleteFunc(m.twins, isRetired)
 	for _, t := range m.twins {
 		if got := applyTo(t.machine, *request); got != want {
 			return t.differs("answers %q at index %d with %v, but a machine that applied every entry answers %v", request.text, request.index, got, want)
 		}
 	}
 	request.state, request.snapshot = m.stateHash(m.reference), snapshotOf(m.reference)
-	if old := position - twinRequestsMax - 2; old >= 0 {
-		m.log[old].snapshot = nil
+	if position > 1 {
+		m.log[position-2].snapshot = nil
 	}
 	if request.snapshot == nil { // the engine reports that if a node needs the snapshot
 		m.uncompared = m.uncompared || m.State == nil
@@ -67,7 +72,10 @@ func (m *Checker) experiment() finding {
 	if f := m.addTwin(m.Create(), 0); f.fault != NoFault || position == 1 {
 		return f
 	}
-	return m.addTwin(m.machineAt(position-1), m.log[position-2].index)
+	if behind == nil {
+		behind = m.replay(position - 1)
+	}
+	return m.addTwin(behind, m.log[position-2].index)
 }
 
 // addTwin restores the latest snapshot on a machine that has applied the log up to the index held, and compares the
@@ -225,23 +233,6 @@ func (m *Checker) repeatExperiments() int {
 func (m *Checker) replay(position int) fsm.StateMachine {
 	machine := m.Create()
 	for _, request := range m.log[:position] {
-		applyTo(machine, request)
-	}
-	return machine
-}
-
-// machineAt is like replay, but starts from a snapshot if the log is long. The machine still applies the last
-// requests itself, which fills its caches.
-func (m *Checker) machineAt(position int) fsm.StateMachine {
-	from := position - twinRequestsMax
-	if from < 1 || m.log[from-1].snapshot == nil {
-		return m.replay(position)
-	}
-	machine := m.Create()
-	if restoreOn(machine, m.log[from-1].snapshot) != nil {
-		return m.replay(position)
-	}
-	for _, request := range m.log[from:position] {
 		applyTo(machine, request)
 	}
 	return machine
