@@ -67,10 +67,15 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	outer := cmp.Or(e.mailPath, e.path)
 	fileStart := max(strings.LastIndex(outer, "/")+1, e.upload.end)
 	folders := 0
+	recorded := uploaderFolder.FindStringSubmatch(outer[:min(len(outer), scanBytesMax)])
 	addFolders := func(text string) {
 		for folder := range strings.SplitSeq(text[:min(len(text), scanBytesMax)], "/") {
 			folders++
-			clues = append(clues, at(place(folders), r.scan(folder)...)...)
+			found := at(place(folders), r.scan(folder)...)
+			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(found) {
+				found = at(placeUpload, found...)
+			}
+			clues = append(clues, found...)
 		}
 	}
 	if e.platform != "" {
@@ -86,6 +91,11 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	}
 	clues = append(clues, at(placeRow, r.scan(e.cells)...)...)
 	return append(clues, at(placeFileName, r.scan(e.path[fileStart:])...)...)
+}
+
+// confirmUploader reports whether the clues in a folder include a student's login, and agree.
+func confirmUploader(clues []clue) bool {
+	return slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindLogin }) && findDisagreement(clues) == ""
 }
 
 // cluesOfUpload returns the clues in the part of a path that a platform has written.

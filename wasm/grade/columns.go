@@ -349,7 +349,11 @@ func (c *columns) unlabelled() []int {
 	list := c.unknownWith(func(cell string) bool { return looksLikeName(cell) || looksLikeID(cell) || looksLikeAddress(cell) })
 	question := func(i int) string { return digit.ReplaceAllString(c.heading(i), "") }
 	mustGuess := !c.has(role.identifies) && len(list) > 0 && question(list[0]) == question(list[len(list)-1])
-	return c.where(func(i int, _ role) bool { return mustGuess && question(i) == question(list[0]) })
+	return c.where(func(i int, _ role) bool {
+		hasBareIDs := len(words(question(i))) == 1 && !c.mostly(i, looksLikeName)
+		asksForAuthor := question(i) == "" || roleOf(question(i)).identifies() || hasBareIDs // Another question may be about anybody.
+		return mustGuess && asksForAuthor && question(i) == question(list[0])
+	})
 }
 
 // standIn returns the only column that could have the names in a sheet without a header, or -1. It labels results that have no name.

@@ -28,9 +28,9 @@ var headings = [...]string{
 	roleName: `name displayname student participant who respondent nom nombre nome naam namn navn nimi név adsoyad adısoyadı họtên họvàtên
 		teilnehmer teilnehmerin étudiant estudiante alumno alumna aluno studente имя фио піб студент
 		姓名 学生姓名 學生姓名 氏名 名前 なまえ 学生 學生 이름 성명`,
-	roleFirstName: `firstname givenname forename first given vorname vor prénom voornaam imię imiona jméno meno křestníjméno förnamn fornavn etunimi
+	roleFirstName: `firstname givenname givennames forename first given vorname vor prénom voornaam imię imiona jméno meno křestníjméno förnamn fornavn etunimi
 		keresztnév ad adı ім’я 名 名字`,
-	roleLastName: `lastname surname familyname last family nachname familienname nomfamille apellido apellidos cognome sobrenome apelido achternaam
+	roleLastName: `lastname surname familyname familynames last family nachname familienname nomfamille apellido apellidos cognome sobrenome apelido achternaam
 		nazwisko příjmení priezvisko efternamn etternavn efternavn sukunimi vezetéknév soyad soyadı фамилия прізвище 姓 姓氏 성`,
 	roleMail: `email mail emailaddress mailaddress emailadresse mailadresse emailadres adresemail adresseemail adressemail adressecourriel courriel
 		correo correoelectrónico direccióncorreo direccióncorreoelectrónico indirizzoemail endereçoemail emailováadresa eposta epostaadresi
@@ -56,7 +56,7 @@ const (
 // otherPeople are the words with which a heading asks about somebody else.
 const otherPeople = `partner partners partnerin teammate tutor tutors tutorin ta teacher instructor lecturer supervisor advisor marker grader parent
 	group team gruppe binôme tuteur enseignant compañero profesor prowadzący
-	buddy mentor classmate classmates collaborator collaborators discuss discussed helped worked`
+	buddy mentor classmate classmates collaborator collaborators discuss discussed helped worked reviewer reviewers peer peers friend friends`
 
 // groupWords name a group that hands in together.
 const groupWords = `team|group|gruppe|groupe|grupo|gruppo|groep|grupp|grupa|grup|skupina|csoport|ryhma|equipe|equipo|squadra|zespol|binome|pair|` +

@@ -61,6 +61,9 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		"a friend's result":     {uploads: []string{"Roe_Jane_roe_51/hw.txt", zoe, "wchen3/hw.txt", ""}, want: "Ny--N", note: "so choose whose it is"},
 		"a friend's file":       {uploads: []string{"wchen3/zodeg.txt", "", "roe/hw.txt", ""}, want: "NN--y", note: "both “wchen3” and “zodeg”"},
 		"a platform's record":   {uploads: []string{"HW_roe" + attempt, zoe}, want: "?---Y", note: "but counts for Jane Roe"},
+		"Sakai's record":        {uploads: []string{"HW/Chen, Wei(wchen3)/Submission attachment(s)/a", zoe}, want: "?Y---"},
+		"ILIAS's record":        {uploads: []string{"HW/Abgaben/Chen_Wei_wchen3_51012/a", zoe}, want: "?Y---"},
+		"only like a record":    {uploads: []string{"HW/Abgaben/Chen_Wei_zodeg_4/a", zoe}, want: "NNN--"},
 		"another's team":        {uploads: []string{"Team Red_zodeg.txt", zoe, "roe.txt", ""}, want: "N-NNy"},
 		"two teams":             {uploads: []string{"Team Red/Team Blue.txt", "", "roe.txt", ""}, want: "NNNNy"},
 		"an id with a decimal":  {class: "Name,ID\nKim Lee,100041.0\nSam Roe,100410.0\n", uploads: []string{"100041.txt", ""}, want: "y-"},
@@ -116,6 +119,13 @@ func TestAnUnknownColumnNamesTheStudentIfNoOtherDoes(t *testing.T) {
 	require.Equal(t, "?Y-y-", marks(bookOf(t, seminar, "a.csv", "Kenni,Partner,Link\nwchen3,zodeg,"+address+"\n0060013,,"+address)))
 }
 
+func TestTheBarsInPastedResultsDoNotSeparateCells(t *testing.T) {
+	t.Parallel()
+	result := resultOf(homework(t), "", best) + strings.Repeat("\n# a | b", 5)
+	form := "Login,Result\nzodeg,\"" + result + "\"\nwchen3,\"" + result + "\"\n"
+	require.Equal(t, []int{0, 1}, credited(bookOf(t, seminar, "form.csv", form)))
+}
+
 func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 	t.Parallel()
 	const class = "Name,Login,Email\nAnn Lee,alee,alee@x.org\nSam Roe,sroe,sroe@x.org\nJane Fox,lee,fox@x.org\n"
@@ -125,6 +135,8 @@ func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 		"a nickname":               {"Name,Thanks to", "Annie,Sam Roe", "NNN"},
 		"only unknown headings":    {"Vinur,Nafn", "Sam Roe,Annie", "NNN"},
 		"another's address":        {"Email,Name", "alee@x.org,Sam Roe", "NN-"},
+		"only another's name":      {"Who sat next to you?", "Sam Roe", "NNN"},
+		"a reviewer's address":     {"Reviewer's email,Name", "sroe@x.org,Annie", "NNN"},
 		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "Y?-"},
 		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "Y?-"},
 		"a partner from elsewhere": {"Name,Partner", "Ann Lee,Kim Park", "y--"},

@@ -27,6 +27,8 @@ var (
 	blackboardPath = regexp.MustCompile(`^.*?_([^_]+)_[\pL ]+_\d{4}(?:-\d\d){5}`)
 	// 34093-8812 - Sam Roe - Oct 5, 2026 314 PM
 	brightspacePath = regexp.MustCompile(`^(\d+)-\d{3,} - (.+?) ?- .*20\d\d`)
+	// Sakai's Roe, Sam(sroe)/Submission attachment(s)/, and ILIAS's Submissions/Roe_Sam_sroe_51011/
+	uploaderFolder = regexp.MustCompile(`([^/]+\))/Submission attachment\(s\)/|/(?:Abgaben|Submissions)/([^/_]+_[^/_]+_[^/]+)_\d+/`)
 	// A teacher's own results_2026_1005_all.zip or cs_425_2026_all.zip is no upload.
 	year       = regexp.MustCompile(`^20[2-9]\d$`)
 	yearOrDate = regexp.MustCompile(`^20[2-9]\d([01]\d[0-3]\d)?$`)

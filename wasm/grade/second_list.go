@@ -40,13 +40,18 @@ func (c *columns) haveFullNames(first, second int) bool {
 	mayBeStudents := !isAboutOthers(c.heading(second)) && c.count(second, isAboutOthers) == 0 && c.mostly(second, looksLikeName)
 	areAlike := c.roles[first] == c.roles[second] || hasOnlyGuessedNames && mayBeStudents
 	rows := c.withValue(second).rows
-	others := slices.DeleteFunc(slices.Clone(rows), func(row sheetRow) bool { return !areAlike || !areTwoPeople(row.cell(first), row.cell(second)) })
+	others := slices.DeleteFunc(slices.Clone(rows), func(row sheetRow) bool {
+		return !areAlike || !areTwoPeople(row.cell(first), row.cell(second), roleOf(c.heading(second)) == roleName)
+	})
 	return 2*len(others) > len(rows) && c.namesOthers(first, second)
 }
 
 // areTwoPeople reports whether two cells are full names in one script, without a word in common.
-func areTwoPeople(a, b string) bool {
-	isFull := func(name string) bool { return looksLikeName(name) && !isPartOfName(name) }
+func areTwoPeople(a, b string, areHeadedAsFull bool) bool {
+	isFull := func(name string) bool {
+		mayBeShortName := len([]rune(name)) == 2 && strings.ContainsFunc(name, isEastAsian) && areHeadedAsFull
+		return looksLikeName(name) && (mayBeShortName || !isPartOfName(name))
+	}
 	differIn := func(script *unicode.RangeTable) bool {
 		return unicode.Is(script, []rune(a)[0]) != unicode.Is(script, []rune(b)[0])
 	}

@@ -199,10 +199,13 @@ func parseCSV(text string) (best sheet, l layout, err error) {
 // splitRows parses CSV with one separator. Its score counts the rows of the most common width, less the misplaced quotes.
 func splitRows(text string, separator byte) (rows []sheetRow, score int, err error) {
 	var b sheetBuilder
-	widths, strays := map[int]int{}, 0
+	widths, strays, pastedLines := map[int]int{}, 0, 0
 	for cell := range cellsOf(text, separator) {
 		if !cell.isQuoted && strings.Contains(cell.text, `"`) {
 			strays++
+		}
+		if cell.isQuoted && filekind.IsScript(cell.text) { // With another separator, its lines would score as rows.
+			pastedLines += strings.Count(cell.text, "\n")
 		}
 		if !b.set(cell.row, cell.column, cell.text) {
 			return nil, 0, tooManyCellsError()
@@ -215,7 +218,7 @@ func splitRows(text string, separator byte) (rows []sheetRow, score int, err err
 			score = max(score, 2*widths[cell.column])
 		}
 	}
-	return b.rows, score - min(strays, len(b.rows)), nil
+	return b.rows, score + 2*pastedLines - min(strays, len(b.rows)), nil
 }
 
 // rawCell is a cell of CSV, and where it is in the text.
