@@ -21,7 +21,7 @@ import (
 const (
 	mixRequests   = 500
 	burstRequests = 250
-	burstPrelude  = 20 // A burst begins with the mix, so that its verb has something to work on.
+	burstMargin   = 20 // A burst begins and ends with the mix: its verb needs something to work on, and others show what it did.
 	burstsMax     = 12
 	workloadSeed  = 1
 )
@@ -166,7 +166,8 @@ func (l *workload) firstEvents() ([]core.Event, error) {
 func (l *workload) next(turn int) core.Event {
 	const clientOneIn = 5
 	requests, clients := l.world.Requests, l.run.Cluster.Clients()
-	if l.burst != nil && l.requests >= burstPrelude {
+	inMargin := l.requests < burstMargin || l.requests >= burstRequests-burstMargin
+	if l.burst != nil && !inMargin {
 		requests, clients = l.burst, nil
 	}
 	isClientsTurn := len(clients) > 0 && turn%clientOneIn == 0
