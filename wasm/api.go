@@ -58,10 +58,11 @@ func (p *page) registerAPI() {
 	p.registerMethod(api, "on", func(a arguments) (any, error) { return nil, p.subscribe(a) })
 }
 
-// registerMethod adds a method to the API, and runs each call as a transaction. Go cannot throw exceptions, so the
-// method returns its error to a wrapper in host.js, which throws it.
+// registerMethod adds a method to the API, and runs each call as a transaction, after any pending script. Go cannot
+// throw exceptions, so the method returns its error to a wrapper in host.js, which throws it.
 func (p *page) registerMethod(api js.Value, name string, call func(arguments) (any, error)) {
 	f := js.FuncOf(func(_ js.Value, a []js.Value) any {
+		p.guard(p.finishPending)
 		var result any
 		err := p.model.Atomically(func() (err error) {
 			if err := p.model.Navigation.SkipIntro(); err != nil {

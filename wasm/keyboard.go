@@ -14,7 +14,7 @@ import (
 // onKeyDown sends a key to the model, unless it belongs to the focused control or to the browser.
 func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	name := keyName(e)
-	if name == "" || p.handleBarMenuKey(e, name, target) {
+	if name == "" || p.pending != nil || p.handleBarMenuKey(e, name, target) {
 		return
 	}
 	var msg app.Msg

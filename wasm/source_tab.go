@@ -36,13 +36,13 @@ func (p *page) showSource() {
 }
 
 // nextSourceUpdate returns the next update as JSON, or nil. Its argument says whether the worker is a new one. JavaScript calls it
-// before and after a picture, and after an answer of the worker, so never inside a transaction.
+// before and after a picture, and after an answer of the worker, so inside a transaction only if an update is pending.
 func (p *page) nextSourceUpdate(_ js.Value, args []js.Value) (text any) {
 	p.guard(func() {
 		if args[0].Bool() {
 			p.source.sender.Reset()
 		}
-		if !p.model.Source.IsOpen() {
+		if p.pending != nil || !p.model.Source.IsOpen() {
 			return
 		}
 		if update, ok := p.source.sender.Next(p.model.Session.History(), p.model.Source.View()); ok {

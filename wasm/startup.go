@@ -68,6 +68,7 @@ func (p *page) start() {
 		p.awaitList(web.ChallengesIndex, waitMax)
 	}
 	p.update(app.Start{Window: window, Visit: visit})
+	p.awaitIdle() // The page isn't ready before its link is open.
 	removeFromStorage("sessionStorage", openingKey)
 	if draft.Text != "" {
 		p.update(app.RestoreDraft{Draft: draft, Background: visit.Fragment != ""})

@@ -4,6 +4,7 @@ import { forgetResults, gradeFiles, listFiles } from "./files.js";
 import { applyProgramPatch, measureFirstScreen } from "./first-screen.js";
 import { showOfflineStatus } from "./offline-client.js";
 import { patchCount } from "./patch.js";
+import { hidePending, setPendingProgress, showPending } from "./pending.js";
 import { drawPicture } from "./picture.js";
 import { readOn } from "./read-on.js";
 import { saveFile } from "./save-file.js";
@@ -61,6 +62,7 @@ export const createHost = (started) => ({
   forgetResults,
   gradeFiles,
   hasTaskProgram,
+  hidePending,
   listFiles,
   measureFirstScreen,
   openLicences,
@@ -69,7 +71,9 @@ export const createHost = (started) => ({
   runTask,
   saveFile,
   savePicture,
+  setPendingProgress,
   showOfflineStatus,
+  showPending,
   showSource,
   started,
   throwing,

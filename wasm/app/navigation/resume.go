@@ -1,6 +1,8 @@
 package navigation
 
 import (
+	"errors"
+
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
@@ -10,6 +12,7 @@ import (
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/mode/lesson"
+	"glassraft/wasm/mode/lesson/player"
 )
 
 func openButton(label say.Text, id string) notice.Button {
@@ -112,7 +115,12 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	if err == nil && record.Attempt != nil {
 		inLesson = m.atomically(func() error { return m.challenges.Resume(record.Attempt) }) == nil
 	} else if err == nil && record.KnowsLessonEvents() && m.canReopen(record.Lesson) {
-		inLesson = m.atomically(func() error { return m.reopenLesson(record) }) == nil
+		failure := m.atomically(func() error { return m.reopenLesson(record) })
+		if errors.Is(failure, player.ErrStopped) { // The run alone would take just as long.
+			m.notices.ShowError(failure, openButton("Open the last run", e.ID))
+			return
+		}
+		inLesson = failure == nil
 	}
 	if err == nil && !inLesson {
 		divergence, err = m.showLoaded(record.Load(session.NewObserver))

@@ -25,6 +25,9 @@ type Model struct {
 	FindStops func() ([]history.EventID, error)
 	// Limits apply to each script that is opened.
 	Limits player.Limits
+	// Yield, unless it is nil, is called between the events of a script that is not in the course. It may block, and it ends the
+	// script by returning player.ErrStopped from then on.
+	Yield func(*history.History) error
 
 	emptyMode Mode // the empty mode that Mode returns while no script is open; never modified
 

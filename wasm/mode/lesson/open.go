@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
@@ -21,7 +22,7 @@ func (m *Model) OpenScript(name, text string) error {
 	if is, err := m.OpenChallenge(text); is {
 		return err
 	}
-	p, err := newPlayer(name, text)
+	p, err := m.newPlayer(name, text)
 	if err != nil {
 		return err
 	}
@@ -29,12 +30,16 @@ func (m *Model) OpenScript(name, text string) error {
 }
 
 // newPlayer returns a player for a script that is not in the course. If the script is a lesson, it also packs it into a link.
-func newPlayer(name, text string) (player.Model, error) {
+func (m *Model) newPlayer(name, text string) (player.Model, error) {
 	p, err := player.New(name, text)
-	if err == nil && p.HasLesson() {
+	if err != nil {
+		return p, err
+	}
+	p.GiveUpWhen(m.yield)
+	if p.HasLesson() {
 		p.Link, _ = link.WrapLesson(p.Text()) // Ignore the error: a lesson that is too long for a link is shared as a file.
 	}
-	return p, err
+	return p, nil
 }
 
 // Start replaces the run with that of a player, and goes to the script's initial position.
@@ -50,10 +55,18 @@ func (m *Model) Start(p player.Model) error {
 	m.panels.Open(panels.TabScript)
 	if p.HasLesson() {
 		m.panels.Open(panels.TabLesson)
+		p.TableNeed() // This runs the lesson ahead. If the user stops it, the next line fails.
 	}
 	err := m.GoToCommand(p.InitialCursor())
 	m.session.EndGlide()
 	return err
+}
+
+func (m *Model) yield(h *history.History) error {
+	if m.Yield == nil {
+		return nil
+	}
+	return m.Yield(h)
 }
 
 // CloseEditor closes the editor. If the user has changed its text, a notice leads back to it.
@@ -108,7 +121,7 @@ func (m *Model) OpenLinked(fragment string) error {
 		}
 		return nil
 	}
-	p, err := newPlayer("", text)
+	p, err := m.newPlayer("", text)
 	switch {
 	case err != nil:
 		return say.Error("{failure}: this release of Glassraft cannot read its lesson", link.ErrBroken)
@@ -202,7 +215,7 @@ func (m *Model) openDraft() error {
 		m.notices.Dismiss() // The challenge's screen has its own way back to the text.
 		return nil
 	}
-	p, err := newPlayer(m.Player().Name, text)
+	p, err := m.newPlayer(m.Player().Name, text)
 	if err != nil {
 		return core.ArgumentError{Argument: editor.Field, Err: err}
 	}

@@ -32,7 +32,7 @@ type Model struct {
 	Link link.Lesson
 
 	Limits Limits
-	late   func() error // see GiveUpWhen
+	late   func(*history.History) error // see GiveUpWhen
 
 	file   *script.File
 	runner script.Runner
@@ -77,6 +77,9 @@ func DefaultLimits() Limits { return Limits{Events: 20_000, Work: 5_000_000} }
 // ErrLimit means that RunTo stopped on the way because it reached one of its Limits.
 var ErrLimit = say.Error("so many events are enough for one step")
 
+// ErrStopped means that the user has stopped the script (see GiveUpWhen). The caller must roll back the player and its history.
+var ErrStopped = say.Error("you stopped the script")
+
 // commandResult records the result of running one command.
 type commandResult struct {
 	end     history.EventID  // the place in the history where the command ended
@@ -110,7 +113,7 @@ func New(name, text string) (Model, error) {
 			p.steps = append(p.steps, i)
 		}
 	}
-	p.GiveUpWhen(func() error { return nil })
+	p.GiveUpWhen(func(*history.History) error { return nil })
 	if p.HasLesson() {
 		p.topics, p.task = topicsOf(f), newTaskState(f.Commands[p.steps[len(p.steps)-1]:])
 	}
@@ -119,7 +122,8 @@ func New(name, text string) (Model, error) {
 
 // GiveUpWhen sets a function that is called before each command and after each event. If it returns an error, the script ends
 // there for good, even within a command, and RunTo returns that error. It also ends an option, and the work for TableNeed.
-func (p *Model) GiveUpWhen(late func() error) {
+// Its argument is the history in which the events happen: TableNeed has its own.
+func (p *Model) GiveUpWhen(late func(*history.History) error) {
 	file := p.file
 	p.late, p.need = late, sync.OnceValue(func() *table.Need { return survey(file, late) })
 }
@@ -235,7 +239,7 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 		if err := p.History().Seek(p.endEvent(len(p.results))); err != nil {
 			return err
 		}
-		p.runner.Watch(func(int) error { afterEvent(); return p.late() })
+		p.runner.Watch(func(int) error { afterEvent(); return p.late(p.History()) })
 		defer p.runner.Watch(nil)
 		events, work := 0, p.History().Work()
 		for len(p.results) < n && stopped == nil {

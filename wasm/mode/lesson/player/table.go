@@ -65,7 +65,7 @@ func (p *Model) TableNeed() *table.Need { return p.need() }
 func (p *Model) FixTableNeed(need *table.Need) { p.need = func() *table.Need { return need } }
 
 // survey runs a script in a history of its own, and returns what its frames need.
-func survey(f *script.File, late func() error) *table.Need {
+func survey(f *script.File, late func(*history.History) error) *table.Need {
 	var s table.Survey
 	r, err := script.NewRunner(f)
 	if err != nil {
@@ -86,7 +86,7 @@ func survey(f *script.File, late func() error) *table.Need {
 		if events > surveyLimits.Events || h.Work() > surveyLimits.Work {
 			return errSurveyed
 		}
-		return late()
+		return late(h)
 	})
 	for o, more := r.Step(); more; o, more = r.Step() {
 		try, _ := o.Command.Action.(script.Try)

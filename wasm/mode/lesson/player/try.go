@@ -1,6 +1,7 @@
 package player
 
 import (
+	"errors"
 	"maps"
 
 	"glassraft/core/history"
@@ -134,9 +135,12 @@ func (p *Model) PlayOption(index int) error {
 		if events++; events > p.Limits.Events || h.Work()-work > p.Limits.Work {
 			return ErrLimit
 		}
-		return p.late()
+		return p.late(h)
 	})
 	result := optionResult{outcome: runner.PlayOption(try.Options[index], p.Weather())}
+	if errors.Is(result.outcome.Err, ErrStopped) {
+		return ErrStopped
+	}
 	result.end = h.At()
 	tried := map[optionID]optionResult{}
 	maps.Copy(tried, p.tried) // Copy on write: copies of the player share the old map.

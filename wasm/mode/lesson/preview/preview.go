@@ -3,6 +3,7 @@ package preview
 import (
 	"slices"
 
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
@@ -109,7 +110,7 @@ func runOf(f *script.File) string {
 	return run.String()
 }
 
-func (m *Model) checkTime() error {
+func (m *Model) checkTime(*history.History) error {
 	if m.window.Now() > m.deadlineMs {
 		return errLate
 	}

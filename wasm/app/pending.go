@@ -1,0 +1,60 @@
+package app
+
+import (
+	"iter"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/wasm/mode/lesson/player"
+)
+
+// Pending is a call of Update that can pause between two events of a script, unless that is a lesson of the course. It pauses
+// in the middle of its transaction, so the model must be neither changed nor drawn until Run reports the end, or Stop returns.
+type Pending struct {
+	Err error // the result of Update, once it has ended
+
+	model   *Model
+	history *history.History // where the script is running
+	late    func() bool
+	resume  func() (struct{}, bool)
+	stop    func()
+}
+
+// Begin returns the update for a message. Nothing happens until Run is called.
+func (m *Model) Begin(msg Msg) *Pending {
+	p := &Pending{model: m}
+	p.resume, p.stop = iter.Pull(func(pause func(struct{}) bool) {
+		var stopped error
+		m.Lessons.Yield = func(h *history.History) error {
+			p.history = h
+			if p.late() && !pause(struct{}{}) {
+				stopped = player.ErrStopped
+			}
+			return stopped
+		}
+		defer func() { m.Lessons.Yield = nil }()
+		p.Err = m.Update(msg)
+	})
+	return p
+}
+
+// Run continues the update until it ends or late returns true, and reports whether it has ended.
+func (p *Pending) Run(late func() bool) (ended bool) {
+	p.late = late
+	_, paused := p.resume()
+	return !paused
+}
+
+// Stop ends a paused update. Its script fails with player.ErrStopped, so the action is rolled back like any that is refused.
+func (p *Pending) Stop() { p.stop() }
+
+// Progress says how far the script of a paused update has come.
+func (p *Pending) Progress() say.Text {
+	cluster := p.history.Cluster()
+	if p.history != p.model.Session.History() {
+		return say.Fill("Preparing the lesson: event {event}.", cluster.Events())
+	}
+	seconds := int(cluster.Now() / core.Millisecond / 1000)
+	return say.Fill("It has reached event {event}, after {seconds} s of simulated time.", cluster.Events(), seconds)
+}

@@ -1,0 +1,87 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"syscall/js"
+	"time"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app"
+)
+
+// An update that plays a long script runs in slices (app.Pending). Meanwhile the page keeps its last picture behind a dialog
+// (web/src/pending.js), and other messages wait.
+
+const (
+	firstSliceTime = 400 * time.Millisecond // long enough that the dialog doesn't flash for a short script
+	sliceTime      = 30 * time.Millisecond
+)
+
+// lateAfter returns a function that reports whether a duration has passed.
+func lateAfter(d time.Duration) func() bool {
+	began := time.Now()
+	return func() bool { return time.Since(began) > d }
+}
+
+// updateModel passes a message to the model, and may leave the update pending. It logs only panics, because the model shows
+// other errors on the page.
+func (p *page) updateModel(msg app.Msg) {
+	update := p.model.Begin(msg)
+	if update.Run(lateAfter(firstSliceTime)) {
+		p.reportIfPanic(update.Err)
+		return
+	}
+	p.pending = update
+	host.Call("showPending", p.onSlice)
+}
+
+// runSlice continues the pending update, or stops it if the argument is true.
+func (p *page) runSlice(args []js.Value) {
+	if args[0].Bool() {
+		p.pending.Stop()
+	}
+	p.continuePending(lateAfter(sliceTime))
+}
+
+// finishPending completes the pending update, if there is one, and those that wait for it.
+func (p *page) finishPending() {
+	for p.pending != nil {
+		p.continuePending(func() bool { return false })
+	}
+}
+
+// continuePending runs the pending update until late returns true. If the update ends, the page catches up.
+func (p *page) continuePending(late func() bool) {
+	update := p.pending
+	if !update.Run(late) {
+		host.Call("setPendingProgress", say.Shown(update.Progress()))
+		return
+	}
+	host.Call("hidePending")
+	waiting := p.waiting
+	p.pending, p.waiting, p.lastFrameTime = nil, nil, 0
+	p.reportIfPanic(update.Err)
+	p.requestFrame()
+	for _, do := range waiting {
+		p.guard(func() { p.whenIdle(do) })
+	}
+}
+
+// whenIdle calls do as soon as no update is pending.
+func (p *page) whenIdle(do func()) {
+	if p.pending != nil {
+		p.waiting = append(p.waiting, do)
+		return
+	}
+	do()
+}
+
+// awaitIdle blocks until no update is pending. Only the main goroutine may call it: blocking in a callback would deadlock.
+func (p *page) awaitIdle() {
+	for p.pending != nil {
+		idle := make(chan struct{})
+		p.whenIdle(func() { close(idle) })
+		<-idle
+	}
+}
