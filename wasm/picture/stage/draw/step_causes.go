@@ -10,7 +10,7 @@ import (
 // drawStepCauses draws the messages that have led to what a lesson is about. They take the room that the messages in flight leave.
 func drawStepCauses(b *Canvas, m *app.Model) {
 	l, marks := &b.Layout, m.Cards.StepMarks()
-	if marks == nil || b.Look.Stage.OnlyMarked {
+	if marks == nil || b.Look.Stage.OnlyMarked || len(l.Order) == 0 {
 		return
 	}
 	if l.hasNarrowMargin() && slices.ContainsFunc(b.flights, func(fl flight) bool { return fl.rank != rankDot }) {
