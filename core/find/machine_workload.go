@@ -1,7 +1,6 @@
 package find
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,7 +28,7 @@ const (
 // exerciseMachine plays the workloads, and reports whether the machine has passed. searched is the coverage of the search.
 func (w World) exerciseMachine(t T, c script.Condition, searched Coverage) (passed bool) {
 	t.Helper()
-	sent := 0
+	sent, uncompared := 0, false
 	for _, burst := range append([][]string{nil}, burstsOf(w.Requests)...) {
 		l := workload{world: w, burst: burst, goal: machineFaultIn(c), takesSnapshots: searched["effect SnapshotTaken"] > 0}
 		if err := l.check(t, c); err != nil {
@@ -37,12 +36,16 @@ func (w World) exerciseMachine(t T, c script.Condition, searched Coverage) (pass
 			return false
 		}
 		sent += len(l.inputs)
+		uncompared = uncompared || l.run.machine.Gaps().Uncompared
+	}
+	if uncompared && searched[machineUncompared] == 0 {
+		t.Logf("note: on a single node, %s", machineGaps(Coverage{machineUncompared: 1})[0].Reason)
 	}
 	t.Logf("%d requests on a single node", sent)
 	return true
 }
 
-// burstsOf groups requests by their first word, unless they all have the same.
+// burstsOf groups requests by their verb, the first word. Each single request follows, because its meaning may lie in another word.
 func burstsOf(requests []string) (bursts [][]string) {
 	var verbs []string
 	for _, request := range requests {
@@ -53,8 +56,13 @@ func burstsOf(requests []string) (bursts [][]string) {
 		i := slices.Index(verbs, verb)
 		bursts[i] = append(bursts[i], request)
 	}
-	if len(bursts) == 1 {
-		return nil
+	for _, request := range requests {
+		if !slices.ContainsFunc(bursts, func(burst []string) bool { return slices.Equal(burst, []string{request}) }) {
+			bursts = append(bursts, []string{request})
+		}
+	}
+	if len(verbs) == 1 { // That group is the mix.
+		bursts = bursts[1:]
 	}
 	return bursts[:min(len(bursts), burstsMax)]
 }
@@ -93,8 +101,12 @@ func (l *workload) check(t T, c script.Condition) error {
 		if text == "" { // The bug depends on chance.
 			text = singleNodeScript(l.inputs) + scriptEnd(machineBug{reason: describeFailure(l.run)}, c)
 		}
-		return fmt.Errorf("%v after %d requests on a single node. This script shows the bug of the state machine:%s\n\n%s",
-			cmp.Or[any](err, c), len(l.inputs), onNewLines(panicStack(l.run)), text)
+		found := c.String()
+		if err != nil {
+			found = err.Error()
+		}
+		return fmt.Errorf("%s after %d requests on a single node. This script shows the bug of the state machine:%s\n\n%s",
+			found, len(l.inputs), onNewLines(panicStack(l.run)), text)
 	case err != nil:
 		return err
 	case bugKindOf(l.run) != bugKind{}:
@@ -105,7 +117,7 @@ func (l *workload) check(t T, c script.Condition) error {
 	return nil
 }
 
-// play sends requests until there were enough, the goal is reached or the node is down.
+// play sends requests until enough have been sent, the goal is reached or the node is down.
 func (l *workload) play() error {
 	first, err := l.firstEvents()
 	if err != nil {
@@ -216,8 +228,7 @@ func (l *workload) do(e core.Event) error {
 	return nil
 }
 
-// takeSnapshot lets the node meet a failure of Snapshot. The checker, which takes all other snapshots, leaves it to the engine to
-// report one.
+// takeSnapshot makes the node call Snapshot, so that the engine reports its failure. The checker takes all other snapshots.
 func (l *workload) takeSnapshot() error {
 	err := l.run.do(core.TakeSnapshot{Node: 1})
 	l.reached = l.goal(l.run)

@@ -27,7 +27,7 @@ func (a *ageing) Apply(index uint64, request []byte) (fsm.Response, error) {
 		a.count++
 	}
 	switch {
-	case string(request) == "reset":
+	case string(request) == "do reset":
 		a.count = 0
 	case a.has("Apply panics"):
 		panic("worn out")
@@ -128,7 +128,7 @@ func TestTheWorkloadReportsOnlyFaultsThatTheConditionCovers(t *testing.T) {
 func TestABurstFillsWhatTheMixKeepsEmpty(t *testing.T) {
 	t.Parallel()
 	w := ageingWorld("Apply panics", 40)
-	w.Model, w.Requests = porcupine.Model{}, []string{"reset", "count"}
+	w.Model, w.Requests = porcupine.Model{}, []string{"do reset", "do count"}
 	require.Contains(t, never(t, w, failure).errors, "worn out")
 }
 
