@@ -178,7 +178,7 @@ func (r *reader) findColumns(source string, rows []sheetRow) *columns {
 	c.checkRoles()
 	r.choose(c, r.NameColumn, roleName)
 	r.choose(c, r.IDColumn, roleID)
-	if addresses := c.unknownWith(looksLikeAddress); len(addresses) == 1 && !slices.Contains(c.roles, roleMail) {
+	if addresses := c.unknownWith(looksLikeAddress); len(addresses) == 1 && !c.has(role.identifies) {
 		c.roles[addresses[0]] = roleMail
 	}
 	if !c.has(role.isName) {

@@ -143,7 +143,8 @@ func findDisagreement(clues []clue) string {
 	for _, c := range clues {
 		first := clues[0]
 		isNoPartner := func(other clue) bool { return other.place != c.place || other.kind != c.kind || c.isGroup() }
-		agreed := intersection(common, union(c.students, studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))))
+		partners := studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))
+		agreed := intersection(common, union(c.students, partners))
 		switch {
 		case c.place == placeUpload && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
 			return ""

@@ -137,6 +137,7 @@ func TestARowThatNamesTwoStudentsGivesBothANote(t *testing.T) {
 		"another's address":        {"Email,Name", "alee@x.org,Sam Roe", "NN-"},
 		"only another's name":      {"Who sat next to you?", "Sam Roe", "NNN"},
 		"a reviewer's address":     {"Reviewer's email,Name", "sroe@x.org,Annie", "NNN"},
+		"a neighbour's address":    {"Neighbour's email,Name", "sroe@x.org,Annie", "NNN"},
 		"a remark":                 {"Name,Remarks", "Ann Lee,Partner: Sam Roe", "Y?-"},
 		"two names in one cell":    {"Email,Name", "alee@x.org,Ann Lee and Sam Roe", "Y?-"},
 		"a partner from elsewhere": {"Name,Partner", "Ann Lee,Kim Park", "y--"},
