@@ -89,7 +89,7 @@ func TestALineThatIsNoLogIsNamed(t *testing.T) {
 	for _, labels := range []string{"S1 S2 S3", "N0 N1", "(a) (b) (c)", "Alice Bob Carol", "Leader S2 S3", "L F1 F2", "node-1 node-2"} {
 		logs := strings.ReplaceAll(labels+" ", " ", ": 1 1\n")
 		parsed(t, logs, 0)
-		for _, line := range []string{"Logs", "Logs:", "Figure 7:", "Leader election:", "term = 3", "n = 5", "Note: 3", "Majority: 2", "Lab-3:", "Dave, Erin: 1", "leaderCommit: 2", "nextIndex: 3 3", "Followers: 1"} {
+		for _, line := range []string{"Logs", "Logs:", "Figure 7:", "Leader election:", "term = 3", "n = 5", "Note: 3", "Terms: 1 2 3", "Majority: 2", "Lab-3:", "Dave, Erin: 1", "leaderCommit: 2", "nextIndex: 3 3", "Followers: 1"} {
 			for _, text := range []string{line + "\n" + logs, logs + line} {
 				_, err := Parse(text, 0)
 				require.ErrorContains(t, err, "“"+strings.Split(line, ":")[0], text)

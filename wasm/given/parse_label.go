@@ -95,7 +95,7 @@ func checkLabels(rows []row) error {
 	return nil
 }
 
-// fits reports whether a labelled row is a log like the others, and no title or variable.
+// fits reports whether a labelled row is a log like the others, rather than a title or a variable.
 func (r row) fits(rows []row) bool {
 	counts := map[string]int{}
 	for _, other := range rows {
@@ -126,7 +126,9 @@ func (r row) fits(rows []row) bool {
 	if isVariable {
 		return isInSeries && r.number >= 0
 	}
-	return isInSeries || !isBlank && !isOddName
+	isHeading := isOneOf(strings.Join(r.words, ""), "term terms log logs entry entries") && len(rows) > 1
+	mayBeName := !isBlank && !isOddName && !isHeading
+	return isInSeries || mayBeName
 }
 
 func (r row) isAssignment() bool { return strings.Count(r.line, "=") > strings.Count(r.label, "=") }
