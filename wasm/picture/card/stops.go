@@ -56,11 +56,13 @@ func Find(h *history.History, scope Scope, moments *narration.Moments) (s Stretc
 
 // trim drops the least important stops until they fit. The last one stays, and so does kept, which may be nil.
 func trim(h *history.History, all []*stop.Stop, kept *stop.Stop) []*stop.Stop {
-	for len(all) > StopsMax {
-		least := slices.MinFunc(all[:len(all)-1], func(a, b *stop.Stop) int { return cmp.Compare(rankOf(h, a, a == kept), rankOf(h, b, b == kept)) })
-		all = slices.DeleteFunc(all, func(s *stop.Stop) bool { return s == least })
+	if len(all) <= StopsMax {
+		return all
 	}
-	return all
+	byRank := slices.Clone(all[:len(all)-1])
+	slices.SortStableFunc(byRank, func(a, b *stop.Stop) int { return cmp.Compare(rankOf(h, a, a == kept), rankOf(h, b, b == kept)) })
+	staying := append(byRank[len(all)-StopsMax:], all[len(all)-1])
+	return slices.DeleteFunc(all, func(s *stop.Stop) bool { return !slices.Contains(staying, s) })
 }
 
 // rankOf says how much a stop matters.
