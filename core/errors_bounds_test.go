@@ -86,7 +86,7 @@ func TestMachineThatRefusesASnapshotTakesItsNodeDown(t *testing.T) {
 		Type: raftpb.MsgSnap.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(1)), Snapshot: snapshot,
 	}}))
 	n.TakeEffects()
-	require.NoError(t, n.Ready())
+	require.ErrorAs(t, n.Ready(), new(*core.MachineFailure))
 	require.False(t, n.Up())
 	failure := n.MachineFailure()
 	require.EqualError(t, failure, "S2's state machine failed in Restore: not from here (snapshot up to entry 1/5)")

@@ -12,7 +12,7 @@ import (
 // order that the library demands (its package documentation, and Raft dissertation §3.8):
 // write to disk, send, apply, then tell raft. With asynchronous writes, it sends, and
 // queues the rest for the node's two threads. It returns ErrNothingReady if there is
-// nothing to do.
+// nothing to do. Outside a cluster, it returns a *MachineFailure if the state machine takes the node down.
 // On a cluster's node, this bypasses the run and its checks: pass the event [Ready] to [Cluster.Do] instead.
 func (n *Node) Ready() error {
 	if err := n.checkAcceptsInput(); err != nil {
@@ -21,6 +21,14 @@ func (n *Node) Ready() error {
 	if !n.HasReady() {
 		return say.Error("{name}: {value}", ErrNothingReady, n.id)
 	}
+	n.handleReady()
+	if n.failure != nil && n.isAlone() { // In a cluster, the failure is the event's effect.
+		return n.failure
+	}
+	return nil
+}
+
+func (n *Node) handleReady() {
 	defer n.afterInput()
 	rd := n.rn.Ready()
 	n.emit(ReadyTaken{Node: n.id, Ready: rd})
@@ -55,7 +63,6 @@ func (n *Node) Ready() error {
 	if !async {
 		n.rn.Advance(rd)
 	}
-	return nil
 }
 
 // persist writes the snapshot, the entries and the hard state to disk. The hard state
@@ -200,8 +207,9 @@ func (n *Node) unstableSnapshotID() LogID {
 
 // confirmRead records the index that the node must apply before it can answer a read.
 func (n *Node) confirmRead(rs raft.ReadState) {
+	id, isOurs := parseReadContext(string(rs.RequestCtx))
 	for _, h := range n.waiting {
-		if h.Read() && string(h.ID.readContext()) == string(rs.RequestCtx) {
+		if isOurs && h.ID == id && h.Read() {
 			h.readIndex, h.confirmed = Index(rs.Index), true
 		}
 	}

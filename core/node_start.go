@@ -18,6 +18,9 @@ import (
 // NewNode returns a node that has started with an empty disk, or with the configured
 // snapshot. It returns ErrConfig if the tick interval, a disk latency or an option is
 // invalid, or if the library refuses to start.
+//
+// The caller drives the node: it calls Tick, Step and Ready. It must also call TakeEffects regularly, or empty NodeConfig.Effects,
+// because the effects pile up otherwise. For a node that runs by itself, use [glassraft/core/live].
 func NewNode(config NodeConfig) (*Node, error) {
 	config.TickInterval = cmp.Or(config.TickInterval, Millisecond)
 	if err := cmp.Or(validateTickInterval(config.TickInterval), config.Disk.Validate()); err != nil {

@@ -274,7 +274,7 @@ func TestMachineThatCannotBeRestoredTakesTheNodeDown(t *testing.T) {
 	require.NoError(t, n.Step(&core.Message{Raft: &raftpb.Message{
 		Type: raftpb.MsgSnap.Enum(), From: new(uint64(1)), To: new(uint64(2)), Term: new(uint64(1)), Snapshot: snapshot,
 	}}))
-	require.NoError(t, n.Ready())
+	require.ErrorAs(t, n.Ready(), new(*core.MachineFailure))
 	require.False(t, n.Up())
 	require.Contains(t, n.DownReason(), "snapshot")
 	require.Error(t, n.Restart(0))

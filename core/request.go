@@ -14,18 +14,22 @@ import (
 // Options.DisableProposalForwarding is set. Propose returns ErrNodeDown, ErrNodePaused or
 // ErrDiskHangs if the node takes no input, ErrLimit if too many requests or messages
 // wait, and ErrOutOfRange if the request is empty or too long. These errors leave the
-// node unchanged.
+// node unchanged. Outside a cluster, a forwarded request ends in doubt at once, because nobody tells the node which entry holds it.
 //
 // On a cluster's node, this bypasses the run and its checks: pass the event [Propose] to [Cluster.Do] instead.
 // [Node.Asked] then returns the handle.
 func (n *Node) Propose(request string) (*Handle, error) {
-	if len(request) == 0 || len(request) > RequestBytesMax {
-		return nil, argumentRefusal("request", ErrOutOfRange, "request of {size} bytes (legal: 1 to {limit})", len(request), RequestBytesMax)
-	}
-	if err := n.checkRequestLimits(); err != nil {
+	if err := cmp.Or(checkRequestSize(request), n.checkRequestLimits(1)); err != nil {
 		return nil, err
 	}
 	return n.proposeEntry(KindPropose, request, nil, []byte(request)), nil
+}
+
+func checkRequestSize(request string) error {
+	if len(request) == 0 || len(request) > RequestBytesMax {
+		return argumentRefusal("request", ErrOutOfRange, "request of {size} bytes (legal: 1 to {limit})", len(request), RequestBytesMax)
+	}
+	return nil
 }
 
 // ProposeConfChange proposes a change of the configuration. raft may accept the proposal
@@ -43,19 +47,19 @@ func (n *Node) ProposeConfChange(change ConfChange) (*Handle, error) {
 	if err != nil {
 		return nil, say.Error("{name}: {value}", ErrMalformed, err)
 	}
-	if err := n.checkRequestLimits(); err != nil {
+	if err := n.checkRequestLimits(1); err != nil {
 		return nil, err
 	}
 	text := cmp.Or(change.String(), say.Text("leave the joint configuration"))
 	return n.proposeEntry(KindProposeConfChange, text, kind.Enum(), data), nil
 }
 
-func (n *Node) checkRequestLimits() error {
+func (n *Node) checkRequestLimits(requests int) error {
 	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
-	if len(n.waiting) >= PendingMax {
-		return refusal(ErrLimit, "{count} requests wait at {node}", PendingMax, n.id)
+	if len(n.waiting)+requests > PendingMax {
+		return refusal(ErrLimit, "{count} requests wait at {node}", len(n.waiting), n.id)
 	}
 	return n.checkMessageLimit(n.peerCount())
 }
@@ -102,6 +106,11 @@ func (n *Node) propose(m *raftpb.Message, handles []HandleID) error {
 		for _, h := range n.waiting {
 			h.forwarded = h.forwarded || slices.Contains(handles, h.ID)
 		}
+		if n.isAlone() {
+			for _, id := range handles {
+				n.resolveRequest(id, Result{Outcome: InDoubt, Reason: reasonForwarded})
+			}
+		}
 		return nil
 	}
 	first := Index(n.internals.LastUnstableIndex()) - Index(len(m.Entries)) + 1
@@ -130,7 +139,7 @@ func (n *Node) Read(key string) (h *Handle, err error) {
 	if len(key) == 0 || len(key) > RequestBytesMax {
 		return nil, argumentRefusal("key", ErrOutOfRange, "key of {size} bytes (legal: 1 to {limit})", len(key), RequestBytesMax)
 	}
-	if err := n.checkRequestLimits(); err != nil {
+	if err := n.checkRequestLimits(1); err != nil {
 		return nil, err
 	}
 	defer n.afterInput() // h is a named result, so it is returned even if the library panics

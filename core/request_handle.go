@@ -249,7 +249,7 @@ const readContextPrefix = "read "
 // parseReadContext is the inverse of readContext.
 func parseReadContext(text string) (HandleID, bool) {
 	node, seq, found := strings.Cut(strings.TrimPrefix(text, readContextPrefix), "#")
-	n, errNode := strconv.ParseUint(node, 10, 8)
+	n, errNode := strconv.ParseUint(node, 10, 64)
 	i, errSeq := strconv.ParseUint(seq, 10, 32)
 	return HandleID{Node: NodeID(n), Seq: uint32(i)}, found && errNode == nil && errSeq == nil
 }
