@@ -91,6 +91,7 @@ var engineRules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
+	{packages: "core/live", inside: []string{"fsm", "core"}, outside: []string{raft, raftpb}}, // It has a real clock.
 	{packages: "core/internal/nodeset", inside: []string{"core"}, pure: true},
 	{packages: "core/internal/membership", inside: []string{"core", "core/internal/nodeset"}, outside: []string{raftpb}, pure: true},
 	{packages: "core/internal/past", inside: []string{"core", "core/internal/nodeset"}, pure: true},

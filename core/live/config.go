@@ -1,0 +1,90 @@
+package live
+
+import (
+	"cmp"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/fsm"
+)
+
+// Config configures a node.
+type Config struct {
+	ID core.NodeID // from 1
+	// Peers are the cluster's founders, including ID. All of them must have the same list. A node that joins later has none.
+	Peers     []core.NodeID
+	Transport Transport // the default is a Stub, which is enough for a single node
+	// Machine returns a new, empty state machine, which must not call the node. The default is fsm.NewKV. Read and Get need its
+	// method Get(key string) (string, bool).
+	Machine func() fsm.StateMachine
+	// ElectionTimeout is the shortest timeout, 150 ms by default. The longest is twice that, and heartbeats come three times as often.
+	ElectionTimeout time.Duration
+	SnapshotBytes   int          // how much the log must at least grow between snapshots; the default is 1 MiB
+	Logger          *slog.Logger // gets failures, and raft's lines at level Debug; the default is slog.Default
+}
+
+const ticksPerTimeout = 15
+
+// options are those that docs/library-faults.md recommends. There is no MaxUncommittedEntriesSize, which can drop a change.
+var options = core.Options{
+	ElectionTick:              ticksPerTimeout + 1, // The first tick may come right after a heartbeat.
+	ElectionTickTop:           2 * ticksPerTimeout,
+	HeartbeatTick:             ticksPerTimeout / 3,
+	PreVote:                   true,
+	CheckQuorum:               true,
+	StepDownOnRemoval:         true,
+	DisableProposalForwarding: true,
+	MaxSizePerMsg:             1 << 20,
+	MaxInflightMsgs:           256,
+}
+
+func (c Config) withDefaults() Config {
+	c.ElectionTimeout = cmp.Or(c.ElectionTimeout, 150*time.Millisecond)
+	c.SnapshotBytes = cmp.Or(c.SnapshotBytes, 1<<20)
+	c.Logger = cmp.Or(c.Logger, slog.Default())
+	if c.Transport == nil {
+		c.Transport = Stub{Logger: c.Logger}
+	}
+	if c.Machine == nil {
+		c.Machine = func() fsm.StateMachine { return fsm.NewKV() }
+	}
+	return c
+}
+
+func (c Config) validate() error {
+	isReserved := func(id core.NodeID) bool { return id == 0 || raft.IsLocalMsgTarget(uint64(id)) }
+	distinct := slices.Compact(slices.Sorted(slices.Values(c.Peers)))
+	switch {
+	case isReserved(c.ID) || slices.ContainsFunc(c.Peers, isReserved):
+		return fmt.Errorf("ID %d, Peers %d (legal: ids from 1 to %d)", c.ID, c.Peers, raft.LocalApplyThread-1)
+	case len(c.Peers) > 0 && !slices.Contains(c.Peers, c.ID):
+		return fmt.Errorf("ID %d is not among the Peers %d (a node that joins has no Peers)", c.ID, c.Peers)
+	case len(distinct) < len(c.Peers):
+		return fmt.Errorf("the Peers %d name a node twice", c.Peers)
+	case c.ElectionTimeout < time.Millisecond:
+		return fmt.Errorf("ElectionTimeout %v (legal: 1ms or more)", c.ElectionTimeout)
+	case c.SnapshotBytes < 0:
+		return fmt.Errorf("SnapshotBytes %d (legal: 0 or more)", c.SnapshotBytes)
+	}
+	return nil
+}
+
+// firstSnapshot returns what a founder starts from. No entry names the founders, so a node that joins must get them from a snapshot.
+func (c Config) firstSnapshot() (_ *raftpb.Snapshot, err error) {
+	defer recoverMachine(&err)
+	empty, err := c.Machine().Snapshot()
+	if err != nil || len(c.Peers) == 0 {
+		return nil, err
+	}
+	return &raftpb.Snapshot{Data: empty, Metadata: &raftpb.SnapshotMetadata{
+		Index:     new(uint64(1)),
+		Term:      new(uint64(1)),
+		ConfState: core.Membership{Voters: c.Peers}.Raft(),
+	}}, nil
+}

@@ -1,0 +1,110 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"glassraft/core"
+)
+
+// pendingMax is the number of calls that raft has at once; further ones wait. core searches them linearly.
+const pendingMax = 256
+
+// takesCalls reports whether the node takes calls now. A leader lets them wait during a hand-over, and until it has applied its
+// barrier: its own first entry, and each change. A write behind an uncommitted change could leave the longest log at a node that
+// doesn't campaign, and so the cluster without a leader.
+func (l *loop) takesCalls() bool {
+	_, isHandingOver := l.core.Transferee()
+	isAtBarrier := l.core.IsLeader() && l.core.Applied() < l.barrier
+	return l.core.Up() && !isHandingOver && !isAtBarrier
+}
+
+// takeCalls passes waiting calls to raft, and reports whether there were any. Writes in a row become one proposal.
+func (l *loop) takeCalls() (tookAny bool) {
+	var writes []*call
+	for room := pendingMax - len(l.pending); room > 0 && l.takesCalls(); room-- {
+		c, ok := l.calls.take()
+		if !ok {
+			break
+		}
+		tookAny = true
+		switch leader, _ := l.core.Leader(); {
+		case c.isRead:
+			h, err := l.read(c.text)
+			l.await(c, h, err)
+		case !l.core.IsLeader():
+			c.done <- NotLeaderError{leader}
+		case c.change != nil:
+			l.propose(writes)
+			writes = nil
+			h, err := l.proposeChange(c.change)
+			l.await(c, h, err)
+		default:
+			writes = append(writes, c)
+		}
+	}
+	l.propose(writes)
+	return tookAny
+}
+
+func (l *loop) propose(writes []*call) {
+	if len(writes) == 0 {
+		return
+	}
+	requests := make([]string, len(writes))
+	for i, c := range writes {
+		requests[i] = c.text
+	}
+	handles, err := l.core.ProposeAll(requests)
+	for i, c := range writes {
+		if err != nil {
+			c.done <- refused("%w", err)
+		} else {
+			l.await(c, handles[i], nil)
+		}
+	}
+}
+
+func (l *loop) read(key string) (*core.Handle, error) {
+	machine := l.core.Machine()
+	if _, hasGet := machine.(interface{ Get(string) (string, bool) }); !hasGet {
+		return nil, refused("%T has no method Get(key string) (string, bool)", machine)
+	}
+	return l.core.Read(key)
+}
+
+// await makes a call wait for its handle, or ends it with the error.
+func (l *loop) await(c *call, h *core.Handle, err error) {
+	if err != nil {
+		c.done <- err
+		return
+	}
+	c.handle = h
+	l.pending = append(l.pending, c)
+}
+
+// finishCalls answers the pending calls that have a result.
+func (l *loop) finishCalls() {
+	l.pending = slices.DeleteFunc(l.pending, func(c *call) bool {
+		if c.handle.Done() {
+			l.isBusy = len(l.pending) > 1
+			c.done <- l.errorOf(c)
+		}
+		return c.handle.Done()
+	})
+}
+
+func (l *loop) errorOf(c *call) error {
+	result := c.handle.Result()
+	leader, _ := l.core.Leader()
+	switch {
+	case result.Outcome == core.Answered:
+		return nil
+	case result.Outcome == core.InDoubt || c.isRead:
+		return c.interrupted(cmp.Or[error](context.Cause(l.ctx), c.ctx.Err(), NotLeaderError{leader}))
+	case !l.core.IsLeader():
+		return NotLeaderError{leader}
+	}
+	return refused("%s", result.Reason)
+}

@@ -1,0 +1,122 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+
+	"glassraft/core"
+)
+
+// Node is a running Raft node. It is safe for concurrent use.
+type Node struct {
+	config Config
+	leader atomic.Pointer[leadership]
+	loop   atomic.Pointer[loop] // Restart replaces it
+
+	mu      sync.Mutex // guards the rest
+	core    *core.Node // outlives restarts, or a late answer could confirm a new read with the same number
+	effects core.Effects
+}
+
+// leadership is the leader that a node knows, which may be none.
+type leadership struct {
+	id    core.NodeID
+	term  core.Term
+	ended chan struct{}
+}
+
+// Start starts a node with an empty disk. A sole voter leads when Start returns. It returns core.ErrConfig if the configuration
+// is invalid, or the error of Transport.Attach.
+func Start(c Config) (*Node, error) {
+	c = c.withDefaults()
+	snapshot, err := c.firstSnapshot()
+	if err := cmp.Or(c.validate(), err); err != nil {
+		return nil, fmt.Errorf("%w: %w", core.ErrConfig, err)
+	}
+	n := &Node{config: c}
+	n.leader.Store(&leadership{ended: make(chan struct{})})
+	n.core, err = core.NewNode(core.NodeConfig{
+		ID:           c.ID,
+		Seed:         rand.Uint64(),
+		TickInterval: 1, // Virtual time is unused. With the true interval, it would end after a year.
+		Options:      options,
+		Snapshot:     snapshot,
+		Machine:      c.Machine,
+		Network:      sender{n},
+		Effects:      &n.effects,
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := c.Transport.Attach(c.ID, n.receive); err != nil {
+		return nil, err
+	}
+	n.startLoop()
+	return n, nil
+}
+
+// Stop stops the node and waits for it. If a failure had stopped the node already, it returns that.
+func (n *Node) Stop() error {
+	l := n.loop.Load()
+	l.stop(ErrStopped)
+	<-l.done
+	if err := context.Cause(l.ctx); err != ErrStopped {
+		return err
+	}
+	return nil
+}
+
+// Restart starts a stopped node from its disk, with a new machine. It returns core.ErrNodeUp if the node is running.
+func (n *Node) Restart() error {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if err := n.core.Restart(0); err != nil {
+		return err
+	}
+	return context.Cause(n.startLoop().ctx)
+}
+
+// Get returns a value of this node's machine, which may be stale. A stopped node finds nothing.
+func (n *Node) Get(key string) (value string, found bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	var failure error
+	defer func() {
+		if failure != nil {
+			n.loop.Load().fail(failure)
+		}
+	}()
+	defer recoverMachine(&failure)
+	return n.core.Get(key)
+}
+
+// Leader returns the leader that the node knows; false if it knows none. A leader's failure takes an election timeout to notice.
+func (n *Node) Leader() (core.NodeID, bool) {
+	id := n.leader.Load().id
+	return id, id != 0
+}
+
+// IsLeader reports whether the node thinks that it leads.
+func (n *Node) IsLeader() bool { return n.leader.Load().id == n.config.ID }
+
+// WaitForLeader is like Leader, but waits until the node knows one. It fails if the context ends or the node stops.
+func (n *Node) WaitForLeader(ctx context.Context) (core.NodeID, error) {
+	l := n.loop.Load()
+	for {
+		leader := n.leader.Load()
+		if leader.id != 0 {
+			return leader.id, nil
+		}
+		select {
+		case <-leader.ended:
+		case <-l.done:
+			return 0, context.Cause(l.ctx)
+		case <-ctx.Done():
+			return 0, fmt.Errorf("%w: %w", NotLeaderError{}, ctx.Err())
+		}
+	}
+}

@@ -1,0 +1,84 @@
+package live
+
+import (
+	"cmp"
+	"fmt"
+	"log/slog"
+	"sync"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+)
+
+// Transport carries messages between nodes. It may lose, delay, repeat and reorder them.
+type Transport interface {
+	// Attach is called once, by Start, which fails if it does. receive never blocks, and reports whether the node took the message.
+	Attach(id core.NodeID, receive func(*raftpb.Message) bool) error
+	// Send must not block, change m or call a method of the sending node. It must call done once, now or later, from any goroutine.
+	Send(m *raftpb.Message, done func(delivered bool))
+}
+
+// Stub is a Transport that logs messages at level Debug, and delivers none.
+type Stub struct {
+	Logger *slog.Logger // the default is slog.Default
+}
+
+// Attach does nothing.
+func (Stub) Attach(core.NodeID, func(*raftpb.Message) bool) error { return nil }
+
+// Send logs the message.
+func (s Stub) Send(m *raftpb.Message, done func(delivered bool)) {
+	cmp.Or(s.Logger, slog.Default()).Debug("message not delivered: stub network", "type", m.GetType(), "from", m.GetFrom(), "to", m.GetTo())
+	done(false)
+}
+
+// Network is a Transport for the nodes of one process. The zero value is ready for use.
+type Network struct{ receivers sync.Map }
+
+// Attach returns core.ErrConfig for an id that was used before, even if that node has stopped.
+func (w *Network) Attach(id core.NodeID, receive func(*raftpb.Message) bool) error {
+	if _, isUsed := w.receivers.LoadOrStore(uint64(id), receive); isUsed {
+		return fmt.Errorf("%w: %v was started before, and would have forgotten its log (use Restart, or a new id)", core.ErrConfig, id)
+	}
+	return nil
+}
+
+// Send delivers the message at once, if its receiver is running.
+func (w *Network) Send(m *raftpb.Message, done func(delivered bool)) {
+	receive, isKnown := w.receivers.Load(m.GetTo())
+	done(isKnown && receive.(func(*raftpb.Message) bool)(m))
+}
+
+func (n *Node) receive(m *raftpb.Message) bool {
+	l := n.loop.Load()
+	isRunning := l != nil && l.ctx.Err() == nil
+	if !isRunning || core.NodeID(m.GetTo()) != n.config.ID { // raft doesn't check the address.
+		return false
+	}
+	select {
+	case l.inbox <- m:
+		l.wake()
+		return true
+	default:
+		return false
+	}
+}
+
+// sender is the core.Network of a node.
+type sender struct{ node *Node }
+
+// snapshotReport says whether a snapshot has arrived. Until raft knows, it sends that peer nothing more.
+type snapshotReport struct {
+	peer      core.NodeID
+	delivered bool
+}
+
+func (s sender) Send(_ core.NodeID, m *raftpb.Message, _ []core.HandleID) {
+	done := func(bool) {}
+	if m.GetType() == raftpb.MsgSnap {
+		l := s.node.loop.Load()
+		done = func(delivered bool) { l.reports.put(snapshotReport{core.NodeID(m.GetTo()), delivered}) }
+	}
+	s.node.config.Transport.Send(m, done)
+}
