@@ -8,8 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// This file is for nodes outside a cluster, such as those of package live. No event does what its methods do, so don't call them
-// on a cluster's node.
+// These methods are for nodes outside the simulator, such as those of package live. There are no events for them.
 
 // These values of Result.Reason never reach the page.
 const (
@@ -17,13 +16,13 @@ const (
 	reasonAbandoned = "it was abandoned"
 )
 
-func (n *Node) isAlone() bool {
+func (n *Node) isSimulated() bool {
 	_, isSimulated := n.config.Network.(*simNetwork)
-	return !isSimulated
+	return isSimulated
 }
 
 // ProposeAll is like Propose for several requests, which share one message to each follower. After an error, none of them was
-// proposed. Use it only outside a cluster.
+// proposed. Don't call it on a node of a [Cluster].
 func (n *Node) ProposeAll(requests []string) (handles []*Handle, err error) {
 	for _, request := range requests {
 		if err := checkRequestSize(request); err != nil {
@@ -58,7 +57,7 @@ func (n *Node) checkChange(kind raftpb.ConfChangeType, id NodeID) error {
 }
 
 // ProposeChange is like ProposeConfChange for one member, whose id may be above NodesMax. It returns ErrMalformed if the
-// change can't be applied. Use it only outside a cluster.
+// change can't be applied. Don't call it on a node of a [Cluster].
 func (n *Node) ProposeChange(kind raftpb.ConfChangeType, id NodeID) (*Handle, error) {
 	entryType, data, err := raftpb.MarshalConfChange(&raftpb.ConfChange{Type: &kind, NodeId: new(uint64(id))})
 	if err := cmp.Or(n.checkRequestLimits(1), n.checkChange(kind, id), err); err != nil {
@@ -68,7 +67,7 @@ func (n *Node) ProposeChange(kind raftpb.ConfChangeType, id NodeID) (*Handle, er
 }
 
 // Abandon ends a request as in doubt if it is still waiting, so that it no longer counts towards PendingMax. raft never answers a
-// read that was lost, and a deposed leader may never learn what became of a write. Use it only outside a cluster.
+// read that was lost, and a deposed leader may never learn what became of a write. Don't call it on a node of a [Cluster].
 func (n *Node) Abandon(id HandleID) {
 	n.resolveRequest(id, Result{Outcome: InDoubt, Reason: reasonAbandoned})
 }

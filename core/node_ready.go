@@ -22,7 +22,7 @@ func (n *Node) Ready() error {
 		return say.Error("{name}: {value}", ErrNothingReady, n.id)
 	}
 	n.handleReady()
-	if n.failure != nil && n.isAlone() { // In a cluster, the failure is the event's effect.
+	if n.failure != nil && !n.isSimulated() { // In a cluster, the failure is the event's effect.
 		return n.failure
 	}
 	return nil

@@ -23,10 +23,11 @@ type Config struct {
 	// Machine returns a new, empty state machine, which must not call the node. The default is fsm.NewKV. Read and Get need its
 	// method Get(key string) (string, bool).
 	Machine func() fsm.StateMachine
-	// ElectionTimeout is the shortest timeout, 150 ms by default. The longest is twice that, and heartbeats come three times as often.
+	// ElectionTimeout is the shortest timeout, 150 ms by default. The longest is twice that, and the heartbeat interval a third.
 	ElectionTimeout time.Duration
-	SnapshotBytes   int          // how much the log must at least grow between snapshots; the default is 1 MiB
-	Logger          *slog.Logger // gets failures, and raft's lines at level Debug; the default is slog.Default
+	// The node takes a snapshot when its log has grown by SnapshotBytes, 1 MiB by default, and by four times the last snapshot.
+	SnapshotBytes int
+	Logger        *slog.Logger // gets failures, and raft's lines at level Debug; the default is slog.Default
 }
 
 const ticksPerTimeout = 15

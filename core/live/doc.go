@@ -1,4 +1,4 @@
-// Package live is a Raft node that runs by itself: the page's [core.Node], with a goroutine and a real clock. Its disk is in memory,
+// Package live is a Raft node that runs by itself: the [core.Node] that Glassraft's page shows, with a goroutine and a real clock. Its disk is in memory,
 // and survives Stop and Restart, but not the process. So a new process must join under a new id, and a cluster that loses a
 // majority of its processes is lost for good. Use it for tests, prototypes and state that you can rebuild.
 //
@@ -11,7 +11,8 @@
 //
 // A write that fails had no effect, unless its error wraps [ErrInDoubt]. Only the leader takes writes: any other node returns a
 // [NotLeaderError]. To retry a write that is in doubt, give it a session, as in "@alice/1 append x a", and send the same text
-// until a node answers. [fsm.KV] then executes it once, and so does a machine of yours that uses [fsm.Sessions].
+// until a node answers. Only [ErrRefused] is not worth a retry. [fsm.KV] executes such a request once, and so does a machine of
+// yours whose Apply calls [fsm.ParseRequest] and then [fsm.Sessions.Once].
 //
 // # Replacing a member
 //
@@ -27,6 +28,6 @@
 //     the others may have to wait for it. So stop a removed node only when the others' Members show the change.
 //   - Nodes trust each other's messages.
 //
-// docs/library-faults.md says how the node avoids the library's known faults. In the source, read node.go, requests.go and
+// docs/library-faults.md says how the node avoids etcd/raft's known faults. In the source, read node.go, requests.go and
 // loop.go. http_test.go has a Transport over HTTP.
 package live

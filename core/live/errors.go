@@ -14,7 +14,7 @@ var (
 	ErrStopped = errors.New("node stopped") // by Stop, or by a failure that the error wraps too
 )
 
-// NotLeaderError means that the request had no effect. Ask Leader instead, which is 0 if the node knows none.
+// NotLeaderError means that the request had no effect. Retry at the node in the field Leader, which is 0 if none is known.
 type NotLeaderError struct{ Leader core.NodeID }
 
 func (e NotLeaderError) Error() string {

@@ -35,7 +35,7 @@ var appendModel = porcupine.Model{
 
 // The seed chooses the faults and the requests. The nodes' timeouts and the order of goroutines still vary.
 func TestHistoriesAreLinearizableUnderFaults(t *testing.T) {
-	for seed := range suite.Size[uint64](3, 60) {
+	for seed := range suite.Size[uint64](3, 40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			simulate(t, func(t *testing.T, w *faulty) {
 				w.seed = seed

@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	inboxMax      = 1024 // Further messages are lost, and raft sends them again.
-	entryOverhead = 128  // roughly the bytes that an entry takes besides its data
+	inboxMax       = 1024 // Further messages are lost, and raft sends them again.
+	entryOverhead  = 128  // roughly the bytes that an entry takes besides its data
+	logPerSnapshot = 4    // see Config.SnapshotBytes
 )
 
 // loop is a node from one start to its stop. It ignores the errors of core's inputs: they mean that raft had no use for a
@@ -32,7 +33,7 @@ type loop struct {
 	awake   chan struct{} // says that there are calls or messages
 
 	pending  []*call    // the calls that raft has
-	barrier  core.Index // see takesCalls
+	barrier  core.Index // see canAcceptCalls
 	isBusy   bool       // several calls were pending when the latest was answered
 	logBytes int        // applied since the last snapshot
 }
@@ -164,14 +165,14 @@ func (l *loop) noticeLeader() {
 	}
 }
 
-// maybeSnapshot waits until the log outweighs the last snapshot, so that a large state is not copied over and over. It compacts
+// maybeSnapshot waits longer after a large snapshot, so that a large state is not copied over and over. It compacts
 // only up to that snapshot, so that a slow follower can catch up from the log.
 func (l *loop) maybeSnapshot() {
 	if l.logBytes < l.config.SnapshotBytes {
 		return
 	}
 	previous, size := l.core.Disk().SnapshotSize()
-	if l.logBytes < 4*size || l.core.CheckSnapshot() != nil {
+	if l.logBytes < logPerSnapshot*size || l.core.CheckSnapshot() != nil {
 		return
 	}
 	l.logBytes = 0

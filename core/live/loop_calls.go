@@ -11,10 +11,10 @@ import (
 // pendingMax is the number of calls that raft has at once; further ones wait. core searches them linearly.
 const pendingMax = 256
 
-// takesCalls reports whether the node takes calls now. A leader lets them wait during a hand-over, and until it has applied its
+// canAcceptCalls reports whether the node takes calls now. A leader lets them wait during a hand-over, and until it has applied its
 // barrier: its own first entry, and each change. A write behind an uncommitted change could leave the longest log at a node that
 // doesn't campaign, and so the cluster without a leader.
-func (l *loop) takesCalls() bool {
+func (l *loop) canAcceptCalls() bool {
 	_, isHandingOver := l.core.Transferee()
 	isAtBarrier := l.core.IsLeader() && l.core.Applied() < l.barrier
 	return l.core.Up() && !isHandingOver && !isAtBarrier
@@ -23,7 +23,7 @@ func (l *loop) takesCalls() bool {
 // takeCalls passes waiting calls to raft, and reports whether there were any. Writes in a row become one proposal.
 func (l *loop) takeCalls() (tookAny bool) {
 	var writes []*call
-	for room := pendingMax - len(l.pending); room > 0 && l.takesCalls(); room-- {
+	for room := pendingMax - len(l.pending); room > 0 && l.canAcceptCalls(); room-- {
 		c, ok := l.calls.take()
 		if !ok {
 			break

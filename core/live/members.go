@@ -17,8 +17,8 @@ func (n *Node) Members() core.Membership {
 	return core.MembershipOf(n.core.Membership().Raft()) // a copy
 }
 
-// AddLearner adds a member without a vote, or takes a voter's vote away. The member has caught up once a Read succeeds there.
-// Like every change, it needs the leader, and its errors are those of a write. A leader hands over first, as in Remove.
+// AddLearner adds a member without a vote. It refuses to demote a voter. The member has caught up once a Read succeeds there.
+// Like every change, it needs the leader, and its errors are those of a write.
 func (n *Node) AddLearner(ctx context.Context, id core.NodeID) error {
 	return n.changeMember(ctx, raftpb.ConfChangeAddLearnerNode, id)
 }
@@ -28,8 +28,9 @@ func (n *Node) AddVoter(ctx context.Context, id core.NodeID) error {
 	return n.changeMember(ctx, raftpb.ConfChangeAddNode, id)
 }
 
-// Remove removes a member, which keeps running until you stop it. A leader doesn't remove itself: it hands over to another voter,
-// and returns a NotLeaderError that names its successor. Call Remove again there.
+// Remove removes a member, which runs but answers no reads until you stop it.
+// A leader doesn't remove itself: it hands over to another voter, and returns a NotLeaderError that names its successor.
+// Call Remove again there.
 func (n *Node) Remove(ctx context.Context, id core.NodeID) error {
 	return n.changeMember(ctx, raftpb.ConfChangeRemoveNode, id)
 }
@@ -59,9 +60,13 @@ func (n *Node) changeMember(ctx context.Context, kind raftpb.ConfChangeType, id 
 	}
 }
 
-// proposeChange passes a change to raft, or begins a hand-over if it would take the leader's own vote.
+// proposeChange passes a change to raft, or begins a hand-over if it would remove the leader.
 func (l *loop) proposeChange(c *change) (*core.Handle, error) {
-	if c.id == l.config.ID && c.kind != raftpb.ConfChangeAddNode {
+	// A demoted voter goes on getting entries. With the longest log, it would block those who still need its vote.
+	if c.kind == raftpb.ConfChangeAddLearnerNode && slices.Contains(l.core.Membership().Voters, c.id) {
+		return nil, refused("%v is a voter already", c.id)
+	}
+	if c.kind == raftpb.ConfChangeRemoveNode && c.id == l.config.ID {
 		return nil, l.handOver(c.handOvers)
 	}
 	h, err := l.core.ProposeChange(c.kind, c.id)

@@ -27,7 +27,7 @@ func TestAHandOverTriesEachVoter(t *testing.T) {
 		l, _ := roles(t, cluster(t, w, 1, 2, 3))
 		var asked atomic.Int64
 		w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgTimeoutNow && asked.Add(1) > 0 })
-		require.ErrorIs(t, l.AddLearner(t.Context(), l.config.ID), ErrRefused)
+		require.ErrorIs(t, l.Remove(t.Context(), l.config.ID), ErrRefused)
 		require.GreaterOrEqual(t, asked.Load(), int64(2))
 		write(t, l, "set x 1")
 	})
@@ -65,6 +65,13 @@ func TestAReadThatWaitsAtTheLastVoterIsRepeated(t *testing.T) {
 		w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgHeartbeatResp })
 		time.AfterFunc(time.Millisecond, func() { _ = l.Remove(t.Context(), f.config.ID) })
 		read(t, l, "x")
+	})
+}
+
+func TestAVoterIsNotDemoted(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, f := roles(t, cluster(t, w, 1, 2, 3))
+		require.ErrorIs(t, l.AddLearner(t.Context(), f.config.ID), ErrRefused)
 	})
 }
 

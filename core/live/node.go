@@ -72,6 +72,9 @@ func (n *Node) Stop() error {
 
 // Restart starts a stopped node from its disk, with a new machine. It returns core.ErrNodeUp if the node is running.
 func (n *Node) Restart() error {
+	if l := n.loop.Load(); l.ctx.Err() != nil {
+		<-l.done
+	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if err := n.core.Restart(0); err != nil {
@@ -94,7 +97,8 @@ func (n *Node) Get(key string) (value string, found bool) {
 	return n.core.Get(key)
 }
 
-// Leader returns the leader that the node knows; false if it knows none. A leader's failure takes an election timeout to notice.
+// Leader returns the leader that the node knows; false if it knows none. A voter notices a leader's failure after an election
+// timeout, and any other node only when it hears from the next leader.
 func (n *Node) Leader() (core.NodeID, bool) {
 	id := n.leader.Load().id
 	return id, id != 0

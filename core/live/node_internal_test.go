@@ -109,6 +109,8 @@ func TestAPanicInGetStopsTheNode(t *testing.T) {
 		require.ErrorContains(t, n.Stop(), "boom")
 		require.NoError(t, n.Restart())
 		n.Get("x")
+		require.NoError(t, n.Restart())
+		n.Get("x")
 		require.ErrorContains(t, n.Stop(), "boom")
 	})
 }

@@ -9,18 +9,18 @@ import (
 	"glassraft/fsm"
 )
 
-// Write replicates a request of any bytes, and returns the machine's response. Only the leader takes it. A request that the machine
+// Write replicates a request of 1 byte to 64 KiB, and returns the machine's response. Only the leader takes it. A request that the machine
 // rejects is no error, but a response with fsm.StatusError.
 func (n *Node) Write(ctx context.Context, request string) (fsm.Response, error) {
-	if err := checkSize(request); err != nil {
+	if err := checkSize("request", request); err != nil {
 		return fsm.Response{}, err
 	}
 	return n.submit(&call{ctx: ctx, text: request})
 }
 
-// Read is a linearizable Get, at any member. It waits for a leader, and tries until the context ends.
+// Read is a linearizable Get, at any member. It waits for a leader, and tries until the context ends. The key must not be empty.
 func (n *Node) Read(ctx context.Context, key string) (value string, found bool, err error) {
-	if err := checkSize(key); err != nil {
+	if err := checkSize("key", key); err != nil {
 		return "", false, err
 	}
 	// raft doesn't repeat a lost read. Each attempt gets longer, in case the node is only slow.
@@ -39,9 +39,9 @@ func (n *Node) Read(ctx context.Context, key string) (value string, found bool, 
 	}
 }
 
-func checkSize(text string) error {
+func checkSize(what, text string) error {
 	if len(text) == 0 || len(text) > core.RequestBytesMax {
-		return refused("%d bytes (legal: 1 to %d)", len(text), core.RequestBytesMax)
+		return refused("the %s has %d bytes (legal: 1 to %d)", what, len(text), core.RequestBytesMax)
 	}
 	return nil
 }

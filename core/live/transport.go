@@ -13,7 +13,7 @@ import (
 
 // Transport carries messages between nodes. It may lose, delay, repeat and reorder them.
 type Transport interface {
-	// Attach is called once, by Start, which fails if it does. receive never blocks, and reports whether the node took the message.
+	// Start calls Attach once, and returns its error. receive never blocks, and reports whether the node took the message.
 	Attach(id core.NodeID, receive func(*raftpb.Message) bool) error
 	// Send must not block, change m or call a method of the sending node. It must call done once, now or later, from any goroutine.
 	Send(m *raftpb.Message, done func(delivered bool))
