@@ -77,7 +77,7 @@ type Model struct {
 // DefaultCluster returns the arguments of New for the cluster of the start page.
 func DefaultCluster() (config core.Config, nodes int) {
 	config = core.Defaults()
-	config.Seed = 31                         // one node times out well before the others, so the first election is a simple one
+	config.Seed = 253010                     // in each of the first terms, one node times out well before the others, so no vote splits
 	config.Options.AsyncStorageWrites = true // makes each disk write and each apply an event of its own
 	return config, 5
 }

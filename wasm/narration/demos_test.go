@@ -35,6 +35,7 @@ type lecture struct {
 
 func newLecture(t testing.TB, nodes int, change func(*core.Config)) *lecture {
 	config, _ := app.DefaultCluster()
+	config.Seed = 31 // The transcripts depend on its timeouts.
 	change(&config)
 	m, err := app.New(config, nodes)
 	require.NoError(t, err)
