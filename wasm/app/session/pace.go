@@ -7,6 +7,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/narration/stop"
 )
 
 // Pace holds the state of the play controls and of the displayed clock.
@@ -198,9 +199,20 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 		return m.restsAtStops() && m.pausesHere() && !m.actionGoesOn()
 	})
 	if rests {
-		m.restMs = readingMs
+		m.restMs = readingTimeMs(m.latestStop(m.history.At()))
 	}
 	return err
+}
+
+// readingTimeMs returns how long a slow run rests at a stop. A turning point gets time for its sentence as well as its headline.
+func readingTimeMs(s *stop.Stop) float64 {
+	for _, c := range s.Changes() {
+		switch c.Kind {
+		case stop.Commits, stop.Overwrites, stop.Wins, stop.StepsDown, stop.Installs:
+			return 3 * readingMs
+		}
+	}
+	return readingMs
 }
 
 // restsAtStops reports whether the run is slow enough to wait for the reader at each stop.

@@ -11,6 +11,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/apptest"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/narration/stop"
 )
 
 func TestSpeedsHaveNamesAndLimits(t *testing.T) {
@@ -49,6 +51,39 @@ func TestOnlyAQuietClusterAtALowSpeedIsFastForwarded(t *testing.T) {
 		require.Equal(t, row.want, s.FastForwarding(), name)
 		s.SetMode(&playingBack{})
 		require.False(t, s.FastForwarding(), "a playback has its own pace")
+	}
+}
+
+func TestTurningPointsStayLonger(t *testing.T) {
+	t.Parallel()
+	const pictureMs = 100
+	const deposed = "campaign 1\nstabilize\npartition 1\npropose 1 set x 1\ncampaign 2\nstabilize\n"
+	for _, row := range []struct {
+		kind   stop.Kind
+		script string
+		wantMs int
+	}{
+		{stop.Campaigns, "", 2000},
+		{stop.Wins, "campaign 1\n", 6000},
+		{stop.Commits, "campaign 1\nstabilize\npropose 1 set x 1\n", 6000},
+		{stop.Overwrites, deposed + "heal\n", 6000},
+		{stop.Installs, deposed + "snapshot 2\ncompact 2 2\nheal\n", 6000},
+	} {
+		m := pagetest.Scripted(t, pagetest.Three+row.script)
+		pagetest.Press(t, m, action.Play)
+		shownMs := 0
+		for range 400 {
+			pagetest.Animate(t, m, pictureMs)
+			if !m.Session.IsAtStop() {
+				continue
+			}
+			for _, c := range m.Session.Subject().Stop.Changes() {
+				if c.Kind == row.kind {
+					shownMs += pictureMs
+				}
+			}
+		}
+		require.Equal(t, row.wantMs, shownMs, row.script)
 	}
 }
 
