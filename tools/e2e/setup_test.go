@@ -22,6 +22,7 @@ func TestStartFromLogs(t *testing.T) {
 	require.False(t, p.exists("given-frame"))
 	p.press("show-answers")
 	p.waitText("given-winners", "if S4 and S5 are empty")
+	p.waitText("given-losers", "S4, S5")
 	require.True(t, p.exists("given-frame"))
 
 	p.submit()

@@ -26,7 +26,8 @@ type Answer struct {
 	Cells    []Cell // the entries that a No is about
 
 	// Only a Yes has the rest.
-	Winners []Winners
+	Winners []Candidates
+	Losers  []Candidates
 	Safe    Log              // the entries that no leader can overwrite
 	Run     *history.History // it ends with every node restarted, and without a leader
 	script  string
@@ -47,7 +48,7 @@ func (q Question) Answer(config core.Config, newObserver func() core.Observer) (
 	if err != nil {
 		return Answer{Sentence: say.Fill("Glassraft planned a run, but could not play it ({reason}).", err)}, nil
 	}
-	answer.Winners = findWinners(q.Logs)
+	answer.Winners, answer.Losers = findCandidates(q.Logs)
 	answer.Safe = findSafe(q.Logs)
 	answer.Run = played.runner.History()
 	answer.script = played.text.String()

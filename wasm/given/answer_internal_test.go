@@ -43,9 +43,9 @@ func continueWith(t require.TestingT, a Answer, lines ...string) {
 	}
 }
 
-// votersIn returns the voters that an answer names for a node, or nil if the node can't win.
-func votersIn(a Answer, id core.NodeID) []core.NodeID {
-	for _, w := range a.Winners {
+// votersIn returns the voters that a list names for a node, or nil if the node isn't in it.
+func votersIn(list []Candidates, id core.NodeID) []core.NodeID {
+	for _, w := range list {
 		if slices.Contains(w.Nodes, id) {
 			return w.Voters
 		}
@@ -62,11 +62,16 @@ func requireElectionsAgree(t require.TestingT, q Question, a Answer) {
 		var voters []core.NodeID
 		nodes := a.Run.Cluster().Nodes()
 		for _, n := range nodes {
-			if nodes[node].IsLeader() && core.NodeID(n.Saved().Raft().GetVote()) == idOf(node) {
+			if core.NodeID(n.Saved().Raft().GetVote()) == idOf(node) {
 				voters = append(voters, n.ID())
 			}
 		}
-		require.Equal(t, voters, votersIn(a, idOf(node)), "%v in %v", idOf(node), q.Logs)
+		list, other := a.Losers, a.Winners
+		if nodes[node].IsLeader() {
+			list, other = other, list
+		}
+		require.Nil(t, votersIn(other, idOf(node)))
+		require.Equal(t, voters, votersIn(list, idOf(node)), "%v in %v", idOf(node), q.Logs)
 		require.NoError(t, a.Run.Seek(end))
 	}
 }
@@ -113,7 +118,7 @@ func TestPublishedExamples(t *testing.T) {
 				case "safe":
 					require.Len(t, a.Safe, number(value))
 				default:
-					voters := slices.Clone(votersIn(a, core.NodeID(number(value))))
+					voters := slices.Clone(votersIn(a.Winners, core.NodeID(number(value))))
 					voters = slices.DeleteFunc(voters, func(id core.NodeID) bool { return int(id) == down })
 					require.Equal(t, name == "wins", 2*len(voters) > len(q.Logs), claim)
 				}
@@ -162,7 +167,7 @@ func TestAVanishedEntryLeavesTheAnswerUnknown(t *testing.T) {
 func TestAnEntryThatAllWinnersShareNeedNotBeSafe(t *testing.T) {
 	t.Parallel()
 	a := answerTo(t, parsed(t, "1 2 2 5 / 1 2 2 5 / 1 2 4 / 1 3 / 1", 0))
-	require.Nil(t, votersIn(a, 4))
+	require.Nil(t, votersIn(a.Winners, 4))
 	require.Equal(t, Log{1}, a.Safe)
 }
 

@@ -7,8 +7,8 @@ import (
 	"glassraft/core/say"
 )
 
-// Winners are nodes that can each win the next election, with the same voters.
-type Winners struct {
+// Candidates are nodes that would each get the same votes in the next election.
+type Candidates struct {
 	Nodes  []core.NodeID
 	Voters []core.NodeID // all that would grant their vote, including the candidate
 }
@@ -22,15 +22,20 @@ func canWin(logs []Log, node int) bool {
 	return votersFor(logs, logs[node]).size() >= majorityOf(len(logs))
 }
 
-// findWinners returns the nodes that can win the next election. Those with equal logs have the same voters.
-func findWinners(logs []Log) (winners []Winners) {
+// findCandidates returns the nodes that can win the next election, and those that can't. Nodes with equal logs have the same voters.
+func findCandidates(logs []Log) (winners, losers []Candidates) {
 	for node, log := range logs {
 		equals := nodesWhere(logs, func(other Log) bool { return slices.Equal(log, other) })
-		if canWin(logs, node) && equals.list()[0] == node {
-			winners = append(winners, Winners{equals.ids(), votersFor(logs, log).ids()})
+		group := Candidates{equals.ids(), votersFor(logs, log).ids()}
+		switch {
+		case equals.list()[0] != node: // It is listed already.
+		case canWin(logs, node):
+			winners = append(winners, group)
+		default:
+			losers = append(losers, group)
 		}
 	}
-	return winners
+	return winners, losers
 }
 
 // findSafe returns the entries that every future leader has, so that none can overwrite them.

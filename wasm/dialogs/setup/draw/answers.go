@@ -89,8 +89,19 @@ func termNames(logs []given.Log) string {
 func (f form) drawWinners(card string, a *given.Answer) {
 	key := f.ask(card, "winners", askWinners, given.Yes, a.Sentence == "")
 	f.drawCondition(key)
-	for i, w := range a.Winners {
-		row := f.Add(key, key+"."+strconv.Itoa(i), "div", "class", "winners")
+	f.drawCandidates(key, a.Winners)
+	if len(a.Losers) > 0 {
+		losers := f.Add(key, key+".losers", "div", "class", "losers", "data-testid", "given-losers")
+		f.Text(losers, losers+".title", "p", "Too few votes to win:")
+		f.drawCandidates(losers, a.Losers)
+	}
+}
+
+// drawCandidates draws a row for each group, those with the most votes first.
+func (f form) drawCandidates(parent string, groups []given.Candidates) {
+	byVotes := func(a, b given.Candidates) int { return len(b.Voters) - len(a.Voters) }
+	for i, w := range slices.SortedFunc(slices.Values(groups), byVotes) {
+		row := f.Add(parent, parent+"."+strconv.Itoa(i), "div", "class", "candidates")
 		f.Text(row, row+".nodes", "strong", say.Commas(english.Names(w.Nodes)))
 		f.Text(row, row+".with", "small", "with votes of") // Translators: between the candidates and their voters.
 		voters := f.Add(row, row+".voters", "span", "class", "voters", "role", "img", "aria-label", say.Commas(english.Names(w.Voters)))
