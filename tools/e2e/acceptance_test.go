@@ -51,7 +51,6 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	lagging := 6 - first.ID - second.ID // the third node: the IDs add up to 6
 	p.clickNode(lagging)
 	p.press("crash")
-	p.clickNode(lagging) // deselects it, so that requests go to the leader
 	var last core.Index
 	for i := range 3 {
 		p.request(fmt.Sprintf("set k%d %d", i, i))
@@ -61,7 +60,6 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	}
 	p.clickNode(second.ID)
 	p.press("snapshot")
-	p.press("compact")
 	require.Equal(t, last, p.leader().Log.Compacted.Index)
 	require.Contains(t, p.text(fmt.Sprintf("log.%d.snapshot", second.ID)), "Snapshot")
 

@@ -54,13 +54,11 @@ func TestSlowDisks(t *testing.T) {
 		p.callText("load", ledCluster)
 		p.clickNode(3)
 		p.press("crash")
-		p.clickNode(3) // deselects it, so that requests go to the leader
 		p.request("set y 2")
 		p.press("propose")
 		p.stepUntil(applied(3, 1))
 		p.clickNode(1)
 		p.press("snapshot")
-		p.press("compact")
 		require.Contains(t, p.text("log.1.snapshot"), "Snapshot to index 3")
 		require.False(t, p.exists("log.1.2"))
 		require.True(t, p.exists("log.2.2"), "S2 still has its log")

@@ -33,8 +33,7 @@ var animationSteps = []struct{ testID, headline string }{
 	{"propose", "x=1"},
 	{"next", "apply x=1"},
 	{"node.1", ""},
-	{"snapshot", "takes a snapshot"},
-	{"compact", "compacts its log"},
+	{"snapshot", "compacts its log"},
 }
 
 // The delays are in hundredths of a second. The page's clock advances by frameDelay for each frame, however long its screenshot takes.

@@ -118,7 +118,7 @@ func TestNodeActionsDoTheirEvents(t *testing.T) {
 	require.NotContains(t, pagetest.Enabled(m), action.Campaign, "a leader has no election timer")
 
 	applied := pagetest.Leader(t, m).Applied
-	pagetest.Press(t, m, action.Snapshot)
+	pagetest.Press(t, m, action.SnapshotOnly)
 	require.Equal(t, "snapshot "+id, pagetest.LastLine(m))
 	pagetest.Press(t, m, action.Compact)
 	require.Equal(t, "compact "+id+" "+strconv.Itoa(int(applied)), pagetest.LastLine(m))
@@ -241,30 +241,24 @@ func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 	require.Equal(t, "propose "+other+" append x  é", pagetest.LastLine(m))
 
 	pagetest.Press(t, m, action.Crash)
-	require.NotContains(t, pagetest.Enabled(m), action.Propose, "the selected node is down")
+	pagetest.Press(t, m, action.Propose)
+	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" append x  é", pagetest.LastLine(m), "the selected node is down")
 }
 
-func TestWriteAndReadAskForANodeIfNobodyLeads(t *testing.T) {
+func TestWriteAndReadGoToANodeThatIsUpIfNobodyLeads(t *testing.T) {
 	t.Parallel()
 	m := pagetest.ByEvents(pagetest.Leading(t))
 	require.NoError(t, m.Do("crash 1"))
-	for _, row := range []struct {
-		id              action.ID
-		offered, chosen string
-	}{
-		{action.Propose, "propose 2 set x 1", "propose 3 set x 1"},
-		{action.Propose, "propose 2 set x 2", "propose 3 set x 2"},
-		{action.Read, "read 2 x", "read 3 x"},
-	} {
-		pagetest.Press(t, m, row.id)
-		require.Equal(t, row.offered, m.Dialogs.Current.Preview())
-		require.NoError(t, m.Update(app.Input{Field: "node", Text: "3"}))
-		require.NoError(t, m.Update(app.Submit{}))
-		require.Equal(t, row.chosen, pagetest.LastLine(m))
-	}
+	pagetest.Press(t, m, action.Propose)
+	require.Equal(t, "propose 2 set x 1", pagetest.LastLine(m))
+	pagetest.Click(t, m, action.SelectNode, "1")
+	pagetest.Press(t, m, action.Propose)
+	require.Equal(t, "propose 2 set x 2", pagetest.LastLine(m))
+	pagetest.Press(t, m, action.Read)
+	require.Equal(t, "read 2 x", pagetest.LastLine(m))
 }
 
-func TestAnInvalidRequestIsRefusedBeforeAskingForANode(t *testing.T) {
+func TestAnInvalidRequestIsRefusedWithAHint(t *testing.T) {
 	t.Parallel()
 	for id, want := range map[action.ID]string{action.Propose: "Write it like this", action.Read: "Type the key"} {
 		m := pagetest.ByEvents(pagetest.Leading(t))

@@ -32,18 +32,15 @@ type Action struct {
 
 	// Fields are the action's arguments. A form asks for them unless all their values are known (see Field.Known).
 	Fields []Field
-	// CheckFirst makes the action try its Commands before its form opens, because they use input that the form can't correct.
-	CheckFirst bool
 	// SubmitLabel is the text on the form's button, for an action whose Label is not a verb.
 	SubmitLabel say.Text
 	// Alternative is a second action that the form offers, with the value of the first field as its argument.
 	Alternative ID
-	// After is called once the Commands have run, and may be nil. Commands itself must change nothing, because a form previews it.
-	After func()
 
 	// An action has exactly one of the following two functions.
 
 	// Commands returns the script commands that change the cluster. They run completely or not at all.
+	// If the action has Fields, Commands must change nothing, because a form previews it.
 	Commands func(Values) ([]script.Action, error)
 	// Do changes only the page. Its argument is the clicked item, or the value of the only field.
 	Do func(arg string) error

@@ -58,6 +58,7 @@ const (
 	HangDisk           ID = "disk-hang"
 	ResumeDisk         ID = "disk-work"
 	Snapshot           ID = "snapshot"
+	SnapshotOnly       ID = "snapshot-only"
 	Compact            ID = "compact"
 	SetClockSpeed      ID = "clock"
 	SetDiskSpeed       ID = "disk"

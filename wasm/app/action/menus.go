@@ -72,7 +72,7 @@ var (
 	NodeButtons    = []Entry{
 		{ID: Crash, Opposites: []ID{Restart}},
 		{ID: Isolate, Opposites: []ID{Heal}},
-		{ID: Snapshot, Opposites: []ID{Compact}},
+		{ID: Snapshot},
 		{ID: Campaign},
 	}
 	MessageButtons = []Entry{
@@ -115,7 +115,7 @@ const (
 // PaletteGroups are the groups of the palette. The last one gets the actions that are in no other.
 var PaletteGroups = []Group{
 	{NodeGroup, entries(Crash, CrashClean, CrashTorn, Restart, RestartWithOptions, Campaign, ForgetLeader, TransferLeadership,
-		FreezeNode, UnfreezeNode, Snapshot, Compact, Promote, Demote, RemoveNode, SetClockSpeed, SetElectionTimeout,
+		FreezeNode, UnfreezeNode, Snapshot, SnapshotOnly, Compact, Promote, Demote, RemoveNode, SetClockSpeed, SetElectionTimeout,
 		HangDisk, ResumeDisk, SetDiskSpeed, WipeDisk, CopyDisk, RestoreDisk, ForceNewCluster)},
 	{"Cluster", entries(Partition, Isolate, Heal, SetLinkQuality, EndFaults, AlignTimers, SpreadTimers, PowerCut, ChangeMembers,
 		SelectMessage, FixDriver, NewCluster)},

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -13,16 +14,12 @@ import (
 )
 
 func (m *Model) clientActions() []action.Action {
-	recipient := []action.Field{m.askOnlyWithoutTarget(m.recipientField())}
 	return []action.Action{
 		{
 			ID: action.Propose, Label: "Write", Where: action.WhereCluster, Repeatable: true,
-			Help:       "Send this request to the selected node, or to the leader",
-			Enabled:    m.hasRecipient,
-			Fields:     recipient,
-			CheckFirst: true,
-			Commands:   m.propose,
-			After:      func() { m.Request = nextRequest(m.Request) },
+			Help:     "Send this request to the selected node, or to the leader",
+			Enabled:  m.hasNodeUp,
+			Commands: m.propose,
 		},
 		{
 			ID: action.ProposeValue, Label: "Write many …", Key: "p", Help: "Ask the cluster to set a key",
@@ -38,11 +35,9 @@ func (m *Model) clientActions() []action.Action {
 		},
 		{
 			ID: action.Read, Label: "Read", Where: action.WhereCluster, Repeatable: true,
-			Help:       "Read this key at the selected node, or at the leader (ReadIndex)",
-			Enabled:    m.hasRecipient,
-			Fields:     recipient,
-			CheckFirst: true,
-			Commands:   m.read,
+			Help:     "Read this key at the selected node, or at the leader (ReadIndex)",
+			Enabled:  m.hasNodeUp,
+			Commands: m.read,
 		},
 	}
 }
@@ -53,42 +48,41 @@ func (m *Model) recipientField() action.Field {
 		// Translators: the field for the node that receives a request or a message.
 		Name: "node", Label: "To", Kind: action.SelectField,
 		Options: func() []action.Option { return m.nodeOptions(isUp) },
-		Default: func() string {
-			if m.hasRecipient() {
-				return fmt.Sprint(uint64(m.defaultNode()))
-			}
-			return fmt.Sprint(uint64(m.leaderID()))
-		},
+		Default: func() string { return fmt.Sprint(uint64(m.Recipient())) },
 	}
 }
 
-// hasRecipient reports whether the selected node can take a request or, if none is selected, any node can.
-func (m *Model) hasRecipient() bool { return m.hasTarget(isUp) }
+// Recipient returns the node that gets a request: the selected node if it is up, or else the leader, or else the first node that is up.
+// It returns 0 if all nodes are down.
+func (m *Model) Recipient() core.NodeID {
+	if n, selected := m.panels.SelectedNode(); selected && n.Up {
+		return n.ID
+	}
+	for i := range m.session.Frame.Nodes {
+		if n := &m.session.Frame.Nodes[i]; n.Up {
+			return cmp.Or(m.leaderID(), n.ID)
+		}
+	}
+	return 0
+}
 
 // read asks for the key in the field below the stage.
-func (m *Model) read(v action.Values) ([]script.Action, error) {
-	node, err := action.ParseNode(v["node"])
-	if err != nil {
-		return nil, err
-	}
+func (m *Model) read(action.Values) ([]script.Action, error) {
 	key, err := parseKey(m.Request)
 	if err != nil {
 		return nil, core.ArgumentError{Argument: RequestField, Err: err}
 	}
-	return action.Events(core.Read{Node: node, Key: key})
+	return action.Events(core.Read{Node: m.Recipient(), Key: key})
 }
 
-// propose sends the request in the field below the stage.
-func (m *Model) propose(v action.Values) ([]script.Action, error) {
-	node, err := action.ParseNode(v["node"])
-	if err != nil {
-		return nil, err
-	}
+// propose sends the request in the field below the stage, and puts the next one there.
+func (m *Model) propose(action.Values) ([]script.Action, error) {
 	request, err := parseRequest(m.Request)
 	if err != nil {
 		return nil, core.ArgumentError{Argument: RequestField, Err: err}
 	}
-	return action.Events(core.Propose{Node: node, Request: request})
+	m.Request = nextRequest(m.Request) // If the node refuses the event, the transaction undoes this.
+	return action.Events(core.Propose{Node: m.Recipient(), Request: request})
 }
 
 // burstMax is the largest number of requests at once: more than a viewer can follow, but

@@ -36,7 +36,7 @@ func TestProposeGoesToTheSelectedNodeOrElseTheLeader(t *testing.T) {
 	page.Panels.Select(panels.Selection{Node: 3})
 	require.NoError(t, page.Do(t, m.Actions(), action.Propose, ""))
 	require.Equal(t, "propose 3 set y 2", lastEvent(page))
-	page.Run(t, "crash 3")
+	page.Run(t, "power-cut")
 	require.NotContains(t, apptest.Enabled(m.Actions()), action.Propose)
 }
 
@@ -59,22 +59,22 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 
 func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 	t.Parallel()
-	const always = "propose-key power-cut clock disk timeout align spread deselect copy-disk " +
+	const always = "propose read propose-key power-cut clock disk timeout align spread deselect copy-disk " +
 		"partition isolate cut link hostility add-node add-learner change-members"
-	const up = " propose read crash crash-clean crash-torn"
+	const up = " crash crash-clean crash-torn"
 	const down = " restart restart-all wipe upgrade force-new-cluster"
 	for name, row := range map[string]struct {
 		lines    []string
 		selected core.NodeID
 		want     string
 	}{
-		"the leader":         {nil, 1, up + " split-vote pause disk-hang snapshot demote remove"},
-		"a follower":         {nil, 2, up + " campaign split-vote transfer forget-leader pause disk-hang snapshot demote remove"},
-		"with a snapshot":    {[]string{"snapshot 1"}, 1, up + " split-vote pause disk-hang compact demote remove"},
+		"the leader":         {nil, 1, up + " split-vote pause disk-hang snapshot snapshot-only demote remove"},
+		"a follower":         {nil, 2, up + " campaign split-vote transfer forget-leader pause disk-hang snapshot snapshot-only demote remove"},
+		"with a snapshot":    {[]string{"snapshot 1"}, 1, up + " split-vote pause disk-hang snapshot compact demote remove"},
 		"compacted":          {[]string{"snapshot 1", "compact 1 1"}, 1, up + " split-vote pause disk-hang demote remove"},
-		"frozen, disk hangs": {[]string{"disk 1 hang", "pause 1"}, 1, up + " split-vote resume disk-work snapshot demote remove"},
+		"frozen, disk hangs": {[]string{"disk 1 hang", "pause 1"}, 1, up + " split-vote resume disk-work snapshot snapshot-only demote remove"},
 		"outside":            {[]string{"add-nodes 1", "copy-disk 1"}, 4, up + " campaign split-vote transfer pause disk-hang promote demote"},
-		"a learner":          {[]string{"propose-conf-change 1 l3", "stabilize"}, 3, up + " campaign transfer forget-leader pause disk-hang snapshot promote remove"},
+		"a learner":          {[]string{"propose-conf-change 1 l3", "stabilize"}, 3, up + " campaign transfer forget-leader pause disk-hang snapshot snapshot-only promote remove"},
 		"down":               {[]string{"crash 2"}, 2, down + " transfer demote remove"},
 		"down, with a copy":  {[]string{"copy-disk 2", "crash 2"}, 2, down + " transfer demote remove restore-disk"},
 	} {

@@ -69,15 +69,6 @@ func (m *Model) anyNodeField() action.Field {
 	}
 }
 
-// askOnlyWithoutTarget makes a field for a node take its default without asking, as long as a node is selected or leads.
-func (m *Model) askOnlyWithoutTarget(node action.Field) action.Field {
-	node.Known = func() (string, bool) {
-		_, known := m.panels.Target()
-		return node.Default(), known
-	}
-	return node
-}
-
 func (m *Model) nodeOptions(applies nodeFilter) []action.Option {
 	var options []action.Option
 	for i := range m.session.Frame.Nodes {

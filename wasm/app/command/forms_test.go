@@ -58,8 +58,6 @@ var asking = []struct {
 	want      []string // the new lines of the run; nil for actions that TestWhatActionsDoThatAreNoEvent checks
 }{
 	{"propose-key", pagetest.Leading, tenWrites()},
-	{"propose", formed, []string{"propose 1 set x 1"}},
-	{"read", formed, []string{"read 1 x"}},
 	{"campaign", formed, []string{"campaign 1"}},
 	{"transfer", pagetest.Leading, []string{"transfer-leadership from=1 to=2"}},
 	{"forget-leader", pagetest.Leading, []string{"forget-leader 2"}},
@@ -76,7 +74,9 @@ var asking = []struct {
 	{"resume", after(formed, "pause 2"), []string{"resume 2"}},
 	{"disk-hang", formed, []string{"disk 1 hang"}},
 	{"disk-work", after(formed, "disk 2 hang"), []string{"disk 2 100%"}},
-	{"snapshot", pagetest.Leading, []string{"snapshot 1"}},
+	{"snapshot", pagetest.Leading, []string{"snapshot 1", "compact 1 2"}},
+	{"snapshot", after(pagetest.Leading, "snapshot 1", "snapshot 3"), []string{"compact 1 2"}},
+	{"snapshot-only", pagetest.Leading, []string{"snapshot 1"}},
 	{"compact", after(pagetest.Leading, "snapshot 2"), []string{"compact 2 2"}},
 	{"clock", formed, []string{"clock 1 50%"}},
 	{"disk", writing, []string{"disk 1 10%"}},
@@ -360,7 +360,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			lines := lineCount(m)
 			pagetest.Press(t, m, row.action)
 			require.Nil(t, m.Dialogs.Current)
-			require.Equal(t, lines+1, lineCount(m))
+			require.Equal(t, lines+len(row.want), lineCount(m))
 			require.Contains(t, pagetest.LastLine(m), last)
 
 			m = pagetest.ByEvents(row.situation(t))

@@ -56,7 +56,11 @@ func (m *Model) networkActions() []action.Action {
 }
 
 func (m *Model) isolateAction() action.Action {
-	node := m.askOnlyWithoutTarget(m.anyNodeField())
+	node := m.anyNodeField()
+	node.Known = func() (string, bool) {
+		_, known := m.panels.Target()
+		return node.Default(), known
+	}
 	return action.Action{
 		ID: action.Isolate, Label: "Cut off", Help: "Cut every link of the selected node, or of the leader",
 		Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"errors"
 	"fmt"
 
 	"glassraft/core"
@@ -79,17 +80,18 @@ func (m *Model) nodeActions() []action.Action {
 			return n.DiskHangs
 		}, action.Command("disk", "speed", "100%")),
 		m.nodeAction(
-			action.Action{ID: action.Snapshot, Label: "Snapshot", Help: "Save a snapshot of the node's state machine to its disk"},
-			func(n *view.Node) bool {
-				return n.Up && n.Applied > n.Log.Snapshot.ID.Index
-			},
+			action.Action{ID: action.Snapshot, Label: "Snapshot", Help: "Save a snapshot of the node's state machine, and discard the log that it covers"},
+			func(n *view.Node) bool { return canSnapshot(n) || canCompact(n) },
+			m.snapshotAndCompact,
+		),
+		m.nodeAction(
+			action.Action{ID: action.SnapshotOnly, Label: "Snapshot, keeping the log", Help: "Save a snapshot of the node's state machine to its disk"},
+			canSnapshot,
 			action.Command("snapshot"),
 		),
 		m.nodeAction(
 			action.Action{ID: action.Compact, Label: "Compact", Help: "Discard the log that the node's snapshot covers; take a snapshot first"},
-			func(n *view.Node) bool {
-				return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
-			},
+			canCompact,
 			func(v action.Values) ([]script.Action, error) {
 				id, err := action.ParseNode(v["node"])
 				if err != nil {
@@ -138,6 +140,35 @@ func (m *Model) nodeActions() []action.Action {
 			Do: action.Simple(m.panels.Escape),
 		},
 	}
+}
+
+func canSnapshot(n *view.Node) bool { return n.Up && n.Applied > n.Log.Snapshot.ID.Index }
+func canCompact(n *view.Node) bool  { return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index }
+
+// snapshotAndCompact takes a snapshot unless the node's is up to date, and discards as much of the log as the library allows.
+func (m *Model) snapshotAndCompact(v action.Values) ([]script.Action, error) {
+	id, err := action.ParseNode(v["node"])
+	if err != nil {
+		return nil, err
+	}
+	trial, err := m.session.History().Cluster().Clone()
+	if err != nil {
+		return nil, err
+	}
+	n, err := trial.Node(id)
+	if err != nil {
+		return nil, err
+	}
+	snapshot := core.TakeSnapshot{Node: id}
+	_, err = trial.Do(snapshot)
+	compact := core.Compact{Node: id, Index: n.Compactable()}
+	if errors.Is(err, core.ErrNothingNew) {
+		return action.Events(compact)
+	}
+	if _, err := trial.Do(compact); err != nil { // The library may not know yet that the entries are applied.
+		return action.Events(snapshot)
+	}
+	return action.Events(snapshot, compact)
 }
 
 // timeoutTicks returns the election timeout of the node that anyNodeField offers first, or else the shortest usual one.

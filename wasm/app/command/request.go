@@ -15,7 +15,11 @@ func parseRequest(text string) (string, error) {
 	if view.CheckRequest(text) == nil {
 		return text, nil
 	}
-	if command, ok := parseShortForm(strings.TrimSpace(text)); ok && view.CheckRequest(command.String()) == nil {
+	command, ok := parseShortForm(strings.TrimSpace(text))
+	if ok && command.Verb == fsm.Append && command.Value[0] == '+' {
+		return "", say.Error("Values are text: x=5 sets, x+a appends.")
+	}
+	if ok && view.CheckRequest(command.String()) == nil {
 		return command.String(), nil
 	}
 	return "", say.Error("Write it like this: x=5, get x or del x.")

@@ -12,8 +12,8 @@ func TestRequestsCanBeTypedAsThePageShowsThem(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
 		"set x 5": "set x 5", "x=5": "set x 5", " x = 5 ": "set x 5", "x＝5": "set x 5", "x=a b": `set x "a b"`, "x=a=b": "set x a=b",
-		"cart+tea": "append cart tea", "x:5→6": "cas x 5 6", "del x": "delete x", "get x": "get x",
-		"x": "", "x=": "", "=5": "", "x==5": "", "x+=5": "", "a b=5": "", "x:5": "", "del a b": "", "": "",
+		"cart+tea": "append cart tea", "x:5→6": "cas x 5 6", "del x": "delete x", "get x": "get x", "x=c++": "set x c++", "append x +": "append x +",
+		"x": "", "x=": "", "=5": "", "x==5": "", "x+=5": "", "x++": "", "x ++;": "", "a b=5": "", "x:5": "", "del a b": "", "": "",
 	} {
 		got, err := parseRequest(typed)
 		require.Equal(t, want, got, typed)

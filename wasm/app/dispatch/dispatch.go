@@ -76,21 +76,12 @@ func (m *Model) Run(act action.Invocation) error {
 	}
 	switch {
 	case a.NeedsForm(act.Arg):
-		return m.openForm(a, act.Arg)
+		m.dialogs.OpenForm(a, act.Arg)
+		return nil
 	case a.Do != nil:
 		return a.Do(act.Arg)
 	}
 	return m.runWith(a, a.InitialValues(act.Arg))
-}
-
-func (m *Model) openForm(a action.Action, arg string) error {
-	if a.CheckFirst {
-		if _, err := a.Commands(a.InitialValues(arg)); err != nil {
-			return err
-		}
-	}
-	m.dialogs.OpenForm(a, arg)
-	return nil
 }
 
 // runWith runs an action with the values of its fields.
@@ -105,11 +96,7 @@ func (m *Model) runWith(a action.Action, values action.Values) error {
 	if err != nil {
 		return err
 	}
-	err = m.session.Execute(commands...)
-	if err == nil && a.After != nil {
-		a.After()
-	}
-	return err
+	return m.session.Execute(commands...)
 }
 
 // Submit runs the open form's action or the palette's chosen match, and closes the dialog.

@@ -65,18 +65,18 @@ var Moments = []struct {
 		Click(t, m, action.SelectNode, "2")
 		return m
 	}, slices.Concat(cluster, Words("inspect"))},
-	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
+	{"a leader", Leading, slices.Concat(cluster, withLeader, Words("back start snapshot snapshot-only"))},
 	{"a node selected that has applied something", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(cluster, withLeader, Words("back start snapshot"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot snapshot-only"))},
 	{"a node selected that is down", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		Click(t, m, action.SelectNode, "1")
 		Press(t, m, action.Crash)
 		return m
-	}, slices.Concat(without(cluster, "propose", "read", "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect"))},
+	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -142,19 +142,19 @@ var Moments = []struct {
 		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
 		Click(t, m, action.SelectNode, "3")
 		return m
-	}, slices.Concat(without(cluster, "split-vote"), without(withLeader, "demote"), Words("back start snapshot promote"))},
+	}, slices.Concat(without(cluster, "split-vote"), without(withLeader, "demote"), Words("back start snapshot snapshot-only promote"))},
 	{"a joint configuration", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\n"+Three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
 		return m
-	}, slices.Concat(cluster, withLeader, Words("back start snapshot leave-joint"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot snapshot-only leave-joint"))},
 	{"a removed leader in lossy weather", func(t testing.TB) *app.Model {
 		m := Leading(t)
 		for _, line := range []string{"propose-conf-change 1 r1", "stabilize log-level=none", "hostility lossy"} {
 			require.NoError(t, m.Do(line))
 		}
 		return m
-	}, slices.Concat(cluster, withLeader, Words("back start snapshot promote end-weather"))},
+	}, slices.Concat(cluster, withLeader, Words("back start snapshot snapshot-only promote end-weather"))},
 	{"a cluster of one", func(t testing.TB) *app.Model {
 		m := Page(t, 1)
 		Until(t, m, HasLeader)

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -29,10 +28,11 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	if n, ok := m.Panels.Target(); ok {
 		target = n.Name
 	}
-	drawRequest(b, m, cmp.Or(target, say.Text("the leader")))
+	recipient := m.Commands.Recipient()
+	drawRequest(b, m, ui.Either(recipient != 0, recipient.String(), say.Text("the leader")))
 	drawButtons(b, m, action.RequestButtons)
 	if hasNode {
-		drawSelection(b, node.Name, true, action.Invocation{ID: action.SelectNode, Arg: fmt.Sprint(uint64(node.ID))})
+		drawSelection(b, node.Name, node.Up, action.Invocation{ID: action.SelectNode, Arg: fmt.Sprint(uint64(node.ID))})
 	} else {
 		b.AddGroup("context.recipient", target, func() {
 			text := ui.Either(target != "", say.Fill("at {node}", target), say.Text("no leader"))

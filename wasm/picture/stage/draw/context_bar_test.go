@@ -74,9 +74,9 @@ func TestAButtonChangesItsWordOrTurnsGrey(t *testing.T) {
 	for name, row := range map[string]struct{ script, node, want string }{
 		"a follower":            {"", "2", "Write, Read, Crash, Cut off, Snapshot, Time out"},
 		"the leader":            {"snapshot 2\ncrash 3\n", "", "Write, Read, Crash, Cut off, Snapshot, (Time out)"},
-		"a wall and a snapshot": {"partition 1\nsnapshot 1\n", "", "Write, Read, Crash, Heal, Compact, (Time out)"},
+		"a wall and a snapshot": {"partition 1\nsnapshot 1\n", "", "Write, Read, Crash, Heal, Snapshot, (Time out)"},
 		"a lossy link":          {"link 1 3 loss=50%\n", "2", "Write, Read, Crash, Cut off, Snapshot, Time out"},
-		"a node that is down":   {"crash 2\n", "2", "(Write), (Read), Restart, Cut off, (Snapshot), (Time out)"},
+		"a node that is down":   {"crash 2\n", "2", "Write, Read, Restart, Cut off, (Snapshot), (Time out)"},
 		"no leader":             {"crash 1\n", "", "Write, Read, Crash, Cut off, Snapshot, Time out"},
 		"all nodes down":        {"power-cut\n", "", "(Write), (Read), Restart, Cut off, (Snapshot), (Time out)"},
 	} {
