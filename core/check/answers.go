@@ -122,8 +122,9 @@ func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
 		s.Dropped, s.Reason = true, say.Text("the read was dropped, and raft doesn’t retry")
 	default:
 		obstacle := c.ledger.Obstacle(cluster, reply)
-		s.Stuck, s.Reason = obstacle.At != 0, c.describeWait(cluster, reply, obstacle)
-		if !s.Stuck && c.ledger.Fate(cluster, a) == ledger.Lost {
+		isRefused := slices.ContainsFunc(cluster.Nodes(), reply.IsBlankAt) // No repair can make it take effect.
+		s.Stuck, s.Reason = obstacle.At != 0 && !isRefused, c.describeWait(cluster, reply, obstacle)
+		if obstacle.At == 0 && c.ledger.Fate(cluster, a) == ledger.Lost {
 			s.Reason = say.Text("it will never take effect")
 		}
 	}

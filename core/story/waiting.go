@@ -174,6 +174,9 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 		what, r.toldObstacle = stuckAt(obstacle.At), obstacle.Kind
 	}
 	cause := say.Fill("no answer after {time} ms", int64((n.cluster.Now()-r.sent)/core.Millisecond))
+	if full := n.fullWindows(a.Entry()); full != 0 {
+		cause = join(cause, say.Fill("the window of unacknowledged appends to {nodes} is full", listOf(full)))
+	}
 	if r.kind == core.KindRead && deadend.ReadAwaitsNobody(n.cluster, n.node(r.id.Node)) {
 		cause = say.Text("only the answer to a heartbeat confirms a read, and no other member is left to send one")
 	}
@@ -181,6 +184,20 @@ func (n *Narrator) tellOverdue(r *request, a ledger.Attempt) {
 		cause = say.Fill("{node} must catch up first, but it was removed, so its leader sends it no entries", r.id.Node)
 	}
 	n.tellRequest(r, what, join(pick(a.TookEffect(), "it is committed", ""), cause))
+}
+
+// fullWindows returns the voters to which a leader can't send an uncommitted entry until they acknowledge earlier ones.
+func (n *Narrator) fullWindows(entry ledger.Entry) (full nodeset.Set) {
+	leader := n.node(entry.Leader)
+	if leader == nil || leader.State().Term != entry.Term || leader.State().Commit >= entry.Index {
+		return 0
+	}
+	for id, p := range leader.Progress() {
+		if !p.IsLearner && p.Inflights.Full() && core.Index(p.Next) <= entry.Index {
+			full = full.With(id)
+		}
+	}
+	return full
 }
 
 // describeOvertakenRead says that an answer is not the one to an earlier read with the same name; "" if no such read waits

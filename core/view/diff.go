@@ -260,6 +260,9 @@ func progressChanges(was, now *Node) []Change {
 		if old.Match != p.Match {
 			changes = append(changes, newChange(now.ID, say.Fill("match for {node}", p.Node), fmt.Sprint(old.Match), fmt.Sprint(p.Match))) // Translators: Names a value that an event changed.
 		}
+		if old.Next != p.Next && p.Node != now.ID {
+			changes = append(changes, newChange(now.ID, say.Fill("next for {node}", p.Node), fmt.Sprint(old.Next), fmt.Sprint(p.Next))) // Translators: Names a value that an event changed.
+		}
 		if old.State != p.State {
 			from, to := strings.TrimPrefix(old.State, "State"), strings.TrimPrefix(p.State, "State")
 			changes = append(changes, newChange(now.ID, say.Fill("progress of {node}", p.Node), from, to)) // Translators: Names a value that an event changed.

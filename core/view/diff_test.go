@@ -45,6 +45,8 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 		}},
 		{"an entry appended", three, []string{"propose 1 set x 5"}, []view.Change{
 			{Node: 1, What: "last entry", Before: "1/1", After: "1/2"},
+			{Node: 1, What: "next for S2", Before: "2", After: "3"},
+			{Node: 1, What: "next for S3", Before: "2", After: "3"},
 		}},
 		{"an entry written", three, []string{"propose 1 set x 5", "process-ready 1"}, []view.Change{
 			{Node: 1, What: "on disk up to", Before: "1", After: "2"},

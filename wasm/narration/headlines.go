@@ -24,6 +24,12 @@ func (t *teller) headline(group []*act) say.Text {
 	return say.Fill("{event} again", text)
 }
 
+// extend adds what some other nodes did to a headline.
+func (t *teller) extend(headline say.Text, group []*act) say.Text {
+	nodes := nodesOf(group)
+	return say.Fill("{first}; {second}", headline, t.deed(group[0]).Say(len(nodes), names(nodes)))
+}
+
 // fixed returns a deed that reads the same for any nodes.
 func fixed(template say.Text, values ...any) *Deed { return &Deed{one: template, values: values} }
 
@@ -51,6 +57,8 @@ func (t *teller) handlingDeed(a *act) *Deed {
 	switch mark := t.history.Mark(a.Event); {
 	case mark.Lost:
 		return fixed("{sender}’s message doesn’t reach {node}", a.Peer, mark.To)
+	case a.Kind == stop.GetsDuplicate:
+		return fixed("{node} gets the duplicate of {sender}’s message", a.Node, a.Peer)
 	case isLateAppend(a.decision):
 		return fixed("{node} ignores the late append: it has these entries already", a.Node)
 	case a.decision != nil && a.decision.Node == a.Node:

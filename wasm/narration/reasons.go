@@ -78,7 +78,7 @@ func (t *teller) actionReason(a *act) *Deed {
 			return fixed("{node} was in the middle of a write, so its disk may hold only a part of that.", e.Node)
 		case events == 1 && IsRemovedLeader(a.was()):
 			return fixed("It was removed but still led. Now its heartbeats stop.")
-		case events == 1 && leads(a.was()) && len(t.frame.Nodes) > 1:
+		case events == 1 && leads(a.was()) && t.hasFollowers(a.was()):
 			return fixed("It led term {term}, and its followers can only notice when the heartbeats stop coming.", a.was().Term)
 		}
 		return counted("It loses what it had in memory, but keeps what is on its disk.", "They lose what they had in memory, but keep what is on their disks.")
@@ -120,6 +120,10 @@ func (t *teller) actionReason(a *act) *Deed {
 	return Finished("")
 }
 
+func (t *teller) hasFollowers(leader *view.Node) bool {
+	return slices.ContainsFunc(t.frame.Nodes, func(n view.Node) bool { return n.Up && n.Term == leader.Term && n.Leader == leader.ID })
+}
+
 func (t *teller) requestReason(a *act) *Deed {
 	switch a.Kind {
 	case stop.Appends:
@@ -128,7 +132,7 @@ func (t *teller) requestReason(a *act) *Deed {
 		if a.Key != "" {
 			return fixed("Its state machine may be out of date, so it first asks the leader how much is committed.")
 		}
-		return fixed("Only a leader may add entries to the log, and {leader} is the one that {node} follows.", a.Peer, a.Node)
+		return fixed("Only a leader may add entries to the log, so in etcd/raft {node} passes the request on.", a.Node)
 	case stop.DropsRequest:
 		return dropReason(a.decider())
 	case stop.StartsRead:
@@ -174,7 +178,7 @@ func (t *teller) appendReason(a *act) *Deed {
 	case !countsVoteOf(t.node(a.Node), a.Node):
 		return fixed("{leader} leads without a vote, so its own copy doesn’t count.", a.Node)
 	case a.hasEntryOfKind(view.KindConfiguration):
-		return fixed("A membership change goes through the log like a write, and in this library it takes effect only when it is applied.")
+		return fixed("A membership change goes through the log like a write, and in etcd/raft it takes effect only when it is applied.")
 	}
 	return fixed("One copy could be lost with {leader}, so Raft makes the client wait until a majority has the entry.", a.Node)
 }

@@ -32,7 +32,7 @@ func (t *teller) electionReason(a *act) *Deed {
 		if r := a.refusal; r != nil && slices.Contains([]view.CheckKind{view.CheckLastTerm, view.CheckLength}, r.Decider().Kind) {
 			return fixed("Too many voters have refused {candidate}, among them {voter}, which compared their logs and preferred its own.", a.Node, r.Node)
 		}
-		return because("So many voters have refused that it can’t get a majority any more.", "So many voters have refused that they can’t get a majority any more.")
+		return fixed("Too many voters have refused, and in etcd/raft a candidate then becomes a follower.")
 	case stop.HearsTooLate:
 		return fixed("{candidate} started over before the answer arrived, so its votes of term {term} no longer count.", a.Node, a.Term)
 	case stop.Split:
@@ -119,6 +119,10 @@ func grantReason(a *act) *Deed {
 func (t *teller) refusalReason(a *act) *Deed {
 	switch c := a.decider(); c.Kind {
 	case view.CheckTerm:
+		if a.decision.Ignored {
+			return NewDeed("{nodes} is already in term {term}, and in etcd/raft a message from term {earlier} gets no reply.",
+				"{nodes} are already in term {term}, and in etcd/raft a message from term {earlier} gets no reply.", c.Right.Term, c.Left.Term)
+		}
 		return NewDeed("{nodes} is already in term {term}, and the message is from term {earlier}.",
 			"{nodes} are already in term {term}, and the message is from term {earlier}.", c.Right.Term, c.Left.Term)
 	case view.CheckVoteFree:
@@ -160,7 +164,9 @@ func (t *teller) rivalsOf(a *act) (rivals []core.NodeID) {
 		}
 	}
 	isCandidate := t.node(a.Node).Role == core.Candidate.String()
-	if !isCandidate || !areChosen(rivals...) || slices.ContainsFunc(rivals, func(id core.NodeID) bool { return areChosen(id) }) {
+	hasWinner := slices.ContainsFunc(rivals, func(id core.NodeID) bool { return areChosen(id) })
+	isSplit := areChosen(rivals...) && !hasWinner
+	if !isCandidate || !isSplit || !t.mayLead(t.node(a.Node)) { // Out of a majority's reach, it would fail without any rival.
 		return nil
 	}
 	return rivals

@@ -19,6 +19,7 @@ type Subject struct {
 	Topic, Source      say.Text // "The write x=5", and where to read about it; both may be empty
 	Headline, Sentence say.Text
 	Timing             say.Text   // the part of Sentence with the milliseconds that decided; it may be empty
+	PaperRule          say.Text   // what the paper says instead; empty unless the stop hinges on a difference
 	Others             []say.Text // the stop's other changes
 	Broken             bool       // it tells of a broken guarantee
 
@@ -86,24 +87,13 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 	told.Explanation = view.Explain(m.Event, m.Effects, m.Before, m.After)
 	told.Topic, told.Source = t.topic(lead)
 	told.Source = cmp.Or(told.Source, told.Explanation.Source)
+	if told.PaperRule = t.paperRule(lead); told.PaperRule != "" {
+		told.Source = InLibrary
+	}
 	told.Headline = t.headline(group)
 	told.Sentence = cmp.Or(t.reason(lead).Say(len(group), names(nodesOf(group))), told.Explanation.Sentence)
 	told.Count, told.Decision, told.IsSplit = t.countOf(lead), t.cardOf(lead), t.rivalsOf(lead) != nil
-	if others := t.otherVoters(group); others != nil {
-		told.Headline = say.Fill("{first}; {second}", told.Headline, t.headline(others))
-		group = append(group, others...)
-		if others[0].Kind == lead.Kind && t.reason(others[0]).equals(t.reason(lead)) {
-			told.Sentence = cmp.Or(t.reason(lead).Say(len(group), ""), told.Sentence)
-		}
-	}
-	if refusers := t.refusersOf(group); refusers != nil {
-		told.Headline = say.Fill("{first}; {second}", told.Headline, t.headline(refusers))
-		if lead.Kind == stop.Votes { // "It" would now be ambiguous, and a refusal's sentence names its nodes.
-			alike := nodesOf(t.groupOf(refusers[0]))
-			told.Sentence = cmp.Or(t.reason(refusers[0]).Say(len(alike), names(alike)), told.Sentence)
-		}
-		group = append(group, refusers...)
-	}
+	group = t.addBallots(told, group)
 	if told.Timing = t.timing(group); told.Timing != "" {
 		told.Sentence = say.Sentences(told.Sentence, told.Timing)
 	}
@@ -111,12 +101,67 @@ func Tell(h *history.History, s *stop.Stop, cache *Moments) (*Subject, error) {
 		told.Sentence = say.Sentences(told.Sentence, say.Fill("This repeats as long as {obstacle}.", obstacle))
 	}
 	told.Progress = t.progressOf(group)
-	told.Others = t.describeOthers(group)
+	refusals := t.addRefusedAppends(told, group)
+	told.Others = t.describeOthers(slices.Concat(group, refusals))
 	if told.Broken && lead.Item.Cause != "" {
 		told.Others = append(told.Others, lead.Item.Cause)
 	}
 	told.Marks = t.marks(told, lead, group)
 	return told, nil
+}
+
+// addBallots adds the other votes and refusals of a group's wave to the words, and returns the group with them.
+func (t *teller) addBallots(told *Subject, group []*act) []*act {
+	lead, others := group[0], t.otherVoters(group)
+	refusers := t.refusersOf(slices.Concat(group, others))
+	if refusers != nil && t.deed(refusers[0]).equals(t.deed(lead)) {
+		group, refusers = append(group, refusers...), nil
+		told.Headline = t.headline(group)
+	}
+	if others != nil {
+		told.Headline = t.extend(told.Headline, others)
+		group = append(group, others...)
+		if others[0].Kind == lead.Kind && t.reason(others[0]).equals(t.reason(lead)) {
+			told.Sentence = cmp.Or(t.reason(lead).Say(len(group), ""), told.Sentence)
+		}
+	}
+	if refusers != nil {
+		told.Headline = t.extend(told.Headline, refusers)
+		if lead.Kind == stop.Votes { // "It" would now be ambiguous, and a refusal's sentence names its nodes.
+			alike := nodesOf(t.groupOf(refusers[0]))
+			told.Sentence = cmp.Or(t.reason(refusers[0]).Say(len(alike), names(alike)), told.Sentence)
+		}
+		group = append(group, refusers...)
+	}
+	if i := slices.IndexFunc(group, (*act).changesVote); i >= 0 {
+		told.Sentence = say.Sentences(told.Sentence, say.Fill("{voter} had already voted for {candidate}.", group[i].Node, group[i].was().Vote))
+	}
+	return group
+}
+
+// changesVote reports whether a node votes although it has given its vote of that term to a third node.
+func (a *act) changesVote() bool {
+	return a.Kind == stop.Votes && a.was().Term == a.Term && !slices.Contains([]core.NodeID{0, a.Node, a.Peer}, a.was().Vote)
+}
+
+// addRefusedAppends adds to the headline the refusals that a group would hide, and returns them. They explain the leader's retries.
+func (t *teller) addRefusedAppends(told *Subject, group []*act) (refusals []*act) {
+	for _, a := range t.acts {
+		isAlike := refusals == nil || a.Peer == refusals[0].Peer
+		if a.Kind == stop.RefusesAppend && isAlike && !slices.Contains(nodesOf(group), a.Node) {
+			refusals = append(refusals, a)
+		}
+	}
+	switch lead := group[0]; {
+	case refusals == nil, lead.Kind.IsHeadline():
+		return nil
+	case t.deed(lead).equals(t.deed(refusals[0])): // Their logs differ, so the sentence says whom it is about.
+		told.Headline = t.headline(slices.Concat(group, refusals))
+		told.Sentence = say.Join("{name}: {value}", names(nodesOf(group)), told.Sentence)
+	default:
+		told.Headline = t.extend(told.Headline, refusals)
+	}
+	return refusals
 }
 
 // TellGivenStart is like Tell, for the stop at which a constructed run has reached its given logs. It marks nothing.

@@ -63,6 +63,11 @@ func describeTimeouts(group []*act) say.Text {
 	var next *view.Node
 	for i := range frame.Nodes {
 		n := &frame.Nodes[i]
+		hasAskedFirst := n.Role == core.PreCandidate.String() || n.Role == core.Candidate.String() && n.Term >= a.Term
+		if n.ID != a.Node && hasAskedFirst { // There is no head start.
+			next = nil
+			break
+		}
 		isRival := n.ID != a.Node && hasElectionTimer(n)
 		if isRival && (next == nil || n.Timer.Due < next.Timer.Due) {
 			next = n

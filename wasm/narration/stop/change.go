@@ -62,6 +62,7 @@ const (
 	IgnoresCandidate // it sends no answer
 	RefusesPreVote
 	RefusesVote
+	GetsDuplicate // of a message that the reader has duplicated
 	TakesSnapshot
 	Compacts
 	DropsRequest
@@ -103,7 +104,7 @@ var (
 	waves     = []Kind{LearnsCommit, Applies, Skips, Reconfigures, ConfirmsLeader, Accepts, Stores, Ignores, RefusesAppend, GetsSnapshot, Installs, Overwrites}
 	ballots   = []Kind{RefusesSecondVote, PreVotes, Votes, IgnoresCandidate, RefusesPreVote, RefusesVote}
 	headlines = []Kind{
-		TakesSnapshot, Compacts, DropsRequest, Forwards, StartsRead, Appends, ConfirmsRead, AnswersRead, LeavesJoint, Answers, ReportsFailure,
+		GetsDuplicate, TakesSnapshot, Compacts, DropsRequest, Forwards, StartsRead, Appends, ConfirmsRead, AnswersRead, LeavesJoint, Answers, ReportsFailure,
 		Commits, LacksCopies, Yields, StepsBack, SendsSnapshot, WithholdsCommit, LacksVotes, Loses, Split, AsksForPreVotes, Campaigns, HearsTooLate,
 		Finding, Stuck, StepsDown, Wins, Begins, Action, Broken,
 	}

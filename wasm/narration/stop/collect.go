@@ -18,6 +18,9 @@ func (f *fold) collect(message *core.Message) {
 	if isDelivery && mark.Up {
 		f.arrived = message
 		f.collectMessage(f.node(mark.Node), message.Raft)
+		if f.isReadersDuplicate(message) {
+			f.add(Change{Kind: GetsDuplicate, Node: mark.Node, Peer: f.sender()})
+		}
 	}
 	if read, is := f.event.(core.Read); is {
 		f.collectRead(f.node(read.Node).Asked().ID, read.Key)

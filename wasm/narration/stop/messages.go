@@ -66,6 +66,14 @@ func (f *fold) collectMessage(n *core.Node, m *raftpb.Message) {
 	}
 }
 
+// isReadersDuplicate reports whether a message is a copy that an action has made, rather than a faulty link.
+func (f *fold) isReadersDuplicate(m *core.Message) bool {
+	return m.ID.Copy > 0 && f.newest.Earlier(func(c *Change) bool {
+		mark := f.history.Mark(c.Event)
+		return mark.Kind == core.KindDuplicate && mark.Message.From == m.ID.From && mark.Message.Seq == m.ID.Seq
+	}) != nil
+}
+
 // ballotOf returns what a voter has made of a request for its vote or pre-vote.
 func (f *fold) ballotOf(voter *core.Node, m *raftpb.Message) Kind {
 	candidate, own, term := f.node(f.sender()).State(), voter.State(), core.Term(m.GetTerm())

@@ -18,6 +18,8 @@ func (f *fold) waits() bool {
 		return false
 	case f.subject.Kind.IsHeadline():
 		return f.headlineWaits(limit)
+	case f.subject.Kind == IgnoresLate && f.waveWaits(limit):
+		return true
 	case slices.Contains(minor, f.subject.Kind): // Whatever comes next will tell it, too.
 		return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, f.bringsNews)
 	}
@@ -74,7 +76,7 @@ func (f *fold) waveWaits(limit core.Time) bool {
 		return hasReady(f.node(s.Node)) || f.awaitsMessage(limit, func(m *core.Message) bool {
 			return m.From() == s.Peer && len(m.Raft.GetContext()) > 0
 		})
-	case Ignores:
+	case Ignores, IgnoresLate:
 		return f.awaitsMessage(limit, func(m *core.Message) bool {
 			return m.From() == s.Peer && core.Term(m.Raft.GetTerm()) < f.node(m.To()).State().Term
 		})
@@ -91,20 +93,24 @@ func (f *fold) waveWaits(limit core.Time) bool {
 	return f.awaitsNode(limit, isWriting) || f.awaitsMessage(limit, asksForVote)
 }
 
-// beforeNextDecision returns the last moment before a timer fires or an answer completes a majority, but at most limit.
+// beforeNextDecision returns the last moment before a timer fires, the reader's duplicate arrives or an answer completes a
+// majority, but at most limit.
 func (f *fold) beforeNextDecision(limit core.Time) core.Time {
 	for _, n := range f.cluster.Nodes() {
 		limit = min(limit, f.timeoutOf(n)-1)
 	}
 	var first *core.Message // This is asked again after each answer, so only the next one matters.
 	for _, m := range f.cluster.InFlight() {
+		if f.arrives(m) && f.isReadersDuplicate(m) {
+			limit = min(limit, m.Due-1)
+		}
 		isEarlier := m.Due <= limit && (first == nil || m.Due < first.Due)
 		if isEarlier && f.arrives(m) && (f.isNewCopy(m) || isGrantedVote(m)) {
 			first = m
 		}
 	}
 	if first != nil && f.completesMajority(first) {
-		return first.Due - 1
+		return min(limit, first.Due-1)
 	}
 	return limit
 }

@@ -59,7 +59,11 @@ func toldSubject(b *ui.Builder, m *app.Model) *narration.Subject {
 	if b.Look.Panels.Moment != nil {
 		topic = b.Look.Panels.Moment()
 	}
-	return &narration.Subject{Topic: topic, Source: e.Source, Sentence: e.Sentence, Explanation: e}
+	rule := narration.PaperRule(e.Decision)
+	if rule != "" {
+		e.Source = narration.InLibrary
+	}
+	return &narration.Subject{Topic: topic, Source: e.Source, PaperRule: rule, Sentence: e.Sentence, Explanation: e}
 }
 
 // longLetters is the number of letters above which the words get smaller type.
@@ -133,6 +137,7 @@ func WhyPanel(b *ui.Builder, m *app.Model) {
 			drawWhyOfStop(b, s)
 		} else {
 			drawWhyOfEvent(b, m)
+			drawPaperRule(b, narration.PaperRule(e.Decision))
 		}
 		if len(e.Changes) > 0 {
 			drawChanges(b, m, e.Changes)
@@ -158,6 +163,7 @@ func WhyPanel(b *ui.Builder, m *app.Model) {
 // drawWhyOfStop draws a stop's other changes, and the sentence of the event that decided.
 func drawWhyOfStop(b *ui.Builder, s *narration.Subject) {
 	b.Text("why.text", "why.covered", "p", s.Headline, "class", "covered")
+	drawPaperRule(b, s.PaperRule)
 	if len(s.Others) > 0 {
 		b.Text("why.text", "why.others.title", "h3", "Meanwhile")
 		list := b.Add("why.text", "why.others", "ul", "class", "others")
@@ -167,6 +173,13 @@ func drawWhyOfStop(b *ui.Builder, s *narration.Subject) {
 	}
 	b.Text("why.text", "why.decider.title", "h3", "The event that decided")
 	b.Text("why.text", "why.decider", "p", s.Explanation.Sentence, "data-testid", "why-decider")
+}
+
+func drawPaperRule(b *ui.Builder, rule say.Text) {
+	if rule != "" {
+		b.Text("why.text", "why.paper.title", "h3", "In the Raft paper")
+		b.Text("why.text", "why.paper", "p", rule, "data-testid", "why-paper")
+	}
 }
 
 // drawWhyOfEvent draws the current event's items of the story, and its sentence.
