@@ -157,14 +157,18 @@ func TestSlowPhoneControlsAreLargeEnoughToTap(t *testing.T) {
 	}
 }
 
-func TestANoticeLeavesThePhonesBarInPlace(t *testing.T) {
+func TestTheSituationAndANoticeLeaveThePhonesBarInPlace(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
 	require.False(t, p.exists("notice"))
 	bar := p.box(".context")
-	for i := 0; i < 30 && !p.exists("notice"); i++ {
+	for i := 0; i < 30 && !p.exists("suggestion.0"); i++ {
 		p.press("next")
 	}
-	p.waitText("notice", "at rest")
+	p.waitText("stop-headline", "agree")
+	require.Equal(t, bar, p.box(".context"))
+	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nclock 2 5%\ncut 1 2\n")
+	p.press("next")
+	p.waitText("notice", "look further")
 	require.Equal(t, bar, p.box(".context"))
 }

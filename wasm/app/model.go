@@ -143,6 +143,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(),
+		m.suggestionActions(),
 		m.Dispatcher.Actions(),
 		run.PaceActions(),
 		m.Search.Actions(),

@@ -25,7 +25,7 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 		{"lost-commit", "6", "already acknowledged index 2, so S3 goes no further back.", "index 2, so S3 sends its log again"},
 		{"learner-steals-headline", "1", "ms  S2, S3 and S4 store x=1.", "doesn’t count"},
 		{"lone-voter-stale-read", "1", "The only voter is S2, so S1 ought to ask it.", "needn’t"},
-		{"never-at-rest", "go", "at rest", "still might"},
+		{"never-at-rest", "go", "leads without S3", "still might"},
 		{"old-empty-entry", "0", "commits index 1", "commits the empty entry"},
 		{"only-learner-linked", "go", "This repeats as long as", "wins"},
 		{"read-reaches-no-leader", "0", "A read of x got no answer. S1 knew no leader.", "this attempt"},
@@ -43,6 +43,9 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 			l.text.WriteString(l.describe())
 			l.play(row.steps)
 			told := l.text.String() + l.Notices.Output
+			if now := l.Session.Situation(); now != nil {
+				told += "at rest: " + now.Headline
+			}
 			require.Contains(t, told, row.says)
 			require.NotContains(t, told, row.never)
 		})
@@ -68,6 +71,7 @@ func TestTheEmptyEntryHasOneStop(t *testing.T) {
 	l.play("3; !; go")
 	require.Equal(t, 1, strings.Count(l.text.String(), " ms  "))
 	require.True(t, allHaveApplied(l.Session.Frame))
+	require.NoError(t, l.Update(app.Act{ID: action.Back})) // from the situation to the last stop
 	require.NoError(t, l.Update(app.Act{ID: action.Back}))
 	require.Equal(t, "S1 wins term 1", l.Cards.Subject().Headline)
 }

@@ -121,6 +121,9 @@ var views = []view{
 	{"start", fresh, "tour", `glassraft.pause();`},
 	{"home", fresh, "home-crash", `glassraft.pause(); await click("tour");`},
 	{"home after the crash", fresh, "tour-leave", `glassraft.pause(); await click("tour"); await click("home-crash"); await click("home-continue");`},
+	{"at rest", fresh, "suggestion.1", `glassraft.pause();
+		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\ncrash 1\nrun for 2s\n");
+		await click("next");`},
 	{"embed", "embed.html", "node.1", `glassraft.pause();`},
 	{"grades", fresh, "grades-row", `glassraft.pause();
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();

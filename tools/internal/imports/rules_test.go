@@ -50,7 +50,7 @@ var features = []string{
 }
 
 // forState is what the page's state may import. It can't import wasm/app or any drawing, because those import it.
-var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/source/mirror", "wasm/grade/table", "wasm/narration/stop", "wasm/narration")
+var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/english", "wasm/source/mirror", "wasm/grade/table", "wasm/narration/...")
 
 // forSharedDrawing is what drawing that all modes share may import. From the packages of core it needs only types.
 var forSharedDrawing = []string{
@@ -188,6 +188,7 @@ var pageRules = []rule{
 	{packages: "wasm/source/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
 	{packages: "wasm/given", inside: []string{"core", "core/history", "core/script", "wasm/english"}, pure: true},
 	{packages: "wasm/narration/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
+	{packages: "wasm/narration/situation", inside: []string{"fsm", "core/...", "wasm/english"}, pure: true},
 	{packages: "wasm/narration", inside: []string{"fsm", "core/...", "wasm/english", "wasm/narration/stop"}, outside: []string{raftpb}, pure: true},
 	{packages: "wasm/internal/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests

@@ -25,6 +25,12 @@ const (
 	ChooseEvent   ID = "choose"
 )
 
+// The moves that free play offers.
+const (
+	Suggestion ID = "suggestion"
+	SendAgain  ID = "send-again"
+)
+
 // Searching for a run.
 const (
 	Find         ID = "find"

@@ -2,7 +2,6 @@ package session_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,7 +17,11 @@ import (
 func comesToRest(t *testing.T, m *app.Model) bool {
 	for range 30 {
 		pagetest.Press(t, m, action.Next)
-		if strings.Contains(m.Notices.Output, "at rest") {
+		if at := m.Session.Frame.Event; m.Session.Situation() != nil {
+			pagetest.Press(t, m, action.Next)
+			if m.Session.Frame.Event > at { // Lost elections go on.
+				continue
+			}
 			return true
 		}
 	}
@@ -33,7 +36,9 @@ func TestAtRestTheRunStaysAsItWas(t *testing.T) {
 	pagetest.Press(t, m, action.Next)
 	require.Equal(t, before, pagetest.Seen(m))
 	require.Equal(t, m.Session.Frame.Event, m.Session.History().Len())
-	require.True(t, m.Session.IsAtStop())
+	pagetest.Press(t, m, action.Back)
+	require.True(t, m.Session.IsAtStop(), "the situation comes after the last stop")
+	require.Equal(t, before.Frame.Event, m.Session.Frame.Event)
 
 	require.NoError(t, m.Do("run for 30s"))
 	require.NoError(t, m.Do("crash 1"))
@@ -94,4 +99,46 @@ func TestAfterThePageHasStoppedLookingNextGoesOn(t *testing.T) {
 	}
 	require.Equal(t, "candidate", m.Session.Frame.Nodes[1].Role)
 	requireOneBranch(t, m)
+}
+
+func playToSituation(t *testing.T, m *app.Model) string {
+	for frames := 0; m.Session.Situation() == nil; frames++ {
+		require.Less(t, frames, 1000)
+		pagetest.Animate(t, m, 100)
+	}
+	return m.Session.Situation().Headline
+}
+
+func TestLostElectionsHaveASituationAndNextGoesOn(t *testing.T) {
+	t.Parallel()
+	for trouble, headline := range map[string]string{"partition 3": "S1 leads without S3", "crash 1\ncrash 2": "Nothing can be committed"} {
+		m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\n"+trouble+"\n")
+		pagetest.Press(t, m, action.Play)
+		require.Equal(t, headline, playToSituation(t, m))
+		term := m.Session.Frame.Nodes[2].Term
+		for range 300 {
+			pagetest.Animate(t, m, 100)
+			require.NotNil(t, m.Session.Situation(), "the buttons stay while the run plays")
+		}
+		require.Greater(t, m.Session.Frame.Nodes[2].Term, term)
+		event := m.Session.Frame.Event
+		pagetest.Press(t, m, action.Next)
+		require.Greater(t, m.Session.Frame.Event, event)
+		require.Nil(t, m.Session.Situation())
+	}
+}
+
+func TestSendAgainStaysUntilItIsUsed(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\npropose 1 set x 7\ncrash 1\n")
+	require.NotContains(t, pagetest.Enabled(m), action.SendAgain, "there is no leader")
+	pagetest.Press(t, m, action.Play)
+	require.Equal(t, "x=7 got no reply", playToSituation(t, m))
+	require.Contains(t, m.Session.Situation().Sentence, "S1 crashed before it answered.")
+	pagetest.Click(t, m, action.Suggestion, "1")
+	require.Contains(t, playToSituation(t, m), "leads without S1")
+	pagetest.Press(t, m, action.SendAgain)
+	require.Equal(t, "S1 has missed x=7", playToSituation(t, m))
+	require.False(t, m.Session.Playing)
+	require.NotContains(t, pagetest.Enabled(m), action.SendAgain)
 }

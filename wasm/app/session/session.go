@@ -48,6 +48,7 @@ type Model struct {
 	visit   visit
 	covered coveredRun
 	telling telling
+	rest    rest
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -270,6 +271,7 @@ func (m *Model) showFrames(before, after *view.Frame) {
 	m.next = choiceList{cursor: -1}
 	m.telling.isEvent = false
 	if !m.streaming { // Somebody else has moved the run.
+		m.rest = rest{}
 		m.travel, m.restMs = travel{}, 0
 		if !m.mode.PlayingBack() {
 			m.telling.ageMs = readingMs // The user sees at once what they did.

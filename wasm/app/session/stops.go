@@ -54,11 +54,17 @@ func (m *Model) stepOn() error {
 		return err
 	}
 	m.Pause()
+	if m.Situation() == nil && m.onlyLosesElections() && m.tellSituation(false) {
+		return nil
+	}
+	m.rest = rest{}
 	to, at, err := m.findNextStop()
 	switch {
 	case errors.Is(err, errAtRest):
 		m.telling.isEvent = false
-		m.notices.Print(m.describeRest())
+		if !m.tellSituation(true) {
+			m.notices.Print(m.describeRest())
+		}
 		return nil
 	case errors.Is(err, errNoStopYet):
 		err = m.skipTo(to)
@@ -223,7 +229,8 @@ func (m *Model) canStepBack() bool {
 
 // stepBack does what Back does.
 func (m *Model) stepBack() error {
-	h, isAhead := m.history, m.Travelling()
+	h, isAhead := m.history, m.Travelling() || m.Situation() != nil
+	m.rest = rest{}
 	m.Pause()
 	if !m.ByStops() {
 		return m.Backward(1)

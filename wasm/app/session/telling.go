@@ -35,7 +35,8 @@ func (m *Model) IsSubjectCurrent() bool {
 // IsAtStop reports whether the picture stands still at the subject's stop.
 func (m *Model) IsAtStop() bool {
 	isStill := !m.IsRunning() || m.restMs > 0
-	return isStill && m.Subject() != nil && m.Subject().Stop.Event == m.history.At()
+	isTold := m.Subject() != nil && m.Situation() == nil
+	return isStill && isTold && m.Subject().Stop.Event == m.history.At()
 }
 
 // Moments returns the cache of the latest events of the history that is shown.
@@ -71,6 +72,7 @@ func (m *Model) stopToTell() *stop.Stop {
 // UpdateSubject tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
 // returns to the current event.
 func (m *Model) UpdateSubject() (err error) {
+	m.watchForRest()
 	moments, t, s := m.Moments(), &m.telling, m.stopToTell()
 	was := t.subject
 	isBeingRead := was != nil && (m.Travelling() || m.Playing && m.restMs == 0 && t.ageMs < readingMs)

@@ -75,6 +75,7 @@ func (m *Model) updateCounts() error {
 	switch {
 	case isStep:
 		now.shown, now.count = m.shown.Decision, m.focus.count
+	case s.Situation() != nil: // It replaces the card.
 	case s.Subject() == nil:
 		now.shown = m.Shown()
 	case s.IsSubjectCurrent():

@@ -12,11 +12,12 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/source"
 	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/situation"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/ui"
 )
 
-// Headline tells the latest stop, or else the current event, at the top of the column of words. In a lesson, the lesson's text
+// Headline tells the situation, the latest stop or the current event, at the top of the column of words. In a lesson, the lesson's text
 // takes that place, and the explanation is in a panel.
 func Headline(b *ui.Builder, m *app.Model) {
 	title := b.Look.Panels.RunTitle
@@ -24,13 +25,17 @@ func Headline(b *ui.Builder, m *app.Model) {
 	if s := m.Cards.Subject(); s != nil { // Many events pass while a stop is told.
 		stamp = [4]any{s, m.Session.Playing, m.Appearance.Presenting, len(m.Session.Checks().Violations())}
 	}
-	b.AddGroup("headline.text", [3]any{stamp, m.Navigation.OffersIntro(), title}, func() {
+	now := m.Session.Situation()
+	b.AddGroup("headline.text", [4]any{stamp, now, m.Navigation.OffersIntro(), title}, func() {
 		b.Add(ui.RootHeadline, "headline.text", "div", "class", "words")
 		head := b.Add("headline.text", "headline.head", "div", "class", "head")
 		if title != "" {
 			b.Text(head, "headline.run", "strong", title, "class", "run", "data-testid", "run")
 		}
 		told := toldSubject(b, m)
+		if now != nil {
+			told = &narration.Subject{Topic: "Now", Headline: now.Headline, Sentence: now.Sentence}
+		}
 		b.Text(head, "headline.event", "strong", told.Topic)
 		if told.TellsViolation(check.LeaderCompleteness) { // The event's own source is about elections.
 			b.Text(head, "headline.source", "span", "Raft paper §5.4")
@@ -41,12 +46,23 @@ func Headline(b *ui.Builder, m *app.Model) {
 			b.ActionButton(head, m, action.TogglePresenting, "Leave (Esc)")
 		}
 		drawSubject(b, m, told)
-		if m.Navigation.OffersIntro() {
+		if now != nil {
+			drawSuggestions(b, now.Moves)
+		} else if m.Navigation.OffersIntro() {
 			buttons := b.Add("headline.text", "headline.moves", "div", "class", "moves")
 			a, _ := m.Dispatcher.ByID(action.StartIntro)
 			b.Text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
 		}
 	})
+}
+
+func drawSuggestions(b *ui.Builder, moves []situation.Move) {
+	buttons := b.Add("headline.text", "headline.suggestions", "div", "class", "suggestions")
+	for i, move := range moves {
+		key := fmt.Sprintf("suggestion.%d", i)
+		b.Text(buttons, key, "button", move.Label, "type", "button", "class", ui.When(i == 0, "primary"),
+			"data-act", string(action.Suggestion), "data-arg", fmt.Sprint(i), "data-testid", key)
+	}
 }
 
 // toldSubject returns the subject of the latest stop. If the column tells a single event, it returns one without a headline.

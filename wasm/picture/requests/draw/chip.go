@@ -30,6 +30,7 @@ type chip struct {
 	reason    say.Text
 	isSubject bool
 	asked     int
+	handle    core.HandleID
 
 	left, size float64
 }
@@ -70,6 +71,7 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 		reason:    r.Reason,
 		isSubject: r.IsSubject,
 		asked:     r.Asked,
+		handle:    r.Handle,
 		size:      typeSize,
 	}
 }

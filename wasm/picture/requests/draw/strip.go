@@ -48,12 +48,22 @@ func Requests(b *ui.Builder, m *app.Model) {
 
 	focus := requests.FocusOf(&m.Session, &m.Cards)
 	left := h.width() + chipGap
-	shown, rest := fit(requests.Chips(&m.Session, focus), (room.Right-room.Left)/scale-2*margin-left, chipsMax)
+	chips, width := requests.Chips(&m.Session, focus), (room.Right-room.Left)/scale-2*margin-left
+	unanswered, retry := m.Session.Retry()
+	offersRetry := retry.Events != nil && chipsMax > narrowChipsMax
+	if offersRetry {
+		width -= buttonWidth(retry.Label) + chipGap
+	}
+	shown, rest := fit(chips, width, chipsMax)
 	for i, c := range shown {
 		key := "chip." + strconv.Itoa(i+1)
 		c.left = left
 		b.AddGroup(key, c, func() { c.draw(b, key) })
 		left += c.width() + chipGap
+		if offersRetry && c.handle == unanswered {
+			drawSendAgain(b, retry.Label, left)
+			left += buttonWidth(retry.Label) + chipGap
+		}
 	}
 	if rest > 0 {
 		drawRest(b, rest, left)
@@ -92,6 +102,20 @@ func fit(candidates []requests.Chip, width float64, chipsMax int) (shown []chip,
 	}
 	slices.SortFunc(shown, func(a, b chip) int { return a.asked - b.asked })
 	return shown, unanswered(candidates[len(shown):])
+}
+
+func buttonWidth(label say.Text) float64 {
+	return stage.TextWidth(say.Shown(label), typeSize) + 2*chipGap
+}
+
+func drawSendAgain(b *ui.Builder, label say.Text, left float64) {
+	const key = string(action.SendAgain)
+	box := stage.Box{Left: left, Top: -13, Right: left + buttonWidth(label), Bottom: 13}
+	b.AddGroup(key, box, func() {
+		b.Add(ui.RootRequests, key, "svg:g", "role", "button", "tabindex", "0", "data-act", key, "data-testid", key)
+		b.RoundedBox(key, key+".plate", "plate", box, 6)
+		b.Label(key, key+".label", say.Shown(label), baseline(box.Centre(), typeSize), typeSize, "strong")
+	})
 }
 
 func drawRest(b *ui.Builder, count int, left float64) {

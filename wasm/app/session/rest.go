@@ -1,0 +1,168 @@
+package session
+
+import (
+	"errors"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/schedule"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/narration/situation"
+	"glassraft/wasm/narration/stop"
+)
+
+// This file decides when free play tells the situation: after the last stop, or if only lost elections lie ahead.
+
+// rest is the situation that the page tells. It is reset whenever the user moves the run.
+type rest struct {
+	situation *situation.Situation
+	examined  *stop.Stop // the latest stop after which the page has looked for a rest
+	pauses    bool       // a move is playing, and ends at the next rest
+}
+
+// Situation returns what the page tells in place of the latest stop, or nil.
+func (m *Model) Situation() *situation.Situation {
+	if !m.isFreePlay() || m.telling.isEvent {
+		return nil
+	}
+	return m.rest.situation
+}
+
+func (m *Model) isFreePlay() bool { return m.mode.Name() == ModeFreePlay }
+
+// tellSituation reports whether it could tell the situation. A violation and a removed leader matter more.
+func (m *Model) tellSituation(isQuiet bool) bool {
+	checker := m.Checks().checker
+	isBroken := len(checker.Violations()) > 0 || len(checker.Judge().Violations) > 0
+	if !m.isFreePlay() || isBroken || m.RemovedLeader() != 0 {
+		return false
+	}
+	m.rest.situation = situation.Of(situation.Run{History: m.history, Frame: m.Frame, Requests: m.ownRequests(), IsQuiet: isQuiet})
+	m.rest.examined = stop.Latest(m.history, m.history.At())
+	m.telling.isEvent = false
+	m.Revision++
+	return true
+}
+
+// ownRequests returns the user's latest requests, newest first.
+func (m *Model) ownRequests() (list []check.Status) {
+	for _, id := range m.Checks().Newest(operationsMax) {
+		if status, exists := m.Checks().StatusOf(id); exists && status.Client == 0 {
+			list = append(list, status)
+		}
+	}
+	return list
+}
+
+// watchForRest tells the situation of a run that plays, once the last stop has been read. It stays until there is news.
+func (m *Model) watchForRest() {
+	h, r := m.history, &m.rest
+	r.pauses = r.pauses && m.Playing
+	latest := stop.Latest(h, h.At())
+	if latest == r.examined || !m.isFreePlay() {
+		return
+	}
+	if r.situation != nil {
+		if slices.ContainsFunc(stop.Between(h, r.examined.Event, h.At()), isNews) {
+			*r = rest{}
+		} else {
+			r.examined = latest
+		}
+		return
+	}
+	isRead := m.restMs == 0 && m.telling.ageMs >= readingMs
+	isUntold := m.Subject() != nil && !m.IsSubjectCurrent() && isNews(latest)
+	if !m.Playing || !isRead || isUntold {
+		return
+	}
+	r.examined = latest
+	_, _, err := m.findNextStop()
+	isQuiet := errors.Is(err, errAtRest)
+	if isQuiet || errors.Is(err, errNoStopYet) || m.onlyLosesElections() {
+		m.tellSituation(isQuiet)
+		if r.pauses {
+			m.Pause()
+		}
+	}
+}
+
+func isCampaign(c *stop.Change) bool {
+	return c.Kind == stop.Campaigns || c.Kind == stop.AsksForPreVotes
+}
+
+// ofLostElection lists what a lost election may bring, besides its campaign and its ballots.
+var ofLostElection = []stop.Kind{
+	stop.Aside, stop.EntersTerm, stop.VotesLate, stop.RefusesLate, stop.IgnoresLate, stop.Ignores,
+	stop.Yields, stop.LacksVotes, stop.Loses, stop.Split, stop.HearsTooLate,
+}
+
+// isNews reports whether a stop has a change that is no part of a lost election.
+func isNews(s *stop.Stop) bool {
+	return slices.ContainsFunc(s.Changes(), func(c *stop.Change) bool {
+		return !isCampaign(c) && !c.Kind.IsBallot() && !slices.Contains(ofLostElection, c.Kind)
+	})
+}
+
+// onlyLosesElections reports whether the run is between two lost elections, and has no news as far as the page looks ahead.
+func (m *Model) onlyLosesElections() bool {
+	h, weather := m.history, m.Weather().Weather
+	last := stop.Latest(h, h.At())
+	hasWeather := weather.Hostility != schedule.Calm && m.Frame.Now <= weather.Until
+	if last == nil || hasWeather || !m.isFreePlay() {
+		return false
+	}
+	election := last.Subject.Earlier(func(c *stop.Change) bool { return isCampaign(c) || c.Kind == stop.Wins })
+	if election == nil || election.Kind == stop.Wins {
+		return false
+	}
+	repeats := false
+	err := h.Try(func() error {
+		for i := 0; i < stepEventsMax && h.Cluster().Now() <= m.Frame.Now+lookAheadTime; i++ {
+			e, _, ok := m.peek()
+			if !ok {
+				break
+			}
+			if _, err := h.Do(e); err != nil {
+				return err
+			}
+			if s := stop.Latest(h, h.At()); s.Event == h.At() {
+				repeats = repeats || slices.ContainsFunc(s.Changes(), isCampaign)
+				if !repeats || isNews(s) {
+					return errFound
+				}
+			}
+		}
+		return errAtRest
+	})
+	return repeats && errors.Is(err, errAtRest)
+}
+
+// PlayMove makes a move, and plays to the next rest.
+func (m *Model) PlayMove(move situation.Move) error {
+	commands, err := action.Events(move.Events...)
+	if err != nil {
+		return err
+	}
+	m.Play()
+	err = m.Execute(commands...)
+	m.rest.pauses = true
+	return err
+}
+
+// Retry returns the newest write that got no reply and hasn't been sent again, and the move that does so. The move has no events
+// if there is none.
+func (m *Model) Retry() (core.HandleID, situation.Move) {
+	if !m.isFreePlay() {
+		return core.HandleID{}, situation.Move{}
+	}
+	requests := m.ownRequests()
+	for i, r := range requests {
+		isWrite := !r.Read && !r.Change
+		isRepeated := slices.ContainsFunc(requests[:i], func(later check.Status) bool { return later.Request == r.Request })
+		if isWrite && r.Outcome == core.InDoubt && !isRepeated {
+			return r.Handle, situation.SendAgain(m.Frame, r)
+		}
+	}
+	return core.HandleID{}, situation.Move{}
+}

@@ -1,0 +1,34 @@
+package app
+
+import (
+	"fmt"
+
+	"glassraft/wasm/app/action"
+)
+
+// suggestionActions returns the actions for the moves that free play offers.
+func (m *Model) suggestionActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.Suggestion, Help: "Make this move, and play until the cluster is at rest",
+			Enabled: func() bool { return m.Session.Situation() != nil },
+			Do:      action.IntArg(m.followSuggestion),
+		},
+		{
+			ID: action.SendAgain, Help: "Send the same write to the newest leader",
+			Enabled: func() bool { _, move := m.Session.Retry(); return move.Events != nil },
+			Do:      func(string) error { _, move := m.Session.Retry(); return m.Session.PlayMove(move) },
+		},
+	}
+}
+
+func (m *Model) followSuggestion(i int) error {
+	moves := m.Session.Situation().Moves
+	if i < 0 || i >= len(moves) {
+		return action.ErrGone
+	}
+	if value := moves[i].Value; value > 0 && m.Commands.Request == fmt.Sprintf("x=%d", value) {
+		m.Commands.SetRequest(fmt.Sprintf("x=%d", value+1)) // The bar's next write must differ from this one.
+	}
+	return m.Session.PlayMove(moves[i])
+}
