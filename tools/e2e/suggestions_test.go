@@ -28,6 +28,7 @@ func TestSlowTheFirstSuggestionsMakeATour(t *testing.T) {
 				p.waitText("suggestion.0", "Send again")
 				require.Equal(t, "x=3 was overwritten", p.text("stop-headline"))
 				require.False(t, p.frame().Playing)
+				p.openTab("story")
 				require.Regexp(t, "(?s)done.*it was the leader.*installed a snapshot.*was overwritten", p.text("story"))
 			})
 		}
