@@ -34,3 +34,16 @@ func TestSlowTheFirstSuggestionsMakeATour(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowTheFocusPassesToTheNextSuggestion(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, frameClock(100))
+	p.SendKeys(t, "++++", 0)
+	p.press("play")
+	first := query(testID("suggestion.0"))
+	p.WaitUntil(t, first+" !== null")
+	evaluate[bool](p, first+".focus(), true")
+	p.key(" ")
+	p.waitText("suggestion.0", "Crash S1")
+	require.True(t, evaluate[bool](p, "document.activeElement === "+first))
+}

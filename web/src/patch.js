@@ -134,6 +134,14 @@ const flushPageChange = () => {
     main.focus({ preventScroll: true });
   }
 };
+// The suggestions are gone while a move plays. If one had the keyboard's focus, the next gets it, unless the user has moved on.
+let suggestionHadFocus = false;
+const refocusSuggestion = () => {
+  suggestionHadFocus &&= document.activeElement === document.body;
+  if (suggestionHadFocus) {
+    /** @type {HTMLElement | null} */ (document.querySelector(".suggestions button"))?.focus({ preventScroll: true });
+  }
+};
 const flushScrollAndFocus = () => {
   if (pendingFocus !== null) {
     hideReadOn();
@@ -425,6 +433,7 @@ export let patchCount = 0;
 export const applyPatch = (text) => {
   /** @type {Error | null} */
   let firstError = null;
+  suggestionHadFocus ||= document.activeElement?.matches(".suggestions :focus-visible") ?? false;
   for (const [index, operation] of /** @type {[string, ...unknown[]][]} */ (JSON.parse(text)).entries()) {
     const [name, ...operands] = operation;
     try {
@@ -443,6 +452,7 @@ export const applyPatch = (text) => {
   flushDialogs(); // Nothing behind a dialog can take the focus until it has closed.
   flushPageChange();
   flushScrollAndFocus();
+  refocusSuggestion();
   updateReadOn();
   restoreCaret();
   if (firstError !== null) {

@@ -182,7 +182,7 @@ func (m *Model) playEvents(elapsedMs float64) error {
 // stopAtEnd pauses because nothing more can happen by itself.
 func (m *Model) stopAtEnd() {
 	m.Pause()
-	if m.mode.Recording() == nil {
+	if m.mode.Recording() == nil && !m.tellSituation(true) {
 		m.notices.Print("Nothing more will happen on its own. Restart a node.")
 	}
 }

@@ -31,11 +31,11 @@ func (m *Model) Situation() *situation.Situation {
 
 func (m *Model) isFreePlay() bool { return m.mode.Name() == ModeFreePlay }
 
-// tellSituation reports whether it could tell the situation. A violation and a removed leader matter more.
+// tellSituation reports whether it could tell the situation. A violation matters more.
 func (m *Model) tellSituation(isQuiet bool) bool {
 	checker := m.Checks().checker
 	isBroken := len(checker.Violations()) > 0 || len(checker.Judge().Violations) > 0
-	if !m.isFreePlay() || isBroken || m.RemovedLeader() != 0 {
+	if !m.isFreePlay() || isBroken {
 		return false
 	}
 	m.rest.situation = situation.Of(situation.Run{History: m.history, Frame: m.Frame, Requests: m.ownRequests(), IsQuiet: isQuiet})

@@ -2,6 +2,7 @@ package session_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -141,4 +142,31 @@ func TestSendAgainStaysUntilItIsUsed(t *testing.T) {
 	require.Equal(t, "S1 has missed x=7", playToSituation(t, m))
 	require.False(t, m.Session.Playing)
 	require.NotContains(t, pagetest.Enabled(m), action.SendAgain)
+}
+
+func TestTheFirstSuggestionsLeadOnFromTheStartPage(t *testing.T) {
+	t.Parallel()
+	for trouble, headlines := range map[string][]string{
+		"run for 1ms":                     {"agree", "agree", "without", "missed", "are gone", "agree", "both think", "is stuck", "overwritten"},
+		"crash 1; propose 2 set x 1":      {"x=1 got no reply", "S1 has missed x=1"},
+		"power-cut":                       {"Nothing can be committed", "Nothing can be committed", "without S3"},
+		"propose-conf-change 1 r1":        {"S1 was removed", "agree"},
+		"crash 2; wipe-disk 2; restart 2": {"S2 has lost entries", "Nothing can be committed", "without S2", "missed", "are gone", "agree"},
+	} {
+		t.Run(trouble, func(t *testing.T) {
+			config, _ := app.DefaultCluster()
+			m, err := app.New(config, 3)
+			require.NoError(t, err)
+			m.Session.Play()
+			playToSituation(t, m)
+			for line := range strings.SplitSeq(trouble, "; ") {
+				require.NoError(t, m.Do(line))
+			}
+			m.Session.Play()
+			for _, headline := range headlines {
+				require.Contains(t, playToSituation(t, m), headline)
+				pagetest.Click(t, m, action.Suggestion, "0")
+			}
+		})
+	}
 }

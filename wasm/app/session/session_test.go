@@ -68,7 +68,7 @@ func TestARunThatCannotContinueStops(t *testing.T) {
 	page.Session.Play()
 	require.NoError(t, page.Session.Animate(50, false, nil))
 	require.False(t, page.Session.Playing)
-	require.Contains(t, page.Notices.Output, "Restart a node")
+	require.Contains(t, page.Session.Situation().Moves[0].Label, "Restart S1")
 }
 
 // countingMode is all that a new mode needs.

@@ -105,6 +105,8 @@ func (f *facts) bringBack(nodes ...core.NodeID) Move {
 	return move(say.Fill("Restart {node}", nodes[0]), core.Restart{Node: nodes[0]})
 }
 
+func crash(id core.NodeID) Move { return move(say.Fill("Crash {node}", id), core.Crash{Node: id}) }
+
 func snapshot(n *view.Node) Move {
 	m := Move{Label: say.Fill("Snapshot at {node}", n.ID)}
 	if n.Applied > n.Log.Snapshot.ID.Index {
@@ -117,10 +119,9 @@ func snapshot(n *view.Node) Move {
 // experiments returns the moves for a healthy cluster: first a write, and then the fault that the run has had less often.
 func (f *facts) experiments() []Move {
 	id := f.leader.ID
-	crash := move(say.Fill("Crash {node}", id), core.Crash{Node: id})
 	others := f.nodes(func(n *view.Node) bool { return n.ID != id })
 	if others == nil || !slices.ContainsFunc(f.Requests, isWrite) {
-		return []Move{f.write(), crash}
+		return []Move{f.write(), crash(id)}
 	}
 	cut := move(say.Fill("Cut off {node}", id), core.Partition{Groups: [][]core.NodeID{{id}, others}})
 	done := map[core.EventKind]int{}
@@ -128,7 +129,7 @@ func (f *facts) experiments() []Move {
 		done[f.History.Mark(event).Kind]++
 	}
 	if done[core.KindCrash] > done[core.KindPartition] {
-		return []Move{cut, crash}
+		return []Move{cut, crash(id)}
 	}
-	return []Move{crash, cut}
+	return []Move{crash(id), cut}
 }

@@ -7,6 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/narration"
 )
 
 // Situation is what holds at rest, and what to try next. It is immutable.
@@ -17,7 +18,8 @@ type Situation struct {
 
 // table has the rows, in order. A row returns nil unless it fits. The last one always does.
 var table = []func(*facts) *Situation{
-	stalledNode, heldMessages, noMajority, stuckWrite, twoLeaders, failedWrite, needsSnapshot, missedWrite, absentNodes, allAgree, unknown,
+	stalledNode, heldMessages, removedLeader, noMajority, stuckWrite, twoLeaders, failedWrite,
+	lostEntries, needsSnapshot, missedWrite, absentNodes, allAgree, unknown,
 }
 
 // Of returns the situation of a run at rest. It tries each move, and leaves the history as it was.
@@ -60,6 +62,14 @@ func heldMessages(f *facts) *Situation {
 	}
 	return tell(say.Count(len(releases), "{n} message is held back", "{n} messages are held back"),
 		"A held message stays in the network until you release it.", Move{Label: "Release", Events: releases}, f.write())
+}
+
+func removedLeader(f *facts) *Situation {
+	removed := f.nodes(narration.IsRemovedLeader)
+	if removed == nil {
+		return nil
+	}
+	return tell(say.Fill("{node} was removed but hasn’t stepped down", removed[0]), "Crash it to shut it down.", crash(removed[0]))
 }
 
 func noMajority(f *facts) *Situation {
@@ -125,6 +135,20 @@ func failedWrite(f *facts) *Situation {
 		}
 	}
 	return s
+}
+
+// lostEntries offers no restart, because the leader's next heartbeat would make the node panic.
+func lostEntries(f *facts) *Situation {
+	if f.leader == nil {
+		return nil
+	}
+	for _, p := range f.leader.Progress {
+		if slices.Contains(f.absent, p.Node) && f.node(p.Node).Log.Last().Index < p.Match {
+			return tell(say.Fill("{node} has lost entries that it had confirmed", p.Node),
+				say.Fill("{leader} still counts on them. A new leader would check that log again.", f.leader.ID), crash(f.leader.ID))
+		}
+	}
+	return nil
 }
 
 func needsSnapshot(f *facts) *Situation {

@@ -13,6 +13,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -151,6 +152,19 @@ var claims = map[string]func(w witness, s []string){
 		w.False(slices.ContainsFunc(w.InFlight(), func(m *core.Message) bool { return m.Held }))
 		w.True(leader.IsLeader() && w.commits(leader))
 	},
+	`^(S\d) was removed`: func(w witness, s []string) {
+		n := w.node(s[1])
+		w.True(n.IsLeader())
+		w.NotContains(slices.Concat(n.Membership().Voters, n.Membership().Outgoing, n.Membership().Learners), n.ID())
+	},
+	`^(S\d) has lost entries.* (S\d) still`: func(w witness, s []string) {
+		n := w.node(s[1])
+		matches := map[core.NodeID]uint64{}
+		for id, progress := range w.node(s[2]).Progress() {
+			matches[id] = progress.Match
+		}
+		w.Less(uint64(last(n).Index), matches[n.ID()])
+	},
 	`^What next`: func(witness, []string) {},
 }
 
@@ -180,7 +194,7 @@ func makeTrouble(m *app.Model, random *rand.Rand, value int) {
 func TestEverySituationIsTrueAndItsMovesAreAccepted(t *testing.T) {
 	reached := map[string]int{}
 	configs := []string{"", "async-storage-writes=true", "prevote=true", "checkquorum=true", "without="}
-	for seed := range 40 {
+	for seed := range suite.Size(10, 100) {
 		random := rand.New(rand.NewPCG(uint64(seed), 1))
 		config := configs[seed%len(configs)]
 		if rules := core.AllRules(); config == "without=" {
@@ -190,7 +204,7 @@ func TestEverySituationIsTrueAndItsMovesAreAccepted(t *testing.T) {
 		for round := range 10 {
 			for i := 0; i < 40 && m.Session.Situation() == nil; i++ {
 				pagetest.Click(t, m, action.Next, "")
-				if m.Notices.Output != "" { // A lossy link, a violation or a removed leader.
+				if m.Notices.Output != "" { // A lossy link or a violation.
 					break
 				}
 			}
@@ -205,7 +219,7 @@ func TestEverySituationIsTrueAndItsMovesAreAccepted(t *testing.T) {
 			}
 		}
 	}
-	for pattern := range claims {
+	for pattern := range suite.Size(nil, claims) { // The rare rows need many seeds.
 		require.Contains(t, reached, pattern)
 	}
 }
