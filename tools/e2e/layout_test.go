@@ -18,11 +18,9 @@ func TestSlowDesktopLayout(t *testing.T) {
 
 	p.run("the panel stays where it is while the run goes on", func(t *testing.T, p *page) {
 		panel, picture := p.box(".side"), p.box(testID("stage"))
-		for i := 0; i < 30 && !p.exists("notice"); i++ {
+		for i := 0; i < 30 && !p.exists("suggestion.0"); i++ {
 			p.press("next")
-			side := p.box(".side")
-			side.Height += evaluate[float64](p, query(".notice-slot")+".getBoundingClientRect().height") // In the end, a notice says that the cluster is at rest.
-			require.Equal(t, panel, side)
+			require.Equal(t, panel, p.box(".side"))
 			require.Equal(t, picture, p.box(testID("stage")))
 		}
 	})

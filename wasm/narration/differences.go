@@ -16,7 +16,7 @@ const InLibrary say.Text = "in etcd/raft (the paper: see Why)" // Translators: W
 
 // PaperRule returns the paper's rule if the library made a decision by another one, and otherwise "". d may be nil.
 func PaperRule(d *view.Decision) say.Text {
-	if d == nil {
+	if d == nil || d.Decider().RuleOff {
 		return ""
 	}
 	isStaleRequest := d.Decider().Kind == view.CheckTerm && d.Kind != view.DecideStale
@@ -32,10 +32,10 @@ func PaperRule(d *view.Decision) say.Text {
 	case d.Kind == view.DecidePreVote, d.Kind == view.DecidePreElection:
 		return noPreVote
 	case d.Kind == view.DecideQuorum && d.Outcome == view.Failed:
-		return "A leader without a majority goes on leading. Stepping down comes from the dissertation (§6.2)."
+		return "A leader without a majority goes on leading. The dissertation adds that it steps down after a timeout (§6.2)."
 	case check == view.CheckReadLease:
 		return "A leader exchanges heartbeats with a majority before it answers a read; a lease is only mentioned (§8)."
-	case d.Kind == view.DecideChange:
+	case d.Kind == view.DecideChange && d.Outcome == view.Failed:
 		return changeRule
 	}
 	return ""
@@ -43,7 +43,7 @@ func PaperRule(d *view.Decision) say.Text {
 
 const (
 	noPreVote  say.Text = "A node that times out starts an election at once (§5.2). Pre-votes come from the dissertation (§9.6)."
-	changeRule say.Text = "Every change goes through a joint configuration, and a node uses a configuration as soon as it is in its log (§6)."
+	changeRule say.Text = "Every change of voters goes through a joint configuration, and a node uses a configuration as soon as it is in its log (§6)."
 )
 
 // paperRule is like PaperRule, for an act.
@@ -51,14 +51,14 @@ func (t *teller) paperRule(a *act) say.Text {
 	mark := t.history.Mark(a.moment.id)
 	isCopying := a.Kind == stop.Accepts || a.Kind == stop.Stores || a.Kind == stop.Overwrites
 	switch {
+	case a.decider().RuleOff:
+		return ""
 	case a.Kind == stop.AsksForPreVotes, a.Kind == stop.LacksVotes && t.node(a.Node).Role == core.PreCandidate.String():
 		return noPreVote
 	case mark.Kind == core.KindTransferLeader, a.Kind == stop.Campaigns && mark.MsgType == raftpb.MsgTimeoutNow:
-		return "A leader can’t hand over. That comes from the dissertation (§3.10)."
+		return "The paper has no leadership transfer. The dissertation adds it (§3.10)."
 	case a.hasTimedOut() && a.wasDelayedByRefusal():
-		return "Refusing a vote doesn’t restart the election timer (Figure 2). In etcd/raft, the request’s later term did."
-	case a.Kind == stop.StepsDown && mark.MsgType == raftpb.MsgVote && a.was().Transferee == 0:
-		return "Figure 2 agrees, but §6 adds that a node ignores candidates while it believes that there is a leader."
+		return "Refusing a vote doesn’t restart the election timer (Figure 2). etcd/raft restarts it if the request has a later term."
 	case a.Kind == stop.Handles && mark.MsgType == raftpb.MsgHeartbeat && mark.MsgTerm == a.Term:
 		return "A heartbeat is an append request without entries, so it also checks that the logs match (§5.2, §5.3)."
 	case a.Kind == stop.StepsBack && a.nextIndex() != a.Last:

@@ -170,3 +170,20 @@ func TestTheFirstSuggestionsLeadOnFromTheStartPage(t *testing.T) {
 		})
 	}
 }
+
+func TestTheSituationTellsTheTrueFateOfAWrite(t *testing.T) {
+	t.Parallel()
+	for want, commands := range map[string]string{
+		"both think they lead": "propose 2 set x 3;run until every.last = 2;partition 2",
+		"x=3 was overwritten":  "partition 2;propose 2 set x 3;run for 1s;propose 1 set x 4;run for 1s;heal",
+	} {
+		m := pagetest.Page(t, 3)
+		require.True(t, comesToRest(t, m))
+		require.NoError(t, m.Do("expect leader = S2"))
+		for command := range strings.SplitSeq(commands, ";") {
+			require.NoError(t, m.Do(command))
+		}
+		require.True(t, comesToRest(t, m))
+		require.Contains(t, m.Session.Situation().Headline, want)
+	}
+}

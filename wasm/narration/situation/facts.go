@@ -112,9 +112,12 @@ func (f *facts) agrees(n *view.Node) bool {
 
 // isInALog reports whether any node still has an entry for a request.
 func (f *facts) isInALog(request core.HandleID) bool {
+	return f.nodes(func(n *view.Node) bool { return f.holds(n, request) }) != nil
+}
+
+func (f *facts) holds(n *view.Node, request core.HandleID) bool {
 	checker := f.History.Observer().(*check.Checker)
-	holds := func(e view.Entry) bool { return checker.RequestIn(e.ID) == request }
-	return f.nodes(func(n *view.Node) bool { return slices.ContainsFunc(n.Log.Entries, holds) }) != nil
+	return slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return checker.RequestIn(e.ID) == request })
 }
 
 func isWrite(r check.Status) bool { return !r.Read && !r.Change }

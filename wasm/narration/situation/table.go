@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/narration"
@@ -13,6 +14,7 @@ import (
 // Situation is what holds at rest, and what to try next. It is immutable.
 type Situation struct {
 	Headline, Sentence say.Text
+	IsQuiet            bool   // nothing new will happen until the user acts
 	Moves              []Move // at most two, the better one first
 }
 
@@ -28,12 +30,13 @@ func Of(run Run) (s *Situation) {
 	for i := 0; s == nil; i++ {
 		s = table[i](f)
 	}
+	s.IsQuiet = run.IsQuiet
 	s.Moves = slices.DeleteFunc(s.Moves, f.isImpossible)
 	return s
 }
 
 func tell(headline, sentence say.Text, moves ...Move) *Situation {
-	return &Situation{headline, sentence, moves}
+	return &Situation{Headline: headline, Sentence: sentence, Moves: moves}
 }
 
 func stalledNode(f *facts) *Situation {
@@ -94,7 +97,8 @@ func stuckWrite(f *facts) *Situation {
 		return nil
 	}
 	for _, r := range f.Requests {
-		if isWrite(r) && r.Node == f.old.ID && r.Outcome == core.Pending {
+		waitsAtOld := isWrite(r) && r.Node == f.old.ID && r.Outcome == core.Pending
+		if waitsAtOld && !f.holds(f.leader, r.Handle) {
 			return tell(say.Fill("Two leaders, and {write} is stuck", label(r.Request)),
 				say.Fill("{old} reaches only {share}, so it can’t commit. {leader} can.", f.old.ID, f.reached(f.old), f.leader.ID),
 				f.heal(), f.writeAt(f.leader.ID))
@@ -116,7 +120,7 @@ func failedWrite(f *facts) *Situation {
 	if f.leader == nil || len(f.Requests) == 0 {
 		return nil
 	}
-	r := f.Requests[0]
+	r := slices.MaxFunc(f.Requests, func(a, b check.Status) int { return max(a.Asked, a.Event) - max(b.Asked, b.Event) }) // the last one sent or ended
 	if !isWrite(r) || r.Outcome == core.Answered {
 		return nil
 	}

@@ -35,6 +35,9 @@ func Headline(b *ui.Builder, m *app.Model) {
 		told := toldSubject(b, m)
 		if now != nil {
 			told = &narration.Subject{Topic: "Now", Headline: now.Headline, Sentence: now.Sentence}
+			if now.IsQuiet {
+				told.Topic = "Now, until you act"
+			}
 		}
 		b.Text(head, "headline.event", "strong", told.Topic)
 		if told.TellsViolation(check.LeaderCompleteness) { // The event's own source is about elections.
