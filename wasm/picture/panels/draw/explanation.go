@@ -51,12 +51,10 @@ func Headline(b *ui.Builder, m *app.Model) {
 		drawSubject(b, m, told)
 		if now != nil {
 			drawSuggestions(b, now.Moves)
-		}
-		if m.Navigation.OffersIntro() {
+		} else if m.Navigation.OffersIntro() {
 			buttons := b.Add("headline.text", "headline.moves", "div", "class", "moves")
 			a, _ := m.Dispatcher.ByID(action.StartIntro)
-			b.Text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", ui.When(now == nil, "primary"),
-				"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
+			b.Text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
 		}
 	})
 }
