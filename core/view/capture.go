@@ -81,7 +81,7 @@ func captureMessages(inFlight []*core.Message, previous []Message) []Message {
 		isSame := func(v Message) bool { return v.identity == m.Identity() }
 		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], isSame)
 		if known < 0 {
-			messages = append(messages, captureMessage(m))
+			messages = append(messages, MessageOf(m))
 			continue
 		}
 		messages = append(messages, previous[known])

@@ -38,7 +38,7 @@ func describeDuplicates(s *step) string {
 	text := ""
 	for _, fx := range s.effects.Of(core.KindMessageSent) {
 		if sent := fx.(core.MessageSent).Message; sent.ID.Copy > 0 {
-			m := captureMessage(sent)
+			m := MessageOf(sent)
 			text = say.Sentences(text, say.Fill("The network duplicates {message}.", m.fullName()))
 		}
 	}

@@ -39,7 +39,7 @@ func explainSendSnapshot(s *step) string {
 	if !ok {
 		return ""
 	}
-	m := captureMessage(sent.Message)
+	m := MessageOf(sent.Message)
 	return say.Fill("{sender} is told to send {receiver} a snapshot up to index {index}. It does, although its raft didn’t ask for one.", m.From, m.To, m.Index)
 }
 

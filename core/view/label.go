@@ -109,7 +109,8 @@ func commandLabel(c fsm.Command) say.Text {
 	return c.String()
 }
 
-func captureMessage(m *core.Message) Message {
+// MessageOf describes a message that need not be in flight.
+func MessageOf(m *core.Message) Message {
 	r := m.Raft
 	v := Message{
 		ID:       m.ID,

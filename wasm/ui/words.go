@@ -7,7 +7,6 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/english"
 	"glassraft/wasm/picture/stage"
 )
 
@@ -83,26 +82,11 @@ func FirstSentence(text string) (first, rest string) {
 	return "", text
 }
 
-// LetterCount returns the width of a text in Latin letters. A wide character counts as 1.9 of them.
-func LetterCount(text string) int {
-	tenths := 0
-	for _, r := range text {
-		tenths += 10
-		if stage.IsWide(r) {
-			tenths += 9
-		}
-	}
-	return (tenths + 9) / 10
-}
+// LetterCount is stage.LetterCount.
+func LetterCount(text string) int { return stage.LetterCount(text) }
 
 // ShownLength returns the width of a text in the reader's language, in Latin letters.
 func ShownLength(text say.Text) int { return LetterCount(say.Shown(text)) }
 
-// Clip shortens a text to the width of limit Latin letters, but keeps its first character. It does not translate.
-func Clip(text string, limit int) string {
-	clipped := english.Clip(text, limit)
-	for characters := limit - 1; characters >= 2 && LetterCount(clipped) > limit; characters-- {
-		clipped = english.Clip(text, characters)
-	}
-	return clipped
-}
+// Clip is stage.Clip.
+func Clip(text string, limit int) string { return stage.Clip(text, limit) }

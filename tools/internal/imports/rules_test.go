@@ -211,6 +211,7 @@ var pageRules = []rule{
 	{packages: "wasm/app/...", inside: forState},
 	{packages: "wasm/picture/stage", inside: forState},
 	{packages: "wasm/picture/table", inside: forState, outside: []string{raftpb}},
+	{packages: "wasm/picture/diagram", inside: forState, outside: []string{raft, raftpb}},
 	{packages: "wasm/picture/requests", inside: forState},
 	{packages: "wasm/picture/timeline", inside: forState},
 	{packages: "wasm/picture/panels", inside: forState},

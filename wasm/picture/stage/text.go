@@ -3,6 +3,8 @@ package stage
 import (
 	"strings"
 	"unicode"
+
+	"glassraft/wasm/english"
 )
 
 // IsWide reports whether a character is Chinese, Japanese or Korean, or a full-width sign.
@@ -37,4 +39,25 @@ func letterWidth(r rune) float64 {
 		return 0.61
 	}
 	return 0.67
+}
+
+// LetterCount returns the width of a text in Latin letters. A wide character counts as 1.9 of them.
+func LetterCount(text string) int {
+	tenths := 0
+	for _, r := range text {
+		tenths += 10
+		if IsWide(r) {
+			tenths += 9
+		}
+	}
+	return (tenths + 9) / 10
+}
+
+// Clip shortens a text to the width of limit Latin letters, but keeps its first character. It does not translate.
+func Clip(text string, limit int) string {
+	clipped := english.Clip(text, limit)
+	for characters := limit - 1; characters >= 2 && LetterCount(clipped) > limit; characters-- {
+		clipped = english.Clip(text, characters)
+	}
+	return clipped
 }

@@ -2,7 +2,6 @@ package draw
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,7 +40,6 @@ const (
 	cargoHead, cargoInset      = 22, 3
 	afterHeight, afterTypeSize = 18, 14
 	cargoTypeSize              = 14
-	cargoWordsMax              = 12 // the letters of a write
 	slabTermWidth              = 56
 	slabValuesWidth            = 110
 )
@@ -131,8 +129,8 @@ func (l *Layout) PillWithCargo(m *app.Model, v *view.Message) (Pill, bool) {
 		words := max(stage.TextWidth(say.Shown(say.Text("snapshot")), cargoTypeSize), stage.TextWidth(p.entry.Lines[0], ui.EntrySize))
 		inner = stage.Size{Width: words + slabTermWidth + 24, Height: 42}
 	case hasEntry:
-		p.Words, p.cargo = indexesIn(v, first), cargoEntry
-		write := say.Shown(entryLabels(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)[0])
+		p.Words, p.cargo = stage.IndexesIn(v, first), cargoEntry
+		write := say.Shown(stage.EntryLabels(v, first)[0])
 		p.entry = ui.Entry{Term: first.ID.Term, Lines: [2]say.Text{write}, Class: "carried"}
 		inner = stage.Size{Width: max(stage.TextWidth(write, ui.EntrySize)+12, 62), Height: 31}
 		if write != "" {
@@ -153,48 +151,8 @@ func valuesInSnapshot(m *app.Model, v *view.Message, width float64) string {
 	return strings.Join(lines, "")
 }
 
-// indexesIn names the indexes of a message's entries.
-func indexesIn(v *view.Message, first view.Entry) say.Text {
-	if v.Entries <= 1 {
-		return say.Fill("index {index}", first.ID.Index)
-	}
-	return say.Fill("index {index}", fmt.Sprintf("%d–%d", first.ID.Index, int(first.ID.Index)+v.Entries-1))
-}
-
-// entryLabels names a message's first entry, and says how many others follow.
-func entryLabels(first say.Text, v *view.Message) []say.Text {
-	if v.Entries <= 1 {
-		return []say.Text{first}
-	}
-	// Translators: on an append request; {entry} is the first of its entries, such as "x=5".
-	return []say.Text{say.Fill("{entry} and {count} more", first, v.Entries-1), say.Count(v.Entries, "{n} entry", "{n} entries")}
-}
-
-// Labels returns the words for a message's pill, the longest first. Unlike in Message.Brief, every index is called one, so that nobody
-// takes it for a term. A picture without logs has no indexes.
-func (l *Layout) Labels(v *view.Message) []say.Text {
-	first, hasEntry := v.FirstEntry()
-	switch {
-	case hasEntry && first.Kind == view.KindNoOp:
-		return []say.Text{indexesIn(v, first)}
-	case hasEntry:
-		return entryLabels(ui.Clip(say.Shown(first.Words()), cargoWordsMax), v)
-	case v.Type == "MsgApp" && v.Index < v.Commit: // It can't commit that far, and only asks whether the logs match.
-		// Translators: A message in flight: an append request without entries, which asks whether the follower has an entry.
-		return []say.Text{say.Fill("have index {index}?", v.Index), say.Fill("index {index}?", v.Index)}
-	case v.Type == "MsgApp":
-		return []say.Text{say.Fill("commit index {index}", v.Commit), say.Text("commit")}
-	case v.Type == "MsgPreVoteResp": // Its Brief is that of a vote.
-		return []say.Text{say.Text(ui.Either(v.Reject, "would not", "would vote"))} // Translators: the answer to a request for a pre-vote.
-	case v.Type == "MsgReadIndexResp":
-		return []say.Text{say.Fill("read index {index}", v.Index), say.Text("read index")}
-	case v.ShortBrief() == v.Brief && (v.Type != "MsgAppResp" || v.Reject || v.Index == 0):
-		return []say.Text{v.Brief}
-	case l.showsLogs:
-		return []say.Text{say.Fill("have index {index}", v.Index), say.Text("got it")}
-	}
-	return []say.Text{"got it"} // Translators: A message in flight, in at most 12 letters.
-}
+// Labels returns the words for a message's pill, the longest first.
+func (l *Layout) Labels(v *view.Message) []say.Text { return stage.Labels(v, l.showsLogs) }
 
 // pillsOf returns the shapes that a message may take, the largest first.
 func (b *Canvas) pillsOf(m *app.Model, v *view.Message, withCargo bool) (pills []Pill) {

@@ -1,0 +1,101 @@
+package diagram
+
+import (
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+)
+
+// A record begins this many events before the present. It starts with the least, and grows until it fills the view.
+const spanMin, spanMax, spanGrowth = 512, 32768, 4
+
+// Diagram is a cache of the latest part of a run. It checks itself against the history, so it needs no rollback.
+// The zero value is ready to use.
+type Diagram struct {
+	record      *record
+	span        int
+	history     *history.History
+	fingerprint core.Fingerprint // of the record's last event
+	language    string           // a sample of the record's language
+}
+
+// View says which part of the diagram the reader sees. Lengths are in pixels.
+type View struct {
+	Width, Height float64
+	Back          float64 // how far the reader has scrolled back from the present
+	Down          float64 // how far the reader has scrolled down the lines
+	All           bool    // no message is hidden
+
+	Node    core.NodeID // the selected node
+	Message core.MsgID  // the selected message
+}
+
+// Picture is the visible part of a diagram.
+type Picture struct {
+	Shapes           []Shape // in the order of painting
+	BackMax, DownMax float64 // the limits of scrolling; BackMax grows as the reader nears it
+}
+
+// Draw draws the run up to the history's position.
+func (d *Diagram) Draw(h *history.History, v View) Picture {
+	p := newPainter(d.layOut(h, v.All, v.Back+1.5*v.Width), v, 16)
+	p.paint()
+	return p.Picture
+}
+
+// layOut returns a layout that ends at the history's position. It is at least length pixels long if the run and spanMax allow.
+func (d *Diagram) layOut(h *history.History, all bool, length float64) *layout {
+	at := h.Depth(h.At())
+	if !d.canShow(h, at) {
+		d.restart(h, at, spanMin)
+	}
+	for {
+		d.extend(h, at)
+		l := place(d.record, at, all)
+		if l.now >= length || d.record.from == 0 || d.span >= spanMax {
+			return l
+		}
+		d.restart(h, at, d.span*spanGrowth)
+	}
+}
+
+// canShow reports whether the record belongs to the current branch, and begins at a useful distance before an event.
+func (d *Diagram) canShow(h *history.History, at int) bool {
+	r := d.record
+	if r == nil || d.history != h || d.language != languageSample() {
+		return false
+	}
+	isOnBranch := r.event <= len(h.Line()) && h.Fingerprint(position(h, r.event)) == d.fingerprint
+	isLongEnough := r.from == 0 || at-r.from >= d.span/2
+	return isOnBranch && isLongEnough && at-r.from <= 2*d.span+spanMin
+}
+
+func (d *Diagram) restart(h *history.History, at, span int) {
+	c, err := h.ClusterAt(position(h, max(at-span, 0)))
+	mustReplay(err)
+	*d = Diagram{record: newRecord(c), span: span, history: h, language: languageSample()}
+}
+
+func (d *Diagram) extend(h *history.History, at int) {
+	r := d.record
+	for r.event < at {
+		mustReplay(r.do(h.Event(position(h, r.event+1))))
+	}
+	d.fingerprint = h.Fingerprint(position(h, r.event))
+}
+
+func mustReplay(err error) {
+	if err != nil {
+		panic("invariant: the diagram's replay failed: " + err.Error())
+	}
+}
+
+// position returns the position after a number of events of the current branch.
+func position(h *history.History, events int) history.EventID {
+	if events == 0 {
+		return history.Start
+	}
+	return h.Line()[events-1]
+}
+
+func languageSample() string { return say.Shown(core.Leader.String()) }

@@ -1,0 +1,123 @@
+package diagram
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/picture/stage"
+)
+
+// kind says what a mark shows.
+type kind uint8
+
+const (
+	arrowEnd kind = iota
+	network
+	remark
+	stored
+	committed
+	overwritten
+
+	// These set the look of the line that follows.
+	origin // the unmarked beginning of a line
+	role
+	down
+	frozen
+)
+
+// mark is what a point shows.
+type mark struct {
+	kind          kind
+	role          core.Role
+	isTimed       bool // the axis has its time
+	term          core.Term
+	text          string
+	note          say.Text // stands beside it if there is room
+	appliedAt     int      // the event that applied a committed entry, or 0
+	width, height float64
+}
+
+// measured returns the mark with its size, and with its note in the reader's language.
+func (m mark) measured() mark {
+	m.note = say.Shown(m.note)
+	switch width := textWidth(m.text); m.kind {
+	case stored, overwritten:
+		m.width, m.height = max(width+9, 12), 19
+	case committed:
+		m.width, m.height = max(width+9, 12)+7, 26
+	case down:
+		m.width, m.height = 20, 20
+	case remark, frozen:
+		m.width, m.height = width+8, 18
+	case role:
+		m.width, m.height = width+4, 15
+		if m.role != core.Follower {
+			m.width, m.height = max(width, textWidth(say.Shown(m.role.String())))+12, 32
+		}
+	case arrowEnd, network, origin:
+	}
+	return m
+}
+
+func (c *canvas) mark(key string, m mark, at stage.Pixel, isApplied bool) {
+	colour, box := termColour(m.term), stage.BoxAround(at, m.width, m.height)
+	switch m.kind {
+	case down:
+		c.rect(key, box, 5, ink)
+		c.path(key+".x", cross(at, 4), panel, "2", "stroke-linecap", "round")
+	case remark, frozen:
+		c.rect(key, box, 2, shade)
+		c.text(key+".t", at, m.text, ink)
+	case stored:
+		c.rect(key, box, 4, panel, "stroke", colour, "stroke-width", "1.6")
+		c.boldText(key+".t", at, m.text, ink)
+	case overwritten:
+		c.rect(key, box, 4, panel, "stroke", colour, "stroke-width", "1.6", "stroke-dasharray", "1.6 2")
+		c.boldText(key+".t", at, m.text, colour)
+		c.path(key+".x", line(xy(box.Left, at.Y+7), xy(box.Right, at.Y-7)), bad, "1.2")
+	case committed:
+		if isApplied {
+			c.rect(key, box, 7, panel, "stroke", edge)
+		} else {
+			c.rect(key, box.Grown(-3.5), 4, panel)
+		}
+		c.rect(key+".f", box.Grown(-3.5), 4, colour, "opacity", ".35")
+		c.boldText(key+".t", at, m.text, ink)
+	case role:
+		if m.role == core.Follower {
+			c.rect(key, box, 0, panel)
+			c.boldText(key+".t", at, m.text, colour)
+			return
+		}
+		fill, upper, lower := panel, ink, colour
+		if m.role == core.Leader {
+			fill, upper, lower = colour, panel, panel
+		}
+		c.rect(key, box, 13, fill, "stroke", colour, "stroke-width", "1.6")
+		c.text(key+".r", xy(at.X, at.Y-6.5), say.Shown(m.role.String()), upper)
+		c.boldText(key+".t", xy(at.X, at.Y+6.5), m.text, lower)
+	case arrowEnd, network, origin:
+	}
+}
+
+// lifeline draws the part of a line that follows a mark.
+func (c *canvas) lifeline(key string, m mark, d string) {
+	switch colour := termColour(m.term); {
+	case m.kind == down:
+		c.path(key, d, soft, "1.3", "stroke-dasharray", "1.5 4")
+	case m.kind == frozen:
+		c.path(key, d, colour, "6", "stroke-dasharray", "1 4")
+	case m.role == core.Follower:
+		c.path(key, d, colour, "1.5", "opacity", ".55")
+	case m.role == core.Leader:
+		c.path(key, d, colour, "6")
+	default:
+		c.path(key, d, colour, "6")
+		c.path(key+".i", d, panel, "3")
+	}
+}
+
+// wall draws two courses of bricks.
+func (c *canvas) wall(key string, left, right, y float64) {
+	c.path(key, line(xy(left, y-2), xy(right, y-2)), soft, "3", "stroke-dasharray", "11 1.5")
+	c.path(key+".l", line(xy(left, y+2), xy(right, y+2)), soft, "3", "stroke-dasharray", "11 1.5", "stroke-dashoffset", "6")
+}

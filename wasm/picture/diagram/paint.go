@@ -1,0 +1,196 @@
+package diagram
+
+import (
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/wasm/picture/stage"
+)
+
+// These lengths are in pixels.
+const (
+	margin             = 14
+	gutter             = 62 // the column of names
+	rightMargin        = 30
+	pitchMin, pitchMax = 46, 130 // between two lines
+	belowLines         = 34
+	axisHeight         = 42
+)
+
+// painter makes the shapes of the visible part of a layout. The client's line is at y = 0.
+type painter struct {
+	canvas
+	*layout
+	view             View
+	isFigure         bool
+	top, pitch, axis float64
+	visible          stage.Box
+	marks            []*point // the visible ones
+	strokes          []stroke
+	taken            []stage.Box // what a label must not cover
+}
+
+// newPainter returns a painter that puts the client's line top pixels below the upper edge.
+func newPainter(l *layout, v View, top float64) *painter {
+	p := &painter{layout: l, view: v, top: top}
+	rows := float64(max(l.nodes, 1))
+	room := max(v.Height-top-belowLines-axisHeight-legendHeight(v), pitchMin)
+	p.pitch = min(max(room/rows, pitchMin), pitchMax)
+	p.axis = top + min(room, rows*p.pitch) + belowLines
+	p.BackMax = max(l.now+gutter+rightMargin-v.Width, 0)
+	p.DownMax = max(rows*pitchMin-room, 0)
+	left, down := p.BackMax-min(max(v.Back, 0), p.BackMax), min(max(v.Down, 0), p.DownMax)
+	p.visible = stage.Box{Left: left, Right: left + v.Width - gutter, Top: down - top, Bottom: down - top + p.axis}
+	return p
+}
+
+func (p *painter) y(row core.NodeID) float64 { return float64(row) * p.pitch }
+
+func (p *painter) box(m *point) stage.Box {
+	return stage.BoxAround(xy(p.x(m), p.y(m.row)), m.width, m.height)
+}
+
+func (p *painter) sees(left, right float64) bool {
+	return right >= p.visible.Left && left <= p.visible.Right
+}
+
+func (p *point) key(prefix string) string { return prefix + strconv.Itoa(p.index) }
+
+func (p *painter) paint() {
+	p.layer("run", gutter-p.visible.Left, -p.visible.Top)
+	p.paintGround()
+	earlier := p.paintLines()
+	for _, m := range p.points {
+		if m.width > 0 && p.box(m).Overlaps(p.visible) {
+			p.marks = append(p.marks, m)
+			p.taken = append(p.taken, p.box(m))
+		}
+	}
+	p.paintArrows()
+	for _, m := range p.marks {
+		p.mark(m.key("mark."), m.mark, p.box(m).Centre(), m.appliedAt != 0 && m.appliedAt <= p.event)
+	}
+	p.paintNotes()
+	p.paintLabels()
+	p.paintNames(earlier)
+	p.paintAxis()
+	p.layer("legend", 0, p.axis+axisHeight)
+	p.legend(p.view)
+}
+
+// paintGround draws the folds, the cuts and the present.
+func (p *painter) paintGround() {
+	upright := func(x float64) string { return line(xy(x, -8), xy(x, p.visible.Bottom)) }
+	for i, f := range p.folds {
+		if p.sees(f.x-foldWidth, f.x+foldWidth) {
+			p.path("fold."+strconv.Itoa(i), upright(f.x), shade, number(foldWidth), "opacity", ".7")
+		}
+	}
+	for _, m := range p.points {
+		if m.kind == network && p.sees(p.x(m), p.x(m)) {
+			p.path(m.key("cut."), upright(p.x(m)), edge, "1", "stroke-dasharray", "2 3")
+		}
+	}
+	for i, w := range p.walls {
+		if y := p.y(w.row) + p.pitch/2; p.sees(w.left, w.right) {
+			p.wall("wall."+strconv.Itoa(i), w.left, w.right, y)
+			p.taken = append(p.taken, stage.Box{Left: w.left, Right: w.right, Top: y - 3, Bottom: y + 3})
+		}
+	}
+	if !p.isFigure {
+		p.path("now", upright(p.now), ink, "1.5")
+	}
+}
+
+// paintLines draws the lines. It returns, for each row, the last state that has scrolled away.
+func (p *painter) paintLines() []mark {
+	earlier := make([]mark, p.nodes+1)
+	ends := slices.Repeat([]float64{p.now}, len(earlier))
+	p.lifeline("line.client", mark{}, line(xy(0, 0), xy(p.now, 0)))
+	for _, m := range slices.Backward(p.points) {
+		if m.kind < origin {
+			continue
+		}
+		if x, y := p.x(m), p.y(m.row); p.sees(x, ends[m.row]) {
+			p.lifeline(m.key("line."), m.mark, line(xy(x, y), xy(ends[m.row], y)))
+			if x < p.visible.Left {
+				earlier[m.row] = m.mark
+			}
+		}
+		ends[m.row] = p.x(m)
+	}
+	return earlier
+}
+
+func (p *painter) paintNames(earlier []mark) {
+	p.layer("names", 0, -p.visible.Top)
+	p.rect("names.ground", stage.Box{Left: -1, Right: gutter - 2, Top: p.visible.Top, Bottom: p.visible.Bottom}, 0, panel)
+	if p.visible.Left > 0 || p.from > 0 {
+		p.path("names.edge", line(xy(gutter-2, -8), xy(gutter-2, p.visible.Bottom)), hair, "1")
+	}
+	p.leftText("name.client", xy(margin, 0), say.Shown(say.Text("Client")), soft, "13", "400")
+	for id := core.NodeID(1); id <= p.nodes; id++ {
+		key, y, m := "name."+id.String(), p.y(id), earlier[id]
+		if y < p.visible.Top || y > p.visible.Bottom {
+			continue
+		}
+		box := stage.Box{Left: 6, Right: gutter - 3, Top: y - 20, Bottom: y + 24}
+		if id == p.view.Node {
+			p.rect(key+".selected", box, 8, panel, "stroke", accent, "stroke-width", "2")
+		}
+		if m.text != "" {
+			y -= 8
+		}
+		p.leftText(key, xy(margin, y+1), id.String(), ink, "15", "700")
+		p.leftText(key+".term", xy(margin, y+14), m.text, termColour(m.term), "11", "700")
+		if m.role == core.Leader {
+			p.leftText(key+".role", xy(margin, y+25), say.Shown(m.role.String()), termColour(m.term), "11", "700")
+		}
+		hit := p.rect(key+".hit", box, 8, "transparent", "class", "hit")
+		hit.Node, hit.Label = id, id.String()
+	}
+}
+
+// paintAxis draws the times, and below them the names of the cuts and the lengths of the folds.
+func (p *painter) paintAxis() {
+	p.layer("foot", 0, p.axis)
+	p.rect("foot.ground", stage.Box{Right: p.view.Width, Bottom: max(p.view.Height-p.axis, 0)}, 0, panel)
+	p.leftText("unit", xy(margin, 12), "ms", soft, "11", "400")
+	p.layer("axis", gutter-p.visible.Left, p.axis)
+	p.path("axis.line", line(xy(p.visible.Left, 0), xy(p.now, 0)), hair, "1")
+	var taken []stage.Box
+	write := func(key string, at stage.Pixel, text, colour, weight string) bool {
+		box := stage.BoxAround(at, textWidth(text)+2, 12)
+		if !p.sees(at.X, at.X) || slices.ContainsFunc(taken, box.Overlaps) {
+			return false
+		}
+		taken = append(taken, box)
+		p.text(key, at, text, colour, "font-size", "11", "font-weight", weight)
+		return true
+	}
+	for _, m := range slices.Backward(p.points) {
+		if m.kind != network || p.x(m) > p.visible.Right {
+			continue
+		}
+		half, hasScrolledAway := textWidth(m.text)/2, p.x(m) < p.visible.Left
+		if m.isCut || !hasScrolledAway {
+			write(m.key("cut.name."), xy(min(max(p.x(m), p.visible.Left+half), p.visible.Right-half), 27), m.text, ink, "700")
+		}
+		if hasScrolledAway {
+			break
+		}
+	}
+	for _, m := range p.points {
+		isWanted := m.isTimed && p.sees(p.x(m), p.x(m))
+		if isWanted && write(m.key("time."), xy(p.x(m), 12), millis(m.time), ink, "400") {
+			p.path(m.key("tick."), line(xy(p.x(m), -4), xy(p.x(m), 3)), soft, "1")
+		}
+	}
+	for i, f := range p.folds {
+		write("idle."+strconv.Itoa(i), xy(f.x, 27), "+"+millis(f.time), soft, "400")
+	}
+}
+
+func millis(t core.Time) string { return strconv.FormatInt(int64(t/core.Millisecond), 10) }

@@ -1,0 +1,314 @@
+package diagram
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/picture/requests"
+)
+
+const (
+	never      = math.MaxInt // in place of the number of an event
+	clientRow  = core.NodeID(0)
+	lettersMax = 16 // of a user's text
+)
+
+// record holds what happened in a part of a run. Each fact has the number of the event at which it became true, so a record
+// also serves earlier positions. Its texts are in the reader's language.
+type record struct {
+	from, event int // it has the events after from, up to event; points at from describe the state at its beginning
+	points      []*point
+	arrows      []*arrow
+
+	cluster *core.Cluster // a copy of its own, because the history keeps no effects
+	nodes   [core.NodesMax + 1]nodeRecord
+	flying  map[core.MsgID]*arrow
+	asked   map[core.HandleID]requests.Chip
+	frame   *view.Frame // the last one that was captured
+	got     *arrow      // the message that the current event delivers
+}
+
+// point is a mark on a line, an end of an arrow, or a change of the network.
+type point struct {
+	index   int // in record.points
+	event   int
+	shownAt int // the event from which it matters
+	time    core.Time
+	row     core.NodeID
+	mark
+	arrives *arrow        // the arrow that ends here
+	walls   []core.NodeID // of a change of the network: the rows that have a wall below them from now on
+	isCut   bool          // of a change of the network: some link is cut
+}
+
+// arrow is a message, a client's request or its answer.
+type arrow struct {
+	start, end     *point // end is nil while it travels
+	to             core.NodeID
+	message        *core.Message // nil for the client's arrows
+	event, shownAt int           // the event that made it, and the one from which it matters
+	cause          *arrow        // the message that it answers
+	wasLost        bool
+	isReply        bool
+	isLate         bool     // it arrived after the majority
+	labels         []string // see words
+}
+
+func newRecord(c *core.Cluster) *record {
+	r := &record{from: c.Events(), event: c.Events(), cluster: c, flying: map[core.MsgID]*arrow{}, asked: map[core.HandleID]requests.Chip{}}
+	for _, n := range c.Nodes() {
+		r.loadNode(n)
+		r.addState(n, "")
+		for h := range n.Waiting() {
+			r.asked[h.ID] = chipOf(h)
+		}
+	}
+	for _, m := range c.InFlight() {
+		r.send(m)
+	}
+	r.addCuts("")
+	return r
+}
+
+// do carries out the next event, and records it.
+func (r *record) do(e core.Event) error {
+	r.got = nil
+	if d, delivers := e.(core.Deliver); delivers {
+		r.got = r.flying[d.Msg]
+	}
+	before := r.frameBeforeVote()
+	effects, err := r.cluster.Do(e)
+	if err != nil {
+		return err
+	}
+	r.event++
+	ready, tookReady := effects.First(core.KindReadyTaken).(core.ReadyTaken)
+	if r.got != nil && effects.First(core.KindMessageLost) == nil {
+		r.deliver(r.got, tookReady)
+	}
+	r.addRequests()
+	for i, fx := range effects {
+		switch fx := fx.(type) {
+		case core.MessageSent:
+			r.send(fx.Message)
+		case core.MessageLost:
+			if a := r.flying[fx.Message.ID]; a != nil {
+				a.wasLost = true
+				r.land(a)
+			}
+		case core.RequestDone:
+			r.answer(fx)
+		case core.Applied:
+			r.apply(fx, effects[i+1:].First(core.KindApplied) == nil)
+		case core.StateChanged:
+			r.changeState(fx, e.Kind() == core.KindTick || e.Kind() == core.KindCampaign)
+		default:
+			r.observeNode(fx)
+		}
+	}
+	switch {
+	case effects.First(core.KindLinksCut) != nil, effects.First(core.KindLinksMended) != nil:
+		r.addCuts("network healed")
+	case e.Kind() == core.KindAddNodes:
+		r.addCuts("")
+	}
+	r.explainRefusal(e, effects, before)
+	r.countVotes()
+	if tookReady {
+		clear(r.nodes[ready.Node].unanswered[:])
+	}
+	return nil
+}
+
+func (r *record) add(row core.NodeID, m mark) *point {
+	p := &point{index: len(r.points), event: r.event, shownAt: r.event, time: r.cluster.Now(), row: row, mark: m.measured()}
+	r.points = append(r.points, p)
+	return p
+}
+
+func (r *record) send(m *core.Message) {
+	if m.Local() || m.To() > core.NodesMax {
+		return
+	}
+	a := &arrow{event: r.event, to: m.To(), message: m, shownAt: never, isReply: raft.IsResponseMsg(m.Raft.GetType())}
+	if original := r.originalOf(m); original != nil {
+		a.start = original.start
+		a.show(max(original.shownAt, r.event))
+	} else {
+		a.start = r.add(m.From(), mark{})
+		a.start.shownAt = never
+	}
+	a.cause = r.nodes[m.From()].unanswered[a.to]
+	if m.Raft.GetType() == raftpb.MsgAppResp { // It may have waited for the disk.
+		a.cause = cmp.Or(a.cause, r.nodes[m.From()].lastAppend[a.to])
+	}
+	r.flying[m.ID] = a
+	r.arrows = append(r.arrows, a)
+	if r.isNews(m) {
+		a.show(r.event)
+	}
+}
+
+// originalOf returns the arrow of which a message is a duplicate, or nil.
+func (r *record) originalOf(m *core.Message) *arrow {
+	for i := len(r.arrows) - 1; i >= 0 && m.ID.Copy > 0; i-- {
+		if other := r.arrows[i].message; other != nil && other.From() == m.From() && other.ID.Seq == m.ID.Seq {
+			return r.arrows[i]
+		}
+	}
+	return nil
+}
+
+// isNews reports whether a message is worth drawing even if it changes nothing. It remembers the message, to tell repetitions.
+func (r *record) isNews(m *core.Message) bool {
+	n := &r.nodes[m.From()]
+	switch m.Raft.GetType() {
+	case raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp:
+		read, before := string(m.Raft.GetContext()), n.lastRead[m.To()]
+		n.lastRead[m.To()] = read
+		return read != "" && read != before
+	case raftpb.MsgApp:
+		return len(m.Raft.GetEntries()) > 0
+	case raftpb.MsgAppResp:
+		if m.Raft.GetReject() {
+			return true
+		}
+		before := n.acknowledged
+		n.acknowledged = max(before, m.Raft.GetIndex())
+		return n.acknowledged > before
+	}
+	return true
+}
+
+// show makes an arrow visible from an event on, with the messages that led to it.
+func (a *arrow) show(event int) {
+	for ; a != nil && a.shownAt > event; a = a.cause {
+		a.shownAt = event
+		a.start.shownAt = min(a.start.shownAt, event)
+		if a.end != nil {
+			a.end.shownAt = event
+		}
+	}
+}
+
+func (r *record) land(a *arrow) {
+	delete(r.flying, a.message.ID)
+	a.end = r.add(a.to, mark{})
+	a.end.arrives, a.end.shownAt = a, a.shownAt
+}
+
+// deliver records an arrival. isHandled is true if the same event has taken the receiver's Ready.
+func (r *record) deliver(a *arrow, isHandled bool) {
+	r.land(a)
+	n, m := &r.nodes[a.to], a.message.Raft
+	if isHandled || r.node(a.to).HasReady() {
+		n.unanswered[a.start.row] = a
+	}
+	agrees := !m.GetReject() && core.Term(m.GetTerm()) == n.state.Term
+	switch m.GetType() {
+	case raftpb.MsgApp:
+		n.lastAppend[a.start.row] = a
+	case raftpb.MsgPreVoteResp:
+		a.isLate = agrees && n.state.Vote == a.to
+	case raftpb.MsgVoteResp:
+		a.isLate = agrees && n.state.Role == core.Leader
+	case raftpb.MsgAppResp:
+		a.isLate = agrees && core.Index(m.GetIndex()) <= n.state.Commit
+	}
+}
+
+func chipOf(h *core.Handle) requests.Chip {
+	var c requests.Chip
+	c.Request, c.Read, c.Change = h.Request, h.Read(), h.Kind() == core.KindProposeConfChange
+	return c
+}
+
+// addRequests records the request that the current event has brought to a node, if any.
+func (r *record) addRequests() {
+	for _, n := range r.cluster.Nodes() {
+		if h := n.Asked(); h != nil && h.ID != r.nodes[n.ID()].lastRequest {
+			c := chipOf(h)
+			r.nodes[n.ID()].lastRequest, r.asked[h.ID] = h.ID, c
+			r.addClientArrow(clientRow, n.ID(), c.Name(lettersMax))
+		}
+	}
+}
+
+func (r *record) answer(fx core.RequestDone) {
+	c, isKnown := r.asked[fx.Handle]
+	delete(r.asked, fx.Handle)
+	if !isKnown {
+		return
+	}
+	c.Outcome, c.Answer = fx.Result.Outcome, fx.Result.Response
+	words, isBad := c.Reply(lettersMax)
+	if isBad {
+		words = say.Shown(say.Fill("{name}: {value}", say.Verbatim(c.Name(lettersMax)), say.Verbatim(words)))
+	}
+	if c.Outcome == core.InDoubt { // Nothing reaches the client.
+		r.add(clientRow, mark{kind: remark, text: words})
+		return
+	}
+	r.got.show(r.event)
+	r.addClientArrow(fx.Handle.Node, clientRow, words)
+}
+
+func (r *record) addClientArrow(from, to core.NodeID, label string) {
+	a := &arrow{event: r.event, to: to, shownAt: r.event, isReply: to == clientRow, labels: []string{label}}
+	a.start = r.add(from, mark{isTimed: !a.isReply})
+	a.end = r.add(to, mark{})
+	a.end.arrives = a
+	r.arrows = append(r.arrows, a)
+}
+
+// addCuts records the state of the network. If no link is cut, the point has the text whole.
+func (r *record) addCuts(whole say.Text) {
+	count := core.NodeID(len(r.cluster.Nodes()))
+	var links, groups []string
+	var isBridged [core.NodesMax + 1]bool // a working link crosses the space below the row
+	members := 0
+	for from := core.NodeID(1); from <= count; from++ {
+		var reached []core.NodeID
+		for to := core.NodeID(1); to <= count; to++ {
+			if _, isCut, _ := r.cluster.Link(core.LinkID{From: from, To: to}); isCut {
+				links = append(links, from.String()+"→"+to.String())
+				continue
+			}
+			reached = append(reached, to)
+			for row := min(from, to); row < max(from, to); row++ {
+				isBridged[row] = true
+			}
+		}
+		if group := nodeNames(reached); !slices.Contains(groups, group) {
+			groups = append(groups, group)
+			members += len(reached)
+		}
+	}
+	var text string
+	switch isPartition := members == int(count); {
+	case len(links) == 0:
+	case isPartition:
+		text = say.Fill("cut: {links}", say.Join("{group} | {next}", groups...))
+	case len(links) <= 4:
+		text = say.Fill("cut: {links}", say.Commas(links))
+	default:
+		text = say.Fill("cut: {links}", say.Fill("{count} one-way links", len(links)))
+	}
+	if text = cmp.Or(text, whole); text == "" {
+		return
+	}
+	p := r.add(clientRow, mark{kind: network, text: say.Shown(text), isTimed: true})
+	p.isCut = len(links) > 0
+	for row := core.NodeID(1); row < count; row++ {
+		if !isBridged[row] {
+			p.walls = append(p.walls, row)
+		}
+	}
+}

@@ -1,0 +1,320 @@
+package diagram
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/english"
+)
+
+const (
+	cellsMax  = 2                     // more entries than this share a cell
+	applySoon = 10 * core.Millisecond // an apply within this time shares the cell of the commit
+)
+
+// nodeRecord is what a record remembers of a node, as of the last effect.
+type nodeRecord struct {
+	state    core.State
+	standing say.Text
+	votes    int
+
+	stored     map[uint64]*raftpb.Entry // by index
+	committed  uint64                   // the highest index that is drawn as committed
+	commitCell *point
+	applying   []*raftpb.Entry
+
+	lastRequest  core.HandleID
+	acknowledged uint64                    // the highest index in this term
+	unanswered   [core.NodesMax + 1]*arrow // by sender: the last message since the node's last Ready
+	lastAppend   [core.NodesMax + 1]*arrow // by sender
+	lastRead     [core.NodesMax + 1]string // by receiver: the context of the last heartbeat or response
+}
+
+func (r *record) node(id core.NodeID) *core.Node { return r.cluster.Nodes()[id-1] }
+
+// loadNode forgets a node's past, and starts from its present state.
+func (r *record) loadNode(node *core.Node) {
+	n := &r.nodes[node.ID()]
+	*n = nodeRecord{state: node.State(), standing: standingOf(node), stored: map[uint64]*raftpb.Entry{}}
+	n.committed = uint64(n.state.Commit)
+	if h := node.Asked(); h != nil {
+		n.lastRequest = h.ID
+	}
+	for _, e := range onDiskAfter(node, n.committed) {
+		n.stored[e.GetIndex()] = e
+	}
+	r.countVotes()
+}
+
+func onDiskAfter(node *core.Node, index uint64) []*raftpb.Entry {
+	purged, last := node.Disk().LogState()
+	index = max(index, uint64(purged.Index))
+	if index >= uint64(last.Index) {
+		return nil
+	}
+	entries, _ := node.Disk().SharedEntries(index+1, uint64(last.Index)+1, math.MaxUint64) // The range is valid.
+	return entries
+}
+
+func (r *record) observeNode(fx core.Effect) {
+	switch fx := fx.(type) {
+	case core.NodeAdded:
+		r.loadNode(r.node(fx.Node))
+		if r.event > 1 {
+			r.addState(r.node(fx.Node), "starts")
+		} else {
+			r.add(fx.Node, mark{kind: origin, term: r.nodes[fx.Node].state.Term})
+		}
+	case core.NodeRestarted:
+		r.loadNode(r.node(fx.Node))
+		r.addState(r.node(fx.Node), "restarts")
+	case core.NodeCrashed:
+		r.addState(r.node(fx.Node), "crashes")
+	case core.NodePanicked:
+		r.got.show(r.event)
+		r.addState(r.node(fx.Node), "panics")
+	case core.NodePaused:
+		r.addState(r.node(fx.Node), "")
+	case core.NodeResumed:
+		r.addState(r.node(fx.Node), "resumes")
+	case core.NodeStuck:
+		r.addRemark(fx.Node, "disk hangs")
+	case core.DiskWiped:
+		r.addRemark(fx.Node, "disk wiped")
+	case core.DiskRestored:
+		r.addRemark(fx.Node, "disk restored")
+	case core.RuleIgnored:
+		r.addRemark(fx.Node, "ignores a rule")
+	case core.EntriesAppended:
+		r.store(fx)
+	case core.SnapshotTaken:
+		r.add(fx.Node, snapshotMark(stored, fx.ID, say.Fill("up to index {index}", fx.ID.Index)))
+	case core.Compacted:
+		r.addRemark(fx.Node, "compacts its log")
+	case core.SnapshotInstalled:
+		r.add(fx.Node, snapshotMark(committed, fx.ID, "installed")).appliedAt = r.event
+		r.nodes[fx.Node].committed = uint64(fx.ID.Index)
+		r.updateStanding(fx.Node)
+	case core.MembershipChanged:
+		r.updateStanding(fx.Node)
+	}
+}
+
+func snapshotMark(k kind, id core.LogID, note say.Text) mark {
+	return mark{kind: k, term: id.Term, text: say.Shown(say.Text("snapshot")), note: note, isTimed: true}
+}
+
+func (r *record) addRemark(id core.NodeID, text say.Text) {
+	r.add(id, mark{kind: remark, text: say.Shown(text)})
+}
+
+// addState adds the mark that sets the look of a node's line.
+func (r *record) addState(node *core.Node, note say.Text) {
+	m := roleMark(r.nodes[node.ID()].state, note)
+	switch {
+	case !node.Up():
+		m = mark{kind: down, text: say.Shown(say.Text("down")), note: note, isTimed: true}
+	case node.Paused():
+		m = mark{kind: frozen, term: m.term, text: say.Shown(say.Text("frozen")), isTimed: true}
+	}
+	r.add(node.ID(), m)
+}
+
+func roleMark(s core.State, note say.Text) mark {
+	return mark{kind: role, role: s.Role, term: s.Term, text: say.Shown(say.Fill("term {term}", s.Term)), note: note, isTimed: note != ""}
+}
+
+func (r *record) changeState(fx core.StateChanged, byTimer bool) {
+	n, before, after := &r.nodes[fx.Node], fx.Before, fx.After
+	n.state = after
+	if after.Role != before.Role || after.Term != before.Term {
+		var note say.Text
+		switch members := r.node(fx.Node).Membership(); {
+		case after.Role == core.Leader && !members.Joint():
+			note = say.Fill("{count} of {total} votes", n.votes+1, len(members.Voters))
+		case before.Role == core.Leader:
+			note = "steps down"
+		case byTimer:
+			note = "times out"
+		}
+		r.add(fx.Node, roleMark(after, note))
+		r.got.show(r.event)
+		n.acknowledged, n.votes = 0, 0
+	}
+	if after.Commit > before.Commit {
+		r.got.show(r.event)
+		r.commit(fx.Node)
+	}
+}
+
+// countVotes notes the candidates' votes, because raft forgets them with the vote that wins.
+func (r *record) countVotes() {
+	for _, node := range r.cluster.Nodes() {
+		if n := &r.nodes[node.ID()]; n.state.Role == core.Candidate {
+			n.votes = 0
+			for voter, isGranted := range node.Votes() {
+				if isGranted && slices.Contains(node.Membership().Voters, voter) {
+					n.votes++
+				}
+			}
+		}
+	}
+}
+
+// frameBeforeVote returns the cluster's frame if the next event delivers a request for a vote, and otherwise nil.
+func (r *record) frameBeforeVote() *view.Frame {
+	if r.got == nil {
+		return nil
+	}
+	if t := r.got.message.Raft.GetType(); t != raftpb.MsgVote && t != raftpb.MsgPreVote {
+		return nil
+	}
+	r.frame = view.RecaptureWithoutValues(r.frame, r.cluster)
+	return r.frame
+}
+
+// explainRefusal says why a node refuses its vote.
+func (r *record) explainRefusal(e core.Event, effects core.Effects, before *view.Frame) {
+	if before == nil {
+		return
+	}
+	r.frame = view.RecaptureWithoutValues(before, r.cluster)
+	d := view.Decide(e, effects, before, r.frame)
+	if d == nil || d.Outcome != view.Failed {
+		return
+	}
+	switch check := d.Decider(); check.Kind {
+	case view.CheckLastTerm, view.CheckLength:
+		r.addRemark(d.Node, "has a newer log")
+	case view.CheckVoteFree:
+		r.addRemark(d.Node, say.Fill("voted for {candidate}", check.Holder))
+	case view.CheckLease, view.CheckNoLeader:
+		r.addRemark(d.Node, say.Fill("follows {leader}", check.Holder))
+	}
+}
+
+func (r *record) store(fx core.EntriesAppended) {
+	n := &r.nodes[fx.Node]
+	if fx.Replaced > 0 {
+		gone := make([]*raftpb.Entry, fx.Replaced)
+		for i := range gone {
+			gone[i] = n.stored[fx.Entries[0].GetIndex()+uint64(fx.Overwritten-fx.Replaced+i)]
+		}
+		p := r.addCell(fx.Node, overwritten, gone)
+		p.note, p.isTimed = say.Shown(say.Text("overwritten")), true
+	}
+	for i, e := range fx.Entries {
+		n.stored[e.GetIndex()] = e
+		if len(fx.Entries) <= cellsMax {
+			r.addCell(fx.Node, stored, fx.Entries[i:i+1])
+		}
+	}
+	if len(fx.Entries) > cellsMax {
+		r.addCell(fx.Node, stored, fx.Entries)
+	}
+	r.commit(fx.Node)
+}
+
+// commit adds a cell for the newly committed entries. On a follower's line, it waits until they are stored.
+func (r *record) commit(id core.NodeID) {
+	n, node := &r.nodes[id], r.node(id)
+	leads := n.state.Role == core.Leader
+	log := onDiskAfter(node, n.committed)
+	if unsaved := node.Unsaved(); len(unsaved) > 0 {
+		isStale := func(e *raftpb.Entry) bool { return e.GetIndex() >= unsaved[0].GetIndex() }
+		log = append(slices.DeleteFunc(slices.Clone(log), isStale), unsaved...)
+	}
+	var entries []*raftpb.Entry
+	for _, e := range log {
+		isNew := n.committed < e.GetIndex() && e.GetIndex() <= uint64(n.state.Commit)
+		if isNew && (leads || n.stored[e.GetIndex()].GetTerm() == e.GetTerm()) {
+			entries = append(entries, e)
+		}
+	}
+	if len(entries) == 0 {
+		return
+	}
+	n.committed = entries[len(entries)-1].GetIndex()
+	n.commitCell = r.addCell(id, committed, entries)
+	n.commitCell.isTimed = leads
+	// An entry that the same event has applied may have changed the voters.
+	hasNewVoters := uint64(node.Applied()) >= n.committed && slices.ContainsFunc(entries, isChange)
+	if members := node.Membership(); node.IsLeader() && !members.Joint() && !hasNewVoters {
+		copies := 0
+		for peer, progress := range node.Progress() {
+			if progress.Match >= n.committed && slices.Contains(members.Voters, peer) {
+				copies++
+			}
+		}
+		n.commitCell.note = say.Shown(say.Fill("counts {count} of {total}", copies, len(members.Voters)))
+	}
+}
+
+func isChange(e *raftpb.Entry) bool { return e.GetType() != raftpb.EntryNormal }
+
+// apply collects the entries that an event applies, and draws them with the last one.
+func (r *record) apply(fx core.Applied, isLast bool) {
+	n := &r.nodes[fx.Node]
+	n.applying = append(n.applying, fx.Entry)
+	if !isLast {
+		return
+	}
+	cell := n.commitCell
+	if cell == nil || fx.Entry.GetIndex() != n.committed || r.cluster.Now()-cell.time > applySoon {
+		cell = r.addCell(fx.Node, committed, n.applying)
+	}
+	cell.appliedAt, n.applying = r.event, nil
+}
+
+// addCell adds one cell for some entries. An entry is nil if it is older than the record.
+func (r *record) addCell(id core.NodeID, k kind, entries []*raftpb.Entry) *point {
+	m := mark{kind: k, term: core.Term(entries[len(entries)-1].GetTerm())}
+	if len(entries) > cellsMax || slices.Contains(entries, nil) {
+		m.text = say.Shown(say.Count(len(entries), "{n} entry", "{n} entries"))
+		return r.add(id, m)
+	}
+	var names []string
+	for _, raw := range entries {
+		e := view.EntryOf(raw)
+		name := e.Words()
+		if len(entries) > 1 {
+			name = cmp.Or(name, e.Label)
+		}
+		names = append(names, english.Clip(say.Shown(name), lettersMax))
+	}
+	m.text = strings.Join(names, ", ")
+	return r.add(id, m)
+}
+
+// updateStanding marks a node's line when the node learns that it has joined or left.
+func (r *record) updateStanding(id core.NodeID) {
+	if standing := standingOf(r.node(id)); standing != r.nodes[id].standing {
+		r.nodes[id].standing = standing
+		r.addRemark(id, standing)
+	}
+}
+
+func standingOf(n *core.Node) say.Text {
+	switch m := n.Membership(); {
+	case slices.Contains(m.Voters, n.ID()), slices.Contains(m.Outgoing, n.ID()):
+		return "now a voter"
+	case slices.Contains(m.Learners, n.ID()):
+		return "now a learner"
+	}
+	return "no longer a member"
+}
+
+func nodeNames(ids []core.NodeID) string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = id.String()
+	}
+	return strings.Join(names, " ")
+}
