@@ -97,6 +97,9 @@ func run() error {
 	screenshots := planScreenshots(*out, flag.Args())
 	if *docs {
 		screenshots = planDocsScreenshots()
+		if err := writeFigure(); err != nil {
+			return err
+		}
 	} else if err := os.MkdirAll(*out, 0o755); err != nil {
 		return err
 	}

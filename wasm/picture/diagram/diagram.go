@@ -1,6 +1,8 @@
 package diagram
 
 import (
+	"fmt"
+
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
@@ -12,11 +14,11 @@ const spanMin, spanMax, spanGrowth = 512, 32768, 4
 // Diagram is a cache of the latest part of a run. It checks itself against the history, so it needs no rollback.
 // The zero value is ready to use.
 type Diagram struct {
-	record      *record
-	span        int
-	history     *history.History
-	fingerprint core.Fingerprint // of the record's last event
-	language    string           // a sample of the record's language
+	record   *record
+	span     int
+	history  *history.History
+	last     identity // of the record's last event
+	language string   // a sample of the record's language
 }
 
 // View says which part of the diagram the reader sees. Lengths are in pixels.
@@ -65,7 +67,7 @@ func (d *Diagram) canShow(h *history.History, at int) bool {
 	if r == nil || d.history != h || d.language != languageSample() {
 		return false
 	}
-	isOnBranch := r.event <= len(h.Line()) && h.Fingerprint(position(h, r.event)) == d.fingerprint
+	isOnBranch := r.event <= len(h.Line()) && identityAfter(h, r.event) == d.last
 	isLongEnough := r.from == 0 || at-r.from >= d.span/2
 	return isOnBranch && isLongEnough && at-r.from <= 2*d.span+spanMin
 }
@@ -81,7 +83,7 @@ func (d *Diagram) extend(h *history.History, at int) {
 	for r.event < at {
 		mustReplay(r.do(h.Event(position(h, r.event+1))))
 	}
-	d.fingerprint = h.Fingerprint(position(h, r.event))
+	d.last = identityAfter(h, r.event)
 }
 
 func mustReplay(err error) {
@@ -96,6 +98,18 @@ func position(h *history.History, events int) history.EventID {
 		return history.Start
 	}
 	return h.Line()[events-1]
+}
+
+// identity tells positions apart. An id is not enough, because a rollback frees it for another event.
+type identity struct {
+	id          history.EventID
+	fingerprint core.Fingerprint
+	event       string
+}
+
+func identityAfter(h *history.History, events int) identity {
+	id := position(h, events)
+	return identity{id, h.Fingerprint(id), fmt.Sprint(h.Event(id))}
 }
 
 func languageSample() string { return say.Shown(core.Leader.String()) }

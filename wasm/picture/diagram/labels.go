@@ -1,9 +1,11 @@
 package diagram
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
+	"glassraft/core/say"
 	"glassraft/wasm/picture/stage"
 )
 
@@ -22,9 +24,13 @@ type spot struct {
 // settle takes the free spot that covers the fewest arrows, apart from the label's own. It returns false if none is free.
 func (p *painter) settle(spots []spot, own []*stroke) (stage.Box, bool) {
 	best := spot{cost: math.Inf(1)}
+	slices.SortFunc(spots, func(a, b spot) int { return cmp.Compare(a.cost, b.cost) })
 	for _, s := range spots {
+		if s.cost >= best.cost {
+			break
+		}
 		isInside := s.box.Left >= p.visible.Left-2 && s.box.Right <= p.visible.Right && s.box.Overlaps(p.visible.Grown(-labelHeight))
-		if s.cost >= best.cost || !isInside || slices.ContainsFunc(p.taken, s.box.Grown(1).Overlaps) {
+		if !isInside || slices.ContainsFunc(p.taken, s.box.Grown(1).Overlaps) {
 			continue
 		}
 		for i := 0; i < len(p.strokes) && s.cost < best.cost; i++ {
@@ -70,6 +76,22 @@ func (p *painter) paintNotes() {
 	}
 }
 
+// paintWaits marks the requests that have no outcome yet.
+func (p *painter) paintWaits() {
+	text := say.Shown(say.Text("waits"))
+	width := textWidth(text) + 8
+	for _, s := range p.strokes {
+		if s.doneAt <= p.event {
+			continue
+		}
+		beside := spot{box: stage.BoxAround(xy(s.From.X+width/2+5, 0), width, noteHeight)}
+		if box, found := p.settle([]spot{beside}, nil); found {
+			p.rect("note."+s.key, box, 0, panel)
+			p.text("note."+s.key+".t", box.Centre(), text, ink)
+		}
+	}
+}
+
 // fans groups the arrows that share a label: equal messages from one node, or equal replies to one, at about the same time.
 func (p *painter) fans() (fans [][]*stroke) {
 	for i := range p.strokes {
@@ -85,7 +107,8 @@ func (p *painter) fans() (fans [][]*stroke) {
 
 func (s *stroke) belongsTo(fan []*stroke) bool {
 	first := fan[0]
-	if s.message == nil || s.colour != first.colour || s.start.time-first.start.time >= idleMin {
+	isNear := s.start.time-first.start.time < idleMin && s.From.X-first.From.X < hopMax
+	if s.message == nil || s.colour != first.colour || !isNear {
 		return false
 	}
 	sharesHub := s.start.row == first.start.row
@@ -113,7 +136,8 @@ func (p *painter) paintLabels() {
 }
 
 // spotsOn returns the places for a label on some arrows. The best are midway between two lines, and near the sender or the client.
-func (p *painter) spotsOn(fan []*stroke, width float64) (spots []spot) {
+func (p *painter) spotsOn(fan []*stroke, width float64) []spot {
+	spots := p.spots[:0]
 	for _, s := range fan[:min(len(fan), fanTriesMax)] {
 		home, penalty := s.From.Y, 0.0
 		if s.message == nil {
@@ -126,7 +150,7 @@ func (p *painter) spotsOn(fan []*stroke, width float64) (spots []spot) {
 		for along := 0.0; along < height; along += spotStep {
 			at := s.From.Towards(s.To, along/height)
 			room := math.Abs(at.Y - p.pitch*math.Round(at.Y/p.pitch))
-			if room <= 12 {
+			if room <= 12 || at.Y < p.visible.Top || at.Y > p.visible.Bottom {
 				continue
 			}
 			cost := penalty + (math.Abs(at.Y-home)/4-room)/p.pitch
@@ -138,5 +162,6 @@ func (p *painter) spotsOn(fan []*stroke, width float64) (spots []spot) {
 			}
 		}
 	}
+	p.spots = spots
 	return spots
 }

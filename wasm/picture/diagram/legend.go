@@ -42,6 +42,8 @@ func (c *canvas) legend(v View) float64 {
 		c.mark(key, mark{kind: stored, width: 9, height: 12}, at, false)
 		key, at = item("lost", sampleWidth/2)
 		c.path(key, cross(at, 3.5), bad, "2", "stroke-linecap", "round")
+		key, at = item("in flight", sampleWidth/2)
+		c.rect(key, stage.BoxAround(at, 8, 8), 4, soft)
 		key, at = item("after the majority", sampleWidth)
 		c.path(key, lineWithHead(xy(at.X-10, at.Y), xy(at.X+10, at.Y)), soft, "1", "opacity", ".45")
 		key, at = item("network cut", sampleWidth)

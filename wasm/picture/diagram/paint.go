@@ -29,6 +29,7 @@ type painter struct {
 	visible          stage.Box
 	marks            []*point // the visible ones
 	strokes          []stroke
+	spots            []spot      // scratch space
 	taken            []stage.Box // what a label must not cover
 }
 
@@ -59,6 +60,7 @@ func (p *painter) sees(left, right float64) bool {
 func (p *point) key(prefix string) string { return prefix + strconv.Itoa(p.index) }
 
 func (p *painter) paint() {
+	p.Shapes = make([]Shape, 0, 400) // about a screenful
 	p.layer("run", gutter-p.visible.Left, -p.visible.Top)
 	p.paintGround()
 	earlier := p.paintLines()
@@ -74,6 +76,7 @@ func (p *painter) paint() {
 	}
 	p.paintNotes()
 	p.paintLabels()
+	p.paintWaits()
 	p.paintNames(earlier)
 	p.paintAxis()
 	p.layer("legend", 0, p.axis+axisHeight)
@@ -182,9 +185,11 @@ func (p *painter) paintAxis() {
 			break
 		}
 	}
+	lastTime := ""
 	for _, m := range p.points {
-		isWanted := m.isTimed && p.sees(p.x(m), p.x(m))
+		isWanted := m.isTimed && p.sees(p.x(m), p.x(m)) && millis(m.time) != lastTime
 		if isWanted && write(m.key("time."), xy(p.x(m), 12), millis(m.time), ink, "400") {
+			lastTime = millis(m.time)
 			p.path(m.key("tick."), line(xy(p.x(m), -4), xy(p.x(m), 3)), soft, "1")
 		}
 	}

@@ -30,7 +30,7 @@ type record struct {
 	cluster *core.Cluster // a copy of its own, because the history keeps no effects
 	nodes   [core.NodesMax + 1]nodeRecord
 	flying  map[core.MsgID]*arrow
-	asked   map[core.HandleID]requests.Chip
+	asked   map[core.HandleID]request
 	frame   *view.Frame // the last one that was captured
 	got     *arrow      // the message that the current event delivers
 }
@@ -56,18 +56,25 @@ type arrow struct {
 	event, shownAt int           // the event that made it, and the one from which it matters
 	cause          *arrow        // the message that it answers
 	wasLost        bool
+	doneAt         int // of a request: the event that brought its outcome
 	isReply        bool
 	isLate         bool     // it arrived after the majority
 	labels         []string // see words
 }
 
+// request is a request without an outcome. It has no arrow if it is older than the record.
+type request struct {
+	chip  requests.Chip
+	arrow *arrow
+}
+
 func newRecord(c *core.Cluster) *record {
-	r := &record{from: c.Events(), event: c.Events(), cluster: c, flying: map[core.MsgID]*arrow{}, asked: map[core.HandleID]requests.Chip{}}
+	r := &record{from: c.Events(), event: c.Events(), cluster: c, flying: map[core.MsgID]*arrow{}, asked: map[core.HandleID]request{}}
 	for _, n := range c.Nodes() {
 		r.loadNode(n)
 		r.addState(n, "")
 		for h := range n.Waiting() {
-			r.asked[h.ID] = chipOf(h)
+			r.asked[h.ID] = request{chip: chipOf(h)}
 		}
 	}
 	for _, m := range c.InFlight() {
@@ -235,18 +242,23 @@ func (r *record) addRequests() {
 	for _, n := range r.cluster.Nodes() {
 		if h := n.Asked(); h != nil && h.ID != r.nodes[n.ID()].lastRequest {
 			c := chipOf(h)
-			r.nodes[n.ID()].lastRequest, r.asked[h.ID] = h.ID, c
-			r.addClientArrow(clientRow, n.ID(), c.Name(lettersMax))
+			a := r.addClientArrow(clientRow, n.ID(), c.Name(lettersMax))
+			a.doneAt = never
+			r.nodes[n.ID()].lastRequest, r.asked[h.ID] = h.ID, request{c, a}
 		}
 	}
 }
 
 func (r *record) answer(fx core.RequestDone) {
-	c, isKnown := r.asked[fx.Handle]
+	asked, isKnown := r.asked[fx.Handle]
 	delete(r.asked, fx.Handle)
 	if !isKnown {
 		return
 	}
+	if asked.arrow != nil {
+		asked.arrow.doneAt = r.event
+	}
+	c := asked.chip
 	c.Outcome, c.Answer = fx.Result.Outcome, fx.Result.Response
 	words, isBad := c.Reply(lettersMax)
 	if isBad {
@@ -260,12 +272,13 @@ func (r *record) answer(fx core.RequestDone) {
 	r.addClientArrow(fx.Handle.Node, clientRow, words)
 }
 
-func (r *record) addClientArrow(from, to core.NodeID, label string) {
+func (r *record) addClientArrow(from, to core.NodeID, label string) *arrow {
 	a := &arrow{event: r.event, to: to, shownAt: r.event, isReply: to == clientRow, labels: []string{label}}
 	a.start = r.add(from, mark{isTimed: !a.isReply})
 	a.end = r.add(to, mark{})
 	a.end.arrives = a
 	r.arrows = append(r.arrows, a)
+	return a
 }
 
 // addCuts records the state of the network. If no link is cut, the point has the text whole.

@@ -28,6 +28,7 @@ type nodeRecord struct {
 	stored     map[uint64]*raftpb.Entry // by index
 	committed  uint64                   // the highest index that is drawn as committed
 	commitCell *point
+	cellSize   int // the number of its entries
 	applying   []*raftpb.Entry
 
 	lastRequest  core.HandleID
@@ -190,14 +191,22 @@ func (r *record) explainRefusal(e core.Event, effects core.Effects, before *view
 	if d == nil || d.Outcome != view.Failed {
 		return
 	}
+	var reason say.Text
 	switch check := d.Decider(); check.Kind {
 	case view.CheckLastTerm, view.CheckLength:
-		r.addRemark(d.Node, "has a newer log")
+		reason = "has a newer log"
 	case view.CheckVoteFree:
-		r.addRemark(d.Node, say.Fill("voted for {candidate}", check.Holder))
+		reason = say.Fill("voted for {candidate}", check.Holder)
 	case view.CheckLease, view.CheckNoLeader:
-		r.addRemark(d.Node, say.Fill("follows {leader}", check.Holder))
+		reason = say.Fill("follows {leader}", check.Holder)
+	default:
+		return
 	}
+	if last := r.points[len(r.points)-1]; last.kind == role && last.note == "" { // The request has brought a new term.
+		last.note = say.Shown(reason)
+		return
+	}
+	r.addRemark(d.Node, reason)
 }
 
 func (r *record) store(fx core.EntriesAppended) {
@@ -225,6 +234,9 @@ func (r *record) store(fx core.EntriesAppended) {
 // commit adds a cell for the newly committed entries. On a follower's line, it waits until they are stored.
 func (r *record) commit(id core.NodeID) {
 	n, node := &r.nodes[id], r.node(id)
+	if uint64(n.state.Commit) <= n.committed {
+		return
+	}
 	leads := n.state.Role == core.Leader
 	log := onDiskAfter(node, n.committed)
 	if unsaved := node.Unsaved(); len(unsaved) > 0 {
@@ -242,7 +254,7 @@ func (r *record) commit(id core.NodeID) {
 		return
 	}
 	n.committed = entries[len(entries)-1].GetIndex()
-	n.commitCell = r.addCell(id, committed, entries)
+	n.commitCell, n.cellSize = r.addCell(id, committed, entries), len(entries)
 	n.commitCell.isTimed = leads
 	// An entry that the same event has applied may have changed the voters.
 	hasNewVoters := uint64(node.Applied()) >= n.committed && slices.ContainsFunc(entries, isChange)
@@ -267,7 +279,8 @@ func (r *record) apply(fx core.Applied, isLast bool) {
 		return
 	}
 	cell := n.commitCell
-	if cell == nil || fx.Entry.GetIndex() != n.committed || r.cluster.Now()-cell.time > applySoon {
+	isInCell := fx.Entry.GetIndex() == n.committed && len(n.applying) <= n.cellSize
+	if !isInCell || r.cluster.Now()-cell.time > applySoon {
 		cell = r.addCell(fx.Node, committed, n.applying)
 	}
 	cell.appliedAt, n.applying = r.event, nil

@@ -2,6 +2,7 @@ package diagram
 
 import (
 	"math"
+	"slices"
 	"strconv"
 
 	"glassraft/core"
@@ -69,16 +70,16 @@ func (c *canvas) rect(key string, b stage.Box, corner float64, fill string, more
 		"width", number(b.Right - b.Left), "height", number(b.Bottom - b.Top),
 		"rx", number(corner), "fill", fill,
 	}
-	return c.add(key, "rect", append(attrs, more...)...)
+	return c.add(key, "rect", slices.Concat(attrs, more)...)
 }
 
 func (c *canvas) path(key, d, stroke, width string, more ...string) *Shape {
-	return c.add(key, "path", append([]string{"d", d, "stroke", stroke, "stroke-width", width}, more...)...)
+	return c.add(key, "path", slices.Concat([]string{"d", d, "stroke", stroke, "stroke-width", width}, more)...)
 }
 
 func (c *canvas) text(key string, at stage.Pixel, text, fill string, more ...string) {
 	if text != "" {
-		c.add(key, "text", append([]string{"x", number(at.X), "y", number(at.Y + typeSize/3), "fill", fill}, more...)...).Text = text
+		c.add(key, "text", slices.Concat([]string{"x", number(at.X), "y", number(at.Y + typeSize/3), "fill", fill}, more)...).Text = text
 	}
 }
 
@@ -92,7 +93,19 @@ func (c *canvas) leftText(key string, at stage.Pixel, text, fill, size, weight s
 
 func xy(x, y float64) stage.Pixel { return stage.Pixel{X: x, Y: y} }
 
-func number(f float64) string { return strconv.FormatFloat(math.Round(f*10)/10, 'f', -1, 64) }
+// number formats a coordinate with at most one decimal. It avoids float formatting, because a picture needs thousands.
+func number(f float64) string {
+	var room [24]byte
+	out, tenths := room[:0], int64(math.Round(f*10))
+	if tenths < 0 {
+		out, tenths = append(out, '-'), -tenths
+	}
+	out = strconv.AppendInt(out, tenths/10, 10)
+	if tenths%10 != 0 {
+		out = append(out, '.', byte('0'+tenths%10))
+	}
+	return string(out)
+}
 
 func coords(p stage.Pixel) string { return number(p.X) + " " + number(p.Y) }
 

@@ -1,0 +1,127 @@
+package diagram
+
+import (
+	"encoding/xml"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/script"
+)
+
+var laptop = View{Width: 950, Height: 500}
+
+func play(t testing.TB, text string) *history.History {
+	file, err := script.Parse("glassraft 1\n" + text + "\n")
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	require.Empty(t, runner.Run().Differences)
+	return runner.History()
+}
+
+func voters(count int) string {
+	return fmt.Sprintf("add-nodes %d voters=(%s)\n", count, "1,2,3,4,5"[:2*count-1])
+}
+
+// ledBy1 plays some steps after S1 has won. "go" lets time pass.
+func ledBy1(t testing.TB, steps string) *history.History {
+	lines := strings.NewReplacer("; ", "\n", "go", "run for 500ms").Replace("campaign 1; go; " + steps)
+	return play(t, "config seed=31 async-storage-writes=true\n"+voters(3)+lines)
+}
+
+func textsOf(t *testing.T, svg []byte) []string {
+	var figure struct {
+		Texts []string `xml:"g>text"`
+	}
+	require.NoError(t, xml.Unmarshal(svg, &figure))
+	return figure.Texts
+}
+
+func TestAFigureSaysWhatHappened(t *testing.T) {
+	for _, c := range []struct {
+		name, steps string
+		texts       []string
+		hasWall     bool
+	}{
+		{"a write", "propose 1 set x <b>&; go", []string{"2 of 3 votes", "x=<b>&", "counts 2 of 3", "ok"}, false},
+		{"a read", "read 1 x; go", []string{"read x", "heartbeat for read 1", "not found"}, false},
+		{"a stuck read", "partition 1; read 1 x; go", []string{"waits"}, true},
+		{"a lost write", "partition 1; propose 1 set x 1; go; heal; go", []string{"steps down", "still here", "overwritten", "x=1: error"}, true},
+		{"the middle is cut off", "partition 2; go", []string{"cut: S1 S3 | S2"}, false},
+		{"a message outlasts a cut", "propose 1 set x 1; run for 1ms; partition 1; heal; go", []string{"network healed", "ok"}, false},
+		{"a one-way cut", "cut 1 3; go", []string{"cut: S1→S3"}, false},
+		{"an old log", "crash 2; propose 1 set x 1; go; crash 1; restart 2; campaign 2; go", []string{"crashes", "has a newer log"}, false},
+		{"a snapshot", "crash 2; propose 1 set x 1; go; snapshot 1; compact 1 2; restart 2; go", []string{"up to index 2", "installed"}, false},
+		{"a frozen node", "pause 2; go; resume 2", []string{"frozen", "resumes"}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			h, d := ledBy1(t, c.steps), new(Diagram)
+			svg, isPart := d.Figure(h, laptop, "A \x00 title")
+			require.False(t, isPart)
+			require.Subset(t, textsOf(t, svg), c.texts)
+			require.NotContains(t, string(svg), "var(")
+			require.Equal(t, c.hasWall, len(d.layOut(h, false, 0).walls) > 0)
+		})
+	}
+}
+
+func TestAFigureHasThePagesColours(t *testing.T) {
+	styles, err := os.ReadFile("../../../web/src/styles/base.css")
+	require.NoError(t, err)
+	for name, colour := range lightColours {
+		require.Contains(t, string(styles), name[len("var("):len(name)-1]+": light-dark("+colour)
+	}
+}
+
+func TestTheCacheFollowsTheHistory(t *testing.T) {
+	h, _ := randomRun(t, 2)
+	d, v := new(Diagram), View{Width: 1e6, Height: 500}
+	for _, event := range []int{1000, 600, 601, 300, 0} {
+		require.NoError(t, h.Seek(position(h, event)))
+		require.Equal(t, new(Diagram).Draw(h, v), d.Draw(h, v), "event %d", event)
+	}
+	require.NoError(t, h.Seek(position(h, 1)))
+	for _, node := range []core.NodeID{1, 2} { // These branches are equally long.
+		d.Draw(h, v)
+		require.NoError(t, h.Seek(position(h, 1)))
+		_, err := h.Do(core.Crash{Node: node})
+		require.NoError(t, err)
+		require.Equal(t, new(Diagram).Draw(h, v), d.Draw(h, v))
+	}
+}
+
+func TestALongRunIsRecordedOnlyAsFarAsItIsRead(t *testing.T) {
+	h, d := ledBy1(t, strings.Repeat("propose 1 set x 1; go; ", 60)), new(Diagram)
+	require.NoError(t, h.Back())
+	present, record := d.Draw(h, laptop), d.record
+	require.Greater(t, record.from, h.Len()/2)
+	_, err := h.Forward()
+	require.NoError(t, err)
+	d.Draw(h, laptop)
+	require.Same(t, record, d.record)
+
+	svg, isPart := d.Figure(h, laptop, "")
+	require.True(t, isPart)
+	require.Contains(t, textsOf(t, svg), "This is a part of a longer run.")
+
+	v := laptop
+	for p := present; v.Back < p.BackMax; p = d.Draw(h, v) {
+		require.Less(t, len(p.Shapes), 2*len(present.Shapes))
+		v.Back = p.BackMax
+	}
+	svg, _ = d.Figure(h, v, "")
+	require.Contains(t, textsOf(t, svg), "vote S1?")
+}
+
+func BenchmarkDraw(b *testing.B) {
+	h, d := ledBy1(b, strings.Repeat("propose 1 set x 1; go; ", 60)), new(Diagram)
+	for b.Loop() {
+		d.Draw(h, laptop)
+	}
+}
