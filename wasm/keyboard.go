@@ -38,6 +38,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		return // sliders and selects have keys of their own
 	case target.HasAttribute("data-slide") && slideKeys[name] != "":
 		msg = app.Act{ID: action.ID(target.GetAttribute("data-slide")), Arg: slideKeys[name]}
+	case scrollKeys[name] != app.ScrollDiagram{} && target.GetAttribute("data-root") == "diagram":
+		msg = scrollKeys[name]
 	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
 		return // the browser turns these into clicks
 	case isHorizontalArrow(name) && scrollsWithArrows(target):
@@ -83,6 +85,16 @@ var slideKeys = map[string]string{
 	"PageUp":     "10",
 	"Home":       "-1000000",
 	"End":        "1000000",
+}
+
+// scrollKeys says how far each key scrolls the diagram while that has the focus.
+var scrollKeys = map[string]app.ScrollDiagram{
+	"ArrowLeft":  {X: -120},
+	"ArrowRight": {X: 120},
+	"ArrowUp":    {Y: -92},
+	"ArrowDown":  {Y: 92},
+	"Home":       {X: -1e9},
+	"End":        {X: 1e9},
 }
 
 // keyName returns the name of a key for app.Key, or "" if the key is left to the browser.

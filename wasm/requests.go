@@ -167,9 +167,6 @@ func (p *page) fetchFile(e browser.FetchFile, done func(app.FileFetched)) {
 
 // savePicture saves a part of the page as it is drawn now.
 func (p *page) savePicture(e browser.SavePicture) {
-	if e.Root == ui.RootTimeline && p.timeline.GetBoundingClientRect().Width() == 0 {
-		e.Root = ui.RootStrip // The lanes are closed.
-	}
 	if e.Root == ui.RootStrip && p.querySelector(".strip").GetBoundingClientRect().Width() == 0 {
 		p.update(app.Failed{Text: say.Text("The timeline must be on the screen to be saved. In a lesson, press Tools first.")})
 		return

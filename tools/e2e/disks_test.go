@@ -76,9 +76,9 @@ func TestSlowDisks(t *testing.T) {
 		p.pressUntil(func(f frame) bool { return f.Nodes[2].Log.Snapshot.ID.Index == 3 })
 		require.Contains(t, p.text("log.3.snapshot"), "Snapshot to index 3")
 		require.Equal(t, "x=1, y=2", p.attribute("log.3.values", "aria-label"))
-		p.press("timeline-lanes")
-		require.Positive(t, p.count("mark.snap"))
-		p.press("timeline-lanes")
+		p.press("view-messages")
+		require.Contains(t, p.text("diagram"), "snapshot")
+		p.press("view-nodes")
 	})
 
 	// Wiping a disk can make the cluster break a promise, and the page says so.

@@ -27,7 +27,7 @@ func TestSlowTabReachesEverything(t *testing.T) {
 		seen[id] = true
 	}
 	for _, id := range []string{
-		"back", "play", "next", "speed", "timeline-lanes", "menu.bar", "share", "menu.Menu", "node.1", "node.2", "node.3", "message", "request",
+		"back", "play", "next", "speed", "view-messages", "menu.bar", "share", "menu.Menu", "node.1", "node.2", "node.3", "message", "request",
 		"crash", "client", "log.index.1", "tab.story", "tab.more", "scrub",
 	} {
 		require.Contains(t, reached, id)

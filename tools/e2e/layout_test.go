@@ -51,6 +51,8 @@ func TestSlowOneFrameFitsEveryWindow(t *testing.T) {
 			...(scrollWidth > innerWidth || scrollHeight > innerHeight ? ["the page scrolls"] : []),
 			...(stage.width * stage.height < 0.25 * innerWidth * innerHeight ? ["the picture is small"] : []),
 			...[...document.querySelectorAll("button")].filter((b) => b.checkVisibility({ visibilityProperty: true }) && !b.closest(".say, .side") && overlap(b.getBoundingClientRect(), stage))
+				// Nodes | Messages shares the row of the requests, and must cover nothing there.
+				.filter((b) => !b.closest("[data-floats]") || [...document.querySelectorAll(".stage text")].some((e) => overlap(b.getBoundingClientRect(), e.getBoundingClientRect())))
 				.map((b) => b.textContent + " lies on the picture"),
 		];
 	})()`

@@ -59,12 +59,12 @@ const shapeOf = `((element) => {
 	return new DOMRect(x * a + e, y * d + f, width * a, height * d);
 })`
 
-// No two texts on the timeline or on the stage overlap.
+// No two texts on the stage overlap.
 func TestSlowLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	const clashes = `(() => {
-		const words = [...document.querySelectorAll(".mark text, .broken-text, .message[data-form=pill] .label, .node text, .node-tag text, .band-caption text, .log text")]
+		const words = [...document.querySelectorAll(".message[data-form=pill] .label, .node text, .node-tag text, .band-caption text, .log text")]
 			.filter((e) => e.textContent.trim() !== "").map((e) => [e.textContent, ` + shapeOf + `(e)]);
 		return words.flatMap(([a, p], i) => words.slice(0, i)
 			.filter(([, q]) => p.left < q.right - 1 && q.left < p.right - 1 && p.top < q.bottom - 4 && q.top < p.bottom - 4).map(([b]) => a + " | " + b));
@@ -73,7 +73,6 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 		for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
 			p.Resize(t, size[0], size[1], false)
 			p.openLesson(link)
-			p.waitForDraw(func() { evaluate[any](p, query(testID("look.timeline"))+".click()") })
 			p.waitForLayout()
 			require.Empty(t, evaluate[[]string](p, clashes), "%s at %v", link, size)
 		}

@@ -168,11 +168,11 @@ func TestSlowContinuePlaysTheStep(t *testing.T) {
 	require.Equal(t, end, p.frame().Event)
 }
 
-// The answer to a question appears nowhere before it has happened, neither in Why nor on the timeline.
+// The answer to a question appears nowhere before it has happened, neither in Why nor in the diagram.
 func TestSlowTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	t.Parallel()
 	for look, told := range map[string]string{
-		"look.timeline": query(testID("mark.lead")) + " !== null",
+		"look.messages": "/leader/.test(" + query(testID("diagram")) + ".textContent)",
 		"look.why":      "/is the leader for term|S1 won term/.test(" + query(`[data-root="why"]`) + ".textContent)",
 	} {
 		t.Run(look, func(t *testing.T) { requireHiddenAnswer(t, look, told) })
@@ -197,7 +197,11 @@ func requireHiddenAnswer(t *testing.T, look, told string) {
 		look();
 	})())`)
 	// Continue closes the panel, so open it again before the first frame.
-	evaluate[any](p, query(`.lesson [data-act="lesson-continue"]`)+".click(), "+query(testID(look))+".click()")
+	clicks := query(`.lesson [data-act="lesson-continue"]`) + ".click()"
+	if look == "look.why" {
+		clicks += ", " + query(testID(look)) + ".click()"
+	}
+	evaluate[any](p, clicks)
 	p.waitText("lesson-step", "step 9 of")
 	p.WaitUntil(t, "!glassraft.frame().playing")
 	require.True(t, evaluate[bool](p, told))

@@ -11,7 +11,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/action"
 )
 
 // menuCase is something to do in the menus, with the expected result.
@@ -187,7 +186,7 @@ func TestSlowTheButtonsKeepTheirPlaces(t *testing.T) {
 	}
 }
 
-// A finger can hit each action on a small phone, and nothing has to be typed. The timeline's tools come with its lanes.
+// A finger can hit each action on a small phone, and nothing has to be typed.
 func TestSlowEachActionCanBeReachedByTouch(t *testing.T) {
 	t.Parallel()
 	const hittable = `[...document.querySelectorAll("button[data-act]:not([aria-disabled]), [data-match]")].filter((e) => {
@@ -207,7 +206,7 @@ func TestSlowEachActionCanBeReachedByTouch(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, m.Load(ledCluster))
 	for _, a := range m.Dispatcher.All() {
-		if a.Label != "" && a.Enabled() && a.Where != action.WhereTimeline {
+		if a.Label != "" && a.Enabled() {
 			require.Contains(t, reached, string(a.ID))
 		}
 	}

@@ -93,9 +93,9 @@ func TestPicturesArePlain(t *testing.T) {
 	p := openPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
 	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
-	p.press("timeline-lanes")
-	for _, id := range []string{"picture-svg", "picture-timeline"} {
-		_, content := p.saveFromMenu(id)
+	for _, view := range []string{"view-messages", "view-nodes"} {
+		p.press(view)
+		_, content := p.saveFromMenu("picture-svg")
 		shapes := shapesOf(t, content)
 		requirePlain(t, shapes)
 		textShape(t, shapes, "S1")

@@ -39,7 +39,6 @@ func TestFindOnThePage(t *testing.T) {
 	require.Contains(t, p.waitForSearch(), "Found: leaders = 2.")
 	p.callText("do", "expect leaders = 2")
 	require.Greater(t, p.frame().Event, event)
-	require.Equal(t, "true", p.attribute("timeline-axis", "aria-pressed"), "the branch takes no time")
 	_, saved := p.Download(t, func() { p.menu("save-script") })
 	require.True(t, strings.HasSuffix(string(saved), "\nexpect leaders = 2\n"), "%s", saved)
 

@@ -13,24 +13,13 @@ import (
 	"glassraft/core"
 )
 
-// openRun opens a page at the end of a run with more than a hundred events, and shows all of them on the timeline.
+// openRun opens a page at the end of a run with more than a hundred events.
 func openRun(t *testing.T) *page {
 	t.Helper()
 	p := openPage(t)
 	p.callText("load", threeNodes+"run for 800ms log-level=none\n")
-	p.press("timeline-lanes")
-	p.press("timeline-all")
 	require.Greater(t, p.frame().Total, 100)
 	return p
-}
-
-// lanes returns the position and size of the timeline's lanes.
-func (p *page) lanes() box {
-	p.t.Helper()
-	const names, right = 40, 12 // next to the lanes, in CSS pixels
-	evaluate[any](p, query(testID("timeline"))+`.scrollIntoView({ block: "nearest" })`)
-	b := p.box(testID("timeline"))
-	return box{b.X + names, b.Y, b.Width - names - right, b.Height}
 }
 
 // eventAfter waits until the page is no longer at the given event, and returns the new one.
@@ -44,22 +33,22 @@ func TestSlowDragGoesThroughTime(t *testing.T) {
 	t.Parallel()
 	p := openRun(t)
 	p.stepByEvents()
-	lanes, end, hash := p.lanes(), p.frame().Event, p.traceHash()
-	at := lanes.at(0.6, 0.5)
+	strip, end, hash := p.box(testID("strip")), p.frame().Event, p.traceHash()
+	at := strip.at(0.6, 0.5)
 	p.hold(at)
 	first := p.eventAfter(end)
 	require.Less(t, first, end)
 	require.Contains(t, p.text("event"), fmt.Sprint(first), "the page shows the event while the button is still down")
 	why := p.text("why")
-	p.mouse(input.DispatchMouseEventTypeMouseMoved, lanes.at(0.4, 0.5), chromedp.ButtonLeft, pressed)
+	p.mouse(input.DispatchMouseEventTypeMouseMoved, strip.at(0.4, 0.5), chromedp.ButtonLeft, pressed)
 	second := p.eventAfter(first)
 	require.Less(t, second, first)
 	p.WaitUntil(t, query(testID("why"))+".textContent !== "+quoted(t, why))
-	p.mouse(input.DispatchMouseEventTypeMouseMoved, lanes.at(0.5, 0.5), chromedp.ButtonLeft, pressed)
+	p.mouse(input.DispatchMouseEventTypeMouseMoved, strip.at(0.5, 0.5), chromedp.ButtonLeft, pressed)
 	third := p.eventAfter(second)
 	require.True(t, second < third && third < first)
-	p.release(lanes.at(0.5, 0.5))
-	p.mouse(input.DispatchMouseEventTypeMouseMoved, lanes.at(0.2, 0.5))
+	p.release(strip.at(0.5, 0.5))
+	p.mouse(input.DispatchMouseEventTypeMouseMoved, strip.at(0.2, 0.5))
 	p.waitForLayout()
 	require.Equal(t, third, p.frame().Event, "without the button nothing moves")
 	require.Equal(t, end, p.frame().Total, "nothing is lost")
@@ -72,11 +61,11 @@ func TestSlowClickOnTheTimeline(t *testing.T) {
 	p := openRun(t)
 	end := p.frame().Event
 	for _, part := range []float64{0.75, 0.25} {
-		at := p.lanes().at(part, 0.03) // above the lanes, because a click on a mark would lead to its own event
+		at := p.box(testID("strip")).at(part, 0.03) // above the line, because a click on a mark would lead to its own event
 		before := p.frame().Event
 		p.Click(t, at.X, at.Y)
 		require.InDelta(t, part*1.05*800, float64(p.frameAfter(before).Now)/float64(core.Millisecond), 60)
-		knob := evaluate[float64](p, `document.querySelector('[data-testid="timeline-cursor"] .now').getBoundingClientRect().x`)
+		knob := p.box(testID("strip-cursor")).at(0.5, 0).X
 		require.InDelta(t, at.X, knob, 2, "the cursor is where the click was")
 	}
 	require.Less(t, p.frame().Event, end)
@@ -115,28 +104,6 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		require.Equal(t, end, p.frame().Total)
 	})
 
-	p.press("timeline-lanes")
-	p.run("marks lead to their events", func(t *testing.T, p *page) {
-		p.callText("load", threeNodes)
-		p.stepUntil(hasLeader)
-		end := p.frame().Event
-		p.callText("do", "run for 20ms")
-		p.click(testID("mark.lead") + " path")
-		require.LessOrEqual(t, p.frame().Event, end)
-		require.Contains(t, p.text("why"), "has a majority, and is the leader for term 1")
-	})
-
-	// The timeline marks when the network was cut and healed. Clicks and keys lead to those events.
-	p.run("cuts are marked", func(t *testing.T, p *page) {
-		p.callText("load", ledCluster+"partition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
-		require.Contains(t, evaluate[string](p, query(testID("mark.cut"))+".textContent"), "the network is cut: S1 | S2, S3")
-		p.click(testID("mark.cut") + " path")
-		require.Equal(t, "partition 1 | 2,3", p.lastLine())
-		evaluate[any](p, query(testID("mark.heal"))+".focus()")
-		p.key(kb.Enter)
-		require.Equal(t, "heal", p.lastLine())
-	})
-
 	// After a cut, the page offers a repair next to it.
 	p.run("partition offers a heal button", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster)
@@ -169,7 +136,7 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		p.press("mend")
 		require.False(t, p.exists("cluster-breaks"))
 		require.Empty(t, p.frame().Violations)
-		p.press("fork") // The run before the repair is a branch.
+		p.press("strip.fork") // The run before the repair is a branch.
 		require.Contains(t, p.text("cluster-breaks"), "driver broken on purpose: vote-not-persisted")
 		require.NotEmpty(t, p.frame().Violations)
 	})
@@ -180,58 +147,6 @@ func (p *page) frameAfter(before int) frame {
 	p.eventAfter(before)
 	p.waitForLayout()
 	return p.frame()
-}
-
-func TestSlowTimelineIsZoomedAndFiltered(t *testing.T) {
-	t.Parallel()
-	p := openRun(t)
-	arrows := func() int {
-		return evaluate[int](p, `document.querySelectorAll('[data-testid="timeline"] .arrow').length`)
-	}
-	wide := func() string { // positions and widths
-		return evaluate[string](p, `[...document.querySelectorAll(".band")].map((b) => b.getBoundingClientRect()).map((b) => b.x.toFixed() + " " + b.width.toFixed()).join()`)
-	}
-	p.Click(t, p.lanes().at(0.5, 0.5).X, p.lanes().at(0.5, 0.5).Y)
-	p.WaitUntil(t, "glassraft.frame().event < glassraft.frame().total") // The cursor stays in view at any zoom.
-	before := p.frameText()
-	was := wide()
-	p.press("timeline-in")
-	require.NotEqual(t, was, wide(), "in")
-	p.press("timeline-out")
-	require.Equal(t, was, wide(), "out")
-	p.press("timeline-in")
-	p.press("timeline-all")
-	require.Equal(t, was, wide(), "all")
-
-	require.Positive(t, arrows())
-	p.press("timeline-few")
-	require.Equal(t, "true", p.attribute("timeline-few", "aria-pressed"))
-	require.Zero(t, arrows(), "only important things")
-	require.Positive(t, p.count("mark.lead"))
-	p.press("timeline-few")
-	require.Positive(t, arrows())
-
-	p.press("timeline-axis")
-	require.Equal(t, "true", p.attribute("timeline-axis", "aria-pressed"))
-	require.NotEqual(t, was, wide())
-	p.press("timeline-axis")
-
-	length := func() int {
-		return evaluate[int](p, `[...document.querySelectorAll('[data-testid="timeline"] path.arrow')].map((a) => a.getAttribute("d").length).reduce((a, b) => a + b, 0)`)
-	}
-	all := length()
-	lane := fmt.Sprintf("lane.%d", p.leader().ID%3+1) // Every message in this run is from or to the leader.
-	p.click(testID(lane))
-	require.Equal(t, "true", p.attribute(lane, "aria-pressed"))
-	require.Less(t, length(), all, "only the messages of one follower")
-	require.Positive(t, length())
-	p.click(testID(lane))
-	require.Equal(t, all, length())
-	require.Equal(t, before, p.frameText(), "changing the view does not change the run")
-
-	was = wide()
-	p.wheel(p.lanes().at(0.9, 0.5), 0, -100, chromedp.ButtonModifiers(kb.ModifierCtrl))
-	require.NotEqual(t, was, wide(), "the wheel zooms")
 }
 
 // Going back and doing something else starts a branch. The old branch is kept, and the user can switch between the two.

@@ -57,6 +57,13 @@ var scenarios = []scenario{
 	{name: "start", script: `glassraft.play();`}, // play ends the introduction.
 	{name: "election", script: clusterJS + `
 		until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},
+	{name: "messages", script: clusterJS + `
+		until(leader);
+		const first = leader(glassraft.frame()).id;
+		for (const line of ["run for 80ms", "propose " + first + " set x 1", "run for 120ms", "crash " + first]) glassraft.do(line);
+		until((f) => leader(f)?.term > 1);
+		await soon();
+		click("view-messages");`},
 	{name: "replication", script: clusterJS + `
 		until(leader);
 		for (const [k, v] of [["x", 3], ["y", 1], ["x", 4], ["z", 7]]) {

@@ -199,7 +199,7 @@ func (r *reader) answerQuiz() {
 // visitRuns reads the explanation of every event in twenty random runs. The tabs and selections take turns.
 func visitRuns(r *reader) {
 	configs := []string{"", "async-storage-writes=true", "prevote=true checkquorum=true", "async-storage-writes=true prevote=true checkquorum=true"}
-	tabs := []string{panels.TabStory, panels.TabNext, panels.TabInspector, panels.TabWhy, panels.TabReference, panels.TabTimeline}
+	tabs := []string{panels.TabStory, panels.TabNext, panels.TabInspector, panels.TabWhy, panels.TabReference}
 	for seed := range 20 {
 		r.open("the run with the seed " + strconv.Itoa(seed))
 		require.NoError(r.t, r.Session.Load(fmt.Sprintf("glassraft 1\nconfig seed=%d %s\nadd-nodes 5 voters=(1,2,3,4) learners=(5)\n"+
@@ -212,8 +212,8 @@ func visitRuns(r *reader) {
 				require.NoError(r.t, r.Forward(1))
 				r.check(say.Shown(r.Session.Explanation.Sentence), "the explanation") // Drawing every event would take minutes.
 			}
-			r.Timeline.LanesOpen = turn%4 == 0
-			r.send(app.Act{ID: action.ShowTab, Arg: tabs[turn%len(tabs)]})
+			r.send(app.Act{ID: action.SetView, Arg: []string{"messages", "nodes", "nodes", "nodes"}[turn%4]})
+			r.send(app.Act{ID: action.ShowTab, Arg: tabs[(turn+turn/len(tabs))%len(tabs)]})
 			r.send([]app.Act{
 				{ID: action.SelectNode, Arg: strconv.Itoa(turn/5%5 + 1)}, {ID: action.SelectMessage}, {ID: action.SelectEntry, Arg: strconv.Itoa(turn%7 + 1)},
 				{ID: action.SelectClient}, {ID: action.SelectClient, Arg: "C1"},

@@ -58,14 +58,10 @@ type (
 	OpenLink struct{ Fragment string }
 	// Scrub goes to an event of the branch, counted from 1.
 	Scrub struct{ Index int }
-	// ScrubAt goes to a point on the timeline's lanes, given as a fraction of their width.
-	ScrubAt struct{ Fraction float64 }
 	// ScrubStrip goes to a point on the strip in the footer, given as a fraction of its width.
 	ScrubStrip struct{ Fraction float64 }
-	// ZoomTimeline zooms the timeline by a factor, around a point given as a fraction of its width.
-	ZoomTimeline struct{ Fraction, Factor float64 }
-	// PanTimeline scrolls the timeline by a fraction of its width.
-	PanTimeline struct{ By float64 }
+	// ScrollDiagram moves the view of the diagram to the right and down, in CSS pixels.
+	ScrollDiagram struct{ X, Y float64 }
 	// SourceSeek goes to an event that the user has chosen in the tab Source.
 	SourceSeek struct{ Event history.EventID }
 	// SourceRun is a saved run that the user has chosen in the tab Source.
@@ -197,21 +193,19 @@ type (
 	}
 )
 
-func (Act) kind() msgKind          { return userAction }
-func (Key) kind() msgKind          { return userAction }
-func (RightClick) kind() msgKind   { return userAction }
-func (Submit) kind() msgKind       { return userAction }
-func (EditorInput) kind() msgKind  { return userAction }
-func (FileOpened) kind() msgKind   { return userAction }
-func (OpenLink) kind() msgKind     { return userAction }
-func (Scrub) kind() msgKind        { return userAction }
-func (ScrubAt) kind() msgKind      { return userAction }
-func (ScrubStrip) kind() msgKind   { return userAction }
-func (ZoomTimeline) kind() msgKind { return userAction }
-func (PanTimeline) kind() msgKind  { return userAction }
-func (SourceSeek) kind() msgKind   { return userAction }
-func (SourceRun) kind() msgKind    { return userAction }
-func (RunFetched) kind() msgKind   { return userAction }
+func (Act) kind() msgKind           { return userAction }
+func (Key) kind() msgKind           { return userAction }
+func (RightClick) kind() msgKind    { return userAction }
+func (Submit) kind() msgKind        { return userAction }
+func (EditorInput) kind() msgKind   { return userAction }
+func (FileOpened) kind() msgKind    { return userAction }
+func (OpenLink) kind() msgKind      { return userAction }
+func (Scrub) kind() msgKind         { return userAction }
+func (ScrubStrip) kind() msgKind    { return userAction }
+func (ScrollDiagram) kind() msgKind { return userAction }
+func (SourceSeek) kind() msgKind    { return userAction }
+func (SourceRun) kind() msgKind     { return userAction }
+func (RunFetched) kind() msgKind    { return userAction }
 
 func (Input) kind() msgKind       { return userInput }
 func (EditorCaret) kind() msgKind { return userInput }

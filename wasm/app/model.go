@@ -29,6 +29,7 @@ import (
 	"glassraft/wasm/mode/lesson/preview"
 	"glassraft/wasm/mode/logview"
 	"glassraft/wasm/picture/card"
+	"glassraft/wasm/picture/diagram/viewer"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/picture/stage"
 	"glassraft/wasm/picture/table"
@@ -50,7 +51,8 @@ type Model struct {
 	Dispatcher dispatch.Model   // runs the actions of all parts
 	Panels     panels.Model     // the open tab and the selection
 	Table      table.Model      // the layout of the table, and what has just changed in it
-	Timeline   timeline.Model   // the visible part of the run
+	Timeline   timeline.Model   // the axis of the run, and its forks
+	Diagram    viewer.Model     // the diagram of messages
 	Commands   command.Model    // the actions that change the cluster
 	Editor     editor.Model     // the script being edited
 	Settings   settings.Model   // saves the user's choices
@@ -100,6 +102,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Panels = panels.New(run, dialogs, notices, theme)
 	m.Table = table.New(run, &m.Panels, &m.Stage, theme)
 	m.Timeline = timeline.New(run, dialogs)
+	m.Diagram = viewer.New(run, &m.Panels, &m.Stage, notices, window)
 	m.Commands = command.New(run, &m.Panels, &m.Stage)
 	m.Editor = editor.New(run, &m.Panels, window)
 	m.Settings = settings.New(window, theme, run, &m.Course)
@@ -168,6 +171,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.Panels.Actions(),
 		notices.Actions(),
 		m.Timeline.Actions(),
+		m.Diagram.Actions(),
 		m.LogView.Actions(),
 		m.Grades.Actions(),
 		m.Source.Actions(),
@@ -217,7 +221,7 @@ func (m *Model) historyChanged() {
 
 func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
-	m.Timeline.FollowCursor()
+	m.Diagram.Follow()
 	m.Table.Follow()
 	m.Stage.Latecomers = 0
 	if stage.HasUncutNewest(m.Session.Frame) {

@@ -151,8 +151,6 @@ func (m *Model) route(msg Msg) error {
 
 	case Scrub:
 		return m.Session.SeekIndex(msg.Index)
-	case ScrubAt:
-		return m.Timeline.Scrub(msg.Fraction)
 	case ScrubStrip:
 		return m.Timeline.ScrubStrip(msg.Fraction)
 	case SourceSeek:
@@ -160,10 +158,8 @@ func (m *Model) route(msg Msg) error {
 	case SourceRun:
 		defer m.Session.TellEvent() // The run ends with the event that reaches the line.
 		return m.Navigation.OpenExample(msg.Saved)
-	case ZoomTimeline:
-		m.Timeline.Zoom(msg.Fraction, msg.Factor)
-	case PanTimeline:
-		m.Timeline.Pan(msg.By)
+	case ScrollDiagram:
+		m.Diagram.Scroll(msg.X, msg.Y)
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
 		m.Challenges.EndMotion()
@@ -304,7 +300,6 @@ func (m *Model) animate(msg Animate) error {
 		m.Session.Pause()
 		m.Notices.Fail(err)
 	}
-	m.Timeline.FollowCursor()
 	if isStep { // The motion to a stop is the user's own work.
 		m.Autosave.WarnIfUnsaved()
 	} else {

@@ -29,7 +29,7 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 	done.Done = true
 	type effects struct{ withdrawsOffer, clearsError, redrawsText bool }
 	for want, messages := range map[effects][]app.Msg{
-		{true, true, true}:    {app.Act{ID: action.DismissNotice, Arg: notice.ArgOutput}, app.Key{Key: "+"}, app.Submit{}, app.EditorInput{}, app.PanTimeline{}, app.ZoomTimeline{Factor: 1}, done},
+		{true, true, true}:    {app.Act{ID: action.DismissNotice, Arg: notice.ArgOutput}, app.Key{Key: "+"}, app.Submit{}, app.EditorInput{}, app.ScrollDiagram{}, done},
 		{true, false, true}:   {app.Input{}, app.MoveNode{Node: 1}, app.ZoomAt{Factor: 1}, app.PanStage{}, line},
 		{false, true, true}:   {app.FileFetched{Path: web.ScriptsIndex}},
 		{false, false, true}:  {app.RestoreDraft{}, app.Resize{}, app.Copied{}, app.SearchProgress{}, app.ReadingLogs{}},
@@ -44,16 +44,6 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 			require.Equal(t, want, effects{!m.Navigation.OffersIntro(), m.Notices.Error == "", m.Stamp(true) != stamp}, "%#v", msg)
 		}
 	}
-}
-
-func TestGesturesReachTheTimeline(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	pagetest.Send(t, m, app.ZoomTimeline{Fraction: 0.25, Factor: 4})
-	pagetest.Send(t, m, app.PanTimeline{By: 0.5})
-	require.Equal(t, []float64{75_000, 60_000}, []float64{m.Timeline.Start, m.Timeline.Span})
-	pagetest.Send(t, m, app.Scrub{Index: 1})
-	require.Zero(t, m.Timeline.Start, "going to an event brings the cursor back")
 }
 
 func TestErrorsAppearWhereTheyBelong(t *testing.T) {
@@ -200,5 +190,5 @@ func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
 		}
 	}
 	require.Equal(t, pagetest.Words("back next previous-event next-event skip-in-logs propose read script-next script-back"), repeatable)
-	require.Equal(t, pagetest.Words("find way recovers quiet share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take"), needRun)
+	require.Equal(t, pagetest.Words("find way recovers quiet share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take messages view select-arrow save-figure"), needRun)
 }

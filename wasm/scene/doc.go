@@ -40,7 +40,7 @@
 //	data-caret     of a field whose text was set, or whose data-focus has changed: the caret's position, counted from 0
 //
 //	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-home, data-writing, data-new,
-//	data-logs, data-report, data-course, data-code, data-lanes, data-tab, data-column, data-tools, data-figure
+//	data-logs, data-report, data-course, data-code, data-diagram, data-tab, data-column, data-tools, data-figure
 //	               of the body: how the page looks, and which of its panels are shown
 //	data-panel, data-tall, data-broad, data-raised
 //	               of the body: a panel is open; it also takes the card's room; it widens the column; on a phone, it covers the text
@@ -49,6 +49,7 @@
 //	               source-client.js reads it, and data-source-keys (keys that the panel takes) and data-source-input (of its field)
 //
 //	data-smooth    of the stage: changes are animated
+//	data-floats    of the switch Nodes | Messages: it lies on the stage
 //	data-form      of a message: "pill" or "dot"
 //
 //	data-table     of the stage: where the table stands; tests compare it between a first screen and the program

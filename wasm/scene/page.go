@@ -27,7 +27,7 @@ func setPageAttributes(b *ui.Builder, m *app.Model) {
 		"data-broad":    ui.When(hasPanel && slices.Contains(broadTabs, m.Panels.Tab), "yes"),
 		"data-code":     ui.When(m.Source.IsOpen(), "yes"),
 		"data-new":      ui.When(m.Navigation.OffersIntro(), "yes"),
-		"data-lanes":    ui.When(b.Look.Timeline.LanesBelow, "yes"),
+		"data-diagram":  ui.When(b.Look.ShowsDiagram(m), "yes"),
 		"data-column":   ui.When(b.Look.Column, "yes"),
 	}
 	maps.Copy(attributes, b.Look.Page)
@@ -50,7 +50,7 @@ func showsPanel(look ui.Look, m *app.Model) bool {
 	case !look.Parts.Has(ui.PartPanels): // A challenge has only these two.
 		return look.Column && (tab == panels.TabReference || tab == panels.TabSource)
 	case look.Column:
-		return tab != panels.TabLesson && tab != panels.TabParts && tab != panels.TabTimeline
+		return tab != panels.TabLesson && tab != panels.TabParts
 	}
 	return true
 }
@@ -62,7 +62,7 @@ func isPanelVisible(look ui.Look, m *app.Model) bool {
 
 // isPanelTall reports whether the open panel also takes the room of the card.
 func isPanelTall(look ui.Look, m *app.Model) bool {
-	leavesRoom := m.Panels.Tab == panels.TabStory || m.Panels.Tab == panels.TabWhy || m.Panels.Tab == panels.TabTimeline
+	leavesRoom := m.Panels.Tab == panels.TabStory || m.Panels.Tab == panels.TabWhy
 	return !leavesRoom || m.Appearance.TallPanel || look.Column || !look.Parts.Has(ui.PartCard)
 }
 

@@ -9,6 +9,7 @@ import (
 	lessondraw "glassraft/wasm/mode/lesson/draw"
 	logviewdraw "glassraft/wasm/mode/logview/draw"
 	carddraw "glassraft/wasm/picture/card/draw"
+	diagramdraw "glassraft/wasm/picture/diagram/draw"
 	panelsdraw "glassraft/wasm/picture/panels/draw"
 	requestsdraw "glassraft/wasm/picture/requests/draw"
 	stagedraw "glassraft/wasm/picture/stage/draw"
@@ -52,6 +53,7 @@ var parts = [...]struct {
 	needs    ui.Parts // it is drawn only if the mode's look has these
 	animated bool     // it is drawn in every picture; other parts only when the model's Revision has changed
 	inPanel  bool     // it is drawn only while the panel can be seen
+	onStage  bool     // it is not drawn while the diagram takes the place of the stage
 }{
 	{name: "page", draw: setPageAttributes},
 	{name: "navigation", draw: drawNavigation},
@@ -68,15 +70,15 @@ var parts = [...]struct {
 	{name: "headline", draw: panelsdraw.Headline, needs: ui.PartHeadline},
 	{name: "stage", draw: stagedraw.Ground, needs: ui.PartStage},
 	{name: "other run", draw: timelinedraw.OtherRun, needs: ui.PartFooter},
-	{name: "requests", draw: requestsdraw.Requests, needs: ui.PartStage | ui.PartLogs},
-	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true},
-	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true},
-	{name: "labels", draw: stagedraw.Labels, needs: ui.PartStage},
-	{name: "overlay", draw: stagedraw.Overlay, needs: ui.PartStage},
+	{name: "requests", draw: requestsdraw.Requests, needs: ui.PartStage | ui.PartLogs, onStage: true},
+	{name: "nodes", draw: stagedraw.Nodes, needs: ui.PartStage, animated: true, onStage: true},
+	{name: "messages", draw: stagedraw.Messages, needs: ui.PartStage, animated: true, onStage: true},
+	{name: "labels", draw: stagedraw.Labels, needs: ui.PartStage, onStage: true},
+	{name: "overlay", draw: stagedraw.Overlay, needs: ui.PartStage, onStage: true},
 	{name: "stops", draw: carddraw.Stops, needs: ui.PartCard},
 	{name: "card", draw: carddraw.Card, needs: ui.PartCard},
 	{name: "context", draw: stagedraw.ContextBar, needs: ui.PartContextBar},
-	{name: "logs", draw: tabledraw.Table, needs: ui.PartLogs},
+	{name: "logs", draw: tabledraw.Table, needs: ui.PartLogs, onStage: true},
 	{name: "why", draw: panelsdraw.WhyPanel, needs: ui.PartPanels, inPanel: true},
 	{name: "tabs", draw: panelsdraw.Tabs, needs: ui.PartPanels},
 	{name: "bar's menu", draw: stagedraw.BarMenu, needs: ui.PartContextBar},
@@ -87,8 +89,8 @@ var parts = [...]struct {
 	{name: "mode's screen", draw: drawModeScreen},
 	{name: "script", draw: lessondraw.ScriptPanel, needs: ui.PartPanels},
 	{name: "strip", draw: timelinedraw.Strip, needs: ui.PartFooter, animated: true},
-	{name: "timeline tools", draw: timelinedraw.Tools, needs: ui.PartFooter},
-	{name: "timeline", draw: timelinedraw.Lanes, needs: ui.PartLanes, animated: true},
+	{name: "views", draw: diagramdraw.Switch, needs: ui.PartDiagram},
+	{name: "diagram", draw: diagramdraw.Diagram, needs: ui.PartDiagram},
 	{name: PartDialog, draw: drawDialog},
 }
 

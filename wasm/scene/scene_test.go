@@ -59,7 +59,6 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	}
 	m := pagetest.Page(t, 3)
 	look(pagetest.Page(t, 3)) // where the tour begins
-	require.NoError(t, m.Update(app.Act{ID: action.TimelineLanes}))
 	require.NoError(t, m.Do("add-clients 1"))
 	scenetest.Until(t, m, pagetest.HasLeader)
 	scenetest.Until(t, m, pagetest.HasMessages(2))
@@ -118,13 +117,13 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"grade-set", "grade-save-book", "grade-name-column", "grade-id-column", "grade-encoding",
 		"grade-pick", "grade-assign", "grade-unassign", "grade-save-assigned", "grade-fill-column", "grade-fill-points", "grade-save-filled",
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster",
-		"open-script", "lesson-next", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-line", "script-load", "script-look", "branch",
+		"open-script", "lesson-next", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-line", "script-load", "script-look", "branch", "select-arrow", "go-to",
 	}
 	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)
 		if a.Where != "" {
 			key := map[action.Where]string{
-				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
+				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WhereCluster: "button.context.",
 			}[a.Where]
 			if root, atEnd := map[action.ID]string{action.First: ui.RootStripFirst, action.Last: ui.RootStripLast}[a.ID]; atEnd {
 				key = "button." + root + "."

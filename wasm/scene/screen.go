@@ -103,6 +103,7 @@ func (p *Painter) Draw(m *app.Model) vdom.Scene {
 		case b.OnlyTimeChanged && !part.animated:
 			b.KeepPart()
 		case part.inPanel && !isPanelVisible(b.Look, m):
+		case part.onStage && b.Look.ShowsDiagram(m):
 		case b.Look.Parts.Has(part.needs):
 			p.drawPart(b, i, m)
 		}

@@ -40,27 +40,6 @@ func TestStageShowsTheStateOfEachNode(t *testing.T) {
 	}
 }
 
-// Each script leaves a different kind of mark on the timeline.
-func TestTimelineHasAMarkForEachMilestone(t *testing.T) {
-	t.Parallel()
-	for _, row := range []struct{ mark, script string }{
-		{"mark.lead", scenetest.LedCluster},
-		{"mark.crash", scenetest.LedCluster + "crash 2\n"},
-		{"mark.restart", scenetest.LedCluster + "crash 2\nrestart 2\n"},
-		{"mark.snap", scenetest.LedCluster + "snapshot 1\n"},
-		{"mark.conf", scenetest.LedCluster + "propose-conf-change 1 r3\nstabilize log-level=none\n"},
-		{"mark.cut", scenetest.LedCluster + "cut 1 2\n"},
-		{"mark.heal", scenetest.LedCluster + "partition 3\nheal\n"},
-		{"mark.split", scenetest.ThreeNodes + "crash 3\ncampaign 1\ncampaign 2\nrun for 600ms log-level=none\n"},
-		{"mark.clash", scenetest.LedCluster + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
-	} {
-		t.Run(row.mark, func(t *testing.T) {
-			require.Empty(t, scenetest.TextsOf(scene.Draw(scenetest.AfterScript(t, scenetest.ThreeNodes, app.Act{ID: action.TimelineLanes})), row.mark))
-			scenetest.RequireTestID(t, scenetest.AfterScript(t, row.script, app.Act{ID: action.TimelineLanes}, app.Act{ID: action.TimelineShowAll}), row.mark)
-		})
-	}
-}
-
 // If a leader sends nothing more to a peer, the inspector says why, and what the leader is waiting for. Once that has
 // arrived, the note disappears.
 func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {

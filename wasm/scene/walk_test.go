@@ -66,7 +66,7 @@ func propertiesOfScenesOnRandomWalks(t *testing.T) func(*rapid.T) {
 
 // movesWithTime reports whether an element may change while the model's Revision stays the same.
 func movesWithTime(e vdom.Element) bool {
-	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "piece.", "cursor", "broken.", "fork", "strip."}, func(prefix string) bool {
+	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "strip."}, func(prefix string) bool {
 		return strings.HasPrefix(e.Key, prefix)
 	})
 }
@@ -100,7 +100,7 @@ var inputs = []app.Input{
 var kinds = []string{
 	"next", "next", "next", "next", "act", "act", "act", "ask", "key", "select", "message", "entry", "choose", "scrub", "input", "play",
 	"play", "load", "do", "do", "step", "propose", "resize", "drag", "line", "zoom", "browse", "menu", "submit", "glide", "branch",
-	"lanes", "lanes", "strip",
+	"diagram", "diagram", "strip",
 }
 
 // walk does something that a user, an embedding page or time could do. Errors
@@ -137,8 +137,8 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 		}
 	case "scrub":
 		_ = m.Update(app.Scrub{Index: rapid.IntRange(-1, m.Session.Total()+1).Draw(t, "index")})
-	case "lanes":
-		act(action.TimelineLanes, "")
+	case "diagram":
+		act(action.ToggleDiagram, "")
 	case "strip":
 		_ = m.Update(app.ScrubStrip{Fraction: part("strip")})
 	case "input":

@@ -55,7 +55,7 @@ const (
 	PartRequests         // the inspector's list of requests
 	PartFooter           // the buttons, the clock and the strip
 	PartCard             // the stops, the decision card, its marks in the logs, and the lists of voters
-	PartLanes            // the timeline with a lane for each node
+	PartDiagram          // the diagram of messages, and the switch that shows it
 
 	allParts = 1<<iota - 1
 )
@@ -134,8 +134,7 @@ type Tab struct {
 
 // TimelineLook is what a mode shows of the timeline.
 type TimelineLook struct {
-	LanesBelow bool          // the lanes are open below the footer; otherwise they are a tab
-	Clock      func() string // returns the time in place of the simulated one
+	Clock func() string // returns the time in place of the simulated one
 }
 
 // usualTabs are the tabs of free play, the most important first.
@@ -147,16 +146,24 @@ var usualTabs = []Tab{
 	{panels.TabReference, "Figure 2"},
 	{panels.TabSource, "Source"},
 	{panels.TabScript, "Script"},
-	{panels.TabTimeline, "Messages"},
 }
 
 // UsualLook returns the look of a run that the user controls, with every shared part.
 func UsualLook(m *app.Model) Look {
 	return Look{
-		Parts:    allParts,
-		Topics:   m.Table.Topics(),
-		Stage:    StageLook{Bands: CountedBands},
-		Panels:   PanelsLook{Tabs: usualTabs, RawTitle: "What raft says"},
-		Timeline: TimelineLook{LanesBelow: m.Timeline.LanesOpen},
+		Parts:  allParts,
+		Topics: m.Table.Topics(),
+		Stage:  StageLook{Bands: CountedBands},
+		Panels: PanelsLook{Tabs: usualTabs, RawTitle: "What raft says"},
 	}
+}
+
+// ShowsDiagram reports whether the diagram of messages takes the place of the stage.
+func (l *Look) ShowsDiagram(m *app.Model) bool { return l.Parts.Has(PartDiagram) && m.Diagram.IsOpen() }
+
+// HasSwitchOnStage reports whether the switch to the diagram stands beside the requests, in the stage's upper right corner.
+// Above a narrow stage it has a row of its own.
+func (l *Look) HasSwitchOnStage(m *app.Model) bool {
+	const wide = 760
+	return l.Parts.Has(PartDiagram) && !l.Panels.BesideText && m.Stage.Size().Width >= wide
 }

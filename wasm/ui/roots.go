@@ -27,6 +27,8 @@ const (
 	RootNodes          = "stage.nodes"
 	RootMessages       = "stage.messages"
 	RootOverlay        = "stage.over"
+	RootViews          = "views"   // the switch between the stage and the diagram
+	RootDiagram        = "diagram" // the SVG of the diagram of messages
 	RootContext        = "context"
 	RootStops          = "stops"
 	RootCard           = "card.slot"
@@ -55,14 +57,8 @@ const (
 	RootStrip          = "strip"     // the SVG of the timeline in the footer
 	RootStripFirst     = "strip.first"
 	RootStripLast      = "strip.last"
-	RootLanesButton    = "lanes.button"
-	RootTimeline       = "timeline" // the SVG; only its attributes are set
-	RootLanes          = "timeline.lanes"
-	RootTracks         = "timeline.tracks"
-	RootCursor         = "timeline.cursor"
+	RootOpener         = "opener" // the buttons at the end of the footer
 	RootScrub          = "timeline.scrub"
-	RootTimelineTools  = "timeline.tools"
-	RootTimelineNote   = "timeline.note"
 	RootDialog         = "dialog" // a dialog element; only its attributes are set
 	RootForm           = "dialog.form"
 )

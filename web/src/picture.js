@@ -112,17 +112,40 @@ const drawCard = (parent, x) => {
   return end;
 };
 
-/** Returns a picture of the stage, with the card next to it. */
+/** Returns the part of the stage's view in which something is drawn, with a margin. */
+const stageContent = () => {
+  const view = findStage().viewBox.baseVal;
+  const drawn = findStage().getBBox();
+  const x = Math.max(view.x, drawn.x - margin);
+  const y = Math.max(view.y, drawn.y - margin);
+  const right = Math.min(view.x + view.width, drawn.x + drawn.width + margin);
+  const bottom = Math.min(view.y + view.height, drawn.y + drawn.height + margin);
+  return right > x && bottom > y ? { x, y, width: right - x, height: bottom - y } : view;
+};
+
+/** Returns a picture of the stage, cropped to its content, with the card below it. */
 const drawStage = () => {
-  const { picture, width, height } = drawRegion(findStage());
-  const view = picture.viewBox.baseVal;
-  const scale = width / view.width;
-  const end = drawCard(picture, view.x + view.width);
-  if (end.y === 0) {
-    return { picture, width, height };
-  }
-  const whole = resize(picture, end.x - view.x, Math.max(view.height, end.y + margin / 2 - view.y));
-  return { picture, width: whole.width * scale, height: whole.height * scale };
+  const stage = findStage();
+  const toScreen = /** @type {DOMMatrix} */ (stage.getScreenCTM());
+  const box = stageContent();
+  const picture = createPicture(box, backgroundFill(stage));
+  drawSVG(stage, picture, toScreen.inverse());
+  const below = addElement(picture, "g", { transform: `translate(${round(box.x)} ${round(box.y + box.height)})` });
+  const end = drawCard(below, margin / 2);
+  const cardHeight = end.y > 0 ? end.y + margin / 2 : 0;
+  const whole = resize(picture, Math.max(box.width, end.x), box.height + cardHeight);
+  return { picture, width: whole.width * toScreen.a, height: whole.height * toScreen.a };
+};
+
+/** Returns a picture of the visible part of the diagram of messages. */
+const drawDiagram = () => drawRegion(/** @type {SVGSVGElement} */ (document.querySelector('[data-root="diagram"]')));
+
+/** Returns a picture of the diagram, with the page's sentence at the bottom. */
+const drawDiagramHandout = () => {
+  const { picture } = drawDiagram();
+  const { width, height } = picture.viewBox.baseVal;
+  addElement(picture, "rect", { x: 0, y: height, width, height, ...backgroundFill(findStage()) }); // covers the lines that are out of view
+  return resize(picture, width, height + drawCaption(picture, height, width) + margin);
 };
 
 /** Returns a picture of the stage and the card, with the page's sentence at the bottom. */
@@ -176,10 +199,14 @@ const withPrintLook = (make) => {
 
 /** @param {string} root */
 const drawRoot = (root) => {
+  const showsDiagram = document.body.dataset.diagram !== undefined;
   if (root === "handout") {
-    return withPrintLook(drawHandout);
+    return withPrintLook(showsDiagram ? drawDiagramHandout : drawHandout);
   }
-  return root === "stage" ? drawStage() : drawRegion(/** @type {SVGSVGElement} */ (document.querySelector(`[data-root="${root}"]`)));
+  if (root === "stage") {
+    return showsDiagram ? drawDiagram() : drawStage();
+  }
+  return drawRegion(/** @type {SVGSVGElement} */ (document.querySelector(`[data-root="${root}"]`)));
 };
 
 // A PNG has twice as many pixels as the screen has CSS pixels, so that it is sharp on slides.

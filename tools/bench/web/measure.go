@@ -91,10 +91,9 @@ var measurements = []measurement{
 	{name: "scrubbing", script: `
 		glassraft.load(busy(5) + "add-clients 3 operations=0\n");
 		await until(3000, 30000);
-		document.querySelector('[data-testid="timeline-lanes"]')?.click(); // Builds without the button always show the lanes.
 		await sleep(500);
 		longTasks();
-		const line = document.querySelector('[data-root="timeline"]'),
+		const line = document.querySelector('[data-root="strip"]') ?? document.querySelector('[data-root="timeline"]'), // Release 1 has no strip.
 			box = line.getBoundingClientRect();
 		const point = (type, part) =>
 			line.dispatchEvent(
@@ -275,6 +274,25 @@ var measurements = []measurement{
 			describeTimes("a press after 100,000 events", late),
 			"ratio of the medians: " + (at(late, 0.5) / at(early, 0.5)).toFixed(2) + ", ending at event " + glassraft.frame().total,
 		].join("\n");`},
+	{name: "Next in both views", skipInComparison: true, script: `
+		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
+		stepBy("stops");
+		const lines = [];
+		for (const events of [1000, 100000]) {
+			await until(events, 110000);
+			const times = { nodes: [], messages: [] };
+			for (const view of ["messages", "nodes", "messages", "nodes"]) {
+				document.querySelector('[data-testid="view-' + view + '"]').click();
+				await sleep(500);
+				for (let i = 0; i < 30; i++) times[view].push(await painted(() => key("ArrowRight")));
+			}
+			lines.push(
+				describeTimes("Nodes after " + events + " events", times.nodes),
+				describeTimes("Messages after " + events + " events", times.messages),
+				"ratio of the medians: " + (at(times.messages, 0.5) / at(times.nodes, 0.5)).toFixed(2) + ", ending at event " + glassraft.frame().total,
+			);
+		}
+		return lines.join("\n");`},
 	{name: "the source in a short run", skipInComparison: true, setup: sourceJS + `
 		glassraft.load(busy(5) + "add-clients 2 operations=0\n");
 		glassraft.step(500);

@@ -76,7 +76,6 @@ func inPage(steps string) string {
 			} else if (tab?.checkVisibility() && tab.ariaCurrent !== "true") {
 				await click(tab.dataset.testid);
 			}
-			if (name === "timeline" && id("timeline-lanes").checkVisibility() && id("timeline-lanes").ariaPressed !== "true") await click("timeline-lanes");
 		};
 		const menu = () => click("menu.Menu");
 		const find = async (name) => {
@@ -103,7 +102,7 @@ func inPage(steps string) string {
 			if (id("tab.story").ariaCurrent !== "true") id("tab.story").click();
 			await picture();
 			if (document.body.dataset.raised) id("tab.story").click();
-			if (id("timeline-lanes")?.ariaPressed === "true") id("timeline-lanes").click();
+			id("view-nodes")?.click();
 			glassraft.load("glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 5 voters=(1,2,3,4,5)\nrun until leader != none within 5s log-level=none\nadd-clients 2\nrun for 90ms log-level=none\n");
 			await rest(); // A dialog's close event comes later, and would close the next dialog, too.
 		};
@@ -150,8 +149,8 @@ var views = []view{
 	{"logs with entries", "", "log.3.lid", splitLogs(5)},
 	{"logs of many nodes", "", "log.3.lid", splitLogs(10)},
 	{"coming up", "", "choices", `await busy(); await panel("next");`},
-	{"another branch", "", "fork", `await busy(); glassraft.back(20); glassraft.do("crash 1"); glassraft.step(10); glassraft.back(12); await panel("timeline");`},
-	{"events one after the other", fresh, "timeline-axis", `await busy(); await panel("timeline"); await click("timeline-axis"); await click("timeline-few"); await until(() => id("timeline-axis").ariaPressed === "true" && id("timeline-few").ariaPressed === "true", "both");`},
+	{"another branch", "", "strip.fork", `await busy(); glassraft.back(20); glassraft.do("crash 1"); glassraft.step(10); glassraft.back(12); await panel("story");`},
+	{"the diagram of messages", fresh, "diagram.node.1", `await busy(); await click("view-messages");`},
 	{"what raft says", "", "raft-lines", `await busy(); glassraft.do("campaign 1"); await panel("why"); for (const d of document.querySelectorAll("details")) d.open = true;`},
 	{"an error", "", "error", `await busy(); await panel("why"); await paste("<b> is no script");`},
 	{"a refused request", "", "request-error", `await busy(); await enter(id("request"), "bogus nonsense"); await click("propose");`},

@@ -45,6 +45,7 @@ var clusterHelpers = []string{"core", "core/internal/english", "core/internal/me
 
 // features are the folders of the page that have a feature's state, and its drawing in the folder draw.
 var features = []string{
+	"wasm/picture/diagram/...",
 	"wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/requests/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card/...", "wasm/dialogs/share/...",
 	"wasm/mode/course/...", "wasm/mode/lesson/...", "wasm/mode/challenge/...", "wasm/mode/logview/...", "wasm/dialogs/setup/...",
 }
@@ -199,6 +200,8 @@ var pageRules = []rule{
 	{packages: "wasm/picture/table/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/timeline/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/panels/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/diagram/draw", inside: with(forSharedDrawing, "wasm/picture/diagram/...")},
+	{packages: "wasm/picture/diagram/viewer", inside: forState},
 	{packages: "wasm/picture/card/draw", inside: forSharedDrawing},
 	{packages: "wasm/dialogs/share/draw", inside: with(forSharedDrawing, "wasm/dialogs/share")},
 	{packages: "wasm/dialogs/setup/draw", inside: with(forSharedDrawing, "wasm/dialogs/setup", "wasm/given")},

@@ -60,10 +60,9 @@ func IsBlankKey(key string) bool { return key == "." || key == "Blank" }
 type Where string
 
 const (
-	WhereToolbar  Where = "toolbar"
-	WhereCluster  Where = "cluster"  // below the stage
-	WhereBar      Where = "bar"      // at the right end of the header
-	WhereTimeline Where = "timeline" // above the timeline
+	WhereToolbar Where = "toolbar"
+	WhereCluster Where = "cluster" // below the stage
+	WhereBar     Where = "bar"     // at the right end of the header
 )
 
 // ErrGone means that a clicked item does not exist any more.

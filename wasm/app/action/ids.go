@@ -308,22 +308,21 @@ const (
 	BrowseSource ID = "browse-source"
 )
 
+// The diagram of messages.
+const (
+	ToggleDiagram ID = "messages"
+	SetView       ID = "view"
+	SelectArrow   ID = "select-arrow"
+	SaveFigure    ID = "save-figure"
+)
+
 // The timeline.
 const (
-	TimelineLanes      ID = "timeline-lanes"
-	TimelineAxis       ID = "timeline-axis"
-	TimelineMilestones ID = "timeline-few"
-	TimelineNode       ID = "timeline-node"
-	TimelineZoomOut    ID = "timeline-out"
-	TimelineZoomIn     ID = "timeline-in"
-	TimelineShowAll    ID = "timeline-all"
-	TimelineEarlier    ID = "timeline-earlier"
-	TimelineLater      ID = "timeline-later"
-	StoryPrevious      ID = "story-previous"
-	StoryNext          ID = "story-next"
-	GoToStoryItem      ID = "story-item"
-	GoToEvent          ID = "go-to"
-	GoToBranch         ID = "branch"
+	StoryPrevious ID = "story-previous"
+	StoryNext     ID = "story-next"
+	GoToStoryItem ID = "story-item"
+	GoToEvent     ID = "go-to"
+	GoToBranch    ID = "branch"
 )
 
 // Grading.

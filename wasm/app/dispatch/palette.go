@@ -66,7 +66,7 @@ func (m *Model) withoutButtons(offers []Match) []Match {
 		}
 	}
 	return slices.DeleteFunc(offers, func(o Match) bool {
-		return slices.Contains(shown, o.Action.ID) || action.InMainMenu(o.Action.ID) || o.Action.Where == action.WhereTimeline
+		return slices.Contains(shown, o.Action.ID) || action.InMainMenu(o.Action.ID)
 	})
 }
 

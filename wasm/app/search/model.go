@@ -114,8 +114,7 @@ func (m *Model) openBranch(job Job, events string) error {
 	m.session.MarkGoal(job.Condition)
 	m.announce(job, origin, h.Len() > knownEvents)
 	if h.At() != job.From && m.session.Frame.Now-h.Time(job.From) < core.Millisecond && !m.timeline.ByEvent {
-		m.timeline.ToggleAxis() // On a time axis, the branch would be so short that the cursor would hide it.
-		m.timeline.ScrollIntoView(m.timeline.Cursor(), false)
+		m.timeline.SpaceEvenly() // On a time axis, the branch would be so short that the cursor would hide it.
 	}
 	return nil
 }

@@ -112,7 +112,7 @@ func TestTheShortestWayIsLeftToAWorker(t *testing.T) {
 	require.NoError(t, page.Do(t, m.Actions(), action.FindShortest, ""))
 	require.Equal(t, []string{"way of " + string(script.Save(page.Session.History()))}, tasks(&apptest.Requests[browser.StartSearch](page)[0]))
 	require.NoError(t, m.OnResult(search.Result{Answer: "add-nodes 1\n" + strings.Repeat("campaign 1\n", 150)}))
-	require.Less(t, line.Cursor(), line.At(1))
+	require.True(t, line.ByEvent, "the branch takes no time")
 
 	m.Job = search.Job{Phase: search.Simplifying}
 	require.NoError(t, m.OnResult(search.Result{Answer: "add-nodes 1\n"}))

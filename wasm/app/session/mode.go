@@ -55,7 +55,6 @@ type Mode interface {
 // free play. The model reads the traits. What only the drawing needs is in the mode's ui.Look.
 type Traits struct {
 	PiecesHaveMoves bool   // a press on a node or a message opens its moves, and one on the empty stage closes them
-	LongTimes       bool   // the events cover far more time than the timeline shows by default
 	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
 
 	Guided    bool // the mode leads the reader, so a swipe draws no wall, and presenting offers no other branch

@@ -56,6 +56,9 @@ func (m *Model) exportAction(id action.ID, kind string, label, help say.Text, fi
 // pictureAction returns an action that saves a picture. The file name selects the part of the page and the format, as in stage.png.
 func (m *Model) pictureAction(id action.ID, label, help say.Text, file string) action.Action {
 	root, format, _ := strings.Cut(file, ".")
+	if root == "timeline" {
+		root = "strip"
+	}
 	return action.Action{ID: id, Label: label, Help: help, Do: action.Simple(func() {
 		m.window.Send(browser.SavePicture{Root: root, Name: file, PNG: format == "png"})
 	})}

@@ -46,8 +46,8 @@ func TestEachFileHasItsNameAndFormat(t *testing.T) {
 		action.HandoutPNG:   browser.SavePicture{Root: "handout", Name: "handout.png", PNG: true},
 		action.StageSVG:     browser.SavePicture{Root: "stage", Name: "stage.svg"},
 		action.StagePNG:     browser.SavePicture{Root: "stage", Name: "stage.png", PNG: true},
-		action.TimelineSVG:  browser.SavePicture{Root: "timeline", Name: "timeline.svg"},
-		action.TimelinePNG:  browser.SavePicture{Root: "timeline", Name: "timeline.png", PNG: true},
+		action.TimelineSVG:  browser.SavePicture{Root: "strip", Name: "timeline.svg"},
+		action.TimelinePNG:  browser.SavePicture{Root: "strip", Name: "timeline.png", PNG: true},
 	} {
 		require.NoError(t, page.Do(t, m.FileActions(), id, ""))
 		require.Equal(t, []browser.Request{want}, page.Window.TakeRequests())

@@ -3,5 +3,5 @@
 //
 //	page := apptest.New(t)
 //	line := timeline.New(page.Session, page.Dialogs)
-//	err := page.Do(t, line.Actions(), action.TimelineZoomIn, "")
+//	err := page.Do(t, line.Actions(), action.StoryNext, "")
 package apptest

@@ -73,10 +73,7 @@ var RootKeys = []string{
 	ui.RootCloser,
 	ui.RootChart,
 	ui.RootIncidents,
-	ui.RootTimeline,
-	ui.RootLanes,
-	ui.RootTracks,
-	ui.RootCursor,
+	ui.RootDiagram,
 	ui.RootScrub,
 	ui.RootStory,
 	ui.RootStoryEarlier,
@@ -84,9 +81,8 @@ var RootKeys = []string{
 	ui.RootStrip,
 	ui.RootStripFirst,
 	ui.RootStripLast,
-	ui.RootLanesButton,
-	ui.RootTimelineNote,
-	ui.RootTimelineTools,
+	ui.RootOpener,
+	ui.RootViews,
 	ui.RootDialog,
 	ui.RootForm,
 	ui.RootTask,
@@ -126,7 +122,7 @@ func WellFormed(t require.TestingT, l Lists, s vdom.Scene) {
 }
 
 // repeated are the data-testids that several elements may share.
-var repeated = []string{"quiz-source", "source-at", "story-item", "strip.stop", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-finding", "script-differs",
+var repeated = []string{"quiz-source", "source-at", "story-item", "strip.stop", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "diagram.arrow", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-finding", "script-differs",
 	"stop", "decision-check", "band", "band-caption", "lesson-previous",
 	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap", "recap",
 	"challenge-goal", "challenge-move", "challenge-step", "challenge-did", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-row"}
@@ -154,7 +150,7 @@ func ControlsMeanSomething(t require.TestingT, s vdom.Scene) {
 		}
 	}
 	for _, e := range all {
-		if id := Attr(e, "data-testid"); id != "" && !slices.Contains(repeated, id) && !strings.HasPrefix(id, "mark.") {
+		if id := Attr(e, "data-testid"); id != "" && !slices.Contains(repeated, id) {
 			require.False(t, testids[id], "there are two elements with the data-testid %q", id)
 			testids[id] = true
 		}

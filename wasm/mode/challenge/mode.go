@@ -208,8 +208,10 @@ var lockedActions = []action.ID{
 	action.GoToBranch,
 	action.ToggleTallPanel,
 	action.OpenSpeakerNotes,
-	action.TimelineLanes,
-	action.TimelineNode,
+	action.ToggleDiagram,
+	action.SetView,
+	action.SelectArrow,
+	action.SaveFigure,
 	action.TimelineSVG,
 	action.TimelinePNG,
 }

@@ -86,7 +86,7 @@ func TestARunWithoutAScriptIsMended(t *testing.T) {
 	pagetest.Press(t, m, action.FixDriver)
 	require.Equal(t, "The same "+strconv.Itoa(m.Session.Total()-1)+" events, with a driver that keeps its contract.", m.Notices.Output)
 	require.Empty(t, m.Commands.DriverBreaks())
-	forks := m.Timeline.Pieces()[0].Forks
+	forks := m.Timeline.Forks()
 	require.Len(t, forks, 1, "the run so far is on the timeline")
 	require.Zero(t, forks[0].Index)
 	require.NoError(t, m.Seek(0))

@@ -27,7 +27,7 @@ func (s *Mode) TableScope() table.Scope {
 // LooksCloser reports whether a panel is open next to a lesson.
 func (m *Model) LooksCloser() bool {
 	tab := m.panels.Tab
-	isOverview := tab == panels.TabLesson || tab == panels.TabParts || tab == panels.TabTimeline
+	isOverview := tab == panels.TabLesson || tab == panels.TabParts
 	return !isOverview && !m.appearance.Presenting && !m.isPreview()
 }
 

@@ -27,7 +27,7 @@ func (*Mode) Name() session.ModeName { return session.ModeLogs }
 
 // Traits implements session.Mode.
 func (*Mode) Traits() session.Traits {
-	return session.Traits{Guided: true, LongTimes: true, HomeTab: panels.TabReport, NoSource: true, NoPreview: true}
+	return session.Traits{Guided: true, HomeTab: panels.TabReport, NoSource: true, NoPreview: true}
 }
 
 // TableScope implements table.Scoper: the logs of a real cluster don't show its entries.

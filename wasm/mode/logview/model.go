@@ -116,8 +116,7 @@ func (m *Model) showCluster() error {
 		}
 	}
 	m.session.SetMode(mode)
-	track, nodes := m.Track()
-	m.timeline.ShowRecording(track, nodes, m.Total())
+	m.timeline.ShowRecording(m.Track())
 	m.panels.Restore(panels.TabReport, panels.Selection{})
 	m.dialogs.Close()
 	m.dialogs.CloseMenu()

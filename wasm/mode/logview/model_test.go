@@ -84,7 +84,7 @@ func TestOpeningAndClosingLogsPausesAndClearsTheView(t *testing.T) {
 	page.Dialogs.Open(dialog.Help)
 	require.NoError(t, m.Open(recording.Encode([]*recording.Account{account(nil, "", "", "")}), ""))
 	require.False(t, page.Dialogs.IsOpen())
-	require.Equal(t, []any{true, 4.0, 3}, []any{line.ByEvent, line.Span, line.IndexAt(99)})
+	require.Equal(t, []any{true, 3}, []any{line.ByEvent, line.IndexAt(99)})
 	require.NotContains(t, apptest.Enabled(m.Actions()), action.ReopenLogs)
 
 	page.Session.Play()

@@ -189,7 +189,7 @@ func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 	m := pageWithLogs(t, "leader-killed/*.gz")
 	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\n")}))
 	require.False(t, m.LogView.IsOpen())
-	require.False(t, m.Timeline.AxisChosen, "the axis is the run's again")
+	require.False(t, m.Timeline.ByEvent, "the axis is the run's again")
 	pagetest.Press(t, m, action.ScriptNext)
 }
 
@@ -299,18 +299,6 @@ func TestLogsEndTheIntroduction(t *testing.T) {
 	require.False(t, m.Navigation.OffersIntro())
 	pagetest.Press(t, m, action.CloseLogs)
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
-}
-
-// Real logs cover far more time than the timeline shows by default.
-func TestTheTimeAxisShowsAllOfTheLogs(t *testing.T) {
-	t.Parallel()
-	m := pageWithLogs(t, "leader-killed/*.gz")
-	if !m.Timeline.ByEvent {
-		pagetest.Click(t, m, action.TimelineAxis, "")
-	}
-	pagetest.Click(t, m, action.TimelineAxis, "")
-	require.False(t, m.Timeline.ByEvent)
-	require.Greater(t, m.Timeline.Span, m.Timeline.Cursor())
 }
 
 func TestPageKeysScrollAReportUnlessItIsPresented(t *testing.T) {

@@ -144,14 +144,11 @@ func TestTheClusterThatHasChangedIsChosen(t *testing.T) {
 	}
 }
 
-func TestTheTimelineShowsAnsweredVoteRequestsAsDeliveries(t *testing.T) {
+func TestTheTimelineShowsTheMomentsAsOneBranch(t *testing.T) {
 	t.Parallel()
 	a := account(nil, "", "", "")
-	a.Recording.Requests = []recording.Request{{From: 2, To: 1, Term: 7, Arrived: 1}, {From: 1, To: 2, Arrived: 2}, {From: 2, To: 1, Arrived: 3}}
-	track, nodes := decoded(t, a).Track()
-	require.Equal(t, 2, nodes)
+	track := decoded(t, a).Track()
 	require.Equal(t, []history.EventID{1, 2, 3}, track.Line())
-	require.Equal(t, history.Mark{Node: 1, Nodes: 1 << 1, Kind: core.KindDeliver, Message: core.MsgID{From: 2}, To: 1, MsgTerm: 7, SentDepth: 1}, track.Mark(2))
 	require.Equal(t, history.Mark{Node: 1, Nodes: 1 << 1}, track.Mark(3))
 	require.Equal(t, []core.Time{0, 20}, []core.Time{track.Time(history.Start), track.Time(2)})
 	require.Equal(t, [][]history.EventID{{3}, nil}, [][]history.EventID{track.Children(2), track.Children(3)})

@@ -10,22 +10,16 @@ import (
 type Track struct {
 	recording *recording.Recording
 	line      []history.EventID
-	arrived   map[int]*recording.Request // vote requests, by the index of the moment in which the receiver answers
 }
 
-// Track returns the events of the cluster for the timeline, and its number of nodes.
-func (m *Reports) Track() (track *Track, nodes int) {
+// Track returns the events of the cluster for the timeline.
+func (m *Reports) Track() *Track {
 	r := m.account().Recording
-	t := &Track{recording: r, line: make([]history.EventID, len(r.Moments)), arrived: map[int]*recording.Request{}}
+	t := &Track{recording: r, line: make([]history.EventID, len(r.Moments))}
 	for i := range t.line {
 		t.line[i] = history.EventID(i + 1)
 	}
-	for i := range r.Requests {
-		if q := &r.Requests[i]; q.Arrived < len(r.Moments) && r.Moments[q.Arrived].Mark.Node == q.To {
-			t.arrived[q.Arrived] = q
-		}
-	}
-	return t, len(r.Names)
+	return t
 }
 
 // Line returns all events.
@@ -37,17 +31,8 @@ func (t *Track) Len() int { return len(t.line) }
 // Event returns nil: logs show what an event did, but not the event itself.
 func (t *Track) Event(history.EventID) core.Event { return nil }
 
-// Mark returns the summary of an event. A node's answer to a vote request is shown as the delivery of that request.
-func (t *Track) Mark(id history.EventID) history.Mark {
-	mark := t.recording.Moments[id-1].Mark
-	if q := t.arrived[int(id-1)]; q != nil {
-		mark.Kind = core.KindDeliver
-		mark.Message.From, mark.To = q.From, q.To
-		mark.MsgTerm = q.Term
-		mark.SentDepth = q.Sent + 1
-	}
-	return mark
-}
+// Mark returns the summary of an event.
+func (t *Track) Mark(id history.EventID) history.Mark { return t.recording.Moments[id-1].Mark }
 
 // Time returns the time of an event, relative to the first event.
 func (t *Track) Time(id history.EventID) core.Time {

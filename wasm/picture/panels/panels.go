@@ -22,7 +22,6 @@ const (
 	TabWhy       = "why"
 	TabReference = "figure-2"
 	TabSource    = "source"
-	TabTimeline  = "timeline"
 	TabReport    = "report" // the report on the open etcd logs
 )
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
 )
@@ -38,23 +37,6 @@ func TestTheAxisFollowsTheRun(t *testing.T) {
 	require.False(t, m.Timeline.ByEvent, "only half of the events are at the same time")
 }
 
-func TestTheAxisThatAPersonChoseStays(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	require.NoError(t, m.Do("campaign 1"))
-	pagetest.Click(t, m, action.TimelineNode, "2")
-	pagetest.Click(t, m, action.TimelineAxis, "")
-	require.False(t, m.Timeline.ByEvent)
-	require.NoError(t, m.Do("process-ready 1"))
-	require.False(t, m.Timeline.ByEvent)
-	pagetest.NewCluster(t, m, 3)
-	require.NoError(t, m.Do("campaign 1"))
-	require.False(t, m.Timeline.ByEvent, "the user's choice stays in another run")
-	pagetest.Click(t, m, action.TimelineAxis, "")
-	pagetest.Until(t, m, func(f *view.Frame) bool { return f.Now > 0 })
-	require.True(t, m.Timeline.ByEvent)
-}
-
 // Lessons in which no time passes have their events spaced out.
 func TestLessonsWithoutTimeHaveATimeline(t *testing.T) {
 	t.Parallel()
@@ -62,4 +44,14 @@ func TestLessonsWithoutTimeHaveATimeline(t *testing.T) {
 		m := pagetest.StartedWith(t, "", "lesson."+name+".99")
 		require.Greater(t, m.Timeline.Position(m.Session.Total()), m.Timeline.Position(1)+12, name)
 	}
+}
+
+func TestEvenSpacingLastsForOneRun(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	m.Timeline.SpaceEvenly()
+	require.NoError(t, m.Do("run for 1s"))
+	require.True(t, m.Timeline.ByEvent)
+	pagetest.NewCluster(t, m, 3)
+	require.False(t, m.Timeline.ByEvent)
 }

@@ -11,23 +11,6 @@ import (
 	"glassraft/wasm/internal/pagetest"
 )
 
-// While the run plays, the timeline scrolls with the cursor, which stays visible.
-func TestTimelineFollowsWhileItPlays(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Page(t, 3)
-	m.Session.Speed = 5
-	pagetest.Press(t, m, action.Play)
-	moved := false
-	for range 400 {
-		pagetest.Animate(t, m, pagetest.PictureMs)
-		part := (m.Timeline.Cursor() - m.Timeline.Start) / m.Timeline.VisibleSpan()
-		require.GreaterOrEqual(t, part, 0.0)
-		require.LessOrEqual(t, part, 0.87)
-		moved = moved || m.Timeline.Start > 0
-	}
-	require.True(t, moved)
-}
-
 // The timeline can also show a moment between two events. Before the first event there is nothing to show.
 func TestScrubbingBetweenEvents(t *testing.T) {
 	t.Parallel()
@@ -35,8 +18,8 @@ func TestScrubbingBetweenEvents(t *testing.T) {
 	require.NoError(t, m.Do("run for 100ms"))
 	between := 0
 	for part := 0.0; part <= 1; part += 0.01 {
-		at := core.Time(m.Timeline.Start + part*m.Timeline.VisibleSpan())
-		require.NoError(t, m.Update(app.ScrubAt{Fraction: part}))
+		at := core.Time(part * m.Timeline.StripSpan())
+		require.NoError(t, m.Update(app.ScrubStrip{Fraction: part}))
 		require.Positive(t, m.Session.Frame.Event)
 		require.GreaterOrEqual(t, m.Session.Clock, m.Session.Frame.Now)
 		if m.Session.Frame.Event < m.Session.Total() && at >= m.Session.Frame.Now {
@@ -57,7 +40,7 @@ func TestActingBetweenEventsKeepsTheMoment(t *testing.T) {
 	m.Appearance.ReducedMotion = false
 	for part := 0.0; m.Session.Clock <= m.Session.Frame.Now; part += 0.01 {
 		require.Less(t, part, 1.0)
-		require.NoError(t, m.Update(app.ScrubAt{Fraction: part}))
+		require.NoError(t, m.Update(app.ScrubStrip{Fraction: part}))
 	}
 	at := m.Session.Clock
 	pagetest.Press(t, m, action.PowerCut)

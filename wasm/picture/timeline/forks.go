@@ -2,7 +2,6 @@ package timeline
 
 import (
 	"slices"
-	"sort"
 
 	"glassraft/core"
 	"glassraft/core/history"
@@ -62,16 +61,6 @@ func (t *View) Forks() []Fork {
 		c.tip = line[c.length]
 	}
 	return c.list
-}
-
-// forksIn returns the other branches that begin after events first to last, or at the start.
-func (t *View) forksIn(first, last int) []Fork {
-	if first == 1 {
-		first = 0
-	}
-	list := t.Forks()
-	before := func(index int) int { return sort.Search(len(list), func(i int) bool { return list[i].Index >= index }) }
-	return list[before(first):before(last+1)]
 }
 
 // branch describes the branch that begins with an event.

@@ -21,14 +21,7 @@ func TestWhatABranchIsAbout(t *testing.T) {
 	require.NoError(t, m.Do("run for 60ms"))
 	require.NoError(t, m.Seek(at))
 	require.NoError(t, m.Do("pause 1"))
-	fork := func() timeline.Fork {
-		for _, p := range m.Timeline.Pieces() {
-			if len(p.Forks) > 0 {
-				return p.Forks[0]
-			}
-		}
-		return timeline.Fork{}
-	}
+	fork := func() timeline.Fork { return m.Timeline.Forks()[0] }
 	first, length := fork().To, fork().Events
 	require.Greater(t, length, 5)
 	require.NotNil(t, fork().Event, "a branch with only routine events has a description, too")

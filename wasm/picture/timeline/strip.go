@@ -1,10 +1,13 @@
 package timeline
 
-// The strip is the timeline in the footer. It always shows the whole branch, on the same axis as the lanes.
+import "glassraft/core"
+
+// The strip is the timeline in the footer. It always shows the whole branch.
 
 // The strip's shortest spans, by time and by event, and the factor by which a span grows. Until the story begins, there
 // is room for a first election.
 const (
+	spanTime        = float64(240 * core.Millisecond)
 	stripSpanTime   = spanTime / 24
 	stripSpanEvents = 32.0
 	stripGrowth     = 1.125

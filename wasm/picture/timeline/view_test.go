@@ -62,51 +62,9 @@ func (r *tree) End(id history.EventID) history.EventID {
 	return id
 }
 
-// viewOf returns the timeline of a run with one branch and three nodes.
+// viewOf returns the timeline of a run with one branch.
 func viewOf(byEvent bool, events ...event) timeline.View {
-	return timeline.View{ByEvent: byEvent}.ForRun(new(tree).branch(history.Start, events...), 3)
-}
-
-// window is the visible part of the axis.
-type window struct {
-	start, span float64
-	pinned      bool
-}
-
-func TestScrollingAndZooming(t *testing.T) {
-	t.Parallel()
-	follow := func(at float64, playing bool) func(*timeline.View) {
-		return func(v *timeline.View) { v.ScrollIntoView(at, playing) }
-	}
-	zoom := func(factor float64) func(*timeline.View) { return func(v *timeline.View) { v.Zoom(0.25, factor) } }
-	free, pinned := window{200, 100, false}, window{200, 100, true}
-	for name, row := range map[string]struct {
-		from window
-		do   func(*timeline.View)
-		want window
-	}{
-		"the cursor at the left edge":  {pinned, follow(202, true), pinned},
-		"beyond it":                    {pinned, follow(201, true), window{151, 100, false}},
-		"near the start":               {pinned, follow(10, true), window{0, 100, false}},
-		"the cursor at the right edge": {pinned, follow(297, true), pinned},
-		"beyond that":                  {pinned, follow(298, false), window{212, 100, false}},
-		"playing on the right":         {free, follow(290, true), window{204, 100, false}},
-		"paused on the right":          {free, follow(290, false), free},
-		"playing in the middle":        {free, follow(250, true), free},
-		"zooming in":                   {free, zoom(5), window{220, 20, true}},
-		"zooming in to the limit":      {free, zoom(99), window{223, 8, true}},
-		"zooming out to the limit":     {free, zoom(0.01), window{87.5, 550, true}},
-		"panning":                      {free, func(v *timeline.View) { v.Pan(-0.5) }, window{150, 100, true}},
-		"panning past the start":       {free, func(v *timeline.View) { v.Pan(-3) }, window{0, 100, true}},
-		"showing all":                  {free, (*timeline.View).ShowAll, window{0, 525, true}},
-		"the other axis":               {pinned, (*timeline.View).ToggleAxis, window{0, 240_000, false}},
-		"the limit of the time axis":   {free, func(v *timeline.View) { v.ToggleAxis(); v.Zoom(0, 1e6) }, window{0, 1000, true}},
-	} {
-		v := viewOf(true, make([]event, 500)...)
-		v.Start, v.Span, v.Pinned = row.from.start, row.from.span, row.from.pinned
-		row.do(&v)
-		require.Equal(t, row.want, window{v.Start, v.VisibleSpan(), v.Pinned}, name)
-	}
+	return timeline.View{ByEvent: byEvent}.ForRun(new(tree).branch(history.Start, events...))
 }
 
 func TestEventsAreSpacedEvenlyIfMostHappenAtOnce(t *testing.T) {
@@ -121,16 +79,55 @@ func TestEventsAreSpacedEvenlyIfMostHappenAtOnce(t *testing.T) {
 	}
 }
 
-func TestAllKeepsTheBeginningInView(t *testing.T) {
+func TestAForkNamesTheFirstNotableEventOfItsBranch(t *testing.T) {
 	t.Parallel()
-	v := viewOf(true, make([]event, 500)...)
-	v.ShowAll()
-	for _, at := range []float64{500, 0, 480, 520, 5000} {
-		v.ScrollIntoView(at, true)
-		require.Zero(t, v.Start, at)
-		require.Greater(t, v.VisibleSpan(), max(at, 500))
+	routine := func(node core.NodeID, role core.Role, milestones history.Milestones) event {
+		return event{do: core.Tick{Node: node}, mark: history.Mark{Kind: core.KindTick, Node: node, Role: role, Milestones: milestones}}
 	}
-	v.Zoom(0, 100)
-	v.ScrollIntoView(500, false)
-	require.Positive(t, v.Start, "after a zoom, the view scrolls again")
+	crash := event{do: core.Crash{Node: 3}, mark: history.Mark{Kind: core.KindCrash}}
+	work, election, silent := routine(1, core.Leader, 0), routine(2, core.Candidate, history.RoleChanged), event{silent: true}
+	for name, row := range map[string]struct {
+		other []event
+		want  event
+	}{
+		"an action":    {[]event{work, crash, election}, crash},
+		"an election":  {[]event{routine(3, core.Follower, history.RoleChanged), election, crash}, election},
+		"only routine": {[]event{silent, work, routine(3, core.Leader, 0)}, work},
+		"only time":    {[]event{silent}, event{}},
+	} {
+		for _, index := range []int{0, 1, 48, 49} {
+			run := new(tree).branch(history.Start, append(make([]event, index), row.other...)...).branch(history.EventID(index), event{})
+			v := timeline.View{ByEvent: true}.ForRun(run)
+			branch := timeline.Branch{Event: row.want.do, Mark: row.want.mark, Events: len(row.other), End: history.EventID(index + len(row.other))}
+			require.Equal(t, []timeline.Fork{{At: float64(index), Index: index, To: history.EventID(index + 1), Branch: branch}}, v.Forks(), name)
+		}
+	}
+}
+
+func TestAForkFollowsItsBranchAsThatGrows(t *testing.T) {
+	t.Parallel()
+	run := new(tree).branch(history.Start, event{}).branch(history.Start, event{})
+	v := timeline.View{}.ForRun(run)
+	require.Equal(t, 1, v.Forks()[0].Events)
+	run.events = append(run.events, event{parent: 1})
+	require.Equal(t, 2, v.Forks()[0].Events)
+}
+
+func TestForksAppearWhileTheBranchGrows(t *testing.T) {
+	t.Parallel()
+	run := new(tree).branch(history.Start, event{}, event{}).branch(1, event{})
+	v := timeline.View{ByEvent: true}.ForRun(run)
+	ends := func() (list []history.EventID) {
+		for _, f := range v.Forks() {
+			list = append(list, f.To)
+		}
+		return list
+	}
+	require.Equal(t, []history.EventID{2}, ends())
+	run.branch(3, event{}, event{})
+	require.Equal(t, []history.EventID{2}, ends())
+	run.branch(4, event{})
+	require.Equal(t, []history.EventID{2, 5}, ends())
+	run.line = []history.EventID{1, 2}
+	require.Equal(t, []history.EventID{3}, ends())
 }

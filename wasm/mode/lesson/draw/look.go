@@ -23,7 +23,6 @@ var lessonTabs = []ui.Tab{
 	{ID: panels.TabReference, Label: "Figure 2"},
 	{ID: panels.TabSource, Label: "Source"},
 	{ID: panels.TabScript, Label: "Script"},
-	{ID: panels.TabTimeline, Label: "Messages"},
 }
 
 // ScriptLook returns what a script without texts shows: the usual parts, under its title.
@@ -39,7 +38,7 @@ func Look(m *app.Model) ui.Look {
 	p := m.Lessons.Player()
 	l := p.Slide()
 	look := textLook(m, l)
-	hasFigure := l.Figure != "" && !m.Lessons.LooksCloser()
+	hasFigure := l.Figure != "" && !m.Lessons.LooksCloser() && !m.Diagram.IsOpen()
 	look.Page["data-tools"] = ui.When(m.Lessons.ShowsTools(), "yes")
 	look.Page["data-figure"] = ui.When(hasFigure, ui.Either(l.Figure == p.Listing, "listing", "yes"))
 	look.Screen = drawLesson
@@ -69,7 +68,6 @@ func textLook(m *app.Model, l player.Slide) ui.Look {
 	look.Panels.Tabs = lessonTabs
 	look.Panels.BesideText = true
 	look.Panels.WhyExplains = !p.LeftScript() || taskNote(l.Task) != ""
-	look.Timeline.LanesBelow = false
 	look.Stage.NoRequests = !m.Lessons.ShowsTools() || m.Appearance.Presenting // The script makes them.
 	if p.LeftScript() {
 		look.Marks = ui.MarksOfEvent(m)

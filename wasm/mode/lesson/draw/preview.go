@@ -20,7 +20,7 @@ func PreviewLook(m *app.Model) ui.Look {
 		look.Panels, look.Header.Way, look.Column = usual.Panels, "", false // The tabs and the header are the author's.
 		look.Page["data-tall"], look.Screen = "", drawLessonPreview         // A tall panel would hide the card.
 	}
-	look.Parts &^= ui.PartLanes | ui.PartFooter
+	look.Parts &^= ui.PartDiagram | ui.PartFooter
 	look.Page["data-writing"] = "lesson"
 	return look
 }

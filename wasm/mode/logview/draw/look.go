@@ -15,13 +15,12 @@ var logsTabs = []ui.Tab{
 	{ID: panels.TabReport, Label: "Report"},
 	{ID: panels.TabInspector, Label: "Inspector"},
 	{ID: panels.TabWhy, Label: "What changed"},
-	{ID: panels.TabTimeline, Label: "Timeline"}, // Logs show few messages.
 }
 
 // Look returns what the logs of a real cluster show. The report fills the page, and the other tabs look closer at one moment.
 func Look(m *app.Model) ui.Look {
 	look := ui.UsualLook(m)
-	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartCard
+	look.Parts &^= ui.PartStory | ui.PartReference | ui.PartRequests | ui.PartCard | ui.PartDiagram
 	look.Stage.Bands = ui.NoBands
 	look.Marks = ui.MarksOfEvent(m)
 	look.Page = map[string]string{"data-logs": "yes"}
@@ -34,8 +33,7 @@ func Look(m *app.Model) ui.Look {
 		NodeDetails:  drawMemberDetails,
 	}
 	look.Timeline = ui.TimelineLook{
-		LanesBelow: true,
-		Clock:      func() string { return m.LogView.TimeOfDay(m.Session.Frame.Event) },
+		Clock: func() string { return m.LogView.TimeOfDay(m.Session.Frame.Event) },
 	}
 	if m.Panels.Tab == panels.TabReport && !m.Appearance.Presenting {
 		look.Screen = drawReport

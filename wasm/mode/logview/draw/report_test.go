@@ -81,8 +81,6 @@ func TestUnknownValuesHaveAQuestionMark(t *testing.T) {
 	require.Equal(t, "term ? ", term.Text)
 	node, _ := scenetest.Find(s, "node.3")
 	require.NotContains(t, scenetest.Attr(node, "aria-label"), "commit")
-	lane, _ := scenetest.Find(s, "lane.1.name")
-	require.Equal(t, "etcd-1", lane.Text)
 	for _, a := range []string{"logs", "why", "inspector"} {
 		require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: a}))
 		scene.Draw(m)

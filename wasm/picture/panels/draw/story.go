@@ -67,7 +67,7 @@ func StoryTermClass(m *app.Model, item *story.Item) string {
 
 // Story draws the story of the branch as a list. A click on an item goes to its stop; Up and Down go to its event.
 func Story(b *ui.Builder, m *app.Model) {
-	if m.Panels.Tab != panels.TabStory && m.Panels.Tab != panels.TabTimeline {
+	if m.Panels.Tab != panels.TabStory {
 		b.SetRoot(ui.RootStory)
 		return
 	}

@@ -14,10 +14,11 @@ import (
 
 // Sizes, in the units of the strip. Its origin is the middle of its left edge.
 const (
-	typeSize  = 13
-	chipGap   = 7
-	iconWidth = 28
-	restWidth = 30 // the width of the label that counts the unanswered requests that don't fit
+	typeSize    = 13
+	chipGap     = 7
+	iconWidth   = 28
+	switchWidth = 150 // the room for Nodes | Messages
+	restWidth   = 30  // the width of the label that counts the unanswered requests that don't fit
 
 	presentedScale = 1.13 // The chips then fill the strip's height.
 
@@ -49,6 +50,9 @@ func Requests(b *ui.Builder, m *app.Model) {
 	focus := requests.FocusOf(&m.Session, &m.Cards)
 	left := h.width() + chipGap
 	chips, width := requests.Chips(&m.Session, focus), (room.Right-room.Left)/scale-2*margin-left
+	if b.Look.HasSwitchOnStage(m) {
+		width -= switchWidth
+	}
 	unanswered, retry := m.Session.Retry()
 	offersRetry := retry.Events != nil && chipsMax > narrowChipsMax
 	if offersRetry {

@@ -29,9 +29,8 @@ func TestEachActionCanBeReachedWithoutAKeyboard(t *testing.T) {
 	for _, moment := range pagetest.Moments {
 		m := moment.Arrange(t)
 		pagetest.Send(t, m, app.Narrow(true))
-		var reached []string
+		reached := clickable(m, "")
 		for _, tap := range []app.Act{
-			{ID: action.TimelineLanes},
 			{ID: action.ToggleMenu, Arg: action.MainMenu},
 			{ID: action.ToggleMenu, Arg: action.BarMenu},
 			{ID: action.OpenPalette},

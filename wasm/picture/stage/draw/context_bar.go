@@ -48,7 +48,7 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	}
 	drawMenuButton(b, m.Dialogs.Menu == action.BarMenu)
 	if !hasMessage {
-		drawBarHint(b, target, hasNode, m.Window.Touch)
+		drawBarHint(b, target, hasNode, m.Window.Touch, b.Look.ShowsDiagram(m))
 	}
 	drawFaults(b, m)
 }
@@ -66,11 +66,14 @@ func drawButtons(b *ui.Builder, m *app.Model, entries []action.Entry) {
 }
 
 // drawBarHint says how to choose another target. In a narrow bar, it also names the target.
-func drawBarHint(b *ui.Builder, target string, isSelected, isTouch bool) {
+func drawBarHint(b *ui.Builder, target string, isSelected, isTouch, isDiagram bool) {
 	const key = "context.hint"
-	b.AddGroup(key, [4]any{target, isSelected, isTouch, b.Look.Stage.NoHint}, func() {
+	b.AddGroup(key, [5]any{target, isSelected, isTouch, isDiagram, b.Look.Stage.NoHint}, func() {
 		where := say.Text("Nobody leads.")
 		how := ui.Either(isTouch, say.Text("Tap a node, or draw a wall."), say.Text("Click a node, or draw a wall."))
+		if isDiagram {
+			how = ui.Either(isTouch, say.Text("Tap a name or an arrow."), say.Text("Click a name or an arrow."))
+		}
 		switch {
 		case isSelected:
 			where = say.Fill("At {node}.", target)

@@ -21,15 +21,13 @@ func Toolbar(b *ui.Builder, m *app.Model) {
 			b.ToolButton(ui.RootStripFirst, m, a)
 		case a.ID == action.Last:
 			b.ToolButton(ui.RootStripLast, m, a)
-		case a.ID == action.TimelineLanes:
-			b.ToolButton(ui.RootLanesButton, m, a)
 		case a.Where == action.WhereToolbar:
 			b.ToolButton(ui.RootToolbar, m, a)
 		}
 	}
 	drawStoryButton(b, m)
 	newCluster, _ := m.Dispatcher.ByID(action.NewCluster)
-	b.ToolButton(ui.RootLanesButton, m, newCluster)
+	b.ToolButton(ui.RootOpener, m, newCluster)
 	if m.Session.HasStops() {
 		drawStepSwitch(b, m.Session.ByEvents)
 	}
@@ -41,7 +39,7 @@ func drawStoryButton(b *ui.Builder, m *app.Model) {
 	const key = "to-story"
 	tab := ui.Either(m.Panels.Raised, m.Panels.Tab, panels.TabStory)
 	b.AddGroup(key, [2]any{tab, m.Panels.Raised}, func() {
-		b.Text(ui.RootLanesButton, key, "button", "Story", "type", "button", "class", key, "aria-pressed", fmt.Sprint(m.Panels.Raised),
+		b.Text(ui.RootOpener, key, "button", "Story", "type", "button", "class", key, "aria-pressed", fmt.Sprint(m.Panels.Raised),
 			"data-act", string(action.ShowTab), "data-arg", tab, "data-testid", key)
 	})
 }

@@ -36,7 +36,7 @@ func branchName(branch timeline.Branch) say.Text {
 		return "time passes"
 	}
 	if mark.Milestones.Has(history.RoleChanged) && mark.Role == core.Leader {
-		return milestoneText("{node} wins term {term}", mark.Node.String(), mark.Term)
+		return say.Fill("{node} wins term {term}", mark.Node, mark.Term)
 	}
 	if request, is := e.(core.Propose); is {
 		return ui.Clip(say.Shown(say.Fill("propose {request}", say.Verbatim(view.RequestLabel(request.Request)))), branchNameLengthMax)

@@ -22,6 +22,9 @@ const StripMargin = 14
 // defaultStripSize is the size of the strip until the page reports the real one.
 var defaultStripSize = stage.Size{Width: 880, Height: 72}
 
+// interval is a horizontal range on the strip, in CSS pixels.
+type interval struct{ from, to float64 }
+
 // stripAxis converts events into pixels of the strip.
 type stripAxis struct {
 	size    stage.Size
@@ -162,6 +165,9 @@ func drawStripWalls(b *ui.Builder, a stripAxis, cuts []story.Span, end float64) 
 	b.Add("strip.spans", "strip.walls", "svg:path", "class", "bricks", "d", d.String(), "data-testid", "strip.walls")
 }
 
+// violationMarkersMax limits the markers of violations. More would only clutter the timeline.
+const violationMarkersMax = 20
+
 // drawStripViolations draws a line at each event so far that violated a safety property.
 func drawStripViolations(b *ui.Builder, m *app.Model, a stripAxis) {
 	violations := m.Session.Checks().Violations()
@@ -177,11 +183,14 @@ func drawStripViolations(b *ui.Builder, m *app.Model, a stripAxis) {
 	}
 }
 
-// stripForkWidth is the width of a fork's hook, in CSS pixels.
-const stripForkWidth = 24
+// The widths of a fork's hook and of a letter of its label, in CSS pixels.
+const (
+	stripForkWidth  = 24
+	forkLetterWidth = 6.3
+)
 
 // drawStripForks draws a hook below the line where another branch begins. A click on it goes to the end of that branch.
-// Hooks stand side by side, and those for which there is no room are only in the lanes. The last one has a label.
+// Hooks stand side by side, and those for which there is no room are left out. The last one has a label.
 func drawStripForks(b *ui.Builder, m *app.Model, a stripAxis) {
 	forks, free := m.Timeline.Forks(), 0.0
 	for i := range forks {
@@ -197,7 +206,8 @@ func drawStripForks(b *ui.Builder, m *app.Model, a stripAxis) {
 		label, isOnLeft := stripForkLabel(m, a, i, x)
 		b.AddAnimatedGroup(key, [3]any{tooltip, label, isOnLeft}, []vdom.Attr{{Name: "transform", Value: transform}}, func() {
 			branch := strconv.Itoa(int(f.To))
-			drawTimelineButton(b, ui.RootStrip, key, "", "fork", "strip.fork", tooltip, action.GoToBranch, branch)
+			b.Add(ui.RootStrip, key, "svg:g", "class", "fork", "data-testid", "strip.fork",
+				"role", "button", "tabindex", "0", "aria-label", tooltip, "data-act", string(action.GoToBranch), "data-arg", branch)
 			b.Text(key, key+".title", "svg:title", tooltip)
 			b.Add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
 			b.Add(key, key+".line", "svg:path", "d", "M0 0V9Q0 16 7 16H13M10 13l3 3-3 3")

@@ -1,0 +1,159 @@
+package viewer
+
+import (
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/picture/diagram"
+	"glassraft/wasm/picture/panels"
+	"glassraft/wasm/picture/stage"
+)
+
+// The arguments of action.SetView.
+const (
+	Nodes    = "nodes"
+	Messages = "messages"
+)
+
+// defaultSize is the size of the diagram until the page reports the real one.
+var defaultSize = stage.Size{Width: 960, Height: 500}
+
+// Model is the state of the diagram.
+type Model struct {
+	openIn     session.ModeName // the mode in which the user chose the diagram; other modes begin with the nodes
+	back, down float64          // see diagram.View
+	cache      *cache
+
+	session *session.Model
+	panels  *panels.Model
+	stage   *stage.Model
+	notices *notice.Model
+	window  *browser.Window
+}
+
+// cache holds only what follows from the run, so a rollback needn't restore it.
+type cache struct {
+	diagram diagram.Diagram
+	shown   diagram.Picture
+}
+
+// New returns a Model that works with the given parts of the page.
+func New(session *session.Model, panels *panels.Model, stage *stage.Model, notices *notice.Model, window *browser.Window) Model {
+	return Model{cache: &cache{}, session: session, panels: panels, stage: stage, notices: notices, window: window}
+}
+
+// IsOpen reports whether the user has chosen the diagram instead of the nodes.
+func (m *Model) IsOpen() bool { return m.session.InMode(m.openIn) }
+
+// View returns the visible part of the diagram.
+func (m *Model) View() diagram.View {
+	size := m.panels.Sizes["diagram"]
+	if size.Width == 0 || size.Height == 0 {
+		size = defaultSize
+	}
+	return diagram.View{
+		Width:   size.Width / m.scale(),
+		Height:  size.Height / m.scale(),
+		Back:    m.back,
+		Down:    m.down,
+		All:     m.session.ByEvents,
+		Node:    m.panels.Selection.Node,
+		Message: m.panels.Selection.Message,
+	}
+}
+
+// scale returns the number of CSS pixels in a unit of the diagram, which is larger on a projector.
+func (m *Model) scale() float64 {
+	const enlargement = 1.2 // The diagram's type is smaller than the stage's.
+	if projected := m.stage.ReadableScale(); projected > stage.ScaleMin {
+		return projected * enlargement
+	}
+	return 1
+}
+
+// Shapes lays out the visible part.
+func (m *Model) Shapes() []diagram.Shape {
+	m.cache.shown = m.cache.diagram.Draw(m.session.History(), m.View())
+	return m.cache.shown.Shapes
+}
+
+// IsTall reports whether some lines were out of view in the last picture.
+func (m *Model) IsTall() bool { return m.cache.shown.DownMax > 0 }
+
+// Scroll moves the view to the right and down, in CSS pixels, as far as the last picture reaches.
+func (m *Model) Scroll(x, y float64) {
+	m.back = max(min(m.back-x/m.scale(), m.cache.shown.BackMax), 0)
+	m.down = max(min(m.down+y/m.scale(), m.cache.shown.DownMax), 0)
+}
+
+// Follow scrolls to the present.
+func (m *Model) Follow() { m.back = 0 }
+
+// Actions returns the diagram's actions.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ToggleDiagram, Label: "Messages", Help: "Switch between the nodes and the diagram of their messages",
+			NeedsRun: true,
+			On:       m.IsOpen,
+			Do:       action.Simple(func() { m.setOpen(!m.IsOpen()) }),
+		},
+		{ID: action.SetView, Help: "Switch between the nodes and the diagram of their messages", NeedsRun: true, Do: m.setView},
+		{ID: action.SelectArrow, Help: "Select this message", NeedsRun: true, Do: m.selectArrow},
+		{
+			ID: action.SaveFigure, Label: "Save figure", Help: "Save the diagram of messages as an SVG picture",
+			NeedsRun: true,
+			Do:       action.Simple(m.saveFigure),
+		},
+	}
+}
+
+func (m *Model) setView(name string) error {
+	m.setOpen(name == Messages)
+	return nil
+}
+
+func (m *Model) setOpen(isOpen bool) {
+	m.openIn = ""
+	if isOpen {
+		m.openIn = m.session.Mode().Name()
+	}
+}
+
+// ArrowArg returns the argument with which action.SelectArrow selects an arrow.
+func ArrowArg(arrow *diagram.Shape) string {
+	return strconv.Itoa(arrow.Sent) + " " + arrow.Message.String()
+}
+
+// selectArrow selects a message. If that is no longer in flight, it first goes back to the event that sent it.
+func (m *Model) selectArrow(arg string) error {
+	event, name, _ := strings.Cut(arg, " ")
+	sent, err := strconv.Atoi(event)
+	if err != nil {
+		return action.ErrGone
+	}
+	id, err := core.ParseMsgID(name)
+	if err != nil {
+		return err
+	}
+	if _, isInFlight := m.session.Frame.Message(id); !isInFlight {
+		if err := m.session.SeekIndex(sent); err != nil {
+			return err
+		}
+	}
+	defer m.panels.PruneSelection() // The message may have been lost at once.
+	return m.panels.SelectMessage(name)
+}
+
+func (m *Model) saveFigure() {
+	svg, isPart := m.cache.diagram.Figure(m.session.History(), m.View(), "")
+	m.window.Send(browser.Download{Name: "messages.svg", Type: "image/svg+xml", Bytes: svg})
+	if isPart {
+		m.notices.Show("The run is too long for one figure, so the file has the part around your view.")
+	}
+}
