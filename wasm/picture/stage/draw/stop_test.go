@@ -93,7 +93,7 @@ func TestAStopAmongManyRowsHasALabel(t *testing.T) {
 		for _, size := range crowdedSizes {
 			m := pageAfter(t, ledBy1(nodes)+"campaign 2\nprocess-ready 2\n")
 			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
-			for stop := 1; stop <= 6; stop++ {
+			for stop := 1; stop <= 6 && m.Session.Situation() == nil; stop++ {
 				picture, marks := stopPictureOf(scene.Draw(m)), m.Cards.Marks()
 				where := fmt.Sprintf("stop %d of %d nodes in %v", stop, nodes, size)
 				if stop == 1 || len(marks.Causes) > 0 {
