@@ -89,7 +89,8 @@ func (p *painter) paintStroke(s stroke) {
 		p.path(s.key+".halo", line(s.From.Plus(way, 6), s.To.Plus(way, -6)), panel, "7")
 	case s.message.ID == p.view.Message:
 		p.path(s.key+".selected", d, accent, "8", "opacity", ".3", "stroke-linecap", "round")
-	case s.isReply:
+	}
+	if s.message != nil && s.isReply {
 		width, dot = "1", panel
 	}
 	tip := stage.BoxAround(s.To, 8, 8)

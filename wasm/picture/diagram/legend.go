@@ -53,7 +53,7 @@ func (c *canvas) legend(v View) float64 {
 	}
 	item("Distance shows order, not duration.", 0)
 	if v.Width >= legendWidthMin && !v.All {
-		item("Heartbeats show only if they matter.", 0)
+		item("Routine messages show only if they matter.", 0)
 	}
 	return next.Y + legendPitch/2 + 4
 }

@@ -142,6 +142,8 @@ func (r *record) changeState(fx core.StateChanged, byTimer bool) {
 			note = say.Fill("{count} of {total} votes", n.votes+1, len(members.Voters))
 		case before.Role == core.Leader:
 			note = "steps down"
+		case before.Role == core.Candidate && after.Role == core.Follower && after.Term == before.Term:
+			note = "gives up"
 		case byTimer:
 			note = "times out"
 		}
@@ -196,7 +198,7 @@ func (r *record) explainRefusal(e core.Event, effects core.Effects, before *view
 	case view.CheckLastTerm, view.CheckLength:
 		reason = "has a newer log"
 	case view.CheckVoteFree:
-		reason = say.Fill("voted for {candidate}", check.Holder)
+		reason = say.Fill("already voted for {candidate}", check.Holder)
 	case view.CheckLease, view.CheckNoLeader:
 		reason = say.Fill("follows {leader}", check.Holder)
 	default:
