@@ -118,6 +118,8 @@ func TestPicturesHaveTheirPartsInPlace(t *testing.T) {
 			"480 110 0 0 480 110 | rect x=0 y=0 width=480 height=110 fill=rgb(255,255,255) | g transform=translate(180 -10) (rect x=10 y=30 width=100 height=50 fill=rgb(0,0,0)) | {}"},
 		{"the stage is cropped", `showPage("svg { width: 400px !important; height: 300px !important }"); $("svg").setAttribute("viewBox", "0 0 400 300"); await draw("stage")`,
 			"130 90 0 10 130 90"},
+		{"the card is below the stage", `showPage("", '<div class="card-slot"><div style="width: 200px; height: 40px"></div></div>'); $("rect").setAttribute("width", 600); await layout()`,
+			"640 160 0 0 640 160 | translate(10 -10)"},
 		{"a wide stage", `showPage(""); $("rect").setAttribute("width", 600); await layout()`, "640 110 0 0 640 110 | translate(10 -10)"},
 		{"a sentence, a question and an answer", `logShapes(await caption(
 			'<div class="said"><p>a \n b</p><p class="hint">x</p><p class="ending">y</p><p class="question">c</p></div><div class="answers"><button>d</button></div>'))`,

@@ -90,11 +90,12 @@ const findStage = () => /** @type {SVGSVGElement} */ (document.querySelector('[d
 
 /**
  * Adds the decision card and the lists of voters to a drawing of the stage.
- * Returns the corner at which they end, in the stage's coordinates.
+ * Returns their right edge and their height, in the stage's coordinates.
  * @param {Element} parent
  * @param {number} x where they begin
+ * @param {number} top
  */
-const drawCard = (parent, x) => {
+const drawCard = (parent, x, top) => {
   const { a: zoom } = /** @type {DOMMatrix} */ (findStage().getScreenCTM());
   document.body.dataset.exporting = "yes"; // This unfolds the card.
   const parts = [...document.querySelectorAll(".card-slot > *")]
@@ -103,7 +104,7 @@ const drawCard = (parent, x) => {
   const end = { x, y: 0 };
   for (const { part, box } of parts) {
     const y = Math.max(end.y, margin / 2);
-    const group = addElement(parent, "g", { transform: `translate(${round(x)} ${round(y)}) scale(${1 / zoom})` });
+    const group = addElement(parent, "g", { transform: `translate(${round(x)} ${round(top + y)}) scale(${1 / zoom})` });
     drawHTML(part, group, { left: box.left, top: box.top, zoom: 1 });
     end.x = Math.max(end.x, x + box.width / zoom + margin / 2);
     end.y = y + box.height / zoom;
@@ -130,10 +131,9 @@ const drawStage = () => {
   const box = stageContent();
   const picture = createPicture(box, backgroundFill(stage));
   drawSVG(stage, picture, toScreen.inverse());
-  const below = addElement(picture, "g", { transform: `translate(${round(box.x)} ${round(box.y + box.height)})` });
-  const end = drawCard(below, margin / 2);
+  const end = drawCard(picture, box.x + margin / 2, box.y + box.height);
   const cardHeight = end.y > 0 ? end.y + margin / 2 : 0;
-  const whole = resize(picture, Math.max(box.width, end.x), box.height + cardHeight);
+  const whole = resize(picture, Math.max(box.width, end.x - box.x), box.height + cardHeight);
   return { picture, width: whole.width * toScreen.a, height: whole.height * toScreen.a };
 };
 
@@ -148,20 +148,19 @@ const drawDiagramHandout = () => {
   return resize(picture, width, height + drawCaption(picture, height, width) + margin);
 };
 
-/** Returns a picture of the stage and the card, with the page's sentence at the bottom. */
+/** Returns a picture of the stage, with the card and the page's sentence below it. */
 const drawHandout = () => {
   const stage = findStage();
   const picture = createPicture({ x: 0, y: 0, width: 0, height: 0 }, backgroundFill(stage));
   const cluster = addElement(picture, "g", {});
   drawSVG(stage, cluster, /** @type {DOMMatrix} */ (stage.getScreenCTM()).inverse());
   const bounds = stage.getBBox();
-  const cardEnd = drawCard(cluster, bounds.x + bounds.width + margin / 2);
-  const clusterWidth = cardEnd.y > 0 ? cardEnd.x - bounds.x : bounds.width;
-  const clusterTop = cardEnd.y > 0 ? Math.min(bounds.y, 0) : bounds.y;
-  let y = Math.max(bounds.y + bounds.height, cardEnd.y) - clusterTop + 2 * margin;
+  const cardEnd = drawCard(cluster, bounds.x, bounds.y + bounds.height);
+  const clusterWidth = Math.max(bounds.width, cardEnd.x - bounds.x);
+  let y = bounds.height + cardEnd.y + 2 * margin;
 
   const width = Math.max(handoutWidthMin, clusterWidth + 2 * margin);
-  cluster.setAttribute("transform", `translate(${round((width - clusterWidth) / 2 - bounds.x)} ${round(margin - clusterTop)})`);
+  cluster.setAttribute("transform", `translate(${round((width - clusterWidth) / 2 - bounds.x)} ${round(margin - bounds.y)})`);
   y += drawCaption(picture, y, width) + margin;
   return resize(picture, width, y);
 };

@@ -157,7 +157,7 @@ func drawShareOptions(b *ui.Builder, m *app.Model, linkLength int) {
 	case share.WayQRCode:
 		drawQRCode(b, values[share.ValueQRCode], linkLength)
 	case share.WayHandout:
-		drawShareHint(b, "share.handout", "One picture of the nodes, the logs and the sentence, for paper or slides:")
+		drawShareHint(b, "share.handout", "The picture with its sentence, for paper or slides:")
 		row := b.Add("card", "share.handout.row", "div", "class", "beside")
 		b.ActionButton(row, m, action.HandoutSVG, "Save as SVG")
 		b.ActionButton(row, m, action.HandoutPNG, "Save as PNG")
