@@ -53,7 +53,7 @@ func TestAFigureSaysWhatHappened(t *testing.T) {
 		{"a read", "read 1 x; go", []string{"read x", "heartbeat for read 1", "not found"}, false},
 		{"a stuck read", "partition 1; read 1 x; go", []string{"waits"}, true},
 		{"a lost write", "partition 1; propose 1 set x 1; go; heal; go", []string{"steps down", "still here", "overwritten", "x=1: error"}, true},
-		{"the middle is cut off", "partition 2; go", []string{"cut: S1 S3 | S2"}, false},
+		{"the middle is cut off", "partition 2; go", []string{"cut: S1 S3 | S2", "heartbeat"}, false},
 		{"a message outlasts a cut", "propose 1 set x 1; run for 1ms; partition 1; heal; go", []string{"network healed", "ok"}, false},
 		{"a one-way cut", "cut 1 3; go", []string{"cut: S1→S3"}, false},
 		{"an old log", "crash 2; propose 1 set x 1; go; crash 1; restart 2; campaign 2; go", []string{"crashes", "has a newer log"}, false},
@@ -124,4 +124,12 @@ func BenchmarkDraw(b *testing.B) {
 	for b.Loop() {
 		d.Draw(h, laptop)
 	}
+}
+
+func TestThePictureSaysWhatIsOutOfView(t *testing.T) {
+	var texts []string
+	for _, s := range new(Diagram).Draw(ledBy1(t, "run for 200s"), View{Width: 800, Height: 150}).Shapes {
+		texts = append(texts, s.Text)
+	}
+	require.Subset(t, texts, []string{"For earlier events, go back on the timeline.", "↓ S3"})
 }

@@ -102,6 +102,11 @@ func (p *painter) paintGround() {
 			p.taken = append(p.taken, stage.Box{Left: w.left, Right: w.right, Top: y - 3, Bottom: y + 3})
 		}
 	}
+	if !p.isFigure && p.from > 0 && p.visible.Left == 0 {
+		text := say.Shown(say.Text("For earlier events, go back on the timeline."))
+		p.leftText("earlier", xy(2*margin, 16), text, soft, "12", "400")
+		p.taken = append(p.taken, stage.Box{Right: 2*margin + textWidth(text), Top: 8, Bottom: 24})
+	}
 	if !p.isFigure {
 		p.path("now", upright(p.now), ink, "1.5")
 	}
@@ -161,6 +166,9 @@ func (p *painter) paintAxis() {
 	p.layer("foot", 0, p.axis)
 	p.rect("foot.ground", stage.Box{Right: p.view.Width, Bottom: max(p.view.Height-p.axis, 0)}, 0, panel)
 	p.leftText("unit", xy(margin, 12), "ms", soft, "11", "400")
+	if last := core.NodeID(p.visible.Bottom / p.pitch); last < p.nodes {
+		p.leftText("below", xy(margin, 27), "↓ "+p.nodes.String(), ink, "11", "700")
+	}
 	p.layer("axis", gutter-p.visible.Left, p.axis)
 	p.path("axis.line", line(xy(p.visible.Left, 0), xy(p.now, 0)), hair, "1")
 	var taken []stage.Box

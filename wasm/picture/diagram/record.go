@@ -107,8 +107,7 @@ func (r *record) do(e core.Event) error {
 			r.send(fx.Message)
 		case core.MessageLost:
 			if a := r.flying[fx.Message.ID]; a != nil {
-				a.wasLost = true
-				r.land(a)
+				r.lose(a)
 			}
 		case core.RequestDone:
 			r.answer(fx)
@@ -211,10 +210,22 @@ func (r *record) land(a *arrow) {
 	a.end.arrives, a.end.shownAt = a, a.shownAt
 }
 
+// lose records a loss. The first one on a link to a running node is always shown, because it explains that node's timeout.
+func (r *record) lose(a *arrow) {
+	a.wasLost = true
+	r.land(a)
+	n := &r.nodes[a.to]
+	if receiver, err := r.cluster.Node(a.to); err == nil && receiver.Up() && !n.isUnheard[a.start.row] {
+		a.show(r.event)
+	}
+	n.isUnheard[a.start.row] = true
+}
+
 // deliver records an arrival. isHandled is true if the same event has taken the receiver's Ready.
 func (r *record) deliver(a *arrow, isHandled bool) {
 	r.land(a)
 	n, m := &r.nodes[a.to], a.message.Raft
+	n.isUnheard[a.start.row] = false
 	if isHandled || r.node(a.to).HasReady() {
 		n.unanswered[a.start.row] = a
 	}

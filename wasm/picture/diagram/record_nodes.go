@@ -34,6 +34,7 @@ type nodeRecord struct {
 	lastRequest  core.HandleID
 	acknowledged uint64                    // the highest index in this term
 	unanswered   [core.NodesMax + 1]*arrow // by sender: the last message since the node's last Ready
+	isUnheard    [core.NodesMax + 1]bool   // by sender: its latest message was lost
 	lastAppend   [core.NodesMax + 1]*arrow // by sender
 	lastRead     [core.NodesMax + 1]string // by receiver: the context of the last heartbeat or response
 }

@@ -66,13 +66,12 @@ func Diagram(b *ui.Builder, m *app.Model) {
 	})
 }
 
-// clickAttributes returns the attributes with which a name selects its node, and an arrow its message. Arrows are too many to
-// take the focus; the keyboard has action.SelectMessage.
+// clickAttributes returns the attributes with which a name selects its node, and an arrow its message.
 func clickAttributes(s *diagram.Shape, v diagram.View) []string {
 	switch {
 	case s.Message != core.MsgID{}:
 		return []string{
-			"role", "img", "aria-label", s.Label,
+			"role", "button", "tabindex", "0", "aria-label", s.Label,
 			"data-act", string(action.SelectArrow), "data-arg", viewer.ArrowArg(s), "data-testid", "diagram.arrow",
 		}
 	case s.Node != 0:
