@@ -219,7 +219,7 @@ func (p *improviser) checkRetracing(seen map[history.EventID]string) {
 			p.checkSubject()
 		}
 	}
-	for _, id := range slices.Backward(way) {
+	for _, id := range slices.Backward(slices.Compact(way)) { // Back leads from a situation to the stop at the same event.
 		require.True(p.t, p.next())
 		require.Equal(p.t, id, h.At())
 		require.Equal(p.t, cmp.Or(seen[id], p.describe()), p.describe())

@@ -81,7 +81,7 @@ func walk(t *rapid.T, m *app.Model) (backs int) {
 	event := m.Session.Frame.Event
 	pagetest.Click(t, m, action.SelectNode, rapid.SampledFrom([]string{"1", "2", "3"}).Draw(t, "node"))
 	id := rapid.SampledFrom([]action.ID{
-		"next", "next", "next", "next", "choose", "propose", "crash", "restart", "snapshot", "compact", "campaign", "select-message", "drop", "duplicate",
+		"next", "next", "next", "next", "choose", "propose", "crash", "restart", "snapshot-only", "compact", "campaign", "select-message", "drop", "duplicate",
 	}).Draw(t, "action")
 	arg := ""
 	if id == "choose" {
