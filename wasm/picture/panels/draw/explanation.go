@@ -60,6 +60,9 @@ func Headline(b *ui.Builder, m *app.Model) {
 }
 
 func drawSuggestions(b *ui.Builder, moves []situation.Move) {
+	if len(moves) == 0 {
+		return
+	}
 	buttons := b.Add("headline.text", "headline.suggestions", "div", "class", "suggestions")
 	for i, move := range moves {
 		key := fmt.Sprintf("suggestion.%d", i)
