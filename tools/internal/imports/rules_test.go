@@ -57,7 +57,7 @@ var forState = with(features, "fsm", "core/...", "web", "wasm/app/...", "wasm/en
 var forSharedDrawing = []string{
 	"core", "core/check", "core/view", "core/history", "core/story",
 	"wasm/english", "wasm/vdom", "wasm/ui", "wasm/app/...", "wasm/picture/stage/...", "wasm/picture/table/...", "wasm/picture/timeline/...", "wasm/picture/panels/...", "wasm/picture/card",
-	"wasm/narration",
+	"wasm/narration", "wasm/narration/situation",
 }
 
 // forModeDrawing is what the drawing of a mode may import.
@@ -189,7 +189,7 @@ var pageRules = []rule{
 	{packages: "wasm/source/mirror", inside: []string{"core", "core/history", "core/script"}, pure: true},
 	{packages: "wasm/given", inside: []string{"core", "core/history", "core/script", "wasm/english"}, pure: true},
 	{packages: "wasm/narration/stop", inside: []string{"core", "core/history", "core/story", "core/view"}, outside: raftPackages, pure: true},
-	{packages: "wasm/narration/situation", inside: []string{"fsm", "core/...", "wasm/english"}, pure: true},
+	{packages: "wasm/narration/situation", inside: []string{"fsm", "core/...", "wasm/english", "wasm/narration"}, pure: true},
 	{packages: "wasm/narration", inside: []string{"fsm", "core/...", "wasm/english", "wasm/narration/stop"}, outside: []string{raftpb}, pure: true},
 	{packages: "wasm/internal/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/internal/...", inside: []string{"core/...", "web", "wasm/..."}, outside: []string{testify, rapid}}, // only for tests
