@@ -66,8 +66,9 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 	const clashes = `(() => {
 		const words = [...document.querySelectorAll(".message[data-form=pill] .label, .node text, .node-tag text, .band-caption text, .log text")]
 			.filter((e) => e.textContent.trim() !== "").map((e) => [e.textContent, ` + shapeOf + `(e)]);
+		const leading = 4 * Math.max(1, document.querySelector(".stage").getScreenCTM().d); // the empty part of two lines' boxes
 		return words.flatMap(([a, p], i) => words.slice(0, i)
-			.filter(([, q]) => p.left < q.right - 1 && q.left < p.right - 1 && p.top < q.bottom - 4 && q.top < p.bottom - 4).map(([b]) => a + " | " + b));
+			.filter(([, q]) => p.left < q.right - 1 && q.left < p.right - 1 && p.top < q.bottom - leading && q.top < p.bottom - leading).map(([b]) => a + " | " + b));
 	})()`
 	for _, link := range []string{"wiped-and-asked.4", "figure-7.5", "figure-8-overwritten.6", "vote-not-on-disk.5", "split-vote.3"} {
 		for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
