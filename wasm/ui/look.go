@@ -165,5 +165,6 @@ func (l *Look) ShowsDiagram(m *app.Model) bool { return l.Parts.Has(PartDiagram)
 // Above a narrow stage it has a row of its own.
 func (l *Look) HasSwitchOnStage(m *app.Model) bool {
 	const wide = 760
-	return l.Parts.Has(PartDiagram) && !l.Panels.BesideText && m.Stage.Size().Width >= wide
+	isWide := !m.Window.Narrow && m.Stage.Size().Width >= wide // A phone's stage has the default size while a tab squeezes it.
+	return l.Parts.Has(PartDiagram) && !l.Panels.BesideText && isWide
 }
