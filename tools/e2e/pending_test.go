@@ -27,12 +27,15 @@ func TestALongScriptIsStoppedOrFinishedByACall(t *testing.T) {
 	p := openPage(t)
 	before := p.traceHash()
 	evaluate[any](p, racingClock+", 0")
+	waitUntil := func(condition string) { // The racing clock would end p.WaitUntil at once.
+		evaluate[bool](p, "(async () => { while (!("+condition+")) await new Promise(requestAnimationFrame); return true; })()")
+	}
 
 	_, long := lesson("3600s")
 	evaluate[string](p, "location.hash = "+long)
-	p.waitText("pending-progress", "event ")
+	waitUntil(query(testID("pending-progress")) + `?.textContent.includes("event ")`)
 	p.keys(" ") // Stop has the focus.
-	p.WaitUntil(t, stop+" === null")
+	waitUntil(stop + " === null")
 	require.Equal(t, before, p.traceHash())
 
 	text, short := lesson("300ms")
