@@ -34,7 +34,9 @@ func TestALongScriptIsStoppedOrFinishedByACall(t *testing.T) {
 	_, long := lesson("3600s")
 	evaluate[string](p, "location.hash = "+long)
 	waitUntil(query(testID("pending-progress")) + `?.textContent.includes("event ")`)
-	p.keys(" ") // Stop has the focus.
+	require.True(t, evaluate[bool](p, "document.activeElement === "+stop))
+	at := p.box(testID("pending-stop")).at(0.5, 0.5)
+	p.Click(t, at.X, at.Y)
 	waitUntil(stop + " === null")
 	require.Equal(t, before, p.traceHash())
 
