@@ -105,7 +105,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Timeline = timeline.New(run, dialogs)
 	m.Diagram = viewer.New(run, &m.Panels, &m.Stage, notices, window)
 	m.Commands = command.New(run, &m.Panels, &m.Stage)
-	m.Editor = editor.New(run, &m.Panels, window)
+	m.Editor = editor.New(run, &m.Panels, notices, window)
 	m.Settings = settings.New(window, theme, run, &m.Course)
 	m.Autosave = autosave.New(run, window, notices, dialogs)
 	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)

@@ -53,7 +53,7 @@ func (m Model) MakeRoomForEditor() {
 func (m Model) edit(text string) {
 	m.challenges.Close()
 	m.notices.Dismiss()
-	m.editor.Resume(text)
+	m.editor.Offer(editor.Reopen(text))
 }
 
 // OpenDraft opens the challenge in the editor, if there is one. The run behind the editor may show its solution.
@@ -83,7 +83,8 @@ func (m Model) Actions() []action.Action {
 			Enabled: m.hasNewSolution,
 			Do: action.Simple(func() {
 				moves := m.challenges.Attempt().Texts()
-				m.edit(editor.WithSolution(m.editor.Text, moves))
+				m.editor.Keep(editor.WithSolution(m.editor.Text, moves))
+				m.edit(m.editor.Text)
 			}),
 		},
 	}

@@ -79,7 +79,7 @@ func TestLongTextsAreNotCheckedOrNotOpened(t *testing.T) {
 		require.Equal(t, wantLine, b.ErrorLine, length)
 	}
 	page := apptest.New(t)
-	m := editor.New(page.Session, page.Panels, page.Window)
+	m := editor.New(page.Session, page.Panels, page.Notices, page.Window)
 	require.ErrorContains(t, m.Edit(strings.Repeat("a", 1<<20+1)), "script of 1048577 bytes (legal here: up to 1048576)")
 	require.Equal(t, panels.TabStory, page.Panels.Tab)
 }

@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/picture/panels"
+	"glassraft/web"
 )
 
 // draftOf returns the draft in the storage after the model's requests. was is the draft before them.
@@ -137,4 +138,28 @@ func TestUnchangedTextIsNoDraft(t *testing.T) {
 	pagetest.Click(t, m, action.OpenLesson, "first-election")
 	require.Empty(t, draftOf(m, "was"))
 	require.Empty(t, m.Notices.Current.Text)
+}
+
+func TestAnEditedTextIsNotOverwritten(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\n# hours of work\n" + pagetest.Three
+	for id, opened := range map[action.ID]string{
+		action.NewScript: "", action.NewLesson: "", action.NewChallenge: "", action.RunToScript: "", action.RunToLesson: "",
+		action.EditScript: web.Template, action.EditChallenge: web.ChallengeTemplate,
+	} {
+		m := pagetest.Started(t)
+		pagetest.Act(t, m, action.NewScript, "")
+		pagetest.Send(t, m, app.EditorInput{Text: text})
+		pagetest.Act(t, m, action.LoadDraft, "")
+		pagetest.Act(t, m, action.EditScript, "") // The text is still the user's after a look at it.
+		require.Empty(t, m.Notices.Current.Text)
+		pagetest.Act(t, m, action.LoadDraft, "")
+		if opened != "" {
+			pagetest.Send(t, m, app.FileOpened{Name: "other.txt", Content: []byte(opened)})
+		}
+		pagetest.Act(t, m, id, "")
+		require.True(t, m.Editor.Open, id)
+		require.Equal(t, text, m.Editor.Text, id)
+		require.Contains(t, m.Notices.Current.Text, "your earlier text", id)
+	}
 }

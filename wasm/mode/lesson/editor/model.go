@@ -1,9 +1,11 @@
 package editor
 
 import (
+	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/picture/panels"
 	"glassraft/web"
@@ -19,12 +21,13 @@ type Model struct {
 
 	session *session.Model
 	panels  *panels.Model
+	notices *notice.Model
 	window  *browser.Window
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model, panels *panels.Model, window *browser.Window) Model {
-	return Model{session: session, panels: panels, window: window}
+func New(session *session.Model, panels *panels.Model, notices *notice.Model, window *browser.Window) Model {
+	return Model{session: session, panels: panels, notices: notices, window: window}
 }
 
 // Field is the name of the editor's text field.
@@ -33,13 +36,24 @@ const Field = "script"
 // PauseMs is how long the check and the preview wait after a key. It is longer than the usual time between two keys.
 const PauseMs = 400
 
-// Edit opens a text. It returns an error if the text is too long to edit.
+// Edit opens a text as Offer does. It returns an error if the text is too long to edit.
 func (m *Model) Edit(text string) error {
 	b, err := Open(text)
 	if err == nil {
-		m.show(b)
+		m.Offer(b)
 	}
 	return err
+}
+
+// Offer opens a text, unless that would replace one that the user has edited. Then it opens that one instead.
+func (m *Model) Offer(b Buffer) {
+	if m.HasHiddenDraft() && m.Text != b.Text {
+		m.Resume(m.Text)
+		m.notices.Show(say.Text("The editor still has your earlier text. Copy it if you need it, then discard it and try again."))
+		return
+	}
+	b.Changed = b.Changed || m.HasHiddenDraft()
+	m.show(b)
 }
 
 // Resume opens a text that is the user's own work, with the caret at its end.
@@ -89,7 +103,7 @@ func (m *Model) show(b Buffer) {
 
 // newScript opens a script with this run's configuration and no commands.
 func (m *Model) newScript() {
-	m.show(OpenAtEnd(script.Format(m.session.History().Config(), nil) + "\n"))
+	m.Offer(OpenAtEnd(script.Format(m.session.History().Config(), nil) + "\n"))
 }
 
 func (m *Model) complete(word string) error {

@@ -2,7 +2,6 @@ package record
 
 import (
 	"glassraft/core/history"
-	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
@@ -35,13 +34,7 @@ func (m Model) Actions() []action.Action {
 	}
 }
 
-// edit opens a new text, unless that would replace one that the user has edited.
 func (m Model) edit(write func() (string, error)) error {
-	if m.Editor.HasHiddenDraft() {
-		m.Editor.Resume(m.Editor.Text)
-		m.Notices.Show(say.Text("The editor still has your earlier text. Copy it if you need it, then discard it and try again."))
-		return nil
-	}
 	text, err := write()
 	if err != nil {
 		return err
