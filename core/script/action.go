@@ -161,7 +161,7 @@ func (s Say) Paragraphs() []string {
 		} else {
 			list = append(list, line)
 		}
-		open = !strings.ContainsAny(line[max(len(line)-1, 0):], ".:?!")
+		open = strings.TrimRight(line, ".:?!。：？！") == line
 	}
 	return list
 }

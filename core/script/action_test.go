@@ -12,6 +12,7 @@ func TestParagraphsBeginOnlyAfterASentence(t *testing.T) {
 	t.Parallel()
 	say := script.Say{Text: "One is\nwrapped,\ntwice.\nTwo:\nThree?\nFour!\nFive"}
 	require.Equal(t, []string{"One is wrapped, twice.", "Two:", "Three?", "Four!", "Five"}, say.Paragraphs())
+	require.Equal(t, []string{"一。", "二， 三？", "四"}, script.Say{Text: "一。\n二，\n三？\n四"}.Paragraphs())
 }
 
 func TestActionsPrintAllTheirArguments(t *testing.T) {
