@@ -78,11 +78,18 @@ func (f *File) eventWarnings(action Action) []string {
 		}
 	case core.AddNodes:
 		hasEveryRule := e.Options != nil && e.Options.Without == 0
-		if hasEveryRule && f.Config.Options.Without != 0 {
+		if hasEveryRule && f.Config.Options.Without != 0 && !slices.ContainsFunc(f.Commands, restartsWithoutRule) {
 			return []string{"these nodes have every rule: with options of their own, they ignore without= in the config line; add it to their options"}
 		}
 	}
 	return nil
+}
+
+// restartsWithoutRule reports whether a command switches a rule off in mid-run, as the scripts for given logs do.
+func restartsWithoutRule(c Command) bool {
+	do, _ := c.Action.(Do)
+	restart, _ := do.Event.(core.Restart)
+	return restart.Options.Of(core.Options{}).Without != 0
 }
 
 // States reports whether the script has an assertion: an expected output or a condition.

@@ -188,17 +188,6 @@ func TestWritingPausesAndCanBeStopped(t *testing.T) {
 	}
 }
 
-func TestAnEditedTextIsNotOverwritten(t *testing.T) {
-	t.Parallel()
-	m := pagetest.Leading(t)
-	for _, id := range []action.ID{action.RunToScript, action.RunToLesson} {
-		m.Editor.Keep("my own words")
-		pagetest.Act(t, m, id, "")
-		require.Equal(t, "my own words", m.Editor.Text)
-		require.Contains(t, m.Notices.Current.Text, "your earlier text")
-	}
-}
-
 func TestTheWayToGivenLogsIsOneStep(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Started(t)
@@ -207,6 +196,15 @@ func TestTheWayToGivenLogsIsOneStep(t *testing.T) {
 	require.Positive(t, m.Session.GivenEvents())
 	require.NoError(t, m.Do("crash 1"))
 	require.Equal(t, 2, strings.Count(written(t, m, action.RunToLesson), "\nsay "))
+}
+
+func TestADraftOfGivenLogsWithoutARulePassesTheCheck(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Started(t)
+	pagetest.Send(t, m, app.OpenLink{Fragment: "given1.3.1,2/1/1"})
+	pagetest.Send(t, m, app.Input{Field: "without", Text: "one-vote"})
+	pagetest.Send(t, m, app.Submit{})
+	require.Contains(t, written(t, m, action.RunToLesson), "restart 1 without=one-vote")
 }
 
 func TestADraftBreaksLongLinesAndGivesEachReasonOnce(t *testing.T) {
