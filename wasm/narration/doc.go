@@ -2,6 +2,9 @@
 // it comes from the stop's subject, and from the decision that led to it (view.Decide). It draws nothing, and cuts nothing: package
 // stop does that.
 //
+// In package stop, collect turns an event's effects into changes, and advance ends a stop. The session's UpdateSubject then calls
+// Tell, and updateCounts in picture/card chooses the card.
+//
 // Read subject.go, and then headlines.go (what happened), the files named reasons (why) and marks.go. decisions.go names what
 // came of a decision, also for cards and for the moves of a challenge.
 //
