@@ -161,5 +161,7 @@ func TestAnEditedTextIsNotOverwritten(t *testing.T) {
 		require.True(t, m.Editor.Open, id)
 		require.Equal(t, text, m.Editor.Text, id)
 		require.Contains(t, m.Notices.Current.Text, "your earlier text", id)
+		pagetest.Act(t, m, action.DiscardDraft, "")
+		require.Empty(t, m.Notices.Current.Text, "the advice has been followed")
 	}
 }

@@ -36,6 +36,8 @@ const Field = "script"
 // PauseMs is how long the check and the preview wait after a key. It is longer than the usual time between two keys.
 const PauseMs = 400
 
+const earlierTextNotice say.Text = "The editor still has your earlier text. Copy it if you need it, then discard it and try again."
+
 // Edit opens a text as Offer does. It returns an error if the text is too long to edit.
 func (m *Model) Edit(text string) error {
 	b, err := Open(text)
@@ -49,7 +51,7 @@ func (m *Model) Edit(text string) error {
 func (m *Model) Offer(b Buffer) {
 	if m.HasHiddenDraft() && m.Text != b.Text {
 		m.Resume(m.Text)
-		m.notices.Show(say.Text("The editor still has your earlier text. Copy it if you need it, then discard it and try again."))
+		m.notices.Show(earlierTextNotice)
 		return
 	}
 	b.Changed = b.Changed || m.HasHiddenDraft()
@@ -106,6 +108,13 @@ func (m *Model) newScript() {
 	m.Offer(OpenAtEnd(script.Format(m.session.History().Config(), nil) + "\n"))
 }
 
+func (m *Model) discard() {
+	m.Buffer = Buffer{}
+	if m.notices.Current.Text == earlierTextNotice {
+		m.notices.Dismiss()
+	}
+}
+
 func (m *Model) complete(word string) error {
 	if !m.Complete(word) {
 		return action.ErrGone
@@ -119,7 +128,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.DiscardDraft, Label: "Discard the edited script", Help: "Close the editor and discard its text",
 			Enabled: func() bool { return m.Open },
-			Do:      action.Simple(func() { m.Buffer = Buffer{} }),
+			Do:      action.Simple(m.discard),
 		},
 		{
 			ID: action.ResumeDraft, Label: "Back to your text", Help: "Show the text again that you last wrote in the editor",
