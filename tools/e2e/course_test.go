@@ -52,7 +52,7 @@ const controlsOutsideThePicture = `[...document.querySelectorAll("button, input,
 // checkStep checks what must hold in every step of every lesson.
 func (p *page) checkStep(where string) {
 	p.t.Helper()
-	p.waitForLayout()
+	p.waitUntilStill()
 	where += ", " + p.text("lesson-step")
 	assert.False(p.t, p.exists("lesson-error"), where)
 	assert.Empty(p.t, evaluate[[]string](p, clipped), where)

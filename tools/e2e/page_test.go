@@ -298,6 +298,18 @@ func (p *page) waitForLayout() {
 	})`)
 }
 
+// waitUntilStill waits until the page has drawn nothing for three frames, but no longer than waitForLayout.
+func (p *page) waitUntilStill() {
+	p.t.Helper()
+	evaluate[any](p, `(async () => {
+		for (let left = 20, still = 0; left > 0 && still < 3; left--) {
+			const before = glassraftHost.frames;
+			await new Promise(requestAnimationFrame);
+			still = glassraftHost.frames === before && !document.getAnimations().some((a) => a.playState === "running") ? still + 1 : 0;
+		}
+	})()`)
+}
+
 // reload reloads the page and waits until it is ready.
 func (p *page) reload() {
 	p.t.Helper()
