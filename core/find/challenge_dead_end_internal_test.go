@@ -160,7 +160,8 @@ func TestGoingBackBeforeTheLosingMoveLeadsToASolution(t *testing.T) {
 	named, total := 0, 0
 	for _, listed := range web.Challenges() {
 		c, random := courseChallenge(t, listed.Name), rand.New(rand.NewPCG(1, uint64(listed.Number)))
-		if c.Quiz != nil {
+		isInSample := suite.IsLong() || listed.Number%4 == 0
+		if c.Quiz != nil || !isInSample {
 			continue
 		}
 		for range *deadEndCount {

@@ -221,7 +221,7 @@ func TestMarksAreWhatHappened(t *testing.T) {
 			}
 		}
 	})
-	if !suite.IsFull() {
+	if !suite.IsLong() {
 		return // It takes more runs to see every milestone and every way to lose a message.
 	}
 	bits |= milestonesOf(t, "../testdata/play/play_snapshot_install.txt") // few random runs install a snapshot

@@ -239,7 +239,7 @@ func (l *live) requireProgress(o schedule.Options) {
 // broken guarantees of Raft.
 func TestAnythingAtAll(t *testing.T) {
 	t.Parallel()
-	met := checkRandomRuns(t, suite.Size(1, 21))
+	met := checkRandomRuns(t, suite.Sizes(1, 5, 21))
 	if !suite.IsFull() {
 		return // It takes more runs to see every kind of effect.
 	}

@@ -43,7 +43,7 @@ func lineAt(second int, format string, args ...any) string {
 }
 
 func TestEndlessLogsAreRefused(t *testing.T) {
-	suite.FullOnly(t, "reads several gigabytes")
+	suite.LongOnly(t, "reads several gigabytes")
 	t.Parallel()
 	const id = "aaaaaaaaaaaaaaa1"
 	always := func(text string) func(int) string { return func(int) string { return text } }

@@ -81,7 +81,7 @@ func TestCostlyRunsAreRefusedInBothVersions(t *testing.T) {
 }
 
 func TestOrdinaryRunOfAMillionEventsOpens(t *testing.T) {
-	suite.FullOnly(t, "it takes seconds")
+	suite.LongOnly(t, "it takes a minute")
 	t.Parallel()
 	h, err := history.New(core.Defaults(), nil)
 	require.NoError(t, err)

@@ -98,8 +98,8 @@ func (r *referee) playWeather(hostility schedule.Hostility, seed uint64) {
 
 func TestDecisionsAreTheLibrarys(t *testing.T) {
 	t.Parallel()
-	seen := checkDecisions(t, suite.Size[uint64](4, 64))
-	if !suite.IsFull() {
+	seen := checkDecisions(t, suite.Sizes[uint64](4, 16, 64))
+	if !suite.IsLong() {
 		return // It takes more runs to see every claim and every check.
 	}
 	for claim := range claims {

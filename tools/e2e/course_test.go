@@ -9,17 +9,23 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/web"
 )
 
 // lessonStepsMax caps the loops that go through a lesson.
 const lessonStepsMax = 60
 
-// Every lesson of the course plays from its first step to its last and back.
+// Every lesson of the course plays from its first step to its last and back. The full suite plays only the one-hour path.
 func TestSlowEveryLesson(t *testing.T) {
 	t.Parallel()
 	const lessonsPerPage = 12 // Several pages share the work.
-	for group := range slices.Chunk(web.Lessons(), lessonsPerPage) {
+	lessons := slices.Clone(web.Lessons())
+	if !suite.IsLong() {
+		lessons = slices.DeleteFunc(lessons, func(l web.Lesson) bool { return !l.IsShort })
+	}
+	require.NotEmpty(t, lessons)
+	for group := range slices.Chunk(lessons, lessonsPerPage) {
 		t.Run("from "+group[0].Name, func(t *testing.T) {
 			t.Parallel()
 			p := openPage(t)

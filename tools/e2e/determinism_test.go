@@ -14,6 +14,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 )
 
 // faultyRunScript is JavaScript that puts a cluster through everything that the page can do to it: requests, crashes, restarts,
@@ -75,7 +76,11 @@ func TestBrowserAndNativeRunsAreTheSame(t *testing.T) {
 // Random runs with faults have the same trace in the page as natively. They are enough to contain every kind of event.
 func TestSlowManyRunsAreTheSameInTheBrowser(t *testing.T) {
 	t.Parallel()
-	const runs, perTab = 2000, 400
+	const perTab = 200
+	runs := uint64(200)
+	if suite.IsLong() {
+		runs = 2000
+	}
 	var tabs []map[core.EventKind]int
 	t.Run("runs", func(t *testing.T) {
 		for first := uint64(0); first < runs; first += perTab {

@@ -12,7 +12,9 @@
 //   - A journey uses one feature as a user would. Together, the journeys execute every module of web/src.
 //   - All other tests are named TestSlow...: special cases, failures, and every lesson, window size or row of a table.
 //
-// make test-full runs all in Chromium, and make test-journeys the first two kinds in Firefox and WebKit. A new feature gets one journey.
+// A new feature gets one journey. make test-full runs all tests in Chromium. In Firefox and WebKit, make test-journeys runs the first
+// kind and ten journeys, and make test-long-journeys the first two kinds. If a test does more in the long suite, name it in the
+// Makefile's test-long-chromium.
 //
 // Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the
 // differences, and unsupported_test.go lists what a browser can't do.

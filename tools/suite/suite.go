@@ -14,16 +14,16 @@ import (
 
 const variable = "GLASSRAFT_TESTS"
 
-// IsFull reports whether the full suite runs. Call it while a test runs: Go's test cache doesn't notice a variable that is read earlier.
+// IsFull reports whether the full or the long suite runs. Call it while a test runs: Go's test cache doesn't notice a variable that is read earlier.
 // TestMain may call it to return without running the tests, because Go doesn't cache that result.
 func IsFull() bool {
 	switch value := os.Getenv(variable); value {
 	case "", "quick":
 		return false
-	case "full":
+	case "full", "long":
 		return true
 	default: // A typo must not silently select the quick suite.
-		panic(fmt.Sprintf("%s=%s (want quick or full)", variable, value))
+		panic(fmt.Sprintf("%s=%s (want quick, full or long)", variable, value))
 	}
 }
 
@@ -35,12 +35,31 @@ func FullOnly(t testing.TB, why string) {
 	}
 }
 
-// Size returns the value for the suite that runs.
+// Size returns the value for the suite that runs. The long suite gets that of the full one.
 func Size[T any](quick, full T) T {
 	if IsFull() {
 		return full
 	}
 	return quick
+}
+
+// IsLong reports whether the long suite runs.
+func IsLong() bool { return os.Getenv(variable) == "long" }
+
+// LongOnly skips a test in the quick and the full suite.
+func LongOnly(t testing.TB, why string) {
+	t.Helper()
+	if !IsLong() {
+		t.Skipf("only with %s=long: %s", variable, why)
+	}
+}
+
+// Sizes is like Size, with a third value for the long suite.
+func Sizes[T any](quick, full, long T) T {
+	if IsLong() {
+		return long
+	}
+	return Size(quick, full)
 }
 
 // Sample returns all rows in the full suite, and every nth in the quick one.
@@ -58,13 +77,13 @@ func Check(t *testing.T, property func(*rapid.T)) {
 	rapid.Check(t, property)
 }
 
-// CheckCostly is like Check, and calls t.Parallel. rapid has one number of checks for a whole package, so the quick suite tosses two
-// coins, and leaves out about three in four. The tosses are rapid's own draws, so that it can still shrink a failure.
+// CheckCostly is like Check, and calls t.Parallel. rapid has one number of checks for a whole package, so all but the long suite toss two
+// coins, and leave out about three in four. The tosses are rapid's own draws, so that it can still shrink a failure.
 func CheckCostly(t *testing.T, property func(*rapid.T)) {
 	t.Helper()
 	t.Parallel()
 	Check(t, func(t *rapid.T) {
-		isLeftOut := !IsFull() && (rapid.Bool().Draw(t, "first coin") || rapid.Bool().Draw(t, "second coin"))
+		isLeftOut := !IsLong() && (rapid.Bool().Draw(t, "first coin") || rapid.Bool().Draw(t, "second coin"))
 		if !isLeftOut {
 			property(t)
 		}

@@ -13,7 +13,7 @@ import (
 
 func TestTheVariableChoosesTheSuite(t *testing.T) {
 	rows := []int{1, 2, 3}
-	for value, want := range map[string][]int{"": {1, 3}, "full": rows} {
+	for value, want := range map[string][]int{"": {1, 3}, "full": rows, "long": rows} {
 		t.Setenv("GLASSRAFT_TESTS", value)
 		require.Equal(t, want, suite.Sample(rows, 2))
 		ran := false
@@ -21,7 +21,14 @@ func TestTheVariableChoosesTheSuite(t *testing.T) {
 			suite.FullOnly(t, "it is an example")
 			ran = true
 		})
-		require.Equal(t, value == "full", ran)
+		require.Equal(t, value != "", ran)
+		ran = false
+		t.Run("very costly", func(t *testing.T) {
+			suite.LongOnly(t, "it is an example")
+			ran = true
+		})
+		require.Equal(t, value == "long", ran)
+		require.Equal(t, value, suite.Sizes("", "full", "long"))
 	}
 	t.Setenv("GLASSRAFT_TESTS", "ful")
 	require.Panics(t, func() { suite.IsFull() })
@@ -42,5 +49,5 @@ func TestCheckCostlyCallsItsProperty(t *testing.T) {
 	suite.CheckCostly(t, func(*rapid.T) { some++ })
 	t.Logf("%d of %d", some, all)
 	require.Positive(t, some)
-	require.Equal(t, suite.IsFull(), some == all)
+	require.Equal(t, suite.IsLong(), some == all)
 }

@@ -31,7 +31,7 @@ import (
 )
 
 var (
-	runs      = flag.Int("runs", suite.Size(8, 60), "the number of random runs")
+	runs      = flag.Int("runs", suite.Sizes(3, 20, 60), "the number of random runs")
 	firstSeed = flag.Uint64("seed", 0, "the seed of the first random run")
 	samples   = flag.String("samples", "", "a folder for one stop of each random run, with the trace before it")
 )

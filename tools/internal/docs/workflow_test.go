@@ -2,6 +2,7 @@ package docs_test
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -23,4 +24,29 @@ func TestWorkflowRunsTheTargetsOfCI(t *testing.T) {
 	ci := targets(".ci/run", `(?m)^make (?:-\S+ )*(.+)$`)
 	workflow := targets(".github/workflows/checks.yml", `(?m)^ +- (?:run: make )?([a-z0-9 -]+)$`)
 	require.ElementsMatch(t, ci, workflow)
+}
+
+// go test passes if -run matches nothing, so a renamed test would silently drop out of its target.
+func TestTargetsNameOnlyTestsThatExist(t *testing.T) {
+	t.Parallel()
+	read := func(patterns ...string) string {
+		var all strings.Builder
+		for _, pattern := range patterns {
+			files, err := filepath.Glob("../../../" + pattern)
+			require.NoError(t, err)
+			for _, file := range files {
+				text, err := os.ReadFile(file)
+				require.NoError(t, err)
+				all.Write(text)
+			}
+		}
+		return all.String()
+	}
+	tests := read("core/*_test.go", "core/*/*_test.go", "tools/*/*_test.go")
+	names := regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(read("Makefile", "tools/scripts/*"), -1)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		isPrefix := name == "TestSlow"
+		require.True(t, isPrefix || strings.Contains(tests, "\nfunc "+name+"("), "there is no %s", name)
+	}
 }

@@ -1,5 +1,6 @@
-# Runs the tests that take too long for every change: all tests in Firefox and WebKit, reveal.js, Lighthouse and real etcd.
-name: Browsers
+# Runs the tests that take too long for every change: all tests in Firefox and WebKit, reveal.js, Lighthouse, real etcd,
+# the long suite, and new random input.
+name: Weekly
 
 on:
   schedule:
@@ -26,6 +27,8 @@ jobs:
           - test-browsers BROWSERS=webkit
           - test-slides test-lighthouse
           - test-etcd
+          - --keep-going test-long
+          - fuzz
     env:
       HOME: /root # Firefox refuses to run as root if another user owns the home folder.
     steps:
