@@ -13,6 +13,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/find"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // store is the key-value store as a machine of your own. If it is lazy, Get keeps the first value that it has seen.
@@ -90,6 +91,7 @@ expect violated(Linearizability) > 0
 const singleLeader = "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n"
 
 func TestNeverSaysWhenItSkipsTheModel(t *testing.T) {
+	suite.FullOnly(t, "does a search for each row")
 	t.Parallel()
 	const unjudgedRead = "World.Model did not judge a read"
 	begin := worldAfter(t, singleLeader+"read 1 x\nstabilize\n").Begin

@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/find"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 const failure = "not safe or any.panic != none"
@@ -66,6 +67,7 @@ func TestBugsOfAMachineAreFoundAndStayFound(t *testing.T) {
 }
 
 func TestCorrectMachinesAreNotAccused(t *testing.T) {
+	suite.FullOnly(t, "searches ten machines to the end")
 	t.Parallel()
 	const runs, note = 3, "the replicas' states could not be compared"
 	for quirk, compared := range map[string]bool{

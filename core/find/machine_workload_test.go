@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core/find"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 )
 
 // ageing counts its requests, and has a bug from a certain count on.
@@ -92,6 +93,7 @@ func never(t *testing.T, w find.World, condition string) *listener {
 }
 
 func TestLateBugsOfAMachineAreFound(t *testing.T) {
+	suite.FullOnly(t, "shrinks a long run for each bug")
 	t.Parallel()
 	for bug, want := range map[string]string{
 		"wraps":           `doesn't allow the answer "0"`,
@@ -129,6 +131,7 @@ func TestTheWorkloadReportsOnlyFaultsThatTheConditionCovers(t *testing.T) {
 }
 
 func TestUnevenSequencesFillWhatTheMixKeepsEmpty(t *testing.T) {
+	suite.FullOnly(t, "shrinks a long run for each bug")
 	t.Parallel()
 	for bug, want := range map[string]string{
 		"wraps":          `doesn't allow the answer "0"`,

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
+	"glassraft/tools/suite"
 )
 
 // everyReport returns the reports about the sample of each cause, each cluster, and each log of those alone, by the name of a log.
@@ -84,6 +85,7 @@ func TestEveryReportIsSafeAndShort(t *testing.T) {
 }
 
 func TestAnonymousCommandsHaveNoValues(t *testing.T) {
+	suite.FullOnly(t, "makes every report again")
 	t.Parallel()
 	for r, name := range everyReport(t, logs.Options{Anonymous: true}) {
 		for _, a := range r.Next {

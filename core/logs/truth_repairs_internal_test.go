@@ -190,7 +190,7 @@ func TestCombinedLogsGetNoNeedlessRepair(t *testing.T) {
 	needy := slices.DeleteFunc(slices.Clone(all), func(s *situation) bool { return len(s.needs) == 0 })
 	count, repairs := *combinationsFlag, 0
 	if !suite.IsFull() {
-		count /= 4
+		count /= 16
 	}
 	seeds := slices.Clone(failedSeeds)
 	for seed := range count {

@@ -12,12 +12,14 @@ import (
 	"glassraft/core/find"
 	"glassraft/core/recovery"
 	"glassraft/core/schedule"
+	"glassraft/tools/suite"
 )
 
 var waitingRuns = flag.Int("runs", 40, "the number of random runs in TestTheVerdictAgreesWithPlainWaiting")
 
 // The runs of a search have removals, learners, and restarts with other options.
 func TestTheVerdictAgreesWithPlainWaiting(t *testing.T) {
+	suite.FullOnly(t, "lets much virtual time pass after each run")
 	t.Parallel()
 	counts := map[string]int{}
 	for seed := 1; seed <= *waitingRuns; seed++ {

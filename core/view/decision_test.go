@@ -98,7 +98,7 @@ func (r *referee) playWeather(hostility schedule.Hostility, seed uint64) {
 
 func TestDecisionsAreTheLibrarys(t *testing.T) {
 	t.Parallel()
-	seen := checkDecisions(t, suite.Sizes[uint64](4, 16, 64))
+	seen := checkDecisions(t, suite.Sizes[uint64](2, 16, 64))
 	if !suite.IsLong() {
 		return // It takes more runs to see every claim and every check.
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
@@ -31,6 +32,7 @@ say Two.
 func alwaysLate() bool { return true }
 
 func TestAScriptPausesAndStopsWithoutChangingItsEvents(t *testing.T) {
+	suite.FullOnly(t, "plays a long script several times for each row")
 	t.Parallel()
 	packed, err := link.WrapLesson(roughLesson)
 	require.NoError(t, err)

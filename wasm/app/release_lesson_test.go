@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -59,6 +60,7 @@ func reachesCard(t *testing.T, m *app.Model, node core.NodeID) bool {
 
 // NAME.stops has what stopsOf returned in release 4.
 func TestLessonsOfRelease4KeepTheirMovesAndCards(t *testing.T) {
+	suite.FullOnly(t, "plays seven lessons stop by stop")
 	t.Parallel()
 	requireLessonsPlayAsBefore(t, "release4", 7, ".stops", stopsOf)
 }

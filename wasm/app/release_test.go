@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -175,6 +176,7 @@ func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
 
 // Each line of the files has a lesson of that release and the names of its steps.
 func TestLinksToTheCourseOfEachReleaseFindTheirSteps(t *testing.T) {
+	suite.FullOnly(t, "parses a lesson for each link")
 	t.Parallel()
 	m := course.Model{Lessons: web.Lessons()}
 	for line := range strings.Lines(frozen(t, "release2/steps.txt") + frozen(t, "release3/steps.txt")) {

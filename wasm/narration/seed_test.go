@@ -8,11 +8,13 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/narration/stop"
 )
 
 func TestANewClustersFirstElectionsHaveOneCandidateEach(t *testing.T) {
+	suite.FullOnly(t, "steps through ten long runs")
 	const (
 		crash    = "crash $L; go; restart $L; go"
 		minority = "propose $N set x 3; go; propose $N set x 4; heal; go"

@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/script"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app/reference"
 )
 
@@ -29,6 +30,7 @@ var lessonsByRule = map[core.Rule][]string{
 
 // A lesson that still holds without its rule doesn't show what the rule does.
 func TestLessonsFailWithoutTheirRule(t *testing.T) {
+	suite.FullOnly(t, "plays a lesson again for each rule")
 	t.Parallel()
 	for _, rule := range core.AllRules() {
 		require.NotEmpty(t, lessonsByRule[rule], "no lesson teaches %v", rule)

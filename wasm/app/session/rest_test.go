@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
@@ -49,6 +50,7 @@ func TestAtRestTheRunStaysAsItWas(t *testing.T) {
 }
 
 func TestAtRestNothingMoreHappens(t *testing.T) {
+	suite.FullOnly(t, "plays each run long past its rest")
 	t.Parallel()
 	for name, row := range map[string]struct {
 		nodes           int

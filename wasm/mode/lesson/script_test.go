@@ -375,7 +375,7 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join(strings.TrimSpace(string(dir)), "testdata", "*.txt"))
 	require.NoError(t, err)
 	require.Len(t, files, 28)
-	for _, file := range files {
+	for _, file := range suite.Sample(files, 7) {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
 			t.Parallel()
 			text, err := os.ReadFile(file)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/view"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/internal/pagetest"
@@ -118,6 +119,7 @@ func TestTheListsOfVotersAppearWhenTheyDiffer(t *testing.T) {
 }
 
 func TestACardThatALessonAsksForOutlastsAnyNumberOfHeartbeats(t *testing.T) {
+	suite.FullOnly(t, "plays a minute of heartbeats for each row")
 	t.Parallel()
 	const won = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay Start.\ncampaign 1\nstabilize\nrun for 60s\nsay S1 has won, and committed its log.\n"
 	for asked, want := range map[string]string{

@@ -165,7 +165,7 @@ func TestAMoveHasStopsAndTheNextMoveIsMadeInThePresent(t *testing.T) {
 
 func TestEveryCardOfTheCourseCanBeReached(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range suite.Sample(web.Lessons(), 6) {
+	for _, lesson := range suite.Sample(web.Lessons(), 20) {
 		m := pagetest.Page(t, 3)
 		m.Appearance.ReducedMotion = true
 		pagetest.Act(t, m, action.OpenLesson, lesson.Name)

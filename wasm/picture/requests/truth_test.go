@@ -20,6 +20,7 @@ import (
 	"glassraft/core/story"
 	"glassraft/core/view"
 	"glassraft/fsm"
+	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/picture/requests"
 	"glassraft/wasm/picture/table"
@@ -324,6 +325,7 @@ func newAudit(t *testing.T, seed uint64, seen map[string]int) *audit {
 }
 
 func TestThePageAgreesWithTheClientsAndTheStateMachines(t *testing.T) {
+	suite.FullOnly(t, "needs many runs to meet every claim")
 	t.Parallel()
 	seen := map[string]int{}
 	for seed := range *runs {

@@ -92,7 +92,7 @@ func withOtherProse(t *testing.T, text string) string {
 
 func TestTheProseDoesNotChooseThePicture(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range suite.Sample(web.Lessons(), 6) {
+	for _, lesson := range suite.Sample(web.Lessons(), 20) {
 		t.Run(lesson.Name, func(t *testing.T) {
 			t.Parallel()
 			pictures := func(text string) (list []string) {

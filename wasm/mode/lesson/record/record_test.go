@@ -98,6 +98,7 @@ func TestARunEndsAtAConditionThatAPersonWouldWrite(t *testing.T) {
 }
 
 func TestEachStepSaysItsWordsOnceAndShowsItsOwnCard(t *testing.T) {
+	suite.FullOnly(t, "draws every step of seven drafts")
 	t.Parallel()
 	for name, moves := range demonstrations {
 		run := demonstrate(t, moves)

@@ -157,6 +157,7 @@ func TestNoLabelCoversAnotherInLessons(t *testing.T) {
 }
 
 func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
+	suite.FullOnly(t, "draws 20 random runs")
 	t.Parallel()
 	counts := map[string]int{}
 	for run, nodes := range []int{1, 2, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 8, 9, 10, 13, 18, 25} {

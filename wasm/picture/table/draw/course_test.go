@@ -94,7 +94,7 @@ func requireApart(t *testing.T, m *app.Model, s vdom.Scene, where string) {
 
 func TestEveryStepOfTheCourseFitsItsPicture(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range suite.Sample(pagetest.CourseLessons, 6) {
+	for _, lesson := range suite.Sample(pagetest.CourseLessons, 20) {
 		t.Run(lesson.Name, func(t *testing.T) {
 			t.Parallel()
 			m, c := scenetest.LessonAt(t, lesson.Name, desktop), placeChecker{t, map[stage.Size][]stage.Pixel{}}
@@ -145,7 +145,7 @@ func TestEveryClusterFitsItsPicture(t *testing.T) {
 
 func TestPresentingNeverLowersTheScale(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range suite.Sample(pagetest.CourseLessons, 6) {
+	for _, lesson := range suite.Sample(pagetest.CourseLessons, 20) {
 		m := scenetest.LessonAt(t, lesson.Name, desktop)
 		for _, size := range pictures[3:] {
 			pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: size})
@@ -162,7 +162,7 @@ func TestPresentingNeverLowersTheScale(t *testing.T) {
 
 func TestPresentedLessonsAreReadableInEveryWindow(t *testing.T) {
 	t.Parallel()
-	for _, lesson := range suite.Sample(pagetest.CourseLessons, 6) {
+	for _, lesson := range suite.Sample(pagetest.CourseLessons, 20) {
 		m := scenetest.LessonAt(t, lesson.Name, desktop)
 		pagetest.Press(t, m, action.TogglePresenting)
 		for height := 720.0; height <= 1440; height += 80 {
