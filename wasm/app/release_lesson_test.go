@@ -146,3 +146,20 @@ func TestLessonsOfRelease6ShowAndHideTheSameParts(t *testing.T) {
 	t.Parallel()
 	requireLessonsPlayAsBefore(t, "release6", 4, ".parts", partsOf)
 }
+
+// stepsOf returns a line for each step of the open lesson, with the run's fingerprint and the step's text.
+func stepsOf(t *testing.T, m *app.Model) string {
+	var steps strings.Builder
+	for step := 1; step <= m.Lessons.Player().Steps(); step++ {
+		pagetest.Act(t, m, action.LessonGoTo, strconv.Itoa(step))
+		h := m.Session.History()
+		fmt.Fprintf(&steps, "%d %016x %q\n", step, h.Fingerprint(h.At()), m.Lessons.Player().Slide().Paragraphs)
+	}
+	return steps.String()
+}
+
+// Release 8 drafted this lesson from a run with a minority leader. draft.steps has what stepsOf returned there.
+func TestDraftedLessonOfRelease8KeepsItsSteps(t *testing.T) {
+	t.Parallel()
+	requireLessonsPlayAsBefore(t, "release8", 1, ".steps", stepsOf)
+}

@@ -23,8 +23,8 @@ import (
 	"glassraft/web"
 )
 
-// frozen reads something that an earlier release wrote. Releases 1 to 7 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
-// 7ad89ac1, 8e2614a6 and c821594d.
+// frozen reads something that an earlier release wrote. Releases 1 to 8 are the commits 123a927, ee4381f, 73d6d2e9, 02a8bb3d,
+// 7ad89ac1, 8e2614a6, c821594d and d3d148c1.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
