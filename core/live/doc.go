@@ -12,22 +12,51 @@
 // A write that fails had no effect, unless its error wraps [ErrInDoubt]. Only the leader takes writes: any other node returns a
 // [NotLeaderError]. To retry a write that is in doubt, give it a session, as in "@alice/1 append x a", and send the same text
 // until a node answers. Only [ErrRefused] is not worth a retry. [fsm.KV] executes such a request once, and so does a machine of
-// yours whose Apply calls [fsm.ParseRequest] and then [fsm.Sessions.Once].
+// yours whose Apply calls [fsm.ParseRequest] and then [fsm.Sessions.Once]. ParseRequest takes only text; for binary commands, decode
+// the client and the sequence number yourself, and pass them to Once in an [fsm.Request].
+//
+// Check the response too: a request that the machine rejects has [fsm.StatusError] and no error. That happens to a client whose
+// name is longer than [fsm.ClientBytesMax], as a UUID is, and to each new client once there are 4,096 sessions, which never expire.
+//
+// # Maintenance and backups
+//
+// To restart the nodes in turn, call [Node.HandOver], Stop and Restart, and go on to the next node once a [Node.View] has succeeded.
+// [Node.Status] says who leads and how far each member is, and has a channel for work that only the leader should do.
+//
+// For a backup, call the machine's Snapshot inside View. It has every write that was confirmed before, but may lack later ones. To
+// restore it, start a new cluster on a Transport that the old nodes can't reach, and give every founder a machine with that backup:
+//
+//	Machine: func() fsm.StateMachine {
+//		m := fsm.NewKV()
+//		if err := m.Restore(backup); err != nil {
+//			panic(err) // Start returns it as an error.
+//		}
+//		return m
+//	}
+//
+// The founders don't compare their machines: if those differ, so will their data. The example of View shows both steps.
 //
 // # Replacing a member
 //
-// Remove the old member, and start a node with a new id and no Peers. Add it with AddLearner, and with AddVoter once a Read has
+// Remove the old member, and start a node with a new id and no Peers. Add it with AddLearner, and with AddVoter once a View has
 // succeeded there. Never use an id twice: a voter that has forgotten its log can lose a confirmed write.
 //
 // # Limits
 //
-//   - The machine runs in the node's goroutine. A Snapshot or Apply that takes longer than the election timeout costs the node its
-//     leadership, so raise Config.ElectionTimeout for a large state.
-//   - A request has at most 64 KiB, and a snapshot travels as one message. There are at most 4,096 sessions, which never expire.
+//   - The machine runs in the node's goroutine, and applies up to 512 bytes of log at a time, or about 30 short writes. If such a
+//     batch, a Snapshot or a View takes over two thirds of the election timeout, the node may lose its leadership. Raise
+//     Config.ElectionTimeout for a slow machine or a large state.
+//   - A node stops with a failure if its machine skips a new entry as already applied.
+//   - A request has at most 64 KiB, and a snapshot travels as one message. A leader has at most 256 unapplied writes in its log, and
+//     further ones wait.
+//   - With its snapshot and its log, a node may need ten times the memory of its state. After the state shrinks, only further
+//     writes free that.
+//   - For a member that is restoring a snapshot, the leader keeps up to 64 MiB more log, or four times the log between two
+//     snapshots if that is larger. Beyond that, it warns and sends another snapshot.
 //   - Until all members have heard of a change, an election may need a majority of the old voters too. If a voter fails just then,
 //     the others may have to wait for it. So stop a removed node only when the others' Members show the change.
 //   - Nodes trust each other's messages.
 //
-// docs/library-faults.md says how the node avoids etcd/raft's known faults. In the source, read node.go, requests.go and
-// loop.go. http_test.go has a Transport over HTTP.
+// docs/library-faults.md says how the node avoids etcd/raft's known faults. In the source, read node.go, requests.go,
+// loop.go and reads.go. http_test.go has a Transport over HTTP.
 package live

@@ -27,10 +27,3 @@ func (e NotLeaderError) Error() string {
 func refused(format string, args ...any) error {
 	return fmt.Errorf("%w: %w", ErrRefused, fmt.Errorf(format, args...))
 }
-
-// recoverMachine turns a panic into an error. It is deferred where this package, and not core, calls the machine.
-func recoverMachine(err *error) {
-	if r := recover(); r != nil {
-		*err = fmt.Errorf("the state machine panicked: %v", r)
-	}
-}

@@ -2,12 +2,14 @@ package live_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"time"
 
 	"glassraft/core"
 	"glassraft/core/live"
+	"glassraft/fsm"
 )
 
 func Example() {
@@ -40,7 +42,11 @@ func Example_threeNodes() {
 	write := func(request string) (leader *live.Node) {
 		for ; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
 			for _, node := range nodes {
-				if _, err := node.Write(ctx, request); err == nil {
+				answer, err := node.Write(ctx, request)
+				if errors.Is(err, live.ErrRefused) || answer.Status == fsm.StatusError {
+					log.Fatal(answer, err) // A retry would not help.
+				}
+				if err == nil {
 					return node
 				}
 			}

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"sync/atomic"
@@ -50,16 +51,20 @@ func (f *faulty) Send(m *raftpb.Message, done func(bool)) {
 }
 
 func start(t *testing.T, c Config) *Node {
-	c.Logger = slog.New(slog.DiscardHandler)
+	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	n, err := Start(c)
 	require.NoError(t, err)
 	t.Cleanup(func() { n.Stop() })
 	return n
 }
 
-func cluster(t *testing.T, w Transport, peers ...core.NodeID) (nodes []*Node) {
-	for _, id := range peers {
-		nodes = append(nodes, start(t, Config{ID: id, Peers: peers, Transport: w, SnapshotBytes: 2000}))
+func cluster(t *testing.T, w Transport, peers ...core.NodeID) []*Node {
+	return founders(t, Config{Peers: peers, Transport: w, SnapshotBytes: 2000})
+}
+
+func founders(t *testing.T, c Config) (nodes []*Node) {
+	for _, c.ID = range c.Peers {
+		nodes = append(nodes, start(t, c))
 	}
 	return nodes
 }

@@ -18,6 +18,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/fsm"
 	"glassraft/tools/suite"
 )
 
@@ -105,10 +106,13 @@ func (s *storm) runClient(client int) (history []porcupine.Operation) {
 			time.Sleep(millisecondsUpTo(r, 20))
 			n, ctx := s.nodes[r.IntN(len(s.nodes))], within(s.t, millisecondsUpTo(r, 400))
 			var err error
-			if op.Input == "" {
-				op.Output, _, err = n.Read(ctx, "x")
-			} else {
+			switch {
+			case op.Input != "":
 				_, err = n.Write(ctx, request)
+			case sequence%2 == 0:
+				op.Output, _, err = n.Read(ctx, "x")
+			default:
+				err = n.View(ctx, func(m fsm.StateMachine) { op.Output, _ = m.(*fsm.KV).Get("x") })
 			}
 			if err == nil {
 				op.Return = s.clock.Add(1)
@@ -127,10 +131,16 @@ func (s *storm) injectFaults() {
 	w, r := s.network, rand.New(rand.NewPCG(s.network.seed, math.MaxUint64))
 	time.Sleep(time.Second)
 	w.rough.Store(true)
+	handOver := func(n *Node, ctx context.Context, _ core.NodeID) error {
+		if n.Status().Role != core.Leader {
+			return nil
+		}
+		return n.HandOver(ctx)
+	}
 	var changes sync.WaitGroup
 	for s.running.Err() == nil {
 		victim := s.nodes[r.IntN(len(s.nodes))]
-		change := []func(*Node, context.Context, core.NodeID) error{(*Node).AddVoter, (*Node).AddVoter, (*Node).AddLearner, (*Node).Remove}[r.IntN(4)]
+		change := []func(*Node, context.Context, core.NodeID) error{(*Node).AddVoter, (*Node).AddVoter, (*Node).AddLearner, (*Node).Remove, handOver}[r.IntN(5)]
 		for _, n := range s.nodes {
 			changes.Go(func() { _ = change(n, within(s.t, time.Second), victim.config.ID) })
 		}

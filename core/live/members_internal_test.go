@@ -3,6 +3,7 @@ package live
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -27,9 +28,15 @@ func TestAHandOverTriesEachVoter(t *testing.T) {
 		l, _ := roles(t, cluster(t, w, 1, 2, 3))
 		var asked atomic.Int64
 		w.drop(func(m *raftpb.Message) bool { return m.GetType() == raftpb.MsgTimeoutNow && asked.Add(1) > 0 })
-		require.ErrorIs(t, l.Remove(t.Context(), l.config.ID), ErrRefused)
-		require.GreaterOrEqual(t, asked.Load(), int64(2))
+		for _, err := range []error{l.Remove(t.Context(), l.config.ID), l.HandOver(t.Context())} {
+			require.ErrorContains(t, err, "no other voter took over")
+			require.NotErrorIs(t, err, ErrRefused)
+			require.NotErrorIs(t, err, ErrInDoubt)
+		}
+		require.GreaterOrEqual(t, asked.Load(), int64(4))
 		write(t, l, "set x 1")
+		w.heal()
+		require.NoError(t, l.HandOver(t.Context()))
 	})
 }
 
@@ -82,4 +89,43 @@ func TestAUsedIDIsRefused(t *testing.T) {
 		_, err := Start(n.config)
 		require.ErrorContains(t, err, "S1 was started before")
 	})
+}
+
+func TestAHandOverSucceedsAtOnce(t *testing.T) {
+	for name, prepare := range map[string]func(t *testing.T, w Transport) *Node{
+		"after a removal": func(t *testing.T, w Transport) *Node {
+			l, f := roles(t, cluster(t, w, 1, 2, 3))
+			require.NoError(t, l.Remove(t.Context(), f.config.ID))
+			return l
+		},
+		"after a promotion": func(t *testing.T, w Transport) *Node {
+			l, learner := cluster(t, w, 1)[0], start(t, Config{ID: 2, Transport: w})
+			require.NoError(t, l.AddLearner(t.Context(), 2))
+			read(t, learner, "x")
+			require.NoError(t, l.AddVoter(t.Context(), 2))
+			return l
+		},
+		"with a voter down": func(t *testing.T, w Transport) *Node {
+			l, f := roles(t, cluster(t, w, 1, 2, 3))
+			require.NoError(t, f.Stop())
+			time.Sleep(time.Second)
+			return l
+		},
+	} {
+		for seed := range uint64(20) {
+			t.Run(fmt.Sprint(name, " ", seed), func(t *testing.T) {
+				simulate(t, func(t *testing.T, w *faulty) {
+					w.seed = seed
+					for _, transport := range []Transport{w, &Network{}} {
+						l := prepare(t, transport)
+						require.NoError(t, l.HandOver(within(t, 140*time.Millisecond)))
+						successor := l.Status().Leader
+						require.NotContains(t, ids{0, l.config.ID}, successor)
+						require.NoError(t, l.HandOver(t.Context()))
+						require.Equal(t, successor, l.Status().Leader)
+					}
+				})
+			})
+		}
+	}
 }

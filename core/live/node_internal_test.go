@@ -106,6 +106,7 @@ func TestAPanicInGetStopsTheNode(t *testing.T) {
 		n := start(t, Config{ID: 1, Peers: ids{1}, Machine: func() fsm.StateMachine { return panicky{fsm.NewKV()} }})
 		_, _, err := n.Read(t.Context(), "x")
 		require.ErrorIs(t, err, ErrStopped)
+		require.ErrorAs(t, err, new(*core.MachineFailure))
 		require.ErrorContains(t, n.Stop(), "boom")
 		require.NoError(t, n.Restart())
 		n.Get("x")

@@ -84,6 +84,7 @@ func TestTheLastVoterStays(t *testing.T) {
 		if err := n.Remove(t.Context(), 1); !errors.Is(err, ErrRefused) {
 			t.Fatal(err, "; restart: ", n.Restart())
 		}
+		require.ErrorIs(t, n.HandOver(t.Context()), ErrRefused)
 		require.ErrorIs(t, n.AddLearner(t.Context(), 1), ErrRefused)
 		write(t, n, "set x 1")
 	})

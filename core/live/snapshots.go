@@ -1,0 +1,105 @@
+package live
+
+import (
+	"log/slog"
+	"math"
+
+	"glassraft/core"
+)
+
+const (
+	entryOverhead  = 128 // roughly the bytes that an entry takes besides its data
+	logPerSnapshot = 4   // see Config.SnapshotBytes
+
+	// The larger of these limits the extra log that is kept for a member that restores a snapshot.
+	catchUpBytes     = 64 << 20
+	catchUpIntervals = 4 // between two snapshots
+
+	backoffMax = 8 * ticksPerTimeout // Each attempt to send a snapshot may copy the whole machine.
+)
+
+// snapshotReport says whether a snapshot has arrived. Until raft knows, it sends that peer nothing more.
+type snapshotReport struct {
+	peer      core.NodeID
+	delivered bool
+}
+
+// backoff delays the report of a failed snapshot, and so raft's next attempt.
+type backoff struct {
+	length ticks
+	until  ticks // 0 once raft has the report
+}
+
+// reportSnapshots tells raft what became of the snapshots that it has sent.
+func (l *loop) reportSnapshots() {
+	for r, ok := l.reports.take(); ok; r, ok = l.reports.take() {
+		if r.delivered {
+			delete(l.backoffs, r.peer)
+			_ = l.core.ReportSnapshot(r.peer, true)
+			continue
+		}
+		l.warn(warning{slog.LevelWarn, "snapshot not delivered", r.peer})
+		delete(l.restoring, r.peer)
+		length := min(2*l.backoffs[r.peer].length+1, backoffMax)
+		l.backoffs[r.peer] = backoff{length: length, until: l.now + length}
+	}
+	for peer, b := range l.backoffs {
+		if b.until != 0 && b.until <= l.now {
+			l.backoffs[peer] = backoff{length: b.length}
+			_ = l.core.ReportSnapshot(peer, false)
+		}
+	}
+}
+
+// maybeSnapshot waits longer after a large snapshot, so that a large state is not copied over and over. It compacts
+// only up to that snapshot, so that a slow follower can catch up from the log.
+func (l *loop) maybeSnapshot() {
+	if l.logBytes < l.config.SnapshotBytes {
+		return
+	}
+	previous, size := l.core.Disk().SnapshotSize()
+	intervalBytes := max(l.config.SnapshotBytes, logPerSnapshot*size)
+	if l.logBytes < intervalBytes || l.core.CheckSnapshot() != nil {
+		return
+	}
+	l.logBytes = 0
+	if err := l.core.TakeSnapshot(); err != nil {
+		l.warn(warning{level: slog.LevelError, message: "snapshot failed"}, "error", err)
+	}
+	index := l.keepForCatchUp(previous.Index, max(catchUpBytes, catchUpIntervals*intervalBytes))
+	_ = l.core.Compact(index) // These entries may be gone already.
+}
+
+// keepForCatchUp lowers the index of a compaction, so that members can go on from the snapshots that they were sent.
+func (l *loop) keepForCatchUp(wanted core.Index, bytesMax int) core.Index {
+	index := wanted
+	for peer, progress := range l.peers() {
+		sent, isRestoring := l.restoring[peer]
+		if !isRestoring {
+			continue
+		}
+		has := max(sent, progress.Match)
+		switch {
+		case progress.Match >= max(sent, wanted):
+			delete(l.restoring, peer)
+		case l.bytesBetween(has, wanted) > bytesMax:
+			l.warn(warning{slog.LevelWarn, "member is too far behind, and will need another snapshot", peer})
+			delete(l.restoring, peer)
+		default:
+			index = min(index, has)
+		}
+	}
+	return index
+}
+
+// bytesBetween returns the size of the entries after one index and up to another; 0 if a snapshot has replaced them.
+func (l *loop) bytesBetween(after, last core.Index) (size int) {
+	if last <= after {
+		return 0
+	}
+	entries, _ := l.core.Disk().SharedEntries(uint64(after)+1, uint64(last)+1, math.MaxUint64)
+	for _, e := range entries {
+		size += len(e.GetData()) + entryOverhead
+	}
+	return size
+}

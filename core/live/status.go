@@ -1,0 +1,70 @@
+package live
+
+import (
+	"context"
+
+	"glassraft/core"
+)
+
+// Status is what a node knows at one moment. A stopped node sets only Stopped, Failure and LeaderChanged.
+type Status struct {
+	Role    core.Role
+	Term    core.Term
+	Leader  core.NodeID // 0 if the node knows none
+	Commit  core.Index
+	Applied core.Index
+	Stopped bool
+	Failure error                    // what has stopped the node; nil if it runs, or after a plain Stop
+	Peers   map[core.NodeID]Progress // the other members; nil unless the node leads
+
+	// LeaderChanged is closed when Leader or Term changes, also by Stop and Restart. Call Status again then. A leader that is cut
+	// off notices that only after up to two election timeouts, so two nodes can briefly both think that they lead.
+	LeaderChanged <-chan struct{}
+}
+
+// Progress is what the leader knows about another member.
+type Progress struct {
+	Match  core.Index // the member's log equals the leader's up to here
+	Active bool       // the leader has heard from it within an election timeout
+}
+
+// Status returns the node's state. It waits while the machine is busy.
+func (n *Node) Status() Status {
+	n.mu.lock()
+	defer n.mu.unlock()
+	l, state := n.loop.Load(), n.core.State()
+	s := Status{
+		Role:          state.Role,
+		Term:          state.Term,
+		Leader:        state.Leader,
+		Commit:        state.Commit,
+		Applied:       n.core.Applied(),
+		LeaderChanged: n.leader.Load().ended,
+	}
+	if l.ctx.Err() != nil {
+		return Status{Stopped: true, Failure: l.failure(), LeaderChanged: s.LeaderChanged}
+	}
+	if n.core.IsLeader() {
+		s.Peers = l.peers()
+	}
+	return s
+}
+
+func (l *loop) peers() map[core.NodeID]Progress {
+	peers := map[core.NodeID]Progress{}
+	for id, p := range l.core.Progress() {
+		if id != l.config.ID {
+			heardAt, wasHeard := l.heardAt[id]
+			peers[id] = Progress{Match: core.Index(p.Match), Active: wasHeard && l.now-heardAt <= ticksPerTimeout}
+		}
+	}
+	return peers
+}
+
+// failure returns why the loop has stopped, unless Stop did that.
+func (l *loop) failure() error {
+	if err := context.Cause(l.ctx); err != ErrStopped {
+		return err
+	}
+	return nil
+}

@@ -1,0 +1,84 @@
+package live
+
+import (
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+)
+
+const (
+	warningPause  = 30 * time.Second    // between two equal warnings
+	leaderlessMax = 6 * ticksPerTimeout // leaves time for three elections
+)
+
+// warning identifies a line of the log, so that it isn't repeated too often.
+type warning struct {
+	level   slog.Level
+	message string
+	peer    core.NodeID // 0 if it is about none
+}
+
+// warn logs a warning, unless it has done so recently.
+func (l *loop) warn(w warning, details ...any) {
+	maps.DeleteFunc(l.warnedAt, func(_ warning, at time.Time) bool { return time.Since(at) >= warningPause })
+	if _, isRecent := l.warnedAt[w]; isRecent {
+		return
+	}
+	l.warnedAt[w] = time.Now()
+	logger := l.config.Logger.With("node", l.config.ID)
+	if w.peer != 0 {
+		logger = logger.With("peer", w.peer)
+	}
+	logger.Log(l.ctx, w.level, w.message, details...)
+}
+
+// logRaftLines passes on what raft has logged, and discards the other effects.
+func (l *loop) logRaftLines() {
+	for _, fx := range l.effects {
+		logged, isLine := fx.(core.Logged)
+		if !isLine {
+			continue
+		}
+		switch logged.Level {
+		case core.LogError:
+			l.warn(warning{level: slog.LevelError, message: logged.Line})
+		case core.LogWarn:
+			l.warn(warning{level: slog.LevelWarn, message: logged.Line})
+		default:
+			l.config.Logger.Debug(logged.Line, "node", logged.Node)
+		}
+	}
+	l.effects = slices.Delete(l.effects, 0, len(l.effects))
+}
+
+// warnIfLeaderless warns at a voter that has known no leader for long. raft itself only warns at a leader that steps down.
+func (l *loop) warnIfLeaderless() {
+	_, hasLeader := l.Leader()
+	isOverdue := !hasLeader && l.now-l.leaderSince > leaderlessMax
+	if voters := l.core.Membership().Voters; isOverdue && slices.Contains(voters, l.config.ID) {
+		l.warn(warning{level: slog.LevelWarn, message: "no leader: a majority of the voters may be down or cut off"}, "voters", voters)
+	}
+}
+
+// warnIfNoMajorityRemains warns if the leader has heard from too few of the voters that a change leaves.
+func (l *loop) warnIfNoMajorityRemains(c *change) {
+	voters := slices.DeleteFunc(slices.Clone(l.core.Membership().Voters), func(id core.NodeID) bool { return id == c.id })
+	if c.kind == raftpb.ConfChangeAddNode {
+		voters = append(voters, c.id)
+	}
+	peers := l.peers()
+	isNewLeader := l.now-l.leaderSince <= ticksPerTimeout // The members have had no time to answer.
+	silent := slices.DeleteFunc(slices.Clone(voters), func(id core.NodeID) bool {
+		p, isMember := peers[id]
+		mayBeActive := p.Active || isMember && isNewLeader
+		return id == l.config.ID || mayBeActive
+	})
+	if len(silent) > 0 && 2*len(silent) >= len(voters) {
+		l.warn(warning{slog.LevelWarn, "the change leaves no active majority", c.id}, "voters", voters, "silent", silent)
+	}
+}
