@@ -1,6 +1,9 @@
 package reading
 
 import (
+	"errors"
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,6 +31,43 @@ func TestTheBudgetAllowsItsLimitsAndNoMore(t *testing.T) {
 			t.Parallel()
 			require.NoError(t, row.used.spend(&row.lastFits))
 			require.ErrorContains(t, row.used.spend(&row.oneTooMany), row.says)
+		})
+	}
+}
+
+// Each budget starts almost spent, so that a short log reaches the limit.
+func TestReadingStopsWhenTheBudgetIsSpent(t *testing.T) {
+	t.Parallel()
+	var elections, names, jumps strings.Builder
+	for i := 1; i <= 5; i++ {
+		const line = `{"level":"info","ts":"2026-01-01T00:%02d:00Z","msg":%s}` + "\n"
+		fmt.Fprintf(&elections, line, i, fmt.Sprintf(`"aaaaaaaaaaaaaaa%d became leader at term %d"`, i, i))
+		fmt.Fprintf(&names, line, i, `"starting an etcd server","name":"abc"`)
+		fmt.Fprintf(&jumps, line+line, 50-9*i, `"a"`, 51-9*i, `"a"`) // A log that only goes back would be read in reverse.
+	}
+	ids, terms := map[fact.ID]bool{}, map[uint64]bool{}
+	for i := range memberIDsMax - 2 {
+		ids[fact.ID(100+i)] = true
+	}
+	for i := range uint64(termsWithLeaderMax - 2) {
+		terms[100+i] = true
+	}
+	for name, row := range map[string]struct {
+		used      budget
+		log, says string
+	}{
+		"facts":      {budget{facts: factsMax - 2}, elections.String(), "2000000 lines"},
+		"members":    {budget{ids: ids, elected: map[uint64]bool{}}, elections.String(), "500 members"},
+		"terms":      {budget{ids: map[fact.ID]bool{}, elected: terms}, elections.String(), "100000 terms"},
+		"names":      {budget{bytes: factBytesMax - 2*len("abc")}, names.String(), "128 MiB"},
+		"jumps back": {budget{processes: processesMax - 2}, jumps.String(), "100000 starts of etcd and jumps back"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := Logs{budget: row.used}
+			errs := r.ReadLogs("a.log", strings.NewReader(row.log))
+			require.ErrorContains(t, errors.Join(errs...), "more than "+row.says)
+			require.True(t, r.Partial)
 		})
 	}
 }
