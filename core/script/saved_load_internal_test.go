@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/internal/hooks"
 	"glassraft/core/schedule"
 	"glassraft/tools/suite"
 )
@@ -83,6 +84,32 @@ func TestCostlyRunsAreRefusedInBothVersions(t *testing.T) {
 func TestOrdinaryRunOfAMillionEventsOpens(t *testing.T) {
 	suite.LongOnly(t, "it takes a minute")
 	t.Parallel()
+	h, err := Load(Save(roughRun(t, history.EventsMax)), nil)
+	require.NoError(t, err)
+	require.Equal(t, history.EventsMax, h.Len())
+}
+
+// This estimates what TestOrdinaryRunOfAMillionEventsOpens needs from the beginning of its run.
+func TestLimitsLeaveRoomForAMillionEvents(t *testing.T) {
+	t.Parallel()
+	const (
+		events = 5000
+		scale  = history.EventsMax / events
+		// An event of the whole run costs four to five times as much, because each restart applies a longer log.
+		costGrowth = 5
+	)
+	h := roughRun(t, events)
+	work, cost := scale*h.Work(), scale*costGrowth*hooks.ReplayCost(h)
+	size := scale * len(Save(h))
+	require.Less(t, size, SaveBytesMax)
+	require.Less(t, history.EventsMax, loadEventsBase+loadEventsPerByte*size)
+	require.Less(t, work, min(loadWorkMax, loadWorkBase+loadWorkPerByte*size))
+	require.Less(t, cost, costLimit(make([]byte, size)))
+}
+
+// roughRun returns a run of five nodes and three clients in rough weather.
+func roughRun(t *testing.T, events int) *history.History {
+	t.Helper()
 	h, err := history.New(core.Defaults(), nil)
 	require.NoError(t, err)
 	for _, line := range []string{"add-nodes 5 voters=(1,2,3,4,5)", "add-clients 3 operations=1000000"} {
@@ -92,12 +119,10 @@ func TestOrdinaryRunOfAMillionEventsOpens(t *testing.T) {
 		require.NoError(t, err)
 	}
 	rough := schedule.Options{Weather: schedule.Weather{Hostility: schedule.Rough, Seed: 1, Until: core.TimeMax}}
-	for h.Len() < history.EventsMax {
+	for h.Len() < events {
 		e, _ := rough.Next(h.Cluster())
 		_, err := h.Do(e)
 		require.NoError(t, err)
 	}
-	h, err = Load(Save(h), nil)
-	require.NoError(t, err)
-	require.Equal(t, history.EventsMax, h.Len())
+	return h
 }
