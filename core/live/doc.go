@@ -20,7 +20,7 @@
 //
 // # Maintenance and backups
 //
-// To restart the nodes in turn, call [Node.HandOver], Stop and Restart, and go on to the next node once a [Node.View] has succeeded.
+// To restart the nodes in turn, call [Node.HandOver], Stop and Restart. Go on once a [Node.View] has succeeded at that node.
 // [Node.Status] says who leads and how far each member is, and has a channel for work that only the leader should do.
 //
 // For a backup, call the machine's Snapshot inside View. It has every write that was confirmed before, but may lack later ones. To
@@ -34,7 +34,9 @@
 //		return m
 //	}
 //
-// The founders don't compare their machines: if those differ, so will their data. The example of View shows both steps.
+// The founders don't compare their machines: if those differ, so will their data. A node that joins later needs no backup.
+// The backup includes the sessions, so clients must continue their sequence numbers, or take new names. example_backup_test.go
+// shows both steps.
 //
 // # Replacing a member
 //
@@ -43,14 +45,14 @@
 //
 // # Limits
 //
-//   - The machine runs in the node's goroutine, and applies up to 512 bytes of log at a time, or about 30 short writes. If such a
-//     batch, a Snapshot or a View takes over two thirds of the election timeout, the node may lose its leadership. Raise
+//   - The machine runs in the node's goroutine, and applies 512 bytes of log at a time: about 30 short writes, or one long one. If
+//     such a batch, a Snapshot or a View takes over two thirds of the election timeout, the node may lose its leadership. Raise
 //     Config.ElectionTimeout for a slow machine or a large state.
-//   - A node stops with a failure if its machine skips a new entry as already applied.
+//   - A node stops with a failure if its machine skips a new entry as already applied, because its LastApplied is ahead of the log.
 //   - A request has at most 64 KiB, and a snapshot travels as one message. A leader has at most 256 unapplied writes in its log, and
 //     further ones wait.
-//   - With its snapshot and its log, a node may need ten times the memory of its state. After the state shrinks, only further
-//     writes free that.
+//   - With its snapshot and its log, a node may need ten times the memory of its state. After the state shrinks, that is freed
+//     only when further writes lead to snapshots.
 //   - For a member that is restoring a snapshot, the leader keeps up to 64 MiB more log, or four times the log between two
 //     snapshots if that is larger. Beyond that, it warns and sends another snapshot.
 //   - Until all members have heard of a change, an election may need a majority of the old voters too. If a voter fails just then,

@@ -3,19 +3,18 @@ package live
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
 	"glassraft/core"
 )
 
-// HandOver makes sure that another node leads, so that you can stop this one without a pause for an election. A node that knows
-// another leader returns nil at once, and one that knows none waits for one.
+// HandOver passes the leadership on, so that you can stop this node without waiting for an election. A node that knows another
+// leader returns nil at once, and one that knows none waits for one. It doesn't check that the others are a majority.
 //
-// The leader asks each other voter once, the most up-to-date first, and waits an election timeout for each. If none takes over,
-// the error is worth a retry. The last voter returns ErrRefused. Meanwhile, new writes wait and then get a NotLeaderError, and
-// those already in the log may end in doubt.
+// The leader first finishes the writes in its log. New ones wait, and get a NotLeaderError if the hand-over succeeds. It then asks
+// each other voter once, the most up-to-date first, and waits an election timeout for each. If none takes over, the error is worth
+// a retry. It returns ErrRefused if this node is the only voter.
 func (n *Node) HandOver(ctx context.Context) error {
 	err := n.submitChange(ctx, &change{isHandOver: true})
 	if _, anotherLeads := err.(NotLeaderError); anotherLeads {
@@ -24,8 +23,27 @@ func (n *Node) HandOver(ctx context.Context) error {
 	return err
 }
 
-// errHandingOver tells submitChange to submit its call again. The call then waits until the hand-over has ended.
-var errHandingOver = errors.New("handing over")
+// continueHandOver ends the hand-over that is under way, or asks a successor once the leader is idle. It reports whether it did.
+func (l *loop) continueHandOver() bool {
+	c := l.handOver
+	leader, _ := l.core.Leader()
+	_, isAsking := l.core.Transferee()
+	err := cmp.Or(context.Cause(l.ctx), c.ctx.Err())
+	switch {
+	case err != nil:
+	case !l.core.IsLeader():
+		err = NotLeaderError{leader}
+	case isAsking || len(l.pending) > 0: // A successor with a backlog would not catch up in time.
+		return false
+	default:
+		err = l.askSuccessor(c.change)
+	}
+	if err != nil {
+		l.handOver = nil
+		c.done <- err
+	}
+	return true
+}
 
 // askSuccessor asks the next voter to take over. raft gives that up after an election timeout.
 func (l *loop) askSuccessor(c *change) error {
@@ -45,5 +63,5 @@ func (l *loop) askSuccessor(c *change) error {
 	best := slices.MaxFunc(untried, func(a, b core.NodeID) int { return cmp.Compare(peers[a].Match, peers[b].Match) })
 	c.asked = append(c.asked, best)
 	_ = l.core.TransferLeader(best)
-	return errHandingOver
+	return nil
 }

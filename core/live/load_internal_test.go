@@ -174,3 +174,38 @@ func TestCallersWhoGiveUpDoNotGrowTheLog(t *testing.T) {
 		require.Len(t, read(t, l, "x"), 256)
 	})
 }
+
+func TestABusyLeaderHandsOverAndLeavesNoWriteInDoubt(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		apply := func() { time.Sleep(2 * time.Millisecond) }
+		l, _ := roles(t, founders(t, Config{Peers: ids{1, 2, 3}, Transport: w, Machine: sinks(apply, nothing)}))
+		var writers sync.WaitGroup
+		for range 256 {
+			writers.Go(func() {
+				var err error
+				for err == nil {
+					_, err = l.Write(t.Context(), "set x 1")
+				}
+				assert.ErrorAs(t, err, new(NotLeaderError))
+			})
+		}
+		time.Sleep(time.Second)
+		require.NoError(t, l.HandOver(t.Context()))
+		writers.Wait()
+	})
+}
+
+func TestManyShortViewsDoNotCostTheLeadership(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, f := roles(t, cluster(t, w, 1, 2, 3))
+		changed := f.Status().LeaderChanged
+		var viewers sync.WaitGroup
+		for range 200 {
+			viewers.Go(func() {
+				assert.NoError(t, l.View(t.Context(), func(fsm.StateMachine) { time.Sleep(5 * time.Millisecond) }))
+			})
+		}
+		viewers.Wait()
+		require.False(t, isClosed(changed))
+	})
+}

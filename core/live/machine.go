@@ -11,6 +11,7 @@ import (
 )
 
 // strictMachine wraps the user's machine, and fails if that skips a new entry. core would ignore the skip, and confirm the write.
+// It also hides the machine's Get from core; see startRound.
 type strictMachine struct {
 	fsm.StateMachine
 	highest *uint64 // the highest index that the node has ever applied; a restart applies entries again

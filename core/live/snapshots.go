@@ -2,7 +2,6 @@ package live
 
 import (
 	"log/slog"
-	"math"
 
 	"glassraft/core"
 )
@@ -13,7 +12,7 @@ const (
 
 	// The larger of these limits the extra log that is kept for a member that restores a snapshot.
 	catchUpBytes     = 64 << 20
-	catchUpIntervals = 4 // between two snapshots
+	catchUpIntervals = 4 // times the log between two snapshots
 
 	backoffMax = 8 * ticksPerTimeout // Each attempt to send a snapshot may copy the whole machine.
 )
@@ -70,7 +69,8 @@ func (l *loop) maybeSnapshot() {
 	_ = l.core.Compact(index) // These entries may be gone already.
 }
 
-// keepForCatchUp lowers the index of a compaction, so that members can go on from the snapshots that they were sent.
+// keepForCatchUp returns how far the log may be compacted, so that members can go on from the snapshots that they were sent. It
+// forgets those that have caught up, or are too far behind.
 func (l *loop) keepForCatchUp(wanted core.Index, bytesMax int) core.Index {
 	index := wanted
 	for peer, progress := range l.peers() {
@@ -78,15 +78,15 @@ func (l *loop) keepForCatchUp(wanted core.Index, bytesMax int) core.Index {
 		if !isRestoring {
 			continue
 		}
-		has := max(sent, progress.Match)
+		resumesAt := max(sent, progress.Match)
 		switch {
 		case progress.Match >= max(sent, wanted):
 			delete(l.restoring, peer)
-		case l.bytesBetween(has, wanted) > bytesMax:
+		case l.bytesBetween(resumesAt, wanted) > bytesMax:
 			l.warn(warning{slog.LevelWarn, "member is too far behind, and will need another snapshot", peer})
 			delete(l.restoring, peer)
 		default:
-			index = min(index, has)
+			index = min(index, resumesAt)
 		}
 	}
 	return index
@@ -97,7 +97,7 @@ func (l *loop) bytesBetween(after, last core.Index) (size int) {
 	if last <= after {
 		return 0
 	}
-	entries, _ := l.core.Disk().SharedEntries(uint64(after)+1, uint64(last)+1, math.MaxUint64)
+	entries, _ := l.entriesBetween(after, last)
 	for _, e := range entries {
 		size += len(e.GetData()) + entryOverhead
 	}

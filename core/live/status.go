@@ -8,7 +8,7 @@ import (
 
 // Status is what a node knows at one moment. A stopped node sets only Stopped, Failure and LeaderChanged.
 type Status struct {
-	Role    core.Role
+	Role    core.Role // core.Leader if the node leads
 	Term    core.Term
 	Leader  core.NodeID // 0 if the node knows none
 	Commit  core.Index
@@ -17,8 +17,8 @@ type Status struct {
 	Failure error                    // what has stopped the node; nil if it runs, or after a plain Stop
 	Peers   map[core.NodeID]Progress // the other members; nil unless the node leads
 
-	// LeaderChanged is closed when Leader or Term changes, also by Stop and Restart. Call Status again then. A leader that is cut
-	// off notices that only after up to two election timeouts, so two nodes can briefly both think that they lead.
+	// LeaderChanged is closed when Leader or Term changes, and when the node stops or restarts. Call Status again then. It is not a
+	// lock: the next leader may begin its work before this one notices, which takes up to two election timeouts if it is cut off.
 	LeaderChanged <-chan struct{}
 }
 
@@ -54,11 +54,15 @@ func (l *loop) peers() map[core.NodeID]Progress {
 	peers := map[core.NodeID]Progress{}
 	for id, p := range l.core.Progress() {
 		if id != l.config.ID {
-			heardAt, wasHeard := l.heardAt[id]
-			peers[id] = Progress{Match: core.Index(p.Match), Active: wasHeard && l.now-heardAt <= ticksPerTimeout}
+			peers[id] = Progress{Match: core.Index(p.Match), Active: l.hasHeard(id, l.now-ticksPerTimeout)}
 		}
 	}
 	return peers
+}
+
+func (l *loop) hasHeard(peer core.NodeID, since ticks) bool {
+	at, wasHeard := l.heardAt[peer]
+	return wasHeard && at >= since
 }
 
 // failure returns why the loop has stopped, unless Stop did that.

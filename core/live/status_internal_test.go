@@ -39,6 +39,17 @@ func TestStatusFollowsTheCluster(t *testing.T) {
 	})
 }
 
+func TestStopAndRestartWakeAWatcherWhoNeverKnewALeader(t *testing.T) {
+	simulate(t, func(t *testing.T, _ *faulty) {
+		n := start(t, Config{ID: 1})
+		for _, do := range []func() error{n.Stop, n.Restart} {
+			changed := n.Status().LeaderChanged
+			require.NoError(t, do())
+			require.True(t, isClosed(changed))
+		}
+	})
+}
+
 func isClosed(c <-chan struct{}) bool {
 	select {
 	case <-c:

@@ -59,26 +59,43 @@ func (l *loop) logRaftLines() {
 // warnIfLeaderless warns at a voter that has known no leader for long. raft itself only warns at a leader that steps down.
 func (l *loop) warnIfLeaderless() {
 	_, hasLeader := l.Leader()
-	isOverdue := !hasLeader && l.now-l.leaderSince > leaderlessMax
+	isOverdue := !hasLeader && l.now-l.leaderChangedAt > leaderlessMax
 	if voters := l.core.Membership().Voters; isOverdue && slices.Contains(voters, l.config.ID) {
-		l.warn(warning{level: slog.LevelWarn, message: "no leader: a majority of the voters may be down or cut off"}, "voters", voters)
+		l.warn(warning{level: slog.LevelWarn, message: "no leader: a majority of the voters may be down or cut off, or this node was removed"}, "voters", voters)
 	}
 }
 
-// warnIfNoMajorityRemains warns if the leader has heard from too few of the voters that a change leaves.
-func (l *loop) warnIfNoMajorityRemains(c *change) {
+// watchedChange is a change whose voters have an election timeout to answer.
+type watchedChange struct {
+	member core.NodeID
+	voters []core.NodeID // after the change
+	at     ticks
+}
+
+// watchChange warns at once if the leader already knows that too few voters answer. Otherwise, checkWatchedChange finds out.
+func (l *loop) watchChange(c *change) {
 	voters := slices.DeleteFunc(slices.Clone(l.core.Membership().Voters), func(id core.NodeID) bool { return id == c.id })
-	if c.kind == raftpb.ConfChangeAddNode {
+	addsVoter := c.kind == raftpb.ConfChangeAddNode
+	if addsVoter {
 		voters = append(voters, c.id)
 	}
-	peers := l.peers()
-	isNewLeader := l.now-l.leaderSince <= ticksPerTimeout // The members have had no time to answer.
-	silent := slices.DeleteFunc(slices.Clone(voters), func(id core.NodeID) bool {
-		p, isMember := peers[id]
-		mayBeActive := p.Active || isMember && isNewLeader
-		return id == l.config.ID || mayBeActive
-	})
-	if len(silent) > 0 && 2*len(silent) >= len(voters) {
-		l.warn(warning{slog.LevelWarn, "the change leaves no active majority", c.id}, "voters", voters, "silent", silent)
+	l.watched = &watchedChange{member: c.id, voters: voters, at: l.now}
+	if since := l.now - ticksPerTimeout; since > l.leaderChangedAt && !addsVoter {
+		l.warnUnlessMajorityAnswered(since)
+	}
+}
+
+func (l *loop) checkWatchedChange() {
+	if l.watched != nil && l.now > l.watched.at+ticksPerTimeout {
+		l.warnUnlessMajorityAnswered(l.watched.at)
+		l.watched = nil
+	}
+}
+
+func (l *loop) warnUnlessMajorityAnswered(since ticks) {
+	c := l.watched
+	silent := slices.DeleteFunc(slices.Clone(c.voters), func(id core.NodeID) bool { return id == l.config.ID || l.hasHeard(id, since) })
+	if 2*len(silent) >= len(c.voters) {
+		l.warn(warning{slog.LevelWarn, "the change leaves no active majority", c.member}, "voters", c.voters, "silent", silent)
 	}
 }

@@ -46,6 +46,7 @@ func TestOrdinaryMaintenanceLogsNothing(t *testing.T) {
 		require.NoError(t, successor.AddLearner(t.Context(), 4))
 		read(t, joiner, "x")
 		require.NoError(t, successor.AddVoter(t.Context(), 4))
+		time.Sleep(time.Second)
 		require.Zero(t, log.count("\n"))
 	})
 }
@@ -83,6 +84,20 @@ func TestRemovingTheWrongVoterIsLogged(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		require.Equal(t, 1, log.count("no leader: a majority"))
 		require.Equal(t, 3, log.count("level=WARN"))
+	})
+}
+
+func TestANewVoterHasATimeoutToAnswer(t *testing.T) {
+	simulate(t, func(t *testing.T, _ *faulty) {
+		for warnings, added := range (ids{2, 9}) {
+			var log journal
+			w := &faulty{}
+			l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Logger: log.logger()})
+			start(t, Config{ID: 2, Transport: w})
+			require.NoError(t, l.AddVoter(t.Context(), added))
+			time.Sleep(time.Second)
+			require.Equal(t, warnings, log.count("leaves no active majority"))
+		}
 	})
 }
 
