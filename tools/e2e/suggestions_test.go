@@ -11,7 +11,10 @@ import (
 
 func TestSlowTheFirstSuggestionsMakeATour(t *testing.T) {
 	t.Parallel()
-	tour := []string{"agree", "agree", "leads without", "has missed x=2", "entries that are gone", "agree", "both think", "x=3 is stuck"}
+	tour := []string{
+		"agree", "agree", "leads without", "has missed x=2", "agree", "Nothing can be committed", "agree", "both think", "x=3 is stuck",
+		"x=3 was overwritten", "agree", "leads without", "has missed x=4", "entries that are gone",
+	}
 	for _, nodes := range []int{3, 5} {
 		for device, size := range map[string]func(*page){"desktop": viewport(1366, 768), "phone": viewport(390, 664)} {
 			t.Run(fmt.Sprint(device, nodes), func(t *testing.T) {
@@ -25,11 +28,10 @@ func TestSlowTheFirstSuggestionsMakeATour(t *testing.T) {
 					require.Contains(t, p.text("stop-headline"), headline)
 					p.press("suggestion.0")
 				}
-				p.waitText("suggestion.0", "Send again")
-				require.Equal(t, "x=3 was overwritten", p.text("stop-headline"))
+				p.waitText("suggestion.0", "Try a challenge")
 				require.False(t, p.frame().Playing)
 				p.openTab("story")
-				require.Regexp(t, "(?s)done.*it was the leader.*installed a snapshot.*was overwritten", p.text("story"))
+				require.Regexp(t, "(?s)done.*it was the leader.*was overwritten.*installed a snapshot", p.text("story"))
 			})
 		}
 	}

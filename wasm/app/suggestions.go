@@ -27,6 +27,9 @@ func (m *Model) followSuggestion(i int) error {
 	if i < 0 || i >= len(moves) {
 		return action.ErrGone
 	}
+	if id := moves[i].Action; id != "" {
+		return m.Dispatcher.Run(action.Invocation{ID: id})
+	}
 	if value := moves[i].Value; value > 0 && m.Commands.Request == fmt.Sprintf("x=%d", value) {
 		m.Commands.SetRequest(fmt.Sprintf("x=%d", value+1)) // The bar's next write must differ from this one.
 	}

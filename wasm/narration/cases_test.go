@@ -44,7 +44,7 @@ func TestStopsAreTrueInAwkwardCases(t *testing.T) {
 			l.play(row.steps)
 			told := l.text.String() + l.Notices.Output
 			if now := l.Session.Situation(); now != nil {
-				told += "at rest: " + now.Headline
+				told += "at rest: " + now.Headline + ". " + now.Sentence
 			}
 			require.Contains(t, told, row.says)
 			require.NotContains(t, told, row.never)
@@ -64,6 +64,17 @@ func TestALateAppendHasAStopIfTheReaderDeliversIt(t *testing.T) {
 	require.NotEqual(t, told, l.describe())
 	require.True(t, l.next())
 	require.Equal(t, told, l.describe())
+}
+
+func TestDroppedMessagesAreNamed(t *testing.T) {
+	l := newLecture(t, 3, func(*core.Config) {})
+	l.play("go; propose $L set x 1")
+	for i, sent := range l.Cards.Subject().Marks.Sent {
+		l.play(core.Drop{Msg: sent}.String())
+		t.Log(l.describe())
+		require.Equal(t, i+1, strings.Count(l.Cards.Subject().Sentence, "The network loses S"))
+	}
+	require.Equal(t, "2 messages were dropped", l.Cards.Subject().Headline)
 }
 
 func TestTheEmptyEntryHasOneStop(t *testing.T) {

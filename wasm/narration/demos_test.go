@@ -47,7 +47,7 @@ func newLecture(t testing.TB, nodes int, change func(*core.Config)) *lecture {
 func (l *lecture) next() bool {
 	h, from := l.Session.History(), l.Session.History().At()
 	require.NoError(l.t, l.Update(app.Act{ID: action.Next}))
-	if l.Session.Situation() != nil { // Lost elections may follow it.
+	if now := l.Session.Situation(); now != nil && !now.IsQuiet { // Lost elections may follow it.
 		require.NoError(l.t, l.Update(app.Act{ID: action.Next}))
 	}
 	return h.At() != from && l.Session.IsAtStop()

@@ -6,10 +6,31 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
 )
+
+// Reaches returns check.ReachOf for each node, for answers that need a write to disk.
+func Reaches(c *core.Cluster) map[core.NodeID]map[core.NodeID]check.Reach {
+	all := map[core.NodeID]map[core.NodeID]check.Reach{}
+	for _, n := range c.Nodes() {
+		all[n.ID()] = check.ReachOf(c, n, true)
+	}
+	return all
+}
+
+// reach says whether a peer could answer a node at the stop. Few stops need that, so the first call looks it up.
+func (t *teller) reach(node, peer core.NodeID) check.Reach {
+	if t.reaches == nil {
+		home := t.history.At()
+		_ = t.history.Seek(t.stop.Event) // Both events exist.
+		t.reaches = Reaches(t.history.Cluster())
+		_ = t.history.Seek(home)
+	}
+	return t.reaches[node][peer]
+}
 
 // obstacleOf says what makes a candidate fail again and again. It returns "" for any other act, and if chance may still help.
 func (t *teller) obstacleOf(a *act) say.Text {
@@ -60,21 +81,26 @@ func (t *teller) mayGetLeader(id core.NodeID) bool {
 
 // mayLead reports whether a node leads, or is a voter that can exchange messages with enough voters to win.
 func (t *teller) mayLead(n *view.Node) bool {
-	answers := func(id core.NodeID) bool { return t.runs(id) && t.areLinked(n.ID, id) }
+	answers := func(id core.NodeID) bool { return t.reach(n.ID, id) == check.PeerAnswers }
 	mayWin := n.Lacks(core.RuleMajorityVote) || n.Membership.IsQuorum(answers)
 	isElectable := countsVoteOf(n, n.ID) && mayWin
-	return t.runs(n.ID) && (leads(n) || isElectable)
+	isFrozen := n.Paused || n.Stuck
+	return leads(n) && !isFrozen || isElectable && answers(n.ID)
 }
 
 // missingVoters says which voters can't answer a candidate, and why.
 func (t *teller) missingVoters(candidate *view.Node) say.Text {
-	var stopped, cut []core.NodeID
+	var stopped, hanging, cut []core.NodeID
 	for id := core.NodeID(1); id <= core.NodesMax; id++ {
-		switch {
-		case !countsVoteOf(candidate, id):
-		case !t.runs(id):
+		if !countsVoteOf(candidate, id) {
+			continue
+		}
+		switch t.reach(candidate.ID, id) {
+		case check.PeerMissing, check.PeerDown, check.PeerPaused:
 			stopped = append(stopped, id)
-		case !t.areLinked(candidate.ID, id):
+		case check.PeerHanging:
+			hanging = append(hanging, id)
+		case check.PeerUnreached, check.PeerUnheard:
 			cut = append(cut, id)
 		}
 	}
@@ -82,19 +108,13 @@ func (t *teller) missingVoters(candidate *view.Node) say.Text {
 	if stopped != nil {
 		clauses = append(clauses, say.Count(len(stopped), "{nodes} isn’t running", "{nodes} aren’t running", names(stopped)))
 	}
+	if hanging != nil {
+		clauses = append(clauses, say.Count(len(hanging), "the disk of {nodes} hangs", "the disks of {nodes} hang", names(hanging)))
+	}
 	if cut != nil {
 		clauses = append(clauses, say.Fill("{node} is cut off from {others}", candidate.ID, names(cut)))
 	}
 	return say.List(clauses)
 }
 
-func (t *teller) runs(id core.NodeID) bool {
-	n, exists := t.frame.Node(id)
-	return exists && n.Up && !n.Paused && !n.Stuck
-}
-
-func (t *teller) areLinked(a, b core.NodeID) bool { return !t.isCut(a, b) && !t.isCut(b, a) }
-
-func (t *teller) isCut(from, to core.NodeID) bool {
-	return slices.ContainsFunc(t.frame.Links, func(l view.Link) bool { return l.Cut && l.From == from && l.To == to })
-}
+func (t *teller) isCut(from, to core.NodeID) bool { return t.reach(from, to) == check.PeerUnreached }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
@@ -95,7 +96,12 @@ func (t *teller) actionReason(a *act) *Deed {
 	case core.PowerCut:
 		return fixed("Every node loses what it had in memory, but keeps what is on its disk.")
 	case core.Drop:
-		return fixed("A network may lose any message, so a sender can only rely on the answers that it gets.")
+		var losses []say.Text
+		for _, event := range t.drops() {
+			m := t.moments[event]
+			losses = append(losses, view.Explain(m.Event, m.Effects, m.Before, m.After).Sentence)
+		}
+		return Finished(say.Sentences(losses...))
 	case core.Cut, core.Partition:
 		return fixed("Messages on a cut link are lost, so the nodes on the other side just hear nothing.")
 	case core.Heal:
@@ -118,6 +124,17 @@ func (t *teller) actionReason(a *act) *Deed {
 		return fixed("The node whose timer runs out first gets to ask for votes first.")
 	}
 	return Finished("")
+}
+
+// drops returns the first few events of the stop that dropped a message.
+func (t *teller) drops() (events []history.EventID) {
+	const namedMax = 3
+	for _, c := range t.stop.Changes() {
+		if c.Kind == stop.Action && t.history.Mark(c.Event).Kind == core.KindDrop && len(events) < namedMax {
+			events = append(events, c.Event)
+		}
+	}
+	return events
 }
 
 func (t *teller) hasFollowers(leader *view.Node) bool {

@@ -18,7 +18,7 @@ func TestANewClustersFirstElectionsHaveOneCandidateEach(t *testing.T) {
 	const (
 		crash    = "crash $L; go; restart $L; go"
 		minority = "propose $N set x 3; go; propose $N set x 4; heal; go"
-		tour     = "propose $L set x 1; go; crash $L; go; propose $N set x 2; go; snapshot $N; compact $N 4; restart $L; go; partition $N; " + minority
+		tour     = "propose $L set x 1; go; crash $L; go; propose $N set x 2; go; restart $L; go; partition $N; " + minority
 	)
 	both := []string{tour, crash, "partition $L; " + minority, crash + "; partition $N; " + minority}
 	for nodes, runs := range map[int][]string{

@@ -73,6 +73,8 @@ type teller struct {
 	acts    []*act
 	moments map[history.EventID]*Moment
 	frame   *view.Frame // at the stop
+
+	reaches map[core.NodeID]map[core.NodeID]check.Reach // see reach
 }
 
 // Tell returns the subject of a stop on the history's branch. It may move the history, and then moves it back.
@@ -229,7 +231,7 @@ func (t *teller) find(kind stop.Kind, node core.NodeID) *act {
 }
 
 func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
-	events := []history.EventID{t.stop.Event}
+	events := append(t.drops(), t.stop.Event)
 	for _, a := range t.acts {
 		if a.Kind == lead.Kind || a.Kind.IsBallot() && lead.Kind.IsBallot() {
 			if a.cause = t.causeOf(&a.Change); a.cause == nil || a.cause.Term != a.Term {

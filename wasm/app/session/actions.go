@@ -25,7 +25,7 @@ func (m *Model) StepActions() []action.Action {
 		},
 		{
 			ID: action.Next, Label: "Next", Key: "ArrowRight", AltKey: "PageDown", Where: action.WhereToolbar, Help: "Go forward one step",
-			Enabled: func() bool { return m.ByStops() || m.hasNext() }, Repeatable: true,
+			Enabled: m.canStepOn, Repeatable: true,
 			Do: action.NoArg(m.stepOn),
 		},
 		{

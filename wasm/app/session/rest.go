@@ -48,7 +48,7 @@ func (m *Model) tellSituation(isQuiet bool) bool {
 // ownRequests returns the user's latest requests, newest first.
 func (m *Model) ownRequests() (list []check.Status) {
 	for _, id := range m.Checks().Newest(operationsMax) {
-		if status, exists := m.Checks().StatusOf(id); exists && status.Client == 0 {
+		if status, exists := m.Checks().StatusOf(id); exists && status.Client == 0 && !m.IsGivenWrite(id) {
 			list = append(list, status)
 		}
 	}
@@ -56,12 +56,12 @@ func (m *Model) ownRequests() (list []check.Status) {
 }
 
 // watchForRest tells the situation of a run that plays, once the last stop has been read. It stays until there is news.
-func (m *Model) watchForRest() {
+func (m *Model) watchForRest() error {
 	h, r := m.history, &m.rest
 	r.pauses = r.pauses && m.Playing
 	latest := stop.Latest(h, h.At())
 	if latest == r.examined || !m.isFreePlay() {
-		return
+		return nil
 	}
 	if r.situation != nil {
 		if slices.ContainsFunc(stop.Between(h, r.examined.Event, h.At()), isNews) {
@@ -69,12 +69,12 @@ func (m *Model) watchForRest() {
 		} else {
 			r.examined = latest
 		}
-		return
+		return nil
 	}
 	isRead := m.restMs == 0 && m.telling.ageMs >= readingMs
 	isUntold := m.Subject() != nil && !m.IsSubjectCurrent() && isNews(latest)
 	if !m.Playing || !isRead || isUntold {
-		return
+		return nil
 	}
 	r.examined = latest
 	_, _, err := m.findNextStop()
@@ -83,8 +83,50 @@ func (m *Model) watchForRest() {
 		m.tellSituation(isQuiet)
 		if r.pauses {
 			m.Pause()
+			return m.land()
 		}
 	}
+	return nil
+}
+
+// land lets the messages in flight arrive, so that rest looks like rest. The situation stays. If a stop or the limit comes first,
+// as on slow links, the run doesn't move.
+func (m *Model) land() error {
+	h, to, at := m.history, 0, core.Time(0)
+	_ = h.Try(func() error { // If an event fails, it will fail again when it is done for good.
+		for left := stepEventsMax; !hasLanded(h.Cluster()); left-- {
+			e, due, ok := m.peek()
+			if !ok || left == 0 || due > m.Frame.Now+lookAheadTime {
+				return errNoStopYet
+			}
+			if _, err := h.Do(e); err != nil || m.pausesHere() {
+				return errFound
+			}
+		}
+		to, at = h.Depth(h.At()), h.Time(h.At())
+		return errAtRest
+	})
+	if to <= m.Frame.Event {
+		return nil
+	}
+	told := m.rest
+	err := m.travelTo(to, at)
+	m.rest = told
+	return err
+}
+
+// hasLanded reports whether no message is on its way or about to be sent. Held ones, and those for a frozen node, may wait forever.
+func hasLanded(c *core.Cluster) bool {
+	isBusy := func(n *core.Node) bool {
+		write, _ := n.NextOperations()
+		isWriting := write != nil && write.Due < core.Never
+		return !n.Frozen() && (n.HasReady() || isWriting)
+	}
+	isFlying := func(m *core.Message) bool {
+		receiver, err := c.Node(m.To())
+		return !m.Held && (err != nil || !receiver.Frozen())
+	}
+	return !slices.ContainsFunc(c.Nodes(), isBusy) && !slices.ContainsFunc(c.InFlight(), isFlying)
 }
 
 func isCampaign(c *stop.Change) bool {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/script"
 	"glassraft/tools/suite"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -19,28 +20,34 @@ import (
 func comesToRest(t *testing.T, m *app.Model) bool {
 	for range 30 {
 		pagetest.Press(t, m, action.Next)
-		if at := m.Session.Frame.Event; m.Session.Situation() != nil {
-			pagetest.Press(t, m, action.Next)
-			if m.Session.Frame.Event > at { // Lost elections go on.
-				continue
-			}
+		if now := m.Session.Situation(); now != nil && now.IsQuiet {
 			return true
 		}
 	}
 	return false
 }
 
-func TestAtRestTheRunStaysAsItWas(t *testing.T) {
+func TestAtRestTheRepliesHaveLandedAndNextIsDisabled(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	require.True(t, comesToRest(t, m))
 	before := pagetest.Seen(m)
-	pagetest.Press(t, m, action.Next)
-	require.Equal(t, before, pagetest.Seen(m))
+	require.Empty(t, before.Frame.Messages)
+	require.NotContains(t, pagetest.Enabled(m), action.Next)
+	require.Contains(t, pagetest.Enabled(m), action.NextEvent)
 	require.Equal(t, m.Session.Frame.Event, m.Session.History().Len())
 	pagetest.Press(t, m, action.Back)
 	require.True(t, m.Session.IsAtStop(), "the situation comes after the last stop")
+	require.NotEmpty(t, m.Session.Frame.Messages)
+
+	m.Appearance.ReducedMotion = false
+	pagetest.Press(t, m, action.Next)
+	for m.Session.Travelling() {
+		pagetest.Animate(t, m, 100)
+	}
+	require.NotNil(t, m.Session.Situation())
 	require.Equal(t, before.Frame.Event, m.Session.Frame.Event)
+	m.Appearance.ReducedMotion = true
 
 	require.NoError(t, m.Do("run for 30s"))
 	require.NoError(t, m.Do("crash 1"))
@@ -149,11 +156,14 @@ func TestSendAgainStaysUntilItIsUsed(t *testing.T) {
 func TestTheFirstSuggestionsLeadOnFromTheStartPage(t *testing.T) {
 	t.Parallel()
 	for trouble, headlines := range map[string][]string{
-		"run for 1ms":                     {"agree", "agree", "without", "missed", "are gone", "agree", "both think", "is stuck", "overwritten"},
+		"run for 1ms": {
+			"agree", "agree", "without", "missed", "agree", "Nothing can be committed", "agree", "both think", "is stuck", "overwritten",
+			"agree", "without", "missed", "are gone", "agree",
+		},
 		"crash 1; propose 2 set x 1":      {"x=1 got no reply", "S1 has missed x=1"},
-		"power-cut":                       {"Nothing can be committed", "Nothing can be committed", "without S3"},
-		"propose-conf-change 1 r1":        {"S1 was removed", "agree"},
-		"crash 2; wipe-disk 2; restart 2": {"S2 has lost entries", "Nothing can be committed", "without S2", "missed", "are gone", "agree"},
+		"power-cut":                       {"Nothing can be committed", "agree"},
+		"propose-conf-change 1 r1":        {"Nothing can be committed", "agree"},
+		"crash 2; wipe-disk 2; restart 2": {"without S2", "without S2", "agree"},
 	} {
 		t.Run(trouble, func(t *testing.T) {
 			config, _ := app.DefaultCluster()
@@ -173,11 +183,34 @@ func TestTheFirstSuggestionsLeadOnFromTheStartPage(t *testing.T) {
 	}
 }
 
+func TestTheTourGoesOnInAReopenedRun(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Page(t, 3)
+	offered := map[int]string{}
+	for {
+		require.True(t, comesToRest(t, m))
+		first := m.Session.Situation().Moves[0]
+		offered[m.Session.Frame.Event] = first.Label
+		require.LessOrEqual(t, len(offered), 20)
+		if first.Action == action.Challenges {
+			break
+		}
+		pagetest.Click(t, m, action.Suggestion, "0")
+	}
+	events := m.Session.History().Events()
+	for count, label := range offered {
+		reopened := pagetest.Page(t, 3)
+		require.NoError(t, reopened.Load(script.Format(m.Session.History().Config(), events[:count])))
+		require.True(t, comesToRest(t, reopened))
+		require.Equal(t, label, reopened.Session.Situation().Moves[0].Label)
+	}
+}
+
 func TestTheSituationTellsTheTrueFateOfAWrite(t *testing.T) {
 	t.Parallel()
 	for want, commands := range map[string]string{
-		"both think they lead": "propose 2 set x 3;run until every.last = 2;partition 2",
-		"x=3 was overwritten":  "partition 2;propose 2 set x 3;run for 1s;propose 1 set x 4;run for 1s;heal",
+		"x=3 is committed, but": "propose 2 set x 3;run until every.last = 2;partition 2",
+		"x=3 was overwritten":   "partition 2;propose 2 set x 3;run for 1s;propose 1 set x 4;run for 1s;heal",
 	} {
 		m := pagetest.Page(t, 3)
 		require.True(t, comesToRest(t, m))

@@ -224,6 +224,9 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 	if o.Events == 0 {
 		m.Revision++ // The command may have changed the weather, and so the possible next events.
 		m.next.valid, m.travel = false, travel{}
+		if _, isWeather := command.(script.SetWeather); isWeather {
+			m.rest = rest{}
+		}
 		return o.Output, nil
 	}
 	m.claimEvents(command, from)

@@ -55,24 +55,41 @@ func (m *Model) stepOn() error {
 	}
 	m.Pause()
 	if m.Situation() == nil && m.onlyLosesElections() && m.tellSituation(false) {
-		return nil
+		return m.land()
 	}
 	m.rest = rest{}
 	to, at, err := m.findNextStop()
 	switch {
 	case errors.Is(err, errAtRest):
 		m.telling.isEvent = false
-		if !m.tellSituation(true) {
-			m.notices.Print(m.describeRest())
+		if m.tellSituation(true) {
+			return m.land()
 		}
+		m.notices.Print(m.describeRest())
 		return nil
 	case errors.Is(err, errNoStopYet):
 		err = m.skipTo(to)
+		m.tellSituation(false)
 		m.notices.Print(say.Fill("Nothing new has happened up to {time} ms, but it still might. Press Next to look further.", int64(at/core.Millisecond)))
 		return err
 	case err != nil:
 		return err
-	case m.appearance.ReducedMotion:
+	}
+	return m.travelTo(to, at)
+}
+
+// canStepOn reports whether Next does anything.
+func (m *Model) canStepOn() bool {
+	if !m.ByStops() {
+		return m.hasNext()
+	}
+	now := m.Situation()
+	return now == nil || !now.IsQuiet || m.IsRunning()
+}
+
+// travelTo starts the motion to a later event, counted from 1, and its time.
+func (m *Model) travelTo(to int, at core.Time) error {
+	if m.appearance.ReducedMotion {
 		return m.skipTo(to)
 	}
 	if err := m.skipTo(to - travelEventsMax); err != nil {

@@ -72,7 +72,9 @@ func (m *Model) stopToTell() *stop.Stop {
 // UpdateSubject tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
 // returns to the current event.
 func (m *Model) UpdateSubject() (err error) {
-	m.watchForRest()
+	if err := m.watchForRest(); err != nil {
+		return err
+	}
 	moments, t, s := m.Moments(), &m.telling, m.stopToTell()
 	was := t.subject
 	isBeingRead := was != nil && (m.Travelling() || m.Playing && m.restMs == 0 && t.ageMs < readingMs)

@@ -1,6 +1,7 @@
 package situation
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core"
@@ -9,6 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/english"
+	"glassraft/wasm/narration"
 )
 
 // Run is a run at its current event. It must have no violation.
@@ -22,26 +24,71 @@ type Run struct {
 // facts holds what several rows need.
 type facts struct {
 	Run
-	leader *view.Node    // the newest leader, if it reaches a majority; otherwise nil
-	old    *view.Node    // a leader of an earlier term than leader's, or nil
-	absent []core.NodeID // the members that are down, or cut off from leader
+	past
+	reach   map[core.NodeID]map[core.NodeID]check.Reach // by the node that asks, and then by its peer
+	members view.Membership                             // the latest configuration
+	links   []core.SetLink                              // the usual settings, and then those of single links
+	isLossy bool                                        // a link loses some of its messages, but not all
+
+	leader *view.Node    // the newest leader, if a majority can answer it; otherwise nil
+	old    []core.NodeID // the leaders of earlier terms than leader's
+	absent []core.NodeID // the members that can't answer leader
 }
 
 func gather(run Run) *facts {
-	f := &facts{Run: run}
-	leader, has := f.Frame.Leader()
-	if !has || !f.reachesMajority(leader) {
-		return f
+	c := run.History.Cluster()
+	f := &facts{Run: run, reach: narration.Reaches(c), links: []core.SetLink{{Link: c.UsualLink()}}}
+	for _, id := range c.LinksApart() {
+		link, _, _ := c.Link(id) // Both nodes exist.
+		f.links = append(f.links, core.SetLink{From: id.From, To: id.To, Link: link})
 	}
-	f.leader = leader
-	f.absent = f.nodes(func(n *view.Node) bool { return f.isMember(n) && !f.reaches(leader, n.ID) })
-	if old := f.nodes(func(n *view.Node) bool { return n.Role == leader.Role && n.Term < leader.Term }); old != nil {
-		f.old = f.node(old[0])
+	f.isLossy = f.nodes(f.losesMessages) != nil
+	for _, id := range f.nodes(f.canCommit) {
+		if f.leader == nil || f.node(id).Term > f.leader.Term {
+			f.leader = f.node(id)
+		}
+	}
+	f.members = f.latestMembership()
+	f.past = f.recall()
+	if f.leader != nil {
+		f.old = f.nodes(func(n *view.Node) bool { return leads(n) && n.Term < f.leader.Term })
+		f.absent = filter(members(f.members), func(id core.NodeID) bool { return !f.answers(f.leader, id) })
 	}
 	return f
 }
 
+// latestMembership returns the configuration of the leader, or else of the node that has committed most. If that is down, a copy of
+// it restarts and applies its log.
+func (f *facts) latestMembership() view.Membership {
+	if f.leader != nil {
+		return f.leader.Membership
+	}
+	n := slices.MaxFunc(f.Frame.Nodes, func(a, b view.Node) int {
+		return cmp.Or(cmp.Compare(a.Commit, b.Commit), cmp.Compare(a.Applied, b.Applied))
+	})
+	c, err := f.History.Cluster().Clone()
+	if n.Up || err != nil {
+		return n.Membership
+	}
+	did := func(e core.Event) bool {
+		_, err := c.Do(e)
+		return err == nil
+	}
+	did(core.SetDisk{Node: n.ID, Speed: normalSpeed})
+	for isBusy := did(core.Restart{Node: n.ID}); isBusy; {
+		isBusy = did(core.Ready{Node: n.ID}) || did(core.ApplyThread{Node: n.ID, Now: true})
+	}
+	if restarted := c.Nodes()[n.ID-1]; restarted.Up() {
+		return view.Membership(restarted.Membership())
+	}
+	return n.Membership
+}
+
 func (f *facts) node(id core.NodeID) *view.Node { return &f.Frame.Nodes[id-1] }
+
+func (f *facts) options(id core.NodeID) core.Options {
+	return f.History.Cluster().Nodes()[id-1].Options()
+}
 
 func (f *facts) nodes(matches func(*view.Node) bool) (ids []core.NodeID) {
 	for i := range f.Frame.Nodes {
@@ -52,72 +99,109 @@ func (f *facts) nodes(matches func(*view.Node) bool) (ids []core.NodeID) {
 	return ids
 }
 
-func isUp(n *view.Node) bool   { return n.Up }
-func isDown(n *view.Node) bool { return !n.Up }
+// filter returns the nodes that match, or nil.
+func filter(nodes []core.NodeID, matches func(core.NodeID) bool) (ids []core.NodeID) {
+	for _, id := range nodes {
+		if matches(id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func leads(n *view.Node) bool { return n.Role == core.Leader.String() }
+func runs(n *view.Node) bool  { return n.Up && !n.Paused && !n.Stuck }
+
+// takesWrites reports whether a node would still run after a write. With synchronous writes, a disk that hangs stops it.
+func takesWrites(n *view.Node) bool { return runs(n) && (n.Async || !n.DiskHangs) }
+
+func voters(m view.Membership) []core.NodeID {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(m.Voters, m.Outgoing))))
+}
+
+func members(m view.Membership) []core.NodeID { return append(voters(m), m.Learners...) }
 
 func isVoter(m view.Membership, id core.NodeID) bool {
 	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
 }
 
-func (f *facts) isMember(n *view.Node) bool {
-	return isVoter(f.leader.Membership, n.ID) || slices.Contains(f.leader.Membership.Learners, n.ID)
+func (f *facts) isMember(n *view.Node) bool { return slices.Contains(members(f.members), n.ID) }
+
+// isCountedOn reports whether a node is a member, or one that runs hasn't heard of its removal.
+func (f *facts) isCountedOn(n *view.Node) bool {
+	counts := func(o *view.Node) bool { return o.Up && f.isMember(o) && isVoter(o.Membership, n.ID) }
+	return f.isMember(n) || f.nodes(counts) != nil
 }
 
-// reaches reports whether two nodes are up, and linked both ways.
-func (f *facts) reaches(n *view.Node, id core.NodeID) bool {
-	peer, exists := f.Frame.Node(id)
-	out, _ := f.Frame.Link(core.LinkID{From: n.ID, To: id})
-	back, _ := f.Frame.Link(core.LinkID{From: id, To: n.ID})
-	areUp := exists && n.Up && peer.Up
-	return areUp && !out.Cut && !back.Cut
+// hasLostData reports whether a node's disk was wiped or restored, and the node hasn't caught up since.
+func (f *facts) hasLostData(id core.NodeID) bool {
+	commit, wasWiped := f.wipedAt[id]
+	return wasWiped && (!f.hasRun[id] || f.node(id).Log.Last().Index < commit)
 }
 
-func (f *facts) reachesMajority(n *view.Node) bool {
-	return len(n.Membership.Voters) > 0 && n.Membership.IsQuorum(func(id core.NodeID) bool { return f.reaches(n, id) })
+// isGone reports whether a node is down, and a restart would be unsafe or might only repeat its panic.
+func (f *facts) isGone(id core.NodeID) bool {
+	n, exists := f.Frame.Node(id)
+	return exists && !n.Up && (f.hasLostData(id) || n.DownReason != "")
 }
 
-// reached says how many of its voters a node reaches, such as "4 of 5 nodes".
-func (f *facts) reached(n *view.Node) say.Text {
-	voters := f.nodes(func(o *view.Node) bool { return isVoter(n.Membership, o.ID) && f.reaches(n, o.ID) })
-	return f.share(len(voters), n.Membership)
+func (f *facts) answers(n *view.Node, peer core.NodeID) bool {
+	return f.reach[n.ID][peer] == check.PeerAnswers
 }
 
-func (f *facts) share(count int, m view.Membership) say.Text {
-	total := len(slices.Compact(slices.Sorted(slices.Values(slices.Concat(m.Voters, m.Outgoing)))))
-	if total == len(f.Frame.Nodes) {
-		return say.Fill("{count} of {total} nodes", count, total)
+// losesMessages reports whether a node that is up has a link to another one that loses some of its messages.
+func (f *facts) losesMessages(from *view.Node) bool {
+	return from.Up && f.nodes(func(to *view.Node) bool {
+		link, _, _ := f.History.Cluster().Link(core.LinkID{From: from.ID, To: to.ID}) // A node has no link to itself.
+		isInUse := to.Up && f.reach[from.ID][to.ID] != check.PeerUnreached
+		return isInUse && 0 < link.Loss && link.Loss < 1000
+	}) != nil
+}
+
+// with returns those of a node's peers that have a reach.
+func (f *facts) with(reach check.Reach, n *view.Node, peers []core.NodeID) []core.NodeID {
+	return filter(peers, func(id core.NodeID) bool { return f.reach[n.ID][id] == reach })
+}
+
+func (f *facts) hasMajority(n *view.Node) bool {
+	return n.Membership.IsQuorum(func(id core.NodeID) bool { return f.answers(n, id) })
+}
+
+func (f *facts) canCommit(n *view.Node) bool {
+	isInOffice := leads(n) && takesWrites(n) && !narration.IsRemovedLeader(n)
+	return isInOffice && f.hasMajority(n)
+}
+
+// waitingRequest returns the reader's newest request that waits for a repair.
+func (f *facts) waitingRequest() (check.Status, bool) {
+	for _, r := range f.Requests {
+		isOpenRead := r.Read && r.Outcome == core.Pending && !r.Dropped
+		if r.Stuck || isOpenRead {
+			return r, true
+		}
 	}
-	return say.Fill("{count} of {total} voters", count, total)
+	return check.Status{}, false
 }
 
-// majority says how many nodes a leader needs. It gives a number only if all nodes count the same voters.
-func (f *facts) majority() say.Text {
-	m := f.node(1).Membership
-	differs := func(n *view.Node) bool {
-		return len(n.Membership.Outgoing) > 0 || !slices.Equal(n.Membership.Voters, m.Voters)
-	}
-	if len(m.Voters) < 2 || f.nodes(differs) != nil {
-		return "a majority of the voters"
-	}
-	return f.share(len(m.Voters)/2+1, m)
-}
-
-// agrees reports whether a node follows the leader, has the same log and state, and has applied everything.
+// agrees reports whether a node has the leader's term, log and state, and has applied everything.
 func (f *facts) agrees(n *view.Node) bool {
 	last := f.leader.Log.Last()
-	follows := n.Term == f.leader.Term && n.Leader == f.leader.ID
 	hasAll := n.Log.Last() == last && n.Applied == last.Index
-	return follows && hasAll && slices.Equal(n.Values, f.leader.Values)
+	return n.Term == f.leader.Term && hasAll && slices.Equal(n.Values, f.leader.Values)
 }
 
 // isInALog reports whether any node still has an entry for a request.
 func (f *facts) isInALog(request core.HandleID) bool {
-	return f.nodes(func(n *view.Node) bool { return f.holds(n, request) }) != nil
+	return f.nodes(func(n *view.Node) bool { return f.holds(n, request, n.Log.Last().Index) }) != nil
 }
 
-func (f *facts) holds(n *view.Node, request core.HandleID) bool {
+func (f *facts) isCommitted(request core.HandleID) bool {
+	return f.nodes(func(n *view.Node) bool { return f.holds(n, request, n.Commit) }) != nil
+}
+
+func (f *facts) holds(n *view.Node, request core.HandleID, upTo core.Index) bool {
 	checker := f.History.Observer().(*check.Checker)
-	return slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return checker.RequestIn(e.ID) == request })
+	return slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return e.ID.Index <= upTo && checker.RequestIn(e.ID) == request })
 }
 
 func isWrite(r check.Status) bool { return !r.Read && !r.Change }

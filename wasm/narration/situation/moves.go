@@ -10,22 +10,48 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/fsm"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/english"
 )
 
-// Move is something that the reader can do with one press. A move without events is not possible.
+// Move is something that the reader can do with one press. A move without events or an action is not possible.
 type Move struct {
 	Label  say.Text
 	Events []core.Event
-	Value  int // the new value that it writes to x, or 0
+	Action action.ID // leads away from the run, in place of events
+	Value  int       // the new value that it writes to x, or 0
 }
 
 func move(label say.Text, e core.Event) Move { return Move{Label: label, Events: []core.Event{e}} }
 
+func forEach(nodes []core.NodeID, label say.Text, event func(core.NodeID) core.Event) Move {
+	m := Move{Label: label}
+	for _, id := range nodes {
+		m.Events = append(m.Events, event(id))
+	}
+	return m
+}
+
+func newCluster() Move { return Move{Label: "New cluster", Action: action.NewCluster} }
+
+// possible returns the first two different moves that the cluster accepts.
+func (f *facts) possible(moves []Move) (best []Move) {
+	for _, m := range moves {
+		isNew := !slices.ContainsFunc(best, func(o Move) bool { return o.Label == m.Label })
+		if len(best) < 2 && isNew && f.isPossible(m) {
+			best = append(best, m)
+		}
+	}
+	return best
+}
+
 var errAccepted = errors.New("accepted") // It makes the history forget the trial.
 
-// isImpossible tries a move out of sight, and reports whether the cluster refuses it.
-func (f *facts) isImpossible(m Move) bool {
+// isPossible tries a move out of sight.
+func (f *facts) isPossible(m Move) bool {
+	if m.Events == nil {
+		return m.Action != ""
+	}
 	err := f.History.Try(func() error {
 		for _, e := range m.Events {
 			if _, err := f.History.Do(e); err != nil {
@@ -34,7 +60,7 @@ func (f *facts) isImpossible(m Move) bool {
 		}
 		return errAccepted
 	})
-	return len(m.Events) == 0 || !errors.Is(err, errAccepted)
+	return errors.Is(err, errAccepted)
 }
 
 // SendAgain returns the move that sends a write's text to the newest leader. It has no events if there is no leader.
@@ -46,12 +72,10 @@ func SendAgain(frame *view.Frame, write check.Status) Move {
 	return move("Send again", core.Propose{Node: leader.ID, Request: write.Request})
 }
 
-// write sends a new value to the newest leader, or else to a node that is up.
-func (f *facts) write() (m Move) {
-	if leader, has := f.Frame.Leader(); has {
-		m = f.writeAt(leader.ID)
-	} else if up := f.nodes(isUp); up != nil {
-		m = f.writeAt(up[0])
+func (f *facts) write() Move {
+	m := f.writeAt(f.leader.ID)
+	if f.old != nil {
+		return m
 	}
 	m.Label = say.Fill("Write x={value}", m.Value)
 	return m
@@ -90,22 +114,9 @@ func (f *facts) read(write check.Status) Move {
 	return move(say.Fill("Read {key}", say.Verbatim(english.Clip(c.Key, lettersMax))), core.Read{Node: f.leader.ID, Key: c.Key})
 }
 
-func (f *facts) heal() Move {
-	if !slices.ContainsFunc(f.Frame.Links, func(l view.Link) bool { return l.Cut }) {
-		return Move{}
-	}
-	return move("Heal the network", core.Heal{})
+func crash(nodes ...core.NodeID) Move {
+	return forEach(nodes, say.Fill("Crash {node}", names(nodes)), func(id core.NodeID) core.Event { return core.Crash{Node: id} })
 }
-
-// bringBack restarts the first of some nodes if it is down, and otherwise heals the network.
-func (f *facts) bringBack(nodes ...core.NodeID) Move {
-	if len(nodes) == 0 || f.node(nodes[0]).Up {
-		return f.heal()
-	}
-	return move(say.Fill("Restart {node}", nodes[0]), core.Restart{Node: nodes[0]})
-}
-
-func crash(id core.NodeID) Move { return move(say.Fill("Crash {node}", id), core.Crash{Node: id}) }
 
 func snapshot(n *view.Node) Move {
 	m := Move{Label: say.Fill("Snapshot at {node}", n.ID)}
@@ -114,22 +125,4 @@ func snapshot(n *view.Node) Move {
 	}
 	m.Events = append(m.Events, core.Compact{Node: n.ID, Index: n.Applied})
 	return m
-}
-
-// experiments returns the moves for a healthy cluster: first a write, and then the fault that the run has had less often.
-func (f *facts) experiments() []Move {
-	id := f.leader.ID
-	others := f.nodes(func(n *view.Node) bool { return n.ID != id })
-	if others == nil || !slices.ContainsFunc(f.Requests, isWrite) {
-		return []Move{f.write(), crash(id)}
-	}
-	cut := move(say.Fill("Cut off {node}", id), core.Partition{Groups: [][]core.NodeID{{id}, others}})
-	done := map[core.EventKind]int{}
-	for _, event := range f.History.Line()[:f.Frame.Event] {
-		done[f.History.Mark(event).Kind]++
-	}
-	if done[core.KindCrash] > done[core.KindPartition] {
-		return []Move{cut, crash(id)}
-	}
-	return []Move{crash(id), cut}
 }

@@ -8,6 +8,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/narration"
 )
 
@@ -18,20 +19,23 @@ type Situation struct {
 	Moves              []Move // at most two, the better one first
 }
 
-// table has the rows, in order. A row returns nil unless it fits. The last one always does.
+// table has the rows, in order. A row returns nil unless it fits. Those after the first have a working leader, and the last one
+// always fits.
 var table = []func(*facts) *Situation{
-	stalledNode, heldMessages, removedLeader, noMajority, stuckWrite, twoLeaders, failedWrite,
-	lostEntries, needsSnapshot, missedWrite, absentNodes, allAgree, unknown,
+	blocked, stuckRequest, faultyNetwork, severalLeaders, failedWrite, missedWrite, absentNodes, laggingNodes, allAgree,
 }
 
 // Of returns the situation of a run at rest. It tries each move, and leaves the history as it was.
 func Of(run Run) (s *Situation) {
+	if len(run.Frame.Nodes) == 0 {
+		return tell("Nothing can be committed", "The cluster has no voters.", newCluster())
+	}
 	f := gather(run)
 	for i := 0; s == nil; i++ {
 		s = table[i](f)
 	}
 	s.IsQuiet = run.IsQuiet
-	s.Moves = slices.DeleteFunc(s.Moves, f.isImpossible)
+	s.Moves = f.possible(s.Moves)
 	return s
 }
 
@@ -39,89 +43,66 @@ func tell(headline, sentence say.Text, moves ...Move) *Situation {
 	return &Situation{Headline: headline, Sentence: sentence, Moves: moves}
 }
 
-func stalledNode(f *facts) *Situation {
-	for i := range f.Frame.Nodes {
-		switch n := &f.Frame.Nodes[i]; {
-		case n.Paused:
-			return tell(say.Fill("{node} is frozen", n.ID), "Its clock stands still, and it handles no messages.",
-				move(say.Fill("Unfreeze {node}", n.ID), core.Resume{Node: n.ID}), f.write())
-		case n.DiskHangs:
-			return tell(say.Fill("{node}’s disk hangs", n.ID), "It can’t save an entry or a vote.",
-				move("Repair the disk", core.SetDisk{Node: n.ID, Speed: 1000}), f.write())
-		}
-	}
-	return nil
-}
-
-func heldMessages(f *facts) *Situation {
-	var releases []core.Event
-	for i := range f.Frame.Messages {
-		if m := &f.Frame.Messages[i]; m.Held {
-			releases = append(releases, core.Release{Msg: m.ID})
-		}
-	}
-	if releases == nil {
+// stuckRequest is the row for a request that waits at a node which is out of touch with the leader.
+func stuckRequest(f *facts) *Situation {
+	r, waits := f.waitingRequest()
+	if !waits {
 		return nil
 	}
-	return tell(say.Count(len(releases), "{n} message is held back", "{n} messages are held back"),
-		"A held message stays in the network until you release it.", Move{Label: "Release", Events: releases}, f.write())
-}
-
-func removedLeader(f *facts) *Situation {
-	removed := f.nodes(narration.IsRemovedLeader)
-	if removed == nil {
+	n, involved := f.node(r.Node), append([]core.NodeID{r.Node}, f.old...)
+	repairs := f.possible(append(f.repairs(f.leader, involved), f.release()))
+	if repairs == nil && r.Handle != f.Requests[0].Handle { // It will wait forever, and the reader has moved on.
 		return nil
 	}
-	return tell(say.Fill("{node} was removed but hasn’t stepped down", removed[0]), "Crash it to shut it down.", crash(removed[0]))
-}
-
-func noMajority(f *facts) *Situation {
-	down, heal := f.nodes(isDown), f.heal()
-	if f.nodes(f.reachesMajority) != nil || down == nil && heal.Events == nil {
-		return nil
+	s := tell(f.describeWaiting(r), sentence(f.causes(f.leader, involved[:1])), append(repairs, f.write())...)
+	switch holder := cmp.Or(n.Leader, n.ID); {
+	case slices.Contains(f.old, holder) && runs(n) && !f.hasMajority(f.node(holder)):
+		s.Sentence = f.shortfall(f.node(holder), f.node(holder).Membership)
+		s.Sentence = say.Sentences(s.Sentence, say.Fill("{leader} leads a later term.", f.leader.ID))
+	case r.Read && n.Applied < f.leader.Commit && !r.Stuck:
+		s.Sentence = say.Sentences(say.Fill("{node} must catch up first, and has applied only index {applied} of {commit}.", n.ID, n.Applied, f.leader.Commit), s.Sentence)
+	case s.Sentence == "":
+		s.Sentence = sentence([]say.Text{r.Reason})
 	}
-	s := tell("Nothing can be committed", say.Fill("That takes a leader with {majority}.", f.majority()))
-	if down != nil {
-		s.Sentence = say.Sentences(s.Sentence, say.Count(len(down), "{nodes} is down.", "{nodes} are down.", names(down)))
-		s.Moves = append(s.Moves, f.bringBack(down...))
-	}
-	if heal.Events != nil {
-		s.Sentence = say.Sentences(s.Sentence, say.Text("The network is cut."))
-		s.Moves = append(s.Moves, heal)
-	}
+	s.Sentence = say.Sentences(s.Sentence, f.describeNetwork())
 	return s
 }
 
-func stuckWrite(f *facts) *Situation {
-	if f.old == nil || f.reachesMajority(f.old) {
+// faultyNetwork makes no claim about commits, because those now depend on chance or on the reader.
+func faultyNetwork(f *facts) *Situation {
+	faults := f.describeNetwork()
+	if faults == "" {
 		return nil
 	}
-	for _, r := range f.Requests {
-		waitsAtOld := isWrite(r) && r.Node == f.old.ID && r.Outcome == core.Pending
-		if waitsAtOld && !f.holds(f.leader, r.Handle) {
-			return tell(say.Fill("Two leaders, and {write} is stuck", label(r.Request)),
-				say.Fill("{old} reaches only {share}, so it can’t commit. {leader} can.", f.old.ID, f.reached(f.old), f.leader.ID),
-				f.heal(), f.writeAt(f.leader.ID))
-		}
-	}
-	return nil
+	return tell(say.Fill("{leader} leads, but not every message arrives", f.leader.ID),
+		say.Sentences(faults, sentence(f.causes(f.leader, f.absent))), f.release(), f.heal(), f.write())
 }
 
-func twoLeaders(f *facts) *Situation {
+func severalLeaders(f *facts) *Situation {
 	if f.old == nil {
 		return nil
 	}
-	return tell(say.Fill("{leader} and {old} both think they lead", f.leader.ID, f.old.ID),
-		say.Fill("{leader} won term {term}, but that news hasn’t reached {old}.", f.leader.ID, f.leader.Term, f.old.ID),
-		f.writeAt(f.old.ID), f.heal())
+	all := append([]core.NodeID{f.leader.ID}, f.old...)
+	s := tell(say.Count(len(f.old), "{nodes} both think they lead", "{nodes} all think they lead", names(all)),
+		say.Sentences(say.Fill("{leader} won term {term}, but that news hasn’t reached {old}.", f.leader.ID, f.leader.Term, names(f.old)), sentence(f.causes(f.leader, f.absent))))
+	if removed := f.nodes(narration.IsRemovedLeader); removed != nil {
+		s.Sentence = say.Sentences(s.Sentence, say.Fill("{node} was removed but hasn’t stepped down.", removed[0]))
+		s.Moves = append(s.Moves, crash(removed...))
+	} else if f.isWriteDue {
+		s.Moves = append(s.Moves, f.writeAt(f.old[0]))
+	}
+	s.Moves = append(s.Moves, f.repairs(f.leader, f.old)...)
+	s.Moves = append(s.Moves, crash(filter(f.old, func(id core.NodeID) bool { return !f.isMember(f.node(id)) })...), f.write())
+	return s
 }
 
 func failedWrite(f *facts) *Situation {
-	if f.leader == nil || len(f.Requests) == 0 {
+	if len(f.Requests) == 0 {
 		return nil
 	}
 	r := slices.MaxFunc(f.Requests, func(a, b check.Status) int { return max(a.Asked, a.Event) - max(b.Asked, b.Event) }) // the last one sent or ended
-	if !isWrite(r) || r.Outcome == core.Answered {
+	isRepeated := slices.ContainsFunc(f.Requests, func(o check.Status) bool { return o.Request == r.Request && o.Asked > r.Asked })
+	if !isWrite(r) || r.Outcome == core.Answered || isRepeated {
 		return nil
 	}
 	s := tell(say.Fill("{write} got no reply", label(r.Request)), "The client can’t tell whether the write took effect.",
@@ -133,6 +114,10 @@ func failedWrite(f *facts) *Situation {
 	case r.Outcome == core.Refused:
 		s.Headline = say.Fill("{write} failed", label(r.Request))
 		s.Sentence = say.Fill("It had no effect: {reason}.", r.Reason)
+		forwards := !f.options(r.Node).DisableProposalForwarding
+		if asked := f.History.Mark(f.History.Line()[r.Asked-1]); r.Event == r.Asked && asked.Role != core.Leader && forwards {
+			s.Sentence = say.Fill("It had no effect, because {node} knew no leader.", r.Node)
+		}
 	case r.Outcome == core.InDoubt:
 		if crash, is := f.History.Event(f.History.Line()[r.Event-1]).(core.Crash); is && crash.Node == r.Node {
 			s.Sentence = say.Sentences(say.Fill("{node} crashed before it answered.", r.Node), s.Sentence)
@@ -141,39 +126,33 @@ func failedWrite(f *facts) *Situation {
 	return s
 }
 
-// lostEntries offers no restart, because the leader's next heartbeat would make the node panic.
-func lostEntries(f *facts) *Situation {
-	if f.leader == nil {
+// missedWrite is the row for a single absent node that lacks a committed write.
+func missedWrite(f *facts) *Situation {
+	if len(f.absent) != 1 {
 		return nil
 	}
-	for _, p := range f.leader.Progress {
-		if slices.Contains(f.absent, p.Node) && f.node(p.Node).Log.Last().Index < p.Match {
-			return tell(say.Fill("{node} has lost entries that it had confirmed", p.Node),
-				say.Fill("{leader} still counts on them. A new leader would check that log again.", f.leader.ID), crash(f.leader.ID))
-		}
+	n, exists := f.Frame.Node(f.absent[0])
+	if !exists || f.isGone(n.ID) {
+		return nil
 	}
-	return nil
-}
-
-func needsSnapshot(f *facts) *Situation {
-	for _, id := range f.absent {
-		if gone := f.leader.Log.Compacted.Index; f.node(id).Log.Last().Index < gone {
-			return tell(say.Fill("{node} needs entries that are gone", id),
-				say.Fill("{leader} has replaced its log up to index {index} with a snapshot.", f.leader.ID, gone), f.bringBack(id))
-		}
+	cause, repairs := sentence(f.causes(f.leader, f.absent)), f.repairs(f.leader, f.absent)
+	last := n.Log.Last()
+	lacks := func(id core.LogID) bool { return last.Index < id.Index || last.Term < id.Term }
+	if gone := f.leader.Log.Compacted; lacks(gone) {
+		compacted := say.Fill("{leader} has replaced its log up to index {index} with a snapshot.", f.leader.ID, gone.Index)
+		return tell(say.Fill("{node} needs entries that are gone", n.ID), say.Sentences(cause, compacted), append(repairs, f.write())...)
 	}
-	return nil
-}
-
-func missedWrite(f *facts) *Situation {
-	for _, id := range f.absent {
-		for _, e := range slices.Backward(f.leader.Log.Entries) {
-			if e.Kind == view.KindRequest && e.ID.Index <= f.leader.Commit && e.ID.Index > f.node(id).Log.Last().Index {
-				return tell(say.Fill("{node} has missed {write}", id, label(e.Text)),
-					say.Fill("{leader} still has the entry for it. What if {leader} compacts its log?", f.leader.ID),
-					snapshot(f.leader), f.bringBack(id))
-			}
+	for _, e := range slices.Backward(f.leader.Log.Entries) {
+		if e.Kind != view.KindRequest || e.ID.Index > f.leader.Commit || !lacks(e.ID) {
+			continue
 		}
+		s := tell(say.Fill("{node} has missed {write}", n.ID, label(e.Text)),
+			say.Sentences(cause, say.Fill("{leader} still has the entry for it.", f.leader.ID)), append(repairs, snapshot(f.leader))...)
+		if next, _ := f.nextSight(); next == aSnapshot {
+			s.Sentence = say.Sentences(s.Sentence, say.Fill("What if {leader} compacts its log?", f.leader.ID))
+			s.Moves = slices.Insert(s.Moves, 0, snapshot(f.leader))
+		}
+		return s
 	}
 	return nil
 }
@@ -182,31 +161,56 @@ func absentNodes(f *facts) *Situation {
 	if f.absent == nil {
 		return nil
 	}
-	return tell(say.Fill("{leader} leads without {nodes}", f.leader.ID, names(f.absent)),
-		say.Fill("It reaches {share}, which is still a majority.", f.reached(f.leader)), f.write(), f.bringBack(f.absent...))
+	s := tell(say.Fill("{leader} leads without {nodes}", f.leader.ID, names(f.absent)), sentence(f.causes(f.leader, f.absent)), f.dueWrite())
+	if slices.Contains(f.absent, f.leader.ID) {
+		s.Headline, s.Moves = say.Fill("{leader} leads, but can’t save new entries", f.leader.ID), nil
+	}
+	able := f.share(f.members, func(voters []core.NodeID) int { return len(f.with(check.PeerAnswers, f.leader, voters)) })
+	s.Sentence = say.Sentences(s.Sentence, say.Fill("With {share}, {leader} can still commit.", able, f.leader.ID))
+	s.Moves = append(s.Moves, f.repairs(f.leader, f.absent)...)
+	if gone := filter(f.absent, f.isGone); gone != nil {
+		s.Moves = append(s.Moves, f.remove(gone[0]), newCluster())
+	}
+	s.Moves = append(s.Moves, f.write())
+	return s
+}
+
+func laggingNodes(f *facts) *Situation {
+	lagging := f.nodes(func(n *view.Node) bool { return f.isMember(n) && !f.agrees(n) })
+	if lagging == nil {
+		return nil
+	}
+	return tell(say.Count(len(lagging), "{nodes} hasn’t caught up", "{nodes} haven’t caught up", names(lagging)),
+		say.Fill("{leader} leads, and has committed up to index {index}.", f.leader.ID, f.leader.Commit), f.resetSpeeds(), f.dueWrite(), newCluster())
 }
 
 var everyone = map[int]say.Text{2: "both nodes", 3: "all three", 4: "all four", 5: "all five"}
 
 func allAgree(f *facts) *Situation {
-	if f.leader == nil || !f.IsQuiet {
-		return nil
-	}
-	count := len(f.nodes(func(n *view.Node) bool { return f.isMember(n) && f.agrees(n) }))
-	if count < len(f.leader.Progress) {
-		return nil
-	}
-	if count == 1 {
-		return tell(say.Fill("{leader} leads alone", f.leader.ID), "As the only voter, it is a majority by itself.", f.experiments()...)
-	}
+	count := len(members(f.members))
 	all := say.Fill("all {count} members", count)
 	if count == len(f.Frame.Nodes) {
 		all = cmp.Or(everyone[count], all)
+	} else if count == 2 {
+		all = "both members"
 	}
-	return tell(say.Fill("{leader} leads, and {all} agree", f.leader.ID, all),
-		"Its heartbeats keep the others from starting an election.", f.experiments()...)
-}
-
-func unknown(f *facts) *Situation {
-	return tell("What next?", "Write something, or select a node to act on it.", f.write(), f.bringBack(f.nodes(isDown)...))
+	next, first := f.nextSight()
+	s := tell(say.Fill("{leader} leads, and {all} agree", f.leader.ID, all),
+		"Its heartbeats keep the others from starting an election.", first, f.write(), crash(f.leader.ID))
+	if count == 1 {
+		s.Headline = say.Fill("{leader} leads alone", f.leader.ID)
+	}
+	areAllVoters := len(f.members.Voters) == len(f.Frame.Nodes) && len(f.members.Outgoing) == 0
+	switch {
+	case slices.Equal(voters(f.members), []core.NodeID{f.leader.ID}):
+		s.Sentence = "As the only voter, it is a majority by itself."
+	case !areAllVoters:
+		s.Sentence = say.Fill("A majority is now {majority}.", f.majority(f.members))
+	case next == theEnd:
+		s.Sentence = "That ends the tour. Try a challenge, or go on by yourself."
+	}
+	if next == theEnd {
+		s.Moves = slices.Insert(s.Moves, 1, Move{Label: "Try a challenge", Action: action.Challenges})
+	}
+	return s
 }

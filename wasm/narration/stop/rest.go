@@ -74,7 +74,8 @@ func (f *fold) hasSteadyLinks(leader *core.Node) bool {
 			isErratic := link.Loss > 0 || link.Reorder > 0 || link.LongTail
 			jitter += link.LatencyMax - link.LatencyMin
 			mayMissCheck := options.CheckQuorum && jitter >= slack
-			if err == nil && !isCut && (isErratic || mayMissCheck) {
+			delivers := err == nil && !isCut && link.Loss < 1000
+			if delivers && (isErratic || mayMissCheck) {
 				return false
 			}
 		}

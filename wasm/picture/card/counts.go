@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/narration"
@@ -126,7 +127,7 @@ func (m *Model) addRivals(side core.NodeID, was counts) error {
 			if err := m.loadKeptCount(n); err != nil {
 				return err
 			}
-			count = stillReached(c.kept.count, f)
+			count = stillReached(c.kept.count, m.session.History().Cluster())
 		}
 		isOvertaken := n.Campaign != nil && side != 0 && n.Term < f.Nodes[side-1].Term // It would look like a split vote.
 		if isCount(count) && len(narration.Counted(count)) > 0 && !isOvertaken && m.fitsStep(count) {
@@ -190,16 +191,13 @@ func (m *Model) loadKeptCount(leader *view.Node) (err error) {
 }
 
 // stillReached returns a decided count if its node can still talk to all of its members, and otherwise nil.
-func stillReached(count *view.Decision, f *view.Frame) *view.Decision {
+func stillReached(count *view.Decision, c *core.Cluster) *view.Decision {
 	if count == nil {
 		return nil
 	}
+	reach := check.ReachOf(c, c.Nodes()[count.Node-1], false)
 	for _, id := range narration.Counted(count) {
-		n := &f.Nodes[id-1]
-		out, _ := f.Link(core.LinkID{From: count.Node, To: id})
-		back, _ := f.Link(core.LinkID{From: id, To: count.Node})
-		follows := n.Up && !n.Paused && n.Term == f.Nodes[count.Node-1].Term
-		if !follows || out.Cut || back.Cut {
+		if reach[id] != check.PeerAnswers {
 			return nil
 		}
 	}

@@ -36,7 +36,7 @@ func Headline(b *ui.Builder, m *app.Model) {
 		if now != nil {
 			told = &narration.Subject{Topic: "Now", Headline: now.Headline, Sentence: now.Sentence}
 			if now.IsQuiet {
-				told.Topic = "Now, until you act"
+				told.Topic = "Your move"
 			}
 		}
 		b.Text(head, "headline.event", "strong", told.Topic)

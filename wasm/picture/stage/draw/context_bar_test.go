@@ -114,7 +114,7 @@ func TestCrashingARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	for range 5 {
 		pagetest.Press(t, m, action.Next)
 	}
-	require.Contains(t, m.Session.Situation().Headline, "S1 was removed but hasn’t stepped down")
+	require.Contains(t, m.Session.Situation().Sentence, "S1 was removed but hasn’t stepped down")
 	pressInBar(t, m, action.Crash)
 	require.Contains(t, m.Cards.Subject().Sentence, "It was removed but still led.")
 	require.NoError(t, m.Do("run for 2s"))

@@ -1,0 +1,113 @@
+package situation
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/narration"
+)
+
+// blocked is the row for a cluster in which no leader has a majority.
+func blocked(f *facts) *Situation {
+	if f.leader != nil {
+		return nil
+	}
+	n, isStuck := f.frontRunner(), f.nodes(f.mayWin) == nil
+	s := tell(f.consequence(n, isStuck), "")
+	membership := f.members
+	if n.Up && isVoter(n.Membership, n.ID) {
+		membership = n.Membership
+	}
+	shortfall := f.shortfall(n, membership)
+	if shortfall != "" {
+		s.Moves = f.repairs(n, voters(membership))
+	}
+	s.Sentence = say.Sentences(shortfall, f.describeNetwork())
+	if removed := f.nodes(narration.IsRemovedLeader); removed != nil {
+		s.Sentence = say.Sentences(say.Fill("{node} was removed but hasn’t stepped down.", removed[0]), s.Sentence)
+		s.Moves = append(s.Moves, crash(removed...))
+	}
+	s.Moves = f.possible(append(s.Moves, f.allRepairs()...))
+
+	isLost := !f.members.IsQuorum(func(id core.NodeID) bool { return !f.isGone(id) })
+	if isStuck && (isLost || s.Moves == nil) {
+		return tell(s.Headline, say.Sentences(s.Sentence, say.Text("No safe repair is left.")), newCluster())
+	}
+	if s.Moves == nil {
+		s.Moves = []Move{move(say.Fill("Time out {node}", n.ID), core.Campaign{Node: n.ID}), newCluster()}
+	}
+	s.Sentence = cmp.Or(s.Sentence, say.Fill("{node} can get enough votes, but no election has succeeded so far.", n.ID))
+	return s
+}
+
+// consequence says what can't happen. Unless the cluster is stuck, an election may still change that.
+func (f *facts) consequence(frontRunner *view.Node, isStuck bool) say.Text {
+	r, waits := f.waitingRequest()
+	switch {
+	case isStuck && waits:
+		return f.describeWaiting(r)
+	case isStuck:
+		return "Nothing can be committed"
+	case leads(frontRunner):
+		return say.Fill("{leader} leads, but can’t commit", frontRunner.ID)
+	}
+	return "No working leader yet"
+}
+
+// frontRunner returns the node from whose side the causes are told: the newest leader that runs, or else the voter that can get
+// the most votes.
+func (f *facts) frontRunner() *view.Node {
+	if leader, has := f.Frame.Leader(); has && runs(leader) {
+		return leader
+	}
+	score := func(id core.NodeID) int {
+		switch n := f.node(id); {
+		case !n.Up:
+			return -2
+		case !f.mayCampaign(n) || !f.isCountedOn(n):
+			return -1
+		default:
+			return len(f.nodes(func(o *view.Node) bool { return isVoter(n.Membership, o.ID) && f.mayVoteFor(n, o.ID) }))
+		}
+	}
+	all := f.nodes(func(*view.Node) bool { return true })
+	return f.node(slices.MaxFunc(all, func(a, b core.NodeID) int { return score(a) - score(b) }))
+}
+
+func (f *facts) mayCampaign(n *view.Node) bool {
+	return f.answers(n, n.ID) && isVoter(n.Membership, n.ID)
+}
+
+// mayWin reports whether a node may time out and win an election while the faults last.
+func (f *facts) mayWin(n *view.Node) bool {
+	hasVotes := n.Membership.IsQuorum(func(id core.NodeID) bool { return f.mayVoteFor(n, id) })
+	return f.mayCampaign(n) && !f.getsHeartbeats(n) && (hasVotes || n.Lacks(core.RuleMajorityVote))
+}
+
+func (f *facts) mayVoteFor(n *view.Node, id core.NodeID) bool {
+	return f.answers(n, id) && !hasNewerLog(f.node(id), n)
+}
+
+// hasNewerLog reports whether a voter refuses a candidate because of its log.
+func hasNewerLog(voter, candidate *view.Node) bool {
+	a, b := voter.Log.Last(), candidate.Log.Last()
+	if voter.Lacks(core.RuleLastTermFirst) {
+		a.Term = b.Term
+	}
+	return cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) > 0 && !voter.Lacks(core.RuleVoteLogCheck)
+}
+
+// getsHeartbeats reports whether a leader keeps a node from timing out.
+func (f *facts) getsHeartbeats(n *view.Node) bool {
+	return f.nodes(func(leader *view.Node) bool {
+		stays := takesWrites(leader) && !f.options(leader.ID).CheckQuorum
+		isSteady := stays && leader.ClockSpeed == 0 && !f.isLossy
+		reach := f.reach[leader.ID][n.ID]
+		arrives := reach == check.PeerAnswers || reach == check.PeerUnheard
+		return isSteady && arrives && narration.ProgressOf(leader, n.ID).Node != 0
+	}) != nil
+}

@@ -1,0 +1,118 @@
+package situation
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/say"
+	"glassraft/core/view"
+)
+
+// shortfall says how many voters a node needs, and why it doesn't get them. It returns "" if it does.
+func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
+	causes := f.causes(n, voters(m))
+	isCandidate := !leads(n) && f.mayCampaign(n)
+	refusers := filter(voters(m), func(id core.NodeID) bool { return isCandidate && f.answers(n, id) && !f.mayVoteFor(n, id) })
+	if refusers != nil {
+		causes = append(causes, say.Count(len(refusers), "{nodes} has a newer log than {node}", "{nodes} have newer logs than {node}", names(refusers), n.ID))
+	}
+	hasMajority := m.IsQuorum(func(id core.NodeID) bool { return f.answers(n, id) && !slices.Contains(refusers, id) })
+	isLeader := leads(n) && n.Standing != view.StandingOutside
+	switch {
+	case len(m.Voters) == 0:
+		return "The cluster has no voters."
+	case hasMajority && isLeader && !takesWrites(n):
+		return sentence(f.causes(n, []core.NodeID{n.ID}))
+	case hasMajority:
+		return ""
+	case isLeader, !slices.Equal(voters(m), voters(f.members)): // The node may not know the latest configuration.
+		return say.Fill("{node} needs {majority}, but {causes}.", n.ID, f.majority(m), joinClauses(causes))
+	}
+	return say.Fill("A leader needs {majority}, but {causes}.", f.majority(m), joinClauses(causes))
+}
+
+// causes returns a clause for each reason why some of the peers can't answer a node.
+func (f *facts) causes(n *view.Node, peers []core.NodeID) (clauses []say.Text) {
+	add := func(nodes []core.NodeID, one, many say.Text) {
+		if len(nodes) > 0 {
+			clauses = append(clauses, say.Count(len(nodes), one, many, names(nodes)))
+		}
+	}
+	down := f.with(check.PeerDown, n, peers)
+	add(filter(down, func(id core.NodeID) bool { return !f.isGone(id) }), "{nodes} is down", "{nodes} are down")
+	add(filter(down, f.hasLostData), "{nodes} has lost its data", "{nodes} have lost their data")
+	add(filter(down, func(id core.NodeID) bool { return f.isGone(id) && !f.hasLostData(id) }), "{nodes} has panicked", "{nodes} have panicked")
+	add(f.with(check.PeerMissing, n, peers), "{nodes} was never started", "{nodes} were never started")
+	add(f.with(check.PeerPaused, n, peers), "{nodes} is frozen", "{nodes} are frozen")
+	add(f.with(check.PeerHanging, n, peers), "the disk of {nodes} hangs", "the disks of {nodes} hang")
+	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
+	movedOn := f.with(check.PeerMovedOn, n, peers) // A cut link back matters more than their term.
+	add(slices.DeleteFunc(slices.Clone(movedOn), isUnheard), "{nodes} is in a later term", "{nodes} are in a later term")
+	switch unreached := f.with(check.PeerUnreached, n, peers); {
+	case len(unreached) > 1 && len(unreached) == len(f.Frame.Nodes)-1:
+		clauses = append(clauses, say.Fill("{node} reaches nobody else", n.ID))
+	case unreached != nil:
+		clauses = append(clauses, say.Fill("{node} can’t reach {others}", n.ID, names(unreached)))
+	}
+	if unheard := append(f.with(check.PeerUnheard, n, peers), filter(movedOn, isUnheard)...); unheard != nil {
+		clauses = append(clauses, say.Fill("{node} can’t hear {others}", n.ID, names(unheard)))
+	}
+	return clauses
+}
+
+// joinClauses is like say.List with a comma before the "and", because a clause may itself end in a list.
+func joinClauses(clauses []say.Text) say.Text {
+	last := max(len(clauses)-1, 0)
+	return say.Join("{clauses}, and {last}", say.Join("{clause}, {next}", clauses[:last]...), say.List(clauses[last:]))
+}
+
+func sentence(clauses []say.Text) say.Text {
+	if clauses == nil {
+		return ""
+	}
+	return say.Fill("{text}.", say.Capitalise(joinClauses(clauses)))
+}
+
+// describeNetwork names the faults that check.ReachOf doesn't know, or returns "".
+func (f *facts) describeNetwork() say.Text {
+	var clauses []say.Text
+	if f.isLossy {
+		clauses = append(clauses, say.Text("the network loses some messages"))
+	}
+	if held := len(f.release().Events); held > 0 {
+		clauses = append(clauses, say.Count(held, "{n} message is held back", "{n} messages are held back"))
+	}
+	return sentence(clauses)
+}
+
+// majority says how many voters a leader needs, such as "2 of 3".
+func (f *facts) majority(m view.Membership) say.Text {
+	return f.share(m, func(voters []core.NodeID) int { return len(voters)/2 + 1 })
+}
+
+// share counts some of the voters, in each half of a joint configuration.
+func (f *facts) share(m view.Membership, count func(voters []core.NodeID) int) say.Text {
+	of := func(voters []core.NodeID) say.Text { return say.Fill("{count} of {total}", count(voters), len(voters)) }
+	switch {
+	case len(m.Outgoing) > 0:
+		return say.Fill("{old} old and {new} new voters", of(m.Outgoing), of(m.Voters))
+	case len(m.Voters) == 1:
+		return "the only voter"
+	case len(m.Voters) != len(f.Frame.Nodes):
+		return say.Fill("{count} of {total} voters", count(m.Voters), len(m.Voters))
+	}
+	return of(m.Voters)
+}
+
+func (f *facts) describeWaiting(r check.Status) say.Text {
+	switch {
+	case isWrite(r) && f.isCommitted(r.Handle):
+		return say.Fill("{write} is committed, but its reply is stuck", label(r.Request))
+	case r.Read:
+		return say.Fill("The read of {key} is stuck", label(r.Request))
+	case r.Change:
+		return "The membership change is stuck"
+	}
+	return say.Fill("{write} is stuck", label(r.Request))
+}

@@ -1,0 +1,107 @@
+package situation
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/view"
+)
+
+// sight is something that the tour shows, from easy to hard.
+type sight uint8
+
+const (
+	aWrite sight = iota
+	aLeadersCrash
+	aCatchUp
+	aLostMajority
+	anOverwrite
+	aSnapshot
+	theEnd
+)
+
+// past is what the run has shown so far. It comes from the history's marks, so it survives going back and reloading.
+type past struct {
+	seen       [theEnd]bool
+	isWriteDue bool                       // nobody has written since the latest fault
+	wipedAt    map[core.NodeID]core.Index // the nodes whose disks were wiped or restored, with the cluster's commit index then
+	hasRun     map[core.NodeID]bool       // since then
+}
+
+func (f *facts) recall() past {
+	p := past{isWriteDue: true, wipedAt: map[core.NodeID]core.Index{}, hasRun: map[core.NodeID]bool{}}
+	var isLeader, isDown, hasMissed [core.NodesMax + 1]bool
+	isWriting := false
+	see := func(s sight, happens bool) { p.seen[s] = p.seen[s] || happens }
+	for _, event := range f.History.Line()[:f.Frame.Event] {
+		m := f.History.Mark(event)
+		switch m.Kind {
+		case core.KindPropose:
+			isWriting, p.isWriteDue = true, false
+		case core.KindCrash:
+			isDown[m.Node], p.isWriteDue = true, true
+			see(aLeadersCrash, isLeader[m.Node])
+			see(aLostMajority, !f.members.IsQuorum(func(id core.NodeID) bool { return !isDown[id] }))
+		case core.KindPowerCut, core.KindPartition, core.KindCut, core.KindSetLink, core.KindPause, core.KindSetDisk:
+			p.isWriteDue = true
+		case core.KindRestart:
+			see(aCatchUp, hasMissed[m.Node])
+			isDown[m.Node], p.hasRun[m.Node] = false, true
+		case core.KindCompact: // What a node has missed now needs a snapshot.
+			clear(hasMissed[:])
+		case core.KindWipeDisk, core.KindRestoreDisk:
+			p.wipedAt[m.Node], p.hasRun[m.Node] = m.Commit, false
+		case core.KindForceNewCluster:
+			delete(p.wipedAt, m.Node)
+		}
+		if isWriting && m.Milestones.Has(history.CommitAdvancedInCluster) {
+			p.seen[aWrite], hasMissed, isWriting = true, isDown, false
+		}
+		isLeader[m.Node] = m.Up && m.Role == core.Leader
+		see(anOverwrite, m.Milestones.Has(history.LogOverwritten))
+		see(aSnapshot, m.Milestones.Has(history.SnapshotInstalled))
+	}
+	return p
+}
+
+// nextSight returns the first sight that the run lacks and the cluster can show, and the move that begins it. The table's rows
+// lead on from there.
+func (f *facts) nextSight() (sight, Move) {
+	id := f.leader.ID
+	canSpare := func(nodes ...core.NodeID) bool {
+		return f.members.IsQuorum(func(id core.NodeID) bool { return !slices.Contains(nodes, id) })
+	}
+	moves := [theEnd]Move{aWrite: f.write()}
+	if canSpare(id) {
+		moves[aLeadersCrash] = crash(id)
+	}
+	if canSpare(id) && !f.options(id).CheckQuorum { // Otherwise it steps down before the write.
+		others := f.nodes(func(n *view.Node) bool { return n.ID != id })
+		moves[anOverwrite] = move(say.Fill("Cut off {node}", id), core.Partition{Groups: [][]core.NodeID{{id}, others}})
+	}
+	followers := filter(voters(f.members), func(voter core.NodeID) bool { return voter != id })
+	for i, follower := range slices.Backward(followers) {
+		if canSpare(follower) {
+			moves[aCatchUp], moves[aSnapshot] = crash(follower), crash(follower)
+		}
+		if !canSpare(followers[:i+1]...) {
+			moves[aLostMajority] = crash(followers[:i+1]...)
+		}
+	}
+	for s, m := range moves {
+		if !f.seen[s] && m.Events != nil {
+			return sight(s), m
+		}
+	}
+	return theEnd, f.dueWrite()
+}
+
+// dueWrite is a write that tries out the latest fault. It is not possible once there has been one, so that it doesn't repeat.
+func (f *facts) dueWrite() Move {
+	if !f.isWriteDue {
+		return Move{}
+	}
+	return f.write()
+}
