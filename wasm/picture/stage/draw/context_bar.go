@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/say"
+	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
@@ -30,7 +31,8 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	}
 	recipient := m.Commands.Recipient()
 	drawRequest(b, m, ui.Either(recipient != 0, recipient.String(), say.Text("the leader")))
-	drawButtons(b, m, action.RequestButtons)
+	namesNodes := hasSeveralLeaders(m.Session.Frame)
+	drawButtons(b, m, action.RequestButtons, ui.When(namesNodes, say.Fill("at {node}", recipient)))
 	if hasNode {
 		drawSelection(b, node.Name, node.Up, action.Invocation{ID: action.SelectNode, Arg: fmt.Sprint(uint64(node.ID))})
 	} else {
@@ -42,9 +44,9 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	if hasMessage {
 		name := fmt.Sprintf("%v → %v", message.From, message.To)
 		drawSelection(b, name, false, action.Invocation{ID: action.SelectMessage, Arg: message.Name})
-		drawButtons(b, m, action.MessageButtons)
+		drawButtons(b, m, action.MessageButtons, "")
 	} else {
-		drawButtons(b, m, action.NodeButtons)
+		drawButtons(b, m, action.NodeButtons, ui.When(namesNodes, target))
 	}
 	drawMenuButton(b, m.Dialogs.Menu == action.BarMenu)
 	if !hasMessage {
@@ -53,13 +55,26 @@ func ContextBar(b *ui.Builder, m *app.Model) {
 	drawFaults(b, m)
 }
 
+func hasSeveralLeaders(f *view.Frame) bool {
+	leaders := 0
+	for i := range f.Nodes {
+		if f.Nodes[i].Role == core.Leader.String() {
+			leaders++
+		}
+	}
+	return leaders > 1
+}
+
 // drawButtons draws entries as buttons. Each stays the same element when its action changes, so it keeps the focus.
-func drawButtons(b *ui.Builder, m *app.Model, entries []action.Entry) {
+// The style sheet shows target, if there is one, as a second line.
+func drawButtons(b *ui.Builder, m *app.Model, entries []action.Entry, target say.Text) {
 	for _, e := range entries {
 		key, button := "button.context."+string(e.ID), m.Dispatcher.Button(e)
 		a := button.Action
-		b.AddGroup(key, [3]any{a.ID, button.Arg, button.Enabled}, func() {
+		hasTarget := a.ID != action.Heal
+		b.AddGroup(key, [4]any{a.ID, button.Arg, button.Enabled, target}, func() {
 			b.Text(ui.RootContext, key, "button", a.Label, "type", "button", "title", ui.ActionTitle(a), "data-entry", string(e.ID),
+				"data-target", ui.When(hasTarget, say.Shown(target)),
 				"data-act", string(a.ID), "data-arg", button.Arg, "data-testid", string(a.ID), "aria-disabled", ui.When(!button.Enabled, "true"))
 		})
 	}

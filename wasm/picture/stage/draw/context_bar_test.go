@@ -54,7 +54,8 @@ func TestAPresenterCanWriteHealAndCrash(t *testing.T) {
 func buttonLabels(m *app.Model) string {
 	var labels []string
 	for _, e := range scenetest.Drawn(scene.Draw(m), "button.context.") {
-		labels = append(labels, ui.Either(scenetest.Attr(e, "aria-disabled") == "true", "("+e.Text+")", e.Text))
+		label := strings.TrimSpace(e.Text + " " + scenetest.Attr(e, "data-target"))
+		labels = append(labels, ui.Either(scenetest.Attr(e, "aria-disabled") == "true", "("+label+")", label))
 	}
 	return strings.Join(labels, ", ")
 }
@@ -86,6 +87,18 @@ func TestAButtonChangesItsWordOrTurnsGrey(t *testing.T) {
 		}
 		require.Equal(t, row.want, buttonLabels(m), name)
 	}
+}
+
+func TestWithTwoLeadersTheButtonsNameTheirNode(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, ledBy1(3)+"partition 1\ncampaign 3\nstabilize\ncrash 2\n")
+	require.Equal(t, "Write at S3, Read at S3, Crash S3, Heal, Snapshot S3, (Time out S3)", buttonLabels(m))
+	pagetest.Click(t, m, action.SelectNode, "2")
+	require.Contains(t, buttonLabels(m), "Write at S3, Read at S3, Restart S2,", "a node that is down takes no requests")
+	pagetest.Click(t, m, action.SelectNode, "1")
+	require.Contains(t, buttonLabels(m), "Write at S1, Read at S1, Crash S1,")
+	pressInBar(t, m, action.Crash)
+	require.Contains(t, buttonLabels(m), "Write, Read, Restart,")
 }
 
 func TestTheButtonsActOnTheLeaderOrAskForANode(t *testing.T) {
