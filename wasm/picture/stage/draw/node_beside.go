@@ -47,11 +47,10 @@ func (l *Layout) planBeside() beside {
 	return beside{form, stage.Size{Width: width, Height: line}}
 }
 
-// termSizeMax returns the largest type at which the terms stay in their discs. Two digits would need smaller type there, which a
-// presentation can't afford.
+// termSizeMax returns the largest type at which the terms stay in their discs. Two digits would need smaller type there.
 func (l *Layout) termSizeMax() float64 {
 	const sizeForTwoDigits = 25
-	if l.isPresented() && slices.ContainsFunc(l.frame.Nodes, func(n view.Node) bool { return n.Term >= 10 }) {
+	if slices.ContainsFunc(l.frame.Nodes, func(n view.Node) bool { return n.Term >= 10 }) {
 		return sizeForTwoDigits
 	}
 	return sizeForNameAndTerm

@@ -27,7 +27,8 @@ const (
 const (
 	sizeForNote        = 14.5 // four lines
 	sizeForTerm        = 20   // three
-	sizeForLeader      = 26   // three tight ones
+	sizeForTermInRow   = 22.2 // three tight ones
+	sizeForLeader      = 26   // three tight ones, if the role is as short as "leader"
 	sizeForNameAndTerm = 31
 	sizeForName        = 66
 )
@@ -45,9 +46,12 @@ func (l *Layout) wantedWordSize() float64 {
 // nodeWordSize returns the size of a node's role, in its own units.
 func (l *Layout) nodeWordSize() float64 {
 	size := l.wantedWordSize()
-	const closePixels = 10 // Except from afar, slightly smaller words are better than fewer.
+	if l.isPresented() || l.HasRows() {
+		return size
+	}
+	const closePixels = 10 // In a ring, slightly smaller words are better than fewer.
 	for _, limit := range [...]float64{sizeForTerm, sizeForNameAndTerm} {
-		if !l.isPresented() && limit*l.Scale*l.NodeScale() >= closePixels {
+		if limit*l.Scale*l.NodeScale() >= closePixels {
 			return min(size, limit)
 		}
 	}
@@ -60,7 +64,7 @@ func (l *Layout) nodeDetail() nodeDetail {
 		return detailNumber
 	case size <= sizeForNote:
 		return detailFull
-	case size <= sizeForTerm:
+	case size <= sizeForTerm, size <= sizeForTermInRow && l.HasRows() && !l.isPresented():
 		return detailTerm
 	case size <= sizeForNameAndTerm:
 		return detailNoRole
@@ -112,7 +116,11 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 	line := func(part, text string, y, size float64) nodeLine {
 		return nodeLine{part: part, text: text, y: y, size: size}.inDisc()
 	}
-	second := line("role", s.role, middle-1, size)
+	part, words := "role", s.role
+	if s.hasShortNote() {
+		part, words = "note", note
+	}
+	isSmallLeader := s.detail == detailNoRole && s.keepsRole && size <= sizeForLeader
 	switch {
 	case s.detail == detailNumber:
 		number := nodeLine{part: "name", text: cmp.Or(ui.When(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), y: 15, size: 42}
@@ -124,20 +132,18 @@ func (s *nodeState) lines(id core.NodeID) []nodeLine {
 		return s.linesBeside()
 	case s.detail == detailName:
 		return []nodeLine{s.nameAlone()}
-	case s.detail == detailNoRole && s.keepsRole && size <= sizeForLeader:
-		return []nodeLine{line("name", s.name, 4-size, sizeForLeader), line("role", s.role, 4, size), line("term", s.term, 3+size, size)}
+	case isSmallLeader, s.detail == detailTerm && size > sizeForTerm:
+		return []nodeLine{line("name", s.name, 4-size, sizeForLeader), line(part, words, 4, size), line("term", s.term, 3+size, size)}
 	case s.detail == detailNoRole && s.prefersRole:
 		return []nodeLine{line("name", s.name, -5, 32), line("role", s.role, 0.5*size+8, size)}
 	case s.detail == detailNoRole:
 		return []nodeLine{line("name", s.name, -5, 32), line("term", s.term, 0.5*size+8, size)}
-	case s.hasShortNote():
-		second = line("note", note, middle-1, size)
 	case s.detail == detailFull && note != "":
 		return []nodeLine{line("name", s.name, -18, 22), line("role", s.role, -1, size), line("note", note, 15, size), line("term", s.term, 31, size)}
 	}
 	return []nodeLine{
 		line("name", s.name, middle-size-4, 25),
-		second,
+		line(part, words, middle-1, size),
 		line("term", s.term, middle+size+2, max(size, 15)),
 	}
 }
@@ -169,7 +175,7 @@ func (line nodeLine) inDisc() nodeLine {
 }
 
 // squeezeMin is how narrow letters may get, as a fraction of their width.
-const squeezeMin = 0.8
+const squeezeMin = 0.75
 
 // fitted returns a line that is no wider than a width. Its letters get narrower before they get smaller.
 func (line nodeLine) fitted(width float64) nodeLine {

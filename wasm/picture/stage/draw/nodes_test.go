@@ -2,6 +2,7 @@ package draw_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -96,4 +97,25 @@ func TestOnlyALessonUnderlinesTheNodesOfItsText(t *testing.T) {
 	require.Equal(t, "name", scenetest.Attr(s["node.4.name"], "class"))
 	s = scenetest.Elements(scene.Draw(scenetest.AfterScript(t, ledBy1(3)+"pause 2\n")))
 	require.Equal(t, "name", scenetest.Attr(s["node.2.name"], "class"))
+}
+
+func TestWordsOfNodesInRowsHaveElevenPixels(t *testing.T) {
+	t.Parallel()
+	toTerm11 := strings.Repeat("campaign 2\nstabilize\ncampaign 1\nstabilize\n", 5)
+	for _, nodes := range []int{4, 5, 7} {
+		for _, elections := range []string{"", toTerm11} {
+			m := scenetest.AfterScript(t, ledBy1(nodes)+elections+"campaign 2\nprocess-ready 2\n")
+			pagetest.Send(t, m, app.Narrow(true))
+			for height := 240.0; height <= 480; height += 8 {
+				pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: height}})
+				plan := m.Stage.Plan()
+				for _, e := range scenetest.Drawn(scene.Draw(m), "node.") {
+					if e.Tag == "svg:text" {
+						pixels := scenetest.Number(t, scenetest.Attr(e, "font-size")) * plan.NodeScale() * plan.Scale
+						require.GreaterOrEqual(t, pixels, 11.0, "%q with %d nodes in %v", e.Text, nodes, height)
+					}
+				}
+			}
+		}
+	}
 }
