@@ -9,12 +9,13 @@ import (
 
 // A caption goes to the place that costs least. Each pixel of distance from its home costs 1.
 const (
-	costOutside  = 70  // of its band
-	costInRival  = 150 // where it would seem to describe the other band
-	costBusy     = 170 // in the way of a message
-	costCrossed  = 200 // where its outline or a message would run through the words, so that it rather leaves its band
-	costInRing   = 10  // for each pixel by which a count's caption reaches into the ring
-	costNoCorner = 320 // for a count's caption that stands wholly inside the ring
+	costOutside   = 70  // of its band
+	costInRival   = 150 // where it would seem to describe the other band
+	costBusy      = 170 // in the way of a message
+	costCrossed   = 200 // where its outline or a message would run through the words, so that it rather leaves its band
+	costInRing    = 10  // for each pixel by which a count's caption reaches into the ring
+	costNoCorner  = 320 // for a count's caption that stands wholly inside the ring
+	costWalledOff = 900 // for a count's caption among nodes that its own node can't reach
 )
 
 // PlaceCaptions finds room for the captions of bands that have their shapes.
@@ -60,7 +61,22 @@ func (p *Plan) placeCaptionOutsideRing(bands []Band, number int, avoid Obstacles
 		if len(bands) == 2 && at.Distance(p.Nodes[bands[1-number].Counter-1]) < at.Distance(home) {
 			cost += costInRival
 		}
+		if p.IsBehindWall(box, b.Counter) {
+			cost += costWalledOff
+		}
 		return cost
+	})
+}
+
+// IsBehindWall reports whether a wall stands between a node and any part of a box. A single wall counts beyond its ends, too.
+func (p *Plan) IsBehindWall(box Box, id core.NodeID) bool {
+	sight := Segment{p.Nodes[id-1], box.Centre()}
+	return slices.ContainsFunc(p.Walls, func(wall Segment) bool {
+		if len(p.Walls) == 1 {
+			wall = Segment{wall.From.Towards(wall.To, -1), wall.From.Towards(wall.To, 2)}
+		}
+		_, crosses := sight.Crossing(wall)
+		return crosses || wall.Touches(box)
 	})
 }
 

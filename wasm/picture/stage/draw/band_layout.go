@@ -83,8 +83,14 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	}
 	l.ShapeBands(l.bands.shapes)
 	if !l.HasRows() {
-		l.placeTags(allTags)
-		l.placeCaptions(f, fullCaption, append(busy, l.cutLinkBoxes(f)...))
+		busy = append(busy, l.cutLinkBoxes(f)...)
+		for _, form := range []captionForm{fullCaption, wrappedCaption} {
+			l.placeTags(allTags)
+			l.placeCaptions(f, form, busy)
+			if !slices.ContainsFunc(l.bands.shapes, l.isCountBehindWall) {
+				break
+			}
+		}
 		return
 	}
 	choices := []tagChoice{allTags, onlyInBoth, noTags}
@@ -105,6 +111,10 @@ func (l *Layout) placeBandsAndTags(look *ui.Look, m *app.Model) {
 	}
 	l.placeTags(choices[0])
 	l.placeCaptions(f, shortLineCaption, busy)
+}
+
+func (l *Layout) isCountBehindWall(b stage.Band) bool {
+	return b.Counter != 0 && b.HasCaption && l.IsBehindWall(b.Caption, b.Counter)
 }
 
 // placeCaptions reports whether the captions of all bands have room. They keep clear of the tags and, if they can, of the busy places.
