@@ -71,7 +71,7 @@ func (m *Model) arrange(nodes int) {
 	seats := max(nodes, m.contents.Seats)
 	m.nodes, m.arranged = nodes, m.contents.arrange(m.Size(), seats)
 	if m.ring.size != m.arranged.ring || m.ring.seats != seats {
-		m.ring = newRing(m.arranged.ring, seats)
+		m.ring = newRing(m.arranged.ring, seats, m.contents.Stacked)
 	}
 	m.plan, m.smooth = m.newPlan(m.division), false
 }
