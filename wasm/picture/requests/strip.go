@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/fsm"
 	"glassraft/wasm/app/session"
 )
 
@@ -26,6 +27,13 @@ type Chip struct {
 
 // WasAnsweredEarlier reports whether the answer came before the client's latest attempt.
 func (c *Chip) WasAnsweredEarlier() bool { return c.Outcome == core.Answered && c.Event < c.Asked }
+
+// ConfirmsOwnValue reports whether a confirmed read returned what its node already held, so that there is nothing to compare.
+func (c *Chip) ConfirmsOwnValue() bool {
+	isFound := c.Answer.Status == fsm.StatusValue
+	isSame := c.Own.Found == isFound && c.Own.Value == c.Answer.Value
+	return isSame && !c.Own.Stale && !c.Unchecked
+}
 
 // IsOpen reports whether an answer may still come.
 func (c *Chip) IsOpen() bool { return c.Outcome == core.Pending && !c.Dropped }

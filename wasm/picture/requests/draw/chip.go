@@ -47,7 +47,8 @@ func newChip(r *requests.Chip, isBrief bool) chip {
 		letters = briefLettersMax
 	}
 	var own, outcome section
-	if r.Read && r.Count == 1 && r.Outcome == core.Answered { // Until then, any value would look like the answer.
+	isAnsweredRead := r.Read && r.Count == 1 && r.Outcome == core.Answered // Until then, any value would look like the answer.
+	if isAnsweredRead && !r.ConfirmsOwnValue() {
 		// Translators: precedes the value that a node held when it was asked to read it.
 		own = section{before: say.Shown(say.Text("at first")), strong: r.OwnValue(letters)}
 		if r.Own.Stale {

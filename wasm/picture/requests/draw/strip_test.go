@@ -99,8 +99,8 @@ func TestAReadShowsValuesOnlyOnceItIsAnswered(t *testing.T) {
 	const newer, read = split + "propose 3 set x 2\n", "read 1 x\nstabilize\n"
 	const fresh, stale = false, true
 	for name, row := range map[string]struct{ script, want string }{
-		"up to date":                 {read, "read x at S1 at first x=1 confirmed read x=1"},
-		"no value":                   {"read 1 y\nstabilize", "at first not found confirmed read not found"},
+		"up to date":                 {read, "read x at S1 x=1"},
+		"no value":                   {"read 1 y\nstabilize", "read y at S1 not found"},
 		"committed, but not applied": {newer + commit + "read 3 x\nstabilize", "at first x=1 stale confirmed read x=2"},
 		"no answer yet":              {"read 1 x", "read x at S1 waits"},
 	} {
@@ -127,8 +127,8 @@ func TestAReadShowsValuesOnlyOnceItIsAnswered(t *testing.T) {
 func TestAnOlderReadStaysStale(t *testing.T) {
 	t.Parallel()
 	reads := "read 3 x\nstabilize\nread 3 x\nstabilize\n"
-	m := pageAfter(t, stage.Size{Width: 720, Height: 500}, write+split+"propose 3 set x 2\n"+commit+reads)
-	require.Contains(t, chipsOf(m), "read x at S3 at first stale x=2 | read x at S3 at first x=2 confirmed read x=2")
+	m := pageAfter(t, stage.Size{Width: 560, Height: 500}, write+split+"propose 3 set x 2\n"+commit+reads)
+	require.Contains(t, chipsOf(m), "read x at S3 at first stale x=2 | read x at S3 x=2")
 }
 
 func TestAPhoneCountsWhatHasNoRoom(t *testing.T) {
@@ -179,9 +179,9 @@ func TestOnlyAMajorityConfirmsARead(t *testing.T) {
 	const two = "propose-conf-change 1 r3 r4 r5\nstabilize\n"
 	for name, row := range map[string]struct{ script, want string }{
 		"the leader has a lease":         {lease + "campaign 2\nstabilize\nread 3 x", "answer x=1"},
-		"the follower has a lease":       {lease + "read 2 x", "confirmed read x=1"},
+		"the follower has a lease":       {lease + "read 2 x", "read x at S2 x=1"},
 		"another node is the only voter": {two + "propose-conf-change 1 r1\nstabilize\nread 1 x", "answer x=1"},
-		"the leader is the only voter":   {two + "propose-conf-change 1 r2\nstabilize\nread 1 x", "confirmed read x=1"},
+		"the leader is the only voter":   {two + "propose-conf-change 1 r2\nstabilize\nread 1 x", "read x at S1 x=1"},
 	} {
 		require.Contains(t, chipsOf(pageAfter(t, desktop, write+row.script+"\nstabilize")), row.want, name)
 	}
