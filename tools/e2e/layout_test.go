@@ -38,7 +38,9 @@ func TestSlowDesktopLayout(t *testing.T) {
 func TestSlowOneFrameFitsEveryWindow(t *testing.T) {
 	t.Parallel()
 	const faults = `(() => {
-		const parts = [".words-column", ".stage", ".stops", ".context", ".foot"].map((name) => [name, document.querySelector(name).getBoundingClientRect()])
+		const isBarInFooter = getComputedStyle(document.querySelector(".context")).height === "0px";
+		const controls = isBarInFooter ? [".toolbar", ".to-story", "[data-entry=propose]", ".to-menu"] : [".context", ".foot"];
+		const parts = [".words-column", ".stage", ".stops", ...controls].map((name) => [name, document.querySelector(name).getBoundingClientRect()])
 			.filter(([, box]) => box.width > 0);
 		const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
 		const { scrollWidth, scrollHeight } = document.scrollingElement, stage = parts[1][1];

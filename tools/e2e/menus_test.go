@@ -176,13 +176,21 @@ func TestSlowEachMenuHasFifteenEntries(t *testing.T) {
 func TestSlowTheButtonsKeepTheirPlaces(t *testing.T) {
 	t.Parallel()
 	const edges = `[...document.querySelectorAll("[data-entry], .to-menu")].map((e) => Math.round(e.getBoundingClientRect().right))`
-	for _, p := range []*page{openPage(t, viewport(1366, 650)), openPage(t, viewport(900, 560)), openPage(t, viewport(360, 640))} {
+	for _, p := range []*page{openPage(t, viewport(1366, 650)), openPage(t, viewport(900, 560))} {
 		p.callText("load", ledCluster)
 		want := evaluate[[]int](p, edges)
 		for _, id := range []string{"snapshot", "isolate", "crash", "node.1", "restart"} {
 			p.press(id)
 			require.Equal(t, want, evaluate[[]int](p, edges), "after %s", id)
 		}
+	}
+	phone := openPage(t, viewport(360, 640))
+	phone.callText("load", ledCluster)
+	phone.press("node.1") // Only a selected node has buttons there.
+	want := evaluate[[]int](phone, edges)
+	for _, id := range []string{"snapshot", "isolate", "crash", "restart", "node.2"} {
+		phone.press(id)
+		require.Equal(t, want, evaluate[[]int](phone, edges), "after %s", id)
 	}
 }
 
@@ -197,7 +205,7 @@ func TestSlowEachActionCanBeReachedByTouch(t *testing.T) {
 	p := openPage(t, viewport(360, 640, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	p.callText("load", ledCluster)
 	reached := evaluate[[]string](p, hittable)
-	for _, id := range []string{"menu.bar", "menu.bar.palette", "dialog-close", "menu.Menu"} {
+	for _, id := range []string{"menu.bar", "menu.bar.palette", "dialog-close", "node.1", "menu.Menu"} {
 		p.tap(testID(id))
 		require.NotEqual(t, "input", evaluate[string](p, "document.activeElement.localName"), "a keyboard would rise")
 		reached = append(reached, evaluate[[]string](p, hittable)...)

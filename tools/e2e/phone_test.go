@@ -117,13 +117,17 @@ func TestPhoneTabs(t *testing.T) {
 func TestSlowPhoneControlsAreLargeEnoughToTap(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
-	for _, row := range []struct{ name, open, close string }{
-		{"the menu", testID("menu.Menu"), testID("menu.Menu")},
-		{"what is checked", testID("safety"), testID("dialog-close")},
+	for _, row := range []struct {
+		name  string
+		open  func(*page)
+		close string
+	}{
+		{"the menu", func(p *page) { p.tap(testID("menu.Menu")) }, testID("menu.Menu")},
+		{"what is checked", func(p *page) { p.tap(p.reveal("safety")) }, testID("dialog-close")},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
-			p.tap(row.open)
+			row.open(p)
 			require.Empty(t, evaluate[[]string](p, smallControls))
 			require.GreaterOrEqual(t, p.box(testID("menu-list")+", "+testID("dialog")).X, 0.0, "its left edge is in the window")
 			require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
@@ -161,14 +165,19 @@ func TestTheSituationAndANoticeLeaveThePhonesBarInPlace(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
 	require.False(t, p.exists("notice"))
-	bar := p.box(".context")
+	places := func() []any {
+		return []any{p.box(testID("stage")), p.box(testID("propose")), p.box(testID("menu.bar"))}
+	}
+	bar := places()
 	for i := 0; i < 30 && !p.exists("suggestion.0"); i++ {
 		p.press("next")
 	}
 	p.waitText("stop-headline", "agree")
-	require.Equal(t, bar, p.box(".context"))
+	require.Equal(t, bar, places())
 	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nclock 2 5%\ncut 1 2\n")
 	p.press("next")
 	p.waitText("notice", "look further")
-	require.Equal(t, bar, p.box(".context"))
+	require.Equal(t, bar, places())
+	p.clickNode(2)
+	require.Equal(t, bar, places(), "with a selection")
 }

@@ -170,3 +170,10 @@ func (l *Look) HasSwitchOnStage(m *app.Model) bool {
 	isWide := !m.Window.Narrow && m.Stage.Size().Width >= wide // A phone's stage has the default size while a tab squeezes it.
 	return l.Parts.Has(PartDiagram) && !l.Panels.BesideText && isWide
 }
+
+// HasBarInFooter reports whether the bar is cut down to Write and its menu, as in free play on an upright phone. The faults in
+// force then stand beside the requests. See phone.css.
+func (l *Look) HasBarInFooter(m *app.Model) bool {
+	hasFooter := !l.Column && !m.Window.Embedded && !m.Appearance.Presenting
+	return hasFooter && m.Window.Narrow && !m.Panels.Raised
+}

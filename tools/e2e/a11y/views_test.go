@@ -150,7 +150,9 @@ var views = []view{
 	{"logs of many nodes", "", "log.3.lid", splitLogs(10)},
 	{"coming up", "", "choices", `await busy(); await panel("next");`},
 	{"another branch", "", "strip.fork", `await busy(); glassraft.back(20); glassraft.do("crash 1"); glassraft.step(10); glassraft.back(12); await panel("story");`},
-	{"the diagram of messages", fresh, "diagram.node.1", `await busy(); await click("view-messages");`},
+	{"the diagram of messages", fresh, "diagram.node.1", `await busy();
+		if (id("view-messages").checkVisibility()) await click("view-messages");
+		else { await click("menu.bar"); await click("menu.bar.view.messages"); }`},
 	{"what raft says", "", "raft-lines", `await busy(); glassraft.do("campaign 1"); await panel("why"); for (const d of document.querySelectorAll("details")) d.open = true;`},
 	{"an error", "", "error", `await busy(); await panel("why"); await paste("<b> is no script");`},
 	{"a refused request", "", "request-error", `await busy(); await enter(id("request"), "bogus nonsense"); await click("propose");`},
@@ -165,7 +167,7 @@ var views = []view{
 	{"faults and clients", "", "level.rough", `await busy(); await click("menu.bar"); await click("menu.bar.hostility");`},
 	{"run until", "", "field.condition", `await busy(); await key("u");`},
 	{"help", "", "dialog", `await busy(); await key("?"); await seen("dialog", "Play or pause");`},
-	{"what is checked", "", "dialog", `await busy(); await click("safety"); await seen("dialog", "Election Safety");`},
+	{"what is checked", "", "dialog", `await busy(); await find("What is checked"); await seen("dialog", "Election Safety");`},
 	{"palette", "", "palette-query", `await busy(); await key("k", { ctrlKey: true });`},
 	{"share", "", "share-link", `await busy(); await share();`},
 	{"frame for a link", "", "share-embed", `await busy(); await share(); await click("share-way-embed");`},

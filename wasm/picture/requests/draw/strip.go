@@ -17,7 +17,7 @@ const (
 	typeSize    = 13
 	chipGap     = 7
 	iconWidth   = 28
-	switchWidth = 150 // the room for Nodes | Messages
+	cornerWidth = 150 // the room for Nodes | Messages, or for the faults in force
 	restWidth   = 30  // the width of the label that counts the unanswered requests that don't fit
 
 	presentedScale = 1.13 // The chips then fill the strip's height.
@@ -50,8 +50,8 @@ func Requests(b *ui.Builder, m *app.Model) {
 	focus := requests.FocusOf(&m.Session, &m.Cards)
 	left := h.width() + chipGap
 	chips, width := requests.Chips(&m.Session, focus), (room.Right-room.Left)/scale-2*margin-left
-	if b.Look.HasSwitchOnStage(m) {
-		width -= switchWidth
+	if isCornerTaken(b, m) {
+		width -= cornerWidth
 	}
 	unanswered, retry := m.Session.Retry()
 	offersRetry := retry.Events != nil && chipsMax > narrowChipsMax
@@ -73,6 +73,15 @@ func Requests(b *ui.Builder, m *app.Model) {
 		drawRest(b, rest, left)
 	}
 	drawClient(b, m, focus)
+}
+
+// isCornerTaken reports whether a button lies over the right end of the strip.
+func isCornerTaken(b *ui.Builder, m *app.Model) bool {
+	if b.Look.HasBarInFooter(m) {
+		endFaults, _ := m.Dispatcher.ByID(action.EndFaults)
+		return endFaults.Enabled()
+	}
+	return b.Look.HasSwitchOnStage(m)
 }
 
 // fit returns the most important chips that have room in a width, oldest first, and the number of unanswered requests that have none.

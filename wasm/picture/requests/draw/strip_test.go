@@ -186,3 +186,12 @@ func TestOnlyAMajorityConfirmsARead(t *testing.T) {
 		require.Contains(t, chipsOf(pageAfter(t, desktop, write+row.script+"\nstabilize")), row.want, name)
 	}
 }
+
+func TestAPhoneLeavesRoomForTheFaultsInForce(t *testing.T) {
+	t.Parallel()
+	m := pageAfter(t, stage.Size{Width: 390, Height: 410}, write+write)
+	pagetest.Send(t, m, app.Narrow(true))
+	require.Equal(t, "x=1 at S1 ok | x=1 at S1 ok", chipsOf(m))
+	require.NoError(t, m.Do("link loss=10%"))
+	require.Equal(t, "x=1 at S1 ok", chipsOf(m))
+}

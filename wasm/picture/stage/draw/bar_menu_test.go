@@ -57,3 +57,14 @@ func TestARightClickOffersAllActionsOfItsNode(t *testing.T) {
 	require.False(t, m.Session.Frame.Nodes[2].Up)
 	require.Empty(t, m.Dialogs.Menu)
 }
+
+func TestAPhonesMenuHasTheButtonsThatItsFooterLacks(t *testing.T) {
+	t.Parallel()
+	m := scenetest.AfterScript(t, scenetest.LedCluster, app.Act{ID: action.ToggleMenu, Arg: action.BarMenu})
+	wide := clickable(m, "menu.bar")
+	pagetest.Send(t, m, app.Narrow(true))
+	for _, id := range []action.ID{action.Read, action.Snapshot, action.SetView, action.NewCluster} {
+		require.Contains(t, clickable(m, "menu.bar"), string(id))
+		require.NotContains(t, wide, string(id))
+	}
+}
