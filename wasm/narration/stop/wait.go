@@ -74,7 +74,10 @@ func (f *fold) waveWaits(limit core.Time) bool {
 		return f.awaitsNode(limit, isStoring) || f.awaitsMessage(limit, bringsEntries)
 	case ConfirmsLeader:
 		return hasReady(f.node(s.Node)) || f.awaitsMessage(limit, func(m *core.Message) bool {
-			return m.From() == s.Peer && len(m.Raft.GetContext()) > 0
+			isAnswer := func(c *Change) bool { return c.Kind == s.Kind && c.Node == m.To() && c.Last >= s.Last }
+			asksVoter := m.From() == s.Peer && len(m.Raft.GetContext()) > 0 && hasVote(f.node(s.Peer).Membership(), m.To())
+			answer := f.newest.Earlier(isAnswer) // The next regular heartbeat asks again.
+			return asksVoter && (answer == nil || answer.Term != s.Term)
 		})
 	case Ignores, IgnoresLate:
 		return f.awaitsMessage(limit, func(m *core.Message) bool {
