@@ -63,7 +63,7 @@ func TestActingInThePastOffersTheWayBack(t *testing.T) {
 	t.Parallel()
 	m, _ := pagetest.Led(t, 3)
 	pagetest.Send(t, m, app.Scrub{Index: 2})
-	for range 40 {
+	for i := 0; i < 40 && m.Session.Situation() == nil; i++ {
 		pagetest.Press(t, m, action.Next)
 		require.Zero(t, m.Notices.Current, "a step begins no branch")
 	}

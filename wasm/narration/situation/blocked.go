@@ -24,31 +24,51 @@ func blocked(f *facts) *Situation {
 	}
 	shortfall := f.shortfall(n, membership)
 	if shortfall != "" {
-		s.Moves = f.repairs(n, voters(membership))
+		s.Moves = f.repairs(n, f.lacking(n, membership))
 	}
 	s.Sentence = say.Sentences(shortfall, f.describeNetwork())
 	if removed := f.nodes(narration.IsRemovedLeader); removed != nil {
 		s.Sentence = say.Sentences(say.Fill("{node} was removed but hasn’t stepped down.", removed[0]), s.Sentence)
 		s.Moves = append(s.Moves, crash(removed...))
 	}
-	s.Moves = f.possible(append(s.Moves, f.allRepairs()...))
+	s.Moves = f.possible(s.Moves)
+	if s.Moves == nil {
+		s.Moves = f.possible(f.allRepairs())
+	}
 
-	isLost := !f.members.IsQuorum(func(id core.NodeID) bool { return !f.isGone(id) })
+	isLost := !f.members.IsQuorum(f.canReturn)
 	if isStuck && (isLost || s.Moves == nil) {
 		return tell(s.Headline, say.Sentences(s.Sentence, say.Text("No safe repair is left.")), newCluster())
 	}
 	if s.Moves == nil {
 		s.Moves = []Move{move(say.Fill("Time out {node}", n.ID), core.Campaign{Node: n.ID}), newCluster()}
 	}
-	s.Sentence = cmp.Or(s.Sentence, say.Fill("{node} can get enough votes, but no election has succeeded so far.", n.ID))
+	if s.Sentence == "" {
+		s.Sentence = say.Sentences(say.Fill("{node} can get enough votes, but hasn’t won yet.", n.ID), sentence(f.causes(n, voters(membership))))
+		if f.resetSpeeds().Events != nil {
+			s.Sentence = say.Sentences(s.Sentence, say.Text("A clock, a disk or a link runs at an unusual speed."))
+			s.Moves = slices.Insert(s.Moves, 0, f.resetSpeeds())
+		}
+	}
 	return s
+}
+
+// lacking returns the voters among which a node needs more: in a joint configuration, those of a half without a majority.
+func (f *facts) lacking(n *view.Node, m view.Membership) []core.NodeID {
+	for _, half := range [][]core.NodeID{m.Voters, m.Outgoing} {
+		if len(half) > 0 && len(f.with(check.PeerAnswers, n, half)) <= len(half)/2 {
+			return half
+		}
+	}
+	return voters(m)
 }
 
 // consequence says what can't happen. Unless the cluster is stuck, an election may still change that.
 func (f *facts) consequence(frontRunner *view.Node, isStuck bool) say.Text {
 	r, waits := f.waitingRequest()
+	waitsAtRival := waits && r.Node != frontRunner.ID && leads(frontRunner) && leads(f.node(r.Node))
 	switch {
-	case isStuck && waits:
+	case isStuck && waits && !waitsAtRival:
 		return f.describeWaiting(r)
 	case isStuck:
 		return "Nothing can be committed"

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/english"
 )
 
 // shortfall says how many voters a node needs, and why it doesn't get them. It returns "" if it does.
@@ -26,10 +27,16 @@ func (f *facts) shortfall(n *view.Node, m view.Membership) say.Text {
 		return sentence(f.causes(n, []core.NodeID{n.ID}))
 	case hasMajority:
 		return ""
+	case len(voters(m)) == 1:
+		return say.Fill("{voter} is the only voter, and {causes}.", m.Voters[0], joinClauses(causes))
 	case isLeader, !slices.Equal(voters(m), voters(f.members)): // The node may not know the latest configuration.
 		return say.Fill("{node} needs {majority}, but {causes}.", n.ID, f.majority(m), joinClauses(causes))
 	}
-	return say.Fill("A leader needs {majority}, but {causes}.", f.majority(m), joinClauses(causes))
+	text := say.Fill("A leader needs {majority}, but {causes}.", f.majority(m), joinClauses(causes))
+	if isCandidate && f.isCutFromAny(n, voters(m)) { // Otherwise it would seem that the others could do without this node.
+		return say.Sentences(text, say.Text("No other node can get more votes."))
+	}
+	return text
 }
 
 // causes returns a clause for each reason why some of the peers can't answer a node.
@@ -39,10 +46,11 @@ func (f *facts) causes(n *view.Node, peers []core.NodeID) (clauses []say.Text) {
 			clauses = append(clauses, say.Count(len(nodes), one, many, names(nodes)))
 		}
 	}
-	down := f.with(check.PeerDown, n, peers)
-	add(filter(down, func(id core.NodeID) bool { return !f.isGone(id) }), "{nodes} is down", "{nodes} are down")
-	add(filter(down, f.hasLostData), "{nodes} has lost its data", "{nodes} have lost their data")
-	add(filter(down, func(id core.NodeID) bool { return f.isGone(id) && !f.hasLostData(id) }), "{nodes} has panicked", "{nodes} have panicked")
+	gone := filter(peers, f.isGone)
+	peers = filter(peers, f.canReturn)
+	add(f.with(check.PeerDown, n, peers), "{nodes} is down", "{nodes} are down")
+	add(filter(gone, f.hasLostData), "{nodes} has lost its data and can’t safely rejoin", "{nodes} have lost their data and can’t safely rejoin")
+	add(slices.DeleteFunc(gone, f.hasLostData), "{nodes} has panicked", "{nodes} have panicked")
 	add(f.with(check.PeerMissing, n, peers), "{nodes} was never started", "{nodes} were never started")
 	add(f.with(check.PeerPaused, n, peers), "{nodes} is frozen", "{nodes} are frozen")
 	add(f.with(check.PeerHanging, n, peers), "the disk of {nodes} hangs", "the disks of {nodes} hang")
@@ -53,12 +61,31 @@ func (f *facts) causes(n *view.Node, peers []core.NodeID) (clauses []say.Text) {
 	case len(unreached) > 1 && len(unreached) == len(f.Frame.Nodes)-1:
 		clauses = append(clauses, say.Fill("{node} reaches nobody else", n.ID))
 	case unreached != nil:
-		clauses = append(clauses, say.Fill("{node} can’t reach {others}", n.ID, names(unreached)))
+		clauses = append(clauses, say.Fill("{node} can’t reach {others}", n.ID, anyOf(unreached)))
 	}
 	if unheard := append(f.with(check.PeerUnheard, n, peers), filter(movedOn, isUnheard)...); unheard != nil {
-		clauses = append(clauses, say.Fill("{node} can’t hear {others}", n.ID, names(unheard)))
+		clauses = append(clauses, say.Fill("{node} can’t hear {others}", n.ID, anyOf(unheard)))
 	}
 	return clauses
+}
+
+// whyAbsent says why some nodes can't answer the leader, or returns "".
+func (f *facts) whyAbsent(nodes ...core.NodeID) say.Text { return sentence(f.causes(f.leader, nodes)) }
+
+func anyOf(nodes []core.NodeID) say.Text {
+	if len(nodes) > namesMax {
+		return names(nodes)
+	}
+	return say.Alternatives(english.Names(nodes))
+}
+
+// describeLearners says which of some nodes are learners, or returns "".
+func (f *facts) describeLearners(nodes []core.NodeID) say.Text {
+	learners := filter(nodes, func(id core.NodeID) bool { return slices.Contains(f.members.Learners, id) })
+	if learners == nil {
+		return ""
+	}
+	return say.Count(len(learners), "As a learner, {nodes} doesn’t count.", "As learners, {nodes} don’t count.", names(learners))
 }
 
 // joinClauses is like say.List with a comma before the "and", because a clause may itself end in a list.

@@ -110,7 +110,7 @@ func (w witness) requireOutcome(value string, outcomes ...core.Outcome) {
 	}))
 }
 
-const list = `((?:S\d, )*S\d and S\d|S\d)`
+const list = `((?:S\d, )*S\d (?:and|or) S\d|S\d)`
 
 func each(holds func(*core.Node) bool) func(witness, []string) {
 	return func(w witness, s []string) {
@@ -142,6 +142,10 @@ var claims = map[string]func(w witness, s []string){
 	list + ` (?:is|are) down`:   each(func(n *core.Node) bool { return !n.Up() }),
 	list + ` (?:is|are) frozen`: each((*core.Node).Paused),
 	`disks? of ` + list:         each((*core.Node).DiskHangs),
+	`^The read of x got no answer`: func(w witness, _ []string) {
+		newest := slices.IndexFunc(w.requests, func(r check.Operation) bool { return r.Read })
+		w.NotEqual(core.Answered, w.requests[newest].Outcome)
+	},
 	`^No working leader`: func(w witness, _ []string) {
 		w.False(slices.ContainsFunc(w.Nodes(), func(n *core.Node) bool { return n.IsLeader() && w.commits(n) }))
 	},

@@ -3,8 +3,8 @@
 // A situation is the first row of a table that fits. It begins with the consequence, and then gives the causes. Who can answer whom
 // comes from check.ReachOf. The package doesn't decide when a cluster is at rest (wasm/app/session does).
 //
-// Read table.go and facts.go. blocked.go has the row for a cluster without a working leader, causes.go the words for the faults,
-// repairs.go the moves that end them, and tour.go the moves for a healthy cluster.
+// Read table.go and facts.go. blocked.go has the row for a cluster without a working leader, and requests.go those for requests.
+// causes.go has the words for the faults, repairs.go the moves that end them, and tour.go the moves for a healthy cluster.
 //
 //	now := situation.Of(situation.Run{History: h, Frame: frame, Requests: requests, IsQuiet: true})
 package situation

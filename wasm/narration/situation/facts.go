@@ -57,8 +57,7 @@ func gather(run Run) *facts {
 	return f
 }
 
-// latestMembership returns the configuration of the leader, or else of the node that has committed most. If that is down, a copy of
-// it restarts and applies its log.
+// latestMembership returns the configuration of the leader, or else of the node that has committed most.
 func (f *facts) latestMembership() view.Membership {
 	if f.leader != nil {
 		return f.leader.Membership
@@ -66,8 +65,16 @@ func (f *facts) latestMembership() view.Membership {
 	n := slices.MaxFunc(f.Frame.Nodes, func(a, b view.Node) int {
 		return cmp.Or(cmp.Compare(a.Commit, b.Commit), cmp.Compare(a.Applied, b.Applied))
 	})
+	if n.Up {
+		return n.Membership
+	}
+	return f.storedMembership(&n)
+}
+
+// storedMembership restarts a copy of a node that is down, and lets it apply the changes in its log.
+func (f *facts) storedMembership(n *view.Node) view.Membership {
 	c, err := f.History.Cluster().Clone()
-	if n.Up || err != nil {
+	if err != nil {
 		return n.Membership
 	}
 	did := func(e core.Event) bool {
@@ -75,7 +82,8 @@ func (f *facts) latestMembership() view.Membership {
 		return err == nil
 	}
 	did(core.SetDisk{Node: n.ID, Speed: normalSpeed})
-	for isBusy := did(core.Restart{Node: n.ID}); isBusy; {
+	isBusy := did(core.Restart{Node: n.ID})
+	for isBusy {
 		isBusy = did(core.Ready{Node: n.ID}) || did(core.ApplyThread{Node: n.ID, Now: true})
 	}
 	if restarted := c.Nodes()[n.ID-1]; restarted.Up() {
@@ -127,7 +135,7 @@ func isVoter(m view.Membership, id core.NodeID) bool {
 
 func (f *facts) isMember(n *view.Node) bool { return slices.Contains(members(f.members), n.ID) }
 
-// isCountedOn reports whether a node is a member, or one that runs hasn't heard of its removal.
+// isCountedOn reports whether a node is a member, or a running member still counts it as a voter.
 func (f *facts) isCountedOn(n *view.Node) bool {
 	counts := func(o *view.Node) bool { return o.Up && f.isMember(o) && isVoter(o.Membership, n.ID) }
 	return f.isMember(n) || f.nodes(counts) != nil
@@ -135,15 +143,24 @@ func (f *facts) isCountedOn(n *view.Node) bool {
 
 // hasLostData reports whether a node's disk was wiped or restored, and the node hasn't caught up since.
 func (f *facts) hasLostData(id core.NodeID) bool {
-	commit, wasWiped := f.wipedAt[id]
+	commit, wasWiped := f.commitAtWipe[id]
 	return wasWiped && (!f.hasRun[id] || f.node(id).Log.Last().Index < commit)
 }
 
-// isGone reports whether a node is down, and a restart would be unsafe or might only repeat its panic.
+// isGone reports whether bringing a node back would be unsafe, or might only make it panic.
 func (f *facts) isGone(id core.NodeID) bool {
 	n, exists := f.Frame.Node(id)
-	return exists && !n.Up && (f.hasLostData(id) || n.DownReason != "")
+	if !exists {
+		return false
+	}
+	if !n.Up {
+		return f.hasLostData(id) || n.DownReason != ""
+	}
+	expectsMore := func(leader *view.Node) bool { return narration.ProgressOf(leader, id).Match > n.Log.Last().Index }
+	return f.hasLostData(id) && f.nodes(expectsMore) != nil
 }
+
+func (f *facts) canReturn(id core.NodeID) bool { return !f.isGone(id) }
 
 func (f *facts) answers(n *view.Node, peer core.NodeID) bool {
 	return f.reach[n.ID][peer] == check.PeerAnswers
@@ -158,9 +175,13 @@ func (f *facts) losesMessages(from *view.Node) bool {
 	}) != nil
 }
 
-// with returns those of a node's peers that have a reach.
+// with returns the peers whose reach from a node is the given one.
 func (f *facts) with(reach check.Reach, n *view.Node, peers []core.NodeID) []core.NodeID {
 	return filter(peers, func(id core.NodeID) bool { return f.reach[n.ID][id] == reach })
+}
+
+func (f *facts) isCutFromAny(n *view.Node, peers []core.NodeID) bool {
+	return f.with(check.PeerUnreached, n, peers) != nil || f.with(check.PeerUnheard, n, peers) != nil
 }
 
 func (f *facts) hasMajority(n *view.Node) bool {
@@ -212,8 +233,9 @@ func label(request string) say.Verbatim {
 	return say.Verbatim(english.Clip(view.RequestLabel(request), lettersMax))
 }
 
+const namesMax = 4
+
 func names(nodes []core.NodeID) say.Text {
-	const namesMax = 4
 	if len(nodes) > namesMax {
 		return say.Count(len(nodes), "{n} node", "{n} nodes")
 	}

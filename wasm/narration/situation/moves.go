@@ -106,12 +106,8 @@ func (f *facts) highestValue() (highest int) {
 	return highest
 }
 
-func (f *facts) read(write check.Status) Move {
-	c, err := fsm.ParseCommand(write.Request)
-	if err != nil {
-		return Move{}
-	}
-	return move(say.Fill("Read {key}", say.Verbatim(english.Clip(c.Key, lettersMax))), core.Read{Node: f.leader.ID, Key: c.Key})
+func (f *facts) read(key string) Move {
+	return move(say.Fill("Read {key}", say.Verbatim(english.Clip(key, lettersMax))), core.Read{Node: f.leader.ID, Key: key})
 }
 
 func crash(nodes ...core.NodeID) Move {

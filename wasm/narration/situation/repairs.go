@@ -16,14 +16,14 @@ const normalSpeed core.Permille = 1000
 
 // repairs returns the moves that let some peers answer a node.
 func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
-	with := func(reach check.Reach) []core.NodeID { return f.with(reach, n, peers) }
+	with := func(reach check.Reach) []core.NodeID { return f.with(reach, n, filter(peers, f.canReturn)) }
 	moves := []Move{
 		unfreeze(with(check.PeerPaused)),
 		repairDisks(with(check.PeerHanging)),
 		f.restart(with(check.PeerDown)),
 		f.start(with(check.PeerMissing)),
 	}
-	if len(slices.Concat(with(check.PeerUnreached), with(check.PeerUnheard), with(check.PeerMovedOn))) > 0 {
+	if f.isCutFromAny(n, filter(peers, f.canReturn)) || with(check.PeerMovedOn) != nil {
 		moves = slices.Insert(moves, 0, f.heal())
 	}
 	return moves
@@ -31,7 +31,7 @@ func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
 
 // allRepairs returns the moves for all faults, whether or not they are known to be in the way.
 func (f *facts) allRepairs() []Move {
-	counted := f.nodes(f.isCountedOn)
+	counted := filter(f.nodes(f.isCountedOn), f.canReturn)
 	return []Move{
 		f.release(),
 		f.heal(),
@@ -52,7 +52,7 @@ func repairDisks(nodes []core.NodeID) Move {
 }
 
 func (f *facts) restart(down []core.NodeID) Move {
-	nodes := filter(down, func(id core.NodeID) bool { return !f.isGone(id) && f.isCountedOn(f.node(id)) })
+	nodes := filter(down, func(id core.NodeID) bool { return f.isCountedOn(f.node(id)) })
 	return forEach(nodes, say.Fill("Restart {node}", names(nodes)), func(id core.NodeID) core.Event { return core.Restart{Node: id} })
 }
 
@@ -107,10 +107,10 @@ func (f *facts) resetSpeeds() Move {
 	return m
 }
 
-// remove takes out a member that is gone. A joint configuration allows no such change.
+// remove takes out a member that is gone. A joint configuration has to end first.
 func (f *facts) remove(id core.NodeID) Move {
 	if len(f.members.Outgoing) > 0 {
-		return Move{}
+		return move("Finish the change", core.ProposeConfChange{Node: f.leader.ID})
 	}
 	change := core.ConfChange{Changes: fmt.Sprintf("r%d", id)}
 	return move(say.Fill("Remove {node}", id), core.ProposeConfChange{Node: f.leader.ID, Change: change})

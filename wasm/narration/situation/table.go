@@ -22,7 +22,7 @@ type Situation struct {
 // table has the rows, in order. A row returns nil unless it fits. Those after the first have a working leader, and the last one
 // always fits.
 var table = []func(*facts) *Situation{
-	blocked, stuckRequest, faultyNetwork, severalLeaders, failedWrite, missedWrite, absentNodes, laggingNodes, allAgree,
+	blocked, stuckRequest, severalLeaders, failedRequest, faultyNetwork, missedWrite, absentNodes, laggingNodes, allAgree,
 }
 
 // Of returns the situation of a run at rest. It tries each move, and leaves the history as it was.
@@ -43,31 +43,6 @@ func tell(headline, sentence say.Text, moves ...Move) *Situation {
 	return &Situation{Headline: headline, Sentence: sentence, Moves: moves}
 }
 
-// stuckRequest is the row for a request that waits at a node which is out of touch with the leader.
-func stuckRequest(f *facts) *Situation {
-	r, waits := f.waitingRequest()
-	if !waits {
-		return nil
-	}
-	n, involved := f.node(r.Node), append([]core.NodeID{r.Node}, f.old...)
-	repairs := f.possible(append(f.repairs(f.leader, involved), f.release()))
-	if repairs == nil && r.Handle != f.Requests[0].Handle { // It will wait forever, and the reader has moved on.
-		return nil
-	}
-	s := tell(f.describeWaiting(r), sentence(f.causes(f.leader, involved[:1])), append(repairs, f.write())...)
-	switch holder := cmp.Or(n.Leader, n.ID); {
-	case slices.Contains(f.old, holder) && runs(n) && !f.hasMajority(f.node(holder)):
-		s.Sentence = f.shortfall(f.node(holder), f.node(holder).Membership)
-		s.Sentence = say.Sentences(s.Sentence, say.Fill("{leader} leads a later term.", f.leader.ID))
-	case r.Read && n.Applied < f.leader.Commit && !r.Stuck:
-		s.Sentence = say.Sentences(say.Fill("{node} must catch up first, and has applied only index {applied} of {commit}.", n.ID, n.Applied, f.leader.Commit), s.Sentence)
-	case s.Sentence == "":
-		s.Sentence = sentence([]say.Text{r.Reason})
-	}
-	s.Sentence = say.Sentences(s.Sentence, f.describeNetwork())
-	return s
-}
-
 // faultyNetwork makes no claim about commits, because those now depend on chance or on the reader.
 func faultyNetwork(f *facts) *Situation {
 	faults := f.describeNetwork()
@@ -75,7 +50,7 @@ func faultyNetwork(f *facts) *Situation {
 		return nil
 	}
 	return tell(say.Fill("{leader} leads, but not every message arrives", f.leader.ID),
-		say.Sentences(faults, sentence(f.causes(f.leader, f.absent))), f.release(), f.heal(), f.write())
+		say.Sentences(faults, f.whyAbsent(f.absent...)), f.release(), f.heal(), f.write())
 }
 
 func severalLeaders(f *facts) *Situation {
@@ -84,7 +59,7 @@ func severalLeaders(f *facts) *Situation {
 	}
 	all := append([]core.NodeID{f.leader.ID}, f.old...)
 	s := tell(say.Count(len(f.old), "{nodes} both think they lead", "{nodes} all think they lead", names(all)),
-		say.Sentences(say.Fill("{leader} won term {term}, but that news hasn’t reached {old}.", f.leader.ID, f.leader.Term, names(f.old)), sentence(f.causes(f.leader, f.absent))))
+		say.Sentences(say.Fill("{leader} won term {term}, but that news hasn’t reached {old}.", f.leader.ID, f.leader.Term, names(f.old)), f.whyAbsent(f.old...)))
 	if removed := f.nodes(narration.IsRemovedLeader); removed != nil {
 		s.Sentence = say.Sentences(s.Sentence, say.Fill("{node} was removed but hasn’t stepped down.", removed[0]))
 		s.Moves = append(s.Moves, crash(removed...))
@@ -93,36 +68,6 @@ func severalLeaders(f *facts) *Situation {
 	}
 	s.Moves = append(s.Moves, f.repairs(f.leader, f.old)...)
 	s.Moves = append(s.Moves, crash(filter(f.old, func(id core.NodeID) bool { return !f.isMember(f.node(id)) })...), f.write())
-	return s
-}
-
-func failedWrite(f *facts) *Situation {
-	if len(f.Requests) == 0 {
-		return nil
-	}
-	r := slices.MaxFunc(f.Requests, func(a, b check.Status) int { return max(a.Asked, a.Event) - max(b.Asked, b.Event) }) // the last one sent or ended
-	isRepeated := slices.ContainsFunc(f.Requests, func(o check.Status) bool { return o.Request == r.Request && o.Asked > r.Asked })
-	if !isWrite(r) || r.Outcome == core.Answered || isRepeated {
-		return nil
-	}
-	s := tell(say.Fill("{write} got no reply", label(r.Request)), "The client can’t tell whether the write took effect.",
-		SendAgain(f.Frame, r), f.read(r))
-	switch {
-	case r.Outcome == core.Refused && r.HasEntry && !f.isInALog(r.Handle):
-		s.Headline = say.Fill("{write} was overwritten", label(r.Request))
-		s.Sentence = "It was never committed, and a newer leader’s log replaced it. Nobody was told “ok”."
-	case r.Outcome == core.Refused:
-		s.Headline = say.Fill("{write} failed", label(r.Request))
-		s.Sentence = say.Fill("It had no effect: {reason}.", r.Reason)
-		forwards := !f.options(r.Node).DisableProposalForwarding
-		if asked := f.History.Mark(f.History.Line()[r.Asked-1]); r.Event == r.Asked && asked.Role != core.Leader && forwards {
-			s.Sentence = say.Fill("It had no effect, because {node} knew no leader.", r.Node)
-		}
-	case r.Outcome == core.InDoubt:
-		if crash, is := f.History.Event(f.History.Line()[r.Event-1]).(core.Crash); is && crash.Node == r.Node {
-			s.Sentence = say.Sentences(say.Fill("{node} crashed before it answered.", r.Node), s.Sentence)
-		}
-	}
 	return s
 }
 
@@ -135,7 +80,7 @@ func missedWrite(f *facts) *Situation {
 	if !exists || f.isGone(n.ID) {
 		return nil
 	}
-	cause, repairs := sentence(f.causes(f.leader, f.absent)), f.repairs(f.leader, f.absent)
+	cause, repairs := f.whyAbsent(f.absent...), f.repairs(f.leader, f.absent)
 	last := n.Log.Last()
 	lacks := func(id core.LogID) bool { return last.Index < id.Index || last.Term < id.Term }
 	if gone := f.leader.Log.Compacted; lacks(gone) {
@@ -161,12 +106,12 @@ func absentNodes(f *facts) *Situation {
 	if f.absent == nil {
 		return nil
 	}
-	s := tell(say.Fill("{leader} leads without {nodes}", f.leader.ID, names(f.absent)), sentence(f.causes(f.leader, f.absent)), f.dueWrite())
+	s := tell(say.Fill("{leader} leads without {nodes}", f.leader.ID, names(f.absent)), f.whyAbsent(f.absent...), f.dueWrite())
 	if slices.Contains(f.absent, f.leader.ID) {
 		s.Headline, s.Moves = say.Fill("{leader} leads, but can’t save new entries", f.leader.ID), nil
 	}
 	able := f.share(f.members, func(voters []core.NodeID) int { return len(f.with(check.PeerAnswers, f.leader, voters)) })
-	s.Sentence = say.Sentences(s.Sentence, say.Fill("With {share}, {leader} can still commit.", able, f.leader.ID))
+	s.Sentence = say.Sentences(s.Sentence, f.describeLearners(f.absent), say.Fill("With {share}, {leader} can still commit.", able, f.leader.ID))
 	s.Moves = append(s.Moves, f.repairs(f.leader, f.absent)...)
 	if gone := filter(f.absent, f.isGone); gone != nil {
 		s.Moves = append(s.Moves, f.remove(gone[0]), newCluster())
@@ -205,9 +150,9 @@ func allAgree(f *facts) *Situation {
 	case slices.Equal(voters(f.members), []core.NodeID{f.leader.ID}):
 		s.Sentence = "As the only voter, it is a majority by itself."
 	case !areAllVoters:
-		s.Sentence = say.Fill("A majority is now {majority}.", f.majority(f.members))
+		s.Sentence = say.Sentences(f.describeLearners(f.members.Learners), say.Fill("A majority is now {majority}.", f.majority(f.members)))
 	case next == theEnd:
-		s.Sentence = "That ends the tour. Try a challenge, or go on by yourself."
+		s.Sentence = "You have seen the basics. Try a challenge, or go on by yourself."
 	}
 	if next == theEnd {
 		s.Moves = slices.Insert(s.Moves, 1, Move{Label: "Try a challenge", Action: action.Challenges})

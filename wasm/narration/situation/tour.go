@@ -24,16 +24,16 @@ const (
 
 // past is what the run has shown so far. It comes from the history's marks, so it survives going back and reloading.
 type past struct {
-	seen       [theEnd]bool
-	isWriteDue bool                       // nobody has written since the latest fault
-	wipedAt    map[core.NodeID]core.Index // the nodes whose disks were wiped or restored, with the cluster's commit index then
-	hasRun     map[core.NodeID]bool       // since then
+	seen         [theEnd]bool
+	isWriteDue   bool                       // nobody has written since the latest fault or change of settings
+	commitAtWipe map[core.NodeID]core.Index // the nodes whose disks were wiped or restored, with the cluster's commit index then
+	hasRun       map[core.NodeID]bool       // since then
 }
 
 func (f *facts) recall() past {
-	p := past{isWriteDue: true, wipedAt: map[core.NodeID]core.Index{}, hasRun: map[core.NodeID]bool{}}
+	p := past{isWriteDue: true, commitAtWipe: map[core.NodeID]core.Index{}, hasRun: map[core.NodeID]bool{}}
 	var isLeader, isDown, hasMissed [core.NodesMax + 1]bool
-	isWriting := false
+	isWriting, catchUps := false, 0
 	see := func(s sight, happens bool) { p.seen[s] = p.seen[s] || happens }
 	for _, event := range f.History.Line()[:f.Frame.Event] {
 		m := f.History.Mark(event)
@@ -44,17 +44,23 @@ func (f *facts) recall() past {
 			isDown[m.Node], p.isWriteDue = true, true
 			see(aLeadersCrash, isLeader[m.Node])
 			see(aLostMajority, !f.members.IsQuorum(func(id core.NodeID) bool { return !isDown[id] }))
-		case core.KindPowerCut, core.KindPartition, core.KindCut, core.KindSetLink, core.KindPause, core.KindSetDisk:
+		case core.KindPowerCut:
+			for id := range m.Nodes.All() {
+				isDown[id] = true
+			}
+			p.seen[aLostMajority], p.isWriteDue = true, true
+		case core.KindPartition, core.KindCut, core.KindSetLink, core.KindPause, core.KindSetDisk:
 			p.isWriteDue = true
 		case core.KindRestart:
-			see(aCatchUp, hasMissed[m.Node])
+			if hasMissed[m.Node] {
+				catchUps++
+			}
+			hasMissed[m.Node] = false
 			isDown[m.Node], p.hasRun[m.Node] = false, true
-		case core.KindCompact: // What a node has missed now needs a snapshot.
-			clear(hasMissed[:])
 		case core.KindWipeDisk, core.KindRestoreDisk:
-			p.wipedAt[m.Node], p.hasRun[m.Node] = m.Commit, false
+			p.commitAtWipe[m.Node], p.hasRun[m.Node] = m.Commit, false
 		case core.KindForceNewCluster:
-			delete(p.wipedAt, m.Node)
+			delete(p.commitAtWipe, m.Node)
 		}
 		if isWriting && m.Milestones.Has(history.CommitAdvancedInCluster) {
 			p.seen[aWrite], hasMissed, isWriting = true, isDown, false
@@ -63,6 +69,7 @@ func (f *facts) recall() past {
 		see(anOverwrite, m.Milestones.Has(history.LogOverwritten))
 		see(aSnapshot, m.Milestones.Has(history.SnapshotInstalled))
 	}
+	see(aCatchUp, catchUps > 1 || catchUps == 1 && !p.seen[aSnapshot]) // If both needed a snapshot, so would a third.
 	return p
 }
 

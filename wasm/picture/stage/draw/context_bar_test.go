@@ -124,7 +124,7 @@ func TestTheChipShowsASlowNetworkAndEndsIt(t *testing.T) {
 func TestCrashingARemovedLeaderLetsAnotherNodeLead(t *testing.T) {
 	t.Parallel()
 	m := scenetest.AfterScript(t, scenetest.LedCluster+removeLeader)
-	for range 5 {
+	for i := 0; i < 5 && m.Session.Situation() == nil; i++ {
 		pagetest.Press(t, m, action.Next)
 	}
 	require.Contains(t, m.Session.Situation().Sentence, "S1 was removed but hasn’t stepped down")

@@ -1,0 +1,79 @@
+package situation
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/say"
+	"glassraft/fsm"
+)
+
+// stuckRequest is the row for a request that waits at a node which is out of touch with the leader.
+func stuckRequest(f *facts) *Situation {
+	r, waits := f.waitingRequest()
+	if !waits {
+		return nil
+	}
+	involved := append([]core.NodeID{r.Node}, filter(f.old, func(id core.NodeID) bool { return id != r.Node })...)
+	repairs := f.possible(append(f.repairs(f.leader, involved), f.release()))
+	if repairs == nil && r.Handle != f.Requests[0].Handle { // It will wait forever, and the reader has moved on.
+		return nil
+	}
+	return tell(f.describeWaiting(r), say.Sentences(f.whyStuck(r), f.describeNetwork()), append(repairs, f.write())...)
+}
+
+func (f *facts) whyStuck(r check.Status) say.Text {
+	n := f.node(r.Node)
+	own := f.node(cmp.Or(n.Leader, n.ID)) // the leader that the node relies on
+	switch {
+	case slices.Contains(f.old, own.ID) && runs(n) && !f.hasMajority(own):
+		return say.Sentences(f.shortfall(own, own.Membership), say.Fill("{leader} leads a later term.", f.leader.ID))
+	case r.Read && n.Applied < f.leader.Commit && !r.Stuck:
+		wait := say.Fill("{node} must catch up first, and has applied only index {applied} of {commit}.", n.ID, n.Applied, f.leader.Commit)
+		return say.Sentences(wait, f.whyAbsent(n.ID))
+	}
+	return cmp.Or(f.whyAbsent(n.ID), sentence([]say.Text{r.Reason}))
+}
+
+// failedRequest is the row for the request that was sent or has ended last, if it got no answer and wasn't sent again.
+func failedRequest(f *facts) *Situation {
+	if len(f.Requests) == 0 {
+		return nil
+	}
+	r := slices.MaxFunc(f.Requests, func(a, b check.Status) int { return max(a.Asked, a.Event) - max(b.Asked, b.Event) })
+	isRepeated := slices.ContainsFunc(f.Requests, func(o check.Status) bool { return o.Request == r.Request && o.Asked > r.Asked })
+	if r.Change || r.Outcome == core.Answered || isRepeated {
+		return nil
+	}
+	if r.Read {
+		why := say.Sentences(sentence([]say.Text{r.Reason}), f.whyAbsent(r.Node), f.describeNetwork())
+		return tell(say.Fill("The read of {key} got no answer", label(r.Request)), why, f.read(r.Request), f.write())
+	}
+	headline, why := f.describeFailedWrite(r)
+	command, _ := fsm.ParseCommand(r.Request) // Without a key, the read is not possible.
+	return tell(headline, say.Sentences(why, f.describeNetwork()), f.release(), SendAgain(f.Frame, r), f.read(command.Key))
+}
+
+func (f *facts) describeFailedWrite(r check.Status) (headline, why say.Text) {
+	write, line := label(r.Request), f.History.Line()
+	if r.Outcome != core.Refused {
+		why = f.whyAbsent(r.Node)
+		if r.Outcome == core.InDoubt {
+			if crash, is := f.History.Event(line[r.Event-1]).(core.Crash); is && crash.Node == r.Node {
+				why = say.Fill("{node} crashed before it answered.", r.Node)
+			}
+			why = cmp.Or(why, sentence([]say.Text{r.Reason}))
+		}
+		return say.Fill("{write} got no reply", write), say.Sentences(why, say.Text("The client can’t tell whether the write took effect."))
+	}
+	wouldForward := f.History.Mark(line[r.Asked-1]).Role != core.Leader && !f.options(r.Node).DisableProposalForwarding
+	switch {
+	case r.HasEntry && !f.isInALog(r.Handle):
+		return say.Fill("{write} was overwritten", write), "It was never committed, and a newer leader’s log replaced it. Nobody was told “ok”."
+	case r.Event == r.Asked && wouldForward:
+		return say.Fill("{write} failed", write), say.Fill("It had no effect, because {node} knew no leader.", r.Node)
+	}
+	return say.Fill("{write} failed", write), say.Fill("It had no effect: {reason}.", r.Reason)
+}
