@@ -174,7 +174,9 @@ func TestTheSituationAndANoticeLeaveThePhonesBarInPlace(t *testing.T) {
 	}
 	p.waitText("stop-headline", "agree")
 	require.Equal(t, bar, places())
-	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nclock 2 5%\ncut 1 2\n")
+	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nclock 2 3%\ncut 1 2\n")
+	p.press("next")
+	p.waitText("stop-headline", "leads without S2")
 	p.press("next")
 	p.waitText("notice", "look further")
 	require.Equal(t, bar, places())

@@ -100,7 +100,10 @@ func TestAtRestNothingMoreHappens(t *testing.T) {
 
 func TestAfterThePageHasStoppedLookingNextGoesOn(t *testing.T) {
 	t.Parallel()
-	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\nclock 2 5%\ncut 1 2\n")
+	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\nclock 2 3%\ncut 1 2\n")
+	pagetest.Press(t, m, action.Next)
+	require.Equal(t, "S1 leads without S2", m.Session.Situation().Headline)
+	require.Empty(t, m.Notices.Output)
 	pagetest.Press(t, m, action.Next)
 	require.Contains(t, m.Notices.Output, "look further")
 	for presses := 0; m.Notices.Output != ""; presses++ {

@@ -54,7 +54,8 @@ func (m *Model) stepOn() error {
 		return err
 	}
 	m.Pause()
-	if m.Situation() == nil && m.onlyLosesElections() && m.tellSituation(false) {
+	wasTold := m.Situation() != nil
+	if !wasTold && m.onlyLosesElections() && m.tellSituation(false) {
 		return m.land()
 	}
 	m.rest = rest{}
@@ -69,7 +70,9 @@ func (m *Model) stepOn() error {
 		return nil
 	case errors.Is(err, errNoStopYet):
 		err = m.skipTo(to)
-		m.tellSituation(false)
+		if m.tellSituation(false) && !wasTold { // On a phone, the notice would crowd out words that are still unread.
+			return err
+		}
 		m.notices.Print(say.Fill("Nothing new has happened up to {time} ms, but it still might. Press Next to look further.", int64(at/core.Millisecond)))
 		return err
 	case err != nil:
