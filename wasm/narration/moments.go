@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/view"
+	"glassraft/wasm/narration/stop"
 )
 
 // Moment is an event with the frames around it.
@@ -16,6 +18,8 @@ type Moment struct {
 
 	id          history.EventID
 	fingerprint core.Fingerprint // A rollback gives the id to another event.
+
+	reaches map[core.NodeID]map[core.NodeID]check.Reach // after the event, if it is a stop
 }
 
 // Decide returns the decision in the event, or nil.
@@ -40,7 +44,10 @@ type Moments struct {
 // Add keeps the current event of a history, given the frames around it.
 func (c *Moments) Add(h *history.History, before, after *view.Frame) *Moment {
 	at := h.At()
-	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at)}
+	m := &Moment{h.Event(at), slices.Clone(h.Effects()), before, after, at, h.Fingerprint(at), nil}
+	if stop.IsAt(h, at) {
+		m.reaches = Reaches(h.Cluster())
+	}
 	c.ring[c.next], c.next = m, (c.next+1)%len(c.ring)
 	return m
 }

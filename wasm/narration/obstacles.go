@@ -21,7 +21,7 @@ func Reaches(c *core.Cluster) map[core.NodeID]map[core.NodeID]check.Reach {
 	return all
 }
 
-// reach says whether a peer could answer a node at the stop. Few stops need that, so the first call looks it up.
+// reach says whether a peer could answer a node at the stop. For an unfinished stop, the first call looks that up.
 func (t *teller) reach(node, peer core.NodeID) check.Reach {
 	if t.reaches == nil {
 		home := t.history.At()

@@ -99,7 +99,8 @@ func (t *teller) actionReason(a *act) *Deed {
 		var losses []say.Text
 		for _, event := range t.drops() {
 			m := t.moments[event]
-			losses = append(losses, view.Explain(m.Event, m.Effects, m.Before, m.After).Sentence)
+			loss := m.Effects[:1] // The other effects tell what becomes of a request in the message.
+			losses = append(losses, view.Explain(m.Event, loss, m.Before, m.After).Sentence)
 		}
 		return Finished(say.Sentences(losses...))
 	case core.Cut, core.Partition:

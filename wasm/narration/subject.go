@@ -243,7 +243,7 @@ func (t *teller) loadCauses(lead *act, cache *Moments) (err error) {
 	if t.moments, err = cache.load(t.history, events...); err != nil {
 		return err
 	}
-	t.frame = t.moments[t.stop.Event].After
+	t.frame, t.reaches = t.moments[t.stop.Event].After, t.moments[t.stop.Event].reaches
 	for _, a := range t.acts {
 		if a.cause != nil {
 			a.moment = t.moments[a.cause.Event]
