@@ -107,7 +107,7 @@ func openChromiumTab(parent context.Context, options ...chromedp.ContextOption) 
 		}
 	}()
 	tab.close = func() { closeTab(); <-listening }
-	if err := tab.disableInspection(); err != nil {
+	if err := errors.Join(tab.disableInspection(), tab.Resize(tabWidth, tabHeight, false)); err != nil {
 		tab.close()
 		return nil, err
 	}

@@ -16,6 +16,9 @@ type Browser interface {
 	Close() error
 }
 
+// A new tab has this size in every browser. Their own defaults differ, and some would give the page a phone's layout.
+const tabWidth, tabHeight = 800, 600
+
 // Tab is one tab. Sizes and positions are in CSS pixels.
 type Tab interface {
 	// NewSibling opens an empty tab that shares this tab's storage.

@@ -105,6 +105,15 @@ func TestTab(t *testing.T) {
 		require.Equal(p.t, true, p.value("early"))
 		require.Equal(p.t, "Test/1", p.value("navigator.userAgent"))
 	})
+	do("the size of a new tab", func(p testTab) {
+		sibling, err := p.NewSibling()
+		require.NoError(p.t, err)
+		require.NoError(p.t, sibling.Navigate(p.url))
+		for _, tab := range []testTab{{sibling, p.t, p.url}, p} {
+			require.Equal(p.t, []any{800.0, 600.0}, tab.value("[innerWidth, innerHeight]"))
+		}
+		require.NoError(p.t, sibling.Close())
+	})
 	do("values", func(p testTab) {
 		require.Equal(p.t, "A page", p.value("document.title"))
 		require.Equal(p.t, []any{1.5, map[string]any{"a": nil}}, p.value("Promise.resolve([1.5, { a: null }])"))

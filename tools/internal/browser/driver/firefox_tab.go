@@ -37,7 +37,7 @@ func (b *firefox) open(ctx context.Context, user string) (*firefoxTab, error) {
 	tab := &firefoxTab{browser: b, ctx: ctx, context: created.Context, user: user}
 	tab.awaited = make(map[string]chan bidiMessage)
 	b.bidi.listen(tab.context, tab.handleEvent)
-	return tab, nil
+	return tab, tab.Resize(tabWidth, tabHeight, false)
 }
 
 func (tab *firefoxTab) NewSibling() (Tab, error) { return tab.browser.open(tab.ctx, tab.user) }

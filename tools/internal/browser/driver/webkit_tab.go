@@ -50,9 +50,12 @@ type webkitTab struct {
 
 func openWebKitTab(ctx context.Context, s *webkitInstance) (*webkitTab, error) {
 	window, err := webdriverCall[struct{ Handle string }](ctx, http.MethodPost, s.session+"/window/new", map[string]string{"type": "window"})
+	if err != nil {
+		return nil, err
+	}
 	tab := &webkitTab{instance: s, ctx: ctx, window: window.Handle, preload: recordConsole}
 	tab.media = make(map[string]string)
-	return tab, err
+	return tab, tab.Resize(tabWidth, tabHeight, false)
 }
 
 func (tab *webkitTab) NewSibling() (Tab, error) { return openWebKitTab(tab.ctx, tab.instance) }
