@@ -21,6 +21,7 @@ func (p *page) runBrowserRequests() {
 	for _, e := range p.model.Window.TakeRequests() {
 		p.runBrowserRequest(e)
 	}
+	p.showLocation()
 }
 
 // runBrowserRequest carries out one request of the model. Results come back to the model as messages.
@@ -80,6 +81,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 		p.listSavedRuns(func(entries []autosave.Entry) { p.update(app.RunsListed{Entries: entries}) })
 	case browser.FetchRun:
 		p.fetchSavedRun(e.ID, func(run app.RunFetched) app.Msg { return run })
+	case browser.ReturnToRun:
+		p.fetchSavedRun(e.ID, func(run app.RunFetched) app.Msg { return app.RunReturned(run) })
 	case browser.ClaimRun:
 		p.fetchSavedRun(e.ID, func(run app.RunFetched) app.Msg { return app.RunClaimed(run) })
 	case browser.SaveSettings:
@@ -91,32 +94,9 @@ func (p *page) runBrowserRequest(request browser.Request) {
 		_ = writeStorage("sessionStorage", draftClosedKey, map[bool]string{true: "yes"}[e.Closed])
 	case browser.OpenOffline:
 		host.Call("showOfflineStatus")
-	case browser.DropFragment:
-		p.setFragment("")
-	case browser.SetFragment:
-		p.setFragment("#" + e.Fragment)
-	case browser.AllowBack:
-		p.allowBack(e.Fragment)
 	default:
 		panic(fmt.Sprintf("invariant: the browser cannot carry out %T", request))
 	}
-}
-
-// setFragment replaces the fragment of the page's address, which is "" or begins with #.
-func (p *page) setFragment(fragment string) {
-	history, location := js.Global().Get("history"), p.window.Location()
-	history.Call("replaceState", history.Get("state"), "", location.Pathname()+location.Search()+fragment)
-}
-
-// allowBack implements browser.AllowBack. The state of the new entry in the browser's history names the fragment of the one before,
-// so that going to and fro adds no more entries. A frame adds none: its history is that of the page around it.
-func (p *page) allowBack(fragment string) {
-	history := js.Global().Get("history")
-	if js.Global().Get("top").Equal(js.Global()) && !history.Get("state").Equal(js.ValueOf(fragment)) {
-		p.setFragment("#" + fragment)
-		history.Call("pushState", fragment, "")
-	}
-	p.setFragment("")
 }
 
 // copyToClipboard copies a text, and tells the model whether that worked. A browser may have no clipboard, or deny

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/settings"
@@ -20,7 +19,6 @@ import (
 // start reads the URL, the browser's capabilities and everything that is stored, and starts the model with them.
 func (p *page) start() {
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
-	isTop := js.Global().Get("top").Equal(js.Global())
 	navigator := js.Global().Get("navigator")
 	window := browser.Window{
 		Address: address,
@@ -32,27 +30,29 @@ func (p *page) start() {
 		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
 		Stored:  func(key string) string { return readStorage("localStorage", key) },
 
-		Embedded:    p.document.Get("body").Get("classList").Call("contains", "embed").Bool(),
-		Phone:       isTop && matchesMedia(phoneWindow),
-		PrefersDark: p.prefersDark,
+		Embedded:     p.document.Get("body").Get("classList").Call("contains", "embed").Bool(),
+		Phone:        !isFrame() && matchesMedia(phoneWindow),
+		PrefersDark:  p.prefersDark,
+		StoredRunIDs: savedRunIDs,
 	}
 	visit := navigation.Visit{
 		Run:           readStorage("sessionStorage", tabKey),
+		SavedRuns:     readSavedRuns(nil),
 		Settings:      readStorage("localStorage", settings.Key),
 		ReducedMotion: matchesMedia("(prefers-reduced-motion: reduce)"),
 	}
-	if hash := p.window.Location().Hash(); len(hash) > 1 {
-		visit.Fragment = hash[1:]
+	visit.Fragment = p.fragment()
+	if at, isKnown := p.readLocation(); isKnown {
+		visit.ReturnTo(at)
 	}
 	if visit.Run != "" {
 		visit.RunFailed = readStorage("sessionStorage", openingKey) == visit.Run
 		_ = writeStorage("sessionStorage", openingKey, visit.Run)
 	}
-	visit.SavedRuns = readSavedRuns(nil)
 	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
 	hasNoSettings := visit.Settings == "" && window.Read(settings.ProgressKey) == ""
 	hasNoWork := len(visit.SavedRuns) == 0 && draft.Text == ""
-	visit.First = hasNoSettings && hasNoWork && isTop
+	visit.First = hasNoSettings && hasNoWork && !isFrame()
 	sizes := measureFirstScreen()
 	for _, size := range sizes {
 		p.update(size)
@@ -118,15 +118,6 @@ func measureFirstScreen() (sizes []app.Resize) {
 		sizes = append(sizes, app.Resize{Root: region.Get("name").String(), Size: size})
 	}
 	return sizes
-}
-
-// openLinkFromURL opens the link in the fragment of the page's URL. If there is none, the browser's Forward has left the course page.
-func (p *page) openLinkFromURL() {
-	if hash := p.window.Location().Hash(); len(hash) > 1 {
-		p.update(app.OpenLink{Fragment: hash[1:]})
-	} else if p.model.Navigation.ShowsCourse() {
-		p.update(app.Act{ID: action.CloseCourse})
-	}
 }
 
 // matchesMedia reports whether a media query holds.

@@ -211,7 +211,7 @@ func TestSlowBackLeadsFromAChallengeToItsList(t *testing.T) {
 	for _, c := range web.Challenges()[:2] {
 		p.WaitUntil(t, `location.hash === "#challenges" && !!document.querySelector('[data-testid="challenges-next"]')`)
 		p.press("challenge." + c.Name)
-		p.WaitUntil(t, fmt.Sprintf(`glassraft.challenge()?.name === %q && location.hash === ""`, c.Name))
+		p.WaitUntil(t, fmt.Sprintf(`glassraft.challenge()?.name === %q && location.hash === "#challenge.%[1]s"`, c.Name))
 		evaluate[any](p, "history.back()")
 	}
 	p.waitText("course-close", "Back to the challenge")

@@ -135,6 +135,7 @@ func (p *page) openLesson(link string) {
 	p.t.Helper()
 	evaluate[any](p, fmt.Sprintf(`new Promise((handled) => {
 		addEventListener("hashchange", () => handled(), { once: true });
+		history.replaceState(null, "", "#"); // The address may be that link already.
 		location.hash = %q;
 	})`, "lesson."+link))
 	p.waitText("lesson-step", "step ")
@@ -250,7 +251,7 @@ func TestSlowReloadInTheMiddleOfALesson(t *testing.T) {
 	p.waitText("lesson-step", "step 5 of ")
 	was, said := p.traceHash(), p.text("lesson")
 	p.reload()
-	require.Equal(t, p.URL, evaluate[string](p, "location.href"))
+	require.Equal(t, p.URL+"#lesson."+lesson.Name+".5", evaluate[string](p, "location.href"))
 	require.Equal(t, "Your run is back, as you left it.", p.text("banner-text"))
 	require.Equal(t, was, p.traceHash())
 	require.Equal(t, said, p.text("lesson"))

@@ -56,6 +56,8 @@ type (
 	}
 	// OpenLink is a new fragment in the page's address.
 	OpenLink struct{ Fragment string }
+	// Return is the browser's Back or Forward.
+	Return navigation.Location
 	// Scrub goes to an event of the branch, counted from 1.
 	Scrub struct{ Index int }
 	// ScrubStrip goes to a point on the strip in the footer, given as a fraction of its width.
@@ -154,6 +156,8 @@ type (
 		Entry  autosave.Entry
 		Locked bool // this tab holds the run's lock; otherwise the run is open in another tab
 	}
+	// RunReturned answers browser.ReturnToRun.
+	RunReturned RunFetched
 	// RunClaimed is the answer to browser.ClaimRun.
 	RunClaimed RunFetched
 	// SearchProgress is the progress of a search's worker.
@@ -199,6 +203,7 @@ func (RightClick) kind() msgKind    { return userAction }
 func (Submit) kind() msgKind        { return userAction }
 func (EditorInput) kind() msgKind   { return userAction }
 func (FileOpened) kind() msgKind    { return userAction }
+func (Return) kind() msgKind        { return userAction }
 func (OpenLink) kind() msgKind      { return userAction }
 func (Scrub) kind() msgKind         { return userAction }
 func (ScrubStrip) kind() msgKind    { return userAction }
@@ -206,6 +211,7 @@ func (ScrollDiagram) kind() msgKind { return userAction }
 func (SourceSeek) kind() msgKind    { return userAction }
 func (SourceRun) kind() msgKind     { return userAction }
 func (RunFetched) kind() msgKind    { return userAction }
+func (RunReturned) kind() msgKind   { return userAction }
 
 func (Input) kind() msgKind       { return userInput }
 func (EditorCaret) kind() msgKind { return userInput }

@@ -135,6 +135,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	)
 	m.Setup = setup.New(config, nodes, run, dialogs, window)
 	m.Navigation.OpenGiven = m.Setup.OpenLink
+	m.Navigation.ResumeCounting = m.Commands.ResumeCounting
 	m.Lessons.OpenLink = m.Navigation.OpenLink
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{
 		BeforeOpen: m.beforeLogs,

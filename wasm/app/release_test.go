@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
+	"io/fs"
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -62,6 +64,29 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 	}
 	require.Contains(t, pagetest.Buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Current), "open-lesson")
 	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Lessons.Player().Text())
+}
+
+func TestTheStartDeletesNothingThatAReleaseSaved(t *testing.T) {
+	t.Parallel()
+	names, err := fs.Glob(os.DirFS("testdata"), "release*/kept*.json")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		for _, fragment := range []string{"", "course"} {
+			b := pagetest.NewBrowser()
+			b.Runs[name] = frozen(t, name)
+			for i := range 7 { // The storage is at its limit, with several visits to one lesson.
+				b.Runs[fmt.Sprint(i)] = frozen(t, []string{"release1/kept.json", "release2/kept-lesson.json"}[i%2])
+			}
+			stored := maps.Clone(b.Runs)
+			x := b.Open(t, "", fragment)
+			for range 60 {
+				x.Send(app.Animate{ElapsedMs: 100})
+			}
+			x.Close()
+			require.Subset(t, b.Runs, stored, name)
+		}
+	}
 }
 
 // stopsAhead presses Next up to the end of the branch. It returns the number and the fingerprint of each event at which the page stands,

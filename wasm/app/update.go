@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/app/transaction"
 	"glassraft/wasm/mode/challenge"
@@ -188,11 +189,15 @@ func (m *Model) route(msg Msg) error {
 		return m.Navigation.OpenFile(msg.Name, msg.Content)
 	case OpenLink:
 		return m.Navigation.OpenLink(msg.Fragment)
+	case Return:
+		return m.Navigation.Return(navigation.Location(msg))
 	case FileFetched:
 		defer m.Challenges.CompareResult()
 		return m.Navigation.OpenFetched(course.File(msg))
 	case RunFetched:
 		return m.Navigation.OpenSaved(msg.Entry, msg.Locked)
+	case RunReturned:
+		return m.Navigation.OnReturned(msg.Entry, msg.Locked)
 	case RunClaimed:
 		m.Navigation.OnClaimed(msg.Entry, msg.Locked)
 

@@ -18,6 +18,7 @@ import (
 type Model struct {
 	id      string // the ID of the current run
 	idCount int    // the number of run IDs that this tab has generated
+	leftID  string // the ID of the user's own run that this tab has left last
 	title   string // the name of the file that the run came from; "" if there is none
 	locked  bool   // this tab holds the run's lock, which it takes at the first write
 	claimed string // the stored value of a resumed run whose lock the browser has yet to grant; otherwise ""
@@ -26,6 +27,7 @@ type Model struct {
 	saves int           // the number of calls of Bytes, so that OnRollback can detect a stale saver
 
 	saved      State // the state that was last written
+	savedKind  kind  // what the run held then
 	unattended State // the latest state that the run reached without user input
 	untouched  bool
 	isExample  bool // moving through the run doesn't touch it; only a new event does
@@ -37,6 +39,7 @@ type Model struct {
 	needsRoom  bool    // the storage is full, so an older run must be deleted first
 	size       int     // size in bytes of the value that was last written
 	freedBytes int     // the size of the runs that were deleted since the last successful write
+	evictions  int     // how many runs with work a full storage has lost for this one
 	problem    Problem // why the storage refused this run; once set, the run is not written again
 	warned     bool    // the user has been told about a problem
 
@@ -70,6 +73,7 @@ type State struct {
 	at     history.EventID
 	end    history.EventID // the last event of the current branch
 	step   int             // the current step of the lesson
+	faults bool            // random faults are on
 }
 
 // State returns the current state of the run.
@@ -79,7 +83,7 @@ func (m *Model) State() State {
 	if line := h.Line(); len(line) > 0 { // Line is cached, unlike End.
 		end = line[len(line)-1]
 	}
-	return State{h.Len(), h.At(), end, m.session.RunMode().Bookmark().Step}
+	return State{h.Len(), h.At(), end, m.session.RunMode().Bookmark().Step, m.session.HasRandomFaults()}
 }
 
 // ID returns the ID of the current run.
@@ -107,7 +111,7 @@ func (m *Model) StartRun() {
 		return
 	}
 	m.takeNewID()
-	m.needsRoom, m.freedBytes, m.problem = false, 0, ProblemNone
+	m.needsRoom, m.freedBytes, m.evictions, m.problem = false, 0, 0, ProblemNone
 	m.savedMs, m.writeTookMs = m.window.Now(), 0
 }
 
@@ -119,13 +123,17 @@ func (m *Model) takeNewID() {
 }
 
 // EndRun saves the current run before another replaces it. Runs that nobody touched, or that were too short-lived to be
-// written, are not kept. An attempt at a challenge is never too short-lived.
+// written, are not kept. An experiment or a challenge is never too short-lived.
 func (m *Model) EndRun() {
 	isStored := m.locked || m.claimed != ""
+	k := m.Current().kind()
+	if k == ownRun && isStored {
+		m.leftID = m.id
+	}
 	switch untouched := m.isUntouched(); {
 	case untouched && m.locked:
 		m.window.Send(browser.DeleteRun{ID: m.id})
-	case !untouched && (isStored || m.attempt() != nil):
+	case !untouched && (isStored || k == experiment || m.attempt() != nil):
 		m.Save()
 	}
 }
@@ -189,7 +197,7 @@ func (m *Model) Flush() {
 
 // SaveIfTouched saves the run now and returns its ID. It returns "" if the user has not done anything in it.
 func (m *Model) SaveIfTouched() string {
-	if !m.window.Started() || m.isUntouched() {
+	if m.id == "" || m.isUntouched() || m.session.Traits().Unsaved {
 		return ""
 	}
 	m.Save()
@@ -205,28 +213,40 @@ func (m *Model) Save() {
 		m.takeNewID()
 	}
 	m.writeStartMs = m.window.Now()
-	h, lesson := m.session.Run(), m.session.RunMode().Bookmark()
-	record := Record{
-		Version: recordVersion, Written: m.writeStartMs, Event: h.Depth(h.At()), Total: len(h.Line()), End: m.State().end,
-		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Run: m.Bytes(),
-	}
-	if lesson.Link != "" {
-		record.OwnEvents, record.Title, record.Option = lesson.OwnEvents, lesson.Title, lesson.Option
-		record.Commands, record.StepOf = lesson.Commands, [2]int{lesson.Step, lesson.Steps}
-	}
+	record := m.record()
+	record.Run = m.Bytes()
 	value, err := json.Marshal(record)
 	if err != nil {
 		panic("invariant: a saved run is JSON: " + err.Error())
 	}
 	if !m.locked {
 		m.window.Send(browser.LockRun{ID: m.id})
-		m.window.Send(browser.ListRuns{}) // OnListed deletes old runs if there are too many.
-		m.locked = true
 	}
-	m.size = len(value)
+	k := record.summary().kind()
+	if !m.locked || k != m.savedKind {
+		m.window.Send(browser.ListRuns{}) // OnListed deletes old runs if there are too many.
+	}
+	m.locked, m.savedKind, m.size = true, k, len(value)
 	m.window.Send(browser.StoreRun{ID: m.id, Value: string(value)})
 	m.saved, m.savedMs = m.State(), m.writeStartMs
 }
+
+// record describes the current run, without its events.
+func (m *Model) record() Record {
+	h, lesson := m.session.Run(), m.session.RunMode().Bookmark()
+	record := Record{
+		Version: recordVersion, Written: m.window.Now(), Event: h.Depth(h.At()), Total: len(h.Line()), End: m.State().end,
+		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Faults: m.session.HasRandomFaults(),
+	}
+	if lesson.Link != "" {
+		record.OwnEvents, record.Title, record.Option = lesson.OwnEvents, lesson.Title, lesson.Option
+		record.Commands, record.StepOf = lesson.Commands, [2]int{lesson.Step, lesson.Steps}
+	}
+	return record
+}
+
+// Current describes the current run, whether it is saved or not. The summary has no ID.
+func (m *Model) Current() Summary { return m.record().summary() }
 
 // OnStored handles the result of a write.
 func (m *Model) OnStored(id string, problem Problem) {
@@ -250,12 +270,21 @@ func (m *Model) giveUp(problem Problem) { m.problem, m.needsRoom, m.saved = prob
 // ReloadLosesRun reports whether the user has worked on the run, and the storage has refused it. Call Flush first.
 func (m *Model) ReloadLosesRun() bool {
 	isRefused := m.problem != ProblemNone || m.needsRoom
-	return isRefused && !m.isUntouched()
+	return isRefused && m.Current().kind().isWork()
 }
 
-// WarnIfUnsaved shows a one-time warning if the run cannot be saved and the user has worked on it.
+// WarnIfUnsaved shows a one-time warning if the run cannot be saved and the user has worked on it. If a full storage refused
+// the run before that work, it first tries again, because the run may now push out others.
 func (m *Model) WarnIfUnsaved() {
-	if m.warned || m.problem == ProblemNone || m.isUntouched() {
+	if m.problem == ProblemNone || !m.Current().kind().isWork() {
+		return
+	}
+	if m.problem == ProblemFull && !m.savedKind.isWork() {
+		m.problem = ProblemNone
+		m.Save()
+		return
+	}
+	if m.warned {
 		return
 	}
 	m.warned = true

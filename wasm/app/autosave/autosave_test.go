@@ -100,7 +100,8 @@ func TestTheOldestDraftsOfALessonAreDeletedFirst(t *testing.T) {
 	t.Parallel()
 	page, m := started(t)
 	var drafts []autosave.Entry
-	for i := range 9 { // the latest one, and one more than there is room for next to the current run
+	page.Run(t, "crash 1")
+	for i := range 10 { // the latest one, and one more than there is room for
 		value, err := json.Marshal(autosave.Record{Version: 1, Written: int64(i), Title: "Mine", Lesson: "lesson1.1.0."})
 		require.NoError(t, err)
 		drafts = append(drafts, autosave.Entry{ID: strconv.Itoa(i), Value: string(value)})

@@ -5,8 +5,8 @@
 // It decides what to save and when, and which old runs to delete. Writing and locking are requests to the browser. It never
 // opens a run (package navigation does).
 //
-// Read autosave.go (the run on the page), then resume.go (its lock, if it was saved before), storage.go (the format of a saved run)
-// and list.go (the other runs).
+// Read autosave.go (the run on the page), then resume.go (its lock, if it was saved before), storage.go (the format of a saved run),
+// list.go (the other runs) and eviction.go (which of them are deleted).
 //
 //	a.Start(entries)      // the runs in the storage
 //	a.StartRun()          // a new run

@@ -1,6 +1,7 @@
 package autosave
 
 import (
+	"math"
 	"slices"
 	"sort"
 	"time"
@@ -12,13 +13,6 @@ import (
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
-)
-
-const (
-	// runsMax is the number of saved runs. If there are more, the oldest are deleted.
-	runsMax = 8
-	// lessonsMax is the number of the user's own lessons that are kept in addition to those runs.
-	lessonsMax = 24
 )
 
 // Summary describes a saved run in the list of runs.
@@ -36,7 +30,22 @@ type Summary struct {
 
 	Attempt *session.SavedAttempt // the challenge that was being played; nil if there was none
 
-	size int // size in bytes of the run's value in the storage
+	ownEvents bool // the run has events that are not from its lesson
+	size      int  // size in bytes of the run's value in the storage
+}
+
+func (r Record) summary() Summary {
+	return Summary{
+		Title:     r.Title,
+		Written:   r.Written,
+		Event:     r.Event,
+		Total:     r.Total,
+		Lesson:    r.Lesson,
+		StepOf:    r.StepOf,
+		Attempt:   r.Attempt,
+		Untouched: r.Untouched,
+		ownEvents: r.OwnEvents,
+	}
 }
 
 // Runs returns the saved runs, newest first.
@@ -69,19 +78,9 @@ func (m *Model) setEntries(entries []Entry) {
 		if err != nil {
 			continue
 		}
-		m.list = append(m.list, Summary{
-			ID:        e.ID,
-			Title:     record.Title,
-			Written:   record.Written,
-			Event:     record.Event,
-			Total:     record.Total,
-			Lesson:    record.Lesson,
-			StepOf:    record.StepOf,
-			Attempt:   record.Attempt,
-			Untouched: record.Untouched,
-			Open:      e.Open && !m.isCurrent(e.ID),
-			size:      len(e.Value),
-		})
+		r := record.summary()
+		r.ID, r.Open, r.size = e.ID, e.Open && !m.isCurrent(e.ID), len(e.Value)
+		m.list = append(m.list, r)
 	}
 	sort.SliceStable(m.list, func(i, j int) bool { return m.list[i].Written > m.list[j].Written })
 }
@@ -96,6 +95,24 @@ func (m *Model) OwnLessons() []Summary {
 	return slices.DeleteFunc(m.Runs(), func(r Summary) bool { return !r.HasOwnLesson() })
 }
 
+// OwnRuns returns the IDs of the other runs that the user has built in free play: the one that this tab has left last, and then the
+// newest first. It reads the storage, because any tab may have written since the last list.
+func (m *Model) OwnRuns() (ids []string) {
+	if m.window.StoredRunIDs == nil {
+		return nil
+	}
+	written := map[string]int64{}
+	for _, id := range m.window.StoredRunIDs() {
+		record, err := Entry{Value: m.window.Read(KeyPrefix + id)}.Read()
+		if err == nil && record.summary().kind() == ownRun && !m.isCurrent(id) {
+			ids, written[id] = append(ids, id), record.Written
+		}
+	}
+	written[m.leftID] = math.MaxInt64
+	sort.SliceStable(ids, func(i, j int) bool { return written[ids[i]] > written[ids[j]] })
+	return ids
+}
+
 // OnListed handles the browser's list of saved runs, and deletes old ones if necessary.
 func (m *Model) OnListed(entries []Entry) {
 	m.setEntries(entries)
@@ -104,10 +121,7 @@ func (m *Model) OnListed(entries []Entry) {
 		return
 	}
 	m.deleteEarlierAttempts()
-	if r := m.makeRoom(); r != nil {
-		m.notices.Warn(say.Fill("This browser's storage is full. To save this run, the page deleted your oldest one, from {ago}.", m.FormatAge(r.Written)),
-			saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
-	}
+	m.makeRoom()
 }
 
 // deleteEarlierAttempts keeps one run for each challenge: the latest one that holds work, which goes on from the earlier ones.
@@ -125,74 +139,6 @@ func (m *Model) deleteEarlierAttempts() {
 			later = append(later, r.Attempt)
 		}
 	}
-}
-
-// makeRoom deletes the oldest saved runs if there are more than runsMax, or more than lessonsMax of the user's own lessons.
-// Untouched runs are deleted first, and runs that are open in a tab never are. If the current run didn't fit into the storage,
-// makeRoom deletes at least one old run and retries the write, unless deleting all of them would not be enough. It returns the
-// run that it deleted for that purpose, or nil if there was none or that run was untouched.
-func (m *Model) makeRoom() (evicted *Summary) {
-	runs, lessons := m.evictionOrder()
-	doomed := append(runsOverLimit(runs, runsMax-1), runsOverLimit(lessons, lessonsMax)...)
-	if m.needsRoom && len(doomed) == 0 {
-		spare := runsOverLimit(append(runs, lessons...), 0)
-		room := m.freedBytes
-		for _, r := range m.list {
-			if m.isCurrent(r.ID) {
-				room += r.size
-			}
-		}
-		for _, r := range spare {
-			room += r.size
-		}
-		if len(spare) == 0 || room < m.size {
-			m.giveUp(ProblemFull)
-			return nil
-		}
-		doomed = spare[:1]
-		m.freedBytes += doomed[0].size
-		if !doomed[0].Untouched {
-			evicted = &doomed[0]
-		}
-	}
-	for _, r := range doomed {
-		m.remove(r.ID)
-	}
-	if m.needsRoom {
-		m.needsRoom, m.saved = false, State{}
-		m.Save()
-	}
-	return evicted
-}
-
-// evictionOrder returns the saved runs without the current and the refused one, in the order of deletion. lessons has
-// the latest run of each own lesson. Earlier runs with the same title are usually drafts, so
-// they are among the other runs.
-func (m *Model) evictionOrder() (runs, lessons []Summary) {
-	latest := map[string]string{} // the ID of each lesson's latest run, by title
-	for _, r := range slices.Backward(m.list) {
-		if r.HasOwnLesson() {
-			latest[r.Title] = r.ID
-		}
-	}
-	for _, untouched := range []bool{true, false} {
-		for _, r := range slices.Backward(m.list) {
-			switch {
-			case m.isCurrent(r.ID) || r.ID == m.refusedID || r.Untouched != untouched:
-			case r.HasOwnLesson() && latest[r.Title] == r.ID:
-				lessons = append(lessons, r)
-			default:
-				runs = append(runs, r)
-			}
-		}
-	}
-	return runs, lessons
-}
-
-// runsOverLimit returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
-func runsOverLimit(runs []Summary, limit int) []Summary {
-	closed := slices.DeleteFunc(slices.Clone(runs), func(r Summary) bool { return r.Open })
-	return closed[:min(max(len(runs)-limit, 0), len(closed))]
 }
 
 func (m *Model) remove(id string) {

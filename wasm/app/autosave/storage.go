@@ -40,6 +40,8 @@ type Record struct {
 	End history.EventID `json:"end,omitempty"`
 	// Untouched means that the user has not done anything in the run.
 	Untouched bool `json:"untouched,omitempty"`
+	// Faults means that random faults were on. They end when the run is opened again.
+	Faults bool `json:"faults,omitempty"`
 	// Lesson is a link to the lesson's current step; "" if there was no lesson. OwnEvents means
 	// that the run also has events that are not from the lesson.
 	Lesson    string `json:"lesson,omitempty"`

@@ -34,13 +34,6 @@ type (
 	OpenLicences struct{}
 	// OpenOffline shows whether the browser keeps the page for use without a network, and lets the user change that.
 	OpenOffline struct{}
-	// DropFragment removes the fragment from the page's address. Otherwise a reload would open the link again and not
-	// the user's run.
-	DropFragment struct{}
-	// SetFragment puts a fragment into the page's address, so that a reload leads there. It does not open the link.
-	SetFragment struct{ Fragment string }
-	// AllowBack makes the browser's Back button open the link with this fragment. The page's address has no fragment afterwards.
-	AllowBack struct{ Fragment string }
 )
 
 // The kinds of ChooseFile that are for grading.
@@ -95,6 +88,8 @@ type (
 	ListRuns struct{}
 	// FetchRun asks for a saved run and its lock. The answer is app.RunFetched.
 	FetchRun struct{ ID string }
+	// ReturnToRun is like FetchRun, for Play and the browser's Back and Forward. The answer is app.RunReturned.
+	ReturnToRun struct{ ID string }
 	// ClaimRun is like FetchRun, for the run that the page already shows. The answer is app.RunClaimed.
 	ClaimRun struct{ ID string }
 	// SaveSettings saves the user's settings.
@@ -119,9 +114,6 @@ func (OpenGuide) isRequest()      {}
 func (OpenNotes) isRequest()      {}
 func (OpenLicences) isRequest()   {}
 func (OpenOffline) isRequest()    {}
-func (DropFragment) isRequest()   {}
-func (AllowBack) isRequest()      {}
-func (SetFragment) isRequest()    {}
 func (Export) isRequest()         {}
 func (DrawQRCode) isRequest()     {}
 func (GradeAgainst) isRequest()   {}
@@ -135,6 +127,7 @@ func (StoreRun) isRequest()       {}
 func (LockRun) isRequest()        {}
 func (DeleteRun) isRequest()      {}
 func (ListRuns) isRequest()       {}
+func (ReturnToRun) isRequest()    {}
 func (ClaimRun) isRequest()       {}
 func (FetchRun) isRequest()       {}
 func (SaveSettings) isRequest()   {}

@@ -19,6 +19,8 @@ type Window struct {
 	Phone bool
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
 	Stored func(key string) string
+	// StoredRunIDs returns the IDs of the runs in that storage. It may be nil.
+	StoredRunIDs func() []string
 	// PrefersDark reports whether the page is dark at this moment if the user chooses no theme. It may be nil.
 	PrefersDark func() bool
 

@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/fsm"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/picture/panels"
@@ -27,6 +30,22 @@ func New(session *session.Model, panels *panels.Model, stage *stage.Model) Model
 
 // SuggestFirstRequest fills the field for a new run: with x=1, or the next value after those in its given logs.
 func (m *Model) SuggestFirstRequest() { m.SetRequest(fmt.Sprintf("x=%d", m.session.GivenWrites()+1)) }
+
+// ResumeCounting fills the field for a saved run, with the value after its latest write of a number.
+func (m *Model) ResumeCounting() {
+	h := m.session.History()
+	for id := history.EventID(h.Len()); id > history.Start; id-- {
+		write, isWrite := h.Event(id).(core.Propose)
+		if !isWrite {
+			continue
+		}
+		c, _ := fsm.ParseCommand(write.Request)
+		if text := c.Key + "=" + c.Value; c.Verb == fsm.Set && nextRequest(text) != text {
+			m.SetRequest(nextRequest(text))
+			return
+		}
+	}
+}
 
 // RequestField is the name of the text field for Request.
 const RequestField = "request"

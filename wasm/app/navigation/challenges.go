@@ -12,18 +12,15 @@ import (
 	"glassraft/wasm/mode/lesson/player"
 )
 
-// chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends. The browser's
-// Back then leads to the list or the lesson from which the user came.
+// chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends.
 func (m *Model) chooseChallenge(name string) error {
-	from, leading := "", ""
-	switch {
-	case m.ShowsCourse():
-		from = string(m.course.View)
-	case m.lessons.Challenge() != "" && (name == "" || name == m.lessons.Challenge()):
-		name, from, leading = m.lessons.Challenge(), m.lessons.Link(), m.lessons.Player().Lesson
+	leading := ""
+	endsLesson := m.lessons.Challenge() != "" && (name == "" || name == m.lessons.Challenge())
+	if endsLesson && !m.ShowsCourse() {
+		name, leading = m.lessons.Challenge(), m.lessons.Player().Lesson
 	}
 	m.course.SetLeadingLesson(leading)
-	m.allowBack(from)
+	m.autosave.SaveIfTouched()
 	return m.openChallenge(course.ChallengePlace{Name: name})
 }
 

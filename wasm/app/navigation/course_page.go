@@ -45,7 +45,7 @@ func (p *coursePage) Key(key string) (action.Invocation, bool) {
 // courseActions are the actions that leave the course page open. Some of them open another run later, which closes it.
 var courseActions = []action.ID{
 	action.ListLessons, action.ToggleChapter, action.ReplaceQuery, action.OpenAnswer, action.OpenQuestions,
-	action.Challenges, action.OpenChallenge, action.ShowEnding,
+	action.OpenLesson, action.OpenFirstLesson, action.Challenges, action.OpenChallenge, action.ShowEnding,
 	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
 	action.GradeResults, action.ChooseGradeFiles, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun, action.SaveRefusedRun,
@@ -60,9 +60,6 @@ func (p *coursePage) Intercept(a *action.Action, arg string) (bool, error) {
 	switch {
 	case a.ID == action.SelectNode: // The digit keys bypass Key.
 		return true, nil
-	case a.ID == action.OpenLesson, a.ID == action.OpenFirstLesson:
-		p.navigation.allowBack(string(p.navigation.course.View))
-		return false, nil
 	case slices.Contains(courseActions, a.ID):
 		return false, nil
 	}
@@ -108,7 +105,6 @@ func (m *Model) openCourse(view course.View) error {
 	m.course.FetchChallenges(m.window)
 	m.settings.ReadAchievements()
 	if m.window.Started() {
-		m.window.Send(browser.SetFragment{Fragment: string(view)})
 		m.window.Send(browser.ListRuns{}) // The page also lists the user's own lessons, which are in saved runs.
 	}
 	return nil
@@ -121,17 +117,6 @@ func (m *Model) CloseCourse() {
 		return
 	}
 	m.session.SetMode(page.Mode)
-	if m.window.Started() {
-		m.window.Send(browser.DropFragment{})
-	}
-}
-
-// allowBack makes the browser's Back open a fragment, unless that is "".
-func (m *Model) allowBack(fragment string) {
-	if fragment != "" && m.window.Started() {
-		m.backLink = fragment
-		m.window.Send(browser.AllowBack{Fragment: fragment})
-	}
 }
 
 // openAnswer opens the step or the section of the result with this ID; "" stands for the first.
@@ -145,7 +130,6 @@ func (m *Model) openAnswer(id string) error {
 	}
 	switch r := m.course.Results[i]; {
 	case r.Lesson != "":
-		m.allowBack(string(course.ViewLessons))
 		return m.lessons.OpenAt(course.Place{Question: r.ID, Link: true})
 	case m.window.HasSite():
 		m.window.Send(browser.OpenPage{Address: r.Page + ".html#" + r.Anchor})

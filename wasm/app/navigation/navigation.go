@@ -21,14 +21,16 @@ import (
 type Model struct {
 	// OpenGiven opens the dialog for a link to given logs.
 	OpenGiven func(fragment string) error
+	// ResumeCounting makes the write field count on from the writes of a saved run.
+	ResumeCounting func()
 
-	home           cluster  // the cluster of the start page
-	homeGeneration int      // the session's Generation when it last got that cluster
-	runBeforeLink  string   // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
-	backLink       string   // the fragment that the browser's Back opens; "" if none
-	returningTo    []string // the IDs of the saved runs that Play may return to; it waits for the first
-	ownRun         string   // while an example is open: the ID of the run that the user left for it; "" if none
-	offerDuring    string   // the ID of the first run, until the page knows which saved run to offer; otherwise ""
+	home           cluster   // the cluster of the start page
+	homeGeneration int       // the session's Generation when it last got that cluster
+	runBeforeLink  string    // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
+	destination    *Location // where the browser's Back or Forward leads, while its run is loading; otherwise nil
+	returningTo    []string  // the IDs of the saved runs that Play may return to; it waits for the first
+	ownRun         string    // while an example is open: the ID of the run that the user left for it; "" if none
+	offerDuring    string    // the ID of the first run, until the page knows which saved run to offer; otherwise ""
 	left           leftCluster
 
 	session    *session.Model
@@ -63,6 +65,8 @@ func New(
 	showRun func() error,
 ) Model {
 	return Model{
+		ResumeCounting: func() {},
+
 		session:    session,
 		lessons:    lessons,
 		challenges: challenges,
@@ -127,15 +131,8 @@ func (m *Model) startOver(nodes int) error {
 
 // goHome shows the start page. The current run stays saved, and a notice leads back to it.
 func (m *Model) goHome() error {
-	bookmark := m.session.RunMode().Bookmark()
-	left := autosave.Summary{
-		ID:      m.autosave.SaveIfTouched(),
-		Title:   bookmark.Title,
-		Lesson:  bookmark.Link,
-		Total:   len(m.session.Run().Line()),
-		Written: m.window.Now(),
-	}
-	left.Attempt, left.StepOf = bookmark.Attempt, [2]int{bookmark.Step, bookmark.Steps}
+	left := m.autosave.Current()
+	left.ID = m.autosave.SaveIfTouched()
 	if err := m.startOver(m.freshNodes()); err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/wasm/mode/lesson/player"
+	"glassraft/web"
 )
 
 // OpenFile opens a saved run, or a script, which then plays from its beginning. The run gets the file's name.
@@ -59,6 +60,7 @@ func (m *Model) OpenExample(saved []byte) error {
 
 // OpenLink saves the current run, and opens the run or the lesson of a link, or the course page.
 func (m *Model) OpenLink(fragment string) error {
+	m.stopLoading()
 	if view := course.ParseView(fragment); view != "" {
 		query := m.course.Query
 		err := m.openCourse(view)
@@ -71,9 +73,6 @@ func (m *Model) OpenLink(fragment string) error {
 	}
 	m.CloseCourse()
 	previous := m.autosave.SaveIfTouched()
-	if fragment == m.backLink && m.challenges.IsOpen() { // The lesson has its own button for the challenge.
-		previous = ""
-	}
 	err := m.openLink(fragment, previous)
 	if err != nil {
 		m.notices.RemoveButtons() // No button needs to lead back: the previous run is still open.
@@ -83,9 +82,6 @@ func (m *Model) OpenLink(fragment string) error {
 
 // openGiven opens a link to given logs. The run stays behind its dialog.
 func (m *Model) openGiven(fragment string) error {
-	if m.window.Started() {
-		m.window.Send(browser.DropFragment{})
-	}
 	m.autosave.SaveIfTouched()
 	m.notices.Dismiss()
 	err := m.OpenGiven(fragment)
@@ -98,9 +94,6 @@ func (m *Model) openGiven(fragment string) error {
 
 // openLink opens the run or the lesson of a link. previous is the ID of the run that was open before; "" if there was none.
 func (m *Model) openLink(fragment, previous string) error {
-	if m.window.Started() {
-		m.window.Send(browser.DropFragment{})
-	}
 	m.notices.Dismiss()
 	if fragment == intro.Link {
 		return m.intro.Start()
@@ -146,6 +139,9 @@ func (m *Model) finishLink(previous string) {
 // pending lesson or challenge.
 func (m *Model) OpenFetched(f course.File) error {
 	if m.course.Store(f) {
+		if m.destination != nil && f.Path == web.LessonsIndex {
+			m.window.Send(browser.ReturnToRun{ID: m.destination.Run})
+		}
 		return transaction.NoRollback(cmp.Or(m.openPendingLesson(), m.openPendingChallenge()))
 	}
 	return m.lessons.OpenFetched(f)
@@ -223,6 +219,8 @@ func (m *Model) showLoaded(h *history.History, err error) (*script.Divergence, e
 	if err := m.session.Start(script.NewRunnerIn(h, &script.File{})); err != nil {
 		return nil, err
 	}
+	m.session.RestoreSituation()
+	m.ResumeCounting()
 	if d != nil {
 		m.notices.Show(describeDivergence(d))
 	}

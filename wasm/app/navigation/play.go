@@ -1,6 +1,7 @@
 package navigation
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core/say"
@@ -17,8 +18,8 @@ type leftCluster struct {
 	label say.Text // of the button that opens it
 }
 
-// goToFreePlay leaves the introduction, a lesson or a challenge and returns to the user's own run. A user without a run gets a
-// fresh cluster. Elsewhere it keeps the run.
+// goToFreePlay leaves the introduction, a lesson, a challenge or an untouched cluster, and returns to the user's own run.
+// A user without a run gets a fresh cluster. Elsewhere it keeps the run.
 func (m *Model) goToFreePlay() error {
 	isAuthor := m.lessons.IsEditing()
 	if err := m.showRun(); err != nil { // The logs may cover a lesson.
@@ -26,10 +27,12 @@ func (m *Model) goToFreePlay() error {
 	}
 	inLesson := m.session.InMode(session.ModeLesson)
 	isGuided := inLesson || m.challenges.IsOpen() || m.intro.IsOpen()
-	if !isGuided && m.hasUnusedLargeCluster() {
+	own := m.autosave.OwnRuns()
+	leaves := isGuided || len(own) > 0 && m.autosave.Current().Untouched
+	if !leaves && m.hasUnusedLargeCluster() {
 		return m.startOver(m.freshNodes())
 	}
-	if isAuthor || !isGuided {
+	if isAuthor || !leaves {
 		return m.playHere()
 	}
 	m.left = leftCluster{}
@@ -38,13 +41,6 @@ func (m *Model) goToFreePlay() error {
 		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the lesson’s cluster"}
 	case m.challenges.IsOpen() && !m.challenges.IsQuiz():
 		m.left = leftCluster{slices.Clone(m.autosave.Bytes()), "Use the challenge’s cluster"}
-	}
-	// The list may still call a run open whose lock this tab has just released, so only the request for the lock can tell.
-	var own []string
-	for _, r := range m.autosave.Runs() {
-		if isFreePlay := r.Lesson == "" && r.Attempt == nil; isFreePlay && !r.Untouched && !r.Current {
-			own = append(own, r.ID)
-		}
 	}
 	return m.fetchOwnRun(own)
 }
@@ -64,21 +60,18 @@ func (m *Model) fetchOwnRun(ids []string) error {
 	if len(ids) == 0 {
 		return m.playFresh()
 	}
-	m.window.Send(browser.FetchRun{ID: ids[0]})
+	m.window.Send(browser.ReturnToRun{ID: ids[0]})
 	return nil
 }
 
 // returnToOwnRun opens the run that fetchOwnRun has asked for.
 func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
-	if e.Value != "" && locked {
-		m.resume(e, autosave.LockHeld)
-	}
-	if m.autosave.ID() != e.ID { // It is gone or damaged, or another tab has it open.
+	if e.Value == "" || !m.reopen(e, locked) { // It is gone or damaged.
 		return m.fetchOwnRun(m.returningTo[1:])
 	}
 	m.returningTo = nil
 	m.panels.ShowDefaultTab()
-	m.offerLeftCluster(runIsBack, notice.NewButton("Start a fresh one", action.StartOver, ""))
+	m.offerLeftCluster(cmp.Or(m.notices.Current.Text, runIsBack), notice.NewButton("Start a fresh one", action.StartOver, ""))
 	return nil
 }
 

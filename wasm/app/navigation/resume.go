@@ -69,9 +69,6 @@ func (m *Model) offerRun(r autosave.Summary) {
 
 // OpenSaved opens a run from the browser's storage. locked means that this tab holds the run's lock.
 func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
-	if len(m.returningTo) > 0 && e.ID == m.returningTo[0] {
-		return m.returnToOwnRun(e, locked)
-	}
 	if e.Value == "" {
 		return say.Error("that run is not kept any more")
 	}
@@ -80,14 +77,7 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	if e.ID == m.autosave.ID() {
 		return nil
 	}
-	lock := autosave.LockRefused
-	if locked {
-		lock = autosave.LockHeld
-	}
-	m.resume(e, lock)
-	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
-		m.notices.Dismiss() // The reopened lesson is obvious without a notice.
-	}
+	m.reopen(e, locked)
 	return nil
 }
 
@@ -138,7 +128,7 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		m.homeGeneration = m.session.Generation
 	}
 	switch {
-	case lock == autosave.LockRefused:
+	case lock == autosave.LockShared:
 		m.showRunNotice(copyNotice)
 	case m.challenges.IsOpen(): // The moves are in plain view.
 	default:
@@ -146,7 +136,11 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		if !inLesson && record.Lesson != "" {
 			buttons = append(buttons, notice.NewButton("Back to the lesson", action.OpenLesson, record.Lesson))
 		}
-		m.showRunNotice(runIsBack, append(buttons, notice.NewButton("Start a fresh one", action.StartOver, ""))...)
+		text := runIsBack
+		if record.Faults {
+			text = "Your run is back, but its random faults have ended."
+		}
+		m.showRunNotice(text, append(buttons, notice.NewButton("Start a fresh one", action.StartOver, ""))...)
 	}
 }
 
@@ -172,6 +166,7 @@ func (m *Model) reopenLesson(run autosave.Record) error {
 		return err
 	}
 	if run.OwnEvents {
+		defer m.ResumeCounting()
 		return m.lessons.RestoreBranches(run)
 	}
 	if run.Option > 0 {

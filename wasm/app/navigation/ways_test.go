@@ -7,7 +7,6 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mode/course"
@@ -19,7 +18,7 @@ func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {
 	m.Session.Play()
 	m.Window.TakeRequests()
 	pagetest.Act(t, m, action.ListLessons, "")
-	require.Contains(t, m.Window.TakeRequests(), browser.SetFragment{Fragment: "course"})
+	require.Equal(t, "course", m.Navigation.Location().Fragment)
 	require.False(t, m.Moving())
 	hash, clock := m.TraceHash(), m.Session.Clock
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
@@ -32,7 +31,7 @@ func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {
 	require.Zero(t, m.Panels.Selection)
 
 	pagetest.Act(t, m, action.GoToFreePlay, "")
-	require.Contains(t, m.Window.TakeRequests(), browser.DropFragment{})
+	require.Equal(t, m.Lessons.Link(), m.Navigation.Location().Fragment)
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
 	require.True(t, m.Moving())
 	require.Equal(t, hash, m.TraceHash())

@@ -351,3 +351,9 @@ func (m *Model) Weather() schedule.Options {
 	}
 	return m.mode.Weather()
 }
+
+// HasRandomFaults reports whether the user has started random faults whose time is not over yet.
+func (m *Model) HasRandomFaults() bool {
+	w := m.runner.Weather().Weather
+	return w.Hostility != schedule.Calm && m.Frame.Now <= w.Until
+}

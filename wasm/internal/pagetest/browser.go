@@ -69,6 +69,8 @@ func (b *Browser) Open(t testing.TB, run, fragment string, change ...func(*app.S
 		Window: browser.Window{Address: "https://example.org/", TabID: strings.Repeat("t", b.tabs), Clock: func() int64 { return b.NowMs }},
 		Visit:  navigation.Visit{Fragment: fragment, Run: run, SavedRuns: stored, Settings: b.Settings},
 	}
+	begin.Window.Stored = func(key string) string { return b.Runs[strings.TrimPrefix(key, autosave.KeyPrefix)] }
+	begin.Window.StoredRunIDs = func() []string { return slices.Sorted(maps.Keys(b.Runs)) }
 	for _, c := range change {
 		c(&begin)
 	}
@@ -84,7 +86,7 @@ func (b *Browser) Open(t testing.TB, run, fragment string, change ...func(*app.S
 func (x *Tab) Again() *Tab {
 	x.t.Helper()
 	x.Close()
-	return x.Browser.Open(x.t, x.Run, x.Fragment)
+	return x.Browser.Open(x.t, x.Run, x.Fragment, func(s *app.Start) { s.Visit.ReturnTo(x.Navigation.Location()) })
 }
 
 // Close closes the tab, as the user does.
@@ -165,16 +167,18 @@ func (x *Tab) RunRequests() {
 		case browser.FetchRun:
 			own := b.locks[e.ID] == nil || b.locks[e.ID] == x
 			x.Send(app.RunFetched{Entry: autosave.Entry{ID: e.ID, Value: b.Runs[e.ID]}, Locked: own})
+		case browser.ReturnToRun:
+			own := b.locks[e.ID] == nil || b.locks[e.ID] == x
+			x.Send(app.RunReturned{Entry: autosave.Entry{ID: e.ID, Value: b.Runs[e.ID]}, Locked: own})
 		case browser.ClaimRun:
 			x.Send(app.RunClaimed{Entry: autosave.Entry{ID: e.ID, Value: b.Runs[e.ID]}, Locked: b.locks[e.ID] == nil})
 		case browser.SaveSettings:
 			b.Settings = e.Value
-		case browser.DropFragment:
-			x.Fragment = ""
 		case browser.Copy:
 			x.Clip = append(x.Clip, e)
 		}
 	}
+	x.Fragment = x.Navigation.Location().Fragment
 }
 
 // Pass lets time pass, and saves the run when that is due.

@@ -9,6 +9,7 @@ import (
 	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
@@ -23,9 +24,9 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 	first, second := web.Lessons()[0], web.Lessons()[1]
 	m := pagetest.StartedWith(t, "", "lesson."+first.Name)
 	pagetest.Act(t, m, action.ScriptRunToEnd, "")
-	end := m.Lessons.Link()
+	end := m.Navigation.Location()
 	require.NoError(t, m.Update(app.Key{Key: " "}))
-	require.Contains(t, m.Window.TakeRequests(), browser.AllowBack{Fragment: end})
+	require.True(t, m.Navigation.IsLoading())
 	require.Equal(t, app.ChallengeState{Name: first.Challenge}, m.ChallengeState(), "it is loading")
 	require.NoError(t, pagetest.ChallengesArrive(t, m))
 
@@ -40,7 +41,8 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 	require.Contains(t, state["link"], "https://example.org/#result1.")
 	require.Equal(t, action.Invocation{ID: action.OpenLesson, Arg: second.Name}, m.Course.NextLinks(first.Challenge)[0].Invocation)
 
-	require.NoError(t, m.Update(app.OpenLink{Fragment: end}))
+	require.NoError(t, m.Update(app.Return(end)))
+	require.NoError(t, m.Update(app.RunReturned{Entry: autosave.Entry{ID: end.Run}}))
 	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")
 	require.Empty(t, m.Notices.Current.Text)
 }
@@ -67,7 +69,7 @@ func TestLinksAndThePaletteLeadToChallenges(t *testing.T) {
 
 	m = pagetest.StartedWith(t, "", "challenges")
 	require.True(t, m.Navigation.ShowsChallenges())
-	require.Contains(t, m.Window.TakeRequests(), browser.SetFragment{Fragment: "challenges"})
+	require.Equal(t, "challenges", m.Navigation.Location().Fragment)
 
 	m = pagetest.StartedWith(t, "", "")
 	pagetest.Act(t, m, action.OpenPalette, "")

@@ -153,6 +153,9 @@ func (m *Model) TakePending() (*Place, error) {
 	return pending, nil
 }
 
+// CancelPending forgets the lesson or the challenge that waits for its list.
+func (m *Model) CancelPending() { m.pending, m.pendingChallenge = nil, ChallengePlace{} }
+
 // PendingName returns the name of the lesson or question that TakePending will return, or "" if nothing is pending.
 func (m *Model) PendingName() string {
 	if m.pending == nil {

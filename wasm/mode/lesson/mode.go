@@ -39,6 +39,7 @@ type Mode struct {
 
 	playback        playback.Model
 	afterPlayback   player.Model // the state that player gets when the playback ends
+	cancelledEvents int          // scriptEvents when a playback was last cancelled; its events stay in the history
 	continueScript  bool         // when the playback ends, continue with the script's next command
 	playbackEndedMs int64        // when the last playback ended by itself, in real time
 }
@@ -175,6 +176,9 @@ func (s *Mode) HasLesson() bool { return s.player.HasLesson() }
 func (s *Mode) PlayingBack() bool { return s.playback.Active() }
 
 func (s *Mode) cancelPlayback() {
+	if s.PlayingBack() {
+		s.cancelledEvents = s.scriptEvents()
+	}
 	s.playback, s.afterPlayback, s.continueScript, s.playbackEndedMs = playback.Model{}, player.Model{}, false, 0
 }
 
@@ -194,11 +198,16 @@ func (s *Mode) Bookmark() session.Bookmark {
 	p := &s.player
 	b := session.Bookmark{Step: p.Step(), Steps: p.Steps(), Link: linkTo(p, p.Step()), Option: s.shownOption()}
 	if b.Link != "" {
-		latest := s.latestPlayer()
-		b.Title, b.OwnEvents = p.Title(), p.History().Len() > latest.Events()+latest.OptionEvents()
-		b.Commands = latest.CommandsRun()
+		b.Title, b.OwnEvents = p.Title(), p.History().Len() > s.scriptEvents()
+		b.Commands = s.latestPlayer().CommandsRun()
 	}
 	return b
+}
+
+// scriptEvents returns how many of the history's events are known to be the script's.
+func (s *Mode) scriptEvents() int {
+	latest := s.latestPlayer()
+	return max(latest.Events()+latest.OptionEvents(), s.cancelledEvents)
 }
 
 // shownOption returns the option that is shown or playing, from 1, or 0.

@@ -83,15 +83,19 @@ func (m *Model) CloseEditor() {
 // IsEditing reports whether the editor is open.
 func (m *Model) IsEditing() bool { return m.editor.Open }
 
-// Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so that run is
-// preserved, and autosave continues under a new ID.
+// Close returns to free play and keeps the run. A lesson's saved run stays as it is, and autosave continues under a new ID. A
+// cluster of the course becomes the user's own run only with their own events.
 func (m *Model) Close() {
 	m.CancelPlayback()
-	if link.IsLesson(m.Link()) {
+	left := m.session.Mode().Bookmark()
+	if left.Link != "" {
 		m.autosave.EndRun()
 		m.autosave.StartRun()
 	}
 	m.session.SetMode(&session.FreePlay{})
+	if course.IsLink(left.Link) && !left.OwnEvents {
+		m.autosave.StartUntouchedRun()
+	}
 	m.editor.Close()
 	m.panels.ShowDefaultTab()
 }
@@ -150,6 +154,7 @@ func (m *Model) OpenAt(at course.Place) error {
 		return err
 	}
 	p.Lesson, p.Listing, p.NextTitle = lesson.Name, lesson.Listing, m.course.NextLesson(lesson.Name).Title
+	m.autosave.SaveIfTouched() // However short the run is, the user can return to it.
 	m.dialogs.Close()
 	if err := m.Start(p); err != nil {
 		return err

@@ -42,7 +42,7 @@ func TestAskingOpensAnAnswerAndBackReturns(t *testing.T) {
 	after(app.Act{ID: action.OpenAnswer})
 	require.Equal(t, "lesson.first-election.3", m.Lessons.Link())
 	require.Contains(t, scenetest.Words(m, "lesson.asked"), "A red zebra?")
-	require.Contains(t, m.Window.TakeRequests(), browser.AllowBack{Fragment: "course"})
+	require.Equal(t, "lesson.first-election.3", m.Navigation.Location().Fragment)
 	require.Contains(t, after(app.OpenLink{Fragment: "course"}), "The 2 closest questions")
 	require.Empty(t, m.Course.EncodeProgress())
 	field, _ := scenetest.Find(scene.Draw(m), "course.query")
@@ -52,7 +52,7 @@ func TestAskingOpensAnAnswerAndBackReturns(t *testing.T) {
 	field, _ = scenetest.Find(scene.Draw(m), "course.query")
 	require.Equal(t, "2", scenetest.Attr(field, "data-focus"), "the field takes the focus from the button")
 	after(app.Act{ID: action.OpenLesson, Arg: "a-write"})
-	require.Contains(t, m.Window.TakeRequests(), browser.AllowBack{Fragment: "course"})
+	require.Equal(t, "lesson.a-write.1", m.Navigation.Location().Fragment)
 }
 
 func TestALinkToAQuestionShowsItsAnswerUntilTheReaderGoesOn(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/mode/lesson"
 	"glassraft/wasm/picture/card"
@@ -64,7 +63,6 @@ var exits = []action.ID{action.LeaveIntro, action.OpenFirstLesson, action.ListLe
 func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	if slices.Contains(exits, a.ID) {
 		i.intro.settings.MarkDirty() // Stored settings mark the visitor as returning, so the introduction won't start again.
-		i.intro.window.Send(browser.AllowBack{Fragment: Link})
 	}
 	if !lesson.IsSelection(a.ID) {
 		return i.Mode.Intercept(a, arg)

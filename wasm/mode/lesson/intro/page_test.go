@@ -99,10 +99,11 @@ func TestTheBrowsersBackReturnsToTheHomePage(t *testing.T) {
 	for _, exit := range []action.ID{action.LeaveIntro, action.OpenFirstLesson, action.ListLessons, action.GoToFreePlay} {
 		m := firstVisit(t, app.Start{})
 		m.Course.Lessons = pagetest.CourseLessons
+		home := m.Navigation.Location()
 		pagetest.Press(t, m, exit)
 		require.False(t, m.Intro.IsOpen(), exit)
-		require.Contains(t, m.Window.TakeRequests(), browser.AllowBack{Fragment: intro.Link}, exit)
-		pagetest.Send(t, m, app.OpenLink{Fragment: intro.Link})
+		require.NotEqual(t, home.Page, m.Navigation.Location().Page, exit)
+		pagetest.Send(t, m, app.Return(home))
 		require.True(t, m.Intro.IsOpen(), exit)
 	}
 }

@@ -1,0 +1,85 @@
+package e2e_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/challenge"
+	"glassraft/web"
+)
+
+// waitForRun waits until the page shows a run, and not the course page.
+func (p *page) waitForRun(want position, fragment string) {
+	p.t.Helper()
+	p.WaitUntil(p.t, fmt.Sprintf(`location.hash === %q && glassraft.traceHash() === %q`, fragment, want.hash))
+	require.Equal(p.t, want, p.position())
+}
+
+func (p *page) openFromPath(lesson string) {
+	p.t.Helper()
+	p.press("lessons")
+	p.waitText("course-count", "All ")
+	p.press("path." + lesson)
+	p.waitText("lesson-step", "step 1 of")
+}
+
+func TestSlowTheOwnRunSurvivesTheCourse(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
+	p.callText("do", "crash 2")
+	own := p.position()
+	for _, lesson := range web.Lessons() {
+		if lesson.IsShort {
+			p.openFromPath(lesson.Name)
+			p.nextStep()
+			p.nextStep()
+		}
+	}
+	p.reload()
+	for _, c := range web.Challenges()[:3] {
+		parsed, err := challenge.Parse(c.Text)
+		require.NoError(t, err)
+		evaluate[any](p, `location.hash = "challenge.`+c.Name+`"`)
+		p.WaitUntil(t, fmt.Sprintf(`glassraft.challenge()?.name === %q && location.hash === "#" + JSON.parse(history.state)?.page`, c.Name))
+		p.callText("move", parsed.Solution[0])
+	}
+	evaluate[any](p, `location.hash = "course"`)
+	p.waitText("course-count", "All ")
+	p.press("free-play")
+	p.waitForRun(own, "")
+	require.Equal(t, 1+12+3, evaluate[int](p, `Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run.")).length`))
+
+	q := p.openSibling(reducedMotion, viewport(1280, 720))
+	q.press("free-play")
+	q.waitForRun(own, "")
+}
+
+func TestBackForwardAndReloadResumeTheWork(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
+	p.callText("do", "crash 2")
+	own := p.position()
+	p.openFromPath("a-write")
+	entries := evaluate[int](p, "history.length")
+	p.nextStep()
+	p.nextStep()
+	const link = "#lesson.a-write.2"
+	step := p.position()
+	p.waitForRun(step, link)
+	p.callText("do", "crash 3")
+	experiment := p.position()
+
+	for range 2 {
+		evaluate[any](p, "history.go(-2)")
+		p.waitForRun(own, "")
+		p.reload()
+		evaluate[any](p, "history.go(2)")
+		p.waitForRun(experiment, link)
+		p.reload()
+		p.waitForRun(experiment, link)
+	}
+	require.Equal(t, entries, evaluate[int](p, "history.length"))
+	startPageAt(t, nil, link, reducedMotion).waitForRun(step, link)
+}

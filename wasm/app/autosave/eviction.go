@@ -1,0 +1,148 @@
+package autosave
+
+import (
+	"slices"
+
+	"glassraft/core/say"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/mode/course"
+)
+
+// kind says what a saved run holds. Each kind has a limit of its own, and a full storage loses the kinds in this order.
+type kind uint8
+
+const (
+	untouchedRun kind = iota // saved only so that a reload finds it
+	visit                    // a lesson of the course that the user has only read
+	draft                    // an own lesson that has a newer run with the same title
+	experiment               // a lesson of the course with the user's events, or a challenge of the course with moves
+	ownRun                   // free play
+	ownLesson                // a lesson or challenge that is not in the course
+	kinds
+)
+
+const (
+	runsMax    = 8  // own runs, and also drafts and untouched runs
+	lessonsMax = 24 // own lessons, and also experiments
+)
+
+// isWork reports whether the user would miss a run of this kind.
+func (k kind) isWork() bool { return k > visit }
+
+// kind never returns draft, which depends on the other runs.
+func (r Summary) kind() kind {
+	switch {
+	case r.HasOwnLesson():
+		return ownLesson
+	case r.Untouched:
+		return untouchedRun
+	case r.Attempt != nil, r.ownEvents:
+		return experiment
+	case r.Lesson != "":
+		return visit
+	}
+	return ownRun
+}
+
+// makeRoom deletes the runs that are over a limit. If the current run didn't fit into the storage, it deletes at least one run and
+// retries the write, unless deleting all that it may would not be enough.
+func (m *Model) makeRoom() {
+	doomed := m.runsOverLimits()
+	for _, r := range doomed {
+		m.remove(r.ID)
+	}
+	if !m.needsRoom {
+		return
+	}
+	if len(doomed) == 0 && !m.evictOne() {
+		m.giveUp(ProblemFull)
+		return
+	}
+	m.needsRoom, m.saved = false, State{}
+	m.Save()
+}
+
+// runsOverLimits returns the runs that give way to the current one. Only work pushes out work.
+func (m *Model) runsOverLimits() (doomed []Summary) {
+	current, others := m.Current(), m.othersByKind()
+	switch current.kind() {
+	case untouchedRun:
+		return oldestOver(others[untouchedRun], runsMax)
+	case visit:
+		lesson := course.ParseLink(current.Lesson).Name
+		isElsewhere := func(r Summary) bool { return course.ParseLink(r.Lesson).Name != lesson }
+		return oldestOver(slices.DeleteFunc(others[visit], isElsewhere), 0)
+	}
+	limits := [kinds]int{visit: len(others[visit]), draft: runsMax, experiment: lessonsMax, ownRun: runsMax, ownLesson: lessonsMax}
+	if current.kind() != ownLesson { // An own lesson may be a new version of one that has its place already.
+		limits[current.kind()]--
+	}
+	limits[untouchedRun] = limits[ownRun] - len(others[ownRun])
+	for k, runs := range others {
+		doomed = append(doomed, oldestOver(runs, limits[k])...)
+	}
+	return doomed
+}
+
+// evictOne deletes the run that will be missed least, and says so if it held work. It reports whether the current run can still fit.
+func (m *Model) evictOne() bool {
+	var spare []Summary
+	for k, runs := range m.othersByKind() {
+		if m.Current().kind().isWork() || !kind(k).isWork() {
+			spare = append(spare, oldestOver(runs, 0)...)
+		}
+	}
+	room := m.freedBytes
+	for _, r := range m.list {
+		if m.isCurrent(r.ID) || slices.Contains(spare, r) {
+			room += r.size
+		}
+	}
+	if len(spare) == 0 || room < m.size {
+		return false
+	}
+	r := spare[0]
+	m.remove(r.ID)
+	m.freedBytes += r.size
+	if r.kind().isWork() {
+		m.reportEviction(r)
+	}
+	return true
+}
+
+func (m *Model) reportEviction(r Summary) {
+	m.evictions++
+	text := say.Fill("This browser's storage is full. To save this run, the page deleted your work on “{title}”.", r.Title)
+	switch {
+	case m.evictions > 1:
+		text = say.Fill("This browser's storage is full. To save this run, the page deleted {count} of your earlier ones.", m.evictions)
+	case r.kind() == ownRun:
+		text = say.Fill("This browser's storage is full. To save this run, the page deleted your oldest one, from {ago}.", m.FormatAge(r.Written))
+	}
+	m.notices.Warn(text, saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
+}
+
+// othersByKind returns the saved runs without the current and the refused one, oldest first.
+func (m *Model) othersByKind() (runs [kinds][]Summary) {
+	hasNewer := map[string]bool{} // by the title of an own lesson
+	for _, r := range m.list {
+		k := r.kind()
+		if k == ownLesson {
+			if hasNewer[r.Title] {
+				k = draft
+			}
+			hasNewer[r.Title] = true
+		}
+		if !m.isCurrent(r.ID) && r.ID != m.refusedID {
+			runs[k] = slices.Insert(runs[k], 0, r)
+		}
+	}
+	return runs
+}
+
+// oldestOver returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
+func oldestOver(runs []Summary, limit int) []Summary {
+	closed := slices.DeleteFunc(slices.Clone(runs), func(r Summary) bool { return r.Open })
+	return closed[:min(max(len(runs)-limit, 0), len(closed))]
+}

@@ -1,0 +1,129 @@
+package navigation
+
+import (
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/mode/course"
+	"glassraft/wasm/mode/lesson/intro"
+)
+
+// Location is an entry in the browser's history.
+type Location struct {
+	Page     string `json:"page"`     // names a lesson, a challenge, the introduction or a view of the course page; "" is free play
+	Fragment string `json:"fragment"` // of the address; "" for all that is not in the course
+	Run      string `json:"run"`      // the ID of the run, which may not be saved
+}
+
+// ownPage is the Page of results, and of lessons and challenges that are not in the course.
+const ownPage = "own"
+
+// Location returns where the user is.
+func (m *Model) Location() Location {
+	bookmark := m.session.RunMode().Bookmark()
+	at := Location{Run: m.autosave.ID()}
+	switch attempt := bookmark.Attempt; {
+	case m.ShowsCourse():
+		at.Page, at.Fragment = string(m.course.View), string(m.course.View)
+	case m.intro.IsOpen():
+		at.Page = intro.Link
+	case course.IsLink(bookmark.Link):
+		at.Page, at.Fragment = course.Link(course.ParseLink(bookmark.Link).Name, ""), bookmark.Link
+	case attempt != nil && attempt.Name != "":
+		at.Page, at.Fragment = course.ChallengeLink(attempt.Name), course.ChallengeLink(attempt.Name)
+	case attempt != nil, bookmark.Link != "":
+		at.Page = ownPage
+	}
+	return at
+}
+
+// IsLoading reports whether the page waits for a list or a saved run, so that Location is about to change.
+func (m *Model) IsLoading() bool {
+	awaitsRun := m.destination != nil || len(m.returningTo) > 0
+	return awaitsRun || m.course.PendingName() != "" || m.course.PendingChallenge() != ""
+}
+
+// link returns the fragment that opens a location without its run, or "".
+func (at Location) link() string {
+	if at.Page == intro.Link {
+		return intro.Link
+	}
+	return at.Fragment
+}
+
+// showsRun reports whether the location's saved run is all that it takes to return there.
+func (at Location) showsRun() bool { return at.Page != intro.Link && course.ParseView(at.Page) == "" }
+
+// ReturnTo makes the visit resume the work at a location, as after a reload. If its run is not saved, the visit opens its link, or
+// else this tab's last run of free play.
+func (v *Visit) ReturnTo(at Location) {
+	last := v.lastRun()
+	v.Run, v.Fragment = at.Run, at.link()
+	if v.lastRun().Value == "" {
+		if record, _ := last.Read(); record.Lesson == "" && record.Attempt == nil {
+			v.Run = last.ID
+		}
+	} else if at.showsRun() {
+		v.Fragment = ""
+	}
+}
+
+// Return resumes the work at a location, for the browser's Back and Forward.
+func (m *Model) Return(at Location) error {
+	m.stopLoading()
+	if !at.showsRun() {
+		return m.OpenLink(at.link())
+	}
+	m.CloseCourse()
+	m.dialogs.Close()
+	if here := m.Location(); here.Run == at.Run && here.Page == at.Page {
+		return nil
+	}
+	m.autosave.SaveIfTouched()
+	m.destination = &at
+	if course.IsLink(at.Fragment) && len(m.course.Lessons) == 0 {
+		m.course.FetchLessons(m.window) // OpenFetched goes on from here.
+		return nil
+	}
+	m.window.Send(browser.ReturnToRun{ID: at.Run})
+	return nil
+}
+
+// stopLoading forgets where the page was going, because the user has chosen another place.
+func (m *Model) stopLoading() {
+	m.destination, m.returningTo = nil, nil
+	m.course.CancelPending()
+}
+
+// OnReturned opens the run that Return or Play has asked for, unless the user has gone elsewhere since.
+func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
+	if len(m.returningTo) > 0 && e.ID == m.returningTo[0] {
+		return transaction.NoRollback(m.returnToOwnRun(e, locked))
+	}
+	at := m.destination
+	if at == nil || at.Run != e.ID {
+		return nil
+	}
+	m.destination = nil
+	switch {
+	case e.Value != "" && m.reopen(e, locked):
+		return nil
+	case at.Fragment != "":
+		return transaction.NoRollback(m.openLink(at.Fragment, ""))
+	}
+	return transaction.NoRollback(m.goToFreePlay())
+}
+
+// reopen resumes a saved run, and reports whether that worked. If another tab has the run open, this one shows a copy, which takes
+// no saved run's place until the user changes it.
+func (m *Model) reopen(e autosave.Entry, locked bool) bool {
+	before, lock := m.session.Run(), autosave.LockShared
+	if locked {
+		lock = autosave.LockHeld
+	}
+	m.resume(e, lock)
+	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
+		m.notices.Dismiss() // The reopened lesson is obvious without a notice.
+	}
+	return m.session.Run() != before
+}
