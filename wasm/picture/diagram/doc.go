@@ -6,7 +6,7 @@
 // condition lasts. A row is a line's number, and a strip is a part of a wrapped figure.
 //
 // Read record.go, which turns effects into points and arrows, then layout_points.go, which places them, and paint.go.
-// diagram.go keeps the record short, and figure.go fits it on a page.
+// diagram.go keeps the record short, and figure.go lays it out for print.
 //
 //	svg, _ := diagram.Figure{Title: "An election"}.SVG(h)
 package diagram

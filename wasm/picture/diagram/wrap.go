@@ -9,7 +9,7 @@ import (
 const (
 	arrowCost    = 2 // of a break through a message
 	stripCost    = 3
-	omissionCost = 50   // if the rest no longer fits on the page
+	omissionCost = 50   // if the rest no longer fits in the figure
 	markCost     = 100  // of a break through a mark, or a client's arrow
 	crossingCost = 1000 // of one where an arrow crosses a line, whose node would seem to send it
 	stretchGain  = 8    // for twice the length
@@ -17,11 +17,11 @@ const (
 
 const stretchMax = 1.6
 
-// wrap returns the edges of a figure's strips. If the page allows, it stretches the layout, which makes room for labels.
+// wrap returns the edges of a figure's strips. If stripsMax allows, it stretches the layout, which makes room for labels.
 func wrap(l *layout) (best *layout, edges []float64) {
 	best = l
 	edges, least := l.breaks()
-	for factor := 1.04; factor < stretchMax && l.now*factor < l.stripsPerPage()*stripWidth; factor += 0.04 {
+	for factor := 1.04; factor < stretchMax && l.now*factor < stripsMax*stripWidth; factor += 0.04 {
 		wider := l.stretched(factor)
 		others, cost := wider.breaks()
 		cost -= (factor - 1) * stretchGain
@@ -32,15 +32,10 @@ func wrap(l *layout) (best *layout, edges []float64) {
 	return best, edges
 }
 
-func (l *layout) stripsPerPage() float64 {
-	const legend = 5 * legendPitch
-	return max(math.Floor((figureHeightMax-legend)/(aboveLines+l.y(l.nodes)+belowLines+axisHeight)), 1)
-}
-
-// breaks returns the edges of the last strips that fit on a page, and their cost.
+// breaks returns the edges of the last strips that fit in a figure, and their cost.
 func (l *layout) breaks() (edges []float64, total float64) {
 	edges = []float64{l.now + markGap}
-	for strips := l.stripsPerPage(); strips > 0 && edges[0] > 0; strips-- {
+	for strips := float64(stripsMax); strips > 0 && edges[0] > 0; strips-- {
 		x, cost := l.breakBefore(edges[0], (strips-1)*stripWidth)
 		edges = slices.Insert(edges, 0, x)
 		total += stripCost + cost
@@ -48,7 +43,7 @@ func (l *layout) breaks() (edges []float64, total float64) {
 	return edges, total
 }
 
-// breakBefore returns the best beginning for a strip. room is the length that the page has left for what is earlier.
+// breakBefore returns the best beginning for a strip. room is the length that the figure has left for what is earlier.
 func (l *layout) breakBefore(right, room float64) (best, least float64) {
 	if right <= stripWidth {
 		return 0, min(costOfLength(right), stripCost)
