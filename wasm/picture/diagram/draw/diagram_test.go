@@ -122,6 +122,31 @@ func TestWhatIfAnAppendIsLost(t *testing.T) {
 	require.Equal(t, end, m.Session.History().At())
 }
 
+func TestWhatIfSaysThatLaterActionsAreLeftOut(t *testing.T) {
+	t.Parallel()
+	const start = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\nrun for 100ms\n"
+	for _, c := range []struct {
+		name, later string
+		isLeftOut   bool
+	}{
+		{"only time passes", "run for 1s", false},
+		{"a crash", "crash 2", true},
+		{"a write", "propose 1 set x 2", true},
+		{"a snapshot", "snapshot 1", true},
+		{"automatic snapshots", "hostility calm compact-after=1", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			m := scenetest.AfterScript(t, start, app.Act{ID: action.ToggleDiagram})
+			require.NoError(t, m.Do(c.later))
+			require.NoError(t, m.Do("run for 10ms"))
+			selectArrow(t, m, "S1 → S3, AppendEntries t1: #2")
+			pressInNotice(t, m, "What if it is lost?")
+			require.Contains(t, m.Notices.Current.Text, "the message is lost")
+			require.Equal(t, c.isLeftOut, strings.Contains(m.Notices.Current.Text, "later actions"))
+		})
+	}
+}
+
 func playToRest(t *testing.T, m *app.Model) {
 	for i := 0; m.Session.Playing; i++ {
 		require.Less(t, i, 5000, "it comes to rest")

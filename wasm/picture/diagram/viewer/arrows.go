@@ -1,9 +1,12 @@
 package viewer
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
@@ -82,9 +85,24 @@ func (m *Model) loseArrow(id core.MsgID, fate diagram.Fate) error {
 	line := m.session.History().Line()
 	back := notice.NewButton("Other run", action.GoToBranch, strconv.Itoa(int(line[len(line)-1])))
 	back.TakesFocus = true
+	text := say.Text("In this run, the message is lost.")
+	if slices.ContainsFunc(line[fate.Delivered:], m.isActionOrFault) {
+		text = say.Text("In this run, the message is lost. Your later actions and faults are left out.")
+	}
 	if err := m.session.PlayInstead(fate.Delivered, core.Drop{Msg: id}); err != nil {
 		return err
 	}
-	m.notices.Show("In this run, the message is lost.", back)
+	m.notices.Show(text, back)
 	return nil
+}
+
+// isActionOrFault reports whether an event would not happen by itself. It goes by the kind, because a run doesn't record who chose an event.
+func (m *Model) isActionOrFault(id history.EventID) bool {
+	switch m.session.History().Mark(id).Kind {
+	case core.KindTick, core.KindWait, core.KindDeliver, core.KindReady, core.KindAppendThread, core.KindApplyThread, core.KindClientAct:
+		return false
+	case core.KindTakeSnapshot, core.KindCompact:
+		return m.session.Weather().CompactAfter == 0
+	}
+	return true
 }
