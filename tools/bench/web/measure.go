@@ -59,6 +59,10 @@ var measurements = []measurement{
 			);
 		}
 		return lines.join("\n") + ", with " + megabytes().toFixed(0) + " MB of memory";`},
+	{name: "Save figure in a busy run", skipInComparison: true, script: saveFigureJS, setup: `
+		glassraft.load(busy(5) + "add-clients 1 operations=0\n");`},
+	{name: "Save figure in an idle run", skipInComparison: true, script: saveFigureJS, setup: `
+		glassraft.load(busy(5) + "propose leader set x 1\n");`},
 	{name: "half a million lines of logs", skipInComparison: true, script: `
 		const ids = ["918d434a0ff36a1c", "1d86119c9abf5353", "1cdec7cb16fb42af"],
 			texts = [[], [], []];

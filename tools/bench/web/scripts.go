@@ -144,3 +144,14 @@ return [
 	"the program after " + figure("the program has taken over", performance.now()) + " ms",
 ].join(", ");
 `
+
+// saveFigureJS plays 100,000 events, and reports how long Save figure then takes.
+const saveFigureJS = `
+await until(100000, 120000);
+stepBy("stops");
+document.querySelector('[data-testid="view-messages"]').click();
+await shown();
+const times = [];
+for (let i = 0; i < 3; i++) times.push(await painted(() => document.querySelector('[data-act="save-figure"]').click()));
+return describeTimes("after " + glassraft.frame().total + " events", times) + ", with " + megabytes().toFixed(0) + " MB of memory";
+`
