@@ -16,7 +16,7 @@ import (
 // showLocation brings the address and the browser's history up to date. Another page gets a new entry, and a step replaces the
 // current one. A frame adds no entries, because its history is that of the page around it.
 func (p *page) showLocation() {
-	if !p.started || p.pending != nil || p.arrivals > 0 || p.model.Navigation.IsLoading() {
+	if !p.started || p.pending != nil || p.pendingPopStates > 0 || p.model.Navigation.IsLoading() {
 		return
 	}
 	at := p.model.Navigation.Location()
@@ -49,9 +49,9 @@ func (p *page) showLocation() {
 func (p *page) followHistory() {
 	at, isKnown := p.readLocation()
 	fragment := p.fragment()
-	p.arrivals++
+	p.pendingPopStates++
 	p.whenIdle(func() {
-		p.arrivals--
+		p.pendingPopStates--
 		p.location = nil
 		if !isKnown && fragment != "" {
 			p.update(app.OpenLink{Fragment: fragment})

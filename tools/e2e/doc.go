@@ -13,7 +13,7 @@
 //   - All other tests are named TestSlow...: special cases, failures, and every lesson, window size or row of a table.
 //
 // A new feature gets one journey. make test-full runs all tests in Chromium. In Firefox and WebKit, make test-journeys runs the first
-// kind and ten journeys, and make test-long-journeys the first two kinds. If a test does more in the long suite, name it in the
+// kind and eleven journeys, and make test-long-journeys the first two kinds. If a test does more in the long suite, name it in the
 // Makefile's test-long-chromium.
 //
 // Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the

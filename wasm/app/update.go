@@ -58,6 +58,7 @@ func (m *Model) Update(msg Msg) error {
 		m.Editor.SaveDraft()
 		m.Editor.Check()
 	}
+	m.Autosave.RetryForWork()
 	m.Autosave.WarnIfUnsaved()
 	return err
 }

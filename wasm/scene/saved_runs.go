@@ -12,7 +12,7 @@ import (
 func drawSavedRunsDialog(b *ui.Builder, m *app.Model) {
 	list := m.Autosave.Runs()
 	b.AddGroup("card", nil, func() {
-		about := say.Text("Saved only in this browser, which keeps your eight latest runs and your own lessons.")
+		about := say.Text("Saved only in this browser, which keeps your eight latest runs, your work in the course and your own lessons.")
 		if len(list) == 0 {
 			about = "None yet. Runs are saved here automatically once something has happened in them."
 		}

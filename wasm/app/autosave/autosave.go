@@ -39,7 +39,7 @@ type Model struct {
 	needsRoom  bool    // the storage is full, so an older run must be deleted first
 	size       int     // size in bytes of the value that was last written
 	freedBytes int     // the size of the runs that were deleted since the last successful write
-	evictions  int     // how many runs with work a full storage has lost for this one
+	evictions  int     // the number of runs with work that were deleted to make room
 	problem    Problem // why the storage refused this run; once set, the run is not written again
 	warned     bool    // the user has been told about a problem
 
@@ -141,10 +141,10 @@ func (m *Model) EndRun() {
 // attempt returns the attempt at the open challenge, or nil.
 func (m *Model) attempt() *session.SavedAttempt { return m.session.RunMode().Bookmark().Attempt }
 
-// StartUntouchedRun is like StartRun, for a run that is written so that a reload finds it, but kept only if the user changes it.
+// StartUntouchedRun is like StartRun, for a run that is written so that a reload finds it, but kept only if the user adds an event.
 func (m *Model) StartUntouchedRun() {
 	m.StartRun()
-	m.untouched, m.unattended = true, m.State()
+	m.untouched, m.isExample, m.unattended = true, true, m.State()
 }
 
 // MarkUntouched records that the user has not done anything in the run yet.
@@ -156,7 +156,7 @@ func (m *Model) MarkExample() {
 	m.isExample = true
 }
 
-// IsExample reports whether MarkExample was called for the current run.
+// IsExample reports whether only a new event touches the current run.
 func (m *Model) IsExample() bool { return m.isExample }
 
 // RecordUnattendedPlay records that the run advanced from the given state by playing, which doesn't count as user input.
@@ -273,18 +273,17 @@ func (m *Model) ReloadLosesRun() bool {
 	return isRefused && m.Current().kind().isWork()
 }
 
-// WarnIfUnsaved shows a one-time warning if the run cannot be saved and the user has worked on it. If a full storage refused
-// the run before that work, it first tries again, because the run may now push out others.
-func (m *Model) WarnIfUnsaved() {
-	if m.problem == ProblemNone || !m.Current().kind().isWork() {
-		return
-	}
-	if m.problem == ProblemFull && !m.savedKind.isWork() {
+// RetryForWork saves the run if a full storage refused it before it held work. It may now push out other runs.
+func (m *Model) RetryForWork() {
+	if m.problem == ProblemFull && !m.savedKind.isWork() && m.Current().kind().isWork() {
 		m.problem = ProblemNone
 		m.Save()
-		return
 	}
-	if m.warned {
+}
+
+// WarnIfUnsaved shows a one-time warning if the run cannot be saved and the user has worked on it.
+func (m *Model) WarnIfUnsaved() {
+	if m.warned || m.problem == ProblemNone || !m.Current().kind().isWork() {
 		return
 	}
 	m.warned = true

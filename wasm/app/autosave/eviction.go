@@ -1,6 +1,7 @@
 package autosave
 
 import (
+	"math"
 	"slices"
 
 	"glassraft/core/say"
@@ -9,7 +10,7 @@ import (
 	"glassraft/wasm/mode/course"
 )
 
-// kind says what a saved run holds. Each kind has a limit of its own, and a full storage loses the kinds in this order.
+// kind says what a saved run holds. A full storage loses the kinds in this order.
 type kind uint8
 
 const (
@@ -23,8 +24,9 @@ const (
 )
 
 const (
-	runsMax    = 8  // own runs, and also drafts and untouched runs
-	lessonsMax = 24 // own lessons, and also experiments
+	runsMax        = 8  // own runs, and also drafts and untouched runs
+	lessonsMax     = 24 // own lessons
+	experimentsMax = 24
 )
 
 // isWork reports whether the user would miss a run of this kind.
@@ -46,7 +48,7 @@ func (r Summary) kind() kind {
 }
 
 // makeRoom deletes the runs that are over a limit. If the current run didn't fit into the storage, it deletes at least one run and
-// retries the write, unless deleting all that it may would not be enough.
+// retries the write, unless deleting every eligible run would not be enough.
 func (m *Model) makeRoom() {
 	doomed := m.runsOverLimits()
 	for _, r := range doomed {
@@ -71,14 +73,14 @@ func (m *Model) runsOverLimits() (doomed []Summary) {
 		return oldestOver(others[untouchedRun], runsMax)
 	case visit:
 		lesson := course.ParseLink(current.Lesson).Name
-		isElsewhere := func(r Summary) bool { return course.ParseLink(r.Lesson).Name != lesson }
-		return oldestOver(slices.DeleteFunc(others[visit], isElsewhere), 0)
+		isOtherLesson := func(r Summary) bool { return course.ParseLink(r.Lesson).Name != lesson }
+		return oldestOver(slices.DeleteFunc(others[visit], isOtherLesson), 0)
 	}
-	limits := [kinds]int{visit: len(others[visit]), draft: runsMax, experiment: lessonsMax, ownRun: runsMax, ownLesson: lessonsMax}
+	limits := [kinds]int{visit: math.MaxInt, draft: runsMax, experiment: experimentsMax, ownRun: runsMax, ownLesson: lessonsMax}
 	if current.kind() != ownLesson { // An own lesson may be a new version of one that has its place already.
 		limits[current.kind()]--
 	}
-	limits[untouchedRun] = limits[ownRun] - len(others[ownRun])
+	limits[untouchedRun] = limits[ownRun] - len(others[ownRun]) // They get the places that are left.
 	for k, runs := range others {
 		doomed = append(doomed, oldestOver(runs, limits[k])...)
 	}

@@ -35,6 +35,7 @@ func TestEachLessonKeepsOneVisit(t *testing.T) {
 		x.Act(action.LessonNext)
 		x.Pass(3000)
 		x.Act(action.LeaveLesson)
+		x.Act(action.PreviousEvent)
 		x.Pass(3000)
 	}
 	x.Act(action.StartOver)

@@ -9,22 +9,20 @@ const (
 	LockUnknown Lock = iota // the browser has not been asked yet
 	LockHeld
 	LockRefused // the run is open in another tab
-	LockShared  // like LockRefused, but the copy is kept only if the user adds an event
 )
 
-// Resume continues a saved run, whose value is record. With its lock, the run keeps its ID. Without, it becomes a new run, and the
-// saved one does not change. If the lock is unknown, Resume asks for it, and a write before the answer also makes a new run.
+// Resume continues a saved run, whose value is record. With its lock, the run keeps its ID. Without, it becomes a copy, which is
+// kept only if the user adds an event. If the lock is unknown, Resume asks for it, and a write before the answer also makes a new run.
 func (m *Model) Resume(e Entry, record Record, lock Lock) {
 	m.title, m.untouched, m.unattended = record.Title, record.Untouched, m.State()
-	if lock == LockShared {
+	if lock == LockRefused {
 		m.MarkExample()
-	}
-	if lock == LockRefused || lock == LockShared {
 		m.saved = State{}
 		m.Save()
 		return
 	}
 	m.id, m.saved, m.savedKind = e.ID, m.State(), record.summary().kind()
+	m.saved.faults = record.Faults
 	if lock == LockHeld {
 		m.keepLock()
 		return

@@ -86,6 +86,7 @@ func (m *Model) ShowsChallenges() bool {
 
 // openCourse shows a view of the course page, and loads the lists that are missing.
 func (m *Model) openCourse(view course.View) error {
+	m.stopLoading()
 	if m.session.InMode(session.ModeFreePlay) {
 		m.autosave.SaveIfTouched() // However short the run is, Play returns to it after a lesson.
 	}

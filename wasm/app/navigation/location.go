@@ -11,7 +11,7 @@ import (
 // Location is an entry in the browser's history.
 type Location struct {
 	Page     string `json:"page"`     // names a lesson, a challenge, the introduction or a view of the course page; "" is free play
-	Fragment string `json:"fragment"` // of the address; "" for all that is not in the course
+	Fragment string `json:"fragment"` // the URL's fragment; "" outside the course
 	Run      string `json:"run"`      // the ID of the run, which may not be saved
 }
 
@@ -39,7 +39,7 @@ func (m *Model) Location() Location {
 
 // IsLoading reports whether the page waits for a list or a saved run, so that Location is about to change.
 func (m *Model) IsLoading() bool {
-	awaitsRun := m.destination != nil || len(m.returningTo) > 0
+	awaitsRun := m.destination != nil || len(m.playCandidates) > 0
 	return awaitsRun || m.course.PendingName() != "" || m.course.PendingChallenge() != ""
 }
 
@@ -57,13 +57,14 @@ func (at Location) showsRun() bool { return at.Page != intro.Link && course.Pars
 // ReturnTo makes the visit resume the work at a location, as after a reload. If its run is not saved, the visit opens its link, or
 // else this tab's last run of free play.
 func (v *Visit) ReturnTo(at Location) {
-	last := v.lastRun()
-	v.Run, v.Fragment = at.Run, at.link()
-	if v.lastRun().Value == "" {
-		if record, _ := last.Read(); record.Lesson == "" && record.Attempt == nil {
-			v.Run = last.ID
-		}
-	} else if at.showsRun() {
+	last, _ := v.lastRun().Read()
+	wasFreePlay := last.Lesson == "" && last.Attempt == nil
+	isSaved := v.savedRun(at.Run).Value != ""
+	if isSaved || !wasFreePlay {
+		v.Run = at.Run
+	}
+	v.Fragment = at.link()
+	if isSaved && at.showsRun() {
 		v.Fragment = ""
 	}
 }
@@ -91,13 +92,13 @@ func (m *Model) Return(at Location) error {
 
 // stopLoading forgets where the page was going, because the user has chosen another place.
 func (m *Model) stopLoading() {
-	m.destination, m.returningTo = nil, nil
+	m.destination, m.playCandidates = nil, nil
 	m.course.CancelPending()
 }
 
 // OnReturned opens the run that Return or Play has asked for, unless the user has gone elsewhere since.
 func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
-	if len(m.returningTo) > 0 && e.ID == m.returningTo[0] {
+	if len(m.playCandidates) > 0 && e.ID == m.playCandidates[0] {
 		return transaction.NoRollback(m.returnToOwnRun(e, locked))
 	}
 	at := m.destination
@@ -117,13 +118,13 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 // reopen resumes a saved run, and reports whether that worked. If another tab has the run open, this one shows a copy, which takes
 // no saved run's place until the user changes it.
 func (m *Model) reopen(e autosave.Entry, locked bool) bool {
-	before, lock := m.session.Run(), autosave.LockShared
+	before, lock := m.session.Run(), autosave.LockRefused
 	if locked {
 		lock = autosave.LockHeld
 	}
 	m.resume(e, lock)
 	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
-		m.notices.Dismiss() // The reopened lesson is obvious without a notice.
+		m.dismissRunIsBack() // The reopened lesson is obvious without a notice.
 	}
 	return m.session.Run() != before
 }

@@ -28,7 +28,7 @@ type Model struct {
 	homeGeneration int       // the session's Generation when it last got that cluster
 	runBeforeLink  string    // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
 	destination    *Location // where the browser's Back or Forward leads, while its run is loading; otherwise nil
-	returningTo    []string  // the IDs of the saved runs that Play may return to; it waits for the first
+	playCandidates []string  // the IDs of the saved runs that Play may return to; it waits for the first
 	ownRun         string    // while an example is open: the ID of the run that the user left for it; "" if none
 	offerDuring    string    // the ID of the first run, until the page knows which saved run to offer; otherwise ""
 	left           leftCluster
@@ -131,6 +131,7 @@ func (m *Model) startOver(nodes int) error {
 
 // goHome shows the start page. The current run stays saved, and a notice leads back to it.
 func (m *Model) goHome() error {
+	m.stopLoading()
 	left := m.autosave.Current()
 	left.ID = m.autosave.SaveIfTouched()
 	if err := m.startOver(m.freshNodes()); err != nil {

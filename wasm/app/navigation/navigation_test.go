@@ -37,7 +37,7 @@ func navigator(t *testing.T) (*apptest.Page, *navigation.Model) {
 	choices := settings.New(page.Window, page.Appearance, page.Session, list)
 	lessons := lesson.New(page.Session, list, &drafts, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	line := timeline.New(page.Session, page.Dialogs)
-	first := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, &line, page.Dialogs, &choices, page.Appearance, page.Window)
+	first := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, &line, page.Dialogs, &choices, page.Appearance)
 	challenges := challenge.New(page.Session, list, &lessons, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	m := navigation.New(page.Session, &lessons, &challenges, &first, list, &saver, &choices, page.Panels, page.Dialogs, page.Notices, page.Window,
 		func(do func() error) error { return do() }, func() error { return nil })

@@ -21,6 +21,7 @@ import (
 
 // OpenFile opens a saved run, or a script, which then plays from its beginning. The run gets the file's name.
 func (m *Model) OpenFile(name string, content []byte) error {
+	m.stopLoading()
 	var err error
 	switch {
 	case len(bytes.TrimSpace(content)) == 0:

@@ -21,6 +21,7 @@ type leftCluster struct {
 // goToFreePlay leaves the introduction, a lesson, a challenge or an untouched cluster, and returns to the user's own run.
 // A user without a run gets a fresh cluster. Elsewhere it keeps the run.
 func (m *Model) goToFreePlay() error {
+	m.stopLoading()
 	isAuthor := m.lessons.IsEditing()
 	if err := m.showRun(); err != nil { // The logs may cover a lesson.
 		return err
@@ -56,7 +57,7 @@ func (m *Model) hasUnusedLargeCluster() bool {
 
 // fetchOwnRun asks the browser for the first of some saved runs, or starts a fresh cluster if there is none.
 func (m *Model) fetchOwnRun(ids []string) error {
-	m.returningTo = ids
+	m.playCandidates = ids
 	if len(ids) == 0 {
 		return m.playFresh()
 	}
@@ -67,9 +68,9 @@ func (m *Model) fetchOwnRun(ids []string) error {
 // returnToOwnRun opens the run that fetchOwnRun has asked for.
 func (m *Model) returnToOwnRun(e autosave.Entry, locked bool) error {
 	if e.Value == "" || !m.reopen(e, locked) { // It is gone or damaged.
-		return m.fetchOwnRun(m.returningTo[1:])
+		return m.fetchOwnRun(m.playCandidates[1:])
 	}
-	m.returningTo = nil
+	m.playCandidates = nil
 	m.panels.ShowDefaultTab()
 	m.offerLeftCluster(cmp.Or(m.notices.Current.Text, runIsBack), notice.NewButton("Start a fresh one", action.StartOver, ""))
 	return nil

@@ -77,6 +77,9 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	if e.ID == m.autosave.ID() {
 		return nil
 	}
+	if record, _ := e.Read(); course.IsLink(record.Lesson) && !m.canReopen(record.Lesson) {
+		return m.Return(Location{Fragment: record.Lesson, Run: e.ID}) // That waits for the lessons.
+	}
 	m.reopen(e, locked)
 	return nil
 }
@@ -85,6 +88,13 @@ const (
 	runIsBack  say.Text = "Your run is back, as you left it."
 	copyNotice say.Text = "This is a copy: the run is also open in another tab. From here on, each tab has its own run."
 )
+
+// dismissRunIsBack removes the notice about a resumed run, unless it has more to say.
+func (m *Model) dismissRunIsBack() {
+	if m.notices.Current.Text == runIsBack {
+		m.notices.Dismiss()
+	}
+}
 
 // OnClaimed handles the lock of the run that the page started with. e is that run as it is stored now.
 func (m *Model) OnClaimed(e autosave.Entry, locked bool) {
@@ -122,13 +132,17 @@ func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 		m.autosave.Resume(e, record, autosave.LockRefused)
 		return
 	}
-	m.autosave.Resume(e, record, lock)
+	if record.Lesson != "" && !inLesson { // The saved run keeps its lesson.
+		m.autosave.Resume(e, record, autosave.LockRefused)
+	} else {
+		m.autosave.Resume(e, record, lock)
+	}
 	isFreePlay := record.Lesson == "" && record.Attempt == nil
 	if isFreePlay && record.Untouched && record.Title == "" { // It stands in for the start page's cluster.
 		m.homeGeneration = m.session.Generation
 	}
 	switch {
-	case lock == autosave.LockShared:
+	case lock == autosave.LockRefused:
 		m.showRunNotice(copyNotice)
 	case m.challenges.IsOpen(): // The moves are in plain view.
 	default:

@@ -45,9 +45,11 @@ func (v Visit) NeedsChallenges() bool {
 }
 
 // lastRun returns the run that this tab had, or the zero value.
-func (v Visit) lastRun() autosave.Entry {
+func (v Visit) lastRun() autosave.Entry { return v.savedRun(v.Run) }
+
+func (v Visit) savedRun(id string) autosave.Entry {
 	for _, e := range v.SavedRuns {
-		if e.ID == v.Run {
+		if e.ID == id {
 			return e
 		}
 	}
@@ -68,7 +70,7 @@ func (m *Model) Start(v Visit) error {
 		return err
 	}
 	if m.autosave.ID() == v.Run {
-		m.notices.Dismiss() // The notice says that the run is back, but the run is out of sight.
+		m.dismissRunIsBack() // The run is out of sight.
 	}
 	if view == "" {
 		_ = m.openGiven(fragment) // A notice shows the error.

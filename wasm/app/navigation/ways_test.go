@@ -31,7 +31,7 @@ func TestTheRunWaitsBehindTheCoursePage(t *testing.T) {
 	require.Zero(t, m.Panels.Selection)
 
 	pagetest.Act(t, m, action.GoToFreePlay, "")
-	require.Equal(t, m.Lessons.Link(), m.Navigation.Location().Fragment)
+	require.Empty(t, m.Navigation.Location().Fragment)
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
 	require.True(t, m.Moving())
 	require.Equal(t, hash, m.TraceHash())

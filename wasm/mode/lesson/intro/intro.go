@@ -3,7 +3,6 @@ package intro
 import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
-	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
@@ -25,17 +24,16 @@ type Model struct {
 	dialogs    *dialog.Model
 	settings   *settings.Model
 	appearance *appearance.Model
-	window     *browser.Window
 }
 
 // New returns a Model that works with the given parts of the page.
 func New(
 	lessons *lesson.Model, session *session.Model, panels *panels.Model, stage *stage.Model, timeline *timeline.Model,
-	dialogs *dialog.Model, settings *settings.Model, appearance *appearance.Model, window *browser.Window,
+	dialogs *dialog.Model, settings *settings.Model, appearance *appearance.Model,
 ) Model {
 	return Model{
 		lessons: lessons, session: session, panels: panels, stage: stage, timeline: timeline, dialogs: dialogs, settings: settings,
-		appearance: appearance, window: window,
+		appearance: appearance,
 	}
 }
 
