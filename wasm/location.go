@@ -30,14 +30,14 @@ func (p *page) showLocation() {
 		return
 	}
 	method := "replaceState"
-	if p.location != nil && p.location.Page != at.Page {
+	if p.location != nil && (p.location.Page != at.Page || p.location.HomeVisits != at.HomeVisits) {
 		method = "pushState"
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
 	if at.Fragment != "" {
 		address += "#" + at.Fragment
 	}
-	state, _ := json.Marshal(at) // It has only strings.
+	state, _ := json.Marshal(at) // It has only plain fields.
 	// A browser refuses too many calls in a short time. The next drawing then tries again.
 	thrown := catchException(func() { js.Global().Get("history").Call(method, string(state), "", address) })
 	if thrown.IsUndefined() {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/challenge"
+	"glassraft/wasm/app/action"
 	"glassraft/web"
 )
 
@@ -81,5 +82,11 @@ func TestBackForwardAndReloadResumeTheWork(t *testing.T) {
 		p.waitForRun(experiment, link)
 	}
 	require.Equal(t, entries, evaluate[int](p, "history.length"))
+	p.press("lessons")
+	p.press("free-play")
+	p.waitForRun(own, "")
+	p.click(`[data-act="` + string(action.GoHome) + `"]`)
+	evaluate[any](p, "history.back()")
+	p.waitForRun(own, "")
 	startPageAt(t, nil, link, reducedMotion).waitForRun(step, link)
 }

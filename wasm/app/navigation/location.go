@@ -4,6 +4,7 @@ import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/mode/challenge"
 	"glassraft/wasm/mode/course"
 	"glassraft/wasm/mode/lesson/intro"
 )
@@ -13,6 +14,8 @@ type Location struct {
 	Page     string `json:"page"`     // names a lesson, a challenge, the introduction or a view of the course page; "" is free play
 	Fragment string `json:"fragment"` // the URL's fragment; "" outside the course
 	Run      string `json:"run"`      // the ID of the run, which may not be saved
+
+	HomeVisits int `json:"-"` // how often the user has gone to the start page, which is free play but gets a new entry
 }
 
 // ownPage is the Page of results, and of lessons and challenges that are not in the course.
@@ -21,7 +24,7 @@ const ownPage = "own"
 // Location returns where the user is.
 func (m *Model) Location() Location {
 	bookmark := m.session.RunMode().Bookmark()
-	at := Location{Run: m.autosave.ID()}
+	at := Location{Run: m.autosave.ID(), HomeVisits: m.homeVisits}
 	switch attempt := bookmark.Attempt; {
 	case m.ShowsCourse():
 		at.Page, at.Fragment = string(m.course.View), string(m.course.View)
@@ -58,6 +61,9 @@ func (at Location) showsRun() bool { return at.Page != intro.Link && course.Pars
 // else this tab's last run of free play.
 func (v *Visit) ReturnTo(at Location) {
 	last, _ := v.lastRun().Read()
+	if last.Attempt != nil && course.ChallengeLink(last.Attempt.Name) == at.Page {
+		at.Run = v.Run // This tab's latest attempt goes on from the earlier ones.
+	}
 	wasFreePlay := last.Lesson == "" && last.Attempt == nil
 	isSaved := v.savedRun(at.Run).Value != ""
 	if isSaved || !wasFreePlay {
@@ -106,7 +112,10 @@ func (m *Model) OnReturned(e autosave.Entry, locked bool) error {
 		return nil
 	}
 	m.destination = nil
-	switch {
+	record, _ := e.Read()
+	switch attempt := record.Attempt; {
+	case attempt != nil: // The user may have made more moves since, and Open finds the latest attempt.
+		return transaction.NoRollback(m.challenges.Open(challenge.Source{Text: attempt.Text, Name: attempt.Name}))
 	case e.Value != "" && m.reopen(e, locked):
 		return nil
 	case at.Fragment != "":

@@ -8,6 +8,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/internal/pagetest"
 	"glassraft/wasm/mode/lesson/intro"
 	"glassraft/web"
@@ -89,4 +90,19 @@ func TestAReloadSaysThatItEndedTheRandomFaults(t *testing.T) {
 		require.NoError(t, x.Do("run for "+span))
 		require.Contains(t, x.Again().Notices.Current.Text, want)
 	}
+}
+
+func TestBackToAChallengeKeepsItsLaterMoves(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "", pagetest.WithoutMotion)
+	x.Course.Challenges = web.Challenges()
+	var places []navigation.Location
+	for i := range 2 {
+		x.Act(action.OpenChallenge, "elect-s1")
+		require.NoError(t, x.Move(x.Challenges.Attempt().Challenge.Solution[i]))
+		places = append(places, x.Navigation.Location())
+	}
+	x.Browser.SlowLocks = true // The earlier attempt is still saved.
+	x.Send(app.Return(places[0]))
+	require.Equal(t, 2, x.Challenges.Attempt().Count)
 }

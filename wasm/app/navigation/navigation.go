@@ -26,6 +26,7 @@ type Model struct {
 
 	home           cluster   // the cluster of the start page
 	homeGeneration int       // the session's Generation when it last got that cluster
+	homeVisits     int       // see Location
 	runBeforeLink  string    // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
 	destination    *Location // where the browser's Back or Forward leads, while its run is loading; otherwise nil
 	playCandidates []string  // the IDs of the saved runs that Play may return to; it waits for the first
@@ -132,6 +133,7 @@ func (m *Model) startOver(nodes int) error {
 // goHome shows the start page. The current run stays saved, and a notice leads back to it.
 func (m *Model) goHome() error {
 	m.stopLoading()
+	m.homeVisits++
 	left := m.autosave.Current()
 	left.ID = m.autosave.SaveIfTouched()
 	if err := m.startOver(m.freshNodes()); err != nil {
