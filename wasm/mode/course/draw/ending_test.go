@@ -100,3 +100,14 @@ func TestEveryLessonHasAGoalToEndWith(t *testing.T) {
 		require.NotEmpty(t, p.Goal(), l.Name)
 	}
 }
+
+func TestAJumpToTheLastStepShowsNoEnding(t *testing.T) {
+	t.Parallel()
+	m := pagetest.StartedWith(t, "", "course")
+	pagetest.Act(t, m, action.OpenLesson, "lesson.a-write.state-machine")
+	require.True(t, m.Lessons.Position().Ended)
+	require.NotContains(t, scenetest.Words(m, "lesson."), "You can now")
+	pagetest.Act(t, m, action.LessonGoTo, "1")
+	pagetest.Act(t, m, action.LessonGoTo, strconv.Itoa(m.Lessons.Player().Steps()))
+	require.Contains(t, scenetest.Words(m, "lesson."), "You can now")
+}

@@ -11,6 +11,10 @@ import (
 
 // drawLessonEnd says what the reader can now do, and what comes next. If they have skipped questions, a button leads to the first.
 func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
+	if m.Lessons.IsAtLinkedStep() { // The reader has jumped here without reading the lesson.
+		drawLogsButton(b, m, parent)
+		return
+	}
 	p := m.Lessons.Player()
 	box := b.Add(parent, "lesson.ending", "div", "class", "ending", "data-testid", "lesson-end")
 	learned := say.Text("That’s the end of this lesson.")
@@ -21,10 +25,7 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 	if next := whatComesNext(m); next != "" {
 		b.Text(box, "lesson.coming", "p", next, "data-testid", "lesson-coming")
 	}
-	if a, _ := m.Dispatcher.ByID(action.OpenLessonLogs); a.Enabled() {
-		b.Text(box, "lesson.logs", "button", a.Label, "type", "button", "class", "link",
-			"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
-	}
+	drawLogsButton(b, m, box)
 	if m.Appearance.Presenting {
 		return
 	}
@@ -44,6 +45,13 @@ func drawLessonEnd(b *ui.Builder, m *app.Model, parent string) {
 	if next.Name != "" {
 		b.Text(box, "lesson.skipped", "button", label, "type", "button", "class", "link",
 			"data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-skipped")
+	}
+}
+
+func drawLogsButton(b *ui.Builder, m *app.Model, parent string) {
+	if a, _ := m.Dispatcher.ByID(action.OpenLessonLogs); a.Enabled() {
+		b.Text(parent, "lesson.logs", "button", a.Label, "type", "button", "class", "link",
+			"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
 	}
 }
 
