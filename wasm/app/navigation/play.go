@@ -81,7 +81,9 @@ func (m *Model) playFresh() error {
 		return err
 	}
 	m.panels.ShowDefaultTab()
-	m.offerLeftCluster("This is a fresh cluster.")
+	if !m.window.Phone { // There, the notice would push the suggestions over their sentence.
+		m.offerLeftCluster("This is a fresh cluster.")
+	}
 	return nil
 }
 

@@ -62,6 +62,17 @@ func TestPlayStartsAFreshClusterIfTheUserHasNoRun(t *testing.T) {
 	}
 }
 
+func TestAFreshClusterHasNoNoticeOnAPhone(t *testing.T) {
+	t.Parallel()
+	x := pagetest.NewBrowser().Open(t, "", "")
+	x.Window.Phone = true
+	x.Act(action.ListLessons)
+	x.Act(action.OpenLesson, "leader-crash")
+	x.Act(action.GoToFreePlay)
+	require.Equal(t, session.ModeFreePlay, x.Session.Mode().Name())
+	require.Empty(t, x.Notices.Current.Text)
+}
+
 func TestPlayPassesOverARunThatAnotherTabHasOpen(t *testing.T) {
 	t.Parallel()
 	b := pagetest.NewBrowser()
