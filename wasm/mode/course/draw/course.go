@@ -68,7 +68,11 @@ func drawCourseHead(b *ui.Builder, m *app.Model, page string, path course.Path) 
 		b.Text(words, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
 	}
 
-	drawCourseBack(b, m, head)
+	covered := m.Session.Mode().Bookmark()
+	bigButtonLeadsBack := course.IsLink(covered.Link) && course.ParseLink(covered.Link).Name == path.Next.Name && !covered.OwnEvents
+	if !bigButtonLeadsBack || m.Editor.Open {
+		drawCourseBack(b, m, head)
+	}
 	if count := len(path.Lessons); count > 0 && path.Lessons[count-1].Read {
 		b.Text(head, "course.ending", "button", "Look back at the hour", "type", "button", "class", "back",
 			"data-act", string(action.ShowEnding), "data-testid", string(action.ShowEnding))

@@ -41,11 +41,13 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	progress, _ := m.Course.ProgressIn(first.Name)
 	require.Contains(t, text, fmt.Sprintf("span: step 2 of %d\n", progress.Steps))
 	require.Contains(t, text, "span: Continue: "+first.Title+"\n")
+	require.NotContains(t, text, "Back to the lesson", "Continue already leads there")
 
 	text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.ScriptRunToEnd})
 	for _, want := range []string{fmt.Sprintf("%d questions left", first.Questions), "1 lesson", "Continue: " + second.Title} {
 		require.Contains(t, text, "span: "+want+"\n")
 	}
+	require.Contains(t, text, "Back to the lesson", "Continue leads to another lesson")
 	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
 	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"}, app.Act{ID: action.OpenLesson, Arg: first.Name})
 	progress, _ = m.Course.ProgressIn(first.Name)
