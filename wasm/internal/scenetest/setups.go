@@ -50,7 +50,7 @@ func VisitChallengeScreens(t *testing.T, look func(*app.Model)) {
 		}
 	}
 	do("move-undo", "share", "close", "move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1",
-		"move deliver 2>3", "replay-best", "move-redo", "replay-end", "replay-rules", "move-to 5", "move-to 7", "replay-end")
+		"move deliver 2>3", "challenge-tools", "challenge-tools", "replay-best", "move-redo", "replay-end", "replay-rules", "move-to 5", "move-to 7", "replay-end")
 	m.Window.Narrow = true
 	do("move-undo", "task-unfold", "move-redo")
 	m.Window.Narrow = false

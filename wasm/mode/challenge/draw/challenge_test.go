@@ -168,6 +168,11 @@ func TestAWinIsCelebratedAndItsReplayLeadsOn(t *testing.T) {
 	s := scene.Draw(m)
 	require.Len(t, scenetest.WithAttr(s, "data-testid", "challenge-celebration"), 1)
 	require.Contains(t, scenetest.TextIn(s, "safety.badge"), "Election Safety violated")
+	for id, count := range map[action.ID]int{action.ReplayWithRules: 1, action.HandIn: 1, action.OpenChallenge: 0, action.LeaveChallenge: 0} {
+		require.Len(t, scenetest.WithAttr(s, "data-act", string(id)), count, "a win has two ways on: %s", id)
+	}
+	m.Appearance.Tools = true
+	require.Contains(t, scenetest.TextIn(scene.Draw(m), "challenge.tools"), "Go on in free play")
 	require.NoError(t, m.Update(app.Act{ID: action.ReplayWithRules}))
 	require.NoError(t, m.Update(app.Act{ID: action.GoToMove, Arg: "6"}))
 	s = scene.Draw(m)

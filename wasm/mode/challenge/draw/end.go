@@ -2,7 +2,6 @@ package draw
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 
 	"glassraft/core/challenge"
@@ -14,7 +13,7 @@ import (
 	"glassraft/wasm/ui"
 )
 
-// drawSolved draws what the challenge teaches, and the links to what follows it.
+// drawSolved draws what the challenge teaches, and the button to hand it in. The footer has the way on.
 func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 	a, c, best := s.Shown(), s.Challenge, m.Challenges.Best()
 	if reason := s.Claimed(); reason != nil {
@@ -31,25 +30,8 @@ func drawSolved(b *ui.Builder, parent string, m *app.Model, s *game.Mode) {
 		}
 	}
 	row := b.Add(parent, "challenge.next-links", "div", "class", "buttons")
-	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
-	hasWayOn := replaysFirst(m, s) || len(nextLinks) > 0
-	if !replaysFirst(m, s) && len(nextLinks) > 0 {
-		nextLinks = nextLinks[1:] // The footer has the first.
-	}
-	drawNextLinks(b, row, nextLinks)
+	hasWayOn := replaysFirst(m, s) || len(m.Course.NextLinks(m.Challenges.Source().Name)) > 0
 	drawHandIn(b, row, m, s, ui.When(!hasWayOn && !s.HandingIn, "primary"))
-	if best > 0 && a.Count > best {
-		// Translators: a button that starts again, to solve the challenge in this number of moves.
-		b.Text(row, "challenge.retry", "button", say.Fill("Try for {moves}", best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
-	}
-	links := b.Add(parent, "challenge.links", "div", "class", "buttons links")
-	if ui.IsEnabled(m, action.WatchSolution) && !slices.Equal(a.Texts(), c.Solution) {
-		b.ActionButton(links, m, action.WatchSolution, "")
-	}
-	if s.SawRules && ui.IsEnabled(m, action.ReplayWithRules) {
-		b.ActionButton(links, m, action.ReplayWithRules, replayLabel(m))
-	}
-	b.ActionButton(links, m, action.LeaveChallenge, "")
 }
 
 // replaysFirst reports whether the replay with every rule on comes before the next challenge.

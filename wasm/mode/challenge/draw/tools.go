@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/wasm/app"
@@ -16,12 +17,16 @@ func drawTools(b *ui.Builder, m *app.Model, s *game.Mode) {
 		row := b.Add(ui.RootChallengeBar, "challenge.tools", "div", "class", "buttons")
 		drawPanelToggles(b, row, m)
 		b.ActionButton(row, m, action.RestartChallenge, ui.When(!s.IsOwn(), "To the start"))
-		if !hasWon(s) { // Otherwise the column has these.
-			if s.IsOwn() {
-				drawHandIn(b, row, m, s, "")
-			}
-			b.ActionButton(row, m, action.LeaveChallenge, "")
+		if hasWon(s) && ui.IsEnabled(m, action.WatchSolution) && !slices.Equal(s.Shown().Texts(), s.Challenge.Solution) {
+			b.ActionButton(row, m, action.WatchSolution, "")
 		}
+		if hasWon(s) && s.SawRules && ui.IsEnabled(m, action.ReplayWithRules) {
+			b.ActionButton(row, m, action.ReplayWithRules, replayLabel(m))
+		}
+		if s.IsOwn() && !hasWon(s) { // After a win, the column has it.
+			drawHandIn(b, row, m, s, "")
+		}
+		b.ActionButton(row, m, action.LeaveChallenge, "")
 	})
 }
 
