@@ -126,6 +126,15 @@ func TestWordsFindTheirLessons(t *testing.T) {
 	require.Empty(t, search("stabilize"))
 }
 
+func TestQuestionsAboutThePictureFindTheSymbolsFirst(t *testing.T) {
+	search := searchCourse(t)
+	for _, query := range []string{
+		"what do the colours mean", "colors", "what are the dots", "what is the ring around a node", "what do the arrows mean", "颜色是什么意思",
+	} {
+		require.Zero(t, slices.Index(search(query), "page"), query)
+	}
+}
+
 func BenchmarkAsk(b *testing.B) {
 	lessons, questions := web.Lessons(), writtenQuestions(b)
 	b.Run("index", func(b *testing.B) {
