@@ -37,7 +37,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	for _, part := range []string{testID("menu.Menu"), testID("strip"), testID("play") + ".primary"} {
 		require.False(t, evaluate[bool](p, query(part)+"?.checkVisibility() ?? false"), part)
 	}
-	for _, way := range []string{".tagline", `a[href="questions.html"]`, testID("lessons"), testID("challenges"), testID("free-play"), testID("etcd-logs")} {
+	for _, way := range []string{".tagline", testID("to-questions"), testID("lessons"), testID("challenges"), testID("free-play"), testID("etcd-logs")} {
 		require.True(t, evaluate[bool](p, query(way)+".checkVisibility()"), way)
 	}
 	p.waitText("lesson-say", "Three of five servers have x = 5") // by itself
@@ -153,4 +153,11 @@ func TestSlowFreePlayGivesHintsAndReplaysTheIntro(t *testing.T) {
 	p.press("home-continue")
 	p.press("tour-leave")
 	require.True(t, p.visible(testID("logs")))
+}
+
+func TestTheFrontPageLeadsToTheFieldForAQuestion(t *testing.T) {
+	t.Parallel()
+	p := startPage(t, viewport(1280, 720), frameClock(80))
+	p.clickOnly(testID("to-questions"))
+	p.WaitUntil(t, `document.activeElement.role === "searchbox"`)
 }

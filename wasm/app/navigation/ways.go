@@ -13,7 +13,7 @@ func (m *Model) WayActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ListLessons, Label: "Lessons", Key: "g", Help: "Learn Raft in short guided runs, from the first election to famous failures",
-			Do: func(string) error { return m.openCourse(course.ViewLessons) },
+			Do: m.listLessons,
 		},
 		{
 			ID: action.Challenges, Label: "All challenges", Help: "Try to break Raft with your own hands: you make the moves",
@@ -59,6 +59,15 @@ func (m *Model) WayActions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "questions"}) }),
 		},
 	}
+}
+
+// listLessons opens the course page. With the argument "ask", the field for a question gets the focus.
+func (m *Model) listLessons(arg string) error {
+	err := m.openCourse(course.ViewLessons)
+	if arg == "ask" {
+		m.course.QueryChanges++
+	}
+	return err
 }
 
 // browseSource opens the tab Source at its questions. It goes to free play first, because a quiz or a report has no such tab.

@@ -27,7 +27,7 @@ const (
 
 var (
 	policyAttribute = regexp.MustCompile(`(http-equiv="Content-Security-Policy" content=)"[^"]*"`)
-	manualLink      = regexp.MustCompile(` *<a [^>]*href="[a-z-]+\.html">[^<]*</a>\n`)
+	manualLink      = regexp.MustCompile(` *<noscript><a [^>]*href="[a-z-]+\.html">[^<]*</a></noscript>\n`)
 	linkTag         = regexp.MustCompile(` *<link rel="(stylesheet|icon)" href="([^"]*)"[^>]*>\n`)
 	imageTag        = regexp.MustCompile(`(<img [^>]*src=)"([^"]*\.png)"`)
 	scriptTag       = regexp.MustCompile(` *<script (defer )?src="([^"]*)"([^>]*)></script>\n`)
