@@ -48,7 +48,7 @@ func (a *allowance) obstacleAtMessage(c *core.Cluster, id core.MsgID) (label, re
 	for _, m := range c.InFlight() {
 		if m.ID == id && a.fits(m) {
 			label, _ = describeMessageMove(messageVerbs[a.verb](id).Kind(), m)
-			return cmp.Or(a.Label, label), say.Fill("{node} is paused", m.To())
+			return cmp.Or(a.Label, label), say.Fill("{node} is frozen", m.To())
 		}
 	}
 	return "", ""
@@ -78,9 +78,9 @@ func (a *allowance) describeObstacle(n *core.Node) say.Text {
 	case !n.Up():
 		return say.Fill("{node} is down", id)
 	case a.verb == "resume":
-		return say.Fill("{node} is not paused", id)
+		return say.Fill("{node} is not frozen", id)
 	case n.Frozen():
-		return say.Fill("{node} is paused", id)
+		return say.Fill("{node} is frozen", id)
 	case needsLeader && !n.IsLeader():
 		return say.Fill("{node} is not a leader", id)
 	case a.verb == "campaign" && n.IsLeader():

@@ -70,7 +70,7 @@ func (s setbacks) describe(candidates nodeset.Set) string {
 		shortLog:    {"its log was too short", "their logs were too short"},
 		leased:      {"{nodes} ignored the request during a lease (CheckQuorum)", "{nodes} ignored the request during a lease (CheckQuorum)"},
 		voterDown:   {"{node} was down", "{nodes} were down"},
-		voterPaused: {"{node} was paused", "{nodes} were paused"},
+		voterPaused: {"{node} was frozen", "{nodes} were frozen"},
 		diskHung:    {"{node}’s disk hung", "the disks of {nodes} hung"},
 		requestLost: {"the request to {node} was lost", "requests to {nodes} were lost"},
 		voteLost:    {"{node}’s vote was lost", "the votes of {nodes} were lost"},

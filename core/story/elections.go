@@ -120,7 +120,7 @@ func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
 	case !old.Up():
 		reasons = append(reasons, say.Fill("{node} was down", old.ID()))
 	case old.Paused():
-		reasons = append(reasons, say.Fill("{node} was paused", old.ID()))
+		reasons = append(reasons, say.Fill("{node} was frozen", old.ID()))
 	case old.Stuck():
 		reasons = append(reasons, say.Fill("{node}’s disk hung", old.ID()))
 	case !old.IsLeader(), reasons == nil:

@@ -48,7 +48,7 @@ func shortage(r ledger.Reach) string {
 		singular, plural say.Text
 	}{
 		{r.Down, "{node} is down", "{nodes} are down"},
-		{r.Paused, "{node} is paused", "{nodes} are paused"},
+		{r.Paused, "{node} is frozen", "{nodes} are frozen"},
 		{r.Hanging, "{node}’s disk hangs", "the disks of {nodes} hang"},
 		{r.Unreached, "its messages to {nodes} were lost", "its messages to {nodes} were lost"},
 		{r.Unheard, "the replies from {nodes} were lost", "the replies from {nodes} were lost"},

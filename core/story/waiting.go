@@ -139,7 +139,7 @@ func (n *Narrator) isBeingStored(entry ledger.Entry, nodes nodeset.Set) bool {
 }
 
 func frozenText(node *core.Node) string {
-	return say.Fill(pick(node.Paused(), "{node} is paused", "{node}’s disk hangs"), node.ID())
+	return say.Fill(pick(node.Paused(), "{node} is frozen", "{node}’s disk hangs"), node.ID())
 }
 
 // overdueAfter is how long a request may wait before the story mentions it. By default, several elections fit into it.

@@ -46,7 +46,7 @@ func TestSlowTheCardLeadsToTheSourceAndIntoPictures(t *testing.T) {
 	require.Equal(t, "S2 refuses to vote for S3", p.text("decision-title"))
 	require.Len(t, p.texts(".log .framed"), 2)
 	_, picture := p.saveFromMenu("picture-svg")
-	require.Contains(t, string(picture), "Log as long?")
+	require.Contains(t, string(picture), "Log long enough?")
 	p.press("decision-decider")
 	p.waitText("source-tab", "isUpToDate")
 }

@@ -121,7 +121,7 @@ func TestThePaperIsNotCreditedWithWhatOnlyTheLibraryDoes(t *testing.T) {
 			s := l.goBackTo(row.headline)
 			l.Panels.Tab = panels.TabWhy
 			require.Contains(t, strings.Join(scenetest.TextsOf(scene.Draw(l.Model), "why-paper"), ""), row.rule, l.text.String())
-			require.Equal(t, row.rule != "", s.Source == narration.InLibrary)
+			require.Equal(t, row.rule != "", s.Source == "")
 		})
 	}
 }

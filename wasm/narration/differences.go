@@ -11,8 +11,8 @@ import (
 
 // This file gives the paper's rule wherever the library has another one; see docs/differences.md.
 
-// InLibrary replaces the citation of something that hinges on such a difference.
-const InLibrary say.Text = "in etcd/raft (the paper: see Why)" // Translators: Why is the name of a tab.
+// InLibrary is the citation of something that hinges on such a difference. It is empty, because the paper says otherwise.
+const InLibrary = ""
 
 // PaperRule returns the paper's rule if the library made a decision by another one, and otherwise "". d may be nil.
 func PaperRule(d *view.Decision) say.Text {

@@ -1,10 +1,10 @@
        0 ms  S1 was told to campaign
       34 ms  S1 won term 1                the first leader
-      50 ms  S2 was paused
+      50 ms  S2 was frozen
       50 ms  S3’s disk began to hang
-      50 ms  S1 leads without a majority  it can count on only 1 of 3: S2 is paused, S3’s disk hangs
-      50 ms  x = 1 is stuck at S1         S1 can count on only 1 of 3: S2 is paused, S3’s disk hangs
-     150 ms  S2 resumed
+      50 ms  S1 leads without a majority  it can count on only 1 of 3: S2 is frozen, S3’s disk hangs
+      50 ms  x = 1 is stuck at S1         S1 can count on only 1 of 3: S2 is frozen, S3’s disk hangs
+     150 ms  S2 was unfrozen
      195 ms  x = 1 is done                S1 answered; it is on 2 of 3
      250 ms  S2 crashed
      250 ms  S1 leads without a majority  it can count on only 1 of 3: S2 is down, S3’s disk hangs

@@ -114,7 +114,7 @@ func describeRepairs(repairs []core.Event) []string {
 		list = append(list, say.Fill("restarted {nodes}", say.List(restarted)))
 	}
 	if resumed != nil {
-		list = append(list, say.Fill("resumed {nodes}", say.List(resumed)))
+		list = append(list, say.Fill("unfroze {nodes}", say.List(resumed)))
 	}
 	list = append(list, others...)
 	if list == nil {

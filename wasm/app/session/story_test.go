@@ -26,7 +26,7 @@ func TestTheStorySaysYouOnlyForTheUsersActions(t *testing.T) {
 	require.NoError(t, p.Session.Load(withLeader+"pause 2\n"))
 	p.Run(t, "pause 3", "cut 1 2", "cut 2 1", "crash leader", "heal")
 	require.Equal(t, []string{
-		"S1 was told to campaign", "S1 won term 1", "S2 and S3 were paused", "You cut the link between S1 and S2", "You crashed S1", "You healed the network",
+		"S1 was told to campaign", "S1 won term 1", "S2 and S3 were frozen", "You cut the link between S1 and S2", "You crashed S1", "You healed the network",
 	}, texts(p.Session.Story()))
 
 	p.Run(t, "hostility cruel seed=1", "run for 500ms")

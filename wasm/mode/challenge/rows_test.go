@@ -96,7 +96,7 @@ func TestAMoveThatIsNotPossibleSaysWhy(t *testing.T) {
 		"another message":  {"deliver 1>3", nil, 0, "This challenge has no move for this message."},
 		"only all at once": {"stabilize", nil, 0, "Here, messages travel together."},
 		"a used drop":      {"once drop any", []string{"drop 1>3"}, 0, "“Drop” is used up: the challenge allows it only once."},
-		"a paused node":    {"deliver any\nallow pause 2", []string{"pause 2"}, 0, "“Deliver” isn’t possible: S2 is paused."},
+		"a paused node":    {"deliver any\nallow pause 2", []string{"pause 2"}, 0, "“Deliver” isn’t possible: S2 is frozen."},
 		"a dead end":       {"campaign 3\nbudget 1", []string{"campaign 3"}, 3, "This is a dead end. Undo a move first."},
 	} {
 		m := pagetest.Page(t, 3)

@@ -88,7 +88,7 @@ func describeMessageCheck(d *view.Decision, c view.Check) row {
 		note := ui.When(l.Term == r.Term, say.Text("a tie: length decides"))
 		return compare("Last term as high?", note, entryValue(l), order(l.Term, r.Term), entryValue(r))
 	case view.CheckLength:
-		return compareIndexes("Log as long?", "", l.Index, r.Index)
+		return compareIndexes("Log long enough?", "", l.Index, r.Index)
 	case view.CheckUncommitted:
 		if d.Kind == view.DecideAppend {
 			return compareIndexes(say.Fill("Starts after {node}’s commit index?", d.Node), say.Fill("follows index {index}", l.Index), l.Index+1, r.Index)
@@ -165,7 +165,7 @@ func describeRepeat(r *view.Repeat) row {
 // tallyQuestions has the question of each count: for a single list of voters, and for the new and the old one of two.
 var tallyQuestions = map[view.CheckKind][3]say.Text{
 	view.CheckVotes:     {"Enough votes?", "New voters agree?", "Old voters agree?"},
-	view.CheckCopies:    {"On a majority?", "New majority?", "Old majority?"},
+	view.CheckCopies:    {"Enough acknowledgements?", "New majority?", "Old majority?"},
 	view.CheckConfirmed: {"Still the leader?", "New voters confirm?", "Old voters confirm?"},
 	view.CheckActive:    {"Majority active?", "New voters active?", "Old voters active?"},
 }
