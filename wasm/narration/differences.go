@@ -11,9 +11,6 @@ import (
 
 // This file gives the paper's rule wherever the library has another one; see docs/differences.md.
 
-// InLibrary is the citation of something that hinges on such a difference. It is empty, because the paper says otherwise.
-const InLibrary = ""
-
 // PaperRule returns the paper's rule if the library made a decision by another one, and otherwise "". d may be nil.
 func PaperRule(d *view.Decision) say.Text {
 	if d == nil || d.Decider().RuleOff {

@@ -42,6 +42,15 @@ func (m *Model) latestStop(id history.EventID) *stop.Stop {
 
 func (m *Model) stopBefore(s *stop.Stop) *stop.Stop { return m.withAnswers(s.Previous, s.Event-1) }
 
+// pauseBefore returns the stop to which Back leads from s, or nil.
+func (m *Model) pauseBefore(s *stop.Stop) *stop.Stop {
+	s = m.stopBefore(s)
+	for m.passes(s) {
+		s = m.stopBefore(s)
+	}
+	return s
+}
+
 // passes reports whether Next and Back go past a stop, which may be nil.
 func (m *Model) passes(s *stop.Stop) bool {
 	mayPass := s != nil && s.IsPassing && !m.mode.Traits().EveryStop

@@ -256,11 +256,9 @@ func (m *Model) stepBack() error {
 		return m.Backward(1)
 	}
 	s, began := m.latestStop(h.At()), m.Clock
-	if s != nil && s.Event == h.At() && !isAhead {
-		s = m.stopBefore(s)
-	}
-	for m.passes(s) {
-		s = m.stopBefore(s)
+	isHere := s != nil && s.Event == h.At() && !isAhead
+	if isHere || m.passes(s) {
+		s = m.pauseBefore(s)
 	}
 	event := m.firstIndex()
 	if s != nil {

@@ -59,7 +59,7 @@ func TestAMessageIsAPillOrADot(t *testing.T) {
 	}{
 		{"votes", 5, "campaign 1\nstabilize\ncampaign 2\nprocess-ready 2\n", "vote S2?, vote S2?, vote S2?, vote S2?"},
 		{"answers", 3, answers, "have index 3, have index 3"},
-		{"many answers are shorter", 5, write + "deliver-msgs 2 3 4 5\nprocess-ready 2 3 4 5\n", "got it, got it, got it, got it"},
+		{"many answers keep their words", 5, write + "deliver-msgs 2 3 4 5\nprocess-ready 2 3 4 5\n", "have index 3, have index 3, have index 3, have index 3"},
 		{"an empty entry has its index", 2, "campaign 2\nrun until S2.role = leader\nprocess-ready 2\n", "index 3 term 2"},
 		{"several entries", 2, catchUp, "index 3–4 term 1 x=5 and 1 more"},
 		{"no heartbeats above seven nodes", 8, "tick-heartbeat 1\nprocess-ready 1\n", ""},

@@ -6,6 +6,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/view"
+	"glassraft/wasm/app"
 	"glassraft/wasm/picture/stage"
 )
 
@@ -58,6 +59,48 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 	return stage.Segment{From: start.Plus(along, min(first, last)), To: start.Plus(along, last)}
 }
 
+// hasFixedStretch reports whether a message keeps to the stretch of fixStretch. Those at a wall and snapshots need their own ways.
+func (l *Layout) hasFixedStretch(v *view.Message) bool {
+	mayGetLabel := len(l.Nodes) < stage.ManyNodes && (!isHeartbeat(v) || v.LastRead > 0)
+	needsOwnWay := l.HasRows() || v.Snapshot || l.IsCut(v.From, v.To)
+	return mayGetLabel && !needsOwnWay
+}
+
+// fixStretches calls fixStretch for the flights, unless that would cost a picture at rest one of its labels.
+func (l *Layout) fixStretches(m *app.Model, flights []flight) {
+	if m.Session.HasStops() && m.Session.ByEvents { // Single events show how far a message has really come.
+		return
+	}
+	fixed := slices.Clone(flights)
+	for i := range fixed {
+		if l.hasFixedStretch(fixed[i].message) {
+			l.fixStretch(&fixed[i])
+		}
+	}
+	atFrame := func(fl *flight) stage.Pixel { return fl.boxAt(m.Session.Frame.Now).Centre() }
+	if m.Session.IsRunning() || len(l.choosePillsAt(fixed, atFrame)) >= len(l.choosePillsAt(flights, atFrame)) {
+		copy(flights, fixed)
+	}
+}
+
+// fixStretch moves the ends of a message's way along its lane, to places that don't depend on its shape. So it never jumps back when
+// it gains or loses its label at a stop, and never seems to have arrived.
+func (l *Layout) fixStretch(fl *flight) {
+	v := fl.message
+	start, along, length := l.Lane(v.From, v.To, 0)
+	first, last := 0.42, 0.7 // Labels need more room near the node that talks to all the others.
+	if v.Response {
+		first, last = 1-last, 1-first
+	}
+	const labelRoom = 52
+	margin := min(l.Radius+labelRoom*l.wordScale(), length/2)
+	place := func(end stage.Pixel, fraction float64) stage.Pixel {
+		return end.Plus(along, min(max(fraction*length, margin), length-margin)-end.Plus(start, -1).Dot(along))
+	}
+	fl.way = stage.Segment{From: place(fl.way.From, first), To: place(fl.way.To, last)}
+	fl.isFixed = true
+}
+
 // planPill looks for a path along which one of a message's shapes fits, and reports whether it found one. If necessary, it
 // takes a smaller shape or moves it aside: only a little, unless it is so important that its arrow bends for it. It prefers
 // a path on which the pill is now clear of those that are already placed.
@@ -82,11 +125,11 @@ func (l *Layout) planPill(fl *flight, pills []Pill, now core.Time, placed []stag
 				return true
 			}
 		}
-		if found {
+		if found && !v.Response { // A response takes shorter words rather than hide another one.
 			return true
 		}
 	}
-	return false
+	return found
 }
 
 // staysOnLine reports whether a line still runs through a pill that has moved some distance across it.
