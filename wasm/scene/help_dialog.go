@@ -43,7 +43,7 @@ var pictureParts = []say.Text{
 	"The card shows what a node has compared or counted. Once the node has decided, a click on the framed check leads to that line of etcd/raft.",
 	"Each disc is a node, in the colour of its term. The leader's disc is filled. A thick edge shows the time left until a timeout.",
 	"A coloured band surrounds the nodes whose votes or copies have been counted. It gets an outline once they are a majority.",
-	"The labels and dots between the nodes are messages. A faint arrow marks the message that caused this stop.",
+	"The labels and dots between the nodes are messages. A pale label has arrived, a faded dot is still on its way, and a cross marks a loss.",
 	"These are the clients' requests, each with its outcome.",
 	"Each row is a node's log. A dashed entry isn't on disk yet, an outlined one is stored, and a filled one is committed.",
 	"The grey box is the state machine. It encloses the entries that the node has applied.",

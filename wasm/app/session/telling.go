@@ -87,7 +87,7 @@ func (m *Model) UpdateSubject() (err error) {
 		t.subject, err = narration.TellGivenStart(m.history, s, moments)
 		t.ageMs = 0
 	default:
-		t.subject, err = narration.TellAfter(m.history, m.pauseBefore(s), s, moments)
+		t.subject, err = narration.TellAfter(m.history, m.pauseBefore(s).End(), s, moments)
 		t.ageMs = 0
 	}
 	m.addStaleAnswer()

@@ -22,6 +22,14 @@ type Stop struct {
 	newest *Change
 }
 
+// End returns the stop's event, or history.Start if the stop is nil.
+func (s *Stop) End() history.EventID {
+	if s == nil {
+		return history.Start
+	}
+	return s.Event
+}
+
 // Changes returns the stop's changes, the oldest first.
 func (s *Stop) Changes() []*Change {
 	list := slices.Collect(s.newest.backTo(s.Previous.lastChange()))

@@ -95,7 +95,7 @@ func (m Model) writeStep(w *writer, s *stop.Stop, from history.EventID) error {
 		return w.err
 	}
 	moments, violation := m.Session.Moments(), m.violationBetween(w.run.Depth(from), w.position())
-	told, err := narration.Tell(w.run, s, moments)
+	told, err := narration.TellAfter(w.run, from, s, moments)
 	if err != nil {
 		return err
 	}

@@ -59,46 +59,48 @@ func (l *Layout) wayOfDot(from, to core.NodeID, copy uint8) stage.Segment {
 	return stage.Segment{From: start.Plus(along, min(first, last)), To: start.Plus(along, last)}
 }
 
-// hasFixedStretch reports whether a message keeps to the stretch of fixStretch. Those at a wall and snapshots need their own ways.
-func (l *Layout) hasFixedStretch(v *view.Message) bool {
+// canPinWay reports whether a message can take the same way in every shape. Those at a wall and snapshots need their own ways.
+func (l *Layout) canPinWay(v *view.Message) bool {
 	mayGetLabel := len(l.Nodes) < stage.ManyNodes && (!isHeartbeat(v) || v.LastRead > 0)
 	needsOwnWay := l.HasRows() || v.Snapshot || l.IsCut(v.From, v.To)
 	return mayGetLabel && !needsOwnWay
 }
 
-// fixStretches calls fixStretch for the flights, unless that would cost a picture at rest one of its labels.
-func (l *Layout) fixStretches(m *app.Model, flights []flight) {
+// pinWays calls pinWay for the flights, unless that would cost a picture at rest one of its labels.
+func (l *Layout) pinWays(m *app.Model, flights []flight) {
 	if m.Session.HasStops() && m.Session.ByEvents { // Single events show how far a message has really come.
 		return
 	}
-	fixed := slices.Clone(flights)
-	for i := range fixed {
-		if l.hasFixedStretch(fixed[i].message) {
-			l.fixStretch(&fixed[i])
+	pinned := slices.Clone(flights)
+	for i := range pinned {
+		if l.canPinWay(pinned[i].message) {
+			l.pinWay(&pinned[i])
 		}
 	}
 	atFrame := func(fl *flight) stage.Pixel { return fl.boxAt(m.Session.Frame.Now).Centre() }
-	if m.Session.IsRunning() || len(l.choosePillsAt(fixed, atFrame)) >= len(l.choosePillsAt(flights, atFrame)) {
-		copy(flights, fixed)
+	if m.Session.IsRunning() || len(l.choosePillsAt(pinned, atFrame)) >= len(l.choosePillsAt(flights, atFrame)) {
+		copy(flights, pinned)
 	}
 }
 
-// fixStretch moves the ends of a message's way along its lane, to places that don't depend on its shape. So it never jumps back when
+// pinWay moves the ends of a message's way along its lane, to places that don't depend on its shape. So it doesn't jump back when
 // it gains or loses its label at a stop, and never seems to have arrived.
-func (l *Layout) fixStretch(fl *flight) {
+func (l *Layout) pinWay(fl *flight) {
 	v := fl.message
 	start, along, length := l.Lane(v.From, v.To, 0)
-	first, last := 0.42, 0.7 // Labels need more room near the node that talks to all the others.
+	first, last := 0.42, 0.7 // Labels need more room near the leader or the candidate.
 	if v.Response {
 		first, last = 1-last, 1-first
 	}
 	const labelRoom = 52
 	margin := min(l.Radius+labelRoom*l.wordScale(), length/2)
 	place := func(end stage.Pixel, fraction float64) stage.Pixel {
-		return end.Plus(along, min(max(fraction*length, margin), length-margin)-end.Plus(start, -1).Dot(along))
+		wanted := min(max(fraction*length, margin), length-margin)
+		current := end.Plus(start, -1).Dot(along)
+		return end.Plus(along, wanted-current)
 	}
 	fl.way = stage.Segment{From: place(fl.way.From, first), To: place(fl.way.To, last)}
-	fl.isFixed = true
+	fl.isPinned = true
 }
 
 // planPill looks for a path along which one of a message's shapes fits, and reports whether it found one. If necessary, it
