@@ -44,11 +44,6 @@ func WriteDot(d *strings.Builder, x, y float64) {
 	d.WriteString("M" + Coord(x) + " " + Coord(y) + "h0")
 }
 
-func WriteCross(d *strings.Builder, x, y float64) {
-	WriteLine(d, x-3, y-3, x+3, y+3)
-	WriteLine(d, x-3, y+3, x+3, y-3)
-}
-
 func WriteBox(d *strings.Builder, left, top, right, bottom float64) {
 	x := Coord(left)
 	d.WriteString("M" + x + " " + Coord(top) + "H" + Coord(right) + "V" + Coord(bottom) + "H" + x + "Z")

@@ -2,7 +2,6 @@ package command
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"glassraft/core"
@@ -22,9 +21,6 @@ type split struct {
 	refusalsMax int
 }
 
-// errRehearsed ends a rehearsal. Being an error, it makes the history forget the events.
-var errRehearsed = errors.New("rehearsed")
-
 // splitVote returns the events up to the stop of a split vote. It rehearses them, because logs, terms and faults all have a say.
 // If the vote cannot be split, it says why and returns none.
 func (m *Model) splitVote(action.Values) ([]script.Action, error) {
@@ -35,12 +31,12 @@ func (m *Model) splitVote(action.Values) ([]script.Action, error) {
 	}
 	var events []core.Event
 	h := m.session.History()
-	err := h.Try(func() (err error) {
+	err := stop.Rehearse(h, func() (err error) {
 		events, err = plan.run(h)
-		return cmp.Or(err, errRehearsed)
+		return err
 	})
 	switch {
-	case !errors.Is(err, errRehearsed):
+	case err != nil:
 		return nil, err
 	case events == nil:
 		m.session.Answer("The vote can’t be split now: the voters must reach each other, and have the same term and the same log.")

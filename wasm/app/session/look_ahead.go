@@ -3,10 +3,53 @@ package session
 import (
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/wasm/narration/stop"
 )
 
 // lookAheadTime is how far the page looks for what comes of a change.
 const lookAheadTime = 2000 * core.Millisecond
+
+// outcome says why a forecast has ended.
+type outcome uint8
+
+const (
+	undecided outcome = iota // it has reached its limit
+	atStop
+	atRest
+	failed // an event has failed, and will fail again when it is done for good
+)
+
+// forecast is where the run will go by itself.
+type forecast struct {
+	outcome outcome
+	event   int // the last one, counted from 1
+	time    core.Time
+	err     error // set if the outcome is failed
+}
+
+// foresee rehearses the events after a place, until judge decides after one of them. A run without further events is at rest.
+func (m *Model) foresee(from history.EventID, judge func() outcome) forecast {
+	h := m.history
+	return stop.Rehearse(h, func() (f forecast) {
+		if err := h.Seek(from); err != nil {
+			return forecast{outcome: failed, err: err}
+		}
+		end := h.Cluster().Now() + lookAheadTime
+		for i := 0; f.outcome == undecided && i < stepEventsMax && h.Cluster().Now() <= end; i++ {
+			e, _, ok := m.peek()
+			if !ok {
+				f.outcome = atRest
+				break
+			}
+			if _, err := h.Do(e); err != nil {
+				return forecast{outcome: failed, err: err}
+			}
+			f.outcome = judge()
+		}
+		f.event, f.time = h.Depth(h.At()), h.Time(h.At())
+		return f
+	})
+}
 
 // advancesStory reports whether an event adds an item to the story, or repeats its last one.
 func advancesStory(h *history.History, event history.EventID) bool {

@@ -1,9 +1,6 @@
 package session
 
 import (
-	"cmp"
-	"errors"
-
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/say"
@@ -59,26 +56,26 @@ func (m *Model) stepOn() error {
 		return m.land()
 	}
 	m.rest = rest{}
-	to, at, err := m.findNextStop()
-	switch {
-	case errors.Is(err, errAtRest):
+	next := m.findNextStop()
+	switch next.outcome {
+	case atRest:
 		m.telling.isEvent = false
 		if m.tellSituation(true) {
 			return m.land()
 		}
 		m.notices.Print(m.describeRest())
 		return nil
-	case errors.Is(err, errNoStopYet):
-		err = m.skipTo(to)
+	case undecided:
+		err := m.skipTo(next.event)
 		if m.tellSituation(false) && !wasTold { // On a phone, the notice would crowd out words that are still unread.
 			return err
 		}
-		m.notices.Print(say.Fill("Nothing new has happened up to {time} ms, but it still might. Press Next to look further.", int64(at/core.Millisecond)))
+		m.notices.Print(say.Fill("Nothing new has happened up to {time} ms, but it still might. Press Next to look further.", int64(next.time/core.Millisecond)))
 		return err
-	case err != nil:
-		return err
+	case failed:
+		return next.err
 	}
-	return m.travelTo(to, at)
+	return m.travelTo(next.event, next.time)
 }
 
 // canStepOn reports whether Next does anything.
@@ -120,85 +117,42 @@ func (m *Model) RemovedLeader() core.NodeID {
 	return 0
 }
 
-// These end a look ahead. Being errors, they make the history forget its events.
-var (
-	errFound     = errors.New("found a stop")
-	errAtRest    = errors.New("at rest")
-	errNoStopYet = errors.New("no stop yet")
-)
-
-// findNextStop returns the event of the next stop, counted from 1, and its time. With errNoStopYet, these say how far it has
-// looked. The history stays as it is.
-func (m *Model) findNextStop() (event int, at core.Time, err error) {
-	h := m.history
-	if s := m.nextKnownStop(); s != nil {
-		return h.Depth(s.Event), h.Time(s.Event), nil
-	}
-	err = h.Try(func() error {
-		err := m.runToStop()
-		event, at = h.Depth(h.At()), h.Time(h.At())
-		return err
-	})
-	if errors.Is(err, errFound) {
-		err = nil
-	}
-	return event, at, err
-}
-
-// runToStop runs on from the end of the branch, out of sight. It returns why it has ended.
-func (m *Model) runToStop() error {
+// findNextStop returns the next stop of the branch, or else looks beyond its end.
+func (m *Model) findNextStop() forecast {
 	const checkEvery = 32 // events
 	h := m.history
-	if err := h.Seek(h.End(h.At())); err != nil {
-		return err
+	if s := m.nextKnownStop(); s != nil {
+		return forecast{outcome: atStop, event: h.Depth(s.Event), time: h.Time(s.Event)}
 	}
-	start, quietSince := h.Cluster().Now(), core.Time(0)
-	if s := stop.Latest(h, h.At()); s != nil {
-		quietSince = h.Time(s.Event)
-	}
+	end := h.End(h.At())
+	quietSince := h.Time(stop.Latest(h, end).End())
 	if w := m.Weather().Weather; w.Hostility != schedule.Calm {
 		quietSince = max(quietSince, w.Until)
 	}
-	for i := 1; i <= stepEventsMax && h.Cluster().Now() <= start+lookAheadTime; i++ {
-		e, _, ok := m.peek()
-		if !ok || i%checkEvery == 0 && stop.IsAtRest(h, quietSince) {
-			return errAtRest
+	return m.foresee(end, func() outcome {
+		isCheckDue := (h.Depth(h.At())-h.Depth(end))%checkEvery == 0
+		switch {
+		case m.pausesHere() && !m.actionGoesOn():
+			return atStop
+		case isCheckDue && stop.IsAtRest(h, quietSince):
+			return atRest
 		}
-		if _, err := h.Do(e); err != nil {
-			return err
-		}
-		if m.pausesHere() {
-			return cmp.Or(m.completeAction(), errFound)
-		}
-	}
-	return errNoStopYet
+		return undecided
+	})
 }
 
-// completeAction runs on while the weather adds to the action of the current stop, such as the next cut of a wall.
-func (m *Model) completeAction() error {
-	for m.actionGoesOn() {
-		e, _, _ := m.peek()
-		if _, err := m.history.Do(e); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// actionGoesOn reports whether the next event will replace the stop at the current one.
-func (m *Model) actionGoesOn() (goesOn bool) {
+// actionGoesOn reports whether the next event will replace the stop at the current one, as the next cut of a wall does.
+func (m *Model) actionGoesOn() bool {
 	h := m.history
 	s := stop.Latest(h, h.At())
 	e, due, ok := m.peek()
 	if !ok || s.Subject.Kind != stop.Action || due > h.Time(s.Event) {
 		return false
 	}
-	_ = h.Try(func() error { // If the event fails, it will fail again when it is done for good.
+	return stop.Rehearse(h, func() bool {
 		_, err := h.Do(e)
-		goesOn = err == nil && s.IsReplacedAt(h, h.At())
-		return errFound
+		return err == nil && s.IsReplacedAt(h, h.At())
 	})
-	return goesOn
 }
 
 // skipTo goes on to a later event, counted from 1, without showing those on the way.
