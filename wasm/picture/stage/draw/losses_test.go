@@ -22,7 +22,7 @@ import (
 func namedLosses(sentence string) (losses []string) {
 	_, list, _ := strings.Cut(sentence, "Lost on the way: ")
 	kind := ""
-	for _, word := range regexp.MustCompile(`(heartbeat|append request|request|answer)s? (to|from)|S\d|5 nodes`).FindAllStringSubmatch(list, -1) {
+	for _, word := range regexp.MustCompile(`(heartbeat|append request|vote request|request|answer)s? (to|from)|S\d|5 nodes`).FindAllStringSubmatch(list, -1) {
 		switch {
 		case word[1] != "":
 			kind = word[1] + " " + word[2] + " "
@@ -41,6 +41,8 @@ func nameOfLoss(v *core.Message) string {
 		return "answer from " + v.From().String()
 	case kind == raftpb.MsgApp:
 		return "append request to " + v.To().String()
+	case kind == raftpb.MsgVote:
+		return "vote request to " + v.To().String()
 	case kind == raftpb.MsgHeartbeat:
 		return "heartbeat to " + v.To().String()
 	}

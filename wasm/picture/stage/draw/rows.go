@@ -78,13 +78,11 @@ func (l *Layout) placeAtWall(from, to core.NodeID) stage.Pixel {
 	return stage.Pixel{X: max(x, rowMargin), Y: last.Y + float64(step)*(l.Pitch/2-gap)}
 }
 
-// moveDotsAside moves the dots in rows above or below the tags and labels that stand in their places, as far as their rows allow.
+// moveDotsAside moves dots away from the labels that stand in their places. In rows, they go above or below those and the tags, as far
+// as their rows allow.
 func moveDotsAside(b *Canvas, arrows []arrow) {
 	l := &b.Layout
-	if !l.HasRows() {
-		return
-	}
-	words := slices.Clone(l.taken)
+	var words []stage.Box
 	for i := range arrows {
 		if label := &arrows[i].label; label.isPlaced {
 			words = append(words, label.box())
@@ -95,6 +93,11 @@ func moveDotsAside(b *Canvas, arrows []arrow) {
 			words = append(words, fl.boxAt(l.frame.Now))
 		}
 	}
+	if !l.HasRows() {
+		l.moveDotsOffLane(b.flights, words)
+		return
+	}
+	words = slices.Concat(l.taken, words)
 	for i := range b.flights {
 		fl := &b.flights[i]
 		at, middle := fl.way.To, l.NodePosition(fl.message.To).Y

@@ -103,6 +103,20 @@ func (l *Layout) pinWay(fl *flight) {
 	fl.isPinned = true
 }
 
+// moveDotsOffLane moves pinned dots sideways until no label covers them. They would share their whole way with it.
+func (l *Layout) moveDotsOffLane(flights []flight, labels []stage.Box) {
+	const step, stepsMax = 4, 15
+	for i := range flights {
+		fl := &flights[i]
+		covers := func(label stage.Box) bool { return label.Distance(fl.boxAt(l.frame.Now).Centre()) < dotRoom/2 }
+		isMovable := fl.isPinned && fl.rank == rankDot
+		for steps := 0; isMovable && steps < stepsMax && slices.ContainsFunc(labels, covers); steps++ {
+			_, along, _ := l.Lane(fl.message.From, fl.message.To, 0)
+			fl.way = stage.Segment{From: fl.way.From.Plus(along.Right(), step), To: fl.way.To.Plus(along.Right(), step)}
+		}
+	}
+}
+
 // planPill looks for a path along which one of a message's shapes fits, and reports whether it found one. If necessary, it
 // takes a smaller shape or moves it aside: only a little, unless it is so important that its arrow bends for it. It prefers
 // a path on which the pill is now clear of those that are already placed.
