@@ -28,7 +28,7 @@ func (m *Model) followSuggestion(i int) error {
 		return action.ErrGone
 	}
 	if id := moves[i].Action; id != "" {
-		return m.Dispatcher.Run(action.Invocation{ID: id})
+		return m.Dispatcher.Run(action.Invocation{ID: id, Arg: moves[i].Arg})
 	}
 	if value := moves[i].Value; value > 0 && m.Commands.Request == fmt.Sprintf("x=%d", value) {
 		m.Commands.SetRequest(fmt.Sprintf("x=%d", value+1)) // The bar's next write must differ from this one.

@@ -79,11 +79,15 @@ func (t *teller) campaignReason(a *act) *Deed {
 }
 
 // wasStillAsking reports whether a candidate started over while one of its requests for a vote, or an answer, was in flight.
+// A message that is held, or whose receiver doesn't run, is not late because of the network.
 func wasStillAsking(a *act) bool {
 	return slices.ContainsFunc(a.moment.Before.Messages, func(m view.Message) bool {
 		isRequest := is(&m, raftpb.MsgVote) && m.From == a.Node
 		isAnswer := is(&m, raftpb.MsgVoteResp) && m.To == a.Node && !m.Local
-		return m.Term == a.was().Term && (isRequest || isAnswer)
+		receiver, exists := a.moment.Before.Node(m.To)
+		isAwaited := exists && receiver.Up && !receiver.Paused && !receiver.Stuck
+		isTravelling := isAwaited && !m.Held && m.Due >= a.moment.Before.Now
+		return isTravelling && m.Term == a.was().Term && (isRequest || isAnswer)
 	})
 }
 

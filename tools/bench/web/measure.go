@@ -40,6 +40,13 @@ var measurements = []measurement{
 		glassraft.play();
 		await sleep(500);`, script: `
 		return describeFrames("with 2 clients at 1/100 speed", await frames(5000));`},
+	{name: "Next after 100,000 events", setup: `
+		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
+		stepBy("stops");
+		await until(100000, 110000);`, script: `
+		const times = [];
+		for (let i = 0; i < 100; i++) times.push(await painted(() => key("ArrowRight")));
+		return describeTimes("input to picture", times);`},
 	{name: "Next in both views", skipInComparison: true, script: `
 		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
 		stepBy("stops");

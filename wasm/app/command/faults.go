@@ -42,11 +42,35 @@ func (m *Model) faultActions() []action.Action {
 		{
 			ID: action.EndFaults, Label: "End the faults", Help: "End the random faults, and give the network its usual settings",
 			Enabled: func() bool {
-				return m.HasRandomFaults() || m.chosenLink() != m.session.History().Config().Link
+				return m.HasRandomFaults() || m.chosenLink() != m.linkAfterFaults()
 			},
-			Commands: func(action.Values) ([]script.Action, error) { return m.calmDown(m.session.History().Config().Link) },
+			Commands: m.endFaults,
 		},
 	}
+}
+
+// linkAfterFaults returns the network's first settings, but no slower and no lossier than it is now.
+func (m *Model) linkAfterFaults() core.Link {
+	link, now := m.session.History().Config().Link, m.session.History().Cluster().UsualLink()
+	link.LatencyMin = min(link.LatencyMin, now.LatencyMin)
+	link.LatencyMax = min(link.LatencyMax, now.LatencyMax)
+	link.Loss = min(link.Loss, now.Loss)
+	return link
+}
+
+// endFaults calms the network down. Single links that are faster than the others stay so.
+func (m *Model) endFaults(action.Values) ([]script.Action, error) {
+	c, usual := m.session.History().Cluster(), m.linkAfterFaults()
+	commands, err := m.calmDown(usual)
+	isReset := c.UsualLink() != usual // Setting the usual link resets the others.
+	for _, id := range c.LinksApart() {
+		own, _, _ := c.Link(id) // Both nodes exist.
+		if isReset && own.LatencyMax < usual.LatencyMax {
+			fast := core.Link{LatencyMin: own.LatencyMin, LatencyMax: own.LatencyMax}
+			commands = append(commands, script.Do{Event: core.SetLink{From: id.From, To: id.To, Link: fast}})
+		}
+	}
+	return commands, err
 }
 
 func (m *Model) faultLevels() []action.Option {

@@ -37,18 +37,19 @@ type Model struct {
 
 	Pace
 
-	history *history.History
-	runner  script.Runner // runs the user's commands
-	mode    Mode
-	next    choiceList
-	goal    goal
-	own     *ownEvents
-	stale   *staleAnswer
-	past    givenPast
-	visit   visit
-	covered coveredRun
-	telling telling
-	rest    rest
+	history  *history.History
+	runner   script.Runner // runs the user's commands
+	mode     Mode
+	next     choiceList
+	goal     goal
+	own      *ownEvents
+	stale    *staleAnswer
+	past     givenPast
+	visit    visit
+	covered  coveredRun
+	telling  telling
+	rest     rest
+	summedUp history.EventID // where the page last summed up a run that goes round in circles
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -124,7 +125,7 @@ func (m *Model) start(r *script.Runner, past givenPast) error {
 	}
 	m.Generation++
 	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, &FreePlay{}, goal{}, false
-	m.own, m.stale, m.past = nil, new(staleAnswer), past
+	m.own, m.stale, m.past, m.summedUp = nil, new(staleAnswer), past, history.Start
 	m.hooks.RunStarted()
 	m.showEvent(before)
 	return nil

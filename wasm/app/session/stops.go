@@ -6,6 +6,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/core/schedule"
 	"glassraft/wasm/narration"
+	"glassraft/wasm/narration/situation"
 	"glassraft/wasm/narration/stop"
 )
 
@@ -51,23 +52,32 @@ func (m *Model) stepOn() error {
 		return err
 	}
 	m.Pause()
+	if m.sumUp() {
+		return nil
+	}
 	wasTold := m.Situation() != nil
-	if !wasTold && m.onlyLosesElections() && m.tellSituation(false) {
+	if !wasTold && m.onlyLosesElections() && m.tellSituation(situation.Lull) {
 		return m.land()
 	}
 	m.rest = rest{}
 	next := m.findNextStop()
 	switch next.outcome {
 	case atRest:
+		if m.isFreePlay() {
+			event, _ := m.findBeforeStop(isLeaderKnown)
+			if err := m.skipTo(event); err != nil {
+				return err
+			}
+		}
 		m.telling.isEvent = false
-		if m.tellSituation(true) {
+		if m.tellSituation(situation.Quiet) {
 			return m.land()
 		}
 		m.notices.Print(m.describeRest())
 		return nil
 	case undecided:
 		err := m.skipTo(next.event)
-		if m.tellSituation(false) && !wasTold { // On a phone, the notice would crowd out words that are still unread.
+		if m.tellSituation(situation.Lull) && !wasTold { // On a phone, the notice would crowd out words that are still unread.
 			return err
 		}
 		m.notices.Print(say.Fill("Nothing new has happened up to {time} ms, but it still might. Press Next to look further.", int64(next.time/core.Millisecond)))

@@ -22,43 +22,42 @@ func blocked(f *facts) *Situation {
 	if n.Up && isVoter(n.Membership, n.ID) {
 		membership = n.Membership
 	}
-	shortfall := f.shortfall(n, membership)
-	if shortfall != "" {
-		s.Moves = f.repairs(n, f.lacking(n, membership))
-	}
-	s.Sentence = say.Sentences(shortfall, f.describeNetwork())
 	if removed := f.nodes(narration.IsRemovedLeader); removed != nil {
-		s.Sentence = say.Sentences(say.Fill("{node} was removed but hasn’t stepped down.", removed[0]), s.Sentence)
-		s.Moves = append(s.Moves, crash(removed...))
+		s.Sentence = say.Fill("{node} was removed but hasn’t stepped down.", removed[0])
+	}
+	shortfall := f.shortfall(n, membership)
+	s.add(shortfall, f.repairs(n, f.lacking(n, membership))...)
+	s.Moves = append(s.Moves, crash(f.nodes(narration.IsRemovedLeader)...))
+	s.add(f.describeNetwork(), f.networkRepairs()...)
+	if shortfall == "" {
+		f.addTiming(s, n)
+		f.addTimeout(s, n)
+	}
+	if shortfall == "" || f.possible(s.Moves) == nil {
+		f.addOtherFaults(s)
 	}
 	s.Moves = f.possible(s.Moves)
-	if s.Moves == nil {
-		s.Moves = f.possible(f.allRepairs())
-	}
 
 	isLost := !f.members.IsQuorum(f.canReturn)
 	if isStuck && (isLost || s.Moves == nil) {
 		return tell(s.Headline, say.Sentences(s.Sentence, say.Text("No safe repair is left.")), newCluster())
 	}
 	if s.Moves == nil {
-		s.Moves = []Move{move(say.Fill("Time out {node}", n.ID), core.Campaign{Node: n.ID}), newCluster()}
-	}
-	if s.Sentence == "" {
-		s.Sentence = say.Sentences(say.Fill("{node} can get enough votes, but hasn’t won yet.", n.ID), sentence(f.causes(n, voters(membership))))
-		if f.resetSpeeds().Events != nil {
-			s.Sentence = say.Sentences(s.Sentence, say.Text("A clock, a disk or a link runs at an unusual speed."))
-			s.Moves = slices.Insert(s.Moves, 0, f.resetSpeeds())
-		}
+		s.Moves = []Move{timeOut(n.ID), newCluster()}
 	}
 	return s
 }
 
 // lacking returns the voters among which a node needs more: in a joint configuration, those of a half without a majority.
+// If a leader has a majority, the fault is its own, so it returns the leader.
 func (f *facts) lacking(n *view.Node, m view.Membership) []core.NodeID {
 	for _, half := range [][]core.NodeID{m.Voters, m.Outgoing} {
 		if len(half) > 0 && len(f.with(check.PeerAnswers, n, half)) <= len(half)/2 {
 			return half
 		}
+	}
+	if leads(n) {
+		return []core.NodeID{n.ID}
 	}
 	return voters(m)
 }

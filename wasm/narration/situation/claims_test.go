@@ -18,6 +18,7 @@ type witness struct {
 	*require.Assertions
 	*core.Cluster
 	requests []check.Operation
+	events   []core.Event
 }
 
 func number(text string) int {
@@ -198,6 +199,7 @@ var claims = map[string]func(w witness, s []string){
 			n := w.Nodes()[id-1]
 			w.True(w.isInTouch(leader, n))
 			w.Equal([]any{last(leader), last(leader).Index, leader.State().Term}, []any{last(n), n.Applied(), n.State().Term})
+			w.Equal(leader.ID(), n.State().Leader)
 			count--
 		}
 		w.Zero(count)

@@ -18,8 +18,17 @@ type Run struct {
 	History  *history.History
 	Frame    *view.Frame
 	Requests []check.Status // the reader's latest requests, newest first
-	IsQuiet  bool           // nothing will happen by itself, not even a lost election
+	Occasion Occasion
 }
+
+// Occasion is why the page tells the situation.
+type Occasion uint8
+
+const (
+	Lull    Occasion = iota // no news is in sight
+	Quiet                   // nothing will happen by itself, not even a lost election
+	Circles                 // the same thing keeps happening: see stop.Spell
+)
 
 // facts holds what several rows need.
 type facts struct {
@@ -204,11 +213,12 @@ func (f *facts) waitingRequest() (check.Status, bool) {
 	return check.Status{}, false
 }
 
-// agrees reports whether a node has the leader's term, log and state, and has applied everything.
+// agrees reports whether a node knows the leader, has its term, log and state, and has applied everything.
 func (f *facts) agrees(n *view.Node) bool {
 	last := f.leader.Log.Last()
 	hasAll := n.Log.Last() == last && n.Applied == last.Index
-	return n.Term == f.leader.Term && hasAll && slices.Equal(n.Values, f.leader.Values)
+	follows := n.Leader == f.leader.ID && n.Term == f.leader.Term
+	return follows && hasAll && slices.Equal(n.Values, f.leader.Values)
 }
 
 // isInALog reports whether any node still has an entry for a request.

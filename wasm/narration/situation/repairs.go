@@ -23,23 +23,35 @@ func (f *facts) repairs(n *view.Node, peers []core.NodeID) []Move {
 		f.restart(with(check.PeerDown)),
 		f.start(with(check.PeerMissing)),
 	}
-	if f.isCutFromAny(n, filter(peers, f.canReturn)) || with(check.PeerMovedOn) != nil {
+	isUnheard := func(id core.NodeID) bool { return f.reach[id][n.ID] == check.PeerUnreached }
+	if f.isCutFromAny(n, filter(peers, f.canReturn)) || slices.ContainsFunc(with(check.PeerMovedOn), isUnheard) {
 		moves = slices.Insert(moves, 0, f.heal())
 	}
 	return moves
 }
 
-// allRepairs returns the moves for all faults, whether or not they are known to be in the way.
-func (f *facts) allRepairs() []Move {
+// addOtherFaults names the faults that may add to the trouble, as the node that suffers most from them sees them.
+func (f *facts) addOtherFaults(s *Situation) {
 	counted := filter(f.nodes(f.isCountedOn), f.canReturn)
-	return []Move{
-		f.release(),
-		f.heal(),
-		unfreeze(filter(counted, func(id core.NodeID) bool { return f.node(id).Paused })),
-		repairDisks(filter(counted, func(id core.NodeID) bool { return f.node(id).DiskHangs })),
-		f.restart(filter(counted, func(id core.NodeID) bool { return !f.node(id).Up })),
-		f.resetSpeeds(),
+	peersOf := func(id core.NodeID) []core.NodeID { // A later term is no fault.
+		return filter(counted, func(peer core.NodeID) bool {
+			return !f.answers(f.node(id), peer) && f.reach[id][peer] != check.PeerMovedOn
+		})
 	}
+	if running := filter(counted, func(id core.NodeID) bool { return runs(f.node(id)) }); running != nil {
+		id := slices.MaxFunc(running, func(a, b core.NodeID) int { return len(peersOf(a)) - len(peersOf(b)) })
+		if causes := f.causes(f.node(id), peersOf(id)); causes != nil {
+			s.add(say.Fill("Also, {causes}.", joinClauses(causes)), f.repairs(f.node(id), peersOf(id))...)
+		}
+	}
+}
+
+// networkRepairs returns the moves for the faults of describeNetwork.
+func (f *facts) networkRepairs() []Move {
+	if f.isLossy {
+		return []Move{f.release(), f.heal()}
+	}
+	return []Move{f.release()}
 }
 
 func unfreeze(nodes []core.NodeID) Move {
@@ -70,15 +82,25 @@ func (f *facts) heal() Move {
 	if slices.ContainsFunc(f.Frame.Links, func(l view.Link) bool { return l.Cut }) {
 		m.Events = append(m.Events, core.Heal{})
 	}
-	usual := f.links[0].Link // Setting it resets the others, so those must follow.
+	m.Events = append(m.Events, f.changeLinks(func(l *core.Link) { l.Loss = 0 })...)
+	return m
+}
+
+// changeLinks returns the events that apply a change to the settings of every link.
+func (f *facts) changeLinks(change func(*core.Link)) (events []core.Event) {
+	usual := f.links[0].Link
+	change(&usual)
 	for i, e := range f.links {
-		isOwn := i == 0 || e.Link != usual
-		if isOwn && e.Link.Loss+usual.Loss > 0 {
-			e.Link.Loss = 0
-			m.Events = append(m.Events, e)
+		was := e.Link
+		if i > 0 && usual != f.links[0].Link { // Setting the usual link has reset the others.
+			was = usual
+		}
+		change(&e.Link)
+		if e.Link != was {
+			events = append(events, e)
 		}
 	}
-	return m
+	return events
 }
 
 func (f *facts) release() Move {
@@ -86,22 +108,6 @@ func (f *facts) release() Move {
 	for _, message := range f.Frame.Messages {
 		if message.Held {
 			m.Events = append(m.Events, core.Release{Msg: message.ID})
-		}
-	}
-	return m
-}
-
-func (f *facts) resetSpeeds() Move {
-	m, usual := Move{Label: "Reset the speeds"}, f.History.Config().Link
-	if slices.ContainsFunc(f.links, func(e core.SetLink) bool { return e.Link.LatencyMax > usual.LatencyMax }) {
-		m.Events = append(m.Events, core.SetLink{Link: core.Link{LatencyMin: usual.LatencyMin, LatencyMax: usual.LatencyMax}})
-	}
-	for _, n := range f.Frame.Nodes {
-		if n.ClockSpeed != 0 {
-			m.Events = append(m.Events, core.SetClock{Node: n.ID, Speed: normalSpeed})
-		}
-		if n.DiskSpeed != 0 {
-			m.Events = append(m.Events, core.SetDisk{Node: n.ID, Speed: normalSpeed})
 		}
 	}
 	return m

@@ -48,7 +48,7 @@ func failedRequest(f *facts) *Situation {
 		return nil
 	}
 	if r.Read {
-		why := say.Sentences(sentence([]say.Text{r.Reason}), f.whyAbsent(r.Node), f.describeNetwork())
+		why := say.Sentences(sentence([]say.Text{r.Reason}), f.whyAbsent(f.absent...), f.describeNetwork())
 		return tell(say.Fill("The read of {key} got no answer", label(r.Request)), why, f.read(r.Request), f.write())
 	}
 	headline, why := f.describeFailedWrite(r)

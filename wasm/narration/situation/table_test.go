@@ -72,7 +72,7 @@ func (r *trial) makeTrouble() {
 	}
 }
 
-// rest presses Next until the page tells a situation. It returns nil after a violation, or if leaders keep changing.
+// rest presses Next until the page tells a situation. It returns nil after a violation, or if the run stays busy.
 func rest(t *testing.T, m *app.Model) *situation.Situation {
 	m.Appearance.ReducedMotion = true
 	for i := 0; i < 80 && m.Session.Situation() == nil && m.Session.Checks().Violations() == nil; i++ {
@@ -91,7 +91,7 @@ func describe(s *situation.Situation) string {
 
 func (r *trial) check(now *situation.Situation) {
 	r.t.Log("    " + describe(now))
-	w := witness{require.New(r.t), r.Session.History().Cluster(), r.checker().Requests(100)}
+	w := witness{require.New(r.t), r.Session.History().Cluster(), r.checker().Requests(100), r.Session.History().Events()}
 	w.Contains([]int{1, 2}, len(now.Moves))
 	for _, move := range now.Moves {
 		c, err := w.Clone()
@@ -105,7 +105,12 @@ func (r *trial) check(now *situation.Situation) {
 		}
 	}
 	isChecked := false
-	for pattern, check := range claims {
+	for label, cause := range undoes {
+		if strings.HasPrefix(now.Moves[0].Label, label) {
+			w.Regexp(cause, now.Sentence, "the first repair must undo a cause that is named")
+		}
+	}
+	for pattern, check := range allClaims() {
 		if s := regexp.MustCompile(pattern).FindStringSubmatch(now.Headline + ". " + now.Sentence); s != nil {
 			check(w, s)
 			r.reached[pattern]++

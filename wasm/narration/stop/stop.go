@@ -76,6 +76,7 @@ type state struct {
 	since   core.Time // when the first untold change of the subject's kind happened
 	stuck   *heldBack
 	unsound bool
+	spell   Spell
 }
 
 // Observe returns the observer for a history that is to have stops. inner watches the run as usual.
@@ -199,6 +200,7 @@ func advance(h *history.History, message *core.Message) any {
 	before := stateAt(h, h.Parent(h.At()))
 	f := fold{state: *before, history: h, cluster: h.Cluster(), event: h.Event(h.At()), effects: h.Effects()}
 	f.collect(message)
+	f.extendSpell()
 	if f.subject != nil && !f.waits() {
 		s := f.cut(h.At())
 		s.IsPassing = f.isPassing()

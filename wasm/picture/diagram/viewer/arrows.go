@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/session"
+	"glassraft/wasm/narration/stop"
 	"glassraft/wasm/picture/diagram"
 	"glassraft/wasm/picture/panels"
 )
@@ -96,13 +97,9 @@ func (m *Model) loseArrow(id core.MsgID, fate diagram.Fate) error {
 	return nil
 }
 
-// isActionOrFault reports whether an event would not happen by itself. It goes by the kind, because a run doesn't record who chose an event.
+// isActionOrFault reports whether an event would not happen by itself.
 func (m *Model) isActionOrFault(id history.EventID) bool {
-	switch m.session.History().Mark(id).Kind {
-	case core.KindTick, core.KindWait, core.KindDeliver, core.KindReady, core.KindAppendThread, core.KindApplyThread, core.KindClientAct:
-		return false
-	case core.KindTakeSnapshot, core.KindCompact:
-		return m.session.Weather().CompactAfter == 0
-	}
-	return true
+	kind := m.session.History().Mark(id).Kind
+	isCompaction := kind == core.KindTakeSnapshot || kind == core.KindCompact
+	return stop.IsAction(kind) || isCompaction && m.session.Weather().CompactAfter == 0
 }

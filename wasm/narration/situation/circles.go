@@ -1,0 +1,144 @@
+package situation
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/english"
+	"glassraft/wasm/narration/stop"
+)
+
+// changesSince returns the changes of some kinds after an event, the oldest first.
+func (f *facts) changesSince(event history.EventID, kinds ...stop.Kind) (changes []*stop.Change) {
+	for _, s := range stop.Between(f.History, event, f.History.At()) {
+		changes = append(changes, slices.DeleteFunc(s.Changes(), func(c *stop.Change) bool { return !slices.Contains(kinds, c.Kind) })...)
+	}
+	return changes
+}
+
+func (f *facts) secondsSince(event history.EventID) string {
+	return fmt.Sprintf("%.1f", float64(f.Frame.Now-f.History.Time(event))/float64(1000*core.Millisecond))
+}
+
+// changingLeaders is the row for a run in which no leader lasts.
+func changingLeaders(f *facts) *Situation {
+	spell := stop.SpellOf(f.History)
+	if f.Occasion != Circles || spell.Deposed < stop.DeposedMin {
+		return nil
+	}
+	s := tell(say.Fill("{count} leaders stepped down in {seconds} s", spell.Deposed, f.secondsSince(spell.Action)), "")
+	if spell.Deposed == 3 {
+		s.Headline = say.Fill("Three leaders stepped down in {seconds} s", f.secondsSince(spell.Action))
+	}
+	stepDowns := f.changesSince(spell.Action, stop.StepsDown)
+	s.Sentence = describeStepDowns(stepDowns)
+	f.addDisruptors(s, stepDowns)
+	hasDisruptor := s.Moves != nil
+	f.addLosses(s, spell.Action)
+	last := stepDowns[len(stepDowns)-1]
+	f.addTiming(s, f.node(last.Node))
+	if last.Peer != 0 && f.possible(s.Moves) == nil {
+		f.addLateHeartbeats(s, last.Node, last.Peer)
+	}
+	if !hasDisruptor {
+		f.addOtherFaults(s)
+	}
+	s.Moves = append(s.Moves, newCluster())
+	return s
+}
+
+// describeStepDowns says what has made leaders step down.
+func describeStepDowns(stepDowns []*stop.Change) say.Text {
+	var senders []core.NodeID
+	for _, c := range stepDowns {
+		if c.Peer != 0 {
+			senders = append(senders, c.Peer)
+		}
+	}
+	heard := len(senders)
+	slices.Sort(senders)
+	senders = slices.Compact(senders)
+	switch heard {
+	case 0:
+		return "Each gave up because no majority answered in time (CheckQuorum)."
+	case len(stepDowns):
+		return say.Fill("Each heard of a later term from {nodes}.", say.Alternatives(english.Names(senders)))
+	}
+	return say.Fill("Of those, {count} heard of a later term from {nodes}, and the rest gave up by themselves.", heard, say.Alternatives(english.Names(senders)))
+}
+
+// addDisruptors names the nodes that began the terms which deposed leaders, if the heartbeats of those leaders could not reach them.
+func (f *facts) addDisruptors(s *Situation, stepDowns []*stop.Change) {
+	for _, id := range f.nodes(runs) {
+		deposed := f.nodes(func(leader *view.Node) bool {
+			return slices.ContainsFunc(stepDowns, func(down *stop.Change) bool {
+				beganTerm := func(c *stop.Change) bool { return c.Kind == stop.Campaigns && c.Node == id && c.Term == down.Term }
+				return down.Node == leader.ID && down.Peer != 0 && down.Earlier(beganTerm) != nil
+			})
+		})
+		unheard := filter(deposed, func(leader core.NodeID) bool { return f.reach[leader][id] == check.PeerUnreached })
+		switch {
+		case deposed != nil && !f.isMember(f.node(id)):
+			s.add(say.Fill("{node} gets no heartbeats, because it is no longer a member.", id), crash(id))
+			s.lesson = lesson("the-removed-node", "The removed node")
+		case unheard != nil:
+			s.add(say.Fill("{node} can’t hear {others}, so it times out.", id, anyOf(unheard)), f.heal())
+			s.lesson = lesson("prevote", "PreVote")
+			if f.reach[id][unheard[0]] == check.PeerUnreached || f.options(id).PreVote { // PreVote alone won't help.
+				s.lesson = lesson("checkquorum", "CheckQuorum")
+			}
+		}
+	}
+}
+
+// addLosses counts the messages that were lost at random after an event.
+func (f *facts) addLosses(s *Situation, event history.EventID) {
+	lost, all := 0, 0
+	for id := f.History.At(); id > event; id = f.History.Parent(id) {
+		m := f.History.Mark(id)
+		if m.Kind == core.KindDeliver {
+			all++
+		}
+		if m.LostAtRandom {
+			lost++
+		}
+	}
+	if lost > 0 && f.isLossy {
+		s.add(say.Fill("The network lost {lost} of {all} messages at random.", lost, all), f.heal())
+	}
+}
+
+// stalled is the row for a run whose elections or requests get nowhere.
+func stalled(f *facts) *Situation {
+	if f.Occasion != Circles {
+		return nil
+	}
+	spell := stop.SpellOf(f.History)
+	since := spell.FirstAttempt
+	s := blocked(f)
+	if s == nil {
+		s = &Situation{}
+		f.addLosses(s, since)
+		f.addTiming(s, f.leader)
+		f.addOtherFaults(s)
+		s.add(say.Fill("{leader} leads at the moment.", f.leader.ID), f.write())
+	} else if !f.members.IsQuorum(func(id core.NodeID) bool { return f.reach[id][id] == check.PeerAnswers }) {
+		s.lesson = lesson("three-copies", "Majorities")
+	}
+	campaigns := f.changesSince(f.History.Parent(since), stop.Campaigns, stop.AsksForPreVotes)
+	candidates := f.nodes(func(n *view.Node) bool {
+		return slices.ContainsFunc(campaigns, func(c *stop.Change) bool { return c.Node == n.ID })
+	})
+	attempts := say.Fill("{nodes} asked for votes {count} times.", english.List(candidates), len(campaigns))
+	if spell.HasRequests {
+		attempts = say.Text("The clients keep trying.")
+	}
+	s.Headline = say.Fill("Nothing was committed for {seconds} s", f.secondsSince(since))
+	s.Sentence = say.Sentences(attempts, s.Sentence)
+	return s
+}
