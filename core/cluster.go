@@ -182,6 +182,8 @@ func (c *Cluster) dispatch(e Event) error {
 		return c.partition(e)
 	case Heal:
 		return c.heal(e)
+	case SetDistance:
+		return c.withNode(e.Node, func(*Node) error { return c.setDistance(e) })
 	case SetClock:
 		if err := checkSpeed(e.Speed); err != nil {
 			return err

@@ -50,6 +50,7 @@ func (o *ClientOptions) settings() settings {
 		{"attempts", &o.Attempts},
 		{"keys", &o.Keys},
 		{"reads", &o.Reads},
+		{"numbers", &o.Numbers},
 	}
 }
 

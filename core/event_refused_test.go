@@ -143,6 +143,8 @@ func TestImpossibleEventsChangeNothing(t *testing.T) {
 		{"heal another link", severed, core.Heal{From: 2, To: 1}, core.ErrNothingNew, "heal 2 1: nothing new: nothing is cut there"},
 		{"mend a driver at work", led3, core.Mend{}, core.ErrConfig, "mend: bad configuration: there are nodes already (a driver is mended before it does anything)"},
 		{"mend twice", func(t *testing.T) *world { w := emptyWorld(t); w.Do(core.Mend{}); return w }, core.Mend{}, core.ErrNothingNew, "mend: nothing new: every driver keeps its contract"},
+		{"distance of nobody", led3, core.SetDistance{Node: 4, Far: true}, core.ErrNoSuchNode, "distance 4 far: no such node: S4 (legal: S1 to S3)"},
+		{"near already", led3, core.SetDistance{Node: 3}, core.ErrNothingNew, "distance 3 near: nothing new: S3 is in that data centre already"},
 		{"clock of nobody", led3, core.SetClock{Node: 4, Speed: 1000}, core.ErrNoSuchNode, "clock 4 100%: no such node: S4 (legal: S1 to S3)"},
 		{"disk that is too slow", led3, core.SetDisk{Node: 1, Speed: 5}, core.ErrOutOfRange, "disk 1 0.5%: out of range: speed 0.5% (legal: 1% to 1000%, or hang)"},
 		{"wait for ever", led3, core.Wait{Until: core.TimeMax + 1}, core.ErrOutOfRange, "wait until-us=31536000000001: out of range: 31536000000.001ms (legal: later than 0ms, at most 31536000000ms)"},

@@ -13,6 +13,9 @@ type ClientOptions struct {
 	Attempts   int      // how often the client tries an operation before it gives up
 	Keys       int      // number of keys that the client uses: a, b, ...
 	Reads      Permille // fraction of operations that are reads through ReadIndex
+	// Numbers makes the client begin with a write, and use only the key x. It sets x to the next number from 101 up that no such
+	// client has used.
+	Numbers bool
 }
 
 // DefaultClient returns the default client options. As with Defaults, a later release may
@@ -102,17 +105,35 @@ const (
 )
 
 // startOperation starts the next operation.
-func (cl *Client) startOperation(nodes int) {
+func (cl *Client) startOperation(c *Cluster) {
 	cl.op++
 	cl.inProgress, cl.attempt, cl.inDoubt = true, 0, false
 	key := string(rune('a' + cl.randomBelow(purposeKey, uint64(cl.options.Keys))))
 	cl.read = cl.randomBelow(purposeReadOrWrite, 1000) < uint64(cl.options.Reads)
+	if cl.options.Numbers {
+		key, cl.read = "x", cl.read && cl.op > 1
+	}
 	cl.request = key
 	if !cl.read {
 		cl.sequence++
-		cl.request = "@" + cl.id.String() + "/" + strconv.FormatUint(cl.sequence, 10) + " " + cl.randomCommand(key)
+		command := cl.randomCommand(key)
+		if cl.options.Numbers {
+			command = "set x " + strconv.FormatUint(c.latestNumber(), 10)
+		}
+		cl.request = "@" + cl.id.String() + "/" + strconv.FormatUint(cl.sequence, 10) + " " + command
 	}
-	cl.target = cmp.Or(cl.target, NodeID(cl.randomBelow(purposeTarget, uint64(nodes))+1))
+	cl.target = cmp.Or(cl.target, NodeID(cl.randomBelow(purposeTarget, uint64(len(c.nodes)))+1))
+}
+
+// latestNumber returns the value of the write that a client with the option Numbers has just started.
+func (c *Cluster) latestNumber() uint64 {
+	number := uint64(100) // keeps clear of the user's own x=1, x=2 and so on
+	for _, cl := range c.clients {
+		if cl.options.Numbers {
+			number += cl.sequence
+		}
+	}
+	return number
 }
 
 // randomCommand returns the command of a write. Most commands are a set or an append,
@@ -185,7 +206,7 @@ func (c *Cluster) stepClient(id ClientID) error {
 	c.now = max(c.now, cl.due)
 	switch {
 	case !cl.inProgress:
-		cl.startOperation(len(c.nodes))
+		cl.startOperation(c)
 	case cl.isWaiting():
 		// The attempt timed out. If a node took the request, it may still take effect.
 		r := Result{Outcome: InDoubt, Reason: reasonTimeout}

@@ -185,6 +185,8 @@ func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 		return !n.Up() && slices.ContainsFunc(c.DiskCopies(), isMeant)
 	case core.CopyDisk, core.SetDisk, core.SetClock:
 		return true
+	case core.SetDistance:
+		return e.Far != c.IsFar(id)
 	case core.Crash:
 		return n.Up()
 	case core.Resume:

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -46,10 +47,12 @@ func ownerOf(index core.Index, attempts []ledger.Attempt) (owner ledger.Attempt,
 // of their own have the outcome of the one that got furthest. The Reason of a pending request says what it waits for.
 type Status struct {
 	Operation
-	Handle  core.HandleID // of the attempt
-	Asked   int           // the event that brought the attempt, from 1
-	Retries int           // the earlier attempts
-	Change  bool          // it is a membership change
+	Handle     core.HandleID // of the attempt
+	Asked      int           // the event that brought the attempt, from 1
+	FirstAsked int           // the event that brought the first attempt
+	Index      core.Index    // of the entry whose outcome counts; 0 if there is none
+	Retries    int           // the earlier attempts
+	Change     bool          // it is a membership change
 
 	Own       OwnCopy // of a read
 	Unchecked bool    // it is a read that needs no majority to confirm the leader
@@ -106,13 +109,15 @@ func (c *Checker) statusOf(cluster *core.Cluster, a ledger.Attempt) Status {
 			Reason:  reply.Result.Reason,
 			Event:   reply.Ended,
 		},
-		Handle:    a.Handle,
-		Asked:     a.Asked,
-		Retries:   a.Retries,
-		Change:    a.Kind == core.KindProposeConfChange,
-		Own:       OwnCopy(a.Own),
-		Unchecked: a.Unchecked,
-		HasEntry:  len(a.Entries) > 0,
+		Handle:     a.Handle,
+		Asked:      a.Asked,
+		FirstAsked: cmp.Or(a.FirstAsked, a.Asked),
+		Index:      reply.Entry().Index,
+		Retries:    a.Retries,
+		Change:     a.Kind == core.KindProposeConfChange,
+		Own:        OwnCopy(a.Own),
+		Unchecked:  a.Unchecked,
+		HasEntry:   len(a.Entries) > 0,
 	}
 	switch {
 	case s.Outcome == core.Answered && reply.Handle != a.Handle:

@@ -56,6 +56,7 @@ var effectInfos = [...]effectInfo{
 	core.KindLinkSet:             ofNodes("link-set", linkSetEnds),
 	core.KindLinksCut:            ofLinks("links-cut", func(fx core.LinksCut) []core.LinkID { return fx.Links }),
 	core.KindLinksMended:         ofLinks("links-mended", func(fx core.LinksMended) []core.LinkID { return fx.Links }),
+	core.KindDistanceSet:         ofNode("distance-set", func(fx core.DistanceSet) core.NodeID { return fx.Node }),
 	core.KindClockSet:            ofNode("clock-set", func(fx core.ClockSet) core.NodeID { return fx.Node }),
 	core.KindDiskSet:             ofNode("disk-set", func(fx core.DiskSet) core.NodeID { return fx.Node }),
 	core.KindNodeStuck:           ofNode("node-stuck", func(fx core.NodeStuck) core.NodeID { return fx.Node }),

@@ -72,7 +72,7 @@ func directStep(r *Run, s step) (step, bool) {
 		}
 		return step{event: core.Propose{Node: sent.Node, Request: sent.Request}}, is
 	case core.AddClients, core.SetLink, core.Cut, core.Partition, core.Heal, core.SetClock, core.SetDisk, core.Wait,
-		core.Pause, core.Resume, core.Hold, core.Release, core.CopyDisk:
+		core.Pause, core.Resume, core.Hold, core.Release, core.CopyDisk, core.SetDistance:
 		return step{}, false
 	}
 	return s, true

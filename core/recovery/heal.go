@@ -93,6 +93,9 @@ func (p *phase) largestGroup() (largest nodeset.Set) {
 }
 
 func (p *phase) healNode(id core.NodeID) {
+	if p.run.Cluster().IsFar(id) {
+		p.repair(core.SetDistance{Node: id})
+	}
 	if p.node(id).Paused() {
 		p.repair(core.Resume{Node: id})
 	}

@@ -253,7 +253,7 @@ func TestChaosDoesEveryKindOfEventAndIsAlwaysPossible(t *testing.T) {
 			}
 		}
 	}
-	never := []core.EventKind{core.KindWipeDisk, core.KindRestoreDisk, core.KindForceNewCluster, core.KindMend}
+	never := []core.EventKind{core.KindWipeDisk, core.KindRestoreDisk, core.KindForceNewCluster, core.KindMend, core.KindSetDistance}
 	for _, kind := range core.EventKinds() {
 		require.Equal(t, !slices.Contains(never, kind), kinds[kind] > 0, kind.String())
 	}

@@ -137,6 +137,8 @@ func eventOf(kind core.EventKind) *rapid.Generator[core.Event] {
 			return core.WipeDisk{Node: node("node")}
 		case core.KindCopyDisk:
 			return core.CopyDisk{Node: node("node")}
+		case core.KindSetDistance:
+			return core.SetDistance{Node: node("node"), Far: rapid.Bool().Draw(t, "far")}
 		case core.KindForceNewCluster:
 			return core.ForceNewCluster{Node: node("node")}
 		case core.KindRestoreDisk:
@@ -183,6 +185,7 @@ func eventOf(kind core.EventKind) *rapid.Generator[core.Event] {
 				Attempts:   rapid.Int().Draw(t, "attempts"),
 				Keys:       rapid.IntRange(0, 30).Draw(t, "keys"),
 				Reads:      share(t),
+				Numbers:    rapid.Bool().Draw(t, "numbers"),
 			}}
 		case core.KindClientAct:
 			return core.ClientAct{Client: core.ClientID(rapid.IntRange(0, core.ClientsMax).Draw(t, "client"))}

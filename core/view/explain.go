@@ -160,6 +160,8 @@ func explainEvent(s *step) (sentence, source say.Text) {
 		return explainPartition(s, e), "Raft dissertation §3.7"
 	case core.Heal:
 		return explainHeal(s, e), "Raft dissertation §3.7"
+	case core.SetDistance:
+		return explainSetDistance(e), ""
 	case core.SetClock:
 		return say.Sentences(newTimerExplainer(node).describeClockCatchUp(), explainSetClock(node)), "Raft dissertation §6.4.1"
 	case core.SetDisk:

@@ -32,7 +32,7 @@ var menuCases = []menuCase{
 		until: node(2, func(n view.Node) bool { return n.Applied == 7 && n.Values[0].Value == "14" })},
 	{name: "a linearizable read", id: "read", line: "read 1 x",
 		until: node(1, func(n view.Node) bool { return n.Asked != nil && n.Asked.Answer == "1" })},
-	{name: "simulated clients", id: "hostility", fields: []field{{"count", "3"}}, line: "add-clients 3 operations=20 reads=25%",
+	{name: "simulated clients", id: "hostility", fields: []field{{"count", "3"}}, line: "add-clients 3 operations=20 reads=25% numbers=true",
 		until: func(f frame) bool {
 			return len(f.Clients) == 3 && f.Nodes[0].Applied > 4
 		}},
@@ -44,6 +44,8 @@ var menuCases = []menuCase{
 	{name: "forget the leader", node: 2, id: "forget-leader", line: "forget-leader 2", until: node(2, func(n view.Node) bool { return n.Leader == 0 })},
 	{name: "pause", node: 2, id: "pause", line: "pause 2", until: node(2, func(n view.Node) bool { return n.Paused })},
 	{name: "resume", script: ledCluster + "pause 2\n", node: 2, id: "resume", line: "resume 2", until: node(2, func(n view.Node) bool { return !n.Paused })},
+	{name: "move far away", node: 2, id: "move-far", line: "distance 2 far", until: node(2, func(n view.Node) bool { return n.Far })},
+	{name: "bring back", script: ledCluster + "distance 2 far\n", node: 2, id: "bring-back", line: "distance 2 near", until: node(2, func(n view.Node) bool { return !n.Far })},
 	{name: "hang a disk", node: 2, id: "disk-hang", line: "disk 2 hang", until: node(2, func(n view.Node) bool { return n.DiskHangs })},
 	{name: "let a disk work again", script: ledCluster + "disk 2 hang\n", node: 2, id: "disk-work", line: "disk 2 100%", until: node(2, func(n view.Node) bool { return !n.DiskHangs })},
 	{name: "cut the power", id: "power-cut", line: "power-cut", until: allUp(false)},

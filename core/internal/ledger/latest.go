@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -11,6 +12,12 @@ import (
 
 // onClientSent records an attempt of a simulated client. Its retries are one request even without a session.
 func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
+	if l.clients == nil {
+		l.clients, l.began = map[core.ClientID]serial{}, map[core.ClientID]int{}
+	}
+	if fx.Attempt == 1 {
+		l.began[fx.Client] = c.Events()
+	}
 	if fx.Handle == (core.HandleID{}) { // No node has taken it.
 		return
 	}
@@ -19,9 +26,7 @@ func (l *Ledger) onClientSent(c *core.Cluster, fx *core.ClientSent) {
 	if earlier := l.clients[fx.Client]; earlier != 0 {
 		a.retry(l.attempts.At(earlier))
 	}
-	if l.clients == nil {
-		l.clients = map[core.ClientID]serial{}
-	}
+	a.FirstAsked = l.began[fx.Client]
 	l.clients[fx.Client] = a.serial
 }
 
@@ -34,6 +39,7 @@ func (l *Ledger) onClientDone(fx *core.ClientDone) {
 
 func (a *Attempt) retry(earlier *Attempt) {
 	a.Retries, earlier.later = earlier.Retries+1, a.serial
+	a.FirstAsked = cmp.Or(earlier.FirstAsked, earlier.Asked)
 }
 
 // Last returns the latest attempt at the request of an attempt.

@@ -23,6 +23,7 @@ type Ledger struct {
 	slots    paged.Array[slot]                      // by log index
 
 	clients map[core.ClientID]serial // the latest attempt at each simulated client's current operation
+	began   map[core.ClientID]int    // the event in which each simulated client began that operation
 	active  serial                   // the attempt that has begun or ended last
 
 	firstCommitted, committed core.Index // the lowest and the highest index that a leader has committed
@@ -41,8 +42,9 @@ type Attempt struct {
 	Kind   core.EventKind
 	Text   string // as in core.Handle.Request
 
-	Asked   int // the event that brought it
-	Retries int // the earlier attempts at the same request
+	Asked      int // the event that brought it
+	FirstAsked int // the event of the first attempt at the same request, even if no node took that; 0 means Asked
+	Retries    int // the earlier attempts at the same request
 
 	Result core.Result
 	Ended  int // the event that brought the result
@@ -99,6 +101,7 @@ func (l *Ledger) Clone() Ledger {
 	c.attempts = l.attempts.Clone()
 	c.slots = l.slots.Clone()
 	c.clients = maps.Clone(l.clients)
+	c.began = maps.Clone(l.began)
 	c.sessions = maps.Clone(l.sessions)
 	for node := range l.serials {
 		c.serials[node] = l.serials[node].Clone()

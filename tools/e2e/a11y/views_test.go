@@ -123,6 +123,9 @@ var views = []view{
 	{"at rest", fresh, "suggestion.1", `glassraft.pause();
 		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\ncrash 1\nrun for 2s\n");
 		await click("next");`},
+	{"the times of writes", fresh, "write-times", `glassraft.pause();
+		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\nrun for 100ms\ndistance 1 far\npropose 1 set x 2\nrun for 1s\n");
+		await click("next");`},
 	{"embed", "embed.html", "node.1", `glassraft.pause();`},
 	{"grades", fresh, "grades-row", `glassraft.pause();
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();

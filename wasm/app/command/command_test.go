@@ -59,7 +59,7 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 
 func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 	t.Parallel()
-	const always = "propose read propose-key power-cut clock disk timeout align spread deselect copy-disk " +
+	const always = "propose read propose-key power-cut clock disk timeout align spread deselect copy-disk move-far " +
 		"partition isolate cut link hostility add-node add-learner change-members"
 	const up = " crash crash-clean crash-torn"
 	const down = " restart restart-all wipe upgrade force-new-cluster"
@@ -130,7 +130,7 @@ func TestFormsSuggestCommandsThatFitTheSituation(t *testing.T) {
 		"the selected node in a minority": {nil, 3, action.Partition, nil, "partition 3 | 1,2"},
 		"no leader":                       {[]string{"crash 1"}, 0, action.Partition, nil, "partition 1 | 2,3"},
 		"a slow link isn't cut":           {[]string{"link 2 3 loss=5%"}, 0, action.Isolate, nil, "partition 1 | 2,3"},
-		"faults and clients":              {nil, 0, action.SetFaults, action.Values{"latency-max": "80.5", "loss": "10", "count": "2"}, "link latency-max-us=80500 loss=10%\nhostility calm\nadd-clients 2 operations=20 reads=25%"},
+		"faults and clients":              {nil, 0, action.SetFaults, action.Values{"latency-max": "80.5", "loss": "10", "count": "2"}, "link latency-max-us=80500 loss=10%\nhostility calm\nadd-clients 2 operations=20 reads=25% numbers=true"},
 		"a leader has no election timer":  {nil, 1, action.SetElectionTimeout, nil, "set-randomized-election-timeout 1 timeout=150"},
 		"words count up":                  {nil, 0, action.ProposeValue, action.Values{"value": " a ", "times": " 2"}, "propose 1 set x a\npropose 1 set x a2"},
 	} {

@@ -107,7 +107,7 @@ func (m *Model) setFaultsAndClients(v action.Values) ([]script.Action, error) {
 	if err != nil || count == "0" {
 		return commands, err
 	}
-	clients, err := action.NewCommand("add-clients", action.Values{"count": count, "operations": strconv.Itoa(ClientOperations), "reads": "25%"})
+	clients, err := action.NewCommand("add-clients", action.Values{"count": count, "operations": strconv.Itoa(ClientOperations), "reads": "25%", "numbers": "true"})
 	return append(commands, clients...), err
 }
 
@@ -121,8 +121,12 @@ func (m *Model) setFaults(v action.Values) ([]script.Action, error) {
 	}
 	level, inLevel := schedule.ParseHostility(v["level"])
 	duration, inDuration := parseAmount(v, "for", second, second/10, faultTimeMax)
-	faults := script.SetWeather{Hostility: level, For: duration, Seed: 1, CompactAfter: m.session.Weather().CompactAfter}
-	return []script.Action{faults}, cmp.Or(inLevel, inDuration)
+	faults := script.SetWeather{Hostility: level, For: duration, CompactAfter: m.session.Weather().CompactAfter}
+	if err := cmp.Or(inLevel, inDuration); err != nil {
+		return nil, err
+	}
+	faults.Seed = FaultSeed(m.session.History().Cluster(), level, duration)
+	return []script.Action{faults}, nil
 }
 
 // calmDown ends the random faults, repairs what they have broken, and gives the network these settings.

@@ -71,6 +71,8 @@ var asking = []struct {
 	{"restore-disk", after(oneDown, "copy-disk 3", "copy-disk 1"), []string{"restore-disk 3 copy=2"}},
 	{"upgrade", oneDown, []string{"restart 3 prevote=true"}},
 	{"pause", formed, []string{"pause 1"}},
+	{"move-far", formed, []string{"distance 1 far"}},
+	{"bring-back", after(formed, "distance 2 far"), []string{"distance 2 near"}},
 	{"resume", after(formed, "pause 2"), []string{"resume 2"}},
 	{"disk-hang", formed, []string{"disk 1 hang"}},
 	{"disk-work", after(formed, "disk 2 hang"), []string{"disk 2 100%"}},

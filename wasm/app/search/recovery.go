@@ -130,6 +130,8 @@ func describeRepair(e core.Event) string {
 		return say.Text("repaired the disks")
 	case core.SetClock, core.SetTimeout:
 		return say.Text("reset the clocks")
+	case core.SetDistance:
+		return say.Text("brought the far nodes back")
 	case core.Deliver, core.Release:
 		return say.Text("let delayed messages through")
 	}

@@ -57,13 +57,14 @@ type Traits struct {
 	PiecesHaveMoves bool   // a press on a node or a message opens its moves, and one on the empty stage closes them
 	HomeTab         string // the tab that opens when the inspector closes; "" for the usual one
 
-	Guided    bool // the mode leads the reader, so a swipe draws no wall, and presenting offers no other branch
-	NoWayBack bool // although guided, the mode has no button that leaves a new branch, so a notice offers one
-	CoversRun bool // the mode fills the page, and the run waits behind it
-	NoSource  bool // the tab Source is not available
-	NoPreview bool // the editor's preview must not take the place of the mode
-	EveryStop bool // Next also pauses at each step of a new leader's empty entry
-	InSetup   bool // the current event only prepares what the mode is about, so nothing explains it
+	Guided     bool // the mode leads the reader, so a swipe draws no wall, and presenting offers no other branch
+	NoWayBack  bool // although guided, the mode has no button that leaves a new branch, so a notice offers one
+	CoversRun  bool // the mode fills the page, and the run waits behind it
+	NoSource   bool // the tab Source is not available
+	NoPreview  bool // the editor's preview must not take the place of the mode
+	EveryStop  bool // Next also pauses at each step of a new leader's empty entry
+	ShowsTimes bool // answered requests say how long they took, as they do in free play
+	InSetup    bool // the current event only prepares what the mode is about, so nothing explains it
 
 	OwnLink bool // the mode is shared with a link of its own, and not with that of the run
 	Unsaved bool // the run is not saved

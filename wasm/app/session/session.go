@@ -266,6 +266,9 @@ func (m *Model) doEvent(e core.Event) error {
 // showEvent shows the history's current event. before is the frame before it.
 func (m *Model) showEvent(before *view.Frame) {
 	m.visit = visit{}
+	if m.history.At() < m.summedUp { // The reader has gone back, and will come to the summary again.
+		m.summedUp = history.Start
+	}
 	m.mode.Moved()
 	m.showFrames(before, view.CaptureAfter(before, m.history.Cluster()))
 	m.Moments().Add(m.history, m.Before, m.Frame)

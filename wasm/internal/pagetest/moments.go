@@ -16,7 +16,7 @@ import (
 
 // withNode and the others are actions that are usually possible in a certain situation.
 var (
-	withNode   = Words("clock disk timeout copy-disk")
+	withNode   = Words("clock disk timeout copy-disk move-far")
 	withUp     = Words("propose read propose-key campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
 	withTwo    = Words("partition isolate cut link")
 	withLeader = Words("transfer forget-leader add-node add-learner demote remove change-members inspect")

@@ -28,9 +28,12 @@ func blocked(f *facts) *Situation {
 	shortfall := f.shortfall(n, membership)
 	s.add(shortfall, f.repairs(n, f.lacking(n, membership))...)
 	s.Moves = append(s.Moves, crash(f.nodes(narration.IsRemovedLeader)...))
+	isOvertaken := f.with(check.PeerMovedOn, n, voters(membership)) != nil // A peer's later term is temporary.
+	if shortfall == "" || isOvertaken {
+		f.addTiming(s, n)
+	}
 	s.add(f.describeNetwork(), f.networkRepairs()...)
 	if shortfall == "" {
-		f.addTiming(s, n)
 		f.addTimeout(s, n)
 	}
 	if shortfall == "" || f.possible(s.Moves) == nil {
@@ -78,7 +81,7 @@ func (f *facts) consequence(frontRunner *view.Node, isStuck bool) say.Text {
 }
 
 // frontRunner returns the node from whose side the causes are told: the newest leader that runs, or else the voter that can get
-// the most votes.
+// the most votes, preferably one that is asking for them.
 func (f *facts) frontRunner() *view.Node {
 	if leader, has := f.Frame.Leader(); has && runs(leader) {
 		return leader
@@ -94,7 +97,8 @@ func (f *facts) frontRunner() *view.Node {
 		}
 	}
 	all := f.nodes(func(*view.Node) bool { return true })
-	return f.node(slices.MaxFunc(all, func(a, b core.NodeID) int { return score(a) - score(b) }))
+	candidates := f.nodes(func(n *view.Node) bool { return campaigns(n) && f.mayWin(n) })
+	return f.node(slices.MaxFunc(append(candidates, all...), func(a, b core.NodeID) int { return score(a) - score(b) }))
 }
 
 func (f *facts) mayCampaign(n *view.Node) bool {

@@ -40,12 +40,11 @@ func changingLeaders(f *facts) *Situation {
 	f.addDisruptors(s, stepDowns)
 	hasDisruptor := s.Moves != nil
 	f.addLosses(s, spell.Action)
-	last := stepDowns[len(stepDowns)-1]
-	f.addTiming(s, f.node(last.Node))
-	if last.Peer != 0 && f.possible(s.Moves) == nil {
-		f.addLateHeartbeats(s, last.Node, last.Peer)
-	}
-	if !hasDisruptor {
+	if last := stepDowns[len(stepDowns)-1]; !hasDisruptor {
+		f.addTiming(s, f.node(last.Node))
+		if last.Peer != 0 && f.possible(s.Moves) == nil {
+			f.addLateHeartbeats(s, last.Node, last.Peer)
+		}
 		f.addOtherFaults(s)
 	}
 	s.Moves = append(s.Moves, newCluster())
@@ -84,8 +83,7 @@ func (f *facts) addDisruptors(s *Situation, stepDowns []*stop.Change) {
 		unheard := filter(deposed, func(leader core.NodeID) bool { return f.reach[leader][id] == check.PeerUnreached })
 		switch {
 		case deposed != nil && !f.isMember(f.node(id)):
-			s.add(say.Fill("{node} gets no heartbeats, because it is no longer a member.", id), crash(id))
-			s.lesson = lesson("the-removed-node", "The removed node")
+			s.addRemoved(id)
 		case unheard != nil:
 			s.add(say.Fill("{node} can’t hear {others}, so it times out.", id, anyOf(unheard)), f.heal())
 			s.lesson = lesson("prevote", "PreVote")
@@ -94,6 +92,13 @@ func (f *facts) addDisruptors(s *Situation, stepDowns []*stop.Change) {
 			}
 		}
 	}
+}
+
+// addRemoved names a removed node that starts elections. Stopping it comes before any other repair.
+func (s *Situation) addRemoved(id core.NodeID) {
+	s.add(say.Fill("{node} gets no heartbeats, because it is no longer a member.", id))
+	s.Moves = slices.Insert(s.Moves, 0, crash(id))
+	s.lesson = lesson("the-removed-node", "The removed node")
 }
 
 // addLosses counts the messages that were lost at random after an event.
@@ -130,11 +135,16 @@ func stalled(f *facts) *Situation {
 	} else if !f.members.IsQuorum(func(id core.NodeID) bool { return f.reach[id][id] == check.PeerAnswers }) {
 		s.lesson = lesson("three-copies", "Majorities")
 	}
-	campaigns := f.changesSince(f.History.Parent(since), stop.Campaigns, stop.AsksForPreVotes)
+	elections := f.changesSince(f.History.Parent(since), stop.Campaigns, stop.AsksForPreVotes)
 	candidates := f.nodes(func(n *view.Node) bool {
-		return slices.ContainsFunc(campaigns, func(c *stop.Change) bool { return c.Node == n.ID })
+		return slices.ContainsFunc(elections, func(c *stop.Change) bool { return c.Node == n.ID })
 	})
-	attempts := say.Fill("{nodes} asked for votes {count} times.", english.List(candidates), len(campaigns))
+	for _, id := range candidates {
+		if !f.isCountedOn(f.node(id)) && f.hasMajority(f.node(id)) {
+			s.addRemoved(id)
+		}
+	}
+	attempts := say.Fill("{nodes} asked for votes {count} times.", english.List(candidates), len(elections))
 	if spell.HasRequests {
 		attempts = say.Text("The clients keep trying.")
 	}

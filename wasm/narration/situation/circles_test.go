@@ -182,6 +182,10 @@ func TestASummaryComesOnceAfterEachAction(t *testing.T) {
 	t.Parallel()
 	m := startRestless(t, "a deaf follower", 3, 1)
 	require.Positive(t, pressNext(t, m, 60))
+	for range 3 {
+		pagetest.Press(t, m, action.Back)
+	}
+	require.Equal(t, 3, pressNext(t, m, 60), "Back doesn't lose it")
 	require.Zero(t, pressNext(t, m, 80))
 
 	pagetest.Press(t, m, action.Propose)

@@ -18,6 +18,7 @@ type Run struct {
 	History  *history.History
 	Frame    *view.Frame
 	Requests []check.Status // the reader's latest requests, newest first
+	Writes   []Write        // everybody's latest answered writes, oldest first
 	Occasion Occasion
 }
 
@@ -128,6 +129,10 @@ func filter(nodes []core.NodeID, matches func(core.NodeID) bool) (ids []core.Nod
 
 func leads(n *view.Node) bool { return n.Role == core.Leader.String() }
 func runs(n *view.Node) bool  { return n.Up && !n.Paused && !n.Stuck }
+
+func campaigns(n *view.Node) bool {
+	return n.Role == core.Candidate.String() || n.Role == core.PreCandidate.String()
+}
 
 // takesWrites reports whether a node would still run after a write. With synchronous writes, a disk that hangs stops it.
 func takesWrites(n *view.Node) bool { return runs(n) && (n.Async || !n.DiskHangs) }

@@ -25,6 +25,7 @@ const (
 // past is what the run has shown so far. It comes from the history's marks, so it survives going back and reloading.
 type past struct {
 	seen         [theEnd]bool
+	leaderCrash  history.EventID            // the latest crash of a node that was then the newest leader; history.Start if none
 	isWriteDue   bool                       // nobody has written since the latest fault or change of settings
 	commitAtWipe map[core.NodeID]core.Index // the nodes whose disks were wiped or restored, with the cluster's commit index then
 	hasRun       map[core.NodeID]bool       // since then
@@ -33,6 +34,7 @@ type past struct {
 func (f *facts) recall() past {
 	p := past{isWriteDue: true, commitAtWipe: map[core.NodeID]core.Index{}, hasRun: map[core.NodeID]bool{}}
 	var isLeader, isDown, hasMissed [core.NodesMax + 1]bool
+	var newestWin history.Mark
 	isWriting, catchUps := false, 0
 	see := func(s sight, happens bool) { p.seen[s] = p.seen[s] || happens }
 	for _, event := range f.History.Line()[:f.Frame.Event] {
@@ -42,6 +44,9 @@ func (f *facts) recall() past {
 			isWriting, p.isWriteDue = true, false
 		case core.KindCrash:
 			isDown[m.Node], p.isWriteDue = true, true
+			if isLeader[m.Node] && m.Node == newestWin.Node {
+				p.leaderCrash = event
+			}
 			see(aLeadersCrash, isLeader[m.Node])
 			see(aLostMajority, !f.members.IsQuorum(func(id core.NodeID) bool { return !isDown[id] }))
 		case core.KindPowerCut:
@@ -49,7 +54,7 @@ func (f *facts) recall() past {
 				isDown[id] = true
 			}
 			p.seen[aLostMajority], p.isWriteDue = true, true
-		case core.KindPartition, core.KindCut, core.KindSetLink, core.KindPause, core.KindSetDisk:
+		case core.KindPartition, core.KindCut, core.KindSetLink, core.KindPause, core.KindSetDisk, core.KindSetDistance:
 			p.isWriteDue = true
 		case core.KindRestart:
 			if hasMissed[m.Node] {
@@ -64,6 +69,9 @@ func (f *facts) recall() past {
 		}
 		if isWriting && m.Milestones.Has(history.CommitAdvancedInCluster) {
 			p.seen[aWrite], hasMissed, isWriting = true, isDown, false
+		}
+		if m.Milestones.Has(history.BecameLeader) && m.Term > newestWin.Term {
+			newestWin = m
 		}
 		isLeader[m.Node] = m.Up && m.Role == core.Leader
 		see(anOverwrite, m.Milestones.Has(history.LogOverwritten))

@@ -119,6 +119,7 @@ var effectVisibilities = map[core.EffectKind]effectVisibility{
 	core.KindLinkSet:         alwaysShown,
 	core.KindLinksCut:        alwaysShown,
 	core.KindLinksMended:     alwaysShown,
+	core.KindDistanceSet:     alwaysShown,
 	core.KindClockSet:        alwaysShown,
 	core.KindDiskSet:         alwaysShown,
 	core.KindNodeStuck:       alwaysShown,

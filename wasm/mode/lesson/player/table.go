@@ -27,6 +27,9 @@ func (p *Model) Topics() table.Topics {
 	return p.topics
 }
 
+// ShowsTimes reports whether requests say how long they took.
+func (p *Model) ShowsTimes() bool { return p.topics.Times }
+
 // topicsOf returns the parts that a lesson's commands call for.
 func topicsOf(f *script.File) table.Topics {
 	topics, hidden := table.Topics{Logs: true}, script.Hide{}
@@ -35,6 +38,7 @@ func topicsOf(f *script.File) table.Topics {
 		writes := verb == "propose" || verb == "add-clients"
 		topics.StateMachines = topics.StateMachines || writes
 		topics.Clients = topics.Clients || writes || verb == "read"
+		topics.Times = topics.Times || verb == core.KindSetDistance.String()
 	}
 	for _, c := range f.Commands {
 		switch a := c.Action.(type) {

@@ -8,6 +8,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/core/view"
+	"glassraft/wasm/app/command"
 )
 
 const (
@@ -99,11 +100,11 @@ func (w *writer) chooseWeather() {
 	if i := slices.IndexFunc(w.events[at+1:], setsLinks); i >= 0 {
 		span = w.timeTo(at + i + 2)
 	}
-	const dialogsSeed = 1
 	for _, level := range []schedule.Hostility{schedule.Rough, schedule.Cruel} {
-		guess := schedule.Weather{Hostility: level, Seed: dialogsSeed, Until: now + span}
+		guess := schedule.Weather{Hostility: level, Until: now + span}
 		if w.isScheduled(schedule.Options{Weather: guess}, w.cluster()) {
-			w.accept(script.SetWeather{Hostility: level, For: span, Seed: dialogsSeed}.String(), at)
+			seed := command.FaultSeed(w.cluster(), level, span)
+			w.accept(script.SetWeather{Hostility: level, For: span, Seed: seed}.String(), at)
 			return
 		}
 	}

@@ -56,6 +56,9 @@ func (l *Layout) tagWords(id core.NodeID, withRival bool) (words say.Text, inBot
 	if inBoth {
 		words = ui.Commas("in both groups", words) // Translators: a node that is in two bands, such as two majorities.
 	}
+	if l.frame.Nodes[id-1].Far {
+		words = ui.Commas("far", words) // Translators: a node in the second data centre.
+	}
 	if l.PassesWalls(id) {
 		words = ui.Commas(words, "reaches all") // Translators: a node that was added after a wall, which doesn't hold for it.
 	}

@@ -103,13 +103,13 @@ func (l *Layout) pinWay(fl *flight) {
 	fl.isPinned = true
 }
 
-// moveDotsOffLane moves pinned dots sideways until no label covers them. They would share their whole way with it.
+// moveDotsOffLane moves dots sideways until they are clear of the labels. In motion, only pinned dots move, because the others pass by.
 func (l *Layout) moveDotsOffLane(flights []flight, labels []stage.Box) {
 	const step, stepsMax = 4, 15
 	for i := range flights {
 		fl := &flights[i]
-		covers := func(label stage.Box) bool { return label.Distance(fl.boxAt(l.frame.Now).Centre()) < dotRoom/2 }
-		isMovable := fl.isPinned && fl.rank == rankDot
+		covers := func(label stage.Box) bool { return label.Distance(fl.boxAt(l.frame.Now).Centre()) < dotRoom }
+		isMovable := fl.rank == rankDot && (fl.isPinned || l.isStill)
 		for steps := 0; isMovable && steps < stepsMax && slices.ContainsFunc(labels, covers); steps++ {
 			_, along, _ := l.Lane(fl.message.From, fl.message.To, 0)
 			fl.way = stage.Segment{From: fl.way.From.Plus(along.Right(), step), To: fl.way.To.Plus(along.Right(), step)}

@@ -59,10 +59,10 @@ func branchName(branch timeline.Branch) say.Text {
 }
 
 // eventVerbs say what a node does in each kind of event.
-var eventVerbs = [...]say.Text{
+var eventVerbs = map[core.EventKind]say.Text{
 	core.KindTick: "{node} campaigns", core.KindCampaign: "{node} campaigns", core.KindReady: "{node} writes and sends",
 	core.KindAppendThread: "{node} writes", core.KindApplyThread: "{node} applies",
-	core.KindCrash: "{node} crashes", core.KindRestart: "{node} restarts", core.KindForceNewCluster: "",
+	core.KindCrash: "{node} crashes", core.KindRestart: "{node} restarts",
 }
 
 // branchNameLengthMax is the length at which a request or a command is clipped in the name of a branch.

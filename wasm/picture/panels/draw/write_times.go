@@ -1,0 +1,29 @@
+package draw
+
+import (
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/wasm/narration/situation"
+	"glassraft/wasm/ui"
+)
+
+// drawWriteTimes draws a bar for each write. The scale has room for a round trip to the other data centre, so that the bars usually
+// keep their lengths.
+func drawWriteTimes(b *ui.Builder, writes []situation.Write) {
+	if len(writes) == 0 {
+		return
+	}
+	longest := 130 * core.Millisecond
+	for _, w := range writes {
+		longest = max(longest, w.Took)
+	}
+	list := b.Add("headline.text", "times", "ul", "class", "write-times", "aria-label", "How long the latest writes took", "data-testid", "write-times")
+	for i, w := range writes {
+		row := b.Add(list, "times."+strconv.Itoa(i), "li")
+		b.Text(row, row+".label", "span", string(w.Label()))
+		b.Text(row, row+".time", "span", situation.Duration(w.Took))
+		bar := b.Add(row, row+".bar", "svg:svg", "aria-hidden", "true")
+		b.Add(bar, bar+".fill", "svg:rect", "width", ui.Coord(100*float64(w.Took)/float64(longest))+"%", "height", "100%", "rx", "2")
+	}
+}
