@@ -20,6 +20,41 @@ type aside struct {
 }
 
 var asides = []aside{
+	// The lesson runs for the times that it states. These runs show that no result comes earlier.
+	{"write-latency", "This write took 30 ms", "propose 1 set x 1", `
+expect time = 0ms
+propose 1 set x 1
+run until waiting = 0
+expect time = 30ms`},
+	{"write-latency", "It took 30 ms again", "propose 1 set x 2", `
+expect time = 200ms
+propose 1 set x 2
+run until waiting = 0
+expect time = 230ms`},
+	{"write-latency", "This write took 110 ms", "propose 1 set x 3", `
+expect time = 400ms
+propose 1 set x 3
+run until waiting = 0
+expect time = 510ms`},
+	{"write-latency", "It took 110 ms again", "propose 1 set x 4", `
+expect time = 700ms
+propose 1 set x 4
+run until waiting = 0
+expect time = 810ms`},
+	{"write-latency", "a write takes 30 ms again", "propose 2 set x 5", `
+expect time = 1085ms
+propose 2 set x 5
+run until waiting = 0
+expect time = 1115ms`},
+	{"write-latency", "215 ms after the crash", "run for 215ms", `
+expect time = 810ms
+run until any.role = candidate
+expect time = 1025ms`},
+	{"write-latency", "Only 60 ms later", "run for 60ms", `
+expect time = 1025ms
+run until commit = 6
+expect time = 1085ms`},
+
 	{"safe-but-stuck", "Waiting won't help", "section The way out", `
 run for 30s
 expect leader = none and safe`},
