@@ -35,7 +35,12 @@ func (f *facts) addCosts(s *Situation) {
 	s.add(f.describeFailover())
 	if count := len(f.Writes); count > 0 && f.nodes(isFar) != nil {
 		s.Writes = f.Writes[max(count-writesMax, 0):]
-		s.add(stop.Rehearse(f.History, func() say.Text { return f.describeWait(f.Writes[count-1]) }))
+		latest := f.Writes[count-1]
+		text := stop.Rehearse(f.History, func() say.Text { return f.describeWait(latest) })
+		if text != "" && latest.Event < f.History.Depth(stop.SpellOf(f.History).Action) { // The next write may fare differently.
+			text = say.Fill("Earlier, {sentence}", text)
+		}
+		s.add(text)
 	}
 }
 
@@ -63,7 +68,7 @@ func (f *facts) describeFailover() say.Text {
 func (f *facts) describeWait(w Write) say.Text {
 	isMove := func(id history.EventID) bool { return f.History.Mark(id).Kind == core.KindSetDistance }
 	if w.FirstAsked < w.Event && slices.ContainsFunc(f.History.Line()[w.FirstAsked:w.Event], isMove) {
-		return say.Fill("A node moved while {write} was on its way.", w.Label())
+		return say.Fill("{write} was on its way when a node moved.", w.Label())
 	}
 	commit := f.commitOf(w.Index)
 	if f.History.Seek(commit) != nil {
