@@ -14,7 +14,7 @@ import (
 // Sessions to give a custom machine exactly-once semantics.
 type StateMachine interface {
 	// Apply executes the request in one committed log entry. Indexes increase from call to call, with gaps for
-	// entries that raft adds itself. The machine must not keep the slice.
+	// entries that raft adds itself. The machine may change the slice, but must not keep it.
 	//
 	// A client's mistake is not an error but a Response with StatusError, which is the same on every node. An error
 	// means that the entry was not executed and the machine is unchanged. It wraps ErrAlreadyApplied if index <=
@@ -23,7 +23,7 @@ type StateMachine interface {
 	Apply(index uint64, request []byte) (Response, error)
 
 	// Snapshot returns the whole state, including LastApplied and the sessions. Equal states should return equal
-	// bytes: otherwise a search can compare them only with find.World.State.
+	// bytes: otherwise a search can compare them only with find.World.State. It may return its own buffer, which core copies.
 	//
 	// The node goes down if Snapshot panics, or if it returns an error when raft needs the snapshot. After an error
 	// that wraps raft.ErrSnapshotTemporarilyUnavailable, raft tries again later instead.
