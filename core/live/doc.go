@@ -34,7 +34,8 @@
 //		return m
 //	}
 //
-// The founders don't compare their machines: if those differ, so will their data. A node that joins later needs no backup.
+// The founders don't compare their machines: if those differ, so will their data. Only one case may be noticed: before
+// its first election, a founder stops with a failure if a candidate has an older backup, or none. A node that joins later needs no backup.
 // The backup includes the sessions, so clients must continue their sequence numbers, or take new names. example_backup_test.go
 // shows both steps.
 //
@@ -46,8 +47,10 @@
 // # Limits
 //
 //   - The machine runs in the node's goroutine, and applies 512 bytes of log at a time: about 30 short writes, or one long one. If
-//     such a batch, a Snapshot or a View takes over two thirds of the election timeout, the node may lose its leadership. Raise
+//     such a batch, a Snapshot, a Get or a View takes over two thirds of the election timeout, the node may lose its leadership. Raise
 //     Config.ElectionTimeout for a slow machine or a large state.
+//   - Between two batches, waiting readers get up to a fifteenth of the election timeout.
+//   - A member with a backlog holds back up to 8 MiB of new entries until it has applied the earlier ones.
 //   - A node stops with a failure if its machine skips a new entry as already applied, because its LastApplied is ahead of the log.
 //   - A request has at most 64 KiB, and a snapshot travels as one message. A leader has at most 256 unapplied writes in its log, and
 //     further ones wait.
@@ -57,8 +60,9 @@
 //     snapshots if that is larger. Beyond that, it warns and sends another snapshot.
 //   - Until all members have heard of a change, an election may need a majority of the old voters too. If a voter fails just then,
 //     the others may have to wait for it. So stop a removed node only when the others' Members show the change.
+//   - A [Network] keeps each node that was started on it, with its disk, even after the node is removed and stopped.
 //   - Nodes trust each other's messages.
 //
 // docs/library-faults.md says how the node avoids etcd/raft's known faults. In the source, read node.go, requests.go,
-// loop.go and reads.go. http_test.go has a Transport over HTTP.
+// loop.go, inbox.go and reads.go. http_test.go has a Transport over HTTP.
 package live

@@ -21,11 +21,13 @@ type ids = []core.NodeID
 // faulty drops the messages that its filter names. If rough, it also loses, delays and repeats some.
 type faulty struct {
 	Network
-	filter    atomic.Pointer[func(*raftpb.Message) bool]
-	rough     atomic.Bool
-	seed      uint64
-	draws     atomic.Uint64
-	snapshots atomic.Int64
+	filter     atomic.Pointer[func(*raftpb.Message) bool]
+	rough      atomic.Bool
+	seed       uint64
+	draws      atomic.Uint64
+	snapshots  atomic.Int64
+	inOrder    bool         // it delivers at once, so no message overtakes another
+	entryBytes atomic.Int64 // of the entries in the append requests that it has carried
 }
 
 func (f *faulty) drop(filter func(*raftpb.Message) bool) { f.filter.Store(&filter) }
@@ -43,6 +45,15 @@ func (f *faulty) Send(m *raftpb.Message, done func(bool)) {
 	}
 	if m.GetType() == raftpb.MsgSnap {
 		f.snapshots.Add(1)
+	}
+	if m.GetType() == raftpb.MsgApp {
+		for _, e := range m.GetEntries() {
+			f.entryBytes.Add(int64(len(e.GetData())))
+		}
+	}
+	if f.inOrder {
+		f.Network.Send(m, done)
+		return
 	}
 	time.AfterFunc(f.upTo(5*time.Millisecond), func() { f.Network.Send(m, done) })
 	if f.rough.Load() && f.draw(10) == 0 {

@@ -34,14 +34,18 @@ var appendModel = porcupine.Model{
 	},
 }
 
-// The seed chooses the faults and the requests. The nodes' timeouts and the order of goroutines still vary.
+// The seed chooses the faults, the requests and the machines' speeds. The nodes' timeouts and the order of goroutines still vary.
 func TestHistoriesAreLinearizableUnderFaults(t *testing.T) {
 	for seed := range suite.Size[uint64](3, 40) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			simulate(t, func(t *testing.T, w *faulty) {
 				w.seed = seed
-				s := &storm{t: t, network: w, nodes: cluster(t, w, 1, 2, 3), running: within(t, 15*time.Second)}
-				s.nodes = append(s.nodes, start(t, Config{ID: 4, Transport: w, SnapshotBytes: 2000}))
+				s := &storm{t: t, network: w, running: within(t, 15*time.Second)}
+				for i, peers := range []ids{{1, 2, 3}, {1, 2, 3}, {1, 2, 3}, nil} {
+					machine := slowKVs(time.Duration(w.draw(4))*ms, time.Duration(w.draw(3))*w.upTo(10*ms)) // 30 writes may take 100 ms.
+					c := Config{ID: core.NodeID(i + 1), Peers: peers, Transport: w, Machine: machine, SnapshotBytes: []int{2000, 1 << 20}[seed%2]}
+					s.nodes = append(s.nodes, start(t, c))
+				}
 				s.check()
 			})
 		})
@@ -55,6 +59,7 @@ type storm struct {
 	nodes   []*Node
 	running context.Context
 	clock   atomic.Int64
+	written atomic.Int64 // the bytes of the writes that were confirmed or are in doubt
 }
 
 func (s *storm) check() {
@@ -84,6 +89,9 @@ func (s *storm) check() {
 		}
 	}
 	require.Greater(s.t, len(history), 20)
+	sentPerWritten := float64(s.network.entryBytes.Load()) / float64(s.written.Load())
+	s.t.Logf("each byte was sent %.1f times", sentPerWritten)
+	require.Less(s.t, sentPerWritten, 10.0, "three followers need 3, and the faults make raft repeat entries")
 	require.True(s.t, porcupine.CheckOperations(appendModel, history))
 	for _, n := range s.nodes {
 		require.NoError(s.t, n.Stop())
@@ -109,10 +117,13 @@ func (s *storm) runClient(client int) (history []porcupine.Operation) {
 			switch {
 			case op.Input != "":
 				_, err = n.Write(ctx, request)
+				if err == nil || errors.Is(err, ErrInDoubt) {
+					s.written.Add(int64(len(request)))
+				}
 			case sequence%2 == 0:
 				op.Output, _, err = n.Read(ctx, "x")
 			default:
-				err = n.View(ctx, func(m fsm.StateMachine) { op.Output, _ = m.(*fsm.KV).Get("x") })
+				err = n.View(ctx, func(m fsm.StateMachine) { op.Output, _ = m.(getter).Get("x") })
 			}
 			if err == nil {
 				op.Return = s.clock.Add(1)

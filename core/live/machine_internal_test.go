@@ -1,7 +1,9 @@
 package live
 
 import (
+	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -54,5 +56,63 @@ func TestAMachineMaySkipOldEntriesButNoNewOne(t *testing.T) {
 			require.ErrorAs(t, err, new(*core.MachineFailure))
 			require.ErrorContains(t, err, "skips a new entry")
 		}
+	})
+}
+
+// scribbler overwrites whatever it is given, and reuses its last snapshot's buffer when it applies an entry.
+type scribbler struct {
+	*fsm.KV
+	buffer []byte
+}
+
+func (m *scribbler) Apply(index uint64, request []byte) (fsm.Response, error) {
+	defer clear(request)
+	clear(m.buffer)
+	return m.KV.Apply(index, request)
+}
+
+func (m *scribbler) Restore(snapshot []byte) error {
+	defer clear(snapshot)
+	return m.KV.Restore(snapshot)
+}
+
+func (m *scribbler) Snapshot() (data []byte, err error) {
+	m.buffer, err = m.KV.Snapshot()
+	return m.buffer, err
+}
+
+func TestAMachineCannotDamageTheLogOrASnapshotInFlight(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		machine := func() fsm.StateMachine { return &scribbler{KV: fsm.NewKV()} }
+		l := start(t, Config{ID: 1, Peers: ids{1}, Transport: w, Machine: machine})
+		joiner := start(t, Config{ID: 2, Transport: w, Machine: machine})
+		require.NoError(t, l.AddLearner(t.Context(), 2))
+		for range 500 {
+			write(t, l, "append x a")
+			time.Sleep(ms / 5)
+		}
+		for _, n := range []*Node{joiner, l} {
+			require.NoError(t, n.Stop())
+			require.NoError(t, n.Restart())
+			require.Len(t, read(t, n, "x"), 500)
+		}
+	})
+}
+
+func TestFoundersWithDifferentBackupsGetAClearError(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		backup := func() fsm.StateMachine {
+			m := fsm.NewKV()
+			_, _ = m.Apply(100, []byte("set x saved"))
+			return m
+		}
+		empty := start(t, Config{ID: 3, Peers: ids{1, 2, 3}, Transport: w})
+		for _, id := range (ids{1, 2}) { // Their long timeout lets S3 ask first.
+			n := start(t, Config{ID: id, Peers: ids{1, 2, 3}, Transport: w, Machine: backup, ElectionTimeout: time.Second})
+			_, _, err := n.Read(within(t, 10*time.Second), "x")
+			require.ErrorIs(t, err, ErrStopped)
+			require.ErrorContains(t, n.Status().Failure, fmt.Sprintf("the founders have different backups: %v's ends at index 100, but S3's log at 1", id))
+		}
+		require.Error(t, catchUp(within(t, time.Second), empty), "nobody serves the wrong data")
 	})
 }

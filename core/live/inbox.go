@@ -1,0 +1,106 @@
+package live
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+)
+
+// Messages beyond these limits are lost, and raft sends them again.
+const (
+	inboxMax         = 1024
+	deferredBytesMax = 2 * inflightBytesMax
+)
+
+// backlogMax is the number of unapplied entries with which a voter may take over. A follower that keeps up has no more than its leader.
+const backlogMax = pendingMax
+
+// inbound is a message that raft has yet to get.
+type inbound struct {
+	*raftpb.Message
+	bytes   int // of its entries' data
+	arrived time.Time
+}
+
+// stepMessages passes the deferred messages and then the new ones to raft, except those that must wait.
+func (l *loop) stepMessages() {
+	now, holdsAppends := time.Now(), l.isBehind()
+	for range len(l.inbox) {
+		m := inbound{Message: <-l.inbox, arrived: now}
+		for _, e := range m.GetEntries() {
+			m.bytes += len(e.GetData())
+		}
+		l.heardAt[core.NodeID(m.GetFrom())] = l.now
+		// A leader that probes for the end of the log repeats its entries after each heartbeat, until it gets an answer.
+		holdsAppends = holdsAppends && !slices.ContainsFunc(l.deferred, m.repeats)
+		if holdsAppends && m.isEmptyAppend() { // Each heartbeat brings one, and only the latest matters.
+			l.deferred = slices.DeleteFunc(l.deferred, inbound.isEmptyAppend)
+		}
+		l.deferred = append(l.deferred, m)
+	}
+	count, bytes := 0, 0
+	l.deferred = slices.DeleteFunc(l.deferred, func(m inbound) bool {
+		if m.GetType() == raftpb.MsgTimeoutNow && now.Sub(m.arrived) >= l.config.ElectionTimeout {
+			return true // The leader has given up on this hand-over.
+		}
+		if !l.mustDefer(m.Message, holdsAppends) {
+			l.step(m.Message)
+			return true
+		}
+		count, bytes = count+1, bytes+m.bytes
+		return count > inboxMax || bytes > deferredBytesMax
+	})
+}
+
+func (m inbound) isEmptyAppend() bool {
+	return m.GetType() == raftpb.MsgApp && len(m.GetEntries()) == 0
+}
+
+// repeats reports whether two messages begin with the same entry.
+func (m inbound) repeats(earlier inbound) bool {
+	haveEntries := len(m.GetEntries()) > 0 && len(earlier.GetEntries()) > 0
+	areAppends := m.GetType() == raftpb.MsgApp && earlier.GetType() == raftpb.MsgApp
+	return haveEntries && areAppends && m.GetIndex() == earlier.GetIndex()
+}
+
+// step passes a message to raft, unless it shows that the founders differ. raft would refuse such a pre-vote in term 0, and panic.
+func (l *loop) step(m *raftpb.Message) {
+	if m.GetType() == raftpb.MsgPreVote && l.core.State().Term == 0 {
+		_, own := l.core.Disk().LogState()
+		if core.Term(m.GetLogTerm()) <= own.Term && core.Index(m.GetIndex()) < own.Index {
+			l.fail(fmt.Errorf("the founders have different backups: %v's ends at index %d, but %v's log at %d (start them all again from the same one)",
+				l.config.ID, own.Index, core.NodeID(m.GetFrom()), m.GetIndex()))
+			_ = l.core.Crash(core.CrashClean, 0)
+			return
+		}
+	}
+	_ = l.core.Step(&core.Message{Raft: m})
+}
+
+// mustDefer reports whether a message waits for a later turn.
+func (l *loop) mustDefer(m *raftpb.Message, holdsAppends bool) bool {
+	switch m.GetType() {
+	case raftpb.MsgApp: // A slow machine must slow the leader down, or it would fall behind without limit.
+		return holdsAppends
+	case raftpb.MsgTimeoutNow:
+		hasBacklog := l.core.State().Commit > l.core.Applied()+backlogMax // As the leader, it would take no write until that is applied.
+		// raft ignores a hand-over while a change is unapplied, such as this node's promotion.
+		return hasBacklog || l.mayHaveUnappliedChange() || slices.Contains(l.core.Membership().Learners, l.config.ID)
+	}
+	return false
+}
+
+func (l *loop) isBehind() bool { return l.core.Applied() < l.core.State().Commit }
+
+func (l *loop) mayHaveUnappliedChange() bool {
+	if !l.isBehind() {
+		return false
+	}
+	entries, err := l.entriesBetween(l.core.Applied(), l.core.State().Commit)
+	isOnDisk := err == nil && len(l.core.Unsaved()) == 0
+	return !isOnDisk || slices.ContainsFunc(entries, func(e *raftpb.Entry) bool { return e.GetType() != raftpb.EntryNormal })
+}
