@@ -141,6 +141,19 @@ func TestADeferredHandOverExpires(t *testing.T) {
 	})
 }
 
+func TestAHandOverExpiresDuringALongView(t *testing.T) {
+	simulate(t, func(t *testing.T, w *faulty) {
+		l, viewed, behind := slowCluster(t, w, 0)
+		giveBacklog(t, l, behind)
+		defer inParallel(1, func() { _ = viewed.View(t.Context(), func(fsm.StateMachine) { time.Sleep(2 * time.Second) }) })()
+		time.Sleep(100 * ms)
+		changed := l.Status().LeaderChanged
+		require.Error(t, l.HandOver(t.Context()))
+		time.Sleep(3 * time.Second)
+		require.False(t, isClosed(changed))
+	})
+}
+
 func TestAHandOverSucceedsWhileFollowersAreSlowerThanTheLeader(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
 		w.inOrder = true

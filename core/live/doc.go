@@ -34,8 +34,9 @@
 //		return m
 //	}
 //
-// The founders don't compare their machines: if those differ, so will their data. Only one case may be noticed: before
-// its first election, a founder stops with a failure if a candidate has an older backup, or none. A node that joins later needs no backup.
+// The founders don't compare their machines: if those differ, so will their data, and confirmed writes may be lost. They detect only
+// one difference, and not always: before its first election, a founder stops with a failure if a candidate has an older backup, or none.
+// A node that joins later needs no backup.
 // The backup includes the sessions, so clients must continue their sequence numbers, or take new names. example_backup_test.go
 // shows both steps.
 //
@@ -47,10 +48,12 @@
 // # Limits
 //
 //   - The machine runs in the node's goroutine, and applies 512 bytes of log at a time: about 30 short writes, or one long one. If
-//     such a batch, a Snapshot, a Get or a View takes over two thirds of the election timeout, the node may lose its leadership. Raise
-//     Config.ElectionTimeout for a slow machine or a large state.
-//   - Between two batches, waiting readers get up to a fifteenth of the election timeout.
+//     such a batch, a Snapshot and one Get or View together take over two thirds of the election timeout, the node may lose its
+//     leadership. Raise Config.ElectionTimeout for a slow machine or a large state.
+//   - Readers and the log take turns of about a fifteenth of the election timeout.
 //   - A member with a backlog holds back up to 8 MiB of new entries until it has applied the earlier ones.
+//   - A new leader takes no write until it has applied its backlog. After a hand-over, that is at most 256 entries, but an election
+//     may choose a member with many more.
 //   - A node stops with a failure if its machine skips a new entry as already applied, because its LastApplied is ahead of the log.
 //   - A request has at most 64 KiB, and a snapshot travels as one message. A leader has at most 256 unapplied writes in its log, and
 //     further ones wait.

@@ -13,8 +13,8 @@ import (
 // leader returns nil at once, and one that knows none waits for one. It doesn't check that the others are a majority.
 //
 // The leader first finishes the writes in its log. New ones wait, and get a NotLeaderError if the hand-over succeeds. It then asks
-// each other voter once, the most up-to-date first, and waits an election timeout for each. A voter declines while it has
-// more than 256 entries to apply. If none takes over, the error is worth a retry.
+// each other voter once, the most up-to-date first, and waits an election timeout for each. A voter takes over only once it has
+// at most 256 entries left to apply. If none takes over, the error is worth a retry.
 // It returns ErrRefused if this node is the only voter.
 func (n *Node) HandOver(ctx context.Context) error {
 	err := n.submitChange(ctx, &change{isHandOver: true})

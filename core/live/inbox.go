@@ -28,26 +28,14 @@ type inbound struct {
 
 // stepMessages passes the deferred messages and then the new ones to raft, except those that must wait.
 func (l *loop) stepMessages() {
-	now, holdsAppends := time.Now(), l.isBehind()
-	for range len(l.inbox) {
-		m := inbound{Message: <-l.inbox, arrived: now}
-		for _, e := range m.GetEntries() {
-			m.bytes += len(e.GetData())
-		}
-		l.heardAt[core.NodeID(m.GetFrom())] = l.now
-		// A leader that probes for the end of the log repeats its entries after each heartbeat, until it gets an answer.
-		holdsAppends = holdsAppends && !slices.ContainsFunc(l.deferred, m.repeats)
-		if holdsAppends && m.isEmptyAppend() { // Each heartbeat brings one, and only the latest matters.
-			l.deferred = slices.DeleteFunc(l.deferred, inbound.isEmptyAppend)
-		}
-		l.deferred = append(l.deferred, m)
-	}
+	isProbed := l.drainInbox()
+	defersAppends := l.isBehind() && !isProbed
 	count, bytes := 0, 0
 	l.deferred = slices.DeleteFunc(l.deferred, func(m inbound) bool {
-		if m.GetType() == raftpb.MsgTimeoutNow && now.Sub(m.arrived) >= l.config.ElectionTimeout {
+		if m.GetType() == raftpb.MsgTimeoutNow && time.Since(m.arrived) >= l.config.ElectionTimeout {
 			return true // The leader has given up on this hand-over.
 		}
-		if !l.mustDefer(m.Message, holdsAppends) {
+		if !l.mustDefer(m.Message, defersAppends) {
 			l.step(m.Message)
 			return true
 		}
@@ -56,11 +44,32 @@ func (l *loop) stepMessages() {
 	})
 }
 
+// drainInbox adds the new messages to the deferred ones, and reports whether the leader is probing for the end of the log. It then
+// repeats its entries after each heartbeat, and only an answer stops that.
+func (l *loop) drainInbox() (isProbed bool) {
+	isBehind := l.isBehind()
+	for range len(l.inbox) {
+		m := <-l.inbox
+		for _, e := range m.GetEntries() {
+			m.bytes += len(e.GetData())
+		}
+		l.heardAt[core.NodeID(m.GetFrom())] = l.now
+		if isBehind && !isProbed {
+			isProbed = slices.ContainsFunc(l.deferred, m.repeats)
+			if m.isEmptyAppend() { // Each heartbeat brings one, and only the latest matters.
+				l.deferred = slices.DeleteFunc(l.deferred, inbound.isEmptyAppend)
+			}
+		}
+		l.deferred = append(l.deferred, m)
+	}
+	return isProbed
+}
+
 func (m inbound) isEmptyAppend() bool {
 	return m.GetType() == raftpb.MsgApp && len(m.GetEntries()) == 0
 }
 
-// repeats reports whether two messages begin with the same entry.
+// repeats reports whether two messages have entries that begin at the same index.
 func (m inbound) repeats(earlier inbound) bool {
 	haveEntries := len(m.GetEntries()) > 0 && len(earlier.GetEntries()) > 0
 	areAppends := m.GetType() == raftpb.MsgApp && earlier.GetType() == raftpb.MsgApp
@@ -69,10 +78,10 @@ func (m inbound) repeats(earlier inbound) bool {
 
 // step passes a message to raft, unless it shows that the founders differ. raft would refuse such a pre-vote in term 0, and panic.
 func (l *loop) step(m *raftpb.Message) {
-	if m.GetType() == raftpb.MsgPreVote && l.core.State().Term == 0 {
+	if m.GetType() == raftpb.MsgPreVote && l.core.Up() && l.core.State().Term == 0 {
 		_, own := l.core.Disk().LogState()
 		if core.Term(m.GetLogTerm()) <= own.Term && core.Index(m.GetIndex()) < own.Index {
-			l.fail(fmt.Errorf("the founders have different backups: %v's ends at index %d, but %v's log at %d (start them all again from the same one)",
+			l.fail(fmt.Errorf("the founders have different backups: %v's backup ends at index %d, but %v's log ends at %d (start them all from one)",
 				l.config.ID, own.Index, core.NodeID(m.GetFrom()), m.GetIndex()))
 			_ = l.core.Crash(core.CrashClean, 0)
 			return
@@ -82,10 +91,10 @@ func (l *loop) step(m *raftpb.Message) {
 }
 
 // mustDefer reports whether a message waits for a later turn.
-func (l *loop) mustDefer(m *raftpb.Message, holdsAppends bool) bool {
+func (l *loop) mustDefer(m *raftpb.Message, defersAppends bool) bool {
 	switch m.GetType() {
 	case raftpb.MsgApp: // A slow machine must slow the leader down, or it would fall behind without limit.
-		return holdsAppends
+		return defersAppends
 	case raftpb.MsgTimeoutNow:
 		hasBacklog := l.core.State().Commit > l.core.Applied()+backlogMax // As the leader, it would take no write until that is applied.
 		// raft ignores a hand-over while a change is unapplied, such as this node's promotion.

@@ -2,10 +2,13 @@ package live
 
 import (
 	"fmt"
+	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/fsm"
@@ -111,8 +114,21 @@ func TestFoundersWithDifferentBackupsGetAClearError(t *testing.T) {
 			n := start(t, Config{ID: id, Peers: ids{1, 2, 3}, Transport: w, Machine: backup, ElectionTimeout: time.Second})
 			_, _, err := n.Read(within(t, 10*time.Second), "x")
 			require.ErrorIs(t, err, ErrStopped)
-			require.ErrorContains(t, n.Status().Failure, fmt.Sprintf("the founders have different backups: %v's ends at index 100, but S3's log at 1", id))
+			require.ErrorContains(t, n.Status().Failure, fmt.Sprintf("founders have different backups: %v's backup ends at index 100, but S3's log ends at 1", id))
 		}
 		require.Error(t, catchUp(within(t, time.Second), empty), "nobody serves the wrong data")
+	})
+}
+
+func TestAStoppingNodeDoesNotBlameTheBackups(t *testing.T) {
+	simulate(t, func(t *testing.T, _ *faulty) {
+		var log strings.Builder
+		n := start(t, Config{ID: 1, Peers: ids{1}, Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		write(t, n, "set x 1")
+		defer inParallel(1, func() { _ = n.View(t.Context(), func(fsm.StateMachine) { time.Sleep(50 * ms) }) })()
+		time.Sleep(20 * ms)
+		require.True(t, n.receive(&raftpb.Message{Type: raftpb.MsgPreVote.Enum(), To: new(uint64(1)), From: new(uint64(2))}))
+		require.NoError(t, n.Stop())
+		require.NotContains(t, log.String(), "backups")
 	})
 }
