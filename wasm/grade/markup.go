@@ -1,88 +1,90 @@
 package grade
 
 import (
-	"html"
 	"iter"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"golang.org/x/net/html"
 )
 
-// tag is a tag of HTML or XML, and the text up to the next one. Broken markup gives odd tags, but no error.
+// tag is a tag or a comment of HTML or XML, and the text up to the next one. Broken markup gives odd tags, but no error.
 type tag struct {
-	name       string // in lower case and without a namespace; an end tag's begins with a slash
-	attributes string
-	text       string // with its entities
+	name       string // in lower case and without a namespace; an end tag's begins with a slash, and a comment has none
+	attributes []html.Attribute
+	text       string
+	offset     int
 
 	hasNamespace bool
 }
 
-func isMarkup(text string) bool {
-	if strings.HasPrefix(strings.TrimSpace(text), "<") {
-		for t := range tags(text) {
-			// Plain texts put links and mail addresses into angle brackets, too.
-			isAddress := strings.ContainsAny(t.name, "#@/") || strings.Contains(t.attributes, "#"+resultWord)
-			return t.name == "a" || t.name != "" && !isAddress
-		}
-	}
-	return false
-}
+// markupStart matches a tag, a comment or a declaration, but not a link or a mail address in angle brackets.
+var markupStart = regexp.MustCompile(`^\s*<([!?]|[a-zA-Z][\w:-]*(\s*/?>|\s+[\w:-]+[\s=>]))`)
+
+func isMarkup(text string) bool { return markupStart.MatchString(text) }
 
 func tags(markup string) iter.Seq[tag] {
 	return func(yield func(tag) bool) {
-		for _, rest, more := strings.Cut(markup, "<"); more; {
-			var t tag
-			t.name, rest, _ = strings.Cut(rest, ">")
-			t.text, rest, more = strings.Cut(rest, "<")
-			if i := strings.IndexAny(t.name, " \t\r\n"); i >= 0 {
-				t.name, t.attributes = t.name[:i], t.name[i:]
-			}
-			t.name = strings.ToLower(strings.TrimSuffix(t.name, "/"))
-			if prefix, name, has := strings.Cut(t.name, ":"); has {
-				t.name, t.hasNamespace = name, true
-				if strings.HasPrefix(prefix, "/") {
-					t.name = "/" + name
+		z := html.NewTokenizer(strings.NewReader(markup))
+		var t tag
+		for offset := 0; z.Next() != html.ErrorToken; {
+			length := len(z.Raw())
+			switch token := z.Token(); {
+			case token.Type == html.TextToken:
+				t.text += token.Data
+			case !yield(t):
+				return
+			default:
+				t = newTag(token, offset)
+				if token.Type == html.SelfClosingTagToken { // In XML, <title/> has no end tag to wait for.
+					z.NextIsNotRawText()
 				}
 			}
-			if !yield(t) {
-				return
-			}
+			offset += length
 		}
+		yield(t)
 	}
 }
 
-// attribute returns the value of an attribute, whatever its namespace.
+func newTag(token html.Token, offset int) tag {
+	t := tag{name: localName(token.Data), attributes: token.Attr, offset: offset, hasNamespace: strings.Contains(token.Data, ":")}
+	switch token.Type {
+	case html.CommentToken, html.DoctypeToken:
+		t.name = ""
+	case html.EndTagToken:
+		t.name = "/" + t.name
+	}
+	return t
+}
+
+func localName(name string) string { return name[strings.Index(name, ":")+1:] }
+
+// attribute returns the value of an attribute, whatever its case and namespace.
 func (t tag) attribute(name string) string {
-	for _, before := range []string{" ", ":"} {
-		_, rest, _ := strings.Cut(t.attributes, before+name+"=")
-		if rest == "" {
-			continue
+	for _, a := range t.attributes {
+		if strings.EqualFold(localName(a.Key), name) {
+			return a.Val
 		}
-		end := " " // HTML needs no quotes.
-		if rest[0] == '"' || rest[0] == '\'' {
-			end, rest = rest[:1], rest[1:]
-		}
-		value, _, _ := strings.Cut(rest, end)
-		return html.UnescapeString(value)
 	}
 	return ""
 }
 
 func (t tag) number(name string, otherwise int) int {
-	t.attributes = strings.ToLower(t.attributes)
 	if n, err := strconv.Atoi(t.attribute(name)); err == nil && n > 0 && n <= 1<<24 {
 		return n
 	}
 	return otherwise
 }
 
-// content returns the text after a tag, and before it the tag's attributes if they have a link.
+// content returns the text after a tag, and before it those of the tag's attributes that have a link.
 func (t tag) content() string {
-	text := html.UnescapeString(t.text)
-	attributes := html.UnescapeString(t.attributes)
-	if hasLink(attributes, resultWord) || hasLink(attributes, lessonWord) {
-		return " " + attributes + " " + text
+	text := t.text
+	for _, a := range t.attributes {
+		if hasLink(a.Val, resultWord) || hasLink(a.Val, lessonWord) {
+			text = " " + a.Val + " " + text
+		}
 	}
 	const spacesMax = 100
 	switch {
@@ -105,20 +107,18 @@ func markupText(markup string) string {
 	return b.String()
 }
 
-var tableTag = regexp.MustCompile(`(?i)</?table\b`)
-
 // htmlSheets returns the outermost tables of a web page. It returns none if a link is outside of them.
 func htmlSheets(markup string) ([]sheet, error) {
 	var starts []int
 	depth := 0
-	for _, at := range tableTag.FindAllStringIndex(markup, entriesMax) {
-		switch {
-		case markup[at[0]+1] == '/':
+	for t := range tags(markup) {
+		switch t.name {
+		case "/table":
 			depth = max(depth-1, 0)
-		case depth == 0:
-			starts = append(starts, at[0])
-			fallthrough
-		default:
+		case "table":
+			if depth == 0 && len(starts) < entriesMax {
+				starts = append(starts, t.offset)
+			}
 			depth++
 		}
 	}

@@ -2,7 +2,6 @@ package grade
 
 import (
 	"cmp"
-	"html"
 	"path"
 	"regexp"
 	"slices"
@@ -145,7 +144,7 @@ func sharedStrings(markup string) (list []string) {
 			phonetic = t.name == "rph"
 		case "t":
 			if !phonetic && len(list) > 0 {
-				text.WriteString(strings.ReplaceAll(html.UnescapeString(t.text), "_x000D_", ""))
+				text.WriteString(strings.ReplaceAll(t.text, "_x000D_", ""))
 				list[len(list)-1] = text.String()
 			}
 		}
@@ -169,12 +168,12 @@ func (w workbook) worksheetRows(markup string, links map[string]string, textLeft
 			formula = ""
 			text.Reset()
 		case "f":
-			formula = "=" + html.UnescapeString(t.text)
+			formula = "=" + t.text
 			if hasLink(formula, resultWord) {
 				text.WriteString(formula + " ")
 			}
 		case "v", "t":
-			value := html.UnescapeString(t.text)
+			value := t.text
 			if i, err := strconv.Atoi(value); err == nil && cell.attribute("t") == "s" && i >= 0 && i < len(w.shared) {
 				value = w.shared[i]
 			} else if cmp.Or(cell.attribute("t"), "n") == "n" {
