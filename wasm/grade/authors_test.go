@@ -137,8 +137,7 @@ func TestWordsInAPathAreANameOnlyIfTheyFitAClassmate(t *testing.T) {
 	for _, way := range []handIn{
 		{path: "Ann Lee final", owners: []int{0}},
 		{path: "Ann Lee C2", owners: []int{0}},
-		{path: "Ann Lee and Will Park", owners: []int{0}},
-		{path: "100042_Park_raft", owners: []int{2}},
+		{path: "100042_Park", owners: []int{2}},
 		{path: "100042_part b", owners: []int{2}},
 		{path: "tutor John/100042", owners: []int{2}},
 		{path: "William Park's answers", owners: []int{3}},
@@ -151,10 +150,9 @@ func TestWordsInAPathAreANameOnlyIfTheyFitAClassmate(t *testing.T) {
 		{path: "100048_Eva Ruiz Gil"},
 		{path: "100042_WPark"},
 		{path: "100044_willpark"},
-		{path: "Will_Park_hw3", typed: "John B Smith"},
 		{path: "100048_EvaRuizGil"},
-		{path: "Chen/hw3", typed: "Ann Lee"},
-		{path: "Chen_hw3", typed: "Ann Lee"},
+		{path: "Ann Lee and Will Park"},
+		{path: "100042_Park_raft"},
 		{path: "Ann Lee C"},
 		{path: "raft-ann-lee-c"},
 		{path: "100042_Bill Park_raft"},
@@ -163,6 +161,58 @@ func TestWordsInAPathAreANameOnlyIfTheyFitAClassmate(t *testing.T) {
 		book := bookOf(t, list, append(way.upload(t, ""), solvedBy(t, "100045_Holm_raft.txt", "")...)...)
 		require.ElementsMatch(t, append(way.owners, 5), credited(book), "%+v: %v", way, book.Uploads)
 	}
+}
+
+func TestAStrayWordNextToASignatureGivesBothStudentsANote(t *testing.T) {
+	t.Parallel()
+	const list = "Name,Login\nAnn Lee,alee\nAnn Lee Chen,achen\nWilliam Park,wpark\n"
+	for path, want := range map[string]string{"Will_Park_hw3": "Y-?", "wpark_hw3": "Y-?", "Chen/hw3": "Y?-", "Chen_hw3": "Y?-", "hw3": "y--"} {
+		require.Equal(t, want, marks(bookOf(t, list, solvedBy(t, path, "Ann Lee")...)), path)
+	}
+}
+
+func TestALoginOfLettersCountsOnlyAsAWhole(t *testing.T) {
+	t.Parallel()
+	const list = "Name,Login\nCarl Hen,chen\nLi Chen,lchen\n"
+	for _, way := range []handIn{
+		{path: "chen", owners: []int{0}},
+		{path: "chen/hw4", owners: []int{0}},
+		{cells: ",chen,", owners: []int{0}},
+		{path: "chen_hw4", typed: "Li Chen", owners: []int{1}},
+
+		{path: "chen_hw4"},
+		{path: "hw4", typed: "Chen"},
+		{cells: "Chen,,"},
+		{cells: ",,chen@home.example"},
+	} {
+		require.Equal(t, way.owners, credited(bookOf(t, list, way.upload(t, "Name,Login,Email")...)), "%+v", way)
+	}
+}
+
+func TestASignedResultKeepsItsGrade(outer *testing.T) {
+	outer.Parallel()
+	suite.Check(outer, func(t *rapid.T) {
+		people, _ := drawTeams(t)
+		list, strays := "Name,Student ID,Login\n", []string{"final", "Jan12", "v2"}
+		for i, p := range people {
+			people[i].login = []string{"max", "new", "chen", "sam", "raft", "tom", "lab", "obi"}[i]
+			list += p.name() + "," + p.id + "," + people[i].login + "\n"
+			strays = append(strays, p.first, p.last, p.first[:1], people[i].login)
+		}
+		// A number stands between the words, so that they make no listed name.
+		drawPath := func(p person) string {
+			start := rapid.SampledFrom([]string{"hw", p.id, p.name(), p.login + "/hw"}).Draw(t, "start")
+			return start + "_4_" + rapid.SampledFrom(strays).Draw(t, "word")
+		}
+		author, other := people[0], people[1]
+		path, word := drawPath(author), rapid.SampledFrom(strays).Draw(t, "further word")
+		others := solvedBy(outer, drawPath(other)+".txt", rapid.SampledFrom([]string{"", other.first, other.name()}).Draw(t, "other's signature"))
+		for _, path := range []string{path, path + " 5 " + word, word + " 5/" + path} {
+			own := solvedBy(outer, path, author.name())
+			require.Equal(t, []int{0}, credited(bookOf(outer, list, own...)), path)
+			require.Contains(t, credited(bookOf(outer, list, append(own, others...)...)), 0, path)
+		}
+	})
 }
 
 func TestAnUnknownQuestionIsNoClueUntilTheTeacherChoosesIt(t *testing.T) {

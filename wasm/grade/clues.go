@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // clue is a text that came with an entry, and the students whom it fits.
@@ -13,6 +14,7 @@ type clue struct {
 	students []int  // none if a sender is not in the class list
 	rivals   []int  // those whom another detail of a sender fits
 	isMixed  bool   // the details of a sender have no student in common
+	isWord   bool   // it is a login of letters alone, and may just as well be any other word
 	hasID    bool   // a listed id or login is part of it
 	hasMail  bool   // a listed address is part of it
 	doubt    string // why it doesn't settle the matter alone
@@ -48,10 +50,10 @@ func (c clue) isWeak() bool { return c.kind == kindNumber && c.doubt != "" }
 
 func (c clue) isGroup() bool { return c.kind == kindGroup }
 
-// identifies reports whether a clue is a platform's record or a listed address, and fits exactly these students.
-func (c clue) identifies(students []int) bool {
-	return (c.place == placeUpload || c.hasMail) && slices.Equal(c.students, students)
-}
+func isLetters(text string) bool { return strings.TrimFunc(text, unicode.IsLetter) == "" }
+
+// isWholeText reports whether a clue is the whole name of a folder or a file.
+func (c clue) isWholeText() bool { return c.text == extensions.ReplaceAllString(c.context, "") }
 
 func (c clue) fitsNamesakes() bool { return len(c.students) > 1 && !c.isGroup() }
 
@@ -78,9 +80,9 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	addFolders := func(text string) {
 		for folder := range strings.SplitSeq(text[:min(len(text), scanBytesMax)], "/") {
 			folders++
-			found := at(place(folders), r.scan(folder)...)
-			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(found) {
-				found = at(placeUpload, found...)
+			found := at(place(folders), r.scanFileName(folder)...)
+			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(r.scanWithWords(folder)) {
+				found = at(placeUpload, r.scanWithWords(folder)...)
 			}
 			clues = append(clues, found...)
 		}
@@ -94,10 +96,13 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	}
 	addFolders(outer[e.upload.end:fileStart])
 	if !e.sender.isZero() {
-		clues = append(clues, at(placeRow, r.clueOfSender(e.sender))...)
+		clues = append(clues, at(placeRow, r.clueOfSender(e.sender, placeRow))...)
 	}
 	clues = append(clues, at(placeRow, r.scan(e.cells)...)...)
-	return append(clues, at(placeFileName, r.scan(e.path[fileStart:])...)...)
+	for name := range strings.SplitSeq(e.path[fileStart:], "/") {
+		clues = append(clues, at(placeFileName, r.scanFileName(name)...)...)
+	}
+	return clues
 }
 
 // confirmUploader reports whether the clues in a folder include a student's login, and agree.
@@ -107,7 +112,7 @@ func confirmUploader(clues []clue) bool {
 
 // cluesOfUpload returns the clues in the part of a path that a platform has written.
 func (r *roster) cluesOfUpload(e entry) []clue {
-	sender := r.clueOfSender(e.student)
+	sender := r.clueOfSender(e.student, placeUpload)
 	if e.upload.isRecorded {
 		return []clue{sender}
 	}
@@ -115,7 +120,7 @@ func (r *roster) cluesOfUpload(e entry) []clue {
 	if e.student.number != "" { // That is the platform's own, and no id.
 		text = e.student.name
 	}
-	found := r.scan(text)
+	found := r.scanWithWords(text)
 	namesStudent := slices.ContainsFunc(found, func(c clue) bool { return c.kind == kindName || c.kind == kindLogin })
 	switch group := slices.IndexFunc(found, clue.isGroup); {
 	case group >= 0 && !namesStudent:
@@ -126,12 +131,9 @@ func (r *roster) cluesOfUpload(e entry) []clue {
 	return append([]clue{sender}, found...)
 }
 
-// cluesOfResult returns the clues in the name that is typed into a result.
+// cluesOfResult returns the clues in the name that is typed into a result. As a whole, it may also be a part of a listed name.
 func (r *roster) cluesOfResult(e entry) (clues []clue) {
-	if e.typedName() == "" {
-		return nil
-	}
-	if whole := r.clueOfSender(studentCalled(e.typedName())); len(whole.students) > 0 {
+	if whole := r.clueOfSender(studentCalled(e.typedName()), placeResult); len(whole.students) > 0 {
 		clues = []clue{whole}
 	}
 	clues = append(clues, r.scan(e.typedName())...)

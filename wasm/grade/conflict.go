@@ -13,10 +13,8 @@ import (
 
 var (
 	extensions = regexp.MustCompile(`(?i)\.(txt|zip|html?|docx|odt|md|pdf|eml|mbox|csv|xlsx|ods)\b`)
-	idWord     = regexp.MustCompile(`[\p{Latin}\d]+([.@][\p{Latin}\d]+)*`)
 	idStart    = regexp.MustCompile(`([\p{Latin}\d]+[.@])+$`)
 	idEnd      = regexp.MustCompile(`^([.@][\p{Latin}\d-]+)+`)
-	inBrackets = regexp.MustCompile(`^ ?[(\[](\p{Latin}[\p{Latin}\d._-]+)[)\]]`)
 )
 
 // contraryName returns a name that speaks against the student whom the clues of an entry fit, or "".
@@ -49,7 +47,7 @@ func (r *roster) hasClassmatesOrder(name string, student int) bool {
 // student's alone. Without one, it must add nothing to that student's name.
 func (r *roster) contradicts(name string, i int, clues []clue) bool {
 	fits := func(c clue) bool { return slices.Contains(c.students, i) }
-	found := slices.DeleteFunc(slices.Clone(r.scan(name)), clue.isGroup)
+	found := slices.DeleteFunc(r.scan(name), clue.isGroup)
 	own := slices.IndexFunc(found, fits)
 	isPair := own >= 0 && slices.ContainsFunc(found, func(c clue) bool { return !fits(c) && c.kind == found[own].kind })
 	switch {
@@ -72,32 +70,9 @@ func shareAlphabet(a, b string) bool {
 	return false
 }
 
-// withConflicts adds a conflict to each clue that its text contradicts. All clues are from one text.
-func (r *roster) withConflicts(clues []clue) []clue {
-	for i, c := range clues {
-		text := extensions.ReplaceAllString(c.context, " ")
-		confirms := func(other clue) bool {
-			isID := other.kind == kindLogin || other.kind == kindNumber && !other.isWeak()
-			return isID && len(intersection(other.students, c.students)) > 0
-		}
-		switch {
-		case c.isGroup():
-		case c.kind != kindName:
-			if whole := r.longerID(c, text); whole != "" {
-				clues[i].conflict = say.Fill("It was matched only by a part of “{id}”.", quoted(whole))
-			}
-		case !slices.ContainsFunc(clues, confirms):
-			if id := r.otherID(c, text); id != "" {
-				clues[i].conflict = describeUnlistedID(c.text, id)
-			}
-		}
-	}
-	return clues
-}
-
-// longerID returns the login or the address of which a clue is only a part, or "". Any domain fits a student whose address is unknown.
-func (r *roster) longerID(c clue, text string) string {
-	before, after, _ := strings.Cut(text, c.text)
+// describeLongerID returns a note if a clue is only a part of a login or an address. Any domain fits a student whose address is unknown.
+func (r *roster) describeLongerID(c clue) string {
+	before, after, _ := strings.Cut(extensions.ReplaceAllString(c.context, " "), c.text)
 	start, end := idStart.FindString(before), idEnd.FindString(after)
 	hasDomain := strings.HasPrefix(end, "@")
 	if hasDomain && r.students[c.students[0]].mail == "" {
@@ -106,42 +81,11 @@ func (r *roster) longerID(c clue, text string) string {
 	if start+end == "" || c.kind == kindNumber && !hasDomain {
 		return ""
 	}
-	return start + c.text + end
+	return describePartialMatch(start + c.text + end)
 }
 
-// otherID returns a word that the class list lacks, and that looks like an id or the address of a named student, or stands in brackets
-// after the name. Otherwise it returns "".
-func (r *roster) otherID(name clue, text string) string {
-	_, after, _ := strings.Cut(text, name.text)
-	bracketed := inBrackets.FindString(after)
-	for _, word := range idWord.FindAllString(text, -1) {
-		key := idKey(word)
-		isListed := r.byID[key] != nil || r.byMail[key] != nil
-		if isListed || len(word) < lengthMin || strings.Contains(name.text, word) {
-			continue
-		}
-		isAlike := func(id string) bool {
-			mayBeLogin := strings.ContainsFunc(id, unicode.IsLetter) && strings.Contains(bracketed, word)
-			return mayBeLogin || id != "" && shapeOf(id) == shapeOf(word)
-		}
-		for _, i := range name.students[:min(len(name.students), teamSizeMax)] {
-			s := r.students[i]
-			ids := slices.Concat(s.ids, idKeys(s), r.rows[i].filled(r.logins))
-			if slices.ContainsFunc(ids, isAlike) || s.mail != "" && strings.Contains(word, "@") {
-				return word
-			}
-		}
-	}
-	return ""
-}
-
-// shapeOf returns what similar ids share: their letters, or else their length.
-func shapeOf(id string) string {
-	letters := strings.Join(strings.FieldsFunc(strings.ToLower(id), func(r rune) bool { return !unicode.IsLetter(r) }), ".")
-	if letters != "" {
-		return letters
-	}
-	return strings.Repeat("0", len(strings.TrimLeft(id, "#'")))
+func describePartialMatch(whole string) string {
+	return say.Fill("It was matched only by a part of “{id}”.", quoted(whole))
 }
 
 func describeUnlistedID(name, id string) string {

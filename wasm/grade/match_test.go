@@ -74,7 +74,7 @@ func TestTheClassListFindsItsStudentsInAnyPath(t *testing.T) {
 		"a stranger's upload":   {uploads: []string{"Max Muster(mm)/a", zoe, "wchen3/a", ""}, want: "Yy---", note: "only by the name “Zoë Ødegård” in the result"},
 		"a teacher's folder":    {uploads: []string{"roe/zodeg.txt", "", "roe/wchen3.txt", ""}, want: "yy---"},
 		"the only uploader":     {uploads: []string{"roe/a.txt", zoe, "roe/b.txt", zoe}, want: "N---N"},
-		"an assignment's id":    {uploads: []string{"zodeg 88120.txt", "", "wchen3-88120.txt", ""}, want: "yy---"},
+		"an assignment's id":    {uploads: []string{"zodeg/88120.txt", "", "wchen3-88120.txt", ""}, want: "yy---"},
 		"an id in two roles":    {uploads: []string{"0041872_0088120.txt", "", "0088120_0041901.txt", ""}, want: "Y?--Y"},
 		"a login with a bar":    {uploads: []string{"HW3_sam_roe" + attempt, ""}, want: "---y-"},
 		"a late upload":         {uploads: []string{"roesam_LATE_11_5001_a.txt", "Sam Roe"}, want: "---Y-", note: "marked as late"},

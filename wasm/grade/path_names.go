@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // The words of a path may be about the homework, so they are only taken for a name if they fit a classmate.
@@ -24,64 +26,38 @@ func wordsOfPath(path string) (list []string) {
 	return list
 }
 
-// sharedWords returns the words of the challenges' titles, and those that all paths have, or most in a larger class. They are in lower case.
-func sharedWords(results []checked) map[string]bool {
-	paths, total, isShared := index{}, 0, map[string]bool{}
-	for i, each := range results {
-		if !each.isResult() {
-			continue
-		}
-		total++
-		for _, word := range wordsOfPath(each.path) {
-			paths.add(i, strings.ToLower(word))
-		}
-		for _, word := range wordsOfPath(each.submission.title) {
-			isShared[strings.ToLower(word)] = true
-		}
-	}
-	for word, list := range paths {
-		if len(list) == total || len(list) > max(total/2, teamSizeMax) {
-			isShared[word] = true
-		}
-	}
-	return isShared
-}
-
-// rivalName returns the words of the first part of a path that may name someone other than the students of the clues, or "".
-func (r *roster) rivalName(path string, clues []clue, isShared map[string]bool) string {
-	isVague := func(c clue) bool { return c.kind == kindName && c.fitsNamesakes() && c.doubt != "" } // such as a shared double surname
-	if telling := slices.DeleteFunc(slices.Clone(clues), isVague); len(telling) > 0 {
-		clues = telling
-	}
-	first, known := clues[0], studentsOf(clues)
-	hasName := slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindName })
+// strayClue returns the first words of a path that are no exact clue, but point to a classmate of the clues' students.
+func (r *roster) strayClue(path string, clues, shared []clue) clue {
+	known := studentsOf(clues)
 	isOwn := func(word string) bool { return overlap(r.withWord(word), known) }
-	isIgnored := func(word string) bool { return isShared[strings.ToLower(word)] && !isOwn(word) }
-	parts := strings.Split(path[:min(len(path), scanBytesMax)], "/")
+	hasName := slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindName })
+	hasOnlySignature := len(clues) == 0 || clues[0].place == placeResult
 	wordsMin := 2 // One word in an outer folder may name a tutor.
+	parts := strings.Split(norm.NFC.String(path[:min(len(path), scanBytesMax)]), "/")
 	for i, part := range parts {
-		if first.hasID && strings.Contains(part, first.text) {
-			part, wordsMin = strings.ReplaceAll(part, first.text, " "), 1
-		} else if first.place == placeResult && i == len(parts)-1 {
+		hasClue := slices.ContainsFunc(clues, func(c clue) bool { return strings.Contains(part, c.text) })
+		isInner := i >= len(parts)-2 // the file or its folder
+		if hasClue || hasOnlySignature && isInner {
 			wordsMin = 1
 		}
-		list := r.nameWords(slices.DeleteFunc(wordsOfPath(part), isIgnored))
-		name := strings.Join(list, " ")
-		var isRival bool
-		switch further := slices.DeleteFunc(slices.Clone(list), isOwn); {
-		case len(further) == 0:
-		case hasName && len(further) < len(list): // as in "Ann Lee C"
-			isRival = r.extendsName(list, known)
-		case first.place == placeResult && r.extendsName(append(words(first.text), list...), known): // as in "Chen", signed Ann Lee
-			isRival = true
-		case !hasName || first.place == placeResult: // Only an id or a signature speaks for the student.
-			isRival = r.fitsClassmate(name, known...) && r.likenessOf(name).words >= wordsMin
+		for _, c := range r.scanWithWords(part) {
+			isShared := slices.ContainsFunc(shared, func(other clue) bool { return other.text == c.text })
+			if c.isWord && isInner && !isShared && !overlap(c.students, known) {
+				return c
+			} else if isShared || c.hasID {
+				part = strings.ReplaceAll(part, c.text, " ")
+			}
 		}
-		if isRival {
-			return name
+		list := r.nameWords(wordsOfPath(part))
+		further := slices.DeleteFunc(slices.Clone(list), isOwn)
+		if hasName || len(further) == 0 {
+			list = further
+		}
+		if name := strings.Join(list, " "); r.fitsClassmate(name, known...) && r.likenessOf(name).words >= wordsMin {
+			return clue{text: name, students: without(r.closestTo(name), known)}
 		}
 	}
-	return ""
+	return clue{}
 }
 
 // nameWords returns the words that are in a listed name, and their neighbours, which may be initials or nicknames.
@@ -111,22 +87,4 @@ func (r *roster) splitName(word string) []string {
 		}
 	}
 	return []string{word}
-}
-
-// extendsName reports whether some words turn a known student's name into a classmate's. The two names must have a word in common,
-// since a separate one may be a partner's.
-func (r *roster) extendsName(list []string, known []int) bool {
-	var sharing, fitting []int // who has one of the student's words, and who fits one of the others
-	for _, word := range list {
-		if overlap(r.withWord(word), known) {
-			sharing = union(sharing, r.withWord(word))
-		} else if !overlap(r.closestTo(word), known) {
-			fitting = union(fitting, r.closestTo(word))
-		}
-	}
-	closest := r.closestTo(strings.Join(list, " "))
-	if overlap(closest, known) {
-		closest = intersection(closest, fitting)
-	}
-	return overlap(closest, sharing)
 }

@@ -16,7 +16,7 @@ type roster struct {
 	byName   index // by nameKeys
 	byWord   index
 	groups   map[string]clue     // by the words of their names, run together
-	scanned  map[string][]clue   // caches scan
+	scanned  map[string][]clue   // caches scanWithWords
 	spelt    map[string]spelling // caches withSpelling
 	closest  map[string]likeness // caches likenessOf
 
@@ -64,6 +64,10 @@ func intersection(a, b []int) (both []int) {
 		}
 	}
 	return both
+}
+
+func without(list, others []int) []int {
+	return slices.DeleteFunc(slices.Clone(list), func(i int) bool { return slices.Contains(others, i) })
 }
 
 func overlap(a, b []int) bool { return len(intersection(a, b)) > 0 }

@@ -70,9 +70,19 @@ func tokensOf(text string) (tokens []token) {
 	return tokens
 }
 
-// scan returns a clue for each id, address, name and group of the class list that a text has. Where they overlap, the longest counts. Numbers
-// come last, since they are the likeliest to fit by chance. The caller must not change the result.
-func (r *roster) scan(whole string) []clue {
+// scan returns the exact clues in free text.
+func (r *roster) scan(text string) []clue {
+	return slices.DeleteFunc(slices.Clone(r.scanWithWords(text)), func(c clue) bool { return c.isWord })
+}
+
+// scanFileName returns the exact clues in the name of a file or a folder.
+func (r *roster) scanFileName(name string) []clue {
+	return slices.DeleteFunc(slices.Clone(r.scanWithWords(name)), func(c clue) bool { return c.isWord && !c.isWholeText() })
+}
+
+// scanWithWords returns a clue for each id, address, full name and group of the class list that a text has. Where they overlap, the longest
+// counts. Numbers come last, since they are the likeliest to fit by chance. The caller must not change the result.
+func (r *roster) scanWithWords(whole string) []clue {
 	if clues, is := r.scanned[whole]; is {
 		return clues
 	}
@@ -81,6 +91,9 @@ func (r *roster) scan(whole string) []clue {
 	for tokens := tokensOf(text); len(tokens) > 0; {
 		c, length := r.longestClue(text, tokens)
 		c.context = text
+		if c.hasID {
+			c.conflict = r.describeLongerID(c)
+		}
 		switch {
 		case length == 0:
 		case c.kind == kindNumber:
@@ -90,29 +103,21 @@ func (r *roster) scan(whole string) []clue {
 		}
 		tokens = tokens[max(length, 1):]
 	}
-	r.scanned[whole] = r.withConflicts(slices.Concat(clues, numbers))
+	r.scanned[whole] = slices.Concat(clues, numbers)
 	return r.scanned[whole]
 }
 
 // longestClue returns the longest clue with which some tokens of a text begin, and the number of its tokens. Without a clue, that is 0.
 func (r *roster) longestClue(text string, tokens []token) (longest clue, length int) {
 	joined := ""
-	sharing := r.byWord[tokens[0].folded] // the students whose names have all tokens so far
 	for i, t := range tokens[:min(len(tokens), tokensMax)] {
 		joined += t.folded
-		if i > 0 {
-			sharing = intersection(sharing, r.byWord[t.folded])
-		}
-		if slices.ContainsFunc(tokens[:i], func(earlier token) bool { return earlier.folded == t.folded }) {
-			sharing = nil // The name begins again, as in "Roe, Sam (sam.roe)".
-		}
 		phrase := text[tokens[0].start:t.end]
 		goesOn := i+1 < len(tokens) && tokens[i+1].isGlued
 		isWhole := !tokens[0].isGlued && !goesOn
 
 		c := r.clueOfID(phrase, isWhole)
-		mayBeName := r.byName[joined] != nil || i > 0 && len(sharing) > 0
-		if mayBeName && !c.isPunctuatedID() {
+		if r.byName[joined] != nil && !c.isPunctuatedID() {
 			c = r.clueOfName(phrase, isWhole).or(c)
 		}
 		if c.students == nil && isWhole {
@@ -128,7 +133,7 @@ func (r *roster) longestClue(text string, tokens []token) (longest clue, length 
 // clueOfID returns the clue of a phrase that is an address, a login or a number. Only a long number may be part of a word.
 func (r *roster) clueOfID(phrase string, isWhole bool) clue {
 	key := idKey(phrase)
-	c := clue{kind: kindLogin, text: phrase, students: r.byMail[key], hasID: true, hasMail: r.byMail[key] != nil}
+	c := clue{kind: kindLogin, text: phrase, students: r.byMail[key], hasID: true, hasMail: r.byMail[key] != nil, isWord: isLetters(phrase)}
 	if c.students == nil {
 		c.students = r.byID[key]
 	}
@@ -162,6 +167,6 @@ func (c clue) or(id clue) clue {
 	if id.students == nil {
 		return c
 	}
-	id.students = union(c.students, id.students)
+	id.students, id.isWord = union(c.students, id.students), false
 	return id
 }
