@@ -73,3 +73,30 @@ func TestARestartDoesNotHideAnEmptyStart(t *testing.T) {
 	require.Contains(t, report, "m2 last started in term 3")
 	require.Contains(t, report, "What to do now\n\n- Check that you meant m2 to start empty")
 }
+
+// tornAfterFounding is the log of a single member. Its second start fails before raft runs, so the founding counts as its last start.
+const tornAfterFounding = `{"level":"info","ts":"2026-03-01T10:00:00.000Z","msg":"starting an etcd server","etcd-version":"3.5.5","member-initialized":false,"name":"etcd-1","data-dir":"/var/lib/etcd","initial-cluster":"etcd-1=http://127.0.0.1:2380","initial-cluster-state":"new"}
+{"level":"info","ts":"2026-03-01T10:00:00.100Z","msg":"starting local member","local-member-id":"a1a1a1a1a1a1a1a1","cluster-id":"c1c1c1c1c1c1c1c1"}
+{"level":"info","ts":"2026-03-01T10:00:00.110Z","msg":"newRaft a1a1a1a1a1a1a1a1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]","logger":"raft"}
+{"level":"info","ts":"2026-03-01T10:00:00.120Z","msg":"a1a1a1a1a1a1a1a1 switched to configuration voters=(11646767826930344353)","logger":"raft"}
+{"level":"info","ts":"2026-03-01T10:00:01.000Z","msg":"a1a1a1a1a1a1a1a1 became leader at term 2","logger":"raft"}
+{"level":"info","ts":"2026-03-01T10:00:01.100Z","msg":"ready to serve client requests"}
+{"level":"info","ts":"2026-04-01T09:00:00.000Z","msg":"server has been already initialized","data-dir":"/var/lib/etcd","dir-type":"member"}
+{"level":"info","ts":"2026-04-01T09:00:00.010Z","msg":"starting an etcd server","etcd-version":"3.5.5","member-initialized":true,"name":"etcd-1","data-dir":"/var/lib/etcd","initial-cluster":"","initial-cluster-state":"new"}
+{"level":"fatal","ts":"2026-04-01T09:00:00.200Z","msg":"discovery failed","error":"wal: max entry size limit exceeded, recBytes: 512, fileSize(4130) - offset(4096) - padBytes(0) = entryLimit(34)"}
+`
+
+func TestTheRemedyComesFirstOnlyInAClusterOfOne(t *testing.T) {
+	t.Parallel()
+	const voters, question = "switched to configuration voters=(11646767826930344353)", "Check that you meant etcd-1 to start empty"
+	for name, row := range map[string]struct{ voters, want string }{
+		"one voter":      {voters, "Start etcd-1 with the latest patch release(?s:.*)\n- " + question},
+		"two voters":     {"switched to configuration voters=(11646767826930344353 12876550765177647794)", question},
+		"unknown voters": {"became follower at term 1", question},
+	} {
+		text := strings.Replace(tornAfterFounding, voters, row.voters, 1)
+		report := explain(t, read(t, []log{{"a.log", text}}), logs.Options{})
+		assert.Regexp(t, "What to do now\n\n- "+row.want, report, name)
+		assert.Contains(t, report, cause.Caution, name)
+	}
+}

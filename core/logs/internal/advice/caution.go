@@ -16,16 +16,18 @@ const compareMembers = " Once the writes pause, `etcdctl endpoint hashkv -w json
 
 // addCaution adds cause.Caution if a member is down or has started empty, unless a step has it already. The question about an empty
 // start comes before any step that starts a member, because that start can overwrite the writes that the empty member has lost.
+// In a cluster of one member, no other copy can be overwritten, so the remedy stays first.
 func (w *adviser) addCaution() {
 	kept := analysis.Filter(w.members(), func(m *analysis.Member) bool { return !isLost(m, w.plan.lost) })
 	empty := analysis.Filter(kept, w.hasStartedEmpty)
 	hasFailed := w.Cluster.Current(func(f *analysis.Finding) bool { return f.Rank == cause.Fatal || f.ID == analysis.IDForcedRestart }) != nil
 	start := slices.IndexFunc(w.steps, func(s Step) bool { return strings.Contains(s.Text, cause.Caution) })
 	mayStart := (hasFailed || start >= 0) && w.plan.repair != Replace // That repair begins with its own check.
+	isAlone := len(w.Cluster.Members) == 1 && len(w.Cluster.ProvenVoters()) == 1
 	question := "Check that you meant " + wording.NamesOf(empty) + " to start empty. "
 	switch n := len(w.steps); {
 	case empty == nil:
-	case mayStart || slices.ContainsFunc(kept, w.isDown):
+	case !isAlone && (mayStart || slices.ContainsFunc(kept, w.isDown)):
 		question += "An empty start is right only for a new member or cluster. If it was an accident, a member that is down " +
 			"may have the only copy of some writes. Then skip the other steps: stop the clients' writes, " + w.holdStill()
 		w.add(Step{Text: question + cause.Caution, general: cause.AsItIs})
