@@ -250,3 +250,13 @@ func TestCausesInStackTraces(t *testing.T) {
 		}
 	}
 }
+
+func TestRemediesNameLessObviousReasons(t *testing.T) {
+	t.Parallel()
+	for hint, line := range map[string]string{
+		"unable to rename a folder with open files": `2026-03-01 10:00:00.000000 C | etcdserver: create wal error: rename /mnt/share/member/wal.tmp /mnt/share/member/wal: permission denied`,
+		"NO_PROXY": `{"level":"warn","ts":"2026-03-01T10:00:00.000Z","logger":"etcd-client","msg":"retrying of unary invoker failed","error":"rpc error: code = DeadlineExceeded desc = connection error: desc = \"transport: Error while dialing: failed to do connect handshake, response: HTTP/1.1 403 Forbidden\""}`,
+	} {
+		require.Contains(t, explain(t, read(t, []log{{"a.log", line}}), logs.Options{}), hint)
+	}
+}

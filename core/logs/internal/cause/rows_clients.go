@@ -14,7 +14,7 @@ var clientFailures = slices.Concat(etcdctlFailures, []Message{{"3.3-3.7", "retry
 
 // These steps belong to several remedies.
 var (
-	checkEndpoints = Step{Text: "Check the client's endpoints, and that etcd runs there. They must match `--advertise-client-urls`, with the right scheme. If etcd does not run, its own log says why.", Docs: "tasks/operator/how-to-check-cluster-status/", General: "Check the client's endpoints, and that the server runs there."}
+	checkEndpoints = Step{Text: "Check the client's endpoints, and that etcd runs there. They must match `--advertise-client-urls`, with the right scheme. If etcd does not run, its own log says why. An error about a `connect handshake` comes from an HTTP proxy: add etcd's hosts to the client's `NO_PROXY`.", Docs: "tasks/operator/how-to-check-cluster-status/", General: "Check the client's endpoints, and that the server runs there."}
 )
 
 // clientRows are about requests that etcd refuses. Clients print these errors too, so the sentences don't name the writer.

@@ -112,7 +112,7 @@ var hostRows = []Row{
 		With:     []string{"permission denied", "operation not permitted"},
 		Unless:   []string{"etcdserver: permission denied", "auth: permission denied", "dial ", "check file permission"},
 		Says:     "The system denied {member} access to a file, a folder or a port.",
-		Remedy:   []Step{{Text: "Give etcd's user access to what the error names. That user must own the data folder (mode 700) and be able to read the certificates and keys. Check SELinux too and, under Kubernetes, fsGroup.", Docs: "op-guide/configuration/#member", General: "Give the program's user access to what the error names."}},
+		Remedy:   []Step{{Text: "Give etcd's user access to what the error names. That user must own the data folder (mode 700) and be able to read the certificates and keys. Check SELinux too and, under Kubernetes, fsGroup. If the error is about renaming `wal.tmp`, the file system may be unable to rename a folder with open files, as on some shared mounts. Then use a local disk.", Docs: "op-guide/configuration/#member", General: "Give the program's user access to what the error names."}},
 	},
 	{
 		ID: "data-folder-locked", Label: "data folder locked", Rank: Fatal,
