@@ -3,9 +3,7 @@ package playcmd
 import (
 	"context"
 	"fmt"
-	"slices"
 
-	"glassraft/core/challenge"
 	"glassraft/core/script"
 	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/glassraft/internal/scriptfile"
@@ -43,11 +41,8 @@ func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*
 			found++
 		}
 	}
-	switch {
-	case found > 0 && slices.ContainsFunc(parsed, challenge.Is):
+	if found > 0 {
 		return fmt.Errorf("%s found", english.Count(found, "mistake"))
-	case found > 0:
-		return errDiffers
 	}
 	_, err := fmt.Fprintln(p.stdout, "nothing wrong")
 	return err

@@ -81,6 +81,9 @@ say The end.
 			}
 		}
 		require.Len(t, printed, row.count, name)
+		if row.count > 0 {
+			require.Regexp(t, `glassraft play: \d+ mistakes? found\n$`, out.String(), name)
+		}
 		if row.text == lesson {
 			printed = slices.DeleteFunc(printed, func(f string) bool { return strings.Contains(f, "is not checked") && !strings.Contains(f, "note:") })
 			printed = append(printed, "line 5: note: some names and numbers in the texts aren't checked against the run; proofread them")
