@@ -64,6 +64,8 @@ func (r *reader) readClass(f File, names []string) (*class, error) {
 		k.takeStudents(names)
 	}
 	switch {
+	case len(k.students) == 0 && k.columns != nil && slices.ContainsFunc(k.roles, role.identifies):
+		return nil, say.Error("it has no rows with students")
 	case len(k.students) == 0:
 		return nil, say.Error("it has no column with the names, ids or addresses of students")
 	case len(k.students) > entriesMax:
