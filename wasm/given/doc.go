@@ -9,5 +9,5 @@
 // shape.go and search.go, which are tested against an exhaustive search, but not formally proved.
 //
 // Read answer.go, then follow it: shape.go checks the logs, search.go plans who led which term, run.go and run_reign.go play that
-// plan, and future.go looks ahead. Reading the text begins in parse.go.
+// plan, and future.go looks ahead. Reading the text begins in parse.go, and parse_entry.go has the table of notations.
 package given

@@ -34,9 +34,12 @@ func Parse(text string, nodes int) (Question, error) {
 	if err != nil {
 		return Question{}, err
 	}
-	note, err := reduceToTerms(rows)
-	if err = cmp.Or(err, parseRows(rows)); err != nil {
-		return Question{}, cmp.Or(checkHeader(rows), err)
+	model, column, err := matchNotation(rows)
+	if err != nil {
+		return Question{}, err
+	}
+	if err := parseRows(rows, column); err != nil {
+		return Question{}, err
 	}
 	if nodes == 0 {
 		nodes = max(len(rows), usualNodes)
@@ -44,12 +47,7 @@ func Parse(text string, nodes int) (Question, error) {
 	if nodes < len(rows) || nodes > NodesMax {
 		return Question{}, say.Error("A cluster with these logs has at least {least} and at most {most} nodes.", len(rows), NodesMax)
 	}
-	q := Question{Logs: make([]Log, nodes), Typed: len(rows), Notes: notesOn(rows)}
-	if note != "" {
-		q.Notes = append(q.Notes, note)
-	} else if mayBeIndexes(rows) {
-		q.Notes = append(q.Notes, say.Text("The numbers count as terms. If they are indexes, write each entry's term instead."))
-	}
+	q := Question{Logs: make([]Log, nodes), Typed: len(rows), Notes: append(notesOnRows(rows), notesOnEntries(rows, model, column)...)}
 	for i, r := range rows {
 		q.Logs[i] = r.log
 	}
@@ -60,8 +58,11 @@ func readRows(text string) (rows []row, err error) {
 	if len(text) > TextBytesMax {
 		return nil, say.Error("This text is too long. Write at most {logs} logs of {entries} entries.", NodesMax, EntriesMax)
 	}
-	lines, err := splitRows(stripMarkup(strings.Map(plainCharacter, text)))
-	rows = stripLayout(lines)
+	lines, err := splitRows(tokenize(stripMarkup(strings.Map(plainCharacter, text))))
+	if err != nil {
+		return nil, err
+	}
+	rows, err = stripLayout(lines)
 	switch {
 	case err != nil:
 		return nil, err
@@ -73,44 +74,40 @@ func readRows(text string) (rows []row, err error) {
 	return rows, nil
 }
 
-func parseRows(rows []row) error {
+func parseRows(rows []row, column int) error {
 	for i := range rows {
-		if err := cmp.Or(rows[i].parse(), rows[i].checkAmong(rows)); err != nil {
+		if err := cmp.Or(rows[i].check(rows), rows[i].readTerms(column)); err != nil {
 			return say.Error("Log {number}: {problem}", i+1, err)
 		}
 	}
-	return cmp.Or(checkLabels(rows), sortByNumber(rows))
+	return cmp.Or(checkLabels(rows), sortByNumber(rows), checkCommands(rows))
 }
 
 // splitRows returns the lines that aren't blank. It splits a single line at its slashes or semicolons.
-func splitRows(text string) (rows []string, err error) {
-	for line := range strings.Lines(text) {
-		if _, terms := cutLabel(line); mayBePairs(terms) {
+func splitRows(text span) (lines []span, err error) {
+	for _, line := range splitLines(text) {
+		_, terms := cutLabel(line)
+		words := strings.Fields(terms.kinds)
+		if len(words) > 1 && every(words, func(word string) bool { return strings.TrimRight(word, ",;.") == "n/n" }) {
 			return nil, say.Error("If “{text}” has pairs of index and term, write only the terms: 1 1 2. If these are logs, put spaces around the slashes.", quote(terms))
 		}
-		if line = strings.TrimLeft(strings.TrimRight(line, " \t\n/;"), " /;"); line != "" {
-			rows = append(rows, line)
+		if line = line.trimRight(spaces + "/;").trimLeft(" /;"); line.kinds != "" {
+			lines = append(lines, line)
 		}
 	}
-	if len(rows) == 1 {
-		return strings.Split(strings.ReplaceAll(rows[0], ";", "/"), "/"), nil
+	if len(lines) == 1 {
+		return lines[0].split("/;"), nil
 	}
-	if i := slices.IndexFunc(rows, func(line string) bool { return strings.ContainsAny(line, "/;") }); i >= 0 {
-		if start := remarkStart(rows[i][:strings.IndexAny(rows[i], "/;")]); start > 0 {
-			return nil, errRemark(rows[i][start:])
+	i := slices.IndexFunc(lines, func(line span) bool { return line.has("/;") })
+	if i < 0 {
+		return lines, nil
+	}
+	for _, e := range splitEntries(rowOf(lines[i]).terms) {
+		if e.isRemark() && e.text.has("w") && e.rest.has("/;") {
+			return nil, errRemark(e.rest)
 		}
-		return nil, say.Error("“{line}” has a slash or a semicolon. Leave out remarks. Write one log on each line, or all on one line with slashes between them.", quote(rows[i]))
 	}
-	return rows, nil
-}
-
-// mayBePairs reports whether a text has several words, and all are like 3/2.
-func mayBePairs(text string) bool {
-	words := strings.Fields(text)
-	return len(words) > 1 && every(words, func(word string) bool {
-		index, term, _ := strings.Cut(strings.TrimRight(word, ",;."), "/")
-		return isNumber(index) && isNumber(term)
-	})
+	return nil, say.Error("“{line}” has a slash or a semicolon. Leave out remarks. Write one log on each line, or all on one line with slashes between them.", quote(lines[i]))
 }
 
 // plainCharacter maps Chinese and typographic characters to ASCII, for strings.Map.
@@ -118,14 +115,6 @@ func plainCharacter(r rune) rune {
 	switch {
 	case r >= '！' && r <= '～': // the full-width forms
 		return r - '！' + '!'
-	case r == '、':
-		return ','
-	case r == '。':
-		return '.'
-	case r == '【':
-		return '['
-	case r == '】':
-		return ']'
 	case r == '−' || unicode.Is(unicode.Pd, r):
 		return '-'
 	case r == '\t':
@@ -138,69 +127,49 @@ func plainCharacter(r rune) rune {
 	return r
 }
 
-// notesOn says how rows were read that are valid, but may have been meant differently.
-func notesOn(rows []row) (notes []string) {
+// notesOnRows says how rows were read that are valid, but may have been meant differently.
+func notesOnRows(rows []row) (notes []string) {
 	var renamed []string
+	isUnlabelledTable := len(rows) > 1 && !rows[0].hasLabel()
+	mayBeNumbered := isUnlabelledTable
 	for node, r := range rows {
-		if r.label != "" && !strings.EqualFold(r.label, idOf(node).String()) {
+		if r.hasLabel() && !strings.EqualFold(r.label, idOf(node).String()) {
 			renamed = append(renamed, say.Fill("{node} is “{label}”", idOf(node), quote(r.label)))
 		}
-	}
-	if len(renamed) > 0 {
-		notes = append(notes, say.Fill("Here, {names}.", say.List(renamed)))
-	}
-	if mayBeginWithIndexes(rows) {
-		notes = append(notes, say.Text("The first row counts as a log. If it is a row of indexes, remove it."))
-	}
-	if mayBeNumbered(rows) {
-		notes = append(notes, say.Text("The first column counts as terms. If it numbers the nodes, remove it."))
-	}
-	for _, r := range rows {
 		isPlainWord := r.hasLabel() && r.pattern == "" && !strings.ContainsAny(r.label, digits)
-		mayBeSetting := isPlainWord && (len(r.log) == 1 || strings.TrimSpace(r.terms) == "") // "Marks: 3" looks like "Mark: 3".
-		if mayBeSetting {
+		if isPlainWord && (len(r.log) == 1 || r.terms.hasOnly(spaces)) { // "Marks: 3" looks like "Mark: 3".
 			notes = append(notes, say.Fill("“{line}” counts as a log. If it isn't one, remove it.", quote(r.line)))
 		}
+		mayBeNumbered = mayBeNumbered && len(r.log) > 0 && int(r.log[0]) == node+1
 	}
-	if i := slices.IndexFunc(rows, mayLackSpaces); i >= 0 {
-		notes = append(notes, say.Fill("{term} counts as one term. For two entries, put a space between the digits.", rows[i].log[0]))
+	if len(renamed) > 0 {
+		notes = slices.Insert(notes, 0, say.Fill("Here, {names}.", say.List(renamed)))
+	}
+	isWidest := every(rows, func(r row) bool { return len(r.log) <= len(rows[0].log) })
+	if isUnlabelledTable && isWidest && mayBeIndexes(rows[0]) {
+		notes = append(notes, say.Text("The first row counts as a log. If it is a row of indexes, remove it."))
+	}
+	if mayBeNumbered {
+		notes = append(notes, say.Text("The first column counts as terms. If it numbers the nodes, remove it."))
 	}
 	return notes
 }
 
-// mayBeginWithIndexes reports whether the first of several unlabelled rows counts upwards, and spans all others.
-func mayBeginWithIndexes(rows []row) bool {
-	first := rows[0].log
-	for i := 1; i < len(first); i++ {
-		if first[i] != first[i-1]+1 {
-			return false
-		}
+func notesOnEntries(rows []row, model entry, column int) []string {
+	i := slices.IndexFunc(rows, mayLackSpaces)
+	switch {
+	case model.hasCommand:
+		return []string{say.Fill("“{entry}” is read as term {term} at index {index}. Commands are ignored.", quote(model.text), model.numbers[column], model.index)}
+	case model.isValid():
+		return []string{say.Fill("“{entry}” is read as term {term} at index {index}.", quote(model.text), model.numbers[column], model.index)}
+	case i >= 0:
+		return []string{say.Fill("{term} counts as one term. For two entries, put a space between the digits.", rows[i].log[0])}
+	case slices.ContainsFunc(rows, mayBeIndexes) && every(rows, func(r row) bool { return countsFrom(r.entries, 0, 1) }):
+		return []string{say.Text("The numbers count as terms. If they are indexes, write each entry's term instead.")}
 	}
-	isWidest := every(rows, func(r row) bool { return len(r.log) <= len(first) })
-	isUnlabelledTable := len(rows) > 1 && rows[0].label == ""
-	return isUnlabelledTable && isWidest && len(first) >= 3
+	return nil
 }
 
-// mayBeIndexes reports whether every log counts 1, 2, 3, and one gets that far.
-func mayBeIndexes(rows []row) bool {
-	for _, r := range rows {
-		for i, term := range r.log {
-			if int(term) != i+1 {
-				return false
-			}
-		}
-	}
-	return slices.ContainsFunc(rows, func(r row) bool { return len(r.log) >= 3 })
-}
-
-// mayBeNumbered reports whether several unlabelled rows begin with 1, 2, 3 and so on.
-func mayBeNumbered(rows []row) bool {
-	for i, r := range rows {
-		if r.label != "" || len(r.log) == 0 || int(r.log[0]) != i+1 {
-			return false
-		}
-	}
-	return len(rows) > 1
-}
+func mayBeIndexes(r row) bool { return len(r.log) >= 3 && countsFrom(r.entries, 0, int(r.log[0])) }
 
 func mayLackSpaces(r row) bool { return len(r.log) == 1 && r.log[0] > 10 }

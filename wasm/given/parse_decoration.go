@@ -2,115 +2,94 @@ package given
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 )
 
-// nodeHeadings are the headings of a column of labels.
-const nodeHeadings = "node server peer id 节点"
-
-// stripMarkup removes code fences and emphasis, and gives each log of a nested list its own line.
+// stripMarkup removes blank lines, code fences, emphasis, and a mark of quotation or comment that begins every line.
+// It also replaces Chinese punctuation.
 func stripMarkup(text string) string {
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool {
-		fence := strings.TrimSpace(strings.TrimRightFunc(line, unicode.IsLetter))
-		return fence == "```" || fence == "~~~"
+		fence := strings.Trim(strings.TrimRightFunc(line, unicode.IsLetter), spaces+">#/")
+		return isOneOf(fence, "``` ~~~") || strings.TrimSpace(line) == ""
 	})
-	text = strings.NewReplacer("`", "", "**", "").Replace(strings.Join(lines, "\n"))
-	inner, bracket := cutBrackets(text)
-	lists := strings.SplitAfter(strings.TrimSuffix(inner, ","), "]")
-	if bracket == "" || len(lists) < 3 || lists[len(lists)-1] != "" {
-		return text
-	}
-	for i, list := range lists[:len(lists)-1] {
-		if strings.Count(list, "[") != 1 {
-			return text
-		}
-		lists[i] = strings.TrimLeft(strings.Join(strings.Fields(list), " "), ", ")
-	}
-	return strings.Join(lists, "\n")
-}
-
-// stripLayout splits lines into labels and terms, and leaves out bullets, a table's rules and its header.
-func stripLayout(lines []string) (rows []row) {
-	isList := !slices.ContainsFunc(lines, func(line string) bool { return withoutBullet(line) == line })
-	for _, line := range lines {
-		if item := withoutBullet(line); isList || beginsWithLetter(item) { // A lone "- 1" may mean a gap.
-			line = item
-		}
-		for _, line := range splitAtLabels(line) {
-			label, terms := cutLabel(strings.TrimRight(strings.TrimRight(line, " \t"), ".,"))
-			rows = append(rows, row{line: strings.TrimSpace(line), label: strings.Trim(label, ` '"`), terms: terms})
-		}
-	}
-	hasLabels := slices.ContainsFunc(rows, row.hasLabel)
-	isRule := func(r row) bool {
-		isDrawn := strings.ContainsAny(r.line, "|+") && strings.Trim(r.line, "|+-=: ") == ""
-		return isDrawn && (hasLabels || strings.Contains(r.line, "--")) // Without labels, |-| is an empty log.
-	}
-	isMarkdown := len(rows) > 1 && isRule(rows[1]) && strings.Contains(rows[1].line, "|")
-	rows = slices.DeleteFunc(rows, isRule)
-	if isMarkdown && len(rows) > 1 && isOneOf(rows[0].label, nodeHeadings) {
-		for i, r := range rows {
-			if cell, rest, _ := strings.Cut(strings.TrimPrefix(r.line, "|"), "|"); !r.hasLabel() { // Even a number names a node here.
-				rows[i].label, rows[i].terms = strings.TrimSpace(cell), "|"+rest
+	for _, mark := range []string{">", "#", "//"} {
+		if every(lines, func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), mark) }) {
+			for i, line := range lines {
+				_, lines[i], _ = strings.Cut(line, mark)
 			}
 		}
 	}
-	if len(rows) > 1 && isHeader(rows[0], rows[1], isMarkdown, 1) {
-		return rows[1:]
-	}
-	return rows
+	return strings.NewReplacer("`", "", "**", "", "、", ",", "。", ".", "【", "[", "】", "]").Replace(strings.Join(lines, "\n"))
 }
 
-func withoutBullet(line string) string {
-	bullet, item, _ := strings.Cut(strings.TrimSpace(line), " ")
-	isOrdinal := len(bullet) > 1 && isOneOf(strings.TrimLeft(bullet, digits), ". )")
-	if item != "" && (isOrdinal || isOneOf(bullet, "- * + •")) {
-		return strings.TrimSpace(item)
+// splitLines returns the logs of a nested list, or else the lines of a text.
+func splitLines(text span) (lines []span) {
+	rest, bracket := text.unwrap()
+	for end := rest.find("]"); end < len(rest.kinds) && strings.Count(rest.kinds[:end], "[") == 1; end = rest.find("]") {
+		lines, rest = append(lines, rest.to(end+1)), rest.from(end+1).trimLeft(spaces+",")
 	}
-	return line
+	if bracket == "" || len(lines) < 2 || rest.kinds != "" {
+		return text.split("\n")
+	}
+	return lines
 }
 
-// checkHeader returns an error if the first row has indexes that don't start at 1.
-func checkHeader(rows []row) error {
-	words := splitWords(rows[0].terms)
-	if len(rows) < 2 || len(words) < 2 {
-		return nil
+// stripLayout splits lines into labels and terms, and leaves out bullets, a table's rules and its header.
+func stripLayout(lines []span) (rows []row, err error) {
+	isList := every(lines, func(line span) bool { return afterBullet(line).kinds != "" })
+	for _, line := range lines {
+		if item := afterBullet(line); isList || item.beginsWith("w") { // A lone "- 1" may mean a gap.
+			line = item
+		}
+		rows = append(rows, splitAtLabels(line)...)
 	}
-	if start, _ := strconv.Atoi(words[0]); start != 1 && isHeader(rows[0], rows[1], false, start) {
-		return errFirstIndex(rows[0].line)
+	hasLabels := slices.ContainsFunc(rows, row.hasLabel)
+	isRule := func(r row) bool {
+		isDrawn := r.line.has("|+") && r.line.hasOnly("|+-=: ")
+		return isDrawn && (hasLabels || strings.Contains(r.line.kinds, "--")) // Without labels, |-| is an empty log.
 	}
-	return nil
+	isMarkdown := len(rows) > 1 && isRule(rows[1]) && rows[1].line.has("|")
+	if rows = slices.DeleteFunc(rows, isRule); len(rows) < 2 {
+		return rows, nil
+	}
+	return stripHeader(rows, isMarkdown)
 }
 
-// isHeader reports whether the first row has the indexes from start, or the headings of two columns, as in "Node | Log".
-func isHeader(first, next row, isMarkdown bool, start int) bool {
-	words, _ := splitTerms(strings.TrimLeft(first.terms, "#,")) // A row that can't be split stays, and is reported as a log.
-	counts := len(words) > 0 && nameOf(first.label).pattern == ""
-	for i, word := range words {
-		counts = counts && word == strconv.Itoa(start+i)
+// afterBullet returns the item of a list, or nothing if the line has no bullet.
+func afterBullet(line span) span {
+	line = line.trim(spaces)
+	end := line.find(" ")
+	if isOneOf(line.kinds[:end], "n. n) - * +") || line.to(end).String() == "•" {
+		return line.from(end).trim(spaces)
 	}
-	switch {
-	case next.hasLabel():
-		isHeading := !first.hasLabel() || namesIndexes(first.label) || isOneOf(first.label, "entry position "+nodeHeadings)
-		namesColumns := isMarkdown && isOneOf(strings.Join(words, ""), "log logs terms entries 日志")
-		return isHeading && counts || namesColumns
-	case first.hasLabel(): // In a table, the column below the label holds no terms.
-		return counts && namesIndexes(first.label) && !strings.ContainsAny(first.line, "|\t")
-	}
-	return counts && isMarkdown && first.terms == first.line
+	return span{}
 }
 
-var brackets = []string{"[]", "()", "{}"}
-
-// cutBrackets removes one pair of brackets around a text, and returns the opening one.
-func cutBrackets(text string) (inner, bracket string) {
-	text = strings.TrimSpace(text)
-	for _, pair := range brackets {
-		if strings.HasPrefix(text, pair[:1]) && strings.HasSuffix(text, pair[1:]) {
-			return strings.TrimSpace(text[1 : len(text)-1]), pair[:1]
+// stripHeader removes a first row that has the indexes, or the headings of two columns, as in "Node | Log".
+func stripHeader(rows []row, isMarkdown bool) ([]row, error) {
+	first := rows[0]
+	namesNodes := isOneOf(first.label, "node server peer id 节点")
+	for i, r := range rows {
+		if cells := r.line.trimLeft("| "); isMarkdown && namesNodes && !r.hasFirstCell() { // Even a number names a node here.
+			rows[i].name, rows[i].terms = nameOf(cells.to(cells.find("|"))), cells.from(cells.find("|"))
 		}
 	}
-	return text, ""
+	isHeader := isMarkdown && !first.hasFirstCell()
+	if rows[1].hasLabel() {
+		isHeading := namesNodes || first.namesIndexes() || isOneOf(first.label, "entry position")
+		isHeader = isHeading || !first.hasLabel()
+	} else if first.hasLabel() { // In a table, the column below the label holds no terms.
+		isHeader = first.namesIndexes() && !first.line.has("|\t")
+	}
+	cells := splitLog(first.terms.trimLeft("#,"), style{})
+	isHeader = isHeader && len(cells) > 0 && every(cells, entry.isPlain)
+	namesColumns := isMarkdown && isOneOf(first.terms.trim(separators).String(), "log logs terms entries 日志")
+	switch {
+	case namesColumns, isHeader && countsFrom(cells, 0, 1):
+		return rows[1:], nil
+	case isHeader && len(cells) > 1 && countsFrom(cells, 0, cells[0].numbers[0]):
+		return nil, errFirstIndex(first.line)
+	}
+	return rows, nil
 }

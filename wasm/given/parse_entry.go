@@ -4,267 +4,154 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
-
-	"glassraft/core/say"
 )
 
-// entry is one entry as the text has it, such as [2:T1] or (1,add).
-type entry struct {
-	notation
+// field says what a number in an entry is called.
+type field int
 
-	text    string
-	numbers []int
-	row     int
-	index   int // its place in the row, from 1
+const (
+	absent field = iota
+	unnamed
+	termField
+	indexField
+)
+
+var fieldOfName = map[string]field{
+	"t": termField, "term": termField, "任期": termField,
+	"i": indexField, "idx": indexField, "index": indexField, "索引": indexField,
 }
 
-// notation is what all entries of a text must share.
-type notation struct {
-	roles      string // a letter for each number: t for a term, i for an index, and n if it has no name; "" if this is no entry
+// notations lists the numbers that an entry may have besides a command, and the positions at which its term may be.
+var notations = map[[2]field][]int{
+	{unnamed}:               {0},    // 1 or [1:add]
+	{termField}:             {0},    // T1
+	{unnamed, unnamed}:      {1, 0}, // (2,1) or 1.2
+	{unnamed, termField}:    {1},    // [2:T1]
+	{termField, unnamed}:    {0},    // T1@2
+	{indexField, termField}: {1},    // {index: 2, term: 1}
+	{termField, indexField}: {0},    // {term: 1, i: 2}
+	{indexField, unnamed}:   {1},    // (index 2, 1)
+	{unnamed, indexField}:   {0},    // (1, index 2)
+}
+
+// style is what all entries of a text must share.
+type style struct {
+	fields     [2]field
 	bracket    string
 	hasCommand bool
 }
 
-var roleOfName = map[string]string{"": "n", "t": "t", "term": "t", "任期": "t", "i": "i", "idx": "i", "index": "i", "索引": "i"}
+// entry is one entry as the text has it, such as [2:T1] or (1,add).
+type entry struct {
+	style
 
-// isAnnotated reports whether an entry is valid, and more than a bare number.
-func (e entry) isAnnotated() bool {
-	return isOneOf(e.roles, "t ti it tn nt in ni nn") || e.roles == "n" && e.hasCommand
+	text    span
+	before  span // the separators before it
+	rest    span // the log from this entry on
+	numbers []int
+	command []string
+	index   int // its place in the row, from 1
 }
 
-// isBlank reports whether the text only marks a place without an entry.
-func (e entry) isBlank() bool { return strings.Trim(e.text, "-_[]") == "" }
+func (e entry) isValid() bool     { return notations[e.fields] != nil }
+func (e entry) isPlain() bool     { return e.fields == [2]field{unnamed} && !e.hasCommand }
+func (e entry) isAnnotated() bool { return e.isValid() && !e.isPlain() }
+func (e entry) isBlank() bool     { return e.text.hasOnly("-_[] ") && e.text.has("[") == e.text.has("]") }
+func (e entry) isRemark() bool    { return !e.isValid() && !e.isBlank() }
 
-func (e entry) isRemark() bool {
-	return !e.isAnnotated() && !e.isBlank() && e.roles != "n" && !isNumber(e.text)
-}
-
-// remarkStart returns where other text follows the entries of a line, or else 0.
-func remarkStart(line string) int {
-	_, rest := cutLabel(line)
-	for i, part := range splitOutsideBrackets(rest) {
-		rest = rest[strings.Index(rest, part.text):]
-		switch {
-		case !slices.ContainsFunc(splitEntries(part.text), entry.isRemark):
-			rest = rest[len(part.text):]
-		case i == 0:
-			return 0
-		default:
-			return strings.LastIndex(line, rest)
+// splitLog returns the entries of a log. Brackets around all of it may be those of a lone entry: the known style decides, if it fits.
+func splitLog(terms span, known style) []entry {
+	const padding = separators + "-_" // Empty places at the end are no gaps: the log just ends before them.
+	if terms = terms.trimLeft(spaces).trimRight(padding); terms.beginsWith("|") {
+		terms = terms.from(1)
+	}
+	inner, bracket := terms.unwrap()
+	entries := splitEntries(inner.trimRight(padding))
+	isList := every(entries, func(e entry) bool { return e.isValid() && e.fields == entries[0].fields })
+	if whole := parseEntry(terms.trim(spaces)); bracket != "" && whole.isAnnotated() {
+		if !isList || whole.style == known {
+			return splitEntries(terms)
 		}
 	}
-	return 0
-}
-
-func errRemark(text string) error {
-	return say.Error("“{line}” has text that can't be read as an entry. Leave out titles, remarks and borders, or write only the terms: 1 1 2.", quote(text))
-}
-
-// reduceToTerms replaces annotated entries by their terms, and returns a note on how it read them. It leaves plain logs alone.
-func reduceToTerms(rows []row) (note string, err error) {
-	var entries []entry
-	var model entry // the annotated entry with the highest index; all others must be written like it
-	recut := slices.Clone(rows)
-	for i, r := range rows {
-		isPlain := r.parse() == nil
-		if !isPlain {
-			recut[i].label, recut[i].terms = r.cutBeforeEntries()
-		}
-		for place, e := range splitEntries(recut[i].terms) {
-			e.row, e.index = i, place+1
-			if !e.isBlank() {
-				entries = append(entries, e)
-			}
-			if !isPlain && e.isAnnotated() && e.index > model.index {
-				model = e
-			}
-		}
-	}
-	if model.text == "" {
-		return "", nil
-	}
-	copy(rows, recut)
-	if err := checkEntries(rows, entries, model); err != nil {
-		return "", err
-	}
-	column, err := findTerms(entries, model)
-	if err != nil {
-		return "", err
-	}
-	for _, e := range entries { // The separators stay, because they may show an empty cell.
-		rows[e.row].terms = strings.Replace(rows[e.row].terms, e.text, strconv.Itoa(e.numbers[column])+" ", 1)
-	}
-	if model.hasCommand {
-		return say.Fill("“{entry}” is read as term {term} at index {index}. Commands are ignored.", quote(model.text), model.numbers[column], model.index), nil
-	}
-	return say.Fill("“{entry}” is read as term {term} at index {index}.", quote(model.text), model.numbers[column], model.index), nil
-}
-
-// checkEntries requires that all entries are written like the model, and can't be mistaken for logs.
-func checkEntries(rows []row, entries []entry, model entry) error {
-	isUnlike := func(e entry) bool {
-		whole := parseEntry(strings.Trim(rows[e.row].terms, " \t|")) // The brackets of a lone [1:T1] may be the entry's or the log's.
-		isLone := e.index == 1 && e.roles == model.roles && whole.notation == model.notation
-		return e.notation != model.notation && !isLone
-	}
-	if i := slices.IndexFunc(entries, func(e entry) bool { return e.isRemark() && isUnlike(e) }); i >= 0 {
-		line := rows[entries[i].row].line
-		return errRemark(line[remarkStart(line):])
-	}
-	if first := entries[0]; isUnlike(first) && slices.Equal(first.numbers, []int{0}) {
-		return errFirstIndex(first.text)
-	}
-	if i := slices.IndexFunc(entries, isUnlike); i >= 0 {
-		return say.Error("“{text}” in “{line}” is not written like “{entry}”. Write all entries alike, and leave out remarks.",
-			quote(entries[i].text), quote(rows[entries[i].row].line), quote(model.text))
-	}
-	r := rows[model.row]
-	name := nameOf(r.label)
-	namesNode := name.isRole || isOneOf(name.pattern, "s# n# node# server# node@ server@")
-	mayBeList := strings.Contains(model.roles, "n") && (!strings.Contains(model.text, ":") || len(splitWords(model.text)) > 1)
-	isLineOfLists := len(rows) == 1 && !namesNode && model.notation == notation{roles: "nn", bracket: "["}
-	entryMayBeLog := mayBeList && (model.index == 1 || isLineOfLists)
-	rowsMayBeEntries := model.index == 1 && len(rows) > 1 && !namesNode
-	switch {
-	case strings.Contains(r.terms, "{") && !strings.Contains(model.roles, "t"):
-		return say.Error("“{entry}” is in braces, and doesn't name its term. Write only the terms: 1 1 2.", quote(model.text))
-	case entryMayBeLog || rowsMayBeEntries:
-		return say.Error("“{entry}” may be one entry or a whole log. Write each log on its own line, as in S1: 1 1 2.", quote(model.text))
-	}
-	return nil
-}
-
-// findTerms returns which of each entry's numbers is the term. If two unnamed numbers both count from 1, they are equal.
-func findTerms(entries []entry, model entry) (column int, err error) {
-	countsFrom := func(column, start int) bool {
-		return every(entries, func(e entry) bool { return e.numbers[column] == start+e.index-1 })
-	}
-	if len(model.roles) == 1 {
-		countsUp := model.index > 1
-		for i, e := range entries[1:] {
-			countsUp = countsUp && (e.row != entries[i].row || e.numbers[0] == entries[i].numbers[0]+1)
-		}
-		mayBeIndexes := countsFrom(0, 1) || countsUp
-		if model.roles == "n" && mayBeIndexes {
-			return 0, say.Error("The numbers beside the commands count upwards in every log, so they may be indexes. Write only the terms: 1 1 2.")
-		}
-		return 0, nil
-	}
-	err = say.Error("Entries like “{entry}” need an index that counts 1, 2, 3 in every log. Write only the terms, from index 1: 1 1 2.", quote(model.text))
-	for i, start := range entries[0].numbers {
-		switch {
-		case model.roles[i] == 't' || model.roles[1-i] == 'i':
-		case countsFrom(i, 1):
-			return 1 - i, nil
-		case countsFrom(i, start):
-			err = errFirstIndex(entries[0].text)
-		}
-	}
-	return 0, err
-}
-
-func errFirstIndex(text string) error {
-	return say.Error("The indexes start with “{text}”, but must begin at 1. Add any earlier entries, or leave out the indexes and any dummy entry.", quote(text))
-}
-
-// cutBeforeEntries corrects cutLabel where that has taken a part of the first entry for the label.
-func (r row) cutBeforeEntries() (label, terms string) {
-	isSetOff := strings.IndexAny(r.terms, " \t|[({") == 0
-	isFirstNumber := isNumber(r.label) && !isSetOff
-	isInCell := strings.HasPrefix(r.terms, "|") && slices.ContainsFunc(splitEntries(r.label), entry.isAnnotated)
-	switch {
-	case depthAfter(r.label) > 0:
-		i := strings.IndexAny(r.line, "[({")
-		return strings.Trim(r.line[:i], " \t:="), r.line[i:]
-	case isFirstNumber || isInCell || isTermLabel(r.label):
-		return "", r.line
-	}
-	return r.label, r.terms
-}
-
-// isTermLabel reports whether a label is like T1 or "term 1", or begins such an entry.
-func isTermLabel(label string) bool {
-	return isOneOf(stemOf(strings.Join(nameOf(label).words, "")), "t term 任期")
-}
-
-// depthAfter returns how many brackets a text leaves open.
-func depthAfter(text string) (depth int) {
-	for _, pair := range brackets {
-		depth += strings.Count(text, pair[:1]) - strings.Count(text, pair[1:])
-	}
-	return depth
-}
-
-// splitEntries splits a log outside of brackets, apart from a pair around all of it.
-func splitEntries(text string) []entry {
-	entries := splitOutsideBrackets(text)
-	if len(entries) == 1 {
-		inner, _ := cutBrackets(entries[0].text)
-		list := splitOutsideBrackets(inner)
-		isLikeFirst := func(e entry) bool { return e.bracket != "" || e.isAnnotated() && e.roles == list[0].roles }
-		if !entries[0].isAnnotated() || every(list, isLikeFirst) {
-			return list
-		}
+	for len(entries) > 0 && entries[len(entries)-1].isBlank() {
+		entries = entries[:len(entries)-1]
 	}
 	return entries
 }
 
-func splitOutsideBrackets(text string) (entries []entry) {
-	start, depth := 0, 0
-	for i := range len(text) {
-		depth += depthAfter(text[i : i+1])
-		isBeforeCommand := strings.HasPrefix(text[max(i-1, 0):], `: "`)
-		endsEntry := depth <= 0 && strings.ContainsAny(text[i:i+1], " \t,|])}") && !isBeforeCommand
-		if i == len(text)-1 || endsEntry {
-			if word := strings.Trim(text[start:i+1], " \t,|"); word != "" {
-				entries = append(entries, parseEntry(word))
-			}
-			start = i + 1
+// splitEntries splits a text at separators and after closing brackets, but not within brackets.
+func splitEntries(text span) (entries []entry) {
+	for !text.hasOnly(separators) {
+		rest := text.trimLeft(separators)
+		end := rest.find(separators + closing)
+		if rest.from(end).beginsWith(closing) {
+			end++
 		}
+		e := parseEntry(rest.to(end))
+		e.before, e.rest = text.to(len(text.kinds)-len(rest.kinds)), rest
+		e.index = len(entries) + 1
+		entries, text = append(entries, e), rest.from(end)
 	}
 	return entries
 }
 
 // parseEntry finds an entry's numbers. A command reaches to the next comma or bracket, and its own numbers don't count.
-func parseEntry(text string) entry {
-	inner, bracket := cutBrackets(text)
-	e := entry{text: text, notation: notation{bracket: bracket}}
-	isUnclear := false // an unnamed number may be a command's argument, or begin another entry
-	for place, field := range splitAt(strings.ToLower(inner), ",|[](){}") {
-		words := splitAt(field, " \t:=@.\"'")
+func parseEntry(text span) entry {
+	const joiners = spaces + `:=@."'`
+	inner, bracket := text.unwrap()
+	e := entry{text: text, style: style{bracket: bracket}}
+	for _, rest := range inner.split(",|" + opening + closing) {
 		inCommand := false
-		for i := 0; i < len(words); i++ {
-			word := words[i]
-			isName := roleOfName[word] != "" && (!inCommand || len(word) > 1)
-			if isName && i+1 < len(words) && isNumber(words[i+1]) {
-				i++
-				word += words[i]
-			}
-			role := roleOfName[stemOf(word)]
-			number, err := strconv.Atoi(word[len(stemOf(word)):])
+		for rest = rest.trim(joiners); rest.kinds != ""; rest = rest.trimLeft(joiners) {
+			f, number, after := e.cutNumber(rest, inCommand)
+			mayBeArgument := f == unnamed && e.hasCommand && (len(e.numbers) > 0 || inner.has(opening))
+			continuesCommand := inCommand && !strings.HasPrefix(rest.kinds, "n:") // That would begin another entry.
 			switch {
-			case role == "n" && inCommand:
-				isUnclear = isUnclear || i+1 < len(words)
-			case role != "" && err == nil:
-				endsPair := place == 1 && e.roles == "" && !strings.ContainsAny(inner, "[({")
-				isUnclear = isUnclear || e.hasCommand && !endsPair
-				e.roles += role
+			case f != absent && len(e.numbers) < len(e.fields) && !mayBeArgument:
+				e.fields[len(e.numbers)] = f
 				e.numbers = append(e.numbers, number)
-			case stemOf(word) == "x" && err == nil && bracket == "": // 1(x3) may mean three entries.
-				return entry{text: text}
-			case inCommand || strings.ContainsFunc(word, unicode.IsLetter):
+			case f == absent && (continuesCommand || rest.beginsWith("w<")):
 				inCommand, e.hasCommand = true, true
+				e.command = append(e.command, rest.texts[0])
 			default:
 				return entry{text: text}
 			}
+			rest = after
 		}
 	}
-	isIncomplete := depthAfter(text) != 0 || strings.Contains(text, "..") || strings.HasSuffix(text, ":")
-	mayMisread := isUnclear && !isOneOf(e.roles, "t ti it nt")
-	hasPrime := !e.hasCommand && strings.Count(text, "'")%2 == 1 // t2' stands for another term than t2.
-	if mayMisread || isIncomplete || hasPrime {
+	isUnclosed := text.has(opening) && text.find(closing) == len(text.kinds)
+	isIncomplete := isUnclosed || strings.Contains(text.kinds, "..") || strings.HasSuffix(text.kinds, ":")
+	mayRepeat := text.kinds == "n(w)" && e.hasCommand && strings.IndexAny(e.command[0], digits) == 1 // 1(x3) may mean three entries.
+	hasPrime := !e.hasCommand && strings.Count(text.kinds, "'")%2 == 1                               // t2' stands for another term than t2.
+	hasSuffix := hasPrime || strings.HasPrefix(inner.kinds, "nw")                                    // So may 2a.
+	if isIncomplete || hasSuffix || mayRepeat {
 		return entry{text: text}
 	}
 	return e
+}
+
+// cutNumber reads the entry's next number, such as 2, t2 or "term: 2". If there is none, it skips one token.
+func (e entry) cutNumber(s span, inCommand bool) (f field, number int, rest span) {
+	word := strings.ToLower(s.texts[0])
+	stem := stemOf(word)
+	value, rest := word[len(stem):], s.from(1)
+	if next := rest.trimLeft(spaces + `:="'`); value == "" && next.beginsWith("n") {
+		value, rest = next.texts[0], next.from(1)
+	}
+	number, err := strconv.Atoi(value)
+	f = fieldOfName[stem]
+	expectsCommand := inCommand || e.fields[0] == unnamed || slices.Contains(e.fields[:], f)
+	isKey := len(stem) == 1 && expectsCommand && !isTermWord(word) // as in 1:i=5
+	switch {
+	case err == nil && stem == "" && !inCommand:
+		return unnamed, number, rest
+	case err != nil || f == absent || isKey:
+		return absent, 0, s.from(1)
+	}
+	return f, number, rest
+}
+
+// isTermWord reports whether a word is like t1 or term. A lone T may name a node or a key.
+func isTermWord(word string) bool {
+	return len(word) > 1 && fieldOfName[strings.ToLower(stemOf(word))] == termField
 }

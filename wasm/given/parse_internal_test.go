@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var notations = []string{
+var spellings = []string{
 	"Leader: [1:T1][2:T1][3:T2]\nFollower: [1:T1][2:T3]",
 	"(1,1) (1,2) (2,3) / (1,1) (3,2) / -",
 	"S1 [1:add][1:cmp][2:ret]\nS2 [1:add][3:mov]",
@@ -110,10 +110,33 @@ func TestALineThatIsNoLogIsNamed(t *testing.T) {
 
 func TestParseReadsEveryNotation(t *testing.T) {
 	t.Parallel()
-	for _, text := range notations {
+	for _, text := range spellings {
 		q, err := Parse(text, 0)
 		require.NoError(t, err, text)
 		require.Equal(t, []Log{{1, 1, 2}, {1, 3}, nil}, q.Logs, text)
+	}
+}
+
+func TestALetterDoesNotDecideWhatIsRead(t *testing.T) {
+	t.Parallel()
+	for _, form := range []string{
+		"1:?1 1:?2 2:?3 / 1:?1",
+		"[1:?=1] [1:?=2] [2:?=3] / [1:?=1]",
+		"?: (1,a) (1,b) (2,c) / A: (1,a)",
+		"? (1,a) (1,b) (2,c) / A (1,a)",
+		"A: 1 1 2 ?: 1",
+		"Node ?: 1 1 2 Node A: 1",
+		"?1: 1 1 2 / ?2: 1",
+	} {
+		for _, letter := range "bcdefghijklmnopqrstuvwxyzFILT" {
+			text := strings.ReplaceAll(form, "?", string(letter))
+			if strings.Contains(strings.ToLower(text), ":t1") { // t1 is a term.
+				continue
+			}
+			q, err := Parse(text, 0)
+			require.NoError(t, err, text)
+			require.Equal(t, []Log{{1, 1, 2}, {1}, nil}, q.Logs, text)
+		}
 	}
 }
 
@@ -188,7 +211,7 @@ func TestParseNotesWhatMayBeMeantDifferently(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, text := range notations {
+	for _, text := range spellings {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -4,27 +4,32 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"glassraft/core/say"
 )
 
 // name is what a label says about its node.
 type name struct {
+	label   string   // "" if the row has none
 	words   []string // in lower case, without a remark in parentheses
 	pattern string   // what the labels of one cluster share: "s#" for S3, "node@" for Node A, and "" for Alice or Follower 2
 	number  int      // the number at the pattern's #, or -1
 	isRole  bool
 }
 
-func nameOf(label string) name {
-	text, _, _ := strings.Cut(strings.TrimLeft(label, "("), "(")
-	n := name{words: wordsOf(text), number: -1, isRole: slices.ContainsFunc(wordsOf(label), isRoleWord)}
+func nameOf(label span) name {
+	n := name{label: label.trim(spaces + `'"`).String(), number: -1, isRole: slices.ContainsFunc(label.texts, isRoleWord)}
+	text := label.trimLeft("(").split("(")[0]
+	for i, word := range text.texts {
+		if text.from(i).beginsWith("wn") {
+			n.words = append(n.words, strings.ToLower(word))
+		}
+	}
 	for i, word := range n.words {
 		number, err := strconv.Atoi(word[len(stemOf(word)):])
 		prefix := strings.Join(n.words[:i], "")
 		switch {
-		case isRoleWord(word) || word == "term":
+		case isRoleWord(word) && len(stemOf(word)) > 1 || word == "term": // L and F may also be letters like any other.
 			return n
 		case err == nil:
 			n.pattern, n.number = prefix+stemOf(word)+"#", number
@@ -36,12 +41,6 @@ func nameOf(label string) name {
 	return n
 }
 
-func wordsOf(label string) []string {
-	return strings.FieldsFunc(strings.ToLower(label), func(r rune) bool {
-		return !unicode.In(r, unicode.Letter, unicode.Digit) || strings.ContainsRune("到至和", r)
-	})
-}
-
 func stemOf(word string) string { return strings.TrimRight(word, digits) }
 
 func isRoleWord(word string) bool {
@@ -50,55 +49,43 @@ func isRoleWord(word string) bool {
 	return hasLetter || isOneOf(stemOf(word), roles+" l f 领导人 领导者 跟随者 候选人")
 }
 
-func namesIndexes(label string) bool {
-	isInLabel := func(word string) bool { return strings.Contains(strings.Join(nameOf(label).words, " "), word) }
+func (n name) namesIndexes() bool {
+	isInLabel := func(word string) bool { return strings.Contains(strings.Join(n.words, " "), word) }
 	return slices.ContainsFunc(strings.Fields("index indices idx slot 索引 下标 序号"), isInLabel)
 }
 
 // splitAtLabels splits a line before each label that is like its first one, and outside of brackets.
-func splitAtLabels(line string) (logs []string) {
-	text := strings.TrimSpace(line)
-	label, terms := cutLabel(text)
-	first := nameOf(label)
-	mayBeCommand := first.number < 0 && !first.isRole && strings.IndexAny(terms, digits) == 0 // as in x=1 y=2
-	mayBeEntry := mayBeCommand || isNumber(label) || isTermLabel(label)
-	if label == "" || mayBeEntry || depthAfter(label) > 0 {
-		return []string{line}
+func splitAtLabels(line span) []row {
+	first := rowOf(line)
+	mayBeCommand := first.number < 0 && len(first.label) == 1 && first.terms.beginsWith("n") // as in x=1 y=2
+	if !first.hasLabel() || mayBeCommand || first.pattern == "#" {
+		return []row{first}
 	}
-	sign := func(text, terms string) int { return strings.IndexByte(":=)", text[max(len(text)-len(terms)-1, 0)]) }
-	firstSign := sign(text, terms)
-	if firstSign < 0 && first.pattern == "" { // These may be the headings of a table.
-		return []string{line}
-	}
-	offset, start := strings.Index(line, text), 0
-	for i := max(len(text)-len(terms), 1); i < len(text); i++ {
-		beginsWord := strings.ContainsAny(text[i-1:i], " \t,") && beginsWithLetter(strings.TrimPrefix(text[i:], "("))
-		if !beginsWord || depthAfter(text[max(start-offset, 0):i]) > min(depthAfter(label), 0) {
-			continue
-		}
-		next, rest := cutLabel(text[i:])
-		isMarkedAlike := sign(text, rest) == firstSign && (text[i] == '(') == (text[0] == '(')
-		if isMarkedAlike && nameOf(next).isLike(first) {
-			logs = append(logs, line[start:offset+i])
-			start, i = offset+i, max(i, len(text)-len(rest))
+	for rest := first.terms; rest.kinds != ""; rest = rest.from(rest.find(spaces + ",")) {
+		rest = rest.trimLeft(spaces + ",")
+		if rest.trimLeft("(").beginsWith("w") && rowOf(rest).isLike(first) {
+			return append([]row{rowOf(first.line.to(len(first.line.kinds) - len(rest.kinds)))}, splitAtLabels(rest)...)
 		}
 	}
-	return append(logs, line[start:])
+	return []row{first}
 }
 
-func (n name) isLike(first name) bool {
-	if first.isRole && first.pattern == "" {
-		return n.pattern == "s#" || len(n.words) > 0 && isRoleWord(n.words[0])
+func (r row) isLike(first row) bool {
+	sign := func(r row) string {
+		return strings.Trim(r.line.kinds[len(r.line.kinds)-len(r.terms.kinds)-1:][:1], "wn, ")
 	}
-	return n.pattern == first.pattern && len(n.words) == len(first.words)
+	isInSeries := r.pattern == first.pattern && len(r.words) == len(first.words)
+	isNode := r.pattern != "" && len(r.words) == 1 || isRoleWord(r.line.texts[0])
+	isMarkedAlike := r.hasLabel() && sign(r) == sign(first) && sign(r)+r.pattern != "" // Bare words may be the headings of a table.
+	return isMarkedAlike && (isInSeries || first.isRole && isNode)
 }
 
 // namesSeveral reports whether a label is like S3-5, "A and B", "Node 2, Node 3" or Followers.
 func (r row) namesSeveral() bool {
 	for i := 1; i < len(r.words); i++ {
 		left, right := r.words[i-1], r.words[i]
-		isRange := stemOf(left) != left && isNumber(right)
-		areLetters := len(left+right) == 2 && beginsWithLetter(left) && beginsWithLetter(right)
+		isRange := stemOf(left) != left && stemOf(right) == ""
+		areLetters := len(left+right) == 2 && !strings.ContainsAny(left+right, digits)
 		repeatsName := right != "s" && stemOf(right) == stemOf(r.words[0]) // "S1's log" doesn't.
 		if isRange || areLetters || repeatsName {
 			return true
@@ -135,41 +122,35 @@ func checkLabels(rows []row) error {
 
 // fits reports whether a labelled row is a log like the others, rather than a title or a variable.
 func (r row) fits(rows []row) bool {
-	counts := map[string]int{}
+	alike, unlike := 0, 0
 	for _, other := range rows {
-		if other.hasLabel() && (other.pattern != "" || !slices.ContainsFunc(other.words, isRoleWord)) {
-			counts[other.pattern]++
+		isRole := slices.ContainsFunc(other.words, isRoleWord)
+		if other.pattern == r.pattern && (r.pattern != "" || !isRole) {
+			alike++
+		} else if other.hasLabel() && !isRole {
+			unlike++
 		}
 	}
-	isBlank := strings.TrimSpace(r.terms) == ""
 	const variables = "term commit committed applied votedfor majority quorum nodes servers note question answer 任期"
-	endsLabel := func(word string) bool { return strings.HasSuffix(strings.Join(r.words, ""), word) }
+	label := strings.Join(r.words, "")
+	namesVariable := slices.ContainsFunc(strings.Fields(variables), func(word string) bool { return strings.HasSuffix(label, word) })
 	isOddAssignment := r.isAssignment() && !every(rows, row.isAssignment)
-	isVariable := len(r.log) == 1 && (isOddAssignment || slices.ContainsFunc(strings.Fields(variables), endsLabel))
-	if r.isRole {
-		isPhrase := slices.ContainsFunc(r.words, func(word string) bool { return len(word) > 2 && !isRoleWord(word) })
-		isTitle := isBlank && isPhrase && r.pattern == "" // "Leader election:", but not "Follower 2:"
-		return !isTitle && !isVariable
-	}
+	isHeading := len(rows) > 1 && isOneOf(label, "term terms log logs entry entries")
+	isShort := every(r.words, func(word string) bool { return len(word) <= 2 || isRoleWord(word) }) // "Follower 2", but not "Leader election"
+	isTitle := r.terms.hasOnly(spaces) && !isShort && (r.pattern == "" || alike == 1)
+	isOddName := r.pattern == "" && alike == 1 && len(rows) > 2
 	areHosts := every(rows, func(r row) bool { return r.number >= 0 && strings.Contains(r.label, "-") }) // as in east-1 and west-1
-	for pattern, count := range counts {
-		losesTie := count == counts[r.pattern] && pattern != r.pattern && r.pattern != "s#"
-		if !areHosts && (count > counts[r.pattern] || losesTie) {
-			return false
-		}
+	isVariable := len(r.log) == 1 && (namesVariable || isOddAssignment)
+	isUsual := alike > unlike && !isOddName
+	if isVariable || isHeading || isTitle {
+		return false
 	}
-	isAlone := counts[r.pattern] == 1
-	isOddName := r.pattern == "" && isAlone && len(rows) > 2
-	isInSeries := r.pattern == "s#" || r.pattern != "" && !isAlone
-	if isVariable {
-		return isInSeries && r.number >= 0
-	}
-	isHeading := isOneOf(strings.Join(r.words, ""), "term terms log logs entry entries") && len(rows) > 1
-	mayBeName := !isBlank && !isOddName && !isHeading
-	return isInSeries || mayBeName
+	return r.isRole || areHosts || isUsual
 }
 
-func (r row) isAssignment() bool { return strings.Count(r.line, "=") > strings.Count(r.label, "=") }
+func (r row) isAssignment() bool {
+	return strings.Count(r.line.kinds, "=") > strings.Count(r.label, "=")
+}
 
 func every[T any](items []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(items, func(item T) bool { return !holds(item) })

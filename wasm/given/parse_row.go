@@ -1,10 +1,9 @@
 package given
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
-	"unicode"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -13,172 +12,143 @@ import (
 
 // row is one log of the text.
 type row struct {
-	line  string
-	label string // "" if it has none
-	terms string // the rest of the line
-
-	// parse sets these.
 	name
-	log Log
+
+	line    span
+	terms   span // the line after its label
+	entries []entry
+	log     Log
 }
 
 func (r row) hasLabel() bool { return r.label != "" }
 
-const (
-	digits    = "0123456789"
-	quotedMax = 24 // how many characters of the text a sentence repeats
-)
+// hasFirstCell reports whether the line begins with a label, or with a blank cell in its place.
+func (r row) hasFirstCell() bool { return len(r.terms.kinds) < len(r.line.kinds) }
 
-func quote(text string) say.Verbatim {
-	return say.Verbatim(english.Clip(strings.TrimSpace(text), quotedMax))
+const quotedMax = 24 // how many characters of the text a sentence repeats
+
+func quote[T string | span](text T) say.Verbatim {
+	return say.Verbatim(english.Clip(strings.TrimSpace(fmt.Sprint(text)), quotedMax))
 }
 
-func (r *row) parse() error {
-	r.name = nameOf(r.label)
-	words, err := splitTerms(r.terms)
-	switch {
-	case !r.hasLabel() && strings.TrimSpace(r.terms) == "":
-		return say.Error("write - for an empty log.")
-	case strings.HasPrefix(r.line, "---") || strings.HasPrefix(r.line, "___"): // This may be a rule or an empty log.
-		words = []string{r.line}
-	case namesIndexes(r.label):
-		return say.Error("“{line}” is labelled like a row of indexes, which must begin at 1, and stand above labelled logs. If it is a log, use labels like S1.", quote(r.line))
-	case !r.hasLabel() && strings.Count(r.terms, "|") < strings.Count(r.line, "|"): // cutLabel took a blank first cell.
-		return errEmptyCell(r.line)
-	case err != nil:
-		return err
-	case len(words) > EntriesMax:
-		return say.Error("it has {count} entries, but the limit is {most}.", len(words), EntriesMax)
-	}
-	for _, word := range words {
-		term, err := parseTerm(word)
-		if err != nil {
-			return err
-		}
-		r.log = append(r.log, term)
-	}
-	return nil
+func rowOf(line span) row {
+	line = line.trimRight(spaces).trimRight(".,")
+	label, terms := cutLabel(line)
+	return row{name: nameOf(label), line: line.trim(spaces), terms: terms}
 }
 
-// checkAmong refuses a parsed row that begins in a later column than another, or that is like (1,2) while no row shows that such
-// brackets hold a whole log.
-func (r *row) checkAmong(rows []row) error {
-	indent := func(text string) int { return len(text) - len(strings.TrimLeft(text, "\t")) }
-	_, bracket := cutBrackets(strings.Trim(r.terms, "| "))
-	mayBePair := len(r.log) == 2 && isOneOf(bracket, "( {")
-	for _, other := range rows {
-		inner, bracket := cutBrackets(strings.Trim(other.terms, "| "))
-		if strings.Contains(inner, "\t") && len(r.log) > 0 && indent(r.terms) > indent(other.terms) {
-			return errEmptyCell(r.line)
-		}
-		if count := len(splitWords(inner)); bracket != "" && count != 0 && count != 2 {
-			mayBePair = false
-		}
-	}
-	if mayBePair {
-		return say.Error("“{text}” may be one entry or two. Write only terms, without the brackets.", quote(r.terms))
-	}
-	return nil
-}
-
-func errEmptyCell(text string) error {
-	return say.Error("“{text}” has an empty cell. Write _ for an index without an entry.", quote(text))
-}
-
-// cutLabel splits a row after its label: a table's first cell, a name before a colon or an equals sign, or a first word such as
+// cutLabel splits a line after its label: a table's first cell, a name before a colon or an equals sign, or a first word such as
 // S1, A, (a) or a).
-func cutLabel(line string) (label, terms string) {
-	text := strings.TrimSpace(line)
-	if cell, rest, isTable := strings.Cut(strings.TrimPrefix(text, "|"), "|"); isTable {
-		cell = strings.Trim(cell, " :=#")
-		_, inCell := cutLabel(cell)
-		hasTerm := inCell != cell && strings.IndexAny(strings.TrimLeft(inCell, " \t["), digits+"_") == 0 // as in "S1: 1|2"
-		if cell == "" || beginsWithLetter(strings.TrimPrefix(cell, "(")) && !hasTerm {
-			return cell, "|" + rest
+func cutLabel(line span) (label, terms span) {
+	text := line.trim(spaces)
+	if cells := text.from(len(text.kinds) - len(strings.TrimPrefix(text.kinds, "|"))); cells.find("|") < len(cells.kinds) {
+		cell := cells.to(cells.find("|")).trim(" :=#")
+		inCell, rest := cutLabel(cell)
+		hasTerm := inCell.kinds != "" && rest.trimLeft(spaces+"[").beginsWith("n_") // as in "S1: 1|2"
+		switch {
+		case cell.kinds != "" && !isOneOf(cell.String(), "term 任期") && isTermWord(cell.texts[len(cell.texts)-1]):
+			return span{}, line
+		case cell.kinds == "" || cell.trimLeft("(").beginsWith("w") && !hasTerm:
+			return cell, cells.from(cells.find("|"))
 		}
 	}
-	i := strings.IndexAny(text, ":=")
-	if end := strings.Index(text, "):"); 0 <= i && i < end && strings.Contains(text[:i], "(") { // as in "S1 (term=2):"
-		i = end + 1
-	}
-	if i >= 0 {
-		label = strings.TrimSpace(text[:i])
-		if beginsWithLetter(strings.TrimLeft(label, `(['"`)) || isNumber(label) {
-			return label, text[i+1:]
+	mayBeEntry := !text.trimLeft(`(['"`).beginsWith("w") || isTermWord(text.texts[0])
+	if i := text.find(":="); i < len(text.kinds) {
+		label, terms = text.to(i).trim(spaces), text.from(i+1)
+		isSetOff := terms.kinds == "" || terms.beginsWith(separators+opening) // "1: 2" has a label, but 1:2 is an entry.
+		isName := label.kinds == "n" || label.beginsWith("w")
+		if !mayBeEntry || isSetOff && isName {
+			return label, terms
 		}
 	}
-	if i := strings.IndexAny(text, digits+"\t,"); i > 0 && beginsWithLetter(text) {
-		if endsCell := !isNumber(text[i : i+1]); endsCell || namesIndexes(text[:i]) {
-			return text[:i], text[i:]
+	end := len(text.kinds) - len(text.trimLeft("w -").kinds)
+	switch {
+	case strings.HasPrefix(text.kinds, "(w)"), strings.HasPrefix(text.kinds, "w)"):
+		end = text.find(")") + 1
+	case strings.HasPrefix(text.kinds, "n ["):
+		end = 1
+	case mayBeEntry || end == 0:
+		return span{}, line
+	case len(text.String()) > 1 && nameOf(text.to(1)).pattern != "":
+		end = 1
+	case text.has(":=") && text.has(opening): // as in "Node 1 [1:add]"
+		end = strings.IndexAny(text.kinds, opening)
+	case !text.from(end).beginsWith("\t,") && !nameOf(text.to(end)).namesIndexes():
+		return span{}, line
+	}
+	if text.from(end).beginsWith(",") {
+		return text.to(end), text.from(end + 1)
+	}
+	return text.to(end), text.from(end)
+}
+
+// check refuses a row whose layout leaves its entries in doubt.
+func (r row) check(rows []row) error {
+	indent := func(r row) int { return len(r.terms.kinds) - len(r.terms.trimLeft("\t").kinds) }
+	isInParentheses := func(r row) bool {
+		return r.terms.trim("| ").beginsWith("({") && len(r.entries) > 0 && r.entries[0].bracket == ""
+	}
+	hasEmptyCell := !r.hasLabel() && r.hasFirstCell()
+	mayBePair := isInParentheses(r) && every(r.entries, entry.isPlain)
+	for _, other := range rows {
+		beginsLater := other.terms.trim(spaces).has("\t") && len(r.entries) > 0 && indent(r) > indent(other)
+		hasEmptyCell = hasEmptyCell || beginsLater
+		mayBePair = mayBePair && (!isInParentheses(other) || len(other.entries) == 2)
+	}
+	hasGroups := false // In "1 2, 1 3", the groups could be logs, or pairs of an index and a term.
+	for i, e := range r.entries {
+		for _, separator := range []string{",", "\t", "|"} {
+			hasEmptyCell = hasEmptyCell || strings.Count(e.before.kinds, separator) > min(i, 1)
+			hasGroups = hasGroups || i > 0 && e.before.has(separator) != r.entries[1].before.has(separator)
+		}
+		isBox := every(r.entries, func(e entry) bool { return e.text.beginsWith("[") && !e.isRemark() && !e.before.has(",") })
+		isGroup := e.text.has(opening+closing) && !e.isAnnotated() && !isBox
+		hasGroups = hasGroups || isGroup
+	}
+	switch {
+	case r.line.hasOnly(spaces):
+		return say.Error("write - for an empty log.")
+	case len(r.line.kinds) >= 3 && isOneOf(r.line.kinds[:3], "--- ___"): // This may be a rule or an empty log.
+		return errNoTerm(r.line)
+	case r.namesIndexes():
+		return say.Error("“{line}” is labelled like a row of indexes, which must begin at 1, and stand above labelled logs. If it is a log, use labels like S1.", quote(r.line))
+	case hasEmptyCell:
+		return say.Error("“{text}” has an empty cell. Write _ for an index without an entry.", quote(r.line))
+	case hasGroups:
+		return say.Error("“{text}” has groups or remarks. Write only terms, with spaces between them, and each log on its own line.", quote(r.terms))
+	case mayBePair:
+		return say.Error("“{text}” may be one entry or two. Write only terms, without the brackets.", quote(r.terms))
+	case len(r.entries) > EntriesMax:
+		return say.Error("it has {count} entries, but the limit is {most}.", len(r.entries), EntriesMax)
+	}
+	return nil
+}
+
+// readTerms sets the log from the given column of each entry's numbers.
+func (r *row) readTerms(column int) error {
+	for _, e := range r.entries {
+		text, _ := e.text.unwrap()
+		switch {
+		case text.kinds == "_":
+			r.log = append(r.log, Gap)
+		case text.kinds != "n" && !e.isAnnotated():
+			return errNoTerm(e.text)
+		case !e.isValid() || e.numbers[column] > TermMax:
+			return say.Error("“{word}” is above the highest term, {most}. If these are several terms, put spaces between them.", quote(text), TermMax)
+		case e.numbers[column] == 0 || e.isPlain() && text.texts[0][0] == '0':
+			return say.Error("“{word}” is not a term. Terms begin at 1, so leave out a dummy entry.", quote(text))
+		default:
+			r.log = append(r.log, core.Term(e.numbers[column]))
 		}
 	}
-	word := text[:strings.IndexAny(text+" ", " \t,[")]
-	if name, _, isClosed := strings.Cut(word, ")"); isClosed && beginsWithLetter(strings.TrimPrefix(name, "(")) {
-		return name + ")", text[len(name)+1:]
-	}
-	rest := text[len(word):]
-	isLetter := len(word) == 1 && rest != ""
-	isName := beginsWithLetter(word) && (isLetter || isNumber(strings.TrimLeftFunc(word, unicode.IsLetter)))
-	if isName || isNumber(word) && strings.HasPrefix(rest, " [") {
-		return word, strings.TrimPrefix(rest, ",")
-	}
-	return "", line
+	return nil
+}
+
+func errNoTerm(text span) error {
+	return say.Error("“{word}” is not a term. Write a log as 1 1 2, or with a label as S1: 1 1 2.", quote(text))
 }
 
 // isOneOf reports whether a word is in a list with spaces between its words, ignoring case.
 func isOneOf(word, list string) bool {
 	return slices.Contains(strings.Fields(list), strings.ToLower(word))
-}
-
-func beginsWithLetter(text string) bool { return strings.IndexFunc(text, unicode.IsLetter) == 0 }
-
-func isNumber(text string) bool { return text != "" && strings.Trim(text, digits) == "" }
-
-// splitTerms returns a word for each entry of a log.
-func splitTerms(terms string) ([]string, error) {
-	text, _ := cutBrackets(terms)
-	text = strings.NewReplacer("][", "|", "] [", "|").Replace(strings.TrimPrefix(text, "|"))
-	text = strings.TrimRight(text, " \t,|-_") // Empty places at the end are no gaps: the log just ends before them.
-	if strings.HasPrefix(strings.TrimSpace(terms), "|") && !strings.Contains(text, "|") {
-		text, _ = cutBrackets(text) // The whole log is in one cell.
-	}
-
-	// In "1 2, 1 3" or "[1 2] [1 3]", the groups could be logs, or pairs of an index and a term.
-	hasGroups := strings.ContainsAny(text, "[](){}")
-	for _, separator := range []string{",", "\t", "|"} {
-		cells := strings.Split(text, separator)
-		if len(cells) == 1 {
-			continue
-		}
-		if slices.ContainsFunc(cells, func(cell string) bool { return len(splitWords(cell)) == 0 }) {
-			return nil, errEmptyCell(terms)
-		}
-		hasGroups = hasGroups || len(splitWords(text)) > len(cells)
-	}
-	if hasGroups {
-		return nil, say.Error("“{text}” has groups or remarks. Write only terms, with spaces between them, and each log on its own line.", quote(terms))
-	}
-	return splitWords(text), nil
-}
-
-func splitWords(text string) []string { return splitAt(text, " \t,|") }
-
-func splitAt(text, separators string) []string {
-	return strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(separators, r) })
-}
-
-func parseTerm(word string) (core.Term, error) {
-	quoted := quote(word)
-	term, err := strconv.Atoi(word)
-	switch {
-	case word == "_":
-		return Gap, nil
-	case !isNumber(word):
-		return 0, say.Error("“{word}” is not a term. Write a log as 1 1 2, or with a label as S1: 1 1 2.", quoted)
-	case word[0] == '0':
-		return 0, say.Error("“{word}” is not a term. Terms begin at 1, so leave out a dummy entry.", quoted)
-	case err != nil || term > TermMax:
-		return 0, say.Error("“{word}” is above the highest term, {most}. If these are several terms, put spaces between them.", quoted, TermMax)
-	}
-	return core.Term(term), nil
 }

@@ -1,0 +1,92 @@
+package given
+
+import (
+	"strings"
+	"unicode"
+)
+
+// span is a sequence of tokens. The parser searches kinds, in which "S1: 12" is "w: n".
+type span struct {
+	kinds string // a byte for each token: w for a word, n for a number, ? for a sign outside ASCII, or else the character itself
+	texts []string
+}
+
+const (
+	digits     = "0123456789"
+	spaces     = " \t\n"
+	separators = spaces + ",|"
+	opening    = "[({"
+	closing    = "])}"
+)
+
+// tokenize splits a text into words, numbers and single characters. A word begins with a letter, and may contain digits.
+func tokenize(text string) span {
+	var kinds []byte
+	var texts []string
+	var last byte
+	for _, r := range text {
+		kind := byte(r)
+		switch {
+		case strings.ContainsRune(digits, r):
+			kind = 'n'
+		case unicode.IsLetter(r) && !strings.ContainsRune("到至和", r): // These mean "to" and "and", and have no spaces around them.
+			kind = 'w'
+		case r > unicode.MaxASCII:
+			kind = '?'
+		}
+		switch string([]byte{last, kind}) {
+		case "ww", "wn", "nn":
+			texts[len(texts)-1] += string(r)
+		default:
+			kinds, texts = append(kinds, kind), append(texts, string(r))
+			last = kind
+		}
+	}
+	return span{string(kinds), texts}
+}
+
+func (s span) String() string               { return strings.Join(s.texts, "") }
+func (s span) from(i int) span              { return span{s.kinds[i:], s.texts[i:]} }
+func (s span) to(i int) span                { return span{s.kinds[:i], s.texts[:i]} }
+func (s span) has(kinds string) bool        { return strings.ContainsAny(s.kinds, kinds) }
+func (s span) beginsWith(kinds string) bool { return s.kinds != "" && s.to(1).has(kinds) }
+func (s span) hasOnly(kinds string) bool    { return s.trim(kinds).kinds == "" }
+func (s span) trim(kinds string) span       { return s.trimLeft(kinds).trimRight(kinds) }
+func (s span) trimRight(kinds string) span  { return s.to(len(strings.TrimRight(s.kinds, kinds))) }
+
+func (s span) trimLeft(kinds string) span {
+	return s.from(len(s.kinds) - len(strings.TrimLeft(s.kinds, kinds)))
+}
+
+func (s span) split(kinds string) (parts []span) {
+	for s.has(kinds) {
+		i := strings.IndexAny(s.kinds, kinds)
+		parts, s = append(parts, s.to(i)), s.from(i+1)
+	}
+	return append(parts, s)
+}
+
+// find returns the position of the first token of these kinds that leaves no bracket open, or else the length of s.
+func (s span) find(kinds string) int {
+	depth := 0
+	for i, kind := range s.kinds {
+		if strings.ContainsRune(opening, kind) {
+			depth++
+		} else if strings.ContainsRune(closing, kind) {
+			depth = max(depth-1, 0)
+		}
+		if depth == 0 && strings.ContainsRune(kinds, kind) {
+			return i
+		}
+	}
+	return len(s.kinds)
+}
+
+// unwrap removes a pair of brackets around all of s, and returns the opening one.
+func (s span) unwrap() (inner span, bracket string) {
+	s = s.trim(spaces)
+	if end := s.find(closing); end == len(s.kinds)-1 && isOneOf(s.kinds[:1]+s.kinds[end:], "[] () {}") {
+		return s.to(end).from(1).trim(spaces), s.kinds[:1]
+	}
+	return s, ""
+}
