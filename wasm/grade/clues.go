@@ -52,8 +52,10 @@ func (c clue) isGroup() bool { return c.kind == kindGroup }
 
 func isLetters(text string) bool { return strings.TrimFunc(text, unicode.IsLetter) == "" }
 
-// isWholeText reports whether a clue is the whole name of a folder or a file.
-func (c clue) isWholeText() bool { return c.text == extensions.ReplaceAllString(c.context, "") }
+// isWholeText reports whether a clue is a whole cell, or the whole name of a folder or a file.
+func (c clue) isWholeText() bool {
+	return slices.Contains(strings.Split(extensions.ReplaceAllString(c.context, ""), "\t"), c.text)
+}
 
 func (c clue) fitsNamesakes() bool { return len(c.students) > 1 && !c.isGroup() }
 
@@ -80,9 +82,9 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	addFolders := func(text string) {
 		for folder := range strings.SplitSeq(text[:min(len(text), scanBytesMax)], "/") {
 			folders++
-			found := at(place(folders), r.scanFileName(folder)...)
-			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(r.scanWithWords(folder)) {
-				found = at(placeUpload, r.scanWithWords(folder)...)
+			found := at(place(folders), r.scanField(folder)...)
+			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(r.scanAll(folder)) {
+				found = at(placeUpload, r.scanAll(folder)...)
 			}
 			clues = append(clues, found...)
 		}
@@ -98,9 +100,9 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	if !e.sender.isZero() {
 		clues = append(clues, at(placeRow, r.clueOfSender(e.sender, placeRow))...)
 	}
-	clues = append(clues, at(placeRow, r.scan(e.cells)...)...)
+	clues = append(clues, at(placeRow, r.scanField(e.cells)...)...)
 	for name := range strings.SplitSeq(e.path[fileStart:], "/") {
-		clues = append(clues, at(placeFileName, r.scanFileName(name)...)...)
+		clues = append(clues, at(placeFileName, r.scanField(name)...)...)
 	}
 	return clues
 }
@@ -120,7 +122,7 @@ func (r *roster) cluesOfUpload(e entry) []clue {
 	if e.student.number != "" { // That is the platform's own, and no id.
 		text = e.student.name
 	}
-	found := r.scanWithWords(text)
+	found := r.scanAll(text)
 	namesStudent := slices.ContainsFunc(found, func(c clue) bool { return c.kind == kindName || c.kind == kindLogin })
 	switch group := slices.IndexFunc(found, clue.isGroup); {
 	case group >= 0 && !namesStudent:
@@ -136,7 +138,7 @@ func (r *roster) cluesOfResult(e entry) (clues []clue) {
 	if whole := r.clueOfSender(studentCalled(e.typedName()), placeResult); len(whole.students) > 0 {
 		clues = []clue{whole}
 	}
-	clues = append(clues, r.scan(e.typedName())...)
+	clues = append(clues, r.scanSignature(e.typedName())...)
 	return at(placeResult, slices.DeleteFunc(clues, clue.isGroup)...)
 }
 

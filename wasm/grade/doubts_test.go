@@ -19,6 +19,8 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		want  string
 	}{
 		"a whole id":              {ann, []string{"0041901-Ann Lee.txt", "sroe3@uni.example.txt"}, "yy"},
+		"a longer name, twice":    {ann, []string{"Mary Ann Lee/Mary Ann Lee.txt"}, "Y-"},
+		"a login far outside":     {"Name,Login\nA B,abe\nC D,new\n", []string{"hw4-abe/new/hw.txt"}, "NN"},
 		"another id":              {ann, []string{"0052210-Ann Lee.txt"}, "Y-"},
 		"a classmate's id":        {ann, []string{"0041901_Samuel Roe.txt"}, "NN"},
 		"that id as a folder":     {ann, []string{"0041901/SamuelRoe.txt"}, "NN"},

@@ -21,13 +21,14 @@ type tag struct {
 }
 
 // markupStart matches a tag, a comment or a declaration, but not a link or a mail address in angle brackets.
-var markupStart = regexp.MustCompile(`^\s*<([!?]|[a-zA-Z][\w:-]*(\s*/?>|\s+[\w:-]+[\s=>]))`)
+var markupStart = regexp.MustCompile(`^\s*<([!?]|[a-zA-Z][\w:-]*(\s+[\w:-]+)*\s*(/?>|=))`)
 
 func isMarkup(text string) bool { return markupStart.MatchString(text) }
 
 func tags(markup string) iter.Seq[tag] {
 	return func(yield func(tag) bool) {
 		z := html.NewTokenizer(strings.NewReader(markup))
+		z.AllowCDATA(true)
 		var t tag
 		for offset := 0; z.Next() != html.ErrorToken; {
 			length := len(z.Raw())

@@ -68,7 +68,7 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 // doubtMentions adds a doubt for each further student whom the row of a result names. That may be a partner, but it earns no credit.
 func (r *roster) doubtMentions(each *checked) {
 	m := &each.match
-	for _, c := range r.scanWithWords(each.mentions) {
+	for _, c := range r.scanAll(each.mentions) {
 		isKnown := len(intersection(c.students, union(m.students, m.others))) > 0
 		namesStudent := !c.isWeak() && !c.isGroup()
 		if each.isResult() && namesStudent && !isKnown {

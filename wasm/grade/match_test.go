@@ -374,3 +374,11 @@ func TestNobodyGetsAnothersCreditWithoutANote(outer *testing.T) {
 		}
 	})
 }
+
+func TestALinkIsFoundBetweenAngleBrackets(t *testing.T) {
+	t.Parallel()
+	address := linkTo(t, resultOf(homework(t), "", best))
+	for _, format := range []string{`<?xml version="1.0"?><a><title/><![CDATA[Mine: %s ]]></a>`, "<my result %s>", `<a hidden href="%s">mine</a>`} {
+		require.Equal(t, []int{0}, credited(bookOf(t, seminar, "zodeg.html", fmt.Sprintf(format, address))), format)
+	}
+}

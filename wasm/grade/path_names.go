@@ -32,7 +32,7 @@ func (r *roster) strayClue(path string, clues, shared []clue) clue {
 	isOwn := func(word string) bool { return overlap(r.withWord(word), known) }
 	hasName := slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindName })
 	hasOnlySignature := len(clues) == 0 || clues[0].place == placeResult
-	wordsMin := 2 // One word in an outer folder may name a tutor.
+	wordsMin := 2 // One word in an outer folder may name a tutor. From the first clue inwards, one is enough.
 	parts := strings.Split(norm.NFC.String(path[:min(len(path), scanBytesMax)]), "/")
 	for i, part := range parts {
 		hasClue := slices.ContainsFunc(clues, func(c clue) bool { return strings.Contains(part, c.text) })
@@ -40,9 +40,9 @@ func (r *roster) strayClue(path string, clues, shared []clue) clue {
 		if hasClue || hasOnlySignature && isInner {
 			wordsMin = 1
 		}
-		for _, c := range r.scanWithWords(part) {
+		for _, c := range r.scanAll(part) {
 			isShared := slices.ContainsFunc(shared, func(other clue) bool { return other.text == c.text })
-			if c.isWord && isInner && !isShared && !overlap(c.students, known) {
+			if c.isWord && !isShared && !overlap(c.students, known) {
 				return c
 			} else if isShared || c.hasID {
 				part = strings.ReplaceAll(part, c.text, " ")
@@ -50,7 +50,10 @@ func (r *roster) strayClue(path string, clues, shared []clue) clue {
 		}
 		list := r.nameWords(wordsOfPath(part))
 		further := slices.DeleteFunc(slices.Clone(list), isOwn)
-		if hasName || len(further) == 0 {
+		if len(further) == 0 {
+			continue
+		}
+		if hasName { // Next to a mere id, the owner's words stay: the Park of "Bill Park" may be a classmate's too.
 			list = further
 		}
 		if name := strings.Join(list, " "); r.fitsClassmate(name, known...) && r.likenessOf(name).words >= wordsMin {

@@ -16,7 +16,7 @@ type roster struct {
 	byName   index // by nameKeys
 	byWord   index
 	groups   map[string]clue     // by the words of their names, run together
-	scanned  map[string][]clue   // caches scanWithWords
+	scanned  map[string][]clue   // caches scanAll
 	spelt    map[string]spelling // caches withSpelling
 	closest  map[string]likeness // caches likenessOf
 

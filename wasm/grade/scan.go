@@ -70,19 +70,19 @@ func tokensOf(text string) (tokens []token) {
 	return tokens
 }
 
-// scan returns the exact clues in free text.
-func (r *roster) scan(text string) []clue {
-	return slices.DeleteFunc(slices.Clone(r.scanWithWords(text)), func(c clue) bool { return c.isWord })
+// scanSignature returns the exact clues in a signature, where a login of letters alone is none.
+func (r *roster) scanSignature(text string) []clue {
+	return slices.DeleteFunc(slices.Clone(r.scanAll(text)), func(c clue) bool { return c.isWord })
 }
 
-// scanFileName returns the exact clues in the name of a file or a folder.
-func (r *roster) scanFileName(name string) []clue {
-	return slices.DeleteFunc(slices.Clone(r.scanWithWords(name)), func(c clue) bool { return c.isWord && !c.isWholeText() })
+// scanField returns the exact clues in a row's cells, or in the name of a file or a folder.
+func (r *roster) scanField(name string) []clue {
+	return slices.DeleteFunc(slices.Clone(r.scanAll(name)), func(c clue) bool { return c.isWord && !c.isWholeText() })
 }
 
-// scanWithWords returns a clue for each id, address, full name and group of the class list that a text has. Where they overlap, the longest
+// scanAll returns a clue for each id, address, full name and group of the class list that a text has. Where they overlap, the longest
 // counts. Numbers come last, since they are the likeliest to fit by chance. The caller must not change the result.
-func (r *roster) scanWithWords(whole string) []clue {
+func (r *roster) scanAll(whole string) []clue {
 	if clues, is := r.scanned[whole]; is {
 		return clues
 	}

@@ -40,7 +40,7 @@ func (r *roster) weigh(e entry, clues, shared []clue) match {
 	switch {
 	case !isSigned && v.stray.text != "":
 		return r.askAboutName(v, m.students[0], v.stray.text)
-	case !isSigned && len(v.all) == 1 && m.first.kind == kindName && !m.first.isWholeText():
+	case !isSigned && v.hasOnlyEmbeddedNames():
 		m.doubt(describePartialMatch(m.first.context))
 	case v.stray.text != "":
 		m.disagree(v.stray) // It counts, with a note.
@@ -65,13 +65,18 @@ func (v evidence) identifies(students []int) bool {
 	return slices.ContainsFunc(v.outer, func(c clue) bool { return (c.place == placeUpload || c.hasMail) && slices.Equal(c.students, students) })
 }
 
+// hasOnlyEmbeddedNames reports whether each clue is a name in a longer text, which may be the name of somebody who is not listed.
+func (v evidence) hasOnlyEmbeddedNames() bool {
+	return !slices.ContainsFunc(v.all, func(c clue) bool { return c.kind != kindName || c.isWholeText() })
+}
+
 // matchUnlisted returns the match of an entry that has no clue, or comes from somebody who is not in the class list.
 func (v evidence) matchUnlisted() (m match, isUnlisted bool) {
-	hasOnlyOwnWord := !slices.ContainsFunc(v.outer, func(c clue) bool { return !c.isWeak() })
+	lacksOuterClue := !slices.ContainsFunc(v.outer, func(c clue) bool { return !c.isWeak() })
 	switch {
-	case v.stranger.kind == kindOutsider && (hasOnlyOwnWord || v.all[0].place == v.stranger.place):
+	case v.stranger.kind == kindOutsider && (lacksOuterClue || v.all[0].place == v.stranger.place):
 		return match{doubts: []string{v.stranger.doubt}}, true
-	case hasOnlyOwnWord && v.student.name != "" && v.stranger.place == placeUpload:
+	case lacksOuterClue && v.student.name != "" && v.stranger.place == placeUpload:
 		return match{doubts: []string{v.stranger.doubt}, others: studentsOf(v.typed), isOpen: true}, true
 	case len(v.all) > 0:
 		return match{}, false
@@ -96,7 +101,8 @@ func (r *roster) askAboutName(v evidence, student int, name string) match {
 	return m
 }
 
-// withNotes adds a doubt for an unlisted sender, and for a signature that doesn't fit. With an identified student, that must fit a classmate.
+// withNotes adds a doubt for an unlisted sender, and for a signature that doesn't fit. If a platform or an address identifies the
+// student, the signature gets a note only if it points to a classmate.
 func (r *roster) withNotes(m match, v evidence) match {
 	isKnownByLogin := m.first.kind == kindLogin && m.first.text == v.stranger.text
 	if v.stranger.doubt != "" && !isKnownByLogin {

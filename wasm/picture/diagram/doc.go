@@ -5,6 +5,9 @@
 // label is text on an arrow. A fold is skipped time, a wall is a cut between two neighbouring lines, and a band shades a line while a
 // condition lasts. A row is a line's number, and a strip is a part of a wrapped figure.
 //
+// A message that leaves within 10 ms starts where raft made it. A figure leaves out what New cluster prepared, except after a reload
+// or from a file.
+//
 // Read record.go, which turns effects into points and arrows, then layout_points.go, which places them, and paint.go.
 // diagram.go keeps the record short, and figure.go lays it out for print.
 //
