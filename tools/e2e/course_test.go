@@ -121,7 +121,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 func TestSlowFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 	t.Parallel()
 	end := slices.IndexFunc(web.Lessons(), func(l web.Lesson) bool { return l.Chapter == "Safety" })
-	require.Equal(t, 14, end)
+	require.Equal(t, 15, end)
 	require.Greater(t, learnByKeyboardOnAPhone(t, web.Lessons()[:end]), 20)
 }
 
