@@ -248,6 +248,7 @@ func TestAnythingAtAll(t *testing.T) {
 		case core.KindNodePanicked, core.KindDiskWiped, core.KindDiskRestored, core.KindClusterForced, core.KindLogged, core.KindContractBroken, core.KindRuleIgnored:
 			// These must not happen, cannot happen, or don't have to.
 		case core.KindChangeCovered: // see TestSnapshotsOvertakeQueuedChanges
+		case core.KindDistanceSet: // Random faults never move a node.
 		default:
 			require.Positive(t, met[kind], "no run had an effect of kind %d", kind)
 		}
