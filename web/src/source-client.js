@@ -83,7 +83,8 @@ const sendNext = () => {
  * @param {string} patch
  */
 const draw = (patch) => {
-  const field = /** @type {HTMLInputElement | null} */ (root.querySelector("[data-source-input]:focus"));
+  // :focus may match nothing while another window is in front.
+  const field = /** @type {HTMLInputElement | null} */ (document.activeElement?.closest("[data-source-input]") ?? null);
   const [text, start, end] = [field?.value ?? "", field?.selectionStart ?? null, field?.selectionEnd ?? null];
   const hadFocus = root.contains(document.activeElement);
   applyPatch(patch);
