@@ -70,7 +70,7 @@ func tokensOf(text string) (tokens []token) {
 	return tokens
 }
 
-// scanSignature returns the exact clues in a signature, where a login of letters alone is none.
+// scanSignature returns the exact clues in a signature, where a login of letters alone does not count.
 func (r *roster) scanSignature(text string) []clue {
 	return slices.DeleteFunc(slices.Clone(r.scanAll(text)), func(c clue) bool { return c.isWord })
 }

@@ -6,7 +6,7 @@
 // subject has nothing to wait for, such as other nodes that are about to do the same.
 //
 // Read change.go (what is worth telling), stop.go (the fold), and then its two halves: collect.go (with messages.go and
-// story.go) and wait.go. rest.go tells whether any stop is still to come, and spell.go whether the run goes round in circles.
+// story.go) and wait.go. rest.go decides whether any stop is still to come, and spell.go whether the run goes round in circles.
 // rehearse.go lets callers look ahead.
 //
 //	h, err := history.New(config, func() core.Observer { return stop.Observe(check.New()) })
