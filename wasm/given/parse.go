@@ -159,7 +159,7 @@ func notesOnEntries(rows []row, model entry, column int) []string {
 	i := slices.IndexFunc(rows, mayLackSpaces)
 	switch {
 	case model.hasCommand:
-		return []string{say.Fill("“{entry}” is read as term {term} at index {index}. Commands are ignored.", quote(model.text), model.numbers[column], model.index)}
+		return []string{say.Fill("“{entry}” is read as term {term} at index {index}. The run doesn't use the commands.", quote(model.text), model.numbers[column], model.index)}
 	case model.isValid():
 		return []string{say.Fill("“{entry}” is read as term {term} at index {index}.", quote(model.text), model.numbers[column], model.index)}
 	case i >= 0:
@@ -170,6 +170,8 @@ func notesOnEntries(rows []row, model entry, column int) []string {
 	return nil
 }
 
-func mayBeIndexes(r row) bool { return len(r.log) >= 3 && countsFrom(r.entries, 0, int(r.log[0])) }
+func mayBeIndexes(r row) bool {
+	return len(r.log) >= 3 && r.entries[0].isPlain() && countsFrom(r.entries, 0, int(r.log[0]))
+}
 
 func mayLackSpaces(r row) bool { return len(r.log) == 1 && r.log[0] > 10 }

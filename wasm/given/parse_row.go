@@ -55,7 +55,8 @@ func cutLabel(line span) (label, terms span) {
 	mayBeEntry := !text.trimLeft(`(['"`).beginsWith("w") || isTermWord(text.texts[0])
 	if i := text.find(":="); i < len(text.kinds) {
 		label, terms = text.to(i).trim(spaces), text.from(i+1)
-		isSetOff := terms.kinds == "" || terms.beginsWith(separators+opening) // "1: 2" has a label, but 1:2 is an entry.
+		// "1: 2:a" and "1:2,2" have a label, but "1:2 2:2" has two entries.
+		isSetOff := terms.beginsWith(separators+opening) || terms.hasOnly(separators+"n_-")
 		isName := label.kinds == "n" || label.beginsWith("w")
 		if !mayBeEntry || isSetOff && isName {
 			return label, terms
