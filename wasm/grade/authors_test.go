@@ -2,6 +2,8 @@ package grade_test
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -142,6 +144,9 @@ func TestWordsInAPathAreANameOnlyIfTheyFitAClassmate(t *testing.T) {
 		{path: "tutor John/100042", owners: []int{2}},
 		{path: "William Park's answers", owners: []int{3}},
 		{path: "Ann Lee part c", owners: []int{0}},
+		{path: "100042/for John", owners: []int{2}},
+		{path: "100042_Sam Park_for John", owners: []int{2}},
+		{path: "Sam Park_Ann Lee", typed: "Ann Lee", owners: []int{0}},
 		{path: "100046_P_Park", owners: []int{6}},
 		{path: "100040_A_Lee", typed: "Ann Lee", owners: []int{0}},
 		{path: "100048", typed: "Eva Gil Ruiz", owners: []int{8}},
@@ -151,6 +156,9 @@ func TestWordsInAPathAreANameOnlyIfTheyFitAClassmate(t *testing.T) {
 		{path: "100042_WPark"},
 		{path: "100044_willpark"},
 		{path: "100048_EvaRuizGil"},
+		{path: "Will_Park_hw3", typed: "John B Smith"},
+		{path: "Chen/hw3", typed: "Ann Lee"},
+		{path: "Chen_hw3", typed: "Ann Lee"},
 		{path: "Ann Lee and Will Park"},
 		{path: "100042_Park_raft"},
 		{path: "Ann Lee C"},
@@ -166,7 +174,7 @@ func TestWordsInAPathAreANameOnlyIfTheyFitAClassmate(t *testing.T) {
 func TestAStrayWordNextToASignatureGivesBothStudentsANote(t *testing.T) {
 	t.Parallel()
 	const list = "Name,Login\nAnn Lee,alee\nAnn Lee Chen,achen\nWilliam Park,wpark\n"
-	for path, want := range map[string]string{"Will_Park_hw3": "Y-?", "wpark_hw3": "Y-?", "Chen/hw3": "Y?-", "Chen_hw3": "Y?-", "hw3": "y--"} {
+	for path, want := range map[string]string{"Park_hw3": "Y-?", "Park/hw3": "Y-?", "wpark_hw3": "Y-?", "achen_hw3": "Y?-", "hw3": "y--"} {
 		require.Equal(t, want, marks(bookOf(t, list, solvedBy(t, path, "Ann Lee")...)), path)
 	}
 }
@@ -197,7 +205,7 @@ func TestASignedResultKeepsItsGrade(outer *testing.T) {
 		for i, p := range people {
 			people[i].login = []string{"max", "new", "chen", "sam", "raft", "tom", "lab", "obi"}[i]
 			list += p.name() + "," + p.id + "," + people[i].login + "\n"
-			strays = append(strays, p.first, p.last, p.first[:1], people[i].login)
+			strays = slices.Concat(strays, strings.Fields(p.name()), []string{p.first[:1], people[i].login})
 		}
 		// A number stands between the words, so that they make no listed name.
 		drawPath := func(p person) string {

@@ -64,6 +64,16 @@ func (c clue) mayFitByChance(first clue) bool {
 	return c.isWeak() && !first.isWeak() && c.context != first.context && !strings.HasPrefix(c.context, c.text)
 }
 
+// mayNameTutor reports whether a clue is from a folder that the teacher may have named after a listed tutor.
+func (c clue) mayNameTutor() bool { return c.place > 0 && len(c.students) == 1 }
+
+func studentsOf(clues []clue) (students []int) {
+	for _, c := range clues {
+		students = union(students, c.students, c.rivals)
+	}
+	return students
+}
+
 // at returns copies of clues with a place.
 func at(p place, clues ...clue) []clue {
 	clues = slices.Clone(clues)
@@ -109,7 +119,8 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 
 // confirmUploader reports whether the clues in a folder include a student's login, and agree.
 func confirmUploader(clues []clue) bool {
-	return slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindLogin }) && findDisagreement(clues) == ""
+	students, _ := inCommon(clues)
+	return len(students) > 0 && slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindLogin })
 }
 
 // cluesOfUpload returns the clues in the part of a path that a platform has written.

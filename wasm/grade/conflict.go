@@ -18,13 +18,13 @@ var (
 )
 
 // contraryName returns a name that speaks against the student whom the clues of an entry fit, or "".
-func (r *roster) contraryName(e entry, student int, clues []clue) string {
-	for _, name := range []string{e.sender.name, e.typedName()} {
-		if r.contradicts(name, student, clues) || r.hasClassmatesOrder(name, student) {
+func (r *roster) contraryName(v evidence, student int) string {
+	for _, name := range []string{v.sender.name, v.typedName()} {
+		if r.contradicts(name, student, v.all) || r.hasClassmatesOrder(name, student) {
 			return name
 		}
 	}
-	for _, c := range clues {
+	for _, c := range v.all {
 		if c.kind == kindName && r.hasClassmatesOrder(strings.Join(wordsOfPath(c.text), " "), student) {
 			return c.text
 		}

@@ -14,7 +14,8 @@
 //   - reader.go and collect.go (where results are found), with a file for each format, and number_format.go (how a workbook shows a value);
 //   - platforms.go, columns.go and headings.go (who sent it);
 //   - class.go and class_rows.go (the class list), roster.go (its indexes) and roster_names.go (whom a name fits);
-//   - match.go and weigh.go (which student sent it), clues.go, scan.go, sender.go, conflict.go, path_names.go, assign.go and side_files.go;
+//   - match.go, weigh.go (which student sent it) and credit.go (the notes on that);
+//   - clues.go, scan.go, sender.go, conflict.go, path_names.go, assign.go and side_files.go;
 //   - gradebook.go, gradebook_notes.go and gradebook_import.go (what an import can overwrite);
 //   - fill.go (the teacher's own file), points.go (what a column is worth) and splice.go (how only its cells change).
 //

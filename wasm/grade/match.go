@@ -44,7 +44,7 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 		isShared := func(c clue) bool { return c.mayBeShared() && c.isAmong(shared) }
 		for i, each := range results {
 			clues := slices.DeleteFunc(slices.Clone(each.clues), isShared)
-			results[i].match = r.weigh(each.entry, settleGroup(clues, isSection), shared)
+			results[i].match = r.weigh(r.gather(each.entry, settleGroup(clues, isSection), shared))
 		}
 	}
 	// What all results share names nobody, unless only one student has handed something in.

@@ -26,8 +26,45 @@ func wordsOfPath(path string) (list []string) {
 	return list
 }
 
-// strayClue returns the first words of a path that are no exact clue, but point to a classmate of the clues' students.
-func (r *roster) strayClue(path string, clues, shared []clue) clue {
+// strayBesideClue returns the stray words that put an unsigned result in doubt, or "". One word does so next to the only clue, or in
+// a folder around it. Anywhere else, it takes two words of a classmate's name.
+func (r *roster) strayBesideClue(v evidence) string {
+	first, path := v.all[0], norm.NFC.String(v.path)
+	isOnlyClue := !slices.ContainsFunc(v.all, func(c clue) bool { return c.text != first.text })
+	for _, c := range v.strays {
+		isNear := strings.Index(path, c.context) <= strings.Index(path, first.context)
+		name := strings.Join(r.nameWords(wordsOfPath(c.context)), " ")
+		isName := r.likenessOf(name).words >= 2 && overlap(r.closestTo(name), c.students)
+		if isOnlyClue && isNear || isName {
+			return c.text
+		}
+	}
+	return ""
+}
+
+// nameBesideSignature returns a classmate's name from the path of a result that has no clue but its signature, or "". That is more
+// than a stray word: either two words in a row, as in Will_Park, or the word that turns Ann Lee into the listed Ann Lee Chen.
+func (r *roster) nameBesideSignature(v evidence) string {
+	if len(v.outer) > 0 {
+		return ""
+	}
+	for _, c := range v.strays {
+		before := ""
+		for _, word := range splitWords(c.context) {
+			pair := r.likenessOf(before + " " + word)
+			isName := min(len(before), len(word)) >= lengthMin && pair.words == 2 && overlap(pair.students, c.students)
+			completesName := overlap(r.byName.find(nameKeys(v.typedName()+" "+word)...), c.students)
+			if isName || completesName {
+				return c.text
+			}
+			before = word
+		}
+	}
+	return ""
+}
+
+// findStrays returns the words of a path that are no exact clue, but point to a classmate of the clues' students.
+func (r *roster) findStrays(path string, clues, shared []clue) (strays []clue) {
 	known := studentsOf(clues)
 	isOwn := func(word string) bool { return overlap(r.withWord(word), known) }
 	hasName := slices.ContainsFunc(clues, func(c clue) bool { return c.kind == kindName })
@@ -43,8 +80,9 @@ func (r *roster) strayClue(path string, clues, shared []clue) clue {
 		for _, c := range r.scanAll(part) {
 			isShared := slices.ContainsFunc(shared, func(other clue) bool { return other.text == c.text })
 			if c.isWord && !isShared && !overlap(c.students, known) {
-				return c
-			} else if isShared || c.hasID {
+				strays = append(strays, c)
+			}
+			if isShared || c.hasID {
 				part = strings.ReplaceAll(part, c.text, " ")
 			}
 		}
@@ -57,10 +95,10 @@ func (r *roster) strayClue(path string, clues, shared []clue) clue {
 			list = further
 		}
 		if name := strings.Join(list, " "); r.fitsClassmate(name, known...) && r.likenessOf(name).words >= wordsMin {
-			return clue{text: name, students: without(r.closestTo(name), known)}
+			strays = append(strays, clue{text: name, students: without(r.closestTo(name), known), context: parts[i]})
 		}
 	}
-	return clue{}
+	return strays
 }
 
 // nameWords returns the words that are in a listed name, and their neighbours, which may be initials or nicknames.

@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core/say"
@@ -12,42 +13,35 @@ type evidence struct {
 	outer    []clue // from the path and the row
 	typed    []clue // from the signature in the result
 	all      []clue
-	stranger clue // a sender who is not in the class list
-	stray    clue // words of the path that point to a classmate
+	stranger clue   // a sender who is not in the class list
+	strays   []clue // words of the path that are no exact clue, but point to a classmate
 }
 
-// weigh applies the rules of "Who handed it in" in docs/grading.md. shared has the clues that all paths have.
-func (r *roster) weigh(e entry, clues, shared []clue) match {
-	v := r.gather(e, clues, shared)
+// weigh decides whose an entry is, by the rules of "Who handed it in" in docs/grading.md. A signature that is only a part of
+// a listed name is among the clues, with a doubt.
+func (r *roster) weigh(v evidence) match {
 	if m, isUnlisted := v.matchUnlisted(); isUnlisted {
 		return m
 	}
-	if why := findDisagreement(v.all); why != "" {
+	students, why := findAuthors(v.all)
+	if len(students) == 0 {
 		return r.ask(v, why)
 	}
-	m := follow(v.all)
-	if len(m.students) == 0 { // Namesakes fit.
-		return r.ask(v, m.doubts[0])
-	}
-	if v.identifies(m.students) || m.first.isGroup() {
-		return r.withNotes(m, v)
-	}
-	if name := r.contraryName(e, m.students[0], v.all); name != "" {
-		return r.askAboutName(v, m.students[0], name)
-	}
-
-	isSigned := e.typedName() != "" || e.sender.name != ""
+	objection := ""
 	switch {
-	case !isSigned && v.stray.text != "":
-		return r.askAboutName(v, m.students[0], v.stray.text)
-	case !isSigned && v.hasOnlyEmbeddedNames():
-		m.doubt(describePartialMatch(m.first.context))
-	case v.stray.text != "":
-		m.disagree(v.stray) // It counts, with a note.
+	case v.hasRecordOf(students), v.all[0].isGroup(): // No name overrules these.
+	case v.isSigned():
+		objection = cmp.Or(r.contraryName(v, students[0]), r.nameBesideSignature(v))
+	default:
+		objection = cmp.Or(r.contraryName(v, students[0]), r.strayBesideClue(v))
 	}
-	return r.withNotes(m, v)
+	if objection != "" {
+		return r.askAboutName(v, students[0], objection)
+	}
+	return r.credit(v, students)
 }
 
+// gather sorts the clues of an entry. shared has those that all paths have.
 func (r *roster) gather(e entry, clues, shared []clue) evidence {
 	v := evidence{entry: e, typed: r.cluesOfResult(e)}
 	isStranger := func(c clue) bool { return len(c.students) == 0 }
@@ -56,18 +50,15 @@ func (r *roster) gather(e entry, clues, shared []clue) evidence {
 	}
 	v.outer = slices.DeleteFunc(clues, isStranger)
 	v.all = slices.Concat(v.outer, v.typed)
-	v.stray = r.strayClue(e.path, v.all, shared)
+	v.strays = r.findStrays(e.path, v.all, shared)
 	return v
 }
 
-// identifies reports whether a platform's record or a listed address fits exactly these students.
-func (v evidence) identifies(students []int) bool {
-	return slices.ContainsFunc(v.outer, func(c clue) bool { return (c.place == placeUpload || c.hasMail) && slices.Equal(c.students, students) })
-}
+func (v evidence) isSigned() bool { return v.typedName() != "" || v.sender.name != "" }
 
-// hasOnlyEmbeddedNames reports whether each clue is a name in a longer text, which may be the name of somebody who is not listed.
-func (v evidence) hasOnlyEmbeddedNames() bool {
-	return !slices.ContainsFunc(v.all, func(c clue) bool { return c.kind != kindName || c.isWholeText() })
+// hasRecordOf reports whether a platform's record or a listed address fits exactly these students.
+func (v evidence) hasRecordOf(students []int) bool {
+	return slices.ContainsFunc(v.outer, func(c clue) bool { return (c.place == placeUpload || c.hasMail) && slices.Equal(c.students, students) })
 }
 
 // matchUnlisted returns the match of an entry that has no clue, or comes from somebody who is not in the class list.
@@ -80,18 +71,66 @@ func (v evidence) matchUnlisted() (m match, isUnlisted bool) {
 		return match{doubts: []string{v.stranger.doubt}, others: studentsOf(v.typed), isOpen: true}, true
 	case len(v.all) > 0:
 		return match{}, false
-	case v.stray.text != "":
-		why := say.Fill("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.stray.text))
-		return match{doubts: []string{why}, others: v.stray.students, isOpen: true}, true
+	case len(v.strays) > 0:
+		why := say.Fill("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.strays[0].text))
+		return match{doubts: []string{why}, others: studentsOf(v.strays), isOpen: true}, true
 	case v.typedName() != "" || v.stranger.doubt != "":
 		return match{doubts: []string{say.Text("The class list has no such student.")}, isOpen: true}, true
 	}
 	return match{doubts: []string{say.Text("It has no name.")}, isOpen: true}, true
 }
 
+// findAuthors returns the one student or the team that fits all clues, or else says why there is none.
+func findAuthors(clues []clue) (students []int, why string) {
+	first := clues[0]
+	students, why = inCommon(clues)
+	switch {
+	case why != "":
+		return nil, why
+	case first.isGroup():
+		return first.students, ""
+	}
+	for _, c := range clues { // Among partners or namesakes, the first clue that tells them apart decides.
+		if overlap(students, c.students) {
+			students = intersection(students, c.students)
+		}
+	}
+	switch {
+	case len(students) == 1:
+		return students, ""
+	case first.kind == kindSender:
+		return nil, first.doubt
+	}
+	return nil, say.Fill("“{name}” fits several students.", quoted(first.text))
+}
+
+// inCommon returns the students who fit all clues, or else says why nobody does. Clues of one kind in one text name partners, and
+// either of them fits.
+func inCommon(clues []clue) (students []int, why string) {
+	students = studentsOf(clues)
+	for _, c := range clues {
+		first := clues[0]
+		isNoPartner := func(other clue) bool { return other.place != c.place || other.kind != c.kind || c.isGroup() }
+		partners := studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))
+		agreed := intersection(students, union(c.students, partners))
+		switch {
+		case c.place == placeUpload && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
+			return agreed, ""
+		case c.mayFitByChance(first):
+		case c.isMixed:
+			return nil, c.doubt
+		case len(agreed) == 0:
+			return nil, say.Fill("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
+		case c.isGroup() || !first.isGroup(): // The clues to a team may name different members.
+			students = agreed
+		}
+	}
+	return students, ""
+}
+
 // ask leaves the choice to the teacher.
 func (r *roster) ask(v evidence, why string) match {
-	return match{doubts: []string{why}, others: union(studentsOf(v.all), v.stray.students, r.closestTo(v.sender.name), r.closestTo(v.typedName()))}
+	return match{doubts: []string{why}, others: union(studentsOf(v.all), studentsOf(v.strays), r.closestTo(v.sender.name), r.closestTo(v.typedName()))}
 }
 
 func (r *roster) askAboutName(v evidence, student int, name string) match {
@@ -99,144 +138,4 @@ func (r *roster) askAboutName(v evidence, student int, name string) match {
 	m.others = union(m.others, r.closestTo(name))
 	m.isOpen = len(m.others) == 1
 	return m
-}
-
-// withNotes adds a doubt for an unlisted sender, and for a signature that doesn't fit. If a platform or an address identifies the
-// student, the signature gets a note only if it points to a classmate.
-func (r *roster) withNotes(m match, v evidence) match {
-	isKnownByLogin := m.first.kind == kindLogin && m.first.text == v.stranger.text
-	if v.stranger.doubt != "" && !isKnownByLogin {
-		m.doubt(say.Fill("It came from “{name}”, who is not in the class list.", quoted(v.stranger.text)))
-		m.others = union(m.others, m.first.students)
-	}
-	name := v.typedName()
-	fitsListed := slices.ContainsFunc(m.students, func(i int) bool { return r.students[i].mayBeCalled(name) })
-	// If the sender has that name, too, the match has already said so.
-	fitsSender := v.student.name != "" && !v.student.isFromCanvas && !v.namesAnother()
-	namesOther := slices.ContainsFunc(v.typed, func(c clue) bool { return !c.isWeak() && !overlap(c.students, m.students) })
-	isOdd := !fitsListed && !fitsSender && (!v.identifies(m.students) || r.fitsClassmate(name, m.students...))
-	switch {
-	case len(v.outer) == 0:
-	case len(v.group) > 1 && !v.namesAnother():
-		m.others = nil // It names another member.
-	case namesOther || isOdd:
-		m.doubt(describeTypedName(name))
-	}
-	return m
-}
-
-func studentsOf(clues []clue) (students []int) {
-	for _, c := range clues {
-		students = union(students, c.students, c.rivals)
-	}
-	return students
-}
-
-// findDisagreement says why no student or team fits all clues, or returns "". Such a result counts for nobody until the teacher chooses.
-// Clues of one kind in one text name partners, and either of them fits.
-func findDisagreement(clues []clue) string {
-	common := studentsOf(clues)
-	for _, c := range clues {
-		first := clues[0]
-		isNoPartner := func(other clue) bool { return other.place != c.place || other.kind != c.kind || c.isGroup() }
-		partners := studentsOf(slices.DeleteFunc(slices.Clone(clues), isNoPartner))
-		agreed := intersection(common, union(c.students, partners))
-		switch {
-		case c.place == placeUpload && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
-			return ""
-		case c.mayFitByChance(first):
-		case c.isMixed:
-			return c.doubt
-		case len(agreed) == 0:
-			return say.Fill("It names both “{name}” and “{other}”, so choose whose it is.", quoted(first.text), quoted(c.text))
-		case c.isGroup() || !first.isGroup(): // The clues to a team may name different members.
-			common = agreed
-		}
-	}
-	return ""
-}
-
-// follow returns the match with the students of the first clue. The other clues confirm it, choose among its students, or add a doubt.
-func follow(clues []clue) match {
-	first := clues[0]
-	m := match{students: first.students, others: first.rivals, basis: basisOf(first), first: first}
-	m.doubt(first.conflict)
-	doubt := first.doubt
-	isOneStudentsFolder := first.place > 0 && len(first.students) == 1 // That may be a tutor.
-	for _, c := range clues[1:] {
-		agreed := intersection(m.students, c.students)
-		disagrees := len(agreed) == 0
-		switch {
-		case disagrees && c.mayFitByChance(first) && !isOneStudentsFolder:
-		case disagrees:
-			m.disagree(c)
-		case first.isGroup(): // It names a member.
-		case len(agreed) < len(m.students):
-			m.narrow(c, agreed)
-			if first.kind != kindSender || doubt == sharedName {
-				doubt = ""
-			}
-		case isOneStudentsFolder && c.fitsNamesakes() && c.place != first.place && c.place != placeResult:
-			m.others, doubt = union(m.others, c.students), ""
-			m.doubt(describeTellingDetail(c, first))
-		case c.confirms(first):
-			doubt = ""
-		}
-		if !disagrees && c.place == first.place {
-			m.basis = max(m.basis, basisOf(c))
-			m.doubt(c.conflict)
-		}
-	}
-	if len(m.students) > 1 && !first.isGroup() {
-		why := say.Fill("“{name}” fits several students.", quoted(first.text))
-		if first.kind == kindSender {
-			why = first.doubt
-		}
-		return match{doubts: []string{why}}
-	}
-	if first.isGroup() {
-		doubt = say.Fill("It counts for each member of “{group}”.", quoted(first.text))
-	}
-	m.doubt(doubt)
-	return m
-}
-
-// confirms reports whether a clue settles the doubt of an earlier one that fits the same student. Nothing settles a doubt about a sender.
-func (c clue) confirms(earlier clue) bool {
-	isOtherDetail := c.place != placeResult && c.text != earlier.text
-	return earlier.kind != kindSender && (c.doubt == "" || isOtherDetail)
-}
-
-// narrow keeps the students whom a later clue fits, too. It adds a doubt unless that clue is a whole, long id from the same place as the first.
-func (m *match) narrow(later clue, agreed []int) {
-	isWholeID := later.kind != kindName && !later.isWeak() && later.conflict == ""
-	if !isWholeID || later.place != m.first.place {
-		m.others = union(m.others, without(m.students, agreed))
-		m.doubt(describeTellingDetail(m.first, later))
-	}
-	m.students = agreed
-}
-
-func describeTellingDetail(name, detail clue) string {
-	return say.Fill("“{name}” fits several students, and only “{detail}” tells them apart.", quoted(name.text), quoted(detail.text))
-}
-
-func basisOf(c clue) basis {
-	switch {
-	case c.place == placeResult:
-		return basisTypedName
-	case c.kind == kindName:
-		return basisName
-	case c.kind == kindLogin || c.kind == kindNumber:
-		return basisID
-	}
-	return basisSender
-}
-
-// disagree records a clue that fits other students. withNotes describes the name in a result.
-func (m *match) disagree(c clue) {
-	m.others = union(m.others, c.students)
-	if c.place != placeResult {
-		m.doubt(say.Fill("It also came with “{name}”.", quoted(c.text)))
-	}
 }
