@@ -21,7 +21,8 @@ func nameOf(label span) name {
 	n := name{label: label.trim(spaces + `'"`).String(), number: -1, isRole: slices.ContainsFunc(label.texts, isRoleWord)}
 	text := label.trimLeft("(").split("(")[0]
 	for i, word := range text.texts {
-		if text.from(i).beginsWith("wn") {
+		isPossessive := word == "s" && i > 1 && isOneOf(text.texts[i-1], "' ’")
+		if text.from(i).beginsWith("wn") && !isPossessive {
 			n.words = append(n.words, strings.ToLower(word))
 		}
 	}
@@ -86,7 +87,7 @@ func (r row) namesSeveral() bool {
 		left, right := r.words[i-1], r.words[i]
 		isRange := stemOf(left) != left && stemOf(right) == ""
 		areLetters := len(left+right) == 2 && !strings.ContainsAny(left+right, digits)
-		repeatsName := right != "s" && stemOf(right) == stemOf(r.words[0]) // "S1's log" doesn't.
+		repeatsName := stemOf(right) == stemOf(r.words[0])
 		if isRange || areLetters || repeatsName {
 			return true
 		}
