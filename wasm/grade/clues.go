@@ -57,6 +57,9 @@ func (c clue) isWholeText() bool {
 	return slices.Contains(strings.Split(extensions.ReplaceAllString(c.context, ""), "\t"), c.text)
 }
 
+// isInexact reports whether a clue is a login of letters in a longer text that no platform has written.
+func (c clue) isInexact() bool { return c.isWord && c.place != placeUpload && !c.isWholeText() }
+
 func (c clue) fitsNamesakes() bool { return len(c.students) > 1 && !c.isGroup() }
 
 // mayFitByChance reports whether a clue is a short number in the middle of another text than a better, first clue.
@@ -92,9 +95,9 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	addFolders := func(text string) {
 		for folder := range strings.SplitSeq(text[:min(len(text), scanBytesMax)], "/") {
 			folders++
-			found := at(place(folders), r.scanField(folder)...)
-			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(r.scanAll(folder)) {
-				found = at(placeUpload, r.scanAll(folder)...)
+			found := at(place(folders), r.scanAll(folder)...)
+			if recorded != nil && strings.HasPrefix(folder, recorded[1]+recorded[2]) && confirmUploader(found) {
+				found = at(placeUpload, found...)
 			}
 			clues = append(clues, found...)
 		}
@@ -110,9 +113,9 @@ func (r *roster) cluesOf(e entry) (clues []clue) {
 	if !e.sender.isZero() {
 		clues = append(clues, at(placeRow, r.clueOfSender(e.sender, placeRow))...)
 	}
-	clues = append(clues, at(placeRow, r.scanField(e.cells)...)...)
+	clues = append(clues, at(placeRow, r.scanAll(e.cells)...)...)
 	for name := range strings.SplitSeq(e.path[fileStart:], "/") {
-		clues = append(clues, at(placeFileName, r.scanField(name)...)...)
+		clues = append(clues, at(placeFileName, r.scanAll(name)...)...)
 	}
 	return clues
 }
@@ -150,13 +153,12 @@ func (r *roster) cluesOfResult(e entry) (clues []clue) {
 		clues = []clue{whole}
 	}
 	clues = append(clues, r.scanSignature(e.typedName())...)
-	return at(placeResult, slices.DeleteFunc(clues, clue.isGroup)...)
+	return at(placeResult, clues...)
 }
 
 // mayBeShared reports whether a clue could come from the teacher, or be the number of the assignment.
 func (c clue) mayBeShared() bool {
-	isSender := c.kind == kindSender || c.kind == kindOutsider
-	return !isSender && (c.place != placeUpload || c.kind == kindNumber)
+	return c.kind != kindSender && (c.place != placeUpload || c.kind == kindNumber)
 }
 
 // sharedClues returns the clues that all results have.

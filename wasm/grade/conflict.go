@@ -47,7 +47,7 @@ func (r *roster) hasClassmatesOrder(name string, student int) bool {
 // student's alone. Without one, it must add nothing to that student's name.
 func (r *roster) contradicts(name string, i int, clues []clue) bool {
 	fits := func(c clue) bool { return slices.Contains(c.students, i) }
-	found := slices.DeleteFunc(r.scanSignature(name), clue.isGroup)
+	found := r.scanSignature(name)
 	own := slices.IndexFunc(found, fits)
 	isPair := own >= 0 && slices.ContainsFunc(found, func(c clue) bool { return !fits(c) && c.kind == found[own].kind })
 	switch {

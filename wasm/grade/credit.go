@@ -26,7 +26,7 @@ func (r *roster) credit(v evidence, students []int) match {
 		m.doubtFittingClues(fitting)
 	}
 	if !first.isGroup() && !v.hasRecordOf(students) {
-		m.doubtPath(v)
+		r.doubtPath(&m, v)
 	}
 	r.doubtSigners(&m, v)
 	return m
@@ -53,11 +53,17 @@ func (m *match) doubtFittingClues(clues []clue) {
 	}
 }
 
-// doubtPath adds a doubt for stray words, and for an unsigned result that has only a name in a longer text. That may be the name of
-// somebody who is not listed.
-func (m *match) doubtPath(v evidence) {
+// doubtPath adds a doubt for stray words, for a lone login that is also a classmate's name, and for an unsigned result that has only
+// a name in a longer text. That may be the name of somebody who is not listed.
+func (r *roster) doubtPath(m *match, v evidence) {
 	for _, c := range v.strays {
 		m.disagree(c)
+	}
+	named := r.withWord(m.first.text)
+	isLoneLogin := m.first.isWord && v.hasOneClue()
+	if isLoneLogin && len(named) > 0 && !overlap(named, m.students) {
+		m.others = union(m.others, named)
+		m.doubt(say.Fill("“{name}” fits several students.", quoted(m.first.text)))
 	}
 	hasBetterClue := slices.ContainsFunc(v.all, func(c clue) bool { return c.kind != kindName || c.isWholeText() })
 	if !v.isSigned() && !hasBetterClue {
@@ -71,7 +77,6 @@ func (r *roster) doubtSigners(m *match, v evidence) {
 	isKnownByLogin := m.first.kind == kindLogin && m.first.text == v.stranger.text
 	if v.stranger.doubt != "" && !isKnownByLogin {
 		m.doubt(say.Fill("It came from “{name}”, who is not in the class list.", quoted(v.stranger.text)))
-		m.others = union(m.others, m.first.students)
 	}
 	name := v.typedName()
 	fitsListed := slices.ContainsFunc(m.students, func(i int) bool { return r.students[i].mayBeCalled(name) })
@@ -80,7 +85,7 @@ func (r *roster) doubtSigners(m *match, v evidence) {
 	namesOther := slices.ContainsFunc(v.typed, func(c clue) bool { return !c.isWeak() && !overlap(c.students, m.students) })
 	isOdd := !fitsListed && !fitsSender && (!v.hasRecordOf(m.students) || r.fitsClassmate(name, m.students...))
 	switch {
-	case len(v.outer) == 0:
+	case len(v.outer) == 0: // The signature is the clue.
 	case len(v.group) > 1 && !v.namesAnother():
 		m.others = nil // It names another member.
 	case namesOther || isOdd:

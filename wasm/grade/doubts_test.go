@@ -21,6 +21,8 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		"a whole id":              {ann, []string{"0041901-Ann Lee.txt", "sroe3@uni.example.txt"}, "yy"},
 		"a longer name, twice":    {ann, []string{"Mary Ann Lee/Mary Ann Lee.txt"}, "Y-"},
 		"a login far outside":     {"Name,Login\nA B,abe\nC D,new\n", []string{"hw4-abe/new/hw.txt"}, "NN"},
+		"a login in every path":   {"Name,Login\nA B,ab1\nC D,cd1\nE F,new\n", []string{"new uploads/ab1.txt", "new uploads/cd1.txt"}, "yy-"},
+		"a login that is a name":  {"Name,Login\nCarl Hen,chen\nLi Chen,lchen\n", []string{"chen.txt"}, "Y?"},
 		"another id":              {ann, []string{"0052210-Ann Lee.txt"}, "Y-"},
 		"a classmate's id":        {ann, []string{"0041901_Samuel Roe.txt"}, "NN"},
 		"that id as a folder":     {ann, []string{"0041901/SamuelRoe.txt"}, "NN"},
@@ -49,6 +51,7 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 		require.Equal(t, row.want, marks(book), "%s: %v", name, book.Students)
 	}
 	require.Equal(t, "NN", marks(bookOf(t, ann, "hw.txt", "see attachment")))
+	require.Equal(t, "NN", marks(bookOf(t, ann, solvedBy(t, "bo.sroe3@uni.example.txt", "Bo Diaz")...)), "part of an address")
 }
 
 func TestNoUncertainCellIsFilled(t *testing.T) {

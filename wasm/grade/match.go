@@ -39,6 +39,10 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 	for i := range results {
 		results[i].clues = r.cluesOf(results[i].entry)
 	}
+	shared := sharedClues(results) // An inexact login that all paths have is no stray word either.
+	for i := range results {
+		results[i].clues = slices.DeleteFunc(results[i].clues, clue.isInexact)
+	}
 	isSection := findSections(results)
 	matchWithout := func(shared []clue) {
 		isShared := func(c clue) bool { return c.mayBeShared() && c.isAmong(shared) }
@@ -48,7 +52,6 @@ func (r *roster) matchAll(results []checked, given map[string][]int) {
 		}
 	}
 	// What all results share names nobody, unless only one student has handed something in.
-	shared := sharedClues(results)
 	matchWithout(shared)
 	if haveOneAuthor(results) {
 		matchWithout(nil)

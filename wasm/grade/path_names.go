@@ -30,12 +30,11 @@ func wordsOfPath(path string) (list []string) {
 // a folder around it. Anywhere else, it takes two words of a classmate's name.
 func (r *roster) strayBesideClue(v evidence) string {
 	first, path := v.all[0], norm.NFC.String(v.path)
-	isOnlyClue := !slices.ContainsFunc(v.all, func(c clue) bool { return c.text != first.text })
 	for _, c := range v.strays {
-		isNear := strings.Index(path, c.context) <= strings.Index(path, first.context)
+		isFurtherIn := strings.Index(path, c.context) > strings.Index(path, first.context)
 		name := strings.Join(r.nameWords(wordsOfPath(c.context)), " ")
 		isName := r.likenessOf(name).words >= 2 && overlap(r.closestTo(name), c.students)
-		if isOnlyClue && isNear || isName {
+		if v.hasOneClue() && !isFurtherIn || isName {
 			return c.text
 		}
 	}

@@ -70,14 +70,9 @@ func tokensOf(text string) (tokens []token) {
 	return tokens
 }
 
-// scanSignature returns the exact clues in a signature, where a login of letters alone does not count.
+// scanSignature returns the exact clues in a signature, where neither a group nor a login of letters alone counts.
 func (r *roster) scanSignature(text string) []clue {
-	return slices.DeleteFunc(slices.Clone(r.scanAll(text)), func(c clue) bool { return c.isWord })
-}
-
-// scanField returns the exact clues in a row's cells, or in the name of a file or a folder.
-func (r *roster) scanField(name string) []clue {
-	return slices.DeleteFunc(slices.Clone(r.scanAll(name)), func(c clue) bool { return c.isWord && !c.isWholeText() })
+	return slices.DeleteFunc(slices.Clone(r.scanAll(text)), func(c clue) bool { return c.isWord || c.isGroup() })
 }
 
 // scanAll returns a clue for each id, address, full name and group of the class list that a text has. Where they overlap, the longest

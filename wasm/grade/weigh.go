@@ -1,8 +1,8 @@
 package grade
 
 import (
-	"cmp"
 	"slices"
+	"strings"
 
 	"glassraft/core/say"
 )
@@ -17,28 +17,36 @@ type evidence struct {
 	strays   []clue // words of the path that are no exact clue, but point to a classmate
 }
 
-// weigh decides whose an entry is, by the rules of "Who handed it in" in docs/grading.md. A signature that is only a part of
-// a listed name is among the clues, with a doubt.
+// weigh decides whose an entry is. The numbers are those of the rules under "Who handed it in" in docs/grading.md.
 func (r *roster) weigh(v evidence) match {
-	if m, isUnlisted := v.matchUnlisted(); isUnlisted {
-		return m
+	switch {
+	case v.hasUnlistedUploader(): // 1. It is no listed student's.
+		return v.matchUnlistedUploader()
+	case len(v.all) == 0: // 4. Nothing points to anybody.
+		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), isOpen: true}
 	}
 	students, why := findAuthors(v.all)
-	if len(students) == 0 {
-		return r.ask(v, why)
-	}
-	objection := ""
 	switch {
-	case v.hasRecordOf(students), v.all[0].isGroup(): // No name overrules these.
-	case v.isSigned():
-		objection = cmp.Or(r.contraryName(v, students[0]), r.nameBesideSignature(v))
-	default:
-		objection = cmp.Or(r.contraryName(v, students[0]), r.strayBesideClue(v))
+	case len(students) == 0: // 4. The clues fit nobody, or several students.
+		return r.ask(v, why)
+	case v.hasRecordOf(students), v.all[0].isGroup(): // 1. No name overrules a record, or a team.
+		return r.credit(v, students)
 	}
-	if objection != "" {
-		return r.askAboutName(v, students[0], objection)
+	if name := r.objection(v, students[0]); name != "" { // 2. These are its exceptions.
+		return r.askAboutName(v, students[0], name)
 	}
-	return r.credit(v, students)
+	return r.credit(v, students) // 2 and 3. A signature that is part of one name is a clue with a doubt: see withName.
+}
+
+// objection returns a name that speaks against the one student whom the clues fit, or "".
+func (r *roster) objection(v evidence, student int) string {
+	if name := r.contraryName(v, student); name != "" {
+		return name
+	}
+	if v.isSigned() {
+		return r.nameBesideSignature(v)
+	}
+	return r.strayBesideClue(v)
 }
 
 // gather sorts the clues of an entry. shared has those that all paths have.
@@ -56,28 +64,43 @@ func (r *roster) gather(e entry, clues, shared []clue) evidence {
 
 func (v evidence) isSigned() bool { return v.typedName() != "" || v.sender.name != "" }
 
-// hasRecordOf reports whether a platform's record or a listed address fits exactly these students.
-func (v evidence) hasRecordOf(students []int) bool {
-	return slices.ContainsFunc(v.outer, func(c clue) bool { return (c.place == placeUpload || c.hasMail) && slices.Equal(c.students, students) })
+// hasOneClue reports whether all clues have the same text, as when a file is named like its folder.
+func (v evidence) hasOneClue() bool {
+	return !slices.ContainsFunc(v.all, func(c clue) bool { return !strings.EqualFold(c.text, v.all[0].text) })
 }
 
-// matchUnlisted returns the match of an entry that has no clue, or comes from somebody who is not in the class list.
-func (v evidence) matchUnlisted() (m match, isUnlisted bool) {
-	lacksOuterClue := !slices.ContainsFunc(v.outer, func(c clue) bool { return !c.isWeak() })
-	switch {
-	case v.stranger.kind == kindOutsider && (lacksOuterClue || v.all[0].place == v.stranger.place):
-		return match{doubts: []string{v.stranger.doubt}}, true
-	case lacksOuterClue && v.student.name != "" && v.stranger.place == placeUpload:
-		return match{doubts: []string{v.stranger.doubt}, others: studentsOf(v.typed), isOpen: true}, true
-	case len(v.all) > 0:
-		return match{}, false
-	case len(v.strays) > 0:
-		why := say.Fill("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.strays[0].text))
-		return match{doubts: []string{why}, others: studentsOf(v.strays), isOpen: true}, true
-	case v.typedName() != "" || v.stranger.doubt != "":
-		return match{doubts: []string{say.Text("The class list has no such student.")}, isOpen: true}, true
+// hasRecordOf reports whether a platform's record or a whole listed address fits exactly these students.
+func (v evidence) hasRecordOf(students []int) bool {
+	return slices.ContainsFunc(v.outer, func(c clue) bool {
+		isRecord := c.place == placeUpload || c.hasMail && c.conflict == ""
+		return isRecord && slices.Equal(c.students, students)
+	})
+}
+
+// hasUnlistedUploader reports whether a platform names somebody who is not in the class list, and the path makes no student of them.
+func (v evidence) hasUnlistedUploader() bool {
+	if slices.ContainsFunc(v.outer, func(c clue) bool { return !c.isWeak() }) {
+		return v.stranger.kind == kindOutsider && v.outer[0].place == placeUpload
 	}
-	return match{doubts: []string{say.Text("It has no name.")}, isOpen: true}, true
+	return v.stranger.kind == kindOutsider || v.stranger.place == placeUpload && v.student.name != ""
+}
+
+func (v evidence) matchUnlistedUploader() match {
+	m := match{doubts: []string{v.stranger.doubt}}
+	if v.stranger.kind != kindOutsider { // The list may have them under another name.
+		m.others, m.isOpen = studentsOf(v.typed), true
+	}
+	return m
+}
+
+func (v evidence) describeLackOfClues() string {
+	switch {
+	case len(v.strays) > 0:
+		return say.Fill("“{name}” is not enough to identify a student, so choose whose it is.", quoted(v.strays[0].text))
+	case v.typedName() != "" || v.stranger.doubt != "":
+		return say.Text("The class list has no such student.")
+	}
+	return say.Text("It has no name.")
 }
 
 // findAuthors returns the one student or the team that fits all clues, or else says why there is none.
@@ -116,7 +139,7 @@ func inCommon(clues []clue) (students []int, why string) {
 		switch {
 		case c.place == placeUpload && !c.isGroup() && len(agreed) > 0: // The platform's record decides, whatever follows.
 			return agreed, ""
-		case c.mayFitByChance(first):
+		case c.mayFitByChance(first): // It excludes nobody.
 		case c.isMixed:
 			return nil, c.doubt
 		case len(agreed) == 0:
