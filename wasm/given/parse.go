@@ -34,7 +34,10 @@ func Parse(text string, nodes int) (Question, error) {
 	if err != nil {
 		return Question{}, err
 	}
-	model, column, err := matchNotation(rows)
+	model, column, err := matchNotation(rows, style{})
+	if err != nil { // In (1,t=5), t names the term if that fits all entries, and is otherwise a key.
+		model, column, err = matchNotation(rows, style{fields: termAlone})
+	}
 	if err != nil {
 		return Question{}, err
 	}
@@ -102,7 +105,7 @@ func splitRows(text span) (lines []span, err error) {
 	if i < 0 {
 		return lines, nil
 	}
-	for _, e := range splitEntries(rowOf(lines[i]).terms) {
+	for _, e := range splitEntries(rowOf(lines[i]).terms, style{}) {
 		if e.isRemark() && e.text.has("w") && e.rest.has("/;") {
 			return nil, errRemark(e.rest)
 		}

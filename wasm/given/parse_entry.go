@@ -34,6 +34,9 @@ var notations = map[[2]field][]int{
 	{unnamed, indexField}:   {0},    // (1, index 2)
 }
 
+// termAlone is the notation whose only number is a term without a name.
+var termAlone = [2]field{unnamed}
+
 // style is what all entries of a text must share.
 type style struct {
 	fields     [2]field
@@ -54,7 +57,7 @@ type entry struct {
 }
 
 func (e entry) isValid() bool     { return notations[e.fields] != nil }
-func (e entry) isPlain() bool     { return e.fields == [2]field{unnamed} && !e.hasCommand }
+func (e entry) isPlain() bool     { return e.fields == termAlone && !e.hasCommand }
 func (e entry) isAnnotated() bool { return e.isValid() && !e.isPlain() }
 func (e entry) isBlank() bool     { return e.text.hasOnly("-_[] ") && e.text.has("[") == e.text.has("]") }
 func (e entry) isRemark() bool    { return !e.isValid() && !e.isBlank() }
@@ -66,11 +69,11 @@ func splitLog(terms span, known style) []entry {
 		terms = terms.from(1)
 	}
 	inner, bracket := terms.unwrap()
-	entries := splitEntries(inner.trimRight(padding))
+	entries := splitEntries(inner.trimRight(padding), known)
 	isList := every(entries, func(e entry) bool { return e.isValid() && e.fields == entries[0].fields })
-	if whole := parseEntry(terms.trim(spaces)); bracket != "" && whole.isAnnotated() {
+	if whole := parseEntry(terms.trim(spaces), known); bracket != "" && whole.isAnnotated() {
 		if !isList || whole.style == known {
-			return splitEntries(terms)
+			return splitEntries(terms, known)
 		}
 	}
 	for len(entries) > 0 && entries[len(entries)-1].isBlank() {
@@ -80,14 +83,14 @@ func splitLog(terms span, known style) []entry {
 }
 
 // splitEntries splits a text at separators and after closing brackets, but not within brackets.
-func splitEntries(text span) (entries []entry) {
+func splitEntries(text span, known style) (entries []entry) {
 	for !text.hasOnly(separators) {
 		rest := text.trimLeft(separators)
 		end := rest.find(separators + closing)
 		if rest.from(end).beginsWith(closing) {
 			end++
 		}
-		e := parseEntry(rest.to(end))
+		e := parseEntry(rest.to(end), known)
 		e.before, e.rest = text.to(len(text.kinds)-len(rest.kinds)), rest
 		e.index = len(entries) + 1
 		entries, text = append(entries, e), rest.from(end)
@@ -96,14 +99,14 @@ func splitEntries(text span) (entries []entry) {
 }
 
 // parseEntry finds an entry's numbers. A command reaches to the next comma or bracket, and its own numbers don't count.
-func parseEntry(text span) entry {
+func parseEntry(text span, known style) entry {
 	const joiners = spaces + `:=@."'`
 	inner, bracket := text.unwrap()
 	e := entry{text: text, style: style{bracket: bracket}}
 	for _, rest := range inner.split(",|" + opening + closing) {
 		inCommand := false
 		for rest = rest.trim(joiners); rest.kinds != ""; rest = rest.trimLeft(joiners) {
-			f, number, after := e.cutNumber(rest, inCommand)
+			f, number, after := e.cutNumber(rest, known, inCommand)
 			mayBeArgument := f == unnamed && e.hasCommand && (len(e.numbers) > 0 || inner.has(opening))
 			continuesCommand := inCommand && !strings.HasPrefix(rest.kinds, "n:") // That would begin another entry.
 			switch {
@@ -121,17 +124,20 @@ func parseEntry(text span) entry {
 	}
 	isUnclosed := text.has(opening) && text.find(closing) == len(text.kinds)
 	isIncomplete := isUnclosed || strings.Contains(text.kinds, "..") || strings.HasSuffix(text.kinds, ":")
-	mayRepeat := text.kinds == "n(w)" && e.hasCommand && strings.IndexAny(e.command[0], digits) == 1 // 1(x3) may mean three entries.
-	hasPrime := !e.hasCommand && strings.Count(text.kinds, "'")%2 == 1                               // t2' stands for another term than t2.
-	hasSuffix := hasPrime || strings.HasPrefix(inner.kinds, "nw")                                    // So may 2a.
+	mayRepeat := text.kinds == "n(w)" && len(text.texts[2]) > 1 && isOneOf(stemOf(text.texts[2]), "x") // 1(x3) may mean three entries.
+	hasPrime := strings.Count(text.kinds, "'")%2 == 1                                                  // t2' stands for another term than t2.
+	hasSuffix := hasPrime && !e.hasCommand || strings.HasPrefix(inner.kinds, "nw")                     // So may 2a.
 	if isIncomplete || hasSuffix || mayRepeat {
 		return entry{text: text}
+	}
+	if hasPrime { // b' is another command than b.
+		e.command = append(e.command, "'")
 	}
 	return e
 }
 
 // cutNumber reads the entry's next number, such as 2, t2 or "term: 2". If there is none, it skips one token.
-func (e entry) cutNumber(s span, inCommand bool) (f field, number int, rest span) {
+func (e entry) cutNumber(s span, known style, inCommand bool) (f field, number int, rest span) {
 	word := strings.ToLower(s.texts[0])
 	stem := stemOf(word)
 	value, rest := word[len(stem):], s.from(1)
@@ -140,7 +146,8 @@ func (e entry) cutNumber(s span, inCommand bool) (f field, number int, rest span
 	}
 	number, err := strconv.Atoi(value)
 	f = fieldOfName[stem]
-	expectsCommand := inCommand || e.fields[0] == unnamed || slices.Contains(e.fields[:], f)
+	hasAllNumbers := e.fields == termAlone && known.fields == termAlone
+	expectsCommand := inCommand || hasAllNumbers || slices.Contains(e.fields[:], f)
 	isKey := len(stem) == 1 && expectsCommand && !isTermWord(word) // as in 1:i=5
 	switch {
 	case err == nil && stem == "" && !inCommand:

@@ -9,10 +9,10 @@ import (
 
 // matchNotation splits the rows into entries. It returns the model, which is the annotated entry with the highest index, and which
 // of its numbers is the term. All entries must be written like the model. Plain logs have none.
-func matchNotation(rows []row) (model entry, column int, err error) {
+func matchNotation(rows []row, expected style) (model entry, column int, err error) {
 	var modelRow row
 	for _, r := range rows {
-		for _, e := range splitLog(r.terms, style{}) {
+		for _, e := range splitLog(r.terms, expected) {
 			if e.isAnnotated() && e.index > model.index {
 				model, modelRow = e, r
 			}
