@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 
 var (
 	extensions = regexp.MustCompile(`(?i)\.(txt|zip|html?|docx|odt|md|pdf|eml|mbox|csv|xlsx|ods)\b`)
+	idWord     = regexp.MustCompile(`[\p{Latin}\d]+([.@][\p{Latin}\d]+)*`)
 	idStart    = regexp.MustCompile(`([\p{Latin}\d]+[.@])+$`)
 	idEnd      = regexp.MustCompile(`^([.@][\p{Latin}\d-]+)+`)
 )
@@ -82,6 +84,30 @@ func (r *roster) describeLongerID(c clue) string {
 		return ""
 	}
 	return describePartialMatch(start + c.text + end)
+}
+
+// unlistedID returns a word next to a student's name that the class list lacks, and that looks like their id, login or address, or "".
+func (r *roster) unlistedID(name clue, student int) string {
+	s := r.students[student]
+	ids := slices.Concat(s.ids, idKeys(s), r.rows[student].filled(r.logins))
+	for _, word := range idWord.FindAllString(extensions.ReplaceAllString(name.context, " "), -1) {
+		isKnown := r.byID[idKey(word)] != nil || strings.Contains(name.text, word)
+		isInBrackets := strings.Contains(name.context, "("+word+")") || strings.Contains(name.context, "["+word+"]")
+		isAlike := slices.ContainsFunc(ids, func(id string) bool {
+			return shapeOf(id) == shapeOf(word) || isInBrackets && strings.ContainsFunc(id, unicode.IsLetter)
+		})
+		isAddress := s.mail != "" && strings.Contains(word, "@")
+		if len(word) >= lengthMin && !isKnown && (isAlike || isAddress) {
+			return word
+		}
+	}
+	return ""
+}
+
+// shapeOf returns what similar ids share: their letters, or else their length.
+func shapeOf(id string) string {
+	letters := strings.FieldsFunc(strings.ToLower(id), func(r rune) bool { return !unicode.IsLetter(r) })
+	return cmp.Or(strings.Join(letters, "."), strings.Repeat("0", len(strings.TrimLeft(id, "#'"))))
 }
 
 func describePartialMatch(whole string) string {

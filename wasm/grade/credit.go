@@ -53,8 +53,8 @@ func (m *match) doubtFittingClues(clues []clue) {
 	}
 }
 
-// doubtPath adds a doubt for stray words, for a lone login that is also a classmate's name, and for an unsigned result that has only
-// a name in a longer text. That may be the name of somebody who is not listed.
+// doubtPath adds a doubt for stray words, and for a lone login that is also a classmate's name. It also doubts a name that may be
+// an unlisted person's: one next to an unknown id, or one in a longer text if the result is unsigned.
 func (r *roster) doubtPath(m *match, v evidence) {
 	for _, c := range v.strays {
 		m.disagree(c)
@@ -66,7 +66,10 @@ func (r *roster) doubtPath(m *match, v evidence) {
 		m.doubt(say.Fill("“{name}” fits several students.", quoted(m.first.text)))
 	}
 	hasBetterClue := slices.ContainsFunc(v.all, func(c clue) bool { return c.kind != kindName || c.isWholeText() })
-	if !v.isSigned() && !hasBetterClue {
+	switch id := r.unlistedID(m.first, m.students[0]); {
+	case m.basis == basisName && id != "":
+		m.doubt(describeUnlistedID(m.first.text, id))
+	case !v.isSigned() && !hasBetterClue:
 		m.doubt(describePartialMatch(m.first.context))
 	}
 }
@@ -83,6 +86,11 @@ func (r *roster) doubtSigners(m *match, v evidence) {
 	// If the sender has that name, too, the match has already said so.
 	fitsSender := v.student.name != "" && !v.student.isFromCanvas && !v.namesAnother()
 	namesOther := slices.ContainsFunc(v.typed, func(c clue) bool { return !c.isWeak() && !overlap(c.students, m.students) })
+	for _, c := range r.scanAll(name) {
+		if c.isWord && !overlap(union(c.students, r.withWord(c.text)), m.students) { // A classmate's login is no clue, but worth a note.
+			m.others, namesOther = union(m.others, c.students), true
+		}
+	}
 	isOdd := !fitsListed && !fitsSender && (!v.hasRecordOf(m.students) || r.fitsClassmate(name, m.students...))
 	switch {
 	case len(v.outer) == 0: // The signature is the clue.

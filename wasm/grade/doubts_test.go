@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"glassraft/wasm/grade"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -52,6 +54,12 @@ func TestDoubtfulCreditGetsANote(t *testing.T) {
 	}
 	require.Equal(t, "NN", marks(bookOf(t, ann, "hw.txt", "see attachment")))
 	require.Equal(t, "NN", marks(bookOf(t, ann, solvedBy(t, "bo.sroe3@uni.example.txt", "Bo Diaz")...)), "part of an address")
+	for _, path := range []string{"Sam Roe_1099", "Sam Roe sam@home.example", "Sam_Roe_sroe8", "Sam Roe (samr)"} {
+		book := bookOf(t, ann, solvedBy(t, path, "Sam Roe")...)
+		require.Contains(t, book.Students[1].Note, "the class list doesn't have", path)
+	}
+	signedByLogin := solvedBy(t, "Sam Roe_7_assignsubmission_file/a", "zodeg")
+	require.Equal(t, "?--Y-", marks(bookOf(t, seminar, signedByLogin...)))
 }
 
 func TestNoUncertainCellIsFilled(t *testing.T) {
@@ -64,6 +72,7 @@ func TestNoUncertainCellIsFilled(t *testing.T) {
 		"a bare colspan":       {"<table><tr><th>Name<th colspan=2>Quiz<th>HW<tr><td>Sam Roe<td>1<td>2</table>", "HW", "5", "Sam Roe,1,2,5"},
 		"a > in an attribute":  {`<table><tr><th>Name<th>Exam<th>HW<tr><td>Sam Roe<td title="if > 50">81</table>`, "HW", "5", "Sam Roe,81,5"},
 		"a comment":            {"<table><tr><th>Name<th>HW<!-- <tr><td>Kim Old</table><table> --><tr><td>Sam Roe</table>", "HW", "5", "Sam Roe,5"},
+		"a style in a cell":    {"<table><tr><th>Name<th>Exam<th>HW<tr><td>Sam Roe<td><style><!--td {}--></style><noscript><b>81</b></table>", "HW", "5", "Sam Roe,81,5"},
 		"attempts":             {"Name,HW (max 3 attempts)\nSam Roe,\n", "HW", "", "choose the points"},
 		"a year":               {"Name,HW [2026]\nSam Roe,\n", "HW", "", "choose the points"},
 		"another's maximum":    {"Name,HW4,Max points HW5\nSam Roe,,50\n", "HW4", "", "choose the points"},
@@ -88,4 +97,11 @@ func TestNoUncertainCellIsFilled(t *testing.T) {
 		book := filledIn(t, row.class, row.column, row.points)
 		require.Contains(t, fmt.Sprint(book.Filled.Problem, string(book.Filled.Content), book.Students), row.want, name)
 	}
+}
+
+func TestATableThatEndsInsideATagIsRefused(t *testing.T) {
+	t.Parallel()
+	const class = `<table><tr><th>Name<th>Exam<tr><td>Ann Lee<td class="a>81<tr><td>Sam Roe<td>64</table>`
+	_, err := grade.Grade(grade.Input{Class: files("class.html", class)})
+	require.ErrorContains(t, err, "is never closed")
 }

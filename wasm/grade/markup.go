@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/core/say"
+
 	"golang.org/x/net/html"
 )
 
@@ -30,16 +32,19 @@ func tags(markup string) iter.Seq[tag] {
 		z := html.NewTokenizer(strings.NewReader(markup))
 		z.AllowCDATA(true)
 		var t tag
+		isCode := false
 		for offset := 0; z.Next() != html.ErrorToken; {
 			length := len(z.Raw())
 			switch token := z.Token(); {
+			case token.Type == html.TextToken && isCode: // A browser doesn't show it.
 			case token.Type == html.TextToken:
 				t.text += token.Data
 			case !yield(t):
 				return
 			default:
 				t = newTag(token, offset)
-				if token.Type == html.SelfClosingTagToken { // In XML, <title/> has no end tag to wait for.
+				isCode = token.Type == html.StartTagToken && (token.Data == "style" || token.Data == "script")
+				if !isCode { // Tags count within <noscript>, and after XML's <title/>.
 					z.NextIsNotRawText()
 				}
 			}
@@ -177,6 +182,9 @@ func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
 		} else {
 			outside.WriteString(t.content())
 		}
+	}
+	if row > 0 && cellStart.offset < len(markup) { // The row that was added at the end has been swallowed.
+		return nil, say.Error("a tag, a quotation mark or a comment in it is never closed")
 	}
 	if b.cells > cellsMax {
 		return nil, tooManyCellsError()
