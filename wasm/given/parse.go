@@ -35,7 +35,7 @@ func Parse(text string, nodes int) (Question, error) {
 		return Question{}, err
 	}
 	model, column, err := matchNotation(rows, style{})
-	if err != nil { // In (1,t=5), t names the term if that fits all entries, and is otherwise a key.
+	if err != nil && !mayHaveIndexes(rows, model) { // The t of (1,t=5) may be a key rather than the term.
 		model, column, err = matchNotation(rows, style{fields: termAlone})
 	}
 	if err != nil {

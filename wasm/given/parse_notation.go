@@ -86,6 +86,24 @@ func findTerms(entries []entry, model entry) (column int, err error) {
 	return 0, err
 }
 
+// mayHaveIndexes reports whether all entries are pairs like the model, with an index that rises in every log.
+func mayHaveIndexes(rows []row, model entry) bool {
+	if len(model.numbers) != 2 {
+		return false
+	}
+	column := 1 - notations[model.fields][0]
+	for _, r := range rows {
+		previous := -1
+		for _, e := range slices.DeleteFunc(slices.Clone(r.entries), entry.isBlank) {
+			if e.fields != model.fields || e.numbers[column] <= previous {
+				return false
+			}
+			previous = e.numbers[column]
+		}
+	}
+	return true
+}
+
 func countsFrom(entries []entry, column, start int) bool {
 	return every(entries, func(e entry) bool { return e.isValid() && e.numbers[column] == start+e.index-1 })
 }
