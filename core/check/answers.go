@@ -50,7 +50,7 @@ type Status struct {
 	Handle     core.HandleID // of the attempt
 	Asked      int           // the event that brought the attempt, from 1
 	FirstAsked int           // the event that brought the first attempt
-	Index      core.Index    // of the entry whose outcome counts; 0 if there is none
+	Index      core.Index    // the log index of the entry that decided the outcome, or 0
 	Retries    int           // the earlier attempts
 	Change     bool          // it is a membership change
 

@@ -136,7 +136,7 @@ func parseEntry(text span, known style) entry {
 	return e
 }
 
-// cutNumber reads the entry's next number, such as 2, t2 or "term: 2". If there is none, it skips one token.
+// cutNumber reads the entry's next number, such as 2, t2 or "term: 2". It skips any other token.
 func (e entry) cutNumber(s span, known style, inCommand bool) (f field, number int, rest span) {
 	word := strings.ToLower(s.texts[0])
 	stem := stemOf(word)

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"glassraft/core/say"
-
 	"golang.org/x/net/html"
+
+	"glassraft/core/say"
 )
 
 // tag is a tag or a comment of HTML or XML, and the text up to the next one. Broken markup gives odd tags, but no error.

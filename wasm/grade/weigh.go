@@ -17,10 +17,10 @@ type evidence struct {
 	strays   []clue // words of the path that are no exact clue, but point to a classmate
 }
 
-// weigh decides whose an entry is. The numbers are those of the rules under "Who handed it in" in docs/grading.md.
+// weigh decides who gets an entry. The numbers are those of the rules under "Who handed it in" in docs/grading.md.
 func (r *roster) weigh(v evidence) match {
 	switch {
-	case v.hasUnlistedUploader(): // 1. It is no listed student's.
+	case v.hasUnlistedUploader(): // 1. The uploader isn't in the class.
 		return v.matchUnlistedUploader()
 	case len(v.all) == 0: // 4. Nothing points to anybody.
 		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), isOpen: true}
@@ -77,7 +77,7 @@ func (v evidence) hasRecordOf(students []int) bool {
 	})
 }
 
-// hasUnlistedUploader reports whether a platform names somebody who is not in the class list, and the path makes no student of them.
+// hasUnlistedUploader reports whether a platform names somebody who is not in the class list, and no other clue identifies them.
 func (v evidence) hasUnlistedUploader() bool {
 	if slices.ContainsFunc(v.outer, func(c clue) bool { return !c.isWeak() }) {
 		return v.stranger.kind == kindOutsider && v.outer[0].place == placeUpload
@@ -103,7 +103,7 @@ func (v evidence) describeLackOfClues() string {
 	return say.Text("It has no name.")
 }
 
-// findAuthors returns the one student or the team that fits all clues, or else says why there is none.
+// findAuthors returns the student or team that fits all clues, or the reason why the teacher must choose.
 func findAuthors(clues []clue) (students []int, why string) {
 	first := clues[0]
 	students, why = inCommon(clues)
