@@ -149,7 +149,7 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 // The tests of core/script compare these runs event by event.
 func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"release1", "release2", "release3"} {
+	for _, release := range []string{"release1", "release2", "release3", "release10"} {
 		links, err := os.ReadFile("../../core/script/testdata/" + release + "/links.txt")
 		require.NoError(t, err)
 		require.NotEmpty(t, links)
