@@ -96,6 +96,9 @@ func TestDeferredMessagesAreLimitedInBytes(t *testing.T) {
 	simulate(t, func(t *testing.T, w *faulty) {
 		l, _, behind := slowCluster(t, w, 0)
 		giveBacklog(t, l, behind)
+		behind.mu.lock()
+		behind.loop.Load().pace(1000) // It accepts nothing for two seconds.
+		behind.mu.unlock()
 		for range 30 {
 			require.True(t, behind.receive(&raftpb.Message{Type: raftpb.MsgApp.Enum(), To: new(uint64(behind.config.ID))}))
 		}

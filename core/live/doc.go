@@ -20,7 +20,8 @@
 //
 // # Maintenance and backups
 //
-// To restart the nodes in turn, call [Node.HandOver], Stop and Restart. Go on once a [Node.View] has succeeded at that node.
+// To restart the nodes in turn, call [Node.HandOver], Stop and Restart. Repeat [Node.View] at that node until it succeeds promptly,
+// and only then go on: a View waits only for the writes that came before it.
 // [Node.Status] says who leads and how far each member is, and has a channel for work that only the leader should do.
 //
 // For a backup, call the machine's Snapshot inside View. It has every write that was confirmed before, but may lack later ones. To
@@ -51,9 +52,13 @@
 //     such a batch, a Snapshot and one Get or View together take over two thirds of the election timeout, the node may lose its
 //     leadership. Raise Config.ElectionTimeout for a slow machine or a large state.
 //   - Readers and the log take turns of about a fifteenth of the election timeout.
-//   - A member with a backlog holds back up to 8 MiB of new entries until it has applied the earlier ones.
-//   - A new leader takes no write until it has applied its backlog. After a hand-over, that is at most 256 entries, but an election
-//     may choose a member with many more.
+//   - A member with a backlog of over 512 unapplied entries applies two for each new one that it accepts. It applies a shorter
+//     backlog, or the first 512 entries of a long one, before it accepts any. Meanwhile it holds back up to 8 MiB of entries.
+//   - Once the majority needs a member that is always slower than the load, writes wait for it, at worst until it has applied its
+//     whole backlog. The same goes for a member that has just accepted a large batch on top of a backlog.
+//   - A new leader takes no write until it has applied its backlog. So a member campaigns only with at most 256 entries left to
+//     apply, even if no other member can win.
+//   - Restart blocks while the node replays its log. The node answers no message meanwhile, so writes wait if the majority needs it.
 //   - A node stops with a failure if its machine skips a new entry as already applied, because its LastApplied is ahead of the log.
 //   - A request has at most 64 KiB, and a snapshot travels as one message. A leader has at most 256 unapplied writes in its log, and
 //     further ones wait.

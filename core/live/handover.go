@@ -14,7 +14,7 @@ import (
 //
 // The leader first finishes the writes in its log. New ones wait, and get a NotLeaderError if the hand-over succeeds. It then asks
 // each other voter once, the most up-to-date first, and waits an election timeout for each. A voter takes over only once it has
-// at most 256 entries left to apply. If none takes over, the error is worth a retry.
+// at most 256 entries left to apply. If none takes over in time, the error is worth a retry. A voter may still take over after an error.
 // It returns ErrRefused if this node is the only voter.
 func (n *Node) HandOver(ctx context.Context) error {
 	err := n.submitChange(ctx, &change{isHandOver: true})
@@ -56,7 +56,7 @@ func (l *loop) askSuccessor(c *change) error {
 	case len(voters) == 1:
 		return refused("%v is the last voter", l.config.ID)
 	case len(untried) == 0:
-		return fmt.Errorf("%v still leads, because no other voter took over in time", l.config.ID)
+		return fmt.Errorf("no other voter took over from %v in time", l.config.ID)
 	}
 	if slices.ContainsFunc(untried, func(id core.NodeID) bool { return peers[id].Active }) {
 		untried = slices.DeleteFunc(untried, func(id core.NodeID) bool { return !peers[id].Active })

@@ -16,9 +16,6 @@ const (
 	deferredBytesMax = 2 * inflightBytesMax
 )
 
-// backlogMax is the number of unapplied entries with which a voter may take over. A follower that keeps up has no more than its leader.
-const backlogMax = pendingMax
-
 // inbound is a message that raft has yet to get.
 type inbound struct {
 	*raftpb.Message
@@ -29,13 +26,21 @@ type inbound struct {
 // stepMessages passes the deferred messages and then the new ones to raft, except those that must wait.
 func (l *loop) stepMessages() {
 	isProbed := l.drainInbox()
-	defersAppends := l.isBehind() && !isProbed
+	defersAppends := l.mustApplyFirst() && !isProbed // Deciding for each message would make writes wait longer.
+	wasBehind := l.isBehind()
+	if !wasBehind {
+		// A batch of any size now counts as a short backlog. With no pause after it, the leader would outrun the other followers too.
+		l.resumeAt = l.core.Applied() + shortBacklogMax
+	}
 	count, bytes := 0, 0
 	l.deferred = slices.DeleteFunc(l.deferred, func(m inbound) bool {
 		if m.GetType() == raftpb.MsgTimeoutNow && time.Since(m.arrived) >= l.config.ElectionTimeout {
 			return true // The leader has given up on this hand-over.
 		}
 		if !l.mustDefer(m.Message, defersAppends) {
+			if wasBehind && m.GetType() == raftpb.MsgApp {
+				l.pace(len(m.GetEntries()))
+			}
 			l.step(m.Message)
 			return true
 		}
@@ -96,14 +101,12 @@ func (l *loop) mustDefer(m *raftpb.Message, defersAppends bool) bool {
 	case raftpb.MsgApp: // A slow machine must slow the leader down, or it would fall behind without limit.
 		return defersAppends
 	case raftpb.MsgTimeoutNow:
-		hasBacklog := l.core.State().Commit > l.core.Applied()+backlogMax // As the leader, it would take no write until that is applied.
+		hasBacklog := l.hasBacklogOver(backlogMax) // As the leader, it would take no write until that is applied.
 		// raft ignores a hand-over while a change is unapplied, such as this node's promotion.
 		return hasBacklog || l.mayHaveUnappliedChange() || slices.Contains(l.core.Membership().Learners, l.config.ID)
 	}
 	return false
 }
-
-func (l *loop) isBehind() bool { return l.core.Applied() < l.core.State().Commit }
 
 func (l *loop) mayHaveUnappliedChange() bool {
 	if !l.isBehind() {
