@@ -7,7 +7,7 @@ import (
 )
 
 // stripMarkup removes blank lines, code fences, emphasis, and a mark of quotation or comment that begins every line.
-// It also replaces Chinese punctuation.
+// It also replaces Chinese punctuation and curly quotation marks.
 func stripMarkup(text string) string {
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool {
 		fence := strings.Trim(strings.TrimRightFunc(line, unicode.IsLetter), spaces+">#/")
@@ -20,7 +20,11 @@ func stripMarkup(text string) string {
 			}
 		}
 	}
-	return strings.NewReplacer("`", "", "**", "", "、", ",", "。", ".", "【", "[", "】", "]").Replace(strings.Join(lines, "\n"))
+	return strings.NewReplacer(
+		"`", "", "**", "",
+		"、", ",", "。", ".", "【", "[", "】", "]",
+		"“", `"`, "”", `"`, "„", `"`, "‘", "'", "’", "'", "‚", "'",
+	).Replace(strings.Join(lines, "\n"))
 }
 
 // splitLines returns the logs of a nested list, or else the lines of a text.

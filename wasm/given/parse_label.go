@@ -21,7 +21,7 @@ func nameOf(label span) name {
 	n := name{label: label.trim(spaces + `'"`).String(), number: -1, isRole: slices.ContainsFunc(label.texts, isRoleWord)}
 	text := label.trimLeft("(").split("(")[0]
 	for i, word := range text.texts {
-		isPossessive := word == "s" && i > 1 && isOneOf(text.texts[i-1], "' ’")
+		isPossessive := word == "s" && i > 1 && text.texts[i-1] == "'"
 		if text.from(i).beginsWith("wn") && !isPossessive {
 			n.words = append(n.words, strings.ToLower(word))
 		}
