@@ -41,9 +41,9 @@ func (p *page) start() {
 		Settings:      readStorage("localStorage", settings.Key),
 		ReducedMotion: matchesMedia("(prefers-reduced-motion: reduce)"),
 	}
-	visit.Fragment = p.fragment()
-	if at, isKnown := p.readLocation(); isKnown {
-		visit.ReturnTo(at)
+	visit.Fragment = readFragment()
+	if entry, isKnown := readHistoryEntry(); isKnown {
+		visit.ReturnTo(entry.Location)
 	}
 	if visit.Run != "" {
 		visit.RunFailed = readStorage("sessionStorage", openingKey) == visit.Run

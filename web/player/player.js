@@ -3,6 +3,7 @@
 
 const protocolVersion = 1;
 const timeoutMs = 10_000; // If a frame sends no message this long after it has loaded, it is not Glassraft.
+let playerCount = 0;
 const moduleURL = import.meta.url; // Bundlers look for new URL(..., import.meta.url), and would copy embed.html without its files.
 
 const style = new CSSStyleSheet(); // A page's Content-Security-Policy may forbid the element <style>.
@@ -24,6 +25,7 @@ export class GlassraftPlayer extends HTMLElement {
   static observedAttributes = ["challenge", "lesson", "link", "step", "src", "theme", "title"];
 
   #frame = document.createElement("iframe");
+  #name = `glassraft-player ${++playerCount} ${location.href}`; // By this, the frame finds its own run after a reload.
   #root = this.attachShadow({ mode: "open" });
   /** @type {Place | null} */
   #place = null;
@@ -108,6 +110,7 @@ export class GlassraftPlayer extends HTMLElement {
     const frame = document.createElement("iframe");
     frame.loading = this.#pendingCalls.size > 0 ? "eager" : "lazy";
     frame.src = this.#frameURL();
+    frame.name = this.#name;
     frame.addEventListener("load", () => {
       if (this.#place === null) {
         this.#timeout = setTimeout(() => this.#fail(`no Glassraft answers at ${frame.src}`), timeoutMs);

@@ -1,6 +1,8 @@
 package navigation
 
 import (
+	"cmp"
+
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/transaction"
@@ -58,7 +60,7 @@ func (at Location) link() string {
 func (at Location) showsRun() bool { return at.Page != intro.Link && course.ParseView(at.Page) == "" }
 
 // ReturnTo makes the visit resume the work at a location, as after a reload. If its run is not saved, the visit opens its link, or
-// else this tab's last run of free play.
+// the link in an iframe's address, or else this tab's last run of free play.
 func (v *Visit) ReturnTo(at Location) {
 	last, _ := v.lastRun().Read()
 	if last.Attempt != nil && course.ChallengeLink(last.Attempt.Name) == at.Page {
@@ -69,7 +71,7 @@ func (v *Visit) ReturnTo(at Location) {
 	if isSaved || !wasFreePlay {
 		v.Run = at.Run
 	}
-	v.Fragment = at.link()
+	v.Fragment = cmp.Or(at.link(), v.Fragment)
 	if isSaved && at.showsRun() {
 		v.Fragment = ""
 	}

@@ -1,0 +1,53 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"fmt"
+	"hash/crc32"
+	"strings"
+	"syscall/js"
+)
+
+// All iframes of a tab share its sessionStorage, even those on different pages. So each has an ID, which ends its keys there.
+// The ID is kept in the iframe's entry in the browser's history.
+
+// iframeID is "" if the page is not in an iframe.
+var iframeID = findIframeID()
+
+func isFrame() bool { return !js.Global().Get("top").Equal(js.Global()) }
+
+// findIframeID returns the ID that this iframe had before Back, Forward or a reload, or else a new one.
+func findIframeID() string {
+	if !isFrame() {
+		return ""
+	}
+	if entry, isKnown := readHistoryEntry(); isKnown {
+		return entry.Iframe
+	}
+	if place := describeIframePlace(); place != "" { // A reload of the page around it may empty the entry.
+		return fmt.Sprint(".", crc32.ChecksumIEEE([]byte(place+" "+addressOf(js.Global()))))
+	}
+	return "." + newTabID()
+}
+
+// describeIframePlace returns the page around this iframe, and its position there. It returns "" if that page is on another origin,
+// unless player.js has put both into the iframe's name.
+func describeIframePlace() string {
+	window := js.Global()
+	if name := window.Get("name").String(); strings.HasPrefix(name, "glassraft-player ") {
+		return name
+	}
+	parent := window.Get("parent")
+	if !parent.Equal(window.Get("top")) || !window.Get("frameElement").Truthy() {
+		return ""
+	}
+	for i := range parent.Length() {
+		if parent.Index(i).Equal(window) {
+			return fmt.Sprint(i, " ", addressOf(parent))
+		}
+	}
+	return ""
+}
+
+func addressOf(window js.Value) string { return window.Get("location").Get("href").String() }
