@@ -9,7 +9,7 @@ import (
 	"syscall/js"
 )
 
-// All iframes of a tab share its sessionStorage, even those on different pages. So each has an ID, which ends its keys there.
+// All iframes of a tab share its sessionStorage, even those on different pages. So each appends its own ID to its keys.
 // The ID is kept in the iframe's entry in the browser's history.
 
 // iframeID is "" if the page is not in an iframe.
@@ -32,7 +32,7 @@ func findIframeID() string {
 }
 
 // describeIframePlace returns the page around this iframe, and its position there. It returns "" if that page is on another origin,
-// unless player.js has put both into the iframe's name.
+// unless player.js has put both into the iframe's name. The page's fragment counts, because on some sites it chooses the page.
 func describeIframePlace() string {
 	window := js.Global()
 	if name := window.Get("name").String(); strings.HasPrefix(name, "glassraft-player ") {

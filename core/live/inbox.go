@@ -29,7 +29,7 @@ func (l *loop) stepMessages() {
 	defersAppends := l.mustApplyFirst() && !isProbed // Deciding for each message would make writes wait longer.
 	wasBehind := l.isBehind()
 	if !wasBehind {
-		// A batch of any size now counts as a short backlog. With no pause after it, the leader would outrun the other followers too.
+		// After the next batch, apply up to shortBacklogMax entries first. Otherwise the leader would outrun its other followers.
 		l.resumeAt = l.core.Applied() + shortBacklogMax
 	}
 	count, bytes := 0, 0

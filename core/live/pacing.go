@@ -26,7 +26,8 @@ func (l *loop) mustApplyFirst() bool {
 	return l.isBehind()
 }
 
-// pace postpones the next entries in proportion to those just accepted. With a cap on that, a slow member's log could grow without limit.
+// pace postpones the next entries in proportion to those just accepted. The delay has no cap, which would let a slow member's
+// log grow without limit.
 func (l *loop) pace(accepted int) {
 	l.resumeAt = max(l.resumeAt, l.core.Applied()) + appliesPerEntry*core.Index(accepted)
 }

@@ -17,7 +17,7 @@ func openWeeks(t *testing.T, first, second string) *page {
 			const element = document.querySelectorAll("iframe, glassraft-player")[i];
 			return (element?.shadowRoot?.querySelector("iframe") ?? element)?.contentWindow;
 		};
-		addEventListener("unload", () => {}); // This keeps the page out of the browser's cache.
+		addEventListener("unload", () => {}); // This keeps the page out of the cache of most browsers.
 	</script>`
 	withSecond := func(files http.Handler) http.Handler {
 		mux := http.NewServeMux()
@@ -91,4 +91,13 @@ func TestFramesWithoutALinkKeepTheirOwnRuns(t *testing.T) {
 			require.Equal(t, []string{"crash 1", "crash 2"}, []string{p.inFrame(0, crashes), p.inFrame(1, crashes)})
 		})
 	}
+}
+
+func TestAPlayerReturnsToTheStepInItsAddress(t *testing.T) {
+	t.Parallel()
+	p := openWeeks(t, `<glassraft-player lesson="first-election"></glassraft-player>`+eventRecorder, "")
+	p.inFrame(0, "player.next()")
+	p.WaitUntil(t, "player.place?.step === 2")
+	evaluate[any](p, `player.setAttribute("step", 1)`)
+	p.WaitUntil(t, "player.place.step === 1")
 }

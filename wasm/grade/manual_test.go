@@ -31,6 +31,7 @@ func TestTheManualsExamplesSayWhoGetsAResult(t *testing.T) {
 				got = name + ", with a note"
 			}
 		}
-		require.Equal(t, row[3], got, row[0])
+		want, _, _ := strings.Cut(row[3], ":")
+		require.Equal(t, want, got, row[0])
 	}
 }

@@ -17,25 +17,26 @@ type evidence struct {
 	strays   []clue // words of the path that are no exact clue, but point to a classmate
 }
 
-// weigh decides who gets an entry. The numbers are those of the rules under "Who handed it in" in docs/grading.md.
+// weigh decides who gets an entry. A platform's record wins. Otherwise the clues must fit one student or team, and no name may
+// contradict them. An exact clue is a listed address, id, login or full name.
 func (r *roster) weigh(v evidence) match {
 	switch {
-	case v.hasUnlistedUploader(): // 1. The uploader isn't in the class.
+	case v.hasUnlistedUploader(): // The uploader isn't in the class.
 		return v.matchUnlistedUploader()
-	case len(v.all) == 0: // 4. Nothing points to anybody.
+	case len(v.all) == 0: // Nothing points to anybody.
 		return match{doubts: []string{v.describeLackOfClues()}, others: studentsOf(v.strays), isOpen: true}
 	}
 	students, why := findAuthors(v.all)
 	switch {
-	case len(students) == 0: // 4. The clues fit nobody, or several students.
+	case len(students) == 0: // The clues fit nobody, or several students.
 		return r.ask(v, why)
-	case v.hasRecordOf(students), v.all[0].isGroup(): // 1. No name overrules a record, or a team.
+	case v.hasRecordOf(students), v.all[0].isGroup(): // No name overrules a record, or a team.
 		return r.credit(v, students)
 	}
-	if name := r.objection(v, students[0]); name != "" { // 2. These are its exceptions.
+	if name := r.objection(v, students[0]); name != "" {
 		return r.askAboutName(v, students[0], name)
 	}
-	return r.credit(v, students) // 2 and 3. A signature that is part of one name is a clue with a doubt: see withName.
+	return r.credit(v, students) // A signature that is part of one name is a clue with a doubt: see withName.
 }
 
 // objection returns a name that speaks against the one student whom the clues fit, or "".

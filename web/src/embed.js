@@ -14,7 +14,8 @@ const lessonState = () => {
   return { lesson: name, title: name && title, step, steps, ended };
 };
 
-const hasOpenedLink = location.hash.length > 1 && history.state === null; // Otherwise it may resume a challenge of the reader's.
+// A restored frame may show the reader's own challenge, whose result the parent must not get.
+const hasOpenedLink = location.hash.length > 1 && history.state === null;
 
 /** Returns the code of the challenge in the frame's link, and remembers it for Back and Forward. */
 const codeOfLink = () => {

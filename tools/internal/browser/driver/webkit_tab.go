@@ -113,7 +113,9 @@ func (tab *webkitTab) Reload() error {
 
 func (tab *webkitTab) WaitNavigation(do func()) error {
 	tab.readConsole()
-	if _, err := tab.Evaluate("void (globalThis.isLeft = true)"); err != nil {
+	// After Back, the page may return from the browser's cache, with its variables.
+	const mark = `globalThis.isLeft = true, addEventListener("pageshow", (e) => e.persisted && delete globalThis.isLeft)`
+	if _, err := tab.Evaluate("void (" + mark + ")"); err != nil {
 		return err
 	}
 	do()
