@@ -32,7 +32,7 @@ func findIframeID() string {
 }
 
 // describeIframePlace returns the page around this iframe, and its position there. It returns "" if that page is on another origin,
-// unless player.js has put both into the iframe's name. The page's fragment counts, because on some sites it chooses the page.
+// unless player.js has put both into the iframe's name.
 func describeIframePlace() string {
 	window := js.Global()
 	if name := window.Get("name").String(); strings.HasPrefix(name, "glassraft-player ") {
@@ -44,7 +44,8 @@ func describeIframePlace() string {
 	}
 	for i := range parent.Length() {
 		if parent.Index(i).Equal(window) {
-			return fmt.Sprint(i, " ", addressOf(parent))
+			page, _, _ := strings.Cut(addressOf(parent), "#")
+			return fmt.Sprint(i, " ", page)
 		}
 	}
 	return ""

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"strings"
 	"syscall/js"
@@ -15,10 +16,12 @@ import (
 type historyEntry struct {
 	navigation.Location
 	Iframe string `json:"iframe,omitempty"` // see iframeID
+	Link   string `json:"link,omitempty"`   // the fragment that an iframe was given
 }
 
 // showLocation brings the address and the browser's history up to date. Another page gets a new entry, and a step replaces the
-// current one. An iframe keeps the address that it was given, and adds no entries, because its history is that of the page around it.
+// current one. An iframe adds no entries, because its history is that of the page around it. It moves its link from the address into
+// the entry, because a browser would ignore the same link a second time.
 func (p *page) showLocation() {
 	if !p.started || p.pending != nil || p.pendingPopStates > 0 || p.model.Navigation.IsLoading() {
 		return
@@ -32,13 +35,14 @@ func (p *page) showLocation() {
 		method = "pushState"
 	}
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
-	if at.Fragment != "" {
+	entry := historyEntry{Location: at, Iframe: iframeID}
+	if isFrame() {
+		old, _ := readHistoryEntry()
+		method, entry.Link = "replaceState", cmp.Or(readFragment(), old.Link)
+	} else if at.Fragment != "" {
 		address += "#" + at.Fragment
 	}
-	if isFrame() {
-		method, address = "replaceState", p.window.Location().Href()
-	}
-	state, _ := json.Marshal(historyEntry{at, iframeID}) // It has only plain fields.
+	state, _ := json.Marshal(entry) // It has only plain fields.
 	// A browser refuses too many calls in a short time. The next drawing then tries again.
 	thrown := catchException(func() { js.Global().Get("history").Call(method, string(state), "", address) })
 	if thrown.IsUndefined() {
@@ -68,7 +72,7 @@ func readHistoryEntry() (historyEntry, bool) {
 	err := json.Unmarshal([]byte(js.Global().Get("history").Get("state").String()), &entry)
 	isOurs := entry.Fragment == readFragment()
 	if isFrame() {
-		isOurs = entry.Iframe != ""
+		isOurs = entry.Iframe != "" && readFragment() == ""
 	}
 	if err != nil || !isOurs {
 		return historyEntry{}, false

@@ -43,6 +43,7 @@ func (p *page) start() {
 	}
 	visit.Fragment = readFragment()
 	if entry, isKnown := readHistoryEntry(); isKnown {
+		visit.Fragment = entry.Link
 		visit.ReturnTo(entry.Location)
 	}
 	if visit.Run != "" {

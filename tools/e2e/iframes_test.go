@@ -81,6 +81,7 @@ func TestFramesWithoutALinkKeepTheirOwnRuns(t *testing.T) {
 			const crashes = `g.script().match(/^crash .*/gm)`
 			p.inFrame(0, `g.do("crash 1")`)
 			p.inFrame(1, `g.do("crash 2")`)
+			evaluate[any](p, `history.replaceState(null, "", "#section")`)
 			p.Reload(t)
 			require.Equal(t, []string{"crash 1", "crash 2"}, []string{p.inFrame(0, crashes), p.inFrame(1, crashes)})
 

@@ -4,6 +4,9 @@
 const protocolVersion = 1;
 const timeoutMs = 10_000; // If a frame sends no message this long after it has loaded, it is not Glassraft.
 let playerCount = 0;
+
+/** Identifies this page without giving its address away. */
+const checksumOfPage = () => location.href.split("#")[0].split("").reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 0);
 const moduleURL = import.meta.url; // Bundlers look for new URL(..., import.meta.url), and would copy embed.html without its files.
 
 const style = new CSSStyleSheet(); // A page's Content-Security-Policy may forbid the element <style>.
@@ -25,7 +28,7 @@ export class GlassraftPlayer extends HTMLElement {
   static observedAttributes = ["challenge", "lesson", "link", "step", "src", "theme", "title"];
 
   #frame = document.createElement("iframe");
-  #name = `glassraft-player ${++playerCount} ${location.href}`; // By this, the frame finds its own run after a reload.
+  #name = `glassraft-player ${++playerCount} ${checksumOfPage()}`; // By this, the frame finds its own run after a reload.
   #root = this.attachShadow({ mode: "open" });
   /** @type {Place | null} */
   #place = null;

@@ -14,27 +14,12 @@ const lessonState = () => {
   return { lesson: name, title: name && title, step, steps, ended };
 };
 
-// A restored frame may show the reader's own challenge, whose result the parent must not get.
-const hasOpenedLink = location.hash.length > 1 && history.state === null;
-
-/** Returns the code of the challenge in the frame's link, and remembers it for Back and Forward. */
-const codeOfLink = () => {
-  const key = `glassraft.code${location.hash}`;
-  const code = hasOpenedLink ? glassraft.challenge()?.code : undefined;
-  try {
-    if (code !== undefined) {
-      sessionStorage.setItem(key, code);
-    }
-    return sessionStorage.getItem(key);
-  } catch {
-    return code;
-  }
-};
+const hasLink = location.hash.length > 1; // The program removes the fragment when it starts.
 
 /** Tells the parent whenever the reader solves a challenge. */
 const reportSolutions = () => {
   let before = glassraft.challenge();
-  const linkedCode = codeOfLink();
+  const linkedCode = hasLink ? before?.code : undefined;
   glassraft.on("challenge", (/** @type {ChallengeState | null} */ now) => {
     if (now?.solved && before?.solved === false && before.code === now.code && (now.name !== "" || now.code === linkedCode)) {
       const { name, title, moves, result, link } = now;

@@ -60,7 +60,7 @@ func (at Location) link() string {
 func (at Location) showsRun() bool { return at.Page != intro.Link && course.ParseView(at.Page) == "" }
 
 // ReturnTo makes the visit resume the work at a location, as after a reload. If its run is not saved, the visit opens its link, or
-// the link in an iframe's address, or else this tab's last run of free play.
+// its own Fragment, or else this tab's last run of free play.
 func (v *Visit) ReturnTo(at Location) {
 	last, _ := v.lastRun().Read()
 	if last.Attempt != nil && course.ChallengeLink(last.Attempt.Name) == at.Page {
