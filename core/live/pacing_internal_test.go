@@ -70,7 +70,7 @@ func TestAFailoverIsQuickWhenBothFollowersAreSlower(t *testing.T) {
 		}
 		fill(t, l, 10_000, "set x 1")
 		require.NoError(t, l.Stop())
-		writeAtAny(t, 2*time.Second, followers...)
+		writeAtAny(t, time.Second, followers...)
 	})
 }
 
