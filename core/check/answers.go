@@ -158,6 +158,10 @@ func (c *Checker) describeWait(cluster *core.Cluster, a ledger.Attempt, obstacle
 	return "committed, but not applied yet"
 }
 
+// Missed returns the indexes that a node's state machine lacks, because it has refused them or never got them. Only a buggy driver causes
+// that. They are in order, and must not be changed.
+func (c *Checker) Missed(node core.NodeID) []core.Index { return c.ledger.Missed(node) }
+
 // Skipped reports whether a node's state machine skipped the entry that it has applied at an index; see core.Applied.
 func (c *Checker) Skipped(node core.NodeID, index core.Index) bool {
 	return c.ledger.Skipped(node, index)

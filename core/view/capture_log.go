@@ -52,6 +52,30 @@ func captureLog(n *core.Node, previous *Log, inPlace bool) Log {
 	return log
 }
 
+// captureLogAfter captures the log of a node whose raft has accepted a snapshot that is not on disk yet.
+func captureLogAfter(snapshot *raftpb.Snapshot, n *core.Node) *Log {
+	meta := snapshot.GetMetadata()
+	id := core.LogID{Term: core.Term(meta.GetTerm()), Index: core.Index(meta.GetIndex())}
+	log := &Log{Snapshot: Snapshot{id, len(snapshot.GetData())}, Compacted: id, Entries: []Entry{}}
+	for _, e := range n.Unsaved() {
+		if e.GetIndex() == uint64(log.Last().Index)+1 {
+			log.Entries = append(log.Entries, EntryOf(e))
+		}
+	}
+	return log
+}
+
+// WithRaftLog returns n itself, unless a leader's snapshot waits for its disk. Then it returns a copy whose Log is the one that raft
+// uses: that snapshot and the entries after it.
+func (n *Node) WithRaftLog() *Node {
+	if n.raftLog == nil {
+		return n
+	}
+	own := *n
+	own.Log, own.raftLog = *n.raftLog, nil
+	return &own
+}
+
 // readEntries returns the entries on a disk from first up to, but not including, end.
 func readEntries(disk *memstore.Store, first, end core.Index) []*raftpb.Entry {
 	if first >= end {

@@ -21,6 +21,7 @@ type Ledger struct {
 	serials  [core.NodesMax + 1]paged.Array[serial] // by the node and the number of a handle
 	sessions map[string]session                     // by client
 	slots    paged.Array[slot]                      // by log index
+	machines [core.NodesMax + 1]machine
 
 	clients map[core.ClientID]serial // the latest attempt at each simulated client's current operation
 	began   map[core.ClientID]int    // the event in which each simulated client began that operation
@@ -139,7 +140,18 @@ func (l *Ledger) Observe(c *core.Cluster, e core.Event, effects core.Effects) {
 			a := l.edit(fx.Handle)
 			a.Result, a.Ended = fx.Result, c.Events()
 			l.active = a.serial
+		case core.NodeAdded:
+			l.machines[fx.Node].start(c.Nodes()[fx.Node-1])
+		case core.NodeRestarted:
+			if m := &l.machines[fx.Node]; !fx.Durable || m.highest == 0 {
+				m.start(c.Nodes()[fx.Node-1])
+			}
+		case core.SnapshotInstalled:
+			l.machines[fx.Node] = machine{highest: fx.ID.Index}
+		case core.DiskRestored:
+			l.machines[fx.Node] = machine{}
 		case core.DiskWiped:
+			l.machines[fx.Node] = machine{}
 			l.abandoned = l.abandoned.Without(fx.Node)
 		case core.ClusterForced:
 			l.applied, l.committed = core.LogID{}, 0
@@ -226,7 +238,8 @@ func (l *Ledger) onApplied(fx *core.Applied) {
 	if id.Index > l.applied.Index && !l.abandoned.Has(fx.Node) {
 		l.applied = id
 	}
-	if fx.Err != nil { // The machine had this entry already.
+	l.machines[fx.Node].onApplied(id.Index, fx.Err != nil)
+	if fx.Err != nil {
 		return
 	}
 	at := l.slots.At(uint64(id.Index))
