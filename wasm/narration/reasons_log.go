@@ -35,7 +35,7 @@ func (t *teller) logReason(a *act) *Deed {
 	case stop.Applies:
 		return applyReason(a)
 	case stop.Skips:
-		return skipReason()
+		return skipReason(a)
 	case stop.Reconfigures, stop.LeavesJoint:
 		if a.moment.Event.Kind() == core.KindRestart {
 			return applyReason(a)
@@ -144,7 +144,7 @@ func (t *teller) snapshotReason(a *act) *Deed {
 		return fixed("It has compacted the entries that it would have to send next.")
 	case stop.GetsSnapshot:
 		if a.decision != nil && a.decision.Outcome == view.Passed {
-			return fixed("Its log lacks the snapshot’s last entry, so the snapshot will replace the log once it is on disk.")
+			return fixed("Its log lacks the snapshot’s last entry, so the snapshot replaces the log, first in memory and then on disk.")
 		}
 		if c.Kind == view.CheckInSnapshot {
 			return fixed("The snapshot doesn’t list it as a member, so it can’t install it.")

@@ -90,3 +90,8 @@ func ShownLength(text say.Text) int { return LetterCount(say.Shown(text)) }
 
 // Clip is stage.Clip.
 func Clip(text string, limit int) string { return stage.Clip(text, limit) }
+
+// LogIDText returns an entry's place, as in "index 6, term 2".
+func LogIDText(id core.LogID) say.Text {
+	return say.Fill("index {index}, term {term}", id.Index, id.Term)
+}

@@ -46,23 +46,24 @@ var measurements = []measurement{
 		await until(100000, 110000);`, script: `
 		const times = [];
 		for (let i = 0; i < 100; i++) times.push(await painted(() => key("ArrowRight")));
-		return describeTimes("input to picture", times);`},
-	{name: "Next in both views", skipInComparison: true, script: `
+		return describeTimes("input to picture", times) + ", with " + megabytes().toFixed(0) + " MB of memory";`},
+	{name: "Next in each view", skipInComparison: true, script: `
 		glassraft.load(busy(3) + "add-clients 1 operations=0\n");
 		stepBy("stops");
 		const lines = [];
 		for (const events of [1000, 100000]) {
 			await until(events, 110000);
-			const times = { nodes: [], messages: [] };
-			for (const view of ["messages", "nodes", "messages", "nodes"]) {
+			const times = { nodes: [], storage: [], messages: [] };
+			for (const view of ["messages", "storage", "nodes", "messages", "storage", "nodes"]) {
 				document.querySelector('[data-testid="view-' + view + '"]').click();
 				await sleep(500);
 				for (let i = 0; i < 30; i++) times[view].push(await painted(() => key("ArrowRight")));
 			}
 			lines.push(
 				describeTimes("Nodes after " + events + " events", times.nodes),
+				describeTimes("Storage after " + events + " events", times.storage),
 				describeTimes("Messages after " + events + " events", times.messages),
-				"ratio of the medians: " + (at(times.messages, 0.5) / at(times.nodes, 0.5)).toFixed(2) + ", ending at event " + glassraft.frame().total,
+				"Messages to Nodes, ratio of the medians: " + (at(times.messages, 0.5) / at(times.nodes, 0.5)).toFixed(2) + ", ending at event " + glassraft.frame().total,
 			);
 		}
 		return lines.join("\n") + ", with " + megabytes().toFixed(0) + " MB of memory";`},

@@ -153,6 +153,10 @@ var views = []view{
 	{"logs of many nodes", "", "log.3.lid", splitLogs(10)},
 	{"coming up", "", "choices", `await busy(); await panel("next");`},
 	{"another branch", "", "strip.fork", `await busy(); glassraft.back(20); glassraft.do("crash 1"); glassraft.step(10); glassraft.back(12); await panel("story");`},
+	{"storage", fresh, "log.2.work.disk", `await busy();
+		glassraft.load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsnapshot 2\ncompact 2 1\ncrash 2\nrestart 2\n");
+		if (id("view-storage").checkVisibility()) await click("view-storage");
+		else { await click("menu.bar"); await click("menu.bar.view.storage"); }`},
 	{"the diagram of messages", fresh, "diagram.node.1", `await busy();
 		if (id("view-messages").checkVisibility()) await click("view-messages");
 		else { await click("menu.bar"); await click("menu.bar.view.messages"); }`},

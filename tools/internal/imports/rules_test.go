@@ -197,7 +197,7 @@ var pageRules = []rule{
 	{packages: "wasm/ui", inside: with(forSharedDrawing, "wasm/mode/lesson/mention")},
 	{packages: "wasm/picture/stage/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/requests/draw", inside: with(forSharedDrawing, "wasm/picture/requests")},
-	{packages: "wasm/picture/table/draw", inside: forSharedDrawing},
+	{packages: "wasm/picture/table/draw", inside: with(forSharedDrawing, "wasm/narration/stop")},
 	{packages: "wasm/picture/timeline/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/panels/draw", inside: forSharedDrawing},
 	{packages: "wasm/picture/diagram/draw", inside: with(forSharedDrawing, "wasm/picture/diagram/...")},
@@ -209,6 +209,7 @@ var pageRules = []rule{
 	{packages: "wasm/mode/lesson/draw", inside: forModeDrawing},
 	{packages: "wasm/mode/challenge/draw", inside: forModeDrawing, outside: []string{raftpb}},
 	{packages: "wasm/mode/logview/draw", inside: forModeDrawing},
+	{packages: "wasm/scene/truth"},
 	{packages: "wasm/scene", inside: with(forSharedDrawing, features...)},
 
 	{packages: "wasm/app/...", inside: forState},

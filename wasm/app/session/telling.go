@@ -1,6 +1,7 @@
 package session
 
 import (
+	"glassraft/core/history"
 	"glassraft/wasm/narration"
 	"glassraft/wasm/narration/stop"
 )
@@ -69,6 +70,22 @@ func (m *Model) stopToTell() *stop.Stop {
 	return latest
 }
 
+// Work returns what the disks and state machines have done in the latest stop, with its subject. Without a subject, the
+// work is that of a single event, or of the way to the next stop.
+func (m *Model) Work() (work []stop.Work, subject *stop.Change) {
+	h := m.history
+	switch s := m.stopToTell(); {
+	case h.At() == history.Start, m.Situation() != nil:
+		return nil, nil
+	case s == nil:
+		return stop.WorkBetween(h, h.Parent(h.At()), h.At()), nil
+	case m.Travelling():
+		return stop.WorkBetween(h, s.Event, h.At()), nil
+	default: // The stops that Next has passed aren't told, so their work is left out.
+		return stop.WorkBetween(h, m.stopBefore(s).End(), h.At()), s.Subject
+	}
+}
+
 // UpdateSubject tells the latest stop, unless the reader is still busy with an earlier one. It may seek in the history, and then
 // returns to the current event.
 func (m *Model) UpdateSubject() (err error) {
@@ -88,6 +105,9 @@ func (m *Model) UpdateSubject() (err error) {
 		t.ageMs = 0
 	default:
 		t.subject, err = narration.TellAfter(m.history, m.pauseBefore(s).End(), s, moments)
+		if err == nil && m.isFreePlay() {
+			t.subject = t.subject.WithRestartDetails(m.history)
+		}
 		t.ageMs = 0
 	}
 	m.addStaleAnswer()

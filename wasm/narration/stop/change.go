@@ -15,6 +15,7 @@ import (
 type Change struct {
 	Kind       Kind
 	Again      bool        // the node has done this before, and has got nowhere
+	IsRefused  bool        // for Skips: the state machine returned an error
 	isNonVoter bool        // the node has no vote in its own configuration
 	Node       core.NodeID // 0 for what concerns no single node
 	Peer       core.NodeID // the sender of the message that caused it, or the receiver of what it sends

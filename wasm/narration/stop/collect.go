@@ -65,7 +65,8 @@ func (f *fold) collectEffect(fx core.Effect) {
 		f.collectWrite(fx)
 	case core.Applied:
 		c := ofEntries(Applies, fx.Node, fx.Entry)
-		if fx.SkippedBySequence > 0 {
+		c.IsRefused = fx.Err != nil
+		if fx.SkippedBySequence > 0 || c.IsRefused {
 			c.Kind = Skips
 		}
 		f.add(c)
@@ -94,8 +95,8 @@ func (f *fold) about(kind Kind, node core.NodeID, first, last core.Index) Change
 }
 
 func ofEntries(kind Kind, node core.NodeID, entries ...*raftpb.Entry) Change {
-	last := entries[len(entries)-1]
-	return Change{Kind: kind, Node: node, First: core.Index(entries[0].GetIndex()), Last: core.Index(last.GetIndex()), Entry: last}
+	first, last := indexRange(entries...)
+	return Change{Kind: kind, Node: node, First: first, Last: last, Entry: entries[len(entries)-1]}
 }
 
 // entryAt returns an entry of a node's log, or nil.

@@ -2,25 +2,66 @@ package table
 
 import (
 	"math"
+	"slices"
+	"sort"
 
+	"glassraft/core"
 	"glassraft/core/view"
 )
 
-// OnlyOnDisk returns the last entries of the columns that a node has replaced or deleted in memory, and that its disk still holds.
-func (m *Model) OnlyOnDisk(n *view.Node, grid Grid) (entries []view.Entry) {
+// WithRaftLogs returns a frame as the table shows it: with the logs that raft uses. See view.Node.WithRaftLog.
+func WithRaftLogs(f *view.Frame) *view.Frame {
+	for i := range f.Nodes {
+		if n := f.Nodes[i].WithRaftLog(); n != &f.Nodes[i] {
+			f = new(*f)
+			f.Nodes = slices.Clone(f.Nodes)
+			f.Nodes[i] = *n
+		}
+	}
+	return f
+}
+
+// Stale is a range of entries in one column that only a disk still holds. They have the same term, and are all committed or all not.
+type Stale struct {
+	view.Entry // the last one
+	First      core.Index
+}
+
+// OnlyOnDisk returns the entries that a node has replaced or deleted in memory, and that its disk still holds.
+func (m *Model) OnlyOnDisk(n *view.Node, grid Grid) (all []Stale) {
 	node, err := m.session.History().Cluster().Node(n.ID)
-	if newest, has := n.Log.At(n.Log.Last().Index); err != nil || !has || newest.OnDisk {
+	if err != nil || m.session.Mode().Recording() != nil {
 		return nil
 	}
-	purged, last := node.Disk().LogState()
-	for _, column := range grid {
-		index := column.Last
-		if inMemory, _ := n.Log.At(index); inMemory.OnDisk || index <= purged.Index || index > last.Index {
-			continue
-		}
-		if saved, err := node.Disk().Entries(uint64(index), uint64(index+1), math.MaxUint64); err == nil {
-			entries = append(entries, view.EntryOf(saved[0]))
-		}
+	disk := node.Disk()
+	purged, end := disk.LogState()
+	// firstWhere returns the lowest index on the disk, up to last, from which on a condition holds.
+	firstWhere := func(last core.Index, holds func(core.Index) bool) core.Index {
+		first := purged.Index + 1
+		return first + core.Index(sort.Search(int(last-purged.Index), func(i int) bool { return holds(first + core.Index(i)) }))
 	}
-	return entries
+	from := firstWhere(end.Index, func(index core.Index) bool {
+		inMemory, _ := n.Log.At(index)
+		return !inMemory.OnDisk
+	})
+	for last := end.Index; last >= from; {
+		saved, _ := disk.Entries(uint64(last), uint64(last+1), math.MaxUint64) // The index is in the log.
+		alike := firstWhere(last, func(index core.Index) bool {
+			term, _ := disk.Term(uint64(index))
+			return term == saved[0].GetTerm() && (index > n.Saved.Commit) == (last > n.Saved.Commit)
+		})
+		first := max(alike, from, grid.At(last).First)
+		all, last = append(all, Stale{view.EntryOf(saved[0]), first}), first-1
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// lastOnDisk returns the highest index on any disk.
+func (m *Model) lastOnDisk() (last core.Index) {
+	for _, n := range m.session.History().Cluster().Nodes() {
+		_, end := n.Disk().LogState()
+		last = max(last, end.Index)
+	}
+	return last
 }

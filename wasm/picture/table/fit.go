@@ -161,6 +161,9 @@ func narrowSlot(c Column) slot {
 // digitSlot measures a column with only its terms, or only the word on its snapshots.
 func (f *fitter) digitSlot(number core.Index) slot {
 	column, least := f.all.Column(number), float64(digitPitchMin)
+	if column.IsFolded() && f.layout.Storage { // Its snapshots have their words before the columns.
+		return narrowSlot(column)
+	}
 	if column.IsFolded() {
 		return slot{column, widths{columnWidthMin, columnWidthMin, blockPitchMax}, Block}
 	}

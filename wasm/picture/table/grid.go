@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/view"
 )
 
 // Form says how much a column shows.
@@ -76,7 +77,7 @@ func (g Grid) Middle(index core.Index) float64 {
 // Grid returns the columns of the current frame. One stays full: the selected one, or else the subject's first, or else the newest.
 // The rest of the subject, the newest, each log's first conflict and the first trace keep their digits. There must be a Layout.
 func (m *Model) Grid(subject []core.Index) Grid {
-	l, frame, selected := m.Layout(), m.session.Frame, m.panels.Selection.Index
+	l, frame, selected := m.Layout(), WithRaftLogs(m.session.Frame), m.panels.Selection.Index
 	f := fitter{
 		layout:   l,
 		frame:    frame,
@@ -84,11 +85,17 @@ func (m *Model) Grid(subject []core.Index) Grid {
 		room:     l.Width - l.ColumnsLeft() - l.tail() + 0.01,
 		isSteady: m.session.IsPlayingFast(),
 	}
-	if l.need.open {
-		f.all = NewColumns(frame)
-	}
 	last := max(LastIndex(frame), 1)
 	wanted := []core.Index{selected, last}
+	if l.DiskWidth > 0 {
+		last = max(last, m.lastOnDisk())
+	}
+	if frame != m.session.Frame { // The entries that a snapshot is about to replace keep their columns.
+		f.frame = &view.Frame{Nodes: slices.Concat(frame.Nodes, m.session.Frame.Nodes)}
+	}
+	if l.need.open {
+		f.all = NewColumns(f.frame)
+	}
 	if !f.isSteady {
 		lost := m.lostRange()
 		wanted = slices.Concat(wanted[:1], subject, wanted[1:], firstConflicts(frame), []core.Index{lost.First})

@@ -30,6 +30,14 @@ func SessionOf(e view.Entry) string {
 	return ""
 }
 
+// SessionTexts returns ways to name some sessions, the longest first.
+func SessionTexts(sessions []view.Session) []say.Text {
+	if len(sessions) == 1 {
+		return []say.Text{SessionsText(sessions), sessionName(sessions[0].Client, sessions[0].Sequence)}
+	}
+	return []say.Text{SessionsText(sessions)}
+}
+
 // SessionsText returns a state machine's sessions in the reader's language, or only their number if there are several.
 func SessionsText(sessions []view.Session) string {
 	switch len(sessions) {

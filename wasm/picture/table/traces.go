@@ -155,7 +155,11 @@ func (m *Model) eventsBeforeStoryItem() int {
 // add adds the losses between two frames.
 func (t *traces) add(before, after *view.Frame) {
 	for i := range min(len(before.Nodes), len(after.Nodes)) {
-		loss := lossBetween(&before.Nodes[i], &after.Nodes[i])
+		was, is := &before.Nodes[i], &after.Nodes[i]
+		loss := lossBetween(was, is)
+		if was.WithRaftLog() != was || is.WithRaftLog() != is { // A snapshot replaces entries in memory first, and on disk later.
+			loss.Entries = append(loss.Entries, lossBetween(was.WithRaftLog(), is.WithRaftLog()).Entries...)
+		}
 		if len(loss.Entries) > 0 || loss.Memory != (Ballot{}) || loss.Disk != (Ballot{}) {
 			t.list = append(t.list, trace{loss, after.Nodes[i].ID, after.Event})
 		}

@@ -2,9 +2,11 @@ package table
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/english"
@@ -105,10 +107,11 @@ func leastStateWidth(n *view.Node) float64 {
 	return stateWidthMin
 }
 
-// EntryState returns "applied", "committed" or "uncommitted" for an entry of a node's log.
-func EntryState(n *view.Node, e view.Entry) say.Text {
+// EntryState returns "applied", "committed" or "uncommitted" for an entry of a node's log. missed has the indexes
+// that its state machine lacks.
+func EntryState(n *view.Node, e view.Entry, missed []core.Index) say.Text {
 	switch {
-	case e.ID.Index <= n.Applied:
+	case e.ID.Index <= n.Applied && !slices.Contains(missed, e.ID.Index):
 		return "applied"
 	case e.ID.Index <= n.Commit:
 		return "committed"

@@ -31,6 +31,8 @@ type Layout struct {
 	showsClient bool
 	showsLogs   bool
 	followsText bool
+	isStorage   bool        // the rows say what the disks are doing, and only a stop's messages are drawn
+	hasNoLane   bool        // the logs have the room of the messages
 	readable    float64     // the smallest size of words on the screen, as a fraction of their full size
 	taken       []stage.Box // what stands still besides the nodes
 	returns     []say.Text  // for each node, that it has just restarted or thawed
@@ -49,6 +51,8 @@ func newLayout(b *ui.Builder, m *app.Model) Layout {
 	look, f := &b.Look, m.Session.Frame
 	l := Layout{Plan: m.Stage.Plan(), showsClient: look.Topics.Clients, showsLogs: look.Topics.Logs, followsText: look.Stage.FollowsText}
 	l.clashes, l.frame, l.isStill = ui.ClashesOf(b, m), f, !m.Session.IsRunning()
+	l.isStorage = m.Table.ShowsStorage()
+	l.hasNoLane = l.isStorage && m.Table.Layout().Narrow
 	l.readable = smallWords
 	if m.Appearance.Presenting {
 		l.readable = 1.08 * m.Stage.ReadableScale() // Pills have smaller type than the table.

@@ -23,6 +23,9 @@ func Messages(page *ui.Builder, m *app.Model) {
 		return
 	}
 	b := CanvasOf(page, m)
+	if b.Layout.hasNoLane {
+		return
+	}
 	if !b.OnlyTimeChanged {
 		b.flights = planFlights(b, m)
 		if marks := m.Cards.Marks(); marks != nil {
@@ -215,7 +218,7 @@ func drawMessageShapes(b *Canvas, key string, s messageState) {
 // cross stays for as long as its event is shown, and then fades.
 func drawLosses(b *Canvas, m *app.Model) {
 	l := &b.Layout
-	if m.Session.IsPlayingFast() {
+	if m.Session.IsPlayingFast() || l.hasNoLane {
 		return
 	}
 	for _, loss := range m.Stage.Losses() {

@@ -85,6 +85,7 @@ func (l *Layout) roleOf(n *view.Node) (role say.Text, first condition) {
 		switch {
 		case isRole:
 			role = c.word
+		case l.isStorage && c.sign == signDisk: // The line of the disk says it.
 		case !isTagged:
 			first = cmp.Or(first, c)
 		}

@@ -16,7 +16,7 @@ func (r *row) drawClash(c *canvas) {
 		return
 	}
 	key, top := r.key+".clash", c.Top+float64(r.place)*c.Pitch
-	c.AddGroup(key, [3]any{clash, top, c.columnsStamp}, func() {
+	c.AddGroup(key, [4]any{clash, top, r.absorbed, c.columnsStamp}, func() {
 		c.Add(ui.RootLogMarks, key, "svg:g", "data-testid", key)
 		frame := func(part string, label say.Text, left, right float64) {
 			group := c.cell(key, key+part, "img", label)
@@ -28,7 +28,7 @@ func (r *row) drawClash(c *canvas) {
 			frame(".entry", label, c.grid.Left(clash.Index)-3, c.grid.Right(clash.Index)+3)
 		}
 		if clash.State && c.StateWidth > 0 {
-			frame(".state", say.Fill("{node}’s state machine breaks a guarantee", r.node.Name), c.StateLeft(), c.ColumnsLeft()-3)
+			frame(".state", say.Fill("{node}’s state machine breaks a guarantee", r.node.Name), c.StateLeft(), r.stateBox(c, false).Right-3)
 		}
 	})
 }

@@ -41,7 +41,7 @@ func smallWidth(text say.Text) float64 { return stage.TextWidth(say.Shown(text),
 
 // drawHeads draws the heads of the columns.
 func (c *canvas) drawHeads() {
-	s, last := c.beginStamp(), table.LastIndex(c.model.Session.Frame)
+	s, last := c.beginStamp(), table.LastIndex(table.WithRaftLogs(c.model.Session.Frame))
 	s.AddNumbers(uint64(c.selected), uint64(c.mainIndex), uint64(last))
 	for _, column := range c.grid {
 		s.AddBools(c.Look.Marks.HasColumn(column.Last))
@@ -56,6 +56,9 @@ func (c *canvas) drawHeads() {
 		}
 		if c.DiskWidth > 0 {
 			c.cell(headsKey, "log.ballot", "columnheader", "term and vote")
+		}
+		if c.Storage && c.hardStatePlaces() == nil {
+			c.Label("log.ballot", "log.ballot.text", "term, vote, commit", baseline(c.StateLeft()-table.ColumnGap, middle, smallSize), smallSize, "end soft")
 		}
 		if c.StateWidth > 0 {
 			left, words := c.StateLeft()+table.StateInset/2, say.Text("state machine")

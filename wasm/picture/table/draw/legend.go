@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/core/say"
@@ -50,8 +51,18 @@ func (c *canvas) drawProgressLegend(leader, colour string, middle float64) (x fl
 	label(".match.words", "match")
 	c.drawMatch(key, x-sampleWidth, stage.Pixel{X: x, Y: middle})
 	x -= sampleWidth + sampleGap
-	label(".leader", say.Fill("{leader} knows:", say.Verbatim(leader)))
+	if title := say.Fill("{leader} knows:", say.Verbatim(leader)); x-smallWidth(title)-sampleGap-legendGap >= c.roomForApplied() {
+		label(".leader", title)
+	}
 	return x
+}
+
+// roomForApplied returns the width that the legend keeps for its first three items while presenting, and otherwise 0.
+func (c *canvas) roomForApplied() float64 {
+	if !c.model.Appearance.Presenting || c.StateWidth == 0 {
+		return 0
+	}
+	return 1 + 3*(sampleWidth+sampleGap) + 2*legendGap + smallWidth("stored") + smallWidth("committed") + smallWidth("applied")
 }
 
 // drawEntryLegend draws as many items as end before right.
@@ -61,13 +72,22 @@ func (c *canvas) drawEntryLegend(unsaved bool, right, middle float64) {
 		class string
 	}
 	items := []item{{"stored", ""}, {"committed", "committed"}}
-	if c.StateWidth > 0 {
+	if c.StateWidth > 0 && (!c.Storage || !c.Narrow) {
 		items = append(items, item{"applied", "committed applied"})
 	}
-	if unsaved && c.DiskWidth == 0 {
+	if unsaved && c.DiskWidth == 0 || c.Storage {
 		items = append(items, item{"not on disk", "unsaved"})
 	}
 	x := 1.0
+	if c.Storage { // The captions of the bands have the left of the line.
+		x, items = right, append(items, item{"snapshot", "slab"})
+		for _, it := range items {
+			x -= sampleWidth + sampleGap + smallWidth(it.words) + legendGap
+		}
+	}
+	if c.roomForApplied() > right { // The other two are easier to guess.
+		slices.Reverse(items[:3])
+	}
 	for i, it := range items {
 		name, end := legendKey+"."+strconv.Itoa(i), x+sampleWidth+sampleGap+smallWidth(it.words)
 		if end > right {
@@ -78,7 +98,7 @@ func (c *canvas) drawEntryLegend(unsaved bool, right, middle float64) {
 			c.RoundedBox(legendKey, name+".tray", "tray", sample.Grown(2), 5)
 			sample = stage.Box{Left: x + 8, Top: middle - 4, Right: sample.Right - 2, Bottom: middle + 4}
 		}
-		c.Add(legendKey, name, "svg:g", "class", "entry-box t0 "+it.class)
+		c.Add(legendKey, name, "svg:g", "class", ui.When(it.class != "slab", "entry-box t0 ")+it.class)
 		c.RoundedBox(name, name+".box", "", sample, 3)
 		c.Label(legendKey, name+".words", it.words, baseline(x+sampleWidth+sampleGap, middle, smallSize), smallSize, "start soft")
 		x = end + legendGap

@@ -124,11 +124,11 @@ func TestDisksStandBelowTheMemory(t *testing.T) {
 	m := logsAfter(t, 3, "campaign 2\n")
 	require.Equal(t, "-", wordsOf(m, "log.2.disk"))
 	pagetest.Press(t, m, action.ToggleDisks)
-	require.Equal(t, "memory disk term 2 voted S2 term 1 voted S1", wordsOf(m, "log.2.disk"))
-	require.Equal(t, "term 1 x=1 term 1 x=1", wordsOf(m, "log.2.2"))
+	require.Equal(t, "memory disk term 2 voted S2 commit 2 term 1 voted S1 commit 2", wordsOf(m, "log.2.disk"))
+	require.Equal(t, "applied up to 2 x=1", wordsOf(m, "log.2.values"))
 	require.NoError(t, m.Do("crash 2"))
-	require.Equal(t, "memory lost; on disk: term 1, voted S1; in memory before the crash: term 2, voted S2", attribute(m, "log.2.disk", "aria-label"))
-	require.Contains(t, attribute(m, "log.2.disk.was.vote", "class"), "struck")
+	require.Equal(t, "memory lost; on disk: term 1, voted S1; in memory before the crash: term 2, voted S2; commit index on disk: 2", attribute(m, "log.2.disk", "aria-label"))
+	require.Contains(t, attribute(m, "log.2.disk.was", "class"), "struck")
 	require.Equal(t, "term 1 x=1", wordsOf(m, "log.2.2"))
 }
 

@@ -25,7 +25,7 @@ type trace struct {
 const deletedWord say.Text = "deleted"
 
 // findTraces returns at most one trace for each column. They hang below the row, as thin strips if the layout has no line for them.
-// Without that line, or with disks, they stay in their old places while those are free.
+// Without that line, or with disks, they stay in their old places while those are free, except in the view Storage.
 func (r *row) findTraces(c *canvas) (traces []trace) {
 	for _, column := range c.grid {
 		t := r.lostIn(column.Column)
@@ -36,7 +36,7 @@ func (r *row) findTraces(c *canvas) (traces []trace) {
 		t.box.Left, t.box.Right = column.Span(t.indexes.First, t.indexes.Last)
 		t.hasWords, t.isDigit = c.showsTerms(column), column.Form == table.Digit
 		switch isFree := t.indexes.First > r.node.Log.Last().Index; {
-		case isFree && (c.DiskWidth > 0 || c.Below == 0):
+		case isFree && !c.Storage && (c.DiskWidth > 0 || c.Below == 0):
 		case c.Below > 0:
 			t.box.Top, t.isBelow = c.RowHeight()+c.TagRoom()+1, true
 			t.box.Bottom = t.box.Top + c.Below - 1
@@ -56,7 +56,8 @@ func (r *row) lostIn(column table.Column) (t trace) {
 			continue
 		}
 		held, _ := r.node.Log.At(index)
-		if held.ID == e.ID || slices.ContainsFunc(r.replaced, func(saved view.Entry) bool { return saved.ID == e.ID }) {
+		isOnDisk := func(s table.Stale) bool { return s.ID.Term == e.ID.Term && s.First <= index && index <= s.ID.Index }
+		if held.ID == e.ID || slices.ContainsFunc(r.replaced, isOnDisk) {
 			continue // The node has got it back, or it isn't gone yet.
 		}
 		if t.ID.Index == 0 {
@@ -83,7 +84,7 @@ func (r *row) stampTraces(s *ui.StampBuffer) {
 func (r *row) drawTraces(c *canvas, parent string) {
 	for _, t := range r.traces {
 		key, at := r.key+".lost."+indexText(t.indexes.First), t.box.Centre()
-		what := ui.Either(t.indexes.IsFolded(), say.Fill("index {index}", rangeText(t.indexes)), describeEntry(t.Entry))
+		what := describeRange(t.indexes, t.Entry)
 		class := "gone " + ui.TermClass(t.ID.Term) + ui.When(t.isBelow, " below") + ui.When(!t.hasWords, " sliver")
 		c.cell(parent, key, "img", say.Fill("deleted: {entry}", what), "class", class, "data-testid", key)
 		if !t.hasWords {
@@ -94,7 +95,7 @@ func (r *row) drawTraces(c *canvas, parent string) {
 		c.RoundedBox(key, key+".box", "", t.box, 6)
 		write := table.Fit(table.WriteOf(t.Entry), t.box.Right-t.box.Left, smallSize)
 		words := ui.Either(t.isDigit, strconv.FormatUint(uint64(t.ID.Term), 10), ui.TermText(t.ID.Term))
-		if t.box.Bottom-t.box.Top >= twoLinesHeight && c.Lines > 1 && !t.isDigit {
+		if t.box.Bottom-t.box.Top >= table.TwoLinesHeight && c.Lines > 1 && !t.isDigit {
 			c.Label(key, key+".write", write, baseline(at.X, at.Y+8, smallSize), smallSize, "struck soft")
 			at.Y -= 8
 		} else if t.Kind == view.KindRequest && c.ShowsWrites() && !t.isDigit {

@@ -1,0 +1,69 @@
+package narration
+
+import (
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/say"
+	"glassraft/core/view"
+	"glassraft/wasm/narration/stop"
+)
+
+// WithRestartDetails returns the subject of a restart with a sentence that says what has come back from the disk. It returns any other
+// subject unchanged.
+func (s Subject) WithRestartDetails(h *history.History) *Subject {
+	fx, isRestart := s.Moment.Effects.First(core.KindNodeRestarted).(core.NodeRestarted)
+	if !isRestart || s.Stop.Subject.Kind != stop.Action {
+		return &s
+	}
+	var restarted, restored []core.NodeID
+	for _, w := range stop.WorkBetween(h, s.Stop.Previous.End(), s.Stop.Event) {
+		switch {
+		case w.Kind == stop.ReadAtRestart:
+			restarted = append(restarted, w.Node)
+		case w.Kind == stop.RestoredSnapshot && restarted != nil:
+			restored = append(restored, w.Node)
+		}
+	}
+	if s.Moment.Effects.First(core.KindOptionsChanged) != nil { // The old sentence names the options.
+		s.Others = append([]say.Text{s.Sentence}, s.Others...)
+	}
+	if len(restarted) == 1 {
+		down := &s.Moment.Before.Nodes[fx.Node-1]
+		s.Sentence = say.Sentences(describeDisk(down), describeMachine(down.Log.Snapshot.ID.Index, fx.Durable))
+		return &s
+	}
+	s.Sentence = "Each reads its term, vote and entries from its disk, and the commit index, which etcd/raft saves though the paper doesn’t."
+	if restored != nil {
+		restores := NewDeed("{nodes} restores its snapshot.", "{nodes} restore their snapshots.")
+		s.Sentence = say.Sentences(s.Sentence, restores.Say(len(restored), names(restored)))
+	}
+	return &s
+}
+
+// describeDisk says what a node that is down will find on its disk, apart from a snapshot.
+func describeDisk(n *view.Node) say.Text {
+	vote, entries := say.Text("no vote yet"), say.Text("no entries")
+	if n.Saved.Vote != 0 {
+		vote = say.Fill("its vote for {candidate}", n.Saved.Vote)
+	}
+	if count := len(n.Log.Entries); count > 0 {
+		entries = say.Count(count, "{n} entry", "{n} entries")
+	}
+	if n.Saved.Commit == 0 {
+		return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index 0.", n.Saved.Term, vote, entries)
+	}
+	return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index {index}, which etcd/raft saves though the paper doesn’t.",
+		n.Saved.Term, vote, entries, n.Saved.Commit)
+}
+
+func describeMachine(snapshot core.Index, isDurable bool) say.Text {
+	switch {
+	case isDurable && snapshot > 0:
+		return say.Fill("Its state machine is on disk too, so it needn’t restore its snapshot of index {index}.", snapshot)
+	case isDurable:
+		return "Its state machine is on disk too."
+	case snapshot > 0:
+		return say.Fill("Its snapshot restores the state machine up to index {index}.", snapshot)
+	}
+	return "Its state machine starts empty."
+}

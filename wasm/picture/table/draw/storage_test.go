@@ -1,0 +1,76 @@
+package draw_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/internal/pagetest"
+	"glassraft/wasm/internal/scenetest"
+	"glassraft/wasm/picture/stage"
+	"glassraft/wasm/picture/table"
+	"glassraft/wasm/ui"
+)
+
+func TestStorageSaysWhatANodeHoldsAndDoes(t *testing.T) {
+	t.Parallel()
+	const (
+		compacted = "stabilize\nsnapshot 2\ncompact 2 3\n"
+		async     = "crash 2\nrestart 2 async-storage-writes=true\nstabilize\n"
+	)
+	for name, row := range map[string]struct{ commands, key, want string }{
+		"a write before its answer": {"propose 1 set y 1\nstabilize 1\nstabilize 2 3\n", "log.2.work", "saved index 3 then answered S1"},
+		"an answer that waits":      {async + "disk 2 hang\npropose 1 set y 1\nstabilize\n", "log.2.work", "saving index 3 its answer waits"},
+		"a disk that hangs":         {"disk 2 hang\n", "log.2.disk.name", "disk hangs"},
+		"a restart":                 {"snapshot 2\ncrash 2\nrestart 2\n", "log.2.work", "restored snapshot read at restart"},
+		"a durable machine":         {"crash 2\nrestart 2 durable-machine=true\nstabilize\n", "log.2.values", "on disk"},
+		"a forgotten vote":          {"crash 2\nwipe-disk 2\n", "log.2.disk.saved", "term 0 voted S1 commit 0"},
+		"a session":                 {"propose 1 @anna/1 set x 2\n" + compacted, "log.2.saved-snapshot", "x=2 · session: anna #1 · voters S1–S3"},
+		"a large snapshot":          {"propose 1 set x " + strings.Repeat("a", 1100) + "\n" + compacted, "log.2.saved-snapshot", "bytes"},
+		"a joint snapshot":          {"propose-conf-change 1 r3 transition=explicit\n" + compacted, "log.2.saved-snapshot", "voters S1, S2; old voters S1–S3"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := logsAfter(t, 3, row.commands)
+			pagetest.Click(t, m, action.SetView, "storage")
+			require.Contains(t, wordsOf(m, row.key), row.want)
+		})
+	}
+}
+
+func TestStorageOnAPhoneShowsTheTermsOfFourEntries(t *testing.T) {
+	t.Parallel()
+	m := logsAfter(t, 3, "propose 1 set x 2\npropose 1 set x 3\nstabilize\n")
+	pagetest.Send(t, m, app.Resize{Root: ui.RootStage, Size: stage.Size{Width: 390, Height: 410}})
+	pagetest.Click(t, m, action.SetView, "storage")
+	for index := 1; index <= 4; index++ {
+		require.Contains(t, wordsOf(m, fmt.Sprintf("log.2.%d.1.saved", index)), "1", index)
+	}
+}
+
+func TestStorageSaysWhenItHasNoRoom(t *testing.T) {
+	t.Parallel()
+	m := logsAfter(t, 20, "")
+	button, _ := scenetest.RequireTestID(t, m, "view-storage")
+	require.Equal(t, "true", scenetest.Attr(button, "aria-disabled"))
+	require.Contains(t, scenetest.Attr(button, "title"), "too small")
+	require.ErrorIs(t, m.Update(app.Act{ID: action.ToggleDisks}), table.ErrNoRoom)
+}
+
+func TestThePaletteFindsStorage(t *testing.T) {
+	t.Parallel()
+	for _, query := range []string{"disk", "storage"} {
+		m := logsAfter(t, 3, "")
+		pagetest.Press(t, m, action.OpenPalette)
+		pagetest.TypeQuery(t, m, query)
+		var found []action.ID
+		for _, match := range m.Dispatcher.Matches() {
+			found = append(found, match.Action.ID)
+		}
+		require.Contains(t, found, action.ToggleDisks, query)
+	}
+}

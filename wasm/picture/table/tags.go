@@ -1,0 +1,69 @@
+package table
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/wasm/narration/stop"
+)
+
+// Tags holds the work that the two lines of a row in the view Storage name. Each may be nil.
+type Tags struct{ Machine, Disk *stop.Work }
+
+// Tags returns the tags of each node.
+func (m *Model) Tags() (all [core.NodesMax + 1]Tags) {
+	if m.session.IsPlayingFast() {
+		return all
+	}
+	work, subject := m.session.Work()
+	for _, n := range m.session.History().Cluster().Nodes() {
+		work = append(work, stop.PendingWork(n)...)
+	}
+	for _, w := range mergeRanges(work) {
+		isRoutine := w.Kind == stop.SavedCommit && m.session.Subject() != nil // It would double the tags of most stops.
+		if isRoutine || !m.session.Frame.Nodes[w.Node-1].Up {
+			continue
+		}
+		tag := &all[w.Node].Machine
+		if w.Kind.IsOnDisk() {
+			tag = &all[w.Node].Disk
+		}
+		if *tag == nil || importance(w, subject) >= importance(**tag, subject) {
+			*tag = &w
+		}
+	}
+	return all
+}
+
+// importance ranks what the headline is about first, then pending work, and then the rest. Within those, it goes by kind.
+func importance(w stop.Work, subject *stop.Change) int {
+	const tier = 100
+	switch {
+	case subject.IsAbout(w):
+		return 2*tier + int(w.Kind)
+	case w.IsPending && subject != nil:
+		return tier + int(w.Kind)
+	case w.IsPending: // A single event is its own headline.
+		return int(w.Kind) - tier
+	}
+	return int(w.Kind)
+}
+
+// mergeRanges joins a node's work of one kind on consecutive entries. Of other work, it keeps the latest of each kind.
+func mergeRanges(work []stop.Work) (merged []stop.Work) {
+	for _, w := range work {
+		i := slices.IndexFunc(merged, func(o stop.Work) bool {
+			isAlike := o.Node == w.Node && o.Kind == w.Kind && o.IsPending == w.IsPending
+			return isAlike && (!w.Kind.HasEntries() || o.Last+1 == w.First)
+		})
+		if i < 0 {
+			merged = append(merged, w)
+			continue
+		}
+		if w.Kind.HasEntries() {
+			w.First = merged[i].First
+		}
+		merged[i] = w
+	}
+	return merged
+}
