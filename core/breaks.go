@@ -27,6 +27,7 @@ const (
 	BreakSnapshotNotReported
 	BreakResponsesOutOfOrder
 	BreakChangeAfterSnapshot
+	BreakAppliedUnsetGuarded
 	breakCount // number of breaks
 )
 
@@ -136,6 +137,14 @@ var breakTexts = [breakCount]struct {
 		rule:   "raft switches to a snapshot's configuration as soon as it accepts the snapshot, and after that no change that the snapshot covers may reach it",
 		source: "raft/raft.go, (*raft).restore, against Config.AsyncStorageWrites",
 		needs:  "async-storage-writes",
+	},
+	BreakAppliedUnsetGuarded: {
+		name: "applied-unset-guarded",
+		// Translators: what a faulty driver does. It follows a subject, such as "the driver" or "it".
+		does:   "doesn’t tell raft what is already applied, but passes each entry’s true index to the state machine, which refuses the old ones",
+		rule:   "a driver that restarts raft sets Applied, or raft may hand out applied entries again",
+		source: "raft/raft.go, Config.Applied",
+		needs:  "durable-machine",
 	},
 }
 

@@ -93,6 +93,9 @@ func (n *Node) appliedAtRestart(applied Index) (assumed, reported Index) {
 		n.reportBreak(BreakAppliedUnset)
 		n.reapplyUpTo = applied
 		return Index(first) - 1, 0
+	case n.hasBreak(BreakAppliedUnsetGuarded) && applied >= Index(first):
+		n.reportBreak(BreakAppliedUnsetGuarded)
+		return Index(first) - 1, 0
 	case n.hasBreak(BreakAppliedTooHigh):
 		n.reportBreak(BreakAppliedTooHigh)
 		return applied, applied + 1

@@ -27,7 +27,7 @@ func TestEachBreakSaysWhatItIs(t *testing.T) {
 		}
 		require.Regexp(t, `^raft/[a-zA-Z]+\.(go|md), `, b.Source())
 	}
-	require.Len(t, names, 12)
+	require.Len(t, names, 13)
 }
 
 func TestBreaksAsText(t *testing.T) {

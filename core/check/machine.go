@@ -3,6 +3,7 @@ package check
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -33,7 +34,7 @@ type appliedEntry struct {
 }
 
 // onApplied checks State Machine Safety and Exactly Once. An entry that the machine refused
-// as a repetition does not count as applied.
+// as a repetition does not count as applied, but if the machine holds it, the next entry leaves no gap.
 func (c *Checker) onApplied(fx *core.Applied) {
 	n := c.node(fx.Node)
 	entry := &appliedEntry{
@@ -45,6 +46,8 @@ func (c *Checker) onApplied(fx *core.Applied) {
 	}
 	if entry.answered {
 		c.checkAppliedOnce(n, entry)
+	} else if index := entry.id.Index; index == n.machine.applied+1 && !slices.Contains(c.ledger.Missed(n.id), index) {
+		n.machine.applied = index
 	}
 	first := &c.slots.At(uint64(entry.id.Index)).applied
 	switch {

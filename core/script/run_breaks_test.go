@@ -43,6 +43,7 @@ var brokenPlays = []brokenPlay{
 		name: "applied-unset", violated: []check.Property{check.ExactlyOnce},
 		mended: "every.value(x) = a and every.applied = 2",
 	},
+	{name: "applied-unset-guarded", mended: "every.value(x) = abc"}, // The state machine's guard catches it.
 	{
 		name: "applied-too-high", panicked: "applied(3) is out of range [prevApplied(0), committed(2)]",
 		mended: "S2.up and S2.applied = 2 and S2.value(x) = 1",

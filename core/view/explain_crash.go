@@ -236,7 +236,7 @@ func describeOptionChanges(s nodeStep) string {
 func describeDurableMachine(s nodeStep) string {
 	n := s.now
 	text := say.Text("Its state machine is also on disk, but hasn’t applied anything yet.")
-	if s.breakTookEffect(core.BreakAppliedUnset) {
+	if s.breakTookEffect(core.BreakAppliedUnset) || s.breakTookEffect(core.BreakAppliedUnsetGuarded) {
 		text = say.Text("Its state machine is also on disk.")
 	} else if n.Applied > 0 {
 		text = say.Fill("Its state machine is also on disk, and continues after index {index}.", n.Applied)

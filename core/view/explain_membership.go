@@ -97,8 +97,8 @@ func (f *Frame) describeMissedChange(n *Node) string {
 	switch {
 	case !n.Up || n.awaitsSnapshot() || len(n.Membership.Voters) == 0:
 		return ""
-	case slices.Contains(n.Breaks, core.BreakAppliedUnset.String()):
-		return "" // with this break, the node's configuration may be newer than its commit index suggests
+	case slices.Contains(n.Breaks, core.BreakAppliedUnset.String()), slices.Contains(n.Breaks, core.BreakAppliedUnsetGuarded.String()):
+		return "" // with these breaks, the node's configuration may be newer than its commit index suggests
 	}
 	uses := membershipText(core.Membership(n.Membership))
 	own, has := n.Log.firstConfChangeAfter(n.Commit)

@@ -165,12 +165,12 @@ func TestSlowTheMenuOpensAndCloses(t *testing.T) {
 	require.Equal(t, before, p.frameText())
 }
 
-func TestSlowEachMenuHasFifteenEntries(t *testing.T) {
+func TestSlowMenusStayShort(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
-	for _, menu := range []string{"menu.bar", "menu.Menu"} {
+	for i, menu := range []string{"menu.bar", "menu.Menu"} {
 		p.press(menu)
-		require.Len(t, p.texts(".columns button"), 15, menu)
+		require.Len(t, p.texts(".columns button"), []int{16, 15}[i], menu)
 		require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
 	}
 }

@@ -203,7 +203,8 @@ func (m *Model) route(msg Msg) error {
 		m.Navigation.OnClaimed(msg.Entry, msg.Locked)
 
 	case SaveNow:
-		m.Autosave.Flush()
+		defer m.Autosave.Flush()
+		return m.Session.ShowCompaction() // The page may be closing.
 	case RunStored:
 		m.Autosave.OnStored(msg.ID, msg.Problem)
 	case RunsListed:
@@ -297,7 +298,7 @@ func (m *Model) routeResize(msg Resize) {
 
 // animate handles one animation frame. An error pauses the run.
 func (m *Model) animate(msg Animate) error {
-	from, isStep := m.Autosave.State(), m.Session.Travelling()
+	from, isStep := m.Autosave.State(), m.Session.Travelling() || m.Session.AwaitsCompaction()
 	m.movingMs += msg.ElapsedMs
 	if m.isIndexing() && m.Course.BuildIndex(msg.Late) {
 		m.revision++

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"glassraft/core"
+	"glassraft/core/say"
 	"glassraft/core/view"
 	"glassraft/wasm/narration/stop"
 )
@@ -138,10 +139,14 @@ func (t *teller) snapshotReason(a *act) *Deed {
 	case stop.Compacts:
 		return fixed("It discards the entries up to index {index}, so it can only pass them on as a snapshot.", a.Last)
 	case stop.SendsSnapshot:
+		why := say.Text("It has compacted the entries that it would have to send next.")
 		if c.Kind == view.CheckKept {
-			return fixed("The next entry to send to {follower} is at index {index}, which {leader} has compacted away.", a.Peer, c.Left.Index, a.Node)
+			why = say.Fill("The next entry to send to {follower} is at index {index}, which {leader} has compacted away.", a.Peer, c.Left.Index, a.Node)
 		}
-		return fixed("It has compacted the entries that it would have to send next.")
+		if provided, _ := a.moment.Effects.First(core.KindSnapshotProvided).(core.SnapshotProvided); provided.Fresh {
+			why = say.Sentences(why, say.Fill("It builds a new snapshot to send, up to index {index}.", a.Last))
+		}
+		return Finished(why)
 	case stop.GetsSnapshot:
 		if a.decision != nil && a.decision.Outcome == view.Passed {
 			return fixed("Its log lacks the snapshot’s last entry, so the snapshot replaces the log, first in memory and then on disk.")
@@ -153,7 +158,7 @@ func (t *teller) snapshotReason(a *act) *Deed {
 			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)
 		}
 	case stop.Installs:
-		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the log and the state machine.", a.Last)
+		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the state machine. The log lacked its last entry, so all of the log goes, even later entries. A matching log would stay.", a.Last)
 	}
 	return nil
 }

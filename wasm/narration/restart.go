@@ -12,8 +12,12 @@ import (
 // subject unchanged.
 func (s Subject) WithRestartDetails(h *history.History) *Subject {
 	fx, isRestart := s.Moment.Effects.First(core.KindNodeRestarted).(core.NodeRestarted)
-	if !isRestart || s.Stop.Subject.Kind != stop.Action {
+	if !isRestart || s.Event != s.Stop.Subject.Event {
 		return &s
+	}
+	var fault say.Text
+	if s.Stop.Subject.Kind != stop.Action { // The stop is about a driver's bug or a violation.
+		fault = s.Sentence
 	}
 	var restarted, restored []core.NodeID
 	for _, w := range stop.WorkBetween(h, s.Stop.Previous.End(), s.Stop.Event) {
@@ -29,10 +33,10 @@ func (s Subject) WithRestartDetails(h *history.History) *Subject {
 	}
 	if len(restarted) == 1 {
 		down := &s.Moment.Before.Nodes[fx.Node-1]
-		s.Sentence = say.Sentences(describeDisk(down), describeMachine(down.Log.Snapshot.ID.Index, fx.Durable))
+		s.Sentence = say.Sentences(fault, describeDisk(down), describeMachine(down.Log.Snapshot.ID.Index, fx.Durable))
 		return &s
 	}
-	s.Sentence = "Each reads its term, vote and entries from its disk, and the commit index, which etcd/raft saves though the paper doesn’t."
+	s.Sentence = say.Sentences(fault, say.Text("Each reads its term, vote, entries and commit index from its disk (etcd/raft saves that index; the paper doesn’t)."))
 	if restored != nil {
 		restores := NewDeed("{nodes} restores its snapshot.", "{nodes} restore their snapshots.")
 		s.Sentence = say.Sentences(s.Sentence, restores.Say(len(restored), names(restored)))
@@ -52,7 +56,7 @@ func describeDisk(n *view.Node) say.Text {
 	if n.Saved.Commit == 0 {
 		return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index 0.", n.Saved.Term, vote, entries)
 	}
-	return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index {index}, which etcd/raft saves though the paper doesn’t.",
+	return say.Fill("Its disk has term {term}, {vote}, {entries} and commit index {index} (etcd/raft saves that index; the paper doesn’t).",
 		n.Saved.Term, vote, entries, n.Saved.Commit)
 }
 

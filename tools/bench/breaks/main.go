@@ -21,6 +21,8 @@ const defaultCondition = "violated > 0 or any.panic != none"
 
 // conditionByBreak overrides defaultCondition for breaks that violate no safety property.
 var conditionByBreak = map[core.Break]string{
+	// The state machine catches this one.
+	core.BreakAppliedUnsetGuarded: "mistakes > 0",
 	// The leader waits for a snapshot that is no longer in flight.
 	core.BreakSnapshotNotReported: "in-flight(MsgSnap) = 0 and not leader.ready and not leader.paused and " +
 		"(leader.progress(S1) = snapshot or leader.progress(S2) = snapshot or leader.progress(S3) = snapshot)",

@@ -58,6 +58,10 @@ func TestEachLessonOfTheLaboratoryBreaksWhatItSays(t *testing.T) {
 		}
 	}
 	for _, b := range core.AllBreaks() {
+		if b == core.BreakAppliedUnsetGuarded { // The state machine's guard catches it, as a try shows.
+			require.Contains(t, lessonText(t, "applied-unset"), "restart 3 break="+b.String())
+			continue
+		}
 		require.True(t, slices.ContainsFunc(experiments, func(e experiment) bool { return e.name == b.String() }), b)
 	}
 }

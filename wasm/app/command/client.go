@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/core/view"
+	"glassraft/fsm"
 	"glassraft/wasm/app/action"
 )
 
@@ -32,6 +33,12 @@ func (m *Model) clientActions() []action.Action {
 				{Name: "times", Label: "How many times", Kind: action.NumberField, Default: action.Fixed("10"), Hint: "Several requests in a row, with values that count up"},
 			},
 			Commands: proposeBurst,
+		},
+		{
+			ID: action.ProposeTwice, Label: "Send a write twice", Repeatable: true,
+			Help:     "Retry a write, like a client that has missed the answer. Its session lets the state machine skip the duplicate",
+			Enabled:  m.hasNodeUp,
+			Commands: m.proposeTwice,
 		},
 		{
 			ID: action.Read, Label: "Read", Where: action.WhereCluster, Repeatable: true,
@@ -83,6 +90,26 @@ func (m *Model) propose(action.Values) ([]script.Action, error) {
 	}
 	m.Request = nextRequest(m.Request) // If the node refuses the event, the transaction undoes this.
 	return action.Events(core.Propose{Node: m.Recipient(), Request: request})
+}
+
+// proposeTwice sends the request field's command twice, with a sequence number that its client hasn't used yet.
+func (m *Model) proposeTwice(action.Values) ([]script.Action, error) {
+	text, err := parseRequest(m.Request)
+	if err != nil {
+		return nil, core.ArgumentError{Argument: RequestField, Err: err}
+	}
+	request, _ := fsm.ParseRequest([]byte(text)) // parseRequest has checked it.
+	request.Client, request.Sequence = cmp.Or(request.Client, "anna"), max(request.Sequence, 1)
+	for _, e := range m.session.History().Events() {
+		if write, is := e.(core.Propose); is {
+			if earlier, _ := fsm.ParseRequest([]byte(write.Request)); earlier.Client == request.Client {
+				request.Sequence = max(request.Sequence, earlier.Sequence+1)
+			}
+		}
+	}
+	m.Request = nextRequest(m.Request)
+	write := core.Propose{Node: m.Recipient(), Request: string(request.Encode())}
+	return action.Events(write, write)
 }
 
 // burstMax is the largest number of requests at once: more than a viewer can follow, but

@@ -39,7 +39,8 @@ func (m *Model) ResumeCounting() {
 		if !isWrite {
 			continue
 		}
-		c, _ := fsm.ParseCommand(write.Request)
+		_, command := cutSession(write.Request)
+		c, _ := fsm.ParseCommand(command)
 		if text := c.Key + "=" + c.Value; c.Verb == fsm.Set && nextRequest(text) != text {
 			m.SetRequest(nextRequest(text))
 			return

@@ -59,7 +59,7 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 
 func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 	t.Parallel()
-	const always = "propose read propose-key power-cut clock disk timeout align spread deselect copy-disk move-far " +
+	const always = "propose read propose-key propose-twice power-cut clock disk timeout align spread deselect copy-disk move-far " +
 		"partition isolate cut link hostility add-node add-learner change-members"
 	const up = " crash crash-clean crash-torn"
 	const down = " restart restart-all wipe upgrade force-new-cluster"

@@ -10,27 +10,38 @@ import (
 )
 
 // parseRequest returns the request that the user has typed: a command of the key-value machine, or its short form as the
-// page shows it in an entry.
+// page shows it in an entry. Either may follow a session.
 func parseRequest(text string) (string, error) {
 	if view.CheckRequest(text) == nil {
 		return text, nil
 	}
-	command, ok := parseShortForm(strings.TrimSpace(text))
+	session, rest := cutSession(text)
+	command, ok := parseShortForm(rest)
 	if ok && command.Verb == fsm.Append && command.Value[0] == '+' {
 		return "", say.Error("Values are text: x=5 sets, x+a appends.")
 	}
-	if ok && view.CheckRequest(command.String()) == nil {
-		return command.String(), nil
+	if ok && view.CheckRequest(session+command.String()) == nil {
+		return session + command.String(), nil
 	}
-	return "", say.Error("Write it like this: x=5, get x or del x.")
+	return "", say.Error("Write it like this: x=5, get x, del x or @anna/1 x=5.")
+}
+
+// cutSession splits "@anna/1 x=1" into "@anna/1 " and the rest. The session is "" if there is none.
+func cutSession(text string) (session, rest string) {
+	text = strings.TrimSpace(text)
+	if first, rest, found := strings.Cut(text, " "); found && first[0] == '@' && strings.Contains(first, "/") {
+		return first + " ", strings.TrimSpace(rest)
+	}
+	return "", text
 }
 
 // parseKey returns the key of what the user has typed: a request, which may lack its value, or just a key.
 func parseKey(text string) (string, error) {
+	_, text = cutSession(text)
 	if command, err := fsm.ParseCommand(text); err == nil {
 		return command.Key, nil
 	}
-	if command, _ := parseShortForm(strings.TrimSpace(text)); isWord(command.Key) {
+	if command, _ := parseShortForm(text); isWord(command.Key) {
 		return command.Key, nil
 	}
 	return "", say.Error("Type the key to read, such as x.")

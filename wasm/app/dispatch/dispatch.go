@@ -58,6 +58,11 @@ func (m *Model) ByID(id action.ID) (action.Action, bool) {
 
 // Run runs an action, or opens its form if it needs values. An action that is not possible now does nothing.
 func (m *Model) Run(act action.Invocation) error {
+	if act.ID != action.Next && act.ID != action.NextEvent { // Those step to the compaction themselves.
+		if err := m.session.ShowCompaction(); err != nil {
+			return err
+		}
+	}
 	a, ok := m.ByID(act.ID)
 	switch {
 	case !ok:
@@ -95,6 +100,9 @@ func (m *Model) runWith(a action.Action, values action.Values) error {
 	commands, err := a.Commands(values)
 	if err != nil {
 		return err
+	}
+	if a.ID == action.SplitVote {
+		return m.session.ExecuteToFirstStop(commands...)
 	}
 	return m.session.Execute(commands...)
 }

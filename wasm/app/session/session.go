@@ -184,7 +184,10 @@ func (m *Model) Execute(commands ...script.Action) error {
 	printed = strings.TrimSpace(printed)
 	m.notices.Print(printed[strings.LastIndexByte(printed, '\n')+1:])
 	if m.Frame.Now == began {
-		return m.finishAction(from) // No time has passed, so the run keeps playing.
+		if err := m.finishAction(from); err != nil { // No time has passed, so the run keeps playing.
+			return err
+		}
+		return m.showSnapshotFirst(from)
 	}
 	m.Pause() // so that the user sees the result
 	m.GlideFrom(began)
@@ -209,6 +212,9 @@ func (m *Model) forgetPastWeather() error {
 // the page, not to a place in the history.
 func (m *Model) Command(command script.Action) (output string, err error) {
 	if err := m.checkChangeable(); err != nil {
+		return "", err
+	}
+	if err := m.ShowCompaction(); err != nil {
 		return "", err
 	}
 	from := m.history.At()
@@ -278,7 +284,7 @@ func (m *Model) showEvent(before *view.Frame) {
 func (m *Model) showFrames(before, after *view.Frame) {
 	m.Revision++
 	m.Before, m.Frame = before, after
-	m.Clock, m.Glide = after.Now, Glide{}
+	m.Clock, m.Glide, m.compactInMs = after.Now, Glide{}, 0
 	m.next = choiceList{cursor: -1}
 	m.telling.isEvent = false
 	if !m.streaming { // Somebody else has moved the run.

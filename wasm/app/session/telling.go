@@ -51,7 +51,8 @@ func (m *Model) Moments() *narration.Moments {
 // TellsStops reports whether the mode has stops, and no text of its own in their place.
 func (m *Model) TellsStops() bool { return m.HasStops() && m.mode.Lock() == nil }
 
-// stopToTell returns the latest stop, or nil if the page tells none. A paused run doesn't keep a headline waiting.
+// stopToTell returns the latest stop, or nil if the page tells none. The stop may be unfinished if the run is paused,
+// or if the user has caused it.
 func (m *Model) stopToTell() *stop.Stop {
 	h := m.history
 	showsEachEvent := !m.Playing || Speeds[m.Speed] == 0
@@ -60,9 +61,10 @@ func (m *Model) stopToTell() *stop.Stop {
 		return nil
 	}
 	latest := m.latestStop(h.At())
-	isPausedBetween := !m.IsRunning() && !m.pausesHere()
-	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && isPausedBetween {
-		return s
+	if s := stop.Unfinished(h, h.At()); s != nil && s.Subject.Kind.IsHeadline() && !m.pausesHere() {
+		if isOwn := len(m.ownBetween(s.Subject.Event, s.Subject.Event)) > 0; isOwn || !m.IsRunning() {
+			return s
+		}
 	}
 	if m.isGivenStart(latest) {
 		return m.past.start

@@ -17,7 +17,7 @@ import (
 // withNode and the others are actions that are usually possible in a certain situation.
 var (
 	withNode   = Words("clock disk timeout copy-disk move-far")
-	withUp     = Words("propose read propose-key campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
+	withUp     = Words("propose read propose-key propose-twice campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
 	withTwo    = Words("partition isolate cut link")
 	withLeader = Words("transfer forget-leader add-node add-learner demote remove change-members inspect")
 	moving     = Words("slower faster next-event choose")

@@ -143,7 +143,7 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 			require.Equal(t, steps[len(steps)-1], is())
 		})
 	}
-	require.Equal(t, len(core.AllBreaks()), found)
+	require.Equal(t, len(core.AllBreaks())-1, found, "the guard catches applied-unset-guarded")
 }
 
 func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {

@@ -81,7 +81,7 @@ func (m *Model) choose(choice int) error {
 
 // IsSelection reports whether an action is that of a click on the picture.
 func IsSelection(id action.ID) bool {
-	return slices.Contains([]action.ID{action.SelectNode, action.SelectMessage, action.SelectEntry, action.SelectClient}, id)
+	return slices.Contains([]action.ID{action.SelectNode, action.SelectMessage, action.SelectEntry, action.SelectSnapshot, action.SelectClient}, id)
 }
 
 // missesMove reports whether an action is a click beside the move that is due.

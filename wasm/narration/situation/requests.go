@@ -7,6 +7,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/say"
+	"glassraft/core/view"
 	"glassraft/fsm"
 )
 
@@ -21,7 +22,17 @@ func stuckRequest(f *facts) *Situation {
 	if repairs == nil && r.Handle != f.Requests[0].Handle { // It will wait forever, and the reader has moved on.
 		return nil
 	}
-	return tell(f.describeWaiting(r), say.Sentences(f.whyStuck(r), f.describeNetwork()), append(repairs, f.write())...)
+	return tell(f.describeWaiting(r), say.Sentences(f.whyStuck(r), f.describeStale(r), f.describeNetwork()), append(repairs, f.write())...)
+}
+
+// describeStale says what a read would return from its node's own copy, if the leader has applied a newer value.
+func (f *facts) describeStale(r check.Status) say.Text {
+	n := f.node(r.Node)
+	i := slices.IndexFunc(n.Values, func(p view.Pair) bool { return r.Read && p.Key == r.Request })
+	if i < 0 || n.Applied >= f.leader.Applied || slices.Contains(f.leader.Values, n.Values[i]) {
+		return ""
+	}
+	return say.Fill("{node} still holds {write}, which is stale.", n.ID, label(view.SetRequest(r.Request, n.Values[i].Value)))
 }
 
 func (f *facts) whyStuck(r check.Status) say.Text {

@@ -124,6 +124,7 @@ func (m *Model) Actions() []action.Action {
 		},
 		{ID: action.SelectNode, Help: "Select this node; keys 1 to 9 do the same", Do: m.selectNode},
 		{ID: action.SelectEntry, Help: "Select this entry", Do: m.selectEntry},
+		{ID: action.SelectSnapshot, Help: "Select this snapshot", Do: m.selectSnapshot},
 		{ID: action.SelectClient, Help: "Select this client", Do: m.selectClient},
 	}
 }

@@ -12,10 +12,11 @@ import (
 
 // Selection is the node, message, entry or client that the user has selected.
 type Selection struct {
-	Node    core.NodeID // the selected node; 0 if there is none
-	Message core.MsgID  // the selected message; the zero value if there is none
-	Index   core.Index  // the index of the selected log entry; 0 if there is none
-	Client  core.ClientID
+	Node     core.NodeID // the selected node; 0 if there is none
+	Message  core.MsgID  // the selected message; the zero value if there is none
+	Index    core.Index  // the index of the selected log entry; 0 if there is none
+	Snapshot core.NodeID // the node whose snapshot is selected
+	Client   core.ClientID
 	// Requests is true if the client on the stage is selected, which stands for the requests of all clients.
 	Requests bool
 }
@@ -72,6 +73,9 @@ func (m *Model) PruneSelection() {
 	if _, ok := f.Node(s.Node); !ok {
 		s.Node = 0
 	}
+	if _, ok := f.Node(s.Snapshot); !ok {
+		s.Snapshot = 0
+	}
 	if _, ok := f.Client(s.Client); !ok {
 		s.Client = 0
 	}
@@ -97,6 +101,14 @@ func (m *Model) selectNode(text string) error {
 	id, err := action.ParseNode(text)
 	if _, exists := m.session.Frame.Node(id); exists {
 		m.toggle(Selection{Node: id})
+	}
+	return err
+}
+
+func (m *Model) selectSnapshot(text string) error {
+	id, err := action.ParseNode(text)
+	if _, exists := m.session.Frame.Node(id); exists {
+		m.toggle(Selection{Snapshot: id})
 	}
 	return err
 }

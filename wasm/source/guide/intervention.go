@@ -85,6 +85,7 @@ var switches = map[core.Rule]struct {
 // misled has the line at which the library meets a deliberate bug of the driver. The other bugs act outside the library.
 var misled = map[core.Break]anchor{
 	core.BreakAppliedUnset:            "newRaft: c.Applied >",
+	core.BreakAppliedUnsetGuarded:     "newRaft: c.Applied >",
 	core.BreakAppliedTooHigh:          "newRaft: c.Applied >",
 	core.BreakAcknowledgedBeforeWrite: stepsMessage,
 	core.BreakResponsesOutOfOrder:     stepsMessage,

@@ -41,7 +41,19 @@ func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.Deselect}))
 	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: leader.Name[1:]}))
 	m.Panels.Open(panels.TabInspector)
-	require.Regexp(t, `c1 \| last request [1-9] · reply: `, scenetest.Words(m, "session"))
+	require.Regexp(t, `c1: last request [1-9], reply `, scenetest.Words(m, "applied"))
+}
+
+func TestASnapshotOpensByAClickAndWithItsNode(t *testing.T) {
+	t.Parallel()
+	m := pagetest.Scripted(t, pagetest.Three+"campaign 1\nstabilize\npropose 1 @anna/1 set x 1\nstabilize\nsnapshot 2\npropose 1 set x 2\nstabilize\n")
+	const want = "index 2, term 1 | configuration | voters 1 2 3 | values | x=1 | sessions | anna: last request 1, reply ok"
+	lid, _ := scenetest.RequireTestID(t, m, "log.2.lid")
+	pagetest.Click(t, m, action.ID(scenetest.Attr(lid, "data-act")), scenetest.Attr(lid, "data-arg"))
+	require.Contains(t, scenetest.Words(m, "snapshot"), want)
+	pagetest.Send(t, m, app.Key{Key: "2"})
+	require.Contains(t, scenetest.Words(m, "snapshot"), want)
+	require.Contains(t, scenetest.Words(m, "disk"), "3 entries, the last at index 3, term 1")
 }
 
 func TestAReadyLinksToItsPicture(t *testing.T) {

@@ -112,6 +112,7 @@ func drawRequest(b *ui.Builder, m *app.Model, to string) {
 		b.Text("request", "request.name", "span", say.Fill("Request to {node}", to), "class", "aside")
 		b.Control("request", "request.input", "input", m.Commands.Request,
 			"type", "text", "data-input", command.RequestField, "data-enter", string(action.Propose), "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
+			"title", "x=1 sets x. @anna/1 x=1 is request 1 of the client anna’s session: each number takes effect only once",
 			"aria-invalid", ui.When(problem != "", "true"), "aria-describedby", ui.When(problem != "", "request-error"))
 		if problem != "" {
 			b.Text("request", "request.error", "span", problem, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)

@@ -144,6 +144,7 @@ func TestSplittingTheVoteEndsAtAStopWithTwoCounts(t *testing.T) {
 				script := strings.Replace(ledBy1(nodes), "seed=1", fmt.Sprintf("seed=%d %s", nodes, config), 1) + moment
 				m := scenetest.AfterScript(t, script)
 				require.NoError(t, m.Update(app.Act{ID: action.SplitVote}), script)
+				require.NoError(t, m.Update(app.Act{ID: action.Last}), script)
 				require.Equal(t, "The votes are split", m.Cards.Subject().Headline, script)
 				require.Len(t, m.Cards.Counts(), 2, script)
 				require.NotNil(t, m.Cards.Rival(), script)

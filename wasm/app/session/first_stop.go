@@ -1,0 +1,64 @@
+package session
+
+import (
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/wasm/narration/stop"
+)
+
+// Some actions have several stops. They do all their events at once, and then the page goes back to show the first stop.
+
+// ExecuteToFirstStop is like Execute, but a paused run then stands at the first stop of the commands. Next shows the others.
+func (m *Model) ExecuteToFirstStop(commands ...script.Action) error {
+	from, wasPlaying := m.history.At(), m.Playing
+	if err := m.Execute(commands...); err != nil {
+		return err
+	}
+	stops := m.PausesAfter(m.history.Depth(from))
+	if wasPlaying || !m.HasStops() || stops == nil {
+		return nil
+	}
+	return m.Seek(stops[0].Event)
+}
+
+// showSnapshotFirst goes back to a snapshot for a moment, if the events after since end with it and its compaction.
+func (m *Model) showSnapshotFirst(since history.EventID) error {
+	h := m.history
+	snapshot := h.Parent(h.At())
+	is := func(id history.EventID, kind stop.Kind) bool {
+		return id > since && stop.IsAt(h, id) && stop.Latest(h, id).Subject.Kind == kind
+	}
+	isWatched := m.HasStops() && !m.appearance.ReducedMotion && !m.IsPlayingFast()
+	if !isWatched || !is(snapshot, stop.TakesSnapshot) || !is(h.At(), stop.Compacts) {
+		return nil
+	}
+	restMs := m.restMs
+	err := m.Seek(snapshot)
+	m.compactInMs, m.restMs = readingMs, restMs
+	return err
+}
+
+// AwaitsCompaction reports whether the page shows a snapshot, and is about to show the compaction that came with it.
+func (m *Model) AwaitsCompaction() bool { return m.compactInMs > 0 }
+
+// ShowCompaction moves on to the pending compaction, if there is one.
+// An action must call it first, or it would start a branch without the compaction.
+func (m *Model) ShowCompaction() error {
+	if !m.AwaitsCompaction() {
+		return nil
+	}
+	from, pauses := m.history.At(), m.rest.pauses
+	if err := m.skipTo(m.Frame.Event + 1); err != nil {
+		return err
+	}
+	m.rest.pauses = pauses
+	return m.finishAction(from)
+}
+
+func (m *Model) awaitCompaction(elapsedMs float64) error {
+	if elapsedMs >= m.compactInMs {
+		return m.ShowCompaction()
+	}
+	m.compactInMs -= elapsedMs
+	return nil
+}
