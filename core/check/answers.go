@@ -49,7 +49,7 @@ type Status struct {
 	Operation
 	Handle     core.HandleID // of the attempt
 	Asked      int           // the event that brought the attempt, from 1
-	FirstAsked int           // the event that brought the first attempt
+	FirstAsked int           // the event that brought the first attempt since the latest answer
 	Index      core.Index    // the log index of the entry that decided the outcome, or 0
 	Retries    int           // the earlier attempts
 	Change     bool          // it is a membership change

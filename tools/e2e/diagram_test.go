@@ -34,7 +34,8 @@ func TestTheDiagramOfMessages(t *testing.T) {
 	p.press("diagram.node.2")
 	p.press("crash")
 	require.False(t, p.frame().Nodes[1].Up)
-	name, content := p.Download(t, func() { p.clickOnly(testID("save-figure")) })
+	p.press("save-figure")
+	name, content := p.Download(t, func() { p.clickOnly(testID("dialog-submit")) })
 	require.Equal(t, "messages.svg", name)
 	textShape(t, shapesOf(t, content), "S2")
 

@@ -158,7 +158,7 @@ func (t *teller) snapshotReason(a *act) *Deed {
 			return fixed("It has already committed index {index}, so the snapshot has nothing new for it.", a.Last)
 		}
 	case stop.Installs:
-		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the state machine. The log lacked its last entry, so all of the log goes, even later entries. A matching log would stay.", a.Last)
+		return fixed("The snapshot holds the result of all entries up to index {index}, so it replaces the state machine. The log had no entry with that index and term, so all of the log goes, even later entries. A matching log would stay.", a.Last)
 	}
 	return nil
 }

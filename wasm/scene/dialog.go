@@ -75,13 +75,13 @@ func drawFormDialog(b *ui.Builder, m *app.Model) {
 	b.AddGroup("card", nil, func() {
 		b.DialogHeader(trimEllipsis(d.Action.Label), d.Action.Help)
 		for _, f := range d.Action.Fields {
+			if f.CurrentHint != nil {
+				f.Hint = f.CurrentHint()
+			}
 			drawField(b, m, f)
 		}
 		if d.Error != "" && d.Field == "" {
 			b.Text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
-		}
-		if d.Action.Commands != nil {
-			b.Text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
 		b.DialogFooter(cmp.Or(d.Action.SubmitLabel, trimEllipsis(d.Action.Label)))
 		if a, is := m.Dispatcher.ByID(d.Action.Alternative); is {

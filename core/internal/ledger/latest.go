@@ -39,7 +39,9 @@ func (l *Ledger) onClientDone(fx *core.ClientDone) {
 
 func (a *Attempt) retry(earlier *Attempt) {
 	a.Retries, earlier.later = earlier.Retries+1, a.serial
-	a.FirstAsked = cmp.Or(earlier.FirstAsked, earlier.Asked)
+	if earlier.Result.Outcome != core.Answered { // After an answer, a new time starts.
+		a.FirstAsked = cmp.Or(earlier.FirstAsked, earlier.Asked)
+	}
 }
 
 // Last returns the latest attempt at the request of an attempt.

@@ -151,7 +151,8 @@ await until(100000, 120000);
 stepBy("stops");
 document.querySelector('[data-testid="view-messages"]').click();
 await shown();
-const times = [];
-for (let i = 0; i < 3; i++) times.push(await painted(() => document.querySelector('[data-act="save-figure"]').click()));
+const times = [], save = document.querySelector('[data-act="save-figure"]');
+save.dataset.arg = "run";
+for (let i = 0; i < 3; i++) times.push(await painted(() => save.click()));
 return describeTimes("after " + glassraft.frame().total + " events", times) + ", with " + megabytes().toFixed(0) + " MB of memory";
 `

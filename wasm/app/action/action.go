@@ -40,7 +40,6 @@ type Action struct {
 	// An action has exactly one of the following two functions.
 
 	// Commands returns the script commands that change the cluster. They run completely or not at all.
-	// If the action has Fields, Commands must change nothing, because a form previews it.
 	Commands func(Values) ([]script.Action, error)
 	// Do changes only the page. Its argument is the clicked item, or the value of the only field.
 	Do func(arg string) error

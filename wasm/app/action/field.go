@@ -21,6 +21,8 @@ type Field struct {
 	Required bool // the value must not be empty
 	CatchAll bool // errors about arguments that have no field of their own are shown next to this field
 
+	// CurrentHint returns a hint that depends on the run, in place of Hint. It may be nil.
+	CurrentHint func() say.Text
 	// Options returns the options of a SelectField. It is nil for other kinds.
 	Options func() []Option
 	// Known returns the value and true if the user need not be asked, for example because a node is selected. It may be nil.

@@ -10,7 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
-	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/english"
 	"glassraft/wasm/internal/apptest"
 	"glassraft/wasm/picture/panels"
 	"glassraft/wasm/picture/stage"
@@ -59,10 +59,10 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 
 func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
 	t.Parallel()
-	const always = "propose read propose-key propose-twice power-cut clock disk timeout align spread deselect copy-disk move-far " +
+	const always = "propose read propose-key propose-twice power-cut clock disk timeout align spread deselect copy-disk force-new-cluster move-far " +
 		"partition isolate cut link hostility add-node add-learner change-members"
 	const up = " crash crash-clean crash-torn"
-	const down = " restart restart-all wipe upgrade force-new-cluster"
+	const down = " restart restart-all wipe upgrade"
 	for name, row := range map[string]struct {
 		lines    []string
 		selected core.NodeID
@@ -132,15 +132,18 @@ func TestFormsSuggestCommandsThatFitTheSituation(t *testing.T) {
 		"a slow link isn't cut":           {[]string{"link 2 3 loss=5%"}, 0, action.Isolate, nil, "partition 1 | 2,3"},
 		"faults and clients":              {nil, 0, action.SetFaults, action.Values{"latency-max": "80.5", "loss": "10", "count": "2"}, "link latency-max-us=80500 loss=10%\nhostility calm\nadd-clients 2 operations=20 reads=25% numbers=true"},
 		"a leader has no election timer":  {nil, 1, action.SetElectionTimeout, nil, "set-randomized-election-timeout 1 timeout=150"},
+		"force the newest log":            {[]string{"partition 2", "propose 1 set x 1", "stabilize", "crash 1"}, 0, action.ForceNewCluster, nil, "crash 3 how=clean\nforce-new-cluster 3"},
 		"words count up":                  {nil, 0, action.ProposeValue, action.Values{"value": " a ", "times": " 2"}, "propose 1 set x a\npropose 1 set x a2"},
 	} {
 		page, m := commands(t)
 		page.Run(t, row.lines...)
 		page.Panels.Selection.Node = row.selected
 		a := apptest.Action(t, m.Actions(), row.id)
-		form := dialog.Dialog{Action: a, Values: a.InitialValues("")}
-		maps.Copy(form.Values, row.typed)
-		require.Equal(t, row.want, form.Preview(), name)
+		values := a.InitialValues("")
+		maps.Copy(values, row.typed)
+		list, err := a.Commands(values)
+		require.NoError(t, err, name)
+		require.Equal(t, row.want, strings.Join(english.Names(list), "\n"), name)
 	}
 }
 

@@ -38,7 +38,7 @@ func (m *Model) memberActions() []action.Action {
 		),
 		m.memberAction(action.Action{ID: action.RemoveNode, Label: "Remove it", Help: "Ask the leader to remove this node from the cluster"}, "r", m.isMemberForLeader),
 		{
-			ID: action.ChangeMembers, Label: "Change several …", Help: "Change several members at once, through a joint configuration",
+			ID: action.ChangeMembers, Label: "Change several …", SubmitLabel: "Change the members", Help: "Change several members at once, through a joint configuration",
 			Enabled: func() bool { return m.leaderID() != 0 },
 			Fields: []action.Field{
 				{

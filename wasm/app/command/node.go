@@ -3,11 +3,14 @@ package command
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"glassraft/core"
+	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/narration/situation"
 )
 
 func (m *Model) nodeActions() []action.Action {
@@ -105,19 +108,19 @@ func (m *Model) nodeActions() []action.Action {
 			},
 		),
 		{
-			ID: action.SetClockSpeed, Label: "Clock speed …", Help: "Set how fast the node's clock runs",
+			ID: action.SetClockSpeed, Label: "Clock speed …", SubmitLabel: "Set", Help: "Set how fast the node's clock runs",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("50%"), Hint: "100% is the normal speed; 1% to 1000%"}},
 			Commands: action.Command("clock"),
 		},
 		{
-			ID: action.SetDiskSpeed, Label: "Disk speed …", Help: "Set how fast the node writes and applies (with asynchronous storage writes)",
+			ID: action.SetDiskSpeed, Label: "Disk speed …", SubmitLabel: "Set", Help: "Give the node a slow disk or a fast one, for each write (fsync) and apply",
 			Enabled:  m.hasNode,
-			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("10%"), Hint: "100% is the usual speed; 1% to 1000%, or hang"}},
-			Commands: action.Command("disk"),
+			Fields:   []action.Field{m.nodeOrAllField(), {Name: "speed", Label: "Speed", Default: action.Fixed("10%"), CurrentHint: m.diskSpeedHint}},
+			Commands: m.setDiskSpeeds,
 		},
 		{
-			ID: action.SetElectionTimeout, Label: "Election timeout …", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
+			ID: action.SetElectionTimeout, Label: "Election timeout …", SubmitLabel: "Set", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
 			Enabled: m.hasNode,
 			Fields: []action.Field{
 				m.anyNodeField(),
@@ -140,6 +143,39 @@ func (m *Model) nodeActions() []action.Action {
 			Do: action.Simple(m.panels.Escape),
 		},
 	}
+}
+
+// allNodes is the value of a nodeOrAllField that stands for every node.
+const allNodes = "all"
+
+func (m *Model) nodeOrAllField() action.Field {
+	field := m.anyNodeField()
+	field.Options = func() []action.Option {
+		return append(m.nodeOptions(anyNode), action.Option{Value: allNodes, Label: "All nodes"})
+	}
+	return field
+}
+
+func (m *Model) setDiskSpeeds(v action.Values) (commands []script.Action, err error) {
+	if v["node"] != allNodes {
+		return action.NewCommand("disk", v)
+	}
+	for _, node := range m.nodeOptions(anyNode) {
+		command, err := script.NewAction("disk", v.With("node", node.Value))
+		if err != nil {
+			return nil, err
+		}
+		commands = append(commands, command)
+	}
+	return commands, nil
+}
+
+func (m *Model) diskSpeedHint() say.Text {
+	if !slices.ContainsFunc(m.session.Frame.Nodes, func(n view.Node) bool { return n.Async }) {
+		return "This cluster’s writes are synchronous and take no time, so only “hang” has an effect"
+	}
+	disk := m.session.History().Config().Disk
+	return say.Fill("At 100%, a write takes {time}. Type 1% to 1000%, or hang", situation.Durations(disk.WriteMin, disk.WriteMax))
 }
 
 func canSnapshot(n *view.Node) bool { return n.Up && n.Applied > n.Log.Snapshot.ID.Index }

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core"
 	"glassraft/core/say"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/narration/situation"
 )
 
 // operatorActions returns an operator's actions on a node's disk, options and driver.
@@ -31,7 +33,7 @@ func (m *Model) operatorActions() []action.Action {
 		},
 		m.nodeAction(action.Action{ID: action.CopyDisk, Label: "Copy the disk", Help: "Copy the node's disk as it is now, like a backup or a VM snapshot"},
 			anyNode, action.Command("copy-disk")),
-		m.nodeAction(action.Action{ID: action.ForceNewCluster, Label: "Start a new cluster from it", Help: "Make this node the only member after a majority is lost for good; writes may be lost"}, isDown, action.Command("force-new-cluster")),
+		m.forceAction(),
 		{
 			ID: action.RestoreDisk, Label: "Restore a disk …", Help: "Replace the node's disk with an older copy. This breaks Raft if the node has voted or acknowledged entries since",
 			Enabled: func() bool { return len(m.session.Frame.DiskCopies) > 0 && m.hasTarget(isDown) },
@@ -48,6 +50,40 @@ func (m *Model) operatorActions() []action.Action {
 			Commands: action.Command("again"),
 		},
 	}
+}
+
+func (m *Model) forceAction() action.Action {
+	a := m.nodeAction(action.Action{
+		ID: action.ForceNewCluster, Label: "Start a new cluster from it",
+		Help: "Shut this node down and make it the only member, like etcd’s --force-new-cluster. You then restart it. Use this only if a majority is lost for good: writes may be lost",
+	}, anyNode, func(v action.Values) ([]script.Action, error) {
+		id, err := action.ParseNode(v["node"])
+		if err != nil {
+			return nil, err
+		}
+		if n, exists := m.session.Frame.Node(id); exists && n.Up {
+			return action.Events(situation.ShutDown(n), core.ForceNewCluster{Node: id})
+		}
+		return action.Events(core.ForceNewCluster{Node: id})
+	})
+	a.Fields[0].Default = m.bestSurvivor
+	return a
+}
+
+// bestSurvivor returns the running node with the newest log. If none runs, it chooses among all.
+func (m *Model) bestSurvivor() string {
+	nodes := slices.Clone(m.session.Frame.Nodes)
+	if m.hasNodeUp() {
+		nodes = slices.DeleteFunc(nodes, func(n view.Node) bool { return !n.Up })
+	}
+	if len(nodes) == 0 {
+		return ""
+	}
+	best := slices.MaxFunc(nodes, func(a, b view.Node) int {
+		x, y := a.Log.Last(), b.Log.Last()
+		return cmp.Or(cmp.Compare(x.Term, y.Term), cmp.Compare(x.Index, y.Index), cmp.Compare(a.Commit, b.Commit))
+	})
+	return fmt.Sprint(uint64(best.ID))
 }
 
 func (m *Model) copyOptions() []action.Option {

@@ -125,19 +125,6 @@ func (d *Dialog) Validate() error {
 	return nil
 }
 
-// Preview returns the form's commands in the script language, one per line. It returns "" while a value is invalid.
-func (d *Dialog) Preview() string {
-	commands, err := d.Action.Commands(d.Values)
-	if err != nil {
-		return ""
-	}
-	lines := make([]string, len(commands))
-	for i, c := range commands {
-		lines[i] = c.String()
-	}
-	return strings.Join(lines, "\n")
-}
-
 // Actions returns the actions that open and close menus and the general dialogs.
 func (m *Model) Actions() []action.Action {
 	return []action.Action{

@@ -27,7 +27,7 @@ func TestAFormOpensWithItsExampleSelected(t *testing.T) {
 	m.Menu = action.BarMenu
 	m.OpenForm(form, "")
 	require.Empty(t, m.Menu)
-	require.Equal(t, "read 1 x", m.Current.Preview())
+	require.Equal(t, "x", m.Current.Values["key"])
 	require.Equal(t, []browser.Request{browser.SelectText{TestID: "field.key"}}, window.TakeRequests())
 }
 
@@ -73,7 +73,6 @@ func TestTypingClearsAGeneralErrorAndResetsTheCursor(t *testing.T) {
 	m.Input("node", "x")
 	require.Empty(t, m.Current.Error)
 	require.Zero(t, m.Current.Cursor)
-	require.Empty(t, m.Current.Preview(), "x is not a node")
 }
 
 func TestOnlyATextFieldIsSelected(t *testing.T) {

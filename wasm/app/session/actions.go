@@ -65,7 +65,7 @@ func (m *Model) PaceActions() []action.Action {
 			Do:      action.Simple(func() { m.Speed++ }),
 		},
 		{
-			ID: action.SetSpeed, Label: "Speed …", Help: "Set how fast the run plays",
+			ID: action.SetSpeed, Label: "Speed …", SubmitLabel: "Set", Help: "Set how fast the run plays",
 			Fields: []action.Field{{
 				Name: "speed", Label: "Speed", Kind: action.SelectField,
 				Options: SpeedOptions, Default: func() string { return strconv.Itoa(m.Speed) },
@@ -79,13 +79,13 @@ func (m *Model) PaceActions() []action.Action {
 			}),
 		},
 		{
-			ID: action.SetStepping, Label: "Step by …", Help: "Make Next and Back go from stop to stop, or from event to event",
+			ID: action.SetStepping, Label: "Step by …", SubmitLabel: "Set", Help: "Make Next and Back go from stop to stop, or from event to event",
 			Fields:  []action.Field{{Name: "step", Label: "Step", Kind: action.SelectField, Options: SteppingOptions, Default: m.Stepping}},
 			Enabled: m.HasStops,
 			Do:      m.setStepping,
 		},
 		{
-			ID: action.RunUntil, Label: "Run until …", Key: "u", Help: "Run until a condition holds",
+			ID: action.RunUntil, Label: "Run until …", SubmitLabel: "Run", Key: "u", Help: "Run until a condition holds",
 			Alternative: action.Find,
 			Fields: []action.Field{
 				action.ConditionField("leader != none"),
@@ -94,7 +94,7 @@ func (m *Model) PaceActions() []action.Action {
 			Commands: action.Command("run"),
 		},
 		{
-			ID: action.RunFor, Label: "Run for …", Help: "Let the run play for some virtual time",
+			ID: action.RunFor, Label: "Run for …", SubmitLabel: "Run", Help: "Let the run play for some virtual time",
 			Fields: []action.Field{{
 				Name:     "time",
 				TestID:   "span",

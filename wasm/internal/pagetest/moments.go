@@ -16,7 +16,7 @@ import (
 
 // withNode and the others are actions that are usually possible in a certain situation.
 var (
-	withNode   = Words("clock disk timeout copy-disk move-far")
+	withNode   = Words("clock disk timeout copy-disk force-new-cluster move-far")
 	withUp     = Words("propose read propose-key propose-twice campaign crash crash-clean crash-torn power-cut pause disk-hang align spread")
 	withTwo    = Words("partition isolate cut link")
 	withLeader = Words("transfer forget-leader add-node add-learner demote remove change-members inspect")
@@ -76,7 +76,7 @@ var Moments = []struct {
 		Click(t, m, action.SelectNode, "1")
 		Press(t, m, action.Crash)
 		return m
-	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade force-new-cluster wipe inspect"))},
+	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), Words("back start again restart restart-all upgrade wipe inspect"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		Until(t, m, HasMessages(2))
@@ -112,7 +112,7 @@ var Moments = []struct {
 		m := Page(t, 1)
 		require.NoError(t, m.Do("crash 1"))
 		return m
-	}, slices.Concat(withNode, inRun, Words("back start slower faster restart restart-all upgrade force-new-cluster wipe choose"))},
+	}, slices.Concat(withNode, inRun, Words("back start slower faster restart restart-all upgrade wipe choose"))},
 	{"links cut", func(t testing.TB) *app.Model {
 		m := Page(t, 3)
 		require.NoError(t, m.Do("cut 1 2"))

@@ -29,7 +29,10 @@ func blocked(f *facts) *Situation {
 	s.add(shortfall, f.repairs(n, f.lacking(n, membership))...)
 	s.Moves = append(s.Moves, crash(f.nodes(narration.IsRemovedLeader)...))
 	isOvertaken := f.with(check.PeerMovedOn, n, voters(membership)) != nil // A peer's later term is temporary.
-	if shortfall == "" || isOvertaken {
+	if !isStuck && !leads(n) && f.isEarly(n) {
+		timeout := f.timeoutOf(n.ID)
+		s.add(say.Fill("{node} waits {timeout} before each election.", n.ID, timeout.text()), Move{Label: "Wait for an election", Wait: timeout.most})
+	} else if shortfall == "" || isOvertaken {
 		f.addTiming(s, n)
 	}
 	s.add(f.describeNetwork(), f.networkRepairs()...)

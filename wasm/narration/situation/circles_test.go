@@ -97,6 +97,7 @@ var circleClaims = map[string]func(w witness, s []string){
 func allClaims() map[string]func(witness, []string) {
 	all := maps.Clone(claims)
 	maps.Copy(all, circleClaims)
+	maps.Copy(all, timeClaims)
 	return all
 }
 

@@ -140,9 +140,9 @@ var claims = map[string]func(w witness, s []string){
 		isAway := func(id core.NodeID) bool { return int(id) > len(w.Nodes()) || !w.isInTouch(leader, w.Nodes()[id-1]) }
 		w.Len(slices.DeleteFunc(voters, isAway), number(s[1]))
 	},
-	list + ` (?:is|are) down`:   each(func(n *core.Node) bool { return !n.Up() }),
-	list + ` (?:is|are) frozen`: each((*core.Node).Paused),
-	`disks? of ` + list:         each((*core.Node).DiskHangs),
+	list + ` (?:is|are) down`:     each(func(n *core.Node) bool { return !n.Up() }),
+	list + ` (?:is|are) frozen`:   each((*core.Node).Paused),
+	`disks? of ` + list + ` hang`: each((*core.Node).DiskHangs),
 	`^The read of x got no answer`: func(w witness, _ []string) {
 		newest := slices.IndexFunc(w.requests, func(r check.Operation) bool { return r.Read })
 		w.NotEqual(core.Answered, w.requests[newest].Outcome)

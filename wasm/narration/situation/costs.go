@@ -9,6 +9,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/english"
 	"glassraft/wasm/narration/stop"
 )
 
@@ -30,18 +31,37 @@ const writesMax = 5
 
 func isFar(n *view.Node) bool { return n.Far }
 
-// addCosts adds how long a failover took and, while a node is far, the latest writes.
+// addCosts adds how long a failover took, how the clients fared, and the latest writes if they are worth comparing.
 func (f *facts) addCosts(s *Situation) {
 	s.add(f.describeFailover())
-	if count := len(f.Writes); count > 0 && f.nodes(isFar) != nil {
-		s.Writes = f.Writes[max(count-writesMax, 0):]
-		latest := f.Writes[count-1]
-		text := stop.Rehearse(f.History, func() say.Text { return f.describeWait(latest) })
-		if text != "" && latest.Event < f.History.Depth(stop.SpellOf(f.History).Action) { // The next write may fare differently.
-			text = say.Fill("Earlier, {sentence}", text)
-		}
-		s.add(text)
+	s.add(f.describeClients())
+	s.Writes = f.writesToCompare()
+	if s.Writes != nil && f.leader != nil && f.nodes(isFar) != nil {
+		s.add(stop.Rehearse(f.History, func() say.Text { return f.describeCopies(s.Writes[len(s.Writes)-1]) }))
 	}
+}
+
+// writesToCompare returns the latest writes while a node is far, or if their times clearly differ. Otherwise it returns nil.
+func (f *facts) writesToCompare() []Write {
+	const differenceMin = 50 * core.Millisecond
+	latest := f.Writes[max(len(f.Writes)-writesMax, 0):]
+	if len(latest) == 0 {
+		return nil
+	}
+	times := sortedTimes(latest)
+	fastest, slowest := times[0], times[len(times)-1]
+	if f.nodes(isFar) == nil && slowest < max(2*fastest, fastest+differenceMin) {
+		return nil
+	}
+	return latest
+}
+
+func sortedTimes(writes []Write) (times []core.Time) {
+	for _, w := range writes {
+		times = append(times, w.Took)
+	}
+	slices.Sort(times)
+	return times
 }
 
 // commitOf returns the event in which an index was first committed. It must be committed by now.
@@ -63,13 +83,8 @@ func (f *facts) describeFailover() say.Text {
 	return say.Fill("The next commit came {time} after {node}’s crash.", Duration(h.Time(commit)-h.Time(f.leaderCrash)), crash.Node)
 }
 
-// describeWait says whether a write needed the other data centre. It moves the history to the write's commit, to see whose
-// acknowledgements the leader had then.
-func (f *facts) describeWait(w Write) say.Text {
-	isMove := func(id history.EventID) bool { return f.History.Mark(id).Kind == core.KindSetDistance }
-	if w.FirstAsked < w.Event && slices.ContainsFunc(f.History.Line()[w.FirstAsked:w.Event], isMove) {
-		return say.Fill("{write} was on its way when a node moved.", w.Label())
-	}
+// describeCopies says whose copies committed a write, and which of those nodes were far. It moves the history to the write's commit.
+func (f *facts) describeCopies(w Write) say.Text {
 	commit := f.commitOf(w.Index)
 	if f.History.Seek(commit) != nil {
 		return ""
@@ -79,21 +94,15 @@ func (f *facts) describeWait(w Write) say.Text {
 	if err != nil || !leader.IsLeader() {
 		return ""
 	}
-	isBeside := func(id core.NodeID) bool { return c.IsFar(id) == c.IsFar(leader.ID()) }
 	hasAcknowledged := map[core.NodeID]bool{}
 	for id, progress := range leader.Progress() {
 		hasAcknowledged[id] = core.Index(progress.Match) >= w.Index
 	}
 	membership := view.Membership(leader.Membership())
 	counted := filter(voters(membership), func(id core.NodeID) bool { return hasAcknowledged[id] })
-	local, across := filter(counted, isBeside), slices.DeleteFunc(counted, isBeside)
-	switch {
-	case !slices.ContainsFunc(c.Nodes(), func(n *core.Node) bool { return !isBeside(n.ID()) }):
-		return say.Fill("{write} was committed while all nodes were in one data centre.", w.Label())
-	case across != nil && !membership.IsQuorum(func(id core.NodeID) bool { return slices.Contains(local, id) }):
-		return say.Fill("{write} had to wait for the other data centre: {leader} needed {nodes} for a majority.", w.Label(), leader.ID(), names(across))
-	case !isBeside(w.Node):
-		return say.Fill("{write} had to wait for the other data centre, because {node} forwarded it to {leader}.", w.Label(), w.Node, leader.ID())
+	far := say.Count(len(counted), "It wasn’t far then.", "None of them was far then.")
+	if nodes := filter(counted, c.IsFar); nodes != nil {
+		far = say.Count(len(nodes), "Of those, {nodes} was far.", "Of those, {nodes} were far.", english.List(nodes))
 	}
-	return say.Fill("{write} didn’t wait for the other data centre: {nodes} formed a majority.", w.Label(), names(local))
+	return say.Sentences(say.Count(len(counted), "The copy on {nodes} committed {write}.", "The copies on {nodes} committed {write}.", english.List(counted), w.Label()), far)
 }

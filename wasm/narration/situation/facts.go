@@ -40,6 +40,8 @@ type facts struct {
 	links   []core.SetLink                              // the usual settings, and then those of single links
 	isLossy bool                                        // a link loses some of its messages, but not all
 
+	clients clientTally
+
 	leader *view.Node    // the newest leader, if a majority can answer it; otherwise nil
 	old    []core.NodeID // the leaders of earlier terms than leader's
 	absent []core.NodeID // the members that can't answer leader
@@ -60,6 +62,7 @@ func gather(run Run) *facts {
 	}
 	f.members = f.latestMembership()
 	f.past = f.recall()
+	f.clients = f.tallyClients()
 	if f.leader != nil {
 		f.old = f.nodes(func(n *view.Node) bool { return leads(n) && n.Term < f.leader.Term })
 		f.absent = filter(members(f.members), func(id core.NodeID) bool { return !f.answers(f.leader, id) })

@@ -72,6 +72,19 @@ func (r *trial) makeTrouble() {
 	}
 }
 
+// slowDown adds a slow disk, a far node or both to every third run.
+func (r *trial) slowDown(seed int) {
+	if seed%3 != 1 {
+		return
+	}
+	for _, format := range []string{"disk %d 1%%", "disk %d 3%%", "distance %d far"} {
+		line := fmt.Sprintf(format, 1+r.random.IntN(len(r.Session.Frame.Nodes)))
+		if r.random.IntN(2) == 0 && r.Do(line) == nil {
+			r.t.Log(line)
+		}
+	}
+}
+
 // rest presses Next until the page tells a situation. It returns nil after a violation, or if the run stays busy.
 func rest(t *testing.T, m *app.Model) *situation.Situation {
 	m.Appearance.ReducedMotion = true
@@ -96,7 +109,7 @@ func (r *trial) check(now *situation.Situation) {
 	for _, move := range now.Moves {
 		c, err := w.Clone()
 		w.NoError(err)
-		w.True(move.Events != nil || move.Action != "")
+		w.True(move.Events != nil || move.Action != "" || move.Wait > 0)
 		for _, e := range move.Events {
 			_, err := c.Do(e)
 			w.NoError(err)
@@ -104,6 +117,7 @@ func (r *trial) check(now *situation.Situation) {
 			w.NotContains(r.wiped, restart.Node)
 		}
 	}
+	w.requireBars(now.Writes)
 	isChecked := false
 	for label, cause := range undoes {
 		if strings.HasPrefix(now.Moves[0].Label, label) {
@@ -178,6 +192,7 @@ func TestSituationsAreTrueAndTheirFirstMovesLeadToAWrite(t *testing.T) {
 			t.Log(start)
 			r.Model = pagetest.Scripted(t, start+"campaign 1\nstabilize\n")
 			for range 3 {
+				r.slowDown(seed)
 				for range 1 + r.random.IntN(4) {
 					r.makeTrouble()
 					require.NoError(t, r.Do(fmt.Sprintf("run for %dms log-level=none", []int{1, 15, 60, 500}[r.random.IntN(4)])))

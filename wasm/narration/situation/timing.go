@@ -3,12 +3,14 @@ package situation
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/say"
 	"glassraft/core/view"
+	"glassraft/wasm/narration/stop"
 )
 
 // span is a range of durations.
@@ -20,6 +22,9 @@ func (s span) text() say.Text {
 	}
 	return say.Fill("{least} to {most} ms", millis(s.least), millis(s.most))
 }
+
+// Durations returns a range of times, such as "1 to 5 ms".
+func Durations(least, most core.Time) say.Text { return span{least, most}.text() }
 
 // millis formats a time with at most one decimal.
 func millis(t core.Time) string {
@@ -54,9 +59,9 @@ func (f *facts) addSlowWay(s *Situation, text say.Text, id core.NodeID, peers ..
 	if across != nil {
 		far := f.nodes(isFar)
 		bringBack := forEach(far, say.Fill("Bring back {nodes}", names(far)), func(id core.NodeID) core.Event { return core.SetDistance{Node: id} })
-		s.add(say.Fill("That includes {delay} each way between the data centres.", Duration(core.FarDelay)), bringBack)
+		s.add(say.Fill("The distance between the data centres accounts for {delay} each way.", Duration(core.FarDelay)), bringBack)
 	}
-	s.lesson = lesson("random-timeouts", "Timeouts")
+	s.lesson, s.isTooSlow = lesson("random-timeouts", "Timeouts"), true
 }
 
 // roundTrip covers the round trips between a node and each of its peers.
@@ -69,18 +74,19 @@ func (f *facts) roundTrip(id core.NodeID, peers ...core.NodeID) span {
 	return all
 }
 
-// writeTime returns how long a node's disk takes to save a vote, at its normal speed.
-func (f *facts) writeTime(id core.NodeID) span {
-	if disk := f.History.Config().Disk; f.options(id).AsyncStorageWrites {
-		return span{disk.WriteMin, disk.WriteMax}
-	}
-	return span{}
-}
-
-// isTooSlow reports whether a peer's answer can take longer than a node's shortest election timeout.
+// isTooSlow reports whether a peer's answer, or the node's own vote, can take longer than its shortest election timeout.
 func (f *facts) isTooSlow(n *view.Node, peer core.NodeID) bool {
 	isInTouch := f.answers(n, peer) || f.reach[n.ID][peer] == check.PeerMovedOn
-	return peer != n.ID && isInTouch && f.roundTrip(n.ID, peer).most+f.writeTime(peer).most >= f.timeoutOf(n.ID).least
+	return isInTouch && f.roundTrip(n.ID, peer).most+f.writeTime(peer).most >= f.timeoutOf(n.ID).least
+}
+
+// isEarly reports whether the election timeout is so long that hardly an election can have ended since the reader last acted.
+func (f *facts) isEarly(n *view.Node) bool {
+	elapsed := f.Frame.Now - f.History.Time(stop.SpellOf(f.History).Action)
+	isSlow := func(id core.NodeID) bool { return f.isTooSlow(n, id) }
+	timeout := f.timeoutOf(n.ID).most
+	isLong := n.ClockSpeed == 0 && timeout >= 1000*core.Millisecond
+	return isLong && f.Occasion != Quiet && elapsed < 2*timeout && filter(voters(n.Membership), isSlow) == nil
 }
 
 // addTiming gives the numbers if clocks, disks or links may keep a node from hearing a majority in time.
@@ -88,13 +94,14 @@ func (f *facts) addTiming(s *Situation, n *view.Node) {
 	isInTime := func(id core.NodeID) bool { return f.answers(n, id) && !f.isTooSlow(n, id) }
 	if !n.Membership.IsQuorum(isInTime) {
 		f.addRoundTrips(s, n, voters(n.Membership))
+		s.isTooSlow = s.isTooSlow || f.isTooSlow(n, n.ID)
 	}
 	f.addSpeeds(s)
 }
 
 // addRoundTrips gives a node's round trips to some peers, if they may exceed its election timeout.
 func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
-	slow := filter(peers, func(id core.NodeID) bool { return f.isTooSlow(n, id) })
+	slow := filter(peers, func(id core.NodeID) bool { return id != n.ID && f.isTooSlow(n, id) })
 	if slow == nil {
 		return
 	}
@@ -102,21 +109,33 @@ func (f *facts) addRoundTrips(s *Situation, n *view.Node, peers []core.NodeID) {
 	differs := func(e core.SetLink) bool { return trip != span{2 * e.Link.LatencyMin, 2 * e.Link.LatencyMax} }
 	isUniform := !slices.ContainsFunc(f.links, differs) && f.hasSameTimeouts()
 	text := say.Fill("A round trip between {node} and {others} takes {trip}, and {node}’s election timeout is {timeout}.", n.ID, anyOf(slow), trip.text(), timeout.text())
-	if isUniform && !f.options(n.ID).CheckQuorum { // With CheckQuorum, the timeout also limits a leader.
+	if isUniform && f.hasCampaigned() && !f.options(n.ID).CheckQuorum { // With CheckQuorum, the timeout also limits a leader.
 		text = say.Fill("A round trip takes {trip}, but candidates wait only {timeout}.", trip.text(), timeout.text())
 	}
-	write := f.writeTime(slow[0])
+	write := f.writeTime(slow...)
 	if trip.most < timeout.least || write.most >= timeout.least {
-		text = say.Fill("Saving a vote takes {write} and a round trip {trip}, but {node} waits only {timeout}.", write.text(), trip.text(), n.ID, timeout.text())
+		text = say.Fill("A disk write on {others} takes {write} and a round trip {trip}, but {node}’s election timeout is {timeout}.",
+			anyOf(slow), write.text(), trip.text(), n.ID, timeout.text())
+	}
+	hasSlowDisk := slices.ContainsFunc(slow, func(id core.NodeID) bool { return isDiskSlow(f.node(id)) })
+	if hasSlowDisk && write.most > trip.most { // addSpeeds has the repair.
+		s.add(text)
+		s.isTooSlow = true
+		return
 	}
 	f.addSlowWay(s, text, n.ID, slow...)
+}
+
+// hasCampaigned reports whether a node is asking for votes, or has done so since the reader last acted.
+func (f *facts) hasCampaigned() bool {
+	return f.nodes(campaigns) != nil || len(f.changesSince(stop.SpellOf(f.History).Action, stop.Campaigns, stop.AsksForPreVotes)) > 0
 }
 
 // addTimeout gives a candidate's timeout if that varies too little, or if nothing else explains the wait.
 func (f *facts) addTimeout(s *Situation, n *view.Node) {
 	timeout := f.timeoutOf(n.ID)
 	isNarrow := timeout.most-timeout.least < f.links[0].Link.LatencyMin
-	if isNarrow && f.hasSameTimeouts() && s.lesson.Action == "" {
+	if isNarrow && f.hasSameTimeouts() && !s.isTooSlow {
 		s.add(say.Fill("All nodes wait {timeout}, so they tend to time out together and split the vote.", timeout.text()), timeOut(n.ID))
 		s.lesson = lesson("random-timeouts", "Timeouts")
 	} else if s.Sentence == "" {
@@ -137,25 +156,6 @@ func (f *facts) addLateHeartbeats(s *Situation, leader, follower core.NodeID) {
 	}
 }
 
-// addSpeeds names the clocks that are clearly off and the disks that are slow.
-func (f *facts) addSpeeds(s *Situation) {
-	const tolerance = normalSpeed / 5
-	var clauses []say.Text
-	reset := Move{Label: "Reset the speeds"}
-	for _, id := range f.nodes(runs) {
-		n := f.node(id)
-		if n.ClockSpeed != 0 && (n.ClockSpeed < normalSpeed-tolerance || n.ClockSpeed > normalSpeed+tolerance) {
-			clauses = append(clauses, say.Fill("{node}’s clock runs at {speed} speed", id, n.ClockSpeed))
-			reset.Events = append(reset.Events, core.SetClock{Node: id, Speed: normalSpeed})
-		}
-		if n.Async && 0 < n.DiskSpeed && n.DiskSpeed < normalSpeed-tolerance {
-			clauses = append(clauses, say.Fill("{node}’s disk runs at {speed} speed", id, n.DiskSpeed))
-			reset.Events = append(reset.Events, core.SetDisk{Node: id, Speed: normalSpeed})
-		}
-	}
-	s.add(sentence(clauses), reset)
-}
-
 // fasterLinks gives slow links the default latency, or less if the timeouts are shorter than the default ones.
 func (f *facts) fasterLinks() Move {
 	const flightsPerSlack = 5 // as in the default configuration: 20 ms, and 100 ms between a heartbeat and the shortest timeout
@@ -169,4 +169,41 @@ func (f *facts) fasterLinks() Move {
 			l.LatencyMin, l.LatencyMax = min(l.LatencyMin, most/2), most
 		}
 	})}
+}
+
+// longerTimeouts returns an operator's cure for elections that fail because links or disks are slow, and a sentence about it. The
+// sentence is "" in any other situation. Members that are down restart too, because one short timeout would spoil the next election.
+func (f *facts) longerTimeouts(s *Situation) (say.Text, Move) {
+	const (
+		answersPerTimeout = 3  // A vote may queue behind another write, and then the winner's first heartbeat must arrive.
+		roundTo           = 50 // ticks
+	)
+	isUnsettled := f.leader == nil || f.Occasion == Circles
+	if !s.isTooSlow || !isUnsettled || !f.hasCampaigned() {
+		return "", Move{}
+	}
+	nodes, tick, least := filter(f.nodes(f.isCountedOn), f.canReturn), f.History.Config().TickInterval, 0
+	for _, id := range nodes {
+		answer := f.roundTrip(id, nodes...).most + f.writeTime(nodes...).most
+		ownTick := min(tick, f.ticks(id, 1)) // A fast clock needs more ticks.
+		least = max(least, int(answersPerTimeout*answer/ownTick), f.options(id).ElectionTick)
+	}
+	least += roundTo - least%roundTo
+	var changes core.OptionChanges
+	_ = changes.SetOption("election-tick", strconv.Itoa(least)) // Both are numbers. isPossible checks their range.
+	_ = changes.SetOption("election-tick-top", strconv.Itoa(2*least))
+	m := Move{Label: "Use longer timeouts"}
+	for _, id := range nodes {
+		if f.node(id).Up {
+			m.Events = append(m.Events, ShutDown(f.node(id)))
+		}
+	}
+	for _, id := range nodes {
+		m.Events = append(m.Events, core.Restart{Node: id, Options: changes})
+	}
+	if !f.isPossible(m) {
+		return "", Move{}
+	}
+	timeout := span{core.Time(least) * tick, core.Time(2*least) * tick}
+	return say.Fill("“Use longer timeouts” restarts the members with election timeouts of {timeout}. The links and disks stay as they are.", timeout.text()), m
 }

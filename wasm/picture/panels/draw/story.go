@@ -198,7 +198,7 @@ func drawStoryText(b *ui.Builder, key string, item *story.Item, own bool) {
 		"data-names", ui.When(item.Term > 0, say.Shown(ui.TermText(item.Term))+"=term "+ui.TermClass(item.Term)))
 }
 
-// storyTime formats the times of an item: "190 ms", "190–240 ms", or "12.35 s" late in a run.
+// storyTime formats the times of an item: "190 ms", "from 190 ms on", or "12.35 s" late in a run.
 func storyTime(first, last core.Time) string {
 	unit, format := " ms", func(ms int64) string { return strconv.FormatInt(ms, 10) }
 	if last >= 10_000*core.Millisecond {
@@ -208,5 +208,5 @@ func storyTime(first, last core.Time) string {
 	if from == to {
 		return from + unit
 	}
-	return from + "–" + to + unit
+	return say.Fill("from {time} on", from+unit) // A range would read as a latency.
 }

@@ -95,7 +95,7 @@ func TestTheStripShowsViolations(t *testing.T) {
 }
 
 // A row that stands for repetitions must not date the last of them at the first.
-func TestARowOfRepetitionsSaysHowLongTheyLasted(t *testing.T) {
+func TestARowOfRepetitionsSaysWhenTheyBegan(t *testing.T) {
 	t.Parallel()
 	m := pagetest.Page(t, 3)
 	for _, line := range []string{"partition 1 | 2 | 3", "run for 1s"} {
@@ -106,9 +106,9 @@ func TestARowOfRepetitionsSaysHowLongTheyLasted(t *testing.T) {
 		require.True(t, ok)
 		return row.Text
 	}
-	require.Regexp(t, `^\d+–\d+ ms$`, when())
+	require.Regexp(t, `^from \d+ ms on$`, when())
 	require.NoError(t, m.Do("run for 10s"))
-	require.Regexp(t, `^0\.\d\d–10\.\d\d s$`, when())
+	require.Regexp(t, `^from 0\.\d\d s on$`, when())
 }
 
 func TestAnItemLeadsToTheStopThatTellsIt(t *testing.T) {
